@@ -28,7 +28,7 @@ xla-cuda:
 
 # The slowest packages start first, in turns one that mostly waits and one that computes, and there is one process more than processors.
 SLOWEST = ./cmd/coordinator ./pkg/runs ./pkg/engine ./pkg/coordinator/server ./pkg/models ./pkg/coordinator/consensus \
-	./pkg/evaluation ./pkg/coordinator ./pkg/samplers ./pkg/coordinator/blobs ./pkg/losses
+	./internal/evaluate ./pkg/coordinator ./pkg/samplers ./pkg/coordinator/blobs ./pkg/losses
 TEST    = TMPDIR=$$(scripts/temporary.sh) $(GO) test -vet=off -timeout 40m -p $$(($$(getconf _NPROCESSORS_ONLN) + 1))
 # test skips exactly what test-heavy runs, so a renamed test returns to test and is never lost.
 HEAVY   = ($$(grep '^Test' test/heavy.txt | paste -sd '|' -))

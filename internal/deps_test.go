@@ -34,7 +34,10 @@ var layers = [][]string{
 	{"pkg/runs"},
 	{"pkg/training", "internal/sampling/trained", "internal/run/stored"},
 	{"pkg/evaluation"},
-	{"internal/sampling/ask", "internal/cluster/samplejob"},
+	{"internal/report"},
+	{"internal/evaluate", "internal/testing/modeltest"},
+	{"internal/model"},
+	{"internal/sampling/ask", "internal/cluster/samplejob", "internal/model/subset"},
 	{"internal/sampling"},
 	{"pkg/coordinator", "internal/run/progress", "internal/run/trajectory"},
 	{"pkg/coordinator/consensus", "internal/sampling/posterior", "internal/compute/probes"},
@@ -120,8 +123,10 @@ var (
 )
 
 // never has imports that the layers would allow, but that would mix separate parts: exploring does not know losses, cuts need no device,
-// the engine compiles no file format, and the sampler of fixed energies draws and prints nothing.
+// the engine compiles no file format, the sampler of fixed energies draws and prints nothing, and only reports draw models.
 var never = map[string][]string{
+	"internal/model":    {"pkg/plots", "pkg/dashboard"},
+	"internal/evaluate": {"pkg/plots", "pkg/dashboard"},
 	"pkg/explore":       {"pkg/losses", "pkg/checkpoint"},
 	"internal/sampling": {"pkg/plots", "pkg/dashboard", "pkg/runlog"},
 	"pkg/cuts":          {"pkg/backend", "pkg/samplers", "pkg/losses", "pkg/datasets"},

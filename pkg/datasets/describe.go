@@ -99,8 +99,17 @@ func (d *Dataset) noteSpread() {
 	if d.Columns != nil {
 		what = "column " + d.Columns[widest]
 	}
-	d.Notes = append(slices.Clip(d.Notes), fmt.Sprintf(
-		"%s has a standard deviation of %.2g, and the defaults of models and samplers are for about 1: data.standardise: true, or data.divide, brings it there", what, std[widest]))
+	d.scaleNote = fmt.Sprintf(
+		"%s has a standard deviation of %.2g, and the defaults of models and samplers are for about 1: data.standardise: true, or data.divide, brings it there", what, std[widest])
+	d.Notes = append(slices.Clip(d.Notes), d.scaleNote)
+}
+
+// ScaleNote returns the one of Notes that advises scaling the rows, since their spread is far from 1; "" if there is none.
+func (d *Dataset) ScaleNote() string {
+	if !slices.Contains(d.Notes, d.scaleNote) {
+		return ""
+	}
+	return d.scaleNote
 }
 
 // Describe summarises a dataset.

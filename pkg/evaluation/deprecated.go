@@ -1,8 +1,6 @@
 package evaluation
 
 import (
-	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
@@ -11,11 +9,6 @@ import (
 //
 // Deprecated: use [FrameStore].
 type Album = FrameStore
-
-// Shoot is the earlier name of [Camera.Take].
-//
-// Deprecated: use [Camera.Take].
-func (c *Camera) Shoot(l engine.Learner) (dashboard.Picture, error) { return c.Take(l) }
 
 // CheckLaw is the earlier name of [CheckNormalisable].
 //

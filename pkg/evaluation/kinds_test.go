@@ -2,12 +2,14 @@ package evaluation
 
 import (
 	"errors"
+	"math"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/blocks"
+	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -17,7 +19,32 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
+
+// With the frequencies of the target as its reference, a ladder has the barrier that follows from them by enumeration, and the right log Z.
+func TestVariationalReferenceOfDiscreteStates(t *testing.T) {
+	e, err := models.NewPottsRing(6, 1, []float64{0.3, 0, -0.2})
+	if err != nil {
+		t.Fatal(err)
+	}
+	barriers := map[string]float64{}
+	for _, reference := range []string{"uniform", "variational"} {
+		got, err := TemperEnergy(t.Context(), testutil.Backend(t, backend.Go), e, SampleOptions{Samples: 1, Gap: 1, ReferenceStd: 1, Seed: 1, Sampler: samplers.Config{Kind: "dmala", Steps: 3},
+			Tempering: tempering.Config{Rungs: 3, Chains: 32, Reference: reference}}, TemperOptions{AdaptScans: 100, Scans: 300, CheckSerial: 2})
+		if err != nil {
+			t.Fatal(err)
+		}
+		r := got.Final()
+		barriers[reference] = r.Barrier
+		if r.Reference != reference || r.LogZ == nil || math.Abs(r.LogZ.Bridge-9.790059) > 0.03 {
+			t.Errorf("%s: reference %s, log Z %v, want 9.790", reference, r.Reference, r.LogZ)
+		}
+	}
+	if got := barriers["variational"]; math.Abs(got-0.637798) > 0.03 || !(got < barriers["uniform"]-0.03) {
+		t.Errorf("barriers %v, want 0.638, and more from uniform sites", barriers)
+	}
+}
 
 // On kind go, all graphs of this package's tests run in package blocks: an operation that would run on GoMLX's Go backend is an error.
 func init() { blocks.Strict.Store(true) }
@@ -34,7 +61,7 @@ func TestEveryKindTrains(t *testing.T) {
 		kinds["data.dataset"] = append(kinds["data.dataset"], k.Name)
 	}
 	b := testutil.Backend(t, backend.Go)
-	for name, text := range map[string]string{"energy": small, "field": smallField} {
+	for name, text := range map[string]string{"energy": modeltest.Small, "field": modeltest.SmallField} {
 		trained := 0
 		for path, names := range kinds {
 			for _, kind := range names {
@@ -78,7 +105,7 @@ func settle(text, set string) ([]string, error) {
 
 // steps makes two steps of a training.
 func steps(t *testing.T, b *backend.Backend, text string, sets []string) error {
-	parts, err := Build(parse(t, backend.Go, text, sets...), nil, nil)
+	parts, err := Build(modeltest.Parse(t, backend.Go, text, sets...), nil, nil)
 	if err != nil {
 		return err
 	}
@@ -104,7 +131,7 @@ func TestAnEnergyWithoutParametersIsNotTrained(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := "model.path: " + path + " has no parameters to train; `coordinator sample --model " + path + "` draws from it as it is"
-	if _, err := Build(parse(t, backend.Go, small, "model={kind: onnx, path: "+path+"}"), nil, nil); err == nil || err.Error() != want {
+	if _, err := Build(modeltest.Parse(t, backend.Go, modeltest.Small, "model={kind: onnx, path: "+path+"}"), nil, nil); err == nil || err.Error() != want {
 		t.Errorf("a training of it: %v, want %s", err, want)
 	}
 }

@@ -11,8 +11,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// This file exports the sampler of fixed energies, which is in internal/sampling.
-
 // EnergyFileOptions has properties of an energy that its file may not contain.
 type EnergyFileOptions = sampling.EnergyFileOptions
 

@@ -8,6 +8,7 @@ import (
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -145,7 +146,7 @@ train: {steps: 900, batch: 256}
 backend: {kind: KIND}
 `
 	testutil.Chains(t, func(t *testing.T, b *backend.Backend) {
-		p, err := Build(parse(t, b.Kind(), text, "seed=1"), oneGaussian{}, nil)
+		p, err := Build(modeltest.Parse(t, b.Kind(), text, "seed=1"), oneGaussian{}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
@@ -23,10 +22,8 @@ func (r *run) explain(err error) error {
 	if changed := r.parts.Data.Verify(nil); changed != nil { // the rows of a truncated file are NaN
 		return changed
 	}
-	for _, note := range r.parts.Data.Notes {
-		if strings.Contains(note, "data.standardise") {
-			err = fmt.Errorf("%w; but first check the data: %s", err, note)
-		}
+	if note := r.parts.Data.ScaleNote(); note != "" {
+		err = fmt.Errorf("%w; but first check the data: %s", err, note)
 	}
 	if r.lastCut >= 0 {
 		err = fmt.Errorf("%w; the last good checkpoint is %s", err, r.folder.path(cutsFolder, fmt.Sprintf("%08d", r.lastCut)))

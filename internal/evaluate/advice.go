@@ -1,0 +1,79 @@
+package evaluate
+
+import (
+	"fmt"
+
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+)
+
+// AddTroubles adds the problems at the end of the training to an evaluation.
+func (e Evaluator) AddTroubles(ev *Evaluation, lasting []progress.Trouble) {
+	ev.Troubles = lasting
+	ev.Advice = e.advise(ev)
+}
+
+// advise returns sentences about certain problems of the model and what to change, the most serious first.
+func (e Evaluator) advise(ev *Evaluation) (out []string) {
+	for _, t := range ev.Troubles {
+		out = append(out, progress.Sentence(t.Text))
+	}
+	if ev.Outside != nil && *ev.Outside > 0.1 {
+		out = append(out, fmt.Sprintf("%.0f %% of the samples are far outside of all data: use %s.", 100**ev.Outside, confining(e.Config)))
+	}
+	if ev.Overfitted {
+		text := fmt.Sprintf("Overfitted: held-out rows are %.2f ± %.2f nats less likely than training rows", *ev.Gap, *ev.GapError)
+		if ev.TrainNLL != nil && ev.NLL != nil && ev.NLLDoubt == "" {
+			text += fmt.Sprintf(" (NLL %.3f, and %.3f on training rows)", *ev.NLL, *ev.TrainNLL)
+		}
+		out = append(out, text+fmt.Sprintf("; use more rows than %d, fewer steps than %d (evaluate.every shows where the test likelihood turns), smaller layers, or %s.",
+			e.Data.N(), ev.Step, e.recipe().againstOverfitting(ev)))
+	}
+	if best := ev.betterBaseline(); best != nil {
+		text := fmt.Sprintf("A %s (%s) explains the test rows better by %.3f ± %.3f nats", best.Name, best.Setting, *best.Better, *best.StdErr)
+		if !ev.Overfitted && len(ev.Troubles) == 0 { // otherwise there is advice already
+			text += ": use " + e.moreLearning()
+		}
+		out = append(out, text+".")
+	}
+	if text := ev.detected(); text != "" {
+		if len(out) == 0 {
+			text += ": do not use them in place of data; " + e.recipe().betterSamples(ev)
+		}
+		out = append(out, progress.Sentence(text))
+	}
+	return out
+}
+
+// moreLearning returns the settings to change for a model that is not trained enough.
+func (e Evaluator) moreLearning() string {
+	c := e.Config
+	rate, usual := c.Optimizer.LR, c.UsualRate()
+	if rate.Start > 3*usual.Start {
+		return fmt.Sprintf("a smaller optimizer.lr than %g, such as the default, which begins at %g", rate.Start, usual.Start)
+	}
+	falling := ""
+	if rate.Kind == "constant" {
+		falling = " and an optimizer.lr that falls over the run, as the default does"
+	}
+	larger := "wider layers"
+	if _, coupling := e.Network.(models.Coupling); coupling {
+		larger = "a larger model"
+	}
+	text := fmt.Sprintf("more train.steps than %d%s, then %s", e.Steps, falling, larger)
+	if c.Loss.Chains() {
+		text += fmt.Sprintf(" or more tempering.chains than %d", c.Tempering.Chains)
+	}
+	return text
+}
+
+// NewWatch returns a watch of a training that continues after the given records. Its advice fits the experiment, which may be nil.
+func NewWatch(cfg *experiment.Config, before []runlog.Record) *progress.Watch {
+	return progress.NewWatch(progress.Advice{
+		Frozen:   unfreezing(cfg).String(),
+		Astray:   confining(cfg).String(),
+		Diverged: func(rate float64) string { return stabilising(cfg, rate).String() },
+	}, before)
+}

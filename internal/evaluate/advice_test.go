@@ -1,0 +1,100 @@
+package evaluate
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+)
+
+// The advice says what is wrong and what to change, and is empty if nothing is wrong.
+func TestAdvice(t *testing.T) {
+	t.Parallel()
+	p, err := model.Build(modeltest.Parse(t, "go", modeltest.TwoModesIn3D), nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, tc := range []struct {
+		name string
+		ev   Evaluation
+		want []string
+	}{
+		{"nothing", Evaluation{Estimates: []Estimate{{Name: "Gaussian mixture", NLL: 5, Better: new(-0.1), StdErr: new(0.01)}}}, nil},
+		{"a mixture is better", Evaluation{Estimates: []Estimate{
+			{Name: "kernel density estimate", NLL: 5.2, Better: new(0.2), StdErr: new(0.01)},
+			{Name: "Gaussian mixture", Setting: "4 components", NLL: 5, Better: new(0.4), StdErr: new(0.01)}}},
+			[]string{"A Gaussian mixture (4 components) explains the test rows better by 0.400 ± 0.010 nats: use more train.steps than 30"}},
+		{"of a log Z in doubt", Evaluation{NLLDoubt: "3 restarts", Estimates: []Estimate{{Better: new(0.4), StdErr: new(0.01)}}}, nil},
+		{"overfitted", Evaluation{noise: 0.17, Overfitted: true, Gap: new(1.68), GapError: new(0.08), NLL: new(6.33), TrainNLL: new(4.65)},
+			[]string{"Overfitted: held-out rows are 1.68 ± 0.08 nats less likely than training rows (NLL 6.330, and 4.650 on training rows)"}},
+		{"samples far away", Evaluation{Outside: new(0.3)}, []string{"30 % of the samples are far outside of all data"}},
+	} {
+		got := New(p).advise(&tc.ev)
+		if len(got) != len(tc.want) {
+			t.Errorf("%s: %q, want %d", tc.name, got, len(tc.want))
+			continue
+		}
+		for i, want := range tc.want {
+			if !strings.HasPrefix(got[i], want) {
+				t.Errorf("%s: %q, want it to begin with %q", tc.name, got[i], want)
+			}
+		}
+	}
+}
+
+func TestAdviceLeavesOutWhatIsSet(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct{ set, want, not string }{
+		{"model.base=none", "model.base: gaussian", "sampler.clamp"},
+		{"model.base=gaussian", "optimizer.lr", "model.base"},
+		{"sampler={kind: langevin}", "sampler.clamp", "model.base"},
+		{"sampler={kind: langevin, clamp: [-1, 1]}", "sampler.step_size", "sampler.clamp"},
+		{"loss.kind=energy_matching", "sampler.duration", "optimizer.lr"},
+	} {
+		got := confining(modeltest.Parse(t, backend.Go, "data: {dataset: two_moons}\ntrain: {steps: 1}\n", tc.set)).String()
+		if !strings.Contains(got, tc.want) || strings.Contains(got, tc.not) {
+			t.Errorf("%s: %q", tc.set, got)
+		}
+	}
+}
+
+func TestDivergenceIsNamedEarlyAndEndsTheTraining(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct {
+		name          string
+		losses        []float64
+		chains        bool
+		named, ending int // steps; 0 for never
+	}{
+		{"exponential growth", []float64{-1, -100, -1e5, -1e8, -1e10, -1e11, -1e12, -1e12, -1e12}, true, 40, 80},
+		{"from the first record on", []float64{-1e12, -1e12, -1e12, -1e12}, true, 20, 40},
+		{"a single spike", []float64{1, 1e10, 1, 1e10, 1}, true, 0, 0},
+		{"unscaled data", []float64{1e12, 1e11, 1e10, 1e10, 1e10}, false, 0, 0},
+		{"score matching of narrow data", []float64{-1, -1e5, -5e5, -5e5}, false, 0, 0},
+	} {
+		w := NewWatch(modeltest.Parse(t, backend.Go, modeltest.ShortRunIn3D, "loss.energy_penalty=0"), nil)
+		named, ending := 0, 0
+		for i, loss := range tc.losses {
+			rec := runlog.Record{Step: 10 * (i + 1)}
+			rec.Set("loss", loss)
+			rec.Set("learning_rate", 0.01)
+			if tc.chains {
+				rec.Set("energy_model", -loss)
+			}
+			for _, trouble := range w.See(&rec) {
+				if named = rec.Step; !strings.HasSuffix(trouble.Text, "a smaller optimizer.lr than 0.01, loss.energy_penalty, such as 0.1, or more sampler.steps than 2") {
+					t.Errorf("%s: %s", tc.name, trouble.Text)
+				}
+			}
+			if ending == 0 && w.Hopeless() != nil {
+				ending = rec.Step
+			}
+		}
+		if named != tc.named || ending != tc.ending {
+			t.Errorf("%s: named at step %d and ended at %d, want %d and %d", tc.name, named, ending, tc.named, tc.ending)
+		}
+	}
+}

@@ -1,0 +1,148 @@
+package evaluate
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"slices"
+
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
+	"github.com/kelvin-ebm/kelvin/internal/fit/tablefit"
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+const (
+	maxComparedRows = 2000 // test rows
+	// A baseline may take this share of the training's multiplications, within limits. It computes in float64, and far more slowly.
+	baselineWorkShare, maxBaselineWork = 0.01, 1e11
+	// A baseline reads one number of the training rows for so many multiplications, up to a limit.
+	workPerNumber, maxBaselineNumbers = 500, 32 << 20
+	// Limits within which a model without a mixture is compared with the one that the default model of tables would start from.
+	maxSearchDim, maxSearchRows, maxSearchComponents = 16, 4000, 32
+)
+
+// compare adds the baselines to an evaluation with a log Z. The model comes from [model.Model.Encoded], energy has the energies of all its test rows, and
+// clean has the training rows before that call.
+func (e Evaluator) compare(ctx context.Context, ev *Evaluation, energy weighted, clean *datasets.Dataset) error {
+	n := e.Test.N()
+	m := min(n, maxComparedRows, max(baseline.MinRows, subset.MaxBlock/e.Data.Dim))
+	own := weighted{values: make([]float64, m)}
+	for i := range m {
+		own.values[i] = energy.values[i*n/m] + *ev.LogZ + e.LogDet(e.Test, i*n/m) // the baselines get the transformed columns too
+		if energy.weights != nil {
+			own.weights = append(own.weights, energy.weights[i*n/m])
+		}
+	}
+	// If these are only some of the test rows, estimate the likelihood of all from the difference to another one that is known for all.
+	anchor, anchorNLL := own.values, *ev.NLL
+	if known := e.trueNLL(m); len(known) > 0 && ev.TrueNLL != nil {
+		anchor, anchorNLL = known, *ev.TrueNLL
+	}
+	add := func(estimate baseline.Estimate, nll float64, gains weighted) {
+		better, stdErr := gains.mean()
+		if ev.NLLKind == "bridge" && ev.Evidence != nil && ev.Evidence.BridgeErr > 0 {
+			stdErr = math.Hypot(stdErr, ev.Evidence.BridgeErr)
+		}
+		ev.addEstimate(Estimate{Name: estimate.Name, Setting: estimate.Setting, NLL: nll, Better: &better, StdErr: &stdErr})
+	}
+	var fitted []baseline.Estimate
+	var err error
+	if e.Data.N() >= baseline.MinRows && ctx.Err() == nil {
+		fitted, err = e.recipe().fitBaselines(ctx, clean, subset.Evenly(e.Test, m), ev.Step)
+	}
+	for _, estimate := range fitted {
+		gainsOver := func(nll []float64) weighted {
+			return weighted{floats.AddTo(make([]float64, m), nll, estimate.LogDensity), own.weights}
+		}
+		gain, _ := gainsOver(anchor).mean()
+		add(estimate, anchorNLL-gain, gainsOver(own.values))
+		ev.noise = max(ev.noise, estimate.Width/2)
+	}
+	if estimate, logProb := e.recipe().builtInBaseline(); logProb != nil { // it is cheap enough for all test rows
+		gains, row := weighted{make([]float64, n), energy.weights}, make([]float64, e.Test.Dim)
+		for i := range n {
+			e.Test.ReadRow(row, i)
+			gains.values[i] = energy.values[i] + *ev.LogZ + e.LogDet(e.Test, i) + logProb(row)
+		}
+		gain, _ := gains.mean()
+		add(estimate, *ev.NLL-gain, gains)
+	}
+	return err
+}
+
+// addEstimate adds a baseline if it is finite, and better than an earlier one of the same name.
+func (ev *Evaluation) addEstimate(e Estimate) {
+	sum := e.NLL + *e.Better + *e.StdErr
+	if math.IsNaN(sum) || math.IsInf(sum, 0) {
+		return
+	}
+	i := slices.IndexFunc(ev.Estimates, func(other Estimate) bool { return other.Name == e.Name })
+	if i < 0 {
+		ev.Estimates = append(ev.Estimates, e)
+	} else if e.NLL < ev.Estimates[i].NLL {
+		ev.Estimates[i] = e
+	}
+}
+
+// searchMixture fits the mixture of model.base: mixture, without a transform, and evaluates it at test [m·dim].
+func (e Evaluator) searchMixture(test []float64) (baseline.Estimate, error) {
+	o := tablefit.Options{Seed: e.Config.Seed, Components: maxSearchComponents, Quiet: true}
+	base, err := tablefit.Fit(subset.Representative(e.Data, maxSearchRows, o.Seed), e.Data.Dim, o)
+	if err != nil {
+		return baseline.Estimate{}, fmt.Errorf("baseline mixture: %w", err)
+	}
+	components := len(base.Mixture.Weights) - 1 // without that for gross outliers
+	estimate := baseline.Estimate{Name: baseline.MixtureName, Setting: baseline.Components(components)}
+	for row := range slices.Chunk(test, e.Data.Dim) {
+		estimate.LogDensity = append(estimate.LogDensity, base.Mixture.LogProb(row))
+	}
+	return estimate, nil
+}
+
+// Estimate is the result of a baseline that was fitted to the training rows, for the same test rows as the model.
+type Estimate struct {
+	Name    string   `json:"name"`    // "kernel density estimate", "Gaussian mixture", "Gaussian" or "model of independent sites"
+	Setting string   `json:"setting"` // selected settings, in words
+	NLL     float64  `json:"nll"`     // mean −log p(x) over the test rows, in nats
+	Better  *float64 `json:"better"`  // how much better than the model it is, in nats per row; negative if it is worse; null without an NLL of the model
+	StdErr  *float64 `json:"std_err"` // of Better, over the rows and with the error of log Z
+}
+
+// baselineRows returns the rows [n·dim] of d and the work that baselines can afford after so many training steps.
+func (e Evaluator) baselineRows(d *datasets.Dataset, steps int) (train []float64, o baseline.Options) {
+	work := baselineWorkShare * e.trainingGradients(steps) * float64(models.NumParams(e.Network))
+	o = baseline.Options{Seed: e.Config.Seed, Work: min(max(work, baseline.MinWork), maxBaselineWork)}
+	numbers := int(min(o.Work/workPerNumber, maxBaselineNumbers))
+	return subset.Representative(d, min(model.MaxFittedRows, max(baseline.MinRows, numbers/d.Dim)), o.Seed), o
+}
+
+// standardBaselines fits a kernel density estimate, a Gaussian mixture and a Gaussian to train [n·dim], and evaluates them at test [m·dim].
+// In few dimensions the mixture is that of the default model of tables, and is only fitted with search.
+func (e Evaluator) standardBaselines(ctx context.Context, train, test []float64, o baseline.Options, search bool) (out []baseline.Estimate, err error) {
+	dim := e.Data.Dim
+	task := baseline.New(train, test, dim, o)
+	if dim <= diagnostics.MaxEstimateDim {
+		out = append(out, task.Kernel(baseline.KernelRows))
+	}
+	if dim > maxSearchDim { // also beside a model's own mixture, which has few components there
+		if estimate, ok := task.Mixture(ctx); ok {
+			out = append(out, estimate)
+		}
+	} else if search {
+		estimate, err := e.searchMixture(test)
+		if err != nil {
+			return out, err
+		}
+		out = append(out, estimate)
+	}
+	if estimate, ok := task.Gaussian(); ok {
+		out = append(out, estimate)
+	}
+	return out, nil
+}

@@ -1,0 +1,180 @@
+package evaluate
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/fit/detection"
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+)
+
+const (
+	maxDetectionRows    = 2000 // of each side
+	maxDetectionColumns = 1024
+	// detectionShades is the resolution of pixels. A finer one would only find that samples are never exactly black.
+	detectionShades = 8
+	detectionStream = 45 // under rng.Evaluate
+)
+
+// detectionInput is what a classifier gets to tell samples from data, without the differences that a perfect model would have too.
+type detectionInput struct {
+	states  []float32  // [n·dim], of the samples
+	noise   float64    // standard deviation of the normal noise that states have, and that rows get
+	columns []ask.Cell // the features
+	names   []string   // of the features, for advice; nil if they have no useful ones
+	// bins returns the bins for the features of training rows, [n·len(columns)], which have the given noise.
+	bins             func(rows []float64, noise float64) detection.Bins
+	withTrainingRows bool // the classifier also learns from complete training rows
+}
+
+// detect sets the detection AUROC, unless there are too few samples or test rows.
+func (e Evaluator) detect(ev *Evaluation) {
+	s, dim, seed := ev.samples, e.Data.Dim, e.Config.Seed
+	if e.Data.N() == 0 {
+		return
+	}
+	in := e.recipe().detectionInput(s)
+	states, noise, columns := in.states, in.noise, in.columns
+	stream := rng.New(seed, rng.Evaluate, detectionStream, 0)
+	features := e.detectionFeatures(columns)
+	realRows := func(d *datasets.Dataset) detection.Set {
+		out := detection.Set{Groups: detectionRows(d, s.Labels, seed)}
+		row := make([]float64, dim)
+		for _, i := range out.Groups {
+			d.ReadRow(row, i)
+			e.Data.Augment(row, -1, i) // the model has learnt flips and shifts
+			if noise > 0 {
+				floats.AddScaled(row, noise, stream.Normals(dim))
+			}
+			out.Rows = append(out.Rows, features(row)...)
+		}
+		return out
+	}
+	data := realRows(e.Test)
+	var samples detection.Set
+	n := len(states) / dim
+	for _, i := range subset.Random(n, nil, maxDetectionRows, seed) {
+		samples.Rows = append(samples.Rows, features(backend.To64(states[i*dim:(i+1)*dim]))...)
+		samples.Groups = append(samples.Groups, sampleGroup(i, n, s.Chains))
+	}
+	training := realRows(e.Data)
+	bins := in.bins(training.Rows, noise)
+	if in.withTrainingRows {
+		for k, i := range training.Groups {
+			if e.Data.Gaps == nil || e.Data.Gaps[i] == nil {
+				data.Extra = append(data.Extra, training.Rows[k*len(columns):][:len(columns)]...)
+			}
+		}
+	}
+	result, ok := detection.Test(bins, data, samples, seed)
+	if !ok {
+		return
+	}
+	ev.Detection, ev.DetectionNullSD = &result.AUROC, &result.NullSD
+	if ev.detected() == "" {
+		return
+	}
+	if in.names != nil {
+		ev.detectedBy = mostImportant(in.names, result.Importance)
+	}
+	// Test rows from another file, or from other clusters of sequences, may differ from the training rows too.
+	data.Extra = nil
+	control, ok := detection.Test(bins, data, training, seed)
+	if ok && control.AUROC > 0.5+significantErrors*control.NullSD {
+		ev.DetectionTrain = &control.AUROC
+	}
+}
+
+// detectionRows returns the indices of the rows that are compared with samples of the requested labels, which may be nil.
+func detectionRows(d *datasets.Dataset, labels []int32, seed uint64) []int {
+	n, weights := maxDetectionRows, weightsForLabels(d, labels)
+	if weights != nil {
+		total := floats.Sum(weights)
+		if total == 0 {
+			return nil
+		}
+		// Beyond their ESS, rows would be repeats or close relatives, which the classifier could overfit.
+		n = min(n, int(math.Round(total*total/floats.Dot(weights, weights))))
+	}
+	return subset.Random(d.N(), weights, n, seed)
+}
+
+// detectionFeatures returns a function that gives some columns of a row in the units of the file, without the noise of categories.
+func (e Evaluator) detectionFeatures(columns []ask.Cell) func(row []float64) []float64 {
+	scaling, indicators := e.Constants().Data, model.IndicatorColumns(e.Data)
+	return func(row []float64) []float64 {
+		row = slices.Clone(scaling.Raw(row))
+		for _, j := range indicators {
+			row[j] = math.Round(row[j])
+		}
+		out := make([]float64, len(columns))
+		for k, c := range columns {
+			out[k] = row[c.At]
+			if c.Values != nil {
+				out[k] = float64(floats.MaxIdx(row[c.At:][:c.Width]))
+			}
+		}
+		return out
+	}
+}
+
+// mostImportant names the few columns that help the classifier most, the best first.
+func mostImportant(columns []string, importance []float64) (names []string) {
+	const maxNames, minShareOfBest = 4, 0.25
+	var order []int
+	threshold := minShareOfBest * slices.Max(importance)
+	for k, v := range importance {
+		if v > threshold {
+			order = append(order, k)
+		}
+	}
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(importance[b], importance[a]) })
+	for _, k := range order[:min(len(order), maxNames)] {
+		names = append(names, columns[k])
+	}
+	return names
+}
+
+// sampleGroup returns the same number for those of n samples that depend on each other: their chain, or with few chains their period.
+func sampleGroup(i, n, chains int) int {
+	const minGroups = 6
+	switch {
+	case chains == 0:
+		return i
+	case chains < minGroups:
+		return i * minGroups / n
+	}
+	return i % chains
+}
+
+// weightsForLabels returns weights of the rows that give each class its share of the requested labels; nil if all are equal.
+func weightsForLabels(d *datasets.Dataset, labels []int32) []float64 {
+	if labels == nil || len(d.Labels) != d.N() {
+		return d.Weights
+	}
+	weights := slices.Clone(d.Weights)
+	if weights == nil {
+		weights = slices.Repeat([]float64{1}, d.N())
+	}
+	requested, present := map[int]float64{}, map[int]float64{}
+	for _, y := range labels {
+		requested[int(y)]++
+	}
+	for i, y := range d.Labels {
+		present[y] += weights[i]
+	}
+	for i, y := range d.Labels {
+		if weights[i] > 0 {
+			weights[i] *= requested[y] / present[y]
+		}
+	}
+	return weights
+}

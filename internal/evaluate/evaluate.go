@@ -1,0 +1,135 @@
+package evaluate
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// Evaluate samples the model and compares it with the test rows. If ctx is cancelled after something was measured, it returns the error
+// together with the metrics so far.
+func (e Evaluator) Evaluate(ctx context.Context, b *backend.Backend, l engine.Learner) (*Evaluation, error) {
+	var ev *Evaluation
+	err := e.recipe().borrowing(l, func() (err error) {
+		ev, err = e.evaluate(ctx, b, l)
+		return err
+	})
+	if changed := e.VerifyFiles(); changed != nil {
+		return nil, fmt.Errorf("evaluate: %w", changed)
+	}
+	return ev, err
+}
+
+func (e Evaluator) evaluate(ctx context.Context, b *backend.Backend, l engine.Learner) (*Evaluation, error) {
+	e, shortened, err := e.withinBudget(ctx, l.Step())
+	if err != nil {
+		return nil, err
+	}
+	cfg := e.Config
+	ev := &Evaluation{Name: cfg.Name, Step: l.Step(), Backend: b.Kind(), TestRows: e.Test.N(), Samples: cfg.Evaluate.Samples, Explorer: sampling.Explorer(cfg.Sampler)}
+	for _, note := range []string{e.RowsNote(), shortened} {
+		if note != "" {
+			ev.Notes = append(ev.Notes, note)
+		}
+	}
+	recipe := e.recipe()
+	recipe.describe(ev)
+	e.TrimMemory()
+	w, err := model.SnapshotOf(l)
+	if err != nil {
+		return nil, err
+	}
+	// If a metric fails, add a note and continue with the others.
+	optional := func(err error) {
+		if err != nil && ctx.Err() == nil {
+			ev.Notes = append(ev.Notes, err.Error())
+		}
+		e.TrimMemory()
+	}
+	optional(e.drawSamples(ctx, b, w, ev, l))
+	if e.Test.N() > 0 {
+		encoded := New(e.Encoded())
+		optional(encoded.likelihood(ctx, b, w, ev, l))
+		optional(encoded.evaluateFit(ctx, ev, l, e.Data))
+		optional(recipe.annotateLikelihood(ctx, b, w, ev))
+	}
+	if ctx.Err() != nil {
+		err := fmt.Errorf("evaluate: %w", ctx.Err())
+		if ev.samples == nil && ev.tempering == nil {
+			return nil, err
+		}
+		ev.Notes = append(ev.Notes, "interrupted: figures are missing or from few scans")
+		return ev, err
+	}
+	if e.Test.N() == 0 {
+		ev.Notes = append(ev.Notes, "no test rows to compare with")
+		if ev.tempering != nil && e.Missing != nil { // all other metrics of the density need rows
+			ev.Evidence = ev.tempering.Final().LogZ
+		}
+		return ev, nil
+	}
+	if ev.samples != nil && ev.SamplesDoubt == "" {
+		optional(e.measureMMD(ev))
+		optional(recipe.distances(ev))
+		optional(e.classify(ev))
+		e.detect(ev)
+	}
+	optional(e.evaluateBuffer(ev, l))
+	ev.summariseFit()
+	ev.Advice = e.advise(ev)
+	return ev, nil
+}
+
+// drawSamples draws the samples of an evaluation, and records the statistics.
+func (e Evaluator) drawSamples(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner) error {
+	settings := e.Config.Evaluate
+	o := e.recipe().drawOptions(e.DefaultDraw(settings.Samples))
+	if burn, separate := e.ChainScans(w.Step); separate {
+		o.Burn = burn
+		ev.Explorer += fmt.Sprintf(", short-run: %d steps of a new chain for each sample", burn*e.Config.Sampler.Steps)
+	}
+	if e.Config.Tempering.Rungs > 1 {
+		o.Scans = max(settings.Measure, (settings.Samples+e.Config.Tempering.Chains-1)/e.Config.Tempering.Chains*o.Gap)
+		o.Scans, o.Stop = e.untilReliable(o.Scans)
+		if e.Data.Dim <= maxQuadratureDim || settings.Measure == 0 || !e.Config.Sampler.Adjusted() || e.Config.Tempering.Path == "power" {
+			o.Stop.LogZ.Restarts = 0 // no likelihood is needed, so it is enough that the ladders agree
+		}
+	}
+	draw := func() (*model.Samples, error) { return e.Sample(ctx, b, w, o) }
+	if e.PastModels() != nil {
+		switch {
+		case e.Lengths().MeasureGiven:
+			o.Scans, o.Stop = e.untilReliable(max(1, settings.Measure))
+		case e.Config.Tempering.Path != tempering.PathTrajectory: // requested where temperatures fail
+			o.Scans, o.Stop = 0, sampling.Until{}
+		}
+		draw = func() (*model.Samples, error) { return e.SampleAlong(ctx, b, l, e.PastModels(), o) }
+	}
+	s, err := draw()
+	if s == nil {
+		return err
+	}
+	ev.ExplorerAccept = s.Accept
+	if s.Tempering != nil {
+		last := s.Tempering.Final()
+		ev.setVerdict(last)
+		ev.SwapAccept = last.SwapAccept()
+		ev.Temperatures = last.Temperatures
+		if e.Config.Sampler.Adjusted() || last.Path == tempering.PathTrajectory {
+			ev.tempering = s.Tempering
+		}
+	}
+	if s.Round != nil {
+		ev.SamplesVerdict, ev.SamplesDoubt = s.Round.Verdict(), s.Round.SamplesDoubt()
+		ev.SamplesStatus, ev.samplesConclusion = s.Round.Status(), s.Round.Conclusion()
+	}
+	if err == nil {
+		ev.samples = s
+	}
+	return err
+}

@@ -1,0 +1,207 @@
+package evaluate
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math"
+
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// Monitor regularly compares a model in training with the test rows. It has its own random streams, so that it does not change the results
+// of the training.
+type Monitor struct {
+	sampler *engine.Sampler
+	draws   *mixtureDraws
+	// encoded keeps source.Encoded() for the generalisation gap: the noise of its rows takes longer to draw than their energies to compute.
+	source, encoded *model.Model
+	warned      bool // a warning about overfitting was given
+}
+
+// Close releases the compiled programs.
+func (m *Monitor) Close() {
+	if m.sampler != nil {
+		m.sampler.Close()
+	}
+	if m.draws != nil {
+		m.draws.programs.Close()
+	}
+}
+
+// Measure computes the metrics of held-out rows that are due at the learner's step.
+func (m *Monitor) Measure(ctx context.Context, of *model.Model, b *backend.Backend, l engine.Learner) (out runlog.Judgement, err error) {
+	due := progress.DueAt(of.Config, l.Step(), of.Steps)
+	if due.Likelihood {
+		if out.Values, err = m.likelihood(ctx, New(of).onValidationRows(), b, l); err != nil {
+			err = fmt.Errorf("no likelihood of them: %w", err)
+		}
+	}
+	if due.Gap {
+		if m.source != of {
+			m.source, m.encoded = of, of.Encoded()
+		}
+		m.generalisation(New(m.encoded), of.Data.N(), l, &out)
+	}
+	return out, err
+}
+
+// Keys of the likelihood of held-out rows in the records of a training, as their mean −log p in nats. Likelihoods that [Evaluation.Quoted]
+// would not return have a different key, so that curves, headlines and early stopping ignore them.
+const (
+	NLLKey        = "test_nll"
+	NLLInDoubtKey = "test_nll_in_doubt"
+	// GainKey is the key for how much better a network explains held-out rows than the mixture alone, in nats per row, with its standard error.
+	GainKey       = "gain"
+	GainStdErrKey = "gain_std_err"
+)
+
+// Keys of log Z in the records of a training.
+const (
+	logZKey         = "log_z"
+	logZStdErrKey   = "log_z_std_err"
+	logZRestartsKey = "log_z_restarts" // with few restarts, modes may be missing, and the likelihood is too good
+)
+
+// likelihood returns the likelihood of the test rows of an encoded model, with its log Z. A model without a density has neither.
+func (m *Monitor) likelihood(ctx context.Context, e Evaluator, b *backend.Backend, l engine.Learner) ([]runlog.Value, error) {
+	if e.Test.N() == 0 || e.recipe().whyNoLikelihood() != "" {
+		return nil, nil
+	}
+	if err := e.checkBox(); err != nil {
+		return nil, err
+	}
+	w, err := model.SnapshotOf(l)
+	if err != nil {
+		return nil, err
+	}
+	return e.recipe().monitor(ctx, m, b, w, l)
+}
+
+// nllValues returns the NLL of an evaluation for a record.
+func (e Evaluator) nllValues(ev *Evaluation) []runlog.Value {
+	if ev.Quoted() == nil {
+		return []runlog.Value{{Key: NLLInDoubtKey, Number: *ev.NLL}}
+	}
+	return []runlog.Value{{Key: NLLKey, Number: *ev.NLL}}
+}
+
+// directOrByLadder measures log Z by quadrature or by enumeration if that is quick, and otherwise with new chains on the training's ladder.
+func (m *Monitor) directOrByLadder(ctx context.Context, e Evaluator, b *backend.Backend, w model.Snapshot, l engine.Learner) ([]runlog.Value, error) {
+	ev := &Evaluation{}
+	switch err := e.recipe().directLikelihood(ctx, b, w, ev, l, maxMonitoredStates); {
+	case errors.Is(err, diagnostics.ErrNotIntegrable): // this can happen temporarily for a network without a base
+		return nil, nil
+	case err != nil:
+		return nil, err
+	case ev.NLL != nil:
+		return append(e.nllValues(ev), runlog.Value{Key: logZKey, Number: *ev.LogZ}), nil
+	}
+	round, err := m.measureLadder(ctx, e, b, w)
+	if err != nil {
+		return nil, err
+	}
+	nll, _, err := e.nllWith(round.LogZ.Bridge, l)
+	if err != nil {
+		return nil, err
+	}
+	ev.NLL, ev.NLLDoubt = &nll, round.LogZDoubt()
+	out := append(e.nllValues(ev), runlog.Value{Key: logZKey, Number: round.LogZ.Bridge}, runlog.Value{Key: logZRestartsKey, Number: float64(round.Restarts)})
+	if stdErr := round.LogZ.BridgeErr; !math.IsNaN(stdErr) {
+		out = append(out, runlog.Value{Key: logZStdErrKey, Number: stdErr})
+	}
+	return out, nil
+}
+
+// measureLadder adapts new chains to the weights, and returns a round with a log Z. It reuses the sampler of earlier calls.
+func (m *Monitor) measureLadder(ctx context.Context, e Evaluator, b *backend.Backend, w model.Snapshot) (*tempering.Round, error) {
+	cfg, err := e.LogZConfig(w, rng.Uint64(e.Config.Seed, rng.Evaluate, 0, 3, 0))
+	if err != nil {
+		return nil, err
+	}
+	if m.sampler == nil {
+		if m.sampler, err = engine.NewSampler(b, cfg); err != nil {
+			return nil, err
+		}
+	}
+	m.sampler.AtStep(w.Step)
+	if err := m.sampler.StartFrom(w.Theta, cfg.Start); err != nil {
+		return nil, err
+	}
+	if _, err := m.sampler.Round(ctx, engine.RoundOptions{Scans: e.Config.Evaluate.Scans, Adapt: true}); err != nil {
+		return nil, err
+	}
+	scans, stop := e.untilReliable(max(1, e.Config.Evaluate.Measure))
+	round, err := m.sampler.Round(ctx, engine.RoundOptions{Scans: scans, Each: func(at engine.Standing) error {
+		return sampling.EndByRules(ctx, stop, at, &sampling.Tempering{})
+	}})
+	if err := cmp.Or(err, ctx.Err()); err != nil {
+		return nil, err
+	}
+	if round.LogZ == nil {
+		return nil, fmt.Errorf("the ladder gave no log Z: %s", round.LogZFault)
+	}
+	return round, nil
+}
+
+// maxMonitoredStates is the largest number of states that are enumerated during the training; with more, a ladder is faster.
+const maxMonitoredStates = 1 << 16
+
+// generalisation records how much less likely test rows are than training rows, and warns of overfitting. It evaluates the energies of 2000
+// rows, and does not change the results of the training. e may have a selection of the training rows; rows is the number of all.
+func (m *Monitor) generalisation(e Evaluator, rows int, l engine.Learner, out *runlog.Judgement) {
+	if e.Test.N() < 2 || e.recipe().whyNoLikelihood() != "" {
+		return
+	}
+	test, err := e.rowEnergies(l, e.Test, 1000)
+	if err != nil {
+		return // the end of the training reports it
+	}
+	g, _, err := e.generalise(l, test)
+	if err != nil {
+		return
+	}
+	out.Values = append(out.Values, runlog.Value{Key: "generalisation_gap", Number: g.gap})
+	if !g.overfitted(e.Data.Dim) || m.warned || e.recipe().expectsGap() {
+		return
+	}
+	m.warned = true
+	out.Notes = append(out.Notes, fmt.Sprintf("overfitting: held-out rows are %.2f ± %.2f nats less likely than training rows; use more rows than %d, fewer steps, or %s",
+		g.gap, g.stdErr, rows, regularising(e.Config)))
+}
+
+// CheckPatience returns an error if train.patience waits for a likelihood that cannot be computed.
+func (e Evaluator) CheckPatience() error {
+	n := e.Config.Train.Patience
+	switch {
+	case n == 0 || e.Missing != nil: // reported elsewhere
+		return nil
+	case e.validationRows().N() == 0:
+		return fmt.Errorf("train.patience: %d, but no rows are held out for validation, use data.test_fraction or data.validation_fraction above 0", n)
+	case e.recipe().whyNoLikelihood() != "":
+		return fmt.Errorf("train.patience: %d, but what loss.kind: %s teaches has no likelihood, want 0", n, e.Config.Loss.Kind)
+	}
+	return nil
+}
+
+// onValidationRows returns the evaluator of the encoded model whose test rows are the validation rows.
+func (e Evaluator) onValidationRows() Evaluator {
+	out := *e.Model
+	out.Test = e.validationRows()
+	return New(out.Encoded())
+}
+
+// validationRows returns the rows that early stopping uses: those of data.validation_fraction, or else the test rows.
+func (e Evaluator) validationRows() *datasets.Dataset {
+	return cmp.Or(e.Data.Validation, e.Test)
+}

@@ -1,0 +1,61 @@
+package evaluate
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+)
+
+// noiseRecipe evaluates an energy of noise levels. Its likelihoods are those of rows with the noise of the target rung.
+type noiseRecipe struct{ plainRecipe }
+
+func (e noiseRecipe) cost() chainCost {
+	c := e.plainRecipe.cost()
+	c.swapGradients = 1 // a swap evaluates its candidate
+	return c
+}
+
+// fitBaselines gives the baselines the noise of the target rung, and adds a mixture along the axes of the covariance if there is one.
+func (e noiseRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, test []float64, steps int) (out []baseline.Estimate, err error) {
+	train, o := e.baselineRows(clean, steps)
+	o.Noise = e.Noisy().SigmaMin
+	if axes := e.Covariance(); axes != nil {
+		estimate := baseline.New(axes.Project(train), axes.Project(test), e.Data.Dim, o).DiagonalMixture()
+		estimate.Setting += " along the model's axes"
+		out = append(out, estimate)
+	}
+	standard, err := e.standardBaselines(ctx, train, test, o, true)
+	return append(out, standard...), err
+}
+
+func (e noiseRecipe) annotateLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation) error {
+	ev.NLLNoise = e.Noisy().SigmaMin
+	return e.dequantisedBits(ctx, b, w.Theta, ev)
+}
+
+// drawOptions thins the samples: each of the few ladders gives many, and correlated samples inflate every distance from the data.
+func (e noiseRecipe) drawOptions(o model.DrawOptions) model.DrawOptions { return model.Thinned(o) }
+
+// detectionInput compares noisy states with noisy rows: denoised samples are smoother than data even under the true distribution.
+func (e noiseRecipe) detectionInput(s *model.Samples) detectionInput {
+	in := e.plainRecipe.detectionInput(s)
+	if noisy := model.NoisyStates(s); noisy != nil {
+		in.states, in.noise = noisy, e.Noisy().SigmaMin
+	}
+	return in
+}
+
+func (e noiseRecipe) againstOverfitting(*Evaluation) string { return regularising(e.Config) }
+
+func (e noiseRecipe) betterSamples(ev *Evaluation) string {
+	if ev.Detection == nil || *ev.Detection > easyAUROC {
+		return e.plainRecipe.betterSamples(ev)
+	}
+	// The noisy states are right.
+	return fmt.Sprintf("noise of %.3g hides the detail: remove extreme values from the data, or try a smaller tempering.sigma_min than %g",
+		e.Noisy().SigmaMin, e.Config.Tempering.SigmaMin)
+}

@@ -1,0 +1,81 @@
+package evaluate
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"slices"
+
+	"gonum.org/v1/gonum/stat"
+
+	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
+	"github.com/kelvin-ebm/kelvin/internal/fit/decoder"
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+)
+
+// dequantisedBits records the bits per dimension of all test images with uniform noise of one step and no other (Theis et al. 2016), for a model
+// on the path noise with a log Z. It records nothing unless the numbers of the file are whole.
+func (e noiseRecipe) dequantisedBits(ctx context.Context, b *backend.Backend, theta []float32, ev *Evaluation) error {
+	if e.PixelRange() == nil || ev.LogZ == nil {
+		return nil
+	}
+	const noiseStream = 2 // after those of the training and the test rows
+	network, dim := e.Noisy(), e.Data.Dim
+	steps := e.Constants().Data.Scale
+	bound := decoder.Bound{Network: network, Floor: e.decoderFloor()}
+	stream := rng.New(e.Config.Seed, rng.DataNoise, math.MaxUint32, noiseStream)
+	var compiled [2]engine.Programs
+	defer compiled[0].Close()
+	defer compiled[1].Close()
+
+	var energies, bounds []float64
+	block := max(1, subset.MaxBlock/(2*dim))
+	for from := 0; from < e.Test.N(); from += block {
+		rows := slices.Clone(e.Test.Block(from, min(from+block, e.Test.N())))
+		if e.Config.Data.Dequantise != "uniform" {
+			if slices.ContainsFunc(e.Test.Raw(rows), isFraction) {
+				return nil
+			}
+			for i := range rows {
+				rows[i] += (stream.Float64() - 0.5) * steps[i%dim]
+			}
+		}
+		pixels.Repair(e.PixelRange(), rows)
+		some, _, err := engine.AtPointsAgain(ctx, b, &compiled[0], network, theta, rows, false)
+		energies = append(energies, some...)
+		if err == nil && e.Covariance() != nil {
+			var pairs []float64
+			for row := range slices.Chunk(rows, dim) {
+				pairs = append(append(pairs, row...), stream.Normals(dim)...)
+			}
+			some, _, err = engine.AtPointsAgain(ctx, b, &compiled[1], bound, theta, pairs, false)
+			bounds = append(bounds, some...)
+		}
+		if err != nil {
+			return fmt.Errorf("bits per dimension: %w", err)
+		}
+	}
+	bits := func(energies []float64) *float64 {
+		mean := e.bitsPer(stat.Mean(energies, nil) + *ev.LogZ)
+		if math.IsNaN(mean) || math.IsInf(mean, 0) { // also without energies
+			return nil
+		}
+		return &mean
+	}
+	ev.DequantisedBits, ev.DequantisedBitsBound = bits(energies), bits(bounds)
+	return nil
+}
+
+// decoderFloor is the variance of the uniform noise if the training has not seen it, in the units of the states.
+func (e noiseRecipe) decoderFloor() float64 {
+	if e.Config.Data.Dequantise == "uniform" {
+		return 0
+	}
+	return math.Pow(slices.Max(e.Constants().Data.Scale), 2) / 12
+}
+
+// isFraction reports whether a number is farther from a whole one than scaling it and back explains.
+func isFraction(v float64) bool { return math.Abs(v-math.Round(v)) > 1e-6 }

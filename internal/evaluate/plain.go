@@ -1,0 +1,200 @@
+package evaluate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
+	"github.com/kelvin-ebm/kelvin/internal/fit/detection"
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+)
+
+// plainRecipe evaluates an energy of real numbers. The other recipes embed it.
+type plainRecipe struct{ Evaluator }
+
+func (e plainRecipe) describe(*Evaluation) {}
+
+func (e plainRecipe) borrowing(_ engine.Learner, evaluate func() error) error { return evaluate() }
+
+func (e plainRecipe) cost() chainCost {
+	chains := e.Config.Tempering.Chains
+	return chainCost{sampleChains: chains, logZLadders: chains, quadrature: e.Data.Dim <= maxQuadratureDim}
+}
+
+func (e plainRecipe) whyNoLikelihood() string {
+	if e.NoLaw {
+		return "loss.kind: " + e.Config.Loss.Kind + " teaches an energy that is no log density"
+	}
+	return ""
+}
+
+// maxQuadratureDim is the largest dimension in which log Z is computed on a grid.
+const maxQuadratureDim = 2
+
+func (e plainRecipe) directLikelihood(_ context.Context, _ *backend.Backend, _ model.Snapshot, ev *Evaluation, l engine.Learner, _ float64) error {
+	if e.Data.Dim > maxQuadratureDim {
+		return nil
+	}
+	nll, err := e.quadrature(ev, l)
+	if err == nil {
+		e.setNLL(ev, "quadrature", nll.NLL, nll.LogZ, nll.StdErr)
+	}
+	return err
+}
+
+// quadrature integrates the density in one or two dimensions. If it restricts the density to a box, it records that in ev.
+func (e plainRecipe) quadrature(ev *Evaluation, l engine.Learner) (nll diagnostics.NLL, err error) {
+	dim, energies, test := e.Data.Dim, model.LearnerEnergies(l), subset.All(e.Test)
+	integrate := diagnostics.NLL2D
+	if dim == 1 {
+		integrate = diagnostics.NLL1D
+	}
+	const batch = 4096 // learners accept any number of points, so small batches avoid padding
+	within := func(lo, hi float64) (diagnostics.NLL, error) {
+		ev.NLLBox = &[2]float64{lo, hi}
+		return integrate(energies, test, diagnostics.Quadrature{Batch: batch, Fixed: true, Lo: slices.Repeat([]float64{lo}, dim), Hi: slices.Repeat([]float64{hi}, dim)})
+	}
+	if walls, walled := e.Config.Sampler.Bounds(); walled {
+		nll, err = within(walls.Lo, walls.Hi)
+	} else {
+		nll, err = integrate(energies, test, diagnostics.Quadrature{Batch: batch})
+	}
+	if !errors.Is(err, diagnostics.ErrNotIntegrable) {
+		return nll, err
+	}
+	// A network without a base may be unbounded below. Then restrict the distribution to a large square, with a note.
+	ev.NLLNote = err.Error()
+	lo, hi := subset.Range(subset.All(e.Data))
+	mid, half := (lo+hi)/2, 5*(hi-lo)/2
+	return within(mid-half, mid+half)
+}
+
+func (e plainRecipe) adaptLogZLadder(*engine.SamplerConfig, *sampling.TemperOptions, []float32) error {
+	return nil
+}
+
+func (e plainRecipe) hasBetterLadder() bool { return false }
+
+func (e plainRecipe) monitor(ctx context.Context, m *Monitor, b *backend.Backend, w model.Snapshot, l engine.Learner) ([]runlog.Value, error) {
+	return m.directOrByLadder(ctx, e.Evaluator, b, w, l)
+}
+
+func (e plainRecipe) networkEnergies(_ *datasets.Dataset, energy weighted) weighted { return energy }
+
+func (e plainRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, test []float64, steps int) ([]baseline.Estimate, error) {
+	train, o := e.baselineRows(clean, steps)
+	return e.standardBaselines(ctx, train, test, o, true)
+}
+
+func (e plainRecipe) builtInBaseline() (baseline.Estimate, func([]float64) float64) {
+	return baseline.Estimate{}, nil
+}
+
+func (e plainRecipe) annotateLikelihood(context.Context, *backend.Backend, model.Snapshot, *Evaluation) error {
+	return nil
+}
+
+func (e plainRecipe) cells() int {
+	return e.Data.Dim - len(model.IndicatorColumns(e.Data)) + len(e.Data.Categories) // a category is one cell of the file
+}
+
+func (e plainRecipe) drawOptions(o model.DrawOptions) model.DrawOptions { return o }
+
+func (e plainRecipe) distances(ev *Evaluation) error {
+	samples := backend.To64(ev.samples.X)
+	w, err := diagnostics.SlicedWassersteinFrom(samples, subset.Reader(e.Test, e.Config.Seed), diagnostics.SlicedOptions{Seed: e.Config.Seed, Projections: e.Config.Evaluate.Projections})
+	if err != nil {
+		return err
+	}
+	ev.SlicedW1, ev.SlicedW2 = &w.W1, &w.W2
+	ev.Outside = new(shareOutside(samples, e.Data, e.learntNoise()))
+	distribution := e.Test.Law
+	if distribution == nil || len(distribution.Modes) == 0 {
+		return nil
+	}
+	c, err := diagnostics.Coverage(samples, distribution.Modes, distribution.ModeWeights, distribution.ModeRadius)
+	if err != nil {
+		return err
+	}
+	ev.Modes, ev.ModesHit, ev.ModeTV, ev.InsideAny = &c.Modes, &c.Hit, &c.TV, &c.Inside
+	return nil
+}
+
+// learntNoise is the standard deviation of the noise that the loss adds to the rows, so that the model learns it too.
+func (e Evaluator) learntNoise() float64 {
+	l := e.Config.Loss
+	return math.Hypot(l.DataNoise, max(l.Sigma.Start, l.Sigma.End, valueOrZero(l.SigmaMin)))
+}
+
+// shareOutside returns the share of samples that are far outside of the range of the data, which have noise of a given standard deviation. The
+// distance from the range is measured in each coordinate in units of its width, which includes three deviations of the noise on each side.
+// Coordinates count if it exceeds 1, and a sample is far if their squares add up to a tenth of the dimension: a single odd pixel does not.
+func shareOutside(samples []float64, data *datasets.Dataset, noise float64) float64 {
+	dim, read := data.Dim, subset.Augmented(data)
+	lo, hi, row := slices.Clone(data.Row(0)), slices.Clone(data.Row(0)), make([]float64, dim)
+	for _, i := range subset.Stratified(data) {
+		read(row, i)
+		for j, v := range row {
+			lo[j], hi[j] = min(lo[j], v), max(hi[j], v)
+		}
+	}
+	widest := 0.0
+	for j := range lo {
+		lo[j], hi[j] = lo[j]-3*noise, hi[j]+3*noise
+		widest = max(widest, hi[j]-lo[j])
+	}
+	far := 0
+	for sample := range slices.Chunk(samples, dim) {
+		squares := 0.0
+		for j, v := range sample {
+			if beyond := max(lo[j]-v, v-hi[j]) / max(hi[j]-lo[j], 0.1*widest); beyond > 1 {
+				squares += beyond * beyond
+			}
+		}
+		if squares > float64(dim)/10 {
+			far++
+		}
+	}
+	return float64(far) / float64(len(samples)/dim)
+}
+
+func (e plainRecipe) detectionInput(s *model.Samples) detectionInput {
+	in := detectionInput{states: s.X}
+	for _, j := range subset.Random(e.Data.Dim, nil, maxDetectionColumns, e.Config.Seed) {
+		in.columns = append(in.columns, ask.Cell{At: j, Width: 1})
+	}
+	in.bins = func(rows []float64, noise float64) detection.Bins {
+		step := 0.0
+		if e.HasImages() && noise == 0 {
+			lo, hi := subset.Range(rows)
+			step = (hi - lo) / (detectionShades - 1)
+		}
+		return detection.NewBins(rows, len(in.columns), step)
+	}
+	return in
+}
+
+func (e plainRecipe) expectsGap() bool { return false }
+
+// againstOverfitting recommends noise for the training rows: half of the kernel width of a kernel density estimate. With the full width, a
+// model that memorises the rows would be this estimate.
+func (e plainRecipe) againstOverfitting(ev *Evaluation) string {
+	now := e.Config.Loss.DataNoise
+	if ev.noise > now {
+		return fmt.Sprintf("loss.data_noise of %.2g", ev.noise)
+	}
+	return fmt.Sprintf("loss.data_noise above %.2g", now)
+}
+
+func (e plainRecipe) betterSamples(*Evaluation) string { return "try " + e.moreLearning() }

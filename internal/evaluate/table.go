@@ -1,0 +1,166 @@
+package evaluate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
+	"github.com/kelvin-ebm/kelvin/internal/fit/detection"
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+)
+
+// tableRecipe evaluates a network that corrects a Gaussian mixture.
+type tableRecipe struct{ plainRecipe }
+
+func (e tableRecipe) describe(ev *Evaluation) {
+	q := e.Mixture
+	k := len(q.Weights) - min(1, valueOrZero(e.Config.Model.Components)) // without the component for gross outliers
+	ev.Base = fmt.Sprintf("a mixture of %d normal distributions", k)
+	if k == 1 {
+		ev.Base = "a normal distribution"
+	}
+	if q.Discrete != nil {
+		ev.Base += " with a tree of the discrete columns"
+	}
+	if t := e.Transform(); t != nil {
+		for _, n := range t.Numbers {
+			ev.Transforms = append(ev.Transforms, string(n.Kind))
+		}
+	}
+}
+
+func (e tableRecipe) cost() chainCost {
+	c := e.plainRecipe.cost()
+	c.quadrature = e.integrable()
+	return c
+}
+
+// integrable reports whether log Z can be computed on a grid: in one or two dimensions, unless the density has discrete columns or peaks
+// that are much narrower than the data.
+func (e tableRecipe) integrable() bool {
+	if e.Data.Dim > maxQuadratureDim || e.Mixture.Discrete != nil {
+		return false
+	}
+	const finest = 0.02 // in standard deviations of a column
+	whole, narrowest := e.Mixture.Moments().Std, math.Inf(1)
+	for _, factor := range e.Mixture.Factors {
+		for j, s := range whole {
+			at := j
+			if len(factor) > len(whole) {
+				at = j*len(whole) + j
+			}
+			narrowest = min(narrowest, factor[at]/s)
+		}
+	}
+	return narrowest > finest
+}
+
+func (e tableRecipe) directLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner, _ float64) error {
+	return errors.Join(e.quadratureLikelihood(ev, l), e.importanceLikelihood(ctx, b, w, ev, l))
+}
+
+// quadratureLikelihood sets the NLL if the density of the states can be integrated on a grid.
+func (e tableRecipe) quadratureLikelihood(ev *Evaluation, l engine.Learner) error {
+	if !e.integrable() {
+		return nil
+	}
+	nll, err := e.quadrature(ev, l)
+	if err == nil && e.Transform() != nil { // with the Jacobian
+		nll.NLL, nll.StdErr, err = e.nllWith(nll.LogZ, l)
+	}
+	if err == nil {
+		e.setNLL(ev, "quadrature", nll.NLL, nll.LogZ, nll.StdErr)
+	}
+	return err
+}
+
+// monitor uses importance sampling from the mixture. Chains would miss the same wells as in the training.
+func (e tableRecipe) monitor(ctx context.Context, m *Monitor, b *backend.Backend, w model.Snapshot, _ engine.Learner) ([]runlog.Value, error) {
+	if m.draws == nil {
+		m.draws = e.drawsOfMixture(drawsInTraining)
+	}
+	g, err := m.draws.gain(ctx, e.Model, b, w.Theta)
+	if err != nil {
+		return nil, err
+	}
+	out := e.nllValues(&Evaluation{NLL: new(e.nllOfMixture() - g.gain), NLLDoubt: g.doubt})
+	if g.doubt == "" && !math.IsNaN(g.gainErr) {
+		out = append(out, runlog.Value{Key: GainKey, Number: g.gain}, runlog.Value{Key: GainStdErrKey, Number: g.gainErr})
+	}
+	return append(out, runlog.Value{Key: logZKey, Number: g.logZ}, runlog.Value{Key: logZStdErrKey, Number: g.logZErr}), nil
+}
+
+func (e tableRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, test []float64, steps int) ([]baseline.Estimate, error) {
+	if e.Mixture.Discrete != nil { // normal distributions cannot compete for indicators
+		return nil, nil
+	}
+	rows, remark := clean, ""
+	if e.Transform() != nil { // the test rows are states too
+		rows, remark = e.Data, ", on the transformed columns"
+	}
+	train, o := e.baselineRows(rows, steps)
+	out, err := e.standardBaselines(ctx, train, test, o, false)
+	for i := range out {
+		out[i].Setting += remark
+	}
+	return out, err
+}
+
+func (e tableRecipe) builtInBaseline() (baseline.Estimate, func([]float64) float64) {
+	return baseline.Estimate{Name: baseline.MixtureName, Setting: "the model without its network"}, e.Mixture.LogProb
+}
+
+func (e tableRecipe) annotateLikelihood(_ context.Context, _ *backend.Backend, _ model.Snapshot, ev *Evaluation) error {
+	if slices.ContainsFunc(e.Test.Gaps, func(missing []bool) bool { return missing != nil }) {
+		ev.Notes = append(ev.Notes, "test rows have missing values: the likelihood is that of their known cells; in pictures and distances the others are drawn from the mixture")
+	}
+	return nil
+}
+
+func (e tableRecipe) cells() int {
+	if t := e.Transform(); t != nil {
+		return len(t.Numbers) + len(t.Categories)
+	}
+	return e.plainRecipe.cells()
+}
+
+// detectionInput makes the indicators of a category one column. The test rows of a small table are too few to learn its relations from,
+// so training rows help.
+func (e tableRecipe) detectionInput(s *model.Samples) detectionInput {
+	if e.Transform() == nil {
+		return e.plainRecipe.detectionInput(s)
+	}
+	in := detectionInput{states: s.X, withTrainingRows: true}
+	cells := (&ask.Model{Data: e.Data}).Cells()
+	var isCategory []bool
+	for _, j := range subset.Random(len(cells), nil, maxDetectionColumns, e.Config.Seed) {
+		in.columns = append(in.columns, cells[j])
+		in.names = append(in.names, cells[j].Name)
+		isCategory = append(isCategory, cells[j].Values != nil)
+	}
+	in.bins = func(rows []float64, _ float64) detection.Bins { return detection.NewTableBins(rows, isCategory) }
+	return in
+}
+
+func (e tableRecipe) againstOverfitting(ev *Evaluation) string {
+	if e.Transform() == nil {
+		return e.plainRecipe.againstOverfitting(ev)
+	}
+	return regularising(e.Config) // transformed columns take no noise
+}
+
+func (e tableRecipe) betterSamples(*Evaluation) string {
+	if limit := valueOrZero(e.Config.Model.Components); limit > 0 && len(e.Mixture.Weights) > limit {
+		return fmt.Sprintf("try more model.components than %d, or fewer columns", limit)
+	}
+	return "try more rows, or leave out columns that others determine (data.leave_out)"
+}

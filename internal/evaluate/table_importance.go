@@ -1,0 +1,129 @@
+package evaluate
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// mixtureDraws has states of a mixture for measuring log Z. They are the same for all measurements in a training, so that these can be compared.
+type mixtureDraws struct {
+	x        []float64        // [n·dim]
+	programs *engine.Programs // of the network; the owner of the draws closes them
+}
+
+// Numbers of draws for log Z.
+const drawsInTraining, drawsAtEnd = 40_000, 200_000
+
+// byImportance is the [Evaluation.NLLKind] of a log Z from draws of the mixture.
+const byImportance = "importance"
+
+// drawsOfMixture returns n draws, or fewer if they are long.
+func (e Evaluator) drawsOfMixture(n int) *mixtureDraws {
+	dim, stream := e.Data.Dim, rng.New(e.Config.Seed, rng.Evaluate, uint64(n), 4)
+	d := &mixtureDraws{x: make([]float64, min(n, max(10_000, subset.MaxBlock/dim))*dim), programs: &engine.Programs{}}
+	for row := range slices.Chunk(d.x, dim) {
+		e.Mixture.Draw(stream.Float64, stream.Normal, row)
+	}
+	return d
+}
+
+// networkGain compares a network f with the mixture q to which it is added, in nats.
+type networkGain struct {
+	logZ, logZErr float64 // log E[exp(−f)] under q, with its standard error
+	gain, gainErr float64 // mean of log p − log q over the test rows, with its standard error over these
+	doubt         string  // why log Z is not reliable; "" if it is
+}
+
+// maxDrawShare is the largest share of Z that one more draw may have, at the lowest f that is known or possible. A well that n draws miss
+// has a probability of about 1/n under q, so this is the share of the mass that can hide in it.
+const maxDrawShare = 0.05
+
+// gain measures the network with the weights theta. m must have states as its rows, see [model.Model.Encoded].
+func (d *mixtureDraws) gain(ctx context.Context, m *model.Model, b *backend.Backend, theta []float32) (g networkGain, err error) {
+	network := func(x []float64) (f []float64) {
+		if err == nil && len(x) > 0 {
+			f, _, err = engine.AtPointsAgain(ctx, b, d.programs, m.Network.(models.Energy), theta, x, false)
+		}
+		return f
+	}
+	drawn, test, lowest := network(d.x), network(subset.All(m.Test)), math.Inf(1)
+	bound := valueOrZero(m.Config.Model.Bound)
+	if bound > 0 {
+		lowest = -bound
+	} else if rows := network(subset.Evenly(m.Data, model.MaxEncodedRows)); len(rows) > 0 { // a network digs its wells where rows are
+		lowest = slices.Min(rows)
+	}
+	if err != nil {
+		return g, err
+	}
+	top := -slices.Min(drawn)
+	logs, weights := make([]float64, len(drawn)), make([]float64, len(drawn))
+	for i, f := range drawn {
+		logs[i], weights[i] = -f, math.Exp(-f-top)
+	}
+	mean, stdErr := sampling.MeanAndError(weights)
+	g.logZ, g.logZErr = top+math.Log(mean), stdErr/mean
+	mean, g.gainErr = sampling.MeanAndError(test)
+	if g.gain = -mean - g.logZ; math.IsNaN(g.gain) || math.IsInf(g.gain, 0) {
+		return g, fmt.Errorf("log Z is %v, and the mean of the network over the test rows %v: no likelihood", g.logZ, mean)
+	}
+	depth := max(-lowest, top) - g.logZ
+	switch {
+	case math.Exp(depth) > maxDrawShare*float64(len(drawn)):
+		g.doubt = fmt.Sprintf("the network may have wells of %.3g nats, whose mass %d draws of the mixture cannot measure: use model.bound: 5, or a larger loss.energy_penalty", depth, len(drawn))
+	case !(g.logZErr < 0.05) || bound == 0 && g.logZErr >= 1e-3 && !(diagnostics.ParetoK(logs) <= 0.7): // bounded weights have no tail
+		g.doubt = "the model is far from its mixture"
+	}
+	return g, nil
+}
+
+// importanceLikelihood adds the likelihood under the mixture alone to an evaluation, and that of the model if it has none yet and draws of the
+// mixture give a reliable log Z.
+func (e tableRecipe) importanceLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner) error {
+	if ev.BaseNLL = new(e.nllOfMixture()); ev.NLL != nil {
+		return nil
+	}
+	draws := e.drawsOfMixture(drawsAtEnd)
+	defer draws.programs.Close()
+	g, err := draws.gain(ctx, e.Model, b, w.Theta)
+	if err != nil || g.doubt != "" {
+		return err
+	}
+	nll, stdErr, err := e.nllWith(g.logZ, l)
+	if err == nil {
+		e.setNLL(ev, byImportance, nll, g.logZ, math.Hypot(stdErr, g.logZErr))
+	}
+	return err
+}
+
+// nllOfMixture returns the mean −log q over the test rows, in nats.
+func (e tableRecipe) nllOfMixture() float64 {
+	row, sum := make([]float64, e.Test.Dim), 0.0
+	for i := range e.Test.N() {
+		e.Test.ReadRow(row, i)
+		sum -= e.Mixture.LogProb(row) + e.LogDet(e.Test, i)
+	}
+	return sum / float64(e.Test.N())
+}
+
+// networkEnergies returns the network's part of the energies from [Evaluator.rowEnergies].
+func (e tableRecipe) networkEnergies(d *datasets.Dataset, energy weighted) weighted {
+	out, row := weighted{values: slices.Clone(energy.values), weights: energy.weights}, make([]float64, d.Dim)
+	for i := range out.values {
+		d.ReadRow(row, i*d.N()/len(out.values))
+		out.values[i] += e.Mixture.LogProb(row) + e.LogDet(d, i*d.N()/len(out.values))
+	}
+	return out
+}

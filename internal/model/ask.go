@@ -1,0 +1,71 @@
+package model
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strconv"
+
+	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+)
+
+// Ask returns the learner's model for imputation, conditioning and products; name is what messages call it. The error says why it has
+// no density.
+func (m *Model) Ask(name string, l engine.Learner) (*ask.Model, error) {
+	w, err := SnapshotOf(l)
+	if err != nil {
+		return nil, err
+	}
+	ladder, err := m.ladderConfig(w, 0, true)
+	if err == nil && m.IsShortRun() {
+		err = errors.New("it is a short-run model, whose exp(-E) is not the density of its samples: want one that was trained with a ladder")
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	scaling := m.Constants().Data
+	if scaling.Identity() {
+		scaling = datasets.Affine{}
+	}
+	out := &ask.Model{
+		Name: name, Data: datasets.AboutOf(m.Data, nil).Empty(scaling), Energy: m.chains.Spec.Energy(), Weights: w.Theta,
+		Whole: m.DequantisedColumns(), Pairwise: ask.IsPairwise(m.Network),
+		Labelled: func() (*ask.Labelled, error) { return m.labelled(name) },
+	}
+	if box, walled := m.Config.Sampler.Bounds(); walled {
+		out.Box = &box
+	}
+	m.recipe().describe(out, ladder)
+	return out, nil
+}
+
+// labelled returns the training rows with their classes, and reads them if the model was built without.
+func (m *Model) labelled(name string) (_ *ask.Labelled, err error) {
+	if m.Data.N() == 0 && m.Missing == nil && m.facts != nil {
+		own := Own{}
+		if m.Own {
+			own.Network = m.Network
+		}
+		if m, err = BuildFrom(m.Config, own, m.facts, true); err != nil {
+			return nil, err
+		}
+	}
+	d := m.Data
+	switch {
+	case m.Missing != nil || m.Changed != "":
+		return nil, fmt.Errorf("%s: its classes are learnt from its training rows, and it is %s", name, cmp.Or(m.RowsNote(), "without them"))
+	case d.Classes() < 2 || d.CheckLabels() != nil:
+		return nil, fmt.Errorf("%s: its training rows have no labels of two or more classes: train with data.labels, or give a column of data.categories", name)
+	}
+	encoding := m.recipe().encoding()
+	out := &ask.Labelled{Labels: d.Labels, Names: d.ClassNames, State: func(state []float64, i int, noise *rng.Stream) {
+		encoding.encodeRow(state, d, i, noise)
+	}}
+	for class := len(out.Names); class < d.Classes(); class++ {
+		out.Names = append(out.Names, strconv.Itoa(class))
+	}
+	return out, nil
+}

@@ -1,0 +1,273 @@
+package model
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
+	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// Constants has the numbers of a model that are not parameters of its network f. With z = (x − Data.Shift)·Data.Scale the
+// energy of a point x, in the units of the data, is
+//
+//	E(x) = (f(z) − log q(z)) / Temperature
+//
+// and exp(−E) its density up to a constant. A field has no energy and only uses Data. For a table with model.transform: auto, z is a
+// monotone map of each column instead, and E has the term −log |det ∂z/∂x| too: use [Model.EnergiesAt].
+type Constants struct {
+	Base        *models.Gaussian      // q; nil for E = f/Temperature
+	Mixture     *models.NormalMixture // q instead of Base, which then has its moments; nil for most models
+	Sites       []float64             // for discrete states, where q has independent sites: their Logs, see [models.Sites]; nil for E = f
+	Fitted      []float64             // numbers of the network itself, see [models.Fitted]; nil for most models
+	Data        datasets.Affine       // with an entry for each number of a state, also if z = x
+	Temperature float64               // temperature of the loss, usually 1
+
+	transform  *columns.Transform   // from the units of the data to z; nil for most models
+	covariance *spectral.Covariance // of z under tempering.covariance; else nil
+}
+
+// Names of the constants in files with weights, in the metadata and as tensors.
+const (
+	constantsPrefix = "kelvin."
+	baseKey         = constantsPrefix + "base"
+	baseMean        = constantsPrefix + "base.mean"
+	baseStd         = constantsPrefix + "base.std"
+	baseLogs        = constantsPrefix + "base.logs"
+	baseWeights     = constantsPrefix + "base.weights" // for a mixture, like the following ones: [K]
+	baseMeans       = constantsPrefix + "base.means"   // [K, dim]
+	baseFactors     = constantsPrefix + "base.factors" // [K, dim, dim], or [K, dim] where covariances are diagonal
+	baseShares      = constantsPrefix + "base.shares"  // [J]
+	baseWidths      = constantsPrefix + "base.widths"  // [J]
+	// These two can be computed from the mixture, and are only stored for other programs.
+	whiteningMean   = constantsPrefix + "whitening.mean"
+	whiteningMatrix = constantsPrefix + "whitening.matrix" // [dim, dim], or [dim] of a diagonal
+	transformKey    = constantsPrefix + "transform"        // JSON; as bytes in a tensor, which earlier versions refuse
+	discreteKey     = constantsPrefix + "base.discrete"    // JSON, like the transform
+	fittedKey       = constantsPrefix + "fitted"
+	covarianceKey   = constantsPrefix + "covariance" // see [spectral.Covariance.Numbers]
+	dataShift       = constantsPrefix + "data.shift"
+	dataScale       = constantsPrefix + "data.scale"
+	temperatureKey  = constantsPrefix + "temperature"
+)
+
+// listedNumbers is the largest dimension for which the constants are also written to the metadata, as text.
+const listedNumbers = 100_000
+
+// listedFactors is that limit for the covariances of a mixture, which is above what the defaults of a wide table need.
+const listedFactors = 1 << 20
+
+// Constants returns the constants of the model.
+func (m *Model) Constants() Constants {
+	dim := m.Data.Dim
+	c := Constants{Base: m.Base, Mixture: m.Mixture, transform: m.transform, covariance: m.Covariance(), Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
+	if q := m.chains.Spec.SiteBase; q != nil {
+		c.Sites = q.Logs
+	}
+	if f, ok := m.Network.(models.Fitted); ok {
+		c.Fitted = f.Fitted()
+	}
+	if m.Config.Data.Path != "" && m.Data.Scale != nil { // the scaling of a toy set is part of its distribution
+		c.Data = m.Data.Affine
+	}
+	if m.data.Temperature > 0 {
+		c.Temperature = m.data.Temperature
+	}
+	return c
+}
+
+// tensors returns the constants as float64.
+func (c Constants) tensors() []checkpoint.Tensor {
+	out := slices.Concat(vector(dataShift, c.Data.Shift), vector(dataScale, c.Data.Scale))
+	out = append(out, checkpoint.Tensor{Name: temperatureKey, Shape: []int{}, Data: []float64{c.Temperature}})
+	if c.Base != nil && c.Mixture == nil { // programs that only know Gaussians must not read a mixture as one
+		out = slices.Concat(out, vector(baseMean, c.Base.Mean), vector(baseStd, c.Base.Std))
+	}
+	return slices.Concat(out, vector(baseLogs, c.Sites), vector(fittedKey, c.Fitted), vector(covarianceKey, c.covariance.Numbers()), c.tableTensors())
+}
+
+// vector returns one tensor of rank 1, or none for nil.
+func vector(name string, values []float64) []checkpoint.Tensor {
+	if values == nil {
+		return nil
+	}
+	return []checkpoint.Tensor{{Name: name, Shape: []int{len(values)}, Data: values}}
+}
+
+// formula returns the name of the base, and the energy in terms of the stored constants, for other programs that read the file.
+func (c Constants) formula() (base, energy string) {
+	switch {
+	case c.Sites != nil:
+		return "sites", "E(x) = f(x) - sum(x * base.logs), up to a constant"
+	case c.Mixture != nil:
+		return "mixture", c.tableFormula()
+	case c.Base != nil:
+		return "gaussian", "E(x) = (f(z) - log N(z; base.mean, base.std))" + scalingFormula
+	}
+	return "none", "E(x) = f(z)" + scalingFormula
+}
+
+// scalingFormula ends the formula of an energy whose states are scaled rows.
+const scalingFormula = " / temperature, z = (x - data.shift) * data.scale"
+
+// metadata returns the constants as text, with lists as JSON.
+func (c Constants) metadata() map[string]string {
+	base, energy := c.formula()
+	out := map[string]string{baseKey: base, constantsPrefix + "energy": energy}
+	for _, t := range c.tensors() {
+		values, numbers := t.Data.([]float64)
+		switch {
+		case !numbers:
+			out[t.Name] = string(t.Data.([]byte))
+		case len(t.Shape) == 0:
+			out[t.Name] = strconv.FormatFloat(values[0], 'g', -1, 64)
+		case len(values) <= listedNumbers, (t.Name == baseFactors || t.Name == covarianceKey) && len(values) <= listedFactors:
+			text, _ := json.Marshal(values) // cannot fail, since all are finite
+			out[t.Name] = string(text)
+		}
+	}
+	return out
+}
+
+// TakeConstants separates the tensors of a file into those of the network and the constants, which may also be in its metadata. The
+// constants are nil if the file has none, like files of other programs and of the first versions of Kelvin.
+func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (rest []checkpoint.Tensor, c *Constants, err error) {
+	found := map[string][]float64{}
+	for _, name := range append([]string{baseMean, baseStd, baseLogs, fittedKey, covarianceKey, dataShift, dataScale, temperatureKey, baseMeans, baseFactors}, ofMixture...) {
+		text, ok := metadata[name]
+		if !ok {
+			continue
+		}
+		if !strings.HasPrefix(text, "[") {
+			text = "[" + text + "]"
+		}
+		var values []float64
+		if err := json.Unmarshal([]byte(text), &values); err != nil {
+			return nil, nil, fmt.Errorf("metadata %s: %w", name, err)
+		}
+		found[name] = values
+	}
+	texts := map[string][]byte{transformKey: []byte(metadata[transformKey]), discreteKey: []byte(metadata[discreteKey])}
+	for _, t := range tensors {
+		if !strings.HasPrefix(t.Name, constantsPrefix) {
+			rest = append(rest, t)
+			continue
+		}
+		if text, is := t.Data.([]byte); is && (t.Name == transformKey || t.Name == discreteKey) {
+			texts[t.Name] = text
+			continue
+		}
+		switch values := t.Data.(type) {
+		case []float64:
+			found[t.Name] = values
+		case []float32:
+			found[t.Name] = backend.To64(values)
+		default:
+			return nil, nil, fmt.Errorf("tensor %q: %s, want floating-point numbers", t.Name, t.DType())
+		}
+	}
+	if found[dataScale] == nil {
+		return rest, nil, nil // Kelvin always writes both
+	}
+	if metadata[baseWeights] != "" && (found[baseFactors] == nil || found[baseMeans] == nil) {
+		return rest, nil, nil // the mixture was too large for the metadata
+	}
+	c = &Constants{Data: datasets.Affine{Shift: found[dataShift], Scale: found[dataScale]}, Sites: found[baseLogs], Fitted: found[fittedKey], Temperature: 1}
+	if found[baseMean] != nil || found[baseStd] != nil {
+		c.Base = &models.Gaussian{Mean: found[baseMean], Std: found[baseStd]}
+	}
+	if err := c.takeTable(found, texts); err != nil {
+		return nil, nil, err
+	}
+	if numbers := found[covarianceKey]; numbers != nil {
+		if c.covariance, err = spectral.Parse(numbers, len(c.Data.Scale)); err != nil {
+			return nil, nil, fmt.Errorf("%s: %w", covarianceKey, err)
+		}
+	}
+	if t := found[temperatureKey]; len(t) == 1 {
+		c.Temperature = t[0]
+	}
+	return rest, c, c.validate()
+}
+
+// validate reports every fault with its name in files.
+func (c *Constants) validate() error {
+	var errs []error
+	if c.Base != nil {
+		if err := c.Base.Validate(); err != nil {
+			errs = append(errs, fmt.Errorf("%s: %w", baseKey, err))
+		}
+	}
+	for _, t := range c.tensors() {
+		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && t.Name != fittedKey && t.Name != covarianceKey && t.Name != transformKey && t.Name != discreteKey && t.Shape[0] != len(c.Data.Scale) {
+			errs = append(errs, fmt.Errorf("%s: %d numbers, want %d as %s has", t.Name, t.Shape[0], len(c.Data.Scale), dataScale))
+		}
+	}
+	finite := func(v float64) bool { return v-v == 0 }
+	for i, v := range c.Data.Scale {
+		if !finite(v) || v == 0 || i < len(c.Data.Shift) && !finite(c.Data.Shift[i]) {
+			errs = append(errs, fmt.Errorf("%s, %s: number %d is not finite, or a scale of 0", dataShift, dataScale, i))
+			break
+		}
+	}
+	if !(c.Temperature > 0) || !finite(c.Temperature) {
+		errs = append(errs, fmt.Errorf("%s: %g, want a positive number", temperatureKey, c.Temperature))
+	}
+	return errors.Join(errs...)
+}
+
+// Differs describes the differences between the constants of two models that are larger than rounding; "" if there are none.
+func (c Constants) Differs(from Constants) string {
+	const rounding = 1e-9
+	same := func(centre, width, otherCentre, otherWidth []float64) bool {
+		if len(centre) != len(otherCentre) {
+			return false
+		}
+		for i := range centre {
+			unit := max(math.Abs(centre[i]), math.Abs(width[i]))
+			if math.Abs(centre[i]-otherCentre[i]) > rounding*unit || math.Abs(width[i]-otherWidth[i]) > rounding*math.Abs(width[i]) {
+				return false
+			}
+		}
+		return true
+	}
+	widths := func(scale []float64) []float64 {
+		out := make([]float64, len(scale))
+		for i, v := range scale {
+			out[i] = 1 / v
+		}
+		return out
+	}
+	var what []string
+	if (c.Base == nil) != (from.Base == nil) || c.Base != nil && !same(c.Base.Mean, c.Base.Std, from.Base.Mean, from.Base.Std) {
+		what = append(what, "the base")
+	} else if !c.sameTable(from) {
+		what = append(what, "the base")
+	}
+	ones := func(v []float64) []float64 { return slices.Repeat([]float64{1}, len(v)) }
+	if c.Sites != nil && from.Sites != nil && !same(c.Sites, ones(c.Sites), from.Sites, ones(from.Sites)) {
+		what = append(what, "the base")
+	}
+	if c.Fitted != nil && from.Fitted != nil && !same(c.Fitted, ones(c.Fitted), from.Fitted, ones(from.Fitted)) {
+		what = append(what, "what the model takes from the data")
+	}
+	if own, other := c.covariance.Numbers(), from.covariance.Numbers(); own != nil && other != nil && !same(own, ones(own), other, ones(other)) {
+		what = append(what, "the covariance")
+	}
+	if !same(c.Data.Shift, widths(c.Data.Scale), from.Data.Shift, widths(from.Data.Scale)) {
+		what = append(what, "the scaling of the data")
+	}
+	if math.Abs(c.Temperature-from.Temperature) > rounding*c.Temperature {
+		what = append(what, "the temperature")
+	}
+	return strings.Join(what, " and ")
+}

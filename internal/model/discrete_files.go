@@ -1,0 +1,98 @@
+package model
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/data/pottsfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+)
+
+// HasNamedSites reports whether samples are rows of a table of bits or categories with named columns.
+func (m *Model) HasNamedSites() bool {
+	return m.Data.Space.Discrete() && len(m.Data.Columns) == m.Data.Space.Sites
+}
+
+// SequencesFile, in a run's folder, has the samples of a model of aligned sequences as letters.
+const SequencesFile = "samples.fasta"
+
+// WriteSequences writes samples of a model of aligned sequences as a FASTA file.
+func (m *Model) WriteSequences(path string, s *Samples) error {
+	letters, space := m.Data.Letters, m.Data.Space
+	if letters == "" {
+		return fmt.Errorf("%s: the data of the run are no aligned sequences, want a name that ends in .npz", path)
+	}
+	states, err := space.Compact(s.X)
+	if err != nil {
+		return err
+	}
+	return atomicfile.Write(path, 0o644, func(w io.Writer) error {
+		out := bufio.NewWriter(w)
+		for i, v := range states {
+			if i%space.Sites == 0 {
+				fmt.Fprintf(out, ">%s/%d\n", m.Config.Name, i/space.Sites+1)
+			}
+			out.WriteByte(letters[v])
+			if (i+1)%space.Sites == 0 {
+				out.WriteByte('\n')
+			}
+		}
+		return out.Flush()
+	})
+}
+
+func (m discreteRecipe) records(s *Samples) (names []string, record func(out []string, i int) []string, err error) {
+	d, sites := m.Data, m.Data.Space.Sites
+	states, err := d.Space.Compact(s.X)
+	letters := strings.Split(d.Letters, "")
+	return ColumnNames(d.Columns, sites), func(out []string, i int) []string {
+		for site, v := range states[i*sites : (i+1)*sites] {
+			words := letters
+			if d.ValueNames != nil {
+				words = d.ValueNames[site]
+			}
+			out = append(out, wordFor(words, int(v)))
+		}
+		return out
+	}, err
+}
+
+func (m discreteRecipe) textColumns() (text []bool) {
+	d := m.Data
+	for site := range d.Space.Sites {
+		text = append(text, d.Letters != "" || d.ValueNames != nil && d.ValueNames[site] != nil)
+	}
+	return text
+}
+
+func (m discreteRecipe) arrays(s *Samples) (arrays []datasets.Array, note string, err error) {
+	space := m.Data.Space
+	states, err := space.Compact(s.X)
+	if err != nil {
+		return nil, "", err
+	}
+	arrays = []datasets.Array{{Name: "states", Shape: []int{len(states) / space.Sites, space.Sites}, Data: states}}
+	return arrays, "; states are the numbers of the values that the sites have", nil
+}
+
+// readAnyWeights also reads the files of adabmDCA and plmc, for a Potts model of aligned sequences.
+func (m *Model) readAnyWeights(path string) (*weightsFile, error) {
+	w, err := readWeights(path) // safetensors may have any name
+	if err == nil || pottsfile.Format(path) == "" {
+		return w, err
+	}
+	if !m.IsFamily() || m.Data.Space.Binary() || m.chains.Spec.SiteBase != nil {
+		return nil, fmt.Errorf("%w; files of adabmDCA and plmc need a pairwise model of aligned sequences without a base", err)
+	}
+	potts, notes, err := pottsfile.Read(path, m.Data.Space.Sites, m.Data.Letters)
+	if err != nil {
+		return nil, fmt.Errorf("params: %w", err)
+	}
+	dim := m.Data.Dim
+	return &weightsFile{path: path, notes: notes, tensors: []checkpoint.Tensor{{Name: "fields", Shape: []int{dim}, Data: potts.Fields},
+		{Name: "couplings", Shape: []int{dim, dim}, Data: potts.Couplings}}}, nil
+}

@@ -1,0 +1,73 @@
+package model
+
+import (
+	"context"
+
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// EnergiesOf evaluates an energy without weights at points x [n·dim].
+func EnergiesOf(ctx context.Context, b *backend.Backend, e models.Energy, x []float64, scores bool) (*sampling.PointEnergies, error) {
+	return energiesAt(ctx, b, nil, e, nil, x, scores)
+}
+
+func energiesAt(ctx context.Context, b *backend.Backend, compiled *engine.Programs, e models.Energy, theta []float32, x []float64, scores bool) (*sampling.PointEnergies, error) {
+	energy, gradient, err := engine.AtPointsAgain(ctx, b, compiled, e, theta, x, scores)
+	if err != nil {
+		return nil, err
+	}
+	for i := range gradient {
+		gradient[i] = -gradient[i]
+	}
+	return &sampling.PointEnergies{Dim: e.Dim(), Energy: energy, Score: gradient}, nil
+}
+
+// EnergiesAt evaluates the energy of the learner's model at points x [n·dim] in the units of the data. The error is
+// [engine.ErrNoEnergy] for a model that is a vector field.
+func (m *Model) EnergiesAt(ctx context.Context, b *backend.Backend, l engine.Learner, x []float64, scores bool) (*sampling.PointEnergies, error) {
+	return m.EnergiesAgain(ctx, b, nil, l, x, scores)
+}
+
+// EnergiesAgain is [Model.EnergiesAt] for repeated calls: compiled keeps the programs, and must only be used with this learner.
+func (m *Model) EnergiesAgain(ctx context.Context, b *backend.Backend, compiled *engine.Programs, l engine.Learner, x []float64, scores bool) (*sampling.PointEnergies, error) {
+	if m.Field() != nil {
+		return nil, engine.ErrNoEnergy
+	}
+	theta, err := l.Theta()
+	if err != nil {
+		return nil, err
+	}
+	encoding := m.recipe().encoding()
+	states, logDets := encoding.encodePoints(x)
+	out, err := energiesAt(ctx, b, compiled, m.chains.Spec.Energy(), theta, states, scores)
+	if err != nil {
+		return nil, err
+	}
+	for i, logDet := range logDets {
+		out.Energy[i] -= logDet
+	}
+	encoding.pullBack(out.Score, x)
+	return out, nil
+}
+
+// LearnerEnergies adapts a learner to the interface of package diagnostics.
+func LearnerEnergies(t engine.Learner) diagnostics.Energies {
+	return func(points []float64) ([]float64, error) { return t.Energies(backend.To32(points)) }
+}
+
+// EnergiesInUnits returns the energies of points x [n·dim] in the units of the data, computed by the learner itself.
+func (m *Model) EnergiesInUnits(l engine.Learner, x []float64) ([]float64, error) {
+	states, logDets := m.recipe().encoding().encodePoints(x)
+	energy, err := l.Energies(backend.To32(states))
+	if err != nil {
+		return nil, err
+	}
+	for i, logDet := range logDets {
+		energy[i] -= logDet
+	}
+	return energy, nil
+}

@@ -1,0 +1,136 @@
+package model
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/cuts"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// Facts has everything that a model takes from its training data. Each checkpoint has them, so that a run works without its data, which may have
+// changed or may be missing.
+type Facts struct {
+	Constants Constants
+	Gaussian  *models.Gaussian // fitted to the scaled training rows; nil for discrete states
+	Sites     []float64        // the frequencies of discrete states as Logs, see [models.Sites]; nil for real numbers
+	Data      datasets.About
+}
+
+// Names of the tensors in a checkpoint's facts, in addition to those of the constants.
+const (
+	factsMean  = "gaussian.mean"
+	factsStd   = "gaussian.std"
+	factsSites = "sites.logs"
+	factsAbout = "about" // JSON, as bytes
+)
+
+// Facts returns the facts of the model.
+func (m *Model) Facts() (*Facts, error) {
+	if m.facts != nil && m.Data.N() == 0 { // without rows, there are no newer ones
+		return m.facts, nil
+	}
+	f := &Facts{Constants: m.Constants(), Data: datasets.AboutOf(m.Data, m.Test)}
+	if m.facts != nil {
+		f.Data = m.facts.Data
+	}
+	f.Data.Checksum = m.RowsSeen()
+	return f, m.recipe().storeStatistics(f)
+}
+
+// tensors returns the facts as a file for a checkpoint.
+func (f *Facts) tensors() ([]checkpoint.Tensor, error) {
+	about, err := json.Marshal(f.Data)
+	if err != nil {
+		return nil, err
+	}
+	out := append(f.Constants.tensors(), checkpoint.Tensor{Name: factsAbout, Shape: []int{len(about)}, Data: about},
+		checkpoint.Tensor{Name: cuts.RowsTensor, Shape: []int{len(f.Data.Checksum)}, Data: []byte(f.Data.Checksum)})
+	add := func(name string, values []float64) {
+		out = append(out, checkpoint.Tensor{Name: name, Shape: []int{len(values)}, Data: values})
+	}
+	if f.Sites != nil {
+		add(factsSites, f.Sites)
+	}
+	if q := f.Gaussian; q != nil {
+		add(factsMean, q.Mean)
+		add(factsStd, q.Std)
+	}
+	return out, nil
+}
+
+// ReadFacts reads the facts of a checkpoint; nil for one of an earlier version, which has none.
+func ReadFacts(cut *checkpoint.Cut) (*Facts, error) {
+	group, err := cuts.GroupCut(cut, 0)
+	if err != nil {
+		return nil, err
+	}
+	return DecodeFacts(group.Files[cuts.FactsFile])
+}
+
+// DecodeFacts reads the file of a checkpoint that has its facts; nil for none.
+func DecodeFacts(tensors []checkpoint.Tensor) (*Facts, error) {
+	if len(tensors) == 0 {
+		return nil, nil
+	}
+	fail := func(err error) (*Facts, error) {
+		return nil, fmt.Errorf("what the cut says of the data (%s): %w", cuts.FactsFile, err)
+	}
+	rest, constants, err := TakeConstants(tensors, nil)
+	if err != nil {
+		return fail(err)
+	}
+	if constants == nil {
+		return fail(fmt.Errorf("no %s", dataScale))
+	}
+	f := &Facts{Constants: *constants}
+	about, err := checkpoint.Values[uint8](rest, factsAbout, -1)
+	if err == nil {
+		err = json.Unmarshal(about, &f.Data)
+	}
+	if err != nil {
+		return fail(err)
+	}
+	if f.Data.Dim != len(constants.Data.Scale) {
+		return fail(fmt.Errorf("rows of %d numbers, and constants for %d", f.Data.Dim, len(constants.Data.Scale)))
+	}
+	if f.Data.Space.Discrete() {
+		f.Sites, err = checkpoint.Values[float64](rest, factsSites, f.Data.Dim)
+		if err != nil {
+			return fail(err)
+		}
+		return f, nil
+	}
+	q := models.Gaussian{}
+	if q.Mean, err = checkpoint.Values[float64](rest, factsMean, f.Data.Dim); err == nil {
+		q.Std, err = checkpoint.Values[float64](rest, factsStd, f.Data.Dim)
+	}
+	if err == nil {
+		err = q.Validate()
+	}
+	if err != nil {
+		return fail(err)
+	}
+	f.Gaussian = &q
+	return f, nil
+}
+
+// under converts the Gaussian of the data to another scaling.
+func (f *Facts) under(to datasets.Affine) models.Gaussian {
+	q := models.Gaussian{Mean: slices.Clone(f.Gaussian.Mean), Std: slices.Clone(f.Gaussian.Std)}
+	if was := f.Constants.Data; !sameScaling(was, to) {
+		q.Mean = to.Scaled(was.Raw(q.Mean))
+		for i := range q.Std {
+			q.Std[i] *= to.Scale[i] / was.Scale[i]
+		}
+	}
+	return q
+}
+
+// sameScaling reports whether two scalings give the same numbers, bit for bit.
+func sameScaling(a, b datasets.Affine) bool {
+	return a.Identity() && b.Identity() || slices.Equal(a.Shift, b.Shift) && slices.Equal(a.Scale, b.Scale)
+}

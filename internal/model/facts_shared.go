@@ -1,0 +1,56 @@
+package model
+
+import (
+	"bytes"
+
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+)
+
+// SharedFacts returns the facts of the model for [BuildShared], as the safetensors file that checkpoints have. It is nil unless the data come from
+// files: toy data are small, and rows of a program cannot be read elsewhere.
+func (m *Model) SharedFacts() ([]byte, error) {
+	if m.Config.Data.Path == "" || m.ownRows {
+		return nil, nil
+	}
+	tensors, err := m.factsFile()
+	if err != nil {
+		return nil, err
+	}
+	var file bytes.Buffer
+	err = checkpoint.EncodeSafetensors(&file, tensors, nil)
+	return file.Bytes(), err
+}
+
+// BuildShared is [Build] with the facts that another process has fitted, so that nothing is fitted again. It reads and hashes the rows
+// first, and then calls await, which may wait for the result of [Model.SharedFacts]. If that is nil, or was fitted to other rows, the model
+// is fitted here; [Model.RowsSeen] then tells the difference.
+func BuildShared(cfg *experiment.Config, await func() []byte) (*Model, error) {
+	if cfg.Data.Path == "" {
+		return Build(cfg, nil, nil)
+	}
+	data, test, err := ReadRows(cfg) // building reports the error
+	if err == nil {
+		checksum(cfg, data, test) // the rows keep it
+	}
+	file := await()
+	if file == nil {
+		return Build(cfg, nil, nil)
+	}
+	tensors, _, err := checkpoint.DecodeSafetensors(bytes.NewReader(file), int64(len(file)))
+	if err != nil {
+		return nil, err
+	}
+	facts, err := DecodeFacts(tensors)
+	if err != nil {
+		return nil, err
+	}
+	if facts != nil {
+		m, err := BuildFrom(cfg, Own{read: [2]*datasets.Dataset{data, test}}, facts, true)
+		if err != nil || m.Missing == nil && m.Changed == "" {
+			return m, err
+		}
+	}
+	return Build(cfg, nil, nil)
+}

@@ -1,0 +1,121 @@
+package model
+
+import (
+	"fmt"
+
+	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
+	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// ExperimentFile, in a run's folder, is the resolved experiment.
+const ExperimentFile = "experiment.yaml"
+
+// Model has the components of an experiment, before any device is opened. Its exported fields are those of evaluation.Parts, where every
+// one is a promise: give it methods instead of new ones.
+type Model struct {
+	Config     *experiment.Config // with all defaults filled in
+	Data, Test *datasets.Dataset
+	Network    models.Network   // a models.Energy, f of E = f − log Base, or a models.Field
+	Own        bool             // Network comes from the caller, not from the model section
+	Classes    int              // labels that the field is trained with; 0 for none
+	Base       *models.Gaussian // E = f − log Base; nil for E = f
+	Reference  *models.Gaussian // of the linear path; nil without one
+	Gaussian   models.Gaussian  // for an energy: fitted to the data, with the width of the reference
+	// Mixture replaces Base and Reference with model.base: mixture; these then have its moments. Nil with other bases.
+	Mixture *models.NormalMixture
+	Steps   int // total number of training steps
+
+	// NoLaw is set if exp(−E) of the trained energy is not a density of the data.
+	NoLaw bool
+
+	// Missing is why the training rows of a trained model could not be read; Data and Test are then empty. Nil if they were read.
+	Missing error
+	// Changed is [datasets.Checksum] of Data and Test if they are not the rows that the model was trained on; else "".
+	Changed string
+
+	kind      Kind   // see [Model.Kind]
+	facts     *Facts // from which the model was built; nil if it was built from the data
+	factsFile func() ([]checkpoint.Tensor, error)
+	rowsNote  string // for rows that agree with the facts of an earlier version; "" if there is nothing to say
+
+	trainedWith *experiment.Config // of the training, if Config has overrides, see With; else nil
+	lengths     Lengths
+
+	// transform maps rows in the units of the file to the states of the chains; nil if these are the rows of Data. See table_encoding.go.
+	transform *columns.Transform
+	imputer   *imputer // nil without a transform
+
+	past    []PastModel                          // earlier models that an evaluation uses as a ladder; nil for the ladder of the experiment
+	fitted  *models.Gaussian                     // fitted to the training rows, with their width; nil until gaussian is called
+	batches interface{ Indices(step int) []int } // depends only on the step
+	sites   *models.Sites                        // frequencies of discrete data, smoothed; nil for real numbers
+	chains  engine.TrainerConfig                 // for an energy: how it is sampled, and how it is trained if its loss uses chains
+	data    engine.DataConfig                    // for a loss without chains
+	ownRows bool                                 // Data come from the caller
+	fitAll  bool                                 // see [Own.FitAll]
+	sampled bool                                 // Data are samples, see WithSampledRows
+
+	pixelRange *pixels.Range // of images on the path noise, whose hot pixels are replaced; else nil
+
+	keptStep *int // the step whose weights early stopping kept, for the titles of figures; nil for the learner's
+	// logDets has log |det ∂z/∂x| for each row of Data and Test if these are states instead of rows, see Encoded; else nil.
+	logDets map[*datasets.Dataset][]float64
+}
+
+// ModelName is the name of the model in messages.
+func (m *Model) ModelName() string {
+	if m.Own {
+		return fmt.Sprintf("%T", m.Network)
+	}
+	return m.Config.Model.Kind
+}
+
+// Snapshot is the result of a training: the weights, and the adapted ladder and step sizes.
+type Snapshot struct {
+	Theta   []float32 // the parameters, in the flat order of the network
+	Step    int       // training steps behind them
+	adapted engine.Adapted
+	trainer *engine.Trainer // the trainer, whose compiled programs samplers can use; nil for learners of other types
+}
+
+// SnapshotOf returns the current weights and adaptation of a learner.
+func SnapshotOf(l engine.Learner) (Snapshot, error) {
+	theta, err := l.Theta()
+	if err != nil {
+		return Snapshot{}, err
+	}
+	out := Snapshot{Theta: theta, Step: l.Step()}
+	out.trainer, _ = l.(*engine.Trainer)
+	if c, ok := l.(engine.Chained); ok { // empty for a fleet without chains
+		out.adapted = c.Adapted()
+	}
+	if out.adapted.RungSteps != nil { // nothing is known about a ladder of temperatures
+		out.adapted = engine.Adapted{}
+	}
+	return out, nil
+}
+
+// TrimMemory returns free memory to the system if the data or the model are so large that memory may be scarce.
+func (m *Model) TrimMemory() {
+	const many = 4 << 20 // numbers
+	if m.Data.N()*m.Data.Dim+models.NumParams(m.Network) > many {
+		hostmem.Release()
+	}
+}
+
+// WithKeptStep returns a copy of the model for the weights that early stopping kept at a step, which figures then name in their titles. With nil
+// they name the learner's step.
+func (m *Model) WithKeptStep(step *int) *Model {
+	out := *m
+	out.keptStep = step
+	return &out
+}
+
+// KeptStep returns the step whose weights early stopping kept, see [Model.WithKeptStep]; nil if they are those of the learner's step.
+func (m *Model) KeptStep() *int { return m.keptStep }

@@ -1,0 +1,95 @@
+package model
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/cuts"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+)
+
+// ModelFile is a trained model for writing to a file.
+type ModelFile struct {
+	Model     string // its kind, or the Go type of one from a program
+	Network   string // the model section of its experiment, as YAML; "" for a model of your own
+	Params    []checkpoint.Tensor
+	Constants *Constants // nil if they need data that are missing
+	Why       error      // the error for these data
+}
+
+// NewModelFile returns the model of an experiment with the parameters of a checkpoint.
+func NewModelFile(cfg *experiment.Config, cut *checkpoint.Cut) (*ModelFile, error) {
+	params, err := CutParams(cut)
+	if err != nil {
+		return nil, err
+	}
+	facts, err := ReadFacts(cut)
+	if err != nil {
+		return nil, err
+	}
+	if facts != nil {
+		parts, err := BuildFrom(cfg, Own{}, facts, false)
+		if err != nil { // for example because the model's file is missing
+			return &ModelFile{Model: cfg.Model.Kind, Params: params, Constants: &facts.Constants}, nil
+		}
+		return parts.ModelFile(params)
+	}
+	parts, err := Build(cfg, nil, nil)
+	if err != nil { // the weights do not need the data
+		return &ModelFile{Model: cfg.Model.Kind, Params: params, Why: err}, nil
+	}
+	return parts.ModelFile(params)
+}
+
+func (m *Model) ModelFile(params []checkpoint.Tensor) (*ModelFile, error) {
+	c := m.Constants()
+	file := &ModelFile{Model: m.ModelName(), Params: params, Constants: &c}
+	if m.Own {
+		return file, nil
+	}
+	var err error
+	file.Network, err = experiment.Section(m.Config, "model")
+	return file, err
+}
+
+// WriteParams writes the parameters as safetensors, under the names of the network: a state dict for PyTorch. The constants
+// are in the metadata.
+func (m *ModelFile) WriteParams(path string) error { return m.write(path, nil) }
+
+// WriteWhole writes parameters and constants as tensors in one file. The names of the latter begin with "kelvin.".
+func (m *ModelFile) WriteWhole(path string) error {
+	if m.Constants == nil {
+		return fmt.Errorf("%s: the base and the scaling of the data are not known: %w", path, m.Why)
+	}
+	return m.write(path, m.Constants.tensors())
+}
+
+func (m *ModelFile) write(path string, more []checkpoint.Tensor) error {
+	metadata := map[string]string{}
+	if m.Constants != nil {
+		metadata = m.Constants.metadata()
+	} else {
+		metadata[constantsPrefix+"note"] = fmt.Sprintf("the base and the scaling of the data are not in this file: %v", m.Why)
+	}
+	metadata["format"], metadata["model"] = "kelvin", m.Model
+	if m.Network != "" {
+		metadata[constantsPrefix+"network"] = m.Network
+	}
+	return checkpoint.WriteSafetensors(path, slices.Concat(m.Params, more), metadata)
+}
+
+// CutParams returns the parameters of the model in a checkpoint, of the first group if there are several. If the optimizer averages parameters
+// over the steps, it returns the averages.
+func CutParams(cut *checkpoint.Cut) ([]checkpoint.Tensor, error) {
+	group, err := cuts.GroupCut(cut, 0)
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range []string{"ema", "params"} {
+		if tensors := group.Files[name]; len(tensors) > 0 {
+			return tensors, nil
+		}
+	}
+	return nil, fmt.Errorf("cut of step %d: no parameters in it", cut.Step)
+}

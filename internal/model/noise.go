@@ -1,0 +1,223 @@
+package model
+
+import (
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
+	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
+	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// noiseRecipe is an energy E(x, σ) whose rungs are noise levels (tempering.path: noise). Its distribution is that of the data with the noise
+// of the target rung: likelihoods are of rows with that noise, and samples have it removed.
+type noiseRecipe struct{ plainRecipe }
+
+// Noisy returns the network if the rungs are its noise levels; else nil.
+func (m *Model) Noisy() *models.Noisy {
+	n, _ := m.Network.(*models.Noisy)
+	return n
+}
+
+// PixelRange returns the range of images on the path noise, to which hot pixels are clipped; nil for other data and recipes.
+func (m *Model) PixelRange() *pixels.Range { return m.pixelRange }
+
+// Covariance returns the covariance along whose axes the noise levels lie; nil without tempering.covariance.
+func (m *Model) Covariance() *spectral.Covariance {
+	if m.Noisy() == nil {
+		return nil
+	}
+	return spectral.Of(m.Noisy().NoiseConditional).Covariance()
+}
+
+// fit returns the noise levels in the units of the rows, and the covariance of the rows if the experiment asks for it.
+func (m noiseRecipe) fit(stored *Constants) (fit models.Fit, err error) {
+	t := m.Config.Tempering
+	var l models.NoiseLevels
+	if stored != nil && len(stored.Fitted) == 2 {
+		l.Low, l.High = stored.Fitted[0], stored.Fitted[1]
+	} else {
+		l.Low, l.High = m.fitRange()
+	}
+	if !(l.High > l.Low) {
+		return fit, fmt.Errorf("data: every number of %s is %g, want data with a range for tempering.path: noise", m.Data.Name, l.Low)
+	}
+	l.SigmaMin, l.SigmaMax = t.SigmaMin*(l.High-l.Low), t.SigmaMax*(l.High-l.Low)
+	fit.Noise = &l
+	if m.HasImages() {
+		m.pixelRange = &pixels.Range{Low: l.Low, High: l.High}
+	}
+	switch {
+	case t.Covariance == "" || t.Covariance == "none":
+	case stored != nil && stored.covariance != nil:
+		fit.Covariance = stored.covariance
+	default:
+		if fit.Covariance, err = m.fitCovariance(); err != nil {
+			return fit, fmt.Errorf("tempering.covariance: %s for %s: %w; or use none", t.Covariance, m.Data.Name, err)
+		}
+	}
+	if !m.Own {
+		q, err := m.repairedGaussian()
+		if err != nil {
+			return fit, fmt.Errorf("data: %w", err)
+		}
+		fit.Gaussian = &q
+	}
+	return fit, nil
+}
+
+// wrap gives the caller's network its noise levels. One of the model section has them already.
+func (m noiseRecipe) wrap(network models.Network, fit models.Fit) (models.Network, error) {
+	if !m.Own {
+		return network, nil
+	}
+	conditional, ok := network.(models.NoiseConditional)
+	if !ok {
+		return nil, fmt.Errorf("model: %T takes no noise level, want a models.NoiseConditional under tempering.path: noise", network)
+	}
+	return fit.Noisy(conditional), nil
+}
+
+func (m noiseRecipe) prepareRows() error {
+	if m.Config.Model.TakesNoise() {
+		m.dropScaleNote()
+	}
+	return m.plainRecipe.prepareRows()
+}
+
+// configure makes the reference the Gaussian of the rows with the noise of the hottest rung.
+func (m noiseRecipe) configure(chains *engine.TrainerConfig, stored *Constants) error {
+	if m.takesLabels() {
+		chains.PositiveLabels = m.batchLabels
+	}
+	q, err := m.repairedGaussian()
+	if err != nil {
+		return fmt.Errorf("data: %w", err)
+	}
+	for i, sd := range q.Std {
+		q.Std[i] = math.Hypot(sd, m.Noisy().SigmaMax)
+	}
+	m.setBase(&chains.Spec, q, stored)
+	return nil
+}
+
+func (m noiseRecipe) writeBatch(step, from, to int, x []float32, labels []int32) error {
+	err := m.plainRecipe.writeBatch(step, from, to, x, labels)
+	pixels.Repair(m.pixelRange, x[from*m.Data.Dim:to*m.Data.Dim])
+	return err
+}
+
+// encoded adds the noise of the target rung to the rows. Of large data it takes evenly spaced ones.
+func (m noiseRecipe) encoded() *Model {
+	const minTrainingRows = 2000
+	out := *m.Model
+	out.Data = m.noisyRows(m.Data, max(m.Test.N(), minTrainingRows), 0)
+	out.Test = m.noisyRows(m.Test, m.Test.N(), 1)
+	return &out
+}
+
+func (m noiseRecipe) describe(to *ask.Model, ladder engine.SamplerConfig) {
+	m.plainRecipe.describe(to, ladder)
+	to.Ladder = &ladder
+}
+
+// noisyRows returns at most n evenly spaced rows with the noise of the target rung; each stream has other noise.
+func (m noiseRecipe) noisyRows(d *datasets.Dataset, n int, stream uint32) *datasets.Dataset {
+	if d == nil || d.N() == 0 {
+		return d
+	}
+	rows, z := subset.Evenly(d, min(n, max(1, subset.MaxNumbers/d.Dim))), rng.New(m.Config.Seed, rng.DataNoise, math.MaxUint32, stream)
+	out := &datasets.Dataset{Name: d.Name, Dim: d.Dim, Shape: d.Shape, Affine: d.Affine, Rows: slices.Clone(rows)}
+	pixels.Repair(m.pixelRange, out.Rows)
+	for i, v := range out.Rows {
+		out.Rows[i] = v + m.Noisy().SigmaMin*z.Normal()
+	}
+	return out
+}
+
+// takesLabels reports whether the model is an energy with the label as an input.
+func (m noiseRecipe) takesLabels() bool {
+	_, labelled := m.Noisy().NoiseConditional.(spectral.Labelled)
+	return labelled && m.Classes > 0
+}
+
+// batchLabels returns the labels of batch number n. A share loss.label_dropout of them is Classes, which means none.
+func (m noiseRecipe) batchLabels(n int) (labels []int32) {
+	stream := rng.New(m.Config.Seed, rng.LabelDrop, uint64(n), 0)
+	for _, row := range m.batches.Indices(n) {
+		label := m.Data.Labels[row]
+		if stream.Float64() < m.Config.Loss.LabelDropout {
+			label = m.Classes
+		}
+		labels = append(labels, int32(label))
+	}
+	return labels
+}
+
+// fitRange returns the lowest and the highest number of the training rows. For images it leaves out hot pixels, with a note.
+func (m noiseRecipe) fitRange() (low, high float64) {
+	of := subset.Stratified(m.Data)
+	if fitrows.Sampled(len(of), m.Data.Dim) { // few rows, but long ones
+		of = fitrows.Of(m.Data.N(), m.Data.Dim, m.fitAll)
+	}
+	d := m.Data
+	if !m.HasImages() || len(of) == 0 {
+		return subset.RangeAmong(d, of, func(rows []float64) []float64 { return rows })
+	}
+	r, worst := pixels.FindRange(len(of), d.Dim, func(out []float64, i int) { d.ReadRow(out, of[i]) })
+	if worst != nil {
+		row := d.Row(of[worst.Row])
+		at := slices.Index(row, worst.Value)
+		d.Notes = append(slices.Clip(d.Notes), fmt.Sprintf("hot pixels: a training image has %.6g, far from the other numbers, %.6g to %.6g; the model takes such values as the nearer of these ends",
+			m.inFile(worst.Value)[at], m.inFile(r.Low)[at], m.inFile(r.High)[at]))
+	}
+	return r.Low, r.High
+}
+
+// inFile returns the numbers of the data's file, [dim], for a row that is v everywhere.
+func (m noiseRecipe) inFile(v float64) []float64 {
+	return m.Data.Raw(slices.Repeat([]float64{v}, m.Data.Dim))
+}
+
+// repairedGaussian returns the Gaussian of the training rows, without the means and deviations that only hot pixels can cause.
+func (m noiseRecipe) repairedGaussian() (models.Gaussian, error) {
+	q, err := m.gaussian(1)
+	r := m.pixelRange
+	if err != nil || r == nil {
+		return q, err
+	}
+	pixels.Repair(r, q.Mean)
+	for i, std := range q.Std {
+		if std > r.High-r.Low {
+			q.Mean[i], q.Std[i] = min(max(q.Mean[i], r.Low), r.High), (r.High-r.Low)/2
+		}
+	}
+	return q, nil
+}
+
+// fitCovariance fits the covariance of the rows as the training sees them.
+func (m noiseRecipe) fitCovariance() (*spectral.Covariance, error) {
+	shape := spectral.Full(m.Data.Dim)
+	if m.Config.Tempering.Covariance == "separable" {
+		channels, height, width, ok := m.Data.Picture()
+		if !ok {
+			return nil, fmt.Errorf("rows of %d numbers, want images, or full", m.Data.Dim)
+		}
+		shape = spectral.Separable(channels, height, width)
+		if slices.Equal(m.Data.Shape, []int{height, width, channels}) { // an MLP reads the rows as the file has them
+			shape = spectral.Shape{Rows: height, Columns: width * channels}
+		}
+	}
+	read := subset.Augmented(m.Data)
+	return spectral.Fit(m.Data.N(), shape, func(out []float64, i int) {
+		read(out, i)
+		pixels.Repair(m.pixelRange, out)
+	})
+}

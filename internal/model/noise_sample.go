@@ -1,0 +1,133 @@
+package model
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+)
+
+// denoise replaces states of the target rung, [n·dim], by the mean of the clean row given each: x − σ²∇E(x, σ) (Tweedie's formula; Efron 2011).
+// Pixels are kept within the range of the data.
+func (m noiseRecipe) denoise(ctx context.Context, b *backend.Backend, compiled *engine.Programs, theta, x []float32) ([]float32, error) {
+	n := m.Noisy()
+	_, gradient, err := engine.AtPointsAgain(ctx, b, compiled, n, theta, backend.To64(x), true)
+	if err != nil {
+		return nil, err
+	}
+	image := m.HasImages()
+	out := make([]float32, len(x))
+	for i, g := range gradient {
+		v := float64(x[i]) - n.SigmaMin*n.SigmaMin*g
+		if image {
+			v = min(max(v, n.Low), n.High)
+		}
+		out[i] = float32(v)
+	}
+	return out, nil
+}
+
+// quickLevels is the number of levels of a descent, for each rung of the ladder.
+const quickLevels = 4
+
+// denoisedAtOnce is the number of samples that are denoised and written together.
+const denoisedAtOnce = 256
+
+// sample draws states of the target rung. They are denoised, and written to o.PNG, while the others are still drawn.
+func (m noiseRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (out *Samples, err error) {
+	if o.Quick && o.Trajectory {
+		return nil, errors.New("trajectory: a quick descent draws every sample separately, leave one of the two out")
+	}
+	write, err := m.pngWriter(o.PNG)
+	if err != nil {
+		return nil, err
+	}
+	if o.Label != nil {
+		w.Theta = m.Noisy().NoiseConditional.(spectral.Labelled).ForLabel(w.Theta, *o.Label)
+	}
+	var compiled engine.Programs
+	defer compiled.Close()
+	denoise := func(x []float32) ([]float32, error) {
+		if o.Raw {
+			return x, nil
+		}
+		return m.denoise(context.WithoutCancel(ctx), b, &compiled, w.Theta, x) // an interrupted ladder returns the samples so far
+	}
+	var done []float32
+	dim, block := m.Data.Dim, denoisedAtOnce*m.Data.Dim
+	finish := func(states []float32) error {
+		for some := range slices.Chunk(states[len(done):], block) {
+			rows, err := denoise(some)
+			if err == nil {
+				err = write(len(done)/dim, rows)
+			}
+			if err != nil {
+				return err
+			}
+			done = append(done, rows...)
+		}
+		return nil
+	}
+	o.streamed = func(states []float32) error { return finish(states[:min(len(states), o.Samples*dim)/block*block]) }
+
+	if out, err = m.noisyStates(ctx, b, w, o); err != nil || len(out.X) == 0 {
+		return out, err
+	}
+	if err := finish(out.X); err != nil {
+		return nil, err
+	}
+	if o.Label != nil {
+		out.Labels = slices.Repeat([]int32{int32(*o.Label)}, len(done)/dim)
+	}
+	if !o.Raw {
+		out.noisy, out.X = out.X, done
+	}
+	if out.Trajectory != nil {
+		out.Trajectory, err = denoise(out.Trajectory)
+	}
+	return out, err
+}
+
+// noisyStates draws states of the target rung, by the ladder or by a descent.
+func (m noiseRecipe) noisyStates(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	if !o.Quick {
+		return m.sampleLadder(ctx, b, w, o)
+	}
+	spec := m.chains.Spec
+	spec.Seed = o.Seed
+	x, err := engine.DescendEach(ctx, b, spec, w.Theta, quickLevels*spec.Rungs, o.Samples, o.streamed)
+	if err == nil {
+		err = sampling.FirstNonFinite(x, m.Data.Dim)
+	}
+	return &Samples{X: x}, err
+}
+
+// tunesRungs reports whether a ladder that samples the model takes its number of rungs from the barrier that it measures. With a covariance,
+// the barrier depends on what the network has learnt, so that the training's number is only a forecast.
+func (m *Model) tunesRungs() bool {
+	return m.Covariance() != nil && m.Config.Tempering.Ladder == "adaptive"
+}
+
+func (m noiseRecipe) features() drawFeatures {
+	return drawFeatures{label: m.takesLabels(), denoising: true}
+}
+
+// defaultGap spaces the samples of a ladder by about as many scans as it has rungs, which is of the order of the time between two
+// restarts. Few samples are spread over enough scans for a verdict.
+func (m noiseRecipe) defaultGap(n int) int {
+	e, t := m.Config.Evaluate, m.Config.Tempering
+	perLadder := (n + t.Chains - 1) / t.Chains
+	return max(min(t.Rungs, e.Scans/gapsPerBurnIn), (e.Measure+perLadder-1)/perLadder, 1)
+}
+
+func (m noiseRecipe) startingStates(rows *datasets.Dataset) *datasets.Dataset {
+	return m.noisyRows(rows, maxStartingRows, 0)
+}
+
+// NoisyStates returns samples of the path noise before they were denoised, [n·dim]; nil if they were not.
+func NoisyStates(s *Samples) []float32 { return s.noisy }

@@ -1,0 +1,84 @@
+package model
+
+import (
+	"cmp"
+	"reflect"
+
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// With returns a copy of a trained model with other settings for sampling and evaluating it, see [experiment.Config.ForSampling]. Lengths
+// that are set here are used as they are, whatever the experiment's evaluate.budget.
+func (m *Model) With(sets []string) (*Model, error) {
+	if len(sets) == 0 {
+		return m, nil
+	}
+	cfg, err := m.Config.ForSampling(sets)
+	if err != nil {
+		return nil, err
+	}
+	cfg.Complete(m.TrainingRows())
+	out := *m
+	out.Config = cfg
+	out.lengths = Lengths{ScansGiven: cfg.Flagged("evaluate.scans"), MeasureGiven: cfg.Flagged("evaluate.measure"), ForceLogZ: cfg.Flagged("evaluate.measure")}
+	if (out.lengths.ScansGiven || out.lengths.MeasureGiven) && !cfg.Flagged("evaluate.budget") {
+		cfg.Evaluate.Budget = 0
+	}
+	if out.trainedWith == nil {
+		out.trainedWith = m.Config
+	}
+	if energy, ok := m.Network.(models.Energy); ok {
+		constants := m.Constants()
+		if err := out.buildChains(energy, &constants); err != nil {
+			return nil, err
+		}
+		out.chains.Spec.Kernel = m.chains.Spec.Kernel
+	}
+	return &out, nil
+}
+
+// initialAdaptation returns the adaptation that new chains begin with. Step sizes and scales of the training do not fit another sampler.
+func (m *Model) initialAdaptation(w Snapshot) engine.Adapted {
+	if m.trainedWith != nil {
+		now, was := m.Config.Sampler, m.trainedWith.Sampler
+		if now.Steps = was.Steps; !reflect.DeepEqual(now, was) {
+			w.adapted.Factors, w.adapted.Scales = nil, nil
+		}
+	}
+	return w.adapted
+}
+
+// Lengths says how an evaluation uses evaluate.scans and evaluate.measure. With the zero value, a ladder may make more scans where it needs
+// them.
+type Lengths struct {
+	ScansGiven, MeasureGiven bool // by a flag or the budget: ladders with minimal lengths of their own keep to them too
+	ForceLogZ                bool // a flag has set evaluate.measure: log Z is measured even if exp(−E) was not trained
+	Patience                 int  // replaces defaultPatience, if not 0
+}
+
+// Adapting returns the scans in which a ladder adapts that usually needs the given number, at least.
+func (l Lengths) Adapting(scans, usual int) int {
+	if l.ScansGiven {
+		return scans
+	}
+	return max(scans, usual)
+}
+
+// Longest returns the multiple of evaluate.measure that a ladder may make.
+func (l Lengths) Longest() int { return cmp.Or(l.Patience, defaultPatience) }
+
+// defaultPatience limits the number of scans for a reliable log Z, as a multiple of evaluate.measure.
+const defaultPatience = 4
+
+// Lengths returns how an evaluation uses evaluate.scans and evaluate.measure.
+func (m *Model) Lengths() Lengths { return m.lengths }
+
+// WithLengths returns a copy of the model whose evaluation has other lengths.
+func (m *Model) WithLengths(settings experiment.EvaluateConfig, l Lengths) *Model {
+	cfg, out := *m.Config, *m
+	cfg.Evaluate = settings
+	out.Config, out.lengths = &cfg, l
+	return &out
+}

@@ -1,0 +1,165 @@
+package model
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// plainRecipe is E(x) = f(x) − log q(x) for real numbers, with a Gaussian base q or without one. The other recipes embed it.
+type plainRecipe struct{ *Model }
+
+func (m plainRecipe) fit(*Constants) (models.Fit, error) {
+	if m.Own {
+		return models.Fit{}, nil
+	}
+	q, err := m.gaussian(1)
+	if err != nil {
+		return models.Fit{}, fmt.Errorf("data: %w", err)
+	}
+	return models.Fit{Gaussian: &q}, nil
+}
+
+func (m plainRecipe) wrap(network models.Network, _ models.Fit) (models.Network, error) {
+	return network, nil
+}
+
+func (m plainRecipe) prepareRows() error {
+	m.noteFewValues()
+	return m.refuseMissing()
+}
+
+// refuseMissing returns an error if rows have missing values, which only a transform of the columns can impute.
+func (m plainRecipe) refuseMissing() error {
+	for _, d := range []*datasets.Dataset{m.Data, m.Data.Validation, m.Test} {
+		if d != nil && d.Gaps != nil {
+			return fmt.Errorf("data: %s has rows with missing values, and the model has no transform of the columns to draw them with: use data.missing: drop", m.Data.Name)
+		}
+	}
+	return nil
+}
+
+// noteFewValues warns of columns with few different values, on which a smooth density can grow without bound.
+func (m plainRecipe) noteFewValues() {
+	const inspectedRows, maxValues, minRowsPerValue, maxNames = 2000, 30, 10, 10
+	d := m.Data
+	if m.ownRows || len(d.Columns) != d.Dim || d.N() == 0 {
+		return
+	}
+	var few []string
+	rows := subset.Evenly(d, inspectedRows)
+	for j, name := range d.Columns {
+		values := map[float64]bool{}
+		for at := j; at < len(rows) && len(values) <= maxValues; at += d.Dim {
+			values[rows[at]] = true
+		}
+		if n := len(values); n > 1 && n <= maxValues && minRowsPerValue*n <= d.N() {
+			few = append(few, name)
+		}
+	}
+	if len(few) > 0 {
+		d.Notes = append(slices.Clip(d.Notes), fmt.Sprintf("columns with few different values, which this model cannot fit: %s; name them in data.categories, or use the default model of tables",
+			strings.Join(few[:min(len(few), maxNames)], ", ")))
+	}
+}
+
+func (m plainRecipe) configure(chains *engine.TrainerConfig, stored *Constants) error {
+	q, err := m.referenceGaussian()
+	if err != nil {
+		return err
+	}
+	m.setBase(&chains.Spec, q, stored)
+	return nil
+}
+
+// referenceGaussian returns the Gaussian of the training rows with the width of the reference.
+func (m plainRecipe) referenceGaussian() (models.Gaussian, error) {
+	scale := m.Config.Tempering.ReferenceScale
+	q, err := m.gaussian(scale)
+	if err != nil {
+		return q, fmt.Errorf("tempering.reference_scale: %w", err)
+	}
+	for i, sd := range q.Std { // the model is trained on rows with noise
+		q.Std[i] = math.Hypot(sd, scale*m.Config.Loss.DataNoise)
+	}
+	return q, nil
+}
+
+// setBase makes q the base and the reference, as far as the experiment has them. A trained model keeps the base that it has stored.
+func (m plainRecipe) setBase(spec *engine.Spec, q models.Gaussian, stored *Constants) {
+	hasBase := m.Config.Model.Base == "gaussian" || m.Config.Model.Base == "mixture"
+	if stored != nil {
+		if hasBase = stored.Base != nil; hasBase {
+			q = *stored.Base
+		}
+	}
+	m.Gaussian = q
+	if hasBase {
+		m.Base = &q
+	}
+	if m.Config.Tempering.Fresh() {
+		m.Reference = &q
+	}
+	m.data.Base = m.Base
+	spec.Base, spec.Reference = m.Base, m.Reference
+}
+
+func (m plainRecipe) writeBatch(step, from, to int, x []float32, labels []int32) error {
+	d, buffer := m.Data, make([]float64, m.Data.Dim)
+	if d.Rows != nil && !m.augments() { // in memory, where a copy would take as long as the rest
+		return m.fillBatch(step, from, to, x, labels, func(row, _ int) []float64 { return d.Rows[row*d.Dim:][:d.Dim] })
+	}
+	return m.fillBatch(step, from, to, x, labels, func(row, position int) []float64 {
+		d.ReadRow(buffer, row)
+		d.Augment(buffer, step, position)
+		return buffer
+	})
+}
+
+func (m plainRecipe) storeStatistics(f *Facts) error {
+	q, err := m.gaussian(1)
+	f.Gaussian = &q
+	return err
+}
+
+func (m plainRecipe) encoding() encoding { return scalingOnly{m.Model} }
+
+func (m plainRecipe) encoded() *Model { return m.Model }
+
+func (m plainRecipe) describe(to *ask.Model, _ engine.SamplerConfig) { to.Spread = &m.Gaussian }
+
+// scalingOnly is the encoding whose states are the rows themselves.
+type scalingOnly struct{ *Model }
+
+func (scalingOnly) encodeRow(state []float64, d *datasets.Dataset, i int, _ *rng.Stream) float64 {
+	d.ReadRow(state, i)
+	return 0
+}
+
+func (scalingOnly) decodeRows(states []float32) []float64 { return backend.To64(states) }
+
+func (m scalingOnly) encodePoints(x []float64) (states, logDets []float64) {
+	return m.Constants().Data.Scaled(x), nil
+}
+
+func (m scalingOnly) pullBack(scores, _ []float64) {
+	scale := m.Constants().Data.Scale
+	for i := range scores { // z = (x − shift)·scale
+		scores[i] *= scale[i%len(scale)]
+	}
+}
+
+func (scalingOnly) sampleEnergies(l engine.Learner, x []float32, _ []float64) ([]float64, error) {
+	return l.Energies(x)
+}
+
+func (scalingOnly) scalingNote() string { return "; the network sees (x - data_shift) * data_scale" }

@@ -1,0 +1,82 @@
+package model
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/plan"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// Plan estimates the resources for training the experiment on a number of replicas; 0 means one for each shard. measured, if not nil, is a
+// round of a ladder with as many rungs, whose swap acceptance is used. It opens no device; it plans for GPUs if the experiment names them, or would find one here.
+func (m *Model) Plan(ctx context.Context, replicas int, measured *tempering.Round) (_ *plan.Plan, err error) {
+	cfg, chains := m.Config, m.chains.Spec
+	// Only shapes are needed, so use the backend that needs no plugin.
+	b, err := backend.Open(ctx, backend.Config{Kind: backend.Go, Threads: backend.DefaultConfig().Threads, Chains: cfg.Backend.Chains}, backend.Options{NoInstall: true})
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, b.Close()) }()
+	e := plan.Experiment{
+		Layout: m.Layout(), Exchange: cfg.Tempering.Exchange, Scans: max(1, cfg.Tempering.Scans), Schedule: cfg.Tempering.Schedule, Window: cfg.Tempering.Window,
+		Params: models.NumParams(m.Network), Dim: m.Data.Dim, Sites: m.Data.Space.Sites, Batch: cfg.Train.Batch, Optimizer: cfg.Optimizer, Averaging: cfg.Averaging,
+	}
+	if e.Products, err = models.Products(b, m.Network); err != nil {
+		return nil, err
+	}
+	onGPUs := cfg.Backend.Kind == backend.CUDA || cfg.Backend.Kind == backend.Auto && backend.HasGPU()
+	e.OnGo, e.OnGPU, e.Data = cfg.Backend.Kind == backend.Go, onGPUs, m.Data.Bytes()+m.Test.Bytes()
+	if onGPUs && cfg.Backend.Convolutions == backend.Patches {
+		if e.Patches, err = models.Patches(b, m.Network); err != nil {
+			return nil, err
+		}
+	}
+	if cfg.Loss.Chains() {
+		e.Mix, e.FromData, e.Virtual, e.Fresh = chains.Mix, chains.FromData, chains.Virtual, chains.Reference != nil || chains.SiteReference != nil
+		e.Past, e.Noise = cfg.Tempering.Path == tempering.PathTrajectory, m.Noisy() != nil
+		e.Twice, e.OnAll = cfg.Loss.GradientPenalty > 0, cfg.Tempering.GradientOn == "all"
+		if !onGPUs && m.chains.PositiveStates != nil && chains.Counted(b) {
+			e.Table = potts.TableBytes(chains.Space)
+		}
+		if chains.Mix || chains.Pool > chains.Chains {
+			e.Pool = chains.Pool
+		}
+	} else {
+		_, energy := m.Network.(models.Energy)
+		e.Layout.Chains, e.Exchange, e.Twice, e.OnAll = 0, "state", energy, true
+	}
+	if measured != nil {
+		if n := len(measured.Rejections) + 1; n != e.Layout.Rungs {
+			return nil, fmt.Errorf("plan: acceptance of a ladder with %d rungs, want %d", n, e.Layout.Rungs)
+		}
+		e.Accept = measured.SwapAccept()
+	}
+	out, err := plan.New(e, e.Layout.Holders(cmp.Or(replicas, e.Layout.NumShards()), onGPUs))
+	if err != nil {
+		return nil, err
+	}
+	out.Standbys = max(0, replicas-len(out.Replicas))
+	return out, nil
+}
+
+// CheckMemory returns an error if the parameters and their gradient alone, in float32, need more than total bytes; 0 if not known. Without
+// this check, the program would be killed without an explanation.
+func (m *Model) CheckMemory(total int64) error {
+	n := models.NumParams(m.Network)
+	need := 2 * 4 * float64(n)
+	if total == 0 || need <= float64(total) {
+		return nil
+	}
+	way := "a smaller model"
+	if m.Config.Model.Kind == "pairwise" && !m.Own {
+		way = "fewer columns, or model.kind: rbm, whose parameters do not grow with their square"
+	}
+	return fmt.Errorf("model: %d parameters and their gradient take %.1f GiB, and this machine has %.1f GiB: want %s; coordinator plan shows what else a training takes",
+		n, need/(1<<30), float64(total)/(1<<30), way)
+}

@@ -1,0 +1,152 @@
+package model
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/samplers"
+)
+
+// DefaultRungs is the default number of rungs if the experiment has no ladder.
+const DefaultRungs = 8
+
+// ExactSampler returns MALA with the steps of a sampler without a Metropolis test. The steps of a flow are not those of a chain.
+func ExactSampler(s samplers.Config) samplers.Config {
+	if s.IsFlow() {
+		s = samplers.Config{}
+	}
+	return samplers.Config{Kind: "mala", Steps: s.Steps, StepSize: s.StepSize}.WithDefaults()
+}
+
+// ladderConfig returns the configuration for exploring the model on a ladder. exact requests a kernel with a Metropolis test instead of the
+// experiment's, since only such a kernel samples exp(−E) exactly.
+func (m *Model) ladderConfig(w Snapshot, seed uint64, exact bool) (engine.SamplerConfig, error) {
+	energy, isEnergy := m.Network.(models.Energy)
+	switch {
+	case !isEnergy:
+		return engine.SamplerConfig{}, fmt.Errorf("model.kind: %s is a vector field, want an energy to temper", m.ModelName())
+	case m.NoLaw:
+		return engine.SamplerConfig{}, fmt.Errorf("loss.kind: %s teaches an energy that is no log density, use another loss to temper what it teaches", m.Config.Loss.Kind)
+	}
+	if g, ok := energy.(models.GradientOnly); ok {
+		return engine.SamplerConfig{}, fmt.Errorf("model: only the gradient of its energy is known (its value is %s), want an energy to temper", g.GradientOnly())
+	}
+	cfg := engine.SamplerConfig{Spec: m.chains.Spec, Tempering: m.chains.Tempering.WithDefaults(), StepsBefore: w.Step, Start: m.initialAdaptation(w), Beside: w.trainer}
+	if cfg.Spec.Rungs < 2 {
+		cfg.Tempering.Rungs, cfg.Tempering.Betas, cfg.Tempering.Path, cfg.Tempering.Ladder = DefaultRungs, nil, "linear", "adaptive"
+		cfg.Spec.Rungs = DefaultRungs
+		cfg.Start = engine.Adapted{}
+		m.recipe().addLadder(&cfg)
+	}
+	cfg.Spec.Seed = seed
+	switch s := m.Config.Sampler; {
+	case exact && !s.Adjusted() && s.Discrete():
+		cfg.Spec.Sampler.Test = new(true)
+	case exact && !s.Adjusted():
+		cfg.Spec.Sampler = ExactSampler(s)
+		cfg.Start.Factors = nil
+	}
+	return cfg, nil
+}
+
+// trainingStates returns training rows of the model as states; nil if there are none.
+func (m *Model) trainingStates() *datasets.Dataset {
+	return m.recipe().startingStates(m.trainingRows())
+}
+
+// trainingRows returns the training rows, and reads them if the run was opened without. It returns nil if they are not available, have
+// changed, or are too many.
+func (m *Model) trainingRows() *datasets.Dataset {
+	if m.Data.N() > 0 || m.facts == nil {
+		return m.Data
+	}
+	if m.Missing != nil || m.facts.Data.Rows*m.facts.Data.Dim > maxRereadNumbers {
+		return nil
+	}
+	with := &Model{facts: m.facts}
+	if err := with.read(m.Config, Own{}, &m.facts.Constants, true); err != nil || with.Missing != nil || with.Changed != "" {
+		return nil
+	}
+	return with.Data
+}
+
+const (
+	maxStartingRows  = 2000    // rows of the data from which other starting points are selected
+	maxRereadNumbers = 1 << 26 // largest number of values to read from the data only for this
+)
+
+// StartingRows returns training rows [n·dim] from which chains start to check a ladder; nil if there are none.
+func (m *Model) StartingRows() []float32 {
+	data := m.trainingStates()
+	if data == nil || data.N() == 0 {
+		return nil
+	}
+	return backend.To32(subset.Evenly(data, maxStartingRows))
+}
+
+// sampleLadder draws states of the target rung of the experiment's ladder.
+func (m *Model) sampleLadder(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	cfg, err := m.ladderConfig(w, o.Seed, false)
+	if err != nil {
+		return nil, err
+	}
+	temper := sampling.TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan, Tune: m.tunesRungs()}
+	if o.thinned {
+		temper = sampling.Thinned(temper)
+	} else {
+		temper = sampling.Streamed(temper, o.streamed)
+	}
+	got, draws, err := sampling.DrawLadder(ctx, b, cfg, w.Theta, o.Samples, sampling.CheckedFrom(temper, m.StartingRows))
+	if err != nil {
+		return nil, err
+	}
+	got.Name = m.Config.Name
+	out := &Samples{X: got.X, Tempering: got, Round: got.Final()}
+	out.keepChains(o, draws.X, cfg.Spec.Chains, m.Data.Dim)
+	if m.Config.Sampler.Adjusted() {
+		out.Accept = got.Final().Accept
+	}
+	return out, nil
+}
+
+// LogZConfig returns the configuration for measuring log Z, with an exact kernel and a reference whose Z is known. The power path has no such
+// reference, so it is replaced by a linear path with as many rungs.
+func (m *Model) LogZConfig(w Snapshot, seed uint64) (engine.SamplerConfig, error) {
+	cfg, err := m.ladderConfig(w, seed, true)
+	if err != nil || cfg.Tempering.Path != "power" {
+		return cfg, err
+	}
+	cfg.Tempering.Path, cfg.Tempering.Ladder, cfg.Tempering.Betas = "linear", "adaptive", nil
+	m.recipe().addLadder(&cfg)
+	cfg.Start = engine.Adapted{}
+	return cfg, nil
+}
+
+// Temper adapts a ladder to the learner's model and measures it, see [sampling.Temper]. Seed 0 derives one from the experiment's that differs from
+// the training.
+func (m *Model) Temper(ctx context.Context, b *backend.Backend, l engine.Learner, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
+	w, err := SnapshotOf(l)
+	if err != nil {
+		return nil, err
+	}
+	if seed == 0 {
+		seed = rng.Uint64(m.Config.Seed, rng.Sample, 0, 0, 0)
+	}
+	cfg, err := m.ladderConfig(w, seed, true)
+	if err != nil {
+		return nil, err
+	}
+	t, err := sampling.Temper(ctx, b, cfg, w.Theta, sampling.CheckedFrom(o, m.StartingRows))
+	if err != nil {
+		return nil, err
+	}
+	t.Name = m.Config.Name
+	return t, nil
+}

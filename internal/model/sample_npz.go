@@ -1,0 +1,76 @@
+package model
+
+import (
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+)
+
+// WriteSamples writes samples to a file: by the ending of its name as csv or parquet, as fasta for aligned sequences, or else as npz.
+func (m *Model) WriteSamples(path string, s *Samples, l engine.Learner) error {
+	switch {
+	case HasEnding(path, ".fasta"):
+		return m.WriteSequences(path, s)
+	case HasEnding(path, ".csv") || HasEnding(path, ".parquet"):
+		return m.WriteTable(path, s)
+	}
+	arrays, note, err := m.sampleArrays(s, l)
+	if err != nil {
+		return err
+	}
+	return atomicfile.Write(path, 0o644, func(w io.Writer) error { return datasets.WriteNotedNPZ(w, arrays, note) })
+}
+
+// sampleArrays returns the arrays of an npz file of samples, as docs/runs.md lists them, and the comment of the file.
+func (m *Model) sampleArrays(s *Samples, l engine.Learner) (arrays []datasets.Array, note string, err error) {
+	recipe, dim, scaling := m.recipe(), m.Data.Dim, m.Constants().Data
+	encoding := recipe.encoding()
+	inUnits := func(x []float32, points []float64) any {
+		if scaling.Identity() && points == nil {
+			return x // stays float32
+		}
+		return m.inUnits(x, points)
+	}
+	energy, err := encoding.sampleEnergies(l, s.X, s.points)
+	if err != nil && !errors.Is(err, engine.ErrNoEnergy) {
+		return nil, "", err
+	}
+	arrays = sampling.StateArrays(inUnits(s.X, s.points), len(s.X)/dim, dim, energy, s.Chains)
+	note = fmt.Sprintf("%s, step %d: x in the units of the data", m.Config.Name, l.Step())
+	if energy != nil {
+		note += "; energy is E(x) of the model, whose density is exp(-E(x)) up to a constant"
+	}
+	if t := s.Trajectory; t != nil {
+		energies, err := encoding.sampleEnergies(l, t, s.trajectoryPoints)
+		if err != nil {
+			return nil, "", err
+		}
+		draws := len(t) / dim / s.Chains
+		arrays = append(arrays,
+			datasets.Array{Name: "trajectory", Shape: []int{s.Chains, draws, dim}, Data: inUnits(t, s.trajectoryPoints)},
+			datasets.Array{Name: "trajectory_energy", Shape: []int{s.Chains, draws}, Data: energies})
+	}
+	if s.Labels != nil {
+		arrays = append(arrays, datasets.Array{Name: "labels", Shape: []int{len(s.Labels)}, Data: s.Labels})
+	}
+	further, remark, err := recipe.arrays(s)
+	if err != nil {
+		return nil, "", err
+	}
+	arrays, note = append(arrays, further...), note+remark
+	if table := m.tableOf(s); table != nil {
+		arrays = append(arrays, table.Arrays()...)
+	}
+	if !scaling.Identity() {
+		arrays = append(arrays,
+			datasets.Array{Name: "data_shift", Shape: []int{dim}, Data: scaling.Shift},
+			datasets.Array{Name: "data_scale", Shape: []int{dim}, Data: scaling.Scale})
+		note += encoding.scalingNote()
+	}
+	return arrays, note, nil
+}

@@ -1,0 +1,115 @@
+package model
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math"
+
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+)
+
+// A short-run model (Du and Mordatch 2019, Nijkamp et al. 2019) is trained with Langevin chains that are not meant to converge. What it
+// learns is the distribution of such chains after a few scans, not exp(−E). Longer chains leave the data, and with their little noise they
+// hardly move, so that later states repeat earlier ones.
+
+// biasingKey returns the key because of which the Langevin chains of the training do not aim at exp(−E); "" if they do, or there are none.
+func (m *Model) biasingKey() string {
+	c := cmp.Or(m.trainedWith, m.Config)
+	s := c.Sampler
+	if !c.Loss.Chains() || c.Tempering.Rungs > 1 || s.Kind != "langevin" {
+		return ""
+	}
+	beta, constant := s.EffectiveBeta()
+	switch off := !constant || math.Abs(beta-1) > 0.01; {
+	case off && s.NoiseStd != nil:
+		return "noise_std"
+	case off:
+		return "noise_scale"
+	case s.ClipValue != nil:
+		return "clip_value"
+	}
+	return ""
+}
+
+// IsShortRun reports whether the model is sampled like a short-run model: by Langevin chains that do not aim at exp(−E), or that most scans
+// of the training restart.
+func (m *Model) IsShortRun() bool {
+	c := m.Config
+	return c.Sampler.Kind == "langevin" && c.Tempering.Rungs == 1 && c.Loss.Chains() && (m.biasingKey() != "" || m.RestartShare() >= 0.5)
+}
+
+// RestartShare is the share of the training's chains that restart in a scan. TorchEBM's buffer only adds noise to that share.
+func (m *Model) RestartShare() float64 {
+	if m.Config.Loss.Compat == "torchebm" {
+		return 0
+	}
+	return m.Config.Buffer.Reinit
+}
+
+// WhyNoDensity returns why exp(−E) was not trained, so that its log Z is not worth measuring; "" if it was.
+func (m *Model) WhyNoDensity() string {
+	switch l, key := m.Config.Loss, m.biasingKey(); {
+	case key != "":
+		return fmt.Sprintf("with sampler.%s the chains of the training do not sample exp(−E), so that is no density of the data", key)
+	case l.Kind == "energy_matching" && l.LambdaCD.IsConstant(0) && m.Config.Sampler.IsFlow():
+		return "with loss.lambda_cd: 0 only the flow of the energy is trained, not its density"
+	}
+	return ""
+}
+
+// defaultScans is the default of evaluate.scans.
+const defaultScans = 200
+
+// ChainScans returns the scans that new chains make before the first sample, for the model after a number of training steps. This is
+// evaluate.scans, except that its default is limited to the mean age of the negatives for a short-run model. separate reports whether
+// every sample of such a model is the end of its own chain.
+func (m *Model) ChainScans(steps int) (scans int, separate bool) {
+	scans, separate = m.Config.Evaluate.Scans, m.IsShortRun()
+	c := cmp.Or(m.trainedWith, m.Config)
+	if !separate || scans != defaultScans || m.lengths.ScansGiven || c.Buffer.Size == 0 {
+		return scans, separate
+	}
+	// A column has been drawn a Poisson number of times, and restarts with probability r each time.
+	drawn := float64(steps*c.Tempering.Scans) * float64(c.Tempering.Chains) / float64(c.Buffer.Size)
+	age, r := drawn, m.RestartShare()
+	if r > 0 {
+		age = -math.Expm1(-r*drawn) / r
+	}
+	return int(math.Round(min(1+(1-r)*age, defaultScans))), true
+}
+
+// sampleShortRun returns the ends of new chains after o.Burn scans, one chain for each sample.
+func (m *Model) sampleShortRun(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	if o.Trajectory {
+		return nil, errors.New("trajectory: every sample of a short-run model is the end of its own chain, leave it out")
+	}
+	// Every call of the trainer restarts all chains, and makes all their steps.
+	cfg := m.chainsConfig(w, o.Seed, m.chains.Spec.Chains)
+	cfg.Spec.Mix, cfg.Buffer.Reinit, cfg.Spec.Loss.Compat = true, 1, "none"
+	cfg.Spec.Sampler.Steps *= max(1, o.Burn)
+	t, err := startedAt(b, cfg, w.Theta)
+	if err != nil {
+		return nil, err
+	}
+	defer t.Close()
+	out, want := &Samples{}, o.Samples*t.Dim()
+	for {
+		rows, err := t.TargetChains()
+		if err != nil {
+			return nil, err
+		}
+		if out.X = append(out.X, rows...); len(out.X) >= want {
+			out.X = out.X[:want]
+			return out, sampling.FirstNonFinite(out.X, t.Dim())
+		}
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		if _, err := t.Explore(); err != nil {
+			return nil, err
+		}
+	}
+}

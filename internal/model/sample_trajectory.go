@@ -1,0 +1,246 @@
+package model
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/samplers"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// PastModel has the weights of a training at an earlier step, in the flat order of the network's parameters.
+type PastModel struct {
+	Step  int
+	Theta []float32
+}
+
+// AlongScans is the default number of measured scans along past models. If log Z needs more, there are up to AlongPatience times as many.
+const AlongScans, AlongPatience = 2000, 8
+
+const (
+	MaxPastRungs   = 24   // largest number of past models on a ladder
+	pastWindow     = 0.3  // models are averaged over this share of the steps before and after one
+	adaptPastScans = 300  // fewest scans in which the step sizes adapt
+	hotScans       = 1000 // most scans along temperatures, to compare log Z
+)
+
+// Along samples the learner's model along earlier models of its training, oldest first, instead of temperatures: if a narrow mode has most
+// of the mass, temperatures miss it and past models lead to it. It first selects the rungs. The last round has log Z along temperatures
+// too, which is measured before; if this is interrupted, its result is returned.
+func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner, past []PastModel, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
+	if m.Noisy() != nil {
+		return nil, errors.New("--path trajectory: the rungs of this run are noise levels: leave the flag out")
+	}
+	if len(past) == 0 {
+		return nil, errors.New("--path trajectory: the run has kept no past models, like runs of earlier versions: use the run's own ladder, or train it again")
+	}
+	if err := o.Validate(); err != nil {
+		return nil, err
+	}
+	w, err := SnapshotOf(l)
+	if err != nil {
+		return nil, err
+	}
+	if seed == 0 {
+		seed = rng.Uint64(m.Config.Seed, rng.Evaluate, 0, 3, 0)
+	}
+	ladder, err := m.LogZConfig(w, seed)
+	if err != nil {
+		return nil, fmt.Errorf("--path trajectory: %w", err)
+	}
+	if s := m.Config.Sampler; ladder.Spec.Sampler.Learns() || ladder.Spec.Sampler.Slices > 0 || ladder.Spec.Sampler.Independent > 0 { // scales of a rung are learnt along temperatures alone
+		ladder.Spec.Sampler = samplers.Config{Kind: "mala", Steps: s.Steps, StepSize: s.StepSize}.WithDefaults()
+	}
+	cfg := engine.TrajectoryConfig{Spec: ladder.Spec, Programs: &engine.Programs{}}
+	defer cfg.Programs.Close()
+	hot, err := m.Temper(ctx, b, l, seed, sampling.TemperOptions{AdaptScans: o.AdaptScans, Scans: min(o.Scans, hotScans), Stop: sampling.Until{Time: o.Stop.Time}, Each: o.Each, Scan: o.Scan})
+	if err != nil || hot.Ended == "interrupted" {
+		return hot, err
+	}
+	model, steps := averaged(past, PastModel{w.Step, w.Theta})
+	chosen, states, err := engine.ChooseRungsFunc(ctx, b, cfg, len(steps), model, MaxPastRungs)
+	if err != nil {
+		return nil, err
+	}
+	cfg.Start = states
+	rungSteps := []int{-1}
+	for _, i := range chosen {
+		cfg.Models, rungSteps = append(cfg.Models, model(i)), append(rungSteps, steps[i])
+	}
+	if rows := m.trainingStates(); rows != nil && rows.N() > 0 { // half of the ladders start at the data, and R̂ shows whether they forget it
+		beginAt(cfg.Start[len(cfg.Start)-1], backend.To32(subset.Evenly(rows, cfg.Spec.Chains)), m.Data.Dim)
+	}
+	t, err := engine.NewTrajectory(b, cfg)
+	if err != nil {
+		return nil, err
+	}
+	defer t.Close()
+	if err := t.Adapt(ctx, m.lengths.Adapting(o.AdaptScans, adaptPastScans)); err != nil {
+		return nil, err
+	}
+	maxScans := o.Scans * max(o.Patience, 1)
+	if maxScans > o.Scans {
+		o.Stop.LogZ = &sampling.ForLogZ{After: o.Scans, Within: maxScans, Restarts: tempering.RestartsForLogZ(cfg.Spec.Chains)}
+	}
+	out := &sampling.Tempering{Name: m.Config.Name, Step: w.Step, Backend: b.Kind(), Ended: "scans"}
+	kept := spaced{rows: (o.Samples + cfg.Spec.Chains - 1) / cfg.Spec.Chains, gap: max(o.Gap, 1)}
+	r, err := t.Measure(context.WithoutCancel(ctx), engine.RoundOptions{Scans: maxScans, Each: func(at engine.Standing) error {
+		x, err := t.TargetChains()
+		if err != nil {
+			return err
+		}
+		kept.add(at.Scans, x)
+		if at.Scans < maxScans && t.Old() > 0.01 { // log Z needs states that came from the reference
+			return sampling.EndByRules(ctx, sampling.Until{Restarts: o.Stop.Restarts, Time: o.Stop.Time, RHat: o.Stop.RHat}, at, out)
+		}
+		return sampling.EndByRules(ctx, o.Stop, at, out)
+	}})
+	if err != nil {
+		return nil, err
+	}
+	out.X = kept.all()
+	out.X = out.X[:min(len(out.X), o.Samples*m.Data.Dim)]
+	r.RungSteps, r.Temperatures = rungSteps, tempering.NewOtherPath(hot.Final())
+	out.Rounds = append(out.Rounds, r)
+	if o.Each != nil {
+		o.Each(r)
+	}
+	if len(out.X) == 0 {
+		return out, nil
+	}
+	if err := sampling.FirstNonFinite(out.X, m.Data.Dim); err != nil {
+		return nil, err
+	}
+	out.Energy, err = l.Energies(out.X)
+	return out, err
+}
+
+// beginAt moves every second chain [B·dim] to rows [n·dim].
+func beginAt(chains, rows []float32, dim int) {
+	for at := dim; at < len(chains); at += 2 * dim {
+		copy(chains[at:at+dim], rows[at%len(rows):])
+	}
+}
+
+// spaced keeps the states of some scans, equally spaced over all scans, whose number is not known in advance.
+type spaced struct {
+	rows, gap int         // number of scans to keep, and the smallest distance between two
+	x         [][]float32 // states of the scans gap, 2·gap, …
+}
+
+func (s *spaced) add(scan int, x []float32) {
+	if s.rows == 0 || scan%s.gap != 0 {
+		return
+	}
+	if s.x = append(s.x, slices.Clone(x)); len(s.x) < 2*s.rows {
+		return
+	}
+	for i := range s.rows {
+		s.x[i] = s.x[2*i+1]
+	}
+	s.x, s.gap = s.x[:s.rows], 2*s.gap
+}
+
+func (s *spaced) all() (x []float32) {
+	n := min(s.rows, len(s.x))
+	for i := range n {
+		x = append(x, s.x[(i+1)*len(s.x)/n-1]...)
+	}
+	return x
+}
+
+// averaged returns the models from which rungs are selected, with their steps: means of the weights around the kept steps, and the last
+// model unchanged. The masses of the modes fluctuate from step to step, those of an averaged model less.
+// A mean is computed whenever it is asked for, since all together are as large as the trajectory.
+func averaged(past []PastModel, last PastModel) (model func(i int) []float32, steps []int) {
+	past = slices.DeleteFunc(slices.Clone(past), func(m PastModel) bool { return m.Step >= last.Step })
+	type window struct{ first, end int }
+	var windows []window
+	for _, middle := range past {
+		at := float64(middle.Step)
+		within := func(m PastModel) bool { return math.Abs(float64(m.Step)-at) <= pastWindow*at }
+		first := slices.IndexFunc(past, within)
+		end := first
+		for end < len(past) && within(past[end]) {
+			end++
+		}
+		if !slices.Contains(windows, window{first, end}) {
+			windows = append(windows, window{first, end})
+			steps = append(steps, middle.Step)
+		}
+	}
+	model = func(i int) []float32 {
+		if i == len(windows) {
+			return last.Theta
+		}
+		sum, total := make([]float64, len(last.Theta)), 0.0
+		for j := windows[i].first; j < windows[i].end; j++ {
+			share := float64(past[min(j+1, len(past)-1)].Step-past[max(j-1, 0)].Step) + 1 // of the steps that it stands for
+			total += share
+			for k, v := range past[j].Theta {
+				sum[k] += share * float64(v)
+			}
+		}
+		mean := make([]float32, len(sum))
+		for k, v := range sum {
+			mean[k] = float32(v / total)
+		}
+		return mean
+	}
+	return model, append(steps, last.Step)
+}
+
+// WithPastModels returns a copy of the model with past ones, along which its evaluations draw samples, see Along.
+func (m *Model) WithPastModels(past []PastModel) *Model {
+	along := *m
+	along.past = past
+	return &along
+}
+
+// SampleAlong draws samples along earlier models.
+func (m *Model) SampleAlong(ctx context.Context, b *backend.Backend, l engine.Learner, past []PastModel, o DrawOptions) (*Samples, error) {
+	chains := m.Config.Tempering.Chains
+	to := sampling.TemperOptions{AdaptScans: o.Burn, Scans: max(o.Scans, (o.Samples+chains-1)/chains*max(1, o.Gap)), Stop: o.Stop, Samples: o.Samples, Gap: o.Gap, Each: o.Each}
+	if o.Stop == (sampling.Until{}) {
+		to.Scans, to.Patience = max(to.Scans, AlongScans), AlongPatience
+	}
+	t, err := m.Along(ctx, b, l, past, o.Seed, to)
+	if err != nil {
+		return nil, err
+	}
+	return &Samples{X: t.X, Tempering: t, Round: t.Final(), Accept: t.Final().Accept, Chains: chains}, nil
+}
+
+// SampleTrajectoryAlong draws states of the learner's model along earlier ones.
+func (m *Model) SampleTrajectoryAlong(ctx context.Context, b *backend.Backend, l engine.Learner, past []PastModel, o DrawOptions) (*Samples, error) {
+	s, err := m.SampleAlong(ctx, b, l, past, o)
+	if err == nil && o.Trajectory {
+		s.Trajectory = sampling.Chainwise(s.X[:len(s.X)/(s.Chains*m.Data.Dim)*s.Chains*m.Data.Dim], s.Chains, m.Data.Dim)
+	}
+	return s, err
+}
+
+// BothPaths compares log Z of a round along past models with that along temperatures; "" for other rounds.
+func BothPaths(r *tempering.Round) string {
+	hot := r.Temperatures
+	if hot == nil || r.LogZ == nil {
+		return ""
+	}
+	past := tempering.NewOtherPath(r)
+	text := fmt.Sprintf("log Z along temperatures %s (%s), along past models %s (%s)", sampling.Uncertain(hot.LogZ, hot.Err), hot.Verdict, sampling.Uncertain(past.LogZ, past.Err), past.Verdict)
+	if off := r.OffTemperatures(); off > tempering.DifferentPaths {
+		text += fmt.Sprintf(": %.1f errors apart, so at least one path misses a part of the distribution", off)
+	}
+	return text
+}
+
+// PastModels returns the earlier models along which an evaluation draws its samples; nil for the ladder of the experiment.
+func (m *Model) PastModels() []PastModel { return m.past }

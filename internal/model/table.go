@@ -1,0 +1,210 @@
+package model
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/fit/tablefit"
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/mixtures"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// tableRecipe is E(x) = f(z) − log q(z) − log |det ∂z/∂x|: a network f corrects a Gaussian mixture q (model.base: mixture). Under
+// model.transform: auto, z is a monotone map of each column; otherwise it is the scaled row.
+type tableRecipe struct{ plainRecipe }
+
+// Transform returns the map from the units of the file to the states of a table's model; nil if the states are the rows of Data.
+func (m *Model) Transform() *columns.Transform { return m.transform }
+
+// MaxFittedRows limits the rows for fitting a mixture.
+const MaxFittedRows = 50_000
+
+// MaxEncodedRows limits the training rows that [Model.Encoded] converts to states, unless there are more test rows.
+const MaxEncodedRows = 20_000
+
+func (m tableRecipe) fit(stored *Constants) (models.Fit, error) {
+	fit, err := m.plainRecipe.fit(stored)
+	if err != nil {
+		return fit, err
+	}
+	if stored != nil {
+		m.Mixture, m.transform = stored.Mixture, stored.transform
+	} else if err := m.fitMixture(); err != nil {
+		return fit, fmt.Errorf("model.base: mixture: %w", err)
+	}
+	fit.Mixture = m.Mixture
+	return fit, nil
+}
+
+func (m tableRecipe) wrap(network models.Network, _ models.Fit) (models.Network, error) {
+	if energy, ok := network.(models.Energy); ok {
+		return models.Whitened(energy, m.Mixture), nil
+	}
+	return network, nil
+}
+
+func (m tableRecipe) prepareRows() error {
+	m.dropScaleNote()
+	if m.transform == nil {
+		return m.plainRecipe.prepareRows()
+	}
+	m.imputer = newImputer(m.Mixture) // also without missing values: a model that was opened without its rows may read them later
+	m.imputeTestRows()
+	return nil
+}
+
+func (m tableRecipe) configure(chains *engine.TrainerConfig, stored *Constants) error {
+	m.setBase(&chains.Spec, m.Mixture.Moments(), stored)
+	chains.Spec.Mixture = m.Mixture
+	if m.transform != nil {
+		chains.Data, chains.SameRows = nil, false
+		chains.ReadData = func(out []float64, i int) {
+			m.encoding().encodeRow(out, m.Data, i, rng.New(m.Config.Seed, rng.Dequantise, uint64(i), fixedNoise))
+		}
+	}
+	return nil
+}
+
+func (m tableRecipe) writeBatch(step, from, to int, x []float32, labels []int32) error {
+	if m.transform == nil {
+		return m.plainRecipe.writeBatch(step, from, to, x, labels)
+	}
+	state, encoding := make([]float64, m.Data.Dim), m.encoding()
+	noise := rng.New(m.Config.Seed, rng.Dequantise, uint64(step), batchNoise)
+	// The rows take their noise from one stream in turn, so those before from are encoded too.
+	return m.fillBatch(step, 0, to, x, labels, func(row, _ int) []float64 {
+		encoding.encodeRow(state, m.Data, row, noise)
+		return state
+	})
+}
+
+func (m tableRecipe) encoding() encoding {
+	if m.transform == nil {
+		return m.plainRecipe.encoding()
+	}
+	return transformedColumns{m.Model}
+}
+
+func (m tableRecipe) encoded() *Model {
+	if m.transform == nil {
+		return m.Model
+	}
+	out := *m.Model
+	data, dataLogDets := m.StatesOf(m.Data, max(m.Test.N(), MaxEncodedRows))
+	test, testLogDets := m.StatesOf(m.Test, m.Test.N())
+	out.Data, out.Test = data, test
+	out.logDets = map[*datasets.Dataset][]float64{data: dataLogDets, test: testLogDets}
+	return &out
+}
+
+func (m tableRecipe) describe(to *ask.Model, ladder engine.SamplerConfig) {
+	m.plainRecipe.describe(to, ladder)
+	to.Transform, to.Mixture, to.Network = m.transform, m.Mixture, m.Network.(models.Energy)
+	to.MixtureRows = min(m.TrainingRows(), MaxFittedRows)
+}
+
+func (m tableRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	s, err := m.plainRecipe.sample(ctx, b, w, o)
+	if s == nil || m.transform == nil {
+		return s, err
+	}
+	s.points = DecodePoints(m.transform, s.X)
+	s.X = backend.To32(m.rowsOfPoints(s.points))
+	if s.Trajectory != nil {
+		s.trajectoryPoints = DecodePoints(m.transform, s.Trajectory)
+		s.Trajectory = backend.To32(m.rowsOfPoints(s.trajectoryPoints))
+	}
+	return s, err
+}
+
+func (m tableRecipe) startingStates(rows *datasets.Dataset) *datasets.Dataset {
+	if m.transform == nil || rows == nil || m.logDets[rows] != nil { // the last are states already
+		return rows
+	}
+	reader := *m.Model
+	if rows != m.Data { // read for this call: the model's imputer must not keep them alive
+		reader.imputer = newImputer(m.Mixture)
+	}
+	states, _ := reader.StatesOf(rows, maxStartingRows)
+	return states
+}
+
+// fitMixture sets Mixture and transform. The rows that validate the network are left out: on rows that the mixture has seen, a network would
+// gain by overfitting further.
+func (m tableRecipe) fitMixture() (err error) {
+	section, d := m.Config.Model, m.Data
+	if section.Components == nil || *section.Components == 0 {
+		m.Mixture, err = m.earlierMixture()
+		return err
+	}
+	o := tablefit.Options{Seed: m.Config.Seed, Components: *section.Components, Transform: section.Transform == "auto", Discrete: section.Categories == "discrete"}
+	n := min(d.N(), MaxFittedRows, max(1, subset.MaxBlock/d.Dim))
+	rows := make([]float64, n*d.Dim)
+	for i := range n {
+		subset.Augmented(d)(rows[i*d.Dim:(i+1)*d.Dim], i*d.N()/n)
+		if d.Gaps != nil {
+			o.Gaps = append(o.Gaps, d.Gaps[i*d.N()/n])
+		}
+	}
+	if o.Transform {
+		o.Ranges = columns.CalendarRanges(d.Columns, d.Times)
+		for row := range slices.Chunk(rows, d.Dim) {
+			m.Unscale(row)
+		}
+		for _, c := range d.Categories {
+			o.Categories = append(o.Categories, [2]int{c.At, len(c.Values)})
+		}
+	}
+	base, err := tablefit.Fit(rows, d.Dim, o)
+	if err != nil {
+		return err
+	}
+	m.Mixture, m.transform = base.Mixture, base.Transform
+	return nil
+}
+
+// normalDim is the dimension that decides how many components a table can afford. A discrete column costs little, but a table that has
+// some is never one of few dimensions.
+func normalDim(cfg *experiment.Config, d *datasets.Dataset) int {
+	const minMixed = 4
+	if cfg.Model.Categories != "discrete" || d.Categories == nil {
+		return d.Dim
+	}
+	return max(minMixed, d.Dim-len(IndicatorColumns(d)))
+}
+
+// earlierMixture fits the mixture of model.components: 0, to the training rows including those that validate the network.
+func (m tableRecipe) earlierMixture() (*models.NormalMixture, error) {
+	const maxRows = 20_000 // rows
+	sets := []*datasets.Dataset{m.Data}
+	if m.Data.Validation != nil {
+		sets = append(sets, m.Data.Validation)
+	}
+	all := 0
+	for _, d := range sets {
+		all += d.N()
+	}
+	var rows []float64
+	row := make([]float64, m.Data.Dim)
+	for _, d := range sets {
+		n := d.N()
+		if all > maxRows {
+			n = max(1, n*maxRows/all)
+		}
+		for i := range n {
+			subset.Augmented(d)(row, i*d.N()/n)
+			rows = append(rows, row...)
+		}
+	}
+	q, _, err := mixtures.Fit(rows, m.Data.Dim, mixtures.Options{Seed: m.Config.Seed})
+	return q, err
+}

@@ -1,0 +1,111 @@
+package model
+
+import (
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+)
+
+// transformedColumns is the encoding of model.transform: auto, which maps each column of a table by a monotone function.
+type transformedColumns struct{ *Model }
+
+// Streams of the noise that dequantises rows, after those of package datasets.
+const (
+	fixedNoise     = 4 // of a test row, by its index
+	batchNoise     = 5 // of the rows of a step
+	sampleRowNoise = 6
+	trainNoise     = 9 // of a training row; a baseline would learn noise that it shares with a test row
+)
+
+// encodeRow draws one of the completions for a row with missing values, and returns 0 for it.
+func (m transformedColumns) encodeRow(state []float64, d *datasets.Dataset, i int, noise *rng.Stream) (logDet float64) {
+	if hasMissing(d, i) {
+		c := m.completed(d, i)
+		copy(state, c.states[noise.IntN(len(c.states)/d.Dim)*d.Dim:])
+		return 0
+	}
+	d.ReadRow(state, i)
+	m.Unscale(state)
+	pointAndNoise := append(make([]float64, 0, 2*len(state)), state...)
+	for range state {
+		pointAndNoise = append(pointAndNoise, noise.Float64())
+	}
+	return m.transform.Forward(state, pointAndNoise[:len(state)], pointAndNoise[len(state):])
+}
+
+func (m transformedColumns) decodeRows(states []float32) []float64 {
+	return m.rowsOfPoints(DecodePoints(m.transform, states))
+}
+
+func (m transformedColumns) encodePoints(x []float64) (states, logDets []float64) {
+	states, dim := make([]float64, len(x)), m.Data.Dim
+	for at := 0; at+dim <= len(x); at += dim {
+		logDets = append(logDets, m.transform.Forward(states[at:at+dim], x[at:at+dim], nil))
+	}
+	return states, logDets
+}
+
+func (m transformedColumns) pullBack(scores, x []float64) {
+	for at, dim := 0, m.Data.Dim; at < len(scores); at += dim {
+		m.transform.Gradient(scores[at:at+dim], x[at:at+dim])
+	}
+}
+
+func (m transformedColumns) sampleEnergies(l engine.Learner, x []float32, points []float64) ([]float64, error) {
+	return m.EnergiesInUnits(l, m.inUnits(x, points))
+}
+
+// scalingNote is empty, since the transform takes the points themselves.
+func (transformedColumns) scalingNote() string { return "" }
+
+// StatesOf returns at most n evenly spaced rows of d as states, each with fixed noise, and log |det ∂z/∂x| of each. For a row with missing
+// values, that term also divides by the density with which they were drawn, so that its likelihood is that of the known cells. The model
+// must have a [Model.Transform].
+func (m *Model) StatesOf(d *datasets.Dataset, n int) (states *datasets.Dataset, logDets []float64) {
+	n = min(n, d.N(), max(1, subset.MaxNumbers/d.Dim))
+	states, logDets = &datasets.Dataset{Name: d.Name, Dim: d.Dim, Shape: d.Shape, Rows: make([]float64, n*d.Dim)}, make([]float64, n)
+	stream := uint32(trainNoise)
+	if d == m.Test {
+		stream = fixedNoise
+	}
+	for i := range logDets {
+		row := i * d.N() / n
+		logDets[i] = transformedColumns{m}.encodeRow(states.Row(i), d, row, rng.New(m.Config.Seed, rng.Dequantise, uint64(i), stream))
+		if hasMissing(d, row) {
+			logDets[i] = m.completed(d, row).likelihood - m.Mixture.LogProb(states.Row(i))
+		}
+	}
+	return states, logDets
+}
+
+// DecodePoints converts states [n·dim] to the points that the file would have: in its units, rounded to its steps, and without noise.
+func DecodePoints(t *columns.Transform, states []float32) []float64 {
+	z, dim := backend.To64(states), t.Dim()
+	out := make([]float64, len(z))
+	for at := 0; at < len(z); at += dim {
+		t.Record(out[at:at+dim], z[at:at+dim])
+	}
+	return out
+}
+
+// rowsOfPoints converts points [n·dim] to rows like those of Data, with their noise, so that the two can be compared.
+func (m *Model) rowsOfPoints(points []float64) []float64 {
+	out, noisy := slices.Clone(points), m.DequantisedColumns()
+	indicators, noise := IndicatorColumns(m.Data), rng.New(m.Config.Seed, rng.Dequantise, 0, sampleRowNoise)
+	for row := range slices.Chunk(out, m.Data.Dim) {
+		for j := range row {
+			if noisy[j] {
+				row[j] += noise.Float64()
+			}
+		}
+		for _, j := range indicators {
+			row[j] += noise.Float64() - 0.5
+		}
+	}
+	return m.Constants().Data.Scaled(out)
+}

@@ -1,0 +1,74 @@
+package model
+
+import (
+	"slices"
+	"sync"
+
+	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// Rows with missing values (data.missing: keep) get their states by multiple imputation: the missing cells are drawn from the mixture, given
+// the others. The network then learns a lower bound of the likelihood of the known cells, which is tight while its output is near 0.
+
+// imputationNoise is the stream of rng.Dequantise that draws the missing values of a row.
+const imputationNoise = 8
+
+// imputer keeps the completions of rows, each made when it is first needed. They depend only on the mixture, the seed and the row.
+type imputer struct {
+	mixture func() *conditional.Mixture
+	rows    sync.Map // imputedRow → *completions
+}
+
+// newImputer returns an imputer that costs nothing until a row has a missing value.
+func newImputer(q *models.NormalMixture) *imputer {
+	return &imputer{mixture: sync.OnceValue(func() *conditional.Mixture { return conditional.New(q) })}
+}
+
+type imputedRow struct {
+	of *datasets.Dataset
+	i  int
+}
+
+// completions are states of a row with missing values.
+type completions struct {
+	states     []float64 // [copies·dim]
+	likelihood float64   // log density of the known cells under the mixture, in the units of the file
+}
+
+// completed returns the completions of row i, which has missing values.
+func (m *Model) completed(d *datasets.Dataset, i int) *completions {
+	if c, ok := m.imputer.rows.Load(imputedRow{d, i}); ok {
+		return c.(*completions)
+	}
+	const draws, maxCopies, maxNumbers = 64, 16, 32 << 20
+	row := slices.Clone(d.Row(i))
+	m.Unscale(row)
+	lo, hi, logScale := m.transform.Box(row, d.Gaps[i])
+	c, copies := &completions{}, max(1, min(maxCopies, maxNumbers/(d.N()*d.Dim)))
+	c.states, c.likelihood = m.imputer.mixture().Given(conditional.Box{Lo: lo, Hi: hi}).Resampled(rng.New(m.Config.Seed, rng.Dequantise, uint64(i), imputationNoise), draws, copies)
+	c.likelihood += logScale
+	m.imputer.rows.Store(imputedRow{d, i}, c)
+	return c
+}
+
+// hasMissing reports whether row i of d has missing values.
+func hasMissing(d *datasets.Dataset, i int) bool { return d.Gaps != nil && d.Gaps[i] != nil }
+
+// imputeTestRows gives the missing values of the test rows one completion, for pictures and distances.
+func (m tableRecipe) imputeTestRows() {
+	drawn := make([]float64, m.Test.Dim)
+	for i, missing := range m.Test.Gaps {
+		if missing == nil {
+			continue
+		}
+		m.transform.Record(drawn, m.completed(m.Test, i).states)
+		for j, v := range m.rowsOfPoints(drawn) {
+			if missing[j] {
+				m.Test.Row(i)[j] = v
+			}
+		}
+	}
+}

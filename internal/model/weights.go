@@ -1,0 +1,121 @@
+package model
+
+import (
+	"fmt"
+
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// weightsFile is the content of a file for --params.
+type weightsFile struct {
+	path      string
+	tensors   []checkpoint.Tensor // parameters of the network
+	constants *Constants          // nil if the file has none
+	notes     []string
+}
+
+func readWeights(path string) (*weightsFile, error) {
+	tensors, metadata, err := checkpoint.ReadWeights(path)
+	if err != nil {
+		return nil, fmt.Errorf("params: %w", err)
+	}
+	w := &weightsFile{path: path}
+	if w.tensors, w.constants, err = TakeConstants(tensors, metadata); err != nil {
+		return nil, fmt.Errorf("params: %s: %w", path, err)
+	}
+	return w, nil
+}
+
+// ReadConstants reads the constants of a model from a file with its weights; nil if the file has none.
+func ReadConstants(path string) (*Constants, error) {
+	w, err := readWeights(path)
+	if err != nil {
+		return nil, err
+	}
+	return w.constants, nil
+}
+
+// fit returns the flat parameter vector of a network, with notes about renamed weights.
+func (w *weightsFile) fit(n models.Network) (theta []float32, notes []string, err error) {
+	if c := w.constants; c != nil && len(c.Data.Scale) != n.Dim() {
+		return nil, nil, fmt.Errorf("params: %s: of a model of %d coordinates, want %d", w.path, len(c.Data.Scale), n.Dim())
+	}
+	theta, notes, err = checkpoint.FitParams(n, w.tensors)
+	if err != nil {
+		return nil, nil, fmt.Errorf("params: %s: %w", w.path, err)
+	}
+	notes = append(notes, w.notes...)
+	for i := range notes {
+		notes[i] = fmt.Sprintf("params: %s: %s", w.path, notes[i])
+	}
+	return theta, notes, nil
+}
+
+// into replaces the weights in a checkpoint.
+func (w *weightsFile) into(cut *checkpoint.Cut, n models.Network) (notes []string, err error) {
+	theta, notes, err := w.fit(n)
+	if err != nil {
+		return nil, err
+	}
+	tensors, err := checkpoint.ParamTensors(n, theta)
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range []string{"params", "ema"} {
+		if cut.Files[name] != nil {
+			cut.Files[name] = tensors
+		}
+	}
+	return notes, nil
+}
+
+// Begin starts a learner with the weights of a file, or with random ones if params is "". notes mention renamed weights.
+func (m *Model) Begin(l engine.Learner, params string) (notes []string, err error) {
+	if params == "" {
+		return nil, l.Start()
+	}
+	w, err := m.readAnyWeights(params)
+	if err != nil {
+		return nil, err
+	}
+	theta, notes, err := w.fit(m.Network)
+	if err != nil {
+		return nil, err
+	}
+	if w.constants != nil {
+		if what := w.constants.Differs(m.Constants()); what != "" {
+			notes = append(notes, fmt.Sprintf("params: %s: %s of its model differ from this training's, whose own follow from its data: the weights begin with another energy", w.path, what))
+		}
+	}
+	return notes, l.StartAt(theta)
+}
+
+// WithParams replaces the weights in a checkpoint by those of a file. If the file's model had another base or scaling of the data, it returns
+// a model with these.
+func (m *Model) WithParams(cut *checkpoint.Cut, path string, own Own) (_ *Model, notes []string, err error) {
+	w, err := m.readAnyWeights(path)
+	if err != nil {
+		return nil, nil, err
+	}
+	if notes, err = w.into(cut, m.Network); err != nil || w.constants == nil {
+		return m, notes, err
+	}
+	what := w.constants.Differs(m.Constants())
+	if what == "" {
+		return m, notes, nil
+	}
+	notes = append(notes, fmt.Sprintf("params: %s: %s are those of the file's model, not of the run's", w.path, what))
+	m, err = build(m.Config, own, w.constants, m.facts, m.facts == nil || m.Data.N() > 0 || m.Missing != nil)
+	return m, notes, err
+}
+
+// PutWeights replaces the weights in a checkpoint by those of a file. notes mention renamed weights.
+func PutWeights(path string, cut *checkpoint.Cut, n models.Network) (notes []string, err error) {
+	w, err := readWeights(path)
+	if err != nil {
+		return nil, err
+	}
+	return w.into(cut, n)
+}

@@ -1,0 +1,83 @@
+package report
+
+import (
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/plots"
+)
+
+// plainRecipe draws an energy of real numbers. The other recipes embed it.
+type plainRecipe struct{ Reporter }
+
+func (r plainRecipe) figureKinds() []string {
+	if r.Test.N() == 0 && r.Missing == nil { // samples are shown alone only if the data are missing
+		return nil
+	}
+	return []string{"samples"}
+}
+
+func (r plainRecipe) sections(s *model.Samples) []plots.Section {
+	if len(r.Data.Categories) == 0 {
+		return nil
+	}
+	return []plots.Section{r.categoriesSection(s)}
+}
+
+func (r plainRecipe) picture(rows, samples []float64, o plots.SamplesOptions) (*plots.Figure, error) {
+	if r.Data.Dim == 2 {
+		o.Subtitle += whereRows(rows, ", held-out data on the left")
+		o.XLabel, o.YLabel = r.axes()
+		return plots.SamplesAgainstData(rows, samples, o)
+	}
+	return r.pairsOfColumns(rows, samples, o.Title, o.Subtitle+whereRows(rows, ", with held-out data, which are in front above the diagonal"))
+}
+
+func (r plainRecipe) hasLandscape() bool { return r.Data.Dim >= 2 && r.Data.Dim <= maxPlaneDim }
+
+func (r plainRecipe) hasPointMasses() bool { return false }
+
+func (r plainRecipe) rowEnergies(l engine.Learner) diagnostics.Energies {
+	return model.LearnerEnergies(l)
+}
+
+func (r plainRecipe) slice() sliceStates { return r.sliceThrough(r.Data, "") }
+
+// sliceThrough names states that stand for the rows of Data. adjective is empty or ends with a space.
+func (r plainRecipe) sliceThrough(states *datasets.Dataset, adjective string) sliceStates {
+	name := adjective + "data"
+	if r.HasSampledRows() {
+		name = adjective + "samples"
+	}
+	return sliceStates{Dataset: states, name: name, through: fmt.Sprintf("the %s in %d dimensions", name, states.Dim)}
+}
+
+func (r plainRecipe) frameAxes() *frameAxes { return nil }
+
+func (r plainRecipe) liveRows() int { return shownRows }
+
+// liveSample returns the first columns, without the rows of chains that have diverged.
+func (r plainRecipe) liveSample(rows []float64) *dashboard.Sample {
+	d := r.Data
+	columns := numbersFirst(d)[:min(d.Dim, shownColumns)]
+	s := &dashboard.Sample{Dim: len(columns)}
+	if len(d.Columns) == d.Dim {
+		s.Names = columnsOf(d.Columns, d.Dim, columns)
+	}
+	for row := range slices.Chunk(rows, d.Dim) {
+		row = columnsOf(row, d.Dim, columns)
+		if !slices.ContainsFunc(row, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }) {
+			s.Rows = append(s.Rows, backend.To32(row)...)
+		}
+	}
+	return s
+}
+
+func (r plainRecipe) liveCharts(engine.Learner) []dashboard.Chart { return nil }

@@ -1,0 +1,95 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/plots"
+)
+
+// ShownPoints limits the number of points in a figure, since more would hide what is below them.
+const ShownPoints = 2000
+
+// SamplesFigure compares model samples with the data: next to each other in two dimensions, as images if rows are images, else by column
+// and by pair of columns. For a conditional model, there is one row of samples for each label. Without the data, it shows the samples alone.
+func (r Reporter) SamplesFigure(samples *model.Samples, step int) (*plots.Figure, error) {
+	if r.Test.N() == 0 && r.Missing == nil {
+		return nil, fmt.Errorf("samples: no picture of %d held-out rows of shape %v, want some of real numbers or images", r.Test.N(), r.Data.Shape)
+	}
+	r = New(r.WithSampledRows(samples.X))
+	title, subtitle := r.title("samples", step)
+	x := backend.To64(samples.X)
+	if as, image := imagesOf(r.Data); image {
+		if samples.Tempering == nil && samples.Chains > 0 { // without swaps, later states of a chain look like its first
+			x = x[:min(len(x), samples.Chains*r.Data.Dim)]
+		}
+		return r.imagesFigure(as, x, samples.Labels, title, subtitle)
+	}
+	return r.recipe().picture(subset.Evenly(r.Test, ShownPoints), firstPoints(x, r.Data.Dim), plots.SamplesOptions{Title: title, Subtitle: subtitle})
+}
+
+// bufferFigure draws states of the replay buffer next to held-out rows.
+func (r Reporter) bufferFigure(states []float32, step int) (*plots.Figure, error) {
+	title, subtitle := r.title("replay buffer", step)
+	x := backend.To64(states)
+	if as, image := imagesOf(r.Data); image {
+		return r.imagesFigure(as, x, nil, title, subtitle)
+	}
+	return r.recipe().picture(subset.Evenly(r.Test, ShownPoints), firstPoints(x, r.Data.Dim), plots.SamplesOptions{Title: title, Subtitle: subtitle})
+}
+
+// whereRows returns the part of a subtitle that says where the rows are.
+func whereRows(rows []float64, where string) string {
+	if len(rows) == 0 {
+		return ", without the data, which are not here"
+	}
+	return where
+}
+
+// pairsOfColumns draws data and samples [n, dim] by pairs of columns, in the units of the table.
+func (r Reporter) pairsOfColumns(data, samples []float64, title, subtitle string) (*plots.Figure, error) {
+	order, dim := numbersFirst(r.Data), r.Data.Dim
+	if numbers := dim - len(model.IndicatorColumns(r.Data)); numbers > 2 { // enough without categories
+		order = order[:numbers]
+	}
+	of := func(rows []float64) []float64 { return columnsOf(r.Constants().Data.Raw(rows), dim, order) }
+	var names []string
+	if r.Data.Columns != nil {
+		names = columnsOf(r.Data.Columns, dim, order)
+	}
+	if len(data) > 0 {
+		data = of(data)
+	}
+	return plots.Pairs(data, of(samples), len(order), plots.PairsOptions{Title: title, Subtitle: subtitle, Names: names})
+}
+
+// numbersFirst returns the columns of a table in the order in which figures show them: numbers first, then the indicators of categories. Figures
+// have room for a few columns only.
+func numbersFirst(d *datasets.Dataset) (order []int) {
+	categories := model.IndicatorColumns(d)
+	for i := range d.Dim {
+		if !slices.Contains(categories, i) {
+			order = append(order, i)
+		}
+	}
+	return append(order, categories...)
+}
+
+// columnsOf returns some columns of rows [n, dim], in the given order.
+func columnsOf[T any](rows []T, dim int, columns []int) []T {
+	out := make([]T, 0, len(rows)/dim*len(columns))
+	for row := range slices.Chunk(rows, dim) {
+		for _, i := range columns {
+			out = append(out, row[i])
+		}
+	}
+	return out
+}
+
+// firstPoints limits rows [n, dim] to the number that a figure shows.
+func firstPoints(rows []float64, dim int) []float64 { return subsample.Evenly(rows, dim, ShownPoints) }
