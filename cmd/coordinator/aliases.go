@@ -28,7 +28,7 @@ This is ` + "`coordinator energies --outliers`" + `, whose help describes the fi
 models, rank rows with ` + "`coordinator energies --top`" + `.`
 	cmd.Example = `  coordinator outliers orders.csv --run runs/orders --top 10
   coordinator outliers orders.csv --run runs/orders --odd-cells --out scores.csv`
-	_ = cmd.Flags().Set("outliers", "true") // a valid value
+	_ = cmd.Flags().Lookup("outliers").Value.Set("true") // a valid value; the flag itself does not count as given
 	for _, name := range strings.Fields("outliers model energy params dim times weight any-units") {
 		_ = cmd.Flags().MarkHidden(name) // they do not apply here, and energies explains why; a missing one needs no hiding
 	}
