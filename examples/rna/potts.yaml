@@ -14,6 +14,7 @@ model:
 
 loss:
   kind: persistent_cd
+  l2: 0                      # no penalty and no centring, like adabmDCA, with which the benchmarks compare this example
 
 sampler:
   steps: 10                  # sweeps per step: chains must keep up with a model that learns fast
@@ -26,6 +27,7 @@ buffer:
 
 optimizer:
   kind: sgd
+  centre: false
   lr: {kind: linear, start: 0.05, end: 0.005}
   ema: 0.98                  # the mean of the last weights, since a single step has the noise of 1,000 chains
 

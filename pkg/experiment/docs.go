@@ -38,7 +38,7 @@ func docs() map[string]keyDoc {
 		"data.dataset": {text: "a toy distribution, or the format of a file; left out, it is detected from the content of data.path", oneOf: namesOf("data")},
 
 		"model":      {text: "the energy E(x) = f(x), or f(x) − log q(x) with a base q that is fitted to the data; p(x) ∝ exp(−E(x))"},
-		"model.kind": {text: "a network, or an analytic energy", oneOf: namesOf("model")},
+		"model.kind": {text: "a network, or an analytic energy; an alignment gets pairwise by default", oneOf: namesOf("model")},
 		"model.base": {text: "gaussian, mixture: E = f − log q with q fitted to the data; none: E = f", follows: "data.dataset, model.kind, tempering.path and tempering.rungs", oneOf: models.Bases()},
 
 		"loss":      {text: "the training objective; each kind has its own keys"},
@@ -63,7 +63,7 @@ func docs() map[string]keyDoc {
 		"tempering.scans":           {text: "scans in a training step; each explores and then swaps", min: 1},
 		"tempering.ladder":          {text: "spacing of β: adaptive aims at equal rejection rates for all pairs; cubic is (j/N)³; geometric needs path: power; fixed needs betas", oneOf: tempering.Ladders},
 		"tempering.betas":           {text: "β of every rung, hottest first, the last 1: a fixed ladder, or the start of an adaptive one"},
-		"tempering.path":            {text: "linear: from a Gaussian reference, from which rung 0 is drawn at every scan, to exp(−E); power: exp(−βE); trajectory: as linear, along earlier states of the model instead of temperatures; noise: the rungs are the data with less and less Gaussian noise, which is the default for images unless the experiment names a loss, a sampler or a model without a noise level", oneOf: tempering.Paths},
+		"tempering.path":            {text: "linear: from a Gaussian reference, from which rung 0 is drawn at every scan, to exp(−E); power: exp(−βE); trajectory: as linear, along earlier states of the model instead of temperatures; noise: the rungs are the data with less and less Gaussian noise, which is the default for images unless the experiment names a loss or a model without a noise level", oneOf: tempering.Paths},
 		"tempering.sigma_min":       {text: "path noise: standard deviation of the noise that the model's rung keeps, as a share of the range of the data; by the spectrum for photographs, 0.1 or 0.2 for other images, else 0.01", above: 0},
 		"tempering.sigma_max":       {text: "path noise: the same for the reference; √dim/3.5, at least 2", above: 0},
 		"tempering.covariance":      {text: "path noise: the axes along which swaps, local steps and built-in energies work: full for the principal axes of the data (up to 4,096 numbers), separable for products of axes of the rows and of the columns of images, none for pixels. Photographs get one of the first two"},
@@ -101,13 +101,13 @@ func docs() map[string]keyDoc {
 		"optimizer.clip_norm":    {text: "largest norm of the gradient; 0 = no limit", min: 0},
 		"optimizer.clip_value":   {text: "largest element of the gradient; 0 = no limit", min: 0},
 		"optimizer.ema":          {text: "decay of an average of the parameters, which the evaluation uses; 0 = none", min: 0, below: 1},
-		"optimizer.centre":       {text: "for sgd and a pairwise model: take the gradient as if the couplings multiplied the differences from the frequencies of the data, which allows a larger rate; true also selects the other defaults of alignments", follows: "data.dataset and model.kind"},
+		"optimizer.centre":       {text: "for sgd and a pairwise model: take the gradient as if the couplings multiplied the differences from the frequencies of the data, which allows a larger rate", follows: "data.dataset and model.kind"},
 		"optimizer.max_kl":       {text: "largest change of the model's distribution in a step, in nats; a longer step is shortened; 0 = no bound", follows: "tempering.path", min: 0},
 		"optimizer.min_drift_ess": {text: "lower the learning rate if the chains of a ladder fall behind the model, until this effective share of them (drift_ess in the metrics) still counts after a step; 0 = never",
 			follows: "loss.kind and tempering.rungs", min: 0, below: 1},
 
 		"train":           {text: "length of the training, and what is saved during it"},
-		"train.steps":     {text: "optimizer steps; alternative: epochs; a pairwise model of an alignment needs neither", min: 1},
+		"train.steps":     {text: "optimizer steps; alternative: epochs; for data in a file by default 3,000, for a Potts model 800, and on the path noise by the size of the data", min: 1},
 		"train.epochs":    {text: "passes over the training rows; alternative: steps", min: 1},
 		"train.batch":     {text: "training rows in a step; all: every step uses all rows", min: 1},
 		"train.split":     {text: "shards of a loss without chains: equal parts of the rows of a step, for up to as many replicas; a divisor of batch", min: 1},

@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"maps"
 	"reflect"
 	"strings"
 
@@ -11,39 +12,73 @@ import (
 // that were not set take their values from there. A key that a program changed after Resolve counts as set, and a section whose kind
 // differs is not changed.
 func (c *Config) KeepDefaults(earlier *Config) {
-	fresh := c.Clone()
-	var open [][]int // field indices of the keys that were not set
-	into, again, from := reflect.ValueOf(c).Elem(), reflect.ValueOf(fresh).Elem(), reflect.ValueOf(earlier).Elem()
-	sections, index := fields(into.Type())
-	for _, section := range sections {
-		i := index[section]
-		if into.Field(i).Kind() != reflect.Struct {
+	into, from := reflect.ValueOf(c).Elem(), reflect.ValueOf(earlier).Elem()
+	ownLength := c.Train.Steps != 0 && !c.filled["train.steps"] || c.Train.Epochs != 0
+	for path, place := range c.defaulted(earlier) {
+		if ownLength && (path == "train.steps" || path == "train.epochs") { // only one of the two may have a value
 			continue
 		}
-		keys, at := fields(into.Field(i).Type())
+		into.FieldByIndex(place).Set(from.FieldByIndex(place))
+	}
+	if _, set := c.origins["loss.coupling.within_classes"]; !set && c.Loss.Coupling.Kind == earlier.Loss.Coupling.Kind {
+		c.Loss.Coupling.WithinClasses = earlier.Loss.Coupling.WithinClasses
+	}
+}
+
+// defaulted returns the keys that still have their defaults, with their field indices. It leaves out the sections whose kind is set and
+// is not that of like.
+func (c *Config) defaulted(like *Config) map[string][]int {
+	fresh := c.Clone()
+	open := map[string][]int{}
+	now, again, other := reflect.ValueOf(c).Elem(), reflect.ValueOf(fresh).Elem(), reflect.ValueOf(like).Elem()
+	sections, index := fields(now.Type())
+	for _, section := range sections {
+		i := index[section]
+		if now.Field(i).Kind() != reflect.Struct {
+			continue
+		}
+		keys, at := fields(now.Field(i).Type())
 		for _, key := range keys {
 			path, place := join(section, key), []int{i, at[key]}
 			_, set := c.origins[path]
-			if set || !c.filled[path] && !into.FieldByIndex(place).IsZero() {
-				if (key == "kind" || key == "dataset") && into.FieldByIndex(place).Interface() != from.FieldByIndex(place).Interface() {
+			if set || !c.filled[path] && !now.FieldByIndex(place).IsZero() {
+				if (key == "kind" || key == "dataset") && now.FieldByIndex(place).Interface() != other.FieldByIndex(place).Interface() {
 					break // the other keys mean something else for another kind
 				}
 				continue
 			}
-			open = append(open, place)
+			open[path] = place
 			again.FieldByIndex(place).SetZero()
 			delete(fresh.filled, path)
 		}
 	}
 	fresh.Resolve()
-	for _, place := range open {
-		if value := into.FieldByIndex(place); reflect.DeepEqual(value.Interface(), again.FieldByIndex(place).Interface()) {
-			value.Set(from.FieldByIndex(place))
+	maps.DeleteFunc(open, func(_ string, place []int) bool {
+		return !reflect.DeepEqual(now.FieldByIndex(place).Interface(), again.FieldByIndex(place).Interface())
+	})
+	return open
+}
+
+// ForOwnNetwork returns the experiment for a program that brings its own network: without the defaults that only suit a built-in model,
+// namely the Potts model of an alignment and the categories that were detected in a table. It returns c if it has neither.
+func (c *Config) ForOwnNetwork() *Config {
+	switch {
+	case c.DetectedCategories(): // they would change the inputs of the network
+		c = c.Clone()
+		c.Data.Categories, c.Model.Categories = nil, ""
+	case c.filled["model.kind"] && c.Model.Kind == "pairwise":
+		open := c.defaulted(c)
+		c = c.Clone()
+		for path, place := range open {
+			if path != "train.steps" {
+				reflect.ValueOf(c).Elem().FieldByIndex(place).SetZero()
+				delete(c.filled, path)
+			}
 		}
+		c.Model.Kind = "mlp"
+		c.Resolve()
 	}
-	if _, set := c.origins["loss.coupling.within_classes"]; !set && c.Loss.Coupling.Kind == earlier.Loss.Coupling.Kind {
-		c.Loss.Coupling.WithinClasses = earlier.Loss.Coupling.WithinClasses
-	}
+	return c
 }
 
 // Reopen is for continuing a run of the given number of steps with another length: schedules that ended with the earlier run will end with

@@ -69,8 +69,6 @@ type Config struct {
 
 	perceptron func() bool // whether the model's file has only linear layers and activations; nil if no file was read
 	sizeOf     sizeReader  // for defaults that follow the data; nil if files must not be read
-
-	lengthByFlag bool // for aligned sequences: a flag sets train.steps or train.epochs, and the file neither
 }
 
 // TrainConfig is the `train` section: how long to train, and what to save meanwhile. Exactly one of Steps and Epochs is set.
@@ -108,6 +106,13 @@ type EvaluateConfig struct {
 
 // Notes tells the user what was left out or assumed when the experiment was read, one line each. Nil if there is nothing to tell.
 func (c *Config) Notes() []string { return slices.Clone(c.notes) }
+
+// note adds a line to the notes, once.
+func (c *Config) note(text string) {
+	if !slices.Contains(c.notes, text) {
+		c.notes = append(slices.Clip(c.notes), text) // clones share the list
+	}
+}
 
 // CutInterval is CutEvery as a duration; 0 means no checkpoints during the training.
 func (c TrainConfig) CutInterval() time.Duration {
@@ -185,7 +190,6 @@ func parseWith(name string, raw []byte, sets []string, sizeOf sizeReader) (*Conf
 		r.fault(root.at, "", "%s, want sections such as data, model and train", root.what())
 		return nil, fail(r.faults)
 	}
-	root.lengthByFlag = root.find("train.steps") == nil && root.find("train.epochs") == nil
 	var overrides []override
 	for _, set := range sets {
 		if o, ok := r.parseOverride(set); ok {
@@ -219,7 +223,6 @@ func build(root *node, name string, known []Fault, sizeOf sizeReader) (*Config, 
 	}
 	d.structValue(root, reflect.ValueOf(c).Elem(), "")
 	c.origins = maps.Clone(d.origins)
-	c.lengthByFlag = root.lengthByFlag && c.Data.Aligned() && (c.Flagged("train.steps") || c.Flagged("train.epochs"))
 	maps.DeleteFunc(c.origins, func(path string, _ Origin) bool { return d.isExcused(path) }) // the default is used
 	if c.Name == "" && !c.isSet("name", "") {
 		base := filepath.Base(name)

@@ -493,7 +493,7 @@ func TestTablesWithHMC(t *testing.T) {
 	for settings, want := range map[string]string{
 		"sampler: {kind: hmc}":                                  "mixture",
 		"sampler: {kind: hmc, mass: 1}\nmodel: {base: mixture}": "mixture",
-		"sampler: {kind: hmc, mass: 1}":                         "gaussian",
+		"sampler: {kind: hmc, mass: 1}":                         "mixture",
 		"sampler: {kind: hmc, mass: 2}":                         "gaussian",
 	} {
 		if c := parse(t, table+settings); c.Model.Base != want {

@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"fmt"
 	"math"
 	"reflect"
 
@@ -21,40 +22,60 @@ const (
 	familyEMA       = 0.99
 	// With up to fewLetters, each pair of letters is more frequent, and the rate of proteins leaves modes that no chain finds.
 	nucleotideRate, fewLetters = 0.2, 8
+	// maxAdamRate separates the learning rates that people choose for Adam from those of centred SGD.
+	maxAdamRate = 0.05
 	// familyShrinkage times the other columns, over the effective number of sequences, is loss.l2 (Hopf et al. 2017).
 	familyShrinkage = 0.2
 )
 
-// isFamily reports whether a pairwise model learns aligned sequences with persistent chains.
+// isFamily reports whether a pairwise model learns aligned sequences with persistent chains. It is false for an experiment that [Marshal]
+// wrote, in which a key that is left out is zero.
 func (c *Config) isFamily() bool {
 	return c.Data.Aligned() && c.Model.Kind == "pairwise" && !c.written() && c.Loss.Kind != plainCD && c.Loss.Compat != "torchebm"
 }
 
-// wantsFamily reports whether the experiment gets the defaults of this file. One whose file sets the length of the training was valid
-// before there were any: it may be tuned with the general defaults, and must run on earlier replicas. It asks by optimizer.centre.
-func (c *Config) wantsFamily() bool {
-	open := c.Train.Steps == 0 && c.Train.Epochs == 0 || c.lengthByFlag && !c.choosesOptimizer()
-	return c.isFamily() && (open || c.Optimizer.Centre)
+// wantsPairwise reports whether the data are an alignment, and the model section has no kind and no key of another model.
+func (c *Config) wantsPairwise() bool {
+	pairwise := c.Model
+	pairwise.Kind = "pairwise"
+	return c.Data.Aligned() && c.Model.Kind == "" && pairwise.WithDefaults().Validate() == nil
 }
 
-func (c *Config) choosesOptimizer() bool {
+// familyOptimizer returns the default of optimizer.kind: SGD, unless the experiment has settings that were made for Adam.
+func (c *Config) familyOptimizer() string {
 	o := c.Optimizer
-	return o.Kind != "" || o.LR.Kind != "" || o.Beta1 != 0 || o.Beta2 != 0 || o.Epsilon != 0
+	switch {
+	case o.Kind != "":
+		return o.Kind
+	case o.Centre || o.Momentum != 0:
+		return "sgd"
+	case c.isSet("optimizer.beta1", o.Beta1) || c.isSet("optimizer.beta2", o.Beta2) || c.isSet("optimizer.epsilon", o.Epsilon):
+		return "adam"
+	}
+	rate := max(o.LR.Start, o.LR.End, value(o.LR.Main).Start)
+	if rate == 0 || rate > maxAdamRate {
+		return "sgd"
+	}
+	c.note(fmt.Sprintf("optimizer.lr: %g is too small for the default of alignments, centred SGD, so a new run uses Adam: set optimizer.kind to choose", rate))
+	return "adam"
 }
 
 // asksForLadder reports whether a key is set that only a ladder reads.
 func (c *Config) asksForLadder() bool {
 	t := c.Tempering
 	t.Chains, t.Split, t.Scans, t.GradientOn = 0, 0, 0, ""
+	if t.Placement == "ladder" { // the shards of a single rung are placed in this way too
+		t.Placement = ""
+	}
 	return t.Rungs != 1 && !reflect.ValueOf(t).IsZero() || c.Optimizer.MinDriftESS != 0
 }
 
-// fillFamily sets the defaults of a Potts model of aligned sequences.
+// fillFamily sets the defaults of aligned sequences: a Potts model, and how it is trained.
 func (c *Config) fillFamily() {
-	if !c.wantsFamily() {
-		if c.isFamily() && !c.choosesOptimizer() && !c.isSet("optimizer.centre", false) {
-			c.notes = append(c.notes, "with its own train.steps or epochs, this Potts model has the general defaults; optimizer.centre: true selects the better ones for alignments")
-		}
+	if c.wantsPairwise() {
+		fill(c, "model.kind", &c.Model.Kind, "pairwise")
+	}
+	if !c.isFamily() {
 		return
 	}
 	fill(c, "loss.kind", &c.Loss.Kind, pick(c.asksForLadder(), temperedCD, plainPCD))
@@ -69,13 +90,11 @@ func (c *Config) fillFamily() {
 	if c.Tempering.Path != tempering.PathTrajectory {
 		fill(c, "train.trajectory_bytes", &c.Train.TrajectoryBytes, new(familyPastBytes))
 	}
-	if c.Buffer.Size == 0 { // the size of a buffer must fit the chains
-		fill(c, "tempering.chains", &c.Tempering.Chains, familyChains)
-	}
+	c.fillChains(familyChains)
 	fill(c, "buffer.reinit", &c.Buffer.Reinit, 0)
 	fill(c, "sampler.steps", &c.Sampler.Steps, familySweeps)
 	o := &c.Optimizer
-	fill(c, "optimizer.kind", &o.Kind, "sgd")
+	fill(c, "optimizer.kind", &o.Kind, c.familyOptimizer())
 	fill(c, "optimizer.centre", &o.Centre, o.Kind == "sgd")
 	if o.Kind == "sgd" {
 		fill(c, "optimizer.lr", &o.LR, c.familyRates())

@@ -18,7 +18,12 @@ func TestDefaultsOfAFamily(t *testing.T) {
 		{"tempering: {rungs: 4}", "", "parallel_tempering_cd sgd true 800 0.01"},
 		{"optimizer: {kind: adam}\nloss: {l2: 0}", "", "persistent_cd adam false 800 0"},
 		{"train: {steps: 7}\noptimizer: {centre: true}", "", "persistent_cd sgd true 7 0.01"},
-		{"train: {steps: 7}", "train.steps=9", "parallel_tempering_cd adam false 9 0"}, // as in earlier versions
+		{"train: {steps: 7}", "train.steps=9", "persistent_cd sgd true 9 0.01"},
+		{"train: {steps: 7}\noptimizer: {beta1: 0}", "", "persistent_cd adam false 7 0.01"},
+		{"optimizer: {kind: adamw, lr: 0.5}", "", "persistent_cd adamw false 800 0.01"},
+		{"optimizer: {lr: 0.01}", "", "persistent_cd adam false 800 0.01"},
+		{"optimizer: {lr: 0.01, centre: true}", "", "persistent_cd sgd true 800 0.01"},
+		{"optimizer: {lr: 0.5}", "", "persistent_cd sgd true 800 0.01"},
 	} {
 		text, err := Marshal(parse(t, family+tc.yaml, strings.Fields(tc.sets)...))
 		if err != nil {
@@ -48,5 +53,20 @@ func TestTheRateFollowsTheAlphabet(t *testing.T) {
 		if local.Optimizer.LR.Start != want || !reflect.DeepEqual(local.Optimizer.LR, later.Optimizer.LR) {
 			t.Errorf("%s: %v from the file and %v from the rows, want a start at %g", letters, local.Optimizer.LR, later.Optimizer.LR, want)
 		}
+	}
+}
+
+// An alignment gets a Potts model, unless the experiment or the program has a network.
+func TestAlignmentsGetAPottsModel(t *testing.T) {
+	const data = "data: {dataset: fasta, path: f.fasta}\ntrain: {steps: 7}\n"
+	potts := parse(t, data)
+	if !potts.Equal(parse(t, data+"model: {kind: pairwise}")) {
+		t.Errorf("model.kind: %s, want the defaults of pairwise", potts.Model.Kind)
+	}
+	if kind := parse(t, data+"model: {hidden: [8]}").Model.Kind; kind != "mlp" {
+		t.Errorf("model.kind: %s with model.hidden, want mlp", kind)
+	}
+	if own := potts.ForOwnNetwork(); !own.Equal(parse(t, data+"model: {kind: mlp}")) || potts.Model.Kind != "pairwise" {
+		t.Errorf("a program's network gets %s with %s, want the defaults of mlp in a copy", own.Model.Kind, own.Optimizer.Kind)
 	}
 }

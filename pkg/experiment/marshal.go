@@ -69,7 +69,8 @@ func (w *writer) config(c *Config) error {
 		fmt.Fprintf(w, "%s:\n", key)
 		for _, sub := range subKeys {
 			value := f.Field(subIndex[sub])
-			if !w.wants(join(key, sub)) || omitted(f.Type().Field(subIndex[sub]), value) {
+			// If only some keys are written, the others get their defaults again, so a zero must be written too.
+			if !w.wants(join(key, sub)) || w.only == nil && omitted(f.Type().Field(subIndex[sub]), value) {
 				continue
 			}
 			if c.unread(join(key, sub)) != "" {

@@ -1,10 +1,10 @@
 package experiment
 
 import (
+	"cmp"
 	"math"
 	"reflect"
 	"slices"
-	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
@@ -83,39 +83,43 @@ const usualPixels = 14 * 14
 func (c *Config) onNoise() bool { return c.Tempering.Path == tempering.PathNoise }
 
 // wantsNoise reports whether an experiment that names no path gets the path noise: if its loss or its model need it, or if it has images and
-// no key that belongs to another recipe.
+// no key that belongs to another recipe. If such a key is not the kind of the loss or of the model, a note names it.
 func (c *Config) wantsNoise() bool {
 	switch {
 	case c.isSet("tempering.path", c.Tempering.Path):
 		return false
 	case c.Loss.Kind == denoisingCD || c.Model.TakesNoise():
 		return true
-	case c.sizeOf == nil || c.Data.Path == "" || c.Data.IsTable() || c.discrete() || value(c.Data.Standardise):
+	case c.sizeOf == nil || c.Data.Path == "" || c.Data.IsTable() || c.discrete() || c.Loss.Kind != "" || c.Model.Kind != "":
 		return false
-	case c.Loss.Kind != "" || c.Model.Kind != "" || c.Sampler.Kind != "" || c.sets("sampler"): // step sizes have other units there
-		return false
-	}
-	if c.sizeOf(c).image == nil {
+	case c.sizeOf(c).image == nil:
 		return false
 	}
 	if l := c.Loss; l.ContrastFrom != nil || l.ContrastWeight != nil || l.WorkWeight != nil || l.WorkJitter != nil || c.Model.Correction != nil {
 		// Only this path has these keys, so its faults are the ones to report.
 		return true
 	}
+	key := c.keyAgainstNoise()
+	if key != "" {
+		c.note(key + " does not go with noise levels, the default for images, so they get a plain energy: leave it out, or set tempering.path: linear to confirm")
+	}
+	return key == ""
+}
+
+// keyAgainstNoise returns the first key that would be wrong on the path noise; "" if there is none.
+func (c *Config) keyAgainstNoise() string {
+	if value(c.Data.Standardise) {
+		return "data.standardise"
+	}
 	with := c.Clone()
 	with.Tempering.Path = tempering.PathNoise
 	with.Resolve()
-	return with.Validate() == nil
-}
-
-// sets reports whether the file or a flag sets a key of a section.
-func (c *Config) sets(section string) bool {
-	for path := range c.origins {
-		if strings.HasPrefix(path, section+".") {
-			return true
-		}
+	errs := flatten(with.Validate())
+	if len(errs) == 0 {
+		return ""
 	}
-	return false
+	key, _, _ := cutKey(errs[0].Error())
+	return cmp.Or(key, "a setting")
 }
 
 // fillNoise sets the defaults of the path noise, before the general ones.
@@ -286,10 +290,4 @@ func (c *Config) SlowerFrom() (step int, times float64) {
 	contrast := 2*learning*(rows-t.Chains) + gradient*rows*(1+t.Scans*gradients)
 	passes := matching + pick(value(c.Loss.WorkWeight) > 0, learning, 0)
 	return value(c.Loss.ContrastFrom), 1 + float64(contrast)/float64(passes*c.Train.Batch)
-}
-
-// fillChains sets the default of tempering.chains: n, rounded up to a multiple of tempering.split.
-func (c *Config) fillChains(n int) {
-	split := max(1, c.Tempering.Split)
-	fill(c, "tempering.chains", &c.Tempering.Chains, (n+split-1)/split*split)
 }

@@ -35,12 +35,13 @@ func TestWhichExperimentsGetThePathNoise(t *testing.T) {
 	for yaml, want := range map[string]string{
 		images: "noise",
 		images + steps + "optimizer: {lr: 0.001}":              "noise",
+		images + "sampler: {kind: hmc, steps: 20}":             "noise",
 		images + "model: {kind: noise_mlp}":                    "noise",
 		"data: {dataset: two_moons}\ntempering: {path: noise}": "noise",
 
 		images + steps + "model: {kind: conv}":                              "linear",
 		images + steps + "loss: {kind: parallel_tempering_cd}":              "linear",
-		images + steps + "sampler: {steps: 20}":                             "linear",
+		images + steps + "sampler: {box: [0, 255]}":                         "linear",
 		images + steps + "tempering: {path: linear}":                        "linear",
 		images + steps + "tempering: {reference_scale: 1}":                  "linear",
 		images + steps + "buffer: {size: 1000}":                             "linear",

@@ -12,6 +12,9 @@ import (
 // usualBatch is the default number of rows in a step, and of chains.
 const usualBatch = 128
 
+// usualSteps is the default length of a training on a file, unless its recipe has another one.
+const usualSteps = 3000
+
 const (
 	temperedCD = "parallel_tempering_cd"
 	plainPCD   = "persistent_cd"
@@ -75,6 +78,9 @@ func (c *Config) Resolve() {
 	fill(c, "loss.data_noise", &c.Loss.DataNoise, 0)
 	fillSection(c, "loss", &c.Loss, c.Loss.WithDefaults())
 
+	if c.Data.Path != "" && !c.isSet("train.epochs", c.Train.Epochs) {
+		fill(c, "train.steps", &c.Train.Steps, usualSteps)
+	}
 	fill(c, "train.batch", &c.Train.Batch, usualBatch)
 	fill(c, "train.split", &c.Train.Split, 1)
 	fill(c, "train.cut_every", &c.Train.CutEvery, 10)
@@ -177,6 +183,16 @@ func (c *Config) Resolve() {
 	if c.Train.Steps > 0 && c.Train.Epochs == 0 {
 		c.stretch(c.Train.Steps)
 	}
+}
+
+// fillChains sets the default of tempering.chains: n, rounded up to a multiple of tempering.split, or as many as a smaller buffer holds.
+func (c *Config) fillChains(n int) {
+	split := max(1, c.Tempering.Split)
+	n = (n + split - 1) / split * split
+	if c.Buffer.Size > 0 {
+		n = min(n, c.Buffer.Size)
+	}
+	fill(c, "tempering.chains", &c.Tempering.Chains, n)
 }
 
 // TotalSteps is the number of optimizer steps of a run on nTrain training rows. A batch may contain the end of one epoch and the start of

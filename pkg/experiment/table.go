@@ -12,10 +12,9 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// table reports whether a network learns a table of real numbers with a ladder, and the other keys allow a mixture as its base. An
-// experiment that sets sampler.mass has a Gaussian by default, also with a mass of 1.
+// table reports whether a network learns a table of real numbers with a ladder, and the other keys allow a mixture as its base.
 func (c *Config) table() bool {
-	return c.Data.IsTable() && !c.onNoise() && !c.discrete() && c.Model.Kind == "mlp" && c.Loss.Compat != "torchebm" && len(c.Sampler.Mass) == 0 && c.mixtureFault() == ""
+	return c.Data.IsTable() && !c.onNoise() && !c.discrete() && c.Model.Kind == "mlp" && c.Loss.Compat != "torchebm" && c.mixtureFault() == ""
 }
 
 // mixtureFault returns the setting that cannot be combined with a mixture as the base; "" if there is none.
@@ -39,6 +38,8 @@ func (c *Config) mixtureFault() string {
 }
 
 const (
+	tableBatch, tableChains = 512, 256
+
 	looksAtTable   = 24   // measurements on held-out rows in a training with early stopping
 	fewestSteps    = 25   // between two measurements, at least
 	patienceOfLook = 6    // measurements without a better likelihood that end the training
@@ -73,16 +74,14 @@ func (c *Config) fillCorrection() {
 			fill(c, "data.categories", &c.Data.Categories, found)
 		}
 	}
-	if m.Transform == "auto" && len(c.Data.Categories) > 0 { // other experiments stay readable for earlier replicas
+	if m.Transform == "auto" && len(c.Data.Categories) > 0 {
 		fill(c, "model.categories", &m.Categories, "discrete")
 	}
 	fill(c, "model.hidden", &m.Hidden, pick(m.Categories == "discrete", []int{48}, []int{96, 96, 96})) // a deep MLP overfits one-hot columns
 	fill(c, "model.waves", &m.Waves, new(byTable))
 	fill(c, "loss.energy_penalty", &c.Loss.EnergyPenalty, 0.003)
-	if !c.isSet("train.batch", c.Train.Batch) && c.Buffer.Size == 0 { // the size of a buffer must fit the chains
-		fill(c, "train.batch", &c.Train.Batch, 4*usualBatch)
-		fill(c, "tempering.chains", &t.Chains, 2*usualBatch)
-	}
+	fill(c, "train.batch", &c.Train.Batch, tableBatch)
+	c.fillChains(pick(c.Train.Batch > 0, min(c.Train.Batch, tableChains), tableChains))
 	if len(t.Betas) == 0 && (t.Placement == "" || t.Placement == "ladder") { // other placements give rungs to replicas
 		fill(c, "tempering.rungs", &t.Rungs, 3)
 	}
@@ -107,8 +106,8 @@ func (c *Config) noteOneRung() {
 		"use tempering.rungs: 2 for the shortest ladder, or model.base: none to confirm"
 	longer := *c
 	longer.Tempering.Rungs = 2
-	if c.Tempering.Rungs == 1 && c.Model.Base == "" && longer.correctsMixture() && !slices.Contains(c.notes, note) {
-		c.notes = append(c.notes, note)
+	if c.Tempering.Rungs == 1 && c.Model.Base == "" && longer.correctsMixture() {
+		c.note(note)
 	}
 }
 

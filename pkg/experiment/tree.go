@@ -22,8 +22,6 @@ type node struct {
 	at    Origin // place of the value; for values in a map, entry has the place of the key
 	pairs []*entry
 	items []*node
-
-	lengthByFlag bool // of the root: see the field of Config
 }
 
 type nodeKind int

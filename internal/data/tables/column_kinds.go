@@ -13,8 +13,8 @@ import (
 
 // Survey is what the first rows of a table say about its columns.
 type Survey struct {
-	// Categories has the columns that look like categories. It is nil for a table of only numbers, booleans and words: programs rely on
-	// its words being left out, or being the classes, unless a key asks for them.
+	// Categories has the columns that look like categories. It is nil for a table of numbers and a single column of words, which is the
+	// classes unless a key asks for it: programs rely on these, and on rows of numbers alone.
 	Categories []string
 
 	columns []string
@@ -119,7 +119,8 @@ func (b *rows) survey(sample []record, leftOut map[int]bool) error {
 		label = b.label.field
 	}
 	names, needed := b.findCategories(b.head, sample, label, leftOut)
-	if needed || slices.ContainsFunc(b.columns, func(c *column) bool { return c.time != nil }) {
+	asClasses := b.label != nil && b.label.chosen
+	if needed || !asClasses || slices.ContainsFunc(b.columns, func(c *column) bool { return c.time != nil }) {
 		b.Survey.Categories = names
 	}
 	return errSurveyed

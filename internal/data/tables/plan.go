@@ -100,10 +100,10 @@ func (t *reader) plan(h *head) (*rows, error) {
 	if len(truths) > 0 {
 		t.note("true and false are read as 1 and 0: %s", listed(truths))
 	}
-	if len(b.columns) == 0 {
+	if len(b.columns) == 0 && t.Survey == nil {
 		return nil, t.noNumbers(h, text, ids, label)
 	}
-	if len(text) == 1 && label < 0 && repeats(sample, textAt) {
+	if len(text) == 1 && label < 0 && len(b.columns) > 0 && repeats(sample, textAt) {
 		label = textAt
 	} else {
 		t.sayText(text, label)
