@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/autoconfig"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -22,7 +23,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
 
-// Options are the settings of [Train]. The zero value trains the default model of tables.
+// Options are the settings of [Train]. The zero value trains the default model of tables, or that of discrete states if all numbers are bits.
 type Options struct {
 	Steps int    // optimizer steps; 0 for 3000. The training ends earlier if held-out rows no longer gain.
 	Seed  uint64 // of everything that is random; equal rows, options and seeds give equal models
@@ -79,7 +80,7 @@ func Train(ctx context.Context, rows [][]float64, o Options) (_ *Model, err erro
 	if err := runs.WriteArrays(filepath.Join(scratch, "data.npz"), arrays); err != nil {
 		return nil, fmt.Errorf("kelvin: %w", err)
 	}
-	cfg, err := experiment.Parse(filepath.Join(scratch, "model.yaml"), o.experiment(), o.sets())
+	cfg, err := o.config(filepath.Join(scratch, "model.yaml"))
 	if err != nil {
 		return nil, fmt.Errorf("kelvin: Options: %s", strings.ReplaceAll(err.Error(), scratch+string(filepath.Separator), ""))
 	}
@@ -96,13 +97,27 @@ func Train(ctx context.Context, rows [][]float64, o Options) (_ *Model, err erro
 	return m, err
 }
 
+// builtIn reports whether the network, the loss and the chain steps are all Kelvin's own.
+func (o Options) builtIn() bool { return o.Energy == nil && o.Loss == nil && o.Kernel == nil }
+
+// config returns the experiment, as if it were in a file. Built-in parts get the recipe that suits the rows, as on the command line.
+func (o Options) config(file string) (*experiment.Config, error) {
+	if !o.builtIn() {
+		return experiment.Parse(file, o.experiment(), o.sets())
+	}
+	return autoconfig.Complete(file, o.experiment(), o.sets(), o.Resume && autoconfig.HasCheckpoint(o.Dir))
+}
+
 // experiment returns the YAML that [Options.sets] changes.
 func (o Options) experiment() []byte {
-	labels := ""
-	if o.Labels != nil {
-		labels = ", labels: \"y\""
+	keys := ""
+	if !o.builtIn() {
+		keys = fmt.Sprintf(", table: %t", o.Energy == nil)
 	}
-	return fmt.Appendf(nil, "seed: %d\ndata: {dataset: npz, path: data.npz, table: %t%s}\nevaluate: {figures: %t}\n", o.Seed, o.Energy == nil, labels, o.Dir != "")
+	if o.Labels != nil {
+		keys += ", labels: \"y\""
+	}
+	return fmt.Appendf(nil, "seed: %d\ndata: {dataset: npz, path: data.npz%s}\nevaluate: {figures: %t}\n", o.Seed, keys, o.Dir != "")
 }
 
 // sets returns Set, after the number of steps: a resumed run accepts another length only as an override.

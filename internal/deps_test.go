@@ -30,7 +30,7 @@ var layers = [][]string{
 	{"cmd/coordinator", "cmd/replica"},
 	{"test/chaos", "pkg/coordinator/server", "pkg/kube", "pkg/sweep", "internal/cluster/bench", "internal/cluster/cutsource"},
 	{"pkg/local", "pkg/reference", "examples"},
-	{"internal/query"},
+	{"internal/query", "internal/run/autoconfig"},
 	{"pkg/runs"},
 	{"pkg/training", "internal/sampling/trained", "internal/run/stored"},
 	{"pkg/evaluation"},
@@ -74,7 +74,7 @@ var subjects = map[string][]string{
 	"internal/compute":  {"pkg"},
 	"internal/fit":      {"pkg", "internal/compute", "internal/data"},
 	"internal/sampling": {"pkg", "internal/compute", "internal/data", "internal/fit"},
-	"internal/run":      {"pkg"},
+	"internal/run":      {"pkg", "internal/data"},
 	"internal/cluster":  {"pkg", "internal/sampling", "internal/run"},
 }
 

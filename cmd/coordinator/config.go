@@ -1,16 +1,11 @@
 package main
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
 	"path/filepath"
-	"strings"
 
-	"github.com/kelvin-ebm/kelvin/examples"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/reference"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/spf13/cobra"
 )
 
@@ -19,30 +14,6 @@ const setUsage = "override a key: `a.b=c`, where c is YAML; may be given several
 // addSetFlag gives a command that reads an experiment its --set flag.
 func addSetFlag(cmd *cobra.Command) *[]string {
 	return cmd.Flags().StringArray("set", nil, setUsage)
-}
-
-// loadExperiment reads an experiment and prints its notes. Faults in the file or the overrides are usage errors.
-func loadExperiment(cmd call, path string, sets []string) (*experiment.Config, error) {
-	c, err := experiment.Load(path, sets)
-	var faults *experiment.Error
-	if errors.As(err, &faults) {
-		return nil, usageError{err}
-	}
-	if err != nil {
-		return nil, err
-	}
-	return c, sayNotes(cmd, c)
-}
-
-// sayNotes prints the notes of an experiment to standard error.
-func sayNotes(cmd call, c *experiment.Config) error {
-	for _, note := range c.Notes() {
-		heard(cmd).feed.Note(runlog.Note{Code: "experiment", Text: note, Warning: true})
-		if err := printf(cmd.ErrOrStderr(), "note: %s\n", note); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // exactlyOneFile is cobra's ExactArgs(1) with an error that helps.
@@ -68,7 +39,8 @@ func newConfigValidateCommand() *cobra.Command {
 		Aliases: []string{"check"},
 		Short:   "Check an experiment, and show all errors",
 		Long: `Check an experiment without running it, and show all faults, each with its place in the file and what would be right. The
-exit code is 2 if there are any. Data files must exist, but are not read; ` + "`coordinator data show`" + ` reads them.`,
+exit code is 2 if there are any. Data files must exist, but are not read; ` + "`coordinator data show`" + ` reads them.
+For data in place of an experiment, it checks the one that train would make for them.`,
 		Example: "  coordinator config validate two-moons.yaml --set train.steps=100",
 		Args:    exactlyOneFile,
 	}
@@ -115,7 +87,8 @@ func newConfigExplainCommand() *cobra.Command {
 		Use:   "explain FILE",
 		Short: "Show every key with its value, what it does, and who set it",
 		Long: `Show the experiment as it would run: every key with its value, its meaning, and whether the value comes from the file (with
-the line), from a flag or is the default. The output is a valid experiment file.`,
+the line), from a flag or is the default. The output is a valid experiment file. For data in place of an experiment, it
+shows the one that train would make for them.`,
 		Example: "  coordinator config explain two-moons.yaml",
 		Args:    exactlyOneFile,
 	}
@@ -154,50 +127,6 @@ put this line at the top of the file:
 			return err
 		},
 	}
-}
-
-func newInitCommand() *cobra.Command {
-	var dir string
-	var force bool
-	cmd := &cobra.Command{
-		Use:   "init [EXAMPLE]",
-		Short: "List the examples, or write one with its data, to start from",
-		Long: `List the built-in examples, or write one and its data to this folder. If a file with the same name and other content exists,
-nothing is written, except with --force.`,
-		Example: `  coordinator init
-  coordinator init two-moons && coordinator train two-moons.yaml
-  coordinator init digits/conv --dir experiments`,
-		Args: func(cmd *cobra.Command, args []string) error {
-			if len(args) > 1 {
-				return usageErrorf("%d examples, want one: %s", len(args), cmd.UseLine())
-			}
-			return nil
-		},
-		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-			return examples.Names(), cobra.ShellCompDirectiveNoFileComp
-		},
-	}
-	cmd.Flags().StringVar(&dir, "dir", ".", "the `folder` to write to")
-	cmd.Flags().BoolVar(&force, "force", false, "overwrite files that are there")
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		w := cmd.OutOrStdout()
-		if len(args) == 0 {
-			s := &sheet{header: []string{"example", "what it shows"}, notes: []string{"`coordinator init EXAMPLE` writes one"}}
-			for _, name := range examples.Names() {
-				s.row(name, short(examples.About(name), 110))
-			}
-			return s.render(w, false)
-		}
-		files, err := examples.Write(args[0], dir, force)
-		if errors.Is(err, fs.ErrNotExist) {
-			return usageError{err}
-		}
-		if err != nil {
-			return err
-		}
-		return printf(w, "%s\nnext: %s\n", strings.Join(files, "\n"), runlog.CommandLine("coordinator", "train", files[0]))
-	}
-	return cmd
 }
 
 func newConfigReferenceCommand() *cobra.Command {

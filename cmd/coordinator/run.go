@@ -75,7 +75,7 @@ after the loss of a task.`,
 		signal.Notify(again, syscall.SIGTERM) // Slurm and a launcher inside its job may both send it: the second must not kill
 		signal.Notify(again, syscall.SIGPIPE) // a launcher may end, and close the output, before the run is saved
 		defer signal.Stop(again)
-		cfg, err := loadExperiment(cmd, args[0], *sets)
+		cfg, _, err := loading{trains: true, out: t.opts.Out, resume: true}.load(cmd, args[0], *sets)
 		if err != nil {
 			return err
 		}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/autoconfig"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -144,6 +145,9 @@ func (f *sweepFlags) run(cmd *cobra.Command, file string) error {
 		return err
 	}
 	plan, err := sweep.New(file, f.sets, f.plan)
+	if err != nil && autoconfig.IsData(file) && !hasExperiments(file) {
+		return usageErrorf("%s: data, want an experiment: `%s` writes one", file, runlog.CommandLine("coordinator", "init", file))
+	}
 	if err != nil {
 		return usageError{err}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
+	"github.com/kelvin-ebm/kelvin/internal/run/autoconfig"
 	"github.com/kelvin-ebm/kelvin/internal/support/garbage"
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -25,14 +26,20 @@ func newTrainCommand() *cobra.Command {
 	var tokenFile, ui string
 	var fromCut int
 	var certificate certs.Files
+	var from loading
 	cmd := &cobra.Command{
-		Use:   "train FILE",
-		Short: "Train an experiment in this process",
+		Use:   "train EXPERIMENT|DATA",
+		Short: "Train an experiment, or a model of a file or a folder of data",
 		Long: `Train an experiment in this process. The run's folder gets everything: the complete experiment, metrics, checkpoints,
 parameters, samples, figures and report.html. Ctrl-C saves the state, and --resume continues with exactly the same results
 as without the interruption; --check-serial tests this beforehand. With --resume you can change settings such as
-optimizer.lr, train.steps and sampler.step_size with --set; run.json records the changes.`,
-		Example: `  coordinator train two-moons.yaml
+optimizer.lr, train.steps and sampler.step_size with --set; run.json records the changes.
+
+In place of an experiment you can name data: a table, an alignment, an array or a folder of images. The command then says
+which recipe it has chosen, and leaves the experiment in NAME.yaml, with comments, as ` + "`coordinator init`" + ` would. It never
+overwrites a file, and takes another name if it must.`,
+		Example: `  coordinator train orders.csv
+  coordinator train two-moons.yaml
   coordinator train two-moons.yaml --set train.steps=2000 --set seed=3 --out runs/short
   coordinator train two-moons.yaml --ui      # and open the link that it prints
   coordinator train two-moons.yaml --resume
@@ -57,13 +64,16 @@ optimizer.lr, train.steps and sampler.step_size with --set; run.json records the
 	cmd.Flags().StringVar(&certificate.Key, "tls-key", "", "`file` with its key")
 	cmd.Flags().StringVar(&ui, "ui", "", "show the run on a page in the browser as it goes; --ui=127.0.0.1:8080 names the `address`")
 	cmd.Flags().Lookup("ui").NoOptDefVal = anyPort
+	cmd.Flags().BoolVar(&from.chooseKeys, "choose-data-keys", false, "for the Python package: choose the keys of the data that the experiment leaves open, as for data without one")
+	cmd.Flags().Lookup("choose-data-keys").Hidden = true
 	b.add(cmd)
 	b.addParams(cmd, "the first weights")
 	addEvents(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		ctx, stop := launch.Warned(cmd.Context())
 		defer stop()
-		cfg, err := loadExperiment(cmd, args[0], *sets)
+		from.trains, from.out, from.resume = true, opts.Out, opts.Resume
+		cfg, choice, err := from.load(cmd, args[0], *sets)
 		if err != nil {
 			return err
 		}
@@ -137,7 +147,15 @@ optimizer.lr, train.steps and sampler.step_size with --set; run.json records the
 				return err
 			}
 		}
+		if choice != nil && opts.Replicas > 1 && cfg.Tempering.Shards() == 1 {
+			if err := printf(stderr, "--set tempering.split=%d lets the replicas share the work\n", opts.Replicas); err != nil {
+				return err
+			}
+		}
 		summary, err := runs.Train(ctx, cfg, opts)
+		if choice != nil && (err == nil || errors.Is(err, runs.ErrInterrupted) && autoconfig.HasCheckpoint(opts.Out)) {
+			err = errors.Join(err, leaveExperiment(stderr, choice))
+		}
 		if err != nil {
 			return err
 		}

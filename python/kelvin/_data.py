@@ -47,10 +47,11 @@ def is_frame(data: Any) -> bool:
     return (hasattr(data, "to_csv") or hasattr(data, "write_csv")) and getattr(data, "ndim", 2) == 2
 
 
-def keys(data: Any, labels: Any, folder: str) -> dict[str, Any]:
+def keys(data: Any, labels: Any, folder: str, as_table: bool = False) -> dict[str, Any]:
     """Writes the rows into a folder if needed, and returns the keys of the section `data` that read them.
 
-    A frame is written as a table, so that its columns keep their names and words are treated as on the command line.
+    A frame is written as a table, so that its columns keep their names and words are treated as on the command line. With
+    as_table, an array [n, d] of floats is declared a table; otherwise the program may choose.
     """
     if is_files(data):
         if labels is not None:
@@ -68,5 +69,5 @@ def keys(data: Any, labels: Any, folder: str) -> dict[str, Any]:
         rows["y"] = array(labels)
     path = os.path.join(folder, "data.npz")
     np.savez(path, **rows)  # type: ignore[arg-type]
-    table = {"table": True} if rows["x"].ndim == 2 and rows["x"].dtype.kind == "f" else {}
+    table = {"table": True} if as_table and rows["x"].ndim == 2 and rows["x"].dtype.kind == "f" else {}
     return {"dataset": "npz", "path": path, **table, **({"labels": "y"} if labels is not None else {})}

@@ -42,13 +42,14 @@ def train(
 
     data: rows [n, ...] of NumPy, PyTorch, JAX, pandas or polars, or the path of a file or a folder, a pattern or a list of shards.
         The run keeps a copy of the data, except of files with more than 1 GB. The dtypes of a frame come back in samples.
-    model: None for Kelvin's own network, a module of PyTorch, Flax NNX or Equinox, or (f, params) of JAX with f(params, x) -> [n]; a dict
-        has keys of the section `model`, such as {"hidden": [128, 128]}.
+    model: None for the recipe that suits the data, as `kelvin train FILE` chooses it; a module of PyTorch, Flax NNX or Equinox, or
+        (f, params) of JAX with f(params, x) -> [n]; a dict has keys of the section `model`, such as {"hidden": [128, 128]}.
         With tempering={"path": "noise"}, your model takes (x, sigma), with sigma [n].
-    steps: training steps, 3000 unless the section `train` says otherwise. On the path noise, the default for images, they follow from the data.
+    steps: training steps, by default 3000, and 800 for an alignment. On the path noise, the default for images, they follow from the data.
     out: the run's folder; by default a new one in runs/. A folder that contains a run is refused unless resume is true.
     labels: a class for each row, for models with labels.
-    read: keys of the section `data`, such as {"categories": ["*"]} to model the columns of words of a table too.
+    read: keys of the section `data`, such as {"leave_out": ["id"]}. Columns of words are modelled, but a single one among numbers is the
+        classes of the rows unless {"categories": ["*"]} asks for it.
     sections: the other sections of an experiment, with the keys of the reference: tempering={"rungs": 8}, optimizer={"lr": 1e-3}, seed=7.
 
     An interrupt, such as a notebook's stop button, saves the state; the same call with resume=True continues from there.
@@ -60,6 +61,7 @@ def train(
     with tempfile.TemporaryDirectory(prefix="kelvin-") as inputs:  # the run keeps copies of these files
         experiment = {"name": os.path.basename(os.path.abspath(folder)), **sections}
         schema = {}
+        built_in = model is None or isinstance(model, dict)
         if _data.is_frame(data) and labels is None and not _needs_csv(read or {}, folder if resume else None):
             stored = _frames.load(folder) if resume else {}
             schema = stored or _frames.describe(data)
@@ -67,10 +69,10 @@ def train(
             experiment["data"] = _frames.training_keys(data, schema, read or {}, inputs, default_model)
             if stored and (read or {}).get("categories", ["*"]) == ["*"]:
                 experiment["data"].pop("categories", None)  # the run keeps those that were detected when it began
-            if model is not None and not isinstance(model, dict) and "categories" not in (read or {}):
+            if not built_in and "categories" not in (read or {}):
                 experiment["data"].pop("categories", None)  # the model has one input for each column
         else:
-            experiment["data"] = {**_data.keys(data, labels, inputs), **(read or {})}
+            experiment["data"] = {**_data.keys(data, labels, inputs, as_table=not built_in), **(read or {})}
         reference, disagreement = None, ""
         if isinstance(model, dict):
             experiment["model"] = {**model, **sections.get("model", {})}
@@ -86,12 +88,11 @@ def train(
                 _program.warn(f"Kelvin {disagreement}")
         length = experiment["train"] = {**sections.get("train", {}), **({} if steps is None else {"steps": steps})}
         file = os.path.join(inputs, "experiment.yaml")
-        if "steps" not in length and not _has_own_length(experiment, data, file):
-            length["steps"] = 3000
         _write(experiment, file)
         # A run keeps the settings with which it began; only the number of steps may change.
         going_on = ["--resume", *(["--set", f"train.steps={length['steps']}"] if "steps" in length else [])] if resume else []
         keeping = [] if _data.is_large(data) else ["--keep-data"]
+        choosing = ["--choose-data-keys"] if built_in else []  # the recipe that the same data get on the command line
         warned: set[str] = set()
         with Progress(folder, show=progress) as shown:
 
@@ -102,7 +103,7 @@ def train(
                     _frames.save(schema, folder)
                 shown(event)
 
-            _program.run("train", file, "--out", folder, *keeping, *going_on, events=hear)
+            _program.run("train", file, "--out", folder, *keeping, *choosing, *going_on, events=hear)
         if reference:
             _comparison.record(folder, _comparison.after_training(reference, _data.array(data), folder) or disagreement)
     run = Run(folder)
@@ -119,20 +120,6 @@ def _needs_csv(read: dict[str, Any], resumed: str | None) -> bool:
 def _write(experiment: dict[str, Any], file: str) -> None:
     with open(file, "w", encoding="utf-8") as f:
         json.dump(experiment, f, indent=1, default=_plain)  # JSON is YAML
-
-
-def _has_own_length(experiment: dict[str, Any], data: Any, file: str) -> bool:
-    """Reports whether an experiment is on the path noise, which needs no train.steps. For data that may be images, the program decides."""
-    if "path" in experiment.get("tempering", {}):
-        return bool(experiment["tempering"]["path"] == "noise")
-    if not _data.is_files(data) and np.prod(np.shape(data)[1:]) < 64:
-        return False
-    _write(experiment, file)
-    try:
-        _program.run("config", "validate", file)
-    except _program.KelvinError:  # the training reports other faults than the missing steps
-        return False
-    return True
 
 
 def _plain(value: Any) -> Any:

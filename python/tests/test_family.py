@@ -14,7 +14,7 @@ def family(real_program, tmp_path_factory):
     rows[0] = "A"
     (folder / "family.fasta").write_text("".join(f">s{i}/101-110\n{''.join(row)}\n" for i, row in enumerate(rows)))
     evaluate = {"samples": 50, "measure": 0, "figures": False}
-    return kelvin.train(folder / "family.fasta", model={"kind": "pairwise"}, evaluate=evaluate, out=folder / "run", progress=False)
+    return kelvin.train(folder / "family.fasta", evaluate=evaluate, out=folder / "run", progress=False)
 
 
 def test_a_second_mutation_makes_up_for_the_first(family):

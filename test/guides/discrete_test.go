@@ -40,9 +40,6 @@ func TestProteinsGuide(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := newShell(t, dir, append(env, "PYTHONPATH="+source, "PYTHONDONTWRITEBYTECODE=1", "KELVIN_PROGRAM="+filepath.Join(dir, "bin", "coordinator")))
-	_, experiment, _ := strings.Cut(read(t, "../../docs/howto/proteins.md"), "```yaml\n")
-	experiment, _, _ = strings.Cut(experiment, "```")
-	write(t, dir, "family.yaml", experiment)
 	write(t, dir, "distances.txt", "102 111 4.5\n")
 	write(t, dir, "scan.csv", "mutant,fitness\nL102E,0.1\nL102E:L111E,0.9\n")
 	write(t, dir, "invent.py", `import numpy as np

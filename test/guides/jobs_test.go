@@ -16,8 +16,8 @@ func TestGuidesByJob(t *testing.T) {
 	long(t, "docs/start.md, howto/anomalies.md, images.md, and own-energy.md as they stand")
 	for page, makes := range map[string][]string{
 		"howto/anomalies.md":  {"scores.csv", "energies.png", "runs/orders/report.html"},
-		"howto/images.md":     {"runs/mnist/samples.png", "runs/digits-transformer/samples.png", "threes.npz", "threes.png", "sheet.png"},
-		"start.md":            {"moons.csv", "runs/two-moons/report.html"},
+		"howto/images.md":     {"runs/photos/report.html", "runs/mnist/samples.png", "runs/digits-transformer/samples.png", "threes.npz", "threes.png", "sheet.png"},
+		"start.md":            {"moons.csv", "runs/two-moons/report.html", "orders.yaml", "runs/orders/report.html"},
 		"howto/own-energy.md": {"samples.npz", "posterior.png", "gp/report.html"},
 	} {
 		t.Run(strings.TrimSuffix(filepath.Base(page), ".md"), func(t *testing.T) {
@@ -32,6 +32,9 @@ func TestGuidesByJob(t *testing.T) {
 				}
 				if strings.Contains(text, "/path/to/mnist") { // which the reader downloads
 					text = strings.Replace(text, "/path/to/mnist", mnist(t), 1) + " --set train.steps=24"
+				}
+				if strings.HasPrefix(text, "coordinator train photos/") { // the reader's own
+					text += " --set train.steps=24 --set data.resize=8,8"
 				}
 				output := s.do(command{c.line, text, c.want})
 				t.Logf("line %d: $ %s\n%s", c.line, text, output)

@@ -18,7 +18,7 @@ func TestGuidesOnOneMachine(t *testing.T) {
 		"family.yaml":      strings.NewReplacer("name: small", "name: family", "{dataset: two_moons, samples: 100, test_samples: 0}", "{dataset: fasta, path: family.fasta, test_fraction: 0}", "{kind: mlp, hidden: [8]}", "{kind: pairwise}", "{kind: mala, steps: 2, step_size: 0.01}", "{steps: 2}").Replace(small),
 		"family.fasta":     ">a\nGATTACA\n>b\nGATTATA\n>c\nGCTTACA\n>d\nGATTGCA\n",
 		"mutants.fasta":    ">one\nGATTACC\n>two\nCATTACA\n",
-		"measurements.csv": "length,width,species\n1.5,2.5,a\n2.5,3.5,b\n3,4.5,a\n4.5,5,b\n",
+		"measurements.csv": "length,width,species\n" + strings.Repeat("1.5,2.5,a\n2.5,3.5,b\n3,4.5,a\n4.5,5,b\n", 10),
 	}
 	for name, text := range files {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
