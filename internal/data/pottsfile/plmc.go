@@ -22,6 +22,10 @@ type plmcHead struct {
 	Theta, LambdaH, LambdaJ, LambdaGroup, EffectiveRows float32
 }
 
+// plmcLambdaH is plmc's default penalty of the fields. EVcouplings' to_independent_model fits its own fields with the file's value: with 0,
+// those of residues that a column never has would diverge.
+const plmcLambdaH = 0.01
+
 // Training has what plmc's format says beside the parameters.
 type Training struct {
 	Rows      []uint8   // [n·Sites]
@@ -53,7 +57,7 @@ func (m *Model) WritePLMC(w io.Writer, t Training) error {
 		}
 	}
 	head := plmcHead{Sites: int32(m.Sites), Letters: int32(q), Valid: int32(n), Iterations: int32(t.Steps), Theta: float32(1 - t.Identity),
-		LambdaJ: float32(t.L2 * total / 2), EffectiveRows: float32(total)}
+		LambdaH: plmcLambdaH, LambdaJ: float32(t.L2 * total / 2), EffectiveRows: float32(total)}
 	letters, numbers := m.focus(t.Reference)
 	write(head, []byte(m.Letters), neighbours, letters, numbers, singles, m.Fields)
 	for i := range m.Sites {

@@ -51,6 +51,15 @@ func TestBytesOfPlmc(t *testing.T) {
 	}
 }
 
+func TestPlmcHasAPenaltyOfTheFields(t *testing.T) {
+	var file bytes.Buffer
+	var head plmcHead
+	err := errors.Join(newModel(2, "-AB").WritePLMC(&file, Training{Rows: []uint8{0, 1}}), binary.Read(&file, binary.LittleEndian, &head))
+	if err != nil || head.LambdaH != 0.01 {
+		t.Errorf("λh %g (%v), want plmc's 0.01", head.LambdaH, err)
+	}
+}
+
 // Whatever is read can be written in both formats, and comes back.
 func FuzzRoundTrip(f *testing.F) {
 	f.Add(withoutGaps())
