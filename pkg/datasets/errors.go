@@ -110,6 +110,10 @@ var foreignFiles = []foreign{
 const (
 	pickleFile = "a Python pickle, which may hold programs and is not read"
 	pickleWay  = savedArray + "pandas.read_pickle(FILE)) of an array, or pandas.read_pickle(FILE)" + toParquet + " of a table"
+
+	// torchvision downloads this version, whose files are dictionaries.
+	cifarPickles = "the Python version of CIFAR-10, whose pickles may hold programs and are not read"
+	cifarWay     = "use the folder cifar-10-batches-bin of the binary version, from cifar-10-binary.tar.gz"
 )
 
 // foreignArchives are zip archives, known by a file in them.
@@ -126,6 +130,8 @@ var foreignFolders = []foreign{
 	{".zarray", "a Zarr array", savedArray + "zarr.open(FILE)[:])"},
 	{".zgroup", "a Zarr store", savedArray + "zarr.open(FILE)[NAME][:])"},
 	{"zarr.json", "a Zarr store", savedArray + "zarr.open(FILE)[NAME][:])"},
+	{"data_batch_1", cifarPickles, cifarWay},
+	{filepath.Join("cifar-10-batches-py", "data_batch_1"), cifarPickles, cifarWay},
 	{"dataset_info.json", "a data set of Hugging Face", "use datasets.load_from_disk(FILE)" + toParquet},
 	{"dataset_dict.json", "data sets of Hugging Face", "use datasets.load_from_disk(FILE)[\"train\"]" + toParquet},
 }
@@ -156,6 +162,9 @@ func (f File) foreignFile() error {
 	}
 	if len(f.Head) > 262 && string(f.Head[257:262]) == "ustar" {
 		return fmt.Errorf("%s: a tar archive, unpack its file", f.Path)
+	}
+	if f.Begins("\x80") && isCIFARPickle(f.Path) {
+		return foreign{what: cifarPickles, way: cifarWay}.error(f.Path)
 	}
 	for _, known := range foreignFiles {
 		if f.Begins(known.magic) {

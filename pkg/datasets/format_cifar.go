@@ -40,6 +40,11 @@ func (f File) isCIFAR() bool {
 	return training || filepath.Base(f.Path) == cifarTest
 }
 
+// isCIFARPickle reports whether a file has the name of one in the Python version.
+func isCIFARPickle(path string) bool {
+	return File{Path: path + ".bin"}.isCIFAR() || filepath.Base(path) == "batches.meta"
+}
+
 // readCIFARTable reads one file with its labels.
 func readCIFARTable(cfg Config, path string, view View) (*table, error) {
 	return readArrays(cfg, path, view, func(_ *table, f *os.File, size int64, _ turning) (*array, *labels, string, error) {
@@ -74,6 +79,11 @@ func openCIFARFolder(cfg Config, seed uint64, folder string, view View) (train, 
 	}
 	if view.scored {
 		return nil, nil, fmt.Errorf("data: %s: has files for each set, want one of them, as %s", folder, filepath.Join(folder, cifarTest))
+	}
+	if _, err := os.Stat(cifarBatch(folder, 0)); err != nil {
+		if err := foreignFolder(folder); err != nil {
+			return nil, nil, fmt.Errorf("data: %w", err)
+		}
 	}
 	var files []string
 	for i := range cifarBatches {

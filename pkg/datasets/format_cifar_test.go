@@ -1,6 +1,7 @@
 package datasets_test
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
@@ -38,6 +39,26 @@ func TestCIFARFolder(t *testing.T) {
 		}
 		if _, _, err := datasets.Open(cfg, 0, "", datasets.View{}); err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), path) {
 			t.Errorf("error %v, want the file and %q", err, want)
+		}
+	}
+}
+
+func TestThePythonVersionOfCIFARNamesTheBinaryOne(t *testing.T) {
+	root := t.TempDir()
+	dir := filepath.Join(root, "cifar-10-batches-py")
+	file := filepath.Join(dir, "data_batch_1")
+	if err := errors.Join(os.Mkdir(dir, 0o700), os.WriteFile(file, []byte("\x80\x02}q\x01."), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	_, _, err := datasets.Open(datasets.Config{Dataset: "cifar10", Path: dir}, 0, "", datasets.View{})
+	errs := []error{err}
+	for _, path := range []string{root, dir, file} {
+		_, err := datasets.KindOf(path)
+		errs = append(errs, err)
+	}
+	for i, err := range errs {
+		if err == nil || !strings.Contains(err.Error(), "Python version") || !strings.Contains(err.Error(), "cifar-10-batches-bin") {
+			t.Errorf("case %d: error %v, want both versions named", i, err)
 		}
 	}
 }

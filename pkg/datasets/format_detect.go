@@ -89,6 +89,9 @@ func KindOf(path string) (string, error) {
 	file := File{Path: path, Folder: info.IsDir(), size: info.Size()}
 	if file.Folder {
 		kind, _ := file.kind()
+		if kind == "cifar10" { // both versions may be unpacked into one folder
+			return kind, nil
+		}
 		return kind, foreignFolder(path)
 	}
 	f, err := os.Open(path)
