@@ -115,13 +115,15 @@ func (m *Model) read(cfg *experiment.Config, o Own, given *Constants, wanted boo
 		}
 	}
 	data, test, err := m.checkedRows(cfg, o, false, given != nil)
-	if (err != nil || m.Changed != "") && m.facts != nil && o.Data == nil && slices.Contains([]string{"xlsx", "parquet", "jsonl", "fasta"}, cfg.Data.Dataset) {
+	if (err != nil || m.Changed != "") && m.facts != nil && o.Data == nil && slices.Contains([]string{"csv", "xlsx", "parquet", "jsonl", "fasta"}, cfg.Data.Dataset) {
 		earlier := &Model{facts: m.facts}
 		if d, t, failed := earlier.checkedRows(cfg, o, true, true); failed == nil && earlier.Changed == "" {
 			data, test, err, m.Changed = d, t, nil, ""
 			how := "by the rules of text"
 			if cfg.Data.Aligned() {
 				how = "without regard to its annotations"
+			} else if cfg.Data.Dataset == "csv" {
+				how = "by other rules for separators, headers and totals"
 			}
 			m.rowsNote = fmt.Sprintf("%s is read %s, as the earlier version that trained the run did; a new run would get other rows or columns, see `coordinator data show`", d.Name, how)
 		}

@@ -95,6 +95,10 @@ func (t *table) encode(seed uint64, view View) error {
 		c := Category{Values: values}
 		if at := categoryNamed(view.categories, name); at >= 0 {
 			c = view.categories[at]
+			if view.scored {
+				c.respellBooleans(values)
+				t.noteUnseen(i, c)
+			}
 		} else if len(values) > states.MaxValues {
 			c = t.pooled(i)
 		}
@@ -153,6 +157,60 @@ func (t *table) encode(seed uint64, view View) error {
 	t.columns, t.values, t.encoded = names, nil, encoded
 	return nil
 }
+
+// respellBooleans replaces true and false among words by the category's spelling, since spreadsheets save True as TRUE.
+func (c Category) respellBooleans(words []string) {
+	for i, word := range words {
+		if !strings.EqualFold(word, "true") && !strings.EqualFold(word, "false") || slices.Contains(c.Values, word) {
+			continue
+		}
+		if at := slices.IndexFunc(c.Values, func(value string) bool { return strings.EqualFold(value, word) }); at >= 0 {
+			words[i] = c.Values[at]
+		}
+	}
+}
+
+// noteUnseen adds a note if rows to be scored have values in column j that no training row has. Such rows get a high energy, which is
+// misleading if the value is only spelt differently.
+func (t *table) noteUnseen(j int, c Category) {
+	known, alike := map[string]bool{}, map[string]string{}
+	for _, value := range slices.Concat(c.Values, c.Rare) {
+		value = usertext.UnescapeFormula(value)
+		known[value], alike[plainSpelling(value)] = true, value
+	}
+	var unseen []string
+	reported, rows, cell := map[string]bool{}, 0, make([]float64, 1)
+	for i := range t.shape[0] {
+		if _, unfit := t.unfit[i]; unfit || t.gaps != nil && t.gaps[i] != nil && t.gaps[i][j] {
+			continue
+		}
+		t.read(cell, i*len(t.columns)+j)
+		word := t.values[j][int(cell[0])]
+		if known[word] {
+			continue
+		}
+		rows++
+		if reported[word] {
+			continue
+		}
+		reported[word] = true
+		text := fmt.Sprintf("%.40q", word)
+		if value, ok := alike[plainSpelling(word)]; ok {
+			text += fmt.Sprintf(" (the training has %.40q)", value)
+		}
+		unseen = append(unseen, text)
+	}
+	if rows > 0 {
+		t.notes = append(t.notes, fmt.Sprintf("column %s has a value that no training row has in %d of %d rows: %s", t.columns[j], rows, t.shape[0], listed(unseen)))
+	}
+}
+
+// plainSpelling returns a value without what spreadsheets and typists change: capitals, spaces, hyphens and leading zeros.
+func plainSpelling(value string) string {
+	return strings.TrimLeft(strings.ToLower(wordBreaks.Replace(value)), "0")
+}
+
+var wordBreaks = strings.NewReplacer(" ", "", "-", "", "_", "")
 
 // categoryNamed returns the index of the category with a name, as tables find a column: exactly, or else in another case; −1 for none.
 func categoryNamed(categories []Category, name string) int {

@@ -76,12 +76,15 @@ func decodeCells(cfg Config, path string, view View, open func() (tables.Cells, 
 	})
 }
 
+// earlierNote is for a table that was read with [tables.Options.Earlier] because only that gives the wanted columns.
+const earlierNote = "the separator and the header are found as earlier versions did, which gives the wanted columns; a new run would get others, see `coordinator data show`"
+
 // tableOf returns what read makes of the table with the keys of cfg. If read refuses the table, other keys are tried, and the error names
 // those that work.
 func tableOf(cfg Config, path string, view View, read func(tables.Options) (*tables.Table, error)) (*table, error) {
 	o := tables.Options{Separator: cfg.Separator, Decimal: cfg.Decimal, Encoding: cfg.Encoding, Header: cfg.Header, Columns: cfg.Columns, LeaveOut: cfg.LeaveOut, Labels: cfg.Labels, Missing: cfg.Missing, MissingValues: cfg.MissingValues,
 		Whole: cfg.dequantises, Discrete: cfg.StateKind() != "real", Words: cfg.StateKind() == "categorical", Largest: max(view.largest, cfg.largest()), Every: view.scored, Other: view.scored || view.second, Categories: cfg.Categories,
-		Gaps: view.Gaps != "", Sheet: view.Gaps == gapsToFill, Times: view.times, Survey: view.survey}
+		Gaps: view.Gaps != "", Sheet: view.Gaps == gapsToFill, Times: view.times, Survey: view.survey, Earlier: view.Untyped}
 	if cfg.Skip != nil {
 		o.Skip = *cfg.Skip
 	}
@@ -91,6 +94,14 @@ func tableOf(cfg Config, path string, view View, read func(tables.Options) (*tab
 	t, err := read(o)
 	if view.survey != nil {
 		return nil, err
+	}
+	if err != nil && o.Columns != nil && !o.Earlier { // experiments and stored runs may name columns that only earlier versions found
+		earlier := o
+		earlier.Earlier = true
+		if again, failed := read(earlier); failed == nil {
+			t, err = again, nil
+			t.Notes = append(t.Notes, earlierNote)
+		}
 	}
 	if err != nil {
 		return nil, tables.Advise(err, func(k tables.Keys) error {

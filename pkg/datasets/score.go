@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
@@ -40,17 +41,29 @@ func (a About) ToScore(cfg Config, seed uint64, baseDir string, view View) (*Dat
 		view.categories = a.Categories
 		return ToScore(cfg, seed, baseDir, view)
 	}
+	var byName error
 	if takes("columns") && cfg.Columns == nil && slices.ContainsFunc(a.Columns, named) {
 		by := cfg
 		by.Columns, by.Labels = a.Columns, ""
-		if d, err := ToScore(by, seed, baseDir, view); err == nil {
+		var d *Dataset
+		if d, byName = ToScore(by, seed, baseDir, view); byName == nil {
 			a.translate(d)
 			return d, nil
 		}
 	}
 	d, err := ToScore(cfg, seed, baseDir, view)
+	if err != nil && byName != nil && a.Times != nil { // times are found by their names, so the other error would blame a correct date
+		return nil, byName
+	}
 	if err != nil {
 		return nil, err
+	}
+	if cfg.Dataset == "csv" && a.Columns != nil && !slices.EqualFunc(d.Columns, a.Columns, strings.EqualFold) {
+		view.Untyped = true
+		if earlier, err := ToScore(cfg, seed, baseDir, view); err == nil && slices.Equal(earlier.Columns, a.Columns) {
+			d = earlier
+			d.Notes = append(d.Notes, earlierNote)
+		}
 	}
 	a.translate(d)
 	return d, nil
@@ -79,7 +92,7 @@ func (a About) withoutCategories(cfg Config, seed uint64, baseDir string, view V
 	}
 	cfg.Columns, cfg.Categories = nil, nil
 	d, err := numbers.ToScore(cfg, seed, baseDir, view)
-	if err != nil || d.Dim != len(numbers.Columns) || d.Columns != nil && !slices.Equal(d.Columns, numbers.Columns) {
+	if err != nil || d.Dim != len(numbers.Columns) || d.Columns != nil && !slices.EqualFunc(d.Columns, numbers.Columns, strings.EqualFold) {
 		return nil
 	}
 	out := a.Empty(Affine{})

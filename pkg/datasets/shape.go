@@ -17,8 +17,9 @@ type View struct {
 	Image []int // [channels, height, width] shape that a model expects; nil if any shape is right
 	Flat  bool  // the model reads a row as a vector: its numbers stay in the order of the file
 
-	// Untyped reads workbooks, Parquet and JSON Lines by all the rules of text, and alignments without regard to annotations, as earlier
-	// versions did. It is only for runs that were trained on rows that were read in this way.
+	// Untyped reads workbooks, Parquet and JSON Lines by all the rules of text, alignments without regard to annotations, and text with a
+	// separator that need not divide the header, as earlier versions did. It is only for runs that were trained on rows that were read in this
+	// way.
 	Untyped bool
 	// Gaps is for [About.ToScore]. With "known", a row that lacks values is not unfit, and [Dataset.Gaps] marks them. With "fill", an empty
 	// cell is a gap even if the training took it for a category, and [Dataset.Sheet] has the cells of a table.

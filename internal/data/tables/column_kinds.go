@@ -2,6 +2,7 @@ package tables
 
 import (
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 	"unicode"
@@ -128,9 +129,12 @@ func (b *rows) survey(sample []record, leftOut map[int]bool) error {
 
 // findTimes sets the formats of the columns of dates and times.
 func (b *rows) findTimes(sample []record) error {
+	names := slices.Sorted(maps.Keys(b.Times))
 	for _, c := range b.columns {
-		if known, ok := b.Times[c.name]; ok {
-			c.time = &known
+		if at := indexOf(names, c.name); at >= 0 && indexOf(b.head.names, names[at]) == c.field {
+			if err := b.adaptTime(c, b.Times[names[at]], b.present(sample, c.field)); err != nil {
+				return err
+			}
 		}
 		if b.Other || b.Discrete || c.words != nil {
 			continue
@@ -141,6 +145,19 @@ func (b *rows) findTimes(sample []record) error {
 			out.Does = "leaves it out"
 			return out
 		}
+	}
+	return nil
+}
+
+// adaptTime sets the format of a column that had the known one in the rows that were read before.
+func (b *rows) adaptTime(c *column, known timecells.Format, cells []string) error {
+	own, example, err := known.Adapt(cells)
+	if err != nil {
+		return refuse(b.head.at, Keys{}, "column %s: %v", c.name, err)
+	}
+	if c.time = &own; own != known {
+		v, _ := own.Parse(example)
+		b.note("column %s has its dates in another form than the training rows: %s is read as %s", c.name, example, known.Text(v))
 	}
 	return nil
 }

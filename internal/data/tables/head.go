@@ -42,7 +42,7 @@ func (t *reader) findHead(records []record) (*head, error) {
 	width := t.widthOf(body)
 	body = t.belowPreamble(body)
 	first := slices.IndexFunc(body, func(r record) bool { // the first line with a number in it
-		return slices.ContainsFunc(r.fields, func(f string) bool { k := kindOf(f); return k == number || k == amount })
+		return slices.ContainsFunc(r.fields, isNumeric)
 	})
 	h := &head{}
 	above := body[:max(first, 0)]
@@ -54,8 +54,9 @@ func (t *reader) findHead(records []record) (*head, error) {
 	}
 	rows := body[len(above):]
 	if len(above) > 0 && first >= 0 && !slices.ContainsFunc(above, func(r record) bool { return isHeading(r, rows) }) {
-		// Lines without a number can still be rows: a class and missing values.
-		above, rows = nil, body
+		if !t.namesNumbers(above[0], rows) { // lines without a number can still be rows: a class and missing values
+			above, rows = nil, body
+		}
 	}
 	switch {
 	case t.Header != nil && !*t.Header:
@@ -152,6 +153,31 @@ func isHeading(r record, rows []record) bool {
 	return words
 }
 
+// namesNumbers reports whether a line is a header although one of its names is also a value of that column, such as smoker above smoker and
+// non-smoker: it has a word above every column of numbers, which does not occur in the column.
+func (t *reader) namesNumbers(r record, rows []record) bool {
+	if t.Earlier || t.Header != nil || !allDiffer(r) {
+		return false
+	}
+	named := 0
+	for c, name := range r.fields {
+		if !isColumnOfNumbers(rows, c) || c == 0 && name == "" { // an index has no name
+			continue
+		}
+		repeats := func(row record) bool {
+			return c < len(row.fields) && row.fields[c] == name && !slices.Equal(row.fields, r.fields)
+		}
+		if isMissing(name) || slices.Contains(t.MissingValues, name) || slices.ContainsFunc(rows, repeats) {
+			return false
+		}
+		named++
+	}
+	if named == 1 { // the one word could also be a mark for a missing number
+		t.note("line %d names the columns: %s; data.header: false reads it as a row", t.lineOf(r), brief(r))
+	}
+	return named > 0
+}
+
 // isColumnOfNumbers reports whether most cells of a column are numbers, not counting missing values.
 func isColumnOfNumbers(rows []record, c int) bool {
 	numbers, others := 0, 0
@@ -197,6 +223,9 @@ func (t *reader) namesAmong(above, rows []record, width int) (names record, end 
 			pick = unit - 1
 		}
 	}
+	if pick >= 0 && pick+1 < len(above) && t.namesGroups(above[pick], above[pick+1], rows, width) {
+		pick++
+	}
 	from := pick
 	if pick >= 0 {
 		names = above[pick]
@@ -231,6 +260,11 @@ func (t *reader) namesAmong(above, rows []record, width int) (names record, end 
 		t.note("line %d below the names of the columns is left out: %s", t.lineOf(r), brief(r))
 	}
 	return names, end
+}
+
+// namesGroups reports whether a line names only some columns, or groups of them, and the next one has the names of all.
+func (t *reader) namesGroups(r, next record, rows []record, width int) bool {
+	return !t.Earlier && !t.asks(r) && r.filled() < width-1 && next.filled() == width && allDiffer(next) && isHeading(next, rows) && !describes(next, rows)
 }
 
 // allDiffer reports whether no two names are equal.

@@ -11,7 +11,7 @@ import (
 
 // plan decides which columns are read as numbers, and which one as classes.
 func (t *reader) plan(h *head) (*rows, error) {
-	b := &rows{reader: t, head: h, stored: func() []bool { return nil }}
+	b := &rows{reader: t, head: h, totals: map[string]bool{}, stored: func() []bool { return nil }}
 	if t.Survey != nil {
 		t.Survey.columns = h.names
 	}

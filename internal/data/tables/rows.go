@@ -51,10 +51,11 @@ type rows struct {
 	cut     bool          // some line ended before a column of numbers, as in a file that was cut off
 	ended   bool          // some line ended before a column of words
 
-	namesIn    map[int]bool   // whether rows have words in a column; filled by hasNames
-	nameFields []int          // the fields with the names of the rows; for Every
-	names      []string       // of each row
-	unfit      map[int]string // the rows that lack numbers, and why
+	namesIn    map[int]bool    // whether rows have words in a column; filled by hasNames
+	totals     map[string]bool // the results of isTotalAmongCategories
+	nameFields []int           // the fields with the names of the rows; for Every
+	names      []string        // of each row
+	unfit      map[int]string  // the rows that lack numbers, and why
 	sheet      *filecells.Sheet
 }
 
@@ -396,6 +397,9 @@ var (
 	errLarge = errors.New("too large for float32, in which models compute: want numbers up to 3.4e38")
 )
 
+// maxMarks is the largest number of different words among numbers that are taken for marks of a missing value.
+const maxMarks = 5
+
 // wrong returns the refusal for a cell, with a solution.
 func (b *rows) wrong(c *column, at, cell string, err error) *Refusal {
 	if err == errWhole {
@@ -423,7 +427,9 @@ func (b *rows) wrong(c *column, at, cell string, err error) *Refusal {
 	switch {
 	case err == errLarge && !usable:
 		out.Way, out.Does = Keys{Standardise: true}, "scales such columns"
-	case usable && len(odd) <= 5:
+	case b.keepsGaps() && usable && len(odd) <= maxMarks:
+		out.Way, out.Does = Keys{MissingValues: odd}, "reads such cells as missing values, and keeps their rows"
+	case usable && len(odd) <= maxMarks:
 		out.Way, out.Does = Keys{MissingValues: odd, Missing: "drop"}, "leave out such rows"
 	case b.Discrete && !b.Words:
 		out.Way, out.Does = Keys{States: "categorical"}, "takes words"

@@ -85,8 +85,11 @@ func (t *reader) isRemark(r record) bool {
 }
 
 // isComment reports whether a line is a comment, from its first cell.
-func (t *reader) isComment(first string) bool {
-	return isComment(first) && !(first[0] == ';' && t.comma == ';')
+func (t *reader) isComment(first string) bool { return isCommentFor(first, t.comma) }
+
+// isCommentFor is isComment in a table with the given separator.
+func isCommentFor(first string, comma rune) bool {
+	return isComment(first) && !(first[0] == ';' && comma == ';')
 }
 
 // split cuts the sample into records that are not empty.
@@ -132,7 +135,7 @@ func tidy(s string) string {
 func usualWidth(records []record, comma rune) (width int, share, ofSplit float64) {
 	counts, all := map[int]int{}, 0
 	for _, r := range records {
-		if !isComment(r.fields[0]) || comma == ';' && r.fields[0][0] == ';' {
+		if !isCommentFor(r.fields[0], comma) {
 			counts[len(r.fields)]++
 			all++
 		}

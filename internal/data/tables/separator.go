@@ -39,10 +39,11 @@ func separatorOf(s string) (separator, error) {
 	return separator{}, fmt.Errorf("%q, want comma, semicolon, tab, space, pipe or the character itself", s)
 }
 
-// findSeparator returns the separator that divides most of the sample into rows of equal width with numbers in them. open tells whether the
-// sample can also be a single column of numbers with decimal commas.
-func findSeparator(sample []byte, whole bool, decimal string) (best separator, records []record, open doubt) {
-	best = none
+// findSeparator returns the separator that divides most of the sample into rows of equal width with numbers in them, unless another one
+// divides the header too. open tells whether the sample can also be a single column of numbers with decimal commas.
+func (t *reader) findSeparator(sample []byte, whole bool) (separator, []record, doubt) {
+	best := division{separator: none}
+	var all []division
 	bestScore, tabs := 0.0, false
 	for _, s := range separators {
 		if !bytes.ContainsRune(sample, s.comma) && (s.comma != ' ' || !bytes.ContainsRune(sample, '\t')) || s.comma == ' ' && tabs {
@@ -54,28 +55,35 @@ func findSeparator(sample []byte, whole bool, decimal string) (best separator, r
 			continue
 		}
 		numbers, quoted := numbersAmong(recs, width)
-		if s.comma == ',' && decimal == "comma" && !quoted {
+		if s.comma == ',' && t.Decimal == "comma" && !quoted {
 			continue // the commas belong to the numbers
 		}
 		tabs = tabs || s.comma == '\t' && ofSplit > 0.9 && share > 0.5 // a tab is never part of a field, and a space may be
+		all = append(all, newDivision(s, recs, width, share))
 		if score := share * share * share * (numbers + 0.01); score > bestScore+1e-9 {
-			best, records, bestScore = s, recs, score
+			best, bestScore = all[len(all)-1], score
 		}
 	}
-	if (best.comma == ' ' || best.comma == ',') && areAmounts(split(sample, whole, none.comma)) {
-		best = none // the spaces are before units, and the commas are decimal marks
+	for _, d := range all {
+		if !t.Earlier && best.separator != none && d.separator != best.separator && d.outranks(best) {
+			best = d
+		}
 	}
-	if best != none && (best.comma != ',' || decimal == "point") {
-		return best, records, sure
+	if (best.comma == ' ' || best.comma == ',') && (t.Earlier || !best.namesColumns()) && areAmounts(split(sample, whole, none.comma)) {
+		best.separator = none // the spaces are before units, and the commas are decimal marks
+	}
+	if best.separator != none && (best.comma != ',' || t.Decimal == "point") {
+		return best.separator, best.records, sure
 	}
 	alone := split(sample, whole, none.comma)
-	if best == none {
+	if best.separator == none {
 		return none, alone, sure
 	}
-	if open = judgeCommas(alone); open == decimals {
+	open := judgeCommas(alone)
+	if open == decimals {
 		return none, alone, sure
 	}
-	return best, records, open
+	return best.separator, best.records, open
 }
 
 // areAmounts reports whether most lines are a number with its unit.

@@ -33,7 +33,32 @@ func (b *rows) sumIn(fields []string) *sumRow {
 			found = &sumRow{word: strings.Clone(tidy(cell)), figure: f, whole: whole, among: b.hasNames(i)}
 		}
 	}
+	for _, c := range b.columns {
+		if c.words != nil && c.field < len(fields) && found == nil && b.isTotalAmongCategories(c.field, tidy(fields[c.field])) {
+			found = &sumRow{word: strings.Clone(tidy(fields[c.field])), figure: sumFigure, whole: true, among: true}
+		}
+	}
 	return found
+}
+
+// isTotalAmongCategories reports whether a cell of a training's column of categories marks a total, and is not one of the categories.
+func (b *rows) isTotalAmongCategories(field int, cell string) bool {
+	if b.Earlier || b.Other || b.Discrete || b.source == fromRecords {
+		return false
+	}
+	if f, _ := figureOf(cell); f != sumFigure || !certain[strings.ToLower(cell)] {
+		return false
+	}
+	if _, known := b.totals[cell]; !known {
+		rows := 0
+		for _, r := range b.head.sample {
+			if field < len(r.fields) && r.fields[field] == cell {
+				rows++
+			}
+		}
+		b.totals[strings.Clone(cell)] = rows <= 1
+	}
+	return b.totals[cell]
 }
 
 // hasNames reports whether rows of the sample have words in a column.

@@ -41,6 +41,10 @@ type Options struct {
 	Gaps          bool     // with Every: a cell without a value is NaN, and its row is not unfit
 	Sheet         bool     // with Gaps: [Table.Sheet] is wanted, and a line of separators alone is a row unless only such lines follow
 
+	// Earlier finds the form of a table as earlier versions did, for runs that were trained on rows that were read in this way:
+	// the separator need not divide the header, a line is no header if one of its names is also a value of that column, and Total in a
+	// column of categories is a category.
+	Earlier bool
 	// Whole reports whether the numbers of a column must be whole.
 	Whole func(column string) bool
 	// Discrete says that few different values are expected. With Words, a column that has words or empty cells is data too: each word
@@ -230,7 +234,7 @@ func (t *reader) findForm(sample []byte, whole bool) ([]record, error) {
 		}
 		records = split(sample, whole, s.comma)
 	} else {
-		s, records, t.open = findSeparator(sample, whole, t.Decimal)
+		s, records, t.open = t.findSeparator(sample, whole)
 	}
 	t.comma, t.sample = s.comma, sample
 	t.numbers = &numbers{lenient: s.comma != ';' && s.comma != '\t'}

@@ -29,7 +29,9 @@ type Format struct {
 var (
 	dates = []string{time.DateOnly, "2006/01/02", "2006-1-2", "2006/1/2", "02.01.2006", "2.1.2006", "01/02/2006", "02/01/2006", "1/2/2006", "2/1/2006",
 		"01-02-2006", "02-01-2006", "01/02/06", "02/01/06", "1/2/06", "2/1/06", "02-Jan-2006", "2-Jan-2006", "2 Jan 2006", "2 January 2006"}
-	clocks = []string{time.TimeOnly, "15:04", "15:04:05-07:00", "15:04:05Z07:00", "15:04:05-0700", "15:04:05-07", "15:04:05 UTC", "3:04:05 PM", "3:04 PM"}
+	// moreDates are only read in a column that is known to have dates: elsewhere they could be versions, or have always been words.
+	moreDates = []string{"02.01.06", "2.1.06", "02-01-06", "01-02-06", "02-Jan-06", "2-Jan-06", "Jan 2, 2006", "January 2, 2006", "Jan 2 2006", "20060102"}
+	clocks    = []string{time.TimeOnly, "15:04", "15:04:05-07:00", "15:04:05Z07:00", "15:04:05-0700", "15:04:05-07", "15:04:05 UTC", "3:04:05 PM", "3:04 PM"}
 )
 
 // Detect returns the format, in seconds, of more than three quarters of the cells; nil if there is none. The error says that days and
@@ -48,10 +50,59 @@ func Detect(cells []string) (*Format, error) {
 		case best == nil || read > needed:
 			best, bestValues, needed, doubt = &f, values, read, nil
 		case !slices.Equal(values, bestValues):
-			doubt = fmt.Errorf("%.40q may have the day or the month first, want dates such as 2024-12-31", cells[0])
+			doubt = errDayOrMonth(cells[0])
 		}
 	}
 	return best, doubt
+}
+
+// Adapt returns the format of other cells of the same quantity, with the unit of f: a spreadsheet saves 2024-09-28 as 28/09/2024. That is
+// f itself unless another layout of dates reads more of the cells, of which example is then one. If days and months cannot be told apart,
+// they have the order of f; the error says that f has none, and reads no cell.
+func (f Format) Adapt(cells []string) (own Format, example string, err error) {
+	if f.Date == "" {
+		return f, "", nil
+	}
+	iso := Format{Date: time.DateOnly, Unit: 1}
+	others := slices.DeleteFunc(slices.Clone(cells), func(cell string) bool { _, ok := iso.Parse(cell); return ok })
+	needed := len(new(f).learn(others, 0)) + 1
+	readsNone := needed == 1 && len(others) == len(cells)
+	own = f
+	var ownValues []float64
+	ambiguous := false
+	for _, date := range slices.Concat(dates, moreDates) {
+		next := Format{Date: date, Unit: f.Unit}
+		switch values := next.learn(others, needed); {
+		case len(values) < needed:
+		case len(values) > len(ownValues), f.hasOrderOf(next) && !f.hasOrderOf(own):
+			own, ownValues, needed, ambiguous = next, values, len(values), false
+		case !slices.Equal(values, ownValues) && !f.hasOrderOf(own):
+			ambiguous = true
+		}
+	}
+	if ownValues == nil {
+		return f, "", nil
+	}
+	example = others[slices.IndexFunc(others, func(cell string) bool { _, ok := own.Parse(cell); return ok })]
+	switch {
+	case !ambiguous:
+		return own, example, nil
+	case readsNone:
+		return f, "", errDayOrMonth(example)
+	}
+	return f, "", nil
+}
+
+// hasOrderOf reports whether the dates of both formats begin with the day, or both with the month.
+func (f Format) hasOrderOf(other Format) bool {
+	first := func(layout string) string {
+		return time.Date(1999, time.November, 28, 0, 0, 0, 0, time.UTC).Format(layout)[:2]
+	}
+	return first(f.Date) == first(other.Date) && !strings.HasPrefix(f.Date, "2006")
+}
+
+func errDayOrMonth(cell string) error {
+	return fmt.Errorf("%.40q may have the day or the month first, want dates such as 2024-12-31", cell)
 }
 
 // mayBeTime is a quick test that nearly all numbers and words fail.

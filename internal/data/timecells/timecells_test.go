@@ -49,6 +49,41 @@ func TestNothingIsGuessed(t *testing.T) {
 	}
 }
 
+func TestDatesInAnotherForm(t *testing.T) {
+	const iso, dayFirst = "2006-01-02", "02/01/2006"
+	for _, tc := range []struct {
+		known string
+		cells []string
+		want  string // the first cell; "" if it is not read, "?" for an error
+	}{
+		{iso, []string{"01/03/2024", "28/09/2024"}, "2024-03-01"},
+		{iso, []string{"3/1/24", "9/28/24", "2024-05-05"}, "2024-03-01"},
+		{iso, []string{"01.03.24"}, "2024-03-01"},
+		{iso, []string{"1-Mar-24"}, "2024-03-01"},
+		{iso, []string{"Mar 1, 2024"}, "2024-03-01"},
+		{iso, []string{"20240301"}, "2024-03-01"},
+		{iso, []string{"01/03/2024 00:00", "28/09/2024 00:00"}, "2024-03-01"},
+		{iso, []string{"01/03/2024", "02/03/2024"}, "?"},
+		{iso, []string{"01/03/2024", "2024-03-02"}, ""},
+		{iso, []string{"17:05"}, ""},
+		{dayFirst, []string{"01/03/2024"}, "2024-03-01"},
+		{dayFirst, []string{"1/3/24"}, "2024-03-01"},
+		{dayFirst, []string{"03/01/2024", "09/28/2024"}, "2024-03-01"},
+		{dayFirst, []string{"01/03/2024", "28/09/2024", "09/28/2024"}, "2024-03-01"},
+	} {
+		own, _, err := Format{Date: tc.known, Unit: hour}.Adapt(tc.cells)
+		got := ""
+		if v, ok := own.Parse(tc.cells[0]); err != nil {
+			got = "?"
+		} else if ok {
+			got = Format{Date: iso, Unit: hour}.Text(v)
+		}
+		if got != tc.want {
+			t.Errorf("%q after %s: %q (%v), want %q", tc.cells, tc.known, got, err, tc.want)
+		}
+	}
+}
+
 func FuzzWrittenTimesAreRead(f *testing.F) {
 	f.Add("23:59", 1e9)
 	f.Add("13/1/99 3:04 PM", -1e30)

@@ -409,7 +409,11 @@ func (c Cell) parse(text string) (float64, error) {
 		return 0, fmt.Errorf("%s has no value %q, want one of %s", c.Name, text, listed(c.Values))
 	}
 	if c.Time != nil {
-		v, ok := c.Time.Parse(strings.TrimSpace(text))
+		format, _, err := c.Time.Adapt([]string{strings.TrimSpace(text)})
+		if err != nil {
+			return 0, fmt.Errorf("%s: %w", c.Name, err)
+		}
+		v, ok := format.Parse(strings.TrimSpace(text))
 		if !ok {
 			return 0, fmt.Errorf("%s is %q, want a date or time such as %s", c.Name, text, c.Time.Text(0))
 		}
