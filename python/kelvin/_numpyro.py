@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import itertools
 import math
+import warnings
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
@@ -16,6 +17,10 @@ from ._samples import Samples, element_names
 _ROWS_PER_CALL = 512
 
 
+class OtherSitesError(Exception):
+    """NumPyro's samplers find other latent sites in a model than Kelvin has, or other shapes."""
+
+
 class Model:
     """The posterior of a model. A row has the latent sites in the model's order, in NumPyro's unconstrained coordinates. Sites on a fixed
     interval are the exception: they keep their values and get bounds, along which Kelvin looks for narrow modes.
@@ -24,7 +29,8 @@ class Model:
     """
 
     def __init__(self, model: Callable[..., Any], args: Sequence[Any], kwargs: Mapping[str, Any]):
-        self._model = lambda: model(*args, **kwargs)
+        self._call = lambda: model(*args, **kwargs)
+        self._params: dict[str, Any] = {}  # the initial values of numpyro.param
         self._shapes: dict[str, tuple[int, ...]] = {}  # of the latent sites, unconstrained
         self._labels: dict[str, str] = {}
         self._intervals: dict[str, np.ndarray] = {}  # [2, ...]
@@ -40,45 +46,69 @@ class Model:
     def _inspect(self) -> None:
         import jax
         import jax.numpy as jnp
-        from numpyro import handlers
+        from jax.interpreters import partial_eval
         from numpyro.distributions import biject_to, constraints, transforms
 
-        def intervals_at(number: Any) -> dict[str, Any]:
-            intervals = {}
-
-            def value_of(site: dict[str, Any]) -> Any:
-                name = site["name"]
-                if site["type"] == "plate" and site["args"][1] not in (None, site["args"][0]):
-                    raise ValueError(f"plate {name!r}: subsample_size {site['args'][1]} makes the energy random: leave it out")
+        def constants_at(number: Any) -> tuple[dict[str, Any], dict[str, Any]]:
+            intervals, params = {}, {}
+            for name, site in self._trace_at(number).items():
+                if site["type"] in ("param", "mutable"):
+                    params[name] = site["value"]
                 if site["type"] != "sample" or site["is_observed"]:
-                    return None
+                    continue
                 support = site["fn"].support
-                if support.is_discrete:
-                    raise ValueError(f"site {name!r}: discrete and not observed: give its data, or sum it out, as MixtureSameFamily does")
-                transform = biject_to(support)
-                shape = self._shapes[name] = tuple(transform.inverse_shape(site["fn"].shape(site["kwargs"]["sample_shape"])))
+                shape = self._shapes[name] = tuple(biject_to(support).inverse_shape(jnp.shape(site["value"])))
                 while isinstance(support, constraints.independent):
                     support = support.base_constraint
                 labels = {transforms.IdentityTransform: name, transforms.ExpTransform: f"log {name}"}
                 self._labels[name] = labels.get(type(biject_to(support)), f"unconstrained {name}")
-                if isinstance(support, constraints.interval):
+                # The bounds within a scan are stacked in the order of its inputs, which need not be that of its steps.
+                if isinstance(support, constraints.interval) and not site.get("_control_flow_done"):
                     intervals[name] = jnp.stack([jnp.broadcast_to(end, shape) for end in (support.lower_bound, support.upper_bound)])
-                return transform(jnp.full(shape, number))
+            return intervals, params
 
-            handlers.substitute(handlers.seed(self._model, 0), substitute_fn=value_of)()
-            return intervals
-
-        from jax.interpreters import partial_eval
-
-        traced, shapes = jax.make_jaxpr(intervals_at, return_shape=True)(0.0)
+        traced, (shapes, params) = jax.make_jaxpr(constants_at, return_shape=True)(0.0)
         if not self._shapes:
             raise TypeError("dim: not given, and the function has no latent site of NumPyro: give the dimension of an energy")
-        intervals = jax.jit(intervals_at)(0.0) if shapes else {}
+        intervals, self._params = jax.jit(constants_at)(0.0) if shapes or params else ({}, {})
         for name in intervals:
-            _, (depends_on_sites,) = partial_eval.dce_jaxpr(traced.jaxpr, [other == name for other in sorted(shapes)])
+            wanted = [other == name for other in sorted(shapes)] + [False] * len(jax.tree.leaves(params))
+            _, (depends_on_sites,) = partial_eval.dce_jaxpr(traced.jaxpr, wanted)
             if not depends_on_sites:
                 self._intervals[name] = np.asarray(intervals[name], "float64")
                 self._labels[name] = name
+
+    def _trace_at(self, number: Any) -> dict[str, Any]:
+        """The trace in which every unconstrained coordinate is the number. Only a finished trace has all steps of a site within a scan."""
+        import jax.numpy as jnp
+        from numpyro import handlers
+        from numpyro.distributions import biject_to
+
+        def value_of(site: dict[str, Any]) -> Any:
+            name = site["name"]
+            if site["type"] == "plate" and site["args"][1] not in (None, site["args"][0]):
+                raise ValueError(f"plate {name!r}: subsample_size {site['args'][1]} makes the energy random: leave it out")
+            if site["type"] != "sample" or site["is_observed"]:
+                return None
+            if site["fn"].support.is_discrete:
+                raise ValueError(f"site {name!r}: discrete and not observed: give its data, or sum it out, as MixtureSameFamily does")
+            transform = biject_to(site["fn"].support)
+            return transform(jnp.full(transform.inverse_shape(site["fn"].shape(site["kwargs"]["sample_shape"])), number))
+
+        return dict(handlers.trace(handlers.substitute(handlers.seed(self._call, 0), substitute_fn=value_of)).get_trace())
+
+    def _model(self) -> None:
+        """Runs the model as NumPyro's samplers do: each `numpyro.param` keeps its initial value, and `numpyro.prng_key` is constant."""
+        import jax
+        from numpyro import handlers, primitives
+
+        class ConstantKey(primitives.Messenger):
+            def process_message(self, site: dict[str, Any]) -> None:
+                if site["type"] == "prng_key" and site["value"] is None:
+                    site["value"] = jax.random.key(0)
+
+        with ConstantKey(), handlers.substitute(data=self._params):
+            self._call()
 
     def bounds(self) -> np.ndarray:
         """Lower and upper bounds [dim, 2] of the coordinates."""
@@ -104,6 +134,35 @@ class Model:
             return potential_energy(model, (), {}, unconstrained)
 
         return jax.vmap(of_row)(x)
+
+    def potential_energy(self, x: np.ndarray) -> np.ndarray:
+        """What `energy` must be at rows x [n, dim], computed from NumPyro's `initialize_model`, which NUTS uses."""
+        import jax
+        from numpyro import handlers
+        from numpyro.distributions import biject_to
+        from numpyro.infer.util import initialize_model
+
+        def of_rows(x: Any) -> Any:
+            # Under jit the search for a valid initial point is never run, since nothing uses its result.
+            info = initialize_model(jax.random.key(0), handlers.substitute(self._call, data=self._params), validate_grad=False)
+            shapes = {name: value.shape for name, value in info.param_info.z.items()}
+            if shapes != self._shapes:
+                raise OtherSitesError(f"the latent sites are {self._shapes} in Kelvin and {shapes} by NumPyro's initialize_model")
+
+            def of_row(row: Any) -> Any:
+                _, bounded, values = self._split(row)
+                log_jacobian = 0.0
+                for name, value in bounded.items():
+                    transform = biject_to(info.model_trace[name]["fn"].support)
+                    values[name] = transform.inv(value)
+                    log_jacobian += transform.log_abs_det_jacobian(values[name], value).sum()
+                return info.potential_fn(values) + log_jacobian
+
+            return jax.vmap(of_row)(x)
+
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")  # NumPyro's advice on plates
+            return np.asarray(jax.jit(of_rows)(np.asarray(x, "float64")))
 
     def rows(self, keyword: str, values: Any) -> np.ndarray:
         """Rows [m, dim] from the values of all latent sites, by name, for one point or for m points."""

@@ -193,8 +193,8 @@ def sample(
     sections: `tempering` and `sampler` with the keys of their reference, such as tempering={"rungs": 12}, sampler={"kind": "hmc"}. Keys
         other than rungs and chains select the ladder on the device, which computes in float32 and takes no bounds, prior or starts.
 
-    The result is an array with energy, log_z and a verdict in words, see Samples. Unless the verdict is "mixes", there is a
-    KelvinWarning. If Kelvin's energies or gradients are not those of your function, the verdict names the point and both values.
+    The result is an array with energy, log_z and a verdict in words, see Samples. Unless the verdict is "mixes" without a warning,
+    there is a KelvinWarning. If Kelvin's energies or gradients are not those of your function, the verdict names the point and both values.
     """
     if dim is None:
         return _sample_numpyro(**locals())
@@ -275,7 +275,13 @@ def _sample_numpyro(energy: Any, model_args: Any, model_kwargs: Any, sections: d
         if options["prior"] is None and options["scale"] is None:
             options["prior"] = model.prior_rows(_PRIOR_DRAWS, options["seed"])
         options.update(dim=len(model.names), names=model.names, bounds=model.bounds())
-        samples = model.constrained(sample((model.energy, {}), **options, **sections))
+        rows = sample((model.energy, {}), **options, **sections)
+        if rows.status != "wrong_energy" and (disagreement := _comparison.of_numpyro(model, rows)):
+            rows.verdict, rows.status = disagreement, "wrong_energy"
+            if options["out"] is not None:
+                _report.overrule(os.fspath(options["out"]), disagreement)
+            _checks.sampling({"verdict": rows.verdict, "status": rows.status})
+        samples = model.constrained(rows)
     if options["out"] is not None:
         np.savez(os.path.join(options["out"], "sites.npz"), **dict[str, Any](samples.to_dict()))
     return samples
