@@ -156,7 +156,7 @@ func (d *drawnEnergy) writeReport(dir string) (string, error) {
 		return "", err
 	}
 	r, dim := d.Round, d.of.energy.Dim()
-	page := plots.ReportData{Name: d.of.name, Subtitle: fmt.Sprintf("%d samples from %d ladders", len(d.Energy), d.Chains), Answers: d.answers(), Warnings: r.Warnings(), Footer: "Kelvin " + version()}
+	page := plots.ReportData{Name: d.of.name, Subtitle: fmt.Sprintf("%d samples from %d ladders", len(d.Energy), d.Chains), Answers: d.answers(), Warnings: d.warnings(), Footer: "Kelvin " + version()}
 	if r.LogZDoubt() == "" {
 		page.Numbers = append(page.Numbers, plots.Number{Label: "log Z", Value: evaluation.Uncertain(r.LogZ.Bridge, r.LogZ.BridgeErr), Note: "nats"})
 	}

@@ -87,10 +87,24 @@ func (d *drawnEnergy) answers() []plots.Row {
 	if status == tempering.StatusMixes {
 		next = "use the samples, but note that " + tempering.Unseen
 	}
+	if status == tempering.StatusMixes && conclusion.Level == "warn" {
+		short, next = "Yes, but the samples may not be reliable.", "read the warnings below before you use the samples"
+		reasons, _, _ = strings.Cut(reasons, "; ") // the quoted warning is in the list, with its remedy
+		reasons, conclusion.Remedy = progress.Sentence(reasons), ""
+	}
 	return []plots.Row{
 		{Key: "Did the chains mix?", Value: short, Note: reasons},
 		{Key: "What next?", Note: progress.Sentence(cmp.Or(conclusion.Remedy, next))},
 	}
+}
+
+// warnings returns the findings for the top of a report. If the chains mix, they include the one that the verdict quotes.
+func (d *drawnEnergy) warnings() []string {
+	var out []string
+	if first := d.Round.Conclusion(); d.Round.Mixes() && first.Level == "warn" {
+		out = append(out, d.Round.Findings()[0].Text)
+	}
+	return append(out, d.Round.Warnings()...)
 }
 
 // figure draws the coordinates and their pairs.

@@ -18,21 +18,35 @@ def fails(found: dict[str, Any], prefix: str = "") -> bool:
     return bool(verdict and not verdict.startswith("mixes"))
 
 
+def of_mixed(found: dict[str, Any], subject: str) -> None:
+    """Warns of the findings about chains that have mixed. They may have missed a mode all the same, as after an unfinished search."""
+    verdict, others = found.get("verdict") or "", found.get("warnings") or []
+    if others or verdict.startswith("mixes, with"):
+        warn("; also: ".join([f"{subject} may not be reliable: {verdict}", *others]))
+
+
 def sampling(found: dict[str, Any], longer: str = "") -> None:
-    """Warns unless the chains of `coordinator sample` have mixed. longer says how to measure longer, if the program does not."""
+    """Warns unless the chains of `coordinator sample` have mixed without a warning.
+
+    longer says how to measure longer, if the program does not.
+    """
     if fails(found):
         warn(
             _with_longer(
                 "; ".join([f"the samples are not reliable: {found['verdict']}", *found.get("warnings", [])]), found.get("status"), longer
             )
         )
+    else:
+        of_mixed(found, "the samples")
 
 
 def ladder(found: dict[str, Any], folder: str) -> None:
-    """Warns unless the ladder of `coordinator tempering diagnose` has mixed."""
+    """Warns unless the ladder of `coordinator tempering diagnose` has mixed without a warning."""
     if fails(found):
         longer = f"run `kelvin tempering diagnose --run {folder} --scans N`"
         warn(_with_longer(f"the ladder is not reliable: {found['verdict']}", found.get("status"), longer))
+    else:
+        of_mixed(found, "the ladder")
 
 
 def training(evaluation: dict[str, Any], warned: Container[str]) -> None:

@@ -13,7 +13,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _comparison, _data, _frames, _keywords, _models, _program
+from . import _checks, _comparison, _data, _frames, _keywords, _models, _program
 from ._reference import Reference
 
 Given = Mapping[Any, Any]
@@ -177,4 +177,6 @@ def checked(factors: Factors, out: str, found: dict[str, Any]) -> dict[str, Any]
         found = _comparison.overruled(found, factors.disagreement(file["x"]))
     if not found["mixes"]:
         _program.warn(f"the samples are not reliable: {_keywords.advice(found['verdict'])}")
+    else:
+        _checks.of_mixed(found, "the samples")
     return found

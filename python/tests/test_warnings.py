@@ -90,10 +90,10 @@ def test_a_training_warns_of_its_evaluation(program, tmp_path, evaluation, wante
 
 @pytest.mark.parametrize(
     "verdict, warns",
-    [("mixes: R̂ 1.001", False), ("mixes, with 1 warning: …", False), (None, False), (APART, True)]
+    [("mixes: R̂ 1.001", False), ("mixes, with 1 warning: …", True), (None, False), (APART, True)]
     + [(f"{words}: …", True) for words in ("not yet mixed", "too short to say", "not known", "misses the known distribution")],
 )
-def test_every_verdict_but_mixes_warns(program, tmp_path, monkeypatch, verdict, warns):
+def test_every_verdict_but_a_plain_mixes_warns(program, tmp_path, monkeypatch, verdict, warns):
     np.savez(tmp_path / "s.npz", x=np.zeros((4, 2)))
     (tmp_path / "run.json").write_text("{}")
     monkeypatch.setattr("kelvin._models.export", lambda *_: {"path": "energy.onnx"})
