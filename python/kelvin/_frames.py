@@ -11,6 +11,7 @@ import csv
 import dataclasses
 import datetime
 import decimal
+import importlib
 import json
 import numbers
 import pathlib
@@ -20,12 +21,12 @@ from typing import Any
 
 import numpy as np
 
-from . import _program
+from . import _program, _times
 
 RUN_FILE = "frame.json"  # in a run's folder, with the fields of each Column
 
-_MINUTE, _HOUR, _DAY = 60, 3600, 86_400  # seconds
-_EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.timezone.utc)
+_ARROW_DECIMAL = re.compile(r"(decimal\d+)\((\d+), (-?\d+)\)\[pyarrow\]")
+_ARROW_DICTIONARY = re.compile(r"dictionary<values=(\w+), indices=(\w+), ordered=([01])>\[pyarrow\]")
 _CODE = re.compile(r"0\d+")  # digits that a number would lose
 _NUMBER = re.compile(r"[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?")
 _LONG_CODE = re.compile(r"\d{4,}")
@@ -47,11 +48,13 @@ class Column:
     ordered: bool = False
     unit: int = 1  # seconds; times count from 1970 on
     often_missing: bool = False  # samples then have its gaps by default
+    zone: str = ""  # of times, see _times
+    local: bool = False  # times count on the clocks of the zone, not in UTC
 
     def cells(self, values: list[Any]) -> list[Any]:
         """Values as the program gets them."""
         if self.kind in ("time", "duration"):
-            return [None if value is None else _seconds(value) / self.unit for value in values]
+            return [None if count is None else count / self.unit for count in _times.seconds(values, self._zone, self.local)]
         if self.kind in ("category", "text"):
             known = {value: str(value) for value in self.values}  # a gap makes 10.0 of 10
             return [None if value is None else known.get(_plain(value), str(value)) for value in values]
@@ -70,25 +73,48 @@ class Column:
             series = pandas.Series([known.get(cell, cell) for cell in series], dtype=object)
             if self.kind in ("category", "text"):
                 categories = pandas.CategoricalDtype(self.values or None, self.ordered)
-                return series.astype(self.dtype if self.kind == "text" and self.dtype else categories)
+                return _cast(series, self.dtype if self.kind == "text" and self.dtype else categories)
             series = pandas.to_numeric(series)  # a column of numbers that data.categories has named
         if self.kind in ("time", "duration"):
-            spans = pandas.to_timedelta(series.round() * self.unit if self.unit > 1 else series, unit="s").dt.round("us")
-            series = spans if self.kind == "duration" else spans + pandas.Timestamp(0, tz="UTC" if "," in self.dtype else None)
-            return (
-                series.dt.date
-                if (self.kind, self.dtype, self.unit) == ("time", "object", _DAY)
-                else series.astype(self.dtype or series.dtype)
-            )
+            seconds = (series.round() if self.unit > 1 else series).to_numpy("float64") * self.unit
+            series = _times.durations(seconds) if self.kind == "duration" else _times.times(seconds, self._zone, self.local)
+            dates = (self.kind, self.dtype, self.unit, self._zone) == ("time", "object", _times.DAY, "")
+            return series.dt.date if dates else _cast(series, self.dtype)
         if self.kind == "boolean":
-            return (series > 0.5).astype(self.dtype or bool)
-        if self.kind != "number" or not self.dtype:
+            return _cast(series > 0.5, self.dtype)
+        if self.kind != "number":
             return series
-        try:
-            converted = series.astype(self.dtype)
-        except (TypeError, ValueError, OverflowError):
-            return series
+        if found := _ARROW_DECIMAL.fullmatch(self.dtype):
+            decimals = series.map(lambda value: decimal.Decimal(f"{value:.{max(0, int(found[3]))}f}"))
+            converted = _cast(decimals, self.dtype)
+            return series if converted is decimals else converted
+        converted = _cast(series, self.dtype)
         return converted if pandas.api.types.is_float_dtype(converted) or (converted == series).all() else series
+
+    @property
+    def _zone(self) -> str:
+        return self.zone or _times.zone_of_dtype(self.dtype)
+
+
+def _cast(series: Any, dtype: Any) -> Any:
+    """A Series with a dtype, or itself if the dtype is "", cannot hold the values, or has a name that pandas cannot read."""
+    import pandas
+
+    try:
+        if isinstance(dtype, str) and (arrow := _arrow_type(dtype)) is not None:
+            dtype = pandas.ArrowDtype(arrow)
+        return series if isinstance(dtype, str) and not dtype else series.astype(dtype)
+    except (TypeError, ValueError, OverflowError, NotImplementedError, ImportError):
+        return series
+
+
+def _arrow_type(dtype: str) -> Any:
+    """Arrow's decimal or dictionary with the name of a dtype, which pandas writes but does not read; None for other names."""
+    if found := _ARROW_DECIMAL.fullmatch(dtype):
+        return getattr(importlib.import_module("pyarrow"), found[1])(int(found[2]), int(found[3]))
+    if found := _ARROW_DICTIONARY.fullmatch(dtype):
+        return importlib.import_module("pyarrow").dictionary(found[2], found[1], found[3] == "1")
+    return None
 
 
 Schema = dict[str, Column]  # by the names that the program has
@@ -111,10 +137,13 @@ def describe(frame: Any) -> Schema:
             column.values, column.ordered = [*map(_plain, series.cat.categories)], bool(series.cat.ordered)
         elif column.kind == "text":
             column.values = list(dict.fromkeys(value for value in map(_plain, present) if not isinstance(value, str)))
-        elif column.kind in ("time", "duration") and all(_seconds(value) % _DAY == 0 for value in present):
-            column.unit = _DAY
         elif column.kind in ("time", "duration"):
-            column.unit = next((unit for unit in (_HOUR, _MINUTE) if all(_seconds(value) % unit == 0 for value in present)), 1)
+            column.zone = _times.zone_of(present)
+            column.unit = _times.unit_of(present, column.zone, local=False)
+            if column.zone:  # midnight in Berlin is not always the same hour in UTC
+                unit = _times.unit_of(present, column.zone, local=True)
+                column.local = unit == _times.DAY or unit > column.unit
+                column.unit = max(column.unit, unit)
     return schema
 
 
@@ -256,18 +285,6 @@ def _plain(value: Any) -> Any:
     return value if value is None or isinstance(value, (str, int, float)) else str(value)
 
 
-def _seconds(value: Any) -> float:
-    if isinstance(value, str):
-        value = datetime.datetime.fromisoformat(value)
-    if isinstance(value, datetime.timedelta):
-        return value.total_seconds()
-    if not isinstance(value, datetime.date):
-        raise TypeError(f"{value!r} in a column of times: want a date, a datetime or a timedelta, as in the training")
-    if not isinstance(value, datetime.datetime):
-        value = datetime.datetime.combine(value, datetime.time())
-    return float((value.replace(tzinfo=value.tzinfo or datetime.timezone.utc) - _EPOCH).total_seconds())
-
-
 def with_gaps_filled(frame: Any, cells: dict[str, np.ndarray], schema: Schema) -> Any:
     """A copy of a frame of pandas whose missing values are those of cells, which has the program's words or numbers [n] by name."""
     import pandas
@@ -285,6 +302,14 @@ def with_gaps_filled(frame: Any, cells: dict[str, np.ndarray], schema: Schema) -
         if new.dtype.kind == "f" and (pandas.api.types.is_integer_dtype(series) or pandas.api.types.is_bool_dtype(series)):
             new = new.round()
         values = schema[name].restored(new) if name in schema else pandas.Series(new)
+        if (
+            not gaps.all()
+            and isinstance(series.dtype, np.dtype)
+            and series.dtype.kind == "M"
+            and values.dtype.kind == "M"
+            and values.dt.tz is not None
+        ):
+            values = values.dt.tz_localize(None)  # the known cells were read in the column's zone
         own = series.cat.categories if hasattr(series, "cat") else series.dropna().unique() if new.dtype.kind == "U" else []
         known = {word(value): value for value in own}
         merged = series.astype(object)
@@ -294,10 +319,7 @@ def with_gaps_filled(frame: Any, cells: dict[str, np.ndarray], schema: Schema) -
             dtype = series.cat.add_categories([value for value in merged[gaps].unique() if value not in own]).dtype
         elif gaps.all() and not (new.dtype.kind == "f" and values.dtype.kind in "fiu" and dtype.kind in "fiu"):
             dtype = values.dtype  # a column that was set to NaN or None has lost its own
-        try:
-            out[label] = merged.astype(dtype)
-        except (TypeError, ValueError):
-            out[label] = merged
+        out[label] = _cast(merged, dtype)
     return out
 
 

@@ -346,7 +346,7 @@ def read_samples(path: str, found: dict[str, Any], shape: tuple[int, ...] | None
         x = x.reshape(-1, *shape)
         trajectory = trajectory.reshape(*trajectory.shape[:2], *shape) if trajectory is not None else None
     log_z, verdict = found.get("log_z") or {}, found.get("verdict")
-    if verdict and not _checks.fails(found):  # it counts its warnings, and no KelvinWarning shows them
+    if verdict and not _checks.fails(found):  # it counts its warnings, and quotes only one
         verdict = "; also: ".join([verdict, *found.get("warnings", [])])
     return Samples(
         x,

@@ -1,5 +1,6 @@
 """Data frames keep their types and the relations of their categories, with the program from KELVIN_TEST_PROGRAM."""
 
+import decimal
 import itertools
 import os
 import pickle
@@ -8,7 +9,7 @@ import shutil
 import kelvin
 import numpy as np
 import pytest
-from kelvin import _program
+from kelvin import _frames, _program
 
 pd = pytest.importorskip("pandas")
 pytestmark = [pytest.mark.usefixtures("real_program"), pytest.mark.filterwarnings("ignore::kelvin.KelvinWarning")]
@@ -62,6 +63,84 @@ def test_dtypes_and_known_cells_come_back():
     scores = run.outlier_score(gaps[1:].assign(x=[*gaps.x[1:-1], 12]))
     assert np.isfinite(scores).all() and scores.argmax() == 10
     assert run.odd_cells(frame[:3].assign(x=[12, 12, 12]))["column"].tolist() == ["x"] * 3
+
+
+def days(n=200):
+    return pd.Series((np.datetime64("2024-01-01") + np.random.default_rng(0).integers(0, 300, n)).astype("datetime64[us]"))
+
+
+def times():
+    hours = pd.to_timedelta(np.arange(200) % 7 + 4, unit="h")
+    return {
+        "midnight in Berlin": days().dt.tz_localize("Europe/Berlin"),
+        "hours in Berlin": (days() + hours).dt.tz_localize("Europe/Berlin"),
+        "hours in Kolkata": (days() + hours).dt.tz_localize("Asia/Kolkata"),
+        "a fixed offset": days().dt.tz_localize("-03:30"),
+        "1600": (days() - np.timedelta64(155_000, "D")).astype("datetime64[s]"),
+        "no end": days().mask(days().index % 3 == 0, pd.Timestamp("9999-12-31")),
+        "dates": days().dt.date,
+        "objects with a zone": days().dt.tz_localize("America/New_York").astype(object),
+        "centuries": days() - pd.Timestamp("1500-01-01"),
+    }
+
+
+def arrow_columns():
+    pa = pytest.importorskip("pyarrow")
+    prices = [decimal.Decimal(int(cents)) / 100 for cents in np.random.default_rng(0).integers(100, 9999, 200)]
+    return {
+        "decimal": pd.Series(prices, dtype=pd.ArrowDtype(pa.decimal128(10, 2))),
+        "dictionary": pd.Series(pd.arrays.ArrowExtensionArray(pa.array(["a", "b"] * 100).dictionary_encode())),
+        "date": pd.Series(days().dt.date, dtype=pd.ArrowDtype(pa.date32())),
+        "timestamp": days().dt.tz_localize("Europe/Berlin").astype(pd.ArrowDtype(pa.timestamp("us", "Europe/Berlin"))),
+    }
+
+
+def there_and_back(frame, name):
+    column = _frames.describe(frame)[name]
+    return column.restored(np.array(column.cells(frame[name].to_list())))
+
+
+@pytest.mark.parametrize("columns", [times, arrow_columns])
+def test_times_and_types_of_arrow_come_back(columns):
+    frame = pd.DataFrame(columns())
+    for name in frame:
+        pd.testing.assert_series_equal(there_and_back(frame, name), frame[name], check_names=False)
+    run = kelvin.open(train(frame).folder)
+    samples = run.sample(200, seed=1).to_frame()
+    assert samples.dtypes.to_dict() == frame.dtypes.to_dict()
+    for name in {"midnight in Berlin", "timestamp", "hours in Kolkata"} & set(frame):
+        assert (samples[name].dt.minute == 0).all() and ("hours" in name or (samples[name].dt.hour == 0).all())
+    hidden = np.eye(frame.shape[1], dtype=bool)
+    filled = run.fill(frame[: len(hidden)].mask(hidden), seed=1).x
+    assert filled.notna().all(axis=None) and filled.dtypes.to_dict() == frame.dtypes.to_dict()
+
+
+def test_a_frame_keeps_a_zone_of_dateutil():
+    frame = pd.DataFrame({"c": days().dt.tz_localize("dateutil/Europe/Berlin")})
+    assert [*map(str, there_and_back(frame, "c"))] == [*map(str, frame.c)]
+
+
+def test_a_frame_of_polars_keeps_its_zone():
+    pl = pytest.importorskip("polars")
+    nine = pl.Series((days() + pd.Timedelta(hours=9)).to_numpy()).dt.replace_time_zone("Asia/Tokyo")
+    samples = train(pl.DataFrame({"x": np.arange(200) ** 0.5, "c": nine})).sample(20, seed=1).to_frame()
+    assert set(samples.c.dt.strftime("%H:%M %z")) == {"09:00 +0900"}
+
+
+def test_a_time_without_a_zone_is_in_that_of_its_frame():
+    frame = pd.DataFrame({"x": np.arange(200) ** 0.5, "c": times()["hours in Berlin"] + pd.Timedelta(minutes=17)})
+    run, want = train(frame), pd.Timestamp("2024-06-01 09:17", tz="Europe/Berlin")
+    for given in ("2024-06-01 09:17", np.datetime64("2024-06-01T09:17"), want.tz_convert("UTC")):
+        assert (run.sample(5, given={"c": given}).to_frame().c == want).all()
+    naive = frame[:3].assign(c=frame.c[:3].dt.tz_localize(None))
+    np.testing.assert_array_equal(run.energy(naive), run.energy(frame[:3]))
+    assert run.fill(naive.assign(c=naive.c.shift())).x.c.dtype == naive.c.dtype
+
+
+def test_a_frame_of_an_earlier_version_keeps_its_hours_in_utc():
+    stored = _frames.Column("datetime64[us, Europe/Berlin]", "time", unit=3600)
+    midnight = pd.Timestamp("1970-01-02", tz="Europe/Berlin")
+    assert stored.cells([midnight, "1970-01-02"]) == [23, 23] and stored.restored(np.array([23]))[0] == midnight
 
 
 def test_columns_are_matched_by_name_and_no_row_vanishes(tmp_path):
@@ -132,6 +211,17 @@ def test_a_frame_resumes_and_trains_alike_on_replicas():
     _program.run("train", os.path.join(whole.folder, "experiment.yaml"), "--replicas", 2, "--out", "two")
     np.testing.assert_equal(train(customers(), 6, out="parts", resume=True, **settings).weights, whole.weights)
     np.testing.assert_equal(kelvin.open("two").weights, whole.weights)
+
+
+def test_an_estimator_scores_in_the_units_of_the_data_and_fits_again():
+    selection = pytest.importorskip("sklearn.model_selection")
+    x = 100 * np.random.default_rng(0).normal(size=(300, 2))
+    exact = np.mean(-((x / 100) ** 2).sum(1) / 2 - np.log(2 * np.pi * 100**2))
+    sections = {**FAST, "model": {"hidden": [8]}, "read": {"standardise": True, "table": False}}
+    estimator = kelvin.EnergyDensity(5, sections=sections, random_state=0, out="kept")
+    assert estimator.fit(x).score(x) == pytest.approx(exact, abs=1)  # after five steps; the Jacobian is 9.2 nats
+    assert selection.cross_val_score(estimator, x, cv=2, n_jobs=2) == pytest.approx([exact, exact], abs=1)
+    assert sorted(name for name in os.listdir() if name.startswith("kept")) == ["kept", "kept-2", "kept-3"]
 
 
 def test_the_pickle_of_an_estimator_contains_its_model():
