@@ -78,6 +78,9 @@ func (f *filling) sheet() *filecells.Sheet {
 
 // text returns a value of cell j as the file writes that column.
 func (f *filling) text(s *filecells.Sheet, j int, v float64) string {
+	if text := s.Times[j]; text != nil && !math.IsNaN(v) {
+		return text(v)
+	}
 	if c := f.Cells[j]; c.IsText() && !s.IsBoolean(j) || math.IsNaN(v) {
 		return c.Text(v)
 	}

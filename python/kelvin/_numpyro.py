@@ -29,7 +29,7 @@ class Model:
     """
 
     def __init__(self, model: Callable[..., Any], args: Sequence[Any], kwargs: Mapping[str, Any]):
-        self._call = lambda: model(*args, **kwargs)
+        self._call: Callable[[], Any] = lambda: model(*args, **kwargs)
         self._params: dict[str, Any] = {}  # the initial values of numpyro.param
         self._shapes: dict[str, tuple[int, ...]] = {}  # of the latent sites, unconstrained
         self._labels: dict[str, str] = {}

@@ -19,6 +19,8 @@ type Sheet struct {
 	Rows   [][]string // [rows][len(Names)]; a row of a text may be shorter
 	// Examples has a cell of each column of the data whose numbers have a unit, or are written as true and false.
 	Examples map[int]string
+	// Times has a function that writes a date for each column of the data whose dates have another form than those of the training rows.
+	Times map[int]func(v float64) string
 
 	// The other fields are for a table of text.
 	Separator    rune

@@ -156,6 +156,7 @@ func (b *rows) adaptTime(c *column, known timecells.Format, cells []string) erro
 		return refuse(b.head.at, Keys{}, "column %s: %v", c.name, err)
 	}
 	if c.time = &own; own != known {
+		c.known = &known
 		v, _ := own.Parse(example)
 		b.note("column %s has its dates in another form than the training rows: %s is read as %s", c.name, example, known.Text(v))
 	}

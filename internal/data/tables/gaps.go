@@ -21,7 +21,7 @@ func IsMissing(cell string) bool { return isMissing(cell) }
 // keepCells adds the latest row to the sheet.
 func (b *rows) keepCells(r lines, fields []string) {
 	if b.sheet == nil {
-		b.sheet = &filecells.Sheet{Places: map[int][]filecells.Place{}, Examples: map[int]string{}}
+		b.sheet = &filecells.Sheet{Places: map[int][]filecells.Place{}, Examples: map[int]string{}, Times: map[int]func(float64) string{}}
 	}
 	b.sheet.Rows = append(b.sheet.Rows, slices.Clone(fields[:min(len(fields), len(b.head.names))]))
 	if b.source == fromText && (len(fields) < b.needed || slices.ContainsFunc(fields, func(cell string) bool { return b.lacksValue(tidy(cell)) })) {
@@ -60,6 +60,9 @@ func (b *rows) finishSheet(keep []bool) *filecells.Sheet {
 				s.Examples[len(s.Fields)] = r.fields[c.field]
 				break
 			}
+		}
+		if own, known := c.time, c.known; known != nil {
+			s.Times[len(s.Fields)] = func(v float64) string { return known.TextLike(*own, v) }
 		}
 		s.Fields = append(s.Fields, c.field)
 	}

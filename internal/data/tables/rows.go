@@ -28,7 +28,8 @@ type column struct {
 	problem  string // what is wrong with that cell
 	words    *words // for a column of words; else nil
 
-	time *timecells.Format // for a column of dates or times; else nil
+	time  *timecells.Format // for a column of dates or times; else nil
+	known *timecells.Format // that of the rows that were read before, if it is another one; else nil
 }
 
 // rows has the rows of a table while they are read.

@@ -203,6 +203,15 @@ func (f Format) Text(v float64) string {
 	return time.UnixMilli(int64(math.Round(1000 * f.Unit * min(max(v, lo), hi)))).UTC().Format(f.Date + f.Clock)
 }
 
+// TextLike is Text with the dates of another format of the same unit, or of ISO 8601 if its two digits cannot hold the year.
+func (f Format) TextLike(other Format, v float64) string {
+	f.Date = other.Date
+	if lo, hi := f.Range(); v < lo || v > hi {
+		f.Date = time.DateOnly
+	}
+	return f.Text(v)
+}
+
 // String says what the numbers count, such as "days from 1970 on".
 func (f Format) String() string {
 	unit := map[float64]string{day: "days", hour: "hours", minute: "minutes", 1: "seconds"}[f.Unit]
