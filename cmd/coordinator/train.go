@@ -201,15 +201,15 @@ func printSummary(w io.Writer, s *runs.Summary) error {
 	case ev.NLL != nil && ev.NLLDoubt != "":
 		parts = append(parts, "no reliable test NLL ("+ev.NLLDoubt+")")
 	case ev.NLL != nil:
-		text := fmt.Sprintf("test NLL %.3f nats", *ev.NLL)
+		text := fmt.Sprintf("test NLL %.3f nats", *ev.NLL+ev.NLLOffset)
 		if ev.NLLBox != nil {
-			text = fmt.Sprintf("test NLL %.1f nats, restricted to [%.3g, %.3g]² since the density has no finite integral", *ev.NLL, ev.NLLBox[0], ev.NLLBox[1])
+			text = fmt.Sprintf("test NLL %.1f nats, restricted to [%.3g, %.3g]² since the density has no finite integral", *ev.NLL+ev.NLLOffset, ev.NLLBox[0], ev.NLLBox[1])
 		}
 		if ev.NLLKind == "bridge" {
 			text += " by bridge sampling"
 		}
 		if ev.BaseNLL != nil {
-			text += fmt.Sprintf(" (the mixture alone %.3f)", *ev.BaseNLL)
+			text += fmt.Sprintf(" (the mixture alone %.3f)", *ev.BaseNLL+ev.NLLOffset)
 		}
 		if ev.Entropy != nil {
 			text += fmt.Sprintf(" (entropy of the data distribution %.3f)", *ev.Entropy)

@@ -26,7 +26,7 @@ func (e Evaluator) advise(ev *Evaluation) (out []string) {
 	if ev.Overfitted {
 		text := fmt.Sprintf("Overfitted: held-out rows are %.2f ± %.2f nats less likely than training rows", *ev.Gap, *ev.GapError)
 		if ev.TrainNLL != nil && ev.NLL != nil && ev.NLLDoubt == "" {
-			text += fmt.Sprintf(" (NLL %.3f, and %.3f on training rows)", *ev.NLL, *ev.TrainNLL)
+			text += fmt.Sprintf(" (NLL %.3f, and %.3f on training rows)", *ev.inDataUnits(ev.NLL), *ev.inDataUnits(ev.TrainNLL))
 		}
 		out = append(out, text+fmt.Sprintf("; use more rows than %d, fewer steps than %d (evaluate.every shows where the test likelihood turns), smaller layers, or %s.",
 			e.Data.N(), ev.Step, e.recipe().againstOverfitting(ev)))

@@ -20,7 +20,13 @@ type Evaluation struct {
 	Step    int    `json:"step"`
 	Backend string `json:"backend"`
 
-	NLL      *float64 `json:"nll"`          // mean −log p(x) over the test rows, in nats
+	// NLLDataUnits is the mean −log p(x) over the test rows in the units of the data, in nats: the test NLL that reports show.
+	NLLDataUnits *float64 `json:"nll_data_units"`
+	// NLLOffset is added to NLL, TrainNLL, BaseNLL and the NLL of Estimates for the units of the data. These are likelihoods of the rows as
+	// data.standardise and data.divide have scaled them, so it is 0 without a scaling, and under a transform of the columns.
+	NLLOffset float64 `json:"nll_offset,omitempty"`
+
+	NLL      *float64 `json:"nll"`          // mean E(x) + log Z over the test rows, in nats
 	NLLKind  string   `json:"nll_kind"`     // quadrature: exact; bridge: with log Z from the ladder; importance: from draws of the mixture; empty without an NLL
 	NLLError *float64 `json:"nll_std_err"`  // standard error over the test rows and, for a bridge, over the ladders
 	BitsPer  *float64 `json:"bits_per_dim"` // the same in bits per dimension, in the units of the data's file

@@ -79,24 +79,20 @@ func (e Evaluator) nllWith(logZ float64, l engine.Learner) (nll, stdErr float64,
 	return nll, stdErr, nil
 }
 
-// setNLL records the likelihood of the test rows with its log Z and standard error, NaN if not known, and the bits per dimension. The latter
-// are for the units of the data's file, where the density is that of the scaled rows times the scale.
+// setNLL records the likelihood of the test rows with its log Z and standard error, NaN if not known, and the bits per dimension.
+// nll is that of the scaled rows, as the energies give it.
 func (e Evaluator) setNLL(ev *Evaluation, kind string, nll, logZ, stdErr float64) {
 	ev.NLL, ev.LogZ, ev.NLLKind = &nll, &logZ, kind
 	if !math.IsNaN(stdErr) {
 		ev.NLLError = &stdErr
 	}
 	ev.BitsPer = new(e.bitsPer(nll))
+	SetUnits(ev, e.Constants())
 }
 
-// bitsPer converts the NLL of a row, in nats, to bits for each site or each cell of the file.
+// bitsPer converts the NLL of a scaled row, in nats, to bits for each site or each cell of the file, in its units.
 func (e Evaluator) bitsPer(nll float64) float64 {
-	if e.Transform() == nil && e.Sites() == nil { // the Jacobian of a transform has the scale
-		for _, scale := range e.Constants().Data.Scale {
-			nll -= math.Log(math.Abs(scale))
-		}
-	}
-	return nll / float64(e.recipe().cells()) / math.Ln2
+	return (nll - model.ScalingLogDet(e.Constants())) / float64(e.recipe().cells()) / math.Ln2
 }
 
 // weighted has numbers with weights; nil weights: all equal.
@@ -149,4 +145,18 @@ func (e Evaluator) rowEnergies(l engine.Learner, d *datasets.Dataset, n int) (ou
 		out.values[i] -= e.LogDet(d, i*d.N()/n)
 	}
 	return out, nil
+}
+
+// SetUnits sets how the likelihoods of an evaluation are converted to the units of the data, from the constants of its model.
+func SetUnits(ev *Evaluation, c model.Constants) {
+	ev.NLLOffset = -model.ScalingLogDet(c)
+	ev.NLLDataUnits = ev.inDataUnits(ev.NLL)
+}
+
+// inDataUnits converts an NLL of scaled rows, which may be nil, to the units of the data.
+func (ev *Evaluation) inDataUnits(nll *float64) *float64 {
+	if nll == nil || ev.NLLOffset == 0 {
+		return nll
+	}
+	return new(*nll + ev.NLLOffset)
 }

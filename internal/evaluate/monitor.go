@@ -26,7 +26,7 @@ type Monitor struct {
 	draws   *mixtureDraws
 	// encoded keeps source.Encoded() for the generalisation gap: the noise of its rows takes longer to draw than their energies to compute.
 	source, encoded *model.Model
-	warned      bool // a warning about overfitting was given
+	warned          bool // a warning about overfitting was given
 }
 
 // Close releases the compiled programs.
@@ -88,12 +88,17 @@ func (m *Monitor) likelihood(ctx context.Context, e Evaluator, b *backend.Backen
 	return e.recipe().monitor(ctx, m, b, w, l)
 }
 
-// nllValues returns the NLL of an evaluation for a record.
+// nllValues returns the NLL of an evaluation for a record, in the units of the data.
 func (e Evaluator) nllValues(ev *Evaluation) []runlog.Value {
+	SetUnits(ev, e.Constants())
 	if ev.Quoted() == nil {
-		return []runlog.Value{{Key: NLLInDoubtKey, Number: *ev.NLL}}
+		return []runlog.Value{{Key: NLLInDoubtKey, Number: *ev.NLLDataUnits}}
 	}
-	return []runlog.Value{{Key: NLLKey, Number: *ev.NLL}}
+	out := []runlog.Value{{Key: NLLKey, Number: *ev.NLLDataUnits}}
+	if ev.NLLOffset != 0 {
+		out = append(out, runlog.Value{Key: ScaledNLLKey, Number: *ev.NLL})
+	}
+	return out
 }
 
 // directOrByLadder measures log Z by quadrature or by enumeration if that is quick, and otherwise with new chains on the training's ladder.
@@ -205,3 +210,7 @@ func (e Evaluator) onValidationRows() Evaluator {
 func (e Evaluator) validationRows() *datasets.Dataset {
 	return cmp.Or(e.Data.Validation, e.Test)
 }
+
+// ScaledNLLKey is the key of the held-out NLL of scaled rows. A record only has it where that differs from [NLLKey]: earlier versions gave
+// this number under that key, so early stopping compares it, and a resumed training decides as it would have.
+const ScaledNLLKey = "test_nll_scaled"

@@ -128,7 +128,7 @@ func (ev *Evaluation) aboutLikelihood() string {
 		return "The model's density has no finite integral: it explains the data only inside a box."
 	}
 	decimals := min(ev.nllDecimals(), 3)
-	text := fmt.Sprintf("The test NLL is %.*f nats per row", decimals, *ev.NLL)
+	text := fmt.Sprintf("The test NLL is %.*f nats per row", decimals, *ev.inDataUnits(ev.NLL))
 	switch {
 	case ev.TrueNLL != nil:
 		text += fmt.Sprintf("; on the same rows the true distribution has %.*f", decimals, *ev.TrueNLL)

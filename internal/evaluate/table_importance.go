@@ -92,6 +92,7 @@ func (d *mixtureDraws) gain(ctx context.Context, m *model.Model, b *backend.Back
 // importanceLikelihood adds the likelihood under the mixture alone to an evaluation, and that of the model if it has none yet and draws of the
 // mixture give a reliable log Z.
 func (e tableRecipe) importanceLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner) error {
+	SetUnits(ev, e.Constants())
 	if ev.BaseNLL = new(e.nllOfMixture()); ev.NLL != nil {
 		return nil
 	}

@@ -121,3 +121,15 @@ func (c *Constants) takeTable(lists map[string][]float64, texts map[string][]byt
 func (c Constants) sameTable(other Constants) bool {
 	return sameMixture(c.Mixture, other.Mixture) && reflect.DeepEqual(c.transform, other.transform)
 }
+
+// ScalingLogDet returns log |det ∂z/∂x| of data.standardise and data.divide, which the energies of a model lack: the log density of a point
+// in the units of the data is −E(x) − log Z + ScalingLogDet. It is 0 under a transform of the columns, whose energies have their Jacobian.
+func ScalingLogDet(c Constants) (sum float64) {
+	if c.transform != nil {
+		return 0
+	}
+	for _, scale := range c.Data.Scale {
+		sum += math.Log(math.Abs(scale))
+	}
+	return sum
+}

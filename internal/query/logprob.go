@@ -5,6 +5,7 @@ import (
 	"errors"
 	"math"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -48,9 +49,8 @@ func (m *Model) scaling() (_ datasets.Affine, scaled bool) {
 // logZ is [Model.stateLogZ] for the integral over rows in the units of the data.
 func (m *Model) logZ() (logZ float64, doubt *Error) {
 	logZ, doubt = m.stateLogZ()
-	scaling, _ := m.scaling()
-	for _, scale := range scaling.Scale {
-		logZ -= math.Log(math.Abs(scale))
+	if m.run != nil {
+		logZ -= model.ScalingLogDet(m.run.Parts.Constants())
 	}
 	return logZ, doubt
 }

@@ -33,7 +33,7 @@ var columnTable = []Column{
 	{Key: "loss", Title: "loss", About: "What the optimizer minimises. Under contrastive divergence it is the difference of two mean energies, which stays near 0 however good the model is."},
 	{Key: "energy_data", Title: "mean energy of the data", Unit: "nats", Panel: "mean energy", Name: "data", About: "Mean energy of the step's rows."},
 	{Key: "energy_model", Title: "mean energy of the model", Unit: "nats", Panel: "mean energy", Name: "model", Only: onlyRun, About: "Mean energy of the negatives: states of the model's own chains."},
-	{Key: "test_nll", Title: "held-out NLL", Unit: "nats", About: "Mean negative log-likelihood of the validation rows, or without them of the test rows, every `evaluate.every` steps."},
+	{Key: "test_nll", Title: "held-out NLL", Unit: "nats", About: "Mean negative log-likelihood of the validation rows, or without them of the test rows, in the units of the data, every `evaluate.every` steps."},
 	{Key: "generalisation_gap", Title: "generalisation gap", Unit: "nats", About: "Mean energy of test rows less that of training rows: a model that overfits raises it."},
 	{Key: "grad_norm", Title: "norm of the gradient", About: "Before `optimizer.clip_norm`."},
 	{Key: "swap_accept", Title: "swap acceptance", Unit: "share", By: "pair", About: "Mean probability that two neighbouring rungs swap their states. A pair below 0.1 lets little through."},
@@ -42,6 +42,7 @@ var columnTable = []Column{
 	{Key: "rung_steps", Title: "models on the rungs", Unit: "step", By: "rung", Only: onlyRun, About: "Training step of the model on each rung, if the ladder leads along earlier models: −1 is the reference."},
 
 	{Key: "test_nll_in_doubt", Title: "held-out NLL in doubt", Unit: "nats", Only: onlyDetail, About: "As `test_nll`, if log Z is not reliable enough to report it."},
+	{Key: "test_nll_scaled", Title: "held-out NLL of the scaled rows", Unit: "nats", Only: onlyDetail, About: "As `test_nll`, for the rows as `data.standardise` or `data.divide` have scaled them; only where that differs."},
 	{Key: "gain", Title: "gain over the mixture", Unit: "nats", Only: onlyDetail, About: "By how much the network explains held-out rows better than the mixture that it improves, per row."},
 	{Key: "gain_std_err", Title: "standard error of the gain", Unit: "nats", Only: onlyDetail, About: "Over the rows."},
 	{Key: "log_z", Title: "log Z", Unit: "nats", Only: onlyDetail, About: "Logarithm of the model's normalising constant."},

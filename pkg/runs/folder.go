@@ -20,7 +20,7 @@ import (
 
 // Names of the files in a run's folder. Other packages have the names of the files that they write.
 const (
-	paramsFile     = "params.safetensors"
+	paramsFile     = stored.ParamsFile
 	modelFile      = "model.safetensors"
 	samplesFile    = "samples.npz"
 	evaluationFile = stored.EvaluationFile

@@ -5,6 +5,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -17,6 +18,7 @@ type earlyStop struct {
 	found   bool    // there was a reliable likelihood
 	step    int     // with the best likelihood; 0 is the start
 	nll     float64 // there, in nats
+	shown   float64 // the same in the units of the data
 	stdErr  float64 // standard error of its log Z; 0 if it is exact
 	without int     // evaluations since then
 	began   bool    // the start was evaluated
@@ -32,6 +34,10 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 	if _, doubted := rec.Number(evaluation.NLLInDoubtKey); !quoted && !doubted {
 		return false
 	}
+	shown := nll
+	if scaled, has := rec.Number(evaluate.ScaledNLLKey); has {
+		nll = scaled
+	}
 	stdErr, _ := rec.Number("log_z_std_err")
 	if !quoted || math.IsNaN(nll) || p.found && !(p.nll-nll > math.Hypot(stdErr, p.stdErr) && certain(rec)) {
 		if p.found && !(quoted && p.level(rec, nll)) {
@@ -39,6 +45,7 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 		}
 		return false
 	}
+	p.shown = shown
 	p.found, p.step, p.nll, p.stdErr, p.without = true, rec.Step, nll, stdErr, 0
 	return true
 }

@@ -86,9 +86,9 @@ func (l *Loop) Seconds() float64 { return time.Since(l.began).Seconds() }
 // Lasting returns the problems in the last record.
 func (l *Loop) Lasting() []evaluation.Trouble { return l.watch.Lasting() }
 
-// Best returns the step whose weights had the best likelihood of held-out rows, and this likelihood in nats per row. 0 is the start, or
-// means that there is none, see [Loop.Judged].
-func (l *Loop) Best() (step int, logLikelihood float64) { return l.early.step, -l.early.nll }
+// Best returns the step whose weights had the best likelihood of held-out rows, and this likelihood in nats per row, in the units of
+// the data. 0 is the start, or means that there is none, see [Loop.Judged].
+func (l *Loop) Best() (step int, logLikelihood float64) { return l.early.step, -l.early.shown }
 
 // Judged reports whether there is a best step: train.patience is set, and there was a reliable likelihood.
 func (l *Loop) Judged() bool { return l.early.found }

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import builtins
+import contextlib
 import html
 import json
 import operator
@@ -102,6 +103,7 @@ class Run:
     def evaluation(self) -> dict[str, Any]:
         """Likelihood, distances, log Z and remarks about them, with the names of `coordinator evaluate -o json`.
 
+        "nll_data_units" is the test NLL in the units of the data, like log_prob; "nll" is that of the rows as `standardise` has scaled them.
         There is a KelvinWarning if they are about earlier weights, as after a training that was continued and interrupted.
         """
         found = self._stored_evaluation()
@@ -111,7 +113,12 @@ class Run:
 
     def _stored_evaluation(self) -> dict[str, Any]:
         """The evaluation in the folder, whichever weights it is about."""
-        return self._overruled(json.loads(self._text("evaluation.json")))
+        found = json.loads(self._text("evaluation.json"))
+        if found.get("nll") is not None and "nll_data_units" not in found:  # of an earlier version: the program finds the scaling
+            with contextlib.suppress(_program.KelvinError):
+                restored = json.loads(_program.run("evaluate", "--run", self.folder, "--stored", "-o", "json"))
+                found |= {key: restored[key] for key in ("nll_data_units", "nll_offset") if key in restored}
+        return self._overruled(found)
 
     def _outdated(self) -> str:
         """Why the stored evaluation is not about the run's weights, as the program decides; "" if it is."""
@@ -324,7 +331,7 @@ class Run:
         if found and self._outdated():
             return f"Run({self.folder!r}, not evaluated)"
         if (nll := found.get("nll")) is not None:
-            figures = f", {nll:.3f} nats per row" + (" (in doubt)" if found.get("nll_doubt") else "")
+            figures = f", {nll + found.get('nll_offset', 0):.3f} nats per row" + (" (in doubt)" if found.get("nll_doubt") else "")
         if found.get("poor_fit"):
             figures += ", poor fit"
         return f"Run({self.folder!r}{figures})"

@@ -10,6 +10,7 @@
 package stored
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -18,6 +19,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -26,6 +28,8 @@ import (
 const (
 	// EvaluationFile is the evaluation in a run's folder.
 	EvaluationFile = "evaluation.json"
+	// ParamsFile has the weights that it was measured on, with the constants of their model.
+	ParamsFile = "params.safetensors"
 	// OutdatedFile marks that evaluation as one of another model, and has the reason as a line of text.
 	OutdatedFile = "evaluation.outdated"
 )
@@ -89,7 +93,25 @@ func read(dir string) (*evaluation.Evaluation, error) {
 	if err := json.Unmarshal(text, ev); err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
+	if ev.NLL != nil && ev.NLLDataUnits == nil {
+		restoreUnits(dir, ev)
+	}
 	return ev, nil
+}
+
+// restoreUnits converts the likelihoods of an evaluation that an earlier version wrote to the units of the data. The scaling comes from the
+// file of the weights, which is large, and only read if the experiment scales its rows. If that file lacks it, NLLDataUnits stays nil.
+func restoreUnits(dir string, ev *evaluation.Evaluation) {
+	text, err := os.ReadFile(filepath.Join(dir, evaluation.ExperimentFile))
+	if err != nil {
+		return
+	}
+	settings := evaluation.SettingsMap(text)
+	if settings["data.standardise"] != "true" && cmp.Or(settings["data.divide"], "1") == "1" {
+		ev.NLLDataUnits = ev.NLL
+	} else if constants, err := evaluation.ReadConstants(filepath.Join(dir, ParamsFile)); err == nil && constants != nil {
+		evaluate.SetUnits(ev, *constants)
+	}
 }
 
 // Write stores an evaluation that was measured on these weights.
