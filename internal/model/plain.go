@@ -147,6 +147,8 @@ func (scalingOnly) encodeRow(state []float64, d *datasets.Dataset, i int, _ *rng
 
 func (scalingOnly) decodeRows(states []float32) []float64 { return backend.To64(states) }
 
+func (scalingOnly) decodeSamples(*Samples) {}
+
 func (m scalingOnly) encodePoints(x []float64) (states, logDets []float64) {
 	return m.Constants().Data.Scaled(x), nil
 }

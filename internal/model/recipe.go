@@ -104,7 +104,7 @@ type sampler interface {
 	features() drawFeatures
 	// defaultGap returns the scans between two of n samples in a chain.
 	defaultGap(n int) int
-	// sample draws with options that are valid and have a seed.
+	// sample draws states, with options that are valid and have a seed.
 	sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error)
 	// addLadder sets the reference and the number of ladders for a model whose experiment has no linear path.
 	addLadder(cfg *engine.SamplerConfig)
@@ -140,6 +140,8 @@ type encoding interface {
 	encodeRow(state []float64, d *datasets.Dataset, i int, noise *rng.Stream) (logDet float64)
 	// decodeRows converts states [n·dim] to rows.
 	decodeRows(states []float32) []float64
+	// decodeSamples replaces the states of samples by rows, and keeps their points if these cannot be recovered from the rows.
+	decodeSamples(s *Samples)
 	// encodePoints converts points [n·dim] to states without noise. logDets is [n], or nil if all are 0.
 	encodePoints(x []float64) (states, logDets []float64)
 	// pullBack converts the scores of states, [n·dim] or nil, in place to those of the points x.

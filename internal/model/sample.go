@@ -79,7 +79,11 @@ func (m *Model) Sample(ctx context.Context, b *backend.Backend, w Snapshot, o Dr
 	if o.Seed == 0 {
 		o.Seed = rng.Uint64(m.Config.Seed, rng.Sample, 0, 0, 0) // independent of all draws of the training
 	}
-	return recipe.sample(ctx, b, w, o)
+	s, err := recipe.sample(ctx, b, w, o)
+	if s != nil {
+		recipe.encoding().decodeSamples(s)
+	}
+	return s, err
 }
 
 // SampleLearner is [Model.Sample] with the current weights of a learner.

@@ -216,16 +216,11 @@ func (m *Model) SampleAlong(ctx context.Context, b *backend.Backend, l engine.Le
 	if err != nil {
 		return nil, err
 	}
-	return &Samples{X: t.X, Tempering: t, Round: t.Final(), Accept: t.Final().Accept, Chains: chains}, nil
-}
-
-// SampleTrajectoryAlong draws states of the learner's model along earlier ones.
-func (m *Model) SampleTrajectoryAlong(ctx context.Context, b *backend.Backend, l engine.Learner, past []PastModel, o DrawOptions) (*Samples, error) {
-	s, err := m.SampleAlong(ctx, b, l, past, o)
-	if err == nil && o.Trajectory {
-		s.Trajectory = sampling.Chainwise(s.X[:len(s.X)/(s.Chains*m.Data.Dim)*s.Chains*m.Data.Dim], s.Chains, m.Data.Dim)
-	}
-	return s, err
+	s := &Samples{X: t.X, Tempering: t, Round: t.Final(), Accept: t.Final().Accept}
+	draw := chains * m.Data.Dim
+	s.keepChains(o, s.X[:len(s.X)/draw*draw], chains, m.Data.Dim)
+	m.recipe().encoding().decodeSamples(s)
+	return s, nil
 }
 
 // BothPaths compares log Z of a round along past models with that along temperatures; "" for other rounds.

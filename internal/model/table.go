@@ -1,7 +1,6 @@
 package model
 
 import (
-	"context"
 	"fmt"
 	"slices"
 
@@ -10,7 +9,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -110,20 +108,6 @@ func (m tableRecipe) describe(to *ask.Model, ladder engine.SamplerConfig) {
 	m.plainRecipe.describe(to, ladder)
 	to.Transform, to.Mixture, to.Network = m.transform, m.Mixture, m.Network.(models.Energy)
 	to.MixtureRows = min(m.TrainingRows(), MaxFittedRows)
-}
-
-func (m tableRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	s, err := m.plainRecipe.sample(ctx, b, w, o)
-	if s == nil || m.transform == nil {
-		return s, err
-	}
-	s.points = DecodePoints(m.transform, s.X)
-	s.X = backend.To32(m.rowsOfPoints(s.points))
-	if s.Trajectory != nil {
-		s.trajectoryPoints = DecodePoints(m.transform, s.Trajectory)
-		s.Trajectory = backend.To32(m.rowsOfPoints(s.trajectoryPoints))
-	}
-	return s, err
 }
 
 func (m tableRecipe) startingStates(rows *datasets.Dataset) *datasets.Dataset {

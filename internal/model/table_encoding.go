@@ -42,6 +42,15 @@ func (m transformedColumns) decodeRows(states []float32) []float64 {
 	return m.rowsOfPoints(DecodePoints(m.transform, states))
 }
 
+func (m transformedColumns) decodeSamples(s *Samples) {
+	s.points = DecodePoints(m.transform, s.X)
+	s.X = backend.To32(m.rowsOfPoints(s.points))
+	if s.Trajectory != nil {
+		s.trajectoryPoints = DecodePoints(m.transform, s.Trajectory)
+		s.Trajectory = backend.To32(m.rowsOfPoints(s.trajectoryPoints))
+	}
+}
+
 func (m transformedColumns) encodePoints(x []float64) (states, logDets []float64) {
 	states, dim := make([]float64, len(x)), m.Data.Dim
 	for at := 0; at+dim <= len(x); at += dim {

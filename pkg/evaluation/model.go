@@ -149,7 +149,7 @@ func (p *Parts) Travelled(past []PastModel) *Parts {
 
 // SamplesAlong draws states of the learner's model along earlier ones.
 func (p *Parts) SamplesAlong(ctx context.Context, b *backend.Backend, l engine.Learner, past []PastModel, o DrawOptions) (*Samples, error) {
-	return p.model().SampleTrajectoryAlong(ctx, b, l, past, o)
+	return p.model().SampleAlong(ctx, b, l, past, o)
 }
 
 // BothPaths compares log Z of a round along past models with that along temperatures; "" for other rounds.

@@ -204,3 +204,23 @@ evaluate: {samples: 16, scans: 2, measure: 2, projections: 2, figures: false}
 		}
 	}
 }
+
+// Samples along past models are rows of the table like all others, not the transformed states of the chains.
+func TestSamplesOfATableAlongPastModelsAreInItsUnits(t *testing.T) {
+	testlength.Slow(t)
+	_, run := tableRun(t, rides(), "model.components=1", "train.steps=4", "tempering.chains=8")
+	past, err := run.Past()
+	if err != nil {
+		t.Fatal(err)
+	}
+	o := evaluation.DrawOptions{Samples: 16, Burn: 2, Gap: 1, Stop: evaluation.Until{Restarts: 1}}
+	s, err := run.Parts.SamplesAlong(t.Context(), run.Backend, run.Trainer, past, o)
+	if err != nil || len(s.X) == 0 {
+		t.Fatal(s, err)
+	}
+	for row := range slices.Chunk(run.Parts.InUnits(s), run.Parts.Data.Dim) {
+		if passengers, fare := row[0], row[1]; passengers < 1 || passengers != math.Round(passengers) || 2*fare != math.Round(2*fare) {
+			t.Fatalf("%g passengers and a fare of %g, want a whole number and a multiple of 0.5", passengers, fare)
+		}
+	}
+}
