@@ -52,9 +52,8 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	if err := cfg.CheckChosen(); err != nil {
 		return nil, err
 	}
-	if network != nil && cfg.DetectedCategories() { // they are for the default model, and would change the inputs of this one
-		cfg = cfg.Clone()
-		cfg.Data.Categories, cfg.Model.Categories = nil, ""
+	if network != nil {
+		cfg = cfg.ForOwnNetwork()
 	}
 	m := &Model{facts: facts, ownRows: o.Data != nil, fitAll: o.FitAll}
 	if err := m.read(cfg, o, given, rows); err != nil {
