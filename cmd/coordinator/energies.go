@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -112,6 +113,7 @@ func (r *energiesRequest) evaluate(cmd call) (_ *energySummary, err error) {
 		return nil, err
 	}
 	summary := summarise(got, r.out)
+	summary.Unseen = tables.UnseenNotes(points.Notes)
 	return summary, r.ranking.show(got, summary)
 }
 
@@ -226,6 +228,7 @@ type energySummary struct {
 	WithGaps  int      `json:"with_gaps,omitempty"` // rows with the energy of their known cells, which are left out of all other fields
 	Scores    bool     `json:"scores"`
 	Out       string   `json:"out"`
+	Unseen    []string `json:"unseen,omitempty"` // a note for each column with categories that no training row has
 
 	LogZDoubt   string   `json:"log_z_doubt,omitempty"`   // with despite_doubt in a session: a template, as that of an error
 	MeanLogProb *float64 `json:"mean_log_prob,omitempty"` // with --log-prob, of the same rows as Mean, if it is finite

@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
@@ -113,6 +114,7 @@ func (r *fillRequest) fill(cmd call) (_ *fillSummary, err error) {
 		return nil, err
 	}
 	summary := job.summarise(r.out)
+	summary.Unseen = tables.UnseenNotes(points.Notes)
 	title := fmt.Sprintf("%s, filled by %s", filepath.Base(r.points), r.product.name(s.Name()))
 	figure := func() (*plots.Figure, error) { return job.Figure(title) }
 	if err := r.figure.save(figure); err != nil || r.page == "" {
@@ -155,6 +157,7 @@ type fillSummary struct {
 	Unreliable []doubtfulRow `json:"unreliable"`
 	Unfilled   []string      `json:"columns_not_in_model"` // that have empty cells
 	Out        string        `json:"out"`
+	Unseen     []string      `json:"unseen,omitempty"` // as in energySummary
 }
 
 type doubtfulRow struct {

@@ -201,7 +201,7 @@ func (t *table) noteUnseen(j int, c Category) {
 		unseen = append(unseen, text)
 	}
 	if rows > 0 {
-		t.notes = append(t.notes, fmt.Sprintf("column %s has a value that no training row has in %d of %d rows: %s", t.columns[j], rows, t.shape[0], listed(unseen)))
+		t.notes = append(t.notes, tables.UnseenNote(t.columns[j], unseen, rows, t.shape[0]))
 	}
 }
 

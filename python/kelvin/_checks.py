@@ -49,6 +49,12 @@ def ladder(found: dict[str, Any], folder: str) -> None:
         of_mixed(found, "the ladder")
 
 
+def unseen(summary: dict[str, Any]) -> None:
+    """Warns of categories that no training row has, in the rows of `coordinator energies` or `fill`."""
+    for note in summary.get("unseen", []):
+        warn(note)
+
+
 def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
     """Warns of what an evaluation has found. warned has the codes of the warnings during the training, which are not repeated."""
     troubles, advice = evaluation.get("troubles", []), evaluation.get("advice", [])

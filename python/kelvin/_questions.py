@@ -75,6 +75,7 @@ def fill(
         with np.load(out) as file:
             found = dict(file)
         disagreement = factors.disagreement(found["x"])
+    _checks.unseen(said)
     unreliable = {row["row"] - 1: _keywords.advice(row["why"]) for row in said["unreliable"]}
     if disagreement:
         unreliable = dict.fromkeys(range(said["rows"]), disagreement)

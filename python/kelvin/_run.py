@@ -287,6 +287,7 @@ class Run:
             else:
                 np.save(points, rows)
             summary = self._ask(call, points=points, out=out, **fields)
+            _checks.unseen(summary)
             with np.load(out) as found:
                 return dict(found, summary=summary), rows.shape if points.endswith(".npy") else None
 

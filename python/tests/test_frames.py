@@ -166,6 +166,14 @@ def test_words_are_modelled_unless_no_categories_are_wanted():
     assert samples.to_frame()["size"].dtype == frame["size"].dtype
 
 
+def test_an_unseen_category_in_a_frame_is_a_warning():
+    frame = customers()[["x", "region"]]
+    run, rows = train(frame), frame[:2].assign(x=[0.0, np.nan], region=["eu", "EU"])
+    for ask in (run.energy, run.fill):
+        with pytest.warns(kelvin.KelvinWarning, match='column region .* 1 of 2 rows: "eu" .the training has "EU"'):
+            ask(rows)
+
+
 def test_only_frequent_gaps_are_sampled_by_default():
     frame = customers()[["x", "single", "kids"]]
     frame.iloc[::2, 1] = None
