@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/csv"
 	"errors"
-	"fmt"
 	"io"
 	"os"
 	"slices"
@@ -15,6 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -43,7 +43,7 @@ func (p *productFlags) asked() bool { return len(p.times) > 0 || p.weight != 1 }
 
 func (p *productFlags) check() error {
 	if p.anyUnits && len(p.times) == 0 {
-		return usageErrorf("--any-units: is about a product, use --times with it")
+		return flagErrorf("--any-units", "is about a product, use --times with it")
 	}
 	return nil
 }
@@ -62,12 +62,12 @@ func (p *productFlags) read(cmd call, m *query.Model) (query.Product, error) {
 		f := query.Factor{Weight: 1, AnyUnits: p.anyUnits}
 		if at := strings.LastIndex(path, "^"); at >= 0 && !exists(path) {
 			if f.Weight, err = strconv.ParseFloat(path[at+1:], 64); err != nil {
-				return product, usageErrorf("--times: %q, want a number after ^, such as %s^0.5", path, path[:at])
+				return product, flagErrorf("--times", "%q, want a number after ^, such as %s^0.5", path, path[:at])
 			}
 			path = path[:at]
 		}
 		if f.Model, err = readFactor(cmd, path, first); err != nil {
-			return product, fmt.Errorf("--times: %w", err)
+			return product, fault.Flagf("--times", "%w", err)
 		}
 		product.Times = append(product.Times, f)
 	}
@@ -127,7 +127,7 @@ func openSource(cmd call, dir string, e *energyFlags, b backendFlags, dim int) (
 	var analytic models.Energy
 	switch {
 	case dir != "" && (len(options) > 0 || e.dim != 0):
-		return nil, usageErrorf("--set, --dim: work only with --energy and --model; a run has its own model")
+		return nil, flagErrorf("--set, --dim", "work only with --energy and --model; a run has its own model")
 	case dir != "":
 		b.withoutRows = true
 		s, err := openRunSource(cmd, dir, b)
@@ -138,7 +138,7 @@ func openSource(cmd call, dir string, e *energyFlags, b backendFlags, dim int) (
 	case e.model != "":
 		file, err = readModel(cmd, e.model, sampling.EnergyFileOptions{Dim: e.dim, Weights: b.params, Settings: options}, dim)
 	case b.params != "":
-		return nil, usageErrorf("--params: works only with --run and --model; an analytic energy has no weights")
+		return nil, flagErrorf("--params", "works only with --run and --model; an analytic energy has no weights")
 	default:
 		analytic, err = analyticEnergy(cmd, e.name, cmp.Or(e.dim, dim), options)
 	}
@@ -169,9 +169,9 @@ func openWithPoints(cmd call, dir string, e *energyFlags, b backendFlags, path s
 		if e.model == "" {
 			want = "a parameter of the energy"
 		}
-		return nil, nil, usageErrorf("--set: %s: nothing is sampled, want %s", e.sets[at], want)
+		return nil, nil, flagErrorf("--set", "%s: nothing is sampled, want %s", e.sets[at], want)
 	} else if at >= 0 {
-		return nil, nil, usageErrorf("--set, --dim: work only with --energy and --model; a run has its own model")
+		return nil, nil, flagErrorf("--set, --dim", "work only with --energy and --model; a run has its own model")
 	}
 	if dir == "" {
 		points, err = readPoints(cmd, path, readings, nil, func(data datasets.Config, dir string) (*datasets.Dataset, error) {

@@ -42,7 +42,7 @@ func (f *backendFlags) override(cfg *experiment.Config) error {
 	}
 	cfg.Backend.Kind = f.kind
 	if err := cfg.Backend.Validate(); err != nil {
-		return usageErrorf("--backend: %w", err)
+		return flagErrorf("--backend", "%w", err)
 	}
 	return nil
 }
@@ -66,7 +66,7 @@ func (f *backendFlags) open(cmd call) (*backend.Backend, error) {
 	cfg := backend.DefaultConfig()
 	cfg.Kind = cmp.Or(f.kind, cfg.Kind)
 	if err := cfg.Validate(); err != nil {
-		return nil, usageErrorf("--backend: %w", err)
+		return nil, flagErrorf("--backend", "%w", err)
 	}
 	return backend.Open(cmd.Context(), cfg, f.until(cmd))
 }
@@ -84,7 +84,7 @@ func addOutputFlag(cmd *cobra.Command, into *string, def string, allowed ...stri
 	cmd.Flags().StringVarP(into, "output", "o", def, oneOf(allowed))
 	cmd.PreRunE = func(*cobra.Command, []string) error {
 		if !slices.Contains(allowed, *into) {
-			return usageErrorf("-o: %q, want %s", *into, oneOf(allowed))
+			return flagErrorf("-o", "%q, want %s", *into, oneOf(allowed))
 		}
 		return nil
 	}
@@ -113,7 +113,7 @@ func positive(flags map[string]int) error {
 	slices.Sort(names)
 	for _, name := range names {
 		if flags[name] < 1 {
-			return usageErrorf("--%s: %d, want at least 1", name, flags[name])
+			return flagErrorf("--"+name, "%d, want at least 1", flags[name])
 		}
 	}
 	return nil
@@ -122,7 +122,7 @@ func positive(flags map[string]int) error {
 // needRun checks the --run flag.
 func needRun(dir string) error {
 	if dir == "" {
-		return usageErrorf("--run: missing, give the folder of a run, such as %s", "runs/two-moons")
+		return flagErrorf("--run", "missing, give the folder of a run, such as %s", "runs/two-moons")
 	}
 	return nil
 }

@@ -37,9 +37,9 @@ func newBenchStepCommand() *cobra.Command {
 				return err
 			}
 			if images := cmd.Flags().Changed("image"); images && cmd.Flags().Changed("hidden") {
-				return usageErrorf("--image and --hidden: want one of them, a convolutional energy or an MLP")
+				return flagErrorf("--image and --hidden", "want one of them, a convolutional energy or an MLP")
 			} else if !images && cmd.Flags().Changed("channels") {
-				return usageErrorf("--channels: is for a convolutional energy, which needs --image")
+				return flagErrorf("--channels", "is for a convolutional energy, which needs --image")
 			} else if images {
 				if err := checkImages(&result); err != nil {
 					return err
@@ -66,7 +66,7 @@ func newBenchStepCommand() *cobra.Command {
 				}
 			}()
 			if b.Kind() != backend.CUDA && (cfg.Precision != backend.Float32 || cfg.Convolutions != backend.XLAConvolutions) {
-				return usageErrorf("--precision, --convolutions: are for %s, and this is %s", backend.CUDA, b.Kind())
+				return flagErrorf("--precision, --convolutions", "are for %s, and this is %s", backend.CUDA, b.Kind())
 			}
 			result.Backend, result.Threads = b.Kind(), cfg.Threads
 			if err := result.Run(b, network); err != nil {
@@ -100,10 +100,10 @@ func newBenchStepCommand() *cobra.Command {
 // checkImages returns a usage error if no convolutional energy has this image and these channels.
 func checkImages(r *bench.Step) error {
 	if len(r.Channels) == 0 || slices.Min(r.Channels) < 1 {
-		return usageErrorf("--channels: %v, want at least one number, each at least 1", r.Channels)
+		return flagErrorf("--channels", "%v, want at least one number, each at least 1", r.Channels)
 	}
 	if halvings := len(r.Channels) - 1; r.Image < 1 || halvings > 16 || r.Image%(1<<halvings) != 0 {
-		return usageErrorf("--image: %d, want a positive multiple of %d: the image is halved after each of --channels but the last", r.Image, 1<<min(halvings, 16))
+		return flagErrorf("--image", "%d, want a positive multiple of %d: the image is halved after each of --channels but the last", r.Image, 1<<min(halvings, 16))
 	}
 	return nil
 }

@@ -29,7 +29,7 @@ mean and makes the outer step.`,
 			return err
 		}
 		if result.Groups < 2 {
-			return usageErrorf("--groups: 1, want at least 2: one group has nothing to average")
+			return flagErrorf("--groups", "1, want at least 2: one group has nothing to average")
 		}
 		for _, format := range averaging.Formats {
 			if err := cmd.Context().Err(); err != nil {

@@ -36,7 +36,7 @@ replay buffer. --set changes any of its keys.`,
 				return err
 			}
 			if !slices.Contains(losses.KindNames(), result.Loss) {
-				return usageErrorf("--loss: %q, want one of %s", result.Loss, strings.Join(losses.KindNames(), ", "))
+				return flagErrorf("--loss", "%q, want one of %s", result.Loss, strings.Join(losses.KindNames(), ", "))
 			}
 			cfg, err := experiment.Parse("bench.yaml", []byte(result.Experiment(b.kind)), *sets)
 			if err != nil {

@@ -43,13 +43,13 @@ with which a third of the swaps is accepted.`,
 		}
 		switch {
 		case result.Rungs < 2:
-			return usageErrorf("--rungs: 1, want at least 2")
+			return flagErrorf("--rungs", "1, want at least 2")
 		case result.Replicas > result.Rungs:
-			return usageErrorf("--replicas: %d, want at most the %d of --rungs", result.Replicas, result.Rungs)
+			return flagErrorf("--replicas", "%d, want at most the %d of --rungs", result.Replicas, result.Rungs)
 		case !slices.Contains(engine.Exchanges(), result.Exchange):
-			return usageErrorf("--exchange: %q, want %s", result.Exchange, strings.Join(engine.Exchanges(), " or "))
+			return flagErrorf("--exchange", "%q, want %s", result.Exchange, strings.Join(engine.Exchanges(), " or "))
 		case result.Link != "tcp" && result.Link != "process":
-			return usageErrorf("--link: %q, want tcp or process", result.Link)
+			return flagErrorf("--link", "%q, want tcp or process", result.Link)
 		}
 		if err := result.Run(cmd.Context()); err != nil {
 			return err

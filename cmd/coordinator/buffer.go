@@ -84,7 +84,7 @@ func newBufferExportCommand() *cobra.Command {
 	cmd.Flags().StringVar(&out, "out", "", "the npz `file`")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if out == "" {
-			return usageErrorf("--out: missing, want the npz file to write")
+			return flagErrorf("--out", "missing, want the npz file to write")
 		}
 		if err := checkOutput("--out", out, "npz"); err != nil {
 			return err
@@ -124,7 +124,7 @@ not be training, and an experiment must be paused (` + "`coordinator pause NAME 
 	cmd.Flags().StringVar(&file, "from", "", "the npz `file`")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if file == "" {
-			return usageErrorf("--from: missing, want the npz file to read")
+			return flagErrorf("--from", "missing, want the npz file to read")
 		}
 		arrays, err := datasets.ReadNPZ(file)
 		if err != nil {

@@ -38,7 +38,7 @@ new files are downloaded. The leader can make such backups automatically, see ` 
 	cmd.Flags().Var(experiment.Duration(&keep, 0), "keep", "in a folder, remove backups of this cluster that are older than this one by this time; the last three are kept (default: none)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if keep < 0 || keep > 0 && !backups.IsFolder(args[0]) {
-			return usageErrorf("--keep: %v, want a positive time, for a folder", keep)
+			return flagErrorf("--keep", "%v, want a positive time, for a folder", keep)
 		}
 		if err := checkFreeName("backup", args[0], "tar"); err != nil && !backups.IsFolder(args[0]) {
 			return err

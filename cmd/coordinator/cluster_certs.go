@@ -39,7 +39,7 @@ func (f *certsFlags) valid() (time.Duration, error) {
 		return 0, err
 	}
 	if f.days > int(most/(24*time.Hour)) {
-		return 0, usageErrorf("--days: %d, want at most %d", f.days, int(most/(24*time.Hour)))
+		return 0, flagErrorf("--days", "%d, want at most %d", f.days, int(most/(24*time.Hour)))
 	}
 	return time.Duration(f.days) * 24 * time.Hour, nil
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/goccy/go-yaml"
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -149,7 +150,7 @@ func (f *clusterFlags) access() (clusterAccess, error) {
 	var a clusterAccess
 	switch servers := os.Getenv(serverVariable); {
 	case len(f.server) > 0 && f.name != "":
-		return a, usageErrorf("--server, --context: both name a cluster, want one of them")
+		return a, flagErrorf("--server, --context", "both name a cluster, want one of them")
 	case len(f.server) > 0:
 		a.Endpoints = f.server
 	case servers != "" && f.name == "":
@@ -192,7 +193,7 @@ func (f *clusterFlags) access() (clusterAccess, error) {
 // open makes a client. Close it.
 func (f *clusterFlags) open() (*api.Client, error) {
 	if f.patience < 0 {
-		return nil, usageErrorf("--patience: %v, want 0 or more", f.patience)
+		return nil, flagErrorf("--patience", "%v, want 0 or more", f.patience)
 	}
 	a, err := f.access()
 	if err != nil {
@@ -212,13 +213,13 @@ func (f *clusterFlags) client(a clusterAccess) (_ *api.Client, err error) {
 	if a.CA != "" {
 		loaded, err := certs.Load(certs.Files{CA: a.CA}, nil)
 		if err != nil {
-			return nil, usageErrorf("--ca: %w", err)
+			return nil, flagErrorf("--ca", "%w", err)
 		}
 		cfg.TLS = loaded.Client()
 	}
 	client, err := api.New(cfg)
 	if err != nil {
-		return nil, usageErrorf("--server: %w", err)
+		return nil, flagErrorf("--server", "%w", err)
 	}
 	return client, nil
 }
@@ -323,7 +324,7 @@ the name of the token file is saved, not the token.`,
 		i := f.find(args[0])
 		if i < 0 {
 			if len(server) == 0 {
-				return usageErrorf("--server: missing, want the URL of a coordinator for the new context %s", args[0])
+				return flagErrorf("--server", "missing, want the URL of a coordinator for the new context %s", args[0])
 			}
 			f.Contexts, i = append(f.Contexts, clusterAccess{Name: args[0]}), len(f.Contexts)
 		}
@@ -334,7 +335,7 @@ the name of the token file is saved, not the token.`,
 		if len(server) > 0 {
 			client, err := api.New(api.Config{Endpoints: server, Insecure: c.Insecure})
 			if err != nil {
-				return usageErrorf("--server: %w", err)
+				return flagErrorf("--server", "%w", err)
 			}
 			client.Close()
 			c.Endpoints = server
@@ -349,7 +350,7 @@ the name of the token file is saved, not the token.`,
 			}
 			if *file.into = file.value; file.value != "" {
 				if *file.into, err = filepath.Abs(file.value); err != nil {
-					return fmt.Errorf("--%s: %w", file.flag, err)
+					return fault.Flagf("--"+file.flag, "%w", err)
 				}
 			}
 		}

@@ -103,9 +103,9 @@ func readExperiment(cmd *cobra.Command, file string, sets []string) (*experiment
 func checkTimeout(timeout time.Duration, waits bool) error {
 	switch {
 	case timeout < 0:
-		return usageErrorf("--timeout: %v, want more than 0", timeout)
+		return flagErrorf("--timeout", "%v, want more than 0", timeout)
 	case timeout > 0 && !waits:
-		return usageErrorf("--timeout: ends a waiting, use --wait with it")
+		return flagErrorf("--timeout", "ends a waiting, use --wait with it")
 	}
 	return nil
 }
@@ -190,7 +190,7 @@ are ` + oneOf(phases()) + `.`,
 	cmd.Flags().Var(experiment.Duration(&timeout, 0), "timeout", "give up after this time (default: never)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if !slices.Contains(phases(), phase) {
-			return usageErrorf("--for: %q, want %s", phase, oneOf(phases()))
+			return flagErrorf("--for", "%q, want %s", phase, oneOf(phases()))
 		}
 		if err := checkTimeout(timeout, true); err != nil {
 			return err
@@ -355,7 +355,7 @@ results do not change. You can change --keep even after the experiment has ended
 			}
 		}
 		if p == (api.Patch{}) {
-			return usageErrorf("--replicas: missing, want it, --priority, --time-limit or --keep")
+			return flagErrorf("--replicas", "missing, want it, --priority, --time-limit or --keep")
 		}
 		return cluster.with(cmd, func(ctx context.Context, c *api.Client) error {
 			exp, err := c.Patch(ctx, args[0], p, 0)

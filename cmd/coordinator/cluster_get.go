@@ -171,7 +171,7 @@ func (n noun) command() *cobra.Command {
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if consistency != api.Stale && consistency != api.Leader && consistency != api.Linearizable {
-			return usageErrorf("--consistency: %q, want stale, leader or linearizable", consistency)
+			return flagErrorf("--consistency", "%q, want stale, leader or linearizable", consistency)
 		}
 		if n.labels != nil {
 			if err := n.labels.check(); err != nil {

@@ -102,7 +102,7 @@ func (f *jobFlags) complete(name, namespace string, shards int) (kube.Replicas, 
 	r.Experiment, r.Namespace = name, namespace
 	r.Replicas = cmp.Or(r.Replicas, shards)
 	if r.Replicas > shards {
-		return r, usageErrorf("--replicas: %d, but the experiment has %d shards: give at most that many; for standbys see --standbys", r.Replicas, shards)
+		return r, flagErrorf("--replicas", "%d, but the experiment has %d shards: give at most that many; for standbys see --standbys", r.Replicas, shards)
 	}
 	r.Image = cmp.Or(r.Image, defaultImage(r.GPU))
 	if len(r.Coordinators) == 0 {
@@ -111,7 +111,7 @@ func (f *jobFlags) complete(name, namespace string, shards int) (kube.Replicas, 
 	for _, text := range f.data {
 		claim, err := kube.ParseClaim(text)
 		if err != nil {
-			return r, usageErrorf("--data: %w", err)
+			return r, flagErrorf("--data", "%w", err)
 		}
 		r.Data = append(r.Data, claim)
 	}
@@ -203,9 +203,9 @@ checkpoint, so no step is repeated, and the results do not change. If the comman
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		switch {
 		case replicas < 1:
-			return usageErrorf("--replicas: %d, want at least 1; `coordinator pause` gives them all back", replicas)
+			return flagErrorf("--replicas", "%d, want at least 1; `coordinator pause` gives them all back", replicas)
 		case standbys < 0 && cmd.Flags().Changed("standbys"):
-			return usageErrorf("--standbys: %d, want 0 or more", standbys)
+			return flagErrorf("--standbys", "%d, want 0 or more", standbys)
 		}
 		k, err := kube.Open(f.Access)
 		if err != nil {
@@ -217,7 +217,7 @@ checkpoint, so no step is repeated, and the results do not change. If the comman
 				return err
 			}
 			if replicas > int(exp.Shards) {
-				return usageErrorf("--replicas: %d, but %s has %d shards: give at most that many; for standbys see --standbys", replicas, exp.Name, exp.Shards)
+				return flagErrorf("--replicas", "%d, but %s has %d shards: give at most that many; for standbys see --standbys", replicas, exp.Name, exp.Shards)
 			}
 			job, err := k.Job(ctx, exp.Name)
 			if err != nil {

@@ -45,14 +45,14 @@ Kubernetes.`,
 	k.add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if coordinators < 1 || coordinators > mostCoordinators {
-			return usageErrorf("--coordinators: %d, want 1 to %d", coordinators, mostCoordinators)
+			return flagErrorf("--coordinators", "%d, want 1 to %d", coordinators, mostCoordinators)
 		}
 		if output != "" && output != "yaml" && output != "json" {
-			return usageErrorf("-o: %q, want yaml or json", output)
+			return flagErrorf("-o", "%q, want yaml or json", output)
 		}
 		if output != "" {
 			if k.Namespace == "" {
-				return usageErrorf("--namespace: empty, want that of the coordinators: their names have it in them")
+				return flagErrorf("--namespace", "empty, want that of the coordinators: their names have it in them")
 			}
 			files, err := coordinatorCertificates(dir, k.Namespace, coordinators, hosts)
 			if err != nil {
@@ -149,18 +149,18 @@ k8s/components/join-token. You need a token of the scope admin.`,
 	cluster.add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if ttl <= 0 {
-			return usageErrorf("--ttl: %v, want more than 0", ttl)
+			return flagErrorf("--ttl", "%v, want more than 0", ttl)
 		}
 		access, err := cluster.access()
 		if err != nil {
 			return err
 		}
 		if access.CA == "" {
-			return usageErrorf("--ca: missing, want the authority of the coordinators: the replicas need it")
+			return flagErrorf("--ca", "missing, want the authority of the coordinators: the replicas need it")
 		}
 		authority, err := os.ReadFile(access.CA)
 		if err != nil {
-			return usageErrorf("--ca: %w", err)
+			return flagErrorf("--ca", "%w", err)
 		}
 		client, err := kube.Open(k.Access)
 		if err != nil {

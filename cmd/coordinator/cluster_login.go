@@ -46,7 +46,7 @@ The browser must run on this machine. Elsewhere, use a token.`,
 			return err
 		}
 		if out == "" && to.Name == "" {
-			return usageErrorf("--out: missing, want a file for the session, or a context: `coordinator ctx set NAME --server URL`")
+			return flagErrorf("--out", "missing, want a file for the session, or a context: `coordinator ctx set NAME --server URL`")
 		}
 		to.TokenFile = "" // of an earlier session
 		c, err := cluster.client(to)

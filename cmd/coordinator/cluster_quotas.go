@@ -55,7 +55,7 @@ share. If at least one owner has a share, owners without one have the share 1.`,
 		if changed("priority") && priority != "any" {
 			n, err := strconv.ParseInt(priority, 10, 32)
 			if err != nil {
-				return usageErrorf("--priority: %q, want a whole number, or any", priority)
+				return flagErrorf("--priority", "%q, want a whole number, or any", priority)
 			}
 			top := int32(n)
 			q.Priority = &top
@@ -63,7 +63,7 @@ share. If at least one owner has a share, owners without one have the share 1.`,
 		if changed("bytes") && blobs != "0" {
 			n, err := datafiles.ParseBytes(blobs)
 			if err != nil {
-				return usageErrorf("--bytes: %w", err)
+				return flagErrorf("--bytes", "%w", err)
 			}
 			q.Bytes = uint64(n)
 		}

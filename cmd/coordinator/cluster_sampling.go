@@ -16,6 +16,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -65,7 +66,7 @@ func (s *submission) readSampling(submit *cobra.Command, args []string) error {
 	sample.Shards = max(samplingShards, int(s.Replicas))
 	if err := sampling.CheckReplicas(of.energy, options); err != nil {
 		if s.Replicas > 1 {
-			return usageErrorf("--%w", err)
+			return fault.WithFlag("--replicas", usageErrorf("--%w", err))
 		}
 		sample.Shards = 1
 	}
@@ -87,17 +88,17 @@ func (s *submission) readSampling(submit *cobra.Command, args []string) error {
 func (r *sampleRequest) checkSubmitted(cmd *cobra.Command) (err error) {
 	switch {
 	case r.dir != "":
-		return usageErrorf("--run: a cluster samples only --model and --energy: use `coordinator sample --run DIR --replicas N`, also under srun")
+		return flagErrorf("--run", "a cluster samples only --model and --energy: use `coordinator sample --run DIR --replicas N`, also under srun")
 	case cmd.Flags().Changed("replicas"):
-		return usageErrorf("--replicas: is a flag of submit here: put it before --")
+		return flagErrorf("--replicas", "is a flag of submit here: put it before --")
 	case filepath.Ext(r.energy.model) == caller.Extension:
-		return usageErrorf("--model: %s is evaluated by the calling process, want an exported energy", r.energy.model)
+		return flagErrorf("--model", "%s is evaluated by the calling process, want an exported energy", r.energy.model)
 	case r.job.resume != (r.job.checkpoint != ""):
-		return usageErrorf("--resume, --checkpoint: give both to continue from a file, or neither: the cluster keeps its own checkpoints")
+		return flagErrorf("--resume, --checkpoint", "give both to continue from a file, or neither: the cluster keeps its own checkpoints")
 	}
 	cmd.Flags().Visit(func(f *pflag.Flag) {
 		if !slices.Contains(submittedFlagNames, f.Name) {
-			err = usageErrorf("--%s: does not work on a cluster: leave it out; `coordinator export` writes the samples and the report", f.Name)
+			err = flagErrorf("--"+f.Name, "does not work on a cluster: leave it out; `coordinator export` writes the samples and the report")
 		}
 	})
 	return cmp.Or(err, cmd.ValidateArgs(cmd.Flags().Args()))
@@ -114,9 +115,9 @@ func (r *sampleRequest) submittedPlan(cmd call) (*energyOf, sampling.SampleOptio
 	case err != nil:
 		return nil, o, err
 	case len(betas) > 1 || betas[0] <= 0:
-		return nil, o, usageErrorf("--beta: %s, want one positive number: submit an experiment for each temperature", r.betas)
+		return nil, o, flagErrorf("--beta", "%s, want one positive number: submit an experiment for each temperature", r.betas)
 	case o.Tempering.Rungs < 2:
-		return nil, o, usageErrorf("--rungs: %d, want at least 2: a cluster runs only ladders", o.Tempering.Rungs)
+		return nil, o, flagErrorf("--rungs", "%d, want at least 2: a cluster runs only ladders", o.Tempering.Rungs)
 	}
 	o.Beta = betas[0]
 	if err := cmp.Or(o.Validate(), evaluation.CheckNormalisable(of.energy, o.Sampler)); err != nil {
@@ -159,7 +160,7 @@ func (r *sampleRequest) pack(cmd call, o sampling.SampleOptions, files samplejob
 // exportSampling writes a checkpoint of a sampling into a new folder, with the result if it has one, and prints what sample would.
 func exportSampling(cmd call, from cutsource.Cluster, spec samplejob.Spec, step int, dir string, report bool) error {
 	if entries, _ := os.ReadDir(dir); len(entries) > 0 {
-		return usageErrorf("--out: %s is not empty, want a new or empty folder", dir)
+		return flagErrorf("--out", "%s is not empty, want a new or empty folder", dir)
 	}
 	cut, err := from.Load(cmd.Context(), step)
 	if err != nil {

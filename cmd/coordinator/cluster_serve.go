@@ -5,7 +5,6 @@ import (
 	"crypto/tls"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io/fs"
 	"log/slog"
 	"net/url"
@@ -18,6 +17,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/garbage"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
@@ -123,34 +123,34 @@ func (f *serveFlags) serve(cmd *cobra.Command) error {
 	flags := cmd.Flags()
 	garbage.Limit()
 	if err := runs.Adopt(cmd.Context(), cfg.Consensus.DataDir); err != nil {
-		return fmt.Errorf("--data-dir: %w", err)
+		return fault.Flagf("--data-dir", "%w", err)
 	}
 	if !flags.Changed("name") { // use the stored name, since a new container with an old volume has another host name
 		cfg.Consensus.Name = cmp.Or(consensus.NameIn(cfg.Consensus.DataDir), cfg.Consensus.Name)
 	}
 	credentials, user := cfg.NATS.Dial.Credentials != "", cfg.NATS.Dial.User != ""
 	if user != (cfg.NATS.Dial.SecretFile != "") || user && credentials {
-		return usageErrorf("--nats-credentials, --nats-user, --nats-password-file: want the first alone or the other two")
+		return flagErrorf("--nats-credentials, --nats-user, --nats-password-file", "want the first alone or the other two")
 	}
 	if cfg.NATS.URL != "" {
 		if flags.Changed("nats-listen") || f.clustered != "" || len(f.routes) > 0 {
-			return usageErrorf("--nats-url: a NATS of your own takes the place of the one in this process, leave out --nats-listen, --nats-cluster-listen, --nats-routes")
+			return flagErrorf("--nats-url", "a NATS of your own takes the place of the one in this process, leave out --nats-listen, --nats-cluster-listen, --nats-routes")
 		}
 		if !credentials && !user {
-			return usageErrorf("--nats-url: use --nats-credentials, or --nats-user and --nats-password-file: the secrets of experiments are not for others' servers")
+			return flagErrorf("--nats-url", "use --nats-credentials, or --nats-user and --nats-password-file: the secrets of experiments are not for others' servers")
 		}
 		cfg.NATS.Listen = ""
 	} else if credentials || user {
-		return usageErrorf("--nats-credentials, --nats-user: are for a NATS of your own, use --nats-url")
+		return flagErrorf("--nats-credentials, --nats-user", "are for a NATS of your own, use --nats-url")
 	}
 	if f.clustered == "" && f.secret != "" {
-		return usageErrorf("--nats-cluster-secret-file: is for the message servers of the other coordinators, use --nats-cluster-listen too")
+		return flagErrorf("--nats-cluster-secret-file", "is for the message servers of the other coordinators, use --nats-cluster-listen too")
 	}
 	if f.clustered == "" && len(f.routes) > 0 {
-		return usageErrorf("--nats-routes: the others find this one by its own address, use --nats-cluster-listen too")
+		return flagErrorf("--nats-routes", "the others find this one by its own address, use --nats-cluster-listen too")
 	}
 	if !(f.blobRate > 0) {
-		return usageErrorf("--blob-write-rate: %g, want a positive number of MB/s", f.blobRate)
+		return flagErrorf("--blob-write-rate", "%g, want a positive number of MB/s", f.blobRate)
 	}
 	switch f.audit {
 	case "":
@@ -159,12 +159,12 @@ func (f *serveFlags) serve(cmd *cobra.Command) error {
 	default:
 		file := appending(f.audit)
 		if _, err := file.Write(nil); err != nil {
-			return usageErrorf("--audit-log: %w", err)
+			return flagErrorf("--audit-log", "%w", err)
 		}
 		cfg.Audit = file
 	}
 	if cfg.KeepEnded < 0 {
-		return usageErrorf("--keep-ended: %v, want 0 or more", cfg.KeepEnded)
+		return flagErrorf("--keep-ended", "%v, want 0 or more", cfg.KeepEnded)
 	}
 	cfg.Consensus.BlobRate = int64(f.blobRate * 1e6)
 	if err := f.checkBackups(); err != nil {
@@ -183,10 +183,10 @@ func (f *serveFlags) serve(cmd *cobra.Command) error {
 		if f.secret != "" {
 			text, err := os.ReadFile(f.secret)
 			if err != nil {
-				return usageErrorf("--nats-cluster-secret-file: %w", err)
+				return flagErrorf("--nats-cluster-secret-file", "%w", err)
 			}
 			if cfg.NATS.Cluster.Secret = strings.TrimSpace(string(text)); cfg.NATS.Cluster.Secret == "" {
-				return usageErrorf("--nats-cluster-secret-file: %s is empty", f.secret)
+				return flagErrorf("--nats-cluster-secret-file", "%s is empty", f.secret)
 			}
 		}
 	}
@@ -210,7 +210,7 @@ func (f *serveFlags) serve(cmd *cobra.Command) error {
 	backend.LimitHeap()
 	if info, err := os.Stat(f.readyFile); err == nil && info.Mode().IsRegular() { // from an earlier start
 		if err := os.Remove(f.readyFile); err != nil {
-			return fmt.Errorf("--ready-file: %w", err)
+			return fault.Flagf("--ready-file", "%w", err)
 		}
 	}
 	cfg.Version = version()
@@ -243,7 +243,7 @@ func (f *serveFlags) checkBackups() error {
 		return nil
 	}
 	if b.Every < time.Minute || b.Keep < 0 {
-		return fmt.Errorf("--backup-every, --backup-keep: %v and %v, want 1m or more, and 0 or more", b.Every, b.Keep)
+		return fault.Flagf("--backup-every, --backup-keep", "%v and %v, want 1m or more, and 0 or more", b.Every, b.Keep)
 	}
 	for flag, dir := range map[string]string{"data-dir": f.cfg.Consensus.DataDir, "blob-dir": f.cfg.Consensus.BlobDir} {
 		if dir == "" {
@@ -258,7 +258,7 @@ func (f *serveFlags) checkBackups() error {
 			return err
 		}
 		if within, err := filepath.Rel(from, to); err == nil && filepath.IsLocal(within) {
-			return fmt.Errorf("--backup-dir: %s is in --%s, and would be lost with it", b.Dir, flag)
+			return fault.Flagf("--backup-dir", "%s is in --%s, and would be lost with it", b.Dir, flag)
 		}
 	}
 	return nil
@@ -276,7 +276,7 @@ func (f *serveFlags) checkCluster() error {
 		return nil
 	}
 	if c.Join == "" && len(c.Peers) > 1 && c.Expect == 0 {
-		return fmt.Errorf("--peers: a new coordinator does not wait for them, also give --bootstrap-expect %d, or --join with the address of one", len(c.Peers))
+		return fault.Flagf("--peers", "a new coordinator does not wait for them, also give --bootstrap-expect %d, or --join with the address of one", len(c.Peers))
 	}
 	if c.Join == "" && c.Nonvoter {
 		f.cfg.Log.Warn("--nonvoter: a new coordinator without others has to decide; --join with the address of one makes it a non-voter")
@@ -307,7 +307,7 @@ func (f *serveFlags) secure() error {
 		return nil
 	}
 	if f.tls.Cert == "" || f.tls.CA == "" {
-		return errors.New("--tls-cert, --tls-key, --tls-ca: give all three: coordinators show each other who they are")
+		return fault.Flagf("--tls-cert, --tls-key, --tls-ca", "give all three: coordinators show each other who they are")
 	}
 	loaded, err := certs.Load(f.tls, f.cfg.Log)
 	if err != nil {

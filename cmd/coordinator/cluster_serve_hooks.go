@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/hooks"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/server"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -37,13 +38,13 @@ func (f *hookFlags) add(flags *pflag.FlagSet) {
 func (f *hookFlags) targets(ca string, insecure bool) (n server.Notices, err error) {
 	n.Waiting, n.Life = f.waiting, f.life
 	if len(f.webhooks) > 0 && f.secrets == "" {
-		return n, fmt.Errorf("--webhook: what it gets is signed, also give --webhook-secret-file: `echo whsec_$(openssl rand -base64 32) > FILE` makes one")
+		return n, fault.Flagf("--webhook", "what it gets is signed, also give --webhook-secret-file: `echo whsec_$(openssl rand -base64 32) > FILE` makes one")
 	}
 	if len(f.webhooks) == 0 && f.secrets != "" {
-		return n, fmt.Errorf("--webhook-secret-file: signs what goes to a --webhook, and there is none")
+		return n, fault.Flagf("--webhook-secret-file", "signs what goes to a --webhook, and there is none")
 	}
 	if f.waiting < 0 || f.life <= 0 {
-		return n, fmt.Errorf("--notify-after, --notify-for: %v and %v, want 0 or more, and more than 0", f.waiting, f.life)
+		return n, fault.Flagf("--notify-after, --notify-for", "%v and %v, want 0 or more, and more than 0", f.waiting, f.life)
 	}
 	transport, err := trusting(ca)
 	if err != nil {
@@ -52,14 +53,14 @@ func (f *hookFlags) targets(ca string, insecure bool) (n server.Notices, err err
 	for i, address := range f.webhooks {
 		hook, err := hooks.NewWebhook(address, f.secrets, insecure, transport)
 		if err != nil {
-			return n, fmt.Errorf("--webhook, number %d: %w", i+1, err) // no URL, since it may contain a secret
+			return n, fault.Flagf(fmt.Sprintf("--webhook, number %d", i+1), "%w", err) // no URL, since it may contain a secret
 		}
 		n.Targets = append(n.Targets, hook)
 	}
 	for _, path := range f.programs {
 		program, err := hooks.NewProgram(path)
 		if err != nil {
-			return n, fmt.Errorf("--hook: %w", err)
+			return n, fault.Flagf("--hook", "%w", err)
 		}
 		n.Targets = append(n.Targets, program)
 	}

@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"log/slog"
 	"maps"
@@ -14,6 +13,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/people"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/server"
@@ -45,17 +45,17 @@ func (f *peopleFlags) add(flags *pflag.FlagSet) {
 func (f *peopleFlags) people(ca string, log *slog.Logger) (out server.People, err error) {
 	if f.cfg.Issuer == "" {
 		if f.cfg.Client != "" || f.secret != "" || len(f.roles) > 0 || f.page != "" || len(f.cfg.Scopes) > 0 {
-			return out, errors.New("--oidc-client, --oidc-secret-file, --oidc-role, --oidc-scopes, --oidc-page: are for people who sign in, also give --oidc-issuer")
+			return out, fault.Flagf("--oidc-client, --oidc-secret-file, --oidc-role, --oidc-scopes, --oidc-page", "are for people who sign in, also give --oidc-issuer")
 		}
 		return out, nil
 	}
 	if f.session < time.Minute || f.session > 30*24*time.Hour {
-		return out, fmt.Errorf("--oidc-session: %v, want 1m to 30d", f.session)
+		return out, fault.Flagf("--oidc-session", "%v, want 1m to 30d", f.session)
 	}
 	if f.page != "" {
 		u, err := url.Parse(f.page)
 		if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" {
-			return out, fmt.Errorf("--oidc-page: %q, want a URL like https://kelvin.example.org", f.page)
+			return out, fault.Flagf("--oidc-page", "%q, want a URL like https://kelvin.example.org", f.page)
 		}
 		out.Page = u.Scheme + "://" + u.Host
 	}
@@ -67,10 +67,10 @@ func (f *peopleFlags) people(ca string, log *slog.Logger) (out server.People, er
 	if f.secret != "" {
 		text, err := os.ReadFile(f.secret)
 		if err != nil {
-			return out, fmt.Errorf("--oidc-secret-file: %w", err)
+			return out, fault.Flagf("--oidc-secret-file", "%w", err)
 		}
 		if cfg.Secret = strings.TrimSpace(string(text)); cfg.Secret == "" {
-			return out, fmt.Errorf("--oidc-secret-file: %s is empty", f.secret)
+			return out, fault.Flagf("--oidc-secret-file", "%s is empty", f.secret)
 		}
 	}
 	if cfg.Transport, err = trusting(ca); err != nil {
@@ -78,7 +78,7 @@ func (f *peopleFlags) people(ca string, log *slog.Logger) (out server.People, er
 	}
 	out.Session = f.session
 	if out.Provider, err = people.New(cfg); err != nil {
-		return out, fmt.Errorf("--oidc-issuer: %w", err)
+		return out, fault.Flagf("--oidc-issuer", "%w", err)
 	}
 	for _, warning := range risksOf(cfg) {
 		log.Warn(warning)
@@ -113,12 +113,12 @@ func rolesOf(texts []string) (map[string]ledger.Scope, error) {
 		cut := max(0, strings.LastIndexByte(text, '=')) // groups may contain =, as in LDAP
 		group, scope := text[:cut], scopes[strings.TrimPrefix(text[cut:], "=")]
 		if group == "" || scope == 0 {
-			return nil, fmt.Errorf("--oidc-role: %q, want GROUP=SCOPE with one of %s", text, strings.Join(slices.SortedFunc(maps.Keys(scopes), func(a, b string) int { return cmp.Compare(scopes[a], scopes[b]) }), ", "))
+			return nil, fault.Flagf("--oidc-role", "%q, want GROUP=SCOPE with one of %s", text, strings.Join(slices.SortedFunc(maps.Keys(scopes), func(a, b string) int { return cmp.Compare(scopes[a], scopes[b]) }), ", "))
 		}
 		roles[group] = max(roles[group], scope)
 	}
 	if len(roles) == 0 {
-		return nil, errors.New("--oidc-role: missing, want what a group may do, for example --oidc-role lab=operate")
+		return nil, fault.Flagf("--oidc-role", "missing, want what a group may do, for example --oidc-role lab=operate")
 	}
 	return roles, nil
 }

@@ -67,7 +67,7 @@ func (s *submission) read(cmd *cobra.Command, file string, sets []string) error 
 
 func (s *submission) checkWait() error {
 	if s.wait != "" && s.wait != api.Running && s.wait != api.Completed {
-		return usageErrorf("--wait: %q, want running or completed", s.wait)
+		return flagErrorf("--wait", "%q, want running or completed", s.wait)
 	}
 	return checkTimeout(s.timeout, s.wait != "")
 }
@@ -75,10 +75,10 @@ func (s *submission) checkWait() error {
 // takeLimits reads the flags of addLimits.
 func (s *submission) takeLimits() (err error) {
 	if s.Labels, err = api.ParseLabels(s.labels); err != nil {
-		return usageErrorf("--label: %w", err)
+		return flagErrorf("--label", "%w", err)
 	}
 	if s.limit < 0 || s.keep < 0 {
-		return usageErrorf("--time-limit, --keep: %v and %v, want 0 or more", s.limit, s.keep)
+		return flagErrorf("--time-limit, --keep", "%v and %v, want 0 or more", s.limit, s.keep)
 	}
 	s.TimeLimitSeconds, s.KeepSeconds = s.limit.Seconds(), s.keep.Seconds()
 	return nil

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -63,15 +64,15 @@ the live page instead: everybody who has it can see the page until the token exp
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		switch {
 		case !slices.Contains(scopes, t.Scope):
-			return usageErrorf("--scope: %q, want %s", t.Scope, oneOf(scopes))
+			return flagErrorf("--scope", "%q, want %s", t.Scope, oneOf(scopes))
 		case ttl < 0:
-			return usageErrorf("--ttl: %v, want more than 0", ttl)
+			return flagErrorf("--ttl", "%v, want more than 0", ttl)
 		case link && t.Scope != api.ScopeRead:
-			return usageErrorf("--link: is for looking, use --scope read")
+			return flagErrorf("--link", "is for looking, use --scope read")
 		case link && out.format != "table" && out.format != "wide":
-			return usageErrorf("--link: is a line of text, leave out -o %s", out.format)
+			return flagErrorf("--link", "is a line of text, leave out -o %s", out.format)
 		case t.Uses > 0 && t.Scope != api.ScopeJoin:
-			return usageErrorf("--uses: are counted of the scope join alone, not of %s", t.Scope)
+			return flagErrorf("--uses", "are counted of the scope join alone, not of %s", t.Scope)
 		}
 		if t.Owner == "" && t.Scope != api.ScopeJoin {
 			t.Owner = args[0]
@@ -112,7 +113,7 @@ func keepSecret(cmd *cobra.Command, out outputFlag, file string, make func() (ap
 	}
 	if file != "" {
 		if f, err = os.OpenFile(file, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600); err != nil {
-			return fmt.Errorf("--out: %w, use a new file", err)
+			return fault.Flagf("--out", "%w, use a new file", err)
 		}
 		defer func() {
 			err = errors.Join(err, f.Close())

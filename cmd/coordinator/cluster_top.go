@@ -31,10 +31,10 @@ func newTopCommand() *cobra.Command {
 	cluster.add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if interval <= 0 {
-			return usageErrorf("--interval: %v, want more than 0", interval)
+			return flagErrorf("--interval", "%v, want more than 0", interval)
 		}
 		if times < 0 {
-			return usageErrorf("--times: %d, want 0 or more", times)
+			return flagErrorf("--times", "%d, want 0 or more", times)
 		}
 		clear := ""
 		if f, ok := cmd.OutOrStdout().(*os.File); ok && term.IsTerminal(int(f.Fd())) {

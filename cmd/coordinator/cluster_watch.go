@@ -129,7 +129,7 @@ events and the last 10 records. -o wide shows everything that was measured, and 
 	cmd.Flags().Int64Var(&from, "from", -1, "metrics after this `step`")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if tail < -1 {
-			return usageErrorf("--tail: %d, want a number of lines, or -1 for all", tail)
+			return flagErrorf("--tail", "%d, want a number of lines, or -1 for all", tail)
 		}
 		file, isFile := cmd.OutOrStdout().(*os.File)
 		terminal := isFile && term.IsTerminal(int(file.Fd()))

@@ -181,7 +181,7 @@ func withEvents(cmd *cobra.Command, work func() error) error {
 	to := cmd.OutOrStdout()
 	if file == "-" {
 		if flagValue(cmd, "output") == "json" {
-			return usageErrorf("--events: -, but -o json writes its object to standard output: give a file")
+			return flagErrorf("--events", "-, but -o json writes its object to standard output: give a file")
 		}
 		cmd.SetOut(cmd.ErrOrStderr()) // the readable output
 	} else {
@@ -190,7 +190,7 @@ func withEvents(cmd *cobra.Command, work func() error) error {
 		}
 		f, err := os.Create(file)
 		if err != nil {
-			return usageErrorf("--events: %w", err)
+			return flagErrorf("--events", "%w", err)
 		}
 		defer f.Close() // errors do not matter, since every event was already written
 		to = f

@@ -239,7 +239,7 @@ manifest.json. ` + "`coordinator checkpoint restore --from`" + ` restores it.`,
 	cmd.Flags().StringVar(&out, "out", "", "the `folder`, in which others may be already")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if out == "" {
-			return usageErrorf("--out: missing, give a folder for the checkpoint")
+			return flagErrorf("--out", "missing, give a folder for the checkpoint")
 		}
 		if err := checkFolderName("--out", out); err != nil {
 			return err
@@ -298,7 +298,7 @@ paused (` + "`coordinator pause NAME --wait`" + `).`,
 			return err
 		}
 		if dir == "" && !cmd.Flags().Changed("cut") {
-			return usageErrorf("--cut: missing, want the step to go back to, or --from DIR")
+			return flagErrorf("--cut", "missing, want the step to go back to, or --from DIR")
 		}
 		src, done, err := from.open(args)
 		if err != nil {

@@ -80,7 +80,7 @@ that the notes recommend.`,
 		if picture != "" {
 			fig, err := evaluation.DataFigure(d)
 			if err != nil {
-				return usageErrorf("--out: %w", err)
+				return flagErrorf("--out", "%w", err)
 			}
 			if err := runs.SaveFigure(fig, picture, cmp.Or(formatOf(picture), "png")); err != nil {
 				return err

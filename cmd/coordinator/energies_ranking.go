@@ -28,7 +28,7 @@ func (r *rankingFlags) add(cmd call) {
 
 func (r *rankingFlags) read(cmd call, path string, readings []string) error {
 	if r.top < 0 {
-		return usageErrorf("--top: %d, want 0 or more rows", r.top)
+		return flagErrorf("--top", "%d, want 0 or more rows", r.top)
 	}
 	if err := r.to.read(cmd); err != nil || r.labels == "" {
 		return err
@@ -43,10 +43,10 @@ func (r *rankingFlags) read(cmd call, path string, readings []string) error {
 	}
 	d, err := datasets.Whole(cfg.Data, 0, cfg.Dir)
 	if err != nil {
-		return usageErrorf("--labels: %w", err)
+		return flagErrorf("--labels", "%w", err)
 	}
 	if r.known, r.names = d.Labels, d.ClassNames; d.Classes() != 2 {
-		return usageErrorf("--labels: column %s has %d values, want two", r.labels, d.Classes())
+		return flagErrorf("--labels", "column %s has %d values, want two", r.labels, d.Classes())
 	}
 	if r.names == nil {
 		r.names = []string{"0", "1"}
@@ -57,7 +57,7 @@ func (r *rankingFlags) read(cmd call, path string, readings []string) error {
 // show adds the ranking to the summary, and draws it.
 func (r *rankingFlags) show(s *query.Scores, into *energySummary) error {
 	if r.known != nil && len(r.known) != len(s.Energy) {
-		return usageErrorf("--labels: column %s has %d rows with a value, and there are %d energies: want a value in each row", r.labels, len(r.known), len(s.Energy))
+		return flagErrorf("--labels", "column %s has %d rows with a value, and there are %d energies: want a value in each row", r.labels, len(r.known), len(s.Energy))
 	}
 	ranking := s.Rank(r.known)
 	sets := []plots.Named{{Name: "rows", Values: ranking.Values[0]}}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
 	"github.com/kelvin-ebm/kelvin/internal/query"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -37,6 +38,11 @@ type usageError struct{ error }
 func (e usageError) Unwrap() error { return e.error }
 
 func usageErrorf(format string, args ...any) error { return usageError{fmt.Errorf(format, args...)} }
+
+// flagErrorf returns a usage error about a flag; see [fault.Flagf].
+func flagErrorf(subject, format string, args ...any) error {
+	return usageError{fault.Flagf(subject, format, args...)}
+}
 
 // noArgs checks the arguments of a command that only has flags or subcommands.
 func noArgs(cmd *cobra.Command, args []string) error {

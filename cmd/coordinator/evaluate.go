@@ -79,7 +79,7 @@ or with a longer --measure if log Z was not reliable. --stored prints the run's 
 			return printStoredEvaluation(cmd, dir, output)
 		}
 		if path != "" && path != tempering.PathTrajectory {
-			return usageErrorf("--path: %q, give trajectory, or leave it out for the run's own ladder", path)
+			return flagErrorf("--path", "%q, give trajectory, or leave it out for the run's own ladder", path)
 		}
 		return job.run(cmd, filepath.Join(dir, "evaluation.checkpoint"), work, runAsReplica(cmd, dir, b, lengthKeys))
 	}

@@ -6,13 +6,14 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/kelvin-ebm/kelvin/internal/query"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -88,14 +89,22 @@ func failures(cmd *cobra.Command, err error) []failure {
 			one.Flag = question.Option.Flag()
 		}
 	}
-	if m := flagged.FindStringSubmatch(one.Text); m != nil && one.Exit == exitUsage && one.place == (place{}) {
-		one.Flag = m[1]
+	if one.place == (place{}) {
+		one.Flag = flagOf(err)
 	}
 	return []failure{one}
 }
 
-// flagged finds the flag that an error of usage is about.
-var flagged = regexp.MustCompile(`^(?:unknown flag: )?(--?[a-z][a-z-]*)`)
+// flagOf returns the flag that an error is about; "" for none.
+func flagOf(err error) string {
+	if unknown, is := errors.AsType[*pflag.NotExistError](err); is && unknown.GetSpecifiedShortnames() == "" {
+		return "--" + unknown.GetSpecifiedName()
+	}
+	if invalid, is := errors.AsType[*pflag.InvalidValueError](err); is {
+		return "--" + invalid.GetFlag().Name
+	}
+	return fault.Flag(err)
+}
 
 // codeOf returns the code of an error that did not come from a coordinator.
 func codeOf(err error) api.Code {
@@ -144,7 +153,7 @@ func addErrorsFlag(root *cobra.Command) {
 // checkErrorsFlag refuses unknown forms.
 func checkErrorsFlag(cmd *cobra.Command) error {
 	if form := flagValue(cmd, "errors"); form != "" && form != errorsText && form != errorsJSON {
-		return usageErrorf("--errors: %q, want %s", form, oneOf([]string{errorsText, errorsJSON}))
+		return flagErrorf("--errors", "%q, want %s", form, oneOf([]string{errorsText, errorsJSON}))
 	}
 	return nil
 }

@@ -33,7 +33,7 @@ func (f *familyFlags) bindShared(cmd call, out, figure string) {
 // open checks the flags and opens the run.
 func (f *familyFlags) open(cmd call) (*source, error) {
 	if f.dir == "" || f.out == "" {
-		return nil, usageErrorf("--run, --out: want the folder of a run on aligned sequences, and a file for the results")
+		return nil, flagErrorf("--run, --out", "want the folder of a run on aligned sequences, and a file for the results")
 	}
 	if err := cmp.Or(checkOutput("--out", f.out, "csv"), f.figure.read(cmd)); err != nil {
 		return nil, err

@@ -65,7 +65,7 @@ func (r *mutantsRequest) answer(cmd call) (any, error) { return r.score(cmd) }
 func (r *mutantsRequest) readTable() (*residues.Table, error) {
 	if r.table == "" {
 		if r.measured != nil {
-			return nil, usageErrorf("--measured: names a column, want a TABLE with it")
+			return nil, flagErrorf("--measured", "names a column, want a TABLE with it")
 		}
 		return nil, nil
 	}
@@ -78,7 +78,7 @@ func (r *mutantsRequest) readTable() (*residues.Table, error) {
 	}
 	for _, name := range r.measured {
 		if !slices.Contains(t.Head, name) {
-			return nil, usageErrorf("--measured: %s has no column %q, want one of %.200s", r.table, name, strings.Join(t.Head, ", "))
+			return nil, flagErrorf("--measured", "%s has no column %q, want one of %.200s", r.table, name, strings.Join(t.Head, ", "))
 		}
 	}
 	return t, nil

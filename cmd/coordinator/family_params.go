@@ -2,11 +2,11 @@ package main
 
 import (
 	"cmp"
-	"fmt"
 	"io"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/pottsfile"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -15,7 +15,7 @@ import (
 // exportPotts writes the Potts model of a checkpoint in the format of adabmDCA or plmc, by the name of the file.
 func exportPotts(cfg *experiment.Config, cut *checkpoint.Cut, params []checkpoint.Tensor, path string) error {
 	if !cfg.Data.Aligned() || cfg.Model.Kind != "pairwise" || cfg.Model.Base == "sites" {
-		return usageErrorf("--out: %s is for a pairwise model of aligned sequences without a base, want a name that ends in .safetensors", path)
+		return flagErrorf("--out", "%s is for a pairwise model of aligned sequences without a base, want a name that ends in .safetensors", path)
 	}
 	facts, err := evaluation.ReadFacts(cut)
 	if err != nil {
@@ -33,7 +33,7 @@ func exportPotts(cfg *experiment.Config, cut *checkpoint.Cut, params []checkpoin
 	}
 	data := parts.Data
 	if data.Space.Binary() {
-		return usageErrorf("--out: %s is for at least three letters, want a name that ends in .safetensors", path)
+		return flagErrorf("--out", "%s is for at least three letters, want a name that ends in .safetensors", path)
 	}
 	theta, err := checkpoint.FlatParams[float32](parts.Network, params)
 	if err != nil {
@@ -44,7 +44,7 @@ func exportPotts(cfg *experiment.Config, cut *checkpoint.Cut, params []checkpoin
 		return atomicfile.Write(path, 0o644, m.WriteADABM)
 	}
 	if parts.Missing != nil || parts.Changed != "" {
-		return fmt.Errorf("--out: plmc's format has the frequencies of the training rows, and .dat needs none: %s", parts.RowsNote())
+		return fault.Flagf("--out", "plmc's format has the frequencies of the training rows, and .dat needs none: %s", parts.RowsNote())
 	}
 	training := pottsfile.Training{Rows: data.States(), Weights: data.Weights, Identity: cmp.Or(*cfg.Data.Reweight, 1), L2: parts.Config.Loss.L2,
 		Steps: cut.Step, Reference: data.Layout.Reference}

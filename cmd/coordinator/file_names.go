@@ -37,16 +37,16 @@ func wrongEnding(what, path string, formats []string) error {
 	for i, format := range formats {
 		endings[i] = "." + format
 	}
-	return usageErrorf("%s: %s, want a name that ends in %s", what, path, oneOf(endings))
+	return flagErrorf(what, "%s, want a name that ends in %s", path, oneOf(endings))
 }
 
 // checkPlace returns a usage error if path is a folder, or is in none.
 func checkPlace(what, path string) error {
 	if isFolder(path) {
-		return usageErrorf("%s: %s is a folder, want a file", what, path)
+		return flagErrorf(what, "%s is a folder, want a file", path)
 	}
 	if dir := filepath.Dir(path); !isFolder(dir) {
-		return usageErrorf("%s: %s: there is no folder %s, create it first", what, path, dir)
+		return flagErrorf(what, "%s: there is no folder %s, create it first", path, dir)
 	}
 	return nil
 }
@@ -73,7 +73,7 @@ func checkFreeName(what, path string, formats ...string) error {
 // checkFolderName returns a usage error for a new folder with the name of a file, such as figures.pdf.
 func checkFolderName(what, path string) error {
 	if slices.Contains(knownFormats, formatOf(path)) && !os.IsPathSeparator(path[len(path)-1]) && !isFolder(path) {
-		return usageErrorf("%s: %s is the name of a file, but a folder is written: leave out %s", what, path, filepath.Ext(path))
+		return flagErrorf(what, "%s is the name of a file, but a folder is written: leave out %s", path, filepath.Ext(path))
 	}
 	return nil
 }

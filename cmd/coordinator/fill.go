@@ -17,6 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 )
@@ -75,7 +76,7 @@ func (r *fillRequest) answer(cmd call) (any, error) { return r.fill(cmd) }
 
 func (r *fillRequest) check(cmd call) error {
 	if err := r.options.Validate(); err != nil {
-		return usageErrorf("--%w", err)
+		return fault.WithFlag("--"+fault.Key(err), usageErrorf("--%w", err))
 	}
 	return cmp.Or(r.energy.oneOf(r.dir), r.product.check(), checkOutput("--out", r.out, "csv", "tsv", "txt", "parquet", "npz"), checkOutput("--page", r.page, "html"), r.figure.read(cmd))
 }
@@ -132,7 +133,7 @@ func (r *fillRequest) readMask(cmd call) (*datasets.Dataset, error) {
 		return datasets.ToScore(data, 0, dir, datasets.View{Flat: true})
 	})
 	if err != nil {
-		return nil, fmt.Errorf("--mask: %w", err)
+		return nil, fault.Flagf("--mask", "%w", err)
 	}
 	return mask, nil
 }

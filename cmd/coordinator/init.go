@@ -57,7 +57,7 @@ If a file with the same name and other content exists, nothing is written, excep
 		case len(args) == 1 && !isExample(args[0]) && filepath.Ext(args[0]) != "" && !isExperiment(args[0]):
 			err = usageErrorf("%s: no file with data, and no example: `coordinator init` lists these", args[0])
 		case len(*sets) > 0:
-			err = usageErrorf("--set: is for an experiment of your own data; give it to `coordinator train` for an example")
+			err = flagErrorf("--set", "is for an experiment of your own data; give it to `coordinator train` for an example")
 		case len(args) == 1:
 			files, err = initExample(cmd, args[0], dir, force)
 		default:
@@ -112,7 +112,7 @@ func initData(cmd call, path string, sets []string, dir string, force bool) ([]s
 		}
 	}
 	if isInFolder(dir, path) {
-		return nil, usageErrorf("--dir: %s is within %s, where the experiment would be taken for data: name a folder outside", dir, path)
+		return nil, flagErrorf("--dir", "%s is within %s, where the experiment would be taken for data: name a folder outside", dir, path)
 	}
 	text, err := choice.File(dir)
 	if err != nil {

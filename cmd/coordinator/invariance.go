@@ -22,14 +22,14 @@ func testInvariance(cmd call, e *energyFlags, l *ladderFlags, seed uint64, flags
 		return err
 	}
 	if len(params) > 0 {
-		return usageErrorf("--set: the invariance test has its own distribution, give only keys of the sampler, sampler.key=value")
+		return flagErrorf("--set", "the invariance test has its own distribution, give only keys of the sampler, sampler.key=value")
 	}
 	cfg := engine.InvarianceConfig{Seed: seed}
 	if cfg.Sampler, err = evaluation.SamplerConfig(overrides); err != nil {
 		return usageError{err}
 	}
 	if cfg.Sampler.IsFlow() || cfg.Sampler.Settles() {
-		return usageErrorf("--sampler: %s does not keep a distribution, use one that does", e.sampler)
+		return flagErrorf("--sampler", "%s does not keep a distribution, use one that does", e.sampler)
 	}
 	const usual = 5 // rungs
 	if !cmd.Flags().Changed("rungs") {
@@ -43,7 +43,7 @@ func testInvariance(cmd call, e *energyFlags, l *ladderFlags, seed uint64, flags
 		return err
 	}
 	if cfg.Tempering.Rungs < 2 {
-		return usageErrorf("--rungs: %d, want at least 2", cfg.Tempering.Rungs)
+		return flagErrorf("--rungs", "%d, want at least 2", cfg.Tempering.Rungs)
 	}
 	b, err := flags.open(cmd)
 	if err != nil {

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 )
 
 // jsonPath is a template of text and paths in braces, as in "{.items[*].name}". A path consists of .key, ['key'], [3],
@@ -22,7 +24,7 @@ type everything struct{}
 
 func parseJSONPath(template string) (jsonPath, error) {
 	if template == "" {
-		return nil, usageErrorf("-o jsonpath: no path, want one as in jsonpath={.items[*].name}")
+		return nil, flagErrorf("-o jsonpath", "no path, want one as in jsonpath={.items[*].name}")
 	}
 	if !strings.ContainsAny(template, "{}") {
 		template = "{" + template + "}"
@@ -31,7 +33,7 @@ func parseJSONPath(template string) (jsonPath, error) {
 	for rest := template; rest != ""; {
 		text, next, found := strings.Cut(rest, "{")
 		if strings.Contains(text, "}") {
-			return nil, usageErrorf("-o jsonpath: a } without a { in %q", template)
+			return nil, flagErrorf("-o jsonpath", "a } without a { in %q", template)
 		}
 		if text = strings.NewReplacer(`\n`, "\n", `\t`, "\t").Replace(text); text != "" {
 			out = append(out, pathPart{text: text})
@@ -41,11 +43,11 @@ func parseJSONPath(template string) (jsonPath, error) {
 		}
 		path, after, closed := strings.Cut(next, "}")
 		if !closed {
-			return nil, usageErrorf("-o jsonpath: a { without a } in %q", template)
+			return nil, flagErrorf("-o jsonpath", "a { without a } in %q", template)
 		}
 		keys, err := parsePath(path)
 		if err != nil {
-			return nil, usageErrorf("-o jsonpath: %q: %w", path, err)
+			return nil, flagErrorf("-o jsonpath", "%q: %w", path, err)
 		}
 		out, rest = append(out, pathPart{keys: keys}), after
 	}
@@ -124,7 +126,7 @@ func (p jsonPath) render(document []byte) (string, error) {
 		for _, key := range part.keys {
 			var err error
 			if values, err = step(values, key); err != nil {
-				return "", fmt.Errorf("-o jsonpath: %w", err)
+				return "", fault.Flagf("-o jsonpath", "%w", err)
 			}
 		}
 		for i, v := range values {

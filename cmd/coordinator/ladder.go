@@ -44,7 +44,7 @@ func (l *ladderFlags) along(cmd call) (bool, error) {
 		return false, nil
 	}
 	if l.path != tempering.PathTrajectory {
-		return false, usageErrorf("--path: %s works only with --energy and --model; with --run give trajectory, or leave it out for the run's own ladder", l.path)
+		return false, flagErrorf("--path", "%s works only with --energy and --model; with --run give trajectory, or leave it out for the run's own ladder", l.path)
 	}
 	return true, nil
 }
@@ -112,15 +112,15 @@ func (s *stopFlags) check(cmd call) error {
 	f := cmd.Flags()
 	switch {
 	case f.Changed("scans") && s.scans < 1:
-		return usageErrorf("--scans: %d, want at least 1", s.scans)
+		return flagErrorf("--scans", "%d, want at least 1", s.scans)
 	case f.Changed("restarts") && s.until.Restarts == 0:
-		return usageErrorf("--restarts: 0, want at least 1")
+		return flagErrorf("--restarts", "0, want at least 1")
 	case f.Changed("time") && s.until.Time <= 0:
-		return usageErrorf("--time: %v, want a positive time, such as 30s", s.until.Time)
+		return flagErrorf("--time", "%v, want a positive time, such as 30s", s.until.Time)
 	case f.Changed("rhat") && !(s.until.RHat > 1 && !math.IsInf(s.until.RHat, 1)):
-		return usageErrorf("--rhat: %g, want a number above 1, such as 1.01", s.until.RHat)
+		return flagErrorf("--rhat", "%g, want a number above 1, such as 1.01", s.until.RHat)
 	case s.checkSerial < 0:
-		return usageErrorf("--check-serial: %d, want 0 or more rounds", s.checkSerial)
+		return flagErrorf("--check-serial", "%d, want 0 or more rounds", s.checkSerial)
 	}
 	return nil
 }

@@ -49,14 +49,14 @@ pause. Earlier checkpoints are deleted, since they have the old ladder. ` + "`co
 			return usageErrorf("a ladder of %d rungs, want at least 2", max(to.Rungs, len(to.Betas)))
 		case cmd.Flags().Changed("betas"):
 			if _, err := tempering.LadderOf(to.Betas); err != nil {
-				return usageErrorf("--betas: %w", err)
+				return flagErrorf("--betas", "%w", err)
 			}
 		}
 		if err := checkTimeout(timeout, true); err != nil {
 			return err
 		}
 		if from.run != "" && timeout > 0 {
-			return usageErrorf("--timeout: is for an experiment's NAME, not for a run's folder")
+			return flagErrorf("--timeout", "is for an experiment's NAME, not for a run's folder")
 		}
 		if from.run != "" {
 			_, cut, err := runs.SetLadder(from.run, to)

@@ -80,7 +80,7 @@ func (l loading) forData(path string, sets []string, asExperiment error) (*exper
 	case err != nil:
 		return nil, nil, usageError{err}
 	case l.trains && isInFolder(l.folder(choice.Config), path):
-		return nil, nil, usageErrorf("--out: %s is within %s, where the run's files would be taken for data: name a folder outside", l.folder(choice.Config), path)
+		return nil, nil, flagErrorf("--out", "%s is within %s, where the run's files would be taken for data: name a folder outside", l.folder(choice.Config), path)
 	}
 	return choice.Config, choice, nil
 }

@@ -33,7 +33,7 @@ func (o *outputFlag) check() (err error) {
 	}
 	path, ok := strings.CutPrefix(o.format, "jsonpath=")
 	if !ok {
-		return usageErrorf("-o: %q, want table, wide, json, yaml or jsonpath=PATH", o.format)
+		return flagErrorf("-o", "%q, want table, wide, json, yaml or jsonpath=PATH", o.format)
 	}
 	o.path, err = parseJSONPath(path)
 	return err

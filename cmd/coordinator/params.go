@@ -59,7 +59,7 @@ ends in .params. --params reads both.`,
 	cmd.Flags().StringVar(&out, "out", "", "the `file`: .safetensors, .dat or .params")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if out == "" {
-			return usageErrorf("--out: missing, want the safetensors file to write")
+			return flagErrorf("--out", "missing, want the safetensors file to write")
 		}
 		formats := []string{"safetensors"}
 		if !whole {

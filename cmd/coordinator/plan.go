@@ -12,6 +12,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datafiles"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -84,29 +85,29 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		switch {
 		case replicas < 0:
-			return usageErrorf("--replicas: %d, want 0 or more", replicas)
+			return flagErrorf("--replicas", "%d, want 0 or more", replicas)
 		case !(stepsPerSecond >= 0) || math.IsInf(stepsPerSecond, 1):
-			return usageErrorf("--steps-per-second: %g, want a positive number", stepsPerSecond)
+			return flagErrorf("--steps-per-second", "%g, want a positive number", stepsPerSecond)
 		case stepTime < 0 || f.Changed("step-time") && stepTime == 0:
-			return usageErrorf("--step-time: %v, want more than 0", stepTime)
+			return flagErrorf("--step-time", "%v, want more than 0", stepTime)
 		case stepTime > 0 && link == "":
-			return usageErrorf("--step-time: %v without --link-speed, want both or neither", stepTime)
+			return flagErrorf("--step-time", "%v without --link-speed, want both or neither", stepTime)
 		case link != "" && stepTime == 0 && f.Changed("time") && !timed:
-			return usageErrorf("--link-speed with --time=false, want --step-time")
+			return fault.WithFlag("--link-speed", usageErrorf("--link-speed with --time=false, want --step-time"))
 		}
 		out := planned{StepsPerSecond: stepsPerSecond}
 		var err error
 		if memory != "" {
 			n, err := datafiles.ParseBytes(memory)
 			if err != nil {
-				return usageErrorf("--device-memory: %w", err)
+				return flagErrorf("--device-memory", "%w", err)
 			}
 			out.DeviceMemory = int(n)
 		}
 		var speed float64
 		if link != "" {
 			if speed, err = parseLinkSpeed(link); err != nil {
-				return usageErrorf("--link-speed: %w", err)
+				return flagErrorf("--link-speed", "%w", err)
 			}
 		}
 		cfg, err := loadExperiment(cmd, args[0], *sets)
@@ -133,7 +134,7 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 			timed = stepTime == 0 && (link != "" || cfg.Tempering.Path == tempering.PathNoise) && out.fitsHere()
 		}
 		if link != "" && stepTime == 0 && !timed {
-			return usageErrorf("--link-speed: the training is too large to be timed on this machine, want --step-time")
+			return flagErrorf("--link-speed", "the training is too large to be timed on this machine, want --step-time")
 		}
 		if timed {
 			out.Time, err = parts.PredictTime(cmd.Context(), b.options(cmd.ErrOrStderr()), out.Plan)
@@ -142,7 +143,7 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 			case f.Changed("time") || cmd.Context().Err() != nil:
 				return err
 			case link != "":
-				return fmt.Errorf("--link-speed: a step cannot be timed on this machine, give --step-time: %w", err)
+				return fault.Flagf("--link-speed", "a step cannot be timed on this machine, give --step-time: %w", err)
 			default: // plans are often made on a machine without the device, such as a login node
 				out.Time, out.NotTimed = nil, err.Error()
 			}
@@ -170,7 +171,7 @@ func (p *planned) measure(run string, parts *evaluation.Parts) (*tempering.Round
 	}
 	r := t.Final()
 	if got, want := len(r.Betas), parts.Config.Tempering.Rungs; got != want {
-		return nil, usageErrorf("--run: the ladder of %s has %d rungs, want the %d of the experiment; --set tempering.rungs=%d", run, got, want, got)
+		return nil, flagErrorf("--run", "the ladder of %s has %d rungs, want the %d of the experiment; --set tempering.rungs=%d", run, got, want, got)
 	}
 	p.Measured, p.Barrier, p.SuggestedRungs = filepath.Join(run, evaluation.TemperingFile), r.Barrier, r.SuggestedRungs
 	return r, nil

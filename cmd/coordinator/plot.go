@@ -85,7 +85,7 @@ func newPlotKind(kind, short string, formats ...string) *cobra.Command {
 		}
 		if ending := formatOf(file); ending != "" && ending != output {
 			if changed(cmd, "output") {
-				return usageErrorf("%s: %s, want a name that ends in .%s, as -o says", flag, file, output)
+				return flagErrorf(flag, "%s, want a name that ends in .%s, as -o says", file, output)
 			}
 			output = ending
 		}
@@ -94,7 +94,7 @@ func newPlotKind(kind, short string, formats ...string) *cobra.Command {
 			return err
 		}
 		if output == "gif" && on != (plots.Paper{}) {
-			return usageErrorf("-o: gif, and the animation has its own layout: leave out --width, --font-size, --title and --panel")
+			return flagErrorf("-o", "gif, and the animation has its own layout: leave out --width, --font-size, --title and --panel")
 		}
 		if len(dirs) == 0 {
 			return needRun("")
@@ -107,7 +107,7 @@ func newPlotKind(kind, short string, formats ...string) *cobra.Command {
 		name := kind
 		if len(dirs) > 1 {
 			if kind != "curves" {
-				return usageErrorf("--run: %d folders, want one: only `plot curves` draws several runs", len(dirs))
+				return flagErrorf("--run", "%d folders, want one: only `plot curves` draws several runs", len(dirs))
 			}
 			name = "compared"
 		}
@@ -162,12 +162,12 @@ func (p *paperFlags) read(cmd call) (on plots.Paper, err error) {
 			}
 		}
 		if on.Width == 0 {
-			return on, usageErrorf("--width: %q, want a length such as 3.3in, 84mm, 8.4cm or 240pt", p.width)
+			return on, flagErrorf("--width", "%q, want a length such as 3.3in, 84mm, 8.4cm or 240pt", p.width)
 		}
 	}
 	if changed(cmd, "font-size") {
 		if on.FontSize = p.fontSize; !(on.FontSize > 0) {
-			return on, usageErrorf("--font-size: %g, want points above 0", p.fontSize)
+			return on, flagErrorf("--font-size", "%g, want points above 0", p.fontSize)
 		}
 	}
 	if changed(cmd, "title") {
@@ -196,7 +196,7 @@ func (f *figureFile) read(cmd call) (err error) {
 	if f.path == "" {
 		for _, name := range paperFlagNames {
 			if changed(cmd, name) {
-				return usageErrorf("--%s: is about a figure, use --figure with it", name)
+				return flagErrorf("--"+name, "is about a figure, use --figure with it")
 			}
 		}
 		return nil
@@ -257,7 +257,7 @@ shows how the landscape formed; it always has its own layout.`,
 			return err
 		}
 		if paper.panel != "" {
-			return usageErrorf("--panel: %q, and figures have panels of their own: use `coordinator plot KIND` for one", paper.panel)
+			return flagErrorf("--panel", "%q, and figures have panels of their own: use `coordinator plot KIND` for one", paper.panel)
 		}
 		on, err := paper.read(cmd)
 		if err != nil {
@@ -281,7 +281,7 @@ shows how the landscape formed; it always has its own layout.`,
 			}
 		}
 		if err := os.MkdirAll(out, 0o777); err != nil {
-			return usageErrorf("--out: %w", err)
+			return flagErrorf("--out", "%w", err)
 		}
 		for _, kind := range run.Parts.FigureKinds() {
 			if err := save(kind)(run.Figure(cmd.Context(), kind)); err != nil {

@@ -46,7 +46,7 @@ ENGINE.energy and ENGINE.gradient for each engine.`,
 
 func (r *probeRequest) run(cmd call, points string) (err error) {
 	if r.model == "" {
-		return usageErrorf("--model: missing, want an .onnx or .mlir file")
+		return flagErrorf("--model", "missing, want an .onnx or .mlir file")
 	}
 	arrays, err := datasets.ReadNPZ(points)
 	if err != nil {

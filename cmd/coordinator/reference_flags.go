@@ -30,7 +30,7 @@ func (r *referenceFlags) apply(cmd call, e *energyOf, o *evaluation.SampleOption
 	if _, discrete := e.energy.(models.Discrete); discrete {
 		for _, name := range []string{"reference-mean", "reference-std", "reference"} {
 			if given(name) {
-				return usageErrorf("--%s: is of real numbers, and this energy has discrete states: use --tempering reference=uniform or variational", name)
+				return flagErrorf("--"+name, "is of real numbers, and this energy has discrete states: use --tempering reference=uniform or variational")
 			}
 		}
 		o.ReferenceStd = 1
@@ -39,7 +39,7 @@ func (r *referenceFlags) apply(cmd call, e *energyOf, o *evaluation.SampleOption
 	dim := e.energy.Dim()
 	if r.file != "" {
 		if given("reference-mean") || given("reference-std") {
-			return usageErrorf("--reference: has mean and deviation, leave out --reference-mean and --reference-std")
+			return flagErrorf("--reference", "has mean and deviation, leave out --reference-mean and --reference-std")
 		}
 		points, err := readPoints(cmd, r.file, nil, nil, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
 			return datasets.WholeFor(data, 0, dir, datasets.View{Flat: true})
@@ -66,7 +66,7 @@ func (r *referenceFlags) apply(cmd call, e *energyOf, o *evaluation.SampleOption
 		return err
 	}
 	if slices.ContainsFunc(std, func(v float64) bool { return !(v > 0) }) {
-		return usageErrorf("--reference-std: %s, want positive numbers", r.std)
+		return flagErrorf("--reference-std", "%s, want positive numbers", r.std)
 	}
 	o.ReferenceStd = std[0]
 	if given("reference-mean") || len(std) > 1 {
@@ -90,16 +90,16 @@ func numbersIn(flag, text string, dim int) ([]float64, error) {
 		for part := range strings.SplitSeq(text, ",") {
 			v, err := strconv.ParseFloat(strings.TrimSpace(part), 64)
 			if err != nil {
-				return nil, usageErrorf("--%s: %q, want a number, or several as 0.5,2", flag, text)
+				return nil, flagErrorf("--"+flag, "%q, want a number, or several as 0.5,2", text)
 			}
 			out = append(out, v)
 		}
 	}
 	if slices.ContainsFunc(out, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }) {
-		return nil, usageErrorf("--%s: %s, want finite numbers", flag, text)
+		return nil, flagErrorf("--"+flag, "%s, want finite numbers", text)
 	}
 	if len(out) != 1 && (dim > 0 && len(out) != dim || len(out) == 0) {
-		return nil, usageErrorf("--%s: %d numbers, want one, or %d as a state has", flag, len(out), dim)
+		return nil, flagErrorf("--"+flag, "%d numbers, want one, or %d as a state has", len(out), dim)
 	}
 	return out, nil
 }

@@ -83,10 +83,10 @@ after the loss of a task.`,
 			return err
 		}
 		if t.patience <= 0 {
-			return usageErrorf("--patience: %v, want more than 0", t.patience)
+			return flagErrorf("--patience", "%v, want more than 0", t.patience)
 		}
 		if cmd.Flags().Changed("save-before") && t.saveBefore <= 0 {
-			return usageErrorf("--save-before: %v, want more than 0", t.saveBefore)
+			return flagErrorf("--save-before", "%v, want more than 0", t.saveBefore)
 		}
 		t.stderr = cmd.ErrOrStderr()
 		o := &t.opts

@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -10,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
@@ -62,11 +62,11 @@ func addRunFlag(cmd *cobra.Command) {
 	dirs := cmd.Flags().StringArray("run", nil, "the `folder` of a run, instead of an argument; may be given several times")
 	translateArgs(cmd, func(args []string, _ func([]string) error) ([]string, error) {
 		if cmd.Name() == "note" && len(*dirs) > 0 && (changed(cmd, "server") || changed(cmd, "context")) { // compare mixes both
-			return nil, usageErrorf("--run: a folder of this machine, leave out --server and --context")
+			return nil, flagErrorf("--run", "a folder of this machine, leave out --server and --context")
 		}
 		for _, dir := range *dirs {
 			if !isFolder(dir) { // an argument could be an experiment of a cluster
-				return nil, fmt.Errorf("--run %s: %w: there is no such folder", dir, runs.ErrNoRun)
+				return nil, fault.Flagf("--run "+dir, "%w: there is no such folder", runs.ErrNoRun)
 			}
 		}
 		return slices.Concat(args, *dirs), nil

@@ -114,10 +114,10 @@ code 1 if not: try --sampler langevin --step-size 0.05.`,
 // run draws as a job, with replicas and a checkpoint.
 func (r *sampleRequest) run(cmd *cobra.Command) error {
 	if r.job.replicas > 1 && (r.conditional(cmd) || cmd.Flags().Changed("label")) {
-		return usageErrorf("--replicas: does not work with --given, --times or the --label of an energy: leave it out")
+		return flagErrorf("--replicas", "does not work with --given, --times or the --label of an energy: leave it out")
 	}
 	if r.job.replicas > 1 && filepath.Ext(r.energy.model) == caller.Extension {
-		return usageErrorf("--replicas: needs an energy that can be exported, and the calling process evaluates this one: leave it out")
+		return flagErrorf("--replicas", "needs an energy that can be exported, and the calling process evaluates this one: leave it out")
 	}
 	replica := r.energyAsReplica(cmd)
 	if r.dir != "" {
@@ -239,7 +239,7 @@ func (r *sampleRequest) answer(cmd call) (any, error) {
 func refuseFlags(cmd call, why string, names ...string) error {
 	for _, name := range names {
 		if cmd.Flags().Changed(name) {
-			return usageErrorf("--%s: %s", name, why)
+			return flagErrorf("--"+name, "%s", why)
 		}
 	}
 	return nil
@@ -294,10 +294,10 @@ func (r *sampleRequest) check(cmd call) error {
 		return err
 	}
 	if r.minScans < 0 {
-		return usageErrorf("--min-scans: %d, want 0 or more", r.minScans)
+		return flagErrorf("--min-scans", "%d, want 0 or more", r.minScans)
 	}
 	if s.Burn < 0 {
-		return usageErrorf("--burn: %d, want 0 or more", s.Burn)
+		return flagErrorf("--burn", "%d, want 0 or more", s.Burn)
 	}
 	return cmp.Or(r.product.check(), r.stop.check(cmd))
 }

@@ -68,7 +68,7 @@ func (e *energyFlags) overrides(cmd call) (energy map[string]any, sampler []stri
 	for _, p := range e.sets {
 		key, value, ok := strings.Cut(p, "=")
 		if !ok || key == "" {
-			return nil, nil, usageErrorf("--set: %q, want key=value", p)
+			return nil, nil, flagErrorf("--set", "%q, want key=value", p)
 		}
 		if !strings.HasPrefix(key, "sampler.") {
 			energy[key] = value
@@ -115,7 +115,7 @@ func (e *energyFlags) read(cmd call, params string) (*energyOf, samplers.Config,
 		return fail(err)
 	}
 	if (samplers.Config{Kind: e.sampler}).IsFlow() {
-		return fail(usageErrorf("--sampler: flow follows a field from noise to data, use --run of a model that is one"))
+		return fail(flagErrorf("--sampler", "flow follows a field from noise to data, use --run of a model that is one"))
 	}
 	out := &energyOf{name: e.name}
 	if e.model != "" {
@@ -125,7 +125,7 @@ func (e *energyFlags) read(cmd call, params string) (*energyOf, samplers.Config,
 		out.name, out.energy = out.file.Name, out.file.Energy
 	} else {
 		if params != "" {
-			return fail(usageErrorf("--params: works only with --run and --model; an analytic energy has no weights"))
+			return fail(flagErrorf("--params", "works only with --run and --model; an analytic energy has no weights"))
 		}
 		if out.energy, err = analyticEnergy(cmd, e.name, e.dim, energyOptions); err != nil {
 			return fail(err)
@@ -145,7 +145,7 @@ func (e *energyFlags) read(cmd call, params string) (*energyOf, samplers.Config,
 func readModel(cmd call, path string, o evaluation.EnergyFileOptions, dim int) (*evaluation.FileEnergy, error) {
 	if k := keptFor(cmd); k != nil {
 		if len(o.Settings) > 0 {
-			return nil, usageErrorf("--set: the model was read when the session began: only settings of the sampler can change, sampler.key=value")
+			return nil, flagErrorf("--set", "the model was read when the session began: only settings of the sampler can change, sampler.key=value")
 		}
 		return k.model, nil
 	}
@@ -189,14 +189,14 @@ func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s evaluatio
 	}
 	sampler := s.Sampler
 	if len(betas) > 1 && to.posterior.report != "" {
-		return last, usageErrorf("--beta: %s, want one with --report", to.betas)
+		return last, flagErrorf("--beta", "%s, want one with --report", to.betas)
 	}
 	if len(betas) > 1 && (e.diagnostics != "" || to.temperingOut != "") {
-		return last, usageErrorf("--beta: %s, want one with --diagnostics and --tempering-out", to.betas)
+		return last, flagErrorf("--beta", "%s, want one with --diagnostics and --tempering-out", to.betas)
 	}
 	for _, s.Beta = range betas {
 		if !(s.Beta > 0) {
-			return last, usageErrorf("--beta: %s, want positive numbers", to.betas)
+			return last, flagErrorf("--beta", "%s, want positive numbers", to.betas)
 		}
 		if err := s.Validate(); err != nil {
 			return last, usageError{err}
@@ -204,7 +204,7 @@ func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s evaluatio
 	}
 	if s.Tempering.Rungs > 1 {
 		if err := evaluation.CheckNormalisable(of.energy, sampler); err != nil {
-			return last, usageErrorf("--energy: %w", err)
+			return last, flagErrorf("--energy", "%w", err)
 		}
 	}
 	feed := heard(cmd).feed

@@ -22,7 +22,7 @@ func checkSampleFiles(out, diagnostics, temperingOut string, ofRun, trajectory b
 		return err
 	}
 	if trajectory && slices.Contains(formats[1:], formatOf(out)) {
-		return usageErrorf("--out: %s, want a name that ends in .npz with --trajectory", out)
+		return flagErrorf("--out", "%s, want a name that ends in .npz with --trajectory", out)
 	}
 	if err := checkOutput("--diagnostics", diagnostics, "npz"); err != nil {
 		return err
@@ -33,7 +33,7 @@ func checkSampleFiles(out, diagnostics, temperingOut string, ofRun, trajectory b
 // checkSamplesOf returns a usage error if the samples of a run cannot have the format that out says.
 func checkSamplesOf(run *runs.Run, out string) error {
 	if formatOf(out) == "fasta" && run.Parts.Data.Letters == "" {
-		return usageErrorf("--out: %s, but the data of the run are no aligned sequences: want a name that ends in .npz or .csv", out)
+		return flagErrorf("--out", "%s, but the data of the run are no aligned sequences: want a name that ends in .npz or .csv", out)
 	}
 	return nil
 }

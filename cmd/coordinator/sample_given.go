@@ -44,10 +44,10 @@ func (r *sampleRequest) checkMissing() error {
 		return nil
 	}
 	if format := formatOf(r.out); r.dir == "" || format != "csv" && format != "parquet" {
-		return usageErrorf("--missing: needs --run, and --out with a csv or parquet file; an npz file marks such cells in its array missing")
+		return flagErrorf("--missing", "needs --run, and --out with a csv or parquet file; an npz file marks such cells in its array missing")
 	}
 	if cfg, err := runs.LoadExperiment(r.dir); err == nil && cfg.Data.Missing != "keep" {
-		return usageErrorf("--missing: %s was trained on complete rows, want a run with data.missing: keep", r.dir)
+		return flagErrorf("--missing", "%s was trained on complete rows, want a run with data.missing: keep", r.dir)
 	}
 	return nil
 }

@@ -51,15 +51,15 @@ func (j *samplingJobFlags) add(cmd call, usual string) {
 func (j *samplingJobFlags) check(cmd call) error {
 	switch {
 	case cmd.Flags().Changed("replicas") && (j.replicas < 1 || j.replicas > maxReplicas):
-		return usageErrorf("--replicas: %d, want 1 to %d", j.replicas, maxReplicas)
+		return flagErrorf("--replicas", "%d, want 1 to %d", j.replicas, maxReplicas)
 	case j.every <= 0:
-		return usageErrorf("--checkpoint-every: %v, want a positive time, such as 30s", j.every)
+		return flagErrorf("--checkpoint-every", "%v, want a positive time, such as 30s", j.every)
 	case j.resume && j.checkpoint == noCheckpoint:
-		return usageErrorf("--resume: needs a file, and --checkpoint is %s", noCheckpoint)
+		return flagErrorf("--resume", "needs a file, and --checkpoint is %s", noCheckpoint)
 	case j.network != "" && j.replicas < 2:
-		return usageErrorf("--interface: needs --replicas of at least 2")
+		return flagErrorf("--interface", "needs --replicas of at least 2")
 	case j.checkpoint != "" && j.checkpoint != noCheckpoint && filepath.Ext(j.checkpoint) != ".checkpoint": // so that no other file is replaced
-		return usageErrorf("--checkpoint: %s, want a name that ends in .checkpoint, or %s", j.checkpoint, noCheckpoint)
+		return flagErrorf("--checkpoint", "%s, want a name that ends in .checkpoint, or %s", j.checkpoint, noCheckpoint)
 	}
 	return nil
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/probes"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -68,7 +69,7 @@ func (p *posteriorFlags) apply(cmd call, e *energyFlags, of *energyOf, s *sampli
 	dim, f := of.energy.Dim(), cmd.Flags()
 	*s = sampling.Named(*s, p.names)
 	if err := (posterior.Options{Names: p.names}).Validate(dim); err != nil {
-		return usageErrorf("--%w", err)
+		return fault.WithFlag("--names", usageErrorf("--%w", err))
 	}
 	_, discrete := of.energy.(models.Discrete)
 	switch own := slices.IndexFunc(kernelFlagNames, f.Changed); {
@@ -85,7 +86,7 @@ func (p *posteriorFlags) apply(cmd call, e *energyFlags, of *energyOf, s *sampli
 	}
 	for name, v := range map[string]float64{"scale": p.scale, "ess": p.ess, "log-z-error": p.logZError} {
 		if f.Changed(name) && !(v > 0 && v < math.Inf(1)) {
-			return usageErrorf("--%s: %g, want a positive number", name, v)
+			return flagErrorf("--"+name, "%g, want a positive number", v)
 		}
 	}
 	o := sampling.AutomaticOf(*s)
@@ -120,12 +121,12 @@ func boundsIn(flag, text string, dim int) (bounds []float64, err error) {
 	for part := range strings.SplitSeq(strings.Trim(text, "[]"), ",") {
 		v, err := strconv.ParseFloat(strings.TrimSpace(part), 64)
 		if err != nil || math.IsNaN(v) {
-			return nil, usageErrorf("--%s: %q, want a number, or several as 0,-inf", flag, text)
+			return nil, flagErrorf("--"+flag, "%q, want a number, or several as 0,-inf", text)
 		}
 		bounds = append(bounds, v)
 	}
 	if len(bounds) != 1 && len(bounds) != dim {
-		return nil, usageErrorf("--%s: %d numbers, want one, or %d as a state has", flag, len(bounds), dim)
+		return nil, flagErrorf("--"+flag, "%d numbers, want one, or %d as a state has", len(bounds), dim)
 	}
 	return slices.Repeat(bounds, dim/len(bounds)), nil
 }

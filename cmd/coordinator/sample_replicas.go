@@ -140,7 +140,7 @@ func (j *samplingJobFlags) lead(cmd call, dir string) (*samplingReplicas, error)
 	case place.Size == j.replicas:
 		err = r.gather(o, j.launchOptions(notes, dir, place), stopWaiting)
 	default:
-		err = usageErrorf("--replicas: %d, want the %d tasks that %s has started", j.replicas, place.Size, place.Launcher)
+		err = flagErrorf("--replicas", "%d, want the %d tasks that %s has started", j.replicas, place.Size, place.Launcher)
 	}
 	if err != nil {
 		r.close()

@@ -40,7 +40,7 @@ func (r *sampleRequest) checkWithRun(cmd call, m *query.Model, along bool) error
 	}
 	// FID tools read a whole folder, so images of an earlier call would count too. A missing folder is made, and other errors show then.
 	if entries, _ := os.ReadDir(r.png); len(entries) > 0 && !cmd.Flags().Changed("resume") {
-		return usageErrorf("--png: %s has %d files, want a new or an empty folder", r.png, len(entries))
+		return flagErrorf("--png", "%s has %d files, want a new or an empty folder", r.png, len(entries))
 	}
 	if r.quick {
 		ofChains := slices.Concat(stopFlagNames, []string{"burn", "gap", "trajectory", "tempering-out", "chains", "sampler", "steps", "step-size", "noise-scale"})

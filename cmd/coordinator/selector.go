@@ -188,7 +188,7 @@ func (s *selector) check() error {
 	for _, term := range s.terms() {
 		key, value, _ := strings.Cut(strings.Replace(term, "!=", "=", 1), "=")
 		if _, err := api.ParseLabels([]string{key + "=" + value}); err != nil {
-			return usageErrorf("--selector: %q, want key=value, key!=value, or key alone for any value", term)
+			return flagErrorf("--selector", "%q, want key=value, key!=value, or key alone for any value", term)
 		}
 	}
 	return nil

@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/kelvin-ebm/kelvin/internal/query"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/flagonce"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -84,7 +85,7 @@ most 10 million samples.`,
 			return usageErrorf("want one of --run DIR and --model FILE")
 		}
 		if dir != "" && (energy.dim != 0 || energy.sets != nil) {
-			return usageErrorf("--dim, --set: work only with --model; a run has its own model")
+			return flagErrorf("--dim, --set", "work only with --model; a run has its own model")
 		}
 		s := &session{cmd: cmd, out: cmd.OutOrStdout(), source: "run", path: dir}
 		var free func() error
@@ -121,7 +122,7 @@ func keepModel(cmd *cobra.Command, e *energyFlags, b backendFlags) (*kept, func(
 		return nil, nil, err
 	}
 	if len(sampler) > 1 { // its kind is always there
-		return nil, nil, usageErrorf("--set: sampler.%s: set it in the request that draws", sampler[1])
+		return nil, nil, flagErrorf("--set", "sampler.%s: set it in the request that draws", sampler[1])
 	}
 	k := &kept{programs: &engine.Programs{}}
 	if k.model, err = readModel(cmd, e.model, evaluation.EnergyFileOptions{Dim: e.dim, Weights: b.params, Settings: settings}, 0); err != nil {
@@ -334,7 +335,7 @@ func (s *session) decode(fields map[string]any, op operation, flags *pflag.FlagS
 			return usageErrorf("%s: is fixed when the session begins: leave this field out", key)
 		}
 		if flags.Lookup(flag) == nil {
-			return usageErrorf("unknown flag: --%s", flag)
+			return fault.WithFlag("--"+flag, usageErrorf("unknown flag: --%s", flag))
 		}
 		values, several := fields[key].([]any)
 		if !several {

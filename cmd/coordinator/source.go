@@ -42,7 +42,7 @@ func (f *sourceFlags) args(cmd *cobra.Command, args []string) error {
 	case (len(args) == 1) == (f.run != ""):
 		return usageErrorf("want one of an experiment's NAME and --run DIR: %s", cmd.UseLine())
 	case f.run != "" && f.cluster.named():
-		return usageErrorf("--run: a folder of this machine, leave out --server and --context")
+		return flagErrorf("--run", "a folder of this machine, leave out --server and --context")
 	}
 	return nil
 }
@@ -54,7 +54,7 @@ func (f *sourceFlags) step() (int, error) {
 	}
 	var step int
 	if n, err := fmt.Sscanf(f.cut, "%d", &step); n != 1 || err != nil || step < 0 || fmt.Sprint(step) != f.cut {
-		return 0, usageErrorf("--cut: %q, want the step of a checkpoint, or last", f.cut)
+		return 0, flagErrorf("--cut", "%q, want the step of a checkpoint, or last", f.cut)
 	}
 	return step, nil
 }

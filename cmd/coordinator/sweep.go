@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/run/autoconfig"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -111,20 +112,20 @@ func figureKeys() (keys []string) {
 func (f *sweepFlags) check(cmd *cobra.Command) error {
 	for name, n := range map[string]int{"samples": f.plan.Samples, "parallel": f.parallel, "replicas": f.replicas} {
 		if changed(cmd, name) && n < 1 {
-			return usageErrorf("--%s: %d, want at least 1", name, n)
+			return flagErrorf("--"+name, "%d, want at least 1", n)
 		}
 	}
 	if _, known := runs.KeyFigureNamed(f.by); f.by != "" && !known {
-		return usageErrorf("--by: %q, want %s", f.by, oneOf(figureKeys()))
+		return flagErrorf("--by", "%q, want %s", f.by, oneOf(figureKeys()))
 	}
 	switch {
 	case !changed(cmd, "budget"):
 	case f.budget <= 0:
-		return usageErrorf("--budget: %v, want a length of time such as 10m", f.budget)
+		return flagErrorf("--budget", "%v, want a length of time such as 10m", f.budget)
 	case f.plan.Samples > 0:
-		return usageErrorf("--budget: chooses the settings itself, and ends by the clock: leave out --samples")
+		return flagErrorf("--budget", "chooses the settings itself, and ends by the clock: leave out --samples")
 	case f.submit:
-		return usageErrorf("--budget: is the time of runs here, and how long one waits in a cluster is not known: leave out --submit")
+		return flagErrorf("--budget", "is the time of runs here, and how long one waits in a cluster is not known: leave out --submit")
 	}
 	f.plan.Search = f.budget > 0
 	if err := f.figure.read(cmd); err != nil {
@@ -133,7 +134,7 @@ func (f *sweepFlags) check(cmd *cobra.Command) error {
 	if !f.submit {
 		for _, name := range []string{"server", "context", "token-file", "ca", "insecure", "patience", "dir", "owner", "min-replicas", "priority", "time-limit", "keep", "label"} {
 			if changed(cmd, name) {
-				return usageErrorf("--%s: is for the coordinators of a cluster, use --submit with it", name)
+				return flagErrorf("--"+name, "is for the coordinators of a cluster, use --submit with it")
 			}
 		}
 	}
@@ -161,7 +162,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, file string) error {
 		if b := &t.Config.Backend; f.backend.kind != "" {
 			b.Kind = f.backend.kind
 			if err := b.Validate(); err != nil {
-				return usageErrorf("--backend: %w", err)
+				return flagErrorf("--backend", "%w", err)
 			}
 		}
 	}
@@ -322,7 +323,7 @@ func (f *sweepFlags) announceSearch(cmd *cobra.Command, plan *sweep.Plan, left [
 			return err
 		}
 		if takes > f.budget {
-			return usageErrorf("--budget: %v, and one training run takes %s: want a longer one, or fewer train.steps", f.budget, training.Roughly(takes))
+			return flagErrorf("--budget", "%v, and one training run takes %s: want a longer one, or fewer train.steps", f.budget, training.Roughly(takes))
 		}
 		text += "; a training run takes " + training.Roughly(takes)
 	}
@@ -336,7 +337,7 @@ func (f *sweepFlags) estimate(ctx context.Context, plan *sweep.Plan, left []*swe
 	}
 	before, step, err := runs.EstimateTime(ctx, left[0].Config, runs.Options{Backend: f.backend.options(io.Discard)})
 	if err != nil {
-		return 0, fmt.Errorf("--set %s: %w", strings.Join(left[0].Set, " --set "), err)
+		return 0, fault.Flagf("--set "+strings.Join(left[0].Set, " --set "), "%w", err)
 	}
 	total := time.Duration(0)
 	for _, t := range left {

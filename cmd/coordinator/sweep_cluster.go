@@ -29,7 +29,7 @@ type clusterSweep struct {
 func (s *clusterSweep) check(plan *sweep.Plan) error {
 	for _, t := range plan.Left(s.flags.stopEarly) {
 		if s.flags.stopEarly && t.Config.Loss.Chains() {
-			return usageErrorf("--stop-early: replicas measure no likelihood on the way, and the loss of %s is no measure: leave out --submit, or use a loss without chains", t.Config.Loss.Kind)
+			return flagErrorf("--stop-early", "replicas measure no likelihood on the way, and the loss of %s is no measure: leave out --submit, or use a loss without chains", t.Config.Loss.Kind)
 		}
 		sub, err := s.submission(t)
 		if err != nil {

@@ -86,7 +86,7 @@ func (t *temperingFlags) open(cmd *cobra.Command) (*temperedTarget, error) {
 		return nil, err
 	}
 	if t.adaptScans < 0 {
-		return nil, usageErrorf("--adapt-scans: %d, want 0 or more", t.adaptScans)
+		return nil, flagErrorf("--adapt-scans", "%d, want 0 or more", t.adaptScans)
 	}
 	if err := t.stop.check(cmd); err != nil {
 		return nil, err
@@ -103,7 +103,7 @@ func (t *temperingFlags) open(cmd *cobra.Command) (*temperedTarget, error) {
 		return nil, err
 	}
 	if ladder.Rungs < 2 {
-		return nil, usageErrorf("--rungs: %d, want at least 2", ladder.Rungs)
+		return nil, flagErrorf("--rungs", "%d, want at least 2", ladder.Rungs)
 	}
 	energy := e.energy
 	o := evaluation.SampleOptions{Samples: 1, Gap: 1, Sampler: sampler, Tempering: ladder}
@@ -121,7 +121,7 @@ func (t *temperingFlags) open(cmd *cobra.Command) (*temperedTarget, error) {
 		return nil, usageError{err}
 	}
 	if err := evaluation.CheckNormalisable(energy, sampler); err != nil {
-		return nil, usageErrorf("--energy: %w", err)
+		return nil, flagErrorf("--energy", "%w", err)
 	}
 	b, err := t.backend.open(cmd)
 	if err != nil {
@@ -160,7 +160,7 @@ func (t *temperingFlags) request(cmd call) sampling.Request {
 func (t *temperingFlags) openRun(cmd *cobra.Command) (*temperedTarget, error) {
 	for _, name := range append(append([]string{}, ladderFlagNames...), energyFlagNames...) {
 		if name != "path" && cmd.Flags().Changed(name) {
-			return nil, usageErrorf("--%s: works only with --energy; a run has its own ladder and sampler, see its experiment.yaml", name)
+			return nil, flagErrorf("--"+name, "works only with --energy; a run has its own ladder and sampler, see its experiment.yaml")
 		}
 	}
 	b := t.backend
@@ -327,7 +327,7 @@ the experiment, with how much they improve.
 		defer func() { err = errors.Join(err, l.close()) }()
 		w := cmd.OutOrStdout()
 		if t.run != "" && cmd.Flags().Changed("path") {
-			return usageErrorf("--path: the rungs along past models are chosen at every measurement; leave it out to tune the run's own ladder")
+			return flagErrorf("--path", "the rungs along past models are chosen at every measurement; leave it out to tune the run's own ladder")
 		}
 		if err := printf(w, "as it is:\n"); err != nil {
 			return err

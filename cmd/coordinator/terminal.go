@@ -46,7 +46,7 @@ func (d *detailFlags) addVerbose(cmd call) {
 // show returns the options for showing progress on w.
 func (d detailFlags) show(w io.Writer) (runlog.ProgressOptions, error) {
 	if d.quiet && d.verbose {
-		return runlog.ProgressOptions{}, usageErrorf("--quiet, --verbose: want one of the two")
+		return runlog.ProgressOptions{}, flagErrorf("--quiet, --verbose", "want one of the two")
 	}
 	o := runlog.ProgressOptions{Quiet: d.quiet, Brief: !d.verbose}
 	if f, ok := w.(*os.File); ok && !d.quiet {

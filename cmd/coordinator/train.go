@@ -81,11 +81,11 @@ overwrites a file, and takes another name if it must.`,
 			return err
 		}
 		if opts.Params = b.params; opts.Params != "" && opts.Resume {
-			return usageErrorf("--params: a resumed run has its own weights, leave out --resume")
+			return flagErrorf("--params", "a resumed run has its own weights, leave out --resume")
 		}
 		if cmd.Flags().Changed("from-cut") {
 			if !opts.Resume {
-				return usageErrorf("--from-cut: says where a run continues, add --resume")
+				return flagErrorf("--from-cut", "says where a run continues, add --resume")
 			}
 			opts.FromCut = &fromCut
 		}
@@ -94,11 +94,11 @@ overwrites a file, and takes another name if it must.`,
 		}
 		switch {
 		case !slices.Contains(runs.Spawns(), opts.Spawn):
-			return usageErrorf("--spawn: %q, want %s", opts.Spawn, oneOf(runs.Spawns()))
+			return flagErrorf("--spawn", "%q, want %s", opts.Spawn, oneOf(runs.Spawns()))
 		case opts.CheckSerial < 0:
-			return usageErrorf("--check-serial: %d, want 0 or more rounds", opts.CheckSerial)
+			return flagErrorf("--check-serial", "%d, want 0 or more rounds", opts.CheckSerial)
 		case opts.CheckSerial > 0 && opts.Resume:
-			return usageErrorf("--check-serial: checks the first steps of a new run, leave out --resume")
+			return flagErrorf("--check-serial", "checks the first steps of a new run, leave out --resume")
 		}
 		if opts.Spawn == runs.SpawnNone || opts.Spawn != runs.SpawnGoroutine && opts.Replicas > 1 || largeHostArrays(cfg) {
 			// It may only coordinate, or its steps need no buffers of a backend.
@@ -111,11 +111,11 @@ overwrites a file, and takes another name if it must.`,
 				return usageError{err}
 			}
 		} else if opts.Listen = ""; cmd.Flags().Changed("listen") || tokenFile != "" {
-			return usageErrorf("--listen, --token-file: are for replicas that others start, add --spawn none")
+			return flagErrorf("--listen, --token-file", "are for replicas that others start, add --spawn none")
 		}
 		if certificate != (certs.Files{}) {
 			if opts.TLS, err = trainingTLS(certificate, opts.Spawn); err != nil {
-				return usageErrorf("--tls-cert, --tls-key: %w", err)
+				return flagErrorf("--tls-cert, --tls-key", "%w", err)
 			}
 		}
 		stderr := cmd.ErrOrStderr()

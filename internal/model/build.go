@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -68,9 +69,9 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	if loss != nil {
 		switch negatives := loss.Needs(cfg.Train.Batch, data.Dim).Negatives; {
 		case cfg.Loss.Chains() && !negatives:
-			return nil, fmt.Errorf("loss.kind: %s keeps chains, and the given loss asks for no negatives: want the section of one over data, as kind: score_matching", cfg.Loss.Kind)
+			return nil, fault.Keyf("loss.kind", "%s keeps chains, and the given loss asks for no negatives: want the section of one over data, as kind: score_matching", cfg.Loss.Kind)
 		case negatives && !cfg.Loss.Chains():
-			return nil, fmt.Errorf("loss.kind: %s keeps no chains, and the given loss asks for negatives: want one that does, as kind: parallel_tempering_cd", cfg.Loss.Kind)
+			return nil, fault.Keyf("loss.kind", "%s keeps no chains, and the given loss asks for negatives: want one that does, as kind: parallel_tempering_cd", cfg.Loss.Kind)
 		}
 	}
 	cfg = cfg.Clone()
@@ -141,7 +142,7 @@ func (m *Model) buildNetwork(own models.Network, stored *Constants) error {
 	section, recipe := m.Config.Model, m.recipe()
 	if own == nil {
 		if err := m.completeSection(&section); err != nil {
-			return fmt.Errorf("model.%w", err)
+			return fault.InSection("model", err)
 		}
 	}
 	fit, err := recipe.fit(stored)
@@ -154,7 +155,7 @@ func (m *Model) buildNetwork(own models.Network, stored *Constants) error {
 			fit.Fixed = stored.Fitted
 		}
 		if network, err = section.BuildFitted(m.Config.ReadFile, m.Data.Dim, m.Classes, fit); err != nil {
-			return fmt.Errorf("model: %w", err)
+			return fault.Keyf("model", "%w", err)
 		}
 	}
 	if m.Network, err = recipe.wrap(network, fit); err != nil {
@@ -172,10 +173,10 @@ func (m *Model) setClasses() error {
 		return nil
 	}
 	if err := m.Data.CheckLabels(); err != nil {
-		return fmt.Errorf("model.num_classes: %w", err)
+		return fault.Keyf("model.num_classes", "%w", err)
 	}
 	if n := max(m.Data.Classes(), m.Test.Classes()); n > m.Classes {
-		return fmt.Errorf("model.num_classes: %d, want at least the %d of the data %s", m.Classes, n, m.Data.Name)
+		return fault.Keyf("model.num_classes", "%d, want at least the %d of the data %s", m.Classes, n, m.Data.Name)
 	}
 	return nil
 }
@@ -195,10 +196,10 @@ func (m *Model) completeSection(section *models.Config) (err error) {
 func (m *Model) checkNetwork() error {
 	cfg := m.Config
 	if m.Network.Dim() != m.Data.Dim {
-		return fmt.Errorf("model: %s has dimension %d, the data %s have %d", m.ModelName(), m.Network.Dim(), m.Data.Name, m.Data.Dim)
+		return fault.Keyf("model", "%s has dimension %d, the data %s have %d", m.ModelName(), m.Network.Dim(), m.Data.Name, m.Data.Dim)
 	}
 	if err := models.CheckField(m.Network); err != nil {
-		return fmt.Errorf("model: %w", err)
+		return fault.Keyf("model", "%w", err)
 	}
 	if _, ok := m.Network.(models.Coupling); !ok && (cfg.Loss.L1 > 0 || cfg.Loss.L2 > 0) {
 		return fmt.Errorf("loss.l1, loss.l2: the model %s has no couplings to shrink, want pairwise or rbm, or optimizer.weight_decay", m.ModelName())
@@ -213,10 +214,10 @@ func (m *Model) checkNetwork() error {
 func (m *Model) nothingToTrain() error {
 	switch section := m.Config.Model; {
 	case m.Own || !section.FromFile():
-		return fmt.Errorf("model: %s has no parameters to train", m.ModelName())
+		return fault.Keyf("model", "%s has no parameters to train", m.ModelName())
 	case len(section.Frozen) > 0:
-		return fmt.Errorf("model.frozen: leaves no parameter of %s to train", section.Path)
+		return fault.Keyf("model.frozen", "leaves no parameter of %s to train", section.Path)
 	default:
-		return fmt.Errorf("model.path: %s has no parameters to train; `coordinator sample --model %s` draws from it as it is", section.Path, runlog.CommandLine(section.Path))
+		return fault.Keyf("model.path", "%s has no parameters to train; `coordinator sample --model %s` draws from it as it is", section.Path, runlog.CommandLine(section.Path))
 	}
 }

@@ -1,10 +1,10 @@
 package model
 
 import (
-	"fmt"
 	"sync"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -29,7 +29,7 @@ func (m discreteRecipe) fit(*Constants) (models.Fit, error) {
 	}
 	q, err := models.FitSites(d.Space, d.States(), d.Weights)
 	if err != nil {
-		return models.Fit{}, fmt.Errorf("data: %w", err)
+		return models.Fit{}, fault.Keyf("data", "%w", err)
 	}
 	m.sites = &q
 	return models.Fit{Sites: m.sites}, nil

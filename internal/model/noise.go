@@ -10,6 +10,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -47,7 +48,7 @@ func (m noiseRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 		l.Low, l.High = m.fitRange()
 	}
 	if !(l.High > l.Low) {
-		return fit, fmt.Errorf("data: every number of %s is %g, want data with a range for tempering.path: noise", m.Data.Name, l.Low)
+		return fit, fault.Keyf("data", "every number of %s is %g, want data with a range for tempering.path: noise", m.Data.Name, l.Low)
 	}
 	l.SigmaMin, l.SigmaMax = t.SigmaMin*(l.High-l.Low), t.SigmaMax*(l.High-l.Low)
 	fit.Noise = &l
@@ -60,13 +61,13 @@ func (m noiseRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 		fit.Covariance = stored.covariance
 	default:
 		if fit.Covariance, err = m.fitCovariance(); err != nil {
-			return fit, fmt.Errorf("tempering.covariance: %s for %s: %w; or use none", t.Covariance, m.Data.Name, err)
+			return fit, fault.Keyf("tempering.covariance", "%s for %s: %w; or use none", t.Covariance, m.Data.Name, err)
 		}
 	}
 	if !m.Own {
 		q, err := m.repairedGaussian()
 		if err != nil {
-			return fit, fmt.Errorf("data: %w", err)
+			return fit, fault.Keyf("data", "%w", err)
 		}
 		fit.Gaussian = &q
 	}
@@ -80,7 +81,7 @@ func (m noiseRecipe) wrap(network models.Network, fit models.Fit) (models.Networ
 	}
 	conditional, ok := network.(models.NoiseConditional)
 	if !ok {
-		return nil, fmt.Errorf("model: %T takes no noise level, want a models.NoiseConditional under tempering.path: noise", network)
+		return nil, fault.Keyf("model", "%T takes no noise level, want a models.NoiseConditional under tempering.path: noise", network)
 	}
 	return fit.Noisy(conditional), nil
 }
@@ -99,7 +100,7 @@ func (m noiseRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 	}
 	q, err := m.repairedGaussian()
 	if err != nil {
-		return fmt.Errorf("data: %w", err)
+		return fault.Keyf("data", "%w", err)
 	}
 	for i, sd := range q.Std {
 		q.Std[i] = math.Hypot(sd, m.Noisy().SigmaMax)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -24,7 +25,7 @@ func (m plainRecipe) fit(*Constants) (models.Fit, error) {
 	}
 	q, err := m.gaussian(1)
 	if err != nil {
-		return models.Fit{}, fmt.Errorf("data: %w", err)
+		return models.Fit{}, fault.Keyf("data", "%w", err)
 	}
 	return models.Fit{Gaussian: &q}, nil
 }
@@ -42,7 +43,7 @@ func (m plainRecipe) prepareRows() error {
 func (m plainRecipe) refuseMissing() error {
 	for _, d := range []*datasets.Dataset{m.Data, m.Data.Validation, m.Test} {
 		if d != nil && d.Gaps != nil {
-			return fmt.Errorf("data: %s has rows with missing values, and the model has no transform of the columns to draw them with: use data.missing: drop", m.Data.Name)
+			return fault.Keyf("data", "%s has rows with missing values, and the model has no transform of the columns to draw them with: use data.missing: drop", m.Data.Name)
 		}
 	}
 	return nil
@@ -86,7 +87,7 @@ func (m plainRecipe) referenceGaussian() (models.Gaussian, error) {
 	scale := m.Config.Tempering.ReferenceScale
 	q, err := m.gaussian(scale)
 	if err != nil {
-		return q, fmt.Errorf("tempering.reference_scale: %w", err)
+		return q, fault.Keyf("tempering.reference_scale", "%w", err)
 	}
 	for i, sd := range q.Std { // the model is trained on rows with noise
 		q.Std[i] = math.Hypot(sd, scale*m.Config.Loss.DataNoise)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/plan"
@@ -77,6 +78,6 @@ func (m *Model) CheckMemory(total int64) error {
 	if m.Config.Model.Kind == "pairwise" && !m.Own {
 		way = "fewer columns, or model.kind: rbm, whose parameters do not grow with their square"
 	}
-	return fmt.Errorf("model: %d parameters and their gradient take %.1f GiB, and this machine has %.1f GiB: want %s; coordinator plan shows what else a training takes",
+	return fault.Keyf("model", "%d parameters and their gradient take %.1f GiB, and this machine has %.1f GiB: want %s; coordinator plan shows what else a training takes",
 		n, need/(1<<30), float64(total)/(1<<30), way)
 }

@@ -2,13 +2,13 @@ package model
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"math"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -37,10 +37,10 @@ const (
 // too, which is measured before; if this is interrupted, its result is returned.
 func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner, past []PastModel, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
 	if m.Noisy() != nil {
-		return nil, errors.New("--path trajectory: the rungs of this run are noise levels: leave the flag out")
+		return nil, fault.Flagf("--path trajectory", "the rungs of this run are noise levels: leave the flag out")
 	}
 	if len(past) == 0 {
-		return nil, errors.New("--path trajectory: the run has kept no past models, like runs of earlier versions: use the run's own ladder, or train it again")
+		return nil, fault.Flagf("--path trajectory", "the run has kept no past models, like runs of earlier versions: use the run's own ladder, or train it again")
 	}
 	if err := o.Validate(); err != nil {
 		return nil, err
@@ -54,7 +54,7 @@ func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 	}
 	ladder, err := m.LogZConfig(w, seed)
 	if err != nil {
-		return nil, fmt.Errorf("--path trajectory: %w", err)
+		return nil, fault.Flagf("--path trajectory", "%w", err)
 	}
 	if s := m.Config.Sampler; ladder.Spec.Sampler.Learns() || ladder.Spec.Sampler.Slices > 0 || ladder.Spec.Sampler.Independent > 0 { // scales of a rung are learnt along temperatures alone
 		ladder.Spec.Sampler = samplers.Config{Kind: "mala", Steps: s.Steps, StepSize: s.StepSize}.WithDefaults()

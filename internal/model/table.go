@@ -1,13 +1,13 @@
 package model
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/fit/tablefit"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -37,7 +37,7 @@ func (m tableRecipe) fit(stored *Constants) (models.Fit, error) {
 	if stored != nil {
 		m.Mixture, m.transform = stored.Mixture, stored.transform
 	} else if err := m.fitMixture(); err != nil {
-		return fit, fmt.Errorf("model.base: mixture: %w", err)
+		return fit, fault.Keyf("model.base", "mixture: %w", err)
 	}
 	fit.Mixture = m.Mixture
 	return fit, nil

@@ -3,8 +3,8 @@ package model
 import (
 	"context"
 	"errors"
-	"fmt"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -17,22 +17,22 @@ import (
 func (m *Model) buildChains(energy models.Energy, given *Constants) error {
 	cfg := m.Config
 	if models.IsCoupled(energy) {
-		return fmt.Errorf("model: the rows of %s are coupled: an energy is trained and tempered row by row, want one that is not", m.ModelName())
+		return fault.Keyf("model", "the rows of %s are coupled: an energy is trained and tempered row by row, want one that is not", m.ModelName())
 	}
 	if _, err := tempering.NewLadder(cfg.Tempering); err != nil {
 		return err
 	}
 	if cfg.Sampler.Mass.Adapts() && cfg.Tempering.Rungs < 2 {
-		return fmt.Errorf("sampler.mass: adapt needs a ladder, whose rungs learn their scales: use a number, or one for each coordinate, under tempering.rungs: %d", cfg.Tempering.Rungs)
+		return fault.Keyf("sampler.mass", "adapt needs a ladder, whose rungs learn their scales: use a number, or one for each coordinate, under tempering.rungs: %d", cfg.Tempering.Rungs)
 	}
 	if cfg.Sampler.Mass.Adapts() && LayoutOf(cfg).PerGroup() > 1 {
-		return errors.New("sampler.mass: adapt needs all rungs and ladders on one shard: use tempering.placement: ladder and split: 1, or a number")
+		return fault.Keyf("sampler.mass", "adapt needs all rungs and ladders on one shard: use tempering.placement: ladder and split: 1, or a number")
 	}
 	if n := len(cfg.Sampler.Mass); n > 1 && n != m.Data.Dim {
-		return fmt.Errorf("sampler.mass: %d numbers, want 1 or %d, the dimension", n, m.Data.Dim)
+		return fault.Keyf("sampler.mass", "%d numbers, want 1 or %d, the dimension", n, m.Data.Dim)
 	}
 	if n := len(cfg.Buffer.Point); n > 0 && n != m.Data.Dim {
-		return fmt.Errorf("buffer.point: %d numbers, want %d, the dimension", n, m.Data.Dim)
+		return fault.Keyf("buffer.point", "%d numbers, want %d, the dimension", n, m.Data.Dim)
 	}
 	fromData := cfg.Loss.Negatives() == losses.NegativesFromData
 	pool := max(cfg.Tempering.Chains, cfg.Buffer.Size)
@@ -98,7 +98,7 @@ func (m *Model) buildData(loss losses.Loss) (err error) {
 	}
 	if cfg.Loss.Paired() && cfg.Loss.Coupling.Kind != "independent" {
 		if m.data.Coupling, err = cfg.Loss.Coupling.Build(); err != nil {
-			return fmt.Errorf("loss.coupling: %w", err)
+			return fault.Keyf("loss.coupling", "%w", err)
 		}
 		m.data.WithinClasses = cfg.Loss.Coupling.Classwise()
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/probes"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -150,7 +151,7 @@ func (s *EnergySamples) Verdict() string {
 // AnalyticEnergy makes an analytic energy by name; dim 0 means 2 if the parameters do not fix it.
 func AnalyticEnergy(name string, dim int, params map[string]any) (models.Energy, error) {
 	if !slices.Contains(models.AnalyticKinds(), name) {
-		return nil, fmt.Errorf("--energy: %q, want one of %s", name, strings.Join(models.AnalyticKinds(), ", "))
+		return nil, fault.Flagf("--energy", "%q, want one of %s", name, strings.Join(models.AnalyticKinds(), ", "))
 	}
 	e, err := models.New(name, dim, params)
 	if err != nil && dim == 0 {
@@ -159,7 +160,7 @@ func AnalyticEnergy(name string, dim int, params map[string]any) (models.Energy,
 		}
 	}
 	if err != nil {
-		return nil, fmt.Errorf("--energy %s: %w", name, err)
+		return nil, fault.Flagf("--energy "+name, "%w", err)
 	}
 	return e, nil
 }

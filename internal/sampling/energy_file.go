@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -46,7 +47,7 @@ func ReadEnergy(path string, o EnergyFileOptions) (*FileEnergy, error) {
 	out := &FileEnergy{Name: strings.TrimSuffix(filepath.Base(path), filepath.Ext(path))}
 	ending := strings.ToLower(filepath.Ext(path))
 	if o.Weights != "" && ending != ".mlir" {
-		return fail(errors.New("--params: works only with the .mlir of JAX; other files hold their weights"))
+		return fail(fault.Flagf("--params", "works only with the .mlir of JAX; other files hold their weights"))
 	}
 	switch ending {
 	case ".npz", ".safetensors":
@@ -202,7 +203,7 @@ func (f *FileEnergy) readPairwise(path string, s statesOf, dim int) error {
 		return err
 	}
 	if n := h.Couplings.Shape[0]; dim != 0 && dim != n && dim*max(1, s.values) != n {
-		return fmt.Errorf("--dim: %d, and the couplings are of %d sites: want the same, or none", dim, n)
+		return fault.Flagf("--dim", "%d, and the couplings are of %d sites: want the same, or none", dim, n)
 	}
 	f.Spins = s.states == "spins"
 	values := s.values

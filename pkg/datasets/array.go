@@ -7,6 +7,7 @@ import (
 	"math"
 	"runtime"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 )
 
@@ -201,7 +202,7 @@ func (s *stream) read(b []byte) error {
 	case errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF): // also the end of a packed file that was cut short
 		return truncated(s.got, s.want, s.shape)
 	}
-	return fmt.Errorf("data: %w", err)
+	return fault.Keyf("data", "%w", err)
 }
 
 // end checks that nothing follows. Reading to the end also makes gzip compare its checksum.
@@ -215,7 +216,7 @@ func (s *stream) end() error {
 	case errors.Is(err, io.ErrUnexpectedEOF):
 		return truncated(s.got, s.want, s.shape)
 	default:
-		return fmt.Errorf("data: %w", err)
+		return fault.Keyf("data", "%w", err)
 	}
 }
 

@@ -1,7 +1,6 @@
 package datasets
 
 import (
-	"errors"
 	"fmt"
 	"hash/crc32"
 	"io"
@@ -9,6 +8,7 @@ import (
 	"os"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/mapped"
 )
 
@@ -76,7 +76,7 @@ func verifyCRC(file *mapped.File, e extent) error {
 		}
 	}
 	if sum != *e.crc {
-		return errors.New("data: zip: checksum error")
+		return fault.Keyf("data", "zip: checksum error")
 	}
 	return nil
 }

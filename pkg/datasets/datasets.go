@@ -31,6 +31,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
@@ -234,13 +235,13 @@ func Load(cfg Config, seed uint64, baseDir string) (train, test *Dataset, err er
 		rows += d.N()
 	}
 	if err := fits(8 * int64(rows) * int64(train.Dim)); err != nil {
-		return nil, nil, fmt.Errorf("data: %s: as float64 %w; datasets.Open reads them as they are", train.Name, err)
+		return nil, nil, fault.Keyf("data", "%s: as float64 %w; datasets.Open reads them as they are", train.Name, err)
 	}
 	for _, d := range sets {
 		was := *d
 		d.hold()
 		if err := was.Verify(nil); err != nil {
-			return nil, nil, fmt.Errorf("data: %w", err)
+			return nil, nil, fault.Keyf("data", "%w", err)
 		}
 	}
 	return train, test, nil
@@ -257,7 +258,7 @@ func Open(cfg Config, seed uint64, baseDir string, view View) (train, test *Data
 
 func open(cfg Config, seed uint64, baseDir string, view View) (train, test *Dataset, err error) {
 	if err := cfg.Validate(); err != nil {
-		return nil, nil, fmt.Errorf("data: %w", err)
+		return nil, nil, fault.Keyf("data", "%w", err)
 	}
 	if cfg.Seed != nil {
 		seed = *cfg.Seed
@@ -266,7 +267,7 @@ func open(cfg Config, seed uint64, baseDir string, view View) (train, test *Data
 		path := Locate(cfg.Path, baseDir)
 		if sets, found := findImageSets(path); found {
 			if view.scored {
-				return nil, nil, fmt.Errorf("data: %s: has a folder for each set, want one of them, as %s", path, sets.train)
+				return nil, nil, fault.Keyf("data", "%s: has a folder for each set, want one of them, as %s", path, sets.train)
 			}
 			return openImageSets(cfg, seed, path, sets, view)
 		}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/mapped"
 )
 
@@ -127,7 +128,7 @@ func (d *Dataset) ImageFor(said []int) ([]int, error) {
 	case d.image[0] == 1 && said[0] == d.image[1] && said[0] <= few && len(said) == 3 && said[1]*said[2] == d.image[2]:
 		return said, nil // [channels, pixels]
 	}
-	return nil, fmt.Errorf("image: %v, but the rows of %s are images %v, [channels, height, width]: want that, or no image", said, d.Name, d.image)
+	return nil, fault.Keyf("image", "%v, but the rows of %s are images %v, [channels, height, width]: want that, or no image", said, d.Name, d.image)
 }
 
 // Picture returns the size of the image that a row can be drawn as, also if the model reads the row as a vector. ok is false for rows that

@@ -2,12 +2,12 @@ package datasets
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
 	"sync/atomic"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/mapped"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
@@ -64,19 +64,19 @@ var held = 8 << 20
 func openData(cfg Config, seed uint64, path, validation string, view View) (train, test *Dataset, err error) {
 	t, err := openTable(cfg, seed, path, view)
 	if err != nil {
-		return nil, nil, fmt.Errorf("data: %w", err)
+		return nil, nil, fault.Keyf("data", "%w", err)
 	}
 	var other, judge *table
 	if cfg.TestPath != "" {
 		if other, err = t.openTest(cfg, seed, view); err != nil {
-			return nil, nil, fmt.Errorf("data: test_path: %w", err)
+			return nil, nil, fault.Keyf("data", "test_path: %w", err)
 		}
 	}
 	if validation != "" {
 		from := cfg
 		from.TestPath = validation
 		if judge, err = t.openTest(from, seed, view); err != nil {
-			return nil, nil, fmt.Errorf("data: %w", err)
+			return nil, nil, fault.Keyf("data", "%w", err)
 		}
 		if other != nil {
 			other.space = t.space // the test rows may have added values
@@ -84,11 +84,11 @@ func openData(cfg Config, seed uint64, path, validation string, view View) (trai
 	}
 	rows, err := t.split(cfg, seed)
 	if err != nil {
-		return nil, nil, fmt.Errorf("data: %s: %w", path, err)
+		return nil, nil, fault.Keyf("data", "%s: %w", path, err)
 	}
 	augment, err := t.augmentation(cfg, seed)
 	if err != nil {
-		return nil, nil, fmt.Errorf("data: %s: %w", path, err)
+		return nil, nil, fault.Keyf("data", "%s: %w", path, err)
 	}
 	train, test = t.part(cfg, rows.train, seed), t.part(cfg, rows.test, seed)
 	train.augment = augment
@@ -127,7 +127,7 @@ func openData(cfg Config, seed uint64, path, validation string, view View) (trai
 	for _, t := range []*table{t, other, judge} {
 		if t != nil {
 			if err := verify(t.mapped); err != nil {
-				return nil, nil, fmt.Errorf("data: %w", err)
+				return nil, nil, fault.Keyf("data", "%w", err)
 			}
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/explore"
 	"github.com/kelvin-ebm/kelvin/pkg/learn"
@@ -93,7 +94,7 @@ func (s Spec) validate() error {
 		errs = append(errs, fmt.Errorf("rungs %d, chains %d, batch %d, pool %d: want rungs, chains ≥ 1, batch ≥ 0, pool ≥ chains", s.Rungs, s.Chains, s.Batch, s.Pool))
 	}
 	if m := len(s.Sampler.Mass); m > 1 && s.Network != nil && m != s.Network.Dim() {
-		errs = append(errs, fmt.Errorf("sampler.mass: %d numbers, want 1 or %d, the dimension", m, s.Network.Dim()))
+		errs = append(errs, fault.Keyf("sampler.mass", "%d numbers, want 1 or %d, the dimension", m, s.Network.Dim()))
 	}
 	if s.FromData && (s.Rungs != 1 || s.Pool != s.Chains || s.Batch > 0 && s.Batch != s.Chains) {
 		errs = append(errs, fmt.Errorf("chains from the data: rungs %d, pool %d, batch %d, want 1 rung, no pool and a row for each of the %d chains", s.Rungs, s.Pool, s.Batch, s.Chains))
@@ -113,7 +114,7 @@ func (s Spec) validate() error {
 		errs = append(errs, errors.New("a mixture as base and reference: want states of its dimension, all of space, and a reference that stays"))
 	}
 	if _, fielded := s.Network.(models.Fielded); s.SiteBase != nil && s.Sampler.Conditional() && s.Kernel == nil && s.Network != nil && !fielded {
-		errs = append(errs, fmt.Errorf("sampler.kind: %s draws sites given the others, and the energy has no field that could hold the base: use model.base: none, or dmala", s.Sampler.Kind))
+		errs = append(errs, fault.Keyf("sampler.kind", "%s draws sites given the others, and the energy has no field that could hold the base: use model.base: none, or dmala", s.Sampler.Kind))
 	}
 	if s.Variational && (s.Reference == nil || s.ladder() < 2) {
 		errs = append(errs, fmt.Errorf("variational reference: rungs %d, reference %t, want at least 2 rungs and a reference", s.Rungs, s.Reference != nil))
@@ -126,13 +127,13 @@ func (s Spec) validate() error {
 		errs = append(errs, fmt.Errorf("exchange: %q, want one of %s", s.Exchange, strings.Join(Exchanges(), ", ")))
 	}
 	if s.Sampler.Mass.Adapts() && s.ladder() < 2 {
-		errs = append(errs, errors.New("sampler.mass: adapt needs a ladder, whose rungs learn their scales: use a number without one"))
+		errs = append(errs, fault.Keyf("sampler.mass", "adapt needs a ladder, whose rungs learn their scales: use a number without one"))
 	}
 	if (s.Sampler.Learns() || s.Sampler.Slices > 0) && s.byLabel() {
 		errs = append(errs, errors.New("exchange: label moves the rungs between the rows, whose scales stay: use state with sampler.mass: adapt, sampler.slices and sampler.kind: slice"))
 	}
 	if s.Sampler.Independent > 0 && (s.Reference == nil || s.Past) {
-		errs = append(errs, fmt.Errorf("sampler.independent: %d, whose proposals are draws of a reference: want a linear path of at least 2 rungs, or 0", s.Sampler.Independent))
+		errs = append(errs, fault.Keyf("sampler.independent", "%d, whose proposals are draws of a reference: want a linear path of at least 2 rungs, or 0", s.Sampler.Independent))
 	}
 	if s.byLabel() && s.ladder() < 2 {
 		errs = append(errs, fmt.Errorf("exchange: label of %d rung, want at least 2 rungs", s.Rungs))

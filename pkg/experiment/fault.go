@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 )
 
 // Origin is where a key was set.
@@ -186,8 +188,8 @@ type Misfit struct {
 func (m *Misfit) Error() string { return m.Err.Error() }
 func (m *Misfit) Unwrap() error { return m.Err }
 
-// Misfit adds a place to an error whose text begins with a key, such as "model.num_classes: 3, want …": where that key or its section was
-// set. An error that already has a place is not changed.
+// Misfit adds a place to an error about a key: where that key or its section was set. Kelvin's own errors carry their key. The text of
+// another program's error must begin with it, as in "model.num_classes: 3, want …". An error that already has a place is not changed.
 func (c *Config) Misfit(err error) error {
 	if err == nil {
 		return nil
@@ -197,7 +199,10 @@ func (c *Config) Misfit(err error) error {
 	if placed || faults {
 		return err
 	}
-	key, _, _ := cutKey(err.Error())
+	key := fault.Key(err)
+	if key == "" {
+		key, _, _ = cutKey(err.Error())
+	}
 	m := &Misfit{Fault: Fault{Path: key, Text: err.Error()}, Err: err}
 	m.At = (&decoder{origins: c.origins}).origin(key, Origin{})
 	return m

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 	"github.com/kelvin-ebm/kelvin/pkg/imported"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
@@ -69,7 +70,7 @@ func (c *Config) FetchModel(read func(digest string) ([]byte, error)) error {
 		}
 		content, err := read(digest)
 		if err != nil {
-			return fmt.Errorf("model.%s: %w", key, err)
+			return fault.Keyf("model."+key, "%w", err)
 		}
 		if files == nil {
 			files = map[string][]byte{}
@@ -134,12 +135,12 @@ func (c *Config) KeepModel() error {
 			if errors.As(err, &pathError) {
 				err = pathError.Err
 			}
-			return fmt.Errorf("model.%s: %.200s: %w", key, *name, err)
+			return fault.Keyf("model."+key, "%.200s: %w", *name, err)
 		}
 		hash := sha256.Sum256(content)
 		kept := fmt.Sprintf("model-%x%s", hash[:8], ending(c.Model.Kind, key))
 		if old := path.Base(*name); keptName.MatchString(old) && old != kept {
-			return fmt.Errorf("model.%s: %s: its content is not what its name says: use the file as the run kept it", key, *name)
+			return fault.Keyf("model."+key, "%s: its content is not what its name says: use the file as the run kept it", *name)
 		}
 		*name, files[kept] = kept, content
 	}

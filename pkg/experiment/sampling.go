@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 )
 
 // This file has the settings for sampling and evaluating a trained model.
@@ -62,7 +64,7 @@ func (c *Config) ForSampling(sets []string) (*Config, error) {
 		case section == "sampler" || section == "evaluate" || slices.Contains([]string{"buffer.init", "buffer.range", "buffer.point"}, key):
 			others = append(others, set)
 		default:
-			return nil, fmt.Errorf("--set %s: %s belongs to the training, want a key of sampler or evaluate, tempering.chains, or buffer.init, range or point", set, key)
+			return nil, fault.Flagf("--set "+set, "%s belongs to the training, want a key of sampler or evaluate, tempering.chains, or buffer.init, range or point", key)
 		}
 	}
 	text, err := Marshal(c)

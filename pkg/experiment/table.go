@@ -2,11 +2,11 @@ package experiment
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -161,26 +161,26 @@ func (c *Config) validateTable() []error {
 	m := c.Model
 	switch {
 	case c.Data.Missing == "keep" && m.Transform != "auto" && !c.written(): // there it may be the default of another model
-		return []error{errors.New("data.missing: keep needs the default model of tables, with model.transform: auto, whose mixture imputes the missing values: use that model, or data.missing: drop")}
+		return []error{fault.Keyf("data.missing", "keep needs the default model of tables, with model.transform: auto, whose mixture imputes the missing values: use that model, or data.missing: drop")}
 	case m.Base != "mixture" && (m.Components != nil || m.Transform != "") && m.Kind == "mlp":
 		return []error{fmt.Errorf("model.components, model.transform: for base: mixture, and the base is %s: leave them out", m.Base)}
 	case m.Categories != "" && m.Categories != "discrete" && m.Categories != "continuous":
-		return []error{fmt.Errorf("model.categories: %q, want discrete or continuous", m.Categories)}
+		return []error{fault.Keyf("model.categories", "%q, want discrete or continuous", m.Categories)}
 	case m.Categories == "discrete" && m.Transform != "auto":
-		return []error{errors.New("model.categories: discrete needs the default model of tables, with model.transform: auto: leave it out")}
+		return []error{fault.Keyf("model.categories", "discrete needs the default model of tables, with model.transform: auto: leave it out")}
 	case m.Base != "mixture":
 		return nil
 	case m.Components != nil && (*m.Components < 0 || *m.Components > mostComponents):
-		return []error{fmt.Errorf("model.components: %d, want 0 to %d", *m.Components, mostComponents)}
+		return []error{fault.Keyf("model.components", "%d, want 0 to %d", *m.Components, mostComponents)}
 	case m.Transform != "" && m.Transform != "auto" && m.Transform != "none":
-		return []error{fmt.Errorf("model.transform: %q, want auto or none", m.Transform)}
+		return []error{fault.Keyf("model.transform", "%q, want auto or none", m.Transform)}
 	case m.Transform == "auto" && (m.Components == nil || *m.Components == 0):
-		return []error{errors.New("model.transform: auto needs model.components of at least 1, or use transform: none")}
+		return []error{fault.Keyf("model.transform", "auto needs model.components of at least 1, or use transform: none")}
 	case m.Transform == "auto" && c.Loss.DataNoise != 0:
-		return []error{errors.New("model.transform: auto with loss.data_noise, which is in the units of the data: want transform: none, or no noise")}
+		return []error{fault.Keyf("model.transform", "auto with loss.data_noise, which is in the units of the data: want transform: none, or no noise")}
 	}
 	if why := c.mixtureFault(); why != "" {
-		return []error{errors.New("model.base: mixture cannot be combined with " + why + ", or base: gaussian")}
+		return []error{fault.Keyf("model.base", "mixture cannot be combined with %s, or base: gaussian", why)}
 	}
 	return nil
 }

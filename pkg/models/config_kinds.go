@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/imported"
 	"github.com/kelvin-ebm/kelvin/pkg/kinds"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
@@ -343,7 +344,7 @@ func (c Config) makeFromFile(in Input) (Network, error) {
 	case isNoisy:
 		return nil, inFile(errors.New("it is an energy of a state and a noise level: use tempering.path: noise, or export a function of x alone"))
 	case in.Noise != nil:
-		return nil, inFile(errors.New("tempering.path: noise needs an energy E(x, sigma) with sigma [batch] as its second input: export it with both, or use another path"))
+		return nil, inFile(fault.Keyf("tempering.path", "noise needs an energy E(x, sigma) with sigma [batch] as its second input: export it with both, or use another path"))
 	case isField && c.IsField():
 		return field, nil
 	case c.IsField():

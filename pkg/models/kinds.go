@@ -2,11 +2,11 @@ package models
 
 import (
 	"errors"
-	"fmt"
 	"math"
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/kinds"
 )
 
@@ -244,5 +244,5 @@ func (c Config) Untrained() error {
 	if c.traits().Discrete {
 		network = "pairwise"
 	}
-	return fmt.Errorf("kind: %s has no parameters to train, want a network such as %s; `coordinator sample --energy %s` draws from it", c.Kind, network, c.Kind)
+	return fault.Keyf("kind", "%s has no parameters to train, want a network such as %s; `coordinator sample --energy %s` draws from it", c.Kind, network, c.Kind)
 }

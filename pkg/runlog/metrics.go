@@ -68,7 +68,7 @@ func ParseRecord(line []byte) (Record, error) {
 // and lists in a quarter of the time that package json takes, but it overlooks some faults of the syntax.
 func parseLine(line []byte) (r Record, err error) {
 	if !json.Valid(line) {
-		return r, fault(line)
+		return r, lineError(line)
 	}
 	in := jsonlite.Iterate(string(line))
 	if in.Next(); in.Kind() != jsonlite.Object {
@@ -116,8 +116,8 @@ func number(v *jsonlite.Value) (float64, error) {
 	return strconv.ParseFloat(v.JSON(), 64)
 }
 
-// fault explains what is wrong with a line that is not one JSON value.
-func fault(line []byte) error {
+// lineError explains what is wrong with a line that is not one JSON value.
+func lineError(line []byte) error {
 	dec := json.NewDecoder(bytes.NewReader(line))
 	var first json.RawMessage
 	switch err := dec.Decode(&first); err {

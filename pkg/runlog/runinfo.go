@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/lmittmann/tint"
 	"golang.org/x/term"
 )
@@ -224,10 +225,10 @@ type LogOptions struct {
 func LogFlags(w io.Writer, format, level string) (o LogOptions, err error) {
 	var least slog.Level
 	if err := least.UnmarshalText([]byte(level)); err != nil {
-		return o, fmt.Errorf("--log-level: %q, want debug, info, warn or error", level)
+		return o, fault.Flagf("--log-level", "%q, want debug, info, warn or error", level)
 	}
 	if format != "auto" && format != "text" && format != "json" {
-		return o, fmt.Errorf("--log: %q, want text, json or auto", format)
+		return o, fault.Flagf("--log", "%q, want text, json or auto", format)
 	}
 	file, isFile := w.(*os.File)
 	terminal := isFile && term.IsTerminal(int(file.Fd()))

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
@@ -72,7 +73,7 @@ func New(file string, sets []string, o PlanOptions) (*Plan, error) {
 		}
 	}
 	if len(p.Keys) == 0 {
-		return nil, errors.New("--set: no setting with several values, give one such as --set optimizer.lr=0.001,0.01")
+		return nil, fault.Flagf("--set", "no setting with several values, give one such as --set optimizer.lr=0.001,0.01")
 	}
 	if p.base, err = experiment.Load(file, nil); err != nil { // faults of the file itself, not of a setting
 		return nil, err
@@ -106,9 +107,9 @@ func parseSettings(sets []string) (settings []Setting, err error) {
 		case err != nil:
 			return nil, err
 		case slices.ContainsFunc(settings, func(o Setting) bool { return o.Key == s.Key }):
-			return nil, fmt.Errorf("--set %s: given twice, want all values in one: --set %s=…,…", s.Key, s.Key)
+			return nil, fault.Flagf("--set "+s.Key, "given twice, want all values in one: --set %s=…,…", s.Key)
 		case s.Key == "name" && s.several():
-			return nil, errors.New("--set name: a sweep names its runs itself: give one name or none")
+			return nil, fault.Flagf("--set name", "a sweep names its runs itself: give one name or none")
 		}
 		settings = append(settings, s)
 	}
@@ -127,7 +128,7 @@ func (p *Plan) check(combinations [][]string, skip bool) error {
 		steps := 0
 		if err == nil {
 			if steps, err = models.steps(cfg); err != nil {
-				err = fmt.Errorf("--set %s: %w", strings.Join(left, " --set "), err)
+				err = fault.Flagf("--set "+strings.Join(left, " --set "), "%w", err)
 			}
 		}
 		if err != nil {
@@ -208,7 +209,7 @@ func load(file string, set []string, unread map[string]error) (*experiment.Confi
 				left = append(left, s)
 				continue
 			}
-			unread[keyOf(s)] = fmt.Errorf("--set %s: %s", s, faults.Faults[i].Text)
+			unread[keyOf(s)] = fault.Flagf("--set "+s, "%s", faults.Faults[i].Text)
 		}
 		if len(left) == len(set) {
 			return nil, nil, err

@@ -25,6 +25,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -52,27 +53,27 @@ func ParseSetting(text string) (Setting, error) {
 	key, value, ok := strings.Cut(text, "=")
 	key = strings.TrimSpace(key)
 	if !ok || key == "" {
-		return Setting{}, fmt.Errorf("--set %s: want key=value,value, such as --set optimizer.lr=0.001,0.01", text)
+		return Setting{}, fault.Flagf("--set "+text, "want key=value,value, such as --set optimizer.lr=0.001,0.01")
 	}
 	s := Setting{Key: key}
 	if m := rangeForm.FindStringSubmatch(strings.TrimSpace(value)); m != nil {
 		r, err := newRange(key, m[1], m[2], m[3] != "")
 		if err != nil {
-			return s, fmt.Errorf("--set %s: %w", text, err)
+			return s, fault.Flagf("--set "+text, "%w", err)
 		}
 		s.Range = r
 		return s, nil
 	}
 	values, err := split(value)
 	if err != nil {
-		return s, fmt.Errorf("--set %s: %w", text, err)
+		return s, fault.Flagf("--set "+text, "%w", err)
 	}
 	for i, v := range values {
 		if v == "" && len(values) > 1 {
-			return s, fmt.Errorf("--set %s: nothing before or after a comma, give a value, or \"\" for an empty text", text)
+			return s, fault.Flagf("--set "+text, "nothing before or after a comma, give a value, or \"\" for an empty text")
 		}
 		if slices.Contains(values[:i], v) {
-			return s, fmt.Errorf("--set %s: %s twice, want values that differ; a list goes in brackets: [%s]", text, v, value)
+			return s, fault.Flagf("--set "+text, "%s twice, want values that differ; a list goes in brackets: [%s]", v, value)
 		}
 	}
 	s.Values = values
@@ -183,10 +184,10 @@ func grid(settings []Setting) (sets [][]string, err error) {
 	sets = [][]string{nil}
 	for _, s := range settings {
 		if s.Range != nil {
-			return nil, fmt.Errorf("--set %s: a range, use --samples N to draw from it, or values with commas between", s.Key)
+			return nil, fault.Flagf("--set "+s.Key, "a range, use --samples N to draw from it, or values with commas between")
 		}
 		if len(sets)*len(s.Values) > most {
-			return nil, fmt.Errorf("--set %s: more than %d runs, want fewer values, or --samples N", s.Key, most)
+			return nil, fault.Flagf("--set "+s.Key, "more than %d runs, want fewer values, or --samples N", most)
 		}
 		var next [][]string
 		for _, set := range sets {
@@ -202,13 +203,13 @@ func grid(settings []Setting) (sets [][]string, err error) {
 // samples returns n different random combinations. A larger n gives the same first ones.
 func samples(settings []Setting, n int, seed uint64) ([][]string, error) {
 	if n > most {
-		return nil, fmt.Errorf("--samples: %d, want at most %d", n, most)
+		return nil, fault.Flagf("--samples", "%d, want at most %d", n, most)
 	}
 	var sets [][]string
 	seen := map[string]bool{}
 	for try := 0; len(sets) < n; try++ {
 		if try > 100*n+1000 {
-			return nil, fmt.Errorf("--samples: %d, but the values have only %d combinations: use fewer samples, or none for all combinations", n, len(sets))
+			return nil, fault.Flagf("--samples", "%d, but the values have only %d combinations: use fewer samples, or none for all combinations", n, len(sets))
 		}
 		var set []string
 		for i, s := range settings {

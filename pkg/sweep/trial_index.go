@@ -12,6 +12,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/support/disk"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -41,7 +42,7 @@ func (p *Plan) Open(dir string) error {
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		if entries, err := os.ReadDir(dir); err == nil && slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() != lockFile }) {
-			return fmt.Errorf("--out %s: not empty, and no sweep: use a new folder", dir)
+			return fault.Flagf("--out "+dir, "not empty, and no sweep: use a new folder")
 		}
 	case err != nil:
 		return err

@@ -106,9 +106,9 @@ class Run:
         "nll_data_units" is the test NLL in the units of the data, like log_prob; "nll" is that of the rows as `standardise` has scaled them.
         There is a KelvinWarning if they are about earlier weights, as after a training that was continued and interrupted.
         """
-        found = self._stored_evaluation()
-        if why := self._outdated():
-            _program.warn(f"{self.folder}: {why}")
+        found, outdated = self._checked_evaluation()
+        if outdated:
+            _program.warn(f"{self.folder}: {outdated}")
         return found
 
     def _stored_evaluation(self) -> dict[str, Any]:
@@ -120,13 +120,17 @@ class Run:
                 found |= {key: restored[key] for key in ("nll_data_units", "nll_offset") if key in restored}
         return self._overruled(found)
 
-    def _outdated(self) -> str:
-        """Why the stored evaluation is not about the run's weights, as the program decides; "" if it is."""
+    def _checked_evaluation(self) -> tuple[dict[str, Any], str]:
+        """The stored evaluation, and why it is not about the run's weights, as the program decides; "" if it is."""
+        found = self._stored_evaluation()
         try:
-            _program.run("evaluate", "--run", self.folder, "--stored", "-o", "json")
+            said = _program.run("evaluate", "--run", self.folder, "--stored", "-o", "json")
         except _program.KelvinError as refusal:
-            return str(refusal) if refusal.reason == "outdated" else f"the evaluation may be about other weights: {refusal}"
-        return ""
+            return found, str(refusal) if refusal.reason == "outdated" else f"the evaluation may be about other weights: {refusal}"
+        return self._overruled({**found, **json.loads(said or "{}")}), ""  # the program adds what earlier versions did not store
+
+    def _outdated(self) -> bool:
+        return os.path.exists(self._path("evaluation.json")) and bool(self._checked_evaluation()[1])
 
     def evaluate(self, *, save: bool = False, **keys: Any) -> dict[str, Any]:
         """Measures the model on its held-out rows again, as `coordinator evaluate` does, and returns metrics like those of `evaluation`.
@@ -328,8 +332,8 @@ class Run:
 
     def __repr__(self) -> str:
         figures = ""
-        found = self._stored_evaluation() if os.path.exists(self._path("evaluation.json")) else {}
-        if found and self._outdated():
+        found, outdated = self._checked_evaluation() if os.path.exists(self._path("evaluation.json")) else ({}, "")
+        if outdated:
             return f"Run({self.folder!r}, not evaluated)"
         if (nll := found.get("nll")) is not None:
             figures = f", {nll + found.get('nll_offset', 0):.3f} nats per row" + (" (in doubt)" if found.get("nll_doubt") else "")

@@ -2,7 +2,6 @@ package ask
 
 import (
 	"context"
-	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -11,6 +10,7 @@ import (
 	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -33,11 +33,11 @@ const (
 func (o FillOptions) Validate() error {
 	switch {
 	case o.Draws < 0 || o.Draws > mostDraws:
-		return fmt.Errorf("draws: %d, want 1 to %d", o.Draws, mostDraws)
+		return fault.Keyf("draws", "%d, want 1 to %d", o.Draws, mostDraws)
 	case !(o.Interval >= 0 && o.Interval < 1):
-		return fmt.Errorf("interval: %g, want a probability between 0 and 1, such as 0.9", o.Interval)
+		return fault.Keyf("interval", "%g, want a probability between 0 and 1, such as 0.9", o.Interval)
 	case o.Scans != 0 && o.Scans < fewestScans:
-		return fmt.Errorf("scans: %d, want at least %d", o.Scans, fewestScans)
+		return fault.Keyf("scans", "%d, want at least %d", o.Scans, fewestScans)
 	}
 	return nil
 }

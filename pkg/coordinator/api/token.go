@@ -6,6 +6,7 @@ import (
 	"os"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
@@ -63,7 +64,7 @@ func ExperimentToken(path string) (string, error) {
 	if path == "" {
 		text := os.Getenv(TokenVariable)
 		if text == "" {
-			return "", fmt.Errorf("--token-file: missing, and %s is not set, want the token of the experiment", TokenVariable)
+			return "", fault.Flagf("--token-file", "missing, and %s is not set, want the token of the experiment", TokenVariable)
 		}
 		token, err := ParseToken([]byte(text))
 		if err != nil {
@@ -73,11 +74,11 @@ func ExperimentToken(path string) (string, error) {
 	}
 	text, err := os.ReadFile(path)
 	if err != nil {
-		return "", fmt.Errorf("--token-file: %w", err)
+		return "", fault.Flagf("--token-file", "%w", err)
 	}
 	token, err := ParseToken(text)
 	if err != nil {
-		return "", fmt.Errorf("--token-file: %s: %w", path, err)
+		return "", fault.Flagf("--token-file", "%s: %w", path, err)
 	}
 	return token, nil
 }
