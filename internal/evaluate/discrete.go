@@ -42,11 +42,11 @@ func (e discreteRecipe) cost() chainCost {
 	return c
 }
 
-func (e discreteRecipe) directLikelihood(_ context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner, maxStates float64) error {
+func (e discreteRecipe) directLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner, maxStates float64) error {
 	if engine.Enumerable(e.Spec()) > maxStates {
 		return nil
 	}
-	logZ, err := engine.LogZByEnumeration(b, e.Spec(), w.Theta)
+	logZ, err := engine.LogZByEnumerationContext(ctx, b, e.Spec(), w.Theta)
 	if err != nil {
 		return err
 	}
