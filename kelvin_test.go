@@ -132,18 +132,17 @@ func TestATrainingWithoutAFolderLeavesNothing(t *testing.T) {
 	}
 }
 
-// Bounds and float64 reach the sampler: an exponential distribution of the scale 0.01 that begins at 10⁷.
-// Rows get the recipe that they would get on the command line, and keep it when the run is resumed.
+// Rows are a table even if all are bits, unless the keys need discrete states. They keep their recipe when the run is resumed.
 func TestRowsChooseTheirRecipe(t *testing.T) {
 	testlength.Slow(t)
-	for key, high := range map[string]float64{"table: true": 2, "states: binary": 1} {
+	for key, sets := range map[string][]string{"table: true": nil, "states: binary": {"model.kind=pairwise"}} {
 		rows := make([][]float64, 100)
 		for i := range rows {
-			rows[i] = []float64{high * float64(i%2), high * float64(i/2%2), high * float64(i%2)}
+			rows[i] = []float64{float64(i % 2), float64(i / 2 % 2), float64(i % 2)}
 		}
 		dir := filepath.Join(t.TempDir(), "run")
-		trained(t, rows, kelvin.Options{Steps: 2, Dir: dir}).Close()
-		m := trained(t, rows, kelvin.Options{Steps: 4, Dir: dir, Resume: true})
+		trained(t, rows, kelvin.Options{Steps: 2, Dir: dir, Set: sets}).Close()
+		m := trained(t, rows, kelvin.Options{Steps: 4, Dir: dir, Set: sets, Resume: true})
 		if text, err := os.ReadFile(filepath.Join(dir, "experiment.yaml")); err != nil || !strings.Contains(string(text), key) {
 			t.Errorf("the experiment lacks %q (%v):\n%s", key, err, text)
 		}
@@ -153,6 +152,7 @@ func TestRowsChooseTheirRecipe(t *testing.T) {
 	}
 }
 
+// Bounds and float64 reach the sampler: an exponential distribution of the scale 0.01 that begins at 10⁷.
 func TestPosterior(t *testing.T) {
 	testlength.Slow(t)
 	energy := kelvin.EnergyFunc(1, func(x *graph.Node) *graph.Node {

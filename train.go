@@ -23,7 +23,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
 
-// Options are the settings of [Train]. The zero value trains the default model of tables, or that of discrete states if all numbers are bits.
+// Options are the settings of [Train]. The zero value trains the default model of tables.
 type Options struct {
 	Steps int    // optimizer steps; 0 for 3000. The training ends earlier if held-out rows no longer gain.
 	Seed  uint64 // of everything that is random; equal rows, options and seeds give equal models

@@ -32,8 +32,8 @@ type Category struct {
 }
 
 // FindCategories returns the columns of a table whose first rows look like categories: words that repeat, ranks such as 3+, codes with
-// leading zeros, and beside these true and false. The result is nil for a table of numbers and a single column of words, which is its
-// classes unless a key asks for it. It is also nil if the file cannot be read; [Open] says why.
+// leading zeros, and beside these true and false. The result is nil for a table of numbers without ranks, codes or dates, whose words are left out or
+// are its classes unless a key asks for them. It is also nil if the file cannot be read; [Open] says why.
 func FindCategories(cfg Config, baseDir string) []string {
 	return survey(cfg, baseDir).Categories
 }

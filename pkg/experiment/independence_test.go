@@ -47,7 +47,7 @@ func recipeData(t *testing.T) {
 		writeText(t, name, file.String())
 	}
 	writeText(t, "numbers.csv", "a,b\n"+strings.Repeat("1.5,2.5\n0.5,4.5\n", 20))
-	writeText(t, "words.csv", "a,colour,size\n"+strings.Repeat("1.5,red,small\n0.5,blue,large\n", 20))
+	writeText(t, "words.csv", "colour,size\n"+strings.Repeat("red,small\nblue,large\n", 20))
 	writeText(t, "family.fasta", ">a\nACDEFGHIKL\n>b\nMNPQRSTVWY\n>c\nACDEFSTVWY\n>d\nMNPQRGHIKL\n>e\nYCDEFGHIKL\n")
 }
 
@@ -210,7 +210,6 @@ func TestStoredRunsKeepTheirRecipe(t *testing.T) {
 			"loss={kind: parallel_tempering_cd, l2: 0};optimizer={kind: adam, ema: 0, min_drift_ess: 0.9};train.batch=128;tempering.chains=128;sampler.steps=10"},
 		"an alignment without a model": {recipes["alignment"] + steps, "model.kind=mlp"},
 		"images with a sampler":        {recipes["images"] + steps + "\nsampler: {steps: 5}", "tempering.path=linear"},
-		"a table with words":           {recipes["words"] + steps, "data.categories=[]"},
 		"a table with a mass":          {recipes["table"] + steps + "\nsampler: {kind: hmc, mass: 1}", "model.base=gaussian"},
 		"a table with a buffer":        {recipes["table"] + steps + "\nbuffer: {size: 300}", "train.batch=128"},
 	} {

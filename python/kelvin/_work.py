@@ -48,8 +48,7 @@ def train(
     steps: training steps, by default 3000, and 800 for an alignment. On the path noise, the default for images, they follow from the data.
     out: the run's folder; by default a new one in runs/. A folder that contains a run is refused unless resume is true.
     labels: a class for each row, for models with labels.
-    read: keys of the section `data`, such as {"leave_out": ["id"]}. Columns of words are modelled, but a single one among numbers is the
-        classes of the rows unless {"categories": ["*"]} asks for it.
+    read: keys of the section `data`, such as {"categories": ["*"]} to model the columns of words of a table too.
     sections: the other sections of an experiment, with the keys of the reference: tempering={"rungs": 8}, optimizer={"lr": 1e-3}, seed=7.
 
     An interrupt, such as a notebook's stop button, saves the state; the same call with resume=True continues from there.

@@ -154,10 +154,10 @@ def test_columns_are_matched_by_name_and_no_row_vanishes(tmp_path):
     np.testing.assert_allclose(pd.read_csv("energies.csv").energy, want)
 
 
-def test_words_are_modelled_unless_no_categories_are_wanted():
+def test_frames_keep_the_shapes_of_earlier_versions():
     frame = customers()[["x", "region", "size"]]
     frame = frame.assign(text=[f"{i % 9}.5" for i in range(400)], weight=[f"{i % 50} kg" for i in range(400)])
-    for read, width in [({"categories": []}, 3), ({}, 9)]:
+    for read, width in [({}, 3), ({"categories": ["*"]}, 9)]:
         train(frame, read=read, out=str(width))
         run = train(frame, 2, read=read, out=str(width), resume=True)
         samples = run.sample(5, seed=1)

@@ -23,7 +23,6 @@ def recipe(experiment):
     [
         (RANDOM.normal(size=(60, 3)), "  table: true"),
         (RANDOM.integers(9, size=(60, 3)), "  table: true"),
-        (RANDOM.integers(2, size=(60, 3)).astype(float), "  states: binary"),
     ],
 )
 def test_an_array_and_its_file_get_the_same_recipe(real_program, rows, key):
@@ -34,3 +33,9 @@ def test_an_array_and_its_file_get_the_same_recipe(real_program, rows, key):
         run = kelvin.train(data, steps=2, evaluate=BRIEF, progress=False)
         run = kelvin.train(data, steps=3, evaluate=BRIEF, progress=False, out=run.folder, resume=True)
         assert recipe(pathlib.Path(run.folder, "experiment.yaml").read_text()) == want
+
+
+@pytest.mark.filterwarnings("ignore::kelvin.KelvinWarning")
+def test_spins_come_back_as_they_were_given(real_program):
+    run = kelvin.train(RANDOM.choice([-1.0, 1.0], size=(60, 3)), steps=2, evaluate=BRIEF, progress=False)
+    assert set(np.unique(run.sample(20, seed=1))) == {-1, 1}

@@ -14,8 +14,8 @@ import (
 
 // Survey is what the first rows of a table say about its columns.
 type Survey struct {
-	// Categories has the columns that look like categories. It is nil for a table of numbers and a single column of words, which is the
-	// classes unless a key asks for it: programs rely on these, and on rows of numbers alone.
+	// Categories has the columns that look like categories. It is nil for a table of numbers or booleans beside words: programs rely on
+	// its words being left out, or being the classes, unless a key asks for them.
 	Categories []string
 
 	columns []string
@@ -120,8 +120,7 @@ func (b *rows) survey(sample []record, leftOut map[int]bool) error {
 		label = b.label.field
 	}
 	names, needed := b.findCategories(b.head, sample, label, leftOut)
-	asClasses := b.label != nil && b.label.chosen
-	if needed || !asClasses || slices.ContainsFunc(b.columns, func(c *column) bool { return c.time != nil }) {
+	if needed || len(b.columns) == 0 || slices.ContainsFunc(b.columns, func(c *column) bool { return c.time != nil }) {
 		b.Survey.Categories = names
 	}
 	return errSurveyed

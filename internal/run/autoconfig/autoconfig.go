@@ -4,7 +4,7 @@
 //	data                                  recipe            selected by
 //	a table                               table             its format
 //	an array [n, d]                       table             data.table: true
-//	an array of 0 and 1, or of −1 and 1   discrete states   data.states: binary
+//	an array of 0 and 1, or of −1 and 1   discrete states   data.states: binary; not in Go and Python
 //	aligned sequences                     Potts model       their format
 //	images of at least 8 × 8 pixels       noise levels      their shape
 //	other arrays                          plain energy      none of these
@@ -43,6 +43,9 @@ type source struct {
 	name string // of its file, see [experiment.Parse]
 	text []byte
 	sets []string
+	// keepsNumbers leaves an array of bits real numbers, unless the user's keys need discrete states. Programs rely on getting −1 and 1
+	// back, and on the questions that only a table answers.
+	keepsNumbers bool
 }
 
 // parse reads the experiment with further settings. The user's overrides come last, so they win.
@@ -72,7 +75,7 @@ func (s source) parseUnchosen() (*experiment.Config, setting, error) {
 // Complete is [experiment.ParseLocal] with the data keys that suit the rows, as far as the experiment leaves them open. If a run is resumed,
 // nothing is chosen, since it keeps its own keys. Errors are an [*experiment.Error], or those of reading the data.
 func Complete(name string, text []byte, sets []string, resumed bool) (*experiment.Config, error) {
-	s := source{name, text, sets}
+	s := source{name: name, text: text, sets: sets, keepsNumbers: true}
 	cfg, assumed, err := s.parseUnchosen()
 	if err != nil || resumed || cfg.Data.IsTable() && assumed != asTable {
 		return cfg, err

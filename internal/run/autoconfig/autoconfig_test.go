@@ -73,6 +73,7 @@ func writeData(t *testing.T) {
 	writeLines(t, "numbers.csv", "a,b\n", func(i int) string { return fmt.Sprintf("%.3f,%.3f", number(i), number(i+1)) })
 	writeLines(t, "orders.tsv", "day\tcolour\tprice\n", func(i int) string { return fmt.Sprintf("2024-03-%02d\t%s\t%.2f", 1+i%28, colour(i), number(i)) })
 	writeLines(t, "one word.csv", "colour,sold,price\n", func(i int) string { return fmt.Sprintf("%s,%t,%.2f", colour(i), i%2 == 0, number(i)) })
+	writeLines(t, "two words.csv", "hat,coat,price\n", func(i int) string { return fmt.Sprintf("%s,%s,%.2f", colour(i), colour(i/3), number(i)) })
 	writeLines(t, "words.csv", "hat,coat\n", func(i int) string { return colour(i) + "," + colour(i/3) })
 	writeLines(t, "odd.csv", "\"a: #\",'b',c\x1b\n", func(i int) string { return fmt.Sprintf("%s,%s,%.2f", colour(i), colour(i/3), number(i)) })
 	writeLines(t, "bits.csv", "a,b\n", func(i int) string { return fmt.Sprintf("%d,%d", i%2, i/2%2) })
@@ -104,8 +105,9 @@ func TestDataChooseTheirRecipe(t *testing.T) {
 		{path: "numbers.csv", recipe: table},
 		{path: "orders.tsv", recipe: table, categories: []string{"colour"}},
 		{path: "one word.csv", recipe: table, chosen: "data.categories", categories: []string{"colour", "sold"}},
+		{path: "two words.csv", recipe: table, chosen: "data.categories", categories: []string{"hat", "coat"}},
 		{path: "words.csv", recipe: table, categories: []string{"hat", "coat"}},
-		{path: "odd.csv", recipe: table, categories: []string{"a: #", "'b'"}},
+		{path: "odd.csv", recipe: table, chosen: "data.categories", categories: []string{"a: #", "'b'"}},
 		{path: "bits.csv", recipe: table},
 		{path: "family.fasta", recipe: potts},
 		{path: "alike.fasta", recipe: potts, chosen: "data.split"},
@@ -180,7 +182,8 @@ func TestDataChooseTheirRecipe(t *testing.T) {
 func TestCompleteKeepsTheKeysOfTheText(t *testing.T) {
 	writeData(t)
 	for text, want := range map[string]recipe{
-		"data: {path: bits.npz}":                               discrete,
+		"data: {path: bits.npz}":                               table,
+		"data: {path: bits.npz}\nmodel: {kind: pairwise}":      discrete,
 		"data: {path: bits.npz}\nsampler: {box: [0, 1]}":       plain,
 		"data: {path: bits.npz}\nsampler: {independent: 3}":    table,
 		"data: {path: bits.npz, dataset: npz, table: true}":    table,

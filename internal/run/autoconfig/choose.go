@@ -55,7 +55,7 @@ func (s source) choose(unchosen *experiment.Config, assumed setting) (*Choice, e
 
 	// Of the recipes that suit the rows, the first one that goes with the user's keys is taken.
 	if data.StateKind() == "real" && !isTableFormat(data) && isOpen(asTable.key) {
-		if isOpen(asBits.key) && areBits(c.rows) && c.try(s, asBits) || len(c.rows.Shape) == 1 && c.try(s, asTable) {
+		if !s.keepsNumbers && isOpen(asBits.key) && areBits(c.rows) && c.try(s, asBits) || len(c.rows.Shape) == 1 && c.try(s, asTable) {
 			return c, nil
 		}
 	}
@@ -132,8 +132,8 @@ func (c *Choice) isBadlyScaled() bool {
 	return scaled != nil && *scaled
 }
 
-// modelWords makes categories of the words that the defaults of an experiment leave out. That is a single column of them among numbers,
-// which is the classes of the rows there: programs rely on these, and on rows of numbers alone.
+// modelWords makes categories of the words that the defaults of an experiment leave out. There, words beside plain numbers are left out, or
+// are the classes of the rows, since programs rely on the shapes of rows of numbers alone.
 func (c *Choice) modelWords(s source) error {
 	cfg := c.Config
 	if !isTableFormat(cfg.Data) || cfg.Model.Transform != "auto" || cfg.DetectedCategories() || isSet(cfg, "data.categories") {
