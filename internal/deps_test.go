@@ -74,7 +74,7 @@ var subjects = map[string][]string{
 	"internal/compute":  {"pkg"},
 	"internal/fit":      {"pkg", "internal/compute", "internal/data"},
 	"internal/sampling": {"pkg", "internal/compute", "internal/data", "internal/fit"},
-	"internal/run":      {"pkg", "internal/evaluate", "internal/data"},
+	"internal/run":      {"pkg", "internal/evaluate", "internal/data", "internal/model"},
 	"internal/cluster":  {"pkg", "internal/sampling", "internal/run"},
 }
 

@@ -99,7 +99,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	default:
 		m.batches = datasets.NewWeightedBatcher(data.Weights, cfg.Train.Batch, cfg.Seed)
 	}
-	m.kind, m.Own = chooseKind(cfg, data, network, given), network != nil
+	m.kind, m.Own = chooseKind(cfg, data.Space.Discrete(), network, given), network != nil
 	if err := m.buildNetwork(network, given); err != nil {
 		return nil, err
 	}

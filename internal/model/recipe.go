@@ -25,12 +25,17 @@ const (
 	Flow     Kind = "flow"     // a vector field, which has no energy
 )
 
-// chooseKind is the one place where the recipe is chosen. own is the caller's network and stored has the constants of a trained model;
-// either may be nil.
-func chooseKind(cfg *experiment.Config, data *datasets.Dataset, own models.Network, stored *Constants) Kind {
+// KindOf returns the recipe that an experiment gets with the data and the network that it names.
+func KindOf(cfg *experiment.Config) Kind {
+	return chooseKind(cfg, cfg.Data.StateKind() != "real", nil, nil)
+}
+
+// chooseKind is the one place where the recipe is chosen. discrete says whether the data are bits or categories. own is the caller's
+// network and stored has the constants of a trained model; either may be nil.
+func chooseKind(cfg *experiment.Config, discrete bool, own models.Network, stored *Constants) Kind {
 	_, ownField := own.(models.Field)
 	switch {
-	case data.Space.Discrete():
+	case discrete:
 		return Discrete
 	case cfg.Tempering.Path == tempering.PathNoise:
 		return Noise
@@ -47,7 +52,7 @@ func chooseKind(cfg *experiment.Config, data *datasets.Dataset, own models.Netwo
 // Kind returns the recipe of the model. One that was not made by [Build] has no fitted constants, so only its data decide.
 func (m *Model) Kind() Kind {
 	if m.kind == "" {
-		return chooseKind(&experiment.Config{}, m.Data, m.Network, nil)
+		return chooseKind(&experiment.Config{}, m.Data.Space.Discrete(), m.Network, nil)
 	}
 	return m.kind
 }

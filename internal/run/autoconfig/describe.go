@@ -7,9 +7,9 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // This file says in words what was chosen.
@@ -26,21 +26,12 @@ var (
 	plain    = recipe{"plain energy", "a network whose output is the energy"}
 )
 
-// recipeOf returns the recipe that the keys of an experiment select.
+// recipeOf returns the description of an experiment's recipe.
 func recipeOf(cfg *experiment.Config) recipe {
-	switch {
-	case cfg.Model.IsField():
-		return flow
-	case cfg.Tempering.Path == tempering.PathNoise:
-		return noise
-	case cfg.Data.Aligned() && cfg.Model.Kind == "pairwise":
+	if cfg.Data.Aligned() && cfg.Model.Kind == "pairwise" {
 		return potts
-	case cfg.Data.StateKind() != "real":
-		return discrete
-	case cfg.Model.Base == "mixture":
-		return table
 	}
-	return plain
+	return map[model.Kind]recipe{model.Plain: plain, model.Table: table, model.Noise: noise, model.Discrete: discrete, model.Flow: flow}[model.KindOf(cfg)]
 }
 
 // summary returns [Choice.Summary].
