@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"fmt"
 	"math"
 	"path/filepath"
 	"slices"
@@ -78,4 +79,62 @@ func TestTheLibrarySamplesLikeTheCommand(t *testing.T) {
 		t.Fatal(err)
 	}
 	sameAsCommand(t, s, "--run", dir, "--samples", "50", "--given", "1=510")
+}
+
+// opened trains a kind of run, and opens it with the root package.
+func opened(t *testing.T, kind runKind) (*featureRun, *kelvin.Model) {
+	r := &featureRun{runKind: kind, inputs: t.TempDir(), dir: filepath.Join(t.TempDir(), "run")}
+	r.train(t)
+	m, err := kelvin.Open(t.Context(), r.dir, kelvin.Options{})
+	must(t, err)
+	t.Cleanup(func() { m.Close() })
+	return r, m
+}
+
+// The first three cells of a row are always equal, so these are the contacts, and a mutation of one of them is the most harmful.
+func TestTheLibraryComparesAFamilyWithMeasurements(t *testing.T) {
+	testlength.Slow(t)
+	_, m := opened(t, runKinds[slices.IndexFunc(runKinds, func(k runKind) bool { return k.format == "fasta" })])
+	contacts, err := m.Contacts(t.Context(), kelvin.ContactOptions{Separation: 1, Distances: [][3]float64{{1, 2, 4}, {1, 3, 5}, {2, 3, 4}, {1, 4, 12}}})
+	must(t, err)
+	if p := contacts.Precision; p["L/2"] != 1 || p["all"] != 0.5 || contacts.Pairs[0].J > 3 || !strings.HasSuffix(contacts.Pairs[0].ResidueJ, fmt.Sprint(contacts.Pairs[0].J)) {
+		t.Errorf("%+v, want the pairs of the first three columns first", contacts)
+	}
+	mutants, err := m.Mutants(t.Context(), []string{"A1C", "A2C,A3C,A1C,A4C", "A3G", "A9C"}, kelvin.MutantOptions{Measured: []float64{0, 1, math.NaN(), 2}})
+	must(t, err)
+	if outside := mutants.Mutants[3]; math.Abs(mutants.Spearman-1) > 1e-12 || !math.IsNaN(outside.Score) || outside.Note == "" {
+		t.Errorf("%+v, want the other cluster to score higher than a single mutant, and no score for residue 9", mutants)
+	}
+	if _, err := m.Contacts(t.Context(), kelvin.ContactOptions{Cutoff: 6}); err == nil || !strings.Contains(err.Error(), "use Distances with them") {
+		t.Errorf("%v, want an error that names the option of this package", err)
+	}
+}
+
+func TestTheLibraryDrawsALabelLikeTheCommand(t *testing.T) {
+	testlength.Slow(t)
+	t.Setenv("KELVIN_BACKEND", "go")
+	var rows [][]float64
+	var labels []int
+	for i := range 200 {
+		rows, labels = append(rows, []float64{float64(100*(i%2) + i*i%41), float64(i%7) / 4}), append(labels, i%2)
+	}
+	dir := filepath.Join(t.TempDir(), "run")
+	m, err := kelvin.Train(t.Context(), rows, kelvin.Options{Steps: 5, Dir: dir, Labels: labels, Set: []string{"model.hidden=[8]", "train.batch=16", "tempering.chains=8", "evaluate.figures=false"}})
+	must(t, err)
+	defer m.Close()
+	s, err := m.Sample(t.Context(), 50, kelvin.WithLabel("1"))
+	must(t, err)
+	sameAsCommand(t, s, "--run", dir, "--samples", "50", "--label", "1")
+}
+
+// log Z of a model within sampler.box is the integral over the box.
+func TestTheDensityEndsAtTheBox(t *testing.T) {
+	testlength.Slow(t)
+	walled := plainKind
+	walled.experiment = strings.Replace(walled.experiment, "sampler: {", "sampler: {box: [-2.5, 2.5], ", 1)
+	r, _ := opened(t, walled)
+	// The cells at the walls are cut, where the density is low.
+	if mass, err := massOf(t, r.dir); err != nil || math.Abs(mass-1) > 0.02 {
+		t.Errorf("the density integrates to %.4f (%v), want 1", mass, err)
+	}
 }

@@ -36,6 +36,8 @@ type recipe struct {
 	refuses map[string]query.Code
 }
 
+func (r recipe) noiseLevels() bool { return strings.Contains(r.experiment, "path: noise") }
+
 var plainKind = runKind{name: "plain energy", format: "csv", cells: 2, noise: 0.15, data: ", standardise: true", steps: 20,
 	experiment: "model: {hidden: [8], base: gaussian}\ntempering: {rungs: 3, chains: 16}\nsampler: {steps: 2}"}
 
@@ -108,6 +110,10 @@ var questions = []question{
 	{name: "sample", command: "sample --samples 16 --seed 7", result: "x", python: "run.sample(16, seed=7)",
 		library: func(ctx context.Context, m *kelvin.Model, _ *questioned) ([]float64, error) {
 			return sampled(m.Sample(ctx, 16, kelvin.WithSeed(7)))
+		}},
+	{name: "quick", command: "sample --samples 16 --seed 7 --quick", result: "x", python: "run.sample(16, seed=7, quick=True)",
+		library: func(ctx context.Context, m *kelvin.Model, _ *questioned) ([]float64, error) {
+			return sampled(m.Sample(ctx, 16, kelvin.WithSeed(7), kelvin.WithQuick()))
 		}},
 	{name: "given", command: "sample --samples 16 --seed 7 --given 1=FIRST", result: "x", python: "run.sample(16, seed=7, given={0: 'FIRST'})",
 		library: func(ctx context.Context, m *kelvin.Model, q *questioned) ([]float64, error) {
@@ -330,10 +336,15 @@ func TestEveryQuestion(t *testing.T) {
 			r := &featureRun{runKind: kind.runKind, inputs: t.TempDir(), dir: filepath.Join(t.TempDir(), "run")}
 			r.train(t)
 			q := newQuestioned(t, r)
-			if kind.refuses["odd cells"] == query.NoOddCells {
+			if kind.noiseLevels() {
 				q.unscored = 1
 			}
-			finished := func(name string) query.Code { return kind.refuses[name] }
+			finished := func(name string) query.Code {
+				if name == "quick" && !kind.noiseLevels() {
+					return query.InvalidOption
+				}
+				return kind.refuses[name]
+			}
 			t.Run("finished", func(t *testing.T) { q.askAll(t, questions, finished) })
 
 			r.interruptAfter(t, r.steps, nil, fmt.Sprintf("train.steps=%d", 100*r.steps))
