@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import builtins
-import contextlib
 import html
 import json
 import operator
@@ -113,12 +112,7 @@ class Run:
 
     def _stored_evaluation(self) -> dict[str, Any]:
         """The evaluation in the folder, whichever weights it is about."""
-        found = json.loads(self._text("evaluation.json"))
-        if found.get("nll") is not None and "nll_data_units" not in found:  # of an earlier version: the program finds the scaling
-            with contextlib.suppress(_program.KelvinError):
-                restored = json.loads(_program.run("evaluate", "--run", self.folder, "--stored", "-o", "json"))
-                found |= {key: restored[key] for key in ("nll_data_units", "nll_offset") if key in restored}
-        return self._overruled(found)
+        return self._overruled(json.loads(self._text("evaluation.json")))
 
     def _checked_evaluation(self) -> tuple[dict[str, Any], str]:
         """The stored evaluation, and why it is not about the run's weights, as the program decides; "" if it is."""
