@@ -51,7 +51,7 @@ var layers = [][]string{
 	{"pkg/plots", "pkg/experiment", "pkg/plan"},
 	{"pkg/runlog"},
 	{"pkg/engine"},
-	{"pkg/learn", "pkg/explore"},
+	{"pkg/learn", "pkg/explore", "internal/compute/terms", "internal/compute/reflow"},
 	{"pkg/transport", "pkg/programs", "pkg/cuts"},
 	{"pkg/losses", "pkg/samplers", "pkg/checkpoint", "pkg/mixtures", "internal/fit/tablefit"},
 	{"pkg/interpolants", "pkg/integrators", "pkg/couplings", "internal/fit/conditional", "internal/fit/decoder"},
@@ -85,7 +85,7 @@ func within(name string, folders ...string) bool {
 
 // only says which packages alone may import a third-party module (or one of its packages).
 var only = map[string][]string{
-	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/compute/spectral", "internal/fit/decoder", "internal/compute/tape", "internal/compute/probes", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor", "internal/sampling/caller"},
+	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/compute/spectral", "internal/fit/decoder", "internal/compute/tape", "internal/compute/probes", "internal/compute/terms", "internal/compute/reflow", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor", "internal/sampling/caller"},
 	"github.com/gomlx/gomlx/backends":       {"pkg/backend", "internal/compute/blocks", "internal/compute/tape"},
 	"github.com/gomlx/go-xla":               {"pkg/backend"},
 	"github.com/spf13/cobra":                {"cmd/coordinator", "cmd/replica"},
@@ -104,7 +104,7 @@ var only = map[string][]string{
 
 // readers read files of other programs: only these packages may use them.
 var readers = map[string][]string{
-	"pkg/imported":         {"pkg/models", "pkg/experiment", "internal/compute/probes"},
+	"pkg/imported":         {"pkg/models", "pkg/experiment", "internal/compute/probes", "internal/compute/terms"},
 	"internal/data/tables": {"pkg/datasets"},
 }
 

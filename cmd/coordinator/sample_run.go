@@ -48,6 +48,10 @@ func (r *sampleRequest) checkWithRun(cmd call, m *query.Model, along bool) error
 			return err
 		}
 	}
+	if changed, err := m.With(overrideSets(cmd, samplingKeys)); err == nil && changed.Run().Parts.Config.Sampler.Repels() { // Sample reports err
+		return refuseFlags(cmd, "does not work with sampler.repulsion, which runs one chain for each sample and no ladder",
+			slices.Concat(stopFlagNames, []string{"tempering-out", "replicas", "resume", "chains"})...)
+	}
 	switch {
 	case along:
 		return refuseFlags(cmd, "does not work along past models: leave out one of the two", "replicas", "resume")

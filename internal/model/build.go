@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/terms"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -131,6 +132,12 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 			m.chains.Spec.Objective = loss
 		}
 	}
+	if err := m.addTerms(); err != nil {
+		return nil, err
+	}
+	if err := m.addTeacher(); err != nil {
+		return nil, err
+	}
 	return m, nil
 }
 
@@ -158,6 +165,7 @@ func (m *Model) buildNetwork(own models.Network, stored *Constants) error {
 			return fault.Keyf("model", "%w", err)
 		}
 	}
+	m.fixed = terms.FixedOf(network)
 	if m.Network, err = recipe.wrap(network, fit); err != nil {
 		return err
 	}

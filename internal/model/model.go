@@ -3,6 +3,8 @@ package model
 import (
 	"fmt"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/reflow"
+	"github.com/kelvin-ebm/kelvin/internal/compute/terms"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
@@ -60,6 +62,9 @@ type Model struct {
 	ownRows bool                                 // Data come from the caller
 	fitAll  bool                                 // see [Own.FitAll]
 	sampled bool                                 // Data are samples, see WithSampledRows
+
+	fixed   terms.Fixed     // of the network before the recipe wraps it
+	teacher *reflow.Teacher // of the coupling reflow; else nil
 
 	pixelRange *pixels.Range // of images on the path noise, whose hot pixels are replaced; else nil
 

@@ -14,7 +14,7 @@ import (
 
 func (m plainRecipe) features() drawFeatures {
 	conditional := m.Classes > 0 && m.Config.Sampler.IsFlow()
-	return drawFeatures{label: conditional, guidance: conditional}
+	return drawFeatures{label: conditional, guidance: conditional, repulsion: true}
 }
 
 func (m plainRecipe) defaultGap(int) int { return max(1, m.Config.Evaluate.Scans/gapsPerBurnIn) }

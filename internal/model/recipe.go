@@ -121,6 +121,7 @@ type sampler interface {
 type drawFeatures struct {
 	label, guidance bool
 	denoising       bool // Raw, Quick and PNG
+	repulsion       bool // see [SampleRepulsive]
 }
 
 // A writer gives samples the form of the data's file.

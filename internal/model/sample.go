@@ -59,8 +59,9 @@ type DrawOptions struct {
 	// PNG is a folder to which images of the path noise are written while they are drawn, one file each; "" for none.
 	PNG string
 
-	streamed func(states []float32) error // gets all states so far
-	thinned  bool                         // see [sampling.Thinned]; streamed is then not called
+	streamed  func(states []float32) error // gets all states so far
+	thinned   bool                         // see [sampling.Thinned]; streamed is then not called
+	repulsive bool                         // see [SampleRepulsive]
 }
 
 // Sample draws from the model with the weights w, by the experiment's sampler. After an error it may also return the samples so far.
@@ -79,7 +80,11 @@ func (m *Model) Sample(ctx context.Context, b *backend.Backend, w Snapshot, o Dr
 	if o.Seed == 0 {
 		o.Seed = rng.Uint64(m.Config.Seed, rng.Sample, 0, 0, 0) // independent of all draws of the training
 	}
-	s, err := recipe.sample(ctx, b, w, o)
+	draw := recipe.sample
+	if o.repulsive {
+		draw = m.sampleRepulsive
+	}
+	s, err := draw(ctx, b, w, o)
 	if s != nil {
 		recipe.encoding().decodeSamples(s)
 	}
@@ -122,7 +127,7 @@ func Thinned(o DrawOptions) DrawOptions {
 
 // separateRuns returns the options for one run of the experiment's sampler on a network for each sample.
 func (m *Model) separateRuns(network models.Network, w Snapshot, o DrawOptions) samplers.RunOptions {
-	return samplers.RunOptions{Sampler: m.Config.Sampler, Network: network, Params: w.Theta, Chains: o.Samples, Seed: o.Seed}
+	return samplers.RunOptions{Sampler: m.Config.Sampler.WithoutRepulsion(), Network: network, Params: w.Theta, Chains: o.Samples, Seed: o.Seed}
 }
 
 // sampleSeparately returns the ends of independent runs, as flows and descents give them.

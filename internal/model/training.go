@@ -45,7 +45,7 @@ func (m *Model) buildChains(energy models.Energy, given *Constants) error {
 			// Columns that are warming are not samples of the model.
 			Virtual:  cfg.Tempering.VirtualSwaps,
 			Weighted: cfg.Tempering.VirtualSwaps || cfg.Tempering.Rungs > 1 && cfg.Buffer.Reinit > 0,
-			Loss:     cfg.Loss, Sampler: cfg.Sampler, Optimizer: cfg.Optimizer, Seed: cfg.Seed,
+			Loss:     cfg.Loss, Sampler: cfg.Sampler.WithoutRepulsion(), Optimizer: cfg.Optimizer, Seed: cfg.Seed,
 		},
 		Tempering: cfg.Tempering.Temperatures(), Buffer: cfg.Buffer, Data: m.Data.Rows, NumData: m.Data.N(), ReadData: m.Data.ReadRow,
 		Layout:        LayoutOf(cfg),
@@ -134,14 +134,14 @@ func (m *Model) Learner(b *backend.Backend) (engine.Learner, error) {
 	if m.Config.Loss.Chains() {
 		return engine.NewTrainer(b, m.training())
 	}
-	return engine.NewDataTrainer(b, m.data)
+	return engine.NewDataTrainer(b, m.dataConfig(b))
 }
 
 // Member makes the trainer of a group for the shards in local, see [replica.Experiment]; members share compiled programs.
 func (m *Model) Member(b *backend.Backend, group int, local []uint32, mesh engine.Mesh, programs *engine.Programs) (engine.Member, error) {
 	sync := m.Config.Averaging.Outer == "sync"
 	if !m.Config.Loss.Chains() {
-		cfg := m.data
+		cfg := m.dataConfig(b)
 		cfg.Group, cfg.Local, cfg.Mesh, cfg.Sync, cfg.Programs = group, local, mesh, sync, programs
 		return engine.NewDataTrainer(b, cfg)
 	}

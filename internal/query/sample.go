@@ -81,7 +81,7 @@ func (r SampleRequest) IsConditional(cfg *experiment.Config) bool {
 
 // hasChains reports whether Markov chains draw the samples of an experiment.
 func hasChains(cfg *experiment.Config) bool {
-	return !cfg.Model.IsField() && !cfg.Sampler.IsFlow() && !cfg.Sampler.Settles()
+	return !cfg.Model.IsField() && !cfg.Sampler.IsFlow() && !cfg.Sampler.Settles() && !cfg.Sampler.Repels()
 }
 
 // Sample draws rows of the model, perhaps given some cells or a label, or of a product. If ctx ends while a ladder is measured, the result
@@ -135,6 +135,8 @@ func (m *Model) drawOptions(r SampleRequest) (o evaluation.DrawOptions, err erro
 		return o, invalid(InvalidOption, "burn", "works only with chains, and %s is sampled by a flow", m.name)
 	case cfg.Sampler.IsFlow() && r.Gap != 0:
 		return o, invalid(InvalidOption, "gap", "works only with chains, and %s is sampled by a flow", m.name)
+	case cfg.Sampler.Repels() && (r.Gap != 0 || r.AlongPastModels || r.Trajectory):
+		return o, invalid(InvalidOption, "", "%s, %s, %s: do not work with sampler.repulsion, whose samples are the ends of chains: leave them out", Option("gap"), Option("path"), Option("trajectory"))
 	case !noise && (r.Raw || r.Quick):
 		return o, invalid(InvalidOption, "", "%s, %s: work only with tempering.path: noise, which %s does not have: leave them out", Option("raw"), Option("quick"), m.name)
 	case !noise && r.PNG != "":

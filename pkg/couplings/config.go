@@ -17,6 +17,10 @@ type Config struct {
 	// WithinClasses asks the caller for PairWithinClasses instead of Pair, for every kind except independent, which needs no
 	// classes.
 	WithinClasses *bool `yaml:"within_classes,omitempty"`
+	// Teacher and Steps are for reflow: the file with the weights of a trained flow, and the steps in which that is integrated. A training
+	// reads them; the coupling of Build has no flow yet, see [NewReflow].
+	Teacher string `yaml:"teacher,omitempty"`
+	Steps   *int   `yaml:"steps,omitempty"`
 }
 
 // WithDefaults fills in the keys that the kind reads and c leaves out, and replaces the kind ot by exact_ot.
@@ -26,7 +30,7 @@ func (c Config) WithDefaults() Config {
 	}
 	kind, _ := allKinds().Find(c.Kind)
 	for _, p := range kind.Params {
-		if !kinds.IsSet(&c, p.Key) {
+		if p.Value != nil && !kinds.IsSet(&c, p.Key) {
 			kinds.Put(&c, p.Key, p.Value)
 		}
 	}
@@ -108,7 +112,25 @@ func builtIn() []Kind {
 			}},
 		{"greedy", "The closest pair, then the closest of the rest, and so on; every data row once.",
 			"repeat: (i, j) = argmin C over free rows", torchEBM + "GreedyCoupling", []KindParam{within}, plain(Greedy{})},
+		{"reflow", "Noise with its image under a trained flow, the teacher, instead of the data: the new flow has straighter paths, and needs fewer steps. Not with labels.",
+			"x₁ᵢ = Φ(x₀ᵢ), Φ the ODE of the teacher, integrated as the section sampler says", torchEBM + "ReflowCoupling; Liu, Gong and Liu 2023", []KindParam{
+				kinds.Open("teacher", "the folder of a run with the same model and data, or its params.safetensors", "required"),
+				option("steps", "steps of the teacher from noise to data, at least 1", 50)}, Config.makeReflow},
 	}
+}
+
+// makeReflow checks the keys of reflow. Reading the teacher needs the network, which this package does not know.
+func (c Config) makeReflow() (Coupling, error) {
+	var errs []error
+	if c.Teacher == "" {
+		errs = append(errs, errors.New("teacher: missing, want the folder of a trained flow, or its params.safetensors"))
+	}
+	if *c.Steps < 1 {
+		errs = append(errs, fmt.Errorf("steps: %d, want at least 1", *c.Steps))
+	}
+	return NewReflow(func([]float64, int) ([]float64, error) {
+		return nil, fmt.Errorf("the teacher %s was not read: train an experiment, or give NewReflow a flow", c.Teacher)
+	}), errors.Join(errs...)
 }
 
 // plain is the constructor of a coupling without numbers.

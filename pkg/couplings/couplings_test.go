@@ -89,7 +89,7 @@ func isPermutation(index []int) bool {
 // The guarantees of every kind, for batches of one row, of equal rows, and of random rows.
 func TestContract(t *testing.T) {
 	const dim = 3
-	for _, kind := range KindNames() {
+	for _, kind := range orderingKinds() {
 		t.Run(kind, func(t *testing.T) {
 			c := build(t, Config{Kind: kind})
 			for name, batch := range map[string][2][]float64{
@@ -146,7 +146,7 @@ func TestBadRows(t *testing.T) {
 		{"infinite", []float64{1, 2, 3, 4}, []float64{1, 2, inf, 4}, 2, "couplings: data row 1, column 0 is +Inf, want finite numbers"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			for _, kind := range KindNames() {
+			for _, kind := range orderingKinds() {
 				for _, within := range []bool{false, true} {
 					c := build(t, Config{Kind: kind})
 					_, err := c.Pair(tc.x0, tc.x1, tc.dim, uniforms(1))
@@ -180,7 +180,7 @@ func TestLabelsFollowTheirRows(t *testing.T) {
 	for i, label := range labels {
 		labelOf[x1[i*dim]] = label
 	}
-	for _, kind := range KindNames() {
+	for _, kind := range orderingKinds() {
 		c := build(t, Config{Kind: kind})
 		p := pair(t, c, x0, x1, dim)
 		rows, moved := Take(x1, dim, p.Index), Take(labels, 1, p.Index)
@@ -274,6 +274,7 @@ func TestValidate(t *testing.T) {
 		{"classes of independent", Config{Kind: "independent", WithinClasses: new(true)}, "within_classes: not an option of kind independent"},
 		{"all at once", Config{Kind: "unbalanced_sinkhorn", Reg: new(0.0), RegMarginal: new(math.NaN()), Iterations: new(0)},
 			"reg: 0, want a finite number above 0\nreg_marginal: NaN, want a finite number above 0\niterations: 0, want at least 1"},
+		{"reflow", Config{Kind: "reflow", Steps: new(0)}, "teacher: missing, want the folder of a trained flow, or its params.safetensors\nsteps: 0, want at least 1"},
 		{"infinite", Config{Kind: "sinkhorn", Reg: new(math.Inf(1))}, "reg: +Inf, want a finite number above 0"},
 	} {
 		err := tc.cfg.Validate()
@@ -289,6 +290,9 @@ func TestValidate(t *testing.T) {
 	}
 	for _, k := range Kinds() {
 		full := Config{Kind: k.Name}.WithDefaults()
+		if k.Name == "reflow" {
+			full.Teacher = "runs/flow"
+		}
 		if full.Classwise() || !(Config{WithinClasses: new(true)}).Classwise() {
 			t.Errorf("%s: within_classes is off by default, and on where it is set", k.Name)
 		}
@@ -317,7 +321,7 @@ func FuzzPair(f *testing.F) {
 			}
 		}
 		x0, x1 := values[:len(values)/2], values[len(values)/2:]
-		for _, kind := range KindNames() {
+		for _, kind := range orderingKinds() {
 			p, err := build(t, Config{Kind: kind}).Pair(x0, x1, int(dim), uniforms(1))
 			if err != nil {
 				continue
@@ -327,4 +331,9 @@ func FuzzPair(f *testing.F) {
 			}
 		}
 	})
+}
+
+// orderingKinds are the kinds that pair noise with the given rows; reflow makes its own.
+func orderingKinds() []string {
+	return slices.DeleteFunc(KindNames(), func(name string) bool { return name == "reflow" })
 }

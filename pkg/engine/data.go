@@ -28,8 +28,8 @@ type DataConfig struct {
 	// Temperature divides the results of Energies: the energy of the loss has the distribution exp(−E/Temperature). 0 means 1.
 	Temperature float64
 
-	// Rows writes the batch of a step, [batch·dim], and the labels of its rows, which are nil unless Classes > 0. It must depend only on
-	// the step. Several goroutines call it at the same time.
+	// Rows writes the batch of a step, [batch·dim], and the labels of its rows, which are nil unless Classes > 0 or the loss needs
+	// them. It must depend only on the step. Several goroutines call it at the same time.
 	Rows func(step int, x []float32, labels []int32)
 	// SomeRows replaces Rows if it is set, as [TrainerConfig.SomePositives] does.
 	SomeRows func(step, from, to int, x []float32, labels []int32) error
@@ -155,7 +155,7 @@ func (t *DataTrainer) prepare(step int) (p prepared) {
 	}()
 	dim, n := t.cfg.Network.Dim(), t.cfg.Batch
 	p = prepared{step: step, x: make([]float32, n*dim)}
-	if t.cfg.Classes > 0 {
+	if t.cfg.Classes > 0 || t.needs.Labels {
 		p.labels = make([]int32, n)
 	}
 	from, to := 0, n
@@ -180,7 +180,7 @@ func (t *DataTrainer) prepare(step int) (p prepared) {
 			return p
 		}
 	}
-	if p.labels != nil && t.cfg.LabelDropout > 0 {
+	if t.cfg.Classes > 0 && t.cfg.LabelDropout > 0 {
 		u := rng.New(t.cfg.Seed, rng.LabelDrop, uint64(step), uint32(t.cfg.Group))
 		for i := range p.labels {
 			if u.Float64() < t.cfg.LabelDropout {
@@ -319,7 +319,7 @@ func (t *DataTrainer) TrainStep() (report Report, err error) {
 func (t *DataTrainer) runProgram(p prepared, run func([]programs.Input) ([]float32, error)) ([]float32, error) {
 	n, dim := t.rows(), t.cfg.Network.Dim()
 	in := []programs.Input{programs.Brought("rows", p.x, n, dim)}
-	if t.cfg.Classes > 0 {
+	if p.labels != nil {
 		in = append(in, programs.Brought("labels", p.labels, n))
 	}
 	if t.needs.Source {

@@ -52,7 +52,7 @@ type group struct {
 	reference *models.Gaussian                  // of the last SetReference
 	delegate  func(task []byte) ([]byte, error) // see [Sampler.Delegate]; may be nil
 
-	classes func(step int) []int32 // the labels of the positives; nil if the energy takes none
+	classes func(step int) []int32 // the labels of the positives; nil if neither the energy nor the loss takes them
 }
 
 // newGroup creates the local shards of the configuration. Programs are compiled at their first call.

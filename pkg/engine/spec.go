@@ -126,6 +126,9 @@ func (s Spec) validate() error {
 	if s.Exchange != "" && !slices.Contains(Exchanges(), s.Exchange) {
 		errs = append(errs, fmt.Errorf("exchange: %q, want one of %s", s.Exchange, strings.Join(Exchanges(), ", ")))
 	}
+	if s.Sampler.Repels() {
+		errs = append(errs, fmt.Errorf("sampler.repulsion: %g couples the chains, and those of a ladder or a training are independent: sample with one rung, or leave it out", s.Sampler.Repulsion))
+	}
 	if s.Sampler.Mass.Adapts() && s.ladder() < 2 {
 		errs = append(errs, fault.Keyf("sampler.mass", "adapt needs a ladder, whose rungs learn their scales: use a number without one"))
 	}

@@ -20,7 +20,7 @@ type stepInput struct {
 	positives, positiveWeights, negatives, weights []float32
 	sigmas                                         []float32 // levels of the negatives, if the rungs are noise levels
 
-	labels []int32 // of the positives, if the energy takes labels
+	labels []int32 // of the positives, if the energy or the loss takes labels
 	chosen []int32 // rows of the device that are the negatives, if there is one shard
 }
 
@@ -126,6 +126,9 @@ func (g *group) stepInputs(step int, positives []float32, d Draw, live *liveRows
 		out[0] = stepInput{positives: positives, positiveWeights: d.PositiveWeights, weights: d.Weights, chosen: make([]int32, g.spec.negatives())}
 		for i, row := range d.Perm[g.spec.rows()-g.spec.negatives() : g.spec.rows()] {
 			out[0].chosen[i] = int32(g.at[row].row)
+		}
+		if g.classes != nil {
+			out[0].labels = g.classes(step)
 		}
 		var err error
 		if !g.onOneDevice() && g.counting == nil {

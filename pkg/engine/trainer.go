@@ -45,8 +45,8 @@ type TrainerConfig struct {
 	// SomePositives replaces Positives if it is set. It writes at least the rows from (included) to (excluded) of the batch, at their
 	// places in into, so that a process makes only the rows that its shards learn from. Its error ends the step.
 	SomePositives func(n, from, to int, into []float32) error
-	// PositiveLabels returns the labels of batch number n, [batch], for an energy on the path noise that takes labels; else it is nil. A row
-	// without a label has the number of classes.
+	// PositiveLabels returns the labels of batch number n, [batch], for an energy on the path noise that takes labels, and for a loss whose
+	// Needs have Labels; else it is nil. A row without a label has the number of classes.
 	PositiveLabels func(n int) []int32
 	// PositiveStates returns batch number n of discrete data as the values of the sites, [batch·sites]. It replaces the two functions above
 	// where [Spec.Counted] holds, and may be called from several goroutines. If it is nil, steps learn from one-hot rows.

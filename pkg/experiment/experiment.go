@@ -276,10 +276,11 @@ func (c *Config) Equal(other *Config) bool {
 	return reflect.DeepEqual(a, b)
 }
 
-// Clone returns a copy that can be changed and resolved without changing c. Lists in the sections are shared.
+// Clone returns a copy that can be changed and resolved without changing c. Lists in the sections are shared, except loss.terms.
 func (c *Config) Clone() *Config {
 	out := *c
 	out.origins, out.filled = maps.Clone(c.origins), maps.Clone(c.filled)
+	out.Loss.Terms = slices.Clone(c.Loss.Terms) // their paths are changed in place
 	return &out
 }
 
@@ -294,7 +295,7 @@ func (c *Config) path(path string) string {
 	return datasets.Locate(path, c.Dir)
 }
 
-// ReadFile reads a file that the model section names: from Files if it is there, else from the disk, including the numbers that an ONNX
+// ReadFile reads a file that the model or the loss section names: from Files if it is there, else from the disk, including the numbers that an ONNX
 // model keeps in separate files.
 func (c *Config) ReadFile(path string) ([]byte, error) {
 	if content, ok := c.Files[path]; ok {
@@ -304,6 +305,9 @@ func (c *Config) ReadFile(path string) ([]byte, error) {
 		return nil, errors.New("coordinators have its content: `coordinator export NAME` makes a run's folder with it")
 	}
 	name := c.path(path)
+	if info, err := os.Stat(name); err == nil && info.IsDir() && path == c.Loss.Coupling.Teacher {
+		name = filepath.Join(name, runWeights)
+	}
 	content, err := readModel(name)
 	if err != nil || c.Model.Kind != "onnx" || path != c.Model.Path {
 		return content, err
@@ -320,9 +324,9 @@ func (c *Config) ReadFile(path string) ([]byte, error) {
 // Rebase makes data.path and the paths of the model's files relative to dir, the folder where the experiment will be written.
 func (c *Config) Rebase(dir string) error {
 	paths := map[string]*string{"data.path": &c.Data.Path}
-	for key, path := range c.Model.Files() {
+	for key, path := range c.namedFiles() {
 		if _, carried := c.Files[*path]; !carried {
-			paths["model."+key] = path
+			paths[key] = path
 		}
 	}
 	for key, path := range paths {

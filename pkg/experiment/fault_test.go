@@ -65,7 +65,7 @@ func TestFaults(t *testing.T) {
 		{"a key of another section", minimal + "sampler: {rungs: 6}\n", nil, []string{"f.yaml:3:11: unknown key `rungs` in `sampler`, did you mean `tempering.rungs`?"}},
 		{"a key of a section on top", minimal + "clip_norm: 6\n", nil, []string{"f.yaml:3:1: unknown key `clip_norm`, did you mean `optimizer.clip_norm`?"}},
 		{"dots in the file", minimal + "sampler.steps: 6\n", nil, []string{"f.yaml:3:1: unknown key `sampler.steps`, did you mean `sampler: {steps: …}`? (dots are for --set)"}},
-		{"a key that is near to none", minimal + "loss: {wavelength: 6}\n", nil, []string{"f.yaml:3:8: unknown key `wavelength` in `loss`, want one of kind, energy_penalty, gradient_penalty, l1, l2, data_noise"}},
+		{"a key that is near to none", minimal + "loss: {wavelength: 6}\n", nil, []string{"f.yaml:3:8: unknown key `wavelength` in `loss`, want one of kind, energy_penalty, gradient_penalty, l1, l2, data_noise, terms"}},
 
 		{"text for a whole number", minimal + "sampler: {steps: ten}\n", nil, []string{`f.yaml:3:11: sampler.steps: the text "ten", want a whole number`}},
 		{"a quoted number", minimal + "sampler: {steps: '10'}\n", nil, []string{`f.yaml:3:11: sampler.steps: the text "10", want a whole number, without quotes`}},

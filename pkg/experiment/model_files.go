@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -38,19 +39,19 @@ func readModel(name string) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(f, maxModel))
 }
 
-var keptName = lazyregexp.New(`^model-[0-9a-f]{16}\.`)
+var keptName = lazyregexp.New(`^(model|term|teacher)-[0-9a-f]{16}\.`)
 
 // stored is the prefix of a path if coordinators keep the file. The SHA-256 of its content follows, in hex.
 const stored = "blob:"
 
-// StoreModel replaces the paths in the model section by the names that the files have on a cluster, and returns the contents by their
-// SHA-256 in hex. The experiment and these contents are then complete. Both are unchanged and empty if the section names no files.
+// StoreModel replaces the paths in the model and the loss by the names that the files have on a cluster, and returns the contents by their
+// SHA-256 in hex. The experiment and these contents are then complete. Both are unchanged and empty if they name no files.
 func (c *Config) StoreModel() (blobs map[string][]byte, err error) {
 	if err := c.KeepModel(); err != nil {
 		return nil, err
 	}
 	blobs, files := map[string][]byte{}, map[string][]byte{}
-	for _, name := range c.Model.Files() {
+	for _, name := range c.namedFiles() {
 		content := c.Files[*name]
 		digest := fmt.Sprintf("%x", sha256.Sum256(content))
 		*name = stored + digest
@@ -60,17 +61,17 @@ func (c *Config) StoreModel() (blobs map[string][]byte, err error) {
 	return blobs, nil
 }
 
-// FetchModel reads the files of the model section that coordinators keep into Files.
+// FetchModel reads the files of the model and the loss that coordinators keep into Files.
 func (c *Config) FetchModel(read func(digest string) ([]byte, error)) error {
 	files := maps.Clone(c.Files)
-	for key, name := range c.Model.Files() {
+	for key, name := range c.namedFiles() {
 		digest, ok := strings.CutPrefix(*name, stored)
 		if _, here := files[*name]; !ok || here {
 			continue
 		}
 		content, err := read(digest)
 		if err != nil {
-			return fault.Keyf("model."+key, "%w", err)
+			return fault.Keyf(key, "%w", err)
 		}
 		if files == nil {
 			files = map[string][]byte{}
@@ -81,9 +82,9 @@ func (c *Config) FetchModel(read func(digest string) ([]byte, error)) error {
 	return nil
 }
 
-// ModelElsewhere reports whether the model section names a file whose content the experiment does not include.
+// ModelElsewhere reports whether the model or the loss names a file whose content the experiment does not include.
 func (c *Config) ModelElsewhere() bool {
-	for _, name := range c.Model.Files() {
+	for _, name := range c.namedFiles() {
 		if _, carried := c.Files[*name]; !carried {
 			return true
 		}
@@ -110,24 +111,56 @@ func (c *Config) SeeModel() {
 	}
 }
 
-// ending returns the file name extension for a kept file.
-func ending(kind, key string) string {
-	switch {
-	case key == "params":
-		return ".safetensors"
-	case kind == "jax":
-		return ".mlir"
+// runWeights is the file with the weights in a run's folder.
+const runWeights = "params.safetensors"
+
+// teacherKey is the key of the weights for the coupling reflow.
+const teacherKey = "loss.coupling.teacher"
+
+// namedFiles returns the files that a training needs besides its data, by their keys: those of the model, of the terms of the loss, and of
+// the teacher.
+func (c *Config) namedFiles() map[string]*string {
+	files := map[string]*string{}
+	for key, name := range c.Model.Files() {
+		files["model."+key] = name
 	}
-	return ".onnx"
+	for i := range c.Loss.Terms {
+		files[fmt.Sprintf("loss.terms[%d].path", i)] = &c.Loss.Terms[i].Path
+	}
+	if c.Loss.Coupling.Teacher != "" {
+		files[teacherKey] = &c.Loss.Coupling.Teacher
+	}
+	return files
 }
 
-// KeepModel renames the files of the model section after their contents, such as model-1f0c….onnx, and puts the contents into Files. The
-// experiment is then complete, and has no paths of the machine where it was written. It does nothing if the section names no files.
+// keptAs returns the name under which a run keeps the file of a key.
+func (c *Config) keptAs(key string, content []byte) string {
+	var form string
+	switch isMLIR := bytes.HasPrefix(content, []byte("module ")); {
+	case key == teacherKey:
+		form = "teacher-%x.safetensors"
+	case key == "model.params":
+		form = "model-%x.safetensors"
+	case key == "model.path" && c.Model.Kind == "jax":
+		form = "model-%x.mlir"
+	case key == "model.path":
+		form = "model-%x.onnx"
+	case isMLIR:
+		form = "term-%x.mlir"
+	default:
+		form = "term-%x.onnx"
+	}
+	hash := sha256.Sum256(content)
+	return fmt.Sprintf(form, hash[:8])
+}
+
+// KeepModel renames the files of the model and the loss after their contents, such as model-1f0c….onnx, and puts the contents into Files. The
+// experiment is then complete, and has no paths of the machine where it was written. It does nothing if they name no files.
 func (c *Config) KeepModel() error {
 	files := map[string][]byte{}
-	for key, name := range c.Model.Files() {
+	for key, name := range c.namedFiles() {
 		content, err := c.ReadFile(*name)
-		if err == nil && key == "path" {
+		if err == nil && strings.HasSuffix(key, ".path") {
 			content, err = imported.Strip(content)
 		}
 		if err != nil {
@@ -135,12 +168,11 @@ func (c *Config) KeepModel() error {
 			if errors.As(err, &pathError) {
 				err = pathError.Err
 			}
-			return fault.Keyf("model."+key, "%.200s: %w", *name, err)
+			return fault.Keyf(key, "%.200s: %w", *name, err)
 		}
-		hash := sha256.Sum256(content)
-		kept := fmt.Sprintf("model-%x%s", hash[:8], ending(c.Model.Kind, key))
+		kept := c.keptAs(key, content)
 		if old := path.Base(*name); keptName.MatchString(old) && old != kept {
-			return fault.Keyf("model."+key, "%s: its content is not what its name says: use the file as the run kept it", *name)
+			return fault.Keyf(key, "%s: its content is not what its name says: use the file as the run kept it", *name)
 		}
 		*name, files[kept] = kept, content
 	}

@@ -101,6 +101,9 @@ func (c *Config) Resolve() {
 		if c.discrete() {
 			fill(c, "tempering.reference", &t.Reference, "sites")
 		}
+		if len(c.Loss.Terms) > 0 { // so that they see the whole batch, however the chains are divided
+			fill(c, "tempering.gradient_on", &t.GradientOn, "cold")
+		}
 		fillSection(c, "tempering", t, t.WithDefaults())
 		fill(c, "tempering.virtual_swaps", &t.VirtualSwaps, false)
 	}
@@ -112,7 +115,7 @@ func (c *Config) Resolve() {
 		c.fillTable()
 	}
 	fillSection(c, "model", &c.Model, c.Model.WithDefaults())
-	if l := &c.Loss; c.conditional() && l.Paired() && l.Coupling.WithinClasses == nil && l.Coupling.Kind != "independent" && !c.written() {
+	if l := &c.Loss; c.conditional() && l.Paired() && l.Coupling.WithinClasses == nil && l.Coupling.Kind != "independent" && l.Coupling.Kind != "reflow" && !c.written() {
 		// Otherwise each label would be trained only on the noise near its rows, while its samples start from all of the noise.
 		l.Coupling.WithinClasses = new(true)
 	}

@@ -77,7 +77,7 @@ func Differences(configs []*Config) ([]Difference, error) {
 		if err := c.Rebase("."); err != nil {
 			return nil, err
 		}
-		for _, name := range c.Model.Files() {
+		for _, name := range c.namedFiles() {
 			if base := path.Base(*name); keptName.MatchString(base) { // compare kept files by their content, not by the folder of the run
 				*name = base
 			}

@@ -154,6 +154,15 @@ func (m *Model) Roles() ([]Role, error) {
 	return out, nil
 }
 
+// Inputs returns the names of the inputs, in their order.
+func (m *Model) Inputs() []string {
+	names := make([]string, len(m.inputs))
+	for i, in := range m.inputs {
+		names[i] = in.name
+	}
+	return names
+}
+
 func inputNames(inputs []input) string {
 	var names []string
 	for _, in := range inputs {
@@ -225,7 +234,7 @@ func (m *Model) Build(in []Argument, weights []*Node) *Node {
 	args := make([]value, len(in))
 	for i, a := range in {
 		args[i] = b.made(a.Node)
-		if i == 0 && m.Categories() {
+		if m.Categories() && m.inputs[i].kind == integer && a.Node.DType().IsFloat() { // states in one-hot form
 			args[i] = categories(a.Node)
 		}
 		args[i].labels = a.Labels

@@ -165,7 +165,7 @@ func (d *Descent) shrinking(theta, gradient *Node) *Node {
 
 // model returns the model for a loss with the given weights, in a graph with the inputs of the base.
 func (d *Descent) model(pieces []*Node, n programs.Nodes) losses.Model {
-	var m losses.Model
+	m := losses.Model{Weights: pieces[:len(d.Network.Params())]}
 	base := d.base.In(n)
 	if energy, ok := d.Network.(models.Energy); ok {
 		f := models.At(energy, pieces)

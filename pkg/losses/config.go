@@ -32,6 +32,8 @@ type Config struct {
 	LabelDropout float64 `yaml:"label_dropout,omitempty"`
 	// Compat is "torchebm" to compute as TorchEBM 0.8.9 does where Kelvin differs on purpose, see the Doc of the kinds, else "none".
 	Compat string `yaml:"compat"`
+	// Terms are added to the loss of the kind.
+	Terms []TermConfig `yaml:"terms,omitempty"`
 
 	HessianMethod   string `yaml:"hessian_method,omitempty"`   // score_matching: exact or hutchinson
 	NProbes         *int   `yaml:"n_probes,omitempty"`         // score_matching with hutchinson
@@ -108,6 +110,10 @@ func (c Config) Takes(key string) bool { return c.kind().Describe().Has(key) }
 // Over sets the length of schedules without one to a run of n steps.
 func (c Config) Over(n int) Config {
 	c.Sigma, c.LambdaCD = c.Sigma.Over(n), c.LambdaCD.Over(n)
+	c.Terms = slices.Clone(c.Terms)
+	for i, t := range c.Terms {
+		c.Terms[i].Weight = t.Weight.Over(n)
+	}
 	return c
 }
 
@@ -197,7 +203,8 @@ func (c Config) Validate() error {
 		return f.err()
 	}
 	other := c
-	other.Compat = "" // every kind takes it
+	other.Compat, other.Terms = "", nil // also the kinds that programs add take them
+	c.checkTerms(f)
 	f.join(kinds.Foreign(&other, kind)...)
 	full := c.WithDefaults()
 	for _, p := range kind.Params {
@@ -274,7 +281,7 @@ func (c Config) checkSigma(f *faults) {
 	}
 }
 
-// Build makes the loss. Schedules must have a length, see [Config.Over].
+// Build makes the loss of the kind, without Terms. Schedules must have a length, see [Config.Over].
 func (c Config) Build() (Loss, error) {
 	if err := c.Validate(); err != nil {
 		return nil, fmt.Errorf("losses: %w", err)

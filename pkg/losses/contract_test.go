@@ -231,8 +231,8 @@ func TestConfigOfOtherLosses(t *testing.T) {
 		want   []string
 	}{
 		{"a key of another kind", losses.Config{Kind: "flow_matching", CDClamp: ptr(1.0)}, []string{"cd_clamp: not an option of kind flow_matching, want one of kind, energy_penalty, " +
-			"gradient_penalty, label_dropout, interpolant, coupling, train_eps, t_sampler, t_p_mean, t_p_std, negate_velocity"}},
-		{"chains without labels", losses.Config{Kind: "persistent_cd", LabelDropout: 0.1}, []string{"label_dropout: not an option of kind persistent_cd, want one of kind, energy_penalty, gradient_penalty, l1, l2, data_noise, compat"}},
+			"gradient_penalty, label_dropout, interpolant, coupling, train_eps, t_sampler, t_p_mean, t_p_std, negate_velocity, terms"}},
+		{"chains without labels", losses.Config{Kind: "persistent_cd", LabelDropout: 0.1}, []string{"label_dropout: not an option of kind persistent_cd, want one of kind, energy_penalty, gradient_penalty, l1, l2, data_noise, compat, terms"}},
 		{"noise without time", losses.Config{Kind: "equilibrium_matching", Prediction: "noise", TimeInvariant: ptr(true)},
 			[]string{"time_invariant: true with prediction: noise, whose target depends on a time that the field would not get: want false"}},
 		{"as TorchEBM does", losses.Config{Kind: "equilibrium_matching", Prediction: "noise", TimeInvariant: ptr(true), Compat: "torchebm"}, nil},

@@ -110,7 +110,7 @@ func builtIn() []Kind {
 			option("t_p_std", "lognormal: its standard deviation, positive", 1.2),
 		}
 	}
-	return []Kind{
+	return withTerms([]Kind{
 		{"parallel_tempering_cd", "Contrastive divergence with negatives from the target rung of tempered chains, which cross barriers.",
 			"mean E(x⁺) − mean E(x⁻)", "Desjardins et al. 2010; named in TorchEBM's introduction", append(ofChains("0.0001"), noise), Traits{New: Config.makeContrastive, Negatives: NegativesTempered}},
 		{"persistent_cd", "Contrastive divergence with negatives from chains that continue from step to step.",
@@ -184,7 +184,7 @@ func builtIn() []Kind {
 				option("cd_trim_fraction", "share of the negatives with the highest energies that is left out, in [0, 1)", 0.1),
 				option("cd_clamp", "the contrastive part is at least −cd_clamp, and has no gradient there; a negative number for no bound", 0.02),
 			}), Traits{New: Config.makeEnergyMatching}},
-	}
+	})
 }
 
 // words lists the keys that take one of a few words.

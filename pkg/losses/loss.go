@@ -51,6 +51,8 @@ type Needs struct {
 	// Weighted declares that the loss uses Batch.DataWeights and Batch.NegativeWeights, as [Batch.MeanOfData] and [Batch.MeanOfNegatives]
 	// do. Trainings with weighted rows refuse other losses.
 	Weighted bool
+	// Labels requests Batch.Labels even if the network takes none, as a classifier needs them. Every row must then have a class.
+	Labels bool
 }
 
 // Draw is a random array: standard normal, or uniform in (0, 1).
@@ -93,6 +95,8 @@ type Model struct {
 	Levels  models.NoiseLevels
 	// Denoiser is the network of AtNoise with its axes, labels and dropout, for denoising_cd; nil uses AtNoise.
 	Denoiser *spectral.InStep
+	// Weights are the parameters of the network, in the order and the shapes of its Params.
+	Weights []*Node
 }
 
 // Batch is the input of one step.

@@ -77,6 +77,11 @@ const (
 
 // examples has the experiments for components that need more than their name.
 var examples = map[string]string{
+	"coupling reflow": `
+loss:
+  kind: flow_matching
+  coupling: {kind: reflow, teacher: runs/first, steps: 50}
+`,
 	"model mlp": `
 model:
   kind: mlp

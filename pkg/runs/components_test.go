@@ -117,7 +117,9 @@ func families(dir, cifar string) []family {
 			"exact_ot":            aField("loss.coupling=exact_ot"),
 			"sinkhorn":            aField("loss.coupling={kind: sinkhorn, reg: 0.1, iterations: 20}"),
 			"unbalanced_sinkhorn": aField("loss.coupling={kind: unbalanced_sinkhorn, reg_marginal: 2}"),
-			"greedy":              aField("loss.coupling=greedy"),
+			"reflow": aField("model={kind: jax, path: "+recorded+"/Field.mlir, params: "+recorded+"/Field.safetensors}",
+				"loss.coupling={kind: reflow, steps: 2, teacher: "+recorded+"/Field.safetensors}"),
+			"greedy": aField("loss.coupling=greedy"),
 		}},
 		{"sampler", samplers.KindNames(), map[string][]row{
 			"mala":              anEnergy(chains, "sampler={kind: mala, steps: 2}"),

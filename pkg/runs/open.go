@@ -8,6 +8,7 @@ import (
 	"math"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -167,8 +168,11 @@ func (r *Run) WriteEvaluation(ev *evaluation.Evaluation) error {
 }
 
 // Samples draws states of the run's model. They are scaled like the training rows, while [Run.EnergiesAt] takes the units of the data:
-// [evaluation.Parts.InUnits] converts them.
+// [evaluation.Parts.InUnits] converts them. With sampler.repulsion they push each other apart.
 func (r *Run) Samples(ctx context.Context, o evaluation.DrawOptions) (*evaluation.Samples, error) {
+	if r.Parts.Config.Sampler.Repels() {
+		return model.SampleRepulsive(ctx, (*model.Model)(r.Parts), r.Backend, r.Trainer, o)
+	}
 	if past := ownRungs(r.Trainer); past != nil {
 		return r.samplesAlong(ctx, past, o)
 	}

@@ -44,6 +44,11 @@ type Config struct {
 	// AcceptTarget is the share of accepted proposals to which step sizes adapt, see TargetAccept (kinds with a Metropolis test).
 	AcceptTarget *float64 `yaml:"target_accept,omitempty"`
 
+	// Repulsion is the strength s with which the chains of [Run] push each other apart, and SigmaW the width σ, 1 if it is 0; see
+	// [models.Interaction] (langevin, annealed_langevin, gradient_descent, nesterov).
+	Repulsion float64 `yaml:"repulsion,omitempty"`
+	SigmaW    float64 `yaml:"sigma_w,omitempty"`
+
 	LeapfrogSteps  int      `yaml:"leapfrog_steps,omitempty"`  // hmc, rmhmc: steps in a proposal
 	Mass           Mass     `yaml:"mass,flow,omitempty"`       // hmc, mala
 	Slices         int      `yaml:"slices,omitempty"`          // mala, hmc: sweeps of slice steps in a program
@@ -211,7 +216,7 @@ func (c Config) EffectiveBeta() (float64, bool) {
 	return 0, false
 }
 
-// OtherTarget returns the key because of which chains do not sample exp(−E): box, clamp, noise_std, clip_value, noise_scale, or kind for a descent, which has no
+// OtherTarget returns the key because of which chains do not sample exp(−E): box, clamp, noise_std, clip_value, repulsion, noise_scale, or kind for a descent, which has no
 // distribution; "" if they sample exp(−E).
 func (c Config) OtherTarget() string {
 	switch c = c.WithDefaults(); {
@@ -223,6 +228,8 @@ func (c Config) OtherTarget() string {
 		return "noise_std"
 	case c.ClipValue != nil:
 		return "clip_value"
+	case c.Repels():
+		return "repulsion"
 	case c.traits().Descent:
 		return "kind"
 	case c.NoiseScale.Kind != "" && !c.NoiseScale.IsConstant(1):
@@ -306,6 +313,9 @@ func (c Config) Validate() error {
 		if err := c.NoiseScale.ValidateNonNegative("noise_scale"); err != nil {
 			errs = append(errs, err)
 		}
+	}
+	if kind.Has("repulsion") {
+		errs = append(errs, c.validateRepulsion()...)
 	}
 	return errors.Join(append(errs, c.validateKernel(kind)...)...)
 }

@@ -98,6 +98,8 @@ func builtIn() []Kind {
 	}
 	sweeps := follows("slices", "sweeps of slice steps between the others, after about every ten gradients: for distributions whose scales differ from place to place", "0")
 	independent := follows("independent", "independence Metropolis steps, whose proposals are draws of the ladder's reference, before about every ten gradients: for a model near its reference", "2 for an MLP with base: mixture, else 0")
+	repulsion := follows("repulsion", "strength s with which the samples of `sample` push each other apart, by −½ s/σ² Σⱼ ‖xᵢ − xⱼ‖² in the energy of each; below 0 they attract each other. Training and evaluation leave it out", "0")
+	width := follows("sigma_w", "σ of the repulsion, positive", "1")
 	leapfrogs := []KindParam{steps(5), size("ε, length of a leapfrog step", 0.1), option("leapfrog_steps", "leapfrog steps L a proposal", 10)}
 	const torchEBM = "TorchEBM 0.8.9, "
 	return []Kind{
@@ -111,6 +113,7 @@ func builtIn() []Kind {
 				option("integrator", "how a step follows the drift: "+strings.Join(integrators.SDENames(), ", "), "euler_maruyama"),
 				follows("clamp", "[lo, hi]: cut every coordinate off there after a step, which changes the distribution", "none"),
 				follows("box", "[lo, hi] of every coordinate: restricts the distribution to it, by walls that reflect; not with clamp", "none"),
+				repulsion, width,
 			}, Traits{New: newLangevin}},
 		{"hmc", "Hamiltonian Monte Carlo: proposals from afar with a Metropolis test.", "(x, p) → L leapfrog steps of H = E + ½Σp²/m, taken with min(1, exp(H − H*))",
 			torchEBM + "HamiltonianMonteCarlo; Duane et al. 1987; Neal 2011", append(slices.Clone(leapfrogs),
@@ -130,11 +133,12 @@ func builtIn() []Kind {
 				steps(100), langevinSize, option("noise_scale", "factor of every level's s, a number or a schedule", schedules.Constant(1)),
 				option("sigma_max", "noise level of the first steps", 3.0), option("sigma_min", "noise level of the last steps", 1.0),
 				option("levels", "number of levels, in geometric progression, at most steps; each has steps/levels steps", 10),
+				repulsion, width,
 			}, Traits{New: newAnnealed, Noise: cooling}},
 		{"gradient_descent", "Plain descent to a minimum of E: an optimiser, not a sampler of exp(−E).", "x ← x − ε∇E",
-			torchEBM + "GradientDescentSampler", []KindParam{steps(100), langevinSize}, Traits{New: newDescent, Descent: true}},
+			torchEBM + "GradientDescentSampler", []KindParam{steps(100), langevinSize, repulsion, width}, Traits{New: newDescent, Descent: true}},
 		{"nesterov", "Accelerated descent to a minimum of E: an optimiser, not a sampler of exp(−E).", "v ← μv − ε∇E(x + μv), x ← x + v",
-			torchEBM + "NesterovSampler; Nesterov 1983", []KindParam{steps(100), langevinSize, option("momentum", "μ, in [0, 1)", 0.9)}, Traits{New: newNesterov, Carries: true, Descent: true}},
+			torchEBM + "NesterovSampler; Nesterov 1983", []KindParam{steps(100), langevinSize, option("momentum", "μ, in [0, 1)", 0.9), repulsion, width}, Traits{New: newNesterov, Carries: true, Descent: true}},
 		{"gibbs", "Draws every site of discrete states given the others: for models that know that distribution, pairwise, rbm, ising_lattice and potts_ring.", "xᵢ ~ π(xᵢ | the others), site after site or group after group",
 			"Geman and Geman 1984", []KindParam{option("steps", "sweeps over all sites in a scan, or in a run", 5)}, Traits{New: newGibbs, Conditional: true, Adjusted: true, Discrete: true}},
 		{"dmala", "Langevin proposals for discrete states with a Metropolis test: several sites may change in one step, in the direction of the gradient.",

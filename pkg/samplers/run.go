@@ -235,7 +235,10 @@ func Run(ctx context.Context, b *backend.Backend, o RunOptions) (*Trace, error) 
 	if err := o.Validate(); err != nil {
 		return nil, fmt.Errorf("samplers: %w", err)
 	}
-	o = o.withField()
+	o, err := o.withField().withRepulsion()
+	if err != nil {
+		return nil, fmt.Errorf("samplers: %w", err)
+	}
 	o.Sampler = o.Sampler.WithDefaults()
 	o.Thin, o.StartStd = cmp.Or(o.Thin, 1), cmp.Or(o.StartStd, 1)
 	o.BlockGradients = cmp.Or(o.BlockGradients, 10) // XLA fuses unrolled steps of an analytic energy into one kernel, whose compile time grows with the square of their number

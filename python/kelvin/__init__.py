@@ -19,11 +19,12 @@ if TYPE_CHECKING:
     from ._questions import Filled, fill
     from ._run import Run, open
     from ._samples import Samples
+    from ._terms import export_term
     from ._work import sample, train
 
     __version__: str
 
-__all__ = ["EnergyDensity", "Filled", "KelvinError", "KelvinWarning", "Run", "Samples", "fill", "open", "sample", "train"]
+__all__ = ["EnergyDensity", "Filled", "KelvinError", "KelvinWarning", "Run", "Samples", "export_term", "fill", "open", "sample", "train"]
 
 _HOMES = {
     "EnergyDensity": "_estimator",
@@ -32,6 +33,7 @@ _HOMES = {
     "KelvinWarning": "_program",
     "Run": "_run",
     "Samples": "_samples",
+    "export_term": "_terms",
     "fill": "_questions",
     "open": "_run",
     "sample": "_work",

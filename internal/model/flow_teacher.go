@@ -1,0 +1,73 @@
+package model
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/reflow"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+)
+
+// addTeacher reads the teacher of the coupling reflow, if the experiment has one. It is the experiment's own network with other weights,
+// and is integrated as the sampler section says, in loss.coupling.steps steps.
+func (m *Model) addTeacher() error {
+	cfg := m.Config
+	coupling, sampler := cfg.Loss.Coupling.WithDefaults(), cfg.Sampler
+	if coupling.Teacher == "" || m.Data.N() == 0 {
+		return nil
+	}
+	switch {
+	case m.Field() == nil || !sampler.IsFlow() || !sampler.Deterministic() || sampler.Reverse != nil && *sampler.Reverse:
+		return fault.Keyf("loss.coupling", "reflow follows a vector field from noise to data: want such a model, and sampler.kind: flow with mode: ode and without reverse")
+	case m.Classes > 0 || m.data.Loss.Needs(cfg.Train.Batch, m.Data.Dim).Labels:
+		return fault.Keyf("loss.coupling", "reflow makes new rows, whose labels are unknown: use a model and a loss without labels, or another coupling")
+	}
+	theta, err := m.teacherWeights(coupling.Teacher)
+	if err != nil {
+		return fault.Keyf("loss.coupling.teacher", "%w", err)
+	}
+	sampler.Steps = *coupling.Steps
+	flow, err := sampler.WithDefaults().NewFlow()
+	if err != nil {
+		return fault.Keyf("loss.coupling", "%w", err)
+	}
+	m.teacher = &reflow.Teacher{Field: m.Field(), Theta: theta, Flow: flow, Batch: cfg.Train.Batch}
+	return nil
+}
+
+// teacherWeights returns the weights in a file, in the flat order of the network's parameters.
+func (m *Model) teacherWeights(path string) ([]float32, error) {
+	content, err := m.Config.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+	tensors, metadata, err := checkpoint.DecodeSafetensors(bytes.NewReader(content), int64(len(content)))
+	if err != nil {
+		return nil, fmt.Errorf("%w; want the folder of a run, or its params.safetensors", err)
+	}
+	tensors, constants, err := TakeConstants(tensors, metadata)
+	if err != nil {
+		return nil, err
+	}
+	theta, _, err := checkpoint.FitParams(m.Network, tensors)
+	if err != nil {
+		return nil, fmt.Errorf("want weights of this experiment's model: %w", err)
+	}
+	if constants != nil && constants.Differs(m.Constants()) != "" {
+		return nil, errors.New("its samples are scaled differently from the rows of this training: use the teacher's data section and seed")
+	}
+	return theta, nil
+}
+
+// dataConfig returns the configuration of a training without chains on a backend.
+func (m *Model) dataConfig(b *backend.Backend) engine.DataConfig {
+	cfg := m.data
+	if m.teacher != nil {
+		cfg.Coupling = m.teacher.Coupling(b)
+	}
+	return cfg
+}

@@ -1,0 +1,35 @@
+package model
+
+import (
+	"context"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// SampleRepulsive draws states that push each other apart, as sampler.repulsion says: the ends of o.Samples chains that run together, without
+// a ladder. They are not distributed as the model, so its training and its evaluation use the sampler without repulsion.
+func SampleRepulsive(ctx context.Context, m *Model, b *backend.Backend, l engine.Learner, o DrawOptions) (*Samples, error) {
+	o.repulsive = true
+	return m.SampleLearner(ctx, b, l, o)
+}
+
+// sampleRepulsive is the sampler of all recipes under [SampleRepulsive].
+func (m *Model) sampleRepulsive(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	if !m.recipe().features().repulsion {
+		return nil, fault.Keyf("sampler.repulsion", "not for a model on the path noise, whose samples come from its ladder: leave it out")
+	}
+	run := m.separateRuns(nil, w, o)
+	run.Sampler = m.Config.Sampler
+	if field := m.Field(); field != nil {
+		run.Network = models.NewImplicitEqM(field)
+	} else {
+		run.Network, run.StartFrom = m.chains.Spec.Energy(), &m.Gaussian
+	}
+	if !run.Sampler.Settles() {
+		run.Burn = max(0, o.Burn-1) * run.Sampler.Steps
+	}
+	return m.sampleSeparately(ctx, b, run, o)
+}

@@ -1,0 +1,217 @@
+"""Loss terms that are written in PyTorch or JAX: exports them as graphs over the parameters of the model."""
+
+from __future__ import annotations
+
+import contextlib
+import inspect
+import io
+import logging
+import os
+import re
+import tempfile
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any
+
+import numpy as np
+
+from . import _data, _models, _program
+
+_OPTIONAL_INPUTS = ("labels", "negatives")
+_PREFIX = "model."  # of the parameters in a term of PyTorch, which is a module around the model
+_EXAMPLE_ROWS = 2  # the exporter treats a batch of one as a constant
+
+
+def export_term(
+    model: Any,
+    term: Callable[..., Any],
+    example: Any,
+    path: str | os.PathLike[str],
+    *,
+    model_path: str | os.PathLike[str] | None = None,
+) -> None:
+    """Writes a loss term to a file for loss.terms of an experiment. `kelvin.train` does this itself.
+
+    model: a module of PyTorch, Flax NNX or Equinox, or (f, params) of JAX.
+    term: term(model, x), which returns one number. It gets the module, or params, and a batch of rows as the model gets them. If it has
+        arguments named labels or negatives, it also gets the classes of these rows, [batch], and as many samples of the model.
+    example: at least two states, with the shape and the type for which the model was exported.
+    model_path: the ONNX file of a PyTorch model. Its export leaves out the parameters that forward does not use, such as a second head;
+        those that the term uses are added to it, so that they are trained.
+    """
+    names = _inputs_of(term)
+    states = np.ascontiguousarray(_data.array(example)[:_EXAMPLE_ROWS])
+    examples = {"labels": np.zeros(len(states), "int64"), "negatives": states.copy()}
+    inputs = (states, *(examples[name] for name in names))
+
+    def call(of: Any, x: Any, *more: Any) -> Any:
+        value = term(of, x, **dict(zip(names, more)))
+        if not hasattr(value, "shape") or tuple(value.shape) not in ((), (1,)):
+            found = "an array with several numbers" if hasattr(value, "shape") else type(value).__name__
+            raise TypeError(
+                f"the loss term {_name_of(term)} returns {found}: want one number that is computed from the model, such as a mean"
+            )
+        return value
+
+    if _models._is_torch_module(model):
+        _export_torch(model, call, names, inputs, os.fspath(path))
+        if model_path is not None:
+            _add_parameters(os.fspath(path), os.fspath(model_path))
+    elif _models.is_jax(model) or _models._helper().is_jax_module(model):
+        _export_jax(model, call, names, inputs, os.fspath(path))
+    else:
+        raise TypeError(
+            f"the loss term {_name_of(term)} needs a model of your own, whose parameters it uses: "
+            "want a module of PyTorch, Flax NNX or Equinox, or (f, params) of JAX"
+        )
+
+
+def _name_of(term: Any) -> str:
+    """The name of a function, also behind functools.partial, or that of a callable object's class."""
+    function = getattr(term, "func", term)
+    return re.sub(r"[^A-Za-z0-9_]", "", getattr(function, "__name__", type(function).__name__)) or "loss"
+
+
+def _inputs_of(term: Any) -> tuple[str, ...]:
+    """Which of the optional inputs a term takes, by the names of its arguments."""
+    signature = inspect.signature(term)
+    names = tuple(name for name in _OPTIONAL_INPUTS if name in signature.parameters)
+    try:
+        signature.bind(None, None, **dict.fromkeys(names))
+    except TypeError:
+        raise TypeError(
+            f"the loss term {_name_of(term)} takes ({', '.join(signature.parameters)}): "
+            "want the model and x, and then labels, negatives, both or none, under these names"
+        ) from None
+    return names
+
+
+def _export_torch(model: Any, call: Callable[..., Any], names: tuple[str, ...], inputs: tuple[np.ndarray, ...], path: str) -> None:
+    import torch
+
+    forwards = {  # the inputs of the file get the names of these arguments
+        (): lambda self, x: call(self.model, x),
+        ("labels",): lambda self, x, labels: call(self.model, x, labels),
+        ("negatives",): lambda self, x, negatives: call(self.model, x, negatives),
+        ("labels", "negatives"): lambda self, x, labels, negatives: call(self.model, x, labels, negatives),
+    }
+    module = type("Term", (torch.nn.Module,), {"forward": forwards[names]})()
+    module.model = model
+    with contextlib.ExitStack() as stack:
+        for part in model.modules():
+            stack.callback(setattr, part, "training", part.training)
+        stack.enter_context(contextlib.redirect_stdout(io.StringIO()))  # the exporter prints its steps
+        stack.callback(logging.disable, logging.root.manager.disable)
+        logging.disable(logging.WARNING)
+        # The export begins with an ordinary call, so that errors of the term are raised as they are.
+        _models._helper().export(module.eval(), tuple(map(torch.tensor, inputs)), path)
+
+
+def _add_parameters(term_path: str, model_path: str) -> None:
+    """Copies the named arrays of a term's file that the model's file lacks into that one, with their roles."""
+    import onnx
+
+    term, model = onnx.load(term_path).graph, onnx.load(model_path)
+    arrays = {array.name: array for array in term.initializer}
+    known = {_PREFIX + array.name for array in model.graph.initializer}
+    missing = [info for info in term.value_info if info.name in arrays and info.name.startswith(_PREFIX) and info.name not in known]
+    for info in missing:
+        array = arrays[info.name]
+        array.name = info.name = info.name.removeprefix(_PREFIX)
+        model.graph.initializer.append(array)
+        model.graph.value_info.append(info)
+    if missing:
+        onnx.save(model, model_path)
+
+
+def _export_jax(model: Any, call: Callable[..., Any], names: tuple[str, ...], inputs: tuple[np.ndarray, ...], path: str) -> None:
+    merge, params = _split(model)
+
+    def f(params: Any, x: Any, *more: Any) -> Any:
+        return call(merge(params), x, *more)
+
+    inputs = tuple(a.astype("int32") if a.dtype == np.int64 else a for a in inputs)
+    with tempfile.TemporaryDirectory() as folder:  # the weights are those of the model's file
+        exported = os.path.join(folder, "term.mlir")
+        _models._helper().export_jax(f, params, inputs, exported, os.path.join(folder, "first.safetensors"))
+        with open(exported, encoding="utf-8") as file:
+            text = file.read()
+    for i, name in enumerate(names):  # JAX names the inputs after the arguments of f
+        text = text.replace(f'loc("more[{i}]")', f'loc("{name}")')
+    with open(path, "w", encoding="utf-8") as file:
+        file.write(text)
+
+
+def _split(model: Any) -> tuple[Callable[[Any], Any], Any]:
+    """The params of a JAX model as its own export has them, and a function that makes the first argument of a term from them."""
+    if _models.is_jax(model):
+        return (lambda params: params), model[1]
+    params = _models._helper().split_module(model)[1]
+    if params is model:
+        import equinox
+
+        return equinox.nn.inference_mode, params
+    from flax import nnx
+
+    clone = nnx.clone(model)
+    clone.eval()
+    graph = nnx.graphdef(clone)
+    return (lambda state: nnx.merge(graph, state)), params
+
+
+def section(loss: Any) -> dict[str, Any]:
+    """The argument loss of `kelvin.train` as a section: a function is a term of the default loss. Paths become absolute, since the
+    experiment is written into another folder."""
+    keys = {"terms": [loss]} if callable(loss) else dict(loss)
+    if "terms" in keys:
+        keys["terms"] = _listed(keys["terms"])
+    coupling = keys.get("coupling")
+    if isinstance(coupling, Mapping) and "teacher" in coupling:
+        teacher = coupling["teacher"]
+        keys["coupling"] = {**coupling, "teacher": os.path.abspath(getattr(teacher, "folder", teacher))}
+    return keys
+
+
+def _listed(terms: Any) -> list[dict[str, Any]]:
+    """Terms as items of loss.terms, with a function as the path of those that are not exported yet."""
+    if callable(terms):
+        terms = [terms]
+    named = terms.items() if isinstance(terms, Mapping) else [(None, term) for term in terms]
+    items = []
+    for name, term in named:
+        item: dict[str, Any]
+        if isinstance(term, Mapping) and "path" in term:
+            item = {**term, "path": os.path.abspath(term["path"])}
+        elif callable(term):
+            item = {"name": _name_of(term), "path": term}
+        elif isinstance(term, Sequence) and len(term) == 2 and callable(term[0]):
+            item = {"name": _name_of(term[0]), "path": term[0], "weight": term[1]}
+        else:
+            raise TypeError(
+                f"loss terms: {term!r}, want a function, a pair (function, weight), or the keys name, path and weight of a file"
+            )
+        items.append(item if name is None else {**item, "name": name})
+    return items
+
+
+def export_all(loss: dict[str, Any], model: Any, example: Any, model_path: str | None, folder: str) -> bool:
+    """Exports the functions among the terms of a section into a folder, and puts their paths in their place. Reports whether a term may
+    read the labels."""
+    reads_labels = False
+    for i, item in enumerate(loss.get("terms", [])):
+        term = item["path"]
+        if not callable(term):
+            reads_labels = True
+            continue
+        item["path"] = os.path.join(folder, f"term-{i}")
+        export_term(model, term, example, item["path"], model_path=model_path)
+        reads_labels |= "labels" in _inputs_of(term)
+    return reads_labels
+
+
+def warn_of_unused_labels() -> None:
+    """Says that a module is trained without its labels, and how it can learn from them."""
+    _program.warn(
+        "labels: no part of the loss reads them, so your model does not learn them; only run.class_prob and run.sample(label=...) do, "
+        "with a separate classifier. To train your own, add a term: "
+        "loss=lambda model, x, labels: F.cross_entropy(model.logits(x), labels)"
+    )
