@@ -11,7 +11,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -113,7 +112,7 @@ func (r *energiesRequest) evaluate(cmd call) (_ *energySummary, err error) {
 		return nil, err
 	}
 	summary := summarise(got, r.out)
-	summary.Unseen = tables.UnseenNotes(points.Notes)
+	summary.Unseen = points.UnseenNotes()
 	return summary, r.ranking.show(got, summary)
 }
 

@@ -13,7 +13,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
@@ -115,7 +114,7 @@ func (r *fillRequest) fill(cmd call) (_ *fillSummary, err error) {
 		return nil, err
 	}
 	summary := job.summarise(r.out)
-	summary.Unseen = tables.UnseenNotes(points.Notes)
+	summary.Unseen = points.UnseenNotes()
 	title := fmt.Sprintf("%s, filled by %s", filepath.Base(r.points), r.product.name(s.Name()))
 	figure := func() (*plots.Figure, error) { return job.Figure(title) }
 	if err := r.figure.save(figure); err != nil || r.page == "" {

@@ -202,9 +202,13 @@ func (t *table) noteUnseen(j int, c Category) {
 		unseen = append(unseen, text)
 	}
 	if rows > 0 {
-		t.notes = append(t.notes, tables.UnseenNote(t.columns[j], unseen, rows, t.shape[0]))
+		note := fmt.Sprintf("column %s has a value that no training row has in %d of %d rows: %s", t.columns[j], rows, t.shape[0], listed(unseen))
+		t.notes, t.unseenNotes = append(t.notes, note), append(t.unseenNotes, note)
 	}
 }
+
+// UnseenNotes returns those of Notes that name categories which rows to be scored have and no training row has; nil if there are none.
+func (d *Dataset) UnseenNotes() []string { return d.unseenNotes }
 
 // plainSpelling returns a value without what spreadsheets and typists change: capitals, spaces, hyphens and leading zeros.
 func plainSpelling(value string) string {

@@ -84,7 +84,8 @@ type Dataset struct {
 	// Validation holds the rows that were set aside to judge the training while it runs; nil if none were requested.
 	Validation *Dataset
 
-	scaleNote string // see [Dataset.ScaleNote]
+	scaleNote   string   // see [Dataset.ScaleNote]
+	unseenNotes []string // see [Dataset.UnseenNotes]
 
 	augment *augmentation // nil for none
 	source  *source       // the rows if Rows is nil

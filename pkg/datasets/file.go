@@ -29,8 +29,10 @@ type table struct {
 	classes []string // names of the labels, nil if they have none
 	columns []string // names of the columns, nil if they have none
 	notes   []string // what was left out, turned or assumed while reading
-	advice  tables.Keys
-	numbers []string // see [Dataset.NumberColumns]
+
+	unseenNotes []string // see [Dataset.UnseenNotes]
+	advice      tables.Keys
+	numbers     []string // see [Dataset.NumberColumns]
 
 	image  []int        // [channels, height, width] of a row; nil if it is not an image
 	last   bool         // the row has its channels last, as in the file, because it is read as a vector
