@@ -66,12 +66,17 @@ overwrites a file, and takes another name if it must.`,
 	cmd.Flags().Lookup("ui").NoOptDefVal = anyPort
 	cmd.Flags().BoolVar(&from.chooseKeys, "choose-data-keys", false, "for the Python package: choose the keys of the data that the experiment leaves open, as for data without one")
 	cmd.Flags().Lookup("choose-data-keys").Hidden = true
+	cmd.Flags().Bool(callbackFlag, false, "for the Python package: wait for a line on standard input after each record of the metrics")
+	cmd.Flags().Lookup(callbackFlag).Hidden = true
 	b.add(cmd)
 	b.addParams(cmd, "the first weights")
 	addEvents(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		ctx, stop := launch.Warned(cmd.Context())
 		defer stop()
+		if hasCallback(cmd) {
+			ctx, opts.Stop = awaitAnswers(ctx, cmd.InOrStdin())
+		}
 		from.trains, from.out, from.resume = true, opts.Out, opts.Resume
 		cfg, choice, err := from.load(cmd, args[0], *sets)
 		if err != nil {

@@ -8,10 +8,10 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
-// SharedFacts returns the facts of the model for [BuildShared], as the safetensors file that checkpoints have. It is nil unless the data come from
-// files: toy data are small, and rows of a program cannot be read elsewhere.
+// SharedFacts returns the facts of the model for [BuildShared], as the safetensors file that checkpoints have. It is nil for rows of a
+// program, which cannot be read elsewhere, and for toy data, which are small, unless their constants may be those of a warm start.
 func (m *Model) SharedFacts() ([]byte, error) {
-	if m.Config.Data.Path == "" || m.ownRows {
+	if m.ownRows || m.Config.Data.Path == "" && m.adopted == "" && m.facts == nil {
 		return nil, nil
 	}
 	tensors, err := m.factsFile()
@@ -27,12 +27,12 @@ func (m *Model) SharedFacts() ([]byte, error) {
 // first, and then calls await, which may wait for the result of [Model.SharedFacts]. If that is nil, or was fitted to other rows, the model
 // is fitted here; [Model.RowsSeen] then tells the difference.
 func BuildShared(cfg *experiment.Config, await func() []byte) (*Model, error) {
-	if cfg.Data.Path == "" {
-		return Build(cfg, nil, nil)
-	}
-	data, test, err := ReadRows(cfg) // building reports the error
-	if err == nil {
-		checksum(cfg, data, test) // the rows keep it
+	var data, test *datasets.Dataset
+	if cfg.Data.Path != "" {
+		var err error
+		if data, test, err = ReadRows(cfg); err == nil { // building reports the error
+			checksum(cfg, data, test) // the rows keep it
+		}
 	}
 	file := await()
 	if file == nil {

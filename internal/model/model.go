@@ -61,6 +61,7 @@ type Model struct {
 	data    engine.DataConfig                    // for a loss without chains
 	ownRows bool                                 // Data come from the caller
 	fitAll  bool                                 // see [Own.FitAll]
+	adopted string                               // the constants that a warm start has kept, in words; "" for none
 	sampled bool                                 // Data are samples, see WithSampledRows
 
 	fixed   terms.Fixed     // of the network before the recipe wraps it

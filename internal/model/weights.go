@@ -71,7 +71,8 @@ func (w *weightsFile) into(cut *checkpoint.Cut, n models.Network) (notes []strin
 	return notes, nil
 }
 
-// Begin starts a learner with the weights of a file, or with random ones if params is "". notes mention renamed weights.
+// Begin starts a learner with the weights of a file, or with random ones if params is "". notes mention renamed weights, and
+// the constants that [BuildWarm] has kept. A file with constants alone leaves a network from Python at the weights of its export.
 func (m *Model) Begin(l engine.Learner, params string) (notes []string, err error) {
 	if params == "" {
 		return nil, l.Start()
@@ -80,16 +81,17 @@ func (m *Model) Begin(l engine.Learner, params string) (notes []string, err erro
 	if err != nil {
 		return nil, err
 	}
-	theta, notes, err := w.fit(m.Network)
+	if m.adopted != "" {
+		notes = append(notes, fmt.Sprintf("warm start: kept %s of the earlier model, instead of fitting to these rows", m.adopted))
+	}
+	if len(w.tensors) == 0 && w.constants != nil && m.Config.Model.FromFile() {
+		return notes, l.Start()
+	}
+	theta, renamed, err := w.fit(m.Network)
 	if err != nil {
 		return nil, err
 	}
-	if w.constants != nil {
-		if what := w.constants.Differs(m.Constants()); what != "" {
-			notes = append(notes, fmt.Sprintf("params: %s: %s of its model differ from this training's, whose own follow from its data: the weights begin with another energy", w.path, what))
-		}
-	}
-	return notes, l.StartAt(theta)
+	return append(notes, renamed...), l.StartAt(theta)
 }
 
 // WithParams replaces the weights in a checkpoint by those of a file. If the file's model had another base or scaling of the data, it returns

@@ -145,8 +145,10 @@ func (c *Config) CompleteTable(rows, dim int) {
 // fillTable sets the defaults that keep a network on top of a mixture from being worse than the mixture alone. The network starts at 0,
 // some rows are held out, and the weights with the best likelihood on these are kept, which may be the first ones.
 func (c *Config) fillTable() {
-	fill(c, "model.zero_last", &c.Model.ZeroLast, new(true))
-	fill(c, "model.waves", &c.Model.Waves, new(pick(c.written(), 0, usualWaves)))
+	if !c.Model.FromFile() { // a file decides its own inputs and first weights
+		fill(c, "model.zero_last", &c.Model.ZeroLast, new(true))
+		fill(c, "model.waves", &c.Model.Waves, new(pick(c.written(), 0, usualWaves)))
+	}
 	spared := c.Data.Path == "" || c.Data.ValidationFraction != nil && *c.Data.ValidationFraction == 0 // the test rows must not choose the weights
 	fill(c, "train.patience", &c.Train.Patience, pick(spared || c.isSet("evaluate.every", 0) && c.Evaluate.Every == 0, 0, patienceOfLook))
 	if c.Train.Patience == 0 {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
@@ -64,7 +65,8 @@ func buildParts(ctx context.Context, cfg *experiment.Config, opts Options) (*eva
 	var notes []string
 	parts, err := apart(ctx, func() (p *evaluation.Parts, err error) {
 		if !opts.Resume {
-			return evaluation.BuildWith(cfg, opts.own(), nil)
+			m, err := model.BuildWarm(cfg, opts.own(), opts.Params)
+			return (*evaluation.Parts)(m), err
 		}
 		f := folder{dir: opts.Out}
 		facts, err := f.facts()

@@ -26,6 +26,7 @@ import (
 	"io/fs"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/trajectory"
 	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
@@ -71,6 +72,7 @@ type Options struct {
 	Data, Test *datasets.Dataset
 
 	// Params is a safetensors file with the initial weights, under the names of the network's parameters; "" draws random ones.
+	// If Kelvin wrote the file, the run keeps the base and the scaling of its model, so that it begins at that model.
 	Params string
 
 	// Page is the live page that shows the run; nil for none. Its cost is limited, and the results do not depend on it.
@@ -95,6 +97,8 @@ type Options struct {
 	Events *runlog.Feed // gets phases, records and notes, for programs; may be nil
 
 	Each func(runlog.Record) // gets every record of the metrics, while the training waits; may be nil
+	// Stop gets every record after Each. If it returns true, the run is finished and evaluated at that step, and can be resumed. It may be nil.
+	Stop func(runlog.Record) bool
 
 	afterStep func(step int) // for tests that interrupt a run
 	quietly   time.Duration  // replaces the constant quietly in tests, if not 0
@@ -313,6 +317,9 @@ func (r *run) start() (err error) {
 	for _, note := range notes {
 		r.note(runlog.Note{Code: "params", Text: note})
 	}
+	if why := model.StartsElsewhere((*model.Model)(r.parts), r.opts.Params); why != "" {
+		r.note(runlog.Note{Code: "params", Text: why, Warning: true})
+	}
 	if err := r.writeExperiment(); err != nil {
 		return err
 	}
@@ -393,6 +400,9 @@ func (r *run) begin(before []runlog.Record, spent float64) {
 			r.opts.Events.Metrics(rec)
 			if r.opts.Each != nil {
 				r.opts.Each(rec)
+			}
+			if r.opts.Stop != nil && r.opts.Stop(rec) && rec.Step < r.parts.Steps {
+				r.loop.Stop("stopped by the callback")
 			}
 			r.round(rec.Step, status, training.Swaps(evaluation.ChainsOf(cfg, r.trainer)))
 			return nil

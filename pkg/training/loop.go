@@ -34,6 +34,7 @@ type Loop struct {
 
 	watch *evaluation.Watch
 	early earlyStop
+	asked string // the argument of Stop
 	began time.Time
 }
 
@@ -93,16 +94,19 @@ func (l *Loop) Best() (step int, logLikelihood float64) { return l.early.step, -
 // Judged reports whether there is a best step: train.patience is set, and there was a reliable likelihood.
 func (l *Loop) Judged() bool { return l.early.found }
 
+// Stop makes the step of the current record the last one, for the reason that [Loop.Stopped] then returns. Only the hook Record may call it.
+func (l *Loop) Stop(why string) { l.asked = why }
+
 // Stopped says why the training ended, or is about to end, before its last step; "" if it does not.
 func (l *Loop) Stopped() string {
 	if !l.early.over() {
-		return ""
+		return l.asked
 	}
 	return fmt.Sprintf("stopped: %d checks without a better likelihood of held-out rows than at step %d", l.early.most, l.early.step)
 }
 
 // Run makes the remaining steps: each is a call of the learner's TrainStep, after which the hooks that are due are called. It ends after the
-// last step, when train.patience stops the training, with an [*evaluation.DivergedError], or when a step or a hook returns an error.
+// last step, when train.patience or [Loop.Stop] stops the training, with an [*evaluation.DivergedError], or when a step or a hook returns an error.
 func (l *Loop) Run(ctx context.Context) error {
 	if l.watch == nil {
 		l.Begin()
@@ -116,7 +120,7 @@ func (l *Loop) Run(ctx context.Context) error {
 	if err := l.start(ctx); err != nil {
 		return err
 	}
-	for l.Learner.Step() < l.Steps && !l.early.over() {
+	for l.Learner.Step() < l.Steps && l.Stopped() == "" {
 		if l.Ready != nil && progress.Settled(l.Learner) {
 			if err := l.Ready(); err != nil {
 				return err

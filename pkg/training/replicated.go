@@ -73,7 +73,7 @@ func built(cfg *experiment.Config, offer replica.Offer) (*evaluation.Parts, erro
 	switch {
 	case offer.Facts != nil:
 		return evaluation.BuildShared(cfg, func() []byte { return offer.Facts })
-	case offer.Await != nil:
+	case offer.Await != nil && cfg.Data.Path != "": // toy data are fitted at once
 		return evaluation.BuildShared(cfg, offer.Await)
 	}
 	return evaluation.BuildWith(cfg, evaluation.Own{FitAll: !offer.FitOnce}, nil)
