@@ -13,7 +13,7 @@ import re
 import sys
 import traceback
 import types
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any
 from unittest import mock
 
@@ -225,6 +225,17 @@ def _restore_float64(graph):
                     break
 
 
+@contextlib.contextmanager
+def in_eval_mode(model: Any) -> Iterator[Any]:
+    """A context in which a module is in eval mode. Afterwards each of its parts has the mode that it had."""
+    modes = [(module, module.training) for module in model.modules()]
+    try:
+        yield model.eval()
+    finally:
+        for module, training in modes:
+            module.training = training
+
+
 def export(model, example, path="energy.onnx", *, train: bool = True):
     """Writes a module to one file. example is a batch of states, or a tuple: (x, sigma) for noise levels, (x, t) or (x, t, y) for a field.
 
@@ -247,7 +258,8 @@ def export(model, example, path="energy.onnx", *, train: bool = True):
         for change in [torch.backends.opt_einsum.flags(enabled=False), mock.patch.object(torch.distributions.Distribution, "_validate_args", False), *_replaced()]:
             stack.enter_context(change)
         stack.enter_context(_spectral_norms(vectors))
-        stack.enter_context(_unrolled(model.eval(), example))
+        stack.enter_context(in_eval_mode(model))
+        stack.enter_context(_unrolled(model, example))
         program = torch.onnx.export(model, example, dynamo=True, dynamic_shapes=[{0: "batch"}] * len(example), optimize=False)
     if version:
         program.model.model_version = version
@@ -260,7 +272,8 @@ def export(model, example, path="energy.onnx", *, train: bool = True):
 
 
 def load(model, run):
-    """Puts the trained weights of a run's folder into a module of the class that was exported, and returns the module.
+    """Puts the trained weights of a run's folder into a module of the class that was exported, and returns the module. It is the network
+    alone, without the base and the scaling of the model: see energy.
 
     Buffers and frozen parameters, which are not trained, come from the exported file, which a run keeps."""
     import onnx
@@ -285,44 +298,87 @@ def load(model, run):
     return update_spectral_norms(model, version) if iterates else model
 
 
-def _target_noise(run: str, saved: dict[str, Any]) -> float | None:
-    """The noise level of the target rung as the network gets it: a share of the range of the states. None off the path noise."""
-    if "kelvin.fitted" not in saved:
-        return None
+def setting(run: str, section: str, key: str) -> str | None:
+    """The value of a key in a run's experiment, as text; None if it has none."""
     with open(os.path.join(run, "experiment.yaml"), encoding="utf-8") as file:
-        share = re.search(r"^tempering:.*\n(?: .*\n)*?  sigma_min: (\S+)", file.read(), re.MULTILINE)
-    low, high = saved["kelvin.fitted"].tolist()
-    return float(share[1]) * (high - low)
+        found = re.search(rf"^{section}:.*\n(?: .*\n)*?  {key}: (\S+)", file.read(), re.MULTILINE)
+    return found[1] if found else None
 
 
-def energy(model, run):
-    """E(x) of a run, for x in the units of the data: with the base q and the scaling of the data that the run used. On the path noise it is
-    E(x, sigma), by default at the level of the target rung."""
-    import torch
-    from safetensors.torch import load_file
+def state_kind(run: str) -> str:
+    """What the numbers of a run's data are: real, binary or categorical."""
+    return setting(run, "data", "states") or ("categorical" if setting(run, "data", "dataset") == "fasta" else "real")
 
-    load(model, run).eval()
-    saved = load_file(os.path.join(run, "model.safetensors"))
-    target_noise = _target_noise(run, saved)
 
-    def e(x, sigma=target_noise):
-        z = x.double().flatten(1)
-        if "kelvin.data.shift" in saved:
-            z = (z - saved["kelvin.data.shift"]) * saved["kelvin.data.scale"]
-        seen = z
-        if "kelvin.whitening.matrix" in saved:
-            w, seen = saved["kelvin.whitening.matrix"], z - saved["kelvin.whitening.mean"]
-            seen = seen * w if w.dim() == 1 else seen @ w.T
-        dtype = next(model.parameters()).dtype
-        levels = [] if sigma is None else [torch.as_tensor(sigma, dtype=dtype).expand(len(x))]
-        f = model(seen.reshape(x.shape).to(dtype), *levels).reshape(len(x)).double()
-        if "kelvin.base.weights" in saved:
-            f = f - log_mixture(saved, z)
-        if "kelvin.base.mean" in saved:
-            f = f - torch.distributions.Normal(saved["kelvin.base.mean"], saved["kelvin.base.std"]).log_prob(z).sum(1)
-        return f
+def stored_constants(run: str) -> dict[str, Any]:
+    """The arrays of a run's model that are no weights, by their names in model.safetensors."""
+    from safetensors import safe_open
 
-    return e
+    with safe_open(os.path.join(run, "model.safetensors"), "numpy") as file:
+        return {name: file.get_tensor(name) for name in file.keys() if name.startswith("kelvin.")}
+
+
+def target_noise(run: str) -> float | None:
+    """The noise level of the target rung as the network gets it: a share of the range of the states. None off the path noise."""
+    if setting(run, "tempering", "path") != "noise":
+        return None
+    low, high = stored_constants(run)["kelvin.fitted"].tolist()
+    return float(setting(run, "tempering", "sigma_min")) * (high - low)
+
+
+def energy_constants(run: str) -> dict[str, Any]:
+    """The base and the scaling of a run for with_base, as arrays of float64."""
+    import numpy as np
+
+    saved = stored_constants(run)
+    if "kelvin.transform" in saved or "kelvin.base.discrete" in saved:
+        raise ValueError(f"{run}: it is the default model of tables, whose maps of the columns exist only in Kelvin: use its command energies")
+    shift = saved["kelvin.data.shift"]
+    rounded = shift.astype("float32").astype("float64")  # with the rest apart, float32 loses nothing of a large shift
+    out = {"shift": rounded, "shift_rest": shift - rounded, "scale": saved["kelvin.data.scale"], "temperature": saved["kelvin.temperature"]}
+    if "kelvin.base.mean" in saved:
+        out.update(mean=saved["kelvin.base.mean"], std=saved["kelvin.base.std"])
+    if "kelvin.base.logs" in saved:
+        logs = saved["kelvin.base.logs"]  # log odds of bits, or log probabilities of categories
+        out.update(site_logs=logs, site_normaliser=np.array(np.logaddexp(0, logs).sum() if state_kind(run) == "binary" else 0.0))
+    if "kelvin.base.weights" in saved:
+        out.update(_mixture_constants(saved), whitening_mean=saved["kelvin.whitening.mean"], whitening=saved["kelvin.whitening.matrix"])
+    return out
+
+
+def with_base(xp: Any, constants: dict[str, Any], network: Callable[[Any], Any], x: Any) -> Any:
+    """E(x) = (f(z) - log q(z)) / temperature [n] of rows x [n, dim] in the units of the data; z is x as the run has scaled it.
+
+    xp is torch or jax.numpy, constants are those of energy_constants as its arrays, and network is f, from [n, dim] to n numbers."""
+    c, log_q = constants, 0
+    z = seen = (x - c["shift"] - c["shift_rest"]) * c["scale"]
+    if "whitening" in c:
+        seen = z - c["whitening_mean"]
+        seen = seen * c["whitening"] if c["whitening"].ndim == 1 else seen @ c["whitening"].T
+        log_q = _log_mixture(xp, c, z)
+    if "mean" in c:
+        log_q = -(((z - c["mean"]) / c["std"]) ** 2 / 2 + xp.log(c["std"]) + math.log(2 * math.pi) / 2).sum(1)
+    if "site_logs" in c:
+        log_q = (z * c["site_logs"]).sum(1) - c["site_normaliser"]
+    return (network(seen).reshape(x.shape[0]) - log_q) / c["temperature"]
+
+
+def _mixture_constants(saved: dict[str, Any]) -> dict[str, Any]:
+    import numpy as np
+
+    w, m, factors, p, s = (np.asarray(saved[f"kelvin.base.{name}"]) for name in ("weights", "means", "factors", "shares", "widths"))
+    diagonal, dim = factors.ndim == 2, m.shape[1]
+    log_det = np.log(factors if diagonal else np.diagonal(factors, axis1=1, axis2=2)).sum(1)
+    log_weights = (np.log(w) - log_det - dim / 2 * math.log(2 * math.pi))[:, None] + np.log(p) - dim * np.log(s)
+    return {"means": m, "inverse_factors": 1 / factors if diagonal else np.linalg.inv(factors), "log_weights": log_weights, "widths": s}
+
+
+def _log_mixture(xp: Any, c: dict[str, Any], z: Any) -> Any:
+    apart, inverses = z[:, None] - c["means"], c["inverse_factors"]  # [n, K, dim]
+    white = apart * inverses if inverses.ndim == 2 else xp.einsum("kij,nkj->nki", inverses, apart)
+    terms = c["log_weights"] - (white * white).sum(2)[..., None] / (2 * c["widths"] ** 2)  # [n, K, J]
+    largest = xp.amax(terms, (1, 2))
+    return largest + xp.log(xp.exp(terms - largest[:, None, None]).sum((1, 2)))
 
 
 def log_mixture(saved, z):
@@ -330,14 +386,30 @@ def log_mixture(saved, z):
     L[k]^T)."""
     import torch
 
-    w, m, factors, p, s = (saved[f"kelvin.base.{name}"] for name in ("weights", "means", "factors", "shares", "widths"))
-    if factors.dim() == 2:  # diagonals
-        factors = torch.diag_embed(factors)
-    dim = z.shape[1]
-    white = torch.linalg.solve_triangular(factors, (z[None] - m[:, None]).transpose(1, 2), upper=False)  # [K, dim, n]
-    scale = w.log() - torch.linalg.diagonal(factors).log().sum(1) - dim / 2 * math.log(2 * math.pi)
-    terms = scale[:, None, None] + (p.log() - dim * s.log())[:, None] - white.square().sum(1)[:, None] / (2 * s.square())[:, None]
-    return terms.flatten(0, 1).logsumexp(0)
+    return _log_mixture(torch, {name: torch.tensor(values) for name, values in _mixture_constants(saved).items()}, z)
+
+
+def energy(model, run):
+    """Loads a run into a module of PyTorch, and returns its E(x) in float64, for x in the units of the data: with the base q and the scaling
+    that the run used. x has the form that the module takes. On the path noise it is E(x, sigma), by default at the level of the target rung."""
+    import torch
+
+    load(model, run)
+    constants = {name: torch.tensor(values) for name, values in energy_constants(run).items()}
+    categorical = state_kind(run) == "categorical"
+
+    def e(x, sigma=target_noise(run)):
+        dtype, indices = next(model.parameters()).dtype, categorical and not x.is_floating_point()
+        levels = [] if sigma is None else [torch.as_tensor(sigma, dtype=dtype).expand(len(x))]
+        points = torch.nn.functional.one_hot(x, len(constants["scale"]) // x[0].numel()) if indices else x
+
+        def network(z):
+            return model(x if indices else z.reshape(x.shape).to(dtype), *levels).double()
+
+        with in_eval_mode(model):
+            return with_base(torch, constants, network, points.double().flatten(1))
+
+    return e
 
 
 def _replaced_in_jax():

@@ -111,4 +111,4 @@ def _point(reference: Reference, row: np.ndarray) -> str:
     numbers = [str(v) for v in state[:_SHOWN_COORDINATES].astype(reference.dtype)]
     if len(state) > _SHOWN_COORDINATES:
         numbers.append(f"… of {len(state)}")
-    return f"at x = [{', '.join(numbers)}]" + (f", sigma = {row[-1]:.7g}" if reference.noise else "")
+    return f"at x = [{', '.join(numbers)}]" + (f", {'t' if reference.time else 'sigma'} = {row[-1]:.7g}" if reference.noise else "")

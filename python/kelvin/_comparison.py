@@ -187,7 +187,7 @@ def _on_backends(reference: Reference, states: np.ndarray, where: str, flags: li
     mean = states.mean(0)
     x = np.concatenate([states, mean + np.resize(_WIDENINGS, (n, 1)) * (states - mean)])
     if reference.noise:
-        levels = np.geomspace(0.01, 2, 7) * (np.ptp(states) or 1)
+        levels = np.linspace(0.05, 0.95, 7) if reference.time else np.geomspace(0.01, 2, 7) * (np.ptp(states) or 1)
         x = np.column_stack([x, np.resize(levels, len(x))])
     try:
         engines = evaluate(reference.keys, x.astype("float32"), flags)

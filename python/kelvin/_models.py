@@ -35,8 +35,14 @@ def is_jax(energy: Any) -> bool:
     return isinstance(energy, tuple) and len(energy) == 2 and callable(energy[0])
 
 
-def _is_torch_module(energy: Any) -> bool:
+def is_torch_module(energy: Any) -> bool:
     return "torch" in sys.modules and isinstance(energy, sys.modules["torch"].nn.Module)
+
+
+def in_eval_mode(model: Any) -> contextlib.AbstractContextManager[Any]:
+    """A context in which a module of PyTorch is in eval mode, as in its export. It does nothing for other models."""
+    context: contextlib.AbstractContextManager[Any] = _helper().in_eval_mode(model) if is_torch_module(model) else contextlib.nullcontext()
+    return context
 
 
 def jax_function(energy: Any) -> Any:
@@ -65,7 +71,8 @@ def dtype_of(energy: Any, example: np.ndarray) -> str:
 
     def of_torch(dtype: str) -> Any:
         try:
-            out = energy(torch.tensor(example.astype(dtype))) if torch and not is_jax(energy) else None
+            with in_eval_mode(energy):
+                out = energy(torch.tensor(example.astype(dtype))) if torch and not is_jax(energy) else None
         except Exception:  # it is no function of such tensors; the export reports that
             return None
         return out.dtype if torch and isinstance(out, torch.Tensor) else None
@@ -78,16 +85,18 @@ def dtype_of(energy: Any, example: np.ndarray) -> str:
 
 
 def export(
-    energy: Any, example: np.ndarray, folder: str, noise: bool = False, dtype: str = "float32", train: bool = True
+    energy: Any, example: np.ndarray, folder: str, noise: bool = False, dtype: str = "float32", train: bool = True, label: bool = False
 ) -> dict[str, Any]:
     """Writes an energy into a folder and returns the keys of the section `model` that read it.
 
     energy is a module of PyTorch, Flax NNX or Equinox, a pair (f, params) of JAX with f(params, x), or a function of x in PyTorch or JAX.
-    example is a batch of at least two states, which the energy gets as dtype. With noise, the energy takes the noise level of each state,
-    [batch], after x. train says whether its weights will change.
+    example is a batch of at least two states, which the energy gets as dtype. With noise, the energy takes the noise level or the time of
+    each state, [batch], after x, and with label then its class. train says whether its weights will change.
     """
     states = np.ascontiguousarray(example[:2], dtype)
-    inputs = (states, np.array([0.5, 1], "float32")) if noise else (states,)
+    inputs: tuple[np.ndarray, ...] = (states, np.array([0.5, 1], "float32")) if noise else (states,)
+    if label:
+        inputs = (*inputs, np.zeros(2, "int64" if is_torch_module(energy) else "int32"))
     if _helper().is_jax_module(energy):
         energy = _helper().split_module(energy)
     if is_jax(energy):
@@ -160,7 +169,7 @@ def _export_jax(f: Any, params: Any, inputs: tuple[np.ndarray, ...], folder: str
 
 def load(model: Any, folder: str) -> Any:
     """The trained weights of a run: in the given module of PyTorch or Flax NNX, in a new one of Equinox, or as params of JAX."""
-    if _is_torch_module(model):
+    if is_torch_module(model):
         return _helper().load(model, folder)
     return _helper().load_jax(model[1] if is_jax(model) else model, folder)
 
@@ -168,7 +177,7 @@ def load(model: Any, folder: str) -> Any:
 @contextlib.contextmanager
 def as_trained(model: Any, folder: str | None) -> Iterator[Any]:
     """Yields a model with the weights of a run, or for None as a training begins with it. The user's object is the same afterwards."""
-    if _is_torch_module(model):
+    if is_torch_module(model):
         before = [(tensor, tensor.detach().clone()) for tensor in [*model.parameters(), *model.buffers()]]
         try:
             yield load(model, folder) if folder else _helper().update_spectral_norms(model)

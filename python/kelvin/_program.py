@@ -100,12 +100,18 @@ def interrupt(process: subprocess.Popen[bytes]) -> None:
         process.send_signal(signal.SIGINT)
 
 
-def run(*args: object, events: Callable[[Event], None] | None = None, service: Service | None = None) -> str:
+def run(
+    *args: object,
+    events: Callable[[Event], None] | None = None,
+    service: Service | None = None,
+    answer: Callable[[Event], str | None] | None = None,
+) -> str:
     """Runs a command to its end and returns its standard output.
 
     With events, which not every command has, it passes these on one by one as they come, and returns nothing. Warnings of the
     program become Python's. KeyboardInterrupt is raised after the program has saved its state, with its message on how to continue.
-    The tasks of a service run in this thread; an exception in one ends the program.
+    The tasks of a service run in this thread; an exception in one ends the program. answer gets each event too, and may return a line for
+    the program's standard input.
     """
     lines: queue.SimpleQueue[_Line] = queue.SimpleQueue()
     with tempfile.TemporaryFile() as errors, service(lines.put) if service else contextlib.nullcontext() as variables:
@@ -121,7 +127,11 @@ def run(*args: object, events: Callable[[Event], None] | None = None, service: S
                     elif events is None:
                         output.append(line)
                     elif line.startswith(b"{"):
-                        _hand_over(json.loads(line), events)
+                        event = json.loads(line)
+                        _hand_over(event, events)
+                        if answer and (reply := answer(event)):
+                            with contextlib.suppress(OSError):  # the program has ended, and says why
+                                os.write(process.stdin.fileno(), reply.encode() + b"\n")
                 code = process.wait()
         except BaseException:
             process.kill()

@@ -37,6 +37,7 @@ class Reference:
     shape: tuple[int, ...]
     dtype: str = "float32"
     noise: bool = False
+    time: bool = False  # with noise: the second input is the time of a field, from 0 to 1
     error: Exception | None = None  # the last one that the function has raised
 
     def at(self, x: np.ndarray, dtype: str | None = None) -> tuple[Values, np.ndarray]:
@@ -68,7 +69,7 @@ class Reference:
     def _in_torch(self, x: np.ndarray, *sigma: np.ndarray) -> tuple[Any, Any]:
         import torch
 
-        with torch_context(float64=x.dtype != self.dtype):
+        with torch_context(float64=x.dtype != self.dtype), _models.in_eval_mode(self.energy):
             states = torch.tensor(x, requires_grad=True)
             energy = self.energy(states.clone(), *map(torch.tensor, sigma)).reshape(len(x), -1).sum(1)
             if not energy.requires_grad:

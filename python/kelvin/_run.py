@@ -14,7 +14,21 @@ from typing import Any
 
 import numpy as np
 
-from . import _checks, _comparison, _data, _family, _frames, _keywords, _models, _pickles, _program, _questions, _report
+from . import (
+    _checks,
+    _comparison,
+    _data,
+    _family,
+    _frames,
+    _keywords,
+    _models,
+    _pickles,
+    _program,
+    _questions,
+    _report,
+    _warm_start,
+    _whole_energy,
+)
 from ._figure import Figure
 from ._samples import Samples
 
@@ -147,8 +161,23 @@ class Run:
         return load_file(self._path("params.safetensors"))
 
     def load_into(self, model: Any) -> Any:
-        """Puts the trained weights into a module of PyTorch or Flax NNX and returns it; for Equinox and params of JAX it returns a copy."""
-        return _models.load(model, self.folder)
+        """Puts the trained weights into a module of PyTorch or Flax NNX and returns it; for Equinox and params of JAX it returns a copy.
+
+        The result is the trained network f alone, in the mode that it had. That is not the model: its energy also has the base and the
+        scaling of the data, see `whole_energy`. `kelvin.train` with the result is a warm start, which keeps these.
+        """
+        return _warm_start.load(model, self.folder)
+
+    def whole_energy(self, model: Any) -> Any:
+        """The function `energy` in PyTorch or JAX: E(x) [n] of states x [n, ...] in the units of the data, with base and scaling.
+
+        model: what was trained, or a new one of its class; it does not change. For a module of PyTorch the result is a torch.nn.Module with a
+        trained copy as `network`. For (f, params) and modules of Flax NNX and Equinox it is a function for jax.jit and jax.grad.
+        Categories are whole numbers [n, sites] or one-hot [n, sites, values]. On the path noise, a second argument is the noise level.
+
+        It raises ValueError for a built-in network and for a vector field.
+        """
+        return _whole_energy.build(model, self.folder)
 
     def sample(
         self,
@@ -161,6 +190,7 @@ class Run:
         scans: int | None = None,
         raw: bool = False,
         quick: bool = False,
+        replicas: int | None = None,
     ) -> Samples:
         """Draws n states from the model, in the units of the data. A field with labels draws them in turn.
 
@@ -176,6 +206,8 @@ class Run:
         so few that it mixes; scans=1 is fastest.
         raw, quick: on the path noise the rows are denoised, unless raw is true. quick descends the noise levels without tests, which gives
         approximate rows.
+        replicas: the number of processes that share the ladders of an unconditional sampling. The samples are the same for every
+        number, and differ from those without one.
         """
         if (given or times) and (scans is not None or raw or quick):
             raise ValueError("scans, raw, quick: do not work with given, times or the label of an energy: leave them out")
@@ -194,14 +226,12 @@ class Run:
                 "raw": bool(raw),
                 "quick": bool(quick),
             }
-            found = self._ask(
-                "sample",
-                samples=operator.index(n),
-                seed=secrets.randbits(63) if seed is None else operator.index(seed),
-                trajectory_if_any=True,
-                out=out,
-                **{name: value for name, value in optional.items() if value},
-            )
+            fields = {"samples": operator.index(n), "seed": secrets.randbits(63) if seed is None else operator.index(seed), "out": out}
+            fields |= {name: value for name, value in optional.items() if value}
+            if replicas is None or replicas == 1 and (given or times or label is not None or quick or not self._has_ladder()):
+                found = self._ask("sample", trajectory_if_any=True, **fields)
+            else:
+                found = self._sample_on_replicas(operator.index(replicas), fields)
             if "normalised" in found:  # only conditionals and products have it
                 found = _questions.checked(factors, out, found)
                 return self._typed(read_samples(out, found if found["normalised"] else {**found, "log_z": None}))
@@ -210,6 +240,18 @@ class Run:
         if not quick:
             _checks.sampling(found, longer=f"use scans={max(4 * found.get('scans', 0), _SCANS)}")
         return samples
+
+    def _has_ladder(self) -> bool:
+        return int(_models._helper().setting(self.folder, "tempering", "rungs") or 1) > 1
+
+    def _sample_on_replicas(self, replicas: int, fields: dict[str, Any]) -> dict[str, Any]:
+        """Answers a request for samples by the command, since a session is a single process."""
+        flags = ["--replicas", replicas, "--trajectory", "--checkpoint", "none"]
+        for name, value in fields.items():
+            flags += [f"--{name.replace('_', '-')}={item}" for item in (value if isinstance(value, list) else [value])]
+        events: dict[str, _program.Event] = {}
+        _program.run("sample", "--run", self.folder, *flags, events=lambda event: events.update({event["event"]: event}))
+        return self._overruled(events["samples"])
 
     def fill(self, x: Any, **options: Any) -> _questions.Filled:
         """Fills the NaN of rows x [n, ...], or the missing values of a data frame; `kelvin.fill` describes the options."""

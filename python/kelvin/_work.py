@@ -2,22 +2,39 @@
 
 from __future__ import annotations
 
+import contextlib
 import glob
 import inspect
 import itertools
 import json
 import math
+import operator
 import os
 import sys
 import tempfile
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Any, Literal
 
 import numpy as np
 
-from . import _checks, _comparison, _data, _frames, _functions, _models, _numpyro, _program, _questions, _report
+from . import (
+    _callback,
+    _checks,
+    _comparison,
+    _data,
+    _frames,
+    _functions,
+    _loaders,
+    _models,
+    _numpyro,
+    _program,
+    _questions,
+    _report,
+    _warm_start,
+)
+from ._own_model import OwnModel
 from ._progress import Progress
-from ._reference import Reference, jax_x64
+from ._reference import jax_x64
 from ._run import Run, read_samples
 from ._samples import Samples
 from ._sampling import Sampling
@@ -28,13 +45,17 @@ _PRIOR_DRAWS = 2000
 
 def train(
     data: Any,
-    model: Any = None,
+    network: Any = None,
     *,
+    model: Any = None,
     steps: int | None = None,
     out: str | os.PathLike[str] | None = None,
     labels: Any = None,
     read: dict[str, Any] | None = None,
     resume: bool = False,
+    warm_start: Run | str | os.PathLike[str] | Literal[False] | None = None,
+    replicas: int | None = None,
+    callback: _callback.Callback | None = None,
     progress: bool = True,
     **sections: Any,
 ) -> Run:
@@ -42,13 +63,23 @@ def train(
 
     data: rows [n, ...] of NumPy, PyTorch, JAX, pandas or polars, or the path of a file or a folder, a pattern or a list of shards.
         The run keeps a copy of the data, except of files with more than 1 GB. The dtypes of a frame come back in samples.
-    model: None for the recipe that suits the data, as `kelvin train FILE` chooses it; a module of PyTorch, Flax NNX or Equinox, or
-        (f, params) of JAX with f(params, x) -> [n]; a dict has keys of the section `model`, such as {"hidden": [128, 128]}.
-        With tempering={"path": "noise"}, your model takes (x, sigma), with sigma [n].
+        A Dataset or a DataLoader of PyTorch, with items x or (x, label), is read once; batches are Kelvin's own, see train={"batch": …}.
+    network: None for the recipe that suits the data, as `kelvin train FILE` chooses it; a module of PyTorch, Flax NNX or Equinox, or
+        (f, params) of JAX with f(params, x) -> [n]. With tempering={"path": "noise"} it takes (x, sigma), with sigma [n]. For a loss
+        that learns a field it is f(x, t) or f(x, t, y), with times and labels [n]. With read={"states": "categorical"} it takes whole
+        numbers [n, sites] (PyTorch only), or one-hot ones. It is trained in eval mode, and the object that you pass does not change.
+    model: keys of the section `model`, such as {"hidden": [128, 128]} or, beside a network, {"base": "none"}. Each of the two arguments
+        may also be given in place of the other.
     steps: training steps, by default 3000, and 800 for an alignment. On the path noise, the default for images, they follow from the data.
     out: the run's folder; by default a new one in runs/. A folder that contains a run is refused unless resume is true.
     labels: a class for each row, for models with labels.
     read: keys of the section `data`, such as {"categories": ["*"]} to model the columns of words of a table too.
+    warm_start: a finished Run or its folder. The training begins at its model: with its weights, and with its base and its scaling, which
+        are not fitted again. That is the default for a network that `Run.load_into` has loaded; False keeps only its weights.
+    replicas: the number of workers that share the shards of tempering={"split": …} or train={"split": …}, each with a GPU of its own if
+        there are several. The results do not depend on it.
+    callback: a function that gets a dict of metrics every train={"log_every": 10} steps, while the training waits. If it returns True or
+        raises StopIteration, the run is finished and evaluated at that step. Another exception saves the state and is raised.
     sections: the other sections of an experiment, with the keys of the reference: tempering={"rungs": 8}, optimizer={"lr": 1e-3}, seed=7.
 
     An interrupt, such as a notebook's stop button, saves the state; the same call with resume=True continues from there.
@@ -56,44 +87,57 @@ def train(
     There is a KelvinWarning if the chains do not mix, if the model is no better than a simple estimate, or if the network was discarded.
     Your own model is compared with what Kelvin computes, before and after training; a disagreement becomes the verdict, and a warning.
     """
+    if callback is not None and not callable(callback):
+        raise TypeError(f"callback: a {type(callback).__name__}, want a function that takes a dict of metrics")
     folder = os.fspath(out) if out is not None else _new_folder("runs", "model")
-    with tempfile.TemporaryDirectory(prefix="kelvin-") as inputs:  # the run keeps copies of these files
+    model, sections["model"] = _network_and_keys(model, network)
+    built_in = model is None
+    if _loaders.is_loader(data):
+        data, classes = _loaders.read(data)
+        labels = classes if labels is None else labels
+    earlier = _earlier_run(warm_start)
+    # The run keeps copies of the files in inputs.
+    with tempfile.TemporaryDirectory(prefix="kelvin-") as inputs, contextlib.ExitStack() as stack:
         experiment = {"name": os.path.basename(os.path.abspath(folder)), **sections}
+        read, own, origin = dict(read or {}), None, None if earlier is None else _warm_start.Origin.read(earlier)
+        if not built_in:
+            if earlier is not None:
+                model = stack.enter_context(_models.as_trained(model, earlier))
+            own = OwnModel(model, data, labels, read, sections, inputs)
+            read |= {"states": "categorical"} if own.inputs.encoding else {}
+            if warm_start is None and (loaded := _warm_start.origin_of(model)) and loaded.dim == own.inputs.dim:
+                origin = loaded
+        read |= origin.data_keys(read) if origin else {}
         schema = {}
-        built_in = model is None or isinstance(model, dict)
-        if _data.is_frame(data) and labels is None and not _needs_csv(read or {}, folder if resume else None):
+        if _data.is_frame(data) and labels is None and not _needs_csv(read, folder if resume else None):
             stored = _frames.load(folder) if resume else {}
             schema = stored or _frames.describe(data)
-            default_model = not any(isinstance(keys, dict) and "kind" in keys for keys in (model, sections.get("loss")))
-            experiment["data"] = _frames.training_keys(data, schema, read or {}, inputs, default_model)
-            if stored and (read or {}).get("categories", ["*"]) == ["*"]:
+            default_model = not any(isinstance(keys, dict) and "kind" in keys for keys in (sections["model"], sections.get("loss")))
+            experiment["data"] = _frames.training_keys(data, schema, read, inputs, default_model)
+            if stored and read.get("categories", ["*"]) == ["*"]:
                 experiment["data"].pop("categories", None)  # the run keeps those that were detected when it began
-            if not built_in and "categories" not in (read or {}):
+            if not built_in and "categories" not in read:
                 experiment["data"].pop("categories", None)  # the model has one input for each column
         else:
-            experiment["data"] = {**_data.keys(data, labels, inputs, as_table=not built_in), **(read or {})}
-        reference, disagreement = None, ""
-        if isinstance(model, dict):
-            experiment["model"] = {**model, **sections.get("model", {})}
-        elif model is not None:
-            noise = sections.get("tempering", {}).get("path") == "noise"
-            example = _example(data)
-            reference = Reference(model, _models.export(model, example, inputs, noise), example.shape[1:], noise=noise)
-            if resume:
-                reference = _comparison.for_resuming(reference, _data.array(data), folder)
-            experiment["model"] = {**reference.keys, **sections.get("model", {})}
-            disagreement = _comparison.before_training(reference, _data.array(data))
-            if disagreement:
-                _program.warn(f"Kelvin {disagreement}")
+            experiment["data"] = {**_data.keys(data, labels, inputs, as_table=not built_in), **read}
+        if own:
+            inherited = origin.model_keys(sections) if origin and not own.inputs.field else {}
+            experiment["model"] = {**own.before_training(folder if resume else None), **inherited, **sections["model"]}
+        if not experiment["model"]:
+            del experiment["model"]
         length = experiment["train"] = {**sections.get("train", {}), **({} if steps is None else {"steps": steps})}
         file = os.path.join(inputs, "experiment.yaml")
         _write(experiment, file)
-        # A run keeps the settings with which it began; only the number of steps may change.
-        going_on = ["--resume", *(["--set", f"train.steps={length['steps']}"] if "steps" in length else [])] if resume else []
-        keeping = [] if _data.is_large(data) else ["--keep-data"]
-        choosing = ["--choose-data-keys"] if built_in else []  # the recipe that the same data get on the command line
+        flags: list[object] = [] if _data.is_large(data) else ["--keep-data"]
+        flags += ["--choose-data-keys"] if built_in else []  # the recipe that the same data get on the command line
+        if origin and not (resume and os.path.exists(os.path.join(folder, "run.json"))):
+            flags += ["--params", os.path.join(earlier, "model.safetensors") if earlier and built_in else origin.write(inputs)]
+        elif resume:  # a run keeps the settings with which it began; only the number of steps may change
+            flags += ["--resume", *(["--set", f"train.steps={length['steps']}"] if "steps" in length else [])]
+        flags += _replica_flags(replicas, sections, resume)
+        flags += [] if callback is None else ["--callback"]
         warned: set[str] = set()
-        with Progress(folder, show=progress) as shown:
+        with Progress(folder, show=progress) as shown, _callback.answering(callback) as answer:
 
             def hear(event: dict[str, Any]) -> None:
                 if event.get("event") == "note" and event.get("level") == "warning":
@@ -102,12 +146,47 @@ def train(
                     _frames.save(schema, folder)
                 shown(event)
 
-            _program.run("train", file, "--out", folder, *keeping, *choosing, *going_on, events=hear)
-        if reference:
-            _comparison.record(folder, _comparison.after_training(reference, _data.array(data), folder) or disagreement)
+            _program.run("train", file, "--out", folder, *flags, events=hear, answer=answer)
+        if own:
+            own.after_training(folder)
     run = Run(folder)
     _checks.training(run._stored_evaluation(), warned)
     return run
+
+
+def _network_and_keys(model: Any, network: Any) -> tuple[Any, dict[str, Any]]:
+    """The user's own network or None, and the keys of the section `model`, from the two arguments of `train` that may have them."""
+    given = [argument for argument in (network, model) if argument is not None]
+    networks = [argument for argument in given if not isinstance(argument, dict)]
+    if len(networks) > 1:
+        raise TypeError(f"model: a {type(model).__name__} beside another network, want a dict with keys of the section `model`")
+    keys = {key: value for argument in given if isinstance(argument, dict) for key, value in argument.items()}
+    return next(iter(networks), None), keys
+
+
+def _earlier_run(warm_start: Any) -> str | None:
+    """The folder of the run that the argument warm_start names."""
+    if warm_start is None or warm_start is False:
+        return None
+    if not isinstance(warm_start, Run) and not _data.is_path(warm_start):
+        raise TypeError(f"warm_start: {warm_start!r}, want a Run, its folder, or False")
+    folder = (warm_start if isinstance(warm_start, Run) else Run(warm_start)).folder
+    if not os.path.exists(os.path.join(folder, "model.safetensors")):
+        raise FileNotFoundError(f"warm_start: {folder} has no model.safetensors, want a finished run: resume it first")
+    return folder
+
+
+def _replica_flags(replicas: int | None, sections: dict[str, Any], resume: bool) -> list[object]:
+    """The flags for a number of replicas. The shards are part of the experiment, so that results do not depend on that number."""
+    if replicas is None:
+        return []
+    tempering, loss = sections.get("tempering", {}), sections.get("loss", {})
+    sharded = "split" in sections.get("train", {}) or "split" in tempering or "placement" in tempering or "averaging" in sections
+    if operator.index(replicas) > 1 and not sharded and not resume:
+        kind = loss.get("kind", "") if isinstance(loss, dict) else ""
+        section = "train" if kind.endswith("_matching") else "tempering"  # these losses keep no chains
+        _program.warn(f"replicas: {replicas}, but the experiment has one shard, so only one of them works: use {section}.split: {replicas}")
+    return ["--replicas", replicas]
 
 
 def _needs_csv(read: dict[str, Any], resumed: str | None) -> bool:
@@ -128,13 +207,6 @@ def _plain(value: Any) -> Any:
     if isinstance(value, os.PathLike):
         return os.fspath(value)
     raise TypeError(f"a setting of type {type(value).__name__}: want numbers, words, lists and dicts")
-
-
-def _example(data: Any) -> np.ndarray:
-    """Two rows, which the export of a model needs."""
-    if _data.is_files(data):
-        raise TypeError("a model of your own needs the data as an array: the shape of a state is not known from a path")
-    return np.asarray(_data.array(data)[:2], "float32")
 
 
 def _new_folder(parent: str, name: str) -> str:
@@ -240,7 +312,8 @@ def sample(
         if "prior" in points:
             widths = np.subtract(*np.quantile(points["prior"], [0.7, 0.3], axis=0))
         sampling = Sampling(flags, folder, file, example, beta, shown, box, widths, max_loop_iterations)
-        samples, disagreement = sampling.of(energy)
+        with _models.in_eval_mode(energy):
+            samples, disagreement = sampling.of(energy)
         found = sampling.found
     if disagreement:
         samples.verdict = found["verdict"] = disagreement

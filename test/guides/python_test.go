@@ -91,6 +91,8 @@ torch.manual_seed(0)
 `+strings.Join(pythonOf(t, "howto/python.md"), "")+`
 exact = 1.5 * math.log(2 * math.pi) + math.log(1 + math.e)
 assert abs(s.log_z - exact) < 4 * s.log_z_error < 0.1, (s.log_z, s.log_z_error)
+assert abs(whole(points).detach().numpy() - run.energy(x[:100])).max() < 1e-3 and score.shape == points.shape
+assert tuned.metrics["step"][-1] == 100
 `)
 	t.Log(s.do(command{text: "python3 page.py"}))
 	learntMoons(t, filepath.Join(dir, "runs", "model-1"), nearEntropy)

@@ -1,0 +1,160 @@
+"""Finds out which inputs the user's own network takes, from its signature, the experiment and trial calls."""
+
+from __future__ import annotations
+
+import dataclasses
+import inspect
+import math
+from collections.abc import Mapping
+from typing import Any, Literal
+
+import numpy as np
+
+from . import _models
+
+# How a network takes categories: whole numbers [n, sites], or one-hot numbers [n, sites, values] or [n, sites * values].
+Encoding = Literal["indices", "one_hot", "flat"]
+
+FIELD_LOSSES = ("flow_matching", "equilibrium_matching")
+FIELD_ENERGIES = ("dot", "mean", "l2")  # values of model.energy that compute an energy from a field
+
+_TIME_NAMES = ("t", "time", "times", "timestep", "timesteps")
+_LABEL_NAMES = ("y", "label", "labels")
+_COMPARED_ROWS = 1024  # of categorical data, whose one-hot form may be large
+
+
+@dataclasses.dataclass(frozen=True)
+class Inputs:
+    """The arguments of a network: a state, then perhaps a noise level or a time [n], then perhaps a label [n]."""
+
+    states: np.ndarray  # rows of the data as the network takes them
+    dim: int  # numbers of a state in the program; for categories those of the one-hot form
+    encoding: Encoding | None = None  # None for real numbers and bits
+    noise: bool = False
+    time: bool = False
+    label: bool = False
+    field: bool = False  # whether the result has the shape of the state
+
+    @property
+    def dtype(self) -> str:
+        return "int64" if self.encoding == "indices" else "float32"
+
+    @property
+    def comparable(self) -> bool:
+        """Whether `_comparison` can evaluate the network, which it does at real numbers."""
+        return self.encoding != "indices" and not self.label
+
+
+def find(model: Any, rows: np.ndarray, read: Mapping[str, Any], sections: Mapping[str, Any], labelled: bool) -> Inputs:
+    """The inputs of a model that is trained on rows [n, ...]. read and sections are the arguments of `kelvin.train`."""
+    keys = sections.get("model", {})
+    loss = sections.get("loss", {})
+    kind = loss.get("kind") if isinstance(loss, Mapping) else None
+    noise = sections.get("tempering", {}).get("path") == "noise"
+    field = keys.get("energy") in ("none", *FIELD_ENERGIES) or kind in FIELD_LOSSES and keys.get("energy") != "own"
+    time, label = False, False
+    if field:
+        time, label = of_field(model, needs_time=kind == "flow_matching", labelled=labelled or bool(keys.get("num_classes")))
+    elif not noise and (required := [p.name for p in _further_parameters(model) or [] if p.default is p.empty]):
+        raise TypeError(
+            f"model: it takes {', '.join(required)} after x, but an energy takes x alone: use loss={{'kind': 'flow_matching'}} for a field "
+            "f(x, t) or f(x, t, y), or tempering={'path': 'noise'} for an energy E(x, sigma)"
+        )
+    if read.get("states") != "categorical" and ("states" in read or field or noise or not _are_tokens(model, rows)):
+        return Inputs(rows, math.prod(rows.shape[1:]), None, noise, time, label, field)
+    indices = _indices(rows)
+    values = max(read.get("values") or 2, int(indices.max()) + 1)
+    encoding = encoding_of(model, indices.shape[1:], values)
+    some = indices[:: math.ceil(len(indices) / _COMPARED_ROWS)]
+    return Inputs(_encoded(some, values, encoding), some[0].size * values, encoding)
+
+
+def of_field(model: Any, needs_time: bool, labelled: bool) -> tuple[bool, bool]:
+    """Whether a field takes a time, and whether it takes a label. An optional argument counts if the training has a value for it."""
+    further = _further_parameters(model)
+    if further is None:
+        return needs_time, needs_time and labelled
+    time = bool(further) and further[0].name not in _LABEL_NAMES
+    if time and further[0].default is not further[0].empty:
+        time = further[0].name in _TIME_NAMES and (needs_time or labelled)
+    rest = further[time:]
+    if rest and rest[0].default is rest[0].empty:
+        if not labelled:
+            raise TypeError(f"model: it takes {rest[0].name}, which would be a label, and the data have none: give labels=…")
+        return time, True
+    return time, labelled and bool(rest) and rest[0].name in _LABEL_NAMES
+
+
+def _further_parameters(model: Any) -> list[inspect.Parameter] | None:
+    """The positional parameters of a network after the state; None if its signature does not tell."""
+    function, leading = (model[0], 2) if _models.is_jax(model) else (model.forward if _models.is_torch_module(model) else model, 1)
+    try:
+        parameters = list(inspect.signature(function).parameters.values())
+    except (TypeError, ValueError):
+        return None
+    if any(p.kind == p.VAR_POSITIONAL for p in parameters):
+        return None
+    positional = [p for p in parameters if p.kind in (p.POSITIONAL_ONLY, p.POSITIONAL_OR_KEYWORD)]
+    return positional[leading:]
+
+
+def _are_tokens(model: Any, rows: np.ndarray) -> bool:
+    """Reports whether the rows are whole numbers for a module that takes no others, as one with an embedding."""
+    if rows.dtype.kind not in "iu" or not _models.is_torch_module(model):
+        return False
+    example = np.zeros((_trial_batch(rows.shape), *rows.shape[1:]), "int64")
+    return bool(_trial(model, example.astype("float32"))) and not _trial(model, example)
+
+
+def _indices(rows: np.ndarray) -> np.ndarray:
+    """Categorical rows as whole numbers from 0 on. Words are numbered in alphabetical order in each column, as the program does."""
+    if rows.dtype.kind in "biuf":
+        return np.asarray(np.nan_to_num(rows).clip(0), "int64")  # the program refuses other numbers, with their row
+    return np.column_stack([np.unique(column.astype(str), return_inverse=True)[1] for column in rows.T])
+
+
+def _encoded(indices: np.ndarray, values: int, encoding: Encoding) -> np.ndarray:
+    if encoding == "indices":
+        return indices
+    one_hot = np.asarray(indices[..., None] == np.arange(values), "float32")
+    return one_hot.reshape(len(indices), -1) if encoding == "flat" else one_hot
+
+
+def encoding_of(model: Any, sites: tuple[int, ...], values: int) -> Encoding:
+    """The first encoding of categories for which a network returns one number for each state."""
+    encodings: list[Encoding] = ["indices", "one_hot", "flat"] if _models.is_torch_module(model) else ["one_hot", "flat"]
+    zeros = np.zeros((_trial_batch((*sites, values)), *sites), "int64")
+    faults = []
+    for encoding in encodings:
+        example = _encoded(zeros, values, encoding)
+        if not (fault := _trial(model, example)):
+            return encoding
+        faults.append(f"{example.dtype} {list(example.shape)}: {fault}")
+    want = "whole numbers or one-hot numbers" if "indices" in encodings else "one-hot numbers, so write an embedding as x @ table"
+    raise TypeError(
+        f"model: it gives no energies of categories with {values} values ({'; '.join(faults)}). It must take {want}; "
+        "if its highest values are not in the data, use read={'values': …}"
+    )
+
+
+def _trial_batch(sizes: tuple[int, ...]) -> int:
+    """A size of the batch that no other axis has, so that broadcasting cannot hide a wrong shape."""
+    return next(n for n in range(3, 4 + len(sizes)) if n not in sizes)
+
+
+def _trial(model: Any, states: np.ndarray) -> str:
+    """Why a network does not return one number for each of the states; "" if it does."""
+    try:
+        if _models.is_torch_module(model):
+            import torch
+
+            device = next(model.parameters(), torch.empty(0)).device
+            with _models.in_eval_mode(model):
+                shape = tuple(model(torch.tensor(states, device=device)).shape)
+        else:
+            import jax
+
+            shape = jax.eval_shape(_models.jax_function(model), states).shape
+    except Exception as error:
+        return str(error).partition("\n")[0] or type(error).__name__
+    return "" if shape[:1] == (len(states),) and math.prod(shape) == len(states) else f"it returns {list(shape)}"

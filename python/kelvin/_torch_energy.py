@@ -1,0 +1,47 @@
+"""The module that `Run.whole_energy` returns for PyTorch. It has a file of its own, since importing PyTorch takes seconds."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import numpy as np
+import torch
+
+from . import _inputs
+from ._whole_energy import Recipe
+
+
+class WholeEnergy(torch.nn.Module):
+    """E(x) [n] of states x [n, ...] in the units of the data. `network` is the trained module; the base and the scaling are buffers of
+    float64. On the path noise, sigma is a noise level or one for each state, by default that of the target rung."""
+
+    def __init__(self, network: Any, constants: dict[str, np.ndarray], recipe: Recipe):
+        super().__init__()
+        self.network = network
+        self._recipe = recipe
+        self._encodings: dict[tuple[int, ...], _inputs.Encoding] = {}
+        for name, values in constants.items():
+            self.register_buffer(name, torch.tensor(values, device=next(network.parameters()).device))
+        self.eval()
+
+    def train(self, mode: bool = True) -> WholeEnergy:
+        """The network stays in eval mode, in which it was trained."""
+        super().train(mode)
+        self.network.eval()
+        return self
+
+    def forward(self, x: Any, sigma: Any = None) -> Any:
+        constants = dict(self.named_buffers(recurse=False))
+        wide, own = constants["scale"].dtype, next(self.network.parameters()).dtype
+
+        def network(*inputs: Any) -> Any:
+            return self.network(*(a.to(own) if a.is_floating_point() else a for a in inputs)).to(wide)
+
+        x = x if isinstance(x, torch.Tensor) else torch.tensor(x, device=constants["scale"].device)
+        energy = self._recipe.energy(torch, constants, network, x.to(wide), sigma, self._encoding)
+        return energy.to(x.dtype if x.is_floating_point() else own)
+
+    def _encoding(self, sites: tuple[int, ...], values: int) -> _inputs.Encoding:
+        if sites not in self._encodings:
+            self._encodings[sites] = _inputs.encoding_of(self.network, sites, values)
+        return self._encodings[sites]
