@@ -21,7 +21,11 @@ def fails(found: dict[str, Any], prefix: str = "") -> bool:
 def of_mixed(found: dict[str, Any], subject: str) -> None:
     """Warns of the findings about chains that have mixed. They may have missed a mode all the same, as after an unfinished search."""
     verdict, others = found.get("verdict") or "", found.get("warnings") or []
-    if others or verdict.startswith("mixes, with"):
+    if "advice" in found:
+        doubted = any(advice.get("level") == "warn" for advice in found["advice"] or [])
+    else:  # earlier versions have stored only the words
+        doubted = verdict.startswith("mixes, with")
+    if others or doubted:
         warn("; also: ".join([f"{subject} may not be reliable: {verdict}", *others]))
 
 

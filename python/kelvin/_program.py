@@ -42,6 +42,15 @@ class KelvinError(RuntimeError):
         self.line: int | None = first.get("line")
 
 
+class InvalidOptionError(KelvinError, ValueError):
+    """The refusal of an argument that does not suit the model, which callers may catch as a ValueError too."""
+
+
+def _error(message: str, faults: list[Event], exit: int = 1) -> KelvinError:
+    kind = InvalidOptionError if faults[0].get("reason") == "invalid_option" else KelvinError
+    return kind(message, faults[0].get("code", "internal"), exit, faults)
+
+
 class KelvinWarning(UserWarning):
     """The result may be worse than it could be; the text says why."""
 
@@ -230,7 +239,7 @@ class Session:
             pass
         answer = self._line()
         if fault := answer.get("error"):
-            raise KelvinError(_sentence(fault), fault.get("code", "internal"), faults=[fault])
+            raise _error(_sentence(fault), [fault])
         return dict(answer["result"])
 
     @property
@@ -274,7 +283,7 @@ def failure(said: str, code: int) -> KelvinError:
                 faults.append(fault)
     if not faults:
         return KelvinError(said.strip() or f"the program ended with {code}", exit=code)
-    return KelvinError("\n".join(_sentence(f) for f in faults), faults[0].get("code", "internal"), code, faults)
+    return _error("\n".join(_sentence(f) for f in faults), faults, code)
 
 
 def _sentence(fault: Event) -> str:

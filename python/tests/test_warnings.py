@@ -123,3 +123,13 @@ def test_the_program_chooses_the_length_and_the_status_decides(program, tmp_path
     assert [(call["seed"], call.get("min_scans")) for call in program.calls[1:]] == [(5, scans)]
     assert s.status == status and len(texts) == (status != "mixes")
     assert s.advice == [{"code": "rungs", "remedy": 'use tempering={"rungs": 9}'}]
+
+
+@pytest.mark.parametrize(("level", "warns"), [("warn", 1), ("note", 0)])
+def test_the_level_of_advice_decides_whether_mixed_chains_warn(program, tmp_path, level, warns):
+    np.savez(tmp_path / "s.npz", x=np.zeros((4, 2)))
+    (tmp_path / "run.json").write_text("{}")
+    result = {"verdict": "any words", "status": "mixes", "advice": [{"code": "search", "level": level, "problem": "unfinished"}]}
+    program.plays(session={"sample": {"copy": "s.npz", "result": result}})
+    _, texts = warned(lambda: kelvin.open(tmp_path).sample(4))
+    assert len(texts) == warns
