@@ -8,7 +8,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _comparison, _data, _inputs, _models, _program
+from . import _comparison, _data, _inputs, _models, _program, _terms
 from ._reference import Reference
 
 
@@ -26,12 +26,18 @@ class OwnModel:
             )
         second = inputs.noise or inputs.time
         files = _models.export(model, inputs.states, folder, second, inputs.dtype, True, inputs.label)
+        self._loss = sections.get("loss") or {}
+        read_by_term = _terms.export_all(self._loss, model, inputs.states[:2].astype(inputs.dtype), files["path"], folder)
+        if labels is not None and not (read_by_term or inputs.label):
+            _terms.warn_of_unused_labels()
         self._reference = Reference(model, files, inputs.states.shape[1:], noise=second, time=inputs.time)
         self._classes = _count_classes(labels) if inputs.label and labels is not None else None
         self._disagreement = ""
 
     def before_training(self, resumed: str | None) -> dict[str, Any]:
         """Compares the initial network, and returns the keys of the section `model`. resumed is the folder of a run that continues."""
+        if resumed is not None:
+            _terms.use_stored(self._loss, resumed)
         if self.inputs.comparable:
             if resumed is not None:
                 self._reference = _comparison.for_resuming(self._reference, self.inputs.states, resumed)

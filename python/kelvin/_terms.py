@@ -9,6 +9,7 @@ import logging
 import os
 import re
 import tempfile
+import warnings
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
@@ -17,6 +18,7 @@ import numpy as np
 from . import _data, _models, _program
 
 _OPTIONAL_INPUTS = ("labels", "negatives")
+_MODELS = "a module of PyTorch, Flax NNX or Equinox, or (f, params) of JAX"
 _PREFIX = "model."  # of the parameters in a term of PyTorch, which is a module around the model
 _EXAMPLE_ROWS = 2  # the exporter treats a batch of one as a constant
 
@@ -52,17 +54,14 @@ def export_term(
             )
         return value
 
-    if _models._is_torch_module(model):
+    if _models.is_torch_module(model):
         _export_torch(model, call, names, inputs, os.fspath(path))
         if model_path is not None:
             _add_parameters(os.fspath(path), os.fspath(model_path))
     elif _models.is_jax(model) or _models._helper().is_jax_module(model):
         _export_jax(model, call, names, inputs, os.fspath(path))
     else:
-        raise TypeError(
-            f"the loss term {_name_of(term)} needs a model of your own, whose parameters it uses: "
-            "want a module of PyTorch, Flax NNX or Equinox, or (f, params) of JAX"
-        )
+        raise TypeError(f"model: a {type(model).__name__} has no parameters for the loss term {_name_of(term)}: want {_MODELS}")
 
 
 def _name_of(term: Any) -> str:
@@ -97,13 +96,13 @@ def _export_torch(model: Any, call: Callable[..., Any], names: tuple[str, ...], 
     module = type("Term", (torch.nn.Module,), {"forward": forwards[names]})()
     module.model = model
     with contextlib.ExitStack() as stack:
-        for part in model.modules():
-            stack.callback(setattr, part, "training", part.training)
+        stack.enter_context(_models.in_eval_mode(module))
+        stack.enter_context(warnings.catch_warnings())
+        warnings.filterwarnings("ignore", "# The axis name")  # all inputs have the same batch on purpose
         stack.enter_context(contextlib.redirect_stdout(io.StringIO()))  # the exporter prints its steps
         stack.callback(logging.disable, logging.root.manager.disable)
         logging.disable(logging.WARNING)
-        # The export begins with an ordinary call, so that errors of the term are raised as they are.
-        _models._helper().export(module.eval(), tuple(map(torch.tensor, inputs)), path)
+        _models._helper().export(module, tuple(map(torch.tensor, inputs)), path)
 
 
 def _add_parameters(term_path: str, model_path: str) -> None:
@@ -158,16 +157,18 @@ def _split(model: Any) -> tuple[Callable[[Any], Any], Any]:
     return (lambda state: nnx.merge(graph, state)), params
 
 
-def section(loss: Any) -> dict[str, Any]:
+def section(loss: Any, built_in: bool) -> dict[str, Any]:
     """The argument loss of `kelvin.train` as a section: a function is a term of the default loss. Paths become absolute, since the
-    experiment is written into another folder."""
+    experiment is written into another folder. built_in says that the network is not the user's."""
     keys = {"terms": [loss]} if callable(loss) else dict(loss)
     if "terms" in keys:
         keys["terms"] = _listed(keys["terms"])
+        if built_in and any(callable(item["path"]) for item in keys["terms"]):
+            raise TypeError(f"loss: a term in Python computes with the parameters of your own network, and there is none: pass {_MODELS}")
     coupling = keys.get("coupling")
     if isinstance(coupling, Mapping) and "teacher" in coupling:
-        teacher = coupling["teacher"]
-        keys["coupling"] = {**coupling, "teacher": os.path.abspath(getattr(teacher, "folder", teacher))}
+        teacher: Any = coupling["teacher"]
+        keys["coupling"] = {**coupling, "teacher": os.path.abspath(teacher.folder if hasattr(teacher, "folder") else teacher)}
     return keys
 
 
@@ -208,10 +209,39 @@ def export_all(loss: dict[str, Any], model: Any, example: Any, model_path: str |
     return reads_labels
 
 
+def use_stored(loss: dict[str, Any], folder: str) -> None:
+    """Replaces the files of a section's terms by those of a run that is resumed, with a warning if they compute something else. A new export
+    cannot be compared byte by byte, since it has the initial weights of the module."""
+    try:
+        with open(os.path.join(folder, "experiment.yaml"), encoding="utf-8") as file:
+            stored = dict(re.findall(r'name: "?(\w+)"?, path: (term-[0-9a-f]+\.\w+)', file.read()))
+    except FileNotFoundError:  # the run begins now
+        return
+    for item in loss.get("terms", []):
+        if item.get("name") in stored:
+            path = os.path.abspath(os.path.join(folder, stored[item["name"]]))
+            if _operations(path) != _operations(item["path"]):
+                _program.warn(
+                    f"the run in {folder} continues with the loss term {item['name']} that it began with, not with yours; "
+                    "if you have changed the term, train into another folder"
+                )
+            item["path"] = path
+
+
+def _operations(path: str) -> Any:
+    """What a term's file computes, without its weights and the places in the source."""
+    with open(path, "rb") as file:
+        content = file.read()
+    if content.startswith((b"module ", b"#loc")):
+        return re.sub(rb"(?m)^#loc.*\n| loc\(#loc\d*\)", b"", content)
+    import onnx
+
+    return [(node.op_type, list(node.input), list(node.attribute)) for node in onnx.load_from_string(content).graph.node]
+
+
 def warn_of_unused_labels() -> None:
     """Says that a module is trained without its labels, and how it can learn from them."""
     _program.warn(
-        "labels: no part of the loss reads them, so your model does not learn them; only run.class_prob and run.sample(label=...) do, "
-        "with a separate classifier. To train your own, add a term: "
-        "loss=lambda model, x, labels: F.cross_entropy(model.logits(x), labels)"
+        "labels: no part of the loss reads them, so your network does not learn them (run.class_prob fits a separate classifier); "
+        "to train on them, add a term such as loss=lambda model, x, labels: F.cross_entropy(model.logits(x), labels)"
     )

@@ -30,6 +30,7 @@ from . import (
     _program,
     _questions,
     _report,
+    _terms,
     _warm_start,
 )
 from ._own_model import OwnModel
@@ -72,7 +73,7 @@ def train(
         may also be given in place of the other.
     steps: training steps, by default 3000, and 800 for an alignment. On the path noise, the default for images, they follow from the data.
     out: the run's folder; by default a new one in runs/. A folder that contains a run is refused unless resume is true.
-    labels: a class for each row, for models with labels.
+    labels: a class for each row, for a field or a loss term that takes labels, and for `Run.class_prob`.
     read: keys of the section `data`, such as {"categories": ["*"]} to model the columns of words of a table too.
     warm_start: a finished Run or its folder. The training begins at its model: with its weights, and with its base and its scaling, which
         are not fitted again. That is the default for a network that `Run.load_into` has loaded; False keeps only its weights.
@@ -81,6 +82,8 @@ def train(
     callback: a function that gets a dict of metrics every train={"log_every": 10} steps, while the training waits. If it returns True or
         raises StopIteration, the run is finished and evaluated at that step. Another exception saves the state and is raised.
     sections: the other sections of an experiment, with the keys of the reference: tempering={"rungs": 8}, optimizer={"lr": 1e-3}, seed=7.
+        loss may also be a function term(network, x), perhaps with arguments named labels and negatives, whose one number is added to the
+        default loss; loss={"kind": …, "terms": [term, (other, weight)]} adds several to any kind. See `kelvin.export_term`.
 
     An interrupt, such as a notebook's stop button, saves the state; the same call with resume=True continues from there.
 
@@ -92,6 +95,8 @@ def train(
     folder = os.fspath(out) if out is not None else _new_folder("runs", "model")
     model, sections["model"] = _network_and_keys(model, network)
     built_in = model is None
+    if callable(sections.get("loss")) or isinstance(sections.get("loss"), Mapping):
+        sections["loss"] = _terms.section(sections["loss"], built_in)
     if _loaders.is_loader(data):
         data, classes = _loaders.read(data)
         labels = classes if labels is None else labels
