@@ -2,6 +2,7 @@ package evaluate
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -15,11 +16,26 @@ func (e Evaluator) AddTroubles(ev *Evaluation, lasting []progress.Trouble) {
 	ev.Advice = e.advise(ev)
 }
 
+// AddRate adds how far the learning rate was lowered during a training with the given records. [Evaluator.AddTroubles] must follow.
+func AddRate(ev *Evaluation, records []runlog.Record) {
+	if factor := progress.RateOf(records).MeanFactor(); factor < 1 {
+		ev.RateFactor = factor
+	}
+}
+
+// slowedBelow is the mean factor of the learning rate below which a training has learnt much less than its schedule allows.
+const slowedBelow = 0.5
+
 // advise returns sentences about certain problems of the model and what to change, the most serious first.
 func (e Evaluator) advise(ev *Evaluation) (out []string) {
-	for _, t := range ev.Troubles {
+	for _, t := range slices.Concat(ev.Troubles, ev.DataFindings) {
 		out = append(out, progress.Sentence(t.Text))
 	}
+	if ev.RateFactor > 0 && ev.RateFactor < slowedBelow {
+		out = append(out, fmt.Sprintf("The learning rate was lowered to %.2g times optimizer.lr on average, since the chains lagged behind the model: for a higher rate use %s.",
+			ev.RateFactor, keepingUp(e.Config)))
+	}
+	explained := len(out) > 0
 	if ev.Outside != nil && *ev.Outside > 0.1 {
 		out = append(out, fmt.Sprintf("%.0f %% of the samples are far outside of all data: use %s.", 100**ev.Outside, confining(e.Config)))
 	}
@@ -33,7 +49,7 @@ func (e Evaluator) advise(ev *Evaluation) (out []string) {
 	}
 	if best := ev.betterBaseline(); best != nil {
 		text := fmt.Sprintf("A %s (%s) explains the test rows better by %.3f ± %.3f nats", best.Name, best.Setting, *best.Better, *best.StdErr)
-		if !ev.Overfitted && len(ev.Troubles) == 0 { // otherwise there is advice already
+		if !ev.Overfitted && !explained { // otherwise there is advice already
 			text += ": use " + e.moreLearning()
 		}
 		out = append(out, text+".")

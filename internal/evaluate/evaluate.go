@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -39,6 +40,7 @@ func (e Evaluator) evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 	}
 	recipe := e.recipe()
 	recipe.describe(ev)
+	e.describeRows(ev)
 	e.TrimMemory()
 	w, err := model.SnapshotOf(l)
 	if err != nil {
@@ -74,15 +76,42 @@ func (e Evaluator) evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 		return ev, nil
 	}
 	if ev.samples != nil && ev.SamplesDoubt == "" {
+		drawn := ev.samples
+		ev.samples = ev.comparedSamples()
 		optional(e.measureMMD(ev))
 		optional(recipe.distances(ev))
 		optional(e.classify(ev))
 		e.detect(ev)
+		ev.samples = drawn
 	}
 	optional(e.evaluateBuffer(ev, l))
 	ev.summariseFit()
 	ev.Advice = e.advise(ev)
 	return ev, nil
+}
+
+// describeRows adds what makes the training rows hard for the model.
+func (e Evaluator) describeRows(ev *Evaluation) {
+	found := e.Conditioning()
+	ev.subspace = found.Subspace
+	for _, note := range found.Notes {
+		if note.Warning {
+			ev.DataFindings = append(ev.DataFindings, progress.Trouble{Key: note.Code, Text: note.Text})
+		} else {
+			ev.Notes = append(ev.Notes, note.Text)
+		}
+	}
+}
+
+// comparedSamples returns the samples as they are compared with the rows. If these span a subspace, any test would tell the samples of
+// any density from them, so they are projected onto it.
+func (ev *Evaluation) comparedSamples() *model.Samples {
+	if ev.subspace == nil {
+		return ev.samples
+	}
+	projected := *ev.samples
+	projected.X = ev.subspace.Project(projected.X)
+	return &projected
 }
 
 // drawSamples draws the samples of an evaluation, and records the statistics.

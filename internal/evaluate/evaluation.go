@@ -62,6 +62,12 @@ type Evaluation struct {
 	Troubles   []progress.Trouble `json:"troubles,omitempty"`         // problems at the end of the training
 	Advice     []string           `json:"advice,omitempty"`           // certain problems of the model, and what to change
 
+	// DataFindings has what makes the training rows hard for the model, with the keys outliers, column_scales and subspace. In Advice
+	// they follow the Troubles.
+	DataFindings []progress.Trouble `json:"data_findings,omitempty"`
+	// RateFactor is the mean factor by which lagging chains have lowered the learning rate over the training; 0 if they never did.
+	RateFactor float64 `json:"learning_rate_factor,omitempty"`
+
 	// Fit compares the model with its best baseline, and its samples with the test rows, in one line; empty if neither was possible.
 	// Verdict says nothing about that.
 	Fit string `json:"fit,omitempty"`
@@ -133,6 +139,8 @@ type Evaluation struct {
 	samples    *model.Samples
 	pairsOf    [2]*diagnostics.SiteRows // of the training rows and of the samples; nil for real numbers
 	tempering  *sampling.Tempering      // ladder with an exact kernel; nil without a ladder
+
+	subspace *model.Subspace // in which the rows lie; nil if they have full rank
 
 	conclusion, samplesConclusion tempering.Advice // the parts of Verdict and SamplesVerdict
 }

@@ -67,6 +67,9 @@ func (e Evaluator) evaluateFit(ctx context.Context, ev *Evaluation, l engine.Lea
 		return nil
 	}
 	ev.TrainNLL = new(train + *ev.LogZ)
+	if ev.subspace != nil { // a baseline reaches any likelihood there, by being thin enough
+		return nil
+	}
 	err = e.compare(ctx, ev, energy, clean)
 	if ev.betterBaseline() != nil {
 		ev.Overfitted = g.overfitted(e.Data.Dim)

@@ -84,6 +84,16 @@ func unfreezing(c *experiment.Config) remedies {
 	return r
 }
 
+// keepingUp returns the remedies for chains that lag behind the model.
+func keepingUp(c *experiment.Config) remedies {
+	var r remedies
+	r.when(c.Optimizer.DriftHorizon == 0, "a new run with the default optimizer.drift_horizon")
+	r.when(true, "more sampler.steps than %d", c.Sampler.Steps)
+	r.when(true, "more tempering.scans than %d", c.Tempering.Scans)
+	r.when(realStates(c), "%s, which makes the density smoother", smoothing(c))
+	return r
+}
+
 // stabilising returns the remedies for a loss that diverges.
 func stabilising(c *experiment.Config, rate float64) remedies {
 	r := remedies{fmt.Sprintf("a smaller optimizer.lr than %.2g", rate)}

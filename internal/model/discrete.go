@@ -37,6 +37,8 @@ func (m discreteRecipe) fit(*Constants) (models.Fit, error) {
 
 func (m discreteRecipe) prepareRows() error { return m.refuseMissing() }
 
+func (m discreteRecipe) conditioning() Conditioning { return Conditioning{} }
+
 func (m discreteRecipe) configure(chains *engine.TrainerConfig, stored *Constants) error {
 	if !m.augments() {
 		chains.PositiveStates = m.batchStates()

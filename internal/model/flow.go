@@ -48,3 +48,6 @@ func (m flowRecipe) labels(o DrawOptions) []int32 {
 	}
 	return out
 }
+
+// conditioning ignores subspaces, onto which a flow can transport its noise.
+func (m flowRecipe) conditioning() Conditioning { return m.inspectRows(false) }

@@ -86,6 +86,9 @@ func (m noiseRecipe) wrap(network models.Network, fit models.Fit) (models.Networ
 	return fit.Noisy(conditional), nil
 }
 
+// conditioning ignores subspaces, since the rows of every rung have noise.
+func (m noiseRecipe) conditioning() Conditioning { return m.inspectRows(false) }
+
 func (m noiseRecipe) prepareRows() error {
 	if m.Config.Model.TakesNoise() {
 		m.dropScaleNote()

@@ -39,6 +39,8 @@ func (m plainRecipe) prepareRows() error {
 	return m.refuseMissing()
 }
 
+func (m plainRecipe) conditioning() Conditioning { return m.inspectRows(!m.NoLaw) }
+
 // refuseMissing returns an error if rows have missing values, which only a transform of the columns can impute.
 func (m plainRecipe) refuseMissing() error {
 	for _, d := range []*datasets.Dataset{m.Data, m.Data.Validation, m.Test} {

@@ -82,6 +82,8 @@ type recipe interface {
 	encoding() encoding
 	// encoded implements [Model.Encoded].
 	encoded() *Model
+	// conditioning implements [Model.Conditioning].
+	conditioning() Conditioning
 	// describe adds what conditional questions need to know about the recipe. ladder explores the model with an exact kernel.
 	describe(to *ask.Model, ladder engine.SamplerConfig)
 }

@@ -50,6 +50,9 @@ func (m tableRecipe) wrap(network models.Network, _ models.Fit) (models.Network,
 	return network, nil
 }
 
+// conditioning finds nothing: the mixture whitens the rows, and has a component for outliers.
+func (m tableRecipe) conditioning() Conditioning { return Conditioning{} }
+
 func (m tableRecipe) prepareRows() error {
 	m.dropScaleNote()
 	if m.transform == nil {

@@ -176,7 +176,7 @@ func (t *Trainer) Restore(cut *checkpoint.Cut) error {
 	if e := meta.Explored; e != nil && len(e.Accept) == sp.Rungs {
 		t.explored = *e
 	}
-	t.pace = newPace(sp.Optimizer.MinDriftESS)
+	t.pace = newPace(sp.Optimizer)
 	if meta.Pace != nil && t.pace.least > 0 {
 		t.pace.now = *meta.Pace
 	}

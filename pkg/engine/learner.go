@@ -71,6 +71,8 @@ type Report struct {
 	NonFinite int       // see [Result]
 	// Walkers has the rung of each walker of the first ladder, by label, after the step; nil for a single rung.
 	Walkers []int32 `cbor:",omitempty"`
+	// RateFactor is Rate divided by the rate of the schedule, if lagging chains have lowered it; else 0.
+	RateFactor float64 `cbor:",omitempty"`
 }
 
 // Score is a named part of a loss.

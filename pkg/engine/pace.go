@@ -5,14 +5,16 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 )
 
-// pace lowers the learning rate of a training whose chains cannot follow the parameters, see [driftMeter]. As long as they follow, it does
-// nothing, so that the training has the same bits as without it: a few large changes, such as those of Adam's first steps, do no harm, and a
-// lower rate would only learn less.
+// pace lowers the learning rate of a training whose chains cannot follow the parameters, see [driftMeter], and raises it again when they
+// can. Until they first fall behind it does nothing, so that the training has the same bits as without it: a few large changes, such as
+// those of Adam's first steps, do no harm, and a lower rate would only learn less.
 type pace struct {
-	least float64 // optimizer.min_drift_ess; 0: the rate is never lowered
-	now   cuts.Pace
+	least   float64 // optimizer.min_drift_ess; 0: the rate is never lowered
+	horizon float64 // optimizer.drift_horizon, in steps; 0: the speed of the chains does not count
+	now     cuts.Pace
 }
 
 const (
@@ -23,24 +25,27 @@ const (
 	belowLeast  = 0.9  // and after one with less: on average, one step in three
 )
 
-func newPace(least float64) pace { return pace{least, cuts.Pace{Factor: 1}} }
+func newPace(o learn.OptimizerConfig) pace {
+	return pace{o.MinDriftESS, o.DriftHorizon, cuts.Pace{Factor: 1}}
+}
 
-// see takes the effective shares of the rungs' chains after a step, [K]; nil if they were not measured.
-func (p *pace) see(shares []float64) {
+// see takes the effective shares of the rungs' chains after a step, [K], or nil if they were not measured, and the correlations of their
+// energies over the scans of a step, [K], each in [0, 1] or NaN.
+func (p *pace) see(shares, correlations []float64) {
 	if p.least == 0 || len(shares) == 0 {
 		return
 	}
-	share := slices.Min(shares)
-	if math.IsNaN(share) { // an energy is not finite
-		share = 0
-	}
 	behind := 0.0
-	if share < behindBelow {
+	if !(slices.Min(shares) >= behindBelow) { // NaN if an energy is not finite
 		behind = 1
 	}
 	p.now.Behind += float64((behind - p.now.Behind) / behindOver)
 	if p.now.Steered = p.now.Steered || p.now.Behind > 0.5; !p.now.Steered {
 		return
+	}
+	share := 1.0
+	for k := range shares {
+		share = min(share, p.discounted(shares[k], correlations[k]))
 	}
 	switch {
 	case share < min(behindBelow, p.least):
@@ -52,5 +57,33 @@ func (p *pace) see(shares []float64) {
 	}
 }
 
+// discounted returns the effective share of a rung's chains with credit for their speed. −log(share) is the variance of the log weights
+// of one step, and chains accumulate it for about 1/(1 − correlation) steps. So chains that decorrelate n times within the horizon lag no
+// more than slow ones with an n-th of that variance.
+func (p *pace) discounted(share, correlation float64) float64 {
+	if math.IsNaN(share) { // an energy is not finite
+		return 0
+	}
+	if times := p.horizon * (1 - correlation); times > 1 { // false for the NaN of energies that do not vary
+		return math.Pow(share, 1/times)
+	}
+	return share
+}
+
 // leastPace limits how far the rate is lowered, since a share can also be small because the chains stand still.
 const leastPace = 1e-4
+
+// steer adapts the learning rate to the first scan after a training step.
+func (t *Trainer) steer(r Result) {
+	if t.pace.least == 0 || len(t.drift.ess) == 0 {
+		return
+	}
+	rungs := len(t.drift.ess)
+	scan := newCorrelations(rungs, len(r.V)/rungs)
+	scan.add(r.V0, r.V)
+	correlations := scan.rates(0)
+	for k, c := range correlations {
+		correlations[k] = math.Pow(max(c, 0), float64(max(1, t.cfg.Tempering.Scans)))
+	}
+	t.pace.see(t.drift.ess, correlations)
+}

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"fmt"
 	"math"
 	"slices"
 	"testing"
@@ -14,10 +15,10 @@ import (
 // falls, and rises again to at most its schedule.
 func TestPace(t *testing.T) {
 	t.Parallel()
-	p := newPace(0.9)
+	p := newPace(OptimizerConfig{MinDriftESS: 0.9})
 	see := func(share float64, times int) float64 {
 		for range times {
-			p.see([]float64{1, share, 0.99})
+			p.see([]float64{1, share, 0.99}, []float64{0, 0, 0}) // without a horizon, fast chains get no credit
 		}
 		return p.now.Factor
 	}
@@ -26,7 +27,7 @@ func TestPace(t *testing.T) {
 			t.Fatalf("factor %g after three large steps in a row, want 1", got)
 		}
 	}
-	p.see(nil) // not measured
+	p.see(nil, nil) // not measured
 	if got := see(0.01, 12); !(got < 0.1) {
 		t.Errorf("factor %g after 12 steps that lost the chains, want below a tenth", got)
 	}
@@ -40,12 +41,47 @@ func TestPace(t *testing.T) {
 	if got := see(0.95, 1000); got != 1 {
 		t.Errorf("factor %g after chains that follow, want 1", got)
 	}
-	fixed := newPace(0)
+	fixed := newPace(OptimizerConfig{})
 	for range 50 {
-		fixed.see([]float64{0.01})
+		fixed.see([]float64{0.01}, []float64{1})
 	}
 	if fixed.now.Factor != 1 {
 		t.Errorf("factor %g with min_drift_ess: 0, want 1", fixed.now.Factor)
+	}
+}
+
+// At the same drift, the rate falls for chains that stand still and recovers when they mix. With a horizon of 100 steps, the wanted share
+// is 0.9 at a correlation of 0.99 or more, 0.9¹⁰ = 0.349 at 0.9, and 0.9⁵⁰ = 0.005 at 0.5.
+func TestPaceRecoversWhenChainsMix(t *testing.T) {
+	t.Parallel()
+	p := newPace(OptimizerConfig{MinDriftESS: 0.9, DriftHorizon: 100})
+	for _, tc := range []struct{ share, correlation, want float64 }{
+		{0.1, 0.999, leastPace},
+		{0.1, 0.5, 1},
+		{0.34, 0.9, leastPace},
+		{0.36, 0.9, 1},
+		{0.89, math.NaN(), leastPace},
+		{0.91, 1, 1},
+		{math.NaN(), 0, leastPace},
+	} {
+		for range 300 {
+			p.see([]float64{1, tc.share, 0.95}, []float64{0, tc.correlation, 0.999})
+		}
+		if p.now.Factor != tc.want {
+			t.Errorf("factor %g at a share of %g and a correlation of %g, want %g", p.now.Factor, tc.share, tc.correlation, tc.want)
+		}
+	}
+}
+
+// withBothRules runs a test with the rule of earlier versions and with a horizon.
+func withBothRules(t *testing.T, test func(t *testing.T, hasty func(*TrainerConfig))) {
+	for _, horizon := range []float64{0, 5} {
+		t.Run(fmt.Sprint("horizon ", horizon), func(t *testing.T) {
+			test(t, func(c *TrainerConfig) {
+				hasty(c)
+				c.Spec.Optimizer.DriftHorizon = horizon
+			})
+		})
 	}
 }
 
@@ -55,7 +91,9 @@ func hasty(c *TrainerConfig) {
 }
 
 // A rate that chains cannot follow falls until they do. A restored training continues with the same rate.
-func TestRateFollowsTheChains(t *testing.T) {
+func TestRateFollowsTheChains(t *testing.T) { withBothRules(t, rateFollowsTheChains) }
+
+func rateFollowsTheChains(t *testing.T, hasty func(*TrainerConfig)) {
 	b := testutil.Backend(t, backend.Go)
 	cfg := groupTraining(t, Layout{Placement: "ladder", Split: 1, Rungs: 3, Chains: 64, Groups: 1}, "state", hasty)
 	// train returns the number of steps after which the chains had fallen behind, and the last rate.
@@ -91,7 +129,9 @@ func TestRateFollowsTheChains(t *testing.T) {
 }
 
 // The rate does not depend on which process holds which shard, and groups that share every gradient share the rate.
-func TestGroupsAgreeOnTheRate(t *testing.T) {
+func TestGroupsAgreeOnTheRate(t *testing.T) { withBothRules(t, groupsAgreeOnTheRate) }
+
+func groupsAgreeOnTheRate(t *testing.T, hasty func(*TrainerConfig)) {
 	b := testutil.Backend(t, backend.Go)
 	layout := Layout{Placement: "ladder", Split: 2, Rungs: 3, Chains: 8, Groups: 1}
 	cfg := groupTraining(t, layout, "state", hasty)

@@ -158,7 +158,7 @@ func (t *Trainer) rewind() (err error) {
 	}
 	t.moves, t.drift, t.explored = newCorrelations(sp.Rungs, sp.Chains), driftMeter{}, cuts.Explored{}
 	t.step, t.scan, t.tablesAt = 0, 0, tables{}
-	t.pace = newPace(sp.Optimizer.MinDriftESS)
+	t.pace = newPace(sp.Optimizer)
 	return nil
 }
 
@@ -280,8 +280,11 @@ func (t *Trainer) TrainStep() (Report, error) {
 		return t.endMatching(Report{Step: t.step, Loss: r.Scores.Loss, GradNorm: r.Scores.GradNorm, Rate: rate, Parts: r.Parts})
 	}
 	t.drift.measure(draw.Perm, r.V0, t.betas())
-	t.pace.see(t.drift.ess)
 	report := Report{Step: t.step, Loss: r.Scores.Loss, GradNorm: r.Scores.GradNorm, Rate: rate, Accept: r.Accept, NonFinite: r.NonFinite, Parts: r.Parts}
+	if t.pace.now.Factor < 1 {
+		report.RateFactor = t.pace.now.Factor
+	}
+	t.steer(r)
 	if err := t.sweep(r, next, true); err != nil {
 		return Report{}, err
 	}

@@ -69,6 +69,8 @@ func TestEarlierRunsStay(t *testing.T) {
 		{"data: {dataset: csv, path: rows.csv}\ntrain: {steps: 100}\n", "independent", "2", "0", func(c *Config) string { return fmt.Sprint(c.Sampler.Independent) }},
 		{"data: {dataset: csv, path: rows.csv}\ntrain: {steps: 100}\n", "transform", "auto", "", func(c *Config) string { return c.Model.Transform }},
 		{"data: {dataset: two_moons}\ntrain: {steps: 100}\n", "min_drift_ess", "0.9", "0", func(c *Config) string { return fmt.Sprint(c.Optimizer.MinDriftESS) }},
+		{"data: {dataset: two_moons}\ntrain: {steps: 100}\n", "drift_horizon", "120", "0", func(c *Config) string { return fmt.Sprint(c.Optimizer.DriftHorizon) }},
+		{"data: {dataset: two_moons}\nmodel: {kind: onnx, path: net.onnx}\ntrain: {steps: 100}\n", "ema", "0.998", "0", func(c *Config) string { return fmt.Sprint(c.Optimizer.EMA) }},
 	} {
 		t.Run(tc.key, func(t *testing.T) {
 			c := parse(t, tc.yaml)
@@ -80,6 +82,9 @@ func TestEarlierRunsStay(t *testing.T) {
 				t.Fatal(err)
 			}
 			before := regexp.MustCompile(`(?m)^  `+tc.key+`: `+tc.now+`.*\n`).ReplaceAll(text, nil)
+			if tc.key == "min_drift_ess" { // those versions had no horizon either
+				before = regexp.MustCompile(`(?m)^  drift_horizon: .*\n`).ReplaceAll(before, nil)
+			}
 			if len(before) == len(text) {
 				t.Fatalf("no line for %s in\n%s", tc.key, text)
 			}

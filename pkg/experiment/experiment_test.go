@@ -68,7 +68,7 @@ func TestDefaults(t *testing.T) {
 			"model.kind": "mlp", "model.base": "gaussian", "model.hidden": []int{64, 64}, "model.activation": "silu", "model.init": "torch", "model.spectral_norm": false,
 			"sampler.kind": "mala", "sampler.steps": 5, "sampler.step_size": schedules.Constant(0.005),
 			"optimizer.kind": "adam", "optimizer.lr": schedules.Config{Kind: "cosine", Start: 1e-2, End: 1e-4, Steps: 100}, "optimizer.beta1": 0.5, "optimizer.beta2": 0.999, "optimizer.epsilon": 1e-8,
-			"optimizer.clip_norm": 1.0, "optimizer.weight_decay": 0.0, "optimizer.ema": 0.0, "optimizer.min_drift_ess": 0.9,
+			"optimizer.clip_norm": 1.0, "optimizer.weight_decay": 0.0, "optimizer.ema": 0.0, "optimizer.min_drift_ess": 0.9, "optimizer.drift_horizon": 120.0,
 			"train":    TrainConfig{Steps: 100, Batch: 128, Split: 1, CutEvery: 10, LogEvery: 10, Frames: 40},
 			"evaluate": EvaluateConfig{Samples: 2000, Scans: 200, Measure: 500, Projections: 256, Figures: true, Budget: 0.5},
 			"backend":  backend.Config{Kind: "auto", Threads: 2, Chains: "auto"},

@@ -120,7 +120,7 @@ func TestAKeyChangesNoUnrelatedDefault(t *testing.T) {
 				{"tempering.chains", "24", []string{"buffer.size"}},
 				{"tempering.scans", "3", nil},
 				{"tempering.split", "2", []string{"tempering.gradient_on"}},
-				{"buffer.size", "2048", []string{"optimizer.min_drift_ess"}},
+				{"buffer.size", "2048", []string{"optimizer.min_drift_ess", "optimizer.drift_horizon"}},
 				{"optimizer.lr", "0.3", nil},
 				{"optimizer.ema", "0.9", nil},
 				{"optimizer.clip_norm", "5", nil},

@@ -162,10 +162,11 @@ func (c *Config) Resolve() {
 	fill(c, "optimizer.clip_value", &o.ClipValue, 0)
 	later := c.onNoise() && c.Train.Steps == 0 // fillPhases needs the number of steps
 	if !later {
-		fill(c, "optimizer.ema", &o.EMA, 0)
+		fill(c, "optimizer.ema", &o.EMA, pick(c.averagesOwnNetwork(), ownNetworkEMA, 0))
 	}
 	fill(c, "optimizer.min_drift_ess", &o.MinDriftESS, pick(c.Loss.Negatives() == losses.NegativesTempered && c.measuresDrift() && !torch && !c.written(), usualDriftESS, 0))
-
+	// Runs of earlier versions continue with the rule that they began with.
+	fill(c, "optimizer.drift_horizon", &o.DriftHorizon, pick(o.MinDriftESS > 0 && !c.written(), usualDriftHorizon, 0.0))
 	fill(c, "optimizer.max_kl", &o.MaxKL, pick(c.Tempering.Path == tempering.PathTrajectory && c.takesBound(), usualKL, 0))
 
 	fillSection(c, "averaging", &c.Averaging, c.Averaging.WithDefaults())
@@ -265,6 +266,20 @@ func (c *Config) takesBound() bool {
 
 // usualDriftESS is the effective share of the chains below which they follow a model with a delay.
 const usualDriftESS = 0.9
+
+// usualDriftHorizon is the autocorrelation time, in steps, from which on chains are held to usualDriftESS.
+const usualDriftHorizon = 120
+
+// ownNetworkEMA averages the weights over the last few hundred steps. Chains cross between modes slowly, so the weights of the modes swing
+// around those of the data until the last step.
+const ownNetworkEMA = 0.998
+
+// averagesOwnNetwork reports whether a network from a file learns a density of real numbers with Adam and a ladder of temperatures, on a
+// Gaussian base.
+func (c *Config) averagesOwnNetwork() bool {
+	return c.Model.FromFile() && c.Model.Base == "gaussian" && c.Loss.Negatives() == losses.NegativesTempered && c.Loss.Compat != "torchebm" &&
+		c.Tempering.Path != tempering.PathTrajectory && c.Optimizer.Kind != "sgd" && !c.written()
+}
 
 // measuresDrift reports whether a step shows how far it has moved the distributions of the chains: these are on a ladder, and all of them
 // move in every scan.

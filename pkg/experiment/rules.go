@@ -48,6 +48,7 @@ func (c *Config) unreadKeys() (unread unreadKeys) {
 			"not read on the path noise, whose reference and first states follow from the noise levels, and whose swaps change the states: leave the key out"},
 		{"tempering.sigma_min tempering.sigma_max tempering.covariance tempering.no_swaps", !c.onNoise(), "not read on the " + c.Tempering.Path + " path: use path: noise, or leave the key out"},
 		{"optimizer.min_drift_ess", !c.measuresDrift(), "needs a ladder whose chains all move in every scan: want tempering.rungs of at least 2, buffer.reinit: 0 and no buffer.size, or leave the key out"},
+		{"optimizer.drift_horizon", c.Optimizer.MinDriftESS == 0, "not read with optimizer.min_drift_ess: 0, which never lowers the rate: set that, or leave the key out"},
 		{"optimizer.max_kl", !c.takesBound(), "needs one shard with the gradient and the samples of the model: want a loss with chains, gradient_on: cold and no averaging.outer: sync, or leave the key out"},
 		{"optimizer.centre", c.Optimizer.Kind != "sgd" || c.Model.Kind != "pairwise", "needs optimizer.kind: sgd and model.kind: pairwise: use these, or leave the key out; an rbm has model.centre"},
 		{"tempering.beta_min", c.Tempering.Path != "power", "not read on the " + c.Tempering.Path + " path, whose hottest rung is the reference: use path: power, or leave out beta_min"},

@@ -25,6 +25,9 @@ type OptimizerConfig struct {
 	// MinDriftESS is the effective share of the chains that should still count after a step. If chains fall behind the parameters, the
 	// learning rate is lowered until they do; 0 = never.
 	MinDriftESS float64 `yaml:"min_drift_ess,omitempty"`
+	// DriftHorizon relaxes MinDriftESS for chains that decorrelate in fewer steps than this: they may drift as many times further as they are
+	// faster. With 0, MinDriftESS applies to all chains, as in runs of earlier versions.
+	DriftHorizon float64 `yaml:"drift_horizon,omitempty"`
 	// MaxKL bounds the Kullback–Leibler divergence, in nats, by which a step changes the model's distribution; 0 = no bound. See
 	// [Descent.Learn].
 	MaxKL float64 `yaml:"max_kl,omitempty"`
@@ -58,7 +61,7 @@ func (c OptimizerConfig) Validate() error {
 	for _, f := range []struct {
 		key   string
 		value float64
-	}{{"weight_decay", c.WeightDecay}, {"clip_norm", c.ClipNorm}, {"clip_value", c.ClipValue}, {"max_kl", c.MaxKL}} {
+	}{{"weight_decay", c.WeightDecay}, {"clip_norm", c.ClipNorm}, {"clip_value", c.ClipValue}, {"max_kl", c.MaxKL}, {"drift_horizon", c.DriftHorizon}} {
 		if !(f.value >= 0) {
 			errs = append(errs, fmt.Errorf("%s: %g, want 0 or more", f.key, f.value))
 		}

@@ -56,7 +56,7 @@ type Descent struct {
 // New does not compile yet: each program is compiled once, at its first call.
 func New(d programs.Device, c Config) *Descent {
 	fixed := c.Optimizer
-	fixed.LR, fixed.MinDriftESS = schedules.Config{}, 0 // of every call
+	fixed.LR, fixed.MinDriftESS, fixed.DriftHorizon = schedules.Config{}, 0, 0 // of every call
 	base := programs.NewDistribution("base", c.Base)
 	out := &Descent{Config: c, Device: d, Size: max(1, models.NumParams(c.Network)), base: base, of: d.Of(c.Network, base.Kind(), c.Loss, fixed, c.L1, c.L2)}
 	out.evaluating = sync.OnceValue(out.forEnergies)

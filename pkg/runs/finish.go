@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -119,6 +120,9 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 	ev, err := parts.Evaluate(ctx, r.backend, r.trainer)
 	if err != nil {
 		return nil, err
+	}
+	if records, err := runlog.ReadMetrics(r.folder.dir); err == nil { // a run ends well even if its metrics could not be written
+		evaluate.AddRate(ev, records)
 	}
 	r.parts.Trouble(ev, r.loop.Lasting())
 	ev.Notes = append(ev.Notes, r.warnings...)

@@ -8,6 +8,7 @@ import (
 	"math"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
@@ -154,6 +155,7 @@ func (r *Run) evaluate(ctx context.Context, parts *evaluation.Parts) (*evaluatio
 		return nil, err
 	}
 	if records, err := runlog.ReadMetrics(r.Dir); err == nil { // a folder may have only cuts
+		evaluate.AddRate(ev, records)
 		r.Parts.Trouble(ev, evaluation.NewWatchOf(r.Parts.Config, records).Lasting())
 		if info, err := runlog.ReadRunInfo(r.Dir); err == nil && !info.Finished.IsZero() { // without run.json, the weights are those of the last cut
 			ev.Kept = keptStepOf(r.Parts.Config, records)

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -54,6 +55,12 @@ func (r *run) announce() {
 		cfg.Name, r.parts.Data.N(), rowSize(r.parts.Data), models.NumParams(r.parts.Network), chains, r.parts.Steps, r.folder.dir))
 	for _, note := range r.parts.Data.Notes {
 		r.note(runlog.Note{Code: "data", Text: "data: " + note, Warning: true})
+	}
+	for _, note := range (*model.Model)(r.parts).Conditioning().Notes {
+		if note.Code != model.CodeColumnScales || r.parts.Data.ScaleNote() == "" { // that note has the same advice
+			note.Text = "data: " + note.Text
+			r.note(note)
+		}
 	}
 	if m, ok := r.parts.Network.(interface{ Notes() []string }); ok {
 		for _, note := range m.Notes() {

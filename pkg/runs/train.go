@@ -24,6 +24,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"strings"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -363,6 +364,9 @@ func (r *run) begin(before []runlog.Record, spent float64) {
 			status = runlog.Status{Loss: report.Loss, SwapAccept: training.Acceptance(stats)}
 			if status.SwapAccept != nil {
 				status.Note = fmt.Sprintf("restarts %d", stats.Restarts)
+			}
+			if report.RateFactor > 0 {
+				status.Note = strings.TrimSpace(fmt.Sprintf("lr ×%.2g  %s", report.RateFactor, status.Note))
 			}
 			r.show.Update(report.Step, status)
 			evaluation.ShowWalkers(r.opts.Page, r.trainer)

@@ -32,6 +32,7 @@ type Loop struct {
 	Spent   float64            // the seconds that these took, if this is more than in the last record
 	Hooks
 
+	rate  *progress.Rate
 	watch *evaluation.Watch
 	early earlyStop
 	asked string // the argument of Stop
@@ -71,6 +72,7 @@ var ErrNoGradient = errors.New("step 1: the gradient of the loss is exactly 0, a
 // Begin evaluates the records of earlier steps. Run calls it if the caller has not.
 func (l *Loop) Begin() {
 	l.watch, l.early, l.began = evaluation.NewWatchOf(l.Config, l.Before), earlyStop{most: l.Config.Train.Patience}, time.Now()
+	l.rate = progress.RateOf(l.Before)
 	for _, rec := range l.Before {
 		l.early.see(rec)
 	}
@@ -230,6 +232,9 @@ func (l *Loop) record(ctx context.Context, recorder *Recorder, report engine.Rep
 	rec.Values = append(rec.Values, heldOut.Values...)
 	for _, note := range heldOut.Notes {
 		l.tellAt(rec.Step, "held_out", note, true)
+	}
+	if note, changed := l.rate.See(rec); changed {
+		l.tellAt(note.Step, note.Code, note.Text, false)
 	}
 	if err := l.judge(rec, l.watch.See(&rec)); err != nil {
 		return err

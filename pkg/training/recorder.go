@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -73,6 +74,9 @@ func (r *Recorder) Record(report engine.Report, chains engine.Chained, seconds f
 	}
 	rec.Set("grad_norm", report.GradNorm)
 	rec.Set("learning_rate", report.Rate)
+	if report.RateFactor > 0 {
+		rec.Set(progress.RateFactorKey, report.RateFactor)
+	}
 	explored := r.explored(chains)
 	accept := make([]float64, len(explored.Accept))
 	for k, sum := range explored.Accept {

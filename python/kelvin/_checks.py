@@ -61,8 +61,8 @@ def unseen(summary: dict[str, Any]) -> None:
 
 def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
     """Warns of what an evaluation has found. warned has the codes of the warnings during the training, which are not repeated."""
-    troubles, advice = evaluation.get("troubles", []), evaluation.get("advice", [])
-    for i, text in enumerate(advice):  # it begins with a sentence for each trouble
+    troubles, advice = evaluation.get("troubles", []) + evaluation.get("data_findings", []), evaluation.get("advice", [])
+    for i, text in enumerate(advice):  # it begins with a sentence for each of these
         if i >= len(troubles) or troubles[i]["key"] not in warned:
             warn(text)
     if evaluation.get("kept_step") == 0:

@@ -82,6 +82,8 @@ class Progress:
         found = [f"step {m['step']}" + (f" of {self._steps}" if self._steps else "")] if "step" in m else []
         if m.get("loss") is not None:
             found.append(f"loss {m['loss']:.3f}")
+        if m.get("learning_rate_factor"):
+            found.append(f"lr ×{m['learning_rate_factor']:.2g}")
         if m.get("swap_accept"):
             found.append(f"swaps {min(m['swap_accept']):.2f}")
         if m.get("steps_per_second"):

@@ -61,7 +61,8 @@ func TestCoordinatorsAreReplacedUnderATraining(t *testing.T) {
 	}
 }
 
-// New coordinators write no key into an experiment that the replicas of the last revision do not know, unless the user has set it.
+// New coordinators write no key into an experiment that earlier replicas do not know, unless the user has set it. The exception is
+// optimizer.drift_horizon, which 0 leaves out.
 func TestReplicasOfTheLastRevisionServeNewCoordinators(t *testing.T) {
 	if os.Getenv("KELVIN_TEST_LONG") != "1" {
 		t.Skip("builds the programs of an earlier revision, want KELVIN_TEST_LONG=1")
@@ -78,13 +79,14 @@ func TestReplicasOfTheLastRevisionServeNewCoordinators(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	r := cluster.newRun([]Experiment{undisturbed(t, before, text)}, t.Logf)
+	earlier := undisturbed(t, before, text)
+	earlier.YAML = []byte(strings.Replace(text, "optimizer: {", "optimizer: {drift_horizon: 0, ", 1))
+	r := cluster.newRun([]Experiment{earlier}, t.Logf)
 	defer r.leave()
 	if err := errors.Join(r.begin(t.Context()), r.finish(t.Context())); err != nil {
 		t.Fatalf("%v\n%s", err, cluster.Logs(30))
 	}
-	newer := strings.Replace(text, "train: {", "train: {trajectory_bytes: 0, ", 1)
-	if _, err := r.client.Submit(t.Context(), api.Submit{Name: "newer", YAML: newer}); err != nil {
+	if _, err := r.client.Submit(t.Context(), api.Submit{Name: "newer", YAML: text}); err != nil {
 		t.Fatal(err)
 	}
 	r.watch = r.observe(t.Context(), "newer")

@@ -35,7 +35,7 @@ LAPTOP, EIGHT = "U-Net for a laptop", "U-Net for eight GPUs"
 TRAININGS = {
     "two moons": f"examples/two-moons.yaml {SHORT}",
     "two moons, tf32": f"examples/two-moons.yaml {SHORT} --set backend.precision=tf32",
-    "ONNX, HMC and slices": f"examples/python/two-moons.yaml {SHORT} --set sampler.kind=hmc --set sampler.slices=1",
+    "ONNX, HMC and slices": f"examples/python/two-moons.yaml {SHORT} --set sampler.kind=hmc --set sampler.slices=1 --set optimizer.ema=0",
     "flow matching": "examples/flow-matching.yaml",
     "score matching": f"examples/score-matching.yaml {SHORT}",
     "digits, convolutional": f"examples/digits/conv.yaml {SHORT}",

@@ -1,0 +1,301 @@
+package model
+
+import (
+	"fmt"
+	"math"
+	"slices"
+
+	"gonum.org/v1/gonum/floats"
+	"gonum.org/v1/gonum/mat"
+	"gonum.org/v1/gonum/stat"
+
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+)
+
+// The codes of the notes of a [Conditioning].
+const (
+	CodeOutliers     = "outliers"
+	CodeColumnScales = "column_scales"
+	CodeSubspace     = "subspace"
+)
+
+const (
+	minInspectedRows = 50
+	quantileRows     = 2000 // from which the bulk of a column and the correlations are estimated
+
+	// The bulk of a column lies between the quantiles bulkTail and 1 − bulkTail. An outlier is outlierWidths of its widths outside of it,
+	// and outliers are named if they multiply the standard deviation by minInflation: the base and data.standardise are fitted to that.
+	bulkTail      = 0.02
+	outlierWidths = 10
+	minInflation  = 2
+
+	maxScaleRatio = 100 // of the standard deviations of two columns
+
+	// A direction is flat if the correlation matrix has an eigenvalue below flatVariance: the rows are a thousand times thinner there than
+	// their columns, which allows for numbers that a file has rounded.
+	flatVariance   = 1e-6
+	maxSubspaceDim = 256 // limits the time of the eigendecomposition
+	minRowsPerDim  = 2   // few rows always span a subspace
+)
+
+// Conditioning is what makes the training rows hard for a model that takes them as they are.
+type Conditioning struct {
+	Notes    []runlog.Note // each with its code, and what to change; a warning unless the experiment has a remedy already
+	Subspace *Subspace     // nil if the rows have full rank, or if that does not matter to the model
+}
+
+// Conditioning inspects the training rows for outliers, columns of very different scales, and linear constraints. Of large data it reads
+// [subset.MaxBlock] numbers. It finds nothing in images, toy distributions, and the rows of a recipe that transforms them.
+func (m *Model) Conditioning() Conditioning { return m.recipe().conditioning() }
+
+// inspectRows implements [Model.Conditioning]. density says whether the model is a density, which needs rows of full rank.
+func (m *Model) inspectRows(density bool) (c Conditioning) {
+	d := m.Data
+	fromUser := m.Config.Data.Path != "" || m.ownRows
+	n := min(d.N(), subset.MaxBlock/max(1, d.Dim))
+	if !fromUser || m.sampled || m.HasImages() || n < minInspectedRows {
+		return c
+	}
+	rows := subset.Evenly(d, n)
+	columns := make([]columnSpread, d.Dim)
+	for j := range columns {
+		columns[j] = spreadOf(rows, d.Dim, j)
+	}
+	if text := describeOutliers(d, columns, n); text != "" {
+		c.Notes = append(c.Notes, runlog.Note{Code: CodeOutliers, Text: text, Warning: true})
+	}
+	if text := describeScales(d, columns); text != "" {
+		c.Notes = append(c.Notes, runlog.Note{Code: CodeColumnScales, Text: text, Warning: true})
+	}
+	if !density || d.Dim > maxSubspaceDim || len(d.Categories) > 0 { // the indicators of a category add up to 1
+		return c
+	}
+	if c.Subspace = findSubspace(rows, columns); c.Subspace != nil {
+		note := runlog.Note{Code: CodeSubspace, Warning: m.Config.Loss.DataNoise == 0}
+		note.Text = fmt.Sprintf("the rows span only %d of %d dimensions, so they have no density in all %[2]d: "+
+			"the likelihood is not compared with baselines, and samples are compared with the rows within that subspace", c.Subspace.Rank, d.Dim)
+		if note.Warning {
+			note.Text += "; an energy that ignores the other directions, as for centred particles, needs no change; " +
+				"otherwise leave out constant columns and those that follow from others, or set loss.data_noise"
+		}
+		c.Notes = append(c.Notes, note)
+	}
+	return c
+}
+
+// columnSpread describes a column in the scaling of the model.
+type columnSpread struct {
+	lo, hi       float64 // limits beyond which a value is an outlier
+	outliers     int
+	extreme      float64 // the outlier that is farthest from the bulk
+	std, bulkStd float64 // with and without the outliers
+}
+
+func (c columnSpread) isOutlier(v float64) bool { return v < c.lo || v > c.hi }
+
+// inflation is the factor by which outliers increase the standard deviation.
+func (c columnSpread) inflation() float64 {
+	if c.outliers == 0 {
+		return 1
+	}
+	return c.std / c.bulkStd
+}
+
+// spreadOf describes column j of rows [n·dim].
+func spreadOf(rows []float64, dim, j int) columnSpread {
+	values := make([]float64, len(rows)/dim)
+	for i := range values {
+		values[i] = rows[i*dim+j]
+	}
+	sorted := make([]float64, min(len(values), quantileRows))
+	for i := range sorted {
+		sorted[i] = values[i*len(values)/len(sorted)]
+	}
+	slices.Sort(sorted)
+	tail := int(bulkTail * float64(len(sorted)))
+	lo, hi := sorted[tail], sorted[len(sorted)-1-tail]
+	c := columnSpread{lo: math.Inf(-1), hi: math.Inf(1), extreme: lo}
+	if floats.Min(values) == floats.Max(values) { // a computed deviation would be the rounding error of the mean
+		return c
+	}
+	if width := hi - lo; width > 0 { // the rare values of a sparse column are no outliers
+		c.lo, c.hi = lo-outlierWidths*width, hi+outlierWidths*width
+	}
+	for _, v := range values {
+		if c.isOutlier(v) {
+			c.outliers++
+			if math.Abs(v-lo) > math.Abs(c.extreme-lo) {
+				c.extreme = v
+			}
+		}
+	}
+	c.std = stat.StdDev(values, nil)
+	c.bulkStd = stat.StdDev(slices.DeleteFunc(values, c.isOutlier), nil)
+	return c
+}
+
+// columnName names column j as the notes of a dataset do.
+func columnName(d *datasets.Dataset, j int) string {
+	if len(d.Columns) == d.Dim {
+		return "column " + d.Columns[j]
+	}
+	return fmt.Sprintf("number %d of the rows", j+1)
+}
+
+// describeOutliers names the column that outliers inflate most, among n rows; "" if they inflate none.
+func describeOutliers(d *datasets.Dataset, columns []columnSpread, n int) string {
+	worst, inflated := 0, 0
+	for j, c := range columns {
+		if c.inflation() >= minInflation {
+			inflated++
+		}
+		if c.inflation() > columns[worst].inflation() {
+			worst = j
+		}
+	}
+	if inflated == 0 {
+		return ""
+	}
+	c := columns[worst]
+	extreme := c.extreme
+	if d.Scale != nil {
+		extreme = extreme/d.Scale[worst] + d.Shift[worst]
+	}
+	text := fmt.Sprintf("%s has outliers in %d of %d training rows, as far out as %.5g, which multiply its standard deviation by %.0f",
+		columnName(d, worst), c.outliers, n, extreme, c.inflation())
+	if inflated > 1 {
+		text += fmt.Sprintf(" (%d columns have such outliers)", inflated)
+	}
+	return text + "; scaling by that deviation squeezes all other values together: remove or clip the outliers, or take the logarithm of the column"
+}
+
+// describeScales names the widest and the narrowest column if they differ too much; else "". Constant columns are left to [findSubspace],
+// and those that outliers inflate to [describeOutliers].
+func describeScales(d *datasets.Dataset, columns []columnSpread) string {
+	widest, narrowest := -1, -1
+	for j, c := range columns {
+		if c.std == 0 || c.inflation() >= minInflation {
+			continue
+		}
+		if widest < 0 || c.std > columns[widest].std {
+			widest = j
+		}
+		if narrowest < 0 || c.std < columns[narrowest].std {
+			narrowest = j
+		}
+	}
+	if widest < 0 || columns[widest].std <= maxScaleRatio*columns[narrowest].std {
+		return ""
+	}
+	return fmt.Sprintf("the columns have very different scales, with standard deviations from %.2g (%s) to %.2g (%s), and a network learns the narrow ones poorly: use data.standardise: true",
+		columns[narrowest].std, columnName(d, narrowest), columns[widest].std, columnName(d, widest))
+}
+
+// Subspace is an affine subspace in which all rows lie.
+type Subspace struct {
+	Rank    int
+	mean    []float64   // [dim], a point in it
+	normals [][]float64 // [dim − Rank][dim], orthonormal
+}
+
+// findSubspace returns the subspace of rows [n·dim]; nil if they have full rank, or are too few to tell.
+func findSubspace(rows []float64, columns []columnSpread) *Subspace {
+	dim := len(columns)
+	n := len(rows) / dim
+	var bulk []float64 // a single huge row would make all other directions look flat
+	for i := range min(n, quantileRows) {
+		if row := rows[i*n/min(n, quantileRows)*dim:][:dim]; !hasOutlier(row, columns) {
+			bulk = append(bulk, row...)
+		}
+	}
+	if len(bulk)/dim < max(minInspectedRows/2, minRowsPerDim*dim) {
+		return nil
+	}
+	x := mat.NewDense(len(bulk)/dim, dim, bulk)
+	s, scale := &Subspace{Rank: dim, mean: make([]float64, dim)}, make([]float64, dim)
+	for j, c := range columns {
+		s.mean[j], scale[j] = stat.Mean(mat.Col(nil, j, x), nil), 1
+		if c.bulkStd > 0 {
+			scale[j] = 1 / c.bulkStd
+		}
+	}
+	x.Apply(func(_, j int, v float64) float64 { return (v - s.mean[j]) * scale[j] }, x)
+	var correlation mat.SymDense
+	stat.CovarianceMatrix(&correlation, x, nil)
+	var eigen mat.EigenSym
+	if !eigen.Factorize(&correlation, true) {
+		return nil
+	}
+	var vectors mat.Dense
+	eigen.VectorsTo(&vectors)
+	for k, variance := range eigen.Values(nil) {
+		if variance < flatVariance {
+			normal := mat.Col(nil, k, &vectors)
+			floats.Mul(normal, scale)
+			s.addNormal(normal)
+		}
+	}
+	if s.Rank == dim || !s.contains(rows, columns) {
+		return nil
+	}
+	return s
+}
+
+// addNormal removes a direction from the subspace (Gram–Schmidt).
+func (s *Subspace) addNormal(v []float64) {
+	for _, other := range s.normals {
+		floats.AddScaled(v, -floats.Dot(v, other), other)
+	}
+	floats.Scale(1/floats.Norm(v, 2), v)
+	s.normals = append(s.normals, v)
+	s.Rank--
+}
+
+// contains reports whether all rows [n·dim] without outliers lie in the subspace, which was fitted to some of them. These may have missed
+// the rare values of a sparse column.
+func (s *Subspace) contains(rows []float64, columns []columnSpread) bool {
+	const deviations = 10 // of a flat direction
+	for _, normal := range s.normals {
+		spread := 0.0
+		for j, c := range columns {
+			spread = math.Hypot(spread, normal[j]*c.bulkStd)
+		}
+		offset := floats.Dot(normal, s.mean)
+		tolerance := max(deviations*math.Sqrt(flatVariance)*spread, 1e-9*(1+math.Abs(offset))) // constant columns have only rounding errors
+		for row := range slices.Chunk(rows, len(columns)) {
+			if math.Abs(floats.Dot(normal, row)-offset) > tolerance && !hasOutlier(row, columns) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+func hasOutlier(row []float64, columns []columnSpread) bool {
+	for j, v := range row {
+		if columns[j].isOutlier(v) {
+			return true
+		}
+	}
+	return false
+}
+
+// Project returns the orthogonal projections of states [n·dim] onto the subspace.
+func (s *Subspace) Project(states []float32) []float32 {
+	dim := len(s.mean)
+	out, centred := make([]float32, 0, len(states)), make([]float64, dim)
+	for state := range slices.Chunk(states, dim) {
+		for j, v := range state {
+			centred[j] = float64(v) - s.mean[j]
+		}
+		for _, normal := range s.normals {
+			floats.AddScaled(centred, -floats.Dot(normal, centred), normal)
+		}
+		for j, v := range centred {
+			out = append(out, float32(v+s.mean[j]))
+		}
+	}
+	return out
+}
