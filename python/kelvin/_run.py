@@ -9,7 +9,7 @@ import operator
 import os
 import secrets
 import tempfile
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 import numpy as np
@@ -191,6 +191,7 @@ class Run:
         raw: bool = False,
         quick: bool = False,
         replicas: int | None = None,
+        sampler: Mapping[str, Any] | None = None,
     ) -> Samples:
         """Draws n states from the model, in the units of the data. A field with labels draws them in turn.
 
@@ -208,6 +209,8 @@ class Run:
         approximate rows.
         replicas: the number of processes that share the ladders of an unconditional sampling. The samples are the same for every
         number, and differ from those without one.
+        sampler: keys of the section `sampler` for this call, such as {"steps": 1} for a flow, or {"kind": "langevin", "repulsion": 0.15,
+        "sigma_w": 4} for samples that push each other apart.
         """
         if (given or times) and (scans is not None or raw or quick):
             raise ValueError("scans, raw, quick: do not work with given, times or the label of an energy: leave them out")
@@ -225,6 +228,7 @@ class Run:
                 "min_scans": None if scans is None else operator.index(scans),
                 "raw": bool(raw),
                 "quick": bool(quick),
+                "set": [f"sampler.{key}={json.dumps(np.asarray(value).tolist())}" for key, value in (sampler or {}).items()],
             }
             fields = {"samples": operator.index(n), "seed": secrets.randbits(63) if seed is None else operator.index(seed), "out": out}
             fields |= {name: value for name, value in optional.items() if value}

@@ -66,7 +66,7 @@ func TestPagesAboutARun(t *testing.T) {
 	long(t, "docs/runs.md, scripting.md and coming-from-torchebm.md as they stand")
 	needPython(t)
 	dir, env := checkout(t, 0)
-	s := newShell(t, dir, append(env, "PYTHONPATH="+os.Getenv("PYTHONPATH"), "OMP_NUM_THREADS=1")) // small tensors: more threads only wait
+	s := newShell(t, dir, append(withPackage(t, dir, env), "OMP_NUM_THREADS=1")) // small tensors: more threads only wait
 	s.do(command{text: "coordinator train examples/two-moons.yaml -q --set train.steps=200"})
 
 	write(t, dir, "page.py", strings.Join(pythonOf(t, "coming-from-torchebm.md"), "")+`
@@ -75,8 +75,21 @@ samples = numpy.load("runs/two-moons/samples.npz")
 off = (energy(torch.from_numpy(samples["x"])) - torch.from_numpy(samples["energy"])).abs().max().item()
 assert off < 1e-4, off
 numpy.save("x.npy", samples["x"][:40])
+assert numpy.isfinite(apart).all() and apart.shape == (64, 2)
+
+# One step along a flow of independent pairs ends near the mean of the data; after a reflow it has most of their spread.
+spread = dataset.get_data().std(0).numpy()
+crooked = first.sample(1000, sampler={"integrator": "euler_maruyama", "steps": 1})
+print("spread of one step, before and after reflow:", crooked.std(0) / spread, one_step.std(0) / spread)
+assert (crooked.std(0) < 0.6 * spread).all() and (abs(one_step.std(0) / spread - 1) < 0.25).all()
 `)
-	s.do(command{text: "python3 page.py"})
+	t.Log(s.do(command{text: "python3 page.py"}))
+	learntMoons(t, filepath.Join(dir, "runs", "article"), mostOfWay)
+	for _, name := range []string{"article", "first", "second"} { // the other pages list the runs, and make their own
+		if err := os.RemoveAll(filepath.Join(dir, "runs", name)); err != nil {
+			t.Fatal(err)
+		}
+	}
 	for _, b := range blocks(t, "scripting.md") {
 		if b[1] == "json" && strings.Contains(b[2], `"call"`) {
 			write(t, dir, "requests.jsonl", b[2])
