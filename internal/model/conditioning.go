@@ -55,7 +55,7 @@ func (m *Model) inspectRows(density bool) (c Conditioning) {
 	d := m.Data
 	fromUser := m.Config.Data.Path != "" || m.ownRows
 	n := min(d.N(), subset.MaxBlock/max(1, d.Dim))
-	if !fromUser || m.sampled || m.HasImages() || n < minInspectedRows {
+	if !fromUser || m.sampled || m.HasImages() && !areParticles(d) || n < minInspectedRows {
 		return c
 	}
 	rows := subset.Evenly(d, n)
@@ -83,6 +83,12 @@ func (m *Model) inspectRows(density bool) (c Conditioning) {
 		c.Notes = append(c.Notes, note)
 	}
 	return c
+}
+
+// areParticles reports whether a row is a list of points, [particles, 2] or [particles, 3]. Other code takes any matrix for an image.
+func areParticles(d *datasets.Dataset) bool {
+	const maxSpaceDim = 3
+	return len(d.Shape) == 2 && d.Shape[1] <= maxSpaceDim
 }
 
 // columnSpread describes a column in the scaling of the model.

@@ -18,6 +18,9 @@ func conditioningOf(t *testing.T, n, dim int, change func(i int, row []float64),
 	t.Helper()
 	random := rand.New(rand.NewPCG(1, 2))
 	d := &datasets.Dataset{Name: "rows", Dim: dim, Shape: []int{dim}}
+	if dim == 8 { // four particles in the plane
+		d.Shape = []int{4, 2}
+	}
 	for i := range n {
 		row := make([]float64, dim)
 		for j := range row {
