@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -101,5 +102,67 @@ backend: {kind: KIND}
 	}
 	if ev.PoorFit || len(ev.Estimates) > 0 || ev.Detection == nil || ev.NLL == nil {
 		t.Errorf("poor fit: %t, with the baselines %+v, NLL %v and AUROC %v", ev.PoorFit, ev.Estimates, ev.NLL, ev.Detection)
+	}
+}
+
+// ownMLP has the defaults that an MLP from PyTorch or JAX gets.
+const ownMLP = `
+data: {dataset: two_moons}
+model: {kind: mlp, hidden: [64, 64], activation: silu, base: gaussian}
+optimizer: {ema: 0.998}
+train: {steps: 3000, frames: 0}
+evaluate: {figures: false}
+backend: {kind: KIND}
+`
+
+// Chains that mix keep the full rate, which a network needs to separate the modes.
+func TestMixtureIn32Dimensions(t *testing.T) {
+	testutil.Long(t, "a mixture of four modes in 32 dimensions, on two seeds")
+	var means []string
+	for mean := range slices.Chunk(drawRows(1, 4, 32, func([]float64) {}).Rows, 32) {
+		means = append(means, strings.ReplaceAll(fmt.Sprintf("%.3f", mean), " ", ", "))
+	}
+	data := fmt.Sprintf("data={dataset: mixture, samples: 8000, test_samples: 2000, std: 0.5, weights: [0.5, 0.3, 0.15, 0.05], means: [%s]}", strings.Join(means, ", "))
+	for seed := range 2 {
+		ev, _, _ := trainAloud(t, ownMLP, nil, nil, data, fmt.Sprint("seed=", seed))
+		kl := *ev.NLL - *ev.TrueNLL
+		t.Logf("seed %d: KL divergence %.3f, mean factor of the rate %.2f", seed, kl, ev.RateFactor)
+		if !(kl > 0 && kl <= 0.5) {
+			t.Errorf("seed %d: KL divergence %.3f, want at most 0.5", seed, kl)
+		}
+	}
+}
+
+// A few hundred rows of 30 correlated, skewed columns make the density so sharp that the chains stand still. At the full rate, the energies of
+// the rows then fall thousands of nats below those of the chains.
+func TestFewRowsDoNotDiverge(t *testing.T) {
+	testutil.Long(t, "a small table of 30 correlated columns, on three seeds")
+	const factors, dim = 5, 30
+	loadings := drawRows(3, dim, factors, func([]float64) {})
+	correlate := func(row []float64) {
+		shared := slices.Clone(row[:factors])
+		for j := factors; j < dim; j++ {
+			row[j] *= 0.05
+			for k, z := range shared {
+				row[j] += loadings.Row(j)[k] * z / math.Sqrt(factors)
+			}
+			row[j] = 3 * math.Expm1(row[j]/3)
+		}
+	}
+	lastGap := func(sets ...string) float64 {
+		sets = append(sets, "evaluate={samples: 128, scans: 4, measure: 4, figures: false}")
+		_, records, _ := trainAloud(t, ownMLP, drawRows(1, 450, dim, correlate), drawRows(2, 100, dim, correlate), sets...)
+		data, _ := records[len(records)-1].Number("energy_data")
+		chains, _ := records[len(records)-1].Number("energy_model")
+		t.Logf("%s: the chains end %.1f nats above the rows", sets[0], chains-data)
+		return math.Abs(chains - data)
+	}
+	for seed := range 3 {
+		if gap := lastGap(fmt.Sprint("seed=", seed)); gap > 10 {
+			t.Errorf("seed %d: the energies of chains and rows differ by %.1f nats, want at most 10", seed, gap)
+		}
+	}
+	if gap := lastGap("optimizer.min_drift_ess=0"); gap < 100 {
+		t.Errorf("at the full rate the energies differ by only %.1f nats: the rows are too easy for this test", gap)
 	}
 }
