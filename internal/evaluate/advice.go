@@ -13,7 +13,7 @@ import (
 // AddTroubles adds the problems at the end of the training to an evaluation.
 func (e Evaluator) AddTroubles(ev *Evaluation, lasting []progress.Trouble) {
 	ev.Troubles = lasting
-	ev.Advice = e.advise(ev)
+	e.advise(ev)
 }
 
 // AddRate adds how far the learning rate was lowered during a training with the given records. [Evaluator.AddTroubles] must follow.
@@ -26,25 +26,29 @@ func AddRate(ev *Evaluation, records []runlog.Record) {
 // slowedBelow is the mean factor of the learning rate below which a training has learnt much less than its schedule allows.
 const slowedBelow = 0.5
 
-// advise returns sentences about certain problems of the model and what to change, the most serious first.
-func (e Evaluator) advise(ev *Evaluation) (out []string) {
+// advise sets Advice and AdviceCodes: sentences about certain problems of the model and what to change, the most serious first.
+func (e Evaluator) advise(ev *Evaluation) {
+	ev.Advice, ev.AdviceCodes = nil, nil
+	add := func(code, text string) {
+		ev.Advice, ev.AdviceCodes = append(ev.Advice, text), append(ev.AdviceCodes, code)
+	}
 	for _, t := range slices.Concat(ev.Troubles, ev.DataFindings) {
-		out = append(out, progress.Sentence(t.Text))
+		add(t.Key, progress.Sentence(t.Text))
 	}
 	if ev.RateFactor > 0 && ev.RateFactor < slowedBelow {
-		out = append(out, fmt.Sprintf("The learning rate was lowered to %.2g times optimizer.lr on average, since the chains lagged behind the model: for a higher rate use %s.",
+		add("low_rate", fmt.Sprintf("The learning rate was lowered to %.2g times optimizer.lr on average, since the chains lagged behind the model: for a higher rate use %s.",
 			ev.RateFactor, keepingUp(e.Config)))
 	}
-	explained := len(out) > 0
+	explained := len(ev.Advice) > 0
 	if ev.Outside != nil && *ev.Outside > 0.1 {
-		out = append(out, fmt.Sprintf("%.0f %% of the samples are far outside of all data: use %s.", 100**ev.Outside, confining(e.Config)))
+		add("samples_outside", fmt.Sprintf("%.0f %% of the samples are far outside of all data: use %s.", 100**ev.Outside, confining(e.Config)))
 	}
 	if ev.Overfitted {
 		text := fmt.Sprintf("Overfitted: held-out rows are %.2f ± %.2f nats less likely than training rows", *ev.Gap, *ev.GapError)
 		if ev.TrainNLL != nil && ev.NLL != nil && ev.NLLDoubt == "" {
 			text += fmt.Sprintf(" (NLL %.3f, and %.3f on training rows)", *ev.inDataUnits(ev.NLL), *ev.inDataUnits(ev.TrainNLL))
 		}
-		out = append(out, text+fmt.Sprintf("; use more rows than %d, fewer steps than %d (evaluate.every shows where the test likelihood turns), smaller layers, or %s.",
+		add("overfitted", text+fmt.Sprintf("; use more rows than %d, fewer steps than %d (evaluate.every shows where the test likelihood turns), smaller layers, or %s.",
 			e.Data.N(), ev.Step, e.recipe().againstOverfitting(ev)))
 	}
 	if best := ev.betterBaseline(); best != nil {
@@ -52,15 +56,14 @@ func (e Evaluator) advise(ev *Evaluation) (out []string) {
 		if !ev.Overfitted && !explained { // otherwise there is advice already
 			text += ": use " + e.moreLearning()
 		}
-		out = append(out, text+".")
+		add("behind_baseline", text+".")
 	}
 	if text := ev.detected(); text != "" {
-		if len(out) == 0 {
+		if len(ev.Advice) == 0 {
 			text += ": do not use them in place of data; " + e.recipe().betterSamples(ev)
 		}
-		out = append(out, progress.Sentence(text))
+		add("samples_detected", progress.Sentence(text))
 	}
-	return out
 }
 
 // moreLearning returns the settings to change for a model that is not trained enough.

@@ -1,6 +1,7 @@
 package evaluate
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -32,7 +33,11 @@ func TestAdvice(t *testing.T) {
 			[]string{"Overfitted: held-out rows are 1.68 ± 0.08 nats less likely than training rows (NLL 6.330, and 4.650 on training rows)"}},
 		{"samples far away", Evaluation{Outside: new(0.3)}, []string{"30 % of the samples are far outside of all data"}},
 	} {
-		got := New(p).advise(&tc.ev)
+		New(p).advise(&tc.ev)
+		got := tc.ev.Advice
+		if codes := tc.ev.AdviceCodes; len(codes) != len(got) || slices.Contains(codes, "overfitted") != tc.ev.Overfitted {
+			t.Errorf("codes %q for the advice %q", codes, got)
+		}
 		if len(got) != len(tc.want) {
 			t.Errorf("%s: %q, want %d", tc.name, got, len(tc.want))
 			continue

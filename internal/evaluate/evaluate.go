@@ -86,7 +86,7 @@ func (e Evaluator) evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 	}
 	optional(e.evaluateBuffer(ev, l))
 	ev.summariseFit()
-	ev.Advice = e.advise(ev)
+	e.advise(ev)
 	return ev, nil
 }
 

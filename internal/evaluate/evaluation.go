@@ -62,6 +62,8 @@ type Evaluation struct {
 	Troubles   []progress.Trouble `json:"troubles,omitempty"`         // problems at the end of the training
 	Advice     []string           `json:"advice,omitempty"`           // certain problems of the model, and what to change
 
+	// AdviceCodes has a code for each sentence of Advice, as docs/scripting.md lists them; none in evaluations of earlier versions.
+	AdviceCodes []string `json:"advice_codes,omitempty"`
 	// DataFindings has what makes the training rows hard for the model, with the keys outliers, column_scales and subspace. In Advice
 	// they follow the Troubles.
 	DataFindings []progress.Trouble `json:"data_findings,omitempty"`

@@ -134,7 +134,7 @@ func (m plainRecipe) storeStatistics(f *Facts) error {
 	return err
 }
 
-func (m plainRecipe) encoding() encoding { return scalingOnly{m.Model} }
+func (m plainRecipe) encoding() encoding { return scalingOnly(m) }
 
 func (m plainRecipe) encoded() *Model { return m.Model }
 

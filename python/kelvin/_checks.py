@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import itertools
 from collections.abc import Container
 from typing import Any
 
@@ -61,14 +62,15 @@ def unseen(summary: dict[str, Any]) -> None:
 
 def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
     """Warns of what an evaluation has found. warned has the codes of the warnings during the training, which are not repeated."""
-    troubles, advice = evaluation.get("troubles", []) + evaluation.get("data_findings", []), evaluation.get("advice", [])
-    for i, text in enumerate(advice):  # it begins with a sentence for each of these
-        if i >= len(troubles) or troubles[i]["key"] not in warned:
+    # The advice of earlier versions has no codes, and begins with a sentence for each trouble.
+    codes = evaluation.get("advice_codes") or [trouble["key"] for trouble in evaluation.get("troubles", [])]
+    for text, code in itertools.zip_longest(evaluation.get("advice", []), codes, fillvalue=""):
+        if text and code not in warned:
             warn(text)
     if evaluation.get("kept_step") == 0:
         warn(_discarded(evaluation.get("base")))
     compared = [e for e in evaluation.get("simple_estimates", []) if e["better"] is not None and e["better"] > 0.01]  # as the program
-    if compared and not any(e["name"] in text for e in compared for text in advice):  # the program names only a certain difference
+    if compared and "behind_baseline" not in codes:  # the program names only a certain difference
         best = min(compared, key=lambda e: e["nll"])
         warn(
             f"the model is no better than a {best['name']} ({best['setting']}), which explains the test rows better by "

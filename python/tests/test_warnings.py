@@ -68,7 +68,11 @@ def warned(call):
         ({"simple_estimates": [{**MIXTURE, "better": 0.02}]}, ["no better than a Gaussian mixture (12 components)"]),
         ({"simple_estimates": [{**MIXTURE, "better": 1.5}], "nll_doubt": "no restarts"}, ["1.500 ± 0.050 nats, with log Z in doubt"]),
         (
-            {"simple_estimates": [{**MIXTURE, "better": 1.5}], "advice": ["A Gaussian mixture is better: use more train.steps than 30."]},
+            {
+                "simple_estimates": [{**MIXTURE, "better": 1.5}],
+                "advice": ["A Gaussian mixture is better: use more train.steps than 30."],
+                "advice_codes": ["behind_baseline"],
+            },
             ["A Gaussian mixture is better: use more steps=… than 30."],
         ),
         ({"verdict": "…", "samples_verdict": "…", "status": "too_short", "samples_status": "too_short"}, ['evaluate={"measure": …}']),
