@@ -91,7 +91,8 @@ func TestWhereChainsCompute(t *testing.T) {
 		{models.Config{Kind: "mlp", Hidden: []int{16, 16}}, 2, 8, backend.Go},
 		{models.Config{Kind: "conv", Channels: []int{4, 8}}, 64, 8, backend.Go},
 		{models.Config{Kind: "transformer", Energy: "mean"}, 64, 256, backend.CPU},
-		{models.Config{Kind: "transformer", Energy: "mean"}, 64, 2, backend.Go}, // not worth compiling
+		{models.Config{Kind: "transformer", Energy: "mean"}, 64, 2, backend.Go},                       // not worth compiling
+		{models.Config{Kind: "transformer", Energy: "mean", EmbedDim: new(16)}, 64, 2048, backend.Go}, // mostly elementwise work
 	} {
 		network, err := tc.model.WithDefaults().Build(tc.dim)
 		if err != nil {

@@ -24,7 +24,7 @@ const (
 )
 
 // Slow reports whether XLA would run the graphs so far in less time over a typical training, its compilation included. XLA gains on
-// operations that have no kernel here, and on networks with attention or copied patches; it loses on 3×3 convolutions.
+// operations that have no kernel here, and on wide networks with attention or copied patches; it loses on 3×3 convolutions.
 func (b *Backend) Slow() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -35,7 +35,8 @@ func (b *Backend) Slow() bool {
 	}
 	gain := c.fallen - c.convolutions
 	network := c.products > c.work/5
-	if network && (c.pairs > c.products/50 || c.moved > c.products/8) {
+	attention := c.pairs > c.products/50 && c.products > c.work/2 // in a narrow network, the work between the products is faster here
+	if network && (attention || c.moved > c.products/8) {
 		gain += attentionGain * (c.work - c.convolutions)
 	}
 	return gain*typicalCalls > compilation
