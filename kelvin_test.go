@@ -135,7 +135,7 @@ func TestATrainingWithoutAFolderLeavesNothing(t *testing.T) {
 // Rows are a table even if all are bits, unless the keys need discrete states. They keep their recipe when the run is resumed.
 func TestRowsChooseTheirRecipe(t *testing.T) {
 	testlength.Slow(t)
-	for key, sets := range map[string][]string{"table: true": nil, "states: binary": {"model.kind=pairwise"}} {
+	for key, sets := range map[string][]string{"table: true": nil, "states: binary": {"sampler.kind=dmala"}} {
 		rows := make([][]float64, 100)
 		for i := range rows {
 			rows[i] = []float64{float64(i % 2), float64(i / 2 % 2), float64(i % 2)}
