@@ -123,10 +123,17 @@ replicas() {
 names() { find "$dir" -maxdepth 1 -name '*.pid' -exec basename {} .pid \; 2>/dev/null | sort; }
 
 killed() {
+	local pid i
 	for name in "$@"; do
 		running "$name" || fail "$name: not running, want one of: $(names | tr '\n' ' ')"
-		kill -KILL "$(<"$dir/$name.pid")"
+		pid=$(<"$dir/$name.pid")
+		kill -KILL "$pid"
 		rm "$dir/$name.pid"
+		# Its ports are free only when its last thread has ended, and a start may follow at once.
+		for ((i = 0; i < 200; i++)); do
+			[[ $(ps -L -p "$pid" -o state= 2>/dev/null) =~ [RSDT] ]] || break
+			sleep 0.05
+		done
 	done
 }
 
