@@ -114,7 +114,7 @@ func (m *Model) tunesRungs() bool {
 }
 
 func (m noiseRecipe) features() drawFeatures {
-	return drawFeatures{label: m.takesLabels(), denoising: true}
+	return drawFeatures{label: m.takesLabels(), denoising: true, fixedPath: true}
 }
 
 // defaultGap spaces the samples of a ladder by about as many scans as it has rungs, which is of the order of the time between two

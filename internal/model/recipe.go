@@ -123,6 +123,7 @@ type sampler interface {
 type drawFeatures struct {
 	label, guidance bool
 	denoising       bool // Raw, Quick and PNG
+	fixedPath       bool // the rungs belong to the model, so past models cannot replace them
 	repulsion       bool // see [SampleRepulsive]
 }
 

@@ -36,7 +36,7 @@ const (
 // of the mass, temperatures miss it and past models lead to it. It first selects the rungs. The last round has log Z along temperatures
 // too, which is measured before; if this is interrupted, its result is returned.
 func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner, past []PastModel, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
-	if m.Noisy() != nil {
+	if m.recipe().features().fixedPath {
 		return nil, fault.Flagf("--path trajectory", "the rungs of this run are noise levels: leave the flag out")
 	}
 	if len(past) == 0 {

@@ -64,6 +64,9 @@ func (m tableRecipe) prepareRows() error {
 }
 
 func (m tableRecipe) configure(chains *engine.TrainerConfig, stored *Constants) error {
+	if len(m.Config.Loss.Terms) > 0 {
+		return fault.Keyf("loss.terms", "not with model.base: mixture, whose network gets transformed rows: use gaussian or none")
+	}
 	m.setBase(&chains.Spec, m.Mixture.Moments(), stored)
 	chains.Spec.Mixture = m.Mixture
 	if m.transform != nil {

@@ -39,9 +39,6 @@ func (m *Model) addTerms() error {
 // sumOfTerms reads the terms, and adds them to a loss; nil is that of the section.
 func (m *Model) sumOfTerms(loss losses.Loss) (sum *terms.Sum, err error) {
 	cfg := m.Config
-	if m.Mixture != nil {
-		return nil, fault.Keyf("loss.terms", "not with model.base: mixture, whose network gets transformed rows: use gaussian or none")
-	}
 	if loss == nil {
 		if loss, err = cfg.Loss.Build(); err != nil {
 			return nil, err

@@ -21,26 +21,12 @@ func (r Reporter) SamplesFigure(samples *model.Samples, step int) (*plots.Figure
 	if r.Test.N() == 0 && r.Missing == nil {
 		return nil, fmt.Errorf("samples: no picture of %d held-out rows of shape %v, want some of real numbers or images", r.Test.N(), r.Data.Shape)
 	}
-	r = New(r.WithSampledRows(samples.X))
-	title, subtitle := r.title("samples", step)
-	x := backend.To64(samples.X)
-	if as, image := imagesOf(r.Data); image {
-		if samples.Tempering == nil && samples.Chains > 0 { // without swaps, later states of a chain look like its first
-			x = x[:min(len(x), samples.Chains*r.Data.Dim)]
-		}
-		return r.imagesFigure(as, x, samples.Labels, title, subtitle)
-	}
-	return r.recipe().picture(subset.Evenly(r.Test, ShownPoints), firstPoints(x, r.Data.Dim), plots.SamplesOptions{Title: title, Subtitle: subtitle})
+	return New(r.WithSampledRows(samples.X)).besideData("samples", samples, step)
 }
 
 // bufferFigure draws states of the replay buffer next to held-out rows.
 func (r Reporter) bufferFigure(states []float32, step int) (*plots.Figure, error) {
-	title, subtitle := r.title("replay buffer", step)
-	x := backend.To64(states)
-	if as, image := imagesOf(r.Data); image {
-		return r.imagesFigure(as, x, nil, title, subtitle)
-	}
-	return r.recipe().picture(subset.Evenly(r.Test, ShownPoints), firstPoints(x, r.Data.Dim), plots.SamplesOptions{Title: title, Subtitle: subtitle})
+	return r.besideData("replay buffer", &model.Samples{X: states}, step)
 }
 
 // whereRows returns the part of a subtitle that says where the rows are.
@@ -93,3 +79,16 @@ func columnsOf[T any](rows []T, dim int, columns []int) []T {
 
 // firstPoints limits rows [n, dim] to the number that a figure shows.
 func firstPoints(rows []float64, dim int) []float64 { return subsample.Evenly(rows, dim, ShownPoints) }
+
+// besideData draws states next to held-out rows. what names them in the title.
+func (r Reporter) besideData(what string, samples *model.Samples, step int) (*plots.Figure, error) {
+	title, subtitle := r.title(what, step)
+	x := backend.To64(samples.X)
+	if as, image := imagesOf(r.Data); image {
+		if samples.Tempering == nil && samples.Chains > 0 { // without swaps, later states of a chain look like its first
+			x = x[:min(len(x), samples.Chains*r.Data.Dim)]
+		}
+		return r.imagesFigure(as, x, samples.Labels, title, subtitle)
+	}
+	return r.recipe().picture(subset.Evenly(r.Test, ShownPoints), firstPoints(x, r.Data.Dim), plots.SamplesOptions{Title: title, Subtitle: subtitle})
+}
