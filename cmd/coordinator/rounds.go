@@ -1,6 +1,8 @@
 package main
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"io"
 	"math"
@@ -12,6 +14,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/jedib0t/go-pretty/v6/text"
 
+	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -29,6 +32,21 @@ type roundTable struct {
 	last    runlog.Status
 	told    time.Time // of the last event about the scans
 	logged  time.Time // of the last such line
+}
+
+// sampler is [query.Model.Sample] or [query.Model.SampleConditional].
+type sampler func(context.Context, query.SampleRequest) (*query.Samples, error)
+
+// sampleWithProgress draws the samples of a request, and meanwhile shows its rounds on standard error and tells programs about them. The
+// error includes that of writing the rounds.
+func sampleWithProgress(cmd call, show runlog.ProgressOptions, sample sampler, asked query.SampleRequest) (*query.Samples, error) {
+	feed := heard(cmd).feed
+	feed.Phase(runlog.PhaseSample, 0, 0)
+	rounds := &roundTable{w: cmd.ErrOrStderr(), feed: feed, show: show}
+	asked.Each, asked.Scan = rounds.add, rounds.scan
+	samples, err := sample(cmd.Context(), asked)
+	rounds.done()
+	return samples, errors.Join(err, rounds.err)
 }
 
 // asBar reports whether a bar replaces the rows.

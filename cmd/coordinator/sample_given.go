@@ -93,13 +93,8 @@ func (r *sampleRequest) drawConditional(cmd call, show runlog.ProgressOptions) (
 		return drawn, err
 	}
 	asked.Product.Weight, asked.Product.Times = product.Weight, product.Times
-	feed := heard(cmd).feed
-	feed.Phase(runlog.PhaseSample, 0, 0)
-	rounds := &roundTable{w: cmd.ErrOrStderr(), feed: feed, show: show}
-	asked.Each, asked.Scan = rounds.add, rounds.scan
-	samples, err := s.SampleConditional(cmd.Context(), asked)
-	rounds.done()
-	if err = errors.Join(err, rounds.err); err != nil {
+	samples, err := sampleWithProgress(cmd, show, s.SampleConditional, asked)
+	if err != nil {
 		return drawn, err
 	}
 	got := samples.Conditional
@@ -134,7 +129,7 @@ func (r *sampleRequest) drawConditional(cmd call, show runlog.ProgressOptions) (
 	} else if r.temperingOut != "" {
 		lines = append(lines, "--tempering-out: nothing is written, since no ladder was needed")
 	}
-	feed.Tell("samples", drawn)
+	heard(cmd).feed.Tell("samples", drawn)
 	if r.output == "json" {
 		return drawn, errors.Join(err, writeJSON(cmd.OutOrStdout(), []drawnStates{drawn}), interrupted(got.Tempering))
 	}

@@ -77,13 +77,8 @@ func (r *sampleRequest) drawRun(cmd call, show runlog.ProgressOptions) (drawn dr
 	if err := r.checkWithRun(cmd, s.Model, asked.AlongPastModels); err != nil {
 		return drawn, err
 	}
-	feed := heard(cmd).feed
-	feed.Phase(runlog.PhaseSample, 0, 0)
-	rounds := &roundTable{w: cmd.ErrOrStderr(), feed: feed, show: show}
-	asked.Each, asked.Scan = rounds.add, rounds.scan
-	got, err := s.Sample(cmd.Context(), asked)
-	rounds.done()
-	if err = errors.Join(err, rounds.err); err != nil {
+	got, err := sampleWithProgress(cmd, show, s.Sample, asked)
+	if err != nil {
 		return drawn, err
 	}
 	warnOfPoorFit(cmd, s.Model)
@@ -96,7 +91,7 @@ func (r *sampleRequest) drawRun(cmd call, show runlog.ProgressOptions) (drawn dr
 		}
 	}
 	drawn = drawnObject(n, out, x.Tempering, x.Round, got.Verdict.String())
-	feed.Tell("samples", drawn)
+	heard(cmd).feed.Tell("samples", drawn)
 	lines, err := r.runVerdictLines(cmd, got, show)
 	if err != nil {
 		return drawn, err
