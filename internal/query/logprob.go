@@ -68,8 +68,9 @@ func (m *Model) logProbs(points *datasets.Dataset, energy []float64, logZ float6
 	box, walled := m.run.Parts.Config.Sampler.Bounds()
 	for i := 0; walled && i < len(logP); i++ {
 		// log Z is the integral over the box, so the density is 0 outside of it, whatever the network says there.
+		missing, readable := missingIn(points, i), points.Unfit[i] == ""
 		for j, z := range scaling.Scaled(points.Row(i)) {
-			if missing := missingIn(points, i); (z < box.Lo || z > box.Hi) && points.Unfit[i] == "" && (missing == nil || !missing[j]) {
+			if (z < box.Lo || z > box.Hi) && readable && (missing == nil || !missing[j]) {
 				logP[i] = math.Inf(-1)
 			}
 		}

@@ -59,7 +59,7 @@ func missingIn(points *datasets.Dataset, i int) []bool {
 func cellsOf(density *ask.Model, points *datasets.Dataset) ([][]float64, error) {
 	x := slices.Clone(points.Block(0, points.N()))
 	for i := range points.Unfit {
-		copy(x[i*points.Dim:], slices.Repeat([]float64{math.NaN()}, points.Dim))
+		copy(x[i*points.Dim:], nans(points.Dim))
 	}
 	rows, err := density.Rows(x, points.Dim, points.Gaps)
 	if err != nil {

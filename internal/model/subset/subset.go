@@ -140,10 +140,10 @@ func RangeOf(d *datasets.Dataset, f func(rows []float64) []float64) (lo, hi floa
 	return RangeAmong(d, Stratified(d), f)
 }
 
-// RangeAmong is boundsOf for the rows with the given indices.
+// RangeAmong is [RangeOf] for the rows with the given indices.
 func RangeAmong(d *datasets.Dataset, of []int, f func(rows []float64) []float64) (lo, hi float64) {
 	lo, hi = math.Inf(1), math.Inf(-1)
-	_ = EachBlock(d, of, MaxBlock/16, func(_ int, rows []float64) error {
+	_ = EachBlock(d, of, MaxBlock/16, func(_ int, rows []float64) error { // it fails only if this callback does
 		a, b := Range(f(rows))
 		lo, hi = min(lo, a), max(hi, b)
 		return nil
