@@ -2,13 +2,9 @@
 
 from __future__ import annotations
 
-import contextlib
-import glob
 import inspect
-import itertools
 import json
 import math
-import operator
 import os
 import sys
 import tempfile
@@ -22,18 +18,15 @@ from . import (
     _checks,
     _comparison,
     _data,
+    _experiment,
     _frames,
     _functions,
-    _loaders,
     _models,
     _numpyro,
     _program,
     _questions,
     _report,
-    _terms,
-    _warm_start,
 )
-from ._own_model import OwnModel
 from ._progress import Progress
 from ._reference import jax_x64
 from ._run import Run, read_samples
@@ -92,54 +85,16 @@ def train(
     """
     if callback is not None and not callable(callback):
         raise TypeError(f"callback: a {type(callback).__name__}, want a function that takes a dict of metrics")
-    folder = os.fspath(out) if out is not None else _new_folder("runs", "model")
-    model, sections["model"] = _network_and_keys(model, network)
-    built_in = model is None
-    if callable(sections.get("loss")) or isinstance(sections.get("loss"), Mapping):
-        sections["loss"] = _terms.section(sections["loss"], built_in)
-    if _loaders.is_loader(data):
-        data, classes = _loaders.read(data)
-        labels = classes if labels is None else labels
-    earlier = _earlier_run(warm_start)
-    # The run keeps copies of the files in inputs.
-    with tempfile.TemporaryDirectory(prefix="kelvin-") as inputs, contextlib.ExitStack() as stack:
-        experiment = {"name": os.path.basename(os.path.abspath(folder)), **sections}
-        read, own, origin = dict(read or {}), None, None if earlier is None else _warm_start.Origin.read(earlier)
-        if not built_in:
-            if earlier is not None:
-                model = stack.enter_context(_models.as_trained(model, earlier))
-            own = OwnModel(model, data, labels, read, sections, inputs)
-            read |= {"states": "categorical"} if own.inputs.encoding else {}
-            if warm_start is None and (loaded := _warm_start.origin_of(model)) and loaded.dim == own.inputs.dim:
-                origin = loaded
-        read |= origin.data_keys(read) if origin else {}
-        schema = {}
-        if _data.is_frame(data) and labels is None and not _needs_csv(read, folder if resume else None):
-            stored = _frames.load(folder) if resume else {}
-            schema = stored or _frames.describe(data)
-            default_model = not any(isinstance(keys, dict) and "kind" in keys for keys in (sections["model"], sections.get("loss")))
-            experiment["data"] = _frames.training_keys(data, schema, read, inputs, default_model)
-            if stored and read.get("categories", ["*"]) == ["*"]:
-                experiment["data"].pop("categories", None)  # the run keeps those that were detected when it began
-            if not built_in and "categories" not in read:
-                experiment["data"].pop("categories", None)  # the model has one input for each column
-        else:
-            experiment["data"] = {**_data.keys(data, labels, inputs, as_table=not built_in), **read}
-        if own:
-            inherited = origin.model_keys(sections) if origin and not own.inputs.field else {}
-            experiment["model"] = {**own.before_training(folder if resume else None), **inherited, **sections["model"]}
-        if not experiment["model"]:
-            del experiment["model"]
-        length = experiment["train"] = {**sections.get("train", {}), **({} if steps is None else {"steps": steps})}
-        file = os.path.join(inputs, "experiment.yaml")
-        _write(experiment, file)
-        flags: list[object] = [] if _data.is_large(data) else ["--keep-data"]
-        flags += ["--choose-data-keys"] if built_in else []  # the recipe that the same data get on the command line
-        if origin and not (resume and os.path.exists(os.path.join(folder, "run.json"))):
-            flags += ["--params", os.path.join(earlier, "model.safetensors") if earlier and built_in else origin.write(inputs)]
+    folder = os.fspath(out) if out is not None else _experiment.new_folder("runs", "model")
+    name, resumed = os.path.basename(os.path.abspath(folder)), folder if resume else None
+    # The run keeps copies of the experiment's files.
+    with _experiment.prepare(data, network, model, steps, labels, read, warm_start, sections, name=name, resumed=resumed) as experiment:
+        flags: list[object] = [*experiment.flags, *([] if _data.is_large(data) else ["--keep-data"])]
+        if experiment.params and not (resume and os.path.exists(os.path.join(folder, "run.json"))):
+            flags += ["--params", experiment.params]
         elif resume:  # a run keeps the settings with which it began; only the number of steps may change
-            flags += ["--resume", *(["--set", f"train.steps={length['steps']}"] if "steps" in length else [])]
-        flags += _replica_flags(replicas, sections, resume)
+            flags += ["--resume", *([] if experiment.steps is None else ["--set", f"train.steps={experiment.steps}"])]
+        flags += _experiment.replica_flags(replicas, experiment.sections, resume)
         flags += [] if callback is None else ["--callback"]
         warned: set[str] = set()
         with Progress(folder, show=progress) as shown, _callback.answering(callback) as answer:
@@ -147,75 +102,16 @@ def train(
             def hear(event: dict[str, Any]) -> None:
                 if event.get("event") == "note" and event.get("level") == "warning":
                     warned.add(event.get("code", ""))
-                if schema and event.get("phase") in ("train", "evaluate"):  # the program has accepted the folder
-                    _frames.save(schema, folder)
+                if experiment.schema and event.get("phase") in ("train", "evaluate"):  # the program has accepted the folder
+                    _frames.save(experiment.schema, folder)
                 shown(event)
 
-            _program.run("train", file, "--out", folder, *flags, events=hear, answer=answer)
-        if own:
-            own.after_training(folder)
+            _program.run("train", experiment.file, "--out", folder, *flags, events=hear, answer=answer)
+        if experiment.own:
+            experiment.own.after_training(folder)
     run = Run(folder)
     _checks.training(run._stored_evaluation(), warned)
     return run
-
-
-def _network_and_keys(model: Any, network: Any) -> tuple[Any, dict[str, Any]]:
-    """The user's own network or None, and the keys of the section `model`, from the two arguments of `train` that may have them."""
-    given = [argument for argument in (network, model) if argument is not None]
-    networks = [argument for argument in given if not isinstance(argument, dict)]
-    if len(networks) > 1:
-        raise TypeError(f"model: a {type(model).__name__} beside another network, want a dict with keys of the section `model`")
-    keys = {key: value for argument in given if isinstance(argument, dict) for key, value in argument.items()}
-    return next(iter(networks), None), keys
-
-
-def _earlier_run(warm_start: Any) -> str | None:
-    """The folder of the run that the argument warm_start names."""
-    if warm_start is None or warm_start is False:
-        return None
-    if not isinstance(warm_start, Run) and not _data.is_path(warm_start):
-        raise TypeError(f"warm_start: {warm_start!r}, want a Run, its folder, or False")
-    folder = (warm_start if isinstance(warm_start, Run) else Run(warm_start)).folder
-    if not os.path.exists(os.path.join(folder, "model.safetensors")):
-        raise FileNotFoundError(f"warm_start: {folder} has no model.safetensors, want a finished run: resume it first")
-    return folder
-
-
-def _replica_flags(replicas: int | None, sections: dict[str, Any], resume: bool) -> list[object]:
-    """The flags for a number of replicas. The shards are part of the experiment, so that results do not depend on that number."""
-    if replicas is None:
-        return []
-    tempering, loss = sections.get("tempering", {}), sections.get("loss", {})
-    sharded = "split" in sections.get("train", {}) or "split" in tempering or "placement" in tempering or "averaging" in sections
-    if operator.index(replicas) > 1 and not sharded and not resume:
-        kind = loss.get("kind", "") if isinstance(loss, dict) else ""
-        section = "train" if kind.endswith("_matching") else "tempering"  # these losses keep no chains
-        _program.warn(f"replicas: {replicas}, but the experiment has one shard, so only one of them works: use {section}.split: {replicas}")
-    return ["--replicas", replicas]
-
-
-def _needs_csv(read: dict[str, Any], resumed: str | None) -> bool:
-    """Reports whether a frame must be written as CSV, as in earlier versions: for keys of that format, and for runs that began so."""
-    began_so = resumed is not None and not _frames.load(resumed) and bool(glob.glob(os.path.join(glob.escape(resumed), "data", "*.csv")))
-    return began_so or not read.keys().isdisjoint(("dataset", "separator", "decimal", "encoding", "header", "skip"))
-
-
-def _write(experiment: dict[str, Any], file: str) -> None:
-    with open(file, "w", encoding="utf-8") as f:
-        json.dump(experiment, f, indent=1, default=_plain)  # JSON is YAML
-
-
-def _plain(value: Any) -> Any:
-    """Converts numbers and arrays of NumPy for JSON."""
-    if hasattr(value, "tolist"):
-        return value.tolist()
-    if isinstance(value, os.PathLike):
-        return os.fspath(value)
-    raise TypeError(f"a setting of type {type(value).__name__}: want numbers, words, lists and dicts")
-
-
-def _new_folder(parent: str, name: str) -> str:
-    return next(path for n in itertools.count(1) if not os.path.exists(path := os.path.join(parent, f"{name}-{n}")))
 
 
 def sample(
@@ -380,11 +276,13 @@ def _ladder_flags(sections: dict[str, Any], n: int, scans: int | None, scale: fl
         flags += ["--gap", math.ceil(scans / max(1, math.ceil(n / max(1, chains))))]
     for key, flag in (("kind", "--sampler"), ("steps", "--steps"), ("step_size", "--step-size")):
         if key in sampler:
-            flags += [flag, json.dumps(sampler.pop(key), default=_plain).strip('"')]
+            flags += [flag, json.dumps(sampler.pop(key), default=_experiment.plain).strip('"')]
     for key, value in tempering.items():
-        flags += [f"--{key}", value] if key in ("rungs", "chains") else ["--tempering", f"{key}={json.dumps(value, default=_plain)}"]
+        flags += (
+            [f"--{key}", value] if key in ("rungs", "chains") else ["--tempering", f"{key}={json.dumps(value, default=_experiment.plain)}"]
+        )
     for key, value in sampler.items():
-        flags += ["--set", f"sampler.{key}={json.dumps(value, default=_plain)}"]
+        flags += ["--set", f"sampler.{key}={json.dumps(value, default=_experiment.plain)}"]
     return flags
 
 

@@ -1,0 +1,153 @@
+"""Turns the arguments of `train` and `submit` into an experiment's file, with the data and the exported network beside it."""
+
+from __future__ import annotations
+
+import contextlib
+import dataclasses
+import glob
+import itertools
+import json
+import operator
+import os
+import tempfile
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from . import _data, _frames, _loaders, _models, _program, _terms, _warm_start
+from ._own_model import OwnModel
+from ._run import Run
+
+
+@dataclasses.dataclass
+class Experiment:
+    """An experiment in a temporary folder."""
+
+    file: str
+    flags: list[object]  # that every command needs to read the file
+    sections: dict[str, Any]  # as the user gave them, with the loss and the model as dicts of keys
+    steps: int | None  # None if the program chooses them
+    params: str | None  # the file with the first weights of a warm start
+    schema: _frames.Schema  # empty unless the data are a frame
+    own: OwnModel | None  # None for a built-in network
+
+
+@contextlib.contextmanager
+def prepare(
+    data: Any,
+    network: Any,
+    model: Any,
+    steps: int | None,
+    labels: Any,
+    read: dict[str, Any] | None,
+    warm_start: Any,
+    sections: dict[str, Any],
+    *,
+    name: str,
+    resumed: str | None = None,
+) -> Iterator[Experiment]:
+    """Writes the experiment for the arguments of `train`; its files exist until the context ends. resumed is the folder of a run that
+    continues, whose schema and export are kept."""
+    sections = dict(sections)
+    model, sections["model"] = _network_and_keys(model, network)
+    built_in = model is None
+    if callable(sections.get("loss")) or isinstance(sections.get("loss"), Mapping):
+        sections["loss"] = _terms.section(sections["loss"], built_in)
+    if _loaders.is_loader(data):
+        data, classes = _loaders.read(data)
+        labels = classes if labels is None else labels
+    earlier = _earlier_run(warm_start)
+    with tempfile.TemporaryDirectory(prefix="kelvin-") as inputs, contextlib.ExitStack() as stack:
+        experiment = {"name": name, **sections}
+        read, own, origin = dict(read or {}), None, None if earlier is None else _warm_start.Origin.read(earlier)
+        if not built_in:
+            if earlier is not None:
+                model = stack.enter_context(_models.as_trained(model, earlier))
+            own = OwnModel(model, data, labels, read, sections, inputs)
+            read |= {"states": "categorical"} if own.inputs.encoding else {}
+            if warm_start is None and (loaded := _warm_start.origin_of(model)) and loaded.dim == own.inputs.dim:
+                origin = loaded
+        read |= origin.data_keys(read) if origin else {}
+        schema = {}
+        if _data.is_frame(data) and labels is None and not _needs_csv(read, resumed):
+            stored = _frames.load(resumed)
+            schema = stored or _frames.describe(data)
+            default_model = not any(isinstance(keys, dict) and "kind" in keys for keys in (sections["model"], sections.get("loss")))
+            experiment["data"] = _frames.training_keys(data, schema, read, inputs, default_model)
+            if stored and read.get("categories", ["*"]) == ["*"]:
+                experiment["data"].pop("categories", None)  # the run keeps those that were detected when it began
+            if not built_in and "categories" not in read:
+                experiment["data"].pop("categories", None)  # the model has one input for each column
+        else:
+            experiment["data"] = {**_data.keys(data, labels, inputs, as_table=not built_in), **read}
+        if own:
+            inherited = origin.model_keys(sections) if origin and not own.inputs.field else {}
+            experiment["model"] = {**own.before_training(resumed), **inherited, **sections["model"]}
+        if not experiment["model"]:
+            del experiment["model"]
+        length = experiment["train"] = {**sections.get("train", {}), **({} if steps is None else {"steps": steps})}
+        file = os.path.join(inputs, "experiment.yaml")
+        _write(experiment, file)
+        flags: list[object] = ["--choose-data-keys"] if built_in else []  # the recipe that the same data get on the command line
+        params = None
+        if origin:
+            params = os.path.join(earlier, "model.safetensors") if earlier and built_in else origin.write(inputs)
+        yield Experiment(file, flags, sections, length.get("steps"), params, schema, own)
+
+
+def _network_and_keys(model: Any, network: Any) -> tuple[Any, dict[str, Any]]:
+    """The user's own network or None, and the keys of the section `model`, from the two arguments of `train` that may have them."""
+    given = [argument for argument in (network, model) if argument is not None]
+    networks = [argument for argument in given if not isinstance(argument, dict)]
+    if len(networks) > 1:
+        raise TypeError(f"model: a {type(model).__name__} beside another network, want a dict with keys of the section `model`")
+    keys = {key: value for argument in given if isinstance(argument, dict) for key, value in argument.items()}
+    return next(iter(networks), None), keys
+
+
+def _earlier_run(warm_start: Any) -> str | None:
+    """The folder of the run that the argument warm_start names."""
+    if warm_start is None or warm_start is False:
+        return None
+    if not isinstance(warm_start, Run) and not _data.is_path(warm_start):
+        raise TypeError(f"warm_start: {warm_start!r}, want a Run, its folder, or False")
+    folder = (warm_start if isinstance(warm_start, Run) else Run(warm_start)).folder
+    if not os.path.exists(os.path.join(folder, "model.safetensors")):
+        raise FileNotFoundError(f"warm_start: {folder} has no model.safetensors, want a finished run: resume it first")
+    return folder
+
+
+def replica_flags(replicas: int | None, sections: dict[str, Any], resume: bool) -> list[object]:
+    """The flags for a number of replicas. The shards are part of the experiment, so that results do not depend on that number."""
+    if replicas is None:
+        return []
+    tempering, loss = sections.get("tempering", {}), sections.get("loss", {})
+    sharded = "split" in sections.get("train", {}) or "split" in tempering or "placement" in tempering or "averaging" in sections
+    if operator.index(replicas) > 1 and not sharded and not resume:
+        kind = loss.get("kind", "") if isinstance(loss, dict) else ""
+        section = "train" if kind.endswith("_matching") else "tempering"  # these losses keep no chains
+        _program.warn(f"replicas: {replicas}, but the experiment has one shard, so only one of them works: use {section}.split: {replicas}")
+    return ["--replicas", replicas]
+
+
+def _needs_csv(read: dict[str, Any], resumed: str | None) -> bool:
+    """Reports whether a frame must be written as CSV, as in earlier versions: for keys of that format, and for runs that began so."""
+    began_so = resumed is not None and not _frames.load(resumed) and bool(glob.glob(os.path.join(glob.escape(resumed), "data", "*.csv")))
+    return began_so or not read.keys().isdisjoint(("dataset", "separator", "decimal", "encoding", "header", "skip"))
+
+
+def _write(experiment: dict[str, Any], file: str) -> None:
+    with open(file, "w", encoding="utf-8") as f:
+        json.dump(experiment, f, indent=1, default=plain)  # JSON is YAML
+
+
+def plain(value: Any) -> Any:
+    """Converts numbers and arrays of NumPy for JSON."""
+    if hasattr(value, "tolist"):
+        return value.tolist()
+    if isinstance(value, os.PathLike):
+        return os.fspath(value)
+    raise TypeError(f"a setting of type {type(value).__name__}: want numbers, words, lists and dicts")
+
+
+def new_folder(parent: str, name: str) -> str:
+    return next(path for n in itertools.count(1) if not os.path.exists(path := os.path.join(parent, f"{name}-{n}")))
