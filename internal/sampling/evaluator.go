@@ -20,29 +20,39 @@ import (
 // launch and two transfers.
 const gpuOperations = 500_000
 
-// hostEnergy returns E and its gradient in float64, the operations that they take (0 if not known), and the name of what computes them:
-// the calling process, the backend that the user has named, a tape, or the backend if the graph does not suit a tape. f is safe for
-// concurrent use.
-func (o SampleOptions) hostEnergy(b *backend.Backend, e models.Energy) (f posterior.Energy, cost float64, by string, free func(), err error) {
+// evaluator computes an energy in float64. Its functions are safe for concurrent use.
+type evaluator struct {
+	at     posterior.Energy
+	values posterior.Values // nil if leaving out the gradient saves nothing
+	cost   float64          // operations of an energy with its gradient; 0 if not known
+	by     string           // the name of what computes it
+	free   func()
+}
+
+// hostEnergy returns the evaluator of an energy: the calling process, the backend that the user has named, a tape, or the backend if the
+// graph does not suit a tape.
+func (o SampleOptions) hostEnergy(b *backend.Backend, e models.Energy) (*evaluator, error) {
 	if remote, ok := e.(*caller.Energy); ok {
 		client, err := remote.Connect()
 		if err != nil {
-			return nil, 0, "", nil, err
+			return nil, err
 		}
-		return client.At, 0, caller.Backend, client.Close, nil
+		return &evaluator{at: client.At, by: caller.Backend, free: client.Close}, nil
 	}
 	weights := backend.To64(o.Weights)
 	if o.Weights == nil {
 		weights = models.InitParams(e, o.Seed)
 	}
 	if n := models.NumParams(e); len(weights) != n {
-		return nil, 0, "", nil, fmt.Errorf("%d weights, want %d", len(weights), n)
+		return nil, fmt.Errorf("%d weights, want %d", len(weights), n)
 	}
-	p, unsuited := tape.Record(e.Dim(), func(x *graph.Node) []*graph.Node {
+	build := func(x *graph.Node) []*graph.Node {
 		theta := graph.Const(x.Graph(), append(weights, 0)) // a constant cannot be empty
 		energy, gradient := models.EnergyAndGrad(models.At(e, models.Unpack(e, theta)), x)
 		return []*graph.Node{energy, gradient}
-	})
+	}
+	p, unsuited := tape.Record(e.Dim(), build)
+	var cost float64
 	if unsuited == nil {
 		cost = float64(p.Len()) // on any backend, so that the search is the same
 	}
@@ -52,14 +62,26 @@ func (o SampleOptions) hostEnergy(b *backend.Backend, e models.Energy) (f poster
 		if onGPU {
 			d.maxRows = programs.PointsAtOnce(e, tape.Lanes)
 		}
-		return d.at, cost, engine.ForMatrices(b, e).Kind(), d.close, nil
+		return &evaluator{at: d.at, cost: cost, by: engine.ForMatrices(b, e).Kind(), free: d.close}, nil
 	}
-	f = func(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
+	at := func(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
 		energy, gradient = make([]float64, len(x)/e.Dim()), make([]float64, len(x))
 		p.Run(x, energy, gradient)
 		return energy, gradient, ctx.Err()
 	}
-	return f, cost, backend.Go, func() {}, nil
+	forward := sync.OnceValues(func() (*tape.Program, error) {
+		return tape.Record(e.Dim(), func(x *graph.Node) []*graph.Node { return build(x)[:1] })
+	})
+	values := func(ctx context.Context, x []float64) ([]float64, error) {
+		p, err := forward()
+		if err != nil {
+			return nil, err
+		}
+		energy := make([]float64, len(x)/e.Dim())
+		p.Run(x, energy)
+		return energy, ctx.Err()
+	}
+	return &evaluator{at: at, values: values, cost: cost, by: backend.Go, free: func() {}}, nil
 }
 
 // deviceEnergy evaluates an energy on a backend, up to maxRows rows in one call. A GPU takes as long for few rows as for many. On a CPU

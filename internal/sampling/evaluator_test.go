@@ -20,12 +20,12 @@ func TestANamedBackendEvaluatesTheEnergy(t *testing.T) {
 	x := rng.New(1, rng.Sample, 0, 0).Normals(rows * dim)
 	for _, kind := range []string{backend.Go, backend.CPU} {
 		b := testutil.Backend(t, kind)
-		at, _, by, free, err := SampleOptions{}.hostEnergy(b, e)
-		if err != nil || by != kind {
-			t.Fatalf("evaluated by %q (%v), want %s", by, err, kind)
+		host, err := SampleOptions{}.hostEnergy(b, e)
+		if err != nil || host.by != kind {
+			t.Fatalf("evaluated by %+v (%v), want %s", host, err, kind)
 		}
-		defer free()
-		_, want, err := at(t.Context(), x)
+		defer host.free()
+		_, want, err := host.at(t.Context(), x)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -36,6 +36,38 @@ func TestANamedBackendEvaluatesTheEnergy(t *testing.T) {
 		}
 		if len(asOnAGPU.bySize) != 1 || asOnAGPU.bySize[512] == nil {
 			t.Errorf("%s: programs for %v rows, want one that takes all %d", kind, asOnAGPU.bySize, rows)
+		}
+	}
+}
+
+// Replicas compute every energy with its gradient, and must give the samples of one process.
+func TestEnergiesHaveTheSameBitsWithoutTheirGradients(t *testing.T) {
+	const dim, rows = 4, 70
+	x := rng.New(1, rng.Sample, 0, 0).Normals(rows * dim)
+	b, err := backend.Open(t.Context(), backend.DefaultConfig(), backend.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer b.Close()
+	for _, kind := range []string{"double_well", "ackley", "mlp"} {
+		e, err := models.New(kind, dim, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		host, err := SampleOptions{}.hostEnergy(b, e)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer host.free()
+		if host.values == nil {
+			t.Skip("the environment names a backend, which computes every gradient")
+		}
+		want, _, err := host.at(t.Context(), x)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, err := host.values(t.Context(), x); err != nil || !floats.Equal(got, want) {
+			t.Errorf("%s: %v (%v), want %v", kind, got, err, want)
 		}
 	}
 }

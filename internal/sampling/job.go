@@ -67,12 +67,12 @@ func ServeEnergy(ctx context.Context, b *backend.Backend, e models.Energy, o Sam
 		}
 		return serveLadders(b, o.ladder(e), o.Weights, serve)
 	}
-	energy, _, _, free, err := o.hostEnergy(b, e)
+	host, err := o.hostEnergy(b, e)
 	if err != nil {
 		return err
 	}
-	defer free()
-	return serve(energyWorker(energy, e.Dim()))
+	defer host.free()
+	return serve(energyWorker(host.at, e.Dim()))
 }
 
 // energyWorker answers points [n·dim] with E [n] and the gradients [n·dim], all in float64.

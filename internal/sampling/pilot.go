@@ -34,19 +34,21 @@ func (o SampleOptions) keepsTarget() bool {
 
 // runPilot searches exp(−βE). The pilot is nil if no point with a finite energy was found, which the chains will report.
 func (o SampleOptions) runPilot(ctx context.Context, b *backend.Backend, e models.Energy) (*posterior.Pilot, error) {
-	energy, cost, by, free, err := o.hostEnergy(b, e)
+	host, err := o.hostEnergy(b, e)
 	if err != nil {
 		return nil, err
 	}
-	defer free()
-	p := posterior.Options{Seed: o.Seed, Names: o.names, Cost: cost, Threads: threadsOn(by), Searching: jobOf(ctx).Searching}
+	defer host.free()
+	p := posterior.Options{Seed: o.Seed, Names: o.names, Cost: host.cost, Threads: threadsOn(host.by), Searching: jobOf(ctx).Searching}
 	if box, walled := o.Sampler.Bounds(); walled {
 		p.Lower, p.Upper = slices.Repeat([]float64{box.Lo}, e.Dim()), slices.Repeat([]float64{box.Hi}, e.Dim())
 	} else if o.Reference != nil {
 		p.Starts = o.Reference.Mean
 	}
 	o.recorder = nil
-	pilot, err := posterior.RunPilot(ctx, o.target(energy), e.Dim(), p)
+	energy, values := o.target(host)
+	p.Values = values
+	pilot, err := posterior.RunPilot(ctx, energy, e.Dim(), p)
 	if errors.Is(err, posterior.ErrNoSupport) {
 		return nil, nil
 	}

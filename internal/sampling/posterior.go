@@ -57,21 +57,34 @@ func threadsOn(kind string) int {
 	return 1
 }
 
-// target returns βE, and records the points at which it is evaluated.
-func (o SampleOptions) target(at posterior.Energy) posterior.Energy {
+// target returns βE with and without its gradient, and records the points at which it is evaluated. values is nil if host has none.
+func (o SampleOptions) target(host *evaluator) (at posterior.Energy, values posterior.Values) {
 	var recording sync.Mutex
-	return func(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
-		energy, gradient, err = at(ctx, x)
-		if err == nil && o.recorder != nil {
+	finish := func(v probes.Values) {
+		if o.recorder != nil {
 			recording.Lock()
-			o.recorder.Add(probes.Values{X: x, Energy: energy, Gradient: gradient})
+			o.recorder.Add(v)
 			recording.Unlock()
 		}
 		if o.Beta != 1 {
-			floats.Scale(o.Beta, energy)
-			floats.Scale(o.Beta, gradient)
+			floats.Scale(o.Beta, v.Energy)
+			floats.Scale(o.Beta, v.Gradient)
+		}
+	}
+	at = func(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
+		if energy, gradient, err = host.at(ctx, x); err == nil {
+			finish(probes.Values{X: x, Energy: energy, Gradient: gradient})
 		}
 		return energy, gradient, err
+	}
+	if host.values == nil {
+		return at, nil
+	}
+	return at, func(ctx context.Context, x []float64) (energy []float64, err error) {
+		if energy, err = host.values(ctx, x); err == nil {
+			finish(probes.Values{X: x, Energy: energy})
+		}
+		return energy, err
 	}
 }
 
@@ -79,33 +92,35 @@ func (o SampleOptions) target(at posterior.Energy) posterior.Energy {
 func (o SampleOptions) hosted(ctx context.Context, b *backend.Backend, e models.Energy) (*EnergySamples, error) {
 	p, dim := *o.automatic, e.Dim()
 	p.Samples, p.Seed, p.Names, p.Each, p.Scan = o.Samples, o.Seed, o.names, o.Each, o.Scan
-	energy, cost, by, free, err := o.hostEnergy(b, e)
+	host, err := o.hostEnergy(b, e)
 	if err != nil {
 		return nil, err
 	}
-	defer free()
+	defer host.free()
 	job := jobOf(ctx)
-	p.Cost, p.Threads, p.Searching = cost, threadsOn(by), job.Searching
+	p.Cost, p.Threads, p.Searching = host.cost, threadsOn(host.by), job.Searching
 	p.Resume, p.Save = job.Checkpoint.next()
 	p.SaveEvery = job.Checkpoint.interval()
 	if job.Replicas != nil && job.Replicas.Size() > 1 {
-		energy, p.Threads = onReplicas(job.Replicas, energy, dim), job.Replicas.Size()
+		host.at, host.values, p.Threads = onReplicas(job.Replicas, host.at, dim), nil, job.Replicas.Size()
 	} else {
 		p.TimeSliced = true
 	}
-	got, err := posterior.Sample(ctx, o.target(energy), dim, p)
+	energy, values := o.target(host)
+	p.Values = values
+	got, err := posterior.Sample(ctx, energy, dim, p)
 	if err != nil {
 		return nil, err
 	}
 	if o.recorder != nil {
 		final := &o.recorder.Final
 		final.X = got.X[max(0, len(got.X)-probes.MaxPoints*dim):]
-		if final.Energy, final.Gradient, err = energy(context.WithoutCancel(ctx), final.X); err != nil {
+		if final.Energy, final.Gradient, err = host.at(context.WithoutCancel(ctx), final.X); err != nil {
 			return nil, err
 		}
 	}
 	n := min(len(got.Energy), o.Samples)
-	t := &Tempering{Backend: by, Rounds: got.Rounds, Ended: got.Ended, X: backend.To32(got.X[:n*dim]), Energy: slices.Clone(got.Energy[:n])}
+	t := &Tempering{Backend: host.by, Rounds: got.Rounds, Ended: got.Ended, X: backend.To32(got.X[:n*dim]), Energy: slices.Clone(got.Energy[:n])}
 	out := &EnergySamples{X: t.X, Energy: t.Energy, Accept: t.Final().Accept, Tempering: t, Round: t.Final(), Improper: got.Improper, Chains: got.Ladders}
 	if models.WrittenInFloat32(e) {
 		checkRounding(out.Round, got.X, got.Energy, dim, o.names)

@@ -24,11 +24,11 @@ type Recorder struct {
 	halvings int // NonFinite has one in 2^halvings of them
 }
 
-// Add looks at evaluated points, and copies those that it keeps.
+// Add looks at evaluated points, and copies those that it keeps. Of points without gradients it keeps only those without a finite energy.
 func (r *Recorder) Add(v Values) {
 	for i, energy := range v.Energy {
 		if isFinite(energy) {
-			if len(r.Start.Energy) < MaxPoints {
+			if len(r.Start.Energy) < MaxPoints && v.Gradient != nil {
 				r.Start.appendRow(v, i)
 			}
 			continue
@@ -65,6 +65,10 @@ func (v *Values) appendRow(from Values, i int) {
 	dim := len(from.X) / len(from.Energy)
 	v.X = append(v.X, from.X[i*dim:][:dim]...)
 	v.Energy = append(v.Energy, from.Energy[i])
+	if from.Gradient == nil {
+		v.Gradient = append(v.Gradient, slices.Repeat([]float64{math.NaN()}, dim)...)
+		return
+	}
 	v.Gradient = append(v.Gradient, from.Gradient[i*dim:][:dim]...)
 }
 

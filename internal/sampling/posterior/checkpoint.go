@@ -112,7 +112,7 @@ func (r *run) checkEnergy() error {
 		ys = append(ys, p.y)
 	}
 	own := r.fork()
-	for i, p := range own.unchecked(ys) {
+	for i, p := range own.uncheckedEnergies(ys) {
 		was := stored[i].energy
 		if own.err == nil && math.Abs(p.energy-was) > tolerance*(1+math.Abs(was)) {
 			return fmt.Errorf("%w: the energy is %.12g where the checkpoint has %.12g, so the model, its data, β or the backend have changed", ErrCheckpoint, p.energy, was)

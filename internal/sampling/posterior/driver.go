@@ -104,7 +104,7 @@ func newRun(ctx context.Context, energy Energy, dim int, o Options) *run {
 	const unknownCost, costOfCoordinate = 1e5, 200
 	r := &run{Options: o.withDefaults(dim), began: time.Now(), saved: time.Now(), logZ: math.Inf(-1), most: 4 * minMeasured}
 	r.byPrecision = o.ESS != 0 || o.LogZError != 0 || o.RHat == 0 && o.Restarts == 0
-	r.target = &target{ctx: ctx, energy: energy, bounds: r.intervals(), lowest: math.Inf(1), threads: o.Threads, timeSliced: o.TimeSliced, onBatch: r.reportSearch}
+	r.target = &target{ctx: ctx, energy: energy, values: o.Values, bounds: r.intervals(), lowest: math.Inf(1), threads: o.Threads, timeSliced: o.TimeSliced, onBatch: r.reportSearch}
 	r.cost = cmp.Or(o.Cost, unknownCost) + costOfCoordinate*float64(dim)
 	return r
 }

@@ -29,7 +29,7 @@ const (
 // RunPilot searches for modes and tempers as [Sample] does, with limited work. Of the options it uses those that describe the density, the
 // seed, Threads and Searching. The energy is not called after it returns.
 func RunPilot(ctx context.Context, energy Energy, dim int, o Options) (*Pilot, error) {
-	o = Options{Samples: MinESS, MaxScans: 2 * minMeasured, Seed: o.Seed, Cost: o.Cost, Threads: o.Threads, Searching: o.Searching,
+	o = Options{Samples: MinESS, MaxScans: 2 * minMeasured, Seed: o.Seed, Cost: o.Cost, Values: o.Values, Threads: o.Threads, Searching: o.Searching,
 		Lower: o.Lower, Upper: o.Upper, Prior: o.Prior, Starts: o.Starts, Scale: o.Scale, Names: o.Names}
 	if err := o.Validate(dim); err != nil {
 		return nil, err

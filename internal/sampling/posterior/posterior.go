@@ -62,6 +62,9 @@ type Options struct {
 	Ladders   int
 	Rungs     int // of the fitted leg; 0: as many as its barrier needs
 
+	// Values computes the same energies without their gradients, for the points that need none. It may be nil.
+	Values Values `cbor:"-"`
+
 	// Threads is the number of goroutines that share a batch of points; the wide leg then has another. With 0 or 1, the energy gets all chains
 	// of a leg in one call, and one call at a time. The result does not depend on it.
 	Threads int

@@ -13,10 +13,13 @@ import (
 // Energy returns E [n] and ∂E/∂x [n·dim] of rows x [n·dim]. An energy that is not finite marks a point outside of the support.
 type Energy func(ctx context.Context, x []float64) (energy, gradient []float64, err error)
 
+// Values returns E [n] of rows x [n·dim], as an [Energy] does, without the work of the gradient.
+type Values func(ctx context.Context, x []float64) (energy []float64, err error)
+
 // point is a position in unbounded coordinates, with the energy and its gradient there. Its slices never change once it is evaluated.
 type point struct {
-	y, gradient []float64
-	energy      float64 // with the Jacobian of the bounds; +Inf outside of the support
+	y, gradient []float64 // the gradient is nil outside of the support, and if nobody has asked for it
+	energy      float64   // with the Jacobian of the bounds; +Inf outside of the support
 }
 
 func (p point) inside() bool { return p.energy < math.Inf(1) }
@@ -69,9 +72,10 @@ func (b interval) of(x float64) float64 {
 type target struct {
 	ctx       context.Context
 	energy    Energy
+	values    Values // may be nil
 	bounds    []interval
 	err       error
-	gradients uint64
+	gradients uint64     // points that were evaluated, also without their gradient
 	lowest    float64    // the lowest energy that has passed the test for noise
 	seen      []interval // the range of every coordinate over all points inside; nil once the implicit bounds are known
 
@@ -113,8 +117,32 @@ func (t *target) unbounded(x []float64) []float64 {
 }
 
 // at evaluates positions, which the points keep.
-func (t *target) at(ys [][]float64) []point {
-	points := t.unchecked(ys)
+func (t *target) at(ys [][]float64) []point { return t.checked(t.unchecked(ys)) }
+
+// energiesAt is at without the gradients, which take most of the work.
+func (t *target) energiesAt(ys [][]float64) []point { return t.checked(t.uncheckedEnergies(ys)) }
+
+// withGradients returns the points that are inside, all with their gradients.
+func (t *target) withGradients(points []point) []point {
+	points = insideOnly(slices.Clone(points))
+	var lacking []int
+	var ys [][]float64
+	for i, p := range points {
+		if p.gradient == nil {
+			lacking, ys = append(lacking, i), append(ys, p.y)
+		}
+	}
+	for k, p := range t.unchecked(ys) {
+		if !p.inside() { // only after an error; callers rely on the positions of their points
+			p.gradient = make([]float64, len(p.y))
+		}
+		points[lacking[k]].gradient = p.gradient
+	}
+	return points
+}
+
+// checked tests evaluated points for noise, and notes their range.
+func (t *target) checked(points []point) []point {
 	t.dropNoise(points)
 	for _, p := range points {
 		for j := 0; j < len(t.seen) && p.inside(); j++ {
@@ -142,7 +170,12 @@ func (t *target) atEach(ys [][]float64) []point {
 }
 
 // unchecked evaluates positions without the test for noise.
-func (t *target) unchecked(ys [][]float64) []point {
+func (t *target) unchecked(ys [][]float64) []point { return t.evaluated(ys, true) }
+
+// uncheckedEnergies is unchecked without the gradients.
+func (t *target) uncheckedEnergies(ys [][]float64) []point { return t.evaluated(ys, false) }
+
+func (t *target) evaluated(ys [][]float64, gradients bool) []point {
 	points := make([]point, len(ys))
 	for i, y := range ys {
 		points[i] = point{y: y, energy: math.Inf(1)}
@@ -151,15 +184,24 @@ func (t *target) unchecked(ys [][]float64) []point {
 		return points
 	}
 	errs := make([]error, t.threadsFor(len(ys)))
-	inParallel(len(errs), len(ys), func(thread, from, to int) { errs[thread] = t.evaluate(points[from:to]) })
+	inParallel(len(errs), len(ys), func(thread, from, to int) { errs[thread] = t.evaluate(points[from:to], gradients) })
 	t.err = cmp.Or(errs...)
 	t.gradients += uint64(len(ys))
 	t.report()
 	return points
 }
 
-// evaluate sets energy and gradient of the points that are inside, with one call of the energy.
-func (t *target) evaluate(points []point) error {
+// call returns the energies of rows x, and their gradients if these are asked for or come with them anyway.
+func (t *target) call(x []float64, gradients bool) (energy, gradient []float64, err error) {
+	if gradients || t.values == nil {
+		return t.energy(t.ctx, x)
+	}
+	energy, err = t.values(t.ctx, x)
+	return energy, nil, err
+}
+
+// evaluate sets the energy of the points that are inside, and their gradient if it is asked for, with one call of the energy.
+func (t *target) evaluate(points []point, gradients bool) error {
 	var bounded []int
 	for j, b := range t.bounds {
 		if !b.free() {
@@ -184,7 +226,7 @@ func (t *target) evaluate(points []point) error {
 			logSlopes[i] = math.NaN()
 		}
 	}
-	energy, gradient, err := t.energy(t.ctx, x)
+	energy, gradient, err := t.call(x, gradients)
 	if err != nil {
 		return err
 	}
@@ -193,7 +235,10 @@ func (t *target) evaluate(points []point) error {
 			continue
 		}
 		p := &points[i]
-		p.energy, p.gradient = energy[i]-logSlopes[i], gradient[i*dim:(i+1)*dim]
+		if p.energy = energy[i] - logSlopes[i]; !gradients {
+			continue
+		}
+		p.gradient = gradient[i*dim : (i+1)*dim]
 		for k, j := range bounded {
 			d := chainRule[i*len(bounded)+k]
 			p.gradient[j] = p.gradient[j]*d.slope - d.pull
@@ -242,7 +287,7 @@ func (t *target) noisy(p point) bool {
 			near[i][j] *= 1 + nudge*math.Sin(float64((i+1)*(j+1)))
 		}
 	}
-	return slices.ContainsFunc(t.unchecked(near), func(q point) bool {
+	return slices.ContainsFunc(t.uncheckedEnergies(near), func(q point) bool {
 		return q.inside() && math.Abs(q.energy-p.energy) > jump+1e-9*math.Abs(p.energy)
 	})
 }
