@@ -38,7 +38,7 @@ unless --replicas asks for more. The command export fetches its samples.
   coordinator submit --replicas 4 -- sample --model posterior.mlir --ess 4000`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if submitsSampling(cmd, args) {
-				return refuseFlags(cmd, "works only with the file of a training run; the flags of sample follow its name", "file", "set", "dir")
+				return refuseFlags(cmd, "works only with the file of a training run; the flags of sample follow its name", "file", "set", "dir", "params")
 			}
 			if len(args) > 1 || (len(args) == 1) == (file != "") {
 				return usageErrorf("want one FILE, or -f FILE: %s", cmd.UseLine())
@@ -51,6 +51,10 @@ unless --replicas asks for more. The command export fetches its samples.
 	f.StringVarP(&file, "file", "f", "", "the experiment's `file`, instead of the argument; - is the standard input")
 	s.add(cmd, "on the replicas", "check everything and submit nothing")
 	f.Uint32Var(&s.Replicas, "replicas", 0, "replicas at most (default: as many as there are shards)")
+	f.StringVar(&s.params, "params", "", "safetensors `file` with the first weights, instead of train.params")
+	s.loading.addChooseKeys(cmd)
+	addEvents(cmd)
+	f.Lookup("events").Hidden = true // for the Python package, which turns the notes into warnings
 	cluster.add(cmd)
 	out.add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -81,9 +85,10 @@ unless --replicas asks for more. The command export fetches its samples.
 }
 
 // readExperiment reads an experiment from a file or, for -, from the standard input.
-func readExperiment(cmd *cobra.Command, file string, sets []string) (*experiment.Config, error) {
+func (l loading) readExperiment(cmd *cobra.Command, file string, sets []string) (*experiment.Config, error) {
 	if file != "-" {
-		return loadExperiment(cmd, file, sets)
+		cfg, _, err := l.load(cmd, file, sets)
+		return cfg, err
 	}
 	text, err := io.ReadAll(io.LimitReader(cmd.InOrStdin(), 1<<20))
 	if err != nil {

@@ -140,7 +140,7 @@ both.`,
 	f.add(cmd)
 	addOutputFlag(cmd, &output, "yaml", "yaml", "json")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		cfg, err := readExperiment(cmd, args[0], *sets)
+		cfg, err := loading{}.readExperiment(cmd, args[0], *sets)
 		if err != nil {
 			return err
 		}

@@ -7,10 +7,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // submission has the flags of commands that submit an experiment to the coordinators.
@@ -21,6 +22,9 @@ type submission struct {
 	labels  []string
 	limit   time.Duration
 	keep    time.Duration
+
+	loading loading // how the file is read
+	params  string  // the file of --params
 
 	config   *experiment.Config // as it was read, with the paths of this machine
 	missing  error              // the data are not on this machine
@@ -58,9 +62,14 @@ func (s *submission) read(cmd *cobra.Command, file string, sets []string) error 
 	if err := s.checkWait(); err != nil {
 		return err
 	}
-	cfg, err := readExperiment(cmd, file, sets)
+	cfg, err := s.loading.readExperiment(cmd, file, sets)
 	if err != nil {
 		return err
+	}
+	if s.params != "" {
+		if cfg.Train.Params, err = filepath.Abs(s.params); err != nil {
+			return err
+		}
 	}
 	return s.take(cmd, cfg)
 }
@@ -96,7 +105,7 @@ func (s *submission) take(cmd *cobra.Command, cfg *experiment.Config) (err error
 		cfg.Name = s.Name
 	}
 	if s.missing == nil && cfg.ModelElsewhere() { // the model is only read on the replicas
-		if _, err := evaluation.Build(cfg, nil, nil); err != nil {
+		if err := checkModel(cmd, cfg); err != nil {
 			return err
 		}
 	}
@@ -118,6 +127,30 @@ func (s *submission) take(cmd *cobra.Command, cfg *experiment.Config) (err error
 		s.Dir, err = filepath.Abs(cfg.Dir)
 	}
 	return err
+}
+
+// checkModel builds the model of an experiment and reads its first weights, so that their faults and notes reach the user and not only the
+// log of a replica.
+func checkModel(cmd *cobra.Command, cfg *experiment.Config) error {
+	m, err := model.Build(cfg, nil, nil)
+	if err != nil {
+		return err
+	}
+	_, texts, err := model.FirstWeights(m, "")
+	if err != nil {
+		return err
+	}
+	elsewhere := model.StartsElsewhere(m, "")
+	if elsewhere != "" {
+		texts = append(texts, elsewhere)
+	}
+	for _, text := range texts {
+		heard(cmd).feed.Note(runlog.Note{Code: "params", Text: text, Warning: text == elsewhere})
+		if err := printf(cmd.ErrOrStderr(), "note: %s\n", text); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // checkData refuses an experiment whose data cannot be found, as far as this can be checked here.

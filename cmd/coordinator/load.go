@@ -27,6 +27,12 @@ type loading struct {
 	chooseKeys bool   // the path is an experiment whose data keys are to be chosen
 }
 
+// addChooseKeys adds the flag with which the Python package asks for chooseKeys.
+func (l *loading) addChooseKeys(cmd call) {
+	cmd.Flags().BoolVar(&l.chooseKeys, "choose-data-keys", false, "for the Python package: choose the keys of the data that the experiment leaves open, as for data without one")
+	cmd.Flags().Lookup("choose-data-keys").Hidden = true
+}
+
 // load is loadExperiment. choice is nil unless the path names data for a new run.
 func (l loading) load(cmd call, path string, sets []string) (cfg *experiment.Config, choice *autoconfig.Choice, err error) {
 	if l.chooseKeys {

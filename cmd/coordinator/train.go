@@ -64,8 +64,7 @@ overwrites a file, and takes another name if it must.`,
 	cmd.Flags().StringVar(&certificate.Key, "tls-key", "", "`file` with its key")
 	cmd.Flags().StringVar(&ui, "ui", "", "show the run on a page in the browser as it goes; --ui=127.0.0.1:8080 names the `address`")
 	cmd.Flags().Lookup("ui").NoOptDefVal = anyPort
-	cmd.Flags().BoolVar(&from.chooseKeys, "choose-data-keys", false, "for the Python package: choose the keys of the data that the experiment leaves open, as for data without one")
-	cmd.Flags().Lookup("choose-data-keys").Hidden = true
+	from.addChooseKeys(cmd)
 	cmd.Flags().Bool(callbackFlag, false, "for the Python package: wait for a line on standard input after each record of the metrics")
 	cmd.Flags().Lookup(callbackFlag).Hidden = true
 	b.add(cmd)

@@ -37,8 +37,11 @@ type Own struct {
 	read [2]*datasets.Dataset // the training and the test rows of the data section, if they have been read already
 }
 
-// BuildWith is [Build] with the constants of another model; nil computes them from the data.
+// BuildWith is [Build] with the constants of another model; nil computes them from the data, or takes those of train.params.
 func BuildWith(cfg *experiment.Config, o Own, given *Constants) (*Model, error) {
+	if given == nil {
+		return BuildWarm(cfg, o, "")
+	}
 	return build(cfg, o, given, nil, true)
 }
 

@@ -7,16 +7,16 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
-// BuildWarm is [BuildWith] for a training that begins at the weights in the file params; "" is a cold start. Weights only describe an
-// energy together with the base and the scaling that they were trained with, so the model takes these from the file instead of fitting them
-// to its own rows. It cannot if the file has none, or if the experiment asks for another kind of base or another scaling.
-// [StartsElsewhere] reports that, and [Model.Begin] the faults of the file.
+// BuildWarm is [BuildWith] for a training that begins at the weights in the file params; "" means those of train.params, if it is
+// set. Weights only describe an energy together with the base and the scaling that they were trained with, so the model takes these from the
+// file instead of fitting them to its own rows. It cannot if the file has none, or if the experiment asks for another kind of base or another
+// scaling. [StartsElsewhere] reports that, and [Model.Begin] the faults of the file.
 func BuildWarm(cfg *experiment.Config, o Own, params string) (*Model, error) {
-	cold, err := BuildWith(cfg, o, nil) // only the built model shows which constants the experiment has
-	if err != nil || params == "" {
-		return cold, err
+	cold, err := build(cfg, o, nil, nil, true) // only the built model shows which constants the experiment has
+	if err != nil {
+		return nil, err
 	}
-	stored, _ := ReadConstants(params) // files of Potts models have other formats
+	stored := earlierConstants(cold.Config, params)
 	if stored == nil || !cold.canAdopt(*stored) {
 		return cold, nil
 	}
@@ -32,6 +32,22 @@ func BuildWarm(cfg *experiment.Config, o Own, params string) (*Model, error) {
 	}
 	warm.adopted = changed
 	return warm, nil
+}
+
+// earlierConstants returns the constants in the file params, or else in that of train.params; nil if there are none. It ignores errors:
+// files of Potts models have other formats, and [Model.Begin] reports the rest.
+func earlierConstants(cfg *experiment.Config, params string) *Constants {
+	var w *weightsFile
+	switch {
+	case params != "":
+		w, _ = readWeights(params)
+	case cfg.Train.Params != "":
+		w, _ = readKeptWeights(cfg)
+	}
+	if w == nil {
+		return nil
+	}
+	return w.constants
 }
 
 // canAdopt reports whether the constants of another model can replace those that were fitted to the rows.
@@ -64,10 +80,7 @@ func sameColumns(a, b *columns.Transform) bool {
 // StartsElsewhere says why a training of m that begins with the weights in the file params does not begin at that file's model; "" if it
 // does, or if the file has only weights.
 func StartsElsewhere(m *Model, params string) string {
-	if params == "" {
-		return ""
-	}
-	stored, _ := ReadConstants(params) // Begin reports the error
+	stored := earlierConstants(m.Config, params)
 	if stored == nil {
 		return ""
 	}

@@ -1,10 +1,13 @@
 package model
 
 import (
+	"bytes"
 	"fmt"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -21,7 +24,24 @@ func readWeights(path string) (*weightsFile, error) {
 	if err != nil {
 		return nil, fmt.Errorf("params: %w", err)
 	}
-	w := &weightsFile{path: path}
+	return newWeightsFile(path, tensors, metadata)
+}
+
+// readKeptWeights reads the file of train.params, which an experiment may carry in memory.
+func readKeptWeights(cfg *experiment.Config) (*weightsFile, error) {
+	content, err := cfg.ReadFile(cfg.Train.Params)
+	if err != nil {
+		return nil, fault.Keyf("train.params", "%w", err)
+	}
+	tensors, metadata, err := checkpoint.DecodeSafetensors(bytes.NewReader(content), int64(len(content)))
+	if err != nil {
+		return nil, fault.Keyf("train.params", "%w; want a file such as model.safetensors of a run", err)
+	}
+	return newWeightsFile("the file of train.params", tensors, metadata)
+}
+
+func newWeightsFile(path string, tensors []checkpoint.Tensor, metadata map[string]string) (w *weightsFile, err error) {
+	w = &weightsFile{path: path}
 	if w.tensors, w.constants, err = TakeConstants(tensors, metadata); err != nil {
 		return nil, fmt.Errorf("params: %s: %w", path, err)
 	}
@@ -71,27 +91,40 @@ func (w *weightsFile) into(cut *checkpoint.Cut, n models.Network) (notes []strin
 	return notes, nil
 }
 
-// Begin starts a learner with the weights of a file, or with random ones if params is "". notes mention renamed weights, and
-// the constants that [BuildWarm] has kept. A file with constants alone leaves a network from Python at the weights of its export.
+// Begin starts a learner with the weights of a file. If params is "", they are those of train.params, or else random ones. notes mention
+// renamed weights, and the constants that [BuildWarm] has kept. A file with constants alone leaves a network from Python at the weights of
+// its export.
 func (m *Model) Begin(l engine.Learner, params string) (notes []string, err error) {
-	if params == "" {
-		return nil, l.Start()
-	}
-	w, err := m.readAnyWeights(params)
-	if err != nil {
+	theta, notes, err := FirstWeights(m, params)
+	switch {
+	case err != nil:
 		return nil, err
+	case theta == nil:
+		return notes, l.Start()
+	}
+	return notes, l.StartAt(theta)
+}
+
+// FirstWeights returns the flat parameters and the notes of [Model.Begin]. theta is nil if the network begins with its own.
+func FirstWeights(m *Model, params string) (theta []float32, notes []string, err error) {
+	var w *weightsFile
+	switch {
+	case params != "":
+		w, err = m.readAnyWeights(params)
+	case m.Config.Train.Params != "":
+		w, err = readKeptWeights(m.Config)
+	}
+	if w == nil || err != nil {
+		return nil, nil, err
 	}
 	if m.adopted != "" {
 		notes = append(notes, fmt.Sprintf("warm start: kept %s of the earlier model, instead of fitting to these rows", m.adopted))
 	}
 	if len(w.tensors) == 0 && w.constants != nil && m.Config.Model.FromFile() {
-		return notes, l.Start()
+		return nil, notes, nil
 	}
 	theta, renamed, err := w.fit(m.Network)
-	if err != nil {
-		return nil, err
-	}
-	return append(notes, renamed...), l.StartAt(theta)
+	return theta, append(notes, renamed...), err
 }
 
 // WithParams replaces the weights in a checkpoint by those of a file. If the file's model had another base or scaling of the data, it returns

@@ -117,6 +117,9 @@ func docs() map[string]keyDoc {
 		"train.log_every": {text: "steps between metric records", min: 1},
 		"train.frames":    {text: "number of saved pictures of the energy landscape, for the GIF; 0 = none", min: 0, max: 1000},
 
+		"train.params":   {text: "safetensors file with the first weights, such as model.safetensors of an earlier run, whose base and scaling are then kept; unlike --params of train, it is stored with the experiment"},
+		"train.metadata": {text: "JSON file that is stored with the experiment and in its run's folder, for other programs; the Python package keeps the dtypes of a frame in it"},
+
 		"train.trajectory_bytes": {text: "limit in bytes, such as 4e9, for the earlier models that are kept for --path trajectory; 0 = keep none; by default 7.5e8, or 64 MiB on a cluster", min: 0},
 
 		"train.patience": {text: "stop after this many measurements (evaluate.every) without a better likelihood of held-out rows, and keep the best weights, which can be the initial ones; a likelihood with an unreliable log Z never counts; 0 = train to the end", min: 0},

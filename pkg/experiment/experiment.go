@@ -87,6 +87,10 @@ type TrainConfig struct {
 	Patience int `yaml:"patience,omitempty"`
 	// TrajectoryBytes limits the size of the earlier models that the training keeps. nil is the default, which depends on where it runs.
 	TrajectoryBytes *int `yaml:"trajectory_bytes,omitempty"`
+	// Params is a safetensors file with the first weights, and perhaps with the base and the scaling of their model; "" draws random ones.
+	Params string `yaml:"params,omitempty"`
+	// Metadata is a JSON file that is stored with the experiment and in its run's folder, for other programs; "" for none.
+	Metadata string `yaml:"metadata,omitempty"`
 }
 
 // AllRows is TrainConfig.Batch for `batch: all`: every step learns from all training rows.

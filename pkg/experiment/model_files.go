@@ -39,7 +39,7 @@ func readModel(name string) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(f, maxModel))
 }
 
-var keptName = lazyregexp.New(`^(model|term|teacher)-[0-9a-f]{16}\.`)
+var keptName = lazyregexp.New(`^(model|term|teacher|start|metadata)-[0-9a-f]{16}\.`)
 
 // stored is the prefix of a path if coordinators keep the file. The SHA-256 of its content follows, in hex.
 const stored = "blob:"
@@ -114,11 +114,15 @@ func (c *Config) SeeModel() {
 // runWeights is the file with the weights in a run's folder.
 const runWeights = "params.safetensors"
 
-// teacherKey is the key of the weights for the coupling reflow.
-const teacherKey = "loss.coupling.teacher"
+// The keys of files outside the section model.
+const (
+	teacherKey  = "loss.coupling.teacher" // the weights for the coupling reflow
+	paramsKey   = "train.params"
+	metadataKey = "train.metadata"
+)
 
-// namedFiles returns the files that a training needs besides its data, by their keys: those of the model, of the terms of the loss, and of
-// the teacher.
+// namedFiles returns the files that a training needs besides its data, by their keys: those of the model, of the terms of the loss and of
+// the teacher, the first weights, and the metadata.
 func (c *Config) namedFiles() map[string]*string {
 	files := map[string]*string{}
 	for key, name := range c.Model.Files() {
@@ -127,8 +131,10 @@ func (c *Config) namedFiles() map[string]*string {
 	for i := range c.Loss.Terms {
 		files[fmt.Sprintf("loss.terms[%d].path", i)] = &c.Loss.Terms[i].Path
 	}
-	if c.Loss.Coupling.Teacher != "" {
-		files[teacherKey] = &c.Loss.Coupling.Teacher
+	for key, name := range map[string]*string{teacherKey: &c.Loss.Coupling.Teacher, paramsKey: &c.Train.Params, metadataKey: &c.Train.Metadata} {
+		if *name != "" {
+			files[key] = name
+		}
 	}
 	return files
 }
@@ -139,6 +145,10 @@ func (c *Config) keptAs(key string, content []byte) string {
 	switch isMLIR := bytes.HasPrefix(content, []byte("module ")); {
 	case key == teacherKey:
 		form = "teacher-%x.safetensors"
+	case key == paramsKey:
+		form = "start-%x.safetensors"
+	case key == metadataKey:
+		form = "metadata-%x.json"
 	case key == "model.params":
 		form = "model-%x.safetensors"
 	case key == "model.path" && c.Model.Kind == "jax":

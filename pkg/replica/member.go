@@ -21,11 +21,14 @@ type member struct {
 	params int              // number of the parameters that side averages
 }
 
-// start starts a group with the given weights, or with random ones from the seed.
+// start starts a group with the given weights, or with those of the experiment.
 func (w *worker) start(m *member, a *GroupAnswer, theta []float32) (err error) {
-	if theta != nil {
+	switch {
+	case theta != nil:
 		err = m.StartAt(theta)
-	} else {
+	case w.exp.Begin != nil:
+		err = w.exp.Begin(m.Member)
+	default:
 		err = m.Start()
 	}
 	if err != nil {

@@ -44,6 +44,8 @@ type Experiment struct {
 	Averaging averaging.Config
 	// Member makes the trainer of a group for the shards in local. It exchanges data with the other shards through mesh.
 	Member func(b *backend.Backend, group int, local []uint32, mesh engine.Mesh) (Member, error)
+	// Begin starts a trainer at the experiment's first weights, unless the coordinator sends some. If it is nil, they are random.
+	Begin func(engine.Learner) error
 	// Judge evaluates the current model of a lead on the held-out rows; nil if there are none.
 	Judge func(context.Context, *backend.Backend, engine.Learner) (Judgement, error)
 	// Surface returns the energies of a lead's current model for a picture, encoded as the leader expects. If it is nil or returns nothing,

@@ -19,6 +19,10 @@ import (
 func Offered(p *evaluation.Parts) replica.Experiment {
 	programs, held := &engine.Programs{}, &evaluation.Monitor{}
 	return replica.Experiment{
+		Begin: func(l engine.Learner) error {
+			_, err := p.Begin(l, "") // submit has shown the notes
+			return err
+		},
 		Judge: func(ctx context.Context, b *backend.Backend, l engine.Learner) (runlog.Judgement, error) {
 			return held.Judge(ctx, p, b, l)
 		},
