@@ -81,8 +81,7 @@ python:
 
 # The Python package with the program: small trainings, and the notebooks of examples/python, and its answers beside those of Go
 # and the command line.
-python-program:
-	$(GO) build -o bin/ ./cmd/coordinator
+python-program: build
 	KELVIN_TEST_PROGRAM=$$PWD/bin/coordinator scripts/check-python.sh tests
 	if env=$$(scripts/python-env.sh python/requirements-dev.txt 2>/dev/null); then \
 		KELVIN_TEST_PYTHON=$$env/bin/python $(TEST) -count=1 -run '^TestEveryQuestion$$' ./cmd/coordinator; fi

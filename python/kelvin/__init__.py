@@ -14,7 +14,9 @@ import os
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
+    from ._cluster import attach, submit
     from ._estimator import EnergyDensity
+    from ._job import Job
     from ._program import KelvinError, KelvinWarning
     from ._questions import Filled, fill
     from ._run import Run, open
@@ -24,19 +26,37 @@ if TYPE_CHECKING:
 
     __version__: str
 
-__all__ = ["EnergyDensity", "Filled", "KelvinError", "KelvinWarning", "Run", "Samples", "export_term", "fill", "open", "sample", "train"]
+__all__ = [
+    "EnergyDensity",
+    "Filled",
+    "Job",
+    "KelvinError",
+    "KelvinWarning",
+    "Run",
+    "Samples",
+    "attach",
+    "export_term",
+    "fill",
+    "open",
+    "sample",
+    "submit",
+    "train",
+]
 
 _HOMES = {
     "EnergyDensity": "_estimator",
     "Filled": "_questions",
+    "Job": "_job",
     "KelvinError": "_program",
     "KelvinWarning": "_program",
     "Run": "_run",
     "Samples": "_samples",
+    "attach": "_cluster",
     "export_term": "_terms",
     "fill": "_questions",
     "open": "_run",
     "sample": "_work",
+    "submit": "_cluster",
     "train": "_work",
 }
 

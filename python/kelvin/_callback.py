@@ -11,6 +11,20 @@ from . import _program
 Callback = Callable[[dict[str, Any]], Any]
 
 
+def check(callback: Any) -> None:
+    """Refuses an argument that is neither a callback nor None."""
+    if callback is not None and not callable(callback):
+        raise TypeError(f"callback: a {type(callback).__name__}, want a function that takes a dict of metrics")
+
+
+def stops(callback: Callback, metrics: dict[str, Any]) -> bool:
+    """Calls a callback, and reports whether it asks to end the training."""
+    try:
+        return _is_true(callback(metrics))
+    except StopIteration:  # as in SciPy's optimizers
+        return True
+
+
 @contextlib.contextmanager
 def answering(callback: Callback | None) -> Iterator[Callable[[_program.Event], str | None] | None]:
     """Yields the argument `answer` of `_program.run` for `train --callback`. An exception of the callback interrupts the training, and is
@@ -24,13 +38,10 @@ def answering(callback: Callback | None) -> Iterator[Callable[[_program.Event], 
         if event.get("event") != "metrics" or raised:
             return None
         try:
-            result = callback({key: value for key, value in event.items() if key not in ("event", "run")})
-        except StopIteration:  # as in SciPy's optimizers
-            return "stop"
+            return "stop" if stops(callback, {key: value for key, value in event.items() if key not in ("event", "run")}) else "continue"
         except Exception as error:
             raised.append(error)
             return "interrupt"
-        return "stop" if _is_true(result) else "continue"
 
     try:
         yield answer

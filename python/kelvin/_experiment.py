@@ -151,3 +151,13 @@ def plain(value: Any) -> Any:
 
 def new_folder(parent: str, name: str) -> str:
     return next(path for n in itertools.count(1) if not os.path.exists(path := os.path.join(parent, f"{name}-{n}")))
+
+
+def is_free(folder: str) -> bool:
+    """Reports whether a folder is new or empty."""
+    return not os.path.lexists(folder) or os.path.isdir(folder) and not os.listdir(folder)
+
+
+def check_free(folder: str) -> None:
+    if not is_free(folder):
+        raise FileExistsError(f"out: {folder} is in use, want a new or empty folder")

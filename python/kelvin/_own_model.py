@@ -32,7 +32,7 @@ class OwnModel:
             _terms.warn_of_unused_labels()
         self._reference = Reference(model, files, inputs.states.shape[1:], noise=second, time=inputs.time)
         self._classes = _count_classes(labels) if inputs.label and labels is not None else None
-        self._disagreement = ""
+        self.disagreement = ""  # found before the training
 
     def before_training(self, resumed: str | None) -> dict[str, Any]:
         """Compares the initial network, and returns the keys of the section `model`. resumed is the folder of a run that continues."""
@@ -41,15 +41,15 @@ class OwnModel:
         if self.inputs.comparable:
             if resumed is not None:
                 self._reference = _comparison.for_resuming(self._reference, self.inputs.states, resumed)
-            self._disagreement = _comparison.before_training(self._reference, self.inputs.states)
-        if self._disagreement:
-            _program.warn(f"Kelvin {self._disagreement}")
+            self.disagreement = _comparison.before_training(self._reference, self.inputs.states)
+        if self.disagreement:
+            _program.warn(f"Kelvin {self.disagreement}")
         return {**self._reference.keys, **({"num_classes": self._classes} if self._classes else {})}
 
     def after_training(self, folder: str) -> None:
         """Compares the trained network, and stores the outcome in the run's folder."""
         if self.inputs.comparable:
-            _comparison.record(folder, _comparison.after_training(self._reference, self.inputs.states, folder) or self._disagreement)
+            _comparison.record(folder, _comparison.after_training(self._reference, self.inputs.states, folder) or self.disagreement)
 
 
 def _count_classes(labels: Any) -> int:

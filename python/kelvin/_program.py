@@ -114,16 +114,18 @@ def run(
     events: Callable[[Event], None] | None = None,
     service: Service | None = None,
     answer: Callable[[Event], str | None] | None = None,
+    variables: dict[str, str] | None = None,
 ) -> str:
     """Runs a command to its end and returns its standard output.
 
     With events, which not every command has, it passes these on one by one as they come, and returns nothing. Warnings of the
     program become Python's. KeyboardInterrupt is raised after the program has saved its state, with its message on how to continue.
     The tasks of a service run in this thread; an exception in one ends the program. answer gets each event too, and may return a line for
-    the program's standard input.
+    the program's standard input. variables are added to its environment.
     """
     lines: queue.SimpleQueue[_Line] = queue.SimpleQueue()
-    with tempfile.TemporaryFile() as errors, service(lines.put) if service else contextlib.nullcontext() as variables:
+    with tempfile.TemporaryFile() as errors, service(lines.put) if service else contextlib.nullcontext() as of_service:
+        variables = {**(variables or {}), **(of_service or {})}
         process = start(*args, *(["--events", "-"] if events else []), variables=variables, stdout=subprocess.PIPE, stderr=errors)
         assert process.stdin and process.stdout
         threading.Thread(target=_read, args=(process.stdout, lines), daemon=True).start()

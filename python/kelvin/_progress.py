@@ -35,12 +35,12 @@ def notebook() -> bool:
 class Progress:
     """Shows events as they come. The picture of the landscape comes from the run's folder, which has its frames."""
 
-    def __init__(self, folder: str | None, show: bool = True):
+    def __init__(self, folder: str | None, show: bool = True, interrupted: str = "interrupted: saved"):
         self._folder, self._phase, self._metrics, self._steps = folder, "starting", Event(), 0
         self._panel: Any = None
         self._line = show and not notebook() and sys.stderr.isatty()
         self._shown = 0.0
-        self._notes = show
+        self._notes, self._interrupted, self._bar = show, interrupted, False
         if show and notebook():
             from IPython.display import HTML, display
 
@@ -50,21 +50,23 @@ class Progress:
         return self
 
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None) -> None:
+        self._bar = False
         if kind is None:
             self._phase = "ready"
-        elif issubclass(kind, KeyboardInterrupt):
-            self._phase = "interrupted: saved"
+        elif issubclass(kind, (KeyboardInterrupt, TimeoutError)):
+            self._phase = self._interrupted
         else:
             self._phase = "failed"
         self._show()
         if self._line:
             print(file=sys.stderr)
 
-    def __call__(self, event: Event) -> None:
+    def __call__(self, event: Event, at_once: bool = False) -> None:
         kind = event.get("event")
         if kind == "phase":
             phase = str(event["phase"])
             self._phase, self._steps = PHASES.get(phase, phase), int(event.get("steps", self._steps))
+            self._bar = event.get("bar", phase == "train")
         elif kind == "python_note" and self._notes:
             print(f"note: {event['text']}", file=sys.stderr)
         elif kind == "metrics":
@@ -73,7 +75,7 @@ class Progress:
             self._phase = f"sampling: scan {event['made']} of about {event['most']}" if event["made"] else "searching for modes"
         elif kind == "search":
             self._phase = f"searching for modes: {event['modes']} found, {event['gradients']:,} gradients"
-        if kind in ("phase", "scans", "search") or kind == "metrics" and time.monotonic() - self._shown > 0.5:
+        if at_once or kind in ("phase", "scans", "search") or kind == "metrics" and time.monotonic() - self._shown > 0.5:
             self._show()
 
     def _text(self) -> str:
@@ -98,8 +100,7 @@ class Progress:
             from IPython.display import HTML
 
             done = self._metrics.get("step", 0)
-            working = self._steps and self._phase == PHASES["train"]
-            bar = f'<progress value="{done}" max="{self._steps}"></progress> ' if working else ""
+            bar = f'<progress value="{done}" max="{self._steps}"></progress> ' if self._steps and self._bar else ""
             self._panel.update(HTML(f"<div>{bar}{html.escape(self._text())}</div>{self._landscape()}"))
 
     def _landscape(self) -> str:

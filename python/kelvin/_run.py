@@ -100,17 +100,7 @@ class Run:
     @property
     def metrics(self) -> dict[str, np.ndarray]:
         """Curves over the training, each [records] or [records, rungs]; pandas.DataFrame takes those of one dimension."""
-        rows = [json.loads(line) for line in self._text("metrics.jsonl").splitlines()]
-        curves = {}
-        for key in dict.fromkeys(k for row in rows for k in row):
-            column = [row.get(key) for row in rows]
-            width = max((len(v) for v in column if isinstance(v, list)), default=0)
-            nothing: Any = [np.nan] * width if width else np.nan
-            try:
-                curves[key] = np.array([nothing if v is None else v for v in column], float)
-            except (TypeError, ValueError):  # text, or a number of rungs that changed
-                continue
-        return curves
+        return curves([json.loads(line) for line in self._text("metrics.jsonl").splitlines()])
 
     @property
     def evaluation(self) -> dict[str, Any]:
@@ -385,6 +375,20 @@ class Run:
         """Why the evaluation of the run's weights calls the fit poor; "" if it does not, or if there is none."""
         found = self._stored_evaluation() if os.path.exists(self._path("evaluation.json")) else {}
         return str(found["fit"]) if found.get("poor_fit") and not self._outdated() else ""
+
+
+def curves(rows: list[dict[str, Any]]) -> dict[str, np.ndarray]:
+    """Records of metrics as arrays [records] or [records, rungs] by their keys, with NaN where a record lacks one."""
+    found = {}
+    for key in dict.fromkeys(k for row in rows for k in row):
+        column = [row.get(key) for row in rows]
+        width = max((len(v) for v in column if isinstance(v, list)), default=0)
+        nothing: Any = [np.nan] * width if width else np.nan
+        try:
+            found[key] = np.array([nothing if v is None else v for v in column], float)
+        except (TypeError, ValueError):  # text, or a number of rungs that changed
+            continue
+    return found
 
 
 def read_samples(path: str, found: dict[str, Any], shape: tuple[int, ...] | None = None) -> Samples:

@@ -83,8 +83,7 @@ def train(
     There is a KelvinWarning if the chains do not mix, if the model is no better than a simple estimate, or if the network was discarded.
     Your own model is compared with what Kelvin computes, before and after training; a disagreement becomes the verdict, and a warning.
     """
-    if callback is not None and not callable(callback):
-        raise TypeError(f"callback: a {type(callback).__name__}, want a function that takes a dict of metrics")
+    _callback.check(callback)
     folder = os.fspath(out) if out is not None else _experiment.new_folder("runs", "model")
     name, resumed = os.path.basename(os.path.abspath(folder)), folder if resume else None
     # The run keeps copies of the experiment's files.

@@ -123,12 +123,13 @@ func readPage(t *testing.T, name string) []command {
 }
 
 // The guide to a cluster, word for word: three coordinators and three replicas, of which a leader and a replica are killed and a disk is
-// lost; the digest is that of an undisturbed training.
+// lost; the digest is that of an undisturbed training. Then a module of PyTorch trains on four replicas, and returns to another process.
 func TestClusterGuide(t *testing.T) {
 	long(t, "docs/howto/cluster.md as it stands")
+	needPython(t)
 	first := freePorts(t)
 	dir, env := checkout(t, first)
-	s := newShell(t, dir, env)
+	s := newShell(t, dir, withPackage(t, dir, env))
 	t.Cleanup(func() {
 		stop := exec.Command(filepath.Join(dir, "scripts", "cluster.sh"), "stop")
 		stop.Env = env
@@ -145,5 +146,30 @@ func TestClusterGuide(t *testing.T) {
 			c.text = `timeout 60 bash -c 'until ps -ww -o args= -p $(<runs/cluster/r0.pid) | grep -Fx "bin/` + c.text + `"; do sleep 0.1; done'`
 		}
 		t.Logf("line %d: $ %s\n%s", c.line, c.text, s.do(c))
+		if c.text == "scripts/cluster.sh replicas 4" {
+			submitFromPython(t, s, dir)
+		}
 	}
+}
+
+// submitFromPython runs each block of Python in the guide to a cluster as a process of its own.
+func submitFromPython(t *testing.T, s *shell, dir string) {
+	t.Helper()
+	code := pythonOf(t, "howto/cluster.md")
+	write(t, dir, "submit.py", "import torch\ntorch.manual_seed(0)\n"+code[0]+`
+import subprocess
+subprocess.run(["coordinator", "wait", "moons", "--for", "running"], check=True)
+assert job.status.replicas == 4, job.status
+`)
+	t.Log(s.do(command{text: "python3 submit.py"}))
+	write(t, dir, "attach.py", code[1]+`
+import torch
+from sklearn.datasets import make_moons
+x = make_moons(100, noise=0.05, random_state=1)[0]
+assert abs(whole(torch.tensor(x, dtype=torch.float32)).detach().numpy() - run.energy(x)).max() < 1e-3
+assert run.metrics["step"][-1] == 600
+print(run)
+`)
+	t.Log(s.do(command{text: "python3 attach.py"}))
+	learntMoons(t, filepath.Join(dir, "runs", "moons"), mostOfWay)
 }

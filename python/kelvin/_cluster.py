@@ -1,0 +1,136 @@
+"""Submits a training to a cluster, and finds it again."""
+
+from __future__ import annotations
+
+import os
+import re
+import secrets
+from collections.abc import Sequence
+from typing import Any, Literal
+
+from . import _callback, _data, _experiment, _program
+from ._connection import Connection
+from ._job import Job, metadata_flags
+from ._run import Run
+
+_LONGEST_NAME = 63
+
+
+def submit(
+    data: Any,
+    network: Any = None,
+    *,
+    model: Any = None,
+    steps: int | None = None,
+    out: str | os.PathLike[str] | None = None,
+    labels: Any = None,
+    read: dict[str, Any] | None = None,
+    resume: bool = False,
+    warm_start: Run | str | os.PathLike[str] | Literal[False] | None = None,
+    replicas: int | None = None,
+    callback: _callback.Callback | None = None,
+    progress: bool = True,
+    name: str | None = None,
+    server: str | Sequence[str] | None = None,
+    cluster: str | None = None,
+    token: str | None = None,
+    token_file: str | os.PathLike[str] | None = None,
+    ca: str | os.PathLike[str] | None = None,
+    min_replicas: int = 1,
+    priority: int = 0,
+    time_limit: float | None = None,
+    upload: bool = True,
+    **sections: Any,
+) -> Job:
+    """Starts a training on a cluster, and returns its Job at once. `job.wait()` returns the Run that `kelvin.train` would.
+
+    It takes the arguments of `kelvin.train`. These differ:
+
+    out: the folder into which `wait` downloads the run, new or empty; by default runs/NAME.
+    resume: if the cluster has a job of this name, return it, and continue it if it is paused. It keeps the settings with which it began.
+    replicas: the most that the job takes; by default one for each shard.
+    callback: gets the metrics while you `wait`, and the training does not wait for it. If it returns True or raises StopIteration, the job
+        is cancelled, and its last checkpoint is evaluated on this machine.
+
+    And these are new:
+
+    name: unique on the cluster, for `kelvin.attach` and the command line. By default it is made of out, or else is model-… with random digits.
+    server: the URL of a coordinator, or a list of all. cluster: in its place, the name of a context of `kelvin ctx set`. By default the
+        variable KELVIN_SERVER, else the current context.
+    token, token_file: by default the variable KELVIN_TOKEN, else the token of the context. ca: a file with the authorities to trust.
+    min_replicas: the number that it waits for before it starts. priority: higher ones start first.
+    time_limit: seconds of work after which it is cancelled.
+    upload: False lets the replicas read data that are given as paths from a shared file system, at the same paths.
+    """
+    _callback.check(callback)
+    connection = Connection.to(server, cluster, token, token_file, ca)
+    if not upload and not _data.is_files(data):
+        raise ValueError(f"upload: False with a {type(data).__name__}, want the data as the path of files that the replicas can read")
+    if resume and name is None and out is None:
+        raise ValueError("resume: needs the job's name: give name or out")
+    name = _checked(name) if name is not None else _name_for(out)
+    folder = None if out is None else os.path.abspath(out)
+    if resume and (job := _resumed(name, connection, folder, callback, progress, steps or sections.get("train", {}).get("steps"))):
+        return job
+    if folder is not None:
+        _experiment.check_free(folder)
+    with _experiment.prepare(data, network, model, steps, labels, read, warm_start, sections, name=name) as experiment:
+        flags = [*experiment.flags, *metadata_flags(experiment), f"--min-replicas={min_replicas}", f"--priority={priority}"]
+        flags += _experiment.replica_flags(replicas, experiment.sections, resume=False)
+        flags += [] if experiment.params is None else ["--params", experiment.params]
+        flags += [] if time_limit is None else [f"--time-limit={time_limit:.3f}s"]
+        flags += [] if upload else ["--dir", os.getcwd()]
+        connection.run("submit", experiment.file, *flags, events=lambda event: None)  # warnings are events
+    return Job(name, connection, folder, experiment.own, callback, progress)
+
+
+def attach(
+    name: str,
+    *,
+    out: str | os.PathLike[str] | None = None,
+    callback: _callback.Callback | None = None,
+    progress: bool = True,
+    server: str | Sequence[str] | None = None,
+    cluster: str | None = None,
+    token: str | None = None,
+    token_file: str | os.PathLike[str] | None = None,
+    ca: str | os.PathLike[str] | None = None,
+) -> Job:
+    """The Job of a training that any process, or the command line, has submitted. `kelvin.submit` describes the arguments.
+
+    Only the Job that `submit` returned knows your own network, and compares it with Kelvin's energies at the trained weights too.
+    """
+    _callback.check(callback)
+    connection = Connection.to(server, cluster, token, token_file, ca)
+    return Job(_checked(name), connection, None if out is None else os.path.abspath(out), None, callback, progress)
+
+
+def _resumed(
+    name: str, connection: Connection, folder: str | None, callback: _callback.Callback | None, progress: bool, steps: int | None
+) -> Job | None:
+    """Continues the job of a name; None if the cluster has none."""
+    try:
+        job = Job(name, connection, folder, None, callback, progress)
+    except _program.KelvinError as error:
+        if error.code != "not_found":
+            raise
+        return None
+    status = job.status
+    if steps is not None and steps != status.steps:
+        raise ValueError(f"steps: {steps}, but job {name} has {status.steps}: to train longer, submit another with warm_start=job.wait()")
+    if status.details["desired"] == "pause" and not status.done:
+        connection.run("resume", name)
+    return job
+
+
+def _checked(name: str) -> str:
+    """The name of one job: commands would take others for patterns or flags."""
+    if not isinstance(name, str) or not re.fullmatch(r"[A-Za-z0-9_][A-Za-z0-9_.-]*", name):
+        raise ValueError(f"name: {name!r}, want letters, digits, dots, dashes and underscores, and no dot or dash at the start")
+    return name
+
+
+def _name_for(out: str | os.PathLike[str] | None) -> str:
+    """A name that the coordinators accept, which resembles that of a folder."""
+    words = re.findall(r"[a-z0-9]+", "" if out is None else os.path.basename(os.path.abspath(out)).lower())
+    return "-".join(words)[:_LONGEST_NAME].rstrip("-") or f"model-{secrets.token_hex(3)}"
