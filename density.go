@@ -107,7 +107,7 @@ func askDensity[T any](ctx context.Context, d Density, question func(*query.Mode
 
 // Sample draws n rows that have the numbers of given wherever these are not NaN; nil gives none. LogZ of the result is the logarithm of the
 // integral over the gaps: for one model the log likelihood of what is given. Without [WithSeed] the seed is 1. Of the other options, it takes
-// only [WithRange] and the keys of [WithSet].
+// only [WithRange], [WithResidues] and the keys of [WithSet].
 func (d Density) Sample(ctx context.Context, given []float64, n int, options ...SampleOption) (out *Samples, err error) {
 	settings := sampleOptions(options)
 	switch {
@@ -117,7 +117,10 @@ func (d Density) Sample(ctx context.Context, given []float64, n int, options ...
 		return nil, errors.New("kelvin: WithLabel: is an option of Model.Sample: use Density.OfClass")
 	}
 	return askDensity(ctx, d, func(q *query.Model, product query.Product) (_ *Samples, err error) {
-		r := settings.request(n)
+		r, err := settings.withStarts(q, settings.request(n))
+		if err != nil {
+			return nil, err
+		}
 		r.Product = product
 		if given != nil {
 			if r.Conditions.Row, err = flatten([][]float64{given}, q.Dim()); err != nil {

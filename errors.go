@@ -46,6 +46,7 @@ var optionNames = map[query.Option]string{
 	"save":       "Save",
 	"separation": "Separation",
 	"set":        "WithSet",
+	"starts":     "WithStartsAtData",
 	"times":      "Times",
 }
 

@@ -108,14 +108,17 @@ func (m *Model) Evaluate(ctx context.Context, o EvaluateOptions) (*evaluation.Ev
 }
 
 // Sample draws n rows. Each call gives new ones, unless it has the same [WithSeed]; the first gives those of `coordinator sample --run`.
-// The keys of [WithSet] are those of the sampler section.
+// The keys of [WithSet] are those of the sampler section, and tempering.rungs for a model that was trained without a ladder.
 func (m *Model) Sample(ctx context.Context, n int, options ...SampleOption) (*Samples, error) {
 	settings := sampleOptions(options)
 	if settings.known != nil {
 		return nil, errors.New("kelvin: WithPosterior is an option of the function Sample, not of a trained model")
 	}
 	return ask(m, func(q *query.Model) (*Samples, error) {
-		r := settings.request(n)
+		r, err := settings.withStarts(q, settings.request(n))
+		if err != nil {
+			return nil, err
+		}
 		if r.Seed == nil && n > 0 {
 			if m.calls++; m.calls > 1 {
 				r.Seed = new(q.Run().Parts.Config.Seed<<32 + 1<<31 + m.calls) // far from the seeds that people choose

@@ -64,12 +64,24 @@ type sampleSettings struct {
 	label      *string
 	ranges     []query.Range
 	raw, quick bool
+	residues   []string
+	starts     string      // a name of [query.Starts]
+	startRows  [][]float64 // nil if not given
+}
+
+// withStarts adds the starts to the request for a model.
+func (s sampleSettings) withStarts(q *query.Model, r query.SampleRequest) (_ query.SampleRequest, err error) {
+	r.Starts.Named = s.starts
+	if s.startRows != nil {
+		r.Starts.Rows, err = pointsOf(q, s.startRows)
+	}
+	return r, err
 }
 
 // request returns the request for n rows of a model.
 func (s sampleSettings) request(n int) query.SampleRequest {
 	return query.SampleRequest{Length: sampling.Length{Samples: n}, Seed: given(s.seed), Set: s.sets, Raw: s.raw, Quick: s.quick,
-		Product: query.Product{Label: s.label}, Conditions: query.Conditions{Ranges: s.ranges}}
+		Product: query.Product{Label: s.label}, Conditions: query.Conditions{Texts: s.residues, Ranges: s.ranges}}
 }
 
 func sampleOptions(options []SampleOption) (s sampleSettings) {
@@ -114,6 +126,29 @@ func WithRaw() SampleOption { return func(s *sampleSettings) { s.raw = true } }
 
 // WithQuick makes [Model.Sample] of a model with noise levels descend them without Metropolis tests. The rows are approximate.
 func WithQuick() SampleOption { return func(s *sampleSettings) { s.quick = true } }
+
+// WithStartsAtData makes [Model.Sample] of sequences, bits or categories start each chain at a training row, or with false at independent
+// sites. From training rows, the shares of the modes are the data's and not the model's. That is the default for aligned sequences whose
+// chains do not mix; the verdict then says so.
+func WithStartsAtData(atData bool) SampleOption {
+	return func(s *sampleSettings) {
+		s.starts, s.startRows = query.StartsReference, nil
+		if atData {
+			s.starts = query.StartsData
+		}
+	}
+}
+
+// WithStarts makes [Model.Sample] of sequences, bits or categories start the chain of sample i at rows[i mod len(rows)]. The rows have the
+// form of [Samples.Rows].
+func WithStarts(rows [][]float64) SampleOption {
+	return func(s *sampleSettings) { s.starts, s.startRows = "", append([][]float64{}, rows...) }
+}
+
+// WithResidues draws only sequences that have these letters, each given as a substitution in the run's reference, such as "E105W".
+func WithResidues(substitutions ...string) SampleOption {
+	return func(s *sampleSettings) { s.residues = append(s.residues, substitutions...) }
+}
 
 // Posterior says what is known about a density of real numbers, and how exact [Sample] must be. Every field may be left out.
 type Posterior struct {
@@ -161,6 +196,9 @@ func Sample(ctx context.Context, energy models.Energy, n int, options ...SampleO
 	asked := sampleOptions(options)
 	if asked.label != nil || asked.ranges != nil || asked.raw || asked.quick {
 		return nil, errors.New("WithLabel, WithRange, WithRaw and WithQuick are options of a trained model: leave them out")
+	}
+	if asked.starts != "" || asked.startRows != nil || asked.residues != nil {
+		return nil, errors.New("WithStarts, WithStartsAtData and WithResidues are options of a trained model: leave them out")
 	}
 	keys, err := asked.sections()
 	if err != nil {

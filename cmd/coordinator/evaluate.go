@@ -197,6 +197,9 @@ func adviceLines(w io.Writer, ev *evaluation.Evaluation) (lines []string) {
 			lines = append(lines, sentence(w, "log Z, from a ladder of its own: ", ev.Verdict))
 		}
 	}
+	if ev.SamplesStarts != "" {
+		lines = append(lines, sentence(w, "samples: ", ev.SamplesStarts))
+	}
 	if ev.Fit != "" {
 		prefix := "model: "
 		if ev.PoorFit {

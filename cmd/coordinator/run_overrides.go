@@ -13,7 +13,7 @@ type keyFlag struct{ flag, key string }
 
 // The flags of sample --run and of evaluate that are keys.
 var (
-	samplingKeys = []keyFlag{{"chains", "tempering.chains"}, {"sampler", "sampler.kind"}, {"steps", "sampler.steps"}, {"step-size", "sampler.step_size"}, {"noise-scale", "sampler.noise_scale"}}
+	samplingKeys = []keyFlag{{"chains", "tempering.chains"}, {"rungs", "tempering.rungs"}, {"sampler", "sampler.kind"}, {"steps", "sampler.steps"}, {"step-size", "sampler.step_size"}, {"noise-scale", "sampler.noise_scale"}}
 	lengthKeys   = []keyFlag{{"chains", "tempering.chains"}, {"samples", "evaluate.samples"}, {"scans", "evaluate.scans"}, {"measure", "evaluate.measure"}, {"budget", "evaluate.budget"}}
 )
 

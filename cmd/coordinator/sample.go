@@ -70,6 +70,10 @@ model does: this takes seconds, and the samples are approximate.
 the log likelihood of what is given, or the integral of the product. The default model of tables is sampled by importance
 sampling, few discrete sites by enumeration, and all else by a ladder. The npz file has x and given [dim], and no energy.
 
+--starts data starts the chains of sequences, bits or categories at training rows, and --starts FILE at its rows in turn. The
+shares of the modes are then those of the starts. For sequences whose chains do not mix, data is the default; --starts reference
+turns that off. --rungs gives a ladder to a run that has none. --given takes residues of sequences as E105W.
+
 Ctrl-C writes the results so far and a checkpoint, with exit code 130. The samples after --resume are those of an uninterrupted
 run, and with --replicas N the same for every N. On a cluster, use coordinator submit -- sample.
 
@@ -280,7 +284,7 @@ func (r *sampleRequest) check(cmd call) error {
 		return err
 	}
 	if r.dir != "" {
-		if err := refuseFlags(cmd, "works only with --model; a run has its own model and report", append(posteriorFlagNames, "names", "report")...); err != nil {
+		if err := refuseFlags(cmd, "works only with --model; a run has its own model and report", slices.DeleteFunc(append(slices.Clone(posteriorFlagNames), "names", "report"), isStarts)...); err != nil {
 			return err
 		}
 	}

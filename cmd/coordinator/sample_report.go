@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/jedib0t/go-pretty/v6/table"
+
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -231,6 +232,7 @@ type drawnStates struct {
 	// Warnings are problems even though the chains mix.
 	Warnings []string          `json:"warnings,omitempty"`
 	Search   *tempering.Search `json:"search,omitempty"` // for modes, if there was one
+	Starts   string            `json:"starts,omitempty"` // data or given if the chains started at such rows
 	// Normalised is set for conditionals and products: whether log Z is that of normalised densities.
 	Normalised *bool `json:"normalised,omitempty"`
 }

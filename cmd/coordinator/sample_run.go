@@ -25,7 +25,7 @@ func (r *sampleRequest) ofRun(cmd call) (asked query.SampleRequest, err error) {
 	if err := refuseFlags(cmd, "works only with --energy and --model; for a run, --weight multiplies the energy", "beta"); err != nil {
 		return asked, err
 	}
-	own := slices.DeleteFunc(slices.Clone(ladderFlagNames), func(name string) bool { return name == "path" || name == "chains" })
+	own := slices.DeleteFunc(slices.Clone(ladderFlagNames), func(name string) bool { return name == "path" || name == "chains" || name == "rungs" })
 	if err := refuseFlags(cmd, "works only with --energy and --model; a run has its own model and ladder, see its experiment.yaml",
 		append([]string{"thin", "diagnostics", "output", "dim"}, own...)...); err != nil {
 		return asked, err
@@ -48,11 +48,22 @@ func (r *sampleRequest) checkWithRun(cmd call, m *query.Model, along bool) error
 			return err
 		}
 	}
-	if changed, err := m.With(overrideSets(cmd, samplingKeys)); err == nil && changed.Run().Parts.Config.Sampler.Repels() { // Sample reports err
+	if m.HasLadder() {
+		if err := refuseFlags(cmd, "works only with --energy, --model, or a run without a ladder; `coordinator ladder set` changes that of "+r.dir, "rungs"); err != nil {
+			return err
+		}
+	}
+	if changed, err := m.With(overrideSets(cmd, samplingKeys)); err == nil { // Sample reports err
+		m = changed
+	}
+	if m.Run().Parts.Config.Sampler.Repels() {
 		return refuseFlags(cmd, "does not work with sampler.repulsion, which runs one chain for each sample and no ladder",
 			slices.Concat(stopFlagNames, []string{"tempering-out", "replicas", "resume", "chains"})...)
 	}
 	switch {
+	case r.posterior.starts != "" && r.posterior.starts != query.StartsReference:
+		return refuseFlags(cmd, "needs a ladder, and chains that start at rows have none: leave out one of the two",
+			slices.Concat(stopFlagNames, []string{"tempering-out", "replicas", "resume", "rungs", "chains"})...)
 	case along:
 		return refuseFlags(cmd, "does not work along past models: leave out one of the two", "replicas", "resume")
 	case !m.HasLadder():
@@ -77,6 +88,9 @@ func (r *sampleRequest) drawRun(cmd call, show runlog.ProgressOptions) (drawn dr
 	if err := r.checkWithRun(cmd, s.Model, asked.AlongPastModels); err != nil {
 		return drawn, err
 	}
+	if asked.Starts, err = readStarts(cmd, s.Model, r.posterior.starts); err != nil {
+		return drawn, err
+	}
 	got, err := sampleWithProgress(cmd, show, s.Sample, asked)
 	if err != nil {
 		return drawn, err
@@ -91,6 +105,9 @@ func (r *sampleRequest) drawRun(cmd call, show runlog.ProgressOptions) (drawn dr
 		}
 	}
 	drawn = drawnObject(n, out, x.Tempering, x.Round, got.Verdict.String())
+	if got.Starts != "" {
+		drawn.Starts, drawn.Status, drawn.Advice = got.Starts, got.Status, got.Advice
+	}
 	heard(cmd).feed.Tell("samples", drawn)
 	lines, err := r.runVerdictLines(cmd, got, show)
 	if err != nil {
@@ -120,7 +137,7 @@ func (r *sampleRequest) writeRunSamples(got *query.Samples) (out string, err err
 func (r *sampleRequest) runVerdictLines(cmd call, got *query.Samples, show runlog.ProgressOptions) (lines []string, err error) {
 	t := got.States.Tempering
 	if t == nil {
-		if r.quick {
+		if r.quick || got.Starts != "" {
 			lines = []string{wrapped("", got.Verdict.String())}
 		}
 		if got.States.Round != nil {

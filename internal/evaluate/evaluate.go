@@ -59,6 +59,7 @@ func (e Evaluator) evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 		optional(encoded.likelihood(ctx, b, w, ev, l))
 		optional(encoded.evaluateFit(ctx, ev, l, e.Data))
 		optional(recipe.annotateLikelihood(ctx, b, w, ev))
+		optional(recipe.reviseSamples(ctx, b, w, ev))
 	}
 	if ctx.Err() != nil {
 		err := fmt.Errorf("evaluate: %w", ctx.Err())

@@ -105,6 +105,8 @@ type Evaluation struct {
 	SamplesStatus tempering.Status `json:"samples_status,omitempty"`
 	// SamplesDoubt is why all metrics of the samples are missing, if their ladder is unreliable; else empty.
 	SamplesDoubt string `json:"samples_doubt,omitempty"`
+	// SamplesStarts is empty unless the chains of the samples started at training rows, since the model's do not mix. It then says so.
+	SamplesStarts string `json:"samples_starts,omitempty"`
 
 	// PairsTrain and PairsTest compare frequencies and pair correlations of the samples of discrete states with those of the
 	// training and of the test rows; nil for real numbers.

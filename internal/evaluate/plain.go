@@ -111,6 +111,10 @@ func (e plainRecipe) cells() int {
 
 func (e plainRecipe) drawOptions(o model.DrawOptions) model.DrawOptions { return o }
 
+func (e plainRecipe) reviseSamples(context.Context, *backend.Backend, model.Snapshot, *Evaluation) error {
+	return nil
+}
+
 func (e plainRecipe) distances(ev *Evaluation) error {
 	samples := backend.To64(ev.samples.X)
 	w, err := diagnostics.SlicedWassersteinFrom(samples, subset.Reader(e.Test, e.Config.Seed), diagnostics.SlicedOptions{Seed: e.Config.Seed, Projections: e.Config.Evaluate.Projections})

@@ -76,6 +76,8 @@ type likelihoodRecipe interface {
 type samplesRecipe interface {
 	// drawOptions adapts the options of the samples.
 	drawOptions(o model.DrawOptions) model.DrawOptions
+	// reviseSamples may replace the samples once the likelihood has shown whether the chains mix.
+	reviseSamples(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation) error
 	// distances sets the distances between the samples and the rows.
 	distances(ev *Evaluation) error
 	// detectionInput returns what a classifier gets to tell samples from data.

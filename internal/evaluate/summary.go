@@ -163,6 +163,9 @@ func (ev *Evaluation) aboutSamples() (out []string) {
 	if ev.SamplesDoubt != "" && ev.SamplesDoubt != ev.NLLDoubt {
 		out = append(out, "The samples are not reliable: "+ev.SamplesDoubt+".")
 	}
+	if ev.SamplesStarts != "" {
+		out = append(out, "For the samples, "+ev.SamplesStarts+".")
+	}
 	if ev.LabelAccuracy != nil {
 		out = append(out, fmt.Sprintf("%.3g %% of the samples show the requested label.", 100**ev.LabelAccuracy))
 	}

@@ -32,13 +32,10 @@ func (m discreteRecipe) sample(ctx context.Context, b *backend.Backend, w Snapsh
 	}
 	defer t.Close()
 	var halfway []uint8
-	total := o.Burn + (o.Samples-1)/t.Chains()*o.Gap
+	count := scanCounter(o, t.Chains())
 	afterScan := func(scans int) error {
-		if o.Scan != nil {
-			o.Scan(scans, total)
-		}
-		if scans != o.Burn/2 {
-			return nil
+		if err := count(scans); err != nil || scans != o.Burn/2 {
+			return err
 		}
 		x, err := t.TargetChains()
 		if err == nil {
@@ -53,6 +50,17 @@ func (m discreteRecipe) sample(ctx context.Context, b *backend.Backend, w Snapsh
 		out.Round, err = m.diagnoseBurnIn(ctx, b, w, o)
 	}
 	return out, err
+}
+
+// scanCounter returns a function that reports the progress of so many chains without swaps to o.Scan.
+func scanCounter(o DrawOptions, chains int) func(scans int) error {
+	total := o.Burn + (o.Samples-1)/chains*o.Gap
+	return func(scans int) error {
+		if o.Scan != nil {
+			o.Scan(scans, total)
+		}
+		return nil
+	}
 }
 
 // HalfwayStates returns the values of the sites, [chains·sites], that the chains of discrete samples had after half of their burn-in. It is

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"reflect"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -18,6 +19,9 @@ func (m *Model) With(sets []string) (*Model, error) {
 	cfg, err := m.Config.ForSampling(sets)
 	if err != nil {
 		return nil, err
+	}
+	if m.IsShortRun() && cfg.Tempering.Rungs != m.Config.Tempering.Rungs {
+		return nil, fault.Keyf("tempering.rungs", "a short-run model is sampled by the chains of its training, which have no ladder: leave it out")
 	}
 	cfg.Complete(m.TrainingRows())
 	out := *m
@@ -42,6 +46,9 @@ func (m *Model) With(sets []string) (*Model, error) {
 // initialAdaptation returns the adaptation that new chains begin with. Step sizes and scales of the training do not fit another sampler.
 func (m *Model) initialAdaptation(w Snapshot) engine.Adapted {
 	if m.trainedWith != nil {
+		if m.trainedWith.Tempering.Rungs != m.Config.Tempering.Rungs {
+			return engine.Adapted{}
+		}
 		now, was := m.Config.Sampler, m.trainedWith.Sampler
 		if now.Steps = was.Steps; !reflect.DeepEqual(now, was) {
 			w.adapted.Factors, w.adapted.Scales = nil, nil

@@ -13,7 +13,7 @@ import (
 
 // Conditions say what is known about the rows to sample: either as texts, or as numbers.
 type Conditions struct {
-	Texts []string // column=value or column=low..high; see [ask.Model.Conditions]
+	Texts []string // column=value or column=low..high; see [ask.Model.Conditions]; for sequences also residues, as E105W
 
 	Row    []float64 // [Dim], with NaN for the numbers to sample; nil for none
 	Ranges []Range
@@ -96,6 +96,9 @@ func (m *Model) SampleConditional(ctx context.Context, r SampleRequest) (*Sample
 	if err != nil {
 		return nil, err
 	}
+	if r.Conditions.Texts, err = m.byColumns(r.Conditions.Texts, density.Cells()); err != nil {
+		return nil, err
+	}
 	canNarrow := density.Transform != nil || slices.ContainsFunc(r.Product.Times, func(f Factor) bool { return f.Model.Transform != nil })
 	given, ranges, err := r.Conditions.cells(density, canNarrow) // before a label fits a classifier
 	if err != nil {
@@ -130,7 +133,8 @@ func conditionalOptions(r SampleRequest) (o ask.SampleOptions, err error) {
 	for _, setting := range []struct {
 		option Option
 		given  bool
-	}{{"min-scans", r.MinScans != 0}, {"png", r.PNG != ""}, {"quick", r.Quick}, {"raw", r.Raw}, {"trajectory", r.Trajectory}, {"path", r.AlongPastModels}} {
+	}{{"min-scans", r.MinScans != 0}, {"png", r.PNG != ""}, {"quick", r.Quick}, {"raw", r.Raw}, {"trajectory", r.Trajectory}, {"path", r.AlongPastModels},
+		{"starts", r.Starts.given()}} {
 		if setting.given {
 			return o, NotInConditional(setting.option)
 		}

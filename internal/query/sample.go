@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/trained"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -31,6 +32,7 @@ type SampleRequest struct {
 	Trajectory, Raw, Quick bool
 	PNG                    string
 	AlongPastModels        bool // use earlier models of the training as the ladder
+	Starts                 Starts
 
 	// TrajectoryIfAny is Trajectory for models that are sampled by chains, and is ignored otherwise.
 	TrajectoryIfAny bool
@@ -45,6 +47,9 @@ type Samples struct {
 	Conditional *Conditional
 	// Run is the run with the settings of the request, which writes and draws States; nil for an imported energy.
 	Run *runs.Run
+
+	// Starts is StartsData or StartsGiven if the chains started at such rows, as Verdict then explains; otherwise "".
+	Starts string
 
 	// Mixes says that the rows can be used. Without chains, as for a flow, it is false and the other three are empty.
 	Mixes   bool
@@ -101,6 +106,20 @@ func (m *Model) Sample(ctx context.Context, r SampleRequest) (*Samples, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := m.checkStarts(r); err != nil {
+		return nil, err
+	}
+	switch {
+	case r.Starts.atRows():
+		return m.sampleFromRows(ctx, r, o, false)
+	case !r.Starts.given() && !r.AlongPastModels && (*model.Model)(m.run.Parts).StartsAtDataUnlessMixed():
+		return m.sampleUnlessUnmixed(ctx, r, o)
+	}
+	return m.sampleRun(ctx, r, o)
+}
+
+// sampleRun draws with the run's own sampler.
+func (m *Model) sampleRun(ctx context.Context, r SampleRequest, o evaluation.DrawOptions) (*Samples, error) {
 	draw := m.run.Samples
 	if r.AlongPastModels {
 		draw = m.run.SamplesAlong

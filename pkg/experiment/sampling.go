@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -43,11 +44,18 @@ func (c *Config) startRange() []float64 {
 	return []float64{-1, 1}
 }
 
+// Limits of a ladder that is added to a trained model. Training without swaps uses many chains to have enough negatives; ladders need fewer.
+const (
+	maxAddedRungs   = 256
+	maxAddedLadders = 32
+)
+
 // ForSampling returns the experiment of a trained model with overrides, "sampler.steps=60", of the keys that only say how it is sampled and
-// evaluated: those of sampler and evaluate, tempering.chains, and the starts of chains in buffer. The result is not for training.
+// evaluated: those of sampler and evaluate, tempering.chains, the starts of chains in buffer, and tempering.rungs for a model that was
+// trained without a ladder. The result is not for training.
 func (c *Config) ForSampling(sets []string) (*Config, error) {
 	var others []string
-	chains := c.Tempering.Chains
+	chains, rungs := 0, 0 // unless they are set
 	for _, set := range sets {
 		key, value, _ := strings.Cut(set, "=")
 		key = strings.TrimSpace(key)
@@ -60,6 +68,11 @@ func (c *Config) ForSampling(sets []string) (*Config, error) {
 			}
 			if s := c.Sampler; c.Model.IsField() || s.IsFlow() || s.Settles() {
 				return nil, fmt.Errorf("tempering.chains: sampler.kind: %s makes each sample by a separate run: leave it out", s.Kind)
+			}
+		case key == "tempering.rungs" && c.Tempering.Rungs == 1 && !c.Model.IsField() && !c.Sampler.IsFlow() && !c.Sampler.Settles():
+			var err error
+			if rungs, err = strconv.Atoi(strings.TrimSpace(value)); err != nil || rungs < 1 || rungs > maxAddedRungs {
+				return nil, fmt.Errorf("tempering.rungs: %s, want a whole number from 1 to %d", value, maxAddedRungs)
 			}
 		case section == "sampler" || section == "evaluate" || slices.Contains([]string{"buffer.init", "buffer.range", "buffer.point"}, key):
 			others = append(others, set)
@@ -76,7 +89,11 @@ func (c *Config) ForSampling(sets []string) (*Config, error) {
 		return nil, err
 	}
 	changed.Files = c.Files
-	if chains != c.Tempering.Chains {
+	if t := &changed.Tempering; rungs > 1 {
+		t.Rungs, t.Betas, t.Path, t.Ladder = rungs, nil, "linear", "adaptive"
+		chains = cmp.Or(chains, min(t.Chains, maxAddedLadders))
+	}
+	if chains != 0 && chains != c.Tempering.Chains {
 		changed.Tempering.Chains, changed.Tempering.Split, changed.Buffer.Size = chains, 1, chains
 	}
 	return changed, nil

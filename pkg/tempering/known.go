@@ -141,7 +141,7 @@ func (r *Round) otherStarts() []diagnosis {
 		cure = "sample along past models (--path trajectory)"
 	}
 	if e.Places == FromAlignment {
-		cure = "measure longer, or train on one subfamily"
+		cure = "measure longer for log Z; for samples, start the chains at training rows"
 	}
 	if r.Path == PathNoise {
 		cure = "train with more train.steps, or a larger tempering.sigma_min"

@@ -13,7 +13,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _data, _program
+from . import _data, _frames, _program
 
 _FORMULA_ESCAPE = re.compile(r"^'(?=\s*[-=+@].)")  # which the program adds for spreadsheets
 
@@ -94,3 +94,21 @@ def _ask(command: list[str], run: str, options: dict[str, Any], folder: str) -> 
     with open(out, encoding="utf-8", newline="") as f:
         head, *rows = csv.reader(f)
     return said, [[_FORMULA_ESCAPE.sub("", row[j]) for row in rows] for j in range(len(head))]
+
+
+def starts_field(starts: Any, schema: _frames.Schema, folder: str) -> str:
+    """The value of --starts for a word, a path, sequences, a frame or an array of rows. Rows are written to a file in the folder."""
+    if isinstance(starts, (str, os.PathLike)):
+        return os.fspath(starts)
+    if _data.is_frame(starts):
+        return _frames.write(starts, schema, folder)
+    if len(starts) == 0:
+        raise ValueError("starts: no rows, want at least one")
+    if all(isinstance(row, str) for row in starts):
+        path = os.path.join(folder, "starts.fasta")
+        with open(path, "w", encoding="utf-8") as file:
+            file.writelines(f">start{number}\n{row}\n" for number, row in enumerate(starts, 1))
+        return path
+    path = os.path.join(folder, "starts.npy")
+    np.save(path, _data.array(starts))
+    return path

@@ -182,11 +182,13 @@ class Run:
         quick: bool = False,
         replicas: int | None = None,
         sampler: Mapping[str, Any] | None = None,
+        starts: Any = None,
+        rungs: int | None = None,
     ) -> Samples:
         """Draws n states from the model, in the units of the data. A field with labels draws them in turn.
 
         label: draw only rows of this class. given: known values by the names of their columns, or by their positions from 0 on.
-        For a table, (low, high) is a range that includes its ends, of which one may be None.
+        Residues of sequences are named as in the reference: {"E105": "W"}. For a table, (low, high) is a range that includes its ends, of which one may be None.
         times: further runs or model files whose densities multiply this one, each alone or as (model, weight). With any of these, log_z of
         the result is the log likelihood of what is given, or the integral of the product; it is None unless every log Z is known.
 
@@ -201,6 +203,10 @@ class Run:
         number, and differ from those without one.
         sampler: keys of the section `sampler` for this call, such as {"steps": 1} for a flow, or {"kind": "langevin", "repulsion": 0.15,
         "sigma_w": 4} for samples that push each other apart.
+        starts: where the chains of sequences, bits or categories start: "data" (training rows), "reference" (independent sites), or in turn
+        at the rows of a file, a list of sequences, an array or a frame. From rows, the shares of the modes are those of the starts. For
+        sequences whose chains do not mix the default is "data", with a KelvinWarning.
+        rungs: the rungs of a ladder, for a run that was trained without one.
         """
         if (given or times) and (scans is not None or raw or quick):
             raise ValueError("scans, raw, quick: do not work with given, times or the label of an energy: leave them out")
@@ -218,6 +224,8 @@ class Run:
                 "min_scans": None if scans is None else operator.index(scans),
                 "raw": bool(raw),
                 "quick": bool(quick),
+                "starts": None if starts is None else _family.starts_field(starts, schema, folder),
+                "rungs": None if rungs is None else operator.index(rungs),
                 "set": [f"sampler.{key}={json.dumps(np.asarray(value).tolist())}" for key, value in (sampler or {}).items()],
             }
             fields = {"samples": operator.index(n), "seed": secrets.randbits(63) if seed is None else operator.index(seed), "out": out}
@@ -231,7 +239,10 @@ class Run:
                 return self._typed(read_samples(out, found if found["normalised"] else {**found, "log_z": None}))
             samples = self._typed(read_samples(out, found))
         samples._often_missing = [name for name, column in schema.items() if column.often_missing]
-        if not quick:
+        if found.get("starts"):
+            if starts is None:
+                _program.warn(_keywords.advice(found["verdict"]))
+        elif not quick:
             _checks.sampling(found, longer=f"use scans={max(4 * found.get('scans', 0), _SCANS)}")
         return samples
 

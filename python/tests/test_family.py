@@ -32,3 +32,11 @@ def test_the_pair_is_the_best_contact(family, tmp_path):
     assert (found.i[0], found.j[0], found.residue_i[0], found.residue_j[0], found.distance[0]) == (2, 9, "A102", "A109", 4)
     assert found.precision["L/2"] == 1 / 5
     assert (tmp_path / "contacts.png").stat().st_size > 0
+
+
+def test_chains_start_at_rows_and_residues_are_given(family):
+    for starts in ["data", ["ACGUACGUCA"], np.asarray(family.sample(2, seed=1, starts="data"))]:
+        drawn = family.sample(20, seed=1, starts=starts)
+        assert drawn.shape[0] == 20 and "the chains start at" in drawn.verdict
+    sites = np.asarray(family.sample(20, seed=1, given={"A102": "G"})).reshape(20, 10, -1).argmax(2)
+    assert len(set(sites[:, 1])) == 1 < len(set(sites[:, 2]))

@@ -60,11 +60,9 @@ func (r *Reference) Mutate(mutant, alphabet string) (string, error) {
 	}
 	row, seen := []byte(r.Row()), map[int]bool{}
 	for _, m := range all {
-		switch i := m.number - r.First; {
-		case i < 0 || i >= len(r.Sequence):
-			return "", fmt.Errorf("residue %d is outside of the reference, which has %d to %d", m.number, r.First, r.First+len(r.Sequence)-1)
-		case !same(m.from, r.Sequence[i]):
-			return "", fmt.Errorf("wrong wild-type letter: the reference has %s, not %c%d", r.Label(i), m.from, m.number)
+		switch i, err := r.index(m.from, m.number); {
+		case err != nil:
+			return "", err
 		case seen[i]:
 			return "", fmt.Errorf("%s is changed twice", r.Label(i))
 		case m.to == stop:
@@ -80,6 +78,30 @@ func (r *Reference) Mutate(mutant, alphabet string) (string, error) {
 		}
 	}
 	return string(row), nil
+}
+
+// index returns the position in Sequence of the residue with a wild-type letter and a number.
+func (r *Reference) index(letter byte, number int) (int, error) {
+	i := number - r.First
+	if i < 0 || i >= len(r.Sequence) {
+		return 0, fmt.Errorf("residue %d is outside of the reference, which has %d to %d", number, r.First, r.First+len(r.Sequence)-1)
+	}
+	if !same(letter, r.Sequence[i]) {
+		return 0, fmt.Errorf("wrong wild-type letter: the reference has %s, not %c%d", r.Label(i), letter, number)
+	}
+	return i, nil
+}
+
+// Column returns the column, from 0, of the residue with a wild-type letter and a number.
+func (r *Reference) Column(letter byte, number int) (int, error) {
+	i, err := r.index(letter, number)
+	if err != nil {
+		return 0, err
+	}
+	if r.Columns[i] == none {
+		return 0, r.noColumn(i)
+	}
+	return r.Columns[i], nil
 }
 
 func same(a, b byte) bool { return a == b || min(a, b) == 'T' && max(a, b) == 'U' }

@@ -1,0 +1,92 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/kelvin-ebm/kelvin"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+)
+
+// Three quarters of the family are nearly all A, and the rest nearly all G. No chain passes from one subfamily to the other.
+func TestChainsStartAtRows(t *testing.T) {
+	testlength.Slow(t)
+	t.Chdir(t.TempDir())
+	const sites = 30
+	write := func(name, text string) string {
+		must(t, os.WriteFile(name, []byte(text), 0o600))
+		return name
+	}
+	allA, allG := strings.Repeat("A", sites), strings.Repeat("G", sites)
+	family, z := ">WT/101-130\n"+allA+"\n", rng.New(1, rng.Dataset, 0, 0)
+	for i := range 399 {
+		row := []byte([]string{allG, allA, allA, allA}[i%4])
+		for j := range row {
+			if z.Float64() < 0.2 {
+				row[j] = "ACGU"[z.IntN(4)]
+			}
+		}
+		family += fmt.Sprintf(">s%d\n%s\n", i, row)
+	}
+	write("family.fasta", family)
+	write("e.yaml", "data: {path: family.fasta, reweight: 0, split: random}\nbackend: go\ntrain: {steps: 150}\ntempering: {chains: 128}\nevaluate: {samples: 16, scans: 1, measure: 0, figures: false}\n")
+	succeeds(t, "train", "e.yaml", "--out", "run")
+	sample := func(flags ...string) (out string, rows []string) {
+		out = succeeds(t, append([]string{"sample", "--run", "run", "--samples", "200", "--burn", "20", "--out", "s.fasta"}, flags...)...)
+		_, rows, err := datasets.ReadSequences("s.fasta")
+		must(t, err)
+		return strings.Join(strings.Fields(out), " "), rows
+	}
+	isG := func(row string) bool { return strings.Count(row, "G") > strings.Count(row, "A") }
+
+	out, fromData := sample("--starts", "data")
+	if share := float64(len(slices.DeleteFunc(slices.Clone(fromData), isG))) / 200; share < 0.65 || share > 0.85 || !strings.Contains(out, "are the data's") {
+		t.Errorf("from the data: a share of %.2f, want 0.75, and %s", share, out)
+	}
+	if out, rows := sample(); !slices.Equal(rows, fromData) || !strings.Contains(out, "does not mix") || !strings.Contains(out, "are the data's") {
+		t.Errorf("the default is not data: %s", out)
+	}
+	if out, _ := sample("--starts", "reference"); strings.Contains(out, "are the data's") || !strings.Contains(out, "--rungs 6") {
+		t.Errorf("from the reference: %s", out)
+	}
+	if out, _ := sample("--rungs", "6", "--chains", "4", "--gap", "1", "--min-scans", "1"); !strings.Contains(out, "log Z") {
+		t.Errorf("the advised ladder: %s", out)
+	}
+	_, rows := sample("--burn", "2", "--starts", write("two.fasta", ">a\n"+allA+"\n>g\n"+allG+"\n"))
+	for i, row := range rows {
+		if isG(row) != (i%2 == 1) {
+			t.Fatalf("sample %d is %s, want the subfamily of start %d", i, row, i%2)
+		}
+	}
+	for _, given := range []string{"A105C,A110U", "a105=c, A110=U"} {
+		if _, rows := sample("--given", given, "--samples", "8"); rows[7][4] != 'C' || rows[7][9] != 'U' {
+			t.Errorf("given %s: %s", given, rows[7])
+		}
+	}
+
+	m, err := kelvin.Open(t.Context(), "run", kelvin.Options{})
+	must(t, err)
+	defer m.Close()
+	first, err := m.Sample(t.Context(), 4, kelvin.WithStartsAtData(true))
+	must(t, err)
+	next, err := m.Sample(t.Context(), 4, kelvin.WithStarts(first.Rows))
+	must(t, err)
+	if !strings.Contains(first.Verdict, "training rows") || !strings.Contains(next.Verdict, "the given rows") {
+		t.Errorf("verdicts in Go: %q and %q", first.Verdict, next.Verdict)
+	}
+	for residue, want := range map[string]string{"C105G": "wrong wild-type letter", "A131G": "outside of the reference", "105=G": "write A105"} {
+		if _, err := m.Sample(t.Context(), 4, kelvin.WithResidues(residue)); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("given %s: %v, want %s", residue, err, want)
+		}
+	}
+
+	succeeds(t, "train", "e.yaml", "--set", "train.steps=5", "--set", "tempering.rungs=3", "--out", "ladder")
+	if out, _ := sample("--run", "ladder", "--starts", "data"); !strings.Contains(out, "are the data's") {
+		t.Errorf("a run with a ladder: %s", out)
+	}
+}

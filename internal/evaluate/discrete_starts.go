@@ -1,0 +1,33 @@
+package evaluate
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// reviseSamples replaces the samples of sequences whose chains do not mix by those that the command sample then delivers: from chains that
+// start at training rows. How far the first samples were from the data stays in SamplesStarts.
+func (e discreteRecipe) reviseSamples(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation) error {
+	if ev.Status != tempering.StatusDoesNotMix || !e.StartsAtDataUnlessMixed() || ev.samples == nil || e.PastModels() != nil {
+		return nil
+	}
+	train, sampled, err := e.PairStatistics(ev.samples)
+	if err != nil {
+		return err
+	}
+	own, err := agreement(train, sampled)
+	if err != nil {
+		return err
+	}
+	s, started, err := e.SampleFrom(ctx, b, w, nil, e.drawOptions(e.DefaultDraw(ev.Samples)))
+	if err != nil {
+		return err
+	}
+	ev.samples, ev.SamplesDoubt = s, ""
+	ev.SamplesStarts = fmt.Sprintf("%s; from independent sites, the pair correlations have a Pearson coefficient of %.2f", started, own.Pearson)
+	return nil
+}
