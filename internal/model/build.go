@@ -60,6 +60,13 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	if network != nil {
 		cfg = cfg.ForOwnNetwork()
 	}
+	if o.Data != nil {
+		own, err := withContextOf(cfg, o.Data)
+		if err != nil {
+			return nil, err
+		}
+		cfg = own
+	}
 	m := &Model{facts: facts, ownRows: o.Data != nil, fitAll: o.FitAll}
 	if err := m.read(cfg, o, given, rows); err != nil {
 		return nil, err
@@ -208,6 +215,9 @@ func (m *Model) checkNetwork() error {
 	cfg := m.Config
 	if m.Network.Dim() != m.Data.Dim {
 		return fault.Keyf("model", "%s has dimension %d, the data %s have %d", m.ModelName(), m.Network.Dim(), m.Data.Name, m.Data.Dim)
+	}
+	if err := m.checkContext(); err != nil {
+		return err
 	}
 	if err := models.CheckField(m.Network); err != nil {
 		return fault.Keyf("model", "%w", err)

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -34,6 +35,10 @@ type Constants struct {
 
 	transform  *columns.Transform   // from the units of the data to z; nil for most models
 	covariance *spectral.Covariance // of z under tempering.covariance; else nil
+
+	context        datasets.Affine // of a conditional model's contexts, with an entry for each number; zero for other models
+	contextMixture *mdn.Network    // its reference; nil for none
+	contextBase    bool            // contextMixture is q too, and Base is nil
 }
 
 // Names of the constants in files with weights, in the metadata and as tensors.
@@ -82,6 +87,7 @@ func (m *Model) Constants() Constants {
 	if m.data.Temperature > 0 {
 		c.Temperature = m.data.Temperature
 	}
+	m.addContext(&c)
 	return c
 }
 
@@ -92,7 +98,7 @@ func (c Constants) tensors() []checkpoint.Tensor {
 	if c.Base != nil && c.Mixture == nil { // programs that only know Gaussians must not read a mixture as one
 		out = slices.Concat(out, vector(baseMean, c.Base.Mean), vector(baseStd, c.Base.Std))
 	}
-	return slices.Concat(out, vector(baseLogs, c.Sites), vector(fittedKey, c.Fitted), vector(covarianceKey, c.covariance.Numbers()), c.tableTensors())
+	return slices.Concat(out, vector(baseLogs, c.Sites), vector(fittedKey, c.Fitted), vector(covarianceKey, c.covariance.Numbers()), c.tableTensors(), c.contextTensors())
 }
 
 // vector returns one tensor of rank 1, or none for nil.
@@ -106,6 +112,8 @@ func vector(name string, values []float64) []checkpoint.Tensor {
 // formula returns the name of the base, and the energy in terms of the stored constants, for other programs that read the file.
 func (c Constants) formula() (base, energy string) {
 	switch {
+	case c.context.Scale != nil:
+		return c.contextFormula()
 	case c.Sites != nil:
 		return "sites", "E(x) = f(x) - sum(x * base.logs), up to a constant"
 	case c.Mixture != nil:
@@ -130,7 +138,7 @@ func (c Constants) metadata() map[string]string {
 			out[t.Name] = string(t.Data.([]byte))
 		case len(t.Shape) == 0:
 			out[t.Name] = strconv.FormatFloat(values[0], 'g', -1, 64)
-		case len(values) <= listedNumbers, (t.Name == baseFactors || t.Name == covarianceKey) && len(values) <= listedFactors:
+		case len(values) <= listedNumbers, (t.Name == baseFactors || t.Name == covarianceKey || slices.Contains(ofContext, t.Name)) && len(values) <= listedFactors:
 			text, _ := json.Marshal(values) // cannot fail, since all are finite
 			out[t.Name] = string(text)
 		}
@@ -142,7 +150,7 @@ func (c Constants) metadata() map[string]string {
 // constants are nil if the file has none, like files of other programs and of the first versions of Kelvin.
 func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (rest []checkpoint.Tensor, c *Constants, err error) {
 	found := map[string][]float64{}
-	for _, name := range append([]string{baseMean, baseStd, baseLogs, fittedKey, covarianceKey, dataShift, dataScale, temperatureKey, baseMeans, baseFactors}, ofMixture...) {
+	for _, name := range slices.Concat([]string{baseMean, baseStd, baseLogs, fittedKey, covarianceKey, dataShift, dataScale, temperatureKey, baseMeans, baseFactors}, ofMixture, ofContext) {
 		text, ok := metadata[name]
 		if !ok {
 			continue
@@ -188,6 +196,9 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 	if err := c.takeTable(found, texts); err != nil {
 		return nil, nil, err
 	}
+	if err := c.takeContext(found); err != nil {
+		return nil, nil, err
+	}
 	if numbers := found[covarianceKey]; numbers != nil {
 		if c.covariance, err = spectral.Parse(numbers, len(c.Data.Scale)); err != nil {
 			return nil, nil, fmt.Errorf("%s: %w", covarianceKey, err)
@@ -208,7 +219,7 @@ func (c *Constants) validate() error {
 		}
 	}
 	for _, t := range c.tensors() {
-		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && t.Name != fittedKey && t.Name != covarianceKey && t.Name != transformKey && t.Name != discreteKey && t.Shape[0] != len(c.Data.Scale) {
+		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && !slices.Contains(ofContext, t.Name) && t.Name != fittedKey && t.Name != covarianceKey && t.Name != transformKey && t.Name != discreteKey && t.Shape[0] != len(c.Data.Scale) {
 			errs = append(errs, fmt.Errorf("%s: %d numbers, want %d as %s has", t.Name, t.Shape[0], len(c.Data.Scale), dataScale))
 		}
 	}
@@ -269,5 +280,5 @@ func (c Constants) Differs(from Constants) string {
 	if math.Abs(c.Temperature-from.Temperature) > rounding*c.Temperature {
 		what = append(what, "the temperature")
 	}
-	return strings.Join(what, " and ")
+	return strings.Join(append(what, c.contextDiffers(from)...), " and ")
 }

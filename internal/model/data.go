@@ -66,6 +66,11 @@ func ReadRows(cfg *experiment.Config) (data, test *datasets.Dataset, err error) 
 
 // VerifyFiles returns an error if a mapped file of the data has changed since it was opened, see [datasets.Dataset.Verify].
 func (m *Model) VerifyFiles() error {
+	if x := m.Data.Context; x != nil {
+		if err := x.Verify(nil); err != nil {
+			return err
+		}
+	}
 	return cmp.Or(m.Data.Verify(nil), m.Test.Verify(nil))
 }
 
@@ -106,6 +111,7 @@ func (m *Model) read(cfg *experiment.Config, o Own, given *Constants, wanted boo
 			scaling = given.Data
 		}
 		m.Data, m.Test = f.Data.Empty(scaling), f.Data.Empty(scaling)
+		given.scaleContexts(m.Data, m.Test)
 		if !wanted {
 			return nil
 		}
@@ -142,6 +148,7 @@ func (m *Model) read(cfg *experiment.Config, o Own, given *Constants, wanted boo
 				d.Rescale(given.Data)
 			}
 		}
+		given.scaleContexts(data, data.Validation, test)
 	}
 	return nil
 }

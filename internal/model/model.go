@@ -3,6 +3,7 @@ package model
 import (
 	"fmt"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/compute/reflow"
 	"github.com/kelvin-ebm/kelvin/internal/compute/terms"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
@@ -66,6 +67,8 @@ type Model struct {
 
 	fixed   terms.Fixed     // of the network before the recipe wraps it
 	teacher *reflow.Teacher // of the coupling reflow; else nil
+
+	contextMixture *mdn.Network // see [Model.ContextBase]
 
 	pixelRange *pixels.Range // of images on the path noise, whose hot pixels are replaced; else nil
 

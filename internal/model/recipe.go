@@ -23,6 +23,8 @@ const (
 	Noise    Kind = "noise"    // an energy E(x, σ), whose rungs are noise levels
 	Discrete Kind = "discrete" // an energy of bits or categories
 	Flow     Kind = "flow"     // a vector field, which has no energy
+
+	Conditional Kind = "conditional" // an energy E(y | x) or a field, for rows with contexts
 )
 
 // KindOf returns the recipe that an experiment gets with the data and the network that it names.
@@ -35,6 +37,8 @@ func KindOf(cfg *experiment.Config) Kind {
 func chooseKind(cfg *experiment.Config, discrete bool, own models.Network, stored *Constants) Kind {
 	_, ownField := own.(models.Field)
 	switch {
+	case len(cfg.Data.Context) > 0:
+		return Conditional
 	case discrete:
 		return Discrete
 	case cfg.Tempering.Path == tempering.PathNoise:
@@ -69,6 +73,8 @@ func (m *Model) recipe() recipe {
 		return discreteRecipe{plain}
 	case Flow:
 		return flowRecipe{plain}
+	case Conditional:
+		return conditionalRecipe{plain}
 	}
 	return plain
 }

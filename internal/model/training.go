@@ -89,7 +89,7 @@ func (m *Model) buildData(loss losses.Loss) (err error) {
 	}
 	m.data = engine.DataConfig{
 		Network: m.Network, Loss: loss, Optimizer: cfg.Optimizer, Batch: cfg.Train.Batch,
-		SomeRows: m.writeBatch, Classes: m.Classes, LabelDropout: cfg.Loss.LabelDropout, DataNoise: cfg.Loss.DataNoise, Seed: cfg.Seed,
+		SomeRows: m.writeBatch, Contexts: m.writeContexts, Classes: m.Classes, LabelDropout: cfg.Loss.LabelDropout, DataNoise: cfg.Loss.DataNoise, Seed: cfg.Seed,
 		Layout: LayoutOf(cfg), Facts: m.factsFile,
 	}
 	if t, ok := loss.(losses.Tempered); ok && m.Field() == nil {

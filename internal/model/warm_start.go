@@ -57,7 +57,8 @@ func (m *Model) canAdopt(stored Constants) bool {
 		(stored.Mixture == nil) == (fitted.Mixture == nil) &&
 		(stored.Sites == nil) == (fitted.Sites == nil) &&
 		(stored.covariance == nil) == (fitted.covariance == nil) &&
-		len(stored.Fitted) == len(fitted.Fitted)
+		len(stored.Fitted) == len(fitted.Fitted) &&
+		stored.sameContextKinds(fitted)
 	if !sameKinds || len(stored.Data.Scale) != m.Data.Dim || !sameColumns(stored.transform, fitted.transform) {
 		return false
 	}

@@ -16,17 +16,22 @@ import (
 var mostSampled = 1 << 26
 
 // Checksum identifies sets of rows by a short text with the beginning of their SHA-256. The hash covers every number as the file has it,
-// before scaling, the labels, the weights, and the words for the values. It does not depend on the type in which the file stores numbers.
+// before scaling, the labels, the weights, the contexts, and the words for the values. It does not depend on the type in which the file stores numbers.
 //
 // If a set has more than 2²⁶ numbers, the text has two checksums. Earlier versions wrote only the first, which skips rows.
 func Checksum(sets ...*Dataset) string {
 	sampled, full, rows, large := sha256.New(), sha256.New(), 0, false
+	for _, d := range sets {
+		if d != nil {
+			rows += d.N()
+		}
+	}
+	sets = withContexts(sets)
 	hashNumbers(slices.DeleteFunc(slices.Clone(sets), func(d *Dataset) bool { return d == nil || d.source == nil || !d.large() })...) // their sources keep the results
 	for _, d := range sets {
 		if d == nil {
 			continue
 		}
-		rows += d.N()
 		sums := d.hashes()
 		sampled.Write(sums.sampled)
 		full.Write(slices.Concat(sums.sampled, sums.full))

@@ -49,6 +49,8 @@ type Config struct {
 	Labels    string   `yaml:"labels,omitempty"`
 
 	Categories []string `yaml:"categories,flow,omitempty"`
+	// Context names the columns, or the one array, on which a conditional model depends.
+	Context []string `yaml:"context,flow,omitempty" json:",omitempty"` // the hash of the settings of other experiments stays
 
 	Missing string `yaml:"missing,omitempty"`
 
@@ -139,7 +141,7 @@ func (c Config) Validate() error {
 		switch {
 		case field.IsZero() && param != nil && param.Required:
 			errs = append(errs, fmt.Errorf("%s: missing, want %s", key, param.Want))
-		case field.IsZero():
+		case field.IsZero(), key == "context" && slices.Equal(c.Context, []string{OwnContext}):
 		case param == nil:
 			errs = append(errs, fmt.Errorf("%s: not a key of dataset %s, want one of %s", key, kind.Name, strings.Join(takes, ", ")))
 		default:
@@ -183,5 +185,5 @@ func (c Config) Validate() error {
 	if len(c.Columns) > 0 && len(c.LeaveOut) > 0 {
 		errs = append(errs, fmt.Errorf("leave_out: %v together with columns, which names all that are used: set only one of the two", c.LeaveOut))
 	}
-	return errors.Join(errs...)
+	return errors.Join(append(errs, c.validateContext())...)
 }

@@ -83,6 +83,9 @@ type Dataset struct {
 	Sheet *filecells.Sheet
 	// Validation holds the rows that were set aside to judge the training while it runs; nil if none were requested.
 	Validation *Dataset
+	// Context has the context x of every row, for a conditional model p(y | x): as many rows, with a shape, columns and a scaling of their
+	// own. Its categories are 0 and 1, without noise. It is nil for other data.
+	Context *Dataset
 
 	scaleNote   string   // see [Dataset.ScaleNote]
 	unseenNotes []string // see [Dataset.UnseenNotes]
@@ -238,7 +241,7 @@ func Load(cfg Config, seed uint64, baseDir string) (train, test *Dataset, err er
 	if err := fits(8 * int64(rows) * int64(train.Dim)); err != nil {
 		return nil, nil, fault.Keyf("data", "%s: as float64 %w; datasets.Open reads them as they are", train.Name, err)
 	}
-	for _, d := range sets {
+	for _, d := range withContexts(sets) {
 		was := *d
 		d.hold()
 		if err := was.Verify(nil); err != nil {
@@ -288,6 +291,9 @@ func open(cfg Config, seed uint64, baseDir string, view View) (train, test *Data
 		}
 	}
 	cfg = cfg.WithDefaults()
+	if len(cfg.Context) > 0 {
+		return openConditional(cfg, seed, Locate(cfg.Path, baseDir), view)
+	}
 	if cfg.Path != "" {
 		return openData(cfg, seed, Locate(cfg.Path, baseDir), "", view)
 	}

@@ -325,6 +325,9 @@ type About struct {
 
 	Times map[string]timecells.Format `json:"times,omitempty"`
 
+	// Context describes the contexts of the rows; nil if they have none.
+	Context *About `json:"context,omitempty"`
+
 	// Checksum identifies the rows, see [Checksum]; "" for a toy distribution, which the experiment already describes.
 	Checksum string `json:"checksum,omitempty"`
 }
@@ -335,13 +338,21 @@ func AboutOf(d, test *Dataset) About {
 	if test != nil {
 		held = test.N()
 	}
-	return About{Name: d.Name, Rows: d.N(), TestRows: held, Dim: d.Dim, Shape: d.Shape, Image: d.image, ChannelsLast: d.last,
+	var context *About
+	if d.Context != nil {
+		context = new(AboutOf(d.Context, nil))
+	}
+	return About{Context: context, Name: d.Name, Rows: d.N(), TestRows: held, Dim: d.Dim, Shape: d.Shape, Image: d.image, ChannelsLast: d.last,
 		Columns: d.Columns, ClassNames: d.ClassNames, ValueNames: d.ValueNames, Categories: d.Categories, Times: d.Times, Letters: d.Letters, Layout: d.Layout, Space: d.Space}
 }
 
-// Empty returns a dataset like the one described, without rows and with the given scaling.
+// Empty returns a dataset like the one described, without rows and with the given scaling. Its contexts are unscaled.
 func (a About) Empty(to Affine) *Dataset {
-	return &Dataset{Name: a.Name, Dim: a.Dim, Shape: a.Shape, Affine: to, ClassNames: a.ClassNames, ValueNames: a.ValueNames, Categories: a.Categories, Times: a.Times, Letters: a.Letters, Layout: a.Layout,
+	var context *Dataset
+	if a.Context != nil {
+		context = a.Context.Empty(Affine{})
+	}
+	return &Dataset{Context: context, Name: a.Name, Dim: a.Dim, Shape: a.Shape, Affine: to, ClassNames: a.ClassNames, ValueNames: a.ValueNames, Categories: a.Categories, Times: a.Times, Letters: a.Letters, Layout: a.Layout,
 		Columns: a.Columns, Space: a.Space, image: a.Image, last: a.ChannelsLast}
 }
 
@@ -356,6 +367,10 @@ func (a About) Fits(d *Dataset) error {
 		return fmt.Errorf("%s: letters %q, want %q", d.Name, d.Letters, a.Letters)
 	case a.Columns != nil && !slices.EqualFunc(d.Columns, a.Columns, sameColumn):
 		return fmt.Errorf("%s: columns %s, want %s", d.Name, listed(d.Columns), listed(a.Columns))
+	case a.Context != nil && d.Context != nil:
+		if err := a.Context.Fits(d.Context); err != nil {
+			return fmt.Errorf("contexts of %w", err)
+		}
 	}
 	return nil
 }

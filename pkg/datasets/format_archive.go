@@ -93,7 +93,9 @@ func (f *archive) choose(cfg Config) (data, labels string, notes []string, err e
 	if cfg.Array != "" {
 		return cfg.Array, cfg.Labels, nil, nil
 	}
-	others := slices.DeleteFunc(f.names(), func(n string) bool { return n == arrayName(cfg.Labels) || n == arrayName(cfg.RowWeights) })
+	others := slices.DeleteFunc(f.names(), func(n string) bool {
+		return n == arrayName(cfg.Labels) || n == arrayName(cfg.RowWeights) || slices.Contains(cfg.Context, n)
+	})
 	if len(others) == 1 {
 		return others[0], cfg.Labels, nil, nil
 	}
@@ -105,7 +107,7 @@ func (f *archive) choose(cfg Config) (data, labels string, notes []string, err e
 		}
 		return ""
 	}
-	if data = named(dataNames); data == "" {
+	if data = named(dataNames); data == "" || len(cfg.Context) > 0 { // usual names such as x would be wrong for y
 		return "", "", nil, fmt.Errorf("has %s, use data.array to name one of them", listed(others))
 	}
 	labels = cfg.Labels

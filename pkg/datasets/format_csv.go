@@ -131,6 +131,9 @@ func tableOf(cfg Config, path string, view View, read func(tables.Options) (*tab
 // dequantises reports whether noise is added to the numbers of a column: to those that dequantise_columns names, else to all with
 // dequantise: uniform.
 func (c Config) dequantises(column string) bool {
+	if slices.Contains(c.Context, column) {
+		return false
+	}
 	if len(c.DequantiseColumns) > 0 {
 		return slices.Contains(c.DequantiseColumns, column)
 	}
@@ -167,6 +170,7 @@ func tableParams(file []Param) []Param {
 	own := []Param{
 		{Key: "header", Doc: "whether a line above the rows names the columns; without one they are called 1, 2, …; left out, found where it is certain", Want: "true or false"},
 		{Key: "columns", Doc: "names of the columns to take, in the order of a row; left out, all that hold numbers but the labels and row numbers", Want: "a list of different names", valid: names},
+		contextParam("names of the columns that are the context x of a row, numbers or categories; y is the other columns", "a list of different names", names),
 		{Key: "leave_out", Doc: "columns that are not data, by their names or by patterns such as sensor_*; marks in them such as Total still count", Want: "a list of different names", valid: names},
 		{Key: "labels", Doc: "name of the column of classes: whole numbers, or words, which are numbered in alphabetical order; left out, a single column of repeated words, or none", Want: "a name"},
 		{Key: "categories", Doc: "columns of categories in a model of real numbers, by their names or by patterns: \"*\" takes all with words that repeat; each value becomes a column that is 1 in its rows and 0 in others, and of more than 256 values the rare ones share a column; left out, the default model of tables detects them if the table has ranks, codes or dates, and [] takes none", Want: "a list of different names", valid: func(v reflect.Value) bool { return v.Len() == 0 || names(v) }},

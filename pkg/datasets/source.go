@@ -170,7 +170,11 @@ func (d *Dataset) scaling(divide, subtract float64, standardise, all bool) Affin
 	for from := 0; from < d.Dim; from += width {
 		part = part[:min(width, d.Dim-from)]
 		for i, row := range rows {
-			d.source.read(part, row, from)
+			if d.source == nil {
+				copy(part, d.Rows[row*d.Dim+from:])
+			} else {
+				d.source.read(part, row, from)
+			}
 			for k, v := range part {
 				columns[k*stride+i] = v
 			}

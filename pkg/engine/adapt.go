@@ -165,7 +165,7 @@ func (t *Trainer) rungStepSizes(eps float64) []float64 {
 	if sp.Reference != nil {
 		std = t.adapting.reference.Std
 	}
-	if sp.Mixture != nil { // in its coordinates
+	if sp.Mixture != nil || sp.contextMixture() != nil { // in its coordinates
 		std = slices.Repeat([]float64{1}, sp.dim())
 	}
 	out := sp.Sampler.RungStepSizes(eps, t.betas(), std)

@@ -72,8 +72,12 @@ func (t *Trainer) prepareBatch(step int) {
 	}()
 }
 
-// nextStarts puts the rows of a step in place as the starts of the chains, if these start from the data.
+// nextStarts prepares the chains for the batch of a step: it gives them its contexts, if there are any, and its rows as their starts, if they
+// start from the data.
 func (t *Trainer) nextStarts(step int) error {
+	if err := t.contextsOfStep(step); err != nil {
+		return err
+	}
 	sp := &t.cfg.Spec
 	if !sp.FromData {
 		return nil

@@ -35,6 +35,9 @@ func (t *Trainer) draw(given *buffer.Plan) (Draw, buffer.Plan) {
 	if sp.FromData {
 		return Draw{Perm: t.perm, Starts: t.starts}, buffer.Plan{}
 	}
+	if sp.rowLadders() {
+		return t.drawRows()
+	}
 	d := Draw{Perm: t.perm}
 	var next buffer.Plan
 	if given != nil {
@@ -92,12 +95,12 @@ const jitter = 0.01
 // fillColumns draws new states for the marked columns of m, on all rungs, into rows [rungs·m·dim]; nil marks all.
 func (t *Trainer) fillColumns(purpose rng.Purpose, at uint64, rows []float32, m int, marked []bool) {
 	sp := t.cfg.Spec
-	dim, draw := sp.dim(), t.startDistribution()
+	dim, usual := sp.dim(), t.startDistribution()
 	for j := range m {
 		if marked != nil && !marked[j] {
 			continue
 		}
-		z := rng.New(sp.Seed, purpose, at, uint32(sp.firstColumn()+j))
+		z, draw := rng.New(sp.Seed, purpose, at, uint32(sp.firstColumn()+j)), t.columnStart(j, usual)
 		for k := range sp.Rungs {
 			draw(z, k, rows[(k*m+j)*dim:(k*m+j+1)*dim])
 		}

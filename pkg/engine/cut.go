@@ -53,6 +53,9 @@ func (t *Trainer) Cut() (checkpoint.Cut, error) {
 		chains = append(chains, pool)
 		add(cuts.Named("write", &t.plan.Write))
 	}
+	if owners := slices.Clone(t.owners); owners != nil {
+		add(cuts.Named(ownersTensor, &owners))
+	}
 	if t.ensemble != nil {
 		if err := t.ensemble.Check(); err != nil {
 			return fail(err)
@@ -151,6 +154,9 @@ func (t *Trainer) Restore(cut *checkpoint.Cut) error {
 			return fail(err)
 		}
 	}
+	if err := t.restoreOwners(chains); err != nil {
+		return fail(err)
+	}
 	// This must be first, since a new window drops the information which pairs have swapped.
 	if err := t.restoreAdaptation(chains, meta); err != nil {
 		return fail(err)
@@ -180,7 +186,7 @@ func (t *Trainer) Restore(cut *checkpoint.Cut) error {
 	if meta.Pace != nil && t.pace.least > 0 {
 		t.pace.now = *meta.Pace
 	}
-	t.step, t.scan, t.plan = meta.Step, meta.Scan, plan
+	t.step, t.scan, t.plan, t.contextStep = meta.Step, meta.Scan, plan, -1
 	t.perm = identityPerm(sp.rows())
 	t.tablesAt = tables{}
 	return t.setSteps(t.step)

@@ -8,6 +8,7 @@ import (
 	"runtime"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -33,6 +34,10 @@ type DataConfig struct {
 	Rows func(step int, x []float32, labels []int32)
 	// SomeRows replaces Rows if it is set, as [TrainerConfig.SomePositives] does.
 	SomeRows func(step, from, to int, x []float32, labels []int32) error
+	// Contexts writes the contexts of the batch of a step, [batch·numbers], if Network is a [models.Contextual] one. ContextBase then
+	// replaces Base if it is set, as in [Spec].
+	Contexts    func(step int, into []float32) error
+	ContextBase *mdn.Network
 	// Classes is the number of labels that the field is trained with; 0 trains it without.
 	Classes int
 	// LabelDropout is the share of rows that a step uses without their label.
@@ -87,7 +92,9 @@ func NewDataTrainer(b *backend.Backend, cfg DataConfig) (*DataTrainer, error) {
 	}
 	shards := newShardGroup(t.cfg.Layout, cfg.Group, cfg.Local, cfg.Mesh, cfg.Sync)
 	c := learn.Config{Network: cfg.Network, Loss: cfg.Loss, Optimizer: cfg.Optimizer, Seed: cfg.Seed}
-	if cfg.Base != nil {
+	if cfg.ContextBase != nil {
+		c.Base = cfg.ContextBase
+	} else if cfg.Base != nil {
 		c.Base = cfg.Base
 	}
 	t.needs = cfg.Loss.Needs(cfg.Batch/len(shards.places), cfg.Network.Dim())
@@ -100,6 +107,8 @@ func NewDataTrainer(b *backend.Backend, cfg DataConfig) (*DataTrainer, error) {
 		return nil, errors.New("engine: the loss needs a vector field, and the network is an energy")
 	case t.needs.Hidden && !shows:
 		return nil, errors.New("engine: loss.dispersion needs a field that shows its last hidden layer (models.Hidden)")
+	case t.contextDim() > 0 && (cfg.Contexts == nil || cfg.Coupling != nil || t.needs.Chains != nil):
+		return nil, errors.New("engine: a conditional network needs Contexts, and neither a coupling nor chains of the loss, which would mix the rows")
 	case cfg.Classes > 0 && (t.field == nil || t.field.Classes() < cfg.Classes):
 		return nil, fmt.Errorf("engine: %d labels, want a field that knows as many", cfg.Classes)
 	}
@@ -135,15 +144,16 @@ func (t *DataTrainer) load(st learn.State) error {
 
 // prepared is the part of a step that the host prepares, or a shard's part of it.
 type prepared struct {
-	step    int
-	shard   uint32    // the shard that it belongs to; part of every device key
-	rows    []float32 // in the order given
-	x       []float32 // in the order of the coupling
-	labels  []int32
-	source  []float32
-	weights []float32
-	starts  []float32 // of the chains
-	err     error
+	step     int
+	shard    uint32    // the shard that it belongs to; part of every device key
+	rows     []float32 // in the order given
+	x        []float32 // in the order of the coupling
+	labels   []int32
+	contexts []float32
+	source   []float32
+	weights  []float32
+	starts   []float32 // of the chains
+	err      error
 }
 
 // prepare makes the batch of a step. It returns a panic of the caller's functions as an error, since nothing else would catch it.
@@ -162,10 +172,17 @@ func (t *DataTrainer) prepare(step int) (p prepared) {
 	if t.cfg.Coupling == nil { // a coupling moves rows between the shards
 		from, to = heldRows(t.held, n)
 	}
-	if number := step*max(1, t.cfg.Layout.Groups) + t.cfg.Group; t.cfg.SomeRows == nil {
+	number := step*max(1, t.cfg.Layout.Groups) + t.cfg.Group
+	if t.cfg.SomeRows == nil {
 		t.cfg.Rows(number, p.x, p.labels)
 	} else if err := t.cfg.SomeRows(number, from, to, p.x, p.labels); err != nil {
 		return prepared{err: fmt.Errorf("step %d: %w", step+1, err)}
+	}
+	if width := t.contextDim(); width > 0 {
+		p.contexts = make([]float32, n*width)
+		if err := t.cfg.Contexts(number, p.contexts); err != nil {
+			return prepared{err: fmt.Errorf("step %d: %w", step+1, err)}
+		}
 	}
 	addNoise(p.x, from*dim, to*dim, t.cfg.DataNoise, rng.New(t.cfg.Seed, rng.DataNoise, uint64(step), uint32(t.cfg.Group)))
 	p.rows = p.x
@@ -202,6 +219,7 @@ func (t *DataTrainer) part(p prepared, i int) prepared {
 		return v[i*n*width : (i+1)*n*width]
 	}
 	p.rows, p.x, p.source, p.weights = cut(p.rows, dim), cut(p.x, dim), cut(p.source, dim), cut(p.weights, 1)
+	p.contexts = cut(p.contexts, t.contextDim())
 	if p.labels != nil {
 		p.labels = p.labels[i*n : (i+1)*n]
 	}
@@ -322,6 +340,9 @@ func (t *DataTrainer) runProgram(p prepared, run func([]programs.Input) ([]float
 	if p.labels != nil {
 		in = append(in, programs.Brought("labels", p.labels, n))
 	}
+	if p.contexts != nil {
+		in = append(in, programs.Brought(learn.RowContexts, p.contexts, n, t.contextDim()))
+	}
 	if t.needs.Source {
 		in = append(in, programs.Brought("source", p.source, n, dim))
 		if t.cfg.Coupling != nil {
@@ -350,6 +371,9 @@ func (t *DataTrainer) Energies(x []float32) ([]float64, error) {
 	}
 	if err := t.answers(); err != nil {
 		return nil, err
+	}
+	if t.contextDim() > 0 {
+		return nil, ErrNeedsContexts
 	}
 	return t.theta.Energies(x, cmp.Or(t.cfg.Temperature, 1))
 }
@@ -381,6 +405,9 @@ func (t *DataTrainer) place() error {
 	}
 	return nil
 }
+
+// contextDim is the number of values in the context of a row; 0 for none.
+func (t *DataTrainer) contextDim() int { return models.ContextDim(t.cfg.Network) }
 
 // rows is the number of rows of a shard.
 func (t *DataTrainer) rows() int { return t.cfg.Batch / len(t.places) }

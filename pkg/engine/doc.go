@@ -15,7 +15,7 @@
 //
 // The last column names the code, also where it is not exported: `go doc -u ./pkg/engine group.exchange`. In this package trainer.go
 // decides a step on the host, step.go runs it on the devices, exchange.go moves states between them, adapt.go changes the ladder and the
-// step sizes, past.go has rungs that are earlier models, and cut.go saves and restores everything.
+// step sizes, past.go has rungs that are earlier models, context.go conditional energies, and cut.go saves and restores everything.
 //
 // A group is the shards that train one model. Each shard holds some of the chains on one device, and the processes of a group reach each
 // other by a [Mesh]. A step depends only on the seed, the step's number and the state, so the bits do not depend on how the chains are

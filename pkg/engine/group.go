@@ -7,6 +7,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/explore"
 	"github.com/kelvin-ebm/kelvin/pkg/learn"
@@ -53,6 +54,10 @@ type group struct {
 	delegate  func(task []byte) ([]byte, error) // see [Sampler.Delegate]; may be nil
 
 	classes func(step int) []int32 // the labels of the positives; nil if neither the energy nor the loss takes them
+
+	contexts    []float32      // of the ladders in the next scan, [B·Context]; nil without a context
+	rowContexts []float32      // of the batch that the next step learns from
+	mixtures    []*mdn.Mixture // see [Trainer.mixtureAt]
 }
 
 // newGroup creates the local shards of the configuration. Programs are compiled at their first call.
@@ -97,7 +102,7 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 	}
 	g := &group{learning: l, positions: newPositions(spec, p.places, layout.Split), spec: spec, onAll: cfg.GradientOn == "all" && several,
 		noSwaps: cfg.Tempering.NoSwaps && spec.noisy() != nil}
-	g.sameBatch, g.resident = cfg.SameRows && g.onGPU() && spec.Loss.DataNoise == 0 && !spec.FromData, make([]residentBatch, len(p.places))
+	g.sameBatch, g.resident = cfg.SameRows && g.onGPU() && spec.Loss.DataNoise == 0 && !spec.FromData && spec.Context == 0, make([]residentBatch, len(p.places))
 	if labels := cfg.PositiveLabels; labels != nil {
 		g.classes = func(step int) []int32 { return labels(cfg.batchNumber(step)) }
 	}
@@ -224,6 +229,9 @@ func (g *group) SetTheta(theta []float32) {
 func (g *group) Energies(x []float32) ([]float64, error) {
 	if err := g.answers(); err != nil {
 		return nil, err
+	}
+	if g.spec.Context > 0 {
+		return nil, ErrNeedsContexts
 	}
 	return g.theta.Energies(x, 1)
 }

@@ -15,6 +15,7 @@ type Draw struct {
 	Incoming []float32 // if a shard has one rung of several
 	// Source and Slots are for a pool: rows and slots are numbered k·B + b and k·M + m.
 	Source, Slots []int32
+	Write         []int32   // in place of Source with a context, see [explore.Draw]
 	Keep, Add     []float32 // need Spec.Mix
 	Starts        []float32 // of a scan that starts from given data (Spec.FromData), [rows·dim]
 	// Weights has the weights of the negatives of a training call if Spec.Weighted is set, [B], or with Spec.Virtual [2B]: rung K−2, then

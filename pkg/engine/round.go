@@ -146,7 +146,7 @@ func (w *watch) states(s *Sampler, r Result) error {
 	top := (w.rungs - 1) * w.chains
 	for c := range w.chains {
 		x := rows[c*dim : (c+1)*dim]
-		energy := -r.V[t.perm[top+c]] - t.cfg.Spec.logReference(t.adapting.reference, x)
+		energy := -r.V[t.perm[top+c]] - t.logReference(c, x)
 		for i, value := range append([]float64{energy}, w.ofState.Of(x)...) {
 			w.series[i][c] = append(w.series[i][c], value)
 		}

@@ -31,6 +31,9 @@ type SamplerConfig struct {
 	// Shards divides the ladders into so many parts with random numbers of their own, for [Sampler.Delegate]; 0 is 1. It must divide
 	// Spec.Chains.
 	Shards int
+	// Contexts has the context of every ladder of a conditional energy, [Spec.Chains·Spec.Context]. The
+	// statistics of a round pool the ladders, so they only describe one distribution if all have the same context.
+	Contexts []float32
 
 	layout Layout // for the test of placements; zero for one shard
 }
@@ -63,6 +66,9 @@ func NewSampler(b *backend.Backend, cfg SamplerConfig) (*Sampler, error) {
 	if sp.Rungs < 2 {
 		return nil, fmt.Errorf("engine: sampler: %d rungs, want at least 2", sp.Rungs)
 	}
+	if len(cfg.Contexts) != sp.Chains*sp.Context {
+		return nil, fmt.Errorf("engine: sampler: contexts: %d numbers, want %d for each of %d ladders", len(cfg.Contexts), sp.Context, sp.Chains)
+	}
 	sp.Pool, sp.Mix, sp.FromData, sp.Batch, sp.Weighted, sp.Virtual, sp.WeightedRows = sp.Chains, false, false, 0, false, false, false
 	sp.Optimizer = OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0)}
 	sp.Variational = cfg.Tempering.Reference == "variational"
@@ -86,6 +92,9 @@ func NewSampler(b *backend.Backend, cfg SamplerConfig) (*Sampler, error) {
 	if err != nil {
 		return nil, err
 	}
+	if sp.Context > 0 {
+		t.group.setContexts(slices.Clone(cfg.Contexts))
+	}
 	return &Sampler{t: t, start: cfg.Start, still: make([]int, sp.rows()), age: make([]uint64, sp.Chains)}, nil
 }
 
@@ -108,12 +117,14 @@ func (s *Sampler) StartFrom(theta []float32, from Adapted) error {
 }
 
 // StartAt is StartFrom with given states of every rung, [K·B·dim] rung-major, from which the next scan starts. States with an energy that
-// is not finite, which can happen with draws from the reference, are drawn again.
+// is not finite, which can happen with draws from the reference, are drawn again, unless the energy is conditional.
 func (s *Sampler) StartAt(theta []float32, from Adapted, rows []float32) error {
 	s.forget(from)
 	rows = slices.Clone(rows)
-	if _, err := s.t.redrawStarts(theta, rows, s.t.cfg.Spec.Chains); err != nil {
-		return err
+	if sp := s.t.cfg.Spec; sp.Context == 0 {
+		if _, err := s.t.redrawStarts(theta, rows, sp.Chains); err != nil {
+			return err
+		}
 	}
 	return s.t.begin(theta, rows, nil)
 }

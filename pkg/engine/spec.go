@@ -9,6 +9,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/dtypes"
 	"github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -33,6 +34,11 @@ type Spec struct {
 	// Mixture replaces Base and Reference, which then have its moments, if they are set. Chains then move in coordinates in which its
 	// components are nearly spherical.
 	Mixture *models.NormalMixture
+
+	// Context is the number of values in the context of a ladder if Network is a [models.Contextual] one; else 0. ContextBase and
+	// ContextReference, mixtures that depend on the context, then replace Base and Reference where both are set.
+	Context                       int
+	ContextBase, ContextReference *mdn.Network
 
 	Start *models.Gaussian // distribution of the first states with buffer.init: reference; nil: Reference, else Base
 
@@ -122,7 +128,7 @@ func (s Spec) validate() error {
 	if s.Past && (s.Rungs < tempering.LeastPast || s.reference() == nil || s.Variational || s.byLabel() || s.pooled() || s.Ladder > 0) {
 		errs = append(errs, fmt.Errorf("past models as rungs: want at least %d rungs, a reference that stays, exchange of states, and neither a pool nor fresh starts", tempering.LeastPast))
 	}
-	errs = append(errs, s.validateNoise())
+	errs = append(errs, s.validateNoise(), s.validateContext())
 	if s.Exchange != "" && !slices.Contains(Exchanges(), s.Exchange) {
 		errs = append(errs, fmt.Errorf("exchange: %q, want one of %s", s.Exchange, strings.Join(Exchanges(), ", ")))
 	}
@@ -193,6 +199,8 @@ func (s Spec) reference() models.Density {
 		return s.SiteReference
 	case s.Reference != nil && s.Mixture != nil:
 		return s.Mixture
+	case s.Reference != nil && s.ContextReference != nil:
+		return s.ContextReference
 	case s.Reference != nil:
 		return s.Reference
 	}
@@ -206,6 +214,8 @@ func (s Spec) base() models.Density {
 		return s.SiteBase
 	case s.Base != nil && s.Mixture != nil:
 		return s.Mixture
+	case s.Base != nil && s.ContextBase != nil:
+		return s.ContextBase
 	case s.Base != nil:
 		return s.Base
 	}
@@ -262,6 +272,9 @@ func (s Spec) learnsOn(b *backend.Backend) (*backend.Backend, error) {
 		return b.Chains(), nil
 	}
 	in := append(programs.Theta(s.Network, programs.Shaped("theta", dtypes.Float32, max(1, models.NumParams(s.Network)))), programs.Shaped("rows", dtypes.Float32, s.Batch+s.negatives(), s.dim()))
+	if s.Context > 0 {
+		in = append(in, programs.Shaped(programs.Context, dtypes.Float32, s.Batch, s.Context))
+	}
 	d, err := programs.On(b, &Programs{}).ForLoss(programs.New("energies", "", in, func(n programs.Nodes) []*graph.Node {
 		return []*graph.Node{models.At(s.Network, n.Weights(s.Network))(n["rows"])}
 	}))
@@ -271,7 +284,7 @@ func (s Spec) learnsOn(b *backend.Backend) (*backend.Backend, error) {
 // exploring returns the specification for the chains of a shard with the given range of rungs, number of ladders, and number of columns of
 // the replay buffer.
 func (s Spec) exploring(rungs [2]int, ladders, pool int) explore.Spec {
-	e := explore.Spec{Network: s.Network, Base: s.base(), Moves: s.Variational, Space: s.Space, Rungs: rungs[1] - rungs[0], Chains: ladders, Mix: s.Mix,
+	e := explore.Spec{Network: s.Network, Base: s.base(), Moves: s.Variational, Space: s.Space, Context: s.Context, Rungs: rungs[1] - rungs[0], Chains: ladders, Mix: s.Mix,
 		AnyRung: s.byLabel(), Alone: s.ladder() == 1, Given: s.FromData, Aligned: s.Aligned, Sampler: s.Sampler, Kernel: s.Kernel}
 	e.Incoming = e.Rungs < s.ladder() && !e.AnyRung
 	if s.pooled() {

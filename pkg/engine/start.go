@@ -34,6 +34,9 @@ func (t *Trainer) startAt(ctx context.Context, theta []float32) error {
 		}
 		return t.descend(ctx)
 	}
+	if sp.Context > 0 {
+		return t.startConditional(theta, rows)
+	}
 	t.fillColumns(rng.InitChains, 0, rows, columns, nil)
 	if strange, err := t.startWith(theta, rows); err != nil || !strange || sp.FromData {
 		return err
@@ -57,7 +60,7 @@ func (t *Trainer) startWith(theta, rows []float32) (strange bool, err error) {
 	if err := t.begin(theta, live, pool); err != nil {
 		return false, err
 	}
-	if !sp.FromData {
+	if !sp.FromData && !sp.rowLadders() {
 		if err := t.warmUp(); err != nil {
 			return false, err
 		}
@@ -124,8 +127,11 @@ func (t *Trainer) redrawStarts(theta, rows []float32, columns int) (redrawn bool
 	return true, nil
 }
 
-// startDistribution returns a function that draws the first state of a chain on a rung.
-func (t *Trainer) startDistribution() func(z *rng.Stream, rung int, into []float32) {
+// startFunc draws the first state of a chain on a rung.
+type startFunc func(z *rng.Stream, rung int, into []float32)
+
+// startDistribution returns the distribution of the first states that buffer.init names.
+func (t *Trainer) startDistribution() startFunc {
 	sp, init, dim := t.cfg.Spec, t.cfg.Buffer.Init, t.cfg.Spec.dim()
 	mean, std, state := make([]float64, dim), make([]float64, dim), make([]float64, dim)
 	q := cmp.Or(sp.Start, sp.Reference, sp.Base)

@@ -7,6 +7,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/pkg/explore"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/programs"
 )
 
@@ -33,6 +34,9 @@ func (g *group) inputs(i, step int, l stepInput) []programs.Input {
 	in := []programs.Input{g.data("rows", &g.resident[i].rows, l.positives, up, dim)}
 	if g.classes != nil {
 		in = append(in, programs.Brought("labels", l.labels, up))
+	}
+	if g.spec.Context > 0 {
+		in = append(in, programs.Brought(learn.RowContexts, g.contextsOfPart(i), up, g.spec.Context))
 	}
 	contrast := !g.spec.matching(step)
 	switch {

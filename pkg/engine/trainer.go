@@ -51,6 +51,10 @@ type TrainerConfig struct {
 	// PositiveStates returns batch number n of discrete data as the values of the sites, [batch·sites]. It replaces the two functions above
 	// where [Spec.Counted] holds, and may be called from several goroutines. If it is nil, steps learn from one-hot rows.
 	PositiveStates func(n int) []uint8
+	// Contexts writes the contexts of batch number n, [batch·Spec.Context], for a conditional energy. Schedule then says which slots of the
+	// replay buffer belong to the rows of a batch, unless the chains start at the data; the positives and contexts must be those of its rows.
+	Contexts func(n int, into []float32) error
+	Schedule *buffer.RowSchedule
 	// Ahead prepares the next batch during a step on the CPU too, for rows that may have to come from a disk.
 	Ahead bool
 	// SameRows says that all batches have the same rows, in some order. A GPU then keeps the first one, unless noise is added to it.
@@ -94,6 +98,9 @@ type Trainer struct {
 
 	positives, starts []float32
 	batches           batches
+
+	contextStep int     // the step whose batch has the contexts of the ladders; −1 for none
+	owners      []int32 // the row whose ladder each slot has, −1 for none, [M]; nil unless [Spec.rowLadders]
 }
 
 // sweepNote has the results of the last sweep for the next report.
@@ -106,6 +113,9 @@ type sweepNote struct {
 // NewTrainer creates the shards; programs are compiled at their first call.
 func NewTrainer(b *backend.Backend, cfg TrainerConfig) (*Trainer, error) {
 	cfg.Spec.Shard = uint32(cfg.Group) // with one shard per group; the numbers of columns always depend on it
+	if err := cfg.checkContexts(); err != nil {
+		return nil, err
+	}
 	g, err := newGroup(b, cfg)
 	if err != nil {
 		return nil, err
@@ -158,7 +168,10 @@ func (t *Trainer) rewind() (err error) {
 	}
 	t.moves, t.drift, t.explored = newCorrelations(sp.Rungs, sp.Chains), driftMeter{}, cuts.Explored{}
 	t.step, t.scan, t.tablesAt = 0, 0, tables{}
-	t.pace = newPace(sp.Optimizer)
+	t.pace, t.contextStep = newPace(sp.Optimizer), -1
+	if sp.rowLadders() {
+		t.owners = slices.Repeat([]int32{-1}, sp.Pool)
+	}
 	return nil
 }
 
@@ -259,6 +272,10 @@ func (t *Trainer) TrainStep() (Report, error) {
 	if err := t.nextBatch(); err != nil {
 		return Report{}, err
 	}
+	if err := t.contextsOfStep(t.step); err != nil {
+		return Report{}, err
+	}
+	t.group.rowContexts = t.group.contexts
 	matching := t.cfg.Spec.matching(t.step)
 	weights := t.weights // weights of the rows that end here, not of those that start
 	if err := t.nextStarts(t.step + 1); err != nil {

@@ -39,7 +39,7 @@ func docs() map[string]keyDoc {
 
 		"model":      {text: "the energy E(x) = f(x), or f(x) − log q(x) with a base q that is fitted to the data; p(x) ∝ exp(−E(x))"},
 		"model.kind": {text: "a network, or an analytic energy; an alignment gets pairwise by default", oneOf: namesOf("model")},
-		"model.base": {text: "gaussian, mixture: E = f − log q with q fitted to the data; none: E = f", follows: "data.dataset, model.kind, tempering.path and tempering.rungs", oneOf: models.Bases()},
+		"model.base": {text: "gaussian, mixture: E = f − log q with q fitted to the data; none: E = f; auto: with data.context, one of the first two", follows: "data.dataset, data.context, model.kind, tempering.path and tempering.rungs", oneOf: models.Bases()},
 
 		"loss":      {text: "the training objective; each kind has its own keys"},
 		"loss.kind": {text: "the objective that is minimised", oneOf: losses.KindNames()},
@@ -70,7 +70,7 @@ func docs() map[string]keyDoc {
 		"tempering.no_swaps":        {text: "path noise: train with persistent chains that never swap, as a control; samples and log Z still use swaps"},
 		"tempering.freeze_at":       {text: "share of rejected swaps between the model and the last earlier one from which the model becomes a rung too; 0.5 under path: trajectory, and not read under the others", above: 0, below: 1},
 		"tempering.beta_min":        {text: "β of the hottest rung on the power path, in (0, 1)", above: 0, below: 1},
-		"tempering.reference":       {text: "gaussian: fitted to the data once; variational: fitted to the target rung again and again, after longer and longer times", oneOf: tempering.References},
+		"tempering.reference":       {text: "gaussian: fitted to the data once; variational: fitted to the target rung again and again, after longer and longer times; mixture: a mixture density network of y given data.context, the default there unless the contexts are images", oneOf: tempering.References},
 		"tempering.schedule":        {text: "pairs that swap in a scan: deo, even and odd ones in turn; seo, even or odd ones at random; windowed, the same ones for several scans, with at most one swap per pair", oneOf: tempering.Schedules},
 		"tempering.window":          {text: "windowed: number of scans with the same pairs; 0 chooses it from the rejection rates", min: 0},
 		"tempering.exchange":        {text: "what an accepted swap moves: states between rows, or β and step sizes", oneOf: tempering.Exchanges},
@@ -82,7 +82,7 @@ func docs() map[string]keyDoc {
 		"tempering.reference_scale": {text: "width of the Gaussian reference, in standard deviations of the training data", above: 0},
 
 		"buffer":        {text: "the replay buffer: columns of chain states that are kept from step to step"},
-		"buffer.size":   {text: "number of columns, at least tempering.chains and a multiple of tempering.split, since each shard has an equal part", follows: "tempering.chains and loss.compat", min: 1},
+		"buffer.size":   {text: "number of columns, at least tempering.chains and a multiple of tempering.split, since each shard has an equal part; with data.context, the largest number of rows that keep a ladder at a time", follows: "tempering.chains, loss.compat and data.context", min: 1},
 		"buffer.reinit": {text: "share of the drawn columns that start again from new states, in [0, 1]", follows: "loss.kind", min: 0, max: 1},
 		"buffer.point":  {text: "coordinates at which every chain starts with init: point"},
 		"buffer.range":  {text: "[lo, hi] of every coordinate with init: uniform; by default the sampler's clamp or box, else [−1, 1]"},

@@ -69,6 +69,7 @@ type Config struct {
 
 	perceptron func() bool // whether the model's file has only linear layers and activations; nil if no file was read
 	sizeOf     sizeReader  // for defaults that follow the data; nil if files must not be read
+	ownImages  bool        // the contexts of a program's own rows are images; only while [Config.ForOwnContext] resolves
 }
 
 // TrainConfig is the `train` section: how long to train, and what to save meanwhile. Exactly one of Steps and Epochs is set.

@@ -20,6 +20,8 @@ const denoisingCD = "denoising_cd"
 
 // dataSize is what the defaults of the path noise take from the data. It is zero if they could not be read.
 type dataSize struct {
+	contextAxes int // of a context; 0 for none
+
 	values    int // of a site of discrete data
 	rows, dim int
 	image     []int                // channels, height, width; nil if the rows are not images
@@ -43,6 +45,9 @@ func newSizeReader() sizeReader {
 			return size
 		}
 		size = dataSize{rows: d.N(), dim: d.Dim, values: d.Space.Values}
+		if d.Context != nil {
+			size.contextAxes = len(d.Context.Shape)
+		}
 		if channels, height, width, ok := d.Picture(); ok && min(height, width) >= smallestSide {
 			size.image = []int{channels, height, width}
 			if d.N() > 0 && !d.Space.Discrete() {
@@ -90,7 +95,7 @@ func (c *Config) wantsNoise() bool {
 		return false
 	case c.Loss.Kind == denoisingCD || c.Model.TakesNoise():
 		return true
-	case c.sizeOf == nil || c.Data.Path == "" || c.Data.IsTable() || c.discrete() || c.Loss.Kind != "" || c.Model.Kind != "":
+	case c.sizeOf == nil || c.Data.Path == "" || c.Data.IsTable() || c.hasContext() || c.discrete() || c.Loss.Kind != "" || c.Model.Kind != "":
 		return false
 	case c.sizeOf(c).image == nil:
 		return false

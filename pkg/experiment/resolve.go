@@ -58,6 +58,7 @@ func (c *Config) Resolve() {
 	}
 	fill(c, "name", &c.Name, "experiment")
 	fill(c, "seed", &c.Seed, 0)
+	c.fillContextData()
 	fillSection(c, "data", &c.Data, c.dataDefaults())
 
 	if c.wantsNoise() {
@@ -73,6 +74,7 @@ func (c *Config) Resolve() {
 	if c.correctsMixture() {
 		c.fillCorrection()
 	}
+	c.fillContext()
 	c.noteOneRung()
 	fill(c, "loss.energy_penalty", &c.Loss.EnergyPenalty, pick(!c.Loss.Chains() || !c.Loss.Takes("energy_penalty") || c.independentStart(), 0, pick(torch, 1e-3, 1e-4)))
 	fill(c, "loss.data_noise", &c.Loss.DataNoise, 0)
@@ -111,7 +113,7 @@ func (c *Config) Resolve() {
 	if c.Model.Takes("base") && !c.Model.IsField() {
 		fill(c, "model.base", &c.Model.Base, c.usualBase())
 	}
-	if c.Model.Base == "mixture" {
+	if c.Model.Base == "mixture" && !c.hasContext() {
 		c.fillTable()
 	}
 	fillSection(c, "model", &c.Model, c.Model.WithDefaults())
@@ -221,6 +223,7 @@ func (c *Config) Complete(nTrain int) {
 	c.stretch(max(1, c.TotalSteps(nTrain)))
 	if nTrain > 0 {
 		c.countRows(nTrain)
+		c.completeContext(nTrain)
 	}
 }
 
@@ -284,7 +287,7 @@ func (c *Config) averagesOwnNetwork() bool {
 // measuresDrift reports whether a step shows how far it has moved the distributions of the chains: these are on a ladder, and all of them
 // move in every scan.
 func (c *Config) measuresDrift() bool {
-	return c.hasBuffer() && c.tempered() && !c.onNoise() && c.Buffer.Reinit == 0 && c.Buffer.Size <= c.Tempering.Chains
+	return c.hasBuffer() && c.tempered() && !c.onNoise() && c.Buffer.Reinit == 0 && c.Buffer.Size <= c.Tempering.Chains && !c.hasContext()
 }
 
 // startsAtData reports whether a chain starts at every row of the batch.
@@ -370,7 +373,7 @@ func (c *Config) usualBase() string {
 
 // hasReference reports whether chains can be drawn from a reference: rung 0 of a linear path, or the base.
 func (c *Config) hasReference() bool {
-	return c.Tempering.Fresh() || c.Model.Base == "gaussian" || c.discrete()
+	return c.Tempering.Fresh() || c.Model.Base == "gaussian" || c.discrete() || c.FitsContextMixture()
 }
 
 func pick[T any](condition bool, yes, no T) T {

@@ -102,6 +102,8 @@ func Schema() ([]byte, error) {
 		text, _ := data.Properties.Get(key)
 		text.Type, text.AnyOf = "", []*jsonschema.Schema{{Type: "string"}, {Type: "array", Items: &jsonschema.Schema{Type: "string"}, MinItems: new(uint64(1))}}
 	}
+	names, _ := data.Properties.Get("context")
+	data.Properties.Set("context", &jsonschema.Schema{Description: names.Description, AnyOf: []*jsonschema.Schema{{Type: "string"}, {Type: "number"}, names}})
 	booleans(root)
 	for section := root.Properties.Oldest(); section != nil; section = section.Next() {
 		if section.Key != "data" && section.Key != "train" { // these two have keys without a default

@@ -14,7 +14,7 @@ import (
 
 // table reports whether a network learns a table of real numbers with a ladder, and the other keys allow a mixture as its base.
 func (c *Config) table() bool {
-	return c.Data.IsTable() && !c.onNoise() && !c.discrete() && c.Model.Kind == "mlp" && c.Loss.Compat != "torchebm" && c.mixtureFault() == ""
+	return c.Data.IsTable() && !c.hasContext() && !c.onNoise() && !c.discrete() && c.Model.Kind == "mlp" && c.Loss.Compat != "torchebm" && c.mixtureFault() == ""
 }
 
 // mixtureFault returns the setting that cannot be combined with a mixture as the base; "" if there is none.
@@ -56,7 +56,7 @@ func (c *Config) correctsMixture() bool {
 	later := *c
 	later.Model.Kind, later.Tempering.Rungs = cmp.Or(c.Model.Kind, "mlp"), cmp.Or(c.Tempering.Rungs, len(c.Tempering.Betas), 2)
 	later.Tempering = later.Tempering.WithDefaults()
-	return !c.written() && later.Model.Kind == "mlp" && later.mixtureFault() == "" && (c.Model.Base == "mixture" || c.Model.Base == "" && later.table())
+	return !c.written() && !c.hasContext() && later.Model.Kind == "mlp" && later.mixtureFault() == "" && (c.Model.Base == "mixture" || c.Model.Base == "" && later.table())
 }
 
 // fillCorrection sets the defaults of an MLP that corrects a mixture; docs/decisions/039-tables.md has the reasons. What is left to learn is
@@ -130,7 +130,9 @@ func (c *Config) waitsForTable() bool {
 // of their coordinates. In few dimensions, many rows show edges: a network with waves learns these from a coarse mixture, and would not
 // with weight decay. In more dimensions it would memorise rows.
 func (c *Config) CompleteTable(rows, dim int) {
-	if n := c.Model.Components; n != nil && *n == byTable {
+	if n := c.Model.Components; n != nil && *n == byTable && c.hasContext() {
+		c.Model.Components = new(0) // the fit chooses
+	} else if n != nil && *n == byTable {
 		// Full covariances of K components need K·dim² multiplications for each row, and in each step of a chain.
 		// Wide tables may take more, since a missing cluster costs them many nats.
 		affordable := max(1<<15/(dim*dim), min(32, 1<<18/(dim*dim)))
@@ -162,6 +164,8 @@ func (c *Config) fillTable() {
 func (c *Config) validateTable() []error {
 	m := c.Model
 	switch {
+	case c.hasContext(): // see validateContext
+		return nil
 	case c.Data.Missing == "keep" && m.Transform != "auto" && !c.written(): // there it may be the default of another model
 		return []error{fault.Keyf("data.missing", "keep needs the default model of tables, with model.transform: auto, whose mixture imputes the missing values: use that model, or data.missing: drop")}
 	case m.Base != "mixture" && (m.Components != nil || m.Transform != "") && m.Kind == "mlp":

@@ -90,6 +90,7 @@ func (c *Config) Validate() error {
 	}
 	errs = append(errs, c.validateTable()...)
 	errs = append(errs, c.validateNoise()...)
+	errs = append(errs, c.validateContext()...)
 	errs = append(errs, c.validateBuffer()...)
 	errs = append(errs, c.validateUnread()...)
 	errs = append(errs, c.validateSet()...)

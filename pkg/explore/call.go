@@ -19,6 +19,9 @@ type Draw struct {
 	// Source and Slots are for a pool. After the sweep, slot j of the pool takes row Source[j] of [pool; live]; then row i starts from slot
 	// Slots[i]. Rows and slots are ordered by rung.
 	Source, Slots []int32
+	// Write replaces Source if there are contexts: after the sweep, row i goes to slot Write[i] of the pool, or nowhere for −1. If Slots is
+	// nil, the same columns go on, and Keep and Add are not read.
+	Write []int32
 	// Keep and Add are for fresh starts and jitter: x ← x·[Keep > 0] + Add, [rows] and [rows·dim]. Needs Spec.Mix.
 	Keep, Add []float32
 	// Starts has the states from which a scan starts if Spec.Given is set, [rows·dim]; nothing else is read then.
@@ -54,6 +57,11 @@ func (c *Chains) Scan(scan uint64, d Draw, first *programs.Program) (said []floa
 		f, err = c.sweepOnHost(scan, d)
 		c.indexed.before = slices.Clone(f.V)
 		return nil, f, err
+	}
+	if c.spec.poolOnHost() {
+		if d, err = c.turnColumns(d); err != nil {
+			return nil, Found{}, err
+		}
 	}
 	if c.spec.Given {
 		backend.Release(c.live)

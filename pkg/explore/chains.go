@@ -29,6 +29,8 @@ type Chains struct {
 	theta           **tensors.Tensor  // where the parameters are; they belong to the caller
 	live            *tensors.Tensor   // [rows, dim]
 	pool            *tensors.Tensor   // [rungs·pool, dim]; nil if every column is live
+	hostPool        []float32         // in place of pool, see poolOnHost
+	contexts        []float32         // [chains·context], see SetContexts
 	memory          []*tensors.Tensor // what the kernel remembers from one block to the next, see remembered
 	base, reference *programs.Distribution
 
@@ -148,7 +150,9 @@ func (c *Chains) Load(live, pool []float32) {
 	backend.Release(c.live, c.pool)
 	c.live, c.pool = c.vectors(live), nil
 	c.noise.Forget()
-	if c.spec.Pool > 0 {
+	if c.spec.poolOnHost() {
+		c.hostPool = slices.Clone(pool)
+	} else if c.spec.Pool > 0 {
 		c.pool = c.vectors(pool)
 	}
 }
@@ -169,6 +173,9 @@ func (c *Chains) Live() ([]float32, error) {
 func (c *Chains) Pool() ([]float32, error) {
 	if c.indexed != nil {
 		return c.expand(c.indexed.pool), nil
+	}
+	if c.spec.poolOnHost() {
+		return slices.Clone(c.hostPool), nil
 	}
 	return read(c.pool)
 }

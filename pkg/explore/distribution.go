@@ -3,6 +3,7 @@ package explore
 import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
@@ -14,6 +15,9 @@ func (s Spec) drawCount(rows int) int {
 	}
 	if q, ok := s.Reference.(*models.NormalMixture); ok {
 		return samplers.NormalCount(rows, s.dim()) + q.Uniforms()*rows
+	}
+	if _, ok := s.Reference.(*mdn.Network); ok {
+		return samplers.NormalCount(rows, s.dim()) + rows
 	}
 	return samplers.NormalCount(rows, s.dim())
 }
@@ -27,6 +31,9 @@ func (s Spec) draw(source *samplers.Source, rows int, reference models.Density) 
 	if q, ok := reference.(*models.NormalMixtureNodes); ok {
 		return q.FromNormal(source.Normal(rows, s.dim()), source.Uniform(rows, s.Reference.(*models.NormalMixture).Uniforms()))
 	}
+	if q, ok := reference.(*mdn.Nodes); ok {
+		return q.FromNormal(source.Normal(rows, s.dim()), source.Uniform(rows))
+	}
 	q, z := reference.(*models.GaussianNodes), source.Normal(rows, s.dim())
 	if box, walled := s.Sampler.Bounds(); walled {
 		mean, std := q.Moments()
@@ -39,7 +46,10 @@ func (s Spec) draw(source *samplers.Source, rows int, reference models.Density) 
 // these coordinates, so that one step length suits all directions. Nil means the coordinates of the states.
 func round(base, reference models.Density) (to, from func(x *Node) *Node) {
 	for _, q := range []models.Density{reference, base} {
-		if q, ok := q.(*models.NormalMixtureNodes); ok {
+		switch q := q.(type) {
+		case *models.NormalMixtureNodes:
+			return q.Round, q.Unround
+		case *mdn.Nodes:
 			return q.Round, q.Unround
 		}
 	}

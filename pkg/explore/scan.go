@@ -22,12 +22,12 @@ func (c *Chains) distributions() []programs.Input {
 }
 
 // ends returns the inputs for the ends of the annealing path: the parameters of the reference and of the base, so that one program works
-// for all data.
+// for all data, and the contexts, on which both ends may depend.
 func (c *Chains) ends() []programs.Input {
 	if c.spec.same {
-		return c.reference.Inputs()
+		return slices.Concat(c.reference.Inputs(), c.context())
 	}
-	return slices.Concat(c.reference.Inputs(), c.base.Inputs())
+	return slices.Concat(c.reference.Inputs(), c.base.Inputs(), c.context())
 }
 
 // path returns the annealing path in a graph that has the inputs of ends, for the given weights.
@@ -67,7 +67,7 @@ func (c *Chains) begin(scan uint64, d Draw) programs.Program {
 	if c.spec.Incoming {
 		in = append(in, programs.Brought("incoming", d.Incoming, rows, dim))
 	}
-	if c.spec.Pool > 0 {
+	if c.spec.Pool > 0 && !c.spec.poolOnHost() {
 		in = append(in, programs.State("pool", &c.pool), programs.Brought("source", d.Source, c.spec.Rungs*c.spec.Pool), programs.Brought("slots", d.Slots, rows))
 	}
 	if c.spec.Mix {

@@ -25,6 +25,7 @@ type Spec struct {
 	Reference models.Density // q of a linear path; nil for a power path, and without swaps
 	Moves     bool           // q can change between calls, see [Chains.SetReference]
 	Space     states.Space   // for discrete states; zero for real numbers
+	Context   int            // numbers in the context of a ladder, for a [models.Contextual] network; else 0. See [Chains.SetContexts]
 
 	Rungs, Chains int  // rows k·Chains + b hold the chains of rung k
 	Pool          int  // columns of the replay buffer; 0 if every column is live

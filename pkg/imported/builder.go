@@ -78,6 +78,7 @@ type builder struct {
 	// built counts operations, and held the numbers in constants that they computed. Both are limited, because nested functions and loops
 	// can need more than a machine has.
 	built, held int
+	observe     func(operation string, out []value) // see [observer]
 }
 
 const (
@@ -103,7 +104,8 @@ func (b *builder) count(in, out []value) {
 }
 
 func newBuilder(x *Node) *builder {
-	return &builder{g: x.Graph(), dtype: x.DType(), sent: map[*array]*Node{}, calls: map[*Node]call{}, affines: map[*Node]affine{}, solved: newSolved()}
+	return &builder{g: x.Graph(), dtype: x.DType(), sent: map[*array]*Node{}, calls: map[*Node]call{}, affines: map[*Node]affine{}, solved: newSolved(),
+		observe: func(string, []value) {}}
 }
 
 func (b *builder) typeOf(k kind) dtypes.DType {

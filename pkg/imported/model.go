@@ -22,7 +22,7 @@ import (
 	"github.com/x448/float16"
 )
 
-// Model is a function that was read from a file. Its arguments are states, and sometimes times and labels.
+// Model is a function that was read from a file. Its arguments are states, and sometimes times, labels or contexts.
 type Model struct {
 	// Format is onnx or jax.
 	Format string
@@ -123,11 +123,12 @@ func some(tensors []*tensor) string {
 type Role uint8
 
 // The roles of inputs. The first input is the states; further ones are times if they are floating-point numbers, and labels if they are
-// whole numbers.
+// whole numbers. The last input of a conditional model is its context, see [Model.RolesWithContext].
 const (
 	State Role = iota
 	Time
 	Label
+	Context
 )
 
 // Roles returns the roles of the inputs, in their order.
@@ -206,7 +207,7 @@ func (m *Model) Batch() int {
 }
 
 // Argument is an input in a graph: states [batch, …], in any shape with the right number of values, or for categories in one-hot form
-// [batch, …, values]; times [batch]; or labels [batch] in int32. Labels is the number of labels including the null label, 0 if not known.
+// [batch, …, values]; times [batch]; contexts [batch, …]; or labels [batch] in int32. Labels is the number of labels including the null label, 0 if not known.
 type Argument struct {
 	Node   *Node
 	Labels int
@@ -216,7 +217,10 @@ type Argument struct {
 // the order and shapes of Params. Like graph functions, it panics on errors, and names the operation.
 //
 // A model whose inputs are float64 in the file is computed in float64, for any type of the states.
-func (m *Model) Build(in []Argument, weights []*Node) *Node {
+func (m *Model) Build(in []Argument, weights []*Node) *Node { return m.build(in, weights, nil) }
+
+// build is Build with an observer of a conditional model's operations, which may be nil.
+func (m *Model) build(in []Argument, weights []*Node, observe observer) *Node {
 	dtype := in[0].Node.DType()
 	if m.Float64() && dtype != dtypes.Float64 {
 		in, weights = slices.Clone(in), slices.Clone(weights)
@@ -230,6 +234,10 @@ func (m *Model) Build(in []Argument, weights []*Node) *Node {
 		}
 	}
 	b := newBuilder(in[0].Node)
+	if observe != nil {
+		of := newDependence(in, weights)
+		b.observe = func(operation string, out []value) { observe(operation, out, of) }
+	}
 	batch := in[0].Node.Shape().Dimensions[0]
 	args := make([]value, len(in))
 	for i, a := range in {

@@ -105,6 +105,7 @@ func (s *onnxScope) build(n *onnxNode) {
 	c.complete()
 	c.typed(out)
 	s.b.count(c.in, out)
+	s.b.observe(n.op, out)
 	for i, name := range n.out {
 		if name == "" {
 			continue

@@ -282,6 +282,7 @@ func (s *hloScope) build(o hloOp, values map[string]value) {
 		out = []value{s.b.hlo(o, in)}
 	}
 	s.b.count(in, out)
+	s.b.observe(o.op, out)
 	name, _, several := strings.Cut(o.out, ":")
 	for i, v := range out {
 		if several {

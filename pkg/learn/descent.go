@@ -9,6 +9,7 @@ package learn
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 
@@ -114,6 +115,7 @@ func (d *Descent) bounded(n programs.Nodes) func(theta *Node) *Node {
 	if d.Optimizer.MaxKL == 0 {
 		return nil
 	}
+	n = atRows(n)
 	now := n["theta"]
 	energies := func(theta *Node) *Node {
 		n["theta"] = theta
@@ -127,8 +129,23 @@ func (d *Descent) bounded(n programs.Nodes) func(theta *Node) *Node {
 	}
 }
 
+// RowContexts is the name of the input with the contexts of a batch's rows, [rows, numbers]. Row i of the negatives has the same context as
+// row i of the data.
+const RowContexts = "row_contexts"
+
+// atRows returns the inputs with the contexts of the batch as those of the model. They need a name of their own, since one program may
+// learn from a batch and then move the chains of the next.
+func atRows(n programs.Nodes) programs.Nodes {
+	if contexts := n[RowContexts]; contexts != nil {
+		n = maps.Clone(n)
+		n[programs.Context] = contexts
+	}
+	return n
+}
+
 // slope builds the gradient of the loss for θ, and the scores of a step: its loss, 0 for the norm of the gradient, and the loss's parts.
 func (d *Descent) slope(n programs.Nodes) (gradient *Node, scores []*Node) {
+	n = atRows(n)
 	pieces := n.Weights(d.Network)
 	result := d.Loss.Build(d.model(pieces, n), d.batch(n))
 	if !result.Loss.IsScalar() {

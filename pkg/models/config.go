@@ -30,6 +30,7 @@ type Config struct {
 	SpectralNorm *bool    `yaml:"spectral_norm,omitempty"` // mlp: weights divided by their largest singular value
 	Waves        *int     `yaml:"waves,omitempty"`         // mlp: sines of the state as additional inputs; -1 for auto
 	Bound        *float64 `yaml:"bound,omitempty"`         // mlp: |f| stays below it; 0 for no bound
+	Squares      *int     `yaml:"squares,omitempty"`       // mlp: further outputs whose squares are added to the energy
 	Components   *int     `yaml:"components,omitempty"`    // mlp with base: mixture: its largest number of components
 	Transform    string   `yaml:"transform,omitempty"`     // mlp with base: mixture: auto or none, for the columns
 	Categories   string   `yaml:"categories,omitempty"`    // mlp with transform: auto: discrete or continuous
@@ -93,7 +94,7 @@ type Config struct {
 }
 
 // Bases are the names that Config.Base knows.
-func Bases() []string { return []string{"none", "gaussian", "mixture", "sites"} }
+func Bases() []string { return []string{"none", "gaussian", "mixture", "sites", "auto"} }
 
 // Takes reports whether the kind reads a key.
 func (c Config) Takes(key string) bool {
@@ -133,7 +134,7 @@ func (c Config) Validate() error {
 	errs := kinds.Foreign(&c, kind) // an empty list counts as set, and is an error if the list is required
 	if c.Base != "" && kind.Has("base") && !slices.Contains(Bases(), c.Base) {
 		errs = append(errs, fmt.Errorf("base: %q, want one of %s", c.Base, strings.Join(Bases(), ", ")))
-	} else if (c.Base == "gaussian" || c.Base == "mixture") && c.IsField() {
+	} else if (c.Base == "gaussian" || c.Base == "mixture" || c.Base == "auto") && c.IsField() {
 		errs = append(errs, fmt.Errorf("base: %s with energy: none, want none: a field has no base", c.Base))
 	}
 	dim, err := c.pickDim(0, 1)
@@ -256,6 +257,11 @@ func (c Config) make(in Input) (Network, error) {
 	if in.Classes > 0 && !t.Labels && !t.Field && !t.File {
 		return nil, c.noLabels()
 	}
+	if in.Context > 0 {
+		if err := c.CheckContext(); err != nil {
+			return nil, err
+		}
+	}
 	return t.New(c, in)
 }
 
@@ -266,6 +272,10 @@ func (c Config) makeMLP(in Input) (Network, error) {
 	}
 	if config.Waves == -1 { // auto: in more dimensions, waves mostly memorise rows
 		config.Waves = map[bool]int{true: 64}[in.Dim <= 3]
+	}
+	config.Squares = or(c.Squares, 0)
+	if in.Context > 0 {
+		return newContextMLP(in.Dim, in.Context, config)
 	}
 	return networkOr(NewMLP(in.Dim, config))
 }

@@ -26,6 +26,8 @@ type Fit struct {
 	Noise *NoiseLevels
 	// Covariance is that of the data under tempering.covariance; else nil. Package evaluation fits it.
 	Covariance *spectral.Covariance
+	// Context is the number of values in the context of a row; 0 for none. With a context, the model is a [Contextual] one.
+	Context int
 }
 
 // width returns the numbers per site: one for each value of a category, otherwise one.
@@ -223,6 +225,9 @@ func (c Config) makeTimeMLP(in Input) (Network, error) {
 		if c.MLPRatio != nil {
 			config.MLPRatio = *c.MLPRatio
 		}
+		if in.Context > 0 {
+			return newContextTimeMLP(dim, in.Context, config)
+		}
 		return fieldOr(NewTimeConditionedMLP(dim, config))
 	})
 }
@@ -231,6 +236,9 @@ func (c Config) makeFieldMLP(in Input) (Network, error) {
 	return c.makeField(in, func(dim, classes int) (Field, error) {
 		if classes > 0 {
 			return nil, c.noLabels()
+		}
+		if in.Context > 0 {
+			return newContextFieldMLP(dim, in.Context, c.mlpConfig())
 		}
 		return fieldOr(NewFieldMLP(dim, c.mlpConfig()))
 	})
@@ -301,6 +309,15 @@ func (c *Config) Files() map[string]*string {
 	return out
 }
 
+// fromPython makes the network of a file that has been read.
+func (c Config) fromPython(m *imported.Model, in Input) (Network, error) {
+	if in.Context == 0 {
+		return FromPython(m, in.Dim, or(c.NumClasses, in.Classes))
+	}
+	n, err := contextFromPython(m, in.Dim, in.Context)
+	return Contextual(n), err
+}
+
 func (c Config) makeFromFile(in Input) (Network, error) {
 	content, err := in.read(c.Path)
 	if err != nil {
@@ -332,7 +349,7 @@ func (c Config) makeFromFile(in Input) (Network, error) {
 	if m.Categories() && (in.Sites == nil || in.Sites.Space.Binary()) {
 		return nil, inFile(errors.New("it takes whole numbers, which are categories here: use data.states: categorical, or a model of floating-point numbers"))
 	}
-	n, err := FromPython(m, in.Dim, or(c.NumClasses, in.Classes))
+	n, err := c.fromPython(m, in)
 	if err != nil {
 		return nil, inFile(err)
 	}

@@ -33,6 +33,7 @@ type Traits struct {
 	Conditional bool // the distribution of a site given the others is known, see [Conditional]
 	File        bool // it comes from a file that was written in Python
 	Noise       bool // it is a [Noisy] network
+	Context     bool // it takes a context, see [Fit]
 }
 
 // Input describes the states and labels for which a model is made.
@@ -86,7 +87,7 @@ func builtIn() []Kind {
 		return len(c.Means[0])
 	}
 	dim := KindParam{Key: "dim", Doc: "number of coordinates", Default: "that of the data"}
-	base := KindParam{Key: "base", Doc: "gaussian: E = f − log q with q fitted to the data; mixture: the same with several normal distributions, their number, shapes and tails chosen with held-out rows; sites: the same for discrete states, with independent sites; none: E = f", Default: "on a linear path mixture for mlp on a table, gaussian for other real numbers, sites for discrete states; else none; none for pairwise and rbm"}
+	base := KindParam{Key: "base", Doc: "gaussian: E = f − log q with q fitted to the data; mixture: the same with several normal distributions, their number, shapes and tails chosen with held-out rows; sites: the same for discrete states, with independent sites; none: E = f. With data.context, mixture is a mixture density network, and auto chooses it unless its components only tile curved sheets, else gaussian", Default: "with data.context auto, or gaussian for images; on a linear path mixture for mlp on a table, gaussian for other real numbers, sites for discrete states; else none; none for pairwise and rbm"}
 	image := KindParam{Key: "image", Doc: "channels, height and width of a state, which holds them row by row", Default: "[1, s, s] where dim = s²"}
 	activation := "one of " + strings.Join(Activations(), ", ")
 	perceptron := func() []KindParam {
@@ -117,9 +118,10 @@ func builtIn() []Kind {
 		{"mlp", "A multilayer perceptron with one output.", "Wₙ φ(… φ(W₁x + b₁) …) + bₙ",
 			torchEBM + "the MLPEnergy of its introduction", append(perceptron(), KindParam{Key: "waves", Doc: "number of sines of the state, sin(Ωx + φ) with trained Ω and φ, as additional inputs: with them a network learns edges and narrow structure, but too many overfit few rows; auto: 64 for up to three coordinates, else none", Default: "auto with base: mixture, else 0", Value: 0},
 				KindParam{Key: "bound", Doc: "f = bound·tanh(output/bound), in nats: the network changes the density of its base by a factor of at most exp(2·bound); 0: no bound", Default: "5 with base: mixture, else 0"},
-				KindParam{Key: "components", Doc: "for base: mixture: the largest number of its components; held-out rows choose among fewer; auto: 128, but fewer for more than 16 coordinates, and for many rows of fewer than 4; 0: the fit of commit 40f897bd, of at most 32 on 2000 rows", Default: "auto"},
+				KindParam{Key: "squares", Doc: "number of further outputs u of the last hidden layer, for which the energy gets the term ½‖u‖²: with it a network learns narrow, curved valleys much sooner", Default: "8 with data.context, else 0"},
+				KindParam{Key: "components", Doc: "with data.context: the components of the mixture density network, by default 4 to 16; else for base: mixture: the largest number of its components; held-out rows choose among fewer; auto: 128, but fewer for more than 16 coordinates, and for many rows of fewer than 4; 0: the fit of commit 40f897bd, of at most 32 on 2000 rows", Default: "auto"},
 				KindParam{Key: "transform", Doc: "for base: mixture: auto finds the steps, bounds and point masses of each column, and chooses its transform (linear, log or normal scores) on held-out rows; none: a density of the numbers as they are", Default: "auto for a table, without loss.data_noise"},
-				KindParam{Key: "categories", Doc: "for transform: auto: discrete gives each component probabilities for the values of data.categories, along a tree of their relations; continuous gives each value a normal coordinate, as commit f2d2ffd5 did", Default: "discrete"}), Traits{New: Config.makeMLP}},
+				KindParam{Key: "categories", Doc: "for transform: auto: discrete gives each component probabilities for the values of data.categories, along a tree of their relations; continuous gives each value a normal coordinate, as commit f2d2ffd5 did", Default: "discrete"}), Traits{New: Config.makeMLP, Context: true}},
 		{"conv", "A residual convolutional network for images, one number an image.", "head · Σ φ(h), h from a stem and residual blocks of 3×3 kernels",
 			"Du and Mordatch 2019", []KindParam{
 				dim, base,
@@ -178,13 +180,13 @@ func builtIn() []Kind {
 				{Key: "activation", Doc: activation, Default: "gelu for adaln_zero, silu for concat"},
 				{Key: "cond_dim", Doc: condDim + "; 0 with conditioning: concat ignores the time", Default: "hidden_dim"},
 				timeScale, frequencies, classes, energy,
-			}, Traits{New: Config.makeTimeMLP, Field: true, Labels: true}},
+			}, Traits{New: Config.makeTimeMLP, Field: true, Labels: true, Context: true}},
 		{"field_mlp", "A multilayer perceptron on state and time: a field.", "Wₙ φ(… φ(W₁[x, t] + b₁) …) + bₙ",
-			"Kelvin", append(perceptron(), energy), Traits{New: Config.makeFieldMLP, Field: true}},
+			"Kelvin", append(perceptron(), energy), Traits{New: Config.makeFieldMLP, Field: true, Context: true}},
 		{"onnx", "An energy, or a field, that was written in PyTorch and exported to one file.", "that of the file",
-			"torch.onnx.export", fromFile(dim, base, classes), Traits{New: Config.makeFromFile, File: true}},
+			"torch.onnx.export", fromFile(dim, base, classes), Traits{New: Config.makeFromFile, File: true, Context: true}},
 		{"jax", "An energy f(params, x), or a field, that was written in JAX and exported to one file, and its first weights in another.", "that of the file",
-			"jax.export", fromFile(dim, base, classes, required("params", "the first weights, a safetensors file under the names of jax.tree_util.keystr")), Traits{New: Config.makeFromFile, File: true}},
+			"jax.export", fromFile(dim, base, classes, required("params", "the first weights, a safetensors file under the names of jax.tree_util.keystr")), Traits{New: Config.makeFromFile, File: true, Context: true}},
 		{"gaussian", "A Gaussian with any covariance.", "½ (x − mean)ᵀ cov⁻¹ (x − mean)", torchEBM + "GaussianModel", []KindParam{
 			dim, required("mean", "mean, one number a coordinate"), required("cov", "covariance, symmetric and positive definite"),
 		}, within(analytic(func(c Config, _ int) (Network, error) { return networkOr(NewGaussianEnergy(c.Mean, c.Cov)) }), func(c Config) int { return len(c.Mean) })},

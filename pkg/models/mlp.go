@@ -21,13 +21,17 @@ type MLPConfig struct {
 	// Bound, if not 0, makes the energy Bound·tanh(output/Bound), in nats. The network can then change the density of its base by a factor
 	// of at most exp(2·Bound), and cannot put its mass where draws of the base do not find it.
 	Bound float64
+	// Squares is the number of further outputs u of the last hidden layer, for which the energy has the term ½‖u‖². With it a network learns
+	// narrow valleys, the sets on which u is 0, much sooner.
+	Squares int
 
 	whitenedBy *NormalMixture // defines the coordinates of the states and the first wavelengths; nil for none
 }
 
 // MLP is the energy of a multilayer perceptron, Linear(dim, h₁) – activation – … – Linear(hₙ, 1), one number for each
 // row. With two hidden layers of 64 and SiLU it is the network of TorchEBM's introduction, with the same parameter
-// names (net.0.weight, net.0.bias, net.2.weight, …), weights [out, in]. With waves, waves.weight and waves.bias come before them.
+// names (net.0.weight, net.0.bias, net.2.weight, …), weights [out, in]. With waves, waves.weight and waves.bias come before them, and with squares,
+// squares.weight and squares.bias after them.
 //
 // E may decrease without bound far from the data, so use it with a base (see [WithBase]).
 type MLP struct {
@@ -39,19 +43,31 @@ type MLP struct {
 }
 
 // NewMLP makes the network of a state of dim numbers.
-func NewMLP(dim int, config MLPConfig) (*MLP, error) {
+func NewMLP(dim int, config MLPConfig) (*MLP, error) { return newMLP(dim, 0, config) }
+
+// newMLP is NewMLP with the given number of inputs after the state and its waves.
+func newMLP(dim, more int, config MLPConfig) (*MLP, error) {
+	if config.Squares < 0 || config.Squares > maxSquares {
+		return nil, fmt.Errorf("squares: %d, want 0 to %d", config.Squares, maxSquares)
+	}
 	if err := config.checkWaves(); err != nil {
 		return nil, err
 	}
 	if !(config.Bound >= 0) || math.IsInf(config.Bound, 0) {
 		return nil, fmt.Errorf("bound: %g, want a positive number of nats, or 0 for no bound", config.Bound)
 	}
-	m, err := newPerceptron("mlp", dim, dim+config.Waves, 1, config)
+	m, err := newPerceptron("mlp", dim, dim+config.Waves+more, 1, config)
 	if err == nil && config.Waves > 0 {
 		m.params = append(newWaves(config.Waves, dim, config.whitenedBy).Params(), m.params...)
 	}
+	if err == nil && config.Squares > 0 {
+		m.params = append(m.params, under("squares", torchLinear(config.Hidden[len(config.Hidden)-1], config.Squares))...)
+	}
 	return m, err
 }
+
+// maxSquares is far above the number that improves a model.
+const maxSquares = 1 << 12
 
 // mostWaves is far above the number that improves a model.
 const mostWaves = 1 << 12
@@ -135,19 +151,37 @@ func (m *MLP) Energy(x *Node, weights []*Node) *Node { return m.Prepare(weights)
 
 // Prepare divides the weights by their largest singular values, if the network uses spectral normalisation.
 func (m *MLP) Prepare(weights []*Node) Fn {
-	ready := m.ready(weights)
-	return func(x *Node) *Node {
-		analytic{m.kind, m.dim}.check(x)
-		layers, sines := ready, (*Node)(nil)
-		if m.config.Waves > 0 {
-			layers, sines = ready[2:], waves{}.of(x, ready[:2])
-		}
-		out, _ := perceptron(x, sines, layers, m.activation)
-		if b := m.config.Bound; b > 0 {
-			out = MulScalar(Tanh(MulScalar(out, 1/b)), b)
-		}
-		return Reshape(out, x.Shape().Dimensions[0])
+	sines, layers, squares := m.split(m.ready(weights))
+	return func(x *Node) *Node { return m.energy(x, nil, sines, layers, squares) }
+}
+
+// split divides the weights into those of the waves, of the layers and of the squares; nil for a part that the network lacks.
+func (m *MLP) split(weights []*Node) (sines, layers, squares []*Node) {
+	layers = weights
+	if m.config.Waves > 0 {
+		sines, layers = layers[:2], layers[2:]
 	}
+	if last := len(layers) - 2; m.config.Squares > 0 {
+		layers, squares = layers[:last], layers[last:]
+	}
+	return sines, layers, squares
+}
+
+// energy builds E(x) from the parts of split; shift is that of [shiftedPerceptron].
+func (m *MLP) energy(x, shift *Node, sines, layers, squares []*Node) *Node {
+	analytic{m.kind, m.dim}.check(x)
+	var inputs *Node
+	if sines != nil {
+		inputs = waves{}.of(x, sines)
+	}
+	out, hidden := shiftedPerceptron(x, inputs, shift, layers, m.activation)
+	if squares != nil {
+		out = Add(out, MulScalar(ReduceAndKeep(Square(apply(hidden, squares)), ReduceSum, -1), 0.5))
+	}
+	if b := m.config.Bound; b > 0 {
+		out = MulScalar(Tanh(MulScalar(out, 1/b)), b)
+	}
+	return Reshape(out, x.Shape().Dimensions[0])
 }
 
 // ready checks the weights, and normalises them if the network uses spectral normalisation.
@@ -166,9 +200,17 @@ func (m *MLP) ready(weights []*Node) []*Node {
 // [batch or 1, width], if not nil, is a further input. Its columns of the first weight are applied separately: GoMLX
 // v0.26 has no second derivative through Concatenate.
 func perceptron(x, c *Node, weights []*Node, activation func(*Node) *Node) (out, hidden *Node) {
+	return shiftedPerceptron(x, c, nil, weights, activation)
+}
+
+// shiftedPerceptron is perceptron with shift [batch, width], if that is not nil, added to the results of the first layer.
+func shiftedPerceptron(x, c, shift *Node, weights []*Node, activation func(*Node) *Node) (out, hidden *Node) {
 	h := x
 	for i := 0; i < len(weights); i += 2 {
 		w, bias := weights[i], weights[i+1]
+		if i == 2 && shift != nil {
+			h = Add(h, shift)
+		}
 		if i > 0 {
 			h = activation(h)
 			hidden = h

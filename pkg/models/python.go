@@ -21,6 +21,8 @@ type python struct {
 	roles  []imported.Role
 	state  []int // shape of one state; for categories including the one-hot axis
 	params []Param
+
+	context []int // shape of one context, if the model takes one
 }
 
 // PythonEnergy is an energy that was written in Python.
@@ -47,33 +49,15 @@ func FromPython(m *imported.Model, dim, classes int) (Network, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := python{model: m, dim: dim, roles: roles}
-	if p.state, err = stateShape(m.StateShape(), dim, m.Categories()); err != nil {
+	p, err := newPython(m, dim, roles)
+	if err != nil {
 		return nil, err
 	}
-	for _, w := range m.Params() {
-		p.params = append(p.params, Param{Name: w.Name, Shape: w.Shape, Init: func([]int, *Stream) []float64 { return w.First() }})
+	results, err := p.resultsOfRow(classes)
+	if err != nil {
+		return nil, err
 	}
-	var out []int
-	for _, batch := range []int{2, 3} {
-		if out, err = p.probe(batch, classes); err != nil {
-			if n := m.Batch(); n > 0 {
-				err = fmt.Errorf("%w; it was exported for batches of %d alone: use torch.onnx.export(…, dynamic_shapes=[{0: \"batch\"}])", err, n)
-			}
-			return nil, err
-		}
-		switch {
-		case len(out) > 0 && out[0] == batch && numbers(out) == batch: // one number a state
-		case len(out) > 0 && out[0] == batch && numbers(out) == batch*dim:
-		default:
-			err := fmt.Errorf("it gives %v for %d states of %v, want one number a state, [batch], of an energy, or as many as a state has, of a field", out, batch, p.state)
-			if n := m.Batch(); n > 0 {
-				err = fmt.Errorf("%w; it was exported for batches of %d alone", err, n)
-			}
-			return nil, err
-		}
-	}
-	if numbers(out) == 3 && (dim > 1 || len(roles) == 1) {
+	if results == 1 && (dim > 1 || len(roles) == 1) {
 		if slices.Equal(roles, []imported.Role{imported.State, imported.Time}) {
 			return &pythonNoisy{p}, nil
 		}
@@ -83,6 +67,43 @@ func FromPython(m *imported.Model, dim, classes int) (Network, error) {
 		return &PythonEnergy{p}, nil
 	}
 	return &PythonField{p, classes}, nil
+}
+
+// newPython takes the shape of a state and the parameters from a file.
+func newPython(m *imported.Model, dim int, roles []imported.Role) (p python, err error) {
+	p = python{model: m, dim: dim, roles: roles}
+	if p.state, err = stateShape(m.StateShape(), dim, m.Categories()); err != nil {
+		return p, err
+	}
+	for _, w := range m.Params() {
+		p.params = append(p.params, Param{Name: w.Name, Shape: w.Shape, Init: func([]int, *Stream) []float64 { return w.First() }})
+	}
+	return p, nil
+}
+
+// resultsOfRow builds the model for two batch sizes, and returns how many numbers it gives for a state: 1 or dim.
+func (p *python) resultsOfRow(classes int) (_ int, err error) {
+	m, dim := p.model, p.dim
+	var out []int
+	for _, batch := range []int{2, 3} {
+		if out, err = p.probe(batch, classes); err != nil {
+			if n := m.Batch(); n > 0 {
+				err = fmt.Errorf("%w; it was exported for batches of %d alone: use torch.onnx.export(…, dynamic_shapes=[{0: \"batch\"}])", err, n)
+			}
+			return 0, err
+		}
+		switch {
+		case len(out) > 0 && out[0] == batch && numbers(out) == batch: // one number a state
+		case len(out) > 0 && out[0] == batch && numbers(out) == batch*dim:
+		default:
+			err := fmt.Errorf("it gives %v for %d states of %v, want one number a state, [batch], of an energy, or as many as a state has, of a field", out, batch, p.state)
+			if n := m.Batch(); n > 0 {
+				err = fmt.Errorf("%w; it was exported for batches of %d alone", err, n)
+			}
+			return 0, err
+		}
+	}
+	return numbers(out[1:]), nil
 }
 
 func numbers(dims []int) int { return Param{Shape: dims}.Size() }
@@ -133,10 +154,17 @@ func (p *python) probe(batch, classes int) (dims []int, err error) {
 	for i, w := range p.params {
 		weights[i] = Parameter(g, fmt.Sprint(i), shapes.Make(dtypes.Float32, w.Shape...))
 	}
-	return slices.Clone(p.build(x, Zeros(g, shapes.Make(dtypes.Float32, batch)), Zeros(g, shapes.Make(dtypes.Int32, batch)), classes, weights).Shape().Dimensions), nil
+	t, y := Zeros(g, shapes.Make(dtypes.Float32, batch)), Zeros(g, shapes.Make(dtypes.Int32, batch))
+	context := Zeros(g, shapes.Make(dtypes.Float32, batch, numbers(p.context)))
+	return slices.Clone(p.model.Build(p.arguments(x, t, y, context, classes), weights).Shape().Dimensions), nil
 }
 
 func (p *python) build(x, t, y *Node, classes int, weights []*Node) *Node {
+	return p.model.Build(p.arguments(x, t, y, nil, classes), weights)
+}
+
+// arguments returns those of the states, times, labels and contexts that the file takes, in its order and shapes.
+func (p *python) arguments(x, t, y, context *Node, classes int) []imported.Argument {
 	in := make([]imported.Argument, len(p.roles))
 	for i, role := range p.roles {
 		switch role {
@@ -146,9 +174,11 @@ func (p *python) build(x, t, y *Node, classes int, weights []*Node) *Node {
 			in[i].Node = t
 		case imported.Label:
 			in[i] = imported.Argument{Node: y, Labels: classes + 1}
+		case imported.Context:
+			in[i].Node = Reshape(context, append([]int{context.Shape().Dimensions[0]}, p.context...)...)
 		}
 	}
-	return p.model.Build(in, weights)
+	return in
 }
 
 // columnsInBlocks is the size of factorised matrices above which a program contains only one gradient of the energy. XLA needs seconds to

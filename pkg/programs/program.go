@@ -20,6 +20,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -289,12 +290,16 @@ func (d *Distribution) Inputs() []Input {
 	return []Input{Kept(d.name, &d.numbers)}
 }
 
-// In returns the distribution in a graph with these inputs.
+// In returns the distribution in a graph with these inputs, at their contexts if it depends on these.
 func (d *Distribution) In(n Nodes) models.Density {
-	if numbers := n[d.name]; numbers != nil {
-		return d.kind.(models.Packed).Unpacked(numbers)
+	numbers := n[d.name]
+	if numbers == nil {
+		return d.kind
 	}
-	return d.kind
+	if q, conditional := d.kind.(*mdn.Network); conditional {
+		return q.Given(numbers, n[Context])
+	}
+	return d.kind.(models.Packed).Unpacked(numbers)
 }
 
 // PointsAtOnce returns how many of n points to evaluate in one call: fewer for large states, and all if their energies depend on each other.
@@ -356,11 +361,18 @@ func Theta(network models.Network, theta Input) []Input {
 	return []Input{theta, Brought("fitted", numbers, len(numbers))}
 }
 
-// Weights returns the parameters of a network in a graph with the inputs of [Theta], followed by the numbers that depend on its data.
+// Context is the name of the input with the contexts of a conditional model, [B, numbers].
+const Context = "context"
+
+// Weights returns the parameters of a network in a graph with the inputs of [Theta], followed by the numbers that depend on its data, or by
+// the contexts of a [models.Contextual] network.
 func (n Nodes) Weights(network models.Network) []*Node {
 	weights := models.Unpack(network, n["theta"])
 	if fitted := n["fitted"]; fitted != nil {
 		weights = append(weights, fitted)
+	}
+	if contexts := n[Context]; contexts != nil {
+		weights = append(weights, contexts)
 	}
 	return weights
 }

@@ -44,8 +44,10 @@ type RunOptions struct {
 	Diagnostics bool // keep mean, variance, energy, acceptance and time of every kept step
 
 	Labels []int32 // label of each sample (flow); nil: Sampler.Label for all
-	Seed   uint64  // the same seed gives the same bits on one backend
-	Double bool    // compute in float64
+	// Contexts has the context of each sample of a flow whose field is a [models.Contextual] one, [Chains·numbers].
+	Contexts []float32
+	Seed     uint64 // the same seed gives the same bits on one backend
+	Double   bool   // compute in float64
 
 	// BlockGradients is the largest number of gradients that are unrolled into one program; 0 means 10. A smaller number compiles faster, a
 	// larger one needs fewer calls. Other values give other random numbers, and so do other values of Burn, Thin, Trajectory and
@@ -173,6 +175,11 @@ func (o RunOptions) Validate() error {
 	dim := o.Network.Dim()
 	if n := models.NumParams(o.Network); len(o.Params) != n {
 		fault("params: %d numbers, want %d", len(o.Params), n)
+	}
+	if width := models.ContextDim(o.Network); len(o.Contexts) != o.Chains*width {
+		fault("contexts: %d numbers, want %d for each of %d samples", len(o.Contexts), width, o.Chains)
+	} else if width > 0 && !config.IsFlow() {
+		fault("kind: %s of a conditional model, which is drawn along a ladder: see engine.NewSampler", config.Kind)
 	}
 	if q := o.StartFrom; q != nil && (len(q.Mean) != dim || len(q.Std) != dim) {
 		fault("start_from: %d means and %d deviations, want %d", len(q.Mean), len(q.Std), dim)

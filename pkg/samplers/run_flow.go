@@ -20,7 +20,7 @@ type flowRun struct {
 	RunOptions
 	flow   Flow
 	x      *tensors.Tensor   // the states, [chains, dim]
-	extras []*tensors.Tensor // inputs of the field apart from x and t: the parameters and the labels
+	extras []*tensors.Tensor // inputs of the field apart from x and t: the parameters, and the labels or the contexts
 }
 
 // move replaces the states by the result of a step.
@@ -38,7 +38,9 @@ func (o RunOptions) flow(ctx context.Context, b *backend.Backend, t *Trace) (err
 		return err
 	}
 	r := &flowRun{RunOptions: o, flow: flow, x: o.upload(o.firstStates(), o.Chains, o.Network.Dim()), extras: []*tensors.Tensor{o.theta()}}
-	if labels := o.labels(); labels != nil {
+	if o.Contexts != nil {
+		r.extras = append(r.extras, o.upload(backend.To64(o.Contexts), o.Chains, models.ContextDim(o.Network)))
+	} else if labels := o.labels(); labels != nil {
 		r.extras = append(r.extras, tensors.FromFlatDataAndDimensions(labels, o.Chains))
 	}
 	defer func() { backend.Release(append(r.extras, r.x)...) }()
@@ -110,10 +112,14 @@ func (o RunOptions) labels() []int32 {
 	return nil
 }
 
-// field returns the field with the inputs of a program: parameters, and labels if there are any.
+// field returns the field with the inputs of a program: parameters, and labels or contexts if there are any.
 func (r *flowRun) field(inputs []*Node) integrators.Drift {
 	network := r.Network.(models.Field)
-	field := models.FieldAt(network, r.weights(inputs[0]))
+	weights := r.weights(inputs[0])
+	if r.Contexts != nil {
+		weights, inputs = append(weights, inputs[1]), nil
+	}
+	field := models.FieldAt(network, weights)
 	var labels *Node
 	if len(inputs) > 1 {
 		labels = inputs[1]
@@ -126,7 +132,9 @@ func (r *flowRun) field(inputs []*Node) integrators.Drift {
 
 func (r *flowRun) extraInputs() []backend.Input {
 	in := []backend.Input{r.thetaInput()}
-	if len(r.extras) > 1 {
+	if r.Contexts != nil {
+		in = append(in, backend.Input{Name: "contexts", Shape: r.extras[1].Shape()})
+	} else if len(r.extras) > 1 {
 		in = append(in, backend.Input{Name: "labels", Shape: shapes.Make(dtypes.Int32, r.Chains)})
 	}
 	return in

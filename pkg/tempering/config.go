@@ -31,7 +31,8 @@ type Config struct {
 	// NoSwaps trains on the path noise with persistent chains that never swap: the control for what swaps contribute.
 	NoSwaps bool `yaml:"no_swaps,omitempty"`
 
-	// Reference of the linear path: gaussian, fitted to the data once, or variational, refitted to the target rung.
+	// Reference of the linear path: gaussian, fitted to the data once, or variational, refitted to the target rung; for a conditional
+	// model also mixture, a mixture density network.
 	Reference string `yaml:"reference"`
 	// ReferenceScale is the width of the Gaussian reference in standard deviations of the training data.
 	ReferenceScale float64 `yaml:"reference_scale"`
@@ -59,7 +60,7 @@ type Config struct {
 var (
 	Ladders    = []string{"adaptive", "cubic", "geometric", "uniform", "fixed"}
 	Paths      = []string{"linear", "power", PathTrajectory, PathNoise}
-	References = []string{"gaussian", "variational", "sites", "uniform"}
+	References = []string{"gaussian", "variational", "sites", "uniform", "mixture"}
 	Exchanges  = []string{"state", "label"}
 	Placements = []string{"ladder", "rung"}
 	Learners   = []string{"cold", "all"} // of GradientOn
@@ -182,8 +183,8 @@ func (c Config) Validate() error {
 		fault("ladder: geometric needs path: power, since the %s path starts at β = 0; use cubic", c.Path)
 	}
 	errs = append(append(errs, c.validatePast()...), c.validateNoise()...)
-	if c.Path == "power" && c.Reference == "variational" {
-		fault("reference: variational needs path: linear; the power path has no reference")
+	if c.Path == "power" && (c.Reference == "variational" || c.Reference == "mixture") {
+		fault("reference: %s needs path: linear; the power path has no reference", c.Reference)
 	}
 	if !(c.ReferenceScale > 0) || math.IsInf(c.ReferenceScale, 1) {
 		fault("reference_scale: %g, want a positive number", c.ReferenceScale)

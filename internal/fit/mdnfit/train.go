@@ -1,0 +1,206 @@
+package mdnfit
+
+import (
+	"math"
+	"strconv"
+
+	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/pkg/core/shapes"
+	"github.com/gomlx/gomlx/pkg/core/tensors"
+	"gonum.org/v1/gonum/floats"
+	"gonum.org/v1/gonum/stat"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
+	"github.com/kelvin-ebm/kelvin/pkg/losses"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/programs"
+	"github.com/kelvin-ebm/kelvin/pkg/schedules"
+)
+
+const (
+	steps   = 1500
+	batch   = 128
+	rate    = 0.01
+	average = 0.98 // decay of the averaged weights
+	looks   = 30   // at the held-out rows
+
+	// A candidate ends after so many looks without a better likelihood, if it has become worse by so many nats for each row.
+	patience, overfit = 6, 0.05
+)
+
+// trainable is the energy −log q(y | x) of standardised rows, whose parameters are the arrays of the network from FirstWeight on.
+type trainable struct {
+	shape  mdn.Shape
+	params []models.Param
+}
+
+// newTrainable starts the components at rows of the data with their width, and the hidden layers as PyTorch does.
+func newTrainable(shape mdn.Shape, rows pairs) models.Energy {
+	t := &trainable{shape: shape}
+	for part, dims := range shape.Dims() {
+		bound := 0.0
+		switch mdn.Part(part) {
+		case mdn.XShift, mdn.XScale, mdn.YShift, mdn.YScale:
+			continue
+		case mdn.FirstWeight, mdn.FirstBias:
+			bound = 1 / math.Sqrt(float64(shape.Context))
+		case mdn.SecondWeight, mdn.SecondBias:
+			bound = 1 / math.Sqrt(hidden)
+		case mdn.MeanWeight:
+			bound = 0.1 / math.Sqrt(hidden)
+		}
+		t.params = append(t.params, models.Param{Name: strconv.Itoa(part), Shape: dims, Init: func(dims []int, stream *models.Stream) []float64 {
+			if mdn.Part(part) == mdn.MeanBias {
+				chosen := make([]int, shape.Components)
+				for k := range chosen {
+					chosen[k] = stream.IntN(rows.n())
+				}
+				return rows.take(chosen).y
+			}
+			values := make([]float64, models.Param{Shape: dims}.Size())
+			for i := range values {
+				values[i] = bound * (float64(2*stream.Float64()) - 1)
+			}
+			return values
+		}})
+	}
+	return models.Contextual(t).(models.Energy)
+}
+
+func (t *trainable) Dim() int               { return t.shape.Dim }
+func (t *trainable) ContextDim() int        { return t.shape.Context }
+func (t *trainable) Params() []models.Param { return t.params }
+
+func (t *trainable) Given(x *Node, weights []*Node) models.Fn {
+	ofX, ofY := shapes.Make(x.DType(), t.shape.Context), shapes.Make(x.DType(), t.shape.Dim)
+	unscaled := []*Node{Zeros(x.Graph(), ofX), Ones(x.Graph(), ofX), Zeros(x.Graph(), ofY), Ones(x.Graph(), ofY)}
+	q := t.shape.Build(append(unscaled, weights...), x)
+	return func(y *Node) *Node { return Neg(q.LogDensity(y)) }
+}
+
+// likelihood is the mean energy of the rows, which is their negative log-likelihood.
+type likelihood struct{}
+
+func (likelihood) Needs(int, int) losses.Needs { return losses.Needs{Energy: true} }
+
+func (likelihood) Build(m losses.Model, in losses.Batch) losses.Result {
+	return losses.Result{Loss: ReduceAllMean(m.Energy(in.X))}
+}
+
+// trainer trains candidates on standardised rows.
+type trainer struct {
+	device       programs.Device
+	fitted, held pairs
+	seed         uint64
+}
+
+// candidate has weights with their negative log-likelihood of the held-out rows; theta is nil if that was never finite.
+type candidate struct {
+	theta []float32
+	loss  float64
+	rows  []float64 // the loss of each held-out row
+
+	decay float64
+}
+
+// gainOver returns by how much the candidate's held-out likelihood is better than that of another, with the standard error.
+func (c candidate) gainOver(other candidate) (gain, standardError float64) {
+	if other.rows == nil || len(c.rows) < 2 {
+		return 0, 0
+	}
+	gain, std := stat.MeanStdDev(floats.SubTo(make([]float64, len(c.rows)), other.rows, c.rows), nil)
+	return gain, stat.StdErr(std, float64(len(c.rows)))
+}
+
+// train returns the best averaged weights of a training with the given weight decay.
+func (t trainer) train(shape mdn.Shape, decay float64) (candidate, error) {
+	network := newTrainable(shape, t.fitted)
+	best := candidate{loss: math.Inf(1)}
+	rates, err := schedules.Config{Kind: "cosine", Start: rate, End: rate / 100, Steps: steps}.Build()
+	if err != nil {
+		return best, err
+	}
+	optimizer := learn.OptimizerConfig{Kind: "adam", Beta1: 0.9, Beta2: 0.999, Epsilon: 1e-8, ClipNorm: 1, EMA: average}
+	d := learn.New(t.device, learn.Config{Network: network, Loss: likelihood{}, Optimizer: optimizer, Seed: t.seed})
+	defer d.Close()
+	if err := d.Load(d.Begin(backend.To32(models.InitParams(network, t.seed))), true); err != nil {
+		return best, err
+	}
+	decays := decaysOf(shape, network, decay)
+	defer backend.Release(decays)
+	batches := datasets.NewBatcher(t.fitted.n(), batch, t.seed)
+	for step, waited := 0, 0; step < steps; step++ {
+		rows := t.fitted.take(batches.Indices(step))
+		learned := d.Learn(rates.At(step), step, []programs.Input{programs.Brought("rows", backend.To32(rows.y), batch, rows.dim),
+			programs.Brought(learn.RowContexts, backend.To32(rows.x), batch, rows.width)})
+		if _, err := t.device.Read(programs.Joined(shrink(d, &decays, rates.At(step)), learned)); err != nil {
+			return best, err
+		}
+		if (step+1)%(steps/looks) != 0 {
+			continue
+		}
+		now, err := t.validate(d, network)
+		if err != nil {
+			return best, err
+		}
+		if waited++; now.loss < best.loss {
+			best, waited = now, 0
+			best.decay = decay
+		} else if waited >= patience && !(now.loss < best.loss+overfit) {
+			break
+		}
+	}
+	return best, nil
+}
+
+// widthDecay is the factor on the weight decay of the widths, which overfit before the means do.
+const widthDecay = 5
+
+// decaysOf returns the weight decay of every parameter. What does not depend on the context has none.
+func decaysOf(shape mdn.Shape, network models.Network, decay float64) *tensors.Tensor {
+	var all []float32
+	for i, p := range network.Params() {
+		own := decay * float64(len(p.Shape)-1)
+		switch part := mdn.FirstWeight + mdn.Part(i); {
+		case part == mdn.PrecisionWeight:
+			own *= widthDecay
+		case part == mdn.SharedLower && shape.Covariance == mdn.Shared:
+			own = 0
+		}
+		for range p.Size() {
+			all = append(all, float32(own))
+		}
+	}
+	return tensors.FromFlatDataAndDimensions(all, len(all))
+}
+
+// shrink returns the program for the decoupled weight decay of a step (Loshchilov and Hutter 2019).
+func shrink(d *learn.Descent, decays **tensors.Tensor, rate float64) programs.Program {
+	in := []programs.Input{programs.State("theta", &d.Theta), programs.Kept("decays", decays), programs.Brought("rate", []float32{float32(rate)}, 1)}
+	return programs.New("weight decay", "", in, func(n programs.Nodes) []*Node {
+		n["theta"] = Mul(n["theta"], OneMinus(Mul(n["decays"], Reshape(n["rate"]))))
+		return nil
+	})
+}
+
+// validate returns the averaged weights of a descent as a candidate.
+func (t trainer) validate(d *learn.Descent, network models.Energy) (candidate, error) {
+	theta, err := d.Averaged()
+	if err != nil {
+		return candidate{}, err
+	}
+	n := t.held.n()
+	in := []programs.Input{programs.Brought("theta", theta, len(theta)), programs.Brought("rows", backend.To32(t.held.y), n, t.held.dim),
+		programs.Brought(programs.Context, backend.To32(t.held.x), n, t.held.width)}
+	packed, err := t.device.Read(programs.New("held-out likelihood", t.device.Of(network), in, func(n programs.Nodes) []*Node {
+		return []*Node{network.Energy(n["rows"], n.Weights(network))}
+	}))
+	if err != nil {
+		return candidate{}, err
+	}
+	rows := backend.To64(packed)
+	return candidate{theta: theta, loss: stat.Mean(rows, nil), rows: rows}, nil
+}

@@ -1,0 +1,175 @@
+package model
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/fit/mdnfit"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/pkg/buffer"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// conditionalRecipe is E(y | x) = f(y, x) − log q(y | x), or a field f(y, t, x), for rows y with contexts x. The base q is a mixture density
+// network, the Gaussian of all rows, or missing. Every training row has its own ladder.
+type conditionalRecipe struct{ plainRecipe }
+
+// ContextDim returns the number of values in the context of a row; 0 for a model that is not conditional.
+func (m *Model) ContextDim() int {
+	if m.Data.Context == nil {
+		return 0
+	}
+	return m.Data.Context.Dim
+}
+
+// ContextBase returns the mixture density network that is the reference of a conditional model, its base, or both; nil if it has none.
+func (m *Model) ContextBase() *mdn.Network { return m.contextMixture }
+
+// withContextOf returns the experiment for the caller's own rows: if these have contexts, with a key data.context and the defaults that
+// follow from it.
+func withContextOf(cfg *experiment.Config, data *datasets.Dataset) (*experiment.Config, error) {
+	switch has, named := data.Context != nil, len(cfg.Data.Context) > 0; {
+	case has == named:
+		return cfg, nil
+	case named:
+		return nil, fault.Keyf("data.context", "%v, and the caller's rows have no Context: give them one, or leave the key out", cfg.Data.Context)
+	}
+	return cfg.ForOwnContext(len(data.Context.Shape) > 1)
+}
+
+func (m conditionalRecipe) fit(stored *Constants) (models.Fit, error) {
+	if err := m.checkContexts(); err != nil {
+		return models.Fit{}, err
+	}
+	fit, err := m.plainRecipe.fit(stored)
+	if err != nil {
+		return fit, err
+	}
+	fit.Context = m.ContextDim()
+	switch {
+	case stored != nil:
+		m.contextMixture = stored.contextMixture
+		m.chooseBase(stored.contextBase)
+	case m.Config.FitsContextMixture():
+		o := mdnfit.Options{Seed: m.Config.Seed}
+		if n := m.Config.Model.Components; n != nil {
+			o.Components = max(0, *n)
+		}
+		found, err := mdnfit.Search(m.Data, o)
+		if err != nil {
+			return fit, fault.Keyf("data", "mixture density network: %w", err)
+		}
+		m.contextMixture = found.Network
+		m.chooseBase(!found.Tiled)
+	}
+	if q := m.contextMixture; q != nil && (q.Dim != m.Data.Dim || q.Context != fit.Context) {
+		return fit, fmt.Errorf("%s: for rows of %d numbers and contexts of %d, the data have %d and %d", mixtureNetworkKey, q.Dim, q.Context, m.Data.Dim, fit.Context)
+	}
+	return fit, nil
+}
+
+// chooseBase replaces model.base: auto by the mixture density network or the Gaussian. A network gains little on a mixture that only tiles the
+// rows, since it would have to learn the seams; docs/decisions/044-conditional-energies.md has the measurements.
+func (m conditionalRecipe) chooseBase(mixture bool) {
+	if base := &m.Config.Model.Base; *base == experiment.AutoBase && mixture {
+		*base = "mixture"
+	} else if *base == experiment.AutoBase {
+		*base = "gaussian"
+	}
+}
+
+// checkContexts checks that every row of every set has a context of one size, which a caller's own rows may lack.
+func (m conditionalRecipe) checkContexts() error {
+	for _, d := range []*datasets.Dataset{m.Data, m.Data.Validation, m.Test} {
+		if d == nil {
+			continue
+		}
+		if x := d.Context; x == nil || x.Dim < 1 || x.Dim != m.ContextDim() || x.N() != d.N() {
+			return fault.Keyf("data.context", "%s: want a context for each of its %d rows, all of one size, in the training, validation and test rows", d.Name, d.N())
+		}
+	}
+	if m.Data.Weights != nil || m.Data.Space.Discrete() {
+		return fault.Keyf("data.context", "%s: want rows of real numbers without weights", m.Data.Name)
+	}
+	return nil
+}
+
+func (m conditionalRecipe) wrap(network models.Network, _ models.Fit) (models.Network, error) {
+	return models.Contextual(network), nil
+}
+
+// prepareRows replaces the batches by those of the replay buffer, whose shards each keep the ladders of a part of the rows.
+func (m conditionalRecipe) prepareRows() error {
+	if cfg := m.Config; cfg.Buffer.Size > 0 && m.Data.N() > 0 {
+		schedule, err := buffer.NewRowSchedule(m.Data.N(), buffer.Settings{Slots: cfg.Buffer.Size, Live: cfg.Train.Batch, Parts: cfg.Tempering.Split, Seed: cfg.Seed})
+		if err != nil {
+			return err
+		}
+		m.batches = schedule
+		if cfg.Buffer.Size < m.Data.N() {
+			m.Data.Notes = append(slices.Clip(m.Data.Notes), fmt.Sprintf("%d of the %d rows have a ladder at a time (buffer.size): each keeps it for %d batches, and the next row starts a new one",
+				cfg.Buffer.Size, m.Data.N(), buffer.Visits))
+		}
+	}
+	return m.refuseMissing()
+}
+
+func (m conditionalRecipe) configure(chains *engine.TrainerConfig, stored *Constants) error {
+	if err := m.plainRecipe.configure(chains, stored); err != nil {
+		return err
+	}
+	spec := &chains.Spec
+	spec.Context, spec.ContextReference = m.ContextDim(), m.contextMixture
+	if m.baseIsContextMixture(stored) {
+		m.Base = &m.Gaussian // it only says that there is a base
+		spec.Base, spec.ContextBase, m.data.ContextBase = m.Base, m.contextMixture, m.contextMixture
+	}
+	spec.Mix, spec.Weighted = !spec.FromData, false
+	chains.Contexts, chains.SameRows = m.writeContexts, false
+	chains.Schedule, _ = m.batches.(*buffer.RowSchedule)
+	return nil
+}
+
+// baseIsContextMixture reports whether the mixture density network is the base, and not only the reference.
+func (m conditionalRecipe) baseIsContextMixture(stored *Constants) bool {
+	if stored != nil {
+		return stored.contextBase
+	}
+	return m.Config.Model.Base == "mixture"
+}
+
+// conditioning finds nothing: what is known of the rows without their contexts says little about a conditional model.
+func (m conditionalRecipe) conditioning() Conditioning { return Conditioning{} }
+
+// writeContexts writes the contexts of the batch of a step, [batch·numbers].
+func (m *Model) writeContexts(step int, into []float32) error {
+	x, rows := m.Data.Context, m.batches.Indices(step)
+	x.Prefetch(rows)
+	context := make([]float64, x.Dim)
+	for position, row := range rows {
+		x.ReadRow(context, row)
+		for j, v := range context {
+			into[position*x.Dim+j] = float32(v)
+		}
+	}
+	return x.Verify(rows[:1])
+}
+
+// checkContext checks that the network takes the contexts that the data have.
+func (m *Model) checkContext() error {
+	takes, have := models.ContextDim(m.Network), m.ContextDim()
+	switch {
+	case takes == have:
+		return nil
+	case have == 0:
+		return fault.Keyf("data.context", "missing, and %s takes a context of %d numbers", m.ModelName(), takes)
+	case takes == 0:
+		return fault.Keyf("model", "%s takes no context, and the data %s have one: want a models.ContextEnergy or a models.ContextField", m.ModelName(), cmp.Or(m.Data.Name, "given"))
+	}
+	return fault.Keyf("model", "%s takes contexts of %d numbers, those of the data %s have %d", m.ModelName(), takes, m.Data.Name, have)
+}

@@ -1,0 +1,149 @@
+package experiment
+
+import (
+	"cmp"
+	"reflect"
+
+	"github.com/kelvin-ebm/kelvin/pkg/buffer"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/losses"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// This file has the defaults and rules of conditional models; docs/decisions/044-conditional-energies.md has the reasons.
+
+const (
+	// usualLadders is the default number of rows that keep a ladder.
+	usualLadders = 1 << 16
+	// mixtureReference is the value of tempering.reference for a mixture density network.
+	mixtureReference = "mixture"
+
+	usualSquares = 8
+	contextEMA   = 0.99
+)
+
+// AutoBase is the value of model.base with which the fit of a conditional model's mixture density network decides between mixture and gaussian.
+const AutoBase = "auto"
+
+// hasContext reports whether the model is conditional on data.context.
+func (c *Config) hasContext() bool { return len(c.Data.Context) > 0 }
+
+// imageContext reports whether the context is known to have several axes.
+func (c *Config) imageContext() bool {
+	return c.ownImages || c.sizeOf != nil && !c.Data.IsTable() && c.sizeOf(c).contextAxes > 1
+}
+
+// ForOwnContext returns the experiment for a program whose own rows have contexts, with the defaults of a conditional model in place of those
+// that were filled in. images says that a context has several axes.
+func (c *Config) ForOwnContext(images bool) (*Config, error) {
+	open := c.defaulted(c)
+	c = c.Clone()
+	for path, place := range open {
+		if path != "train.steps" && path != "name" {
+			reflect.ValueOf(c).Elem().FieldByIndex(place).SetZero()
+			delete(c.filled, path)
+		}
+	}
+	c.Data.Context, c.ownImages = []string{datasets.OwnContext}, images
+	c.Resolve()
+	c.ownImages = false
+	return c, c.Validate()
+}
+
+// fillContextData sets the defaults of the data section. A network from a file gets arrays as they are, since it may expect their units.
+func (c *Config) fillContextData() {
+	if c.hasContext() && c.Data.Path != "" && !c.written() {
+		fill(c, "data.standardise", &c.Data.Standardise, new(value(c.Data.Subtract) == 0 && (c.Data.IsTable() || !c.Model.FromFile())))
+	}
+}
+
+// fillContext sets the defaults of a conditional model, once the kind of the loss is known.
+func (c *Config) fillContext() {
+	if !c.hasContext() || c.written() {
+		return
+	}
+	m, t := &c.Model, &c.Tempering
+	fill(c, "train.frames", &c.Train.Frames, 0)
+	if c.transport() || m.IsField() {
+		return
+	}
+	walled := len(c.Sampler.Box) > 0 || len(c.Sampler.Clamp) > 0
+	fitted := !walled && !c.imageContext() && cmp.Or(t.Reference, mixtureReference) == mixtureReference
+	fill(c, "model.base", &m.Base, pick(fitted, AutoBase, "gaussian"))
+	if cmp.Or(m.Kind, "mlp") == "mlp" && !value(m.SpectralNorm) {
+		fill(c, "model.squares", &m.Squares, new(usualSquares))
+		fill(c, "model.zero_last", &m.ZeroLast, new(true))
+	}
+	if c.Loss.Negatives() == losses.NegativesTempered && t.Rungs != 1 && cmp.Or(t.Path, "linear") == "linear" && (fitted || c.FitsContextMixture()) {
+		fill(c, "tempering.reference", &t.Reference, mixtureReference)
+	}
+	if t.Reference == mixtureReference {
+		c.fillNearReference()
+	}
+	if c.hasBuffer() {
+		split := max(1, t.Split)
+		fill(c, "buffer.size", &c.Buffer.Size, max(usualLadders, c.Train.Batch)/split*split)
+	}
+	if c.Optimizer.Kind != "sgd" {
+		fill(c, "optimizer.ema", &c.Optimizer.EMA, contextEMA)
+	}
+}
+
+// fillNearReference sets the defaults for a mixture density network as the reference. It is so near the model that a short ladder does, and
+// that its draws are good proposals, with which chains follow the parameters at once.
+func (c *Config) fillNearReference() {
+	const rungs, steps, proposals, momentum = 3, 2, 2, 0.9
+	if t := &c.Tempering; len(t.Betas) == 0 {
+		fill(c, "tempering.rungs", &t.Rungs, rungs)
+	}
+	if fill(c, "sampler.kind", &c.Sampler.Kind, "mala"); c.Sampler.Kind == "mala" {
+		fill(c, "sampler.steps", &c.Sampler.Steps, steps)
+		fill(c, "sampler.independent", &c.Sampler.Independent, proposals)
+	}
+	if c.Optimizer.Kind != "sgd" {
+		fill(c, "optimizer.beta1", &c.Optimizer.Beta1, momentum)
+	}
+}
+
+// completeContext lowers buffer.size of a conditional model to what its training rows need.
+func (c *Config) completeContext(rows int) {
+	if c.hasContext() && c.hasBuffer() {
+		c.Buffer.Size = buffer.SlotsFor(rows, c.Tempering.Chains, max(1, c.Tempering.Split), c.Buffer.Size)
+	}
+}
+
+// validateContext checks the keys that a context excludes, and those that need one.
+func (c *Config) validateContext() (errs clashes) {
+	t, l := c.Tempering, c.Loss
+	if !c.hasContext() {
+		errs.when(t.Reference == mixtureReference, "tempering.reference: mixture is a mixture density network, which needs data.context: use gaussian, or for a table model.base: mixture")
+		errs.when(c.Model.Base == AutoBase, "model.base: auto needs data.context: use gaussian, mixture or none, or leave it out")
+		return errs
+	}
+	if c.Model.Validate() == nil {
+		errs = under("model", c.Model.CheckContext())
+	}
+	errs.when(t.Path == tempering.PathNoise || t.Path == tempering.PathTrajectory, "tempering.path: %s with data.context, want linear or power", t.Path)
+	errs.when(t.Reference == "variational", "tempering.reference: variational is one distribution for all contexts, want mixture or gaussian with data.context")
+	errs.when(t.VirtualSwaps, "tempering.virtual_swaps: true with data.context, where each row has one negative: leave it out")
+	errs.when(t.Exchange == "label", "tempering.exchange: label with data.context, whose ladders move in and out of the replay buffer: use state")
+	errs.when(l.Chains() && t.Chains != c.Train.Batch, "tempering.chains: %d, use train.batch = %d: with data.context every row of a batch has its own ladder", t.Chains, c.Train.Batch)
+	errs.when(l.Compat == "torchebm", "loss.compat: torchebm with data.context, for which its ring buffer has no place: leave it out")
+	errs.when(len(l.Terms) > 0, "loss.terms: with data.context, which their functions do not get: leave them out")
+	errs.when(l.Kind == energyMatching || l.Teaches() == losses.Descent, "loss.kind: %s with data.context, want contrastive divergence, score matching or flow_matching", l.Kind)
+	errs.when(l.Paired() && l.Coupling.Kind != "independent", "loss.coupling: %s would tie the noise to the context, while samples start from all of it: use independent", l.Coupling.Kind)
+	errs.when(c.Model.IsField() && c.scores(), "model.kind: %s is a vector field, and with data.context loss.kind: %s needs an energy: use mlp", c.Model.Kind, l.Kind)
+	errs.when(c.hasBuffer() && c.Buffer.Init == "data", "buffer.init: data draws any row, whatever its context: use reference, or loss.kind: %s for chains that start at their rows", plainCD)
+	errs.when(c.Buffer.Warmup > 0, "buffer.warmup: %d with data.context, where a ladder starts when its row is first in a batch: leave it out", c.Buffer.Warmup)
+	errs.when(c.Model.Transform != "" || c.Model.Categories != "", "model.transform, model.categories: for the default model of tables, not with data.context: leave them out")
+	errs.when(value(c.Model.Components) > mostComponents, "model.components: %d, want at most %d", value(c.Model.Components), mostComponents)
+	errs.when(c.Model.Components != nil && !c.FitsContextMixture(), "model.components: for a mixture as model.base or tempering.reference: leave it out")
+	errs.when(c.FitsContextMixture() && t.Fresh() && t.Reference != mixtureReference, "tempering.reference: %s with model.base: %s, want mixture", t.Reference, c.Model.Base)
+	errs.when(c.FitsContextMixture() && len(c.Sampler.Box) > 0, "sampler.box: a mixture covers all of space, want gaussian as model.base and tempering.reference")
+	return errs
+}
+
+// FitsContextMixture reports whether a conditional model has a mixture density network as its base or its reference.
+func (c *Config) FitsContextMixture() bool {
+	return c.hasContext() && (c.Model.Base == "mixture" || c.Model.Base == AutoBase || c.Tempering.Reference == mixtureReference)
+}
