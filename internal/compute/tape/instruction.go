@@ -114,9 +114,23 @@ func (op opcode) of(a, b, c, k float64) float64 {
 	case opPow:
 		return math.Pow(a, b)
 	case opRem:
-		return math.Mod(a, b)
+		return remainder(a, b)
 	}
 	return k
+}
+
+// remainder is math.Mod, bit for bit, without its loop over the digits of the quotient. Phases are remainders, and scans take millions.
+func remainder(a, b float64) float64 {
+	size, divisor := math.Abs(a), math.Abs(b)
+	quotient := math.Trunc(size / divisor)
+	if !(quotient < 0x1p52) || divisor > math.MaxFloat64 {
+		return math.Mod(a, b)
+	}
+	rest := math.FMA(-quotient, divisor, size) // exact
+	if rest < 0 {                              // the quotient was rounded up to a whole number
+		rest = math.FMA(1-quotient, divisor, size)
+	}
+	return math.Copysign(rest, a)
 }
 
 // run computes an instruction in plain Go. The frequent ones have loops of their own.
@@ -146,6 +160,10 @@ func (in *instruction) run(r []register) {
 	case opDiv:
 		for i := range to {
 			to[i] = a[i] / b[i]
+		}
+	case opRem:
+		for i := range to {
+			to[i] = remainder(a[i], b[i])
 		}
 	default:
 		for i := range to {

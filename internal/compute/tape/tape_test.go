@@ -143,3 +143,24 @@ func TestTapesAgreeWithABackend(t *testing.T) {
 	}
 	t.Log(recorded, "of", len(energies))
 }
+
+func TestRemainderHasTheBitsOfMod(t *testing.T) {
+	special := []float64{0, math.Copysign(0, -1), 1, -1, 0.1, 0.3, 3, 1e-320, 1e300, 0x1p52, math.MaxFloat64, math.Inf(1), math.NaN()}
+	var pairs [][2]float64
+	for _, a := range special {
+		for _, b := range special {
+			pairs = append(pairs, [2]float64{a, b})
+		}
+	}
+	for i := range 20_000 {
+		b := math.Sin(float64(i))
+		multiple := b * math.Round(math.Exp(float64(i%40)))
+		pairs = append(pairs, [2]float64{math.Tan(float64(i)), b}, [2]float64{multiple, b}, [2]float64{math.Nextafter(multiple, 0), b})
+	}
+	for _, p := range pairs {
+		got, want := remainder(p[0], p[1]), math.Mod(p[0], p[1])
+		if math.Float64bits(got) != math.Float64bits(want) && !(math.IsNaN(got) && math.IsNaN(want)) {
+			t.Fatalf("the remainder of %v and %v is %v, want %v", p[0], p[1], got, want)
+		}
+	}
+}
