@@ -80,12 +80,22 @@ func (r *run) rehearse(scans int) (*watch, *tempering.Round, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	ladder, err := curve.Ladder(cmp.Or(r.Rungs, min(max(round.SuggestedRungs, 2), 2*len(round.Betas), maxRungs)))
+	ladder, err := curve.Ladder(cmp.Or(r.Rungs, min(max(r.suggestedRungs(round), 2), 2*len(round.Betas), maxRungs)))
 	if err != nil { // the barrier is so steep that two β are equal
 		return w, round, nil
 	}
 	r.fitted, err = r.respaced(r.fitted, r.fitted.q, ladder.Betas())
 	return w, round, err
+}
+
+// suggestedRungs returns the number of rungs for the barrier of a round. Around a single mode in many dimensions round trips matter only for
+// log Z, and R̂ needs the same number of scans however many rungs each of them moves.
+func (r *run) suggestedRungs(round *tempering.Round) int {
+	const pairsPerBarrier = 1.3 // which accept about a third of their swaps
+	if r.largeUnimodal() && !r.legacy && finite(round.Barrier) {
+		return min(round.SuggestedRungs, 1+int(math.Ceil(pairsPerBarrier*round.Barrier)))
+	}
+	return round.SuggestedRungs
 }
 
 func (r *run) tell(round *tempering.Round) {

@@ -15,7 +15,8 @@ import (
 // A checkpoint is checkpointMagic, a stream of package gob with the values that [codec.run] lists, and the SHA-256 of both. A change to that
 // list needs a new version in the magic.
 const (
-	checkpointMagic = "kelvin sampler checkpoint 1\n"
+	checkpointMagic = "kelvin sampler checkpoint 2\n"
+	firstMagic      = "kelvin sampler checkpoint 1\n" // of checkpoints without [additions]
 	// SaveInterval is the time after which the next step ends with a checkpoint.
 	SaveInterval = 30 * time.Second
 )
@@ -38,6 +39,7 @@ func (r *run) snapshot() error {
 	}
 	c := &codec{encoder: gob.NewEncoder(buffer)}
 	c.values(new(r.settings()))
+	c.additions(r)
 	c.run(r)
 	if c.err != nil {
 		return c.err
@@ -79,7 +81,8 @@ func (o Options) settings() [][2]string {
 // restore sets the state to that of a checkpoint.
 func (r *run) restore(data []byte) error {
 	end := len(data) - sha256.Size
-	if end < len(checkpointMagic) || !bytes.HasPrefix(data, []byte(checkpointMagic)) {
+	first := bytes.HasPrefix(data, []byte(firstMagic))
+	if end < len(checkpointMagic) || !first && !bytes.HasPrefix(data, []byte(checkpointMagic)) {
 		return fmt.Errorf("%w: this is no checkpoint of this version of the sampler", ErrCheckpoint)
 	}
 	if sha256.Sum256(data[:end]) != [sha256.Size]byte(data[end:]) {
@@ -92,6 +95,11 @@ func (r *run) restore(data []byte) error {
 		if i < len(stored) && stored[i] != now {
 			return fmt.Errorf("%w: %s: %s, and the checkpoint has %s", ErrCheckpoint, now[0], now[1], stored[i][1])
 		}
+	}
+	if first {
+		r.legacy = true
+	} else {
+		c.additions(r)
 	}
 	c.run(r)
 	if c.err != nil {
@@ -174,6 +182,16 @@ func codePointer[T any](c *codec, p **T, value func(*T)) {
 func codePointers[T any](c *codec, s *[]*T, value func(*T)) {
 	codeSlice(c, s, func(p **T) { codePointer(c, p, value) })
 }
+
+// additions has the state of a run that the first version of checkpoints lacks. Package gob finds fields by their names, so more need no new
+// version.
+type additions struct {
+	Groups   []scannedGroup
+	CaughtUp bool // see [run.catchUp]
+}
+
+// additions come before the rest. A run from a checkpoint without them stays legacy, and so ends with the samples that it would have had.
+func (c *codec) additions(r *run) { c.values(&r.legacy, &r.additions) }
 
 func (c *codec) run(r *run) {
 	c.values(&r.phase, &r.steps, &r.gradients, &r.lowest, &r.logZ, &r.made, &r.most)

@@ -108,7 +108,7 @@ func TestOneThreadPassesAllChainsAtOnce(t *testing.T) {
 		return energy(ctx, x)
 	}
 	_, err := Sample(t.Context(), counted, 2, Options{Samples: 100, Rungs: 5, Ladders: 100, MaxScans: 4, Scan: func(made, _ int) { scanning = made == 1 }})
-	if err != nil || largest != 4*100 {
-		t.Errorf("at most %d points in a call, %v; want the 400 chains that move", largest, err)
+	if err != nil || largest != 5*100 {
+		t.Errorf("at most %d points in a call, %v; want the 500 chains of all rungs", largest, err)
 	}
 }

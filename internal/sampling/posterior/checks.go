@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -19,11 +20,14 @@ func (w *watch) check(r *tempering.Round, newMode bool) {
 		return
 	}
 	if problem := w.missed(r, w.states(0)); problem != "" {
-		r.AddCheck(tempering.Advice{Code: "missed_mode", Level: "bad", Problem: problem, Remedy: "give starting points in every mode (--starts), or bounds"})
+		r.AddCheck(tempering.Advice{Code: "missed_mode", Level: "bad", Problem: problem, Remedy: "give starting points in every mode (--starts), or narrow the priors or the bounds"})
 	}
 	if newMode {
 		r.AddCheck(tempering.Advice{Code: "missed_mode", Level: "bad",
 			Problem: "a mode that the reference lacks has arrived at the end", Remedy: narrowSearch})
+	}
+	if a := w.lostAtEdge(subsample.Evenly(w.states(0), 1, maxFitted)); a.Code != "" {
+		r.AddCheck(a)
 	}
 	if w.divergences > 0 {
 		r.AddCheck(w.divergenceAdvice())
@@ -41,40 +45,42 @@ func (w *watch) check(r *tempering.Round, newMode bool) {
 	for _, p := range subsample.Evenly(w.states(0), 1, 16) {
 		ys = append(ys, p.y)
 	}
-	if slices.ContainsFunc(w.unchecked(ys), w.noisy) {
+	if slices.ContainsFunc(w.uncheckedEnergies(ys), w.noisy) {
 		r.AddCheck(tempering.Advice{Code: "rounding", Level: "bad",
 			Problem: "the energy jumps with the last digits of float64 where the samples are",
 			Remedy:  "subtract large constants from the parameters, or write the model non-centred"})
 	}
 }
 
-const narrowSearch = "give bounds (--lower, --upper), or starting points in every mode (--starts)"
+const narrowSearch = "narrow the priors or the bounds, or give starting points in every mode (--starts)"
 
 // searchAdvice returns what the search has found out about itself and the support. It holds whichever kernel follows.
 func (r *run) searchAdvice() (all []tempering.Advice) {
-	const maxVolumeRatio, manySingletons, singletonShare = 30, 20, 0.1
+	const maxVolumeRatio = 30
 	if r.isImproper() {
 		return []tempering.Advice{r.noIntegral}
 	}
 	warn := func(code, problem, remedy string) {
 		all = append(all, tempering.Advice{Code: code, Level: "warn", Problem: problem, Remedy: remedy})
 	}
+	unfinished := func(problem, remedy string) { warn("unfinished_search", "the search is unfinished: "+problem, remedy) }
 	modes, _ := r.modes()
-	once := r.singletons()
+	open := slices.IndexFunc(r.Groups, func(g scannedGroup) bool { return !g.Finished })
 	switch {
+	case len(r.unresolved) > 0:
+		unfinished("the energy has more minima along "+r.Names[r.unresolved[0]]+" than a scan resolves", "narrow the prior or the bounds of this parameter")
+	case open >= 0:
+		unfinished("the energy has more minima in "+r.namesOf(r.Groups[open].Coordinates)+" together than a scan resolves",
+			"narrow the priors or the bounds of these parameters")
 	case r.dwindling:
 	case r.tooManyModes && modes == 0:
 		warn("many_modes", "the minima are not isolated, and more than the search keeps", "remove symmetries such as rotations, or compare several seeds (--seed)")
 	case r.tooManyModes:
 		warn("many_modes", fmt.Sprintf("the search ended at %d modes while it still found more", modes),
-			"bound the parameters (--lower, --upper), or order those that can be exchanged")
-	case len(r.unresolved) > 0:
-		warn("unfinished_search", "the search is unfinished: the energy has more minima along "+r.Names[r.unresolved[0]]+" than a scan resolves",
-			"give this parameter narrower bounds (--lower, --upper)")
-	case len(r.rugged) == 1: // a scan has seen all minima along the one coordinate that has many
-	case !r.places[0].isolated: // along a ridge or a funnel descents stall anywhere
-	case once >= manySingletons && float64(once) > singletonShare*float64(len(r.minima)):
-		warn("many_modes", fmt.Sprintf("the search is unfinished: %d of %d descents ended in a minimum that no other reached, and a deeper one may exist", once, len(r.minima)), narrowSearch)
+			"narrow the priors or the bounds, or order parameters that can be exchanged")
+	case r.unsaturated():
+		once, deep := r.singletons()
+		unfinished(fmt.Sprintf("%d of the %d deepest descents ended in a minimum that no other reached, and a deeper one may exist", once, deep), narrowSearch)
 	}
 	if ratio := r.unequal(); ratio > maxVolumeRatio && r.dim() > 3 && r.Prior == nil && r.Starts == nil {
 		warn("unequal_modes", fmt.Sprintf("the modes differ in volume by a factor of %.2g, and in %d dimensions the search can miss a narrow one", ratio, r.dim()),
@@ -149,8 +155,25 @@ func (r *run) missed(round *tempering.Round, states []point) string {
 		}
 		if found := float64(len(inCore)) / float64(len(states)); tolerance*found < expected {
 			x, _ := r.original(p.y)
-			return fmt.Sprintf("the mode at %.4g has about %.2g %% of the mass, and %.2g %% of the samples", x[:min(len(x), 4)], 100*expected/(1+expected-found), 100*found)
+			return fmt.Sprintf("the mode at %.4g has about %.3g %% of the mass, and %.3g %% of the samples", x[:min(len(x), 4)], 100*expected/(1+expected-found), 100*found)
 		}
 	}
 	return ""
+}
+
+// namesOf lists coordinates in words.
+func (r *run) namesOf(coordinates []int) string {
+	const maxNamed = 4
+	var names []string
+	for _, j := range coordinates[:min(len(coordinates), maxNamed)] {
+		names = append(names, r.Names[j])
+	}
+	if more := len(coordinates) - maxNamed; more > 0 {
+		names = append(names, fmt.Sprintf("%d more", more))
+	}
+	last := len(names) - 1
+	if last == 0 {
+		return names[0]
+	}
+	return strings.Join(names[:last], ", ") + " and " + names[last]
 }

@@ -31,10 +31,12 @@ const (
 type run struct {
 	Options
 	*target
+	additions
 	phase        phase
 	steps        uint32      // that have ended
 	z            *rng.Stream // of the current step
 	maxGradients uint64      // a limit like Options.Time; 0 for none
+	pilot        bool        // see [RunPilot]
 	byPrecision  bool        // ESS and LogZError end the scans
 	unsaved      []byte      // the last snapshot
 	saved        time.Time
@@ -100,8 +102,11 @@ func (r *run) lateForDescents() bool {
 
 func (r *run) isImproper() bool { return r.noIntegral.Code != "" }
 
+// costOfCoordinate is the number of operations that the sampler itself spends on a coordinate of a point.
+const costOfCoordinate = 200
+
 func newRun(ctx context.Context, energy Energy, dim int, o Options) *run {
-	const unknownCost, costOfCoordinate = 1e5, 200
+	const unknownCost = 1e5
 	r := &run{Options: o.withDefaults(dim), began: time.Now(), saved: time.Now(), logZ: math.Inf(-1), most: 4 * minMeasured}
 	r.byPrecision = o.ESS != 0 || o.LogZError != 0 || o.RHat == 0 && o.Restarts == 0
 	r.target = &target{ctx: ctx, energy: energy, values: o.Values, bounds: r.intervals(), lowest: math.Inf(1), threads: o.Threads, timeSliced: o.TimeSliced, onBatch: r.reportSearch}

@@ -156,32 +156,39 @@ func (t *target) drawAndMove(chains []*chain, drawn int, key uint64) {
 		for i := from; i < moving; i++ {
 			draws = append(draws, q.draw(chainStream(key, i)))
 		}
-		for i, p := range own.atEach(draws) {
-			chains[from+i].point, chains[from+i].logQ = p, q.logDensity(p.y)
-		}
 		for i := moving; i < to; i++ {
 			all[i] = launch(chains[i], q, chainStream(key, i))
 		}
-		own.integrate(slices.Clone(all[moving:to]))
+		for i, p := range own.integrate(slices.Clone(all[moving:to]), draws) {
+			chains[from+i].point, chains[from+i].logQ = p, q.logDensity(p.y)
+		}
 	})
 	for _, ended := range all[drawn:] {
 		ended.updateKernel()
 	}
 }
 
-// integrate takes leapfrog steps until all trajectories have ended.
-func (t *target) integrate(going []*trajectory) {
-	ys := make([][]float64, len(going))
-	for len(going) > 0 {
-		for i, next := range going {
+// integrate takes leapfrog steps until all trajectories have ended. It also returns the points at other positions, which it evaluates with the
+// first step, since a device pays for every call.
+func (t *target) integrate(going []*trajectory, others [][]float64) (points []point) {
+	ys := make([][]float64, 0, len(others)+len(going))
+	for len(going)+len(others) > 0 {
+		ys = append(ys[:0], others...)
+		for _, next := range going {
 			next.factor.addTimes(next.y, next.last.StepSize, next.momentum)
-			ys[i] = next.y
+			ys = append(ys, next.y)
 		}
-		for i, p := range t.atEach(ys[:len(going)]) {
+		reached := t.atEach(ys)
+		points = append(points, reached[:len(others)]...)
+		for i, p := range reached[len(others):] {
 			going[i].arrive(p)
 		}
-		going = slices.DeleteFunc(going, func(next *trajectory) bool { return next.left == 0 })
+		going, others = slices.DeleteFunc(going, func(next *trajectory) bool { return next.left == 0 }), nil
 	}
+	for i := range points {
+		points[i].gradient = slices.Clone(points[i].gradient) // not the whole batch stays in memory
+	}
+	return points
 }
 
 // arrive continues a trajectory at its next point, or ends it.

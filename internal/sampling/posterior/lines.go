@@ -1,6 +1,7 @@
 package posterior
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -44,19 +45,60 @@ func (r *run) lineThrough(p *place, j int) line {
 	return l
 }
 
-// scanLines descends from the best points on the lines through the best places, and reports whether that has found a new mode.
+// valueAt returns the value of the coordinate at a position u of the line, and positionOf is its inverse.
+func (l line) valueAt(u float64) float64 { return l.centre + l.scale*math.Log(u/(1-u)) }
+
+func (l line) positionOf(value float64) float64 { return 1 / (1 + math.Exp((l.centre-value)/l.scale)) }
+
+// profile is what a scan has seen along a line.
+type profile struct {
+	line
+	rugged   bool      // the first grid was too coarse
+	resolved bool      // the last one was not
+	segments []segment // that are resolved, in their order; each has a few minima
+	minima   int       // in these
+	partners partners
+}
+
+// segment is a range of positions on a line.
+type segment struct{ from, width float64 }
+
+// quantile maps [0, 1) to the positions of a resolved line, such that the minima are about evenly spaced.
+func (l *profile) quantile(share float64) float64 {
+	whole, part := math.Modf(share * float64(len(l.segments)))
+	s := l.segments[int(whole)]
+	return s.from + part*s.width
+}
+
+// scannedCoordinates returns those along which lines are scanned.
+func (r *run) scannedCoordinates() []int {
+	return slices.DeleteFunc(indices(r.dim()), func(j int) bool { return r.dim() > maxScannedDim && !r.bounds[j].closed() })
+}
+
+// scanLines descends from the best points on the lines through the best places, and in the boxes of their groups. It reports whether that has
+// found a new mode.
 func (r *run) scanLines() (found bool) {
+	const maxExamined = 16 // lines through a place whose partners are looked for
 	for p := r.nextToScan(); p != nil; p = r.nextToScan() {
 		r.scanned = append(r.scanned, scannedPlace{p.energy, p.logMass})
+		covered, examined := r.coveredByGroup(), 0
 		var starts []point
-		for j := 0; j < r.dim() && len(r.unresolved) < 2; j++ { // more would cost much, and leave the verdict as it is
-			if r.dim() <= maxScannedDim || r.bounds[j].closed() {
-				starts = append(starts, r.scanLine(r.lineThrough(p, j))...)
+		var lines []*profile
+		for _, j := range r.scannedCoordinates() {
+			if slices.Contains(covered, j) || len(r.unresolved) >= 2 { // more would cost much, and leave the verdict as it is
+				continue
 			}
+			l := &profile{line: r.lineThrough(p, j)}
+			starts = append(starts, r.scanLine(l, func(grid []point) {
+				if (l.rugged || l.flat(grid)) && !r.legacy && examined < maxExamined {
+					examined++
+					l.partners = r.findPartners(l.line, grid)
+				}
+			})...)
+			lines = append(lines, l)
 		}
-		if len(r.settle(starts)) > 0 {
-			found = true
-		}
+		found = len(r.settle(r.withGradients(starts))) > 0 || found
+		found = r.scanGroups(lines) || found
 	}
 	return found
 }
@@ -83,9 +125,10 @@ func (r *run) nextToScan() *place {
 	return nil
 }
 
-// scanLine returns starts for descents: the lowest minima on a line, and the lowest points after a Newton step in the other coordinates,
-// whose best values differ from mode to mode.
-func (r *run) scanLine(l line) []point {
+// scanLine fills in a profile, and returns starts for descents, which may lack their gradients: the lowest minima on the line, and the lowest
+// points after a Newton step in the other coordinates, whose best values differ from mode to mode. It calls surveyed with the first grid.
+// If that sets partners, the scan of their group makes the Newton steps.
+func (r *run) scanLine(l *profile, surveyed func(grid []point)) []point {
 	var minima, relaxed []point
 	budget := min(max(int(lineOperations/r.cost), minLinePoints), maxLinePoints)
 	open, width := []float64{0, 0.5}, 0.5 // the beginnings of the segments
@@ -93,39 +136,55 @@ func (r *run) scanLine(l line) []point {
 		budget -= len(open) * segmentPoints
 		if budget < 0 {
 			r.unresolved = append(r.unresolved, l.coordinate)
-			break
+			return append(minima, relaxed...)
 		}
 		if level == 1 && !slices.Contains(r.rugged, l.coordinate) {
 			r.rugged = append(r.rugged, l.coordinate)
+		}
+		evaluate, alone := r.at, l.partners.coordinates == nil
+		if !alone {
+			evaluate = r.energiesAt
 		}
 		var next []float64
 		for batch := range slices.Chunk(open, probesAtOnce/segmentPoints) {
 			if r.late(searchTime) {
 				return nil
 			}
-			grid := r.at(l.grid(batch, width, r.z))
-			var resolved []point
+			grid := evaluate(l.grid(batch, width, r.z))
+			var toRelax []point
 			for i, from := range batch {
-				segment := grid[i*segmentPoints:][:segmentPoints]
-				lows := prominentMinima(segment)
+				points := grid[i*segmentPoints:][:segmentPoints]
+				lows := prominentMinima(points)
 				minima = append(minima, lows...)
 				if len(lows) >= unresolvedMinima {
+					l.rugged = true
 					for part := range segmentSplit {
 						next = append(next, from+width*float64(part)/segmentSplit)
 					}
-				} else if level > 0 { // all points: with amplitudes of another phase, a mode is no minimum of the line
-					resolved = append(resolved, segment...)
-					minima = append(minima, insideOnly(lowestPoints(segment, 1))...) // it may lie at an end
+					continue
+				}
+				l.segments, l.minima = append(l.segments, segment{from, width}), l.minima+len(lows)
+				if level > 0 {
+					minima = append(minima, insideOnly(lowestPoints(points, 1))...) // it may lie at an end
+				}
+				if level > 0 && alone { // all points: with amplitudes of another phase, a mode is no minimum of the line
+					toRelax = append(toRelax, points...)
 				}
 			}
-			for segment := range slices.Chunk(insideOnly(r.at(l.newtonSteps(insideOnly(resolved)))), segmentPoints) {
-				relaxed = append(relaxed, slices.MinFunc(segment, lowerEnergy))
+			steps := r.at(newtonSteps(l.through, []int{l.coordinate}, insideOnly(toRelax)))
+			for points := range slices.Chunk(insideOnly(steps), segmentPoints) {
+				relaxed = append(relaxed, slices.MinFunc(points, lowerEnergy))
 			}
 			relaxed = lowestPoints(relaxed, lineStarts)
 			minima = lowestPoints(slices.DeleteFunc(minima, l.atPlace), lineStarts)
+			if level == 0 {
+				surveyed(grid)
+			}
 		}
 		open, width = next, width/segmentSplit
 	}
+	l.resolved = true
+	slices.SortFunc(l.segments, func(a, b segment) int { return cmp.Compare(a.from, b.from) })
 	return append(minima, relaxed...)
 }
 
@@ -144,26 +203,8 @@ func (l line) grid(segments []float64, width float64, z *rng.Stream) (ys [][]flo
 	for _, from := range segments {
 		for i := range segmentPoints {
 			u := from + width*(float64(i)+0.25+z.Float64()/2)/segmentPoints
-			ys = append(ys, shifted(l.through.y, l.coordinate, l.centre+l.scale*math.Log(u/(1-u))))
+			ys = append(ys, shifted(l.through.y, l.coordinate, l.valueAt(u)))
 		}
-	}
-	return ys
-}
-
-// newtonSteps moves points by a step of Newton's method that keeps the line's coordinate, with the curvature of the place.
-func (l line) newtonSteps(points []point) (ys [][]float64) {
-	factor, dim, j := l.through.shape.factor, len(l.through.y), l.coordinate
-	timesCovariance := func(v []float64) []float64 {
-		half, out := make([]float64, dim), make([]float64, dim)
-		factor.addTransposed(half, 1, v)
-		factor.addTimes(out, 1, half)
-		return out
-	}
-	column := timesCovariance(shifted(make([]float64, dim), j, 1))
-	for _, p := range points {
-		step := timesCovariance(p.gradient)
-		addScaled(step, -step[j]/column[j], column)
-		ys = append(ys, moved(p.y, -1, step))
 	}
 	return ys
 }
@@ -184,4 +225,34 @@ func prominentMinima(grid []point) (minima []point) {
 		}
 	}
 	return minima
+}
+
+// flat reports whether the place of a line is a well that is narrower than the first grid, with no slope that leads to it.
+func (l line) flat(grid []point) bool {
+	const maxSlope = 1 // nats from beside the well to a typical point
+	beside := highest(grid, 4, func(p point) float64 { return -math.Abs(p.y[l.coordinate] - l.through.y[l.coordinate]) })[2:]
+	typical := lowestPoints(grid, len(grid))[len(grid)/2].energy
+	return finite(typical) && typical > l.through.energy+minWellDepth && slices.MinFunc(beside, lowerEnergy).energy > typical-maxSlope
+}
+
+// newtonSteps moves points by a step of Newton's method that holds some coordinates, with the curvature of a place.
+func newtonSteps(by *place, held []int, points []point) (ys [][]float64) {
+	factor, dim := by.shape.factor, len(by.y)
+	var columns [][]float64 // of the covariance, each given the held coordinates before it
+	timesCovariance := func(v []float64) []float64 {
+		half, out := make([]float64, dim), make([]float64, dim)
+		factor.addTransposed(half, 1, v)
+		factor.addTimes(out, 1, half)
+		for i, column := range columns {
+			addScaled(out, -out[held[i]]/column[held[i]], column)
+		}
+		return out
+	}
+	for _, j := range held {
+		columns = append(columns, timesCovariance(shifted(make([]float64, dim), j, 1)))
+	}
+	for _, p := range points {
+		ys = append(ys, moved(p.y, -1, timesCovariance(p.gradient)))
+	}
+	return ys
 }

@@ -118,6 +118,9 @@ func (r *run) review(ended string) error {
 		}
 	}
 	grew := ended != "interrupted" && !r.isImproper() && r.absorb()
+	if ended != "interrupted" && !r.pilot && r.catchUp() {
+		grew = true
+	}
 	slow := ended == "" && w.slow(round)
 	switch {
 	case (grew || slow) && r.attempts+1 < maxAttempts && !r.late(adaptTime):
@@ -151,11 +154,15 @@ func (w *watch) slow(round *tempering.Round) bool {
 // collect takes the draws evenly from the measured scans.
 func (w *watch) collect(ended string) *Result {
 	out := &Result{Ladders: w.Ladders, Rounds: w.rounds, Ended: ended, Improper: w.noIntegral.String()}
+	var states []point
 	for _, row := range subsample.Evenly(w.draws, 1, (w.Samples+w.Ladders-1)/w.Ladders) {
 		for _, d := range row {
-			x, logSlope := w.original(d.y)
-			out.X, out.Energy, out.Moves = append(out.X, x...), append(out.Energy, d.energy+logSlope), append(out.Moves, d.move)
+			states, out.Moves = append(states, point{y: d.y, energy: d.energy}), append(out.Moves, d.move)
 		}
+	}
+	for _, p := range w.withinEdges(states) {
+		x, logSlope := w.original(p.y)
+		out.X, out.Energy = append(out.X, x...), append(out.Energy, p.energy+logSlope)
 	}
 	return out
 }

@@ -47,8 +47,15 @@ func (r *run) coverNecks(states []point) (added bool) {
 			break
 		}
 		step := -math.Copysign(spread.std(j)/2, correlations[j])
-		tail := highest(states, 1+len(states)/20, func(p point) float64 { return step * p.y[j] })
-		parts, shares := r.followNeck(tail[len(tail)-1].y, j, step, tail[0].y[j])
+		inwards := highest(states, len(states), func(p point) float64 { return step * p.y[j] })
+		var parts []*component
+		var shares []float64
+		if !r.legacy { // chains that are stuck in the neck may be the whole tail, with nothing between them and the rest
+			parts, shares = r.followNeck(inwards[len(states)/3].y, j, step/2, inwards[0].y[j])
+		}
+		if parts == nil {
+			parts, shares = r.followNeck(inwards[len(states)/20].y, j, step, inwards[0].y[j])
+		}
 		if parts != nil {
 			r.fit = newMixture(slices.Concat(r.fit.parts, parts), slices.Concat(r.fit.weights, shares))
 			added = true
@@ -58,7 +65,7 @@ func (r *run) coverNecks(states []point) (added bool) {
 }
 
 // followNeck returns components along coordinate j from a position on, with their shares of the mass. They are nil if there is little mass
-// beyond the value that the chains have reached.
+// beyond the value that the chains have reached, and where the fitted mixture is thin.
 func (r *run) followNeck(y []float64, j int, step, reached float64) (parts []*component, shares []float64) {
 	const minEffective = 0.1
 	unreached := 0.0
@@ -74,6 +81,8 @@ func (r *run) followNeck(y []float64, j int, step, reached float64) (parts []*co
 		}
 		if (y[j]-reached)*step > 0 {
 			unreached += share
+		} else if !r.legacy { // a single chain that is stuck in the neck has reached it too
+			unreached += share * r.lacks(p.shape, share)
 		}
 		y = shifted(p.y, j, y[j]+step)
 		if len(parts) > 0 {
@@ -86,6 +95,19 @@ func (r *run) followNeck(y []float64, j int, step, reached float64) (parts []*co
 		return nil, nil
 	}
 	return parts, shares
+}
+
+// lacks returns the part of a component with a share of the mass in which the fitted mixture is several times as thin.
+func (r *run) lacks(c *component, share float64) (part float64) {
+	const draws, thinner = 16, 1 // the latter is a logarithm
+	scratch := make([]float64, r.dim())
+	for range draws {
+		y := c.draw(r.z)
+		if math.Log(share)+c.logAt(c.distance(y, scratch)) > r.fit.logDensity(y)+thinner {
+			part += 1.0 / draws
+		}
+	}
+	return part
 }
 
 // widthChange returns the norm of the differences of the log widths of two components, without coordinate j.

@@ -1,6 +1,7 @@
 package posterior
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -28,14 +29,18 @@ const (
 
 // RunPilot searches for modes and tempers as [Sample] does, with limited work. Of the options it uses those that describe the density, the
 // seed, Threads and Searching. The energy is not called after it returns.
+//
+// A sampling on the device runs its pilot again when it resumes, and needs the same reference, bit for bit. So the pilot searches as it always
+// has, and the scans of groups come last, where they only check.
 func RunPilot(ctx context.Context, energy Energy, dim int, o Options) (*Pilot, error) {
-	o = Options{Samples: MinESS, MaxScans: 2 * minMeasured, Seed: o.Seed, Cost: o.Cost, Values: o.Values, Threads: o.Threads, Searching: o.Searching,
+	o = Options{Samples: MinESS, LogZError: LogZError, MaxScans: 2 * minMeasured, Seed: o.Seed, Cost: o.Cost, Values: o.Values, Threads: o.Threads, Searching: o.Searching,
 		Lower: o.Lower, Upper: o.Upper, Prior: o.Prior, Starts: o.Starts, Scale: o.Scale, Names: o.Names}
 	if err := o.Validate(dim); err != nil {
 		return nil, err
 	}
 	r := newRun(ctx, energy, dim, o)
-	r.maxGradients = uint64(max(pilotOperations/r.cost, minPilotGradients))
+	searchGradients := uint64(max(pilotOperations/r.cost, minPilotGradients))
+	r.pilot, r.legacy, r.maxGradients = true, true, searchGradients
 	if err := r.advance(ctx, annealing); err != nil {
 		return nil, err
 	}
@@ -43,7 +48,9 @@ func RunPilot(ctx context.Context, energy Energy, dim int, o Options) (*Pilot, e
 	if err := r.advance(ctx, finished); err != nil {
 		return nil, err
 	}
-	return &Pilot{r}, ctx.Err()
+	r.gradients, r.maxGradients = 0, searchGradients
+	r.catchUp()
+	return &Pilot{r}, cmp.Or(r.err, ctx.Err())
 }
 
 // Improper is as in [Result].
@@ -116,6 +123,7 @@ func (r *run) heaviestModes(n int) (rows []float64) {
 func ModesFrom(ctx context.Context, energy Energy, dim int, starts []float64, logZ float64, n int, seed uint64) ([]float64, error) {
 	const gradients = 50_000
 	r := newRun(ctx, energy, dim, Options{})
+	r.legacy = true // the scan of a group takes more gradients than this search has
 	r.z, r.logZ, r.maxGradients = rng.New(seed, rng.Sample, 1<<32, 0), logZ, gradients
 	r.settle(insideOnly(r.at(slices.Collect(slices.Chunk(starts, dim)))))
 	if len(r.places) > 0 {

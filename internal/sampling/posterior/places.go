@@ -50,13 +50,13 @@ func (r *run) reaches(p point, guess []float64) []float64 {
 		reach[j], open = max(math.Sqrt(v)/100, 1e-12*math.Abs(p.y[j])), append(open, j) // from below, so as not to land in the next mode
 	}
 	for tries := 0; len(open) > 0 && tries < 16; tries++ {
-		var ys [][]float64
+		var shifts []shift
 		for _, j := range open {
-			ys = append(ys, shifted(p.y, j, p.y[j]+reach[j]), shifted(p.y, j, p.y[j]-reach[j]))
+			shifts = append(shifts, shift{j, p.y[j] + reach[j]}, shift{j, p.y[j] - reach[j]})
 		}
-		sides := r.at(ys)
+		sides := energiesAlong(r.energiesAt, p.y, shifts)
 		open = slices.DeleteFunc(open, func(j int) bool {
-			rise := min(sides[0].energy, sides[1].energy) - p.energy
+			rise := min(sides[0], sides[1]) - p.energy
 			if sides = sides[2:]; rise > 0.2 && rise < 1.2 {
 				return true
 			} else if rise < 0.5 {
@@ -119,7 +119,7 @@ func (r *run) weigh(d *descent) *place {
 	for i := range ys {
 		ys[i] = p.shape.draw(r.z)
 	}
-	for i, q := range r.at(ys) {
+	for i, q := range r.energiesAt(ys) {
 		if logs[i] = -q.energy - p.shape.logAt(p.shape.distance(q.y, z)); !p.inCore(q.y, z) {
 			logs[i] = math.Inf(-1)
 		}
@@ -144,7 +144,7 @@ func (r *run) describes(factor triangle, p point, deviations float64) bool {
 			ys = append(ys, y)
 		}
 	}
-	for pair := range slices.Chunk(r.at(ys), 2) {
+	for pair := range slices.Chunk(r.energiesAt(ys), 2) {
 		if rise := min(pair[0].energy, pair[1].energy) - p.energy; rise > 10 || rise < -0.05 {
 			return false
 		}
@@ -171,7 +171,7 @@ func (r *run) known(p point) *place {
 			ys = append(ys, moved(p.y, share, difference(to.y, p.y)))
 		}
 	}
-	between := r.at(ys)
+	between := r.energiesAt(ys)
 	for i, to := range near {
 		if slices.MaxFunc(between[i*len(shares):][:len(shares)], lowerEnergy).energy < max(p.energy, to.energy)+0.1 {
 			return to
@@ -195,8 +195,11 @@ func (r *run) logMass() float64 {
 
 // settle descends from points, and adds the minima that are new and may have mass to the places. It returns the indices of the points that
 // have led to new modes, or to a ridge that is deeper than all before or that the reference lacks.
-func (r *run) settle(starts []point) (fruitful []int) {
-	ends, order := r.descend(starts), make([]int, len(starts))
+func (r *run) settle(starts []point) (fruitful []int) { return r.settleEnds(r.descend(starts)) }
+
+// settleEnds is settle for descents that have ended.
+func (r *run) settleEnds(ends []*descent) (fruitful []int) {
+	order := make([]int, len(ends))
 	for _, d := range ends {
 		if d.atMinimum() {
 			r.minima = append(r.minima, d.energy)
@@ -207,6 +210,7 @@ func (r *run) settle(starts []point) (fruitful []int) {
 		order[i], apart[i] = i, math.Inf(1)
 	}
 	order = highest(order, len(order), func(i int) float64 { return -ends[i].energy })
+	var weighed []point
 	for turn, light, ridges := 0, 0, 0; ridges < maxOdd && len(order) > 0 && (len(r.places) == 0 || !r.lateForDescents()); turn++ {
 		next := 0
 		for k, i := range order { // the lowest and the most remote in turn, so that one ridge does not use up all attempts
@@ -223,11 +227,22 @@ func (r *run) settle(starts []point) (fruitful []int) {
 		if max(d.roughMass(), -d.energy) < all-30-3*float64(r.dim()) || light >= maxOdd && d.roughMass() < all+math.Log(noMass)-2-float64(r.dim())/2 {
 			continue
 		}
-		if p := r.known(d.point); p != nil {
+		p := r.known(d.point)
+		if p == nil && r.costlyToWeigh() {
+			if !d.done {
+				d = r.descend([]point{d.point})[0]
+				p = r.known(d.point)
+			}
+			if p == nil && slices.ContainsFunc(weighed, func(q point) bool { return sameMinimum(d.point, q) }) { // it had no mass
+				continue
+			}
+			weighed = append(weighed, d.point)
+		}
+		if p != nil {
 			p.hits++
 			continue
 		}
-		p := r.weigh(d)
+		p = r.weigh(d)
 		weighty := p.logMass > all+math.Log(10*noMass)
 		if weighty && (p.isolated || r.fit != nil && -p.energy-r.fit.logDensity(p.y) > all+uncovered) || p.logMass > all+2 {
 			fruitful = append(fruitful, i)
@@ -241,6 +256,15 @@ func (r *run) settle(starts []point) (fruitful []int) {
 		r.keep(p)
 	}
 	return fruitful
+}
+
+// costlyToWeigh reports whether weighing a place takes far more evaluations than a descent, which is then better finished first.
+func (r *run) costlyToWeigh() bool { return r.dim() > fullUpTo && !r.legacy }
+
+// sameMinimum reports whether two descents have converged to the same point.
+func sameMinimum(a, b point) bool {
+	const tolerance = 1e-3
+	return math.Abs(a.energy-b.energy) < tolerance && floats.Distance(a.y, b.y, 2) < tolerance*floats.Norm(a.y, 2)
 }
 
 // keep adds a place, and drops those that have no mass or are too many.

@@ -6,8 +6,8 @@
 //
 // The phases:
 //
-//  1. Descents search for modes from ever wider starts (search.go, places.go) and from scans along coordinates (lines.go),
-//     after a look at the edges of the support (support.go).
+//  1. Descents search for modes from ever wider starts (search.go, places.go) and from scans along coordinates (lines.go)
+//     and in groups of them (groups.go), after a look at the edges of the support (support.go).
 //  2. Particles are annealed from a wide reference (anneal.go).
 //  3. A mixture is fitted to both (reference.go), and refitted to the states of ladders that lead from it to the target.
 //  4. These ladders are measured until the effective samples and the error of log Z are as requested.
@@ -148,9 +148,16 @@ func (o Options) Validate(dim int) error {
 	return errors.Join(errs...)
 }
 
+// defaultLogZError is LogZError up to 100 coordinates, and then grows to five times that. The variance of log Z grows with the dimension, and
+// a fixed error would soon take many times the scans that the samples need.
+func defaultLogZError(dim int) float64 {
+	const fixedUpTo, maxFactor = 100, 5
+	return LogZError * min(max(math.Sqrt(float64(dim)/fixedUpTo), 1), maxFactor)
+}
+
 func (o Options) withDefaults(dim int) Options {
 	o.Scale, o.Ladders = cmp.Or(o.Scale, 1), cmp.Or(o.Ladders, Ladders)
-	o.ESS, o.LogZError = cmp.Or(o.ESS, float64(max(o.Samples, MinESS))), cmp.Or(o.LogZError, LogZError)
+	o.ESS, o.LogZError = cmp.Or(o.ESS, float64(max(o.Samples, MinESS))), cmp.Or(o.LogZError, defaultLogZError(dim))
 	for j := len(o.Names); j < dim; j++ {
 		o.Names = append(o.Names, fmt.Sprintf("x_%d", j))
 	}
@@ -179,6 +186,9 @@ func Sample(ctx context.Context, energy Energy, dim int, o Options) (*Result, er
 	if o.Resume != nil {
 		if err := r.restore(o.Resume); err != nil {
 			return nil, err
+		}
+		if r.legacy {
+			r.LogZError = cmp.Or(o.LogZError, LogZError)
 		}
 	}
 	err := r.advance(ctx, finished)

@@ -163,6 +163,10 @@ func (r *run) starts(i, effort int) []point {
 	if i >= denseWidths {
 		each = effort
 	}
+	blindStarts := 2 * each
+	if r.agreed() {
+		each, blindStarts = 1, 1
+	}
 	var blind, uphills, lows, deepest []point
 	for left := r.probes(i); left > 0 && (blind == nil || !r.late(searchTime)) && r.err == nil; left -= probesAtOnce {
 		ys := make([][]float64, min(left, probesAtOnce))
@@ -171,7 +175,7 @@ func (r *run) starts(i, effort int) []point {
 		}
 		for _, p := range insideOnly(r.at(ys)) {
 			switch below, uphill := r.surprise(p, known); {
-			case len(blind) < 2*each:
+			case len(blind) < blindStarts:
 				blind = append(blind, p)
 			case uphill && len(uphills) < each:
 				uphills = append(uphills, p)
@@ -212,12 +216,26 @@ func (r *run) begin(known [][]float64) error {
 		}
 		draws = insideOnly(draws)
 		r.feasibleStarts = append(r.feasibleStarts, subsample.Evenly(draws, 1, 32)...)
-		r.settle(slices.Concat(subsample.Evenly(draws, 1, 128), highest(draws, 32, func(p point) float64 { return -p.energy })))
+		spread, lowest := 128, 32
+		if r.agreed() {
+			spread, lowest = 24, 8
+		}
+		r.settle(slices.Concat(subsample.Evenly(draws, 1, spread), lowestPoints(draws, lowest)))
 	}
 	if r.err == nil && len(r.places) == 0 {
 		return fmt.Errorf("%w: give bounds (--lower, --upper) or a starting point (--starts)", ErrNoSupport)
 	}
 	return r.err
+}
+
+// agreed reports whether all descents so far have led to one place, no line is rugged, and descents are too costly to make hundreds more all
+// the same. Each width then gets one descent of each kind. The probes stay, and the first other mode brings back the full search.
+func (r *run) agreed() bool {
+	const minHits, minCost = 8, 5e4
+	if r.legacy || len(r.places) != 1 || r.places[0].hits < minHits || len(r.rugged) > 0 {
+		return false
+	}
+	return r.Cost+costOfCoordinate*float64(r.dim()) >= minCost
 }
 
 // searchPass descends from starts of all widths; those that find modes get more effort in the next pass. It reports whether the search is
@@ -251,7 +269,7 @@ func (r *run) searchPass() (over bool) {
 	}
 	r.passes++
 	modes, once := r.modes()
-	exhausted := r.idlePasses >= min(max(modes, 1), 3) && (once == 0 || r.idlePasses >= maxIdlePasses)
+	exhausted := r.idlePasses >= min(max(modes, 1), 3) && (once == 0 && (r.legacy || !r.unsaturated()) || r.idlePasses >= maxIdlePasses)
 	r.cutShort = r.late(searchTime)
 	r.tooManyModes = r.tooManyModes || !exhausted && r.passes == maxPasses
 	return exhausted || r.cutShort || r.tooManyModes
@@ -267,17 +285,23 @@ func (r *run) boxed() bool {
 	return !slices.ContainsFunc(r.bounds, func(b interval) bool { return !b.closed() })
 }
 
-// singletons counts the minima, with mass or without, at which only one descent has ended. Their share of all descents estimates the chance
-// that another descent finds a new one (Good, Biometrika 40, 1953). Minima are told apart by their energy, so symmetric ones count as one.
-func (r *run) singletons() (n int) {
-	const tolerance = 1e-4 // nats
+// singletons counts the descents that have ended in a minimum nearly as deep as the deepest, with mass or without, and those of them that no
+// other has reached. The share of the latter estimates the chance that another descent finds a new one (Good, Biometrika 40, 1953). Minima are
+// told apart by their energy, so symmetric ones count as one. Higher ones say nothing about the deepest: most are descents that have stalled
+// far out in a tail.
+func (r *run) singletons() (once, all int) {
+	const tolerance, margin = 1e-4, 15 // nats
 	sorted := slices.Sorted(slices.Values(r.minima))
 	for i, energy := range sorted {
+		if energy > sorted[0]+margin+float64(r.dim())/2 {
+			break
+		}
+		all++
 		if (i == 0 || energy-sorted[i-1] > tolerance) && (i == len(sorted)-1 || sorted[i+1]-energy > tolerance) {
-			n++
+			once++
 		}
 	}
-	return n
+	return once, all
 }
 
 // modes counts the isolated places with at least 0.1 % of the mass, and those of them that only one descent has reached.
@@ -318,4 +342,28 @@ func (r *run) region() string {
 		text = "from the prior and " + text
 	}
 	return text
+}
+
+// catchUp makes the scans of groups that a legacy search lacks, once, and reports whether they have found a new mode.
+func (r *run) catchUp() (found bool) {
+	if !r.legacy || r.CaughtUp || r.isImproper() || len(r.unresolved) > 0 {
+		return false
+	}
+	r.legacy, r.CaughtUp, r.scanned = false, true, nil
+	found = r.scanLines()
+	r.legacy = true
+	if r.late(searchTime) && len(r.rugged) > 0 {
+		r.Groups = append(r.Groups, scannedGroup{Coordinates: r.rugged})
+	}
+	return found
+}
+
+// unsaturated reports whether descents still end in new minima among the deepest, which no scan has covered.
+func (r *run) unsaturated() bool {
+	const manySingletons, singletonShare = 20, 0.1
+	if len(r.rugged) == 1 || r.coveredByGroup() != nil || !r.places[0].isolated { // along a ridge or a funnel descents stall anywhere
+		return false
+	}
+	once, all := r.singletons()
+	return once >= manySingletons && float64(once) > singletonShare*float64(all)
 }

@@ -81,29 +81,60 @@ const overflowRise = 1e6
 // upper one. It is a cheap filter, with a few large batches, before [run.findBound] spends hundreds of evaluations on each remaining side.
 //
 // It steps from p very far along each side, and comes closer while the energy there is not finite. The side is unbounded if the farthest
-// point is finite, or if the first finite one has risen by [overflowRise].
+// point is finite, or if the first finite one has risen by [overflowRise], or one of a few more between that and the last that was not.
 func (r *run) unboundedSides(p point) []bool {
-	const maxDistance, shrink, tries = 2e8, 8, 10 // distances are in units of r.Scale
-	unbounded, undecided := make([]bool, 2*r.dim()), indices(2*r.dim())
-	for try := 0; try < tries && len(undecided) > 0; try++ {
-		distance := maxDistance / math.Pow(shrink, float64(try))
-		var outside []int
-		for batch := range slices.Chunk(undecided, probesAtOnce) {
-			var ys [][]float64
+	const maxDistance, shrink, tries, bisections = 2e8, 8, 10, 3 // distances are in units of r.Scale
+	unbounded := make([]bool, 2*r.dim())
+	distances := slices.Repeat([]float64{maxDistance}, 2*r.dim())
+	valueOf := func(i int) float64 { return p.y[i/2] + float64(2*(i%2)-1)*r.Scale*distances[i] }
+	energiesOf := func(sides []int) (energies []float64) {
+		for batch := range slices.Chunk(sides, probesAtOnce) {
+			var shifts []shift
 			for _, i := range batch {
-				j, side := i/2, float64(2*(i%2)-1)
-				ys = append(ys, shifted(p.y, j, p.y[j]+side*r.Scale*distance))
+				shifts = append(shifts, shift{i / 2, valueOf(i)})
 			}
-			for k, q := range r.at(ys) {
-				unbounded[batch[k]] = q.inside() && (try == 0 || q.energy > p.energy+overflowRise)
-				if !q.inside() {
-					outside = append(outside, batch[k])
-				}
+			energies = append(energies, energiesAlong(r.energiesAt, p.y, shifts)...)
+		}
+		return energies
+	}
+	undecided, bracketed := indices(2*r.dim()), []int{}
+	for try := 0; try < tries && len(undecided) > 0; try++ {
+		var outside []int
+		for k, energy := range energiesOf(undecided) {
+			switch i := undecided[k]; {
+			case !finite(energy):
+				outside = append(outside, i)
+				distances[i] /= shrink
+			case try == 0 || energy > p.energy+overflowRise:
+				unbounded[i] = true
+			case !r.legacy:
+				bracketed = append(bracketed, i)
+				distances[i] *= math.Sqrt(shrink)
 			}
 		}
 		undecided = outside
 	}
+	factor := math.Sqrt(shrink)
+	for range bisections {
+		factor = math.Sqrt(factor)
+		for k, energy := range energiesOf(bracketed) {
+			if i := bracketed[k]; finite(energy) {
+				unbounded[i] = energy > p.energy+overflowRise || r.farFromMass(valueOf(i), energy-p.energy)
+				distances[i] *= factor
+			} else {
+				distances[i] /= factor
+			}
+		}
+		bracketed = slices.DeleteFunc(bracketed, func(i int) bool { return unbounded[i] })
+	}
 	return unbounded
+}
+
+// farFromMass reports whether a bound beyond a value, at which the energy has risen so much, is not worth finding. With many coordinates, each
+// of which may overflow somewhere, that would take more evaluations than the sampling.
+func (r *run) farFromMass(value, rise float64) bool {
+	const minDistance = 10 // from 0, where bounds are usual, in units of r.Scale
+	return r.dim() > maxScannedDim && rise > clippedPlateau && math.Abs(value) > minDistance*r.Scale
 }
 
 // findBound returns the implicit bound of coordinate j on one side, −1 or +1: the value nearest to from[0] at which the energy is not
@@ -114,6 +145,7 @@ func (r *run) findBound(from []point, j int, side float64) float64 {
 		finePoints, rounds                    = 32, 12      // each further grid is uniform, and narrows the bracket 31 times
 		zeroTolerance                         = 1e-14       // relative to the start of the search
 		nearBound                             = 0.9         // share of the way to the bound at which overflow is looked for
+		minUnderflow, maxUnderflow            = 150, 760    // exp(x) to exp(4x) become 0 in this range, which is no bound if it has no mass
 	)
 	p := from[0]
 	evaluate := func(values []float64) []point {
@@ -121,7 +153,7 @@ func (r *run) findBound(from []point, j int, side float64) float64 {
 		for i, v := range values {
 			ys[i] = shifted(p.y, j, v)
 		}
-		return r.at(ys)
+		return r.energiesAt(ys)
 	}
 
 	// Bracket the bound between the last value inside the support and the first one outside, on ever finer grids.
@@ -155,8 +187,9 @@ func (r *run) findBound(from []point, j int, side float64) float64 {
 	for _, q := range from[1:] {
 		ys = append(ys, shifted(q.y, j, bound-side*margin), shifted(q.y, j, bound+side*margin))
 	}
-	points := r.at(ys)
-	if points[0].energy > p.energy+overflowRise {
+	points := r.energiesAt(ys)
+	underflows := math.Abs(bound) > minUnderflow && math.Abs(bound) < maxUnderflow && points[0].energy > p.energy+minPlateau
+	if points[0].energy > p.energy+overflowRise || underflows && !r.legacy {
 		return math.NaN()
 	}
 	for pair := range slices.Chunk(points[1:], 2) {
@@ -194,33 +227,37 @@ func (r *run) checkProper() tempering.Advice {
 	}
 
 	// A near and a far point for each ray: first 2·dim rays along the axes, then the random ones.
-	var ys [][]float64
+	var shifts []shift
 	for j, b := range r.bounds {
 		for _, side := range []float64{1, -1} {
 			near, far := side*nearBounded, side*(distanceRatio*nearBounded)
 			if size := r.Scale + math.Abs(r.feasibleStarts[0].y[j]); b.free() {
 				near, far = side*size*nearDistance, side*size*(distanceRatio*nearDistance)
 			}
-			ys = append(ys, shifted(p.y, j, near), shifted(p.y, j, far))
+			shifts = append(shifts, shift{j, near}, shift{j, far})
 		}
 	}
+	tails := energiesAlong(r.uncheckedEnergies, p.y, shifts)
+	var ys [][]float64
 	for range randomRays {
 		direction := r.z.Normals(dim)
 		ys = append(ys, moved(p.y, nearDistance*r.Scale, direction), moved(p.y, distanceRatio*nearDistance*r.Scale, direction))
 	}
-	tails := r.unchecked(ys)
+	for _, q := range r.uncheckedEnergies(ys) {
+		tails = append(tails, q.energy)
+	}
 	for ray := range len(tails) / 2 {
 		near, far := tails[2*ray], tails[2*ray+1]
 		alongAxis, j := ray < 2*dim, ray/2
-		exponent := (far.energy - near.energy) / math.Log(distanceRatio)
+		exponent := (far - near) / math.Log(distanceRatio)
 		switch {
-		case !near.inside() || !far.inside() || near.energy > p.energy+overflowRise: // the density has vanished
-		case alongAxis && exponent < steepFall && near.energy < r.feasibleStarts[0].energy:
+		case !finite(near) || !finite(far) || near > p.energy+overflowRise: // the density has vanished
+		case alongAxis && exponent < steepFall && near < r.feasibleStarts[0].energy:
 			return unboundedBelow(r.Names[j])
 		case alongAxis && exponent >= 1+exponentMargin, !alongAxis && exponent >= float64(dim)+exponentMargin: // the tail is integrable
-		case math.Abs(exponent) < flatExponent && far.energy > p.energy+minPlateau:
+		case math.Abs(exponent) < flatExponent && far > p.energy+minPlateau:
 			if alongAxis {
-				r.notePlateau(j, far.energy-p.energy)
+				r.notePlateau(j, far-p.energy)
 			}
 		case alongAxis:
 			return improper("the density does not fall off along "+r.Names[j], "give this parameter a prior, or bounds")
@@ -305,4 +342,25 @@ func indices(n int) []int {
 		out[i] = i
 	}
 	return out
+}
+
+// shift is a value for one coordinate of a position.
+type shift struct {
+	coordinate int
+	to         float64
+}
+
+// energiesAlong evaluates a position with each of some shifts. There may be several for every coordinate, so it keeps only a batch in memory.
+func energiesAlong(evaluate func([][]float64) []point, from []float64, shifts []shift) (energies []float64) {
+	const maxNumbers = 1 << 23
+	for batch := range slices.Chunk(shifts, max(blockRows, maxNumbers/len(from))) {
+		ys := make([][]float64, len(batch))
+		for i, s := range batch {
+			ys[i] = shifted(from, s.coordinate, s.to)
+		}
+		for _, p := range evaluate(ys) {
+			energies = append(energies, p.energy)
+		}
+	}
+	return energies
 }

@@ -78,6 +78,8 @@ type target struct {
 	gradients uint64     // points that were evaluated, also without their gradient
 	lowest    float64    // the lowest energy that has passed the test for noise
 	seen      []interval // the range of every coordinate over all points inside; nil once the implicit bounds are known
+	// legacy searches and evaluates as commit 296dadf4 did, since stored samplings depend on that: see [RunPilot] and [codec.additions].
+	legacy bool
 
 	lowestMoved float64 // of a fork: what lowest becomes after [target.forChains]
 	threads     int     // that may call energy at once; 0 is 1
@@ -184,7 +186,7 @@ func (t *target) evaluated(ys [][]float64, gradients bool) []point {
 		return points
 	}
 	errs := make([]error, t.threadsFor(len(ys)))
-	inParallel(len(errs), len(ys), func(thread, from, to int) { errs[thread] = t.evaluate(points[from:to], gradients) })
+	inParallel(len(errs), len(ys), func(thread, from, to int) { errs[thread] = t.evaluateToBounds(points[from:to], gradients) })
 	t.err = cmp.Or(errs...)
 	t.gradients += uint64(len(ys))
 	t.report()

@@ -64,7 +64,7 @@ func (t *target) threadsFor(evaluations int) int {
 
 // fork returns a target for another goroutine, which has counted no gradients yet.
 func (t *target) fork() *target {
-	return &target{ctx: t.ctx, energy: t.energy, values: t.values, bounds: t.bounds, err: t.err, lowest: t.lowest, lowestMoved: t.lowest, yields: t.yields}
+	return &target{ctx: t.ctx, energy: t.energy, values: t.values, bounds: t.bounds, legacy: t.legacy, err: t.err, lowest: t.lowest, lowestMoved: t.lowest, yields: t.yields}
 }
 
 // forChains calls f for ranges of n chains that need about so many evaluations each. Every call has its own target.
