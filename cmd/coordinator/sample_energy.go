@@ -235,6 +235,7 @@ func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s evaluatio
 		if err = errors.Join(err, rounds.err, to.posterior.writeProbes()); err != nil {
 			return last, err
 		}
+		to.posterior.noteFlatPriors(got.Round)
 		drawn := &drawnEnergy{EnergySamples: got, of: of, sampler: sampler, backend: b.Kind()}
 		if drawn.files, err = e.write(of.energy.Dim(), to.at(to.out, s.Beta, len(betas) > 1), got); err != nil {
 			return last, err

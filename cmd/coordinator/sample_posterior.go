@@ -20,12 +20,13 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // posteriorFlags say what the user knows about the density of --model, and how exact the result must be.
 type posteriorFlags struct {
 	lower, upper, prior, starts, report string
-	names                               []string
+	names, flatPriors                   []string
 	scale, ess, logZError               float64
 
 	probes   string // the file for the points of the recorder
@@ -49,10 +50,22 @@ func (p *posteriorFlags) add(cmd call) {
 	f.Float64Var(&p.scale, "scale", 0, "width around 0 at which the search for modes begins, with --model (default 1)")
 	f.StringSliceVar(&p.names, "names", nil, "`names` of the coordinates, such as mu,sigma; with --energy and --model")
 	f.Float64Var(&p.ess, "ess", 0, fmt.Sprintf("minimum effective sample size to reach, with --model (default: --samples, at least %d)", posterior.MinESS))
-	f.Float64Var(&p.logZError, "log-z-error", 0, fmt.Sprintf("standard error of log Z to reach, with --model (default %g)", posterior.LogZError))
+	f.Float64Var(&p.logZError, "log-z-error", 0, fmt.Sprintf("standard error of log Z to reach, with --model (default %g, more above 100 coordinates)", posterior.LogZError))
 	f.StringVar(&p.report, "report", "", "`folder` for report.html and "+evaluation.TemperingFile+"; with --energy and --model, and a ladder")
 	f.StringVar(&p.probes, "probes", "", "npz `file` for some of the points that the sampler of posteriors evaluates")
 	f.Lookup("probes").Hidden = true // as the command probe is
+	f.StringArrayVar(&p.flatPriors, "flat-prior", nil, "`name` of a parameter whose prior is not normalised; may be given several times")
+	f.Lookup("flat-prior").Hidden = true // an energy does not say what its prior is; Python knows that of a model
+}
+
+// noteFlatPriors marks log Z of a round, which may be nil, as arbitrary if --flat-prior is given.
+func (p *posteriorFlags) noteFlatPriors(r *tempering.Round) {
+	if r == nil || p.flatPriors == nil {
+		return
+	}
+	r.AddCheck(tempering.Advice{Code: "flat_prior", Level: "note",
+		Problem: "log Z is arbitrary, and no evidence: the prior of " + strings.Join(p.flatPriors, ", ") + " is flat, so it changes with the units",
+		Remedy:  "use a proper prior before you compare models"})
 }
 
 // writeProbes writes the file of --probes, if the sampler of posteriors has evaluated any point.
@@ -159,7 +172,11 @@ func (d *drawnEnergy) writeReport(dir string) (string, error) {
 	r, dim := d.Round, d.of.energy.Dim()
 	page := plots.ReportData{Name: d.of.name, Subtitle: fmt.Sprintf("%d samples from %d ladders", len(d.Energy), d.Chains), Answers: d.answers(), Warnings: d.warnings(), Footer: "Kelvin " + version()}
 	if r.LogZDoubt() == "" {
-		page.Numbers = append(page.Numbers, plots.Number{Label: "log Z", Value: evaluation.Uncertain(r.LogZ.Bridge, r.LogZ.BridgeErr), Note: "nats"})
+		note := "nats"
+		if slices.Contains(r.CheckCodes, "flat_prior") {
+			note = "arbitrary, since a prior is flat"
+		}
+		page.Numbers = append(page.Numbers, plots.Number{Label: "log Z", Value: evaluation.Uncertain(r.LogZ.Bridge, r.LogZ.BridgeErr), Note: note})
 	}
 	if name, effective, _, _ := r.Yield(); effective > 0 {
 		page.Numbers = append(page.Numbers, plots.Number{Label: "minimum ESS", Value: fmt.Sprintf("%.0f", effective), Note: "of " + name + ", over all scans"})

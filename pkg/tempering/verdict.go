@@ -250,6 +250,9 @@ func (r *Round) summary() string {
 		if !math.IsNaN(z.BridgeErr) {
 			text += fmt.Sprintf(" ± %.*f", decimals, z.BridgeErr)
 		}
+		if slices.Contains(r.CheckCodes, "flat_prior") {
+			text += " (arbitrary, since a prior is flat)"
+		}
 		parts = append(parts, text)
 	}
 	if r.Search != nil {
