@@ -158,7 +158,7 @@ type Posterior struct {
 	Starts       [][]float64 // points from which modes are searched too
 
 	ESS       float64       // the minimum effective sample size; by default n, at least 1000
-	LogZError float64       // the standard error of log Z; by default 0.02
+	LogZError float64       // the standard error of log Z; by default 0.02, and more above 100 coordinates
 	Time      time.Duration // a limit, after which the result has what is known so far
 }
 

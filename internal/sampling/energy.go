@@ -220,6 +220,7 @@ func SampleEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 			return nil, err
 		}
 	}
+	opts = opts.asStored(ctx, e)
 	opts.Beta = cmp.Or(opts.Beta, 1)
 	plain, draw, hosted := e, opts.hosted, opts.onHost(e)
 	if !hosted {
@@ -430,7 +431,7 @@ func TemperEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 		return nil, err
 	}
 	b = engine.ForMatrices(b, e)
-	if opts.onHost(e) { // the plan has the lengths
+	if opts.asStored(ctx, e).onHost(e) { // the plan has the lengths
 		opts.Beta, opts.Each, opts.Scan = cmp.Or(opts.Beta, 1), o.Each, o.Scan
 		got, err := opts.hosted(ctx, b, e)
 		if err != nil {

@@ -60,7 +60,7 @@ func (o SampleOptions) hostEnergy(b *backend.Backend, e models.Energy) (*evaluat
 	if unsuited != nil || b.Named() || onGPU && cost >= gpuOperations {
 		d := &deviceEnergy{backend: b, energy: e, weights: backend.To32(weights), maxRows: tape.Lanes}
 		if onGPU {
-			d.maxRows = programs.PointsAtOnce(e, tape.Lanes)
+			d.maxRows = rowsOnGPU(e)
 		}
 		return &evaluator{at: d.at, cost: cost, by: engine.ForMatrices(b, e).Kind(), free: d.close}, nil
 	}
@@ -82,6 +82,13 @@ func (o SampleOptions) hostEnergy(b *backend.Backend, e models.Energy) (*evaluat
 		return energy, ctx.Err()
 	}
 	return &evaluator{at: at, values: values, cost: cost, by: backend.Go, free: func() {}}, nil
+}
+
+// rowsOnGPU returns the number of points in one call of a GPU: the chains of all rungs of the longest default ladder, unless the states are so
+// large that they would not fit. It never falls below the chains of the default ladder on the device.
+func rowsOnGPU(e models.Energy) int {
+	const allRungs, maxNumbers = 2048, 1 << 24
+	return max(programs.PointsAtOnce(e, tape.Lanes), min(allRungs, max(maxNumbers/e.Dim(), Rungs*Chains)))
 }
 
 // deviceEnergy evaluates an energy on a backend, up to maxRows rows in one call. A GPU takes as long for few rows as for many. On a CPU

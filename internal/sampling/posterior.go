@@ -1,6 +1,7 @@
 package sampling
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"math"
@@ -20,10 +21,6 @@ import (
 
 // This file hands an energy of real numbers to package posterior if the user has left the kernel and the ladder to Kelvin.
 
-// hostDim is the largest dimension of an energy in float32 that is sampled on the host without need. Beyond it states are images and the
-// like, whose chains are faster on the device.
-const hostDim = 256
-
 // AutomaticOf returns the options of package posterior that [Request.Plan] has set, to be changed; nil if the user has chosen a kernel or a ladder.
 func AutomaticOf(o SampleOptions) *posterior.Options { return o.automatic }
 
@@ -41,12 +38,8 @@ func Recorded(o SampleOptions, r *probes.Recorder) SampleOptions {
 
 // onHost reports whether package posterior samples the energy.
 func (o SampleOptions) onHost(e models.Energy) bool {
-	p := o.automatic
-	if _, discrete := e.(models.Discrete); p == nil || discrete || models.IsCoupled(e) {
-		return false
-	}
-	told := p.Lower != nil || p.Upper != nil || p.Prior != nil || p.Starts != nil || p.Scale != 0 || p.ESS != 0 || p.LogZError != 0
-	return told || e.Dim() <= hostDim || !models.WrittenInFloat32(e)
+	_, discrete := e.(models.Discrete)
+	return o.automatic != nil && !discrete && !models.IsCoupled(e)
 }
 
 // threadsOn returns the number of goroutines that share a batch on a kind of backend. A device, or the calling process, gets it whole.
@@ -170,4 +163,18 @@ func namesOr(names []string, dim int) []string {
 		names = append(names, fmt.Sprintf("x_%d", j))
 	}
 	return names
+}
+
+// asStored returns the options with which the next sampling of a job continues. Up to commit 296dadf4 an energy in float32 of more than 256
+// coordinates was sampled on the device by default, and its checkpoint continues there.
+func (o SampleOptions) asStored(ctx context.Context, e models.Energy) SampleOptions {
+	const formerLimit = 256
+	c, p := jobOf(ctx).Checkpoint, o.automatic
+	if c == nil || p == nil || e.Dim() <= formerLimit || !models.WrittenInFloat32(e) || p.Lower != nil || p.Upper != nil {
+		return o
+	}
+	if c.used < len(c.states) && bytes.HasPrefix(c.states[c.used], []byte(ladderMagic)) {
+		o.automatic = nil
+	}
+	return o
 }
