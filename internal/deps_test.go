@@ -30,9 +30,11 @@ var layers = [][]string{
 	{"cmd/coordinator", "cmd/replica"},
 	{"test/chaos", "pkg/coordinator/server", "pkg/kube", "pkg/sweep", "internal/cluster/bench", "internal/cluster/cutsource"},
 	{"pkg/local", "pkg/reference", "examples"},
+	{"internal/cluster/runjob"},
 	{"internal/query", "internal/run/autoconfig"},
 	{"pkg/runs"},
 	{"pkg/training", "internal/sampling/trained", "internal/run/stored"},
+	{"internal/cluster/offers"},
 	{"pkg/evaluation"},
 	{"internal/report"},
 	{"internal/evaluate", "internal/testing/modeltest"},
@@ -42,7 +44,7 @@ var layers = [][]string{
 	{"pkg/coordinator", "internal/run/progress", "internal/run/trajectory"},
 	{"pkg/coordinator/consensus", "internal/sampling/posterior", "internal/compute/probes"},
 	{"internal/compute/tape", "pkg/coordinator/backups", "pkg/coordinator/people"},
-	{"internal/sampling/caller", "pkg/coordinator/blobs", "internal/cluster/launch", "internal/cluster/taskpool"},
+	{"internal/sampling/caller", "pkg/coordinator/blobs", "internal/cluster/launch", "internal/cluster/spawn"},
 	{"pkg/replica"},
 	{"pkg/datafiles", "internal/cluster/cutfiles", "pkg/replica/internal/direct"},
 	{"pkg/coordinator/api"},
@@ -75,7 +77,7 @@ var subjects = map[string][]string{
 	"internal/fit":      {"pkg", "internal/compute", "internal/data"},
 	"internal/sampling": {"pkg", "internal/compute", "internal/data", "internal/fit"},
 	"internal/run":      {"pkg", "internal/evaluate", "internal/data", "internal/model"},
-	"internal/cluster":  {"pkg", "internal/sampling", "internal/run"},
+	"internal/cluster":  {"pkg", "internal/sampling", "internal/run", "internal/model", "internal/query"},
 }
 
 // within reports whether a package is in one of the folders.
@@ -111,11 +113,11 @@ var readers = map[string][]string{
 // cluster has the packages for training on several machines. You need not know them to change an energy, an evaluation or a metric: apart
 // from the commands, only the files of door import them.
 var (
-	cluster = []string{"pkg/coordinator", "pkg/replica", "pkg/transport", "pkg/certs", "pkg/kube", "pkg/datafiles", "internal/cluster/cutfiles", "internal/cluster/taskpool", "internal/cluster/samplejob"}
+	cluster = []string{"pkg/coordinator", "pkg/replica", "pkg/transport", "pkg/certs", "pkg/kube", "pkg/datafiles", "internal/cluster/cutfiles", "internal/cluster/spawn", "internal/cluster/samplejob", "internal/cluster/offers", "internal/cluster/runjob"}
 	door    = map[string][]string{
-		"pkg/training": {"replicated.go"},                                             // what a replica trains
-		"pkg/runs":     {"fleet.go", "replica_table.go", "adopt.go", "export_cut.go"}, // replicas in this process, and cuts that go to a cluster
-		"pkg/local":    {"local.go"},                                                  // earlier names
+		"pkg/training": {"replicated.go"},                                                                  // what a replica trains
+		"pkg/runs":     {"fleet.go", "evaluation_job.go", "replica_table.go", "adopt.go", "export_cut.go"}, // replicas in this process, and cuts that go to a cluster
+		"pkg/local":    {"local.go"},                                                                       // earlier names
 
 		"internal/cluster/bench":     {"swap.go", "swap_member.go"},
 		"internal/cluster/cutsource": {"cutsource.go", "folder.go", "cluster.go"},

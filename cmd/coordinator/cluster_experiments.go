@@ -28,17 +28,20 @@ func newSubmitCommand() *cobra.Command {
 and by the coordinators; - is the standard input. The data are uploaded to the coordinators, and each replica downloads them
 once. With --dir nothing is uploaded, and replicas read the data in that folder, for example on a shared file system.
 
-Instead of a file, -- and a sample command with --model or --energy submit the sampling of that energy. It gets one replica
-unless --replicas asks for more. The command export fetches its samples.
+After the last step the replicas evaluate the model. The command describe shows the result, and export fetches the report.
+
+Instead of a file, -- and a sample command submit a sampling: of an energy with --model or --energy, or of a completed
+experiment with --run NAME. It gets one replica unless --replicas asks for more. The command export fetches its samples.
 
 --wait waits until the experiment runs or is completed. Ctrl-C stops the waiting, not the experiment.`,
 		Example: `  coordinator submit two-moons.yaml --replicas 4
   coordinator submit two-moons.yaml --set seed=8 --name two-moons-8 --wait=completed --timeout 2h
   coordinator submit --dry-run -f - < two-moons.yaml
-  coordinator submit --replicas 4 -- sample --model posterior.mlir --ess 4000`,
+  coordinator submit --replicas 4 -- sample --model posterior.mlir --ess 4000
+  coordinator submit --replicas 4 -- sample --run two-moons --samples 50000`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if submitsSampling(cmd, args) {
-				return refuseFlags(cmd, "works only with the file of a training run; the flags of sample follow its name", "file", "set", "dir", "params")
+				return refuseFlags(cmd, onlyForTraining, "file", "set", "dir", "params")
 			}
 			if len(args) > 1 || (len(args) == 1) == (file != "") {
 				return usageErrorf("want one FILE, or -f FILE: %s", cmd.UseLine())
@@ -74,6 +77,11 @@ unless --replicas asks for more. The command export fetches its samples.
 			return err
 		}
 		return cluster.with(cmd, func(ctx context.Context, c *api.Client) error {
+			if s.complete != nil {
+				if err := s.complete(ctx, c); err != nil {
+					return err
+				}
+			}
 			exp, err := s.submit(ctx, c)
 			if err != nil {
 				return err

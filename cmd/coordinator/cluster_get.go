@@ -303,6 +303,27 @@ func describe(ctx context.Context, c *api.Client, name string) (description, err
 	return d, err
 }
 
+// evaluationFacts adds the properties of an evaluation, and returns the sentences that are too long for a table.
+func evaluationFacts(ev api.Evaluation, fact func(name, format string, args ...any)) (notes []string) {
+	if ev.State == api.Running {
+		fact("evaluation", "running, %s", ev.Progress)
+	} else {
+		fact("evaluation", "%s", ev.State)
+	}
+	switch {
+	case ev.NLL != nil && ev.NLLError != nil:
+		fact("test NLL", "%.3f ± %.3f nats", *ev.NLL, *ev.NLLError)
+	case ev.NLL != nil:
+		fact("test NLL", "%.3f nats", *ev.NLL)
+	}
+	for _, line := range [][2]string{{"no evaluation: ", ev.Error}, {"no reliable test NLL: ", ev.NLLDoubt}, {"verdict: ", ev.Verdict}, {"model: ", ev.Fit}} {
+		if line[1] != "" {
+			notes = append(notes, wrapped(line[0], line[1]))
+		}
+	}
+	return notes
+}
+
 // aboutSheet shows an experiment as a list of properties.
 func aboutSheet(e api.Experiment) func() *sheet {
 	return func() *sheet {
@@ -314,6 +335,9 @@ func aboutSheet(e api.Experiment) func() *sheet {
 		}
 		fact("wanted", "%s", e.Desired)
 		fact("step", "%s, %d redone", stepOf(e), e.StepsRedone)
+		if e.Evaluation != nil {
+			s.notes = evaluationFacts(*e.Evaluation, fact)
+		}
 		fact("replicas", "%d, at most %s, at least %d", e.LiveReplicas, wantedReplicas(e), e.MinReplicas)
 		fact("shards", "%d", e.Shards)
 		from := "the very beginning"

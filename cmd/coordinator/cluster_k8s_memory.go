@@ -73,6 +73,14 @@ func (f *jobFlags) planSubmitted(cmd *cobra.Command, c *api.Client, k *kube.Clie
 		f.replicas.Memory = job.Spec.Template.Spec.Containers[0].Resources.Requests.Memory().String()
 		return nil
 	}
+	return f.planTrained(cmd, c, exp)
+}
+
+// planTrained is planMemory for a training of the coordinators, or for a sampling of its model.
+func (f *jobFlags) planTrained(cmd *cobra.Command, c *api.Client, exp api.Experiment) error {
+	if f.replicas.Memory != "" {
+		return nil
+	}
 	source := clusterSource(c, exp.Name)
 	cfg, err := source.Parse(exp)
 	if err == nil {

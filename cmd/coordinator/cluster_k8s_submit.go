@@ -1,7 +1,9 @@
 package main
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -16,13 +18,21 @@ func newKubernetesSubmitCommand() *cobra.Command {
 	var out outputFlag
 	var s submission
 	cmd := &cobra.Command{
-		Use:   "submit FILE",
+		Use:   "submit FILE | -- sample FLAGS",
 		Short: "Submit an experiment to the coordinators, and start its Job",
 		Long: `Submit an experiment to the coordinators, and start the Job of its replicas. Both are tested first, so if the coordinators
-or Kubernetes would refuse one of them, nothing is created. The Job ends with the experiment.`,
+or Kubernetes would refuse one of them, nothing is created. The Job ends with the experiment.
+
+Instead of a file, -- and a sample command submit a sampling, as for ` + "`coordinator submit`" + `.`,
 		Example: `  coordinator k8s submit replicas.yaml --replicas 4 --standbys 1 --wait=completed
-  coordinator k8s submit digits.yaml --gpu --memory 16Gi --dir /data --data digits=/data`,
-		Args: exactlyOneFile,
+  coordinator k8s submit digits.yaml --gpu --memory 16Gi --dir /data --data digits=/data
+  coordinator k8s submit --gpu --replicas 8 -- sample --run digits --samples 50000`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if submitsSampling(cmd, args) {
+				return refuseFlags(cmd, onlyForTraining, "set", "dir")
+			}
+			return exactlyOneFile(cmd, args)
+		},
 	}
 	sets := addSetFlag(cmd)
 	s.add(cmd, "in the pods", "check everything and start nothing")
@@ -31,13 +41,7 @@ or Kubernetes would refuse one of them, nothing is created. The Job ends with th
 	cluster.add(cmd)
 	out.add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if err := s.read(cmd, args[0], *sets); err != nil {
-			return err
-		}
-		if err := s.checkData(cmd); err != nil {
-			return err
-		}
-		if err := f.planMemory(cmd, s.config); err != nil {
+		if err := f.read(cmd, &s, args, *sets); err != nil {
 			return err
 		}
 		client, err := kube.Open(k.Access)
@@ -45,6 +49,14 @@ or Kubernetes would refuse one of them, nothing is created. The Job ends with th
 			return err
 		}
 		return cluster.with(cmd, func(ctx context.Context, c *api.Client) error {
+			if s.complete != nil {
+				if err := s.complete(ctx, c); err != nil {
+					return err
+				}
+				if err := f.planTrained(cmd, c, *s.sampled); err != nil {
+					return err
+				}
+			}
 			exp, err := startBoth(ctx, c, client, &s, &f)
 			if err != nil {
 				return err
@@ -53,6 +65,28 @@ or Kubernetes would refuse one of them, nothing is created. The Job ends with th
 		})
 	}
 	return cmd
+}
+
+// read reads the training or the sampling of k8s submit, and plans the memory of its pods if the coordinators need not be asked for that.
+func (f *jobFlags) read(cmd *cobra.Command, s *submission, args, sets []string) error {
+	if !submitsSampling(cmd, args) {
+		if err := s.read(cmd, args[0], sets); err != nil {
+			return err
+		}
+		if err := s.checkData(cmd); err != nil {
+			return err
+		}
+		return f.planMemory(cmd, s.config)
+	}
+	s.Replicas = uint32(max(f.replicas.Replicas, 0))
+	if err := s.readSampling(cmd, args[1:]); err != nil {
+		return err
+	}
+	f.replicas.Replicas = cmp.Or(f.replicas.Replicas, int(s.Replicas))
+	if s.complete != nil || f.replicas.Memory != "" {
+		return nil
+	}
+	return f.withoutPlan(cmd, errors.New("it samples a fixed energy"))
 }
 
 // startBoth checks both with a dry run, then submits the experiment and starts its Job.
@@ -69,6 +103,11 @@ func startBoth(ctx context.Context, c *api.Client, k *kube.Client, s *submission
 	}
 	if s.data != nil {
 		if r.Fetched, err = s.data.size(); err != nil {
+			return exp, err
+		}
+	}
+	if s.sampled != nil {
+		if r.Fetched, err = fetchedBytes(ctx, c, s.sampled.Name); err != nil {
 			return exp, err
 		}
 	}

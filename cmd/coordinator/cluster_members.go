@@ -7,9 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
-	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
 func newMembersCommand() *cobra.Command {
@@ -93,7 +93,7 @@ func newReplicaActCommand(verb, short, long, done string, do func(*api.Client, c
 
 // newReplicaCommand is for `train --spawn process`. Users start the program replica, which has more options.
 func newReplicaCommand() *cobra.Command {
-	o := replica.Options{BuildOffer: training.ReplicatedOffer, Version: version()}
+	o := replica.Options{BuildOffer: runjob.Replicated, Version: version()}
 	cmd := &cobra.Command{
 		Use:    "replica",
 		Hidden: true,

@@ -23,7 +23,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
-// This file submits the sampling of a fixed energy to a cluster, and exports its result.
+// This file submits a sampling to a cluster, and exports its result.
 
 // samplingShards is the number of replicas to which a sampling can be scaled, unless it was submitted for more.
 const samplingShards = 8
@@ -33,6 +33,9 @@ var submittedFlagNames = slices.Concat(energyFlagNames, ladderFlagNames, stopFla
 	"model", "energy", "params", "names", "beta", "seed", "samples", "burn", "gap", "min-scans", "tune", "trajectory",
 	"backend", "checkpoint", "checkpoint-every", "resume",
 })
+
+// onlyForTraining is why a flag of submit is refused for a sampling.
+const onlyForTraining = "works only with the file of a training run; the flags of sample follow its name"
 
 // submitsSampling reports whether the arguments of submit are a sample command.
 func submitsSampling(cmd *cobra.Command, args []string) bool {
@@ -52,17 +55,21 @@ func (s *submission) readSampling(submit *cobra.Command, args []string) error {
 	if err := cmp.Or(s.checkWait(), s.takeLimits(), r.checkSubmitted(cmd), r.check(cmd), r.job.check(cmd)); err != nil {
 		return err
 	}
+	s.Replicas = cmp.Or(s.Replicas, s.MinReplicas, 1)
+	s.samplingCommand = runlog.CommandLine(append([]string{"coordinator", "sample"}, args...)...)
+	if r.dir != "" {
+		return s.readRunSampling(cmd, &r)
+	}
 	of, options, err := r.submittedPlan(cmd)
 	if err != nil {
 		return err
 	}
+	r.spareGPUs(cmd, of, options)
 	files := samplejob.Files{}
 	sample, err := r.pack(cmd, options, files)
 	if err != nil {
 		return err
 	}
-	sample.Command = runlog.CommandLine(append([]string{"coordinator", "sample"}, args...)...)
-	s.Replicas = cmp.Or(s.Replicas, s.MinReplicas, 1)
 	sample.Shards = max(samplingShards, int(s.Replicas))
 	if err := sampling.CheckReplicas(of.energy, options); err != nil {
 		if s.Replicas > 1 {
@@ -70,8 +77,21 @@ func (s *submission) readSampling(submit *cobra.Command, args []string) error {
 		}
 		sample.Shards = 1
 	}
+	return s.takeSampling(&r, of.name, sample, files)
+}
+
+// takeSampling sets the sampling to submit, and the files to upload. name is the default of its name.
+func (s *submission) takeSampling(r *sampleRequest, name string, sample *samplejob.Sampling, files samplejob.Files) error {
 	const maxName = 63
-	spec := samplejob.Spec{Name: cmp.Or(s.Name, usertext.Name(of.name, maxName)), Sample: sample}
+	if r.job.resume {
+		content, err := os.ReadFile(r.job.checkpoint)
+		if err != nil {
+			return err
+		}
+		sample.Resume = files.Add(content)
+	}
+	sample.Command, sample.CutEvery = s.samplingCommand, r.job.every.Seconds()
+	spec := samplejob.Spec{Name: cmp.Or(s.Name, usertext.Name(name, maxName)), Sample: sample}
 	if err := spec.Validate(); err != nil {
 		return usageError{err}
 	}
@@ -87,8 +107,6 @@ func (s *submission) readSampling(submit *cobra.Command, args []string) error {
 // checkSubmitted refuses what a cluster cannot follow.
 func (r *sampleRequest) checkSubmitted(cmd *cobra.Command) (err error) {
 	switch {
-	case r.dir != "":
-		return flagErrorf("--run", "a cluster samples only --model and --energy: use `coordinator sample --run DIR --replicas N`, also under srun")
 	case cmd.Flags().Changed("replicas"):
 		return flagErrorf("--replicas", "is a flag of submit here: put it before --")
 	case filepath.Ext(r.energy.model) == caller.Extension:
@@ -96,8 +114,12 @@ func (r *sampleRequest) checkSubmitted(cmd *cobra.Command) (err error) {
 	case r.job.resume != (r.job.checkpoint != ""):
 		return flagErrorf("--resume, --checkpoint", "give both to continue from a file, or neither: the cluster keeps its own checkpoints")
 	}
+	known := submittedFlagNames
+	if r.dir != "" {
+		known = submittedRunFlagNames
+	}
 	cmd.Flags().Visit(func(f *pflag.Flag) {
-		if !slices.Contains(submittedFlagNames, f.Name) {
+		if !slices.Contains(known, f.Name) {
 			err = flagErrorf("--"+f.Name, "does not work on a cluster: leave it out; `coordinator export` writes the samples and the report")
 		}
 	})
@@ -139,11 +161,11 @@ func (r *sampleRequest) pack(cmd call, o sampling.SampleOptions, files samplejob
 	}
 	s := &samplejob.Sampling{
 		Energy: cmp.Or(e.name, filepath.Base(e.model)), Dim: e.dim, Settings: map[string]any{},
-		Plan: files.Add(plan), Backend: r.backend.kind, CutEvery: r.job.every.Seconds(),
+		Plan: files.Add(plan), Backend: r.backend.kind,
 	}
 	maps.Copy(s.Settings, usualOptions(e.name, e.dim, given))
 	maps.Copy(s.Settings, given)
-	paths := map[*string]string{&s.Model: e.model, &s.Params: sampling.WeightsFile(e.model, r.backend.params), &s.Resume: r.job.checkpoint}
+	paths := map[*string]string{&s.Model: e.model, &s.Params: sampling.WeightsFile(e.model, r.backend.params)}
 	for name, path := range paths {
 		if path == "" {
 			continue
@@ -183,6 +205,9 @@ func exportSampling(cmd call, from cutsource.Cluster, spec samplejob.Spec, step 
 			return err
 		}
 		return printf(cmd.OutOrStdout(), "%s has no samples yet; its sample command continues with --resume --checkpoint %s\n", from.Name(), saved)
+	}
+	if spec.Sample.Trained != nil {
+		return exportRunSampling(cmd, from, dir, state, result)
 	}
 	drawn, stop, err := submittedResult(cmd, from, spec, result)
 	if err != nil {

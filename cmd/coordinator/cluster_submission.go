@@ -32,6 +32,11 @@ type submission struct {
 
 	files map[string][]byte // content of the files that the experiment names, by digest
 	data  *dataUpload       // data to upload; nil if the replicas have them
+
+	samplingCommand string // of a sampling, for people
+	// complete sets an experiment that depends on what the coordinators have, and sampled to the training that it samples; else both are nil.
+	complete func(context.Context, *api.Client) error
+	sampled  *api.Experiment
 }
 
 // add adds all flags except the one for replicas. where says where paths must be valid, and dry describes --dry-run.

@@ -58,6 +58,9 @@ or with a longer --measure if log Z was not reliable. --stored prints the run's 
 			return err
 		}
 		defer func() { err = errors.Join(err, s.close()) }()
+		if err := job.shareRun(s.Model, overrideSets(cmd, lengthKeys)); err != nil {
+			return err
+		}
 		feed := heard(cmd).feed
 		feed.Phase(runlog.PhaseEvaluate, 0, 0)
 		ev, fault := s.Evaluate(cmd.Context(), query.EvaluateRequest{Set: overrideSets(cmd, lengthKeys), AlongPastModels: path != "", Save: save})
@@ -81,7 +84,7 @@ or with a longer --measure if log Z was not reliable. --stored prints the run's 
 		if path != "" && path != tempering.PathTrajectory {
 			return flagErrorf("--path", "%q, give trajectory, or leave it out for the run's own ladder", path)
 		}
-		return job.run(cmd, filepath.Join(dir, "evaluation.checkpoint"), work, runAsReplica(cmd, dir, b, lengthKeys))
+		return job.run(cmd, filepath.Join(dir, "evaluation.checkpoint"), b, work)
 	}
 	return cmd
 }

@@ -211,6 +211,12 @@ func (r *featureRun) probe(t *testing.T, flags ...string) []float64 {
 func (r *featureRun) file() string { return filepath.Join(r.inputs, "experiment.yaml") }
 
 func (r *featureRun) train(t *testing.T) {
+	r.writeInputs(t)
+	succeeds(t, "train", r.file(), "--out", r.dir, "-q")
+}
+
+// writeInputs writes the experiment and its data.
+func (r *featureRun) writeInputs(t *testing.T) {
 	stream := rng.New(1, rng.Dataset, 0, 0)
 	rows := make([][]float64, 300)
 	for i := range rows {
@@ -237,7 +243,6 @@ train: {steps: %d, batch: 64, frames: 0}
 evaluate: {samples: 128, %sprojections: 4, figures: false}
 backend: go
 `, r.format, filepath.Base(r.write(t, r.inputs, rows...)), r.data, r.experiment, r.steps, scans), 0o600))
-	succeeds(t, "train", r.file(), "--out", r.dir, "-q")
 }
 
 // resume continues the training, which must then equal an uninterrupted one.

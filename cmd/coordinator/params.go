@@ -14,14 +14,18 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/cutsource"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/data/pottsfile"
+	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
@@ -114,11 +118,11 @@ func newExportCommand() *cobra.Command {
 		Use:   "export NAME",
 		Short: "Download an experiment into a folder",
 		Long: `Write an experiment of a cluster as the folder of a run, from one of its checkpoints. ` + "`evaluate`" + `, ` + "`sample`" + `, ` + "`plot`" + `,
-` + "`tempering`" + ` and ` + "`train --resume`" + ` can use it like the folder of a local training. If the experiment has ended, the folder
-also has a report, figures and samples. If these cannot be made here, for example because the data are missing, a line gives
-the reason; --no-report leaves them out.
+` + "`tempering`" + ` and ` + "`train --resume`" + ` can use it like the folder of a local training. If the experiment is completed, the folder
+also has the evaluation, report, figures and samples that its replicas have made. If they have made none, as those of earlier
+versions, the model is evaluated here, or a line says why it cannot be. --no-report leaves out all but a stored evaluation.json.
 
-The folder of a sampling gets its checkpoint and, once it is completed, samples.npz and a report.`,
+The folder of a sampling gets its checkpoint and, once it is completed, samples.npz and for an energy a report.`,
 		Example: "  coordinator export two-moons --out runs/two-moons && coordinator evaluate --run runs/two-moons",
 		Args:    exactlyOneName, ValidArgsFunction: cluster.complete,
 	}
@@ -126,7 +130,7 @@ The folder of a sampling gets its checkpoint and, once it is completed, samples.
 	cmd.Flags().StringVar(&out, "out", "", "the `folder`, new or empty (default runs/NAME)")
 	cmd.Flags().StringVar(&from.cut, "cut", "last", "`step` of the checkpoint to export")
 	noReport := false
-	cmd.Flags().BoolVar(&noReport, "no-report", false, "no evaluation: only metrics and checkpoint")
+	cmd.Flags().BoolVar(&noReport, "no-report", false, "no report, figures and samples, and nothing is computed")
 	var b backendFlags
 	b.add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -152,8 +156,8 @@ The folder of a sampling gets its checkpoint and, once it is completed, samples.
 			if err != nil {
 				return err
 			}
-			if exp.Phase == api.Completed && step == last && !noReport {
-				if err := concludeRun(cmd, out, b); ctx.Err() != nil {
+			if exp.Phase == api.Completed && step == last {
+				if err := concludeExport(cmd, clusterSource(c, exp.Name), out, b, !noReport); ctx.Err() != nil {
 					return context.Cause(ctx)
 				} else if err != nil { // the run was exported anyway
 					if err := printf(cmd.ErrOrStderr(), "no report: %v\n", err); err != nil {
@@ -167,6 +171,47 @@ The folder of a sampling gets its checkpoint and, once it is completed, samples.
 	return cmd
 }
 
+// concludeExport adds the results to the folder of a completed experiment, and prints them as `train` does. Without report it adds only a
+// stored evaluation.
+func concludeExport(cmd *cobra.Command, from cutsource.Cluster, dir string, b backendFlags, report bool) error {
+	results, err := storedResults(cmd.Context(), from)
+	switch {
+	case err != nil:
+		return err
+	case results == nil && report:
+		return concludeRun(cmd, dir, b)
+	case results == nil:
+		return nil
+	case !report:
+		return runs.WriteFile(filepath.Join(dir, stored.EvaluationFile), results.Files[stored.EvaluationFile])
+	}
+	if err := results.Write(dir); err != nil {
+		return err
+	}
+	ev, err := query.StoredEvaluation(dir)
+	if err != nil {
+		return err
+	}
+	return printConcluded(cmd, dir, ev, results.Notes)
+}
+
+// storedResults returns what the replicas have made at the end of a training; nil if they have not evaluated it.
+func storedResults(ctx context.Context, from cutsource.Cluster) (*runjob.Results, error) {
+	data, err := from.Attachment(ctx, last, coordinator.JobPart)
+	if data == nil || err != nil {
+		return nil, err
+	}
+	cut, err := replica.DecodeCut(data)
+	if err != nil {
+		return nil, err
+	}
+	_, result, err := samplejob.Contents(cut)
+	if len(result) == 0 || err != nil {
+		return nil, err
+	}
+	return runjob.DecodeResults(result)
+}
+
 // concludeRun writes the results of a finished training, and prints them as `train` does.
 func concludeRun(cmd *cobra.Command, dir string, b backendFlags) (err error) {
 	run, err := openRun(cmd, dir, b)
@@ -178,11 +223,16 @@ func concludeRun(cmd *cobra.Command, dir string, b backendFlags) (err error) {
 	if err != nil {
 		return err
 	}
+	return printConcluded(cmd, dir, ev, run.Parts.Data.Notes)
+}
+
+// printConcluded prints the notes about a finished training's data, and its summary.
+func printConcluded(cmd *cobra.Command, dir string, ev *evaluation.Evaluation, notes []string) error {
 	info, err := runlog.ReadRunInfo(dir)
 	if err != nil {
 		return err
 	}
-	for _, note := range run.Parts.Data.Notes {
+	for _, note := range notes {
 		if err := printf(cmd.ErrOrStderr(), "data: %s\n", note); err != nil {
 			return err
 		}

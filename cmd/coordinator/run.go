@@ -17,12 +17,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/internal/support/garbage"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
-	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
 // task is one of the processes of `coordinator run`.
@@ -36,6 +36,7 @@ type task struct {
 	saveBefore time.Duration  // the job's time limit; 0: see margin
 	leader     *launch.Leader // nil unless this is task 0 of several
 	firstStep  int            // that was saved when this attempt began
+	firstScans int            // of the evaluation, likewise
 	requeue    func() error   // requeues the job, only once
 	requeued   atomic.Bool    // requeue was called, which changes the job's state in Slurm
 }
@@ -52,8 +53,8 @@ Each task is a replica with a GPU of its own. Task 0 also leads, and writes the 
 all nodes must share. The command starts the run or resumes it, and leaves a complete run as it is.
 
 SIGUSR1, SIGUSR2, SIGTERM, SIGHUP and Ctrl-C save the run and end all tasks. So does a task that cannot work or stays
-missing. A Slurm job that has saved new steps is requeued shortly before its time limit, after SIGUSR1 or SIGUSR2, and
-after the loss of a task.`,
+missing. A Slurm job that has saved new steps, or new scans of the evaluation, is requeued shortly before its time limit,
+after SIGUSR1 or SIGUSR2, and after the loss of a task.`,
 		Example: `  srun coordinator run two-moons.yaml --out runs/moons
   mpirun -n 4 coordinator run two-moons.yaml
   torchrun --nproc-per-node 4 --no-python coordinator run two-moons.yaml`,
@@ -100,7 +101,7 @@ after the loss of a task.`,
 			return err
 		}
 		garbage.LimitLarge()
-		t.firstStep, t.requeue = t.saved().Steps, sync.OnceValue(t.requeueNow)
+		t.firstStep, t.firstScans, t.requeue = t.saved().Steps, t.savedScans(), sync.OnceValue(t.requeueNow)
 		if t.place.Rank > 0 {
 			return t.follow(ctx)
 		}
@@ -173,7 +174,7 @@ func (t *task) follow(ctx context.Context) error {
 			return err
 		}
 	}
-	err = member.Work(ctx, t.work(member, replica.Options{BuildOffer: training.ReplicatedOffer, Backend: t.opts.Backend}))
+	err = member.Work(ctx, t.work(member, replica.Options{BuildOffer: runjob.Replicated, Backend: t.opts.Backend}))
 	if errors.Is(err, launch.ErrMissing) && t.place.Rank == 1 { // in place of task 0
 		return t.requeueAfter(err, !t.place.Restarts)
 	}
@@ -182,7 +183,13 @@ func (t *task) follow(ctx context.Context) error {
 
 // work returns the replica of this task.
 func (t *task) work(m *launch.Member, o replica.Options) launch.Work {
-	o.ID, o.Version, o.Patience, o.Status = strconv.Itoa(t.place.Rank), t.opts.Version, t.patience, new(replica.Status)
+	o.Version, o.Patience = t.opts.Version, t.patience
+	return taskWork(m, t.place.Rank, o)
+}
+
+// taskWork returns the work of a launcher's task that is a replica.
+func taskWork(m *launch.Member, rank int, o replica.Options) launch.Work {
+	o.ID, o.Status = strconv.Itoa(rank), new(replica.Status)
 	o.Token, o.Dial.TLS = m.Token, m.TLS
 	return launch.Work{
 		Do: func(ctx context.Context, address string, start launch.Start) error {

@@ -4,8 +4,6 @@ import (
 	"fmt"
 
 	"github.com/spf13/cobra"
-
-	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // keyFlag is a flag that is short for --set with a key of a run's experiment.
@@ -37,13 +35,4 @@ func overrideSets(cmd call, keys []keyFlag) (sets []string) {
 	}
 	own, _ := cmd.Flags().GetStringArray("set") // every command with such keys has the flag
 	return append(sets, own...)
-}
-
-// withOverrides returns a copy of a run with these settings.
-func withOverrides(cmd call, run *runs.Run, keys []keyFlag) (_ *runs.Run, err error) {
-	out := *run
-	if out.Parts, err = run.Parts.With(overrideSets(cmd, keys)); err != nil {
-		return nil, usageError{err}
-	}
-	return &out, nil
 }

@@ -4,9 +4,12 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
+	"github.com/kelvin-ebm/kelvin/internal/run/stored"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
@@ -25,11 +28,31 @@ func (t *task) saved() runlog.RunInfo {
 	return info
 }
 
+// savedScans returns the work in the checkpoint of the evaluation.
+func (t *task) savedScans() int {
+	return sampling.SavedScans(filepath.Join(t.opts.Out, stored.CheckpointFile))
+}
+
+// hasProgressed reports whether this attempt has saved work that the next one need not repeat.
+func (t *task) hasProgressed() bool {
+	return t.saved().Steps > t.firstStep || t.savedScans() > t.firstScans
+}
+
+// savedWork says how far the saved run is.
+func (t *task) savedWork() string {
+	now := t.saved()
+	text := fmt.Sprintf("step %d of %d", now.Steps, now.StepsWanted)
+	if scans := t.savedScans(); scans > 0 {
+		text += fmt.Sprintf(", with %d scans of the evaluation,", scans)
+	}
+	return text
+}
+
 // endEarly returns the error of a run that was ended for a reason from outside, and requeues the job if it should continue.
 func (t *task) endEarly(why error) error {
 	state := "nothing was written"
-	if now := t.saved(); now.StepsWanted > 0 {
-		state = fmt.Sprintf("step %d of %d is saved in %s, and the same command continues", now.Steps, now.StepsWanted, t.opts.Out)
+	if t.saved().StepsWanted > 0 {
+		state = fmt.Sprintf("%s is saved in %s, and the same command continues", t.savedWork(), t.opts.Out)
 	}
 	ended := fmt.Errorf("%w: %s", runs.ErrInterrupted, state)
 	lost := t.leader != nil && t.leader.LostTask()
@@ -39,7 +62,7 @@ func (t *task) endEarly(why error) error {
 	return t.requeueAfter(ended, errors.Is(why, launch.ErrWarned) || lost && !t.place.Restarts)
 }
 
-// requeueAfter requeues the job if it should continue and this attempt has saved steps, and adds the outcome to the error with which it
+// requeueAfter requeues the job if it should continue and this attempt has saved work, and adds the outcome to the error with which it
 // ends. For ownChoice see [launch.Place.ShouldRequeue].
 func (t *task) requeueAfter(ended error, ownChoice bool) error {
 	if t.place.Job == "" {
@@ -48,7 +71,7 @@ func (t *task) requeueAfter(ended error, ownChoice bool) error {
 	if should, whyNot := t.place.ShouldRequeue(ownChoice); !should && !t.requeued.Load() {
 		return fmt.Errorf("%w; job %s is not requeued, since %s", ended, t.place.Job, whyNot)
 	}
-	if t.saved().Steps <= t.firstStep {
+	if !t.hasProgressed() {
 		advice := ""
 		if errors.Is(ended, runs.ErrInterrupted) {
 			advice = ": give it more time"
@@ -65,7 +88,7 @@ func (t *task) requeueAfter(ended error, ownChoice bool) error {
 // kills them about a second after its SIGTERM. why is the cause of the run's end.
 func (t *task) requeueBeforeKill(why error) {
 	terminated := !errors.Is(why, launch.ErrWarned) && !errors.Is(why, launch.ErrMissing) && !errors.Is(why, launch.ErrFailed)
-	if !terminated || !t.leader.LostTask() || t.saved().Steps <= t.firstStep {
+	if !terminated || !t.leader.LostTask() || !t.hasProgressed() {
 		return
 	}
 	if should, _ := t.place.ShouldRequeue(!t.place.Restarts); should {
@@ -75,7 +98,6 @@ func (t *task) requeueBeforeKill(why error) {
 
 func (t *task) requeueNow() error {
 	t.requeued.Store(true)
-	now := t.saved()
-	t.say("step %d of %d is saved: requeueing job %s", now.Steps, now.StepsWanted, t.place.Job)
+	t.say("%s is saved: requeueing job %s", t.savedWork(), t.place.Job)
 	return t.place.Requeue()
 }

@@ -2,17 +2,18 @@ package main
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/trained"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -117,45 +118,20 @@ code 1 if not: try --sampler langevin --step-size 0.05.`,
 
 // run draws as a job, with replicas and a checkpoint.
 func (r *sampleRequest) run(cmd *cobra.Command) error {
-	if r.job.replicas > 1 && (r.conditional(cmd) || cmd.Flags().Changed("label")) {
-		return flagErrorf("--replicas", "does not work with --given, --times or the --label of an energy: leave it out")
+	if r.job.replicas > 1 && r.conditional(cmd) {
+		return flagErrorf("--replicas", "does not work with --given, --times or a --label that needs a classifier: leave it out")
 	}
 	if r.job.replicas > 1 && filepath.Ext(r.energy.model) == caller.Extension {
 		return flagErrorf("--replicas", "needs an energy that can be exported, and the calling process evaluates this one: leave it out")
-	}
-	replica := r.energyAsReplica(cmd)
-	if r.dir != "" {
-		replica = runAsReplica(cmd, r.dir, r.backend, samplingKeys)
 	}
 	work := func() error {
 		_, err := r.draw(cmd)
 		return err
 	}
-	return r.job.run(cmd, r.outFile()+".checkpoint", work, replica)
+	return r.job.run(cmd, r.outFile()+".checkpoint", r.backend, work)
 }
 
 func (r *sampleRequest) outFile() string { return cmp.Or(r.out, filepath.Join(r.dir, "samples.npz")) }
-
-// energyAsReplica returns the replicaWork of --model and --energy. A ladder on the device is that of the first temperature.
-func (r *sampleRequest) energyAsReplica(cmd call) replicaWork {
-	return func(serve func(sampling.Worker) error) (err error) {
-		of, s, err := r.ofEnergy(cmd)
-		if err != nil {
-			return err
-		}
-		betas, err := numbersIn("beta", r.betas, 0)
-		if err != nil {
-			return err
-		}
-		s.Beta = betas[0]
-		b, err := r.backend.open(cmd)
-		if err != nil {
-			return err
-		}
-		defer func() { err = errors.Join(err, b.Close()) }()
-		return sampling.ServeEnergy(cmd.Context(), b, of.energy, s, serve)
-	}
-}
 
 // length returns what the flags say about the number of scans.
 func (r *sampleRequest) length(cmd call) sampling.Length {
@@ -267,8 +243,33 @@ func (r *sampleRequest) draw(cmd call) (drawnStates, error) {
 	if err != nil {
 		return drawnStates{}, err
 	}
+	if keptFor(cmd) == nil && backend.HasGPU() && r.spareGPUs(cmd, of, s) {
+		jobNote(cmd, false, "the posterior runs on the host; the GPUs are not used")
+	}
 	to := sampleFiles{out: r.outFile(), temperingOut: r.temperingOut, json: r.output == "json", betas: r.betas, posterior: &r.posterior, show: show, figure: r.figure}
-	return r.energy.sample(cmd, of, to, s, &r.stop, r.backend)
+	return r.energy.sample(cmd, of, to, s, &r.stop, r.backend, func(b *backend.Backend, o evaluation.SampleOptions) error { return r.shareEnergy(cmd, b, o) })
+}
+
+// spareGPUs chooses the Go backend if the user has named none and no device would be used, and reports whether it has.
+func (r *sampleRequest) spareGPUs(cmd call, of *energyOf, o evaluation.SampleOptions) bool {
+	spared := cmp.Or(r.backend.kind, backend.Auto) == backend.Auto && sampling.NeedsNoDevice(cmd.Context(), of.energy, o)
+	if spared {
+		r.backend.kind = backend.Go
+	}
+	return spared
+}
+
+// shareEnergy lets the other replicas, if there are any, help with an energy.
+func (r *sampleRequest) shareEnergy(cmd call, b *backend.Backend, o evaluation.SampleOptions) error {
+	if r.job.start == nil {
+		return nil
+	}
+	files := samplejob.Files{}
+	sample, err := r.pack(cmd, o, files)
+	if err != nil {
+		return err
+	}
+	return r.job.start(b, sample, files)
 }
 
 // check refuses settings that are wrong for every kind of model.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -182,7 +183,9 @@ type sampleFiles struct {
 	figure            figureFile
 }
 
-func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s evaluation.SampleOptions, stop *stopFlags, flags backendFlags) (last drawnStates, err error) {
+// sample draws at each temperature. share is called with the open backend and the options of the first one.
+func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s evaluation.SampleOptions, stop *stopFlags, flags backendFlags,
+	share func(*backend.Backend, evaluation.SampleOptions) error) (last drawnStates, err error) {
 	betas, err := numbersIn("beta", to.betas, 0)
 	if err != nil {
 		return last, err
@@ -214,6 +217,10 @@ func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s evaluatio
 		return last, err
 	}
 	defer func() { err = errors.Join(err, free(cmd, b)) }()
+	s.Beta = betas[0]
+	if err := share(b, s); err != nil {
+		return last, err
+	}
 	feed.Phase(runlog.PhaseSample, 0, 0)
 	if k := keptFor(cmd); k != nil {
 		s.Programs = k.programs

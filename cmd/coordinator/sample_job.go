@@ -13,8 +13,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
+	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -27,6 +31,9 @@ type samplingJobFlags struct {
 	every      time.Duration
 	resume     bool
 	network    string
+
+	// start starts the other replicas of the running job, whose samplings then use them; nil if there are none.
+	start func(*backend.Backend, *samplejob.Sampling, samplejob.Files) error
 }
 
 var samplingJobFlagNames = []string{"replicas", "checkpoint", "checkpoint-every", "resume", "interface"}
@@ -41,7 +48,7 @@ const (
 // add adds the flags. usual describes the default checkpoint.
 func (j *samplingJobFlags) add(cmd call, usual string) {
 	f := cmd.Flags()
-	f.IntVar(&j.replicas, "replicas", 0, "processes that share the work of the ladders; under srun, mpirun or torchrun the number of their tasks")
+	f.IntVar(&j.replicas, "replicas", 0, "processes that share the work; under srun, mpirun or torchrun the number of their tasks")
 	f.StringVar(&j.checkpoint, "checkpoint", "", "`file` for the state of the ladders, or "+noCheckpoint+" (default "+usual+")")
 	f.Var(experiment.Duration(&j.every, posterior.SaveInterval), "checkpoint-every", "time between two checkpoints")
 	f.BoolVar(&j.resume, "resume", false, "continue from the checkpoint if there is one, also to more samples or a higher precision")
@@ -64,16 +71,16 @@ func (j *samplingJobFlags) check(cmd call) error {
 	return nil
 }
 
-// run does the work of a command as a job. usual is the default checkpoint, whose folder the tasks of a launcher share. In all replicas but
-// the first it calls replica instead.
-func (j *samplingJobFlags) run(cmd *cobra.Command, usual string, work func() error, replica replicaWork) error {
+// run does the work of a command as a job. usual is the default checkpoint, whose folder the tasks of a launcher share. All tasks but the
+// first only help, on the backend of b. work must call j.start, if there is one, when it has its model.
+func (j *samplingJobFlags) run(cmd *cobra.Command, usual string, b backendFlags, work func() error) error {
 	if err := j.check(cmd); err != nil {
 		return err
 	}
 	if isOtherReplica(cmd) {
-		return j.follow(cmd, filepath.Dir(usual), replica)
+		return j.follow(cmd, filepath.Dir(usual), b)
 	}
-	job := sampling.Job{Searching: searchNotes(cmd)}
+	job := sampling.Job{Searching: searchNotes(cmd), Divide: j.replicas > 0}
 	ctx := cmd.Context()
 	defer cmd.SetContext(ctx)
 	if j.replicas > 0 {
@@ -82,7 +89,14 @@ func (j *samplingJobFlags) run(cmd *cobra.Command, usual string, work func() err
 			return err
 		}
 		defer replicas.close()
-		ctx, job.Replicas = replicas.ctx, replicas.pool
+		if ctx = replicas.ctx; j.replicas > 1 {
+			j.start = func(b *backend.Backend, sample *samplejob.Sampling, files samplejob.Files) (err error) {
+				sample.CutEvery = j.every.Seconds()
+				job.Replicas, err = replicas.start(b, sample, files)
+				cmd.SetContext(sampling.WithJob(ctx, job))
+				return err
+			}
+		}
 	} else if place, _ := launch.Find(os.Getenv); place.Size > 1 && place.Rank == 0 {
 		jobNote(cmd, false, "each of the %d tasks of %s works alone; with --replicas %d they share the work", place.Size, place.Launcher, place.Size)
 	}
@@ -100,9 +114,25 @@ func (j *samplingJobFlags) run(cmd *cobra.Command, usual string, work func() err
 	case errors.Is(err, context.Canceled) && saved.Written():
 		return fmt.Errorf("%w before the first sample: --resume continues from %s", runs.ErrInterrupted, path)
 	case err == nil && saved != nil && saved.Optional == nil && !saved.Used():
-		jobNote(cmd, true, "%s is not used: only ladders of temperatures or noise levels are saved", path)
+		jobNote(cmd, true, "%s is not used: only ladders, and samples that are drawn in parts, are saved", path)
 	}
 	return err
+}
+
+// shareRun lets the other replicas, if there are any, help with a run. set has other settings for sampling it.
+func (j *samplingJobFlags) shareRun(m *query.Model, set []string) error {
+	if j.start == nil {
+		return nil
+	}
+	if _, err := m.With(set); err != nil {
+		return err
+	}
+	files := samplejob.Files{}
+	trained, err := runjob.Describe(m.Run().Parts, set, files)
+	if err != nil {
+		return err
+	}
+	return j.start(m.Run().Backend, &samplejob.Sampling{Trained: trained}, files)
 }
 
 // open returns the checkpoint at a path, with its states if the job resumes; nil for none.

@@ -1,69 +1,46 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"os/signal"
-	"runtime"
 	"slices"
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
-	"github.com/kelvin-ebm/kelvin/internal/cluster/taskpool"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/spawn"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
+	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
-// Every replica of sample and evaluate runs the same command line. Replica 0 does the work of the command, and the others load the model and
-// answer its tasks. They are its child processes, or the tasks of a launcher.
+// This file gives sample and evaluate a fleet. Replica 0 is the command's own process, which does its work and coordinates the others. They
+// are its child processes, or the tasks of a launcher, and get the model from it.
 
-const (
-	// leaderVariable has the number of a child process and the URL of its leader, with a space between them.
-	leaderVariable = "KELVIN_SAMPLING_LEADER"
-	// replicaPatience is how long the tasks of a launcher wait for each other, and startPatience how long the leader waits before it begins.
-	replicaPatience, startPatience = 10 * time.Minute, time.Minute
-)
+// replicaPatience is how long the tasks of a launcher wait for each other, and startPatience how long replica 0 waits before it begins.
+const replicaPatience, startPatience = 10 * time.Minute, time.Minute
 
-// replicaWork loads a model, and calls serve with its worker.
-type replicaWork func(serve func(sampling.Worker) error) error
-
-// isOtherReplica reports whether this process only answers the tasks of another.
+// isOtherReplica reports whether this process is a task of a launcher that only helps task 0.
 func isOtherReplica(cmd *cobra.Command) bool {
 	if cmd.Flags().Lookup("checkpoint") == nil || !cmd.Flags().Changed("replicas") {
 		return false
 	}
 	place, _ := launch.Find(os.Getenv)
-	return os.Getenv(leaderVariable) != "" || place.Rank > 0 && flagValue(cmd, "replicas") == strconv.Itoa(place.Size)
-}
-
-// runAsReplica is the replicaWork of a trained model. keys are the flags of the command that replace keys of its experiment.
-func runAsReplica(cmd call, dir string, b backendFlags, keys []keyFlag) replicaWork {
-	return func(serve func(sampling.Worker) error) (err error) {
-		b.withoutRows = true
-		opened, err := openRun(cmd, dir, b)
-		if err != nil {
-			return err
-		}
-		defer func() { err = errors.Join(err, opened.Close()) }()
-		run, err := withOverrides(cmd, opened, keys)
-		if err == nil {
-			_, err = run.Temper(cmd.Context(), 0, sampling.AsReplica(serve))
-		}
-		return err
-	}
+	return place.Rank > 0 && flagValue(cmd, "replicas") == strconv.Itoa(place.Size)
 }
 
 func (j *samplingJobFlags) launchOptions(cmd call, dir string, place launch.Place) launch.Options {
@@ -71,47 +48,36 @@ func (j *samplingJobFlags) launchOptions(cmd call, dir string, place launch.Plac
 	return launch.Options{Dir: dir, Place: place, Interface: j.network, Patience: replicaPatience, Say: say}
 }
 
-// follow is the work of all replicas but the first. They end with it, and not with a signal, since it needs them until it has saved.
-func (j *samplingJobFlags) follow(cmd *cobra.Command, dir string, work replicaWork) error {
-	signalled, stop := launch.Warned(cmd.Context())
+// follow is the work of all tasks but the first. They end with it, and not with a signal, since it needs them until it has saved.
+func (j *samplingJobFlags) follow(cmd *cobra.Command, dir string, b backendFlags) error {
+	ctx, stop := launch.Warned(cmd.Context())
 	defer stop()
-	cmd.SetContext(context.WithoutCancel(cmd.Context()))
-	serve := func(ctx context.Context, dial transport.Options, id int) error {
-		return work(func(w sampling.Worker) error { return taskpool.Serve(ctx, dial, id, w) })
-	}
-	if leader := os.Getenv(leaderVariable); leader != "" {
-		id, dial := 0, transport.Options{Token: os.Getenv(api.TokenVariable)}
-		if _, err := fmt.Sscan(leader, &id, &dial.URL); err != nil {
-			return fmt.Errorf("%s: %q, want a number and a URL", leaderVariable, leader)
-		}
-		return serve(cmd.Context(), dial, id)
-	}
 	place, err := launch.Find(os.Getenv)
 	if err != nil {
 		return err
 	}
-	member, err := launch.Join(signalled, j.launchOptions(cmd, dir, place))
+	member, err := launch.Join(ctx, j.launchOptions(cmd, dir, place))
 	if err != nil {
 		return err
 	}
 	if place.Local < 0 {
 		place.Local = member.Local()
 	}
-	return member.Work(signalled, launch.Work{
-		Do: func(ctx context.Context, address string, _ launch.Start) error {
-			if _, err := place.TakeGPU(); err != nil {
-				return err
-			}
-			return serve(ctx, transport.Options{URL: "tls://" + address, TLS: member.TLS, Token: member.Token}, place.Rank)
-		},
-		Status: func() (string, bool) { return "sampling", true },
-	})
+	if _, err := place.TakeGPU(); err != nil {
+		return err
+	}
+	o := replica.Options{BuildOffer: runjob.Replicated, Backend: b.options(cmd.ErrOrStderr()), Version: version(), Patience: replicaPatience}
+	return member.Work(ctx, taskWork(member, place.Rank, o))
 }
 
 // samplingReplicas are the replicas of a job, as replica 0 sees them.
 type samplingReplicas struct {
-	pool    *taskpool.Pool
-	ctx     context.Context // of the job; under a launcher it also ends at a signal to any task, and before the time limit
+	size   int
+	ctx    context.Context // of the job; under a launcher it also ends at a signal to any task, and before the time limit
+	notes  call            // for other goroutines, since the command's context will change
+	leader *launch.Leader  // nil for child processes
+
+	failed  atomic.Int32 // replicas that will not come
 	cleanup []func()
 }
 
@@ -123,76 +89,106 @@ func (r *samplingReplicas) close() {
 	}
 }
 
-// lead starts the replicas, or finds the tasks of the launcher through a folder.
+func (r *samplingReplicas) warn(text string) { jobNote(r.notes, true, "%s", text) }
+
+// lead prepares the replicas. The tasks of a launcher find each other through a folder.
 func (j *samplingJobFlags) lead(cmd call, dir string) (*samplingReplicas, error) {
 	place, err := launch.Find(os.Getenv)
 	if err != nil {
 		return nil, usageError{err}
 	}
-	r := &samplingReplicas{ctx: cmd.Context()}
-	notes := sessionCall{ctx: cmd.Context(), notes: cmd.ErrOrStderr()} // for other goroutines, since the command's context will change
-	o := taskpool.Options{Size: j.replicas, Warn: func(text string) { jobNote(notes, true, "%s", text) }}
-	waiting, stopWaiting := context.WithTimeout(r.ctx, startPatience)
-	defer stopWaiting()
+	r := &samplingReplicas{size: j.replicas, ctx: cmd.Context(), notes: sessionCall{ctx: cmd.Context(), notes: cmd.ErrOrStderr()}}
 	switch {
-	case place.Size <= 1:
-		err = r.spawn(o)
-	case place.Size == j.replicas:
-		err = r.gather(o, j.launchOptions(notes, dir, place), stopWaiting)
-	default:
+	case place.Size == j.replicas && place.Size > 1:
+		err = r.gather(j.launchOptions(r.notes, dir, place))
+	case place.Size > 1:
 		err = flagErrorf("--replicas", "%d, want the %d tasks that %s has started", j.replicas, place.Size, place.Launcher)
 	}
 	if err != nil {
 		r.close()
 		return nil, err
 	}
-	r.pool.Await(waiting)
-	r.onClose(func() {
-		if done := r.pool.Done(); len(done) > 1 {
-			jobNote(notes, false, "tasks done by each replica: %v", done)
-		}
-	})
 	return r, nil
 }
 
-// spawn starts child processes, each with its share of the processors and its own GPU if there are several.
-func (r *samplingReplicas) spawn(o taskpool.Options) error {
-	program, err := os.Executable()
+// start offers a sampling to the other replicas, and returns when they take tasks. b is the backend of this process.
+func (r *samplingReplicas) start(b *backend.Backend, sample *samplejob.Sampling, files samplejob.Files) (sampling.Replicas, error) {
+	sample.Shards = r.size
+	spec := samplejob.Spec{Name: "sampling", Sample: sample}
+	text, err := spec.Text()
 	if err != nil {
-		return err
+		return nil, err
 	}
-	o.Server = transport.ServerOptions{Listen: "127.0.0.1:0", Token: rand.Text()}
-	if r.pool, err = taskpool.Start(r.ctx, o); err != nil {
-		return err
+	listen := transport.ServerOptions{Listen: "127.0.0.1:0", Token: rand.Text()}
+	if r.leader != nil {
+		listen = transport.ServerOptions{Listen: r.leader.Listen, TLS: r.leader.TLS, Token: r.leader.Token}
+	}
+	server, err := transport.StartServer(r.ctx, listen)
+	if err != nil {
+		return nil, err
+	}
+	r.onClose(server.Close)
+	local := samplejob.NewLocal(samplejob.LocalOptions{Server: server, Token: listen.Token, Version: version(), Backend: b, Helpers: r.size - 1, Works: true, Say: r.warn})
+	fleet, err := coordinator.New(r.ctx, coordinator.Config{
+		Server: server, Token: listen.Token, Experiment: replica.Offer{Experiment: text, Files: files}, Layout: spec.Layout(), Averaging: spec.Averaging(),
+		Platform: replica.Platform(version(), b.Fingerprint().String()), Notice: r.warn, Waits: func(bool) {},
+	})
+	if err != nil {
+		local.Close()
+		return nil, err
+	}
+	var begun atomic.Bool
+	if r.leader != nil {
+		err = r.release(server.URL(), b)
+	} else {
+		err = r.spawn(spawn.Replica{URL: server.URL(), Token: listen.Token, Of: r.size, Begun: begun.Load}, b)
+	}
+	r.onClose(func() {
+		jobNote(r.notes, false, "tasks done by each replica: %v", local.Close())
+		fleet.Close()
+	})
+	if err != nil {
+		return nil, err
+	}
+	waiting, stop := context.WithTimeout(r.ctx, startPatience)
+	defer stop()
+	_ = samplejob.Await(waiting, fleet, func(ids []string) bool { return len(ids)+int(r.failed.Load()) >= r.size }) // the others join later
+	begun.Store(true)
+	local.Lead(r.ctx, fleet)
+	return local.Replicas(), r.ctx.Err()
+}
+
+// spawn starts the child processes, each on its own GPU if there are several.
+func (r *samplingReplicas) spawn(child spawn.Replica, b *backend.Backend) error {
+	for id := 0; id < r.size && b.Kind() == backend.CUDA; id++ {
+		card, err := backend.DeviceBeside(id)
+		if err != nil {
+			return flagErrorf("--replicas", "%w", err)
+		}
+		child.Cards = append(child.Cards, card)
 	}
 	alive, kill := context.WithCancel(context.Background())
 	var children sync.WaitGroup
 	r.onClose(func() {
-		r.pool.Close()
-		kill()
+		late := time.AfterFunc(replica.Heartbeat, kill) // they have been dismissed, and keep nothing
 		children.Wait()
+		late.Stop()
+		kill()
 	})
-	cards := backend.Cards()
-	for id := 1; id < o.Size; id++ {
-		child := exec.CommandContext(alive, program, os.Args[1:]...)
-		share := fmt.Sprintf("GOMAXPROCS=%d", max(1, runtime.GOMAXPROCS(0)/o.Size))
-		own := []string{fmt.Sprintf("%s=%d %s", leaderVariable, id, r.pool.URL()), api.TokenVariable + "=" + o.Server.Token}
-		if len(cards) > 1 {
-			own = append(own, "CUDA_VISIBLE_DEVICES="+cards[id%len(cards)])
-		}
-		child.Env = slices.Concat([]string{share}, os.Environ(), own) // the last value of a variable counts
+	for child.ID = 1; child.ID < r.size; child.ID++ {
+		child := child
 		children.Go(func() {
-			said, err := child.CombinedOutput()
-			lines := strings.Split(strings.TrimSpace(string(said)), "\n")
-			r.pool.Lose(id, fmt.Errorf("its process has ended (%w) %s", cmp.Or(err, transport.ErrDisconnected), lines[len(lines)-1]))
+			if err := child.Run(alive); err != nil && alive.Err() == nil {
+				r.warn(fmt.Sprintf("%v; the others do its work", err))
+				r.failed.Add(1)
+			}
 		})
 	}
 	return nil
 }
 
-// gather leads the tasks of a launcher. It calls failed if some will not join.
-func (r *samplingReplicas) gather(o taskpool.Options, l launch.Options, failed func()) error {
-	const saveBefore = 2 * time.Minute // the time limit of a Slurm job, as for `coordinator run`
+// gather leads the tasks of a launcher, and takes the GPU of task 0.
+func (r *samplingReplicas) gather(l launch.Options) error {
 	l.Place.Local = max(l.Place.Local, 0)
 	if _, err := l.Place.TakeGPU(); err != nil {
 		return err
@@ -202,7 +198,7 @@ func (r *samplingReplicas) gather(o taskpool.Options, l launch.Options, failed f
 	r.onClose(func() { signal.Stop(again) })
 	ctx, stop := launch.Warned(r.ctx)
 	r.onClose(stop)
-	ctx, stop = l.Place.WithDeadline(ctx, func(total time.Duration) time.Duration { return min(saveBefore, total/4) })
+	ctx, stop = l.Place.WithDeadline(ctx, func(total time.Duration) time.Duration { return min(defaultMargin, total/4) })
 	r.onClose(stop)
 	leader, led, err := launch.Lead(ctx, l)
 	if err != nil {
@@ -213,28 +209,26 @@ func (r *samplingReplicas) gather(o taskpool.Options, l launch.Options, failed f
 	}
 	r.onClose(leader.Close)
 	job, cancel := context.WithCancel(ctx)
-	r.ctx = job
+	r.ctx, r.leader = job, leader
 	r.onClose(cancel)
 	context.AfterFunc(led, func() {
-		failed()
+		r.failed.Add(int32(r.size)) // it does not say how many
 		if why := context.Cause(led); errors.Is(why, context.Canceled) {
 			cancel()
 		} else {
 			l.Say("%v; the others do the work", why)
 		}
 	})
-	o.Server = transport.ServerOptions{Listen: leader.Listen, TLS: leader.TLS, Token: leader.Token}
-	if r.pool, err = taskpool.Start(ctx, o); err != nil {
-		return err
-	}
-	r.onClose(r.pool.Close)
-	address := r.pool.URL()
-	port, err := strconv.Atoi(address[strings.LastIndex(address, ":")+1:])
-	if err != nil {
-		return err
-	}
-	leader.Start(launch.Start{Port: port})
 	return r.attend(leader)
+}
+
+// release tells the tasks of the launcher to join the server at a URL.
+func (r *samplingReplicas) release(url string, b *backend.Backend) error {
+	port, err := strconv.Atoi(url[strings.LastIndex(url, ":")+1:])
+	if err == nil {
+		r.leader.Start(launch.Start{Port: port, Backend: b.Kind()})
+	}
+	return err
 }
 
 // attend reports task 0 as present until the job ends.

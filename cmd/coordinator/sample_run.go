@@ -42,11 +42,8 @@ func (r *sampleRequest) checkWithRun(cmd call, m *query.Model, along bool) error
 	if entries, _ := os.ReadDir(r.png); len(entries) > 0 && !cmd.Flags().Changed("resume") {
 		return flagErrorf("--png", "%s has %d files, want a new or an empty folder", r.png, len(entries))
 	}
-	if r.quick {
-		ofChains := slices.Concat(stopFlagNames, []string{"burn", "gap", "trajectory", "tempering-out", "chains", "sampler", "steps", "step-size", "noise-scale"})
-		if err := refuseFlags(cmd, "is about chains, and --quick runs none: leave one of the two out", ofChains...); err != nil {
-			return err
-		}
+	if err := r.checkQuick(cmd); err != nil {
+		return err
 	}
 	if m.HasLadder() {
 		if err := refuseFlags(cmd, "works only with --energy, --model, or a run without a ladder; `coordinator ladder set` changes that of "+r.dir, "rungs"); err != nil {
@@ -67,9 +64,18 @@ func (r *sampleRequest) checkWithRun(cmd call, m *query.Model, along bool) error
 	case along:
 		return refuseFlags(cmd, "does not work along past models: leave out one of the two", "replicas", "resume")
 	case !m.HasLadder():
-		return refuseFlags(cmd, "needs a ladder, and "+r.dir+" has none", slices.Concat(stopFlagNames, []string{"tempering-out", "replicas", "resume"})...)
+		return refuseFlags(cmd, "needs a ladder, and "+r.dir+" has none", slices.Concat(stopFlagNames, []string{"tempering-out"})...)
 	}
 	return nil
+}
+
+// checkQuick refuses the flags that --quick would ignore.
+func (r *sampleRequest) checkQuick(cmd call) error {
+	if !r.quick {
+		return nil
+	}
+	ofChains := slices.Concat(stopFlagNames, []string{"burn", "gap", "trajectory", "tempering-out", "chains", "sampler", "steps", "step-size", "noise-scale"})
+	return refuseFlags(cmd, "is about chains, and --quick runs none: leave one of the two out", ofChains...)
 }
 
 // drawRun writes the samples of a trained model, and prints what is known about them.
@@ -89,6 +95,9 @@ func (r *sampleRequest) drawRun(cmd call, show runlog.ProgressOptions) (drawn dr
 		return drawn, err
 	}
 	if asked.Starts, err = readStarts(cmd, s.Model, r.posterior.starts); err != nil {
+		return drawn, err
+	}
+	if err := r.job.shareRun(s.Model, asked.Set); err != nil {
 		return drawn, err
 	}
 	got, err := sampleWithProgress(cmd, show, s.Sample, asked)

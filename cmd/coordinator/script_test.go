@@ -18,11 +18,11 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
-	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
 var update = flag.Bool("update", false, "rewrite the expected output in testdata/script")
@@ -55,7 +55,7 @@ func poolReplica() {
 		defer c.Close()
 		ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 		defer stop()
-		return replica.Pool(ctx, replica.PoolOptions{Coordinators: c, Options: replica.Options{ID: id, BuildOffer: training.ReplicatedOffer, Version: version(), Log: slog.New(slog.NewTextHandler(os.Stderr, nil))}})
+		return replica.Pool(ctx, replica.PoolOptions{Coordinators: c, Options: replica.Options{ID: id, BuildOffer: runjob.Replicated, Version: version(), Log: slog.New(slog.NewTextHandler(os.Stderr, nil))}})
 	}
 	if err := work(os.Args[1], os.Args[2], os.Args[3]); err != nil && !errors.Is(err, replica.ErrPreempted) {
 		fmt.Fprintln(os.Stderr, "error:", err)

@@ -89,7 +89,7 @@ run the same command with a longer budget. After eight runs, settings.png in the
 	fl.BoolVar(&f.stopEarly, "stop-early", false, "end runs that are worse than half of the others were after as many steps, from a quarter of them on")
 	fl.BoolVar(&f.dryRun, "dry-run", false, "check everything, say what would be trained and how long it would take, and train nothing")
 	fl.BoolVarP(&f.quiet, "quiet", "q", false, "show no progress")
-	fl.BoolVar(&f.submit, "submit", false, "give the runs to the coordinators of a cluster, and evaluate them here")
+	fl.BoolVar(&f.submit, "submit", false, "give the runs to the coordinators of a cluster")
 	f.figure.what = "which setting matters"
 	f.figure.add(cmd)
 	f.backend.add(cmd)

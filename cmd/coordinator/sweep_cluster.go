@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -96,6 +97,11 @@ func (s *clusterSweep) train(ctx context.Context, job sweep.Job) error {
 				return fmt.Errorf("%w: %s continues in the cluster", runs.ErrInterrupted, job.Trial.Config.Name)
 			}
 			return err
+		}
+	}
+	if err := concludeExport(s.cmd, clusterSource(s.client, job.Trial.Config.Name), job.Dir, s.flags.backend, false); err == nil {
+		if _, err := query.StoredEvaluation(job.Dir); err == nil { // the replicas have made it
+			return nil
 		}
 	}
 	s.evaluating.Lock()

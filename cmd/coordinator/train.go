@@ -233,7 +233,11 @@ func printSummary(w io.Writer, s *runs.Summary) error {
 		parts = append(parts, fmt.Sprintf("%d of %d modes, TV %.3f", *ev.ModesHit, *ev.Modes, *ev.ModeTV))
 	}
 	parts = append(parts, fmt.Sprintf("%d steps in %.1f s", s.Steps, s.Seconds))
-	lines := append([]string{sentence(w, ev.Name+": ", strings.Join(parts, "; "))}, adviceLines(w, ev)...)
+	lines := []string{sentence(w, ev.Name+": ", strings.Join(parts, "; "))}
+	if ev.Drawn() == nil && ev.Verdict != "" { // it was read from its file
+		lines = append(lines, wrapped("verdict: ", ev.Verdict))
+	}
+	lines = append(lines, adviceLines(w, ev)...)
 	lines = append(lines, "everything is in "+runlog.CommandLine(s.Dir)+"; open "+runlog.CommandLine(s.Dir+"/report.html"))
 	return printf(w, "%s\n", strings.Join(lines, "\n"))
 }

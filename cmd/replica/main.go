@@ -17,6 +17,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/internal/support/flagonce"
 	"github.com/kelvin-ebm/kelvin/internal/support/garbage"
 	"github.com/kelvin-ebm/kelvin/internal/support/interrupt"
@@ -28,7 +29,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
-	"github.com/kelvin-ebm/kelvin/pkg/training"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
@@ -154,7 +154,7 @@ func (o *options) work(cmd *cobra.Command) error {
 		return o.cannotStart(cmd.Context(), client, fmt.Errorf("--device: %w", err))
 	}
 	opts := replica.Options{
-		ID: o.id, BuildOffer: training.ReplicatedOffer, Version: replica.Version(), Grace: o.grace, Patience: o.patience, DirectListen: o.direct,
+		ID: o.id, BuildOffer: runjob.Replicated, Version: replica.Version(), Grace: o.grace, Patience: o.patience, DirectListen: o.direct,
 		Dial:    transport.Options{TLS: trust, Credentials: o.credentials, User: o.natsUser, SecretFile: o.natsPassword},
 		Backend: backend.Options{NoInstall: o.noInstall, Progress: cmd.ErrOrStderr()},
 		Log:     slog.New(runlog.NewHandler(cmd.ErrOrStderr(), logs)),

@@ -18,7 +18,6 @@ const (
 	minLengthFactor = 4   // times evaluate.measure scans are made even if log Z is reliable earlier: its error is then small too
 	minAdaptScans   = 500 // scans in which the number of rungs can change a few times
 	layeredRungs    = 16  // at the start; the joint distribution of two layers needs more than the visible states alone
-	coldRungs       = 2   // that make additional sweeps
 
 	// A Potts model of an alignment trains with fewer sweeps than renew its energy, and its barrier is so even that few scans place the rungs.
 	familySweeps    = 8
@@ -62,7 +61,9 @@ func (e discreteRecipe) useFewLadders(cfg *engine.SamplerConfig, o *sampling.Tem
 	if !e.hasLayers() {
 		return nil
 	}
-	layers := models.NewLayers(e.Network.(*models.RBM), coldRungs*cfg.Spec.Chains)
+	rbm := e.Network.(*models.RBM)
+	layers := model.LayersOf(rbm, cfg.Spec.Chains)
+	*o = sampling.ByShard(*o, func(ladders int) models.Energy { return model.LayersOf(rbm, ladders) })
 	q, err := layers.Reference(*e.Sites(), theta)
 	if err != nil {
 		return err

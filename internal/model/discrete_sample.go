@@ -22,11 +22,21 @@ func (m *Model) IndependentChains(n int) int {
 	return max(m.chains.Spec.Chains, min(n, maxIndependentChains))
 }
 
+func (m discreteRecipe) features() drawFeatures {
+	f := m.plainRecipe.features()
+	f.separate = m.Config.Tempering.Rungs == 1
+	return f
+}
+
 func (m discreteRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
 	if m.Config.Tempering.Rungs > 1 {
 		return m.sampleLadder(ctx, b, w, o)
 	}
-	t, err := startedAt(b, m.chainsConfig(w, o.Seed, m.IndependentChains(o.Samples)), w.Theta)
+	chains := m.IndependentChains(o.Samples)
+	if o.parts > 0 {
+		chains = o.Samples
+	}
+	t, err := startedAt(b, m.chainsConfig(w, o.Seed, chains), w.Theta)
 	if err != nil {
 		return nil, err
 	}

@@ -98,13 +98,11 @@ func (m noiseRecipe) noisyStates(ctx context.Context, b *backend.Backend, w Snap
 	if !o.Quick {
 		return m.sampleLadder(ctx, b, w, o)
 	}
-	spec := m.chains.Spec
-	spec.Seed = o.Seed
-	x, err := engine.DescendEach(ctx, b, spec, w.Theta, quickLevels*spec.Rungs, o.Samples, o.streamed)
-	if err == nil {
-		err = sampling.FirstNonFinite(x, m.Data.Dim)
+	out, err := m.sampleInParts(ctx, b, w, o, engine.DescentRows)
+	if err != nil {
+		return &Samples{}, err
 	}
-	return &Samples{X: x}, err
+	return out, sampling.FirstNonFinite(out.X, m.Data.Dim)
 }
 
 // tunesRungs reports whether a ladder that samples the model takes its number of rungs from the barrier that it measures. With a covariance,

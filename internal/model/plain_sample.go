@@ -14,7 +14,9 @@ import (
 
 func (m plainRecipe) features() drawFeatures {
 	conditional := m.Classes > 0 && m.Config.Sampler.IsFlow()
-	return drawFeatures{label: conditional, guidance: conditional, repulsion: true}
+	s := m.Config.Sampler
+	separate := s.IsFlow() || s.Settles() || m.IsShortRun() || m.Field() != nil
+	return drawFeatures{label: conditional, guidance: conditional, repulsion: true, separate: separate}
 }
 
 func (m plainRecipe) defaultGap(int) int { return max(1, m.Config.Evaluate.Scans/gapsPerBurnIn) }

@@ -131,6 +131,7 @@ type drawFeatures struct {
 	denoising       bool // Raw, Quick and PNG
 	fixedPath       bool // the rungs belong to the model, so past models cannot replace them
 	repulsion       bool // see [SampleRepulsive]
+	separate        bool // each sample has a run of its own, so that they can be drawn in parts
 }
 
 // A writer gives samples the form of the data's file.

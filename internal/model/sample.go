@@ -61,6 +61,7 @@ type DrawOptions struct {
 
 	streamed  func(states []float32) error // gets all states so far
 	thinned   bool                         // see [sampling.Thinned]; streamed is then not called
+	parts     int                          // number of parts of which these samples are one, see [Model.sampleInParts]; 0 for all samples
 	repulsive bool                         // see [SampleRepulsive]
 }
 
@@ -83,6 +84,11 @@ func (m *Model) Sample(ctx context.Context, b *backend.Backend, w Snapshot, o Dr
 	draw := recipe.sample
 	if o.repulsive {
 		draw = m.sampleRepulsive
+	}
+	if size := m.partSize(ctx, o); size > 0 {
+		draw = func(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+			return m.sampleInParts(ctx, b, w, o, size)
+		}
 	}
 	s, err := draw(ctx, b, w, o)
 	if s != nil {

@@ -103,7 +103,7 @@ func (m *Model) sampleLadder(ctx context.Context, b *backend.Backend, w Snapshot
 	} else {
 		temper = sampling.Streamed(temper, o.streamed)
 	}
-	got, draws, err := sampling.DrawLadder(ctx, b, cfg, w.Theta, o.Samples, sampling.CheckedFrom(temper, m.StartingRows))
+	got, draws, err := sampling.DrawLadder(ctx, b, cfg, w.Theta, o.Samples, sampling.CheckedFrom(m.Sharded(temper), m.StartingRows))
 	if err != nil {
 		return nil, err
 	}
@@ -143,7 +143,7 @@ func (m *Model) Temper(ctx context.Context, b *backend.Backend, l engine.Learner
 	if err != nil {
 		return nil, err
 	}
-	t, err := sampling.Temper(ctx, b, cfg, w.Theta, sampling.CheckedFrom(o, m.StartingRows))
+	t, err := sampling.Temper(ctx, b, cfg, w.Theta, sampling.CheckedFrom(m.Sharded(o), m.StartingRows))
 	if err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 // A short-run model (Du and Mordatch 2019, Nijkamp et al. 2019) is trained with Langevin chains that are not meant to converge. What it
@@ -87,7 +88,7 @@ func (m *Model) sampleShortRun(ctx context.Context, b *backend.Backend, w Snapsh
 		return nil, errors.New("trajectory: every sample of a short-run model is the end of its own chain, leave it out")
 	}
 	// Every call of the trainer restarts all chains, and makes all their steps.
-	cfg := m.chainsConfig(w, o.Seed, m.chains.Spec.Chains)
+	cfg := m.chainsConfig(w, o.Seed, engine.LargestPart(m.chains.Spec.Chains, max(1, o.parts)))
 	cfg.Spec.Mix, cfg.Buffer.Reinit, cfg.Spec.Loss.Compat = true, 1, "none"
 	cfg.Spec.Sampler.Steps *= max(1, o.Burn)
 	t, err := startedAt(b, cfg, w.Theta)

@@ -15,18 +15,19 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 )
 
-// Checkpoint is a file with the state of each sampling of a [Job], in their order: a zip archive whose members are numbered from 0. It is not
-// safe for concurrent use.
+// Checkpoint is a file with the state of each sampling of a [Job], in their order: a zip archive whose members are numbered from 0, and
+// have the number of their scans as a comment. It is not safe for concurrent use.
 type Checkpoint struct {
 	Path  string
 	Store func(content []byte) // if not nil, it gets the file instead of Path
 	Every time.Duration        // between two writes; 0 is [posterior.SaveInterval]
-	// Optional, if not nil, says that nobody has asked for the file. It is told why the file cannot be written, which then is no error, and
-	// short ladders on the device that end by themselves write none.
+	// Optional, if not nil, says that nobody has asked for the file. It is told why the file cannot be written, which then is no error.
+	// Short ladders on the device that end by themselves write none, and the state of another ladder is replaced instead of refused.
 	Optional func(error)
 
 	states  [][]byte
-	used    int // of the states
+	scans   map[int]int // by state
+	used    int         // of the states
 	written bool
 }
 
@@ -45,12 +46,14 @@ func (c *Checkpoint) Load(content []byte) error {
 	if err != nil {
 		return fmt.Errorf("%w: %w", posterior.ErrCheckpoint, err)
 	}
+	c.scans = map[int]int{}
 	for i := range archive.File {
 		state, err := fs.ReadFile(archive, strconv.Itoa(i))
 		if err != nil {
 			return fmt.Errorf("%w: this is no checkpoint, or it is damaged (%s)", posterior.ErrCheckpoint, err.Error())
 		}
 		c.states = append(c.states, state)
+		c.scans[i], _ = strconv.Atoi(archive.File[i].Comment) // earlier versions wrote none
 	}
 	c.written = true
 	return nil
@@ -64,21 +67,11 @@ func (c *Checkpoint) Used() bool { return c != nil && c.used > 0 }
 
 // next returns the stored state of the next sampling, nil if there is none, and the function that replaces it. Both are nil for a nil c.
 func (c *Checkpoint) next() (state []byte, save func([]byte) error) {
-	if c == nil {
+	state, counted := c.nextCounted()
+	if counted == nil {
 		return nil, nil
 	}
-	i := c.used
-	c.used++
-	if i == len(c.states) {
-		c.states = append(c.states, nil)
-	}
-	if len(c.states[i]) > 0 {
-		state = c.states[i]
-	}
-	return state, func(state []byte) error {
-		c.states[i] = state
-		return c.write()
-	}
+	return state, func(state []byte) error { return counted(state, 0) }
 }
 
 func (c *Checkpoint) interval() time.Duration {
@@ -113,7 +106,7 @@ func (c *Checkpoint) write() error {
 func (c *Checkpoint) archive(w io.Writer) error {
 	archive := zip.NewWriter(w)
 	for i, state := range c.states {
-		member, err := archive.CreateHeader(&zip.FileHeader{Name: strconv.Itoa(i), Method: zip.Store})
+		member, err := archive.CreateHeader(&zip.FileHeader{Name: strconv.Itoa(i), Method: zip.Store, Comment: strconv.Itoa(c.scans[i])})
 		if err != nil {
 			return err
 		}
@@ -122,4 +115,54 @@ func (c *Checkpoint) archive(w io.Writer) error {
 		}
 	}
 	return archive.Close()
+}
+
+// nextCounted is next for a sampling that says how many scans a state saves.
+func (c *Checkpoint) nextCounted() (state []byte, save func(state []byte, scans int) error) {
+	if c == nil {
+		return nil, nil
+	}
+	state = c.peek()
+	i := c.used
+	c.used++
+	if i == len(c.states) {
+		c.states = append(c.states, nil)
+	}
+	if c.scans == nil {
+		c.scans = map[int]int{}
+	}
+	return state, func(state []byte, scans int) error {
+		c.states[i], c.scans[i] = state, scans
+		return c.write()
+	}
+}
+
+// peek returns the state that next will return.
+func (c *Checkpoint) peek() []byte {
+	if c == nil || c.used == len(c.states) || len(c.states[c.used]) == 0 {
+		return nil
+	}
+	return c.states[c.used]
+}
+
+// Scans returns how much work the states save: the scans of ladders on the device, and one for each finished part of [InParts].
+func (c *Checkpoint) Scans() (sum int) {
+	for _, n := range c.scans {
+		sum += n
+	}
+	return sum
+}
+
+// SavedScans is [Checkpoint.Scans] of a file, of which it reads only the directory; 0 if there is none.
+func SavedScans(path string) (sum int) {
+	archive, err := zip.OpenReader(path)
+	if err != nil {
+		return 0
+	}
+	defer archive.Close()
+	for _, member := range archive.File {
+		n, _ := strconv.Atoi(member.Comment) // as in Load
+		sum += n
+	}
+	return sum
 }

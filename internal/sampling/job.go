@@ -2,10 +2,11 @@ package sampling
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
-	"sync/atomic"
 
+	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -18,17 +19,37 @@ type Job struct {
 	Replicas   Replicas                 // may be nil
 	Checkpoint *Checkpoint              // may be nil
 	Searching  func(posterior.Progress) // may be nil
-
-	ladders *atomic.Int64 // that have been handed to the replicas
+	// Divide says that the user has asked for replicas, so that work is divided even if the experiment has a single shard. See [Shards].
+	Divide bool
 }
 
-// Replicas compute tasks that need no state but the model, see [Worker]. They are safe for concurrent use.
+// Replicas compute tasks that need no state but the model and the setup of their stage. They are safe for concurrent use.
 type Replicas interface {
-	// Size is their number, with this process.
+	// Size is the number of tasks that they can compute at once.
 	Size() int
-	// Do returns the answer of a free replica to a task, or that of local. Tasks of a kind use the same programs.
-	Do(ctx context.Context, kind string, task []byte, local Worker) ([]byte, error)
+	// Do returns the answer to a task, from a replica or from stage.Local. Tasks with consecutive parts go to the replicas in turn, and
+	// those with [AnyPart] to the first one that is free. Errors are those of stage.Local, or of ctx.
+	Do(ctx context.Context, stage *Stage, part int, task []byte) ([]byte, error)
 }
+
+// AnyPart is the part of a task that belongs to no shard.
+const AnyPart = -1
+
+// Stage is a series of tasks that use the same programs and weights, such as the scans of one ladder.
+type Stage struct {
+	Name  string // for messages
+	Setup []byte // from which a [Helper] makes a worker
+	Local Worker // the same worker in this process; it must be safe for concurrent use
+	// Verify compares the first answer of each replica with that of Local, at the cost of one task.
+	Verify bool
+}
+
+// Helper makes a replica's worker for the setup of a [Stage]; free releases it. The error is [ErrOtherModel] if only the process that
+// leads can do these tasks.
+type Helper = func(setup []byte) (work Worker, free func(), err error)
+
+// ErrOtherModel means that a stage is about a network that the replica does not have.
+var ErrOtherModel = errors.New("the tasks are about another network")
 
 // Worker answers a task. Equal tasks get equal answers.
 type Worker = func(ctx context.Context, task []byte) ([]byte, error)
@@ -37,7 +58,6 @@ type jobKey struct{}
 
 // WithJob returns a context whose samplings belong to a job.
 func WithJob(ctx context.Context, j Job) context.Context {
-	j.ladders = new(atomic.Int64)
 	return context.WithValue(ctx, jobKey{}, j)
 }
 
@@ -54,27 +74,6 @@ func CheckReplicas(e models.Energy, o SampleOptions) error {
 	return nil
 }
 
-// ServeEnergy is the part of a replica in [SampleEnergy] with the same arguments: it calls serve with its worker.
-func ServeEnergy(ctx context.Context, b *backend.Backend, e models.Energy, o SampleOptions, serve func(Worker) error) error {
-	if err := o.complete(e); err != nil {
-		return err
-	}
-	b = engine.ForMatrices(b, e)
-	if !o.onHost(e) {
-		e, err := o.distribution(ctx, b, e, true)
-		if err != nil {
-			return err
-		}
-		return serveLadders(b, o.ladder(e), o.Weights, serve)
-	}
-	host, err := o.hostEnergy(b, e)
-	if err != nil {
-		return err
-	}
-	defer host.free()
-	return serve(energyWorker(host.at, e.Dim()))
-}
-
 // energyWorker answers points [n·dim] with E [n] and the gradients [n·dim], all in float64.
 func energyWorker(at posterior.Energy, dim int) Worker {
 	return func(ctx context.Context, task []byte) ([]byte, error) {
@@ -89,9 +88,9 @@ func energyWorker(at posterior.Energy, dim int) Worker {
 
 // onReplicas returns an energy whose calls go to whichever replica is free.
 func onReplicas(replicas Replicas, at posterior.Energy, dim int) posterior.Energy {
-	local := energyWorker(at, dim)
+	stage := &Stage{Name: "energy", Local: energyWorker(at, dim), Verify: true}
 	return func(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
-		answer, err := replicas.Do(ctx, "energy", engine.Bytes(x), local)
+		answer, err := replicas.Do(ctx, stage, AnyPart, engine.Bytes(x))
 		if err != nil {
 			return nil, nil, err
 		}
@@ -102,4 +101,45 @@ func onReplicas(replicas Replicas, at posterior.Energy, dim int) posterior.Energ
 		}
 		return values[:n:n], values[n:], nil
 	}
+}
+
+// EnergyHelper returns the part of a replica in [SampleEnergy] with the same arguments. For a ladder on the device it first searches for
+// modes, as the lead does.
+func EnergyHelper(ctx context.Context, b *backend.Backend, e models.Energy, o SampleOptions) (Helper, error) {
+	if err := o.complete(e); err != nil {
+		return nil, err
+	}
+	b = engine.ForMatrices(b, e)
+	if !o.onHost(e) {
+		e, err := o.distribution(ctx, b, e, true)
+		if err != nil {
+			return nil, err
+		}
+		return LadderHelper(b, o.ladder(e).Spec), nil
+	}
+	return func([]byte) (Worker, func(), error) {
+		energy, err := o.hostEnergy(b, e)
+		if err != nil {
+			return nil, nil, err
+		}
+		return energyWorker(energy.at, e.Dim()), energy.free, nil
+	}, nil
+}
+
+// NeedsNoDevice reports whether [SampleEnergy] would compute on the host even if the backend auto had opened a GPU.
+func NeedsNoDevice(ctx context.Context, e models.Energy, o SampleOptions) bool {
+	if _, remote := e.(*caller.Energy); remote || o.complete(e) != nil || !o.onHost(e) {
+		return false
+	}
+	b, err := backend.Open(ctx, backend.Config{Kind: backend.Go, Threads: 1}, backend.Options{NoInstall: true})
+	if err != nil {
+		return false
+	}
+	defer b.Close()
+	energy, err := o.hostEnergy(b, e)
+	if err != nil {
+		return false
+	}
+	defer energy.free()
+	return energy.cost > 0 && energy.cost < gpuOperations // only a tape has a cost
 }

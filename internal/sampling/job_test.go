@@ -18,21 +18,37 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// oneWorker gives every task to a worker.
-type oneWorker struct {
-	size int
-	mu   sync.Mutex
-	work Worker
-	done int
+// oneHelper gives every task to a helper.
+type oneHelper struct {
+	help Helper
+
+	mu    sync.Mutex
+	stage *Stage
+	work  Worker
+	free  func()
+	done  int
 }
 
-func (w *oneWorker) Size() int { return w.size }
+func (*oneHelper) Size() int { return 4 }
 
-func (w *oneWorker) Do(ctx context.Context, _ string, task []byte, _ Worker) ([]byte, error) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.done++
-	return w.work(ctx, task)
+func (h *oneHelper) Do(ctx context.Context, stage *Stage, _ int, task []byte) (_ []byte, err error) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if stage != h.stage {
+		h.close()
+		if h.work, h.free, err = h.help(stage.Setup); err != nil {
+			return nil, err
+		}
+		h.stage = stage
+	}
+	h.done++
+	return h.work(ctx, task)
+}
+
+func (h *oneHelper) close() {
+	if h.free != nil {
+		h.free()
+	}
 }
 
 // A sampling whose tasks another worker does, and that is interrupted while it adapts and while it measures, ends like a plain one.
@@ -55,11 +71,16 @@ func TestReplicasAndCheckpointsChangeNothing(t *testing.T) {
 		"labels and random pairs": device(tempering.Config{Exchange: "label", Schedule: "seo"}, false),
 	} {
 		t.Run(name, func(t *testing.T) {
-			want, err := SampleEnergy(WithJob(t.Context(), Job{Replicas: &oneWorker{size: 1}}), b, energy, o)
+			want, err := SampleEnergy(WithJob(t.Context(), Job{Divide: true}), b, energy, o)
 			if err != nil {
 				t.Fatal(err)
 			}
-			path, replicas := filepath.Join(t.TempDir(), "s.checkpoint"), &oneWorker{size: 4}
+			help, err := EnergyHelper(t.Context(), b, energy, o)
+			if err != nil {
+				t.Fatal(err)
+			}
+			path, replicas := filepath.Join(t.TempDir(), "s.checkpoint"), &oneHelper{help: help}
+			defer replicas.close()
 			resume := func(o SampleOptions, stopAt int) (*EnergySamples, error) {
 				ctx, cancel := context.WithCancel(t.Context())
 				defer cancel()
@@ -72,10 +93,9 @@ func TestReplicasAndCheckpointsChangeNothing(t *testing.T) {
 						cancel()
 					}
 				}
-				return SampleEnergy(WithJob(ctx, Job{Replicas: replicas, Checkpoint: c}), b, energy, o)
+				return SampleEnergy(WithJob(ctx, Job{Replicas: replicas, Checkpoint: c, Divide: true}), b, energy, o)
 			}
-			err = ServeEnergy(t.Context(), b, energy, o, func(work Worker) error {
-				replicas.work = work
+			err = func() error {
 				for _, stopAt := range []int{140, 275} {
 					if _, err := resume(o, stopAt); err != nil && !errors.Is(err, context.Canceled) {
 						return err
@@ -97,11 +117,19 @@ func TestReplicasAndCheckpointsChangeNothing(t *testing.T) {
 				o.Seed++
 				_, err := resume(o, -1)
 				return err
-			})
+			}()
 			if !errors.Is(err, posterior.ErrCheckpoint) {
 				t.Errorf("%v, want that only another seed is refused", err)
 			}
 		})
+	}
+}
+
+func TestLadderShards(t *testing.T) {
+	for _, tc := range []struct{ ladders, wanted, want int }{{16, 8, 8}, {64, 6, 8}, {8, 16, 8}, {100, 8, 10}, {101, 2, 1}, {34, 4, 2}} {
+		if got := LadderShards(tc.ladders, tc.wanted); got != tc.want {
+			t.Errorf("%d ladders for %d shards: %d, want %d", tc.ladders, tc.wanted, got, tc.want)
+		}
 	}
 }
 

@@ -6,9 +6,11 @@ import (
 	"encoding/gob"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -24,24 +26,50 @@ type ladderState struct {
 	Ended     string
 	X         []float32
 	Sampler   []byte
+
+	// The following are zero in checkpoints of earlier versions.
+	Shards, Rungs int
+	Start         engine.Adapted       // of the configuration, which changes with the rungs
+	Elsewhere     *tempering.Elsewhere // what the comparison has found after so many Scans; nil before its end
+}
+
+// readLadderState decodes a state; ok is false if data are none.
+func readLadderState(data []byte) (state ladderState, ok bool) {
+	data, ok = bytes.CutPrefix(data, []byte(ladderMagic))
+	return state, ok && gob.NewDecoder(bytes.NewReader(data)).Decode(&state) == nil
+}
+
+// scans returns the number of scans that have led to the state, apart from those that only let the chains settle.
+func (s ladderState) scans() int {
+	n := s.Scans
+	for _, r := range s.Rounds {
+		n += r.Scans
+	}
+	if s.Elsewhere != nil {
+		n += s.Elsewhere.Scans
+	}
+	return n
 }
 
 // ladderSaver saves and resumes a call of Temper. The zero value does neither.
 type ladderSaver struct {
 	checkpoint *Checkpoint
-	write      func([]byte) error
+	write      func(state []byte, scans int) error
 	identity   string
-	// fixed says that adapting leaves the configuration of the sampler as it is. Otherwise a resumed call adapts again, to the same result.
+	// fixed says that adapting changes no more of the sampler's configuration than its rungs. Otherwise a resumed call adapts again, to the
+	// same result.
 	fixed   bool
+	tunes   bool
 	stored  ladderState
 	unsaved *ladderState
+	last    *ladderState // that was written
 	saved   time.Time
 }
 
 // newLadderSaver reads the state that the job has for a sampler, which must just have started.
 func newLadderSaver(ctx context.Context, s *engine.Sampler, cfg engine.SamplerConfig, o TemperOptions) (*ladderSaver, error) {
 	c := jobOf(ctx).Checkpoint
-	data, write := c.next()
+	data, write := c.nextCounted()
 	if write == nil {
 		return &ladderSaver{}, nil
 	}
@@ -50,12 +78,15 @@ func newLadderSaver(ctx context.Context, s *engine.Sampler, cfg engine.SamplerCo
 		return &ladderSaver{}, unlessDiverged(err)
 	}
 	l := &ladderSaver{checkpoint: c, write: write, saved: time.Now(), identity: fmt.Sprint(digest, o.AdaptScans, o.Settle, o.Tune)}
-	l.fixed = !o.Tune && !learnsScales(cfg.Spec.Sampler) && newSiteRefit(cfg) == nil
+	l.tunes = o.Tune
+	l.fixed = !o.slices && !learnsScales(cfg.Spec.Sampler) && newSiteRefit(cfg) == nil
 	if data == nil {
 		return l, nil
 	}
-	data, ok := bytes.CutPrefix(data, []byte(ladderMagic))
-	if !ok || gob.NewDecoder(bytes.NewReader(data)).Decode(&l.stored) != nil || l.stored.Identity != l.identity {
+	switch stored, ok := readLadderState(data); {
+	case ok && stored.Identity == l.identity:
+		l.stored = stored
+	case c.Optional == nil:
 		return nil, fmt.Errorf("%w: the checkpoint is of another model, seed, kernel, ladder, burn-in or backend, or only one of the runs has replicas", posterior.ErrCheckpoint)
 	}
 	return l, nil
@@ -69,30 +100,41 @@ func unlessDiverged(err error) error {
 	return err
 }
 
-// resumeAdapting loads what adapting has reached, and returns the rounds that need not be made again.
-func (l *ladderSaver) resumeAdapting(s *engine.Sampler) ([]*tempering.Round, error) {
-	switch {
-	case !l.fixed || l.stored.Sampler == nil:
+// resumeAdapting loads what adapting has reached, and returns the rounds that need not be made again. If they have changed the rungs, it
+// changes cfg and replaces the sampler.
+func (l *ladderSaver) resumeAdapting(ctx context.Context, b *backend.Backend, cfg *engine.SamplerConfig, s **engine.Sampler, theta []float32) ([]*tempering.Round, error) {
+	from := l.stored
+	if !l.fixed || from.Sampler == nil || l.tunes && from.Rungs == 0 {
 		return nil, nil
-	case l.stored.Measuring:
-		return l.stored.Rounds, nil
 	}
-	return l.stored.Rounds, s.Load(l.stored.Sampler)
+	if from.Rungs != 0 && !slices.Equal(from.Start.Betas, cfg.Start.Betas) {
+		cfg.Spec.Rungs, cfg.Tempering.Rungs, cfg.Tempering.Betas, cfg.Start = from.Rungs, from.Rungs, nil, from.Start
+		next, err := samplerAt(ctx, b, *cfg, theta, cfg.Start, nil)
+		if err != nil {
+			return nil, err
+		}
+		(*s).Close()
+		*s = next
+	}
+	if from.Measuring {
+		return from.Rounds, nil
+	}
+	return from.Rounds, (*s).Load(from.Sampler)
 }
 
-// adapted notes the end of a round that adapts.
-func (l *ladderSaver) adapted(s *engine.Sampler, out *Tempering) error {
-	if !l.fixed {
+// adapted notes the state before a round that adapts, or after the last one.
+func (l *ladderSaver) adapted(s *engine.Sampler, cfg engine.SamplerConfig, out *Tempering) error {
+	if !l.fixed || len(out.Rounds) <= len(l.stored.Rounds) {
 		return nil
 	}
-	if err := l.snapshot(s, ladderState{Rounds: out.Rounds}); err != nil || !l.due() {
+	if err := l.snapshot(s, cfg, ladderState{Rounds: out.Rounds}); err != nil || !l.due() {
 		return err
 	}
 	return l.flush()
 }
 
 // measuring returns each with checkpoints. They have out as it was before the call, which a resumed round repeats.
-func (l *ladderSaver) measuring(ctx context.Context, s *engine.Sampler, out *Tempering, last int, each func(engine.Standing) error) func(engine.Standing) error {
+func (l *ladderSaver) measuring(ctx context.Context, s *engine.Sampler, cfg engine.SamplerConfig, out *Tempering, last int, each func(engine.Standing) error) func(engine.Standing) error {
 	if l.write == nil {
 		return each
 	}
@@ -101,8 +143,11 @@ func (l *ladderSaver) measuring(ctx context.Context, s *engine.Sampler, out *Tem
 		result := each(at)
 		ends := errors.Is(result, engine.ErrEnough) || at.Scans >= last
 		wanted := l.checkpoint.Optional == nil || l.checkpoint.written || ctx.Err() != nil
+		if at.Scans == l.stored.Scans {
+			state.Elsewhere = l.stored.Elsewhere
+		}
 		if l.due() || ends && wanted {
-			if err := errors.Join(l.snapshot(s, state), l.flush()); err != nil {
+			if err := errors.Join(l.snapshot(s, cfg, state), l.flush()); err != nil {
 				return err
 			}
 		}
@@ -112,8 +157,8 @@ func (l *ladderSaver) measuring(ctx context.Context, s *engine.Sampler, out *Tem
 
 func (l *ladderSaver) due() bool { return time.Since(l.saved) > l.checkpoint.interval() }
 
-func (l *ladderSaver) snapshot(s *engine.Sampler, state ladderState) (err error) {
-	state.Identity = l.identity
+func (l *ladderSaver) snapshot(s *engine.Sampler, cfg engine.SamplerConfig, state ladderState) (err error) {
+	state.Identity, state.Shards, state.Rungs, state.Start = l.identity, max(1, cfg.Shards), cfg.Spec.Rungs, cfg.Start
 	if state.Sampler, err = s.Save(); err != nil {
 		return unlessDiverged(err)
 	}
@@ -133,7 +178,8 @@ func (l *ladderSaver) flush() error {
 	if err := gob.NewEncoder(data).Encode(state); err != nil {
 		return err
 	}
-	return l.write(data.Bytes())
+	l.last = state
+	return l.write(data.Bytes(), state.scans())
 }
 
 // scansAfter returns Scans for a round that resumes at a scan with so many samples. The stored round may have gone beyond its samples, and more
@@ -145,4 +191,18 @@ func (o TemperOptions) scansAfter(scan, samples, ladders int) int {
 	}
 	draws := (o.Samples - samples + ladders - 1) / ladders
 	return max(o.Scans, ((scan-1)/gap+draws)*gap)
+}
+
+// compare returns the result of the comparison after a measured round. It is stored, so that a job that resumes in a later ladder need not
+// repeat it.
+func (l *ladderSaver) compare(r *tempering.Round, compare func() (*tempering.Elsewhere, error)) (found *tempering.Elsewhere, err error) {
+	if found = l.stored.Elsewhere; found == nil || l.stored.Scans != r.Scans {
+		found, err = compare()
+	}
+	if err != nil || found == nil || l.last == nil || !l.last.Measuring || l.last.Scans != r.Scans {
+		return found, err
+	}
+	l.unsaved = l.last
+	l.unsaved.Elsewhere = found
+	return found, l.flush()
 }

@@ -1,103 +1,205 @@
 package sampling
 
 import (
+	"bytes"
 	"context"
-	"encoding/binary"
 	"errors"
 	"fmt"
-	"slices"
+	"reflect"
+
+	"github.com/fxamacker/cbor/v2"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
+	"github.com/kelvin-ebm/kelvin/pkg/states"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// This file spreads the ladders on the device over the replicas of a job. A task is the shape of the ladders, as three uint32, followed by
-// that of [engine.Sampler.Delegate].
+// This file divides the ladders on the device into shards, and hands their scans to the replicas of a job. The tasks are those of
+// [engine.Sampler.Delegate].
 
-// usualShards is the number of shards that ladders are divided into at most, unless tempering.split says so. It does not depend on the number
-// of replicas, since each shard has its own random numbers.
+// usualShards is the number of shards of a job with replicas whose experiment has only one. It does not depend on the number of replicas,
+// since each shard has its own random numbers.
 const usualShards = 8
-
-type ladderShape struct{ Rungs, Chains, Shards uint32 }
 
 var errLearnsScales = errors.New("replicas: sampler.mass: adapt and slice steps learn from all ladders at once: leave out one of the two")
 
-// shardsOf returns the number of shards for a job with replicas.
-func shardsOf(cfg engine.SamplerConfig) (int, error) {
-	if learnsScales(cfg.Spec.Sampler) {
+// Shards returns the number of shards into which the job of ctx divides the work on a model that was trained in so many.
+func Shards(ctx context.Context, trained int) int {
+	if trained <= 1 && jobOf(ctx).Divide {
+		return usualShards
+	}
+	return max(trained, 1)
+}
+
+// LadderShards returns the divisor of a number of ladders that replaces a wanted number of shards. It is a larger one if that is near, so
+// that no shard has more rows than wanted.
+func LadderShards(ladders, wanted int) int {
+	for shards := wanted; shards <= 2*wanted; shards++ {
+		if ladders%shards == 0 {
+			return shards
+		}
+	}
+	return largestDivisor(ladders, wanted)
+}
+
+func largestDivisor(n, limit int) int {
+	for n%limit != 0 {
+		limit--
+	}
+	return limit
+}
+
+// Sharded returns options for a model that was trained in so many shards. Its ladders are divided likewise, with replicas or without.
+func Sharded(o TemperOptions, trained int) TemperOptions {
+	o.trainedShards = trained
+	return o
+}
+
+// ByShard returns options for a network that depends on the number of ladders in a shard.
+func ByShard(o TemperOptions, network func(ladders int) models.Energy) TemperOptions {
+	o.network = network
+	return o
+}
+
+// divide sets the shards of a ladder.
+func (o TemperOptions) divide(ctx context.Context, cfg *engine.SamplerConfig) (err error) {
+	if cfg.Shards, err = o.shardsOf(ctx, *cfg); err == nil && o.network != nil {
+		cfg.Spec.Network = o.network(cfg.Spec.Chains / max(1, cfg.Shards))
+	}
+	return err
+}
+
+// shardsOf returns the number of shards of a ladder. That of a stored state stays, since its random numbers depend on it.
+func (o TemperOptions) shardsOf(ctx context.Context, cfg engine.SamplerConfig) (int, error) {
+	job := jobOf(ctx)
+	stored, resumes := readLadderState(job.Checkpoint.peek())
+	switch learns := learnsScales(cfg.Spec.Sampler); {
+	case learns && job.Divide && o.trainedShards == 0:
 		return 0, errLearnsScales
+	case learns:
+		return cfg.Shards, nil
+	case o.trainedShards > 1 && (!resumes || stored.Shards > 0): // earlier versions divided only for replicas
+		return LadderShards(cfg.Spec.Chains, o.trainedShards), nil
+	case !job.Divide:
+		return cfg.Shards, nil
+	case cfg.Tempering.Split > 1:
+		return largestDivisor(cfg.Spec.Chains, cfg.Tempering.Split), nil
 	}
-	shards := usualShards
-	if cfg.Tempering.Split > 1 {
-		shards = cfg.Tempering.Split
-	}
-	for cfg.Spec.Chains%shards != 0 {
-		shards--
-	}
-	return shards, nil
+	return largestDivisor(cfg.Spec.Chains, usualShards), nil
 }
 
 func learnsScales(s samplers.Config) bool {
 	return s.Mass.Adapts() || s.Slices > 0 || s.Kind == "slice"
 }
 
-// delegate hands the scans of a sampler to the replicas of the job, if it has any.
-func delegate(ctx context.Context, s *engine.Sampler, cfg engine.SamplerConfig) {
-	job := jobOf(ctx)
-	if job.Replicas == nil || job.Replicas.Size() == 1 {
-		return
+// ladderSetupMagic begins the setup of a ladder's stage. A ladderSetup follows, in CBOR.
+const ladderSetupMagic = "ladder\n"
+
+// ladderSetup has everything in which the ladders of one model may differ. A replica has the rest of the [engine.Spec] itself.
+type ladderSetup struct {
+	Network string // see networkName
+	Theta   []byte
+
+	Rungs, Chains    int
+	Seed             uint64
+	Space            states.Space
+	Aligned          bool
+	Exchange         string
+	Reference, Start *models.Gaussian
+	SiteReference    *models.Sites
+	Sampler          samplers.Config
+
+	Tempering           tempering.Config
+	Adapted             engine.Adapted
+	Init                string
+	Shards, StepsBefore int
+}
+
+// networkName tells a model's own network from others that are derived from it, such as a conditional one.
+func networkName(e models.Energy) string {
+	return fmt.Sprintf("%T of %d numbers with %d parameters", e, e.Dim(), models.NumParams(e))
+}
+
+// delegate hands the scans of a sampler with the weights theta to the replicas of the job, if it has any.
+func delegate(ctx context.Context, s *engine.Sampler, cfg engine.SamplerConfig, theta []float32) error {
+	replicas := jobOf(ctx).Replicas
+	if replicas == nil || replicas.Size() == 1 || cfg.Shards <= 1 {
+		return nil
 	}
-	shape, _ := binary.Append(nil, binary.LittleEndian, ladderShape{uint32(cfg.Spec.Rungs), uint32(cfg.Spec.Chains), uint32(cfg.Shards)}) // of a fixed size
-	kind := fmt.Sprint("ladder ", job.ladders.Add(1))
-	local := func(_ context.Context, task []byte) ([]byte, error) { return s.ScanShard(task[len(shape):]) }
+	cfg = withoutRefit(cfg)
+	sp := cfg.Spec
+	setup, err := cbor.Marshal(ladderSetup{
+		Network: networkName(sp.Network), Theta: engine.Bytes(theta),
+		Rungs: sp.Rungs, Chains: sp.Chains, Seed: sp.Seed, Space: sp.Space, Aligned: sp.Aligned, Exchange: sp.Exchange,
+		Reference: sp.Reference, Start: sp.Start, SiteReference: sp.SiteReference, Sampler: sp.Sampler,
+		Tempering: cfg.Tempering, Adapted: cfg.Start, Init: cfg.Init, Shards: cfg.Shards, StepsBefore: cfg.StepsBefore,
+	})
+	if err != nil {
+		return err
+	}
+	stage := &Stage{Name: "ladder", Setup: append([]byte(ladderSetupMagic), setup...), Local: scanWorker(s), Verify: true}
 	ctx = context.WithoutCancel(ctx) // an interrupt ends a round between two scans
-	s.Delegate(func(task []byte) ([]byte, error) {
-		return job.Replicas.Do(ctx, kind, slices.Concat(shape, task), local)
-	})
+	s.DelegateShards(func(shard int, task []byte) ([]byte, error) { return replicas.Do(ctx, stage, shard, task) })
+	return nil
 }
 
-// AsReplica returns options with which [Temper] makes no rounds, but passes a worker for its distribution to serve. The result is empty.
-func AsReplica(serve func(Worker) error) TemperOptions { return TemperOptions{serve: serve} }
+func scanWorker(s *engine.Sampler) Worker {
+	return func(_ context.Context, task []byte) ([]byte, error) { return s.ScanShard(task) }
+}
 
-// serveLadders calls serve with a worker that keeps a sampler for the shape of the last task.
-func serveLadders(b *backend.Backend, cfg engine.SamplerConfig, theta []float32, serve func(Worker) error) error {
-	var s *engine.Sampler
-	var current ladderShape
-	drop := func() {
-		if s != nil {
-			s.Close()
+// LadderHelper returns the helper for the ladders of a distribution. derived returns the other networks that its ladders may have, see
+// [ByShard].
+func LadderHelper(b *backend.Backend, own engine.Spec, derived ...func(ladders int) models.Energy) Helper {
+	return func(data []byte) (Worker, func(), error) {
+		data, ok := bytes.CutPrefix(data, []byte(ladderSetupMagic))
+		if !ok || own.Network == nil {
+			return nil, nil, ErrOtherModel
 		}
-		s = nil
-	}
-	defer drop()
-	return serve(func(_ context.Context, task []byte) ([]byte, error) {
-		var shape ladderShape
-		n, err := binary.Decode(task, binary.LittleEndian, &shape)
+		var setup ladderSetup
+		if err := decode(data, &setup, cbor.ExtraDecErrorUnknownField); err != nil {
+			return nil, nil, err
+		}
+		cfg := setup.config(own)
+		for _, network := range derived {
+			if networkName(cfg.Spec.Network) != setup.Network {
+				cfg.Spec.Network = network(setup.Chains / max(1, setup.Shards))
+			}
+		}
+		if networkName(cfg.Spec.Network) != setup.Network {
+			return nil, nil, ErrOtherModel
+		}
+		theta, err := engine.Numbers[float32](setup.Theta)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
-		if s == nil || shape != current {
-			drop()
-			if s, err = engine.NewSampler(b, withoutRefit(shape.of(cfg))); err != nil {
-				return nil, err
-			}
-			if err := s.Start(theta); err != nil {
-				return nil, err
-			}
-			current = shape
+		s, err := engine.NewSampler(b, cfg)
+		if err != nil {
+			return nil, nil, err
 		}
-		return s.ScanShard(task[n:])
-	})
+		if err := s.Start(theta); err != nil {
+			s.Close()
+			return nil, nil, err
+		}
+		return scanWorker(s), s.Close, nil
+	}
 }
 
-// of returns a configuration with the shape. Its β do not matter, since every task has them.
-func (shape ladderShape) of(cfg engine.SamplerConfig) engine.SamplerConfig {
-	if int(shape.Rungs) != cfg.Spec.Rungs {
-		cfg.Start, cfg.Tempering.Betas, cfg.Tempering.Ladder = engine.Adapted{}, nil, "adaptive"
+// config completes the setup by a replica's own specification.
+func (s ladderSetup) config(sp engine.Spec) engine.SamplerConfig {
+	sp.Rungs, sp.Chains, sp.Seed = s.Rungs, s.Chains, s.Seed
+	sp.Space, sp.Aligned, sp.Exchange, sp.Sampler = s.Space, s.Aligned, s.Exchange, s.Sampler
+	sp.Reference, sp.Start = ownIfEqual(sp.Reference, s.Reference), ownIfEqual(sp.Start, s.Start)
+	sp.SiteReference = ownIfEqual(sp.SiteReference, s.SiteReference)
+	return engine.SamplerConfig{Spec: sp, Tempering: s.Tempering, Start: s.Adapted, Init: s.Init, Shards: s.Shards, StepsBefore: s.StepsBefore}
+}
+
+// ownIfEqual keeps the identity of a distribution that serves as base and as reference.
+func ownIfEqual[T any](own, sent *T) *T {
+	if reflect.DeepEqual(own, sent) {
+		return own
 	}
-	cfg.Spec.Rungs, cfg.Tempering.Rungs = int(shape.Rungs), int(shape.Rungs)
-	cfg.Spec.Chains, cfg.Tempering.Chains = int(shape.Chains), int(shape.Chains)
-	cfg.Shards = int(shape.Shards)
-	return cfg
+	return sent
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -30,11 +31,12 @@ type TemperOptions struct {
 	Each func(*tempering.Round) // called with every round when it ends
 	Scan func(made, most int)   // called after every scan with the number made, and the most that will be made; may be nil
 
-	serve   func(Worker) error // see [AsReplica]
-	looked  bool               // only the states are needed, not their energies
-	flags   bool               // of an energy, see tempering.Round.Flags
-	slices  bool               // mix in slice steps where they help, see SampleOptions.AddSlices
-	besides *besides           // other starting points, to check whether the result depends on them; nil: no check
+	trainedShards int                             // see [Sharded]
+	network       func(ladders int) models.Energy // see [ByShard]
+	looked        bool                            // only the states are needed, not their energies
+	flags         bool                            // of an energy, see tempering.Round.Flags
+	slices        bool                            // mix in slice steps where they help, see SampleOptions.AddSlices
+	besides       *besides                        // other starting points, to check whether the result depends on them; nil: no check
 
 	streamed func(x []float32) error // see Streamed
 	thinned  bool                    // see Thinned
@@ -150,15 +152,10 @@ func (t *Tempering) Final() *tempering.Round { return t.Rounds[len(t.Rounds)-1] 
 // Temper adapts a ladder to a distribution with fixed weights and then measures it. If the context is cancelled while measuring, the round
 // ends after the current scan, and Tempering.Ended is interrupted.
 func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, theta []float32, o TemperOptions) (_ *Tempering, err error) {
-	if o.serve != nil {
-		return &Tempering{}, serveLadders(b, cfg, theta, o.serve)
-	}
-	if jobOf(ctx).Replicas != nil {
-		if cfg.Shards, err = shardsOf(cfg); err != nil {
-			return nil, err
-		}
-	}
 	if err := errors.Join(o.Validate(), o.Stop.checkLadders(cfg.Spec.Chains)); err != nil {
+		return nil, err
+	}
+	if err := o.divide(ctx, &cfg); err != nil {
 		return nil, err
 	}
 	if o.CheckSerial > 0 {
@@ -177,7 +174,6 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 	if err := s.StartContext(ctx, theta); err != nil {
 		return nil, err
 	}
-	delegate(ctx, s, cfg)
 	saver, err := newLadderSaver(ctx, s, cfg, o)
 	if err != nil {
 		return nil, err
@@ -187,8 +183,11 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 			err = cmp.Or(saver.flush(), err)
 		}
 	}()
-	stored, err := saver.resumeAdapting(s)
+	stored, err := saver.resumeAdapting(ctx, b, &cfg, &s, theta)
 	if err != nil {
+		return nil, err
+	}
+	if err := delegate(ctx, s, cfg, theta); err != nil {
 		return nil, err
 	}
 	out := &Tempering{Step: cfg.StepsBefore, Backend: b.Kind(), Ended: "scans"}
@@ -231,15 +230,15 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 			add(stored[len(out.Rounds)])
 			continue
 		}
+		if err := saver.adapted(s, cfg, out); err != nil {
+			return nil, err
+		}
 		r, err := s.Round(ctx, engine.RoundOptions{Scans: scans, Adapt: true, Each: told(refit.watch(s))})
 		if err != nil {
 			return nil, err
 		}
 		r.Index, r.Histograms = nil, nil // only needed for the final round
 		add(r)
-		if err := saver.adapted(s, out); err != nil {
-			return nil, err
-		}
 		if left > 0 && refit.due(len(out.Rounds)) {
 			next, err := refit.apply(ctx, b, &cfg, s, theta)
 			if err != nil {
@@ -247,7 +246,9 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 			}
 			s.Close()
 			s = next
-			delegate(ctx, s, cfg)
+			if err := delegate(ctx, s, cfg, theta); err != nil {
+				return nil, err
+			}
 		}
 		if o.slices && cfg.Spec.Sampler.Slices == 0 && scans >= fewestForSlices {
 			next, err := withSlices(ctx, b, &cfg, s, theta)
@@ -266,9 +267,11 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 		}
 		s.Close()
 		s = next
-		delegate(ctx, s, cfg)
+		if err := delegate(ctx, s, cfg, theta); err != nil {
+			return nil, err
+		}
 	}
-	if err := ctx.Err(); err != nil {
+	if err := cmp.Or(saver.adapted(s, cfg, out), ctx.Err()); err != nil {
 		return nil, err
 	}
 	compared, err := o.besides.compareFirst(ctx, b, s, cfg, theta, o.Scans, told(func(engine.Standing) error {
@@ -291,7 +294,7 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 		}
 	}
 	last := max(o.Scans, o.Beyond)
-	each := saver.measuring(ctx, s, out, last, o.collect(ctx, s, out, cfg.Spec.Chains))
+	each := saver.measuring(ctx, s, cfg, out, last, o.collect(ctx, s, out, cfg.Spec.Chains))
 	r, err := s.Round(context.WithoutCancel(ctx), engine.RoundOptions{Scans: last, Each: told(each)})
 	if err != nil {
 		return nil, err
@@ -313,7 +316,7 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 		extendComparison(compared, r)
 		r.Elsewhere = compared
 	} else if out.Ended != "interrupted" {
-		switch r.Elsewhere, err = o.besides.compare(ctx, b, s, cfg, theta, r); {
+		switch r.Elsewhere, err = saver.compare(r, func() (*tempering.Elsewhere, error) { return o.besides.compare(ctx, b, s, cfg, theta, r) }); {
 		case ctx.Err() != nil: // everything else is complete
 			out.Ended = "interrupted"
 		case err != nil:

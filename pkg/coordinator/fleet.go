@@ -40,6 +40,8 @@ type Fleet struct {
 	now     func() time.Time
 	over    func() error // returns why this coordinator no longer leads; nil while it does
 	onGPUs  func() bool  // reports whether the replicas compute on GPUs; nil: they do not
+	job     *job         // nil for a training
+	leads   bool         // all replicas of the generation can lead a job
 
 	generation uint64
 	holders    []string          // the replica of each shard; nil before the first generation

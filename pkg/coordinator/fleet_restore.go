@@ -106,6 +106,14 @@ func (f *Fleet) restore() error {
 		}
 		maps.Copy(contents, published.Contents)
 	}
+	if f.job != nil {
+		var sent func()
+		if published, sent, err = f.job.inputFiles(); err != nil {
+			return err
+		}
+		defer sent()
+		maps.Copy(contents, published.Contents)
+	}
 	defer f.members.release()
 	for group := range f.cfg.Layout.Groups {
 		index, err := cuts.GroupIndex(f.last.Index, group)

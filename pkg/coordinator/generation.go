@@ -74,6 +74,11 @@ func (f *Fleet) dropLost(b *brokenError) error {
 		f.members.drop(id, f.tokens[id])
 	}
 	f.lost += len(b.lost)
+	if len(b.lost) > 0 && f.job != nil {
+		f.job.training.lost += len(b.lost)
+		f.cfg.Notice(fmt.Sprintf("replica %s is lost, and the others do its work: %v", strings.Join(b.lost, ", "), b.err))
+		return nil
+	}
 	if len(b.lost) > 0 {
 		f.cfg.Notice(fmt.Sprintf("lost at step %d: replica %s (%v)", f.at, strings.Join(b.lost, ", "), b.err))
 		return nil
@@ -89,20 +94,20 @@ func (f *Fleet) dropLost(b *brokenError) error {
 
 // open begins a generation with all live replicas, from the last cut or from the start.
 func (f *Fleet) open() error {
-	again, first := f.holders != nil, f.seq == 0
+	again, first, before := f.holders != nil, f.seq == 0, f.holders
 	ids, err := f.placeShards()
 	if err != nil {
 		return err
 	}
 	holders := f.holders
-	if units := len(f.unitHolders()); len(ids) > units && !again {
+	if units := len(f.unitHolders()); len(ids) > units && !again && f.job == nil {
 		text := fmt.Sprintf("%d replicas for %d shards: %d wait as standbys", len(ids), len(holders), len(ids)-units)
 		if units < len(holders) {
 			text += ", since rung 0 is only drawn and shares the GPU of rung 1"
 		}
 		f.cfg.Notice(text)
 	}
-	_, err = f.all(replica.Command{Op: replica.Open, Holders: holders})
+	_, err = f.all(replica.Command{Op: replica.Open, Holders: holders, Job: f.job != nil})
 	if first { // another coordinator led the replicas before: the steps since its last cut are repeated
 		from := 0
 		if f.last != nil {
@@ -112,6 +117,9 @@ func (f *Fleet) open() error {
 	}
 	if err != nil {
 		return err
+	}
+	if f.job != nil && f.job.input != nil && !f.leads {
+		return ErrNoJob
 	}
 	if f.last == nil {
 		f.at = 0
@@ -125,7 +133,14 @@ func (f *Fleet) open() error {
 		return err
 	}
 	f.cadence.restart(f.now())
-	if again {
+	if f.job != nil { // its steps are only spans of time, and need not be repeated
+		f.given = f.at
+		for _, id := range f.members.holding() {
+			if again && !slices.Contains(before, id) {
+				f.cfg.Notice(fmt.Sprintf("replica %s joins the work", id))
+			}
+		}
+	} else if again {
 		f.cfg.Notice(fmt.Sprintf("generation %d continues from step %d on %d of %d replicas", f.generation, f.at, len(f.members.holding()), len(ids)))
 	}
 	if slices.Contains(f.marks, f.at) {
@@ -165,6 +180,9 @@ func (f *Fleet) send(cmd replica.Command, to []string, failed func()) ([]replica
 	answers, errs := f.members.ask(to, f.generation, cmd, failed)
 	var groups []replica.GroupAnswer
 	f.behind, f.took = 0, 0
+	if cmd.Op == replica.Open {
+		f.leads = !slices.ContainsFunc(answers, func(a replica.Answer) bool { return !a.Leads })
+	}
 	for i, a := range answers {
 		f.behind, f.took = max(f.behind, a.At), max(f.took, a.Took)
 		groups = append(groups, a.Groups...)
@@ -294,6 +312,9 @@ func (f *Fleet) placeShards() (ids []string, err error) {
 		}
 		f.generation, f.holders, f.queue = generation, holders, nil
 		f.tokens = tokens
+		if f.job != nil {
+			f.job.training.generation = generation
+		}
 		f.members.setHolders(holders)
 		return ids, nil
 	}

@@ -43,7 +43,7 @@ func (g *group) scanShard(t shardTask) (found explore.Found, work []float64, err
 	if err := gob.NewEncoder(&task).Encode(t); err != nil {
 		return found, nil, err
 	}
-	answer, err := g.delegate(task.Bytes())
+	answer, err := g.delegate(t.Shard, task.Bytes())
 	if err != nil {
 		return found, nil, err
 	}
@@ -66,7 +66,18 @@ func (t shardTask) run(s *explore.Chains) (found explore.Found, work []float64, 
 
 // Delegate hands the scans of the shards to do from now on, see SamplerConfig.Shards. do is called for all shards at once. It must return what
 // [Sampler.ScanShard] returns for the task: of this sampler, or of a started one with the same configuration and weights.
-func (s *Sampler) Delegate(do func(task []byte) (answer []byte, err error)) { s.t.group.delegate = do }
+func (s *Sampler) Delegate(do func(task []byte) (answer []byte, err error)) {
+	if do == nil {
+		s.DelegateShards(nil)
+		return
+	}
+	s.DelegateShards(func(_ int, task []byte) ([]byte, error) { return do(task) })
+}
+
+// DelegateShards is [Sampler.Delegate] for a caller that places tasks by the number of their shard.
+func (s *Sampler) DelegateShards(do func(shard int, task []byte) (answer []byte, err error)) {
+	s.t.group.delegate = do
+}
 
 // ScanShard answers a task of [Sampler.Delegate], and replaces the states of that shard. Tasks for different shards may run at once. Their
 // format is private to a version of this package.

@@ -50,8 +50,8 @@ type group struct {
 	past         *pastModels // nil if all rungs have the current parameters
 	agreed       agreement
 
-	reference *models.Gaussian                  // of the last SetReference
-	delegate  func(task []byte) ([]byte, error) // see [Sampler.Delegate]; may be nil
+	reference *models.Gaussian                             // of the last SetReference
+	delegate  func(shard int, task []byte) ([]byte, error) // see [Sampler.Delegate]; may be nil
 
 	classes func(step int) []int32 // the labels of the positives; nil if neither the energy nor the loss takes them
 

@@ -212,26 +212,15 @@ func Descend(ctx context.Context, b *backend.Backend, spec Spec, theta []float32
 
 // DescendEach is [Descend], and calls each with all states so far after every batch. An error of each ends it.
 func DescendEach(ctx context.Context, b *backend.Backend, spec Spec, theta []float32, levels, n int, each func(x []float32) error) ([]float32, error) {
-	if spec.noisy() == nil || spec.Reference == nil || levels < 2 || n < 1 {
-		return nil, fmt.Errorf("engine: descend: %d states over %d levels, want some over at least 2, of a network with noise levels", n, levels)
-	}
-	betas := make([]float64, levels)
-	for k := range betas {
-		betas[k] = float64(k) / float64(levels-1)
-	}
-	compiled, weights := &Programs{}, thetaTensor(theta)
+	compiled := &Programs{}
 	defer compiled.Close()
-	defer backend.Release(weights)
-	chains := explore.New(programs.On(b, compiled), spec.explored(), &weights, spec.Seed, 0)
-	defer chains.Close()
 	var out []float32
-	for size := min(n, 256); len(out) < n*spec.dim(); {
-		all, err := chains.Noise().DescendContext(ctx, uint64(len(out)), 0, spec.sigmas(betas), size)
+	for batch := 0; batch == 0 || batch*DescentRows < n; batch++ {
+		x, err := DescendBatch(ctx, b, compiled, spec, theta, levels, n, batch)
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, all[levels-1]...)
-		out = out[:min(len(out), n*spec.dim())]
+		out = append(out, x...)
 		if err := each(out); err != nil {
 			return nil, err
 		}
@@ -340,4 +329,29 @@ func (w *watch) halves() *tempering.Halves {
 		means["log Z"] = z
 	}
 	return tempering.CompareHalves(means)
+}
+
+// DescentRows is the number of states in a batch of [DescendBatch].
+const DescentRows = 256
+
+// DescendBatch returns one batch of the n states of [Descend]: those from batch·DescentRows on. Batches are independent of each other, and
+// may share compiled programs.
+func DescendBatch(ctx context.Context, b *backend.Backend, compiled *Programs, spec Spec, theta []float32, levels, n, batch int) ([]float32, error) {
+	first := batch * DescentRows
+	if spec.noisy() == nil || spec.Reference == nil || levels < 2 || first < 0 || first >= n {
+		return nil, fmt.Errorf("engine: descend: %d states over %d levels, want some over at least 2, of a network with noise levels", n-first, levels)
+	}
+	betas := make([]float64, levels)
+	for k := range betas {
+		betas[k] = float64(k) / float64(levels-1)
+	}
+	weights := thetaTensor(theta)
+	defer backend.Release(weights)
+	chains := explore.New(programs.On(b, compiled), spec.explored(), &weights, spec.Seed, 0)
+	defer chains.Close()
+	all, err := chains.Noise().DescendContext(ctx, uint64(first*spec.dim()), 0, spec.sigmas(betas), min(n, DescentRows))
+	if err != nil {
+		return nil, err
+	}
+	return all[levels-1][:min(n-first, DescentRows)*spec.dim()], nil
 }

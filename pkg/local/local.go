@@ -21,6 +21,7 @@ import (
 	"io"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/internal/support/duration"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -267,7 +268,7 @@ func Replicated(yaml []byte, dir string) (replica.Experiment, error) {
 
 // ReplicatedOffer is Replicated for an experiment that brings the files of its model.
 func ReplicatedOffer(offer replica.Offer) (replica.Experiment, error) {
-	return training.ReplicatedOffer(offer)
+	return runjob.Replicated(offer)
 }
 
 // RunCuts is the store of a run's cuts.

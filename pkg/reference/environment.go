@@ -15,7 +15,6 @@ var variables = [][2]string{
 	{"KELVIN_GPU_ROOT", "for tests: a folder whose `dev` and `proc` describe the [GPUs](../gpu.md#what-is-known), instead of the machine's"},
 	{"KELVIN_PROGRAMS", "the folder of [compiled programs](../commands.md#compiled-programs), or `off`"},
 	{"KELVIN_ENERGY_SERVER", "set by the Python package for its program, while it evaluates an energy that cannot be exported"},
-	{"KELVIN_SAMPLING_LEADER", "set by `sample` and `evaluate` for the processes that `--replicas` starts"},
 	{"KELVIN_PROGRAM", "for the Python package: the path of a `coordinator` to use instead of its own"},
 	{"KELVIN_SERVER", "the URLs of the coordinators, as `--server`"},
 	{"KELVIN_TOKEN", "the token itself, instead of `--token-file`"},

@@ -67,7 +67,9 @@ func (w *worker) pullCuts(mesh *Mesh, cmd Command, from transport.Token) (map[in
 		if err != nil {
 			return nil, err
 		}
-		maps.DeleteFunc(source.Files, func(name string, _ checkpoint.File) bool { return leadOnly[name] && !m.Lead() })
+		maps.DeleteFunc(source.Files, func(name string, _ checkpoint.File) bool {
+			return (leadOnly[name] || cutfiles.LeadOnly(name)) && !m.Lead()
+		})
 		sources, indexes = append(sources, source), append(indexes, source.Index)
 	}
 	if len(indexes) == 0 {

@@ -35,7 +35,7 @@ func (w *worker) start(m *member, a *GroupAnswer, theta []float32) (err error) {
 		return err
 	}
 	a.Facts = m.facts()
-	if !Rounds(w.exp.Averaging) {
+	if w.inJob || !Rounds(w.exp.Averaging) {
 		return nil
 	}
 	if theta, err = m.Weights(); err != nil {
@@ -52,7 +52,7 @@ func (w *worker) restore(m *member, a *GroupAnswer, cut *checkpoint.Cut) error {
 	}
 	w.step.Store(uint64(cut.Step))
 	a.Facts = m.facts()
-	if !Rounds(w.exp.Averaging) {
+	if w.inJob || !Rounds(w.exp.Averaging) {
 		return nil
 	}
 	theta, err := checkpoint.Values[float32](cut.Files[AveragingFile], "theta", -1)
@@ -113,6 +113,9 @@ func (w *worker) judge(ctx context.Context, m *member) ([]byte, error) {
 func (w *worker) surface(m *member) ([]byte, error) {
 	if !m.Lead() || m.group != 0 {
 		return nil, nil
+	}
+	if w.inJob {
+		return w.exp.Job.Progress(m.Member)
 	}
 	if w.exp.Surface == nil {
 		return []byte{}, nil

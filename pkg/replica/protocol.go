@@ -88,6 +88,7 @@ type Command struct {
 	From    string   // the coordinator
 	Holders []string // Open: the replica of each shard
 	To      int      // Run
+	Job     bool     `cbor:",omitempty"` // Open: the generation is of [Experiment.Job]
 	Bulk    bool     // its blobs must be pulled from the coordinator under BulkKey
 	Refused []int    // Update
 	// Files is for Cut and Restore: the coordinator can move the cut file by file. Earlier versions neither set nor read it, and move one blob.
@@ -107,6 +108,7 @@ type Answer struct {
 	At     int           `cbor:",omitempty"` // Open: the step that the replica had reached in the previous generation; 0 if there was none
 	Rows   string        `cbor:",omitempty"` // Open: see [Experiment]
 	Took   time.Duration `cbor:",omitempty"` // Run: how long the steps took, without the way of the command and its answer; 0 from earlier versions
+	Leads  bool          `cbor:",omitempty"` // Open: see [Job]
 	// Warning answers Start and Restore with what slows the training down, since nobody may read the replica's own log.
 	Warning string `cbor:",omitempty"`
 }

@@ -57,8 +57,20 @@ type Experiment struct {
 	Verify func() error
 	// Facts returns what was fitted to the data, for the [Offer] of other replicas. It is nil, or returns nil, if each fits for itself.
 	Facts func() ([]byte, error)
+	// Job is what the replicas can do after the training; nil for nothing.
+	Job *Job
 	// Close frees what members share. It is called after all of them are closed; nil if they share nothing.
 	Close func()
+}
+
+// Job is work that replaces the trainers of an experiment, such as the evaluation of its model. It has one group, and gets the same commands.
+type Job struct {
+	// Member makes the part of a replica, which holds the shards in local of so many.
+	Member func(b *backend.Backend, shards int, local []uint32, mesh engine.Mesh) (Member, error)
+	// Progress answers the command Surface, for the member with shard 0.
+	Progress func(engine.Learner) ([]byte, error)
+	// Leads says that this member can evaluate the model for a cluster. Otherwise the replicas only help a process that does.
+	Leads bool
 }
 
 // Options are the options of Main.

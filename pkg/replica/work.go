@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
@@ -38,7 +39,9 @@ type worker struct {
 	mesh     *Mesh // mesh of the generation of last
 	closed   bool  // no further command begins, since the backend will be closed
 
-	groups []*member // groups of its shards; only the running command uses them
+	// Only the running command uses these.
+	groups []*member // groups of its shards
+	inJob  bool      // its one member is that of the experiment's job
 }
 
 // call is a running or finished command.
@@ -167,7 +170,11 @@ func (w *worker) begin(generation uint64, cmd Command) (*call, error) {
 		if w.mesh != nil {
 			w.mesh.close()
 		}
-		w.mesh = newMesh(w.conn, w.blobs, w.place.Subjects, w.self, generation, cmd.Holders, w.exp.Layout, &w.counts)
+		layout := w.exp.Layout
+		if cmd.Job {
+			layout = engine.Layout{Placement: "ladder", Split: len(cmd.Holders), Chains: len(cmd.Holders), Rungs: 1, Groups: 1}
+		}
+		w.mesh = newMesh(w.conn, w.blobs, w.place.Subjects, w.self, generation, cmd.Holders, layout, &w.counts)
 		w.mesh.status = w.status
 		w.gate.Enter(generation)
 	}
@@ -235,7 +242,12 @@ func (w *worker) execute(mesh *Mesh, cmd Command) (Answer, error) {
 	var out Answer
 	switch cmd.Op {
 	case Open:
-		return Answer{At: int(w.step.Swap(0)), Rows: w.exp.Rows}, w.open(mesh)
+		out = Answer{At: int(w.step.Swap(0)), Rows: w.exp.Rows, Leads: w.exp.Job != nil && w.exp.Job.Leads}
+		if w.inJob {
+			out.At = 0 // no steps of the training
+		}
+		w.inJob = cmd.Job
+		return out, w.open(mesh)
 	case Start, Restore: // all replicas have entered the generation
 		out.Warning = w.connect(mesh)
 	case Cut: // each replica may have its own copy of the files
@@ -285,13 +297,22 @@ func (w *worker) verify() error {
 // open makes a trainer for every group in which this replica has shards.
 func (w *worker) open(mesh *Mesh) error {
 	w.drop()
-	shards := make([][]uint32, w.exp.Layout.Groups)
-	if n := w.exp.Layout.NumShards(); len(mesh.holders) != n {
+	newMember := w.exp.Member
+	if w.inJob {
+		if w.exp.Job == nil {
+			return fmt.Errorf("generation %d: this program only trains", mesh.generation)
+		}
+		newMember = func(b *backend.Backend, _ int, local []uint32, m engine.Mesh) (Member, error) {
+			return w.exp.Job.Member(b, len(mesh.holders), local, m)
+		}
+	}
+	shards := make([][]uint32, mesh.layout.Groups)
+	if n := mesh.layout.NumShards(); len(mesh.holders) != n {
 		return fmt.Errorf("generation %d: holders of %d shards, want %d", mesh.generation, len(mesh.holders), n)
 	}
 	for shard, holder := range mesh.holders {
 		if holder == w.self {
-			group := shard / w.exp.Layout.PerGroup()
+			group := shard / mesh.layout.PerGroup()
 			shards[group] = append(shards[group], uint32(shard))
 		}
 	}
@@ -299,7 +320,7 @@ func (w *worker) open(mesh *Mesh) error {
 		if len(local) == 0 {
 			continue
 		}
-		m, err := w.exp.Member(w.backend, group, local, &groupMesh{Mesh: mesh})
+		m, err := newMember(w.backend, group, local, &groupMesh{Mesh: mesh})
 		if err != nil {
 			return err
 		}

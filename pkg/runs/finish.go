@@ -107,7 +107,9 @@ func (r *run) writeModel() error {
 
 // finish evaluates the trained model and writes the results into the run's folder.
 func (r *run) finish(ctx context.Context) (*Summary, error) {
-	if err := r.returnToBest(); err != nil {
+	ctx, end := r.beginEvaluation(ctx)
+	defer end()
+	if err := r.loadFinalWeights(); err != nil {
 		return nil, err
 	}
 	if err := r.borrow(r.writeModel); err != nil {
@@ -137,6 +139,9 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 	}
 	// run.json comes last, so that the run only counts as finished when everything else is there.
 	if err := runlog.WriteRunInfo(r.folder.dir, r.info); err != nil {
+		return nil, err
+	}
+	if err := r.folder.forgetEvaluation(); err != nil {
 		return nil, err
 	}
 	return &Summary{Dir: r.folder.dir, Steps: r.trainer.Step(), Seconds: r.info.Seconds, Digest: r.info.Digest, Evaluation: ev}, nil

@@ -1,25 +1,20 @@
 package runs
 
 import (
-	"bytes"
 	"context"
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"os"
-	"os/exec"
 	"path/filepath"
-	"runtime"
 	"strconv"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/advertise"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/spawn"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
-	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -71,6 +66,8 @@ func shared(p *evaluation.Parts) func([]byte, string) (replica.Experiment, error
 type fleet struct {
 	*coordinator.Fleet
 	server *transport.Server
+	token  string
+	closed sync.Once
 	onGPUs bool
 	wait   sync.WaitGroup
 	end    context.CancelFunc      // ends the context of replicas that continue after the training
@@ -123,19 +120,6 @@ func (f *fleet) waitsUntil(ctx context.Context) func(bool) {
 	}
 }
 
-// restarts limits how often a replica process is started again, in case it fails every time.
-const restarts = 5
-
-// retry runs a replica, and runs it again if it ends with an error after the training has begun.
-func (f *fleet) retry(ctx context.Context, run func() error) (err error) {
-	for range 1 + restarts {
-		if err = run(); err == nil || ctx.Err() != nil || !f.begun.Load() {
-			return err
-		}
-	}
-	return err
-}
-
 // openFleet starts the replicas and waits until all are connected. cards has the GPU of each process; nil if they use none.
 func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opts Options, cards []string, generations uint64, notice, warn func(string)) (_ *fleet, err error) {
 	yaml, err := experiment.Marshal(p.Config)
@@ -161,7 +145,7 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 	case SpawnNone:
 		server.Listen, server.TLS = opts.Listen, opts.TLS
 	}
-	f := &fleet{onGPUs: b.Kind() == backend.CUDA}
+	f := &fleet{token: token, onGPUs: b.Kind() == backend.CUDA}
 	build := shared(p)
 	if f.server, err = transport.StartServer(ctx, server); err != nil {
 		return nil, err
@@ -200,7 +184,7 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 		}
 		if opts.Spawn == SpawnProcess {
 			work = func() error {
-				return f.retry(living, func() error { return runReplica(living, f.server.URL(), token, i, own, cards) })
+				return spawn.Replica{URL: f.server.URL(), Token: token, ID: i, Of: own, Cards: cards, Begun: f.begun.Load}.Run(living)
 			}
 		}
 		f.wait.Go(func() {
@@ -228,10 +212,12 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 	return f, nil
 }
 
-// Close ends the replicas.
+// Close ends the replicas. It may be called again.
 func (f *fleet) Close() {
-	f.Fleet.Close()
-	f.stop()
+	f.closed.Do(func() {
+		f.Fleet.Close()
+		f.stop()
+	})
 }
 
 // stop waits until the replicas have ended as requested, and kills those that do not.
@@ -245,32 +231,6 @@ func (f *fleet) stop() {
 	f.end()
 	f.lost(nil)
 	f.server.Close()
-}
-
-// runReplica starts this program again as one of several replicas and waits until it ends. It kills the process when ctx ends. Each replica
-// gets its share of the processors, unless the environment sets another number: with more threads than processors, idle threads that search
-// for work would slow the others down.
-func runReplica(ctx context.Context, url, token string, id, of int, cards []string) error {
-	program, err := os.Executable()
-	if err != nil {
-		return err
-	}
-	var said bytes.Buffer
-	cmd := exec.CommandContext(ctx, program, "replica", "--coordinator", url, "--id", strconv.Itoa(id))
-	share := fmt.Sprintf("GOMAXPROCS=%d", max(1, runtime.GOMAXPROCS(0)/of))
-	cmd.Env = append(append([]string{share}, os.Environ()...), api.TokenVariable+"="+token) // if a variable has two values, the last one counts
-	if cards != nil {
-		cmd.Env = append(cmd.Env, backend.EnvAuto+"="+backend.CUDA) // if its card fails, it says why instead of using the CPU
-		if cards[id] != "" {
-			cmd.Env = append(cmd.Env, "CUDA_VISIBLE_DEVICES="+cards[id])
-		}
-	}
-	cmd.Stderr = &said
-	if err := cmd.Run(); err != nil {
-		lines := strings.Split(strings.TrimSpace(said.String()), "\n")
-		return fmt.Errorf("replica %d: %w: %s", id, err, lines[len(lines)-1])
-	}
-	return nil
 }
 
 // warnOfReplica shows a warning of a replica, and keeps it for the report.

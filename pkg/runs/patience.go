@@ -66,37 +66,6 @@ func (f folder) forgetBest() error {
 	})
 }
 
-// returnToBest loads the weights with the best likelihood into the learner, so that all results are about them.
-func (r *run) returnToBest() error {
-	best, likelihood := r.loop.Best()
-	if r.parts.Config.Train.Patience > 0 && !r.loop.Judged() {
-		r.note(runlog.Note{Code: "best_weights", Text: "train.patience: no likelihood of held-out rows was certain enough during the training: the weights of the last step are kept", Warning: true})
-	}
-	if !r.loop.Judged() || best == r.trainer.Step() {
-		return nil
-	}
-	cut, _, err := r.folder.cuts().LatestGood()
-	if err != nil {
-		return err
-	}
-	if cut, err = cuts.GroupCut(cut, 0); err != nil {
-		return err
-	}
-	if _, err := evaluation.PutWeights(r.folder.stepFile(bestFolder, best), cut, r.parts.Network); err != nil {
-		return fmt.Errorf("train.patience: %w", err)
-	}
-	if f, replicated := r.trainer.(*fleet); replicated { // the replicas have already ended
-		learner, err := r.parts.Learner(r.backend)
-		if err != nil {
-			return err
-		}
-		f.Close()
-		r.trainer = learner
-	}
-	r.note(runlog.Note{Code: "best_weights", Step: best, Text: fmt.Sprintf("the weights of step %d are kept: the likelihood of held-out rows was best there, %.4g nats per row", best, likelihood)})
-	return r.trainer.Restore(cut)
-}
-
 // keptStep returns the step whose weights train.patience keeps; nil if there is none.
 func keptStep(l *training.Loop) *int {
 	if !l.Judged() {
@@ -123,4 +92,44 @@ func (f folder) bestParams(cfg *experiment.Config) (string, error) {
 		return "", nil
 	}
 	return f.path(paramsFile), err
+}
+
+// loadFinalWeights gives the run a learner in this process with the weights that all results are about: those with the best likelihood, or
+// else the last ones.
+func (r *run) loadFinalWeights() error {
+	best, likelihood := r.loop.Best()
+	if r.parts.Config.Train.Patience > 0 && !r.loop.Judged() {
+		r.note(runlog.Note{Code: "best_weights", Text: "train.patience: no likelihood of held-out rows was certain enough during the training: the weights of the last step are kept", Warning: true})
+	}
+	earlier := r.loop.Judged() && best != r.trainer.Step()
+	_, replicated := r.trainer.(*fleet)
+	if !earlier && !replicated {
+		return nil
+	}
+	cut, err := r.folder.cuts().Load(r.lastCut)
+	if err != nil {
+		return err
+	}
+	if cut, err = cuts.GroupCut(cut, 0); err != nil {
+		return err
+	}
+	if earlier {
+		if _, err := evaluation.PutWeights(r.folder.stepFile(bestFolder, best), cut, r.parts.Network); err != nil {
+			return fmt.Errorf("train.patience: %w", err)
+		}
+		r.note(runlog.Note{Code: "best_weights", Step: best, Text: fmt.Sprintf("the weights of step %d are kept: the likelihood of held-out rows was best there, %.4g nats per row", best, likelihood)})
+	}
+	if !replicated {
+		return r.trainer.Restore(cut)
+	}
+	learner, err := r.parts.Learner(r.backend)
+	if err != nil {
+		return err
+	}
+	if err := learner.Restore(cut); err != nil {
+		learner.Close()
+		return err
+	}
+	r.trainer = learner
+	return nil
 }

@@ -212,6 +212,12 @@ func (r *run) settleChanges(step int) error {
 	if err := r.withdrawEvaluation(step); err != nil {
 		return err
 	}
+	// Only an evaluation that was interrupted with these settings continues.
+	if !r.info.Finished.IsZero() || len(r.changed) > 0 || step != r.info.Steps {
+		if err := r.folder.forgetEvaluation(); err != nil {
+			return err
+		}
+	}
 	later := func(s int) bool { return s > step }
 	if err := errors.Join(r.folder.removeSteps(evaluation.FramesFolder, later), r.folder.removeSteps(bestFolder, later), r.folder.removeSteps(pastModels, later)); err != nil {
 		return err

@@ -25,6 +25,7 @@ import (
 	"io"
 	"io/fs"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -146,6 +147,7 @@ type run struct {
 	replicas *replicaTable      // nil unless several replicas train
 	about    dashboard.About    // what was last sent to the page
 	camera   *evaluation.Camera // nil until a page is open
+	noting   sync.Mutex         // see evaluationNote
 	compiled func()             // ends the message about waiting for the first step; may be nil
 }
 

@@ -2,15 +2,12 @@ package training
 
 import (
 	"context"
-	"errors"
-	"fmt"
-	"path/filepath"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/offers"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -29,6 +26,7 @@ func Offered(p *evaluation.Parts) replica.Experiment {
 		Surface: p.Surface, Rows: p.RowsSeen(), Facts: p.SharedFacts,
 		Verify:  func() error { return p.Data.Verify(nil) },
 		Backend: p.Config.Backend, Layout: p.Layout(), Averaging: p.Config.Averaging,
+		Job: offers.Helping(p).Replica(),
 		Close: func() {
 			held.Close()
 			programs.Close()
@@ -49,36 +47,9 @@ func ReplicatedOffer(offer replica.Offer) (replica.Experiment, error) {
 	if spec, ok := samplejob.Parse(offer.Experiment); ok {
 		return spec.Replicated(offer.Files)
 	}
-	cfg, err := experiment.Parse(filepath.Join(offer.Dir, evaluation.ExperimentFile), offer.Experiment, nil)
-	if err != nil {
-		return replica.Experiment{}, err
-	}
-	cfg.Files = offer.Files
-	if err := cfg.PlaceData(func(f experiment.DataFile) (string, error) {
-		if offer.Data == nil {
-			return "", fmt.Errorf("%s: the coordinators have %s, and this replica has no folder for data", f.Key, f.Path)
-		}
-		return offer.Data(f.Hash, f.Path)
-	}); err != nil {
-		return replica.Experiment{}, err
-	}
-	p, err := built(cfg, offer)
-	if err == nil {
-		err = errors.Join(p.CheckPatience(), p.CheckMemory(backend.Memory()))
-	}
+	p, err := offers.Parts(offer)
 	if err != nil {
 		return replica.Experiment{}, err
 	}
 	return Offered(p), nil
-}
-
-// built makes the parts with what has been fitted to the data already, if anything has.
-func built(cfg *experiment.Config, offer replica.Offer) (*evaluation.Parts, error) {
-	switch {
-	case offer.Facts != nil:
-		return evaluation.BuildShared(cfg, func() []byte { return offer.Facts })
-	case offer.Await != nil && cfg.Data.Path != "": // toy data are fitted at once
-		return evaluation.BuildShared(cfg, offer.Await)
-	}
-	return evaluation.BuildWith(cfg, evaluation.Own{FitAll: !offer.FitOnce}, nil)
 }

@@ -2,33 +2,50 @@ package samplejob
 
 import (
 	"cmp"
-	"context"
 	"encoding/json"
 	"fmt"
-	"slices"
 	"sync"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/cluster/taskpool"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/cutfiles"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 // Progress is the lead's answer to the command Surface, in JSON.
 type Progress struct {
-	Text     string   `json:"text"`               // how far the sampling is; at its end, the verdict
-	Done     bool     `json:"done"`               // there is a result
-	Unsaved  bool     `json:"unsaved"`            // a cut would have something that the last one lacks
-	Tasks    []int    `json:"tasks,omitempty"`    // that each replica has done in this generation
-	Warnings []string `json:"warnings,omitempty"` // since the last answer
+	Conclusion          // before the end, its text says how far the job is
+	Done       bool     `json:"done"`               // there is a result
+	Unsaved    bool     `json:"unsaved"`            // a cut would have something that the last one lacks
+	Scans      int      `json:"scans,omitempty"`    // that a cut would save
+	Tasks      []int    `json:"tasks,omitempty"`    // that each replica has done in this generation
+	Warnings   []string `json:"warnings,omitempty"` // since the last answer
+}
+
+// Conclusion describes the result of a job.
+type Conclusion struct {
+	Text       string          `json:"text"`                 // the verdict
+	Evaluation *api.Evaluation `json:"evaluation,omitempty"` // nil for a sampling
+}
+
+// Leading is what [Job.Lead] works with.
+type Leading struct {
+	Backend *backend.Backend
+	// Training is the last cut of the training that the job follows, and Input what the coordinator has added; both are nil without one.
+	Training *checkpoint.Cut
+	Input    []byte
+	// Scan tells users how many scans have been made.
+	Scan func(made, most int)
 }
 
 // The file of a cut, and its tensors of bytes.
-const cutFile, stateTensor, resultTensor = "sampling", "state", "result"
+const cutFile, stateTensor, resultTensor = cutfiles.JobFile, "state", "result"
 
-// Contents returns the [sampling.Checkpoint] in a cut, and the result for [sampling.DecodeSamples]. Each is empty until it exists.
+// Contents returns the [sampling.Checkpoint] in a cut, and the result. Each is empty until it exists.
 func Contents(cut *checkpoint.Cut) (state, result []byte, err error) {
 	if state, err = checkpoint.Values[uint8](cut.Files[cutFile], stateTensor, -1); err != nil {
 		return nil, nil, err
@@ -37,30 +54,30 @@ func Contents(cut *checkpoint.Cut) (state, result []byte, err error) {
 	return state, result, err
 }
 
-// lead runs the sampler.
-type lead struct {
-	*member
-	pool  *taskpool.Pool // nil before the first step
-	peers []peer         // of the current step; replica i of the pool is peer i−1
-	full  chan struct{}  // gets a value when the step must end early
-
-	mu            sync.Mutex
-	state, result []byte
-	progress      Progress
-	moved         int   // bytes of tasks and answers in this step
-	broken        error // of the mesh
+// cutOf is the inverse of Contents.
+func cutOf(step int, state, result []byte) checkpoint.Cut {
+	tensors := []checkpoint.Tensor{
+		{Name: stateTensor, Shape: []int{len(state)}, Data: state},
+		{Name: resultTensor, Shape: []int{len(result)}, Data: result},
+	}
+	return checkpoint.Cut{Step: step, Meta: json.RawMessage("{}"), Files: map[string][]checkpoint.Tensor{cutFile: tensors}}
 }
 
-// peer is a helper, as the lead sees it.
-type peer struct {
-	shard uint32
-	ready bool
-	tasks uint32
+// lead does the work of a job on a cluster.
+type lead struct {
+	hub
+	job     Job
+	leading Leading
+	pool    *pool // nil before the first step
+
+	saved         sync.Mutex
+	state, result []byte
+	progress      Progress
 }
 
 func (l *lead) locked(change func()) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
+	l.saved.Lock()
+	defer l.saved.Unlock()
 	change()
 }
 
@@ -79,137 +96,102 @@ func (l *lead) report() ([]byte, error) {
 		l.progress.Warnings = nil
 	})
 	if l.pool != nil {
-		p.Tasks = l.pool.Done()
+		p.Tasks = l.pool.tasks()
 	}
 	return json.Marshal(p)
 }
 
-// Cut returns what the sampler has saved last.
+// Cut returns what the job has saved last.
 func (l *lead) Cut() (checkpoint.Cut, error) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
+	l.saved.Lock()
+	defer l.saved.Unlock()
 	l.progress.Unsaved = false
-	tensors := []checkpoint.Tensor{
-		{Name: stateTensor, Shape: []int{len(l.state)}, Data: l.state},
-		{Name: resultTensor, Shape: []int{len(l.result)}, Data: l.result},
-	}
-	return checkpoint.Cut{Step: l.step, Meta: json.RawMessage("{}"), Files: map[string][]checkpoint.Tensor{cutFile: tensors}}, nil
+	return cutOf(l.step, l.state, l.result), nil
 }
 
 // Restore must come before the first step.
 func (l *lead) Restore(cut *checkpoint.Cut) (err error) {
 	l.step = cut.Step
+	if l.leading.Training, l.leading.Input, err = cutfiles.InputOf(cut); err != nil || len(cut.Files[cutFile]) == 0 {
+		return err
+	}
 	if l.state, l.result, err = Contents(cut); err != nil || len(l.result) == 0 {
 		return err
 	}
-	samples, err := sampling.DecodeSamples(l.result)
-	if err == nil {
-		l.progress = Progress{Text: samples.Verdict(), Done: true}
-	}
+	l.progress.Conclusion, err = l.job.Conclude(l.result)
+	l.progress.Done = err == nil
 	return err
 }
 
-func (l *lead) TrainStep() (report engine.Report, err error) {
-	l.nextStep()
-	if l.peers, err = l.findPeers(); err != nil {
-		return report, err
+func (l *lead) TrainStep() (engine.Report, error) {
+	if err := l.meet(); err != nil {
+		return engine.Report{}, err
+	}
+	if l.job.Lead == nil { // it stands in for a [Local] that has lost its lease
+		time.Sleep(stepTime)
+		l.dismiss()
+		return engine.Report{Step: l.step}, nil
 	}
 	if l.pool == nil {
-		l.pool = taskpool.New(taskpool.Options{Size: 1 + len(l.peers), Warn: l.warn}, l.send)
-		l.start(l.sample)
+		l.pool = newPool(len(l.peers), true, l.warn)
+		l.pool.open(l.readiness(), true, nil) // so that the first tasks wait for their helpers
+		l.start(l.work)
 	}
-	for i, p := range l.peers {
-		if p.ready {
-			l.pool.Admit(1 + i)
-		}
-	}
+	err := l.lend(l.pool, l.ended)
 	select {
-	case <-time.After(stepTime):
-	case <-l.full:
 	case <-l.ended:
-		err = l.err
+		err = cmp.Or(err, l.err)
+	default:
 	}
-	l.pool.Suspend()
-	for _, p := range l.peers {
-		l.mesh.Post(l.key(leadShard, p.shard, p.tasks+1), []byte{messageEnd})
-	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.moved = 0
-	return engine.Report{Step: l.step}, cmp.Or(l.broken, err)
+	return engine.Report{Step: l.step}, err
 }
 
-// findPeers reads the first message of the step from the shards of the others, which follow those of the lead.
-func (l *lead) findPeers() (peers []peer, err error) {
-	for shard := uint32(len(l.local)); int(shard) < l.spec.Sample.Shards; shard++ {
-		message, err := l.mesh.Pull(l.ctx, l.key(shard, leadShard, 0))
-		if err != nil {
-			return nil, err
-		}
-		if message[0] != messageSpare {
-			peers = append(peers, peer{shard: shard, ready: message[0] == messageReady})
-		}
+func (l *lead) Close() {
+	l.cancel()
+	if l.pool != nil {
+		l.pool.abandon() // a ladder ends only after its scan
 	}
-	return peers, nil
+	l.member.Close()
 }
 
-// send is the [taskpool.Sender]. It is only called within a step.
-func (l *lead) send(_ context.Context, id int, task []byte) ([]byte, error) {
-	p := &l.peers[id-1]
-	p.tasks++
-	l.mesh.Post(l.key(leadShard, p.shard, p.tasks), append([]byte{messageTask}, task...))
-	answer, err := l.mesh.Pull(l.ctx, l.key(p.shard, leadShard, p.tasks))
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.broken = cmp.Or(l.broken, err)
-	l.moved += len(task) + len(answer)
-	if err != nil || l.moved > stepBytes {
-		l.moved = 0
-		select {
-		case l.full <- struct{}{}:
-		default:
-		}
-	}
-	return slices.Clone(answer), err // the sampler changes it
-}
-
-// sample runs the sampler from the last state to its end.
-func (l *lead) sample() error {
+// work continues the job from its last state to its end.
+func (l *lead) work() error {
 	if len(l.result) > 0 {
 		return nil
 	}
-	job := sampling.Job{
-		Checkpoint: &sampling.Checkpoint{Every: l.spec.CutInterval(), Store: l.store},
-		Searching:  func(p posterior.Progress) { l.say("searching for modes: %d found", p.Modes) },
+	saved := &sampling.Checkpoint{Every: l.job.Every}
+	saved.Store = func(state []byte) {
+		l.locked(func() { l.state, l.progress.Unsaved, l.progress.Scans = state, true, saved.Scans() })
+	}
+	if l.job.Transient {
+		saved.Optional = func(error) {} // Store cannot fail
 	}
 	if len(l.state) > 0 {
-		if err := job.Checkpoint.Load(l.state); err != nil {
+		if err := saved.Load(l.state); err != nil {
 			return err
 		}
+		l.locked(func() { l.progress.Scans = saved.Scans() })
 	}
-	if l.spec.Sample.Shards > 1 {
-		job.Replicas = l.pool
+	job := sampling.Job{
+		Replicas: l.pool, Checkpoint: saved, Divide: l.job.Divide,
+		Searching: func(p posterior.Progress) { l.say("searching for modes: %d found", p.Modes) },
 	}
-	o := l.options
-	o.Scan = func(made, _ int) { l.say("%d scans", made) }
-	samples, err := sampling.SampleEnergy(sampling.WithJob(l.ctx, job), l.backend, l.energy, o)
+	leading := l.leading
+	l.leading = Leading{} // so that the training's cut can be freed
+	leading.Backend, leading.Scan = l.backend, func(made, _ int) { l.say("%d scans", made) }
+	result, err := l.job.Lead(sampling.WithJob(l.ctx, job), leading)
 	if err = cmp.Or(err, l.ctx.Err()); err != nil {
 		return err
 	}
-	result, err := sampling.EncodeSamples(samples)
+	conclusion, err := l.job.Conclude(result)
 	if err != nil {
 		return err
 	}
 	l.locked(func() {
-		l.result = result
-		l.progress = Progress{Text: samples.Verdict(), Done: true, Unsaved: true, Warnings: l.progress.Warnings}
+		if l.result = result; l.job.Transient {
+			l.state = nil
+		}
+		l.progress.Conclusion, l.progress.Done, l.progress.Unsaved = conclusion, true, true
 	})
 	return nil
-}
-
-func (l *lead) store(state []byte) {
-	l.locked(func() {
-		l.state = state
-		l.progress.Unsaved = true
-	})
 }

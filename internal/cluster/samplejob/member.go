@@ -3,6 +3,7 @@ package samplejob
 import (
 	"context"
 	"errors"
+	"fmt"
 	"sync"
 	"time"
 
@@ -10,12 +11,11 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 )
 
-// A step is a span of time in which the other replicas answer the tasks of the lead. The sampler knows nothing of steps: between them the
-// lead does all tasks itself.
+// A step is a span of time in which the other replicas answer the tasks of the lead. The sampler knows nothing of steps: between them its
+// tasks wait.
 const (
 	stepTime = time.Second
 	// stepBytes of tasks and answers end a step early, since the mesh keeps them until the next one.
@@ -23,45 +23,56 @@ const (
 	leadShard = 0
 )
 
-// The first byte of a message, except of an answer. At the beginning of a step, every shard of another replica sends one of the first three.
+// The first byte of a message. At the beginning of a step, every shard of another replica sends one of the first three.
 const (
 	messageSpare   byte = iota // an earlier shard stands for its replica
 	messageLoading             // its replica takes no task in this step
 	messageReady
 	messageTask
-	messageEnd // of the step
+	messageEnd   // of the step
+	messageSetup // see [sampling.Stage]
+	answerDone
+	answerRefused // followed by the reason, unless the helper just lacks the network
 )
 
 var errNoParameters = errors.New("a sampling has no parameters")
 
-// Replicated builds the experiment for a replica.
-func (s Spec) Replicated(files Files) (replica.Experiment, error) {
-	energy, options, err := s.Open(files)
-	if err != nil {
-		return replica.Experiment{}, err
-	}
-	return replica.Experiment{
-		Backend:   s.backend(),
-		Layout:    s.Layout(),
-		Averaging: s.Averaging(),
-		Surface:   func(l engine.Learner) ([]byte, error) { return l.(*lead).report() },
-		Member: func(b *backend.Backend, _ int, local []uint32, mesh engine.Mesh) (engine.Member, error) {
-			m := &member{spec: s, energy: energy, options: options, backend: b, local: local, mesh: mesh, ended: make(chan struct{})}
-			m.ctx, m.cancel = context.WithCancel(context.Background())
+// Job says what the replicas of a sampling or an evaluation do.
+type Job struct {
+	// Help returns the part of a replica that answers tasks.
+	Help func(context.Context, *backend.Backend) (sampling.Helper, error)
+	// Lead does the work under a context with a [sampling.Job], and returns the result that the cluster stores. It is nil if a process
+	// leads that is no replica of the cluster, see [Local].
+	Lead func(context.Context, Leading) (result []byte, err error)
+	// Conclude describes such a result.
+	Conclude func(result []byte) (Conclusion, error)
+
+	Every  time.Duration // between two checkpoints
+	Resume []byte        // a [sampling.Checkpoint] to begin with; may be nil
+	Divide bool          // see [sampling.Job]
+	// Transient says that nobody has asked for the checkpoint: it is dropped at the end, and replaced if it does not fit.
+	Transient bool
+}
+
+// Replica returns the job for package replica.
+func (j Job) Replica() *replica.Job {
+	return &replica.Job{
+		Leads:    j.Lead != nil,
+		Progress: func(l engine.Learner) ([]byte, error) { return l.(*lead).report() },
+		Member: func(b *backend.Backend, shards int, local []uint32, mesh engine.Mesh) (engine.Member, error) {
+			m := newMember(b, shards, local, mesh)
 			if m.Lead() {
-				return &lead{member: m, state: files[s.Sample.Resume], full: make(chan struct{}, 1)}, nil
+				return &lead{hub: hub{member: m}, job: j, state: j.Resume}, nil
 			}
-			return newHelper(m), nil
+			return newHelper(m, j), nil
 		},
-	}, nil
+	}
 }
 
 // member has what the lead and the helpers share of [engine.Member]. It lives for one generation.
 type member struct {
-	spec    Spec
-	energy  models.Energy
-	options sampling.SampleOptions
 	backend *backend.Backend
+	shards  int      // of all replicas
 	local   []uint32 // shards, in order
 	mesh    engine.Mesh
 	step    int
@@ -73,10 +84,21 @@ type member struct {
 	err     error
 }
 
-// start runs the work that outlasts the steps.
+func newMember(b *backend.Backend, shards int, local []uint32, mesh engine.Mesh) *member {
+	m := &member{backend: b, shards: shards, local: local, mesh: mesh, ended: make(chan struct{})}
+	m.ctx, m.cancel = context.WithCancel(context.Background())
+	return m
+}
+
+// start runs the work that outlasts the steps. A panic becomes its error: it would otherwise end one replica after the other.
 func (m *member) start(work func() error) {
 	m.running.Go(func() {
 		defer close(m.ended)
+		defer func() {
+			if p := recover(); p != nil {
+				m.err = fmt.Errorf("internal error: %v", p)
+			}
+		}()
 		m.err = work()
 	})
 }
@@ -94,9 +116,21 @@ func (m *member) nextStep() {
 	}
 }
 
+// spare tells the lead that some shards take no tasks in this step.
+func (m *member) spare(shards []uint32) {
+	for _, shard := range shards {
+		m.mesh.Post(m.key(shard, leadShard, 0), []byte{messageSpare})
+	}
+}
+
 func (m *member) Lead() bool   { return m.local[0] == leadShard }
 func (m *member) Step() int    { return m.step }
 func (m *member) Start() error { return nil }
+
+func (m *member) Restore(cut *checkpoint.Cut) error {
+	m.step = cut.Step
+	return nil
+}
 
 func (m *member) Close() {
 	m.cancel()

@@ -1,5 +1,6 @@
-// Package samplejob runs the sampling of a fixed energy as an experiment of a cluster. To coordinators and replicas it is a training with
-// one group, so it has their leases, generations and checkpoints. The replica with shard 0 runs the sampler, and the others answer its tasks.
+// Package samplejob runs samplings and evaluations on replicas. To coordinators and replicas such a [Job] is a training with one group, so
+// it has their leases, generations and checkpoints. The replica with shard 0 runs the sampler, and the others answer its tasks. In a folder
+// and under a launcher the lead is the command's own process, see [Local]. On a cluster a sampling is an experiment with a [Spec]:
 //
 //	spec.Sample.Plan = files.Add(plan)          // the client, which uploads the files and submits spec.Text()
 //	exp, err := spec.Replicated(offer.Files)    // a replica
@@ -10,6 +11,7 @@ package samplejob
 
 import (
 	"cmp"
+	"context"
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
@@ -24,6 +26,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/replica"
 )
 
 // MaxShards is the largest number of replicas of a sampling.
@@ -45,11 +48,27 @@ type Sampling struct {
 	Dim      int            `json:"dim,omitempty"`
 	Settings map[string]any `json:"settings,omitempty"`
 
+	// Trained replaces the keys above, except Energy, which has its name. Plan is then a request of package runjob.
+	Trained *Trained `json:"trained,omitempty"`
+
 	Plan     string  `json:"plan"`             // see [sampling.EncodeOptions]
 	Resume   string  `json:"resume,omitempty"` // a [sampling.Checkpoint] to begin with
 	Backend  string  `json:"backend,omitempty"`
 	Shards   int     `json:"shards"`    // replicas that can take part
 	CutEvery float64 `json:"cut_every"` // seconds
+}
+
+// Trained is the model of a training. All but Experiment, Dir and Set are names in [Files].
+type Trained struct {
+	Experiment string   `json:"experiment"` // resolved, in YAML
+	Dir        string   `json:"dir,omitempty"`
+	Set        []string `json:"set,omitempty"` // other settings for sampling it, each key=value
+
+	// Manifest and Parts are its last cut, and Best the weights that early stopping has kept. The helpers of a [Local] get only Facts.
+	Manifest string   `json:"manifest,omitempty"`
+	Parts    []string `json:"parts,omitempty"`
+	Best     string   `json:"best,omitempty"`
+	Facts    string   `json:"facts,omitempty"`
 }
 
 // Files has the contents of files, by the names under which a cluster keeps them for an experiment.
@@ -80,12 +99,14 @@ func (s Spec) Validate() error {
 	switch c := s.Sample; {
 	case c.Energy == "" || !strings.HasPrefix(c.Plan, BlobPrefix):
 		return errors.New("sample: no energy or no plan, want the experiment that `coordinator submit -- sample` makes")
+	case c.Trained != nil && !strings.HasPrefix(c.Trained.Manifest, BlobPrefix):
+		return errors.New("sample.trained: no checkpoint, want the experiment that `coordinator submit -- sample --run` makes")
 	case c.Shards < 1 || c.Shards > MaxShards:
 		return fmt.Errorf("sample.shards: %d, want 1 to %d", c.Shards, MaxShards)
 	case c.CutEvery <= 0 || c.CutEvery > maxCutEvery:
 		return fmt.Errorf("sample.cut_every: %g seconds, want more than 0 and at most a day", c.CutEvery)
 	}
-	return s.backend().Validate()
+	return s.backend(backend.DefaultConfig()).Validate()
 }
 
 // CutInterval returns the time between two checkpoints.
@@ -101,8 +122,53 @@ func (s Spec) Layout() engine.Layout {
 // Averaging returns that of a single group.
 func (Spec) Averaging() averaging.Config { return averaging.Config{Groups: 1}.WithDefaults() }
 
-func (s Spec) backend() backend.Config {
-	cfg := backend.DefaultConfig()
+// Experiment returns the experiment of the replicas that do a job. cfg is the backend unless the sampling names a kind.
+func (s Spec) Experiment(job Job, cfg backend.Config) replica.Experiment {
+	job.Every = s.CutInterval()
+	work := job.Replica()
+	return replica.Experiment{
+		Backend: s.backend(cfg), Layout: s.Layout(), Averaging: s.Averaging(), Job: work, Surface: work.Progress,
+		Member: func(b *backend.Backend, _ int, local []uint32, mesh engine.Mesh) (engine.Member, error) {
+			return work.Member(b, s.Sample.Shards, local, mesh)
+		},
+	}
+}
+
+// Replicated builds the sampling of a fixed energy for a replica.
+func (s Spec) Replicated(files Files) (replica.Experiment, error) {
+	if s.Sample.Trained != nil {
+		return replica.Experiment{}, errors.New("sample.trained: this program samples only fixed energies, want Kelvin's program replica")
+	}
+	energy, options, err := s.Open(files)
+	if err != nil {
+		return replica.Experiment{}, err
+	}
+	job := Job{
+		Resume: files[s.Sample.Resume], Divide: s.Sample.Shards > 1,
+		Help: func(ctx context.Context, b *backend.Backend) (sampling.Helper, error) {
+			return sampling.EnergyHelper(ctx, b, energy, options)
+		},
+		Lead: func(ctx context.Context, l Leading) ([]byte, error) {
+			o := options
+			o.Scan = l.Scan
+			samples, err := sampling.SampleEnergy(ctx, l.Backend, energy, o)
+			if err = cmp.Or(err, ctx.Err()); err != nil {
+				return nil, err
+			}
+			return sampling.EncodeSamples(samples)
+		},
+		Conclude: func(result []byte) (Conclusion, error) {
+			samples, err := sampling.DecodeSamples(result)
+			if err != nil {
+				return Conclusion{}, err
+			}
+			return Conclusion{Text: samples.Verdict()}, nil
+		},
+	}
+	return s.Experiment(job, backend.DefaultConfig()), nil
+}
+
+func (s Spec) backend(cfg backend.Config) backend.Config {
 	cfg.Kind = cmp.Or(s.Sample.Backend, cfg.Kind)
 	return cfg
 }

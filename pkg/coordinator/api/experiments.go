@@ -104,6 +104,9 @@ type Experiment struct {
 	Dir             string    `json:"dir,omitempty"`
 	YAML            string    `json:"yaml,omitempty"` // the resolved experiment; not in lists and watches
 
+	// Evaluation is absent before the last step, for a sampling, and if the replicas or the coordinators are of a version that only trains.
+	Evaluation *Evaluation `json:"evaluation,omitempty"`
+
 	Labels Labels `json:"labels,omitempty"`
 	Note   string `json:"note,omitempty"` // the last note of a user
 	Tags   Tags   `json:"tags,omitempty"` // tags of users, which can change; labels are set at submission and never change
@@ -112,6 +115,23 @@ type Experiment struct {
 	TimeLimitSeconds float64    `json:"time_limit_seconds,omitempty"` // limit for WorkedSeconds; 0: none
 	KeepSeconds      float64    `json:"keep_seconds,omitempty"`       // time from its end until it is deleted; 0: the coordinators' default
 	Expires          *time.Time `json:"expires,omitempty"`            // when it will be deleted; null: never automatically, or it has not ended
+}
+
+// Evaluation is the evaluation of a trained model by its replicas. The experiment is running until it has ended.
+type Evaluation struct {
+	State    string `json:"state"`              // running, completed or failed; a failure does not fail the experiment
+	Scans    uint64 `json:"scans"`              // of its ladders that are in a durable checkpoint, while it is running
+	Progress string `json:"progress,omitempty"` // the same for people
+	Tasks    []int  `json:"tasks,omitempty"`    // that each replica has done in the last generation
+	Error    string `json:"error,omitempty"`    // why it has failed
+
+	NLL       *float64 `json:"nll,omitempty"` // of the test rows, in nats and in the units of the data; absent unless it is reliable
+	NLLError  *float64 `json:"nll_std_err,omitempty"`
+	NLLDoubt  string   `json:"nll_doubt,omitempty"` // why it is not reliable
+	LogZ      *float64 `json:"log_z,omitempty"`
+	Verdict   string   `json:"verdict,omitempty"`   // about the mixing of its chains
+	Fit       string   `json:"fit,omitempty"`       // how the model compares with baselines, and its samples with the data
+	Sentences []string `json:"sentences,omitempty"` // the summary and the advice, as the page shows them
 }
 
 // CutMark identifies a cut.

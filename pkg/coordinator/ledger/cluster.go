@@ -49,6 +49,9 @@ const termsLevel = 6
 // peopleLevel is the first feature level at which the sessions of people can be ended.
 const peopleLevel = 7
 
+// jobLevel is the first feature level at which a cut can get further parts, so that replicas evaluate a model after its training.
+const jobLevel = 9
+
 // Level returns the feature level that a command needs, 0 for those of the first version. A command may only be proposed when the cluster
 // has reached its level: a coordinator that does not know the command would get a different state.
 func Level(c Command) uint32 {
@@ -73,6 +76,8 @@ func Level(c Command) uint32 {
 		return termsLevel
 	case SignOut:
 		return peopleLevel
+	case CutAttach:
+		return jobLevel
 	}
 	return 0
 }
@@ -86,6 +91,8 @@ func (e Entry) readableFrom() uint32 {
 	switch c := e.Command.(type) {
 	case SignOut:
 		return peopleLevel
+	case CutAttach:
+		return jobLevel
 	case Notify, NoticeDelete:
 		return termsLevel
 	case FilePut, FileDelete:

@@ -61,6 +61,7 @@ const (
 	kindCutReplace
 	kindExpNote
 	kindHistoryPut
+	kindCutAttach
 )
 
 func (Noop) kind() kind           { return kindNoop }
@@ -90,6 +91,7 @@ func (ExpRespec) kind() kind      { return kindExpRespec }
 func (CutReplace) kind() kind     { return kindCutReplace }
 func (ExpNote) kind() kind        { return kindExpNote }
 func (HistoryPut) kind() kind     { return kindHistoryPut }
+func (CutAttach) kind() kind      { return kindCutAttach }
 
 // Encode returns the encoding of the entry, for [Decode]; there is only one. If the entry exceeds a limit, for example if it has more than
 // [MaxEntry] bytes, the error is ErrInvalid. Entry.At is truncated to milliseconds.
@@ -173,7 +175,7 @@ func (e *Entry) head(c *coder, k kind, flags uint64) {
 	if flags&flagBy != 0 {
 		c.name(&e.By)
 	}
-	if known := (k >= kindNoop && k <= kindSignOut) || (k >= kindExpCreate && k <= kindHistoryPut); known {
+	if known := (k >= kindNoop && k <= kindSignOut) || (k >= kindExpCreate && k <= kindCutAttach); known {
 		c.want((e.Exp == ID{}) == (k < kindExpCreate), "experiment %s, want one for commands about an experiment, zero for others", e.Exp)
 	}
 }
@@ -234,6 +236,8 @@ func (c *coder) command(k kind, cmd Command) Command {
 		return body(c, cmd, (*CutReplace).fields)
 	case kindExpNote:
 		return body(c, cmd, (*ExpNote).fields)
+	case kindCutAttach:
+		return body(c, cmd, (*CutAttach).fields)
 	case kindHistoryPut:
 		return body(c, cmd, (*HistoryPut).fields)
 	}
@@ -432,6 +436,12 @@ func (v *CutReplace) fields(c *coder) {
 	}
 	c.step(&v.Step)
 	c.want(v.Manifest == Digest{} && v.Conservation == Conservation{}, "manifest %s of a cut without parts", v.Manifest)
+}
+
+func (v *CutAttach) fields(c *coder) {
+	c.u64(&v.Generation)
+	c.step(&v.Step)
+	v.Part.fields(c)
 }
 
 func (v *ExpNote) fields(c *coder) {

@@ -160,3 +160,37 @@ func (c change) replaced(cmd CutReplace) bool {
 	}
 	return last.is(CutCommit{Generation: last.Generation, Step: cmd.Step, Manifest: cmd.Manifest, Parts: cmd.Parts, Conservation: cmd.Conservation})
 }
+
+// cutAttach succeeds in any generation and phase if the cut already has the part: then the entry is a repetition.
+func (c change) cutAttach(cmd CutAttach) error {
+	last := len(c.Cuts) - 1
+	if last < 0 || c.Cuts[last].Step != cmd.Step {
+		return fmt.Errorf("%w: cut of step %d, want the last one of experiment %q", ErrConflict, cmd.Step, c.Name)
+	}
+	parts := slices.Clone(c.Cuts[last].Parts)
+	i, there := slices.BinarySearchFunc(parts, cmd.Part.Name, func(p Part, name string) int { return cmp.Compare(p.Name, name) })
+	switch {
+	case there && parts[i] == cmd.Part:
+		return nil
+	case c.Phase.Final():
+		return fmt.Errorf("%w: experiment %q is %s", ErrConflict, c.Name, c.Phase)
+	case cmd.Generation != c.Generation:
+		return fmt.Errorf("%w: part of generation %d, want %d", ErrStale, cmd.Generation, c.Generation)
+	case there:
+		parts[i] = cmd.Part
+	case len(parts) == MaxParts:
+		return fmt.Errorf("%w: cut of step %d has %d parts, want room for another", ErrConflict, cmd.Step, MaxParts)
+	default:
+		parts = slices.Insert(parts, i, cmd.Part)
+	}
+	after := experiment{Experiment: c.Experiment}
+	after.Cuts = slices.Clone(c.Cuts)
+	after.Cuts[last].Parts = parts
+	after.bytes = after.weigh()
+	if err := c.state.fits(c.experiment, c.use(), after.use()); err != nil {
+		return err
+	}
+	c.Cuts, c.bytes = after.Cuts, after.bytes
+	c.record("cut", "step %d, part %s", cmd.Step, cmd.Part.Name)
+	return nil
+}

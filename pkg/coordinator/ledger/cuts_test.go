@@ -275,3 +275,26 @@ func TestCutReplaceOfAnInconsistentExperiment(t *testing.T) {
 	}
 	j.do(id(1), ExpSet{Desired: Run})
 }
+
+func TestCutAttach(t *testing.T) {
+	j := newJournal(t)
+	rests(j)
+	last := j.experiment(id(1)).Cuts[len(j.experiment(id(1)).Cuts)-1]
+	attach := CutAttach{Generation: j.experiment(id(1)).Generation, Step: last.Step, Part: Part{"job", digest(90), 7}}
+	j.refuses(ErrUnsupported, id(1), attach)
+	j.do(ID{}, NodePut{Name: "n0", Feature: jobLevel})
+	j.do(ID{}, FeatureLevel{jobLevel})
+	j.refuses(ErrStale, id(1), CutAttach{attach.Generation + 1, attach.Step, attach.Part})
+	j.refuses(ErrConflict, id(1), CutAttach{attach.Generation, attach.Step - 10, attach.Part})
+	j.do(id(1), attach)
+	attach.Part.Digest = digest(91)
+	j.do(id(1), attach)
+	j.do(id(1), attach)
+	exp := j.experiment(id(1))
+	refs, now := exp.References(), exp.Cuts[len(exp.Cuts)-1]
+	if _, kept := refs[digest(90)]; kept || refs[digest(91)] != 7 || len(now.Parts) != len(last.Parts)+1 || now.Manifest != last.Manifest {
+		t.Errorf("the cut is %+v, want %+v with only the second part %q", now, last, attach.Part.Name)
+	}
+	j.do(id(1), ExpPhase{Phase: Cancelled})
+	j.refuses(ErrConflict, id(1), CutAttach{attach.Generation, attach.Step, Part{"job", digest(92), 7}})
+}

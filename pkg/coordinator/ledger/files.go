@@ -243,6 +243,10 @@ func Names(cmd Command) []Digest {
 		return blobs(c.Manifest, c.Parts)
 	case ExpRespec:
 		return append(blobs(c.Manifest, c.Parts), Files(c.Spec)...)
+	case CutAttach:
+		if c.Part != (Part{}) {
+			return []Digest{c.Part.Digest}
+		}
 	case FilePut:
 		return c.Parts
 	case HistoryPut:

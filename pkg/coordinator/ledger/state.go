@@ -220,7 +220,7 @@ func ExperimentSecret(cluster [32]byte, id ID) string {
 // nothing; Outcome.Value is then the current version. If its effect no longer exists:
 //
 //   - Register gives a new lease if the one that it gave has ended;
-//   - ExpSet with Version 0, ExpPhase, NodePut, TokenPut and QuotaPut replace what others have set since; NodePut,
+//   - ExpSet with Version 0, ExpPhase, CutAttach, NodePut, TokenPut and QuotaPut replace what others have set since; NodePut,
 //     TokenPut and TokenCreate bring back what was deleted;
 //   - TokenUse is ErrConflict after another use, ErrNotFound without the token;
 //   - GenerationOpen, and CutCommit of a cut that is no longer kept, are ErrStale or ErrConflict;
@@ -314,6 +314,8 @@ func (s *State) apply(entry Entry) (uint64, error) {
 		err = ch.respec(c)
 	case CutReplace:
 		err = ch.cutReplace(c)
+	case CutAttach:
+		err = ch.cutAttach(c)
 	case ExpNote:
 		ch.note(c)
 	case HistoryPut:

@@ -216,6 +216,15 @@ type (
 		Conservation Conservation
 	}
 
+	// CutAttach adds a part to the last cut, or replaces the one with that name: the state of work that follows the cut, such as an
+	// evaluation. The blob must be durable on a quorum. Errors: ErrStale if the generation is not the current one; ErrConflict if the last cut
+	// has another step or too many parts, or the experiment has ended; ErrQuota. It needs feature level 9.
+	CutAttach struct {
+		Generation uint64
+		Step       uint64
+		Part       Part
+	}
+
 	// ExpNote adds an event for users. If it is the same as the last event of its kind, nothing changes.
 	ExpNote struct{ Kind, Text string }
 

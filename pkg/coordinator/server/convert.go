@@ -48,10 +48,14 @@ func (s *Server) experiment(e ledger.Experiment) api.Experiment {
 		if trend, known := facts.Trend(); known {
 			out.LossTrend = &trend
 		}
-		out.WorkedSeconds = facts.Worked.Seconds()
+		out.WorkedSeconds, out.Evaluation = facts.Worked.Seconds(), facts.Evaluation
 	} else {
 		facts := factsOf(e)
 		out.StepsRedone, out.WorkedSeconds = facts.Redone, facts.Worked.Seconds()
+		out.Evaluation = facts.Evaluation
+	}
+	if ev := out.Evaluation; ev != nil && ev.State == api.Running && e.Phase.Final() {
+		out.Evaluation = &api.Evaluation{State: api.Failed, Error: "the experiment is " + e.Phase.String()}
 	}
 	out.TimeLimitSeconds, out.KeepSeconds = e.Terms.Limit.Seconds(), e.Terms.Keep.Seconds()
 	if at, expires := s.expiry(&e); expires {

@@ -16,8 +16,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
-// train makes the remaining steps, and returns a description of where it ended. If a user pauses or cancels the experiment, it ends with
-// errAsked between two steps.
+// train makes the remaining steps, has the model evaluated, and returns a description of where it ended. If a user pauses or cancels the
+// experiment, it ends with errAsked between two steps.
 func (d *driver) train(fleet *coordinator.Fleet) (made string, err error) {
 	past, err := d.pastModels(fleet)
 	if err != nil {
@@ -27,6 +27,7 @@ func (d *driver) train(fleet *coordinator.Fleet) (made string, err error) {
 	loop := &training.Loop{Config: d.outline.Config, Steps: d.outline.Steps, Learner: fleet, Before: d.before()}
 	loop.Hooks = training.Hooks{
 		Ready: func() error {
+			d.showEvaluation(nil) // a user has gone back to an earlier cut
 			if err := d.answer(fleet); err != nil {
 				return err
 			}
@@ -74,10 +75,12 @@ func (d *driver) train(fleet *coordinator.Fleet) (made string, err error) {
 	if err := loop.Run(d.asked); err != nil {
 		return "", err
 	}
+	made, stopped := fmt.Sprintf("all %d steps are done", d.outline.Steps), ""
 	if why := loop.Stopped(); why != "" {
-		return fmt.Sprintf("%s, at step %d of %d", why, fleet.Step(), d.outline.Steps), nil
+		made = fmt.Sprintf("%s, at step %d of %d", why, fleet.Step(), d.outline.Steps)
+		stopped = made
 	}
-	return fmt.Sprintf("all %d steps are done", d.outline.Steps), nil
+	return made, d.evaluate(fleet, stopped)
 }
 
 // warn shows problems of the training at a step: in the events, and next to the phase while they last.

@@ -114,7 +114,8 @@ type Facts struct {
 	RoundsLate uint64        // rounds that waited for a replica beyond the deadline
 	Pairs      []Pair        // for the rungs k and k+1, over all groups
 	RoundTrips uint64
-	BufferFill float64 // share of the columns that were drawn at least once
+	BufferFill float64         // share of the columns that were drawn at least once
+	Evaluation *api.Evaluation `json:",omitempty"` // nil before it begins; it is replaced, never changed
 
 	Losses   []float64 `json:"-"` // of the last records, at most twice trendOver
 	Troubles []string  `json:"-"` // problems of the training, see evaluation.Trouble

@@ -1,0 +1,77 @@
+package runjob
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"os"
+	"path/filepath"
+
+	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/replica"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
+)
+
+// evaluate does the end of a training: the evaluation, the samples, the figures and the report.
+func evaluate(ctx context.Context, p *evaluation.Parts, l samplejob.Leading) ([]byte, error) {
+	ending, err := samplejob.DecodeEnding(l.Input)
+	if err != nil {
+		return nil, err
+	}
+	return inRun(p, l.Backend, l.Training, ending.Best, func(run *runs.Run) (Results, error) {
+		if err := writeEnding(run, ending); err != nil {
+			return Results{}, err
+		}
+		ev, err := run.Finish(ctx)
+		if err != nil {
+			return Results{}, err
+		}
+		return Results{Conclusion: samplejob.Conclusion{Text: ev.Verdict, Evaluation: summary(ev)}, Notes: p.Data.Notes}, nil
+	})
+}
+
+// writeEnding writes what a training would have left in the run's folder, as far as the report reads it.
+func writeEnding(run *runs.Run, e samplejob.Ending) error {
+	var info runlog.RunInfo
+	if err := json.Unmarshal(e.Info, &info); err != nil {
+		return err
+	}
+	info.Version, info.Seed = replica.Version(), run.Parts.Config.Seed
+	info.Backend, info.Fingerprint = run.Backend.Kind(), run.Backend.Fingerprint().String()
+	if err := runlog.WriteRunInfo(run.Dir, info); err != nil {
+		return err
+	}
+	for _, page := range e.Frames {
+		frames, err := evaluation.UnpackFrames(page)
+		if err != nil {
+			return err
+		}
+		for _, frame := range frames {
+			if err := frame.Save(run.Dir); err != nil {
+				return err
+			}
+		}
+	}
+	return os.WriteFile(filepath.Join(run.Dir, runlog.MetricsFile), e.Metrics, 0o644)
+}
+
+// maxSentences keeps a summary well below [ledger.MaxTotals].
+const maxSentences = 6
+
+// summary returns what clients see of an evaluation without downloading it.
+func summary(ev *evaluation.Evaluation) *api.Evaluation {
+	s := &api.Evaluation{NLL: ev.Quoted(), NLLDoubt: ledger.Clip(ev.NLLDoubt), LogZ: ev.LogZ, Verdict: ledger.Clip(cmp.Or(ev.Verdict, ev.SamplesVerdict)), Fit: ledger.Clip(ev.Fit)}
+	if s.NLL != nil {
+		s.NLLError = ev.NLLError
+	}
+	for _, sentence := range ev.Sentences() {
+		if len(s.Sentences) < maxSentences {
+			s.Sentences = append(s.Sentences, ledger.Clip(sentence))
+		}
+	}
+	return s
+}

@@ -1,0 +1,178 @@
+package runjob
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"maps"
+	"path/filepath"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/kelvin-ebm/kelvin/internal/cluster/offers"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/query"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/cuts"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/replica"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
+)
+
+// SamplesFile has the samples among the results of a sampling.
+const SamplesFile = "samples.npz"
+
+// Request has the settings of a [query.SampleRequest] that a cluster follows. It is the plan of a sampling, in CBOR.
+type Request struct {
+	Length                 sampling.Length
+	Seed                   *uint64
+	Label                  *string
+	Guidance               *float64
+	Trajectory, Raw, Quick bool
+}
+
+// EncodeRequest returns the plan for a request without conditions. Its keys belong in [samplejob.Trained].
+func EncodeRequest(r query.SampleRequest) ([]byte, error) {
+	return cbor.Marshal(Request{Length: r.Length, Seed: r.Seed, Label: r.Product.Label, Guidance: r.Product.Guidance, Trajectory: r.Trajectory, Raw: r.Raw, Quick: r.Quick})
+}
+
+// decodeRequest is the inverse of EncodeRequest. A setting of a later version is an error.
+func decodeRequest(plan []byte) (query.SampleRequest, error) {
+	var r Request
+	strict, err := cbor.DecOptions{ExtraReturnErrors: cbor.ExtraDecErrorUnknownField}.DecMode()
+	if err == nil {
+		err = strict.Unmarshal(plan, &r)
+	}
+	if err != nil {
+		return query.SampleRequest{}, fmt.Errorf("sample.plan: %w: use the version that has submitted the experiment", err)
+	}
+	return query.SampleRequest{Length: r.Length, Seed: r.Seed, Product: query.Product{Label: r.Label, Guidance: r.Guidance}, Trajectory: r.Trajectory, Raw: r.Raw, Quick: r.Quick}, nil
+}
+
+// Describe returns a model of this process for the helpers of a [samplejob.Local], and adds what they need to files. set has other settings
+// for sampling it.
+func Describe(p *evaluation.Parts, set []string, files samplejob.Files) (*samplejob.Trained, error) {
+	text, err := experiment.Marshal(p.Config)
+	if err != nil {
+		return nil, err
+	}
+	t := &samplejob.Trained{Experiment: string(text), Set: set}
+	if t.Dir, err = filepath.Abs(p.Config.Dir); err != nil {
+		return nil, err
+	}
+	maps.Copy(files, p.Config.Files)
+	facts, err := p.SharedFacts()
+	if facts != nil {
+		t.Facts = files.Add(facts)
+	}
+	return t, err
+}
+
+// samplingOf builds the sampling of a trained model for a replica. Without a cut, the replica only helps.
+func samplingOf(spec samplejob.Spec, offer replica.Offer) (replica.Experiment, error) {
+	t, files := spec.Sample.Trained, samplejob.Files(offer.Files)
+	offer.Experiment, offer.Dir = []byte(t.Experiment), t.Dir
+	p, err := buildTrained(t, offer)
+	if err != nil {
+		return replica.Experiment{}, err
+	}
+	changed, err := p.With(t.Set)
+	if err != nil {
+		return replica.Experiment{}, err
+	}
+	job := offers.Helping(changed)
+	if t.Manifest == "" {
+		return spec.Experiment(job, p.Config.Backend), nil
+	}
+	request, err := decodeRequest(files[spec.Sample.Plan])
+	if err != nil {
+		return replica.Experiment{}, err
+	}
+	request.Set = t.Set
+	job.Divide, job.Resume, job.Conclude = true, files[spec.Sample.Resume], conclude
+	job.Lead = func(ctx context.Context, l samplejob.Leading) ([]byte, error) {
+		cut, err := readCut(t, files)
+		if err != nil {
+			return nil, err
+		}
+		asked := request
+		asked.Scan = l.Scan
+		return inRun(p, l.Backend, cut, files[t.Best], func(run *runs.Run) (Results, error) { return sample(ctx, run, asked) })
+	}
+	return spec.Experiment(job, p.Config.Backend), nil
+}
+
+// buildTrained builds a trained model from its facts, without reading its rows if it can.
+func buildTrained(t *samplejob.Trained, offer replica.Offer) (*evaluation.Parts, error) {
+	cfg, err := offers.Config(offer)
+	if err != nil {
+		return nil, err
+	}
+	var facts *evaluation.Facts
+	switch {
+	case t.Facts != "":
+		var tensors []checkpoint.Tensor
+		if tensors, err = replica.DecodeTensors(offer.Files[t.Facts]); err == nil {
+			facts, err = evaluation.DecodeFacts(tensors)
+		}
+	case t.Manifest != "":
+		var cut *checkpoint.Cut
+		if cut, err = readCut(t, offer.Files, cuts.FactsFile); err == nil {
+			facts, err = evaluation.ReadFacts(cut)
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	if facts == nil { // toy data, or a cut of an earlier version
+		return evaluation.BuildWith(cfg, evaluation.Own{FitAll: true}, nil)
+	}
+	return evaluation.BuildFrom(cfg, evaluation.Own{}, facts, false)
+}
+
+// readCut returns the cut of a trained model's first group: the files with the given names, or all.
+func readCut(t *samplejob.Trained, files samplejob.Files, only ...string) (*checkpoint.Cut, error) {
+	index, err := checkpoint.ParseIndex(files[t.Manifest])
+	if err == nil {
+		index, err = cuts.GroupIndex(index, 0)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if only != nil {
+		index = cuts.Only(index, only...)
+	}
+	return index.Load(func(f checkpoint.File) (io.ReadCloser, error) {
+		return io.NopCloser(bytes.NewReader(files[fmt.Sprintf("%s%x", samplejob.BlobPrefix, f.SHA256)])), nil
+	}, 1, nil)
+}
+
+// sample draws from a run, and writes the samples into its folder, also in the form of its data if that is text.
+func sample(ctx context.Context, run *runs.Run, request query.SampleRequest) (Results, error) {
+	got, err := query.OfRun(run, runs.OpenOptions{WithoutRows: true}).Sample(ctx, request)
+	if err = cmp.Or(err, ctx.Err()); err != nil {
+		return Results{}, err
+	}
+	names, data := []string{SamplesFile}, run.Parts.Data
+	if data.Letters != "" {
+		names = append(names, evaluation.SequencesFile)
+	} else if (*model.Model)(run.Parts).Kind() == model.Table || data.ValueNames != nil || data.Categories != nil || data.Times != nil {
+		names = append(names, evaluation.TableFile)
+	}
+	for _, name := range names {
+		if err := got.Run.WriteSamples(filepath.Join(run.Dir, name), got.States); err != nil {
+			return Results{}, err
+		}
+	}
+	n := len(got.States.X) / data.Dim
+	results := Results{Samples: n, Conclusion: samplejob.Conclusion{Text: cmp.Or(got.Verdict.String(), fmt.Sprintf("%d samples", n))}}
+	if t := got.States.Tempering; t != nil {
+		return results, t.Write(run.Dir)
+	}
+	return results, nil
+}

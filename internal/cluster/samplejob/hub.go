@@ -1,0 +1,98 @@
+package samplejob
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync"
+)
+
+// hub is the lead's side of the steps: it lends the other replicas of a generation to a pool.
+type hub struct {
+	*member
+	peers []peer // of the current step; helper i of the pool is peer i
+	used  bool   // a pool has had the peers of this generation
+
+	mu     sync.Mutex
+	endNow context.CancelFunc // ends the step early
+	moved  int                // bytes of messages in this step
+	broken error              // of the mesh
+}
+
+// peer is a helper, as the lead sees it.
+type peer struct {
+	shard    uint32
+	ready    bool
+	messages uint32
+}
+
+// meet begins a step. It reads the first message from the shards of the others, which follow those of the lead.
+func (h *hub) meet() error {
+	h.nextStep()
+	h.peers = nil
+	for shard := uint32(len(h.local)); int(shard) < h.shards; shard++ {
+		message, err := h.mesh.Pull(h.ctx, h.key(shard, leadShard, 0))
+		if err != nil {
+			return err
+		}
+		if message[0] != messageSpare {
+			h.peers = append(h.peers, peer{shard: shard, ready: message[0] == messageReady})
+		}
+	}
+	return nil
+}
+
+// readiness says of each peer whether it takes tasks in this step.
+func (h *hub) readiness() (ready []bool) {
+	for _, p := range h.peers {
+		ready = append(ready, p.ready)
+	}
+	return ready
+}
+
+// lend lets the peers work for a pool until the step ends, at the latest when done is closed.
+func (h *hub) lend(p *pool, done <-chan struct{}) error {
+	step, end := context.WithTimeout(h.ctx, stepTime)
+	defer end()
+	h.endNow, h.moved = end, 0
+	p.open(h.readiness(), !h.used, h.send)
+	h.used = true
+	select {
+	case <-step.Done():
+	case <-done:
+	}
+	p.suspend()
+	h.dismiss()
+	return h.broken
+}
+
+// dismiss ends the step of the peers.
+func (h *hub) dismiss() {
+	for _, p := range h.peers {
+		h.mesh.Post(h.key(leadShard, p.shard, p.messages+1), []byte{messageEnd})
+	}
+}
+
+// send is the pool's sender. After an error of the mesh, the step ends with it, and the coordinator opens another generation.
+func (h *hub) send(ctx context.Context, helper int, kind byte, payload []byte) ([]byte, error) {
+	p := &h.peers[helper]
+	p.messages++
+	h.mesh.Post(h.key(leadShard, p.shard, p.messages), append([]byte{kind}, payload...))
+	answer, err := h.mesh.Pull(ctx, h.key(p.shard, leadShard, p.messages))
+
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if ctx.Err() == nil {
+		h.broken = cmp.Or(h.broken, err)
+	}
+	if h.moved += len(payload) + len(answer); h.broken != nil || h.moved > stepBytes {
+		h.endNow()
+	}
+	switch {
+	case err != nil:
+		return nil, err
+	case answer[0] == answerRefused:
+		return nil, refusal(answer[1:])
+	}
+	return slices.Clone(answer[1:]), nil // the sampler changes it
+}

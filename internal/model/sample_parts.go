@@ -1,0 +1,182 @@
+package model
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"math"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// This file divides the sampling of a model among replicas: ladders into shards, and samples that each have a chain, a flow or a descent
+// of their own into parts.
+
+// Sharded returns options whose ladders are divided like the work of the training, so that their programs have as many rows.
+func (m *Model) Sharded(o sampling.TemperOptions) sampling.TemperOptions {
+	return sampling.Sharded(o, m.Layout().NumShards())
+}
+
+// Helper returns the part of a replica in the samplings and evaluations of the model. It needs no weights: the lead sends them.
+func Helper(m *Model, b *backend.Backend) sampling.Helper {
+	var derived []func(ladders int) models.Energy
+	if rbm, ok := m.Network.(*models.RBM); ok {
+		derived = append(derived, func(ladders int) models.Energy { return LayersOf(rbm, ladders) })
+	}
+	ladders := sampling.LadderHelper(b, m.chains.Spec, derived...)
+	return func(setup []byte) (sampling.Worker, func(), error) {
+		encoded, ok := bytes.CutPrefix(setup, []byte(partsMagic))
+		if !ok {
+			return ladders(setup)
+		}
+		var p parts
+		if err := cbor.Unmarshal(encoded, &p); err != nil {
+			return nil, nil, err
+		}
+		theta, err := engine.Numbers[float32](p.Theta)
+		if err != nil {
+			return nil, nil, err
+		}
+		compiled := &engine.Programs{}
+		return sampling.PartWorker(m.drawPart(b, compiled, Snapshot{Theta: theta, Step: p.Step, adapted: p.Adapted}, p)), compiled.Close, nil
+	}
+}
+
+// coldRungs is the number of rungs that make additional sweeps on a ladder of both layers of a restricted Boltzmann machine.
+const coldRungs = 2
+
+// LayersOf returns the joint distribution of both layers of a machine, for the number of ladders in a shard.
+func LayersOf(rbm *models.RBM, ladders int) *models.Layers {
+	return models.NewLayers(rbm, coldRungs*ladders)
+}
+
+// partsMagic begins the setup of samples in parts. The parts follow, in CBOR.
+const partsMagic = "parts\n"
+
+// parts describes samples that are drawn in independent parts.
+type parts struct {
+	Theta   []byte
+	Step    int
+	Adapted engine.Adapted
+
+	Samples, Size int // in all, and in each part but the last
+	Seed          uint64
+	Quick         bool
+	Burn, Gap     int
+	Beyond        int
+	Label         *int
+	Guidance      *float64
+}
+
+// count returns the number of parts.
+func (p parts) count() int { return (p.Samples + p.Size - 1) / p.Size }
+
+// part is the result of one.
+type part struct {
+	X       []byte
+	Labels  []int32
+	Halfway []byte
+	Chains  int
+	Accept  []float64
+	Round   *tempering.Round
+}
+
+// partSize returns the number of samples in a part; 0 if the samples are not drawn in parts.
+func (m *Model) partSize(ctx context.Context, o DrawOptions) int {
+	shards := sampling.Shards(ctx, m.Layout().NumShards())
+	if !m.recipe().features().separate || o.repulsive || o.Trajectory || shards == 1 {
+		return 0
+	}
+	labels := max(1, m.Classes) // that samples get in turn
+	size := min((o.Samples+shards-1)/shards, maxIndependentChains)
+	return (size + labels - 1) / labels * labels
+}
+
+// drawPart returns the function that draws a part. Descents share compiled programs.
+func (m *Model) drawPart(b *backend.Backend, compiled *engine.Programs, w Snapshot, p parts) sampling.Part {
+	return func(ctx context.Context, number int) ([]byte, error) {
+		if p.Quick {
+			spec := m.chains.Spec
+			spec.Seed = p.Seed
+			x, err := engine.DescendBatch(ctx, b, compiled, spec, w.Theta, quickLevels*spec.Rungs, p.Samples, number)
+			if err != nil {
+				return nil, err
+			}
+			return cbor.Marshal(part{X: engine.Bytes(x)})
+		}
+		o := DrawOptions{Samples: min(p.Size, p.Samples-number*p.Size), Seed: rng.Uint64(p.Seed, rng.Sample, 1, uint32(number), 0),
+			Burn: p.Burn, Gap: p.Gap, Label: p.Label, Guidance: p.Guidance, parts: p.count()}
+		if number == 0 { // the chains of all parts are alike, so one verdict serves all
+			o.Beyond = p.Beyond
+		}
+		s, err := m.recipe().sample(ctx, b, w, o)
+		if err != nil {
+			return nil, err
+		}
+		return cbor.Marshal(part{X: engine.Bytes(s.X), Labels: s.Labels, Halfway: s.halfway, Chains: s.Chains, Accept: s.Accept, Round: s.Round})
+	}
+}
+
+// sampleInParts draws independent samples in parts of a size, on the replicas of the job if it has any.
+func (m *Model) sampleInParts(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions, size int) (*Samples, error) {
+	p := parts{Theta: engine.Bytes(w.Theta), Step: w.Step, Adapted: w.adapted, Samples: o.Samples, Size: size, Seed: o.Seed, Quick: o.Quick,
+		Burn: o.Burn, Gap: o.Gap, Beyond: o.Beyond, Label: o.Label, Guidance: o.Guidance}
+	setup, err := cbor.Marshal(p)
+	if err != nil {
+		return nil, err
+	}
+	decoding, err := cbor.DecOptions{MaxArrayElements: math.MaxInt32}.DecMode()
+	if err != nil {
+		return nil, err
+	}
+	compiled := &engine.Programs{}
+	defer compiled.Close()
+	out, done := &Samples{}, 0
+	err = sampling.InParts(ctx, append([]byte(partsMagic), setup...), p.count(), m.drawPart(b, compiled, w, p), func(result []byte) error {
+		var got part
+		if err := decoding.Unmarshal(result, &got); err != nil {
+			return err
+		}
+		x, err := engine.Numbers[float32](got.X)
+		if err != nil {
+			return err
+		}
+		out.add(got, x)
+		if done++; o.Scan != nil && !o.Quick {
+			o.Scan(done*o.Burn/p.count(), o.Burn)
+		}
+		if o.streamed == nil {
+			return nil
+		}
+		return o.streamed(out.X)
+	})
+	if err != nil {
+		return nil, err
+	}
+	if out.Round != nil && out.Round.Ladders == min(size, o.Samples) && out.Round.Scans <= 1 { // it describes the chains of the first part
+		out.Round.Ladders = out.Chains
+	}
+	return out, nil
+}
+
+// add appends a part, whose states are x [n·dim].
+func (s *Samples) add(p part, x []float32) {
+	s.X, s.Labels, s.halfway = append(s.X, x...), append(s.Labels, p.Labels...), append(s.halfway, p.Halfway...)
+	s.Chains += p.Chains
+	s.Round = cmp.Or(s.Round, p.Round)
+	if s.Accept == nil {
+		s.Accept = p.Accept
+		return
+	}
+	share := float64(len(x)) / float64(len(s.X))
+	for k, a := range p.Accept {
+		s.Accept[k] += float64((a - s.Accept[k]) * share)
+	}
+}
