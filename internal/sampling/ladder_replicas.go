@@ -115,6 +115,7 @@ type ladderSetup struct {
 	Tempering           tempering.Config
 	Adapted             engine.Adapted
 	Init                string
+	Contexts            []float32
 	Shards, StepsBefore int
 }
 
@@ -135,7 +136,7 @@ func delegate(ctx context.Context, s *engine.Sampler, cfg engine.SamplerConfig, 
 		Network: networkName(sp.Network), Theta: engine.Bytes(theta),
 		Rungs: sp.Rungs, Chains: sp.Chains, Seed: sp.Seed, Space: sp.Space, Aligned: sp.Aligned, Exchange: sp.Exchange,
 		Reference: sp.Reference, Start: sp.Start, SiteReference: sp.SiteReference, Sampler: sp.Sampler,
-		Tempering: cfg.Tempering, Adapted: cfg.Start, Init: cfg.Init, Shards: cfg.Shards, StepsBefore: cfg.StepsBefore,
+		Tempering: cfg.Tempering, Adapted: cfg.Start, Init: cfg.Init, Contexts: cfg.Contexts, Shards: cfg.Shards, StepsBefore: cfg.StepsBefore,
 	})
 	if err != nil {
 		return err
@@ -193,7 +194,7 @@ func (s ladderSetup) config(sp engine.Spec) engine.SamplerConfig {
 	sp.Space, sp.Aligned, sp.Exchange, sp.Sampler = s.Space, s.Aligned, s.Exchange, s.Sampler
 	sp.Reference, sp.Start = ownIfEqual(sp.Reference, s.Reference), ownIfEqual(sp.Start, s.Start)
 	sp.SiteReference = ownIfEqual(sp.SiteReference, s.SiteReference)
-	return engine.SamplerConfig{Spec: sp, Tempering: s.Tempering, Start: s.Adapted, Init: s.Init, Shards: s.Shards, StepsBefore: s.StepsBefore}
+	return engine.SamplerConfig{Spec: sp, Tempering: s.Tempering, Start: s.Adapted, Init: s.Init, Contexts: s.Contexts, Shards: s.Shards, StepsBefore: s.StepsBefore}
 }
 
 // ownIfEqual keeps the identity of a distribution that serves as base and as reference.

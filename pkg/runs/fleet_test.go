@@ -209,33 +209,6 @@ func TestReplicasStartedByOthers(t *testing.T) {
 	}
 }
 
-// A replica process that ends during the training is started again, but not without limit.
-func TestReplicasAreStartedAgain(t *testing.T) {
-	for _, tc := range []struct {
-		name        string
-		begun       bool
-		fails, want int
-	}{
-		{"before the training has begun its error counts", false, 1, 1},
-		{"killed twice", true, 2, 3},
-		{"killed every time", true, 100, 1 + restarts},
-	} {
-		t.Run(tc.name, func(t *testing.T) {
-			f, runs := &fleet{}, 0
-			f.begun.Store(tc.begun)
-			err := f.retry(t.Context(), func() error {
-				if runs++; runs <= tc.fails {
-					return errors.New("signal: killed")
-				}
-				return nil
-			})
-			if runs != tc.want || (err == nil) != (tc.fails < tc.want) {
-				t.Errorf("%d runs, %v, want %d", runs, err, tc.want)
-			}
-		})
-	}
-}
-
 // onTwoReplicas returns the options of a training on two replicas that connect by TCP, each after change has seen its options.
 func onTwoReplicas(t *testing.T, change func(*replica.Options)) Options {
 	beside := func(ctx context.Context, own replica.Options) {

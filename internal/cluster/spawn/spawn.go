@@ -31,9 +31,11 @@ type Replica struct {
 }
 
 // Run runs the replica until it ends, and kills it when ctx ends.
-func (r Replica) Run(ctx context.Context) (err error) {
+func (r Replica) Run(ctx context.Context) error { return r.retry(ctx, r.runOnce) }
+
+func (r Replica) retry(ctx context.Context, run func(context.Context) error) (err error) {
 	for range 1 + restarts {
-		if err = r.runOnce(ctx); err == nil || ctx.Err() != nil || !r.Begun() {
+		if err = run(ctx); err == nil || ctx.Err() != nil || !r.Begun() {
 			return err
 		}
 	}
