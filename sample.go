@@ -14,6 +14,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -154,12 +155,18 @@ func WithResidues(substitutions ...string) SampleOption {
 type Posterior struct {
 	Names        []string    // of the coordinates, for the verdict
 	Lower, Upper []float64   // bounds, [dim]; infinite for a coordinate without
+	Periodic     []int       // positions of the coordinates, such as angles, whose two bounds are the same point
 	Prior        [][]float64 // at least 20 draws of the prior: modes are searched from them, and the wide reference is fitted to them
 	Starts       [][]float64 // points from which modes are searched too
 
 	ESS       float64       // the minimum effective sample size; by default n, at least 1000
 	LogZError float64       // the standard error of log Z; by default 0.02, and more above 100 coordinates
 	Time      time.Duration // a limit, after which the result has what is known so far
+	// MaxCalls limits the states at which the energy is evaluated; at least 100. If they run out, the samples do not count as mixed. With
+	// gradients, a part of a scan may exceed it.
+	MaxCalls uint64
+	// NoGradients samples an energy like a [BlackBox]. It suits one whose gradient says little, such as that of steps or rounded values.
+	NoGradients bool
 }
 
 // WithPosterior is an option of [Sample]. Of [WithSet] it allows only tempering.chains and tempering.rungs.
@@ -175,6 +182,7 @@ func (p *Posterior) apply(o *evaluation.SampleOptions, dim int) error {
 		return fmt.Errorf("WithPosterior: want rows of %d numbers in Prior and Starts", dim)
 	}
 	to.Lower, to.Upper, to.ESS, to.LogZError, to.Time = p.Lower, p.Upper, p.ESS, p.LogZError, p.Time
+	to.MaxCalls, to.NoGradients, to.Periodic = p.MaxCalls, p.NoGradients, p.Periodic
 	if len(p.Prior) > 0 {
 		to.Prior = slices.Concat(p.Prior...)
 	}
@@ -232,6 +240,14 @@ func Sample(ctx context.Context, energy models.Energy, n int, options ...SampleO
 // EnergyFunc returns an energy without parameters. f builds E [batch] of states x [batch, dim] with the graph functions of GoMLX, which
 // also give its gradient; the energy of a row must not depend on the others.
 func EnergyFunc(dim int, f func(x *graph.Node) *graph.Node) models.Energy { return &function{dim, f} }
+
+// BlackBox returns an energy for [Sample] that is plain Go, such as the likelihood of a simulator. f returns E [n] of states [n][dim], with
+// +Inf or NaN outside of the support; an error ends the sampling. It is called from one goroutine at a time, and may share the states out.
+// It must return the same energy for the same state, though errors of up to about 0.01 nats need not be smooth. No gradient is needed, and
+// far fewer states are evaluated than for other energies, also in the search for modes.
+func BlackBox(dim int, f func(ctx context.Context, states [][]float64) ([]float64, error)) models.Energy {
+	return caller.NewFunction(dim, f)
+}
 
 type function struct {
 	dim int

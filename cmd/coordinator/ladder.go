@@ -145,6 +145,8 @@ func (s *stopFlags) ended(t *evaluation.Tempering, samples bool) string {
 		return fmt.Sprintf("ended after %s by --restarts %d", scans, s.until.Restarts)
 	case t.Ended == "time":
 		return fmt.Sprintf("ended after %s by --time %v", scans, s.until.Time.Round(time.Millisecond))
+	case t.Ended == "calls":
+		return fmt.Sprintf("ended after %s by --max-calls", scans)
 	case t.Ended == "precision" && !t.Final().Mixes():
 		return fmt.Sprintf("ended after %s, since more would not help", scans)
 	case t.Ended == "precision":

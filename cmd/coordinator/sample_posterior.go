@@ -28,6 +28,9 @@ type posteriorFlags struct {
 	lower, upper, prior, starts, report string
 	names, flatPriors                   []string
 	scale, ess, logZError               float64
+	periodic                            []int
+	maxCalls                            uint64
+	noGradients                         bool
 
 	probes   string // the file for the points of the recorder
 	recorder probes.Recorder
@@ -35,7 +38,7 @@ type posteriorFlags struct {
 
 var (
 	// posteriorFlagNames need the sampler that chooses everything by itself.
-	posteriorFlagNames = []string{"lower", "upper", "prior", "starts", "scale", "ess", "log-z-error"}
+	posteriorFlagNames = []string{"lower", "upper", "periodic", "prior", "starts", "scale", "ess", "log-z-error", "max-calls", "no-gradients"}
 	// kernelFlagNames choose a part of the kernel or of the ladder, which the ladder on the device then follows.
 	kernelFlagNames = []string{"sampler", "steps", "step-size", "noise-scale", "path", "beta-min", "reference-std", "reference-mean", "reference",
 		"thin", "diagnostics", "check-serial"}
@@ -45,12 +48,15 @@ func (p *posteriorFlags) add(cmd call) {
 	f := cmd.Flags()
 	f.StringVar(&p.lower, "lower", "", "lower `bounds` of the coordinates, with --model: a number, or one per coordinate, such as 0,-inf")
 	f.StringVar(&p.upper, "upper", "", "upper `bounds`, as --lower")
+	f.IntSliceVar(&p.periodic, "periodic", nil, "`positions` from 0 of the coordinates whose two bounds are the same point, such as angles")
 	f.StringVar(&p.prior, "prior", "", "`file` of draws from the prior, with --model: modes are searched from them, and the wide reference is fitted to them")
 	f.StringVar(&p.starts, "starts", "", "where chains start, with --run of sequences, bits or categories: data, reference, or a `file` of rows; with --model a file of points from which modes are searched too")
 	f.Float64Var(&p.scale, "scale", 0, "width around 0 at which the search for modes begins, with --model (default 1)")
 	f.StringSliceVar(&p.names, "names", nil, "`names` of the coordinates, such as mu,sigma; with --energy and --model")
 	f.Float64Var(&p.ess, "ess", 0, fmt.Sprintf("minimum effective sample size to reach, with --model (default: --samples, at least %d)", posterior.MinESS))
 	f.Float64Var(&p.logZError, "log-z-error", 0, fmt.Sprintf("standard error of log Z to reach, with --model (default %g, more above 100 coordinates)", posterior.LogZError))
+	f.Uint64Var(&p.maxCalls, "max-calls", 0, "most `states` at which the energy is evaluated, with --model; if they run out, the samples do not count as mixed")
+	f.BoolVar(&p.noGradients, "no-gradients", false, "treat the energy of --model as a black box: no gradients, and few calls, also in the search for modes")
 	f.StringVar(&p.report, "report", "", "`folder` for report.html and "+evaluation.TemperingFile+"; with --energy and --model, and a ladder")
 	f.StringVar(&p.probes, "probes", "", "npz `file` for some of the points that the sampler of posteriors evaluates")
 	f.Lookup("probes").Hidden = true // as the command probe is
@@ -102,7 +108,11 @@ func (p *posteriorFlags) apply(cmd call, e *energyFlags, of *energyOf, s *sampli
 			return flagErrorf("--"+name, "%g, want a positive number", v)
 		}
 	}
+	if f.Changed("max-calls") && p.maxCalls < posterior.MinCalls {
+		return flagErrorf("--max-calls", "%d, want at least %d", p.maxCalls, posterior.MinCalls)
+	}
 	o := sampling.AutomaticOf(*s)
+	o.MaxCalls, o.NoGradients, o.Periodic = p.maxCalls, p.noGradients, p.periodic
 	o.Names, o.Scale, o.ESS, o.LogZError = p.names, p.scale, p.ess, p.logZError
 	var err error
 	if o.Lower, err = boundsIn("lower", p.lower, dim); err != nil {

@@ -22,7 +22,7 @@ const gpuOperations = 500_000
 
 // evaluator computes an energy in float64. Its functions are safe for concurrent use.
 type evaluator struct {
-	at     posterior.Energy
+	at     posterior.Energy // nil if there is no gradient
 	values posterior.Values // nil if leaving out the gradient saves nothing
 	cost   float64          // operations of an energy with its gradient; 0 if not known
 	by     string           // the name of what computes it
@@ -32,12 +32,15 @@ type evaluator struct {
 // hostEnergy returns the evaluator of an energy: the calling process, the backend that the user has named, a tape, or the backend if the
 // graph does not suit a tape.
 func (o SampleOptions) hostEnergy(b *backend.Backend, e models.Energy) (*evaluator, error) {
+	if function, ok := e.(*caller.Function); ok {
+		return &evaluator{values: function.Values, by: caller.FunctionBackend, free: func() {}}, nil
+	}
 	if remote, ok := e.(*caller.Energy); ok {
 		client, err := remote.Connect()
 		if err != nil {
 			return nil, err
 		}
-		return &evaluator{at: client.At, by: caller.Backend, free: client.Close}, nil
+		return &evaluator{at: client.At, values: client.Values, by: caller.Backend, free: client.Close}, nil
 	}
 	weights := backend.To64(o.Weights)
 	if o.Weights == nil {

@@ -7,6 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -39,6 +40,9 @@ func (o SampleOptions) runPilot(ctx context.Context, b *backend.Backend, e model
 		return nil, err
 	}
 	defer host.free()
+	if host.at == nil {
+		return nil, caller.ErrNoGradient
+	}
 	p := posterior.Options{Seed: o.Seed, Names: o.names, Cost: host.cost, Threads: threadsOn(host.by), Searching: jobOf(ctx).Searching}
 	if box, walled := o.Sampler.Bounds(); walled {
 		p.Lower, p.Upper = slices.Repeat([]float64{box.Lo}, e.Dim()), slices.Repeat([]float64{box.Hi}, e.Dim())

@@ -12,6 +12,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/probes"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -50,7 +51,7 @@ func threadsOn(kind string) int {
 	return 1
 }
 
-// target returns βE with and without its gradient, and records the points at which it is evaluated. values is nil if host has none.
+// target returns βE with and without its gradient, and records the points at which it is evaluated. Each is nil if that of host is.
 func (o SampleOptions) target(host *evaluator) (at posterior.Energy, values posterior.Values) {
 	var recording sync.Mutex
 	finish := func(v probes.Values) {
@@ -64,11 +65,13 @@ func (o SampleOptions) target(host *evaluator) (at posterior.Energy, values post
 			floats.Scale(o.Beta, v.Gradient)
 		}
 	}
-	at = func(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
-		if energy, gradient, err = host.at(ctx, x); err == nil {
-			finish(probes.Values{X: x, Energy: energy, Gradient: gradient})
+	if host.at != nil {
+		at = func(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
+			if energy, gradient, err = host.at(ctx, x); err == nil {
+				finish(probes.Values{X: x, Energy: energy, Gradient: gradient})
+			}
+			return energy, gradient, err
 		}
-		return energy, gradient, err
 	}
 	if host.values == nil {
 		return at, nil
@@ -100,7 +103,7 @@ func (o SampleOptions) hosted(ctx context.Context, b *backend.Backend, e models.
 		p.TimeSliced = true
 	}
 	energy, values := o.target(host)
-	p.Values = values
+	p.Values, p.NoGradients = values, p.NoGradients || energy == nil
 	got, err := posterior.Sample(ctx, energy, dim, p)
 	if err != nil {
 		return nil, err
@@ -108,7 +111,11 @@ func (o SampleOptions) hosted(ctx context.Context, b *backend.Backend, e models.
 	if o.recorder != nil {
 		final := &o.recorder.Final
 		final.X = got.X[max(0, len(got.X)-probes.MaxPoints*dim):]
-		if final.Energy, final.Gradient, err = host.at(context.WithoutCancel(ctx), final.X); err != nil {
+		if host.by == caller.Backend { // there is no export to compare, and calls may be expensive
+			final.Energy = slices.Clone(got.Energy[len(got.Energy)-len(final.X)/dim:])
+			floats.Scale(1/o.Beta, final.Energy)
+			final.Gradient = slices.Repeat([]float64{math.NaN()}, len(final.X))
+		} else if final.Energy, final.Gradient, err = host.at(context.WithoutCancel(ctx), final.X); err != nil {
 			return nil, err
 		}
 	}

@@ -89,9 +89,11 @@ func (r Request) Plan(e models.Energy) (o SampleOptions, err error) {
 
 // automatic returns the request in the terms of package posterior.
 func (r Request) automatic(o SampleOptions) *posterior.Options {
-	p := &posterior.Options{Ladders: posterior.Ladders, MaxScans: r.Scans, Time: r.Stop.Time, RHat: r.Stop.RHat, Restarts: r.Stop.Restarts}
+	p := &posterior.Options{MaxScans: r.Scans, Time: r.Stop.Time, RHat: r.Stop.RHat, Restarts: r.Stop.Restarts}
 	if has(r.Tempering, "chains") {
 		p.Ladders = o.Tempering.Chains
+	} else if r.Gap > 0 { // it counts scans for this number, which a black box would not have
+		p.Ladders = posterior.Ladders
 	}
 	if !o.Tune {
 		p.Rungs = o.Tempering.Rungs
@@ -99,7 +101,9 @@ func (r Request) automatic(o SampleOptions) *posterior.Options {
 	if r.Burn != nil {
 		p.Burn = *r.Burn
 	}
-	p.MinScans = max(r.MinScans, (r.Samples+p.Ladders-1)/p.Ladders*r.Gap)
+	if p.MinScans = r.MinScans; r.Gap > 0 {
+		p.MinScans = max(r.MinScans, (r.Samples+p.Ladders-1)/p.Ladders*r.Gap)
+	}
 	if p.RHat == 0 && p.Restarts == 0 {
 		p.MinScans = max(p.MinScans, r.Scans)
 	}

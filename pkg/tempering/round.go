@@ -103,6 +103,8 @@ type Search struct {
 	Ridges   bool   `json:"ridges,omitempty"`    // there is also mass around minima that are not isolated
 	Arrivals uint64 `json:"arrivals"`            // states that came from the wide reference to the target during the round
 	CutShort bool   `json:"cut_short,omitempty"` // the time ran out before it ended
+	// Calls is the number of points at which the whole sampling has evaluated the energy, if it had no gradients or a limit of calls.
+	Calls uint64 `json:"calls,omitempty"`
 }
 
 // String returns a phrase such as "18 modes, searched within the bounds".
@@ -114,7 +116,11 @@ func (s *Search) String() string {
 	case s.Ridges:
 		found += " and a ridge"
 	}
-	return found + ", searched " + s.Region
+	found += ", searched " + s.Region
+	if s.Calls > 0 {
+		found += fmt.Sprintf(", %d calls in all", s.Calls)
+	}
+	return found
 }
 
 // MixtureReference is the name of a reference that is a mixture of normal distributions, fitted to the chains.

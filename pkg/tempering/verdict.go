@@ -112,10 +112,13 @@ func (r *Round) judge(all []Advice) (status Status, reason Advice, quoted int) {
 	}
 	improper := slices.IndexFunc(all, func(a Advice) bool { return a.Code == "improper" })
 	unfinished := slices.IndexFunc(all, func(a Advice) bool { return a.Code == "unfinished_search" })
+	budget := slices.IndexFunc(all, func(a Advice) bool { return a.Code == "budget" })
 	_, rhat := largest(r.RHat, 1)
 	switch {
 	case improper >= 0:
 		return StatusImproper, all[improper], improper
+	case budget >= 0: // whatever else is wrong may follow from it
+		return StatusTooShort, all[budget], budget
 	case gravest.Level == "bad" && r.missesKnown():
 		return StatusMissesKnown, gravest, 0
 	case gravest.Level == "bad":

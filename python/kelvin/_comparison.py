@@ -16,7 +16,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _agreement, _models, _numpyro, _program, _report
+from . import _agreement, _models, _program, _report, _sites
 from ._reference import Reference, Values
 from ._samples import Samples
 
@@ -31,8 +31,8 @@ _NEGLIGIBLE = 50  # nats above the samples, plus one for each coordinate
 _BACKEND_RTOL = 1e-4  # sums of many terms in float32
 _SAME_MODEL_RTOL = 0.1  # earlier exports have spectral norms that are a few per cent off in each layer
 _TAPE_RTOL = {"float32": 2e-6, "float64": 1e-9}  # by the type of the function's constants
-_NUMPYRO_ATOL = 0.02  # nats, the default standard error of log Z
-_NUMPYRO_SHARE = 0.25  # of the samples, at which the energies must differ
+_SITES_ATOL = 0.02  # nats, the default standard error of log Z
+_SITES_SHARE = 0.25  # of the samples, at which the energies must differ
 
 
 def of_posterior(reference: Reference, probes: str, beta: float) -> str:
@@ -53,10 +53,10 @@ def of_posterior(reference: Reference, probes: str, beta: float) -> str:
     return ""
 
 
-def of_numpyro(model: _numpyro.Model, samples: Samples) -> str:
-    """Compares the energies of samples with the potential energy that NumPyro's own samplers use.
+def of_sites(model: _sites.Model, samples: Samples) -> str:
+    """Compares the energies of samples with the potential energy that the own samplers of NumPyro or PyMC use.
 
-    `of_posterior` cannot see a fault in the function that `_numpyro` makes of a model. Such a fault is at most points, and rounding next to
+    `of_posterior` cannot see a fault in the function that Kelvin makes of a model. Such a fault is at most points, and rounding next to
     a bound only at a few.
     """
     if len(samples) == 0 or samples.energy is None:
@@ -65,18 +65,18 @@ def of_numpyro(model: _numpyro.Model, samples: Samples) -> str:
     x, energy = samples.x[rows], samples.energy[rows]
     try:
         own = model.potential_energy(x)
-    except _numpyro.OtherSitesError as error:
+    except _sites.OtherSitesError as error:
         return f"{VERDICT}: {error}; do: report a bug"
-    except Exception as error:  # NumPyro's samplers refuse some models that have a density
-        _program.warn(f"Kelvin's energies were not compared with NumPyro's: {type(error).__name__}: {error}")
+    except Exception as error:  # these samplers refuse some models that have a density
+        _program.warn(f"Kelvin's energies were not compared with those of {model.reference}: {type(error).__name__}: {error}")
         return ""
     rtol = _TAPE_RTOL["float64"] if model.float64 and x.dtype == "float64" else _BACKEND_RTOL
-    differs = ~(np.abs(energy - own) <= _NUMPYRO_ATOL + rtol * np.abs(energy))
-    if differs.mean() < _NUMPYRO_SHARE:
+    differs = ~(np.abs(energy - own) <= _SITES_ATOL + rtol * np.abs(energy))
+    if differs.mean() < _SITES_SHARE:
         return ""
     i = differs.argmax()
     point = np.array2string(x[i], separator=", ", threshold=8, max_line_width=1000)
-    return _verdict(f"at x = {point} the energy is {energy[i]:.9g} in Kelvin and {own[i]:.9g} by NumPyro's initialize_model", "a sample")
+    return _verdict(f"at x = {point} the energy is {energy[i]:.9g} in Kelvin and {own[i]:.9g} by {model.reference}", "a sample")
 
 
 def of_bounded_loops(energy: Any, samples: np.ndarray, bounds: np.ndarray, probes: str, beta: float, limit: int) -> str:

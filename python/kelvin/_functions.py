@@ -12,17 +12,19 @@ from unittest import mock
 
 import numpy as np
 
-from . import _models
+from . import _black_box, _models, _program
 from ._reference import jax_x64, torch_context
-from ._server import Evaluate
 
 MAX_LOOP_ITERATIONS = 1000
+
+Evaluate = Callable[[np.ndarray], tuple[np.ndarray, np.ndarray]]  # from x [n, dim] to energies [n] and gradients [n, dim]
 
 _JAX_BATCH = 32  # rows of every call, so that JAX compiles once and a row's bits do not depend on the size of a request
 _DIFFERENCE_NUMBERS = 1 << 16  # in the states of one call for finite differences
 _STEPS = {"float64": (1e-6, 1e-10), "float32": (1e-2, 1e-6)}  # of finite differences: times the scale, plus times |x|
 _REPEAT_RTOL = 1e-4
 _REPEAT_ATOL = 1e-3  # nats
+_SLOPE_STEP, _SLOPE_RTOL = 1e-4, 0.1  # of the check of a function's own gradient
 
 
 @dataclasses.dataclass
@@ -32,6 +34,7 @@ class Function:
     energy: Any
     library: str
     one_state: bool
+    gradient: Any = None  # as in _black_box.Plain
 
     def batched(self) -> Any:
         """A function from a batch of states to their energies."""
@@ -42,8 +45,11 @@ class Function:
         return sys.modules[self.library].vmap(self.energy)
 
 
-def recognise(energy: Any, example: np.ndarray) -> Function:
-    """Tries an energy on states [2, ...] in each way to call it. If none works, it raises the most telling of the exceptions."""
+def recognise(energy: Any, example: np.ndarray, gradient: Any = None, numpy_only: bool = False) -> Function:
+    """Tries an energy on states [2, ...] in each way to call it. If none works, it raises the most telling of the exceptions.
+
+    gradient is True if the energy returns its own, or the function that does. It then takes arrays of NumPy, as with numpy_only.
+    """
     energy = _models.jax_function(energy)
     rows = next(n for n in range(5, 1 << 30) if n not in example.shape)  # so that no other axis passes for that of the batch
     x = np.resize(example, (rows, *example.shape[1:]))
@@ -51,6 +57,8 @@ def recognise(energy: Any, example: np.ndarray) -> Function:
     if torch := sys.modules.get("torch"):  # vmap refuses branches on values
         ways.append(Function(lambda x: torch.stack([energy(state) for state in x]), "torch", False))
         ways += [Function(lambda x: energy(torch.tensor(x)), "numpy", one) for one in (False, True)]  # it leaves PyTorch on the way
+    if numpy_only or gradient is not None:
+        ways = [Function(energy, "numpy", one, gradient) for one in (False, True)]
     errors = []
     for function in ways:
         try:
@@ -67,8 +75,20 @@ def recognise(energy: Any, example: np.ndarray) -> Function:
 def _result_shape(function: Function, x: np.ndarray) -> tuple[int, ...]:
     with warnings.catch_warnings():
         warnings.simplefilter("ignore")
+        if function.gradient is not None:
+            try:
+                return _black_box.Plain(function.energy, function.gradient, function.one_state, x.shape[1:])(x.reshape(len(x), -1), True)[
+                    0
+                ].shape
+            except ValueError as error:
+                if function.one_state or not str(error).startswith("energy: it returns the shape"):
+                    raise
+                raise TypeError(str(error)) from None  # it may be a function of one state, whose error is the telling one
         if function.library == "numpy":
-            return tuple(np.asarray(function.batched()(x.copy()), "float64").shape)
+            result = function.batched()(x.copy())
+            if isinstance(result, tuple) and len(result) == 2:
+                raise ValueError("energy: it returns a pair, want one number for each state: give gradient=True if that is its gradient")
+            return tuple(np.asarray(result, "float64").shape)
         library = sys.modules[function.library]
         if function.library == "jax":
             return tuple(library.eval_shape(lambda x: function.batched()(x), x).shape)
@@ -90,13 +110,15 @@ def _is_about_the_call(error: Exception) -> bool:
 
 
 class Evaluator:
-    """Evaluates a function with its gradient: by automatic differentiation where that works, else by central differences.
+    """Evaluates a function, and its gradient if that is asked for: its own, by automatic differentiation, or else by central differences.
 
     A Metropolis test corrects every move, so an inexact gradient costs time but not accuracy. example has two states; bounds [2, dim] are
-    never crossed, and scale [dim] sets the steps of the differences.
+    never crossed, and scale [dim] sets the steps of the differences. A function of NumPy runs in the pool, if there is one.
     """
 
-    def __init__(self, function: Function, example: np.ndarray, bounds: np.ndarray, scale: np.ndarray, max_loop_iterations: int):
+    def __init__(
+        self, function: Function, example: np.ndarray, bounds: np.ndarray, scale: np.ndarray, max_loop_iterations: int, pool: Any = None
+    ):
         self._shape, self._bounds, self._scale = example.shape[1:], bounds, scale
         self._function = function.batched()
         self._max_loop_iterations = max_loop_iterations
@@ -104,22 +126,28 @@ class Evaluator:
         self.has_loops = False  # while loops of JAX, which are bounded
         self.differences = False
         x = example.reshape(len(example), -1)
+        self._energies: Callable[[np.ndarray], np.ndarray] = lambda x: self._evaluate(x)[0]  # unless there is a cheaper way
         if function.library == "jax":
             self._evaluate = self._in_jax()
         elif function.library == "torch":
             self._evaluate = self._in_torch(x)
         else:
-            self._evaluate = self._by_differences(self._in_numpy)
+            self._evaluate = self._in_numpy(_black_box.Plain(function.energy, function.gradient, function.one_state, self._shape), pool)
         self._check_repeatable(x)
+        if function.gradient is not None:
+            self._check_gradient(x)
 
-    def __call__(self, x: np.ndarray) -> tuple[np.ndarray, np.ndarray]:
-        """Energies [n] and gradients [n, dim] at x [n, dim]. The function gets only states within the bounds; others have NaN."""
-        energy, gradient = np.full(len(x), np.nan), np.full(x.shape, np.nan)
+    def __call__(self, x: np.ndarray, with_gradient: bool = True) -> tuple[np.ndarray, np.ndarray]:
+        """Energies [n] at x [n, dim], and gradients [n, dim] or [n, 0]. The function gets only states within the bounds; others have NaN."""
+        energy, gradient = np.full(len(x), np.nan), np.full((len(x), x.shape[1] * with_gradient), np.nan)
         inside = ((x > self._bounds[0]) & (x < self._bounds[1])).all(1)
         if inside.any():
             try:
                 with np.errstate(all="ignore"):
-                    energy[inside], gradient[inside] = self._evaluate(x[inside])
+                    if with_gradient:
+                        energy[inside], gradient[inside] = self._evaluate(x[inside])
+                    else:
+                        energy[inside] = self._energies(x[inside])
             except Exception as error:
                 if sys.version_info >= (3, 11):
                     error.add_note(
@@ -131,18 +159,35 @@ class Evaluator:
 
     def _check_repeatable(self, x: np.ndarray) -> None:
         """Raises a ValueError unless two states have the same energies in another call with other neighbours."""
-        first, again = self(x)[0], self(x[[1, 1, 1, 0]])[0][[3, 0]]
+        first, again = self(x, False)[0], self(x[[1, 1, 1, 0]], False)[0][[3, 0]]
         if not np.allclose(first, again, _REPEAT_RTOL, _REPEAT_ATOL, equal_nan=True):
             raise ValueError(
                 f"energy: it returns {first} and then {again} for the same two states: "
                 "remove random numbers and operations across the batch, and call eval() of a module"
             )
 
-    def _in_numpy(self, x: np.ndarray) -> np.ndarray:
-        energy = np.asarray(self._function(x.reshape(-1, *self._shape)))
-        if energy.dtype == "float32":
-            self._dtype = "float32"
-        return energy.reshape(len(x))
+    def _check_gradient(self, x: np.ndarray) -> None:
+        """Warns if a function's own gradient is not that of its energy at both of two states. The search for modes relies on it."""
+        step = _SLOPE_STEP * self._scale * np.random.default_rng(0).normal(size=x.shape)
+        (above, slope_above), (below, slope_below) = self(x + step), self(x - step)
+        rise, promised = above - below, ((slope_above + slope_below) * step).sum(1)
+        if (np.abs(rise - promised) > _SLOPE_RTOL * np.maximum(np.abs(rise), np.abs(promised))).all():
+            _program.warn(
+                f"gradient: near {x[0].tolist()} it promises that the energy rises by {promised[0]:.3g}, and it rises by {rise[0]:.3g}: "
+                "return the gradient of the energy, which is minus that of the log density"
+            )
+
+    def _in_numpy(self, function: _black_box.Plain, pool: Any) -> Evaluate:
+        call = function if pool is None else _black_box.in_pool(function, pool)
+
+        def energies(x: np.ndarray) -> np.ndarray:
+            energy = call(x, False)[0]
+            if energy.dtype == "float32":
+                self._dtype = "float32"
+            return energy
+
+        self._energies = energies
+        return self._by_differences(energies) if function.gradient is None else lambda x: call(x, True)
 
     def _in_torch(self, example: np.ndarray) -> Evaluate:
         import torch
@@ -158,6 +203,7 @@ class Evaluator:
             with torch_context(float64=True):
                 return self._function(torch.tensor(x).reshape(-1, *self._shape)).detach().reshape(len(x)).numpy()
 
+        self._energies = energies
         with contextlib.suppress(RuntimeError):  # an operation has no derivative
             if with_gradient(example)[1].any():
                 return with_gradient
@@ -176,14 +222,14 @@ class Evaluator:
         def forward(x: Any) -> Any:  # while loops have no reverse mode
             return jax.numpy.column_stack([energies(x), jax.jacfwd(lambda shift: energies(x + shift))(jax.numpy.zeros_like(x[0]))])
 
-        def compiled(function: Any) -> Callable[[np.ndarray], np.ndarray]:
+        def compiled(function: Any, rows: int = _JAX_BATCH) -> Callable[[np.ndarray], np.ndarray]:
             with jax_x64(self._dtype == "float64"), jax.default_matmul_precision("highest"), self._bounded_loops():
-                program = jax.jit(function).lower(batch.astype(self._dtype)).compile()
+                program = jax.jit(function).lower(batch[:rows].astype(self._dtype)).compile()
 
             def at(x: np.ndarray) -> np.ndarray:
-                padded = np.concatenate([x, x[[-1] * (-len(x) % _JAX_BATCH)]], dtype=self._dtype)
+                padded = np.concatenate([x, x[[-1] * (-len(x) % rows)]], dtype=self._dtype)
                 with jax_x64(self._dtype == "float64"):
-                    return np.concatenate([np.asarray(program(rows)) for rows in padded.reshape(-1, *batch.shape)])[: len(x)]
+                    return np.concatenate([np.asarray(program(part)) for part in padded.reshape(-1, rows, x.shape[1])])[: len(x)]
 
             return at
 
@@ -207,7 +253,8 @@ class Evaluator:
                 return values[:, 0], values[:, 1:]
 
             return evaluate
-        return self._by_differences(compiled(energies))
+        self._energies = compiled(energies, rows=1)  # padding would call a black box more often than Kelvin counts
+        return self._by_differences(self._energies)
 
     @contextlib.contextmanager
     def _bounded_loops(self) -> Iterator[None]:

@@ -15,9 +15,11 @@ _FLAGS = {
     "label": "label",
     "log-z-error": "log_z_error",
     "lower": "bounds",
+    "max-calls": "max_calls",
     "names": "names",
     "out": "out",
     "path": "tempering.path",
+    "periodic": "periodic",
     "prior": "prior",
     "reference-std": "scale",
     "replicas": "replicas",
@@ -88,6 +90,8 @@ def _flag(m: re.Match[str]) -> str:
     flag = m["named"] or m["flag"]
     if flag == "resume":
         return "resume=True"
+    if flag == "no-gradients":
+        return "gradient=False"
     return _keyword(_FLAGS[flag], m["word"] or m["number"]) if flag in _FLAGS else f"the command line's {m[0]}"
 
 

@@ -3,13 +3,37 @@
 from __future__ import annotations
 
 import copy
+import dataclasses
 import math
 import warnings
+from collections.abc import Callable
 from typing import Any
 
 import numpy as np
 
 from ._frames import Schema
+
+_MAX_PICKLED = 1 << 24  # numbers of log likelihoods and predictions
+
+Groups = dict[str, dict[str, np.ndarray]]
+
+
+@dataclasses.dataclass
+class Observations:
+    """What ArviZ needs of a model besides its samples. compute returns the groups that have size numbers in all, [chains, draws, ...] for
+    each observed site. They may be large, so they are computed when they are needed, and pickled only up to a limit."""
+
+    data: dict[str, np.ndarray]
+    dims: dict[str, list[str]]
+    coords: dict[str, list[Any]]
+    compute: Callable[[], Groups]
+    size: int
+
+    def __deepcopy__(self, memo: Any) -> Observations:
+        return self
+
+    def __getstate__(self) -> dict[str, Any]:
+        return {**self.__dict__, "compute": (self.compute() if self.size <= _MAX_PICKLED else {}).copy}
 
 
 class Samples(np.ndarray):
@@ -17,7 +41,7 @@ class Samples(np.ndarray):
 
     energy [n] is E(x) of each state, chain [n] the number of its chain, log_z the logarithm of the integral of exp(-E) with its standard
     error log_z_error, and verdict says in words whether the chains have mixed. Values that do not exist are None. Copies and pickles keep
-    all of them; selections and results of arithmetic are plain arrays. samples["name"] is a named column, or a site of a NumPyro model.
+    all of them; selections and results of arithmetic are plain arrays. samples["name"] is a named column, or a site of a model.
     """
 
     energy: np.ndarray | None
@@ -29,14 +53,15 @@ class Samples(np.ndarray):
     status: str | None  # the kind of the verdict, such as "mixes"; docs/scripting.md lists them
     advice: list[dict[str, str]] | None  # the code, level, problem and remedy of each finding
     warnings: list[str] | None  # findings besides the first one of the verdict
-    search: dict[str, Any] | None  # for modes: their number "modes", and the "region" that was searched
+    search: dict[str, Any] | None  # for modes: their number "modes", and the "region" that was searched; "calls" if they are counted
     sample_stats: dict[str, np.ndarray] | None  # [chains, draws]: energy, for a posterior acceptance_rate, step_size, n_steps, diverging
     names: (
         list[str] | None
     )  # of the coordinates, or the columns of a table; a column of categories has one for each value, called column=value
     indicator_of: list[str] | None  # for each of names, the column of categories that it belongs to, or ""
-    site_shapes: dict[str, tuple[int, ...]] | None  # of a NumPyro model, in the order of the columns
+    site_shapes: dict[str, tuple[int, ...]] | None  # of a model of NumPyro or PyMC, in the order of the columns
     notes: list[str] | None  # on how the energy was evaluated
+    _observations: Observations | None  # of a model of NumPyro or PyMC
     _schema: Schema | None  # of the frame that a run was trained on
     _text: dict[str, np.ndarray] | None  # [n] for each column of times, or of categories with rare values
     _missing: np.ndarray | None  # [n, columns of the table], 1 where the data would lack a value
@@ -137,7 +162,8 @@ class Samples(np.ndarray):
         return frame
 
     def to_arviz(self) -> Any:
-        """The chains as ArviZ's InferenceData, with a variable for each name or else x, and with sample_stats."""
+        """The chains as ArviZ's InferenceData, with a variable for each name or else x, and with sample_stats. A model of NumPyro or PyMC
+        adds observed_data, log_likelihood and the names of its plates or dims, and one of NumPyro posterior_predictive too."""
         import arviz
 
         if self.trajectory is None:
@@ -147,12 +173,16 @@ class Samples(np.ndarray):
             groups["posterior"] = self._by_name(self.trajectory, 2)
         if stats := dict(self.sample_stats or {}):
             groups["sample_stats"] = {"lp": -stats.pop("energy"), **stats}  # ArviZ's energy is the Hamiltonian
+        labels: dict[str, Any] = {}
+        if model := self._observations:
+            groups |= {**model.compute(), **({"observed_data": model.data} if model.data else {})}
+            labels = {"dims": copy.deepcopy(model.dims), "coords": model.coords}
         with warnings.catch_warnings():
             warnings.filterwarnings("ignore", "More chains|Found chain dimension")  # it suspects exchanged axes
             try:
-                return arviz.from_dict(**groups)
+                return arviz.from_dict(**groups, **labels)
             except TypeError:  # since ArviZ 1
-                return arviz.from_dict(groups)
+                return arviz.from_dict(groups, **labels)
 
 
 def element_names(name: str, shape: tuple[int, ...]) -> list[str]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import dataclasses
 import functools
 import json
@@ -11,12 +12,13 @@ from typing import Any
 
 import numpy as np
 
-from . import _comparison, _functions, _models, _program, _server
+from . import _black_box, _comparison, _functions, _models, _program, _server
 from ._reference import Reference
 from ._run import read_samples
 from ._samples import Samples
 
 _MAX_REASON = 200  # characters of the exporter's error in a note
+_AS_BLACK_BOX = '; it is a black box, sampled without gradients and with few calls (gradient="differences" searches far longer for modes)'
 
 
 @dataclasses.dataclass
@@ -32,16 +34,28 @@ class Sampling:
     bounds: np.ndarray  # [2, dim]
     scale: np.ndarray  # [dim]
     max_loop_iterations: int
+    gradient: Any = None  # as in kelvin.sample
+    pool: Any = None
+    own_kernel: bool = False  # the user has chosen a kernel or a ladder that needs an export
     found: dict[str, Any] = dataclasses.field(default_factory=dict)  # the program's event "samples"
 
     def of(self, energy: Any) -> tuple[Samples, str]:
         """Returns the samples, and the verdict of the comparison with the user's function, which is "" if they agree."""
+        own_gradient = self.gradient if self.gradient is True or callable(self.gradient) else None
+        if own_gradient is not None or self.pool is not None:
+            return self._served(_functions.recognise(energy, self.example, own_gradient, numpy_only=True), None)
+        function = None
+        if callable(energy) and not _models.is_torch_module(energy) and _black_box.needs_numbers(energy, self.example.shape[1:]):
+            with contextlib.suppress(Exception):  # the exporter may still succeed, and else it is raised below
+                function = _functions.recognise(energy, self.example)
+            if function and function.library == "numpy":
+                return self._served(function, None)
         outcome = self._exported(energy)
         if not isinstance(outcome, Exception):
             return outcome
         if not callable(energy) and not _models.is_jax(energy):
             raise outcome
-        function = _functions.recognise(energy, self.example)
+        function = function or _functions.recognise(energy, self.example)
         batched = function.batched()
         without_onnx = function.library == "jax" and isinstance(outcome, ImportError)  # plain operators suit both libraries
         if without_onnx or function.one_state and function.library != "numpy":
@@ -58,7 +72,8 @@ class Sampling:
             return error
         reference = Reference(energy, keys, self.example.shape[1:], dtype)
         try:
-            samples = self._run(["--model", keys["path"], *(["--params", keys["params"]] if "params" in keys else [])])
+            params = ["--params", keys["params"]] if "params" in keys else []
+            samples = self._run(["--model", keys["path"], *params, *["--no-gradients"] * (self.gradient is False)])
         except _program.KelvinError as error:
             if os.path.exists(self._probes):
                 if disagreement := _comparison.of_posterior(reference, self._probes, self.beta):
@@ -73,15 +88,23 @@ class Sampling:
             return samples, _comparison.of_posterior(reference, self._probes, self.beta)
         return samples, _comparison.of_samples(reference, samples.x, self.beta)
 
-    def _served(self, function: _functions.Function, refusal: Exception) -> tuple[Samples, str]:
-        evaluator = _functions.Evaluator(function, self.example, self.bounds, self.scale, self.max_loop_iterations)
+    def _served(self, function: _functions.Function, refusal: Exception | None) -> tuple[Samples, str]:
+        evaluator = _functions.Evaluator(function, self.example, self.bounds, self.scale, self.max_loop_iterations, self.pool)
         reason = "it is no function of PyTorch or JAX"
-        if function.library != "numpy":
+        if refusal and function.library != "numpy":
             lines = str(refusal.__cause__ or refusal).replace(self.folder + os.sep, "").strip().splitlines()
             reason = f"it cannot be exported ({''.join(lines[:1])[:_MAX_REASON]})"
         note = f"the energy is evaluated in this Python process, which is slower, because {reason}"
-        if evaluator.differences:
-            note += f"; each gradient takes {2 * len(self.scale)} more evaluations, by finite differences"
+        if self.pool is not None:
+            note = "the energy is evaluated by the pool"
+        elif function.gradient is not None:
+            note = "the energy and its own gradient are evaluated in this Python process"
+        by_differences = f"; each gradient takes {2 * len(self.scale)} more evaluations, by finite differences"
+        black_box = not self.own_kernel and (self.gradient is False or evaluator.differences and self.gradient != "differences")
+        if black_box:
+            note += _AS_BLACK_BOX
+        elif evaluator.differences:
+            note += by_differences
         if evaluator.has_loops:
             note += f"; points at which a while loop exceeds max_loop_iterations={self.max_loop_iterations} are rejected"
         self.show({"event": "python_note", "text": note})
@@ -90,10 +113,14 @@ class Sampling:
         with open(path, "w", encoding="utf-8") as file:
             json.dump({"dim": len(self.scale)}, file)
         try:
-            samples = self._run(["--model", path], functools.partial(_server.serving, evaluator, len(self.scale)))
+            samples = self._run(
+                ["--model", path, *["--no-gradients"] * black_box], functools.partial(_server.serving, evaluator, len(self.scale))
+            )
         except _program.KelvinError as error:
             error.args = (f"{error}\nNote: {note}",)
             raise
+        if "calls" not in (samples.search or {}):  # it has continued from a checkpoint with gradients
+            note = note.replace(_AS_BLACK_BOX, by_differences * evaluator.differences)
         samples.notes = [note]
         if not evaluator.has_loops:
             return samples, ""

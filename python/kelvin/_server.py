@@ -7,16 +7,18 @@ import functools
 import hmac
 import secrets
 import socket
+import struct
 import threading
 from collections.abc import Callable, Iterator
 
 import numpy as np
 
-Evaluate = Callable[[np.ndarray], tuple[np.ndarray, np.ndarray]]  # from x [n, dim] to energies [n] and gradients [n, dim]
+# From x [n, dim] and whether gradients are wanted, to energies [n] and gradients [n, dim] or [n, 0].
+Evaluate = Callable[[np.ndarray, bool], tuple[np.ndarray, np.ndarray]]
 Task = Callable[[], None]
 
 _NUMBER = np.dtype("<f8")
-_COUNT_BYTES = 8
+_HEADER = struct.Struct("<II")  # the rows, and whether they need no gradients
 _POLL_SECONDS = 0.2
 _TOKEN_SECONDS = 60
 
@@ -30,8 +32,8 @@ def serving(evaluate: Evaluate, dim: int, submit: Callable[[Task], None]) -> Ite
     token = secrets.token_hex(16)
     ended = threading.Event()
 
-    def answer(connection: socket.socket, x: np.ndarray) -> None:
-        energy, gradient = evaluate(x)
+    def answer(connection: socket.socket, x: np.ndarray, with_gradient: bool) -> None:
+        energy, gradient = evaluate(x, with_gradient)
         with contextlib.suppress(OSError):  # the program has ended, and says why
             connection.sendall(np.concatenate([energy, gradient.ravel()]).astype(_NUMBER).tobytes())
 
@@ -42,11 +44,12 @@ def serving(evaluate: Evaluate, dim: int, submit: Callable[[Task], None]) -> Ite
                 return
             connection.settimeout(None)
             connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-            while count := stream.read(_COUNT_BYTES):
-                size = int.from_bytes(count, "little") * dim * _NUMBER.itemsize
+            while len(header := stream.read(_HEADER.size)) == _HEADER.size:
+                rows, energies_only = _HEADER.unpack(header)
+                size = rows * dim * _NUMBER.itemsize
                 request = stream.read(size)
                 if len(request) == size:
-                    submit(functools.partial(answer, connection, np.frombuffer(request, _NUMBER).reshape(-1, dim)))
+                    submit(functools.partial(answer, connection, np.frombuffer(request, _NUMBER).reshape(-1, dim), not energies_only))
 
     def accept() -> None:
         with listener:

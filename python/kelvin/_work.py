@@ -24,8 +24,10 @@ from . import (
     _models,
     _numpyro,
     _program,
+    _pymc,
     _questions,
     _report,
+    _sites,
 )
 from ._progress import Progress
 from ._reference import jax_x64
@@ -121,7 +123,10 @@ def sample(
     model_args: Sequence[Any] = (),
     model_kwargs: Mapping[str, Any] | None = None,
     max_loop_iterations: int = _functions.MAX_LOOP_ITERATIONS,
+    gradient: Any = None,
+    pool: Any = None,
     bounds: Any = None,
+    periodic: Sequence[int | str] = (),
     prior: Any = None,
     starts: Any = None,
     names: Sequence[str] | None = None,
@@ -131,6 +136,7 @@ def sample(
     ess: float | None = None,
     log_z_error: float | None = None,
     time: float | None = None,
+    max_calls: int | None = None,
     scans: int | None = None,
     beta: float = 1.0,
     seed: int = 1,
@@ -146,9 +152,15 @@ def sample(
         or (f, params) of JAX. It may be +inf or NaN outside of its support. The samples are float64 if it is written so.
         A function of one state works too. One that cannot be exported, as with NumPy or an ODE solver, is evaluated in this process, with
         a note; its exceptions are raised as they are. max_loop_iterations limits the while loops of JAX there.
-    dim: the shape of a state. Without it, energy is a NumPyro model, which is called with model_args and model_kwargs. The result then has
-        its sites by name, samples["tau"], and log_z is the log evidence; prior and starts are dicts of the values of sites.
+    dim: the shape of a state. Without it, energy is a pymc.Model, or a NumPyro model, which is called with model_args and model_kwargs. The
+        result then has its sites by name, samples["tau"], and log_z is the log evidence; prior and starts are dicts of the values of sites.
+    gradient: by default that of JAX or PyTorch; any other function is a black box, which is sampled without gradients and with few calls.
+        False makes every function one. True says that it returns (energy, gradient) as arrays of NumPy, and a function returns the
+        gradient alone. "differences" gives a black box finite differences, and so the far longer search for modes of other energies.
+    pool: an object with map(function, items), such as a pool of multiprocessing or MPI, that evaluates a function of NumPy one state at a
+        time. The samples do not depend on it.
     bounds: (lower, upper) for all coordinates, or such a pair for each; None stands for no bound.
+    periodic: the positions or names of coordinates, such as angles, whose two bounds are the same point.
     prior: draws [m, dim] of the prior, a distribution of SciPy, PyTorch or NumPyro, or a list with one for each coordinate. It says where
         to search for modes; the energy must still contain the prior.
     starts: points [m, dim] from which modes are searched too.
@@ -158,6 +170,7 @@ def sample(
     scale: the width around 0 at which the search for modes begins, 1 by default.
     ess, log_z_error: sampling ends at this minimum effective sample size (n, at least 1000) and this standard error of log Z (0.02).
     time: a limit in seconds, after the export. The result then has what is known so far, and may have fewer than n states.
+    max_calls: a limit on the states at which the energy is evaluated, at least 100. If they run out, the status is not "mixes".
     scans: the number of scans to measure at least.
     out: a folder for samples.npz, report.html and a checkpoint. resume continues from that, also to a larger n or a higher precision.
     replicas: the number of processes that share the work; the samples do not depend on it.
@@ -168,7 +181,10 @@ def sample(
     there is a KelvinWarning. If Kelvin's energies or gradients are not those of your function, the verdict names the point and both values.
     """
     if dim is None:
-        return _sample_numpyro(**locals())
+        return _sample_model(**locals())
+    if _pymc.is_model(energy):
+        raise TypeError(f"dim: {dim!r}, but a PyMC model has its own: leave dim out")
+    _check_calls(energy, gradient, pool, max_calls, replicas)
     if model_args or model_kwargs:
         raise TypeError(f"dim: {dim!r}, but model_args and model_kwargs are for a NumPyro model, which has its own: leave dim out")
     if max_loop_iterations < 1:
@@ -178,7 +194,8 @@ def sample(
     shape = (dim,) if isinstance(dim, int) else tuple(dim)
     size = int(np.prod(shape))
     if given or times:
-        if beta != 1 or replicas or any(o is not None for o in (bounds, prior, starts, names, scale, ess, log_z_error, time, scans, out)):
+        others = (gradient, pool, bounds, prior, starts, names, scale, ess, log_z_error, time, max_calls, scans, out)
+        if beta != 1 or replicas or len(periodic) or any(option is not None for option in others):
             raise ValueError("given, times: work only with seed, tempering and sampler: leave the other options out")
         with tempfile.TemporaryDirectory() as folder:
             factors = _questions.Factors(energy, times, shape, folder)
@@ -188,6 +205,7 @@ def sample(
     flags: list[object] = ["--samples", n, "--beta", beta, "--seed", seed, "--dim", size, *_ladder_flags(sections, n, scans, scale)]
     for flag, value in (("--ess", ess), ("--log-z-error", log_z_error), ("--time", None if time is None else f"{time:.3f}s")):
         flags += [] if value is None else [flag, value]
+    flags += [] if max_calls is None else ["--max-calls", int(max_calls)]
     flags += [] if replicas is None else ["--replicas", replicas]
     flags += ["--checkpoint", "none"] if out is None else ["--resume"] * resume
     box = _bounds(bounds, size)
@@ -198,6 +216,8 @@ def sample(
         if isinstance(names, str) or len(names) != size:
             raise ValueError(f"names: {names!r}, want a list of {size}, one for each coordinate")
         flags += ["--names", ",".join('"' + str(name).replace('"', '""') + '"' for name in names)]  # as a row of CSV
+    if len(periodic):
+        flags += ["--periodic", ",".join(map(str, _positions(periodic, names, size)))]
     with tempfile.TemporaryDirectory() as folder, Progress(None, show=progress) as shown:
         told = {"prior": None if prior is None else _draws(prior, size, seed), "starts": starts}
         points = {name: _rows(name, rows, shape) for name, rows in told.items() if rows is not None}
@@ -211,7 +231,9 @@ def sample(
         widths = np.full(size, scale or 1.0)
         if "prior" in points:
             widths = np.subtract(*np.quantile(points["prior"], [0.7, 0.3], axis=0))
-        sampling = Sampling(flags, folder, file, example, beta, shown, box, widths, max_loop_iterations)
+        sampling = Sampling(
+            flags, folder, file, example, beta, shown, box, widths, max_loop_iterations, gradient, pool, _has_own_kernel(sections)
+        )
         with _models.in_eval_mode(energy):
             samples, disagreement = sampling.of(energy)
         found = sampling.found
@@ -225,38 +247,82 @@ def sample(
     return samples
 
 
-def _sample_numpyro(energy: Any, model_args: Any, model_kwargs: Any, sections: dict[str, Any], **options: Any) -> Samples:
-    """`sample` for a NumPyro model."""
+def _check_calls(energy: Any, gradient: Any, pool: Any, max_calls: Any, replicas: int | None) -> None:
+    """Raises an error unless the options that say how an energy is called are valid."""
+    if not (
+        gradient is None or isinstance(gradient, bool) or callable(gradient) or isinstance(gradient, str) and gradient == "differences"
+    ):
+        raise ValueError(f'gradient: {gradient!r}, want True, False, "differences" or a function')
+    if max_calls is not None and not 0 < max_calls < 2**63:
+        raise ValueError(f"max_calls: {max_calls!r}, want a positive number")
+    if pool is not None and not callable(getattr(pool, "map", None)):
+        raise TypeError(f"pool: {type(pool).__name__}, want an object with a method map, such as multiprocessing.Pool(4)")
+    if pool is not None and replicas:
+        raise ValueError("pool, replicas: give only one: a pool evaluates a Python function, and replicas an exported one")
+    if (pool is not None or gradient is True or callable(gradient)) and not callable(energy):
+        raise TypeError("pool, gradient: need an energy that is a function of NumPy arrays: leave them out, or use replicas")
+
+
+def _positions(periodic: Sequence[int | str], names: Sequence[str] | None, size: int) -> list[int]:
+    """The positions of the periodic coordinates."""
+    known: dict[int | str, int] = {j: j for j in range(size)}
+    known.update({name: j for j, name in enumerate(() if names is None else names)})
+    if isinstance(periodic, str) or any(isinstance(c, (bool, np.bool_)) or c not in known for c in periodic):
+        raise ValueError(f"periodic: {periodic!r}, want a list of positions from 0 to {size - 1}, or of the names of coordinates")
+    return [known[coordinate] for coordinate in periodic]
+
+
+def _model_of(energy: Any, model_args: Any, model_kwargs: Any) -> _sites.Model:
+    """The posterior of a model of PyMC or NumPyro."""
+    if _pymc.is_model(energy):
+        if len(model_args) or model_kwargs:
+            raise TypeError("model_args, model_kwargs: a PyMC model has its data: leave them out, or use pymc.set_data")
+        with jax_x64():
+            return _pymc.Model(energy)
     if "numpyro" not in sys.modules:
-        raise TypeError("dim: not given, want the dimension of a state; only a NumPyro model needs none")
+        raise TypeError("dim: not given, want the dimension of a state; only a model of NumPyro or PyMC needs none")
     if not isinstance(model_args, (tuple, list)):
         raise TypeError(f"model_args: {type(model_args).__name__}, want a tuple of the model's arguments, such as (x,)")
-    if options["bounds"] is not None or options["names"] is not None or options["given"] or options["times"]:
-        raise ValueError("bounds, names, given, times: a NumPyro model has its own: write them into it, as with handlers.condition")
-    if options["beta"] != 1:
-        raise ValueError(f"beta: {options['beta']} would temper the prior and the Jacobians too: use handlers.scale in the model")
     try:
         inspect.signature(energy).bind(*model_args, **(model_kwargs or {}))
     except TypeError as error:
         raise TypeError(f"energy: {error}: give dim for an energy, or the data of a NumPyro model as model_args=(…)") from None
     model = _numpyro.Model(energy, model_args, model_kwargs or {})
     with jax_x64(model.float64):
+        model.check_plates()
+    return model
+
+
+def _sample_model(energy: Any, model_args: Any, model_kwargs: Any, sections: dict[str, Any], **options: Any) -> Samples:
+    """`sample` for a model of NumPyro or PyMC."""
+    model = _model_of(energy, model_args, model_kwargs)
+    if options["bounds"] is not None or options["names"] is not None or len(options["periodic"]) or options["given"] or options["times"]:
+        raise ValueError("bounds, names, periodic, given, times: a model has its own: write them into it, as with handlers.condition")
+    if options["beta"] != 1:
+        raise ValueError(f"beta: {options['beta']} would temper the prior and the Jacobians too: use handlers.scale in the model")
+    with jax_x64(model.float64):
         for keyword in ("prior", "starts"):
             if options[keyword] is not None:
                 options[keyword] = model.rows(keyword, options[keyword])
         if options["prior"] is None and options["scale"] is None:
             options["prior"] = model.prior_rows(_PRIOR_DRAWS, options["seed"])
-        options.update(dim=len(model.names), names=model.names, bounds=model.bounds())
+        options.update(dim=len(model.names), names=model.names, bounds=model.bounds(), periodic=model.periodic())
         rows = sample((model.energy, {}), **options, **sections)
-        if rows.status != "wrong_energy" and (disagreement := _comparison.of_numpyro(model, rows)):
+        if rows.status != "wrong_energy" and (disagreement := _comparison.of_sites(model, rows)):
             rows.verdict, rows.status = disagreement, "wrong_energy"
             if options["out"] is not None:
                 _report.overrule(os.fspath(options["out"]), disagreement)
             _checks.sampling({"verdict": rows.verdict, "status": rows.status})
-        samples = model.constrained(rows)
+        samples = model.constrained(rows, options["seed"])
     if options["out"] is not None:
         np.savez(os.path.join(options["out"], "sites.npz"), **dict[str, Any](samples.to_dict()))
     return samples
+
+
+def _has_own_kernel(sections: dict[str, Any]) -> bool:
+    """Reports whether the sections select the ladder on the device."""
+    tempering = sections.get("tempering", {})
+    return bool(sections.get("sampler") or set(tempering) - {"rungs", "chains"} or tempering.get("rungs") == 1)
 
 
 def _ladder_flags(sections: dict[str, Any], n: int, scans: int | None, scale: float | None) -> list[object]:
@@ -265,8 +331,7 @@ def _ladder_flags(sections: dict[str, Any], n: int, scans: int | None, scale: fl
     tempering, sampler = dict(sections.get("tempering", {})), dict(sections.get("sampler", {}))
     flags: list[object] = []
     if scale is not None:
-        on_device = sampler or set(tempering) - {"rungs", "chains"} or tempering.get("rungs") == 1
-        flags += ["--reference-std" if on_device else "--scale", scale]
+        flags += ["--reference-std" if _has_own_kernel(sections) else "--scale", scale]
     if scans is not None:
         if scans < 1:
             raise ValueError(f"scans: {scans}, want at least 1")

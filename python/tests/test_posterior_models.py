@@ -35,7 +35,7 @@ def test_a_numpy_function_with_two_modes(capsys):
     samples = kelvin.sample(energy, 2, 2000, names=["a", "b"])
     assert (samples["a"] > 6).mean() == pytest.approx(0.7, abs=0.05)
     assert samples.log_z == pytest.approx(math.log(2 * math.pi), abs=0.05)
-    assert "finite differences" in samples.notes[0] and samples.notes[0] in capsys.readouterr().err
+    assert "black box" in samples.notes[0] and samples.notes[0] in capsys.readouterr().err
 
 
 def test_a_function_of_one_state_is_called_only_within_its_bounds():
@@ -66,7 +66,7 @@ def test_an_energy_that_is_no_function_of_the_state_is_refused(term):
 
 
 def test_the_server_answers_only_with_its_token():
-    with _server.serving(lambda x: (x.sum(1), 2 * x), 2, lambda task: task()) as variables:
+    with _server.serving(lambda x, _: (x.sum(1), 2 * x), 2, lambda task: task()) as variables:
         port, token = variables["KELVIN_ENERGY_SERVER"].split(":")
         with socket.create_connection(("127.0.0.1", port)) as stranger, socket.create_connection(("127.0.0.1", port)) as program:
             program.sendall(token.encode() + (1).to_bytes(8, "little") + np.array([1, 5], "<f8").tobytes())
@@ -161,7 +161,7 @@ def test_a_numpyro_model_with_an_lkj_prior():
 def test_numpyro_models_that_are_refused():
     numpyro = pytest.importorskip("numpyro")
     with pytest.raises(ValueError, match="site 'k': discrete and not observed"):
-        kelvin.sample(lambda: numpyro.sample("k", numpyro.distributions.Bernoulli(0.5)))
+        kelvin.sample(lambda: numpyro.sample("k", numpyro.distributions.Poisson(0.5)))
     with pytest.raises(ValueError, match="subsample_size 5"):
         kelvin.sample(lambda: numpyro.plate("rows", 10, subsample_size=5))
     with pytest.raises(TypeError, match="give dim for an energy"):

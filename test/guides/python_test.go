@@ -117,6 +117,7 @@ grid = np.stack(np.meshgrid(*axes), -1).reshape(-1, 3)
 mass = np.exp(-np.asarray(jax.jit(energy)(grid))) * 8 * np.pi / len(grid)
 assert abs(s.log_z - np.log(mass.sum())) < 4 * s.log_z_error < 0.1, (s.log_z, s.log_z_error, np.log(mass.sum()))
 assert abs(s[:, 0].mean() - mass @ grid[:, 0] / mass.sum()) < 0.1 * s[:, 0].std()
+assert b.status == "mixes" and b.search["calls"] < 50_000
 assert s.search["modes"] > 3 and "lp" in data.sample_stats and os.path.exists("signal/report.html")
 `)
 	t.Log(s.do(command{text: "python3 page.py"}))

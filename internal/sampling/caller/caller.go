@@ -1,8 +1,10 @@
-// Package caller evaluates an energy in the process that started this one, for Python functions that cannot be exported.
+// Package caller has the energies that only Kelvin's caller can evaluate: a [Function] of a Go program, and a Python function that cannot be
+// exported, in the process that started this one.
 //
 // The caller listens on the loopback interface, and sets the variable [Variable] to "PORT:TOKEN". The program connects and sends the token.
-// A request is the number of rows n as a uint64, then x [n·dim]; the answer is E [n], then ∂E/∂x [n·dim]. Numbers are little-endian
-// float64. python/kelvin/_server.py is the other side; both are shipped together, so the protocol has no versions.
+// A request is the number of rows n as a uint32, then 1 as a uint32 if it needs no gradients and else 0, then x [n·dim]. The answer is E [n],
+// then ∂E/∂x [n·dim] if that is needed. Numbers are little-endian float64. python/kelvin/_server.py is the other side;
+// both are shipped together, so the protocol has no versions.
 package caller
 
 import (
@@ -84,8 +86,23 @@ func (e *Energy) Connect() (*Client, error) {
 
 // At returns E [n] and ∂E/∂x [n·dim] at x [n·dim]. It finishes a request even if ctx ends, so that the connection stays usable.
 func (c *Client) At(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
+	return c.ask(ctx, x, true)
+}
+
+// Values is At without the gradients.
+func (c *Client) Values(ctx context.Context, x []float64) (energy []float64, err error) {
+	energy, _, err = c.ask(ctx, x, false)
+	return energy, err
+}
+
+func (c *Client) ask(ctx context.Context, x []float64, gradients bool) (energy, gradient []float64, err error) {
 	n := len(x) / c.dim
-	request, err := binary.Append(binary.LittleEndian.AppendUint64(nil, uint64(n)), binary.LittleEndian, x)
+	numbers, energiesOnly := n, uint32(1)
+	if gradients {
+		numbers, energiesOnly = n+len(x), 0
+	}
+	header := binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint32(nil, uint32(n)), energiesOnly)
+	request, err := binary.Append(header, binary.LittleEndian, x)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -94,7 +111,7 @@ func (c *Client) At(ctx context.Context, x []float64) (energy, gradient []float6
 	if _, err := c.conn.Write(request); err != nil {
 		return nil, nil, lost(err)
 	}
-	answer := make([]float64, n+len(x))
+	answer := make([]float64, numbers)
 	if err := binary.Read(c.conn, binary.LittleEndian, answer); err != nil {
 		return nil, nil, lost(err)
 	}

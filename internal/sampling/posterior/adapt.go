@@ -80,7 +80,7 @@ func (r *run) rehearse(scans int) (*watch, *tempering.Round, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	ladder, err := curve.Ladder(cmp.Or(r.Rungs, min(max(r.suggestedRungs(round), 2), 2*len(round.Betas), maxRungs)))
+	ladder, err := curve.Ladder(cmp.Or(r.Rungs, min(max(r.rungsFor(round), 2), 2*len(round.Betas), maxRungs)))
 	if err != nil { // the barrier is so steep that two β are equal
 		return w, round, nil
 	}
@@ -169,10 +169,10 @@ func (r *run) improve(w *watch, newPlaces bool) (err error) {
 		r.lateModes++
 		r.tooManyModes = r.tooManyModes || r.lateModes > maxLateModes
 	}
-	r.fit = r.refit(r.fit, w.states(0.2))
+	r.fit = r.refit(r.fit, r.statesForFit(w, newPlaces))
 	if newPlaces && !r.tooManyModes {
 		r.fit, _ = r.weighed(slices.Concat(r.fit.parts, r.shapes()))
 	}
-	r.fitted, err = r.respaced(r.fitted, guarded(r.fit, r.wideRef), r.fitted.betas())
+	r.fitted, err = r.respaced(r.fitted, r.reference(), r.fitted.betas())
 	return err
 }

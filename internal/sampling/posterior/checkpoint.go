@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -26,7 +27,7 @@ var ErrCheckpoint = errors.New("cannot resume")
 
 // snapshot keeps the state between two steps for [run.flush]. A search that the time has cut short is not worth continuing from.
 func (r *run) snapshot() error {
-	if r.Save == nil || r.cutShort {
+	if r.Save == nil || r.cutShort || r.refused {
 		return nil
 	}
 	if err := r.awaitWide(); err != nil {
@@ -65,7 +66,7 @@ func (o Options) settings() [][2]string {
 	digest := func(v any) string {
 		return fmt.Sprintf("values with the digest %.4x", sha256.Sum256(fmt.Append(nil, v)))
 	}
-	return [][2]string{
+	all := [][2]string{
 		{"dim", fmt.Sprint(len(o.Names))},
 		{"seed", fmt.Sprint(o.Seed)},
 		{"chains", fmt.Sprint(o.Ladders)},
@@ -76,6 +77,19 @@ func (o Options) settings() [][2]string {
 		{"prior", digest(o.Prior)},
 		{"starts", digest(o.Starts)},
 	}
+	if o.NoGradients {
+		all = append(all, blackBoxSetting)
+	}
+	return all
+}
+
+var blackBoxSetting = [2]string{"gradients", "none"}
+
+// hasGradients reports whether a checkpoint is that of a run with gradients. It leaves damage to [run.restore].
+func hasGradients(data []byte) bool {
+	var stored [][2]string
+	_, stream, _ := bytes.Cut(data, []byte("\n"))
+	return gob.NewDecoder(bytes.NewReader(stream)).Decode(&stored) == nil && !slices.Contains(stored, blackBoxSetting)
 }
 
 // restore sets the state to that of a checkpoint.
@@ -91,6 +105,9 @@ func (r *run) restore(data []byte) error {
 	c := &codec{decoder: gob.NewDecoder(bytes.NewReader(data[len(checkpointMagic):end]))}
 	var stored [][2]string
 	c.values(&stored)
+	if slices.Contains(stored, blackBoxSetting) != r.blackBox {
+		return fmt.Errorf("%w: only one of this run and the checkpoint is without gradients (--no-gradients)", ErrCheckpoint)
+	}
 	for i, now := range r.settings() {
 		if i < len(stored) && stored[i] != now {
 			return fmt.Errorf("%w: %s: %s, and the checkpoint has %s", ErrCheckpoint, now[0], now[1], stored[i][1])
@@ -104,6 +121,9 @@ func (r *run) restore(data []byte) error {
 	c.run(r)
 	if c.err != nil {
 		return fmt.Errorf("%w: %w", ErrCheckpoint, c.err)
+	}
+	if err := r.checkPeriods(); err != nil {
+		return err
 	}
 	return r.checkEnergy()
 }
@@ -120,6 +140,7 @@ func (r *run) checkEnergy() error {
 		ys = append(ys, p.y)
 	}
 	own := r.fork()
+	own.limits = limits{}
 	for i, p := range own.uncheckedEnergies(ys) {
 		was := stored[i].energy
 		if own.err == nil && math.Abs(p.energy-was) > tolerance*(1+math.Abs(was)) {
@@ -218,6 +239,22 @@ func (c *codec) run(r *run) {
 		w.run = r
 		c.watch(w)
 	})
+	if r.blackBox {
+		c.blackBox(r)
+	}
+}
+
+// blackBox lists what only a run without gradients has.
+func (c *codec) blackBox(r *run) {
+	codeSlice(c, &r.ends, c.point)
+	codeSlice(c, &r.fitStates, c.point)
+	if l := r.fitted; l != nil {
+		c.values(&l.localMoves)
+		codeSlice(c, &l.drawn, c.point)
+		for _, k := range l.kernels {
+			k.proposal = l.q
+		}
+	}
 }
 
 func (c *codec) point(p *point) { c.values(&p.y, &p.gradient, &p.energy) }

@@ -28,6 +28,7 @@ type descent struct {
 	variance     []float64   // the diagonal of the inverse Hessian
 	stalledSteps int         // successive steps that gained nothing
 	done         bool
+	converged    bool // only for a black box, whose descents leave nothing else but their point
 }
 
 // descend runs descents side by side, from points inside, until they end or the time for the search is over.
@@ -137,5 +138,5 @@ func (d *descent) atMinimum() bool {
 	for i, g := range d.gradient {
 		decrement += g * g * d.variance[i]
 	}
-	return d.done && len(d.s) > 0 && decrement < maxDecrement && floats.Norm(d.gradient, 2) < maxGradient
+	return d.converged || d.done && len(d.s) > 0 && decrement < maxDecrement && floats.Norm(d.gradient, 2) < maxGradient
 }

@@ -63,6 +63,9 @@ type run struct {
 	plateau        tempering.Advice // zero if there is none
 	logZ           float64          // of the last round; −Inf before
 
+	ends      []point // of the descents of a black box, also those without mass
+	fitStates []point // of its earlier rounds
+
 	fit         *mixture // the fitted reference without its guards
 	wideRef     *mixture
 	fitted      *leg
@@ -79,10 +82,13 @@ type run struct {
 
 // late reports whether a share of the time or of the gradients is spent, or the energy has failed.
 func (r *run) late(share float64) bool {
+	if r.blackBox && share < 1 { // its search takes a larger part of the work
+		share = math.Sqrt(share)
+	}
 	if r.maxGradients > 0 && float64(r.allGradients()) > share*float64(r.maxGradients) {
 		return true
 	}
-	return r.err != nil || r.Time > 0 && time.Since(r.began).Seconds() > share*r.Time.Seconds()
+	return r.err != nil || r.refused || r.Time > 0 && time.Since(r.began).Seconds() > share*r.Time.Seconds()
 }
 
 func (r *run) progress() {
@@ -111,6 +117,8 @@ func newRun(ctx context.Context, energy Energy, dim int, o Options) *run {
 	r.byPrecision = o.ESS != 0 || o.LogZError != 0 || o.RHat == 0 && o.Restarts == 0
 	r.target = &target{ctx: ctx, energy: energy, values: o.Values, bounds: r.intervals(), lowest: math.Inf(1), threads: o.Threads, timeSliced: o.TimeSliced, onBatch: r.reportSearch}
 	r.cost = cmp.Or(o.Cost, unknownCost) + costOfCoordinate*float64(dim)
+	r.blackBox, r.differences, r.periods = o.NoGradients, r.differenced, r.declaredPeriods()
+	r.setLimits()
 	return r
 }
 
@@ -157,20 +165,24 @@ func (r *run) advance(ctx context.Context, until phase) error {
 func (r *run) step(ctx context.Context) error {
 	r.z = rng.New(r.Seed, rng.Sample, 1<<32, r.steps)
 	r.ctx = ctx
+	pass, start, adapt := r.searchPass, r.start, r.adapt
+	if r.blackBox {
+		pass, start, adapt = r.passByValues, r.startByValues, r.adaptByValues
+	}
 	switch r.phase {
 	case findingSupport:
 		return r.findSupport()
 	case searching:
-		if r.isImproper() || r.searchPass() {
+		if r.isImproper() || pass() {
 			r.dwindling = !r.tooManyModes && r.lightShare() > maxLight
 			r.tooManyModes = r.tooManyModes || r.dwindling
 			r.phase = annealing
 		}
 		return nil
 	case annealing:
-		return r.start()
+		return start()
 	case adapting:
-		return r.adapt()
+		return adapt()
 	case burningIn:
 		return r.burnIn()
 	}
@@ -182,29 +194,43 @@ func (r *run) step(ctx context.Context) error {
 func (r *run) findSupport() error {
 	known := slices.Collect(slices.Chunk(r.Starts, r.dim()))
 	r.seen = slices.Repeat([]interval{{math.Inf(1), math.Inf(-1)}}, r.dim())
-	if err := r.begin(known); err != nil {
+	begin := r.begin
+	if r.blackBox {
+		begin = r.beginByValues
+	}
+	if err := begin(known); err != nil {
 		return err
 	}
 	bounds, found := r.implicitBounds()
 	if found { // whatever is finite out there rules out a bound before it
-		for i := 0; i < firstWidths && !r.late(searchTime); i++ {
-			r.starts(i, 2)
-		}
+		r.probeAllWidths()
 		bounds, found = r.implicitBounds()
 	}
 	r.seen = nil
-	if found {
+	found = r.centrePeriods(bounds) || found
+	if found && !((r.blackBox || r.MaxCalls > 0) && r.late(searchTime)) { // too few calls may be left to begin again
 		for _, p := range r.pointsNearMode(4) {
 			x, _ := r.original(p.y)
 			known = append(known, x)
 		}
 		r.bounds, r.lowest = bounds, math.Inf(1)
-		r.places, r.minima, r.tooManyModes = nil, nil, false
-		if err := r.begin(known); err != nil {
+		r.places, r.minima, r.ends, r.tooManyModes = nil, nil, nil, false
+		if err := begin(known); err != nil {
 			return err
 		}
 	}
 	r.noIntegral = r.checkProper()
 	r.phase = searching
 	return nil
+}
+
+// probeAllWidths evaluates the probes of a pass, only for their ranges.
+func (r *run) probeAllWidths() {
+	if r.blackBox {
+		r.probeByValues()
+		return
+	}
+	for i := 0; i < firstWidths && !r.late(searchTime); i++ {
+		r.starts(i, 2)
+	}
 }

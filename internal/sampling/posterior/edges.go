@@ -117,7 +117,7 @@ func (t *target) withinEdges(states []point) []point {
 			moving, ys = append(moving, i), append(ys, edge)
 		}
 	}
-	for k, p := range t.fork().uncheckedEnergies(ys) {
+	for k, p := range t.forChecks().uncheckedEnergies(ys) {
 		if p.inside() {
 			states[moving[k]] = p
 		}
@@ -158,7 +158,7 @@ func (r *run) lostAtEdge(states []point) tempering.Advice {
 			}
 		}
 	}
-	for i, p := range r.fork().uncheckedEnergies(ys) {
+	for i, p := range r.forChecks().uncheckedEnergies(ys) {
 		if !p.inside() {
 			return tempering.Advice{Code: "mass_at_bound", Level: "warn", Problem: "mass next to a bound may be lost: " + problems[i],
 				Remedy: "compute in float64, write the energy in the logarithm or logit of this parameter, or use a prior with less mass there"}

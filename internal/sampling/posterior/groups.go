@@ -195,9 +195,9 @@ func (r *run) scanGroup(g group) (finished, found bool) {
 	deepest, hits, others := through.point, 0, 0
 	for made := 0; made < budget && !r.late(searchTime); {
 		n := min(max(int(cells), made/4, minGroupBatch), maxGroupBatch)
-		ends := r.descend(r.withGradients(r.bestOfBatch(g, sequence, n)))
+		fruitful, ends := r.descendAndSettle(r.bestOfBatch(g, sequence, n))
 		made += n
-		found = len(r.settleEnds(ends)) > 0 || found
+		found = len(fruitful) > 0 || found
 		for _, d := range ends {
 			if d.energy < deepest.energy-minProminence {
 				if !g.together(d.y, deepest.y) {

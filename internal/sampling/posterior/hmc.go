@@ -38,6 +38,9 @@ type kernel struct {
 	patient bool
 	logZ    float64
 
+	// proposal is nil for HMC. Otherwise the kernel needs no gradients, and has only β, q and a step: see [target.moveByValues].
+	proposal *mixture
+
 	moves, stayed, accepted float64 // of usual steps, since the last tune
 }
 
@@ -63,6 +66,10 @@ func (c *chain) v() float64 { return -c.energy - c.logQ }
 // tune adapts the step to the errors of the integration, and the length of the path to the edges of the support.
 func (k *kernel) tune(rate float64) {
 	if k.moves == 0 {
+		return
+	}
+	if k.proposal != nil {
+		k.tuneByValues(rate)
 		return
 	}
 	k.path = min(fullPath, k.path*math.Exp(rate*(k.stayed/k.moves-wantedInside)))

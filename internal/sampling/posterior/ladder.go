@@ -23,6 +23,10 @@ type leg struct {
 	scans    uint64
 	seed     uint64 // with the number of a scan, it gives all random numbers of that
 	restarts uint64
+
+	// These are for a black box.
+	drawn      []point // draws of the reference for the next scans
+	localMoves int     // of a chain in a scan
 }
 
 func (l *leg) ladders() int      { return len(l.chains) / len(l.kernels) }
@@ -38,9 +42,12 @@ func (l *leg) betas() []float64 {
 
 // newLeg starts ladders whose rungs have these kernels. state gives the first state of a chain.
 func (r *run) newLeg(q *mixture, kernels []kernel, ladders int, state func(rung, ladder int) point) (*leg, error) {
-	l := &leg{q: q, seed: r.z.Uint64()}
+	l := &leg{q: q, seed: r.z.Uint64(), localMoves: 1}
 	for rung, k := range kernels {
 		k.q, k.stretch = q, slices.Concat(k.stretch, slices.Repeat([]float64{1}, len(q.parts)))[:len(q.parts)] // a refit keeps the order of most components
+		if r.blackBox {
+			k.proposal = q
+		}
 		l.kernels = append(l.kernels, &k)
 		for i := range ladders {
 			l.chains = append(l.chains, &chain{point: state(rung, i)})
@@ -71,11 +78,12 @@ func (r *run) respaced(l *leg, q *mixture, betas []float64) (*leg, error) {
 		from[k] = max(from[k], 1)
 		kernels[k] = *l.kernels[from[k]]
 		kernels[k].beta, kernels[k].patient, kernels[k].logZ = beta, r.hard && k == len(betas)-1, r.logZ
-		if r.tooManyModes && k > 0 { // the reference spans all modes, and says nothing about their shapes
+		if r.tooManyModes && k > 0 && !r.blackBox { // the reference spans all modes, and says nothing about their shapes
 			kernels[k].metric = metricOf(l.chains[from[k]*l.ladders():][:l.ladders()])
 		}
 	}
 	next, err := r.newLeg(q, kernels, l.ladders(), func(rung, i int) point { return l.chains[from[rung]*l.ladders()+i].point })
+	next.localMoves = l.localMoves
 	switch {
 	case err != nil:
 	case q != l.q && (r.hard || r.tooManyModes):
@@ -89,7 +97,11 @@ func (r *run) respaced(l *leg, q *mixture, betas []float64) (*leg, error) {
 // explore draws rung 0, moves all other chains, and returns their V, [rungs·ladders].
 func (l *leg) explore(t *target) []float64 {
 	z := rng.New(l.seed, rng.Sample, l.scans, 0)
-	t.drawAndMove(l.chains, l.ladders(), z.Uint64())
+	if t.blackBox {
+		l.exploreByValues(t, z)
+	} else {
+		t.drawAndMove(l.chains, l.ladders(), z.Uint64())
+	}
 	if l.jumps != nil {
 		t.jump(l.jumps, l.chains[l.ladders():], z)
 	}

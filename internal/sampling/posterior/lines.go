@@ -97,7 +97,7 @@ func (r *run) scanLines() (found bool) {
 			})...)
 			lines = append(lines, l)
 		}
-		found = len(r.settle(r.withGradients(starts))) > 0 || found
+		found = len(r.settle(starts)) > 0 || found
 		found = r.scanGroups(lines) || found
 	}
 	return found
@@ -142,7 +142,7 @@ func (r *run) scanLine(l *profile, surveyed func(grid []point)) []point {
 			r.rugged = append(r.rugged, l.coordinate)
 		}
 		evaluate, alone := r.at, l.partners.coordinates == nil
-		if !alone {
+		if !alone || r.blackBox {
 			evaluate = r.energiesAt
 		}
 		var next []float64
@@ -171,7 +171,7 @@ func (r *run) scanLine(l *profile, surveyed func(grid []point)) []point {
 					toRelax = append(toRelax, points...)
 				}
 			}
-			steps := r.at(newtonSteps(l.through, []int{l.coordinate}, insideOnly(toRelax)))
+			steps := r.startsAt(newtonSteps(l.through, []int{l.coordinate}, r.withGradients(toRelax)))
 			for points := range slices.Chunk(insideOnly(steps), segmentPoints) {
 				relaxed = append(relaxed, slices.MinFunc(points, lowerEnergy))
 			}

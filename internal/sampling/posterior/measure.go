@@ -79,11 +79,13 @@ func (w *watch) limit(interrupted bool) string {
 		return ""
 	case interrupted:
 		return "interrupted"
+	case w.outOfCalls():
+		return "calls"
 	case w.late(1):
 		return "time"
 	case w.MaxScans > 0 && w.scans >= w.MaxScans:
 		return "scans"
-	case w.MaxScans == 0 && w.Time == 0 && w.Restarts == 0 && spent && w.hasSamples():
+	case w.MaxScans == 0 && w.Time == 0 && w.MaxCalls == 0 && w.Restarts == 0 && spent && w.hasSamples():
 		return "effort"
 	}
 	return ""
@@ -126,24 +128,35 @@ func (r *run) review(ended string) error {
 	case (grew || slow) && r.attempts+1 < maxAttempts && !r.late(adaptTime):
 		round.Kind, round.Index = "adapt", nil
 		r.tell(round)
-		r.hard = r.hard || slow
+		r.hard = r.hard || slow && !r.blackBox
 		r.attempts++
 		r.startAdapting()
+		if r.blackBox && !grew { // shorter rounds would add little to these states
+			r.phase = burningIn
+		}
 		return r.improve(w, grew)
 	case ended == "":
 		r.nextReview = int(float64(w.scans) * min(max(1.1*factor, 1.25), 3))
 		return nil
 	}
+	r.checkBudget(round, ended, factor)
 	w.check(round, grew)
+	w.checkNeck(round)
 	err = w.illustrate(round)
 	r.tell(round)
 	r.phase, r.result = finished, w.collect(ended)
+	if r.blackBox || r.MaxCalls > 0 {
+		round.Search.Calls = r.allGradients()
+	}
 	return err
 }
 
 // slow reports whether a reference that minds the tails is worth another adaptation.
 func (w *watch) slow(round *tempering.Round) bool {
 	const maxUnreached, maxDrawsPerSample = 0.002, 12
+	if w.blackBox {
+		return w.slowByValues(round)
+	}
 	if w.hard || w.tooManyModes || w.scans < 2*minMeasured {
 		return false
 	}

@@ -130,7 +130,7 @@ func (r *run) conditionalMode(y []float64, j int, width float64) *place {
 			ys = append(ys, shifted(row, j, y[j]))
 		}
 		gradient = make([]float64, len(x))
-		for i, p := range r.unchecked(ys) {
+		for i, p := range r.evaluated(ys, !r.blackBox) {
 			off := (x[i*dim+j] - y[j]) / width
 			energy = append(energy, p.energy+off*off/2)
 			copy(gradient[i*dim:], p.gradient)
@@ -138,8 +138,15 @@ func (r *run) conditionalMode(y []float64, j int, width float64) *place {
 		}
 		return energy, gradient, r.err
 	}
-	conditional := newRun(r.ctx, held, dim, Options{})
+	conditional := newRun(r.ctx, held, dim, Options{NoGradients: r.blackBox})
 	conditional.z = r.z
+	if r.blackBox {
+		ends := conditional.descendByValues(insideOnly(conditional.energiesAt([][]float64{y})))
+		if len(ends) == 0 {
+			return nil
+		}
+		return conditional.weighByValues(ends[0])
+	}
 	ends := conditional.descend(insideOnly(conditional.at([][]float64{y})))
 	if len(ends) == 0 {
 		return nil

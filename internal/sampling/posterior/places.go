@@ -114,7 +114,14 @@ func (r *run) weigh(d *descent) *place {
 			}
 		}
 	}
-	p.shape = newComponent(d.y, factor, nearlyNormal(dim))
+	r.measureMass(p, factor)
+	return p
+}
+
+// measureMass gives a place its shape, and the mass that draws of this find.
+func (r *run) measureMass(p *place, factor triangle) {
+	dim := r.dim()
+	p.shape = newComponent(p.y, factor, nearlyNormal(dim))
 	ys, logs, z := make([][]float64, placeDraws), make([]float64, placeDraws), make([]float64, dim)
 	for i := range ys {
 		ys[i] = p.shape.draw(r.z)
@@ -130,7 +137,6 @@ func (r *run) weigh(d *descent) *place {
 	if effective == 0 { // in a corner of the support
 		p.logMass = -p.energy - p.shape.logPeak - float64(dim)
 	}
-	return p
 }
 
 // describes reports whether the energy rises about as a normal distribution with this factor says, so many deviations along each of its columns. On a curved
@@ -195,7 +201,23 @@ func (r *run) logMass() float64 {
 
 // settle descends from points, and adds the minima that are new and may have mass to the places. It returns the indices of the points that
 // have led to new modes, or to a ridge that is deeper than all before or that the reference lacks.
-func (r *run) settle(starts []point) (fruitful []int) { return r.settleEnds(r.descend(starts)) }
+func (r *run) settle(starts []point) (fruitful []int) {
+	fruitful, _ = r.descendAndSettle(starts)
+	return fruitful
+}
+
+// descendAndSettle is settle that also returns the descents. The starts must be inside, and may lack their gradients.
+func (r *run) descendAndSettle(starts []point) (fruitful []int, ends []*descent) {
+	if !r.blackBox {
+		ends = r.descend(r.withGradients(starts))
+		return r.settleEnds(ends), ends
+	}
+	byValues := r.descendByValues(starts)
+	for _, d := range byValues {
+		ends = append(ends, &descent{point: d.point, converged: d.converged})
+	}
+	return r.settleByValues(byValues), ends
+}
 
 // settleEnds is settle for descents that have ended.
 func (r *run) settleEnds(ends []*descent) (fruitful []int) {
@@ -243,8 +265,7 @@ func (r *run) settleEnds(ends []*descent) (fruitful []int) {
 			continue
 		}
 		p = r.weigh(d)
-		weighty := p.logMass > all+math.Log(10*noMass)
-		if weighty && (p.isolated || r.fit != nil && -p.energy-r.fit.logDensity(p.y) > all+uncovered) || p.logMass > all+2 {
+		if r.isNew(p, all) {
 			fruitful = append(fruitful, i)
 		} else if p.maxMass() < all+math.Log(noMass) {
 			if light++; !p.isolated && light > maxOdd {
@@ -265,6 +286,12 @@ func (r *run) costlyToWeigh() bool { return r.dim() > fullUpTo && !r.legacy }
 func sameMinimum(a, b point) bool {
 	const tolerance = 1e-3
 	return math.Abs(a.energy-b.energy) < tolerance && floats.Distance(a.y, b.y, 2) < tolerance*floats.Norm(a.y, 2)
+}
+
+// isNew reports whether a place adds to the known log mass: as a mode, or as a ridge that is deeper or that the reference lacks.
+func (r *run) isNew(p *place, known float64) bool {
+	weighty := p.logMass > known+math.Log(10*noMass)
+	return weighty && (p.isolated || r.fit != nil && -p.energy-r.fit.logDensity(p.y) > known+uncovered) || p.logMass > known+2
 }
 
 // keep adds a place, and drops those that have no mass or are too many.

@@ -45,6 +45,7 @@ type Options struct {
 	Seed    uint64
 
 	Lower, Upper []float64 // bounds, [dim], infinite for none; nil for none at all
+	Periodic     []int     `cbor:",omitempty"` // coordinates whose two bounds are the same point
 	Prior        []float64 // draws [n·dim] of the prior, to which the wide reference is fitted
 	Starts       []float64 // points [n·dim] from which the search also descends
 	Scale        float64   // the width around 0 at which the search begins; 0 is 1
@@ -62,6 +63,11 @@ type Options struct {
 	Ladders   int
 	Rungs     int // of the fitted leg; 0: as many as its barrier needs
 
+	// MaxCalls limits the points at which the energy is evaluated, with those before a checkpoint; 0 for no limit. A run with gradients may
+	// exceed it by a part of a scan.
+	MaxCalls uint64 `cbor:",omitempty"`
+	// NoGradients makes the energy a black box, see blackbox.go. A checkpoint of a run with gradients continues with them.
+	NoGradients bool `cbor:",omitempty"`
 	// Values computes the same energies without their gradients, for the points that need none. It may be nil.
 	Values Values `cbor:"-"`
 
@@ -99,7 +105,7 @@ type Result struct {
 	Ladders int
 
 	Rounds   []*tempering.Round // those that adapt, and last the measured one
-	Ended    string             // precision, rhat, restarts, scans, effort, time or interrupted
+	Ended    string             // precision, rhat, restarts, scans, effort, time, calls or interrupted
 	Improper string             // why there is no distribution, and what to do; "" if there is one
 }
 
@@ -122,6 +128,9 @@ func (o Options) Validate(dim int) error {
 			fault("%s: want rows of %d finite numbers", key, dim)
 		}
 	}
+	if o.MaxCalls > 0 && o.MaxCalls < MinCalls {
+		fault("max_calls: %d, want at least %d", o.MaxCalls, MinCalls)
+	}
 	if n := len(o.Prior) / dim; o.Prior != nil && n < 20 {
 		fault("prior: %d draws, want at least 20, better 1000", n)
 	}
@@ -133,6 +142,13 @@ func (o Options) Validate(dim int) error {
 		return errors.Join(errs...)
 	}
 	o = o.withDefaults(dim)
+	for _, j := range o.Periodic {
+		if j < 0 || j >= dim {
+			fault("periodic: %d, want a position from 0 to %d", j, dim-1)
+		} else if !o.intervals()[j].closed() {
+			fault("periodic: %s lacks a bound, want two that are one period apart", o.Names[j])
+		}
+	}
 	for j, b := range o.intervals() {
 		if !(b.lo < b.hi) {
 			fault("bounds of %s: %g and %g, want the lower one below the upper one", o.Names[j], b.lo, b.hi)
@@ -156,6 +172,9 @@ func defaultLogZError(dim int) float64 {
 }
 
 func (o Options) withDefaults(dim int) Options {
+	if o.NoGradients {
+		o.Ladders = cmp.Or(o.Ladders, BlackBoxLadders)
+	}
 	o.Scale, o.Ladders = cmp.Or(o.Scale, 1), cmp.Or(o.Ladders, Ladders)
 	o.ESS, o.LogZError = cmp.Or(o.ESS, float64(max(o.Samples, MinESS))), cmp.Or(o.LogZError, defaultLogZError(dim))
 	for j := len(o.Names); j < dim; j++ {
@@ -177,10 +196,13 @@ func (o Options) intervals() []interval {
 }
 
 // Sample draws from exp(−E) in a dimension. Without Options.Time, the result depends only on the energy and the options. If the context
-// is cancelled while the scans are measured, the result has those so far.
+// is cancelled while the scans are measured, the result has those so far. energy may be nil with Options.NoGradients and Options.Values.
 func Sample(ctx context.Context, energy Energy, dim int, o Options) (*Result, error) {
 	if err := o.Validate(dim); err != nil {
 		return nil, err
+	}
+	if o.Resume != nil && energy != nil && hasGradients(o.Resume) {
+		o.NoGradients = false
 	}
 	r := newRun(ctx, energy, dim, o)
 	if o.Resume != nil {

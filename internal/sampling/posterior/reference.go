@@ -28,7 +28,7 @@ func (r *run) shapes() (parts []*component) {
 	for _, p := range r.places {
 		switch {
 		case p.explored:
-		case p.effective >= likeNormal || r.late(annealTime):
+		case p.effective >= likeNormal || r.late(annealTime) || r.blackBox:
 			parts = append(parts, p.shape)
 		case p.maxMass() > least && len(odd) < 2*maxRidges:
 			odd = append(odd, p)
@@ -78,12 +78,16 @@ func (r *run) shapes() (parts []*component) {
 func (r *run) weighed(parts []*component) (*mixture, []point) {
 	all := newMixture(parts, slices.Repeat([]float64{1}, len(parts)))
 	var ys [][]float64
+	each, evaluate := max(partDraws, 1024/len(parts)), r.at
+	if r.blackBox {
+		each, evaluate = max(partDraws/4, 256/len(parts)), r.energiesAt
+	}
 	for _, c := range parts {
-		for range max(partDraws, 1024/len(parts)) {
+		for range each {
 			ys = append(ys, c.draw(r.z))
 		}
 	}
-	draws := r.at(ys)
+	draws := evaluate(ys)
 	logs := all.logDensities(draws, nil)
 	for i, p := range draws {
 		logs[i] = -p.energy - logs[i]

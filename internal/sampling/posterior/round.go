@@ -265,6 +265,9 @@ func (w *watch) round() (*tempering.Round, error) {
 		Barrier: curve.Total(), BarrierLowerBound: curve.LowerBound(), SuggestedRungs: tempering.SuggestRungs(curve.Total()),
 		TripRateBound: tempering.TripRateBound(curve.Total()), Seconds: time.Since(w.began).Seconds(), SwapP50: nan, SwapP99: nan, Gradients: w.allGradients() - w.first,
 		Divergences: w.divergences}
+	if w.blackBox {
+		r.Explorer, r.ChainSteps = "pcn", l.localMoves
+	}
 	r.Accept[0], r.PredictedTripRate, r.RejectionSum = 1, tempering.PredictedTripRate(r.Rejections), tempering.RejectionSum(r.Rejections)
 	for _, k := range l.kernels {
 		r.StepSizes = append(r.StepSizes, k.step)

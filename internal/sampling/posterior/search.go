@@ -74,7 +74,7 @@ func (r *run) findFeasible() (found []point) {
 			}
 			ys = append(ys, y)
 		}
-		inside := insideOnly(r.at(ys))
+		inside := insideOnly(r.startsAt(ys))
 		found = append(found, inside[:min(len(inside), 32)]...)
 	}
 	return found

@@ -33,7 +33,7 @@ func (r *run) pointsNearMode(n int) []point {
 				ys[i] = moved(mode.y, spread*r.z.Float64(), difference(other.y, mode.y))
 			}
 		}
-		if inside := insideOnly(r.at(ys)); len(inside) >= n {
+		if inside := insideOnly(r.energiesAt(ys)); len(inside) >= n {
 			return inside[:n]
 		}
 	}
@@ -309,10 +309,10 @@ func (r *run) findEndlessRidge() (a, b int, found bool) {
 		maxRetreat           = 3    // a descent that shrinks its distance by this factor is returning to the mode
 	)
 	mode := r.places[0].point
-	var ends []point
-	for _, d := range r.descend(r.feasibleStarts[:min(maxStarts, len(r.feasibleStarts))]) {
-		ends = append(ends, d.point)
+	if r.blackBox && (r.places[0].isolated || r.boxed()) { // its descents are too expensive for a mere precaution
+		return 0, 0, false
 	}
+	ends := r.endsFrom(r.feasibleStarts[:min(maxStarts, len(r.feasibleStarts))])
 	for range maxRounds {
 		var ys [][]float64
 		for _, p := range ends {
@@ -324,11 +324,11 @@ func (r *run) findEndlessRidge() (a, b int, found bool) {
 				ys = append(ys, moved(mode.y, extrapolation, offset))
 			}
 		}
-		starts := insideOnly(r.at(ys))
+		starts := insideOnly(r.startsAt(ys))
 		ends = nil
-		for i, d := range r.descend(starts) {
+		for i, d := range r.endsFrom(starts) {
 			if floats.Distance(d.y, mode.y, 2) > max(floats.Distance(starts[i].y, mode.y, 2)/maxRetreat, r.Scale) {
-				ends = append(ends, d.point)
+				ends = append(ends, d)
 			}
 		}
 	}

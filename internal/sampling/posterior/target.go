@@ -6,6 +6,7 @@ import (
 	"math"
 	"runtime"
 	"slices"
+	"time"
 
 	"gonum.org/v1/gonum/floats"
 )
@@ -74,12 +75,17 @@ type target struct {
 	energy    Energy
 	values    Values // may be nil
 	bounds    []interval
+	periods   []period
 	err       error
 	gradients uint64     // points that were evaluated, also without their gradient
 	lowest    float64    // the lowest energy that has passed the test for noise
 	seen      []interval // the range of every coordinate over all points inside; nil once the implicit bounds are known
 	// legacy searches and evaluates as commit 296dadf4 did, since stored samplings depend on that: see [RunPilot] and [codec.additions].
 	legacy bool
+
+	limits
+	blackBox    bool          // see Options.NoGradients
+	differences func([]point) // gives evaluated points of a black box their gradients
 
 	lowestMoved float64 // of a fork: what lowest becomes after [target.forChains]
 	threads     int     // that may call energy at once; 0 is 1
@@ -107,6 +113,7 @@ func (t *target) original(y []float64) (x []float64, logSlope float64) {
 		v, _, log, _ := b.at(y[j])
 		x[j], logSlope = v, logSlope+log
 	}
+	t.wrap(x)
 	return x, logSlope
 }
 
@@ -114,6 +121,10 @@ func (t *target) unbounded(x []float64) []float64 {
 	y := make([]float64, len(x))
 	for j, b := range t.bounds {
 		y[j] = b.of(x[j])
+	}
+	for _, p := range t.periods {
+		b := t.bounds[p.coordinate]
+		y[p.coordinate] = b.of(b.wrapped(x[p.coordinate]))
 	}
 	return y
 }
@@ -158,7 +169,7 @@ func (t *target) checked(points []point) []point {
 
 // atEach is at for the chains of a fork: no point's result depends on the others in the batch.
 func (t *target) atEach(ys [][]float64) []point {
-	points := t.unchecked(ys)
+	points := t.evaluated(ys, !t.blackBox)
 	for i, p := range points {
 		switch {
 		case p.energy >= t.lowest-recordMargin:
@@ -177,24 +188,35 @@ func (t *target) unchecked(ys [][]float64) []point { return t.evaluated(ys, true
 // uncheckedEnergies is unchecked without the gradients.
 func (t *target) uncheckedEnergies(ys [][]float64) []point { return t.evaluated(ys, false) }
 
+// evaluated returns the points at positions. Those that the limits do not allow are outside.
 func (t *target) evaluated(ys [][]float64, gradients bool) []point {
 	points := make([]point, len(ys))
 	for i, y := range ys {
 		points[i] = point{y: y, energy: math.Inf(1)}
 	}
-	if t.err != nil || len(ys) == 0 {
-		return points
+	for left := points; len(left) > 0 && t.err == nil; {
+		n, calls := t.nextCall(left)
+		began := time.Now()
+		if n == 0 {
+			t.refused = true
+			break
+		}
+		errs := make([]error, t.threadsFor(n))
+		inParallel(len(errs), n, func(thread, from, to int) { errs[thread] = t.evaluateToBounds(left[from:to], gradients && !t.blackBox) })
+		t.err, t.secondsPerPoint = cmp.Or(errs...), time.Since(began).Seconds()/float64(n)
+		t.gradients += uint64(calls)
+		t.report()
+		left = left[n:]
 	}
-	errs := make([]error, t.threadsFor(len(ys)))
-	inParallel(len(errs), len(ys), func(thread, from, to int) { errs[thread] = t.evaluateToBounds(points[from:to], gradients) })
-	t.err = cmp.Or(errs...)
-	t.gradients += uint64(len(ys))
-	t.report()
+	if gradients && t.blackBox {
+		t.differences(points)
+	}
 	return points
 }
 
 // call returns the energies of rows x, and their gradients if these are asked for or come with them anyway.
 func (t *target) call(x []float64, gradients bool) (energy, gradient []float64, err error) {
+	t.wrap(x)
 	if gradients || t.values == nil {
 		return t.energy(t.ctx, x)
 	}
@@ -282,6 +304,10 @@ func (t *target) dropNoise(points []point) {
 // noisy reports whether the energy jumps when the last digits of a position change.
 func (t *target) noisy(p point) bool {
 	const jump, nudge = 0.5, 2e-14 // nats, and a share of a coordinate
+	rounding := 1e-9 * math.Abs(p.energy)
+	if t.blackBox { // a solver has relative errors, which are many nats far from the data
+		rounding = 1e-3 * math.Abs(p.energy)
+	}
 	near := make([][]float64, 6)
 	for i := range near {
 		near[i] = slices.Clone(p.y)
@@ -290,7 +316,7 @@ func (t *target) noisy(p point) bool {
 		}
 	}
 	return slices.ContainsFunc(t.uncheckedEnergies(near), func(q point) bool {
-		return q.inside() && math.Abs(q.energy-p.energy) > jump+1e-9*math.Abs(p.energy)
+		return q.inside() && math.Abs(q.energy-p.energy) > jump+rounding
 	})
 }
 

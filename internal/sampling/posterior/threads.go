@@ -64,11 +64,18 @@ func (t *target) threadsFor(evaluations int) int {
 
 // fork returns a target for another goroutine, which has counted no gradients yet.
 func (t *target) fork() *target {
-	return &target{ctx: t.ctx, energy: t.energy, values: t.values, bounds: t.bounds, legacy: t.legacy, err: t.err, lowest: t.lowest, lowestMoved: t.lowest, yields: t.yields}
+	return &target{ctx: t.ctx, energy: t.energy, values: t.values, bounds: t.bounds, err: t.err, lowest: t.lowest, lowestMoved: t.lowest, yields: t.yields,
+		legacy: t.legacy, limits: t.forFork(), periods: t.periods, blackBox: t.blackBox}
 }
 
 // forChains calls f for ranges of n chains that need about so many evaluations each. Every call has its own target.
 func (t *target) forChains(n, evaluations int, f func(own *target, from, to int)) {
+	if t.blackBox { // its threads share single batches, so that every call is counted before it is made
+		t.lowestMoved = t.lowest
+		f(t, 0, n)
+		t.lowest = t.lowestMoved
+		return
+	}
 	ranges := t.threadsFor(n * evaluations)
 	// A leg has few blocks, of unequal cost. Three blocks on two threads take the time of two, but only of one and a half if they take turns.
 	sliced := t.timeSliced && ranges > 1 && t.cost*blockRows >= minThreadCost
@@ -84,6 +91,7 @@ func (t *target) forChains(n, evaluations int, f func(own *target, from, to int)
 	for _, own := range forks {
 		t.err = cmp.Or(t.err, own.err)
 		t.gradients += own.gradients
+		t.refused = t.refused || own.refused
 		t.lowest = min(t.lowest, own.lowestMoved)
 	}
 	t.report()

@@ -61,7 +61,7 @@ func (r *run) advanceWide() {
 	l.target.ctx, l.target.yields = r.ctx, r.threads > 1
 	due, fitted, logZ := l.due, r.fitted.q.view(), r.logZ
 	scans := func() {
-		for l.target.gradients < due && l.target.err == nil {
+		for l.target.gradients < due && l.target.err == nil && !l.target.refused {
 			v := l.explore(l.target)
 			l.target.err = cmp.Or(l.target.err, l.swap(v))
 			for _, c := range l.targets() {
@@ -130,9 +130,12 @@ func (r *run) absorb() bool {
 		r.arrivals = append(r.arrivals, r.wide.arrivals...)
 		r.wide.arrivals = nil
 	}
+	const blackBoxDescents = 2 // they are expensive, and the tail of a known mode often exceeds uncovered by a little
 	var starts []point
-	for _, a := range r.arrivals.leastCovered() {
-		starts = append(starts, a.point)
+	for i, a := range r.arrivals.leastCovered() {
+		if !r.blackBox || i < blackBoxDescents && a.v > r.logZ+1.5*uncovered {
+			starts = append(starts, a.point)
+		}
 	}
 	r.arrivals = nil
 	return len(starts) > 0 && !r.tooManyModes && len(r.settle(starts)) > 0
