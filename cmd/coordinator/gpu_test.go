@@ -341,3 +341,31 @@ func TestEffectOfTF32OnEnergies(t *testing.T) {
 		t.Logf("%s: %d samples, root mean square %.4f nats, largest %.4f", example, len(exact), math.Sqrt(squares/float64(len(exact))), largest)
 	}
 }
+
+// The chains of an evaluation run in programs of the training's size, on all cards.
+func TestAnEvaluationUsesEveryCard(t *testing.T) {
+	testlength.Slow(t)
+	t.Parallel()
+	const rowsOfShard = "10" // 5 rungs of 8 / 4 ladders
+	m := withCards(t, 2)
+	r := m.train(m.write("noise.yaml", `data: {dataset: two_moons, samples: 100}
+model: {hidden: [8]}
+loss: {contrast_from: 1}
+tempering: {path: noise, rungs: 5, chains: 8, split: 4}
+train: {steps: 2, batch: 16, frames: 0}
+evaluate: {samples: 16, scans: 2, measure: 2, projections: 2, figures: false}
+`), "--replicas", "2")
+	checkShares(t, r.said, 2)
+	programs, err := filepath.Glob(filepath.Join(filepath.Dir(r.dir), "noise_chain*.mlir"))
+	if err != nil || len(programs) == 0 {
+		t.Fatalf("no programs of chains: %v", err)
+	}
+	states := regexp.MustCompile(`func.func @main.*?<(\d+)x2xf32>`)
+	for _, program := range programs {
+		text, err := os.ReadFile(program)
+		must(t, err)
+		if found := states.FindSubmatch(text); found == nil || string(found[1]) != rowsOfShard {
+			t.Errorf("%s has the states %q, want %s rows", filepath.Base(program), found[min(1, len(found)):], rowsOfShard)
+		}
+	}
+}

@@ -133,6 +133,44 @@ func TestLadderShards(t *testing.T) {
 	}
 }
 
+// A ladder that gets more rungs is divided further, and resumes so.
+func TestShardsGrowWithTheRungs(t *testing.T) {
+	testlength.Slow(t)
+	b, energy := testBackend(t, backend.Go), analytic(t, "harmonic", 20, nil)
+	options := SampleOptions{Samples: 1, Gap: 1, Seed: 1, ReferenceStd: 9, Tempering: tempering.Config{Rungs: 3, Chains: 8}, Sampler: samplers.Config{Kind: "mala", Steps: 2}}
+	if err := options.complete(energy); err != nil {
+		t.Fatal(err)
+	}
+	temper := func(c *Checkpoint, stopAt int) (*Tempering, error) {
+		ctx, cancel := context.WithCancel(WithJob(t.Context(), Job{Checkpoint: c}))
+		defer cancel()
+		o := TemperOptions{AdaptScans: 254, Tune: true, Scans: 10, Samples: 16, Scan: func(made, _ int) {
+			if made == stopAt {
+				cancel()
+			}
+		}}
+		return Temper(ctx, b, options.ladder(energy), nil, Sharded(o, 2))
+	}
+	want, err := temper(nil, -1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	path := filepath.Join(t.TempDir(), "c")
+	if _, err := temper(&Checkpoint{Path: path}, 140); !errors.Is(err, context.Canceled) {
+		t.Fatal(err)
+	}
+	c := &Checkpoint{Path: path}
+	if err := c.Read(); err != nil {
+		t.Fatal(err)
+	}
+	if state, _ := readLadderState(c.peek()); state.Rungs <= 3 || state.Rungs*8/state.Shards > 3*8/2 || c.Scans() != 126 {
+		t.Errorf("%d rungs in %d shards after %d scans, want more than 3 rungs and at most 12 rows in a shard after 126", state.Rungs, state.Shards, c.Scans())
+	}
+	if got, err := temper(c, -1); err != nil || !slices.Equal(got.X, want.X) {
+		t.Errorf("other samples after resuming: %v", err)
+	}
+}
+
 func FuzzCheckpoint(f *testing.F) {
 	var valid bytes.Buffer
 	if err := (&Checkpoint{states: [][]byte{[]byte("state"), nil}}).archive(&valid); err != nil {

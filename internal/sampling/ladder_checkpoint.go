@@ -109,6 +109,7 @@ func (l *ladderSaver) resumeAdapting(ctx context.Context, b *backend.Backend, cf
 	}
 	if from.Rungs != 0 && !slices.Equal(from.Start.Betas, cfg.Start.Betas) {
 		cfg.Spec.Rungs, cfg.Tempering.Rungs, cfg.Tempering.Betas, cfg.Start = from.Rungs, from.Rungs, nil, from.Start
+		cfg.Shards = from.Shards
 		next, err := samplerAt(ctx, b, *cfg, theta, cfg.Start, nil)
 		if err != nil {
 			return nil, err

@@ -65,30 +65,25 @@ func ByShard(o TemperOptions, network func(ladders int) models.Energy) TemperOpt
 }
 
 // divide sets the shards of a ladder.
-func (o TemperOptions) divide(ctx context.Context, cfg *engine.SamplerConfig) (err error) {
-	if cfg.Shards, err = o.shardsOf(ctx, *cfg); err == nil && o.network != nil {
-		cfg.Spec.Network = o.network(cfg.Spec.Chains / max(1, cfg.Shards))
-	}
-	return err
-}
-
-// shardsOf returns the number of shards of a ladder. That of a stored state stays, since its random numbers depend on it.
-func (o TemperOptions) shardsOf(ctx context.Context, cfg engine.SamplerConfig) (int, error) {
+func (o *TemperOptions) divide(ctx context.Context, cfg *engine.SamplerConfig) error {
 	job := jobOf(ctx)
 	stored, resumes := readLadderState(job.Checkpoint.peek())
 	switch learns := learnsScales(cfg.Spec.Sampler); {
 	case learns && job.Divide && o.trainedShards == 0:
-		return 0, errLearnsScales
+		return errLearnsScales
 	case learns:
-		return cfg.Shards, nil
-	case o.trainedShards > 1 && (!resumes || stored.Shards > 0): // earlier versions divided only for replicas
-		return LadderShards(cfg.Spec.Chains, o.trainedShards), nil
-	case !job.Divide:
-		return cfg.Shards, nil
-	case cfg.Tempering.Split > 1:
-		return largestDivisor(cfg.Spec.Chains, cfg.Tempering.Split), nil
+	case o.trainedShards > 1 && (!resumes || stored.Shards > 0): // earlier versions divided only for replicas, and their states keep that
+		cfg.Shards = LadderShards(cfg.Spec.Chains, o.trainedShards)
+		o.shardRows = cfg.Spec.Rungs * cfg.Spec.Chains / cfg.Shards
+	case job.Divide && cfg.Tempering.Split > 1:
+		cfg.Shards = largestDivisor(cfg.Spec.Chains, cfg.Tempering.Split)
+	case job.Divide:
+		cfg.Shards = largestDivisor(cfg.Spec.Chains, usualShards)
 	}
-	return largestDivisor(cfg.Spec.Chains, usualShards), nil
+	if o.network != nil {
+		cfg.Spec.Network, o.shardRows = o.network(cfg.Spec.Chains/max(1, cfg.Shards)), 0
+	}
+	return nil
 }
 
 func learnsScales(s samplers.Config) bool {
@@ -203,4 +198,12 @@ func ownIfEqual[T any](own, sent *T) *T {
 		return own
 	}
 	return sent
+}
+
+// keepRows doubles the shards of a ladder that gets more rungs, as far as its ladders can be divided, so that its programs do not outgrow
+// those of the training.
+func (o TemperOptions) keepRows(cfg *engine.SamplerConfig, rungs int) {
+	for o.shardRows > 0 && rungs*cfg.Spec.Chains > o.shardRows*cfg.Shards && cfg.Spec.Chains%(2*cfg.Shards) == 0 {
+		cfg.Shards *= 2
+	}
 }

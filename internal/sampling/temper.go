@@ -32,6 +32,7 @@ type TemperOptions struct {
 	Scan func(made, most int)   // called after every scan with the number made, and the most that will be made; may be nil
 
 	trainedShards int                             // see [Sharded]
+	shardRows     int                             // see keepRows; 0 if the shards stay
 	network       func(ladders int) models.Energy // see [ByShard]
 	looked        bool                            // only the states are needed, not their energies
 	flags         bool                            // of an energy, see tempering.Round.Flags
@@ -261,6 +262,7 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 		if !o.Tune || left == 0 || rungs == cfg.Tempering.Rungs {
 			continue
 		}
+		o.keepRows(&cfg, rungs)
 		next, err := resize(ctx, b, &cfg, s, theta, r, rungs)
 		if err != nil {
 			return nil, err
