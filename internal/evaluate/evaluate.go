@@ -38,6 +38,7 @@ func (e Evaluator) evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 			ev.Notes = append(ev.Notes, note)
 		}
 	}
+	e = e.withEarlyStop(ctx, l)
 	recipe := e.recipe()
 	recipe.describe(ev)
 	e.describeRows(ev)
@@ -124,11 +125,15 @@ func (e Evaluator) drawSamples(ctx context.Context, b *backend.Backend, w model.
 		ev.Explorer += fmt.Sprintf(", short-run: %d steps of a new chain for each sample", burn*e.Config.Sampler.Steps)
 	}
 	if e.Config.Tempering.Rungs > 1 {
-		o.Scans = max(settings.Measure, (settings.Samples+e.Config.Tempering.Chains-1)/e.Config.Tempering.Chains*o.Gap)
-		o.Scans, o.Stop = e.untilReliable(o.Scans)
+		draws := (settings.Samples + e.Config.Tempering.Chains - 1) / e.Config.Tempering.Chains
+		o.Scans, o.Stop = e.untilReliable(max(settings.Measure, draws*o.Gap))
 		if e.Data.Dim <= maxQuadratureDim || settings.Measure == 0 || !e.Config.Sampler.Adjusted() || e.Config.Tempering.Path == "power" {
 			o.Stop.LogZ.Restarts = 0 // no likelihood is needed, so it is enough that the ladders agree
 		}
+		if model.IsThinned(o) && e.Lengths().LogZError > 0 {
+			o.Gap = max(1, o.Gap/earliestStop)
+		}
+		o.Stop = e.untilPrecise(o.Stop, settings.Samples, draws*o.Gap)
 	}
 	draw := func() (*model.Samples, error) { return e.Sample(ctx, b, w, o) }
 	if e.PastModels() != nil {

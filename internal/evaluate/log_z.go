@@ -91,6 +91,7 @@ func (e Evaluator) measureLogZ(ctx context.Context, b *backend.Backend, w model.
 	if err := e.recipe().adaptLogZLadder(&cfg, &o, w.Theta); err != nil {
 		return nil, err
 	}
+	o.Stop = e.untilPrecise(o.Stop, 0, 0)
 	t, err := sampling.Temper(ctx, b, cfg, w.Theta, e.Sharded(o))
 	if err != nil {
 		return nil, err

@@ -63,6 +63,8 @@ type Lengths struct {
 	ScansGiven, MeasureGiven bool // by a flag or the budget: ladders with minimal lengths of their own keep to them too
 	ForceLogZ                bool // a flag has set evaluate.measure: log Z is measured even if exp(−E) was not trained
 	Patience                 int  // replaces defaultPatience, if not 0
+
+	LogZError float64 // standard error of log Z, in nats, with which a ladder may end before evaluate.measure; 0 if it may not
 }
 
 // Adapting returns the scans in which a ladder adapts that usually needs the given number, at least.

@@ -131,6 +131,9 @@ func Thinned(o DrawOptions) DrawOptions {
 	return o
 }
 
+// IsThinned reports whether o comes from [Thinned].
+func IsThinned(o DrawOptions) bool { return o.thinned }
+
 // separateRuns returns the options for one run of the experiment's sampler on a network for each sample.
 func (m *Model) separateRuns(network models.Network, w Snapshot, o DrawOptions) samplers.RunOptions {
 	return samplers.RunOptions{Sampler: m.Config.Sampler.WithoutRepulsion(), Network: network, Params: w.Theta, Chains: o.Samples, Seed: o.Seed}

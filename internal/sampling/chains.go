@@ -77,7 +77,7 @@ func DrawLadder(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfi
 		o.Scans = times * o.Gap
 	}
 	if o.thinned {
-		o.Samples = max(times, o.Scans/o.Gap) * cfg.Spec.Chains
+		o.Samples *= thinnedDraws
 	}
 	t, err := Temper(ctx, b, cfg, theta, o)
 	if err != nil {
@@ -88,14 +88,6 @@ func DrawLadder(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfi
 	all := Draws{t.X, t.Energy}
 	t.X, t.Energy = t.X[:min(len(t.X), n*cfg.Spec.Network.Dim())], t.Energy[:min(len(t.Energy), n)]
 	return t, all, nil
-}
-
-// Thinned returns options with which [DrawLadder] spaces its states evenly over all measured scans, at least Gap apart, instead of taking the
-// first ones. Chains that need more scans for their verdict are also correlated for longer. It keeps a draw of every Gap scans in memory
-// until the end, so the states cannot be [Streamed].
-func Thinned(o TemperOptions) TemperOptions {
-	o.thinned = true
-	return o
 }
 
 // ChainMeans returns for each chain the mean of f over its states. Row i of x [n·dim] belongs to chain i mod chains.

@@ -187,7 +187,7 @@ func (l *ladderSaver) flush() error {
 // of them then need later scans.
 func (o TemperOptions) scansAfter(scan, samples, ladders int) int {
 	gap := max(1, o.Gap)
-	if samples >= o.Samples || o.Scans/gap*ladders < o.Samples { // the latter is a limit of the user's
+	if o.thinned || samples >= o.Samples || o.Scans/gap*ladders < o.Samples { // the latter is a limit of the user's
 		return o.Scans
 	}
 	draws := (o.Samples - samples + ladders - 1) / ladders

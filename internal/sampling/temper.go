@@ -41,6 +41,7 @@ type TemperOptions struct {
 
 	streamed func(x []float32) error // see Streamed
 	thinned  bool                    // see Thinned
+	maxRungs int                     // that Tune may choose for a ladder that is only pruned, see withPruning; else 0
 }
 
 // Until has rules for ending the measured scans. The first rule that is met ends them; zero means no rule.
@@ -57,6 +58,8 @@ type ForLogZ struct {
 	Within   int    // largest number of scans
 	Restarts uint64 // required number, over all ladders
 	Expect   bool   // also end the scans if R̂ is so large that it will not be small enough within them
+
+	precision Precision // see [UntilPrecise]
 }
 
 // due reports whether to compute R̂. Scans with Expect are expensive, so it is computed more often.
@@ -100,6 +103,8 @@ func (u Until) met(at engine.Standing) string {
 		return "rhat"
 	case u.LogZ != nil && u.LogZ.due(at.Scans) && u.LogZ.met(at):
 		return "log_z"
+	case u.LogZ != nil && u.LogZ.precision.met(at):
+		return "precision"
 	}
 	return ""
 }
@@ -164,6 +169,7 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 			return nil, err
 		}
 	}
+	o = o.withPruning(cfg)
 	if o.Tune { // independent of the current ladder
 		cfg.Tempering.Ladder = "adaptive"
 	}
@@ -258,7 +264,7 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 			}
 			s = next
 		}
-		rungs := resized(r, cfg.Tempering.Rungs)
+		rungs := o.resized(r, cfg.Tempering.Rungs)
 		if !o.Tune || left == 0 || rungs == cfg.Tempering.Rungs {
 			continue
 		}
@@ -337,14 +343,16 @@ func Streamed(o TemperOptions, each func(x []float32) error) TemperOptions {
 
 // collect returns a function that collects samples after each scan, and ends the round when there are enough or ctx is cancelled.
 func (o TemperOptions) collect(ctx context.Context, s *engine.Sampler, out *Tempering, ladders int) func(engine.Standing) error {
-	want := -1
+	want := o.Samples * s.Dim()
 	return func(at engine.Standing) error {
-		if gap := max(1, o.Gap); o.Samples > 0 && len(out.X) != want && at.Scans%gap == 0 {
+		if want > 0 && (o.thinned || len(out.X) < want) && at.Scans%o.gapAt(at.Scans, ladders) == 0 {
 			rows, err := s.TargetChains()
 			if err != nil {
 				return err
 			}
-			want = o.Samples * s.Dim()
+			if len(out.X) == want {
+				out.X = everySecondDraw(out.X, len(rows))
+			}
 			out.X = append(out.X, rows...)
 			out.X = out.X[:min(want, len(out.X))]
 			if o.streamed != nil {
@@ -396,15 +404,21 @@ func EndByRules(ctx context.Context, u Until, at engine.Standing, out *Tempering
 
 // resized returns the number of rungs that a round suggests, if it differs enough from the current one. Small changes are not worth it,
 // because the estimate is noisy and new rungs need time to equilibrate.
-func resized(r *tempering.Round, rungs int) int {
+func (o TemperOptions) resized(r *tempering.Round, rungs int) int {
 	const fewest = 30 // attempts of each pair and ladder
 	if r.Attempts < fewest*uint64(r.Ladders) || r.SuggestedRungs < 2 {
 		return rungs
 	}
-	if r.Path == tempering.PathNoise && r.SuggestedRungs < rungs { // rare images need closer levels than the mean rejection shows
+	want := r.SuggestedRungs
+	switch fewerLevels := r.Path == tempering.PathNoise && want < rungs; {
+	case o.maxRungs > 0:
+		want = min(ampleRungs(r.Barrier), o.maxRungs)
+	case fewerLevels && o.endsEarly():
+		want = min(ampleRungs(r.Barrier), rungs)
+	case fewerLevels: // rare images need closer levels than the mean rejection shows
 		return rungs
 	}
-	if want := r.SuggestedRungs; float64(want) > 1.25*float64(rungs) || float64(want) < 0.6*float64(rungs) {
+	if float64(want) > 1.25*float64(rungs) || float64(want) < 0.6*float64(rungs) {
 		return min(want, 2*rungs, maxRungs)
 	}
 	return rungs

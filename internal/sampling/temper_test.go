@@ -92,7 +92,7 @@ func TestTuningChangesTheNumberOfRungs(t *testing.T) {
 		}
 	}
 	short := &tempering.Round{Ladders: 16, Attempts: 30*16 - 1, SuggestedRungs: 4}
-	if n := resized(short, 14); n != 14 {
+	if n := (TemperOptions{}).resized(short, 14); n != 14 {
 		t.Errorf("%d rungs by 29 attempts a ladder, want the 14 that there are", n)
 	}
 }

@@ -225,6 +225,16 @@ type Standing struct {
 type lazyFigures struct {
 	trips func() float64
 	rhats func() map[string]float64
+	round func() (*tempering.Round, error) // nil for a ladder of past models
+}
+
+// Round returns the round as it would be if it ended now, which takes about as long as ending it. It returns [errors.ErrUnsupported] for a
+// ladder of past models.
+func (s Standing) Round() (*tempering.Round, error) {
+	if s.lazy.round == nil {
+		return nil, fmt.Errorf("engine: a round of past models before its end: %w", errors.ErrUnsupported)
+	}
+	return s.lazy.round()
 }
 
 // ExpectedTrips returns the number of round trips that the swap acceptance of the round allows in its scans after the first 2K, over all
@@ -312,9 +322,10 @@ func (s *Sampler) scans(ctx context.Context, w *watch, o RoundOptions) error {
 	trips := func() float64 {
 		return t.predictedTripRate(t.Stats().Rejections()) * float64(max(w.scans-2*w.rungs, 0)*w.chains)
 	}
+	soFar := func() (*tempering.Round, error) { return w.round(s, time.Since(w.began)) }
 	for {
 		if o.Each != nil && w.scans > 0 {
-			if err := o.Each(Standing{w.scans, t.Stats().Restarts, time.Since(began), &lazyFigures{trips, w.rhat}}); err != nil {
+			if err := o.Each(Standing{w.scans, t.Stats().Restarts, time.Since(began), &lazyFigures{trips, w.rhat, soFar}}); err != nil {
 				return err
 			}
 		}

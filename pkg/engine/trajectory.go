@@ -394,9 +394,9 @@ func (t *Trajectory) Measure(ctx context.Context, o RoundOptions) (*tempering.Ro
 		if o.Each == nil {
 			continue
 		}
-		err = o.Each(Standing{r.Scans, r.Restarts, time.Since(began), &lazyFigures{func() float64 {
+		err = o.Each(Standing{r.Scans, r.Restarts, time.Since(began), &lazyFigures{trips: func() float64 {
 			return tempering.PredictedTripRate(rejections()) * float64(max(r.Scans-2*k, 0)*n)
-		}, func() map[string]float64 { return diagnostics.RHats(names, grouped(series)) }}})
+		}, rhats: func() map[string]float64 { return diagnostics.RHats(names, grouped(series)) }}})
 		if errors.Is(err, ErrEnough) {
 			break
 		}
