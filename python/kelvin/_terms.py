@@ -243,5 +243,5 @@ def warn_of_unused_labels() -> None:
     """Says that a module is trained without its labels, and how it can learn from them."""
     _program.warn(
         "labels: no part of the loss reads them, so your network does not learn them (run.class_prob fits a separate classifier); "
-        "to train on them, add a term such as loss=lambda model, x, labels: F.cross_entropy(model.logits(x), labels)"
+        "to train on them, add a term such as `loss=lambda model, x, labels: F.cross_entropy(model.logits(x), labels)`"
     )

@@ -53,6 +53,8 @@ class Origin:
 # The origins of the weights that were loaded in this process, by their digest. Parameters of JAX cannot carry an attribute, and a digest
 # also finds copies of a module.
 _loaded: dict[bytes, Origin] = {}
+# The digests of the weights from which a training began without an origin.
+_untrained: set[bytes] = set()
 
 
 def load(model: Any, folder: str) -> Any:
@@ -60,17 +62,22 @@ def load(model: Any, folder: str) -> Any:
     before = _digest(model)
     loaded = _models.load(model, folder)
     after = _digest(loaded)
-    # If training has changed nothing, a new module of the same seed has these weights too.
-    if after != before and os.path.exists(os.path.join(folder, "model.safetensors")):
+    # If training has changed nothing, a new module of the same seed has these weights too. Equal digests alone do not show that, since
+    # the trained weights may have been loaded in another way before.
+    unchanged = after == before and after in _untrained
+    if not unchanged and os.path.exists(os.path.join(folder, "model.safetensors")):
         _loaded[after] = Origin.read(folder)
     return loaded
 
 
 def origin_of(model: Any) -> Origin | None:
-    """The origin of a network whose weights are still those that `load` gave it; else None."""
-    if not _loaded or not (_models.is_torch_module(model) or _models.is_jax(model) or _models._helper().is_jax_module(model)):
+    """The origin of a network whose weights are still those that `load` gave it; else None, and they then count as untrained."""
+    if not (_models.is_torch_module(model) or _models.is_jax(model) or _models._helper().is_jax_module(model)):
         return None
-    return _loaded.get(_digest(model))
+    digest = _digest(model)
+    if digest not in _loaded:
+        _untrained.add(digest)
+    return _loaded.get(digest)
 
 
 def _digest(model: Any) -> bytes:

@@ -86,6 +86,15 @@ def test_the_whole_energy_is_that_of_the_run_and_of_a_warm_start(make, data, rea
     np.testing.assert_allclose(warm.energy(data[:20]), run.energy(data[:20]), atol=1e-4)
 
 
+def test_a_warm_start_follows_weights_that_the_module_had_already():
+    model = mlp()
+    run = train(X, model)
+    model.load_state_dict(run.whole_energy(model).network.state_dict())
+    kelvin._warm_start._loaded.clear()  # as if they came from a file
+    warm = train(X[LABELS > 0], run.load_into(model), steps=1, optimizer={"lr": 1e-12})
+    np.testing.assert_allclose(warm.energy(X[:20]), run.energy(X[:20]), atol=1e-4)
+
+
 def test_a_warm_start_can_be_named_resumed_and_declined():
     model, still = in_jax(), {"optimizer": {"lr": 1e-12}}
     run = train(X, model)
