@@ -1,0 +1,57 @@
+package contexts
+
+import (
+	"context"
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/samplers"
+)
+
+// usualFlowSteps is the work that is assumed for a sample, at least: an adaptive integrator does not say its steps in advance.
+const usualFlowSteps = 50
+
+// transport answers all contexts by independent draws of a flow, which has neither an energy nor a log Z.
+func (p *problem) transport(ctx context.Context) error {
+	const drawsForCDF, maxDrawsOfRun, maxNumbersOfRun = 128, 1 << 16, 1 << 24
+	draws := max(1, p.Samples)
+	if p.Points != nil {
+		draws = max(draws, drawsForCDF)
+	}
+	if p.Moments || p.Levels != nil {
+		draws = max(draws, drawsForShape)
+	}
+	total, size := len(p.results)*draws, max(1, min(maxDrawsOfRun, maxNumbersOfRun/(p.Width+p.Dim)))
+	var states []float64 // of the context that is next
+	for first := 0; first < total; first += size {
+		run := *p.Flow
+		run.Params, run.Chains, run.Seed = p.Weights, min(size, total-first), rng.Uint64(p.Seed, rng.Sample, uint64(first), flowStream, 0)
+		for k := range run.Chains {
+			run.Contexts = append(run.Contexts, backend.To32(p.context((first+k)/draws))...)
+		}
+		trace, err := samplers.Run(ctx, p.backend, run)
+		if err != nil {
+			return err
+		}
+		p.evaluations += run.Chains * max(run.Sampler.Steps, usualFlowSteps)
+		for states = append(states, trace.X...); len(states) >= draws*p.Dim; states = states[draws*p.Dim:] {
+			p.results[p.done] = p.flowResult(p.done, states[:draws*p.Dim])
+			p.advance(1)
+		}
+	}
+	return nil
+}
+
+func (p *problem) flowResult(i int, states []float64) Result {
+	if !allFinite(states) {
+		return p.failed(ByFlow, "its flow has diverged")
+	}
+	r := Result{LogZ: math.NaN(), LogZError: math.NaN(), Method: ByFlow, ESS: float64(len(states) / p.Dim)}
+	p.describeDraws(&r, i, states)
+	if p.Samples > 0 {
+		r.Samples = slices.Clone(states[:p.Samples*p.Dim])
+	}
+	return r
+}

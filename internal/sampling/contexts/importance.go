@@ -1,0 +1,199 @@
+package contexts
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+
+	"gonum.org/v1/gonum/floats"
+	"gonum.org/v1/gonum/stat"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+)
+
+// This file answers by importance sampling from the model's mixture q(y | x): Z(x) is the mean of exp(−E)/q over draws of q.
+
+const (
+	firstDraws, maxDraws = 512, 8192 // of a context; they double until the ESS is enough
+	essForLogZ           = 200       // with which the error of log Z is at most 0.07 nats
+	essForQuantiles      = 1000
+	essOfSample          = 8       // effective draws for each sample, so that few samples are equal
+	numbersAtOnce        = 1 << 22 // in the draws of all contexts that are in progress
+)
+
+// drawsOf appends n draws of a mixture to states. Their components are stratified, which removes the noise of the components' shares.
+func drawsOf(states []float64, q *mdn.Mixture, n, dim int, stream *rng.Stream) []float64 {
+	state := make([]float64, dim)
+	for k := range n {
+		q.Draw(func() float64 { return (float64(k) + stream.Float64()) / float64(n) }, stream.Normal, state)
+		states = append(states, state...)
+	}
+	return states
+}
+
+// wantedESS returns the effective draws that the answers for a context need.
+func (o Options) wantedESS() float64 {
+	ess := max(essForLogZ, essOfSample*o.Samples)
+	if o.Moments || o.Levels != nil {
+		ess = max(ess, essForQuantiles)
+	}
+	return float64(ess)
+}
+
+// proposals are the weighted draws of one context.
+type proposals struct {
+	context            int
+	mixture            *mdn.Mixture
+	stream             *rng.Stream
+	states, logWeights []float64
+}
+
+// weigh answers contexts by importance sampling, and returns those whose weights are too uneven.
+func (p *problem) weigh(ctx context.Context, contexts []int) (uneven []int, err error) {
+	if p.wantedESS() > maxDraws/2 {
+		return contexts, nil
+	}
+	for some := range slices.Chunk(contexts, max(1, min(gridsAtOnce, numbersAtOnce/(maxDraws*p.Dim)))) {
+		var open []*proposals
+		for _, i := range some {
+			open = append(open, &proposals{context: i, mixture: p.Mixture.At(p.context(i)), stream: rng.New(p.Seed, rng.Sample, uint64(i), importanceStream)})
+		}
+		before := len(uneven)
+		for drawn, more := 0, firstDraws; len(open) > 0; drawn, more = drawn+more, drawn+more {
+			var blocks []block
+			for _, d := range open {
+				d.states = drawsOf(d.states, d.mixture, more, p.Dim, d.stream)
+				blocks = append(blocks, p.blocksOf(p.context(d.context), d.states[drawn*p.Dim:])...)
+			}
+			energies, _, err := p.evaluate(ctx, blocks, statesOfBlock, false)
+			if err != nil {
+				return nil, err
+			}
+			open = slices.DeleteFunc(open, func(d *proposals) bool {
+				for k, logDensity := range d.mixture.LogDensities(d.states[drawn*p.Dim:]) {
+					d.logWeights = append(d.logWeights, -energies[k]-logDensity)
+				}
+				energies = energies[more:]
+				weights, logSum, ess := normalised(d.logWeights)
+				switch {
+				case ess >= p.wantedESS():
+					p.results[d.context] = p.weightedResult(d, weights, logSum, ess)
+				case len(weights) < maxDraws && ess*maxDraws/float64(len(weights)) >= p.wantedESS()/2:
+					return false
+				default:
+					uneven = append(uneven, d.context)
+				}
+				return true
+			})
+		}
+		p.advance(len(some) - (len(uneven) - before))
+	}
+	return uneven, nil
+}
+
+// normalised returns weights whose sum is 1, the logarithm of their sum before, and their ESS; that is NaN if a weight is.
+func normalised(logWeights []float64) (weights []float64, logSum, ess float64) {
+	top, weights := floats.Max(logWeights), make([]float64, len(logWeights))
+	for k, logWeight := range logWeights {
+		weights[k] = math.Exp(logWeight - top)
+	}
+	sum := floats.Sum(weights)
+	floats.Scale(1/sum, weights)
+	return weights, top + math.Log(sum), 1 / floats.Dot(weights, weights)
+}
+
+// weightedResult reads the answers for a context off its draws.
+func (p *problem) weightedResult(d *proposals, weights []float64, logSum, ess float64) Result {
+	n, dim := float64(len(weights)), p.Dim
+	r := Result{LogZ: logSum - math.Log(n), LogZError: math.Sqrt(max(0, 1/ess-1/n)), Method: ByImportance, ESS: ess}
+	if p.Moments || p.Levels != nil {
+		marginals := make([]marginal, dim)
+		for j := range marginals {
+			marginals[j] = weightedMarginal(column(d.states, dim, j), weights)
+		}
+		p.describe(&r, d.context, marginals)
+	} else if p.Points != nil { // which needs no sorting
+		r.CDF = make([]float64, dim)
+		for at, v := range d.states {
+			if j := at % dim; v <= p.Points[d.context*dim+j] {
+				r.CDF[j] += weights[at/dim]
+			}
+		}
+	}
+	resampled := func(count int) (states []float64) {
+		for _, k := range conditional.Resample(d.stream, d.logWeights, count) {
+			states = append(states, d.states[k*dim:(k+1)*dim]...)
+		}
+		return states
+	}
+	if p.Samples > 0 {
+		r.Samples = resampled(p.Samples)
+	}
+	if p.Mode { // a narrow component may have the highest peak and too little mass to be drawn
+		r.Starts = append(resampled(maxStarts/2), highestPeaks(d.mixture, maxStarts/2)...)
+	}
+	return r
+}
+
+// weightedMarginal returns the marginal of draws with weights whose sum is 1. Each has the level at the middle of its weight.
+func weightedMarginal(draws, weights []float64) (m marginal) {
+	m.mean, m.std = stat.PopMeanStdDev(draws, weights)
+	order := make([]int, len(draws))
+	for k := range order {
+		order[k] = k
+	}
+	slices.SortFunc(order, func(a, b int) int { return cmp.Compare(draws[a], draws[b]) })
+	m.knots, m.levels = []float64{draws[order[0]]}, []float64{0}
+	below := 0.0
+	for _, k := range order {
+		m.knots, m.levels = append(m.knots, draws[k]), append(m.levels, below+weights[k]/2)
+		below += weights[k]
+	}
+	m.knots, m.levels = append(m.knots, m.knots[len(draws)]), append(m.levels, 1)
+	return m
+}
+
+// Ranking estimates the likelihood of some rows cheaply, again and again during a training. Each row is ranked among fixed draws of the
+// mixture for its context, so log Z(x) comes from these and the row itself. That is the exact likelihood of a model that picks one of so
+// many draws by their weights (Lawson, Tucker, Dai and Ranganath, NeurIPS 2019), and stays finite however uneven the weights are.
+type Ranking struct {
+	LogMixture []float64 // [n], log q(y | x) of the rows
+
+	solver       *Solver
+	blocks       []block
+	logDensities []float64 // under q, of all states
+}
+
+// rankedStates is the number of states of a context: its row, and the draws.
+const rankedStates = 2 * statesOfBlock
+
+// NewRanking prepares rows y [n·dim] with their contexts x [n·Width], for a solver whose model has a mixture.
+func NewRanking(s *Solver, y, x []float64, seed uint64) *Ranking {
+	r := &Ranking{solver: s}
+	for i := range len(y) / s.Dim {
+		row, context := y[i*s.Dim:(i+1)*s.Dim], x[i*s.Width:(i+1)*s.Width]
+		q := s.Mixture.At(context)
+		states := drawsOf(slices.Clone(row), q, rankedStates-1, s.Dim, rng.New(seed, rng.Sample, uint64(i), rankingStream))
+		logDensities := q.LogDensities(states)
+		r.LogMixture, r.logDensities = append(r.LogMixture, logDensities[0]), append(r.logDensities, logDensities...)
+		r.blocks = append(r.blocks, s.blocksOf(context, states)...)
+	}
+	return r
+}
+
+// Gains returns log p(y | x) − log q(y | x) of each row under the solver's present weights, [n], in nats.
+func (r *Ranking) Gains(ctx context.Context) (gains []float64, err error) {
+	energies, _, err := r.solver.evaluate(ctx, r.blocks, statesOfBlock, false)
+	if err != nil {
+		return nil, err
+	}
+	floats.Add(energies, r.logDensities)
+	floats.Scale(-1, energies)
+	for logWeights := range slices.Chunk(energies, rankedStates) {
+		gains = append(gains, logWeights[0]-floats.LogSumExp(logWeights)+math.Log(rankedStates))
+	}
+	return gains, nil
+}
