@@ -58,6 +58,9 @@ func (e Evaluator) advise(ev *Evaluation) {
 		}
 		add("behind_baseline", text+".")
 	}
+	if text := e.miscalibration(ev); text != "" {
+		add("miscalibrated", text)
+	}
 	if text := ev.detected(); text != "" {
 		if len(ev.Advice) == 0 {
 			text += ": do not use them in place of data; " + e.recipe().betterSamples(ev)

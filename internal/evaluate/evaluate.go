@@ -47,6 +47,12 @@ func (e Evaluator) evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 	if err != nil {
 		return nil, err
 	}
+	return recipe.measure(ctx, b, w, ev, l)
+}
+
+// measure samples the model as a whole, and measures one log Z.
+func (e plainRecipe) measure(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner) (*Evaluation, error) {
+	recipe := e.recipe()
 	// If a metric fails, add a note and continue with the others.
 	optional := func(err error) {
 		if err != nil && ctx.Err() == nil {

@@ -27,7 +27,7 @@ type Evaluation struct {
 	NLLOffset float64 `json:"nll_offset,omitempty"`
 
 	NLL      *float64 `json:"nll"`          // mean E(x) + log Z over the test rows, in nats
-	NLLKind  string   `json:"nll_kind"`     // quadrature: exact; bridge: with log Z from the ladder; importance: from draws of the mixture; empty without an NLL
+	NLLKind  string   `json:"nll_kind"`     // quadrature: exact; bridge: with log Z from the ladder; importance: from draws of the mixture; contexts: with a log Z for each; empty without an NLL
 	NLLError *float64 `json:"nll_std_err"`  // standard error over the test rows and, for a bridge, over the ladders
 	BitsPer  *float64 `json:"bits_per_dim"` // the same in bits per dimension, in the units of the data's file
 	LogZ     *float64 `json:"log_z"`        // log Z used for the NLL
@@ -119,6 +119,9 @@ type Evaluation struct {
 	Triples   *float64               `json:"triples_train,omitempty"` // Pearson's coefficient of the correlations of three sites, with the training rows
 	Diversity *diagnostics.Diversity `json:"diversity,omitempty"`
 
+	// Contexts has the coverage of intervals and the contexts that do not mix; nil unless the model is conditional.
+	Contexts *ContextMetrics `json:"contexts,omitempty"`
+
 	SwapAccept     Shares `json:"swap_accept"`     // for each pair, while sampling
 	ExplorerAccept Shares `json:"explorer_accept"` // for each rung, while sampling
 	Restarts       uint64 `json:"restarts"`        // walkers that reached the target from the reference while sampling
@@ -144,6 +147,7 @@ type Evaluation struct {
 	pairsOf    [2]*diagnostics.SiteRows // of the training rows and of the samples; nil for real numbers
 	tempering  *sampling.Tempering      // ladder with an exact kernel; nil without a ladder
 
+	examples []Example       // of a conditional model
 	subspace *model.Subspace // in which the rows lie; nil if they have full rank
 
 	conclusion, samplesConclusion tempering.Advice // the parts of Verdict and SamplesVerdict

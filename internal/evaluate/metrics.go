@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 )
 
@@ -72,6 +73,8 @@ func (ev *Evaluation) Numbers() []Number {
 		{Key: "dequantised_bits_per_dim", Title: "bits/dim, dequantised", Format: "%.4f", Better: Lower, Value: dequantised, Remark: "of test images with uniform noise of one step"},
 		{Key: "dequantised_bits_per_dim_bound", Title: "bits/dim, ELBO", Format: "%.4f", Better: Lower, Value: bound, Remark: "the same with a last denoising step; an upper bound"},
 		{Key: "log_z", Title: "log Z", Unit: "nats", Format: "%.4f", Value: ev.LogZ, Remark: map[string]string{"quadrature": "by quadrature", "bridge": "by bridge sampling", byImportance: "by importance sampling", "enumeration": "all states added up"}[ev.NLLKind]},
+		ev.coverageNumber(0.5),
+		ev.coverageNumber(headlineLevel),
 		{Key: "detection_auroc", Title: "detection AUROC", Format: "%.3f", Better: Lower, Head: true, Value: ev.Detection, Remark: fmt.Sprintf("samples against test rows; 0.5 ± %.2g is ideal", valueOrZero(ev.DetectionNullSD))},
 		{Key: "mmd2", Title: "MMD²", Format: "%.3g", Better: Lower, Head: true, Value: ev.MMD2, Remark: fmt.Sprintf("± %.2g if both distributions were equal", valueOrZero(ev.MMDNullSD)), Missing: ev.SamplesDoubt},
 		{Key: "sliced_w1", Title: "sliced Wasserstein-1", Format: "%.3g", Head: true, Value: ev.SlicedW1, Remark: fmt.Sprintf("%d samples", ev.Samples)},
@@ -169,6 +172,10 @@ func (ev *Evaluation) NLLRemark() string {
 		return remark + "; exact, by quadrature"
 	case "enumeration":
 		return remark + "; exact, all states added up"
+	case byContext:
+		if ev.Contexts != nil {
+			return remark + "; log Z(x) " + contexts.DescribeMethods(ev.Contexts.Methods)
+		}
 	case byImportance:
 		return remark + "; by importance sampling from the mixture"
 	case "bridge":

@@ -10,6 +10,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -24,6 +25,8 @@ import (
 type Monitor struct {
 	sampler *engine.Sampler
 	draws   *mixtureDraws
+	solver  *contexts.Solver // of a conditional model
+	ranking *contexts.Ranking
 	// encoded keeps source.Encoded() for the generalisation gap: the noise of its rows takes longer to draw than their energies to compute.
 	source, encoded *model.Model
 	warned          bool // a warning about overfitting was given
@@ -33,6 +36,9 @@ type Monitor struct {
 func (m *Monitor) Close() {
 	if m.sampler != nil {
 		m.sampler.Close()
+	}
+	if m.solver != nil {
+		m.solver.Close()
 	}
 	if m.draws != nil {
 		m.draws.programs.Close()

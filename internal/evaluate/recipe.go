@@ -28,6 +28,8 @@ func (e Evaluator) recipe() recipe {
 		return noiseRecipe{plain}
 	case model.Discrete:
 		return discreteRecipe{plain}
+	case model.Conditional:
+		return conditionalRecipe{plain}
 	case model.Flow:
 		return flowRecipe{plain}
 	}
@@ -41,6 +43,8 @@ type recipe interface {
 	adviceRecipe
 	// describe adds what the recipe has chosen to a new evaluation.
 	describe(ev *Evaluation)
+	// measure fills a new evaluation with the metrics of the weights w. Its results are those of [Evaluator.Evaluate].
+	measure(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner) (*Evaluation, error)
 	// borrowing calls evaluate, and may let it use the learner's memory meanwhile.
 	borrowing(l engine.Learner, evaluate func() error) error
 	// cost returns what the budget of an evaluation needs to know.

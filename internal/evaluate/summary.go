@@ -74,6 +74,9 @@ func (ev *Evaluation) nextStep(dir string) string {
 		steps = append(steps, "Check the chains with `"+runlog.CommandLine("coordinator", "tempering", "diagnose", "--run", dir)+"`.")
 	}
 	steps = append(steps, ev.Advice...)
+	if len(steps) == 0 && ev.Contexts != nil {
+		return "Look at the samples, then ask for the contexts in a file with `" + runlog.CommandLine("coordinator", "predict", "FILE", "--run", dir) + "`."
+	}
 	if len(steps) == 0 {
 		return "Look at the samples, then draw more with `" + runlog.CommandLine("coordinator", "sample", "--run", dir) + "`."
 	}
@@ -165,6 +168,9 @@ func (ev *Evaluation) aboutSamples() (out []string) {
 	}
 	if ev.SamplesStarts != "" {
 		out = append(out, "For the samples, "+ev.SamplesStarts+".")
+	}
+	if text := ev.aboutCoverage(); text != "" {
+		out = append(out, text)
 	}
 	if ev.LabelAccuracy != nil {
 		out = append(out, fmt.Sprintf("%.3g %% of the samples show the requested label.", 100**ev.LabelAccuracy))

@@ -15,6 +15,9 @@ import (
 // Ask returns the learner's model for imputation, conditioning and products; name is what messages call it. The error says why it has
 // no density.
 func (m *Model) Ask(name string, l engine.Learner) (*ask.Model, error) {
+	if m.Kind() == Conditional {
+		return nil, fmt.Errorf("%s: %w", name, errNeedsContexts)
+	}
 	w, err := SnapshotOf(l)
 	if err != nil {
 		return nil, err

@@ -105,8 +105,8 @@ func (m conditionalRecipe) wrap(network models.Network, _ models.Fit) (models.Ne
 
 // prepareRows replaces the batches by those of the replay buffer, whose shards each keep the ladders of a part of the rows.
 func (m conditionalRecipe) prepareRows() error {
-	if cfg := m.Config; cfg.Buffer.Size > 0 && m.Data.N() > 0 {
-		schedule, err := buffer.NewRowSchedule(m.Data.N(), buffer.Settings{Slots: cfg.Buffer.Size, Live: cfg.Train.Batch, Parts: cfg.Tempering.Split, Seed: cfg.Seed})
+	if cfg := m.Config; cfg.Buffer.Size > 0 && m.TrainingRows() > 0 { // also for a run that was opened without them
+		schedule, err := buffer.NewRowSchedule(m.TrainingRows(), buffer.Settings{Slots: cfg.Buffer.Size, Live: cfg.Train.Batch, Parts: cfg.Tempering.Split, Seed: cfg.Seed})
 		if err != nil {
 			return err
 		}

@@ -32,8 +32,9 @@ type Samples struct {
 	// Missing makes [Model.WriteTable] leave cells empty as the training rows did, under the default model of tables. X stays complete.
 	Missing bool
 
-	noisy   []float32 // X before it was denoised; nil unless it was
-	halfway []uint8   // discrete states of the same chains after half of the scans; nil for a ladder, where restarts are more informative
+	testRows []int     // of a conditional model: the row whose context each sample has
+	noisy    []float32 // X before it was denoised; nil unless it was
+	halfway  []uint8   // discrete states of the same chains after half of the scans; nil for a ladder, where restarts are more informative
 	// points is X as the file of a table would have it, for a model with a transform of the columns: in its units, and without noise.
 	points, trajectoryPoints []float64
 }

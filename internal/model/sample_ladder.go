@@ -132,6 +132,9 @@ func (m *Model) LogZConfig(w Snapshot, seed uint64) (engine.SamplerConfig, error
 // Temper adapts a ladder to the learner's model and measures it, see [sampling.Temper]. Seed 0 derives one from the experiment's that differs from
 // the training.
 func (m *Model) Temper(ctx context.Context, b *backend.Backend, l engine.Learner, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
+	if m.Kind() == Conditional {
+		return nil, errNeedsContexts
+	}
 	w, err := SnapshotOf(l)
 	if err != nil {
 		return nil, err

@@ -9,6 +9,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -31,6 +32,9 @@ func Helper(m *Model, b *backend.Backend) sampling.Helper {
 		derived = append(derived, func(ladders int) models.Energy { return LayersOf(rbm, ladders) })
 	}
 	ladders := sampling.LadderHelper(b, m.chains.Spec, derived...)
+	if m.Kind() == Conditional {
+		ladders = contexts.Helper(func() (*contexts.Solver, error) { return m.ContextSolver(b, Snapshot{}) }, ladders)
+	}
 	return func(setup []byte) (sampling.Worker, func(), error) {
 		encoded, ok := bytes.CutPrefix(setup, []byte(partsMagic))
 		if !ok {

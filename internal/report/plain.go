@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
@@ -39,6 +40,8 @@ func (r plainRecipe) picture(rows, samples []float64, o plots.SamplesOptions) (*
 	}
 	return r.pairsOfColumns(rows, samples, o.Title, o.Subtitle+whereRows(rows, ", with held-out data, which are in front above the diagonal"))
 }
+
+func (r plainRecipe) ownFigures(*evaluate.Evaluation) []ownFigure { return nil }
 
 func (r plainRecipe) hasLandscape() bool { return r.Data.Dim >= 2 && r.Data.Dim <= maxPlaneDim }
 

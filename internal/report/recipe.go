@@ -1,6 +1,7 @@
 package report
 
 import (
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -23,6 +24,8 @@ func (r Reporter) recipe() recipe {
 		return tableRecipe{plain}
 	case model.Discrete:
 		return discreteRecipe{plain}
+	case model.Conditional:
+		return conditionalRecipe{plain}
 	case model.Flow:
 		return flowRecipe{plain}
 	}
@@ -35,6 +38,10 @@ type recipe interface {
 	figureKinds() []string
 	// sections returns the recipe's own parts of a report, which compare samples with test rows.
 	sections(s *model.Samples) []plots.Section
+	// samplesFigure implements [Reporter.SamplesFigure].
+	samplesFigure(samples *model.Samples, step int) (*plots.Figure, error)
+	// ownFigures returns the further figures of a report that only this recipe has.
+	ownFigures(ev *evaluate.Evaluation) []ownFigure
 	// picture draws samples that are not images next to held-out rows, if there are any; both are [n·dim].
 	picture(rows, samples []float64, o plots.SamplesOptions) (*plots.Figure, error)
 
@@ -55,6 +62,12 @@ type recipe interface {
 	liveSample(rows []float64) *dashboard.Sample
 	// liveCharts returns pictures of the parameters for the page.
 	liveCharts(l engine.Learner) []dashboard.Chart
+}
+
+// ownFigure is a figure of a report that is yet to be drawn.
+type ownFigure struct {
+	file, caption string
+	draw          func() (*plots.Figure, error)
 }
 
 // sliceStates are the states through which a slice of the energy is drawn.

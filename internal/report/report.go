@@ -90,6 +90,9 @@ func (r Reporter) saveFigures(dir string, t engine.Learner, ev *evaluate.Evaluat
 	if slices.Contains(kinds, "samples") && evaluate.BufferStates(ev) != nil {
 		add("buffer.png", "Held-out data and states of the replay buffer.", true, func() (*plots.Figure, error) { return r.bufferFigure(evaluate.BufferStates(ev), t.Step()) })
 	}
+	for _, f := range r.recipe().ownFigures(ev) {
+		add(f.file, f.caption, true, f.draw)
+	}
 	if data, sampled := evaluate.MeasuredPairs(ev); data != nil {
 		add("pairs.png", "Frequencies and pair correlations of samples and of the training rows.", true, func() (*plots.Figure, error) {
 			return r.pairsFigure(data, sampled, ev.Samples, t.Step())

@@ -16,8 +16,12 @@ import (
 const ShownPoints = 2000
 
 // SamplesFigure compares model samples with the data: next to each other in two dimensions, as images if rows are images, else by column
-// and by pair of columns. For a conditional model, there is one row of samples for each label. Without the data, it shows the samples alone.
+// and by pair of columns. For a model with labels, there is one row of samples for each label. Without the data, it shows the samples alone.
 func (r Reporter) SamplesFigure(samples *model.Samples, step int) (*plots.Figure, error) {
+	return r.recipe().samplesFigure(samples, step)
+}
+
+func (r plainRecipe) samplesFigure(samples *model.Samples, step int) (*plots.Figure, error) {
 	if r.Test.N() == 0 && r.Missing == nil {
 		return nil, fmt.Errorf("samples: no picture of %d held-out rows of shape %v, want some of real numbers or images", r.Test.N(), r.Data.Shape)
 	}

@@ -76,6 +76,15 @@ type Row = evaluate.Row
 // densities are not integrated in more than two dimensions, and the distribution of data from a file is unknown.
 type Evaluation = evaluate.Evaluation
 
+// ContextMetrics are the results of a conditional model that concern its contexts.
+type ContextMetrics = evaluate.ContextMetrics
+
+// Coverage says how often held-out values lie in the central intervals of a conditional model.
+type Coverage = evaluate.Coverage
+
+// UnreliableContext is a test row of a conditional model whose answers must not be used.
+type UnreliableContext = evaluate.UnreliableContext
+
 // Shares are numbers from 0 to 1. NaN means that there is none, for example for a pair that was never tried; it becomes null in JSON.
 type Shares = evaluate.Shares
 

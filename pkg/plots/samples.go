@@ -79,7 +79,8 @@ func sideBySide(title, subtitle string, w, h vg.Length, panels ...sidePanel) *Fi
 		if l.panel >= 0 {
 			shown = panels[l.panel : l.panel+1]
 		}
-		w, h, columns := w, h, len(shown)
+		const maxColumns = 3
+		w, h, columns := w, h, min(len(shown), maxColumns)
 		if l.width > 0 { // as many side by side as are still readable
 			const least = 80
 			fits := func(n int) vg.Length { return (l.room(0)+gap)/vg.Length(n) - gap - left }

@@ -1,0 +1,312 @@
+package evaluate
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
+	"github.com/kelvin-ebm/kelvin/internal/fit/mdnfit"
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+)
+
+// conditionalRecipe evaluates p(y | x) on held-out pairs: each row has its own log Z, its own intervals and its own ladders.
+type conditionalRecipe struct{ plainRecipe }
+
+// ContextMetrics are the results of a conditional model that concern its contexts.
+type ContextMetrics struct {
+	Rows    int            `json:"rows"`    // test rows that were measured
+	Methods map[string]int `json:"methods"` // how many of them each method has answered: quadrature, importance, bridge or flow
+	// LogZError is the root mean square of the errors of their log Z(x), in nats; nil for a flow.
+	LogZError *float64   `json:"log_z_error"`
+	Coverage  []Coverage `json:"coverage"`
+	// Tempered is the number of those contexts that were given ladders, also where they needed none.
+	Tempered int `json:"tempered"`
+	// Unreliable has the contexts whose ladders do not mix, or whose answers are in doubt for another reason.
+	Unreliable []UnreliableContext `json:"unreliable"`
+
+	levels []float64 // the distribution function at each coordinate of each measured row
+}
+
+// UnreliableContext is a test row whose answers must not be used.
+type UnreliableContext struct {
+	Row     int    `json:"row"`     // among the test rows, from 1 on
+	Context string `json:"context"` // its first values, in the units of the data; "" for an image
+	Problem string `json:"problem"`
+}
+
+const mixtureNetworkName = "mixture density network"
+
+func (e conditionalRecipe) describe(ev *Evaluation) {
+	if e.CorrectsMixture() {
+		ev.Base = "a " + mixtureNetworkName
+	}
+	if e.IsShortRun() {
+		ev.Notes = append(ev.Notes, "the training's chains are short-run, and all answers are those of exp(−E): use the default loss and sampler to learn that density")
+	}
+}
+
+// cost leaves the lengths as they are, since [conditionalRecipe.measureRows] keeps to the budget by the number of rows.
+func (e conditionalRecipe) cost() chainCost { return chainCost{fixed: true} }
+
+func (e conditionalRecipe) whyNoLikelihood() string {
+	if e.Field() != nil {
+		return flowRecipe(e).whyNoLikelihood()
+	}
+	return e.plainRecipe.whyNoLikelihood()
+}
+
+func (e conditionalRecipe) againstOverfitting(*Evaluation) string {
+	if e.Config.Train.Patience == 0 {
+		return "train.patience"
+	}
+	return more("optimizer.weight_decay", e.Config.Optimizer.WeightDecay, "")
+}
+
+// measure evaluates the model on its test rows. A step that fails leaves a note, and the others continue.
+func (e conditionalRecipe) measure(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, _ engine.Learner) (*Evaluation, error) {
+	ev.NLLNote, ev.Explorer = e.whyNoLikelihood(), "for each context by itself"
+	if e.Test.N() == 0 {
+		ev.Notes = append(ev.Notes, "no test rows to compare with")
+		return ev, nil
+	}
+	solver, err := e.ContextSolver(b, w)
+	if err != nil {
+		ev.Notes = append(ev.Notes, err.Error())
+		return ev, nil
+	}
+	defer solver.Close()
+	test, err := e.measureRows(ctx, solver, e.Test, e.Config.Evaluate.Samples, e.allowedEvaluations(w.Step), true)
+	if err != nil {
+		return nil, fmt.Errorf("evaluate: %w", err)
+	}
+	e.describeTest(ev, test)
+	optional := func(err error) {
+		if err != nil && ctx.Err() == nil {
+			ev.Notes = append(ev.Notes, err.Error())
+		}
+	}
+	if ev.NLLNote == "" {
+		optional(e.checkMixing(ctx, solver, ev, test))
+		optional(e.measureFit(ctx, solver, ev, test))
+	}
+	if e.Config.Evaluate.Figures {
+		optional(e.drawExamples(ctx, solver, ev, test))
+	}
+	if ctx.Err() != nil {
+		ev.Notes = append(ev.Notes, "interrupted: metrics are missing")
+		return ev, fmt.Errorf("evaluate: %w", ctx.Err())
+	}
+	ev.summariseFit()
+	e.advise(ev)
+	return ev, nil
+}
+
+// measuredRows are rows of a data set with the answers for their contexts.
+type measuredRows struct {
+	rows    []int     // in the data set
+	y, x    []float64 // [n·dim] and [n·width], as the network takes them
+	results []contexts.Result
+	nll     []float64 // [n], −log p(y | x) of the scaled rows; nil for a flow
+}
+
+// allowedEvaluations returns how often the energy may be evaluated for the test rows, after so many training steps.
+func (e conditionalRecipe) allowedEvaluations(steps int) float64 {
+	const free = 3e6 // some seconds for the default MLP
+	budget := e.Config.Evaluate.Budget
+	if budget == 0 {
+		return math.Inf(1)
+	}
+	return max(free, budget*e.trainingGradients(steps))
+}
+
+// measureRows answers the contexts of at most limit rows, in a random order, for about so many evaluations of the energy. The first
+// rows show how many that are, and replicas may take the others. With shapes, each also gets a sample and the distribution function at its row.
+func (e conditionalRecipe) measureRows(ctx context.Context, solver *contexts.Solver, d *datasets.Dataset, limit int, allowed float64, shapes bool) (m measuredRows, err error) {
+	const rowsAtOnce, orderStream, seedStream = 128, 60, 61
+	order := rng.New(e.Config.Seed, rng.Evaluate, orderStream, 0).Perm(d.N())
+	task := func(rows []int) contexts.Task {
+		y, x := model.RowsWithContexts(d, rows)
+		o := contexts.Options{Seed: rng.Uint64(e.Config.Seed, rng.Evaluate, seedStream, uint32(len(m.rows)), 0), Scans: e.scans()}
+		if shapes {
+			o.Samples, o.Points = 1, y
+		}
+		m.rows, m.y, m.x = append(m.rows, rows...), append(m.y, y...), append(m.x, x...)
+		return contexts.Task{Contexts: x, Options: o}
+	}
+	parts := slices.Collect(slices.Chunk(order[:min(limit, len(order))], rowsAtOnce))
+	if len(parts) == 0 {
+		return m, fmt.Errorf("%d rows to measure, want at least 1", limit)
+	}
+	first, before := task(parts[0]), solver.Evaluations()
+	if m.results, err = solver.Solve(ctx, first.Contexts, first.Options); err != nil {
+		return m, err
+	}
+	var tasks []contexts.Task
+	for cost := float64(solver.Evaluations() - before); 1+len(tasks) < len(parts) && cost*float64(1+len(tasks)) < allowed; {
+		tasks = append(tasks, task(parts[1+len(tasks)]))
+	}
+	others, err := solver.SolveAll(ctx, tasks)
+	if err != nil {
+		return m, err
+	}
+	m.results = append(m.results, slices.Concat(others...)...)
+	if e.Field() != nil {
+		return m, nil
+	}
+	if m.nll, _, err = solver.Energies(ctx, m.y, m.x, false); err != nil {
+		return m, err
+	}
+	for i, r := range m.results {
+		m.nll[i] += r.LogZ
+	}
+	return m, nil
+}
+
+// scans returns the measured scans of a context's ladders: evaluate.measure if the user has set it, else 0 for the default.
+func (e conditionalRecipe) scans() int {
+	if !e.Lengths().MeasureGiven || e.Config.Evaluate.Measure == 0 {
+		return 0
+	}
+	return max(contexts.MinScans, e.Config.Evaluate.Measure)
+}
+
+// weighted returns numbers of the measured rows with the weights of these in d.
+func (m measuredRows) weighted(d *datasets.Dataset, values []float64) weighted {
+	out := weighted{values: values}
+	for i := 0; d.Weights != nil && i < len(m.rows); i++ {
+		out.weights = append(out.weights, d.Weights[m.rows[i]])
+	}
+	return out
+}
+
+// describeTest sets the samples, the coverage and the likelihood of the measured test rows.
+func (e conditionalRecipe) describeTest(ev *Evaluation, test measuredRows) {
+	n := len(test.rows)
+	c := &ContextMetrics{Rows: n, Methods: map[string]int{}, Unreliable: []UnreliableContext{}}
+	var samples []float64
+	var sampled []int
+	var squares float64
+	for i, r := range test.results {
+		c.Methods[r.Method]++
+		squares += r.LogZError * r.LogZError
+		if !slices.ContainsFunc(r.Samples, math.IsNaN) {
+			samples, sampled, c.levels = append(samples, r.Samples...), append(sampled, test.rows[i]), append(c.levels, r.CDF...)
+		}
+	}
+	c.Coverage = coverageOf(c.levels, e.Data.Dim)
+	ev.Contexts, ev.Samples, ev.TestRows = c, len(sampled), n
+	if sampled != nil {
+		ev.samples = model.SamplesOfRows(samples, sampled)
+	}
+	if n < min(e.Test.N(), e.Config.Evaluate.Samples) {
+		ev.Notes = append(ev.Notes, fmt.Sprintf("measured on %d of %d test rows; evaluate --budget 0 takes up to evaluate.samples", n, e.Test.N()))
+	}
+	if ev.NLLNote != "" {
+		return
+	}
+	nll, stdErr := test.weighted(e.Test, test.nll).mean()
+	if math.IsNaN(nll) || math.IsInf(nll, 0) {
+		ev.NLLNote = "some test rows have no finite energy or no log Z(x)"
+		return
+	}
+	e.setNLL(ev, byContext, nll, 0, stdErr)
+	ev.LogZ, c.LogZError = nil, new(math.Sqrt(squares/float64(n)))
+	ev.NLLDoubt = test.doubt()
+}
+
+// doubt returns why the mean likelihood of the rows is not reliable; "" if it is.
+func (m measuredRows) doubt() string {
+	doubtful := 0
+	for _, r := range m.results {
+		if r.Doubt != "" {
+			doubtful++
+		}
+	}
+	if float64(doubtful) <= toleratedShare*float64(len(m.rows)) {
+		return ""
+	}
+	return fmt.Sprintf("log Z(x) is in doubt for %d of %d contexts", doubtful, len(m.rows))
+}
+
+// byContext is the NLLKind of a conditional model; ContextMetrics.Methods has the details.
+const byContext = "contexts"
+
+// measureFit compares the likelihood of the test rows with that under a mixture density network, and with that of training rows.
+func (e conditionalRecipe) measureFit(ctx context.Context, solver *contexts.Solver, ev *Evaluation, test measuredRows) (err error) {
+	if ev.NLL == nil || len(test.rows) < 2 {
+		return nil
+	}
+	mixture := e.ContextBase()
+	if mixture == nil {
+		if mixture, err = mdnfit.Fit(e.Data, mdnfit.Options{Seed: e.Config.Seed}); err != nil {
+			return fmt.Errorf("baseline: %w", err)
+		}
+	}
+	setting := baseline.Components(mixture.Components) + ", stopped early"
+	if e.CorrectsMixture() {
+		setting = "the model without its network"
+	}
+	behind, behindErr := test.weighted(e.Test, e.lossTo(mixture, test)).mean()
+	ev.addEstimate(Estimate{Name: mixtureNetworkName, Setting: setting, NLL: *ev.NLL - behind, Better: &behind, StdErr: &behindErr})
+
+	const trainingShare, maxTrainingRows = 0.5, 1000
+	train, err := e.measureRows(ctx, solver, e.Data, maxTrainingRows, trainingShare*e.allowedEvaluations(ev.Step), false)
+	if err != nil {
+		return err
+	}
+	nll, stdErr := train.weighted(e.Data, train.nll).mean()
+	if math.IsNaN(nll+stdErr) || math.IsInf(nll, 0) {
+		return nil
+	}
+	g := generalisation{gap: *ev.NLL - nll, stdErr: math.Hypot(stdErr, valueOrZero(ev.NLLError))}
+	g.network, g.networkErr = g.gap, g.stdErr
+	if e.CorrectsMixture() {
+		onTraining, trainingErr := train.weighted(e.Data, e.lossTo(mixture, train)).mean()
+		g.network, g.networkErr = behind-onTraining, math.Hypot(behindErr, trainingErr)
+	}
+	ev.TrainNLL, ev.Gap, ev.GapError, ev.Overfitted = &nll, &g.gap, &g.stdErr, g.overfitted(e.Data.Dim)
+	return nil
+}
+
+// lossTo returns by how many nats a mixture explains each row better than the model does.
+func (e conditionalRecipe) lossTo(mixture *mdn.Network, m measuredRows) []float64 {
+	dim, width := e.Data.Dim, e.ContextDim()
+	losses := make([]float64, len(m.rows))
+	for i := range losses {
+		losses[i] = m.nll[i] + mixture.At(m.x[i*width:(i+1)*width]).LogDensity(m.y[i*dim:(i+1)*dim])
+	}
+	return losses
+}
+
+// Example is a test row with samples for its context, in the units of the data.
+type Example struct {
+	Row      int // among the test rows, from 1 on
+	Context  string
+	Observed []float64 // [dim]
+	Samples  []float64 // [n·dim]
+}
+
+// drawExamples draws the samples for the figure of some contexts.
+func (e conditionalRecipe) drawExamples(ctx context.Context, solver *contexts.Solver, ev *Evaluation, test measuredRows) error {
+	const examples, samples = 6, 1000
+	n, dim, scaling := min(examples, len(test.rows)), e.Data.Dim, e.Constants().Data
+	results, err := solver.Solve(ctx, test.x[:n*e.ContextDim()], contexts.Options{Samples: samples, Seed: e.Config.Seed})
+	for i, r := range results {
+		if !slices.ContainsFunc(r.Samples, math.IsNaN) {
+			row := test.rows[i]
+			ev.examples = append(ev.examples, Example{row + 1, describeContext(e.Test.Context, row), scaling.Raw(test.y[i*dim : (i+1)*dim]), scaling.Raw(r.Samples)})
+		}
+	}
+	return err
+}
+
+// Examples returns the contexts that an evaluation of a conditional model has sampled for a figure; nil for other evaluations.
+func Examples(ev *Evaluation) []Example { return ev.examples }

@@ -1,0 +1,126 @@
+package evaluate
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+const (
+	temperedContexts = 64
+	// toleratedShare is the share of the contexts that may be unreliable while the model still counts as mixing, with a warning.
+	toleratedShare = 0.05
+)
+
+// checkMixing gives the first test contexts ladders, also where a cheaper method has answered them, and sets the verdict over all contexts.
+// The training has relied on such ladders, and they may find mass that importance sampling has missed.
+func (e conditionalRecipe) checkMixing(ctx context.Context, solver *contexts.Solver, ev *Evaluation, test measuredRows) error {
+	const seedStream = 62
+	problems, tempered := make([]string, len(test.rows)), 0
+	var again []int
+	for i, r := range test.results {
+		problems[i] = r.Doubt
+		if r.Method == contexts.ByLadders || r.Doubt != "" {
+			tempered++
+		} else if i < temperedContexts && e.Config.Evaluate.Measure > 0 {
+			again = append(again, i)
+		}
+	}
+	var x []float64
+	for _, i := range again {
+		x = append(x, test.x[i*e.ContextDim():(i+1)*e.ContextDim()]...)
+	}
+	results, err := solver.Solve(ctx, x, contexts.Options{Ladders: true, Scans: e.scans(), Seed: rng.Uint64(e.Config.Seed, rng.Evaluate, seedStream, 0, 0)})
+	if err != nil {
+		return err
+	}
+	for k, i := range again {
+		if problems[i] = results[k].Doubt; problems[i] == "" {
+			problems[i] = disagreement(results[k], test.results[i])
+		}
+	}
+	c := ev.Contexts
+	c.Tempered = tempered + len(again)
+	for i, problem := range problems {
+		if problem != "" {
+			c.Unreliable = append(c.Unreliable, UnreliableContext{test.rows[i] + 1, describeContext(e.Test.Context, test.rows[i]), problem})
+		}
+	}
+	slices.SortFunc(c.Unreliable, func(a, b UnreliableContext) int { return a.Row - b.Row })
+	if c.Tempered > 0 {
+		ev.Status, ev.conclusion = c.verdict()
+		ev.Verdict = ev.conclusion.String()
+	}
+	return nil
+}
+
+// disagreement describes a certain and large difference between log Z of ladders and of another method; "" if there is none.
+func disagreement(ladders, other contexts.Result) string {
+	const errors, minDifference = 5, 0.1 // the errors are estimated from few ladders, and many contexts are compared
+	if math.Abs(ladders.LogZ-other.LogZ) <= max(minDifference, errors*math.Hypot(ladders.LogZError, other.LogZError)) {
+		return ""
+	}
+	return fmt.Sprintf("its ladders miss the log Z %s by %.2f nats", contexts.DescribeMethods(map[string]int{other.Method: 1}), math.Abs(ladders.LogZ-other.LogZ))
+}
+
+// verdict judges the ladders of all contexts together, and names those that do not mix.
+func (c *ContextMetrics) verdict() (tempering.Status, tempering.Advice) {
+	failed := len(c.Unreliable)
+	if failed == 0 {
+		return tempering.StatusMixes, tempering.Advice{Problem: fmt.Sprintf("mixes in all %d contexts that were given ladders", c.Tempered)}
+	}
+	rows := make([]int, failed)
+	for i, u := range c.Unreliable {
+		rows[i] = u.Row
+	}
+	first := c.Unreliable[0]
+	example := fmt.Sprint("row ", first.Row)
+	if first.Context != "" {
+		example += " (" + first.Context + ")"
+	}
+	details := fmt.Sprintf("%d of %d contexts, test %s; %s: %s", failed, c.Tempered, contexts.ListRows(rows, 0), example, first.Problem)
+	advice := tempering.Advice{Code: "contexts", Level: "warn", Problem: "mixes, with the exception of " + details,
+		Remedy: fmt.Sprintf("raise evaluate.measure to %d, and ask such contexts with as many scans", contexts.LongScans)}
+	if float64(failed) <= toleratedShare*float64(c.Tempered) {
+		return tempering.StatusMixes, advice
+	}
+	advice.Level, advice.Problem = "bad", "does not mix in "+details
+	advice.Remedy += "; if that does not help, train with more tempering.rungs"
+	return tempering.StatusDoesNotMix, advice
+}
+
+// describeContext returns the first values of context i, such as "rooms 3, district north"; "" for an image.
+func describeContext(d *datasets.Dataset, i int) string {
+	const shown = 3
+	if len(d.Shape) > 1 {
+		return ""
+	}
+	row, names := d.Affine.Raw(d.Row(i)), model.NamesOr(d, "x")
+	var parts []string
+	j := 0
+	for ; j < d.Dim && len(parts) < shown; j++ {
+		name, value := names[j], fmt.Sprintf("%.3g", row[j])
+		if math.Abs(row[j]) >= 1000 {
+			value = fmt.Sprintf("%.0f", row[j])
+		}
+		if at := slices.IndexFunc(d.Categories, func(c datasets.Category) bool { return c.At == j }); at >= 0 {
+			category := d.Categories[at]
+			indicators := row[j : j+len(category.Values)]
+			name, value = category.Name, category.Values[slices.Index(indicators, slices.Max(indicators))]
+			j += len(indicators) - 1
+		}
+		parts = append(parts, name+" = "+value)
+	}
+	if j < d.Dim {
+		parts = append(parts, "…")
+	}
+	return strings.Join(parts, ", ")
+}

@@ -1,0 +1,62 @@
+package evaluate
+
+import (
+	"context"
+	"math"
+
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+)
+
+// monitor returns the conditional likelihood of held-out rows. Every call takes the same rows and the same draws, so that the differences
+// between steps are precise.
+func (e conditionalRecipe) monitor(ctx context.Context, m *Monitor, b *backend.Backend, w model.Snapshot, _ engine.Learner) (_ []runlog.Value, err error) {
+	if m.solver == nil {
+		if m.solver, err = e.ContextSolver(b, w); err != nil {
+			return nil, err
+		}
+	}
+	m.solver.Weights = w.Theta
+	if e.ContextBase() != nil {
+		return e.gainOverMixture(ctx, m)
+	}
+	const maxRows, allowed = 512, 5e5
+	rows, err := e.measureRows(ctx, m.solver, e.Test, maxRows, allowed, false)
+	if err != nil {
+		return nil, err
+	}
+	nll, _ := rows.weighted(e.Test, rows.nll).mean()
+	if math.IsNaN(nll) || math.IsInf(nll, 0) { // this can happen for a while, for a network without a base
+		return nil, nil
+	}
+	return e.nllValues(&Evaluation{NLL: &nll, NLLDoubt: rows.doubt()}), nil
+}
+
+// gainOverMixture returns the likelihood from the draws of the model's mixture density network, see [contexts.Ranking].
+func (e conditionalRecipe) gainOverMixture(ctx context.Context, m *Monitor) ([]runlog.Value, error) {
+	const maxRows = 2000
+	rows := measuredRows{rows: subset.Random(e.Test.N(), nil, maxRows, e.Config.Seed)}
+	if m.ranking == nil {
+		y, x := model.RowsWithContexts(e.Test, rows.rows)
+		m.ranking = contexts.NewRanking(m.solver, y, x, e.Config.Seed)
+	}
+	gains, err := m.ranking.Gains(ctx)
+	if err != nil {
+		return nil, err
+	}
+	gain, gainErr := rows.weighted(e.Test, gains).mean()
+	logDensity, _ := rows.weighted(e.Test, m.ranking.LogMixture).mean()
+	if math.IsNaN(gain) || math.IsInf(gain, 0) {
+		return nil, nil
+	}
+	out := e.nllValues(&Evaluation{NLL: new(-logDensity - gain)})
+	if e.CorrectsMixture() && !math.IsNaN(gainErr) { // early stopping then keeps the mixture unless the gain is certain
+
+		out = append(out, runlog.Value{Key: GainKey, Number: gain}, runlog.Value{Key: GainStdErrKey, Number: gainErr})
+	}
+	return out, nil
+}

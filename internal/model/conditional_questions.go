@@ -1,0 +1,130 @@
+package model
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strconv"
+
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+)
+
+// ContextSolver returns the solver for the questions to a conditional model with the weights w. The caller closes it. An energy is always
+// answered as the density exp(−E), with an exact kernel; the error says why it has none.
+func (m *Model) ContextSolver(b *backend.Backend, w Snapshot) (*contexts.Solver, error) {
+	of := contexts.Model{Dim: m.Data.Dim, Width: m.ContextDim(), Weights: w.Theta}
+	if m.Field() != nil {
+		if !m.Config.Sampler.IsFlow() {
+			return nil, fault.Keyf("sampler.kind", "%s for a conditional field, want flow", m.Config.Sampler.Kind)
+		}
+		of.Flow = new(m.separateRuns(m.Network, w, DrawOptions{}))
+		return contexts.NewSolver(b, of), nil
+	}
+	var err error
+	if of.Ladder, err = m.LogZConfig(w, 0); err != nil {
+		return nil, err
+	}
+	of.Mixture, of.Spread = m.ContextBase(), m.Gaussian
+	if box, walled := m.Config.Sampler.Bounds(); walled {
+		of.Box = &box
+	}
+	return contexts.NewSolver(b, of), nil
+}
+
+// CorrectsMixture reports whether the base of a conditional model is its mixture density network, with which its training then begins.
+func (m *Model) CorrectsMixture() bool { return m.chains.Spec.ContextBase != nil }
+
+// errNeedsContexts is returned where a conditional model is treated as one distribution.
+var errNeedsContexts = errors.New("the model is conditional, with another distribution for each context: `coordinator evaluate` checks its ladders, and `coordinator predict` asks it")
+
+// sample draws one row for each of some test contexts, evenly spaced, so that the samples can be compared with the test rows.
+func (m conditionalRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	if m.Test.N() == 0 || o.Trajectory {
+		return nil, errNeedsContexts
+	}
+	rows := make([]int, o.Samples)
+	for i := range rows {
+		rows[i] = i * m.Test.N() / o.Samples
+	}
+	solver, err := m.ContextSolver(b, w)
+	if err != nil {
+		return nil, err
+	}
+	defer solver.Close()
+	_, x := RowsWithContexts(m.Test, rows)
+	results, err := solver.Solve(ctx, x, contexts.Options{Samples: 1, Seed: o.Seed})
+	if err != nil {
+		return nil, err
+	}
+	var states []float64
+	for _, r := range results {
+		states = append(states, r.Samples...)
+	}
+	s := SamplesOfRows(states, rows)
+	return s, sampling.FirstNonFinite(s.X, m.Data.Dim)
+}
+
+func (m conditionalRecipe) features() drawFeatures { return drawFeatures{fixedPath: true} }
+
+// SamplesOfRows returns states [n·dim] as the samples for the contexts of n test rows.
+func SamplesOfRows(states []float64, rows []int) *Samples {
+	return &Samples{X: backend.To32(states), testRows: rows}
+}
+
+// RowsOfSamples returns the test row whose context each sample of a conditional model has; nil for other samples.
+func RowsOfSamples(s *Samples) []int { return s.testRows }
+
+// arrays adds the test row of each sample.
+func (m conditionalRecipe) arrays(s *Samples) (arrays []datasets.Array, note string, err error) {
+	if arrays, note, err = m.plainRecipe.arrays(s); err != nil || len(s.testRows)*m.Data.Dim != len(s.X) || m.Test.N() == 0 || len(m.Test.Context.Shape) > 1 {
+		return arrays, note, err
+	}
+	_, x := RowsWithContexts(m.Test, s.testRows)
+	contexts := datasets.Array{Name: "context", Shape: []int{len(s.testRows), m.ContextDim()}, Data: m.Test.Context.Affine.Raw(x)}
+	return append(arrays, contexts), note + "; each sample is for the context of a test row", nil
+}
+
+func (m conditionalRecipe) encoding() encoding { return withoutEnergies{scalingOnly(m.plainRecipe)} }
+
+// withoutEnergies is the encoding of samples whose energies cannot be compared, since each has another context.
+type withoutEnergies struct{ scalingOnly }
+
+func (withoutEnergies) sampleEnergies(engine.Learner, []float32, []float64) ([]float64, error) {
+	return nil, engine.ErrNoEnergy
+}
+
+// RowsWithContexts returns some rows of a data set, [n·dim], and their contexts, [n·width].
+func RowsWithContexts(d *datasets.Dataset, rows []int) (y, x []float64) {
+	dim, width := d.Dim, d.Context.Dim
+	y, x = make([]float64, len(rows)*dim), make([]float64, len(rows)*width)
+	for k, i := range rows {
+		d.ReadRow(y[k*dim:(k+1)*dim], i)
+		d.Context.ReadRow(x[k*width:(k+1)*width], i)
+	}
+	return y, x
+}
+
+// HasNames reports whether the numbers of a data set's rows have names, as opposed to none or the numbers of a file's columns.
+func HasNames(d *datasets.Dataset) bool {
+	return len(d.Columns) == d.Dim && slices.ContainsFunc(d.Columns, func(name string) bool {
+		_, err := strconv.Atoi(name)
+		return err != nil
+	})
+}
+
+// NamesOr returns the names of the numbers of a row; without any, a letter with their numbers from 1 on, or alone for a single one.
+func NamesOr(d *datasets.Dataset, letter string) []string {
+	if HasNames(d) {
+		return d.Columns
+	}
+	names := slices.Repeat([]string{letter}, d.Dim)
+	for j := 0; d.Dim > 1 && j < d.Dim; j++ {
+		names[j] += strconv.Itoa(j + 1)
+	}
+	return names
+}
