@@ -35,6 +35,9 @@ func (e *RefusalError) Unwrap() []error {
 var optionNames = map[query.Option]string{
 	query.SaveEvaluation: "Model.Evaluate with Save",
 
+	"contexts":   "Model.Given",
+	"quantiles":  "levels",
+	"scans":      "Scans",
 	"cutoff":     "Cutoff",
 	"distances":  "Distances",
 	"label":      "label",

@@ -26,17 +26,17 @@ type Model struct {
 	calls uint64 // of Sample without a seed
 }
 
-// Open opens the folder of a run, whoever trained it: [Train], the command line, Python, or a cluster. Of o it reads Energy, Loss and Kernel,
-// which must be those of the training. The caller closes the model.
+// Open opens the folder of a run, whoever trained it: [Train], the command line, Python, or a cluster. Of o it reads Energy, ContextEnergy,
+// Loss and Kernel, which must be those of the training. The caller closes the model.
 func Open(ctx context.Context, dir string, o Options) (*Model, error) {
-	if o.Steps != 0 || o.Seed != 0 || o.Set != nil || o.Labels != nil || o.Resume || o.Dir != "" && o.Dir != dir {
-		return nil, errors.New("kelvin: Open with Steps, Seed, Set, Labels, Resume or another Dir, which are for Train: leave them out")
+	if o.Steps != 0 || o.Seed != 0 || o.Set != nil || o.Labels != nil || o.Contexts != nil || o.Resume || o.Dir != "" && o.Dir != dir {
+		return nil, errors.New("kelvin: Open with Steps, Seed, Set, Labels, Contexts, Resume or another Dir, which are for Train: leave them out")
 	}
 	return open(ctx, dir, o)
 }
 
 func open(ctx context.Context, dir string, o Options) (*Model, error) {
-	options := runs.OpenOptions{Network: o.Energy, Loss: o.Loss, Kernel: o.Kernel, WithoutRows: true}
+	options := runs.OpenOptions{Network: o.network(), Loss: o.Loss, Kernel: o.Kernel, WithoutRows: true}
 	opened, err := runs.OpenRun(ctx, dir, options)
 	if err != nil {
 		return nil, wrap(err)
@@ -58,6 +58,7 @@ func (m *Model) Close() error {
 	if m.query == nil {
 		return nil
 	}
+	m.query.Close()
 	m.query = nil
 	return errors.Join(m.free(), os.RemoveAll(m.scratch))
 }
@@ -120,9 +121,7 @@ func (m *Model) Sample(ctx context.Context, n int, options ...SampleOption) (*Sa
 			return nil, err
 		}
 		if r.Seed == nil && n > 0 {
-			if m.calls++; m.calls > 1 {
-				r.Seed = new(q.Run().Parts.Config.Seed<<32 + 1<<31 + m.calls) // far from the seeds that people choose
-			}
+			r.Seed = m.nextSeed(q)
 		}
 		s, err := q.Sample(ctx, r)
 		if err = cmp.Or(err, ctx.Err()); err != nil {
@@ -130,6 +129,14 @@ func (m *Model) Sample(ctx context.Context, n int, options ...SampleOption) (*Sa
 		}
 		return samplesOf(s, q.Dim()), nil
 	})
+}
+
+// nextSeed returns the seed of a call for samples that has none. It is nil for the first, which then has that of the command line.
+func (m *Model) nextSeed(q *query.Model) *uint64 {
+	if m.calls++; m.calls == 1 {
+		return nil
+	}
+	return new(q.Run().Parts.Config.Seed<<32 + 1<<31 + m.calls) // far from the seeds that people choose
 }
 
 // score returns one result of a request for each row.

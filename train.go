@@ -31,6 +31,8 @@ type Options struct {
 	Set []string
 	// Labels has the class of each row, from 0 on, for [Density.OfClass] and [Model.ClassProb]; nil for none.
 	Labels []int
+	// Contexts has a context x for each row y, all of one length. The model is then p(y | x), which [Model.Given] asks; nil for none.
+	Contexts [][]float64
 
 	// Dir is the folder of the run, with its report and a copy of the rows. It must not hold a run already, unless Resume is set. With ""
 	// the files are temporary, and [Model.Close] removes them.
@@ -40,8 +42,10 @@ type Options struct {
 	// Energy, Loss and Kernel replace the network, the loss and the chain steps of the experiment; see [runs.Options]. Your own energy gets
 	// the rows as they are, on a Gaussian base: "data.standardise=true" scales them for it.
 	Energy models.Energy
-	Loss   losses.Loss
-	Kernel samplers.Kernel
+	// ContextEnergy takes the place of Energy if there are Contexts.
+	ContextEnergy models.ContextEnergy
+	Loss          losses.Loss
+	Kernel        samplers.Kernel
 
 	Progress io.Writer           // gets the progress of the training; nil for none
 	Each     func(runlog.Record) // gets every record of the metrics, while the training waits; may be nil
@@ -54,6 +58,9 @@ const usualSteps = 3000
 func Train(ctx context.Context, rows [][]float64, o Options) (_ *Model, err error) {
 	if o.Resume && o.Dir == "" {
 		return nil, errors.New("kelvin: Resume without Dir, want the folder of the run")
+	}
+	if o.Energy != nil && o.Contexts != nil || o.ContextEnergy != nil && o.Contexts == nil {
+		return nil, errors.New("kelvin: Energy is for rows alone, and ContextEnergy for rows with Contexts: give the one that suits the data")
 	}
 	x, err := flatten(rows, 0)
 	if err != nil {
@@ -77,6 +84,16 @@ func Train(ctx context.Context, rows [][]float64, o Options) (_ *Model, err erro
 		}
 		arrays = append(arrays, datasets.Array{Name: "y", Shape: []int{len(labels)}, Data: labels})
 	}
+	if o.Contexts != nil {
+		contexts, err := flatten(o.Contexts, 0)
+		if err != nil {
+			return nil, fmt.Errorf("kelvin: Contexts: %w", err)
+		}
+		if len(o.Contexts) != len(rows) {
+			return nil, fmt.Errorf("kelvin: %d Contexts for %d rows, want one for each", len(o.Contexts), len(rows))
+		}
+		arrays = append(arrays, datasets.Array{Name: "context", Shape: []int{len(rows), len(o.Contexts[0])}, Data: contexts})
+	}
 	if err := runs.WriteArrays(filepath.Join(scratch, "data.npz"), arrays); err != nil {
 		return nil, fmt.Errorf("kelvin: %w", err)
 	}
@@ -85,7 +102,7 @@ func Train(ctx context.Context, rows [][]float64, o Options) (_ *Model, err erro
 		return nil, fmt.Errorf("kelvin: Options: %s", strings.ReplaceAll(err.Error(), scratch+string(filepath.Separator), ""))
 	}
 	dir := cmp.Or(o.Dir, filepath.Join(scratch, "run"))
-	_, err = runs.Train(ctx, cfg, runs.Options{Out: dir, Resume: o.Resume, KeepData: o.Dir != "", Network: o.Energy, Loss: o.Loss, Kernel: o.Kernel,
+	_, err = runs.Train(ctx, cfg, runs.Options{Out: dir, Resume: o.Resume, KeepData: o.Dir != "", Network: o.network(), Loss: o.Loss, Kernel: o.Kernel,
 		Progress: o.Progress, Each: o.Each, Backend: backend.Options{Progress: o.Progress}})
 	if err != nil {
 		return nil, fmt.Errorf("kelvin: %w", err)
@@ -98,7 +115,15 @@ func Train(ctx context.Context, rows [][]float64, o Options) (_ *Model, err erro
 }
 
 // builtIn reports whether the network, the loss and the chain steps are all Kelvin's own.
-func (o Options) builtIn() bool { return o.Energy == nil && o.Loss == nil && o.Kernel == nil }
+func (o Options) builtIn() bool { return o.network() == nil && o.Loss == nil && o.Kernel == nil }
+
+// network returns the caller's own network; nil for a built-in one.
+func (o Options) network() models.Network {
+	if o.ContextEnergy != nil {
+		return o.ContextEnergy
+	}
+	return o.Energy
+}
 
 // config returns the experiment, as if it were in a file. Built-in parts get the recipe that suits the rows, as on the command line.
 func (o Options) config(file string) (*experiment.Config, error) {
@@ -111,7 +136,9 @@ func (o Options) config(file string) (*experiment.Config, error) {
 // experiment returns the YAML that [Options.sets] changes.
 func (o Options) experiment() []byte {
 	keys := ""
-	if !o.builtIn() {
+	if o.Contexts != nil {
+		keys = ", array: x, context: context"
+	} else if !o.builtIn() {
 		keys = fmt.Sprintf(", table: %t", o.Energy == nil)
 	}
 	if o.Labels != nil {

@@ -113,7 +113,10 @@ func openRunSource(cmd call, dir string, b backendFlags) (*source, error) {
 	}
 	m := query.OfRun(run, b.runOptions(cmd))
 	m.Notes = cmd.ErrOrStderr()
-	return &source{m, run.Close}, nil
+	return &source{m, func() error {
+		m.Close()
+		return run.Close()
+	}}, nil
 }
 
 // openSource opens the model that exactly one of dir and the flags names. dim is that of the points, for a model that leaves it open; else 0.
@@ -185,7 +188,8 @@ func openWithPoints(cmd call, dir string, e *energyFlags, b backendFlags, path s
 	if s, err = openSource(cmd, dir, e, b, 0); err != nil {
 		return nil, nil, err
 	}
-	points, err = readPoints(cmd, path, readings, &s.Run().Parts.Config.Data, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
+	like, array := s.PointSettings(path)
+	points, err = readPointsOr(cmd, path, readings, &like, array, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
 		return s.ReadPoints(data, dir, gaps)
 	})
 	if err != nil {

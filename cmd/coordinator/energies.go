@@ -18,9 +18,11 @@ import (
 // energiesRequest has the settings of the command energies, and of a session's calls energy and log_prob.
 type energiesRequest struct {
 	pointsRequest
-	out     string
-	asked   query.ScoreRequest
-	ranking rankingFlags
+	out      string
+	contexts string
+	effort   effortFlags
+	asked    query.ScoreRequest
+	ranking  rankingFlags
 }
 
 func newEnergiesCommand() *cobra.Command {
@@ -46,6 +48,9 @@ also makes a row look unusual for not having a frequent value, such as 0.
 A row with empty cells or NaN gets the energy of its known cells, -log ∫ exp(-E) over the others, and their number in gaps; it
 has no score. --odd-cells adds odd_column, odd_value, odd_expected and odd_score: by how many nats the rest
 of the row makes that value less likely. --classes adds class, the likeliest one, and p_CLASS for each.
+
+A conditional model gives E(y | x). Its contexts x are in --contexts, or else beside y in POINTS. --log-prob then measures
+log Z(x) of each context as ` + "`coordinator predict`" + ` does, and adds log_z and log_z_error [n].
 
 A file with the format of the run's data is read with the settings of the experiment; --read changes them. From an npz file
 with several arrays, x is used, or the one given by --read array=….`,
@@ -74,6 +79,8 @@ func (r *energiesRequest) bind(cmd call) {
 	f.StringVar(&r.out, "out", "energies.npz", "npz `file`, or a table if it ends in .csv")
 	f.BoolVar(&r.asked.OddCells, "odd-cells", false, "name the cell of each row that is least likely given the others, with the value that was expected")
 	f.BoolVar(&r.asked.Classes, "classes", false, "write p(class | x) too, for a run whose rows have labels")
+	f.StringVar(&r.contexts, "contexts", "", "`file` with a context for each point, or one for all, for a conditional model (default: those in POINTS)")
+	r.effort.add(cmd)
 	r.ranking.add(cmd)
 }
 
@@ -101,6 +108,9 @@ func (r *energiesRequest) evaluate(cmd call) (_ *energySummary, err error) {
 	if r.asked.Product, err = r.product.read(cmd, s.Model); err != nil {
 		return nil, err
 	}
+	if err := r.addContexts(cmd, s.Model); err != nil {
+		return nil, err
+	}
 	got, err := s.Score(cmd.Context(), points, r.asked)
 	if err != nil {
 		return nil, err
@@ -113,7 +123,33 @@ func (r *energiesRequest) evaluate(cmd call) (_ *energySummary, err error) {
 	}
 	summary := summarise(got, r.out)
 	summary.Unseen = points.UnseenNotes()
+	if x := r.asked.Contexts; x != nil {
+		summary.Unseen = x.UnseenNotes()
+		if got.Integrals != nil {
+			summary.Contexts = new(summariseContexts(*got.Integrals, x))
+		}
+	}
 	return summary, r.ranking.show(got, summary)
+}
+
+// addContexts reads the contexts of a conditional model into the request. Without --contexts they may be in the file of the points.
+func (r *energiesRequest) addContexts(cmd call, m *query.Model) (err error) {
+	if m.Context() == nil && r.contexts == "" || !r.asked.LogProb {
+		if err := refuseFlags(cmd, "works only with --log-prob of a conditional model", "scans", "seed"); err != nil {
+			return err
+		}
+	}
+	r.asked.Effort = r.effort.read(cmd)
+	switch {
+	case r.contexts != "":
+		r.asked.Contexts, err = readModelContexts(cmd, m, r.contexts, nil)
+	case m.Context() != nil:
+		like, array := m.ContextSettings()
+		if r.asked.Contexts, err = readPointsOr(cmd, r.points, nil, &like, array, m.ReadContextsBeside); err != nil {
+			return nil // the question is refused for the lack of contexts, unless it has a worse fault
+		}
+	}
+	return err
 }
 
 // writeScores writes all results for each row, as a table or as arrays.
@@ -124,6 +160,15 @@ func writeScores(path string, s *query.Scores) error {
 	}
 	if s.LogProb != nil {
 		add("log_prob", s.LogProb)
+	}
+	if in := s.Integrals; in != nil {
+		add("log_z", in.LogZ)
+		add("log_z_error", in.LogZError)
+		doubts := make([]string, n)
+		for i, why := range in.Unreliable {
+			doubts[i] = why
+		}
+		add("log_z_doubt", doubts)
 	}
 	if s.Missing != nil {
 		add("gaps", s.Missing)
@@ -156,7 +201,15 @@ func writeScores(path string, s *query.Scores) error {
 
 // readPoints reads the rows of a file in their own units, and prints the notes. like is the data section of a run. A file of the same
 // format is read in the same way if possible, with the same columns, and otherwise with detected settings.
-func readPoints(cmd call, path string, readings []string, like *datasets.Config, read func(data datasets.Config, dir string) (*datasets.Dataset, error)) (*datasets.Dataset, error) {
+func readPoints(cmd call, path string, readings []string, like *datasets.Config, read pointsReader) (*datasets.Dataset, error) {
+	return readPointsOr(cmd, path, readings, like, "x", read)
+}
+
+// A pointsReader reads a file as a data section says; relative paths start at dir.
+type pointsReader = func(data datasets.Config, dir string) (*datasets.Dataset, error)
+
+// readPointsOr is readPoints with the array that is taken from an npz file with several.
+func readPointsOr(cmd call, path string, readings []string, like *datasets.Config, array string, read pointsReader) (*datasets.Dataset, error) {
 	cfg, err := dataOf(cmd, path, readings)
 	if err != nil {
 		return nil, err
@@ -168,7 +221,7 @@ func readPoints(cmd call, path string, readings []string, like *datasets.Config,
 			return nil, err
 		}
 		if len(names) > 1 {
-			own.Array = "x"
+			own.Array = array
 		}
 	}
 	if like != nil && like.Dataset == cfg.Data.Dataset && len(readings) == 0 {
@@ -232,6 +285,8 @@ type energySummary struct {
 	LogZDoubt   string   `json:"log_z_doubt,omitempty"`   // with despite_doubt in a session: a template, as that of an error
 	MeanLogProb *float64 `json:"mean_log_prob,omitempty"` // with --log-prob, of the same rows as Mean, if it is finite
 
+	Contexts *contextsSummary `json:"contexts,omitempty"` // with --log-prob of a conditional model
+
 	ROCArea       *float64    `json:"roc_area,omitempty"`        // with --labels; of the outlier scores if there are any
 	EnergyROCArea *float64    `json:"roc_area_energy,omitempty"` // that of the energies, beside it
 	Top           []scoredRow `json:"top,omitempty"`             // with --top
@@ -289,6 +344,11 @@ func (s *energySummary) print(w io.Writer) error {
 	}
 	if s.MeanLogProb != nil {
 		if err := printf(w, "mean log density %.5g nats\n", *s.MeanLogProb); err != nil {
+			return err
+		}
+	}
+	if s.Contexts != nil {
+		if err := printf(w, "%s\n", wrapped("log Z(x): ", s.Contexts.Verdict)); err != nil {
 			return err
 		}
 	}

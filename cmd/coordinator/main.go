@@ -66,7 +66,7 @@ The folder of a run may be an argument or --run DIR, in every command that takes
 	}{
 		{"begin", "To begin:", []*cobra.Command{newDemoCommand(), newInitCommand(), newDoctorCommand()}},
 		{"train", "Train a model:", []*cobra.Command{newTrainCommand(), withLocalResume(newResumeCommand()), newRunCommand(), newSweepCommand()}},
-		{"use", "Use a trained model, or sample a posterior:", []*cobra.Command{newSampleCommand(), newEnergiesCommand(), newOutliersCommand(), newProbeCommand(), newFillCommand(), newMutantsCommand(), newContactsCommand()}},
+		{"use", "Use a trained model, or sample a posterior:", []*cobra.Command{newSampleCommand(), newEnergiesCommand(), newPredictCommand(), newOutliersCommand(), newProbeCommand(), newFillCommand(), newMutantsCommand(), newContactsCommand()}},
 		{"inspect", "Inspect and compare runs:", []*cobra.Command{newEvaluateCommand(), newPlotCommand(), newUICommand(), newNoteCommand(), newCompareCommand()}},
 		{"ladder", "Ladders and checkpoints:", []*cobra.Command{newTemperingCommand(), newCutCommand(), newBufferCommand(), newParamsCommand()}},
 		{"files", "Experiments and data:", []*cobra.Command{newConfigCommand(), newDataCommand(), newPlanCommand()}},

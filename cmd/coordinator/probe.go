@@ -10,6 +10,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/probes"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
@@ -17,6 +18,8 @@ import (
 type probeRequest struct {
 	model, trained, out string
 	tape                bool
+	rows                bool
+	context             int
 	backend             backendFlags
 }
 
@@ -39,12 +42,17 @@ ENGINE.energy and ENGINE.gradient for each engine.`,
 	f.StringVar(&r.trained, "trained", "", "safetensors `file` of weights that replace those of the model")
 	f.StringVar(&r.out, "out", "values.npz", "npz `file` of the results")
 	f.BoolVar(&r.tape, "tape", false, "also evaluate in float64, as the sampler of posteriors does")
+	f.IntVar(&r.context, "context-dim", 0, "the number of last columns that are the context of a conditional function")
+	f.BoolVar(&r.rows, "rows", false, "POINTS is an experiment with data.context: write its first training rows x and their context as a network gets them")
 	r.backend.add(cmd)
 	r.backend.addParams(cmd, "those of the .mlir of JAX")
 	return cmd
 }
 
 func (r *probeRequest) run(cmd call, points string) (err error) {
+	if r.rows {
+		return r.writeRows(points)
+	}
 	if r.model == "" {
 		return flagErrorf("--model", "missing, want an .onnx or .mlir file")
 	}
@@ -59,7 +67,7 @@ func (r *probeRequest) run(cmd call, points string) (err error) {
 	if len(x) == 0 {
 		return fmt.Errorf("%s: no points, want one array [n, dim] of float64", points)
 	}
-	f, err := probes.ReadFunction(r.model, r.backend.params, r.trained, arrays[0].Shape[1])
+	f, err := probes.ReadFunction(r.model, r.backend.params, r.trained, arrays[0].Shape[1], r.context)
 	if err != nil {
 		return fmt.Errorf("%s: %w", r.model, err)
 	}
@@ -84,4 +92,25 @@ func (r *probeRequest) run(cmd call, points string) (err error) {
 		results = append(results, values.Arrays("tape")...)
 	}
 	return runs.WriteArrays(r.out, results)
+}
+
+// writeRows writes examples for the export of a conditional network, whose inputs depend on how the categories of a table are encoded.
+func (r *probeRequest) writeRows(file string) error {
+	const maxRows = 1024
+	cfg, err := experiment.Load(file, nil)
+	if err != nil {
+		return err
+	}
+	d, _, err := datasets.Open(cfg.Data, cfg.Seed, cfg.Dir, datasets.View{Flat: true})
+	if err != nil {
+		return err
+	}
+	if d.Context == nil {
+		return flagErrorf("--rows", "%s has no data.context", file)
+	}
+	n := min(d.N(), maxRows)
+	array := func(name string, of *datasets.Dataset) datasets.Array {
+		return datasets.Array{Name: name, Shape: append([]int{n}, of.Shape...), Data: of.Block(0, n)}
+	}
+	return runs.WriteArrays(r.out, []datasets.Array{array("x", d), array("context", d.Context)})
 }

@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"math"
 	"os"
 	"os/exec"
@@ -38,6 +39,8 @@ type recipe struct {
 
 func (r recipe) noiseLevels() bool { return strings.Contains(r.experiment, "path: noise") }
 
+func (r recipe) conditional() bool { return strings.Contains(r.data, "context:") }
+
 var plainKind = runKind{name: "plain energy", format: "csv", cells: 2, noise: 0.15, data: ", standardise: true", steps: 20,
 	experiment: "model: {hidden: [8], base: gaussian}\ntempering: {rungs: 3, chains: 16}\nsampler: {steps: 2}"}
 
@@ -53,14 +56,30 @@ var recipes = []recipe{
 		experiment: "model: {kind: field_mlp, hidden: [8]}\nloss: {kind: flow_matching}\nsampler: {kind: flow}"},
 		map[string]query.Code{"given": query.NoDensity, "range": query.NoDensity, "energy": query.NoEnergy, "log_prob": query.NoLogZ, "outliers": query.NoOutlierScores,
 			"odd cells": query.NoEnergy, "fill": query.NoDensity, "mutants": query.NoSequences, "contacts": query.NoSequences}},
+	{runKind{name: "conditional", format: "csv", cells: 3, noise: 0.15, data: ", context: [c2]", steps: 10, experiment: "model: {hidden: [8]}"},
+		conditionalRefusals(nil)},
+	{runKind{name: "conditional flow", withoutChains: true, format: "csv", cells: 3, noise: 0.15, data: ", context: [c2]", steps: 20,
+		experiment: "model: {kind: field_mlp, hidden: [8]}\nloss: {kind: flow_matching}\nsampler: {kind: flow, steps: 4}"},
+		conditionalRefusals(map[string]query.Code{"energy in contexts": query.NoEnergy, "log_prob in contexts": query.NoEnergy, "log Z of contexts": query.NoEnergy,
+			"ladders of contexts": query.InvalidOption})},
+}
+
+// conditionalRefusals returns what every conditional model refuses, and some more.
+func conditionalRefusals(more map[string]query.Code) map[string]query.Code {
+	refuses := map[string]query.Code{"sample": query.NeedsContext, "quick": query.NeedsContext, "energy": query.NeedsContext, "log_prob": query.NeedsContext,
+		"given": query.IsConditional, "range": query.IsConditional, "outliers": query.IsConditional, "odd cells": query.IsConditional, "fill": query.IsConditional,
+		"mutants": query.NoSequences, "contacts": query.NoSequences}
+	maps.Copy(refuses, more)
+	return refuses
 }
 
 // questioned is a run with the rows that it is asked about, of which the last lacks its second cell.
 type questioned struct {
-	dir, rowsFile string
-	rows          [][]float64
-	first         string // the first cell of the last row, as text
-	unscored      int    // 1 if the last row may have no energy, since its missing value needs a ladder
+	dir, rowsFile, contextsFile string
+	contexts                    [][]float64 // one for each row
+	rows                        [][]float64
+	first                       string // the first cell of the last row, as text
+	unscored                    int    // 1 if the last row may have no energy, since its missing value needs a ladder
 }
 
 func newQuestioned(t *testing.T, r *featureRun) *questioned {
@@ -70,7 +89,14 @@ func newQuestioned(t *testing.T, r *featureRun) *questioned {
 		q.rows, q.first = [][]float64{slices.Concat(a, a, a, a), slices.Concat(c, a, c, c), slices.Concat(c, missing, c, c)}, "C"
 	}
 	must(t, runs.WriteArrays(q.rowsFile, []datasets.Array{{Name: "x", Shape: []int{len(q.rows), len(q.rows[0])}, Data: slices.Concat(q.rows...)}}))
+	q.contexts, q.contextsFile = [][]float64{{0}, {1}, {0.5}}, filepath.Join(t.TempDir(), "contexts.npz")
+	must(t, runs.WriteArrays(q.contextsFile, []datasets.Array{{Name: "x", Shape: []int{len(q.contexts), 1}, Data: slices.Concat(q.contexts...)}}))
 	return q
+}
+
+// inContexts returns the model's distributions for the contexts.
+func (q *questioned) inContexts(m *kelvin.Model, scans int) *kelvin.Conditional {
+	return m.Given(q.contexts, kelvin.ConditionalOptions{Seed: 7, Scans: scans})
 }
 
 // given returns a row in which only the first cell is known.
@@ -84,11 +110,11 @@ func (q *questioned) given() []float64 {
 // question is a row of TestEveryQuestion.
 type question struct {
 	name string
-	// command has ROWS for the file of the rows and FIRST for the given value. result names an array or a column of its file, or a key
+	// command has ROWS and CONTEXTS for their files and FIRST for the given value. result names an array or a column of its file, or a key
 	// of its JSON.
 	command, result string
 	library         func(context.Context, *kelvin.Model, *questioned) ([]float64, error)
-	python          string  // an expression in run and x
+	python          string  // an expression in run, x and contexts
 	tolerance       float64 // relative, for numbers that the command rounds
 }
 
@@ -104,6 +130,44 @@ func numbersOf[T any](items []T, number func(T) float64) (numbers []float64) {
 		numbers = append(numbers, number(item))
 	}
 	return numbers
+}
+
+// resultOf returns some numbers of an answer, unless there is an error.
+func resultOf[T any](numbers func(T) []float64) func(T, error) ([]float64, error) {
+	return func(answer T, err error) ([]float64, error) {
+		if err != nil {
+			return nil, err
+		}
+		return numbers(answer), nil
+	}
+}
+
+// contextQuestions are refused by all models that are not conditional.
+var contextQuestions = []question{
+	{name: "sample in contexts", command: "sample --contexts CONTEXTS --samples 4 --seed 7", result: "x", python: "run.sample(4, context=contexts, seed=7)",
+		library: func(ctx context.Context, m *kelvin.Model, q *questioned) ([]float64, error) {
+			return resultOf(func(s *kelvin.ConditionalSamples) []float64 { return slices.Concat(slices.Concat(s.Rows...)...) })(q.inContexts(m, 0).Sample(ctx, 4))
+		}},
+	{name: "energy in contexts", command: "energies ROWS --contexts CONTEXTS", result: "energy", python: "run.energy(x, context=contexts)",
+		library: func(ctx context.Context, m *kelvin.Model, q *questioned) ([]float64, error) {
+			return q.inContexts(m, 0).Energy(ctx, q.rows)
+		}},
+	{name: "log_prob in contexts", command: "energies ROWS --contexts CONTEXTS --log-prob --seed 7", result: "log_prob", python: "run.log_prob(x, context=contexts, seed=7)",
+		library: func(ctx context.Context, m *kelvin.Model, q *questioned) ([]float64, error) {
+			return resultOf(func(p *kelvin.ConditionalLogProb) []float64 { return p.LogProb })(q.inContexts(m, 0).LogProb(ctx, q.rows))
+		}},
+	{name: "log Z of contexts", command: "energies ROWS --contexts CONTEXTS --log-prob --seed 7", result: "log_z", python: "run.log_prob(x, context=contexts, seed=7).log_z",
+		library: func(ctx context.Context, m *kelvin.Model, q *questioned) ([]float64, error) {
+			return resultOf(func(p *kelvin.ConditionalLogProb) []float64 { return p.LogZ })(q.inContexts(m, 0).LogProb(ctx, q.rows))
+		}},
+	{name: "quantiles of contexts", command: "predict CONTEXTS --quantiles 0.1,0.9 --seed 7", result: "quantiles", python: "run.predict(contexts, [0.1, 0.9], seed=7).quantiles",
+		library: func(ctx context.Context, m *kelvin.Model, q *questioned) ([]float64, error) {
+			return resultOf(func(p *kelvin.Prediction) []float64 { return slices.Concat(slices.Concat(p.Quantiles...)...) })(q.inContexts(m, 0).Predict(ctx, 0.1, 0.9))
+		}},
+	{name: "ladders of contexts", command: "predict CONTEXTS --scans 12 --seed 7", result: "mode", python: "run.predict(contexts, scans=12, seed=7).mode",
+		library: func(ctx context.Context, m *kelvin.Model, q *questioned) ([]float64, error) {
+			return resultOf(func(p *kelvin.Prediction) []float64 { return slices.Concat(p.Mode...) })(q.inContexts(m, 12).Predict(ctx))
+		}},
 }
 
 var questions = []question{
@@ -184,7 +248,7 @@ type reply struct {
 func (q *questioned) byCommand(t *testing.T, asked question) reply {
 	args := append(strings.Fields(asked.command), "--run", q.dir, "--errors", "json")
 	for i := range args {
-		args[i] = strings.NewReplacer("ROWS", q.rowsFile, "FIRST", q.first).Replace(args[i])
+		args[i] = strings.NewReplacer("ROWS", q.rowsFile, "CONTEXTS", q.contextsFile, "FIRST", q.first).Replace(args[i])
 	}
 	out := filepath.Join(t.TempDir(), "out.npz")
 	switch args[0] {
@@ -256,7 +320,7 @@ func (q *questioned) byPython(t *testing.T, asked []question) (replies []reply) 
 	}
 	program, err := exec.LookPath("coordinator") // this test's own binary, see TestMain
 	must(t, err)
-	cmd := exec.CommandContext(t.Context(), python, "-B", "testdata/questions.py", q.dir, q.rowsFile)
+	cmd := exec.CommandContext(t.Context(), python, "-B", "testdata/questions.py", q.dir, q.rowsFile, q.contextsFile)
 	for _, one := range asked {
 		cmd.Args = append(cmd.Args, strings.ReplaceAll(one.python, "FIRST", q.first))
 	}
@@ -336,19 +400,26 @@ func TestEveryQuestion(t *testing.T) {
 			r := &featureRun{runKind: kind.runKind, inputs: t.TempDir(), dir: filepath.Join(t.TempDir(), "run")}
 			r.train(t)
 			q := newQuestioned(t, r)
-			if kind.noiseLevels() {
+			if kind.noiseLevels() || kind.conditional() {
 				q.unscored = 1
 			}
 			finished := func(name string) query.Code {
-				if name == "quick" && !kind.noiseLevels() {
+				if strings.HasSuffix(name, " contexts") && !kind.conditional() {
+					return query.NoContext
+				}
+				if name == "quick" && !kind.noiseLevels() && !kind.conditional() {
 					return query.InvalidOption
 				}
 				return kind.refuses[name]
 			}
-			t.Run("finished", func(t *testing.T) { q.askAll(t, questions, finished) })
+			t.Run("finished", func(t *testing.T) { q.askAll(t, slices.Concat(questions, contextQuestions), finished) })
 
 			r.interruptAfter(t, r.steps, nil, fmt.Sprintf("train.steps=%d", 100*r.steps))
 			t.Run("interrupted", func(t *testing.T) {
+				if kind.conditional() { // log Z(x) is measured when it is needed
+					q.askAll(t, contextQuestions, finished)
+					return
+				}
 				q.askAll(t, questions, func(name string) query.Code {
 					if name == "log_prob" {
 						return query.NoLogZ

@@ -20,6 +20,7 @@ import (
 
 // sampleRequest has the settings of the command sample, and of a session's call with that name.
 type sampleRequest struct {
+	contexts                              string // the file of --contexts
 	dir, out, temperingOut, output, betas string
 	label, png                            string
 	given                                 []string
@@ -75,6 +76,10 @@ sampling, few discrete sites by enumeration, and all else by a ladder. The npz f
 shares of the modes are then those of the starts. For sequences whose chains do not mix, data is the default; --starts reference
 turns that off. --rungs gives a ladder to a run that has none. --given takes residues of sequences as E105W.
 
+--contexts draws y for each context x of a file, from a run that was trained with data.context. The npz file has x [contexts,
+samples, dim], and log_z, log_z_error, ess and note [contexts]; a table has the row of each sample's context. --scans gives
+each context ladders of that length, see ` + "`coordinator predict --help`" + `.
+
 Ctrl-C writes the results so far and a checkpoint, with exit code 130. The samples after --resume are those of an uninterrupted
 run, and with --replicas N the same for every N. On a cluster, use coordinator submit -- sample.
 
@@ -103,7 +108,7 @@ code 1 if not: try --sampler langevin --step-size 0.05.`,
 		if r.invariance {
 			own := "the invariance test has its own distribution, states and scans: leave this flag out"
 			if err := refuseFlags(cmd, own, "run", "energy", "dim", "diagnostics", "scans", "restarts", "time", "rhat", "check-serial", "figure", "samples", "out", "tempering-out",
-				"burn", "gap", "tune", "thin", "trajectory", "label", "guidance", "params", "reference-std", "reference-mean", "reference", "model", "beta", "output", "raw", "quick", "png", "missing", "given", "times", "weight", "any-units"); err != nil {
+				"burn", "gap", "tune", "thin", "trajectory", "label", "guidance", "params", "reference-std", "reference-mean", "reference", "model", "beta", "output", "raw", "quick", "png", "missing", "contexts", "given", "times", "weight", "any-units"); err != nil {
 				return err
 			}
 			if err := refuseFlags(cmd, own, slices.Concat(posteriorFlagNames, samplingJobFlagNames, []string{"names", "report", "min-scans"})...); err != nil {
@@ -118,6 +123,11 @@ code 1 if not: try --sampler langevin --step-size 0.05.`,
 
 // run draws as a job, with replicas and a checkpoint.
 func (r *sampleRequest) run(cmd *cobra.Command) error {
+	if r.contexts != "" {
+		if err := refuseFlags(cmd, "does not work with --contexts: leave it out", samplingJobFlagNames...); err != nil {
+			return err
+		}
+	}
 	if r.job.replicas > 1 && r.conditional(cmd) {
 		return flagErrorf("--replicas", "does not work with --given, --times or a --label that needs a classifier: leave it out")
 	}
@@ -168,6 +178,7 @@ func (r *sampleRequest) bind(cmd call) {
 	f.IntVar(&s.Thin, "thin", 0, "chain steps between two states of a chain, instead of --gap, with --energy and one rung")
 	f.BoolVar(&s.Trajectory, "trajectory", false, "also write the chains one after another: trajectory [chains, draws, dim] and trajectory_energy [chains, draws], as ArviZ takes them")
 	f.StringArrayVar(&r.given, "given", nil, "sample the other columns given `column=value`, or for a table column=low..high; a column is a name, a number from 1 on, or a range such as 3-7; may be given several times")
+	f.StringVar(&r.contexts, "contexts", "", "draw --samples for each context in this `file`, with --run of a conditional model")
 	f.BoolVar(&r.missing, "missing", false, "leave cells of a csv or parquet file empty as the training rows did, with --run of a table")
 	r.product.add(cmd)
 	f.StringVar(&r.png, "png", "", "write each image to this `folder` while it is drawn, for FID tools (tempering.path: noise)")
@@ -234,6 +245,8 @@ func (r *sampleRequest) draw(cmd call) (drawnStates, error) {
 	switch {
 	case err != nil:
 		return drawnStates{}, err
+	case r.contexts != "":
+		return r.drawForContexts(cmd)
 	case r.conditional(cmd):
 		return r.drawConditional(cmd, show)
 	case r.dir != "":

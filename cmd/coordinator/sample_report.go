@@ -235,6 +235,8 @@ type drawnStates struct {
 	Starts   string            `json:"starts,omitempty"` // data or given if the chains started at such rows
 	// Normalised is set for conditionals and products: whether log Z is that of normalised densities.
 	Normalised *bool `json:"normalised,omitempty"`
+	// Contexts is set with --contexts.
+	Contexts *contextsSummary `json:"contexts,omitempty"`
 }
 
 // estimate is a number with its standard error in the JSON output; null for one that is not finite.

@@ -65,6 +65,7 @@ flags, with _ instead of -:
   {"id": 4, "call": "log_prob", "points": "x.npy", "out": "p.npz"}                     as coordinator energies --log-prob
   {"id": 5, "call": "mutants", "table": "scan.csv", "out": "scores.csv"}               as coordinator mutants
   {"id": 6, "call": "contacts", "out": "pairs.csv"}                                    as coordinator contacts
+  {"id": 7, "call": "predict", "points": "contexts.csv", "out": "p.npz"}               as coordinator predict
 
 An answer has the id and either result or error; the session continues after an error. The first line says that the model is
 ready. Requests are answered one after another, until standard input ends. A request can have at most 1 MiB and ask for at
@@ -113,7 +114,10 @@ func keepRun(cmd *cobra.Command, dir string, b backendFlags) (*kept, func() erro
 	same, free := run.Keep()
 	k := &kept{device: run.Backend, asked: query.OfRun(same, b.runOptions(cmd)), run: same}
 	k.asked.Notes = cmd.ErrOrStderr()
-	return k, free, nil
+	return k, func() error {
+		k.asked.Close()
+		return free()
+	}, nil
 }
 
 func keepModel(cmd *cobra.Command, e *energyFlags, b backendFlags) (*kept, func() error, error) {
@@ -159,6 +163,15 @@ type ready struct {
 	Dim     int    `json:"dim"`
 	Backend string `json:"backend"`
 	Version string `json:"version"`
+	// Context is left out unless the model is conditional.
+	Context *readyContext `json:"context,omitempty"`
+}
+
+// readyContext has the shapes of a conditional model.
+type readyContext struct {
+	Shape    []int    `json:"shape"`     // of a context
+	Columns  []string `json:"columns"`   // of its numbers, with column=value for an indicator; null without names
+	RowShape []int    `json:"row_shape"` // of y
 }
 
 // answer is the line of the output for a request.
@@ -169,7 +182,10 @@ type answer struct {
 }
 
 func (s *session) serve(ctx context.Context, in io.Reader) error {
-	first := ready{"ready", "", 0, s.device.Kind(), version()}
+	first := ready{Event: "ready", Backend: s.device.Kind(), Version: version()}
+	if c := s.asked.Context(); c != nil {
+		first.Context = &readyContext{c.Shape, s.asked.ContextColumns(), s.run.Parts.Data.Shape}
+	}
 	if s.run != nil {
 		first.Name, first.Dim = s.run.Parts.Config.Name, s.run.Parts.Data.Dim
 	} else {
@@ -259,6 +275,7 @@ var operations = map[string]func() operation{
 	"mutants":  func() operation { return &mutantsRequest{} },
 	"contacts": func() operation { return &contactsRequest{} },
 	"fill":     func() operation { return &fillRequest{} },
+	"predict":  func() operation { return &predictRequest{} },
 	"sample":   func() operation { return &sampleRequest{} },
 }
 

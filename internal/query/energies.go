@@ -27,6 +27,10 @@ type ScoreRequest struct {
 	ForRanking bool
 	OddCells   bool
 	Classes    bool // under the first model alone
+
+	// Contexts are those of a conditional model: one for each point, or one for all. Effort is that of their log Z.
+	Contexts *datasets.Dataset
+	Effort   Effort
 }
 
 // Scores has the results for each point, in their order. A row without an energy has NaN, and its reason in Unfit. Results that were not
@@ -38,6 +42,7 @@ type Scores struct {
 	LogZDoubt *Error    // why the level of LogProb is not reliable; nil if it is
 	OddCells  []OddCell
 	Classes   *Classes
+	Integrals *Integrals // of each point's context, with the LogProb of a conditional model
 }
 
 // Incomplete reports whether the energy of row i is that of fewer cells than a row has.
@@ -48,6 +53,9 @@ func (s *Scores) Incomplete(i int) bool { return s.Missing != nil && s.Missing[i
 func (m *Model) Score(ctx context.Context, points *datasets.Dataset, r ScoreRequest) (s *Scores, err error) {
 	if err := m.checkScore(r); err != nil {
 		return nil, err
+	}
+	if r.Contexts != nil {
+		return m.scoreGiven(ctx, points, r)
 	}
 	var logZ float64
 	var doubt *Error
@@ -81,6 +89,14 @@ func (m *Model) Score(ctx context.Context, points *datasets.Dataset, r ScoreRequ
 }
 
 func (m *Model) checkScore(r ScoreRequest) error {
+	if r.Outliers || r.OddCells || r.Classes || r.Product.multiplies() {
+		if err := m.notConditional(); err != nil {
+			return err
+		}
+	}
+	if err := m.CheckContexts(r.Contexts != nil); err != nil {
+		return err
+	}
 	switch {
 	case r.Outliers && m.run == nil:
 		return invalid(NoOutlierScores, "outliers", "works only with %s, for the default model of tables; rank by the energy instead", Option("run"))

@@ -72,6 +72,9 @@ type EvaluateRequest struct {
 // Evaluate measures a run on its held-out rows. If ctx ends after something was measured, it returns both the metrics so far and an error,
 // unless they were to be saved.
 func (m *Model) Evaluate(ctx context.Context, r EvaluateRequest) (ev *evaluation.Evaluation, err error) {
+	if r.AlongPastModels && m.Context() != nil {
+		return nil, invalid(IsConditional, "", "%s is a conditional model, whose contexts each have a ladder of temperatures: leave out %s", m.name, Option("path"))
+	}
 	withRows := *m
 	if m.opened.WithoutRows {
 		if withRows.run, err = m.reopenWithRows(ctx); err != nil {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -33,6 +34,7 @@ type Model struct {
 	opened        runs.OpenOptions
 	evaluation    *evaluation.Evaluation // of the run's weights; nil if evaluationErr says why there is none
 	evaluationErr error
+	solver        *contexts.Solver // of a conditional model; nil before the first question
 
 	imported  *ask.Model           // nil for a run
 	file      *sampling.FileEnergy // nil unless the imported energy is from a file
@@ -72,10 +74,13 @@ func (m *Model) Dim() int {
 }
 
 // Density returns the model as a factor of products, with log Z if a reliable one is known for its weights. The result needs no device. The
-// error has the code [NoDensity].
+// error has the code [NoDensity] or [IsConditional].
 func (m *Model) Density() (*ask.Model, error) {
 	if m.run == nil {
 		return m.imported, nil
+	}
+	if err := m.notConditional(); err != nil {
+		return nil, err
 	}
 	density, err := m.run.Parts.Ask(m.name, m.run.Trainer)
 	if err != nil {
@@ -94,6 +99,6 @@ func (m *Model) With(sets []string) (*Model, error) {
 	if run.Parts, err = run.Parts.With(sets); err != nil {
 		return nil, invalid(InvalidOption, "", "%v", err)
 	}
-	changed.run = &run
+	changed.run, changed.solver = &run, nil
 	return &changed, nil
 }

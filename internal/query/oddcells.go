@@ -28,6 +28,9 @@ func (c OddCell) String() string {
 
 // OddCells returns the odd cell of each point, [n].
 func (m *Model) OddCells(ctx context.Context, points *datasets.Dataset, p Product) ([]OddCell, error) {
+	if err := m.notConditional(); err != nil {
+		return nil, err
+	}
 	if err := m.checkEnergy(); err != nil {
 		return nil, err
 	}

@@ -98,6 +98,9 @@ func (m *Model) Sample(ctx context.Context, r SampleRequest) (*Samples, error) {
 	if m.run == nil || r.IsConditional(m.run.Parts.Config) {
 		return m.SampleConditional(ctx, r)
 	}
+	if err := m.CheckContexts(false); err != nil {
+		return nil, err
+	}
 	m, err := m.With(r.Set)
 	if err != nil {
 		return nil, err

@@ -1,4 +1,4 @@
-"""Asks a run the questions of TestEveryQuestion: questions.py RUN ROWS.npz EXPRESSION...
+"""Asks a run the questions of TestEveryQuestion: questions.py RUN ROWS.npz CONTEXTS.npz EXPRESSION...
 
 It prints a JSON object for each expression, with its numbers as text, or with the reason and the text of its refusal.
 """
@@ -11,8 +11,8 @@ import kelvin
 import numpy as np
 
 warnings.simplefilter("ignore", kelvin.KelvinWarning)  # the models are tiny
-folder, rows, *expressions = sys.argv[1:]
-names = {"run": kelvin.open(folder), "x": np.load(rows)["x"], "np": np}
+folder, rows, contexts, *expressions = sys.argv[1:]
+names = {"run": kelvin.open(folder), "x": np.load(rows)["x"], "contexts": np.load(contexts)["x"], "np": np}
 for expression in expressions:
     try:
         answer = {"numbers": [repr(v) for v in np.asarray(eval(expression, names), "float64").ravel().tolist()]}

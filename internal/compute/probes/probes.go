@@ -37,18 +37,20 @@ func (v Values) Arrays(name string) []datasets.Array {
 }
 
 // Function is an imported model with weights, without the base and the scaling that a run adds. Its points are rows of Dim numbers: a
-// state, followed by the noise level if the model takes one. If the model returns several numbers for a state, its energy is their sum.
+// state, followed by the noise level and by the context if the model takes these. If the model returns several numbers for a state, its energy is their sum.
 type Function struct {
 	Dim int
 
 	model   *imported.Model
 	weights [][]float64
 	noise   bool
+	context int // numbers
 }
 
 // ReadFunction reads an .onnx or .mlir file as a function of rows of dim numbers. The other two paths name safetensors files, or are "":
 // the first weights of JAX, and trained weights that replace the parameters of the same name.
-func ReadFunction(path, firstPath, trainedPath string, dim int) (*Function, error) {
+// context is the number of those that are a context; 0 for a model without.
+func ReadFunction(path, firstPath, trainedPath string, dim, context int) (*Function, error) {
 	content, modelErr := os.ReadFile(path)
 	first, firstErr := weightsIn(firstPath)
 	trained, trainedErr := weightsIn(trainedPath)
@@ -65,7 +67,7 @@ func ReadFunction(path, firstPath, trainedPath string, dim int) (*Function, erro
 	if err != nil {
 		return nil, err
 	}
-	return newFunction(m, trained, dim)
+	return newFunction(m, trained, dim, context)
 }
 
 // weightsIn reads a safetensors file; nil for "".
@@ -84,15 +86,22 @@ func weightsIn(path string) ([]imported.Array, error) {
 	return weights, nil
 }
 
-func newFunction(m *imported.Model, trained []imported.Array, dim int) (*Function, error) {
-	roles, err := m.Roles()
+func newFunction(m *imported.Model, trained []imported.Array, dim, context int) (*Function, error) {
+	if context < 0 || context >= dim {
+		return nil, fmt.Errorf("contexts of %d numbers in points of %d, want fewer", context, dim)
+	}
+	rolesOf := m.Roles
+	if context > 0 {
+		rolesOf = m.RolesWithContext
+	}
+	roles, err := rolesOf()
 	if err != nil {
 		return nil, err
 	}
 	if slices.Contains(roles, imported.Label) || m.Categories() {
 		return nil, fmt.Errorf("one of its %d inputs takes whole numbers, want a function of x, or of x and sigma", len(roles))
 	}
-	f := &Function{Dim: dim, model: m, noise: len(roles) > 1}
+	f := &Function{Dim: dim, model: m, noise: slices.Contains(roles, imported.Time), context: context}
 	for _, p := range m.Params() {
 		values := p.First()
 		if i := slices.IndexFunc(trained, func(a imported.Array) bool { return a.Name == p.Name }); i >= 0 {
@@ -106,7 +115,7 @@ func newFunction(m *imported.Model, trained []imported.Array, dim int) (*Functio
 	return f, nil
 }
 
-// build returns the energies of rows [n, Dim] and their gradients, which are 0 for the noise level. weight returns a flat parameter.
+// build returns the energies of rows [n, Dim] and their gradients, which are 0 for the noise level and the context. weight returns a flat parameter.
 func (f *Function) build(rows *graph.Node, weight func(i int) *graph.Node) []*graph.Node {
 	var weights []*graph.Node
 	for i, p := range f.model.Params() {
@@ -114,12 +123,19 @@ func (f *Function) build(rows *graph.Node, weight func(i int) *graph.Node) []*gr
 	}
 	n := rows.Shape().Dim(0)
 	energy, gradient := models.EnergyAndGrad(func(rows *graph.Node) *graph.Node {
-		in := []imported.Argument{{Node: rows}}
+		end := f.Dim - f.context // of the state
+		var further []imported.Argument
 		if f.noise {
-			x := graph.SliceAxis(rows, 1, graph.AxisRange(0, f.Dim-1))
-			sigma := graph.SliceAxis(rows, 1, graph.AxisElem(f.Dim-1))
-			in = []imported.Argument{{Node: x}, {Node: graph.StopGradient(sigma)}}
+			end--
+			further = append(further, imported.Argument{Node: graph.StopGradient(graph.SliceAxis(rows, 1, graph.AxisElem(end)))})
 		}
+		if f.context > 0 {
+			further = append(further, imported.Argument{Node: graph.StopGradient(graph.SliceAxis(rows, 1, graph.AxisRange(f.Dim-f.context)))})
+		}
+		if further != nil {
+			rows = graph.SliceAxis(rows, 1, graph.AxisRange(0, end))
+		}
+		in := append([]imported.Argument{{Node: rows}}, further...)
 		return graph.ReduceSum(graph.Reshape(f.model.Build(in, weights), n, -1), 1)
 	}, rows)
 	return []*graph.Node{energy, gradient}

@@ -7,6 +7,7 @@
 //	an array of 0 and 1, or of −1 and 1   discrete states   data.states: binary; not in Go and Python
 //	aligned sequences                     Potts model       their format
 //	images of at least 8 × 8 pixels       noise levels      their shape
+//	anything with data.context            conditional       that key
 //	other arrays                          plain energy      none of these
 //
 // It only chooses keys of the section data. The defaults of package experiment follow from these, as they do for any file.

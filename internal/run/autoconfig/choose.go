@@ -37,6 +37,10 @@ func (s source) choose(unchosen *experiment.Config, assumed setting) (*Choice, e
 		}
 	}
 	data := unchosen.Data
+	if len(data.Context) > 0 && assumed == (setting{}) { // there is one recipe, whatever the rows are like
+		c.rows, _, err = datasets.Open(data, unchosen.Seed, unchosen.Dir, datasets.View{Flat: true})
+		return c, err
+	}
 	switch assumed { // whether the rows bear it out is yet to be seen
 	case asBits:
 		data.States = ""

@@ -18,12 +18,13 @@ import (
 type recipe struct{ name, model string }
 
 var (
-	table    = recipe{"table", "a mixture of Gaussians that an MLP refines, with early stopping on held-out rows"}
-	potts    = recipe{"Potts model", "fields and couplings of the columns"}
-	discrete = recipe{"discrete states", "an energy of bits or categories"}
-	noise    = recipe{"noise levels", "one energy for the rows at all levels of Gaussian noise, which are the rungs of its ladder"}
-	flow     = recipe{"flow", "a vector field that moves noise to data"}
-	plain    = recipe{"plain energy", "a network whose output is the energy"}
+	table       = recipe{"table", "a mixture of Gaussians that an MLP refines, with early stopping on held-out rows"}
+	potts       = recipe{"Potts model", "fields and couplings of the columns"}
+	discrete    = recipe{"discrete states", "an energy of bits or categories"}
+	noise       = recipe{"noise levels", "one energy for the rows at all levels of Gaussian noise, which are the rungs of its ladder"}
+	flow        = recipe{"flow", "a vector field that moves noise to data"}
+	conditional = recipe{"conditional model", "a network that gives the distribution of the rows for each context"}
+	plain       = recipe{"plain energy", "a network whose output is the energy"}
 )
 
 // recipeOf returns the description of an experiment's recipe.
@@ -31,7 +32,7 @@ func recipeOf(cfg *experiment.Config) recipe {
 	if cfg.Data.Aligned() && cfg.Model.Kind == "pairwise" {
 		return potts
 	}
-	return map[model.Kind]recipe{model.Plain: plain, model.Table: table, model.Noise: noise, model.Discrete: discrete, model.Flow: flow}[model.KindOf(cfg)]
+	return map[model.Kind]recipe{model.Plain: plain, model.Table: table, model.Noise: noise, model.Discrete: discrete, model.Flow: flow, model.Conditional: conditional}[model.KindOf(cfg)]
 }
 
 // summary returns [Choice.Summary].
@@ -64,6 +65,12 @@ func (c *Choice) aboutRows() string {
 	d, data := c.rows, c.Config.Data
 	channels, height, width, isImage := d.Picture()
 	switch {
+	case d.Context != nil:
+		about := fmt.Sprintf("%d training rows of %s given %s", d.N(), abridged(model.NamesOr(d, "y")), abridged(data.Context))
+		if d.Context.Categories != nil {
+			about += ", with indicators for the categories"
+		}
+		return about
 	case data.Aligned():
 		return fmt.Sprintf("an alignment of %d sequences with %d columns", d.N(), d.Space.Sites)
 	case isTableFormat(data):
