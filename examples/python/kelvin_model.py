@@ -13,6 +13,7 @@ import re
 import sys
 import traceback
 import types
+import warnings
 from collections.abc import Callable, Iterator
 from typing import Any
 from unittest import mock
@@ -238,6 +239,7 @@ def in_eval_mode(model: Any) -> Iterator[Any]:
 
 def export(model, example, path="energy.onnx", *, train: bool = True):
     """Writes a module to one file. example is a batch of states, or a tuple: (x, sigma) for noise levels, (x, t) or (x, t, y) for a field.
+    The context of a conditional model comes last.
 
     With train=False, for a module that is only sampled, spectral norms keep their vectors; otherwise these follow the weights."""
     import torch
@@ -260,6 +262,8 @@ def export(model, example, path="energy.onnx", *, train: bool = True):
         stack.enter_context(_spectral_norms(vectors))
         stack.enter_context(in_eval_mode(model))
         stack.enter_context(_unrolled(model, example))
+        stack.enter_context(warnings.catch_warnings())
+        warnings.filterwarnings("ignore", "# The axis name: batch will not be used")  # all inputs share it, as they should
         program = torch.onnx.export(model, example, dynamo=True, dynamic_shapes=[{0: "batch"}] * len(example), optimize=False)
     if version:
         program.model.model_version = version
@@ -338,6 +342,12 @@ def energy_constants(run: str) -> dict[str, Any]:
     out = {"shift": rounded, "shift_rest": shift - rounded, "scale": saved["kelvin.data.scale"], "temperature": saved["kelvin.temperature"]}
     if "kelvin.base.mean" in saved:
         out.update(mean=saved["kelvin.base.mean"], std=saved["kelvin.base.std"])
+    if "kelvin.context.scale" in saved:
+        shift = saved["kelvin.context.shift"]
+        rounded = shift.astype("float32").astype("float64")
+        out.update(context_shift=rounded, context_shift_rest=shift - rounded, context_scale=saved["kelvin.context.scale"])
+    if "kelvin.base.network" in saved:
+        out.update(_mixture_network_constants(saved["kelvin.base.network"]))
     if "kelvin.base.logs" in saved:
         logs = saved["kelvin.base.logs"]  # log odds of bits, or log probabilities of categories
         out.update(site_logs=logs, site_normaliser=np.array(np.logaddexp(0, logs).sum() if state_kind(run) == "binary" else 0.0))
@@ -346,10 +356,11 @@ def energy_constants(run: str) -> dict[str, Any]:
     return out
 
 
-def with_base(xp: Any, constants: dict[str, Any], network: Callable[[Any], Any], x: Any) -> Any:
+def with_base(xp: Any, constants: dict[str, Any], network: Callable[..., Any], x: Any, context: Any = None) -> Any:
     """E(x) = (f(z) - log q(z)) / temperature [n] of rows x [n, dim] in the units of the data; z is x as the run has scaled it.
 
-    xp is torch or jax.numpy, constants are those of energy_constants as its arrays, and network is f, from [n, dim] to n numbers."""
+    xp is torch or jax.numpy, constants are those of energy_constants as its arrays, and network is f, from [n, dim] to n numbers.
+    A conditional run needs contexts [n, numbers], which the network then gets too, as the run has scaled them."""
     c, log_q = constants, 0
     z = seen = (x - c["shift"] - c["shift_rest"]) * c["scale"]
     if "whitening" in c:
@@ -360,7 +371,56 @@ def with_base(xp: Any, constants: dict[str, Any], network: Callable[[Any], Any],
         log_q = -(((z - c["mean"]) / c["std"]) ** 2 / 2 + xp.log(c["std"]) + math.log(2 * math.pi) / 2).sum(1)
     if "site_logs" in c:
         log_q = (z * c["site_logs"]).sum(1) - c["site_normaliser"]
-    return (network(seen).reshape(x.shape[0]) - log_q) / c["temperature"]
+    if (context is None) == ("context_scale" in c):
+        raise TypeError("context: missing, and the run is conditional" if context is None else "context: the run was trained without one")
+    contexts = [] if context is None else [(context - c["context_shift"] - c["context_shift_rest"]) * c["context_scale"]]
+    if "mdn_slope" in c:
+        log_q = _log_mixture_network(xp, c, z, contexts[0])
+    return (network(seen, *contexts).reshape(x.shape[0]) - log_q) / c["temperature"]
+
+
+def _mixture_network_constants(numbers: Any) -> dict[str, Any]:
+    """The arrays of a mixture density network from its stored vector; Kelvin's package internal/compute/mdn has the formula."""
+    import numpy as np
+
+    d, c, k, h, covariance = map(int, numbers[:5])
+    shapes: dict[str, tuple[int, ...]] = {"x_shift": (c,), "x_scale": (c,), "y_shift": (d,), "y_scale": (d,)}
+    for name, outputs, inputs in [("first", h, c), ("second", h, h), ("logit", k, h), ("mean", k * d, h), ("precision", k * d, h)]:
+        shapes |= {name: (outputs, inputs), f"{name}_bias": (outputs,), **({"slope": (d, c)} if name == "mean" else {})}
+    couplings: list[dict[str, tuple[int, ...]]] = [{}, {"lower": (k * d * d, h), "lower_bias": (k * d * d,)}, {"shared": (d, d)}]
+    shapes |= couplings[covariance]  # diagonal, full or shared
+    ends = np.cumsum([math.prod(shape) for shape in shapes.values()])
+    if 5 + ends[-1] != len(numbers):
+        raise ValueError(f"kelvin.base.network: {len(numbers)} numbers, want {5 + ends[-1]}: use the kelvin_model.py of the run's version")
+    return {f"mdn_{name}": part.reshape(shape) for (name, shape), part in zip(shapes.items(), np.split(numbers[5:], ends))}
+
+
+def _log_mixture_network(xp: Any, c: dict[str, Any], y: Any, x: Any) -> Any:
+    """log q(y | x) [n] of scaled rows and contexts."""
+    max_log_precision, wide_share, wide_std = 7, 0.001, 2
+
+    def layer(name: str, inputs: Any) -> Any:
+        return inputs @ c[f"mdn_{name}"].T + c[f"mdn_{name}_bias"]
+
+    def silu(a: Any) -> Any:
+        return a * (1 + xp.tanh(a / 2)) / 2
+
+    def log_sum_exp(a: Any) -> Any:
+        top = xp.amax(a, 1)
+        return top + xp.log(xp.exp(a - top[:, None]).sum(1))
+
+    (n, dim), u, v = y.shape, (x - c["mdn_x_shift"]) * c["mdn_x_scale"], (y - c["mdn_y_shift"]) * c["mdn_y_scale"]
+    h = silu(layer("second", silu(layer("first", u))))
+    logits = layer("logit", h)
+    log_precisions = max_log_precision * xp.tanh(layer("precision", h) / max_log_precision).reshape(n, -1, dim)
+    offsets = (v - u @ c["mdn_slope"].T)[:, None] - layer("mean", h).reshape(n, -1, dim)
+    if "mdn_lower" in c:
+        offsets = offsets + (xp.tril(layer("lower", h).reshape(n, -1, dim, dim), -1) * offsets[:, :, None]).sum(-1)
+    if "mdn_shared" in c:
+        offsets = offsets + offsets @ xp.tril(c["mdn_shared"], -1).T
+    narrow = log_sum_exp(logits + (log_precisions - (offsets * xp.exp(log_precisions)) ** 2 / 2).sum(-1)) - log_sum_exp(logits)
+    wide = math.log(wide_share) - dim * math.log(wide_std) - ((v / wide_std) ** 2).sum(1) / 2
+    return xp.logaddexp(narrow + math.log1p(-wide_share), wide) + xp.log(c["mdn_y_scale"]).sum() - dim * math.log(2 * math.pi) / 2
 
 
 def _mixture_constants(saved: dict[str, Any]) -> dict[str, Any]:

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     from ._cluster import attach, submit
+    from ._conditional import ConditionalSamples, LogProb, Prediction
     from ._estimator import EnergyDensity
     from ._job import Job
     from ._program import KelvinError, KelvinWarning
@@ -27,11 +28,14 @@ if TYPE_CHECKING:
     __version__: str
 
 __all__ = [
+    "ConditionalSamples",
     "EnergyDensity",
     "Filled",
     "Job",
     "KelvinError",
     "KelvinWarning",
+    "LogProb",
+    "Prediction",
     "Run",
     "Samples",
     "attach",
@@ -44,11 +48,14 @@ __all__ = [
 ]
 
 _HOMES = {
+    "ConditionalSamples": "_conditional",
     "EnergyDensity": "_estimator",
     "Filled": "_questions",
     "Job": "_job",
     "KelvinError": "_program",
     "KelvinWarning": "_program",
+    "LogProb": "_conditional",
+    "Prediction": "_conditional",
     "Run": "_run",
     "Samples": "_samples",
     "attach": "_cluster",

@@ -107,8 +107,8 @@ def _widths(x: np.ndarray) -> np.ndarray:
 
 
 def _point(reference: Reference, row: np.ndarray) -> str:
-    state = row[:-1] if reference.noise else row
+    state = row[: int(np.prod(reference.shape))]
     numbers = [str(v) for v in state[:_SHOWN_COORDINATES].astype(reference.dtype)]
     if len(state) > _SHOWN_COORDINATES:
         numbers.append(f"… of {len(state)}")
-    return f"at x = [{', '.join(numbers)}]" + (f", {'t' if reference.time else 'sigma'} = {row[-1]:.7g}" if reference.noise else "")
+    return f"at x = [{', '.join(numbers)}]" + (f", {'t' if reference.time else 'sigma'} = {row[len(state)]:.7g}" if reference.noise else "")

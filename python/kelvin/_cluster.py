@@ -20,6 +20,7 @@ def submit(
     data: Any,
     network: Any = None,
     *,
+    context: Any = None,
     model: Any = None,
     steps: int | None = None,
     out: str | os.PathLike[str] | None = None,
@@ -74,7 +75,7 @@ def submit(
         return job
     if folder is not None:
         _experiment.check_free(folder)
-    with _experiment.prepare(data, network, model, steps, labels, read, warm_start, sections, name=name) as experiment:
+    with _experiment.prepare(data, network, model, steps, labels, read, warm_start, sections, context=context, name=name) as experiment:
         flags = [*experiment.flags, *metadata_flags(experiment), f"--min-replicas={min_replicas}", f"--priority={priority}"]
         flags += _experiment.replica_flags(replicas, experiment.sections, resume=False)
         flags += [] if experiment.params is None else ["--params", experiment.params]

@@ -139,7 +139,10 @@ def for_resuming(reference: Reference, data: np.ndarray, folder: str) -> Referen
     if reference.noise:
         x = np.column_stack([x, np.ones(len(x))])
     try:
-        before, now = (evaluate(keys, x, ["--backend", "go"])["go"].energy for keys in (stored, reference.keys))
+        before, now = (
+            evaluate(keys, reference.with_contexts(x), ["--backend", "go", *reference.flags])["go"].energy
+            for keys in (stored, reference.keys)
+        )
     except _program.KelvinError:  # for example, the run has states of another size
         return reference
     differences, typical = np.abs(before - now), np.median(np.abs(now))
@@ -181,6 +184,8 @@ def _on_backends(reference: Reference, states: np.ndarray, where: str, flags: li
     With beta the states are samples of exp(-beta E), so that points of far higher energy do not matter.
     """
     states = _scanned(states)
+    if reference.contexts is not None:  # which may be images
+        states = states[_spaced(len(states), max(_POINTS, _SCANNED_NUMBERS // reference.contexts[0].size))]
     n = len(states)
     if n == 0:
         return ""
@@ -190,7 +195,7 @@ def _on_backends(reference: Reference, states: np.ndarray, where: str, flags: li
         levels = np.linspace(0.05, 0.95, 7) if reference.time else np.geomspace(0.01, 2, 7) * (np.ptp(states) or 1)
         x = np.column_stack([x, np.resize(levels, len(x))])
     try:
-        engines = evaluate(reference.keys, x.astype("float32"), flags)
+        engines = evaluate(reference.keys, reference.with_contexts(x).astype("float32"), [*flags, *reference.flags])
     except _program.KelvinError as error:
         _program.warn(f"Kelvin's energies were not compared with your function: {error}")
         return ""

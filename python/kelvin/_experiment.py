@@ -13,7 +13,7 @@ import tempfile
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from . import _data, _frames, _loaders, _models, _program, _terms, _warm_start
+from . import _context_data, _data, _frames, _loaders, _models, _program, _terms, _warm_start
 from ._own_model import OwnModel
 from ._run import Run
 
@@ -42,6 +42,7 @@ def prepare(
     warm_start: Any,
     sections: dict[str, Any],
     *,
+    context: Any = None,
     name: str,
     resumed: str | None = None,
 ) -> Iterator[Experiment]:
@@ -55,20 +56,33 @@ def prepare(
     if _loaders.is_loader(data):
         data, classes = _loaders.read(data)
         labels = classes if labels is None else labels
+    if context is None and "context" in (read or {}):
+        read = dict(read or {})
+        context = read.pop("context")
+    if context is not None and labels is not None:
+        raise TypeError("labels: do not work with a context: make the class a part of it, as a column of a frame or one-hot")
+    joined = None if context is None else _context_data.join(data, context)
     earlier = _earlier_run(warm_start)
     with tempfile.TemporaryDirectory(prefix="kelvin-") as inputs, contextlib.ExitStack() as stack:
         experiment = {"name": name, **sections}
         read, own, origin = dict(read or {}), None, None if earlier is None else _warm_start.Origin.read(earlier)
+        schema: _frames.Schema = {}
+        contexts = None
+        if joined:
+            experiment["data"], schema = joined.keys(read, inputs, resumed)
         if not built_in:
             if earlier is not None:
                 model = stack.enter_context(_models.as_trained(model, earlier))
-            own = OwnModel(model, data, labels, read, sections, inputs)
+            if joined:
+                data, contexts = joined.examples(experiment["data"], inputs)
+            own = OwnModel(model, data, labels, read, sections, inputs, contexts)
             read |= {"states": "categorical"} if own.inputs.encoding else {}
             if warm_start is None and (loaded := _warm_start.origin_of(model)) and loaded.dim == own.inputs.dim:
                 origin = loaded
         read |= origin.data_keys(read) if origin else {}
-        schema = {}
-        if _data.is_frame(data) and labels is None and not _needs_csv(read, resumed):
+        if joined:
+            experiment["data"] = {**read, **experiment["data"]}
+        elif _data.is_frame(data) and labels is None and not _needs_csv(read, resumed):
             stored = _frames.load(resumed)
             schema = stored or _frames.describe(data)
             default_model = not any(isinstance(keys, dict) and "kind" in keys for keys in (sections["model"], sections.get("loss")))

@@ -47,18 +47,15 @@ class Inputs:
 
 def find(model: Any, rows: np.ndarray, read: Mapping[str, Any], sections: Mapping[str, Any], labelled: bool) -> Inputs:
     """The inputs of a model that is trained on rows [n, ...]. read and sections are the arguments of `kelvin.train`."""
-    keys = sections.get("model", {})
-    loss = sections.get("loss", {})
-    kind = loss.get("kind") if isinstance(loss, Mapping) else None
+    keys, kind, field = sections.get("model", {}), _loss_kind(sections), _is_field(sections)
     noise = sections.get("tempering", {}).get("path") == "noise"
-    field = keys.get("energy") in ("none", *FIELD_ENERGIES) or kind in FIELD_LOSSES and keys.get("energy") != "own"
     time, label = False, False
     if field:
         time, label = of_field(model, needs_time=kind == "flow_matching", labelled=labelled or bool(keys.get("num_classes")))
     elif not noise and (required := [p.name for p in _further_parameters(model) or [] if p.default is p.empty]):
         raise TypeError(
             f"model: it takes {', '.join(required)} after x, but an energy takes x alone: use loss={{'kind': 'flow_matching'}} for a field "
-            "f(x, t) or f(x, t, y), or tempering={'path': 'noise'} for an energy E(x, sigma)"
+            "f(x, t) or f(x, t, y), tempering={'path': 'noise'} for an energy E(x, sigma), or context=… for a conditional energy"
         )
     if read.get("states") != "categorical" and ("states" in read or field or noise or not _are_tokens(model, rows)):
         return Inputs(rows, math.prod(rows.shape[1:]), None, noise, time, label, field)
@@ -67,6 +64,30 @@ def find(model: Any, rows: np.ndarray, read: Mapping[str, Any], sections: Mappin
     encoding = encoding_of(model, indices.shape[1:], values)
     some = indices[:: math.ceil(len(indices) / _COMPARED_ROWS)]
     return Inputs(_encoded(some, values, encoding), some[0].size * values, encoding)
+
+
+def _loss_kind(sections: Mapping[str, Any]) -> str | None:
+    loss = sections.get("loss", {})
+    return loss.get("kind") if isinstance(loss, Mapping) else None
+
+
+def _is_field(sections: Mapping[str, Any]) -> bool:
+    energy = sections.get("model", {}).get("energy")
+    return energy in ("none", *FIELD_ENERGIES) or _loss_kind(sections) in FIELD_LOSSES and energy != "own"
+
+
+def with_context(model: Any, rows: np.ndarray, contexts: np.ndarray, sections: Mapping[str, Any]) -> Inputs:
+    """The inputs of a conditional model: net(y, x), or f(y, t, x) for a field. The error says which call it has refused."""
+    field = _is_field(sections)
+    n = _trial_batch((*rows.shape[1:], *contexts.shape[1:]))
+    y, x = (np.resize(array[:n], (n, *array.shape[1:])).astype("float32") for array in (rows, contexts))
+    fault = _trial(model, y, *[np.full(n, 0.5, "float32")] * field, x, size=y.size if field else n)
+    if fault and (_models.is_torch_module(model) or _models.is_jax(model) or _models._helper().is_jax_module(model)):
+        call, result = ("f(y, t, x)", "an array like y") if field else ("net(y, x)", "one energy for each row")
+        raise TypeError(
+            f"model: with a context it is called as {call}, here with y {list(y.shape)} and x {list(x.shape)}, and must return {result}: {fault}"
+        )
+    return Inputs(rows, math.prod(rows.shape[1:]), time=field, field=field)
 
 
 def of_field(model: Any, needs_time: bool, labelled: bool) -> tuple[bool, bool]:
@@ -142,19 +163,19 @@ def _trial_batch(sizes: tuple[int, ...]) -> int:
     return next(n for n in range(3, 4 + len(sizes)) if n not in sizes)
 
 
-def _trial(model: Any, states: np.ndarray) -> str:
-    """Why a network does not return one number for each of the states; "" if it does."""
+def _trial(model: Any, states: np.ndarray, *further: np.ndarray, size: int | None = None) -> str:
+    """Why a network does not return one number for each of the states, or size numbers for all; "" if it does."""
     try:
         if _models.is_torch_module(model):
             import torch
 
             device = next(model.parameters(), torch.empty(0)).device
             with _models.in_eval_mode(model):
-                shape = tuple(model(torch.tensor(states, device=device)).shape)
+                shape = tuple(model(*(torch.tensor(array, device=device) for array in (states, *further))).shape)
         else:
             import jax
 
-            shape = jax.eval_shape(_models.jax_function(model), states).shape
+            shape = jax.eval_shape(_models.jax_function(model), states, *further).shape
     except Exception as error:
         return str(error).partition("\n")[0] or type(error).__name__
-    return "" if shape[:1] == (len(states),) and math.prod(shape) == len(states) else f"it returns {list(shape)}"
+    return "" if shape[:1] == (len(states),) and math.prod(shape) == (size or len(states)) else f"it returns {list(shape)}"

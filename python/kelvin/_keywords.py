@@ -41,10 +41,13 @@ _OPTIONS = {
     **{option: option for option in ("cutoff", "distances", "figure", "given", "label", "mask", "numbering", "quick", "raw")},
     **{option: option for option in ("reference", "save", "separation", "times")},
     **dict.fromkeys(("classes", "log-prob", "odd-cells", "outliers", "run"), ""),
+    "contexts": "context",
     "evaluate": "run.evaluate(save=True)",
     "gradients": "gradient",
     "min-scans": "scans",
+    "quantiles": "quantiles",
     "samples": "n",
+    "scans": "scans",
 }
 _NAMED = ("path", "sampler")  # flags whose value is a word
 

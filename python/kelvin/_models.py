@@ -85,18 +85,28 @@ def dtype_of(energy: Any, example: np.ndarray) -> str:
 
 
 def export(
-    energy: Any, example: np.ndarray, folder: str, noise: bool = False, dtype: str = "float32", train: bool = True, label: bool = False
+    energy: Any,
+    example: np.ndarray,
+    folder: str,
+    noise: bool = False,
+    dtype: str = "float32",
+    train: bool = True,
+    label: bool = False,
+    contexts: np.ndarray | None = None,
 ) -> dict[str, Any]:
     """Writes an energy into a folder and returns the keys of the section `model` that read it.
 
     energy is a module of PyTorch, Flax NNX or Equinox, a pair (f, params) of JAX with f(params, x), or a function of x in PyTorch or JAX.
     example is a batch of at least two states, which the energy gets as dtype. With noise, the energy takes the noise level or the time of
-    each state, [batch], after x, and with label then its class. train says whether its weights will change.
+    each state, [batch], after x, and with label then its class. Its last argument is the context if there are contexts, which go with the
+    example. train says whether its weights will change.
     """
     states = np.ascontiguousarray(example[:2], dtype)
     inputs: tuple[np.ndarray, ...] = (states, np.array([0.5, 1], "float32")) if noise else (states,)
     if label:
         inputs = (*inputs, np.zeros(2, "int64" if is_torch_module(energy) else "int32"))
+    if contexts is not None:
+        inputs = (*inputs, np.ascontiguousarray(contexts[:2], dtype))
     if _helper().is_jax_module(energy):
         energy = _helper().split_module(energy)
     if is_jax(energy):

@@ -15,22 +15,35 @@ from ._reference import Reference
 class OwnModel:
     """A module, or (f, params) of JAX, that has been exported to a folder."""
 
-    def __init__(self, model: Any, data: Any, labels: Any, read: Mapping[str, Any], sections: Mapping[str, Any], folder: str):
+    def __init__(
+        self,
+        model: Any,
+        data: Any,
+        labels: Any,
+        read: Mapping[str, Any],
+        sections: Mapping[str, Any],
+        folder: str,
+        contexts: np.ndarray | None = None,
+    ):
         if _data.is_files(data):
             raise TypeError("a model of your own needs the data as an array: the shape of a state is not known from a path")
-        self.inputs = inputs = _inputs.find(model, _data.array(data), read, sections, labelled=labels is not None)
+        if contexts is None:
+            inputs = _inputs.find(model, _data.array(data), read, sections, labelled=labels is not None)
+        else:
+            inputs = _inputs.with_context(model, data, contexts, sections)
+        self.inputs = inputs
         if layers := _switched_off(model):
             _program.warn(
                 f"model: {', '.join(layers)}: Kelvin trains in eval mode, since an energy must depend on its state alone: dropout is off, "
                 "and batch norm keeps its present statistics; use layer or group norm, or put the model in eval mode to confirm"
             )
         second = inputs.noise or inputs.time
-        files = _models.export(model, inputs.states, folder, second, inputs.dtype, True, inputs.label)
+        files = _models.export(model, inputs.states, folder, second, inputs.dtype, True, inputs.label, contexts)
         self._loss = sections.get("loss") or {}
         read_by_term = _terms.export_all(self._loss, model, inputs.states[:2].astype(inputs.dtype), files["path"], folder)
         if labels is not None and not (read_by_term or inputs.label):
             _terms.warn_of_unused_labels()
-        self._reference = Reference(model, files, inputs.states.shape[1:], noise=second, time=inputs.time)
+        self._reference = Reference(model, files, inputs.states.shape[1:], noise=second, time=inputs.time, contexts=contexts)
         self._classes = _count_classes(labels) if inputs.label and labels is not None else None
         self.disagreement = ""  # found before the training
 

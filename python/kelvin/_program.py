@@ -216,7 +216,7 @@ class Session:
         self._errors = tempfile.TemporaryFile()
         self._process = start("session", *model, stdout=subprocess.PIPE, stderr=self._errors)
         self._end = weakref.finalize(self, _end, self._process, self._errors)
-        self._line()  # says that the model is ready
+        self.ready = self._line()  # describes the model
 
     def _line(self) -> Event:
         assert self._process.stdout

@@ -38,7 +38,20 @@ class Reference:
     dtype: str = "float32"
     noise: bool = False
     time: bool = False  # with noise: the second input is the time of a field, from 0 to 1
+    contexts: np.ndarray | None = None  # [n, ...] of a conditional model; a point then ends with the numbers of one
     error: Exception | None = None  # the last one that the function has raised
+
+    def with_contexts(self, x: np.ndarray) -> np.ndarray:
+        """Rows x [n, ...] followed by contexts of the training, if the function takes any."""
+        if self.contexts is None:
+            return x
+        rows = np.linspace(0, len(self.contexts) - 1, len(x)).astype(int)
+        return np.column_stack([x, self.contexts[rows].reshape(len(x), -1)])
+
+    @property
+    def flags(self) -> list[Any]:
+        """Those of `coordinator probe` that describe the points."""
+        return [] if self.contexts is None else ["--context-dim", self.contexts[0].size]
 
     def at(self, x: np.ndarray, dtype: str | None = None) -> tuple[Values, np.ndarray]:
         """The values at rows x [n, dim], and for each row whether the function has returned; else its values are NaN."""
@@ -62,8 +75,11 @@ class Reference:
         with warnings.catch_warnings():
             warnings.simplefilter("ignore")  # of overflows at far points, and of float64 where the function was written for float32
             full = np.resize(rows, (_BATCH, rows.shape[1])).astype(dtype)
-            energy, gradient = evaluate(full[:, :size].reshape(-1, *self.shape), *full[:, size:].T)
-        gradient = np.pad(np.asarray(gradient).reshape(_BATCH, size), ((0, 0), (0, int(self.noise))))
+            further = [full[:, size]] if self.noise else []
+            if self.contexts is not None:
+                further.append(full[:, size + self.noise :].reshape(-1, *self.contexts.shape[1:]))
+            energy, gradient = evaluate(full[:, :size].reshape(-1, *self.shape), *further)
+        gradient = np.pad(np.asarray(gradient).reshape(_BATCH, size), ((0, 0), (0, rows.shape[1] - size)))
         return np.asarray(energy)[: len(rows)], gradient[: len(rows)]
 
     def _in_torch(self, x: np.ndarray, *sigma: np.ndarray) -> tuple[Any, Any]:

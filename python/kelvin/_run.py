@@ -17,6 +17,7 @@ import numpy as np
 from . import (
     _checks,
     _comparison,
+    _conditional,
     _data,
     _family,
     _frames,
@@ -83,12 +84,21 @@ class Run:
     def _path(self, name: str) -> str:
         return os.path.join(self.folder, name)
 
-    def _ask(self, call: str, **fields: Any) -> dict[str, Any]:
-        """Sends a request to the process that keeps this model. It starts at the first request, and again after the run has changed."""
+    def _process(self) -> _program.Session:
+        """The process that keeps this model. It starts at the first request, and again after the run has changed."""
         written = [os.stat(path).st_mtime_ns for path in map(self._path, ("run.json", "evaluation.json")) if os.path.exists(path)]
         if self._session is None or self._session[0] != written or not self._session[1].alive:
             self._session = written, _program.Session("--run", self.folder)
-        return self._overruled(self._session[1].ask(call, **fields))
+        return self._session[1]
+
+    def _ask(self, call: str, **fields: Any) -> dict[str, Any]:
+        return self._overruled(self._process().ask(call, **fields))
+
+    @property
+    def context_columns(self) -> list[str] | None:
+        """The names of the numbers that the network gets as its context, with column=value for the indicator of a category. It is None
+        unless the context is columns of a table."""
+        return _conditional.columns(self)
 
     def _overruled(self, found: dict[str, Any]) -> dict[str, Any]:
         return _comparison.overruled(found, _comparison.recorded(self.folder))
@@ -164,15 +174,17 @@ class Run:
         model: what was trained, or a new one of its class; it does not change. For a module of PyTorch the result is a torch.nn.Module with a
         trained copy as `network`. For (f, params) and modules of Flax NNX and Equinox it is a function for jax.jit and jax.grad.
         Categories are whole numbers [n, sites] or one-hot [n, sites, values]. On the path noise, a second argument is the noise level.
+        For a conditional model it is E(y, context), with contexts [n, ...] of numbers in the units of the data; see `context_columns`.
 
         It raises ValueError for a built-in network and for a vector field.
         """
-        return _whole_energy.build(model, self.folder)
+        return _whole_energy.build(model, self.folder, lambda: tuple(self._process().ready["context"]["shape"]))
 
     def sample(
         self,
         n: int = 1000,
         *,
+        context: Any = None,
         seed: int | None = None,
         label: int | str | None = None,
         given: _questions.Given | None = None,
@@ -187,6 +199,8 @@ class Run:
     ) -> Samples:
         """Draws n states from the model, in the units of the data. A field with labels draws them in turn.
 
+        context: for a conditional model, contexts [m, ...] or a data frame, which give ConditionalSamples [m, n, ...]; or a single context,
+        as an array or a dict of columns, which gives [n, ...]. Only seed and scans go with it, see `predict`.
         label: draw only rows of this class. given: known values by the names of their columns, or by their positions from 0 on.
         Residues of sequences are named as in the reference: {"E105": "W"}. For a table, (low, high) is a range that includes its ends, of which one may be None.
         times: further runs or model files whose densities multiply this one, each alone or as (model, weight). With any of these, log_z of
@@ -208,6 +222,10 @@ class Run:
         sequences whose chains do not mix the default is "data", with a KelvinWarning.
         rungs: the rungs of a ladder, for a run that was trained without one.
         """
+        if context is not None:
+            if label is not None or given or times or raw or quick or sampler or replicas not in (None, 1):
+                raise ValueError("context: works only with seed and scans: leave the other options out")
+            return _conditional.sample(self, n, context, seed, scans)
         if (given or times) and (scans is not None or raw or quick):
             raise ValueError("scans, raw, quick: do not work with given, times or the label of an energy: leave them out")
         if scans is not None and scans < 1:
@@ -308,19 +326,33 @@ class Run:
             self.folder, distances, numbering=numbering, cutoff=cutoff, separation=separation, reference=reference, figure=figure
         )
 
-    def energy(self, x: Any, gradient: bool = False) -> Any:
+    def predict(
+        self, context: Any, quantiles: Sequence[float] | float = (0.05, 0.5, 0.95), *, scans: int | None = None, seed: int | None = None
+    ) -> _conditional.Prediction:
+        """Summarises p(y | x) of a conditional model for each context: the most likely y, mean, standard deviation, quantiles and log Z(x).
+
+        context: as for `sample`. quantiles: probabilities between 0 and 1.
+        scans: gives each context ladders with so many measured scans. By default y in one or two dimensions is integrated on a grid, and
+        other contexts get ladders only where importance sampling from the model's mixture is not precise.
+
+        If the answers for some contexts are not reliable, there is a KelvinWarning that names them.
+        """
+        return _conditional.predict(self, context, quantiles, seed, scans)
+
+    def energy(self, x: Any, gradient: bool = False, *, context: Any = None) -> Any:
         """E(x) [n] of rows x [n, ...], or of a data frame with words; with gradient also ∇E, of x's shape. Low energies are likely.
 
         A row with NaN gets the energy of its known values.
+        context: for a conditional model one for each row, or a single one for all. It may be left out if x is a frame that has its columns.
         """
-        found, shape = self._score(x, gradient=gradient)
+        found, shape = self._score(x, context=context, gradient=gradient)
         return (found["energy"], -found["score"].reshape(shape or found["score"].shape)) if gradient else found["energy"]
 
     def outlier_score(self, x: Any) -> np.ndarray:
         """How odd each row is, [n], for the default model of tables: about -log of the share of the model's rows that are as odd."""
         return np.asarray(self._score(x, outliers=True)[0]["outlier_score"])
 
-    def _score(self, x: Any, call: str = "energy", **fields: Any) -> tuple[dict[str, Any], tuple[int, ...] | None]:
+    def _score(self, x: Any, call: str = "energy", context: Any = None, **fields: Any) -> tuple[dict[str, Any], tuple[int, ...] | None]:
         """The arrays of `coordinator energies` with its summary, and the shape of x unless its columns were matched by their names."""
         rows = _data.array(x)
         with tempfile.TemporaryDirectory() as folder:
@@ -330,19 +362,25 @@ class Run:
             if words or _data.is_frame(x) and _frames.has_columns_of(x, schema):
                 points = _frames.write(x, schema, folder)
             else:
-                np.save(points, rows)
+                np.save(points, rows if context is None else _conditional.as_rows(self, rows))
+            if context is not None:
+                fields["contexts"] = _conditional.write(self, context, folder)[0]
             summary = self._ask(call, points=points, out=out, **fields)
             _checks.unseen(summary)
             with np.load(out) as found:
                 return dict(found, summary=summary), rows.shape if points.endswith(".npy") else None
 
-    def log_prob(self, x: Any) -> np.ndarray:
+    def log_prob(self, x: Any, *, context: Any = None, scans: int | None = None, seed: int | None = None) -> np.ndarray:
         """log p(x) of rows x [n, ...], in nats and in the units of the data; for a row with NaN, that of its known values.
 
         It is refused, with the reason "no_log_z", unless a reliable log Z was measured on the run's weights; `evaluate` measures it again.
         On the path noise, p is the density of rows with the noise evaluation["nll_noise"].
+
+        For a conditional model it is log p(y | x), with context as for `energy`. log Z(x) is then measured for each different context, with
+        scans and seed as in `predict`, and the result is a LogProb: an array with log_z and log_z_error of each row.
         """
-        return self._log_prob(x)[0]
+        found = self._score(x, "log_prob", context, **_conditional.effort(seed, scans))[0]
+        return _conditional.log_prob(self, found) if "log_z" in found else np.asarray(found["log_prob"])
 
     def _log_prob(self, x: Any, despite_doubt: bool = False) -> tuple[np.ndarray, str]:
         """log p(x), and why its level is not reliable, which is "" unless despite_doubt allows that."""

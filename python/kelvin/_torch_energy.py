@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any
 
 import numpy as np
@@ -31,6 +32,10 @@ class WholeEnergy(torch.nn.Module):
         return self
 
     def forward(self, x: Any, sigma: Any = None) -> Any:
+        return self._evaluate(lambda constants, network, x: self._recipe.energy(torch, constants, network, x, sigma, self._encoding), x)
+
+    def _evaluate(self, energy: Callable[..., Any], x: Any) -> Any:
+        """energy(constants, network, x) in the type of the constants, with the result in that of x."""
         constants = dict(self.named_buffers(recurse=False))
         wide, own = constants["scale"].dtype, next(self.network.parameters()).dtype
 
@@ -38,10 +43,19 @@ class WholeEnergy(torch.nn.Module):
             return self.network(*(a.to(own) if a.is_floating_point() else a for a in inputs)).to(wide)
 
         x = x if isinstance(x, torch.Tensor) else torch.tensor(x, device=constants["scale"].device)
-        energy = self._recipe.energy(torch, constants, network, x.to(wide), sigma, self._encoding)
-        return energy.to(x.dtype if x.is_floating_point() else own)
+        return energy(constants, network, x.to(wide)).to(x.dtype if x.is_floating_point() else own)
 
     def _encoding(self, sites: tuple[int, ...], values: int) -> _inputs.Encoding:
         if sites not in self._encodings:
             self._encodings[sites] = _inputs.encoding_of(self.network, sites, values)
         return self._encodings[sites]
+
+
+class ConditionalEnergy(WholeEnergy):
+    """E(y | x) [n] of states y [n, ...] and their contexts, or one for all, in the units of the data."""
+
+    def forward(self, y: Any, context: Any = None) -> Any:
+        if context is not None:
+            like = self.get_buffer("scale")
+            context = context.to(like.dtype) if isinstance(context, torch.Tensor) else like.new_tensor(context)
+        return self._evaluate(lambda constants, network, y: self._recipe.conditional_energy(torch, constants, network, y, context), y)

@@ -22,6 +22,25 @@ class Recipe:
     noise: float | None  # the level of the target rung on the path noise
     field_energy: str | None  # model.energy, if the network is a field
     time: bool  # whether that field takes one
+    context: tuple[int, ...] | None = None  # the shape of a context of a conditional model
+
+    def conditional_energy(self, xp: Any, constants: dict[str, Any], network: Callable[..., Any], y: Any, context: Any) -> Any:
+        """E(y | x) [n], for a context for each row or one for all. Both have the type of the constants."""
+        assert self.context is not None
+        n, shape, size = y.shape[0], tuple(y.shape[1:]) or (1,), math.prod(self.context)
+        if math.prod(shape) != self.dim:
+            raise ValueError(f"y: of shape {list(y.shape)}, want a batch of states like the rows of the data, with {self.dim} numbers each")
+        if context is None:
+            raise TypeError(f"context: missing, want contexts {[n, *self.context]} as the second argument")
+        if math.prod(context.shape) != size and (context.shape[:1] != (n,) or math.prod(context.shape) != n * size):
+            raise ValueError(f"context: of shape {list(context.shape)}, want {[n, *self.context]}, or a single one")
+
+        def of_states(z: Any, u: Any) -> Any:
+            assert self.context is not None
+            return network(z.reshape(n, *shape), u.reshape(n, *self.context))
+
+        contexts = xp.broadcast_to(context.reshape(-1, size), (n, size))
+        return _models._helper().with_base(xp, constants, of_states, y.reshape(n, self.dim), contexts)
 
     def energy(self, xp: Any, constants: dict[str, Any], network: Callable[..., Any], x: Any, sigma: Any, encoding: Any) -> Any:
         """E(x) [n]. xp is torch or jax.numpy, and x has the type of the constants. For categories, encoding(sites, values) returns the
@@ -56,8 +75,8 @@ class Recipe:
         return _models._helper().with_base(xp, constants, of_states, points)
 
 
-def build(model: Any, folder: str) -> Any:
-    """See `Run.whole_energy`."""
+def build(model: Any, folder: str, context_shape: Callable[[], tuple[int, ...]]) -> Any:
+    """See `Run.whole_energy`. context_shape is only called for a conditional run."""
     helper, is_torch = _models._helper(), _models.is_torch_module(model)
     exports = {os.path.splitext(path)[1] for path in glob.glob(os.path.join(glob.escape(folder), "model-*"))}
     if not exports:
@@ -71,11 +90,12 @@ def build(model: Any, folder: str) -> Any:
     constants = helper.energy_constants(folder)
     field_energy = kind if kind in _inputs.FIELD_ENERGIES else None
     time = field_energy is not None and _inputs.of_field(model, needs_time=False, labelled=False)[0]
-    recipe = Recipe(len(constants["scale"]), helper.state_kind(folder), helper.target_noise(folder), field_energy, time)
+    context = context_shape() if "context_scale" in constants else None
+    recipe = Recipe(len(constants["scale"]), helper.state_kind(folder), helper.target_noise(folder), field_energy, time, context)
     if is_torch:
-        from ._torch_energy import WholeEnergy
+        from ._torch_energy import ConditionalEnergy, WholeEnergy
 
-        return WholeEnergy(_warm_start.load(_copy_of_module(model), folder), constants, recipe)
+        return (WholeEnergy if context is None else ConditionalEnergy)(_warm_start.load(_copy_of_module(model), folder), constants, recipe)
     function, params = model if _models.is_jax(model) else helper.split_module(model)
     return _in_jax((function, _models.load(copy.deepcopy(params), folder)), constants, recipe)
 
@@ -101,4 +121,10 @@ def _in_jax(model: tuple[Any, Any], constants: dict[str, Any], recipe: Recipe) -
         arrays = {name: jnp.asarray(values) for name, values in constants.items()}  # in float64 if JAX has it switched on now
         return recipe.energy(jnp, arrays, network, jnp.asarray(x, arrays["scale"].dtype), sigma, encoding)
 
-    return whole_energy
+    def conditional_energy(y: Any, context: Any = None) -> Any:
+        """E(y | x) [n] of states y [n, ...] and their contexts, in the units of the data."""
+        arrays = {name: jnp.asarray(values) for name, values in constants.items()}
+        y, context = (None if array is None else jnp.asarray(array, arrays["scale"].dtype) for array in (y, context))
+        return recipe.conditional_energy(jnp, arrays, network, y, context)
+
+    return whole_energy if recipe.context is None else conditional_energy

@@ -17,6 +17,7 @@ from . import (
     _callback,
     _checks,
     _comparison,
+    _conditional,
     _data,
     _experiment,
     _frames,
@@ -43,6 +44,7 @@ def train(
     data: Any,
     network: Any = None,
     *,
+    context: Any = None,
     model: Any = None,
     steps: int | None = None,
     out: str | os.PathLike[str] | None = None,
@@ -64,6 +66,9 @@ def train(
         (f, params) of JAX with f(params, x) -> [n]. With tempering={"path": "noise"} it takes (x, sigma), with sigma [n]. For a loss
         that learns a field it is f(x, t) or f(x, t, y), with times and labels [n]. With read={"states": "categorical"} it takes whole
         numbers [n, sites] (PyTorch only), or one-hot ones. It is trained in eval mode, and the object that you pass does not change.
+    context: makes the model conditional, p(y | x) for the data y: contexts x [n, ...] as an array or a data frame, or the names of columns
+        of the data. A network is then net(y, x), or f(y, t, x) for a field; it gets images in their shape, and a category as one indicator
+        for each value, in alphabetical order. See `Run.predict`.
     model: keys of the section `model`, such as {"hidden": [128, 128]} or, beside a network, {"base": "none"}. Each of the two arguments
         may also be given in place of the other.
     steps: training steps, by default 3000, and 800 for an alignment. On the path noise, the default for images, they follow from the data.
@@ -89,7 +94,9 @@ def train(
     folder = os.fspath(out) if out is not None else _experiment.new_folder("runs", "model")
     name, resumed = os.path.basename(os.path.abspath(folder)), folder if resume else None
     # The run keeps copies of the experiment's files.
-    with _experiment.prepare(data, network, model, steps, labels, read, warm_start, sections, name=name, resumed=resumed) as experiment:
+    with _experiment.prepare(
+        data, network, model, steps, labels, read, warm_start, sections, context=context, name=name, resumed=resumed
+    ) as experiment:
         flags: list[object] = [*experiment.flags, *([] if _data.is_large(data) else ["--keep-data"])]
         if experiment.params and not (resume and os.path.exists(os.path.join(folder, "run.json"))):
             flags += ["--params", experiment.params]
@@ -112,6 +119,7 @@ def train(
             experiment.own.after_training(folder)
     run = Run(folder)
     _checks.training(run._stored_evaluation(), warned)
+    _conditional.warn_of_exceptions(run._stored_evaluation())
     return run
 
 
