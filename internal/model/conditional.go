@@ -65,6 +65,9 @@ func (m conditionalRecipe) fit(stored *Constants) (models.Fit, error) {
 			return fit, fault.Keyf("data", "mixture density network: %w", err)
 		}
 		m.contextMixture = found.Network
+		if found.Tiled && m.Config.Model.Base == experiment.AutoBase {
+			m.Data.Notes = append(slices.Clip(m.Data.Notes), "given a context, the rows lie along curves or sheets, so the network learns them on a Gaussian base; with model.base: mixture it corrects the mixture density network instead")
+		}
 		m.chooseBase(!found.Tiled)
 	}
 	if q := m.contextMixture; q != nil && (q.Dim != m.Data.Dim || q.Context != fit.Context) {

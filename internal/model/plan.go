@@ -33,6 +33,9 @@ func (m *Model) Plan(ctx context.Context, replicas int, measured *tempering.Roun
 	}
 	onGPUs := cfg.Backend.Kind == backend.CUDA || cfg.Backend.Kind == backend.Auto && backend.HasGPU()
 	e.OnGo, e.OnGPU, e.Data = cfg.Backend.Kind == backend.Go, onGPUs, m.Data.Bytes()+m.Test.Bytes()
+	if m.ContextDim() > 0 {
+		e.Data += m.Data.Context.Bytes() + m.Test.Context.Bytes()
+	}
 	if onGPUs && cfg.Backend.Convolutions == backend.Patches {
 		if e.Patches, err = models.Patches(b, m.Network); err != nil {
 			return nil, err

@@ -3,6 +3,7 @@ package engine
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -25,6 +26,8 @@ type InvarianceConfig struct {
 	Tempering tempering.Config // 0 rungs mean 5; chains are not used
 	Ladders   int              // independent ladders, which is the size of every sample; 0 means 20,000
 	Seed      uint64
+	// Contexts tests a conditional energy instead: each ladder has a context, which is the mean of its target. Not on the path noise.
+	Contexts bool
 }
 
 // InvarianceReport is the result of the test. It passes if no rung has a P below Level.
@@ -96,7 +99,11 @@ func Invariance(ctx context.Context, b *backend.Backend, cfg InvarianceConfig) (
 		}
 		report.Rungs = append(report.Rungs, InvarianceRung{Beta: beta, P: 1})
 	}
-	if err := s.t.begin(nil, independent(precisions, ladders, cfg.Seed), nil); err != nil {
+	means, starts := invarianceMeans(sc, betas, precisions), independent(precisions, ladders, cfg.Seed)
+	for i, m := range means {
+		starts[i] += m
+	}
+	if err := s.t.begin(nil, starts, nil); err != nil {
 		return fail(err)
 	}
 	scans := 2 * max(1, sc.Tempering.Window)
@@ -111,6 +118,9 @@ func Invariance(ctx context.Context, b *backend.Backend, cfg InvarianceConfig) (
 		rows, err := s.Chains()
 		if err != nil {
 			return fail(err)
+		}
+		for i, m := range means {
+			rows[i] -= m
 		}
 		for k, p := range precisions {
 			rung := &report.Rungs[k]
@@ -177,6 +187,13 @@ func (cfg InvarianceConfig) sampler() (SamplerConfig, error) {
 	if out.Tempering.Path == "linear" {
 		out.Spec.Reference = &models.Gaussian{Mean: make([]float64, invarianceDim), Std: slices.Repeat([]float64{1}, invarianceDim)}
 	}
+	if cfg.Contexts {
+		if out.Tempering.Path == tempering.PathNoise {
+			return out, errors.New("contexts on the path noise, want linear or power")
+		}
+		out.Spec.Network, out.Spec.Context = models.Contextual(shiftedHarmonic{target}).(models.Energy), invarianceDim
+		out.Contexts = backend.To32(rng.New(cfg.Seed, rng.Dataset, 0, 0).Normals(ladders * invarianceDim))
+	}
 	if out.Tempering.Path == tempering.PathNoise {
 		if !sampler.OnNoiseLevels() {
 			return out, fmt.Errorf("sampler.kind: %s on the path noise, want mala, hmc or langevin, without slices and learnt scales", sampler.Kind)
@@ -187,6 +204,27 @@ func (cfg InvarianceConfig) sampler() (SamplerConfig, error) {
 		out.layout = Layout{Placement: out.Tempering.Placement, Split: 1, Rungs: out.Spec.Rungs, Chains: ladders, Groups: 1}
 	}
 	return out, nil
+}
+
+// shiftedHarmonic is the conditional energy of the test: the target, moved to the context.
+type shiftedHarmonic struct{ target models.Energy }
+
+func (shiftedHarmonic) Dim() int               { return invarianceDim }
+func (shiftedHarmonic) ContextDim() int        { return invarianceDim }
+func (shiftedHarmonic) Params() []models.Param { return nil }
+
+func (h shiftedHarmonic) Given(x *graph.Node, _ []*graph.Node) models.Fn {
+	return func(y *graph.Node) *graph.Node { return h.target.Energy(graph.Sub(y, models.Tile(x, y)), nil) }
+}
+
+// invarianceMeans returns the mean of every chain under its context, [rungs·ladders·4] rung-major; nil without contexts.
+func invarianceMeans(cfg SamplerConfig, betas, precisions []float64) (means []float32) {
+	for k, beta := range betas {
+		for _, x := range cfg.Contexts {
+			means = append(means, x*float32(beta*invarianceSteep/precisions[k]))
+		}
+	}
+	return means
 }
 
 // noisyGaussian is the energy of the test on the path noise. Its variance grows faster than noise would make it, and its κ is arbitrary, so
@@ -222,6 +260,9 @@ func (noisyGaussian) AtNoise(x, sigma *graph.Node, _ []*graph.Node) (energy, kap
 // adapted returns the step sizes, the ladder and the window from adapting rounds on other chains.
 func adapted(ctx context.Context, b *backend.Backend, cfg SamplerConfig) (_ Adapted, window int, err error) {
 	cfg.Spec.Chains, cfg.Tempering.Chains, cfg.layout = adaptLadders, adaptLadders, Layout{}
+	if n := adaptLadders * cfg.Spec.Context; n > 0 {
+		cfg.Contexts = slices.Repeat(cfg.Contexts, (n+len(cfg.Contexts)-1)/len(cfg.Contexts))[:n]
+	}
 	s, err := NewSampler(b, cfg)
 	if err != nil {
 		return Adapted{}, 0, err

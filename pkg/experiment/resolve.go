@@ -116,6 +116,9 @@ func (c *Config) Resolve() {
 	if c.Model.Base == "mixture" && !c.hasContext() {
 		c.fillTable()
 	}
+	if c.FitsContextMixture() && !c.written() { // its draws make the likelihood cheap to measure
+		c.fillEarlyStopping()
+	}
 	fillSection(c, "model", &c.Model, c.Model.WithDefaults())
 	if l := &c.Loss; c.conditional() && l.Paired() && l.Coupling.WithinClasses == nil && l.Coupling.Kind != "independent" && l.Coupling.Kind != "reflow" && !c.written() {
 		// Otherwise each label would be trained only on the noise near its rows, while its samples start from all of the noise.

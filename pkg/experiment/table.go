@@ -151,6 +151,11 @@ func (c *Config) fillTable() {
 		fill(c, "model.zero_last", &c.Model.ZeroLast, new(true))
 		fill(c, "model.waves", &c.Model.Waves, new(pick(c.written(), 0, usualWaves)))
 	}
+	c.fillEarlyStopping()
+}
+
+// fillEarlyStopping holds some rows out, and keeps the weights with the best likelihood of these.
+func (c *Config) fillEarlyStopping() {
 	spared := c.Data.Path == "" || c.Data.ValidationFraction != nil && *c.Data.ValidationFraction == 0 // the test rows must not choose the weights
 	fill(c, "train.patience", &c.Train.Patience, pick(spared || c.isSet("evaluate.every", 0) && c.Evaluate.Every == 0, 0, patienceOfLook))
 	if c.Train.Patience == 0 {

@@ -312,6 +312,9 @@ func valuesOfBatch(b *backend.Backend, f Network, batch int, counts func(*Node) 
 	}
 	program, err := backend.Compile(b, "products", in, func(in []*Node) []*Node {
 		weights := Unpack(f, in[0])
+		if width := ContextDim(f); width > 0 { // one context for the batch
+			weights = append(weights, Zeros(in[0].Graph(), shapes.Make(dtypes.Float32, 1, width)))
+		}
 		var out *Node
 		switch f := f.(type) {
 		case Energy:
