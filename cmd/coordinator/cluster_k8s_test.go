@@ -20,6 +20,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -81,8 +82,10 @@ func (w *k8sWorld) ServeHTTP(out http.ResponseWriter, r *http.Request) {
 	switch {
 	case call == "POST /v1/tokens":
 		answer(http.StatusCreated, map[string]any{"name": body["name"], "scope": body["scope"], "secret": "joining", "expires": "2030-01-01T00:00:00Z"})
-	case r.Method == http.MethodDelete:
+	case r.Method == http.MethodDelete, r.Method == http.MethodPut:
 		out.WriteHeader(http.StatusNoContent)
+	case strings.HasSuffix(name, "/cuts"):
+		answer(http.StatusOK, api.List[api.Cut]{Items: []api.Cut{{Manifest: strings.Repeat("a", 64)}}})
 	case r.Method == http.MethodPost:
 		e := &api.Experiment{Meta: api.Kind("Experiment"), Name: "replicas", Phase: api.Waiting, Shards: 6}
 		e.YAML, _ = body["yaml"].(string)
@@ -406,4 +409,24 @@ func words(v any) []string {
 		out = append(out, fmt.Sprint(w))
 	}
 	return out
+}
+
+func TestSubmitSamplesACompletedExperiment(t *testing.T) {
+	w := newK8sWorld(t)
+	text, err := os.ReadFile(example(replicas6))
+	must(t, err)
+	w.exps["trained"] = &api.Experiment{Name: "trained", Phase: api.Completed, Shards: 6, YAML: string(text)}
+	sample := []string{"submit", "--replicas", "3", "--", "sample", "--run", "trained", "--samples", "500"}
+	w.objects["/version"] = map[string]any{"feature": 8}
+	if _, _, err := w.command(t, sample...); err == nil || !strings.Contains(err.Error(), "feature level 8, want 9") {
+		t.Errorf("with earlier coordinators: %v", err)
+	}
+	w.objects["/version"] = map[string]any{"feature": 9}
+	if calls, _, err := w.command(t, sample...); err != nil || w.pods() != 3 {
+		t.Fatalf("%v, %v", calls, err)
+	}
+	spec, _ := samplejob.Parse([]byte(w.exps["replicas"].YAML))
+	if spec.Name != "trained-samples" || spec.Sample.Trained.Experiment != string(text) || spec.Sample.Trained.Manifest != samplejob.BlobPrefix+strings.Repeat("a", 64) {
+		t.Errorf("submitted %s", w.exps["replicas"].YAML)
+	}
 }

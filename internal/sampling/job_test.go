@@ -3,6 +3,7 @@ package sampling
 import (
 	"bytes"
 	"context"
+	"encoding/gob"
 	"errors"
 	"io/fs"
 	"os"
@@ -168,6 +169,36 @@ func TestShardsGrowWithTheRungs(t *testing.T) {
 	}
 	if got, err := temper(c, -1); err != nil || !slices.Equal(got.X, want.X) {
 		t.Errorf("other samples after resuming: %v", err)
+	}
+}
+
+// Earlier versions sampled a model of several shards in one, unless there were replicas. Their checkpoints continue so.
+func TestAnEarlierCheckpointKeepsItsShards(t *testing.T) {
+	b, energy := testBackend(t, backend.Go), analytic(t, "harmonic", 2, nil)
+	options := SampleOptions{Samples: 1, Gap: 1, Seed: 1, ReferenceStd: 2, Tempering: tempering.Config{Rungs: 2, Chains: 4}, Sampler: samplers.Config{Kind: "mala", Steps: 1}}
+	if err := options.complete(energy); err != nil {
+		t.Fatal(err)
+	}
+	temper := func(c *Checkpoint, scans, shards int) []float32 {
+		t.Helper()
+		o := Sharded(TemperOptions{AdaptScans: 2, Scans: scans, Samples: 4 * scans}, shards)
+		got, err := Temper(WithJob(t.Context(), Job{Checkpoint: c}), b, options.ladder(energy), nil, o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return got.X
+	}
+	c := &Checkpoint{Store: func([]byte) {}}
+	temper(c, 3, 1)
+	state, _ := readLadderState(c.states[0])
+	state.Shards, state.Rungs = 0, 0 // gob leaves them out, as then
+	earlier := bytes.NewBufferString(ladderMagic)
+	if err := gob.NewEncoder(earlier).Encode(state); err != nil {
+		t.Fatal(err)
+	}
+	resumed := temper(&Checkpoint{Store: c.Store, states: [][]byte{earlier.Bytes()}}, 6, 2)
+	if !slices.Equal(resumed, temper(nil, 6, 1)) || slices.Equal(resumed, temper(nil, 6, 2)) {
+		t.Error("the samples are not those of one shard")
 	}
 }
 
