@@ -139,7 +139,8 @@ func (r *run) adaptByValues() error {
 
 // rungsFor returns the number of rungs that suits a round. Each rung of a black box costs as much as another draw of the reference would.
 func (r *run) rungsFor(round *tempering.Round) int {
-	if r.blackBox && round.Barrier < 1.2 {
+	const firstFits = 2 // which lower the barrier much
+	if r.blackBox && (round.Barrier < 1 || round.Barrier < 1.8 && r.fits < firstFits) {
 		return 2
 	}
 	return r.suggestedRungs(round)

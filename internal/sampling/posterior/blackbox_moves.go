@@ -125,6 +125,9 @@ func (r *run) localMovesFor(l *leg) int {
 	if len(l.kernels) == 2 {
 		return thinMoves
 	}
+	if l.jumps != nil { // they change V far more
+		return 1
+	}
 	var steps []float64
 	for _, k := range l.kernels[1:] {
 		steps = append(steps, k.step)

@@ -68,12 +68,12 @@ func (r *run) beginByValues(known [][]float64) error {
 	return r.err
 }
 
-// probeByValues evaluates the probes of a pass: half of them from the prior or all over the bounds if there are any, and the others at all
+// probeByValues evaluates the probes of a pass: half or more from the prior or all over the bounds if there are any, and the others at all
 // widths. In few dimensions they are more, since they can hit small basins there.
 func (r *run) probeByValues() (probes []point) {
-	n, widths := min(max(4096/r.dim(), 512), 1024), []int{0, 1, 2}
+	n, widths := min(max(12288/r.dim(), 512), 1536), []int{0, 1, 2}
 	if !r.boxed() {
-		n, widths = n*3/2, slices.Concat(indices(5), indices(5), indices(denseWidths), indices(firstWidths))
+		n, widths = n*5/4, slices.Concat(indices(5), indices(5), indices(denseWidths), indices(firstWidths))
 	}
 	r.widest = r.width(slices.Max(widths))
 	ys := make([][]float64, n)
@@ -81,7 +81,7 @@ func (r *run) probeByValues() (probes []point) {
 		switch {
 		case i%2 == 0 && r.prior != nil:
 			ys[i] = r.prior.draw(r.z)
-		case i%2 == 0 && r.boxed():
+		case i%4 != 3 && r.boxed():
 			ys[i] = r.blind(math.Inf(1))
 		default:
 			ys[i] = r.probe(r.width(widths[r.z.IntN(len(widths))]) * math.Pow(10, (r.z.Float64()-0.5)/2))
@@ -111,7 +111,7 @@ func (r *run) passByValues() (over bool) {
 	})
 	modes, _ := r.modes()
 	each := max(2, 12/r.dim()) * min(max(modes, r.passes, 1), maxPassEffort)
-	starts := slices.Concat(r.localMinima(probes, each), r.surprising(probes, each/2), probes[:min(len(probes), each/2)])
+	starts := slices.Concat(r.localMinima(probes, each), r.surprising(probes, each), probes[:min(len(probes), each/2)])
 	if len(r.settle(starts)) > 0 {
 		r.idlePasses = 0
 		r.scanLines()
@@ -212,13 +212,19 @@ func (r *run) apartFromEnds(points []point) (apart []point) {
 }
 
 // surprising returns the n points whose energies are lowest, compared with what the curvatures of the places predict. Beside modes that are
-// normal distributions, these are in other basins.
+// normal distributions, these are in other basins. It extrapolates in the user's coordinates, since a logit would flatten every tail.
 func (r *run) surprising(points []point, n int) []point {
-	scratch := make([]float64, r.dim())
+	linear, scratch := make([]float64, r.dim()), make([]float64, r.dim())
 	return highest(points, n, func(p point) float64 {
 		predicted := math.Inf(1)
-		for _, to := range r.places {
-			predicted = min(predicted, to.energy+to.shape.distance(p.y, scratch)/2)
+		for _, to := range r.places[:min(len(r.places), maxParts)] {
+			energy := to.energy
+			for j, b := range r.bounds {
+				x, _, logSlope, _ := b.at(p.y[j])
+				centre, slope, centreLogSlope, _ := b.at(to.y[j])
+				linear[j], energy = to.y[j]+(x-centre)/slope, energy+centreLogSlope-logSlope
+			}
+			predicted = min(predicted, energy+to.shape.distance(linear, scratch)/2)
 		}
 		offset := 1 + recordMargin - r.lowest
 		return (predicted + offset) / (p.energy + offset)

@@ -42,7 +42,7 @@ func (r *run) setLimits() {
 
 // allowed returns how many of n points the next call may have. The deadline waits for a first point inside, without which there is no result.
 func (t *target) allowed(n int) int {
-	const firstCall = 16 // points, before anything is known of their cost
+	const firstCall = 4 // points, before anything is known of their cost
 	if t.spent {
 		return 0
 	}
