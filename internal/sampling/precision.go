@@ -55,6 +55,31 @@ func (p Precision) samplesSuffice(r *tempering.Round) bool {
 	return r.Mixes() && !slices.ContainsFunc(r.Advice(), func(a tempering.Advice) bool { return a.Code == "ess" })
 }
 
+// futile reports whether a ladder that has made z.After scans gains nothing by further ones: log Z is precise, and the ladders, which nearly
+// agree, will not do so within z.Within scans. Their verdict stays "not yet mixed".
+func (z ForLogZ) futile(at engine.Standing) bool {
+	if z.precision.LogZError == 0 || at.Scans < z.After || at.Scans != z.After && !isLook(at.Scans) {
+		return false
+	}
+	r, err := at.Round()
+	if err != nil || r.Status() != tempering.StatusNotYetMixed || r.LogZ != nil && r.LogZ.BridgeErr > z.precision.LogZError {
+		return false
+	}
+	return futileESS(r, z.Within)
+}
+
+// futileESS reports whether some statistic of a round would have less than half of the ESS that an R̂ of 1.01 needs, even after so many
+// scans. R̂² − 1 is about the number of split chains over the ESS, so each ladder needs an ESS of 100.
+func futileESS(r *tempering.Round, scans int) bool {
+	const essPerLadder = 100
+	for _, ess := range r.ESS {
+		if ess*float64(scans)/float64(r.Scans) < essPerLadder*float64(r.Ladders)/2 {
+			return true
+		}
+	}
+	return false
+}
+
 // isLook reports whether a round is examined after this number of scans.
 func isLook(scans int) bool {
 	look := firstLook

@@ -116,3 +116,10 @@ func TestALadderThatMayEndEarlyDropsRungs(t *testing.T) {
 		}
 	}
 }
+
+func TestFutileESS(t *testing.T) {
+	r := &tempering.Round{Scans: 3000, Ladders: 8, ESS: map[string]float64{"energy": 90, "norm": 5000}}
+	if !futileESS(r, 12000) || futileESS(r, 14000) { // 360 and 420 of the 800 that are needed
+		t.Errorf("futile within 12000 scans: %t, within 14000: %t; want only the first", futileESS(r, 12000), futileESS(r, 14000))
+	}
+}

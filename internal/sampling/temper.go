@@ -101,7 +101,7 @@ func (u Until) met(at engine.Standing) string {
 		return "time"
 	case u.RHat > 0 && rhatAt(at.Scans) && at.ExpectedTrips() >= 10 && at.RHat() < u.RHat:
 		return "rhat"
-	case u.LogZ != nil && u.LogZ.due(at.Scans) && u.LogZ.met(at):
+	case u.LogZ != nil && (u.LogZ.due(at.Scans) && u.LogZ.met(at) || u.LogZ.futile(at)):
 		return "log_z"
 	case u.LogZ != nil && u.LogZ.precision.met(at):
 		return "precision"
