@@ -4,15 +4,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strconv"
 	"strings"
 	"testing"
 )
 
-var exampleInProse = regexp.MustCompile("`(coordinator train examples/[^`]+)`")
-
-// The README: its first command, the examples of its table, and its programs for the command line, Python and Go.
+// The README: its first command, and its programs for the command line, Python and Go.
 func TestReadme(t *testing.T) {
 	long(t, "README.md as it stands")
 	needPython(t)
@@ -22,18 +19,14 @@ func TestReadme(t *testing.T) {
 	}
 	dir, env := checkout(t, 0)
 	s := newShell(t, dir, append(env, "PYTHONPATH="+filepath.Join(root, "python"), "PYTHONDONTWRITEBYTECODE=1", "KELVIN_PROGRAM="+filepath.Join(dir, "bin", "coordinator")))
-	commands := readPage(t, "../README.md")
-	for _, m := range exampleInProse.FindAllStringSubmatch(read(t, filepath.Join(root, "README.md")), -1) {
-		commands = append(commands, command{text: m[1] + " --out " + filepath.Join(t.TempDir(), "run")})
-	}
-	for _, c := range commands {
+	for _, c := range readPage(t, "../README.md") {
 		c.text = strings.Replace(c.text, "go run ./cmd/coordinator", "coordinator", 1) // which is built already
 		output := s.do(c)
-		if t.Logf("line %d: $ %s\n%s", c.line, c.text, output); !strings.Contains(c.text, " init ") && !strings.Contains(output, "verdict: mixes") {
+		if t.Logf("line %d: $ %s\n%s", c.line, c.text, output); !strings.Contains(output, "verdict: mixes") {
 			t.Errorf("line %d: want the verdict that it mixes", c.line)
 		}
 	}
-	learntMoons(t, filepath.Join(dir, "runs", "two-moons"), 0.289+0.04) // the README has 0.303 to 0.315
+	learntMoons(t, filepath.Join(dir, "runs", "two-moons"), 0.289+0.04) // the benchmarks have 0.303 to 0.315
 	s.do(command{text: "test -s runs/two-moons/report.html && test $(wc -l <new.csv) = 1001"})
 	for _, b := range blocks(t, "../README.md") {
 		switch {
@@ -44,9 +37,14 @@ assert posterior.verdict.startswith("mixes") and round(exact, 2) == -2.26 and ab
 assert abs((np.load("posterior/samples.npz")["x"] > 0).mean() - 0.5) < 0.07
 `)
 			t.Log(s.do(command{text: "python3 page.py"}))
-		case b[1] == "python": // both coordinates have the mean 4/(3π) and the standard deviation 0.26; nothing warns
-			write(t, dir, "page.py", "import warnings, kelvin\nwarnings.simplefilter('error', kelvin.KelvinWarning)\n"+b[2]+
-				"assert samples.shape == (1000, 2) and abs(samples.mean() - 4 / 3 / np.pi) < 0.03, samples.mean()\n")
+		case b[1] == "python": // the only warning is the one that the page announces
+			write(t, dir, "page.py", `import warnings, kelvin
+warnings.simplefilter("error", kelvin.KelvinWarning)
+warnings.filterwarnings("always", ".*Gaussian mixture", kelvin.KelvinWarning)
+`+b[2]+`
+assert samples.verdict.startswith("mixes") and abs((samples.mean(1) > 0).mean() - 0.2) < 0.05
+assert abs(energy(x[:3]).detach().numpy() - run.energy(x[:3])).max() < 1e-4
+`)
 			t.Log(s.do(command{text: "python3 page.py"}))
 		case b[1] == "go":
 			write(t, dir, "main.go", b[2])
