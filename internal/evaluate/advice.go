@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -85,7 +86,9 @@ func (e Evaluator) moreLearning() string {
 		larger = "a larger model"
 	}
 	text := fmt.Sprintf("more train.steps than %d%s, then %s", e.Steps, falling, larger)
-	if c.Loss.Chains() {
+	if e.Kind() == model.Conditional { // each row of a batch has one ladder
+		text += fmt.Sprintf(" or a larger train.batch than %d", c.Train.Batch)
+	} else if c.Loss.Chains() {
 		text += fmt.Sprintf(" or more tempering.chains than %d", c.Tempering.Chains)
 	}
 	return text

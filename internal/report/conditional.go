@@ -27,7 +27,7 @@ func (r conditionalRecipe) sections(*model.Samples) []plots.Section { return nil
 
 // samplesFigure draws test rows beside one sample for each of their contexts, together with the first numbers of these.
 func (r conditionalRecipe) samplesFigure(samples *model.Samples, step int) (*plots.Figure, error) {
-	const maxTargets, maxColumns = 4, 6
+	const maxTargets, maxColumns = 3, 5
 	rows := model.RowsOfSamples(samples)
 	if rows = rows[:min(len(rows), ShownPoints)]; len(rows) == 0 {
 		return nil, fmt.Errorf("samples: no picture of %d held-out rows, want some whose contexts were sampled", r.Test.N())
