@@ -86,19 +86,20 @@ class Comparison:
         return Trained(folder / "run", seconds, kibibytes / 1024)
 
     def report_run(self, what: str, trained: Trained, joint: bool = False) -> None:
-        with kelvin.open(trained.folder) as run:
+        run = kelvin.open(trained.folder)
 
-            def energy(x: np.ndarray, y: np.ndarray) -> np.ndarray:
-                contexts, points = np.repeat(x, y.shape[1], 0), y.reshape(-1, y.shape[2])
-                flat = run.energy(np.hstack([contexts, points])) if joint else run.energy(points, context=contexts)
-                return np.reshape(flat, y.shape[:2])
+        def energy(x: np.ndarray, y: np.ndarray) -> np.ndarray:
+            contexts, points = np.repeat(x, y.shape[1], 0), y.reshape(-1, y.shape[2])
+            flat = run.energy(np.hstack([contexts, points])) if joint else run.energy(points, context=contexts)
+            return np.reshape(flat, y.shape[:2])
 
-            self.report(what, energy, f"{trained.seconds:.1f} s, {trained.mebibytes:.0f} MiB")
+        self.report(what, energy, f"{trained.seconds:.1f} s, {trained.mebibytes:.0f} MiB")
 
     def defaults(self) -> None:
-        runs = [self.train(seed) for seed in SEEDS]
-        for seed, run in zip(SEEDS, runs):
-            self.report_run(f"Kelvin, seed {seed}", run)
+        runs = []
+        for seed in SEEDS:
+            runs.append(self.train(seed))
+            self.report_run(f"Kelvin, seed {seed}", runs[-1])
         self.seconds = self.seconds or float(np.mean([run.seconds for run in runs]))
 
     def controls(self) -> None:

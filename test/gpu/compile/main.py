@@ -10,6 +10,7 @@ import concurrent.futures
 import dataclasses
 import hashlib
 import json
+import math
 import os
 import random
 import shlex
@@ -38,6 +39,7 @@ TRAININGS = {
     "ONNX, HMC and slices": f"examples/python/two-moons.yaml {SHORT} --set sampler.kind=hmc --set sampler.slices=1 --set optimizer.ema=0",
     "flow matching": "examples/flow-matching.yaml",
     "score matching": f"examples/score-matching.yaml {SHORT}",
+    "conditional": f"{shlex.quote(str(WORK / 'conditional.yaml'))} {SHORT}",
     "digits, convolutional": f"examples/digits/conv.yaml {SHORT}",
     "digits, transformer": "examples/digits/transformer.yaml",
     "digits, noise ladder": f"examples/digits/noise.yaml {SHORT} --set loss.contrast_from=4",
@@ -97,6 +99,7 @@ def prepare(packages: Path) -> dict[str, str]:
     images = "import sys, numpy as n; n.savez(sys.argv[1], images=n.random.default_rng(0).integers(0, 256, (512, 32, 32, 3), 'uint8'))"
     run(sys.executable, "-c", images, WORK / "noise.npz", env=os.environ | {"PYTHONPATH": str(packages)})
     write_cifar(WORK / "cifar10")
+    write_rings(WORK)
     (WORK / "dev").mkdir(exist_ok=True)
     (WORK / "dev" / "nvidia0").touch()
     env = {name: value for name, value in os.environ.items() if not name.startswith(("KELVIN_", "XLA_", "CUDA_", "NVIDIA_"))}
@@ -106,6 +109,15 @@ def prepare(packages: Path) -> dict[str, str]:
         "KELVIN_XLA_PLUGIN": str(WORK / "standin_cuda.so"), "KELVIN_GPU_ROOT": str(WORK), "KELVIN_PROGRAMS": "off", "KELVIN_NO_INSTALL": "1",
         "STANDIN_PLUGIN": cpu, "STANDIN_REWRITE": shlex.join([sys.executable, "-S", str(standin / "rewrite.py"), "dry"]),
     }  # fmt: skip
+
+
+def write_rings(folder: Path) -> None:
+    """Writes a table of points on rings whose radius is the context, and its experiment."""
+    rng = random.Random(0)
+    rows = [(rng.uniform(1, 2), rng.uniform(0, 2 * math.pi)) for _ in range(1000)]
+    lines = [f"{r:.4f},{r * math.cos(angle) + rng.gauss(0, 0.1):.4f},{r * math.sin(angle) + rng.gauss(0, 0.1):.4f}" for r, angle in rows]
+    (folder / "rings.csv").write_text("\n".join(["radius,a,b", *lines, ""]))
+    (folder / "conditional.yaml").write_text("data: {path: rings.csv, context: radius}\nmodel: {base: gaussian}\ntrain: {patience: 0}\n")
 
 
 def write_cifar(folder: Path) -> None:
