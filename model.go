@@ -172,6 +172,19 @@ func (m *Model) OutlierScores(ctx context.Context, rows [][]float64) (scores []f
 	return m.score(ctx, rows, query.ScoreRequest{Outliers: true}, func(s *query.Scores) []float64 { return s.Outlier })
 }
 
+// BrokenRules returns for each row the rules of the table that it breaks, as the evaluation's Rules lists them; nil for a row that keeps all.
+func (m *Model) BrokenRules(rows [][]float64) ([][]string, error) {
+	return ask(m, func(q *query.Model) ([][]string, error) {
+		points, err := pointsOf(q, rows)
+		if err != nil {
+			return nil, err
+		}
+		broken := make([][]string, len(rows))
+		copy(broken, q.BrokenRules(points))
+		return broken, nil
+	})
+}
+
 // ClassProb returns p(class | x) of each row, [rows][classes], and the names of the classes. The model must have been trained on labelled
 // rows; the first call fits a classifier to them.
 func (m *Model) ClassProb(ctx context.Context, rows [][]float64) (probabilities [][]float64, classes []string, err error) {

@@ -24,6 +24,9 @@ import (
 // Samples are draws of a density, with what the chains found.
 type Samples struct {
 	Rows [][]float64 // [n][dim], in the units of the data
+	// Empty marks the numbers of Rows whose cells the table leaves empty, [n][dim]: by a rule, or as many training rows do. It is nil for
+	// models without such cells.
+	Empty [][]bool
 
 	// Mixes says that the chains agree with each other; use the rows only then. Verdict says it in words, with what to do if they do not.
 	// Without chains, as for a flow, they are false and "".
@@ -49,7 +52,7 @@ func newSamples(x []float64, dim int, round *tempering.Round) *Samples {
 
 // samplesOf converts the samples of a model whose rows have dim numbers.
 func samplesOf(s *query.Samples, dim int) *Samples {
-	return &Samples{Rows: slices.Collect(slices.Chunk(s.Rows(), dim)), Mixes: s.Mixes, Verdict: s.Verdict.Spell(optionName), Status: s.Status, Advice: s.Advice,
+	return &Samples{Rows: slices.Collect(slices.Chunk(s.Rows(), dim)), Empty: s.Empty(), Mixes: s.Mixes, Verdict: s.Verdict.Spell(optionName), Status: s.Status, Advice: s.Advice,
 		LogZ: s.LogZ, LogZError: s.LogZError}
 }
 

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -122,6 +123,12 @@ func (r *energiesRequest) evaluate(cmd call) (_ *energySummary, err error) {
 		return nil, err
 	}
 	summary := summarise(got, r.out)
+	summary.Breaches = breachNotes(got)
+	for _, note := range summary.Breaches {
+		if err := printf(cmd.ErrOrStderr(), "%s: %s\n", r.points, oneLine(note)); err != nil {
+			return nil, err
+		}
+	}
 	summary.Unseen = points.UnseenNotes()
 	if x := r.asked.Contexts; x != nil {
 		summary.Unseen = x.UnseenNotes()
@@ -172,6 +179,13 @@ func writeScores(path string, s *query.Scores) error {
 	}
 	if s.Missing != nil {
 		add("gaps", s.Missing)
+	}
+	if slices.ContainsFunc(s.Broken, func(rules []string) bool { return rules != nil }) {
+		texts := make([]string, n)
+		for i, rules := range s.Broken {
+			texts[i] = strings.Join(rules, "; ")
+		}
+		add("broken_rules", texts)
 	}
 	if s.OddCells != nil {
 		columns, values, expected, scores := make([]string, n), make([]string, n), make([]string, n), make([]float64, n)
@@ -268,6 +282,23 @@ func sayUnfit(w io.Writer, path string, s *query.Scores) error {
 	return nil
 }
 
+// breachNotes names the first rows that break a rule, and counts the others.
+func breachNotes(s *query.Scores) (notes []string) {
+	rows := 0
+	for i, rules := range s.Broken {
+		if rules == nil {
+			continue
+		}
+		if rows++; rows <= saidUnfit {
+			notes = append(notes, fmt.Sprintf("row %.40s breaks the %s %s", s.Name(i), plural(len(rules), "rule"), strings.Join(rules, "; ")))
+		}
+	}
+	if rows > saidUnfit {
+		notes = append(notes, fmt.Sprintf("%d more rows break a rule, see broken_rules", rows-saidUnfit))
+	}
+	return notes
+}
+
 // energySummary summarises many energies for the output.
 type energySummary struct {
 	Points    int      `json:"points"`
@@ -280,7 +311,8 @@ type energySummary struct {
 	WithGaps  int      `json:"with_gaps,omitempty"` // rows with the energy of their known cells, which are left out of all other fields
 	Scores    bool     `json:"scores"`
 	Out       string   `json:"out"`
-	Unseen    []string `json:"unseen,omitempty"` // a note for each column with categories that no training row has
+	Unseen    []string `json:"unseen,omitempty"`   // a note for each column with categories that no training row has
+	Breaches  []string `json:"breaches,omitempty"` // notes on the rows that break a rule of the table
 
 	LogZDoubt   string   `json:"log_z_doubt,omitempty"`   // with despite_doubt in a session: a template, as that of an error
 	MeanLogProb *float64 `json:"mean_log_prob,omitempty"` // with --log-prob, of the same rows as Mean, if it is finite

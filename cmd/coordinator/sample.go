@@ -29,6 +29,7 @@ type sampleRequest struct {
 	job                                   samplingJobFlags // of the command; a session has none
 	guidance                              float64
 	invariance, raw, quick, missing       bool
+	complete                              bool // --missing=false
 	trajectoryIfAny                       bool // of a session
 	options                               evaluation.SampleOptions
 	energy                                energyFlags
@@ -179,7 +180,7 @@ func (r *sampleRequest) bind(cmd call) {
 	f.BoolVar(&s.Trajectory, "trajectory", false, "also write the chains one after another: trajectory [chains, draws, dim] and trajectory_energy [chains, draws], as ArviZ takes them")
 	f.StringArrayVar(&r.given, "given", nil, "sample the other columns given `column=value`, or for a table column=low..high; a column is a name, a number from 1 on, or a range such as 3-7; may be given several times")
 	f.StringVar(&r.contexts, "contexts", "", "draw --samples for each context in this `file`, with --run of a conditional model")
-	f.BoolVar(&r.missing, "missing", false, "leave cells of a csv or parquet file empty as the training rows did, with --run of a table")
+	f.BoolVar(&r.missing, "missing", false, "leave cells of a csv or parquet file empty as the training rows did, with --run of a table (default: only where a rule says so, and in columns that 5 % of the rows lack; --missing=false: nowhere)")
 	r.product.add(cmd)
 	f.StringVar(&r.png, "png", "", "write each image to this `folder` while it is drawn, for FID tools (tempering.path: noise)")
 	f.StringVar(&r.label, "label", "", "`class` of every sample, with --run (default: all classes; for a conditional field every label in turn)")
@@ -308,6 +309,7 @@ func (r *sampleRequest) check(cmd call) error {
 	if err := positive(map[string]int{"samples": s.Samples, "gap": s.Gap}); err != nil {
 		return err
 	}
+	r.complete = cmd.Flags().Changed("missing") && !r.missing
 	if err := r.checkMissing(); err != nil {
 		return err
 	}

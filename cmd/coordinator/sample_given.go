@@ -13,7 +13,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -160,15 +159,12 @@ func logZOfConditional(s *query.Conditional, product bool) string {
 
 // writeConditional writes samples in the format that the name says.
 func (r *sampleRequest) writeConditional(path string, s *query.Conditional) error {
-	m, given, ranges, class := s.Density, s.Given, s.Ranges, s.Class
+	m, given, class := s.Density, s.Given, s.Class
 	cells, n := m.Cells(), len(s.Rows)
-	var conditioned []int
-	for j, v := range given {
-		if !math.IsNaN(v) || slices.ContainsFunc(ranges, func(within ask.Range) bool { return within.Cell == j }) {
-			conditioned = append(conditioned, j)
-		}
+	table := m.Table(s.Rows, s.Conditioned())
+	if r.complete {
+		table.Complete()
 	}
-	table := m.Table(s.Rows, conditioned)
 	switch formatOf(path) {
 	case "csv", "parquet":
 		records := make([][]string, n)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
@@ -134,7 +135,9 @@ func (r *sampleRequest) writeRunSamples(got *query.Samples) (out string, err err
 	if r.png != "" && r.out == "" {
 		out = r.png // they were written while they were drawn
 	} else {
-		out, x.Missing = r.outFile(), r.missing
+		if out, x.Missing = r.outFile(), r.missing; r.complete {
+			x = model.Completed(x)
+		}
 		if err := run.WriteSamples(out, x); err != nil {
 			return "", err
 		}

@@ -21,7 +21,8 @@ const (
 	maxDetectionColumns = 1024
 	// detectionShades is the resolution of pixels. A finer one would only find that samples are never exactly black.
 	detectionShades = 8
-	detectionStream = 45 // under rng.Evaluate
+	float32Error    = 1e-6 // bounds the relative error of a sample
+	detectionStream = 45   // under rng.Evaluate
 )
 
 // detectionInput is what a classifier gets to tell samples from data, without the differences that a perfect model would have too.
@@ -33,6 +34,26 @@ type detectionInput struct {
 	// bins returns the bins for the features of training rows, [n·len(columns)], which have the given noise.
 	bins             func(rows []float64, noise float64) detection.Bins
 	withTrainingRows bool // the classifier also learns from complete training rows
+
+	emptyCells  [][]bool        // [n][dim], the cells that files of the samples leave empty; nil for none
+	emptyAs     map[int]float64 // the feature of an empty cell, by the index of each column whose gaps count
+	differences [][2]int        // further features: the number at the first index minus that at the second
+}
+
+// hidesGap reports whether a row has a gap that the classifier does not see, since its cell is imputed.
+func (in *detectionInput) hidesGap(gaps []bool) bool {
+	return gaps != nil && slices.ContainsFunc(in.columns, func(c ask.Cell) bool {
+		_, shown := in.emptyAs[c.At]
+		return gaps[c.At] && !shown
+	})
+}
+
+// gapsOf returns entry i of marks for each row, which may be nil.
+func gapsOf(marks [][]bool, i int) []bool {
+	if marks == nil {
+		return nil
+	}
+	return marks[i]
 }
 
 // detect sets the detection AUROC, unless there are too few samples or test rows.
@@ -42,9 +63,9 @@ func (e Evaluator) detect(ev *Evaluation) {
 		return
 	}
 	in := e.recipe().detectionInput(s)
-	states, noise, columns := in.states, in.noise, in.columns
+	states, noise, width := in.states, in.noise, len(in.columns)+len(in.differences)
 	stream := rng.New(seed, rng.Evaluate, detectionStream, 0)
-	features := e.detectionFeatures(columns)
+	features := e.detectionFeatures(in)
 	realRows := func(d *datasets.Dataset) detection.Set {
 		out := detection.Set{Groups: detectionRows(d, s.Labels, seed)}
 		row := make([]float64, dim)
@@ -54,7 +75,7 @@ func (e Evaluator) detect(ev *Evaluation) {
 			if noise > 0 {
 				floats.AddScaled(row, noise, stream.Normals(dim))
 			}
-			out.Rows = append(out.Rows, features(row)...)
+			out.Rows = append(out.Rows, features(row, gapsOf(d.Gaps, i))...)
 		}
 		return out
 	}
@@ -62,15 +83,15 @@ func (e Evaluator) detect(ev *Evaluation) {
 	var samples detection.Set
 	n := len(states) / dim
 	for _, i := range subset.Random(n, nil, maxDetectionRows, seed) {
-		samples.Rows = append(samples.Rows, features(backend.To64(states[i*dim:(i+1)*dim]))...)
+		samples.Rows = append(samples.Rows, features(backend.To64(states[i*dim:(i+1)*dim]), gapsOf(in.emptyCells, i))...)
 		samples.Groups = append(samples.Groups, sampleGroup(i, n, s.Chains))
 	}
 	training := realRows(e.Data)
 	bins := in.bins(training.Rows, noise)
 	if in.withTrainingRows {
 		for k, i := range training.Groups {
-			if e.Data.Gaps == nil || e.Data.Gaps[i] == nil {
-				data.Extra = append(data.Extra, training.Rows[k*len(columns):][:len(columns)]...)
+			if !in.hidesGap(gapsOf(e.Data.Gaps, i)) {
+				data.Extra = append(data.Extra, training.Rows[k*width:][:width]...)
 			}
 		}
 	}
@@ -108,19 +129,36 @@ func detectionRows(d *datasets.Dataset, labels []int32, seed uint64) []int {
 }
 
 // detectionFeatures returns a function that gives some columns of a row in the units of the file, without the noise of categories.
-func (e Evaluator) detectionFeatures(columns []ask.Cell) func(row []float64) []float64 {
+func (e Evaluator) detectionFeatures(in detectionInput) func(row []float64, gaps []bool) []float64 {
 	scaling, indicators := e.Constants().Data, model.IndicatorColumns(e.Data)
-	return func(row []float64) []float64 {
+	return func(row []float64, gaps []bool) []float64 {
 		row = slices.Clone(scaling.Raw(row))
 		for _, j := range indicators {
 			row[j] = math.Round(row[j])
 		}
-		out := make([]float64, len(columns))
-		for k, c := range columns {
+		isEmpty := func(at int) bool {
+			_, shown := in.emptyAs[at]
+			return shown && gaps != nil && gaps[at]
+		}
+		out := make([]float64, len(in.columns))
+		for k, c := range in.columns {
 			out[k] = row[c.At]
 			if c.Values != nil {
 				out[k] = float64(floats.MaxIdx(row[c.At:][:c.Width]))
 			}
+			if isEmpty(c.At) {
+				out[k] = in.emptyAs[c.At]
+			}
+		}
+		for _, pair := range in.differences {
+			// Samples are float32, so a difference is rounded far above their error, and far below any step that they resolve.
+			high, low := row[pair[0]], row[pair[1]]
+			unit := math.Pow10(int(math.Ceil(math.Log10(float32Error * max(math.Abs(high), math.Abs(low), math.SmallestNonzeroFloat32)))))
+			difference := math.Round((high-low)/unit) * unit
+			if isEmpty(pair[0]) || isEmpty(pair[1]) {
+				difference = 0
+			}
+			out = append(out, float64(float32(difference)))
 		}
 		return out
 	}

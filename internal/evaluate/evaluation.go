@@ -57,6 +57,7 @@ type Evaluation struct {
 	BaseNLL    *float64           `json:"base_nll"`                   // mean −log p(x) over the test rows under that base alone
 	Kept       *int               `json:"kept_step,omitempty"`        // step of the model's weights if train.patience selected them; 0 is the start
 	Transforms []string           `json:"transforms,omitempty"`       // for each column of numbers under model.transform: auto: linear, log or normal_scores
+	Rules      []string           `json:"rules,omitempty"`            // that the samples of a table keep, as model.rules takes them
 	Estimates  []Estimate         `json:"simple_estimates,omitempty"` // the same rows under each baseline
 	Outside    *float64           `json:"samples_outside"`            // share of the samples far outside of all data
 	Troubles   []progress.Trouble `json:"troubles,omitempty"`         // problems at the end of the training

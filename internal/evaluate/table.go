@@ -36,6 +36,7 @@ func (e tableRecipe) describe(ev *Evaluation) {
 			ev.Transforms = append(ev.Transforms, string(n.Kind))
 		}
 	}
+	e.describeRules(ev)
 }
 
 func (e tableRecipe) cost() chainCost {
@@ -44,10 +45,10 @@ func (e tableRecipe) cost() chainCost {
 	return c
 }
 
-// integrable reports whether log Z can be computed on a grid: in one or two dimensions, unless the density has discrete columns or peaks
+// integrable reports whether log Z can be computed on a grid: in one or two dimensions, unless the density has discrete columns, rules, or peaks
 // that are much narrower than the data.
 func (e tableRecipe) integrable() bool {
-	if e.Data.Dim > maxQuadratureDim || e.Mixture.Discrete != nil {
+	if e.Data.Dim > maxQuadratureDim || e.Mixture.Discrete != nil || e.Rules() != nil {
 		return false
 	}
 	const finest = 0.02 // in standard deviations of a column
@@ -100,7 +101,7 @@ func (e tableRecipe) monitor(ctx context.Context, m *Monitor, b *backend.Backend
 }
 
 func (e tableRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, test []float64, steps int) ([]baseline.Estimate, error) {
-	if e.Mixture.Discrete != nil { // normal distributions cannot compete for indicators
+	if e.Mixture.Discrete != nil || e.Rules().Restricts() { // normal distributions cannot compete for indicators, and know no rules
 		return nil, nil
 	}
 	rows, remark := clean, ""
@@ -120,6 +121,9 @@ func (e tableRecipe) builtInBaseline() (baseline.Estimate, func([]float64) float
 }
 
 func (e tableRecipe) annotateLikelihood(_ context.Context, _ *backend.Backend, _ model.Snapshot, ev *Evaluation) error {
+	if ev.NLLKind == "bridge" && e.Rules().Restricts() && ev.NLLDoubt == "" {
+		ev.NLLDoubt = "the ladder's log Z includes rows that break the rules, and the network is too far from its mixture for importance sampling: use model.bound: 5"
+	}
 	if slices.ContainsFunc(e.Test.Gaps, func(missing []bool) bool { return missing != nil }) {
 		ev.Notes = append(ev.Notes, "test rows have missing values: the likelihood is that of their known cells; in pictures and distances the others are drawn from the mixture")
 	}
@@ -147,6 +151,8 @@ func (e tableRecipe) detectionInput(s *model.Samples) detectionInput {
 		in.names = append(in.names, cells[j].Name)
 		isCategory = append(isCategory, cells[j].Values != nil)
 	}
+	e.asDelivered(&in, s)
+	isCategory = append(isCategory, make([]bool, len(in.differences))...)
 	in.bins = func(rows []float64, _ float64) detection.Bins { return detection.NewTableBins(rows, isCategory) }
 	return in
 }

@@ -29,13 +29,11 @@ const drawsInTraining, drawsAtEnd = 40_000, 200_000
 // byImportance is the [Evaluation.NLLKind] of a log Z from draws of the mixture.
 const byImportance = "importance"
 
-// drawsOfMixture returns n draws, or fewer if they are long.
+// drawsOfMixture returns n draws that keep the rules, or fewer if they are long.
 func (e Evaluator) drawsOfMixture(n int) *mixtureDraws {
 	dim, stream := e.Data.Dim, rng.New(e.Config.Seed, rng.Evaluate, uint64(n), 4)
 	d := &mixtureDraws{x: make([]float64, min(n, max(10_000, subset.MaxBlock/dim))*dim), programs: &engine.Programs{}}
-	for row := range slices.Chunk(d.x, dim) {
-		e.Mixture.Draw(stream.Float64, stream.Normal, row)
-	}
+	e.DrawBase(stream, d.x)
 	return d
 }
 

@@ -45,7 +45,7 @@ func (e Evaluator) OutlierScores(ctx context.Context, b *backend.Backend, l engi
 	if err != nil {
 		return nil, err
 	}
-	usualEnergy, err := e.EnergiesInUnits(l, rows)
+	usualEnergy, err := e.SampleEnergies(l, rows)
 	if err != nil {
 		return nil, err
 	}

@@ -42,6 +42,10 @@ func (m plainRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot,
 	return m.sampleChains(ctx, t, o, chainOptions{})
 }
 
+func (m plainRecipe) restrict(context.Context, *backend.Backend, Snapshot, *Samples, uint64) error {
+	return nil
+}
+
 func (m plainRecipe) addLadder(cfg *engine.SamplerConfig) { cfg.Spec.Reference = new(m.Gaussian) }
 
 func (m plainRecipe) startingStates(rows *datasets.Dataset) *datasets.Dataset { return rows }

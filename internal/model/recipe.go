@@ -119,6 +119,8 @@ type sampler interface {
 	defaultGap(n int) int
 	// sample draws states, with options that are valid and have a seed.
 	sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error)
+	// restrict replaces the drawn states that the model rules out, although its chains reach them.
+	restrict(ctx context.Context, b *backend.Backend, w Snapshot, s *Samples, seed uint64) error
 	// addLadder sets the reference and the number of ladders for a model whose experiment has no linear path.
 	addLadder(cfg *engine.SamplerConfig)
 	// startingStates converts training rows, which may be nil, to states at which chains can start.

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -30,7 +31,10 @@ type Samples struct {
 	Round *tempering.Round
 
 	// Missing makes [Model.WriteTable] leave cells empty as the training rows did, under the default model of tables. X stays complete.
+	// Without it, only cells that a rule empties and columns that many rows lack are left so, and only by a model with model.rules.
 	Missing bool
+
+	complete bool // see [Completed]
 
 	testRows []int     // of a conditional model: the row whose context each sample has
 	noisy    []float32 // X before it was denoised; nil unless it was
@@ -93,6 +97,9 @@ func (m *Model) Sample(ctx context.Context, b *backend.Backend, w Snapshot, o Dr
 	}
 	s, err := draw(ctx, b, w, o)
 	if s != nil {
+		if failed := recipe.restrict(ctx, b, w, s, o.Seed); failed != nil {
+			return nil, cmp.Or(err, failed)
+		}
 		recipe.encoding().decodeSamples(s)
 	}
 	return s, err
@@ -121,6 +128,13 @@ func (m *Model) inUnits(x []float32, points []float64) []float64 {
 		return points
 	}
 	return m.Constants().Data.Raw(backend.To64(x))
+}
+
+// Completed returns samples whose tables have no empty cells.
+func Completed(s *Samples) *Samples {
+	out := *s
+	out.Missing, out.complete = false, true
+	return &out
 }
 
 // gapsPerBurnIn is the default length of the burn-in, in gaps between two samples of a chain.

@@ -87,7 +87,19 @@ func (m *Model) tableOf(s *Samples) *ask.Table {
 		}
 	}
 	rows, _ := asked.Rows(x, m.Data.Dim, nil) // real rows of the model's width have no errors
-	return asked.Table(rows, nil)
+	table := asked.Table(rows, nil)
+	if s.complete {
+		table.Complete()
+	}
+	return table
+}
+
+// EmptyCells marks the numbers of samples whose cells [Model.WriteTable] leaves empty by default, [n][dim]; nil if the model has no such cells.
+func (m *Model) EmptyCells(s *Samples) [][]bool {
+	if table := m.tableOf(s); table != nil {
+		return table.Empty()
+	}
+	return nil
 }
 
 // isNumbered reports whether columns are called 1, 2, …, as in a table without a header.

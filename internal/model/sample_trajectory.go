@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -219,6 +220,13 @@ func (m *Model) SampleAlong(ctx context.Context, b *backend.Backend, l engine.Le
 	s := &Samples{X: t.X, Tempering: t, Round: t.Final(), Accept: t.Final().Accept}
 	draw := chains * m.Data.Dim
 	s.keepChains(o, s.X[:len(s.X)/draw*draw], chains, m.Data.Dim)
+	w, err := SnapshotOf(l)
+	if err == nil {
+		err = m.recipe().restrict(ctx, b, w, s, cmp.Or(o.Seed, m.Config.Seed))
+	}
+	if err != nil {
+		return nil, err
+	}
 	m.recipe().encoding().decodeSamples(s)
 	return s, nil
 }

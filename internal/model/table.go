@@ -37,7 +37,7 @@ func (m tableRecipe) fit(stored *Constants) (models.Fit, error) {
 	if stored != nil {
 		m.Mixture, m.transform = stored.Mixture, stored.transform
 	} else if err := m.fitMixture(); err != nil {
-		return fit, fault.Keyf("model.base", "mixture: %w", err)
+		return fit, err
 	}
 	fit.Mixture = m.Mixture
 	return fit, nil
@@ -60,6 +60,7 @@ func (m tableRecipe) prepareRows() error {
 	}
 	m.imputer = newImputer(m.Mixture) // also without missing values: a model that was opened without its rows may read them later
 	m.imputeTestRows()
+	m.noteRules()
 	return nil
 }
 
@@ -133,8 +134,10 @@ func (m tableRecipe) startingStates(rows *datasets.Dataset) *datasets.Dataset {
 func (m tableRecipe) fitMixture() (err error) {
 	section, d := m.Config.Model, m.Data
 	if section.Components == nil || *section.Components == 0 {
-		m.Mixture, err = m.earlierMixture()
-		return err
+		if m.Mixture, err = m.earlierMixture(); err != nil {
+			return fault.Keyf("model.base", "mixture: %w", err)
+		}
+		return nil
 	}
 	o := tablefit.Options{Seed: m.Config.Seed, Components: *section.Components, Transform: section.Transform == "auto", Discrete: section.Categories == "discrete"}
 	n := min(d.N(), MaxFittedRows, max(1, subset.MaxBlock/d.Dim))
@@ -154,9 +157,16 @@ func (m tableRecipe) fitMixture() (err error) {
 			o.Categories = append(o.Categories, [2]int{c.At, len(c.Values)})
 		}
 	}
+	if o.Refined = o.Transform && len(section.Rules) > 0; o.Refined {
+		set, err := m.findRules()
+		if err != nil {
+			return err
+		}
+		o.Rules = *set
+	}
 	base, err := tablefit.Fit(rows, d.Dim, o)
 	if err != nil {
-		return err
+		return fault.Keyf("model.base", "mixture: %w", err)
 	}
 	m.Mixture, m.transform = base.Mixture, base.Transform
 	return nil

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/data/rules"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -35,7 +36,7 @@ func (m transformedColumns) encodeRow(state []float64, d *datasets.Dataset, i in
 	for range state {
 		pointAndNoise = append(pointAndNoise, noise.Float64())
 	}
-	return m.transform.Forward(state, pointAndNoise[:len(state)], pointAndNoise[len(state):])
+	return m.transform.Forward(state, pointAndNoise[:len(state)], pointAndNoise[len(state):]) + m.transform.RuleFactor(pointAndNoise)
 }
 
 func (m transformedColumns) decodeRows(states []float32) []float64 {
@@ -54,7 +55,7 @@ func (m transformedColumns) decodeSamples(s *Samples) {
 func (m transformedColumns) encodePoints(x []float64) (states, logDets []float64) {
 	states, dim := make([]float64, len(x)), m.Data.Dim
 	for at := 0; at+dim <= len(x); at += dim {
-		logDets = append(logDets, m.transform.Forward(states[at:at+dim], x[at:at+dim], nil))
+		logDets = append(logDets, m.transform.Forward(states[at:at+dim], x[at:at+dim], nil)+m.transform.RuleFactor(x[at:at+dim]))
 	}
 	return states, logDets
 }
@@ -66,7 +67,17 @@ func (m transformedColumns) pullBack(scores, x []float64) {
 }
 
 func (m transformedColumns) sampleEnergies(l engine.Learner, x []float32, points []float64) ([]float64, error) {
-	return m.EnergiesInUnits(l, m.inUnits(x, points))
+	return m.SampleEnergies(l, m.inUnits(x, points))
+}
+
+// SampleEnergies is [Model.EnergiesInUnits] for samples [n·dim], which have values in the cells that a rule empties. No file shows these,
+// so they break no rule.
+func (m *Model) SampleEnergies(l engine.Learner, points []float64) ([]float64, error) {
+	energy, err := m.EnergiesInUnits(l, points)
+	for i := 0; i < len(energy) && m.Rules() != nil; i++ {
+		energy[i] -= rules.BreachCost * float64(len(m.Rules().Emptied(m.Rules().Row(points[i*m.Data.Dim:], nil))))
+	}
+	return energy, err
 }
 
 // scalingNote is empty, since the transform takes the points themselves.

@@ -46,9 +46,16 @@ func (m *Model) completed(d *datasets.Dataset, i int) *completions {
 	const draws, maxCopies, maxNumbers = 64, 16, 32 << 20
 	row := slices.Clone(d.Row(i))
 	m.Unscale(row)
-	lo, hi, logScale := m.transform.Box(row, d.Gaps[i])
+	lo, hi, logScale, given := m.transform.KnownBox(row, d.Gaps[i])
 	c, copies := &completions{}, max(1, min(maxCopies, maxNumbers/(d.N()*d.Dim)))
-	c.states, c.likelihood = m.imputer.mixture().Given(conditional.Box{Lo: lo, Hi: hi}).Resampled(rng.New(m.Config.Seed, rng.Dequantise, uint64(i), imputationNoise), draws, copies)
+	within, stream := m.imputer.mixture().Given(conditional.Box{Lo: lo, Hi: hi}), rng.New(m.Config.Seed, rng.Dequantise, uint64(i), imputationNoise)
+	if given == nil {
+		c.states, c.likelihood = within.Resampled(stream, draws, copies)
+	} else {
+		drawn, logMass := within.Resampled(stream, draws, draws)
+		c.states, c.likelihood = m.keepingCompletions(stream, drawn, given, copies)
+		c.likelihood += logMass
+	}
 	c.likelihood += logScale
 	m.imputer.rows.Store(imputedRow{d, i}, c)
 	return c

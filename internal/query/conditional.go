@@ -81,6 +81,16 @@ type Conditional struct {
 	product *ask.Product
 }
 
+// Conditioned returns the indices of the cells that have a value or a range.
+func (c *Conditional) Conditioned() (cells []int) {
+	for j, v := range c.Given {
+		if !math.IsNaN(v) || slices.ContainsFunc(c.Ranges, func(within ask.Range) bool { return within.Cell == j }) {
+			cells = append(cells, j)
+		}
+	}
+	return cells
+}
+
 // Figure draws the samples.
 func (c *Conditional) Figure(title, subtitle string) (*plots.Figure, error) {
 	return c.product.SamplesFigure(title, subtitle, c.Given, c.Samples)

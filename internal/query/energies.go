@@ -43,6 +43,7 @@ type Scores struct {
 	OddCells  []OddCell
 	Classes   *Classes
 	Integrals *Integrals // of each point's context, with the LogProb of a conditional model
+	Broken    [][]string // [n] the rules that each row breaks; nil if the model has no rules
 }
 
 // Incomplete reports whether the energy of row i is that of fewer cells than a row has.
@@ -67,6 +68,7 @@ func (m *Model) Score(ctx context.Context, points *datasets.Dataset, r ScoreRequ
 	if s, err = m.energies(ctx, points, r); err != nil {
 		return nil, err
 	}
+	s.Broken = m.BrokenRules(points)
 	if r.LogProb {
 		s.LogProb, s.LogZDoubt = m.logProbs(points, s.Energy, logZ), doubt
 	}

@@ -179,6 +179,7 @@ func (d *Dataset) recorded() []string {
 		n := len(column)
 		if !slices.ContainsFunc(d.Categories, func(c Category) bool { return j >= c.At && j < c.At+len(c.Values) }) {
 			form := columns.Detect(column)
+			form.Refine(column)
 			if ends, ok := ranges[j]; ok && n > 0 {
 				form.Limit(ends, column)
 			}

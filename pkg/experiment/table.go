@@ -66,6 +66,9 @@ func (c *Config) fillCorrection() {
 	fill(c, "model.bound", &m.Bound, new(usualBound))
 	fill(c, "model.components", &m.Components, new(byTable))
 	fill(c, "model.transform", &m.Transform, pick(c.Data.IsTable() && c.Loss.DataNoise == 0 && *m.Components != 0, "auto", "none"))
+	if m.Transform == "auto" {
+		fill(c, "model.rules", &m.Rules, []string{"auto"})
+	}
 	if m.Transform == "auto" && c.takesMissing() {
 		fill(c, "data.missing", &c.Data.Missing, "keep")
 	}
@@ -179,6 +182,8 @@ func (c *Config) validateTable() []error {
 		return []error{fault.Keyf("model.categories", "%q, want discrete or continuous", m.Categories)}
 	case m.Categories == "discrete" && m.Transform != "auto":
 		return []error{fault.Keyf("model.categories", "discrete needs the default model of tables, with model.transform: auto: leave it out")}
+	case len(m.Rules) > 0 && m.Transform != "auto" && !c.filled["model.rules"]:
+		return []error{fault.Keyf("model.rules", "need the default model of tables, with model.transform: auto: leave them out")}
 	case m.Base != "mixture":
 		return nil
 	case m.Components != nil && (*m.Components < 0 || *m.Components > mostComponents):

@@ -34,6 +34,7 @@ type Config struct {
 	Components   *int     `yaml:"components,omitempty"`    // mlp with base: mixture: its largest number of components
 	Transform    string   `yaml:"transform,omitempty"`     // mlp with base: mixture: auto or none, for the columns
 	Categories   string   `yaml:"categories,omitempty"`    // mlp with transform: auto: discrete or continuous
+	Rules        []string `yaml:"rules,flow,omitempty"`    // mlp with transform: auto: auto or none, rules that rows keep, and "not RULE"
 
 	Image    []int `yaml:"image,flow,omitempty"`    // conv: channels, height and width of a state
 	Channels []int `yaml:"channels,flow,omitempty"` // conv: channels of each stage

@@ -348,11 +348,19 @@ class Run:
         found, shape = self._score(x, context=context, gradient=gradient)
         return (found["energy"], -found["score"].reshape(shape or found["score"].shape)) if gradient else found["energy"]
 
+    def broken_rules(self, x: Any) -> np.ndarray:
+        """The rules of the table that each row breaks, [n], separated by semicolons; "" for a row that keeps all. evaluation["rules"]
+        lists the rules."""
+        found = self._score(x, warns=False)[0]
+        return np.asarray(found.get("broken_rules", [""] * len(found["energy"])))
+
     def outlier_score(self, x: Any) -> np.ndarray:
         """How odd each row is, [n], for the default model of tables: about -log of the share of the model's rows that are as odd."""
         return np.asarray(self._score(x, outliers=True)[0]["outlier_score"])
 
-    def _score(self, x: Any, call: str = "energy", context: Any = None, **fields: Any) -> tuple[dict[str, Any], tuple[int, ...] | None]:
+    def _score(
+        self, x: Any, call: str = "energy", context: Any = None, *, warns: bool = True, **fields: Any
+    ) -> tuple[dict[str, Any], tuple[int, ...] | None]:
         """The arrays of `coordinator energies` with its summary, and the shape of x unless its columns were matched by their names."""
         rows = _data.array(x)
         with tempfile.TemporaryDirectory() as folder:
@@ -367,6 +375,8 @@ class Run:
                 fields["contexts"] = _conditional.write(self, context, folder)[0]
             summary = self._ask(call, points=points, out=out, **fields)
             _checks.unseen(summary)
+            if warns and summary.get("breaches"):
+                _program.warn("; ".join(summary["breaches"]))
             with np.load(out) as found:
                 return dict(found, summary=summary), rows.shape if points.endswith(".npy") else None
 
@@ -462,6 +472,7 @@ def read_samples(path: str, found: dict[str, Any], shape: tuple[int, ...] | None
         indicator_of=arrays["indicator_of"].tolist() if "indicator_of" in arrays else None,
         _text=dict(zip(arrays["text_columns"].tolist(), arrays["text"].T)) if "text" in arrays else None,
         _missing=arrays.get("missing"),
+        _empty=arrays.get("empty"),
         log_z=log_z.get("value"),
         log_z_error=log_z.get("std_err"),
         verdict=_keywords.advice(verdict) if verdict else None,

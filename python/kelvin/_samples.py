@@ -65,6 +65,7 @@ class Samples(np.ndarray):
     _schema: Schema | None  # of the frame that a run was trained on
     _text: dict[str, np.ndarray] | None  # [n] for each column of times, or of categories with rare values
     _missing: np.ndarray | None  # [n, columns of the table], 1 where the data would lack a value
+    _empty: np.ndarray | None  # those of these cells that the model leaves empty by default
     _often_missing: list[str] | None  # the columns in which to_frame shows these gaps by default
 
     def __new__(cls, x: np.ndarray, **found: Any) -> Samples:
@@ -134,8 +135,8 @@ class Samples(np.ndarray):
         """The rows as a data frame of pandas, with the dtypes of the training's frame. Without one, words are categories and whole
         numbers integers.
 
-        missing: whether values are missing as they were in the training rows. By default they are only in unconditional samples, in the
-        columns of a training frame that lacked at least 5 % of their values.
+        missing: whether values are missing as they were in the training rows. By default they are where a rule says so, and in
+        unconditional samples in the columns that lacked at least 5 % of their values.
         """
         import pandas
 
@@ -158,6 +159,10 @@ class Samples(np.ndarray):
         if self._missing is not None:
             for name, gaps in zip(columns, self._missing.T):
                 if missing or missing is None and name in (self._often_missing or ()):
+                    frame[name] = frame[name].mask(gaps > 0)
+        if self._empty is not None and missing is None:
+            for name, gaps in zip(columns, self._empty.T):
+                if gaps.any():
                     frame[name] = frame[name].mask(gaps > 0)
         return frame
 

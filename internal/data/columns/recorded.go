@@ -21,7 +21,9 @@ type Form struct {
 	Min    *float64 `json:"min,omitempty"`  // bounds, included; nil for none
 	Max    *float64 `json:"max,omitempty"`
 	Masses []Mass   `json:"point_masses,omitempty"` // in the order of their values
-	// Discrete says that all values are point masses, although they are not multiples of a step.
+	// Digits is the number of significant digits, where these are coarser than the step; 0 for any number.
+	Digits int `json:"digits,omitempty"`
+	// Discrete says that all values are point masses, although a step would allow others.
 	Discrete bool `json:"discrete,omitempty"`
 	// Width is the length of the interval that a point mass is spread over to have a density: about a thousandth of the standard
 	// deviation, and at least the step. 0 without point masses or bins.
@@ -211,7 +213,7 @@ func (f *Form) Interval(x float64) float64 {
 	if _, is := f.mass(x, f.Width/1000); is {
 		return f.Width
 	}
-	return f.Step
+	return f.stepAt(x)
 }
 
 // Recorded returns the value that the column would have for x. A number beyond a bound is reflected there, so that the bound does not
@@ -239,10 +241,10 @@ func (f *Form) Recorded(x float64) float64 {
 	if value, is := f.mass(x, within); is {
 		return value
 	}
-	if f.Step >= 1 {
-		x = math.Round(x/f.Step) * f.Step
-	} else if f.Step > 0 { // a quotient of whole numbers is the number that its decimal text has
-		x = math.Round(x/f.Step) / math.Round(1/f.Step)
+	if step := f.stepAt(x); step >= 1 {
+		x = math.Round(x/step) * step
+	} else if step > 0 { // a quotient of whole numbers is the number that its decimal text has
+		x = math.Round(x/step) / math.Round(1/step)
 	}
 	return min(max(x, lo), hi) + 0 // + 0 makes −0 positive
 }
@@ -258,6 +260,9 @@ func (f Form) String() string {
 		parts = append(parts, "whole")
 	case f.Step > 0:
 		parts = append(parts, "step "+strconv.FormatFloat(f.Step, 'f', -1, 64))
+	}
+	if f.Digits > 0 {
+		parts = append(parts, fmt.Sprintf("%d significant digits", f.Digits))
 	}
 	switch {
 	case f.Min != nil && f.Max != nil && *f.Min == f.Step && f.Step != 1 && f.Step != 0:

@@ -10,6 +10,7 @@ import (
 	"gonum.org/v1/gonum/mathext"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/missingness"
+	"github.com/kelvin-ebm/kelvin/internal/data/rules"
 )
 
 // Transform maps the rows of a table, in the units of its file, to the coordinates of a model, one to one. A row has one number for each
@@ -19,6 +20,10 @@ type Transform struct {
 	Categories []Category `json:"categories,omitempty"`
 	// Missing says which cells the file would lack; nil if it lacks none. No density depends on it.
 	Missing missingness.Model `json:"missing,omitempty"`
+	// ShownGaps has the first indices of the columns whose samples are written with these gaps by default.
+	ShownGaps []int `json:"shown_gaps,omitempty"`
+	// Rules are kept by all rows of the model; nil for none.
+	Rules *rules.Set `json:"rules,omitempty"`
 }
 
 // Number is a column of numbers.
@@ -31,6 +36,8 @@ type Number struct {
 	Levels []float64 `json:"levels,omitempty"`
 	// Edges makes the levels bins, [len(Levels)+1], increasing; Levels then has their medians. It is nil for other columns.
 	Edges []float64 `json:"edges,omitempty"`
+	// Derived says that a rule computes the column, see [DerivedNumber].
+	Derived bool `json:"derived,omitempty"`
 }
 
 // Category is a column of categories, which a row has as indicators: 1 for its value and 0 for the others, perhaps with noise of up to ½.
@@ -128,7 +135,7 @@ func (t *Transform) validate() error {
 			}
 		}
 	}
-	return t.Missing.Validate(t.Dim())
+	return cmp.Or(t.Missing.Validate(t.Dim()), t.Rules.Validate(t.Dim()))
 }
 
 // Forward writes the coordinates z [Dim] of a row, and returns log |det ∂z/∂row|. With noise [Dim], uniform in [0, 1), the row is
@@ -149,6 +156,9 @@ func (t *Transform) Forward(z, row, noise []float64) (logJacobian float64) {
 
 // Forward returns the coordinate of the value x and the slope there. noise is that of [Transform.Forward].
 func (n *Number) Forward(x float64, noise []float64) (z, slope float64) {
+	if n.Derived {
+		x = 0
+	}
 	if n.Levels != nil {
 		return n.forwardLevel(x, noise)
 	}
@@ -212,7 +222,7 @@ func (t *Transform) Gradient(g, row []float64) {
 }
 
 // Record writes the row [Dim] that the file would have for the coordinates z: on the steps, within the bounds, with exact point masses,
-// and with indicators of 0 and 1. The few points of an unseen value get the most frequent one.
+// with derived numbers, and with indicators of 0 and 1. The few points of an unseen value get the most frequent one.
 func (t *Transform) Record(row, z []float64) {
 	for i := range t.Numbers {
 		n := &t.Numbers[i]
@@ -237,6 +247,7 @@ func (t *Transform) Record(row, z []float64) {
 		clear(row[c.At : c.At+len(c.Order)])
 		row[c.At+has] = 1
 	}
+	t.derive(row)
 }
 
 // Box returns what a row [Dim] says about its coordinates: each lies in [lo, hi]. A recorded value stands for its interval, a category for
@@ -249,7 +260,11 @@ func (t *Transform) Box(row []float64, gaps []bool) (lo, hi []float64, logScale 
 		if gaps != nil && gaps[n.At] {
 			continue
 		}
-		x, width := row[n.At], n.Interval(row[n.At])
+		x := row[n.At]
+		if n.Derived {
+			x = 0
+		}
+		width := n.Interval(x)
 		if n.Levels != nil {
 			lo[n.At], hi[n.At] = float64(n.Level(x))-0.5, float64(n.Level(x))+0.5
 			logScale += math.Log(n.meanWithinLevel(x))
@@ -289,6 +304,9 @@ func (t *Transform) Box(row []float64, gaps []bool) (lo, hi []float64, logScale 
 
 // Covering returns an interval of the coordinate that has the recorded values from lo to hi, and perhaps a few more. Ends may be infinite.
 func (n *Number) Covering(lo, hi float64) (from, to float64) {
+	if n.Derived {
+		return math.Inf(-1), math.Inf(1)
+	}
 	if n.Levels != nil {
 		first, last := segment(n.Edges, lo), segment(n.Edges, hi)
 		if n.Edges == nil {
@@ -298,9 +316,8 @@ func (n *Number) Covering(lo, hi float64) (from, to float64) {
 		}
 		return float64(first) - 0.5, float64(last) + 0.5
 	}
-	margin := max(n.Step, n.Width) / 2
-	from, _, _ = n.Map.At(lo - margin)
-	to, _, _ = n.Map.At(hi + margin)
+	from, _, _ = n.Map.At(lo - max(n.stepAt(lo), n.Width)/2)
+	to, _, _ = n.Map.At(hi + max(n.stepAt(hi), n.Width)/2)
 	// Values beyond a bound are reflected into the range.
 	if n.Discrete || n.Min != nil && lo <= *n.Min {
 		from = math.Inf(-1)

@@ -79,7 +79,7 @@ func (t *table) chooseLevels() *table {
 			continue
 		}
 		other := t.withLevels(n, levels)
-		spaced := unique == 0 && len(levels) <= maxLevels && levels[len(levels)-1]-levels[0] > minSpacing*n.Step*float64(len(levels))
+		spaced := (unique == 0 && len(levels) <= maxLevels || t.Refined && n.Discrete) && levels[len(levels)-1]-levels[0] > minSpacing*n.Step*float64(len(levels))
 		if !spaced && other.lastExplained() < minNarrowing {
 			continue
 		}

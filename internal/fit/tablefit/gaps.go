@@ -23,14 +23,22 @@ const gapStream = 1 << 20
 func (t *table) lacks(i, j int) bool { return t.Gaps != nil && t.Gaps[i] != nil && t.Gaps[i][j] }
 
 // iterations returns how many EM iterations remove nearly all of an error in the gaps. Each keeps about the share of the error that is
-// missing from a pair of columns.
+// missing from a pair of columns. A refined fit does not count cells that are empty by a rule, whose values nobody sees, and limits the work
+// for many rows: their gaps come from the coarse mixtures before, so little error is left.
 func (t *table) iterations() int {
 	worst := 0
 	for j := range t.dim {
-		worst = max(worst, len(t.rows)-len(t.column(j, t.rows)))
+		if !t.isEmptied(j) {
+			worst = max(worst, len(t.rows)-len(t.column(j, t.rows)))
+		}
 	}
 	complete := max(0.2, 1-float64(worst)/float64(len(t.rows)))
-	return min(40, int(4/(complete*complete)))
+	iterations := min(40, int(4/(complete*complete)))
+	if t.Refined {
+		const maxRedrawn = 40_000 // rows in all iterations
+		iterations = min(iterations, max(1, maxRedrawn/len(t.rows)))
+	}
+	return iterations
 }
 
 // redraw draws the gaps of all rows again from a mixture in the coordinates of a transform.
@@ -78,9 +86,23 @@ func (t *table) impute(kinds []columns.Kind, s *search, from trial) *em.Mixture 
 
 // imputeUpTo imputes with the best mixture of at most so many components. Held-out rows choose it, since a mixture that overfits would
 // confirm itself through the gaps.
-func (t *table) imputeUpTo(kinds []columns.Kind, components, rows int) {
+func (t *table) imputeUpTo(kinds []columns.Kind, components, rows int) *em.Mixture {
 	s := t.search(t.split(rows), kinds)
-	t.impute(kinds, s, s.grow(s.first(), max(1, min(t.most(), components)), func(trial) {}))
+	return t.impute(kinds, s, s.grow(s.first(), max(1, min(t.most(), components)), func(trial) {}))
+}
+
+// imputeCoarsely imputes with a small mixture of normal scores. A refined fit needs only the rows that choose the transforms for it, and
+// redraws the others from the last such mixture.
+func (t *table) imputeCoarsely(components int) {
+	some := *t
+	if t.Refined {
+		some.rows = t.rows[:min(len(t.rows), choiceRows)]
+	}
+	kinds := some.uniform(columns.NormalScores)
+	m := some.imputeUpTo(kinds, components, choiceRows)
+	if t.redraws = some.redraws; len(some.rows) < len(t.rows) && components == choiceComponents {
+		t.redraw(some.transform(some.rows, kinds), m)
+	}
 }
 
 // completions returns the coordinates and discrete values of several completions of all rows, one after another, and their number. A fit to all of them has

@@ -15,6 +15,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/data/rules"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/support/memo"
 	"github.com/kelvin-ebm/kelvin/internal/support/notice"
@@ -37,6 +38,10 @@ type Options struct {
 	Gaps [][]bool
 	// Ranges has the arguments of [columns.Form.Limit], by the index of a column.
 	Ranges map[int][2]float64
+	// Refined selects the fit of experiments with the key model.rules: with [columns.Form.Refine], shorter imputations, and gaps in
+	// samples by default. It needs Transform, and so do the Rules that the base is to keep.
+	Refined bool
+	Rules   rules.Set
 	// Quiet hides the progress of a slow fit.
 	Quiet bool
 }
@@ -77,12 +82,12 @@ func fit(rows []float64, dim int, o Options) (*Base, error) {
 			notice.Say("fitting a mixture: " + fmt.Sprintf(format, args...))
 		}
 	}
-	t := newTable(rows, dim, o)
+	t := newTable(o.withoutDerived(rows, dim), dim, o)
 	kinds := t.uniform(columns.Linear)
 	if o.Gaps != nil {
 		say("imputing the missing values")
 		for _, components := range []int{1, 4, choiceComponents} {
-			t.imputeUpTo(t.uniform(columns.NormalScores), components, choiceRows)
+			t.imputeCoarsely(components)
 		}
 	}
 	if o.Transform {
@@ -113,13 +118,18 @@ func fit(rows []float64, dim int, o Options) (*Base, error) {
 	values, copies := t.discreteValues(t.rows), 1
 	if o.Gaps != nil {
 		z, values, copies = t.completions(kinds, s, best)
-		transform.Missing = t.fitMissing(transform)
+		if transform.Missing = t.fitMissing(transform); o.Refined {
+			t.showGaps(transform)
+		}
 	}
 	base := &Base{Transform: transform, Held: best.held, Mixture: normalMixture(s.final(z, values, copies, best, partners, o.Components))}
 	if !o.Transform {
 		base.absorb()
 	}
-	return base, base.Mixture.Validate()
+	if err := base.Mixture.Validate(); err != nil {
+		return nil, err
+	}
+	return base, base.restrict(o.Rules, o.Seed)
 }
 
 // normalMixture returns a fit with the background component, rounded to float32.
@@ -211,8 +221,12 @@ func newTable(values []float64, dim int, o Options) *table {
 			continue
 		}
 		number, column := columns.Number{At: j}, t.column(j, t.rows)
-		if o.Transform {
-			number.Form, number.Std = columns.Detect(column), columns.Std(column)
+		if c, derived := o.derived(j); derived {
+			number = columns.DerivedNumber(c)
+		} else if o.Transform {
+			if number.Form, number.Std = columns.Detect(column), columns.Std(column); o.Refined {
+				number.Refine(column)
+			}
 			if ends, ok := o.Ranges[j]; ok {
 				number.Limit(ends, column)
 			}

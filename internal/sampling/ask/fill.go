@@ -56,7 +56,7 @@ type Filled struct {
 	Tempered int            // rows that needed ladders
 }
 
-// Fill fills the gaps of rows. A nil row is skipped, and stays nil. A gap stays NaN only if the energy is not finite for any of its values.
+// Fill fills the gaps of rows. A nil row is skipped, and stays nil. A gap stays NaN only if a rule of the table leaves it empty, or if the energy is not finite for any of its values.
 func (p *Product) Fill(ctx context.Context, rows [][]float64, o FillOptions) (*Filled, error) {
 	if err := o.Validate(); err != nil {
 		return nil, err
@@ -202,7 +202,14 @@ func (f *Filled) summarise(p *Product, i int, drawn [][]float64, shares []float6
 			upper[j] = rounded(stat.Quantile((1+o.Interval)/2, stat.Empirical, column, weights), std)
 		}
 	}
+	given := f.Rows[i]
+	row = p.emptied(p.keepRules(row, given, drawn, shares), given)
 	if f.Rows[i] = row; o.Interval > 0 {
+		for j, v := range row {
+			if math.IsNaN(v) {
+				lower[j], upper[j] = v, v
+			}
+		}
 		f.Lower[i], f.Upper[i] = lower, upper
 	}
 	if o.Draws == 0 {
@@ -214,7 +221,7 @@ func (f *Filled) summarise(p *Product, i int, drawn [][]float64, shares []float6
 	}
 	stream := rng.New(o.Seed, rng.Sample, uint64(i), choiceStream)
 	for _, k := range conditional.Resample(stream, logs, o.Draws) {
-		f.Draws[i] = append(f.Draws[i], withRare(p.first.cells, drawn[k], stream))
+		f.Draws[i] = append(f.Draws[i], p.emptied(withRare(p.first.cells, drawn[k], stream), given))
 	}
 }
 
@@ -227,7 +234,7 @@ func (p *Product) winsorised(row []float64, j int, draws []float64) []float64 {
 	for i, c := range lead.cells {
 		n := lead.number(c.At)
 		switch at := lead.cellOf[i]; {
-		case n == nil:
+		case n == nil || n.Derived:
 		case at == j:
 			own = []float64{n.X[0] - n.Std, n.X[len(n.X)-1] + n.Std}
 		case row[at] < n.X[0] || row[at] > n.X[len(n.X)-1]:

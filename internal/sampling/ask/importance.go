@@ -40,6 +40,7 @@ type weighted struct {
 	ess                 float64 // +Inf for an enumeration
 	doubt               string  // why the draws are not reliable; "" if they are
 	remote              bool    // the known cells are far from the training rows
+	rejectedBy          string  // a rule of the table that some draw breaks; "" if none does
 }
 
 // effort says how many draws a row gets: first, and then four times as many until it has the ESS, up to most.
@@ -87,7 +88,11 @@ func (p *Product) weigh(ctx context.Context, rows [][]float64, asked []int, e ef
 			}
 			for k, w := range all {
 				// If the most draws could not reach a usable ESS, they are not tried.
-				if w.ess < e.ess && n < e.most && (w.ess*float64(e.most)/float64(n) >= min(e.ess/3, 1e4)) {
+				hoped := w.ess
+				if w.rejectedBy != "" { // the next draw might have kept the rules
+					hoped = max(hoped, 1)
+				}
+				if w.ess < e.ess && n < e.most && (hoped*float64(e.most)/float64(n) >= min(e.ess/3, 1e4)) {
 					again = append(again, some[k])
 				} else {
 					done(some[k], w)
@@ -158,7 +163,7 @@ func (p *Product) propose(row []float64, n int, e effort, stream *rng.Stream) *w
 	if lead.discrete() {
 		return lead.proposeSites(x, row, n, stream)
 	}
-	box, logScale := lead.box(x, gaps)
+	box, logScale, ruled := lead.box(x, gaps)
 	p.narrow(box, e.ranges)
 	w := &weighted{logMass: logScale}
 	if slices.Equal(box.Lo, box.Hi) {
@@ -175,7 +180,8 @@ func (p *Product) propose(row []float64, n int, e effort, stream *rng.Stream) *w
 			given.Moderate(float64(lead.MixtureRows), background)
 		}
 		given.Draw(stream, w.states, w.logWeights)
-		p.rejectOutside(w, e.ranges)
+		p.rejectBreaking(w, ruled)
+		p.rejectOutside(w, row, e.ranges)
 		return w
 	}
 	for j := 0; j < len(x) && lead.Labelled != nil; j++ {
@@ -189,11 +195,11 @@ func (p *Product) propose(row []float64, n int, e effort, stream *rng.Stream) *w
 	return w
 }
 
-// box returns what an expanded row says about its state, and the logScale of [columns.Transform.Box].
-func (f rowForm) box(x []float64, gaps []bool) (box conditional.Box, logScale float64) {
+// box returns what an expanded row says about its state, and the other results of [columns.Transform.KnownBox].
+func (f rowForm) box(x []float64, gaps []bool) (box conditional.Box, logScale float64, given []float64) {
 	if f.Transform != nil {
-		box.Lo, box.Hi, logScale = f.Transform.Box(x, gaps)
-		return box, logScale
+		box.Lo, box.Hi, logScale, given = f.Transform.KnownBox(x, gaps)
+		return box, logScale, given
 	}
 	for j, v := range x {
 		lo, hi := math.Inf(-1), math.Inf(1)
@@ -203,7 +209,7 @@ func (f rowForm) box(x []float64, gaps []bool) (box conditional.Box, logScale fl
 		}
 		box.Lo, box.Hi = append(box.Lo, lo), append(box.Hi, hi)
 	}
-	return box, logScale
+	return box, logScale, nil
 }
 
 // proposeSites returns every state of the gaps of a row if these are few, else n draws of independent sites. x is the expanded row.
@@ -275,6 +281,9 @@ func (w *weighted) finish(energy []float64) {
 	n, total := float64(len(energy)), floats.LogSumExp(w.logWeights)
 	if w.logMass += total - math.Log(n); math.IsInf(total, 0) {
 		w.ess, w.doubt = 0, "the energy is not finite for any value of the missing cells"
+		if w.rejectedBy != "" {
+			w.doubt = fmt.Sprintf("none of %.0f draws of the missing cells keeps the rules, such as %s", n, w.rejectedBy)
+		}
 		return
 	}
 	if math.IsInf(w.ess, 1) {

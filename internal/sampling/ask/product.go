@@ -240,7 +240,7 @@ func (p *Product) inLead(row []float64) []float64 {
 // rowOf returns the row of a state, with the known cells of given as they are.
 func (p *Product) rowOf(z, given []float64) []float64 {
 	out := slices.Clone(given)
-	for i, v := range p.lead().record(z) {
+	for i, v := range p.cellsOf(z, given) {
 		if at := p.lead().cellOf[i]; math.IsNaN(out[at]) {
 			out[at] = v
 		}
@@ -283,7 +283,7 @@ func (p *Product) others(ctx context.Context, z []float64, stream *rng.Stream) (
 			return nil, err
 		}
 		for i := range sum {
-			sum[i] += weight * (e[i] - jacobians[i])
+			sum[i] += weight * (e[i] - jacobians[i] - p.ruleFactor(t, z[i*dim:][:dim]))
 		}
 	}
 	return sum, nil
@@ -293,13 +293,15 @@ func (p *Product) others(ctx context.Context, z []float64, stream *rng.Stream) (
 func (f rowForm) unrounded(z []float64) []float64 {
 	x, dim := make([]float64, len(z)), f.Data.Dim
 	for at := 0; at < len(z); at += dim {
-		if f.Data.Categories != nil {
+		if f.Data.Categories != nil || f.Rules() != nil {
 			own, _ := f.expand(f.record(z[at : at+dim]))
 			copy(x[at:], own)
 		}
 		for _, c := range f.cells {
 			for j := c.At; j < c.At+c.Width && (c.Values == nil || f.discrete()); j++ {
-				x[at+j] = f.value(j, z[at+j])
+				if n := f.number(j); n == nil || !n.Derived {
+					x[at+j] = f.value(j, z[at+j])
+				}
 			}
 		}
 	}

@@ -72,14 +72,17 @@ func (p *Product) narrow(box conditional.Box, ranges []Range) {
 	}
 }
 
-// rejectOutside takes the weight from draws whose recorded values are outside of a range.
-func (p *Product) rejectOutside(w *weighted, ranges []Range) {
+// rejectOutside takes the weight from draws whose recorded values are outside of a range. given is the row in the order of the leading model.
+func (p *Product) rejectOutside(w *weighted, given []float64, ranges []Range) {
 	if len(ranges) == 0 {
 		return
 	}
-	dim, unknown := p.lead().Data.Dim, slices.Repeat([]float64{math.NaN()}, len(p.first.cells))
+	dim, known := p.lead().Data.Dim, make([]float64, len(given))
+	for i, at := range p.lead().cellOf {
+		known[at] = given[i]
+	}
 	for i := range w.logWeights {
-		row := p.rowOf(w.states[i*dim:][:dim], unknown)
+		row := p.rowOf(w.states[i*dim:][:dim], known)
 		if slices.ContainsFunc(ranges, func(r Range) bool { return row[r.Cell] < r.Lo || row[r.Cell] > r.Hi }) {
 			w.logWeights[i] = math.Inf(-1)
 		}

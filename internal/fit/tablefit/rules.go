@@ -1,0 +1,116 @@
+package tablefit
+
+import (
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/data/rules"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+)
+
+// This file gives a base the rules of [Options.Rules].
+
+const (
+	keptDraws = 20_000 // measure the mass that keeps the rules: to about 0.01 nats if it is a third
+	// Rejection takes 1/share draws for a sample. Below minKept, rules that were found are dropped; below minKeptGiven, the fit fails.
+	minKept, minKeptGiven = 0.02, 0.002
+	// shownGaps is the share of the rows that a column must lack for its samples to have gaps by default.
+	shownGaps = 0.05
+	// keptStream is the stream of rng.Split for those draws, below gapStream.
+	keptStream = gapStream - 1
+)
+
+// derived returns the column that a rule derives at index at of a row; ok is false if there is none.
+func (o *Options) derived(at int) (c rules.Column, ok bool) {
+	for _, r := range o.Rules.Rules {
+		if c := o.Rules.Columns[r.Target]; r.Derives && c.At == at {
+			return c, true
+		}
+	}
+	return c, false
+}
+
+// withoutDerived returns the rows [n·dim] with 0 in the derived columns.
+func (o *Options) withoutDerived(rows []float64, dim int) []float64 {
+	cloned := false
+	for j := range dim {
+		if _, ok := o.derived(j); !ok {
+			continue
+		}
+		if !cloned {
+			rows, cloned = slices.Clone(rows), true
+		}
+		for at := j; at < len(rows); at += dim {
+			rows[at] = 0
+		}
+	}
+	return rows
+}
+
+// restrict gives the transform of a base the rules, and the share of the mixture that keeps them.
+func (b *Base) restrict(set rules.Set, seed uint64) error {
+	if len(set.Rules) == 0 {
+		return nil
+	}
+	set.Rules = slices.Clone(set.Rules)
+	b.Transform.Rules = &set
+	for set.Restricts() {
+		share, rejected := b.keptShare(seed)
+		worst := -1
+		for i, r := range set.Rules {
+			if !r.Given && rejected[i] > 0 && (worst < 0 || rejected[i] > rejected[worst]) {
+				worst = i
+			}
+		}
+		switch {
+		case share >= minKept || worst < 0 && share >= minKeptGiven:
+			set.LogKept = float64(float32(math.Log(share)))
+			return nil
+		case worst < 0:
+			return fmt.Errorf("only %.2g %% of the model's rows keep the given rules, mostly because of %q: check it against the data", 100*share,
+				set.Rules[slices.Index(rejected, slices.Max(rejected))].Text)
+		}
+		set.Rules = slices.Delete(set.Rules, worst, worst+1)
+	}
+	if len(set.Rules) == 0 {
+		b.Transform.Rules = nil
+	}
+	return nil
+}
+
+// keptShare returns the share of the mixture's draws that keep the rules, and how many each rule rejects.
+func (b *Base) keptShare(seed uint64) (share float64, rejected []int) {
+	set, stream, z := b.Transform.Rules, rng.New(seed, rng.Split, keptStream, 0), make([]float64, b.Mixture.Dim())
+	rejected = make([]int, len(set.Rules))
+	kept := 0
+	for range keptDraws {
+		b.Mixture.Draw(stream.Float64, stream.Normal, z)
+		rejecting := set.Rejecting(b.Transform.Cells(z))
+		for _, i := range rejecting {
+			rejected[i]++
+		}
+		if rejecting == nil {
+			kept++
+		}
+	}
+	return float64(kept) / keptDraws, rejected
+}
+
+// showGaps lists the columns whose gaps samples have by default: those that many rows lack, or that a rule empties.
+func (t *table) showGaps(by *columns.Transform) {
+	for _, c := range by.Missing {
+		if c.Tree.Share >= shownGaps || t.isEmptied(c.At) {
+			by.ShownGaps = append(by.ShownGaps, c.At)
+		}
+	}
+}
+
+// isEmptied reports whether a rule empties the column that has index j of a row.
+func (t *table) isEmptied(j int) bool {
+	return slices.ContainsFunc(t.Rules.Rules, func(r rules.Rule) bool {
+		c := t.Rules.Columns[r.Target]
+		return r.Kind == rules.Empty && j >= c.At && j < c.At+max(1, len(c.Values))
+	})
+}

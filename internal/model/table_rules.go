@@ -1,0 +1,221 @@
+package model
+
+import (
+	"context"
+	"fmt"
+	"iter"
+	"math"
+	"slices"
+	"strings"
+
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/data/rules"
+	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// This file has the rules of a table (model.rules). Its density is that of the mixture and the network, restricted to the rows that keep them.
+
+// Rules returns the rules that the model's rows keep; nil if it has none.
+func (m *Model) Rules() *rules.Set {
+	if m.transform == nil {
+		return nil
+	}
+	return m.transform.Rules
+}
+
+// maxRuleRows limits the rows in which rules are searched. The others only confirm them.
+const maxRuleRows = 20_000
+
+// findRules returns the rules that all training and validation rows keep, with the changes of model.rules.
+func (m tableRecipe) findRules() (*rules.Set, error) {
+	entries, set := m.Config.Model.Rules, &rules.Set{}
+	for _, c := range (&ask.Model{Data: m.Data}).Cells() {
+		column := rules.Column{Name: c.Name, At: c.At, Values: c.Values}
+		if c.Time != nil && c.Time.Date != "" {
+			column.Unit = c.Time.Unit
+		}
+		set.Columns = append(set.Columns, column)
+	}
+	sets := []*datasets.Dataset{m.Data, m.Data.Validation}
+	limit := min(maxRuleRows, max(1, subset.MaxBlock/m.Data.Dim))
+	stride := (m.Data.N() + limit - 1) / limit
+	rows := slices.Collect(m.cellRows(set, stride, sets...))
+	for j := range set.Columns {
+		var known []float64
+		for _, row := range rows {
+			if set.Columns[j].Values == nil && !math.IsNaN(row[j]) {
+				known = append(known, row[j])
+			}
+		}
+		if known != nil {
+			set.Columns[j].Step, set.Columns[j].Std = columns.Detect(known).Step, columns.Std(known)
+		}
+	}
+	if !slices.Contains(entries, rules.None) {
+		if set = rules.Find(set.Columns, rows); stride > 1 && set.Rules != nil {
+			for row := range m.cellRows(set, 1, sets...) {
+				set.Confirm(row)
+			}
+		}
+	}
+	if err := set.Edit(entries, rows); err != nil {
+		return nil, fault.Keyf("model.rules", "%w", err)
+	}
+	return set, nil
+}
+
+// cellRows yields every stride-th row of some data sets, which may be nil, in the units of the file and as a set of rules takes them.
+func (m *Model) cellRows(set *rules.Set, stride int, sets ...*datasets.Dataset) iter.Seq[[]float64] {
+	return func(yield func([]float64) bool) {
+		x := make([]float64, m.Data.Dim)
+		for _, d := range sets {
+			for i := 0; d != nil && i < d.N(); i += max(1, stride) {
+				d.ReadRow(x, i)
+				m.Unscale(x)
+				var gaps []bool
+				if hasMissing(d, i) {
+					gaps = d.Gaps[i]
+				}
+				if !yield(set.Row(x, gaps)) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// Breaches returns for each of the model's rules how many rows of d break it; nil without rules.
+func (m *Model) Breaches(d *datasets.Dataset) []int {
+	set := m.Rules()
+	if set == nil {
+		return nil
+	}
+	counts := make([]int, len(set.Rules))
+	for row := range m.cellRows(set, 1, d) {
+		for _, i := range set.Broken(row) {
+			counts[i]++
+		}
+	}
+	return counts
+}
+
+// noteRules lists the rules among the notes about the data, and the given ones that training rows break.
+func (m tableRecipe) noteRules() {
+	const listed = 12
+	texts, d := m.Rules().Texts(), m.Data
+	if texts == nil || d.N() == 0 {
+		return
+	}
+	note := "samples keep these rules: " + strings.Join(texts[:min(len(texts), listed)], "; ")
+	if len(texts) > listed {
+		note += fmt.Sprintf("; and %d more, which the report lists", len(texts)-listed)
+	}
+	d.Notes = append(slices.Clip(d.Notes), note+"; model.rules adds or removes one")
+	if !slices.ContainsFunc(m.Rules().Rules, func(r rules.Rule) bool { return r.Given }) {
+		return
+	}
+	for i, count := range m.Breaches(d) {
+		if count > 0 {
+			d.Notes = append(d.Notes, fmt.Sprintf("%d of %d training rows break the rule %s, which samples keep all the same", count, d.N(), texts[i]))
+		}
+	}
+}
+
+// DrawBase fills states [n·dim] with independent draws of the mixture that keep the rules.
+func (m *Model) DrawBase(stream *rng.Stream, states []float64) {
+	for state := range slices.Chunk(states, m.Data.Dim) {
+		m.Mixture.Draw(stream.Float64, stream.Normal, state)
+		for m.Rules().Restricts() {
+			for j, z := range state { // samples are float32, and their rounding must not break a rule
+				state[j] = float64(float32(z))
+			}
+			if m.transform.Keeps(state) {
+				break
+			}
+			m.Mixture.Draw(stream.Float64, stream.Normal, state)
+		}
+	}
+}
+
+// restrict replaces the states that break a rule. The chains know no rules, but those of their states that keep them follow the restricted
+// density, and so do the replacements. Every sample keeps its place in its chain.
+func (m tableRecipe) restrict(ctx context.Context, b *backend.Backend, w Snapshot, s *Samples, seed uint64) error {
+	if !m.Rules().Restricts() {
+		return nil
+	}
+	dim, states := m.Data.Dim, s.X
+	if s.Trajectory != nil {
+		states = s.Trajectory
+	}
+	var rejected [][]float32
+	for state := range slices.Chunk(states, dim) {
+		if !m.transform.Keeps(backend.To64(state)) {
+			rejected = append(rejected, state)
+		}
+	}
+	if err := m.redraw(context.WithoutCancel(ctx), b, w, rejected, seed); err != nil { // an interrupted ladder returns the samples so far
+		return err
+	}
+	if s.Trajectory == nil {
+		return nil
+	}
+	draws := len(s.Trajectory) / dim / s.Chains
+	for i := range min(len(s.X)/dim, draws*s.Chains) {
+		copy(s.X[i*dim:][:dim], s.Trajectory[(i%s.Chains*draws+i/s.Chains)*dim:])
+	}
+	rest := &Samples{X: s.X[min(len(s.X), len(s.Trajectory)):]} // of an incomplete last draw
+	return m.restrict(ctx, b, w, rest, seed+1)
+}
+
+// redraw overwrites states with draws of the restricted model, by importance resampling from the mixture.
+func (m tableRecipe) redraw(ctx context.Context, b *backend.Backend, w Snapshot, states [][]float32, seed uint64) error {
+	const block, drawsPerState, redrawStream = 256, 16, 2 // the stream is under rng.Sample
+	if len(states) == 0 {
+		return nil
+	}
+	var compiled engine.Programs
+	defer compiled.Close()
+	dim, stream := m.Data.Dim, rng.New(seed, rng.Sample, redrawStream, 0)
+	pool := make([]float64, block*drawsPerState*dim)
+	for some := range slices.Chunk(states, block) {
+		m.DrawBase(stream, pool)
+		logWeights, _, err := engine.AtPointsAgain(ctx, b, &compiled, m.Network.(models.Energy), w.Theta, pool, false)
+		if err != nil {
+			return err
+		}
+		floats.Scale(-1, logWeights)
+		for k, i := range conditional.Resample(stream, logWeights, len(some)) {
+			copy(some[k], backend.To32(pool[i*dim:][:dim]))
+		}
+	}
+	return nil
+}
+
+// keepingCompletions returns n of the completions [draws·dim] of a row, which have equal weights, that keep the rules, and the logarithm of
+// their probability. If none does, it returns the first n, and counts half a draw.
+func (m *Model) keepingCompletions(stream *rng.Stream, drawn, given []float64, n int) (states []float64, logShare float64) {
+	dim := m.Data.Dim
+	var logWeights []float64
+	for z := range slices.Chunk(drawn, dim) {
+		_, logWeight, _ := m.transform.Complete(z, given)
+		logWeights = append(logWeights, logWeight)
+	}
+	total, logDraws := floats.LogSumExp(logWeights), math.Log(float64(len(logWeights)))
+	if math.IsInf(total, -1) {
+		return slices.Clone(drawn[:n*dim]), -math.Ln2 - logDraws
+	}
+	for _, i := range conditional.Resample(stream, logWeights, n) {
+		states = append(states, drawn[i*dim:][:dim]...)
+	}
+	return states, total - logDraws
+}
