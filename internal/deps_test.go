@@ -56,7 +56,7 @@ var layers = [][]string{
 	{"pkg/learn", "pkg/explore", "internal/compute/terms", "internal/compute/reflow"},
 	{"pkg/transport", "pkg/programs", "pkg/cuts"},
 	{"pkg/losses", "pkg/samplers", "pkg/checkpoint", "pkg/mixtures", "internal/fit/tablefit"},
-	{"pkg/interpolants", "pkg/integrators", "pkg/couplings", "internal/fit/conditional", "internal/fit/decoder", "internal/compute/mdn"},
+	{"pkg/interpolants", "pkg/integrators", "pkg/couplings", "internal/fit/conditional", "internal/fit/decoder", "internal/fit/channels", "internal/compute/mdn"},
 	{"pkg/models", "pkg/datasets"},
 	{"pkg/imported", "internal/testing/gputest"},
 	{"internal/compute/derivatives", "internal/compute/spectral", "internal/data/pixels"},

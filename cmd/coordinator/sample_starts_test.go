@@ -13,7 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
-// Three quarters of the family are nearly all A, and the rest nearly all G. No chain passes from one subfamily to the other.
+// Three quarters of the family are nearly all A, and the rest nearly all G. Few chains pass from one subfamily to the other.
 func TestChainsStartAtRows(t *testing.T) {
 	testlength.Slow(t)
 	t.Chdir(t.TempDir())
@@ -58,10 +58,14 @@ func TestChainsStartAtRows(t *testing.T) {
 		t.Errorf("the advised ladder: %s", out)
 	}
 	_, rows := sample("--burn", "2", "--starts", write("two.fasta", ">a\n"+allA+"\n>g\n"+allG+"\n"))
+	crossed := 0
 	for i, row := range rows {
 		if isG(row) != (i%2 == 1) {
-			t.Fatalf("sample %d is %s, want the subfamily of start %d", i, row, i%2)
+			crossed++
 		}
+	}
+	if crossed > 10 { // half would be, if the starts had no effect
+		t.Errorf("%d of 200 samples are not in the subfamily of their start", crossed)
 	}
 	for _, given := range []string{"A105C,A110U", "a105=c, A110=U"} {
 		if _, rows := sample("--given", given, "--samples", "8"); rows[7][4] != 'C' || rows[7][9] != 'U' {

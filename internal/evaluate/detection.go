@@ -7,6 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/internal/fit/detection"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
@@ -35,6 +36,9 @@ type detectionInput struct {
 	bins             func(rows []float64, noise float64) detection.Bins
 	withTrainingRows bool // the classifier also learns from complete training rows
 
+	// beforeDenoising compares noisy states with noisy rows, which shows whether the last step is to blame; nil for other samples.
+	beforeDenoising *detectionInput
+
 	emptyCells  [][]bool        // [n][dim], the cells that files of the samples leave empty; nil for none
 	emptyAs     map[int]float64 // the feature of an empty cell, by the index of each column whose gaps count
 	differences [][2]int        // further features: the number at the first index minus that at the second
@@ -58,11 +62,20 @@ func gapsOf(marks [][]bool, i int) []bool {
 
 // detect sets the detection AUROC, unless there are too few samples or test rows.
 func (e Evaluator) detect(ev *Evaluation) {
-	s, dim, seed := ev.samples, e.Data.Dim, e.Config.Seed
 	if e.Data.N() == 0 {
 		return
 	}
-	in := e.recipe().detectionInput(s)
+	in := e.recipe().detectionInput(ev.samples)
+	if e.detectBy(ev, in); in.beforeDenoising != nil && ev.detected() != "" {
+		noisy := Evaluation{samples: ev.samples}
+		e.detectBy(&noisy, *in.beforeDenoising)
+		ev.noisyDetection = noisy.Detection
+	}
+}
+
+// detectBy sets the detection AUROC for an input.
+func (e Evaluator) detectBy(ev *Evaluation, in detectionInput) {
+	s, dim, seed := ev.samples, e.Data.Dim, e.Config.Seed
 	states, noise, width := in.states, in.noise, len(in.columns)+len(in.differences)
 	stream := rng.New(seed, rng.Evaluate, detectionStream, 0)
 	features := e.detectionFeatures(in)
@@ -73,7 +86,9 @@ func (e Evaluator) detect(ev *Evaluation) {
 			d.ReadRow(row, i)
 			e.Data.Augment(row, -1, i) // the model has learnt flips and shifts
 			if noise > 0 {
+				channels.Forward(e.Channels(), row)
 				floats.AddScaled(row, noise, stream.Normals(dim))
+				channels.Inverse(e.Channels(), row)
 			}
 			out.Rows = append(out.Rows, features(row, gapsOf(d.Gaps, i))...)
 		}

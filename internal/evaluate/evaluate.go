@@ -89,6 +89,7 @@ func (e plainRecipe) measure(ctx context.Context, b *backend.Backend, w model.Sn
 		optional(e.measureMMD(ev))
 		optional(recipe.distances(ev))
 		optional(e.classify(ev))
+		e.compareImages(ev)
 		e.detect(ev)
 		ev.samples = drawn
 	}

@@ -56,7 +56,7 @@ type Evaluation struct {
 	Base       string             `json:"base,omitempty"`             // the base that the network improves, if it was selected with held-out rows
 	BaseNLL    *float64           `json:"base_nll"`                   // mean −log p(x) over the test rows under that base alone
 	Kept       *int               `json:"kept_step,omitempty"`        // step of the model's weights if train.patience selected them; 0 is the start
-	Transforms []string           `json:"transforms,omitempty"`       // for each column of numbers under model.transform: auto: linear, log or normal_scores
+	Transforms []string           `json:"transforms,omitempty"`       // for each column of numbers under model.transform: auto: linear, log or normal_scores; likewise for channels
 	Rules      []string           `json:"rules,omitempty"`            // that the samples of a table keep, as model.rules takes them
 	Estimates  []Estimate         `json:"simple_estimates,omitempty"` // the same rows under each baseline
 	Outside    *float64           `json:"samples_outside"`            // share of the samples far outside of all data
@@ -82,6 +82,13 @@ type Evaluation struct {
 	DetectionNullSD *float64 `json:"detection_null_sd"` // its standard deviation for equal distributions
 	// DetectionTrain is the same AUROC for training rows in place of the samples. It is nil unless both differ from the test rows.
 	DetectionTrain *float64 `json:"detection_train_auroc,omitempty"`
+
+	// Spectrum has for each channel of images the power of the samples divided by that of the test rows: in the mean level, and then in
+	// octaves of the wave number. Bands with next to no power have NaN. SpectrumRatio is the entry that is farthest from 1, as a factor.
+	Spectrum      []Shares `json:"spectrum,omitempty"`
+	SpectrumRatio *float64 `json:"spectrum_ratio,omitempty"`
+	// HistogramDistance is the largest Wasserstein distance between a channel's pixels in samples and test images, in standard deviations.
+	HistogramDistance *float64 `json:"histogram_distance,omitempty"`
 
 	Samples   int      `json:"samples"`
 	MMD2      *float64 `json:"mmd2"`                   // squared maximum mean discrepancy of samples and test rows, unbiased
@@ -147,6 +154,9 @@ type Evaluation struct {
 	samples    *model.Samples
 	pairsOf    [2]*diagnostics.SiteRows // of the training rows and of the samples; nil for real numbers
 	tempering  *sampling.Tempering      // ladder with an exact kernel; nil without a ladder
+
+	spectrumFault, histogramFault string   // how images clearly differ from the data; "" if they do not
+	noisyDetection                *float64 // the detection AUROC of the states before they were denoised; nil unless the samples were detected
 
 	examples []Example       // of a conditional model
 	subspace *model.Subspace // in which the rows lie; nil if they have full rank

@@ -1,6 +1,7 @@
 package evaluate
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -45,13 +46,22 @@ func (ev *Evaluation) detected() string {
 		if ev.detectedBy != nil {
 			text += ", mostly by " + strings.Join(ev.detectedBy, ", ")
 		}
+		if ev.noisyDetection != nil {
+			text += fmt.Sprintf("; before denoising the AUROC is %.2f", *ev.noisyDetection)
+		}
+		if fault := cmp.Or(ev.spectrumFault, ev.histogramFault); fault != "" {
+			text += "; " + fault
+		}
 		return text
 	}
 	conditional := ev.samples != nil && ev.samples.Labels != nil // their classes need not have the shares of the data
 	if !conditional && ev.DetectionTrain == nil && valueOrZero(ev.MMD2)-significantErrors*valueOrZero(ev.MMDNullSD) > easyMMD2 {
 		return fmt.Sprintf("an MMD test easily tells the samples from held-out data (MMD² %.2g; 0 is ideal)", *ev.MMD2)
 	}
-	return ""
+	if ev.DetectionTrain != nil { // the test rows differ from the training rows too
+		return ""
+	}
+	return cmp.Or(ev.spectrumFault, ev.histogramFault)
 }
 
 // idealAUROC says which detection AUROC a perfect model would have.

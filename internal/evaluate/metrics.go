@@ -75,6 +75,8 @@ func (ev *Evaluation) Numbers() []Number {
 		{Key: "log_z", Title: "log Z", Unit: "nats", Format: "%.4f", Value: ev.LogZ, Remark: map[string]string{"quadrature": "by quadrature", "bridge": "by bridge sampling", byImportance: "by importance sampling", "enumeration": "all states added up"}[ev.NLLKind]},
 		ev.coverageNumber(0.5),
 		ev.coverageNumber(headlineLevel),
+		{Key: "spectrum_ratio", Title: "power spectrum", Format: "%.3g", Value: ev.SpectrumRatio, Remark: "samples over test images, in the worst octave and channel; 1 is ideal"},
+		{Key: "histogram_distance", Title: "histogram distance", Format: "%.3f", Better: Lower, Value: ev.HistogramDistance, Remark: "Wasserstein distance of the pixels of the worst channel, in standard deviations"},
 		{Key: "detection_auroc", Title: "detection AUROC", Format: "%.3f", Better: Lower, Head: true, Value: ev.Detection, Remark: fmt.Sprintf("samples against test rows; 0.5 ± %.2g is ideal", valueOrZero(ev.DetectionNullSD))},
 		{Key: "mmd2", Title: "MMD²", Format: "%.3g", Better: Lower, Head: true, Value: ev.MMD2, Remark: fmt.Sprintf("± %.2g if both distributions were equal", valueOrZero(ev.MMDNullSD)), Missing: ev.SamplesDoubt},
 		{Key: "sliced_w1", Title: "sliced Wasserstein-1", Format: "%.3g", Head: true, Value: ev.SlicedW1, Remark: fmt.Sprintf("%d samples", ev.Samples)},

@@ -3,8 +3,11 @@ package evaluate
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
+	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
+	"github.com/kelvin-ebm/kelvin/internal/fit/detection"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -22,7 +25,10 @@ func (e noiseRecipe) cost() chainCost {
 // fitBaselines gives the baselines the noise of the target rung, and adds a mixture along the axes of the covariance if there is one.
 func (e noiseRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, test []float64, steps int) (out []baseline.Estimate, err error) {
 	train, o := e.baselineRows(clean, steps)
-	o.Noise = e.Noisy().SigmaMin
+	if o.Noise = e.Noisy().SigmaMin; e.Channels() != nil { // the test rows are states
+		train = slices.Clone(train)
+		channels.Forward(e.Channels(), train)
+	}
 	if axes := e.Covariance(); axes != nil {
 		estimate := baseline.New(axes.Project(train), axes.Project(test), e.Data.Dim, o).DiagonalMixture()
 		estimate.Setting += " along the model's axes"
@@ -40,11 +46,16 @@ func (e noiseRecipe) annotateLikelihood(ctx context.Context, b *backend.Backend,
 // drawOptions thins the samples: each of the few ladders gives many, and correlated samples inflate every distance from the data.
 func (e noiseRecipe) drawOptions(o model.DrawOptions) model.DrawOptions { return model.Thinned(o) }
 
-// detectionInput compares noisy states with noisy rows: denoised samples are smoother than data even under the true distribution.
+// detectionInput has the samples as they are delivered. Channels with their own maps have no common shades.
 func (e noiseRecipe) detectionInput(s *model.Samples) detectionInput {
 	in := e.plainRecipe.detectionInput(s)
+	if e.Channels() != nil {
+		in.bins = func(rows []float64, _ float64) detection.Bins { return detection.NewBins(rows, len(in.columns), 0) }
+	}
 	if noisy := model.NoisyStates(s); noisy != nil {
-		in.states, in.noise = noisy, e.Noisy().SigmaMin
+		before := in
+		before.states, before.noise = noisy, e.Noisy().SigmaMin
+		in.beforeDenoising = &before
 	}
 	return in
 }
@@ -52,10 +63,15 @@ func (e noiseRecipe) detectionInput(s *model.Samples) detectionInput {
 func (e noiseRecipe) againstOverfitting(*Evaluation) string { return regularising(e.Config) }
 
 func (e noiseRecipe) betterSamples(ev *Evaluation) string {
-	if ev.Detection == nil || *ev.Detection > easyAUROC {
+	if ev.noisyDetection == nil || *ev.noisyDetection > easyAUROC {
 		return e.plainRecipe.betterSamples(ev)
 	}
-	// The noisy states are right.
-	return fmt.Sprintf("noise of %.3g hides the detail: remove extreme values from the data, or try a smaller tempering.sigma_min than %g",
-		e.Noisy().SigmaMin, e.Config.Tempering.SigmaMin)
+	remedy := fmt.Sprintf("a smaller tempering.sigma_min than %g", e.Config.Tempering.SigmaMin)
+	if e.Covariance() != nil && !e.DrawsLastStep() {
+		remedy = "tempering.last_step: draw, or " + remedy
+	}
+	return fmt.Sprintf("noise of %.3g hides the detail: remove extreme values from the data, or try %s",
+		e.Noisy().SigmaMin, remedy)
 }
+
+func (e noiseRecipe) describe(ev *Evaluation) { ev.Transforms = e.Channels().Kinds() }

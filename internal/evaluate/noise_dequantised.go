@@ -9,6 +9,7 @@ import (
 	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
+	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/internal/fit/decoder"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -32,6 +33,7 @@ func (e noiseRecipe) dequantisedBits(ctx context.Context, b *backend.Backend, th
 	defer compiled[1].Close()
 
 	var energies, bounds []float64
+	logDet := 0.0 // of all rows
 	block := max(1, subset.MaxBlock/(2*dim))
 	for from := 0; from < e.Test.N(); from += block {
 		rows := slices.Clone(e.Test.Block(from, min(from+block, e.Test.N())))
@@ -44,9 +46,10 @@ func (e noiseRecipe) dequantisedBits(ctx context.Context, b *backend.Backend, th
 			}
 		}
 		pixels.Repair(e.PixelRange(), rows)
+		logDet += channels.Forward(e.Channels(), rows)
 		some, _, err := engine.AtPointsAgain(ctx, b, &compiled[0], network, theta, rows, false)
 		energies = append(energies, some...)
-		if err == nil && e.Covariance() != nil {
+		if err == nil && e.Covariance() != nil && e.Channels() == nil { // the floor of the bound needs equal steps
 			var pairs []float64
 			for row := range slices.Chunk(rows, dim) {
 				pairs = append(append(pairs, row...), stream.Normals(dim)...)
@@ -59,7 +62,7 @@ func (e noiseRecipe) dequantisedBits(ctx context.Context, b *backend.Backend, th
 		}
 	}
 	bits := func(energies []float64) *float64 {
-		mean := e.bitsPer(stat.Mean(energies, nil) + *ev.LogZ)
+		mean := e.bitsPer(stat.Mean(energies, nil) + *ev.LogZ - logDet/float64(e.Test.N()))
 		if math.IsNaN(mean) || math.IsInf(mean, 0) { // also without energies
 			return nil
 		}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -35,6 +37,7 @@ type Constants struct {
 
 	transform  *columns.Transform   // from the units of the data to z; nil for most models
 	covariance *spectral.Covariance // of z under tempering.covariance; else nil
+	channels   *channels.Maps       // from the scaled rows to z under tempering.transform; else nil
 
 	context        datasets.Affine // of a conditional model's contexts, with an entry for each number; zero for other models
 	contextMixture *mdn.Network    // its reference; nil for none
@@ -58,6 +61,7 @@ const (
 	whiteningMatrix = constantsPrefix + "whitening.matrix" // [dim, dim], or [dim] of a diagonal
 	transformKey    = constantsPrefix + "transform"        // JSON; as bytes in a tensor, which earlier versions refuse
 	discreteKey     = constantsPrefix + "base.discrete"    // JSON, like the transform
+	channelsKey     = constantsPrefix + "channels"         // JSON, like the transform
 	fittedKey       = constantsPrefix + "fitted"
 	covarianceKey   = constantsPrefix + "covariance" // see [spectral.Covariance.Numbers]
 	dataShift       = constantsPrefix + "data.shift"
@@ -74,7 +78,7 @@ const listedFactors = 1 << 20
 // Constants returns the constants of the model.
 func (m *Model) Constants() Constants {
 	dim := m.Data.Dim
-	c := Constants{Base: m.Base, Mixture: m.Mixture, transform: m.transform, covariance: m.Covariance(), Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
+	c := Constants{Base: m.Base, Mixture: m.Mixture, transform: m.transform, covariance: m.Covariance(), channels: m.channels, Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
 	if q := m.chains.Spec.SiteBase; q != nil {
 		c.Sites = q.Logs
 	}
@@ -98,8 +102,20 @@ func (c Constants) tensors() []checkpoint.Tensor {
 	if c.Base != nil && c.Mixture == nil { // programs that only know Gaussians must not read a mixture as one
 		out = slices.Concat(out, vector(baseMean, c.Base.Mean), vector(baseStd, c.Base.Std))
 	}
+	if c.channels != nil {
+		out = append(out, asJSON(channelsKey, c.channels))
+	}
 	return slices.Concat(out, vector(baseLogs, c.Sites), vector(fittedKey, c.Fitted), vector(covarianceKey, c.covariance.Numbers()), c.tableTensors(), c.contextTensors())
 }
+
+// asJSON returns a tensor with the bytes of a value's JSON.
+func asJSON(name string, v any) checkpoint.Tensor {
+	text, _ := json.Marshal(v) // cannot fail, since all numbers are finite
+	return checkpoint.Tensor{Name: name, Shape: []int{len(text)}, Data: text}
+}
+
+// jsonKeys are the names of the constants that are JSON.
+var jsonKeys = []string{transformKey, discreteKey, channelsKey}
 
 // vector returns one tensor of rank 1, or none for nil.
 func vector(name string, values []float64) []checkpoint.Tensor {
@@ -118,6 +134,10 @@ func (c Constants) formula() (base, energy string) {
 		return "sites", "E(x) = f(x) - sum(x * base.logs), up to a constant"
 	case c.Mixture != nil:
 		return "mixture", c.tableFormula()
+	case c.channels != nil && c.Base == nil:
+		return "none", "E(x) = f(z) - log |det dz/du|, z = channels(u), u = (x - data.shift) * data.scale"
+	case c.channels != nil:
+		return "gaussian", "E(x) = f(z) - log N(z; base.mean, base.std) - log |det dz/du|, z = channels(u), u = (x - data.shift) * data.scale"
 	case c.Base != nil:
 		return "gaussian", "E(x) = (f(z) - log N(z; base.mean, base.std))" + scalingFormula
 	}
@@ -164,13 +184,16 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 		}
 		found[name] = values
 	}
-	texts := map[string][]byte{transformKey: []byte(metadata[transformKey]), discreteKey: []byte(metadata[discreteKey])}
+	texts := map[string][]byte{}
+	for _, name := range jsonKeys {
+		texts[name] = []byte(metadata[name])
+	}
 	for _, t := range tensors {
 		if !strings.HasPrefix(t.Name, constantsPrefix) {
 			rest = append(rest, t)
 			continue
 		}
-		if text, is := t.Data.([]byte); is && (t.Name == transformKey || t.Name == discreteKey) {
+		if text, is := t.Data.([]byte); is && slices.Contains(jsonKeys, t.Name) {
 			texts[t.Name] = text
 			continue
 		}
@@ -204,6 +227,11 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 			return nil, nil, fmt.Errorf("%s: %w", covarianceKey, err)
 		}
 	}
+	if text := texts[channelsKey]; len(text) > 0 {
+		if c.channels, err = channels.Parse(text, len(c.Data.Scale)); err != nil {
+			return nil, nil, fmt.Errorf("%s: %w", channelsKey, err)
+		}
+	}
 	if t := found[temperatureKey]; len(t) == 1 {
 		c.Temperature = t[0]
 	}
@@ -219,7 +247,7 @@ func (c *Constants) validate() error {
 		}
 	}
 	for _, t := range c.tensors() {
-		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && !slices.Contains(ofContext, t.Name) && t.Name != fittedKey && t.Name != covarianceKey && t.Name != transformKey && t.Name != discreteKey && t.Shape[0] != len(c.Data.Scale) {
+		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && !slices.Contains(ofContext, t.Name) && t.Name != fittedKey && t.Name != covarianceKey && !slices.Contains(jsonKeys, t.Name) && t.Shape[0] != len(c.Data.Scale) {
 			errs = append(errs, fmt.Errorf("%s: %d numbers, want %d as %s has", t.Name, t.Shape[0], len(c.Data.Scale), dataScale))
 		}
 	}
@@ -274,7 +302,7 @@ func (c Constants) Differs(from Constants) string {
 	if own, other := c.covariance.Numbers(), from.covariance.Numbers(); own != nil && other != nil && !same(own, ones(own), other, ones(other)) {
 		what = append(what, "the covariance")
 	}
-	if !same(c.Data.Shift, widths(c.Data.Scale), from.Data.Shift, widths(from.Data.Scale)) {
+	if !same(c.Data.Shift, widths(c.Data.Scale), from.Data.Shift, widths(from.Data.Scale)) || !reflect.DeepEqual(c.channels, from.channels) {
 		what = append(what, "the scaling of the data")
 	}
 	if math.Abs(c.Temperature-from.Temperature) > rounding*c.Temperature {

@@ -17,7 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// gaussian returns a Gaussian that is fitted to the training rows, with the width multiplied by scale. The first call reads the rows,
+// gaussian returns a Gaussian that is fitted to the training rows, or to their states under maps of the channels, with the width multiplied by scale. The first call reads the rows,
 // or a sample of large data.
 func (m *Model) gaussian(scale float64) (models.Gaussian, error) {
 	if m.fitted == nil && m.facts != nil {
@@ -26,6 +26,9 @@ func (m *Model) gaussian(scale float64) (models.Gaussian, error) {
 	}
 	if m.fitted == nil {
 		of, read := fitrows.Of(m.Data.N(), m.Data.Dim, m.fitAll), subset.Augmented(m.Data)
+		if m.channels != nil {
+			read = m.stateReader()
+		}
 		q, err := models.FitGaussianTo(len(of), m.Data.Dim, func(out []float64, k int) { read(out, of[k]) }, 1)
 		if err != nil {
 			return q, err

@@ -8,6 +8,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/terms"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
+	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -71,6 +72,8 @@ type Model struct {
 	contextMixture *mdn.Network // see [Model.ContextBase]
 
 	pixelRange *pixels.Range // of images on the path noise, whose hot pixels are replaced; else nil
+
+	channels *channels.Maps // from such rows to states, see noise_channels.go; nil for most models
 
 	keptStep *int // the step whose weights early stopping kept, for the titles of figures; nil for the learner's
 	// logDets has log |det ∂z/∂x| for each row of Data and Test if these are states instead of rows, see Encoded; else nil.

@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
 	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
+	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
@@ -38,7 +40,7 @@ func (m *Model) Covariance() *spectral.Covariance {
 	return spectral.Of(m.Noisy().NoiseConditional).Covariance()
 }
 
-// fit returns the noise levels in the units of the rows, and the covariance of the rows if the experiment asks for it.
+// fit returns the noise levels in the units of the states, and the covariance of the rows if the experiment asks for it.
 func (m noiseRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 	t := m.Config.Tempering
 	var l models.NoiseLevels
@@ -50,11 +52,16 @@ func (m noiseRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 	if !(l.High > l.Low) {
 		return fit, fault.Keyf("data", "every number of %s is %g, want data with a range for tempering.path: noise", m.Data.Name, l.Low)
 	}
-	l.SigmaMin, l.SigmaMax = t.SigmaMin*(l.High-l.Low), t.SigmaMax*(l.High-l.Low)
-	fit.Noise = &l
 	if m.HasImages() {
 		m.pixelRange = &pixels.Range{Low: l.Low, High: l.High}
 	}
+	if stored != nil && stored.channels != nil { // its levels have the range of the states
+		m.channels, m.pixelRange = stored.channels, &stored.channels.Range
+	} else if stored == nil && t.Transform == "auto" {
+		m.fitChannels(&l)
+	}
+	l.SigmaMin, l.SigmaMax = t.SigmaMin*(l.High-l.Low), t.SigmaMax*(l.High-l.Low)
+	fit.Noise = &l
 	switch {
 	case t.Covariance == "" || t.Covariance == "none":
 	case stored != nil && stored.covariance != nil:
@@ -72,6 +79,21 @@ func (m noiseRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 		fit.Gaussian = &q
 	}
 	return fit, nil
+}
+
+// fitChannels fits the maps of the channels if the images need any, and then replaces the range of the rows in l by that of the states.
+func (m noiseRecipe) fitChannels(l *models.NoiseLevels) {
+	if m.channels = channels.Fit(m.Data, m.Config.Data.Dequantise == "uniform"); m.channels == nil {
+		return
+	}
+	m.channels.Range = *m.pixelRange
+	l.Low, l.High = subset.RangeAmong(m.Data, m.rangeRows(), func(rows []float64) []float64 {
+		states := slices.Clone(rows)
+		toStates(m.Model, states)
+		return states
+	})
+	m.Data.Notes = append(slices.Clip(m.Data.Notes), fmt.Sprintf("each channel gets its own map before noise is added: %s; tempering.transform: none turns that off",
+		strings.Join(m.channels.Kinds(), ", ")))
 }
 
 // wrap gives the caller's network its noise levels. One of the model section has them already.
@@ -101,6 +123,9 @@ func (m noiseRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 	if m.takesLabels() {
 		chains.PositiveLabels = m.batchLabels
 	}
+	if m.channels != nil {
+		chains.Data, chains.ReadData = nil, m.stateReader()
+	}
 	q, err := m.repairedGaussian()
 	if err != nil {
 		return fault.Keyf("data", "%w", err)
@@ -114,7 +139,7 @@ func (m noiseRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 
 func (m noiseRecipe) writeBatch(step, from, to int, x []float32, labels []int32) error {
 	err := m.plainRecipe.writeBatch(step, from, to, x, labels)
-	pixels.Repair(m.pixelRange, x[from*m.Data.Dim:to*m.Data.Dim])
+	toStates(m.Model, x[from*m.Data.Dim:to*m.Data.Dim])
 	return err
 }
 
@@ -124,22 +149,27 @@ func (m noiseRecipe) encoded() *Model {
 	out := *m.Model
 	out.Data = m.noisyRows(m.Data, max(m.Test.N(), minTrainingRows), 0)
 	out.Test = m.noisyRows(m.Test, m.Test.N(), 1)
+	if m.channels != nil {
+		out.logDets = map[*datasets.Dataset][]float64{out.Data: m.logDetsAt(out.Data), out.Test: m.logDetsAt(out.Test)}
+	}
 	return &out
 }
 
 func (m noiseRecipe) describe(to *ask.Model, ladder engine.SamplerConfig) {
 	m.plainRecipe.describe(to, ladder)
-	to.Ladder = &ladder
+	to.Ladder, to.Channels = &ladder, m.channels
 }
 
-// noisyRows returns at most n evenly spaced rows with the noise of the target rung; each stream has other noise.
+// noisyRows returns at most n evenly spaced rows as states with the noise of the target rung; each stream has other noise.
 func (m noiseRecipe) noisyRows(d *datasets.Dataset, n int, stream uint32) *datasets.Dataset {
 	if d == nil || d.N() == 0 {
 		return d
 	}
 	rows, z := subset.Evenly(d, min(n, max(1, subset.MaxNumbers/d.Dim))), rng.New(m.Config.Seed, rng.DataNoise, math.MaxUint32, stream)
 	out := &datasets.Dataset{Name: d.Name, Dim: d.Dim, Shape: d.Shape, Affine: d.Affine, Rows: slices.Clone(rows)}
-	pixels.Repair(m.pixelRange, out.Rows)
+	if m.logDets[d] == nil { // otherwise they are states already
+		toStates(m.Model, out.Rows)
+	}
 	for i, v := range out.Rows {
 		out.Rows[i] = v + m.Noisy().SigmaMin*z.Normal()
 	}
@@ -165,13 +195,21 @@ func (m noiseRecipe) batchLabels(n int) (labels []int32) {
 	return labels
 }
 
-// fitRange returns the lowest and the highest number of the training rows. For images it leaves out hot pixels, with a note.
-func (m noiseRecipe) fitRange() (low, high float64) {
+// rangeRows returns the indices of the training rows whose range counts.
+func (m noiseRecipe) rangeRows() []int {
 	of := subset.Stratified(m.Data)
 	if fitrows.Sampled(len(of), m.Data.Dim) { // few rows, but long ones
-		of = fitrows.Of(m.Data.N(), m.Data.Dim, m.fitAll)
+		return fitrows.Of(m.Data.N(), m.Data.Dim, m.fitAll)
 	}
-	d := m.Data
+	return of
+}
+
+// RepairRow replaces the hot pixels of a row of Data or Test in place, as the training does.
+func (m *Model) RepairRow(row []float64) { pixels.Repair(m.pixelRange, row) }
+
+// fitRange returns the lowest and the highest number of the training rows. For images it leaves out hot pixels, with a note.
+func (m noiseRecipe) fitRange() (low, high float64) {
+	d, of := m.Data, m.rangeRows()
 	if !m.HasImages() || len(of) == 0 {
 		return subset.RangeAmong(d, of, func(rows []float64) []float64 { return rows })
 	}
@@ -194,7 +232,7 @@ func (m noiseRecipe) inFile(v float64) []float64 {
 func (m noiseRecipe) repairedGaussian() (models.Gaussian, error) {
 	q, err := m.gaussian(1)
 	r := m.pixelRange
-	if err != nil || r == nil {
+	if err != nil || r == nil || m.channels != nil { // states have no hot pixels
 		return q, err
 	}
 	pixels.Repair(r, q.Mean)
@@ -219,9 +257,5 @@ func (m noiseRecipe) fitCovariance() (*spectral.Covariance, error) {
 			shape = spectral.Shape{Rows: height, Columns: width * channels}
 		}
 	}
-	read := subset.Augmented(m.Data)
-	return spectral.Fit(m.Data.N(), shape, func(out []float64, i int) {
-		read(out, i)
-		pixels.Repair(m.pixelRange, out)
-	})
+	return spectral.Fit(m.Data.N(), shape, m.stateReader())
 }

@@ -8,10 +8,9 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
-// pngWriter returns a function that writes rows [n·dim] of a model on the path noise to a folder, as 000000.png, 000001.png and so on from
+// pngWriter returns a function that writes states [n·dim] of a model on the path noise to a folder, as 000000.png, 000001.png and so on from
 // the index first. For "" it writes nothing. It fails unless the rows are images with 1 or 3 channels.
 func (m noiseRecipe) pngWriter(folder string) (func(first int, rows []float32) error, error) {
 	if folder == "" {
@@ -25,9 +24,9 @@ func (m noiseRecipe) pngWriter(folder string) (func(first int, rows []float32) e
 		return nil, fmt.Errorf("png: %w", err)
 	}
 	levels := m.pngRange()
-	return func(first int, rows []float32) error {
-		for row := range slices.Chunk(rows, m.Data.Dim) {
-			file, err := levels.PNG(m.Data.Pictures(backend.To64(row)), height, width)
+	return func(first int, states []float32) error {
+		for state := range slices.Chunk(states, m.Data.Dim) {
+			file, err := levels.PNG(m.Data.Pictures(m.RowsOfStates(state)), height, width)
 			if err == nil {
 				err = os.WriteFile(filepath.Join(folder, fmt.Sprintf("%06d.png", first)), file, 0o666)
 			}
@@ -42,7 +41,7 @@ func (m noiseRecipe) pngWriter(folder string) (func(first int, rows []float32) e
 
 // pngRange returns the numbers of the data's file that become 0 and 255. Bytes keep their values, and other data are stretched.
 func (m noiseRecipe) pngRange() pixels.Range {
-	r := pixels.Range{Low: slices.Max(m.inFile(m.Noisy().Low)), High: slices.Min(m.inFile(m.Noisy().High))}
+	r := pixels.Range{Low: slices.Max(m.inFile(m.pixelRange.Low)), High: slices.Min(m.inFile(m.pixelRange.High))}
 	const darkestBytes = 64 // data whose highest number is below it have fewer bits, or are shares of 1
 	switch {
 	case math.Round(r.Low) < 0 || r.High < darkestBytes || math.Round(r.High) > math.MaxUint8+1:

@@ -6,24 +6,40 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
+	"github.com/kelvin-ebm/kelvin/internal/fit/decoder"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// denoise replaces states of the target rung, [n·dim], by the mean of the clean row given each: x − σ²∇E(x, σ) (Tweedie's formula; Efron 2011).
-// Pixels are kept within the range of the data.
-func (m noiseRecipe) denoise(ctx context.Context, b *backend.Backend, compiled *engine.Programs, theta, x []float32) ([]float32, error) {
-	n := m.Noisy()
-	_, gradient, err := engine.AtPointsAgain(ctx, b, compiled, n, theta, backend.To64(x), true)
+// denoise returns clean states for those of the target rung, [n·dim]: the mean given each, x − σ²∇E(x, σ) (Tweedie's formula; Efron 2011), or
+// under tempering.last_step: draw a draw around it, with the variances that the network has learnt for its swaps. The mean lacks all
+// structure that the noise hides. stream returns the random numbers for a state. Pixels are kept within the range of the data.
+func (m noiseRecipe) denoise(ctx context.Context, b *backend.Backend, compiled *engine.Programs, theta, x []float32, stream func(i int) *rng.Stream) ([]float32, error) {
+	n, dim := m.Noisy(), m.Data.Dim
+	var energy models.Energy = n
+	points, draws := backend.To64(x), m.DrawsLastStep()
+	if draws {
+		energy, points = decoder.Draw{Network: n}, nil
+		for i := range len(x) / dim {
+			points = append(append(points, backend.To64(x[i*dim:][:dim])...), stream(i).Normals(dim)...)
+		}
+	}
+	_, gradient, err := engine.AtPointsAgain(ctx, b, compiled, energy, theta, points, true)
 	if err != nil {
 		return nil, err
 	}
 	image := m.HasImages()
 	out := make([]float32, len(x))
-	for i, g := range gradient {
-		v := float64(x[i]) - n.SigmaMin*n.SigmaMin*g
+	for i := range out {
+		at := i/dim*energy.Dim() + i%dim
+		v := float64(x[i]) - n.SigmaMin*n.SigmaMin*gradient[at]
+		if draws {
+			v += n.SigmaMin * gradient[at+dim]
+		}
 		if image {
 			v = min(max(v, n.Low), n.High)
 		}
@@ -52,17 +68,18 @@ func (m noiseRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot,
 	}
 	var compiled engine.Programs
 	defer compiled.Close()
-	denoise := func(x []float32) ([]float32, error) {
+	denoise := func(x []float32, sample func(i int) int) ([]float32, error) {
 		if o.Raw {
 			return x, nil
 		}
-		return m.denoise(context.WithoutCancel(ctx), b, &compiled, w.Theta, x) // an interrupted ladder returns the samples so far
+		stream := func(i int) *rng.Stream { return rng.New(o.Seed, rng.Sample, uint64(sample(i)), lastStepStream) }
+		return m.denoise(context.WithoutCancel(ctx), b, &compiled, w.Theta, x, stream) // an interrupted ladder returns the samples so far
 	}
 	var done []float32
 	dim, block := m.Data.Dim, denoisedAtOnce*m.Data.Dim
 	finish := func(states []float32) error {
 		for some := range slices.Chunk(states[len(done):], block) {
-			rows, err := denoise(some)
+			rows, err := denoise(some, func(i int) int { return len(done)/dim + i })
 			if err == nil {
 				err = write(len(done)/dim, rows)
 			}
@@ -88,7 +105,8 @@ func (m noiseRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot,
 		out.noisy, out.X = out.X, done
 	}
 	if out.Trajectory != nil {
-		out.Trajectory, err = denoise(out.Trajectory)
+		draws := len(out.Trajectory) / dim / out.Chains
+		out.Trajectory, err = denoise(out.Trajectory, func(i int) int { return i%draws*out.Chains + i/draws })
 	}
 	return out, err
 }
@@ -129,3 +147,11 @@ func (m noiseRecipe) startingStates(rows *datasets.Dataset) *datasets.Dataset {
 
 // NoisyStates returns samples of the path noise before they were denoised, [n·dim]; nil if they were not.
 func NoisyStates(s *Samples) []float32 { return s.noisy }
+
+// DrawsLastStep reports whether samples on the path noise are draws of the clean rows, and not their means.
+func (m *Model) DrawsLastStep() bool {
+	return m.Config.Tempering.LastStep == "draw" && m.Covariance() != nil
+}
+
+// lastStepStream is the stream of rng.Sample for these draws, by the index of a sample.
+const lastStepStream = 6 << 20

@@ -58,10 +58,6 @@ func sameMixture(a, b *models.NormalMixture) bool {
 
 // tableTensors returns the mixture and the transform of the columns, as far as the model has them.
 func (c Constants) tableTensors() (out []checkpoint.Tensor) {
-	asJSON := func(name string, v any) checkpoint.Tensor {
-		text, _ := json.Marshal(v) // cannot fail, since all numbers are finite
-		return checkpoint.Tensor{Name: name, Shape: []int{len(text)}, Data: text}
-	}
 	if q := c.Mixture; q != nil {
 		components, numbers := len(q.Means), len(q.Means[0])
 		factorsShape := []int{components, numbers}

@@ -57,6 +57,7 @@ func (m *Model) canAdopt(stored Constants) bool {
 		(stored.Mixture == nil) == (fitted.Mixture == nil) &&
 		(stored.Sites == nil) == (fitted.Sites == nil) &&
 		(stored.covariance == nil) == (fitted.covariance == nil) &&
+		(stored.channels == nil) == (fitted.channels == nil) &&
 		len(stored.Fitted) == len(fitted.Fitted) &&
 		stored.sameContextKinds(fitted)
 	if !sameKinds || len(stored.Data.Scale) != m.Data.Dim || !sameColumns(stored.transform, fitted.transform) {

@@ -60,12 +60,15 @@ func (c *Config) defaulted(like *Config) map[string][]int {
 }
 
 // ForOwnNetwork returns the experiment for a program that brings its own network: without the defaults that only suit a built-in model,
-// namely the Potts model of an alignment and the categories that were detected in a table. It returns c if it has neither.
+// namely the Potts model of an alignment, the categories that were detected in a table, and the maps of channels. It returns c if it has none.
 func (c *Config) ForOwnNetwork() *Config {
 	switch {
 	case c.DetectedCategories(): // they would change the inputs of the network
 		c = c.Clone()
 		c.Data.Categories, c.Model.Categories = nil, ""
+	case c.filled["tempering.transform"]: // and so would this
+		c = c.Clone()
+		c.Tempering.Transform = ""
 	case c.filled["model.kind"] && c.Model.Kind == "pairwise":
 		open := c.defaulted(c)
 		c = c.Clone()

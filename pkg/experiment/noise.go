@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
+	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -26,6 +27,9 @@ type dataSize struct {
 	rows, dim int
 	image     []int                // channels, height, width; nil if the rows are not images
 	spectrum  *spectral.Covariance // of photographs, see spectrumOf; else nil
+
+	needsMaps      bool                 // see [channels.Fit]
+	mappedSpectrum *spectral.Covariance // replaces spectrum under these maps
 }
 
 // sizeReader returns the size of the data of an experiment.
@@ -48,10 +52,13 @@ func newSizeReader() sizeReader {
 		if d.Context != nil {
 			size.contextAxes = len(d.Context.Shape)
 		}
-		if channels, height, width, ok := d.Picture(); ok && min(height, width) >= smallestSide {
-			size.image = []int{channels, height, width}
+		if depth, height, width, ok := d.Picture(); ok && min(height, width) >= smallestSide {
+			size.image = []int{depth, height, width}
 			if d.N() > 0 && !d.Space.Discrete() {
-				size.spectrum = spectrumOf(d, size.image)
+				size.spectrum = spectrumOf(d, size.image, nil)
+				if maps := channels.Fit(d, c.Data.Dequantise == "uniform"); maps != nil {
+					size.needsMaps, size.mappedSpectrum = true, spectrumOf(d, size.image, maps)
+				}
 			}
 		}
 		if d.Rows == nil { // large data must not be in memory twice
@@ -133,8 +140,16 @@ func (c *Config) fillNoise() {
 	images, root := s.image != nil, math.Sqrt(float64(s.dim))
 	large := images && s.dim > 256
 	fill(c, "loss.kind", &c.Loss.Kind, denoisingCD)
+	if s.needsMaps && !c.Model.FromFile() { // a network of the user's expects the units of the rows
+		if fill(c, "tempering.transform", &t.Transform, "auto"); t.Transform == "auto" {
+			s.spectrum = s.mappedSpectrum
+		}
+	}
 	if s.spectrum != nil {
 		c.fillPhotographs(s)
+	}
+	if c.alongCovariance() && !c.written() {
+		fill(c, "tempering.last_step", &t.LastStep, "draw")
 	}
 	fill(c, "model.kind", &c.Model.Kind, pick(large, "unet", "noise_mlp"))
 	if c.alongCovariance() && c.Model.TakesNoise() {
@@ -264,8 +279,10 @@ func (c *Config) noiseClash() error {
 
 // validateNoise checks the other sections against the path noise.
 func (c *Config) validateNoise() (errs clashes) {
-	if !c.onNoise() {
-		return nil
+	if t := c.Tempering; !c.onNoise() {
+		errs.when(t.Transform != "" && !c.filled["tempering.transform"], "tempering.transform: %s needs tempering.path: noise; leave it out", t.Transform)
+		errs.when(t.LastStep != "" && !c.filled["tempering.last_step"], "tempering.last_step: %s needs tempering.path: noise; leave it out", t.LastStep)
+		return errs
 	}
 	const under = "under tempering.path: noise"
 	s := c.Sampler
@@ -277,6 +294,8 @@ func (c *Config) validateNoise() (errs clashes) {
 	errs.when(value(c.Loss.WorkJitter) > 0 && !(c.alongCovariance() && value(c.Loss.WorkWeight) > 0),
 		"loss.work_jitter: %g needs a loss.work_weight above 0 and tempering.covariance: full or separable; set them, or leave it out", value(c.Loss.WorkJitter))
 	errs.when(value(c.Model.Correction) && !c.alongCovariance(), "model.correction: true needs tempering.covariance: full or separable; set it, or leave the correction out")
+	errs.when(c.Tempering.LastStep == "draw" && !c.alongCovariance() && !c.filled["tempering.last_step"], "tempering.last_step: draw needs tempering.covariance: full or separable; set it, or use mean")
+	errs.when(c.Tempering.Transform == "auto" && c.Model.FromFile(), "tempering.transform: auto needs a built-in network, and that of a file takes the units of the rows: use none")
 	errs.when(c.Buffer.Reinit > 0, "buffer.reinit: %g, want 0 %s: new chains come from the reference", c.Buffer.Reinit, under)
 	errs.when(value(c.Data.Standardise) && slices.Contains([]string{"idx", "images", "cifar10"}, c.Data.Dataset),
 		"data.standardise: true gives every pixel a scale of its own, want false %s, whose levels follow the range of the data", under)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
+	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -42,12 +43,14 @@ const (
 )
 
 // spectrumOf returns a rough covariance of photographs, in units of their range. It is nil for other images, and for those that have none.
-func spectrumOf(d *datasets.Dataset, image []int) *spectral.Covariance {
+// maps, which may be nil, convert the rows first.
+func spectrumOf(d *datasets.Dataset, image []int, maps *channels.Maps) *spectral.Covariance {
 	n := min(d.N(), max(minProfiled, profiledNumbers/d.Dim))
 	var rows []float64
 	for i := range n {
 		rows = append(rows, d.Row(i*d.N()/n)...)
 	}
+	channels.Forward(maps, rows)
 	read := func(out []float64, i int) { copy(out, rows[i*d.Dim:]) }
 	r, _ := pixels.FindRange(n, d.Dim, read)
 	pixels.Repair(&r, rows)

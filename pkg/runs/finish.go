@@ -177,7 +177,7 @@ func (f folder) conclude(p *evaluation.Parts, info runlog.RunInfo, l engine.Lear
 				return err
 			}
 		}
-		if p.Data.ValueNames != nil || p.Data.Categories != nil || p.Data.Times != nil || ev.Transforms != nil {
+		if p.Data.ValueNames != nil || p.Data.Categories != nil || p.Data.Times != nil || ev.Transforms != nil && p.Mixture != nil {
 			if err := p.WriteTable(f.path(evaluation.TableFile), ev.States()); err != nil {
 				return err
 			}

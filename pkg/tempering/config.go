@@ -28,6 +28,10 @@ type Config struct {
 	// Covariance says what swaps, local steps and built-in energies on the path noise know of the covariance of the data: full for its
 	// principal axes, separable for products of axes of the rows and of the columns of images, and none or "" for independent coordinates.
 	Covariance string `yaml:"covariance,omitempty"`
+	// Transform is auto if each channel of images on the path noise gets its own scale, and a logarithm if it is skewed; or none, as "" is.
+	Transform string `yaml:"transform,omitempty"`
+	// LastStep says what a sample on the path noise is, given its state: a draw of the clean row, or its mean, as for "".
+	LastStep string `yaml:"last_step,omitempty"`
 	// NoSwaps trains on the path noise with persistent chains that never swap: the control for what swaps contribute.
 	NoSwaps bool `yaml:"no_swaps,omitempty"`
 

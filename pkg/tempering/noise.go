@@ -41,6 +41,12 @@ func (c Config) validateNoise() (errs []error) {
 	case !(c.SigmaMax > c.SigmaMin) || math.IsInf(c.SigmaMax, 1):
 		fault("sigma_max: %g, want more than sigma_min, %g", c.SigmaMax, c.SigmaMin)
 	}
+	if !slices.Contains([]string{"", "auto", "none"}, c.Transform) {
+		fault("transform: %q, want auto or none", c.Transform)
+	}
+	if !slices.Contains([]string{"", "draw", "mean"}, c.LastStep) {
+		fault("last_step: %q, want draw or mean", c.LastStep)
+	}
 	if !slices.Contains([]string{"", "none", "full", "separable"}, c.Covariance) {
 		fault("covariance: %q, want none, full or separable", c.Covariance)
 	}

@@ -308,16 +308,20 @@ func (t *term) mapFrom(lead *term, j int) (m linearMap) {
 		f rowForm
 		j int
 	}{{lead.rowForm, at}, {t.rowForm, j}} {
-		n := of.f.number(of.j)
-		if n == nil {
+		var own []float64
+		if n := of.f.number(of.j); n != nil {
+			own = n.Z
+		} else if of.f.Channels != nil {
+			own = of.f.Channels.Of(of.j).Z
+		} else {
 			continue
 		}
-		knots := slices.Clone(n.Z)
+		knots := slices.Clone(own)
 		for beyond := 0.25; beyond < 40; beyond *= 1.4 {
-			knots = append(knots, n.Z[0]-beyond, n.Z[len(n.Z)-1]+beyond)
+			knots = append(knots, own[0]-beyond, own[len(own)-1]+beyond)
 		}
 		for _, knot := range knots {
-			z, _ := lead.coordinate(at, n.Inverse(knot))
+			z, _ := lead.coordinate(at, of.f.value(of.j, knot))
 			m.from = append(m.from, float64(float32(z)))
 		}
 	}

@@ -23,6 +23,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
+	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -43,6 +44,7 @@ type Model struct {
 	Spins     bool               // the bits of a state are written as −1 and 1
 	Pairwise  bool               // see [IsPairwise]
 	Transform *columns.Transform // maps rows to states; nil for the scaling of Data
+	Channels  *channels.Maps     // maps scaled rows to states; nil for most models
 	Whole     []bool             // [dim], without a Transform: a state is a whole number plus noise from 0 to 1; nil for none
 	Box       *samplers.Box      // of the states; nil for all of space
 
@@ -206,16 +208,24 @@ func (f rowForm) coordinate(j int, x float64) (z, slope float64) {
 	if f.Whole != nil && f.Whole[j] {
 		x += 0.5
 	}
+	z, slope = x, 1
 	if d := f.Data; d.Scale != nil {
-		return (x - d.Shift[j]) * d.Scale[j], d.Scale[j]
+		z, slope = (x-d.Shift[j])*d.Scale[j], d.Scale[j]
 	}
-	return x, 1
+	if f.Channels != nil {
+		state, inner, _ := f.Channels.Of(j).At(z)
+		return state, slope * inner
+	}
+	return z, slope
 }
 
 // value is the inverse of coordinate.
 func (f rowForm) value(j int, z float64) float64 {
 	if n := f.number(j); n != nil {
 		return n.Inverse(z)
+	}
+	if f.Channels != nil {
+		z = f.Channels.Of(j).Inverse(z)
 	}
 	if d := f.Data; d.Scale != nil {
 		z = z/d.Scale[j] + d.Shift[j]

@@ -202,7 +202,12 @@ func (t *term) fitsStates(lead *term) error {
 		return fmt.Errorf("its rows have the shape %v, want %v", t.Data.Shape, lead.Data.Shape)
 	}
 	for j, at := range t.from {
-		if z, slope := t.coordinate(j, lead.value(at, want.Low)); math.Abs(z-want.Low) > 0.02*(want.High-want.Low) || !near(slope*(lead.value(at, 1)-lead.value(at, 0)), 1) ||
+		state := func(z float64) float64 {
+			z, _ = t.coordinate(j, lead.value(at, z))
+			return z
+		}
+		width := want.High - want.Low
+		if math.Abs(state(want.Low)-want.Low) > 0.02*width || !near(state(want.High)-state(want.Low), width) ||
 			!near(own.SigmaMin, want.SigmaMin) || !near(own.SigmaMax, want.SigmaMax) {
 			return fmt.Errorf("its data reach from %.4g to %.4g with the noise %.3g, want %.4g to %.4g with %.3g: train both with the same units, scaling and levels",
 				t.value(j, own.Low), t.value(j, own.High), own.SigmaMin, lead.value(at, want.Low), lead.value(at, want.High), want.SigmaMin)

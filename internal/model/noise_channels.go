@@ -1,0 +1,95 @@
+package model
+
+import (
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
+	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+)
+
+// Channels returns the maps from the rows of Data to the states of the chains under tempering.transform; nil if the states are the rows.
+func (m *Model) Channels() *channels.Maps { return m.channels }
+
+// mappedChannels is the encoding of tempering.transform: auto, which maps each channel of an image by a monotone function. Noise levels,
+// the covariance and the reference are those of the states.
+type mappedChannels struct{ scalingOnly }
+
+func (m noiseRecipe) encoding() encoding {
+	if m.channels == nil {
+		return m.plainRecipe.encoding()
+	}
+	return mappedChannels{scalingOnly{m.Model}}
+}
+
+// toStates converts rows [n·dim] of a model on the path noise to states in place: without hot pixels, and with the maps of the channels.
+func toStates[T float32 | float64](m *Model, rows []T) {
+	pixels.Repair(m.pixelRange, rows)
+	channels.Forward(m.channels, rows)
+}
+
+// stateReader returns a reader of the training rows as the network sees them.
+func (m *Model) stateReader() func(out []float64, i int) {
+	read := subset.Augmented(m.Data)
+	return func(out []float64, i int) {
+		read(out, i)
+		toStates(m, out)
+	}
+}
+
+func (m mappedChannels) encodeRow(state []float64, d *datasets.Dataset, i int, _ *rng.Stream) float64 {
+	d.ReadRow(state, i)
+	return channels.Forward(m.channels, state)
+}
+
+func (m mappedChannels) decodeRows(states []float32) []float64 {
+	rows := backend.To64(states)
+	channels.Inverse(m.channels, rows)
+	return rows
+}
+
+func (m mappedChannels) decodeSamples(s *Samples) {
+	for _, states := range []*[]float32{&s.X, &s.Trajectory, &s.noisy} {
+		*states = slices.Clone(*states) // the ladder keeps its own
+		channels.Inverse(m.channels, *states)
+	}
+}
+
+func (m mappedChannels) encodePoints(x []float64) (states, logDets []float64) {
+	states = slices.Clone(m.Constants().Data.Scaled(x))
+	for row := range slices.Chunk(states, m.Data.Dim) {
+		logDets = append(logDets, channels.Forward(m.channels, row))
+	}
+	return states, logDets
+}
+
+func (m mappedChannels) pullBack(scores, x []float64) {
+	rows := m.Constants().Data.Scaled(x)
+	for j := range scores {
+		_, slope, bend := m.channels.Of(j).At(rows[j])
+		scores[j] = scores[j]*slope + bend
+	}
+	m.scalingOnly.pullBack(scores, x)
+}
+
+func (m mappedChannels) sampleEnergies(l engine.Learner, x []float32, _ []float64) ([]float64, error) {
+	return m.EnergiesInUnits(l, m.inUnits(x, nil))
+}
+
+func (mappedChannels) scalingNote() string {
+	return "; the network sees the maps of its channels of (x - data_shift) * data_scale"
+}
+
+// logDetsAt returns log |det ∂z/∂x| at the rows whose states d has.
+func (m noiseRecipe) logDetsAt(d *datasets.Dataset) (logDets []float64) {
+	for i := 0; d != nil && i < d.N(); i++ {
+		row := slices.Clone(d.Row(i))
+		channels.Inverse(m.channels, row)
+		logDets = append(logDets, channels.Forward(m.channels, row))
+	}
+	return logDets
+}
