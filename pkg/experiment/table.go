@@ -182,7 +182,7 @@ func (c *Config) validateTable() []error {
 		return []error{fault.Keyf("model.categories", "%q, want discrete or continuous", m.Categories)}
 	case m.Categories == "discrete" && m.Transform != "auto":
 		return []error{fault.Keyf("model.categories", "discrete needs the default model of tables, with model.transform: auto: leave it out")}
-	case len(m.Rules) > 0 && m.Transform != "auto" && !c.filled["model.rules"]:
+	case m.Transform != "auto" && slices.ContainsFunc(m.Rules, func(rule string) bool { return rule != "auto" && rule != "none" }):
 		return []error{fault.Keyf("model.rules", "need the default model of tables, with model.transform: auto: leave them out")}
 	case m.Base != "mixture":
 		return nil

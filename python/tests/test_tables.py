@@ -86,3 +86,20 @@ def test_ordinary_columns_need_no_keys():
 
     filled = run.fill(frame[:7].mask(np.eye(7, dtype=bool)), seed=1).x
     assert all(filled[name].isin(frame[name]).all() for name in ("zip", "clock", "day"))
+
+
+@pytest.mark.filterwarnings("ignore::kelvin.KelvinWarning")
+def test_samples_keep_the_rules_of_a_frame():
+    pd = pytest.importorskip("pandas")
+    random = np.random.default_rng(0)
+    start, lost = random.integers(0, 300, 300), random.integers(0, 2, 300)
+    frame = pd.DataFrame({"start": start, "end": start + random.integers(0, 3, 300), "lost": lost, "damage": random.normal(size=300)})
+    frame.loc[lost == 0, "damage"] = np.nan
+    short = {"samples": 32, "scans": 2, "measure": 4, "figures": False}
+    run = kelvin.train(frame, steps=1, model={"components": 2}, backend={"kind": "go"}, evaluate=short, progress=False)
+    assert run.evaluation["rules"] == ["start <= end", "if lost = 0 then damage is empty"]
+    made = run.sample(300, seed=1, scans=1).to_frame()
+    assert (made.start <= made.end).all() and made.damage[made.lost == 0].isna().all()
+    wrong = frame[:2].assign(end=[-1, 400])
+    assert run.broken_rules(wrong).tolist() == ["start <= end", ""]
+    assert run.fill(frame[:9], seed=1).x.damage.isna().tolist() == (lost[:9] == 0).tolist()
