@@ -7,6 +7,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -21,7 +22,20 @@ type earlyStop struct {
 	shown   float64 // the same in the units of the data
 	stdErr  float64 // standard error of its log Z; 0 if it is exact
 	without int     // evaluations since then
+	minGain float64 // in nats, from which a network may go on without improving, see level
 	began   bool    // the start was evaluated
+}
+
+// worthwhileGain is what a network must add to its mixture, in nats, for the training to wait for a lower learning rate.
+const worthwhileGain = 0.05
+
+// newEarlyStop returns the rule of an experiment. Those without model.rules are of earlier versions, and end where they did.
+func newEarlyStop(cfg *experiment.Config) earlyStop {
+	p := earlyStop{most: cfg.Train.Patience}
+	if len(cfg.Model.Rules) > 0 {
+		p.minGain = worthwhileGain
+	}
+	return p
 }
 
 // see reads a record, and reports whether it has the best likelihood so far. A difference within the error of log Z is not an improvement.
@@ -55,7 +69,7 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 func (p *earlyStop) level(rec runlog.Record, nll float64) bool {
 	gain, ok := rec.Number(evaluation.GainKey)
 	stdErr, _ := rec.Number(evaluation.GainStdErrKey)
-	return ok && gain > 5*stdErr && nll-p.nll < 2*stdErr
+	return ok && gain > max(5*stdErr, p.minGain) && nll-p.nll < 2*stdErr
 }
 
 // certain reports whether a network is significantly better than the mixture with which it begins, if there is one: with many evaluations

@@ -71,7 +71,7 @@ var ErrNoGradient = errors.New("step 1: the gradient of the loss is exactly 0, a
 
 // Begin evaluates the records of earlier steps. Run calls it if the caller has not.
 func (l *Loop) Begin() {
-	l.watch, l.early, l.began = evaluation.NewWatchOf(l.Config, l.Before), earlyStop{most: l.Config.Train.Patience}, time.Now()
+	l.watch, l.early, l.began = evaluation.NewWatchOf(l.Config, l.Before), newEarlyStop(l.Config), time.Now()
 	l.rate = progress.RateOf(l.Before)
 	for _, rec := range l.Before {
 		l.early.see(rec)
