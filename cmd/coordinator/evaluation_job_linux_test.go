@@ -167,8 +167,12 @@ func TestReplicasEvaluateAndSampleEveryRecipe(t *testing.T) {
 			train(r.dir).ends(t, 0)
 
 			four := filepath.Join(t.TempDir(), "four")
-			checkShares(t, train(four, processes(4)...).ends(t, 0), 4)
+			output := train(four, processes(4)...).ends(t, 0)
 			sameResults(t, r.dir, four)
+			if strings.Contains(kind.data, "context") { // its few contexts are one task, and it has no checkpoint
+				return
+			}
+			checkShares(t, output, 4)
 
 			alone, shared := filepath.Join(t.TempDir(), "alone.npz"), filepath.Join(t.TempDir(), "shared.npz")
 			succeeds(t, append(sample, "--out", alone)...)
