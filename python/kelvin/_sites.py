@@ -152,7 +152,9 @@ class _Traced:
         self.shapes = {name: tuple(shapes[name].shape) for name in sorted(shapes)}  # the order of the leaves
         self.size = sum(map(math.prod, self.shapes.values()))
         self._float64 = float64
-        of_row = jax.extend.core.jaxpr_as_fun(traced)
+        # JAX reuses its float64 view of one of the user's arrays as long as that view lives, also in their later calls in float32.
+        constants = [np.array(constant) if not isinstance(constant, jax.Array) else constant for constant in traced.consts]
+        of_row = jax.extend.core.jaxpr_as_fun(jax.extend.core.ClosedJaxpr(traced.jaxpr, constants))
         self._function = jax.jit(jax.vmap(lambda row, digest: of_row(row, jax.random.fold_in(jax.random.key(seed), digest))))
 
     def __call__(self, x: np.ndarray) -> dict[str, np.ndarray]:

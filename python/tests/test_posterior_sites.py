@@ -100,15 +100,17 @@ def check_leave_one_out(data, y):
 def test_arviz_gets_the_data_and_the_plates_of_a_numpyro_model():
     numpyro = pytest.importorskip("numpyro")
     D, y = numpyro.distributions, np.array([1.2, 0.4, 2.1, 1.7, 0.9, -0.2, 1.1, 1.5])
-    now = {"y": y}
+    now, ones = {"y": y}, np.ones(8)
 
     def model():
         mean = numpyro.sample("mean", D.Normal(0, 2))
         with numpyro.plate("school", 8):
             numpyro.deterministic("twice", 2 * numpyro.sample("pair", D.Normal().expand([2]).to_event(1)))
-            numpyro.sample("y", D.Normal(mean, 1), obs=now["y"])
+            numpyro.sample("y", D.Normal(mean, ones), obs=now["y"])
 
     samples = kelvin.sample(model, progress=False)
+    own = numpyro.infer.log_likelihood(model, samples.to_dict())["y"]  # in float32, with the arrays that Kelvin has traced in float64
+    np.testing.assert_allclose(own, stats.norm.logpdf(y, samples["mean"][:, None]), rtol=1e-4)
     now["y"] = y + 5  # as the next cell of a notebook does
     for data in (samples.to_arviz(), pickle.loads(pickle.dumps(samples.copy())).to_arviz()):
         check_leave_one_out(data, y)

@@ -157,7 +157,9 @@ def test_a_run_resumes_with_the_term_that_it_began_with():
 
 
 def test_labels_that_reach_no_part_of_the_loss_get_a_warning():
-    with pytest.warns(kelvin.KelvinWarning, match=r"labels: no part of the loss reads them.*loss=lambda model, x, labels.*model\.logits\(x\)"):
+    with pytest.warns(
+        kelvin.KelvinWarning, match=r"labels: no part of the loss reads them.*loss=lambda model, x, labels.*model\.logits\(x\)"
+    ):
         train(PAIR, loss=lambda params, x: jnp.square(params["w"]).sum())
 
 
