@@ -122,6 +122,10 @@ func (m conditionalRecipe) prepareRows() error {
 	return m.refuseMissing()
 }
 
+// referenceWideShare is the share of the wide component in a mixture that is only the reference. Nothing else keeps the mass of the model
+// near that mixture, and chains must propose states elsewhere to find what the network puts there.
+const referenceWideShare = 0.2
+
 func (m conditionalRecipe) configure(chains *engine.TrainerConfig, stored *Constants) error {
 	if err := m.plainRecipe.configure(chains, stored); err != nil {
 		return err
@@ -131,6 +135,8 @@ func (m conditionalRecipe) configure(chains *engine.TrainerConfig, stored *Const
 	if m.baseIsContextMixture(stored) {
 		m.Base = &m.Gaussian // it only says that there is a base
 		spec.Base, spec.ContextBase, m.data.ContextBase = m.Base, m.contextMixture, m.contextMixture
+	} else if m.contextMixture != nil {
+		spec.ContextReference = m.contextMixture.Widened(referenceWideShare)
 	}
 	spec.Mix, spec.Weighted = !spec.FromData, false
 	chains.Contexts, chains.SameRows = m.writeContexts, false

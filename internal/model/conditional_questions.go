@@ -29,7 +29,7 @@ func (m *Model) ContextSolver(b *backend.Backend, w Snapshot) (*contexts.Solver,
 	if of.Ladder, err = m.LogZConfig(w, 0); err != nil {
 		return nil, err
 	}
-	of.Mixture, of.Spread = m.ContextBase(), m.Gaussian
+	of.Mixture, of.Spread = m.chains.Spec.ContextReference, m.Gaussian
 	if box, walled := m.Config.Sampler.Bounds(); walled {
 		of.Box = &box
 	}

@@ -110,9 +110,9 @@ func (q *Nodes) LogDensity(y *Node) *Node {
 		e = Add(e, ReduceSum(Mul(models.Tile(q.lower, y), Reshape(e, n, k, 1, d)), -1))
 	}
 	z := Mul(e, models.Tile(Exp(q.logPrecisions), y))
-	heights := AddScalar(Add(q.logWeights, ReduceSum(q.logPrecisions, -1)), math.Log1p(-wideShare))
+	heights := AddScalar(Add(q.logWeights, ReduceSum(q.logPrecisions, -1)), math.Log1p(-q.shape.wideShare()))
 	narrow := Sub(models.Tile(heights, y), MulScalar(ReduceSum(Square(z), -1), 0.5))
-	wide := AddScalar(MulScalar(ReduceSum(Square(v), -1), -0.5/(wideStd*wideStd)), math.Log(wideShare)-float64(d)*math.Log(wideStd))
+	wide := AddScalar(MulScalar(ReduceSum(Square(v), -1), -0.5/(wideStd*wideStd)), math.Log(q.shape.wideShare())-float64(d)*math.Log(wideStd))
 	top := StopGradient(Max(ReduceMax(narrow, -1), wide))
 	sum := Add(ReduceSum(Exp(Sub(narrow, ExpandAxes(top, -1))), -1), Exp(Sub(wide, top)))
 	return Add(Add(Log(sum), top), AddScalar(ReduceAllSum(Log(q.scale)), -float64(d)*halfLog2Pi))
@@ -130,7 +130,7 @@ func (q *Nodes) decorrelated(v *Node) *Node {
 func (q *Nodes) FromNormal(z, u *Node) *Node {
 	n, k, d := z.Shape().Dimensions[0], q.shape.Components, q.shape.Dim
 	// A row takes the first component whose cumulative weight is above u, and the wide one if there is none.
-	weights := Reshape(MulScalar(Exp(q.logWeights), 1-wideShare), -1, 1, k)
+	weights := Reshape(MulScalar(Exp(q.logWeights), 1-q.shape.wideShare()), -1, 1, k)
 	passed := func(below int) *Node {
 		edges := models.Tile(ReduceSum(Mul(weights, Reshape(triangle(z, k, below), 1, k, k)), -1), z)
 		return ConvertDType(GreaterOrEqual(BroadcastToDims(Reshape(u, n, 1), n, k), edges), z.DType())

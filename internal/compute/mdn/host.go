@@ -49,7 +49,7 @@ func (n *Network) At(x []float64) *Mixture {
 	q := &Mixture{dim: dim, weights: linear(p[LogitWeight], p[LogitBias], h), means: linear(p[MeanWeight], p[MeanBias], h), precisions: linear(p[PrecisionWeight], p[PrecisionBias], h)}
 	total := logSumExp(q.weights)
 	for k, logit := range q.weights {
-		q.weights[k] = (1 - wideShare) * math.Exp(logit-total)
+		q.weights[k] = (1 - n.wideShare()) * math.Exp(logit-total)
 	}
 	slope := linear(p[Slope], nil, u)
 	for i := range q.means {
@@ -57,7 +57,7 @@ func (n *Network) At(x []float64) *Mixture {
 		q.means[i] = (q.means[i]+slope[i%dim])/scale + p[YShift][i%dim]
 		q.precisions[i] = math.Exp(maxLogPrecision*math.Tanh(q.precisions[i]/maxLogPrecision)) * scale
 	}
-	q.weights, q.means = append(q.weights, wideShare), append(q.means, p[YShift]...)
+	q.weights, q.means = append(q.weights, n.wideShare()), append(q.means, p[YShift]...)
 	for _, scale := range p[YScale] {
 		q.precisions = append(q.precisions, scale/wideStd)
 	}

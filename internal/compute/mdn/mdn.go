@@ -20,6 +20,7 @@
 package mdn
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -28,7 +29,7 @@ import (
 
 const (
 	maxLogPrecision = 7     // bounds s, so that no component collapses onto repeated values
-	wideShare       = 0.001 // ε
+	usualWideShare  = 0.001 // ε
 	wideStd         = 2     // of the wide component, in the units of v
 )
 
@@ -37,7 +38,12 @@ type Shape struct {
 	Dim, Context       int // D and C
 	Components, Hidden int // K and H
 	Covariance         Covariance
+
+	wide float64 // ε, if it is not the usual one; see [Network.Widened]
 }
+
+// wideShare returns ε.
+func (s Shape) wideShare() float64 { return cmp.Or(s.wide, usualWideShare) }
 
 // Covariance says how the coordinates of a component depend on each other.
 type Covariance int
@@ -122,6 +128,13 @@ func New(s Shape, values []float64) (*Network, error) {
 	return n, nil
 }
 
+// Widened returns the network with another share ε of its wide component, in (0, 1). [Network.Numbers] does not store it.
+func (n *Network) Widened(share float64) *Network {
+	out := *n
+	out.wide = share
+	return &out
+}
+
 // header is the number of sizes before the arrays.
 const header = 5
 
@@ -149,5 +162,5 @@ func Parse(numbers []float64) (*Network, error) {
 	if float64(covariance) != numbers[header-1] || covariance < Uncorrelated || covariance > Shared {
 		return nil, fmt.Errorf("covariance %g, want 0, 1 or 2", numbers[header-1])
 	}
-	return New(Shape{int(numbers[0]), int(numbers[1]), int(numbers[2]), int(numbers[3]), covariance}, numbers[header:])
+	return New(Shape{Dim: int(numbers[0]), Context: int(numbers[1]), Components: int(numbers[2]), Hidden: int(numbers[3]), Covariance: covariance}, numbers[header:])
 }

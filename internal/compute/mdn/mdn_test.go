@@ -69,7 +69,7 @@ func TestGraphsAgreeWithTheHost(t *testing.T) {
 	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
 		for _, covariance := range covariances {
 			const dim, contexts, rows = 3, 4, 24
-			n, z := random(t, dim, covariance), rng.New(3, rng.Sample, 0, 0)
+			n, z := random(t, dim, covariance).Widened(0.2), rng.New(3, rng.Sample, 0, 0)
 			x, normals, uniforms := z.Normals(2*contexts), z.Normals(rows*dim), make([]float64, rows)
 			z.Floats(uniforms)
 			uniforms[0] = 0.9999 // the wide component
