@@ -2,6 +2,7 @@ package sampling
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -96,6 +97,9 @@ func (o SampleOptions) hosted(ctx context.Context, b *backend.Backend, e models.
 	job := jobOf(ctx)
 	p.Cost, p.Threads, p.Searching = host.cost, threadsOn(host.by), job.Searching
 	p.Resume, p.Save = job.Checkpoint.next()
+	if host.by == backend.CUDA && p.Resume == nil { // more chains cost it nothing
+		p.Ladders = cmp.Or(p.Ladders, posterior.Ladders)
+	}
 	p.SaveEvery = job.Checkpoint.interval()
 	if job.Replicas != nil && job.Replicas.Size() > 1 {
 		host.at, host.values, p.Threads = onReplicas(job.Replicas, host.at, dim), nil, job.Replicas.Size()

@@ -91,7 +91,7 @@ func (r *run) rehearse(scans int) (*watch, *tempering.Round, error) {
 // suggestedRungs returns the number of rungs for the barrier of a round. Around a single mode in many dimensions round trips matter only for
 // log Z, and R̂ needs the same number of scans however many rungs each of them moves.
 func (r *run) suggestedRungs(round *tempering.Round) int {
-	const pairsPerBarrier = 1.3 // which accept about a third of their swaps
+	const pairsPerBarrier = 1.2 // which accept about a third of their swaps
 	if r.largeUnimodal() && !r.legacy && finite(round.Barrier) {
 		return min(round.SuggestedRungs, 1+int(math.Ceil(pairsPerBarrier*round.Barrier)))
 	}
@@ -134,11 +134,8 @@ func (r *run) adapt() error {
 	rhat := worstOf(round.RHat)
 	lacking := func(p *place) bool { return !p.explored && !r.tooManyModes && p.logMass > r.logZ+math.Log(10*noMass) }
 	grew := r.absorb() || slices.ContainsFunc(r.places, lacking)
-	enough := goodBarrier
-	if r.largeUnimodal() {
-		enough = largeBarrier
-	}
-	good := round.Barrier < enough && rhat < 1+4/float64(scans) && !r.tooManyModes && (!r.hard || r.fits >= 2)
+	enough, agreeing := r.goodEnough(scans)
+	good := round.Barrier < enough && rhat < agreeing && !r.tooManyModes && (!r.hard || r.fits >= 2)
 	stalled := r.fits >= 2 && round.Barrier > 0.85*r.bestBarrier && (rhat < 1.05 || r.tooManyModes) && math.Abs(r.logZ-before) < 0.5
 	if r.fits == 0 && r.attempts == 0 && r.coverNecks(w.states(0.2)) {
 		good = false
@@ -147,12 +144,31 @@ func (r *run) adapt() error {
 		r.phase = burningIn
 		return nil
 	}
+	if r.dim() > fullUpTo && r.Ladders < Ladders && !r.legacy { // the fit needs as many states as all ladders would give
+		if w, _, err = r.rehearse(scans * (Ladders / r.Ladders)); err != nil {
+			return err
+		}
+	}
 	r.fits++
 	r.bestBarrier = min(r.bestBarrier, round.Barrier)
 	if grew {
 		r.bestBarrier = math.Inf(1)
 	}
 	return r.improve(w, grew)
+}
+
+// goodEnough returns the barrier and the R̂ of a round of some scans below which another fit would gain little. The barrier of the best
+// reference without correlations grows as the root of the dimension, and the largest of many R̂ is noisy if the ladders are few.
+func (r *run) goodEnough(scans int) (barrier, rhat float64) {
+	barrier, excess := goodBarrier, 4/float64(scans)
+	if r.largeUnimodal() {
+		barrier = largeBarrier
+	}
+	if r.largeUnimodal() && r.dim() > fullUpTo && !r.legacy {
+		barrier *= max(1, math.Sqrt(float64(r.dim())/(2*fullUpTo)))
+		excess *= max(1, Ladders/float64(r.Ladders))
+	}
+	return barrier, 1 + excess
 }
 
 // tooManyRidges reports whether the minima form families that no mixture covers, as those of particles that can be rotated and exchanged.

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -90,6 +91,21 @@ func hasGradients(data []byte) bool {
 	var stored [][2]string
 	_, stream, _ := bytes.Cut(data, []byte("\n"))
 	return gob.NewDecoder(bytes.NewReader(stream)).Decode(&stored) == nil && !slices.Contains(stored, blackBoxSetting)
+}
+
+// storedLadders returns the number of ladders in a checkpoint; 0 if it is damaged, which [run.restore] reports.
+func storedLadders(data []byte) (ladders int) {
+	var stored [][2]string
+	_, stream, _ := bytes.Cut(data, []byte("\n"))
+	if gob.NewDecoder(bytes.NewReader(stream)).Decode(&stored) != nil {
+		return 0
+	}
+	for _, setting := range stored {
+		if setting[0] == "chains" {
+			ladders, _ = strconv.Atoi(setting[1])
+		}
+	}
+	return max(ladders, 0)
 }
 
 // restore sets the state to that of a checkpoint.

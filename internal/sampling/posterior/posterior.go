@@ -164,6 +164,23 @@ func (o Options) Validate(dim int) error {
 	return errors.Join(errs...)
 }
 
+// fewerLadders returns the number of ladders for many coordinates, or that of the checkpoint; 0 for the usual default. An R̂ below 1.01 needs
+// an ESS of over a hundred in every ladder, so 32 ladders make four times the default ESS, which only cheap scans can afford.
+func (o Options) fewerLadders(dim int) int {
+	const minLadders, essPerLadder = 8, 125
+	if dim <= fullUpTo {
+		return 0
+	}
+	if o.Resume != nil {
+		return storedLadders(o.Resume)
+	}
+	ladders, ess := Ladders, o.withDefaults(dim).ESS
+	for limit := fullUpTo; dim > limit && ladders > minLadders && ess <= float64(ladders/2*essPerLadder); limit *= 2 {
+		ladders /= 2
+	}
+	return ladders
+}
+
 // defaultLogZError is LogZError up to 100 coordinates, and then grows to five times that. The variance of log Z grows with the dimension, and
 // a fixed error would soon take many times the scans that the samples need.
 func defaultLogZError(dim int) float64 {
@@ -204,6 +221,7 @@ func Sample(ctx context.Context, energy Energy, dim int, o Options) (*Result, er
 	if o.Resume != nil && energy != nil && hasGradients(o.Resume) {
 		o.NoGradients = false
 	}
+	o.Ladders = cmp.Or(o.Ladders, o.fewerLadders(dim))
 	r := newRun(ctx, energy, dim, o)
 	if o.Resume != nil {
 		if err := r.restore(o.Resume); err != nil {

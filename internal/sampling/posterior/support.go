@@ -105,7 +105,7 @@ func (r *run) unboundedSides(p point) []bool {
 			case !finite(energy):
 				outside = append(outside, i)
 				distances[i] /= shrink
-			case try == 0 || energy > p.energy+overflowRise:
+			case try == 0 || energy > p.energy+overflowRise || r.farFromMass(valueOf(i), energy-p.energy):
 				unbounded[i] = true
 			case !r.legacy:
 				bracketed = append(bracketed, i)
@@ -134,7 +134,7 @@ func (r *run) unboundedSides(p point) []bool {
 // of which may overflow somewhere, that would take more evaluations than the sampling.
 func (r *run) farFromMass(value, rise float64) bool {
 	const minDistance = 10 // from 0, where bounds are usual, in units of r.Scale
-	return r.dim() > maxScannedDim && rise > clippedPlateau && math.Abs(value) > minDistance*r.Scale
+	return !r.legacy && r.dim() > maxScannedDim && rise > clippedPlateau && math.Abs(value) > minDistance*r.Scale
 }
 
 // findBound returns the implicit bound of coordinate j on one side, −1 or +1: the value nearest to from[0] at which the energy is not
