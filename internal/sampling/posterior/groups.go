@@ -71,13 +71,15 @@ type partners struct {
 }
 
 // findPartners compares the place of a line with typical points of it, while each other coordinate runs through its range. A partner removes
-// the well and leaves the typical points as they are. An amplitude or a noise level scales both, and is better left at its value.
-func (r *run) findPartners(l line, grid []point) (found partners) {
+// the well, and puts other minima among the typical points without changing their level. An amplitude or a noise level only scales the line,
+// and is better left at its value.
+func (r *run) findPartners(l *profile, grid []point) (found partners) {
 	const (
 		backgrounds, values = 8, 16
 		// These are shares of the well's depth. As an amplitude goes to 0, the typical points fall by a half.
 		gone, deeper, turned, unchanged = 0.4, 1.3, -0.1, 0.3
-		jacobian                        = 1 // nats by which the typical points may change anyway
+		jacobian                        = 1   // nats by which the typical points may change anyway
+		reshuffled                      = 0.3 // of the line's roughness, by which they must then differ from each other
 	)
 	p, j := l.through, l.coordinate
 	sorted := lowestPoints(insideOnly(slices.Clone(grid)), len(grid))
@@ -89,6 +91,10 @@ func (r *run) findPartners(l line, grid []point) (found partners) {
 	depth := background - p.energy
 	if depth < minWellDepth {
 		return found
+	}
+	minScatter := 0.0
+	if l.rugged {
+		minScatter = reshuffled * roughness(grid)
 	}
 	for _, k := range r.scannedCoordinates() {
 		if k == j || r.late(searchTime) {
@@ -116,7 +122,7 @@ func (r *run) findPartners(l line, grid []point) (found partners) {
 				continue
 			}
 			inside, deepest = inside+1, max(deepest, share)
-			if share < gone && math.Abs(level-background) < unchanged*depth+jacobian {
+			if share < gone && math.Abs(level-background) < unchanged*depth+jacobian && scatter(row[1:], level) >= minScatter {
 				removed++
 			}
 			if share < turned && level < background+depth { // far beyond its value, any amplitude turns the well
@@ -137,6 +143,25 @@ func meanEnergy(points []point) (mean float64) {
 		mean += p.energy / float64(len(points))
 	}
 	return mean
+}
+
+// scatter returns the mean distance of the energies of points from a level.
+func scatter(points []point, level float64) (mean float64) {
+	for _, p := range points {
+		mean += math.Abs(p.energy-level) / float64(len(points))
+	}
+	return mean
+}
+
+// roughness returns the median difference of the energies of neighbours on a grid, which must have some that are inside.
+func roughness(grid []point) float64 {
+	var steps []float64
+	inside := insideOnly(slices.Clone(grid))
+	for i, p := range inside[1:] {
+		steps = append(steps, math.Abs(p.energy-inside[i].energy))
+	}
+	slices.Sort(steps)
+	return steps[len(steps)/2]
 }
 
 // groupsOf returns the groups of the lines through a place, without those that are a part of another.

@@ -92,7 +92,7 @@ func (r *run) scanLines() (found bool) {
 			starts = append(starts, r.scanLine(l, func(grid []point) {
 				if (l.rugged || l.flat(grid)) && !r.legacy && examined < maxExamined {
 					examined++
-					l.partners = r.findPartners(l.line, grid)
+					l.partners = r.findPartners(l, grid)
 				}
 			})...)
 			lines = append(lines, l)
