@@ -86,21 +86,24 @@ func (o Options) settings() [][2]string {
 
 var blackBoxSetting = [2]string{"gradients", "none"}
 
-// hasGradients reports whether a checkpoint is that of a run with gradients. It leaves damage to [run.restore].
-func hasGradients(data []byte) bool {
-	var stored [][2]string
-	_, stream, _ := bytes.Cut(data, []byte("\n"))
-	return gob.NewDecoder(bytes.NewReader(stream)).Decode(&stored) == nil && !slices.Contains(stored, blackBoxSetting)
-}
-
-// storedLadders returns the number of ladders in a checkpoint; 0 if it is damaged, which [run.restore] reports.
-func storedLadders(data []byte) (ladders int) {
-	var stored [][2]string
+// storedSettings returns those of a checkpoint; nil if it is damaged, which [run.restore] reports.
+func storedSettings(data []byte) (stored [][2]string) {
 	_, stream, _ := bytes.Cut(data, []byte("\n"))
 	if gob.NewDecoder(bytes.NewReader(stream)).Decode(&stored) != nil {
-		return 0
+		return nil
 	}
-	for _, setting := range stored {
+	return stored
+}
+
+// hasGradients reports whether a checkpoint is that of a run with gradients.
+func hasGradients(data []byte) bool {
+	stored := storedSettings(data)
+	return stored != nil && !slices.Contains(stored, blackBoxSetting)
+}
+
+// storedLadders returns the number of ladders in a checkpoint; 0 if it is damaged.
+func storedLadders(data []byte) (ladders int) {
+	for _, setting := range storedSettings(data) {
 		if setting[0] == "chains" {
 			ladders, _ = strconv.Atoi(setting[1])
 		}

@@ -168,7 +168,7 @@ func (o Options) Validate(dim int) error {
 // an ESS of over a hundred in every ladder, so 32 ladders make four times the default ESS, which only cheap scans can afford.
 func (o Options) fewerLadders(dim int) int {
 	const minLadders, essPerLadder = 8, 125
-	if dim <= fullUpTo {
+	if dim <= fullUpTo || o.NoGradients {
 		return 0
 	}
 	if o.Resume != nil {
