@@ -61,7 +61,10 @@ def of_sites(model: _sites.Model, samples: Samples) -> str:
     """
     if len(samples) == 0 or samples.energy is None:
         return ""
-    rows = _spaced(len(samples))
+    rows = np.flatnonzero(model.comparable(samples.x))
+    if len(rows) == 0:
+        return ""
+    rows = rows[_spaced(len(rows))]
     x, energy = samples.x[rows], samples.energy[rows]
     try:
         own = model.potential_energy(x)

@@ -11,7 +11,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _sites
+from . import _simplex, _sites
 from ._reference import jax_x64
 from ._sites import Sites
 
@@ -30,6 +30,7 @@ class Model(_sites.Model):
         self._params: Sites = {}  # the initial values of numpyro.param
         self._discrete: list[str] = []  # latent sites
         self._unwrapped: set[str] = set()  # the angles of CircularReparam, whose flat priors are proper within their intervals
+        self._simplexes: set[str] = set()  # which `_simplex` transforms
         self._plate_nesting = 0
         try:
             with jax_x64():
@@ -64,6 +65,10 @@ class Model(_sites.Model):
                 if name.endswith(_UNWRAPPED) and name.removesuffix(_UNWRAPPED) + _FACTOR in trace and support is constraints.real:
                     self._unwrapped.add(name)
                     support = constraints.circular  # the density repeats along the real line, and one period has its integral
+                if _is_flat(site["fn"]) and name not in self._unwrapped and name not in self.flat:
+                    self.flat.append(name)
+                if _simplex.suits(site):
+                    self._simplexes.add(name)
                 if support is constraints.circular:
                     self._angles.add(name)
                 # The bounds within a scan are stacked in the order of its inputs, which need not be that of its steps.
@@ -131,6 +136,16 @@ class Model(_sites.Model):
         bounded = {name: values.pop(name) for name in self._intervals}
         return handlers.substitute(self._model, data=bounded), bounded, values
 
+    def _split_exactly(self, row: Any) -> tuple[Any, Sites, Any]:
+        """The model with the bounded sites and the simplexes of a row fixed, the unconstrained values of the others, and the log Jacobian
+        of the simplexes."""
+        from numpyro import handlers
+
+        model, _, unconstrained = self._split(row)
+        exact = {name: _simplex.constrained(unconstrained.pop(name)) for name in sorted(self._simplexes)}
+        model = handlers.substitute(model, data={name: point for name, (point, _) in exact.items()})
+        return model, unconstrained, sum(log_jacobian for _, log_jacobian in exact.values())
+
     def _enumerated(self, model: Any) -> Any:
         """The model with all values of its discrete sites at once, if it has any."""
         if not self._discrete:
@@ -144,8 +159,8 @@ class Model(_sites.Model):
         from numpyro.infer.util import potential_energy
 
         def of_row(row: Any) -> Any:
-            model, _, unconstrained = self._split(row)
-            return potential_energy(self._enumerated(model), (), {}, unconstrained, enum=bool(self._discrete))
+            model, unconstrained, log_jacobian = self._split_exactly(row)
+            return potential_energy(self._enumerated(model), (), {}, unconstrained, enum=bool(self._discrete)) - log_jacobian
 
         return jax.vmap(of_row)(x)
 
@@ -176,6 +191,10 @@ class Model(_sites.Model):
         with warnings.catch_warnings():
             warnings.simplefilter("ignore")  # NumPyro's advice on plates
             return np.asarray(jax.jit(of_rows)(np.asarray(x, "float64")))
+
+    def comparable(self, x: np.ndarray) -> np.ndarray:
+        in_simplex = np.repeat([name in self._simplexes for name in self._shapes], [math.prod(shape) for shape in self._shapes.values()])
+        return _simplex.is_accurate(x[:, in_simplex])
 
     def check_plates(self) -> None:
         """Raises NumPyro's error if a model with discrete sites has batches outside of plates, which enumeration would sum wrongly."""
@@ -228,7 +247,7 @@ class Model(_sites.Model):
         from numpyro import handlers
         from numpyro.distributions import biject_to
 
-        model, _, unconstrained = self._split(row)
+        model, unconstrained, _ = self._split_exactly(row)
 
         def value_of(site: dict[str, Any]) -> Any:
             if site["type"] == "sample" and site["name"] in unconstrained:
@@ -358,6 +377,15 @@ class Model(_sites.Model):
 
 def _is_latent(site: dict[str, Any]) -> bool:
     return bool(site["type"] == "sample" and not site["is_observed"])
+
+
+def _is_flat(fn: Any) -> bool:
+    """Reports whether a distribution is ImproperUniform or wholly masked, also within plates."""
+    from numpyro import distributions
+
+    if isinstance(fn, distributions.ImproperUniform) or isinstance(fn, distributions.MaskedDistribution) and fn._mask is False:
+        return True
+    return hasattr(fn, "base_dist") and _is_flat(fn.base_dist)
 
 
 def _trace_of(model: Any, key: Any, values: Sites) -> Sites:

@@ -25,6 +25,7 @@ class Model(_sites.Model):
     reference = "PyMC's compile_logp"
 
     def __init__(self, model: Any):
+        from pymc.distributions.continuous import FlatRV, HalfFlatRV
         from pymc.logprob import transforms
         from pymc.logprob.utils import local_check_parameter_to_ninf_switch
         from pytensor.graph.rewriting.basic import in2out
@@ -43,6 +44,8 @@ class Model(_sites.Model):
             name, transform = variable.name, model.rvs_to_transforms[variable]
             shape = self._shapes[name] = tuple(map(int, self._constrained_shapes[model.rvs_to_values[variable].name]))
             self._labels[name] = f"log {name}" if isinstance(transform, transforms.LogTransform) else f"unconstrained {name}"
+            if isinstance(variable.owner.op, (FlatRV, HalfFlatRV)):
+                self.flat.append(name)
             if isinstance(transform, transforms.CircularTransform):
                 self._angles.add(name)
             if ends := self._fixed_ends(variable, transform):

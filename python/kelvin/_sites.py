@@ -52,6 +52,7 @@ class Model(abc.ABC):
         self._labels: dict[str, str] = {}
         self._intervals: dict[str, np.ndarray] = {}  # [2, ...]
         self._angles: set[str] = set()  # the intervals whose ends are the same point
+        self.flat: list[str] = []  # the sites whose priors are not normalised
 
     @property
     def names(self) -> list[str]:
@@ -80,6 +81,10 @@ class Model(abc.ABC):
     @abc.abstractmethod
     def potential_energy(self, x: np.ndarray) -> np.ndarray:
         """What `energy` must be at rows x [n, dim], computed as the library's own samplers do."""
+
+    def comparable(self, x: np.ndarray) -> np.ndarray:
+        """Whether `potential_energy` is accurate, [n], at rows x [n, dim]."""
+        return np.ones(len(x), bool)
 
     @abc.abstractmethod
     def _rows(self, values: Mapping[str, Any]) -> np.ndarray:

@@ -17,6 +17,7 @@ from . import (
     _callback,
     _checks,
     _comparison,
+    _coordinates,
     _conditional,
     _data,
     _experiment,
@@ -38,6 +39,7 @@ from ._sampling import Sampling
 
 _CHAINS, _SCANS = 32, 2500  # ladders in parallel if scans are given, and the scans of which advice asks for a multiple
 _PRIOR_DRAWS = 2000
+_FLAT_PRIORS = "_flat_priors"  # a keyword by which a model passes the names of such sites to `sample`
 
 
 def train(
@@ -174,9 +176,11 @@ def sample(
     starts: points [m, dim] from which modes are searched too.
     names: one for each coordinate, for the verdict, the report, to_frame() and to_arviz().
     given: known coordinates, by their positions from 0 on; the others are sampled. times: further energies, runs or model files whose
-        densities multiply this one, each alone or as (model, weight). With either, only seed and the sections are taken.
+        densities multiply this one, each alone or as (model, weight). Runs and files take only seed and the sections. With other
+        options, given takes names too and ranges (low, high), and the files in out have only the coordinates that are sampled.
     scale: the width around 0 at which the search for modes begins, 1 by default.
-    ess, log_z_error: sampling ends at this minimum effective sample size (n, at least 1000) and this standard error of log Z (0.02).
+    ess, log_z_error: sampling ends at this minimum effective sample size (n, at least 1000) and this standard error of log Z (0.02,
+        and more above 100 coordinates).
     time: a limit in seconds, after the export. The result then has what is known so far, and may have fewer than n states.
     max_calls: a limit on the states at which the energy is evaluated, at least 100. If they run out, the status is not "mixes".
     scans: the number of scans to measure at least.
@@ -188,8 +192,9 @@ def sample(
     The result is an array with energy, log_z and a verdict in words, see Samples. Unless the verdict is "mixes" without a warning,
     there is a KelvinWarning. If Kelvin's energies or gradients are not those of your function, the verdict names the point and both values.
     """
+    options = dict(locals())
     if dim is None:
-        return _sample_model(**locals())
+        return _sample_model(**options)
     if _pymc.is_model(energy):
         raise TypeError(f"dim: {dim!r}, but a PyMC model has its own: leave dim out")
     _check_calls(energy, gradient, pool, max_calls, replicas)
@@ -204,16 +209,18 @@ def sample(
     if given or times:
         others = (gradient, pool, bounds, prior, starts, names, scale, ess, log_z_error, time, max_calls, scans, out)
         if beta != 1 or replicas or len(periodic) or any(option is not None for option in others):
-            raise ValueError("given, times: work only with seed, tempering and sampler: leave the other options out")
+            return _sample_conditioned(shape, options)
         with tempfile.TemporaryDirectory() as folder:
             factors = _questions.Factors(energy, times, shape, folder)
             asked: list[object] = [f"--given={text}" for text in _questions.given_texts(given)]
             asked += ["--samples", n, "--seed", seed, *_ladder_flags(sections, n, None, None)]
             return read_samples(*_questions.sample(factors, asked, folder), shape)
+    flat_priors = [f"--flat-prior={name}" for name in sections.pop(_FLAT_PRIORS, ())]
     flags: list[object] = ["--samples", n, "--beta", beta, "--seed", seed, "--dim", size, *_ladder_flags(sections, n, scans, scale)]
     for flag, value in (("--ess", ess), ("--log-z-error", log_z_error), ("--time", None if time is None else f"{time:.3f}s")):
         flags += [] if value is None else [flag, value]
     flags += [] if max_calls is None else ["--max-calls", int(max_calls)]
+    flags += flat_priors
     flags += [] if replicas is None else ["--replicas", replicas]
     flags += ["--checkpoint", "none"] if out is None else ["--resume"] * resume
     box = _bounds(bounds, size)
@@ -253,6 +260,27 @@ def sample(
     too_few_scans = found.get("status") == "too_short" and not found.get("search", {}).get("cut_short")  # other verdicts name a keyword
     _checks.sampling(found, longer=f"use scans={4 * (scans or _SCANS)}" if too_few_scans else "")
     return samples
+
+
+def _sample_conditioned(shape: tuple[int, ...], options: dict[str, Any]) -> Samples:
+    """`sample` with given or times, and with options of a posterior: it samples the free coordinates of the product as one energy."""
+    if options["gradient"] not in (None, False, "differences") or options["pool"] is not None:
+        raise ValueError("given, times: take no pool and no gradient of your own: write the given values and the factors into the energy")
+    size, names, sections = math.prod(shape), options["names"], options.pop("sections")
+    if names is not None and (isinstance(names, str) or len(names) != size):
+        raise ValueError(f"names: {names!r}, want a list of {size}, one for each coordinate")
+    box = np.broadcast_to(_bounds(options["bounds"], size), (2, size))
+    part = _coordinates.Conditioned(options["given"] or {}, names, box)
+    told = {"prior": None if options["prior"] is None else _draws(options["prior"], size, options["seed"]), "starts": options["starts"]}
+    points = {name: _rows(name, rows, shape) for name, rows in told.items() if rows is not None}
+    example = _example_states(points, box, options["scale"] or 1.0).reshape(2, *shape)
+    periodic = _positions(options["periodic"], names, size)
+    with _models.in_eval_mode(options["energy"]):
+        options.update({name: rows[:, part.free] for name, rows in points.items()})
+        options.update(energy=part.energy(options["energy"], options["times"], example), dim=len(part.free), given=None, times=())
+        options.update(names=part.names, periodic=[k for k, j in enumerate(part.free) if j in periodic])
+        options.update(bounds=part.bounds if np.isfinite(part.bounds).any() else None)
+        return part.restored(sample(**options, **sections), shape)
 
 
 def _check_calls(energy: Any, gradient: Any, pool: Any, max_calls: Any, replicas: int | None) -> None:
@@ -312,10 +340,16 @@ def _sample_model(energy: Any, model_args: Any, model_kwargs: Any, sections: dic
         for keyword in ("prior", "starts"):
             if options[keyword] is not None:
                 options[keyword] = model.rows(keyword, options[keyword])
-        if options["prior"] is None and options["scale"] is None:
-            options["prior"] = model.prior_rows(_PRIOR_DRAWS, options["seed"])
-        options.update(dim=len(model.names), names=model.names, bounds=model.bounds(), periodic=model.periodic())
-        rows = sample((model.energy, {}), **options, **sections)
+        options.update({"dim": len(model.names), _FLAT_PRIORS: model.flat})
+        if _has_own_kernel(sections):
+            logits = _coordinates.Logits(model.bounds())
+            options.update(names=logits.names(model.names))
+            rows = logits.restored(sample((logits.energy(model.energy), {}), **options, **sections))
+        else:
+            if options["prior"] is None and options["scale"] is None:
+                options["prior"] = model.prior_rows(_PRIOR_DRAWS, options["seed"])
+            options.update(names=model.names, bounds=model.bounds(), periodic=model.periodic())
+            rows = sample((model.energy, {}), **options, **sections)
         if rows.status != "wrong_energy" and (disagreement := _comparison.of_sites(model, rows)):
             rows.verdict, rows.status = disagreement, "wrong_energy"
             if options["out"] is not None:

@@ -29,11 +29,9 @@ def gaussian(x):
     return (x * x).sum(1) / 2
 
 
-def quietly(energy, dim, allowed=None, **options):
+def quietly(energy, dim, **options):
     with warnings.catch_warnings():
         warnings.simplefilter("error", kelvin.KelvinWarning)
-        if allowed:
-            warnings.filterwarnings("ignore", allowed, kelvin.KelvinWarning)
         return kelvin.sample(energy, dim, progress=False, **options)
 
 
@@ -155,8 +153,7 @@ def test_a_beta_density_has_its_slope_where_a_concentration_is_one():
     def energy(w):
         return -torch.distributions.Beta(w[:, :1].exp(), w[:, 1:].exp()).log_prob(share).sum(1) + gaussian(w)
 
-    # The search may warn here although the answer is right. A wrong slope would give the status wrong_energy.
-    assert quietly(energy, 2, allowed=".*mixes, with 1 warning.*the search is unfinished", starts=[0, 1]).status == "mixes"
+    assert quietly(energy, 2, starts=[0, 1]).status == "mixes"  # a wrong slope would give the status wrong_energy
 
 
 @pytest.mark.filterwarnings("ignore::kelvin.KelvinWarning")

@@ -5,7 +5,6 @@ import pickle
 import re
 import socket
 import threading
-import warnings
 
 import kelvin
 import numpy as np
@@ -13,11 +12,6 @@ import pytest
 from kelvin import _functions, _numpyro, _server
 
 pytestmark = [pytest.mark.usefixtures("real_program"), pytest.mark.filterwarnings("error::kelvin.KelvinWarning")]
-
-
-def allow_an_unfinished_search():
-    """The search warns of some models whose answers are right. A mark would lose against that of the module."""
-    warnings.filterwarnings("ignore", ".*mixes, with 1 warning.*the search is unfinished", kelvin.KelvinWarning)
 
 
 def evaluator(energy, limit=100):
@@ -137,7 +131,6 @@ def test_a_numpyro_model_has_its_conjugate_posterior_and_evidence(tmp_path):
         numpyro.sample("successes", D.Binomial(10, p), obs=successes)
         numpyro.sample("counts", D.Poisson(rate), obs=counts)
 
-    allow_an_unfinished_search()
     starts = {"rate": 2, "p": 0.5, "below": 1, "shares": [[0.2, 0.3, 0.5]] * 2}
     data = {"model_args": (7,), "model_kwargs": {"counts": np.array([2, 3])}}
     samples = pickle.loads(pickle.dumps(kelvin.sample(model, n=2000, starts=starts, out=tmp_path, progress=False, **data)))
@@ -211,7 +204,6 @@ def test_a_numpyro_scan_with_constrained_sites_and_a_random_param(reverse):
 
         scan(step, 0.0, np.array([1.0, 10.0]), reverse=reverse)
 
-    allow_an_unfinished_search()
     samples = kelvin.sample(model, progress=False)
     np.testing.assert_allclose(samples["u"].mean(0), [0.5, 5], rtol=0.1)
     np.testing.assert_allclose(samples["share"], samples["u"] / [1, 10])
