@@ -11,6 +11,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Callable
+from typing import Any
 
 import jax
 import jax.numpy as jnp
@@ -32,6 +33,7 @@ class Target:
     log_z: float
     mode_of: Callable[[numpy.ndarray], numpy.ndarray] | None = None  # [n, dim] -> [n], the index of a sample's mode
     shares: list[float] | None = None  # of the modes
+    bounds: list[tuple[float, float]] | None = None  # that the sampler is told
 
 
 def boxed(energy: Energy, lo: float, hi: float) -> Energy:
@@ -73,6 +75,92 @@ def period_search() -> Target:
         return jnp.where((x[:, 0] > 0) & (x[:, 0] < longest), math.log(longest) - fit - stats.norm.logpdf(x[:, 1:], 0, 10).sum(1), jnp.inf)
 
     return Target(energy, 3, special.logsumexp([marginal(math.log(1.31) + step * i) for i in range(-200, 200)]) + math.log(step / longest))
+
+
+def on_grid(log_density: Callable[[numpy.ndarray, numpy.ndarray], numpy.ndarray], centre: list[float], reach: list[float], n: int = 61) -> float:
+    """The logarithm of the integral over a box in two coordinates. log_density takes two columns [n, 1]."""
+    first, second = (c + r * numpy.linspace(-1, 1, n)[:, None] for c, r in zip(centre, reach))
+    return float(special.logsumexp([log_density(numpy.full((n, 1), a), second) for a in first[:, 0]]) + math.log(4 * reach[0] * reach[1] / (n - 1) ** 2))
+
+
+# The next four are blind searches for a signal whose peak has practically all the mass. No line along one coordinate leads to it.
+
+
+def transit(data: int) -> Target:
+    """A dip of 0.05 days that repeats, in 300 observations over 120 days: period, phase and depth."""
+    rng = numpy.random.default_rng(data)
+    days, period, phase = rng.uniform(-60, 60, 300), rng.uniform(1.2, 2.5), rng.uniform(0.1, 0.9)
+
+    def dip(period: Any, phase: Any, xp: Any) -> Any:
+        return xp.exp(-200 * (period * ((days / period - phase + 0.5) % 1 - 0.5)) ** 2)
+
+    y = rng.normal(size=300) - 12 * dip(period, phase, numpy) / numpy.linalg.norm(dip(period, phase, numpy))
+
+    def energy(x: jax.Array) -> jax.Array:
+        return ((y + x[:, 2:] * dip(x[:, :1], x[:, 1:2], jnp)) ** 2 - y**2).sum(1) / 2 + x[:, 2] ** 2 / 50
+
+    def marginal(period: numpy.ndarray, phase: numpy.ndarray) -> numpy.ndarray:
+        shape = dip(period, phase, numpy)
+        precision, pull = (shape**2).sum(1) + 1 / 25, -shape @ y
+        return pull**2 / precision / 2 + numpy.log(2 * math.pi / precision) / 2 + special.log_ndtr(pull / numpy.sqrt(precision))
+
+    return Target(energy, 3, on_grid(marginal, [period, phase], [0.003, 0.04]), bounds=[(1, 10), (0, 1), (0, math.inf)])
+
+
+def photons(peak: Callable[[Any, Any, Any], Any], centre: list[float], reach: list[float], bounds: list[tuple[float, float]]) -> Target:
+    """Events of a uniform background, and an unknown share of them in a peak that two coordinates locate."""
+    shares = numpy.arange(0.002, 1, 0.004)[:, None, None]
+
+    def marginal(a: numpy.ndarray, b: numpy.ndarray) -> numpy.ndarray:
+        return special.logsumexp(numpy.log(1 - shares + shares * peak(a, b, numpy)).sum(2), 0) + math.log(0.004)
+
+    def energy(x: jax.Array) -> jax.Array:
+        return -jnp.log(1 - x[:, 2:] + x[:, 2:] * peak(x[:, :1], x[:, 1:2], jnp)).sum(1)
+
+    return Target(energy, 3, on_grid(marginal, centre, reach, 31), bounds=[*bounds, (0, 1)])
+
+
+def pulsar(data: int) -> Target:
+    """80 arrival times over 3,000 seconds, 35 of them in a pulse of 1.6 % of a period: frequency, phase and share."""
+    rng = numpy.random.default_rng(data)
+    times, frequency, phase = rng.uniform(-1500, 1500, 80), rng.uniform(1.1, 1.9), rng.uniform(0.2, 0.8)
+    times[:35] = (numpy.round(frequency * times[:35]) + phase + rng.vonmises(0, 100, 35) / (2 * math.pi)) / frequency
+
+    def pulse(frequency: Any, phase: Any, xp: Any) -> Any:
+        return xp.exp(100 * (xp.cos(2 * math.pi * (frequency * times - phase)) - 1)) / special.i0e(100)
+
+    return photons(pulse, [frequency, phase], [3e-5, 0.025], [(1, 2), (0, 1)])
+
+
+def point_source(data: int) -> Target:
+    """200 positions in the unit square, 10 of them from a source of width 0.0003: its position and its share."""
+    rng, width = numpy.random.default_rng(data), 3e-4
+    centre = rng.uniform(0.1, 0.9, 2)
+    seen = numpy.vstack([rng.uniform(size=(190, 2)), rng.normal(centre, width, (10, 2))])
+
+    def spot(a: Any, b: Any, xp: Any) -> Any:
+        return xp.exp(-((seen[:, 0] - a) ** 2 + (seen[:, 1] - b) ** 2) / (2 * width**2)) / (2 * math.pi * width**2)
+
+    return photons(spot, list(centre), [2.5 * width] * 2, [(0, 1), (0, 1)])
+
+
+def chirp(data: int) -> Target:
+    """A sinusoid of up to 300 cycles in 100 observations: its frequency, the drift of that, and two amplitudes."""
+    rng = numpy.random.default_rng(data)
+    times, frequency, drift = rng.uniform(-0.5, 0.5, 100), rng.uniform(60, 240), rng.uniform(-240, 240)
+    y = rng.normal(size=100) + 1.5 * numpy.sin(2 * math.pi * (frequency * times + drift * times**2) + 1)
+
+    def energy(x: jax.Array) -> jax.Array:
+        angles = 2 * math.pi * (x[:, :1] * times + x[:, 1:2] * times**2)
+        return ((y - x[:, 2:3] * jnp.sin(angles) - x[:, 3:] * jnp.cos(angles)) ** 2 - y**2).sum(1) / 2 + (x[:, 2:] ** 2).sum(1) / 2
+
+    def marginal(frequency: numpy.ndarray, drift: numpy.ndarray) -> numpy.ndarray:
+        angles = 2 * math.pi * (frequency * times + drift * times**2)
+        basis = numpy.stack([numpy.sin(angles), numpy.cos(angles)], 1)
+        precision, pull = basis @ basis.transpose(0, 2, 1) + numpy.eye(2), basis @ y
+        return (pull * numpy.linalg.solve(precision, pull[..., None])[..., 0]).sum(1) / 2 - numpy.linalg.slogdet(precision)[1] / 2 + LOG_2PI
+
+    return Target(energy, 4, on_grid(marginal, [frequency, drift], [0.6, 2.4]), bounds=[(0, 300), (-300, 300), *[(-math.inf, math.inf)] * 2])
 
 
 def clipped_logits(dim: int) -> Target:
@@ -225,6 +313,11 @@ TARGETS: dict[str, Callable[[], Target]] = {
     "period search": period_search,
     "clipped logits 3": lambda: clipped_logits(3),
     "two modes 32": lambda: normals([[0] * 32, [30] * 32], [1, 1], [0.3, 0.7]),
+    "transit": lambda: transit(1),
+    "pulsar": lambda: pulsar(1),
+    "point source": lambda: point_source(1),
+    "chirp": lambda: chirp(1),
+    "mass at a bound": lambda: Target(lambda x: 0.9 * jnp.log1p(-x[:, 0]) - 19.1 * jnp.log(x[:, 0]), 1, special.betaln(20.1, 0.1), bounds=[(0, 1)]),
 }
 
 
@@ -236,6 +329,8 @@ def exported(target: Target) -> str:
 def measured(program: str, folder: pathlib.Path, target: Target, seed: int, flags: list[str]) -> dict[str, object]:
     before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
     command = [program, "sample", "--model", folder / "e.mlir", "--samples", "4000", "--seed", str(seed), "--out", folder / "x.npz", "-o", "json"]
+    if target.bounds:
+        command += [f"{flag}={','.join(map(str, ends))}" for flag, ends in zip(("--lower", "--upper"), zip(*target.bounds))]
     told = json.loads(subprocess.run([*command, *flags], check=True, capture_output=True).stdout)[0]
     line: dict[str, object] = {"seconds": round(sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before, 1), "mixes": told["mixes"]}
     if z := told["log_z"]:
