@@ -207,7 +207,7 @@ func (e conditionalRecipe) describeTest(ev *Evaluation, test measuredRows) {
 		ev.samples = model.SamplesOfRows(samples, sampled)
 	}
 	if n < min(e.Test.N(), e.Config.Evaluate.Samples) {
-		ev.Notes = append(ev.Notes, fmt.Sprintf("measured on %d of %d test rows; evaluate --budget 0 takes up to evaluate.samples", n, e.Test.N()))
+		ev.Notes = append(ev.Notes, fmt.Sprintf("measured on %d of %d test rows; for more, use evaluate.budget: 0", n, e.Test.N()))
 	}
 	if ev.NLLNote != "" {
 		return
