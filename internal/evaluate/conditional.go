@@ -203,6 +203,7 @@ func (e conditionalRecipe) describeTest(ev *Evaluation, test measuredRows) {
 	}
 	c.Coverage = coverageOf(c.levels, e.Data.Dim)
 	ev.Contexts, ev.Samples, ev.TestRows = c, len(sampled), n
+	ev.Coverage50, ev.Coverage90 = ev.coverageNumber(0.5).Value, ev.coverageNumber(headlineLevel).Value
 	if sampled != nil {
 		ev.samples = model.SamplesOfRows(samples, sampled)
 	}

@@ -86,9 +86,9 @@ type Evaluation struct {
 	// Spectrum has for each channel of images the power of the samples divided by that of the test rows: in the mean level, and then in
 	// octaves of the wave number. Bands with next to no power have NaN. SpectrumRatio is the entry that is farthest from 1, as a factor.
 	Spectrum      []Shares `json:"spectrum,omitempty"`
-	SpectrumRatio *float64 `json:"spectrum_ratio,omitempty"`
+	SpectrumRatio *float64 `json:"spectrum_ratio"`
 	// HistogramDistance is the largest Wasserstein distance between a channel's pixels in samples and test images, in standard deviations.
-	HistogramDistance *float64 `json:"histogram_distance,omitempty"`
+	HistogramDistance *float64 `json:"histogram_distance"`
 
 	Samples   int      `json:"samples"`
 	MMD2      *float64 `json:"mmd2"`                   // squared maximum mean discrepancy of samples and test rows, unbiased
@@ -129,6 +129,9 @@ type Evaluation struct {
 
 	// Contexts has the coverage of intervals and the contexts that do not mix; nil unless the model is conditional.
 	Contexts *ContextMetrics `json:"contexts,omitempty"`
+	// Coverage50 and Coverage90 are two of its coverages as metrics, for comparisons and sweeps.
+	Coverage50 *float64 `json:"coverage_50"`
+	Coverage90 *float64 `json:"coverage_90"`
 
 	SwapAccept     Shares `json:"swap_accept"`     // for each pair, while sampling
 	ExplorerAccept Shares `json:"explorer_accept"` // for each rung, while sampling

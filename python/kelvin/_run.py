@@ -389,7 +389,7 @@ class Run:
         For a conditional model it is log p(y | x), with context as for `energy`. log Z(x) is then measured for each different context, with
         scans and seed as in `predict`, and the result is a LogProb: an array with log_z and log_z_error of each row.
         """
-        found = self._score(x, "log_prob", context, **_conditional.effort(seed, scans))[0]
+        found = self._score(x, "log_prob", context, warns=True, **_conditional.effort(seed, scans))[0]
         return _conditional.log_prob(self, found) if "log_z" in found else np.asarray(found["log_prob"])
 
     def _log_prob(self, x: Any, despite_doubt: bool = False) -> tuple[np.ndarray, str]:
