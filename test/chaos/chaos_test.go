@@ -5,6 +5,7 @@ package chaos
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -191,6 +192,25 @@ func TestFaultsInTheMiddleOfReductions(t *testing.T) {
 	}
 	struckIn(t, wide, 4, faults)
 }
+
+// A replica and the leader are killed while the replicas evaluate. The evaluation continues from its checkpoints, and ends with the
+// metrics and the samples of one process.
+func TestFaultsDuringAnEvaluation(t *testing.T) {
+	kinds := []Kind{KillReplica, KillLeader}
+	if os.Getenv("KELVIN_CHAOS") == "long" {
+		kinds = append(kinds, FreezeReplica, CutLeader, KillCoordinators, EndReplica)
+	}
+	var faults []Fault
+	for _, kind := range kinds {
+		faults = append(faults, Fault{Kind: kind, Hold: time.Second / 2, InEvaluation: true})
+	}
+	lengths := fmt.Sprintf("scans: 14, measure: %d, budget: 0,", scansForAFault*len(kinds)) // without a budget it does not end early
+	text := strings.NewReplacer("STEPS", "10", "cut_every: 1,", "cut_every: 0.2,", "scans: 4, measure: 0,", lengths).Replace(ladder)
+	struckIn(t, text, 3, faults) // after a loss, two still share the scans
+}
+
+// scansForAFault take six seconds at least, see evaluationDelay.
+const scansForAFault = 150
 
 // struck trains a small model while faults happen, one after another.
 func struck(t *testing.T, faults ...Fault) {

@@ -63,9 +63,14 @@ type Fault struct {
 	Pick uint64        // selects one of the possible processes
 	Link Link          // for Delay and Narrow
 	Jump time.Duration // of a clock, in whole seconds; negative: it is set back
+	// InEvaluation waits for a new checkpoint of the experiment's evaluation instead of Gap steps. The evaluation must last that long.
+	InEvaluation bool
 }
 
 func (f Fault) String() string {
+	if f.InEvaluation {
+		return fmt.Sprintf("%s for %v, in the evaluation", f.Kind, f.Hold.Round(time.Millisecond))
+	}
 	return fmt.Sprintf("%s for %v, %d steps later", f.Kind, f.Hold.Round(time.Millisecond), f.Gap)
 }
 

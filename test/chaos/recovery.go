@@ -33,20 +33,24 @@ func freshlyPlaced(replicas []api.Replica, shards int) bool {
 	return true
 }
 
-// sameExport exports the current experiment, and compares its models with those of the run without faults.
-func (r *run) sameExport(ctx context.Context) error {
+// sameExport exports the current experiment, and compares its models with those of the run without faults. If the replicas have
+// evaluated it, it also compares the stored evaluation and samples.
+func (r *run) sameExport(ctx context.Context, evaluated bool) error {
 	if r.at.Dir == "" {
 		return nil
 	}
 	dir := r.path("export-" + r.watch.name)
-	args := []string{"export", r.watch.name, "--no-report", "--out", dir, "--server", r.Coordinators[0].URL, "--token-file", r.path("admin-token")}
+	args := []string{"export", r.watch.name, fmt.Sprint("--no-report=", !evaluated), "--out", dir, "--server", r.Coordinators[0].URL, "--token-file", r.path("admin-token")}
 	if r.authority != nil {
 		args = append(args, "--ca", r.path("certs/ca.pem"))
 	}
 	if said, err := exec.CommandContext(ctx, filepath.Join(r.cfg.Programs, "coordinator"), args...).CombinedOutput(); err != nil {
 		return fmt.Errorf("export: %w: %s", err, said)
 	}
-	return sameFiles(dir, r.at.Dir, "trajectory/*", "params.safetensors", "model.safetensors")
+	if err := sameFiles(dir, r.at.Dir, "trajectory/*", "params.safetensors", "model.safetensors"); err != nil || !evaluated {
+		return err
+	}
+	return sameEvaluation(dir, r.at.Dir)
 }
 
 // sameFiles returns an error unless each pattern matches the same files, at least one, with the same content in two folders.

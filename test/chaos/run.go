@@ -51,6 +51,7 @@ type run struct {
 	begun       int // the number of experiments that were started
 	at          Experiment
 	watch       *watch            // of the current experiment; nil: none
+	evaluated   bool              // the replicas were seen to evaluate; those of earlier versions do not
 	given       int               // the number of quotas that were set, each for another owner
 	acked       map[string]uint32 // those that were acknowledged, by owner
 }
@@ -64,14 +65,19 @@ func (c *Cluster) newRun(experiments []Experiment, say func(format string, args 
 // all makes the faults happen, one after another.
 func (r *run) all(ctx context.Context, faults []Fault) error {
 	for i, f := range faults {
-		if err := r.next(ctx, f.Gap); err != nil {
+		await, suffer := func() error { return r.next(ctx, f.Gap) }, r.suffer
+		if f.InEvaluation {
+			await, suffer = func() error { return r.evaluates(ctx) }, r.sufferInEvaluation
+		}
+		if err := await(); err != nil {
 			return err
 		}
 		r.say("%2d/%d %s", i+1, len(faults), f)
-		if err := r.suffer(ctx, f); err != nil {
+		if err := suffer(ctx, f); err != nil {
 			return fmt.Errorf("fault %d, %s: %w", i+1, f.Kind, err)
 		}
 	}
+	r.Network.Heal()
 	return r.finish(ctx)
 }
 
@@ -116,7 +122,7 @@ func (r *run) next(ctx context.Context, gap int) error {
 	return r.next(ctx, gap)
 }
 
-// whole waits until all replicas are working on shards that a fresh start would put together, or the experiment has ended.
+// whole waits until all replicas are working on shards that a fresh start would put together, or the training has ended.
 func (r *run) whole(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
@@ -124,7 +130,7 @@ func (r *run) whole(ctx context.Context) error {
 	defer tick.Stop()
 	for {
 		exp := r.watch.present().exp
-		if api.Final(exp.Phase) {
+		if api.Final(exp.Phase) || exp.Evaluation != nil {
 			return nil
 		}
 		replicas, err := r.client.Replicas(ctx, exp.Name)
@@ -272,12 +278,15 @@ func (r *run) finish(ctx context.Context) error {
 	if exp.Phase != api.Completed {
 		return fmt.Errorf("experiment %s: %s: %s", exp.Name, exp.Phase, exp.Message)
 	}
+	if exp.Evaluation != nil && exp.Evaluation.State != api.Completed || exp.Evaluation == nil && r.evaluated {
+		return fmt.Errorf("experiment %s: its evaluation is %+v, want it completed by the replicas", exp.Name, exp.Evaluation)
+	}
 	for _, co := range r.Coordinators {
 		if err := r.agrees(ctx, co); err != nil {
 			return fmt.Errorf("experiment %s: coordinator %s: %w", exp.Name, co.Name, err)
 		}
 	}
-	if err := errors.Join(r.free(ctx), r.sameExport(ctx)); err != nil {
+	if err := errors.Join(r.free(ctx), r.sameExport(ctx, exp.Evaluation != nil)); err != nil {
 		return fmt.Errorf("experiment %s: %w", exp.Name, err)
 	}
 	r.report.finished(exp, r.watch)

@@ -132,6 +132,9 @@ func (w *watch) saw(before known, exp api.Experiment, asked time.Time) {
 	if exp.Step > exp.Steps {
 		w.wrong("step %d of %d", exp.Step, exp.Steps)
 	}
+	if saved := savedScans(before.exp); savedScans(exp) < saved && !api.Final(exp.Phase) && (exp.Evaluation == nil || exp.Evaluation.State == api.Running) {
+		w.wrong("the evaluation has saved %d scans, and %d were acknowledged before", savedScans(exp), saved)
+	}
 	if api.Final(before.exp.Phase) && exp.Phase != before.exp.Phase {
 		w.wrong("phase %s after %s, which is final", exp.Phase, before.exp.Phase)
 	}
@@ -218,12 +221,13 @@ func (w *watch) faults() error {
 	return errors.Join(w.wrongs...)
 }
 
-// until waits until the experiment satisfies a condition, and gives up after a time of patience without a new step.
+// until waits until the experiment satisfies a condition, and gives up after a time of patience without a new step or a new
+// checkpoint of the evaluation.
 func (w *watch) until(ctx context.Context, patience time.Duration, wanted func(api.Experiment) bool) (api.Experiment, error) {
 	last, since := uint64(0), time.Now()
 	for {
 		w.mu.Lock()
-		exp, news, steps := w.known.exp, w.news, uint64(len(w.steps))
+		exp, news, steps := w.known.exp, w.news, uint64(len(w.steps))+savedScans(w.known.exp)
 		w.mu.Unlock()
 		if exp.Phase != "" && wanted(exp) {
 			return exp, nil

@@ -54,6 +54,7 @@ func TestKelvinOnKubernetes(t *testing.T) {
 		{"Explanations", explanations},
 		{"GPUsAndQueues", gpusAndQueues},
 		{"Reductions", reductions},
+		{"Evaluation", evaluationFaults},
 		{"Disturbances", disturbances},
 		{"Removal", removal},
 		{"Production", production},
@@ -243,6 +244,11 @@ func (c *cluster) try(t *testing.T, args ...string) (string, error) {
 type experiment struct {
 	Phase string `json:"phase"`
 	Step  uint64 `json:"step"`
+
+	Evaluation struct {
+		State string `json:"state"`
+		Scans int    `json:"scans"` // in its checkpoint
+	} `json:"evaluation"`
 }
 
 func (c *cluster) experiment(t *testing.T, name string) (experiment, error) {

@@ -196,6 +196,7 @@ func (f *folder) equalsTrain() {
 	if got.Digest != want.Digest || got.Digest == "" || got.Ended != "finished" || got.Replicas != 4 {
 		f.Error("want a finished run on 4 replicas with the digest of train")
 	}
+	f.sh("cmp plain/evaluation.json " + out + "/evaluation.json && cmp plain/samples.npz " + out + "/samples.npz")
 	const list = "ls -A --ignore='*tfevents*' " // each start has its own file for TensorBoard
 	if got, want := f.sh(list+out), f.sh(list+"plain"); got != want {
 		f.Errorf("the folder has\n%s\nwant\n%s", got, want)
@@ -296,6 +297,39 @@ func TestJobIsRequeuedAfterALostTask(t *testing.T) {
 			f.requeued()
 		})
 	}
+}
+
+// The job is warned during its evaluation, and its next attempt loses a task. That attempt makes no step, and is requeued for the scans that
+// it has saved.
+func TestJobIsRequeuedDuringItsEvaluation(t *testing.T) {
+	const checkpoint = out + "/evaluation.checkpoint"
+	f := newFolder(t, 50)
+	// Without a budget the evaluation does not end early.
+	longer := strings.NewReplacer("cut_every: 1h", "cut_every: 100ms", "scans: 5, measure: 0", "scans: 5, measure: 1500, budget: 0")
+	f.write("experiment.yaml", longer.Replace(f.read("experiment.yaml")))
+	f.submit("")
+	f.until("a checkpoint of the evaluation", 10*time.Millisecond, func() bool { return f.read(checkpoint) != "" })
+	if n := f.signalWith("SLURM_PROCID=0", syscall.SIGUSR1); n != 1 {
+		t.Fatalf("%d tasks warned, want 1", n)
+	}
+	f.requeued()
+
+	const continues = "the evaluation continues from"
+	f.until("the second attempt", 10*time.Millisecond, func() bool { return strings.Contains(f.output(), continues) })
+	saved := f.read(checkpoint)
+	f.until("a new checkpoint", 10*time.Millisecond, func() bool { return f.read(checkpoint) != saved })
+	if n := f.signalWith("SLURM_PROCID=2", syscall.SIGKILL); n != 1 {
+		t.Fatalf("%d tasks killed, want 1", n)
+	}
+
+	f.ends("COMPLETED")
+	if n := strings.Count(f.output(), continues); n != 2 || f.slurm("Restarts") != "2" {
+		t.Errorf("the evaluation has continued %d times in %s restarts, want twice", n, f.slurm("Restarts"))
+	}
+	if !regexp.MustCompile(`tasks done by each replica: \[[1-9]\d*( [1-9]\d*){3}\]`).MatchString(f.output()) {
+		t.Error("want work of all four tasks")
+	}
+	f.equalsTrain()
 }
 
 func TestTwoNodesWhoseTasksSeeAllGPUs(t *testing.T) {
