@@ -54,15 +54,17 @@ func newPlanCommand() *cobra.Command {
 		Short: "Estimate the memory, traffic and time of a training run",
 		Long: `Show what a training run on several replicas needs, without starting it: which replica has which shards, the bytes on each
 device, and the bytes that replicas send each other in a training step, for both kinds of exchange. It also gives the size
-of the run's folder, and the memory to request for a batch job.
+of the run's folder, the memory to request for a batch job, the memory and the work of the evaluation that ends the run,
+and the parts that a GPU computes.
 
 All numbers are exact, except for those after ~: the workspace of a device is estimated from the sizes of the network's
 layers, the peak memory of processes from measurements on CPUs, and the numbers of rows (and of negatives, if each shard has
 one rung) are means over random swaps. Without --run, a third of the swaps is assumed to be accepted.
 
---time makes a few steps on this machine, and predicts the time of a step on the replicas from them, without the time on the
-wire. On the path noise this is the default if the training fits into half of this machine's memory. If this machine
-cannot run it, such as a login node without the GPU, the plan says so and has no time.
+--time makes a few steps on this machine, and predicts from them the time of a step, of the training and of the
+evaluation's chains on the replicas, without the time on the wire. On the path noise this is the default if the training
+fits into half of this machine's memory. If this machine cannot run it, such as a login node without the GPU, the plan says
+so and has no time.
 
 --link-speed estimates the share of time in which the replicas compute, if each has a link of that speed, and names a better
 layout if it finds one. The time of computing is --step-time, or else that of --time.`,
@@ -77,7 +79,7 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 	f.Float64Var(&stepsPerSecond, "steps-per-second", 0, "training steps per second, for bytes per second")
 	f.StringVar(&memory, "device-memory", "", "memory of one device, such as 80GiB or 16GB: say whether it is enough")
 	f.StringVar(&run, "run", "", "the folder of a run whose "+evaluation.TemperingFile+" gives the acceptance of swaps and the rungs that the barrier asks for")
-	f.BoolVar(&timed, "time", false, "time a few steps on this machine, and predict the time of a step on the replicas")
+	f.BoolVar(&timed, "time", false, "time a few steps on this machine, and predict the time of a step and of the job on the replicas")
 	f.StringVar(&link, "link-speed", "", "`speed` of each replica's link, such as 25Gbit: estimate the efficiency")
 	f.Var(experiment.Duration(&stepTime, 0), "step-time", "for --link-speed: how long each replica computes in a step, such as 100ms (default: timed on this machine)")
 	b.add(cmd)
@@ -185,7 +187,7 @@ func (p *planned) judge() {
 		}
 	}
 	if p.DeviceMemory > 0 {
-		fits := p.largest().Memory.Total <= p.DeviceMemory
+		fits := peakMemory(p.largest()) <= p.DeviceMemory
 		p.Fits = &fits
 	}
 }
@@ -219,13 +221,20 @@ func (p *planned) timeLines(w io.Writer) {
 	if len(p.Replicas) > 1 {
 		line("such a machine for each replica", t.Step, t.Matching)
 	}
+	durationLine(w, "all on this machine", t.SharedJob)
+	if len(p.Replicas) > 1 {
+		durationLine(w, "such a machine for each replica", t.Job)
+	}
 }
+
+// peakMemory returns the bytes on a replica's device in the training or in the evaluation, whichever needs more.
+func peakMemory(r plan.Replica) int { return max(r.Memory.Total, r.Evaluation) }
 
 // largest returns the replica that needs the most device memory.
 func (p *planned) largest() plan.Replica {
 	most := p.Replicas[0]
 	for _, r := range p.Replicas {
-		if r.Memory.Total > most.Memory.Total {
+		if peakMemory(r) > peakMemory(most) {
 			most = r
 		}
 	}
@@ -243,6 +252,7 @@ func (p *planned) render(w io.Writer) error {
 	} else {
 		fmt.Fprintln(w, "data: mapped from their files, and shared by the processes of a machine")
 	}
+	p.placeLines(w)
 	p.shardTable(w)
 	p.memoryTable(w)
 	p.wireTable(w)
@@ -263,6 +273,7 @@ func (p *planned) render(w io.Writer) error {
 	fmt.Fprintf(w, "a checkpoint: %s%s to the coordinator%s\n", toLeads, size(float64(p.Cut.ToCoordinator)), stored)
 	fmt.Fprintf(w, "the coordinator's process: ~%s with serve, ~%s with train\n", size(float64(p.Coordinator.Serve)), size(float64(p.Coordinator.Train)))
 	p.resourceLines(w)
+	p.workLines(w)
 	p.timeLines(w)
 	p.linkLines(w)
 	if p.Measured != "" {
@@ -274,7 +285,10 @@ func (p *planned) render(w io.Writer) error {
 		if !*p.Fits {
 			verdict = "it does not fit: use more replicas, a larger tempering.split, or fewer chains"
 		}
-		return printf(w, "memory: replica %d needs ~%s, the most, of %s: %s\n", most.ID, size(float64(most.Memory.Total)), size(float64(p.DeviceMemory)), verdict)
+		if !*p.Fits && most.Memory.Total <= p.DeviceMemory {
+			verdict = "the training fits, its evaluation does not: use more replicas and shards, or fewer evaluate.samples"
+		}
+		return printf(w, "memory: replica %d needs ~%s, the most, of %s: %s\n", most.ID, size(float64(peakMemory(most))), size(float64(p.DeviceMemory)), verdict)
 	}
 	return nil
 }
@@ -309,16 +323,16 @@ func span(r [2]int) string {
 }
 
 func (p *planned) memoryTable(w io.Writer) {
-	t := newTable(w, "replica", "parameters", "optimizer", "average", "chains", "pool", "inputs", "workspace", "device", "process", "sent a step", "received")
+	t := newTable(w, "replica", "parameters", "optimizer", "average", "chains", "pool", "inputs", "workspace", "device", "in evaluation", "process", "sent a step", "received")
 	for _, r := range p.Replicas {
 		m := r.Memory
 		row := table.Row{r.ID}
 		for _, n := range []int{m.Parameters, m.Optimizer, m.Average, m.Chains, m.Pool, m.Inputs} {
 			row = append(row, size(float64(n)))
 		}
-		t.AppendRow(append(row, "~"+size(float64(m.Workspace)), "~"+size(float64(m.Total)), "~"+size(float64(r.Process)), size(r.Sent), size(r.Received)))
+		t.AppendRow(append(row, "~"+size(float64(m.Workspace)), "~"+size(float64(m.Total)), "~"+size(float64(r.Evaluation)), "~"+size(float64(r.Process)), size(r.Sent), size(r.Received)))
 	}
-	rightAligned(t, 12)
+	rightAligned(t, 13)
 	t.Render()
 }
 

@@ -34,12 +34,17 @@ func (e Evaluator) trainingGradients(steps int) float64 {
 
 // evaluationGradients estimates the largest work of the chains in an evaluation after a number of training steps.
 func (e Evaluator) evaluationGradients(steps int) float64 {
+	samples, logZ := e.chainScans(steps)
+	return float64(samples+logZ) * e.stepGradients()
+}
+
+// chainScans returns the largest numbers of scans of single chains: for the samples, and on a ladder that only measures log Z.
+func (e Evaluator) chainScans(steps int) (scans, forLogZ int) {
 	c, cost, lengths := e.Config, e.recipe().cost(), e.Lengths()
 	settings, chains, rungs := c.Evaluate, cost.sampleChains, c.Tempering.Rungs
 	drawing := (settings.Samples + chains - 1) / chains * e.DefaultDraw(settings.Samples).Gap
 	ladderScans := settings.Scans + lengths.Longest()*max(settings.Measure, drawing)
 	logZ := settings.Measure > 0 && !cost.quadrature && (e.WhyNoDensity() == "" || lengths.ForceLogZ) && !e.NoLaw
-	scans := 0 // of single chains
 	switch burn, separate := e.ChainScans(steps); {
 	case c.Sampler.IsFlow() || c.Sampler.Settles(): // one run for each sample, which cannot be shorter
 	case separate:
@@ -54,9 +59,9 @@ func (e Evaluator) evaluationGradients(steps int) float64 {
 		scans += min(len(past)+2, model.MaxPastRungs) * chains * ladderScans
 	}
 	if logZ {
-		scans += max(rungs, model.DefaultRungs) * cost.logZLadders * (settings.Scans + lengths.Longest()*settings.Measure)
+		forLogZ = max(rungs, model.DefaultRungs) * cost.logZLadders * (settings.Scans + lengths.Longest()*settings.Measure)
 	}
-	return float64(scans) * e.stepGradients()
+	return scans, forLogZ
 }
 
 // multiplications estimates the multiplications in one evaluation of the network: each weight is used as often as the values of the products

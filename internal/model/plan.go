@@ -15,8 +15,9 @@ import (
 )
 
 // Plan estimates the resources for training the experiment on a number of replicas; 0 means one for each shard. measured, if not nil, is a
-// round of a ladder with as many rungs, whose swap acceptance is used. It opens no device; it plans for GPUs if the experiment names them, or would find one here.
-func (m *Model) Plan(ctx context.Context, replicas int, measured *tempering.Round) (_ *plan.Plan, err error) {
+// round of a ladder with as many rungs, whose swap acceptance is used. job has the work of the whole job, and may be nil. It opens no device;
+// it plans for GPUs if the experiment names them, or would find one here.
+func (m *Model) Plan(ctx context.Context, replicas int, measured *tempering.Round, job *plan.Job) (_ *plan.Plan, err error) {
 	cfg, chains := m.Config, m.chains.Spec
 	// Only shapes are needed, so use the backend that needs no plugin.
 	b, err := backend.Open(ctx, backend.Config{Kind: backend.Go, Threads: backend.DefaultConfig().Threads, Chains: cfg.Backend.Chains}, backend.Options{NoInstall: true})
@@ -27,8 +28,12 @@ func (m *Model) Plan(ctx context.Context, replicas int, measured *tempering.Roun
 	e := plan.Experiment{
 		Layout: m.Layout(), Exchange: cfg.Tempering.Exchange, Scans: max(1, cfg.Tempering.Scans), Schedule: cfg.Tempering.Schedule, Window: cfg.Tempering.Window,
 		Params: models.NumParams(m.Network), Dim: m.Data.Dim, Sites: m.Data.Space.Sites, Batch: cfg.Train.Batch, Optimizer: cfg.Optimizer, Averaging: cfg.Averaging,
+		Work: cfg.Loss.WorkWeight != nil && *cfg.Loss.WorkWeight > 0, Job: job,
 	}
 	if e.Products, err = models.Products(b, m.Network); err != nil {
+		return nil, err
+	}
+	if e.Normalised, err = models.Normalised(b, m.Network); err != nil {
 		return nil, err
 	}
 	onGPUs := cfg.Backend.Kind == backend.CUDA || cfg.Backend.Kind == backend.Auto && backend.HasGPU()
@@ -66,6 +71,7 @@ func (m *Model) Plan(ctx context.Context, replicas int, measured *tempering.Roun
 		return nil, err
 	}
 	out.Standbys = max(0, replicas-len(out.Replicas))
+	out.Parts = m.plannedParts(e)
 	return out, nil
 }
 

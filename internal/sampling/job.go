@@ -68,7 +68,7 @@ func jobOf(ctx context.Context) Job {
 
 // CheckReplicas returns an error if replicas cannot share the work of [SampleEnergy].
 func CheckReplicas(e models.Energy, o SampleOptions) error {
-	if !o.onHost(e) && learnsScales(o.Sampler) {
+	if !o.onHost(e) && LearnsScales(o.Sampler) {
 		return errLearnsScales
 	}
 	return nil

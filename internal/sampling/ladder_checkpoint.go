@@ -79,7 +79,7 @@ func newLadderSaver(ctx context.Context, s *engine.Sampler, cfg engine.SamplerCo
 	}
 	l := &ladderSaver{checkpoint: c, write: write, saved: time.Now(), identity: fmt.Sprint(digest, o.AdaptScans, o.Settle, o.Tune)}
 	l.tunes = o.Tune
-	l.fixed = !o.slices && !learnsScales(cfg.Spec.Sampler) && newSiteRefit(cfg) == nil
+	l.fixed = !o.slices && !LearnsScales(cfg.Spec.Sampler) && newSiteRefit(cfg) == nil
 	if data == nil {
 		return l, nil
 	}

@@ -68,7 +68,7 @@ func ByShard(o TemperOptions, network func(ladders int) models.Energy) TemperOpt
 func (o *TemperOptions) divide(ctx context.Context, cfg *engine.SamplerConfig) error {
 	job := jobOf(ctx)
 	stored, resumes := readLadderState(job.Checkpoint.peek())
-	switch learns := learnsScales(cfg.Spec.Sampler); {
+	switch learns := LearnsScales(cfg.Spec.Sampler); {
 	case learns && job.Divide && o.trainedShards == 0:
 		return errLearnsScales
 	case learns:
@@ -86,7 +86,8 @@ func (o *TemperOptions) divide(ctx context.Context, cfg *engine.SamplerConfig) e
 	return nil
 }
 
-func learnsScales(s samplers.Config) bool {
+// LearnsScales reports whether a kernel learns from all ladders at once, so that they cannot be divided into shards.
+func LearnsScales(s samplers.Config) bool {
 	return s.Mass.Adapts() || s.Slices > 0 || s.Kind == "slice"
 }
 

@@ -3,6 +3,7 @@ package evaluation
 import (
 	"context"
 
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -71,7 +72,11 @@ func (p *Parts) With(sets []string) (*Parts, error) {
 // Plan estimates the resources for training the experiment on a number of replicas; 0 means one for each shard. measured, if not nil, is a
 // round of a ladder with as many rungs, whose swap acceptance is used. It opens no device; it plans for GPUs if the experiment names them, or would find one here.
 func (p *Parts) Plan(ctx context.Context, replicas int, measured *tempering.Round) (_ *plan.Plan, err error) {
-	return p.model().Plan(ctx, replicas, measured)
+	job, err := evaluate.New(p.model()).PlannedJob(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return p.model().Plan(ctx, replicas, measured, job)
 }
 
 // CheckMemory returns an error if the parameters and their gradient alone, in float32, need more than total bytes; 0 if not known. Without

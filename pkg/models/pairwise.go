@@ -294,6 +294,35 @@ func Patches(b *backend.Backend, f Network) (int, error) {
 	return valuesOf(b, f, func(n *Node) bool { return n.Type() == NodeTypeConcatenate && n.Rank() >= 4 && len(n.Inputs()) > 2 })
 }
 
+// Normalised is like [Products] for the results of normalisations, such as layer norm, which a backward pass keeps too. They are found as
+// quotients or products with a square root that has fewer values.
+func Normalised(b *backend.Backend, f Network) (int, error) {
+	if _, ok := f.(*Pairwise); ok {
+		return 0, nil
+	}
+	return valuesOf(b, f, func(n *Node) bool {
+		return (n.Type() == NodeTypeDiv || n.Type() == NodeTypeMul) && slices.ContainsFunc(n.Inputs(), func(in *Node) bool {
+			root := rootUnder(in)
+			return root != nil && root.Shape().Size() < n.Shape().Size()
+		})
+	})
+}
+
+// rootUnder returns the square root of which a node is a broadcast, perhaps inverted; nil if it is something else.
+func rootUnder(n *Node) *Node {
+	switch inputs := n.Inputs(); n.Type() {
+	case NodeTypeSqrt, NodeTypeRsqrt:
+		return n
+	case NodeTypeReshape, NodeTypeBroadcastInDim:
+		return rootUnder(inputs[0])
+	case NodeTypeDiv:
+		if root := rootUnder(inputs[1]); root != nil && root.Shape().Size() == n.Shape().Size() {
+			return root
+		}
+	}
+	return nil
+}
+
 // valuesOf counts the values of some nodes of one evaluation, for each state.
 func valuesOf(b *backend.Backend, f Network, counts func(*Node) bool) (int, error) {
 	one, err := valuesOfBatch(b, f, 1, counts)

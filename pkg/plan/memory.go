@@ -17,11 +17,12 @@ import (
 //	            with each shard its slice of both, where all compute the gradient;
 //	            4·n of a sweep's permutation and, where single rungs exchange states, 4·n·D of incoming ones; what
 //	            goes into the pool and out of it; fresh starts
-//	workspace   the larger of exploring, 4·n·(2A + 6D), and learning, 4·(m·2A + P), with A values of the products in the
-//	            network for a state and m = batch + negatives, or a slice of them: forward and backward each keep the product's output; six states
+//	workspace   the larger of exploring, 4·n·(2A + N + 6D), and learning, 4·(m·(2A + N) + P), with A values of the products and N of the
+//	            normalisations in the network for a state, and m = batch + negatives, or a slice of them: forward and backward each keep
+//	            the product's output; six states
 //	            a row are the chain's, its proposal's, their gradients, the noise and the result; rows that are drawn need
 //	            no gradient and come before the others, with A each; a gradient that contains one
-//	            counts 4A. Learning also keeps the patches of convolutions, if there are any. With the lead, learning takes 4·P more for the new parameters and for each vector of the optimizer's state and the
+//	            counts twice. Learning also keeps the patches of convolutions, if there are any. With the lead, learning takes 4·P more for the new parameters and for each vector of the optimizer's state and the
 //	            average: the old ones are freed after the step. Shards of a replica work at the same time. What a compiler fuses, or
 //	            saves for speed, is not seen
 type Memory struct {
@@ -54,10 +55,7 @@ func (e Experiment) replica(id int, holders []int) Replica {
 			if e.Past && p.Rungs[1] < e.Layout.Rungs {
 				m.Parameters += 4 * e.Params
 			}
-			m.Chains += 4 * n * (e.Dim + 2)
-			if e.Noise {
-				m.Chains += 4 * n * (6*e.Dim + 2)
-			}
+			m.Chains += e.chains(n)
 			switch {
 			case e.FromData:
 				m.Inputs += 4 * n * e.Dim
@@ -77,7 +75,7 @@ func (e Experiment) replica(id int, holders []int) Replica {
 			if e.Fresh && !e.Noise && e.Exchange == "state" && p.Rungs[0] == 0 {
 				drawn = p.Ladders[1] - p.Ladders[0]
 			}
-			exploring += 4 * (max(2*(n-drawn), drawn)*e.Products + n*6*e.Dim)
+			exploring += e.exploring(n, drawn)
 			if i == e.Layout.Lead() {
 				m.Optimizer += 4 * e.Params * e.Optimizer.Moments()
 				m.Average += 4 * e.Params * e.averages()
@@ -95,9 +93,26 @@ func (e Experiment) replica(id int, holders []int) Replica {
 		*m = e.countedMemory(out)
 	}
 	m.Total = m.Parameters + m.Optimizer + m.Average + m.Chains + m.Pool + m.Inputs + m.Workspace
+	out.Evaluation = e.evaluation(out, holders)
 	out.Process = e.process(out)
 	slices.Sort(out.Shards)
 	return out
+}
+
+// chains returns the bytes of the state of n chains.
+func (e Experiment) chains(n int) int {
+	if e.Noise {
+		return 4 * n * (7*e.Dim + 4)
+	}
+	return 4 * n * (e.Dim + 2)
+}
+
+// activations is the number of values that a gradient keeps for a state.
+func (e Experiment) activations() int { return 2*e.Products + e.Normalised }
+
+// exploring returns the workspace of a scan of n chains, of which some are drawn from the reference.
+func (e Experiment) exploring(n, drawn int) int {
+	return 4 * (max((n-drawn)*e.activations(), drawn*e.Products) + n*6*e.Dim)
 }
 
 // slots is the number of states of a replay buffer that a shard stores, over all its rungs.
@@ -123,9 +138,13 @@ func (e Experiment) learning(m *Memory) int {
 	if l.PerGroup() > 1 || e.synchronous() || e.Noise {
 		m.Inputs += 4 * negatives * e.Dim
 	}
-	kept := 2*e.Products + e.Patches
+	kept := e.activations() + e.Patches
 	if e.Noise { // score matching contains a gradient; the contrast has a noisy row for every negative
-		return 4 * ((batch+negatives)*2*kept + e.Params)
+		rows := 2 * (batch + negatives)
+		if e.Work {
+			rows += batch
+		}
+		return 4 * (rows*kept + e.Params)
 	}
 	if e.Twice {
 		kept *= 2

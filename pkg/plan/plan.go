@@ -1,5 +1,5 @@
-// Package plan estimates the resources of a training before it starts: what each replica holds, the memory on every device, and the bytes
-// that are sent. It only computes, without a device or a network.
+// Package plan estimates the resources of a training and its evaluation before they start: what each replica holds, the memory on every
+// device, and the bytes that are sent. It only computes, without a device or a network.
 //
 //	p, err := plan.New(plan.Experiment{
 //		Layout:   engine.Layout{Placement: "rung", Split: 1, Rungs: 8, Chains: 64, Groups: 1},
@@ -60,6 +60,10 @@ type Experiment struct {
 	// derivative.
 	Products int
 	Twice    bool
+	// Normalised is the number of values that the network's normalisation layers give for a state.
+	Normalised int
+	// Work is set if the loss of noise levels has the term on the work of swaps, which evaluates every row of the batch again.
+	Work bool
 	// Patches is the number of values that convolutions copy for a state, if they are products with patches on a GPU; else 0.
 	Patches int
 	// Table is the bytes of the couplings as sweeps look them up, if steps count pairs, see [engine.Spec.Counted]; else 0.
@@ -69,6 +73,8 @@ type Experiment struct {
 
 	OnGo, OnGPU bool // the backend is go, or XLA on a GPU; else XLA on a CPU
 	Data        int  // see [Plan]
+
+	Job *Job // nil plans only a training step
 }
 
 // third is the assumed swap acceptance if none was measured.
@@ -88,7 +94,7 @@ func (e Experiment) Validate() error {
 		name         string
 		value, least int
 	}{{"rungs", e.Layout.Rungs, 1}, {"chains", e.Layout.Chains, 0}, {"scans", e.Scans, 1}, {"window", e.Window, 0}, {"parameters", e.Params, 1}, {"dimension", e.Dim, 1},
-		{"batch", e.Batch, 1}, {"pool", e.Pool, 0}, {"products", e.Products, 0}, {"patches", e.Patches, 0}} {
+		{"batch", e.Batch, 1}, {"pool", e.Pool, 0}, {"products", e.Products, 0}, {"patches", e.Patches, 0}, {"normalised", e.Normalised, 0}} {
 		if n.value < n.least {
 			fault("%s: %d, want at least %d", n.name, n.value, n.least)
 		}
@@ -103,6 +109,13 @@ func (e Experiment) Validate() error {
 	}
 	if e.Averaging.Groups != 0 && e.Averaging.Groups != e.Layout.Groups {
 		fault("averaging.groups: %d, want the %d of the layout", e.Averaging.Groups, e.Layout.Groups)
+	}
+	if e.Job != nil {
+		for _, s := range e.Job.Stages {
+			if s.Shards < 1 || s.Rows < 1 {
+				fault("job: %s has %d shards of %d rows, want at least 1 of each", s.Name, s.Shards, s.Rows)
+			}
+		}
 	}
 	return errors.Join(errs...)
 }
@@ -134,6 +147,9 @@ type Plan struct {
 	// in a plan for several replicas.
 	Alone int `json:"alone,omitempty"`
 
+	Job   *Job   `json:"job,omitempty"`   // that of the experiment
+	Parts []Part `json:"parts,omitempty"` // where the job is computed; [New] leaves it to the caller
+
 	experiment Experiment
 }
 
@@ -150,12 +166,14 @@ type Shard struct {
 
 // Replica has the memory on a replica's device, and what it sends and receives in a training step with the experiment's exchange.
 type Replica struct {
-	ID       int      `json:"id"`
-	Shards   []uint32 `json:"shards"`
-	Memory   Memory   `json:"memory"`
-	Process  int      `json:"process"` // estimated peak memory of its process, bytes; on a CPU it includes the device
-	Sent     float64  `json:"sent"`
-	Received float64  `json:"received"`
+	ID     int      `json:"id"`
+	Shards []uint32 `json:"shards"`
+	Memory Memory   `json:"memory"`
+	// Evaluation is the estimated peak of the bytes on its device during the evaluation; 0 without a [Job].
+	Evaluation int     `json:"evaluation,omitempty"`
+	Process    int     `json:"process"` // estimated peak memory of its process, bytes; on a CPU it includes the device
+	Sent       float64 `json:"sent"`
+	Received   float64 `json:"received"`
 }
 
 // Round are the bytes that the coordinator exchanges in an averaging round: a contribution [P] from the lead of each group, and the update
@@ -188,7 +206,7 @@ func New(e Experiment, holders []int) (*Plan, error) {
 	if r := slices.Min(holders); r < 0 {
 		return nil, fmt.Errorf("plan: replica %d, want 0 or more", r)
 	}
-	replicas := slices.Max(holders) + 1
+	replicas := countReplicas(holders)
 	for r := range replicas {
 		if !slices.Contains(holders, r) {
 			return nil, fmt.Errorf("plan: replica %d holds no shard, want one at least", r)
@@ -196,7 +214,7 @@ func New(e Experiment, holders []int) (*Plan, error) {
 	}
 	l := e.Layout
 	p := &Plan{Params: e.Params, Dim: e.Dim, Placement: l.Placement, Split: l.Split, Rungs: l.Rungs, Groups: l.Groups, Cut: e.cut(holders),
-		Links: e.links(holders), Data: e.Data, experiment: e}
+		Links: e.links(holders), Data: e.Data, Job: e.Job, experiment: e}
 	p.Coordinator = e.coordinator()
 	p.Traffic = []Traffic{e.traffic(e.Exchange, holders)}
 	for _, other := range engine.Exchanges() {
@@ -231,6 +249,8 @@ func New(e Experiment, holders []int) (*Plan, error) {
 	}
 	return p, nil
 }
+
+func countReplicas(holders []int) int { return slices.Max(holders) + 1 }
 
 // state is the size of a state in messages and cuts, in bytes.
 func (e Experiment) state() int {

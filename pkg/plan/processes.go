@@ -66,11 +66,11 @@ func (e Experiment) leads(r Replica) (n int) {
 func (e Experiment) resident(r Replica) int {
 	m, times := r.Memory, e.footprint().device
 	if !e.large() {
-		return e.Data + times*m.Total
+		return e.Data + times*max(m.Total, r.Evaluation)
 	}
 	state := m.Parameters + m.Optimizer + m.Average
 	newState := e.leads(r)*4*e.Params + m.Optimizer + m.Average
-	return e.Data + state + times*(m.Total-state-newState)
+	return e.Data + state + times*(max(m.Total, r.Evaluation)-state-newState)
 }
 
 // alone estimates [Plan.Alone] from a replica that holds all shards.

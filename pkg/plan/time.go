@@ -17,6 +17,9 @@ type Time struct {
 	// Shared and SharedMatching are for replicas that share one such machine.
 	Shared         float64 `json:"shared"`
 	SharedMatching float64 `json:"shared_matching,omitempty"`
+	// Job and SharedJob are the whole job in these two cases; nil for a plan without a [Job].
+	Job       *Duration `json:"job,omitempty"`
+	SharedJob *Duration `json:"shared_job,omitempty"`
 }
 
 // Predict divides the work among the replicas of the plan. onAll is [Experiment.OnAll].
@@ -35,9 +38,14 @@ func (p *Plan) Predict(w Work, onAll bool) Time {
 		mostRows, mostLearning = max(mostRows, rows[s.Replica]), max(mostLearning, learning[s.Replica])
 	}
 	groups := float64(p.Groups)
-	return Time{
+	t := Time{
 		Work: w,
 		Step: mostLearning*w.Learning + mostRows/max(1, all/groups)*w.Scans, Matching: mostLearning * w.Matching,
 		Shared: groups * (w.Learning + w.Scans), SharedMatching: groups * w.Matching,
 	}
+	if p.Job != nil {
+		t.Job = p.Job.duration(w, len(p.Replicas), t.Step, t.Matching)
+		t.SharedJob = p.Job.duration(w, 1, t.Shared, t.SharedMatching)
+	}
+	return t
 }

@@ -1,4 +1,4 @@
-"""`make gpu-compile`: compiles the programs of the examples for a GPU on a machine without one, and counts what a training step costs.
+"""`make gpu-compile`: compiles the examples' trainings and evaluations for a GPU on a machine without one, and counts what a step costs.
 
 The stand-in plugin records the programs and calls of a short run, in which it computes nothing: so no count depends on the processor. XLA's
 plugin for CUDA then compiles each program. The exit status is 1 if one does not compile, if a count is a tenth above that of counts.json, or if
@@ -9,6 +9,7 @@ import collections
 import concurrent.futures
 import dataclasses
 import hashlib
+import itertools
 import json
 import math
 import os
@@ -29,7 +30,8 @@ WORK = Path("bin/gpu-compile").resolve()
 COORDINATOR = "bin/coordinator"
 MIB = 2**20
 
-SHORT = "--set evaluate.scans=2 --set evaluate.measure=0"
+SHORT = "--set evaluate.scans=2 --set evaluate.measure=2"  # so that the ladders for log Z are compiled too
+EVERY = "--set train.cut_every=0 --set evaluate.figures=false --set evaluate.samples=64"
 CIFAR = shlex.quote(str(WORK / "cifar-size.yaml"))
 CIFAR_FILES = f"--set data.path={shlex.quote(str(WORK / 'cifar10'))}"
 LAPTOP, EIGHT = "U-Net for a laptop", "U-Net for eight GPUs"
@@ -68,6 +70,7 @@ class Recording:
     programs: list[Path]
     flags: str  # those that Kelvin gave XLA
     step: list[tuple[str, int, str]]  # the calls of a usual step: what, bytes or arguments, and the name of a program
+    evaluation: set[str] = dataclasses.field(default_factory=set)  # the programs that have run after the last step
 
 
 def run(*command: object, env: dict[str, str] | None = None) -> str:
@@ -148,14 +151,15 @@ def record(name: str, env: dict[str, str]) -> Recording:
         if name in STEPS:
             command = ["bench", "step", "--repeat", "8", *STEPS[name].split()]
         else:
-            sets = "--set train.cut_every=0 --set evaluate.figures=false --set evaluate.samples=64"
-            sets += f" --set train.steps={8 if name in (LAPTOP, EIGHT) else 60 if name.startswith('CIFAR') else 300}"  # so that some steps save no past model
+            sets = f"{EVERY} --set train.steps={8 if name in (LAPTOP, EIGHT) else 60 if name.startswith('CIFAR') else 300}"  # so that some steps save no past model
             command = ["train", *shlex.split(TRAININGS[name]), *sets.split(), "--quiet", "--out", f"{out}/run"]
         run(COORDINATOR, *command, "--backend", "xla:cuda", env=env | {"STANDIN_OUT": str(folder)})
     calls = [(what, int(n), rest) for what, n, rest in (line.split(" ", 2) for line in next(folder.glob("calls.*")).read_text().splitlines())]
     flags = next(rest for what, _, rest in calls if what == "flags")
     flags = " ".join(flag for flag in flags.split() if "cuda_data_dir" not in flag)
-    return Recording(sorted(folder.glob("*.mlir")), flags, usual_step(calls))
+    ran = [program for what, _, program in calls if what == "execute"]
+    after_training = itertools.takewhile(lambda program: not program.startswith((*LEARNING, "descend")), reversed(ran))
+    return Recording(sorted(folder.glob("*.mlir")), flags, usual_step(calls), set(after_training))
 
 
 def usual_step(calls: list[tuple[str, int, str]]) -> list[tuple[str, int, str]]:
@@ -177,23 +181,30 @@ def record_jax(name: str, packages: Path, flags: str) -> Recording:
 
 
 def count(r: Recording, compiled: dict[str, Compiled]) -> dict[str, int]:
-    """Memory is that of the step's largest program, and learning that of the one with the gradient."""
+    """Memory is that of the step's largest program, learning that of the one with the gradient, and evaluation that of the largest after the last step."""
     calls = collections.Counter(what for what, _, _ in r.step)
     ran = [name for what, _, name in r.step if what == "execute"]
     return {
         "launches": sum(compiled[name].launches for name in ran), "memory": max(compiled[name].bytes for name in ran),
         "learning": max((compiled[name].bytes for name in ran if name.startswith(LEARNING)), default=0), "executions": len(ran),
+        "evaluation": max((compiled[name].bytes for name in r.evaluation), default=0),
         "uploads": calls["up"], "bytes_up": sum(n for what, n, _ in r.step if what == "up"),
         "downloads": calls["down"], "bytes_down": sum(n for what, n, _ in r.step if what == "down"), "waits": calls["wait"],
     }  # fmt: skip
 
 
 def planned(name: str, env: dict[str, str]) -> dict[str, int]:
-    """The bytes that `coordinator plan` promises for a single card, and for the card that learns if each has one rung."""
-    promised = {}
-    for key, placement in (("memory", "ladder"), ("learning", "rung")):
-        plan = run(COORDINATOR, "plan", *shlex.split(TRAININGS[name]), "--set", f"tempering.placement={placement}", "--backend", "xla:cuda", "-o", "json", env=env)
-        promised[key] = json.loads(plan)["replicas"][-1]["memory"]["total"]
+    """The bytes that `coordinator plan` promises for a single card: in the training, in the evaluation, and for the card that learns if each
+    has one rung."""
+
+    def last_replica(*sets: str) -> dict:
+        plan = run(COORDINATOR, "plan", *shlex.split(f"{TRAININGS[name]} {EVERY}"), *sets, "--time=false", "--backend", "xla:cuda", "-o", "json", env=env)
+        return json.loads(plan)["replicas"][-1]
+
+    single = last_replica()
+    promised = {"memory": single["memory"]["total"], "evaluation": single["evaluation"]}
+    if name != EIGHT:
+        promised["learning"] = last_replica("--set", "tempering.placement=rung")["memory"]["total"]
     return promised
 
 
@@ -263,14 +274,14 @@ def main() -> int:
             if len(compiled) == len(r.programs):
                 counts[name] = count(r, compiled)
     print(table(counts))
-    plans = {name: planned(name, env) for name in counts if name.startswith("CIFAR")}
+    plans = {name: planned(name, env) for name in counts if name.startswith("CIFAR") or name == EIGHT}
     for name, promised in plans.items():
         print(f"{name}:", "; ".join(f"{key} {counts[name][key] / MIB:,.0f} MiB, plan says {n / MIB:,.0f}" for key, n in promised.items()))
     if checked and not failed:
         file = HERE / "counts.json"
         before = json.loads(file.read_text())
         if args.update:
-            before |= counts
+            before |= {name: {key: n for key, n in row.items() if key != "evaluation"} for name, row in counts.items()}  # plan is its limit
             file.write_text("{\n" + ",\n".join(f"  {json.dumps(name)}: {json.dumps(row)}" for name, row in before.items()) + "\n}\n")
         failed += faults(counts, before, plans)
     for fault in failed:

@@ -1,0 +1,52 @@
+package evaluate
+
+import (
+	"context"
+
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/pkg/plan"
+	"github.com/kelvin-ebm/kelvin/pkg/programs"
+)
+
+// PlannedJob returns the work of the whole training, and of the evaluation that follows it within evaluate.budget.
+func (e Evaluator) PlannedJob(ctx context.Context) (*plan.Job, error) {
+	e, _, err := e.withinBudget(ctx, e.Steps)
+	if err != nil {
+		return nil, err
+	}
+	c, t := e.Config, e.Config.Tempering
+	matching, _ := c.SlowerFrom()
+	job := &plan.Job{
+		Steps: e.Steps, MatchingSteps: min(matching, e.Steps), TrainingGradients: e.trainingGradients(e.Steps), TimedGradients: e.trainingGradients(1),
+		Points: min(programs.PointsAtOnce(e.Network, e.Test.N()), max(e.Test.N(), c.Evaluate.Samples)),
+	}
+	if c.Loss.Chains() {
+		job.TimedGradients = float64(t.Scans*t.Rungs*t.Chains) * e.stepGradients()
+	}
+
+	var samples, logZ, maxSamples, maxLogZ int
+	if !e.recipe().cost().fixed {
+		once := e.Lengths()
+		once.Patience = 1
+		samples, logZ = New(e.WithLengths(c.Evaluate, once)).chainScans(e.Steps)
+		maxSamples, maxLogZ = e.chainScans(e.Steps)
+	}
+	each := e.stepGradients()
+	drawing := model.SampleStage(ctx, e.Model, c.Evaluate.Samples)
+	drawing.Gradients, drawing.MaxGradients = float64(samples)*each, float64(maxSamples)*each
+	if samples == 0 { // a flow or a descent for each sample
+		drawing.Gradients = float64(c.Evaluate.Samples * c.Sampler.Steps)
+		drawing.MaxGradients = drawing.Gradients
+	}
+	job.Stages = []plan.Stage{drawing}
+	if logZ > 0 {
+		rungs := t.Rungs
+		if rungs < 2 {
+			rungs = model.DefaultRungs
+		}
+		ladder := model.LadderStage(e.Model, "log Z", rungs, e.recipe().cost().logZLadders)
+		ladder.Gradients, ladder.MaxGradients = float64(logZ)*each, float64(maxLogZ)*each
+		job.Stages = append(job.Stages, ladder)
+	}
+	return job, nil
+}
