@@ -80,11 +80,21 @@ func (p Place) ShouldRequeue(ownChoice bool) (requeue bool, whyNot string) {
 	return false, "its state in Slurm is " + state
 }
 
+// requeueAttempts limits how often scontrol is started if signals end it.
+const requeueAttempts = 3
+
 // Requeue puts the job back into Slurm's queue. Slurm then ends its processes, including this one.
-func (p Place) Requeue() error {
-	_, err := slurm(context.Background(), "scontrol", "requeue", p.Job)
-	if exit, is := errors.AsType[*exec.ExitError](err); is && !exit.Exited() { // scontrol is one of these processes
-		return nil
+func (p Place) Requeue() (err error) {
+	for range requeueAttempts {
+		_, err = slurm(context.Background(), "scontrol", "requeue", p.Job)
+		if exit, is := errors.AsType[*exec.ExitError](err); !is || exit.Exited() {
+			return err
+		}
+		// scontrol is one of these processes, so its own success may end it. But so does srun after the loss of a task, perhaps before
+		// the request was sent. The job is then still running.
+		if state, _, unknown := p.state(); unknown != nil || state != "RUNNING" {
+			return nil
+		}
 	}
 	return err
 }

@@ -57,3 +57,23 @@ func TestTimeLeftAmongOtherOutput(t *testing.T) {
 		t.Errorf("%v, %v, want 90 s", left, ok)
 	}
 }
+
+// The SIGTERM with which srun ends a step may reach scontrol before it has sent its request.
+func TestRequeueAsksAgainWhileTheJobIsRunning(t *testing.T) {
+	t.Chdir(t.TempDir())
+	install(t, "scontrol", "test -e asked && : > requeued; : > asked; kill -TERM $$")
+	scontrol := os.Getenv("PATH")
+	answer := func(script string) {
+		install(t, "squeue", script)
+		t.Setenv("PATH", os.Getenv("PATH")+":"+scontrol)
+	}
+	answer("test -e requeued && echo COMPLETING BeginTime || echo RUNNING None")
+	err := Place{Job: "7"}.Requeue()
+	if _, missing := os.Stat("requeued"); err != nil || missing != nil {
+		t.Errorf("%v, %v, want a second request", err, missing)
+	}
+	answer("echo RUNNING None")
+	if err := (Place{Job: "7"}).Requeue(); err == nil {
+		t.Error("no error, although the job is still running")
+	}
+}
