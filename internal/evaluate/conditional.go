@@ -127,10 +127,13 @@ func (e conditionalRecipe) allowedEvaluations(steps int) float64 {
 	return max(free, budget*e.trainingGradients(steps))
 }
 
+// rowsAtOnce is the number of test rows in a part of the evaluation, which one replica answers.
+const rowsAtOnce = 128
+
 // measureRows answers the contexts of at most limit rows, in a random order, for about so many evaluations of the energy. The first
 // rows show how many that are, and replicas may take the others. With shapes, each also gets a sample and the distribution function at its row.
 func (e conditionalRecipe) measureRows(ctx context.Context, solver *contexts.Solver, d *datasets.Dataset, limit int, allowed float64, shapes bool) (m measuredRows, err error) {
-	const rowsAtOnce, orderStream, seedStream = 128, 60, 61
+	const orderStream, seedStream = 60, 61
 	order := rng.New(e.Config.Seed, rng.Evaluate, orderStream, 0).Perm(d.N())
 	task := func(rows []int) contexts.Task {
 		y, x := model.RowsWithContexts(d, rows)

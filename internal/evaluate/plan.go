@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
 	"github.com/kelvin-ebm/kelvin/pkg/plan"
 	"github.com/kelvin-ebm/kelvin/pkg/programs"
 )
@@ -23,7 +24,12 @@ func (e Evaluator) PlannedJob(ctx context.Context) (*plan.Job, error) {
 	if c.Loss.Chains() {
 		job.TimedGradients = float64(t.Scans*t.Rungs*t.Chains) * e.stepGradients()
 	}
+	job.Stages = e.recipe().plannedStages(ctx)
+	return job, nil
+}
 
+func (e plainRecipe) plannedStages(ctx context.Context) []plan.Stage {
+	c := e.Config
 	var samples, logZ, maxSamples, maxLogZ int
 	if !e.recipe().cost().fixed {
 		once := e.Lengths()
@@ -38,15 +44,26 @@ func (e Evaluator) PlannedJob(ctx context.Context) (*plan.Job, error) {
 		drawing.Gradients = float64(c.Evaluate.Samples * c.Sampler.Steps)
 		drawing.MaxGradients = drawing.Gradients
 	}
-	job.Stages = []plan.Stage{drawing}
+	stages := []plan.Stage{drawing}
 	if logZ > 0 {
-		rungs := t.Rungs
+		rungs := c.Tempering.Rungs
 		if rungs < 2 {
 			rungs = model.DefaultRungs
 		}
 		ladder := model.LadderStage(e.Model, "log Z", rungs, e.recipe().cost().logZLadders)
 		ladder.Gradients, ladder.MaxGradients = float64(logZ)*each, float64(maxLogZ)*each
-		job.Stages = append(job.Stages, ladder)
+		stages = append(stages, ladder)
 	}
-	return job, nil
+	return stages
+}
+
+// plannedStages assumes that every test row gets ladders, as far as the budget allows. Quadrature and importance sampling are usually cheaper.
+func (e conditionalRecipe) plannedStages(ctx context.Context) []plan.Stage {
+	if e.Field() != nil {
+		return e.plainRecipe.plannedStages(ctx)
+	}
+	rows := min(e.Test.N(), e.Config.Evaluate.Samples)
+	parts := max(1, (rows+rowsAtOnce-1)/rowsAtOnce)
+	chains, gradients := contexts.LadderWork(rows, e.Data.Dim, e.Config.Tempering.Rungs, e.stepGradients(), e.allowedEvaluations(e.Steps))
+	return []plan.Stage{{Name: "contexts", Shards: parts, Rows: chains, InTurn: true, Gradients: gradients, MaxGradients: gradients}}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/plan"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -49,6 +50,8 @@ type recipe interface {
 	borrowing(l engine.Learner, evaluate func() error) error
 	// cost returns what the budget of an evaluation needs to know.
 	cost() chainCost
+	// plannedStages returns the parts of an evaluation that replicas share, with their work.
+	plannedStages(ctx context.Context) []plan.Stage
 }
 
 // A likelihoodRecipe measures the density of a model. Unless a method says otherwise, the model must come from [model.Model.Encoded].

@@ -56,13 +56,13 @@ func (m *Model) plannedParts(e plan.Experiment) (parts []plan.Part) {
 	add(true, "loss and optimizer", e.OnGPU)
 	add(e.OnAll && e.Layout.PerGroup() > 1, "summing gradients", false)
 	add(e.Layout.Groups > 1, "averaging", false)
-	if e.Job == nil {
+	if e.Job == nil || len(e.Job.Stages) == 0 {
 		return parts
 	}
 
 	phase = "evaluation"
 	byChains := m.Field() == nil && !cfg.Sampler.IsFlow() && !cfg.Sampler.Settles()
-	add(true, "samples", chainsOnGPU || e.OnGPU && !byChains)
+	add(true, e.Job.Stages[0].Name, chainsOnGPU || e.OnGPU && !byChains)
 	add(len(e.Job.Stages) > 1, "the ladder for log Z", chainsOnGPU)
 	add(m.Field() == nil && m.Test.N() > 0, "energies of held-out rows", e.OnGPU)
 	add(m.Test.N() > 0, "baselines and distances", false)

@@ -61,7 +61,7 @@ func (p *problem) batchShape(n int) (rows, ladders int) {
 	if p.Levels != nil || p.Moments {
 		draws = max(draws, drawsForShape)
 	}
-	limit := min(maxLadders, maxNumbersOfRung/p.Dim)
+	limit := laddersOfBatch(p.Dim)
 	ladders = minLaddersOfContext
 	for 2*ladders <= limit && (ladders*keptOfLadder < draws || ladders*n < minLadders) {
 		ladders *= 2
@@ -73,6 +73,17 @@ func (p *problem) batchShape(n int) (rows, ladders int) {
 		rows = min(maxRows, ceilDiv(rows, multiple)*multiple)
 	}
 	return rows, ladders
+}
+
+// laddersOfBatch returns the most ladders that run together, for states of a dimension.
+func laddersOfBatch(dim int) int { return min(maxLadders, maxNumbersOfRung/dim) }
+
+// LadderWork estimates the chains in a program and the gradients if n contexts get ladders of the default length, with at least so many
+// rungs and so many gradients in a scan of a chain. allowed limits the work, in evaluations of the energy.
+func LadderWork(n, dim, rungs int, gradientsOfScan, allowed float64) (chains int, gradients float64) {
+	rungs = max(minRungs, rungs)
+	scans := n * minLaddersOfContext * rungs * (DefaultScans + DefaultScans/2)
+	return rungs * max(minLaddersOfContext, laddersOfBatch(dim)), min(float64(scans)*gradientsOfScan, allowed/gradientCost)
 }
 
 func ceilDiv(a, b int) int { return (a + b - 1) / b }

@@ -202,8 +202,10 @@ def planned(name: str, env: dict[str, str]) -> dict[str, int]:
         return json.loads(plan)["replicas"][-1]
 
     single = last_replica()
-    promised = {"memory": single["memory"]["total"], "evaluation": single["evaluation"]}
-    if name != EIGHT:
+    promised = {"memory": single["memory"]["total"]}
+    if name == EIGHT:
+        promised["evaluation"] = single["evaluation"]
+    else:
         promised["learning"] = last_replica("--set", "tempering.placement=rung")["memory"]["total"]
     return promised
 
