@@ -30,7 +30,8 @@ WORK = Path("bin/gpu-compile").resolve()
 COORDINATOR = "bin/coordinator"
 MIB = 2**20
 
-SHORT = "--set evaluate.scans=2 --set evaluate.measure=2"  # so that the ladders for log Z are compiled too
+SHORT = "--set evaluate.scans=2 --set evaluate.measure=0"
+WITH_LOG_Z = "--set evaluate.scans=2 --set evaluate.measure=2"  # for a model whose log Z has a ladder of its own
 EVERY = "--set train.cut_every=0 --set evaluate.figures=false --set evaluate.samples=64"
 CIFAR = shlex.quote(str(WORK / "cifar-size.yaml"))
 CIFAR_FILES = f"--set data.path={shlex.quote(str(WORK / 'cifar10'))}"
@@ -45,7 +46,7 @@ TRAININGS = {
     "digits, convolutional": f"examples/digits/conv.yaml {SHORT}",
     "digits, transformer": "examples/digits/transformer.yaml",
     "digits, noise ladder": f"examples/digits/noise.yaml {SHORT} --set loss.contrast_from=4",
-    "RBM": f"examples/rbm-digits.yaml {SHORT}",
+    "RBM": f"examples/rbm-digits.yaml {WITH_LOG_Z}",
     "Ising": f"examples/ising.yaml {SHORT}",
     "Potts": f"examples/rna/potts.yaml {SHORT}",
     "CIFAR size": CIFAR,
