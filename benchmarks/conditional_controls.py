@@ -165,8 +165,9 @@ def mixture_network(x: np.ndarray, y: np.ndarray, components: int, full: bool, d
         differences, log_precisions = y[:, :, None] - out[..., 1 : 1 + dim], out[..., 1 + dim : 1 + 2 * dim]
         z = differences * jnp.exp(log_precisions)
         if full:
-            lower = jnp.tril(out[..., 1 + 2 * dim :].reshape(len(x), 1, components, dim, dim), -1)
-            z += (lower * differences[..., None, :]).sum(-1)
+            lower = jnp.tril(out[..., 1 + 2 * dim :].reshape(len(x), components, dim, dim), -1)
+            # Written as a broadcast product and its sum, this had other values under jit than without.
+            z += jnp.einsum("mkij,mnkj->mnki", lower, differences)
         return -jax.nn.logsumexp(jax.nn.log_softmax(out[..., 0]) + (log_precisions - z**2 / 2).sum(-1), -1)
 
     def loss(p: Params, rows: Array) -> Array:
