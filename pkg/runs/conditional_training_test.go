@@ -141,7 +141,7 @@ func TestEveryLossLearnsAConditionalGaussian(t *testing.T) {
 		if slope, noise := float64(theta[0]), math.Exp(-float64(theta[1])); math.Abs(slope-lineSlope) > 0.06 || math.Abs(noise-lineNoise) > 0.04 {
 			t.Errorf("%q: slope %.3f and noise %.3f, want %g and %g", sets, slope, noise, lineSlope, lineNoise)
 		}
-		if _, err := m.Plan(t.Context(), 0, nil); err != nil {
+		if _, err := m.Plan(t.Context(), 0, nil, nil); err != nil {
 			t.Errorf("%q: plan: %v", sets, err)
 		}
 		if _, _, err := engine.AtPoints(t.Context(), b, m.Network.(models.Energy), theta, []float64{0}, false); err == nil || !strings.Contains(err.Error(), "no contexts are given") {
