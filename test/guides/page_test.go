@@ -148,7 +148,7 @@ func (s *shell) run(text string) (output, status string) {
 var asked = regexp.MustCompile(`^coordinator (get|version|describe|logs|members$)`)
 
 // pythonScript matches commands that run a file into which a test has written the Python of a page.
-var pythonScript = regexp.MustCompile(`\bpython3 (page\.py|session\.py)$`)
+var pythonScript = regexp.MustCompile(`\bpython3 ((?:page|session|submit|attach)\.py)$`)
 
 // do runs a command of a page, repeatedly if necessary, until it prints what the page shows.
 func (s *shell) do(c command) (output string) {
