@@ -13,23 +13,19 @@ import (
 
 // The guides by job, each in a folder of its own: their commands as they stand, and the files that they promise.
 func TestGuidesByJob(t *testing.T) {
-	long(t, "docs/start.md, howto/anomalies.md, images.md, and own-energy.md as they stand")
+	long(t, "docs/start.md, howto/anomalies.md and images.md as they stand")
 	for page, makes := range map[string][]string{
-		"howto/anomalies.md":  {"scores.csv", "energies.png", "runs/orders/report.html"},
-		"howto/images.md":     {"runs/photos/report.html", "runs/mnist/samples.png", "runs/digits-transformer/samples.png", "threes.npz", "threes.png", "sheet.png"},
-		"start.md":            {"moons.csv", "runs/two-moons/report.html", "orders.yaml", "runs/orders/report.html"},
-		"howto/own-energy.md": {"samples.npz", "posterior.png", "gp/report.html"},
+		"howto/anomalies.md": {"scores.csv", "energies.png", "runs/orders/report.html"},
+		"howto/images.md":    {"runs/photos/report.html", "runs/mnist/samples.png", "runs/digits-transformer/samples.png", "threes.npz", "threes.png", "sheet.png"},
+		"start.md":           {"moons.csv", "runs/two-moons/report.html", "orders.yaml", "runs/orders/report.html"},
 	} {
 		t.Run(strings.TrimSuffix(filepath.Base(page), ".md"), func(t *testing.T) {
 			dir, env := checkout(t, 0)
 			s := newShell(t, dir, env)
 			photos(t, filepath.Join(dir, "photos"))
-			python(t, s, dir, page, false)
+			python(t, s, dir, page)
 			for _, c := range readPage(t, page) {
 				text, _, _ := strings.Cut(c.text, "  #")
-				if strings.Contains(text, "--run runs/two-moons") && page != "start.md" { // which the reader has
-					s.do(command{text: "coordinator train examples/two-moons.yaml -q --set train.steps=50"})
-				}
 				if strings.Contains(text, "/path/to/mnist") { // which the reader downloads
 					text = strings.Replace(text, "/path/to/mnist", mnist(t), 1) + " --set train.steps=24"
 				}
@@ -47,7 +43,6 @@ func TestGuidesByJob(t *testing.T) {
 					}
 				}
 			}
-			python(t, s, dir, page, true)
 			for _, name := range makes {
 				if info, err := os.Stat(filepath.Join(dir, name)); err != nil || info.Size() == 0 {
 					t.Errorf("no %s: %v", name, err)
@@ -125,13 +120,10 @@ func photos(t *testing.T, dir string) {
 	}
 }
 
-// python runs the blocks of Python of a page that read samples.npz, or the others, which write the files of its commands.
-func python(t *testing.T, s *shell, dir, page string, reading bool) {
+// python runs the blocks of Python of a page, which write the files of its commands.
+func python(t *testing.T, s *shell, dir, page string) {
 	t.Helper()
 	for _, code := range pythonOf(t, page) {
-		if strings.Contains(code, `np.load("samples.npz")`) != reading {
-			continue
-		}
 		needPython(t)
 		write(t, dir, "page.py", code)
 		s.do(command{text: "PYTHONPATH=examples/python python3 page.py"})

@@ -45,9 +45,12 @@ func TestGuidesOnOneMachine(t *testing.T) {
 			case strings.HasPrefix(text, "coordinator train x.yaml"):
 				text += " --out runs/x && rm -r runs/x"
 				if strings.Contains(text, "--spawn none") { // waits for the two that the next lines start
-					text = "(" + strings.Replace(text, " --out", here(" --listen 127.0.0.1:4222 --out", first), 1) + ") >>train.log 2>&1 &"
+					text = "(" + strings.Replace(text, " --out", here(" --listen 127.0.0.1:4222 --out", first), 1) + ") >train.log 2>&1 &"
 				}
 			case strings.HasPrefix(text, "replica --coordinator nats:"):
+				// A replica of a single training waits only five seconds for it, which a busy machine can need to start.
+				socket := "/dev/tcp/" + strings.Replace(here("127.0.0.1:4222", first), ":", "/", 1)
+				s.do(command{text: "timeout 120 bash -c 'until (: <" + socket + "); do sleep 0.1; done' 2>/dev/null"})
 				text += " >>replica.log 2>&1 &"
 			}
 			t.Logf("%s, line %d: $ %s\n%s", page, c.line, text, s.do(command{c.line, text, c.want}))

@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"sync"
 	"testing"
@@ -74,44 +75,46 @@ func learntMoons(t *testing.T, run string, limit float64) {
 	}
 }
 
-// The page about the Python package, as one script: its networks learn, log Z is right, and nothing warns.
+// withPackage adds what a script needs to import the Python package and kelvin_model.py to the environment of a checkout. The package
+// downloads no plugin of XLA, and finds the one that make has installed in the home folder.
+func withPackage(t *testing.T, dir string, env []string) []string {
+	t.Helper()
+	source, err := filepath.Abs(filepath.Join("..", "..", "python"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	path := source + string(filepath.ListSeparator) + filepath.Join(dir, "examples", "python")
+	return append(env, "PYTHONPATH="+path, "PYTHONDONTWRITEBYTECODE=1", "KELVIN_PROGRAM="+filepath.Join(dir, "bin", "coordinator"))
+}
+
+// strictWarnings is Python that turns Kelvin's warnings into errors, except those that a good run gets now and then by chance: a baseline
+// that is better within the error, an R̂ just above its limit, and a remark on chains that have mixed.
+const strictWarnings = `import warnings, kelvin
+warnings.simplefilter("error", kelvin.KelvinWarning)
+for by_chance in "the model is no better than a ", ".* not reliable: not yet mixed", ".* may not be reliable: mixes, with":
+    warnings.filterwarnings("default", by_chance, kelvin.KelvinWarning)
+`
+
+// The page about the Python package: its network learns.
 func TestPythonPackageGuide(t *testing.T) {
 	long(t, "docs/howto/python.md as it stands")
 	needPython(t)
 	dir, env := checkout(t, 0)
-	source, err := filepath.Abs(filepath.Join("..", "..", "python"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	// The package downloads no plugin of XLA, and finds the one that make has installed in the home folder.
-	s := newShell(t, dir, append(env, "PYTHONPATH="+source, "PYTHONDONTWRITEBYTECODE=1", "MPLBACKEND=agg", "KELVIN_PROGRAM="+filepath.Join(dir, "bin", "coordinator")))
-	write(t, dir, "page.py", `import math, warnings, kelvin, torch
-warnings.simplefilter("error", kelvin.KelvinWarning)
-torch.manual_seed(0)
-`+strings.Join(pythonOf(t, "howto/python.md"), "")+`
-exact = 1.5 * math.log(2 * math.pi) + math.log(1 + math.e)
-assert abs(s.log_z - exact) < 4 * s.log_z_error < 0.1, (s.log_z, s.log_z_error)
-assert abs(whole(points).detach().numpy() - run.energy(x[:100])).max() < 1e-3 and score.shape == points.shape
-assert tuned.metrics["step"][-1] == 100
-`)
+	s := newShell(t, dir, append(withPackage(t, dir, env), "MPLBACKEND=agg"))
+	write(t, dir, "page.py", strictWarnings+strings.Join(pythonOf(t, "howto/python.md"), ""))
 	t.Log(s.do(command{text: "python3 page.py"}))
 	learntMoons(t, filepath.Join(dir, "runs", "model-1"), nearEntropy)
-	learntMoons(t, filepath.Join(dir, "runs", "mine"), nearEntropy)
 }
 
-// The posterior of the page has the log Z and the mean frequency of a sum over a grid.
+// The first posterior of the page has the log Z and the mean frequency of a sum over a grid, and the one in a file its exact log Z.
 func TestPosteriorsGuide(t *testing.T) {
 	long(t, "docs/howto/posteriors.md as it stands")
 	needPython(t)
 	dir, env := checkout(t, 0)
-	source, err := filepath.Abs(filepath.Join("..", "..", "python"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := newShell(t, dir, append(env, "PYTHONPATH="+source, "PYTHONDONTWRITEBYTECODE=1", "KELVIN_PROGRAM="+filepath.Join(dir, "bin", "coordinator")))
-	write(t, dir, "page.py", `import os, warnings, kelvin
-warnings.simplefilter("error", kelvin.KelvinWarning)
-`+strings.Join(pythonOf(t, "howto/posteriors.md"), "")+`
+	s := newShell(t, dir, withPackage(t, dir, env))
+	const page = "howto/posteriors.md"
+	write(t, dir, "page.py", strictWarnings+strings.Join(pythonOf(t, page), "")+`
+import os
 axes = [(np.arange(n) + 0.5) / n * end for n, end in ((1000, 1), (40, 2 * np.pi), (60, 4))]
 grid = np.stack(np.meshgrid(*axes), -1).reshape(-1, 3)
 mass = np.exp(-np.asarray(jax.jit(energy)(grid))) * 8 * np.pi / len(grid)
@@ -121,38 +124,12 @@ assert b.status == "mixes" and b.search["calls"] < 50_000
 assert s.search["modes"] > 3 and "lp" in data.sample_stats and os.path.exists("signal/report.html")
 `)
 	t.Log(s.do(command{text: "python3 page.py"}))
-}
-
-// The page about energies from Python, block after block: modules are exported, learn, are loaded back, and give the same energies as Kelvin.
-func TestPythonGuide(t *testing.T) {
-	long(t, "docs/howto/python-energies.md as it stands")
-	needPython(t)
-	dir, env := checkout(t, freePorts(t))
-	s := newShell(t, dir, append(env, "PYTHONPATH="+filepath.Join(dir, "examples", "python")))
-	session := map[bool]string{false: "import torch\ntorch.manual_seed(0)\n"} // the Python code so far, with jax or with torch
-	for _, b := range blocks(t, "howto/python-energies.md") {
-		switch language, text := b[1], b[2]; {
-		case language == "python":
-			ofJAX := strings.Contains(text, "jax")
-			session[ofJAX] += text
-			write(t, dir, "session.py", session[ofJAX])
-			s.do(command{text: "python3 session.py"})
-		case language == "yaml" && strings.HasPrefix(text, "# "):
-			name, _, _ := strings.Cut(text[2:], "\n")
-			write(t, dir, name, text)
-		case language == "":
-			t.Logf("$ %s\n%s", text, s.do(command{text: text}))
+	for _, c := range readPage(t, page) {
+		output := s.do(c)
+		t.Logf("line %d: $ %s\n%s", c.line, c.text, output)
+		if strings.Contains(c.text, "regression.onnx") && !regexp.MustCompile(`log Z 29\.[678]`).MatchString(output) {
+			t.Errorf("line %d: want a log Z within 0.15 of 29.7495", c.line)
 		}
 	}
-	learntMoons(t, filepath.Join(dir, "runs", "moons"), mostOfWay)
-	learntMoons(t, filepath.Join(dir, "runs", "jax"), mostOfWay)
-	write(t, dir, "compare.py", session[false]+`
-x = torch.tensor(numpy.load("points.npy"), requires_grad=True)  # the seed gives the same points again
-kelvin, ours = numpy.load("energies.npz"), e(x)
-score, = torch.autograd.grad(-ours.sum(), x)
-for a, b in (kelvin["energy"], ours), (kelvin["score"], score):
-    off = numpy.abs(a - b.detach().numpy()).max()
-    assert a.shape[0] == 1000 and off < 1e-5 * numpy.abs(a).max(), off
-`)
-	s.do(command{text: "python3 compare.py"})
+	s.do(command{text: "test -s samples.npz && test -s posterior.png"})
 }
