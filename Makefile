@@ -119,7 +119,7 @@ kube-test: xla
 slurm-test: xla build
 	PATH="$$PWD/bin:$$PATH" $(GO) test -vet=off -count=1 -v -parallel 3 -timeout 20m -exec $$PWD/test/slurm/cluster.sh ./test/slurm
 
-# docs/gpu.md has the table. pip installs XLA's compiler for CUDA into bin/. GPU_COMPILE=--help lists the options.
+# benchmarks/README.md has the table. pip installs XLA's compiler for CUDA into bin/. GPU_COMPILE=--help lists the options.
 gpu-compile: xla
 	$(GO) build -o bin/ ./cmd/coordinator
 	GO="$(GO)" TMPDIR=$$(scripts/temporary.sh) python3 -B test/gpu/compile/main.py $(GPU_COMPILE)

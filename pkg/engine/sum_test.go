@@ -72,7 +72,7 @@ func (e exchange) part(shard int) []float32 {
 	return v
 }
 
-// want computes the result of each group in one loop, as docs/protocol.md defines it.
+// want computes the result of each group in one loop, as pkg/transport/DESIGN.md defines it.
 func (e exchange) want() (out [][]float32) {
 	n, lead := e.layout.PerGroup(), e.layout.Lead()
 	var gradients [][]float32

@@ -40,7 +40,7 @@ type Traffic struct {
 	Total     float64 `json:"total"`
 }
 
-// Sizes of messages in bytes, see docs/protocol.md. They equal those of pkg/transport, which this package does not import.
+// Sizes of messages in bytes, see pkg/transport/DESIGN.md. They equal those of pkg/transport, which this package does not import.
 const (
 	ChunkBytes = 256<<10 - 40  // of a blob, in one message
 	PairBytes  = 2*64 + 1 + 40 // of a request for a chunk and of its answer, without the chunk itself

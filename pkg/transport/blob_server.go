@@ -27,7 +27,7 @@ const (
 	hold = time.Second
 )
 
-// Kind is the kind of data in a blob. docs/protocol.md has the encoding of each kind.
+// Kind is the kind of data in a blob. DESIGN.md has the encoding of each kind.
 type Kind uint8
 
 const (
@@ -51,7 +51,7 @@ var kindNames = [...]string{
 	KindStates: "states", KindBulk: "bulk", KindGathered: "gathered energies", KindSum: "sum of gradients", KindContribution: "contribution", KindUpdate: "update",
 }
 
-// String is the name of the kind in docs/protocol.md.
+// String is the name of the kind in DESIGN.md.
 func (k Kind) String() string {
 	if k.isKnown() {
 		return kindNames[k]

@@ -1,5 +1,5 @@
 // Package transport carries the messages between the processes of one experiment over NATS: heartbeats, commands, and large
-// data such as states and parameters. docs/protocol.md describes the protocol. Nothing is stored here: the coordinator
+// data such as states and parameters. DESIGN.md describes the protocol. Nothing is stored here: the coordinator
 // stores what must be kept.
 //
 //	server, err := transport.StartServer(ctx, transport.ServerOptions{})

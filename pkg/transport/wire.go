@@ -20,7 +20,7 @@ const (
 	typeAt  = 5 // offset of the type in the header
 )
 
-// Type is the type of a message. Missing numbers are reserved, see docs/protocol.md.
+// Type is the type of a message. Missing numbers are reserved, see DESIGN.md.
 type Type uint8
 
 const (
@@ -42,7 +42,7 @@ var typeNames = [...]string{
 	TypeLeave: "LEAVE", TypeStale: "STALE", TypeErr: "ERR", TypeCommand: "COMMAND", TypePut: "PUT",
 }
 
-// String is the name of the type in docs/protocol.md.
+// String is the name of the type in DESIGN.md.
 func (t Type) String() string {
 	if t.isKnown() {
 		return typeNames[t]

@@ -155,7 +155,7 @@ func FuzzChunk(f *testing.F)        { fuzz(f, messageCodecs(), "chunk") }
 func FuzzPut(f *testing.F)          { fuzz(f, messageCodecs(), "put") }
 
 func TestHeaderLayout(t *testing.T) {
-	// The bytes of a message, written by hand from the table in docs/protocol.md. The checksum was computed bit by bit in Python, by a
+	// The bytes of a message, written by hand from the table in DESIGN.md. The checksum was computed bit by bit in Python, by a
 	// function that gives the published check value of the polynomial, e3069283 for "123456789".
 	m := Message{Header{TypeChunk, 0x0102030405060708, 0x1112131415161718, 0x2122232425262728, 0x31323334, 0x41424344, 0x5152535455565758, 0x61626364, 0x71727374}, []byte{0xaa, 0xbb}}
 	want := strings.ReplaceAll("4b4c564e 03 03 0000 0807060504030201 1817161514131211 2827262524232221 34333231 44434241 5857565554535251 64636261 74737271 02000000 81457c5f aabb", " ", "")

@@ -6,7 +6,7 @@
 //	exp, err := spec.Replicated(offer.Files)    // a replica
 //	state, result, err := samplejob.Contents(cut)    // the client again
 //
-// docs/protocol.md describes the text of the experiment, the steps and the checkpoints.
+// pkg/transport/DESIGN.md describes the text of the experiment, the steps and the checkpoints.
 package samplejob
 
 import (

@@ -2,7 +2,7 @@
 //
 // A [Sender] lives for one generation. It makes a key and a secret for that time, and its [Address] has the hash of the certificate and the
 // secret. The address is passed on over NATS, where only the replicas of one experiment can read it, so no authority is needed. Every
-// [Receiver] holds requests open whose answers are streams of the blobs for it; docs/protocol.md has the format.
+// [Receiver] holds requests open whose answers are streams of the blobs for it; pkg/transport/DESIGN.md has the format.
 //
 // A stream begins with all blobs that the sender still keeps for the receiver. So while a receiver is connected, it gets every blob
 // without asking, whenever it has connected.
