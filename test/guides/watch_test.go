@@ -1,6 +1,7 @@
 package guides_test
 
 import (
+	"fmt"
 	"io"
 	"net/http"
 	"regexp"
@@ -30,7 +31,8 @@ func TestWatchGuide(t *testing.T) {
 			text += " --set train.steps=1000000"
 		}
 		if strings.HasPrefix(text, "coordinator train") || strings.HasPrefix(text, "coordinator ui") { // they last until they are ended
-			text += " >page.log 2>&1 & until grep -q http:// page.log; do sleep 0.2; done; cat page.log"
+			// Each has its own log: the shell empties a shared one only after the search for the link may have begun.
+			text += fmt.Sprintf(" >%[1]s 2>&1 & until grep -qs http:// %[1]s; do sleep 0.2; done; cat %[1]s", fmt.Sprintf("page-%d.log", c.line))
 		}
 		output := s.do(command{c.line, text, c.want})
 		t.Logf("line %d: $ %s\n%s", c.line, text, output)
