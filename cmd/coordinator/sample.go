@@ -58,7 +58,7 @@ For a --model of real numbers, Kelvin searches for modes, fits a reference to th
 and --log-z-error are reached. A flag about the kernel, the reference or the path selects ladders on the device instead, in
 float32, which are checked against the same search. With --run, --chains and the kernel flags replace the run's settings.
 
-Other ladders adapt during --burn and then run until there are enough samples, or up to four times as long while they disagree.
+Other ladders adapt during --burn and then run until there are enough samples, or up to eight times as long while they nearly agree.
 --scans, --restarts, --time and --rhat end them instead, and --samples then only if it is given. --rhat may never be reached,
 so set --time too. Descents, annealed chains and short-run models give each sample its own chain.
 

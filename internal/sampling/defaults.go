@@ -18,7 +18,7 @@ const (
 	Burn   = 500 // scans in which the ladder adapts
 	Gap    = 10  // scans between two samples of a chain, at least
 	// Beyond is the multiple of the planned scans that a ladder may make if its chains nearly agree by then.
-	Beyond = 4
+	Beyond = 8
 	// ReferenceStd is the standard deviation of the reference around 0 if no search finds a better one.
 	ReferenceStd = 3
 
