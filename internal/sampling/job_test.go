@@ -134,6 +134,14 @@ func TestLadderShards(t *testing.T) {
 	}
 }
 
+func TestReplicaShardsAreNotSmall(t *testing.T) {
+	for _, tc := range []struct{ rungs, ladders, want int }{{13, 16, 4}, {6, 128, 8}, {32, 16, 8}, {3, 6, 3}, {3, 7, 1}} {
+		if got := replicaShards(tc.rungs, tc.ladders); got != tc.want {
+			t.Errorf("%d rungs of %d ladders: %d shards, want %d", tc.rungs, tc.ladders, got, tc.want)
+		}
+	}
+}
+
 // A ladder that gets more rungs is divided further, and resumes so.
 func TestShardsGrowWithTheRungs(t *testing.T) {
 	testlength.Slow(t)

@@ -24,6 +24,18 @@ import (
 // since each shard has its own random numbers.
 const usualShards = 8
 
+// smallShard is the number of rows below which a call of a network mostly reads its weights and waits for its message.
+const smallShard = 64
+
+// replicaShards returns the number of shards for the ladders of a model that was trained in one: the usual number, or half of it if the
+// shards would be small.
+func replicaShards(rungs, ladders int) int {
+	if rungs*ladders < smallShard*usualShards {
+		return largestDivisor(ladders, usualShards/2)
+	}
+	return largestDivisor(ladders, usualShards)
+}
+
 var errLearnsScales = errors.New("replicas: sampler.mass: adapt and slice steps learn from all ladders at once: leave out one of the two")
 
 // Shards returns the number of shards into which the job of ctx divides the work on a model that was trained in so many.
@@ -68,15 +80,18 @@ func ByShard(o TemperOptions, network func(ladders int) models.Energy) TemperOpt
 func (o *TemperOptions) divide(ctx context.Context, cfg *engine.SamplerConfig) error {
 	job := jobOf(ctx)
 	stored, resumes := readLadderState(job.Checkpoint.peek())
+	legacy := resumes && stored.Shards == 0 // earlier versions divided only for replicas and always alike, and their states keep that
 	switch learns := LearnsScales(cfg.Spec.Sampler); {
 	case learns && job.Divide && o.trainedShards == 0:
 		return errLearnsScales
 	case learns:
-	case o.trainedShards > 1 && (!resumes || stored.Shards > 0): // earlier versions divided only for replicas, and their states keep that
+	case o.trainedShards > 1 && !legacy:
 		cfg.Shards = LadderShards(cfg.Spec.Chains, o.trainedShards)
 		o.shardRows = cfg.Spec.Rungs * cfg.Spec.Chains / cfg.Shards
 	case job.Divide && cfg.Tempering.Split > 1:
 		cfg.Shards = largestDivisor(cfg.Spec.Chains, cfg.Tempering.Split)
+	case job.Divide && o.trainedShards == 1 && !legacy:
+		cfg.Shards = replicaShards(cfg.Spec.Rungs, cfg.Spec.Chains)
 	case job.Divide:
 		cfg.Shards = largestDivisor(cfg.Spec.Chains, usualShards)
 	}
