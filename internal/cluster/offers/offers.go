@@ -26,6 +26,7 @@ func Config(offer replica.Offer) (*experiment.Config, error) {
 		return nil, err
 	}
 	cfg.Files = offer.Files
+	cfg.SeeModel() // the evaluation's advice compares with the defaults
 	return cfg, cfg.PlaceData(func(f experiment.DataFile) (string, error) {
 		if offer.Data == nil {
 			return "", fmt.Errorf("%s: the coordinators have %s, and this replica has no folder for data", f.Key, f.Path)
