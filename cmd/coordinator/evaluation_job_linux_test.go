@@ -154,11 +154,23 @@ func TestReplicasEvaluateAndSampleEveryRecipe(t *testing.T) {
 	for _, kind := range kinds {
 		t.Run(kind.name, func(t *testing.T) {
 			r := &featureRun{runKind: kind, inputs: t.TempDir(), dir: filepath.Join(t.TempDir(), "one")}
+			conditional := strings.Contains(kind.data, "context")
+			if conditional { // for many batches of test rows
+				r.rows = 2500
+			}
 			r.writeInputs(t)
 			settings := []string{"--set", "tempering.split=4", "--set", "evaluate.scans=126", "--set", "evaluate.measure=150", "--set", "evaluate.budget=0"}
 			sample := []string{"sample", "--run", r.dir, "--samples", "64", "--burn", "14"}
 			if kind.withoutChains {
 				settings, sample = []string{"--set", "train.split=4"}, sample[:len(sample)-2]
+			}
+			switch { // without a ladder, an evaluation needs many parts to be long enough for the faults
+			case conditional && kind.withoutChains:
+				settings = append(settings, "--set", "evaluate.samples=2000", "--set", "data.test_fraction=0.8", "--set", "sampler.steps=200")
+			case conditional:
+				settings = []string{"--set", "tempering.split=4", "--set", "evaluate.samples=2000", "--set", "data.test_fraction=0.8", "--set", "evaluate.budget=0"}
+			case kind.withoutChains:
+				settings = append(settings, "--set", "evaluate.samples=200000", "--set", "sampler.steps=100")
 			}
 			train := func(dir string, flags ...string) *process {
 				return startProgram(t, nil, slices.Concat([]string{"train", r.file(), "--out", dir, "--set", "train.cut_every=10ms"}, settings, flags)...)
@@ -169,17 +181,12 @@ func TestReplicasEvaluateAndSampleEveryRecipe(t *testing.T) {
 			four := filepath.Join(t.TempDir(), "four")
 			output := train(four, processes(4)...).ends(t, 0)
 			sameResults(t, r.dir, four)
-			if strings.Contains(kind.data, "context") { // its few contexts are one task, and it has no checkpoint
-				return
-			}
 			checkShares(t, output, 4)
-
-			alone, shared := filepath.Join(t.TempDir(), "alone.npz"), filepath.Join(t.TempDir(), "shared.npz")
-			succeeds(t, append(sample, "--out", alone)...)
-			checkShares(t, startProgram(t, nil, append(sample, "--out", shared, "--replicas", "4")...).ends(t, 0), 4)
-			sameFiles(t, alone, shared)
-			if kind.withoutChains { // its evaluation is too short for a fault
-				return
+			if !conditional { // which has no samples without contexts
+				alone, shared := filepath.Join(t.TempDir(), "alone.npz"), filepath.Join(t.TempDir(), "shared.npz")
+				succeeds(t, append(sample, "--out", alone)...)
+				checkShares(t, startProgram(t, nil, append(sample, "--out", shared, "--replicas", "4")...).ends(t, 0), 4)
+				sameFiles(t, alone, shared)
 			}
 
 			faulty := filepath.Join(t.TempDir(), "faulty")

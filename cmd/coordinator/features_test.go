@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"image/png"
@@ -36,6 +37,7 @@ type runKind struct {
 	experiment    string // further sections
 	withoutChains bool   // so that an evaluation has no scans
 	steps         int
+	rows          int // 0 is 300
 	// first and second are the coordinates of a state that are near 1 if these cells are.
 	first, second int
 	baseline      string
@@ -218,7 +220,7 @@ func (r *featureRun) train(t *testing.T) {
 // writeInputs writes the experiment and its data.
 func (r *featureRun) writeInputs(t *testing.T) {
 	stream := rng.New(1, rng.Dataset, 0, 0)
-	rows := make([][]float64, 300)
+	rows := make([][]float64, cmp.Or(r.rows, 300))
 	for i := range rows {
 		for range r.cells {
 			rows[i] = append(rows[i], float64(i%2)+r.noise*stream.Normal())

@@ -38,10 +38,12 @@ func (e conditionalRecipe) checkMixing(ctx context.Context, solver *contexts.Sol
 	for _, i := range again {
 		x = append(x, test.x[i*e.ContextDim():(i+1)*e.ContextDim()]...)
 	}
-	results, err := solver.Solve(ctx, x, contexts.Options{Ladders: true, Scans: e.scans(), Seed: rng.Uint64(e.Config.Seed, rng.Evaluate, seedStream, 0, 0)})
+	o := contexts.Options{Ladders: true, Scans: e.scans(), Seed: rng.Uint64(e.Config.Seed, rng.Evaluate, seedStream, 0, 0)}
+	solved, err := solver.SolveAll(ctx, []contexts.Task{{Contexts: x, Options: o}}) // which the checkpoint keeps
 	if err != nil {
 		return err
 	}
+	results := solved[0]
 	for k, i := range again {
 		if problems[i] = results[k].Doubt; problems[i] == "" {
 			problems[i] = disagreement(results[k], test.results[i])

@@ -58,6 +58,9 @@ func DecodeSamples(data []byte) (*EnergySamples, error) {
 	return s, nil
 }
 
+// Decode reads a setup or a result in CBOR, without that library's limit on the length of arrays.
+func Decode(data []byte, into any) error { return decode(data, into, cbor.ExtraDecErrorNone) }
+
 func decode(data []byte, into any, strict cbor.ExtraDecErrorCond) error {
 	mode, err := cbor.DecOptions{MaxArrayElements: math.MaxInt32, ExtraReturnErrors: strict}.DecMode()
 	if err != nil {

@@ -64,7 +64,7 @@ func InParts(ctx context.Context, setup []byte, n int, compute Part, each func(r
 			err = cmp.Or(flush(), err)
 		}
 	}()
-	stage := &Stage{Name: "samples", Setup: setup, Local: PartWorker(compute)}
+	stage := &Stage{Name: "independent parts", Setup: setup, Local: PartWorker(compute)}
 	for number := range n {
 		if number == len(state.Results) {
 			results, err := job.computeParts(ctx, stage, number, n)

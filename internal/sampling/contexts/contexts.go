@@ -57,7 +57,7 @@ type Options struct {
 	// Ladders uses ladders also where a cheaper method would do.
 	Ladders bool
 	// Progress is called with the number of finished contexts; it may be nil.
-	Progress func(done, total int)
+	Progress func(done, total int) `cbor:"-"`
 }
 
 // needsShape reports whether more than the integral is asked for.

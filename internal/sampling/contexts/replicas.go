@@ -8,7 +8,6 @@ import (
 	"sync"
 
 	"github.com/fxamacker/cbor/v2"
-	"golang.org/x/sync/errgroup"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -26,11 +25,12 @@ type Task struct {
 // setupMagic begins the setup of a stage of such tasks. A setup follows, in CBOR.
 const setupMagic = "contexts\n"
 
-// setup has what the lead's model may have that a replica's has not.
+// setup has the tasks, and what the lead's model may have that a replica's has not.
 type setup struct {
 	Weights []byte
 	Step    int
 	Sampler samplers.Config
+	Tasks   []Task
 }
 
 // sampler returns the kernel of the ladders, or the integrator of the flow.
@@ -41,40 +41,26 @@ func (m *Model) sampler() *samplers.Config {
 	return &m.Ladder.Spec.Sampler
 }
 
-// SolveAll returns the results of each task, from the replicas of the job if it has any. They do not depend on who computes them.
+// SolveAll returns the results of each task, from the replicas of the job if it has any. They do not depend on who computes them, and the
+// job's checkpoint keeps them.
 func (s *Solver) SolveAll(ctx context.Context, tasks []Task) (results [][]Result, err error) {
-	results = make([][]Result, len(tasks))
-	replicas := sampling.ReplicasOf(ctx)
-	if replicas == nil {
-		for i := 0; i < len(tasks) && err == nil; i++ {
-			results[i], err = s.Solve(ctx, tasks[i].Contexts, tasks[i].Options)
-		}
-		return results, err
+	if len(tasks) == 0 {
+		return nil, nil
 	}
-	encoded, err := cbor.Marshal(setup{engine.Bytes(s.Weights), s.Ladder.StepsBefore, *s.sampler()})
+	encoded, err := cbor.Marshal(setup{engine.Bytes(s.Weights), s.Ladder.StepsBefore, *s.sampler(), tasks})
 	if err != nil {
 		return nil, err
 	}
-	stage := &sampling.Stage{Name: "contexts", Setup: append([]byte(setupMagic), encoded...), Local: s.worker()}
-	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(replicas.Size())
-	for i, t := range tasks {
-		group.Go(func() error {
-			task, err := encode(t)
-			if err != nil {
-				return err
-			}
-			answer, err := replicas.Do(ctx, stage, sampling.AnyPart, task)
-			if err != nil {
-				return err
-			}
-			if err := decode(answer, &results[i]); err != nil || len(results[i])*s.Width != len(t.Contexts) {
-				return fmt.Errorf("a replica has answered with %d bytes, want the results of %d contexts", len(answer), len(t.Contexts)/s.Width)
-			}
-			return nil
-		})
-	}
-	return results, group.Wait()
+	err = sampling.InParts(ctx, append([]byte(setupMagic), encoded...), len(tasks), s.part(tasks), func(answer []byte) error {
+		var of []Result
+		want := len(tasks[len(results)].Contexts) / s.Width
+		if err := gob.NewDecoder(bytes.NewReader(answer)).Decode(&of); err != nil || len(of) != want {
+			return fmt.Errorf("an answer of %d bytes, want the results of %d contexts", len(answer), want)
+		}
+		results = append(results, of)
+		return nil
+	})
+	return results, err
 }
 
 // Helper returns the part of a replica in [Solver.SolveAll], and passes all other stages to next. newSolver returns a solver of the model,
@@ -86,7 +72,7 @@ func Helper(newSolver func() (*Solver, error), next sampling.Helper) sampling.He
 			return next(data)
 		}
 		var of setup
-		if err := cbor.Unmarshal(encoded, &of); err != nil {
+		if err := sampling.Decode(encoded, &of); err != nil {
 			return nil, nil, err
 		}
 		weights, err := engine.Numbers[float32](of.Weights)
@@ -98,34 +84,25 @@ func Helper(newSolver func() (*Solver, error), next sampling.Helper) sampling.He
 			return nil, nil, err
 		}
 		s.Weights, s.Ladder.StepsBefore, *s.sampler() = weights, of.Step, of.Sampler
-		return s.worker(), s.Close, nil
+		return sampling.PartWorker(s.part(of.Tasks)), s.Close, nil
 	}
 }
 
-// worker returns a function that answers encoded tasks, one at a time.
-func (s *Solver) worker() sampling.Worker {
+// part returns a function that answers the tasks by their number, one at a time.
+func (s *Solver) part(tasks []Task) sampling.Part {
 	var busy sync.Mutex
-	return func(ctx context.Context, task []byte) ([]byte, error) {
-		var t Task
-		if err := decode(task, &t); err != nil {
-			return nil, fmt.Errorf("a task of %d bytes, want contexts: %w", len(task), err)
+	return func(ctx context.Context, number int) ([]byte, error) {
+		if number < 0 || number >= len(tasks) {
+			return nil, fmt.Errorf("task %d, want one of %d", number, len(tasks))
 		}
 		busy.Lock()
 		defer busy.Unlock()
-		results, err := s.Solve(ctx, t.Contexts, t.Options)
+		results, err := s.Solve(ctx, tasks[number].Contexts, tasks[number].Options)
 		if err != nil {
 			return nil, err
 		}
-		return encode(results)
+		var answer bytes.Buffer
+		err = gob.NewEncoder(&answer).Encode(results)
+		return answer.Bytes(), err
 	}
-}
-
-func encode(value any) ([]byte, error) {
-	var out bytes.Buffer
-	err := gob.NewEncoder(&out).Encode(value)
-	return out.Bytes(), err
-}
-
-func decode(encoded []byte, into any) error {
-	return gob.NewDecoder(bytes.NewReader(encoded)).Decode(into)
 }
