@@ -342,7 +342,7 @@ func TestEffectOfTF32OnEnergies(t *testing.T) {
 	}
 }
 
-// The chains of an evaluation run in programs of the training's size, on all cards.
+// The chains and the energies of an evaluation run in programs of the training's size, on all cards.
 func TestAnEvaluationUsesEveryCard(t *testing.T) {
 	testlength.Slow(t)
 	t.Parallel()
@@ -356,16 +356,20 @@ train: {steps: 2, batch: 16, frames: 0}
 evaluate: {samples: 16, scans: 2, measure: 2, projections: 2, figures: false}
 `), "--replicas", "2")
 	checkShares(t, r.said, 2)
-	programs, err := filepath.Glob(filepath.Join(filepath.Dir(r.dir), "noise_chain*.mlir"))
-	if err != nil || len(programs) == 0 {
-		t.Fatalf("no programs of chains: %v", err)
-	}
-	states := regexp.MustCompile(`func.func @main.*?<(\d+)x2xf32>`)
-	for _, program := range programs {
-		text, err := os.ReadFile(program)
-		must(t, err)
-		if found := states.FindSubmatch(text); found == nil || string(found[1]) != rowsOfShard {
-			t.Errorf("%s has the states %q, want %s rows", filepath.Base(program), found[min(1, len(found)):], rowsOfShard)
+	for name, rows := range map[string]*regexp.Regexp{
+		"noise_chain": regexp.MustCompile(`func.func @main.*?<(\d+)x2xf32>`),          // of the states
+		"energies":    regexp.MustCompile(`func.func @main.*-> \(?tensor<(\d+)xf32>`), // of the result
+	} {
+		programs, err := filepath.Glob(filepath.Join(filepath.Dir(r.dir), name+"*.mlir"))
+		if err != nil || len(programs) == 0 {
+			t.Fatalf("no programs %s: %v", name, err)
+		}
+		for _, program := range programs {
+			text, err := os.ReadFile(program)
+			must(t, err)
+			if found := rows.FindSubmatch(text); found == nil || string(found[1]) != rowsOfShard {
+				t.Errorf("%s has %q rows, want %s", filepath.Base(program), found[min(1, len(found)):], rowsOfShard)
+			}
 		}
 	}
 }

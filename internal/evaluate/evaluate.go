@@ -15,6 +15,7 @@ import (
 // Evaluate samples the model and compares it with the test rows. If ctx is cancelled after something was measured, it returns the error
 // together with the metrics so far.
 func (e Evaluator) Evaluate(ctx context.Context, b *backend.Backend, l engine.Learner) (*Evaluation, error) {
+	ctx = model.WithShardRows(ctx, e.Model, b)
 	var ev *Evaluation
 	err := e.recipe().borrowing(l, func() (err error) {
 		ev, err = e.evaluate(ctx, b, l)

@@ -72,6 +72,7 @@ type DrawOptions struct {
 
 // Sample draws from the model with the weights w, by the experiment's sampler. After an error it may also return the samples so far.
 func (m *Model) Sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	ctx = WithShardRows(ctx, m, b)
 	recipe := m.recipe()
 	switch reads := recipe.features(); {
 	case o.Label != nil && !reads.label || o.Guidance != nil && !reads.guidance:

@@ -4,13 +4,13 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"math"
 
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/rowlimit"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -23,6 +23,16 @@ import (
 // Sharded returns options whose ladders are divided like the work of the training, so that their programs have as many rows.
 func (m *Model) Sharded(o sampling.TemperOptions) sampling.TemperOptions {
 	return sampling.Sharded(o, m.Layout().NumShards())
+}
+
+// WithShardRows returns a context in which a GPU evaluates no more energies at once than a shard of the training has rows, since a model
+// that was divided into shards may leave no room for more.
+func WithShardRows(ctx context.Context, m *Model, b *backend.Backend) context.Context {
+	layout := m.Layout()
+	if b.Kind() != backend.CUDA || layout.PerGroup() == 1 {
+		return ctx
+	}
+	return rowlimit.With(ctx, layout.Shards(0)[0].Rows())
 }
 
 // Helper returns the part of a replica in the samplings and evaluations of the model. It needs no weights: the lead sends them.
@@ -136,16 +146,12 @@ func (m *Model) sampleInParts(ctx context.Context, b *backend.Backend, w Snapsho
 	if err != nil {
 		return nil, err
 	}
-	decoding, err := cbor.DecOptions{MaxArrayElements: math.MaxInt32}.DecMode()
-	if err != nil {
-		return nil, err
-	}
 	compiled := &engine.Programs{}
 	defer compiled.Close()
 	out, done := &Samples{}, 0
 	err = sampling.InParts(ctx, append([]byte(partsMagic), setup...), p.count(), m.drawPart(b, compiled, w, p), func(result []byte) error {
 		var got part
-		if err := decoding.Unmarshal(result, &got); err != nil {
+		if err := sampling.Decode(result, &got); err != nil {
 			return err
 		}
 		x, err := engine.Numbers[float32](got.X)

@@ -32,6 +32,9 @@ func newLearning(b *backend.Backend, c learn.Config, shared *Programs, p shardGr
 	if l.own {
 		l.programs = &Programs{}
 	}
+	if b.Kind() == backend.CUDA && len(p.places) > 1 { // a card may have no room for more rows than those of its shard
+		c.MaxPoints = p.places[0].Rows()
+	}
 	l.theta = learn.New(programs.On(b, l.programs), c)
 	if r, ok := l.mesh.(routed); ok {
 		r.Expect(l.theta.Size)

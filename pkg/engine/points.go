@@ -9,6 +9,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
+	"github.com/kelvin-ebm/kelvin/internal/support/rowlimit"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/programs"
@@ -38,6 +39,9 @@ func AtPointsAgain(ctx context.Context, b *backend.Backend, compiled *Programs, 
 		}
 	}
 	n, most := len(x)/dim, programs.PointsAtOnce(e, len(x)/dim)
+	if !models.IsCoupled(e) {
+		most = rowlimit.Apply(ctx, most)
+	}
 	size := min(n, most)
 	if compiled == nil {
 		compiled = &Programs{}

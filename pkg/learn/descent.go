@@ -34,6 +34,7 @@ type Config struct {
 	Optimizer OptimizerConfig
 	L1, L2    float64 // weights of Σ|w| and ½Σw² over the couplings of the network
 	Seed      uint64
+	MaxPoints int // whose energies are evaluated in one call, unless they depend on each other; 0 is [programs.PointsAtOnce]
 }
 
 // Descent has the parameters and the optimizer's state, and moves them against the gradient of a loss: directly, or with the sum of the

@@ -9,6 +9,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/programs"
 )
 
@@ -42,8 +43,12 @@ func (d *Descent) energies(theta *tensors.Tensor, x []float32, temperature float
 		defer base.Close()
 	}
 	dim := d.Network.Dim()
+	size := programs.PointsAtOnce(d.Network, len(x)/dim)
+	if e, isEnergy := d.Network.(models.Energy); d.MaxPoints > 0 && isEnergy && !models.IsCoupled(e) {
+		size = min(size, d.MaxPoints)
+	}
 	energies, _, err = programs.AtPoints[float32](context.Background(), device, device.Of(d.Network, base.Kind(), temperature),
-		append(base.Inputs(), programs.Theta(d.Network, programs.Kept("theta", &theta))...), x, programs.PointsAtOnce(d.Network, len(x)/dim), dim,
+		append(base.Inputs(), programs.Theta(d.Network, programs.Kept("theta", &theta))...), x, size, dim,
 		func(n programs.Nodes, x *Node) []*Node {
 			e := d.model(n.Weights(d.Network), n).Energy(x)
 			if temperature != 1 {
