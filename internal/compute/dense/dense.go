@@ -1,0 +1,94 @@
+// Package dense multiplies matrices of float32 outside of a graph, with the kernels of package lanes. That is about ten times as fast as
+// gonum, and gives the same bits on every processor. Matrices are row-major.
+//
+//	b := dense.NewFactor(numbers, inner, columns)
+//	b.Product(out, a) // out = a·b
+package dense
+
+import (
+	"slices"
+	"unsafe"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
+)
+
+const (
+	rowsAtOnce = 16 * lanes.Panel // of the left factor, so that a kernel returns within microseconds
+	gramRows   = 256              // vectors whose products are summed in float32
+)
+
+// Factor is the right factor of products. Several goroutines may use it.
+type Factor struct {
+	inner, columns int
+	width          int       // columns in a strip
+	strips         []float32 // [strips][inner][width], padded with zeros
+}
+
+// NewFactor copies a matrix [inner·columns].
+func NewFactor[T float32 | float64](b []T, inner, columns int) *Factor {
+	vectors := min(max(1, lanes.Best().Vectors), (columns+lanes.Lanes-1)/lanes.Lanes)
+	f := &Factor{inner: inner, columns: columns, width: vectors * lanes.Lanes}
+	f.strips = aligned((columns + f.width - 1) / f.width * f.width * inner)
+	for from := 0; from < columns; from += f.width {
+		for i := range inner {
+			strip := f.strips[from*inner+i*f.width:]
+			for j, v := range b[i*columns+from : i*columns+min(from+f.width, columns)] {
+				strip[j] = float32(v)
+			}
+		}
+	}
+	return f
+}
+
+// Product writes a·f into out, [n·columns], for a [n·inner].
+func (f *Factor) Product(out, a []float32) { f.product(out, a, len(a)/f.inner, f.inner, 1) }
+
+// product is Product for a left factor of n rows whose element (i, k) is a[i·rowStride + k·innerStride].
+func (f *Factor) product(out, a []float32, n, rowStride, innerStride int) {
+	set, room := lanes.Best(), min(n, rowsAtOnce)+2*lanes.Panel // kernels write whole panels, and a little beyond them
+	panels, result, bias := aligned(room*f.inner), aligned(room*f.width), aligned(room)
+	pointer := func(v []float32) unsafe.Pointer { return unsafe.Pointer(&v[0]) }
+	ops := make([]lanes.Op, 1)
+	for first := 0; first < n; first += rowsAtOnce {
+		rows := min(rowsAtOnce, n-first)
+		ops[0] = set.Op(lanes.Pack, lanes.Op{Out: pointer(panels), A: pointer(a[first*rowStride:]), N: int64(rows), X: int64(f.inner),
+			Y: int64(rowStride), Z: int64(innerStride)})
+		set.Run(ops, 0)
+		for from := 0; from < f.columns; from += f.width {
+			ops[0] = set.Op(lanes.Product, lanes.Op{Out: pointer(result), A: pointer(f.strips[from*f.inner:]), B: pointer(panels), C: pointer(bias),
+				N: int64((rows + lanes.Panel - 1) / lanes.Panel), M: int64(f.width / lanes.Lanes), X: int64(f.inner), Y: 1, Z: int64(rows)})
+			set.Run(ops, 0)
+			for i := range rows {
+				copy(out[(first+i)*f.columns+from:(first+i+1)*f.columns], result[i*f.width:][:f.width])
+			}
+		}
+	}
+}
+
+// Gram returns Σ vvᵀ over vectors [count·n], [n·n].
+func Gram(vectors []float32, n int) []float64 {
+	sum, part := make([]float64, n*n), make([]float32, n*n)
+	for block := range slices.Chunk(vectors, gramRows*n) {
+		NewFactor(block, len(block)/n, n).product(part, block, n, 1, n)
+		for i, v := range part {
+			sum[i] += float64(v)
+		}
+	}
+	return sum
+}
+
+// Transposed returns the transpose of a matrix with the given number of columns.
+func Transposed(matrix []float64, columns int) []float64 {
+	out, rows := make([]float64, len(matrix)), len(matrix)/columns
+	for at, v := range matrix {
+		out[at%columns*rows+at/columns] = v
+	}
+	return out
+}
+
+// aligned returns n zeros that begin at a multiple of 64 bytes.
+func aligned(n int) []float32 {
+	all := make([]float32, n+lanes.Lanes)
+	skip := int(-uintptr(unsafe.Pointer(&all[0])) % 64 / 4)
+	return all[skip : skip+n]
+}
