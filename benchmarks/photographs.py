@@ -1,12 +1,9 @@
-"""Trains the default model of photographs on one core, and compares it with a mixture of 16 Gaussians at the same noise.
+"""Trains the noise levels of photographs on one core, and compares it with a mixture of 16 Gaussians at the same noise.
 
 The data are CIFAR-10's binary files, averaged down to --side pixels. FD is that of 1,000 samples; for the mixture it is the mean of five draws."""
 import argparse
 import json
-import os
 import pathlib
-import subprocess
-import sys
 import tempfile
 import time
 
@@ -14,7 +11,7 @@ import numpy as np
 import torch
 from noise import flags
 from photograph_controls import Judge, Mixture
-from program import built
+from program import built, processor_seconds
 
 SIDE, CHANNELS = 32, 3
 SAMPLES = 1000
@@ -31,14 +28,6 @@ def convert(files: list[pathlib.Path], side: int, to: pathlib.Path) -> tuple[tor
     images = (means + 0.5).astype(np.uint8)
     np.savez(to, x=images, y=records[:, 0])
     return torch.tensor(images) / 255, torch.tensor(records[:, 0]).long()
-
-
-def processor_seconds(command: list[str | pathlib.Path]) -> float:
-    """Runs a command on one core."""
-    before = os.times()
-    subprocess.run(command, check=True, stdout=sys.stderr, env=os.environ | {"GOMAXPROCS": "1"})
-    after = os.times()
-    return after.children_user + after.children_system - before.children_user - before.children_system
 
 
 def compare(program: pathlib.Path, args: argparse.Namespace, out: pathlib.Path) -> None:
