@@ -125,10 +125,11 @@ func WithRange(index int, low, high float64) SampleOption {
 // WithLabel makes [Model.Sample] draw only rows of a class, by its name or its number, also from a flow.
 func WithLabel(class string) SampleOption { return func(s *sampleSettings) { s.label = &class } }
 
-// WithRaw makes [Model.Sample] of a model with noise levels keep the noise of the target rung in the rows.
+// WithRaw makes [Model.Sample] of a model with noise levels or a scale mixture keep the noise of the target rung in the rows.
 func WithRaw() SampleOption { return func(s *sampleSettings) { s.raw = true } }
 
-// WithQuick makes [Model.Sample] of a model with noise levels descend them without Metropolis tests. The rows are approximate.
+// WithQuick makes [Model.Sample] of a model with noise levels descend them without Metropolis tests, and that of a scale mixture resample its
+// draws. The rows are approximate.
 func WithQuick() SampleOption { return func(s *sampleSettings) { s.quick = true } }
 
 // WithStartsAtData makes [Model.Sample] of sequences, bits or categories start each chain at a training row, or with false at independent

@@ -46,6 +46,7 @@ type runKind struct {
 
 const (
 	smallTable    = "model: {hidden: [8], waves: 0, components: 4}\ntempering: {chains: 32}\noptimizer: {lr: 0.001}"
+	smallScales   = "model: {kind: experts, hidden_units: 2, hidden_dim: 4}\ntempering: {chains: 16}\noptimizer: {lr: 0.001}"
 	smallPairwise = "model: {kind: pairwise}\nloss: {kind: parallel_tempering_cd}\ntempering: {rungs: 4, chains: 32}\n" +
 		"optimizer: {kind: adam, lr: {kind: linear, start: 0.15, end: 0.001, steps: 200}}"
 )
@@ -61,6 +62,7 @@ var runKinds = []runKind{
 		experiment: "model: {hidden: [32, 32]}\ntempering: {path: noise, rungs: 8, chains: 32}\nloss: {contrast_from: 390}\noptimizer: {lr: 0.005}"},
 	{name: "images with a covariance", format: "npz", cells: 16, noise: 0.15, steps: 600, second: 1, baseline: "Gaussian",
 		experiment: "model: {hidden: [32, 32]}\ntempering: {path: noise, covariance: separable, sigma_min: 0.03, rungs: 8, chains: 32}\nloss: {contrast_from: 590}\noptimizer: {lr: 0.005}"},
+	{name: "images on a scale mixture", format: "npz", cells: 16, noise: 0.15, steps: 10, second: 1, baseline: "scale mixture", experiment: smallScales},
 	{name: "sequences", format: "fasta", cells: 4, data: ", alphabet: rna, duplicates: keep, reweight: 0, split: random", experiment: smallPairwise, steps: 200, first: 2, second: 7,
 		baseline: "model of independent sites", fillRefusal: "use `coordinator sample --given`"},
 	{name: "bits", format: "csv", cells: 4, data: ", states: binary", experiment: smallPairwise, steps: 200, second: 1, baseline: "model of independent sites"},

@@ -39,6 +39,8 @@ type recipe struct {
 
 func (r recipe) noiseLevels() bool { return strings.Contains(r.experiment, "path: noise") }
 
+func (r recipe) denoises() bool { return r.noiseLevels() || r.experiment == smallScales }
+
 func (r recipe) conditional() bool { return strings.Contains(r.data, "context:") }
 
 var plainKind = runKind{name: "plain energy", format: "csv", cells: 2, noise: 0.15, data: ", standardise: true", steps: 20,
@@ -50,6 +52,8 @@ var recipes = []recipe{
 		map[string]query.Code{"mutants": query.NoSequences, "contacts": query.NoSequences}},
 	{runKind{name: "noise levels", format: "csv", cells: 2, noise: 0.15, steps: 20, experiment: "model: {hidden: [8]}\ntempering: {path: noise, rungs: 4, chains: 16}"},
 		map[string]query.Code{"range": query.NoRanges, "odd cells": query.NoOddCells, "outliers": query.NoOutlierScores, "mutants": query.NoSequences, "contacts": query.NoSequences}},
+	{runKind{name: "scale mixture", format: "npz", cells: 16, noise: 0.15, steps: 10, experiment: smallScales},
+		map[string]query.Code{"range": query.NoRanges, "outliers": query.NoOutlierScores, "mutants": query.NoSequences, "contacts": query.NoSequences}},
 	{runKind{name: "discrete states", format: "fasta", cells: 4, data: ", alphabet: rna, duplicates: keep, reweight: 0, split: random", experiment: smallPairwise, steps: 20},
 		map[string]query.Code{"range": query.NoRanges, "outliers": query.NoOutlierScores}},
 	{runKind{name: "flow", withoutChains: true, format: "csv", cells: 2, noise: 0.15, steps: 20,
@@ -87,6 +91,11 @@ func newQuestioned(t *testing.T, r *featureRun) *questioned {
 	if r.format == "fasta" {
 		a, c, missing := []float64{0, 1, 0, 0, 0}, []float64{0, 0, 1, 0, 0}, slices.Repeat([]float64{math.NaN()}, 5) // of the letters -ACGU
 		q.rows, q.first = [][]float64{slices.Concat(a, a, a, a), slices.Concat(c, a, c, c), slices.Concat(c, missing, c, c)}, "C"
+	}
+	for i, row := range q.rows {
+		if r.format == "npz" { // the other pixels are like the first
+			q.rows[i] = append(row, slices.Repeat(row[:1], r.cells-len(row))...)
+		}
 	}
 	must(t, runs.WriteArrays(q.rowsFile, []datasets.Array{{Name: "x", Shape: []int{len(q.rows), len(q.rows[0])}, Data: slices.Concat(q.rows...)}}))
 	q.contexts, q.contextsFile = [][]float64{{0}, {1}, {0.5}}, filepath.Join(t.TempDir(), "contexts.npz")
@@ -407,7 +416,7 @@ func TestEveryQuestion(t *testing.T) {
 				if strings.HasSuffix(name, " contexts") && !kind.conditional() {
 					return query.NoContext
 				}
-				if name == "quick" && !kind.noiseLevels() && !kind.conditional() {
+				if name == "quick" && !kind.denoises() && !kind.conditional() {
 					return query.InvalidOption
 				}
 				return kind.refuses[name]

@@ -67,7 +67,8 @@ and the entropy log Z + β⟨E⟩.
 
 A run with tempering.path: noise gives denoised samples, or with --raw the states of the target rung, which have its noise. Its
 --burn and --gap follow from evaluate.scans and evaluate.measure. --quick descends the noise levels without Metropolis tests, as a diffusion
-model does: this takes seconds, and the samples are approximate.
+model does: this takes seconds, and the samples are approximate. Small images on a scale mixture are denoised too; there --quick
+resamples draws of the mixture.
 
 --given fixes columns, pixels or sites, --label the class, and --times multiplies densities; they can be combined. log Z is then
 the log likelihood of what is given, or the integral of the product. The default model of tables is sampled by importance
@@ -182,11 +183,11 @@ func (r *sampleRequest) bind(cmd call) {
 	f.StringVar(&r.contexts, "contexts", "", "draw --samples for each context in this `file`, with --run of a conditional model")
 	f.BoolVar(&r.missing, "missing", false, "leave cells of a csv or parquet file empty as the training rows did, with --run of a table (default: only where a rule says so, and in columns that 5 % of the rows lack; --missing=false: nowhere)")
 	r.product.add(cmd)
-	f.StringVar(&r.png, "png", "", "write each image to this `folder` while it is drawn, for FID tools (tempering.path: noise)")
+	f.StringVar(&r.png, "png", "", "write each image to this `folder` while it is drawn, for FID tools (noise levels or a scale mixture)")
 	f.StringVar(&r.label, "label", "", "`class` of every sample, with --run (default: all classes; for a conditional field every label in turn)")
 	f.Float64Var(&r.guidance, "guidance", 1, "with --label of an energy the power of p(label | x); for a field the scale of classifier-free guidance (default: the experiment's)")
-	f.BoolVar(&r.raw, "raw", false, "keep the noise of the target rung in the samples, with --run and tempering.path: noise")
-	f.BoolVar(&r.quick, "quick", false, "approximate samples by a descent of the noise levels, with --run and tempering.path: noise")
+	f.BoolVar(&r.raw, "raw", false, "keep the noise of the target rung in the samples, with --run (noise levels or a scale mixture)")
+	f.BoolVar(&r.quick, "quick", false, "approximate samples without a ladder, with --run (noise levels or a scale mixture)")
 	f.BoolVar(&r.invariance, "invariance-test", false, "test that sampler and ladder keep every rung's distribution, and draw nothing")
 	f.StringVar(&r.betas, "beta", "1", "inverse temperatures to sample at, such as 0.7,1,1.3; with --energy and --model")
 	hideDefault(cmd, "rungs", "burn", "guidance")

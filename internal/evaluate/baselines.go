@@ -107,7 +107,7 @@ func (e Evaluator) searchMixture(test []float64) (baseline.Estimate, error) {
 
 // Estimate is the result of a baseline that was fitted to the training rows, for the same test rows as the model.
 type Estimate struct {
-	Name    string   `json:"name"`    // "kernel density estimate", "Gaussian mixture", "Gaussian" or "model of independent sites"
+	Name    string   `json:"name"`    // "kernel density estimate", "Gaussian mixture", "scale mixture", "Gaussian" or "model of independent sites"
 	Setting string   `json:"setting"` // selected settings, in words
 	NLL     float64  `json:"nll"`     // mean −log p(x) over the test rows, in nats
 	Better  *float64 `json:"better"`  // how much better than the model it is, in nats per row; negative if it is worse; null without an NLL of the model

@@ -8,6 +8,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
 	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/internal/fit/detection"
+	"github.com/kelvin-ebm/kelvin/internal/fit/scalefit"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -22,24 +23,37 @@ func (e noiseRecipe) cost() chainCost {
 	return c
 }
 
-// fitBaselines gives the baselines the noise of the target rung, and adds a mixture along the axes of the covariance if there is one.
-func (e noiseRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, test []float64, steps int) (out []baseline.Estimate, err error) {
-	train, o := e.baselineRows(clean, steps)
-	if o.Noise = e.Noisy().SigmaMin; e.Channels() != nil { // the test rows are states
+// baselineStates is [Evaluator.baselineRows] with the maps of the channels and the noise of the model.
+func (e noiseRecipe) baselineStates(clean *datasets.Dataset, steps int) (train []float64, o baseline.Options) {
+	train, o = e.baselineRows(clean, steps)
+	if o.Noise = e.Levels().SigmaMin; e.Channels() != nil { // the test rows are states
 		train = slices.Clone(train)
 		channels.Forward(e.Channels(), train)
 	}
+	return train, o
+}
+
+// fitBaselines adds a mixture along the axes of the covariance if there is one, and a scale mixture for small images.
+func (e noiseRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, test []float64, steps int) (out []baseline.Estimate, err error) {
+	train, o := e.baselineStates(clean, steps)
 	if axes := e.Covariance(); axes != nil {
 		estimate := baseline.New(axes.Project(train), axes.Project(test), e.Data.Dim, o).DiagonalMixture()
 		estimate.Setting += " along the model's axes"
 		out = append(out, estimate)
 	}
 	standard, err := e.standardBaselines(ctx, train, test, o, true)
-	return append(out, standard...), err
+	if out = append(out, standard...); err != nil || ctx.Err() != nil || !e.HasImages() || e.Data.Dim > scalefit.UsualDim {
+		return out, err
+	}
+	estimate, err := e.scaleMixture(train, test, o)
+	if err != nil {
+		return out, err
+	}
+	return append(out, estimate), nil
 }
 
 func (e noiseRecipe) annotateLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation) error {
-	ev.NLLNoise = e.Noisy().SigmaMin
+	ev.NLLNoise = e.Levels().SigmaMin
 	return e.dequantisedBits(ctx, b, w.Theta, ev)
 }
 
@@ -54,7 +68,7 @@ func (e noiseRecipe) detectionInput(s *model.Samples) detectionInput {
 	}
 	if noisy := model.NoisyStates(s); noisy != nil {
 		before := in
-		before.states, before.noise = noisy, e.Noisy().SigmaMin
+		before.states, before.noise = noisy, e.Levels().SigmaMin
 		in.beforeDenoising = &before
 	}
 	return in
@@ -71,7 +85,7 @@ func (e noiseRecipe) betterSamples(ev *Evaluation) string {
 		remedy = "tempering.last_step: draw, or " + remedy
 	}
 	return fmt.Sprintf("noise of %.3g hides the detail: remove extreme values from the data, or try %s",
-		e.Noisy().SigmaMin, remedy)
+		e.Levels().SigmaMin, remedy)
 }
 
 func (e noiseRecipe) describe(ev *Evaluation) { ev.Transforms = e.Channels().Kinds() }

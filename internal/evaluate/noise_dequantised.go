@@ -18,15 +18,15 @@ import (
 )
 
 // dequantisedBits records the bits per dimension of all test images with uniform noise of one step and no other (Theis et al. 2016), for a model
-// on the path noise with a log Z. It records nothing unless the numbers of the file are whole.
+// of rows with noise that has a log Z. It records nothing unless the numbers of the file are whole.
 func (e noiseRecipe) dequantisedBits(ctx context.Context, b *backend.Backend, theta []float32, ev *Evaluation) error {
 	if e.PixelRange() == nil || ev.LogZ == nil {
 		return nil
 	}
 	const noiseStream = 2 // after those of the training and the test rows
-	network, dim := e.Noisy(), e.Data.Dim
+	energy, dim := e.Spec().Energy(), e.Data.Dim
 	steps := e.Constants().Data.Scale
-	bound := decoder.Bound{Network: network, Floor: e.decoderFloor()}
+	bound := decoder.Bound{Network: e.Noisy(), Floor: e.decoderFloor()}
 	stream := rng.New(e.Config.Seed, rng.DataNoise, math.MaxUint32, noiseStream)
 	var compiled [2]engine.Programs
 	defer compiled[0].Close()
@@ -47,7 +47,7 @@ func (e noiseRecipe) dequantisedBits(ctx context.Context, b *backend.Backend, th
 		}
 		pixels.Repair(e.PixelRange(), rows)
 		logDet += channels.Forward(e.Channels(), rows)
-		some, _, err := engine.AtPointsAgain(ctx, b, &compiled[0], network, theta, rows, false)
+		some, _, err := engine.AtPointsAgain(ctx, b, &compiled[0], energy, theta, rows, false)
 		energies = append(energies, some...)
 		if err == nil && e.Covariance() != nil && e.Channels() == nil { // the floor of the bound needs equal steps
 			var pairs []float64

@@ -27,6 +27,8 @@ func (e Evaluator) recipe() recipe {
 		return tableRecipe{plain}
 	case model.Noise:
 		return noiseRecipe{plain}
+	case model.Scales:
+		return scalesRecipe{noiseRecipe{plain}}
 	case model.Discrete:
 		return discreteRecipe{plain}
 	case model.Conditional:

@@ -36,7 +36,7 @@ func more(key string, now float64, example string) string {
 
 // smoothing returns the remedy for a density that is too sharp.
 func smoothing(c *experiment.Config) string {
-	if c.Tempering.Path == tempering.PathNoise {
+	if c.Tempering.SigmaMin > 0 {
 		return more("tempering.sigma_min", c.Tempering.SigmaMin, "")
 	}
 	if c.Model.Transform == "auto" { // which takes no noise

@@ -56,6 +56,7 @@ const (
 	baseFactors     = constantsPrefix + "base.factors" // [K, dim, dim], or [K, dim] where covariances are diagonal
 	baseShares      = constantsPrefix + "base.shares"  // [J]
 	baseWidths      = constantsPrefix + "base.widths"  // [J]
+	scalesKey       = constantsPrefix + "base.scales"  // instead of these, see [scales.Mixture.Numbers]
 	// These two can be computed from the mixture, and are only stored for other programs.
 	whiteningMean   = constantsPrefix + "whitening.mean"
 	whiteningMatrix = constantsPrefix + "whitening.matrix" // [dim, dim], or [dim] of a diagonal
@@ -84,6 +85,8 @@ func (m *Model) Constants() Constants {
 	}
 	if f, ok := m.Network.(models.Fitted); ok {
 		c.Fitted = f.Fitted()
+	} else if m.levels != nil {
+		c.Fitted = []float64{m.levels.Low, m.levels.High}
 	}
 	if m.Config.Data.Path != "" && m.Data.Scale != nil { // the scaling of a toy set is part of its distribution
 		c.Data = m.Data.Affine
@@ -105,7 +108,11 @@ func (c Constants) tensors() []checkpoint.Tensor {
 	if c.channels != nil {
 		out = append(out, asJSON(channelsKey, c.channels))
 	}
-	return slices.Concat(out, vector(baseLogs, c.Sites), vector(fittedKey, c.Fitted), vector(covarianceKey, c.covariance.Numbers()), c.tableTensors(), c.contextTensors())
+	out = slices.Concat(out, vector(baseLogs, c.Sites), vector(fittedKey, c.Fitted), vector(covarianceKey, c.covariance.Numbers()))
+	if q := scalesOf(&c); q != nil {
+		return append(out, vector(scalesKey, q.Numbers())...)
+	}
+	return slices.Concat(out, c.tableTensors(), c.contextTensors())
 }
 
 // asJSON returns a tensor with the bytes of a value's JSON.
@@ -132,6 +139,8 @@ func (c Constants) formula() (base, energy string) {
 		return c.contextFormula()
 	case c.Sites != nil:
 		return "sites", "E(x) = f(x) - sum(x * base.logs), up to a constant"
+	case scalesOf(&c) != nil:
+		return scalesBase, c.scalesFormula()
 	case c.Mixture != nil:
 		return "mixture", c.tableFormula()
 	case c.channels != nil && c.Base == nil:
@@ -143,6 +152,9 @@ func (c Constants) formula() (base, energy string) {
 	}
 	return "none", "E(x) = f(z)" + scalingFormula
 }
+
+// scalesBase is the name of a scale mixture in the metadata.
+const scalesBase = "scale_mixture"
 
 // scalingFormula ends the formula of an energy whose states are scaled rows.
 const scalingFormula = " / temperature, z = (x - data.shift) * data.scale"
@@ -170,7 +182,7 @@ func (c Constants) metadata() map[string]string {
 // constants are nil if the file has none, like files of other programs and of the first versions of Kelvin.
 func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (rest []checkpoint.Tensor, c *Constants, err error) {
 	found := map[string][]float64{}
-	for _, name := range slices.Concat([]string{baseMean, baseStd, baseLogs, fittedKey, covarianceKey, dataShift, dataScale, temperatureKey, baseMeans, baseFactors}, ofMixture, ofContext) {
+	for _, name := range slices.Concat([]string{baseMean, baseStd, baseLogs, fittedKey, covarianceKey, scalesKey, dataShift, dataScale, temperatureKey, baseMeans, baseFactors}, ofMixture, ofContext) {
 		text, ok := metadata[name]
 		if !ok {
 			continue
@@ -209,7 +221,7 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 	if found[dataScale] == nil {
 		return rest, nil, nil // Kelvin always writes both
 	}
-	if metadata[baseWeights] != "" && (found[baseFactors] == nil || found[baseMeans] == nil) {
+	if metadata[baseWeights] != "" && (found[baseFactors] == nil || found[baseMeans] == nil) || metadata[baseKey] == scalesBase && found[scalesKey] == nil {
 		return rest, nil, nil // the mixture was too large for the metadata
 	}
 	c = &Constants{Data: datasets.Affine{Shift: found[dataShift], Scale: found[dataScale]}, Sites: found[baseLogs], Fitted: found[fittedKey], Temperature: 1}
@@ -217,6 +229,9 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 		c.Base = &models.Gaussian{Mean: found[baseMean], Std: found[baseStd]}
 	}
 	if err := c.takeTable(found, texts); err != nil {
+		return nil, nil, err
+	}
+	if err := c.takeScales(found[scalesKey]); err != nil {
 		return nil, nil, err
 	}
 	if err := c.takeContext(found); err != nil {
@@ -247,7 +262,7 @@ func (c *Constants) validate() error {
 		}
 	}
 	for _, t := range c.tensors() {
-		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && !slices.Contains(ofContext, t.Name) && t.Name != fittedKey && t.Name != covarianceKey && !slices.Contains(jsonKeys, t.Name) && t.Shape[0] != len(c.Data.Scale) {
+		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && !slices.Contains(ofContext, t.Name) && t.Name != fittedKey && t.Name != covarianceKey && t.Name != scalesKey && !slices.Contains(jsonKeys, t.Name) && t.Shape[0] != len(c.Data.Scale) {
 			errs = append(errs, fmt.Errorf("%s: %d numbers, want %d as %s has", t.Name, t.Shape[0], len(c.Data.Scale), dataScale))
 		}
 	}

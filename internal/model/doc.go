@@ -6,7 +6,7 @@
 //	samples, err := m.SampleLearner(ctx, b, learner, m.DefaultDraw(1000))
 //
 // What differs between families of models is a recipe. recipe.go has the interface and the one function that chooses among plain, table,
-// noise, discrete, flow and conditional; the files of a recipe begin with its name. The other files serve all recipes:
+// noise, scales, discrete, flow and conditional; the files of a recipe begin with its name. The other files serve all recipes:
 //
 //	build, training, batches      from an experiment to a learner
 //	data, facts, constants        the rows, and what a checkpoint keeps of them

@@ -71,7 +71,8 @@ type Model struct {
 
 	contextMixture *mdn.Network // see [Model.ContextBase]
 
-	pixelRange *pixels.Range // of images on the path noise, whose hot pixels are replaced; else nil
+	levels     *models.NoiseLevels // see [Model.Levels]
+	pixelRange *pixels.Range       // of images with such noise, whose hot pixels are replaced; else nil
 
 	channels *channels.Maps // from such rows to states, see noise_channels.go; nil for most models
 

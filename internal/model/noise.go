@@ -40,8 +40,11 @@ func (m *Model) Covariance() *spectral.Covariance {
 	return spectral.Of(m.Noisy().NoiseConditional).Covariance()
 }
 
-// fit returns the noise levels in the units of the states, and the covariance of the rows if the experiment asks for it.
-func (m noiseRecipe) fit(stored *Constants) (fit models.Fit, err error) {
+// Levels returns the range of the states and the noise that the model's rows have; nil for a model of rows without noise.
+func (m *Model) Levels() *models.NoiseLevels { return m.levels }
+
+// fitLevels sets the levels, the range of the pixels and the maps of the channels.
+func (m noiseRecipe) fitLevels(stored *Constants) error {
 	t := m.Config.Tempering
 	var l models.NoiseLevels
 	if stored != nil && len(stored.Fitted) == 2 {
@@ -50,7 +53,7 @@ func (m noiseRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 		l.Low, l.High = m.fitRange()
 	}
 	if !(l.High > l.Low) {
-		return fit, fault.Keyf("data", "every number of %s is %g, want data with a range for tempering.path: noise", m.Data.Name, l.Low)
+		return fault.Keyf("data", "every number of %s is %g, want data with a range for tempering.path: noise", m.Data.Name, l.Low)
 	}
 	if m.HasImages() {
 		m.pixelRange = &pixels.Range{Low: l.Low, High: l.High}
@@ -61,7 +64,17 @@ func (m noiseRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 		m.fitChannels(&l)
 	}
 	l.SigmaMin, l.SigmaMax = t.SigmaMin*(l.High-l.Low), t.SigmaMax*(l.High-l.Low)
-	fit.Noise = &l
+	m.levels = &l
+	return nil
+}
+
+// fit returns the noise levels in the units of the states, and the covariance of the rows if the experiment asks for it.
+func (m noiseRecipe) fit(stored *Constants) (fit models.Fit, err error) {
+	if err := m.fitLevels(stored); err != nil {
+		return fit, err
+	}
+	t := m.Config.Tempering
+	fit.Noise = m.levels
 	switch {
 	case t.Covariance == "" || t.Covariance == "none":
 	case stored != nil && stored.covariance != nil:
@@ -171,7 +184,7 @@ func (m noiseRecipe) noisyRows(d *datasets.Dataset, n int, stream uint32) *datas
 		toStates(m.Model, out.Rows)
 	}
 	for i, v := range out.Rows {
-		out.Rows[i] = v + m.Noisy().SigmaMin*z.Normal()
+		out.Rows[i] = v + m.levels.SigmaMin*z.Normal()
 	}
 	return out
 }
@@ -248,14 +261,10 @@ func (m noiseRecipe) repairedGaussian() (models.Gaussian, error) {
 func (m noiseRecipe) fitCovariance() (*spectral.Covariance, error) {
 	shape := spectral.Full(m.Data.Dim)
 	if m.Config.Tempering.Covariance == "separable" {
-		channels, height, width, ok := m.Data.Picture()
-		if !ok {
+		if _, _, _, ok := m.Data.Picture(); !ok {
 			return nil, fmt.Errorf("rows of %d numbers, want images, or full", m.Data.Dim)
 		}
-		shape = spectral.Separable(channels, height, width)
-		if slices.Equal(m.Data.Shape, []int{height, width, channels}) { // an MLP reads the rows as the file has them
-			shape = spectral.Shape{Rows: height, Columns: width * channels}
-		}
+		shape = m.SeparableShape()
 	}
 	return spectral.Fit(m.Data.N(), shape, m.stateReader())
 }

@@ -54,8 +54,20 @@ const quickLevels = 4
 // denoisedAtOnce is the number of samples that are denoised and written together.
 const denoisedAtOnce = 256
 
-// sample draws states of the target rung. They are denoised, and written to o.PNG, while the others are still drawn.
-func (m noiseRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (out *Samples, err error) {
+// A denoiser is a model of rows with noise.
+type denoiser interface {
+	// noisyStates draws states with their noise.
+	noisyStates(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error)
+	// denoise returns clean states for such ones, [n·dim]. stream returns the random numbers for a state.
+	denoise(ctx context.Context, b *backend.Backend, compiled *engine.Programs, theta, x []float32, stream func(i int) *rng.Stream) ([]float32, error)
+}
+
+func (m noiseRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	return m.sampleDenoised(ctx, b, w, o, m)
+}
+
+// sampleDenoised draws states of a model. They are denoised, and written to o.PNG, while the others are still drawn.
+func (m noiseRecipe) sampleDenoised(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions, of denoiser) (out *Samples, err error) {
 	if o.Quick && o.Trajectory {
 		return nil, errors.New("trajectory: a quick descent draws every sample separately, leave one of the two out")
 	}
@@ -73,7 +85,7 @@ func (m noiseRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot,
 			return x, nil
 		}
 		stream := func(i int) *rng.Stream { return rng.New(o.Seed, rng.Sample, uint64(sample(i)), lastStepStream) }
-		return m.denoise(context.WithoutCancel(ctx), b, &compiled, w.Theta, x, stream) // an interrupted ladder returns the samples so far
+		return of.denoise(context.WithoutCancel(ctx), b, &compiled, w.Theta, x, stream) // an interrupted ladder returns the samples so far
 	}
 	var done []float32
 	dim, block := m.Data.Dim, denoisedAtOnce*m.Data.Dim
@@ -92,7 +104,7 @@ func (m noiseRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot,
 	}
 	o.streamed = func(states []float32) error { return finish(states[:min(len(states), o.Samples*dim)/block*block]) }
 
-	if out, err = m.noisyStates(ctx, b, w, o); err != nil || len(out.X) == 0 {
+	if out, err = of.noisyStates(ctx, b, w, o); err != nil || len(out.X) == 0 {
 		return out, err
 	}
 	if err := finish(out.X); err != nil {
@@ -148,9 +160,9 @@ func (m noiseRecipe) startingStates(rows *datasets.Dataset) *datasets.Dataset {
 // NoisyStates returns samples of the path noise before they were denoised, [n·dim]; nil if they were not.
 func NoisyStates(s *Samples) []float32 { return s.noisy }
 
-// DrawsLastStep reports whether samples on the path noise are draws of the clean rows, and not their means.
+// DrawsLastStep reports whether denoised samples are draws of the clean rows, and not their means.
 func (m *Model) DrawsLastStep() bool {
-	return m.Config.Tempering.LastStep == "draw" && m.Covariance() != nil
+	return m.Config.Tempering.LastStep == "draw" && (m.Covariance() != nil || m.Kind() == Scales)
 }
 
 // lastStepStream is the stream of rng.Sample for these draws, by the index of a sample.

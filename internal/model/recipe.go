@@ -21,6 +21,7 @@ const (
 	Plain    Kind = "plain"    // an energy of real numbers, on a Gaussian base or without one
 	Table    Kind = "table"    // an energy that corrects a Gaussian mixture, usually of transformed columns
 	Noise    Kind = "noise"    // an energy E(x, σ), whose rungs are noise levels
+	Scales   Kind = "scales"   // an energy that corrects a scale mixture of small images with noise
 	Discrete Kind = "discrete" // an energy of bits or categories
 	Flow     Kind = "flow"     // a vector field, which has no energy
 
@@ -47,6 +48,8 @@ func chooseKind(cfg *experiment.Config, discrete bool, own models.Network, store
 		return Flow
 	case own != nil || !cfg.Loss.Chains():
 		return Plain
+	case cfg.Model.Kind == "experts":
+		return Scales
 	case stored == nil && cfg.Model.Base == "mixture" || stored != nil && stored.Mixture != nil:
 		return Table
 	}
@@ -69,6 +72,8 @@ func (m *Model) recipe() recipe {
 		return tableRecipe{plain}
 	case Noise:
 		return noiseRecipe{plain}
+	case Scales:
+		return scalesRecipe{noiseRecipe{plain}}
 	case Discrete:
 		return discreteRecipe{plain}
 	case Flow:

@@ -59,7 +59,8 @@ type DrawOptions struct {
 	Trajectory bool
 	Guidance   *float64 // scale of classifier-free guidance; nil: the experiment's
 	// Raw and Quick are for the path noise. Raw returns the states of the target rung with their noise. Quick denoises draws of the
-	// reference from level to level without tests, instead of running the ladder: these samples are approximate.
+	// reference from level to level without tests, instead of running the ladder: these samples are approximate. With a scale mixture
+	// both work too, and Quick resamples its draws.
 	Raw, Quick bool
 	// PNG is a folder to which images of the path noise are written while they are drawn, one file each; "" for none.
 	PNG string

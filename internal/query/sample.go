@@ -18,6 +18,9 @@ import (
 // approximate is the verdict of [SampleRequest.Quick].
 const approximate = "approximate: a descent of the noise levels without Metropolis tests, whose samples need not follow the model; leave out %s for exact ones"
 
+// resampled is that verdict for a model on a scale mixture.
+const resampled = "approximate: each sample is chosen among a few draws of the mixture, by their importance weights; leave out %s for exact ones"
+
 // SampleRequest has the settings of [Model.Sample].
 type SampleRequest struct {
 	sampling.Length
@@ -135,7 +138,9 @@ func (m *Model) sampleRun(ctx context.Context, r SampleRequest, o evaluation.Dra
 	if round := states.Round; round != nil {
 		s.Mixes, s.Verdict, s.Status, s.Advice = round.Mixes(), messagef("%s", round.Verdict()), round.Status(), round.Advice()
 	}
-	if r.Quick {
+	if r.Quick && (*model.Model)(m.run.Parts).Kind() == model.Scales {
+		s.Verdict = messagef(resampled, Option("quick"))
+	} else if r.Quick {
 		s.Verdict = messagef(approximate, Option("quick"))
 	}
 	return s, nil
@@ -149,7 +154,7 @@ func (m *Model) drawOptions(r SampleRequest) (o evaluation.DrawOptions, err erro
 	parts, step := m.run.Parts, m.run.Trainer.Step()
 	cfg := parts.Config
 	_, shortRun := parts.ChainScans(step)
-	noise := cfg.Tempering.Path == tempering.PathNoise
+	noise := (*model.Model)(parts).Levels() != nil
 	switch {
 	case shortRun && r.Gap != 0:
 		return o, invalid(InvalidOption, "gap", "%s is a short-run model, whose samples each have their own chain of %s scans: leave it out", m.name, Option("burn"))

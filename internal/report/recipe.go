@@ -16,7 +16,7 @@ type Reporter struct{ *model.Model }
 // New returns the reporter of a model.
 func New(m *model.Model) Reporter { return Reporter{m} }
 
-// recipe returns how the model's kind is drawn. A model of noise levels is drawn like a plain one.
+// recipe returns how the model's kind is drawn. A model of rows with noise is drawn like a plain one.
 func (r Reporter) recipe() recipe {
 	plain := plainRecipe{r}
 	switch r.Kind() {

@@ -144,14 +144,26 @@ func (w *watch) states(s *Sampler, r Result) error {
 		s.fitted.add(rows, dim)
 	}
 	top := (w.rungs - 1) * w.chains
+	logReferences := t.logReferences(rows[:w.chains*dim])
 	for c := range w.chains {
 		x := rows[c*dim : (c+1)*dim]
-		energy := -r.V[t.perm[top+c]] - t.logReference(c, x)
+		energy := -r.V[t.perm[top+c]] - logReferences[c]
 		for i, value := range append([]float64{energy}, w.ofState.Of(x)...) {
 			w.series[i][c] = append(w.series[i][c], value)
 		}
 	}
 	return nil
+}
+
+// logReferences returns log q at a state of each ladder, [chains].
+func (t *Trainer) logReferences(rows []float32) (out []float64) {
+	if sp := t.cfg.Spec; sp.Reference != nil && sp.Mixture != nil && sp.Mixture.Scales != nil { // row by row, this would take longer than the scan
+		return sp.Mixture.Scales.LogDensities(rows)
+	}
+	for x := range slices.Chunk(rows, t.Dim()) {
+		out = append(out, t.logReference(len(out), x))
+	}
+	return out
 }
 
 // logReference is log q at a state x [dim]; gaussian is q where that is a Gaussian, which may have moved. It is 0 on the power path and

@@ -3,9 +3,11 @@ package experiment
 import (
 	"maps"
 	"reflect"
+	"slices"
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // KeepDefaults lets a run continue with the defaults that it began with. earlier is the same experiment as [Marshal] wrote it then: keys
@@ -60,28 +62,39 @@ func (c *Config) defaulted(like *Config) map[string][]int {
 }
 
 // ForOwnNetwork returns the experiment for a program that brings its own network: without the defaults that only suit a built-in model,
-// namely the Potts model of an alignment, the categories that were detected in a table, and the maps of channels. It returns c if it has none.
+// namely the Potts model of an alignment, the categories that were detected in a table, the scale mixture of images, and the maps of
+// channels. It returns c if it has none.
 func (c *Config) ForOwnNetwork() *Config {
 	switch {
 	case c.DetectedCategories(): // they would change the inputs of the network
 		c = c.Clone()
 		c.Data.Categories, c.Model.Categories = nil, ""
+	case c.filled["model.kind"] && c.onScales(): // such programs have a network of noise levels
+		c = c.withoutDefaults()
+		c.Tempering.Path, c.filled["tempering.path"] = tempering.PathNoise, true
+		c.Resolve()
+		return c.ForOwnNetwork()
 	case c.filled["tempering.transform"]: // and so would this
 		c = c.Clone()
 		c.Tempering.Transform = ""
 	case c.filled["model.kind"] && c.Model.Kind == "pairwise":
-		open := c.defaulted(c)
-		c = c.Clone()
-		for path, place := range open {
-			if path != "train.steps" {
-				reflect.ValueOf(c).Elem().FieldByIndex(place).SetZero()
-				delete(c.filled, path)
-			}
-		}
+		c = c.withoutDefaults("train.steps")
 		c.Model.Kind = "mlp"
 		c.Resolve()
 	}
 	return c
+}
+
+// withoutDefaults returns a copy in which the keys that still have their defaults are not set, except for those to keep.
+func (c *Config) withoutDefaults(keep ...string) *Config {
+	out := c.Clone()
+	for path, place := range c.defaulted(c) {
+		if !slices.Contains(keep, path) {
+			reflect.ValueOf(out).Elem().FieldByIndex(place).SetZero()
+			delete(out.filled, path)
+		}
+	}
+	return out
 }
 
 // Reopen is for continuing a run of the given number of steps with another length: schedules that ended with the earlier run will end with

@@ -6,7 +6,6 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -23,13 +22,13 @@ const denoisingCD = "denoising_cd"
 type dataSize struct {
 	contextAxes int // of a context; 0 for none
 
-	values    int // of a site of discrete data
-	rows, dim int
-	image     []int                // channels, height, width; nil if the rows are not images
-	spectrum  *spectral.Covariance // of photographs, see spectrumOf; else nil
+	values      int // of a site of discrete data
+	rows, dim   int
+	image       []int        // channels, height, width; nil if the rows are not images
+	photographs *photographs // nil for other images
 
-	needsMaps      bool                 // see [channels.Fit]
-	mappedSpectrum *spectral.Covariance // replaces spectrum under these maps
+	needsMaps         bool         // see [channels.Fit]
+	mappedPhotographs *photographs // replaces photographs under these maps
 }
 
 // sizeReader returns the size of the data of an experiment.
@@ -55,9 +54,9 @@ func newSizeReader() sizeReader {
 		if depth, height, width, ok := d.Picture(); ok && min(height, width) >= smallestSide {
 			size.image = []int{depth, height, width}
 			if d.N() > 0 && !d.Space.Discrete() {
-				size.spectrum = spectrumOf(d, size.image, nil)
+				size.photographs = photographsOf(d, size.image, nil)
 				if maps := channels.Fit(d, c.Data.Dequantise == "uniform"); maps != nil {
-					size.needsMaps, size.mappedSpectrum = true, spectrumOf(d, size.image, maps)
+					size.needsMaps, size.mappedPhotographs = true, photographsOf(d, size.image, maps)
 				}
 			}
 		}
@@ -142,10 +141,10 @@ func (c *Config) fillNoise() {
 	fill(c, "loss.kind", &c.Loss.Kind, denoisingCD)
 	if s.needsMaps && !c.Model.FromFile() { // a network of the user's expects the units of the rows
 		if fill(c, "tempering.transform", &t.Transform, "auto"); t.Transform == "auto" {
-			s.spectrum = s.mappedSpectrum
+			s.photographs = s.mappedPhotographs
 		}
 	}
-	if s.spectrum != nil {
+	if s.photographs != nil {
 		c.fillPhotographs(s)
 	}
 	if c.alongCovariance() && !c.written() {
@@ -279,6 +278,9 @@ func (c *Config) noiseClash() error {
 
 // validateNoise checks the other sections against the path noise.
 func (c *Config) validateNoise() (errs clashes) {
+	if c.onScales() { // see scalesClash
+		return nil
+	}
 	if t := c.Tempering; !c.onNoise() {
 		errs.when(t.Transform != "" && !c.filled["tempering.transform"], "tempering.transform: %s needs tempering.path: noise; leave it out", t.Transform)
 		errs.when(t.LastStep != "" && !c.filled["tempering.last_step"], "tempering.last_step: %s needs tempering.path: noise; leave it out", t.LastStep)

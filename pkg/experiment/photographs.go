@@ -9,6 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
 	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
+	"github.com/kelvin-ebm/kelvin/internal/fit/scalefit"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -40,11 +41,29 @@ const (
 	// maxCorrectedShare is the share of the axes above sigma_min up to which model.correction is the default. With less noise, its head gives
 	// too much mass to images with sharp local contrast.
 	maxCorrectedShare = 0.55
+	// minCorrectedAxes is their number from which it is. Its penalty cuts off the most extreme 3 % of the images, which along a single axis,
+	// such as the level of a smooth field, have a fifth of the variance.
+	minCorrectedAxes = 2
 )
 
-// spectrumOf returns a rough covariance of photographs, in units of their range. It is nil for other images, and for those that have none.
-// maps, which may be nil, convert the rows first.
-func spectrumOf(d *datasets.Dataset, image []int, maps *channels.Maps) *spectral.Covariance {
+// photographs is a sample of photographs or fields, in units of their range.
+type photographs struct {
+	spectrum  *spectral.Covariance // a rough one
+	rows      []float64            // [n·dim]
+	preferred map[float64]bool     // the answers of preferScales so far
+}
+
+// preferScales reports whether held-out images with some noise prefer a scale mixture, see [scalefit.Preferred].
+func (p *photographs) preferScales(noise float64) bool {
+	if _, known := p.preferred[noise]; !known {
+		p.preferred[noise] = scalefit.Preferred(p.rows, scalefit.Options{Shape: p.spectrum.Shape, Noise: noise})
+	}
+	return p.preferred[noise]
+}
+
+// photographsOf returns a sample of photographs. It is nil for other images, and for those that have no covariance. maps, which may be nil,
+// convert the rows first.
+func photographsOf(d *datasets.Dataset, image []int, maps *channels.Maps) *photographs {
 	n := min(d.N(), max(minProfiled, profiledNumbers/d.Dim))
 	var rows []float64
 	for i := range n {
@@ -64,7 +83,7 @@ func spectrumOf(d *datasets.Dataset, image []int, maps *channels.Maps) *spectral
 	if err != nil { // such images train along their pixels
 		return nil
 	}
-	return spectrum
+	return &photographs{spectrum, rows, map[float64]bool{}}
 }
 
 // alongCovariance reports whether the path noise uses the covariance of the data.
@@ -86,9 +105,9 @@ func (c *Config) fillPhotographs(s dataSize) {
 		c.fillUNet(s.image, smallestStage, 32, 32, 64)
 	}
 	fill(c, "train.batch", &c.Train.Batch, 64)
-	fill(c, "tempering.sigma_min", &t.SigmaMin, twoDigits(s.spectrum.NoiseLosing(lostVariance)))
+	fill(c, "tempering.sigma_min", &t.SigmaMin, twoDigits(s.photographs.spectrum.NoiseLosing(lostVariance)))
 	fill(c, "tempering.sigma_max", &t.SigmaMax, usualSigmaMax(s.dim))
-	barrier := barrierPerSensitivity * s.spectrum.Sensitivity(t.SigmaMin, t.SigmaMax)
+	barrier := barrierPerSensitivity * s.photographs.spectrum.Sensitivity(t.SigmaMin, t.SigmaMax)
 	if !(barrier > 0 && barrier < 1e6) { // the levels are wrong, which Validate reports
 		return
 	}
@@ -115,7 +134,8 @@ func (c *Config) fillPhotographs(s dataSize) {
 // fillPhotographLoss sets the weights of the loss of a built-in network, and its correction.
 func (c *Config) fillPhotographLoss(s dataSize) {
 	l := &c.Loss
-	share := s.spectrum.AxesAbove(c.Tempering.SigmaMin) / float64(s.dim)
+	axes := s.photographs.spectrum.AxesAbove(c.Tempering.SigmaMin)
+	share := axes / float64(s.dim)
 	least := pick(s.dim > maxFullDim, 1, minWorkWeight) // with less, CIFAR-10 at 16×16 does not mix
 	weight := min(max(least, noiselessWorkWeight*math.Pow(share, 3)), maxWorkWeight)
 	fill(c, "loss.work_weight", &l.WorkWeight, new(twoDigits(weight)))
@@ -123,7 +143,7 @@ func (c *Config) fillPhotographLoss(s dataSize) {
 		fill(c, "loss.work_jitter", &l.WorkJitter, new(usualWorkJitter))
 		fill(c, "loss.contrast_weight", &l.ContrastWeight, new(twoDigits(max(minContrastWeight, work/workPerContrast))))
 	}
-	fill(c, "model.correction", &c.Model.Correction, new(share <= maxCorrectedShare))
+	fill(c, "model.correction", &c.Model.Correction, new(share <= maxCorrectedShare && axes >= minCorrectedAxes))
 }
 
 // twoDigits rounds a default, so that it is easy to read and the same on all machines.

@@ -61,6 +61,12 @@ func (c *Config) Resolve() {
 	c.fillContextData()
 	fillSection(c, "data", &c.Data, c.dataDefaults())
 
+	if c.wantsScales() {
+		fill(c, "model.kind", &c.Model.Kind, expertsKind)
+	}
+	if c.onScales() {
+		c.fillScales()
+	}
 	if c.wantsNoise() {
 		fill(c, "tempering.path", &c.Tempering.Path, tempering.PathNoise)
 	}
@@ -113,7 +119,7 @@ func (c *Config) Resolve() {
 	if c.Model.Takes("base") && !c.Model.IsField() {
 		fill(c, "model.base", &c.Model.Base, c.usualBase())
 	}
-	if c.Model.Base == "mixture" && !c.hasContext() {
+	if c.Model.Base == "mixture" && !c.hasContext() && !c.onScales() {
 		c.fillTable()
 	}
 	if c.FitsContextMixture() && !c.written() { // its draws make the likelihood cheap to measure
@@ -317,6 +323,8 @@ func (c *Config) UsualRate() schedules.Config {
 	switch {
 	case c.onNoise():
 		return c.usualTrapezoid()
+	case c.onScales():
+		start = 4e-3
 	case c.Optimizer.Centre:
 		return c.familyRates()
 	case c.Loss.Compat == "torchebm" || c.Optimizer.Kind == "sgd":

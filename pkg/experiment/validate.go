@@ -54,6 +54,9 @@ func (c *Config) Validate() error {
 		}
 		return err
 	}
+	if err := c.scalesClash(); err != nil {
+		return errors.Join(append(under("model", c.Model.Validate()), err)...)
+	}
 	var errs clashes
 	errs.when(!nameForm.MatchString(c.Name), "name: %q, want at most 100 letters, digits, dots, dashes and underscores: it names the run's folder", c.Name)
 	if c.Data.Dataset == "" {

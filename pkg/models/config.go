@@ -29,9 +29,9 @@ type Config struct {
 	ZeroLast     *bool    `yaml:"zero_last,omitempty"`     // mlp: the last layer starts at 0
 	SpectralNorm *bool    `yaml:"spectral_norm,omitempty"` // mlp: weights divided by their largest singular value
 	Waves        *int     `yaml:"waves,omitempty"`         // mlp: sines of the state as additional inputs; -1 for auto
-	Bound        *float64 `yaml:"bound,omitempty"`         // mlp: |f| stays below it; 0 for no bound
+	Bound        *float64 `yaml:"bound,omitempty"`         // mlp, experts: |f| stays below it; 0 for no bound
 	Squares      *int     `yaml:"squares,omitempty"`       // mlp: further outputs whose squares are added to the energy
-	Components   *int     `yaml:"components,omitempty"`    // mlp with base: mixture: its largest number of components
+	Components   *int     `yaml:"components,omitempty"`    // mlp with base: mixture, experts: its largest number of components
 	Transform    string   `yaml:"transform,omitempty"`     // mlp with base: mixture: auto or none, for the columns
 	Categories   string   `yaml:"categories,omitempty"`    // mlp with transform: auto: discrete or continuous
 	Rules        []string `yaml:"rules,flow,omitempty"`    // mlp with transform: auto: auto or none, rules that rows keep, and "not RULE"
@@ -52,7 +52,7 @@ type Config struct {
 	Preset          string   `yaml:"preset,omitempty"`           // transformer: see Presets
 	PatchSize       *int     `yaml:"patch_size,omitempty"`       // transformer: side of a patch
 	EmbedDim        *int     `yaml:"embed_dim,omitempty"`        // transformer: width of a token
-	HiddenDim       *int     `yaml:"hidden_dim,omitempty"`       // time_mlp: width of the hidden layers
+	HiddenDim       *int     `yaml:"hidden_dim,omitempty"`       // time_mlp, experts: width of the hidden layers
 	Depth           *int     `yaml:"depth,omitempty"`            // transformer, time_mlp: blocks
 	NumHeads        *int     `yaml:"num_heads,omitempty"`        // transformer: heads of the attention
 	MLPRatio        *float64 `yaml:"mlp_ratio,omitempty"`        // transformer, time_mlp: width of a block's hidden layer
@@ -75,7 +75,7 @@ type Config struct {
 	SigmaW   *float64 `yaml:"sigma_w,omitempty"`  // interaction
 	Strength *float64 `yaml:"strength,omitempty"` // interaction
 
-	HiddenUnits *int      `yaml:"hidden_units,omitempty"` // rbm
+	HiddenUnits *int      `yaml:"hidden_units,omitempty"` // rbm, experts
 	HiddenKind  string    `yaml:"hidden_kind,omitempty"`  // rbm: binary or gaussian
 	Centre      *bool     `yaml:"centre,omitempty"`       // rbm
 	Side        *int      `yaml:"side,omitempty"`         // ising_lattice
@@ -200,6 +200,8 @@ func (c Config) someDim() int {
 		side = max(1, min(or(c.PatchSize, 1), 1<<8)) << min(max(1, len(c.Channels)), 16)
 	case c.PatchSize != nil:
 		side = max(1, min(*c.PatchSize, 1<<16))
+	case c.TakesImages():
+		side = kernelSize
 	default:
 		return 2
 	}

@@ -111,7 +111,7 @@ func builtIn() []Kind {
 	classes := KindParam{Key: "num_classes", Doc: "labels, without the null label, which means none", Default: "those of the data if the loss is conditional, else 0"}
 	energy := option("energy", "none: a field; dot (or mean): the energy x·f(x, 0); l2: the energy −½|f(x, 0)|²", "none")
 	const torchEBM = "TorchEBM 0.8.9, "
-	correction := KindParam{Key: "correction", Doc: "adds two terms to the energy that score matching does not see: a linear head that only contrastive divergence trains, and a penalty, without a gradient, on states with more extreme contrast than most of the data; it needs tempering.covariance", Default: "true for photographs, unless more than 0.55 of their axes are above the noise; else false"}
+	correction := KindParam{Key: "correction", Doc: "adds two terms to the energy that score matching does not see: a linear head that only contrastive divergence trains, and a penalty, without a gradient, on states with more extreme contrast than most of the data; it needs tempering.covariance", Default: "true for photographs, unless fewer than 2 or more than 0.55 of their axes are above the noise; else false"}
 	labelInput := KindParam{Key: "num_classes", Doc: "labels that the energy takes as an input; it also learns the distribution of all rows", Default: "0"}
 	const denoiserFormula = "b(x, σ) + ½ Σᵢ [(xᵢ − μᵢ(x, σ))²/(σ² + vᵢ(x, σ)) + log 2π(σ² + vᵢ(x, σ))], μ within the range of the data; with tempering.covariance a form of it that starts as the Gaussian of the data"
 	return slices.Concat([]Kind{
@@ -132,6 +132,15 @@ func builtIn() []Kind {
 				option("activation", activation, "silu"),
 				option("spectral_norm", "divide every kernel, as a matrix [out, in·3·3], by its largest singular value", false),
 			}, Traits{New: Config.makeConv}},
+		{"experts", "A bounded field of experts that corrects a scale mixture of small images with the noise tempering.sigma_min. It is the default for photographs and fields of up to 256 numbers.",
+			"bound·tanh(g/bound), g an MLP of log(1 + u²) for linear responses u of the image and of its 3×3 patches",
+			"Roth and Black 2005; Wainwright and Simoncelli 2000", []KindParam{
+				dim, {Key: "base", Doc: "mixture: E = f − log q with a scale mixture q, whose Gaussians share some sets of principal axes", Default: "mixture"}, image,
+				{Key: "components", Doc: "the largest number of sets of axes, each with up to 8 Gaussians; held-out rows choose among fewer", Default: "16"},
+				option("hidden_units", "experts of a patch", 32),
+				option("hidden_dim", "experts of the whole image", 96),
+				option("bound", "in nats: the network changes the density of the mixture by a factor of at most exp(2·bound); 0: no bound", 2.0),
+			}, Traits{New: Config.makeExperts}},
 		{"noise_mlp", "A noise-conditional MLP, for tempering.path: noise. The level σ sets a gain and a shift of every unit.", denoiserFormula,
 			"Kelvin; FiLM after Perez et al. 2018", []KindParam{
 				dim, {Key: "hidden", Doc: "widths of the hidden layers; a layer as wide as the one before is residual", Default: "three of 256; down to 64 for few rows", Value: []int{256, 256, 256}},

@@ -9,6 +9,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/scales"
 	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
@@ -30,6 +31,9 @@ type NormalMixture struct {
 	// Discrete has the probabilities of a table's discrete columns in each component; nil for none. Means and Factors then describe only
 	// the real coordinates of a state. Kelvin's fit sets it, and its type is not part of the API.
 	Discrete *categorical.Model
+	// Scales, if not nil, is the density: a scale mixture of images. The other fields then have one normal distribution with its mean and
+	// covariance. Kelvin's fit sets it, and its type is not part of the API.
+	Scales *scales.Mixture
 }
 
 // Dim is the number of coordinates.
@@ -98,6 +102,9 @@ func (q *NormalMixture) logScale(k int) float64 {
 
 // LogProb is log q(x) on the host.
 func (q *NormalMixture) LogProb(x []float64) float64 {
+	if q.Scales != nil {
+		return q.Scales.LogProb(x)
+	}
 	var discrete []float64
 	if d := q.Discrete; d != nil {
 		discrete = d.LogDensities(x)
@@ -134,6 +141,10 @@ func (q *NormalMixture) LogProb(x []float64) float64 {
 
 // Draw draws one state. uniform returns numbers in [0, 1), normal returns standard normals.
 func (q *NormalMixture) Draw(uniform, normal func() float64, into []float64) {
+	if q.Scales != nil {
+		q.Scales.Draw(uniform, normal, into)
+		return
+	}
 	k, j := chosen(q.Weights, uniform()), chosen(q.Shares, uniform())
 	if q.Discrete == nil {
 		q.drawNormal(k, j, normal, into)
@@ -271,6 +282,7 @@ func inverseOf(lower []float64, dim int) []float64 {
 func (q *NormalMixture) Kind() Density {
 	k := &NormalMixture{Weights: make([]float64, len(q.Weights)), Shares: make([]float64, len(q.Shares)), Widths: make([]float64, len(q.Widths))}
 	k.Discrete = q.Discrete // constants of the graph
+	k.Scales = q.Scales     // only its size is read
 	for i := range q.Means {
 		k.Means, k.Factors = append(k.Means, make([]float64, len(q.Means[i]))), append(k.Factors, make([]float64, len(q.Factors[i])))
 	}
@@ -285,6 +297,9 @@ func (q *NormalMixture) LogDensity(x *Node) *Node {
 // Packed returns the numbers that [NormalMixtureNodes] reads, in its order. Means are relative to the overall mean, since differences of
 // large numbers lose their digits in float32.
 func (q *NormalMixture) Packed() []float32 {
+	if q.Scales != nil {
+		return append(q.Scales.Packed(), q.gaussian().Packed()...)
+	}
 	if q.Discrete != nil {
 		return q.normals().Packed()
 	}
@@ -331,6 +346,9 @@ func (q *NormalMixture) Packed() []float32 {
 
 // Unpacked returns a *[NormalMixtureNodes].
 func (q *NormalMixture) Unpacked(packed *Node) Density {
+	if q.Scales != nil {
+		return q.unpackedScales(packed)
+	}
 	if q.Discrete != nil {
 		l := q.normals().Unpacked(packed).(*NormalMixtureNodes)
 		l.discrete = &discreteNodes{q.Discrete}
@@ -368,6 +386,7 @@ type NormalMixtureNodes struct {
 	dim, components int
 	diagonal        bool
 	discrete        *discreteNodes // nil without discrete columns; with them, dim counts the real coordinates
+	scales          *scales.Nodes  // replaces the density and the draws; nil for most mixtures
 
 	centre                  *Node // [1, dim], the origin of the coordinates
 	shape, inverse          *Node // A and A⁻¹, see [NormalMixture]: [dim, dim], or [1, dim] of a diagonal
@@ -393,6 +412,9 @@ func (l *NormalMixtureNodes) each(x, matrix *Node, n int) *Node {
 
 // LogDensity builds log q(x), normalised: x [batch, dim] → [batch].
 func (l *NormalMixtureNodes) LogDensity(x *Node) *Node {
+	if l.scales != nil {
+		return logSumExp(l.scales.LogTerms(x))
+	}
 	if d := l.discrete; d != nil {
 		each, common := d.logDensities(x)
 		return Add(l.logNormals(d.realPart(x), Add(l.logs, ExpandAxes(each, -1))), common)
@@ -412,6 +434,9 @@ func (l *NormalMixtureNodes) logNormals(x, logs *Node) *Node {
 
 // FromNormal turns standard normals z [batch, dim] into draws, with uniform numbers u [batch, [NormalMixture.Uniforms]].
 func (l *NormalMixtureNodes) FromNormal(z, u *Node) *Node {
+	if l.scales != nil {
+		return l.scales.FromNormal(z, Slice(u, AxisRange(), AxisElem(0)))
+	}
 	d := l.discrete
 	if d == nil {
 		return l.drawNormals(z, u)

@@ -156,11 +156,13 @@ func families(dir, cifar string) []family {
 		{"model", trainable(), map[string][]row{
 			"mlp":       anEnergy("model={kind: mlp, hidden: [4], spectral_norm: true, base: gaussian}"),
 			"noise_mlp": anEnergy(noise(images, "model={kind: noise_mlp, hidden: [4, 4]}")...),
-			"unet":      anEnergy(noise(images, "model={kind: unet, channels: [2, 2], hidden: [4]}")...),
-			"conv":      anEnergy(images, "model={kind: conv, channels: [2, 2]}"),
-			"onnx":      anEnergy(chains, "model={kind: onnx, path: "+testutil.Root()+"/examples/python/energy.onnx}"),
-			"jax":       anEnergy(chains, "model={kind: jax, path: "+recorded+"/MLP.mlir, params: "+recorded+"/MLP.safetensors}"),
-			"pairwise":  anEnergy(bits, "model={kind: pairwise}", "loss.kind=parallel_tempering_cd", "tempering.rungs=3", "sampler={kind: gibbs, steps: 2}"),
+			"experts": {{text: tinyEnergy, run: true, sets: []string{images, "data.test_fraction=0.1", "data.validation_fraction=0", "model={kind: experts, hidden_units: 2, hidden_dim: 3}",
+				"loss={kind: parallel_tempering_cd}", "tempering={rungs: 2, chains: 4}", "evaluate={samples: 8, scans: 2, measure: 2, figures: false}"}}},
+			"unet":     anEnergy(noise(images, "model={kind: unet, channels: [2, 2], hidden: [4]}")...),
+			"conv":     anEnergy(images, "model={kind: conv, channels: [2, 2]}"),
+			"onnx":     anEnergy(chains, "model={kind: onnx, path: "+testutil.Root()+"/examples/python/energy.onnx}"),
+			"jax":      anEnergy(chains, "model={kind: jax, path: "+recorded+"/MLP.mlir, params: "+recorded+"/MLP.safetensors}"),
+			"pairwise": anEnergy(bits, "model={kind: pairwise}", "loss.kind=parallel_tempering_cd", "tempering.rungs=3", "sampler={kind: gibbs, steps: 2}"),
 			"rbm": {
 				{name: " of bits", text: tinyEnergy, sets: []string{bits, rbm, "loss.kind=parallel_tempering_cd", "tempering.rungs=3", "sampler={kind: gibbs, steps: 2}"}},
 				{name: " of bits with gaussian units", text: tinyEnergy, sets: []string{chains, bits, "model={kind: rbm, hidden_units: 3, hidden_kind: gaussian}", "sampler={kind: dmala, steps: 2}"}},

@@ -211,8 +211,8 @@ class Run:
 
         scans: the number of scans to measure at least. By default they are those that the rows need, or more if a ladder cannot show in
         so few that it mixes; scans=1 is fastest.
-        raw, quick: on the path noise the rows are denoised, unless raw is true. quick descends the noise levels without tests, which gives
-        approximate rows.
+        raw, quick: on the path noise and with a scale mixture the rows are denoised, unless raw is true. quick gives approximate rows without
+        a ladder.
         replicas: the number of processes that share the ladders of an unconditional sampling. The samples are the same for every
         number, and differ from those without one.
         sampler: keys of the section `sampler` for this call, such as {"steps": 1} for a flow, or {"kind": "langevin", "repulsion": 0.15,
@@ -384,7 +384,7 @@ class Run:
         """log p(x) of rows x [n, ...], in nats and in the units of the data; for a row with NaN, that of its known values.
 
         It is refused, with the reason "no_log_z", unless a reliable log Z was measured on the run's weights; `evaluate` measures it again.
-        On the path noise, p is the density of rows with the noise evaluation["nll_noise"].
+        On the path noise and with a scale mixture, p is the density of rows with the noise evaluation["nll_noise"].
 
         For a conditional model it is log p(y | x), with context as for `energy`. log Z(x) is then measured for each different context, with
         scans and seed as in `predict`, and the result is a LogProb: an array with log_z and log_z_error of each row.

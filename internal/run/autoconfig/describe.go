@@ -22,6 +22,7 @@ var (
 	potts       = recipe{"Potts model", "fields and couplings of the columns"}
 	discrete    = recipe{"discrete states", "an energy of bits or categories"}
 	noise       = recipe{"noise levels", "one energy for the rows at all levels of Gaussian noise, which are the rungs of its ladder"}
+	scales      = recipe{"scale mixture", "Gaussians of many contrasts that a small network refines, with early stopping on held-out rows"}
 	flow        = recipe{"flow", "a vector field that moves noise to data"}
 	conditional = recipe{"conditional model", "a network that gives the distribution of the rows for each context"}
 	plain       = recipe{"plain energy", "a network whose output is the energy"}
@@ -32,7 +33,7 @@ func recipeOf(cfg *experiment.Config) recipe {
 	if cfg.Data.Aligned() && cfg.Model.Kind == "pairwise" {
 		return potts
 	}
-	return map[model.Kind]recipe{model.Plain: plain, model.Table: table, model.Noise: noise, model.Discrete: discrete, model.Flow: flow, model.Conditional: conditional}[model.KindOf(cfg)]
+	return map[model.Kind]recipe{model.Plain: plain, model.Table: table, model.Noise: noise, model.Scales: scales, model.Discrete: discrete, model.Flow: flow, model.Conditional: conditional}[model.KindOf(cfg)]
 }
 
 // summary returns [Choice.Summary].
@@ -82,7 +83,7 @@ func (c *Choice) aboutRows() string {
 			text += "; dates and times: " + abridged(slices.Sorted(maps.Keys(d.Times)))
 		}
 		return text
-	case isImage && (data.Dataset == "images" || recipeOf(c.Config) == noise):
+	case isImage && (data.Dataset == "images" || recipeOf(c.Config) == noise || recipeOf(c.Config) == scales):
 		colours := map[int]string{1: "grey", 3: "colour"}[channels]
 		if colours == "" {
 			colours = fmt.Sprintf("%d-channel", channels)

@@ -91,7 +91,7 @@ func (p *Product) Fill(ctx context.Context, rows [][]float64, o FillOptions) (*F
 		}
 		return !p.proposes(rows[i])
 	})
-	e := effort{first: max(400, 4*o.Draws), ess: float64(max(100, 2*o.Draws)), seed: o.Seed, moderate: true}
+	e := effort{first: max(400, 4*o.Draws), ess: float64(max(100, 2*o.Draws)), seed: o.Seed, moderate: true, clean: true}
 	if p.lead().Mixture == nil { // a Gaussian needs more draws to find a narrow mode
 		e.first *= 4
 	}
@@ -100,6 +100,7 @@ func (p *Product) Fill(ctx context.Context, rows [][]float64, o FillOptions) (*F
 		if w.doubt != "" && p.canTemper() && (w.ess > 0 || !p.lead().discrete()) {
 			tempered = append(tempered, i)
 		} else {
+			p.denoiseImages(w.states, rng.New(o.Seed, rng.Sample, uint64(i), noiseStream))
 			out.add(p, i, rows[i], w, o)
 		}
 	})

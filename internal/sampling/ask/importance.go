@@ -49,6 +49,7 @@ type effort struct {
 	ess         float64
 	seed        uint64
 	moderate    bool    // see [conditional.Given.Moderate]
+	clean       bool    // under a model of images with noise: known cells and draws have none
 	ranges      []Range // of gaps, in every row
 }
 
@@ -170,6 +171,10 @@ func (p *Product) propose(row []float64, n int, e effort, stream *rng.Stream) *w
 		n, w.ess = 1, math.Inf(1)
 	}
 	w.states, w.logWeights = make([]float64, n*len(x)), make([]float64, n)
+	if lead.scales() != nil {
+		p.proposeImages(w, box.Lo, e.clean, stream)
+		return w
+	}
 	if lead.Mixture != nil {
 		given := p.mixture.Given(box)
 		background := 0 // the number of components that explain no training row

@@ -42,8 +42,9 @@ type question struct {
 	cells       []Cell // that are a gap in some row
 	known       [][]float64
 	gaps        [][]bool
-	noise       [][]float64 // nil unless the rungs are noise levels
-	logJacobian float64     // of the known cells of the first row
+	noise       [][]float64   // nil unless the rungs are noise levels
+	denoising   []*rng.Stream // nil without a scale mixture
+	logJacobian float64       // of the known cells of the first row
 }
 
 // question prepares the rows with the given indices.
@@ -58,6 +59,12 @@ func (p *Product) question(rows [][]float64, of []int, seed uint64) (q question)
 			}
 		}
 		q.known, q.gaps = append(q.known, x), append(q.gaps, gaps)
+		if lead.scales() != nil { // its known cells have the model's noise in the ladder too
+			for j, z := range rng.New(seed, rng.Sample, uint64(i), noiseStream).Normals(len(x)) {
+				x[j] += lead.scales().Noise * z
+			}
+			q.denoising = append(q.denoising, rng.New(seed, rng.Sample, uint64(i), noiseStream+1))
+		}
 		if lead.Ladder != nil {
 			q.noise = append(q.noise, rng.New(seed, rng.Sample, uint64(i), noiseStream).Normals(len(x)))
 		}
@@ -196,9 +203,13 @@ func (c *conditioned) drawsOfRow(got *sampling.Tempering, q question, k int) *we
 }
 
 // denoise replaces the gaps of states of row k, [n·dim], on the path noise by the mean of the clean values given each state (Tweedie's
-// formula; Efron 2011). Pixels stay within the range of the data. On other paths it does nothing.
+// formula; Efron 2011). Pixels stay within the range of the data. For a scale mixture see denoiseImages. For other models it
+// does nothing.
 func (p *Product) denoise(ctx context.Context, z []float64, q question, k int) error {
 	lead := p.lead()
+	if q.denoising != nil {
+		p.denoiseImages(z, q.denoising[k])
+	}
 	if lead.Ladder == nil || len(z) == 0 {
 		return nil
 	}

@@ -52,6 +52,7 @@ type Model struct {
 	Network models.Energy
 	// MixtureRows is the number of rows that Mixture was fitted to; 0 if it is exact.
 	MixtureRows int
+	Levels      *models.NoiseLevels // of the states, if Mixture is a scale mixture
 
 	Spread *models.Gaussian      // fitted to the real states of the training; nil for an imported model
 	Sites  *models.Sites         // fitted to discrete ones

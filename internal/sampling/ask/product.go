@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"sync/atomic"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/scales"
 	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -31,8 +33,9 @@ type Product struct {
 	terms []*term
 	label *label // nil for none
 
-	mixture *conditional.Mixture // the proposal for real states; made when it is needed
-	spread  *models.Gaussian     // of the real states of the product, or of the leading model; nil until it is known
+	mixture *conditional.Mixture        // the proposal for real states; made when it is needed
+	gaps    atomic.Pointer[scales.Gaps] // the same for a scale mixture, with the gaps of the latest row
+	spread  *models.Gaussian            // of the real states of the product, or of the leading model; nil until it is known
 
 	// For denoising: the product without known cells, and its programs.
 	whole       *conditioned

@@ -105,7 +105,7 @@ func (p *Product) states(row []float64) float64 {
 // sampleByWeights resamples weighted draws. It wants three effective ones for each sample, so that few samples are the same.
 func (p *Product) sampleByWeights(ctx context.Context, given []float64, o SampleOptions) (*Samples, error) {
 	dim := p.lead().Data.Dim
-	e := effort{first: max(5*o.Samples, 1<<14), ess: max(3*float64(o.Samples), 4000), seed: o.Seed, ranges: o.Ranges}
+	e := effort{first: max(5*o.Samples, 1<<14), ess: max(3*float64(o.Samples), 4000), seed: o.Seed, ranges: o.Ranges, clean: true}
 	if e.most = max(e.first, min(1<<20, 16<<20/dim)); p.lead().discrete() {
 		e.first = 1 << 16
 	}
@@ -124,8 +124,13 @@ func (p *Product) sampleByWeights(ctx context.Context, given []float64, o Sample
 	if math.IsInf(w.ess, 1) {
 		chosen = independent(stream, w.shares(dim), o.Samples)
 	}
+	var states []float64
 	for _, i := range chosen {
-		out.Rows = append(out.Rows, p.rowOf(w.states[i*dim:(i+1)*dim], given))
+		states = append(states, w.states[i*dim:(i+1)*dim]...)
+	}
+	p.denoiseImages(states, stream)
+	for state := range slices.Chunk(states, dim) {
+		out.Rows = append(out.Rows, p.rowOf(state, given))
 	}
 	n := len(w.logWeights)
 	switch {

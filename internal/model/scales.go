@@ -1,0 +1,199 @@
+package model
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"slices"
+
+	"gonum.org/v1/gonum/floats"
+	"gonum.org/v1/gonum/mat"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/scales"
+	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
+	"github.com/kelvin-ebm/kelvin/internal/fit/scalefit"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// scalesRecipe is E(y) = f(y) − log q(y) for small images y with noise: a bounded network corrects a scale mixture q (model.kind: experts).
+// It is trained and tempered as a table is. Its rows, their noise and its denoised samples are those of noiseRecipe.
+type scalesRecipe struct{ noiseRecipe }
+
+// scalesOf returns the scale mixture of a model's constants; nil if it has none.
+func scalesOf(c *Constants) *scales.Mixture {
+	if c == nil || c.Mixture == nil {
+		return nil
+	}
+	return c.Mixture.Scales
+}
+
+// asNormalMixture returns a scale mixture as the base of a model.
+func asNormalMixture(q *scales.Mixture) (*models.NormalMixture, error) {
+	mean, covariance := q.Moments()
+	var cholesky mat.Cholesky
+	if !cholesky.Factorize(covariance) {
+		return nil, fmt.Errorf("its covariance is singular with the noise %g, want more noise", q.Noise)
+	}
+	var lower mat.TriDense
+	cholesky.LTo(&lower)
+	return &models.NormalMixture{Scales: q, Weights: []float64{1}, Shares: []float64{1}, Widths: []float64{1},
+		Means: [][]float64{backend.Single(mean)}, Factors: [][]float64{backend.Single(mat.DenseCopyOf(&lower).RawMatrix().Data)}}, nil
+}
+
+// takeScales sets the scale mixture from the numbers of a file, if it has any.
+func (c *Constants) takeScales(numbers []float64) error {
+	if numbers == nil {
+		return nil
+	}
+	q, err := scales.Parse(numbers, len(c.Data.Scale))
+	if err == nil {
+		c.Mixture, err = asNormalMixture(q)
+	}
+	if err != nil {
+		return fmt.Errorf("%s: %w", scalesKey, err)
+	}
+	c.Base = new(c.Mixture.Moments())
+	return nil
+}
+
+// scalesFormula returns the energy of a model on a scale mixture in terms of the stored constants.
+func (c Constants) scalesFormula() string {
+	states := scalingFormula
+	if c.channels != nil {
+		states = " - log |det dz/du|, z = channels(u), u = (x - data.shift) * data.scale"
+	}
+	return "E(x) = (f(z) - log q(z))" + states + ", q(z) = sum over k, s of w[k,s] N(U[k] (z - c[k]); m[k,s], diag(v[k,s]) + sigma^2), " +
+		"base.scales = K, S, sigma, and then c, U, w, m, v for each k"
+}
+
+func (m scalesRecipe) fit(stored *Constants) (fit models.Fit, err error) {
+	if scalesOf(stored) == nil {
+		stored = nil
+	}
+	if err := m.fitLevels(stored); err != nil {
+		return fit, err
+	}
+	if stored != nil { // a warm start keeps the mixture, whatever its noise was
+		m.Mixture = stored.Mixture
+		if q := m.Mixture.Scales; math.Abs(q.Noise/m.levels.SigmaMin-1) > 1e-9 {
+			m.Mixture, err = asNormalMixture(scales.New(m.levels.SigmaMin, q.Sets))
+		}
+	} else {
+		m.Mixture, err = m.fitMixture()
+	}
+	if err != nil {
+		return fit, fault.Keyf("model.kind", "experts for %s: the scale mixture: %w", m.Data.Name, err)
+	}
+	return models.Fit{Mixture: m.Mixture}, nil
+}
+
+// fitMixture fits the scale mixture to the training rows, without those that validate the network.
+func (m scalesRecipe) fitMixture() (*models.NormalMixture, error) {
+	d := m.Data
+	if d.Dim > scalefit.MaxDim {
+		return nil, fmt.Errorf("images of %d numbers, want at most %d: use data.resize, or model.kind: unet", d.Dim, scalefit.MaxDim)
+	}
+	n, read := min(d.N(), MaxFittedRows), m.stateReader()
+	rows := make([]float64, n*d.Dim)
+	for i := range n {
+		read(rows[i*d.Dim:][:d.Dim], i*d.N()/n)
+	}
+	q, err := scalefit.Fit(rows, scalefit.Options{Shape: m.SeparableShape(), Noise: m.levels.SigmaMin, Sets: *m.Config.Model.Components, Seed: m.Config.Seed})
+	if err != nil {
+		return nil, err
+	}
+	return asNormalMixture(q)
+}
+
+// SeparableShape returns the shape of the separable covariance of the rows; that of a full one unless they are images.
+func (m *Model) SeparableShape() spectral.Shape {
+	channels, height, width, ok := m.Data.Picture()
+	switch {
+	case !ok:
+		return spectral.Full(m.Data.Dim)
+	case slices.Equal(m.Data.Shape, []int{height, width, channels}): // an MLP reads the rows as the file has them
+		return spectral.Shape{Rows: height, Columns: width * channels}
+	}
+	return spectral.Separable(channels, height, width)
+}
+
+func (m scalesRecipe) prepareRows() error {
+	m.dropScaleNote()
+	return m.plainRecipe.prepareRows()
+}
+
+func (m scalesRecipe) configure(chains *engine.TrainerConfig, stored *Constants) error {
+	if m.channels != nil {
+		chains.Data, chains.ReadData = nil, m.stateReader()
+	}
+	q := m.Mixture.Moments()
+	m.setBase(&chains.Spec, q, &Constants{Base: &q})
+	chains.Spec.Mixture, chains.Spec.Loss.DataNoise = m.Mixture, m.levels.SigmaMin
+	return nil
+}
+
+func (m scalesRecipe) describe(to *ask.Model, ladder engine.SamplerConfig) {
+	m.plainRecipe.describe(to, ladder)
+	to.Channels, to.Mixture, to.Network, to.Levels = m.channels, m.Mixture, m.Network.(models.Energy), m.levels
+}
+
+func (m scalesRecipe) features() drawFeatures { return drawFeatures{denoising: true} }
+
+func (m scalesRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	return m.sampleDenoised(ctx, b, w, o, m)
+}
+
+func (m scalesRecipe) noisyStates(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	if !o.Quick {
+		return m.sampleLadder(ctx, b, w, o)
+	}
+	// Each sample is chosen among its own draws of the mixture, by their importance weights.
+	const candidates, samplesAtOnce, quickStream = 32, 128, 7 << 20
+	var compiled engine.Programs
+	defer compiled.Close()
+	out, dim := &Samples{}, m.Data.Dim
+	for first := 0; first < o.Samples; first += samplesAtOnce {
+		stream := rng.New(o.Seed, rng.Sample, uint64(first), quickStream)
+		draws := make([]float64, min(samplesAtOnce, o.Samples-first)*candidates*dim)
+		for image := range slices.Chunk(draws, dim) {
+			m.Mixture.Draw(stream.Float64, stream.Normal, image)
+		}
+		f, _, err := engine.AtPointsAgain(ctx, b, &compiled, m.Network.(models.Energy), w.Theta, draws, false)
+		if err != nil {
+			return &Samples{}, err
+		}
+		floats.Scale(-1, f)
+		for at := 0; at < len(f); at += candidates {
+			shares := f[at : at+candidates]
+			total := floats.LogSumExp(shares)
+			for i, v := range shares {
+				shares[i] = math.Exp(v - total)
+			}
+			out.X = append(out.X, backend.To32(draws[(at+scales.Choose(shares, stream.Float64()))*dim:][:dim])...)
+		}
+	}
+	return out, nil
+}
+
+// denoise takes the clean images from the mixture, and shifts them by the network's part of Tweedie's formula, −σ²∇f.
+func (m scalesRecipe) denoise(ctx context.Context, b *backend.Backend, compiled *engine.Programs, theta, x []float32, stream func(i int) *rng.Stream) ([]float32, error) {
+	images := backend.To64(x)
+	_, gradient, err := engine.AtPointsAgain(ctx, b, compiled, m.Network.(models.Energy), theta, images, true)
+	if err != nil {
+		return nil, err
+	}
+	if !m.DrawsLastStep() {
+		stream = nil
+	}
+	m.Mixture.Scales.Denoise(images, stream)
+	floats.AddScaled(images, -m.levels.SigmaMin*m.levels.SigmaMin, gradient)
+	for i, v := range images {
+		images[i] = min(max(v, m.levels.Low), m.levels.High)
+	}
+	return backend.To32(images), nil
+}

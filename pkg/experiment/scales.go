@@ -1,0 +1,148 @@
+package experiment
+
+import (
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/fit/scalefit"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/pkg/schedules"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// This file has the defaults and the rules of model.kind: experts, which corrects a scale mixture of small images with noise.
+// docs/decisions/038-noise-levels.md gives the reasons.
+
+const (
+	expertsKind = "experts"
+	// scalesNoise is the default of tempering.sigma_min. No ladder has to reach it, so it only needs to hide the rounding of bytes.
+	scalesNoise = 0.01
+	// scalesValidationRows are enough to choose the weights. Each further one is missing from the fit of the mixture.
+	scalesValidationRows = 1500
+	// looksAtScales is the number of measurements on held-out rows in a training.
+	looksAtScales = 4
+)
+
+// onScales reports whether the model is a scale mixture with a network.
+func (c *Config) onScales() bool { return c.Model.Kind == expertsKind }
+
+// suitsScales reports whether the rows are small photographs or fields whose held-out ones prefer a scale mixture.
+func (c *Config) suitsScales() bool {
+	if c.sizeOf == nil || c.written() || c.Data.Path == "" || c.Data.IsTable() || c.hasContext() || c.discrete() || c.Model.Kind != "" {
+		return false
+	}
+	s := c.sizeOf(c)
+	sample := s.photographs
+	if s.needsMaps && c.Tempering.Transform != "none" {
+		sample = s.mappedPhotographs
+	}
+	noise := pick(c.Tempering.SigmaMin > 0, c.Tempering.SigmaMin, scalesNoise)
+	return sample != nil && s.dim <= scalefit.UsualDim && !math.IsInf(noise, 0) && sample.preferScales(noise)
+}
+
+// wantsScales reports whether an experiment that names no model, loss or path gets a scale mixture: if the rows suit it, and no key belongs to
+// another recipe. If the experiment asks for noise levels instead, a note says so.
+func (c *Config) wantsScales() bool {
+	if c.onNoise() && !c.filled["tempering.path"] && c.suitsScales() {
+		c.note("for images of this size a scale mixture is the default, which trains faster and usually gives better samples than noise levels: " +
+			"leave out tempering.path and the keys of its loss, or set model.kind: unet to confirm")
+	}
+	// Alone, model.base and model.bound ask for a plain energy.
+	if c.isSet("tempering.path", c.Tempering.Path) || c.Loss.Kind != "" || c.Model.Base != "" || c.sizeOf == nil || c.Model.Kind != "" {
+		return false
+	}
+	if value(c.Data.Standardise) || !c.suitsScales() {
+		return false
+	}
+	with := c.Clone()
+	with.Model.Kind = expertsKind
+	with.Resolve()
+	return with.Validate() == nil
+}
+
+// fillScales sets the defaults of a scale mixture, before the general ones.
+func (c *Config) fillScales() {
+	m, t, o := &c.Model, &c.Tempering, &c.Optimizer
+	if c.Loss.Kind != "" && c.Loss.Kind != temperedCD || c.isSet("model.base", m.Base) && m.Base != "mixture" || c.onNoise() { // Validate reports these
+		return
+	}
+	first := !c.filled["tempering.sigma_min"] && !c.filled["model.base"] // later, the validation rows would be missing from the size
+	var s dataSize
+	if first {
+		s = c.size()
+	}
+	if s.needsMaps {
+		fill(c, "tempering.transform", &t.Transform, "auto")
+	}
+	fill(c, "model.base", &m.Base, "mixture")
+	fill(c, "model.components", &m.Components, new(scalefit.UsualSets))
+	fill(c, "tempering.sigma_min", &t.SigmaMin, scalesNoise)
+	fill(c, "tempering.last_step", &t.LastStep, "draw")
+	fill(c, "loss.energy_penalty", &c.Loss.EnergyPenalty, 0.003)
+	c.fillChains(32)
+	if len(t.Betas) == 0 && (t.Placement == "" || t.Placement == "ladder") { // other placements give rungs to replicas
+		fill(c, "tempering.rungs", &t.Rungs, 2)
+	}
+	if fill(c, "sampler.kind", &c.Sampler.Kind, "mala"); c.Sampler.Kind == "mala" {
+		fill(c, "sampler.steps", &c.Sampler.Steps, 1)
+		fill(c, "sampler.step_size", &c.Sampler.StepSize, schedules.Constant(0.03))
+		fill(c, "sampler.independent", &c.Sampler.Independent, 4)
+	}
+	if fill(c, "optimizer.kind", &o.Kind, "adamw"); o.Kind == "adamw" {
+		fill(c, "optimizer.weight_decay", &o.WeightDecay, 0.05)
+		fill(c, "optimizer.beta1", &o.Beta1, 0.9)
+	}
+	fill(c, "optimizer.min_drift_ess", &o.MinDriftESS, 0) // independent proposals keep up with a bounded network
+	if !c.isSet("train.epochs", c.Train.Epochs) {
+		fill(c, "train.steps", &c.Train.Steps, 400)
+	}
+	fill(c, "train.frames", &c.Train.Frames, 0)
+	c.fillBudget(usualBudget) // before the lengths have defaults
+	fill(c, "evaluate.samples", &c.Evaluate.Samples, 1000)
+	fill(c, "evaluate.scans", &c.Evaluate.Scans, 40)
+	fill(c, "evaluate.measure", &c.Evaluate.Measure, 480)
+	c.fillEarlyStopping()
+	if first && c.filled["evaluate.every"] && c.Train.Steps > 0 {
+		c.Evaluate.Every = max(fewestSteps, c.Train.Steps/looksAtScales)
+	}
+	if first && c.filled["data.validation_fraction"] {
+		c.Data.ValidationFraction = new(min(heldOut, twoDigits(scalesValidationRows/float64(max(1, s.rows)))))
+	}
+}
+
+// scalesClash returns the first setting that does not go with model.kind: experts; nil if there is none.
+func (c *Config) scalesClash() error {
+	const under = "under model.kind: experts"
+	m, t := c.Model, c.Tempering
+	switch {
+	case !c.onScales() || c.onNoise(): // see noiseClash
+		return nil
+	case c.discrete() || c.hasContext():
+		return fault.Keyf("model.kind", "experts takes images, of real numbers and without data.context: want mlp or conv")
+	case len(c.validateGenerated()) > 0:
+		return c.validateGenerated()[0]
+	case c.Loss.Kind != temperedCD:
+		return fault.Keyf("loss.kind", "%s %s, want %s", c.Loss.Kind, under, temperedCD)
+	case t.ReferenceScale != (tempering.Config{}).WithDefaults().ReferenceScale:
+		return fault.Keyf("tempering.reference_scale", "%g %s, whose mixture has its own widths: leave it out", t.ReferenceScale, under)
+	case m.Base != "mixture":
+		return fault.Keyf("model.base", "%s %s, which corrects a scale mixture: want mixture, or leave it out", m.Base, under)
+	case c.mixtureFault() != "":
+		return fault.Keyf("model.kind", "experts corrects a scale mixture, which cannot be combined with %s, or another model.kind", c.mixtureFault())
+	case t.Path != "linear":
+		return fault.Keyf("tempering.path", "%s %s, whose ladder begins at its mixture: want linear", t.Path, under)
+	case value(m.Components) < 1 || value(m.Components) > scalefit.MaxSets:
+		return fault.Keyf("model.components", "%d %s, want 1 to %d sets of axes", value(m.Components), under, scalefit.MaxSets)
+	case c.Loss.DataNoise != 0:
+		return fault.Keyf("loss.data_noise", "%g %s, whose noise is tempering.sigma_min: leave it out", c.Loss.DataNoise, under)
+	case len(c.Loss.Terms) > 0:
+		return fault.Keyf("loss.terms", "not %s: use another model.kind", under)
+	case !(t.SigmaMin > 0) || math.IsInf(t.SigmaMin, 1):
+		return fault.Keyf("tempering.sigma_min", "%g, want a positive share of the range of the data, such as %g", t.SigmaMin, scalesNoise)
+	case !slices.Contains([]string{"", "auto", "none"}, t.Transform):
+		return fault.Keyf("tempering.transform", "%q, want auto or none", t.Transform)
+	case t.LastStep != "draw" && t.LastStep != "mean":
+		return fault.Keyf("tempering.last_step", "%q, want draw or mean", t.LastStep)
+	}
+	return nil
+}

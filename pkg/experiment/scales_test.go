@@ -1,0 +1,91 @@
+package experiment
+
+import (
+	"encoding/binary"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+)
+
+// smoothImages writes n images of 8×8 bytes, each a level with some noise, and returns an experiment that names only them.
+func smoothImages(t *testing.T, n int) string {
+	idx, z := []byte{0, 0, 8, 3}, rng.New(1, rng.Dataset, 0, 0)
+	for _, size := range []int{n, 8, 8} {
+		idx = binary.BigEndian.AppendUint32(idx, uint32(size))
+	}
+	for range n {
+		level, contrast := z.IntN(200), 2+z.IntN(30)
+		for range 64 {
+			idx = append(idx, byte(level+z.IntN(contrast)))
+		}
+	}
+	dir := t.TempDir()
+	for name, content := range map[string][]byte{"images.idx": idx, "e.yaml": []byte("data: {dataset: idx, path: images.idx}")} {
+		if err := os.WriteFile(filepath.Join(dir, name), content, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return filepath.Join(dir, "e.yaml")
+}
+
+func loaded(t *testing.T, file string, sets ...string) *Config {
+	t.Helper()
+	c, err := Load(file, sets)
+	if err != nil {
+		t.Fatalf("%v: %v", sets, err)
+	}
+	return c
+}
+
+func TestWhichImagesGetAScaleMixture(t *testing.T) {
+	file := smoothImages(t, 400)
+	for set, want := range map[string]string{
+		"seed=1": "experts", "tempering.sigma_min=0.05": "experts", "tempering.last_step=mean": "experts", "train.epochs=2": "experts", "model.components=2": "experts",
+		"tempering.path=noise": "unet", "model.hidden=[8]": "unet", "loss.work_weight=2": "unet", "tempering.covariance=full": "unet", "model.kind=unet": "unet",
+		"data.resize=[17,17]": "unet", "data.test_fraction=0.8": "unet", "tempering.path=linear": "mlp", "data.standardise=true": "mlp",
+	} {
+		c := loaded(t, file, set)
+		noted := slices.ContainsFunc(c.notes, func(note string) bool { return strings.Contains(note, "scale mixture") })
+		if c.Model.Kind != want || noted != (set == "tempering.path=noise") {
+			t.Errorf("%s: model.kind %s with the notes %q, want %s", set, c.Model.Kind, c.notes, want)
+		}
+	}
+	for _, set := range []string{"model.base=none", "model.components=0", "tempering.sigma_min=-1", "tempering.last_step=x", "loss.data_noise=0.1", "tempering.sigma_max=3"} {
+		key, _, _ := strings.Cut(set, "=")
+		if _, err := Load(file, []string{"model.kind=experts", set}); err == nil || !strings.Contains(err.Error(), key+": ") {
+			t.Errorf("%s: error %v", set, err)
+		}
+	}
+}
+
+func TestScaleMixturesLeaveEarlierExperimentsAlone(t *testing.T) {
+	file := smoothImages(t, 400)
+	text := func(c *Config) string {
+		out, err := Marshal(c)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(out)
+	}
+	now, ladder := loaded(t, file), text(loaded(t, file, "tempering.path=noise"))
+	if again := text(parse(t, text(now))); again != text(now) {
+		t.Errorf("written and read without the data:\n%s\nwant\n%s", again, text(now))
+	}
+	if got := text(now.ForOwnNetwork()); got != ladder {
+		t.Errorf("for a network of the caller's:\n%s\nwant\n%s", got, ladder)
+	}
+	if now.KeepDefaults(parse(t, ladder)); text(now) != ladder {
+		t.Errorf("resumed:\n%s\nwant\n%s", text(now), ladder)
+	}
+}
+
+// The penalty of model.correction would cut off the tails of the level.
+func TestOneAxisAboveTheNoiseGetsNoCorrection(t *testing.T) {
+	if c := loaded(t, smoothImages(t, 400), "tempering.path=noise"); value(c.Model.Correction) {
+		t.Errorf("a correction with the noise %g", c.Tempering.SigmaMin)
+	}
+}
