@@ -85,4 +85,12 @@ func TestSmallFieldsGetAScaleMixture(t *testing.T) {
 	if got, want := lastDigest(t, "two"), lastDigest(t, "run"); got != want {
 		t.Errorf("digest %s on two replicas, want %s", got, want)
 	}
+
+	// Weights of noise levels, the default of earlier versions, bring their recipe with them.
+	must(t, os.WriteFile("short.yaml", []byte("data: {path: f.npz}\nbackend: go\ntrain: {steps: 1}\nevaluate: {samples: 8, scans: 1, measure: 1, figures: false}\n"), 0o600))
+	succeeds(t, "train", "short.yaml", "--out", "levels", "--set", "tempering.path=noise")
+	succeeds(t, "train", "short.yaml", "--out", "warm", "--params", "levels/model.safetensors")
+	if text, err := os.ReadFile("warm/experiment.yaml"); !strings.Contains(string(text), "path: noise") || !strings.Contains(string(text), "transform: auto") {
+		t.Errorf("%v: the warm start has the experiment\n%s", err, text)
+	}
 }

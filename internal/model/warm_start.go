@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
@@ -12,6 +13,9 @@ import (
 // file instead of fitting them to its own rows. It cannot if the file has none, or if the experiment asks for another kind of base or another
 // scaling. [StartsElsewhere] reports that, and [Model.Begin] the faults of the file.
 func BuildWarm(cfg *experiment.Config, o Own, params string) (*Model, error) {
+	if KindOf(cfg) == Scales {
+		cfg = onLevelsOf(earlierConstants(cfg, params), cfg)
+	}
 	cold, err := build(cfg, o, nil, nil, true) // only the built model shows which constants the experiment has
 	if err != nil {
 		return nil, err
@@ -32,6 +36,19 @@ func BuildWarm(cfg *experiment.Config, o Own, params string) (*Model, error) {
 	}
 	warm.adopted = changed
 	return warm, nil
+}
+
+// onLevelsOf returns the experiment with the defaults of noise levels instead of those of a scale mixture, if the stored constants, which may
+// be nil, belong to noise levels.
+func onLevelsOf(stored *Constants, cfg *experiment.Config) *experiment.Config {
+	if stored == nil || stored.covariance == nil {
+		return cfg
+	}
+	cfg = cfg.ForOwnNetwork().Clone()
+	if stored.channels != nil { // it leaves them out
+		cfg.Tempering.Transform = cmp.Or(cfg.Tempering.Transform, "auto")
+	}
+	return cfg
 }
 
 // earlierConstants returns the constants in the file params, or else in that of train.params; nil if there are none. It ignores errors:
