@@ -144,6 +144,12 @@ func WithStartsAtData(atData bool) SampleOption {
 	}
 }
 
+// WithSubfamilyLadders makes [Model.Sample] of a Potts model of aligned sequences run ladders for each subfamily between which its chains do
+// not pass. The samples then have the model's own shares of them, and the verdict says whether these are reliable.
+func WithSubfamilyLadders() SampleOption {
+	return func(s *sampleSettings) { s.starts, s.startRows = query.StartsSubfamilies, nil }
+}
+
 // WithStarts makes [Model.Sample] of sequences, bits or categories start the chain of sample i at rows[i mod len(rows)]. The rows have the
 // form of [Samples.Rows].
 func WithStarts(rows [][]float64) SampleOption {
@@ -210,7 +216,7 @@ func Sample(ctx context.Context, energy models.Energy, n int, options ...SampleO
 		return nil, errors.New("WithLabel, WithRange, WithRaw and WithQuick are options of a trained model: leave them out")
 	}
 	if asked.starts != "" || asked.startRows != nil || asked.residues != nil {
-		return nil, errors.New("WithStarts, WithStartsAtData and WithResidues are options of a trained model: leave them out")
+		return nil, errors.New("WithStarts, WithStartsAtData, WithSubfamilyLadders and WithResidues are options of a trained model: leave them out")
 	}
 	keys, err := asked.sections()
 	if err != nil {

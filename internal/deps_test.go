@@ -39,7 +39,7 @@ var layers = [][]string{
 	{"internal/report"},
 	{"internal/evaluate", "internal/testing/modeltest"},
 	{"internal/model"},
-	{"internal/sampling/ask", "internal/sampling/contexts", "internal/cluster/samplejob", "internal/model/subset"},
+	{"internal/sampling/ask", "internal/sampling/contexts", "internal/sampling/subfamily", "internal/cluster/samplejob", "internal/model/subset"},
 	{"internal/sampling"},
 	{"pkg/coordinator", "internal/run/progress", "internal/run/trajectory"},
 	{"pkg/coordinator/consensus", "internal/sampling/posterior", "internal/compute/probes"},

@@ -143,7 +143,7 @@ func TestReplicasEvaluateAndSampleEveryRecipe(t *testing.T) {
 	testlength.Slow(t)
 	kinds := []runKind{
 		{name: "a family without a ladder", format: "fasta", cells: 12, data: ", alphabet: protein, duplicates: keep, reweight: 0, split: random", steps: 10,
-			experiment: "model: {kind: pairwise}\noptimizer: {centre: true}\ntempering: {rungs: 1, chains: 32}"},
+			experiment: "model: {kind: pairwise}\noptimizer: {centre: true, lr: 0.02}\ntempering: {rungs: 1, chains: 32}"}, // too weak for subfamilies
 		{name: "two layers", format: "csv", cells: 4, data: ", states: binary", steps: 10, experiment: "model: {kind: rbm, hidden_units: 30}\ntempering: {rungs: 3, chains: 16}"},
 		{name: "rungs that adapt", format: "npz", cells: 16, noise: 0.15, steps: 10,
 			experiment: "model: {hidden: [8]}\ntempering: {path: noise, covariance: separable, sigma_min: 0.03, rungs: 3, chains: 16}"},
@@ -171,6 +171,9 @@ func TestReplicasEvaluateAndSampleEveryRecipe(t *testing.T) {
 				settings = []string{"--set", "tempering.split=4", "--set", "evaluate.samples=2000", "--set", "data.test_fraction=0.8", "--set", "evaluate.budget=0"}
 			case kind.withoutChains:
 				settings = append(settings, "--set", "evaluate.samples=200000", "--set", "sampler.steps=100")
+			}
+			if kind.format == "fasta" { // with subfamilies, the lead alone would run chains from training rows
+				sample = append(sample, "--starts", "reference")
 			}
 			train := func(dir string, flags ...string) *process {
 				return startProgram(t, nil, slices.Concat([]string{"train", r.file(), "--out", dir, "--set", "train.cut_every=10ms"}, settings, flags)...)

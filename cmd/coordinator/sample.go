@@ -76,7 +76,8 @@ sampling, few discrete sites by enumeration, and all else by a ladder. The npz f
 
 --starts data starts the chains of sequences, bits or categories at training rows, and --starts FILE at its rows in turn. The
 shares of the modes are then those of the starts. For sequences whose chains do not mix, data is the default; --starts reference
-turns that off. --rungs gives a ladder to a run that has none. --given takes residues of sequences as E105W.
+turns that off. --starts subfamilies gives the own shares of a Potts model, by ladders for each subfamily, also on --replicas.
+--rungs gives a ladder to a run that has none. --given takes residues of sequences as E105W.
 
 --contexts draws y for each context x of a file, from a run that was trained with data.context. The npz file has x [contexts,
 samples, dim], and log_z, log_z_error, ess and note [contexts]; a table has the row of each sample's context. --scans gives

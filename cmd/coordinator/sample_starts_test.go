@@ -1,6 +1,8 @@
 package main
 
 import (
+	"bytes"
+	"encoding/json"
 	"fmt"
 	"os"
 	"slices"
@@ -11,18 +13,13 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 )
 
-// Three quarters of the family are nearly all A, and the rest nearly all G. Few chains pass from one subfamily to the other.
-func TestChainsStartAtRows(t *testing.T) {
-	testlength.Slow(t)
-	t.Chdir(t.TempDir())
+// writeTwoSubfamilies writes family.fasta. Three quarters of it are nearly all A, and the rest nearly all G. Few chains pass between them.
+func writeTwoSubfamilies(t *testing.T) (allA, allG string) {
 	const sites = 30
-	write := func(name, text string) string {
-		must(t, os.WriteFile(name, []byte(text), 0o600))
-		return name
-	}
-	allA, allG := strings.Repeat("A", sites), strings.Repeat("G", sites)
+	allA, allG = strings.Repeat("A", sites), strings.Repeat("G", sites)
 	family, z := ">WT/101-130\n"+allA+"\n", rng.New(1, rng.Dataset, 0, 0)
 	for i := range 399 {
 		row := []byte([]string{allG, allA, allA, allA}[i%4])
@@ -33,7 +30,69 @@ func TestChainsStartAtRows(t *testing.T) {
 		}
 		family += fmt.Sprintf(">s%d\n%s\n", i, row)
 	}
-	write("family.fasta", family)
+	must(t, os.WriteFile("family.fasta", []byte(family), 0o600))
+	return allA, allG
+}
+
+func isG(row string) bool { return strings.Count(row, "G") > strings.Count(row, "A") }
+
+// The training, on two replicas, corrects the shares; the evaluation and the ladders of sample find them.
+func TestLaddersOfSubfamilies(t *testing.T) {
+	testlength.Slow(t)
+	t.Chdir(t.TempDir())
+	writeTwoSubfamilies(t)
+	const experiment = "data: {path: family.fasta, reweight: 0, split: random}\nbackend: go\ntrain: {steps: 200}\ntempering: {chains: 128, split: 2}\n" +
+		"evaluate: {samples: 200, measure: 200, budget: 0, figures: false}\n"
+	must(t, os.WriteFile("e.yaml", []byte(experiment), 0o600))
+	succeeds(t, "train", "e.yaml", "--out", "run", "--replicas", "2")
+	var ev evaluation.Evaluation
+	text, err := os.ReadFile("run/evaluation.json")
+	must(t, err)
+	must(t, json.Unmarshal(text, &ev))
+	if len(ev.Subfamilies) < 2 || ev.NLL == nil || ev.NLLDoubt != "" || *ev.SubfamiliesTV > 0.1 || ev.PairsEquilibrium == nil {
+		t.Fatalf("want reliable subfamilies with the data's shares: %s", text)
+	}
+	if !strings.Contains(ev.SamplesStarts, "training rows") {
+		t.Errorf("the samples of the evaluation start at: %q", ev.SamplesStarts)
+	}
+	if page, err := os.ReadFile("run/report.html"); err != nil || !bytes.Contains(page, []byte("share of the model")) {
+		t.Errorf("the report has no table of the subfamilies: %v", err)
+	}
+
+	sample := func(flags ...string) (out string, rows []string) {
+		out = succeeds(t, append([]string{"sample", "--run", "run", "--samples", "200", "--out", "s.fasta"}, flags...)...)
+		_, rows, err := datasets.ReadSequences("s.fasta")
+		must(t, err)
+		return strings.Join(strings.Fields(out), " "), rows
+	}
+	if out, _ := sample(); !strings.Contains(out, "are the data's") || !strings.Contains(out, "subfamilies gives the model's own") {
+		t.Errorf("the default: %s", out)
+	}
+	out, alone := sample("--starts", "subfamilies")
+	if _, shared := sample("--starts", "subfamilies", "--replicas", "2"); !slices.Equal(alone, shared) {
+		t.Error("replicas give other samples")
+	}
+	if share := float64(len(slices.DeleteFunc(alone, isG))) / 200; share < 0.6 || share > 0.9 || !strings.Contains(out, "mixes: with ladders for each") {
+		t.Errorf("a share of %.2f, want 0.75, and %s", share, out)
+	}
+	m, err := kelvin.Open(t.Context(), "run", kelvin.Options{})
+	must(t, err)
+	defer m.Close()
+	got, err := m.Sample(t.Context(), 4, kelvin.WithSubfamilyLadders())
+	must(t, err)
+	if !strings.Contains(got.Verdict, "subfamilies") {
+		t.Errorf("verdict in Go: %q", got.Verdict)
+	}
+}
+
+func TestChainsStartAtRows(t *testing.T) {
+	testlength.Slow(t)
+	t.Chdir(t.TempDir())
+	write := func(name, text string) string {
+		must(t, os.WriteFile(name, []byte(text), 0o600))
+		return name
+	}
+	allA, allG := writeTwoSubfamilies(t)
 	write("e.yaml", "data: {path: family.fasta, reweight: 0, split: random}\nbackend: go\ntrain: {steps: 150}\ntempering: {chains: 128}\nevaluate: {samples: 16, scans: 1, measure: 0, figures: false}\n")
 	succeeds(t, "train", "e.yaml", "--out", "run")
 	sample := func(flags ...string) (out string, rows []string) {
@@ -42,7 +101,6 @@ func TestChainsStartAtRows(t *testing.T) {
 		must(t, err)
 		return strings.Join(strings.Fields(out), " "), rows
 	}
-	isG := func(row string) bool { return strings.Count(row, "G") > strings.Count(row, "A") }
 
 	out, fromData := sample("--starts", "data")
 	if share := float64(len(slices.DeleteFunc(slices.Clone(fromData), isG))) / 200; share < 0.65 || share > 0.85 || !strings.Contains(out, "are the data's") {

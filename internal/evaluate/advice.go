@@ -59,6 +59,9 @@ func (e Evaluator) advise(ev *Evaluation) {
 		}
 		add("behind_baseline", text+".")
 	}
+	if text := e.wrongShares(ev); text != "" {
+		add("subfamily_shares", text)
+	}
 	if text := e.miscalibration(ev); text != "" {
 		add("miscalibrated", text)
 	}

@@ -6,13 +6,17 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // reviseSamples replaces the samples of sequences whose chains do not mix by those that the command sample then delivers: from chains that
 // start at training rows. How far the first samples were from the data stays in SamplesStarts.
 func (e discreteRecipe) reviseSamples(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation) error {
-	if ev.Status != tempering.StatusDoesNotMix || !e.StartsAtDataUnlessMixed() || ev.samples == nil || e.PastModels() != nil {
+	if ev.subfamilies != nil {
+		if err := e.compareEquilibrium(ctx, b, w, ev); err != nil {
+			return err
+		}
+	}
+	if !HasUnmixedSubfamilies(ev) || !e.StartsAtDataUnlessMixed() || ev.samples == nil || e.PastModels() != nil {
 		return nil
 	}
 	train, sampled, err := e.PairStatistics(ev.samples)
@@ -28,6 +32,7 @@ func (e discreteRecipe) reviseSamples(ctx context.Context, b *backend.Backend, w
 		return err
 	}
 	ev.samples, ev.SamplesDoubt = s, ""
+	ev.SamplesVerdict, ev.SamplesStatus = "", "" // they were about the first samples
 	ev.SamplesStarts = fmt.Sprintf("%s; from independent sites, the pair correlations have a Pearson coefficient of %.2f", started, own.Pearson)
 	return nil
 }

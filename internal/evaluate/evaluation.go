@@ -9,6 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/subfamily"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -127,6 +128,13 @@ type Evaluation struct {
 	Triples   *float64               `json:"triples_train,omitempty"` // Pearson's coefficient of the correlations of three sites, with the training rows
 	Diversity *diagnostics.Diversity `json:"diversity,omitempty"`
 
+	// Subfamilies has the parts of an alignment between which the model's chains do not pass, with their shares in data and model; nil if
+	// there are none. SubfamiliesTV is the total variation between these shares, and PairsEquilibrium is PairsTrain for samples with the
+	// model's own shares. All three are only reliable if Status is mixes.
+	Subfamilies      []tempering.Subfamily  `json:"subfamilies,omitempty"`
+	SubfamiliesTV    *float64               `json:"subfamilies_tv,omitempty"`
+	PairsEquilibrium *diagnostics.Agreement `json:"pairs_equilibrium,omitempty"`
+
 	// Contexts has the coverage of intervals and the contexts that do not mix; nil unless the model is conditional.
 	Contexts *ContextMetrics `json:"contexts,omitempty"`
 	// Coverage50 and Coverage90 are two of its coverages as metrics, for comparisons and sweeps.
@@ -161,6 +169,8 @@ type Evaluation struct {
 	spectrumFault, histogramFault string   // how images clearly differ from the data; "" if they do not
 	noisyDetection                *float64 // the detection AUROC of the states before they were denoised; nil unless the samples were detected
 
+	subfamilies *subfamily.Measurement // nil without Subfamilies
+
 	examples []Example       // of a conditional model
 	subspace *model.Subspace // in which the rows lie; nil if they have full rank
 
@@ -178,7 +188,7 @@ func (ev *Evaluation) States() *model.Samples { return ev.samples }
 
 // Drawn returns the tempering for the samples or for log Z; nil without a ladder.
 func (ev *Evaluation) Drawn() *sampling.Tempering {
-	if ev.samples != nil && ev.samples.Tempering != nil {
+	if ev.samples != nil && ev.samples.Tempering != nil && ev.subfamilies == nil {
 		return ev.samples.Tempering
 	}
 	return ev.tempering

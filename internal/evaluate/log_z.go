@@ -16,6 +16,9 @@ import (
 
 // bridgeLikelihood measures log Z on a ladder, and computes the likelihood from it if there is none by quadrature.
 func (e Evaluator) bridgeLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner) error {
+	if err := e.recipe().temperParts(ctx, w, ev); err != nil {
+		return err
+	}
 	if known := ev.tempering != nil && ev.tempering.Final().LogZ != nil; e.needsOwnLadder(ev, known) {
 		t, err := e.measureLogZ(ctx, b, w)
 		switch {

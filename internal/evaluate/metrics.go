@@ -212,7 +212,7 @@ func (ev *Evaluation) PairRows() (rows [][3]string) {
 		rows = append(rows, [3]string{"sites alike in two samples", fmt.Sprintf("%.0f %%", 100*d.Identity),
 			fmt.Sprintf("in two training rows %.0f %%; %.1f %% of the samples are training rows, half of them differ from the nearest at %.0f %% of the sites or more", 100*d.DataIdentity, 100*d.Copies, 100*d.Nearest)})
 	}
-	return rows
+	return append(rows, ev.subfamilyRows()...)
 }
 
 // EvidenceRows returns names, values and remarks for log Z from a ladder; none if it was not measured.

@@ -202,3 +202,5 @@ func (e plainRecipe) againstOverfitting(ev *Evaluation) string {
 }
 
 func (e plainRecipe) betterSamples(*Evaluation) string { return "try " + e.moreLearning() }
+
+func (e plainRecipe) temperParts(context.Context, model.Snapshot, *Evaluation) error { return nil }

@@ -62,6 +62,8 @@ type likelihoodRecipe interface {
 	whyNoLikelihood() string
 	// directLikelihood sets the NLL if log Z needs no ladder: by quadrature, by enumeration of at most maxStates, or by importance sampling.
 	directLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner, maxStates float64) error
+	// temperParts measures log Z part by part, if one ladder cannot reach all parts of the model.
+	temperParts(ctx context.Context, w model.Snapshot, ev *Evaluation) error
 	// adaptLogZLadder changes the ladder that measures log Z.
 	adaptLogZLadder(cfg *engine.SamplerConfig, o *sampling.TemperOptions, theta []float32) error
 	// hasBetterLadder reports whether that ladder may give a reliable log Z where the one of the samples did not.

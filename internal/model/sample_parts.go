@@ -9,6 +9,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/subfamily"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/support/rowlimit"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -42,6 +43,9 @@ func Helper(m *Model, b *backend.Backend) sampling.Helper {
 		derived = append(derived, func(ladders int) models.Energy { return LayersOf(rbm, ladders) })
 	}
 	ladders := sampling.LadderHelper(b, m.chains.Spec, derived...)
+	if potts, ok := m.chains.Spec.Network.(*models.Pairwise); ok {
+		ladders = subfamily.Helper(potts, m.chains.Spec.SiteBase, ladders)
+	}
 	if m.Kind() == Conditional {
 		ladders = contexts.Helper(func() (*contexts.Solver, error) { return m.ContextSolver(b, Snapshot{}) }, ladders)
 	}

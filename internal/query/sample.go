@@ -116,6 +116,8 @@ func (m *Model) Sample(ctx context.Context, r SampleRequest) (*Samples, error) {
 		return nil, err
 	}
 	switch {
+	case r.Starts.Named == StartsSubfamilies:
+		return m.sampleSubfamilies(ctx, r, o)
 	case r.Starts.atRows():
 		return m.sampleFromRows(ctx, r, o, false)
 	case !r.Starts.given() && !r.AlongPastModels && (*model.Model)(m.run.Parts).StartsAtDataUnlessMixed():
@@ -134,16 +136,22 @@ func (m *Model) sampleRun(ctx context.Context, r SampleRequest, o evaluation.Dra
 	if err != nil {
 		return nil, err
 	}
-	s := &Samples{States: states, Run: m.run, LogZ: math.NaN(), LogZError: math.NaN()}
-	if round := states.Round; round != nil {
-		s.Mixes, s.Verdict, s.Status, s.Advice = round.Mixes(), messagef("%s", round.Verdict()), round.Status(), round.Advice()
-	}
+	s := m.samplesOf(states)
 	if r.Quick && (*model.Model)(m.run.Parts).Kind() == model.Scales {
 		s.Verdict = messagef(resampled, Option("quick"))
 	} else if r.Quick {
 		s.Verdict = messagef(approximate, Option("quick"))
 	}
 	return s, nil
+}
+
+// samplesOf returns states of the run with the verdict of their chains.
+func (m *Model) samplesOf(states *evaluation.Samples) *Samples {
+	s := &Samples{States: states, Run: m.run, LogZ: math.NaN(), LogZError: math.NaN()}
+	if round := states.Round; round != nil {
+		s.Mixes, s.Verdict, s.Status, s.Advice = round.Mixes(), messagef("%s", round.Verdict()), round.Status(), round.Advice()
+	}
+	return s
 }
 
 // HasLadder reports whether a run is sampled with several rungs.

@@ -39,6 +39,7 @@ func Write(dir string, info runlog.RunInfo, m *model.Model, l engine.Learner, ev
 	if r.Test.N() > 0 && ev.States() != nil {
 		sections = r.recipe().sections(ev.States())
 	}
+	sections = append(sections, subfamiliesSections(ev)...)
 	if r.Config.Evaluate.Figures {
 		var err error
 		if figures, err = r.saveFigures(dir, l, ev); err != nil {

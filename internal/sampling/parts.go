@@ -8,6 +8,7 @@ import (
 	"encoding/binary"
 	"encoding/gob"
 	"fmt"
+	"runtime"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -124,4 +125,22 @@ func (j Job) computeParts(ctx context.Context, stage *Stage, first, n int) ([][]
 		})
 	}
 	return results, group.Wait()
+}
+
+// OnThreads returns a context in which [InParts] computes up to so many parts at once in this process, unless the job has replicas.
+func OnThreads(ctx context.Context, limit int) context.Context {
+	job := jobOf(ctx)
+	if job.Replicas == nil {
+		job.Replicas = threads(min(limit, runtime.GOMAXPROCS(0)))
+	}
+	return WithJob(ctx, job)
+}
+
+// threads are a number of replicas that all are this process.
+type threads int
+
+func (t threads) Size() int { return int(t) }
+
+func (threads) Do(ctx context.Context, stage *Stage, _ int, task []byte) ([]byte, error) {
+	return stage.Local(ctx, task)
 }

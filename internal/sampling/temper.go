@@ -39,9 +39,10 @@ type TemperOptions struct {
 	slices        bool                            // mix in slice steps where they help, see SampleOptions.AddSlices
 	besides       *besides                        // other starting points, to check whether the result depends on them; nil: no check
 
-	streamed func(x []float32) error // see Streamed
-	thinned  bool                    // see Thinned
-	maxRungs int                     // that Tune may choose for a ladder that is only pruned, see withPruning; else 0
+	streamed func(x []float32) error    // see Streamed
+	thinned  bool                       // see Thinned
+	ends     func(engine.Standing) bool // see EndedBy; may be nil
+	maxRungs int                        // that Tune may choose for a ladder that is only pruned, see withPruning; else 0
 }
 
 // Until has rules for ending the measured scans. The first rule that is met ends them; zero means no rule.
@@ -341,6 +342,12 @@ func Streamed(o TemperOptions, each func(x []float32) error) TemperOptions {
 	return o
 }
 
+// EndedBy returns options whose measured scans also end when the caller finds that log Z is decided.
+func EndedBy(o TemperOptions, decided func(engine.Standing) bool) TemperOptions {
+	o.ends = decided
+	return o
+}
+
 // collect returns a function that collects samples after each scan, and ends the round when there are enough or ctx is cancelled.
 func (o TemperOptions) collect(ctx context.Context, s *engine.Sampler, out *Tempering, ladders int) func(engine.Standing) error {
 	want := o.Samples * s.Dim()
@@ -360,6 +367,10 @@ func (o TemperOptions) collect(ctx context.Context, s *engine.Sampler, out *Temp
 					return err
 				}
 			}
+		}
+		if o.ends != nil && o.ends(at) {
+			out.Ended = "log_z"
+			return engine.ErrEnough
 		}
 		if err := EndByRules(ctx, o.Stop, at, out); err != nil || at.Scans < o.Scans || o.Beyond <= o.Scans {
 			return err

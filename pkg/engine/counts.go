@@ -84,7 +84,7 @@ func (g *group) countedData(i, step int, weights []float32) (*potts.Counts, erro
 // come next. No result changes.
 func (t *Trainer) FreeTables() {
 	const large = 32 << 20 // bytes that are worth a garbage collection
-	if spec := t.cfg.Spec; !spec.explored().Indexed(t.theta.Device.Backend) || potts.TableBytes(spec.Space) < large {
+	if spec := t.cfg.Spec; !spec.explored().Indexed(t.theta.Device.Backend) || spec.Cell != nil || potts.TableBytes(spec.Space) < large {
 		return
 	}
 	for _, s := range t.group.heldShards() {

@@ -85,6 +85,8 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 		return nil, errors.New("engine: group: gradient on all shards: want a loss whose Needs are Weighted")
 	case spec.Past && layout.Placement != "rung":
 		return nil, errors.New("engine: group: rungs with models of their own need placement rung")
+	case spec.Cell != nil && (!spec.explored().Indexed(b) || spec.SiteReference == nil || spec.Rungs < 2 || spec.Batch > 0 || spec.byLabel()):
+		return nil, errors.New("engine: group: a cell needs a fixed pairwise model of categories, Gibbs sweeps on the CPU, and a ladder with a reference that exchanges states")
 	case spec.Pool%layout.Split != 0:
 		return nil, fmt.Errorf("engine: group: a replay buffer of %d columns, want a multiple of split, %d", spec.Pool, layout.Split)
 	}
@@ -108,6 +110,7 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 	}
 	g.counting = newCounting(b, cfg, len(p.places))
 	if spec.Past {
+		g.unshared = g.counting != nil && !slices.Contains(p.held, false)
 		unused := thetaTensor(make([]float32, l.theta.Size))
 		g.past = newPastModels(spec.Rungs, onChains(b, l.programs, spec, unused))
 		backend.Release(unused)

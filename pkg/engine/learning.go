@@ -19,6 +19,8 @@ type learning struct {
 	rate  schedules.Schedule
 	pace  pace
 	step  int
+	// unshared says that this process has all shards, and spares the copies of the parameters that others would need.
+	unshared bool
 
 	programs *Programs
 	own      bool // the trainer closes them
@@ -126,7 +128,7 @@ func (l *learning) learn(rate float64, step int, all, mean bool, from teach) (th
 		scores, err = from(l.layout.Lead(), func(in []programs.Input) ([]float32, error) {
 			return l.theta.Device.Read(l.theta.Learn(rate, step, in))
 		})
-		if err != nil || l.alone {
+		if err != nil || l.alone || l.unshared {
 			return nil, scores, err
 		}
 		theta, err = l.theta.ReadTheta()

@@ -27,16 +27,21 @@ type PastModel struct {
 // all of them, since each may have the chains of any rung after a restart.
 type pastModels struct {
 	of     []PastModel // of the rungs 1 … K−2
+	sums   []uint32    // the checksum of each one's parameters
 	device programs.Device
 	theta  []*tensors.Tensor // the same on this device, where their chains are too
 }
 
 func newPastModels(rungs int, d programs.Device) *pastModels {
-	return &pastModels{make([]PastModel, rungs-2), d, make([]*tensors.Tensor, rungs-2)}
+	return &pastModels{make([]PastModel, rungs-2), make([]uint32, rungs-2), d, make([]*tensors.Tensor, rungs-2)}
 }
 
 // at returns where the parameters of a rung are. The reference has those of rung 1, which decide the swaps between the two.
 func (p *pastModels) at(rung int) **tensors.Tensor { return &p.theta[max(rung, 1)-1] }
+
+func (p *pastModels) set(i int, m PastModel) {
+	p.of[i], p.sums[i], p.theta[i] = m, crc32.Checksum(Bytes(m.Theta), castagnoli), thetaTensor(m.Theta)
+}
 
 func (p *pastModels) close() {
 	if p != nil {
@@ -84,9 +89,9 @@ func (g *group) loadPast(models []PastModel) error {
 	}
 	backend.Release(g.past.theta...)
 	for i, m := range models {
-		g.past.of[i], g.past.theta[i] = m, thetaTensor(m.Theta)
+		g.past.set(i, m)
 	}
-	g.agreed.setPast(g.past.of)
+	g.agreed.setPast(g.past)
 	return nil
 }
 
@@ -100,16 +105,21 @@ func (g *group) replace(j, step int) error {
 	backend.Release(p.theta[j-1])
 	copy(p.theta[j-1:], p.theta[j:])
 	copy(p.of[j-1:], p.of[j:])
-	last := len(p.of) - 1
-	p.of[last], p.theta[last] = PastModel{step, 1, theta}, thetaTensor(theta)
-	g.agreed.setPast(p.of)
+	copy(p.sums[j-1:], p.sums[j:])
+	p.set(len(p.of)-1, PastModel{step, 1, theta})
+	for rung := j; rung < g.spec.Rungs-1; rung++ { // each has its own shard
+		if g.held[rung] && g.held[rung+1] {
+			g.shards[rung].TakeTables(g.shards[rung+1])
+		}
+	}
+	g.agreed.setPast(p)
 	return nil
 }
 
-func (a *agreement) setPast(models []PastModel) {
+func (a *agreement) setPast(p *pastModels) {
 	a.past = fnvStart
-	for _, m := range models {
-		a.past = a.past.doubles([]float64{m.Beta}).add(uint64(m.Step), uint64(crc32.Checksum(Bytes(m.Theta), castagnoli)))
+	for i, m := range p.of {
+		a.past = a.past.doubles([]float64{m.Beta}).add(uint64(m.Step), uint64(p.sums[i]))
 	}
 }
 

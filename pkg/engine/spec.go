@@ -10,6 +10,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -47,6 +48,9 @@ type Spec struct {
 	SiteBase, SiteReference *models.Sites
 	// Aligned selects the scans for aligned sequences, see [explore.Spec]. They depend on how the rungs are divided into shards.
 	Aligned bool
+	// Cell restricts a ladder of a fixed pairwise model of categories on the CPU to a part of its states, see [explore.Spec]; nil for all.
+	// log Z is then relative to the mass of SiteReference in the cell.
+	Cell *potts.Cell
 
 	Rungs  int // K, rungs of the shard
 	Chains int // B, ladders
@@ -285,7 +289,7 @@ func (s Spec) learnsOn(b *backend.Backend) (*backend.Backend, error) {
 // the replay buffer.
 func (s Spec) exploring(rungs [2]int, ladders, pool int) explore.Spec {
 	e := explore.Spec{Network: s.Network, Base: s.base(), Moves: s.Variational, Space: s.Space, Context: s.Context, Rungs: rungs[1] - rungs[0], Chains: ladders, Mix: s.Mix,
-		AnyRung: s.byLabel(), Alone: s.ladder() == 1, Given: s.FromData, Aligned: s.Aligned, Sampler: s.Sampler, Kernel: s.Kernel}
+		AnyRung: s.byLabel(), Alone: s.ladder() == 1, Given: s.FromData, Aligned: s.Aligned, Cell: s.Cell, Sampler: s.Sampler, Kernel: s.Kernel}
 	e.Incoming = e.Rungs < s.ladder() && !e.AnyRung
 	if s.pooled() {
 		e.Pool = pool

@@ -68,6 +68,10 @@ type TrainerConfig struct {
 	ReadData func(out []float64, i int)
 	// Facts returns what cuts contain about the data, see [cuts.FactsFile]; nil: nothing. Only cuts of the first group have them.
 	Facts func() ([]checkpoint.Tensor, error)
+	// Finish changes the averaged parameters in place at the end of step LastStep, counted from 1; nil for no change. Only the process with
+	// the lead shard calls it, and only if the optimizer keeps an average.
+	Finish   func(average []float32) error
+	LastStep int
 }
 
 // Trainer trains one group: it calls the shards, decides the swaps between two calls, moves columns into and out of the replay buffer, and
@@ -323,6 +327,12 @@ func (t *Trainer) TrainStep() (Report, error) {
 	if t.step%t.cfg.Tempering.AdaptEvery == 0 {
 		if err := t.adaptPoint(); err != nil {
 			return Report{}, err
+		}
+	}
+	if t.cfg.Finish != nil && t.step == t.cfg.LastStep && t.Lead() {
+		t.FreeTables()
+		if err := t.theta.EditAverage(t.cfg.Finish); err != nil {
+			return Report{}, fmt.Errorf("engine: step %d: %w", t.step, err)
 		}
 	}
 	return report, nil

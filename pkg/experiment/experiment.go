@@ -88,6 +88,9 @@ type TrainConfig struct {
 	Patience int `yaml:"patience,omitempty"`
 	// TrajectoryBytes limits the size of the earlier models that the training keeps. nil is the default, which depends on where it runs.
 	TrajectoryBytes *int `yaml:"trajectory_bytes,omitempty"`
+	// CorrectShares ends the training of a Potts model of aligned sequences by changing the fields of the averaged parameters, so that
+	// subfamilies between which its chains do not pass have the shares of the data.
+	CorrectShares bool `yaml:"correct_shares,omitempty"`
 	// Params is a safetensors file with the first weights, and perhaps with the base and the scaling of their model; "" draws random ones.
 	Params string `yaml:"params,omitempty"`
 	// Metadata is a JSON file that is stored with the experiment and in its run's folder, for other programs; "" for none.

@@ -7,7 +7,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // Defaults of a Potts model of aligned sequences; docs/decisions/043-potts-models.md has the reasons.
@@ -20,6 +19,9 @@ const (
 	familyScans     = 50
 	familyMeasure   = 100
 	familyEMA       = 0.99
+	familyReinit    = 0.02
+	// minCorrectedSteps leaves trials of a few steps without train.correct_shares, which could take longer than they do.
+	minCorrectedSteps = 200
 	// With up to fewLetters, each pair of letters is more frequent, and the rate of proteins leaves modes that no chain finds.
 	nucleotideRate, fewLetters = 0.2, 8
 	// maxAdamRate separates the learning rates that people choose for Adam from those of centred SGD.
@@ -31,8 +33,11 @@ const (
 // isFamily reports whether a pairwise model learns aligned sequences with persistent chains. It is false for an experiment that [Marshal]
 // wrote, in which a key that is left out is zero.
 func (c *Config) isFamily() bool {
-	return c.Data.Aligned() && c.Model.Kind == "pairwise" && !c.written() && c.Loss.Kind != plainCD && c.Loss.Compat != "torchebm"
+	return c.isPotts() && !c.written() && c.Loss.Kind != plainCD && c.Loss.Compat != "torchebm"
 }
+
+// isPotts reports whether the model is a pairwise one of aligned sequences.
+func (c *Config) isPotts() bool { return c.Data.Aligned() && c.Model.Kind == "pairwise" }
 
 // wantsPairwise reports whether the data are an alignment, and the model section has no kind and no key of another model.
 func (c *Config) wantsPairwise() bool {
@@ -87,11 +92,13 @@ func (c *Config) fillFamily() {
 		fill(c, "train.steps", &c.Train.Steps, familySteps)
 		fill(c, "train.batch", &c.Train.Batch, AllRows)
 	}
-	if c.Tempering.Path != tempering.PathTrajectory {
-		fill(c, "train.trajectory_bytes", &c.Train.TrajectoryBytes, new(familyPastBytes))
-	}
+	fill(c, "train.trajectory_bytes", &c.Train.TrajectoryBytes, new(familyPastBytes))
 	c.fillChains(familyChains)
-	fill(c, "buffer.reinit", &c.Buffer.Reinit, 0)
+	renews := c.Loss.Kind == plainPCD && (c.Buffer.Init == "" || c.Buffer.Init == "data")
+	fill(c, "buffer.reinit", &c.Buffer.Reinit, pick(renews, familyReinit, 0))
+	if renews && c.Buffer.Reinit > 0 {
+		fill(c, "buffer.init", &c.Buffer.Init, "data")
+	}
 	fill(c, "sampler.steps", &c.Sampler.Steps, familySweeps)
 	o := &c.Optimizer
 	fill(c, "optimizer.kind", &o.Kind, c.familyOptimizer())
@@ -101,8 +108,16 @@ func (c *Config) fillFamily() {
 	}
 	fill(c, "optimizer.ema", &o.EMA, familyEMA)
 	fill(c, "optimizer.min_drift_ess", &o.MinDriftESS, 0)
+	if c.canCorrectShares() {
+		fill(c, "train.correct_shares", &c.Train.CorrectShares, c.Train.Steps >= minCorrectedSteps)
+	}
 	fill(c, "evaluate.scans", &c.Evaluate.Scans, familyScans)
 	fill(c, "evaluate.measure", &c.Evaluate.Measure, familyMeasure)
+}
+
+// canCorrectShares reports whether train.correct_shares is read.
+func (c *Config) canCorrectShares() bool {
+	return c.isPotts() && c.Loss.Chains() && c.Optimizer.EMA > 0 && c.Averaging.Groups <= 1
 }
 
 // familyRates returns the default schedule. If neither data.alphabet nor the file tells the alphabet, it is that of proteins until CompleteStates.

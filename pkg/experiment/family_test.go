@@ -70,3 +70,33 @@ func TestAlignmentsGetAPottsModel(t *testing.T) {
 		t.Errorf("a program's network gets %s with %s, want the defaults of mlp in a copy", own.Model.Kind, own.Optimizer.Kind)
 	}
 }
+
+// Chains are renewed from rows and shares are corrected where that can work. A run that began without continues without.
+func TestDefaultsForSubfamilies(t *testing.T) {
+	const family = "data: {dataset: fasta, path: f.fasta}\n"
+	describe := func(c *Config) string {
+		return fmt.Sprint(c.Buffer.Init, " ", c.Buffer.Reinit, c.Train.CorrectShares, c.Optimizer.MaxKL)
+	}
+	const earlier = "buffer: {reinit: 0}\ntrain: {correct_shares: false}"
+	for yaml, want := range map[string]string{
+		"":                              "data 0.02 true 0",
+		"train: {steps: 7}":             "data 0.02 false 0",
+		"optimizer: {ema: 0}":           "data 0.02 false 0",
+		"tempering: {path: trajectory}": "reference 0 true 0",
+		earlier:                         "reference 0 false 0",
+	} {
+		text, err := Marshal(parse(t, family+yaml))
+		if err != nil {
+			t.Fatal(err)
+		}
+		stored := parse(t, string(text))
+		if got := describe(stored); got != want {
+			t.Errorf("%q: %s, want %s", yaml, got, want)
+		}
+		if resumed := parse(t, family); yaml == earlier {
+			if resumed.KeepDefaults(stored); describe(resumed) != want {
+				t.Errorf("resumed with %s, want %s", describe(resumed), want)
+			}
+		}
+	}
+}

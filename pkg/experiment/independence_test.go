@@ -125,7 +125,7 @@ func TestAKeyChangesNoUnrelatedDefault(t *testing.T) {
 				{"optimizer.ema", "0.9", nil},
 				{"optimizer.clip_norm", "5", nil},
 				{"optimizer.weight_decay", "0.001", nil},
-				{"averaging.groups", "2", []string{"averaging.every", "averaging.outer", "averaging.format"}},
+				{"averaging.groups", "2", []string{"averaging.every", "averaging.outer", "averaging.format", "train.correct_shares"}},
 				{"evaluate.samples", "64", nil},
 				{"evaluate.figures", "false", nil},
 				{"backend.kind", "go", nil},

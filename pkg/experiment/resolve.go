@@ -178,7 +178,8 @@ func (c *Config) Resolve() {
 	fill(c, "optimizer.min_drift_ess", &o.MinDriftESS, pick(c.Loss.Negatives() == losses.NegativesTempered && c.measuresDrift() && !torch && !c.written(), usualDriftESS, 0))
 	// Runs of earlier versions continue with the rule that they began with.
 	fill(c, "optimizer.drift_horizon", &o.DriftHorizon, pick(o.MinDriftESS > 0 && !c.written(), usualDriftHorizon, 0.0))
-	fill(c, "optimizer.max_kl", &o.MaxKL, pick(c.Tempering.Path == tempering.PathTrajectory && c.takesBound(), usualKL, 0))
+	// The bound needs the energies of all rows, with which a Potts model would learn by programs in place of counts.
+	fill(c, "optimizer.max_kl", &o.MaxKL, pick(c.Tempering.Path == tempering.PathTrajectory && c.takesBound() && !c.isPotts(), usualKL, 0))
 
 	fillSection(c, "averaging", &c.Averaging, c.Averaging.WithDefaults())
 

@@ -52,6 +52,7 @@ func (c *Config) unreadKeys() (unread unreadKeys) {
 		{"optimizer.drift_horizon", c.Optimizer.MinDriftESS == 0, "not read with optimizer.min_drift_ess: 0, which never lowers the rate: set that, or leave the key out"},
 		{"optimizer.max_kl", !c.takesBound(), "needs one shard with the gradient and the samples of the model: want a loss with chains, gradient_on: cold and no averaging.outer: sync, or leave the key out"},
 		{"optimizer.centre", c.Optimizer.Kind != "sgd" || c.Model.Kind != "pairwise", "needs optimizer.kind: sgd and model.kind: pairwise: use these, or leave the key out; an rbm has model.centre"},
+		{"train.correct_shares", !c.canCorrectShares(), "needs a pairwise model of aligned sequences, a loss with chains, optimizer.ema above 0 and one group: use these, or leave the key out"},
 		{"tempering.beta_min", c.Tempering.Path != "power", "not read on the " + c.Tempering.Path + " path, whose hottest rung is the reference: use path: power, or leave out beta_min"},
 		{"tempering.freeze_at", c.Tempering.Path != tempering.PathTrajectory, "not read on the " + c.Tempering.Path + " path, whose rungs are " + pick(c.onNoise(), "noise levels", "temperatures") + ": use path: trajectory, or leave out freeze_at"},
 		{"averaging.every averaging.outer averaging.format", c.Averaging.Groups == 1, "not read with one group, set averaging.groups to at least 2, or leave the key out"},

@@ -54,6 +54,9 @@ func (c *Chains) Scan(scan uint64, d Draw, first *programs.Program) (said []floa
 	}
 	if c.indexed != nil && first == nil {
 		c.beginIndexed(scan, d)
+		if err := c.confine(scan); err != nil {
+			return nil, Found{}, err
+		}
 		f, err = c.sweepOnHost(scan, d)
 		c.indexed.before = slices.Clone(f.V)
 		return nil, f, err

@@ -35,6 +35,11 @@ func (c *Chains) sweepOnHost(scan uint64, d Draw) (f Found, err error) {
 	if f.V0, err = c.startValues(d); err != nil {
 		return Found{}, err
 	}
+	if c.spec.Cell != nil {
+		f.Accept = slices.Repeat([]float64{1}, c.spec.Rungs)
+		f.V, err = c.sweepInCell(scan, f.V0)
+		return f, err
+	}
 	sweep := c.sweep
 	if c.device.Backend.Kind() == backend.CUDA {
 		sweep = c.sweepOnDevice

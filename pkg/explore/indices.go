@@ -40,6 +40,16 @@ func (c *Chains) FreeTables() {
 	}
 }
 
+// TakeTables is for chains that have just been given the parameters with which others, of the same reference, made their last scan. It
+// takes over their couplings as sweeps look them up, and leaves them its own memory.
+func (c *Chains) TakeTables(from *Chains) {
+	if c.indexed == nil || from.indexed == nil || from.sweeps != sweeper(&from.indexed.sweeps) {
+		return
+	}
+	c.indexed.sweeps, from.indexed.sweeps = from.indexed.sweeps, c.indexed.sweeps
+	c.sweeps, c.sweepsOf, from.sweeps = &c.indexed.sweeps, *c.theta, nil
+}
+
 func (c *Chains) take(from []uint8, rows []int32) []uint8 {
 	sites := c.spec.Space.Sites
 	out := make([]uint8, 0, len(rows)*sites)
@@ -108,16 +118,18 @@ func (c *Chains) beginIndexed(scan uint64, d Draw) {
 	// With AnyRung, the sweep of a row at β = 0 is its draw from the reference.
 }
 
+// coldRow returns the first row of the coldest quarter of the rungs.
+func (s Spec) coldRow() int { return max(s.drawnRows(), s.rows()-max(1, s.Rungs/4)*s.Chains) }
+
 // sweepAligned makes the sweeps of a scan under [Spec.Aligned].
 func (c *Chains) sweepAligned(scan uint64) error {
 	const (
-		oneIn               = 4       // of the rungs are cold
 		hotShare, coldShare = 8, 4    // sweeps of the coldest rung for one of a hot rung, and of a cold one
 		streams             = 1 << 29 // added to the number of a row, for new random numbers
 	)
 	x, s := c.indexed, c.spec
 	hot := s.drawnRows()
-	cold := max(hot, s.rows()-max(1, s.Rungs/oneIn)*s.Chains)
+	cold := s.coldRow()
 	coldest := max(hot, s.rows()-s.Chains)
 	x.sweeps.RedrawEnds(x.live[cold*s.Space.Sites:], c.betas[cold:], c.Seed, scan, c.firstRow()+uint32(cold))
 	made := 0

@@ -12,6 +12,7 @@ package explore
 import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
@@ -40,6 +41,9 @@ type Spec struct {
 	// Aligned says that the states are aligned sequences, whose modes only form near β = 1. With [Spec.Indexed], the coldest quarter of the rungs
 	// then also draws the lengths of the gaps at both ends, and only the coldest rung makes all sweeps. No distribution changes.
 	Aligned bool
+	// Cell restricts the distributions of all rungs, the reference included, to a part of the states; nil for all. It needs [Spec.Indexed], a
+	// Reference, and the table of the parameters, which must not change.
+	Cell *potts.Cell
 
 	Sampler samplers.Config
 	Kernel  samplers.Kernel // the caller's own kernel, instead of that of Sampler, whose kind then only tells whether steps are adjusted; else nil
@@ -49,7 +53,7 @@ type Spec struct {
 
 // graph returns the part of a spec that determines the graphs, with the kinds of its distributions: the other values are inputs.
 func (s Spec) graph(base, reference models.Density) Spec {
-	s.Base, s.Reference = base, reference
+	s.Base, s.Reference, s.Cell = base, reference, nil
 	s.Sampler.Steps, s.Sampler.StepSize, s.Sampler.NoiseScale, s.Sampler.AcceptTarget = 0, schedules.Config{}, schedules.Config{}, nil
 	return s
 }

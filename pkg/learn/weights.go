@@ -206,3 +206,21 @@ func (d *Descent) flat(tensors []checkpoint.Tensor) ([]float32, error) {
 	}
 	return checkpoint.FlatParams[float32](d.Network, tensors)
 }
+
+// EditAverage lets edit change the averaged parameters in place; it does nothing if no average is kept.
+func (d *Descent) EditAverage(edit func(average []float32) error) error {
+	if d.ema == nil {
+		return nil
+	}
+	average, err := d.read(d.ema)
+	if err == nil {
+		err = edit(average)
+	}
+	if err != nil {
+		return err
+	}
+	edited := d.vector(average)
+	backend.Release(d.ema)
+	d.ema = edited
+	return nil
+}

@@ -141,7 +141,7 @@ func (r *Round) otherStarts() []diagnosis {
 		cure = "sample along past models (--path trajectory)"
 	}
 	if e.Places == FromAlignment {
-		cure = "measure longer for log Z; for samples, start the chains at training rows"
+		cure = "the family has subfamilies or fragments that the ladder does not reach: for log Z, measure longer; for samples, start the chains at training rows"
 	}
 	if r.Path == PathNoise {
 		cure = "train with more train.steps, or a larger tempering.sigma_min"

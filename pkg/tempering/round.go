@@ -69,6 +69,9 @@ type Round struct {
 	Halves *Halves `json:"halves,omitempty"`
 	// Elsewhere has the result for ladders whose target chains began in other places; nil if there were none.
 	Elsewhere *Elsewhere `json:"elsewhere,omitempty"`
+	// Subfamilies has the parts of the states if each had ladders of its own; else nil. They decide the verdict, LogZ is that of their sum
+	// (except for its Rungs), and all other fields describe the part with most of the mass.
+	Subfamilies []Subfamily `json:"subfamilies,omitempty"`
 	// Checks has findings that need more than the chains, such as a search for modes. A text may end in "; do: " and what helps.
 	Checks []Finding `json:"checks,omitempty"`
 	// CheckCodes has the code of each of Checks, see [Round.AddCheck]; it may be shorter.

@@ -53,6 +53,9 @@ var rules = []struct {
 }
 
 func (r *Round) diagnose() []Advice {
+	if r.Subfamilies != nil {
+		return r.diagnoseSubfamilies()
+	}
 	all := r.checks() // first among equally serious ones: they name a cause, the chains only its symptoms
 	for _, rule := range rules {
 		for _, d := range rule.check(r) {
@@ -79,7 +82,7 @@ func (r *Round) Findings() []Finding {
 }
 
 // Verdict says in one line whether the round mixes, and what to do if it does not. It says "mixes" only if R̂ is known and below 1.01
-// for every statistic of the target chains; what it cannot know is in [Unseen].
+// for every statistic of the target chains, or if every [Subfamily] is reliable; what it cannot know is in [Unseen].
 func (r *Round) Verdict() string { return r.Conclusion().String() }
 
 // Conclusion returns the verdict in its parts: Problem is its text without the remedy. Code and Level are those of the finding that it
@@ -106,6 +109,9 @@ func countWarnings(all []Advice) (n int) {
 // judge returns the status for the results of diagnose, its reason, and the index of the result that this quotes, or −1.
 func (r *Round) judge(all []Advice) (status Status, reason Advice, quoted int) {
 	const none = -1
+	if r.Subfamilies != nil {
+		return r.judgeSubfamilies(all)
+	}
 	var gravest Advice
 	if len(all) > 0 {
 		gravest = all[0]
@@ -175,6 +181,9 @@ func (r *Round) LogZDoubt() string {
 			return "it is not known, " + r.LogZFault
 		}
 		return "it was not measured"
+	}
+	if r.Subfamilies != nil {
+		return r.unmixedSubfamilies()
 	}
 	if want := RestartsForLogZ(r.Ladders); r.Restarts < want {
 		return fmt.Sprintf("%s of %s, want %d", number(r.Restarts, "restart"), number(r.Ladders, "ladder"), want)

@@ -219,7 +219,8 @@ class Run:
         "sigma_w": 4} for samples that push each other apart.
         starts: where the chains of sequences, bits or categories start: "data" (training rows), "reference" (independent sites), or in turn
         at the rows of a file, a list of sequences, an array or a frame. From rows, the shares of the modes are those of the starts. For
-        sequences whose chains do not mix the default is "data", with a KelvinWarning.
+        sequences whose chains do not mix the default is "data", with a KelvinWarning. "subfamilies" runs ladders for each subfamily of a
+        Potts model, which gives the model's own shares.
         rungs: the rungs of a ladder, for a run that was trained without one.
         """
         if context is not None:

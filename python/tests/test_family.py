@@ -38,5 +38,6 @@ def test_chains_start_at_rows_and_residues_are_given(family):
     for starts in ["data", ["ACGUACGUCA"], np.asarray(family.sample(2, seed=1, starts="data"))]:
         drawn = family.sample(20, seed=1, starts=starts)
         assert drawn.shape[0] == 20 and "the chains start at" in drawn.verdict
+    assert family.sample(20, seed=1, starts="subfamilies").shape[0] == 20
     sites = np.asarray(family.sample(20, seed=1, given={"A102": "G"})).reshape(20, 10, -1).argmax(2)
     assert len(set(sites[:, 1])) == 1 < len(set(sites[:, 2]))

@@ -28,8 +28,15 @@ func (s *Sweeps) RedrawEnds(rows []uint8, beta []float32, seed, scan uint64, fir
 	for k := range left {
 		left[k], right[k] = k, sites-1-k
 	}
-	s.redrawEnd(rows, beta, left, uniform)
-	s.redrawEnd(rows, beta, right, uniform)
+	for _, end := range [][]int{left, right} {
+		before := slices.Clone(rows)
+		s.redrawEnd(rows, beta, end, uniform)
+		for at := 0; at < len(rows); at += sites { // the step at one end is reversible, so it can be rejected
+			if row := rows[at:][:sites]; !s.sameCell(before[at:][:sites], row) {
+				copy(row, before[at:])
+			}
+		}
+	}
 }
 
 // gapRun is the choice among the lengths of one row's run of gaps.

@@ -22,6 +22,9 @@ type Sweeps struct {
 	table  []float32 // [site][other site][its value][width]
 	fields []float32 // [site][width]
 	logs   []float32 // [dim]
+
+	partition  *Partition  // see Confined; may be nil
+	references [][]float64 // see WithReferences; may be nil
 }
 
 func widthOf(space states.Space) int {
@@ -57,6 +60,12 @@ func (s *Sweeps) Set(m Model, logs []float64) {
 
 // Run makes n sweeps of the rows in place, each at its β. The random numbers of row r depend only on seed, scan and first + r.
 func (s *Sweeps) Run(rows []uint8, beta []float32, n int, seed, scan uint64, first uint32) error {
+	return s.RunTracked(rows, beta, n, seed, scan, first, nil)
+}
+
+// RunTracked is Run for [Sweeps.Confined] that adds to gains, [len(beta)] or nil, how much the energy of each row falls. That costs nothing,
+// and has the rounding of float32.
+func (s *Sweeps) RunTracked(rows []uint8, beta []float32, n int, seed, scan uint64, first uint32, gains []float64) error {
 	sites := s.space.Sites
 	if err := s.space.Check(rows); err != nil {
 		return fmt.Errorf("potts: sweeps: %w", err)
@@ -69,28 +78,39 @@ func (s *Sweeps) Run(rows []uint8, beta []float32, n int, seed, scan uint64, fir
 	parts := (groups + each*mostGroups - 1) / (each * mostGroups) * each
 	parallel(parts, work, func(part int) {
 		from, to := part*groups/parts*lanes.Lanes, min(len(beta), (part+1)*groups/parts*lanes.Lanes)
-		s.sweep(rows[from*sites:to*sites], beta[from:to], n, seed, scan, first+uint32(from))
+		s.sweep(rows[from*sites:to*sites], beta[from:to], n, seed, scan, first+uint32(from), gains[min(from, len(gains)):])
 	})
 	return nil
 }
 
 // sweep is Run on one thread.
-func (s *Sweeps) sweep(rows []uint8, beta []float32, n int, seed, scan uint64, first uint32) {
+func (s *Sweeps) sweep(rows []uint8, beta []float32, n int, seed, scan uint64, first uint32, gains []float64) {
 	sites, values, groups := s.space.Sites, s.space.Values, (len(beta)+lanes.Lanes-1)/lanes.Lanes
 	chains, offsets := aligned[lanes.Chains](groups), s.offsets(rows)
 	for r, b := range beta {
 		c, lane := &chains[r/lanes.Lanes], r%lanes.Lanes
+		if s.references != nil { // temper has applied it
+			b = 1
+		}
 		c.Beta[lane], c.Rest[lane], c.Row[lane] = b, 1-b, first+uint32(r)
 		c.Purpose = uint32(rng.Sweep)
 		c.Scan, c.Key = rng.Words(seed, scan)
 	}
 	fields, room := aligned[float32](groups*lanes.Lanes*s.width), aligned[float32](lanes.Lanes*s.width)
+	confined, logits := s.confine(rows), fields
+	if s.references != nil {
+		logits = aligned[float32](len(fields))
+	}
 	var call caller
 	for draw := range n * sites {
 		i := draw % sites
 		s.lookUp(&call, fields, offsets, len(beta), i)
-		call.run(lanes.Categorical, lanes.Op{Out: address(offsets, i), A: address(fields, 0), B: address(s.logs, i*values), C: address(chains, 0), D: address(room, 0),
+		if s.references != nil {
+			s.temper(logits, fields, beta, confined, i)
+		}
+		call.run(lanes.Categorical, lanes.Op{Out: address(offsets, i), A: address(logits, 0), B: address(s.logs, i*values), C: address(chains, 0), D: address(room, 0),
 			N: int64(groups), M: int64(draw), X: int64(s.space.ValuesOf(i)), Y: int64(s.width), Z: int64(sites)})
+		s.testDraws(rows, offsets, confined, i, fields, gains)
 	}
 	for r := range beta {
 		for i := range sites {

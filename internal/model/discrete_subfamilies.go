@@ -1,0 +1,107 @@
+package model
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/subfamily"
+	"github.com/kelvin-ebm/kelvin/internal/support/notice"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// This file samples a Potts model of aligned sequences subfamily by subfamily, and corrects their shares at the end of its training.
+
+const (
+	maxSubfamilyRows  = 20_000 // training rows in which subfamilies are looked for
+	subfamilyAdapting = 62     // scans that place the rungs of a subfamily
+	subfamilyPatience = 12     // the longest ladder, in multiples of evaluate.measure
+	subfamilyDraws    = 1024   // states that are kept of each subfamily
+	subfamilyScans    = 100    // replaces evaluate.measure where that is 0
+)
+
+// MayHaveSubfamilies reports whether [Model.FindSubfamilies] applies: to a Potts model of sequences with at least three letters.
+func (m *Model) MayHaveSubfamilies() bool {
+	_, pairwise := m.chains.Spec.Network.(*models.Pairwise)
+	return m.IsFamily() && pairwise && m.Data.Space.Width() > 1
+}
+
+// FindSubfamilies returns the subfamilies between which chains do not pass under the parameters theta; nil if there are none. The error is
+// [ErrNoTrainingRows] or that of ctx.
+func (m *Model) FindSubfamilies(ctx context.Context, theta []float32, seed uint64) (*subfamily.Subfamilies, error) {
+	d := m.trainingRows()
+	if d == nil || d.N() == 0 {
+		return nil, ErrNoTrainingRows
+	}
+	f := subfamily.Family{Network: m.chains.Spec.Network.(*models.Pairwise), Base: m.chains.Spec.SiteBase, Theta: theta, Rows: d.States(), Weights: d.Weights}
+	if d.N() > maxSubfamilyRows {
+		all, sites := f.Rows, d.Space.Sites
+		f.Rows, f.Weights = nil, nil
+		for _, i := range subset.Random(d.N(), d.Weights, maxSubfamilyRows, seed) {
+			f.Rows = append(f.Rows, all[i*sites:][:sites]...)
+		}
+	}
+	if f.Weights == nil {
+		f.Weights = slices.Repeat([]float64{1}, len(f.Rows)/d.Space.Sites)
+	}
+	return subfamily.Find(ctx, f, seed)
+}
+
+// MeasureSubfamilies runs the ladders of subfamilies for the lengths of the section evaluate. scans, unless 0, replaces evaluate.measure.
+func (m *Model) MeasureSubfamilies(ctx context.Context, s *subfamily.Subfamilies, w Snapshot, scans int) (*subfamily.Measurement, error) {
+	l := subfamily.Lengths{Adapt: m.lengths.Adapting(m.Config.Evaluate.Scans, subfamilyAdapting), Scans: cmp.Or(scans, m.Config.Evaluate.Measure), Draws: subfamilyDraws}
+	if l.Scans == 0 {
+		l.Adapt, l.Scans = subfamilyAdapting, subfamilyScans
+	}
+	l.Longest = subfamilyPatience * l.Scans
+	found, err := s.Measure(ctx, l, subfamilyProgress())
+	if err != nil {
+		return nil, err
+	}
+	found.Tempering.Name, found.Tempering.Step = m.Config.Name, w.Step
+	return found, nil
+}
+
+// subfamilyProgress returns a function that reports finished subfamilies every few seconds.
+func subfamilyProgress() func(done, of int) {
+	const pause = 15 * time.Second
+	last := time.Now()
+	return func(done, of int) {
+		if time.Since(last) >= pause {
+			notice.Say(fmt.Sprintf("tempering: subfamily %d of %d", done, of))
+			last = time.Now()
+		}
+	}
+}
+
+// SampleSubfamilies draws samples with the model's own shares of its subfamilies. Each starts at a state of their ladders, and makes o.Burn
+// scans of its own, so that samples from the same state differ.
+func (m *Model) SampleSubfamilies(ctx context.Context, b *backend.Backend, w Snapshot, found *subfamily.Measurement, o DrawOptions) (*Samples, error) {
+	s, _, err := m.SampleFrom(ctx, b, w, found.States(min(o.Samples, maxIndependentChains)), o)
+	if err != nil {
+		return nil, err
+	}
+	s.Tempering, s.Round = found.Tempering, found.Tempering.Final()
+	return s, nil
+}
+
+// correctShares changes the fields in theta until the subfamilies have the shares of the data.
+func (m *Model) correctShares(theta []float32) error {
+	const correctionStream = 2  // under rng.Sample
+	ctx := context.Background() // a step is not interrupted
+	s, err := m.FindSubfamilies(ctx, theta, rng.Uint64(m.Config.Seed, rng.Sample, correctionStream, 0, 0))
+	if s == nil {
+		return err
+	}
+	notice.Say("correcting the shares of the subfamilies")
+	change, err := s.Correction(ctx)
+	for k, v := range change {
+		theta[k] += float32(v)
+	}
+	return err
+}

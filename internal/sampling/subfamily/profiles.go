@@ -1,0 +1,158 @@
+package subfamily
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
+	"github.com/kelvin-ebm/kelvin/pkg/states"
+)
+
+// This file fits a mixture of profiles to the training rows, by EM with hard assignments. Weights count effective rows.
+
+const (
+	weightPerProfile = 50   // for the number of first profiles,
+	maxFirstProfiles = 40   // up to this
+	refinements      = 2    // each adds half as many
+	emIterations     = 5    // after profiles were added
+	pseudoRows       = 5    // with the family's frequencies, in each profile
+	minWeight        = 3    // of a profile's rows
+	seedWeight       = 8    // of the nearest rows with which an added profile begins
+	scoreUnit        = 1024 // integer steps of a score in one nat
+)
+
+// fitProfiles returns a partition with a cell for each profile. The first profiles cover the rows. Further ones begin at the rows that the
+// model finds most likely in comparison with the mixture: small, close groups, which are where a model has hidden modes.
+func fitProfiles(f Family, seed uint64) *potts.Partition {
+	first := min(max(int(floats.Sum(f.Weights))/weightPerProfile, 2), maxFirstProfiles)
+	labels, energies := seedLabels(f, first, seed), f.model().Energies(f.Rows)
+	p, scores := refit(f, labels)
+	for range refinements {
+		excess := make([]float64, len(labels))
+		for i := range excess {
+			excess[i] = -energies[i] - scores[i]
+		}
+		next := p.Cells()
+		for _, i := range descending(excess) {
+			if next < p.Cells()+first/2 && labels[i] < p.Cells() {
+				labelNeighbours(f, labels, i, next)
+				next++
+			}
+		}
+		p, scores = refit(f, labels)
+	}
+	return p
+}
+
+// descending returns the indices of values, that of the largest first.
+func descending(values []float64) []int {
+	order := make([]int, len(values))
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortStableFunc(order, func(i, j int) int { return cmp.Compare(values[j], values[i]) })
+	return order
+}
+
+// identities returns the share of the sites at which each row equals row i.
+func identities(f Family, i int) []float64 {
+	out, centre := make([]float64, len(f.Weights)), f.row(i)
+	for j := range out {
+		equal := 0
+		for site, value := range f.row(j) {
+			if value == centre[site] {
+				equal++
+			}
+		}
+		out[j] = float64(equal) / float64(len(centre))
+	}
+	return out
+}
+
+// seedLabels chooses n rows by k-means++ (Arthur and Vassilvitskii 2007), and returns the nearest of them for each row.
+func seedLabels(f Family, n int, seed uint64) []int {
+	z, labels := stream(seed), make([]int, len(f.Weights))
+	nearest, chances := make([]float64, len(labels)), slices.Clone(f.Weights)
+	for k := range n {
+		for i, identity := range identities(f, systematic(chances, 1, z.Float64())[0]) {
+			if identity > nearest[i] {
+				labels[i], nearest[i], chances[i] = k, identity, f.Weights[i]*(1-identity)*(1-identity)
+			}
+		}
+	}
+	return labels
+}
+
+// labelNeighbours gives row i and its nearest rows a label.
+func labelNeighbours(f Family, labels []int, i, label int) {
+	weight := 0.0
+	for _, j := range descending(identities(f, i)) {
+		if weight >= seedWeight {
+			return
+		}
+		labels[j] = label
+		weight += f.Weights[j]
+	}
+}
+
+// refit runs EM from labels, which it updates. It returns the profiles, and each row's highest score in nats.
+func refit(f Family, labels []int) (p *potts.Partition, scores []float64) {
+	scores = make([]float64, len(labels))
+	for range emIterations {
+		p = profilesOf(f, labels)
+		for i := range labels {
+			cell, score := p.Of(f.row(i))
+			labels[i], scores[i] = cell, float64(score)/scoreUnit
+		}
+	}
+	return p, scores
+}
+
+// profilesOf returns a profile for each label with enough rows, and at least one.
+func profilesOf(f Family, labels []int) *potts.Partition {
+	space, n := f.space(), slices.Max(labels)+1
+	counts, weights := make([]float64, n*space.Dim()), make([]float64, n)
+	for i, k := range labels {
+		addCounts(counts[k*space.Dim():], space, f.row(i), f.Weights[i])
+		weights[k] += f.Weights[i]
+	}
+	family, total, largest := f.frequencies(), floats.Sum(weights), floats.Max(weights)
+	var kept []int
+	for k, weight := range weights {
+		if weight >= min(minWeight, largest) {
+			kept = append(kept, k)
+		}
+	}
+	p := &potts.Partition{Space: space, Terms: make([]int32, space.Dim()*len(kept)), Starts: []int{0}}
+	for j, k := range kept {
+		p.Priors = append(p.Priors, int32(scoreUnit*math.Log(weights[k]/total)))
+		p.Starts = append(p.Starts, j+1)
+		for at, count := range counts[k*space.Dim():][:space.Dim()] {
+			p.Terms[at*len(kept)+j] = int32(scoreUnit * math.Log((count+pseudoRows*family[at])/(weights[k]+pseudoRows)))
+		}
+	}
+	return p
+}
+
+// addCounts adds a weight to counts [dim] for each value of the rows.
+func addCounts(counts []float64, space states.Space, rows []uint8, weight float64) {
+	for row := range slices.Chunk(rows, space.Sites) {
+		for site, value := range row {
+			counts[site*space.Values+int(value)] += weight
+		}
+	}
+}
+
+// frequencies returns those of the values in the training rows with one uniform row, [dim].
+func (f Family) frequencies() []float64 {
+	space := f.space()
+	counts := slices.Repeat([]float64{1 / float64(space.Values)}, space.Dim())
+	for i, w := range f.Weights {
+		addCounts(counts, space, f.row(i), w)
+	}
+	floats.Scale(1/(floats.Sum(f.Weights)+1), counts)
+	return counts
+}

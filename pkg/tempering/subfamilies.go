@@ -1,0 +1,89 @@
+package tempering
+
+import (
+	"fmt"
+	"math"
+)
+
+// Subfamily is a part of the states with ladders of its own, which never leave it. Z of a distribution is the sum over such parts.
+type Subfamily struct {
+	Rows  int     `json:"rows"`  // training rows in it
+	Data  float64 `json:"data"`  // its share of their weights
+	Model float64 `json:"model"` // its share of Z; 0 if LogZ is not known
+	LogZ  float64 `json:"log_z"` // NaN if it is not known
+	Err   float64 `json:"err"`   // standard error of LogZ
+
+	Ladders  int     `json:"ladders"`
+	Rungs    int     `json:"rungs"`
+	Scans    int     `json:"scans"`    // measured ones
+	Restarts uint64  `json:"restarts"` // over its ladders
+	RHat     float64 `json:"r_hat"`    // the largest one
+}
+
+// Reliable reports whether its ladders have measured the subfamily well enough for log Z. Each subfamily has only a part of the effective
+// samples, so its R̂ need only be 1.1 or less.
+func (s Subfamily) Reliable() bool { return s.doubt() == "" }
+
+func (s Subfamily) doubt() string {
+	switch want := RestartsForLogZ(s.Ladders); {
+	case math.IsNaN(s.LogZ):
+		return "no log Z"
+	case s.Restarts < want:
+		return fmt.Sprintf("%s, want %d", number(s.Restarts, "restart"), want)
+	case math.IsNaN(s.RHat) || apart(s.RHat):
+		return fmt.Sprintf("R̂ %.2f, want %.1f or less", s.RHat, apartRHat)
+	}
+	return ""
+}
+
+// MarshalJSON writes NaN as null.
+func (s Subfamily) MarshalJSON() ([]byte, error) { return marshalNullable(s) }
+
+// UnmarshalJSON is the inverse of MarshalJSON.
+func (s *Subfamily) UnmarshalJSON(data []byte) error { return unmarshalNullable(data, s) }
+
+// unmixedSubfamilies describes the subfamilies that are not reliable; "" if there are none. One with a hidden mode may have most of the
+// mass, however small it seems.
+func (r *Round) unmixedSubfamilies() string {
+	count, worst := 0, 0
+	for k, s := range r.Subfamilies {
+		if !s.Reliable() {
+			if count++; count == 1 || s.Restarts < r.Subfamilies[worst].Restarts {
+				worst = k
+			}
+		}
+	}
+	if count == 0 {
+		return ""
+	}
+	s := r.Subfamilies[worst]
+	return fmt.Sprintf("the ladders of %d of %d subfamilies miss modes within them: subfamily %d, with %s, has %s",
+		count, len(r.Subfamilies), worst+1, number(s.Rows, "training row"), s.doubt())
+}
+
+// diagnoseSubfamilies replaces the rules for a round with subfamilies.
+func (r *Round) diagnoseSubfamilies() []Advice {
+	problem := r.unmixedSubfamilies()
+	if problem == "" {
+		return nil
+	}
+	return []Advice{{Code: "subfamilies", Level: "bad", Problem: problem,
+		Remedy: "for log Z, raise evaluate.measure, or train with a larger loss.l2, which flattens small modes; contacts, mutants and samples from training rows need no log Z"}}
+}
+
+// judgeSubfamilies is judge for a round with subfamilies.
+func (r *Round) judgeSubfamilies(all []Advice) (status Status, reason Advice, quoted int) {
+	if len(all) > 0 {
+		return StatusDoesNotMix, all[0], 0
+	}
+	restarts, rhat := uint64(math.MaxUint64), 0.0
+	for _, s := range r.Subfamilies {
+		restarts, rhat = min(restarts, s.Restarts), max(rhat, s.RHat)
+	}
+	text := fmt.Sprintf("with ladders for each of %d subfamilies, at least %s each, R̂ at most %.3f", len(r.Subfamilies), number(restarts, "restart"), rhat)
+	if z := r.LogZ; z != nil {
+		decimals := decimalsOf(z.BridgeErr)
+		text += fmt.Sprintf(", log Z %.*f ± %.*f", decimals, z.Bridge, decimals, z.BridgeErr)
+	}
+	return StatusMixes, Advice{Problem: text}, -1
+}
