@@ -152,3 +152,23 @@ func TestChainsStartAtRows(t *testing.T) {
 		t.Errorf("a run with a ladder: %s", out)
 	}
 }
+
+// In one process, rungs hand their tables on and the parameters are not sent. With a replica for each rung, neither happens.
+func TestPastPottsModelsDoNotDependOnReplicas(t *testing.T) {
+	testlength.Slow(t)
+	t.Chdir(t.TempDir())
+	writeTwoSubfamilies(t)
+	const experiment = "data: {path: family.fasta, reweight: 0, split: random}\nbackend: go\ntrain: {steps: 40}\ntempering: {path: trajectory, rungs: 5, chains: 32}\n" +
+		"evaluate: {samples: 32, scans: 1, measure: 0, figures: false}\n"
+	must(t, os.WriteFile("e.yaml", []byte(experiment), 0o600))
+	var params [2][]byte
+	for i, flags := range [][]string{{"--out", "one"}, {"--out", "four", "--replicas", "4"}} {
+		succeeds(t, append([]string{"train", "e.yaml"}, flags...)...)
+		var err error
+		params[i], err = os.ReadFile(flags[1] + "/params.safetensors")
+		must(t, err)
+	}
+	if !bytes.Equal(params[0], params[1]) {
+		t.Error("the parameters differ")
+	}
+}
