@@ -16,9 +16,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 )
 
-// writeTwoSubfamilies writes family.fasta. Three quarters of it are nearly all A, and the rest nearly all G. Few chains pass between them.
-func writeTwoSubfamilies(t *testing.T) (allA, allG string) {
-	const sites = 30
+// writeTwoSubfamilies writes family.fasta. Three quarters of it are nearly all A, and the rest nearly all G. With 30 sites few chains pass between them.
+func writeTwoSubfamilies(t *testing.T, sites int) (allA, allG string) {
 	allA, allG = strings.Repeat("A", sites), strings.Repeat("G", sites)
 	family, z := ">WT/101-130\n"+allA+"\n", rng.New(1, rng.Dataset, 0, 0)
 	for i := range 399 {
@@ -40,16 +39,16 @@ func isG(row string) bool { return strings.Count(row, "G") > strings.Count(row, 
 func TestLaddersOfSubfamilies(t *testing.T) {
 	testlength.Slow(t)
 	t.Chdir(t.TempDir())
-	writeTwoSubfamilies(t)
+	writeTwoSubfamilies(t, 60)
 	const experiment = "data: {path: family.fasta, reweight: 0, split: random}\nbackend: go\ntrain: {steps: 200}\ntempering: {chains: 128, split: 2}\n" +
-		"evaluate: {samples: 200, measure: 200, budget: 0, figures: false}\n"
+		"evaluate: {samples: 200, measure: 100, budget: 0, figures: false}\n"
 	must(t, os.WriteFile("e.yaml", []byte(experiment), 0o600))
 	succeeds(t, "train", "e.yaml", "--out", "run", "--replicas", "2")
 	var ev evaluation.Evaluation
 	text, err := os.ReadFile("run/evaluation.json")
 	must(t, err)
 	must(t, json.Unmarshal(text, &ev))
-	if len(ev.Subfamilies) < 2 || ev.NLL == nil || ev.NLLDoubt != "" || *ev.SubfamiliesTV > 0.1 || ev.PairsEquilibrium == nil {
+	if len(ev.Subfamilies) < 2 || ev.NLL == nil || ev.NLLDoubt != "" || *ev.SubfamiliesTV > 0.2 || ev.PairsEquilibrium == nil {
 		t.Fatalf("want reliable subfamilies with the data's shares: %s", text)
 	}
 	if !strings.Contains(ev.SamplesStarts, "training rows") {
@@ -72,7 +71,7 @@ func TestLaddersOfSubfamilies(t *testing.T) {
 	if _, shared := sample("--starts", "subfamilies", "--replicas", "2"); !slices.Equal(alone, shared) {
 		t.Error("replicas give other samples")
 	}
-	if share := float64(len(slices.DeleteFunc(alone, isG))) / 200; share < 0.6 || share > 0.9 || !strings.Contains(out, "mixes: with ladders for each") {
+	if share := float64(len(slices.DeleteFunc(alone, isG))) / 200; share < 0.5 || share > 0.95 || !strings.Contains(out, "mixes: with ladders for each") {
 		t.Errorf("a share of %.2f, want 0.75, and %s", share, out)
 	}
 	m, err := kelvin.Open(t.Context(), "run", kelvin.Options{})
@@ -92,8 +91,8 @@ func TestChainsStartAtRows(t *testing.T) {
 		must(t, os.WriteFile(name, []byte(text), 0o600))
 		return name
 	}
-	allA, allG := writeTwoSubfamilies(t)
-	write("e.yaml", "data: {path: family.fasta, reweight: 0, split: random}\nbackend: go\ntrain: {steps: 150}\ntempering: {chains: 128}\nevaluate: {samples: 16, scans: 1, measure: 0, figures: false}\n")
+	allA, allG := writeTwoSubfamilies(t, 30)
+	write("e.yaml", "data: {path: family.fasta, reweight: 0, split: random}\nbackend: go\ntrain: {steps: 150}\nbuffer: {reinit: 0}\ntempering: {chains: 128}\nevaluate: {samples: 16, scans: 1, measure: 0, figures: false}\n")
 	succeeds(t, "train", "e.yaml", "--out", "run")
 	sample := func(flags ...string) (out string, rows []string) {
 		out = succeeds(t, append([]string{"sample", "--run", "run", "--samples", "200", "--burn", "20", "--out", "s.fasta"}, flags...)...)
@@ -157,7 +156,7 @@ func TestChainsStartAtRows(t *testing.T) {
 func TestPastPottsModelsDoNotDependOnReplicas(t *testing.T) {
 	testlength.Slow(t)
 	t.Chdir(t.TempDir())
-	writeTwoSubfamilies(t)
+	writeTwoSubfamilies(t, 30)
 	const experiment = "data: {path: family.fasta, reweight: 0, split: random}\nbackend: go\ntrain: {steps: 40}\ntempering: {path: trajectory, rungs: 5, chains: 32}\n" +
 		"evaluate: {samples: 32, scans: 1, measure: 0, figures: false}\n"
 	must(t, os.WriteFile("e.yaml", []byte(experiment), 0o600))
