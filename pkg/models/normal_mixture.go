@@ -128,7 +128,7 @@ func (q *NormalMixture) LogProb(x []float64) float64 {
 			}
 			square += float64(z[i] * z[i])
 		}
-		scale := math.Log(w) + q.logScale(k)
+		scale := q.logPeak(k, w)
 		if discrete != nil {
 			scale += discrete[k]
 		}
@@ -136,7 +136,38 @@ func (q *NormalMixture) LogProb(x []float64) float64 {
 			terms = append(terms, scale+logShares[j]-float64(dim)*logWidths[j]-square/(2*s*s))
 		}
 	}
-	return floats.LogSumExp(terms)
+	return logSumOfLargest(terms)
+}
+
+// logPeak is log(weight) + logScale(k). The logarithm of a product takes a fraction of the time of a sum of logarithms.
+func (q *NormalMixture) logPeak(k int, weight float64) float64 {
+	const log2Pi, smallest, largest = 1.8378770664093453, 1e-200, 1e200
+	dim, stride := q.Dim(), q.Dim()+1
+	if q.diagonal() {
+		stride = 1
+	}
+	volume := 1.0
+	for i := range dim {
+		if volume *= q.Factors[k][i*stride]; !(volume > smallest && volume < largest) {
+			return math.Log(weight) + q.logScale(k)
+		}
+	}
+	return math.Log(weight/volume) - float64(0.5*float64(dim)*log2Pi)
+}
+
+// logSumOfLargest is log Σ exp(terms), without the terms that are too small to change a float64.
+func logSumOfLargest(terms []float64) float64 {
+	const negligible = 40 // nats below the largest
+	top, sum := slices.Max(terms), 0.0
+	if math.IsInf(top, 0) || math.IsNaN(top) {
+		return top
+	}
+	for _, term := range terms {
+		if term-top > -negligible {
+			sum += math.Exp(term - top)
+		}
+	}
+	return top + math.Log(sum)
 }
 
 // Draw draws one state. uniform returns numbers in [0, 1), normal returns standard normals.

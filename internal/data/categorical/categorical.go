@@ -14,6 +14,8 @@ import (
 	"fmt"
 	"math"
 	"slices"
+
+	"gonum.org/v1/gonum/floats"
 )
 
 const (
@@ -203,12 +205,25 @@ func (m *Model) LogProbs(into []float64, values []int) {
 	for i := range m.Columns {
 		c := &m.Columns[i]
 		pairs += m.logCouplings[i][c.parentValue(values)*c.Size()+values[i]]
-		for k, term := range m.unary[i][values[i]*len(into):][:len(into)] {
-			into[k] += term
+		floats.Add(into, m.unary[i][values[i]*len(into):][:len(into)])
+	}
+	floats.AddConst(pairs, into)
+}
+
+// LogProbsOf is [Model.LogProbs] for some components, [len(into)].
+func (m *Model) LogProbsOf(into []float64, components, values []int) {
+	pairs, all := 0.0, m.Components()
+	clear(into)
+	for i := range m.Columns {
+		c := &m.Columns[i]
+		pairs += m.logCouplings[i][c.parentValue(values)*c.Size()+values[i]]
+		unary := m.unary[i][values[i]*all:]
+		for at, k := range components {
+			into[at] += unary[k]
 		}
 	}
-	for k := range into {
-		into[k] += pairs
+	for at := range into {
+		into[at] += pairs
 	}
 }
 

@@ -30,11 +30,17 @@ type Mixture struct {
 	q           *models.NormalMixture
 	dim         int         // real coordinates
 	covariances [][]float64 // [K][dim·dim]; nil if they are diagonal
+	logWeights  []float64   // of each component at each width, [K·J]
 }
 
 // New prepares a mixture, which must not change afterwards.
 func New(q *models.NormalMixture) *Mixture {
 	m := &Mixture{q: q, dim: len(q.Means[0])}
+	for _, weight := range q.Weights {
+		for _, share := range q.Shares {
+			m.logWeights = append(m.logWeights, math.Log(weight*share))
+		}
+	}
 	if len(q.Factors[0]) == m.dim {
 		return m
 	}
@@ -76,17 +82,17 @@ type Given struct {
 	tilts   []float64 // added to the log weights of each component, [K]; nil for none
 	normals []float64 // [dim], of the latest path
 
-	discrete []*categorical.Given // for each component; nil without discrete columns, which box does not have
+	// Of the discrete columns, which box does not have; nil without them.
+	values       []int                // [columns], with categorical.Unknown
+	discreteLogs []float64            // log probability of these in each component, [K]
+	discrete     []*categorical.Given // for each component; if all values are known, nil until it is drawn from
 }
 
 // Given returns the mixture within a box. It takes about K·dim³/6 multiplications.
 func (m *Mixture) Given(box Box) *Given {
 	g := &Given{Mixture: m, box: box, exact: true, normals: make([]float64, m.dim)}
 	if d := m.q.Discrete; d != nil {
-		known, ranges := valuesIn(d, box)
-		for k := range m.q.Weights {
-			g.discrete = append(g.discrete, d.Within(k, known, ranges))
-		}
+		g.conditionDiscrete(valuesIn(d, box))
 		box = Box{d.RealPart(box.Lo), d.RealPart(box.Hi)}
 		g.box = box
 	}
@@ -102,14 +108,43 @@ func (m *Mixture) Given(box Box) *Given {
 	for k := range m.q.Weights {
 		g.factors = append(g.factors, g.factor(k))
 	}
-	state := make([]float64, m.dim)
-	for part := range len(m.q.Weights) * len(m.q.Widths) {
-		width := m.q.Widths[part%len(m.q.Widths)]
-		g.pilots = append(g.pilots, g.path(part, g.known, nil, state))
-		g.squares = append(g.squares, width*width*dot(g.normals[:g.known], g.normals))
-	}
+	g.setPilots()
 	g.shareParts()
 	return g
+}
+
+// conditionDiscrete conditions every component on the results of [valuesIn].
+func (g *Given) conditionDiscrete(values []int, ranges map[int][2]int) {
+	d, components := g.q.Discrete, len(g.q.Weights)
+	g.values, g.discreteLogs, g.discrete = values, make([]float64, components), make([]*categorical.Given, components)
+	if !slices.Contains(values, categorical.Unknown) {
+		d.LogProbs(g.discreteLogs, values)
+		return
+	}
+	for k := range components {
+		g.discrete[k] = d.Within(k, values, ranges)
+		g.discreteLogs[k] = g.discrete[k].LogLikelihood
+	}
+}
+
+// setPilots sets pilots and squares. Given only values, one path serves all widths of a component.
+func (g *Given) setPilots() {
+	widths, state := g.q.Widths, make([]float64, g.dim)
+	g.pilots, g.squares = make([]float64, len(g.logWeights)), make([]float64, len(g.logWeights))
+	logScales := make([]float64, len(widths)) // relative to the first width
+	for w, width := range widths {
+		logScales[w] = math.Log(g.q.Shares[w]/g.q.Shares[0]) - float64(float64(g.known)*math.Log(width/widths[0]))
+	}
+	for part := range g.pilots {
+		w := part % len(widths)
+		if first := part - w; g.exact && w > 0 {
+			g.squares[part] = g.squares[first]
+			g.pilots[part] = g.pilots[first] + logScales[w] - float64(0.5*g.squares[first]*(1/(widths[w]*widths[w])-1/(widths[0]*widths[0])))
+			continue
+		}
+		g.pilots[part] = g.path(part, g.known, nil, state)
+		g.squares[part] = widths[w] * widths[w] * dot(g.normals[:g.known], g.normals)
+	}
 }
 
 // valuesIn returns the value of each discrete column, whose coordinates must be either free or in intervals around whole numbers. An
@@ -159,7 +194,9 @@ func (g *Given) shareParts() {
 	g.shares = slices.Clone(g.pilots)
 	even, top := make([]float64, len(g.shares)), slices.Max(g.shares)
 	for part, v := range g.shares {
-		g.shares[part], even[part] = math.Exp(v-top), math.Exp((v-top)/3)
+		if g.shares[part] = math.Exp(v - top); !g.exact {
+			even[part] = math.Exp((v - top) / 3)
+		}
 	}
 	floats.Scale(1/floats.Sum(g.shares), g.shares)
 	if !g.exact {
@@ -199,12 +236,12 @@ func (g *Given) Moderate(rows float64, skip int) {
 func (g *Given) path(part, n int, stream *rng.Stream, state []float64) float64 {
 	k, w := part/len(g.q.Widths), part%len(g.q.Widths)
 	width, factor, mean := g.q.Widths[w], g.factors[k], g.q.Means[k]
-	logWeight := math.Log(g.q.Weights[k] * g.q.Shares[w])
+	logWeight := g.logWeights[part]
 	if g.tilts != nil {
 		logWeight += g.tilts[k]
 	}
 	if g.discrete != nil {
-		logWeight += g.discrete[k].LogLikelihood
+		logWeight += g.discreteLogs[k]
 	}
 	for i, j := range g.order[:n] {
 		centre, std := mean[j], 0.0
@@ -283,9 +320,17 @@ func (g *Given) Draw(stream *rng.Stream, states, logWeights []float64) {
 		if state := states[i*g.q.Dim():]; g.discrete == nil {
 			copy(state, real)
 		} else {
-			g.discrete[part/len(g.q.Widths)].Draw(stream.Float64, stream.Normal, real, state)
+			g.discreteOf(part/len(g.q.Widths)).Draw(stream.Float64, stream.Normal, real, state)
 		}
 	}
+}
+
+// discreteOf returns the discrete columns of component k, given their known values.
+func (g *Given) discreteOf(k int) *categorical.Given {
+	if g.discrete[k] == nil {
+		g.discrete[k] = g.q.Discrete.Given(k, g.values)
+	}
+	return g.discrete[k]
 }
 
 // Resampled returns n states without weights, [n·dim], chosen by their weights from the given number of draws, in random order. logMass is

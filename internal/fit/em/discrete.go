@@ -37,6 +37,18 @@ func (m *Mixture) scalesAt(row int, buffer []float64) []float64 {
 	return buffer
 }
 
+// scalesOf is [Mixture.scalesAt] for some components, [len(components)], which it writes into the buffer.
+func (m *Mixture) scalesOf(row int, components []int, buffer []float64) []float64 {
+	buffer = buffer[:len(components)]
+	if clear(buffer); m.Discrete != nil {
+		m.Discrete.LogProbsOf(buffer, components, m.valuesOf(row))
+	}
+	for at, c := range components {
+		buffer[at] += m.scales[c]
+	}
+	return buffer
+}
+
 // maximisedDiscrete is the M step of the discrete columns, for the components that are kept.
 func (m *Mixture) maximisedDiscrete(kept []int, prior float64) *categorical.Model {
 	columns := m.Discrete.Columns
@@ -46,8 +58,9 @@ func (m *Mixture) maximisedDiscrete(kept []int, prior float64) *categorical.Mode
 	}
 	for i, shares := range m.shares {
 		for c, v := range m.valuesOf(i) {
+			own, size := masses[c][v:], columns[c].Size()
 			for _, s := range shares {
-				masses[c][int(s.of)*columns[c].Size()+v] += s.mass
+				own[int(s.of)*size] += s.mass
 			}
 		}
 	}

@@ -84,12 +84,12 @@ func (m *Mixture) Improved(rows []float64, o Options) *Mixture {
 		next := now.maximised(rows, o)
 		measures := i%every == 0 || i == o.Iterations-1
 		if removed := len(next.Weights) < len(now.Weights); measures || removed {
-			next.expect(rows, nil, o.Sparse)
+			next.expectAll(rows, now.shares, o.Sparse)
 			if removed {
 				before = math.Inf(-1)
 			}
 		} else {
-			next.expect(rows, now.shares, true)
+			next.expectAmong(rows, now.shares)
 		}
 		if now = next; measures {
 			if now.Likelihood-before < o.Tolerance*float64(every) {
@@ -105,7 +105,7 @@ func (m *Mixture) Improved(rows []float64, o Options) *Mixture {
 func (m *Mixture) For(rows []float64, tails Tails) *Mixture {
 	out := *m
 	out.Tails = tails
-	out.expect(rows, nil, true)
+	out.expectAll(rows, nil, true)
 	return &out
 }
 
@@ -289,92 +289,6 @@ func (m *Mixture) setScales() {
 			}
 			m.scales[c] -= math.Log(factor[at])
 		}
-	}
-}
-
-// square returns the squared Mahalanobis distance of a row from component c. apart is memory for Dim numbers.
-func (m *Mixture) square(c int, row, apart []float64) (sum float64) {
-	mean, inverse := m.Means[c][:len(apart)], m.inverse[c]
-	for j, v := range row[:len(apart)] {
-		apart[j] = v - mean[j]
-		z := 0.0
-		switch {
-		case m.Diagonal:
-			z = inverse[j] * apart[j]
-		case j >= vectors:
-			z, inverse = floats.Dot(inverse[:j+1], apart[:j+1]), inverse[j+1:]
-		default:
-			line := inverse[:j+1]
-			for l, v := range apart[:len(line)] {
-				z += float64(line[l] * v)
-			}
-			inverse = inverse[j+1:]
-		}
-		sum += float64(z * z)
-	}
-	return sum
-}
-
-// expect finds the responsibilities and the likelihood. If among is not nil, a row only gets the components that it has there.
-func (m *Mixture) expect(rows []float64, among [][]share, sparse bool) {
-	dim, n, k, widths := m.Dim, len(rows)/m.Dim, len(m.Weights), len(m.Tails.Widths)
-	logs, cutoff := m.Tails.logs(dim), float64(exactCutoff)
-	if sparse {
-		cutoff = sparseCutoff
-	}
-	var precisions [mostWidths]float64
-	for w, s := range m.Tails.Widths {
-		precisions[w] = 1 / (s * s)
-	}
-	every := make([]share, k)
-	for c := range every {
-		every[c].of = int32(c)
-	}
-	var sums [parts]moments
-	var densities [parts]float64
-	m.shares = make([][]share, n)
-	inParts(n, n*k*m.triangle(), func(part, from, to int) {
-		apart, squares, terms := make([]float64, dim), make([]float64, k), make([]float64, k*widths)
-		buffer := make([]float64, k)
-		var memory []share
-		var sum moments
-		density := 0.0
-		for i := from; i < to; i++ {
-			scales := m.scalesAt(i, buffer)
-			tried := every
-			if among != nil {
-				tried = among[i]
-			}
-			for at, s := range tried {
-				squares[at] = m.square(int(s.of), rows[i*dim:], apart)
-				for w := range widths {
-					terms[at*widths+w] = scales[s.of] + logs[w] - float64(0.5*squares[at]*precisions[w])
-				}
-			}
-			density += normalise(terms[:len(tried)*widths], cutoff)
-			if cap(memory) < len(tried) {
-				memory = make([]share, 0, max(k, min(1024, (to-i)*len(tried))))
-			}
-			for at, s := range tried {
-				s.mass, s.pull = 0, 0
-				for w, mass := range terms[at*widths : (at+1)*widths] {
-					s.mass, s.pull = s.mass+mass, s.pull+float64(mass*precisions[w])
-					sum.mass[w] += mass
-					sum.squares[w] += float64(mass * squares[at])
-				}
-				if s.mass > 0 {
-					memory = append(memory, s)
-				}
-			}
-			m.shares[i], memory = memory, memory[len(memory):]
-		}
-		sums[part], densities[part] = sum, density
-	})
-	m.Likelihood, m.sums = 0, moments{}
-	for part, sum := range sums {
-		m.Likelihood += densities[part] / float64(n)
-		floats.Add(m.sums.mass[:], sum.mass[:])
-		floats.Add(m.sums.squares[:], sum.squares[:])
 	}
 }
 

@@ -55,7 +55,7 @@ func (m *Mixture) Split(rows []float64, k int, o Options, stream *rng.Stream) *M
 		out.Weights[c], out.Means[c], out.Factors[c], out.inverse[c] = m.Weights[c]*h.Weights[0], h.Means[0], h.Factors[0], h.inverse[0]
 	}
 	out.setScales()
-	out.expect(rows, nil, o.Sparse)
+	out.expectAll(rows, nil, o.Sparse)
 	return out
 }
 

@@ -70,7 +70,7 @@ func (m *Mixture) Distances(rows []float64, each int) Distances {
 	for r := range len(rows) / dim {
 		row, scales := rows[r*dim:][:dim], m.scalesAt(r, buffer)
 		for c := range k {
-			squares[c], best[c], order[c] = m.square(c, row, apart), math.Inf(-1), c
+			squares[c], best[c], order[c] = m.square(c, row, apart, math.Inf(1)), math.Inf(-1), c
 			for w, s := range m.Tails.Widths {
 				best[c] = max(best[c], scales[c]+logs[w]-squares[c]/(2*s*s))
 			}
