@@ -34,7 +34,7 @@ func (e Evaluator) compare(ctx context.Context, ev *Evaluation, energy weighted,
 	m := min(n, maxComparedRows, max(baseline.MinRows, subset.MaxBlock/e.Data.Dim))
 	own := weighted{values: make([]float64, m)}
 	for i := range m {
-		own.values[i] = energy.values[i*n/m] + *ev.LogZ + e.LogDet(e.Test, i*n/m) // the baselines get the transformed columns too
+		own.values[i] = energy.values[i*n/m] + *ev.LogZ + e.baselineLogDet(i*n/m) // the baselines get the transformed columns too
 		if energy.weights != nil {
 			own.weights = append(own.weights, energy.weights[i*n/m])
 		}
@@ -68,12 +68,17 @@ func (e Evaluator) compare(ctx context.Context, ev *Evaluation, energy weighted,
 		gains, row := weighted{make([]float64, n), energy.weights}, make([]float64, e.Test.Dim)
 		for i := range n {
 			e.Test.ReadRow(row, i)
-			gains.values[i] = energy.values[i] + *ev.LogZ + e.LogDet(e.Test, i) + logProb(row)
+			gains.values[i] = energy.values[i] + *ev.LogZ + e.baselineLogDet(i) + logProb(row)
 		}
 		gain, _ := gains.mean()
 		add(estimate, *ev.NLL-gain, gains)
 	}
 	return err
+}
+
+// baselineLogDet is what a baseline's log density at the state of test row i shares with the model's: all of LogDet but the trees.
+func (e Evaluator) baselineLogDet(i int) float64 {
+	return e.LogDet(e.Test, i) - e.LogCorrection(e.Test, i)
 }
 
 // addEstimate adds a baseline if it is finite, and better than an earlier one of the same name.

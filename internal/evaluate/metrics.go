@@ -66,7 +66,7 @@ func (ev *Evaluation) Numbers() []Number {
 		modes = new(float64(*ev.ModesHit))
 	}
 	return append(out, []Number{
-		{Key: "base_nll", Title: "NLL of the mixture alone", Unit: "nats", Format: nats, Value: ev.inDataUnits(ev.BaseNLL), Remark: "same rows; without the network"},
+		{Key: "base_nll", Title: "NLL of the mixture alone", Unit: "nats", Format: nats, Value: ev.inDataUnits(ev.BaseNLL), Remark: "same rows; without the network and any trees"},
 		{Key: "true_nll", Title: "NLL of the data's own distribution", Unit: "nats", Format: nats, Head: true, Value: ev.TrueNLL, Remark: "same rows; the best that a model can expect"},
 		{Key: "entropy", Title: "entropy of the data distribution", Unit: "nats", Format: "%.4f", Head: ev.TrueNLL == nil, Value: ev.Entropy, Remark: "nats; the expected NLL of a perfect model"},
 		{Key: "bits_per_dim", Title: "bits per dimension", Format: "%.3f", Head: true, Value: bits, Remark: "the test NLL per column or pixel, in the units of the data"},

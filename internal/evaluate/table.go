@@ -31,6 +31,9 @@ func (e tableRecipe) describe(ev *Evaluation) {
 	if q.Discrete != nil {
 		ev.Base += " with a tree of the discrete columns"
 	}
+	if t := e.Transform(); t.Corrected() {
+		ev.Base += fmt.Sprintf(", with %d boosted trees", len(t.Correction.Trees))
+	}
 	if t := e.Transform(); t != nil {
 		for _, n := range t.Numbers {
 			ev.Transforms = append(ev.Transforms, string(n.Kind))
@@ -45,10 +48,10 @@ func (e tableRecipe) cost() chainCost {
 	return c
 }
 
-// integrable reports whether log Z can be computed on a grid: in one or two dimensions, unless the density has discrete columns, rules, or peaks
-// that are much narrower than the data.
+// integrable reports whether log Z can be computed on a grid: in one or two dimensions, unless the density has discrete columns, rules, trees, or
+// peaks that are much narrower than the data.
 func (e tableRecipe) integrable() bool {
-	if e.Data.Dim > maxQuadratureDim || e.Mixture.Discrete != nil || e.Rules() != nil {
+	if e.Data.Dim > maxQuadratureDim || e.Mixture.Discrete != nil || e.Rules() != nil || e.Transform().Corrected() {
 		return false
 	}
 	const finest = 0.02 // in standard deviations of a column
@@ -93,7 +96,12 @@ func (e tableRecipe) monitor(ctx context.Context, m *Monitor, b *backend.Backend
 	if err != nil {
 		return nil, err
 	}
-	out := e.nllValues(&Evaluation{NLL: new(e.nllOfMixture() - g.gain), NLLDoubt: g.doubt})
+	optimism := 0.0
+	if t := e.Transform(); t != nil && t.Optimism > 0 {
+		optimism = t.Optimism
+		g.gain -= optimism * max(0, m.draws.sharpening(e.Model, g.drawn))
+	}
+	out := e.nllValues(&Evaluation{NLL: new(e.nllOfBase() + optimism - g.gain), NLLDoubt: g.doubt})
 	if g.doubt == "" && !math.IsNaN(g.gainErr) {
 		out = append(out, runlog.Value{Key: GainKey, Number: g.gain}, runlog.Value{Key: GainStdErrKey, Number: g.gainErr})
 	}
@@ -117,12 +125,19 @@ func (e tableRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, 
 }
 
 func (e tableRecipe) builtInBaseline() (baseline.Estimate, func([]float64) float64) {
-	return baseline.Estimate{Name: baseline.MixtureName, Setting: "the model without its network"}, e.Mixture.LogProb
+	setting := "the model without its network"
+	if e.Transform().Corrected() {
+		setting += " and its trees"
+	}
+	return baseline.Estimate{Name: baseline.MixtureName, Setting: setting}, e.Mixture.LogProb
 }
 
 func (e tableRecipe) annotateLikelihood(_ context.Context, _ *backend.Backend, _ model.Snapshot, ev *Evaluation) error {
 	if ev.NLLKind == "bridge" && e.Rules().Restricts() && ev.NLLDoubt == "" {
 		ev.NLLDoubt = "the ladder's log Z includes rows that break the rules, and the network is too far from its mixture for importance sampling: use model.bound: 5"
+	}
+	if ev.NLLKind == "bridge" && e.Transform().Corrected() && ev.NLLDoubt == "" {
+		ev.NLLDoubt = "the ladder's log Z lacks the trees, and the network is too far from its mixture for importance sampling: use model.bound: 5, or model.trees: 0"
 	}
 	if slices.ContainsFunc(e.Test.Gaps, func(missing []bool) bool { return missing != nil }) {
 		ev.Notes = append(ev.Notes, "test rows have missing values: the likelihood is that of their known cells; in pictures and distances the others are drawn from the mixture")

@@ -6,6 +6,8 @@ import (
 	"math"
 	"slices"
 
+	"gonum.org/v1/gonum/stat"
+
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -19,12 +21,14 @@ import (
 
 // mixtureDraws has states of a mixture for measuring log Z. They are the same for all measurements in a training, so that these can be compared.
 type mixtureDraws struct {
-	x        []float64        // [n·dim]
-	programs *engine.Programs // of the network; the owner of the draws closes them
+	x          []float64        // [n·dim]
+	logWeights []float64        // [n], of the trees; 0 without them
+	logBase    []float64        // see sharpening
+	programs   *engine.Programs // of the network; the owner of the draws closes them
 }
 
-// Numbers of draws for log Z.
-const drawsInTraining, drawsAtEnd = 40_000, 200_000
+// Numbers of draws for log Z. Those that trees weigh take longer, and still give it to about 0.005 nats.
+const drawsInTraining, drawsAtEnd, weightedDrawsAtEnd = 40_000, 200_000, 45_000
 
 // byImportance is the [Evaluation.NLLKind] of a log Z from draws of the mixture.
 const byImportance = "importance"
@@ -33,15 +37,16 @@ const byImportance = "importance"
 func (e Evaluator) drawsOfMixture(n int) *mixtureDraws {
 	dim, stream := e.Data.Dim, rng.New(e.Config.Seed, rng.Evaluate, uint64(n), 4)
 	d := &mixtureDraws{x: make([]float64, min(n, max(10_000, subset.MaxBlock/dim))*dim), programs: &engine.Programs{}}
-	e.DrawBase(stream, d.x)
+	d.logWeights = e.DrawBase(stream, d.x)
 	return d
 }
 
-// networkGain compares a network f with the mixture q to which it is added, in nats.
+// networkGain compares a network f with the base q to which it is added, the mixture with its rules and trees, in nats.
 type networkGain struct {
-	logZ, logZErr float64 // log E[exp(−f)] under q, with its standard error
-	gain, gainErr float64 // mean of log p − log q over the test rows, with its standard error over these
-	doubt         string  // why log Z is not reliable; "" if it is
+	logZ, logZErr float64   // log E[exp(−f)] under q, with its standard error
+	gain, gainErr float64   // mean of log p − log q over the test rows, with its standard error over these
+	doubt         string    // why log Z is not reliable; "" if it is
+	drawn         []float64 // f at the draws
 }
 
 // maxDrawShare is the largest share of Z that one more draw may have, at the lowest f that is known or possible. A well that n draws miss
@@ -67,12 +72,12 @@ func (d *mixtureDraws) gain(ctx context.Context, m *model.Model, b *backend.Back
 		return g, err
 	}
 	top := -slices.Min(drawn)
-	logs, weights := make([]float64, len(drawn)), make([]float64, len(drawn))
+	logs, factors := make([]float64, len(drawn)), make([]float64, len(drawn))
 	for i, f := range drawn {
-		logs[i], weights[i] = -f, math.Exp(-f-top)
+		logs[i], factors[i] = -f, math.Exp(-f-top)
 	}
-	mean, stdErr := sampling.MeanAndError(weights)
-	g.logZ, g.logZErr = top+math.Log(mean), stdErr/mean
+	mean, stdErr := d.mean(factors)
+	g.logZ, g.logZErr, g.drawn = top+math.Log(mean), stdErr/mean, drawn
 	mean, g.gainErr = sampling.MeanAndError(test)
 	if g.gain = -mean - g.logZ; math.IsNaN(g.gain) || math.IsInf(g.gain, 0) {
 		return g, fmt.Errorf("log Z is %v, and the mean of the network over the test rows %v: no likelihood", g.logZ, mean)
@@ -87,18 +92,76 @@ func (d *mixtureDraws) gain(ctx context.Context, m *model.Model, b *backend.Back
 	return g, nil
 }
 
+// weights returns the factor of the trees at each draw, [n].
+func (d *mixtureDraws) weights() []float64 {
+	out := make([]float64, len(d.logWeights))
+	for i, l := range d.logWeights {
+		out[i] = math.Exp(l)
+	}
+	return out
+}
+
+// mean returns the self-normalised estimate of the mean of values [n] at the draws under the base, with its standard error.
+func (d *mixtureDraws) mean(values []float64) (mean, stdErr float64) {
+	if !slices.ContainsFunc(d.logWeights, func(l float64) bool { return l != 0 }) {
+		return sampling.MeanAndError(values)
+	}
+	return weighted{values, d.weights()}.mean()
+}
+
+// sharpening returns the slope of −f on the log density of the base, given f at the draws.
+//
+// A base that has seen the validation rows gives them a log density that is too high by its optimism, as if they were drawn from a power of
+// it above 1. A network that only sharpens the base would seem to gain there: to first order, the optimism times this slope.
+func (d *mixtureDraws) sharpening(m *model.Model, f []float64) float64 {
+	const maxDraws = 4000
+	n, dim := min(maxDraws, len(f)), m.Data.Dim
+	for i := len(d.logBase); i < n; i++ {
+		d.logBase = append(d.logBase, m.Mixture.LogProb(withoutNoise(d.x[i*dim:][:dim], m.Mixture))+d.logWeights[i])
+	}
+	_, slope := stat.LinearRegression(d.logBase, f[:n], d.weights()[:n], false)
+	if math.IsNaN(slope) { // all draws are one row
+		return 0
+	}
+	return -slope
+}
+
+// withoutNoise returns a copy of a state whose discrete coordinates are whole numbers.
+func withoutNoise(z []float64, q *models.NormalMixture) []float64 {
+	out := slices.Clone(z)
+	for i := 0; q.Discrete != nil && i < len(q.Discrete.Columns); i++ {
+		c := &q.Discrete.Columns[i]
+		for j := c.At; j < c.At+c.Width(); j++ {
+			out[j] = math.Round(out[j])
+		}
+	}
+	return out
+}
+
 // importanceLikelihood adds the likelihood under the mixture alone to an evaluation, and that of the model if it has none yet and draws of the
 // mixture give a reliable log Z.
 func (e tableRecipe) importanceLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner) error {
 	SetUnits(ev, e.Constants())
-	if ev.BaseNLL = new(e.nllOfMixture()); ev.NLL != nil {
+	ev.BaseNLL = new(e.nllOfBase())
+	for i := range e.Test.N() {
+		*ev.BaseNLL += e.LogCorrection(e.Test, i) / float64(e.Test.N())
+	}
+	if ev.NLL != nil {
 		return nil
 	}
-	draws := e.drawsOfMixture(drawsAtEnd)
+	n := drawsAtEnd
+	if e.Transform().Corrected() {
+		n = weightedDrawsAtEnd
+	}
+	draws := e.drawsOfMixture(n)
 	defer draws.programs.Close()
 	g, err := draws.gain(ctx, e.Model, b, w.Theta)
 	if err != nil || g.doubt != "" {
 		return err
+	}
+	if e.Transform().Corrected() { // the fit has normalised the trees with fewer draws
+		mass, massErr := sampling.MeanAndError(draws.weights())
+		g.logZ, g.logZErr = g.logZ+math.Log(mass), math.Hypot(g.logZErr, massErr/mass)
 	}
 	nll, stdErr, err := e.nllWith(g.logZ, l)
 	if err == nil {
@@ -107,8 +170,8 @@ func (e tableRecipe) importanceLikelihood(ctx context.Context, b *backend.Backen
 	return err
 }
 
-// nllOfMixture returns the mean −log q over the test rows, in nats.
-func (e tableRecipe) nllOfMixture() float64 {
+// nllOfBase returns the NLL of the test rows under the model without its network, in nats.
+func (e tableRecipe) nllOfBase() float64 {
 	row, sum := make([]float64, e.Test.Dim), 0.0
 	for i := range e.Test.N() {
 		e.Test.ReadRow(row, i)

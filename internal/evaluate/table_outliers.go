@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"golang.org/x/sync/errgroup"
+	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -89,6 +90,7 @@ func (e Evaluator) resampled(ctx context.Context, b *backend.Backend, l engine.L
 	if err != nil {
 		return nil, err
 	}
+	floats.Sub(weights, draws.logWeights)
 	lowest := slices.Min(weights)
 	for i, f := range weights {
 		weights[i] = math.Exp(lowest - f)

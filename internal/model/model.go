@@ -79,6 +79,8 @@ type Model struct {
 	keptStep *int // the step whose weights early stopping kept, for the titles of figures; nil for the learner's
 	// logDets has log |det ∂z/∂x| for each row of Data and Test if these are states instead of rows, see Encoded; else nil.
 	logDets map[*datasets.Dataset][]float64
+	// logCorrections has the part of these that the trees of a table add, for Test.
+	logCorrections map[*datasets.Dataset][]float64
 }
 
 // ModelName is the name of the model in messages.

@@ -17,7 +17,7 @@ import (
 )
 
 // tableRecipe is E(x) = f(z) − log q(z) − log |det ∂z/∂x|: a network f corrects a Gaussian mixture q (model.base: mixture). Under
-// model.transform: auto, z is a monotone map of each column; otherwise it is the scaled row.
+// model.transform: auto, z is a monotone map of each column, and rules and trees may add terms; otherwise z is the scaled row.
 type tableRecipe struct{ plainRecipe }
 
 // Transform returns the map from the units of the file to the states of a table's model; nil if the states are the rows of Data.
@@ -61,6 +61,9 @@ func (m tableRecipe) prepareRows() error {
 	m.imputer = newImputer(m.Mixture) // also without missing values: a model that was opened without its rows may read them later
 	m.imputeTestRows()
 	m.noteRules()
+	if m.transform.Corrected() && m.Data.N() > 0 && m.Data.Weights == nil {
+		m.batches = m.residualBatches()
+	}
 	return nil
 }
 
@@ -73,7 +76,7 @@ func (m tableRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 	if m.transform != nil {
 		chains.Data, chains.SameRows = nil, false
 		chains.ReadData = func(out []float64, i int) {
-			m.encoding().encodeRow(out, m.Data, i, rng.New(m.Config.Seed, rng.Dequantise, uint64(i), fixedNoise))
+			transformedColumns{m.Model}.encodeState(out, m.Data, i, rng.New(m.Config.Seed, rng.Dequantise, uint64(i), fixedNoise))
 		}
 	}
 	return nil
@@ -83,11 +86,11 @@ func (m tableRecipe) writeBatch(step, from, to int, x []float32, labels []int32)
 	if m.transform == nil {
 		return m.plainRecipe.writeBatch(step, from, to, x, labels)
 	}
-	state, encoding := make([]float64, m.Data.Dim), m.encoding()
+	state, encoding := make([]float64, m.Data.Dim), transformedColumns{m.Model}
 	noise := rng.New(m.Config.Seed, rng.Dequantise, uint64(step), batchNoise)
 	// The rows take their noise from one stream in turn, so those before from are encoded too.
 	return m.fillBatch(step, 0, to, x, labels, func(row, _ int) []float64 {
-		encoding.encodeRow(state, m.Data, row, noise)
+		encoding.encodeState(state, m.Data, row, noise)
 		return state
 	})
 }
@@ -108,6 +111,7 @@ func (m tableRecipe) encoded() *Model {
 	test, testLogDets := m.StatesOf(m.Test, m.Test.N())
 	out.Data, out.Test = data, test
 	out.logDets = map[*datasets.Dataset][]float64{data: dataLogDets, test: testLogDets}
+	out.logCorrections = map[*datasets.Dataset][]float64{test: m.logCorrectionsOf(test, m.Test)}
 	return &out
 }
 
@@ -129,8 +133,8 @@ func (m tableRecipe) startingStates(rows *datasets.Dataset) *datasets.Dataset {
 	return states
 }
 
-// fitMixture sets Mixture and transform. The rows that validate the network are left out: on rows that the mixture has seen, a network would
-// gain by overfitting further.
+// fitMixture sets Mixture and transform. With model.rules the fit has the validation rows too, and measures its optimism about them. Earlier
+// fits left them out: on rows that the mixture has seen, a network gains by overfitting further.
 func (m tableRecipe) fitMixture() (err error) {
 	section, d := m.Config.Model, m.Data
 	if section.Components == nil || *section.Components == 0 {
@@ -140,14 +144,16 @@ func (m tableRecipe) fitMixture() (err error) {
 		return nil
 	}
 	o := tablefit.Options{Seed: m.Config.Seed, Components: *section.Components, Transform: section.Transform == "auto", Discrete: section.Categories == "discrete"}
-	n := min(d.N(), MaxFittedRows, max(1, subset.MaxBlock/d.Dim))
-	rows := make([]float64, n*d.Dim)
-	for i := range n {
-		subset.Augmented(d)(rows[i*d.Dim:(i+1)*d.Dim], i*d.N()/n)
-		if d.Gaps != nil {
-			o.Gaps = append(o.Gaps, d.Gaps[i*d.N()/n])
-		}
+	o.Refined = o.Transform && len(section.Rules) > 0
+	sets := []*datasets.Dataset{d}
+	if o.Validated = o.Refined && d.Validation != nil && d.Validation.N() > 0; o.Validated {
+		sets = append(sets, d.Validation)
 	}
+	if section.Trees != nil && d.Weights == nil { // the base knows no weights, so the network has to learn them
+		o.Trees = *section.Trees
+	}
+	var rows []float64
+	rows, o.Gaps = fittedRows(sets)
 	if o.Transform {
 		o.Ranges = columns.CalendarRanges(d.Columns, d.Times)
 		for row := range slices.Chunk(rows, d.Dim) {
@@ -157,7 +163,7 @@ func (m tableRecipe) fitMixture() (err error) {
 			o.Categories = append(o.Categories, [2]int{c.At, len(c.Values)})
 		}
 	}
-	if o.Refined = o.Transform && len(section.Rules) > 0; o.Refined {
+	if o.Refined {
 		set, err := m.findRules()
 		if err != nil {
 			return err
@@ -170,6 +176,28 @@ func (m tableRecipe) fitMixture() (err error) {
 	}
 	m.Mixture, m.transform = base.Mixture, base.Transform
 	return nil
+}
+
+// fittedRows returns the rows of some sets [n·dim], or evenly spaced ones of too many, and their gaps; nil if no set has any.
+func fittedRows(sets []*datasets.Dataset) (rows []float64, gaps [][]bool) {
+	all, dim, hasGaps := 0, sets[0].Dim, false
+	for _, d := range sets {
+		all, hasGaps = all+d.N(), hasGaps || d.Gaps != nil
+	}
+	limit, row := min(all, MaxFittedRows, max(1, subset.MaxBlock/dim)), make([]float64, dim)
+	for _, d := range sets {
+		n, read := max(1, d.N()*limit/all), subset.Augmented(d)
+		for i := range n {
+			read(row, i*d.N()/n)
+			rows = append(rows, row...)
+			if d.Gaps != nil {
+				gaps = append(gaps, d.Gaps[i*d.N()/n])
+			} else if hasGaps {
+				gaps = append(gaps, nil)
+			}
+		}
+	}
+	return rows, gaps
 }
 
 // normalDim is the dimension that decides how many components a table can afford. A discrete column costs little, but a table that has

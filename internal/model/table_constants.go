@@ -93,6 +93,9 @@ func (c Constants) tableFormula() string {
 	if c.Mixture.Discrete != nil {
 		text += "; N is of the real coordinates, times the density of the others by base.discrete, which f gets rounded"
 	}
+	if c.transform.Corrected() {
+		text += "; less the trees of transform.correction at the recorded row"
+	}
 	return text
 }
 

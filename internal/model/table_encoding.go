@@ -25,10 +25,19 @@ const (
 
 // encodeRow draws one of the completions for a row with missing values, and returns 0 for it.
 func (m transformedColumns) encodeRow(state []float64, d *datasets.Dataset, i int, noise *rng.Stream) (logDet float64) {
+	point, logDet := m.encodeState(state, d, i, noise)
+	if point == nil {
+		return 0
+	}
+	return logDet + m.transform.RuleFactor(point) + m.transform.LogCorrection(state)
+}
+
+// encodeState is encodeRow without the rules and the trees, which batches do not need. point is nil for a row with missing values.
+func (m transformedColumns) encodeState(state []float64, d *datasets.Dataset, i int, noise *rng.Stream) (point []float64, logDet float64) {
 	if hasMissing(d, i) {
 		c := m.completed(d, i)
 		copy(state, c.states[noise.IntN(len(c.states)/d.Dim)*d.Dim:])
-		return 0
+		return nil, 0
 	}
 	d.ReadRow(state, i)
 	m.Unscale(state)
@@ -36,7 +45,8 @@ func (m transformedColumns) encodeRow(state []float64, d *datasets.Dataset, i in
 	for range state {
 		pointAndNoise = append(pointAndNoise, noise.Float64())
 	}
-	return m.transform.Forward(state, pointAndNoise[:len(state)], pointAndNoise[len(state):]) + m.transform.RuleFactor(pointAndNoise)
+	point = pointAndNoise[:len(state)]
+	return point, m.transform.Forward(state, point, pointAndNoise[len(state):])
 }
 
 func (m transformedColumns) decodeRows(states []float32) []float64 {
@@ -55,7 +65,9 @@ func (m transformedColumns) decodeSamples(s *Samples) {
 func (m transformedColumns) encodePoints(x []float64) (states, logDets []float64) {
 	states, dim := make([]float64, len(x)), m.Data.Dim
 	for at := 0; at+dim <= len(x); at += dim {
-		logDets = append(logDets, m.transform.Forward(states[at:at+dim], x[at:at+dim], nil)+m.transform.RuleFactor(x[at:at+dim]))
+		state, point := states[at:at+dim], x[at:at+dim]
+		logDet := m.transform.Forward(state, point, nil)
+		logDets = append(logDets, logDet+m.transform.RuleFactor(point)+m.transform.LogCorrection(state))
 	}
 	return states, logDets
 }
@@ -101,6 +113,18 @@ func (m *Model) StatesOf(d *datasets.Dataset, n int) (states *datasets.Dataset, 
 		}
 	}
 	return states, logDets
+}
+
+// logCorrectionsOf returns the trees' part of the logDets of the states that [Model.StatesOf] made of d; nil without trees.
+func (m *Model) logCorrectionsOf(states, d *datasets.Dataset) (logCorrections []float64) {
+	for i := 0; i < states.N() && m.transform.Corrected(); i++ {
+		if row := i * d.N() / states.N(); hasMissing(d, row) {
+			logCorrections = append(logCorrections, m.completed(d, row).logCorrection)
+		} else {
+			logCorrections = append(logCorrections, m.transform.LogCorrection(states.Row(i)))
+		}
+	}
+	return logCorrections
 }
 
 // DecodePoints converts states [n·dim] to the points that the file would have: in its units, rounded to its steps, and without noise.

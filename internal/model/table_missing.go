@@ -34,8 +34,9 @@ type imputedRow struct {
 
 // completions are states of a row with missing values.
 type completions struct {
-	states     []float64 // [copies·dim]
-	likelihood float64   // log density of the known cells under the mixture, in the units of the file
+	states        []float64 // [copies·dim]
+	likelihood    float64   // log density of the known cells under the base, in the units of the file
+	logCorrection float64   // the trees' part of it
 }
 
 // completed returns the completions of row i, which has missing values.
@@ -43,22 +44,34 @@ func (m *Model) completed(d *datasets.Dataset, i int) *completions {
 	if c, ok := m.imputer.rows.Load(imputedRow{d, i}); ok {
 		return c.(*completions)
 	}
-	const draws, maxCopies, maxNumbers = 64, 16, 32 << 20
+	const maxCopies, maxNumbers = 16, 32 << 20
+	draws := m.imputationDraws(d)
 	row := slices.Clone(d.Row(i))
 	m.Unscale(row)
 	lo, hi, logScale, given := m.transform.KnownBox(row, d.Gaps[i])
 	c, copies := &completions{}, max(1, min(maxCopies, maxNumbers/(d.N()*d.Dim)))
 	within, stream := m.imputer.mixture().Given(conditional.Box{Lo: lo, Hi: hi}), rng.New(m.Config.Seed, rng.Dequantise, uint64(i), imputationNoise)
-	if given == nil {
+	if given == nil && !m.transform.Corrected() {
 		c.states, c.likelihood = within.Resampled(stream, draws, copies)
 	} else {
 		drawn, logMass := within.Resampled(stream, draws, draws)
-		c.states, c.likelihood = m.keepingCompletions(stream, drawn, given, copies)
+		c = m.weighCompletions(stream, drawn, given, copies)
 		c.likelihood += logMass
 	}
 	c.likelihood += logScale
 	m.imputer.rows.Store(imputedRow{d, i}, c)
 	return c
+}
+
+// imputationDraws returns the number of draws from which the completions of a row of d are chosen. Few bias its likelihood a little,
+// which only matters for test rows, so large sets of other rows get fewer.
+func (m *Model) imputationDraws(d *datasets.Dataset) int {
+	const usual, fewest, enough = 64, 8, 100_000 // draws; the last for all rows
+	isTest := d == m.Test && d != m.Data.Validation
+	if len(m.Config.Model.Rules) == 0 || isTest {
+		return usual
+	}
+	return min(usual, max(fewest, enough/d.N()))
 }
 
 // hasMissing reports whether row i of d has missing values.

@@ -1,7 +1,6 @@
 package model
 
 import (
-	"context"
 	"fmt"
 	"iter"
 	"math"
@@ -17,10 +16,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
 // This file has the rules of a table (model.rules). Its density is that of the mixture and the network, restricted to the rows that keep them.
@@ -131,91 +127,26 @@ func (m tableRecipe) noteRules() {
 	}
 }
 
-// DrawBase fills states [n·dim] with independent draws of the mixture that keep the rules.
-func (m *Model) DrawBase(stream *rng.Stream, states []float64) {
-	for state := range slices.Chunk(states, m.Data.Dim) {
-		m.Mixture.Draw(stream.Float64, stream.Normal, state)
-		for m.Rules().Restricts() {
-			for j, z := range state { // samples are float32, and their rounding must not break a rule
-				state[j] = float64(float32(z))
-			}
-			if m.transform.Keeps(state) {
-				break
-			}
-			m.Mixture.Draw(stream.Float64, stream.Normal, state)
-		}
-	}
-}
-
-// restrict replaces the states that break a rule. The chains know no rules, but those of their states that keep them follow the restricted
-// density, and so do the replacements. Every sample keeps its place in its chain.
-func (m tableRecipe) restrict(ctx context.Context, b *backend.Backend, w Snapshot, s *Samples, seed uint64) error {
-	if !m.Rules().Restricts() {
-		return nil
-	}
-	dim, states := m.Data.Dim, s.X
-	if s.Trajectory != nil {
-		states = s.Trajectory
-	}
-	var rejected [][]float32
-	for state := range slices.Chunk(states, dim) {
-		if !m.transform.Keeps(backend.To64(state)) {
-			rejected = append(rejected, state)
-		}
-	}
-	if err := m.redraw(context.WithoutCancel(ctx), b, w, rejected, seed); err != nil { // an interrupted ladder returns the samples so far
-		return err
-	}
-	if s.Trajectory == nil {
-		return nil
-	}
-	draws := len(s.Trajectory) / dim / s.Chains
-	for i := range min(len(s.X)/dim, draws*s.Chains) {
-		copy(s.X[i*dim:][:dim], s.Trajectory[(i%s.Chains*draws+i/s.Chains)*dim:])
-	}
-	rest := &Samples{X: s.X[min(len(s.X), len(s.Trajectory)):]} // of an incomplete last draw
-	return m.restrict(ctx, b, w, rest, seed+1)
-}
-
-// redraw overwrites states with draws of the restricted model, by importance resampling from the mixture.
-func (m tableRecipe) redraw(ctx context.Context, b *backend.Backend, w Snapshot, states [][]float32, seed uint64) error {
-	const block, drawsPerState, redrawStream = 256, 16, 2 // the stream is under rng.Sample
-	if len(states) == 0 {
-		return nil
-	}
-	var compiled engine.Programs
-	defer compiled.Close()
-	dim, stream := m.Data.Dim, rng.New(seed, rng.Sample, redrawStream, 0)
-	pool := make([]float64, block*drawsPerState*dim)
-	for some := range slices.Chunk(states, block) {
-		m.DrawBase(stream, pool)
-		logWeights, _, err := engine.AtPointsAgain(ctx, b, &compiled, m.Network.(models.Energy), w.Theta, pool, false)
-		if err != nil {
-			return err
-		}
-		floats.Scale(-1, logWeights)
-		for k, i := range conditional.Resample(stream, logWeights, len(some)) {
-			copy(some[k], backend.To32(pool[i*dim:][:dim]))
-		}
-	}
-	return nil
-}
-
-// keepingCompletions returns n of the completions [draws·dim] of a row, which have equal weights, that keep the rules, and the logarithm of
-// their probability. If none does, it returns the first n, and counts half a draw.
-func (m *Model) keepingCompletions(stream *rng.Stream, drawn, given []float64, n int) (states []float64, logShare float64) {
+// weighCompletions resamples n of the completions [draws·dim] of a row, which have equal weights, by the rules and the trees. Its likelihood
+// is the logarithm of their mean weight. If none keeps the rules, it returns the first n, and counts half a draw. given is that of
+// [columns.Transform.KnownBox].
+func (m *Model) weighCompletions(stream *rng.Stream, drawn, given []float64, n int) *completions {
 	dim := m.Data.Dim
-	var logWeights []float64
+	var byRules, logWeights []float64
 	for z := range slices.Chunk(drawn, dim) {
-		_, logWeight, _ := m.transform.Complete(z, given)
-		logWeights = append(logWeights, logWeight)
+		logWeight := 0.0
+		if given != nil {
+			_, logWeight, _ = m.transform.Complete(z, given)
+		}
+		byRules, logWeights = append(byRules, logWeight), append(logWeights, logWeight+m.transform.LogCorrection(z))
 	}
 	total, logDraws := floats.LogSumExp(logWeights), math.Log(float64(len(logWeights)))
 	if math.IsInf(total, -1) {
-		return slices.Clone(drawn[:n*dim]), -math.Ln2 - logDraws
+		return &completions{states: slices.Clone(drawn[:n*dim]), likelihood: -math.Ln2 - logDraws}
 	}
+	c := &completions{likelihood: total - logDraws, logCorrection: total - floats.LogSumExp(byRules)}
 	for _, i := range conditional.Resample(stream, logWeights, n) {
-		states = append(states, drawn[i*dim:][:dim]...)
+		c.states = append(c.states, drawn[i*dim:][:dim]...)
 	}
-	return states, total - logDraws
+	return c
 }

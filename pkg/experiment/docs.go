@@ -146,7 +146,7 @@ func docs() map[string]keyDoc {
 		"evaluate.figures": {text: "draw figures at the end; without them report.html has only numbers, and a run ends some seconds earlier"},
 
 		"backend":              {text: "the library that computes; `backend: auto` is short for {kind: auto}"},
-		"backend.kind":         {text: "auto uses the fastest one that works: XLA on CUDA, XLA on the CPU, pure Go", oneOf: backend.Kinds()},
+		"backend.kind":         {text: "auto uses the fastest one that works: XLA on CUDA, XLA on the CPU, pure Go; the default network of a table with categories gets go", oneOf: backend.Kinds()},
 		"backend.chains":       {text: "where Markov chains are computed: go, or same, where everything else is; auto uses go if kind is auto and selects XLA on the CPU, unless XLA saves more time than it needs to compile", oneOf: backend.ChainKinds()},
 		"backend.precision":    {text: "of matrix products and convolutions on a GPU: float32 if not set; tf32 uses tensor cores, which round the factors to 11 bits", oneOf: backend.Precisions()},
 		"backend.convolutions": {text: "how a GPU computes convolutions: xla if not set, which calls cuDNN; patches are matrix products, and take more than three times the memory", oneOf: backend.ConvolutionKinds()},

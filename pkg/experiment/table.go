@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -39,6 +40,8 @@ func (c *Config) mixtureFault() string {
 
 const (
 	tableBatch, tableChains = 512, 256
+	// An evaluation needs few scans: independence proposals mix within a few, and log Z comes from importance sampling.
+	tableScans, tableMeasure = 80, 160
 
 	looksAtTable   = 24   // measurements on held-out rows in a training with early stopping
 	fewestSteps    = 25   // between two measurements, at least
@@ -48,6 +51,7 @@ const (
 	// usualBound is in nats. Whatever the network does, a region that 40,000 draws of the mixture miss then has little mass.
 	usualBound     = 5.0
 	mostComponents = 1024
+	maxTrees       = 10_000
 )
 
 // correctsMixture reports whether an MLP will get a mixture as its base, before the defaults that decide it are filled in. It is false for an
@@ -69,6 +73,11 @@ func (c *Config) fillCorrection() {
 	if m.Transform == "auto" {
 		fill(c, "model.rules", &m.Rules, []string{"auto"})
 	}
+	if m.Transform == "auto" && len(m.Rules) > 0 {
+		fill(c, "model.trees", &m.Trees, new(byTable))
+		fill(c, "evaluate.scans", &c.Evaluate.Scans, tableScans)
+		fill(c, "evaluate.measure", &c.Evaluate.Measure, tableMeasure)
+	}
 	if m.Transform == "auto" && c.takesMissing() {
 		fill(c, "data.missing", &c.Data.Missing, "keep")
 	}
@@ -80,7 +89,12 @@ func (c *Config) fillCorrection() {
 	if m.Transform == "auto" && len(c.Data.Categories) > 0 {
 		fill(c, "model.categories", &m.Categories, "discrete")
 	}
-	fill(c, "model.hidden", &m.Hidden, pick(m.Categories == "discrete", []int{48}, []int{96, 96, 96})) // a deep MLP overfits one-hot columns
+	shallow := []int{48} // a deep MLP overfits one-hot columns
+	fill(c, "model.hidden", &m.Hidden, pick(m.Categories == "discrete", shallow, []int{96, 96, 96}))
+	if m.Categories == "discrete" && len(m.Rules) > 0 && slices.Equal(m.Hidden, shallow) {
+		// XLA takes longer to compile a mixture with discrete columns than the small default network takes to train.
+		fill(c, "backend.kind", &c.Backend.Kind, backend.Go)
+	}
 	fill(c, "model.waves", &m.Waves, new(byTable))
 	fill(c, "loss.energy_penalty", &c.Loss.EnergyPenalty, 0.003)
 	fill(c, "train.batch", &c.Train.Batch, tableBatch)
@@ -121,7 +135,7 @@ func (c *Config) takesMissing() bool {
 	})
 }
 
-// byTable stands for the word auto in model.waves and in the keys that [Config.CompleteTable] sets.
+// byTable stands for the word auto in model.waves, model.trees and in the keys that [Config.CompleteTable] sets.
 const byTable = -1
 
 // waitsForTable reports whether a key is auto until the size of the data is known.
@@ -184,6 +198,10 @@ func (c *Config) validateTable() []error {
 		return []error{fault.Keyf("model.categories", "discrete needs the default model of tables, with model.transform: auto: leave it out")}
 	case m.Transform != "auto" && slices.ContainsFunc(m.Rules, func(rule string) bool { return rule != "auto" && rule != "none" }):
 		return []error{fault.Keyf("model.rules", "need the default model of tables, with model.transform: auto: leave them out")}
+	case m.Trees != nil && *m.Trees != byTable && (*m.Trees < 0 || *m.Trees > maxTrees):
+		return []error{fault.Keyf("model.trees", "%d, want auto, or 0 to %d", *m.Trees, maxTrees)}
+	case m.Transform != "auto" && m.Trees != nil && *m.Trees > 0:
+		return []error{fault.Keyf("model.trees", "need the default model of tables, with model.transform: auto: leave them out")}
 	case m.Base != "mixture":
 		return nil
 	case m.Components != nil && (*m.Components < 0 || *m.Components > mostComponents):

@@ -23,6 +23,11 @@ type earlyStop struct {
 	stdErr  float64 // standard error of its log Z; 0 if it is exact
 	without int     // evaluations since then
 	minGain float64 // in nats, from which a network may go on without improving, see level
+	gain    float64 // of the network over its base at the best step, in nats
+	onTrial bool    // see futile
+	looks   int     // evaluations after the start
+	last    int     // step of the latest
+	harms   bool    // there, the network was significantly worse than its base
 	began   bool    // the start was evaluated
 }
 
@@ -34,6 +39,7 @@ func newEarlyStop(cfg *experiment.Config) earlyStop {
 	p := earlyStop{most: cfg.Train.Patience}
 	if len(cfg.Model.Rules) > 0 {
 		p.minGain = worthwhileGain
+		p.onTrial = cfg.Optimizer.WeightDecay != 0 // without it, as in up to three dimensions, a network finds edges late
 	}
 	return p
 }
@@ -48,6 +54,10 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 	if _, doubted := rec.Number(evaluation.NLLInDoubtKey); !quoted && !doubted {
 		return false
 	}
+	if p.last = rec.Step; rec.Step > 0 {
+		p.looks++
+	}
+	p.harms = harmful(rec)
 	shown := nll
 	if scaled, has := rec.Number(evaluate.ScaledNLLKey); has {
 		nll = scaled
@@ -60,6 +70,7 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 		return false
 	}
 	p.shown = shown
+	p.gain, _ = rec.Number(evaluation.GainKey)
 	p.found, p.step, p.nll, p.stdErr, p.without = true, rec.Step, nll, stdErr, 0
 	return true
 }
@@ -80,8 +91,28 @@ func certain(rec runlog.Record) bool {
 	return !ok || gain > stdErr
 }
 
+// harmful reports whether a network is significantly worse than the mixture with which it begins.
+func harmful(rec runlog.Record) bool {
+	gain, ok := rec.Number(evaluation.GainKey)
+	stdErr, _ := rec.Number(evaluation.GainStdErrKey)
+	return ok && gain < -2*stdErr
+}
+
 // over reports whether it is time to stop.
-func (p *earlyStop) over() bool { return p.most > 0 && p.without >= p.most }
+func (p *earlyStop) over() bool { return p.most > 0 && (p.without >= p.most || p.futile()) }
+
+// A network that corrects a mixture is given up if it has gained less than promisingGain nats after a third of its patience and
+// minTrialSteps steps. Half of that is enough if it only does harm.
+const promisingGain, minTrialSteps = 0.02, 250
+
+// futile reports whether such a network has had its trial, and adds next to nothing.
+func (p *earlyStop) futile() bool {
+	looks, steps := p.looks, p.last
+	if p.harms && p.step == 0 {
+		looks, steps = 2*looks, 2*steps
+	}
+	return p.onTrial && p.found && 3*looks >= p.most && steps >= minTrialSteps && p.gain < promisingGain
+}
 
 // slowdown notices that a training has become much slower than it was. One slow minute tells nothing: replicas may have been lost, or the
 // model evaluated.

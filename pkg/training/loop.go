@@ -104,6 +104,9 @@ func (l *Loop) Stopped() string {
 	if !l.early.over() {
 		return l.asked
 	}
+	if l.early.without < l.early.most {
+		return fmt.Sprintf("stopped: the network adds less than %g nats to the likelihood of held-out rows", promisingGain)
+	}
 	return fmt.Sprintf("stopped: %d checks without a better likelihood of held-out rows than at step %d", l.early.most, l.early.step)
 }
 

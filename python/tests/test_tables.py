@@ -103,3 +103,13 @@ def test_samples_keep_the_rules_of_a_frame():
     wrong = frame[:2].assign(end=[-1, 400])
     assert run.broken_rules(wrong).tolist() == ["start <= end", ""]
     assert run.fill(frame[:9], seed=1).x.damage.isna().tolist() == (lost[:9] == 0).tolist()
+
+
+@pytest.mark.filterwarnings("ignore::kelvin.KelvinWarning")
+def test_trees_correct_what_the_mixture_misses():
+    x = np.random.default_rng(0).normal(size=(1500, 4))
+    x[:, 1] = np.copysign(x[:, 1], x[:, 0])  # a single Gaussian keeps the sign in 72 % of its rows
+    short = {"samples": 32, "scans": 2, "measure": 4, "figures": False}
+    run = kelvin.train(x, steps=1, seed=1, model={"components": 1, "trees": 30}, backend={"kind": "go"}, evaluate=short, progress=False)
+    made = run.sample(1000, seed=1, scans=1).x
+    assert "boosted trees" in run.evaluation["base"] and (made[:, 0] * made[:, 1] > 0).mean() > 0.85

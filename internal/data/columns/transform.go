@@ -11,6 +11,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/missingness"
 	"github.com/kelvin-ebm/kelvin/internal/data/rules"
+	"github.com/kelvin-ebm/kelvin/internal/data/trees"
 )
 
 // Transform maps the rows of a table, in the units of its file, to the coordinates of a model, one to one. A row has one number for each
@@ -24,6 +25,10 @@ type Transform struct {
 	ShownGaps []int `json:"shown_gaps,omitempty"`
 	// Rules are kept by all rows of the model; nil for none.
 	Rules *rules.Set `json:"rules,omitempty"`
+	// Correction is a function of [Transform.Features] that is added to the log density; nil for none.
+	Correction *trees.Ensemble `json:"correction,omitempty"`
+	// Optimism is by how many nats the base overrates the validation rows, if it was fitted to these too. No density depends on it.
+	Optimism float64 `json:"optimism,omitempty"`
 }
 
 // Number is a column of numbers.
@@ -134,6 +139,9 @@ func (t *Transform) validate() error {
 				return fmt.Errorf("categories[%d]: value %d with the share %g, want each value once, with a share between 0 and 1", i, value, c.Shares[k])
 			}
 		}
+	}
+	if err := t.Correction.Prepare(t.NumFeatures()); err != nil {
+		return fmt.Errorf("correction: %w", err)
 	}
 	return cmp.Or(t.Missing.Validate(t.Dim()), t.Rules.Validate(t.Dim()))
 }

@@ -4,7 +4,7 @@
 //	result, ok := detection.Test(bins, detection.Set{Rows: testRows}, detection.Set{Rows: samples, Groups: chains}, seed)
 //
 // The classifier is an ensemble of gradient-boosted trees, scored by cross-validation. An AUROC of 0.5 means that it finds no difference,
-// which does not prove that there is none.
+// which does not prove that there is none. [FitRatio] uses the same trees to correct the model.
 package detection
 
 import (

@@ -32,6 +32,9 @@ func (t *table) iterations() int {
 			worst = max(worst, len(t.rows)-len(t.column(j, t.rows)))
 		}
 	}
+	if t.hasFewGaps() {
+		return 1
+	}
 	complete := max(0.2, 1-float64(worst)/float64(len(t.rows)))
 	iterations := min(40, int(4/(complete*complete)))
 	if t.Refined {
@@ -56,6 +59,9 @@ func (t *table) redraw(by *columns.Transform, m *em.Mixture) {
 				}
 				row := t.values[i*t.dim : (i+1)*t.dim]
 				lo, hi, _ := by.Box(row, t.Gaps[i])
+				if t.Refined {
+					t.pinKnown(by, i, lo, hi)
+				}
 				z, _ := mixture.Given(conditional.Box{Lo: lo, Hi: hi}).Resampled(rng.New(t.Seed, rng.Split, gapStream+t.redraws, uint32(i)), draws, 1)
 				by.Record(drawn, z)
 				for j, gap := range t.Gaps[i] {
@@ -67,6 +73,48 @@ func (t *table) redraw(by *columns.Transform, m *em.Mixture) {
 		})
 	}
 	group.Wait()
+}
+
+// pinKnown narrows the box of row i to the dequantised values of its known numbers, which are what EM fits. The draws are then exact, and
+// several times faster than within intervals.
+func (t *table) pinKnown(by *columns.Transform, i int, lo, hi []float64) {
+	for k := range by.Numbers {
+		if n := &by.Numbers[k]; n.Levels == nil && !t.lacks(i, n.At) {
+			lo[n.At], _ = n.Forward(t.values[i*t.dim+n.At], t.noise[i*t.dim:])
+			hi[n.At] = lo[n.At]
+		}
+	}
+}
+
+// hasFewGaps reports whether a refined fit has too few gaps for their errors to matter. Cells that are empty by a rule do not count.
+func (t *table) hasFewGaps() bool {
+	const fewGaps = 0.02 // share of the rows
+	counted := make([]bool, t.dim)
+	for j := range counted {
+		counted[j] = !t.isEmptied(j)
+	}
+	lacking := 0
+	for _, gaps := range t.Gaps {
+		for j, gap := range gaps {
+			if gap && counted[j] {
+				lacking++
+				break
+			}
+		}
+	}
+	return t.Refined && float64(lacking) < fewGaps*float64(len(t.Gaps))
+}
+
+// imputeFinely imputes with a mixture of up to half the components. Gaps from a coarse one would blur the rows, and the search would stop
+// early. A refined fit finds that mixture with some of the rows.
+func (t *table) imputeFinely(kinds []columns.Kind) {
+	rows := len(t.rows)
+	if t.Refined {
+		rows = choiceRows
+	}
+	if !t.hasFewGaps() {
+		t.imputeUpTo(kinds, t.Components/2, rows)
+	}
 }
 
 // impute improves the values in the gaps with the mixture of a trial, and returns the mixture.
@@ -93,14 +141,14 @@ func (t *table) imputeUpTo(kinds []columns.Kind, components, rows int) *em.Mixtu
 
 // imputeCoarsely imputes with a small mixture of normal scores. A refined fit needs only the rows that choose the transforms for it, and
 // redraws the others from the last such mixture.
-func (t *table) imputeCoarsely(components int) {
+func (t *table) imputeCoarsely(components int, last bool) {
 	some := *t
 	if t.Refined {
 		some.rows = t.rows[:min(len(t.rows), choiceRows)]
 	}
 	kinds := some.uniform(columns.NormalScores)
 	m := some.imputeUpTo(kinds, components, choiceRows)
-	if t.redraws = some.redraws; len(some.rows) < len(t.rows) && components == choiceComponents {
+	if t.redraws = some.redraws; len(some.rows) < len(t.rows) && last {
 		t.redraw(some.transform(some.rows, kinds), m)
 	}
 }
@@ -108,9 +156,16 @@ func (t *table) imputeCoarsely(components int) {
 // completions returns the coordinates and discrete values of several completions of all rows, one after another, and their number. A fit to all of them has
 // less of the noise of the draws (multiple imputation), which matters for small tables.
 func (t *table) completions(kinds []columns.Kind, s *search, best trial) (z []float64, values []int, copies int) {
-	const enough, most = 40_000, 8 // rows; copies
+	const enough, enoughRefined, most = 40_000, 8000, 8 // rows; copies
 	m, by := t.impute(kinds, s, best), t.transform(t.rows, kinds)
-	copies = max(1, min(most, enough/len(t.rows)))
+	switch {
+	case t.hasFewGaps():
+		copies = 1
+	case t.Refined:
+		copies = max(1, min(most, enoughRefined/len(t.rows)))
+	default:
+		copies = max(1, min(most, enough/len(t.rows)))
+	}
 	for k := range copies {
 		if k > 0 {
 			t.redraw(by, m)

@@ -32,8 +32,10 @@ func TestGapsAreImputed(t *testing.T) {
 		}
 	}
 	before := slices.Clone(rows)
-	got, want := mean(logDensities(fitted(t, rows, dim, o), drawn(4000, 4, chain))), -dim*entropyOfNormal-(dim-1)*math.Log(noise)
-	if got < want-0.2 || !slices.Equal(rows, before) { // 20 parameters on about 250 complete pairs cost 0.04, and the test rows have an error of 0.025
-		t.Errorf("%.3f nats, want %.3f, and the caller's rows unchanged", got, want)
+	for _, o.Refined = range []bool{false, true} {
+		got, want := mean(logDensities(fitted(t, rows, dim, o), drawn(4000, 4, chain))), -dim*entropyOfNormal-(dim-1)*math.Log(noise)
+		if got < want-0.2 || !slices.Equal(rows, before) { // 20 parameters on about 250 complete pairs cost 0.04, and the test rows have an error of 0.025
+			t.Errorf("refined %t: %.3f nats, want %.3f, and the caller's rows unchanged", o.Refined, got, want)
+		}
 	}
 }

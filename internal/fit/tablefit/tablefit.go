@@ -3,8 +3,8 @@
 //	base, err := tablefit.Fit(rows, dim, tablefit.Options{Seed: 7, Transform: true})
 //	logDensity := base.Transform.Forward(z, row, nil) + base.Mixture.LogProb(z)
 //
-// Held-out rows choose the transform of each column, the number of components, their shrinkage and their tails. Rows with a gross outlier
-// are left out. The result depends only on the rows and the options.
+// Held-out rows choose the transform of each column, the number of components, their shrinkage, their tails, and the number of boosted
+// trees that correct them. Rows with a gross outlier are left out. The result depends only on the rows and the options.
 package tablefit
 
 import (
@@ -42,6 +42,10 @@ type Options struct {
 	// samples by default. It needs Transform, and so do the Rules that the base is to keep.
 	Refined bool
 	Rules   rules.Set
+	// Trees is the largest number of boosted trees that correct the mixture, or [AutoTrees]. It needs Transform.
+	Trees int
+	// Validated says that some of the rows will validate a network, so that the transform needs its Optimism.
+	Validated bool
 	// Quiet hides the progress of a slow fit.
 	Quiet bool
 }
@@ -86,8 +90,12 @@ func fit(rows []float64, dim int, o Options) (*Base, error) {
 	kinds := t.uniform(columns.Linear)
 	if o.Gaps != nil {
 		say("imputing the missing values")
-		for _, components := range []int{1, 4, choiceComponents} {
-			t.imputeCoarsely(components)
+		sizes := []int{1, 4, choiceComponents}
+		if t.hasFewGaps() {
+			sizes = sizes[:1]
+		}
+		for i, components := range sizes {
+			t.imputeCoarsely(components, i == len(sizes)-1)
 		}
 	}
 	if o.Transform {
@@ -95,10 +103,10 @@ func fit(rows []float64, dim int, o Options) (*Base, error) {
 		say("choosing the transforms of %d columns", len(t.numbers))
 		kinds = t.chooseKinds()
 	}
-	if o.Gaps != nil { // gaps from a coarse mixture would blur the rows, and the search would stop early
-		t.imputeUpTo(kinds, o.Components/2, len(t.rows))
+	if o.Gaps != nil {
+		t.imputeFinely(kinds)
 	}
-	folds := t.split(len(t.rows))
+	folds := t.split(t.searchedRows())
 	s := t.search(folds, kinds)
 	most := t.most()
 	say("%d rows, at most %d components", len(t.rows), most)
@@ -129,7 +137,18 @@ func fit(rows []float64, dim int, o Options) (*Base, error) {
 	if err := base.Mixture.Validate(); err != nil {
 		return nil, err
 	}
-	return base, base.restrict(o.Rules, o.Seed)
+	if err := base.restrict(o.Rules, o.Seed); err != nil || !o.Transform {
+		return base, err
+	}
+	fold, ofFold := t.lastFold(folds, kinds, best)
+	heldGain, fittedGain := t.correct(base, fold, ofFold)
+	if transform.Corrected() {
+		say("%d boosted trees add %.3f nats per held-out row", len(transform.Correction.Trees), heldGain)
+	}
+	if o.Validated {
+		transform.Optimism = float64(float32(max(0, t.optimism(base, fold.held, best)+fittedGain-heldGain)))
+	}
+	return base, nil
 }
 
 // normalMixture returns a fit with the background component, rounded to float32.
@@ -261,6 +280,15 @@ func (t *table) column(j int, rows []int) []float64 {
 
 // most returns the largest number of components.
 func (t *table) most() int { return max(1, min(t.Components, len(t.rows)/fewestRows)) }
+
+// searchedRows returns the number of rows on which the components are grown. The final fit has all.
+func (t *table) searchedRows() int {
+	const enough = 20_000 // for the usual limit of 128 components
+	if t.Refined {
+		return min(len(t.rows), max(enough, enough*t.Components/128))
+	}
+	return len(t.rows)
+}
 
 // parts are the indices of the held-out rows of a fold, and of the rest.
 type parts struct{ held, rest []int }

@@ -18,7 +18,7 @@ import (
 type recipe struct{ name, model string }
 
 var (
-	table       = recipe{"table", "a mixture of Gaussians that an MLP refines, with early stopping on held-out rows"}
+	table       = recipe{"table", "a mixture of Gaussians that boosted trees and an MLP refine, with early stopping on held-out rows"}
 	potts       = recipe{"Potts model", "fields and couplings of the columns"}
 	discrete    = recipe{"discrete states", "an energy of bits or categories"}
 	noise       = recipe{"noise levels", "one energy for the rows at all levels of Gaussian noise, which are the rungs of its ladder"}

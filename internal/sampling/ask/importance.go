@@ -187,6 +187,9 @@ func (p *Product) propose(row []float64, n int, e effort, stream *rng.Stream) *w
 		given.Draw(stream, w.states, w.logWeights)
 		p.rejectBreaking(w, ruled)
 		p.rejectOutside(w, row, e.ranges)
+		for i := 0; i < n && lead.Transform.Corrected(); i++ {
+			w.logWeights[i] += lead.Transform.LogCorrection(w.states[i*len(x):][:len(x)])
+		}
 		return w
 	}
 	for j := 0; j < len(x) && lead.Labelled != nil; j++ {

@@ -166,6 +166,7 @@ func (p *Product) temper(ctx context.Context, rows [][]float64, asked []int, o F
 			if err := p.denoise(ctx, w.states, q, k); err != nil {
 				return err
 			}
+			w.logWeights = p.logCorrections(w.states)
 			done(i, w)
 		}
 	}

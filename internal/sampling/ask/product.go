@@ -291,7 +291,7 @@ func (p *Product) others(ctx context.Context, z []float64, stream *rng.Stream) (
 			return nil, err
 		}
 		for i := range sum {
-			sum[i] += weight * (e[i] - jacobians[i] - p.ruleFactor(t, z[i*dim:][:dim]))
+			sum[i] += weight * (e[i] - jacobians[i] - p.ruleFactor(t, z[i*dim:][:dim]) - t.Transform.LogCorrection(states[i*dim:][:dim]))
 		}
 	}
 	return sum, nil

@@ -188,6 +188,10 @@ func (p *Product) sampleByLadder(ctx context.Context, given []float64, o SampleO
 	if err != nil {
 		return nil, err
 	}
+	wanted := o.Samples
+	if p.corrected() {
+		o.Samples *= drawsPerCorrected
+	}
 	u, round, err := draw(ctx, oneRow{c, q.cells, e, theta}, o, out)
 	if err != nil {
 		return nil, err
@@ -199,10 +203,13 @@ func (p *Product) sampleByLadder(ctx context.Context, given []float64, o SampleO
 	if err := p.denoise(context.WithoutCancel(ctx), z, q, 0); err != nil {
 		return nil, err
 	}
+	out.LogZ, out.LogZError, out.LogZDoubt = logZOf(round)
+	if p.corrected() && len(z) > 0 {
+		z = p.resampleByTrees(z, wanted, o.Seed, out)
+	}
 	for state := range slices.Chunk(z, p.lead().Data.Dim) {
 		out.Rows = append(out.Rows, p.rowOf(state, given))
 	}
-	out.LogZ, out.LogZError, out.LogZDoubt = logZOf(round)
 	return out, nil
 }
 

@@ -1,0 +1,63 @@
+package ask
+
+import (
+	"fmt"
+	"math"
+	"slices"
+
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+)
+
+// This file weighs the draws of ladders by the boosted trees of tables, which chains do not know. The weights are bounded.
+
+// drawsPerCorrected is the number of a ladder's draws from which one sample is chosen.
+const drawsPerCorrected = 8
+
+// corrected reports whether a factor has trees.
+func (p *Product) corrected() bool {
+	return slices.ContainsFunc(p.terms, func(t *term) bool { return t.Transform.Corrected() })
+}
+
+// logCorrections returns what the trees of all factors add to the log density of states [n·dim] of the leading model; nil if there are
+// none. No factor may have categories.
+func (p *Product) logCorrections(z []float64) []float64 {
+	if !p.corrected() {
+		return nil
+	}
+	dim, x := p.lead().Data.Dim, p.lead().unrounded(z)
+	sums := make([]float64, len(z)/dim)
+	for _, t := range p.terms {
+		if !t.Transform.Corrected() {
+			continue
+		}
+		states, _ := t.statesOf(x, nil)
+		for i := range sums {
+			sums[i] += t.weight * t.Transform.LogCorrection(states[i*dim:][:dim])
+		}
+	}
+	return sums
+}
+
+// resampleByTrees returns up to n of a ladder's states, by their weights under the trees. It adds the mean weight to the log Z of out, and a
+// doubt if too few states carry the weight.
+func (p *Product) resampleByTrees(z []float64, n int, seed uint64, out *Samples) (chosen []float64) {
+	dim, logWeights := p.lead().Data.Dim, p.logCorrections(z)
+	draws, total, squares := float64(len(logWeights)), floats.LogSumExp(logWeights), 0.0
+	for _, l := range logWeights {
+		squares += math.Exp(2 * (l - total))
+	}
+	out.Chains = 0
+	out.LogZ += total - math.Log(draws)
+	out.LogZError = math.Hypot(out.LogZError, math.Sqrt(max(0, squares-1/draws)))
+	if ess := 1 / squares; ess < draws/(2*drawsPerCorrected) && out.Reliable {
+		out.LogZDoubt = fmt.Sprintf("%.0f draws of the ladder have an ESS of only %.0f under the boosted trees; use smaller weights, or models with model.trees: 0", draws, ess)
+		out.Reliable, out.LogZ, out.LogZError, out.Verdict = false, math.NaN(), math.NaN(), "not reliable: "+out.LogZDoubt
+	}
+	for _, i := range conditional.Resample(rng.New(seed, rng.Sample, 0, choiceStream), logWeights, min(n, len(logWeights))) {
+		chosen = append(chosen, z[i*dim:][:dim]...)
+	}
+	return chosen
+}
