@@ -67,7 +67,8 @@ def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
     for text, code in itertools.zip_longest(evaluation.get("advice", []), codes, fillvalue=""):
         if text and code not in warned:
             warn(text)
-    if evaluation.get("kept_step") == 0:
+    corrected = "boosted trees" in (evaluation.get("base") or "")  # they usually leave nothing to a network
+    if evaluation.get("kept_step") == 0 and not corrected:
         warn(_discarded(evaluation.get("base")))
     compared = [e for e in evaluation.get("simple_estimates", []) if e["better"] is not None and e["better"] > 0.01]  # as the program
     if compared and "behind_baseline" not in codes:  # the program names only a certain difference
