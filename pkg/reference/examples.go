@@ -89,7 +89,8 @@ model:
   activation: silu
   spectral_norm: true
 `,
-	"model unet": "data: {dataset: idx, path: train-images-idx3-ubyte.gz}\nmodel:\n  kind: unet\n  channels: [32, 64]\n",
+	"model experts": "data: {dataset: npy, path: patches.npy, dequantise: uniform, divide: 256}\nmodel:\n  kind: experts\n  components: 8\n",
+	"model unet":    "data: {dataset: idx, path: train-images-idx3-ubyte.gz}\nmodel:\n  kind: unet\n  channels: [32, 64]\n",
 	"model conv": strings.Replace(mnist, "  labels: train-labels-idx1-ubyte.gz\n", "", 1) + `model:
   kind: conv
   image: [1, 28, 28]
