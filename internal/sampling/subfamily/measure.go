@@ -42,7 +42,7 @@ func (s *Subfamilies) Measure(ctx context.Context, l Lengths, done func(cells, o
 	var cells []measured
 	err = sampling.InParts(sampling.OnThreads(ctx, maxThreads), append([]byte(setupMagic), encoded...), n, s.part(l), func(result []byte) error {
 		var cell measured
-		if err := decode(result, &cell); err != nil {
+		if err := sampling.Decode(result, &cell); err != nil {
 			return err
 		}
 		if cells = append(cells, cell); done != nil {
@@ -163,7 +163,7 @@ func Helper(network *models.Pairwise, base *models.Sites, next sampling.Helper) 
 			return next(data)
 		}
 		var got setup
-		if err := decode(encoded, &got); err != nil {
+		if err := sampling.Decode(encoded, &got); err != nil {
 			return nil, nil, err
 		}
 		theta, err := engine.Numbers[float32](got.Theta)
@@ -177,12 +177,4 @@ func Helper(network *models.Pairwise, base *models.Sites, next sampling.Helper) 
 		table.Set(f.model(), nil)
 		return sampling.PartWorker(newSubfamilies(f, got.Seed, got.Partition, table).part(got.Lengths)), func() {}, nil
 	}
-}
-
-func decode(data []byte, into any) error {
-	mode, err := cbor.DecOptions{MaxArrayElements: math.MaxInt32}.DecMode()
-	if err != nil {
-		return err
-	}
-	return mode.Unmarshal(data, into)
 }
