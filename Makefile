@@ -52,7 +52,7 @@ GUIDES = scripts/python-env.sh test/guides/requirements.txt
 test-guides: xla
 	$(GO) build -o bin/ ./cmd/coordinator
 	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH"; KELVIN_TEST_LONG=1 $(TEST) -count=1 ./test/guides || exit; \
-		test -z "$$env" || KELVIN_TEST_PROGRAM=$$PWD/bin/coordinator PYTHONPATH=python PYTHONDONTWRITEBYTECODE=1 \
+		test -z "$$env" || TMPDIR=$$(scripts/temporary.sh) KELVIN_TEST_PROGRAM=$$PWD/bin/coordinator PYTHONPATH=python PYTHONDONTWRITEBYTECODE=1 \
 		pytest -q -p no:cacheprovider python/tests -k 'jax or notebooks or frame or numpy or posterior or tails or comparison or modules'
 
 # Longer statistical tests, with many seeds and scans. When make test skips them, they say what they add (go test -v).

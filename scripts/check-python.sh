@@ -14,4 +14,4 @@ if [[ ${1:-} != tests ]]; then
 	"$env/bin/ruff" format --no-cache --quiet --check python scripts/wheels.py || { echo "python: not formatted: ruff format python scripts/wheels.py"; exit 1; }
 	"$env/bin/mypy" --cache-dir=/dev/null --no-error-summary
 fi
-PYTHONPATH=python PYTHONDONTWRITEBYTECODE=1 "$env/bin/pytest" -q -p no:cacheprovider python/tests
+TMPDIR=$(scripts/temporary.sh) PYTHONPATH=python PYTHONDONTWRITEBYTECODE=1 "$env/bin/pytest" -q -p no:cacheprovider python/tests
