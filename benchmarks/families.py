@@ -21,21 +21,32 @@ import numpy as np
 from program import built
 
 HUB_SHARES, HUB_SITES = np.array([0.55, 0.15, 0.30]), 48
+ONE_THREAD = {**os.environ, "GOMAXPROCS": "1", "GOGC": ""}
+
+
+def processor_seconds() -> float:
+    """Those of all commands that have ended."""
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return usage.ru_utime + usage.ru_stime
 
 
 def run(*command: str | pathlib.Path) -> tuple[str, float]:
     """The output of a command on one thread, and its processor seconds."""
-    before = resource.getrusage(resource.RUSAGE_CHILDREN)
-    output = subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True, env={**os.environ, "GOMAXPROCS": "1", "GOGC": ""}).stdout
-    after = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return output, after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+    before = processor_seconds()
+    output = subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True, env=ONE_THREAD).stdout
+    return output, processor_seconds() - before
+
+
+def train_command(program: pathlib.Path, out: pathlib.Path, data: dict[str, str], sets: list[str]) -> list[str | pathlib.Path]:
+    """Writes the experiment of a Potts model, and returns the command that trains it."""
+    experiment = out.with_suffix(".yaml")
+    experiment.write_text(json.dumps({"data": {"dataset": "fasta", **data}, "model": {"kind": "pairwise"}}))
+    return [program, "train", experiment, "-q", "--out", out, *(f"--set={s}" for s in sets)]
 
 
 def train(program: pathlib.Path, out: pathlib.Path, data: dict[str, str], sets: list[str]) -> float:
     """Trains and evaluates a Potts model, and returns the processor seconds."""
-    experiment = out.with_suffix(".yaml")
-    experiment.write_text(json.dumps({"data": {"dataset": "fasta", **data}, "model": {"kind": "pairwise"}}))
-    return run(program, "train", experiment, "-q", "--out", out, *(f"--set={s}" for s in sets))[1]
+    return run(*train_command(program, out, data, sets))[1]
 
 
 def write_hub(folder: pathlib.Path) -> None:
@@ -115,18 +126,23 @@ def report(out: pathlib.Path, args: argparse.Namespace) -> None:
     )
 
 
+def seconds_until(program: pathlib.Path, out: pathlib.Path, data: dict[str, str], ladder: str, step: int) -> float:
+    """The processor seconds of a training without checkpoints, which is killed when it reports a step."""
+    sets = ["train.cut_every=0", "train.trajectory_bytes=0", f"tempering={ladder}"]
+    before = processor_seconds()
+    with subprocess.Popen([*train_command(program, out, data, sets), "--events", "-"], stdout=subprocess.PIPE, env=ONE_THREAD) as training:
+        next(line for line in training.stdout if json.loads(line).get("step", 0) >= step)
+        training.kill()
+    return processor_seconds() - before
+
+
 def step(program: pathlib.Path, folder: pathlib.Path, data: dict[str, str]) -> None:
-    """Takes the difference of two lengths, which leaves the start and the end out."""
-    quiet = [
-        "train.cut_every=0",
-        "train.trajectory_bytes=0",
-        "train.correct_shares=false",
-        "evaluate={samples: 16, scans: 1, measure: 0, figures: false}",
-    ]
+    """Takes the difference of two lengths, which leaves the start out."""
+    first, last = 10, 210
     for name, ladder in (("plain", "{chains: 448}"), ("trajectory", "{path: trajectory, rungs: 8, chains: 64}")):  # rung 0 makes no sweeps
-        seconds = [train(program, folder / f"{name}{n}", data, [*quiet, f"tempering={ladder}", f"train.steps={n}"]) for n in (10, 110)]
+        seconds = [seconds_until(program, folder / f"{name}{n}", data, ladder, n) for n in (first, last)]
         memory = resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss / 1024
-        print(f"{name}: {(seconds[1] - seconds[0]) / 100:.3f} s a step, {memory:.0f} MB")
+        print(f"{name}: {(seconds[1] - seconds[0]) / (last - first):.3f} s a step, {memory:.0f} MB")
 
 
 def main() -> None:

@@ -11,6 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
+	"github.com/kelvin-ebm/kelvin/pkg/explore"
 	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/programs"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -123,19 +124,20 @@ func (a *agreement) setPast(p *pastModels) {
 	}
 }
 
-// around returns, for every local shard, V of the model of its rung at the states of the rung below it after a scan, followed by that at those
-// of the rung above, [B] each: 0 where there is no such rung, and for the reference, whose shard has V of rung 1. If all rungs have one model,
-// there is nothing for any shard.
-func (g *group) around() ([][]float64, error) {
-	out := make([][]float64, len(g.shards))
-	if g.past == nil {
-		return out, nil
+// scanPast makes a scan of every local shard, each of which has one rung. around has V of the model of that rung at the new states of the rung
+// below it, followed by that at those of the rung above, [B] each: 0 where there is no such rung, and for the reference, whose shard has V of
+// rung 1.
+func (g *group) scanPast(scan uint64, draws []explore.Draw) (found []explore.Found, around [][]float64, err error) {
+	finish, live := make([]explore.Finisher, len(g.shards)), make([][]float32, len(g.shards))
+	if err := g.each(func(i int) (err error) {
+		finish[i], err = g.shards[i].BeginScan(scan, draws[i])
+		return err
+	}); err != nil {
+		return nil, nil, err
 	}
-	live := make([][]float32, len(g.shards))
 	for i, s := range g.heldShards() {
-		var err error
 		if live[i], err = s.Live(); err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		var data []byte // the same for both neighbours
 		for _, other := range g.neighbours(i) {
@@ -144,34 +146,32 @@ func (g *group) around() ([][]float64, error) {
 			}
 			if data == nil {
 				if data, err = g.spec.stateBytes(live[i]); err != nil {
-					return nil, fmt.Errorf("engine: states of shard %d: %w", g.places[i].ID, err)
+					return nil, nil, fmt.Errorf("engine: states of shard %d: %w", g.places[i].ID, err)
 				}
 			}
 			g.mesh.Post(g.keyTo(AroundBlob, i, other), data)
 		}
 	}
-	return out, g.each(func(i int) error {
+	found, around = make([]explore.Found, len(g.shards)), make([][]float64, len(g.shards))
+	return found, around, g.each(func(i int) (err error) {
 		n := g.places[i].Rows()
-		out[i] = make([]float64, 2*n)
+		around[i] = make([]float64, 2*n)
 		var x []float32
 		for _, other := range g.neighbours(i) {
 			states := live[other]
 			if !g.held[other] {
-				var err error
 				if states, err = g.spec.pullStates(g.mesh, g.keyTo(AroundBlob, other, i), n); err != nil {
 					return err
 				}
 			}
 			x = append(x, states...)
 		}
-		if x == nil {
-			return nil
-		}
-		v, err := g.shards[i].At(context.Background(), x, 2*n)
+		var v []float64
+		found[i], v, err = finish[i](context.Background(), x, 2*n)
 		if g.places[i].Rungs[0] == 1 { // the reference is below
-			copy(out[i][n:], v)
+			copy(around[i][n:], v)
 		} else {
-			copy(out[i], v)
+			copy(around[i], v)
 		}
 		return err
 	})
@@ -189,7 +189,7 @@ func (g *group) neighbours(shard int) (others []int) {
 	return others
 }
 
-// gatherAround puts the results of [group.around] of all shards into the order of the group: below [rows], then above [rows].
+// gatherAround puts the results of [group.scanPast] of all shards into the order of the group: below [rows], then above [rows].
 func (g *group) gatherAround(found [][]float64) []float64 {
 	if !g.paired() {
 		return nil

@@ -110,25 +110,25 @@ func (g *group) Scan(scan uint64, d Draw) (Result, error) {
 	return g.explore(scan, d.Perm, draws, false)
 }
 
-// scanShards runs the exploration of every local shard in parallel. around has what else decides the swaps, see [group.around] and
+// scanShards runs the exploration of every local shard in parallel. around has what else decides the swaps, see [group.scanPast] and
 // [group.scanNoise]. If idle is set, the chains of noise levels stay where they are.
 func (g *group) scanShards(scan uint64, draws []explore.Draw, idle bool) (found []explore.Found, around [][]float64, err error) {
 	if g.spec.noisy() != nil {
 		return g.scanNoise(scan, idle)
+	}
+	if g.past != nil {
+		return g.scanPast(scan, draws)
 	}
 	found = make([]explore.Found, len(g.shards))
 	if g.alone {
 		_, found[0], err = g.shards[0].Scan(scan, draws[0], nil)
 		return found, nil, err
 	}
-	if err := g.each(func(i int) (err error) {
+	err = g.each(func(i int) (err error) {
 		found[i], _, err = g.scanShard(shardTask{Shard: i, Scan: scan, Draw: draws[i]})
 		return err
-	}); err != nil {
-		return nil, nil, err
-	}
-	around, err = g.around()
-	return found, around, err
+	})
+	return found, make([][]float64, len(g.shards)), err
 }
 
 // explore makes a scan, and collects the results of all shards.
@@ -206,7 +206,7 @@ func (g *group) energies() int {
 }
 
 // found waits for the results of a shard, and checks that they were computed from the same values as those of the lead. around is that of
-// [group.around].
+// [group.scanPast].
 func (g *group) found(i int, scan, hash uint64) (found explore.Found, around []float64, err error) {
 	place, rates := g.places[i], g.numRates(i)
 	n := min(place.Rows(), g.energies())

@@ -50,11 +50,16 @@ func (c *Chains) sweepOnHost(scan uint64, d Draw) (f Found, err error) {
 	if f.V, err = c.values(); err != nil {
 		return Found{}, err
 	}
-	f.Accept = slices.Repeat([]float64{1}, c.spec.Rungs)
-	if c.spec.AnyRung {
-		f.Accept = slices.Repeat([]float64{1}, c.spec.rows())
-	}
+	f.Accept = c.allAccepted()
 	return f, nil
+}
+
+// allAccepted returns Found.Accept of Gibbs sweeps.
+func (c *Chains) allAccepted() []float64 {
+	if c.spec.AnyRung {
+		return slices.Repeat([]float64{1}, c.spec.rows())
+	}
+	return slices.Repeat([]float64{1}, c.spec.Rungs)
 }
 
 // values returns V of every row, [rows]; it is empty for a single rung, which has no swaps.

@@ -1,6 +1,8 @@
 package explore
 
 import (
+	"context"
+	"fmt"
 	"slices"
 
 	"github.com/gomlx/gomlx/pkg/core/tensors"
@@ -116,6 +118,28 @@ func (c *Chains) beginIndexed(scan uint64, d Draw) {
 		}
 	}
 	// With AnyRung, the sweep of a row at β = 0 is its draw from the reference.
+}
+
+// beginIndexedScan is [Chains.BeginScan] under [Spec.Indexed].
+func (c *Chains) beginIndexedScan(scan uint64, d Draw) (Finisher, error) {
+	c.beginIndexed(scan, d)
+	starts := slices.Clone(c.indexed.live)
+	c.indexed.before = nil
+	if err := c.sweep(scan); err != nil {
+		return nil, fmt.Errorf("engine: sweeps: %w", err)
+	}
+	return func(_ context.Context, x []float32, _ int) (Found, []float64, error) {
+		others, err := c.spec.Space.Compact(x)
+		if err != nil {
+			return Found{}, nil, fmt.Errorf("engine: points: %w", err)
+		}
+		v, err := c.valuesOf(slices.Concat(starts, c.indexed.live, others))
+		if err != nil {
+			return Found{}, nil, err
+		}
+		n := c.spec.rows()
+		return Found{V0: v[:n:n], V: v[n : 2*n : 2*n], Accept: c.allAccepted()}, v[2*n:], nil
+	}, nil
 }
 
 // coldRow returns the first row of the coldest quarter of the rungs.
