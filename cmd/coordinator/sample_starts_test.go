@@ -67,6 +67,9 @@ func TestLaddersOfSubfamilies(t *testing.T) {
 	if out, _ := sample(); !strings.Contains(out, "are the data's") || !strings.Contains(out, "subfamilies gives the model's own") {
 		t.Errorf("the default: %s", out)
 	}
+	if out, _ := sample("--starts", "reference"); !strings.Contains(out, "does not mix") {
+		t.Errorf("chains from independent sites: %s", out)
+	}
 	out, alone := sample("--starts", "subfamilies")
 	if _, shared := sample("--starts", "subfamilies", "--replicas", "2"); !slices.Equal(alone, shared) {
 		t.Error("replicas give other samples")

@@ -51,7 +51,8 @@ type Samples struct {
 	// Run is the run with the settings of the request, which writes and draws States; nil for an imported energy.
 	Run *runs.Run
 
-	// Starts is StartsData or StartsGiven if the chains started at such rows, as Verdict then explains; otherwise "".
+	// Starts is StartsData or StartsGiven if the chains started at such rows, and StartsReference if that makes their shares doubtful.
+	// Verdict then explains it. Otherwise it is "".
 	Starts string
 
 	// Mixes says that the rows can be used. Without chains, as for a flow, it is false and the other three are empty.
@@ -122,6 +123,8 @@ func (m *Model) Sample(ctx context.Context, r SampleRequest) (*Samples, error) {
 		return m.sampleFromRows(ctx, r, o, false)
 	case !r.Starts.given() && !r.AlongPastModels && (*model.Model)(m.run.Parts).StartsAtDataUnlessMixed():
 		return m.sampleUnlessUnmixed(ctx, r, o)
+	case r.Starts.Named == StartsReference && !r.AlongPastModels && (*model.Model)(m.run.Parts).StartsAtDataUnlessMixed():
+		return m.sampleFromReference(ctx, r, o)
 	}
 	return m.sampleRun(ctx, r, o)
 }

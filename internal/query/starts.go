@@ -115,6 +115,21 @@ func (m *Model) sampleUnlessUnmixed(ctx context.Context, r SampleRequest, o eval
 	return m.sampleRun(ctx, r, o)
 }
 
+// sampleFromReference returns the samples of the run's own sampler. Their verdict is not "mixes" if the model has subfamilies.
+func (m *Model) sampleFromReference(ctx context.Context, r SampleRequest, o evaluation.DrawOptions) (*Samples, error) {
+	s, err := m.sampleRun(ctx, r, o)
+	if err != nil || s.Status != tempering.StatusMixes {
+		return s, err
+	}
+	unmixed, err := m.hasUnmixedSubfamilies(ctx)
+	if unmixed {
+		s.Starts, s.Mixes, s.Status, s.States.Round = StartsReference, false, tempering.StatusDoesNotMix, nil
+		s.Verdict = messagef("does not mix: the chains agree, but do not pass between the model's subfamilies, so their shares may be wrong; %s with the value %s gives the model's own",
+			Option("starts"), StartsSubfamilies)
+	}
+	return s, err
+}
+
 // hasUnmixedSubfamilies answers from the evaluation if that has a verdict, and else looks for subfamilies. Chains from independent sites
 // cannot show them: they may all go to the same one, and agree.
 func (m *Model) hasUnmixedSubfamilies(ctx context.Context) (bool, error) {

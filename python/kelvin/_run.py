@@ -259,7 +259,7 @@ class Run:
             samples = self._typed(read_samples(out, found))
         samples._often_missing = [name for name, column in schema.items() if column.often_missing]
         if found.get("starts"):
-            if starts is None:
+            if starts is None or found["starts"] == "reference":
                 _program.warn(_keywords.advice(found["verdict"]))
         elif not quick:
             _checks.sampling(found, longer=f"use scans={max(4 * found.get('scans', 0), _SCANS)}")
