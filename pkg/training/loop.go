@@ -149,10 +149,10 @@ func (l *Loop) Run(ctx context.Context) error {
 		if report.Step == pace.slowerFrom {
 			slower = slowdown{}
 		}
-		if line := slower.see(report.Step, time.Now()); line != "" {
+		last := report.Step == l.Steps // it may do more than the others, see [engine.TrainerConfig.Finish]
+		if line := slower.see(report.Step, time.Now()); line != "" && !last {
 			l.tell(line, runlog.Note{Code: "slower", Step: report.Step, Text: line, Warning: true})
 		}
-		last := report.Step == l.Steps
 		if progress.Recorded(l.Config, report.Step, l.Steps) {
 			if err := l.record(ctx, recorder, report); err != nil {
 				return err
