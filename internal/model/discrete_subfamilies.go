@@ -34,9 +34,18 @@ func (m *Model) MayHaveSubfamilies() bool {
 // FindSubfamilies returns the subfamilies between which chains do not pass under the parameters theta; nil if there are none. The error is
 // [ErrNoTrainingRows] or that of ctx.
 func (m *Model) FindSubfamilies(ctx context.Context, theta []float32, seed uint64) (*subfamily.Subfamilies, error) {
+	f, err := m.family(theta, seed)
+	if err != nil {
+		return nil, err
+	}
+	return subfamily.Find(ctx, f, seed)
+}
+
+// family returns the model with the parameters theta, which it shares, and with its training rows; of very many, the seed chooses some.
+func (m *Model) family(theta []float32, seed uint64) (subfamily.Family, error) {
 	d := m.trainingRows()
 	if d == nil || d.N() == 0 {
-		return nil, ErrNoTrainingRows
+		return subfamily.Family{}, ErrNoTrainingRows
 	}
 	f := subfamily.Family{Network: m.chains.Spec.Network.(*models.Pairwise), Base: m.chains.Spec.SiteBase, Theta: theta, Rows: d.States(), Weights: d.Weights}
 	if d.N() > maxSubfamilyRows {
@@ -49,7 +58,7 @@ func (m *Model) FindSubfamilies(ctx context.Context, theta []float32, seed uint6
 	if f.Weights == nil {
 		f.Weights = slices.Repeat([]float64{1}, len(f.Rows)/d.Space.Sites)
 	}
-	return subfamily.Find(ctx, f, seed)
+	return f, nil
 }
 
 // MeasureSubfamilies runs the ladders of subfamilies for the lengths of the section evaluate. scans, unless 0, replaces evaluate.measure.
@@ -92,16 +101,12 @@ func (m *Model) SampleSubfamilies(ctx context.Context, b *backend.Backend, w Sna
 
 // correctShares changes the fields in theta until the subfamilies have the shares of the data.
 func (m *Model) correctShares(theta []float32) error {
-	const correctionStream = 2  // under rng.Sample
-	ctx := context.Background() // a step is not interrupted
-	s, err := m.FindSubfamilies(ctx, theta, rng.Uint64(m.Config.Seed, rng.Sample, correctionStream, 0, 0))
-	if s == nil {
+	const correctionStream = 2 // under rng.Sample
+	seed := rng.Uint64(m.Config.Seed, rng.Sample, correctionStream, 0, 0)
+	f, err := m.family(theta, seed)
+	if err != nil {
 		return err
 	}
-	notice.Say("correcting the shares of the subfamilies")
-	change, err := s.Correction(ctx)
-	for k, v := range change {
-		theta[k] += float32(v)
-	}
+	_, err = subfamily.Correct(context.Background(), f, seed) // a step is not interrupted
 	return err
 }

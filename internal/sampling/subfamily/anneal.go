@@ -86,7 +86,6 @@ func (s *Subfamilies) anneal(ctx context.Context) (cells correctedCells, _ *chai
 		}
 		cells[k].missing -= z.Bridge
 	}
-	cells.shrink(floats.Sum(s.family.Weights))
 	return cells, c, nil
 }
 

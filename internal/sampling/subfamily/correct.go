@@ -2,19 +2,30 @@ package subfamily
 
 import (
 	"context"
+	"fmt"
 	"math"
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
+	"github.com/kelvin-ebm/kelvin/internal/support/notice"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
 // This file changes the fields of a model until each subfamily has the share that it has in the data. The gradient of a training cannot see
 // these shares, since its chains do not pass between subfamilies.
 
-// Settings of the stages.
+// Settings of the rounds.
+const (
+	maxRounds = 4
+	// smallDivergence is that of the shares, in nats of likelihood, below which a round is the last. One that removes more can leave a
+	// part of it, since each stage only estimates what it has done, or uncover a mode that shared a cell with a heavier one.
+	smallDivergence = 1.0
+)
+
+// Settings of the stages of a round.
 const (
 	maxStages    = 8
 	stageBurn    = 2    // scans after a change of the fields
@@ -25,24 +36,46 @@ const (
 	cgIterations = 30
 )
 
-// Correction returns what to add to the fields, [dim], so that the cell of each profile has the share of the data. Each stage makes a step in a
-// direction that tells cells apart and varies little within them; cells that no such direction separates are corrected only in part. New states
-// then show how much the step has changed the mass of each cell.
-//
-// The subfamilies must not be used afterwards. The error is that of ctx.
-func (s *Subfamilies) Correction(ctx context.Context) ([]float64, error) {
-	space, fine := s.family.space(), s.byProfile()
-	cells, c, err := fine.anneal(ctx)
-	if err != nil {
-		return nil, err
+// Correct changes the fields in f.Theta until the subfamilies have the shares of the data. Each round divides the family anew, so that it
+// checks the one before it. It returns the number of rounds that changed the fields. The error is that of ctx.
+func Correct(ctx context.Context, f Family, seed uint64) (rounds int, err error) {
+	table := new(potts.Sweeps)
+	for divergence := math.Inf(1); divergence >= smallDivergence && rounds < maxRounds; rounds++ {
+		s, err := find(ctx, f, seed+uint64(rounds), table)
+		if s == nil {
+			return rounds, err
+		}
+		if rounds == 0 {
+			notice.Say("correcting the shares of the subfamilies")
+		}
+		fine := s.byProfile()
+		cells, c, err := fine.anneal(ctx)
+		if err != nil || len(cells) < 2 {
+			return rounds, err
+		}
+		divergence = cells.divergence()
+		notice.Say(fmt.Sprintf("correction %d: the shares of the subfamilies cost %.1f nats before it", rounds+1, divergence))
+		cells.shrink(floats.Sum(f.Weights))
+		change, err := fine.correction(ctx, cells, c)
+		if err != nil {
+			return rounds, err
+		}
+		for k, v := range change {
+			f.Theta[k] += float32(v)
+		}
 	}
-	if len(cells) < 2 {
-		return nil, nil
-	}
+	return rounds, nil
+}
+
+// correction returns what to add to the fields, [dim], so that each of the cells gains what it lacks; c are the chains in them. Each stage makes
+// a step in a direction that tells cells apart and varies little within them; cells that no such direction separates are corrected only in
+// part. New states then show how much the step has changed the mass of each cell. The table has the changed fields afterwards.
+func (s *Subfamilies) correction(ctx context.Context, cells correctedCells, c *chains) ([]float64, error) {
+	space := s.family.space()
 	var visited []uint8
 	change, step := make([]float64, space.Dim()), make([]float64, space.Dim())
 	for stage := 0; ; stage++ {
-		latest, err := c.run(ctx, s.table.Confined(fine.partition, nil), stageBurn+stageScans)
+		latest, err := c.run(ctx, s.table.Confined(s.partition, nil), stageBurn+stageScans)
 		if err != nil {
 			return nil, err
 		}
@@ -115,6 +148,15 @@ func (cells correctedCells) residuals() (missing, weights []float64) {
 		missing, weights = append(missing, nats), append(weights, weight)
 	}
 	return missing, weights
+}
+
+// divergence returns the Kullback–Leibler divergence of the model's shares from the data's: the nats that they add to the NLL.
+func (cells correctedCells) divergence() (nats float64) {
+	missing, _ := cells.residuals()
+	for k, cell := range cells {
+		nats += cell.share * missing[k]
+	}
+	return nats
 }
 
 // newtonStep returns the next step of the fields, [dim], from the states that the chains have visited and the change so far. It minimises

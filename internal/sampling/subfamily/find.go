@@ -20,7 +20,11 @@ const (
 // Find returns the subfamilies of a model, the one with most rows first: groups of profiles that most chains from their training rows do not
 // leave. It returns nil if there is only one. The error is that of ctx.
 func Find(ctx context.Context, f Family, seed uint64) (*Subfamilies, error) {
-	table := new(potts.Sweeps)
+	return find(ctx, f, seed, new(potts.Sweeps))
+}
+
+// find is [Find] with the memory for the couplings, which it overwrites.
+func find(ctx context.Context, f Family, seed uint64, table *potts.Sweeps) (*Subfamilies, error) {
 	table.Set(f.model(), nil)
 	fine := newSubfamilies(f, seed, fitProfiles(f, derive(seed, seedProfiles, 0)), table)
 	flows, err := fine.flows(ctx)

@@ -52,16 +52,16 @@ func hub(t *testing.T, shares []float64, bias float64) Family {
 	return f
 }
 
-// exactShares returns those of a hub's subfamilies after a change of its fields.
-func exactShares(f Family, change []float64) []float64 {
+// exactShares returns those of a hub's subfamilies.
+func exactShares(f Family) []float64 {
 	q, dim := hubSpace.Values, hubSpace.Dim()
 	shares := make([]float64, q)
 	for k := range shares {
-		shares[k] = math.Exp(float64(f.Theta[k]) + change[k])
+		shares[k] = math.Exp(float64(f.Theta[k]))
 		for site := 1; site < hubSpace.Sites; site++ {
 			sum := 0.0
 			for at := site * q; at < (site+1)*q; at++ {
-				sum += math.Exp(float64(f.Theta[dim+k*dim+at]) + change[at])
+				sum += math.Exp(float64(f.Theta[dim+k*dim+at] + f.Theta[at]))
 			}
 			shares[k] *= sum
 		}
@@ -70,7 +70,7 @@ func exactShares(f Family, change []float64) []float64 {
 	return shares
 }
 
-func measure(ctx context.Context, t *testing.T, f Family, l Lengths) (*Subfamilies, *Measurement) {
+func measure(ctx context.Context, t *testing.T, f Family, l Lengths) *Measurement {
 	t.Helper()
 	s, err := Find(ctx, f, 1)
 	if s == nil {
@@ -80,14 +80,14 @@ func measure(ctx context.Context, t *testing.T, f Family, l Lengths) (*Subfamili
 	if err != nil {
 		t.Fatal(err)
 	}
-	return s, m
+	return m
 }
 
 // The smallest subfamily of the data has most of the model's mass.
-func TestKnownSharesAreMeasuredAndCorrected(t *testing.T) {
+func TestKnownSharesAreMeasured(t *testing.T) {
 	want := []float64{0.02, 0.08, 0.2, 0.7}
 	f := hub(t, want, 0.85)
-	s, m := measure(t.Context(), t, f, short)
+	m := measure(t.Context(), t, f, short)
 	r := m.Tempering.Final()
 	if len(r.Subfamilies) != len(want) || r.LogZDoubt() != "" || !r.Mixes() || math.Abs(r.LogZ.Bridge) > 0.1 {
 		t.Fatalf("want 4 subfamilies and log Z 0: %s", r.Verdict())
@@ -100,12 +100,26 @@ func TestKnownSharesAreMeasuredAndCorrected(t *testing.T) {
 	if !floats.EqualApprox(drawn, want, 0.04) {
 		t.Errorf("the states have the shares %.3f, want %v", drawn, want)
 	}
-	change, err := s.Correction(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if got := exactShares(f, change); !floats.EqualApprox(got, dataShares, 0.12) {
-		t.Errorf("corrected shares %.3f, want %v", got, dataShares)
+}
+
+// A model that is wrong by many nats needs a second round, which one with the right shares does not.
+func TestSharesAreCorrected(t *testing.T) {
+	for _, c := range []struct {
+		shares []float64
+		once   bool
+	}{
+		{dataShares, true},
+		{[]float64{0.02, 0.08, 0.2, 0.7}, false},
+		{[]float64{1e-8, 1e-8, 1e-8, 1}, false},
+	} {
+		f := hub(t, c.shares, 0.85)
+		rounds, err := Correct(t.Context(), f, 1)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := exactShares(f); !floats.EqualApprox(got, dataShares, 0.12) || (rounds == 1) != c.once {
+			t.Errorf("from %v: shares %.3f after %d rounds, want %v, and a single round: %v", c.shares, got, rounds, dataShares, c.once)
+		}
 	}
 }
 
@@ -116,7 +130,7 @@ func TestChainsThatMixHaveNoSubfamilies(t *testing.T) {
 }
 
 func TestFewRestartsWithholdLogZ(t *testing.T) {
-	_, m := measure(t.Context(), t, hub(t, dataShares, 0.85), Lengths{Adapt: 2, Scans: 10, Longest: 10, Draws: 8})
+	m := measure(t.Context(), t, hub(t, dataShares, 0.85), Lengths{Adapt: 2, Scans: 10, Longest: 10, Draws: 8})
 	if r := m.Tempering.Final(); r.Mixes() || !strings.Contains(r.LogZDoubt(), "4 of 4 subfamilies") || strings.Contains(r.Verdict(), "log Z 0") {
 		t.Errorf("doubt %q, verdict %q", r.LogZDoubt(), r.Verdict())
 	}
@@ -138,8 +152,8 @@ func (h helpers) Do(ctx context.Context, stage *sampling.Stage, _ int, task []by
 
 func TestReplicasGiveTheSameResult(t *testing.T) {
 	f, l := hub(t, dataShares, 0.85), Lengths{Adapt: 6, Scans: 20, Longest: 20, Draws: 16}
-	_, alone := measure(t.Context(), t, f, l)
-	_, shared := measure(sampling.WithJob(t.Context(), sampling.Job{Replicas: helpers{Helper(f.Network, nil, nil)}}), t, f, l)
+	alone := measure(t.Context(), t, f, l)
+	shared := measure(sampling.WithJob(t.Context(), sampling.Job{Replicas: helpers{Helper(f.Network, nil, nil)}}), t, f, l)
 	if a, b := alone.Tempering.Final().LogZ.Bridge, shared.Tempering.Final().LogZ.Bridge; a != b || !slices.Equal(alone.States(50), shared.States(50)) {
 		t.Errorf("log Z %v alone and %v on replicas, or the states differ", a, b)
 	}
