@@ -413,11 +413,16 @@ func (t *Trainer) Energies(x []float32) ([]float64, error) { return t.group.Ener
 
 // TargetChains copies the chains of rung N to the host, [chains·dim], after the pending sweep.
 func (t *Trainer) TargetChains() ([]float32, error) {
+	sp := t.cfg.Spec
+	if sp.Cell != nil && t.group.alone && t.perm != nil { // expanding all rungs would take a tenth of a scan
+		target := make([]float32, sp.Chains*sp.dim())
+		sp.Space.Expand(t.group.shards[0].Indices(t.perm[sp.rows()-sp.Chains:]), target)
+		return target, nil
+	}
 	live, err := t.group.Live()
 	if err != nil {
 		return nil, err
 	}
-	sp := t.cfg.Spec
 	return permuted(live, t.perm[sp.rows()-sp.Chains:], sp.dim()), nil
 }
 

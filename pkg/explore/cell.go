@@ -15,8 +15,11 @@ func (c *Chains) confine(scan uint64) error {
 		maxDraws = 100_000
 		streams  = 3 << 29 // added to the number of a row, for random numbers that no sweep uses
 	)
-	cell, sites := c.spec.Cell, c.spec.Space.Sites
-	for r := 0; cell != nil && r < c.spec.rows(); r++ {
+	cell, sites, unknown := c.spec.Cell, c.spec.Space.Sites, c.spec.rows()
+	if c.onlySwapped() {
+		unknown = c.spec.drawnRows()
+	}
+	for r := 0; cell != nil && r < unknown; r++ {
 		row, uniform := c.indexed.live[r*sites:][:sites], rng.New(c.Seed, rng.Sweep, scan, streams+c.firstRow()+uint32(r)).Float64
 		for draws := 0; !cell.Holds(row); draws++ {
 			if draws == maxDraws {

@@ -81,10 +81,16 @@ func (c *Chains) expand(rows []uint8) []float32 {
 	return out
 }
 
+// onlySwapped reports whether all rows with which a scan begins, except those drawn from the reference, are rows of the last scan.
+func (c *Chains) onlySwapped() bool {
+	x, s := c.indexed, c.spec
+	return x != nil && x.before != nil && !s.AnyRung && !s.Incoming && !s.Given && !s.Mix && s.Pool == 0
+}
+
 // startValues returns V of the rows with which a scan begins. Under fixed parameters, it is known for those that were only swapped.
 func (c *Chains) startValues(d Draw) ([]float64, error) {
 	x, s := c.indexed, c.spec
-	if x == nil || x.before == nil || c.sweeps == nil || c.sweepsOf != *c.theta || s.AnyRung || s.Incoming || s.Given || s.Mix || s.Pool > 0 {
+	if !c.onlySwapped() || c.sweeps == nil || c.sweepsOf != *c.theta {
 		return c.values()
 	}
 	v, err := c.valuesOf(x.live[:s.Drawn*s.Space.Sites])

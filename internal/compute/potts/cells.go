@@ -29,12 +29,24 @@ func (p *Partition) terms(site int, value uint8) []int32 {
 // score writes the scores of a row, [profiles].
 func (p *Partition) score(row []uint8, into []int32) {
 	copy(into, p.Priors)
-	for site, value := range row {
-		terms := p.terms(site, value)
-		scores := into[:len(terms)]
-		for k, term := range terms {
-			scores[k] += term
+	site := 0
+	for ; site+4 <= len(row); site += 4 { // four sites at once load and store the scores less often
+		addFour(into, p.terms(site, row[site]), p.terms(site+1, row[site+1]), p.terms(site+2, row[site+2]), p.terms(site+3, row[site+3]))
+	}
+	for ; site < len(row); site++ {
+		for k, term := range p.terms(site, row[site]) {
+			into[k] += term
 		}
+	}
+}
+
+// addFour adds four arrays to sums. Inlined, its loop would run out of registers.
+//
+//go:noinline
+func addFour(sums, a, b, c, d []int32) {
+	a, b, c, d = a[:len(sums)], b[:len(sums)], c[:len(sums)], d[:len(sums)]
+	for k := range sums {
+		sums[k] += a[k] + b[k] + c[k] + d[k]
 	}
 }
 

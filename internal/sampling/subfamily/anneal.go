@@ -17,10 +17,14 @@ import (
 const (
 	annealedChains = 512 // divided by the shares of the data,
 	minCellChains  = 12  // but at least so many in each cell
-	annealingSteps = 200 // sweeps in each direction
-	stepsPower     = 1.3 // the steps are closer near β = 1, where chains are slow
-	relaxingScans  = 20  // from training rows, before the way back
-	insideDraws    = 200 // of a profile, for its mass in the cell
+	// Each direction has so many sweeps, divided among the chains within these limits. With many cells, further rounds gain more than
+	// longer ones, since most of the error is from modes without a cell of their own.
+	annealingSweeps    = 120_000
+	minSteps, maxSteps = 100, 200
+
+	stepsPower    = 1.3 // the steps are closer near β = 1, where chains are slow
+	relaxingScans = 20  // from training rows, before the way back
+	insideDraws   = 200 // of a profile, for its mass in the cell
 	// doubtfulRows is the number of effective rows with which a cell is only raised to half of their share, since it was fitted to them.
 	doubtfulRows = 10
 )
@@ -49,9 +53,10 @@ func (s *Subfamilies) anneal(ctx context.Context) (cells correctedCells, _ *chai
 	if _, err := c.run(ctx, confined, relaxingScans); err != nil {
 		return nil, nil, err
 	}
-	betas, sweeps := make([]float64, annealingSteps+1), confined.WithReferences(references)
+	steps := min(max(annealingSweeps/len(logsOfRows), minSteps), maxSteps)
+	betas, sweeps := make([]float64, steps+1), confined.WithReferences(references)
 	for i := range betas {
-		betas[i] = 1 - math.Pow(1-float64(i)/annealingSteps, stepsPower)
+		betas[i] = 1 - math.Pow(1-float64(i)/float64(steps), stepsPower)
 	}
 	// work moves chains along the betas, and returns their log weights by cell.
 	work := func(c chains) ([][]float64, error) {

@@ -9,7 +9,6 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
 	"github.com/kelvin-ebm/kelvin/internal/support/notice"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
@@ -39,16 +38,16 @@ const (
 // Correct changes the fields in f.Theta until the subfamilies have the shares of the data. Each round divides the family anew, so that it
 // checks the one before it. It returns the number of rounds that changed the fields. The error is that of ctx.
 func Correct(ctx context.Context, f Family, seed uint64) (rounds int, err error) {
-	table := new(potts.Sweeps)
+	s, err := Find(ctx, f, seed)
+	if s == nil {
+		return 0, err
+	}
+	notice.Say("correcting the shares of the subfamilies")
+	fine := s.byProfile()
 	for divergence := math.Inf(1); divergence >= smallDivergence && rounds < maxRounds; rounds++ {
-		s, err := find(ctx, f, seed+uint64(rounds), table)
-		if s == nil {
-			return rounds, err
+		if rounds > 0 {
+			fine = byNewProfiles(f, seed+uint64(rounds), s.table)
 		}
-		if rounds == 0 {
-			notice.Say("correcting the shares of the subfamilies")
-		}
-		fine := s.byProfile()
 		cells, c, err := fine.anneal(ctx)
 		if err != nil || len(cells) < 2 {
 			return rounds, err

@@ -35,6 +35,7 @@ const (
 	minRungs, maxRungs = 4, 48
 	startStates        = 3    // at which the target rungs begin
 	wantedRHat         = 1.05 // with which they may end
+	lateRHat           = 1.08 // the same in the second half of the longest round; the verdict wants 1.1
 	checkEvery         = 32   // scans
 	lengthOfAll        = 12   // times Lengths.Scans, for a cell with all rows
 )
@@ -155,7 +156,8 @@ func (s *Subfamilies) temper(ctx context.Context, k int, l Lengths) (out measure
 func decided(at engine.Standing, longest int) bool {
 	wanted := tempering.RestartsForLogZ(ladders)
 	if at.Restarts >= wanted {
-		return at.RHat() < wantedRHat
+		rhat := at.RHat()
+		return rhat < wantedRHat || at.Scans >= longest/2 && rhat < lateRHat
 	}
 	return at.Scans >= longest/4 && at.Restarts*uint64(longest) < wanted*uint64(at.Scans)
 }
