@@ -18,7 +18,7 @@ import (
 
 // Settings of the rounds.
 const (
-	maxRounds = 4
+	maxRounds = 6
 	// smallDivergence is that of the shares, in nats of likelihood, below which a round is the last. One that removes more can leave a
 	// part of it, since each stage only estimates what it has done, or uncover a mode that shared a cell with a heavier one.
 	smallDivergence = 1.0

@@ -35,7 +35,8 @@ const (
 	minRungs, maxRungs = 4, 48
 	startStates        = 3    // at which the target rungs begin
 	wantedRHat         = 1.05 // with which they may end
-	lateRHat           = 1.08 // the same in the second half of the longest round; the verdict wants 1.1
+	lateRHat           = 1.08 // the same in the second half of the longest round
+	reliableRHat       = 1.1  // what the verdict wants
 	checkEvery         = 32   // scans
 	lengthOfAll        = 12   // times Lengths.Scans, for a cell with all rows
 )
@@ -152,14 +153,15 @@ func (s *Subfamilies) temper(ctx context.Context, k int, l Lengths) (out measure
 	return out, err
 }
 
-// decided reports whether ladders are reliable, or will not have enough restarts within the longest round.
+// decided reports whether ladders are reliable, or will not be within the longest round. Restarts grow in proportion to the scans, and R̂ − 1
+// falls in that way.
 func decided(at engine.Standing, longest int) bool {
-	wanted := tempering.RestartsForLogZ(ladders)
-	if at.Restarts >= wanted {
-		rhat := at.RHat()
-		return rhat < wantedRHat || at.Scans >= longest/2 && rhat < lateRHat
+	wanted, part := tempering.RestartsForLogZ(ladders), float64(at.Scans)/float64(longest)
+	if at.Restarts < wanted {
+		return part >= 0.25 && float64(at.Restarts) < part*float64(wanted)
 	}
-	return at.Scans >= longest/4 && at.Restarts*uint64(longest) < wanted*uint64(at.Scans)
+	rhat := at.RHat()
+	return rhat < wantedRHat || part >= 0.5 && (rhat < lateRHat || 1+(rhat-1)*part > reliableRHat)
 }
 
 // worstRHat returns the largest R̂ of a round; NaN if it has none.
