@@ -44,7 +44,7 @@ func (s *Subfamilies) anneal(ctx context.Context) (cells correctedCells, _ *chai
 		}
 		forward.rows, c.rows = append(forward.rows, draws[:n*space.Sites]...), append(c.rows, s.drawRows(k, n, seed)...)
 		logsOfRows = append(logsOfRows, slices.Repeat(references[k:k+1], n)...)
-		cells = append(cells, correctedCell{chains: n, share: share, missing: math.Log(share / inside)})
+		cells = append(cells, correctedCell{rows: s.members[k], chains: n, share: share, missing: math.Log(share / inside)})
 	}
 	if len(cells) == 0 {
 		return nil, nil, nil

@@ -19,9 +19,10 @@ import (
 // Settings of the rounds.
 const (
 	maxRounds = 6
-	// smallDivergence is that of the shares, in nats of likelihood, below which a round is the last. One that removes more can leave a
-	// part of it, since each stage only estimates what it has done, or uncover a mode that shared a cell with a heavier one.
-	smallDivergence = 1.0
+	// A cell that is moved by more than farNats is measured again, since each stage only estimates what it has done. If it has a notable
+	// share, that is worth another round, which may also uncover a mode that had no cell of its own.
+	farNats                       = 1.5
+	notableInData, notableInModel = 0.02, 0.1
 )
 
 // Settings of the stages of a round.
@@ -35,7 +36,7 @@ const (
 	cgIterations = 30
 )
 
-// Correct changes the fields in f.Theta until the subfamilies have the shares of the data. Each round divides the family anew, so that it
+// Correct changes the fields in f.Theta until the subfamilies have the shares of the data. Each round divides the family anew, and
 // checks the one before it. It returns the number of rounds that changed the fields. The error is that of ctx.
 func Correct(ctx context.Context, f Family, seed uint64) (rounds int, err error) {
 	s, err := Find(ctx, f, seed)
@@ -43,18 +44,15 @@ func Correct(ctx context.Context, f Family, seed uint64) (rounds int, err error)
 		return 0, err
 	}
 	notice.Say("correcting the shares of the subfamilies")
-	fine := s.byProfile()
-	for divergence := math.Inf(1); divergence >= smallDivergence && rounds < maxRounds; rounds++ {
-		if rounds > 0 {
-			fine = byNewProfiles(f, seed+uint64(rounds), s.table)
-		}
+	for fine := s.byProfile(); ; {
 		cells, c, err := fine.anneal(ctx)
 		if err != nil || len(cells) < 2 {
 			return rounds, err
 		}
-		divergence = cells.divergence()
-		notice.Say(fmt.Sprintf("correction %d: the shares of the subfamilies cost %.1f nats before it", rounds+1, divergence))
+		rounds++
+		notice.Say(fmt.Sprintf("correction %d: the shares of the subfamilies cost %.2f nats before it", rounds, cells.divergence()))
 		cells.shrink(floats.Sum(f.Weights))
+		moved, notable := cells.farOff()
 		change, err := fine.correction(ctx, cells, c)
 		if err != nil {
 			return rounds, err
@@ -62,8 +60,11 @@ func Correct(ctx context.Context, f Family, seed uint64) (rounds int, err error)
 		for k, v := range change {
 			f.Theta[k] += float32(v)
 		}
+		if !notable || rounds == maxRounds {
+			return rounds, nil
+		}
+		fine = byNewProfiles(f, seed+uint64(rounds), moved, s.table)
 	}
-	return rounds, nil
 }
 
 // correction returns what to add to the fields, [dim], so that each of the cells gains what it lacks; c are the chains in them. Each stage makes
@@ -111,6 +112,7 @@ func (s *Subfamilies) byProfile() *Subfamilies {
 
 // correctedCell is the cell of a profile during the correction.
 type correctedCell struct {
+	rows    []int   // the training rows in it
 	chains  int     // that stay in it
 	share   float64 // of the data
 	missing float64 // nats to add to its log Z, up to a constant for all cells
@@ -156,6 +158,18 @@ func (cells correctedCells) divergence() (nats float64) {
 		nats += cell.share * missing[k]
 	}
 	return nats
+}
+
+// farOff returns the rows of each cell whose share is wrong by more than farNats, and whether one of these has a notable share. It
+// follows [correctedCells.shrink], after which a typical cell lacks nothing.
+func (cells correctedCells) farOff() (rows [][]int, notable bool) {
+	for _, cell := range cells {
+		if math.Abs(cell.missing) > farNats {
+			rows = append(rows, cell.rows)
+			notable = notable || cell.share > notableInData || cell.share*math.Exp(-cell.missing) > notableInModel
+		}
+	}
+	return rows, notable
 }
 
 // newtonStep returns the next step of the fields, [dim], from the states that the chains have visited and the change so far. It minimises

@@ -20,7 +20,7 @@ const (
 // Find returns the subfamilies of a model, the one with most rows first: groups of profiles that most chains from their training rows do not
 // leave. It returns nil if there is only one. The error is that of ctx.
 func Find(ctx context.Context, f Family, seed uint64) (*Subfamilies, error) {
-	fine := byNewProfiles(f, seed, new(potts.Sweeps))
+	fine := byNewProfiles(f, seed, nil, new(potts.Sweeps))
 	flows, err := fine.flows(ctx)
 	if err != nil {
 		return nil, err
@@ -32,10 +32,10 @@ func Find(ctx context.Context, f Family, seed uint64) (*Subfamilies, error) {
 	return newSubfamilies(f, seed, joined(fine.partition, groups), fine.table), nil
 }
 
-// byNewProfiles fits profiles to the family, and returns it with a cell for each. It writes the model to table.
-func byNewProfiles(f Family, seed uint64, table *potts.Sweeps) *Subfamilies {
+// byNewProfiles fits profiles to the family, see [fitProfiles], and returns it with a cell for each. It writes the model to table.
+func byNewProfiles(f Family, seed uint64, known [][]int, table *potts.Sweeps) *Subfamilies {
 	table.Set(f.model(), nil)
-	return newSubfamilies(f, seed, fitProfiles(f, derive(seed, seedProfiles, 0)), table)
+	return newSubfamilies(f, seed, fitProfiles(f, derive(seed, seedProfiles, 0), known), table)
 }
 
 // flows returns the share of the data whose chains start in one cell and end in another, [from][to].

@@ -16,6 +16,7 @@ import (
 const (
 	weightPerProfile = 50   // for the number of first profiles,
 	maxFirstProfiles = 40   // up to this
+	seedCandidates   = 16   // for each of them
 	refinements      = 2    // each adds half as many
 	emIterations     = 5    // after profiles were added
 	pseudoRows       = 5    // with the family's frequencies, in each profile
@@ -25,10 +26,16 @@ const (
 )
 
 // fitProfiles returns a partition with a cell for each profile. The first profiles cover the rows. Further ones begin at the rows that the
-// model finds most likely in comparison with the mixture: small, close groups, which are where a model has hidden modes.
-func fitProfiles(f Family, seed uint64) *potts.Partition {
+// model finds most likely in comparison with the mixture: small, close groups, which are where a model has hidden modes. Each
+// of the known groups of rows begins a profile too.
+func fitProfiles(f Family, seed uint64, known [][]int) *potts.Partition {
 	first := min(max(int(floats.Sum(f.Weights))/weightPerProfile, 2), maxFirstProfiles)
 	labels, energies := seedLabels(f, first, seed), f.model().Energies(f.Rows)
+	for k, group := range known {
+		for _, i := range group {
+			labels[i] = first + k
+		}
+	}
 	p, scores := refit(f, labels)
 	for range refinements {
 		excess := make([]float64, len(labels))
@@ -72,16 +79,28 @@ func identities(f Family, i int) []float64 {
 	return out
 }
 
-// seedLabels chooses n rows by k-means++ (Arthur and Vassilvitskii 2007), and returns the nearest of them for each row.
+// seedLabels chooses n rows by greedy k-means++ (Arthur and Vassilvitskii 2007, section 6), and returns the nearest of them for each row.
+// All sequences are far from each other, so a single draw would hardly prefer a remote subfamily.
 func seedLabels(f Family, n int, seed uint64) []int {
 	z, labels := stream(seed), make([]int, len(f.Weights))
-	nearest, chances := make([]float64, len(labels)), slices.Clone(f.Weights)
+	costs := slices.Clone(f.Weights) // times the squared distance to the nearest chosen row
 	for k := range n {
-		for i, identity := range identities(f, systematic(chances, 1, z.Float64())[0]) {
-			if identity > nearest[i] {
-				labels[i], nearest[i], chances[i] = k, identity, f.Weights[i]*(1-identity)*(1-identity)
+		var best []float64
+		for _, candidate := range systematic(costs, seedCandidates, z.Float64()) {
+			with := identities(f, candidate)
+			for i, identity := range with {
+				with[i] = min(costs[i], f.Weights[i]*(1-identity)*(1-identity))
+			}
+			if best == nil || floats.Sum(with) < floats.Sum(best) {
+				best = with
 			}
 		}
+		for i, cost := range best {
+			if cost < costs[i] {
+				labels[i] = k
+			}
+		}
+		costs = best
 	}
 	return labels
 }
