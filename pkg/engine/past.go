@@ -128,46 +128,40 @@ func (a *agreement) setPast(p *pastModels) {
 // below it, followed by that at those of the rung above, [B] each: 0 where there is no such rung, and for the reference, whose shard has V of
 // rung 1.
 func (g *group) scanPast(scan uint64, draws []explore.Draw) (found []explore.Found, around [][]float64, err error) {
-	finish, live := make([]explore.Finisher, len(g.shards)), make([][]float32, len(g.shards))
+	begun := make([]begunScan, len(g.shards))
 	if err := g.each(func(i int) (err error) {
-		finish[i], err = g.shards[i].BeginScan(scan, draws[i])
+		begun[i], err = g.beginScan(i, scan, draws[i])
 		return err
 	}); err != nil {
 		return nil, nil, err
 	}
-	for i, s := range g.heldShards() {
-		if live[i], err = s.Live(); err != nil {
-			return nil, nil, err
-		}
-		var data []byte // the same for both neighbours
+	for i := range g.heldShards() {
 		for _, other := range g.neighbours(i) {
-			if g.held[other] {
-				continue
+			if !g.held[other] {
+				g.mesh.Post(g.keyTo(AroundBlob, i, other), begun[i].states)
 			}
-			if data == nil {
-				if data, err = g.spec.stateBytes(live[i]); err != nil {
-					return nil, nil, fmt.Errorf("engine: states of shard %d: %w", g.places[i].ID, err)
-				}
-			}
-			g.mesh.Post(g.keyTo(AroundBlob, i, other), data)
 		}
 	}
 	found, around = make([]explore.Found, len(g.shards)), make([][]float64, len(g.shards))
 	return found, around, g.each(func(i int) (err error) {
 		n := g.places[i].Rows()
-		around[i] = make([]float64, 2*n)
-		var x []float32
+		var others []byte
 		for _, other := range g.neighbours(i) {
-			states := live[other]
+			states := begun[other].states
 			if !g.held[other] {
-				if states, err = g.spec.pullStates(g.mesh, g.keyTo(AroundBlob, other, i), n); err != nil {
+				key := g.keyTo(AroundBlob, other, i)
+				if states, err = pullBytes(g.mesh, key); err != nil {
+					return err
+				}
+				if _, err := g.spec.statesFrom(key, states, n); err != nil { // finish relies on valid states
 					return err
 				}
 			}
-			x = append(x, states...)
+			others = append(others, states...)
 		}
 		var v []float64
-		found[i], v, err = finish[i](context.Background(), x, 2*n)
+		found[i], v, err = begun[i].finish(others)
+		around[i] = make([]float64, 2*n)
 		if g.places[i].Rungs[0] == 1 { // the reference is below
 			copy(around[i][n:], v)
 		} else {
@@ -175,6 +169,47 @@ func (g *group) scanPast(scan uint64, draws []explore.Draw) (found []explore.Fou
 		}
 		return err
 	})
+}
+
+// begunScan is a scan of a shard that waits for the states of its neighbours. All states are encoded as by [Spec.stateBytes].
+type begunScan struct {
+	states []byte
+	finish func(others []byte) (_ explore.Found, v []float64, _ error)
+}
+
+// beginScan moves the chains of local shard i.
+func (g *group) beginScan(i int, scan uint64, d explore.Draw) (b begunScan, err error) {
+	s, n := g.shards[i], g.places[i].Rows()
+	if b.finish, err = s.BeginScan(scan, d); err != nil {
+		return b, err
+	}
+	if b.finish != nil {
+		b.states = s.Indices(identityPerm(n))
+		return b, nil
+	}
+	_, found, err := s.Scan(scan, d, nil)
+	if err != nil {
+		return b, err
+	}
+	live, err := s.Live()
+	if err != nil {
+		return b, err
+	}
+	if b.states, err = g.spec.stateBytes(live); err != nil {
+		return b, fmt.Errorf("engine: states of shard %d: %w", g.places[i].ID, err)
+	}
+	b.finish = func(others []byte) (explore.Found, []float64, error) {
+		if others == nil {
+			return found, nil, nil
+		}
+		x, err := g.spec.statesFrom(g.key(AroundBlob, i), others, n*len(g.neighbours(i)))
+		if err != nil {
+			return found, nil, err
+		}
+		v, err := s.At(context.Background(), x, 2*n)
+		return found, v, err
+	}
+	return b, nil
 }
 
 // neighbours lists the shards of the rungs below and above that of a shard which have models of their own.

@@ -1,7 +1,6 @@
 package explore
 
 import (
-	"context"
 	"errors"
 	"slices"
 
@@ -103,26 +102,6 @@ func (c *Chains) Scan(scan uint64, d Draw, first *programs.Program) (said []floa
 		}
 	}
 	return nil, c.unpack(packed), nil
-}
-
-// A Finisher returns the result of a scan, and [Chains.At] for points x, which may be nil. It must be called before the chains or their
-// parameters change again.
-type Finisher func(ctx context.Context, x []float32, size int) (Found, []float64, error)
-
-// BeginScan is [Chains.Scan] for chains whose V is also needed at points that are only known after the scan, such as the new states of other
-// rungs. Under [Spec.Indexed], all energies then take a single pass over the couplings, which costs little more than one for few rows.
-func (c *Chains) BeginScan(scan uint64, d Draw) (Finisher, error) {
-	if c.indexed != nil && c.spec.Cell == nil && !c.spec.Alone {
-		return c.beginIndexedScan(scan, d)
-	}
-	_, found, err := c.Scan(scan, d, nil)
-	return func(ctx context.Context, x []float32, size int) (Found, []float64, error) {
-		if x == nil {
-			return found, nil, nil
-		}
-		v, err := c.At(ctx, x, size)
-		return found, v, err
-	}, err
 }
 
 // programs returns the programs of a scan, in order.

@@ -1,7 +1,6 @@
 package explore
 
 import (
-	"context"
 	"fmt"
 	"slices"
 
@@ -81,6 +80,20 @@ func (c *Chains) expand(rows []uint8) []float32 {
 	return out
 }
 
+// swapped returns the rows after the swaps of a draw. Most incoming rows are unused, so it reads only the others.
+func (c *Chains) swapped(d Draw) []uint8 {
+	live, sites, dim := c.indexed.live, c.spec.Space.Sites, c.spec.dim()
+	out := make([]uint8, 0, len(d.Perm)*sites)
+	for _, from := range d.Perm {
+		if incoming := int(from) - len(live)/sites; incoming >= 0 {
+			out = append(out, c.compact(d.Incoming[incoming*dim:][:dim])...)
+		} else {
+			out = append(out, live[int(from)*sites:][:sites]...)
+		}
+	}
+	return out
+}
+
 // onlySwapped reports whether all rows with which a scan begins, except those drawn from the reference, are rows of the last scan.
 func (c *Chains) onlySwapped() bool {
 	x, s := c.indexed, c.spec
@@ -108,7 +121,7 @@ func (c *Chains) beginIndexed(scan uint64, d Draw) {
 		return
 	}
 	if !c.spec.AnyRung {
-		x.live = c.take(append(x.live, c.compact(d.Incoming)...), d.Perm)
+		x.live = c.swapped(d)
 	}
 	if c.spec.Pool > 0 {
 		x.pool = c.take(append(x.pool, x.live...), d.Source)
@@ -126,19 +139,21 @@ func (c *Chains) beginIndexed(scan uint64, d Draw) {
 	// With AnyRung, the sweep of a row at β = 0 is its draw from the reference.
 }
 
-// beginIndexedScan is [Chains.BeginScan] under [Spec.Indexed].
-func (c *Chains) beginIndexedScan(scan uint64, d Draw) (Finisher, error) {
+// BeginScan is [Chains.Scan] for chains of several rungs under [Spec.Indexed], whose V is also needed at rows that are only known after the
+// scan, such as the new states of other rungs. All energies then take one pass over the couplings, which costs little more for many rows than
+// for few. finish gets the values of the sites of these rows, [n·sites], before the chains or their parameters change again, and returns the
+// result of the scan and V of the rows, [n]. Other chains make no scan, and finish is nil.
+func (c *Chains) BeginScan(scan uint64, d Draw) (finish func(others []uint8) (Found, []float64, error), err error) {
+	if c.indexed == nil || c.spec.Cell != nil || c.spec.Alone {
+		return nil, nil
+	}
 	c.beginIndexed(scan, d)
 	starts := slices.Clone(c.indexed.live)
 	c.indexed.before = nil
 	if err := c.sweep(scan); err != nil {
 		return nil, fmt.Errorf("engine: sweeps: %w", err)
 	}
-	return func(_ context.Context, x []float32, _ int) (Found, []float64, error) {
-		others, err := c.spec.Space.Compact(x)
-		if err != nil {
-			return Found{}, nil, fmt.Errorf("engine: points: %w", err)
-		}
+	return func(others []uint8) (Found, []float64, error) {
 		v, err := c.valuesOf(slices.Concat(starts, c.indexed.live, others))
 		if err != nil {
 			return Found{}, nil, err
