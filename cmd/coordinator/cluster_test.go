@@ -83,10 +83,14 @@ func (f *fakeCluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		f.mu.Unlock()
 		now := asked(r)
 		f.mu.Lock()
-		defer func() { f.answers[key] = asked }()
 		f.answers[key] = now
 	}
-	defer f.mu.Unlock()
+	defer func() {
+		if dynamic {
+			f.answers[key] = asked
+		}
+		f.mu.Unlock()
+	}()
 	if digest, ok := strings.CutPrefix(r.URL.Path, "/v1/blobs/"); ok {
 		f.blob(w, r, digest, body)
 		return
