@@ -317,7 +317,7 @@ func TestManyAtOnce(t *testing.T) {
 	for g := range uint64(4) {
 		all.Go(func() {
 			r := rand.New(rand.NewPCG(2, g))
-			for range 300 {
+			for i := 0; i < 300 || s.Stats().Removed == 0 && !t.Failed(); i++ { // the collector may not have had its turn yet
 				data := contents[r.IntN(len(contents))]
 				d := digestOf(data)
 				release := s.Pin(d)
