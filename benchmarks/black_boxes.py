@@ -6,14 +6,13 @@ import json
 import math
 import os
 import pathlib
-import resource
 import sys
 import tempfile
 import warnings
 from collections.abc import Callable
 
 import numpy
-from program import built
+from program import built, processor_time
 
 ESS = 1000  # Kelvin's default
 
@@ -96,12 +95,8 @@ def by_nautilus(target: Target, seed: int) -> Result:
 SAMPLERS = {"kelvin": by_kelvin, "nautilus": by_nautilus}
 
 
-def processor_seconds() -> float:
-    return sum(sum(resource.getrusage(who)[:2]) for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN))
-
-
 def measure(target: Target, sampler: str, seed: int) -> dict[str, object]:
-    calls, began = 0, processor_seconds()
+    calls, began = 0, processor_time()
 
     def counted(p: numpy.ndarray) -> numpy.ndarray:
         nonlocal calls
@@ -114,7 +109,7 @@ def measure(target: Target, sampler: str, seed: int) -> dict[str, object]:
     found = {"calls": calls, "log_z_off": None if log_z is None else round(log_z - target.log_z, 3), "verdict": verdict}
     if target.region:
         found |= {"share": round(float(numpy.average(target.region(x), weights=weights)), 3), "right_share": target.share}
-    return found | {"seconds": round(processor_seconds() - began, 1)}
+    return found | {"seconds": round(processor_time() - began, 1)}
 
 
 def main() -> None:

@@ -10,15 +10,14 @@ The variable KEEP_RUNS names a folder for the runs, which are otherwise deleted.
 
 import copy
 import os
-import resource
 import sys
 import tempfile
-import time
 
 import kelvin
 import numpy as np
 import pandas as pd
 import torch
+from program import processor_time
 from torch import nn
 
 TASKS = {  # the file, y, and the context; None for all other columns
@@ -29,11 +28,6 @@ TASKS = {  # the file, y, and the context; None for all other columns
 MAX_TEST_ROWS = 4000
 LEVELS = [0.05, 0.25, 0.75, 0.95]
 COMPONENTS, STEPS, BATCH = (3, 10, 30), 5000, 256
-
-
-def processor_seconds() -> float:
-    children = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return time.process_time() + children.ru_utime + children.ru_stime
 
 
 class MixtureNetwork(nn.Module):
@@ -105,17 +99,17 @@ def measure(folder: str, task: str) -> None:
     test, train = order[: len(table) // 5][:MAX_TEST_ROWS], order[len(table) // 5 :]
     rows = table.iloc[test]
     with tempfile.TemporaryDirectory() as runs:
-        began = processor_seconds()
+        began = processor_time()
         run = kelvin.train(table.iloc[train], context=context, out=os.path.join(os.environ.get("KEEP_RUNS", runs), task), progress=False)
-        seconds = processor_seconds() - began
+        seconds = processor_time() - began
         nll = -np.asarray(run.log_prob(rows))
         quantiles, y = run.predict(rows, LEVELS).quantiles, rows[targets].to_numpy()
         covered = [((quantiles[:, k] <= y) & (y <= quantiles[:, -1 - k])).mean() for k in (1, 0)]
         print(f"{task}: {len(train)} training rows, {len(test)} test rows; {run.evaluation['fit']}; {run.evaluation['verdict']}")
     print(f"  Kelvin: NLL {mean_and_error(nll)}, coverage {covered[0]:.3f} and {covered[1]:.3f}, {seconds:.0f} s", flush=True)
-    began = processor_seconds()
+    began = processor_time()
     other, covered, components = control(table, targets, train, test)
-    seconds = processor_seconds() - began
+    seconds = processor_time() - began
     print(
         f"  control, {components} components: NLL {mean_and_error(other)}, coverage {covered[0]:.3f} and {covered[1]:.3f}, {seconds:.0f} s"
     )

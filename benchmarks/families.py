@@ -18,23 +18,17 @@ import tempfile
 
 import families_judge as judge
 import numpy as np
-from program import built
+from program import built, processor_time
 
 HUB_SHARES, HUB_SITES = np.array([0.55, 0.15, 0.30]), 48
 ONE_THREAD = {**os.environ, "GOMAXPROCS": "1", "GOGC": ""}
 
 
-def processor_seconds() -> float:
-    """Those of all commands that have ended."""
-    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return usage.ru_utime + usage.ru_stime
-
-
 def run(*command: str | pathlib.Path) -> tuple[str, float]:
     """The output of a command on one thread, and its processor seconds."""
-    before = processor_seconds()
+    before = processor_time()
     output = subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True, env=ONE_THREAD).stdout
-    return output, processor_seconds() - before
+    return output, processor_time() - before
 
 
 def train_command(program: pathlib.Path, out: pathlib.Path, data: dict[str, str], sets: list[str]) -> list[str | pathlib.Path]:
@@ -129,11 +123,11 @@ def report(out: pathlib.Path, args: argparse.Namespace) -> None:
 def seconds_until(program: pathlib.Path, out: pathlib.Path, data: dict[str, str], ladder: str, step: int) -> float:
     """The processor seconds of a training without checkpoints, which is killed when it reports a step."""
     sets = ["train.cut_every=0", "train.trajectory_bytes=0", f"tempering={ladder}"]
-    before = processor_seconds()
+    before = processor_time()
     with subprocess.Popen([*train_command(program, out, data, sets), "--events", "-"], stdout=subprocess.PIPE, env=ONE_THREAD) as training:
         next(line for line in training.stdout if json.loads(line).get("step", 0) >= step)
         training.kill()
-    return processor_seconds() - before
+    return processor_time() - before
 
 
 def step(program: pathlib.Path, folder: pathlib.Path, data: dict[str, str]) -> None:

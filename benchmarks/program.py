@@ -1,6 +1,7 @@
 """The program that the benchmarks run."""
 import os
 import pathlib
+import resource
 import subprocess
 import sys
 
@@ -15,9 +16,14 @@ def built(folder: pathlib.Path | str, given: pathlib.Path | str | None = None, *
     return folder / "coordinator"
 
 
+def processor_time() -> float:
+    """The processor seconds so far of this process and of the commands that have ended."""
+    usages = (resource.getrusage(who) for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN))
+    return sum(usage.ru_utime + usage.ru_stime for usage in usages)
+
+
 def processor_seconds(command: list[str | pathlib.Path]) -> float:
-    """Runs a command on one core."""
-    before = os.times()
+    """Runs a command on one core, and returns its processor seconds."""
+    before = processor_time()
     subprocess.run(command, check=True, stdout=sys.stderr, env=os.environ | {"GOMAXPROCS": "1"})
-    after = os.times()
-    return after.children_user + after.children_system - before.children_user - before.children_system
+    return processor_time() - before
