@@ -36,7 +36,7 @@ const (
 	cgIterations = 30
 )
 
-// Correct changes the fields in f.Theta until the subfamilies have the shares of the data. Each round divides the family anew, and
+// Correct changes the fields in f.Theta until the subfamilies have the shares of the data. Each round divides the family again, and
 // checks the one before it. It returns the number of rounds that changed the fields. The error is that of ctx.
 func Correct(ctx context.Context, f Family, seed uint64) (rounds int, err error) {
 	s, err := Find(ctx, f, seed)
