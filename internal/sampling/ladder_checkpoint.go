@@ -160,7 +160,11 @@ func (l *ladderSaver) due() bool { return time.Since(l.saved) > l.checkpoint.int
 
 func (l *ladderSaver) snapshot(s *engine.Sampler, cfg engine.SamplerConfig, state ladderState) (err error) {
 	state.Identity, state.Shards, state.Rungs, state.Start = l.identity, max(1, cfg.Shards), cfg.Spec.Rungs, cfg.Start
-	if state.Sampler, err = s.Save(); err != nil {
+	save := s.SaveChains // the identity has the digest of the parameters
+	if l.checkpoint.Optional == nil {
+		save = s.Save // in a cluster, a replica of commit 296dadf4 may resume it
+	}
+	if state.Sampler, err = save(); err != nil {
 		return unlessDiverged(err)
 	}
 	l.unsaved = &state

@@ -38,10 +38,22 @@ type roundState struct {
 
 // Save returns the state of the sampler, between two rounds or from RoundOptions.Each of a measuring round. It lacks the scales that
 // sampler.mass and slice steps have learnt for the next round that adapts.
-func (s *Sampler) Save() ([]byte, error) {
+func (s *Sampler) Save() ([]byte, error) { return s.save(true) }
+
+// SaveChains is [Sampler.Save] without the parameters of the model, which no round changes, and which may be far larger than the rest.
+// [Sampler.Load] then keeps those of its own sampler, so the caller must know that they are the same.
+func (s *Sampler) SaveChains() ([]byte, error) { return s.save(false) }
+
+// paramsFile is the file of a cut that has the parameters of the model.
+const paramsFile = "params"
+
+func (s *Sampler) save(withParams bool) ([]byte, error) {
 	cut, err := s.t.Cut()
 	if err != nil {
 		return nil, err
+	}
+	if !withParams {
+		delete(cut.Files, paramsFile)
 	}
 	state := samplerState{Files: map[string][]byte{}, Meta: cut.Meta, Number: s.number, Still: s.still, Age: s.age}
 	for name, tensors := range cut.Files {
@@ -66,8 +78,8 @@ func (s *Sampler) Save() ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// Load sets a started sampler with the same configuration to a state of Save. If that was within a round, the next call of Round continues
-// it, and begins by calling RoundOptions.Each for the last scan again.
+// Load sets a started sampler with the same configuration to a state of Save or SaveChains. If that was within a round, the next call of
+// Round continues it, and begins by calling RoundOptions.Each for the last scan again.
 func (s *Sampler) Load(data []byte) (err error) {
 	var state samplerState
 	if err := gob.NewDecoder(bytes.NewReader(data)).Decode(&state); err != nil {
@@ -81,6 +93,13 @@ func (s *Sampler) Load(data []byte) (err error) {
 		if cut.Files[name], _, err = checkpoint.DecodeSafetensors(bytes.NewReader(file), int64(len(file))); err != nil {
 			return fmt.Errorf("engine: state of a sampler: %s: %w", name, err)
 		}
+	}
+	if _, saved := state.Files[paramsFile]; !saved {
+		own, err := s.t.Cut()
+		if err != nil {
+			return err
+		}
+		cut.Files[paramsFile] = own.Files[paramsFile]
 	}
 	if err := s.t.Restore(&cut); err != nil {
 		return err
