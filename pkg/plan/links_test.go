@@ -68,3 +68,12 @@ func TestCheckpointsOfGroups(t *testing.T) {
 		}
 	}
 }
+
+// The reference is the peak of `coordinator serve` with 40 MB of parameters, see "Large and slow checkpoints" in benchmarks/README.md.
+func TestCoordinatorHasRoomForTheParameters(t *testing.T) {
+	const measuredMB = 217 // with split ladders
+	serve := large(t, ladders(4, 1), averaging.Config{}).Coordinator.Serve
+	if serve < measuredMB*1e6 || serve > 1.25*measuredMB*1e6 {
+		t.Errorf("a coordinator of %d bytes, want from %d MB to a quarter more", serve, measuredMB)
+	}
+}

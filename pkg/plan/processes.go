@@ -108,9 +108,10 @@ func (e Experiment) process(r Replica) int {
 
 // coordinator estimates the peak memory of a coordinator.
 func (e Experiment) coordinator() Coordinator {
-	serve := 125 * megabyte
+	copies := 3 // of the parameters: the leader fetches them from a replica for the run's trajectory
 	if e.rounds() {
-		serve += 6 * 4 * e.Params
+		copies = 6
 	}
+	serve := 125*megabyte + copies*4*e.Params
 	return Coordinator{Serve: serve, Train: max(serve, 150*megabyte+3*4*e.Params)}
 }
