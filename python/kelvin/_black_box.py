@@ -10,6 +10,8 @@ from typing import Any
 
 import numpy as np
 
+from . import _pools
+
 _OPERATORS = ("add", "sub", "mul", "truediv", "pow", "matmul", "and", "or", "lt", "le", "gt", "ge")
 _OPERATOR_UFUNCS = (np.add, np.subtract, np.multiply, np.divide, np.power, np.matmul, np.less, np.less_equal, np.greater, np.greater_equal)
 
@@ -56,7 +58,7 @@ def in_pool(function: Plain, pool: Any) -> Callable[[np.ndarray, bool], tuple[np
 
     def call(x: np.ndarray, with_gradient: bool) -> tuple[np.ndarray, np.ndarray]:
         try:
-            results = list(pool.map(functools.partial(function, with_gradient=with_gradient), list(x[:, None])))
+            results = _pools.map_all(pool, functools.partial(function, with_gradient=with_gradient), list(x[:, None]))
         except (pickle.PicklingError, AttributeError) as error:
             if "pickle" not in str(error).lower() and "local object" not in str(error):
                 raise

@@ -20,6 +20,7 @@ from collections.abc import Callable, Iterator
 from typing import IO, Any, NoReturn
 
 from . import _keywords
+from ._cancellation import Cancellation
 
 Event = dict[str, Any]
 _Line = bytes | Callable[[], None] | None  # of the program's output, or a task of a service; None after the last
@@ -115,13 +116,15 @@ def run(
     service: Service | None = None,
     answer: Callable[[Event], str | None] | None = None,
     variables: dict[str, str] | None = None,
+    cancellation: Cancellation | None = None,
 ) -> str:
     """Runs a command to its end and returns its standard output.
 
     With events, which not every command has, it passes these on one by one as they come, and returns nothing. Warnings of the
     program become Python's. KeyboardInterrupt is raised after the program has saved its state, with its message on how to continue.
-    The tasks of a service run in this thread; an exception in one ends the program. answer gets each event too, and may return a line for
-    the program's standard input. variables are added to its environment.
+    The tasks of a service run in this thread. One that raises an exception must make the program save and end, and the exception is
+    raised after that; cancellation is told of interrupts. answer gets each event too, and may return a line for the program's standard
+    input. variables are added to its environment.
     """
     lines: queue.SimpleQueue[_Line] = queue.SimpleQueue()
     with tempfile.TemporaryFile() as errors, service(lines.put) if service else contextlib.nullcontext() as of_service:
@@ -130,11 +133,15 @@ def run(
         assert process.stdin and process.stdout
         threading.Thread(target=_read, args=(process.stdout, lines), daemon=True).start()
         output = []
+        raised: BaseException | None = None  # by a task
         try:
-            with _interrupts(process) as heard:
+            with _interrupts(process, cancellation) as heard:
                 while (line := _next(lines)) is not None:
                     if callable(line):
-                        line()
+                        try:
+                            line()
+                        except BaseException as error:
+                            raised = raised or error
                     elif events is None:
                         output.append(line)
                     elif line.startswith(b"{"):
@@ -153,7 +160,9 @@ def run(
         errors.seek(0)
         said = errors.read().decode(errors="replace")
     if heard:
-        raise KeyboardInterrupt(str(failure(said, code)))
+        raise KeyboardInterrupt("interrupted" if raised else str(failure(said, code)))  # the task has failed because of it
+    if raised:
+        raise raised
     if code:
         raise failure(said, code)
     return b"".join(output).decode()
@@ -163,18 +172,25 @@ _SIGNAL_WINDOW = 1.0  # seconds
 
 
 @contextlib.contextmanager
-def _interrupts(process: subprocess.Popen[bytes]) -> Iterator[list[float]]:
+def _interrupts(process: subprocess.Popen[bytes], cancellation: Cancellation | None = None) -> Iterator[list[float]]:
     """Passes interrupts on to a process. Without this, KeyboardInterrupt could be raised between any two lines. It yields the list of
     interrupts, as times. Signals within a second count as one, as they do in the program: `timeout` and launchers deliver one twice."""
     heard: list[float] = []
+    owner = os.getpid()
 
     def hear(number: int, frame: Any) -> None:
+        if os.getpid() != owner:  # a worker of a pool has been forked with this handler
+            raise KeyboardInterrupt
+        if cancellation:
+            if cancellation.expires():
+                return
+            cancellation.interrupt()
         now = time.monotonic()
         if heard and now - heard[-1] < _SIGNAL_WINDOW:
             return
         heard.append(now)
         if len(heard) >= 3:
-            raise KeyboardInterrupt  # also out of an energy that does not return; run then kills the process
+            raise KeyboardInterrupt  # run then kills the process
         interrupt(process)
 
     if threading.current_thread() is not threading.main_thread():  # other threads get no signals
@@ -182,7 +198,8 @@ def _interrupts(process: subprocess.Popen[bytes]) -> Iterator[list[float]]:
         return
     before = signal.signal(signal.SIGINT, hear)
     try:
-        yield heard
+        with cancellation.watching() if cancellation else contextlib.nullcontext():
+            yield heard
     finally:
         signal.signal(signal.SIGINT, before or signal.default_int_handler)
 

@@ -7,12 +7,15 @@ import dataclasses
 import functools
 import json
 import os
+import sys
 from collections.abc import Callable
 from typing import Any
 
 import numpy as np
 
 from . import _black_box, _comparison, _functions, _models, _program, _server
+from ._cancellation import Cancellation
+from ._journal import Journal
 from ._reference import Reference
 from ._run import read_samples
 from ._samples import Samples
@@ -113,9 +116,7 @@ class Sampling:
         with open(path, "w", encoding="utf-8") as file:
             json.dump({"dim": len(self.scale)}, file)
         try:
-            samples = self._run(
-                ["--model", path, *["--no-gradients"] * black_box], functools.partial(_server.serving, evaluator, len(self.scale))
-            )
+            samples = self._run_served(["--model", path, *["--no-gradients"] * black_box], evaluator)
         except _program.KelvinError as error:
             error.args = (f"{error}\nNote: {note}",)
             raise
@@ -128,11 +129,32 @@ class Sampling:
             function.batched(), samples.x, self.bounds, self._probes, self.beta, self.max_loop_iterations
         )
 
+    def _run_served(self, model: list[str], evaluate: _server.Evaluate) -> Samples:
+        """Samples a function of this process. With a checkpoint, the calls so far survive an interrupt and an exception."""
+        dim = len(self.scale)
+        cancellation = Cancellation()
+        evaluate = cancellation.guarded(evaluate)
+        if os.path.dirname(self.file) == self.folder:  # without out, nothing is kept
+            return self._run(model, functools.partial(_server.serving, evaluate, dim), cancellation)
+        journal = Journal(evaluate, dim, self.file)
+        if "--resume" in self.flags:
+            journal.load()
+        try:
+            samples = self._run(model, functools.partial(_server.serving, journal, dim), cancellation)
+        except _program.KelvinError:  # it has its own way out
+            journal.save()
+            raise
+        except BaseException as error:
+            _add_advice(error, journal.save())
+            raise
+        journal.remove()
+        return samples
+
     @property
     def _probes(self) -> str:
         return os.path.join(self.folder, "probes.npz")  # only the sampler of posteriors writes it
 
-    def _run(self, model: list[str], service: _program.Service | None = None) -> Samples:
+    def _run(self, model: list[str], service: _program.Service | None = None, cancellation: Cancellation | None = None) -> Samples:
         def hear(event: _program.Event) -> None:
             if event.get("event") == "samples":
                 self.found.update(event)
@@ -140,5 +162,13 @@ class Sampling:
 
         os.makedirs(os.path.dirname(self.file), exist_ok=True)
         output = ["--probes", self._probes, "--trajectory", "--out", self.file]
-        _program.run("sample", *model, *self.flags, *output, events=hear, service=service)
+        _program.run("sample", *model, *self.flags, *output, events=hear, service=service, cancellation=cancellation)
         return read_samples(self.file, self.found, self.example.shape[1:])
+
+
+def _add_advice(error: BaseException, advice: str) -> None:
+    """Adds a sentence to an exception, without changing the arguments of a user's."""
+    if advice and isinstance(error, KeyboardInterrupt):
+        error.args = (f"interrupted; {advice}",)
+    elif advice and sys.version_info >= (3, 11):
+        error.add_note(f"Kelvin: {advice}.")

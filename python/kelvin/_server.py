@@ -27,13 +27,19 @@ _TOKEN_SECONDS = 60
 def serving(evaluate: Evaluate, dim: int, submit: Callable[[Task], None]) -> Iterator[dict[str, str]]:
     """Listens on the loopback interface, and yields the environment with which the program connects.
 
-    Requests go to submit as tasks. The thread that called Kelvin runs them: it has the user's contexts, and gets the exceptions.
+    Requests go to submit as tasks. The thread that called Kelvin runs them: it has the user's contexts, and gets the exceptions. After
+    an exception the connection is closed, so that the program saves and ends.
     """
     token = secrets.token_hex(16)
     ended = threading.Event()
 
     def answer(connection: socket.socket, x: np.ndarray, with_gradient: bool) -> None:
-        energy, gradient = evaluate(x, with_gradient)
+        try:
+            energy, gradient = evaluate(x, with_gradient)
+        except BaseException:
+            with contextlib.suppress(OSError):
+                connection.shutdown(socket.SHUT_RDWR)  # forked workers keep a closed socket open
+            raise
         with contextlib.suppress(OSError):  # the program has ended, and says why
             connection.sendall(np.concatenate([energy, gradient.ravel()]).astype(_NUMBER).tobytes())
 

@@ -1,0 +1,59 @@
+"""Maps a function over the user's pool, without waiting for ever for a task that the pool has lost."""
+
+from __future__ import annotations
+
+import contextlib
+import functools
+import os
+import pickle
+from collections.abc import Callable
+from typing import Any
+
+_POLL_SECONDS = 0.05
+
+
+def map_all(pool: Any, function: Callable[[Any], Any], items: list[Any]) -> list[Any]:
+    """The results of pool.map. It raises a RuntimeError if a worker of a multiprocessing.Pool dies, as ProcessPoolExecutor does."""
+    task = functools.partial(_in_worker, function, os.getpid())
+    if getattr(pool.map, "__qualname__", "") == "Pool.map" and hasattr(pool, "_pool"):  # also its forks, and subclasses with that map
+        return _watching_workers(pool, task, items)
+    return list(pool.map(task, items))
+
+
+def _in_worker(function: Callable[[Any], Any], caller: int, item: Any) -> Any:
+    """Calls the function. An exception that the process `caller` could not unpickle is replaced: it would end the thread that collects
+    the results of the pool."""
+    try:
+        return function(item)
+    except Exception as error:
+        if os.getpid() == caller or _survives_pickle(error):
+            raise
+        raise RuntimeError(f"{type(error).__name__}: {error}") from error
+
+
+def _survives_pickle(error: Exception) -> bool:
+    try:
+        pickle.loads(pickle.dumps(error))
+    except Exception:
+        return False
+    return True
+
+
+def _watching_workers(pool: Any, task: Callable[[Any], Any], items: list[Any]) -> list[Any]:
+    """Pool.map, which by itself replaces a dead worker and keeps waiting for its task. Only private attributes show the workers."""
+    workers = set(pool._pool)
+    result = pool.map_async(task, items)
+    try:
+        while True:
+            result.wait(_POLL_SECONDS)
+            if result.ready():
+                return list(result.get())
+            current = set(pool._pool)
+            for worker in workers - current:
+                if worker.exitcode or pool._maxtasksperchild is None:  # Fortran's STOP exits with 0
+                    raise RuntimeError(f"pool: its worker {worker.name} has ended with the exit code {worker.exitcode} during a task")
+            workers = current
+    except BaseException:
+        with contextlib.suppress(KeyError):  # pool.join() would wait for the lost task
+            del pool._cache[result._job]
+        raise
