@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -66,7 +67,7 @@ func readContexts() (contextFile, error) {
 	if err != nil {
 		return f, err
 	}
-	text, err := os.ReadFile(path)
+	text, err := wholefile.ReadText(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return f, nil
 	}

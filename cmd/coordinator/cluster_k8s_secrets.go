@@ -6,12 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -87,7 +87,7 @@ func coordinatorCertificates(dir, namespace string, n int, hosts []string) (map[
 		return nil, err
 	}
 	files := map[string][]byte{}
-	if files["ca.pem"], err = os.ReadFile(filepath.Join(dir, "ca.pem")); err != nil {
+	if files["ca.pem"], err = wholefile.ReadText(filepath.Join(dir, "ca.pem")); err != nil {
 		return nil, err
 	}
 	for i := range n {
@@ -104,7 +104,7 @@ func coordinatorCertificates(dir, namespace string, n int, hosts []string) (map[
 			return nil, err
 		}
 		for _, file := range []string{cert, key} {
-			if files[filepath.Base(file)], err = os.ReadFile(file); err != nil {
+			if files[filepath.Base(file)], err = wholefile.ReadText(file); err != nil {
 				return nil, err
 			}
 		}
@@ -158,7 +158,7 @@ k8s/components/join-token. You need a token of the scope admin.`,
 		if access.CA == "" {
 			return flagErrorf("--ca", "missing, want the authority of the coordinators: the replicas need it")
 		}
-		authority, err := os.ReadFile(access.CA)
+		authority, err := wholefile.ReadText(access.CA)
 		if err != nil {
 			return flagErrorf("--ca", "%w", err)
 		}

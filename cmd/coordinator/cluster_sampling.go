@@ -18,6 +18,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -84,7 +85,7 @@ func (s *submission) readSampling(submit *cobra.Command, args []string) error {
 func (s *submission) takeSampling(r *sampleRequest, name string, sample *samplejob.Sampling, files samplejob.Files) error {
 	const maxName = 63
 	if r.job.resume {
-		content, err := os.ReadFile(r.job.checkpoint)
+		content, err := wholefile.ReadZip(r.job.checkpoint)
 		if err != nil {
 			return err
 		}
@@ -170,7 +171,7 @@ func (r *sampleRequest) pack(cmd call, o sampling.SampleOptions, files samplejob
 		if path == "" {
 			continue
 		}
-		content, err := os.ReadFile(path)
+		content, err := wholefile.Read(path, wholefile.AnySize)
 		if err != nil {
 			return nil, err
 		}

@@ -19,6 +19,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/garbage"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -181,7 +182,7 @@ func (f *serveFlags) serve(cmd *cobra.Command) error {
 			cfg.NATS.Cluster.Advertise = strings.TrimSuffix(u.Host, ":"+u.Port())
 		}
 		if f.secret != "" {
-			text, err := os.ReadFile(f.secret)
+			text, err := wholefile.ReadText(f.secret)
 			if err != nil {
 				return flagErrorf("--nats-cluster-secret-file", "%w", err)
 			}

@@ -5,13 +5,13 @@ import (
 	"crypto/x509"
 	"fmt"
 	"net/http"
-	"os"
 	"strings"
 	"time"
 
 	"github.com/spf13/pflag"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/hooks"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/server"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -77,7 +77,7 @@ func trusting(ca string) (http.RoundTripper, error) {
 	if err != nil {
 		roots = x509.NewCertPool()
 	}
-	text, err := os.ReadFile(ca)
+	text, err := wholefile.ReadText(ca)
 	if err != nil {
 		return nil, err
 	}

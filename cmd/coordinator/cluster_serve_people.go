@@ -6,7 +6,6 @@ import (
 	"log/slog"
 	"maps"
 	"net/url"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -14,6 +13,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/people"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/server"
@@ -65,7 +65,7 @@ func (f *peopleFlags) people(ca string, log *slog.Logger) (out server.People, er
 		return out, err
 	}
 	if f.secret != "" {
-		text, err := os.ReadFile(f.secret)
+		text, err := wholefile.ReadText(f.secret)
 		if err != nil {
 			return out, fault.Flagf("--oidc-secret-file", "%w", err)
 		}

@@ -15,6 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/examples"
 	"github.com/kelvin-ebm/kelvin/internal/run/autoconfig"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -156,7 +157,7 @@ func leaveExperiment(w io.Writer, choice *autoconfig.Choice) error {
 func writeNew(path string, text []byte) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
 	if errors.Is(err, fs.ErrExist) {
-		if old, failed := os.ReadFile(path); failed == nil && bytes.Equal(old, text) {
+		if old, failed := wholefile.ReadText(path); failed == nil && bytes.Equal(old, text) {
 			return nil
 		}
 	}

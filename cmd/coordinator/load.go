@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/kelvin-ebm/kelvin/internal/run/autoconfig"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -64,7 +65,7 @@ func asUsage(err error) error {
 
 // complete reads an experiment with the data keys that suit its rows.
 func (l loading) complete(path string, sets []string) (*experiment.Config, error) {
-	text, err := os.ReadFile(path)
+	text, err := wholefile.ReadText(path)
 	if err != nil {
 		return nil, err
 	}

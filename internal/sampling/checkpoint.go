@@ -13,6 +13,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // Checkpoint is a file with the state of each sampling of a [Job], in their order: a zip archive whose members are numbered from 0, and
@@ -33,7 +34,7 @@ type Checkpoint struct {
 
 // Read loads the file, so that the samplings continue. The error is fs.ErrNotExist if there is none.
 func (c *Checkpoint) Read() error {
-	content, err := os.ReadFile(c.Path)
+	content, err := wholefile.ReadZip(c.Path)
 	if err != nil {
 		return fmt.Errorf("%w: %w", posterior.ErrCheckpoint, err)
 	}
@@ -47,13 +48,16 @@ func (c *Checkpoint) Load(content []byte) error {
 		return fmt.Errorf("%w: %w", posterior.ErrCheckpoint, err)
 	}
 	c.scans = map[int]int{}
-	for i := range archive.File {
+	for i, member := range archive.File {
+		if err := wholefile.Check(int64(min(member.UncompressedSize64, wholefile.AnySize)), wholefile.AnySize); err != nil {
+			return fmt.Errorf("%w: the state %d is %w", posterior.ErrCheckpoint, i, err)
+		}
 		state, err := fs.ReadFile(archive, strconv.Itoa(i))
 		if err != nil {
 			return fmt.Errorf("%w: this is no checkpoint, or it is damaged (%s)", posterior.ErrCheckpoint, err.Error())
 		}
 		c.states = append(c.states, state)
-		c.scans[i], _ = strconv.Atoi(archive.File[i].Comment) // earlier versions wrote none
+		c.scans[i], _ = strconv.Atoi(member.Comment) // earlier versions wrote none
 	}
 	c.written = true
 	return nil

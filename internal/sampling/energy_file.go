@@ -14,6 +14,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -64,7 +65,7 @@ func ReadEnergy(path string, o EnergyFileOptions) (*FileEnergy, error) {
 	default:
 		return fail(errors.New("want an energy as .onnx (PyTorch) or .mlir (JAX), or fields and couplings as .npz or .safetensors"))
 	}
-	content, err := os.ReadFile(path)
+	content, err := wholefile.ReadModel(path)
 	if err != nil {
 		return nil, err
 	}
@@ -111,7 +112,7 @@ func (f *FileEnergy) weights(path, given string) ([]byte, error) {
 	if given == "" {
 		f.Notes = append(f.Notes, "weights from "+weights+"; --params names another file")
 	}
-	return os.ReadFile(weights)
+	return wholefile.ReadSafetensors(weights)
 }
 
 // statesOf has the settings for the states of an energy from a file.

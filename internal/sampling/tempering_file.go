@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // TemperingFile has the last tempering of a run's distribution.
@@ -33,7 +34,7 @@ var ErrNotDiagnosed = errors.New("no " + TemperingFile + " in it, want one that 
 // ReadTempering reads what Write wrote.
 func ReadTempering(dir string) (*Tempering, error) {
 	path := filepath.Join(dir, TemperingFile)
-	text, err := os.ReadFile(path)
+	text, err := wholefile.ReadText(path)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, fmt.Errorf("%s: %w", dir, ErrNotDiagnosed)

@@ -35,6 +35,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // Year is the default validity of certificates.
@@ -150,7 +151,7 @@ func (a *Authority) Renew(name string, valid time.Duration) (Request, error) {
 
 // replace replaces both files or neither. For a moment they do not match; programs that read them then keep the old ones.
 func replace(cert, key string, der []byte, private *ecdsa.PrivateKey) error {
-	old, err := os.ReadFile(key)
+	old, err := wholefile.ReadText(key)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("certs: %w", err)
 	}

@@ -5,11 +5,11 @@ import (
 	"crypto/x509"
 	"encoding/pem"
 	"fmt"
-	"os"
 	"regexp"
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // joints matches blocks that follow each other without a line end, as after `cat a.pem b.pem`, and indented lines, as in YAML.
@@ -18,7 +18,7 @@ var joints = regexp.MustCompile(`(-----END [A-Z0-9 ]+-----)[ \t]*(-----BEGIN )`)
 // readText reads a PEM file and converts it to the form that crypto/tls expects, whatever encoding an editor used. Files that are not text
 // are not changed.
 func readText(path string) ([]byte, error) {
-	data, err := os.ReadFile(path)
+	data, err := wholefile.ReadText(path)
 	if err != nil {
 		return nil, fmt.Errorf("certs: %w", err)
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/shards"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // This file reads the binary version of CIFAR-10 (Krizhevsky 2009). A file has no header: each record is one byte for the label, then the red,
@@ -99,7 +100,7 @@ func openCIFARFolder(cfg Config, seed uint64, folder string, view View) (train, 
 	if train, test, err = openData(cfg.WithDefaults(), seed, shards.List(files), "", view); err != nil {
 		return nil, nil, err
 	}
-	text, err := os.ReadFile(filepath.Join(folder, cifarNames))
+	text, err := wholefile.ReadText(filepath.Join(folder, cifarNames))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, nil, fault.Keyf("data", "%w", err)
 	}

@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"os"
 	"path"
@@ -14,29 +13,17 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/imported"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
 
-// maxModel limits the size of a model's file. It is the limit of protobuf, the format of ONNX files.
-const maxModel = 2 << 30
-
+// readModel reads the file of a model, which must not be a folder, a pipe or a device.
 func readModel(name string) ([]byte, error) {
-	f, err := os.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	info, err := f.Stat()
-	switch {
-	case err != nil:
-		return nil, err
-	case !info.Mode().IsRegular():
+	if info, err := os.Stat(name); err == nil && !info.Mode().IsRegular() {
 		return nil, fmt.Errorf("%s: no file", name)
-	case info.Size() > maxModel:
-		return nil, fmt.Errorf("%s: %d bytes, want at most %d", name, info.Size(), maxModel)
 	}
-	return io.ReadAll(io.LimitReader(f, maxModel))
+	return wholefile.ReadModel(name)
 }
 
 var keptName = lazyregexp.New(`^(model|term|teacher|start|metadata)-[0-9a-f]{16}\.`)

@@ -5,11 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"os"
 	"reflect"
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/kinds"
 )
 
@@ -225,7 +225,13 @@ func (c Config) Build(dim int) (Energy, error) {
 // BuildNetwork makes the energy or the field (see IsField) of a state of dim numbers. dim 0 means the dimension that the section itself
 // implies. classes is the number of labels that the network must know, 0 for none; only a field knows labels.
 func (c Config) BuildNetwork(dim, classes int) (Network, error) {
-	return c.BuildNetworkFrom(os.ReadFile, dim, classes)
+	read := func(path string) ([]byte, error) {
+		if strings.HasSuffix(path, ".safetensors") {
+			return wholefile.ReadSafetensors(path)
+		}
+		return wholefile.ReadModel(path)
+	}
+	return c.BuildNetworkFrom(read, dim, classes)
 }
 
 // BuildNetworkFrom is [Config.BuildNetwork] with a function that reads the files of a model from Python.

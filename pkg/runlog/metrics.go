@@ -13,6 +13,8 @@ import (
 	"strconv"
 
 	"github.com/parquet-go/jsonlite"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // Line returns the record as a line of the metrics file, without the newline. The record must be valid for Write.
@@ -137,12 +139,12 @@ func scan(r io.Reader, path string, each func(rec Record, bytes int)) (torn int,
 	var bad error
 	badBytes := 0
 	for number := 1; ; number++ {
-		line, err := in.ReadBytes('\n')
+		line, err := wholefile.ReadLine(in)
 		if err == io.EOF {
 			return badBytes + len(line), nil
 		}
 		if err != nil {
-			return 0, err
+			return 0, fmt.Errorf("%s: line %d: %w", path, number, err)
 		}
 		if bad != nil { // the bad line was not the last one
 			return 0, bad

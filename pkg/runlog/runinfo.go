@@ -15,6 +15,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/lmittmann/tint"
 	"golang.org/x/term"
 )
@@ -189,7 +190,7 @@ func WriteRunInfo(dir string, r RunInfo) error {
 // ReadRunInfo reads run.json from a run's folder. A missing file is an error that wraps fs.ErrNotExist.
 func ReadRunInfo(dir string) (RunInfo, error) {
 	path := filepath.Join(dir, RunInfoFile)
-	data, err := os.ReadFile(path)
+	data, err := wholefile.ReadText(path)
 	if err != nil {
 		return RunInfo{}, fmt.Errorf("runlog: %w", err)
 	}

@@ -1,6 +1,7 @@
 package runs
 
 import (
+	"bufio"
 	"bytes"
 	"context"
 	"encoding/json"
@@ -16,6 +17,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -293,18 +295,23 @@ func (x *exhibit) records() (lines [][]byte, err error) {
 	if x.watch == nil {
 		x.watch = evaluation.NewWatch(nil)
 	}
-	text, err := io.ReadAll(io.NewSectionReader(f, x.read, math.MaxInt64-x.read))
-	if err != nil {
-		return nil, err
-	}
-	text = text[:bytes.LastIndexByte(text, '\n')+1]
-	x.read += int64(len(text))
-	for line := range bytes.Lines(text) {
+	rest := bufio.NewReader(io.NewSectionReader(f, x.read, math.MaxInt64-x.read))
+	read, last := x.read, x.last
+	for {
+		line, err := wholefile.ReadLine(rest)
+		if err == io.EOF {
+			break
+		}
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", f.Name(), err)
+		}
 		if line := bytes.TrimSpace(line); json.Valid(line) {
 			lines = append(lines, line)
 		}
-		x.last = line
+		read += int64(len(line))
+		last = line
 	}
+	x.read, x.last = read, last
 	for i, line := range lines {
 		if i > 0 && i < len(lines)-judged {
 			continue // the watch compares later records with the first

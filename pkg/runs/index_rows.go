@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -179,7 +180,7 @@ func readRow(id string, p place, files stamps, before *keptRow) *keptRow {
 	}
 	if before != nil && before.files[2] == files[2] {
 		row.settings = before.settings
-	} else if text, err := os.ReadFile(filepath.Join(p.dir, evaluation.ExperimentFile)); err == nil {
+	} else if text, err := wholefile.ReadText(filepath.Join(p.dir, evaluation.ExperimentFile)); err == nil {
 		row.settings = evaluation.SettingsMap(text)
 	}
 	last := lastNumbers(filepath.Join(p.dir, runlog.MetricsFile))

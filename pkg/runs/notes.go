@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 )
 
@@ -19,7 +20,7 @@ const notesFile = "notes.json"
 // ReadNote reads the user's notes about the run in a folder; they are empty if there are none.
 func ReadNote(dir string) (n dashboard.Note, err error) {
 	path := filepath.Join(dir, notesFile)
-	text, err := os.ReadFile(path)
+	text, err := wholefile.ReadText(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		_, err = openFolder(dir)
 		return n, err

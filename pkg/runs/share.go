@@ -6,6 +6,7 @@ import (
 	"os"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 )
 
@@ -106,7 +107,7 @@ func (x *exhibit) join(state *dashboard.State, kept []dashboard.Picture) []dashb
 	before := x.shared.Picture
 	if !at.Equal(x.shared.at) {
 		next := sharedState{at: at}
-		text, err := os.ReadFile(x.path(sharedFile))
+		text, err := wholefile.ReadText(x.path(sharedFile))
 		if err != nil || json.Unmarshal(text, &next) != nil {
 			return kept
 		}

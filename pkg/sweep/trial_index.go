@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -38,7 +39,7 @@ func (p *Plan) Open(dir string) error {
 	b := &p.index
 	p.dir = dir
 	path := filepath.Join(dir, bookFile)
-	text, err := os.ReadFile(path)
+	text, err := wholefile.ReadText(path)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		if entries, err := os.ReadDir(dir); err == nil && slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() != lockFile }) {

@@ -3,12 +3,13 @@ package transport
 import (
 	"errors"
 	"fmt"
-	"os"
 	"strings"
 	"time"
 
 	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // check refuses options that contradict each other, and secrets that other users of the machine could read.
@@ -41,7 +42,7 @@ func (o Options) secret() (string, error) {
 	if o.SecretFile == "" {
 		return o.Secret, nil
 	}
-	data, err := os.ReadFile(o.SecretFile)
+	data, err := wholefile.ReadText(o.SecretFile)
 	if err != nil {
 		return "", fmt.Errorf("secret of user %s: %w", o.User, err)
 	}

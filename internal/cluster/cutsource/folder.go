@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -49,7 +50,7 @@ func (s Folder) List(context.Context) ([]api.Cut, error) {
 // readManifest reads a manifest without verifying it.
 func readManifest(path string) (api.Cut, error) {
 	var cut api.Cut
-	text, err := os.ReadFile(path)
+	text, err := wholefile.ReadText(path)
 	if err != nil {
 		return cut, err
 	}

@@ -14,6 +14,8 @@ import (
 	"path/filepath"
 	"strings"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // credentials has what a task needs to reach the leader. They are only valid while the leader's process lives.
@@ -80,7 +82,7 @@ func refresh(dir string) {
 
 func readCredentials(path string) (c credentials, err error) {
 	refresh(filepath.Dir(path))
-	text, err := os.ReadFile(path)
+	text, err := wholefile.ReadText(path)
 	if err != nil {
 		return c, err
 	}

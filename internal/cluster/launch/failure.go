@@ -4,10 +4,11 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"io"
 	"os"
 	"strconv"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // If task 0 fails before it listens, only the shared folder can tell the others. It writes its reason there, and keeps touching the file
@@ -73,7 +74,7 @@ func (w *failureWatch) check() error {
 	if before.IsZero() || before.Equal(w.touched) {
 		return nil
 	}
-	why, _ := io.ReadAll(f)
+	why, _ := wholefile.ReadAll(f, wholefile.MaxText)
 	_ = os.WriteFile(receiptFile(w.path, w.rank), nil, 0o600) // without it task 0 only waits longer
 	return fmt.Errorf("task 0 %w: %s", ErrFailed, cmp.Or(string(why), "see its output; the disk may be full"))
 }

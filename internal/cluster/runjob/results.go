@@ -14,6 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -38,7 +39,7 @@ func (r Results) pack(dir string) ([]byte, error) {
 	r.Folder, r.Files = dir, map[string][]byte{}
 	for _, entry := range entries {
 		if name := entry.Name(); !entry.IsDir() && name != runlog.RunInfoFile && name != runlog.MetricsFile { // the coordinators have these
-			if r.Files[name], err = os.ReadFile(filepath.Join(dir, name)); err != nil {
+			if r.Files[name], err = wholefile.Read(filepath.Join(dir, name), wholefile.AnySize); err != nil {
 				return nil, err
 			}
 		}

@@ -6,13 +6,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 
 	"github.com/gomlx/gomlx/pkg/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/tape"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/imported"
@@ -51,7 +51,7 @@ type Function struct {
 // the first weights of JAX, and trained weights that replace the parameters of the same name.
 // context is the number of those that are a context; 0 for a model without.
 func ReadFunction(path, firstPath, trainedPath string, dim, context int) (*Function, error) {
-	content, modelErr := os.ReadFile(path)
+	content, modelErr := wholefile.ReadModel(path)
 	first, firstErr := weightsIn(firstPath)
 	trained, trainedErr := weightsIn(trainedPath)
 	err := cmp.Or(modelErr, firstErr, trainedErr)
@@ -75,7 +75,7 @@ func weightsIn(path string) ([]imported.Array, error) {
 	if path == "" {
 		return nil, nil
 	}
-	content, err := os.ReadFile(path)
+	content, err := wholefile.ReadSafetensors(path)
 	if err != nil {
 		return nil, err
 	}

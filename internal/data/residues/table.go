@@ -6,14 +6,13 @@ import (
 	"encoding/csv"
 	"errors"
 	"fmt"
-	"io"
 	"math"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // Table has the cells of a table of mutants, sequences or distances, as text.
@@ -22,14 +21,17 @@ type Table struct {
 	Rows [][]string // at least one, each as long as Head
 }
 
+// maxTable limits the text of a table, in bytes. It allows ten million mutants with their whole sequences of 400 residues.
+const maxTable = 4 << 30
+
 // ReadTable reads a text file, plain or packed by gzip, see parseTable. Errors name it.
 func ReadTable(path string) (*Table, error) {
-	data, err := os.ReadFile(path)
+	data, err := wholefile.Read(path, maxTable)
 	if err != nil {
 		return nil, err
 	}
 	if packed, plain := gzip.NewReader(bytes.NewReader(data)); plain == nil {
-		data, err = io.ReadAll(packed)
+		data, err = wholefile.ReadAll(packed, maxTable)
 	}
 	if err == nil {
 		data, _, err = usertext.Decode(data)

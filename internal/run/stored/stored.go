@@ -21,6 +21,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -67,7 +68,7 @@ func Evaluation(dir string, w Weights) (*evaluation.Evaluation, error) {
 	if ev.Step != w.Step && (ev.Step != 0 || !finished(dir)) {
 		return outdated("the evaluation is of step %d, and the weights are of step %d", ev.Step, w.Step)
 	}
-	if reason, err := os.ReadFile(filepath.Join(dir, OutdatedFile)); err == nil {
+	if reason, err := wholefile.ReadText(filepath.Join(dir, OutdatedFile)); err == nil {
 		return outdated("the evaluation is of another model: %s", strings.TrimSpace(string(reason)))
 	} else if !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
@@ -87,7 +88,7 @@ func finished(dir string) bool {
 // read returns the evaluation in a folder, whichever weights it is about.
 func read(dir string) (*evaluation.Evaluation, error) {
 	path := filepath.Join(dir, EvaluationFile)
-	text, err := os.ReadFile(path)
+	text, err := wholefile.ReadText(path)
 	if err != nil {
 		return nil, fmt.Errorf("run %s: %w", dir, err)
 	}
@@ -104,7 +105,7 @@ func read(dir string) (*evaluation.Evaluation, error) {
 // restoreUnits converts the likelihoods of an evaluation that an earlier version wrote to the units of the data. The scaling comes from the
 // file of the weights, which is large, and only read if the experiment scales its rows. If that file lacks it, NLLDataUnits stays nil.
 func restoreUnits(dir string, ev *evaluation.Evaluation) {
-	text, err := os.ReadFile(filepath.Join(dir, evaluation.ExperimentFile))
+	text, err := wholefile.ReadText(filepath.Join(dir, evaluation.ExperimentFile))
 	if err != nil {
 		return
 	}

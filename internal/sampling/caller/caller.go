@@ -21,6 +21,7 @@ import (
 
 	"github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -41,7 +42,7 @@ type Energy struct{ dim int }
 
 // Read reads a file with the JSON object {"dim": N}.
 func Read(path string) (*Energy, error) {
-	content, err := os.ReadFile(path)
+	content, err := wholefile.ReadText(path)
 	if err != nil {
 		return nil, err
 	}

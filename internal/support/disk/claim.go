@@ -10,6 +10,8 @@ import (
 	"os"
 	"sync"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // Claim is an exclusive lock that also works on file systems without flock. There it is a file that its holder rewrites all the time, and
@@ -86,7 +88,7 @@ func (c *Claim) write(flags, beat int) error {
 
 // removeDead removes a claim that does not change. It compares contents, not times, since the clocks of machines differ.
 func removeDead(ctx context.Context, path string) error {
-	first, err := os.ReadFile(path)
+	first, err := wholefile.ReadText(path)
 	for late := time.Now().Add(claimLife); err == nil && time.Now().Before(late); {
 		select {
 		case <-ctx.Done():
@@ -94,7 +96,7 @@ func removeDead(ctx context.Context, path string) error {
 		case <-time.After(claimBeat / 4):
 		}
 		var now []byte
-		if now, err = os.ReadFile(path); err == nil && !bytes.Equal(now, first) {
+		if now, err = wholefile.ReadText(path); err == nil && !bytes.Equal(now, first) {
 			return ErrHeld
 		}
 	}
@@ -112,7 +114,7 @@ func (c *Claim) Check() error {
 	if c.held != nil {
 		return nil
 	}
-	text, err := os.ReadFile(c.path)
+	text, err := wholefile.ReadText(c.path)
 	if errors.Is(err, fs.ErrNotExist) || err == nil && !bytes.HasPrefix(text, c.id) {
 		return ErrHeld
 	}

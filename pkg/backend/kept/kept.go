@@ -18,6 +18,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // DefaultLimit is the largest size of a folder in bytes: enough for some thousand programs.
@@ -58,7 +60,7 @@ func Open(dir string, limit int64) (*Store, error) {
 // Load returns the program that was saved under a key. A damaged file is removed and counts as missing.
 func (s *Store) Load(key Key) (code []byte, ok bool) {
 	path := s.path(key)
-	data, err := os.ReadFile(path)
+	data, err := wholefile.ReadModel(path)
 	if err != nil {
 		return nil, false
 	}

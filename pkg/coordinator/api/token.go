@@ -8,11 +8,12 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // ReadToken reads a token from a file. Its errors contain the name of the file.
 func ReadToken(path string) (string, error) {
-	data, err := os.ReadFile(path)
+	data, err := wholefile.ReadText(path)
 	if err != nil {
 		return "", err
 	}
@@ -72,7 +73,7 @@ func ExperimentToken(path string) (string, error) {
 		}
 		return token, nil
 	}
-	text, err := os.ReadFile(path)
+	text, err := wholefile.ReadText(path)
 	if err != nil {
 		return "", fault.Flagf("--token-file", "%w", err)
 	}

@@ -21,6 +21,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 )
@@ -78,7 +79,7 @@ func scan(dir string) (all []Stored, damaged map[string]error, err error) {
 
 // manifestIn reads the manifest of one backup, and checks that its state is there.
 func manifestIn(path string) (m Manifest, err error) {
-	text, err := os.ReadFile(filepath.Join(path, head))
+	text, err := wholefile.ReadText(filepath.Join(path, head))
 	if err == nil {
 		_, err = os.Stat(filepath.Join(path, stateFile))
 	}
@@ -230,7 +231,7 @@ func (f *Folder) remove(name string) error {
 // blobsOfDamaged returns the blobs that a damaged backup needs if it is repaired, or if its fault was temporary. They are not known if its
 // state is there but cannot be read.
 func blobsOfDamaged(path string) (digests []ledger.Digest, known bool) {
-	data, err := os.ReadFile(filepath.Join(path, stateFile))
+	data, err := wholefile.Read(filepath.Join(path, stateFile), wholefile.AnySize)
 	if err != nil {
 		return nil, errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR)
 	}
@@ -322,7 +323,7 @@ func Read(dir, name string) (Moment, Opener, error) {
 	var texts [2][]byte
 	for i, file := range []string{head, stateFile} {
 		var err error
-		if texts[i], err = os.ReadFile(filepath.Join(dir, name, file)); err != nil {
+		if texts[i], err = wholefile.Read(filepath.Join(dir, name, file), wholefile.AnySize); err != nil {
 			return Moment{}, nil, err
 		}
 	}

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"slices"
 	"sync"
 	"time"
@@ -16,6 +15,7 @@ import (
 	"github.com/hashicorp/raft-wal/types"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/disk"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // metaStore stores the list of segments for the write-ahead log, and raft's term and vote. These are a few hundred bytes, which are always
@@ -45,7 +45,7 @@ var _ types.MetaStore = (*metaStore)(nil)
 func openMeta(path string, write writeFunc) (*metaStore, error) {
 	s := &metaStore{path: path, write: write, now: metaContent{Stable: map[string][]byte{}}, room: reserve{path: path + "-reserve"}}
 	s.room.fill()
-	data, err := os.ReadFile(path)
+	data, err := wholefile.ReadText(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		s.fresh = true
 		return s, nil

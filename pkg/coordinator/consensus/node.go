@@ -21,6 +21,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/internal/support/disk"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 )
@@ -156,7 +157,7 @@ func NameIn(dataDir string) string {
 	var is struct {
 		Name string `json:"name"`
 	}
-	data, err := os.ReadFile(filepath.Join(dataDir, nodeFile))
+	data, err := wholefile.ReadText(filepath.Join(dataDir, nodeFile))
 	if err != nil || json.Unmarshal(data, &is) != nil {
 		return ""
 	}
@@ -172,7 +173,7 @@ func (n *Node) claimName() error {
 	var is struct {
 		Name string `json:"name"`
 	}
-	data, err := os.ReadFile(path)
+	data, err := wholefile.ReadText(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		is.Name = n.cfg.Name
 		if data, err = json.Marshal(is); err != nil {

@@ -18,6 +18,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // The disk of a node can be replaced by an older copy, for example if somebody restores yesterday's image. Such a node has forgotten
@@ -89,7 +90,7 @@ func openRollbackDetector(dir string, known bool, after int64, keep time.Duratio
 }
 
 func readJSON(path string, into any) error {
-	data, err := os.ReadFile(path)
+	data, err := wholefile.ReadText(path)
 	if err != nil {
 		return err
 	}

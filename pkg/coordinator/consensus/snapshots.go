@@ -17,6 +17,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // snapshotStore stores each of raft's snapshots in a file. The file contains: a magic number; the length and the JSON of raft's metadata;
@@ -115,7 +116,7 @@ func (s *snapshotStore) path(id string) string { return filepath.Join(s.dir, id+
 
 func (s *snapshotStore) read(id string) (*raft.SnapshotMeta, []byte, error) {
 	path := s.path(id)
-	file, err := os.ReadFile(path)
+	file, err := wholefile.Read(path, wholefile.AnySize)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -19,6 +19,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // Message is a message for a target. If it is uncertain whether it arrived, it is sent again with the same ID.
@@ -156,7 +158,7 @@ func sign(keys [][]byte, m Message, at time.Time) string {
 
 // readSecrets reads a file of secrets, each in the form whsec_ followed by base64.
 func readSecrets(path string) (keys [][]byte, err error) {
-	text, err := os.ReadFile(path)
+	text, err := wholefile.ReadText(path)
 	if err != nil {
 		return nil, err
 	}

@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
@@ -96,7 +97,7 @@ func (s *site) formerly(exp ledger.ID, step int) (lines []coordinator.Line, dama
 	in := bufio.NewReader(f)
 	var bad error
 	for number := 1; ; number++ {
-		line, err := in.ReadBytes('\n')
+		line, err := wholefile.ReadLine(in)
 		if err == io.EOF {
 			return lines, damage, nil
 		}
