@@ -3,6 +3,7 @@
 # make test-heavy  the tests of test/heavy.txt, which make test leaves out
 # make test-xla   the statistical tests of Markov chains on XLA; make test runs them on the Go backend
 # make test-guides  the commands and the Python code of the guides; installs PyTorch and JAX into bin/
+# make test-python  all tests of the Python package, with the program, PyTorch and JAX
 # make test-long  also the tests that take minutes each
 # make gpu-compile  compiles the examples for a GPU without one, and counts launches, memory, transfers and waits
 # make race       the tests of concurrent code, with Go's race detector
@@ -11,9 +12,9 @@ GO          ?= go
 STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
 # Compilers and tests collect garbage less often: they take a tenth less processor time, and up to 3 GB of memory.
-vet staticcheck test test-short test-heavy test-xla race chaos: export GOGC ?= 400
+build xla fused apidiff vet staticcheck test test-short test-heavy test-xla race chaos: export GOGC ?= 400
 
-.PHONY: all test test-short test-heavy test-xla test-guides test-long race check fmt vet staticcheck python python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images release wheels kube-test slurm-test
+.PHONY: all test test-short test-heavy test-xla test-guides test-python test-packages test-long race check fmt vet staticcheck python python-lint python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images release wheels kube-test slurm-test
 
 all: build
 
@@ -42,18 +43,24 @@ test-short: xla
 test-heavy: xla
 	$(TEST) -run "^$(HEAVY)$$" $$(grep -rlE --include='*_test.go' --exclude-dir=bin "^func $(HEAVY)\(" . | xargs -n1 dirname | sort -u)
 
-# The packages that call testutil.Chains.
 test-xla: xla
-	KELVIN_TEST_BACKENDS=xla:cpu $(TEST) $$(grep -rl --include='*_test.go' 'testutil\.Chains(' pkg | xargs -n1 dirname | sort -u | sed 's|^|./|') ./internal/sampling
+	chains=$$(scripts/chain-tests.sh) && KELVIN_TEST_BACKENDS=xla:cpu $(TEST) $$chains
 
-# PyTorch and JAX are installed here anyway, so the tests of the Python package that need them run too.
+# Prints the folder of the environment with PyTorch and JAX.
 GUIDES = scripts/python-env.sh test/guides/requirements.txt
 
 test-guides: xla
-	$(GO) build -o bin/ ./cmd/coordinator
-	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH"; KELVIN_TEST_LONG=1 $(TEST) -count=1 ./test/guides || exit; \
-		test -z "$$env" || TMPDIR=$$(scripts/temporary.sh) KELVIN_TEST_PROGRAM=$$PWD/bin/coordinator PYTHONPATH=python PYTHONDONTWRITEBYTECODE=1 \
-		pytest -q -p no:cacheprovider python/tests -k 'jax or notebooks or frame or numpy or posterior or tails or comparison or modules'
+	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH"; KELVIN_TEST_LONG=1 $(TEST) -count=1 ./test/guides
+
+test-python: xla build
+	env=$$($(GUIDES)) && PATH="$$env/bin:$$PATH" TMPDIR=$$(scripts/temporary.sh) KELVIN_TEST_PROGRAM=$$PWD/bin/coordinator \
+		PYTHONPATH=python PYTHONDONTWRITEBYTECODE=1 "$$env/bin/pytest" -q -p no:cacheprovider --durations=10 python/tests
+
+# Installs ahead of time what the targets with Python would install. They may run beside it, and then wait for their part.
+test-packages:
+	scripts/python-env.sh python/requirements-dev.txt
+	python3 -B test/gpu/compile/main.py --install
+	$(GUIDES)
 
 # Longer statistical tests, with many seeds and scans. When make test skips them, they say what they add (go test -v).
 # If pip cannot install their packages, the guides with Python code are skipped.
@@ -70,7 +77,7 @@ fmt:
 # Without cgo some packages use other files. make release builds everything, also for other systems.
 vet:
 	$(GO) vet ./...
-	CGO_ENABLED=0 $(GO) build $$(grep -rlE '^//go:build.*cgo|^import "C"' --include='*.go' cmd internal pkg | xargs -n1 dirname | sort -u | sed 's|^|./|')
+	CGO_ENABLED=0 $(GO) build $$(grep -rlE '^//go:build.*cgo|^import "C"' --include='*.go' --exclude='*_test.go' cmd internal pkg | xargs -n1 dirname | sort -u | sed 's|^|./|')
 
 staticcheck:
 	$(GO) run $(STATICCHECK) ./...
@@ -79,8 +86,11 @@ staticcheck:
 python:
 	scripts/check-python.sh
 
-# The Python package with the program: small trainings, and the notebooks of examples/python, and its answers beside those of Go
-# and the command line.
+python-lint:
+	scripts/check-python.sh lint
+
+# The Python package with the program, without PyTorch and JAX: small trainings, and the notebooks of examples/python, and its answers
+# beside those of Go and the command line.
 python-program: build
 	KELVIN_TEST_PROGRAM=$$PWD/bin/coordinator scripts/check-python.sh tests
 	if env=$$(scripts/python-env.sh python/requirements-dev.txt 2>/dev/null); then \
@@ -94,7 +104,7 @@ kernels:
 fused:
 	GO="$(GO)" scripts/fused.sh
 
-# Checks that programs that compile against commits 031cd84, 29f4110, 40f897bd, f2d2ffd5 and 296dadf4 also compile against this tree.
+# Checks that programs that compile against commits 031cd84, 29f4110, 40f897bd, f2d2ffd5, 296dadf4 and 49120396 also compile against this tree.
 apidiff:
 	GO="$(GO)" scripts/apidiff.sh
 

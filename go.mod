@@ -2,6 +2,9 @@ module github.com/kelvin-ebm/kelvin
 
 go 1.26.0
 
+// Tests install Python packages there, also while Go looks for its own.
+ignore ./bin
+
 require (
 	codeberg.org/go-pdf/fpdf v0.11.1
 	github.com/anishathalye/porcupine v1.3.1

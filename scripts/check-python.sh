@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Checks the project's Python files with ruff, checks the types of the package, and runs its tests that do not need the program that
-# computes. With the argument tests it only runs tests, including those that need the program in KELVIN_TEST_PROGRAM. pip installs the tools
-# into bin/. Without pip or a network it says so and succeeds.
+# computes. With the argument lint it runs no tests. With tests it only runs them, including those that need the program in
+# KELVIN_TEST_PROGRAM. pip installs the tools into bin/. Without pip or a network it says so and succeeds.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 needs=python/requirements-dev.txt
@@ -14,4 +14,5 @@ if [[ ${1:-} != tests ]]; then
 	"$env/bin/ruff" format --no-cache --quiet --check python scripts/wheels.py || { echo "python: not formatted: ruff format python scripts/wheels.py"; exit 1; }
 	"$env/bin/mypy" --cache-dir=/dev/null --no-error-summary
 fi
+[[ ${1:-} != lint ]] || exit 0
 TMPDIR=$(scripts/temporary.sh) PYTHONPATH=python PYTHONDONTWRITEBYTECODE=1 "$env/bin/pytest" -q -p no:cacheprovider python/tests

@@ -5,6 +5,11 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 needs=$1
 env=$PWD/bin/python-$(sha256sum "$needs" | cut -c1-12)
+if [[ ! -f $env/ready ]] && command -v flock >/dev/null; then # wait for another process that installs the same
+	mkdir -p bin
+	exec 9>"$env.lock"
+	flock 9
+fi
 if [[ ! -f $env/ready ]]; then
 	rm -rf "$env"
 	if ! { python3 -m venv "$env" && "$env/bin/pip" install --quiet --disable-pip-version-check -r "$needs"; } >&2; then

@@ -10,6 +10,7 @@ URL builds the program for this machine, with Go.
 from __future__ import annotations
 
 import base64
+import contextlib
 import csv
 import hashlib
 import io
@@ -30,6 +31,9 @@ from typing import Any
 
 ROOT = Path(__file__).resolve().parent.parent
 MODULE = "github.com/kelvin-ebm/kelvin"
+# The exporter of PyTorch 2.6 refuses names in dynamic_shapes, and that of 2.7 imports onnxscript._framework_apis.torch_2_7.
+TORCH_EXTRA = ("torch>=2.7", "onnx", "onnxscript>=0.2.2")
+ENTRY_POINTS = b"[console_scripts]\nkelvin = kelvin._program:main\n"
 
 
 @dataclass(frozen=True)
@@ -91,8 +95,17 @@ def version() -> str:
     return f"{major}.{minor}.{patch + 1}.dev{after}" if after else f"{major}.{minor}.{patch}"
 
 
-def build_program(to: Platform, folder: str) -> Path:
-    """Builds the program with Go and returns its path. If that fails, this process ends with the reason."""
+def tell_terminal(text: str) -> None:
+    """Writes a line to the user's terminal, if there is one: without --verbose, pip shows the output of a build only if that fails."""
+    with contextlib.suppress(OSError), open("CONOUT$" if os.name == "nt" else "/dev/tty", "w", encoding="utf-8") as terminal:
+        terminal.write(f"\n  {text}\n")
+
+
+def build_program(to: Platform, folder: str, for_pip: bool = False) -> Path:
+    """Builds the program with Go and returns its path. If that fails, this process ends with the reason.
+
+    A program for distribution has no paths of this machine. One for pip has them, and so shares Go's cache with `go run`.
+    """
     go = os.environ.get("GO", "go")
     if not shutil.which(go):
         sys.exit(
@@ -100,16 +113,13 @@ def build_program(to: Platform, folder: str) -> Path:
         )
     out = Path(folder) / to.program
     released = git("describe", "--tags", "--always", "--dirty") or version()
-    flags = ["-trimpath", "-buildvcs=false", f"-ldflags=-s -w -X {MODULE}/pkg/replica.released={released}"]
-    built = subprocess.run(
-        [go, "build", *flags, "-o", str(out), "./cmd/coordinator"],
-        cwd=ROOT,
-        env={**os.environ, **to.env},
-        stderr=subprocess.PIPE,
-        text=True,
-    )
-    if built.returncode:
-        sys.exit(f"kelvin: `go build` failed, want Go 1.26 or later and a network for its modules:\n{built.stderr.strip()}")
+    # -v names each package that is compiled, and every such line turns pip's spinner.
+    flags = ["-v" if for_pip else "-trimpath", "-buildvcs=false", f"-ldflags=-s -w -X {MODULE}/pkg/replica.released={released}"]
+    if for_pip:
+        tell_terminal("kelvin: Go is building the program: minutes the first time, and seconds after a `go run` in this checkout")
+    env = {"GOGC": "400", **os.environ, **to.env}  # the compiler is quicker if it collects garbage less often
+    if subprocess.run([go, "build", *flags, "-o", str(out), "./cmd/coordinator"], cwd=ROOT, env=env).returncode:
+        sys.exit("kelvin: `go build` failed for the reason above, want Go 1.26 or later and a network for its modules")
     check_glibc(out, to.tags)
     return out
 
@@ -129,7 +139,6 @@ def pinned(flavor: str) -> str:
 
 
 def metadata(to: Platform) -> str:
-    cuda = pinned("cuda13")
     lines = [
         "Metadata-Version: 2.4",
         "Name: kelvin-ebm",
@@ -143,15 +152,16 @@ def metadata(to: Platform) -> str:
         "Requires-Dist: safetensors>=0.4",
         *([f"Requires-Dist: xla-cpu-pjrt=={pinned('cpu')}"] if to.xla else []),
         "Provides-Extra: torch",
-        *(f'Requires-Dist: {name}; extra == "torch"' for name in ("torch", "onnx", "onnxscript")),
+        *(f'Requires-Dist: {name}; extra == "torch"' for name in TORCH_EXTRA),
         "Provides-Extra: sklearn",
         'Requires-Dist: scikit-learn>=1.6; extra == "sklearn"',
         "Provides-Extra: pandas",
         'Requires-Dist: pandas>=2; extra == "pandas"',
+        # JAX's own extras keep the plugin at the version of jaxlib, which rejects any other.
         "Provides-Extra: cuda13",
-        f'Requires-Dist: jax-cuda13-plugin[with-cuda]=={cuda}; extra == "cuda13"',
+        f'Requires-Dist: jax[cuda13]>={pinned("cuda13")}; extra == "cuda13"',
         "Provides-Extra: cuda12",
-        f'Requires-Dist: jax-cuda12-plugin[with-cuda]=={pinned("cuda12")}; extra == "cuda12"',
+        f'Requires-Dist: jax[cuda12]>={pinned("cuda12")}; extra == "cuda12"',
         "Description-Content-Type: text/markdown",
     ]
     return "\n".join(lines) + "\n\n" + (ROOT / "python/README.md").read_text(encoding="utf-8")
@@ -168,7 +178,7 @@ def write_wheel(to: Platform, folder: Path, program: Path | None) -> Path:
     if program:
         files[f"kelvin/bin/{to.program}"] = program.read_bytes()
     files[f"{info}/licenses/LICENSE"] = (ROOT / "LICENSE").read_bytes()
-    files[f"{info}/entry_points.txt"] = b"[console_scripts]\nkelvin = kelvin._program:main\n"
+    files[f"{info}/entry_points.txt"] = ENTRY_POINTS
     files[f"{info}/METADATA"] = metadata(to).encode()
     tags = "".join(f"Tag: py3-none-{tag}\n" for tag in to.tags.split("."))
     files[f"{info}/WHEEL"] = f"Wheel-Version: 1.0\nGenerator: kelvin\nRoot-Is-Purelib: {str(not program).lower()}\n{tags}".encode()
@@ -191,9 +201,9 @@ def write_wheel(to: Platform, folder: Path, program: Path | None) -> Path:
     return wheel
 
 
-def build(to: Platform, folder: Path) -> Path:
+def build(to: Platform, folder: Path, for_pip: bool = False) -> Path:
     with tempfile.TemporaryDirectory() as made:
-        return write_wheel(to, folder, build_program(to, made) if to.env else None)
+        return write_wheel(to, folder, build_program(to, made, for_pip) if to.env else None)
 
 
 # The hooks of PEP 517.
@@ -207,8 +217,17 @@ def get_requires_for_build_wheel(config_settings: Any = None) -> list[str]:
     return []
 
 
+def prepare_metadata_for_build_wheel(metadata_directory: str, config_settings: Any = None) -> str:
+    """Without this hook, pip would compile while it says that it prepares metadata, and before it has resolved the requirements."""
+    info = Path(metadata_directory) / f"kelvin_ebm-{version()}.dist-info"
+    info.mkdir(parents=True, exist_ok=True)
+    (info / "METADATA").write_bytes(metadata(here()).encode())
+    (info / "entry_points.txt").write_bytes(ENTRY_POINTS)
+    return info.name
+
+
 def build_wheel(wheel_directory: str, config_settings: Any = None, metadata_directory: Any = None) -> str:
-    return build(here(), Path(wheel_directory)).name
+    return build(here(), Path(wheel_directory), for_pip=True).name
 
 
 def build_sdist(sdist_directory: str, config_settings: Any = None) -> str:

@@ -400,7 +400,7 @@ func (r *featureRun) interruptAfter(t *testing.T, step int, fromCut *int, sets .
 }
 
 // TestEveryQuestion asks each question of each recipe through the command line, Go and, with KELVIN_TEST_PYTHON, Python: after a training,
-// and after it was continued and interrupted. `make python-program` sets that variable.
+// and after it was continued and interrupted. `make python-program` and .ci/run set that variable.
 func TestEveryQuestion(t *testing.T) {
 	testlength.Slow(t)
 	logProb := slices.DeleteFunc(slices.Clone(questions), func(q question) bool { return q.name != "log_prob" })

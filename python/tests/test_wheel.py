@@ -74,3 +74,29 @@ def test_without_go_a_checkout_says_what_is_missing(tmp_path):
         [sys.executable, "-c", code, str(tmp_path)], cwd=ROOT, capture_output=True, text=True, env={**os.environ, "GO": "no-such-go"}
     )
     assert out.returncode != 0 and "there is no Go here: install Go 1.26 or later" in out.stderr
+
+
+def backend(call, tmp_path):
+    """Calls a function of the build backend with a stand-in for Go, and returns the arguments that this got."""
+    go = tmp_path / "go"
+    go.write_text(f'#!/bin/sh\necho "$@" >"{tmp_path}/arguments"\nwhile [ "$1" != -o ]; do shift; done\necho program >"$2"\n')
+    go.chmod(0o755)
+    code = f"import pathlib, sys; sys.path.insert(0, 'scripts'); from wheels import *; out = pathlib.Path(sys.argv[1]); {call}"
+    subprocess.run(
+        [sys.executable, "-B", "-c", code, tmp_path], cwd=ROOT, env={**os.environ, "GO": str(go)}, check=True, start_new_session=True
+    )
+    return (tmp_path / "arguments").read_text().split() if (tmp_path / "arguments").exists() else None
+
+
+def test_only_a_wheel_for_distribution_is_compiled_with_other_flags_than_go_run(tmp_path):
+    assert "-trimpath" not in backend("build_wheel(out)", tmp_path)
+    assert "-trimpath" in backend("build(here(), out)", tmp_path)
+
+
+def test_the_metadata_needs_no_build_and_bounds_the_extras(wheel, tmp_path):
+    assert backend("prepare_metadata_for_build_wheel(out)", tmp_path) is None
+    (metadata,) = tmp_path.glob("*.dist-info/METADATA")
+    with zipfile.ZipFile(wheel) as z:
+        assert metadata.read_bytes() == z.read(f"{metadata.parent.name}/METADATA")
+    assert 'torch>=2.7; extra == "torch"' in metadata.read_text()
+    assert "jax[cuda13]>=" in metadata.read_text() and "plugin[with-cuda]" not in metadata.read_text()

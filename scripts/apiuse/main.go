@@ -8,12 +8,8 @@ package main
 import (
 	"bytes"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"go/importer"
-	"go/token"
 	"go/types"
-	"io"
 	"log"
 	"os"
 	"os/exec"
@@ -23,12 +19,6 @@ import (
 	"slices"
 	"strings"
 )
-
-type listed struct {
-	ImportPath, Name, Export string
-	Standard                 bool
-	Module                   *struct{ Main bool }
-}
 
 func main() {
 	log.SetFlags(0)
@@ -42,15 +32,10 @@ func main() {
 
 // check compiles files that use the old tree's names as a package of this tree, without writing them into it.
 func check(old string) error {
-	packages, err := list(old)
+	public, err := publicPackages(old)
 	if err != nil {
 		return err
 	}
-	exports := map[string]string{}
-	for _, p := range packages {
-		exports[p.ImportPath] = p.Export
-	}
-	imp := importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) { return os.Open(exports[path]) })
 	dir, err := os.MkdirTemp("", "apiuse")
 	if err != nil {
 		return err
@@ -62,17 +47,6 @@ func check(old string) error {
 	}
 	var overlay struct{ Replace map[string]string }
 	overlay.Replace = map[string]string{}
-	var public []*types.Package
-	for _, p := range packages {
-		if p.Module == nil || !p.Module.Main || p.Export == "" || p.Name == "main" || isInternal(p.ImportPath) {
-			continue
-		}
-		pkg, err := imp.Import(p.ImportPath)
-		if err != nil {
-			return err
-		}
-		public = append(public, pkg)
-	}
 	aliases := publicAliases(public...)
 	for _, pkg := range public {
 		name := strings.ReplaceAll(pkg.Path(), "/", "_") + "_.go"
@@ -88,30 +62,12 @@ func check(old string) error {
 	if err := os.WriteFile(filepath.Join(dir, "overlay.json"), text, 0o644); err != nil {
 		return err
 	}
-	out, err := exec.Command("go", "build", "-gcflags=-e", "-overlay", filepath.Join(dir, "overlay.json"), "./apiuses").CombinedOutput()
+	const flags = "-gcflags=-e -N -l -dwarf=false" // all errors, and no effort for the code, which never runs
+	out, err := exec.Command("go", "build", flags, "-overlay", filepath.Join(dir, "overlay.json"), "./apiuses").CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("programs written against %s do not compile: %w\n%s", old, err, out)
 	}
 	return nil
-}
-
-// list returns the packages of a tree and everything that they import, compiled.
-func list(dir string) (out []listed, err error) {
-	cmd := exec.Command("go", "list", "-export", "-deps", "-json=ImportPath,Name,Export,Standard,Module", "./...")
-	cmd.Dir, cmd.Stderr = dir, os.Stderr
-	text, err := cmd.Output()
-	if err != nil {
-		return nil, fmt.Errorf("go list in %s: %w", dir, err)
-	}
-	for dec := json.NewDecoder(bytes.NewReader(text)); ; {
-		var p listed
-		if err := dec.Decode(&p); errors.Is(err, io.EOF) {
-			return out, nil
-		} else if err != nil {
-			return nil, err
-		}
-		out = append(out, p)
-	}
 }
 
 // isInternal reports whether programs of other modules cannot import a package.
@@ -180,7 +136,7 @@ func (f *file) text(t types.Type) string {
 		}
 		return f.qualifier(p)
 	})
-	text = internalName.ReplaceAllStringFunc(text, func(name string) string {
+	return internalName.ReplaceAllStringFunc(text, func(name string) string {
 		parts := internalName.FindStringSubmatch(name)
 		if alias, ok := f.aliases[parts[1]+"."+parts[2]]; ok {
 			return f.qualifier(alias.Pkg()) + "." + alias.Name()
@@ -188,14 +144,10 @@ func (f *file) text(t types.Type) string {
 		f.named = append(f.named, parts[1]) // declare leaves the declaration out
 		return name
 	})
-	return unnamed.ReplaceAllString(text, "")
 }
 
 // internalName matches the marks that text puts on names of internal packages.
 var internalName = regexp.MustCompile(`<([\w./-]+)>\.(\w+)`)
-
-// unnamed matches the names that compiled packages give to results without a name.
-var unnamed = regexp.MustCompile(`#rv\d+ `)
 
 // declare writes a declaration if every package can name its types.
 func (f *file) declare(format string, a ...any) {

@@ -153,7 +153,7 @@ func TestEverySnippetHasATest(t *testing.T) {
 			case manual.Installs(c.Text) && manual.InCI(t, c.Text):
 				by = ".ci/run"
 			case strings.HasPrefix(c.Text, "make test"): // test/install would start itself
-				t.Errorf("%s:%d: %s: want it to be a line of .ci/run", name, c.Line, c.Text)
+				t.Errorf("%s:%d: %s: want it to be a stage of .ci/run", name, c.Line, c.Text)
 			case manual.Installs(c.Text):
 				by = "test/install"
 			}

@@ -8,6 +8,7 @@ import argparse
 import collections
 import concurrent.futures
 import dataclasses
+import fcntl
 import hashlib
 import itertools
 import json
@@ -82,14 +83,16 @@ def run(*command: object, env: dict[str, str] | None = None) -> str:
 
 
 def install() -> Path:
-    """Returns the folder with the packages of requirements.txt."""
+    """Returns the folder with the packages of requirements.txt. It waits for another process that installs them."""
     needs = HERE / "requirements.txt"
     packages = WORK / f"packages-{hashlib.sha256(needs.read_bytes()).hexdigest()[:12]}"
-    if not packages.exists():
-        part = WORK / "packages.part"
-        shutil.rmtree(part, ignore_errors=True)
-        run(sys.executable, "-m", "pip", "install", "--quiet", "--no-deps", "--no-compile", "--target", part, "-r", needs)
-        part.rename(packages)
+    with open(WORK / "packages.lock", "w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not packages.exists():
+            part = WORK / "packages.part"
+            shutil.rmtree(part, ignore_errors=True)
+            run(sys.executable, "-m", "pip", "install", "--quiet", "--no-deps", "--no-compile", "--target", part, "-r", needs)
+            part.rename(packages)
     return packages
 
 
@@ -240,6 +243,7 @@ def table(counts: dict[str, dict[str, int]]) -> str:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--update", action="store_true", help="write the counts to counts.json")
+    parser.add_argument("--install", action="store_true", help="only install the packages")
     parser.add_argument("--only", action="append", choices=[*TRAININGS, *STEPS], metavar="STEP", help="a row of the table; may be repeated")
     parser.add_argument("--card", default="a100", choices=card.CARDS, help="counts are only checked for the default")
     parser.add_argument("--plugin", type=Path, help="a folder into which pip installed another jax-cuda*-pjrt; counts are then not checked")
@@ -250,6 +254,8 @@ def main() -> int:
         parser.error("--update: counts.json is for the default card and plugin")
     WORK.mkdir(parents=True, exist_ok=True)
     packages = install()
+    if args.install:
+        return 0
     env = prepare(packages)
     plugin = (args.plugin or packages).resolve()
     compiler = Compiler(WORK / "deviceless", plugin, plugin if any(plugin.glob("nvidia/*/bin/ptxas")) else packages, args.card, WORK / "results")

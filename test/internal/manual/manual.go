@@ -117,8 +117,8 @@ var installing = regexp.MustCompile(`^(go install|go get|go mod edit|pip install
 // Installs reports whether a command builds or installs something, which may take minutes and a network.
 func Installs(command string) bool { return installing.MatchString(command) }
 
-// InCI reports whether a command is a line of .ci/run.
+// InCI reports whether a command is a stage of .ci/run.
 func InCI(t *testing.T, command string) bool {
 	t.Helper()
-	return slices.Contains(strings.Split(Read(t, filepath.Join(root, ".ci", "run")), "\n"), Bare(command))
+	return slices.Contains(strings.Split(Read(t, filepath.Join(root, ".ci", "run")), "\n"), "stage "+Bare(command))
 }
