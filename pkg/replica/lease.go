@@ -39,6 +39,9 @@ func (l *lease) keep(ctx, over context.Context, grace time.Duration) error {
 		case over.Err() != nil:
 			return nil
 		case ctx.Err() != nil, errors.Is(err, errDrained):
+			if errors.Is(context.Cause(ctx), errRevoked) { // it must not go on for long, even if no other replica can take its shards
+				grace = min(grace, Lease)
+			}
 			if l.token != 0 {
 				l.giveBack(over, grace)
 			}

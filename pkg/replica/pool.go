@@ -45,9 +45,9 @@ const (
 	workPatience = 2 * Lease
 	// tokenPatience is how long a replica keeps trying if its token is refused, since a new token may not yet be known to all coordinators.
 	tokenPatience = 2 * time.Second
-	// renewEvery is how often a working replica renews its credential, which is valid for a day. The token itself may expire long before a
-	// long training ends.
-	renewEvery = time.Hour
+	// renewEvery is how often a working replica renews its credential, and so learns whether its token has been revoked. The token may
+	// expire long before a long training ends, which does not end the replica.
+	renewEvery = 10 * time.Second
 	// refuseFor is how long a replica avoids an experiment after it could not work for it.
 	refuseFor = time.Minute
 	// The pause before the next request after something went wrong; it doubles every time.
@@ -134,6 +134,8 @@ func (p *pool) work(ctx context.Context) error {
 		switch {
 		case ctx.Err() != nil && err != nil:
 			return ErrPreempted
+		case errors.Is(err, errRevoked):
+			return err
 		case err == nil, errors.Is(err, ErrPreempted): // the experiment is over or paused, or no longer wants the replica
 			if p.Once {
 				return err
@@ -198,7 +200,7 @@ type preparer interface {
 // replicas themselves.
 func (p *pool) sayWhy(ctx context.Context, why error) {
 	to, can := p.Coordinators.(preparer)
-	if !can || why == nil || p.given == "" || errors.Is(why, ErrPreempted) || errors.Is(why, ErrIncompatible) {
+	if !can || why == nil || p.given == "" || errors.Is(why, ErrPreempted) || errors.Is(why, ErrIncompatible) || errors.Is(why, errRevoked) {
 		return
 	}
 	if c, is := to.(*api.Client); is {
@@ -301,32 +303,48 @@ func (p *pool) train(ctx context.Context, work api.Assignment) error {
 		o.Dial.TLS = nil
 	}
 	o.Log = o.Log.With("experiment", work.Experiment)
-	defer p.renewing(ctx)()
-	return p.main(ctx, o)
+	ctx, stop := p.renewing(ctx)
+	defer stop()
+	err := p.main(ctx, o)
+	if cause := context.Cause(ctx); errors.Is(cause, errRevoked) {
+		return cause
+	}
+	return err
 }
+
+// errRevoked ends a replica at work whose token has been revoked.
+var errRevoked = fmt.Errorf("%w at work", ErrRefused)
 
 // renewer renews the credential of a replica without requesting work. [*api.Client] implements it.
 type renewer interface {
 	Renew(ctx context.Context, id string, incarnation uint64) error
 }
 
-// renewing renews the credential regularly until the function that it returns is called.
-func (p *pool) renewing(ctx context.Context) (stop func()) {
+// renewing renews the credential regularly until stop is called. The context that it returns ends with errRevoked if the coordinators
+// forbid that.
+func (p *pool) renewing(ctx context.Context) (_ context.Context, stop func()) {
 	r, can := p.Coordinators.(renewer)
 	if !can {
-		return func() {}
+		return ctx, func() {}
 	}
-	ctx, cancel := context.WithCancel(ctx)
+	ctx, cancel := context.WithCancelCause(ctx)
 	var done sync.WaitGroup
 	done.Go(func() {
+		failing := false
 		for pause(ctx, renewEvery) {
-			if err := r.Renew(ctx, p.ask.ID, p.ask.Incarnation); err != nil && ctx.Err() == nil { // ignore errors: there are about twenty more tries before it expires
+			attempt, giveUp := context.WithTimeout(ctx, renewEvery)
+			err := r.Renew(attempt, p.ask.ID, p.ask.Incarnation)
+			giveUp()
+			if has(err, api.Forbidden) {
+				cancel(fmt.Errorf("%w: %w", errRevoked, err))
+			} else if err != nil && !failing && ctx.Err() == nil { // the credential is valid for a day, so the work continues
 				p.Log.Warn("renewing the credential failed", "error", err)
 			}
+			failing = err != nil
 		}
 	})
-	return func() {
-		cancel()
+	return ctx, func() {
+		cancel(nil)
 		done.Wait()
 	}
 }

@@ -47,6 +47,8 @@ func (c *call) ask() (any, error) {
 	ctx, cancel := context.WithTimeout(c.r.Context(), poll)
 	defer cancel()
 	defer context.AfterFunc(c.ended, cancel)()
+	ctx, stop := c.whileValid(ctx)
+	defer stop()
 	if !c.busKnown(ctx) {
 		c.w.WriteHeader(http.StatusNoContent)
 		return handled{}, nil
@@ -58,6 +60,9 @@ func (c *call) ask() (any, error) {
 	if !ok || err != nil {
 		c.w.WriteHeader(http.StatusNoContent)
 		return handled{}, nil
+	}
+	if err := c.recheck(); err != nil { // the assignment has the secret of the experiment
+		return nil, err
 	}
 	out.Meta = api.Kind("Assignment")
 	out.ForeignNATS = c.foreign
@@ -206,8 +211,13 @@ func (c *call) listPool() (any, error) {
 	return list(c, "PoolReplica", out), nil
 }
 
-// Lead does the leader's work while this coordinator leads, until ctx ends.
+// Lead does the leader's work while this coordinator leads, until ctx ends. In any role it keeps track of whether the state is current.
 func (s *Server) Lead(ctx context.Context) error {
+	var background sync.WaitGroup
+	defer background.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	background.Go(func() { s.keepConfirmed(ctx) })
 	for {
 		leading, err := s.node.Leadership(ctx)
 		if err != nil {

@@ -12,7 +12,7 @@ import (
 	"math"
 	"net"
 	"net/http"
-	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -26,8 +26,11 @@ import (
 // errUnknownToken is the error for a token that this coordinator does not know.
 var errUnknownToken = &api.Error{Code: api.Unauthorized, Message: "the token is not known, or has expired", Next: "name another with --token-file, or ask an admin for a new one (`coordinator token create`)"}
 
+// errRevokedCredential makes a working replica end. It differs from errUnknownToken, which a wrong clock can cause too.
+var errRevokedCredential = &api.Error{Code: api.Forbidden, Message: "the token with which this replica joined has been revoked", Next: "start it again with another"}
+
 // authenticate finds the sender of a request, and counts the request against the sender's rate limit. answersHere means that the request
-// will not be forwarded to the leader.
+// will not be forwarded to the leader; then the error is a [staleError] if this coordinator may have missed a revocation.
 func (c *call) authenticate(answersHere bool) error {
 	secret := c.bearer()
 	token, known := c.lookUp(secret)
@@ -46,7 +49,10 @@ func (c *call) authenticate(answersHere bool) error {
 			return c.refused
 		}
 		if mayBeStale && !c.leaderRefuses(secret) {
-			return &api.Error{Code: api.Unavailable, Message: fmt.Sprintf("coordinator %s cannot check the token, since its state may be out of date", c.name), Next: "try again, or ask another coordinator"}
+			return staleError{c.name}.Unwrap() // not forwarded, since the leader has been asked
+		}
+		if c.revoked && answersHere && c.route.path == preparingPath {
+			return errRevokedCredential
 		}
 		return errUnknownToken
 	}
@@ -54,7 +60,10 @@ func (c *call) authenticate(answersHere bool) error {
 	if who, ok := c.r.Context().Value(whoKey{}).(*string); ok {
 		*who = token.Name
 	}
-	return c.take("token " + token.Name)
+	if err := c.take("token " + token.Name); err != nil || !answersHere {
+		return err
+	}
+	return c.recheck()
 }
 
 // address returns the name under which requests without a token are counted.
@@ -93,21 +102,9 @@ const leaderCheckTimeout = 2 * time.Second
 func (c *call) leaderRefuses(secret string) bool {
 	ctx, cancel := context.WithTimeout(c.r.Context(), leaderCheckTimeout)
 	defer cancel()
-	question := &http.Request{Method: http.MethodGet, URL: &url.URL{Path: "/v1/session"}, Host: c.r.Host, RemoteAddr: c.r.RemoteAddr,
-		Header: http.Header{"Authorization": {"Bearer " + secret}}}
-	answer := &statusOnly{header: http.Header{}}
-	return c.node.Forward(answer, question.WithContext(ctx)) == nil && answer.status == http.StatusUnauthorized
+	answer, err := c.askLeader(ctx, "/v1/session", http.Header{"Authorization": {"Bearer " + secret}})
+	return err == nil && answer.status == http.StatusUnauthorized
 }
-
-// statusOnly is an [http.ResponseWriter] that keeps the status and discards the body.
-type statusOnly struct {
-	header http.Header
-	status int
-}
-
-func (w *statusOnly) Header() http.Header         { return w.header }
-func (w *statusOnly) WriteHeader(status int)      { w.status = status }
-func (w *statusOnly) Write(p []byte) (int, error) { return len(p), nil }
 
 // take counts one request against the rate limit of a sender. A forwarded request was already counted where it arrived.
 func (c *call) take(who string) error {
@@ -123,7 +120,7 @@ func (c *call) take(who string) error {
 		Message: fmt.Sprintf("more than %d requests a second from %s", ratePerSec, who), Next: "try again later"}
 }
 
-// lookUp finds the token that belongs to a secret. It takes equally long for all wrong secrets, so that time reveals nothing.
+// lookUp finds the token that belongs to a secret, and sets c.valid. It takes equally long for all wrong secrets, so that time reveals nothing.
 func (c *call) lookUp(secret string) (found ledger.Token, ok bool) {
 	if secret == "" {
 		return found, false
@@ -135,19 +132,32 @@ func (c *call) lookUp(secret string) (found ledger.Token, ok bool) {
 		_, cluster, _ = st.Cluster()
 	})
 	if p, ok := credential(cluster, secret, c.now()); ok {
+		i := slices.IndexFunc(tokens, func(t ledger.Token) bool { return markOf(t) == p.token })
+		if c.revoked = i < 0; c.revoked {
+			return found, false
+		}
+		joined := tokens[i] // it may have expired: a replica works for longer than a join token is valid
 		c.process = &p
+		c.valid = func(st *ledger.State, now time.Time) bool {
+			_, current := credential(cluster, secret, now)
+			return current && hasToken(st, joined)
+		}
 		return ledger.Token{Name: p.name(), Scope: ledger.Join, Experiments: p.experiments}, true
 	}
 	if who, ok, err := c.person(cluster, secret); ok || err != nil {
 		c.refused, c.deed.Subject = err, who.Subject
+		c.valid = func(st *ledger.State, now time.Time) bool {
+			return now.Before(who.Until) && !who.Begun.Before(st.SignedOut(who.Name))
+		}
 		return c.tokenOfPerson(who, secret), ok
 	}
 	hash := sha256.Sum256([]byte(secret))
 	for _, t := range tokens {
-		if subtle.ConstantTimeCompare(t.Hash[:], hash[:]) == 1 && (t.Expires.IsZero() || c.now().Before(t.Expires)) {
+		if subtle.ConstantTimeCompare(t.Hash[:], hash[:]) == 1 && !expired(t, c.now()) {
 			found, ok = t, true
 		}
 	}
+	c.valid = func(st *ledger.State, now time.Time) bool { return hasToken(st, found) && !expired(found, now) }
 	return found, ok
 }
 
@@ -189,7 +199,7 @@ func (c *call) mayTouch(name string) error {
 //	kr.<id>.<incarnation>.<expires, Unix seconds>.<token>.<experiments>.<HMAC-SHA256>
 const (
 	credentialMark = "kr."
-	credentialLife = 24 * time.Hour // renewed with every answer, and by replica.Pool during work, until the token is revoked
+	credentialLife = 24 * time.Hour // renewed with every answer, and by replica.Pool during work; it ends earlier if the token is revoked
 	credentialName = "api.Credential"
 )
 

@@ -342,11 +342,11 @@ func TestCredentialOfAToken(t *testing.T) {
 		t.Fatal(err)
 	}
 	token(t, client, api.CreateToken{Name: "some", Scope: "join"}) // a different token of the same name
-	if status, fresh := working(shown, "r1"); status != 204 || fresh != "" {
-		t.Errorf("at work, after the token was revoked: %d, credential %q, want no new one", status, fresh)
+	if status, fresh := working(shown, "r1"); status != 403 || fresh != "" {
+		t.Errorf("at work, after the token was revoked: %d, credential %q, want 403", status, fresh)
 	}
-	if status, fresh := ask(shown, in); status != 200 || fresh != "" {
-		t.Errorf("after the token was revoked: %d, credential %q, want no new one", status, fresh)
+	if status, fresh := ask(shown, in); status != 401 || fresh != "" {
+		t.Errorf("after the token was revoked: %d, credential %q, want 401", status, fresh)
 	}
 }
 

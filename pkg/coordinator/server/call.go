@@ -24,6 +24,8 @@ type call struct {
 	// process is set if the client showed a replica's credential, nil if it showed a token.
 	process *process
 	refused error // why the ID token of a person is refused; nil otherwise
+	revoked bool // the client showed the credential of a token that this coordinator does not have
+	valid validity // of the secret that the client showed
 
 	deed   Deed // for the audit log, filled in by the handler
 	silent bool // no line in the audit log: another coordinator has answered, or nothing has changed
@@ -45,6 +47,9 @@ func (c *call) do() (any, error) {
 	away = away && !c.node.Leads()
 	if c.route.scope != open {
 		err := c.authenticate(!away)
+		if _, stale := errors.AsType[staleError](err); stale && !c.route.local {
+			return c.passOn()
+		}
 		if err == nil {
 			err = c.authorize()
 		}
@@ -55,6 +60,9 @@ func (c *call) do() (any, error) {
 	}
 	if away {
 		return c.passOn()
+	}
+	if c.route.scope != open {
+		c.guard()
 	}
 	c.traded()
 	return c.route.do(c)

@@ -51,6 +51,9 @@ func decode(w http.ResponseWriter, r *http.Request, v any) error {
 }
 
 func bodyError(err error) error {
+	if refused, is := errors.AsType[*api.Error](err); is { // see guardedBody
+		return refused
+	}
 	var large *http.MaxBytesError
 	if errors.As(err, &large) {
 		e := api.Errorf(api.Invalid, "body of more than %d bytes", large.Limit)

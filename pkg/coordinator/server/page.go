@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"net/http"
@@ -76,8 +77,12 @@ func (c *call) live() (any, error) {
 			hangUp()
 			return true
 		}
-		token, known := c.lookUp(c.bearer())
-		return known && token.Hash == c.token.Hash
+		err := c.recheck()
+		if _, stale := errors.AsType[staleError](err); stale { // the token may be valid, so the page must not ask for another
+			hangUp()
+			return true
+		}
+		return err == nil
 	}
 	if c.r.Header.Get("Authorization") == "" {
 		c.w.Header().Set("Kelvin-Person", url.QueryEscape(c.token.Name))

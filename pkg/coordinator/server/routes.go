@@ -16,6 +16,8 @@ type route struct {
 	replicas     bool         // replicas with a token of scope join may call it too
 	where        where
 	stream       bool // may take any time
+	rechecks     bool // the handler of this stream checks its token again by itself, see [call.guard]
+	local        bool // it is about the coordinator that gets the request, so the leader cannot answer instead
 	about        string
 	query        []parameter
 	in, out      reflect.Type   // bodies in JSON; nil for no body, or one with the media type in media
@@ -44,6 +46,9 @@ const (
 type parameter struct{ name, about string }
 
 func body[T any]() reflect.Type { return reflect.TypeFor[T]() }
+
+// preparingPath is the path at which replicas report between two requests for work.
+const preparingPath = "/v1/pool/preparing"
 
 // lines is the media type of streams of JSON lines.
 const lines = "application/jsonl"
@@ -137,7 +142,7 @@ func (s *Server) table() []route {
 		{method: "POST", path: "/v1/tokens/bootstrap", scope: open, where: onLeader, out: body[api.NewToken](), status: http.StatusCreated, audit: "token.bootstrap", do: (*call).bootstrap,
 			about: "Gives the first token of scope admin, in exchange for the token that the first leader wrote to its disk, or to a client on a coordinator's own machine. It works until the new token is used."},
 		{method: "DELETE", path: "/v1/tokens/{token}", scope: admin, where: onLeader, audit: "token.revoke", do: (*call).revokeToken,
-			about: "Forgets a token."},
+			about: "Revokes a token. Within 30 seconds no coordinator accepts it, its streams have ended, and so have the replicas that joined with it."},
 
 		{method: "GET", path: "/v1/session", scope: read, where: here, out: body[api.Session](), do: (*call).getSession,
 			about: "Who the sender is: the name of the token or person, what it allows, and until when."},
@@ -158,12 +163,12 @@ func (s *Server) table() []route {
 		{method: "POST", path: "/v1/pool/ask", scope: ledger.Join, where: onLeader, in: body[api.Ask](), out: body[api.Assignment](), do: (*call).ask,
 			also:  map[int]string{http.StatusNoContent: "There is nothing yet: ask again."},
 			about: "Asks for work for a replica, and waits 20 seconds for it."},
-		{method: "POST", path: "/v1/pool/preparing", scope: ledger.Join, where: onLeader, in: body[api.Preparing](), do: (*call).preparing,
-			about: "Says what a replica does that has work and cannot begin yet. An empty text means that it is at work, and renews its credential. With failed, the replica says why it ends, which becomes an event of the experiment."},
+		{method: "POST", path: preparingPath, scope: ledger.Join, where: onLeader, in: body[api.Preparing](), do: (*call).preparing,
+			about: "Says what a replica does that has work and cannot begin yet. An empty text means that it is at work, and renews its credential; status 403 tells it that its token has been revoked. With failed, the replica says why it ends, which becomes an event of the experiment."},
 		{method: "GET", path: "/v1/pool", scope: read, where: onLeader, out: body[api.List[api.PoolReplica]](), do: (*call).listPool,
 			about: "The replicas that the scheduler knows, by id."},
 
-		{method: "GET", path: "/v1/debug", scope: admin, where: here, out: body[api.Debug](), do: (*call).debug,
+		{method: "GET", path: "/v1/debug", scope: admin, where: here, local: true, out: body[api.Debug](), do: (*call).debug,
 			about: "Settings and last lines of the log of the coordinator that answers, without secrets."},
 		{method: "GET", path: "/v1/backup", scope: admin, where: onLeader, stream: true, outMedia: tar, audit: "backup", do: (*call).backup,
 			about: "A backup of the cluster: its state and all blobs that the state names. The trailer Kelvin-End says that it is complete.",
@@ -172,7 +177,7 @@ func (s *Server) table() []route {
 			about: "Restores a backup into an empty cluster. The tokens are then those of the backup.",
 			query: []parameter{{"force", "the id of this cluster, if it is not empty: all that is in it is lost"}}},
 
-		{method: "GET", path: dashboard.StreamPath, scope: read, where: onLeader, stream: true, outMedia: "text/event-stream", do: (*call).live,
+		{method: "GET", path: dashboard.StreamPath, scope: read, where: onLeader, stream: true, rechecks: true, outMedia: "text/event-stream", do: (*call).live,
 			about: "What the live page shows, as server-sent events: the list of experiments, and everything about those that it asks for.",
 			query: []parameter{{"run", "name of an experiment to follow; may be given several times"}}},
 		{method: "GET", path: dashboard.PagePath, scope: open, where: here, outMedia: "text/html", do: (*call).pageFile, also: unchanged, about: "The live page. It asks for a token, or takes it from its address, after #token=."},
@@ -187,7 +192,7 @@ func (s *Server) table() []route {
 		{method: "GET", path: "/livez", scope: open, where: here, outMedia: "text/plain", do: (*call).livez, about: "Whether the process works."},
 		{method: "GET", path: "/readyz", scope: open, where: here, outMedia: "text/plain", do: (*call).readyz, about: "Whether it is up to date."},
 		{method: "GET", path: "/startupz", scope: open, where: here, outMedia: "text/plain", do: (*call).startupz, about: "Whether it has found a leader since it was started."},
-		{method: "GET", path: "/metrics", scope: scrape, where: here, outMedia: "text/plain", do: (*call).prometheus,
+		{method: "GET", path: "/metrics", scope: scrape, where: here, local: true, outMedia: "text/plain", do: (*call).prometheus,
 			about: "Numbers for Prometheus, of all experiments. No token is needed where the coordinator was started with --open-metrics."},
 		{method: "GET", path: "/version", scope: open, where: here, out: body[api.Build](), do: (*call).build, about: "What runs here."},
 		{method: "GET", path: "/openapi.json", scope: open, where: here, outMedia: "application/json", do: (*call).openapi, about: "This document."},

@@ -66,6 +66,7 @@ type Server struct {
 	metrics *metrics
 	rates   *rates
 	feed    feed
+	confirmed confirmation
 	joins   joins
 	tokens  sync.Mutex // held during changes of tokens that depend on the present ones
 	page    pageHub
@@ -150,6 +151,10 @@ func (s *Server) Handler() http.Handler {
 // PeerHandler returns the handler for requests that other coordinators forward.
 func (s *Server) PeerHandler() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == readIndexPath {
+			s.serveReadIndex(w, r)
+			return
+		}
 		if r.Header.Get(consensus.ForwardedBy) == "" {
 			r.Header.Set(consensus.ForwardedBy, "another coordinator")
 		}
@@ -183,7 +188,7 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 		}
 		s.metrics.request(pattern, rec.code(), s.now().Sub(start))
 		level := slog.LevelDebug
-		if r.Method != http.MethodGet && r.Method != http.MethodHead && !strings.HasSuffix(pattern, "/pool/ask") {
+		if r.Method != http.MethodGet && r.Method != http.MethodHead && !strings.Contains(pattern, "/pool/") {
 			level = slog.LevelInfo // for the audit trail
 		}
 		s.log.Log(r.Context(), level, "request", "method", r.Method, "route", pattern, "path", r.URL.Path, "status", rec.code(), "bytes", rec.bytes,
