@@ -137,14 +137,19 @@ func waitPhase(ctx context.Context, c *api.Client, name, phase string, timeout t
 	return waitUntil(ctx, c, name, phase, timeout, func(e api.Experiment) bool { return e.Phase == phase })
 }
 
-// waitEnd waits until an experiment is as wanted or has ended, 0 means no limit. what describes the wanted state in messages.
+// waitEnd waits until an experiment is as wanted or has ended, 0 means no limit. what describes the wanted state in messages. If the
+// experiment is held, that is an error, since only a user can continue it.
 func waitEnd(ctx context.Context, c *api.Client, name, what string, timeout time.Duration, wanted func(api.Experiment) bool) (api.Experiment, error) {
 	if timeout > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeoutCause(ctx, timeout, waitError{name, what, timeout})
 		defer cancel()
 	}
-	exp, err := c.Wait(ctx, name, func(e api.Experiment) bool { return wanted(e) || api.Final(e.Phase) })
+	held := func(e api.Experiment) bool { return e.Held && what != api.Paused }
+	exp, err := c.Wait(ctx, name, func(e api.Experiment) bool { return wanted(e) || api.Final(e.Phase) || held(e) })
+	if err == nil && held(exp) {
+		return exp, fmt.Errorf("%s is %s", name, exp.Message)
+	}
 	var late waitError
 	if errors.As(err, &late) {
 		err = &api.Error{Code: api.Timeout, Message: late.Error(), Next: "see `coordinator describe experiment " + name + "`"}
@@ -193,8 +198,8 @@ func newWaitCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "wait NAME",
 		Short: "Wait until an experiment is in a phase",
-		Long: `Wait until an experiment is in a phase. The exit code is 1 if it ends in another phase, and 7 after --timeout. The phases
-are ` + oneOf(phases()) + `.`,
+		Long: `Wait until an experiment is in a phase. The exit code is 1 if it ends in another phase or is held, and 7 after --timeout. The
+phases are ` + oneOf(phases()) + `.`,
 		Example: "  coordinator wait two-moons --for completed --timeout 1h",
 		Args:    exactlyOneName, ValidArgsFunction: cluster.complete,
 	}
@@ -278,7 +283,7 @@ func newPauseCommand() *cobra.Command {
 
 func newResumeCommand() *cobra.Command {
 	return newDesiredCommand("resume", api.Run, api.Running, "Continue a paused experiment",
-		"Continue a paused experiment from its last checkpoint, as if it had never been paused.")
+		"Continue a paused or held experiment from its last checkpoint, as if it had never been paused.")
 }
 
 func newCancelCommand() *cobra.Command {

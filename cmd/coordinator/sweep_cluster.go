@@ -162,7 +162,19 @@ func (s *clusterSweep) submit(ctx context.Context, sub submission) error {
 // follow passes every record of a training to the sweep, and cancels the training if the sweep ends it.
 func (s *clusterSweep) follow(ctx context.Context, job sweep.Job) error {
 	name := job.Trial.Config.Name
-	for m, err := range s.client.Metrics(ctx, name, -1, true) {
+	following, stop := context.WithCancel(ctx)
+	var watcher sync.WaitGroup
+	defer watcher.Wait()
+	defer stop()
+	watcher.Go(func() { // the records of a held training do not end
+		if exp, err := s.client.Wait(following, name, func(e api.Experiment) bool { return e.Held }); err == nil && exp.Held {
+			stop()
+		}
+	})
+	for m, err := range s.client.Metrics(following, name, -1, true) {
+		if err != nil && following.Err() != nil && ctx.Err() == nil {
+			return nil // the caller's wait reports the hold
+		}
 		if err != nil {
 			return err
 		}

@@ -106,7 +106,7 @@ class Job:
         """Waits until the job is completed, downloads it and returns its Run, with the warnings of `kelvin.train`.
 
         timeout: seconds after which TimeoutError is raised. That, an interrupt and an exception of the callback end only the waiting.
-        It raises KelvinError if the job fails or is cancelled, or if the coordinators have no leader for two minutes.
+        It raises KelvinError if the job fails, is cancelled or is held, or if the coordinators have no leader for two minutes.
         """
         if timeout is not None and not timeout >= 0:
             raise ValueError(f"timeout: {timeout}, want 0 or more seconds, or None")
@@ -142,6 +142,8 @@ class Job:
                 continue
             if status.done:
                 return status
+            if status.details.get("held"):  # only a user can continue it
+                raise _program.KelvinError(f"job {self.name} is {status.message}", "held")
             if left <= 0:
                 raise TimeoutError(f"job {self.name} is {status.phase} after {timeout:g} s, at step {status.step} of {status.steps}")
             pause = min(max((time.monotonic() - began) / 10, _SHORTEST_POLL), _LONGEST_POLL, max(left, 0.001))

@@ -104,6 +104,9 @@ type Experiment struct {
 	Dir             string    `json:"dir,omitempty"`
 	YAML            string    `json:"yaml,omitempty"` // the resolved experiment; not in lists and watches
 
+	// Held means that the coordinators have paused it, since it kept losing its replicas without progress. Message says more.
+	Held bool `json:"held,omitempty"`
+
 	// Evaluation is absent before the last step, for a sampling, and if the replicas or the coordinators are of a version that only trains.
 	Evaluation *Evaluation `json:"evaluation,omitempty"`
 

@@ -234,8 +234,7 @@ func (l *leadership) explain(ctx context.Context, e *ledger.Experiment, replicas
 		if !refuses || l.told[h.id+uid] == why {
 			continue
 		}
-		_, err := l.apply(ctx, e, ledger.ExpNote{Kind: "unfit", Text: ledger.Clip(fmt.Sprintf("replica %s cannot work for it: %s", h.id, withRemedy(h.id, why)))})
-		if err != nil && !errors.Is(err, ledger.ErrUnsupported) {
+		if _, err := l.note(ctx, e, "unfit", fmt.Sprintf("replica %s cannot work for it: %s", h.id, withRemedy(h.id, why))); err != nil {
 			return err
 		}
 		l.told[h.id+uid] = why

@@ -21,6 +21,7 @@ func (s *Server) experiment(e ledger.Experiment) api.Experiment {
 		Replicas: e.Want, MinReplicas: e.Min, LiveReplicas: uint32(len(e.Replicas)), Shards: e.Shards, Steps: e.Steps,
 		Generation: e.Generation, CutEverySeconds: e.CutEvery.Seconds(), Cuts: uint32(len(e.Cuts)), Bytes: weigh(e), Dir: e.Dir,
 	}
+	out.Held = isHeld(&e)
 	if e.Phase == ledger.Waiting {
 		out.Message += preparing(e.Name, s.work.Pool())
 	}

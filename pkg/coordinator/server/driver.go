@@ -485,6 +485,9 @@ func (d *driver) stopAsAsked(lead context.Context, fleet *coordinator.Fleet) err
 	if from >= 0 {
 		message = fmt.Sprintf("at the checkpoint of step %d", from)
 	}
+	if exp, ok := d.experiment(lead); ok && phase == ledger.Paused {
+		message = cmp.Or(holdMessage(&exp), message)
+	}
 	d.say(lead, phase, why+message)
 	return nil
 }

@@ -168,7 +168,7 @@ func (d *driver) messages() {
 	why := d.outage.Why()
 	if why != nil {
 		d.log.Warn("the message server does not serve this coordinator", "server", d.url, "error", why)
-		d.remark("messages", fmt.Sprintf("the message server %s: %v", d.url, why))
+		d.remark(messagesKind, fmt.Sprintf("the message server %s: %v", d.url, why))
 	} else {
 		d.log.Info("the message server serves this coordinator again", "server", d.url)
 	}

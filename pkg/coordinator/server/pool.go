@@ -36,6 +36,14 @@ type pool struct {
 	members  map[string]*member   // by id
 	released map[string]time.Time // when users asked them to leave, until they ask for work again
 	failed   map[string]failure   // by id, until they ask for work again
+	early    []earlyLoss // until the scheduler takes them
+}
+
+// earlyLoss is a replica that was lost between its assignment and its lease.
+type earlyLoss struct {
+	replica string
+	exp ledger.ID
+	assigned uint64 // log index
 }
 
 // member is a replica that waits for work, works, or is between the two.
@@ -48,6 +56,7 @@ type member struct {
 	at     ledger.ID // the assigned experiment; zero for none
 	name   string    // of that experiment
 	given  time.Time
+	index uint64 // of the log at the assignment
 	leased bool   // it has had a lease since the assignment
 	doing  string // what it does before it gets a lease
 }
@@ -69,7 +78,7 @@ func (p *pool) end() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	close(p.over)
-	p.over, p.members, p.released, p.failed = nil, nil, nil, nil
+	p.over, p.members, p.released, p.failed, p.early = nil, nil, nil, nil, nil
 }
 
 func (p *pool) tell() {
@@ -122,6 +131,7 @@ func (p *pool) enter(a api.Ask) (answer chan api.Assignment, over chan struct{},
 	m := p.members[a.ID]
 	switch {
 	case m == nil || m.Incarnation != a.Incarnation && m.answer == nil:
+		p.noteLoss(m)
 		m = &member{since: time.Now()}
 		p.members[a.ID] = m
 	case m.Incarnation != a.Incarnation:
@@ -134,6 +144,22 @@ func (p *pool) enter(a api.Ask) (answer chan api.Assignment, over chan struct{},
 	m.idle() // a replica that asks for work has none
 	p.tell()
 	return m.answer, p.over, nil
+}
+
+// noteLoss records that the process of a member, which may be nil, is gone. The loss of a lease is left to the driver. The caller holds mu.
+func (p *pool) noteLoss(m *member) {
+	if m != nil && m.at != (ledger.ID{}) && !m.leased && m.index != 0 {
+		p.early = append(p.early, earlyLoss{m.ID, m.at, m.index})
+	}
+}
+
+// takeEarlyLosses returns the losses that noteLoss has recorded since the last call.
+func (p *pool) takeEarlyLosses() []earlyLoss {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	early := p.early
+	p.early = nil
+	return early
 }
 
 func (m *member) idle() { m.at, m.name, m.leased, m.doing = ledger.ID{}, "", false, "" }
@@ -157,8 +183,9 @@ func (p *pool) leave(a api.Ask, answer chan api.Assignment, again bool) (api.Ass
 	return api.Assignment{}, false
 }
 
-// reply answers a waiting request with work, or tells the replica that its experiment has none left. It returns false if no request waits.
-func (p *pool) reply(id string, exp ledger.ID, work api.Assignment) bool {
+// reply answers a waiting request with work, or tells the replica that its experiment has none left. index is that of the log.
+// It returns false if no request waits.
+func (p *pool) reply(id string, exp ledger.ID, index uint64, work api.Assignment) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	m := p.members[id]
@@ -168,6 +195,7 @@ func (p *pool) reply(id string, exp ledger.ID, work api.Assignment) bool {
 	m.answer <- work
 	m.answer, m.seen = nil, time.Now()
 	m.at, m.name, m.given, m.leased = exp, work.Experiment, time.Now(), false
+	m.index = index
 	if work.Done {
 		delete(p.members, id)
 		delete(p.released, id)
@@ -210,6 +238,7 @@ func (p *pool) idle(admitted []ledger.Experiment) (replicas []idleReplica, calle
 			m.idle()
 		}
 		if !until.IsZero() && !time.Now().Before(until) {
+			p.noteLoss(m)
 			delete(p.members, id)
 			continue
 		}

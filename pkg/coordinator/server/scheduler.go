@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
@@ -119,10 +120,12 @@ type leadership struct {
 	drivers map[ledger.ID]Driver
 	ended   map[ledger.ID]time.Time // when the driver of an experiment ended
 	told    map[string]string       // last reported reason why a replica cannot work for an experiment, by the ids of both
+	since uint64 // log index at the first read; 0 before
 }
 
 // cluster is the part of the state that the scheduler uses.
 type cluster struct {
+	index uint64 // of the log
 	exps   []ledger.Experiment // in the order of creation
 	secret [32]byte
 	nats   []string
@@ -130,7 +133,7 @@ type cluster struct {
 }
 
 func (l *leadership) read(ctx context.Context) (c cluster, err error) {
-	_, _, err = l.ledger.View(ctx, consensus.Leader, func(st *ledger.State) {
+	c.index, _, err = l.ledger.View(ctx, consensus.Leader, func(st *ledger.State) {
 		c.exps = st.Working()
 		_, c.secret, _ = st.Cluster()
 		c.nats, c.quotas = natsOf(st), st.Quotas()
@@ -155,12 +158,19 @@ func (l *leadership) look(ctx context.Context) (next time.Time, err error) {
 	if err != nil {
 		return next, err
 	}
+	l.since = cmp.Or(l.since, c.index)
 	for i := range c.exps {
 		if err := l.tidy(ctx, &c.exps[i]); err != nil {
 			return next, err
 		}
+		if err := l.hold(ctx, &c.exps[i]); err != nil {
+			return next, err
+		}
 	}
 	replicas, callers, next := l.pool.idle(slices.DeleteFunc(slices.Clone(c.exps), func(e ledger.Experiment) bool { return !admitted(&e) }))
+	if err := l.recordEarlyLosses(ctx, &c); err != nil {
+		return next, err
+	}
 	for i := range replicas {
 		if caller, waits := callers[replicas[i].id]; waits {
 			l.answerAtOnce(c, &replicas[i], caller)
@@ -201,7 +211,7 @@ func (l *leadership) look(ctx context.Context) (next time.Time, err error) {
 	}
 	for id, exp := range p.give {
 		if e := find(c.exps, exp); admitted(e) && len(c.nats) > 0 { // just after the first start, the address of the message bus may not be known yet
-			l.pool.reply(id, exp, c.assignment(e))
+			l.pool.reply(id, exp, c.index, c.assignment(e))
 		}
 	}
 	return next, nil
@@ -252,8 +262,10 @@ func (l *leadership) tidy(ctx context.Context, e *ledger.Experiment) error {
 		return nil
 	case e.Desired == ledger.Cancel:
 		return l.phase(ctx, e, ledger.Cancelled, "")
+	case e.Desired == ledger.Pause && e.Phase == ledger.Paused:
+		return nil
 	case e.Desired == ledger.Pause:
-		return l.phase(ctx, e, ledger.Paused, "")
+		return l.phase(ctx, e, ledger.Paused, holdMessage(e))
 	case e.Phase == ledger.Paused:
 		return l.phase(ctx, e, ledger.Queued, "")
 	}
@@ -288,7 +300,7 @@ func (l *leadership) apply(ctx context.Context, e *ledger.Experiment, cmd ledger
 func (l *leadership) answerAtOnce(c cluster, h *idleReplica, caller caller) {
 	end := func(status int, format string, args ...any) {
 		h.away = true
-		l.pool.reply(h.id, ledger.ID{}, api.Assignment{Meta: api.Kind("Assignment"), Experiment: h.bound, Done: true, Exit: status, Reason: fmt.Sprintf(format, args...)})
+		l.pool.reply(h.id, ledger.ID{}, c.index, api.Assignment{Meta: api.Kind("Assignment"), Experiment: h.bound, Done: true, Exit: status, Reason: fmt.Sprintf(format, args...)})
 	}
 	if caller.released {
 		end(143, "asked to leave")
@@ -313,7 +325,7 @@ func (l *leadership) answerAtOnce(c cluster, h *idleReplica, caller caller) {
 		return
 	}
 	e := find(c.exps, caller.leased)
-	if known := (&contender{Experiment: *e, uid: e.ID.String()}); known.suits(h) && l.pool.reply(h.id, e.ID, c.assignment(e)) {
+	if known := (&contender{Experiment: *e, uid: e.ID.String()}); known.suits(h) && l.pool.reply(h.id, e.ID, c.index, c.assignment(e)) {
 		h.at = e.ID
 	}
 }
