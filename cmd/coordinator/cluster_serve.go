@@ -103,6 +103,7 @@ Ctrl-C or SIGTERM hands over the leadership and ends the process. Exit code 75 m
 	flags.StringVar(&f.tls.CA, "tls-ca", "", "`file` with the authority that signs those of all coordinators")
 	flags.BoolVar(&f.cfg.Insecure, "insecure", false, "listen anywhere without TLS, also with the peer port, if something else encrypts the network")
 	flags.BoolVar(&f.cfg.OpenMetrics, "open-metrics", false, "answer /metrics without a token, for scrapers that send none; then everyone who can reach --listen sees the names of experiments")
+	flags.BoolVar(&f.cfg.OwnersOnly, "owners-only", false, "let only its owner or an admin change, cancel or delete an experiment; give it to all coordinators")
 	flags.BoolVar(&f.cfg.Preempt, "preempt", false, "let running experiments give up replicas, at a checkpoint, for higher priorities and for owners below their share")
 	flags.Var(experiment.Duration(&f.cfg.KeepEnded, 0), "keep-ended", "delete experiments so long after their end, unless they say otherwise (default: never)")
 	f.hooks.add(flags)

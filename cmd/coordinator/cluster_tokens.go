@@ -53,7 +53,7 @@ the live page instead: everybody who has it can see the page until the token exp
 	}
 	f := cmd.Flags()
 	f.StringVar(&t.Scope, "scope", api.ScopeRead, "what it allows: "+oneOf(scopes))
-	f.StringVar(&t.Owner, "owner", "", "whose quota counts for experiments that are submitted with it (default: its name)")
+	f.StringVar(&t.Owner, "owner", "", "who owns the experiments that are submitted with it, for quotas and serve --owners-only (default: its name)")
 	f.StringVar(&t.Experiments, "experiments", "", "the only experiment that it is for, or the beginning of several names: ada-* (default: all)")
 	f.Var(experiment.Duration(&ttl, 0), "ttl", "how long it is valid (default: for ever; with the scope join 24h, which is also the most)")
 	f.Uint32Var(&t.Uses, "uses", 0, "how many replicas may use it, of the scope join (default: any number)")
@@ -153,7 +153,8 @@ func newTokenRevokeCommand() *cobra.Command {
 	var person bool
 	cmd := &cobra.Command{
 		Use: "revoke NAME", Short: "Revoke a token, or the sessions of a person, at once",
-		Long: `Revoke a token at once. With --person, this ends all sessions of a person who has signed in (see "coordinator login"). The
+		Long: `Revoke a token. Within 30 seconds no coordinator accepts it, its streams and transfers have ended, and so have the replicas
+that joined with it. With --person, this ends all sessions of a person who has signed in (see "coordinator login"). The
 person can sign in again as long as the identity provider allows it. Other tokens that the person has stay valid.`,
 		Example: "  coordinator token revoke ada\n  coordinator token revoke --person ada@example.org",
 		Args:    exactlyOneName, ValidArgsFunction: cobra.NoFileCompletions,

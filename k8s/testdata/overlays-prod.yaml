@@ -186,6 +186,7 @@ spec:
         - --nats-cluster-listen=:6222
         - --nats-routes=kelvin-0.kelvin-peers.$(POD_NAMESPACE).svc:6222,kelvin-1.kelvin-peers.$(POD_NAMESPACE).svc:6222,kelvin-2.kelvin-peers.$(POD_NAMESPACE).svc:6222
         - --blob-dir=/blobs
+        - --owners-only
         command:
         - coordinator
         - serve

@@ -1,5 +1,6 @@
 # For a cluster that must not lose anything: every coordinator on its own node, the log and the blobs on separate volumes, certificates from
-# cert-manager, and automatic renewal of the replicas' token. Fill in your storage classes: a fast one and a large one.
+# cert-manager, and automatic renewal of the replicas' token. Only its owner or an admin changes an experiment. Fill in your storage
+# classes: a fast one and a large one.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: kelvin
@@ -12,3 +13,6 @@ patches:
       - op: add
         path: /spec/template/spec/containers/0/args/-
         value: --blob-dir=/blobs
+      - op: add
+        path: /spec/template/spec/containers/0/args/-
+        value: --owners-only

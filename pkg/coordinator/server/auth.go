@@ -193,6 +193,20 @@ func (c *call) mayTouch(name string) error {
 	return &api.Error{Code: api.Forbidden, Message: fmt.Sprintf("token %s is for the experiments %s, not %q", c.token.Name, c.token.Experiments, name)}
 }
 
+// needsOwner reports whether only the owner of the experiment in the path may make this request. That is every request that may change it.
+func (c *call) needsOwner() bool {
+	return c.ownersOnly && c.route.scope == ledger.Operate && c.r.PathValue("name") != "" && c.token.Scope != ledger.Admin
+}
+
+// checkOwner refuses a change of another owner's experiment, if [Options.OwnersOnly] is set. The case of an address does not matter.
+func (c *call) checkOwner(e ledger.Experiment) error {
+	owner := c.owner()
+	if !c.needsOwner() || owner == e.Owner || strings.Contains(owner, "@") && strings.EqualFold(owner, e.Owner) {
+		return nil
+	}
+	return &api.Error{Code: api.Forbidden, Message: fmt.Sprintf("experiment %q belongs to %s, not to %s", e.Name, e.Owner, owner), Next: "ask its owner or an admin"}
+}
+
 // A replica gets a credential in exchange for a join token, and only the same process can use it. The credential contains the process, the
 // token from which it came, and the token's experiments, so that the server need not store it:
 //

@@ -23,9 +23,9 @@ type call struct {
 	token ledger.Token // of the client; zero on open routes
 	// process is set if the client showed a replica's credential, nil if it showed a token.
 	process *process
-	refused error // why the ID token of a person is refused; nil otherwise
-	revoked bool // the client showed the credential of a token that this coordinator does not have
-	valid validity // of the secret that the client showed
+	refused error    // why the ID token of a person is refused; nil otherwise
+	revoked bool     // the client showed the credential of a token that this coordinator does not have
+	valid   validity // of the secret that the client showed
 
 	deed   Deed // for the audit log, filled in by the handler
 	silent bool // no line in the audit log: another coordinator has answered, or nothing has changed
@@ -63,6 +63,11 @@ func (c *call) do() (any, error) {
 	}
 	if c.route.scope != open {
 		c.guard()
+	}
+	if c.needsOwner() { // before the body is read; the handler's own look-up checks again, since the name may have passed to another experiment
+		if _, err := c.experimentOfPath(); err != nil {
+			return nil, err
+		}
 	}
 	c.traded()
 	return c.route.do(c)
@@ -138,7 +143,7 @@ func (c *call) view(see func(*ledger.State)) error {
 	return err
 }
 
-// experimentOfPath returns the experiment that the path names.
+// experimentOfPath returns the experiment that the path names, unless the request would change it and [call.checkOwner] refuses that.
 func (c *call) experimentOfPath() (ledger.Experiment, error) {
 	name := c.r.PathValue("name")
 	var e ledger.Experiment
@@ -149,7 +154,7 @@ func (c *call) experimentOfPath() (ledger.Experiment, error) {
 	if !found {
 		return e, &api.Error{Code: api.NotFound, Message: fmt.Sprintf("no experiment %q", name), Next: "coordinator get experiments lists them"}
 	}
-	return e, nil
+	return e, c.checkOwner(e)
 }
 
 // list returns items in the form of a list for clients.

@@ -36,13 +36,13 @@ type pool struct {
 	members  map[string]*member   // by id
 	released map[string]time.Time // when users asked them to leave, until they ask for work again
 	failed   map[string]failure   // by id, until they ask for work again
-	early    []earlyLoss // until the scheduler takes them
+	early    []earlyLoss          // until the scheduler takes them
 }
 
 // earlyLoss is a replica that was lost between its assignment and its lease.
 type earlyLoss struct {
-	replica string
-	exp ledger.ID
+	replica  string
+	exp      ledger.ID
 	assigned uint64 // log index
 }
 
@@ -56,7 +56,7 @@ type member struct {
 	at     ledger.ID // the assigned experiment; zero for none
 	name   string    // of that experiment
 	given  time.Time
-	index uint64 // of the log at the assignment
+	index  uint64 // of the log at the assignment
 	leased bool   // it has had a lease since the assignment
 	doing  string // what it does before it gets a lease
 }

@@ -120,12 +120,12 @@ type leadership struct {
 	drivers map[ledger.ID]Driver
 	ended   map[ledger.ID]time.Time // when the driver of an experiment ended
 	told    map[string]string       // last reported reason why a replica cannot work for an experiment, by the ids of both
-	since uint64 // log index at the first read; 0 before
+	since   uint64                  // log index at the first read; 0 before
 }
 
 // cluster is the part of the state that the scheduler uses.
 type cluster struct {
-	index uint64 // of the log
+	index  uint64              // of the log
 	exps   []ledger.Experiment // in the order of creation
 	secret [32]byte
 	nats   []string

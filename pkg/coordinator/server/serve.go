@@ -50,6 +50,9 @@ type Config struct {
 
 	People People // who may sign in; if its page is "", Serve fills in the URL of the API
 
+	// OwnersOnly lets only its owner or an admin change an experiment. The leader's setting counts, so all coordinators need the same.
+	OwnersOnly bool
+
 	KeepEnded time.Duration // how long ended experiments are kept, unless they have their own time; 0: for ever
 	Preempt   bool          // running experiments give up replicas for higher priorities, and for owners below their share
 
@@ -170,7 +173,7 @@ func (c *assembly) open(ctx context.Context) (err error) {
 	c.server, err = New(Options{
 		Name: cfg.Consensus.Name, Node: c.node, Work: work{drivers, scheduler}, Check: check,
 		TokenFile: cfg.TokenFile, Foreign: cfg.NATS.URL != "", Version: cfg.Version, Log: cfg.Log, CertificateExpires: cfg.CertificateExpires,
-		OpenMetrics: cfg.OpenMetrics, People: cfg.People, Notices: cfg.Notices, Backups: cfg.Backups, KeepEnded: cfg.KeepEnded, Audit: cfg.Audit, Settings: cfg.Settings, RecentLog: cfg.RecentLog,
+		OpenMetrics: cfg.OpenMetrics, People: cfg.People, OwnersOnly: cfg.OwnersOnly, Notices: cfg.Notices, Backups: cfg.Backups, KeepEnded: cfg.KeepEnded, Audit: cfg.Audit, Settings: cfg.Settings, RecentLog: cfg.RecentLog,
 	})
 	return err
 }

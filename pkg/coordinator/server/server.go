@@ -43,7 +43,8 @@ type Options struct {
 
 	KeepEnded time.Duration // how long ended experiments are kept, unless they have their own time; 0: for ever
 
-	People People // without a provider, there are only tokens
+	People     People // without a provider, there are only tokens
+	OwnersOnly bool   // only its owner or an admin may change an experiment
 
 	Settings  map[string]string // for GET /v1/debug, without secrets
 	RecentLog func() []string   // also for GET /v1/debug; nil for none
@@ -61,21 +62,21 @@ type Server struct {
 	log       *slog.Logger
 	now       func() time.Time
 
-	routes  []route
-	mux     *http.ServeMux
-	metrics *metrics
-	rates   *rates
-	feed    feed
+	routes    []route
+	mux       *http.ServeMux
+	metrics   *metrics
+	rates     *rates
+	feed      feed
 	confirmed confirmation
-	joins   joins
-	tokens  sync.Mutex // held during changes of tokens that depend on the present ones
-	page    pageHub
-	uploads chan struct{} // limits concurrent uploads
-	streams chan struct{}
-	began   atomic.Bool // there has been a leader
-	ended   context.Context
-	end     context.CancelFunc
-	overdue context.Context // ends some time after closing begins
+	joins     joins
+	tokens    sync.Mutex // held during changes of tokens that depend on the present ones
+	page      pageHub
+	uploads   chan struct{} // limits concurrent uploads
+	streams   chan struct{}
+	began     atomic.Bool // there has been a leader
+	ended     context.Context
+	end       context.CancelFunc
+	overdue   context.Context // ends some time after closing begins
 
 	expires     func() time.Time // of the certificate; nil without one
 	openMetrics bool             // for scrapers that send no token
@@ -83,6 +84,7 @@ type Server struct {
 	backups     Backups
 	keepEnded   time.Duration
 	people      People
+	ownersOnly  bool
 	audit       io.Writer
 	telling     sync.Mutex // held while a line is written to audit
 	backedUp    lastBackup
@@ -115,7 +117,7 @@ func New(o Options) (*Server, error) {
 	s.feed.node = o.Node
 	s.expires = o.CertificateExpires
 	s.notices, s.backups, s.keepEnded, s.audit = o.Notices, o.Backups, o.KeepEnded, o.Audit
-	s.people = o.People
+	s.people, s.ownersOnly = o.People, o.OwnersOnly
 	s.openMetrics, s.settings, s.recentLog = o.OpenMetrics, o.Settings, o.RecentLog
 	s.metrics = newMetrics(s)
 	s.routes = s.table()
