@@ -311,7 +311,7 @@ func (d *driver) open(lead context.Context) (fleet *coordinator.Fleet, err error
 	}
 	d.remark("leader", fmt.Sprintf("coordinator %s, in term %d", d.name, d.node.Stats().Term))
 	d.compareBits(lead, uint64(fleet.Step()))
-	d.recall(lead, fleet.Step())
+	d.openHistory(lead, fleet.Step())
 	d.note(fleet, nil, 0)
 	if err := d.store.Flush(uint64(fleet.Generations())); err != nil { // so that the lost steps are counted in any case
 		return fleet, err

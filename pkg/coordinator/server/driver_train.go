@@ -24,7 +24,7 @@ func (d *driver) train(fleet *coordinator.Fleet) (made string, err error) {
 		return "", err
 	}
 	camera, frames := d.outline.Camera(), d.frames()
-	loop := &training.Loop{Config: d.outline.Config, Steps: d.outline.Steps, Learner: fleet, Before: d.before()}
+	loop := &training.Loop{Config: d.outline.Config, Steps: d.outline.Steps, Learner: fleet, Before: d.earlierRecords()}
 	loop.Hooks = training.Hooks{
 		Ready: func() error {
 			d.showEvaluation(nil) // a user has gone back to an earlier cut

@@ -97,7 +97,7 @@ func (d *drivers) contributeOne(ctx context.Context, id ledger.ID) (done bool, d
 	}); err != nil || !there || !ready {
 		return false, nil, err
 	}
-	lines, damage, err := d.formerly(id, int(exp.Steps))
+	lines, damage, err := d.readLegacyMetrics(id, int(exp.Steps))
 	if err != nil || len(lines) == 0 {
 		return err == nil, damage, err
 	}

@@ -19,9 +19,12 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
-// recall opens the history of an experiment up to a step, and connects it to the store. If a part cannot be read, the training continues
+// This file opens and reads the metrics history of an experiment: its training records, which the ledger stores in segments. Below feature
+// level 3, each coordinator wrote them to a file on its own disk, the legacy metrics.
+
+// openHistory opens the metrics history up to a step, and attaches it to the store. If a segment cannot be read, the training continues
 // without it.
-func (d *driver) recall(ctx context.Context, step int) {
+func (d *driver) openHistory(ctx context.Context, step int) {
 	exp, ok := d.experiment(ctx)
 	if !ok {
 		exp = d.exp
@@ -31,38 +34,39 @@ func (d *driver) recall(ctx context.Context, step int) {
 		d.log.Warn("a part of the metrics cannot be read", "error", err)
 	}
 	if len(exp.History) == 0 {
-		old, damage, err := d.formerly(exp.ID, step)
-		if err = cmp.Or(err, damage); err != nil {
+		legacy, corrupt, err := d.readLegacyMetrics(exp.ID, step)
+		if err = cmp.Or(err, corrupt); err != nil {
 			d.log.Warn("metrics of an earlier version", "error", err)
 		}
-		h.Adopt(old)
+		h.Adopt(legacy)
 	}
 	base := factsOf(exp)
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.base, d.facts, d.history = base, base, h
-	h.Count(d.totals)
+	h.Count(d.encodeFacts)
 	d.store.Keep(h)
 }
 
-// totals encodes the facts for the ledger.
-func (d *driver) totals() []byte {
+// encodeFacts encodes the counters of the experiment for the ledger.
+func (d *driver) encodeFacts() []byte {
 	data, err := json.Marshal(d.Facts())
 	if err != nil {
-		panic(err) // impossible: all numbers are finite
+		panic(err) // This cannot happen, since all numbers are finite.
 	}
 	return data
 }
 
-// factsOf decodes the facts of an experiment from the ledger; zero before they were written.
+// factsOf decodes the counters of an experiment from the ledger. They are zero until they are first written.
 func factsOf(e ledger.Experiment) (f Facts) {
-	_ = json.Unmarshal(e.Totals, &f) // after a downgrade, fields of a later version are ignored
+	_ = json.Unmarshal(e.Totals, &f) // After a downgrade, fields of a later version are ignored.
 	return f
 }
 
-// before returns the earlier records with which the training is judged: the last ones, or all with train.patience.
-func (d *driver) before() (records []runlog.Record) {
-	lines := d.history.Last(judged)
+// earlierRecords returns the records from which the training's diagnostics continue. These are the most recent ones, or all of them if
+// early stopping (train.patience) needs them.
+func (d *driver) earlierRecords() (records []runlog.Record) {
+	lines := d.history.Last(numRecentRecords)
 	if d.outline.Config.Train.Patience > 0 {
 		all, err := d.history.All(d.asked)
 		if err != nil {
@@ -79,12 +83,12 @@ func (d *driver) before() (records []runlog.Record) {
 	return records
 }
 
-// judged is the number of earlier records with which a training is judged after a change of the leader.
-const judged = 200
+// numRecentRecords is the number of earlier records that the diagnostics get after a change of the leader.
+const numRecentRecords = 200
 
-// formerly returns the records that versions without a history left on this coordinator's disk. damage names the first line that is not a
-// record; the lines after it are returned too. An incomplete last line is not damage.
-func (s *site) formerly(exp ledger.ID, step int) (lines []coordinator.Line, damage, err error) {
+// readLegacyMetrics returns the legacy metrics on this coordinator's disk, up to a step. The error corrupt names the first line that cannot
+// be parsed; the lines after it are returned too. A truncated last line is not reported, since a crash may leave one.
+func (s *site) readLegacyMetrics(exp ledger.ID, step int) (lines []coordinator.Line, corrupt, err error) {
 	path := filepath.Join(s.metrics, exp.String(), runlog.MetricsFile)
 	f, err := os.Open(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -95,19 +99,19 @@ func (s *site) formerly(exp ledger.ID, step int) (lines []coordinator.Line, dama
 	}
 	defer f.Close()
 	in := bufio.NewReader(f)
-	var bad error
+	var parseErr error
 	for number := 1; ; number++ {
 		line, err := wholefile.ReadLine(in)
 		if err == io.EOF {
-			return lines, damage, nil
+			return lines, corrupt, nil
 		}
 		if err != nil {
 			return nil, nil, err
 		}
-		damage = cmp.Or(damage, bad) // an invalid line that was not the last one
+		corrupt = cmp.Or(corrupt, parseErr) // An invalid line counts once another line follows it.
 		rec, err := runlog.ParseRecord(line[:len(line)-1])
 		if err != nil {
-			bad = fmt.Errorf("%s: line %d: %w", path, number, err)
+			parseErr = fmt.Errorf("%s: line %d: %w", path, number, err)
 		} else if rec.Step <= step {
 			lines = append(lines, coordinator.Line{Step: uint64(rec.Step), Text: rec.Line()})
 		}
@@ -117,16 +121,16 @@ func (s *site) formerly(exp ledger.ID, step int) (lines []coordinator.Line, dama
 // Metrics implements [Work].
 func (d *drivers) Metrics(id ledger.ID, from int64) (lines [][]byte, more <-chan struct{}) {
 	for {
-		some, next, err := d.Records(context.Background(), ledger.Experiment{ID: id}, from)
+		page, next, err := d.Records(context.Background(), ledger.Experiment{ID: id}, from)
 		more = next
 		var last runlog.Record
-		if err == nil && len(some) > 0 {
-			last, err = runlog.ParseRecord(some[len(some)-1])
+		if err == nil && len(page) > 0 {
+			last, err = runlog.ParseRecord(page[len(page)-1])
 		}
-		if err != nil || len(some) == 0 {
+		if err != nil || len(page) == 0 {
 			return lines, more
 		}
-		lines, from = append(lines, some...), int64(last.Step)
+		lines, from = append(lines, page...), int64(last.Step)
 	}
 }
 
@@ -152,15 +156,15 @@ func (d *drivers) Before(ctx context.Context, exp ledger.Experiment, n int) (int
 	return h.Before(ctx, n)
 }
 
-// historyAfter returns the history of an experiment for reading records after a step; nil if there is none.
+// historyAfter returns the history of an experiment for reading records after a step. It returns nil if there are no such records.
 func (d *drivers) historyAfter(ctx context.Context, exp ledger.Experiment, from int64) (*coordinator.History, error) {
 	if h := d.historyOf(exp.ID); h != nil {
 		return h, nil
 	}
 	// No driver runs here, so the stored history is complete.
-	_, _, _ = d.node.View(ctx, consensus.Stale, func(st *ledger.State) { // never fails
-		if now, there := st.ByID(exp.ID); there {
-			exp = now
+	_, _, _ = d.node.View(ctx, consensus.Stale, func(st *ledger.State) { // A stale read never fails.
+		if current, found := st.ByID(exp.ID); found {
+			exp = current
 		}
 	})
 	if n := len(exp.History); from >= 0 && (n > 0 && exp.History[n-1].Last <= uint64(from) || uint64(from) >= exp.Steps) {
@@ -171,38 +175,38 @@ func (d *drivers) historyAfter(ctx context.Context, exp ledger.Experiment, from 
 		return nil, err
 	}
 	if len(exp.History) == 0 {
-		old, _, err := d.formerly(exp.ID, int(exp.Steps))
+		legacy, _, err := d.readLegacyMetrics(exp.ID, int(exp.Steps))
 		if err != nil {
 			return nil, err
 		}
-		h.Adopt(old)
+		h.Adopt(legacy)
 	}
 	return h, nil
 }
 
-// historyOf returns the history that a driver writes; nil without a driver.
+// historyOf returns the history that the experiment's driver writes, or nil if it has no driver.
 func (d *drivers) historyOf(exp ledger.ID) *coordinator.History {
-	if one := d.of(exp); one != nil {
-		return one.metricsHistory()
+	if running := d.of(exp); running != nil {
+		return running.metricsHistory()
 	}
 	return nil
 }
 
-// metricsHistory returns the history that the driver writes; nil until it is open.
+// metricsHistory returns the history that the driver writes, or nil until it is open.
 func (d *driver) metricsHistory() *coordinator.History {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.history
 }
 
-// forgetFormer deletes the records of earlier versions for deleted experiments.
-func (s *site) forgetFormer(gone func(ledger.ID) bool) error {
+// deleteLegacyMetrics deletes the legacy metrics of deleted experiments.
+func (s *site) deleteLegacyMetrics(isDeleted func(ledger.ID) bool) error {
 	folders, err := os.ReadDir(s.metrics)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	for _, f := range folders {
-		if id, err := parseID(f.Name()); err == nil && gone(id) {
+		if id, err := parseID(f.Name()); err == nil && isDeleted(id) {
 			if err := os.RemoveAll(filepath.Join(s.metrics, f.Name())); err != nil {
 				return fmt.Errorf("metrics of a deleted experiment: %w", err)
 			}

@@ -88,7 +88,7 @@ func (d *drivers) forget(ctx context.Context) error {
 		return one == nil || one.ended()
 	}
 	maps.DeleteFunc(d.outlines, func(id ledger.ID, _ outline) bool { return gone(id) })
-	if err := d.forgetFormer(gone); err != nil {
+	if err := d.deleteLegacyMetrics(gone); err != nil {
 		return err
 	}
 	maps.DeleteFunc(d.all, func(id ledger.ID, _ *driver) bool { return gone(id) })
