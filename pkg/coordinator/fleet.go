@@ -88,11 +88,11 @@ func newFleet(cfg Config, store Store, members members, now func() time.Time) *F
 const (
 	// stretch is how long the replicas train without a new command, if there is no earlier stop.
 	stretch = 100 * time.Millisecond
-	// mostSteps and mostBytes limit the reports in one answer, which is a single message.
-	mostSteps = 64
-	mostBytes = transport.MaxPayload / 2
-	// mostIdle is how many generations in a row may end for an unknown reason.
-	mostIdle = 10
+	// maxSteps and maxBytes limit the reports in one answer, which is a single message.
+	maxSteps = 64
+	maxBytes = transport.MaxPayload / 2
+	// maxIdle is how many generations in a row may end for an unknown reason.
+	maxIdle = 10
 )
 
 // Start implements [engine.Learner].
@@ -195,7 +195,7 @@ func (f *Fleet) advance() error {
 		marks = append(marks, f.given)
 	}
 	to := nextStop(f.at, f.cfg.Steps, f.cfg.stops(), marks)
-	to = min(to, f.at+f.most())
+	to = min(to, f.at+f.maxCommandSteps())
 	if to <= f.at {
 		return fmt.Errorf("coordinator: the replicas are at step %d, the last, and gave no report of step %d", f.at, f.given+1)
 	}
@@ -228,13 +228,13 @@ func (f *Fleet) advance() error {
 	return nil
 }
 
-// most returns the number of steps that the replicas make without a new command.
-func (f *Fleet) most() int {
+// maxCommandSteps returns the number of steps that the replicas make without a new command.
+func (f *Fleet) maxCommandSteps() int {
 	if f.pace == 0 {
 		return 1
 	}
 	report := f.cfg.Layout.Groups * (300 + 25*f.cfg.Layout.Rungs) // maximum bytes for a step
-	return max(1, min(int(min(stretch, cmp.Or(f.cfg.CutEvery/2, stretch))/f.pace), mostSteps, mostBytes/report))
+	return max(1, min(int(min(stretch, cmp.Or(f.cfg.CutEvery/2, stretch))/f.pace), maxSteps, maxBytes/report))
 }
 
 // measure notes how long a command with some steps took. The way to distant replicas may take longer than many steps.

@@ -64,7 +64,7 @@ type takenCut struct {
 // secure takes a cut when one is due. It is written while the training continues, which only waits for a cut that is unusually late, and
 // for one after which shards move. If writing fails, a later call returns the error.
 func (f *Fleet) secure() error {
-	if f.taken != nil && (f.taken.Done() || f.cadence.late(f.now(), f.pace*time.Duration(f.most()))) {
+	if f.taken != nil && (f.taken.Done() || f.cadence.late(f.now(), f.pace*time.Duration(f.maxCommandSteps()))) {
 		if err := f.settled(); err != nil {
 			return err
 		}

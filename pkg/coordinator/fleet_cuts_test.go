@@ -25,7 +25,7 @@ type treadmill struct {
 	clock    time.Time
 	step     int
 	worked   time.Duration // since the state of the last acknowledged cut was taken
-	most     time.Duration // that was ever so
+	maxWork  time.Duration // that was ever so
 	waited   time.Duration // for cuts to be acknowledged
 	cuts     int
 	deposed  bool
@@ -65,8 +65,8 @@ func (m *treadmill) ask(to []string, _ uint64, cmd replica.Command, _ func()) ([
 			m.step++
 			m.clock, m.worked = m.clock.Add(m.pace), m.worked+m.pace
 			answer.Reports = append(answer.Reports, engine.Report{Step: m.step})
-			if m.now(); m.worked > m.most {
-				m.most = m.worked
+			if m.now(); m.worked > m.maxWork {
+				m.maxWork = m.worked
 			}
 		}
 	case replica.Cut:
@@ -148,8 +148,8 @@ func TestSlowCutsLengthenTheInterval(t *testing.T) {
 			if err != nil && (!m.deposed || !errors.Is(err, ErrDeposed)) {
 				t.Fatal(err)
 			}
-			if m.most > tc.loss || m.deposed != (tc.commit == 0) {
-				t.Errorf("%v of work without an acknowledged cut, stopped: %v, want at most %v", m.most, m.deposed, tc.loss)
+			if m.maxWork > tc.loss || m.deposed != (tc.commit == 0) {
+				t.Errorf("%v of work without an acknowledged cut, stopped: %v, want at most %v", m.maxWork, m.deposed, tc.loss)
 			}
 			if trains := float64(m.step) * float64(tc.pace) / float64(m.clock.Sub(start)); m.waited > 0 || trains < tc.trains {
 				t.Errorf("waited %v for cuts and trained %.3f of the time, want no wait and %g", m.waited, trains, tc.trains)
@@ -231,19 +231,19 @@ func TestPunctuality(t *testing.T) {
 // The replicas make as many steps without a new command on a long way as on a short one.
 func TestStepsWithoutANewCommand(t *testing.T) {
 	for _, tc := range []struct {
-		all, took   time.Duration
-		steps, most int
+		all, took       time.Duration
+		steps, maxSteps int
 	}{
-		{all: 4 * time.Millisecond, took: 4 * time.Millisecond, steps: 1, most: 25},
-		{all: 304 * time.Millisecond, took: 4 * time.Millisecond, steps: 1, most: 25},
-		{all: 300 * time.Millisecond, took: 200 * time.Millisecond, steps: 1, most: 1},
-		{all: 100 * time.Millisecond, steps: 5, most: 5}, // of a version that does not say how long they took
+		{all: 4 * time.Millisecond, took: 4 * time.Millisecond, steps: 1, maxSteps: 25},
+		{all: 304 * time.Millisecond, took: 4 * time.Millisecond, steps: 1, maxSteps: 25},
+		{all: 300 * time.Millisecond, took: 200 * time.Millisecond, steps: 1, maxSteps: 1},
+		{all: 100 * time.Millisecond, steps: 5, maxSteps: 5}, // of a version that does not say how long they took
 	} {
 		f := newFleet(Config{Layout: engine.Layout{Groups: 1, Rungs: 2}}, nil, nil, time.Now)
 		f.took = tc.took
 		f.measure(tc.all, tc.steps)
-		if most := f.most(); most != tc.most {
-			t.Errorf("after %d steps in %v, %v of them training: %d steps, want %d", tc.steps, tc.all, tc.took, most, tc.most)
+		if maxSteps := f.maxCommandSteps(); maxSteps != tc.maxSteps {
+			t.Errorf("after %d steps in %v, %v of them training: %d steps, want %d", tc.steps, tc.all, tc.took, maxSteps, tc.maxSteps)
 		}
 	}
 }

@@ -83,7 +83,7 @@ func (f *Fleet) dropLost(b *brokenError) error {
 		f.cfg.Notice(fmt.Sprintf("lost at step %d: replica %s (%v)", f.at, strings.Join(b.lost, ", "), b.err))
 		return nil
 	}
-	if f.idle++; f.idle > mostIdle {
+	if f.idle++; f.idle > maxIdle {
 		return fmt.Errorf("coordinator: step %d fails again and again, though all replicas are there: %w", f.at+1, b.err)
 	}
 	if f.idle > 1 {

@@ -23,7 +23,7 @@ const (
 	sealBytes    = 64 << 10 // of lines
 	splitBytes   = 4 << 20  // maximum size of the lines in one segment before segments are joined
 	segmentBytes = 1 << 20  // maximum size of a packed segment that is joined with another one
-	mostLost     = 8        // number of segments that may fail to load at one cut: other nodes may not answer for a long time
+	maxLost      = 8        // number of segments that may fail to load at one cut: other nodes may not answer for a long time
 )
 
 // Line is a record of an experiment's metrics.
@@ -269,7 +269,7 @@ func (h *History) next(ctx context.Context, m historyEnd) (*segmentWrite, error)
 	}
 	for tries := 0; len(list) > ledger.MaxSegments; {
 		at := densest(list, h.lost)
-		if at < 0 || tries == mostLost { // the new records remain in memory until the next time
+		if at < 0 || tries == maxLost { // the new records remain in memory until the next time
 			return nil, nil
 		}
 		var lines []Line
@@ -357,20 +357,20 @@ func packLines(lines []Line) []byte {
 	return out.Bytes()
 }
 
-// mostUnpacked is the largest size of an unpacked segment in memory.
-const mostUnpacked = 256 << 20
+// maxUnpacked is the largest size of an unpacked segment in memory.
+const maxUnpacked = 256 << 20
 
 func unpackLines(data []byte) ([]Line, error) {
 	z, err := gzip.NewReader(bytes.NewReader(data))
 	if err != nil {
 		return nil, err
 	}
-	text, err := io.ReadAll(io.LimitReader(z, mostUnpacked+1))
+	text, err := io.ReadAll(io.LimitReader(z, maxUnpacked+1))
 	if err != nil {
 		return nil, err
 	}
-	if len(text) > mostUnpacked {
-		return nil, fmt.Errorf("more than %d bytes of records", mostUnpacked)
+	if len(text) > maxUnpacked {
+		return nil, fmt.Errorf("more than %d bytes of records", maxUnpacked)
 	}
 	return ParseLines(text)
 }

@@ -67,8 +67,8 @@ func (e *events) add(o events) {
 	e.lost, e.refused, e.givenUp = e.lost+o.lost, e.refused+o.refused, e.givenUp+o.givenUp
 }
 
-// mostTurns is more than any course needs that does not stand still.
-const mostTurns = 30_000
+// maxTurns is more than any course needs that does not stand still.
+const maxTurns = 30_000
 
 func newNetwork(c *course) *network {
 	n := &network{course: c, clock: time.Unix(0, 0)}
@@ -123,7 +123,7 @@ func (n *network) start(id string) {
 
 // turn is one event.
 func (n *network) turn() {
-	if n.turns++; n.turns > mostTurns {
+	if n.turns++; n.turns > maxTurns {
 		panic(violation("nothing goes on"))
 	}
 	if len(n.messages) == 0 || n.chance(1, 60) {

@@ -268,10 +268,10 @@ func TestModel(t *testing.T) {
 	}
 	wait.Wait()
 	t.Logf("%d courses: %+v", seeds, past)
-	least := int(seeds) / 100
-	if past.killed < least || past.hung < least || past.left < least || past.restarted < least || past.deposed < least || past.wentBack < least || past.lost < least || past.refused < least ||
-		past.givenUp < least {
-		t.Errorf("of some events there were fewer than %d", least)
+	minCount := int(seeds) / 100
+	if past.killed < minCount || past.hung < minCount || past.left < minCount || past.restarted < minCount || past.deposed < minCount || past.wentBack < minCount || past.lost < minCount || past.refused < minCount ||
+		past.givenUp < minCount {
+		t.Errorf("of some events there were fewer than %d", minCount)
 	}
 }
 

@@ -132,12 +132,12 @@ func TestSlicesChangeNoBitAndPassByTheMessageServer(t *testing.T) {
 						return
 					}
 					// A round takes one copy to the coordinator and one back. Energies, states and commands are the rest.
-					most := 0.5
+					maxRelayed := 0.5
 					if replica.Rounds(s.Averaging) {
-						most += 2
+						maxRelayed += 2
 					}
-					if relayed > most {
-						t.Errorf("the message server carries %.2f copies of the parameters a step, want at most %g", relayed, most)
+					if relayed > maxRelayed {
+						t.Errorf("the message server carries %.2f copies of the parameters a step, want at most %g", relayed, maxRelayed)
 					}
 					for id, moved := range f.Moved() {
 						var sent, received uint64

@@ -202,12 +202,12 @@ func NextBlob(in *tar.Reader) (digest ledger.Digest, size int64, err error) {
 }
 
 // readEntry reads the next entry of a tar file, which must have the given name.
-func readEntry(in *tar.Reader, name string, most int64) ([]byte, error) {
+func readEntry(in *tar.Reader, name string, maxBytes int64) ([]byte, error) {
 	h, err := in.Next()
 	if err != nil {
 		return nil, fmt.Errorf("%w: not a backup: %w", ErrDamaged, err)
 	}
-	if h.Name != name || h.Size > most {
+	if h.Name != name || h.Size > maxBytes {
 		return nil, fmt.Errorf("%w: file %q of %d bytes, want %s", ErrDamaged, h.Name, h.Size, name)
 	}
 	data, err := io.ReadAll(in)

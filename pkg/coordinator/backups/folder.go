@@ -173,8 +173,8 @@ func (f *Folder) Add(ctx context.Context, m Moment, open Opener) (a Added, err e
 	return a, atomicfile.SyncDir(f.dir)
 }
 
-// least is the number of backups that are always kept, even if they are old: a wrong clock must not delete all of them.
-const least = 3
+// minKept is the number of backups that are always kept, even if they are old: a wrong clock must not delete all of them.
+const minKept = 3
 
 // Prune removes the backups of one cluster that are older than its newest one by more than keep, except for its last three. The cluster is
 // that of the last [Folder.Add]; without one, that of the newest backup. Prune also removes the blobs that no remaining backup needs. It
@@ -189,7 +189,7 @@ func (f *Folder) Prune(ctx context.Context, keep time.Duration) (removed []strin
 	}
 	cluster := cmp.Or(f.cluster, all[len(all)-1].Cluster)
 	own := slices.DeleteFunc(slices.Clone(all), func(one Stored) bool { return one.Cluster != cluster })
-	for ; len(own) > least && own[len(own)-1].At.Sub(own[0].At) > keep; own = own[1:] {
+	for ; len(own) > minKept && own[len(own)-1].At.Sub(own[0].At) > keep; own = own[1:] {
 		if err := f.remove(own[0].Name); err != nil {
 			return removed, err
 		}

@@ -441,12 +441,12 @@ func (s *Store) Full() bool {
 
 func (s *Store) full(free, total uint64) bool { return full(s.reserve, free, total) }
 
-// mostReserve is the largest reserve on a large disk, in bytes.
-const mostReserve = 20e9
+// maxReserve is the largest reserve on a large disk, in bytes.
+const maxReserve = 20e9
 
 // reserved returns how many bytes new blobs must leave free on a disk.
 func reserved(fraction float64, total uint64) uint64 {
-	return uint64(min(fraction*float64(total), mostReserve))
+	return uint64(min(fraction*float64(total), maxReserve))
 }
 
 // Full reports whether the disk of a folder has no space for new blobs, with the default reserve; false if that is unknown.

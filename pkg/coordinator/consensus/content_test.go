@@ -400,9 +400,9 @@ func TestASlowUploadEndsWithYoungBlobs(t *testing.T) {
 		const blobs, each = 9, 4 * time.Minute
 		began := time.Now()
 		last := make([]time.Time, blobs)
-		var running, most atomic.Int32
+		var running, maxRunning atomic.Int32
 		u := upload{grace: 10 * time.Minute, put: func(_ context.Context, i int) error {
-			most.Store(max(most.Load(), running.Add(1)))
+			maxRunning.Store(max(maxRunning.Load(), running.Add(1)))
 			defer running.Add(-1)
 			if last[i].IsZero() {
 				defer time.Sleep(each)
@@ -413,8 +413,8 @@ func TestASlowUploadEndsWithYoungBlobs(t *testing.T) {
 		if err := u.run(t.Context(), blobs); err != nil {
 			t.Fatal(err)
 		}
-		if took := time.Since(began); took != (blobs+1)/2*each || most.Load() != 2 {
-			t.Errorf("took %v with %d at a time, want %v: two at a time, and what is there costs nothing", took, most.Load(), (blobs+1)/2*each)
+		if took := time.Since(began); took != (blobs+1)/2*each || maxRunning.Load() != 2 {
+			t.Errorf("took %v with %d at a time, want %v: two at a time, and what is there costs nothing", took, maxRunning.Load(), (blobs+1)/2*each)
 		}
 		for i, at := range last {
 			if age := time.Since(at); age > u.grace/2 {

@@ -55,8 +55,8 @@ func (n *Node) stop(code int, why error) {
 	n.fail(code, errors.Join(why, n.stopRaft().Error()))
 }
 
-// mostUnapplied is the largest number of committed entries that a ready node may not have applied yet.
-const mostUnapplied = 1000
+// maxUnapplied is the largest number of committed entries that a ready node may not have applied yet.
+const maxUnapplied = 1000
 
 // followWithin is the number of heartbeat timeouts within which a ready follower has accepted a request to append entries. A leader sends
 // several in each.
@@ -77,7 +77,7 @@ func (n *Node) Ready() error {
 		return errors.New("no leader is known")
 	case leader != n.cfg.Name && time.Since(followed) > followWithin*n.cfg.Heartbeat:
 		return fmt.Errorf("the log does not follow that of the leader %s", leader)
-	case behind > mostUnapplied:
+	case behind > maxUnapplied:
 		return fmt.Errorf("%d entries behind", behind)
 	case n.fsm.replaying():
 		return errors.New("the log is still being replayed")

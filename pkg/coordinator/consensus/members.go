@@ -164,8 +164,8 @@ func (n *Node) server(ctx context.Context, name string) (raft.Server, error) {
 }
 
 const (
-	// mostBehind is the largest number of missing entries with which a node can become a voter.
-	mostBehind = 250
+	// maxBehind is the largest number of missing entries with which a node can become a voter.
+	maxBehind = 250
 	// tick is the time between two checks of the members.
 	tick = time.Second
 )
@@ -229,7 +229,7 @@ type steadySince map[string]time.Time
 // mayVote records a node's status, and reports whether it has kept up for so long and has all blobs. A missing blob does not restart that
 // time: while checkpoints are written, a node is often still fetching the latest one.
 func (s steadySince) mayVote(name string, st *status, last uint64, now time.Time, after time.Duration) bool {
-	if st == nil || st.Nonvoter || st.Full || st.Applied+mostBehind < last {
+	if st == nil || st.Nonvoter || st.Full || st.Applied+maxBehind < last {
 		delete(s, name)
 		return false
 	}

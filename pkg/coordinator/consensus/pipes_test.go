@@ -34,11 +34,11 @@ const (
 func (p *pipes) delay() time.Duration {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	most := usualDelay
+	maxDelay := usualDelay
 	if p.stalls && p.rng.IntN(longOneIn) == 0 {
-		most = longDelay
+		maxDelay = longDelay
 	}
-	return time.Duration(p.rng.Int64N(int64(most)))
+	return time.Duration(p.rng.Int64N(int64(maxDelay)))
 }
 
 func (p *pipes) listen(address string) (net.Listener, error) {

@@ -33,7 +33,7 @@ const (
 	wentFile       = "went-back.json"  // written when this disk is found to be an older copy: at the next start, its state is moved away
 	asideFolder    = "raft-went-back-" // name of the folder for this state, followed by the time
 
-	mostStarts = 4096             // of its own starts that a node remembers
+	maxStarts  = 4096             // of its own starts that a node remembers
 	watchPeers = 2 * time.Second  // between two requests to the other nodes
 	keepPeers  = 10 * time.Second // between two writes of how far they had applied the log
 )
@@ -85,7 +85,7 @@ func openRollbackDetector(dir string, known bool, after int64, keep time.Duratio
 		w.self = life{Since: max(time.Now().UnixNano(), w.self.Since+1, after+1)}
 	}
 	w.self.Starts = append(w.self.Starts, rand.Text())
-	w.self.Starts = w.self.Starts[max(0, len(w.self.Starts)-mostStarts):]
+	w.self.Starts = w.self.Starts[max(0, len(w.self.Starts)-maxStarts):]
 	return w, w.write(lifeFile, w.self)
 }
 
@@ -157,7 +157,7 @@ func (w *rollbackDetector) lost(seen peerMemory, last uint64) string {
 	switch {
 	case seen.Since == 0 || seen.Since < w.self.Since: // the other node remembers nothing, or only the time before this node lost its state
 		return ""
-	case seen.Since > w.self.Since || !slices.Contains(w.self.Starts, seen.Start) && len(w.self.Starts) < mostStarts:
+	case seen.Since > w.self.Since || !slices.Contains(w.self.Starts, seen.Start) && len(w.self.Starts) < maxStarts:
 		return "a later start of it"
 	case seen.Applied > last:
 		return fmt.Sprintf("entry %d of its log, which ends at %d", seen.Applied, last)

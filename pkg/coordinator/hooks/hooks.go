@@ -54,7 +54,7 @@ const (
 	// timeout is how long a target may take for one message.
 	timeout = 20 * time.Second
 	// The size of a secret, in bytes.
-	leastSecret, mostSecret = 24, 64
+	minSecret, maxSecret = 24, 64
 )
 
 // Webhook is a URL that receives messages by POST.
@@ -164,8 +164,8 @@ func readSecrets(path string) (keys [][]byte, err error) {
 	}
 	for i, line := range strings.Fields(string(text)) {
 		key, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(line, "whsec_"))
-		if err != nil || !strings.HasPrefix(line, "whsec_") || len(key) < leastSecret || len(key) > mostSecret {
-			return nil, fmt.Errorf("%s: secret %d, want whsec_ and %d to %d bytes in base64: `echo whsec_$(openssl rand -base64 32)` makes one", path, i+1, leastSecret, mostSecret)
+		if err != nil || !strings.HasPrefix(line, "whsec_") || len(key) < minSecret || len(key) > maxSecret {
+			return nil, fmt.Errorf("%s: secret %d, want whsec_ and %d to %d bytes in base64: `echo whsec_$(openssl rand -base64 32)` makes one", path, i+1, minSecret, maxSecret)
 		}
 		keys = append(keys, key)
 	}

@@ -263,8 +263,8 @@ func TestDecodeAllocatesNoMoreThanItIsGiven(t *testing.T) {
 			_, _ = Decode(in)
 			runtime.ReadMemStats(&after)
 			// A string of a byte is 5 bytes in the entry, and 16 and one or two in memory.
-			if got, most := after.TotalAlloc-before.TotalAlloc, uint64(6*len(in)+64<<10); got > most {
-				t.Errorf("%T: %d bytes allocated for %d, want at most %d", cmd, got, len(in), most)
+			if got, maxAlloc := after.TotalAlloc-before.TotalAlloc, uint64(6*len(in)+64<<10); got > maxAlloc {
+				t.Errorf("%T: %d bytes allocated for %d, want at most %d", cmd, got, len(in), maxAlloc)
 			}
 		}
 	}

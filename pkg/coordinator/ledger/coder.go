@@ -96,11 +96,11 @@ func (c *coder) bool(v *bool) {
 	*v = n == 1
 }
 
-// choice encodes or decodes a value between least and most.
-func choice[T ~uint8](c *coder, v *T, least, most T) {
+// choice encodes or decodes a value between minValue and maxValue.
+func choice[T ~uint8](c *coder, v *T, minValue, maxValue T) {
 	*v = T(c.number(uint64(*v), 1))
-	if *v < least || *v > most {
-		c.fail("%T %d, want %d to %d", *v, uint8(*v), uint8(least), uint8(most))
+	if *v < minValue || *v > maxValue {
+		c.fail("%T %d, want %d to %d", *v, uint8(*v), uint8(minValue), uint8(maxValue))
 	}
 }
 
@@ -133,8 +133,8 @@ func (c *coder) time(v *time.Time) {
 }
 
 // blob encodes or decodes a length and this number of bytes; nil if the length is 0.
-func (c *coder) blob(v *[]byte, most int) {
-	n := c.count(len(*v), most, 1)
+func (c *coder) blob(v *[]byte, maxCount int) {
+	n := c.count(len(*v), maxCount, 1)
 	if !c.reading {
 		c.b = append(c.b, *v...)
 		return
@@ -144,8 +144,8 @@ func (c *coder) blob(v *[]byte, most int) {
 
 func (c *coder) text(v *string) { c.limited(v, MaxText) }
 
-func (c *coder) limited(v *string, most int) {
-	n := c.count(len(*v), most, 1)
+func (c *coder) limited(v *string, maxCount int) {
+	n := c.count(len(*v), maxCount, 1)
 	if c.reading {
 		*v = string(c.take(n))
 	} else {
@@ -187,13 +187,13 @@ func Clip(s string) string {
 
 // count encodes or decodes the number of the following elements, which have at least size bytes each. It refuses a number for which the
 // rest of the input is too short, so that a reader never allocates more memory than its input justifies.
-func (c *coder) count(n, most, size int) int {
+func (c *coder) count(n, maxCount, size int) int {
 	if !c.reading && n > math.MaxUint32 {
 		n = math.MaxUint32 // larger than any limit
 	}
 	v := int(c.number(uint64(n), 4))
-	if v > most {
-		c.fail("%d bytes or elements, want at most %d", v, most)
+	if v > maxCount {
+		c.fail("%d bytes or elements, want at most %d", v, maxCount)
 	}
 	if c.reading && c.err == nil && v > len(c.b)/size {
 		c.fail("%d elements in %d bytes, want at least %d bytes each", v, len(c.b), size)
@@ -204,9 +204,9 @@ func (c *coder) count(n, most, size int) int {
 	return v
 }
 
-// list encodes or decodes a count, which may be at most most, and the elements, which have at least size bytes each; nil if there are none.
-func list[T any](c *coder, v *[]T, most, size int, element func(*T)) {
-	n := c.count(len(*v), most, size)
+// list encodes or decodes a count, which may be at most maxCount, and the elements, which have at least size bytes each; nil if there are none.
+func list[T any](c *coder, v *[]T, maxCount, size int, element func(*T)) {
+	n := c.count(len(*v), maxCount, size)
 	if c.reading {
 		*v = slices.Grow([]T(nil), n)[:n]
 	}

@@ -207,7 +207,7 @@ func (f *File) fields(c *coder) {
 // fileTable encodes or decodes the files of a state, sorted by their digests.
 func (s *State) fileTable(c *coder) {
 	files := s.Data()
-	list(c, &files, 1<<20, leastFile, func(f *File) { f.fields(c) })
+	list(c, &files, 1<<20, minFile, func(f *File) { f.fields(c) })
 	for i := range files {
 		if c.reading && c.err == nil {
 			if i > 0 && compare(files[i-1].Hash, files[i].Hash) >= 0 {

@@ -15,31 +15,31 @@ func (c change) record(kind, format string, args ...any) {
 		text += ", by " + c.by
 	}
 	event := Event{Index: c.Version, At: c.at, Kind: kind, Text: Clip(text)}
-	most, is := Kept, func(Event) bool { return true }
+	maxEvents, is := Kept, func(Event) bool { return true }
 	if c.state.feature >= historyLevel {
 		lasting := event.Lasting()
 		if is = func(e Event) bool { return e.Lasting() == lasting }; lasting {
-			most = KeptLasting
+			maxEvents = KeptLasting
 		}
 	}
-	c.Events = append(room(c.Events, most, is), event)
+	c.Events = append(room(c.Events, maxEvents, is), event)
 }
 
-// room removes the oldest events for which is returns true, so that after adding another one there are at most most. The old slice does not
+// room removes the oldest events for which is returns true, so that after adding another one there are at most maxEvents. The old slice does not
 // change, since others may be reading it.
-func room(events []Event, most int, is func(Event) bool) []Event {
+func room(events []Event, maxEvents int, is func(Event) bool) []Event {
 	n := 0
 	for _, e := range events {
 		if is(e) {
 			n++
 		}
 	}
-	if n < most {
+	if n < maxEvents {
 		return events
 	}
 	out := make([]Event, 0, len(events)+1)
 	for _, e := range events {
-		if n >= most && is(e) {
+		if n >= maxEvents && is(e) {
 			n--
 			continue
 		}

@@ -28,8 +28,8 @@ const MaxNotices = 1024
 // WaitsEvent is the kind of event with which the leader reports that an experiment has waited for a long time. Each one adds a notice.
 const WaitsEvent = "waits"
 
-// leastNotice is the smallest size of a notice in a snapshot, in bytes.
-const leastNotice = 8 + 8 + 16 + 5 + 4 + 4 + 1 + 4 + 8 + 8
+// minNotice is the smallest size of a notice in a snapshot, in bytes.
+const minNotice = 8 + 8 + 16 + 5 + 4 + 4 + 1 + 4 + 8 + 8
 
 // Notify starts to collect notices, or stops this and deletes the waiting ones.
 type Notify struct{ On bool }
@@ -56,7 +56,7 @@ func (v *Notice) fields(c *coder) {
 // noticeTable encodes or decodes whether notices are collected, and the waiting ones, oldest first.
 func (s *State) noticeTable(c *coder) {
 	c.bool(&s.notifies)
-	list(c, &s.notices, MaxNotices, leastNotice, func(n *Notice) { n.fields(c) })
+	list(c, &s.notices, MaxNotices, minNotice, func(n *Notice) { n.fields(c) })
 	for i := 1; i < len(s.notices) && c.err == nil; i++ {
 		if s.notices[i-1].Index >= s.notices[i].Index {
 			c.fail("notice %d after %d", s.notices[i].Index, s.notices[i-1].Index)

@@ -26,11 +26,11 @@ func (c *coder) person(v *string) {
 	c.want(*v != "", "no name of a person")
 }
 
-// leastSignOut is the smallest size of a SignOut in a snapshot, in bytes.
-const leastSignOut = 4 + 1 + 8
+// minSignOut is the smallest size of a SignOut in a snapshot, in bytes.
+const minSignOut = 4 + 1 + 8
 
 func (s *State) peopleTable(c *coder) {
-	table(c, s.people, leastSignOut, (*SignOut).fields, func(v *SignOut) string { return v.Person })
+	table(c, s.people, minSignOut, (*SignOut).fields, func(v *SignOut) string { return v.Person })
 }
 
 // SignedOut returns the time of the last [SignOut] of a person, which a new session must keep; zero without one. Upper and lower case

@@ -65,15 +65,15 @@ func (s *State) fits(e *experiment, before, after use) error {
 		}
 	}
 	for _, l := range []struct {
-		what                     string
-		before, after, all, most uint64
+		what                      string
+		before, after, all, limit uint64
 	}{
 		{"experiments", before.experiments, after.experiments, all.experiments, uint64(q.Experiments)},
 		{"replicas", before.replicas, after.replicas, all.replicas, uint64(q.Replicas)},
 		{"bytes of blobs", before.bytes, after.bytes, all.bytes, q.Bytes},
 	} {
-		if l.most > 0 && l.after > l.before && l.all > l.most {
-			return fmt.Errorf("%w: %d %s of owner %q, want at most %d", ErrQuota, l.all, l.what, e.Owner, l.most)
+		if l.limit > 0 && l.after > l.before && l.all > l.limit {
+			return fmt.Errorf("%w: %d %s of owner %q, want at most %d", ErrQuota, l.all, l.what, e.Owner, l.limit)
 		}
 	}
 	return nil

@@ -24,14 +24,14 @@ const (
 
 // The smallest sizes of elements of lists, in bytes.
 const (
-	leastNode       = 5 + 4 + 4 + 4 + 4
-	leastToken      = 5 + 32 + 1 + 4 + 4 + 8 + 4
-	leastQuota      = 4 + 4 + 4 + 8
-	leastReplica    = 5 + 8 + 8 + 4 + 4 + 8
-	leastCut        = 8 + 8 + 32 + 4 + 6*8 + 8 + 8
-	leastEvent      = 8 + 8 + 4 + 4
-	leastFile       = 32 + 8 + 8 + 1 + 4 + 8 + 8
-	leastExperiment = 16 + 5 + 4 + 4 + 4 + 8 + 4 + 4 + 4 + 4 + 8 + 8 + 8 + 8 + 1 + 1 + 4 + 8 + 4 + 8 + 4 + 4 + 1 + 4
+	minNode       = 5 + 4 + 4 + 4 + 4
+	minToken      = 5 + 32 + 1 + 4 + 4 + 8 + 4
+	minQuota      = 4 + 4 + 4 + 8
+	minReplica    = 5 + 8 + 8 + 4 + 4 + 8
+	minCut        = 8 + 8 + 32 + 4 + 6*8 + 8 + 8
+	minEvent      = 8 + 8 + 4 + 4
+	minFile       = 32 + 8 + 8 + 1 + 4 + 8 + 8
+	minExperiment = 16 + 5 + 4 + 4 + 4 + 8 + 4 + 4 + 4 + 4 + 8 + 8 + 8 + 8 + 1 + 1 + 4 + 8 + 4 + 8 + 4 + 4 + 1 + 4
 )
 
 // fileSection is the number of the section with the data files, which states below feature level 5 do not have.
@@ -60,16 +60,16 @@ func sectionsAt(level uint32) int {
 func (s *State) sections() []func(*coder) {
 	return []func(*coder){
 		s.identity,
-		func(c *coder) { table(c, s.nodes, leastNode, (*Node).fields, func(n *Node) string { return n.Name }) },
+		func(c *coder) { table(c, s.nodes, minNode, (*Node).fields, func(n *Node) string { return n.Name }) },
 		func(c *coder) {
-			table(c, s.tokens, leastToken, (*Token).fields, func(t *Token) string { return t.Name })
+			table(c, s.tokens, minToken, (*Token).fields, func(t *Token) string { return t.Name })
 		},
 		func(c *coder) {
 			c.termed = c.level >= termsLevel
-			table(c, s.quotas, leastQuota, (*Quota).fields, func(q *Quota) string { return q.Owner })
+			table(c, s.quotas, minQuota, (*Quota).fields, func(q *Quota) string { return q.Owner })
 		},
 		func(c *coder) {
-			list(c, &s.experiments, math.MaxInt32, leastExperiment, func(e **experiment) {
+			list(c, &s.experiments, math.MaxInt32, minExperiment, func(e **experiment) {
 				if c.reading {
 					*e = new(experiment)
 				}
@@ -95,9 +95,9 @@ func (s *State) identity(c *coder) {
 }
 
 // table encodes or decodes a map in the order of its keys, which the values contain.
-func table[V any](c *coder, m map[string]V, least int, fields func(*V, *coder), key func(*V) string) {
+func table[V any](c *coder, m map[string]V, minSize int, fields func(*V, *coder), key func(*V) string) {
 	values := sorted(m)
-	list(c, &values, math.MaxInt32, least, func(v *V) { fields(v, c) })
+	list(c, &values, math.MaxInt32, minSize, func(v *V) { fields(v, c) })
 	if !c.reading {
 		return
 	}
@@ -122,14 +122,14 @@ func (e *experiment) fields(c *coder) {
 	c.u64(&e.Generation)
 	c.holders(&e.Holders)
 	c.from(&e.From)
-	list(c, &e.Replicas, math.MaxInt32, leastReplica, func(r *Replica) { r.fields(c) })
-	list(c, &e.Cuts, KeptCuts, leastCut, func(v *Cut) { v.fields(c) })
+	list(c, &e.Replicas, math.MaxInt32, minReplica, func(r *Replica) { r.fields(c) })
+	list(c, &e.Cuts, KeptCuts, minCut, func(v *Cut) { v.fields(c) })
 	optional(c, &e.Refused, func(v *Cut) { v.fields(c) })
 	if c.level < historyLevel {
-		list(c, &e.Events, Kept, leastEvent, func(v *Event) { v.fields(c) })
+		list(c, &e.Events, Kept, minEvent, func(v *Event) { v.fields(c) })
 		return
 	}
-	list(c, &e.Events, Kept+KeptLasting, leastEvent, func(v *Event) { v.fields(c) })
+	list(c, &e.Events, Kept+KeptLasting, minEvent, func(v *Event) { v.fields(c) })
 	c.u64(&e.Lost)
 	c.history(&e.History)
 	c.blob(&e.Totals, MaxTotals)
@@ -261,8 +261,8 @@ func readSection(b []byte, number int, level uint32, section func(*coder)) (rest
 		return nil, fmt.Errorf("%w: number %d", ErrInvalid, n)
 	}
 	length := binary.LittleEndian.Uint64(b[4:])
-	if most := uint64(len(b) - sectionHeadBytes - 4); length > most {
-		return nil, fmt.Errorf("%w: length %d, want at most %d", ErrInvalid, length, most)
+	if maxLength := uint64(len(b) - sectionHeadBytes - 4); length > maxLength {
+		return nil, fmt.Errorf("%w: length %d, want at most %d", ErrInvalid, length, maxLength)
 	}
 	end := sectionHeadBytes + int(length)
 	if got, want := crc32.Checksum(b[:end], castagnoli), binary.LittleEndian.Uint32(b[end:]); got != want {

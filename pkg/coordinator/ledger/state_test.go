@@ -211,9 +211,9 @@ func TestExpSet(t *testing.T) {
 	j.refuses(ErrConflict, id(1), ExpSet{Want: ptr(2)})
 	j.do(id(1), ExpSet{Desired: Cancel})
 
-	least := moons("rings")
-	least.Min = 2
-	j.do(id(2), least)
+	minTwo := moons("rings")
+	minTwo.Min = 2
+	j.do(id(2), minTwo)
 	j.refuses(ErrInvalid, id(2), ExpSet{Want: ptr(1)})
 }
 

@@ -92,7 +92,7 @@ func (c claims) overage(groups string) bool {
 
 // isName reports whether a text can name a person in sessions and logs.
 func isName(text string) bool {
-	return text != "" && len(text) <= mostName && !strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsPrint(r) })
+	return text != "" && len(text) <= maxName && !strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsPrint(r) })
 }
 
 // person returns the person of a verified token.
@@ -132,7 +132,7 @@ func (p *Provider) needsGroups() bool {
 }
 
 // scope returns the largest scope of some groups; 0 for none.
-func (p *Provider) scope(groups any) (most ledger.Scope) {
+func (p *Provider) scope(groups any) (maxScope ledger.Scope) {
 	all := []any{Everybody}
 	switch g := groups.(type) {
 	case string:
@@ -142,8 +142,8 @@ func (p *Provider) scope(groups any) (most ledger.Scope) {
 	}
 	for i, group := range all {
 		if name, is := group.(string); is && (i == 0 || name != Everybody) {
-			most = max(most, p.cfg.Roles[name])
+			maxScope = max(maxScope, p.cfg.Roles[name])
 		}
 	}
-	return most
+	return maxScope
 }

@@ -18,9 +18,9 @@ import (
 )
 
 const (
-	keyLife     = time.Hour        // after which a key must have been seen again, so that a withdrawn one stops working
-	keyPause    = 10 * time.Second // between two requests for the keys, so that wrong tokens cannot flood the provider
-	mostKeyText = 1 << 20          // bytes
+	keyLife    = time.Hour        // after which a key must have been seen again, so that a withdrawn one stops working
+	keyPause   = 10 * time.Second // between two requests for the keys, so that wrong tokens cannot flood the provider
+	maxKeyText = 1 << 20          // bytes
 )
 
 // keySet caches the provider's signing keys. [oidc.RemoteKeySet] is not used, since it keeps a key until some signature fails.
@@ -101,7 +101,7 @@ func (k *keySet) fetch() (keys []crypto.PublicKey, life time.Duration, err error
 	var set struct {
 		Keys []json.RawMessage `json:"keys"`
 	}
-	if err := json.NewDecoder(io.LimitReader(res.Body, mostKeyText)).Decode(&set); err != nil {
+	if err := json.NewDecoder(io.LimitReader(res.Body, maxKeyText)).Decode(&set); err != nil {
 		return nil, 0, fmt.Errorf("%s: %w", k.url, err)
 	}
 	for _, text := range set.Keys {

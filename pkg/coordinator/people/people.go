@@ -89,7 +89,7 @@ type Provider struct {
 const (
 	answerTime  = 10 * time.Second // for an answer of the provider
 	searchPause = 5 * time.Second  // between two searches for a provider that does not answer
-	mostName    = 256              // bytes of a person's name
+	maxName     = 256              // bytes of a person's name
 )
 
 // New checks the settings. It does not connect to the provider.

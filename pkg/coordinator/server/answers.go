@@ -174,8 +174,8 @@ func (c *call) outdated(err error, id ledger.ID, version uint64) error {
 	return e
 }
 
-// mostCauses limits how many replicas are named that cannot work for an experiment.
-const mostCauses = 3
+// maxCauses limits how many replicas are named that cannot work for an experiment.
+const maxCauses = 3
 
 // refusals returns which replicas cannot work for an experiment, and why, for the end of its message; "" if there are none.
 func refusals(e *ledger.Experiment, replicas []idleReplica) string {
@@ -186,7 +186,7 @@ func refusals(e *ledger.Experiment, replicas []idleReplica) string {
 		why, refuses := h.reasons[uid]
 		switch {
 		case !refuses:
-		case len(out) == mostCauses:
+		case len(out) == maxCauses:
 			more++
 		default:
 			out = append(out, fmt.Sprintf("%s cannot: %s", h.id, withRemedy(h.id, why)))

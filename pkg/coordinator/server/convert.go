@@ -72,12 +72,12 @@ func preparing(experiment string, pool []api.PoolReplica) (text string) {
 		if r.Experiment != experiment || r.Preparing == "" {
 			continue
 		}
-		if n++; n <= mostCauses {
+		if n++; n <= maxCauses {
 			text += fmt.Sprintf("; %s: %s", r.ID, r.Preparing)
 		}
 	}
-	if n > mostCauses {
-		text += fmt.Sprintf("; and %d more", n-mostCauses)
+	if n > maxCauses {
+		text += fmt.Sprintf("; and %d more", n-maxCauses)
 	}
 	return text
 }
@@ -178,9 +178,9 @@ func parseID(text string) (id ledger.ID, err error) {
 }
 
 // seconds converts a number of seconds from a request to a duration in whole milliseconds.
-func seconds(what string, s float64, most time.Duration) (time.Duration, error) {
-	if !(s >= 0 && s <= most.Seconds()) {
-		return 0, api.Errorf(api.Invalid, "%s: %g, want a number from 0 to %g", what, s, most.Seconds())
+func seconds(what string, s float64, maxDuration time.Duration) (time.Duration, error) {
+	if !(s >= 0 && s <= maxDuration.Seconds()) {
+		return 0, api.Errorf(api.Invalid, "%s: %g, want a number from 0 to %g", what, s, maxDuration.Seconds())
 	}
 	return time.Duration(math.Round(s*1000)) * time.Millisecond, nil
 }

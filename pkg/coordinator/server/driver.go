@@ -277,15 +277,15 @@ func (d *driver) open(lead context.Context) (fleet *coordinator.Fleet, err error
 	if err != nil {
 		return nil, err
 	}
-	least := int(max(1, d.exp.Min))
+	minReplicas := int(max(1, d.exp.Min))
 	none := len(d.exp.Replicas) == 0
 	if none {
-		d.waits(lead, true, fmt.Sprintf("for replicas, at least %d", least))
+		d.waits(lead, true, fmt.Sprintf("for replicas, at least %d", minReplicas))
 	}
 	cfg := coordinator.Config{
 		Server: d.server, URL: d.url, Dial: d.dial, Token: secret, Store: d.store, Lead: d.asked, Name: d.name,
 		Experiment: replica.Offer{Experiment: d.exp.Spec, Dir: d.exp.Dir, Files: files}, Layout: d.outline.Layout, Averaging: d.outline.Averaging,
-		Replicas: least, Steps: d.outline.Steps, Every: d.outline.Looks, CutEvery: d.exp.CutEvery, Grace: grace, Servers: d.servers,
+		Replicas: minReplicas, Steps: d.outline.Steps, Every: d.outline.Looks, CutEvery: d.exp.CutEvery, Grace: grace, Servers: d.servers,
 		Waits:   func(waiting bool) { d.alone(lead, waiting) },
 		Refuses: d.refuses,
 		Warns:   func(text string) { d.remark("trouble", text) },

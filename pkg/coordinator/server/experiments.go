@@ -47,10 +47,10 @@ func (c *call) whole(e ledger.Experiment) api.Experiment {
 	return out
 }
 
-const mostCutEvery = 24 * time.Hour
+const maxCutEvery = 24 * time.Hour
 
-// mostTerm is the longest time limit, and the longest time for which an ended experiment can be kept, in years of 365 days.
-const mostTerm = 100 * 365 * 24 * time.Hour
+// maxTerm is the longest time limit, and the longest time for which an ended experiment can be kept, in years of 365 days.
+const maxTerm = 100 * 365 * 24 * time.Hour
 
 func (c *call) submit() (any, error) {
 	var in api.Submit
@@ -92,7 +92,7 @@ func (c *call) creation(in api.Submit) (id ledger.ID, cmd ledger.ExpCreate, err 
 	if id, err = parseID(in.UID); err != nil && (in.UID != "" || !in.DryRun) {
 		return id, cmd, err
 	}
-	every, err := seconds("cut_every_seconds", in.CutEverySeconds, mostCutEvery)
+	every, err := seconds("cut_every_seconds", in.CutEverySeconds, maxCutEvery)
 	if err != nil {
 		return id, cmd, err
 	}
@@ -120,10 +120,10 @@ func (c *call) creation(in api.Submit) (id ledger.ID, cmd ledger.ExpCreate, err 
 	if cmd.Labels, err = labelsOf(in.Labels); err != nil {
 		return id, cmd, err
 	}
-	if cmd.Terms.Limit, err = seconds("time_limit_seconds", in.TimeLimitSeconds, mostTerm); err != nil {
+	if cmd.Terms.Limit, err = seconds("time_limit_seconds", in.TimeLimitSeconds, maxTerm); err != nil {
 		return id, cmd, err
 	}
-	if cmd.Terms.Keep, err = seconds("keep_seconds", in.KeepSeconds, mostTerm); err != nil {
+	if cmd.Terms.Keep, err = seconds("keep_seconds", in.KeepSeconds, maxTerm); err != nil {
 		return id, cmd, err
 	}
 	if in.Name != "" && in.Name != sub.Name {
@@ -216,7 +216,7 @@ func (c *call) patchExperiment() (any, error) {
 		out  **time.Duration
 	}{{"time_limit_seconds", in.TimeLimitSeconds, &set.Limit}, {"keep_seconds", in.KeepSeconds, &set.Keep}} {
 		if term.in != nil {
-			d, err := seconds(term.what, *term.in, mostTerm)
+			d, err := seconds(term.what, *term.in, maxTerm)
 			if err != nil {
 				return nil, err
 			}

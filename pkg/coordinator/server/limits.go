@@ -97,7 +97,7 @@ func unmarshal(data []byte, v any) error {
 
 // depth returns how deeply the brackets of a JSON text are nested. The text may be invalid.
 func depth(data []byte) int {
-	at, most := 0, 0
+	at, maxNesting := 0, 0
 	quoted, escaped := false, false
 	for _, b := range data {
 		switch {
@@ -110,12 +110,12 @@ func depth(data []byte) int {
 		case quoted:
 		case b == '{', b == '[':
 			at++
-			most = max(most, at)
+			maxNesting = max(maxNesting, at)
 		case b == '}', b == ']':
 			at--
 		}
 	}
-	return most
+	return maxNesting
 }
 
 // headerFits reports whether a header is within our limit, which is lower than that of net/http.

@@ -25,7 +25,7 @@ import (
 const (
 	formerPath  = "/former/"      // on the leader's peer port, followed by the uid of an experiment
 	formerTaken = "in-history"    // name of the file that marks sent records
-	mostFormer  = 256 << 20       // most bytes of records in one request
+	maxFormer   = 256 << 20       // bytes of records in one request
 	portion     = 64 << 20        // usual bytes of records in one request
 	formerEvery = 2 * time.Second // pause between two attempts
 	// historyLevel is the first feature level with a history of metrics.
@@ -117,11 +117,11 @@ func (d *drivers) contributeOne(ctx context.Context, id ledger.ID) (done bool, d
 }
 
 // portions splits lines into pieces of at most the given number of bytes, or of one longer line.
-func portions(lines []coordinator.Line, most int) iter.Seq[[]byte] {
+func portions(lines []coordinator.Line, maxBytes int) iter.Seq[[]byte] {
 	return func(yield func([]byte) bool) {
 		var text []byte
 		for _, l := range lines {
-			if len(text) > 0 && len(text)+len(l.Text)+1 > most {
+			if len(text) > 0 && len(text)+len(l.Text)+1 > maxBytes {
 				if !yield(text) {
 					return
 				}
@@ -140,7 +140,7 @@ func (d *drivers) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	id, err := parseID(r.PathValue("uid"))
 	var text []byte
 	if err == nil {
-		text, err = io.ReadAll(http.MaxBytesReader(w, r.Body, mostFormer))
+		text, err = io.ReadAll(http.MaxBytesReader(w, r.Body, maxFormer))
 	}
 	var lines []coordinator.Line
 	if err == nil {

@@ -29,9 +29,9 @@ type Notices struct {
 const (
 	// usualLife is the default of Notices.Life: longer than a weekend.
 	usualLife = 72 * time.Hour
-	// firstRetry is the pause after the first failure. Each further pause is three times as long, up to mostRetry.
+	// firstRetry is the pause after the first failure. Each further pause is three times as long, up to maxRetry.
 	firstRetry = 5 * time.Second
-	mostRetry  = time.Hour
+	maxRetry   = time.Hour
 	// triesInTurn is how often a notice is tried before later ones go first, so that one that always fails cannot block a paused target.
 	triesInTurn = 3
 	// noticePause is the shortest time between two reads of the ledger.
@@ -268,7 +268,7 @@ func (p *notifier) due(target int) (first *delivery) {
 func backoff(earlier int) time.Duration {
 	pause := firstRetry
 	for range earlier {
-		pause = min(3*pause, mostRetry)
+		pause = min(3*pause, maxRetry)
 	}
 	return pause
 }

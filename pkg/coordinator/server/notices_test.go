@@ -163,12 +163,12 @@ func TestNoticesAreTriedForSoLong(t *testing.T) {
 		last := time.Duration(0)
 		for i := 1; i < len(r.tries); i++ {
 			pause := r.tries[i].Sub(r.tries[i-1])
-			if want := min(firstRetry*time.Duration(pow3(i-1)), mostRetry); pause < want || pause > want*5/4+time.Second {
+			if want := min(firstRetry*time.Duration(pow3(i-1)), maxRetry); pause < want || pause > want*5/4+time.Second {
 				t.Errorf("pause %d: %v, want %v or a little more", i, pause, want)
 			}
 			last = pause
 		}
-		if len(r.tries) < 20 || last < mostRetry {
+		if len(r.tries) < 20 || last < maxRetry {
 			t.Errorf("%d tries, the last after %v", len(r.tries), last)
 		}
 	})

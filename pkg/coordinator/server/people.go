@@ -48,7 +48,7 @@ const (
 	attemptLife   = 10 * time.Minute
 	signInPath    = dashboard.PagePath + "/sign-in"
 	signedInPath  = dashboard.PagePath + "/signed-in"
-	mostView      = 1024 // bytes of the address that the page returns to
+	maxView       = 1024 // bytes of the address that the page returns to
 )
 
 // attempt is what the browser keeps until the provider sends it back.
@@ -211,7 +211,7 @@ func (c *call) signIn() (any, error) {
 	}
 	query := c.r.URL.Query()
 	var a attempt
-	if a.View = query.Get("view"); len(a.View) > mostView {
+	if a.View = query.Get("view"); len(a.View) > maxView {
 		a.View = ""
 	}
 	if port := query.Get("port"); port != "" {

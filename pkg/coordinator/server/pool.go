@@ -22,8 +22,8 @@ const (
 	between = 5 * time.Second
 	// leaving is how long the pool remembers that a user has asked a replica to leave.
 	leaving = time.Hour
-	// mostRefused limits the number of experiments that a replica may refuse.
-	mostRefused = 64
+	// maxRefused limits the number of experiments that a replica may refuse.
+	maxRefused = 64
 )
 
 // pool has the replicas that ask for work, and those that work. It is only in the memory of the leader; the next leader learns about them
@@ -112,8 +112,8 @@ func (p *pool) enter(a api.Ask) (answer chan api.Assignment, over chan struct{},
 	if _, err := transport.ParseToken(a.ID); err != nil {
 		return nil, nil, api.Errorf(api.Invalid, "id: %v", err)
 	}
-	if len(a.Refuses) > mostRefused {
-		return nil, nil, api.Errorf(api.Invalid, "refuses: %d experiments, want at most the last %d", len(a.Refuses), mostRefused)
+	if len(a.Refuses) > maxRefused {
+		return nil, nil, api.Errorf(api.Invalid, "refuses: %d experiments, want at most the last %d", len(a.Refuses), maxRefused)
 	}
 	if len(a.Reasons) > api.MostReasons {
 		return nil, nil, api.Errorf(api.Invalid, "reasons: %d, want at most %d", len(a.Reasons), api.MostReasons)

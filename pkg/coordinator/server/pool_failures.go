@@ -12,8 +12,8 @@ import (
 const (
 	// failureLife is how long the pool remembers why a replica has ended. The event of the experiment stays.
 	failureLife = time.Hour
-	// mostFailures limits how many of them it remembers.
-	mostFailures = 1024
+	// maxFailures limits how many of them it remembers.
+	maxFailures = 1024
 )
 
 // failure is the reason why a replica has ended without working for an experiment.
@@ -40,7 +40,7 @@ func (s *Scheduler) fails(r api.Preparing, exp ledger.ID) error {
 	if m := p.members[r.ID]; m != nil && m.Incarnation == r.Incarnation && m.answer == nil {
 		delete(p.members, r.ID) // so that another replica gets its place at once
 	}
-	if _, known := p.failed[r.ID]; known || len(p.failed) < mostFailures {
+	if _, known := p.failed[r.ID]; known || len(p.failed) < maxFailures {
 		p.failed[r.ID] = failure{exp.String(), r.Failed, time.Now()}
 	}
 	p.tell()

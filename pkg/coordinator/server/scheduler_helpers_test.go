@@ -175,11 +175,11 @@ func (s *stage) do(exp ledger.ID, cmd ledger.Command) ledger.Outcome {
 	return out
 }
 
-func (s *stage) submit(name string, shards, least uint32) ledger.ID {
+func (s *stage) submit(name string, shards, minReplicas uint32) ledger.ID {
 	s.t.Helper()
 	id := ledger.ID{0xe}
 	copy(id[1:], name)
-	s.do(id, ledger.ExpCreate{Name: name, Spec: []byte("x"), Steps: 1, Shards: shards, Min: least, CutEvery: time.Second})
+	s.do(id, ledger.ExpCreate{Name: name, Spec: []byte("x"), Steps: 1, Shards: shards, Min: minReplicas, CutEvery: time.Second})
 	return id
 }
 

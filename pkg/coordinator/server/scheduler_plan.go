@@ -86,8 +86,8 @@ func (c *contender) wanted() int { return int(c.Wanted()) }
 // needed returns the number of replicas for all its shards.
 func (c *contender) needed() int { return min(c.wanted(), int(c.Shards)) }
 
-// least returns the number of replicas that it needs to start.
-func (c *contender) least() int { return int(max(1, c.Min)) }
+// minReplicas returns the number of replicas that it needs to start.
+func (c *contender) minReplicas() int { return int(max(1, c.Min)) }
 
 func (c *contender) suits(h *idleReplica) bool {
 	return (h.bound == "" || h.bound == c.Name) && !slices.Contains(h.refuses, c.uid)
@@ -137,7 +137,7 @@ func (p *planner) levels(exps []ledger.Experiment) (levels [][]*contender) {
 // begin assigns the minimum of replicas to a contender, or reserves the free ones for it.
 func (p *planner) begin(c *contender) {
 	c.usable = slices.DeleteFunc(c.usable, func(h int) bool { return p.taken[h] })
-	lacks := max(0, c.least()-c.has)
+	lacks := max(0, c.minReplicas()-c.has)
 	switch {
 	case c.admitted:
 	case p.quotas.lacks(&c.Experiment) != "":
@@ -169,7 +169,7 @@ func (p *planner) enough(c *contender) bool {
 			n++
 		}
 	}
-	return n >= c.least()
+	return n >= c.minReplicas()
 }
 
 // fill assigns replicas to the admitted experiments of a priority, up to a limit, one by one to the experiment with the fewest in relation

@@ -12,9 +12,9 @@ import (
 )
 
 // wanting is an experiment for a plan, by its number.
-func wanting(n byte, phase ledger.Phase, shards, want, least uint32, priority int32) ledger.Experiment {
+func wanting(n byte, phase ledger.Phase, shards, want, minReplicas uint32, priority int32) ledger.Experiment {
 	return ledger.Experiment{ID: ledger.ID{n}, Desired: ledger.Run, Phase: phase,
-		ExpCreate: ledger.ExpCreate{Name: fmt.Sprintf("e%d", n), Shards: shards, Want: want, Min: least, Priority: priority}}
+		ExpCreate: ledger.ExpCreate{Name: fmt.Sprintf("e%d", n), Shards: shards, Want: want, Min: minReplicas, Priority: priority}}
 }
 
 func free(ids ...string) (replicas []idleReplica) {
@@ -173,7 +173,7 @@ func rule(exps []ledger.Experiment, replicas []idleReplica, p plan) error {
 				n++
 			}
 		}
-		return n >= c.least()
+		return n >= c.minReplicas()
 	}
 	for id, c := range byID {
 		total := had[id] + gets[id]
@@ -181,10 +181,10 @@ func rule(exps []ledger.Experiment, replicas []idleReplica, p plan) error {
 		switch {
 		case gets[id] > 0 && !c.admitted:
 			return fmt.Errorf("%s is not admitted and gets %d", c.Name, gets[id])
-		case gets[id] > 0 && total > max(c.wanted(), c.least()):
+		case gets[id] > 0 && total > max(c.wanted(), c.minReplicas()):
 			return fmt.Errorf("%s wants %d and would have %d", c.Name, c.wanted(), total)
-		case queued && c.admitted && total < c.least():
-			return fmt.Errorf("%s begins with %d of %d", c.Name, total, c.least())
+		case queued && c.admitted && total < c.minReplicas():
+			return fmt.Errorf("%s begins with %d of %d", c.Name, total, c.minReplicas())
 		case queued && c.admitted == slices.Contains(p.short, id):
 			return fmt.Errorf("%s is neither admitted nor short", c.Name)
 		}
@@ -203,7 +203,7 @@ func rule(exps []ledger.Experiment, replicas []idleReplica, p plan) error {
 					taken++
 				}
 			}
-			ahead := c.Priority > e.Priority || c.Priority == e.Priority && place[c.ID] < place[e.ID] && had[c.ID]+taken <= c.least()
+			ahead := c.Priority > e.Priority || c.Priority == e.Priority && place[c.ID] < place[e.ID] && had[c.ID]+taken <= c.minReplicas()
 			if !ahead {
 				return fmt.Errorf("%s gets %s, which %s is short of", c.Name, h.id, e.Name)
 			}
@@ -235,12 +235,12 @@ func TestPlanKeepsItsRule(t *testing.T) {
 		for n := range 1 + r.IntN(6) {
 			shards := 1 + r.Uint32N(6)
 			want := r.Uint32N(9)
-			most := want
+			maxReplicas := want
 			if want == 0 {
-				most = shards
+				maxReplicas = shards
 			}
 			phases := []ledger.Phase{ledger.Queued, ledger.Queued, ledger.Queued, ledger.Waiting, ledger.Running, ledger.Running, ledger.Paused, ledger.Failed}
-			e := wanting(byte(n+1), phases[r.IntN(len(phases))], shards, want, r.Uint32N(most+1), r.Int32N(3))
+			e := wanting(byte(n+1), phases[r.IntN(len(phases))], shards, want, r.Uint32N(maxReplicas+1), r.Int32N(3))
 			if r.IntN(8) == 0 {
 				e.Desired = ledger.Pause
 			}
@@ -280,8 +280,8 @@ func TestLargeExperimentHasItsTurn(t *testing.T) {
 	replicas := free("a", "b", "c", "d")
 	var exps []ledger.Experiment
 	ends := map[ledger.ID]int{}
-	submit := func(least uint32) ledger.ID {
-		e := wanting(byte(len(exps)+1), ledger.Queued, least, 0, least, 0)
+	submit := func(minReplicas uint32) ledger.ID {
+		e := wanting(byte(len(exps)+1), ledger.Queued, minReplicas, 0, minReplicas, 0)
 		exps = append(exps, e)
 		return e.ID
 	}

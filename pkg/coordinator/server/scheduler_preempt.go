@@ -108,7 +108,7 @@ func (p *preemption) serve(c *contender) {
 	for _, t := range taken {
 		n += len(t.replicas)
 	}
-	if c.needed()-lacks+n < c.least() {
+	if c.needed()-lacks+n < c.minReplicas() {
 		return
 	}
 	for _, t := range taken {
@@ -130,7 +130,7 @@ type taking struct {
 
 // loses returns how many replicas the experiment loses in total: all of them, if it could not continue with the rest.
 func (t taking) loses() int {
-	if t.from.has-len(t.replicas) < t.from.least() {
+	if t.from.has-len(t.replicas) < t.from.minReplicas() {
 		return t.from.has
 	}
 	return len(t.replicas)

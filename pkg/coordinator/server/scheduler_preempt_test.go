@@ -157,14 +157,14 @@ func TestPreemptionComesToRest(t *testing.T) {
 		for _, high := range exps {
 			for _, low := range exps {
 				c := contender{Experiment: high}
-				if low.Priority < high.Priority && has[low.ID] > 0 && has[high.ID] < c.needed() && (has[high.ID] > 0 || len(replicas) >= c.least()) {
+				if low.Priority < high.Priority && has[low.ID] > 0 && has[high.ID] < c.needed() && (has[high.ID] > 0 || len(replicas) >= c.minReplicas()) {
 					above := 0 // replicas of this and higher priorities
 					for _, e := range exps {
 						if e.Priority >= high.Priority {
 							above += has[e.ID]
 						}
 					}
-					if has[high.ID] > 0 || len(replicas)-above >= c.least() {
+					if has[high.ID] > 0 || len(replicas)-above >= c.minReplicas() {
 						t.Fatalf("seed %d: %s has %d of %d, and %s of a lower priority has %d\n%+v", seed, high.Name, has[high.ID], c.needed(), low.Name, has[low.ID], exps)
 					}
 				}

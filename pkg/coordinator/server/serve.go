@@ -97,7 +97,7 @@ func Serve(ctx context.Context, cfg Config) error {
 		cfg.TokenFile = filepath.Join(cfg.Consensus.DataDir, "admin-token")
 	}
 	cfg.Consensus.Insecure = cfg.Insecure
-	for left := mostRestarts; ; left-- {
+	for left := maxRestarts; ; left-- {
 		err := serve(ctx, cfg)
 		if !errors.Is(err, consensus.ErrWentBack) || left == 0 || ctx.Err() != nil {
 			return err
@@ -106,8 +106,8 @@ func Serve(ctx context.Context, cfg Config) error {
 	}
 }
 
-// mostRestarts is how often Serve starts again by itself: each of the other two coordinators may remember something else.
-const mostRestarts = 2
+// maxRestarts is how often Serve starts again by itself: each of the other two coordinators may remember something else.
+const maxRestarts = 2
 
 func serve(ctx context.Context, cfg Config) error {
 	c := &assembly{cfg: cfg}

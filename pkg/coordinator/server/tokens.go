@@ -26,7 +26,7 @@ const (
 
 const (
 	joinLife = 24 * time.Hour // longest life of a join token
-	mostLife = 10 * 365 * 24 * time.Hour
+	maxLife  = 10 * 365 * 24 * time.Hour
 )
 
 // newSecret returns 256 random bits as text for a header.
@@ -59,11 +59,11 @@ func (c *call) createToken() (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	most := mostLife
+	maxTTL := maxLife
 	if scope == ledger.Join {
-		most = joinLife
+		maxTTL = joinLife
 	}
-	life, err := seconds("ttl_seconds", in.TTLSeconds, most)
+	life, err := seconds("ttl_seconds", in.TTLSeconds, maxTTL)
 	if err != nil {
 		return nil, err
 	}
