@@ -18,11 +18,12 @@ groups:
           summary: "The leader has changed more than once within an hour: a disk or a network is too slow"
           runbook_url: https://github.com/kelvin-ebm/kelvin/blob/main/docs/alerts.md#kelvinleaderchanges
       - alert: KelvinCoordinatorCutOff
-        expr: kelvin_raft_last_contact_seconds > 5
+        # A coordinator that is cut off soon refuses the scraper's token, so failed scrapes count too.
+        expr: kelvin_raft_last_contact_seconds > 5 or (up == 0 and on (job, instance) last_over_time(kelvin_leader[1d]))
         for: 1m
         labels: {severity: warn}
         annotations:
-          summary: "{{ $labels.instance }} does not hear the leader"
+          summary: "{{ $labels.instance }} does not hear the leader, or does not answer"
           runbook_url: https://github.com/kelvin-ebm/kelvin/blob/main/docs/alerts.md#kelvincoordinatorcutoff
       - alert: KelvinSlowCommits
         expr: rate(kelvin_raft_commit_seconds_sum[5m]) / rate(kelvin_raft_commit_seconds_count[5m]) > 0.05
