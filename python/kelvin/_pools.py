@@ -6,10 +6,14 @@ import contextlib
 import functools
 import os
 import pickle
+import signal
+import threading
+import time
 from collections.abc import Callable
 from typing import Any
 
 _POLL_SECONDS = 0.05
+_SHIELD_SECONDS = 5.0  # after a task, in which its worker sends the result and fetches the next one
 
 
 def map_all(pool: Any, function: Callable[[Any], Any], items: list[Any]) -> list[Any]:
@@ -20,15 +24,49 @@ def map_all(pool: Any, function: Callable[[Any], Any], items: list[Any]) -> list
     return list(pool.map(task, items))
 
 
+class _Shield:
+    """The handler of SIGINT in a worker process, which ignores it shortly after a task. Ctrl-C reaches the workers too, and a
+    KeyboardInterrupt in the pool's own code may leave a lock of its queues held, so that the pool can never be shut down. Within a task,
+    and after that time, the former handler gets the signal."""
+
+    def __init__(self, former: Callable[[int, Any], Any]):
+        self._former = former
+        self.until = 0.0  # as time.monotonic()
+
+    def __call__(self, number: int, frame: Any) -> None:
+        if time.monotonic() >= self.until:
+            self._former(number, frame)
+
+    @classmethod
+    def installed(cls) -> _Shield | None:
+        """The handler of this process, or None if it does not handle the signal in this thread."""
+        handler = signal.getsignal(signal.SIGINT)
+        if not callable(handler) or threading.current_thread() is not threading.main_thread():
+            return None
+        if isinstance(handler, cls):
+            return handler
+        shield = cls(handler)
+        signal.signal(signal.SIGINT, shield)
+        return shield
+
+
 def _in_worker(function: Callable[[Any], Any], caller: int, item: Any) -> Any:
     """Calls the function. An exception that the process `caller` could not unpickle is replaced: it would end the thread that collects
     the results of the pool."""
+    if os.getpid() == caller:
+        return function(item)
+    shield = _Shield.installed()
     try:
+        if shield:
+            shield.until = 0.0
         return function(item)
     except Exception as error:
-        if os.getpid() == caller or _survives_pickle(error):
+        if _survives_pickle(error):
             raise
         raise RuntimeError(f"{type(error).__name__}: {error}") from error
+    finally:
+        if shield:
+            shield.until = time.monotonic() + _SHIELD_SECONDS
 
 
 def _survives_pickle(error: Exception) -> bool:

@@ -8,19 +8,21 @@ import signal
 import subprocess
 import sys
 import threading
+import time
 
 import kelvin
 import numpy as np
 import pytest
+from kelvin import _pools
 
 pytestmark = [pytest.mark.usefixtures("real_program"), pytest.mark.filterwarnings("error::kelvin.KelvinWarning")]
 
 MAX_REPEATED = 400  # calls: the unfinished batch, and the checks of the function at each start
 POOLS = {
-    "none": contextlib.nullcontext,
-    "threads": lambda: concurrent.futures.ThreadPoolExecutor(2),
-    "multiprocessing": lambda: multiprocessing.Pool(2),
-    "executor": lambda: concurrent.futures.ProcessPoolExecutor(2),
+    "none": lambda _: contextlib.nullcontext(),
+    "threads": lambda _: concurrent.futures.ThreadPoolExecutor(2),
+    "multiprocessing": lambda context: context.Pool(2),
+    "executor": lambda context: concurrent.futures.ProcessPoolExecutor(2, context),
 }
 
 
@@ -121,7 +123,7 @@ def test_an_exception_is_raised_after_saving(tmp_path, whole, share):
     ],
 )
 def test_a_fault_of_a_worker_is_raised_after_saving(tmp_path, whole, pool, fault, said):
-    with POOLS[pool]() as workers:
+    with POOLS[pool](multiprocessing.get_context("spawn")) as workers:  # other tests have started threads of JAX
         with pytest.raises(RuntimeError, match=said):
             sample(Fragile(tmp_path, fault, 1500), pool=workers, out=tmp_path / "out")
         if pool == "multiprocessing":  # it does not wait for the lost task
@@ -145,6 +147,22 @@ def test_one_ctrl_c_saves_and_ends(tmp_path, whole, pool, fault):
     assert_continues(tmp_path, whole)
 
 
+def test_a_worker_is_interrupted_within_a_task_but_not_while_it_sends_the_result(monkeypatch):
+    now, heard = [100.0], []
+    monkeypatch.setattr(time, "monotonic", lambda: now[0])
+    before = signal.signal(signal.SIGINT, lambda *_: heard.append(now[0]))
+    try:
+        for _ in range(2):
+            _pools._in_worker(signal.raise_signal, os.getppid(), signal.SIGINT)
+            now[0] += 1
+            signal.raise_signal(signal.SIGINT)
+        now[0] = 200.0
+        signal.raise_signal(signal.SIGINT)
+    finally:
+        signal.signal(signal.SIGINT, before)
+    assert heard == [100.0, 101.0, 200.0]
+
+
 def test_the_journal_of_another_function_is_not_used(tmp_path, whole):
     other = Fragile(tmp_path, fail, 0.01 * whole.search["calls"])
     with pytest.raises(SolverError):
@@ -162,7 +180,7 @@ def test_a_damaged_journal_is_named(tmp_path, whole):
 if __name__ == "__main__":  # the process that test_one_ctrl_c_saves_and_ends starts
     signal.signal(signal.SIGINT, signal.default_int_handler)
     pool_name, fault_name, folder = sys.argv[1:]
-    with POOLS[pool_name]() as started:
+    with POOLS[pool_name](multiprocessing.get_context()) as started:
         try:
             sample(Fragile(folder, globals()[fault_name], 3000), pool=started, out=os.path.join(folder, "out"))
         except KeyboardInterrupt as interrupt:
