@@ -50,7 +50,7 @@ test-xla: xla
 GUIDES = scripts/python-env.sh test/guides/requirements.txt
 
 test-guides: xla
-	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH"; KELVIN_TEST_LONG=1 $(TEST) -count=1 ./test/guides
+	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH"; KELVIN_TEST_LONG=1 $(TEST) -timeout 80m -count=1 ./test/guides
 
 test-python: xla build
 	env=$$($(GUIDES)) && PATH="$$env/bin:$$PATH" TMPDIR=$$(scripts/temporary.sh) KELVIN_TEST_PROGRAM=$$PWD/bin/coordinator \
