@@ -7,6 +7,8 @@ import builtins
 import contextlib
 import functools
 import glob
+import inspect
+import json
 import math
 import os
 import re
@@ -14,14 +16,118 @@ import sys
 import traceback
 import types
 import warnings
-from collections.abc import Callable, Iterator
-from typing import Any
+from collections.abc import Callable, Collection, Iterator, Sequence
+from typing import Any, NamedTuple
 from unittest import mock
 
 # A spectral norm always starts from the vectors in the file, so that the energy depends on the weights alone.
 SPECTRAL_SQUARINGS = 10  # of the Gram matrix: 1,024 power iterations
 SPECTRAL_VERSION = 1  # the model_version of files with these
 SPECTRAL_ROUNDS = 16  # power iterations in files without it
+POWER_ITERATION = "kelvin.power_iteration "  # begins the mark of a PowerIteration in a file
+
+
+def unwrapped(model: Any) -> Any:
+    """The module inside of torch.compile, DataParallel and DistributedDataParallel. A run's weights have its names."""
+    import torch
+
+    compiled = getattr(sys.modules.get("torch._dynamo.eval_frame"), "OptimizedModule", ())
+    while isinstance(model, (compiled, torch.nn.DataParallel, torch.nn.parallel.DistributedDataParallel)):
+        model = model._orig_mod if isinstance(model, compiled) else model.module
+    return model
+
+
+def tensor_slots(model: Any) -> dict[str, tuple[dict[str, Any], str]]:
+    """For each parameter, buffer and tensor attribute of a module, by its name, the dict that holds it and its key there."""
+    import torch
+
+    return {
+        f"{prefix}.{key}" if prefix else key: (holder, key)
+        for prefix, module in model.named_modules(remove_duplicate=False)
+        for holder in (module._parameters, module._buffers, vars(module))
+        for key, value in holder.items()
+        if isinstance(value, torch.Tensor) and value.layout == torch.strided
+    }
+
+
+def tensors_of(model: Any) -> dict[str, Any]:
+    """The parameters, buffers and tensor attributes of a module, by their names."""
+    return {name: holder[key] for name, (holder, key) in tensor_slots(model).items()}
+
+
+@contextlib.contextmanager
+def _same_attributes(model: Any) -> Iterator[None]:
+    """A context after which the attributes of a module and of its parts, and the items of their lists, sets and dicts, are the objects
+    that they were."""
+    attributes = [vars(module) for module in model.modules()]
+    containers = attributes + [value for of in attributes for value in of.values() if isinstance(value, (list, set, dict))]
+    contents = [dict(container) if isinstance(container, dict) else list(container) for container in containers]
+
+    def identities(items: Any) -> list[int]:
+        return list(map(id, [*items, *items.values()] if isinstance(items, dict) else items))
+
+    try:
+        yield
+    finally:
+        for container, content in zip(containers, contents):
+            if identities(container) != identities(content):
+                container.clear()
+                (container.extend if isinstance(container, list) else container.update)(content)
+
+
+@contextlib.contextmanager
+def preserved(model: Any) -> Iterator[Any]:
+    """A context after which a module is as it was: its attributes and modes, and the values, types and devices of its tensors.
+
+    A deep copy would not do, since hooks and loss terms may refer to the module itself, and some modules cannot be copied."""
+    import torch
+
+    tensors = tensors_of(model)
+    for name, tensor in tensors.items():
+        if torch.nn.parameter.is_lazy(tensor):
+            raise ValueError(f"model: {name} has no values yet, since its layer is lazy: call the module once with a batch of rows")
+    distinct = {id(tensor): tensor for tensor in tensors.values()}.values()
+    saved = [(tensor, tensor.data, tensor.data.clone(), tensor.requires_grad) for tensor in distinct]
+    try:
+        with _same_attributes(model):
+            yield model
+    finally:
+        for tensor, data, values, requires_grad in saved:
+            with torch.inference_mode(tensor.is_inference()):
+                if not torch.equal(data, values):
+                    data.copy_(values)
+                tensor.data = data
+                if tensor.is_leaf:
+                    tensor.requires_grad_(requires_grad)
+
+
+def has_other_floats(model: Any) -> bool:
+    """Reports whether a module has tensors in float64 or in half precision."""
+    import torch
+
+    return any(tensor.is_floating_point() and tensor.dtype != torch.float32 for tensor in tensors_of(model).values())
+
+
+@contextlib.contextmanager
+def borrowed(model: Any, float32: bool = False) -> Iterator[Any]:
+    """Yields the module inside of a model's wrappers for calls that leave no trace, see `preserved`. It is on the CPU, is not compiled,
+    has gradients switched on, and with float32 is cast to that type."""
+    import torch
+
+    with contextlib.ExitStack() as stack:
+        model = stack.enter_context(preserved(unwrapped(model)))
+        stack.enter_context(torch.inference_mode(False))
+        stack.enter_context(torch.enable_grad())
+        if "torch._dynamo" in sys.modules and hasattr(torch.compiler, "set_stance"):  # without the import, nothing is compiled
+            stack.enter_context(torch.compiler.set_stance("force_eager"))
+        if float32:
+            stack.callback(torch.set_default_dtype, torch.get_default_dtype())
+            torch.set_default_dtype(torch.float32)
+        for tensor in tensors_of(model).values():
+            dtype = torch.float32 if float32 and tensor.is_floating_point() else tensor.dtype
+            if tensor.dtype != dtype or tensor.device.type != "cpu":
+                tensor.data = tensor.data.to("cpu", dtype)
+        yield model
 
 
 def _singular_vectors(matrix: Any, u: Any, eps: float, version: int = SPECTRAL_VERSION) -> tuple[Any, Any]:
@@ -64,8 +170,88 @@ def _spectral_norms(vectors: Callable[[Any, Any, Any, float], tuple[Any, Any]]) 
     return stack
 
 
-def update_spectral_norms(model: Any, version: int = SPECTRAL_VERSION) -> Any:
-    """Sets the vectors of a module's spectral norms to those that Kelvin computes from them, and returns the module."""
+class PowerIteration(NamedTuple):
+    """A spectral norm that is written by hand: the names of a weight and of the singular vectors that each call updates."""
+
+    weight: str
+    axis: int  # of the weight, along which the rows of its matrix lie
+    u: str | None  # one number for each row
+    v: str | None  # one number for each column
+
+    @property
+    def mark(self) -> str:
+        """The name of the unused value by which a file records it. Kelvin strips the metadata of a file."""
+        return POWER_ITERATION + json.dumps(self)
+
+    def converged(self, model: Any) -> dict[str, Any]:
+        """The vectors that the calls of a module would reach with its present weight, by their names."""
+        eps, tensors = 1e-12, tensors_of(model)  # that of F.normalize
+        matrix = tensors[self.weight].detach().movedim(self.axis, 0).flatten(1)
+        start = tensors[self.u].detach().flatten() if self.u else matrix @ tensors[self.v].detach().flatten()
+        vectors = _singular_vectors(matrix, start, eps)
+        return {name: vector.detach().reshape(tensors[name].shape) for name, vector in zip((self.u, self.v), vectors) if name}
+
+
+def power_iterations_of(graph: Any) -> list[PowerIteration]:
+    """Those that an export follows, from the graph of onnx.load."""
+    names = [name for node in graph.node for name in node.output if name.startswith(POWER_ITERATION)]
+    return [PowerIteration(*json.loads(name.removeprefix(POWER_ITERATION))) for name in names]
+
+
+def fixed_spectral_norms() -> contextlib.ExitStack:
+    """A context in which the spectral norms of PyTorch keep their vectors."""
+    return _spectral_norms(lambda matrix, u, v, eps: (u, v))
+
+
+def _find_power_iterations(model: Any, example: tuple[Any, ...]) -> list[PowerIteration]:
+    """Finds the spectral norms that are written by hand, however that is done. With a weight of nearly rank one, a single power iteration
+    reaches its singular vectors. So these are the tensors that one call turns into the planted vectors.
+
+    The module keeps its mode for that, since many update their vectors only during a training."""
+    import torch
+    import torch.nn.functional as F
+
+    noise, tolerance = 1e-5, 1e-3
+    if not any(tensor.is_floating_point() and not tensor.requires_grad for tensor in tensors_of(model).values()):
+        return []
+    with preserved(model), torch.random.fork_rng([]), fixed_spectral_norms():
+        torch.default_generator.manual_seed(0)
+        planted = {}
+        for name, weight in model.named_parameters():
+            if weight.ndim > 1 and weight.requires_grad:
+                sides = [F.normalize(torch.randn(n), dim=0) for n in weight.shape]
+                rank_one = functools.reduce(lambda product, side: product[..., None] * side, sides)
+                weight.data = (rank_one + noise * torch.randn(weight.shape) / weight.numel() ** 0.5).to(weight.dtype)
+                planted[name] = (sides, rank_one)
+        before = {name: tensor.detach().clone() for name, tensor in tensors_of(model).items() if not tensor.requires_grad}
+        with contextlib.suppress(Exception):  # it may need another mode or a larger batch; vectors that it has reached still count
+            model(*(x.clone() for x in example))
+        after = tensors_of(model)
+        changed = {
+            name: after[name].detach().flatten().float().clone()
+            for name, values in before.items()
+            if name in after and values.is_floating_point() and after[name].shape == values.shape and not torch.equal(after[name], values)
+        }
+
+    def holder_of(vector: Any) -> str | None:
+        for name, values in changed.items():
+            if len(values) == len(vector) > 1 and min((values - vector).norm(), (values + vector).norm()) < tolerance:
+                return name
+        return None
+
+    found = []
+    for name, (sides, rank_one) in planted.items() if changed else ():
+        for axis in (0, 1):  # transposed convolutions have their outputs second
+            u, v = holder_of(sides[axis]), holder_of(sides[axis] @ rank_one.movedim(axis, 0).flatten(1))
+            if u or v:
+                found.append(PowerIteration(name, axis, u, v))
+                break
+    return found
+
+
+def update_spectral_norms(model: Any, version: int = SPECTRAL_VERSION, iterations: Sequence[PowerIteration] = ()) -> Any:
+    """Sets the vectors of a module's spectral norms to those that Kelvin computes from them, and returns the module. iterations are the
+    norms that are written by hand."""
     import torch
 
     def store(matrix: Any, u: Any, v: Any, eps: float) -> tuple[Any, Any]:
@@ -73,9 +259,12 @@ def update_spectral_norms(model: Any, version: int = SPECTRAL_VERSION) -> Any:
         return u.copy_(new_u), v.copy_(new_v)
 
     with torch.no_grad(), _spectral_norms(store):
+        for iteration in iterations:
+            for name, vector in iteration.converged(model).items():
+                tensors_of(model)[name].copy_(vector)
         for module in list(model.modules()):
             for hook in module._forward_pre_hooks.values():
-                if type(hook).__name__ == "SpectralNorm":
+                if isinstance(hook, torch.nn.utils.spectral_norm.__globals__["SpectralNorm"]):
                     hook(module, None)
             for name in getattr(module, "parametrizations", {}):
                 getattr(module, name)
@@ -157,11 +346,32 @@ def _replaced():
 
         return function
 
+    def one_by_one(function: Any) -> Any:  # the exporter writes a loop for several arrays
+        def each(*arrays: Any) -> Any:
+            if own_length(arrays) == 1 and isinstance(arrays[0], torch.Tensor):
+                return function(arrays[0])
+            return tuple(map(function, arrays[0] if own_length(arrays) == 1 else arrays))
+
+        return each
+
+    def hstack(tensors: Any) -> Any:
+        tensors = [*map(torch.atleast_1d, tensors)]
+        return torch.cat(tensors, min(1, tensors[0].dim() - 1))
+
+    def stacks(at_least: Any, dim: int) -> Any:
+        return lambda tensors: torch.cat([*map(at_least, tensors)], dim)
+
+    def column_stack(tensors: Any) -> Any:
+        return torch.cat([a if a.dim() > 1 else a.reshape(-1, 1) for a in tensors], 1)
+
     own_length = builtins.len
     found = [(torch.special, "log_ndtr", log_ndtr), (torch, "cdist", distances), (builtins, "len", length), (torch, "matrix_exp", matrix_exp), (torch.linalg, "matrix_exp", matrix_exp),
              (torch.linalg, "householder_product", householder_product)]
     found += [(place, f.__name__, f) for place in (torch, torch.Tensor) for f in (logaddexp, logaddexp2, logcumsumexp)]
     found += [(place, "xlogy", times_log(torch.log, 0.0)) for place in (torch, torch.Tensor, torch.special)]
+    found += [(torch, name, one_by_one(getattr(torch, name))) for name in ("atleast_1d", "atleast_2d", "atleast_3d")]
+    found += [(torch, "hstack", hstack), (torch, "column_stack", column_stack), (torch, "dstack", stacks(torch.atleast_3d, 2))]
+    found += [(torch, name, stacks(torch.atleast_2d, 0)) for name in ("vstack", "row_stack")]
     found += [(torch.special, "xlog1py", times_log(torch.log1p, -1.0))]
     if hasattr(torch.onnx, "ops"):
         for place in (torch, torch.Tensor, torch.special):
@@ -174,33 +384,332 @@ def _replaced():
     return [mock.patch.object(*f) for f in found]
 
 
-def _unrolled(model, example):
-    """Writes out the gradients that a model takes of itself: the exporter cannot follow PyTorch's autograd."""
+def _with_all_arguments() -> dict[Any, Callable[..., Any]]:
+    """Replacements for the functions of which the exporter drops an argument."""
+    import torch
+    import torch.nn.functional as F
+
+    def cross_entropy(input: Any, target: Any, **options: Any) -> Any:
+        share, weight, reduction = options.pop("label_smoothing", 0), options.get("weight"), options.get("reduction", "mean")
+        if not share and not target.is_floating_point():
+            return F.cross_entropy(input, target, **options)
+        if options.get("size_average") is not None or options.get("reduce") is not None:
+            reduction = torch.nn._reduction.legacy_get_string(options["size_average"], options["reduce"])
+        axis = min(1, input.dim() - 1)
+        weight = input.new_ones(input.shape[axis]) if weight is None else weight
+        weight = weight.reshape(-1, *[1] * (input.dim() - axis - 1))
+        surprise = -input.log_softmax(axis) * weight
+        if target.is_floating_point():  # probabilities
+            losses = (surprise * ((1 - share) * target + share / input.shape[axis])).sum(axis)
+            counts = torch.ones_like(losses)
+        else:
+            used = target != options.get("ignore_index", -100)
+            chosen = (target.unsqueeze(axis) == torch.arange(input.shape[axis]).reshape(weight.shape)) & used.unsqueeze(axis)
+            losses = (1 - share) * torch.where(chosen, surprise, 0).sum(axis) + share * torch.where(used, surprise.mean(axis), 0)
+            counts = torch.where(chosen, weight, 0)
+        return losses if reduction == "none" else losses.sum() if reduction == "sum" else losses.sum() / counts.sum()
+
+    def embedding(input: Any, weight: Any, **options: Any) -> Any:
+        if (padding := options.get("padding_idx")) is not None:
+            weight = torch.where(torch.arange(weight.shape[0])[:, None] == padding % weight.shape[0], weight.detach(), weight)
+        return F.embedding(input, weight, **options)
+
+    def pooling(pool: Any, dims: int) -> Any:
+        def function(input: Any, kernel_size: Any, stride: Any = None, padding: Any = 0, ceil_mode: bool = False,
+                     count_include_pad: bool = True, divisor_override: int | None = None) -> Any:
+            if not divisor_override or ceil_mode:
+                return pool(input, kernel_size, stride or [], padding, ceil_mode, count_include_pad, divisor_override)
+            size = kernel_size**dims if isinstance(kernel_size, int) else math.prod(kernel_size)
+            return pool(input, kernel_size, stride or [], padding) * (size / divisor_override)
+
+        return function
+
+    found = {F.cross_entropy: cross_entropy, F.embedding: embedding}
+    return found | {F.avg_pool2d: pooling(F.avg_pool2d, 2), F.avg_pool3d: pooling(F.avg_pool3d, 3)}
+
+
+def _is_real(value: Any) -> bool:
+    return isinstance(value, sys.modules["torch"].Tensor) and bool(value.is_floating_point())
+
+
+def _detached(tree: Any) -> Any:
+    from torch.utils import _pytree
+
+    return _pytree.tree_map(lambda leaf: leaf.detach() if _is_real(leaf) else leaf, tree)
+
+
+def _faithful_mode(parameters: Collection[Any], stops: bool) -> Any:
+    """A mode of PyTorch in which functions keep the arguments that the exporter drops. With stops, each way to stop a gradient becomes
+    detach(), the only one that a file can hold: no_grad, .data, requires_grad = False on one of the parameters, and gradients that are
+    taken without create_graph."""
+    import torch
+    from torch.utils import _pytree
+
+    replacements, trained = _with_all_arguments(), {id(parameter) for parameter in parameters if parameter.requires_grad}
+    in_place_operators = {"__setitem__", *(f"__i{name}__" for name in ("add", "sub", "mul", "div", "truediv", "pow", "mod", "floordiv"))}
+
+    class Faithful(torch.overrides.TorchFunctionMode):
+        def __init__(self) -> None:
+            super().__init__()
+            self.custom_depth = 0  # of calls of an autograd.Function's forward, which PyTorch runs without gradients
+            self.owners: dict[int, tuple[Any, Any]] = {}  # the results of .data by their id, each with the tensor that it belongs to
+            self.frozen: set[int] = set()  # the parameters that the call has frozen for now
+
+        def __torch_function__(self, function: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
+            kwargs, name = kwargs or {}, getattr(function, "__name__", "")
+            function = replacements.get(function, function)
+            if not stops or self.custom_depth:
+                return function(*args, **kwargs)
+            attribute = getattr(function, "__self__", None)
+            if (name == "requires_grad_" or name == "__set__" and attribute is torch._C.TensorBase.requires_grad) and id(args[0]) in trained:
+                (self.frozen.discard if [*args[1:], *kwargs.values(), True][0] else self.frozen.add)(id(args[0]))
+                return args[0] if name == "requires_grad_" else None
+            if self.frozen:
+                args, kwargs = _pytree.tree_map(lambda leaf: leaf.detach() if id(leaf) in self.frozen else leaf, (args, kwargs))
+            if attribute is torch._C.TensorBase.data and _is_real(args[0]):
+                if name == "__set__":
+                    return self.overwrite(args[0], args[1])
+                data = args[0].detach().clone()
+                self.owners[id(data)] = (data, args[0])
+                return data
+            in_place = name in in_place_operators or name.endswith("_") and not name.endswith("__") and name != "requires_grad_"
+            if in_place and args and id(args[0]) in self.owners:
+                out = function(args[0], *_detached(args[1:]), **_detached(kwargs))
+                self.overwrite(self.owners[id(args[0])][1], args[0])
+                return out
+            if function is torch.autograd.grad and not kwargs.get("create_graph"):
+                return _detached(function(*args, **kwargs))
+            if torch.is_grad_enabled():
+                return function(*args, **kwargs)
+            if not in_place:
+                out = function(*args, **kwargs)
+                return out if args and out is args[0] else _detached(out)
+            if not (_is_real(args[0]) and args[0].requires_grad):
+                return function(args[0], *_detached(args[1:]), **_detached(kwargs))
+            values = args[0].detach().clone()
+            out = function(values, *_detached(args[1:]), **_detached(kwargs))
+            self.overwrite(args[0], values)
+            return args[0] if out is values else out
+
+        def overwrite(self, tensor: Any, values: Any) -> None:
+            """Gives a tensor other values behind autograd's back, so that its gradient passes as before."""
+            with torch.set_grad_enabled(not tensor.is_leaf):
+                tensor.copy_(values.detach() + (tensor - tensor.detach()))
+
+    return Faithful()
+
+
+def _intercepted_functions(call: Callable[..., Any]) -> contextlib.ExitStack:
+    """A context in which the forward of each autograd.Function is call(its class, its own forward, *arguments). Its method apply cannot
+    be replaced, since programs keep it under other names."""
+    import torch
+
+    classes, stack = torch.autograd.Function.__subclasses__(), contextlib.ExitStack()
+    for cls in classes:  # the list grows
+        classes += cls.__subclasses__()
+
+    def intercepted(cls: Any, forward: Any) -> Any:
+        return staticmethod(functools.wraps(forward)(lambda *args, **kwargs: call(cls, forward, *args, **kwargs)))
+
+    for cls, forward in [(cls, cls.forward) for cls in classes]:
+        stack.enter_context(mock.patch.object(cls, "forward", intercepted(cls, forward)))
+    return stack
+
+
+def _takes_context(cls: Any) -> bool:
+    """Reports whether the forward of an autograd.Function gets ctx, and not its setup_context."""
+    return bool(cls.setup_context is sys.modules["torch"].autograd.Function.setup_context)
+
+
+def _plain_forward(cls: Any, forward: Any, inputs: Sequence[Any]) -> tuple[Any, Any]:
+    """The ctx and the result of an autograd.Function's forward, computed with ordinary operations."""
+    import torch
+
+    class Context(torch.autograd.function.FunctionCtx):
+        to_save: tuple[Any, ...] = ()
+        saved_tensors = property(lambda self: self.to_save)
+        needs_input_grad = tuple(map(_is_real, inputs))
+
+    ctx = Context()
+    if _takes_context(cls):
+        return ctx, forward(ctx, *inputs)
+    out = forward(*inputs)
+    cls.setup_context(ctx, tuple(inputs), out)
+    return ctx, out
+
+
+def _with_own_backward(cls: Any, forward: Any, inputs: Sequence[Any]) -> Any:
+    """The result y of an autograd.Function as y + J (x - x.detach()), which has the same values, and the Jacobian J that its backward
+    defines. backward is the linear map g -> g J, so its own gradient for g multiplies by J."""
+    import torch
+
+    with torch.enable_grad():
+        ctx, out = _plain_forward(cls, forward, [x.detach().clone() if _is_real(x) else x for x in inputs])
+        ctx.to_save = _detached(ctx.to_save)
+        outs = _detached(out if isinstance(out, tuple) else (out,))
+        seeds = [torch.zeros_like(y).requires_grad_() if _is_real(y) else None for y in outs]
+        slopes = inspect.unwrap(cls.backward)(ctx, *(g if g is None else g.clone() for g in seeds))
+        slopes = slopes if isinstance(slopes, tuple) else (slopes,)
+        steps = [(slope * (x - x.detach())).sum() for slope, x in zip(slopes, inputs) if _is_real(slope) and _is_real(x)]
+        real = [g for g in seeds if g is not None]
+        total = sum(steps, sum((0 * g).sum() for g in real))  # so that it depends on all seeds
+        changes = iter(torch.autograd.grad(total, real, create_graph=True))
+        outs = tuple(y if g is None else y + next(changes) for y, g in zip(outs, seeds))
+    return outs if isinstance(out, tuple) else outs[0]
+
+
+def _needs_own_backward(cls: Any, inputs: Sequence[Any]) -> bool:
+    """Reports whether the backward of an autograd.Function is not the derivative of its forward, and `_with_own_backward` reproduces it.
+    Other functions are differentiated as they are written, which keeps their higher derivatives right."""
+    import torch
+
+    def gradient(function: Callable[..., Any], scale: float) -> Any:
+        torch.default_generator.manual_seed(0)
+        leaves = [(scale * x.detach()).requires_grad_() if _is_real(x) else x for x in inputs]
+        out = function([x.clone() if _is_real(x) else x for x in leaves])
+        total = sum((scale * torch.randn_like(y) * y).sum() for y in (out if isinstance(out, tuple) else (out,)) if _is_real(y))
+        real = [*filter(_is_real, leaves)]
+        slopes = torch.autograd.grad(total, real, materialize_grads=True) if total.requires_grad else map(torch.zeros_like, real)
+        return torch.cat([slope.flatten() for slope in slopes])
+
+    def agrees(function: Callable[..., Any]) -> bool:
+        for scale in (1, 10):  # a backward may clip large inputs or gradients
+            got, want = gradient(function, scale), gradient(lambda x: cls.apply(*x), scale)
+            if not (got - want).nan_to_num().norm() <= 1e-3 * want.nan_to_num().norm():
+                return False
+        return True
+
+    try:
+        with torch.random.fork_rng([]):
+            return not agrees(lambda x: _plain_forward(cls, cls.forward, x)[1]) and agrees(lambda x: _with_own_backward(cls, cls.forward, x))
+    except Exception:  # as for the function of torch.utils.checkpoint, which works only within backward()
+        return False
+
+
+def _trial(model: Any, example: tuple[Any, ...]) -> tuple[set[str], set[Any], bool]:
+    """Calls a module, and returns the names of the tensors that it writes, the autograd.Functions that need their own backward, and
+    whether it takes gradients itself."""
+    import torch
+
+    calls, written, tensors = [], set(), tensors_of(model)
+    names = {id(tensor): name for name, tensor in tensors.items()}
+
+    def record(cls: Any, forward: Any, *args: Any, **kwargs: Any) -> Any:
+        calls.append((cls, [x.detach().clone() if _is_real(x) else x for x in args[_takes_context(cls) :]]))
+        return forward(*args, **kwargs)
+
+    class DataAccess(torch.overrides.TorchFunctionMode):  # changes through .data are not counted in a tensor's version
+        def __torch_function__(self, function: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:
+            if getattr(function, "__self__", None) is torch._C.TensorBase.data and id(args[0]) in names:
+                written.add(names[id(args[0])])
+            return function(*args, **(kwargs or {}))
+
+    versions = {name: tensor._version for name, tensor in tensors.items() if not tensor.is_inference()}
+    engine = "_engine_run_backward" if hasattr(torch.autograd, "_engine_run_backward") else "grad"
+    with preserved(model), torch.random.fork_rng([]), fixed_spectral_norms(), _intercepted_functions(record), DataAccess():
+        with mock.patch.object(torch.autograd, engine, wraps=getattr(torch.autograd, engine)) as slopes:
+            model(*(x.clone() for x in example))
+        written |= {name for name, version in versions.items() if tensors[name]._version != version}
+    return written, {cls for cls, inputs in calls if _needs_own_backward(cls, inputs)}, slopes.called
+
+
+def _faithful_call(
+    model: Any, stops: bool, written: Collection[str], custom: Collection[Any], iterations: Sequence[PowerIteration]
+) -> Callable[..., Any]:
+    """A module's call with its hooks, for the exporter: in `_faithful_mode`, with converged power iterations, with the backward of the
+    custom functions, and without a lasting change of the module."""
+    own = model._call_impl
+
+    def call(*inputs: Any) -> Any:
+        mode = _faithful_mode([*model.parameters()], stops)
+
+        def of_function(cls: Any, forward: Any, *args: Any, **kwargs: Any) -> Any:
+            mode.custom_depth += 1
+            try:
+                if cls in custom and mode.custom_depth == 1:
+                    if _takes_context(cls):
+                        forward(args[0], *(x.detach().clone() if _is_real(x) else x for x in args[1:]))  # fills PyTorch's ctx
+                    return _with_own_backward(cls, forward, args[_takes_context(cls) :])
+                return forward(*args, **kwargs)
+            finally:
+                mode.custom_depth -= 1
+
+        with _same_attributes(model):
+            slots = tensor_slots(model)
+            replaced = {name: holder[key].clone() for name, (holder, key) in slots.items() if name in written}
+            for iteration in iterations:
+                replaced |= {name: vector.clone() for name, vector in iteration.converged(model).items()}
+            for name, tensor in replaced.items():
+                holder, key = slots[name]
+                holder[key] = tensor
+            with _intercepted_functions(of_function), mode:
+                return own(*inputs)
+
+    return call
+
+
+def _traced(model: Any, call: Callable[..., Any], example: tuple[Any, ...]) -> Callable[..., Any]:
+    """A module's call as plain operations: the exporter can follow neither PyTorch's autograd nor vmap."""
     import torch
     from torch.fx.experimental.proxy_tensor import make_fx
 
-    def weights():
+    def weights() -> dict[str, Any]:
         return {**dict(model.named_parameters()), **dict(model.named_buffers())}
 
     # the exporter treats equal sizes as the same size: that of the batch must be different from all sizes of the model
     taken = {n for a in [*weights().values(), *(x[0] for x in example)] for n in a.shape}
     batch = next(n for n in range(5, 1 << 30) if n not in taken)
+    inputs = [x.detach()[torch.arange(batch) % x.shape[0]] for x in example]
+    # The trace cannot tell the module's detach() from those of autograd's saved tensors, which must pass gradients. So it gets a copy.
+    aten, own = torch.ops.aten, torch.detach
+    with contextlib.ExitStack() as stack:
+        stack.enter_context(mock.patch.object(model, "_call_impl", call))
+        for place in (torch, torch.Tensor):
+            stack.enter_context(mock.patch.object(place, "detach", lambda x: torch.detach_copy(own(x))))
+        traced = make_fx(lambda w, *x: torch.func.functional_call(model, w, x), tracing_mode="symbolic")(weights(), *inputs)
+    targets = {aten.detach.default: aten.alias.default, aten.detach_copy.default: aten.detach.default}
+    # The trace may read a size from a tensor that a product has since squeezed in place.
+    targets |= {aten.squeeze_.dim: aten.squeeze.dim, aten.squeeze_.dims: aten.squeeze.dims}
+    for node in traced.graph.nodes:
+        node.target = targets.get(node.target, node.target)
+    traced.recompile()
+    return lambda *x: traced(weights(), *x)
 
-    def fresh():
-        return [x.detach()[torch.arange(batch) % x.shape[0]] for x in example]
 
-    own, engine = model.forward, "_engine_run_backward" if hasattr(torch.autograd, "_engine_run_backward") else "grad"
-    with mock.patch.object(torch.autograd, engine, wraps=getattr(torch.autograd, engine)) as slopes:
-        model(*fresh())
-    if not slopes.called:
-        return contextlib.nullcontext()
-    written = make_fx(lambda w, *x: torch.func.functional_call(model, w, x), tracing_mode="symbolic")(weights(), *fresh())
+def _line_that_fixes_the_batch(model: Any, example: tuple[Any, ...]) -> str | None:
+    """The line of a module that needs the size of the batch as a Python number, as a loop over the rows does; None if none does."""
+    import torch
 
-    @functools.wraps(own)
-    def forward(*x):
-        return written(weights(), *x)
+    places = []
 
-    return mock.patch.object(model, "forward", forward)
+    def watched(own: Any) -> Any:
+        def method(self: Any, *args: Any, **kwargs: Any) -> Any:
+            size = self.shape[[*args, *kwargs.values(), 0][0]] if isinstance(self, torch.Tensor) else self  # of the axis that is split
+            if isinstance(size, torch.SymInt):
+                libraries = (os.path.dirname(torch.__file__) + os.sep, __file__)
+                frame = [frame for frame in traceback.extract_stack() if not frame.filename.startswith(libraries)][-1]
+                places.append(f"{os.path.basename(frame.filename)}:{frame.lineno}: {frame.line}")
+            return own(self, *args, **kwargs)
+
+        return method
+
+    with contextlib.ExitStack() as stack, contextlib.suppress(Exception):
+        stack.enter_context(preserved(model))
+        for cls, name in [(torch.SymInt, "__index__"), (torch.SymInt, "__int__"), (torch.Tensor, "__iter__"), (torch.Tensor, "unbind")]:
+            stack.enter_context(mock.patch.object(cls, name, watched(getattr(cls, name))))
+        torch.export.export(model, example, dynamic_shapes=_variable_batch(model, example, torch.export.Dim.DYNAMIC), strict=False)
+        return None
+    return places[0] if places else None
+
+
+def _variable_batch(model: Any, example: tuple[Any, ...], batch: Any = "batch") -> list[Any]:
+    """The argument dynamic_shapes of an export, which has one item for each parameter of forward, also for *args."""
+    shapes = [{0: batch}] * len(example)
+    kinds = [parameter.kind for parameter in inspect.signature(model.forward).parameters.values()][: len(example)]
+    if inspect.Parameter.VAR_POSITIONAL not in kinds:
+        return shapes
+    named = kinds.index(inspect.Parameter.VAR_POSITIONAL)
+    return [*shapes[:named], tuple(shapes[named:])]
 
 
 def _restore_float64(graph):
@@ -237,11 +746,44 @@ def in_eval_mode(model: Any) -> Iterator[Any]:
             module.training = training
 
 
-def export(model, example, path="energy.onnx", *, train: bool = True):
+def export(model, example, path="energy.onnx", *, train: bool = True, rowwise: bool = True):
     """Writes a module to one file. example is a batch of states, or a tuple: (x, sigma) for noise levels, (x, t) or (x, t, y) for a field.
-    The context of a conditional model comes last.
+    The context of a conditional model comes last. The module does not change. If it refuses an example in float32, it is cast to that.
 
-    With train=False, for a module that is only sampled, spectral norms keep their vectors; otherwise these follow the weights."""
+    With train=False, for a module that is only sampled, spectral norms keep their vectors, and only detach() stops a gradient. Otherwise
+    the vectors follow the weights, and the gradients are those of PyTorch. rowwise says that the result of a row does not depend on the
+    others, as that of an energy must not; a module with a loop over its batch is then exported for one row, and vectorised."""
+    import torch
+    from onnxscript import ir
+
+    example = example if isinstance(example, tuple) else (example,)
+    if example[0].shape[0] < 2:
+        raise ValueError("want an example of at least two states: the exporter treats a batch of one as a constant")
+    cast = False
+    if has_other_floats(model) and not any(x.is_floating_point() and x.dtype != torch.float32 for x in example):
+        with borrowed(model) as module, in_eval_mode(module):
+            try:
+                module(*(x.clone() for x in example))
+            except RuntimeError:
+                cast = True
+    with borrowed(model, cast) as module:
+        example = tuple(x.detach().cpu().clone() for x in example)
+        iterations = _find_power_iterations(module, example) if train else []
+        program = _exported(module, example, train, rowwise, iterations)
+        frozen = [name for name, parameter in module.named_parameters() if not parameter.requires_grad]
+    graph = program.model.graph
+    if example[0].dtype == torch.float64:
+        _restore_float64(graph)
+    for name in frozen:  # the exporter may remove frozen parameters: as buffers they stay
+        if name in graph.initializers:
+            graph.initializers[name].metadata_props["pkg.torch.export.graph_signature.InputSpec.kind"] = "BUFFER"
+    for iteration in iterations:
+        graph.append(ir.Node("", "Identity", [graph.inputs[0]], outputs=[ir.Value(name=iteration.mark)]))
+    program.save(path, external_data=False)
+
+
+def _exported(model: Any, example: tuple[Any, ...], train: bool, rowwise: bool, iterations: Sequence[PowerIteration]) -> Any:
+    """The ONNXProgram of a borrowed module; `export` describes the arguments."""
     import torch
 
     version = 0
@@ -251,28 +793,43 @@ def export(model, example, path="energy.onnx", *, train: bool = True):
         version = SPECTRAL_VERSION
         return _singular_vectors(matrix, u, eps) if train else (u, v)
 
-    example = example if isinstance(example, tuple) else (example,)
-    if example[0].shape[0] < 2:
-        raise ValueError("want an example of at least two states: the exporter treats a batch of one as a constant")
-    # optimize=False keeps every parameter under its own name; dynamic_shapes keeps the size of the batch variable, which the search for the
-    # best order of an einsum would prevent; the exporter does not know the checks of torch.distributions
+    def program_of(call: Callable[..., Any]) -> Any:
+        # optimize=False keeps every parameter under its own name
+        with mock.patch.object(model, "_call_impl", call):
+            program = torch.onnx.export(model, example, dynamo=True, dynamic_shapes=_variable_batch(model, example), optimize=False)
+        if train and isinstance(program.model.graph.inputs[0].shape[0], int):
+            raise ValueError("model: it works only for batches of the example's size: write it for any number of rows")
+        return program
+
     with contextlib.ExitStack() as stack:
-        for change in [torch.backends.opt_einsum.flags(enabled=False), mock.patch.object(torch.distributions.Distribution, "_validate_args", False), *_replaced()]:
-            stack.enter_context(change)
-        stack.enter_context(_spectral_norms(vectors))
         stack.enter_context(in_eval_mode(model))
-        stack.enter_context(_unrolled(model, example))
-        stack.enter_context(warnings.catch_warnings())
+        stack.enter_context(mock.patch.object(torch.distributions.Distribution, "_validate_args", False))  # the exporter does not know them
+        written, custom, differentiates = _trial(model, example)
+        custom = custom if train else set()
+        stack.enter_context(torch.backends.opt_einsum.flags(enabled=False))  # the search for the best order would fix the size of the batch
+        for change in [*_replaced(), _spectral_norms(vectors), warnings.catch_warnings()]:
+            stack.enter_context(change)
         warnings.filterwarnings("ignore", "# The axis name: batch will not be used")  # all inputs share it, as they should
-        program = torch.onnx.export(model, example, dynamo=True, dynamic_shapes=[{0: "batch"}] * len(example), optimize=False)
+        call = _faithful_call(model, train, written, custom, iterations)
+        try:
+            program = program_of(_traced(model, call, example) if differentiates or custom else call)
+        except Exception:
+            with mock.patch.object(model, "_call_impl", call):
+                line = _line_that_fixes_the_batch(model, example) if train else None
+            if line is None:
+                raise
+            program = None
+            with contextlib.suppress(Exception):  # the cause below says more than PyTorch's error would
+                if rowwise:
+                    program = program_of(_traced(model, torch.vmap(lambda *row: call(*(x[None] for x in row))[0]), example))
+            if program is None:
+                raise ValueError(
+                    f"{'model' if rowwise else 'loss term'}: it loops over the rows of its batch, or needs their number in Python "
+                    f"({line}), and Kelvin changes that number: use operations on whole tensors, such as torch.arange(x.shape[0])"
+                ) from None
     if version:
         program.model.model_version = version
-    if example[0].dtype == torch.float64:
-        _restore_float64(program.model.graph)
-    for name, parameter in model.named_parameters():  # the exporter may remove frozen parameters: as buffers they stay
-        if not parameter.requires_grad and name in program.model.graph.initializers:
-            program.model.graph.initializers[name].metadata_props["pkg.torch.export.graph_signature.InputSpec.kind"] = "BUFFER"
-    program.save(path, external_data=False)
+    return program
 
 
 def load(model, run):
@@ -284,11 +841,13 @@ def load(model, run):
     import torch
     from safetensors.torch import load_file
 
+    given, model = model, unwrapped(model)
     trained, own, weights = load_file(os.path.join(run, "params.safetensors")), model.state_dict(), {}
-    version, read = 0, set()
+    version, read, iterations = 0, set(), []
     for path in glob.glob(os.path.join(glob.escape(run), "model-*.onnx")):
         file = onnx.load(path)
         version, read = file.model_version, {name for node in file.graph.node for name in node.input}
+        iterations = power_iterations_of(file.graph)
         for array in file.graph.initializer:
             if array.name in own and array.name not in trained:
                 values = onnx.numpy_helper.to_array(array)
@@ -299,7 +858,9 @@ def load(model, run):
         raise ValueError(f"{run} is not a run of this module: it has {unexpected}")
     # A file that iterates reads the vector u of a spectral norm, and not its v.
     iterates = any(name.endswith("_u") and name in read and name[:-1] + "v" not in read for name in own)
-    return update_spectral_norms(model, version) if iterates else model
+    if iterates or iterations:
+        update_spectral_norms(model, version, iterations)
+    return given
 
 
 def setting(run: str, section: str, key: str) -> str | None:
@@ -454,7 +1015,7 @@ def energy(model, run):
     that the run used. x has the form that the module takes. On the path noise it is E(x, sigma), by default at the level of the target rung."""
     import torch
 
-    load(model, run)
+    model = unwrapped(load(model, run))
     constants = {name: torch.tensor(values) for name, values in energy_constants(run).items()}
     categorical = state_kind(run) == "categorical"
 
@@ -572,7 +1133,13 @@ def _kept_stop_gradient() -> Any:
             return own(tree)
         return jax.tree.map(lambda leaf: stop_gradient_impl(leaf) if isinstance(leaf, jax.core.Tracer) else leaf, tree)
 
-    return mock.patch.object(jax.lax, "stop_gradient", stop_gradient)
+    # Programs also import the function by its name.
+    modules = [module for name, module in list(sys.modules.items()) if name.partition(".")[0] != "jax" and type(module) is types.ModuleType]
+    places = [(module, name) for module in modules for name, value in list(vars(module).items()) if value is own]
+    stack = contextlib.ExitStack()
+    for module, name in [(jax.lax, "stop_gradient"), *places]:
+        stack.enter_context(mock.patch.object(module, name, stop_gradient))
+    return stack
 
 
 def _is(value: Any, library: str, name: str) -> bool:
