@@ -20,6 +20,9 @@ type probeRequest struct {
 	tape                bool
 	rows                bool
 	context             int
+	weights             bool
+	terms               []string
+	classes             int
 	backend             backendFlags
 }
 
@@ -31,7 +34,10 @@ func newProbeCommand() *cobra.Command {
 		Short: "Evaluate an exported function as training and sampling do",
 		Long: `Evaluate an exported function and its gradient in float32, on the backend and on that of its chains. POINTS is an npz file
 with one array [n, dim] of float64; for a function of x and sigma, the last column is sigma. The result has ENGINE.x,
-ENGINE.energy and ENGINE.gradient for each engine.`,
+ENGINE.energy and ENGINE.gradient for each engine.
+
+With --weights, POINTS is a batch of a training, and the result has the values of the network and of its loss terms, and their
+gradients for the weights. Package internal/compute/probes describes the arrays.`,
 		Example: "  coordinator probe points.npz --model energy.onnx --out values.npz",
 		Hidden:  true,
 		Args:    exactlyOneFile,
@@ -44,6 +50,9 @@ ENGINE.energy and ENGINE.gradient for each engine.`,
 	f.BoolVar(&r.tape, "tape", false, "also evaluate in float64, as the sampler of posteriors does")
 	f.IntVar(&r.context, "context-dim", 0, "the number of last columns that are the context of a conditional function")
 	f.BoolVar(&r.rows, "rows", false, "POINTS is an experiment with data.context: write its first training rows x and their context as a network gets them")
+	f.BoolVar(&r.weights, "weights", false, "compute the gradients for the weights at the batch in POINTS")
+	f.StringArrayVar(&r.terms, "term", nil, "with --weights: the `file` of a loss term; may be repeated")
+	f.IntVar(&r.classes, "classes", 0, "with --weights: the number of classes of the labels")
 	r.backend.add(cmd)
 	r.backend.addParams(cmd, "those of the .mlir of JAX")
 	return cmd
@@ -59,6 +68,9 @@ func (r *probeRequest) run(cmd call, points string) (err error) {
 	arrays, err := datasets.ReadNPZ(points)
 	if err != nil {
 		return err
+	}
+	if r.weights {
+		return r.writeGradients(cmd, arrays)
 	}
 	var x []float64
 	if len(arrays) == 1 && len(arrays[0].Shape) == 2 {
@@ -90,6 +102,24 @@ func (r *probeRequest) run(cmd call, points string) (err error) {
 			return fmt.Errorf("%s: %w", r.model, err)
 		}
 		results = append(results, values.Arrays("tape")...)
+	}
+	return runs.WriteArrays(r.out, results)
+}
+
+// writeGradients writes the values and the gradients for the weights at a batch, computed where a training computes its loss.
+func (r *probeRequest) writeGradients(cmd call, batch []datasets.Array) (err error) {
+	step, err := probes.ReadStep(r.model, r.backend.params, r.trained, r.terms, batch, r.classes)
+	if err != nil {
+		return fmt.Errorf("%s: %w", r.model, err)
+	}
+	b, err := r.backend.open(cmd)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, b.Close()) }()
+	results, err := step.Gradients(b)
+	if err != nil {
+		return fmt.Errorf("%s: %w", r.model, err)
 	}
 	return runs.WriteArrays(r.out, results)
 }

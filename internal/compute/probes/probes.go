@@ -51,23 +51,58 @@ type Function struct {
 // the first weights of JAX, and trained weights that replace the parameters of the same name.
 // context is the number of those that are a context; 0 for a model without.
 func ReadFunction(path, firstPath, trainedPath string, dim, context int) (*Function, error) {
-	content, modelErr := wholefile.ReadModel(path)
-	first, firstErr := weightsIn(firstPath)
-	trained, trainedErr := weightsIn(trainedPath)
-	err := cmp.Or(modelErr, firstErr, trainedErr)
+	if context < 0 || context >= dim {
+		return nil, fmt.Errorf("contexts of %d numbers in points of %d, want fewer", context, dim)
+	}
+	m, weights, err := readModel(path, firstPath, trainedPath)
 	if err != nil {
 		return nil, err
 	}
-	var m *imported.Model
+	roles, err := rolesOf(m, context > 0)
+	if err != nil {
+		return nil, err
+	}
+	if slices.Contains(roles, imported.Label) || m.Categories() {
+		return nil, fmt.Errorf("one of its %d inputs takes whole numbers, want a function of x, or of x and sigma", len(roles))
+	}
+	return &Function{Dim: dim, model: m, weights: weights, noise: slices.Contains(roles, imported.Time), context: context}, nil
+}
+
+// readModel reads the three files of [ReadFunction], and returns the model and the flat values of its parameters.
+func readModel(path, firstPath, trainedPath string) (m *imported.Model, weights [][]float64, err error) {
+	content, modelErr := wholefile.ReadModel(path)
+	first, firstErr := weightsIn(firstPath)
+	trained, trainedErr := weightsIn(trainedPath)
+	if err := cmp.Or(modelErr, firstErr, trainedErr); err != nil {
+		return nil, nil, err
+	}
 	if filepath.Ext(path) == ".mlir" {
 		m, err = imported.ReadStableHLO(content, first)
 	} else {
 		m, err = imported.ReadONNX(content)
 	}
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return newFunction(m, trained, dim, context)
+	for _, p := range m.Params() {
+		values := p.First()
+		if i := slices.IndexFunc(trained, func(a imported.Array) bool { return a.Name == p.Name }); i >= 0 {
+			if len(trained[i].Data) != len(values) {
+				return nil, nil, fmt.Errorf("parameter %s: trained weights of shape %v, want %v", p.Name, trained[i].Shape, p.Shape)
+			}
+			values = trained[i].Data
+		}
+		weights = append(weights, values)
+	}
+	return m, weights, nil
+}
+
+// rolesOf returns the roles of a model's inputs, of which the last is a context if the model is conditional.
+func rolesOf(m *imported.Model, conditional bool) ([]imported.Role, error) {
+	if conditional {
+		return m.RolesWithContext()
+	}
+	return m.Roles()
 }
 
 // weightsIn reads a safetensors file; nil for "".
@@ -84,35 +119,6 @@ func weightsIn(path string) ([]imported.Array, error) {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	return weights, nil
-}
-
-func newFunction(m *imported.Model, trained []imported.Array, dim, context int) (*Function, error) {
-	if context < 0 || context >= dim {
-		return nil, fmt.Errorf("contexts of %d numbers in points of %d, want fewer", context, dim)
-	}
-	rolesOf := m.Roles
-	if context > 0 {
-		rolesOf = m.RolesWithContext
-	}
-	roles, err := rolesOf()
-	if err != nil {
-		return nil, err
-	}
-	if slices.Contains(roles, imported.Label) || m.Categories() {
-		return nil, fmt.Errorf("one of its %d inputs takes whole numbers, want a function of x, or of x and sigma", len(roles))
-	}
-	f := &Function{Dim: dim, model: m, noise: slices.Contains(roles, imported.Time), context: context}
-	for _, p := range m.Params() {
-		values := p.First()
-		if i := slices.IndexFunc(trained, func(a imported.Array) bool { return a.Name == p.Name }); i >= 0 {
-			if len(trained[i].Data) != len(values) {
-				return nil, fmt.Errorf("parameter %s: trained weights of shape %v, want %v", p.Name, trained[i].Shape, p.Shape)
-			}
-			values = trained[i].Data
-		}
-		f.weights = append(f.weights, values)
-	}
-	return f, nil
 }
 
 // build returns the energies of rows [n, Dim] and their gradients, which are 0 for the noise level and the context. weight returns a flat parameter.

@@ -59,7 +59,7 @@ func (s *Sum) Build(m losses.Model, in losses.Batch) losses.Result {
 	}
 	result := s.Loss.Build(m, inner)
 	for i, t := range s.Terms {
-		value := t.build(in.X, in.Labels, in.Negatives, m.Weights)
+		value := t.Build(in.X, in.Labels, in.Negatives, m.Weights)
 		if in.DataWeights != nil { // the results of the shards are added up, and this is the share of one
 			value = graph.Mul(value, graph.ReduceAllSum(in.DataWeights))
 		}

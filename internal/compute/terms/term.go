@@ -153,13 +153,13 @@ func (t *Term) probe(network models.Network, batch int) (err error) {
 	x := graph.Parameter(g, inputRows, shapes.Make(dtypes.Float32, batch, network.Dim()))
 	labels := graph.Parameter(g, inputLabels, shapes.Make(dtypes.Int32, batch))
 	theta := graph.Parameter(g, "theta", shapes.Make(dtypes.Float32, models.NumParams(network)))
-	t.build(x, labels, x, models.Unpack(network, theta))
+	t.Build(x, labels, x, models.Unpack(network, theta))
 	return nil
 }
 
-// build builds the term, a scalar, from x and negatives [batch, dim], labels [batch], and the weights of the network. Inputs that it does
+// Build builds the term, a scalar, from x and negatives [batch, dim], labels [batch], and the weights of the network. Inputs that it does
 // not read may be nil. Like graph functions, it panics on errors.
-func (t *Term) build(x, labels, negatives *graph.Node, weights []*graph.Node) *graph.Node {
+func (t *Term) Build(x, labels, negatives *graph.Node, weights []*graph.Node) *graph.Node {
 	states := func(rows *graph.Node) imported.Argument {
 		dims := append([]int{rows.Shape().Dimensions[0]}, t.state...)
 		return imported.Argument{Node: graph.Reshape(graph.StopGradient(rows), dims...)}
