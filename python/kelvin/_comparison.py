@@ -16,12 +16,13 @@ from typing import Any
 
 import numpy as np
 
-from . import _agreement, _models, _program, _report, _sites
+from . import _agreement, _program, _report, _sites
 from ._reference import Reference, Values
 from ._samples import Samples
 
 VERDICT = "differs from your function"
 RUN_FILE = "disagreement.txt"  # in a run's folder, with the verdict
+INITIAL, TRAINED = "with the initial weights", "with the trained weights"
 
 _ADVICE = "look for Python state, random numbers, custom gradients or operations across the batch in it; without these, report a bug"
 _POINTS = 32  # of each kind
@@ -41,7 +42,7 @@ def of_posterior(reference: Reference, probes: str, beta: float) -> str:
     final = found.get("final")
     ceiling = _ceiling(final, beta) if final else np.inf
     if outside := found.get("non_finite"):
-        rows = _spaced(len(outside.x), 4 * _POINTS)
+        rows = spaced(len(outside.x), 4 * _POINTS)
         if final:
             with np.errstate(all="ignore"):
                 distances = np.abs((outside.x - final.x.mean(0)) / final.x.std(0)).max(1)
@@ -64,7 +65,7 @@ def of_sites(model: _sites.Model, samples: Samples) -> str:
     rows = np.flatnonzero(model.comparable(samples.x))
     if len(rows) == 0:
         return ""
-    rows = rows[_spaced(len(rows))]
+    rows = rows[spaced(len(rows))]
     x, energy = samples.x[rows], samples.energy[rows]
     try:
         own = model.potential_energy(x)
@@ -93,7 +94,7 @@ def of_bounded_loops(energy: Any, samples: np.ndarray, bounds: np.ndarray, probe
     near = rejected[((rejected > lower) & (rejected < upper)).all(1)]
     if len(near) == 0:
         return ""
-    near = near[_spaced(len(near))]
+    near = near[spaced(len(near))]
     own = np.asarray(energy(near.reshape(-1, *samples.shape[1:]))).ravel()
     matters = np.flatnonzero(own < _ceiling(found["final"], beta))
     if len(matters) == 0:
@@ -109,24 +110,24 @@ def of_samples(reference: Reference, samples: np.ndarray, beta: float = 1.0) -> 
 
 
 def before_training(reference: Reference, data: np.ndarray) -> str:
-    """Compares at and around rows [n, ...] of the data. It uses the Go backend, which compiles at once."""
-    with _models.as_trained(reference.energy, None) as energy:
-        return _on_backends(dataclasses.replace(reference, energy=energy), data, "with the initial weights", ["--backend", "go"])
+    """Compares the network at and around rows [n, ...] of the data. It uses the Go backend, which compiles at once."""
+    return _on_backends(reference, data, INITIAL, ["--backend", "go"])
 
 
-def after_training(reference: Reference, data: np.ndarray, folder: str) -> str:
-    """Compares the trained network with what `Run.load_into` returns, at rows of the data and at the run's samples, on its backends."""
-    run = pathlib.Path(folder)
-    states = [_scanned(data)]
-    if (run / "samples.npz").exists():
-        with np.load(run / "samples.npz") as samples:
-            states += [_scanned(samples["x"])] if samples["x"][0].size == states[0].shape[1] else []
-    info = json.loads((run / "run.json").read_text(encoding="utf-8"))
+def after_training(reference: Reference, states: np.ndarray, folder: str) -> str:
+    """Compares the network, which has the weights of a run, at its `trained_states` and on its backends."""
+    info = json.loads(pathlib.Path(folder, "run.json").read_text(encoding="utf-8"))
     backend = info["backend"] if info.get("chains_on") in (None, "", info["backend"]) else "auto"
-    flags = ["--trained", run / "params.safetensors", "--backend", backend]
-    with _models.as_trained(reference.energy, folder) as energy:
-        trained = dataclasses.replace(reference, energy=energy, keys=_stored_keys(reference.keys, folder))
-        return _on_backends(trained, _network_inputs(np.concatenate(states), folder), "with the trained weights", flags)
+    return _on_backends(reference, states, TRAINED, ["--trained", os.path.join(folder, "params.safetensors"), "--backend", backend])
+
+
+def trained_states(data: np.ndarray, folder: str) -> np.ndarray:
+    """Rows of the data [n, ...] and samples of a run, as its network gets them: [m, dim]."""
+    states = [scanned(data)]
+    if os.path.exists(path := os.path.join(folder, "samples.npz")):
+        with np.load(path) as samples:
+            states += [scanned(samples["x"])] if samples["x"][0].size == states[0].shape[1] else []
+    return _network_inputs(np.concatenate(states), folder)
 
 
 def for_resuming(reference: Reference, data: np.ndarray, folder: str) -> Reference:
@@ -135,8 +136,8 @@ def for_resuming(reference: Reference, data: np.ndarray, folder: str) -> Referen
     Another version of the exporter writes other bytes, and may have corrected the function a little, so the energies decide. The run
     continues with its own export, so any difference beyond rounding is a warning.
     """
-    stored = _stored_keys(reference.keys, folder)
-    x = _scanned(data).astype("float32")
+    stored = stored_keys(reference.keys, folder)
+    x = scanned(data).astype("float32")
     if stored == reference.keys or len(x) == 0:
         return reference
     if reference.noise:
@@ -159,7 +160,7 @@ def for_resuming(reference: Reference, data: np.ndarray, folder: str) -> Referen
     return dataclasses.replace(reference, keys=stored)
 
 
-def _stored_keys(keys: dict[str, Any], folder: str) -> dict[str, Any]:
+def stored_keys(keys: dict[str, Any], folder: str) -> dict[str, Any]:
     """The keys of an export, with the copies of its files that a run's folder has."""
     keys = dict(keys)
     for path in glob.glob(os.path.join(glob.escape(os.path.abspath(folder)), "model-*")):
@@ -186,9 +187,9 @@ def _on_backends(reference: Reference, states: np.ndarray, where: str, flags: li
 
     With beta the states are samples of exp(-beta E), so that points of far higher energy do not matter.
     """
-    states = _scanned(states)
+    states = scanned(states)
     if reference.contexts is not None:  # which may be images
-        states = states[_spaced(len(states), max(_POINTS, _SCANNED_NUMBERS // reference.contexts[0].size))]
+        states = states[spaced(len(states), max(_POINTS, _SCANNED_NUMBERS // reference.contexts[0].size))]
     n = len(states)
     if n == 0:
         return ""
@@ -205,7 +206,7 @@ def _on_backends(reference: Reference, states: np.ndarray, where: str, flags: li
     for engine, values in engines.items():
         broken = np.flatnonzero(~np.isfinite(values.energy) | ~np.isfinite(values.gradient).all(1))
         extremes = [values.energy[:n].argmin(), values.energy[:n].argmax()]
-        rows = np.unique(np.concatenate([_spaced(n), n + _spaced(n, _POINTS - 2), extremes, broken[_spaced(len(broken))]]))
+        rows = np.unique(np.concatenate([spaced(n), n + spaced(n, _POINTS - 2), extremes, broken[spaced(len(broken))]]))
         ceiling = _ceiling(values[:n], beta) if beta else np.inf
         if text := _agreement.disagreement(reference, values[rows], rtol=_BACKEND_RTOL, far=rows >= n, ceiling=ceiling):
             return _verdict(text, f"{where}, backend {engine}")
@@ -228,14 +229,14 @@ def read_values(path: str) -> dict[str, Values]:
         return {name: Values(file[f"{name}.x"], file[f"{name}.energy"], file[f"{name}.gradient"]) for name in names}
 
 
-def _scanned(states: np.ndarray) -> np.ndarray:
+def scanned(states: np.ndarray) -> np.ndarray:
     """Evenly spaced states as rows of float64, without those that have missing values."""
     size = int(np.prod(states.shape[1:]))
-    rows = np.asarray(states[_spaced(len(states), max(_POINTS, min(32 * _POINTS, _SCANNED_NUMBERS // size)))], "float64").reshape(-1, size)
+    rows = np.asarray(states[spaced(len(states), max(_POINTS, min(32 * _POINTS, _SCANNED_NUMBERS // size)))], "float64").reshape(-1, size)
     return np.asarray(rows[np.isfinite(rows).all(1)])
 
 
-def _spaced(n: int, count: int = _POINTS) -> np.ndarray:
+def spaced(n: int, count: int = _POINTS) -> np.ndarray:
     return np.linspace(0, n - 1, min(n, count)).astype(int)
 
 

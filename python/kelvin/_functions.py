@@ -62,7 +62,8 @@ def recognise(energy: Any, example: np.ndarray, gradient: Any = None, numpy_only
     errors = []
     for function in ways:
         try:
-            shape = _result_shape(function, x)
+            with _models.preserved(energy):
+                shape = _result_shape(function, x)
         except Exception as error:
             errors.append(error)
             continue

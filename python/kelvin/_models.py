@@ -10,7 +10,7 @@ import io
 import logging
 import os
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from types import ModuleType
 from typing import Any
 
@@ -45,6 +45,34 @@ def in_eval_mode(model: Any) -> contextlib.AbstractContextManager[Any]:
     return context
 
 
+def preserved(model: Any) -> contextlib.AbstractContextManager[Any]:
+    """A context after which a module of PyTorch is as it was, whatever its calls have changed. It does nothing for other models."""
+    context: contextlib.AbstractContextManager[Any] = _helper().preserved(model) if is_torch_module(model) else contextlib.nullcontext()
+    return context
+
+
+def borrowed(model: Any, float32: bool = False) -> contextlib.AbstractContextManager[Any]:
+    """`preserved`, which yields a module without its wrappers, on the CPU and perhaps cast to float32. It yields other models as they are."""
+    if not is_torch_module(model):
+        return contextlib.nullcontext(model)
+    context: contextlib.AbstractContextManager[Any] = _helper().borrowed(model, float32)
+    return context
+
+
+def unwrapped(model: Any) -> Any:
+    """The module inside of torch.compile, DataParallel and DistributedDataParallel; other models as they are."""
+    return _helper().unwrapped(model) if is_torch_module(model) else model
+
+
+def power_iterations(keys: dict[str, Any]) -> list[Any]:
+    """The spectral norms, written by hand, that the export with these keys of the section `model` follows."""
+    if keys["kind"] != "onnx":
+        return []
+    import onnx
+
+    return list(_helper().power_iterations_of(onnx.load(keys["path"]).graph))
+
+
 def jax_function(energy: Any) -> Any:
     """A function of x alone, or of x and sigma, from a pair (f, params), a module of Flax NNX or Equinox, or such a function."""
     if _helper().is_jax_module(energy):
@@ -71,7 +99,7 @@ def dtype_of(energy: Any, example: np.ndarray) -> str:
 
     def of_torch(dtype: str) -> Any:
         try:
-            with in_eval_mode(energy):
+            with preserved(energy), in_eval_mode(energy):
                 out = energy(torch.tensor(example.astype(dtype))) if torch and not is_jax(energy) else None
         except Exception:  # it is no function of such tensors; the export reports that
             return None
@@ -101,12 +129,7 @@ def export(
     each state, [batch], after x, and with label then its class. Its last argument is the context if there are contexts, which go with the
     example. train says whether its weights will change.
     """
-    states = np.ascontiguousarray(example[:2], dtype)
-    inputs: tuple[np.ndarray, ...] = (states, np.array([0.5, 1], "float32")) if noise else (states,)
-    if label:
-        inputs = (*inputs, np.zeros(2, "int64" if is_torch_module(energy) else "int32"))
-    if contexts is not None:
-        inputs = (*inputs, np.ascontiguousarray(contexts[:2], dtype))
+    inputs = example_inputs(energy, example, noise, dtype, label, contexts)
     if _helper().is_jax_module(energy):
         energy = _helper().split_module(energy)
     if is_jax(energy):
@@ -144,6 +167,19 @@ def export(
         logging.disable(logging.WARNING)
         _helper().export(module, tuple(map(torch.tensor, inputs)), os.path.join(folder, "energy.onnx"), train=train)
     return {"kind": "onnx", "path": os.path.join(folder, "energy.onnx")}
+
+
+def example_inputs(
+    energy: Any, example: np.ndarray, noise: bool, dtype: str, label: bool, contexts: np.ndarray | None
+) -> tuple[np.ndarray, ...]:
+    """The arguments of an energy for two states; `export` describes them."""
+    states = np.ascontiguousarray(example[:2], dtype)
+    inputs: tuple[np.ndarray, ...] = (states, np.array([0.5, 1], "float32")) if noise else (states,)
+    if label:
+        inputs = (*inputs, np.zeros(2, "int64" if is_torch_module(energy) else "int32"))
+    if contexts is not None:
+        inputs = (*inputs, np.ascontiguousarray(contexts[:2], dtype))
+    return inputs
 
 
 def _other_library(energy: Any, inputs: tuple[np.ndarray, ...], folder: str, refused: Exception) -> dict[str, Any]:
@@ -185,15 +221,12 @@ def load(model: Any, folder: str) -> Any:
 
 
 @contextlib.contextmanager
-def as_trained(model: Any, folder: str | None) -> Iterator[Any]:
-    """Yields a model with the weights of a run, or for None as a training begins with it. The user's object is the same afterwards."""
+def as_trained(model: Any, folder: str | None, iterations: Sequence[Any] = ()) -> Iterator[Any]:
+    """Yields a model with the weights of a run, or for None as a training with these `power_iterations` begins with it. The user's object
+    is the same afterwards."""
     if is_torch_module(model):
-        before = [(tensor, tensor.detach().clone()) for tensor in [*model.parameters(), *model.buffers()]]
-        try:
-            yield load(model, folder) if folder else _helper().update_spectral_norms(model)
-        finally:
-            for tensor, values in before:
-                tensor.data.copy_(values)
+        with preserved(model):
+            yield load(model, folder) if folder else _helper().update_spectral_norms(model, iterations=iterations)
         return
     if _helper().is_jax_module(model):
         model = _helper().split_module(model)

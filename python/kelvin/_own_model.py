@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import dataclasses
+import json
+import pathlib
 import sys
 from collections.abc import Mapping
 from typing import Any
 
 import numpy as np
 
-from . import _comparison, _data, _inputs, _models, _program, _terms
+from . import _comparison, _data, _gradients, _inputs, _models, _program, _side_effects, _step, _terms
 from ._reference import Reference
 
 
@@ -27,42 +30,90 @@ class OwnModel:
     ):
         if _data.is_files(data):
             raise TypeError("a model of your own needs the data as an array: the shape of a state is not known from a path")
-        if contexts is None:
-            inputs = _inputs.find(model, _data.array(data), read, sections, labelled=labels is not None)
-        else:
-            inputs = _inputs.with_context(model, data, contexts, sections)
-        self.inputs = inputs
+        rows = _data.array(data)
+        try:
+            self._float32 = False
+            self.inputs = inputs = _find_inputs(model, False, rows, labels is not None, read, sections, contexts)
+        except Exception:
+            if not _has_other_floats(model):
+                raise
+            self._float32 = True
+            self.inputs = inputs = _find_inputs(model, True, rows, labels is not None, read, sections, contexts)
         if layers := _switched_off(model):
             _program.warn(
                 f"model: {', '.join(layers)}: Kelvin trains in eval mode, since an energy must depend on its state alone: dropout is off, "
                 "and batch norm keeps its present statistics; use layer or group norm, or put the model in eval mode to confirm"
             )
         second = inputs.noise or inputs.time
-        files = _models.export(model, inputs.states, folder, second, inputs.dtype, True, inputs.label, contexts)
         self._loss = sections.get("loss") or {}
-        read_by_term = _terms.export_all(self._loss, model, inputs.states[:2].astype(inputs.dtype), files["path"], folder)
+        with _models.borrowed(model, self._float32) as network:
+            files = _models.export(network, inputs.states, folder, second, inputs.dtype, True, inputs.label, contexts)
+            terms = _terms.export_all(self._loss, model, inputs.states[:2].astype(inputs.dtype), files["path"], folder)
+        read_by_term = len(terms) < len(self._loss.get("terms", [])) or any("labels" in term.inputs for term in terms)  # a file may
         if labels is not None and not (read_by_term or inputs.label):
             _terms.warn_of_unused_labels()
-        self._reference = Reference(model, files, inputs.states.shape[1:], noise=second, time=inputs.time, contexts=contexts)
-        self._classes = _count_classes(labels) if inputs.label and labels is not None else None
+        self._reference = Reference(network, files, inputs.states.shape[1:], noise=second, time=inputs.time, contexts=contexts)
+        classes = _count_classes(labels) if labels is not None and (read_by_term or inputs.label) else 0
+        self._classes = classes if inputs.label else None
+        self._step = _step.Step(model, inputs, contexts, terms, sections, sections.get("model", {}).get("num_classes") or classes)
         self.disagreement = ""  # found before the training
+        self._side_effect = ""  # that disagreement, if the calls of the module change it
 
     def before_training(self, resumed: str | None) -> dict[str, Any]:
         """Compares the initial network, and returns the keys of the section `model`. resumed is the folder of a run that continues."""
         if resumed is not None:
             _terms.use_stored(self._loss, resumed)
-        if self.inputs.comparable:
-            if resumed is not None:
+            if self.inputs.comparable:
                 self._reference = _comparison.for_resuming(self._reference, self.inputs.states, resumed)
-            self.disagreement = _comparison.before_training(self._reference, self.inputs.states)
+        keys, states = self._reference.keys, self.inputs.states
+        iterations = _models.power_iterations(keys)
+        with _models.borrowed(self._step.model, self._float32) as network, _models.as_trained(network, None, iterations) as energy:
+            self._side_effect = _side_effects.check(self._step, energy, iterations)
+            self.disagreement = self._side_effect or _gradients.before_training(self._step, energy, keys, iterations)
+            if not self.disagreement and self.inputs.comparable:
+                self.disagreement = _comparison.before_training(dataclasses.replace(self._reference, energy=energy), states)
         if self.disagreement:
             _program.warn(f"Kelvin {self.disagreement}")
-        return {**self._reference.keys, **({"num_classes": self._classes} if self._classes else {})}
+        return {**keys, **({"num_classes": self._classes} if self._classes else {})}
 
     def after_training(self, folder: str) -> None:
-        """Compares the trained network, and stores the outcome in the run's folder."""
-        if self.inputs.comparable:
-            _comparison.record(folder, _comparison.after_training(self._reference, self.inputs.states, folder) or self.disagreement)
+        """Compares the trained network, which is what `Run.load_into` returns, and stores the outcome in the run's folder."""
+        keys, states = _comparison.stored_keys(self._reference.keys, folder), self.inputs.states
+        if self.inputs.encoding != "indices":
+            states = _comparison.trained_states(states, folder)
+        backend = json.loads(pathlib.Path(folder, "run.json").read_text(encoding="utf-8"))["backend"]
+        with _models.borrowed(self._step.model, self._float32) as network, _models.as_trained(network, folder) as energy:
+            verdict = self._side_effect or _gradients.after_training(self._step, energy, keys, states, _terms.stored_paths(folder), backend)
+            if not verdict and self.inputs.comparable:
+                verdict = _comparison.after_training(dataclasses.replace(self._reference, energy=energy, keys=keys), states, folder)
+        _comparison.record(folder, verdict or self.disagreement)
+
+
+def _has_other_floats(model: Any) -> bool:
+    return _models.is_torch_module(model) and bool(_models._helper().has_other_floats(model))
+
+
+def _find_inputs(
+    model: Any,
+    float32: bool,
+    rows: np.ndarray,
+    labelled: bool,
+    read: Mapping[str, Any],
+    sections: Mapping[str, Any],
+    contexts: np.ndarray | None,
+) -> _inputs.Inputs:
+    """The inputs of a model, which is cast with float32. A module in another precision raises its error unless it takes them."""
+    with _models.borrowed(model, float32) as network:
+        if contexts is None:
+            inputs = _inputs.find(network, rows, read, sections, labelled)
+        else:
+            inputs = _inputs.with_context(network, rows, contexts, sections)
+        if _has_other_floats(network):
+            import torch
+
+            example = _models.example_inputs(network, inputs.states, inputs.noise or inputs.time, inputs.dtype, inputs.label, contexts)
+            network.eval()(*map(torch.tensor, example))
+        return inputs
 
 
 def _count_classes(labels: Any) -> int:

@@ -5,15 +5,19 @@ from __future__ import annotations
 import contextlib
 import dataclasses
 import functools
+import inspect
 import warnings
 from collections.abc import Iterator
 from typing import Any
+from unittest import mock
 
 import numpy as np
 
 from . import _models
 
 _BATCH = 32  # rows per call; always as many, so that JAX compiles once
+# Options of XLA that halve the time to compile a small network.
+_QUICK_COMPILATION = {"xla_backend_optimization_level": 0, "xla_llvm_disable_expensive_passes": True, "xla_cpu_use_fusion_emitters": False}
 
 
 @dataclasses.dataclass
@@ -85,7 +89,8 @@ class Reference:
     def _in_torch(self, x: np.ndarray, *sigma: np.ndarray) -> tuple[Any, Any]:
         import torch
 
-        with torch_context(float64=x.dtype != self.dtype), _models.in_eval_mode(self.energy):
+        wide = x.dtype != self.dtype  # a module would keep in float64 what it stores
+        with _models.preserved(self.energy if wide else None), torch_context(float64=wide), _models.in_eval_mode(self.energy):
             states = torch.tensor(x, requires_grad=True)
             energy = self.energy(states.clone(), *map(torch.tensor, sigma)).reshape(len(x), -1).sum(1)
             if not energy.requires_grad:
@@ -110,7 +115,25 @@ class Reference:
             energy = function(x, *sigma).reshape(len(x), -1).sum(1)
             return energy.sum(), energy
 
-        return jax.jit(jax.grad(total, has_aux=True))
+        return jax_jit(jax.grad(total, has_aux=True))
+
+
+def jax_jit(function: Any) -> Any:
+    """jax.jit for a function that is called a few times, so that compiling it quickly matters more than its speed."""
+    import jax
+
+    plain = jax.jit(function)
+    if "compiler_options" not in inspect.signature(jax.jit).parameters:
+        return plain
+    quick = jax.jit(function, compiler_options=_QUICK_COMPILATION)
+
+    def call(*args: Any) -> Any:
+        try:
+            return quick(*args)
+        except jax.errors.JaxRuntimeError:  # another version of XLA may not know an option
+            return plain(*args)
+
+    return call
 
 
 def jax_x64(enable: bool = True) -> Any:
@@ -126,26 +149,29 @@ def jax_x64(enable: bool = True) -> Any:
 def torch_context(float64: bool) -> Iterator[None]:
     """A context with gradients, in which distributions do not check their arguments, as in an export."""
     import torch
+    from torch.utils.checkpoint import CheckpointFunction
 
     distribution = torch.distributions.Distribution
     validate = distribution._validate_args
     distribution.set_default_validate_args(False)
     try:
         with torch.inference_mode(False), torch.enable_grad(), _torch_in_float64()() if float64 else contextlib.nullcontext():
-            yield
+            # A reentrant checkpoint refuses torch.autograd.grad, and has the gradient of the plain call.
+            with mock.patch.object(CheckpointFunction, "apply", lambda function, _, *inputs: function(*inputs)):
+                yield
     finally:
         distribution.set_default_validate_args(validate)
 
 
 @functools.cache
 def _torch_in_float64() -> Any:
-    """The class of a context in which PyTorch's operations take and return float64 in place of float32, also for tensors in closures."""
+    """The class of a context in which PyTorch's operations take and return float64 in place of narrower types, also for tensors in closures."""
     import torch
 
     def widened(value: Any) -> Any:
         if type(value) in (list, tuple):
             return type(value)(map(widened, value))
-        return value.double() if isinstance(value, torch.Tensor) and value.dtype == torch.float32 else value
+        return value.double() if isinstance(value, torch.Tensor) and value.is_floating_point() else value
 
     class InFloat64(torch.overrides.TorchFunctionMode):
         def __torch_function__(self, function: Any, types: Any, args: Any = (), kwargs: Any = None) -> Any:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import dataclasses
 import inspect
 import io
 import logging
@@ -21,6 +22,19 @@ _OPTIONAL_INPUTS = ("labels", "negatives")
 _MODELS = "a module of PyTorch, Flax NNX or Equinox, or (f, params) of JAX"
 _PREFIX = "model."  # of the parameters in a term of PyTorch, which is a module around the model
 _EXAMPLE_ROWS = 2  # the exporter treats a batch of one as a constant
+
+
+@dataclasses.dataclass(frozen=True)
+class Term:
+    """A term in Python, with its item of loss.terms, whose path is that of the export."""
+
+    function: Callable[..., Any]
+    item: dict[str, Any]
+
+    @property
+    def inputs(self) -> tuple[str, ...]:
+        """Which of labels and negatives it takes."""
+        return _inputs_of(self.function)
 
 
 def export_term(
@@ -84,29 +98,47 @@ def _inputs_of(term: Any) -> tuple[str, ...]:
     return names
 
 
+def first_argument(model: Any) -> Any:
+    """What a term gets of a module of PyTorch: the module inside of its wrappers. A term for DataParallel finds it as `.module` too."""
+    import torch
+
+    inner = _models.unwrapped(model)
+    if inner is model or getattr(model, "module", None) is not inner:
+        return inner
+
+    class Parallel(torch.nn.Module):
+        def forward(self, *args: Any, **kwargs: Any) -> Any:
+            return inner(*args, **kwargs)
+
+    parallel = Parallel().eval()
+    parallel.module = inner
+    return parallel
+
+
 def _export_torch(model: Any, call: Callable[..., Any], names: tuple[str, ...], inputs: tuple[np.ndarray, ...], path: str) -> None:
     import torch
 
+    argument = first_argument(model)
     forwards = {  # the inputs of the file get the names of these arguments
-        (): lambda self, x: call(self.model, x),
-        ("labels",): lambda self, x, labels: call(self.model, x, labels),
-        ("negatives",): lambda self, x, negatives: call(self.model, x, negatives),
-        ("labels", "negatives"): lambda self, x, labels, negatives: call(self.model, x, labels, negatives),
+        (): lambda self, x: call(argument, x),
+        ("labels",): lambda self, x, labels: call(argument, x, labels),
+        ("negatives",): lambda self, x, negatives: call(argument, x, negatives),
+        ("labels", "negatives"): lambda self, x, labels, negatives: call(argument, x, labels, negatives),
     }
     module = type("Term", (torch.nn.Module,), {"forward": forwards[names]})()
-    module.model = model
+    module.model = _models.unwrapped(model)
     with contextlib.ExitStack() as stack:
-        stack.enter_context(_models.in_eval_mode(module))
         stack.enter_context(warnings.catch_warnings())
         warnings.filterwarnings("ignore", "# The axis name")  # all inputs have the same batch on purpose
         stack.enter_context(contextlib.redirect_stdout(io.StringIO()))  # the exporter prints its steps
         stack.callback(logging.disable, logging.root.manager.disable)
         logging.disable(logging.WARNING)
-        _models._helper().export(module, tuple(map(torch.tensor, inputs)), path)
+        _models._helper().export(module, tuple(map(torch.tensor, inputs)), path, rowwise=False)
 
 
 def _add_parameters(term_path: str, model_path: str) -> None:
-    """Copies the named arrays of a term's file that the model's file lacks into that one, with their roles."""
+    """Copies the named arrays of a term's file that the model's file lacks into that one, with their roles, and with the marks of
+    the spectral norms that only the term uses."""
     import onnx
 
     term, model = onnx.load(term_path).graph, onnx.load(model_path)
@@ -118,12 +150,18 @@ def _add_parameters(term_path: str, model_path: str) -> None:
         array.name = info.name = info.name.removeprefix(_PREFIX)
         model.graph.initializer.append(array)
         model.graph.value_info.append(info)
+    helper = _models._helper()
+    followed = helper.power_iterations_of(model.graph)
+    for of_term in helper.power_iterations_of(term):
+        iteration = helper.PowerIteration(*(part.removeprefix(_PREFIX) if isinstance(part, str) else part for part in of_term))
+        if iteration not in followed:
+            model.graph.node.append(onnx.helper.make_node("Identity", [model.graph.input[0].name], [iteration.mark]))
     if missing:
         onnx.save(model, model_path)
 
 
 def _export_jax(model: Any, call: Callable[..., Any], names: tuple[str, ...], inputs: tuple[np.ndarray, ...], path: str) -> None:
-    merge, params = _split(model)
+    merge, params = split(model)
 
     def f(params: Any, x: Any, *more: Any) -> Any:
         return call(merge(params), x, *more)
@@ -140,7 +178,7 @@ def _export_jax(model: Any, call: Callable[..., Any], names: tuple[str, ...], in
         file.write(text)
 
 
-def _split(model: Any) -> tuple[Callable[[Any], Any], Any]:
+def split(model: Any) -> tuple[Callable[[Any], Any], Any]:
     """The params of a JAX model as its own export has them, and a function that makes the first argument of a term from them."""
     if _models.is_jax(model):
         return (lambda params: params), model[1]
@@ -194,32 +232,33 @@ def _listed(terms: Any) -> list[dict[str, Any]]:
     return items
 
 
-def export_all(loss: dict[str, Any], model: Any, example: Any, model_path: str | None, folder: str) -> bool:
-    """Exports the functions among the terms of a section into a folder, and puts their paths in their place. Reports whether a term may
-    read the labels."""
-    reads_labels = False
+def export_all(loss: dict[str, Any], model: Any, example: Any, model_path: str | None, folder: str) -> list[Term]:
+    """Exports the functions among the terms of a section into a folder, puts their paths in their place, and returns them."""
+    terms = []
     for i, item in enumerate(loss.get("terms", [])):
-        term = item["path"]
-        if not callable(term):
-            reads_labels = True
-            continue
-        item["path"] = os.path.join(folder, f"term-{i}")
-        export_term(model, term, example, item["path"], model_path=model_path)
-        reads_labels |= "labels" in _inputs_of(term)
-    return reads_labels
+        if callable(item["path"]):
+            terms.append(Term(item["path"], item))
+            item["path"] = os.path.join(folder, f"term-{i}")
+            export_term(model, terms[-1].function, example, item["path"], model_path=model_path)
+    return terms
+
+
+def stored_paths(folder: str) -> dict[str, str]:
+    """The files of a run's terms, by the names of these; none if the run begins now."""
+    try:
+        with open(os.path.join(folder, "experiment.yaml"), encoding="utf-8") as file:
+            stored = re.findall(r'name: "?(\w+)"?, path: (term-[0-9a-f]+\.\w+)', file.read())
+    except FileNotFoundError:
+        return {}
+    return {name: os.path.abspath(os.path.join(folder, path)) for name, path in stored}
 
 
 def use_stored(loss: dict[str, Any], folder: str) -> None:
     """Replaces the files of a section's terms by those of a run that is resumed, with a warning if they compute something else. A new export
     cannot be compared byte by byte, since it has the initial weights of the module."""
-    try:
-        with open(os.path.join(folder, "experiment.yaml"), encoding="utf-8") as file:
-            stored = dict(re.findall(r'name: "?(\w+)"?, path: (term-[0-9a-f]+\.\w+)', file.read()))
-    except FileNotFoundError:  # the run begins now
-        return
+    stored = stored_paths(folder)
     for item in loss.get("terms", []):
-        if item.get("name") in stored:
-            path = os.path.abspath(os.path.join(folder, stored[item["name"]]))
+        if path := stored.get(item.get("name")):
             if _operations(path) != _operations(item["path"]):
                 _program.warn(
                     f"the run in {folder} continues with the loss term {item['name']} that it began with, not with yours; "

@@ -77,7 +77,7 @@ class Recipe:
 
 def build(model: Any, folder: str, context_shape: Callable[[], tuple[int, ...]]) -> Any:
     """See `Run.whole_energy`. context_shape is only called for a conditional run."""
-    helper, is_torch = _models._helper(), _models.is_torch_module(model)
+    helper, is_torch, model = _models._helper(), _models.is_torch_module(model), _models.unwrapped(model)
     exports = {os.path.splitext(path)[1] for path in glob.glob(os.path.join(glob.escape(folder), "model-*"))}
     if not exports:
         raise ValueError(f"{folder}: its network is built in, and has no code in Python: use run.energy(x, gradient=True)")
@@ -101,11 +101,16 @@ def build(model: Any, folder: str, context_shape: Callable[[], tuple[int, ...]])
 
 
 def _copy_of_module(module: Any) -> Any:
-    """A deep copy, also with the older weight and spectral norms: they keep a computed weight, which PyTorch refuses to copy."""
+    """A deep copy, also with the older weight and spectral norms: they keep a computed weight, which PyTorch refuses to copy. Half
+    precision becomes float32, in which the weights were trained."""
     import torch
 
     computed = [t for part in module.modules() for t in vars(part).values() if isinstance(t, torch.Tensor) and not t.is_leaf]
-    return copy.deepcopy(module, {id(tensor): tensor.detach().clone() for tensor in computed})
+    module = copy.deepcopy(module, {id(tensor): tensor.detach().clone() for tensor in computed})
+    for tensor in _models._helper().tensors_of(module).values():
+        if tensor.dtype in (torch.float16, torch.bfloat16):
+            tensor.data = tensor.data.float()
+    return module
 
 
 def _in_jax(model: tuple[Any, Any], constants: dict[str, Any], recipe: Recipe) -> Callable[..., Any]:

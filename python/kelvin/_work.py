@@ -90,7 +90,8 @@ def train(
     An interrupt, such as a notebook's stop button, saves the state; the same call with resume=True continues from there.
 
     There is a KelvinWarning if the chains do not mix, if the model is no better than a simple estimate, or if the network was discarded.
-    Your own model is compared with what Kelvin computes, before and after training; a disagreement becomes the verdict, and a warning.
+    Your own model and its terms are compared with what Kelvin computes, before and after training: their values, and their gradients for
+    the weights. A disagreement becomes the verdict, and a warning.
     """
     _callback.check(callback)
     folder = os.fspath(out) if out is not None else _experiment.new_folder("runs", "model")
@@ -249,7 +250,7 @@ def sample(
         sampling = Sampling(
             flags, folder, file, example, beta, shown, box, widths, max_loop_iterations, gradient, pool, _has_own_kernel(sections)
         )
-        with _models.in_eval_mode(energy):
+        with _models.preserved(energy), _models.in_eval_mode(energy):
             samples, disagreement = sampling.of(energy)
         found = sampling.found
     if disagreement:
@@ -275,7 +276,7 @@ def _sample_conditioned(shape: tuple[int, ...], options: dict[str, Any]) -> Samp
     points = {name: _rows(name, rows, shape) for name, rows in told.items() if rows is not None}
     example = _example_states(points, box, options["scale"] or 1.0).reshape(2, *shape)
     periodic = _positions(options["periodic"], names, size)
-    with _models.in_eval_mode(options["energy"]):
+    with _models.preserved(options["energy"]), _models.in_eval_mode(options["energy"]):
         options.update({name: rows[:, part.free] for name, rows in points.items()})
         options.update(energy=part.energy(options["energy"], options["times"], example), dim=len(part.free), given=None, times=())
         options.update(names=part.names, periodic=[k for k, j in enumerate(part.free) if j in periodic])

@@ -1,0 +1,97 @@
+"""What a training step computes with the user's network and terms, and a batch at which Kelvin and the user's library both compute it."""
+
+from __future__ import annotations
+
+import dataclasses
+import math
+from collections.abc import Mapping
+from typing import Any
+
+import numpy as np
+
+from . import _comparison, _inputs, _terms
+
+# The arrays of a batch by their names, which internal/compute/probes/step.go lists. Unlike there, x has the type that the network takes.
+Batch = dict[str, np.ndarray]
+
+NETWORK, SCORE = "network", "score"  # with term0, term1, …, the names of the objectives in the program's answer
+
+_MIN_ROWS, _MAX_ROWS = 4, 32
+_BATCH_NUMBERS = 1 << 12  # in the states of a batch, which has fewer rows for images
+_MIXED = 0.1  # the share of another row in a real negative, so that it is no row of the data
+_FIRST_ORDER_LOSSES = (None, "parallel_tempering_cd", "persistent_cd", "contrastive_divergence", "denoising_cd", "flow_matching")
+
+
+@dataclasses.dataclass(frozen=True)
+class Objective:
+    """A part of a step whose gradient for the weights is compared."""
+
+    name: str  # in the program's answer
+    title: str  # in a message
+    term: _terms.Term | None = None
+
+
+@dataclasses.dataclass(frozen=True)
+class Step:
+    """The user's model as it was given, with its inputs, its terms in Python and the sections of its experiment."""
+
+    model: Any
+    inputs: _inputs.Inputs
+    contexts: np.ndarray | None
+    terms: list[_terms.Term]
+    sections: Mapping[str, Any]
+    classes: int  # of the labels, without the null label; 0 if nothing takes them
+
+    @property
+    def second_order(self) -> bool:
+        """Whether the loss computes with the network's gradient for x, as score matching does."""
+        kind, energy = (self.sections.get("loss") or {}).get("kind"), self.sections.get("model", {}).get("energy")
+        plain_field = self.inputs.field and energy in (None, "none")
+        return kind not in _FIRST_ORDER_LOSSES and not plain_field and self.inputs.encoding != "indices"
+
+    @property
+    def objectives(self) -> list[Objective]:
+        found = [Objective(NETWORK, "the network")]
+        found += [Objective(SCORE, "the network's score")] if self.second_order else []
+        return found + [Objective(f"term{i}", f"the loss term {term.item['name']}", term) for i, term in enumerate(self.terms)]
+
+    def is_frozen(self, name: str) -> bool:
+        """Reports whether model.frozen excludes a parameter from the training."""
+        patterns = self.sections.get("model", {}).get("frozen") or ()
+        return any(name == pattern or pattern.endswith("*") and name.startswith(pattern[:-1]) for pattern in patterns)
+
+    def arguments(self, batch: Mapping[str, Any]) -> list[Any]:
+        """Those of the network after x."""
+        return [batch[name] for name in ("times", "labels", "contexts") if name in batch]
+
+    def batch(self, states: np.ndarray) -> Batch | None:
+        """A batch of some of the states [n, ...], with every label as far as its rows allow; None if all have missing values."""
+        inputs, random = self.inputs, np.random.default_rng(0)
+        shape, rows = inputs.states.shape[1:], _comparison.scanned(states)
+        if len(rows) == 0:
+            return None
+        size = math.prod(shape) + (0 if self.contexts is None else self.contexts[0].size)
+        n = min(_MAX_ROWS, max(_MIN_ROWS, _BATCH_NUMBERS // size // _MIN_ROWS * _MIN_ROWS))
+        rows = np.resize(rows[_comparison.spaced(len(rows), 2 * n)], (2 * n, *shape))
+        x, negatives = rows[::2], rows[1::2]
+        batch = {"x": x.astype(inputs.dtype), "cotangent": random.normal(size=(n, inputs.dim if inputs.field else 1))}
+        if inputs.time:
+            batch["times"] = np.linspace(0.05, 0.95, n)
+        if inputs.noise:
+            batch["times"] = np.geomspace(0.01, 2, n) * (np.ptp(x) or 1)
+        if inputs.label:
+            batch["labels"] = np.linspace(0, self.classes, n).round().astype("int64")
+        if self.contexts is not None:
+            batch["contexts"] = np.nan_to_num(self.contexts[np.linspace(0, len(self.contexts) - 1, n).astype(int)]).astype("float32")
+        if self.second_order:
+            batch["direction"] = random.normal(size=x.shape)
+        if self.terms:
+            batch["term_labels"] = random.permutation(np.linspace(0, max(0, self.classes - 1), n).round().astype("int64"))
+            batch["negatives"] = (negatives if inputs.encoding else negatives + _MIXED * (x[::-1] - negatives)).astype(inputs.dtype)
+        return {name: np.ascontiguousarray(array, "float32" if array.dtype.kind == "f" else None) for name, array in batch.items()}
+
+    def for_program(self, batch: Batch) -> Batch:
+        """The batch in float64, with tokens as one-hot numbers."""
+        values = self.inputs.dim // batch["x"][0].size
+        tokens = ("x", "negatives") if self.inputs.encoding == "indices" else ()
+        return {name: np.asarray(a[..., None] == np.arange(values) if name in tokens else a, "float64") for name, a in batch.items()}
