@@ -64,7 +64,7 @@ var layers = [][]string{
 	{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/schedules", "internal/fit/detection"},
 	{"pkg/diagnostics", "internal/data/tables", "pkg/certs", "internal/compute/blocks"},
 	{"internal/fit/baseline", "internal/compute/dense", "internal/compute/aliasing", "internal/compute/potts", "internal/data/pottsfile"},
-	{"internal/compute/lanes", "internal/data/residues", "internal/fit/em", "internal/data/fitrows", "internal/data/columns"},
+	{"internal/compute/lanes", "internal/compute/importance", "internal/data/residues", "internal/fit/em", "internal/data/fitrows", "internal/data/columns"},
 	{"internal/data/categorical", "internal/support/atomicfile", "internal/support/garbage", "internal/support/rng", "internal/support/usertext", "internal/support/duration", "internal/testing/browser", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "internal/support/disk", "internal/support/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "internal/compute/nodes", "pkg/states", "pkg/kinds", "internal/compute/lanes/gen"},
 	{"internal/support/fault", "internal/cluster/collective", "internal/support/mapped", "internal/fit/fitonce", "internal/data/shards", "internal/support/lazyregexp", "internal/data/rowsum", "internal/support/notice", "internal/support/memo", "internal/data/arrays", "internal/support/flagonce", "internal/support/interrupt", "internal/cluster/advertise", "internal/support/subsample", "internal/support/rowlimit", "internal/data/filecells", "internal/data/timecells", "internal/data/missingness", "internal/data/rules", "internal/data/trees", "internal/compute/gram"},
 	{"internal/support/wholefile"},

@@ -6,8 +6,10 @@ import (
 	"math"
 	"slices"
 
+	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -71,11 +73,8 @@ func (d *mixtureDraws) gain(ctx context.Context, m *model.Model, b *backend.Back
 	if err != nil {
 		return g, err
 	}
-	top := -slices.Min(drawn)
-	logs, factors := make([]float64, len(drawn)), make([]float64, len(drawn))
-	for i, f := range drawn {
-		logs[i], factors[i] = -f, math.Exp(-f-top)
-	}
+	logs := floats.ScaleTo(make([]float64, len(drawn)), -1, drawn)
+	factors, top := importance.Relative(logs)
 	mean, stdErr := d.mean(factors)
 	g.logZ, g.logZErr, g.drawn = top+math.Log(mean), stdErr/mean, drawn
 	mean, g.gainErr = sampling.MeanAndError(test)

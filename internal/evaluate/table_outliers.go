@@ -11,9 +11,11 @@ import (
 	"golang.org/x/sync/errgroup"
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -85,20 +87,12 @@ func (e Evaluator) resampled(ctx context.Context, b *backend.Backend, l engine.L
 	if err != nil {
 		return nil, err
 	}
-	dim := e.Data.Dim
-	weights, _, err := engine.AtPointsAgain(ctx, b, draws.programs, e.Network.(models.Energy), theta, draws.x, false)
+	network, _, err := engine.AtPointsAgain(ctx, b, draws.programs, e.Network.(models.Energy), theta, draws.x, false)
 	if err != nil {
 		return nil, err
 	}
-	floats.Sub(weights, draws.logWeights)
-	lowest := slices.Min(weights)
-	for i, f := range weights {
-		weights[i] = math.Exp(lowest - f)
-	}
-	var states []float64
-	for _, i := range datasets.NewWeightedBatcher(weights, n, e.Config.Seed).Indices(0) {
-		states = append(states, draws.x[i*dim:(i+1)*dim]...)
-	}
+	weights, _ := importance.Relative(floats.SubTo(network, draws.logWeights, network))
+	states := subsample.Rows(draws.x, e.Data.Dim, datasets.NewWeightedBatcher(weights, n, e.Config.Seed).Indices(0))
 	return model.DecodePoints(e.Transform(), backend.To32(states)), nil
 }
 

@@ -9,13 +9,14 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/rules"
-	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -144,9 +145,6 @@ func (m *Model) weighCompletions(stream *rng.Stream, drawn, given []float64, n i
 	if math.IsInf(total, -1) {
 		return &completions{states: slices.Clone(drawn[:n*dim]), likelihood: -math.Ln2 - logDraws}
 	}
-	c := &completions{likelihood: total - logDraws, logCorrection: total - floats.LogSumExp(byRules)}
-	for _, i := range conditional.Resample(stream, logWeights, n) {
-		c.states = append(c.states, drawn[i*dim:][:dim]...)
-	}
-	return c
+	chosen := importance.Resample(stream, importance.Normalise(logWeights).Shares, n)
+	return &completions{states: subsample.Rows(drawn, dim, chosen), likelihood: total - logDraws, logCorrection: total - floats.LogSumExp(byRules)}
 }

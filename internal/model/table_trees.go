@@ -6,7 +6,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/fit/tablefit"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -94,7 +94,7 @@ func (m tableRecipe) redraw(ctx context.Context, b *backend.Backend, w Snapshot,
 		for i, f := range network {
 			logWeights[i] -= f
 		}
-		for k, i := range conditional.Resample(stream, logWeights, len(some)) {
+		for k, i := range importance.Resample(stream, importance.Normalise(logWeights).Shares, len(some)) {
 			copy(some[k], backend.To32(pool[i*dim:][:dim]))
 		}
 	}

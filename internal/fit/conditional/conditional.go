@@ -16,6 +16,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mathext"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
@@ -341,24 +342,8 @@ func (g *Given) Resampled(stream *rng.Stream, draws, n int) (states []float64, l
 	}
 	all, logWeights := make([]float64, draws*g.q.Dim()), make([]float64, draws)
 	g.Draw(stream, all, logWeights)
-	for _, i := range Resample(stream, logWeights, n) {
-		states = append(states, all[i*g.q.Dim():][:g.q.Dim()]...)
-	}
-	return states, floats.LogSumExp(logWeights) - math.Log(float64(draws))
-}
-
-// Resample returns n indices in random order, each as often as its log weight says, by systematic resampling.
-func Resample(stream *rng.Stream, logWeights []float64, n int) []int {
-	total, shares := floats.LogSumExp(logWeights), make([]float64, len(logWeights))
-	for i, w := range logWeights {
-		shares[i] = math.Exp(w - total)
-	}
-	out := subsample.Systematic(shares, n, stream.Float64())
-	for i := range out {
-		other := int(stream.Float64() * float64(i+1))
-		out[i], out[other] = out[other], out[i]
-	}
-	return out
+	w := importance.Normalise(logWeights)
+	return subsample.Rows(all, g.q.Dim(), importance.Resample(stream, w.Shares, n)), w.LogZ
 }
 
 // LogMarginal returns about the log probability of an interval of coordinate j of a mixture, or the log density where lo equals hi.

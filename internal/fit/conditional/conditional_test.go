@@ -78,14 +78,3 @@ func TestFarTailsKeepTheirMass(t *testing.T) {
 		}
 	}
 }
-
-func TestResampleKeepsShares(t *testing.T) {
-	counts := make([]float64, 4)
-	got := Resample(rng.New(2, rng.Sample, 0, 0), []float64{math.Log(1), math.Inf(-1), math.Log(6), math.Log(3)}, 100)
-	for _, i := range got {
-		counts[i]++
-	}
-	if !floats.Equal(counts, []float64{10, 0, 60, 30}) || got[0] == got[1] && got[1] == got[2] && got[2] == 0 {
-		t.Errorf("counts %v in the order %v, want 10, 0, 60 and 30, shuffled", counts, got)
-	}
-}

@@ -4,9 +4,9 @@ import (
 	"math"
 	"slices"
 
-	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/data/trees"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
@@ -56,7 +56,7 @@ func ValidateRatio(train, held Contrast, maxTrees int, stream *rng.Stream) Valid
 			break
 		}
 		mean, std := stat.MeanStdDev(addTree(onData, tree, held.Data), nil)
-		if gain := mean - LogMeanExp(addTree(onSamples, tree, held.Samples)); gain > best.Gain {
+		if gain := mean - importance.LogMean(addTree(onSamples, tree, held.Samples)); gain > best.Gain {
 			best = Validation{Trees: n, Gain: gain, StdErr: std * math.Sqrt(1/float64(len(onData))+1/float64(len(onSamples)))}
 			records = append(records, best)
 		}
@@ -78,9 +78,6 @@ func addTree(sums []float64, tree trees.Tree, rows []float64) []float64 {
 	}
 	return clipped
 }
-
-// LogMeanExp returns the logarithm of the mean of exp(v).
-func LogMeanExp(v []float64) float64 { return floats.LogSumExp(v) - math.Log(float64(len(v))) }
 
 // FitRatio returns a log ratio of up to so many trees, without its LogMean; nil if no split lowers the loss.
 func FitRatio(train Contrast, maxTrees int, stream *rng.Stream) *trees.Ensemble {

@@ -7,6 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -36,7 +37,7 @@ func TestARatioGainsMostOfTheDivergence(t *testing.T) {
 			continue
 		}
 		ratio := FitRatio(train, found.Trees, stream)
-		if gain := stat.Mean(ratio.AtEach(held.Data, dim), nil) - LogMeanExp(ratio.AtEach(held.Samples, dim)); math.Abs(gain-found.Gain) > 0.05 {
+		if gain := stat.Mean(ratio.AtEach(held.Data, dim), nil) - importance.LogMean(ratio.AtEach(held.Samples, dim)); math.Abs(gain-found.Gain) > 0.05 {
 			t.Errorf("%s: the ensemble gains %.3f, want %.3f", tc.name, gain, found.Gain)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/fit/detection"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -111,7 +112,7 @@ func (t *table) correct(base *Base, fold parts, ofFold *Base) (heldGain, fittedG
 	if ensemble == nil {
 		return 0, 0
 	}
-	ensemble.LogMean = float64(float32(detection.LogMeanExp(ensemble.AtEach(base.drawnFeatures(normalisingDraws, stream), width))))
+	ensemble.LogMean = float64(float32(importance.LogMean(ensemble.AtEach(base.drawnFeatures(normalisingDraws, stream), width))))
 	by.Correction = ensemble
 	return found.Gain, stat.Mean(ensemble.AtEach(all.Data, width), nil)
 }

@@ -9,7 +9,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
@@ -216,12 +216,8 @@ func (f *Filled) summarise(p *Product, i int, drawn [][]float64, shares []float6
 	if o.Draws == 0 {
 		return
 	}
-	logs := make([]float64, len(shares))
-	for k, share := range shares {
-		logs[k] = math.Log(share)
-	}
 	stream := rng.New(o.Seed, rng.Sample, uint64(i), choiceStream)
-	for _, k := range conditional.Resample(stream, logs, o.Draws) {
+	for _, k := range importance.Resample(stream, shares, o.Draws) {
 		f.Draws[i] = append(f.Draws[i], p.emptied(withRare(p.first.cells, drawn[k], stream), given))
 	}
 }

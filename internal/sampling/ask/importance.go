@@ -10,6 +10,7 @@ import (
 	"golang.org/x/sync/errgroup"
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -286,8 +287,9 @@ func (w *weighted) finish(energy []float64) {
 			largest = max(largest, math.Abs(e))
 		}
 	}
-	n, total := float64(len(energy)), floats.LogSumExp(w.logWeights)
-	if w.logMass += total - math.Log(n); math.IsInf(total, 0) {
+	n, weights := float64(len(energy)), importance.Normalise(w.logWeights)
+	w.logMass += weights.LogZ
+	if weights.ESS == 0 {
 		w.ess, w.doubt = 0, "the energy is not finite for any value of the missing cells"
 		if w.rejectedBy != "" {
 			w.doubt = fmt.Sprintf("none of %.0f draws of the missing cells keeps the rules, such as %s", n, w.rejectedBy)
@@ -298,17 +300,14 @@ func (w *weighted) finish(energy []float64) {
 		w.logMassErr = 2e-7 * (1 + largest) // the rounding of float32
 		return
 	}
-	squares := 0.0
-	for _, l := range w.logWeights {
-		squares += math.Exp(2 * (l - total))
-	}
-	w.ess, w.logMassErr = 1/squares, math.Sqrt(max(squares-1/n, 1e-12))
+	w.ess, w.logMassErr = weights.ESS, max(weights.LogZError(), 1e-6)
 	if w.ess < min(fewestEffective, n/2) {
 		w.doubt = fmt.Sprintf("ESS %.0f of %.0f draws", w.ess, n)
 	}
 }
 
-// shares returns the weights with the sum 1.
+// shares returns the weights with the sum 1. Those of [importance.Normalise] are rounded differently, which would move the quantiles of
+// equal weights by one draw.
 func (w *weighted) shares(dim int) []float64 {
 	n := len(w.states) / dim
 	if w.logWeights == nil {

@@ -7,9 +7,10 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -53,6 +54,12 @@ func (s *Samples) Status() (tempering.Status, []tempering.Advice) {
 		return tempering.StatusMixes, nil
 	}
 	return tempering.StatusDoesNotMix, []tempering.Advice{{Code: "conditional", Level: "bad", Problem: s.LogZDoubt}}
+}
+
+// doubt marks the samples and their log Z as not reliable.
+func (s *Samples) doubt(why string) {
+	s.Reliable, s.Verdict = false, "not reliable: "+why
+	s.LogZ, s.LogZError, s.LogZDoubt = math.NaN(), math.NaN(), why
 }
 
 // Sample draws rows whose known cells are those of given; nil gives none. If ctx ends while a ladder is measured, the result has the rows
@@ -120,14 +127,11 @@ func (p *Product) sampleByWeights(ctx context.Context, given []float64, o Sample
 		return nil, fmt.Errorf("%s: %s: give other values", p.lead().Name, w.doubt)
 	}
 	out, stream := &Samples{LogZ: w.logMass - p.logNormaliser(), LogZError: w.logMassErr}, rng.New(o.Seed, rng.Sample, 0, choiceStream)
-	chosen := conditional.Resample(stream, w.logWeights, o.Samples)
+	chosen := importance.Resample(stream, w.shares(dim), o.Samples)
 	if math.IsInf(w.ess, 1) {
-		chosen = independent(stream, w.shares(dim), o.Samples)
+		chosen = importance.Multinomial(stream, w.shares(dim), o.Samples)
 	}
-	var states []float64
-	for _, i := range chosen {
-		states = append(states, w.states[i*dim:(i+1)*dim]...)
-	}
+	states := subsample.Rows(w.states, dim, chosen)
 	p.denoiseImages(states, stream)
 	for state := range slices.Chunk(states, dim) {
 		out.Rows = append(out.Rows, p.rowOf(state, given))
@@ -146,27 +150,13 @@ func (p *Product) sampleByWeights(ctx context.Context, given []float64, o Sample
 		out.Verdict = fmt.Sprintf("reliable: importance sampling from the mixture, ESS %.0f of %d draws", w.ess, n)
 	}
 	if out.Reliable = out.LogZDoubt == ""; !out.Reliable {
-		out.LogZ, out.LogZError, out.Verdict = math.NaN(), math.NaN(), "not reliable: "+out.LogZDoubt
+		out.doubt(out.LogZDoubt)
 	}
 	return out, nil
 }
 
 // remote is the doubt about known cells that only the background component of a mixture explains, or that are farOut.
 const remote = "the known cells are unlike any training row"
-
-// independent returns n independent draws of an index.
-func independent(stream *rng.Stream, shares []float64, n int) []int {
-	sums, sum := make([]float64, len(shares)), 0.0
-	for i, share := range shares {
-		sum += share
-		sums[i] = sum
-	}
-	out := make([]int, n)
-	for i := range out {
-		out[i], _ = slices.BinarySearch(sums, (1-stream.Float64())*sum)
-	}
-	return out
-}
 
 // mostSearched is the largest number of real gaps of a trained model in which modes are searched. Beyond it the search takes too long.
 const mostSearched = 32
@@ -289,7 +279,6 @@ func (p *Product) checkRange(s *Samples, given []float64) {
 		}
 	}
 	if float64(outside) > most*float64(len(s.Rows)) {
-		s.LogZDoubt = fmt.Sprintf("%d of %d samples are more than %d standard deviations from the training rows, where the models are guesses; want models that overlap more, or weights nearer to 1", outside, len(s.Rows), farOut)
-		s.Reliable, s.Verdict, s.LogZ, s.LogZError = false, "not reliable: "+s.LogZDoubt, math.NaN(), math.NaN()
+		s.doubt(fmt.Sprintf("%d of %d samples are more than %d standard deviations from the training rows, where the models are guesses; want models that overlap more, or weights nearer to 1", outside, len(s.Rows), farOut))
 	}
 }

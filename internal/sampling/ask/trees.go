@@ -5,10 +5,9 @@ import (
 	"math"
 	"slices"
 
-	"gonum.org/v1/gonum/floats"
-
-	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
 
 // This file weighs the draws of ladders by the boosted trees of tables, which chains do not know. The weights are bounded.
@@ -43,21 +42,14 @@ func (p *Product) logCorrections(z []float64) []float64 {
 
 // resampleByTrees returns up to n of a ladder's states, by their weights under the trees. It adds the mean weight to the log Z of out, and a
 // doubt if too few states carry the weight.
-func (p *Product) resampleByTrees(z []float64, n int, seed uint64, out *Samples) (chosen []float64) {
-	dim, logWeights := p.lead().Data.Dim, p.logCorrections(z)
-	draws, total, squares := float64(len(logWeights)), floats.LogSumExp(logWeights), 0.0
-	for _, l := range logWeights {
-		squares += math.Exp(2 * (l - total))
-	}
+func (p *Product) resampleByTrees(z []float64, n int, seed uint64, out *Samples) []float64 {
+	w := importance.Normalise(p.logCorrections(z))
+	draws := len(w.Shares)
 	out.Chains = 0
-	out.LogZ += total - math.Log(draws)
-	out.LogZError = math.Hypot(out.LogZError, math.Sqrt(max(0, squares-1/draws)))
-	if ess := 1 / squares; ess < draws/(2*drawsPerCorrected) && out.Reliable {
-		out.LogZDoubt = fmt.Sprintf("%.0f draws of the ladder have an ESS of only %.0f under the boosted trees; use smaller weights, or models with model.trees: 0", draws, ess)
-		out.Reliable, out.LogZ, out.LogZError, out.Verdict = false, math.NaN(), math.NaN(), "not reliable: "+out.LogZDoubt
+	out.LogZ += w.LogZ
+	out.LogZError = math.Hypot(out.LogZError, w.LogZError())
+	if w.ESS < float64(draws)/(2*drawsPerCorrected) && out.Reliable {
+		out.doubt(fmt.Sprintf("%d draws of the ladder have an ESS of only %.0f under the boosted trees; use smaller weights, or models with model.trees: 0", draws, w.ESS))
 	}
-	for _, i := range conditional.Resample(rng.New(seed, rng.Sample, 0, choiceStream), logWeights, min(n, len(logWeights))) {
-		chosen = append(chosen, z[i*dim:][:dim]...)
-	}
-	return chosen
+	return subsample.Rows(z, p.lead().Data.Dim, importance.Resample(rng.New(seed, rng.Sample, 0, choiceStream), w.Shares, min(n, draws)))
 }

@@ -9,9 +9,10 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
-	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
 
 // This file answers by importance sampling from the model's mixture q(y | x): Z(x) is the mean of exp(−E)/q over draws of q.
@@ -77,11 +78,10 @@ func (p *problem) weigh(ctx context.Context, contexts []int) (uneven []int, err 
 					d.logWeights = append(d.logWeights, -energies[k]-logDensity)
 				}
 				energies = energies[more:]
-				weights, logSum, ess := normalised(d.logWeights)
-				switch {
-				case ess >= p.wantedESS():
-					p.results[d.context] = p.weightedResult(d, weights, logSum, ess)
-				case len(weights) < maxDraws && ess*maxDraws/float64(len(weights)) >= p.wantedESS()/2:
+				switch w := importance.Normalise(d.logWeights); {
+				case w.ESS >= p.wantedESS():
+					p.results[d.context] = p.weightedResult(d, w)
+				case len(w.Shares) < maxDraws && w.ESS*maxDraws/float64(len(w.Shares)) >= p.wantedESS()/2:
 					return false
 				default:
 					uneven = append(uneven, d.context)
@@ -94,40 +94,26 @@ func (p *problem) weigh(ctx context.Context, contexts []int) (uneven []int, err 
 	return uneven, nil
 }
 
-// normalised returns weights whose sum is 1, the logarithm of their sum before, and their ESS; that is NaN if a weight is.
-func normalised(logWeights []float64) (weights []float64, logSum, ess float64) {
-	top, weights := floats.Max(logWeights), make([]float64, len(logWeights))
-	for k, logWeight := range logWeights {
-		weights[k] = math.Exp(logWeight - top)
-	}
-	sum := floats.Sum(weights)
-	floats.Scale(1/sum, weights)
-	return weights, top + math.Log(sum), 1 / floats.Dot(weights, weights)
-}
-
 // weightedResult reads the answers for a context off its draws.
-func (p *problem) weightedResult(d *proposals, weights []float64, logSum, ess float64) Result {
-	n, dim := float64(len(weights)), p.Dim
-	r := Result{LogZ: logSum - math.Log(n), LogZError: math.Sqrt(max(0, 1/ess-1/n)), Method: ByImportance, ESS: ess}
+func (p *problem) weightedResult(d *proposals, w importance.Weights) Result {
+	dim := p.Dim
+	r := Result{LogZ: w.LogZ, LogZError: w.LogZError(), Method: ByImportance, ESS: w.ESS}
 	if p.Moments || p.Levels != nil {
 		marginals := make([]marginal, dim)
 		for j := range marginals {
-			marginals[j] = weightedMarginal(column(d.states, dim, j), weights)
+			marginals[j] = weightedMarginal(column(d.states, dim, j), w.Shares)
 		}
 		p.describe(&r, d.context, marginals)
 	} else if p.Points != nil { // which needs no sorting
 		r.CDF = make([]float64, dim)
 		for at, v := range d.states {
 			if j := at % dim; v <= p.Points[d.context*dim+j] {
-				r.CDF[j] += weights[at/dim]
+				r.CDF[j] += w.Shares[at/dim]
 			}
 		}
 	}
-	resampled := func(count int) (states []float64) {
-		for _, k := range conditional.Resample(d.stream, d.logWeights, count) {
-			states = append(states, d.states[k*dim:(k+1)*dim]...)
-		}
-		return states
+	resampled := func(n int) []float64 {
+		return subsample.Rows(d.states, dim, importance.Resample(d.stream, w.Shares, n))
 	}
 	if p.Samples > 0 {
 		r.Samples = resampled(p.Samples)

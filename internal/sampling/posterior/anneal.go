@@ -6,7 +6,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 )
 
 const (
@@ -78,7 +78,7 @@ func (r *run) anneal(wide *mixture) (stages []stage, states []point) {
 		var shares []float64
 		k.beta, shares = nextBeta(chains, k.beta)
 		next := make([]*chain, particles)
-		for i, from := range subsample.Systematic(shares, particles, r.z.Float64()) {
+		for i, from := range importance.Systematic(shares, particles, r.z.Float64()) {
 			next[i] = &chain{point: chains[from].point, kernel: k}
 		}
 		chains, k.metric = next, metricOf(next)
@@ -111,8 +111,8 @@ func nextBeta(chains []*chain, beta float64) (float64, []float64) {
 		for i, c := range chains {
 			logs[i] = by * c.v()
 		}
-		shares, _, effective := normalised(logs)
-		return shares, effective >= float64(len(chains))/2
+		w := importance.Normalise(logs)
+		return w.Shares, w.ESS >= float64(len(chains))/2
 	}
 	if shares, enough := weights(1 - beta); enough {
 		return 1, shares

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -84,7 +85,7 @@ func (r *run) annealByValues(wide *mixture) (passed, states []point) {
 		var shares []float64
 		k.beta, shares = nextBeta(chains, k.beta)
 		next := make([]*chain, particles)
-		for i, from := range subsample.Systematic(shares, particles, r.z.Float64()) {
+		for i, from := range importance.Systematic(shares, particles, r.z.Float64()) {
 			next[i] = &chain{point: chains[from].point, kernel: k}
 		}
 		chains, k.proposal, states = next, proposalFor(pointsOf(next), r.z), nil

@@ -387,17 +387,3 @@ func pick(shares []float64, z *rng.Stream) int {
 	}
 	return floats.MaxIdx(shares)
 }
-
-// normalised returns exp(logs) divided by its sum, the logarithm of that sum, and the effective number of the weights.
-func normalised(logs []float64) (shares []float64, logSum, effective float64) {
-	shares = make([]float64, len(logs))
-	if logSum = floats.LogSumExp(logs); !finite(logSum) {
-		return shares, logSum, 0
-	}
-	top := floats.Max(logs)
-	for i, v := range logs {
-		shares[i] = math.Exp(v - top)
-	}
-	floats.Scale(1/floats.Sum(shares), shares)
-	return shares, logSum, 1 / floats.Dot(shares, shares)
-}

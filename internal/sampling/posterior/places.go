@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 )
 
 const (
@@ -131,10 +133,10 @@ func (r *run) measureMass(p *place, factor triangle) {
 			logs[i] = math.Inf(-1)
 		}
 	}
-	_, sum, effective := normalised(logs)
-	p.logMass, p.effective = sum-math.Log(placeDraws), effective/placeDraws
+	w := importance.Normalise(logs)
+	p.logMass, p.effective = w.LogZ, w.ESS/placeDraws
 	p.shape.proven = p.effective > 0.8
-	if effective == 0 { // in a corner of the support
+	if w.ESS == 0 { // in a corner of the support
 		p.logMass = -p.energy - p.shape.logPeak - float64(dim)
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
 
@@ -92,15 +93,15 @@ func (r *run) weighed(parts []*component) (*mixture, []point) {
 	for i, p := range draws {
 		logs[i] = -p.energy - logs[i]
 	}
-	shares, _, effective := normalised(logs)
-	if effective == 0 {
+	w := importance.Normalise(logs)
+	if w.ESS == 0 {
 		return all, []point{r.places[0].point}
 	}
 	masses := make([]float64, len(parts))
 	for i, p := range draws {
-		if shares[i] > 0 {
+		if w.Shares[i] > 0 {
 			all.logDensity(p.y)
-			floats.AddScaled(masses, shares[i], all.shares)
+			floats.AddScaled(masses, w.Shares[i], all.shares)
 		}
 	}
 	var kept []*component
@@ -110,11 +111,7 @@ func (r *run) weighed(parts []*component) (*mixture, []point) {
 			kept, weights = append(kept, parts[k]), append(weights, mass+(0.1*math.Sqrt(mass)+0.01/math.Sqrt(float64(len(parts))))/math.Sqrt(float64(len(parts))))
 		}
 	}
-	var states []point
-	for _, i := range subsample.Systematic(shares, 8*r.Ladders, r.z.Float64()) {
-		states = append(states, draws[i])
-	}
-	return newMixture(kept, weights), states
+	return newMixture(kept, weights), subsample.Rows(draws, 1, importance.Systematic(w.Shares, 8*r.Ladders, r.z.Float64()))
 }
 
 // refit returns the mixture that fits states of the target. A component that gets few of them keeps its place and some weight: the chains
@@ -137,12 +134,7 @@ func (r *run) refit(m *mixture, states []point) *mixture {
 		for i, v := range logs {
 			logs[i] = min(max(v-sorted[len(logs)*3/4], 0), 2.5)
 		}
-		shares, _, _ := normalised(logs)
-		all := states
-		states = nil
-		for _, i := range subsample.Systematic(shares, n, r.z.Float64()) {
-			states = append(states, all[i])
-		}
+		states = subsample.Rows(states, 1, importance.Systematic(importance.Normalise(logs).Shares, n, r.z.Float64()))
 	}
 	states = subsample.Evenly(states, 1, n)
 	was := m.weights

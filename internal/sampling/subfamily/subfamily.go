@@ -15,9 +15,9 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
@@ -89,7 +89,7 @@ func stream(seed uint64) *rng.Stream { return rng.New(seed, rng.Sample, 0, 0) }
 // systematic returns n indices in increasing order, each as often as its weight says, up to rounding. u is in [0, 1).
 func systematic(weights []float64, n int, u float64) []int {
 	shares := floats.ScaleTo(make([]float64, len(weights)), 1/floats.Sum(weights), weights)
-	return subsample.Systematic(shares, n, 1-u) // as uniform as u, and the offset with which stored samplings drew their cells
+	return importance.Systematic(shares, n, 1-u) // as uniform as u, and the offset with which stored samplings drew their cells
 }
 
 // drawRows returns n training rows of a cell that has some, [n·sites].
