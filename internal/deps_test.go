@@ -61,10 +61,11 @@ var layers = [][]string{
 	{"pkg/imported", "internal/testing/gputest"},
 	{"internal/compute/derivatives", "internal/compute/spectral", "internal/compute/scales", "internal/data/pixels"},
 	{"pkg/backend", "pkg/taylor"},
+	{"internal/ladder"},
 	{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/schedules", "internal/fit/detection"},
 	{"pkg/diagnostics", "internal/data/tables", "pkg/certs", "internal/compute/blocks"},
 	{"internal/fit/baseline", "internal/compute/dense", "internal/compute/aliasing", "internal/compute/potts", "internal/data/pottsfile"},
-	{"internal/compute/lanes", "internal/compute/importance", "internal/data/residues", "internal/fit/em", "internal/data/fitrows", "internal/data/columns"},
+	{"internal/compute/lanes", "internal/ladder/reliability", "internal/compute/importance", "internal/data/residues", "internal/fit/em", "internal/data/fitrows", "internal/data/columns"},
 	{"internal/data/categorical", "internal/support/atomicfile", "internal/support/garbage", "internal/support/rng", "internal/support/usertext", "internal/support/duration", "internal/testing/browser", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "internal/support/disk", "internal/support/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "internal/compute/nodes", "pkg/states", "pkg/kinds", "internal/compute/lanes/gen"},
 	{"internal/support/fault", "internal/cluster/collective", "internal/support/mapped", "internal/fit/fitonce", "internal/data/shards", "internal/support/lazyregexp", "internal/data/rowsum", "internal/support/notice", "internal/support/memo", "internal/data/arrays", "internal/support/flagonce", "internal/support/interrupt", "internal/cluster/advertise", "internal/support/subsample", "internal/support/rowlimit", "internal/data/filecells", "internal/data/timecells", "internal/data/missingness", "internal/data/rules", "internal/data/trees", "internal/compute/gram"},
 	{"internal/support/wholefile"},
@@ -75,9 +76,10 @@ var layers = [][]string{
 var subjects = map[string][]string{
 	"internal/support":  {},
 	"internal/data":     {},
+	"internal/ladder":   {"pkg/tempering", "pkg/diagnostics"},
 	"internal/compute":  {"pkg"},
 	"internal/fit":      {"pkg", "internal/compute", "internal/data"},
-	"internal/sampling": {"pkg", "internal/compute", "internal/data", "internal/fit"},
+	"internal/sampling": {"pkg", "internal/ladder", "internal/compute", "internal/data", "internal/fit"},
 	"internal/run":      {"pkg", "internal/evaluate", "internal/data", "internal/model"},
 	"internal/cluster":  {"pkg", "internal/sampling", "internal/run", "internal/model", "internal/query"},
 }
@@ -139,7 +141,7 @@ var never = map[string][]string{
 }
 
 // pure packages import only the standard library, golang.org/x/sys/cpu, gonum and the counter-based generator.
-var pure = []string{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/diagnostics", "pkg/schedules", "pkg/states", "pkg/kinds", "internal/support/rng", "pkg/certs", "internal/fit/baseline", "internal/fit/em"}
+var pure = []string{"pkg/tempering", "internal/ladder", "internal/ladder/reliability", "pkg/averaging", "pkg/buffer", "pkg/diagnostics", "pkg/schedules", "pkg/states", "pkg/kinds", "internal/support/rng", "pkg/certs", "internal/fit/baseline", "internal/fit/em"}
 
 // TestImportRules checks the imports between packages, and which packages may import which library. Test files are not checked.
 func TestImportRules(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/jedib0t/go-pretty/v6/table"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -198,14 +199,8 @@ func writeDrawn(w io.Writer, all []*drawnEnergy) error {
 			o.Search, o.Divergences = r.Search, r.Divergences
 			o.Status, o.Advice = r.Status(), r.Advice()
 			o.Mixes, o.Warnings = r.Mixes(), append(o.Warnings, r.Warnings()...)
-			worst := math.NaN()
-			for _, v := range r.RHat {
-				if math.IsNaN(worst) || v > worst {
-					worst = v
-				}
-			}
 			_, effective, _, _ := r.Yield()
-			o.RHat, o.Effective = finite(worst), finite(effective)
+			o.RHat, o.Effective = finite(ladder.MaxRHat(r.RHat)), finite(effective)
 			if d.Tempering != nil {
 				if o.LogZDoubt = r.LogZDoubt(); o.LogZDoubt == "" {
 					o.LogZ = &estimate{finite(r.LogZ.Bridge), finite(r.LogZ.BridgeErr)}

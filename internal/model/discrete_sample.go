@@ -3,6 +3,7 @@ package model
 import (
 	"context"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -104,7 +105,7 @@ func (m discreteRecipe) diagnoseBurnIn(ctx context.Context, b *backend.Backend, 
 	defer t.Close()
 	dim, burn := t.Dim(), max(1, o.Burn)
 	gap, maxScans := max(1, burn/drawsPerBurnIn), maxBurnIns*burn
-	compared := sampling.NewChainStatistics(o.Seed, burnInChains, dim, false)
+	compared := sampling.NewChainRecorder(o.Seed, burnInChains, dim, false)
 	for scan := 1 - o.Burn; ; scan++ { // counted from the end of the burn-in
 		if err := ctx.Err(); err != nil {
 			return nil, err
@@ -117,12 +118,10 @@ func (m discreteRecipe) diagnoseBurnIn(ctx context.Context, b *backend.Backend, 
 			if err != nil {
 				return nil, err
 			}
-			for c := range burnInChains {
-				compared.Add(c, rows[c*dim:(c+1)*dim])
-			}
+			compared.Add(ladder.Scan{States: rows[:burnInChains*dim]})
 		}
 		if scan > 0 && scan%(2*burn) == 0 {
-			r := compared.Round(m.Config.Sampler, nil)
+			r := sampling.ChainRound(compared, m.Config.Sampler, nil)
 			r.ESS = nil // the samples are independent, whatever these chains are
 			if r.Mixes() || scan >= maxScans {
 				r.Scans = scan

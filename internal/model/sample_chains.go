@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -59,8 +60,8 @@ func (m *Model) sampleChains(ctx context.Context, t *engine.Trainer, o DrawOptio
 	if err != nil {
 		return out, err
 	}
-	compared := sampling.NewChainStatistics(o.Seed, t.Chains(), dim, false)
-	scans, counted := 0, 0
+	compared := sampling.NewChainRecorder(o.Seed, t.Chains(), dim, false)
+	scans := 0
 	rows := first
 	scan := func(counts bool) error {
 		if err := ctx.Err(); err != nil {
@@ -88,10 +89,8 @@ func (m *Model) sampleChains(ctx context.Context, t *engine.Trainer, o DrawOptio
 		if rows, err = t.TargetChains(); err != nil {
 			return err
 		}
-		if counted++; counted <= maxComparedScans {
-			for chain := range t.Chains() {
-				compared.Add(chain, rows[chain*dim:(chain+1)*dim])
-			}
+		if compared.Scans < maxComparedScans {
+			compared.Add(ladder.Scan{States: rows})
 		}
 		return nil
 	}
@@ -125,7 +124,7 @@ func (m *Model) sampleChains(ctx context.Context, t *engine.Trainer, o DrawOptio
 			return out, &sampling.SampleError{Row: row, Frozen: frozen, Steps: steps}
 		}
 	}
-	out.X, out.Round = x, compared.Round(sampler, out.Accept)
+	out.X, out.Round = x, sampling.ChainRound(compared, sampler, out.Accept)
 	out.keepChains(o, all, t.Chains(), dim)
 	return out, nil
 }

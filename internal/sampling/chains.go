@@ -6,48 +6,24 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// ChainStatistics collects statistics of chains without swaps, so that they get a verdict like ladders.
-type ChainStatistics struct {
-	of     diagnostics.Statistics
-	names  []string
-	series [][][]float64 // [statistic][chain][draw]
+// NewChainRecorder returns a recorder for chains without swaps, so that they get a verdict like ladders. It keeps all scans.
+func NewChainRecorder(seed uint64, chains, dim int, energies bool) *ladder.Recorder {
+	return ladder.NewRecorder(ladder.Options{Rungs: 1, Ladders: chains, Dim: dim, Seed: seed, Energy: energies, Statistics: ladder.Thinning{Limit: math.MaxInt}})
 }
 
-// NewChainStatistics returns statistics of the states, and of the energies if these are known.
-func NewChainStatistics(seed uint64, chains, dim int, energies bool) *ChainStatistics {
-	s := &ChainStatistics{of: diagnostics.NewStatistics(seed, dim)}
-	s.names = s.of.Names()
-	if energies {
-		s.names = append(s.names, "energy")
-	}
-	s.series = make([][][]float64, len(s.names))
-	for i := range s.series {
-		s.series[i] = make([][]float64, chains)
-	}
-	return s
-}
-
-// Add adds the next draw of a chain.
-func (s *ChainStatistics) Add(chain int, x []float32, energy ...float64) {
-	for i, v := range append(s.of.Of(x), energy...) {
-		s.series[i][chain] = append(s.series[i][chain], v)
-	}
-}
-
-// Round summarises the chains as a round with a single rung.
-func (s *ChainStatistics) Round(sampler samplers.Config, accept []float64) *tempering.Round {
-	r := &tempering.Round{Number: 1, Kind: "measure", Scans: len(s.series[0][0]), Ladders: len(s.series[0]), ChainSteps: sampler.Steps,
-		Explorer: sampler.Kind, Unadjusted: !sampler.Adjusted(), Settles: sampler.Settles(), Discrete: sampler.Discrete(), Betas: []float64{1}, Accept: slices.Clone(accept)}
-	r.RHat, r.ESS = diagnostics.Compared(s.names, s.series)
+// ChainRound summarises such chains as a round with a single rung.
+func ChainRound(chains *ladder.Recorder, sampler samplers.Config, accept []float64) *tempering.Round {
+	r := chains.Round(ladder.Summary{Explorer: sampler.Kind, ChainSteps: sampler.Steps, Betas: []float64{1}, Accept: slices.Clone(accept)})
+	r.Unadjusted, r.Settles, r.Discrete = !sampler.Adjusted(), sampler.Settles(), sampler.Discrete()
 	return r
 }
 

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/probes"
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -346,11 +347,12 @@ const (
 
 // untempered makes a round from the kept states of chains without swaps.
 func (o SampleOptions) untempered(t *samplers.Trace) *tempering.Round {
-	s, x := NewChainStatistics(o.Seed, t.Chains, t.Dim, true), backend.To32(t.Trajectory)
-	for at := range t.Chains * t.Kept {
-		s.Add(at/t.Kept, x[at*t.Dim:(at+1)*t.Dim], t.TrajectoryEnergy[at])
+	chains := NewChainRecorder(o.Seed, t.Chains, t.Dim, true)
+	x, energy := backend.To32(Chainwise(t.Trajectory, t.Kept, t.Dim)), Chainwise(t.TrajectoryEnergy, t.Kept, 1) // now by draw
+	for draw := range t.Kept {
+		chains.Add(ladder.Scan{States: x[draw*t.Chains*t.Dim:][:t.Chains*t.Dim], Energy: energy[draw*t.Chains:][:t.Chains]})
 	}
-	r := s.Round(o.Sampler, []float64{t.AcceptRate})
+	r := ChainRound(chains, o.Sampler, []float64{t.AcceptRate})
 	r.Flags = true
 	r.NonFinite = uint64(t.NonFinite)
 	return r

@@ -8,6 +8,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -379,7 +380,7 @@ func (o TemperOptions) collect(ctx context.Context, s *engine.Sampler, out *Temp
 			return nil
 		}
 		needed := o.agreesAfter(at)
-		undecided := needed == 0 || needed > float64(at.Scans) || at.Restarts < tempering.RestartsForLogZ(ladders)
+		undecided := needed == 0 || needed > float64(at.Scans) || !reliability.LogZ.HasRestarts(at.Restarts, ladders)
 		early := at.Scans < o.Beyond/Beyond // too early for a forecast
 		if undecided && early || needed > float64(at.Scans) && needed <= float64(o.Beyond) {
 			out.Ended = "agreement"
@@ -445,7 +446,7 @@ func resize(ctx context.Context, b *backend.Backend, cfg *engine.SamplerConfig, 
 	if err != nil {
 		return nil, err
 	}
-	ladder, err := curve.Ladder(rungs)
+	spaced, err := curve.Ladder(rungs)
 	if err != nil {
 		return nil, err
 	}
@@ -457,7 +458,7 @@ func resize(ctx context.Context, b *backend.Backend, cfg *engine.SamplerConfig, 
 	cfg.Tempering.Rungs, cfg.Tempering.Betas = rungs, nil
 	cfg.Spec.Rungs = rungs
 	// Without from.Rounds, the reference stays for a while: new rungs disturb the weights of distant modes, and it would follow them.
-	cfg.Start = engine.Adapted{Betas: ladder.Betas(), Reference: from.Reference}
+	cfg.Start = engine.Adapted{Betas: spaced.Betas(), Reference: from.Reference}
 	var states []float32
 	size := len(rows) / len(from.Betas) // numbers in the states of a rung
 	for _, beta := range cfg.Start.Betas {

@@ -12,6 +12,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
@@ -53,7 +54,7 @@ const (
 	invarianceLevel   = 0.001 // of all tests together
 	invarianceSteep   = 10.0  // precision of the target
 	adaptLadders      = 64
-	adaptRound        = 64 // scans of the last round that adapts
+	adaptScans        = 126 // in rounds of 2, 4, … 64 scans
 )
 
 // Invariance tests a kernel and its exchange of states on a ladder between two Gaussians, of precision 1 and 10 in four dimensions. Every
@@ -271,7 +272,7 @@ func adapted(ctx context.Context, b *backend.Backend, cfg SamplerConfig) (_ Adap
 	if err := s.Start(nil); err != nil {
 		return Adapted{}, 0, err
 	}
-	for scans := 2; scans <= adaptRound; scans *= 2 {
+	for scans := range ladder.Rounds(ladder.FirstRound, adaptScans) {
 		if _, err := s.Round(ctx, RoundOptions{Scans: scans, Adapt: true}); err != nil {
 			return Adapted{}, 0, err
 		}

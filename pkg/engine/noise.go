@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/explore"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -228,37 +229,18 @@ func DescendEach(ctx context.Context, b *backend.Backend, spec Spec, theta []flo
 	return out, nil
 }
 
-// workRecord has the work of the swaps of a round, for log Z. Its memory is bounded as that of a [tempering.Record].
-type workRecord struct {
-	pairs        []tempering.Pair
-	stride, most int // every stride-th attempt of a pair is kept, up to most
-	attempts     []int
-}
-
-func newWorkRecord(rungs, ladders int) *workRecord {
-	w := &workRecord{pairs: make([]tempering.Pair, rungs-1), attempts: make([]int, rungs-1), stride: 1, most: max(2, recordedSize/4/(rungs*ladders)) &^ 1}
-	for i := range w.pairs {
-		w.pairs[i] = tempering.Pair{Up: make([][]float64, ladders), Down: make([][]float64, ladders)}
-	}
-	return w
-}
-
-// add records the pairs of a scan.
-func (w *workRecord) add(scan uint64, r Result) {
-	ladders := len(w.pairs[0].Up)
+// triedWork returns the work of the pairs that a scan has tried, as [ladder.Scan] has it.
+func triedWork(scan uint64, r Result, ladders int) [][]float64 {
 	down, up := works(r, ladders)
-	for i := range tempering.Pairs(len(w.pairs)+1, scan) {
-		p := w.pairs[i]
-		if w.attempts[i]%w.stride == 0 && len(p.Up[0]) == w.most {
-			w.thin()
-		}
-		if w.attempts[i]%w.stride == 0 {
-			for b := range ladders {
-				p.Up[b], p.Down[b] = append(p.Up[b], weighable(down[i*ladders+b])), append(p.Down[b], weighable(-up[i*ladders+b]))
-			}
-		}
-		w.attempts[i]++
+	for at := range down {
+		down[at], up[at] = weighable(down[at]), weighable(-up[at])
 	}
+	pairs := len(down) / ladders
+	work := make([][]float64, 2*pairs)
+	for i := range tempering.Pairs(pairs+1, scan) {
+		work[2*i], work[2*i+1] = down[i*ladders:][:ladders], up[i*ladders:][:ladders]
+	}
+	return work
 }
 
 // weighable gives a proposal whose energy is not a number the weight zero, as the swap does.
@@ -269,66 +251,44 @@ func weighable(logWeight float64) float64 {
 	return logWeight
 }
 
-func (w *workRecord) thin() {
-	w.stride *= 2
-	for _, p := range w.pairs {
-		for b := range p.Up {
-			p.Up[b], p.Down[b] = everySecond(p.Up[b]), everySecond(p.Down[b])
-		}
-	}
-}
+// minScansForHalves is the number of scans below which the halves of a round are not compared.
+const minScansForHalves = 100
 
-// half returns the first or the second half of every series.
-func half(series [][]float64, second bool) [][]float64 {
-	out := make([][]float64, len(series))
-	for b, v := range series {
-		if out[b] = v[:len(v)/2]; second {
-			out[b] = v[len(v)/2:]
-		}
-	}
-	return out
-}
-
-// halvesOfLogZ returns log Z of both halves of the round by ladder, as jackknife pseudo-values; ok is false if it is not known.
-func (w *workRecord) halvesOfLogZ() (out [2][]float64, ok bool) {
-	for i := range out {
-		pairs := make([]tempering.Pair, len(w.pairs))
-		for k, p := range w.pairs {
-			pairs[k] = tempering.Pair{Up: half(p.Up, i == 1), Down: half(p.Down, i == 1)}
-		}
-		z, err := tempering.LogZAlong(pairs)
-		if err != nil {
-			return out, false
-		}
-		for _, without := range z.Without {
-			out[i] = append(out[i], z.Bridge+float64(len(z.Without)-1)*(z.Bridge-without))
-		}
-	}
-	return out, true
-}
-
-// fewestForHalves is the number of scans below which the halves of a round are not compared.
-const fewestForHalves = 100
-
-// halves compares the halves of a measuring round, in the statistics of the target chains and in log Z.
-func (w *watch) halves() *tempering.Halves {
-	if w.adapts || w.scans < fewestForHalves || len(w.series[0][0]) < 2 {
+// compareHalves compares the halves of a measuring round, in the statistics of the target chains and in log Z.
+func (open *openRound) compareHalves() *tempering.Halves {
+	if open.adapts || open.Scans < minScansForHalves || len(open.Statistics.Values[0][0]) < 2 {
 		return nil
 	}
+	first, second := open.Halves()
 	means := map[string][2][]float64{}
-	for i, name := range w.stats {
-		var of [2][]float64
-		for h := range of {
-			for _, series := range half(w.series[i], h == 1) {
-				of[h] = append(of[h], mean(series))
-			}
-		}
-		means[name] = of
+	for i, name := range open.Names {
+		means[name] = [2][]float64{meansOf(first.Statistics.Values[i]), meansOf(second.Statistics.Values[i])}
 	}
-	if z, ok := w.work.halvesOfLogZ(); ok {
+	if z := [2][]float64{logZByLadder(first), logZByLadder(second)}; z[0] != nil && z[1] != nil {
 		means["log Z"] = z
 	}
 	return tempering.CompareHalves(means)
+}
+
+// meansOf returns the mean of each series.
+func meansOf(series [][]float64) []float64 {
+	means := make([]float64, len(series))
+	for b, values := range series {
+		for _, v := range values {
+			means[b] += v
+		}
+		means[b] /= float64(len(values))
+	}
+	return means
+}
+
+// logZByLadder returns the jackknife's pseudo-values of log Z, [B]; nil if it is not known.
+func logZByLadder(r *ladder.Recorder) (values []float64) {
+	z, _ := r.LogZ(nil) // After an error it has no ladders.
+	for _, without := range z.Without {
+		values = append(values, z.Bridge+float64(len(z.Without)-1)*(z.Bridge-without))
+	}
+	return values
 }
 
 // DescentRows is the number of states in a batch of [DescendBatch].

@@ -2,157 +2,103 @@ package engine
 
 import (
 	"fmt"
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
+// Limits of what a round records.
 const (
-	recordedScans = 1 << 14 // the largest number of scans whose energies a round stores
-	recordedSize  = 1 << 23 // and the largest number of energies
-	chainScans    = 1 << 12 // scans for which it stores statistics of the target chains
-	indexScans    = 2000    // scans for which it stores the rungs of some walkers
-	indexWalkers  = 16
+	maxRecordedScans  = 1 << 14 // scans whose V is kept
+	maxRecordedValues = 1 << 23 // values of V of all chains
+	maxComparedScans  = 1 << 12 // scans whose target chains enter R̂ and the ESS
+	maxIndexScans     = 2000    // scans for which the rungs of some walkers are kept
 )
 
-// watch collects the results of a round.
-type watch struct {
-	adapts        bool
-	began         time.Time
-	scans         int
-	rungs, chains int
-	record        *tempering.Record
-	work          *workRecord // nil unless the rungs are noise levels
-	accept        []float64   // [K], mean
-	nonFinite     int
-	sweeps        []float64 // milliseconds
-
-	stats       []string // names of the statistics of the target chains: energy, then those of a state
-	ofState     diagnostics.Statistics
-	series      [][][]float64 // [statistic][chain][kept scan]
-	every, kept int           // the distance between stored scans, and their number
-
-	index       [][]int32
-	indexEvery  int
-	indexColumn int // columns whose walkers are followed
+// openRound is a round of a [Sampler] that has not ended yet.
+type openRound struct {
+	*ladder.Recorder
+	// adapts is RoundOptions.Adapt.
+	adapts bool
+	// began is when the round would have begun if it had never been interrupted.
+	began time.Time
+	// accept has the mean acceptance rate of the explorer on each rung, [K].
+	accept []float64
+	// nonFinite counts the proposals whose energy was not finite.
+	nonFinite int
+	// sweeps has the time of each swap sweep, in milliseconds.
+	sweeps []float64
 }
 
-func (s *Sampler) newWatch(o RoundOptions) (*watch, error) {
+// statisticsStride returns the first distance between the scans whose states are copied to the host. It is larger than 1 for large states.
+func (s Spec) statisticsStride() int { return 1 + s.rows()*s.dim()>>18 }
+
+// newRound returns a round without scans.
+func (s *Sampler) newRound(adapts bool) *openRound {
 	sp := s.t.cfg.Spec
-	if o.Scans < 1 {
-		return nil, fmt.Errorf("engine: round: %d scans, want at least 1", o.Scans)
-	}
-	w := &watch{adapts: o.Adapt, began: time.Now(), rungs: sp.Rungs, chains: sp.Chains, accept: make([]float64, sp.Rungs), indexEvery: 1,
-		indexColumn: min(sp.Chains, max(1, indexWalkers/sp.Rungs)), every: 1 + sp.rows()*sp.dim()>>18, kept: 1,
-		ofState: diagnostics.NewStatistics(sp.Seed, sp.dim())}
-	w.stats = append([]string{"energy"}, w.ofState.Names()...)
-	var err error
-	if w.record, err = tempering.NewRecord(sp.Rungs, sp.Chains, min(recordedScans, max(2, recordedSize/sp.rows()))); err != nil {
-		return nil, fmt.Errorf("engine: round: %w", err)
-	}
+	o := ladder.Options{Rungs: sp.Rungs, Ladders: sp.Chains, Dim: sp.dim(), Seed: sp.Seed, Energy: true,
+		V:          ladder.Thinning{Limit: min(maxRecordedScans, max(2, maxRecordedValues/sp.rows()))},
+		Statistics: ladder.Thinning{Limit: maxComparedScans, Stride: sp.statisticsStride()},
+		Walkers:    ladder.Thinning{Limit: maxIndexScans}}
 	if sp.noisy() != nil {
-		w.work = newWorkRecord(sp.Rungs, sp.Chains)
+		o.Work.Limit, o.Alternating = max(2, maxRecordedValues/4/sp.rows())&^1, true
 	}
-	w.series = make([][][]float64, len(w.stats))
-	for i := range w.series {
-		w.series[i] = make([][]float64, sp.Chains)
-	}
-	return w, nil
+	return &openRound{Recorder: ladder.NewRecorder(o), adapts: adapts, began: time.Now(), accept: make([]float64, sp.Rungs)}
 }
 
-// places records the rungs of some walkers, before the scan that moves them.
-func (w *watch) places(e *tempering.Ensemble) {
-	if w.scans%w.indexEvery != 0 {
-		return
-	}
-	if len(w.index) == indexScans {
-		w.index, w.indexEvery = everySecond(w.index), 2*w.indexEvery
-		if w.scans%w.indexEvery != 0 {
-			return
-		}
-	}
-	at := make([]int32, w.rungs*w.indexColumn)
-	for c := range w.indexColumn {
-		e.Positions(c, at[c*w.rungs:(c+1)*w.rungs])
-	}
-	w.index = append(w.index, at[:min(len(at), indexWalkers)])
-}
-
-func everySecond[T any](v []T) []T {
-	out := v[:0]
-	for i := 0; i < len(v); i += 2 {
-		out = append(out, v[i])
-	}
-	return slices.Clone(out)
-}
-
-// scan records the result of a scan, after its sweep was decided.
-func (w *watch) scan(s *Sampler, r Result) error {
-	t := s.t
-	w.record.Add(r.V)
-	if w.work != nil {
-		w.work.add(t.scan-1, r)
-	}
-	for k, a := range r.Accept {
-		w.accept[k] += (a - w.accept[k]) / float64(w.scans+1)
-	}
-	w.nonFinite += r.NonFinite
-	w.sweeps = append(w.sweeps, t.swept.time.Seconds()*1000)
-	still := make([]int, len(s.still))
-	for row, from := range t.swept.perm {
-		if int(from) == row {
-			still[row] = s.still[row] + 1
-		}
-	}
-	s.still = still
-	for j, restarted := range t.swept.restarted {
-		s.age[j]++
-		if restarted {
-			s.age[j] = 0
-		}
-	}
-	w.scans++
-	if (w.scans-1)%(w.every*w.kept) != 0 {
-		return nil
-	}
-	return w.states(s, r)
-}
-
-// states records statistics of the target chains.
-func (w *watch) states(s *Sampler, r Result) error {
-	t := s.t
-	if len(w.series[0][0]) == chainScans {
-		w.kept *= 2
-		for _, stat := range w.series {
-			for c := range stat {
-				stat[c] = everySecond(stat[c])
-			}
-		}
-	}
-	rows, err := t.TargetChains()
+// recordScan makes a scan, and adds it to the open round.
+func (s *Sampler) recordScan() error {
+	t, open := s.t, s.open
+	scan := ladder.Scan{Walkers: ladder.Positions(t.ensemble, open.Ladders())}
+	r, err := t.Explore()
 	if err != nil {
 		return err
 	}
-	dim := t.Dim()
-	if w.adapts && t.cfg.Spec.Variational {
-		s.fitted.add(rows, dim)
+	scan.V, scan.Restarted = r.V, t.swept.restarted
+	if t.cfg.Spec.noisy() != nil {
+		scan.Work = triedWork(t.scan-1, r, open.Ladders())
 	}
-	top := (w.rungs - 1) * w.chains
-	logReferences := t.logReferences(rows[:w.chains*dim])
-	for c := range w.chains {
-		x := rows[c*dim : (c+1)*dim]
-		energy := -r.V[t.perm[top+c]] - logReferences[c]
-		for i, value := range append([]float64{energy}, w.ofState.Of(x)...) {
-			w.series[i][c] = append(w.series[i][c], value)
+	if open.Statistics.Due(open.Scans) {
+		if scan.States, err = t.TargetChains(); err != nil {
+			return err
+		}
+		if open.adapts && t.cfg.Spec.Variational {
+			s.fitted.add(scan.States, t.Dim())
+		}
+		targets := t.perm[len(r.V)-open.Ladders():]
+		for b, logReference := range t.logReferences(scan.States) {
+			scan.Energy = append(scan.Energy, -r.V[targets[b]]-logReference)
 		}
 	}
+	open.Add(scan)
+	for k, a := range r.Accept {
+		open.accept[k] += (a - open.accept[k]) / float64(open.Scans)
+	}
+	open.nonFinite += r.NonFinite
+	open.sweeps = append(open.sweeps, t.swept.time.Seconds()*1000)
+	s.ageWalkers()
 	return nil
+}
+
+// ageWalkers counts the last scan for the walkers that it has not moved, and for the ladders without a restart.
+func (s *Sampler) ageWalkers() {
+	for row, from := range s.t.swept.perm {
+		s.still[row]++
+		if int(from) != row {
+			s.still[row] = 0
+		}
+	}
+	for b, restarted := range s.t.swept.restarted {
+		s.age[b]++
+		if restarted {
+			s.age[b] = 0
+		}
+	}
 }
 
 // logReferences returns log q at a state of each ladder, [chains].
@@ -190,93 +136,78 @@ func logDensity(q models.Gaussian, x []float32) float64 {
 	return sum
 }
 
-// rhat returns split R̂ of every statistic that has one.
-func (w *watch) rhat() map[string]float64 { return diagnostics.RHats(w.stats, w.series) }
+// summarise returns the results of a round so far.
+func (s *Sampler) summarise(open *openRound) (r *tempering.Round, err error) {
+	t, took := s.t, time.Since(open.began)
+	sp, cfg, stats := t.cfg.Spec, t.cfg.Tempering, t.Stats()
+	summary := ladder.Summary{Adapts: open.adapts, Path: cfg.Path, Schedule: cfg.Schedule, Explorer: sp.Sampler.Kind, ChainSteps: sp.Sampler.Steps,
+		Betas: t.adapting.ladder.Betas(), StepSizes: t.StepSizes(), Accept: open.accept, Rejections: stats.Rejections(), Attempts: stats.Attempts(),
+		SkipLogZ: sp.reference() == nil || !sp.Sampler.Adjusted()}
+	if cfg.Path != "power" {
+		summary.Reference = cfg.Reference
+	}
+	if !summary.SkipLogZ {
+		summary.LogMass = t.logMass()
+	}
+	var grid []float64
+	if summary.Attempts > 0 { // One scan tries only half of the pairs.
+		if summary.Curve, err = tempering.NewCurve(summary.Betas, summary.Rejections, float64(summary.Attempts)); err != nil {
+			return nil, fmt.Errorf("engine: round %d: %w", s.number, err)
+		}
+		grid = betaGrid(summary.Betas)
+	}
+	r = open.Round(summary)
+	r.Number, r.Seconds = s.number, took.Seconds()
+	r.Gradients = uint64(r.Scans) * uint64(sp.explored().Gradients())
+	r.NonFinite = uint64(open.nonFinite) + stats.NonFinite
+	s.describeExplorer(r)
+	s.describeWalkers(r)
+	slices.Sort(open.sweeps)
+	r.SwapP50, r.SwapP99 = open.sweeps[len(open.sweeps)/2], open.sweeps[len(open.sweeps)*99/100]
+	if sp.noisy() != nil {
+		r.Sigmas, r.Halves = sp.sigmas(r.Betas), open.compareHalves()
+	}
+	return r, open.Illustrate(r, summary.Curve, grid)
+}
 
-const overlapBins, histogramBins, curvePoints = 64, 48, 16 // points for each pair of rungs
+// describeExplorer adds to a round what its verdict must know about the kernel.
+func (s *Sampler) describeExplorer(r *tempering.Round) {
+	sp := s.t.cfg.Spec
+	r.Unadjusted, r.Settles, r.Discrete = !sp.Sampler.Adjusted(), sp.Sampler.Settles(), sp.Sampler.Discrete()
+	r.Slices, r.SingleMatrices, r.RhoV = sp.Sampler.Slices, models.SingleMatrices(sp.Network), s.t.Exploration()
+	if slices.Max(r.StepSizes) < sp.longest() { // Step sizes at the maximum may accept more.
+		r.TargetAccept = sp.Sampler.TargetAccept()
+	}
+}
 
-func (w *watch) round(s *Sampler, took time.Duration) (*tempering.Round, error) {
-	t := s.t
-	sp, cfg := t.cfg.Spec, t.cfg.Tempering
-	stats := t.Stats()
-	rhat, ess := diagnostics.Compared(w.stats, w.series)
-	r := &tempering.Round{Number: s.number, Kind: "measure", Scans: w.scans, Ladders: w.chains, ChainSteps: sp.Sampler.Steps,
-		Path: cfg.Path, Schedule: cfg.Schedule, Explorer: sp.Sampler.Kind, Slices: sp.Sampler.Slices, Reference: cfg.Reference,
-		Unadjusted: !sp.Sampler.Adjusted(), Settles: sp.Sampler.Settles(), Discrete: sp.Sampler.Discrete(), SingleMatrices: models.SingleMatrices(sp.Network),
-		Betas: t.adapting.ladder.Betas(), StepSizes: t.StepSizes(), Rejections: stats.Rejections(), Accept: w.accept, TargetAccept: sp.Sampler.TargetAccept(),
-		RhoV: t.Exploration(), Histograms: w.record.Histograms(histogramBins),
-		Restarts: stats.Restarts, Trips: stats.Trips, TripRate: t.ensemble.TripRate(),
-		RHat: rhat, ESS: ess, Up: t.ensemble.UpFraction(), Index: w.index, IndexStride: w.indexEvery,
-		NonFinite: uint64(w.nonFinite) + stats.NonFinite, Seconds: took.Seconds(),
-		Gradients: uint64(w.scans) * uint64(sp.explored().Gradients()),
-	}
-	if w.adapts {
-		r.Kind = "adapt"
-	}
-	logZ := func() (tempering.LogZ, error) { return w.record.LogZ(r.Betas) }
-	if w.work != nil {
-		r.Sigmas, logZ = sp.sigmas(r.Betas), func() (tempering.LogZ, error) { return tempering.LogZAlong(w.work.pairs) }
-		r.Halves = w.halves()
-	} else {
-		r.Overlap = w.record.Overlap(overlapBins)
-	}
-	if cfg.Path == "power" {
-		r.Reference = ""
-	}
-	if slices.Max(r.StepSizes) >= sp.longest() { // step sizes at the maximum may accept more
-		r.TargetAccept = 0
-	}
-	r.Attempts = stats.Pairs[0].Attempts
-	for _, p := range stats.Pairs {
-		r.Attempts = min(r.Attempts, p.Attempts)
-	}
-	if t.ensemble.TripScans() == 0 { // too short for a round trip
+// describeWalkers adds to a round how its walkers have travelled.
+func (s *Sampler) describeWalkers(r *tempering.Round) {
+	e := s.t.ensemble
+	r.Trips, r.TripRate, r.Up = e.Stats().Trips, e.TripRate(), e.UpFraction()
+	if e.TripScans() == 0 { // The round is too short for a round trip.
 		r.TripRate = math.NaN()
 	}
+	if r.Attempts > 0 {
+		r.PredictedTripRate = s.t.predictedTripRate(r.Rejections)
+	}
 	for _, scans := range s.still {
-		if scans > 10*w.rungs {
+		if scans > 10*len(r.Betas) {
 			r.Stuck++
 		}
 	}
 	ages := slices.Sorted(slices.Values(s.age))
 	r.MedianAge, r.P95Age = ages[len(ages)/2], ages[len(ages)*95/100]
-	slices.Sort(w.sweeps)
-	r.SwapP50, r.SwapP99 = w.sweeps[len(w.sweeps)/2], w.sweeps[len(w.sweeps)*99/100]
-	if r.Attempts == 0 { // a round of one scan
-		r.PredictedTripRate, r.TripRateBound, r.Barrier, r.RejectionSum = math.NaN(), math.NaN(), math.NaN(), math.NaN()
-		return r, nil
-	}
-	r.PredictedTripRate = t.predictedTripRate(r.Rejections)
-	r.RejectionSum = tempering.RejectionSum(r.Rejections)
-	curve, err := tempering.NewCurve(r.Betas, r.Rejections, float64(r.Attempts))
-	if err != nil {
-		return nil, fmt.Errorf("engine: round %d: %w", r.Number, err)
-	}
-	r.Barrier, r.BarrierLowerBound = curve.Total(), curve.LowerBound()
-	r.SuggestedRungs, r.TripRateBound = tempering.SuggestRungs(r.Barrier), tempering.TripRateBound(r.Barrier)
-	for i, beta := range r.Betas {
-		points := curvePoints
-		if i == len(r.Betas)-1 {
-			points = 1
-		}
-		for j := range points {
-			at := beta
-			if j > 0 {
-				at += float64((r.Betas[i+1] - beta) * float64(j) / curvePoints)
-			}
-			r.LambdaAt = append(r.LambdaAt, at)
-			r.LambdaDensity = append(r.LambdaDensity, curve.Density(at))
-			r.LambdaBarrier = append(r.LambdaBarrier, curve.At(at))
+}
+
+// betaGrid returns the β of a ladder with equally spaced points between each two.
+func betaGrid(betas []float64) (grid []float64) {
+	const pointsPerPair = 16
+	for k, next := range betas[1:] {
+		for j := range pointsPerPair {
+			grid = append(grid, betas[k]+float64((next-betas[k])*float64(j)/pointsPerPair))
 		}
 	}
-	if sp.reference() != nil && sp.Sampler.Adjusted() {
-		if z, err := logZ(); err == nil {
-			r.LogZ = new(z.From(t.logMass()))
-		} else { // only the energies are invalid; everything else is valid
-			r.LogZFault = strings.TrimPrefix(err.Error(), "tempering: log Z: ")
-		}
-	}
-	return r, nil
+	return append(grid, betas[len(betas)-1])
 }
 
 // predictedTripRate returns the rate of round trips that the rejection rates allow with this schedule.

@@ -4,12 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
+	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -51,9 +52,9 @@ type SamplerConfig struct {
 // The results of an adapting round only show the progress of the adaptation; only those of measuring rounds may be reported.
 type Sampler struct {
 	t      *Trainer
-	start  Adapted // of the configuration
-	number int     // the number of finished rounds
-	open   *watch  // of the round that is running, or that Load has restored; else nil
+	start  Adapted    // of the configuration
+	number int        // the number of finished rounds
+	open   *openRound // of the round that is running, or that Load has restored; else nil
 
 	still  []int    // [rows] for how many scans the walker of a row has stayed there
 	age    []uint64 // [B] scans since the column's last restart
@@ -242,15 +243,7 @@ func (s Standing) Round() (*tempering.Round, error) {
 func (s Standing) ExpectedTrips() float64 { return s.lazy.trips() }
 
 // RHat returns the largest split R̂ of the round so far; NaN if it is too early.
-func (s Standing) RHat() float64 {
-	worst := math.NaN()
-	for _, v := range s.lazy.rhats() {
-		if math.IsNaN(worst) || v > worst {
-			worst = v
-		}
-	}
-	return worst
-}
+func (s Standing) RHat() float64 { return ladder.MaxRHat(s.lazy.rhats()) }
 
 // variationalRound is the first round after which a variational reference is fitted: before that, chains are far from the target
 // distribution.
@@ -264,18 +257,16 @@ func (s *Sampler) Round(ctx context.Context, o RoundOptions) (*tempering.Round, 
 		return nil, ErrNotStarted
 	}
 	if s.open == nil {
-		var err error
-		if s.open, err = s.beginRound(o); err != nil {
+		if err := s.beginRound(o); err != nil {
 			return nil, err
 		}
 	}
-	w := s.open
 	defer func() { s.open = nil }()
-	if err := s.scans(ctx, w, o); err != nil && !errors.Is(err, ErrEnough) {
+	if err := s.scans(ctx, o); err != nil && !errors.Is(err, ErrEnough) {
 		return nil, err
 	}
 	s.number++
-	round, err := w.round(s, time.Since(w.began))
+	round, err := s.summarise(s.open)
 	if err != nil {
 		return nil, err
 	}
@@ -287,60 +278,63 @@ func (s *Sampler) Round(ctx context.Context, o RoundOptions) (*tempering.Round, 
 		if err := t.setSteps(0); err != nil {
 			return nil, err
 		}
+		s.forgetValues() // The next scan has the same bits within a round and outside of one.
 	}
 	return round, nil
 }
 
-// beginRound resets the statistics.
-func (s *Sampler) beginRound(o RoundOptions) (*watch, error) {
-	t := s.t
-	w, err := s.newWatch(o)
-	if err != nil {
-		return nil, err
+// beginRound resets the statistics, and opens a round.
+func (s *Sampler) beginRound(o RoundOptions) error {
+	if o.Scans < 1 {
+		return fmt.Errorf("engine: round: %d scans, want at least 1", o.Scans)
 	}
+	t, open := s.t, s.newRound(o.Adapt)
 	defer t.FreeTables()
-	s.fitted = moments{}
 	if o.Adapt {
 		if err := t.useScales(); err != nil {
-			return nil, err
+			return err
 		}
 		if err := t.setSteps(0); err != nil {
-			return nil, err
+			return err
 		}
 	}
 	t.ensemble.Reset()
 	t.moves.reset()
-	for _, chains := range t.group.heldShards() { // a round has the same bits after Resume
-		chains.Noise().Forget()
-	}
-	return w, nil
+	s.forgetValues() // A round has the same bits after Resume.
+	s.open, s.fitted = open, moments{}
+	return nil
 }
 
-// scans makes the remaining scans of a round.
-func (s *Sampler) scans(ctx context.Context, w *watch, o RoundOptions) error {
-	t, began := s.t, time.Now()
-	trips := func() float64 {
-		return t.predictedTripRate(t.Stats().Rejections()) * float64(max(w.scans-2*w.rungs, 0)*w.chains)
+// forgetValues drops the energies and gradients that chains on noise levels keep from scan to scan.
+func (s *Sampler) forgetValues() {
+	for _, chains := range s.t.group.heldShards() {
+		chains.Noise().Forget()
 	}
-	soFar := func() (*tempering.Round, error) { return w.round(s, time.Since(w.began)) }
+}
+
+// scans makes the remaining scans of the open round.
+func (s *Sampler) scans(ctx context.Context, o RoundOptions) error {
+	t, open, began := s.t, s.open, time.Now()
+	lazy := &lazyFigures{
+		trips: func() float64 {
+			return t.predictedTripRate(t.Stats().Rejections()) * float64(max(open.Scans-2*t.cfg.Spec.Rungs, 0)*open.Ladders())
+		},
+		rhats: func() map[string]float64 { return diagnostics.RHats(open.Names, open.Statistics.Values) },
+		round: func() (*tempering.Round, error) { return s.summarise(open) },
+	}
 	for {
-		if o.Each != nil && w.scans > 0 {
-			if err := o.Each(Standing{w.scans, t.Stats().Restarts, time.Since(began), &lazyFigures{trips, w.rhat, soFar}}); err != nil {
+		if o.Each != nil && open.Scans > 0 {
+			if err := o.Each(Standing{open.Scans, open.TotalRestarts(), time.Since(began), lazy}); err != nil {
 				return err
 			}
 		}
-		if w.scans >= o.Scans {
+		if open.Scans >= o.Scans {
 			return nil
 		}
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		w.places(t.ensemble)
-		r, err := t.Explore()
-		if err != nil {
-			return err
-		}
-		if err := w.scan(s, r); err != nil {
+		if err := s.recordScan(); err != nil {
 			return err
 		}
 		if !o.Adapt {

@@ -4,8 +4,10 @@ import (
 	"bytes"
 	"encoding/gob"
 	"fmt"
+	"slices"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -21,7 +23,7 @@ type samplerState struct {
 	Round  *roundState // nil between rounds
 }
 
-// roundState has the fields of a [watch] that scans change.
+// roundState has the fields of an [openRound] that scans change.
 type roundState struct {
 	Elapsed          time.Duration
 	Scans, NonFinite int
@@ -33,7 +35,8 @@ type roundState struct {
 	Index            [][]int32
 	Pairs            []tempering.Pair
 	PairStride       int
-	PairAttempts     []int
+	PairAttempts     []int            // only earlier versions read it
+	Invalid          []ladder.Invalid // nil from earlier versions
 }
 
 // Save returns the state of the sampler, between two rounds or from RoundOptions.Each of a measuring round. It lacks the scales that
@@ -71,7 +74,7 @@ func (s *Sampler) save(withParams bool) ([]byte, error) {
 		state.Noise = append(state.Noise, arrays)
 	}
 	if s.open != nil {
-		state.Round = s.open.state()
+		state.Round = s.roundState()
 	}
 	var out bytes.Buffer
 	err = gob.NewEncoder(&out).Encode(state)
@@ -112,42 +115,39 @@ func (s *Sampler) Load(data []byte) (err error) {
 	s.number, s.open = state.Number, nil
 	copy(s.still, state.Still)
 	copy(s.age, state.Age)
-	if state.Round == nil {
-		return nil
+	if state.Round != nil {
+		s.reopenRound(state.Round)
 	}
-	if s.open, err = s.newWatch(RoundOptions{Scans: state.Round.Scans}); err != nil {
-		return err
-	}
-	s.open.restore(state.Round)
 	return nil
 }
 
-func (w *watch) state() *roundState {
-	r := &roundState{Elapsed: time.Since(w.began), Scans: w.scans, NonFinite: w.nonFinite, Stride: w.record.Stride(), Accept: w.accept, Sweeps: w.sweeps,
-		Series: w.series, Kept: w.kept, IndexEvery: w.indexEvery, Index: w.index}
-	for row := range w.rungs * w.chains {
-		r.V = append(r.V, w.record.Chain(row/w.chains, row%w.chains))
-	}
-	if w.work != nil {
-		r.Pairs, r.PairStride, r.PairAttempts = w.work.pairs, w.work.stride, w.work.attempts
+// roundState returns the state of the open round.
+func (s *Sampler) roundState() *roundState {
+	open := s.open
+	r := &roundState{Elapsed: time.Since(open.began), Scans: open.Scans, NonFinite: open.nonFinite, Accept: open.accept, Sweeps: open.sweeps,
+		V: slices.Concat(open.V.Values...), Stride: open.V.Stride, Invalid: open.Invalid, Pairs: open.Pairs(), PairStride: open.Work.Stride,
+		Series: open.Statistics.Values, Kept: open.Statistics.Stride / s.t.cfg.Spec.statisticsStride(),
+		Index: open.Walkers.Kept, IndexEvery: open.Walkers.Stride}
+	for i := range r.Pairs { // The pairs that the next scan will not try were tried in the last one.
+		r.PairAttempts = append(r.PairAttempts, (open.Scans+int((s.t.scan+uint64(i))%2))/2)
 	}
 	return r
 }
 
-func (w *watch) restore(r *roundState) {
-	w.began = time.Now().Add(-r.Elapsed)
-	w.scans, w.nonFinite = r.Scans, r.NonFinite
-	w.accept, w.sweeps = r.Accept, r.Sweeps
-	w.series, w.kept = r.Series, r.Kept
-	w.index, w.indexEvery = r.Index, r.IndexEvery
-	v := make([]float64, len(r.V))
-	for scan := range r.Scans { // the record drops the same scans again, so any values will do for them
-		for row, kept := range r.V {
-			v[row] = kept[scan/r.Stride]
-		}
-		w.record.Add(v)
+// reopenRound continues a measuring round, after its walkers have been restored.
+func (s *Sampler) reopenRound(r *roundState) {
+	open := s.newRound(false)
+	open.began = open.began.Add(-r.Elapsed)
+	open.Scans, open.nonFinite = r.Scans, r.NonFinite
+	open.accept, open.sweeps = r.Accept, r.Sweeps
+	open.Restarts = s.t.ensemble.Snapshot().Restarts
+	open.V.Values, open.V.Stride = slices.Collect(slices.Chunk(r.V, open.Ladders())), r.Stride
+	open.Statistics.Values, open.Statistics.Stride = r.Series, r.Kept*open.Statistics.Stride
+	open.Walkers.Kept, open.Walkers.Stride = r.Index, r.IndexEvery
+	open.Work.Stride = r.PairStride
+	for i, pair := range r.Pairs {
+		open.Work.Values[2*i], open.Work.Values[2*i+1] = pair.Up, pair.Down
 	}
-	if w.work != nil {
-		w.work.pairs, w.work.stride, w.work.attempts = r.Pairs, r.PairStride, r.PairAttempts
-	}
+	copy(open.Invalid, r.Invalid)
+	s.open = open
 }

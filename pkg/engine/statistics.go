@@ -55,14 +55,6 @@ func (c *correlations) rates(drawn int) []float64 {
 	return out
 }
 
-func mean(v []float64) float64 {
-	sum := 0.0
-	for _, x := range v {
-		sum += x
-	}
-	return sum / float64(len(v))
-}
-
 // driftMeter measures how much a training step changes the distribution of every rung: by the effective share of the chains after
 // reweighting them to the new distribution.
 type driftMeter struct {

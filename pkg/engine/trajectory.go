@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
@@ -242,9 +244,9 @@ func minus(a, b []float64) []float64 {
 	return out
 }
 
-// swap tries the pairs of one parity, and returns the mean acceptance of all, [K−1]. The ratio has both distributions at both states: with
-// only the energy of each state in its own model the acceptance would be too high.
-func (t *Trajectory) swap(lower, upper [][]float64) (accept []float64, restarts uint64) {
+// swap tries the pairs of one parity. It returns the mean acceptance of all, [K−1], and which ladders had a restart, [B]. The ratio has both
+// distributions at both states: with only the energy of each state in its own model the acceptance would be too high.
+func (t *Trajectory) swap(lower, upper [][]float64) (accept []float64, restarted []bool) {
 	n, dim := t.cfg.Spec.Chains, t.Dim()
 	for i := range lower {
 		sum := 0.0
@@ -266,37 +268,58 @@ func (t *Trajectory) swap(lower, upper [][]float64) (accept []float64, restarts 
 		}
 		accept = append(accept, sum/float64(n))
 	}
-	last := t.fresh[len(t.fresh)-1]
-	for b, fresh := range last {
-		if fresh {
-			restarts++
-			last[b] = false
+	restarted = slices.Clone(t.fresh[len(t.fresh)-1])
+	clear(t.fresh[len(t.fresh)-1])
+	return accept, restarted
+}
+
+// trajectoryScan has the results of a scan of a [Trajectory].
+type trajectoryScan struct {
+	ladder.Scan
+	// explored has the acceptance rate of the explorer under each model, and swapped that of each pair, [K−1] both.
+	explored, swapped []float64
+	// nonFinite counts the proposals whose energy was not finite.
+	nonFinite int
+}
+
+// makeScan explores and swaps. With states, the result has those of the target rung before the swaps, and their energies.
+func (t *Trajectory) makeScan(ctx context.Context, states bool) (s trajectoryScan, err error) {
+	if err := ctx.Err(); err != nil {
+		return s, err
+	}
+	if s.explored, s.nonFinite, err = t.explore(); err != nil {
+		return s, err
+	}
+	if sp, top := t.cfg.Spec, len(t.x)-1; states {
+		s.States = slices.Clone(t.x[top])
+		for b, v := range t.v[top] {
+			s.Energy = append(s.Energy, -v-sp.logReference(*cmp.Or(sp.Reference, &models.Gaussian{}), s.States[b*t.Dim():][:t.Dim()]))
 		}
 	}
-	return accept, restarts
+	lower, upper, err := t.ratios(ctx)
+	if err != nil {
+		return s, err
+	}
+	for i := range lower {
+		s.Work = append(s.Work, lower[i], scaled(-1, upper[i]))
+	}
+	s.swapped, s.Restarted = t.swap(lower, upper)
+	t.scan++
+	return s, nil
 }
 
 // Adapt makes scans in which the step sizes change.
 func (t *Trajectory) Adapt(ctx context.Context, scans int) error {
 	for range scans {
-		if err := ctx.Err(); err != nil {
-			return err
-		}
-		accept, _, err := t.explore()
+		s, err := t.makeScan(ctx, false)
 		if err != nil {
 			return err
 		}
-		lower, upper, err := t.ratios(ctx)
-		if err != nil {
-			return err
-		}
-		t.swap(lower, upper)
 		if t.cfg.Spec.Sampler.TargetAccept() > 0 {
-			t.sizes.Observe(accept)
+			t.sizes.Observe(s.explored)
 			t.sizes.Move()
 			t.setSizes()
 		}
-		t.scan++
 	}
 	t.began = t.scan
 	return nil
@@ -307,126 +330,61 @@ func (t *Trajectory) Measure(ctx context.Context, o RoundOptions) (*tempering.Ro
 	if o.Scans < 1 {
 		return nil, errors.New("engine: trajectory: no scans, want at least 1")
 	}
-	s, k, n, dim := t.cfg.Spec, len(t.x), t.cfg.Spec.Chains, t.Dim()
-	began := time.Now()
-	pairs := make([]tempering.Pair, k-1)
-	for i := range pairs {
-		pairs[i] = tempering.Pair{Up: make([][]float64, n), Down: make([][]float64, n)}
+	sp, k, n := t.cfg.Spec, len(t.x), t.cfg.Spec.Chains
+	began, thinning := time.Now(), ladder.Thinning{Limit: maxComparedScans, Eager: true}
+	recorder := ladder.NewRecorder(ladder.Options{Rungs: k, Ladders: n, Dim: t.Dim(), Seed: sp.Seed, Energy: true, Work: thinning, Statistics: thinning})
+	explored, rejected, nonFinite := make([]float64, k-1), make([]float64, k-1), 0 // sums over the scans
+	lazy := &lazyFigures{
+		trips: func() float64 {
+			return tempering.PredictedTripRate(divided(rejected, recorder.Scans)) * float64(max(recorder.Scans-2*k, 0)*n)
+		},
+		rhats: func() map[string]float64 {
+			return diagnostics.RHats(recorder.Names, grouped(recorder.Statistics.Values))
+		},
 	}
-	of := diagnostics.NewStatistics(s.Seed, dim)
-	names := append([]string{"energy"}, of.Names()...)
-	series := make([][][]float64, len(names))
-	for i := range series {
-		series[i] = make([][]float64, n)
-	}
-	reject, explored := make([]float64, k-1), make([]float64, k)
-	r := &tempering.Round{Number: 1, Kind: "measure", Ladders: n, ChainSteps: s.Sampler.Steps, Path: tempering.PathTrajectory, Schedule: "deo",
-		Explorer: s.Sampler.Kind, Reference: "gaussian", Discrete: s.Sampler.Discrete(), TargetAccept: s.Sampler.TargetAccept()}
-	if s.SiteReference != nil {
-		r.Reference = "sites"
-	}
-	every := 1 // scans between two whose energies and statistics are kept
-	rejections := func() []float64 {
-		out := make([]float64, k-1)
-		for i, v := range reject {
-			out[i] = v / float64(r.Scans)
-		}
-		return out
-	}
-	for r.Scans < o.Scans {
-		if err := ctx.Err(); err != nil {
-			return nil, err
-		}
-		accept, nonFinite, err := t.explore()
+	for recorder.Scans < o.Scans {
+		s, err := t.makeScan(ctx, recorder.Statistics.Due(recorder.Scans))
 		if err != nil {
 			return nil, err
 		}
-		r.NonFinite += uint64(nonFinite)
-		for i, a := range accept {
-			explored[i+1] += a
+		recorder.Add(s.Scan)
+		nonFinite += s.nonFinite
+		for i := range k - 1 {
+			explored[i] += s.explored[i]
+			rejected[i] += 1 - s.swapped[i]
 		}
-		if len(series[0][0]) == chainScans {
-			every *= 2
-			for b := range n {
-				for i := range series {
-					series[i][b] = everySecond(series[i][b])
-				}
-				for i := range pairs {
-					pairs[i].Up[b], pairs[i].Down[b] = everySecond(pairs[i].Up[b]), everySecond(pairs[i].Down[b])
-				}
-			}
-		}
-		keep := r.Scans%every == 0
-		last := t.x[k-1]
-		for b := range n {
-			if !keep {
-				break
-			}
-			x := last[b*dim : (b+1)*dim]
-			var q models.Gaussian
-			if s.Reference != nil {
-				q = *s.Reference
-			}
-			for i, v := range append([]float64{-t.v[k-1][b] - s.logReference(q, x)}, of.Of(x)...) {
-				series[i][b] = append(series[i][b], v)
-			}
-		}
-		lower, upper, err := t.ratios(ctx)
-		if err != nil {
-			return nil, err
-		}
-		for i := range pairs {
-			for b := range n {
-				if !keep {
-					break
-				}
-				pairs[i].Up[b] = append(pairs[i].Up[b], lower[i][b])
-				pairs[i].Down[b] = append(pairs[i].Down[b], -upper[i][b])
-			}
-		}
-		swapped, restarts := t.swap(lower, upper)
-		for i, a := range swapped {
-			reject[i] += 1 - a
-		}
-		r.Restarts += restarts
-		t.scan++
-		r.Scans++
 		if o.Each == nil {
 			continue
 		}
-		err = o.Each(Standing{r.Scans, r.Restarts, time.Since(began), &lazyFigures{trips: func() float64 {
-			return tempering.PredictedTripRate(rejections()) * float64(max(r.Scans-2*k, 0)*n)
-		}, rhats: func() map[string]float64 { return diagnostics.RHats(names, grouped(series)) }}})
-		if errors.Is(err, ErrEnough) {
+		if err := o.Each(Standing{recorder.Scans, recorder.TotalRestarts(), time.Since(began), lazy}); errors.Is(err, ErrEnough) {
 			break
-		}
-		if err != nil {
+		} else if err != nil {
 			return nil, err
 		}
 	}
-	for i := 1; i < k; i++ {
-		explored[i] /= float64(r.Scans)
+	summary := ladder.Summary{Path: tempering.PathTrajectory, Schedule: "deo", Reference: "gaussian", Explorer: sp.Sampler.Kind, ChainSteps: sp.Sampler.Steps,
+		StepSizes: append([]float64{0}, t.steps...), Accept: append([]float64{1}, divided(explored, recorder.Scans)...),
+		Rejections: divided(rejected, recorder.Scans), Attempts: uint64(recorder.Scans * n / 2), LogMass: sp.massOfReference()}
+	for i := range k {
+		summary.Betas = append(summary.Betas, float64(i)/float64(k-1))
 	}
-	r.Old = t.Old()
-	explored[0] = 1
-	r.Betas = make([]float64, k)
-	for i := range r.Betas {
-		r.Betas[i] = float64(i) / float64(k-1)
+	if sp.SiteReference != nil {
+		summary.Reference = "sites"
 	}
-	r.StepSizes, r.Accept, r.Rejections, r.Attempts = append([]float64{0}, t.steps...), explored, rejections(), uint64(r.Scans*n/2)
-	r.Trips, r.TripRate, r.PredictedTripRate = r.Restarts, float64(r.Restarts)/float64(n*r.Scans), tempering.PredictedTripRate(r.Rejections)
-	r.RHat = diagnostics.RHats(names, grouped(series))
-	_, r.ESS = diagnostics.Compared(names, series)
-	r.Barrier, r.BarrierLowerBound = tempering.Barrier(r.Rejections, float64(r.Attempts))
-	r.RejectionSum, r.SuggestedRungs, r.TripRateBound = tempering.RejectionSum(r.Rejections), tempering.SuggestRungs(r.Barrier), tempering.TripRateBound(r.Barrier)
-	r.Seconds, r.Gradients = time.Since(began).Seconds(), uint64(r.Scans*len(t.rungs)*s.pastSpec(false).Gradients())
-	if z, err := tempering.LogZAlong(pairs); err == nil {
-		z := z.From(s.massOfReference())
-		r.LogZ = &z
-	} else {
-		r.LogZFault = err.Error()
-	}
+	r := recorder.Round(summary)
+	r.Discrete, r.TargetAccept = sp.Sampler.Discrete(), sp.Sampler.TargetAccept()
+	r.RHat, r.Old, r.NonFinite = lazy.rhats(), t.Old(), uint64(nonFinite)
+	r.Trips, r.TripRate = r.Restarts, float64(r.Restarts)/float64(n*r.Scans)
+	r.Seconds, r.Gradients = time.Since(began).Seconds(), uint64(r.Scans*len(t.rungs)*sp.pastSpec(false).Gradients())
 	return r, nil
+}
+
+// divided returns the means that sums over n scans give.
+func divided(sums []float64, n int) (means []float64) {
+	for _, sum := range sums {
+		means = append(means, sum/float64(n))
+	}
+	return means
 }
 
 // Old returns the number of walkers per ladder that were drawn before the measurement began.

@@ -3,6 +3,8 @@ package tempering
 import (
 	"fmt"
 	"math"
+
+	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 )
 
 // Subfamily is a part of the states with ladders of its own, which never leave it. Z of a distribution is the sum over such parts.
@@ -25,13 +27,14 @@ type Subfamily struct {
 func (s Subfamily) Reliable() bool { return s.doubt() == "" }
 
 func (s Subfamily) doubt() string {
-	switch want := RestartsForLogZ(s.Ladders); {
+	want := reliability.Subfamily
+	switch lack := want.Check(reliability.Evidence{Ladders: s.Ladders, Restarts: s.Restarts, RHat: rounded(s.RHat, 3)}); {
 	case math.IsNaN(s.LogZ):
 		return "no log Z"
-	case s.Restarts < want:
-		return fmt.Sprintf("%s, want %d", number(s.Restarts, "restart"), want)
-	case math.IsNaN(s.RHat) || apart(s.RHat):
-		return fmt.Sprintf("R̂ %.2f, want %.1f or less", s.RHat, apartRHat)
+	case lack == reliability.FewRestarts:
+		return fmt.Sprintf("%s, want %d", number(s.Restarts, "restart"), want.MinRestarts(s.Ladders))
+	case lack == reliability.HighRHat:
+		return fmt.Sprintf("R̂ %.2f, want %.1f or less", s.RHat, want.MaxRHat)
 	}
 	return ""
 }

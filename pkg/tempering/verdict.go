@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 )
 
 // Finding is a result of a round in words.
@@ -23,10 +25,6 @@ type diagnosis struct{ level, what, cure string }
 
 // Unseen is a remark for good verdicts about what no verdict can know.
 const Unseen = "a verdict cannot see a mode or a tail that no chain has reached: other starts, or data, can show it"
-
-// enough is the R̂ below which chains have mixed, apart the one above which they have not reached the same distribution (Vehtari et
-// al. 2021; Gelman and Rubin 1992).
-const enoughRHat, apartRHat = 1.01, 1.1
 
 // FewestForRHat is the number of ladders or chains that an R̂ needs: two are not enough for the variance between them.
 const FewestForRHat = 3
@@ -173,8 +171,8 @@ func (r *Round) Warnings() (out []string) {
 // Mixes reports whether the verdict is that the round mixes, with warnings or without.
 func (r *Round) Mixes() bool { return r.Status() == StatusMixes }
 
-// LogZDoubt says why log Z of the round, and a likelihood that depends on it, must not be reported; "" if they are reliable. All code that
-// shows one of them uses this rule: a value with a doubt is never a headline.
+// LogZDoubt says why log Z of the round, and a likelihood that depends on it, must not be reported; "" if they are reliable. A value with
+// a doubt is never a headline. The many short ladders of contexts have weaker requirements.
 func (r *Round) LogZDoubt() string {
 	if r.LogZ == nil {
 		if r.LogZFault != "" {
@@ -185,8 +183,8 @@ func (r *Round) LogZDoubt() string {
 	if r.Subfamilies != nil {
 		return r.unmixedSubfamilies()
 	}
-	if want := RestartsForLogZ(r.Ladders); r.Restarts < want {
-		return fmt.Sprintf("%s of %s, want %d", number(r.Restarts, "restart"), number(r.Ladders, "ladder"), want)
+	if lack := r.lackingRestarts(); lack != "" {
+		return lack
 	}
 	if math.IsNaN(r.LogZ.Bridge) || math.IsInf(r.LogZ.Bridge, 0) {
 		return fmt.Sprintf("the bridge gives %v", r.LogZ.Bridge)
@@ -215,11 +213,16 @@ func (r *Round) SamplesDoubt() string {
 	return "verdict of its ladder: " + r.Verdict()
 }
 
-// restartsForLogZ is the number of restarts per ladder from which log Z may be reported.
-const restartsForLogZ = 10
-
 // RestartsForLogZ is the number of restarts, over all ladders, without which LogZDoubt has a doubt.
-func RestartsForLogZ(ladders int) uint64 { return restartsForLogZ * uint64(ladders) }
+func RestartsForLogZ(ladders int) uint64 { return reliability.LogZ.MinRestarts(ladders) }
+
+// lackingRestarts describes the restarts of the round if they are too few for log Z; else it is "".
+func (r *Round) lackingRestarts() string {
+	if reliability.LogZ.HasRestarts(r.Restarts, r.Ladders) {
+		return ""
+	}
+	return fmt.Sprintf("%s of %s, want %d", number(r.Restarts, "restart"), number(r.Ladders, "ladder"), RestartsForLogZ(r.Ladders))
+}
 
 // noun returns "ladder", or "chain" for chains that do not swap.
 func (r *Round) noun() string {
@@ -256,7 +259,7 @@ func (r *Round) summary() string {
 	if _, rhat := largest(r.RHat, 1); !math.IsNaN(rhat) {
 		parts = append(parts, fmt.Sprintf("R̂ %.3f", rhat))
 	}
-	if z := r.LogZ; z != nil && r.Restarts >= RestartsForLogZ(r.Ladders) && !r.heavyTailed() {
+	if z := r.LogZ; z != nil && r.lackingRestarts() == "" && !r.heavyTailed() {
 		decimals := decimalsOf(z.BridgeErr)
 		text := fmt.Sprintf("log Z %.*f", decimals, z.Bridge)
 		if !math.IsNaN(z.BridgeErr) {
@@ -306,9 +309,9 @@ func (r *Round) fewEach() bool {
 }
 
 // apart says that the ladders have not reached the same distribution, mixed that they cannot be told apart.
-func apart(rhat float64) bool { return rounded(rhat, 3) > apartRHat }
+func apart(rhat float64) bool { return rounded(rhat, 3) > reliability.ApartRHat }
 
-func mixed(rhat float64) bool { return rounded(rhat, 3) < enoughRHat }
+func mixed(rhat float64) bool { return rounded(rhat, 3) < reliability.MixedRHat }
 
 // rounded is x as it is printed, so that no finding compares digits that the reader does not see.
 func rounded(x float64, decimals int) float64 {

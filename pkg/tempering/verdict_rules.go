@@ -276,8 +276,8 @@ func (r *Round) evidence() (out []diagnosis) {
 	if z == nil {
 		return out
 	}
-	if want := RestartsForLogZ(r.Ladders); r.Restarts < want {
-		out = append(out, diagnosis{"warn", fmt.Sprintf("log Z is not reliable after %s of %s, want %d", number(r.Restarts, "restart"), number(r.Ladders, "ladder"), want), r.longer()})
+	if lack := r.lackingRestarts(); lack != "" {
+		out = append(out, diagnosis{"warn", "log Z is not reliable after " + lack, r.longer()})
 	}
 	switch forward, reverse := rounded(z.ForwardK, 2) > 0.7, rounded(z.ReverseK, 2) > 0.7; {
 	case r.Search != nil:

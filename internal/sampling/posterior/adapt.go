@@ -63,9 +63,9 @@ const (
 )
 
 // rehearse makes a round in which the steps adapt, and then spaces the rungs evenly along the barrier.
-func (r *run) rehearse(scans int) (*watch, *tempering.Round, error) {
-	w, err := r.newWatch(true)
-	for err == nil && (w.scans < 2 || w.scans < scans && !r.late(adaptTime)) {
+func (r *run) rehearse(scans int) (*openRound, *tempering.Round, error) {
+	w, err := r.beginRound(true)
+	for err == nil && (w.scans() < 2 || w.scans() < scans && !r.late(adaptTime)) {
 		err = w.scan()
 	}
 	if err != nil {
@@ -80,11 +80,11 @@ func (r *run) rehearse(scans int) (*watch, *tempering.Round, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	ladder, err := curve.Ladder(cmp.Or(r.Rungs, min(max(r.rungsFor(round), 2), 2*len(round.Betas), maxRungs)))
+	spaced, err := curve.Ladder(cmp.Or(r.Rungs, min(max(r.rungsFor(round), 2), 2*len(round.Betas), maxRungs)))
 	if err != nil { // the barrier is so steep that two β are equal
 		return w, round, nil
 	}
-	r.fitted, err = r.respaced(r.fitted, r.fitted.q, ladder.Betas())
+	r.fitted, err = r.respaced(r.fitted, r.fitted.q, spaced.Betas())
 	return w, round, err
 }
 
@@ -180,7 +180,7 @@ func (r *run) tooManyRidges(round *tempering.Round) bool {
 }
 
 // improve gives the fitted leg a reference that is fitted to the states of a round, and that has the new places if there are any.
-func (r *run) improve(w *watch, newPlaces bool) (err error) {
+func (r *run) improve(w *openRound, newPlaces bool) (err error) {
 	if newPlaces {
 		r.lateModes++
 		r.tooManyModes = r.tooManyModes || r.lateModes > maxLateModes

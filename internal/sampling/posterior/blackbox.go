@@ -148,7 +148,7 @@ func (r *run) rungsFor(round *tempering.Round) int {
 }
 
 // statesForFit returns the states of a round to which the reference is fitted. A black box keeps the later half of the earlier ones too.
-func (r *run) statesForFit(w *watch, newPlaces bool) []point {
+func (r *run) statesForFit(w *openRound, newPlaces bool) []point {
 	if !r.blackBox {
 		return w.states(0.2)
 	}
@@ -191,14 +191,14 @@ func (r *run) reference() *mixture {
 	return guarded(newMixture(parts, weights), r.wideRef)
 }
 
-// slowByValues is [watch.slow] for a black box: most of the calls are still to come, and the states so far are enough for a better fit.
-func (w *watch) slowByValues(round *tempering.Round) bool {
+// slowByValues is [openRound.slow] for a black box: most of the calls are still to come, and the states so far are enough for a better fit.
+func (w *openRound) slowByValues(round *tempering.Round) bool {
 	const minShortfall = 4
-	return !w.tooManyModes && w.scans*w.Ladders >= maxFitted && w.shortfall(round) > minShortfall*max(1, w.ESS/MinESS, math.Pow(LogZError/w.LogZError, 2))
+	return !w.tooManyModes && w.scans()*w.Ladders >= maxFitted && w.shortfall(round) > minShortfall*max(1, w.ESS/MinESS, math.Pow(LogZError/w.LogZError, 2))
 }
 
 // checkNeck warns of a funnel in a black box, which has no trajectories that would diverge there.
-func (w *watch) checkNeck(round *tempering.Round) {
+func (w *openRound) checkNeck(round *tempering.Round) {
 	if !w.blackBox || w.isImproper() || w.cutShort {
 		return
 	}

@@ -56,7 +56,7 @@ func TestMovesWithoutGradientsKeepTheirDistribution(t *testing.T) {
 	}
 	l.localMoves = thinMoves
 	for range 4 {
-		if err := l.swap(l.explore(r.target)); err != nil {
+		if _, err := l.swap(l.explore(r.target)); err != nil {
 			t.Fatal(err)
 		}
 	}

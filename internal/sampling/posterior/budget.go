@@ -68,8 +68,8 @@ func (t *target) forFork() limits {
 }
 
 // outOfCalls reports whether another scan and the checks may exceed Options.MaxCalls.
-func (w *watch) outOfCalls() bool {
-	scan := (w.allGradients() - w.first) / uint64(w.scans)
+func (w *openRound) outOfCalls() bool {
+	scan := (w.allGradients() - w.gradientsBefore) / uint64(w.scans())
 	return w.MaxCalls > 0 && w.allGradients()+2*scan+uint64(drawnAhead*w.Ladders)+checkCalls > w.maxCalls
 }
 

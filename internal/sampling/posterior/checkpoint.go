@@ -37,7 +37,7 @@ func (r *run) snapshot() error {
 	buffer := bytes.NewBufferString(checkpointMagic)
 	if w := r.measured; w != nil { // its states are nearly all of the size
 		const bytesPerNumber, otherNumbers = 9, 24
-		buffer.Grow(len(w.draws) * r.Ladders * (r.dim() + otherNumbers) * bytesPerNumber)
+		buffer.Grow(len(w.draws.Kept) * r.Ladders * (r.dim() + otherNumbers) * bytesPerNumber)
 	}
 	c := &codec{encoder: gob.NewEncoder(buffer)}
 	c.values(new(r.settings()))
@@ -254,9 +254,11 @@ func (c *codec) run(r *run) {
 		codePointer(c, &l.leg, c.leg)
 		codeSlice(c, &l.arrivals, c.arrival)
 	})
-	codePointer(c, &r.measured, func(w *watch) {
-		w.run = r
-		c.watch(w)
+	codePointer(c, &r.measured, func(w *openRound) {
+		if c.reading() {
+			*w = *r.newRound(false)
+		}
+		c.openRound(w)
 	})
 	if r.blackBox {
 		c.blackBox(r)
@@ -326,13 +328,17 @@ func (c *codec) leg(l *leg) {
 	}
 }
 
-func (c *codec) watch(w *watch) {
-	elapsed := time.Since(w.began)
-	c.values(&elapsed, &w.first, &w.before, &w.scans, &w.accept, &w.outside, &w.divergences, &w.stride, &w.index, &w.vs, &w.vStride)
+func (c *codec) openRound(w *openRound) {
+	elapsed, recorder := time.Since(w.began), w.recorder
+	v := slices.Collect(recorder.V.ByScan())
+	c.values(&elapsed, &w.gradientsBefore, &w.arrivalsBefore, &recorder.Scans, &w.accept, &w.outside, &w.divergences)
+	c.values(&w.draws.Stride, &recorder.Walkers.Kept, &v, &recorder.V.Stride)
 	if c.reading() {
 		w.began = time.Now().Add(-elapsed)
+		recorder.V.SetByScan(v)
+		recorder.Restarts = w.fitted.ensemble.Snapshot().Restarts
 	}
-	codeSlice(c, &w.draws, func(row *[]draw) {
+	codeSlice(c, &w.draws.Kept, func(row *[]draw) {
 		codeSlice(c, row, func(d *draw) { c.values(&d.y, &d.energy, &d.v, &d.move) })
 	})
 }

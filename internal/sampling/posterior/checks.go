@@ -12,7 +12,7 @@ import (
 
 // check adds to a measured round what its chains cannot see by themselves.
 // newMode says that one has arrived which the reference lacks.
-func (w *watch) check(r *tempering.Round, newMode bool) {
+func (w *openRound) check(r *tempering.Round, newMode bool) {
 	for _, a := range w.searchAdvice() {
 		r.AddCheck(a)
 	}
@@ -94,9 +94,9 @@ func (r *run) searchAdvice() (all []tempering.Advice) {
 
 // divergenceAdvice judges the divergent trajectories. Unlike in plain HMC a few prove no bias: some moves take the metric of another mode, and
 // swaps lead where steps do not. They are a warning if they are many, or if descents have gone far below all samples, as into a funnel.
-func (w *watch) divergenceAdvice() tempering.Advice {
+func (w *openRound) divergenceAdvice() tempering.Advice {
 	const manyShare = 0.05
-	moves := w.scans * w.Ladders
+	moves := w.scans() * w.Ladders
 	a := tempering.Advice{Code: "divergences", Level: "note", Problem: fmt.Sprintf("%d of %d trajectories diverged", w.divergences, moves)}
 	if depth, deep := w.neckDepth(w.states(0)); deep {
 		a.Problem += fmt.Sprintf(", and the energy falls %.0f nats below all samples: they may lack the neck of a funnel", depth)
@@ -120,15 +120,15 @@ func (r *run) unequal() float64 {
 }
 
 // unreached returns the share of the target's states that the next rung accepts less than once in fifty times. Only moves lead there.
-func (w *watch) unreached(r *tempering.Round) (share float64) {
+func (w *openRound) unreached(r *tempering.Round) (share float64) {
 	if r.LogZ == nil {
 		return 0
 	}
 	last := len(r.Betas) - 1
-	for _, row := range w.draws {
+	for _, row := range w.draws.Kept {
 		for _, d := range row {
 			if (1-r.Betas[last-1])*d.v > r.LogZ.Rungs[last]-r.LogZ.Rungs[last-1]+4 {
-				share += 1 / float64(len(w.draws)*len(row))
+				share += 1 / float64(len(w.draws.Kept)*len(row))
 			}
 		}
 	}

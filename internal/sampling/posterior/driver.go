@@ -71,11 +71,11 @@ type run struct {
 	fitted      *leg
 	wide        *wideLeg // nil if the annealing has not reached the target
 	arrivals    arrivals
-	attempts    int     // measurements that were given up
-	fits        int     // of the reference, in this attempt
-	bestBarrier float64 // of these fits
-	measured    *watch  // nil unless scans are measured
-	nextReview  int     // the measured scans after which the precision is computed
+	attempts    int        // measurements that were given up
+	fits        int        // of the reference, in this attempt
+	bestBarrier float64    // of these fits
+	measured    *openRound // nil unless scans are measured
+	nextReview  int        // the measured scans after which the precision is computed
 	rounds      []*tempering.Round
 	made, most  int // scans
 }

@@ -114,16 +114,16 @@ func (l *leg) explore(t *target) []float64 {
 	return v
 }
 
-// swap ends a scan by exchanging the states of neighbouring rungs.
-func (l *leg) swap(v []float64) error {
+// swap ends a scan by exchanging the states of neighbouring rungs, and returns which ladders had a restart.
+func (l *leg) swap(v []float64) (restarted []bool, err error) {
 	swept, err := l.ensemble.Sweep(l.scans, nil, v)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	l.scans, l.restarts = l.scans+1, l.restarts+uint64(swept.Restarts)
 	was := pointsOf(l.chains)
 	for row, from := range swept.Perm {
 		l.chains[row].point = was[from]
 	}
-	return nil
+	return swept.Restarted, nil
 }

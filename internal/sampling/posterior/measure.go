@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -18,7 +19,7 @@ func (r *run) shortfall(round *tempering.Round) float64 {
 	const enoughRHat = 1.008 // leaves a margin to the verdict's 1.01
 	rhat := worstOf(round.RHat)
 	_, effective, _, _ := round.Yield()
-	factor := max((rhat*rhat-1)/(enoughRHat*enoughRHat-1), float64(tempering.RestartsForLogZ(round.Ladders))/float64(round.Restarts))
+	factor := max((rhat*rhat-1)/(enoughRHat*enoughRHat-1), float64(reliability.LogZ.MinRestarts(round.Ladders))/float64(round.Restarts))
 	if effective > 0 {
 		factor = max(factor, max(r.ESS, 400)/effective)
 	}
@@ -53,29 +54,29 @@ func (r *run) burnIn() error {
 		scans *= 8
 	}
 	scans = max(scans, r.Burn-r.made)
-	w, err := r.newWatch(false)
-	for err == nil && w.scans < scans && !r.late(adaptTime) {
+	w, err := r.beginRound(false)
+	for err == nil && w.scans() < scans && !r.late(adaptTime) {
 		err = w.scan()
 	}
 	if err != nil {
 		return err
 	}
 	r.phase, r.nextReview = measuring, minMeasured
-	r.measured, err = r.newWatch(false)
+	r.measured, err = r.beginRound(false)
 	return err
 }
 
 // hasSamples reports whether the scans are as many as the options ask for, whatever their precision.
-func (w *watch) hasSamples() bool {
-	return w.scans >= w.MinScans && len(w.draws)*w.Ladders >= w.Samples
+func (w *openRound) hasSamples() bool {
+	return w.scans() >= w.MinScans && len(w.draws.Kept)*w.Ladders >= w.Samples
 }
 
 // limit returns the limit that the measured scans have reached, as in Result.Ended; "" for none.
-func (w *watch) limit(interrupted bool) string {
+func (w *openRound) limit(interrupted bool) string {
 	const gradients, gradientsPerSample = 2e7, 2000
-	spent := float64(w.allGradients()-w.first) > gradients+gradientsPerSample*w.ESS
+	spent := float64(w.allGradients()-w.gradientsBefore) > gradients+gradientsPerSample*w.ESS
 	switch {
-	case w.scans < 2:
+	case w.scans() < 2:
 		return ""
 	case interrupted:
 		return "interrupted"
@@ -83,7 +84,7 @@ func (w *watch) limit(interrupted bool) string {
 		return "calls"
 	case w.late(1):
 		return "time"
-	case w.MaxScans > 0 && w.scans >= w.MaxScans:
+	case w.MaxScans > 0 && w.scans() >= w.MaxScans:
 		return "scans"
 	case w.MaxScans == 0 && w.Time == 0 && w.MaxCalls == 0 && w.Restarts == 0 && spent && w.hasSamples():
 		return "effort"
@@ -95,8 +96,8 @@ func (w *watch) limit(interrupted bool) string {
 func (r *run) measure(interrupted bool) error {
 	w := r.measured
 	ended := w.limit(interrupted)
-	if ended == "" && (w.scans < r.nextReview || !w.hasSamples()) {
-		r.most = r.made + max(r.nextReview, r.MinScans, r.Samples/r.Ladders) - w.scans
+	if ended == "" && (w.scans() < r.nextReview || !w.hasSamples()) {
+		r.most = r.made + max(r.nextReview, r.MinScans, r.Samples/r.Ladders) - w.scans()
 		return w.scan()
 	}
 	return r.review(ended)
@@ -136,7 +137,7 @@ func (r *run) review(ended string) error {
 		}
 		return r.improve(w, grew)
 	case ended == "":
-		r.nextReview = int(float64(w.scans) * min(max(1.1*factor, 1.25), 3))
+		r.nextReview = int(float64(w.scans()) * min(max(1.1*factor, 1.25), 3))
 		return nil
 	}
 	r.checkBudget(round, ended, factor)
@@ -152,23 +153,23 @@ func (r *run) review(ended string) error {
 }
 
 // slow reports whether a reference that minds the tails is worth another adaptation.
-func (w *watch) slow(round *tempering.Round) bool {
+func (w *openRound) slow(round *tempering.Round) bool {
 	const maxUnreached, maxDrawsPerSample = 0.002, 12
 	if w.blackBox {
 		return w.slowByValues(round)
 	}
-	if w.hard || w.tooManyModes || w.scans < 2*minMeasured {
+	if w.hard || w.tooManyModes || w.scans() < 2*minMeasured {
 		return false
 	}
 	samples := max(w.ESS, 4000*max(1, math.Pow(LogZError/w.LogZError, 2)))
-	return w.unreached(round) > maxUnreached || w.shortfall(round)*float64(w.scans*w.Ladders) > maxDrawsPerSample*samples
+	return w.unreached(round) > maxUnreached || w.shortfall(round)*float64(w.scans()*w.Ladders) > maxDrawsPerSample*samples
 }
 
 // collect takes the draws evenly from the measured scans.
-func (w *watch) collect(ended string) *Result {
+func (w *openRound) collect(ended string) *Result {
 	out := &Result{Ladders: w.Ladders, Rounds: w.rounds, Ended: ended, Improper: w.noIntegral.String()}
 	var states []point
-	for _, row := range subsample.Evenly(w.draws, 1, (w.Samples+w.Ladders-1)/w.Ladders) {
+	for _, row := range subsample.Evenly(w.draws.Kept, 1, (w.Samples+w.Ladders-1)/w.Ladders) {
 		for _, d := range row {
 			states, out.Moves = append(states, point{y: d.y, energy: d.energy}), append(out.Moves, d.move)
 		}

@@ -9,6 +9,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -170,7 +171,7 @@ func (p *Pilot) Check(round *tempering.Round, x []float64) {
 // round: whatever a sampler misses makes its estimate too low.
 func lacksMass(round, pilot *tempering.Round) string {
 	const minShortfall = 0.01 // nats
-	if round.LogZ == nil || pilot.LogZ == nil || !round.Mixes() || pilot.Restarts < tempering.RestartsForLogZ(pilot.Ladders) {
+	if round.LogZ == nil || pilot.LogZ == nil || !round.Mixes() || !reliability.LogZ.HasRestarts(pilot.Restarts, pilot.Ladders) {
 		return ""
 	}
 	got, want := round.LogZ, pilot.LogZ

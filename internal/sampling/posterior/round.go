@@ -5,24 +5,23 @@ import (
 	"math"
 	"runtime"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 const (
-	recordedV     = 1 << 21 // values of V that a round keeps for log Z
+	maxRecordedV  = 1 << 21 // values of V that a round keeps for log Z
 	minKept       = 1024    // scans whose states a round keeps before it thins them
 	maxCompared   = 8       // coordinates that get an R̂ and an ESS: the worst by a cheap test
-	indexScans    = 1000    // for which the rungs of one ladder's walkers are kept
-	histogramBins = 48
+	maxIndexScans = 1000    // for which the rungs of one ladder's walkers are kept
 )
 
 // draw is a state of a target chain, after a move.
@@ -33,75 +32,64 @@ type draw struct {
 	move   Move
 }
 
-// watch collects the scans of the fitted leg while its reference and its ladder stay.
-type watch struct {
+// openRound collects the scans of the fitted leg while its reference and its ladder stay.
+type openRound struct {
 	*run
-	adapts        bool
-	began         time.Time
-	first, before uint64 // the gradients, and the restarts of the wide leg, at the beginning
-	scans         int
-	vs            [][]float64 // V, [kept scan][rungs·ladders]
-	vStride       int         // between the scans of vs
-	divergences   uint64      // of the target rung
-	accept        []float64   // sums, by rung
-	outside       int         // draws of the reference
-	draws         [][]draw    // [kept scan][ladder]
-	stride        int         // between kept scans
-	index         [][]int32
+	// recorder has V, the restarts, and the walkers of the first ladder.
+	recorder *ladder.Recorder
+	// draws has the target chains of the kept scans, [ladder] each.
+	draws ladder.Series[[]draw]
+	// adapts says that the steps of the kernels are tuned.
+	adapts bool
+	// began is when the round would have begun if it had never been interrupted.
+	began time.Time
+	// gradientsBefore and arrivalsBefore are the gradients of the run and the restarts of the wide leg at that time.
+	gradientsBefore, arrivalsBefore uint64
+	// divergences counts the divergent trajectories of the target rung.
+	divergences uint64
+	// accept has the sum of the acceptance probabilities of all moves on each rung.
+	accept []float64
+	// outside counts the draws of the reference that were outside of the support.
+	outside int
 }
 
-func (r *run) newWatch(adapts bool) (*watch, error) {
+// newRound returns a round of the fitted leg without scans.
+func (r *run) newRound(adapts bool) *openRound {
+	l := r.fitted
+	w := &openRound{run: r, adapts: adapts, began: time.Now(), accept: make([]float64, len(l.kernels))}
+	w.recorder = ladder.NewRecorder(ladder.Options{Rungs: len(l.kernels), Ladders: l.ladders(),
+		V: ladder.Thinning{Limit: max(2, maxRecordedV/len(l.chains)), Stride: 1}, Walkers: ladder.Thinning{Limit: maxIndexScans, Stride: 1}})
+	w.draws.Thinning = ladder.Thinning{Limit: 2 * max(minKept, 2*max(r.Samples, int(r.ESS))/l.ladders()), Stride: 1}
+	return w
+}
+
+// beginRound resets the statistics of the fitted leg, and returns its next round.
+func (r *run) beginRound(adapts bool) (*openRound, error) {
 	if err := r.awaitWide(); err != nil {
 		return nil, err
 	}
-	l := r.fitted
-	l.ensemble.Reset()
-	w := &watch{run: r, adapts: adapts, began: time.Now(), first: r.allGradients(), accept: make([]float64, len(l.kernels)), stride: 1, vStride: 1}
+	r.fitted.ensemble.Reset()
+	w := r.newRound(adapts)
+	w.gradientsBefore = r.allGradients()
 	if r.wide != nil {
-		w.before = r.wide.restarts
+		w.arrivalsBefore = r.wide.restarts
 	}
-	for _, k := range l.kernels {
+	for _, k := range r.fitted.kernels {
 		k.learns = adapts
 	}
 	return w, nil
 }
 
-// record returns the kept values of V.
-func (w *watch) record() (*tempering.Record, error) {
-	record, err := tempering.NewRecord(len(w.fitted.kernels), w.fitted.ladders(), max(2, len(w.vs)))
-	if err != nil {
-		return nil, err
-	}
-	for _, v := range w.vs {
-		record.Add(v)
-	}
-	return record, nil
-}
-
-// keepThinned appends a row to those of every stride-th scan. Beyond a limit it drops every second one, and doubles the stride.
-func keepThinned[T any](rows *[]T, stride *int, row T, limit int) {
-	*rows = append(*rows, row)
-	if len(*rows) <= limit {
-		return
-	}
-	half := (len(*rows) + 1) / 2
-	for i := range half {
-		(*rows)[i] = (*rows)[2*i]
-	}
-	*rows = (*rows)[:half]
-	*stride *= 2
-}
+// scans returns the number of scans so far.
+func (w *openRound) scans() int { return w.recorder.Scans }
 
 // scan makes a scan of the fitted leg, and as much of the wide one as is due.
-func (w *watch) scan() error {
+func (w *openRound) scan() (err error) {
 	l := w.fitted
 	before := w.gradients
-	v := l.explore(w.target)
+	scan := ladder.Scan{V: l.explore(w.target)}
 	if w.err != nil {
 		return w.err
-	}
-	if w.scans%w.vStride == 0 {
-		keepThinned(&w.vs, &w.vStride, slices.Clone(v), max(2, recordedV/len(v)))
 	}
 	for i, c := range l.chains {
 		w.accept[i/l.ladders()] += c.last.Accept
@@ -109,51 +97,40 @@ func (w *watch) scan() error {
 			w.outside++
 		}
 	}
-	for _, c := range l.targets() {
+	draws := make([]draw, l.ladders())
+	for i, c := range l.targets() {
+		draws[i] = draw{c.y, c.energy, c.v(), c.last}
 		w.arrivals.add(c.point, c.logQ, w.logZ)
 		if c.last.Diverged {
 			w.divergences++
 		}
 	}
-	if w.scans%w.stride == 0 {
-		w.keepDraws(l.targets())
-	}
-	if !w.adapts && w.scans < indexScans {
-		at := make([]int32, len(l.kernels))
-		l.ensemble.Positions(0, at)
-		w.index = append(w.index, at[:min(len(at), 16)])
-	}
-	for _, k := range l.kernels[1:] {
-		if w.adapts {
-			k.tune(2 / math.Sqrt(float64(4+w.scans)))
+	w.draws.Add(w.scans(), draws)
+	if w.adapts {
+		for _, k := range l.kernels[1:] {
+			k.tune(2 / math.Sqrt(float64(4+w.scans())))
 		}
+	} else if w.scans() < maxIndexScans {
+		scan.Walkers = ladder.Positions(l.ensemble, 1)
 	}
-	if err := l.swap(v); err != nil {
+	if scan.Restarted, err = l.swap(scan.V); err != nil {
 		return err
 	}
-	w.scans++
+	w.recorder.Add(scan)
 	w.progress()
 	if w.wide != nil {
 		w.wide.due += w.wideWork(w.gradients - before)
 	}
-	if w.scans%wideBatch == 0 {
+	if w.scans()%wideBatch == 0 {
 		w.advanceWide()
 	}
 	return nil
 }
 
-func (w *watch) keepDraws(targets []*chain) {
-	row := make([]draw, len(targets))
-	for i, c := range targets {
-		row[i] = draw{c.y, c.energy, c.v(), c.last}
-	}
-	keepThinned(&w.draws, &w.stride, row, 2*max(minKept, 2*max(w.Samples, int(w.ESS))/len(row)))
-}
-
 // states returns the kept states from a share of the round on, ladder by ladder. They have no gradients.
-func (w *watch) states(from float64) (out []point) {
-	for i := range w.draws[0] {
-		for _, row := range w.draws[int(from*float64(len(w.draws))):] {
+func (w *openRound) states(from float64) (out []point) {
+	for i := range w.draws.Kept[0] {
+		for _, row := range w.draws.Kept[int(from*float64(len(w.draws.Kept))):] {
 			out = append(out, point{y: row[i].y, energy: row[i].energy})
 		}
 	}
@@ -161,10 +138,10 @@ func (w *watch) states(from float64) (out []point) {
 }
 
 // series returns a statistic of the kept states, [ladder][scan]. Its tails are compressed, so that it has a variance.
-func (w *watch) series(of func(draw) float64) [][]float64 {
-	out := make([][]float64, len(w.draws[0]))
+func (w *openRound) series(of func(draw) float64) [][]float64 {
+	out := make([][]float64, len(w.draws.Kept[0]))
 	var some []float64
-	for _, row := range subsample.Evenly(w.draws, 1, 16) {
+	for _, row := range subsample.Evenly(w.draws.Kept, 1, 16) {
 		for _, d := range row {
 			some = append(some, of(d))
 		}
@@ -172,8 +149,8 @@ func (w *watch) series(of func(draw) float64) [][]float64 {
 	slices.Sort(some)
 	middle, width := some[len(some)/2], max(some[len(some)*19/20]-some[len(some)/20], 1e-300)
 	for i := range out {
-		out[i] = make([]float64, len(w.draws))
-		for k, row := range w.draws {
+		out[i] = make([]float64, len(w.draws.Kept))
+		for k, row := range w.draws.Kept {
 			v := of(row[i]) - middle
 			out[i][k] = v / (width + math.Abs(v))
 		}
@@ -204,7 +181,7 @@ func disagreement(chains [][]float64) (worst float64) {
 }
 
 // compare returns R̂ and the ESS of the energy, of V, and of the coordinates on which the ladders agree least.
-func (w *watch) compare() (rhat, ess map[string]float64) {
+func (w *openRound) compare() (rhat, ess map[string]float64) {
 	coordinate := func(j int) func(draw) float64 { return func(d draw) float64 { return d.y[j] } }
 	names := []string{"energy", "V"}
 	statistics := []func(draw) float64{func(d draw) float64 { return d.energy }, func(d draw) float64 { return d.v }}
@@ -240,17 +217,17 @@ func (w *watch) compare() (rhat, ess map[string]float64) {
 }
 
 // curve returns the barrier along the ladder. Draws of the reference that are outside of the support do not count, since no rung helps them.
-func (w *watch) curve() (*tempering.Curve, error) {
+func (w *openRound) curve() (*tempering.Curve, error) {
 	stats := w.fitted.ensemble.Stats()
 	rejections := stats.Rejections()
-	if inside := 1 - float64(w.outside)/float64(w.scans*w.fitted.ladders()); inside > 0 {
+	if inside := 1 - float64(w.outside)/float64(w.scans()*w.fitted.ladders()); inside > 0 {
 		rejections[0] = max(0, 1-(1-rejections[0])/inside)
 	}
 	return tempering.NewCurve(w.fitted.betas(), rejections, float64(stats.Attempts()))
 }
 
 // round summarises the scans so far, of which there must be at least two.
-func (w *watch) round() (*tempering.Round, error) {
+func (w *openRound) round() (*tempering.Round, error) {
 	w.advanceWide()
 	l, nan := w.fitted, math.NaN()
 	stats, rungs := l.ensemble.Stats(), len(l.kernels)
@@ -258,30 +235,22 @@ func (w *watch) round() (*tempering.Round, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &tempering.Round{Number: len(w.rounds) + 1, Kind: "adapt", Scans: w.scans, Ladders: l.ladders(), ChainSteps: 1, Path: "linear", Schedule: "deo",
-		Explorer: "hmc", Reference: tempering.MixtureReference, Flags: true, Betas: l.betas(), Rejections: stats.Rejections(), Attempts: stats.Attempts(),
-		Accept: floats.ScaleTo(make([]float64, rungs), 1/float64(w.scans*l.ladders()), w.accept), RhoV: slices.Repeat([]float64{nan}, rungs),
-		Restarts: stats.Restarts, Trips: stats.Trips, TripRate: l.ensemble.TripRate(), Up: l.ensemble.UpFraction(), Index: w.index, IndexStride: 1,
-		Barrier: curve.Total(), BarrierLowerBound: curve.LowerBound(), SuggestedRungs: tempering.SuggestRungs(curve.Total()),
-		TripRateBound: tempering.TripRateBound(curve.Total()), Seconds: time.Since(w.began).Seconds(), SwapP50: nan, SwapP99: nan, Gradients: w.allGradients() - w.first,
-		Divergences: w.divergences}
+	summary := ladder.Summary{Adapts: w.adapts, Path: "linear", Schedule: "deo", Reference: tempering.MixtureReference, Explorer: "hmc", ChainSteps: 1,
+		Betas: l.betas(), Accept: floats.ScaleTo(make([]float64, rungs), 1/float64(w.scans()*l.ladders()), w.accept),
+		Rejections: stats.Rejections(), Attempts: stats.Attempts(), Curve: curve}
+	summary.Accept[0] = 1
 	if w.blackBox {
-		r.Explorer, r.ChainSteps = "pcn", l.localMoves
+		summary.Explorer, summary.ChainSteps = "pcn", l.localMoves
 	}
-	r.Accept[0], r.PredictedTripRate, r.RejectionSum = 1, tempering.PredictedTripRate(r.Rejections), tempering.RejectionSum(r.Rejections)
 	for _, k := range l.kernels {
-		r.StepSizes = append(r.StepSizes, k.step)
+		summary.StepSizes = append(summary.StepSizes, k.step)
 	}
+	r := w.recorder.Round(summary)
+	r.Number, r.Flags, r.Divergences = len(w.rounds)+1, true, w.divergences
+	r.Trips, r.TripRate, r.Up = stats.Trips, l.ensemble.TripRate(), l.ensemble.UpFraction()
+	r.Seconds, r.Gradients = time.Since(w.began).Seconds(), w.allGradients()-w.gradientsBefore
+	r.RhoV, r.SwapP50, r.SwapP99 = slices.Repeat([]float64{nan}, rungs), nan, nan
 	r.RHat, r.ESS = w.compare()
-	record, err := w.record()
-	if err != nil {
-		return nil, err
-	}
-	if z, err := record.LogZ(r.Betas); err == nil {
-		r.LogZ = &z
-	} else {
-		r.LogZFault = strings.TrimPrefix(err.Error(), "tempering: log Z: ")
-	}
 	modes, _ := w.modes()
 	least := w.logMass() + math.Log(10*noMass)
 	r.Search = &tempering.Search{Region: w.region(), Modes: modes, CutShort: w.cutShort,
@@ -290,30 +259,20 @@ func (w *watch) round() (*tempering.Round, error) {
 		return nil, err
 	}
 	if w.wide != nil {
-		r.Search.Arrivals = w.wide.restarts - w.before
-	}
-	if !w.adapts {
-		r.Kind = "measure"
+		r.Search.Arrivals = w.wide.restarts - w.arrivalsBefore
 	}
 	return r, nil
 }
 
 // illustrate adds what only the figures of a round need.
-func (w *watch) illustrate(r *tempering.Round) error {
+func (w *openRound) illustrate(r *tempering.Round) error {
 	curve, err := w.curve()
 	if err != nil {
 		return err
 	}
-	record, err := w.record()
-	if err != nil {
-		return err
-	}
-	r.Overlap, r.Histograms = record.Overlap(64), record.Histograms(histogramBins)
+	var grid []float64
 	for k, beta := range r.Betas[1:] {
-		r.LambdaAt = append(r.LambdaAt, floats.Span(make([]float64, 17), r.Betas[k], beta)[min(k, 1):]...)
+		grid = append(grid, floats.Span(make([]float64, 17), r.Betas[k], beta)[min(k, 1):]...)
 	}
-	for _, beta := range r.LambdaAt {
-		r.LambdaDensity, r.LambdaBarrier = append(r.LambdaDensity, curve.Density(beta)), append(r.LambdaBarrier, curve.At(beta))
-	}
-	return nil
+	return w.recorder.Illustrate(r, curve, grid)
 }

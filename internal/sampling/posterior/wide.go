@@ -63,7 +63,8 @@ func (r *run) advanceWide() {
 	scans := func() {
 		for l.target.gradients < due && l.target.err == nil && !l.target.refused {
 			v := l.explore(l.target)
-			l.target.err = cmp.Or(l.target.err, l.swap(v))
+			_, err := l.swap(v)
+			l.target.err = cmp.Or(l.target.err, err)
 			for _, c := range l.targets() {
 				l.arrivals.add(c.point, fitted.logDensity(c.y), logZ)
 			}

@@ -4,11 +4,11 @@ import (
 	"context"
 	"errors"
 	"math"
-	"slices"
 
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -36,7 +36,6 @@ const (
 	startStates        = 3    // at which the target rungs begin
 	wantedRHat         = 1.05 // with which they may end
 	lateRHat           = 1.08 // the same in the second half of the longest round
-	reliableRHat       = 1.1  // what the verdict wants
 	checkEvery         = 32   // scans
 	lengthOfAll        = 12   // times Lengths.Scans, for a cell with all rows
 )
@@ -156,24 +155,10 @@ func (s *Subfamilies) temper(ctx context.Context, k int, l Lengths) (out measure
 // decided reports whether ladders are reliable, or will not be within the longest round. Restarts grow in proportion to the scans, and R̂ − 1
 // falls in that way.
 func decided(at engine.Standing, longest int) bool {
-	wanted, part := tempering.RestartsForLogZ(ladders), float64(at.Scans)/float64(longest)
-	if at.Restarts < wanted {
-		return part >= 0.25 && float64(at.Restarts) < part*float64(wanted)
+	want, part := reliability.Subfamily, float64(at.Scans)/float64(longest)
+	if !want.HasRestarts(at.Restarts, ladders) {
+		return part >= 0.25 && float64(at.Restarts) < part*float64(want.MinRestarts(ladders))
 	}
 	rhat := at.RHat()
-	return rhat < wantedRHat || part >= 0.5 && (rhat < lateRHat || 1+(rhat-1)*part > reliableRHat)
-}
-
-// worstRHat returns the largest R̂ of a round; NaN if it has none.
-func worstRHat(r *tempering.Round) float64 {
-	var all []float64
-	for _, rhat := range r.RHat {
-		if !math.IsNaN(rhat) {
-			all = append(all, rhat)
-		}
-	}
-	if all == nil {
-		return math.NaN()
-	}
-	return slices.Max(all)
+	return rhat < wantedRHat || part >= 0.5 && (rhat < lateRHat || 1+(rhat-1)*part > want.MaxRHat)
 }

@@ -10,6 +10,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -69,7 +70,7 @@ func (s *Subfamilies) combine(cells []measured) (*Measurement, error) {
 			continue
 		}
 		r, p := cell.Rounds[len(cell.Rounds)-1], &parts[k]
-		p.Rungs, p.Scans, p.Restarts, p.RHat = len(r.Betas), r.Scans, r.Restarts, worstRHat(r)
+		p.Rungs, p.Scans, p.Restarts, p.RHat = len(r.Betas), r.Scans, r.Restarts, ladder.MaxRHat(r.RHat)
 		if z := r.LogZ; z != nil && !math.IsNaN(z.Bridge) && !math.IsInf(z.Bridge, 0) {
 			// The jackknife over so few ladders can be small by chance, but no error is below that of independent states.
 			independent := r.Barrier * math.Sqrt(math.Pi/float64(p.Rungs*p.Scans*ladders))
