@@ -387,7 +387,7 @@ func thinned(t *samplers.Trace, n int) *samplers.Trace {
 // tempered runs ladders of chains that swap.
 func (o SampleOptions) tempered(ctx context.Context, b *backend.Backend, e models.Energy) (*EnergySamples, error) {
 	got, draws, err := DrawLadder(ctx, b, o.ladder(e), o.Weights, o.Samples, TemperOptions{AdaptScans: o.Burn, Tune: o.Tune, Scans: o.Scans, Beyond: o.Beyond,
-		Stop: o.Stop, Gap: o.Gap, CheckSerial: o.CheckSerial, Each: o.Each, Scan: o.Scan, besides: o.besides(), flags: true, slices: o.addsSlices()})
+		Stop: o.Stop, Gap: o.Gap, CheckSerial: o.CheckSerial, Each: o.Each, Scan: o.Scan, starts: o.dispersedStarts(), flags: true, slices: o.addsSlices()})
 	if err != nil {
 		return nil, err
 	}
@@ -449,7 +449,7 @@ func TemperEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 	if o.Samples == 0 && (facts.Mean != nil || opts.pilot != nil) { // samples for the comparison with known moments, or with other minima
 		o.Samples, o.Gap, o.looked = min(o.Scans, mostLookedAt/e.Dim()/opts.Tempering.Chains)*opts.Tempering.Chains, 1, true
 	}
-	o.besides, o.flags, o.slices = opts.besides(), true, opts.addsSlices()
+	o.starts, o.flags, o.slices = opts.dispersedStarts(), true, opts.addsSlices()
 	got, err := Temper(ctx, b, opts.ladder(e), opts.Weights, o)
 	if err != nil {
 		return nil, err

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -59,7 +58,6 @@ type ladderSaver struct {
 	// fixed says that adapting changes no more of the sampler's configuration than its rungs. Otherwise a resumed call adapts again, to the
 	// same result.
 	fixed   bool
-	tunes   bool
 	stored  ladderState
 	unsaved *ladderState
 	last    *ladderState // that was written
@@ -78,7 +76,6 @@ func newLadderSaver(ctx context.Context, s *engine.Sampler, cfg engine.SamplerCo
 		return &ladderSaver{}, unlessDiverged(err)
 	}
 	l := &ladderSaver{checkpoint: c, write: write, saved: time.Now(), identity: fmt.Sprint(digest, o.AdaptScans, o.Settle, o.Tune)}
-	l.tunes = o.Tune
 	l.fixed = !o.slices && !LearnsScales(cfg.Spec.Sampler) && newSiteRefit(cfg) == nil
 	if data == nil {
 		return l, nil
@@ -100,27 +97,27 @@ func unlessDiverged(err error) error {
 	return err
 }
 
-// resumeAdapting loads what adapting has reached, and returns the rounds that need not be made again. If they have changed the rungs, it
-// changes cfg and replaces the sampler.
-func (l *ladderSaver) resumeAdapting(ctx context.Context, b *backend.Backend, cfg *engine.SamplerConfig, s **engine.Sampler, theta []float32) ([]*tempering.Round, error) {
-	from := l.stored
-	if !l.fixed || from.Sampler == nil || l.tunes && from.Rungs == 0 {
-		return nil, nil
+// resume opens the job's checkpoint, and loads what adapting has reached. If that has changed the rungs, it replaces the sampler.
+func (t *temperer) resume(ctx context.Context) error {
+	saver, err := newLadderSaver(ctx, t.sampler, t.cfg, t.TemperOptions)
+	if err != nil {
+		return err
 	}
+	t.saver = saver
+	from, cfg := saver.stored, &t.cfg
+	if !saver.fixed || from.Sampler == nil || t.Tune && from.Rungs == 0 {
+		return nil
+	}
+	t.restored = from.Rounds
 	if from.Rungs != 0 && !slices.Equal(from.Start.Betas, cfg.Start.Betas) {
-		cfg.Spec.Rungs, cfg.Tempering.Rungs, cfg.Tempering.Betas, cfg.Start = from.Rungs, from.Rungs, nil, from.Start
-		cfg.Shards = from.Shards
-		next, err := samplerAt(ctx, b, *cfg, theta, cfg.Start, nil)
-		if err != nil {
-			return nil, err
-		}
-		(*s).Close()
-		*s = next
+		cfg.Spec.Rungs, cfg.Tempering.Rungs, cfg.Tempering.Betas = from.Rungs, from.Rungs, nil
+		cfg.Start, cfg.Shards = from.Start, from.Shards
+		err = t.replaceSampler(ctx, cfg.Start, nil)
 	}
-	if from.Measuring {
-		return from.Rounds, nil
+	if err != nil || from.Measuring {
+		return err
 	}
-	return from.Rounds, (*s).Load(from.Sampler)
+	return t.sampler.Load(from.Sampler)
 }
 
 // adapted notes the state before a round that adapts, or after the last one.

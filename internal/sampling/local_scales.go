@@ -13,42 +13,38 @@ import (
 
 // Settings for slice steps that a ladder mixes in by itself.
 const (
-	fewestForSlices = 64   // scans of a round after which the scales are compared: before that, the chains are far from the distribution
-	fewestCompared  = 16   // states for this
-	addedSlices     = 4    // sweeps per scan, each of which moves up to eight coordinates
-	differentScales = 2    // spread of the logarithm of the slopes, in units of that of a Gaussian, above which the scales differ
-	muchDifferent   = 0.75 // and the smallest spread that matters, so that small differences in many dimensions do not
+	minScansForSlices = 64   // scans of a round after which the scales are compared: before that, the chains are far from the distribution
+	minComparedStates = 16   // states for this
+	addedSlices       = 4    // sweeps per scan, each of which moves up to eight coordinates
+	differentScales   = 2    // spread of the logarithm of the slopes, in units of that of a Gaussian, above which the scales differ
+	muchDifferent     = 0.75 // and the smallest spread that matters, so that small differences in many dimensions do not
 )
 
-// withSlices returns the sampler, or one that continues from it with slice steps among the others if the scales of the distribution differ
-// from place to place. A step size that suits a wide place is then rejected in a narrow one, so that chains hardly enter and leave it.
-func withSlices(ctx context.Context, b *backend.Backend, cfg *engine.SamplerConfig, s *engine.Sampler, theta []float32) (*engine.Sampler, error) {
+// addSlices continues with slice steps among the others if the scales of the distribution differ from place to place.
+// A step size that suits a wide place is then rejected in a narrow one, so that chains hardly enter and leave it.
+func (t *temperer) addSlices(ctx context.Context) error {
+	s, cfg := t.sampler, &t.cfg
 	rows, err := s.Chains()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	from, dim := s.Adapted(), s.Dim()
 	target := rows[len(rows)-cfg.Spec.Chains*dim:]
 	scales := from.Scales[len(from.Scales)-1].Factor
-	if len(scales) != dim*dim || cfg.Spec.Chains < fewestCompared { // a diagonal says too little about correlated coordinates
-		return s, nil
+	if len(scales) != dim*dim || cfg.Spec.Chains < minComparedStates { // a diagonal says too little about correlated coordinates
+		return nil
 	}
-	at, err := engine.NewEvaluator(b, cfg.Spec.Energy(), theta, cfg.Spec.Chains)
+	at, err := engine.NewEvaluator(t.backend, cfg.Spec.Energy(), t.theta, cfg.Spec.Chains)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	defer at.Close()
 	_, slopes, err := at.At(ctx, backend.To64(target))
 	if err != nil || !scalesDiffer(slopes, scales, dim) {
-		return s, err
+		return err
 	}
 	cfg.Spec.Sampler.Slices = addedSlices
-	next, err := samplerAt(ctx, b, *cfg, theta, from, rows)
-	if err != nil {
-		return nil, err
-	}
-	s.Close()
-	return next, nil
+	return t.replaceSampler(ctx, from, rows)
 }
 
 // scalesDiffer reports whether the scale of a distribution depends on the place, from the gradients g [n·dim] of its energy at n of its
@@ -69,7 +65,7 @@ func scalesDiffer(slopes, factor []float64, dim int) bool {
 			logs = append(logs, v)
 		}
 	}
-	if len(logs) < fewestCompared {
+	if len(logs) < minComparedStates {
 		return false
 	}
 	usual := mathext.Zeta(2, float64(dim)/2)

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -16,38 +17,41 @@ import (
 
 // Settings for comparing ladders from other starting points with those of a round.
 const (
-	fewestBesides = 4  // smallest number of ladders, since half of them are moved
-	firstBesides  = 32 // scans before the first comparison; each further one takes twice as many
-	differentLows = 4  // number of lowest minima used as starting points
-	searchPaths   = 16 // descents from each kind of start
-	lowsWithin    = 20 // range of the search, in standard deviations of the reference, since some energies decrease forever
+	minComparedLadders = 4  // smallest number of ladders, since half of them are moved
+	firstComparedRound = 32 // scans before the first comparison; each further one takes twice as many
+	numMinima          = 4  // number of lowest minima used as starting points
+	searchPaths        = 16 // descents from each kind of start
+	searchRadius       = 20 // range of the search, in standard deviations of the reference, since some energies decrease forever
 )
 
-// besides provides other starting points for chains than those that a ladder finds.
-type besides struct {
-	rows  func() []float32 // see [CheckedFrom]; nil for an energy
-	modes []float32        // that a search has found, [n·dim]; nil for a trained model
-	first bool             // see [CheckedFromAlignment]
+// dispersedStarts provides other starting points for chains than those that a ladder finds (Gelman and Rubin 1992).
+type dispersedStarts struct {
+	// rows returns training rows, see [CheckedFrom]. It is nil for an energy.
+	rows func() []float32
+	// modes has those that a search has found, [n·dim]. It is nil for a trained model.
+	modes []float32
+	// first says that the comparison comes before the measured round, see [CheckedFromAlignment].
+	first bool
 }
 
 // CheckedFrom returns options that also check whether chains from other starting points agree with the ladder. rows returns states [n·dim]
 // of the training data, or nil if they are not available.
 func CheckedFrom(o TemperOptions, rows func() []float32) TemperOptions {
-	o.besides = &besides{rows: rows}
+	o.starts = &dispersedStarts{rows: rows}
 	return o
 }
 
 // CheckedFromAlignment is [CheckedFrom] with the comparison before the measured round. It can then be short, since the R̂ of that round is one
 // of overdispersed starts (Gelman and Rubin 1992) and shows what the comparison has missed.
 func CheckedFromAlignment(o TemperOptions, rows func() []float32) TemperOptions {
-	o.besides = &besides{rows: rows, first: true}
+	o.starts = &dispersedStarts{rows: rows, first: true}
 	return o
 }
 
-// move sets the target chains of half of the ladders to other starting points; nil if there are none. z may be nil.
-func (o *besides) move(ctx context.Context, b *backend.Backend, s *engine.Sampler, cfg engine.SamplerConfig, theta []float32, z *tempering.LogZ) (*tempering.Elsewhere, error) {
-	ladders, dim := cfg.Spec.Chains, s.Dim()
-	if ladders < fewestBesides {
+// disperse sets the target chains of half of the ladders to other starting points; nil if there are none. z may be nil.
+func (t *temperer) disperse(ctx context.Context, z *tempering.LogZ) (*tempering.Elsewhere, error) {
+	s, ladders, dim := t.sampler, t.cfg.Spec.Chains, t.sampler.Dim()
+	if ladders < minComparedLadders {
 		return nil, nil
 	}
 	states, err := s.Chains()
@@ -55,7 +59,7 @@ func (o *besides) move(ctx context.Context, b *backend.Backend, s *engine.Sample
 		return nil, err
 	}
 	target := states[len(states)-ladders*dim:]
-	places, name, err := o.places(ctx, b, s, cfg, theta, target, z)
+	places, name, err := t.startingPoints(ctx, target, z)
 	if err != nil || len(places) == 0 {
 		return nil, err
 	}
@@ -64,24 +68,24 @@ func (o *besides) move(ctx context.Context, b *backend.Backend, s *engine.Sample
 		at := j % (len(places) / dim) * dim
 		copy(target[(2*j+1)*dim:(2*j+2)*dim], places[at:at+dim])
 	}
-	return out, s.StartAt(theta, s.Adapted(), states)
+	return out, s.StartAt(t.theta, s.Adapted(), states)
 }
 
-// compareFirst is compare for [CheckedFromAlignment], within about half as many scans as will be measured. It returns nil for other options,
+// compareBefore is compare for [CheckedFromAlignment], within about half as many scans as will be measured. It returns nil for other options,
 // and if these scans are too few.
-func (o *besides) compareFirst(ctx context.Context, b *backend.Backend, s *engine.Sampler, cfg engine.SamplerConfig, theta []float32, measured int,
-	each func(engine.Standing) error) (*tempering.Elsewhere, error) {
+func (t *temperer) compareBefore(ctx context.Context) (*tempering.Elsewhere, error) {
 	const scans = 64
-	if o == nil || !o.first || measured < 4*scans {
+	if t.starts == nil || !t.starts.first || t.Scans < 4*scans {
 		return nil, nil
 	}
-	out, err := o.move(ctx, b, s, cfg, theta, nil)
+	out, err := t.disperse(ctx, nil)
 	if err != nil || out == nil {
 		return nil, err
 	}
 	out.Places = tempering.FromAlignment
-	for out.Apart && out.Scans+scans <= measured/2 {
-		r, err := s.Round(ctx, engine.RoundOptions{Scans: scans, Each: each})
+	for out.Apart && out.Scans+scans <= t.Scans/2 {
+		t.comparingScans += scans
+		r, err := t.round(ctx, engine.RoundOptions{Scans: scans})
 		if err != nil {
 			return nil, err
 		}
@@ -90,7 +94,7 @@ func (o *besides) compareFirst(ctx context.Context, b *backend.Backend, s *engin
 	return out, nil
 }
 
-// extendComparison adds a further round to the result of compareFirst, unless its chains have met already.
+// extendComparison adds a further round to the result of compareBefore, unless its chains have met already.
 func extendComparison(e *tempering.Elsewhere, r *tempering.Round) {
 	const apart = 1.15 // one of eight chains that stays apart gives a rank-normalised R̂ of about 1.2
 	if !e.Apart {
@@ -101,35 +105,49 @@ func extendComparison(e *tempering.Elsewhere, r *tempering.Round) {
 	e.Apart = e.RHat > apart
 }
 
+// compareAfter completes the measured round by the comparison with other starting points. before is the result of compareBefore.
+func (t *temperer) compareAfter(ctx context.Context, r *tempering.Round, before *tempering.Elsewhere) (err error) {
+	if before != nil {
+		extendComparison(before, r)
+		r.Elsewhere = before
+	} else if t.out.Ended != "interrupted" {
+		r.Elsewhere, err = t.saver.compare(r, func() (*tempering.Elsewhere, error) { return t.compare(ctx, r) })
+		if ctx.Err() != nil { // Everything else is complete.
+			t.out.Ended, err = "interrupted", nil
+		}
+	}
+	return err
+}
+
 // compare moves the target chains of half of the ladders to other starting points, and reports whether they still agree with the round. A
 // ladder of temperatures can miss a narrow mode with most of the mass while all its figures look good, or while some ladders found the mode
 // by chance and kept it. The comparison ends as soon as the ladders agree. Afterwards the sampler has different states.
-func (o *besides) compare(ctx context.Context, b *backend.Backend, s *engine.Sampler, cfg engine.SamplerConfig, theta []float32, r *tempering.Round) (*tempering.Elsewhere, error) {
-	if o == nil || !r.Comparable() {
+func (t *temperer) compare(ctx context.Context, r *tempering.Round) (*tempering.Elsewhere, error) {
+	if t.starts == nil || !r.Comparable() {
 		return nil, nil
 	}
-	out, err := o.move(ctx, b, s, cfg, theta, r.LogZ)
+	out, err := t.disperse(ctx, r.LogZ)
 	if err != nil || out == nil {
 		return nil, err
 	}
-	for scans, left := firstBesides, r.Scans; left > 0 && out.Apart; scans *= 2 {
-		if scans = min(scans, left); left-scans < scans {
-			scans = left
-		}
-		left -= scans
-		next, err := s.Round(ctx, engine.RoundOptions{Scans: scans})
+	for scans := range ladder.Rounds(firstComparedRound, r.Scans) {
+		next, err := t.sampler.Round(ctx, engine.RoundOptions{Scans: scans})
 		if err != nil {
 			return nil, err
 		}
 		statistic, rhat, forgets := r.Forgets(next)
 		out.Scans, out.Statistic, out.RHat, out.Apart = out.Scans+scans, statistic, rhat, !forgets
+		if forgets {
+			break
+		}
 	}
 	return out, nil
 }
 
-// places returns starting points [n·dim] for half of the ladders. Training rows cover the modes of a trained distribution. Without rows, or
+// startingPoints returns starting points [n·dim] for half of the ladders. Training rows cover the modes of a trained distribution. Without rows, or
 // if they are outside of the distribution, it searches for minima of the energy.
-func (o *besides) places(ctx context.Context, b *backend.Backend, s *engine.Sampler, cfg engine.SamplerConfig, theta, target []float32, z *tempering.LogZ) ([]float32, string, error) {
+func (t *temperer) startingPoints(ctx context.Context, target []float32, z *tempering.LogZ) ([]float32, string, error) {
+	o, s, cfg := t.starts, t.sampler, t.cfg
 	if o.modes != nil {
 		return o.modes, tempering.FromSearch, nil
 	}
@@ -154,8 +172,8 @@ func (o *besides) places(ctx context.Context, b *backend.Backend, s *engine.Samp
 	if cfg.Spec.Space.Discrete() || cfg.Spec.Mixture != nil || cfg.Tempering.Path == tempering.PathNoise {
 		return nil, "", nil
 	}
-	lows, err := searchMinima(ctx, b, cfg.Spec, theta, target, z)
-	return lows, tempering.FromSearch, err
+	minima, err := searchMinima(ctx, t.backend, cfg.Spec, t.theta, target, z)
+	return minima, tempering.FromSearch, err
 }
 
 // farAndNear selects n rows, alternating between a row far from all states, which may belong to a missed mode, and a random one.
@@ -227,7 +245,7 @@ func searchMinima(ctx context.Context, b *backend.Backend, sp engine.Spec, theta
 	within := func(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
 		energy, gradient, err = at.At(ctx, x)
 		for i, v := range x {
-			if err == nil && math.Abs(v-q.Mean[i%dim]) > lowsWithin*q.Std[i%dim] {
+			if err == nil && math.Abs(v-q.Mean[i%dim]) > searchRadius*q.Std[i%dim] {
 				energy[i/dim] = math.Inf(1)
 			}
 		}
@@ -237,6 +255,6 @@ func searchMinima(ctx context.Context, b *backend.Backend, sp engine.Spec, theta
 	if z != nil && !math.IsNaN(z.Bridge) {
 		logZ = z.Bridge
 	}
-	modes, err := posterior.ModesFrom(ctx, within, dim, starts, logZ, differentLows, sp.Seed)
+	modes, err := posterior.ModesFrom(ctx, within, dim, starts, logZ, numMinima, sp.Seed)
 	return backend.To32(modes), err
 }

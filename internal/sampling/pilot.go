@@ -97,14 +97,14 @@ func (o SampleOptions) checkChains(r *tempering.Round, x []float32, energy []flo
 	}
 }
 
-// besides returns other starting points for the chains of an energy; nil without a search.
-func (o SampleOptions) besides() *besides {
+// dispersedStarts returns other starting points for the chains of an energy; nil without a search.
+func (o SampleOptions) dispersedStarts() *dispersedStarts {
 	if o.pilot == nil || o.pilot.Improper() != "" || o.mixture != nil {
 		return nil
 	}
-	modes := o.pilot.Modes(differentLows)
+	modes := o.pilot.Modes(numMinima)
 	if modes == nil {
 		return nil
 	}
-	return &besides{modes: backend.To32(modes)}
+	return &dispersedStarts{modes: backend.To32(modes)}
 }

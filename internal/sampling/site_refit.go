@@ -3,7 +3,6 @@ package sampling
 import (
 	"context"
 
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -36,8 +35,8 @@ func withoutRefit(cfg engine.SamplerConfig) engine.SamplerConfig {
 	return cfg
 }
 
-// watch returns a function that counts the states of the target rung after every scan of a round.
-func (f *siteRefit) watch(s *engine.Sampler) func(engine.Standing) error {
+// count returns a function that counts the states of the target rung after every scan of a round.
+func (f *siteRefit) count(s *engine.Sampler) func(engine.Standing) error {
 	if f == nil {
 		return nil
 	}
@@ -52,11 +51,9 @@ func (f *siteRefit) watch(s *engine.Sampler) func(engine.Standing) error {
 	}
 }
 
-func (f *siteRefit) due(round int) bool { return f != nil && round >= firstSiteRefit }
-
-// apply sets the reference to the counted frequencies, and returns the sampler that continues.
-func (f *siteRefit) apply(ctx context.Context, b *backend.Backend, cfg *engine.SamplerConfig, was *engine.Sampler, theta []float32) (*engine.Sampler, error) {
-	space := cfg.Spec.Space
+// refitSites continues with a reference that has the counted frequencies.
+func (t *temperer) refitSites(ctx context.Context) error {
+	f, space := t.refit, t.cfg.Spec.Space
 	frequencies := make([]float64, 0, space.Sites*space.Values)
 	for _, n := range f.counts {
 		if space.Binary() {
@@ -64,11 +61,10 @@ func (f *siteRefit) apply(ctx context.Context, b *backend.Backend, cfg *engine.S
 		}
 		frequencies = append(frequencies, n/f.rows)
 	}
-	q := models.SitesOf(space, frequencies, f.rows)
-	cfg.Spec.SiteReference = &q
-	states, err := was.Chains()
+	t.cfg.Spec.SiteReference = new(models.SitesOf(space, frequencies, f.rows))
+	states, err := t.sampler.Chains()
 	if err != nil {
-		return nil, err
+		return err
 	}
-	return samplerAt(ctx, b, *cfg, theta, was.Adapted(), states)
+	return t.replaceSampler(ctx, t.sampler.Adapted(), states)
 }

@@ -5,10 +5,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
-	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -38,86 +37,12 @@ type TemperOptions struct {
 	looked        bool                            // only the states are needed, not their energies
 	flags         bool                            // of an energy, see tempering.Round.Flags
 	slices        bool                            // mix in slice steps where they help, see SampleOptions.AddSlices
-	besides       *besides                        // other starting points, to check whether the result depends on them; nil: no check
+	starts        *dispersedStarts                // other starting points, to check whether the result depends on them; nil: no check
 
 	streamed func(x []float32) error    // see Streamed
 	thinned  bool                       // see Thinned
 	ends     func(engine.Standing) bool // see EndedBy; may be nil
 	maxRungs int                        // that Tune may choose for a ladder that is only pruned, see withPruning; else 0
-}
-
-// Until has rules for ending the measured scans. The first rule that is met ends them; zero means no rule.
-type Until struct {
-	Restarts uint64        // tempered restarts, over all ladders
-	Time     time.Duration // time for these scans
-	RHat     float64       // largest split R̂ of the target chains, above 1
-	LogZ     *ForLogZ
-}
-
-// ForLogZ ends the scans as soon as log Z is probably reliable, or certainly cannot become so within the allowed number.
-type ForLogZ struct {
-	After    int    // smallest number of scans
-	Within   int    // largest number of scans
-	Restarts uint64 // required number, over all ladders
-	Expect   bool   // also end the scans if R̂ is so large that it will not be small enough within them
-
-	precision Precision // see [UntilPrecise]
-}
-
-// due reports whether to compute R̂. Scans with Expect are expensive, so it is computed more often.
-func (z ForLogZ) due(scans int) bool {
-	return scans == z.After || rhatAt(scans) || z.Expect && z.After > 0 && scans%z.After == 0
-}
-
-// met is called at the scans at which R̂ is computed.
-func (z ForLogZ) met(at engine.Standing) bool {
-	switch {
-	case at.Scans < z.After:
-		return false
-	case float64(at.Restarts)*float64(z.Within) < float64(z.Restarts)*float64(at.Scans):
-		return true // at this rate, there will not be enough restarts
-	}
-	const enough = 0.009
-	above := at.RHat() - 1
-	if z.Expect && above*float64(at.Scans) > 4*enough*float64(z.Within) { // of chains that mix, it falls with the number of scans, but not evenly
-		return true
-	}
-	return at.Restarts >= z.Restarts && above < enough
-}
-
-// checkLadders returns an error if there are too few ladders for R̂.
-func (u Until) checkLadders(n int) error {
-	if u.RHat > 0 && n < tempering.FewestForRHat {
-		return fmt.Errorf("rhat: compares ladders, and tempering.chains is %d: want at least %d, better 8", n, tempering.FewestForRHat)
-	}
-	return nil
-}
-
-// met returns the name of the first rule that is met; "" if none is. R̂ only counts after the time for ten round trips according to the
-// swap acceptance, because before that the ladders cannot differ.
-func (u Until) met(at engine.Standing) string {
-	switch {
-	case u.Restarts > 0 && at.Restarts >= u.Restarts:
-		return "restarts"
-	case u.Time > 0 && at.Elapsed >= u.Time:
-		return "time"
-	case u.RHat > 0 && rhatAt(at.Scans) && at.ExpectedTrips() >= 10 && at.RHat() < u.RHat:
-		return "rhat"
-	case u.LogZ != nil && (u.LogZ.due(at.Scans) && u.LogZ.met(at) || u.LogZ.futile(at)):
-		return "log_z"
-	case u.LogZ != nil && u.LogZ.precision.met(at):
-		return "precision"
-	}
-	return ""
-}
-
-// rhatAt reports whether to compute R̂ after this number of scans: 64, 96, 144 and so on, so that the total cost stays low.
-func rhatAt(scans int) bool {
-	look := 64
-	for look < scans {
-		look += look / 2
-	}
-	return look == scans
 }
 
 // ErrSerial is returned if a repeated computation gave different bits.
@@ -166,175 +91,189 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 	if err := o.divide(ctx, &cfg); err != nil {
 		return nil, err
 	}
-	if o.CheckSerial > 0 {
-		if err := checkSerial(ctx, b, cfg, theta, o); err != nil {
-			return nil, err
-		}
-	}
-	o = o.withPruning(cfg)
-	if o.Tune { // independent of the current ladder
-		cfg.Tempering.Ladder = "adaptive"
-	}
-	s, err := engine.NewSampler(b, withoutRefit(cfg))
-	if err != nil {
+	if err := checkSerial(ctx, b, cfg, theta, o.CheckSerial); err != nil {
 		return nil, err
 	}
-	defer func() { s.Close() }()
-	if err := s.StartContext(ctx, theta); err != nil {
-		return nil, err
-	}
-	saver, err := newLadderSaver(ctx, s, cfg, o)
+	t, err := newTemperer(ctx, b, cfg, theta, o.withPruning(cfg))
 	if err != nil {
 		return nil, err
 	}
 	defer func() {
 		if ctx.Err() != nil {
-			err = cmp.Or(saver.flush(), err)
+			err = cmp.Or(t.saver.flush(), err)
 		}
+		t.close()
 	}()
-	stored, err := saver.resumeAdapting(ctx, b, &cfg, &s, theta)
+	if err := t.resume(ctx); err != nil {
+		return nil, err
+	}
+	if _, err := t.adapt(ctx, nil); err != nil {
+		return nil, err
+	}
+	compared, err := t.compareBefore(ctx)
 	if err != nil {
 		return nil, err
 	}
-	if err := delegate(ctx, s, cfg, theta); err != nil {
+	r, err := t.measure(ctx)
+	if err != nil {
 		return nil, err
 	}
-	out := &Tempering{Step: cfg.StepsBefore, Backend: b.Kind(), Ended: "scans"}
-	refit := newSiteRefit(cfg)
-	made, comparing := 0, 0 // scans: all, and those of compareFirst
-	told := func(each func(engine.Standing) error) func(engine.Standing) error {
-		if o.Scan == nil {
-			return each
-		}
-		return func(at engine.Standing) error {
-			made++
-			most := o.AdaptScans + comparing + o.Settle + o.Scans
-			if made > most {
-				most = o.AdaptScans + comparing + o.Settle + o.Beyond
-			}
-			o.Scan(made, most)
-			if each == nil {
-				return nil
-			}
-			return each(at)
-		}
+	if err := t.compareAfter(ctx, r, compared); err != nil {
+		return nil, err
 	}
-	add := func(r *tempering.Round) {
-		r.Number, r.Flags = len(out.Rounds)+1, o.flags
-		if refit != nil {
-			r.Reference = cfg.Tempering.Reference
-		}
-		out.Rounds = append(out.Rounds, r)
-		if o.Each != nil {
-			o.Each(r)
-		}
+	t.addRound(r)
+	return t.out, nil
+}
+
+// temperer is the state of a call of [Temper], or of a [Batch].
+type temperer struct {
+	TemperOptions
+	// backend and theta are the device and the weights of every sampler.
+	backend *backend.Backend
+	theta   []float32
+	// cfg is the configuration of sampler. Adapting may change it, and then replaces the sampler.
+	cfg     engine.SamplerConfig
+	sampler *engine.Sampler
+	// saver writes and reads the checkpoints.
+	saver *ladderSaver
+	// refit fits a reference of discrete states. It is nil for other references.
+	refit *siteRefit
+	// restored has the rounds of a checkpoint, which need not be made again.
+	restored []*tempering.Round
+	// out has the results so far.
+	out *Tempering
+	// scans counts all scans for the progress, and comparingScans those of compareBefore.
+	scans, comparingScans int
+}
+
+// newTemperer starts the chains. The caller closes the result.
+func newTemperer(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, theta []float32, o TemperOptions) (*temperer, error) {
+	if o.Tune { // independent of the current ladder
+		cfg.Tempering.Ladder = "adaptive"
 	}
-	for scans, left := 2, o.AdaptScans; left > 0; scans *= 2 {
-		if scans = min(scans, left); left-scans < scans { // avoid a short last round, which would adapt to noise
-			scans = left
-		}
-		left -= scans
-		if len(out.Rounds) < len(stored) {
-			made += scans
-			add(stored[len(out.Rounds)])
-			continue
-		}
-		if err := saver.adapted(s, cfg, out); err != nil {
-			return nil, err
-		}
-		r, err := s.Round(ctx, engine.RoundOptions{Scans: scans, Adapt: true, Each: told(refit.watch(s))})
-		if err != nil {
-			return nil, err
-		}
-		r.Index, r.Histograms = nil, nil // only needed for the final round
-		add(r)
-		if left > 0 && refit.due(len(out.Rounds)) {
-			next, err := refit.apply(ctx, b, &cfg, s, theta)
-			if err != nil {
-				return nil, err
-			}
-			s.Close()
-			s = next
-			if err := delegate(ctx, s, cfg, theta); err != nil {
-				return nil, err
-			}
-		}
-		if o.slices && cfg.Spec.Sampler.Slices == 0 && scans >= fewestForSlices {
-			next, err := withSlices(ctx, b, &cfg, s, theta)
-			if err != nil {
-				return nil, err
-			}
-			s = next
-		}
-		rungs := o.resized(r, cfg.Tempering.Rungs)
-		if !o.Tune || left == 0 || rungs == cfg.Tempering.Rungs {
-			continue
-		}
-		o.keepRows(&cfg, rungs)
-		next, err := resize(ctx, b, &cfg, s, theta, r, rungs)
-		if err != nil {
-			return nil, err
-		}
+	t := &temperer{TemperOptions: o, backend: b, theta: theta, cfg: cfg, saver: &ladderSaver{}, refit: newSiteRefit(cfg),
+		out: &Tempering{Step: cfg.StepsBefore, Backend: b.Kind(), Ended: "scans"}}
+	return t, t.replaceSampler(ctx, cfg.Start, nil)
+}
+
+// close frees the sampler, if there is one.
+func (t *temperer) close() {
+	if t.sampler != nil {
+		t.sampler.Close()
+	}
+	t.sampler = nil
+}
+
+// replaceSampler continues with a new sampler for t.cfg, from the states of every rung and what was adapted to them. Without states it starts
+// new chains.
+func (t *temperer) replaceSampler(ctx context.Context, from engine.Adapted, states []float32) error {
+	s, err := engine.NewSampler(t.backend, withoutRefit(t.cfg))
+	if err != nil {
+		return err
+	}
+	if states == nil {
+		err = s.StartContext(ctx, t.theta)
+	} else {
+		err = s.StartAt(t.theta, from, states)
+	}
+	if err = cmp.Or(err, delegate(ctx, s, t.cfg, t.theta)); err != nil {
 		s.Close()
-		s = next
-		if err := delegate(ctx, s, cfg, theta); err != nil {
-			return nil, err
-		}
+		return err
 	}
-	if err := cmp.Or(saver.adapted(s, cfg, out), ctx.Err()); err != nil {
+	t.close()
+	t.sampler = s
+	return nil
+}
+
+// round makes a round, and reports the progress after every scan.
+func (t *temperer) round(ctx context.Context, o engine.RoundOptions) (*tempering.Round, error) {
+	each := o.Each
+	o.Each = func(at engine.Standing) error {
+		t.countScan()
+		if each == nil {
+			return nil
+		}
+		return each(at)
+	}
+	return t.sampler.Round(ctx, o)
+}
+
+// countScan reports one more scan.
+func (t *temperer) countScan() {
+	t.scans++
+	total := t.AdaptScans + t.comparingScans + t.Settle + t.Scans
+	if t.scans > total {
+		total += t.Beyond - t.Scans
+	}
+	if t.Scan != nil {
+		t.Scan(t.scans, total)
+	}
+}
+
+// addRound adds a finished round to the results, and reports it.
+func (t *temperer) addRound(r *tempering.Round) {
+	r.Number, r.Flags = len(t.out.Rounds)+1, t.flags
+	if t.refit != nil {
+		r.Reference = t.cfg.Tempering.Reference
+	}
+	t.out.Rounds = append(t.out.Rounds, r)
+	if t.Each != nil {
+		t.Each(r)
+	}
+}
+
+// measure lets the chains settle, or resumes them, and then makes the measured round and keeps its samples.
+func (t *temperer) measure(ctx context.Context) (r *tempering.Round, err error) {
+	s, out, ladders := t.sampler, t.out, t.cfg.Spec.Chains
+	if from := t.saver.stored; from.Measuring {
+		out.Ended, out.X = from.Ended, from.X[:min(len(from.X), t.Samples*s.Dim())]
+		t.Scans = t.scansAfter(from.Scans, len(out.X)/s.Dim(), ladders)
+		t.scans += t.Settle + from.Scans - 1
+		err = s.Load(from.Sampler)
+	} else if t.Settle > 0 {
+		_, err = t.round(ctx, engine.RoundOptions{Scans: t.Settle})
+	}
+	if err != nil {
 		return nil, err
 	}
-	compared, err := o.besides.compareFirst(ctx, b, s, cfg, theta, o.Scans, told(func(engine.Standing) error {
-		comparing++
+	last := max(t.Scans, t.Beyond)
+	each := t.saver.measuring(ctx, s, t.cfg, out, last, func(at engine.Standing) error {
+		if err := t.keepDraw(at.Scans); err != nil {
+			return err
+		}
+		return t.stop(ctx, at)
+	})
+	if r, err = t.round(context.WithoutCancel(ctx), engine.RoundOptions{Scans: last, Each: each}); err != nil || len(out.X) == 0 {
+		return r, err
+	}
+	switch err = FirstNonFinite(out.X, s.Dim()); {
+	case t.looked && err != nil: // The findings describe the problem.
+		out.X, err = nil, nil
+	case !t.looked && err == nil:
+		out.Energy, err = s.Energies(out.X)
+	}
+	return r, err
+}
+
+// keepDraw adds the target chains to the samples, if a draw is due after so many measured scans.
+func (t *temperer) keepDraw(scans int) error {
+	out, want := t.out, t.Samples*t.sampler.Dim()
+	if want == 0 || !t.thinned && len(out.X) >= want || scans%t.gapAt(scans, t.cfg.Spec.Chains) != 0 {
 		return nil
-	}))
+	}
+	rows, err := t.sampler.TargetChains()
 	if err != nil {
-		return nil, err
+		return err
 	}
-	if from := saver.stored; from.Measuring {
-		out.Ended, out.X = from.Ended, from.X[:min(len(from.X), o.Samples*s.Dim())]
-		o.Scans = o.scansAfter(from.Scans, len(out.X)/s.Dim(), cfg.Spec.Chains)
-		made += o.Settle + from.Scans - 1
-		if err := s.Load(from.Sampler); err != nil {
-			return nil, err
-		}
-	} else if o.Settle > 0 {
-		if _, err := s.Round(ctx, engine.RoundOptions{Scans: o.Settle, Each: told(nil)}); err != nil {
-			return nil, err
-		}
+	if len(out.X) == want { // The result is a new slice, since a checkpoint may still hold the old one.
+		out.X = subsample.Thin(out.X, len(rows), want/len(rows)/2)
 	}
-	last := max(o.Scans, o.Beyond)
-	each := saver.measuring(ctx, s, cfg, out, last, o.collect(ctx, s, out, cfg.Spec.Chains))
-	r, err := s.Round(context.WithoutCancel(ctx), engine.RoundOptions{Scans: last, Each: told(each)})
-	if err != nil {
-		return nil, err
+	out.X = append(out.X, rows...)
+	out.X = out.X[:min(want, len(out.X))]
+	if t.streamed == nil {
+		return nil
 	}
-	if len(out.X) > 0 {
-		err := FirstNonFinite(out.X, s.Dim())
-		switch {
-		case o.looked && err != nil: // the findings describe the problem
-			out.X = nil
-		case err != nil:
-			return nil, err
-		case !o.looked:
-			if out.Energy, err = s.Energies(out.X); err != nil {
-				return nil, err
-			}
-		}
-	}
-	if compared != nil {
-		extendComparison(compared, r)
-		r.Elsewhere = compared
-	} else if out.Ended != "interrupted" {
-		switch r.Elsewhere, err = saver.compare(r, func() (*tempering.Elsewhere, error) { return o.besides.compare(ctx, b, s, cfg, theta, r) }); {
-		case ctx.Err() != nil: // everything else is complete
-			out.Ended = "interrupted"
-		case err != nil:
-			return nil, err
-		}
-	}
-	add(r)
-	return out, nil
+	return t.streamed(out.X)
 }
 
 // Streamed returns options that call each with all samples so far, [n·dim], whenever there are new ones. Its error ends the ladder.
@@ -343,168 +282,13 @@ func Streamed(o TemperOptions, each func(x []float32) error) TemperOptions {
 	return o
 }
 
-// EndedBy returns options whose measured scans also end when the caller finds that log Z is decided.
-func EndedBy(o TemperOptions, decided func(engine.Standing) bool) TemperOptions {
-	o.ends = decided
-	return o
-}
-
-// collect returns a function that collects samples after each scan, and ends the round when there are enough or ctx is cancelled.
-func (o TemperOptions) collect(ctx context.Context, s *engine.Sampler, out *Tempering, ladders int) func(engine.Standing) error {
-	want := o.Samples * s.Dim()
-	return func(at engine.Standing) error {
-		if want > 0 && (o.thinned || len(out.X) < want) && at.Scans%o.gapAt(at.Scans, ladders) == 0 {
-			rows, err := s.TargetChains()
-			if err != nil {
-				return err
-			}
-			if len(out.X) == want {
-				out.X = everySecondDraw(out.X, len(rows))
-			}
-			out.X = append(out.X, rows...)
-			out.X = out.X[:min(want, len(out.X))]
-			if o.streamed != nil {
-				if err := o.streamed(out.X); err != nil {
-					return err
-				}
-			}
-		}
-		if o.ends != nil && o.ends(at) {
-			out.Ended = "log_z"
-			return engine.ErrEnough
-		}
-		if err := EndByRules(ctx, o.Stop, at, out); err != nil || at.Scans < o.Scans || o.Beyond <= o.Scans {
-			return err
-		}
-		if at.Scans > o.Scans && at.Scans%(max(o.Scans, o.Beyond/Beyond)/4+1) != 0 { // R̂ takes time
-			return nil
-		}
-		needed := o.agreesAfter(at)
-		undecided := needed == 0 || needed > float64(at.Scans) || !reliability.LogZ.HasRestarts(at.Restarts, ladders)
-		early := at.Scans < o.Beyond/Beyond // too early for a forecast
-		if undecided && early || needed > float64(at.Scans) && needed <= float64(o.Beyond) {
-			out.Ended = "agreement"
-			return nil
-		}
-		return engine.ErrEnough
-	}
-}
-
-// agreesAfter estimates the scans after which the R̂ of the ladders will be below 1.01: for chains that mix, R̂² − 1 is inversely proportional
-// to the number of scans. It is 0 if the walkers do not travel, since R̂ then says nothing.
-func (o TemperOptions) agreesAfter(at engine.Standing) float64 {
-	const enough = 1.0095 // is printed as 1.010
-	rhat := at.RHat()
-	if at.Restarts == 0 || !(at.ExpectedTrips() >= 10) || math.IsNaN(rhat) {
-		return 0
-	}
-	return (rhat*rhat - 1) / (enough*enough - 1) * float64(at.Scans)
-}
-
-// EndByRules ends a round if a rule is met or ctx cancelled, and notes which.
-func EndByRules(ctx context.Context, u Until, at engine.Standing, out *Tempering) error {
-	rule := u.met(at)
-	if ctx.Err() != nil {
-		rule = "interrupted"
-	}
-	if rule == "" {
-		return nil
-	}
-	out.Ended = rule
-	return engine.ErrEnough
-}
-
-// resized returns the number of rungs that a round suggests, if it differs enough from the current one. Small changes are not worth it,
-// because the estimate is noisy and new rungs need time to equilibrate.
-func (o TemperOptions) resized(r *tempering.Round, rungs int) int {
-	const fewest = 30 // attempts of each pair and ladder
-	if r.Attempts < fewest*uint64(r.Ladders) || r.SuggestedRungs < 2 {
-		return rungs
-	}
-	want := r.SuggestedRungs
-	switch fewerLevels := r.Path == tempering.PathNoise && want < rungs; {
-	case o.maxRungs > 0:
-		want = min(ampleRungs(r.Barrier), o.maxRungs)
-	case fewerLevels && o.endsEarly():
-		want = min(ampleRungs(r.Barrier), rungs)
-	case fewerLevels: // rare images need closer levels than the mean rejection shows
-		return rungs
-	}
-	if float64(want) > 1.25*float64(rungs) || float64(want) < 0.6*float64(rungs) {
-		return min(want, 2*rungs, maxRungs)
-	}
-	return rungs
-}
-
-// maxRungs limits the number of rungs for automatic tuning.
-const maxRungs = 128
-
-// resize makes a sampler with another number of rungs, at equal shares of the barrier that the round found, and starts it: each rung starts
-// with copies of the states on the nearest hotter rung of was, whose distribution is wider.
-func resize(ctx context.Context, b *backend.Backend, cfg *engine.SamplerConfig, was *engine.Sampler, theta []float32, r *tempering.Round, rungs int) (*engine.Sampler, error) {
-	curve, err := tempering.NewCurve(r.Betas, r.Rejections, float64(r.Attempts))
-	if err != nil {
-		return nil, err
-	}
-	spaced, err := curve.Ladder(rungs)
-	if err != nil {
-		return nil, err
-	}
-	rows, err := was.Chains()
-	if err != nil {
-		return nil, err
-	}
-	from := was.Adapted()
-	cfg.Tempering.Rungs, cfg.Tempering.Betas = rungs, nil
-	cfg.Spec.Rungs = rungs
-	// Without from.Rounds, the reference stays for a while: new rungs disturb the weights of distant modes, and it would follow them.
-	cfg.Start = engine.Adapted{Betas: spaced.Betas(), Reference: from.Reference}
-	var states []float32
-	size := len(rows) / len(from.Betas) // numbers in the states of a rung
-	for _, beta := range cfg.Start.Betas {
-		hotter, nearest := 0, 0
-		for k, other := range from.Betas {
-			if other <= beta {
-				hotter = k
-			}
-			if math.Abs(other-beta) < math.Abs(from.Betas[nearest]-beta) {
-				nearest = k
-			}
-		}
-		cfg.Start.Factors = append(cfg.Start.Factors, from.Factors[nearest])
-		if from.Scales != nil {
-			cfg.Start.Scales = append(cfg.Start.Scales, from.Scales[nearest])
-		}
-		states = append(states, rows[hotter*size:(hotter+1)*size]...)
-	}
-	if cfg.Tempering.Path == tempering.PathNoise { // states of another level have the wrong noise, so the chains start from a descent
-		states = nil
-	}
-	return samplerAt(ctx, b, *cfg, theta, cfg.Start, states)
-}
-
-// samplerAt returns a sampler that continues from the states of another one; for nil it starts new chains.
-func samplerAt(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, theta []float32, from engine.Adapted, states []float32) (*engine.Sampler, error) {
-	s, err := engine.NewSampler(b, withoutRefit(cfg))
-	if err != nil {
-		return nil, err
-	}
-	if states == nil {
-		err = s.StartContext(ctx, theta)
-	} else {
-		err = s.StartAt(theta, from, states)
-	}
-	if err != nil {
-		s.Close()
-		return nil, err
-	}
-	return s, nil
-}
-
 // checkSerial makes the first adapting rounds twice and compares, after each, everything that the next scan depends on: states, walkers,
 // ladder, step sizes, reference, statistics. The second time another sampler continues after half of the rounds, with programs compiled
 // again, from what the first leaves.
-func checkSerial(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, theta []float32, o TemperOptions) error {
+func checkSerial(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, theta []float32, rounds int) error {
+	if rounds == 0 {
+		return nil
+	}
 	cfg = withoutRefit(cfg)
 	digests := func(takeOver int) (out []string, err error) {
 		s, err := engine.NewSampler(b, cfg)
@@ -515,8 +299,8 @@ func checkSerial(ctx context.Context, b *backend.Backend, cfg engine.SamplerConf
 		if err := s.StartContext(ctx, theta); err != nil {
 			return nil, err
 		}
-		for scans := 2; len(out) < o.CheckSerial; scans *= 2 {
-			if len(out) == takeOver {
+		for i := range rounds {
+			if i == takeOver {
 				next, err := engine.NewSampler(b, cfg)
 				if err != nil {
 					return nil, err
@@ -527,7 +311,7 @@ func checkSerial(ctx context.Context, b *backend.Backend, cfg engine.SamplerConf
 					return nil, err
 				}
 			}
-			if _, err := s.Round(ctx, engine.RoundOptions{Scans: scans, Adapt: true}); err != nil {
+			if _, err := s.Round(ctx, engine.RoundOptions{Scans: ladder.FirstRound << i, Adapt: true}); err != nil {
 				return nil, err
 			}
 			digest, err := s.Digest()
@@ -538,7 +322,7 @@ func checkSerial(ctx context.Context, b *backend.Backend, cfg engine.SamplerConf
 		}
 		return out, nil
 	}
-	return SameTwice(digests, o.CheckSerial/2, func(i int) string { return fmt.Sprintf("after round %d", i+1) })
+	return SameTwice(digests, rounds/2, func(i int) string { return fmt.Sprintf("after round %d", i+1) })
 }
 
 // Warnings returns the findings of the last round in addition to its verdict, which has the most serious one.

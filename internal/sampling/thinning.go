@@ -20,12 +20,3 @@ func (o TemperOptions) gapAt(scan, ladders int) int {
 	}
 	return gap
 }
-
-// everySecondDraw returns the second, fourth, … of the draws x [draws·size] in a new slice, since a checkpoint may still hold x.
-func everySecondDraw(x []float32, size int) []float32 {
-	out := make([]float32, 0, len(x))
-	for at := size; at < len(x); at += 2 * size {
-		out = append(out, x[at:at+size]...)
-	}
-	return out
-}

@@ -112,8 +112,10 @@ func (p *Product) Fill(ctx context.Context, rows [][]float64, o FillOptions) (*F
 	return out, p.temper(ctx, rows, tempered, o, func(i int, w *weighted) { out.add(p, i, rows[i], w, o) })
 }
 
-// add sets the results of row i from draws of its states.
+// add sets the results of row i from draws of its states. They replace earlier ones.
 func (f *Filled) add(p *Product, i int, row []float64, w *weighted, o FillOptions) {
+	f.Rows[i] = row
+	delete(f.Doubts, i)
 	if f.ESS[i] = w.ess; w.doubt != "" {
 		f.Doubts[i] = w.doubt
 	} else if w.remote {
@@ -216,6 +218,7 @@ func (f *Filled) summarise(p *Product, i int, drawn [][]float64, shares []float6
 	if o.Draws == 0 {
 		return
 	}
+	f.Draws[i] = nil
 	stream := rng.New(o.Seed, rng.Sample, uint64(i), choiceStream)
 	for _, k := range importance.Resample(stream, shares, o.Draws) {
 		f.Draws[i] = append(f.Draws[i], p.emptied(withRare(p.first.cells, drawn[k], stream), given))

@@ -12,6 +12,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -21,12 +22,11 @@ import (
 // a few real gaps, or independent sites. Few discrete gaps are enumerated.
 
 const (
-	mostGuessed     = 3       // real gaps of a row that a Gaussian may propose: in more dimensions it would miss narrow modes
-	mostSitesDrawn  = 32      // discrete gaps that independent sites may propose
-	mostEnumerated  = 1 << 12 // states of the gaps of a row
-	fewestEffective = 30      // draws: the error of a mean is then a fifth of the standard deviation
-	farOut          = 5       // standard deviations of the training rows beyond which a model is a guess
-	numbersAtOnce   = 2 << 20
+	mostGuessed    = 3       // real gaps of a row that a Gaussian may propose: in more dimensions it would miss narrow modes
+	mostSitesDrawn = 32      // discrete gaps that independent sites may propose
+	mostEnumerated = 1 << 12 // states of the gaps of a row
+	farOut         = 5       // standard deviations of the training rows beyond which a model is a guess
+	numbersAtOnce  = 2 << 20
 )
 
 // Streams of rng.Sample.
@@ -301,7 +301,7 @@ func (w *weighted) finish(energy []float64) {
 		return
 	}
 	w.ess, w.logMassErr = weights.ESS, max(weights.LogZError(), 1e-6)
-	if w.ess < min(fewestEffective, n/2) {
+	if w.ess < min(reliability.MinESS, n/2) {
 		w.doubt = fmt.Sprintf("ESS %.0f of %.0f draws", w.ess, n)
 	}
 }

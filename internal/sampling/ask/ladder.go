@@ -5,16 +5,17 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"math"
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -129,78 +130,68 @@ func (p *Product) walls() []string {
 	return nil
 }
 
-// temper calls done with draws of ladders for each of the asked rows, which must have gaps.
+// temper calls done with draws of ladders for each of the asked rows, which must have gaps. It is called again for a row that ran again.
 func (p *Product) temper(ctx context.Context, rows [][]float64, asked []int, o FillOptions, done func(i int, w *weighted)) error {
-	if len(asked) == 0 {
-		return nil
-	}
-	all := p.question(rows, asked, o.Seed)
-	most := max(1, numbersOfRung/(laddersOfRow*p.lead().Data.Dim))
-	batches := (len(asked) + most - 1) / most
-	size := (len(asked) + batches - 1) / batches
-	c := p.newConditioned(all.cells, size)
-	c.ragged = all.differ()
-	cfg, err := p.ladder(c, c.energy(all.cells), all.cells, size*laddersOfRow, o.Seed)
-	if err != nil {
-		return err
-	}
-	cfg.Programs = &engine.Programs{}
-	defer cfg.Programs.Close()
-	scans := cmp.Or(o.Scans, usualScans)
-	gap := max(1, scans/max(keptOfLadder, (o.Draws+laddersOfRow-1)/laddersOfRow))
-	for batch := range batches {
-		some := asked[batch*len(asked)/batches : (batch+1)*len(asked)/batches]
-		q := p.question(rows, append(slices.Clip(some), some[:size-len(some)]...), o.Seed) // all batches have one program
-		options := sampling.TemperOptions{AdaptScans: scans / 2, Tune: p.tunesLadder(), Gap: gap}
-		if o.Progress != nil {
-			options.Scan = func(made, most int) { o.Progress(batch*most+made, batches*most) }
+	finished := 0 // scans
+	return sampling.RunBatches(ctx, p.backend, asked, cmp.Or(o.Scans, usualScans), func(asked []int, scans int, attempt uint32) (iter.Seq[sampling.Batch], error) {
+		all := p.question(rows, asked, o.Seed)
+		maxSlots := max(1, numbersOfRung/(laddersOfRow*p.lead().Data.Dim))
+		batches := (len(asked) + maxSlots - 1) / maxSlots
+		slots := (len(asked) + batches - 1) / batches
+		c := p.newConditioned(all.cells, slots)
+		c.ragged = all.differ()
+		cfg, err := p.ladder(c, c.energy(all.cells), all.cells, slots*laddersOfRow, o.Seed)
+		gap := max(1, scans/max(keptOfLadder, (o.Draws+laddersOfRow-1)/laddersOfRow))
+		options := sampling.TemperOptions{AdaptScans: scans / 2, Tune: p.tunesLadder(), Scans: scans / gap * gap, Gap: gap}
+		length := options.AdaptScans + options.Scans
+		if total := finished + batches*length; o.Progress != nil {
+			options.Scan = func(made, _ int) { o.Progress(finished+made, total) }
 		}
-		cfg.Spec.Seed = rng.Uint64(o.Seed, rng.Sample, uint64(batch), otherStream, 0)
-		theta := c.weights(q.known, q.gaps, q.noise)
-		got, _, err := sampling.DrawLadder(ctx, p.backend, cfg, theta, scans/gap*cfg.Spec.Chains, options)
-		if err = cmp.Or(err, ctx.Err()); err != nil {
-			return err
-		}
-		for k, i := range some {
-			w := c.drawsOfRow(got, q, k)
-			if err := p.denoise(ctx, w.states, q, k); err != nil {
-				return err
+		return func(yield func(sampling.Batch) bool) {
+			cfg.Programs = &engine.Programs{}
+			defer cfg.Programs.Close()
+			for batch := range batches {
+				some := asked[batch*len(asked)/batches : (batch+1)*len(asked)/batches]
+				q := p.question(rows, append(slices.Clip(some), some[:slots-len(some)]...), o.Seed) // All batches have one program.
+				cfg.Spec.Seed = rng.Uint64(o.Seed, rng.Sample, uint64(batch), otherStream, attempt)
+				finish := func(k int, row sampling.Row) (bool, error) {
+					w, err := c.drawsOfRow(ctx, row, q, k)
+					if err != nil {
+						return false, err
+					}
+					done(some[k], w)
+					return w.doubt == "", nil
+				}
+				if !yield(sampling.Batch{Config: cfg, Theta: c.weights(q.known, q.gaps, q.noise), Slots: slots, Rows: some, Options: options, Finish: finish}) {
+					return
+				}
+				finished += length
 			}
-			w.logWeights = p.logCorrections(w.states)
-			done(i, w)
-		}
-	}
-	return nil
+		}, err
+	})
 }
 
-// drawsOfRow returns the states of the ladders of row k, one draw of all of them after another, with their ESS.
-func (c *conditioned) drawsOfRow(got *sampling.Tempering, q question, k int) *weighted {
-	w, dim := &weighted{logMass: math.NaN()}, len(c.free)
-	for at := k * dim; at < len(got.X); at += c.rows * dim {
-		w.states = append(w.states, c.state(q.known[k], q.gaps[k], backend.To64(got.X[at:at+dim]))...)
+// drawsOfRow returns the whole states of row k of a question from its ladders, which alone decide whether they are reliable.
+func (c *conditioned) drawsOfRow(ctx context.Context, row sampling.Row, q question, k int) (*weighted, error) {
+	if err := sampling.FirstNonFinite(row.States, row.Dim); err != nil {
+		return nil, err
 	}
-	var sizes []float64
-	for j, gap := range q.gaps[k] {
-		series := make([][]float64, laddersOfRow)
-		for i := 0; gap && i < len(w.states)/len(q.gaps[k]); i++ {
-			series[i%laddersOfRow] = append(series[i%laddersOfRow], w.states[i*len(q.gaps[k])+j])
-		}
-		if ess, err := diagnostics.ESS(series); gap && err == nil && !math.IsNaN(ess) { // a constant has none
-			sizes = append(sizes, ess)
+	var gaps []int
+	for j, at := range c.free {
+		if q.gaps[k][at] {
+			gaps = append(gaps, j)
 		}
 	}
-	slices.Sort(sizes)
-	// Of many noisy estimates the lowest would be too low.
-	if w.ess = float64(len(w.states) / len(q.gaps[k])); len(sizes) > 0 {
-		w.ess = min(w.ess, sizes[len(sizes)/10])
+	w := &weighted{logMass: math.NaN(), ess: row.ESS(gaps, true)}
+	if doubt := row.Doubt(reliability.Fill, w.ess, math.NaN()); doubt != "" {
+		w.doubt = doubt + ": raise the scans"
 	}
-	switch round := got.Final(); {
-	case round.Restarts < uint64(round.Ladders):
-		w.doubt = fmt.Sprintf("%d ladders had %d restarts, so modes may be missing: raise the scans", round.Ladders, round.Restarts)
-	case w.ess < fewestEffective:
-		w.doubt = fmt.Sprintf("ESS %.0f: its %d ladders disagree, raise the scans", w.ess, laddersOfRow)
+	for u := range slices.Chunk(row.States, row.Dim) {
+		w.states = append(w.states, c.state(q.known[k], q.gaps[k], backend.To64(u))...)
 	}
-	return w
+	err := c.p.denoise(ctx, w.states, q, k)
+	w.logWeights = c.p.logCorrections(w.states)
+	return w, err
 }
 
 // denoise replaces the gaps of states of row k, [n·dim], on the path noise by the mean of the clean values given each state (Tweedie's

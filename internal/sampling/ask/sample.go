@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
+	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
@@ -142,7 +143,7 @@ func (p *Product) sampleByWeights(ctx context.Context, given []float64, o Sample
 		out.Verdict = fmt.Sprintf("exact: all %d states were enumerated", n)
 	case w.remote:
 		out.LogZDoubt = remote
-	case w.ess < max(float64(o.Samples), 10*fewestEffective):
+	case w.ess < max(float64(o.Samples), 10*reliability.MinESS):
 		out.LogZDoubt = fmt.Sprintf("%d draws of the mixture of %s have an ESS of only %.0f; ask for fewer samples, or for models and values that agree more", n, p.lead().Name, w.ess)
 	case slices.ContainsFunc(p.terms, func(t *term) bool { return t.weight < 0 || t == p.lead() && t.weight < 1 }) && w.ess < float64(n)/2 && !(diagnostics.ParetoK(w.logWeights) <= 0.7):
 		out.LogZDoubt = "the importance weights have a heavy tail: the product is wider than its models, or cannot be normalised; want weights nearer to 1"

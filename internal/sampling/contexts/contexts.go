@@ -18,6 +18,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -149,7 +150,7 @@ func (s *Solver) Solve(ctx context.Context, x []float64, o Options) ([]Result, e
 			return nil, err
 		}
 	}
-	if err := p.temper(ctx, open); err != nil {
+	if err := sampling.RunBatches(ctx, s.backend, open, o.scans(), p.planBatches); err != nil {
 		return nil, err
 	}
 	if o.Mode {

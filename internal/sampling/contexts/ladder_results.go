@@ -1,115 +1,45 @@
 package contexts
 
 import (
-	"fmt"
-	"math"
 	"slices"
 
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// What the ladders of a context must reach. The ESS is that of all its ladders together, so it is also low if they disagree.
-const (
-	minRestartsOfLadder = 2
-	minESS              = 30
-	maxLogZError        = 0.25 // nats
-)
-
-// ladderResult reads the answers for context i off the trace of the batch in which it has a row.
-func (p *problem) ladderResult(t *trace, row, i int) Result {
-	dim := p.Dim
-	states := t.statesOf(row, dim)
+// ladderResult reads the answers for context i off its ladders.
+func (p *problem) ladderResult(row sampling.Row, i int) Result {
+	const maxCoordinates = 32 // for the ESS
+	states := backend.To64(row.States)
 	if !allFinite(states) {
 		return p.failed(ByLadders, "its chains have diverged")
 	}
-	z, err := t.logZ(row)
+	z, err := row.LogZ()
 	if err != nil {
 		return p.failed(ByLadders, "its energy is not finite")
 	}
-	r := Result{LogZ: z.Bridge + p.logMass(), LogZError: z.BridgeErr, Method: ByLadders, ESS: t.ess(states, dim)}
-	switch {
-	case t.restarts[row] < minRestartsOfLadder*t.ladders:
-		r.Doubt = fmt.Sprintf("its %d ladders had %d restarts, so modes may be missing", t.ladders, t.restarts[row])
-	case r.ESS < minESS:
-		r.Doubt = fmt.Sprintf("its %d ladders have an ESS of only %.0f", t.ladders, r.ESS)
-	case !(r.LogZError <= maxLogZError):
-		r.Doubt = fmt.Sprintf("its log Z has a standard error of %.2g nats", r.LogZError)
+	var coordinates []int
+	for j := 0; j < p.Dim; j += ceilDiv(p.Dim, maxCoordinates) {
+		coordinates = append(coordinates, j)
 	}
+	r := Result{LogZ: z.Bridge + p.logMass(), LogZError: z.BridgeErr, Method: ByLadders, ESS: row.ESS(coordinates, false)}
+	r.Doubt = row.Doubt(reliability.Context, r.ESS, r.LogZError)
 	p.describeDraws(&r, i, states)
+	spaced := func(n int) []float64 { // at most n states, from draws that are as far apart as possible
+		some := subsample.Thin(states, row.Ladders()*p.Dim, ceilDiv(n, row.Ladders()))
+		return slices.Clone(some[:min(len(some), n*p.Dim)])
+	}
 	if p.Samples > 0 {
-		r.Samples = t.spaced(states, p.Samples, dim)
+		r.Samples = spaced(p.Samples)
 	}
 	if p.Mode {
-		r.Starts = t.spaced(states, maxStarts, dim)
+		r.Starts = spaced(maxStarts)
 	}
 	return r
-}
-
-// statesOf returns the states of context i, one draw of all its ladders after another, [draws·ladders·dim].
-func (t *trace) statesOf(i, dim int) (states []float64) {
-	for _, draw := range t.states {
-		for ladder := range t.ladders {
-			states = append(states, backend.To64(draw[(ladder*t.rows+i)*dim:][:dim])...)
-		}
-	}
-	return states
-}
-
-// spaced returns n of the states of a context, at most all, from draws that are as far apart as possible.
-func (t *trace) spaced(states []float64, n, dim int) (out []float64) {
-	draws, size := len(t.states), t.ladders*dim
-	taken := min(draws, ceilDiv(n, t.ladders))
-	for k := range taken {
-		out = append(out, states[((k+1)*draws/taken-1)*size:][:size]...)
-	}
-	return out[:min(len(out), n*dim)]
-}
-
-// logZ returns the bridge estimate for context i. A jackknife over four ladders would give a rough error, so it takes their halves.
-func (t *trace) logZ(i int) (tempering.LogZ, error) {
-	const parts = 2
-	rungs, length := len(t.betas), len(t.v)/parts
-	record, err := tempering.NewRecord(rungs, parts*t.ladders, max(2, length))
-	if err != nil {
-		return tempering.LogZ{}, err
-	}
-	v := make([]float64, 0, rungs*parts*t.ladders)
-	for scan := range length {
-		v = v[:0]
-		for rung := range rungs {
-			for part := range parts {
-				for ladder := range t.ladders {
-					v = append(v, float64(t.v[part*length+scan][(rung*t.ladders+ladder)*t.rows+i]))
-				}
-			}
-		}
-		record.Add(v)
-	}
-	return record.LogZ(t.betas)
-}
-
-// ess returns the effective sample size of the slowest coordinates. The lowest of many noisy estimates would be too low, so it is their
-// first decile.
-func (t *trace) ess(states []float64, dim int) float64 {
-	const maxCoordinates = 32
-	var sizes []float64
-	for j := 0; j < dim; j += ceilDiv(dim, maxCoordinates) {
-		values, chains := column(states, dim, j), make([][]float64, t.ladders)
-		for ladder := range chains {
-			chains[ladder] = column(values, t.ladders, ladder)
-		}
-		ess, err := diagnostics.ESS(chains)
-		if err != nil || math.IsNaN(ess) { // too few draws, or chains that have not moved
-			ess = 0
-		}
-		sizes = append(sizes, ess)
-	}
-	slices.Sort(sizes)
-	return min(sizes[len(sizes)/10], float64(len(states)/dim))
 }
 
 // column returns number j of each row of a matrix [n·width].

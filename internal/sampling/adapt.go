@@ -1,0 +1,128 @@
+package sampling
+
+import (
+	"cmp"
+	"context"
+	"math"
+
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// adapt makes the rounds that adapt the ladder. If regrow is not nil and returns a number of rungs for a round, adapting ends there with
+// that number.
+func (t *temperer) adapt(ctx context.Context, regrow func(*tempering.Round) int) (rungs int, err error) {
+	for scans, last := range ladder.Rounds(ladder.FirstRound, t.AdaptScans) {
+		if done := len(t.out.Rounds); done < len(t.restored) {
+			t.scans += scans
+			t.addRound(t.restored[done])
+			continue
+		}
+		if err := t.saver.adapted(t.sampler, t.cfg, t.out); err != nil {
+			return 0, err
+		}
+		r, err := t.round(ctx, engine.RoundOptions{Scans: scans, Adapt: true, Each: t.refit.count(t.sampler)})
+		if err != nil {
+			return 0, err
+		}
+		r.Index, r.Histograms = nil, nil // Only the final round needs them.
+		t.addRound(r)
+		if regrow != nil && regrow(r) > 0 {
+			return regrow(r), nil
+		}
+		if err := t.reconfigure(ctx, r, last); err != nil {
+			return 0, err
+		}
+	}
+	return 0, cmp.Or(t.saver.adapted(t.sampler, t.cfg, t.out), ctx.Err())
+}
+
+// reconfigure makes the changes after a round that need other programs: a fitted reference of discrete states, slice steps, and another
+// number of rungs. The first and the third leave the ladder out of equilibrium, so they do not follow the last round.
+func (t *temperer) reconfigure(ctx context.Context, r *tempering.Round, last bool) error {
+	if !last && t.refit != nil && len(t.out.Rounds) >= firstSiteRefit {
+		if err := t.refitSites(ctx); err != nil {
+			return err
+		}
+	}
+	if t.slices && t.cfg.Spec.Sampler.Slices == 0 && r.Scans >= minScansForSlices {
+		if err := t.addSlices(ctx); err != nil {
+			return err
+		}
+	}
+	if rungs := t.resized(r, t.cfg.Tempering.Rungs); t.Tune && !last && rungs != t.cfg.Tempering.Rungs {
+		return t.resize(ctx, r, rungs)
+	}
+	return nil
+}
+
+// resized returns the number of rungs that a round suggests, if it differs enough from the current one. Small changes are not worth it,
+// because the estimate is noisy and new rungs need time to equilibrate.
+func (o TemperOptions) resized(r *tempering.Round, rungs int) int {
+	const minAttempts = 30 // attempts of each pair and ladder
+	if r.Attempts < minAttempts*uint64(r.Ladders) || r.SuggestedRungs < 2 {
+		return rungs
+	}
+	want := r.SuggestedRungs
+	switch fewerLevels := r.Path == tempering.PathNoise && want < rungs; {
+	case o.maxRungs > 0:
+		want = min(ampleRungs(r.Barrier), o.maxRungs)
+	case fewerLevels && o.endsEarly():
+		want = min(ampleRungs(r.Barrier), rungs)
+	case fewerLevels: // rare images need closer levels than the mean rejection shows
+		return rungs
+	}
+	if float64(want) > 1.25*float64(rungs) || float64(want) < 0.6*float64(rungs) {
+		return min(want, 2*rungs, maxRungs)
+	}
+	return rungs
+}
+
+// maxRungs limits the number of rungs for automatic tuning.
+const maxRungs = 128
+
+// resize continues with another number of rungs, at equal shares of the barrier that the round found. Each rung starts with copies of the
+// states on the nearest hotter one, whose distribution is wider.
+func (t *temperer) resize(ctx context.Context, r *tempering.Round, rungs int) error {
+	curve, err := tempering.NewCurve(r.Betas, r.Rejections, float64(r.Attempts))
+	if err != nil {
+		return err
+	}
+	spaced, err := curve.Ladder(rungs)
+	if err != nil {
+		return err
+	}
+	rows, err := t.sampler.Chains()
+	if err != nil {
+		return err
+	}
+	from, cfg := t.sampler.Adapted(), &t.cfg
+	t.keepRows(cfg, rungs)
+	cfg.Tempering.Rungs, cfg.Tempering.Betas = rungs, nil
+	cfg.Spec.Rungs = rungs
+	// Without from.Rounds, the reference stays for a while: new rungs disturb the weights of distant modes, and it would follow them.
+	cfg.Start = engine.Adapted{Betas: spaced.Betas(), Reference: from.Reference}
+	var states []float32
+	size := len(rows) / len(from.Betas) // numbers in the states of a rung
+	for _, beta := range cfg.Start.Betas {
+		hotter, nearest := 0, 0
+		for k, other := range from.Betas {
+			if other <= beta {
+				hotter = k
+			}
+			if math.Abs(other-beta) < math.Abs(from.Betas[nearest]-beta) {
+				nearest = k
+			}
+		}
+		cfg.Start.Factors = append(cfg.Start.Factors, from.Factors[nearest])
+		if from.Scales != nil {
+			cfg.Start.Scales = append(cfg.Start.Scales, from.Scales[nearest])
+		}
+		states = append(states, rows[hotter*size:(hotter+1)*size]...)
+	}
+	if cfg.Tempering.Path == tempering.PathNoise { // states of another level have the wrong noise, so the chains start from a descent
+		states = nil
+	}
+	return t.replaceSampler(ctx, cfg.Start, states)
+}
