@@ -65,7 +65,7 @@ var layers = [][]string{
 	{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/schedules", "internal/fit/detection"},
 	{"pkg/diagnostics", "internal/data/tables", "pkg/certs", "internal/compute/blocks"},
 	{"internal/fit/baseline", "internal/compute/dense", "internal/compute/aliasing", "internal/compute/potts", "internal/data/pottsfile"},
-	{"internal/compute/lanes", "internal/ladder/reliability", "internal/compute/importance", "internal/data/residues", "internal/fit/em", "internal/data/fitrows", "internal/data/columns"},
+	{"internal/compute/lanes", "internal/ladder/trace", "internal/ladder/reliability", "internal/compute/importance", "internal/data/residues", "internal/fit/em", "internal/data/fitrows", "internal/data/columns"},
 	{"internal/data/categorical", "internal/support/atomicfile", "internal/support/garbage", "internal/support/rng", "internal/support/usertext", "internal/support/duration", "internal/testing/browser", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "internal/support/disk", "internal/support/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "internal/compute/nodes", "pkg/states", "pkg/kinds", "internal/compute/lanes/gen"},
 	{"internal/support/fault", "internal/cluster/collective", "internal/support/mapped", "internal/fit/fitonce", "internal/data/shards", "internal/support/lazyregexp", "internal/data/rowsum", "internal/support/notice", "internal/support/memo", "internal/data/arrays", "internal/support/flagonce", "internal/support/interrupt", "internal/cluster/advertise", "internal/support/subsample", "internal/support/rowlimit", "internal/data/filecells", "internal/data/timecells", "internal/data/missingness", "internal/data/rules", "internal/data/trees", "internal/compute/gram"},
 	{"internal/support/wholefile"},
@@ -141,7 +141,7 @@ var never = map[string][]string{
 }
 
 // pure packages import only the standard library, golang.org/x/sys/cpu, gonum and the counter-based generator.
-var pure = []string{"pkg/tempering", "internal/ladder", "internal/ladder/reliability", "pkg/averaging", "pkg/buffer", "pkg/diagnostics", "pkg/schedules", "pkg/states", "pkg/kinds", "internal/support/rng", "pkg/certs", "internal/fit/baseline", "internal/fit/em"}
+var pure = []string{"pkg/tempering", "internal/ladder", "internal/ladder/reliability", "internal/ladder/trace", "pkg/averaging", "pkg/buffer", "pkg/diagnostics", "pkg/schedules", "pkg/states", "pkg/kinds", "internal/support/rng", "pkg/certs", "internal/fit/baseline", "internal/fit/em"}
 
 // TestImportRules checks the imports between packages, and which packages may import which library. Test files are not checked.
 func TestImportRules(t *testing.T) {

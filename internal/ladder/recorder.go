@@ -15,9 +15,9 @@ package ladder
 
 import (
 	"errors"
-	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -28,7 +28,7 @@ type Options struct {
 	// Rungs and Ladders are K and B.
 	Rungs, Ladders int
 	// V, Work, Statistics and Walkers bound the fields of the recorder with these names. What has no limit is not recorded.
-	V, Work, Statistics, Walkers Thinning
+	V, Work, Statistics, Walkers trace.Thinning
 	// Alternating says that a pair of rungs has work only in every second scan, in which it tries to swap. The thinning of Work then
 	// counts these attempts.
 	Alternating bool
@@ -65,42 +65,33 @@ type Recorder struct {
 	// Restarts counts the restarts of each ladder, [B].
 	Restarts []uint64
 	// V has a quantity for each rung, and Work those of Scan.Work. Log Z comes from Work if that is recorded, else from V.
-	V, Work Trace
+	V, Work trace.Trace
 	// Statistics has numbers that describe the states of the target rung, for R̂ and the ESS. Names has their names.
-	Statistics Trace
+	Statistics trace.Trace
 	Names      []string
 	// Walkers has Scan.Walkers, for the plot of the index process.
-	Walkers Series[[]int32]
-	// Invalid has the values of V that are no weight, for each ladder, [B]. Scans that thinning drops count too.
-	Invalid []Invalid
+	Walkers trace.Series[[]int32]
+	// Invalid has the values of V that are no weight, for each ladder, [B].
+	Invalid trace.Invalid
 
 	// options are those of NewRecorder, and statistics computes the quantities of Statistics. Only Add needs them.
 	options    Options
 	statistics diagnostics.Statistics
 }
 
-// Invalid counts the values of V that no density has, NaN and +Inf.
-type Invalid struct {
-	// Count is their number.
-	Count int
-	// Scan, Rung and V describe the first of them.
-	Scan, Rung int
-	V          float64
-}
-
 // NewRecorder returns an empty recorder.
 func NewRecorder(o Options) *Recorder {
-	r := &Recorder{options: o, statistics: diagnostics.NewStatistics(o.Seed, o.Dim), Walkers: Series[[]int32]{Thinning: o.Walkers},
-		Restarts: make([]uint64, o.Ladders), Invalid: make([]Invalid, o.Ladders)}
+	r := &Recorder{options: o, statistics: diagnostics.NewStatistics(o.Seed, o.Dim), Walkers: trace.Series[[]int32]{Thinning: o.Walkers},
+		Restarts: make([]uint64, o.Ladders), Invalid: make(trace.Invalid, o.Ladders)}
 	if o.Statistics.Limit > 0 {
 		r.Names = r.statistics.Names()
 	}
 	if o.Energy {
 		r.Names = slices.Insert(r.Names, 0, "energy")
 	}
-	r.V = newTrace(o.V, o.Rungs, o.Ladders)
-	r.Work = newTrace(o.Work, 2*(o.Rungs-1), o.Ladders)
-	r.Statistics = newTrace(o.Statistics, len(r.Names), o.Ladders)
+	r.V = trace.New(o.V, o.Rungs, o.Ladders)
+	r.Work = trace.New(o.Work, 2*(o.Rungs-1), o.Ladders)
+	r.Statistics = trace.New(o.Statistics, len(r.Names), o.Ladders)
 	return r
 }
 
@@ -113,24 +104,16 @@ func (r *Recorder) Add(s Scan) {
 	if r.options.Alternating {
 		attempt /= 2
 	}
-	r.Work.add(attempt, s.Work)
-	r.V.add(r.Scans, slices.Collect(slices.Chunk(s.V, r.Ladders())))
-	r.Statistics.add(r.Scans, r.statisticsOf(s))
+	r.Work.Add(attempt, s.Work)
+	r.V.Add(r.Scans, slices.Collect(slices.Chunk(s.V, r.Ladders())))
+	r.Invalid.Add(r.Scans, s.V)
+	r.Statistics.Add(r.Scans, r.statisticsOf(s))
 	if s.Walkers != nil {
 		r.Walkers.Add(r.Scans, s.Walkers)
 	}
 	for ladder, restarted := range s.Restarted {
 		if restarted {
 			r.Restarts[ladder]++
-		}
-	}
-	for chain, v := range s.V {
-		if math.IsNaN(v) || math.IsInf(v, 1) {
-			invalid := &r.Invalid[chain%r.Ladders()]
-			if invalid.Count == 0 {
-				*invalid = Invalid{Scan: r.Scans, Rung: chain / r.Ladders(), V: v}
-			}
-			invalid.Count++
 		}
 	}
 	r.Scans++
@@ -141,9 +124,15 @@ func (r *Recorder) statisticsOf(s Scan) [][]float64 {
 	if !r.Statistics.Due(r.Scans) {
 		return nil
 	}
-	values := slices.Collect(columns(mapped(slices.Collect(slices.Chunk(s.States, r.options.Dim)), r.statistics.Of)))
-	if r.options.Energy {
-		return slices.Insert(values, 0, s.Energy)
+	values := make([][]float64, len(r.Names))
+	for ladder := range r.Ladders() {
+		own := r.statistics.Of(s.States[ladder*r.options.Dim:][:r.options.Dim])
+		if r.options.Energy {
+			own = slices.Insert(own, 0, s.Energy[ladder])
+		}
+		for i, value := range own {
+			values[i] = append(values[i], value)
+		}
 	}
 	return values
 }
@@ -160,7 +149,7 @@ func Positions(e *tempering.Ensemble, ladders int) []int32 {
 }
 
 // traces returns the traces of the recorder.
-func (r *Recorder) traces() []*Trace { return []*Trace{&r.V, &r.Work, &r.Statistics} }
+func (r *Recorder) traces() []*trace.Trace { return []*trace.Trace{&r.V, &r.Work, &r.Statistics} }
 
 // Select returns a view of some ladders, without Walkers. A view shares memory with its recorder, and takes no further scans.
 func (r *Recorder) Select(ladders []int) *Recorder {
@@ -169,7 +158,7 @@ func (r *Recorder) Select(ladders []int) *Recorder {
 	view.Invalid = subsample.Rows(r.Invalid, 1, ladders)
 	view.Walkers.Kept = nil
 	for _, t := range view.traces() {
-		t.Values = mapped(t.Values, func(all [][]float64) [][]float64 { return subsample.Rows(all, 1, ladders) })
+		*t = t.Select(ladders)
 	}
 	return &view
 }
@@ -178,8 +167,8 @@ func (r *Recorder) Select(ladders []int) *Recorder {
 func (r *Recorder) Halves() (first, second *Recorder) {
 	first, second = new(*r), new(*r)
 	for i, t := range r.traces() {
-		*first.traces()[i] = t.mapSeries(func(v []float64) []float64 { return v[:len(v)/2] })
-		*second.traces()[i] = t.mapSeries(func(v []float64) []float64 { return v[len(v)/2:] })
+		*first.traces()[i] = t.Map(func(v []float64) []float64 { return v[:len(v)/2] })
+		*second.traces()[i] = t.Map(func(v []float64) []float64 { return v[len(v)/2:] })
 	}
 	return first, second
 }
@@ -202,7 +191,7 @@ func Merge(parts ...*Recorder) (*Recorder, error) {
 		all.Invalid = append(all.Invalid, part.Invalid...)
 		for scan, walkers := range part.Walkers.Kept {
 			if scan == len(all.Walkers.Kept) {
-				all.Walkers = Series[[]int32]{part.Walkers.Thinning, append(all.Walkers.Kept, nil)}
+				all.Walkers = trace.Series[[]int32]{Thinning: part.Walkers.Thinning, Kept: append(all.Walkers.Kept, nil)}
 			}
 			all.Walkers.Kept[scan] = append(all.Walkers.Kept[scan], walkers...)
 		}

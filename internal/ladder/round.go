@@ -2,7 +2,6 @@ package ladder
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"strings"
 
@@ -102,7 +101,7 @@ func (r *Recorder) LogZ(betas []float64) (tempering.LogZ, error) {
 		return tempering.LogZAlong(r.Pairs())
 	}
 	record, err := r.record()
-	if err = cmp.Or(err, r.checkValid()); err != nil {
+	if err = cmp.Or(err, r.Invalid.Err()); err != nil {
 		return tempering.LogZ{}, err
 	}
 	return record.LogZ(betas)
@@ -122,30 +121,10 @@ func (r *Recorder) record() (*tempering.Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	for v := range r.V.ByScan() {
-		record.Add(v)
+	for scan := range r.V.Scans() {
+		record.Add(r.V.At(scan))
 	}
 	return record, nil
-}
-
-// checkValid returns an error if some V was invalid.
-func (r *Recorder) checkValid() error {
-	var first Invalid
-	var place string
-	count := 0
-	for ladder, x := range r.Invalid {
-		if x.Count > 0 && (count == 0 || cmp.Or(x.Scan-first.Scan, x.Rung-first.Rung) < 0) {
-			first, place = x, fmt.Sprintf("on rung %d of ladder %d at scan %d", x.Rung, ladder, x.Scan)
-		}
-		count += x.Count
-	}
-	if count == 0 {
-		return nil
-	}
-	if count > 1 {
-		place += fmt.Sprintf(", the first of %d such", count)
-	}
-	return fmt.Errorf("V is %g %s, want a finite number, or -Inf for a weight of zero", first.V, place)
 }
 
 // MaxRHat returns the largest R̂ of some statistics, or NaN if none has one.

@@ -7,10 +7,13 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -92,13 +95,14 @@ func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 		o.Stop.LogZ = &sampling.ForLogZ{After: o.Scans, Within: maxScans, Restarts: tempering.RestartsForLogZ(cfg.Spec.Chains)}
 	}
 	out := &sampling.Tempering{Name: m.Config.Name, Step: w.Step, Backend: b.Kind(), Ended: "scans"}
-	kept := spaced{rows: (o.Samples + cfg.Spec.Chains - 1) / cfg.Spec.Chains, gap: max(o.Gap, 1)}
+	draws := (o.Samples + cfg.Spec.Chains - 1) / cfg.Spec.Chains
+	kept := trace.Series[[]float32]{Thinning: trace.Thinning{Limit: 2 * draws, Stride: o.Gap}, Kept: [][]float32{nil}} // No draw precedes the first scan.
 	r, err := t.Measure(context.WithoutCancel(ctx), engine.RoundOptions{Scans: maxScans, Each: func(at engine.Standing) error {
 		x, err := t.TargetChains()
 		if err != nil {
 			return err
 		}
-		kept.add(at.Scans, x)
+		kept.Add(at.Scans, slices.Clone(x))
 		if at.Scans < maxScans && t.Old() > 0.01 { // log Z needs states that came from the reference
 			return sampling.EndByRules(ctx, sampling.Until{Restarts: o.Stop.Restarts, Time: o.Stop.Time, RHat: o.Stop.RHat}, at, out)
 		}
@@ -107,7 +111,7 @@ func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 	if err != nil {
 		return nil, err
 	}
-	out.X = kept.all()
+	out.X = slices.Concat(subsample.Thin(kept.Kept[1:], 1, draws)...)
 	out.X = out.X[:min(len(out.X), o.Samples*m.Data.Dim)]
 	r.RungSteps, r.Temperatures = rungSteps, tempering.NewOtherPath(hot.Final())
 	out.Rounds = append(out.Rounds, r)
@@ -129,33 +133,6 @@ func beginAt(chains, rows []float32, dim int) {
 	for at := dim; at < len(chains); at += 2 * dim {
 		copy(chains[at:at+dim], rows[at%len(rows):])
 	}
-}
-
-// spaced keeps the states of some scans, equally spaced over all scans, whose number is not known in advance.
-type spaced struct {
-	rows, gap int         // number of scans to keep, and the smallest distance between two
-	x         [][]float32 // states of the scans gap, 2·gap, …
-}
-
-func (s *spaced) add(scan int, x []float32) {
-	if s.rows == 0 || scan%s.gap != 0 {
-		return
-	}
-	if s.x = append(s.x, slices.Clone(x)); len(s.x) < 2*s.rows {
-		return
-	}
-	for i := range s.rows {
-		s.x[i] = s.x[2*i+1]
-	}
-	s.x, s.gap = s.x[:s.rows], 2*s.gap
-}
-
-func (s *spaced) all() (x []float32) {
-	n := min(s.rows, len(s.x))
-	for i := range n {
-		x = append(x, s.x[(i+1)*len(s.x)/n-1]...)
-	}
-	return x
 }
 
 // averaged returns the models from which rungs are selected, with their steps: means of the weights around the kept steps, and the last

@@ -126,3 +126,19 @@ func (t *temperer) resize(ctx context.Context, r *tempering.Round, rungs int) er
 	}
 	return t.replaceSampler(ctx, cfg.Start, states)
 }
+
+// withPruning lets an adaptive ladder that may end early also drop the rungs that its barrier does not need. Unless o.Tune is set, it never
+// gets more rungs than it began with, since these have decided its budget and its memory.
+func (o TemperOptions) withPruning(cfg engine.SamplerConfig) TemperOptions {
+	if o.endsEarly() && !o.Tune && cfg.Tempering.Ladder == "adaptive" {
+		o.Tune, o.maxRungs = true, cfg.Spec.Rungs
+	}
+	return o
+}
+
+// ampleRungs is the number of rungs that a pruned ladder keeps for a barrier: fewer than a third of the swaps are then rejected, instead of
+// the half of [tempering.SuggestRungs], since rare states need closer rungs than the mean rejection shows.
+func ampleRungs(barrier float64) int {
+	const perBarrier, spare = 3, 2
+	return int(math.Ceil(perBarrier*min(barrier, maxRungs))) + spare
+}

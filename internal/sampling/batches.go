@@ -10,6 +10,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
+	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
@@ -91,7 +92,7 @@ func (b Batch) run(ctx context.Context, device *backend.Backend) (all Row, err e
 		return b.run(ctx, device)
 	}
 	all = Row{Betas: t.sampler.Adapted().Betas, Dim: t.sampler.Dim()}
-	all.Recorder = ladder.NewRecorder(ladder.Options{Rungs: len(all.Betas), Ladders: b.Config.Spec.Chains, V: ladder.Thinning{Limit: math.MaxInt}})
+	all.Recorder = ladder.NewRecorder(ladder.Options{Rungs: len(all.Betas), Ladders: b.Config.Spec.Chains, V: trace.Thinning{Limit: math.MaxInt}})
 	for scan := 1; scan <= b.Options.Scans; scan++ {
 		v, restarted, err := t.sampler.Scan()
 		if err = cmp.Or(err, ctx.Err()); err != nil {
@@ -126,10 +127,7 @@ type Row struct {
 
 // slot returns the results of one slot from those of a whole batch.
 func (r Row) slot(slot, slots int) Row {
-	var own []int // of the states; those of the first draw are the ladders
-	for i := slot; i < len(r.States)/r.Dim; i += slots {
-		own = append(own, i)
-	}
+	own := subsample.Column(subsample.Indices(len(r.States)/r.Dim), slots, slot) // Those of the first draw are the ladders.
 	return Row{r.Select(own[:r.Ladders()/slots]), r.Betas, subsample.Rows(r.States, r.Dim, own), r.Dim}
 }
 
@@ -148,10 +146,8 @@ func (r Row) ESS(coordinates []int, allowConstants bool) float64 {
 	draws := len(r.States) / r.Dim
 	var sizes []float64
 	for _, j := range coordinates {
-		chains := make([][]float64, r.Ladders())
-		for i := range draws {
-			chains[i%len(chains)] = append(chains[i%len(chains)], float64(r.States[i*r.Dim+j]))
-		}
+		values := Chainwise(backend.To64(subsample.Column(r.States, r.Dim, j)), r.Ladders(), 1)
+		chains := slices.Collect(slices.Chunk(values, draws/r.Ladders()))
 		if ess, err := diagnostics.ESS(chains); err == nil && !math.IsNaN(ess) {
 			sizes = append(sizes, min(ess, float64(draws)))
 		} else if !allowConstants {

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -17,7 +18,7 @@ import (
 
 // NewChainRecorder returns a recorder for chains without swaps, so that they get a verdict like ladders. It keeps all scans.
 func NewChainRecorder(seed uint64, chains, dim int, energies bool) *ladder.Recorder {
-	return ladder.NewRecorder(ladder.Options{Rungs: 1, Ladders: chains, Dim: dim, Seed: seed, Energy: energies, Statistics: ladder.Thinning{Limit: math.MaxInt}})
+	return ladder.NewRecorder(ladder.Options{Rungs: 1, Ladders: chains, Dim: dim, Seed: seed, Energy: energies, Statistics: trace.Thinning{Limit: math.MaxInt}})
 }
 
 // ChainRound summarises such chains as a round with a single rung.

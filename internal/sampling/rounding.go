@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -31,12 +32,8 @@ func checkRounding(r *tempering.Round, x, energy []float64, dim int, names []str
 	if n < 2 || r.Discrete {
 		return
 	}
-	column := make([]float64, n)
 	for j := range dim {
-		for i := range column {
-			column[i] = x[i*dim+j]
-		}
-		mean, stdErr := MeanAndError(column)
+		mean, stdErr := MeanAndError(subsample.Column(x, dim, j))
 		if std, step := stdErr*math.Sqrt(float64(n)), spacing(mean); std < fewestSpacings*step && n >= 100 {
 			r.AddCheck(tempering.Advice{Code: "rounding", Level: "bad",
 				Problem: fmt.Sprintf("%s has a standard deviation of %.2g at %.7g, where float32 has steps of %.2g", namesOr(names, dim)[j], step*math.Round(1e3*std/step)/1e3, mean, step),

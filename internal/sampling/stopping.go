@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
@@ -79,13 +80,7 @@ func (u Until) met(at engine.Standing) string {
 }
 
 // rhatAt reports whether to compute R̂ after this number of scans: 64, 96, 144 and so on, so that the total cost stays low.
-func rhatAt(scans int) bool {
-	look := 64
-	for look < scans {
-		look += look / 2
-	}
-	return look == scans
-}
+func rhatAt(scans int) bool { return isLook(scans, 2) }
 
 // EndedBy returns options whose measured scans also end when the caller finds that log Z is decided.
 func EndedBy(o TemperOptions, decided func(engine.Standing) bool) TemperOptions {
@@ -138,4 +133,90 @@ func EndByRules(ctx context.Context, u Until, at engine.Standing, out *Tempering
 	}
 	out.Ended = rule
 	return engine.ErrEnough
+}
+
+// Precision says when a ladder knows enough to end before [ForLogZ.After]. It has one condition for log Z and one for the samples, and both
+// must hold, besides all that the verdict requires: a precise log Z does not show that the samples mix.
+type Precision struct {
+	After     int     // smallest number of scans, such as those that the samples need
+	LogZError float64 // largest standard error of log Z, in nats; +Inf if it is not needed
+	ESS       float64 // smallest effective sample size of every statistic of the target chains
+}
+
+const (
+	// earlyRHat is the R̂ below which a ladder may end early. It is stricter than the verdict's 1.01, since one of many looks at a noisy
+	// statistic passes more easily than a single one.
+	earlyRHat = 1.008
+	// firstLook and lookGrowth space the looks at a round, so that they cost little: after 64 scans, and then whenever it is an eighth longer.
+	firstLook, lookGrowth = 64, 8
+)
+
+// UntilPrecise returns u, which must have a rule LogZ, with one that ends the scans when p is met. [Tempering.Ended] is then "precision".
+// An adaptive ladder with this rule also drops rungs that it does not need.
+func UntilPrecise(u Until, p Precision) Until {
+	z := *u.LogZ
+	z.precision = p
+	u.LogZ = &z
+	return u
+}
+
+// met reports whether the round so far is good enough. The zero value is never met.
+func (p Precision) met(at engine.Standing) bool {
+	if p.LogZError == 0 || at.Scans < p.After || !isLook(at.Scans, lookGrowth) || !(at.RHat() < earlyRHat) {
+		return false
+	}
+	r, err := at.Round()
+	return err == nil && p.logZIsPrecise(r) && p.samplesSuffice(r)
+}
+
+func (p Precision) logZIsPrecise(r *tempering.Round) bool {
+	return math.IsInf(p.LogZError, 1) || r.LogZDoubt() == "" && r.LogZ.BridgeErr <= p.LogZError
+}
+
+func (p Precision) samplesSuffice(r *tempering.Round) bool {
+	for _, ess := range r.ESS {
+		if ess < p.ESS {
+			return false
+		}
+	}
+	return r.Mixes() && !slices.ContainsFunc(r.Advice(), func(a tempering.Advice) bool { return a.Code == "ess" })
+}
+
+// futile reports whether a ladder that has made z.After scans gains nothing by further ones: log Z is precise, and the ladders, which nearly
+// agree, will not do so within z.Within scans. Their verdict stays "not yet mixed".
+func (z ForLogZ) futile(at engine.Standing) bool {
+	if z.precision.LogZError == 0 || at.Scans < z.After || at.Scans != z.After && !isLook(at.Scans, lookGrowth) {
+		return false
+	}
+	r, err := at.Round()
+	if err != nil || r.Status() != tempering.StatusNotYetMixed || r.LogZ != nil && r.LogZ.BridgeErr > z.precision.LogZError {
+		return false
+	}
+	return futileESS(r, z.Within)
+}
+
+// futileESS reports whether some statistic of a round would have less than half of the ESS that an R̂ of 1.01 needs, even after so many
+// scans. R̂² − 1 is about the number of split chains over the ESS, so each ladder needs an ESS of 100.
+func futileESS(r *tempering.Round, scans int) bool {
+	const essPerLadder = 100
+	for _, ess := range r.ESS {
+		if ess*float64(scans)/float64(r.Scans) < essPerLadder*float64(r.Ladders)/2 {
+			return true
+		}
+	}
+	return false
+}
+
+// isLook reports whether a round is examined after this number of scans, if it must grow by one part in so many between two looks.
+func isLook(scans, parts int) bool {
+	look := firstLook
+	for look < scans {
+		look += look / parts
+	}
+	return look == scans
+}
+
+// endsEarly reports whether the options have a rule of [UntilPrecise].
+func (o TemperOptions) endsEarly() bool {
+	return o.Stop.LogZ != nil && o.Stop.LogZ.precision.LogZError > 0
 }

@@ -291,30 +291,27 @@ func checkSerial(ctx context.Context, b *backend.Backend, cfg engine.SamplerConf
 	}
 	cfg = withoutRefit(cfg)
 	digests := func(takeOver int) (out []string, err error) {
-		s, err := engine.NewSampler(b, cfg)
+		t, err := newTemperer(WithJob(ctx, Job{}), b, cfg, theta, TemperOptions{})
 		if err != nil {
 			return nil, err
 		}
-		defer func() { s.Close() }()
-		if err := s.StartContext(ctx, theta); err != nil {
-			return nil, err
-		}
+		defer t.close()
 		for i := range rounds {
 			if i == takeOver {
 				next, err := engine.NewSampler(b, cfg)
 				if err != nil {
 					return nil, err
 				}
-				err = next.Resume(s)
-				s.Close()
-				if s = next; err != nil {
+				err = next.Resume(t.sampler)
+				t.close()
+				if t.sampler = next; err != nil {
 					return nil, err
 				}
 			}
-			if _, err := s.Round(ctx, engine.RoundOptions{Scans: ladder.FirstRound << i, Adapt: true}); err != nil {
+			if _, err := t.round(ctx, engine.RoundOptions{Scans: ladder.FirstRound << i, Adapt: true}); err != nil {
 				return nil, err
 			}
-			digest, err := s.Digest()
+			digest, err := t.sampler.Digest()
 			if err != nil {
 				return nil, err
 			}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
@@ -270,7 +271,7 @@ func TestVirtualSwapsHaveTheSameMeanAndLessVariance(t *testing.T) {
 			t.Fatal(err)
 		}
 		n, dim := tr.Chains(), tr.Dim()
-		rows := permuted(live, tr.perm, dim)[(tr.Rungs()-2)*n*dim:]
+		rows := subsample.Rows(live, dim, tr.perm)[(tr.Rungs()-2)*n*dim:]
 		var plain, weighted float64
 		for i, w := range tr.weights {
 			f := float64(rows[i*dim] * rows[i*dim])

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
@@ -35,14 +36,14 @@ func (t *Trainer) Cut() (checkpoint.Cut, error) {
 	}
 	sp := t.cfg.Spec
 	meta := cuts.Meta{Seed: sp.Seed, Step: t.step, Scan: t.scan, Rungs: sp.Rungs, Chains: sp.Chains, Pool: sp.Pool, Dim: sp.dim(), Space: sp.Space}
-	live, err := cuts.WriteStates("live", sp.Space, permuted(st.Live, t.perm, sp.dim()), sp.dim())
+	live, err := cuts.WriteStates("live", sp.Space, subsample.Rows(st.Live, sp.dim(), t.perm), sp.dim())
 	if err != nil {
 		return fail(err)
 	}
 	chains := []checkpoint.Tensor{live}
 	add := func(arrays ...cuts.Array) { chains = append(chains, cuts.Write(arrays...)...) }
 	if st.Rows != nil {
-		rows := permuted(st.Rows, t.perm, 1)
+		rows := subsample.Rows(st.Rows, 1, t.perm)
 		add(cuts.Named("rows", &rows))
 	}
 	if st.Pool != nil {
@@ -237,7 +238,7 @@ func (t *Trainer) adapted(meta *cuts.Meta) []cuts.Array {
 		out.swaps, out.products = a.swaps.Snapshot(), slices.Concat(t.moves.aa, t.moves.bb, t.moves.ab)
 		meta.SwapMoves, meta.Window = out.swaps.Moves, t.ensemble.Window()
 		if t.drift.before != nil { // in the order of the states after the pending sweep, as in the cut
-			out.energies = permuted(t.drift.before, t.perm, 1)
+			out.energies = subsample.Rows(t.drift.before, 1, t.perm)
 		}
 	}
 	if a.scales != nil {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -128,9 +129,9 @@ func TestStartOfAScan(t *testing.T) {
 					t.Errorf("acceptance %v", r.Accept)
 				}
 
-				cut.Live = permuted(cut.Live, perm, 2)
+				cut.Live = subsample.Rows(cut.Live, 2, perm)
 				if exchange == "label" {
-					cut.Rows = permuted(cut.Rows, perm, 1)
+					cut.Rows = subsample.Rows(cut.Rows, 1, perm)
 				}
 				if err := s.Load(cut); err != nil {
 					t.Fatal(err)

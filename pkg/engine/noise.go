@@ -256,30 +256,21 @@ const minScansForHalves = 100
 
 // compareHalves compares the halves of a measuring round, in the statistics of the target chains and in log Z.
 func (open *openRound) compareHalves() *tempering.Halves {
-	if open.adapts || open.Scans < minScansForHalves || len(open.Statistics.Values[0][0]) < 2 {
+	if open.adapts || open.Scans < minScansForHalves || open.Statistics.Scans() < 2 {
 		return nil
 	}
 	first, second := open.Halves()
-	means := map[string][2][]float64{}
+	means := func(half *ladder.Recorder, statistic int) []float64 { // by ladder
+		return rungMeans(slices.Concat(half.Statistics.Values[statistic]...), half.Ladders())
+	}
+	halves := map[string][2][]float64{}
 	for i, name := range open.Names {
-		means[name] = [2][]float64{meansOf(first.Statistics.Values[i]), meansOf(second.Statistics.Values[i])}
+		halves[name] = [2][]float64{means(first, i), means(second, i)}
 	}
 	if z := [2][]float64{logZByLadder(first), logZByLadder(second)}; z[0] != nil && z[1] != nil {
-		means["log Z"] = z
+		halves["log Z"] = z
 	}
-	return tempering.CompareHalves(means)
-}
-
-// meansOf returns the mean of each series.
-func meansOf(series [][]float64) []float64 {
-	means := make([]float64, len(series))
-	for b, values := range series {
-		for _, v := range values {
-			means[b] += v
-		}
-		means[b] /= float64(len(values))
-	}
-	return means
+	return tempering.CompareHalves(halves)
 }
 
 // logZByLadder returns the jackknife's pseudo-values of log Z, [B]; nil if it is not known.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -39,7 +40,7 @@ func TestRungsKeepTheDistributionsOfTheirModels(t *testing.T) {
 	}
 	for range 1500 {
 		must[Result](t)(tr.Explore())
-		rows := permuted(must[[]float32](t)(tr.group.Live()), tr.perm, tr.Dim())
+		rows := subsample.Rows(must[[]float32](t)(tr.group.Live()), tr.Dim(), tr.perm)
 		for k, m := range means {
 			n := layout.Chains * tr.Dim()
 			m.add(rows[k*n : (k+1)*n])

@@ -2,6 +2,8 @@ package engine
 
 import (
 	"fmt"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
 
 // position is a row of a shard's device.
@@ -69,7 +71,7 @@ func (p *positions) sweep(perm []int32) error {
 		}
 		seen[from] = true
 	}
-	p.labels, p.at = permuted(p.labels, perm, 1), permuted(p.at, perm, 1)
+	p.labels, p.at = subsample.Rows(p.labels, 1, perm), subsample.Rows(p.at, 1, perm)
 	return nil
 }
 
@@ -145,18 +147,4 @@ func rungMeans(v []float64, rungs int) []float64 {
 	return means
 }
 
-func permuted[T any](rows []T, perm []int32, dim int) []T {
-	out := make([]T, len(perm)*dim)
-	for i, from := range perm {
-		copy(out[i*dim:(i+1)*dim], rows[int(from)*dim:(int(from)+1)*dim])
-	}
-	return out
-}
-
-func identityPerm(n int) []int32 {
-	p := make([]int32, n)
-	for i := range p {
-		p[i] = int32(i)
-	}
-	return p
-}
+func identityPerm(n int) []int32 { return subsample.Indices(int32(n)) }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -42,9 +43,9 @@ func (s Spec) statisticsStride() int { return 1 + s.rows()*s.dim()>>18 }
 func (s *Sampler) newRound(adapts bool) *openRound {
 	sp := s.t.cfg.Spec
 	o := ladder.Options{Rungs: sp.Rungs, Ladders: sp.Chains, Dim: sp.dim(), Seed: sp.Seed, Energy: true,
-		V:          ladder.Thinning{Limit: min(maxRecordedScans, max(2, maxRecordedValues/sp.rows()))},
-		Statistics: ladder.Thinning{Limit: maxComparedScans, Stride: sp.statisticsStride()},
-		Walkers:    ladder.Thinning{Limit: maxIndexScans}}
+		V:          trace.Thinning{Limit: min(maxRecordedScans, max(2, maxRecordedValues/sp.rows()))},
+		Statistics: trace.Thinning{Limit: maxComparedScans, Stride: sp.statisticsStride()},
+		Walkers:    trace.Thinning{Limit: maxIndexScans}}
 	if sp.noisy() != nil {
 		o.Work.Limit, o.Alternating = max(2, maxRecordedValues/4/sp.rows())&^1, true
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
@@ -194,7 +195,7 @@ func (s *Sampler) Chains() ([]float32, error) {
 	if err != nil {
 		return nil, err
 	}
-	return permuted(rows, s.t.perm, s.t.Dim()), nil
+	return subsample.Rows(rows, s.t.Dim(), s.t.perm), nil
 }
 
 // Energies evaluates E at points [n·dim].

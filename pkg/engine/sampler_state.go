@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -35,8 +35,8 @@ type roundState struct {
 	Index            [][]int32
 	Pairs            []tempering.Pair
 	PairStride       int
-	PairAttempts     []int            // only earlier versions read it
-	Invalid          []ladder.Invalid // nil from earlier versions
+	PairAttempts     []int         // only earlier versions read it
+	Invalid          trace.Invalid // nil from earlier versions
 }
 
 // Save returns the state of the sampler, between two rounds or from RoundOptions.Each of a measuring round. It lacks the scales that

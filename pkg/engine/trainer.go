@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -423,7 +424,7 @@ func (t *Trainer) TargetChains() ([]float32, error) {
 	if err != nil {
 		return nil, err
 	}
-	return permuted(live, t.perm[sp.rows()-sp.Chains:], sp.dim()), nil
+	return subsample.Rows(live, sp.dim(), t.perm[sp.rows()-sp.Chains:]), nil
 }
 
 // ErrNotStarted is returned for a trainer that was neither started nor restored.

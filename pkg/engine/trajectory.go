@@ -10,8 +10,10 @@ import (
 	"time"
 
 	"github.com/gomlx/gomlx/pkg/core/tensors"
+	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
@@ -236,13 +238,7 @@ func (t *Trajectory) ratios(ctx context.Context) (lower, upper [][]float64, err 
 	return lower, upper, nil
 }
 
-func minus(a, b []float64) []float64 {
-	out := make([]float64, len(a))
-	for i, v := range a {
-		out[i] = v - b[i]
-	}
-	return out
-}
+func minus(a, b []float64) []float64 { return floats.SubTo(make([]float64, len(a)), a, b) }
 
 // swap tries the pairs of one parity. It returns the mean acceptance of all, [K−1], and which ladders had a restart, [B]. The ratio has both
 // distributions at both states: with only the energy of each state in its own model the acceptance would be too high.
@@ -293,7 +289,7 @@ func (t *Trajectory) makeScan(ctx context.Context, states bool) (s trajectorySca
 	if sp, top := t.cfg.Spec, len(t.x)-1; states {
 		s.States = slices.Clone(t.x[top])
 		for b, v := range t.v[top] {
-			s.Energy = append(s.Energy, -v-sp.logReference(*cmp.Or(sp.Reference, &models.Gaussian{}), s.States[b*t.Dim():][:t.Dim()]))
+			s.Energy = append(s.Energy, -v-sp.logReference(sp.gaussianReference(), s.States[b*t.Dim():][:t.Dim()]))
 		}
 	}
 	lower, upper, err := t.ratios(ctx)
@@ -301,7 +297,7 @@ func (t *Trajectory) makeScan(ctx context.Context, states bool) (s trajectorySca
 		return s, err
 	}
 	for i := range lower {
-		s.Work = append(s.Work, lower[i], scaled(-1, upper[i]))
+		s.Work = append(s.Work, lower[i], negated(upper[i]))
 	}
 	s.swapped, s.Restarted = t.swap(lower, upper)
 	t.scan++
@@ -331,7 +327,7 @@ func (t *Trajectory) Measure(ctx context.Context, o RoundOptions) (*tempering.Ro
 		return nil, errors.New("engine: trajectory: no scans, want at least 1")
 	}
 	sp, k, n := t.cfg.Spec, len(t.x), t.cfg.Spec.Chains
-	began, thinning := time.Now(), ladder.Thinning{Limit: maxComparedScans, Eager: true}
+	began, thinning := time.Now(), trace.Thinning{Limit: maxComparedScans, Eager: true}
 	recorder := ladder.NewRecorder(ladder.Options{Rungs: k, Ladders: n, Dim: t.Dim(), Seed: sp.Seed, Energy: true, Work: thinning, Statistics: thinning})
 	explored, rejected, nonFinite := make([]float64, k-1), make([]float64, k-1), 0 // sums over the scans
 	lazy := &lazyFigures{
@@ -364,7 +360,7 @@ func (t *Trajectory) Measure(ctx context.Context, o RoundOptions) (*tempering.Ro
 	}
 	summary := ladder.Summary{Path: tempering.PathTrajectory, Schedule: "deo", Reference: "gaussian", Explorer: sp.Sampler.Kind, ChainSteps: sp.Sampler.Steps,
 		StepSizes: append([]float64{0}, t.steps...), Accept: append([]float64{1}, divided(explored, recorder.Scans)...),
-		Rejections: divided(rejected, recorder.Scans), Attempts: uint64(recorder.Scans * n / 2), LogMass: sp.massOfReference()}
+		Rejections: divided(rejected, recorder.Scans), Attempts: uint64(recorder.Scans * n / 2), LogMass: sp.logMass(sp.gaussianReference())}
 	for i := range k {
 		summary.Betas = append(summary.Betas, float64(i)/float64(k-1))
 	}
@@ -421,10 +417,5 @@ func grouped(series [][][]float64) [][][]float64 {
 	return out
 }
 
-// massOfReference is the log of its mass inside the sampler's box.
-func (s Spec) massOfReference() float64 {
-	if s.Reference == nil {
-		return 0
-	}
-	return s.logMass(*s.Reference)
-}
+// gaussianReference returns the reference, or a Gaussian without coordinates if that is none.
+func (s Spec) gaussianReference() models.Gaussian { return *cmp.Or(s.Reference, &models.Gaussian{}) }

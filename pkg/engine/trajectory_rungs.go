@@ -6,6 +6,8 @@ import (
 	"math"
 	"slices"
 
+	"gonum.org/v1/gonum/floats"
+
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/explore"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -121,7 +123,7 @@ func passing(all []candidate, i, j int) float64 {
 	if i > 0 {
 		low, up = minus(low, all[i].v[i-1]), minus(up, all[j].v[i-1])
 	}
-	return min(leaving(low, up), leaving(scaled(-1, up), scaled(-1, low)))
+	return min(leaving(low, up), leaving(negated(up), negated(low)))
 }
 
 // leaving is the mean of min(1, exp(from − to)) over all of to, and over those of from that have the least.
@@ -219,10 +221,4 @@ func fitted(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, model
 	return chosen, states, nil
 }
 
-func scaled(by float64, v []float64) []float64 {
-	out := make([]float64, len(v))
-	for i, x := range v {
-		out[i] = by * x
-	}
-	return out
-}
+func negated(v []float64) []float64 { return floats.ScaleTo(make([]float64, len(v)), -1, v) }

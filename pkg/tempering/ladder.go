@@ -25,8 +25,6 @@ import (
 	"iter"
 	"math"
 	"slices"
-
-	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 )
 
 // Ladder is a list of inverse temperatures β_0 < … < β_{K−1} = 1. Rung 0 is the hottest, rung K−1 the target. It never changes.
@@ -150,31 +148,7 @@ func LogZAlong(pairs []Pair) (LogZ, error) {
 	if len(pairs) == 0 || len(pairs[0].Up) == 0 {
 		return LogZ{}, fmt.Errorf("tempering: log Z: no pairs of rungs, or no ladders")
 	}
-	ladders := len(pairs[0].Up)
-	out := LogZ{ForwardK: math.NaN(), ReverseK: math.NaN(), Thermodynamic: math.NaN(), Rungs: []float64{0}}
-	forward, reverse, bridge := newEstimate(ladders), newEstimate(ladders), newEstimate(ladders)
-	for i, p := range pairs {
-		f, b := logMean(p.Up), logMean(p.Down).negative()
-		c, err := bridgePair(p.Up, p.Down, f, b)
-		if err != nil {
-			return LogZ{}, fmt.Errorf("tempering: log Z: rungs %d–%d: %w", i, i+1, err)
-		}
-		forward.add(f)
-		reverse.add(b)
-		bridge.add(c)
-		out.Rungs = append(out.Rungs, bridge.value)
-		out.ForwardK = worst(out.ForwardK, diagnostics.ParetoK(joined(p.Up)))
-		out.ReverseK = worst(out.ReverseK, diagnostics.ParetoK(joined(p.Down)))
-	}
-	out.Forward, out.ForwardErr = forward.value, forward.standardError()
-	out.Reverse, out.ReverseErr = reverse.value, reverse.standardError()
-	out.Bridge, out.BridgeErr, out.Without = bridge.value, bridge.standardError(), bridge.without
-	return out, nil
-}
-
-func joined(v [][]float64) (all []float64) {
-	for _, x := range v {
-		all = append(all, x...)
-	}
-	return all
+	z, err := logZOfPairs(len(pairs), len(pairs[0].Up), func(i int) Pair { return pairs[i] })
+	z.Thermodynamic = math.NaN()
+	return z, err
 }

@@ -5,6 +5,8 @@ import (
 	"math"
 	"slices"
 
+	"gonum.org/v1/gonum/floats"
+
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 )
 
@@ -52,39 +54,48 @@ func (r *Record) LogZ(betas []float64) (LogZ, error) {
 	if len(betas) != r.rungs {
 		return fail(fmt.Errorf("%d β for %d rungs, want one for each rung", len(betas), r.rungs))
 	}
-	if len(r.kept) == 0 {
+	if r.Scans() == 0 {
 		return fail(fmt.Errorf("no scans, want at least 1"))
 	}
 	if _, err := LadderOf(betas); err != nil {
 		return fail(err)
 	}
-	if u := r.unweighed; u != nil {
-		return fail(fmt.Errorf("%s, want a finite number, or -Inf for a weight of zero", u))
+	if err := r.invalid.Err(); err != nil {
+		return fail(err)
 	}
-
-	out := LogZ{ForwardK: math.NaN(), ReverseK: math.NaN(), Rungs: make([]float64, 1, r.rungs)}
-	forward, reverse, bridge := newEstimate(r.ladders), newEstimate(r.ladders), newEstimate(r.ladders)
-	upper := r.rung(0)
-	mean, variance := moments(upper)
-	for i := range r.rungs - 1 {
-		lower, meanLower, varianceLower := upper, mean, variance
-		upper = r.rung(i + 1)
-		mean, variance = moments(upper)
-
+	byLadder := func(by float64, rung int) [][]float64 {
+		return slices.Collect(slices.Chunk(scaled(by, r.rung(rung)), r.Scans()))
+	}
+	out, err := logZOfPairs(r.rungs-1, r.ladders, func(i int) Pair {
 		delta := betas[i+1] - betas[i]
-		up, down := scaled(delta, lower), scaled(-delta, upper)
-		f, b := logMean(r.byLadder(up)), logMean(r.byLadder(down)).negative()
-		c, err := bridgePair(r.byLadder(up), r.byLadder(down), f, b)
+		return Pair{Up: byLadder(delta, i), Down: byLadder(-delta, i+1)}
+	})
+	mean, variance := moments(r.rung(0))
+	for i := 0; i < r.rungs-1 && err == nil; i++ {
+		delta, meanLower, varianceLower := betas[i+1]-betas[i], mean, variance
+		mean, variance = moments(r.rung(i + 1))
+		out.Thermodynamic += delta*(meanLower+mean)/2 - delta*delta/12*(variance-varianceLower)
+	}
+	return out, err
+}
+
+// logZOfPairs adds up the estimates of so many pairs of rungs, except Thermodynamic. It asks for one pair at a time, to save memory.
+func logZOfPairs(pairs, ladders int, pair func(i int) Pair) (LogZ, error) {
+	out := LogZ{ForwardK: math.NaN(), ReverseK: math.NaN(), Rungs: []float64{0}}
+	forward, reverse, bridge := newEstimate(ladders), newEstimate(ladders), newEstimate(ladders)
+	for i := range pairs {
+		p := pair(i)
+		f, b := logMean(p.Up), logMean(p.Down).negative()
+		c, err := bridgePair(p.Up, p.Down, f, b)
 		if err != nil {
-			return fail(fmt.Errorf("rungs %d–%d: %w", i, i+1, err))
+			return LogZ{}, fmt.Errorf("tempering: log Z: rungs %d–%d: %w", i, i+1, err)
 		}
 		forward.add(f)
 		reverse.add(b)
 		bridge.add(c)
 		out.Rungs = append(out.Rungs, bridge.value)
-		out.ForwardK = worst(out.ForwardK, diagnostics.ParetoK(up))
-		out.ReverseK = worst(out.ReverseK, diagnostics.ParetoK(down))
-		out.Thermodynamic += delta*(meanLower+mean)/2 - delta*delta/12*(variance-varianceLower)
+		out.ForwardK = worst(out.ForwardK, diagnostics.ParetoK(slices.Concat(p.Up...)))
+		out.ReverseK = worst(out.ReverseK, diagnostics.ParetoK(slices.Concat(p.Down...)))
 	}
 	out.Forward, out.ForwardErr = forward.value, forward.standardError()
 	out.Reverse, out.ReverseErr = reverse.value, reverse.standardError()
@@ -92,18 +103,7 @@ func (r *Record) LogZ(betas []float64) (LogZ, error) {
 	return out, nil
 }
 
-// byLadder divides the samples of a rung, ladder-major, into ladders.
-func (r *Record) byLadder(samples []float64) [][]float64 {
-	return slices.Collect(slices.Chunk(samples, len(r.kept)))
-}
-
-func scaled(by float64, v []float64) []float64 {
-	out := make([]float64, len(v))
-	for i, x := range v {
-		out[i] = by * x
-	}
-	return out
-}
+func scaled(by float64, v []float64) []float64 { return floats.ScaleTo(make([]float64, len(v)), by, v) }
 
 func moments(v []float64) (mean, variance float64) {
 	for _, x := range v {

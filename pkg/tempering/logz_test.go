@@ -186,7 +186,8 @@ func TestBridgeWithoutOneLadder(t *testing.T) {
 	r := independent(t, 2, ladders, scans, 8, draw)
 	z := logZ(t, r, betas)
 	up, down := 0.0, 0.0
-	for _, v := range r.kept {
+	for scan := range scans {
+		v := r.v.At(scan)
 		for b := range ladders {
 			up += logistic(v[b] - z.Bridge)
 			down += logistic(z.Bridge - v[ladders+b])
@@ -198,7 +199,8 @@ func TestBridgeWithoutOneLadder(t *testing.T) {
 	var others []float64
 	for without := range ladders {
 		rest := newRecord(t, 2, ladders-1, scans)
-		for _, v := range r.kept {
+		for scan := range scans {
+			v := r.v.At(scan)
 			rest.Add(slices.Concat(v[:without], v[without+1:ladders+without], v[ladders+without+1:]))
 		}
 		others = append(others, logZ(t, rest, betas).Bridge)
@@ -218,7 +220,7 @@ func TestBridgeOfRungsThatShareNothing(t *testing.T) {
 	}
 	// One sample that fits neither rung drags the mean of the one-sided estimates far away; the bridge does not follow.
 	r = independent(t, 2, 8, 50, 5, func(s *rng.Stream, rung int) float64 { return s.Normal() })
-	r.kept[7][8] = -9000
+	r.v.Values[1][0][7] = -9000
 	if z := logZ(t, r, []float64{0, 1}); math.Abs(z.Bridge) > 0.5 || z.Reverse > -0.5 && z.Reverse < 0.5 {
 		t.Errorf("bridge %g, reverse %g, want a bridge near 0 and a reverse far from it", z.Bridge, z.Reverse)
 	}

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 )
 
@@ -25,27 +26,10 @@ import (
 //
 // A record must not contain columns that are warming: it is for rounds without refilled columns.
 type Record struct {
-	rungs, ladders, limit int
-
-	stride int         // every stride-th scan is kept
-	seen   int         // scans added
-	kept   [][]float64 // V of the scans 0, stride, 2·stride, …, each [K·B] rung-major
-
-	unweighed *unweighed // nil while there is none
-}
-
-// unweighed counts energies without a valid weight in all scans, stored or not: V = NaN, and +Inf, which no density has.
-type unweighed struct {
-	v                         float64 // of the first
-	rung, ladder, scan, count int
-}
-
-func (u *unweighed) String() string {
-	text := fmt.Sprintf("V is %g on rung %d of ladder %d at scan %d", u.v, u.rung, u.ladder, u.scan)
-	if u.count > 1 {
-		text += fmt.Sprintf(", the first of %d such", u.count)
-	}
-	return text
+	rungs, ladders int
+	seen           int // scans added
+	v              trace.Trace
+	invalid        trace.Invalid
 }
 
 // NewRecord returns an empty record for this number of rungs and ladders, which stores at most limit scans, at least 2.
@@ -56,7 +40,7 @@ func NewRecord(rungs, ladders, limit int) (*Record, error) {
 	if limit < 2 {
 		return nil, fmt.Errorf("tempering: record: limit: %d scans, want at least 2", limit)
 	}
-	return &Record{rungs: rungs, ladders: ladders, limit: limit, stride: 1}, nil
+	return &Record{rungs: rungs, ladders: ladders, v: trace.New(trace.Thinning{Limit: limit, Stride: 1}, rungs, ladders), invalid: make(trace.Invalid, ladders)}, nil
 }
 
 // Add stores V of every chain, [K·B] rung-major, of one scan after exploration and before the swap sweep. It panics if the number of values
@@ -65,59 +49,20 @@ func (r *Record) Add(v []float64) {
 	if len(v) != r.rungs*r.ladders {
 		panic(fmt.Sprintf("tempering: record: %d values, want %d for %d rungs of %d ladders", len(v), r.rungs*r.ladders, r.rungs, r.ladders))
 	}
-	for row, x := range v {
-		if math.IsNaN(x) || math.IsInf(x, 1) {
-			if r.unweighed == nil {
-				r.unweighed = &unweighed{v: x, rung: row / r.ladders, ladder: row % r.ladders, scan: r.seen}
-			}
-			r.unweighed.count++
-		}
-	}
-	if r.seen%r.stride == 0 && len(r.kept) == r.limit {
-		r.thin()
-	}
-	if r.seen%r.stride == 0 {
-		r.kept = append(r.kept, slices.Clone(v))
-	}
+	r.invalid.Add(r.seen, v)
+	r.v.Add(r.seen, slices.Collect(slices.Chunk(v, r.ladders)))
 	r.seen++
 }
 
-// thin drops every second kept scan.
-func (r *Record) thin() {
-	n := 0
-	for i := 0; i < len(r.kept); i += 2 {
-		r.kept[n] = r.kept[i]
-		n++
-	}
-	clear(r.kept[n:])
-	r.kept = r.kept[:n]
-	r.stride *= 2
-}
-
 // Scans is the number of scans kept, Stride the distance between two of them.
-func (r *Record) Scans() int  { return len(r.kept) }
-func (r *Record) Stride() int { return r.stride }
+func (r *Record) Scans() int  { return r.v.Scans() }
+func (r *Record) Stride() int { return r.v.Stride }
 
 // Chain returns V of one rung and ladder over the kept scans.
-func (r *Record) Chain(rung, ladder int) []float64 {
-	out := make([]float64, len(r.kept))
-	for i, v := range r.kept {
-		out[i] = v[rung*r.ladders+ladder]
-	}
-	return out
-}
+func (r *Record) Chain(rung, ladder int) []float64 { return slices.Clone(r.v.Values[rung][ladder]) }
 
 // rung returns V of a rung, [B·scans] ladder-major: the order of every sum over samples.
-func (r *Record) rung(rung int) []float64 {
-	n := len(r.kept)
-	out := make([]float64, r.ladders*n)
-	for i, v := range r.kept {
-		for b, x := range v[rung*r.ladders : (rung+1)*r.ladders] {
-			out[b*n+i] = x
-		}
-	}
-	return out
-}
+func (r *Record) rung(rung int) []float64 { return slices.Concat(r.v.Values[rung]...) }
 
 // Overlap is, for each pair, Σ min(p, q) over bins of V, where p and q are the shares of the two rungs in a bin: 1 for equal distributions,
 // 0 for distributions without common energies, which never swap. Each bin has the same number of samples of the two rungs together, so that

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
 
 // Swept has the results of a sweep.
@@ -30,10 +31,7 @@ type Swept struct {
 
 func (e *Ensemble) newSwept(live int) Swept {
 	if len(e.stay) < e.rungs*live {
-		e.stay = make([]int32, e.rungs*live)
-		for row := range e.stay {
-			e.stay[row] = int32(row)
-		}
+		e.stay = subsample.Indices(int32(e.rungs * live))
 	}
 	out := Swept{
 		Perm: slices.Clone(e.stay[:e.rungs*live]), Restarted: make([]bool, live),

@@ -15,6 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -249,11 +250,7 @@ func (p *Product) findSpread(ctx context.Context, seed uint64) error {
 	p.spread = &models.Gaussian{}
 	x := sampling.Values(got)
 	for j := range c.Dim() {
-		var column []float64
-		for at := j; at < len(x); at += c.Dim() {
-			column = append(column, x[at])
-		}
-		mean, std := stat.MeanStdDev(column, nil)
+		mean, std := stat.MeanStdDev(subsample.Column(x, c.Dim(), j), nil)
 		p.spread.Mean, p.spread.Std = append(p.spread.Mean, mean), append(p.spread.Std, cmp.Or(std, 1))
 	}
 	return nil

@@ -19,6 +19,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -135,10 +136,7 @@ func (s *Solver) Solve(ctx context.Context, x []float64, o Options) ([]Result, e
 	if s.Flow != nil {
 		return p.results, p.transport(ctx)
 	}
-	open := make([]int, n)
-	for i := range open {
-		open[i] = i
-	}
+	open := subsample.Indices(n)
 	var err error
 	if s.Dim <= maxGridDim && s.Box == nil && !o.Ladders {
 		if open, err = p.integrate(ctx, open); err != nil {
@@ -227,7 +225,7 @@ func (p *problem) describeDraws(r *Result, i int, states []float64) {
 	}
 	marginals := make([]marginal, p.Dim)
 	for j := range marginals {
-		marginals[j] = empirical(column(states, p.Dim, j))
+		marginals[j] = empirical(subsample.Column(states, p.Dim, j))
 	}
 	p.describe(r, i, marginals)
 }

@@ -101,7 +101,7 @@ func (p *problem) weightedResult(d *proposals, w importance.Weights) Result {
 	if p.Moments || p.Levels != nil {
 		marginals := make([]marginal, dim)
 		for j := range marginals {
-			marginals[j] = weightedMarginal(column(d.states, dim, j), w.Shares)
+			marginals[j] = weightedMarginal(subsample.Column(d.states, dim, j), w.Shares)
 		}
 		p.describe(&r, d.context, marginals)
 	} else if p.Points != nil { // which needs no sorting
@@ -127,10 +127,7 @@ func (p *problem) weightedResult(d *proposals, w importance.Weights) Result {
 // weightedMarginal returns the marginal of draws with weights whose sum is 1. Each has the level at the middle of its weight.
 func weightedMarginal(draws, weights []float64) (m marginal) {
 	m.mean, m.std = stat.PopMeanStdDev(draws, weights)
-	order := make([]int, len(draws))
-	for k := range order {
-		order[k] = k
-	}
+	order := subsample.Indices(len(draws))
 	slices.SortFunc(order, func(a, b int) int { return cmp.Compare(draws[a], draws[b]) })
 	m.knots, m.levels = []float64{draws[order[0]]}, []float64{0}
 	below := 0.0

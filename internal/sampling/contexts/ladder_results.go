@@ -22,11 +22,11 @@ func (p *problem) ladderResult(row sampling.Row, i int) Result {
 	if err != nil {
 		return p.failed(ByLadders, "its energy is not finite")
 	}
-	var coordinates []int
-	for j := 0; j < p.Dim; j += ceilDiv(p.Dim, maxCoordinates) {
-		coordinates = append(coordinates, j)
+	coordinates := subsample.Column(subsample.Indices(p.Dim), ceilDiv(p.Dim, maxCoordinates), 0)
+	r := Result{LogZ: z.Bridge, LogZError: z.BridgeErr, Method: ByLadders, ESS: row.ESS(coordinates, false)}
+	if p.Box != nil { // The reference is normalised in all of space.
+		r.LogZ += p.Box.LogMass(*p.Ladder.Spec.Reference)
 	}
-	r := Result{LogZ: z.Bridge + p.logMass(), LogZError: z.BridgeErr, Method: ByLadders, ESS: row.ESS(coordinates, false)}
 	r.Doubt = row.Doubt(reliability.Context, r.ESS, r.LogZError)
 	p.describeDraws(&r, i, states)
 	spaced := func(n int) []float64 { // at most n states, from draws that are as far apart as possible
@@ -40,15 +40,6 @@ func (p *problem) ladderResult(row sampling.Row, i int) Result {
 		r.Starts = spaced(maxStarts)
 	}
 	return r
-}
-
-// column returns number j of each row of a matrix [n·width].
-func column(matrix []float64, width, j int) []float64 {
-	out := make([]float64, 0, len(matrix)/width)
-	for at := j; at < len(matrix); at += width {
-		out = append(out, matrix[at])
-	}
-	return out
 }
 
 // empirical returns the marginal of draws, which it sorts. The k-th of n has the level k/(n+1), the expected share below it.

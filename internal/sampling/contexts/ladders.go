@@ -3,7 +3,6 @@ package contexts
 import (
 	"fmt"
 	"iter"
-	"math"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -111,14 +110,4 @@ func regrow(r *tempering.Round) int {
 		return 0
 	}
 	return min(maxRungs, ceilDiv(r.SuggestedRungs, multiple)*multiple)
-}
-
-// logMass returns what a ladder's log Z lacks of that of the states: the logarithm of the reference's share within the box.
-func (s *Solver) logMass() (sum float64) {
-	q := s.Ladder.Spec.Reference
-	for j := 0; s.Box != nil && j < s.Dim; j++ {
-		below := func(y float64) float64 { return math.Erfc((q.Mean[j]-y)/q.Std[j]/math.Sqrt2) / 2 }
-		sum += math.Log(below(s.Box.Hi) - below(s.Box.Lo))
-	}
-	return sum
 }

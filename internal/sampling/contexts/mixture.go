@@ -1,11 +1,11 @@
 package contexts
 
 import (
-	"cmp"
 	"math"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
 
 // extentOf returns the box that holds the components of a mixture, by its centre and its half widths, and for each axis the smallest
@@ -28,19 +28,11 @@ func extentOf(q *mdn.Mixture, dim int) (centre, reach, finest []float64) {
 }
 
 // highestPeaks returns the means of at most n components with the highest density, [n·dim].
-func highestPeaks(q *mdn.Mixture, n int) (states []float64) {
-	type peak struct {
-		mean       []float64
-		logDensity float64
-	}
-	peaks := make([]peak, q.Components())
-	for k := range peaks {
+func highestPeaks(q *mdn.Mixture, n int) []float64 {
+	var means, heights []float64
+	for k := range q.Components() {
 		_, mean, _, _ := q.Component(k)
-		peaks[k] = peak{mean, q.LogDensity(mean)}
+		means, heights = append(means, mean...), append(heights, q.LogDensity(mean))
 	}
-	slices.SortStableFunc(peaks, func(a, b peak) int { return cmp.Compare(b.logDensity, a.logDensity) })
-	for _, p := range peaks[:min(n, len(peaks))] {
-		states = append(states, p.mean...)
-	}
-	return states
+	return subsample.Rows(means, len(means)/len(heights), subsample.Descending(heights)[:min(n, len(heights))])
 }

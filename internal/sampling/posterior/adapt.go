@@ -23,16 +23,21 @@ func (r *run) start() (err error) {
 		}
 		parts = append(parts, r.beyond(parts, annealed)...)
 	}
+	return r.startFittedLeg(parts, cmp.Or(r.Rungs, 3), kernel{step: 0.5, path: fullPath, maxSteps: fittedSteps})
+}
+
+// startFittedLeg weighs the components of the first reference, and begins to adapt ladders from it, with evenly spaced copies of a kernel.
+func (r *run) startFittedLeg(parts []*component, rungs int, first kernel) (err error) {
 	var states []point
 	r.fit, states = r.weighed(parts)
 	if r.err != nil {
 		return r.err
 	}
-	kernels := make([]kernel, cmp.Or(r.Rungs, 3))
+	kernels := slices.Repeat([]kernel{first}, rungs)
 	for k := range kernels {
-		kernels[k] = kernel{beta: float64(k) / float64(len(kernels)-1), step: 0.5, path: fullPath, maxSteps: fittedSteps}
+		kernels[k].beta = float64(k) / float64(rungs-1)
 	}
-	r.fitted, err = r.newLeg(guarded(r.fit, r.wideRef), kernels, r.Ladders, func(int, int) point { return states[r.z.IntN(len(states))] })
+	r.fitted, err = r.newLeg(r.reference(), kernels, r.Ladders, func(int, int) point { return states[r.z.IntN(len(states))] })
 	r.startAdapting()
 	return err
 }

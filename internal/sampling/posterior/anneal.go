@@ -57,14 +57,8 @@ func (r *run) anneal(wide *mixture) (stages []stage, states []point) {
 		particles /= 4
 	}
 	var chains []*chain
-	for tries := 0; len(chains) < particles && tries < 16; tries++ {
-		ys := make([][]float64, 2*particles)
-		for i := range ys {
-			ys[i] = wide.draw(r.z)
-		}
-		for _, p := range insideOnly(r.at(ys)) {
-			chains = append(chains, &chain{point: p, logQ: wide.logDensity(p.y)})
-		}
+	for tries := 0; len(chains) < particles && tries < maxParticleTries; tries++ {
+		chains = append(chains, r.drawParticles(wide, 2*particles, r.at)...)
 	}
 	if len(chains) < 8 {
 		return nil, nil
@@ -75,13 +69,8 @@ func (r *run) anneal(wide *mixture) (stages []stage, states []point) {
 			r.cutShort = r.cutShort || r.late(annealTime)
 			return nil, nil
 		}
-		var shares []float64
-		k.beta, shares = nextBeta(chains, k.beta)
-		next := make([]*chain, particles)
-		for i, from := range importance.Systematic(shares, particles, r.z.Float64()) {
-			next[i] = &chain{point: chains[from].point, kernel: k}
-		}
-		chains, k.metric = next, metricOf(next)
+		chains = r.nextStage(k, chains, particles)
+		k.metric = metricOf(chains)
 		for range stageMoves {
 			r.move(chains, r.z.Uint64())
 			k.tune(1)
@@ -94,6 +83,31 @@ func (r *run) anneal(wide *mixture) (stages []stage, states []point) {
 		states = append(states, pointsOf(chains)...)
 	}
 	return stages, states
+}
+
+// maxParticleTries limits the calls of drawParticles, where the support is a small part of the wide reference.
+const maxParticleTries = 16
+
+// drawParticles makes n draws of the wide reference, and returns those within the support.
+func (r *run) drawParticles(wide *mixture, n int, evaluate func([][]float64) []point) (chains []*chain) {
+	ys := make([][]float64, n)
+	for i := range ys {
+		ys[i] = wide.draw(r.z)
+	}
+	for _, p := range insideOnly(evaluate(ys)) {
+		chains = append(chains, &chain{point: p, logQ: wide.logDensity(p.y)})
+	}
+	return chains
+}
+
+// nextStage raises the β of a kernel, and returns n particles for it that are resampled from chains.
+func (r *run) nextStage(k *kernel, chains []*chain, n int) (next []*chain) {
+	beta, shares := nextBeta(chains, k.beta)
+	k.beta = beta
+	for _, from := range importance.Systematic(shares, n, r.z.Float64()) {
+		next = append(next, &chain{point: chains[from].point, kernel: k})
+	}
+	return next
 }
 
 func pointsOf(chains []*chain) []point {

@@ -6,7 +6,6 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -30,7 +29,7 @@ const (
 )
 
 // startByValues is [run.start] for a black box.
-func (r *run) startByValues() (err error) {
+func (r *run) startByValues() error {
 	r.wideRef = r.wideReference()
 	var parts []*component
 	if !r.isImproper() {
@@ -49,17 +48,7 @@ func (r *run) startByValues() (err error) {
 	if !r.tooManyModes || parts == nil {
 		parts = append(parts, r.shapes()...)
 	}
-	var states []point
-	if r.fit, states = r.weighed(parts); r.err != nil {
-		return r.err
-	}
-	kernels := make([]kernel, cmp.Or(r.Rungs, 2))
-	for k := range kernels {
-		kernels[k] = kernel{beta: float64(k) / float64(len(kernels)-1), step: 0.5, logZ: math.Inf(-1)}
-	}
-	r.fitted, err = r.newLeg(r.reference(), kernels, r.Ladders, func(int, int) point { return states[r.z.IntN(len(states))] })
-	r.startAdapting()
-	return err
+	return r.startFittedLeg(parts, cmp.Or(r.Rungs, 2), kernel{step: 0.5, logZ: math.Inf(-1)})
 }
 
 // annealByValues is [run.anneal] with moves from a mixture that is fitted to the particles of every stage. passed has their states on the way,
@@ -67,14 +56,8 @@ func (r *run) startByValues() (err error) {
 func (r *run) annealByValues(wide *mixture) (passed, states []point) {
 	particles := max(blackBoxParticles, 8*min(r.dim(), blockRows))
 	var chains []*chain
-	for tries := 0; len(chains) < particles && tries < 16 && !r.late(annealTime); tries++ {
-		ys := make([][]float64, 2*particles)
-		for i := range ys {
-			ys[i] = wide.draw(r.z)
-		}
-		for _, p := range insideOnly(r.energiesAt(ys)) {
-			chains = append(chains, &chain{point: p, logQ: wide.logDensity(p.y)})
-		}
+	for tries := 0; len(chains) < particles && tries < maxParticleTries && !r.late(annealTime); tries++ {
+		chains = append(chains, r.drawParticles(wide, 2*particles, r.energiesAt)...)
 	}
 	k := &kernel{q: wide, step: 0.7}
 	for stage := 0; k.beta < 1; stage++ {
@@ -82,13 +65,8 @@ func (r *run) annealByValues(wide *mixture) (passed, states []point) {
 			r.cutShort = r.cutShort || r.late(annealTime)
 			return passed, nil
 		}
-		var shares []float64
-		k.beta, shares = nextBeta(chains, k.beta)
-		next := make([]*chain, particles)
-		for i, from := range importance.Systematic(shares, particles, r.z.Float64()) {
-			next[i] = &chain{point: chains[from].point, kernel: k}
-		}
-		chains, k.proposal, states = next, proposalFor(pointsOf(next), r.z), nil
+		chains = r.nextStage(k, chains, particles)
+		k.proposal, states = proposalFor(pointsOf(chains), r.z), nil
 		moves := min(max(math.Round(1/(k.step*k.step)), stageMoves), float64(stageMoves+r.dim()/4))
 		if k.beta == 1 {
 			moves *= 2

@@ -73,7 +73,7 @@ func (r *run) beginByValues(known [][]float64) error {
 func (r *run) probeByValues() (probes []point) {
 	n, widths := min(max(12288/r.dim(), 512), 1536), []int{0, 1, 2}
 	if !r.boxed() {
-		n, widths = n*5/4, slices.Concat(indices(5), indices(5), indices(denseWidths), indices(firstWidths))
+		n, widths = n*5/4, slices.Concat(subsample.Indices(5), subsample.Indices(5), subsample.Indices(denseWidths), subsample.Indices(firstWidths))
 	}
 	r.widest = r.width(slices.Max(widths))
 	ys := make([][]float64, n)
@@ -233,7 +233,7 @@ func (r *run) surprising(points []point, n int) []point {
 
 // settleByValues is [run.settleEnds] for a black box.
 func (r *run) settleByValues(ends []*valueDescent) (fruitful []int) {
-	for _, i := range highest(indices(len(ends)), len(ends), func(i int) float64 { return -ends[i].energy }) {
+	for _, i := range highest(subsample.Indices(len(ends)), len(ends), func(i int) float64 { return -ends[i].energy }) {
 		d := ends[i]
 		if len(r.places) > 0 && r.lateForDescents() {
 			break

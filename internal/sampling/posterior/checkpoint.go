@@ -330,12 +330,17 @@ func (c *codec) leg(l *leg) {
 
 func (c *codec) openRound(w *openRound) {
 	elapsed, recorder := time.Since(w.began), w.recorder
-	v := slices.Collect(recorder.V.ByScan())
+	var v [][]float64
+	for scan := range recorder.V.Scans() {
+		v = append(v, recorder.V.At(scan))
+	}
 	c.values(&elapsed, &w.gradientsBefore, &w.arrivalsBefore, &recorder.Scans, &w.accept, &w.outside, &w.divergences)
 	c.values(&w.draws.Stride, &recorder.Walkers.Kept, &v, &recorder.V.Stride)
 	if c.reading() {
 		w.began = time.Now().Add(-elapsed)
-		recorder.V.SetByScan(v)
+		for i, values := range v {
+			recorder.V.Add(i*recorder.V.Stride, slices.Collect(slices.Chunk(values, recorder.Ladders())))
+		}
 		recorder.Restarts = w.fitted.ensemble.Snapshot().Restarts
 	}
 	codeSlice(c, &w.draws.Kept, func(row *[]draw) {

@@ -8,6 +8,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
 
 const (
@@ -256,14 +257,9 @@ func compareBy[T any](key func(T) float64, a, b T) int { return cmp.Compare(key(
 
 // highest returns the n elements with the highest keys, the highest first.
 func highest[T any](all []T, n int, key func(T) float64) []T {
-	keys, order := make([]float64, len(all)), make([]int, len(all))
+	keys := make([]float64, len(all))
 	for i, v := range all {
-		keys[i], order[i] = key(v), i
+		keys[i] = key(v)
 	}
-	slices.SortStableFunc(order, func(i, j int) int { return cmp.Compare(keys[j], keys[i]) })
-	out := make([]T, min(n, len(all)))
-	for i := range out {
-		out[i] = all[order[i]]
-	}
-	return out
+	return subsample.Rows(all, 1, subsample.Descending(keys)[:min(n, len(all))])
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -64,7 +65,7 @@ func (p *Pilot) Mixture() *models.NormalMixture {
 		return nil
 	}
 	out := &models.NormalMixture{Shares: []float64{0.9, 0.1}, Widths: []float64{1, 3}}
-	for _, k := range highest(indices(len(r.fit.parts)), maxReferenceParts, func(k int) float64 { return r.fit.weights[k] }) {
+	for _, k := range highest(subsample.Indices(len(r.fit.parts)), maxReferenceParts, func(k int) float64 { return r.fit.weights[k] }) {
 		mean, factor := r.linearised(r.fit.parts[k])
 		out.Weights = append(out.Weights, r.fit.weights[k])
 		out.Means = append(out.Means, mean)

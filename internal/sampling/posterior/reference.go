@@ -167,7 +167,7 @@ func (r *run) spanning(states []point) *component {
 // try what the fit has left out.
 func guarded(m, wide *mixture) *mixture {
 	parts, weights := slices.Clone(m.parts), slices.Clone(m.weights)
-	heaviest := highest(indices(len(parts)), 4, func(k int) float64 { return m.weights[k] })
+	heaviest := highest(subsample.Indices(len(parts)), 4, func(k int) float64 { return m.weights[k] })
 	for _, k := range heaviest {
 		parts, weights = append(parts, newComponent(m.parts[k].mean, m.parts[k].factor, 1)), append(weights, guardShare/float64(len(heaviest)))
 	}

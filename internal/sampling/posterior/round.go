@@ -12,6 +12,7 @@ import (
 	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -38,7 +39,7 @@ type openRound struct {
 	// recorder has V, the restarts, and the walkers of the first ladder.
 	recorder *ladder.Recorder
 	// draws has the target chains of the kept scans, [ladder] each.
-	draws ladder.Series[[]draw]
+	draws trace.Series[[]draw]
 	// adapts says that the steps of the kernels are tuned.
 	adapts bool
 	// began is when the round would have begun if it had never been interrupted.
@@ -58,8 +59,8 @@ func (r *run) newRound(adapts bool) *openRound {
 	l := r.fitted
 	w := &openRound{run: r, adapts: adapts, began: time.Now(), accept: make([]float64, len(l.kernels))}
 	w.recorder = ladder.NewRecorder(ladder.Options{Rungs: len(l.kernels), Ladders: l.ladders(),
-		V: ladder.Thinning{Limit: max(2, maxRecordedV/len(l.chains)), Stride: 1}, Walkers: ladder.Thinning{Limit: maxIndexScans, Stride: 1}})
-	w.draws.Thinning = ladder.Thinning{Limit: 2 * max(minKept, 2*max(r.Samples, int(r.ESS))/l.ladders()), Stride: 1}
+		V: trace.Thinning{Limit: max(2, maxRecordedV/len(l.chains)), Stride: 1}, Walkers: trace.Thinning{Limit: maxIndexScans, Stride: 1}})
+	w.draws.Thinning = trace.Thinning{Limit: 2 * max(minKept, 2*max(r.Samples, int(r.ESS))/l.ladders()), Stride: 1}
 	return w
 }
 
@@ -192,7 +193,7 @@ func (w *openRound) compare() (rhat, ess map[string]float64) {
 			disagreements[j] = disagreement(w.series(coordinate(j)))
 		}
 	})
-	for _, j := range highest(indices(w.dim()), maxCompared, func(j int) float64 { return disagreements[j] }) {
+	for _, j := range highest(subsample.Indices(w.dim()), maxCompared, func(j int) float64 { return disagreements[j] }) {
 		name := w.Names[j]
 		if slices.Contains(names, name) {
 			name = "parameter " + name

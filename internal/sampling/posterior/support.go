@@ -7,6 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -97,7 +98,7 @@ func (r *run) unboundedSides(p point) []bool {
 		}
 		return energies
 	}
-	undecided, bracketed := indices(2*r.dim()), []int{}
+	undecided, bracketed := subsample.Indices(2*r.dim()), []int{}
 	for try := 0; try < tries && len(undecided) > 0; try++ {
 		var outside []int
 		for k, energy := range energiesOf(undecided) {
@@ -223,7 +224,7 @@ func (r *run) checkProper() tempering.Advice {
 		return improper("the energy falls without end along "+name, "check its sign, which is that of minus the log density, or bound this parameter")
 	}
 	if mode := r.places[0]; mode.energy < divergedEnergy {
-		return unboundedBelow(r.Names[highest(indices(dim), 1, func(j int) float64 { return math.Abs(mode.y[j]) })[0]])
+		return unboundedBelow(r.Names[highest(subsample.Indices(dim), 1, func(j int) float64 { return math.Abs(mode.y[j]) })[0]])
 	}
 
 	// A near and a far point for each ray: first 2·dim rays along the axes, then the random ones.
@@ -318,7 +319,7 @@ func (r *run) findEndlessRidge() (a, b int, found bool) {
 		for _, p := range ends {
 			if offset := difference(p.y, mode.y); p.energy < mode.energy+energyTolerance && floats.Norm(offset, 2) > 0 {
 				if floats.Norm(offset, 2) > endlessDistance*r.Scale && p.energy > mode.energy-overflowRise {
-					order := highest(indices(len(offset)), 2, func(j int) float64 { return math.Abs(offset[j]) })
+					order := highest(subsample.Indices(len(offset)), 2, func(j int) float64 { return math.Abs(offset[j]) })
 					return order[0], order[len(order)-1], true
 				}
 				ys = append(ys, moved(mode.y, extrapolation, offset))
@@ -333,15 +334,6 @@ func (r *run) findEndlessRidge() (a, b int, found bool) {
 		}
 	}
 	return 0, 0, false
-}
-
-// indices returns 0 to n−1.
-func indices(n int) []int {
-	out := make([]int, n)
-	for i := range out {
-		out[i] = i
-	}
-	return out
 }
 
 // shift is a value for one coordinate of a position.

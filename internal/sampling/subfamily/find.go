@@ -7,6 +7,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
 
 // Settings of the chains that show between which profiles the model moves.
@@ -95,7 +96,7 @@ func metastable(flows [][]float64) (sorted [][]int) {
 	for k, flow := range flows {
 		weights[k] = floats.Sum(flow)
 	}
-	for _, k := range descending(weights) {
+	for _, k := range subsample.Descending(weights) {
 		sorted = append(sorted, groups[k])
 	}
 	return sorted

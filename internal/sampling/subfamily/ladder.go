@@ -10,6 +10,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -85,9 +86,7 @@ func (s *Subfamilies) runPilot(ctx context.Context, k int) (p pilot, err error) 
 	var draws []uint8
 	draws, p.inside = s.drawInside(k, logs, referenceDraws, seed+1)
 	v := s.logWeights(c.rows, logs)
-	for _, i := range descending(v)[:startStates] {
-		p.starts = append(p.starts, c.rows[i*space.Sites:][:space.Sites]...)
-	}
+	p.starts = subsample.Rows(c.rows, space.Sites, subsample.Descending(v)[:startStates])
 	if p.inside >= minInside {
 		// The mean of V rises by the integral of its variance over β, and the local barrier is its standard deviation over √π.
 		rise := stat.Mean(v, nil) - stat.Mean(s.logWeights(draws[:min(len(draws), energyDraws*space.Sites)], logs), nil)

@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
 	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -101,7 +102,7 @@ func (s *Subfamilies) combine(cells []measured) (*Measurement, error) {
 }
 
 // States returns n states of the model in random order, [n·sites]: of each cell as many as its mass says. They repeat if a cell has fewer.
-func (m *Measurement) States(n int) (rows []uint8) {
+func (m *Measurement) States(n int) []uint8 {
 	var shares []float64
 	for _, p := range m.Tempering.Final().Subfamilies {
 		shares = append(shares, p.Model)
@@ -115,10 +116,7 @@ func (m *Measurement) States(n int) (rows []uint8) {
 	for k, count := range counts {
 		ordered = append(ordered, m.statesOf(k, count)...)
 	}
-	for _, i := range z.Perm(n) {
-		rows = append(rows, ordered[i*m.sites:][:m.sites]...)
-	}
-	return rows
+	return subsample.Rows(ordered, m.sites, z.Perm(n))
 }
 
 // statesOf returns n states of cell k that are evenly spaced in time, from its ladders in turn, [n·sites].

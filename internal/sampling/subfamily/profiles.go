@@ -1,13 +1,13 @@
 package subfamily
 
 import (
-	"cmp"
 	"math"
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
@@ -43,7 +43,7 @@ func fitProfiles(f Family, seed uint64, known [][]int) *potts.Partition {
 			excess[i] = -energies[i] - scores[i]
 		}
 		next := p.Cells()
-		for _, i := range descending(excess) {
+		for _, i := range subsample.Descending(excess) {
 			if next < p.Cells()+first/2 && labels[i] < p.Cells() {
 				labelNeighbours(f, labels, i, next)
 				next++
@@ -52,16 +52,6 @@ func fitProfiles(f Family, seed uint64, known [][]int) *potts.Partition {
 		p, scores = refit(f, labels)
 	}
 	return p
-}
-
-// descending returns the indices of values, that of the largest first.
-func descending(values []float64) []int {
-	order := make([]int, len(values))
-	for i := range order {
-		order[i] = i
-	}
-	slices.SortStableFunc(order, func(i, j int) int { return cmp.Compare(values[j], values[i]) })
-	return order
 }
 
 // identities returns the share of the sites at which each row equals row i.
@@ -108,7 +98,7 @@ func seedLabels(f Family, n int, seed uint64) []int {
 // labelNeighbours gives row i and its nearest rows a label.
 func labelNeighbours(f Family, labels []int, i, label int) {
 	weight := 0.0
-	for _, j := range descending(identities(f, i)) {
+	for _, j := range subsample.Descending(identities(f, i)) {
 		if weight >= seedWeight {
 			return
 		}

@@ -1,6 +1,11 @@
 // Package subsample chooses some of many rows.
 package subsample
 
+import (
+	"cmp"
+	"slices"
+)
+
 // Evenly returns at most n evenly spaced rows of rows [·, dim], since data may be sorted. If there are no more than n, it returns rows itself.
 func Evenly[T any](rows []T, dim, n int) []T {
 	return fromBlocks(rows, dim, n, func(start, _ int) int { return start })
@@ -26,10 +31,35 @@ func fromBlocks[T any](rows []T, dim, n int, choose func(start, end int) int) []
 }
 
 // Rows returns the rows of a matrix [·, dim] that have these indices.
-func Rows[T any](matrix []T, dim int, indices []int) []T {
+func Rows[T any, I int | int32](matrix []T, dim int, indices []I) []T {
 	out := make([]T, 0, len(indices)*dim)
 	for _, i := range indices {
-		out = append(out, matrix[i*dim:][:dim]...)
+		out = append(out, matrix[int(i)*dim:][:dim]...)
 	}
 	return out
+}
+
+// Column returns number j of each row of a matrix [·, dim].
+func Column[T any](matrix []T, dim, j int) []T {
+	out := make([]T, 0, len(matrix)/dim)
+	for at := j; at < len(matrix); at += dim {
+		out = append(out, matrix[at])
+	}
+	return out
+}
+
+// Indices returns 0 to n−1.
+func Indices[I int | int32](n I) []I {
+	out := make([]I, n)
+	for i := range n {
+		out[i] = i
+	}
+	return out
+}
+
+// Descending returns the indices of keys, that of the largest first. Equal keys keep their order.
+func Descending(keys []float64) []int {
+	order := Indices(len(keys))
+	slices.SortStableFunc(order, func(i, j int) int { return cmp.Compare(keys[j], keys[i]) })
+	return order
 }
