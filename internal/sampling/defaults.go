@@ -22,11 +22,11 @@ const (
 	// ReferenceStd is the standard deviation of the reference around 0 if no search finds a better one.
 	ReferenceStd = 3
 
-	fewestScans = 2500 // that are measured, also for few samples: the chains need them to show that they agree
+	minScans = 2500 // that are measured, also for few samples: the chains need them to show that they agree
 )
 
 // GapFor returns the scans between two samples of a chain, for so many samples and ladders.
-func GapFor(samples, chains int) int { return max(Gap, (fewestScans*chains+samples-1)/samples) }
+func GapFor(samples, chains int) int { return max(Gap, (minScans*chains+samples-1)/samples) }
 
 // Kernel returns keys of the sampler section for real numbers on a ladder. Every rung learns its own scales, and in these units a few
 // leapfrog steps decorrelate a state.

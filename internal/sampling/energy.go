@@ -53,7 +53,7 @@ type SampleOptions struct {
 	Tune        bool                   // change the number of rungs while the ladder adapts
 	CheckSerial int                    // see TemperOptions
 	Each        func(*tempering.Round) `cbor:"-"` // called with every round
-	Scan        func(made, most int)   `cbor:"-"` // called after every scan, see [TemperOptions]
+	Scan        func(made, total int)  `cbor:"-"` // called after every scan, see [TemperOptions]
 
 	Thin        int  // with one rung: chain steps between two states of a chain, instead of Gap; 0: Gap scans
 	Trajectory  bool // also return the states ordered by chain, in Trace
@@ -299,7 +299,7 @@ func (o SampleOptions) chains(ctx context.Context, b *backend.Backend, e models.
 		rows := (o.Samples + run.Chains - 1) / run.Chains
 		if run.Thin == 0 {
 			run.Thin = o.Gap * o.Sampler.Steps
-			if rows*o.Gap*run.Chains*e.Dim() <= mostLookedAt {
+			if rows*o.Gap*run.Chains*e.Dim() <= maxCheckedValues {
 				run.Thin, every = o.Sampler.Steps, o.Gap
 			}
 		}
@@ -341,8 +341,8 @@ func (o SampleOptions) chains(ctx context.Context, b *backend.Backend, e models.
 }
 
 const (
-	mostLookedAt = 1 << 24 // limit for the values of states that are kept for the verdict, in addition to the samples
-	FewestSteps  = 100     // number of steps after which a chain must have moved; in fewer it may stay by chance
+	maxCheckedValues = 1 << 24 // limit for the values of states that are kept for the verdict, in addition to the samples
+	FewestSteps      = 100     // number of steps after which a chain must have moved; in fewer it may stay by chance
 )
 
 // untempered makes a round from the kept states of chains without swaps.
@@ -447,7 +447,7 @@ func TemperEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 	}
 	facts, _ := KnownFacts(e, opts.Sampler)
 	if o.Samples == 0 && (facts.Mean != nil || opts.pilot != nil) { // samples for the comparison with known moments, or with other minima
-		o.Samples, o.Gap, o.looked = min(o.Scans, mostLookedAt/e.Dim()/opts.Tempering.Chains)*opts.Tempering.Chains, 1, true
+		o.Samples, o.Gap, o.looked = min(o.Scans, maxCheckedValues/e.Dim()/opts.Tempering.Chains)*opts.Tempering.Chains, 1, true
 	}
 	o.starts, o.flags, o.slices = opts.dispersedStarts(), true, opts.addsSlices()
 	got, err := Temper(ctx, b, opts.ladder(e), opts.Weights, o)

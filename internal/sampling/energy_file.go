@@ -192,8 +192,8 @@ type Grid struct {
 	Numbers []float64
 }
 
-// mostCouplings limits the size of a coupling matrix, to that of 16,384 spins.
-const mostCouplings = 1 << 28
+// maxCouplings limits the size of a coupling matrix, to that of 16,384 spins.
+const maxCouplings = 1 << 28
 
 // arrayNames has the possible names of the two arrays.
 var arrayNames = map[string]string{"fields": "fields", "h": "fields", "couplings": "couplings", "J": "couplings"}
@@ -342,8 +342,8 @@ func (h *Hamiltonian) couplings(values int) (sites int, out []float64, err error
 	fail := func(format string, args ...any) (int, []float64, error) {
 		return 0, nil, fmt.Errorf("couplings: "+format, args...)
 	}
-	if len(in) > mostCouplings {
-		return fail("%v numbers, want at most %d", shape, mostCouplings)
+	if len(in) > maxCouplings {
+		return fail("%v numbers, want at most %d", shape, maxCouplings)
 	}
 	var at func(i, j, a, b int) float64 // coupling of value a at site i with value b at site j
 	switch {

@@ -15,8 +15,8 @@ import (
 const inFloat64 = "write the energy in float64 (in JAX set jax_enable_x64, in PyTorch use tensors of torch.float64) and leave the kernel to Kelvin"
 
 const (
-	fewestSpacings = 8   // of float32 within a standard deviation of a coordinate
-	coarseEnergy   = 0.1 // spacing of the energies, in nats, from which the density is visibly wrong
+	minSpacings  = 8   // of float32 within a standard deviation of a coordinate
+	coarseEnergy = 0.1 // spacing of the energies, in nats, from which the density is visibly wrong
 )
 
 // spacing returns the distance from |v| to the next larger float32.
@@ -34,7 +34,7 @@ func checkRounding(r *tempering.Round, x, energy []float64, dim int, names []str
 	}
 	for j := range dim {
 		mean, stdErr := MeanAndError(subsample.Column(x, dim, j))
-		if std, step := stdErr*math.Sqrt(float64(n)), spacing(mean); std < fewestSpacings*step && n >= 100 {
+		if std, step := stdErr*math.Sqrt(float64(n)), spacing(mean); std < minSpacings*step && n >= 100 {
 			r.AddCheck(tempering.Advice{Code: "rounding", Level: "bad",
 				Problem: fmt.Sprintf("%s has a standard deviation of %.2g at %.7g, where float32 has steps of %.2g", namesOr(names, dim)[j], step*math.Round(1e3*std/step)/1e3, mean, step),
 				Remedy:  fmt.Sprintf("%s, or subtract %.7g from this parameter and from its data", inFloat64, mean)})

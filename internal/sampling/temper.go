@@ -29,7 +29,7 @@ type TemperOptions struct {
 	CheckSerial int // number of rounds to repeat from the start, to compare all states bit by bit; 0 for none
 
 	Each func(*tempering.Round) // called with every round when it ends
-	Scan func(made, most int)   // called after every scan with the number made, and the most that will be made; may be nil
+	Scan func(made, total int)  // called after every scan with the number made, and the largest total; may be nil
 
 	trainedShards int                             // see [Sharded]
 	shardRows     int                             // see keepRows; 0 if the shards stay

@@ -178,7 +178,7 @@ func TestTrainerStartsAfresh(t *testing.T) {
 func TestDriftOfATrainingStep(t *testing.T) {
 	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
 		tr := startTrainer(t, b, toy(tempering.Config{}))
-		least := 1.1
+		minShare := 1.1
 		for _, lr := range []float64{0, 0.05, 0.3} {
 			var err error
 			if tr.rate, err = schedules.Constant(lr).Build(); err != nil {
@@ -191,10 +191,10 @@ func TestDriftOfATrainingStep(t *testing.T) {
 			if lr == 0 && slices.ContainsFunc(drift, func(x float64) bool { return math.Abs(x-1) > 1e-6 }) {
 				t.Errorf("nothing moved, and the drift is %v", drift)
 			}
-			if !(drift[4] > 0 && drift[4] < least) {
-				t.Errorf("lr %g: effective share %g of the target rung, want less than %g at a smaller rate", lr, drift[4], least)
+			if !(drift[4] > 0 && drift[4] < minShare) {
+				t.Errorf("lr %g: effective share %g of the target rung, want less than %g at a smaller rate", lr, drift[4], minShare)
 			}
-			least = drift[4]
+			minShare = drift[4]
 		}
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/collective"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 )
 
@@ -62,10 +63,7 @@ func (p *shardGroup) plan(onAll bool, size int) *collective.Step {
 	}
 	groups := []int{p.group}
 	if p.sync {
-		groups = make([]int, p.layout.Groups)
-		for i := range groups {
-			groups[i] = i
-		}
+		groups = subsample.Indices(p.layout.Groups)
 	}
 	step := collective.NewStep(shards, groups, onAll, size)
 	p.exchanges = &step

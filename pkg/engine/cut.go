@@ -184,7 +184,7 @@ func (t *Trainer) Restore(cut *checkpoint.Cut) error {
 		t.explored = *e
 	}
 	t.pace = newPace(sp.Optimizer)
-	if meta.Pace != nil && t.pace.least > 0 {
+	if meta.Pace != nil && t.pace.minShare > 0 {
 		t.pace.now = *meta.Pace
 	}
 	t.step, t.scan, t.plan, t.contextStep = meta.Step, meta.Scan, plan, -1

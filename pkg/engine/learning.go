@@ -155,7 +155,7 @@ func (l *learning) paced(step int) float64 { return l.rate.At(step) * l.pace.now
 func (l *learning) descend(rate float64, step int, all, mean bool, from teach) ([]float32, error) {
 	// Groups that average their gradients also learn at their mean pace, so that they keep the same parameters. It is sent after the scores,
 	// as a difference from 1, so that the mean is exact if no group is slower.
-	paced := l.sync && l.pace.least != 0
+	paced := l.sync && l.pace.minShare != 0
 	parts := make([][]float32, len(l.places))
 	err := l.each(func(i int) (err error) {
 		lead := i == l.layout.Lead()

@@ -12,17 +12,17 @@ import (
 // can. Until they first fall behind it does nothing, so that the training has the same bits as without it: a few large changes, such as
 // those of Adam's first steps, do no harm, and a lower rate would only learn less.
 type pace struct {
-	least   float64 // optimizer.min_drift_ess; 0: the rate is never lowered
-	horizon float64 // optimizer.drift_horizon, in steps; 0: the speed of the chains does not count
-	now     cuts.Pace
+	minShare float64 // optimizer.min_drift_ess; 0: the rate is never lowered
+	horizon  float64 // optimizer.drift_horizon, in steps; 0: the speed of the chains does not count
+	now      cuts.Pace
 }
 
 const (
 	behindBelow = 0.25 // effective share of a rung's chains that have fallen behind in a step; trainings with 0.3 to 0.6 learn well
 	behindOver  = 10   // number of steps over which the share of such steps is a running mean; above ½ the rate is steered from then on
 	tooFast     = 0.5  // factor of the rate after such a step
-	aboveLeast  = 1.05 // factor after a step with at least the wanted share
-	belowLeast  = 0.9  // and after one with less: on average, one step in three
+	aboveMin    = 1.05 // factor after a step with at least the wanted share
+	belowMin    = 0.9  // and after one with less: on average, one step in three
 )
 
 func newPace(o learn.OptimizerConfig) pace {
@@ -32,7 +32,7 @@ func newPace(o learn.OptimizerConfig) pace {
 // see takes the effective shares of the rungs' chains after a step, [K], or nil if they were not measured, and the correlations of their
 // energies over the scans of a step, [K], each in [0, 1] or NaN.
 func (p *pace) see(shares, correlations []float64) {
-	if p.least == 0 || len(shares) == 0 {
+	if p.minShare == 0 || len(shares) == 0 {
 		return
 	}
 	behind := 0.0
@@ -48,12 +48,12 @@ func (p *pace) see(shares, correlations []float64) {
 		share = min(share, p.discounted(shares[k], correlations[k]))
 	}
 	switch {
-	case share < min(behindBelow, p.least):
-		p.now.Factor = max(p.now.Factor*tooFast, leastPace)
-	case share < p.least:
-		p.now.Factor = max(p.now.Factor*belowLeast, leastPace)
+	case share < min(behindBelow, p.minShare):
+		p.now.Factor = max(p.now.Factor*tooFast, minPace)
+	case share < p.minShare:
+		p.now.Factor = max(p.now.Factor*belowMin, minPace)
 	default:
-		p.now.Factor = min(p.now.Factor*aboveLeast, 1)
+		p.now.Factor = min(p.now.Factor*aboveMin, 1)
 	}
 }
 
@@ -70,12 +70,12 @@ func (p *pace) discounted(share, correlation float64) float64 {
 	return share
 }
 
-// leastPace limits how far the rate is lowered, since a share can also be small because the chains stand still.
-const leastPace = 1e-4
+// minPace limits how far the rate is lowered, since a share can also be small because the chains stand still.
+const minPace = 1e-4
 
 // steer adapts the learning rate to the first scan after a training step.
 func (t *Trainer) steer(r Result) {
-	if t.pace.least == 0 || len(t.drift.ess) == 0 {
+	if t.pace.minShare == 0 || len(t.drift.ess) == 0 {
 		return
 	}
 	rungs := len(t.drift.ess)

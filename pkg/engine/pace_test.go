@@ -35,8 +35,8 @@ func TestPace(t *testing.T) {
 	if got := see(0.8, 1); !(got < before && got > 0.8*before) {
 		t.Errorf("factor %g after %g, want a little less at a share below the wanted one", got, before)
 	}
-	if got := see(math.NaN(), 1000); got != leastPace {
-		t.Errorf("factor %g with energies that are not finite, want %g", got, leastPace)
+	if got := see(math.NaN(), 1000); got != minPace {
+		t.Errorf("factor %g with energies that are not finite, want %g", got, minPace)
 	}
 	if got := see(0.95, 1000); got != 1 {
 		t.Errorf("factor %g after chains that follow, want 1", got)
@@ -56,13 +56,13 @@ func TestPaceRecoversWhenChainsMix(t *testing.T) {
 	t.Parallel()
 	p := newPace(OptimizerConfig{MinDriftESS: 0.9, DriftHorizon: 100})
 	for _, tc := range []struct{ share, correlation, want float64 }{
-		{0.1, 0.999, leastPace},
+		{0.1, 0.999, minPace},
 		{0.1, 0.5, 1},
-		{0.34, 0.9, leastPace},
+		{0.34, 0.9, minPace},
 		{0.36, 0.9, 1},
-		{0.89, math.NaN(), leastPace},
+		{0.89, math.NaN(), minPace},
 		{0.91, 1, 1},
-		{math.NaN(), 0, leastPace},
+		{math.NaN(), 0, minPace},
 	} {
 		for range 300 {
 			p.see([]float64{1, tc.share, 0.95}, []float64{0, tc.correlation, 0.999})

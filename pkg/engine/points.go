@@ -38,18 +38,18 @@ func AtPointsAgain(ctx context.Context, b *backend.Backend, compiled *Programs, 
 			return potts.New(p.Space(), theta).Energies(rows), nil, ctx.Err()
 		}
 	}
-	n, most := len(x)/dim, programs.PointsAtOnce(e, len(x)/dim)
+	n, maxSize := len(x)/dim, programs.PointsAtOnce(e, len(x)/dim)
 	if !models.IsCoupled(e) {
-		most = rowlimit.Apply(ctx, most)
+		maxSize = rowlimit.Apply(ctx, maxSize)
 	}
-	size := min(n, most)
+	size := min(n, maxSize)
 	if compiled == nil {
 		compiled = &Programs{}
 		defer compiled.Close()
 	} else if !models.IsCoupled(e) { // the next call has another number of points, and additional rows cost little
-		for size = 16; size < min(n, most); size *= 16 {
+		for size = 16; size < min(n, maxSize); size *= 16 {
 		}
-		size = min(size, most)
+		size = min(size, maxSize)
 	}
 	if len(theta) == 0 {
 		return atPoints[float64](ctx, b, compiled, e, []float64{0}, x, size, gradients) // inputs cannot be empty

@@ -116,7 +116,7 @@ func (t *Trainer) adaptScales() error {
 	if err := t.observeScales(); err != nil {
 		return err
 	}
-	if p := t.adapting.points; p < fewestForScales || p&(p-1) != 0 {
+	if p := t.adapting.points; p < minScansForScales || p&(p-1) != 0 {
 		return nil
 	}
 	t.learnScales()
@@ -162,8 +162,8 @@ func (l *learningScales) unpack(factors, widths, sums []float64) error {
 	return nil
 }
 
-// fewestForScales is the smallest number of scans from which scales can be learnt.
-const fewestForScales = 8
+// minScansForScales is the smallest number of scans from which scales can be learnt.
+const minScansForScales = 8
 
 // learnScales computes scales from a round. The next adapting round uses them and adapts the step sizes to them.
 func (t *Trainer) learnScales() {
@@ -171,7 +171,7 @@ func (t *Trainer) learnScales() {
 	if l == nil {
 		return
 	}
-	if l.scans >= fewestForScales {
+	if l.scans >= minScansForScales {
 		sp, e := t.cfg.Spec, t.cfg.Spec.explored()
 		dim, walking := sp.dim(), len(l.mean)/sp.dim()
 		l.next = slices.Clone(l.now)

@@ -33,8 +33,8 @@ func TestRungsLearnTheirScales(t *testing.T) {
 	}
 	q := &models.Gaussian{Mean: []float64{0, 0}, Std: []float64{200, 0.02}}
 	for _, tc := range []struct {
-		sampler samplers.Config
-		least   float64 // effective samples a million gradients
+		sampler  samplers.Config
+		minYield float64 // effective samples a million gradients
 	}{
 		{samplers.Config{Kind: "mala", Steps: 4, Mass: samplers.AdaptMass}, 8000},
 		{samplers.Config{Kind: "hmc", Steps: 1, LeapfrogSteps: 3, StepSize: schedules.Constant(0.1), Mass: samplers.AdaptMass}, 40000},
@@ -66,8 +66,8 @@ func TestRungsLearnTheirScales(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, _, _, perGradient := r.Yield(); !(1e6*perGradient > tc.least) {
-			t.Errorf("%s: %.0f effective samples a million gradients, want %.0f: %s", tc.sampler.Kind, 1e6*perGradient, tc.least, r.Verdict())
+		if _, _, _, perGradient := r.Yield(); !(1e6*perGradient > tc.minYield) {
+			t.Errorf("%s: %.0f effective samples a million gradients, want %.0f: %s", tc.sampler.Kind, 1e6*perGradient, tc.minYield, r.Verdict())
 		}
 		if want := math.Log(2*math.Pi) + math.Log(1e4*1e-4-0.999*0.999)/2; math.Abs(r.LogZ.Bridge-want) > 5*r.LogZ.BridgeErr {
 			t.Errorf("%s: log Z %g ± %g, want %g", tc.sampler.Kind, r.LogZ.Bridge, r.LogZ.BridgeErr, want)

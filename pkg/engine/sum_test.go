@@ -185,8 +185,8 @@ func TestNoProcessCarriesMoreThanTwoAndAHalfCopies(t *testing.T) {
 		for name, e := range layouts {
 			e.size, e.hosts = size, Spread(e.layout.NumShards(), n)
 			got := e.run(t, false)
-			if most := float64(max(slices.Max(got.sent), slices.Max(got.received))) / (4 * size); most > 2.4 || most < 0.99 {
-				t.Errorf("%s on %d processes: the busiest carries %.3f copies, want 1 to 2.4, which leaves room for headers", name, n, most)
+			if maxCopies := float64(max(slices.Max(got.sent), slices.Max(got.received))) / (4 * size); maxCopies > 2.4 || maxCopies < 0.99 {
+				t.Errorf("%s on %d processes: the busiest carries %.3f copies, want 1 to 2.4, which leaves room for headers", name, n, maxCopies)
 			}
 		}
 	}

@@ -15,48 +15,48 @@ import (
 
 // How rungs are chosen from the models of a training.
 const (
-	firstScans = 60 // chains make under the first model, and
-	walkScans  = 12 // under each further one, before their states are compared
-	looks      = 2  // states of a chain that are compared, from the last scans
-	slowest    = 4  // one state in so many may pass with difficulty, and these are counted
-	fitRounds  = 6  // in which rungs are added where states hardly pass
-	fitScans   = 40 // of each
-	fewestPass = 0.3
+	firstScans    = 60  // scans under the first model before the states are compared
+	scansPerModel = 12  // scans under each further one
+	comparedDraws = 2   // states of a chain that are compared, from its last scans
+	worstShare    = 4   // one state in so many counts for the acceptance of a swap: the worst ones
+	refineRounds  = 6   // rounds that add rungs where swaps are rare
+	refineScans   = 40  // scans of such a round
+	minAcceptance = 0.3 // of swaps, below which a rung is added
 )
 
 // candidate is a distribution that may become a rung, with states of it.
 type candidate struct {
-	states []float32   // [looks·B·dim], the last scan at the end
-	v      [][]float64 // V of every model there, [models][looks·B]
+	states []float32   // [comparedDraws·B·dim], the last scan at the end
+	v      [][]float64 // V of every model there, [models][comparedDraws·B]
 }
 
 // ChooseRungs picks the rungs of a trajectory from models of a training, oldest first, up to the last of them; cfg.Models are not read. It goes
-// through the models with a few scans each, and takes the path from the reference on which round trips cost least. most bounds the number of
+// through the models with a few scans each, and takes the path from the reference on which round trips cost least. maxRungs bounds the number of
 // rungs. chosen are their numbers, and states where their chains ended, for Start.
-func ChooseRungs(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, models [][]float32, most int) (chosen []int, states [][]float32, err error) {
-	return ChooseRungsFunc(ctx, b, cfg, len(models), func(i int) []float32 { return models[i] }, most)
+func ChooseRungs(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, models [][]float32, maxRungs int) (chosen []int, states [][]float32, err error) {
+	return ChooseRungsFunc(ctx, b, cfg, len(models), func(i int) []float32 { return models[i] }, maxRungs)
 }
 
 // ChooseRungsFunc is [ChooseRungs] for count models that need not be in memory together: it asks for each several times, and holds only
 // those of the rungs at once.
-func ChooseRungsFunc(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, count int, model func(i int) []float32, most int) (chosen []int, states [][]float32, err error) {
+func ChooseRungsFunc(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, count int, model func(i int) []float32, maxRungs int) (chosen []int, states [][]float32, err error) {
 	if count < 1 {
 		return nil, nil, errors.New("engine: trajectory: no models, want at least 1")
 	}
-	all, err := walked(ctx, b, cfg, count, model)
+	all, err := annealThrough(ctx, b, cfg, count, model)
 	if err != nil {
 		return nil, nil, err
 	}
 	n := cfg.Spec.Chains * cfg.Spec.dim()
-	for _, i := range cheapest(all, most) {
+	for _, i := range cheapestPath(all, maxRungs) {
 		x := all[i].states
 		chosen, states = append(chosen, i-1), append(states, x[len(x)-n:])
 	}
-	return fitted(ctx, b, cfg, model, chosen, states, most)
+	return refinePath(ctx, b, cfg, model, chosen, states, maxRungs)
 }
 
-// walked are the candidates: the reference, then the models in their order.
-func walked(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, count int, model func(i int) []float32) (all []candidate, err error) {
+// annealThrough moves chains through the models, and returns the candidates: the reference, then the models in their order.
+func annealThrough(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, count int, model func(i int) []float32) (all []candidate, err error) {
 	cfg.Models, cfg.Start = [][]float32{model(0)}, nil
 	t, err := NewTrajectory(b, cfg)
 	if err != nil {
@@ -65,7 +65,7 @@ func walked(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, count
 	defer t.Close()
 	n, r, target := cfg.Spec.Chains, t.rungs[0], t.cfg.Spec.Sampler.TargetAccept()
 	var reference candidate
-	for range looks {
+	for range comparedDraws {
 		x, _, err := t.draw(t.scan)
 		if err != nil {
 			return nil, err
@@ -92,7 +92,7 @@ func walked(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, count
 			if x, err = r.chains.Live(); err != nil {
 				return nil, err
 			}
-			if i >= scans-looks {
+			if i >= scans-comparedDraws {
 				c.states = append(c.states, x...)
 			}
 			if target > 0 { // chains that lag behind their model would make two models look alike
@@ -100,13 +100,13 @@ func walked(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, count
 			}
 			t.scan++
 		}
-		all, scans = append(all, c), walkScans
+		all, scans = append(all, c), scansPerModel
 	}
 	for m := range count {
 		backend.Release(r.theta)
 		r.theta = thetaTensor(model(m))
 		for i := range all {
-			v, err := r.chains.At(ctx, all[i].states, looks*n)
+			v, err := r.chains.At(ctx, all[i].states, comparedDraws*n)
 			if err != nil {
 				return nil, err
 			}
@@ -116,21 +116,21 @@ func walked(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, count
 	return all, nil
 }
 
-// passing is the probability that a state of candidate i or j leaves for the other, for those that do so with most difficulty: the mean of all
-// would hide that states of one mode pass and those of another stay.
-func passing(all []candidate, i, j int) float64 {
+// swapAcceptance returns the acceptance rate of swaps between the candidates i and j, for the states that swap worst. The mean of all states
+// would hide that those of one mode swap and those of another do not.
+func swapAcceptance(all []candidate, i, j int) float64 {
 	low, up := slices.Clone(all[i].v[j-1]), slices.Clone(all[j].v[j-1]) // log π̃_j − log π̃_i
 	if i > 0 {
 		low, up = minus(low, all[i].v[i-1]), minus(up, all[j].v[i-1])
 	}
-	return min(leaving(low, up), leaving(negated(up), negated(low)))
+	return min(worstCaseAcceptance(low, up), worstCaseAcceptance(negated(up), negated(low)))
 }
 
-// leaving is the mean of min(1, exp(from − to)) over all of to, and over those of from that have the least.
-func leaving(from, to []float64) float64 {
+// worstCaseAcceptance returns the mean of min(1, exp(from − to)) over all of to, and over the smallest quarter of from.
+func worstCaseAcceptance(from, to []float64) float64 {
 	from = slices.Clone(from)
 	slices.Sort(from)
-	sum, k := 0.0, max(1, len(from)/slowest)
+	sum, k := 0.0, max(1, len(from)/worstShare)
 	for _, x := range from[:k] {
 		for _, y := range to {
 			if delta := x - y; !math.IsNaN(delta) {
@@ -141,16 +141,16 @@ func leaving(from, to []float64) float64 {
 	return sum / float64(k*len(to))
 }
 
-// cheapest is the path from the first candidate to the last on which round trips cost least, without the first. With s pairs of neighbours
+// cheapestPath returns the path from the first candidate to the last on which round trips cost least, without the first. With s pairs of neighbours
 // a trip takes 1 + Σ (1−α)/α scans, up to a factor, of as many rungs.
-func cheapest(all []candidate, most int) (path []int) {
+func cheapestPath(all []candidate, maxRungs int) (path []int) {
 	k := len(all)
 	odds := make([][]float64, k)
 	for j := 1; j < k; j++ {
 		odds[j] = make([]float64, j)
 		for i := range j {
-			pass := passing(all, i, j)
-			odds[j][i] = (1 - pass) / max(pass, 1e-6)
+			acceptance := swapAcceptance(all, i, j)
+			odds[j][i] = (1 - acceptance) / max(acceptance, 1e-6)
 		}
 	}
 	type end struct {
@@ -161,8 +161,8 @@ func cheapest(all []candidate, most int) (path []int) {
 	for j := 1; j < k; j++ {
 		ends[0][j].odds = math.Inf(1)
 	}
-	least, length := math.Inf(1), 1
-	for s := 1; s <= most; s++ {
+	minCost, length := math.Inf(1), 1
+	for s := 1; s <= maxRungs; s++ {
 		next := make([]end, k)
 		for j := range next {
 			next[j].odds = math.Inf(1)
@@ -173,8 +173,8 @@ func cheapest(all []candidate, most int) (path []int) {
 			}
 		}
 		ends = append(ends, next)
-		if cost := float64(s) * (1 + next[k-1].odds); cost < least {
-			least, length = cost, s
+		if cost := float64(s) * (1 + next[k-1].odds); cost < minCost {
+			minCost, length = cost, s
 		}
 	}
 	for at, s := k-1, length; s > 0; s-- {
@@ -185,9 +185,9 @@ func cheapest(all []candidate, most int) (path []int) {
 	return path
 }
 
-// fitted puts further models between those whose states hardly pass to one another, as a few scans show.
-func fitted(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, model func(i int) []float32, chosen []int, states [][]float32, most int) ([]int, [][]float32, error) {
-	for range fitRounds {
+// refinePath puts further models between rungs that rarely swap in a short round.
+func refinePath(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, model func(i int) []float32, chosen []int, states [][]float32, maxRungs int) ([]int, [][]float32, error) {
+	for range refineRounds {
 		cfg.Models, cfg.Start = nil, states
 		for _, i := range chosen {
 			cfg.Models = append(cfg.Models, model(i))
@@ -196,10 +196,10 @@ func fitted(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, model
 		if err != nil {
 			return nil, nil, err
 		}
-		err = t.Adapt(ctx, fitScans)
+		err = t.Adapt(ctx, refineScans)
 		var r *tempering.Round
 		if err == nil {
-			r, err = t.Measure(ctx, RoundOptions{Scans: fitScans})
+			r, err = t.Measure(ctx, RoundOptions{Scans: refineScans})
 		}
 		states = t.States()
 		t.Close()
@@ -208,7 +208,7 @@ func fitted(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, model
 		}
 		before, next, then := -1, []int{}, [][]float32{}
 		for k, i := range chosen {
-			if between := (before + i) / 2; 1-r.Rejections[k] < fewestPass && between > before && between < i && len(chosen)+len(next)-k < most {
+			if between := (before + i) / 2; 1-r.Rejections[k] < minAcceptance && between > before && between < i && len(chosen)+len(next)-k < maxRungs {
 				next, then = append(next, between), append(then, states[k])
 			}
 			next, then, before = append(next, i), append(then, states[k]), i

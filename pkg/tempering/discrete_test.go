@@ -5,6 +5,7 @@ import (
 	"math/bits"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
@@ -141,16 +142,16 @@ func TestTemperingOfIsing(t *testing.T) {
 	}
 	_, exact := m.enumerate(betas[critical], energy, magnetisation)
 	for i, tc := range []struct {
-		name       string
-		want, most float64 // the largest standard error
+		name         string
+		want, maxErr float64 // the largest standard error
 	}{{"⟨E⟩", -25.04998, 0.15}, {"⟨|m|⟩", 0.84386, 0.003}} {
 		if math.Abs(exact[i]-tc.want) > 1e-5 {
 			t.Errorf("%s %.6f over all states, want %.6f", tc.name, exact[i], tc.want)
 		}
 		mean, variance := moments(means[i])
 		se := math.Sqrt(variance / (ladders - 1))
-		if se > tc.most || math.Abs(mean-tc.want) > 5*se {
-			t.Errorf("%s %.4f ± %.4f, want %.4f within 5 errors of at most %g", tc.name, mean, se, tc.want, tc.most)
+		if se > tc.maxErr || math.Abs(mean-tc.want) > 5*se {
+			t.Errorf("%s %.4f ± %.4f, want %.4f within 5 errors of at most %g", tc.name, mean, se, tc.want, tc.maxErr)
 		}
 	}
 	if restarts := ensemble.Stats().Restarts; restarts < 10*ladders {

@@ -64,13 +64,13 @@ func permute(x []point, perm []int32) []point {
 	return out
 }
 
-// leastP is the least p-value, times the number of tests, of the hypothesis that the rows are independent draws of
+// minP is the least p-value, times the number of tests, of the hypothesis that the rows are independent draws of
 // N(0, I/precision) of their rungs: each rung's precision·‖x‖² is χ² of 4 by Kolmogorov and Smirnov, and those of
 // neighbouring rungs do not correlate.
-func leastP(x []point, columns int, precision func(rung int) float64) float64 {
+func minP(x []point, columns int, precision func(rung int) float64) float64 {
 	rungs := len(x) / columns
 	cdf := func(y float64) float64 { return -math.Expm1(-y/2) - y/2*math.Exp(-y/2) }
-	least := 1.0
+	minValue := 1.0
 	var before []float64
 	for k := range rungs {
 		y := make([]float64, columns)
@@ -78,17 +78,17 @@ func leastP(x []point, columns int, precision func(rung int) float64) float64 {
 			y[c] = precision(k) * x[k*columns+c].norm2()
 		}
 		_, p := diagnostics.KolmogorovSmirnov(y, cdf)
-		least = min(least, p)
+		minValue = min(minValue, p)
 		for c := range y {
 			y[c] = cdf(y[c])
 		}
 		if k > 0 {
 			z := math.Abs(diagnostics.Correlation(before, y)) * math.Sqrt(float64(columns))
-			least = min(least, 2*distuv.UnitNormal.Survival(z))
+			minValue = min(minValue, 2*distuv.UnitNormal.Survival(z))
 		}
 		before = y
 	}
-	return least * float64(2*rungs-1)
+	return minValue * float64(2*rungs-1)
 }
 
 // Independent draws of every rung are as good after one scan, exploration and sweep, at level 0.001; and the test that
@@ -116,7 +116,7 @@ func TestOneScanKeepsTheDistributionOfEveryRung(t *testing.T) {
 		x := path.draws(columns, stream, path.precision)
 		path.explore(x, columns, stream)
 		x = permute(x, sweep(t, e, 0, nil, see(x)).Perm)
-		return leastP(x, columns, path.precision)
+		return minP(x, columns, path.precision)
 	}
 	even := func(*State) {}
 	odd := func(s *State) {
@@ -143,7 +143,7 @@ func TestOneScanKeepsTheDistributionOfEveryRung(t *testing.T) {
 				above[row] = below[row]
 			}
 		}
-		return leastP(permute(x, above), columns, linear.precision)
+		return minP(permute(x, above), columns, linear.precision)
 	}
 	// Momenta at temperature T = 1/β move with their states, scaled by the root of the ratio of temperatures or not.
 	momenta := func(scaled bool) float64 {
@@ -161,7 +161,7 @@ func TestOneScanKeepsTheDistributionOfEveryRung(t *testing.T) {
 				}
 			}
 		}
-		return leastP(p, columns, mass)
+		return minP(p, columns, mass)
 	}
 	negated := func(x []point) []float64 {
 		v := linear.energies(x)
@@ -239,12 +239,12 @@ func TestDataAndStatesInTurnKeepTheirJointDistribution(t *testing.T) {
 		for c := range off {
 			off[c] = math.Sqrt(tau) * (y[c] - top[c])
 		}
-		least := 2 * distuv.UnitNormal.Survival(math.Abs(diagnostics.Correlation(top, off))*math.Sqrt(columns))
+		minValue := 2 * distuv.UnitNormal.Survival(math.Abs(diagnostics.Correlation(top, off))*math.Sqrt(columns))
 		for _, z := range [][]float64{top, off} {
 			_, p := diagnostics.KolmogorovSmirnov(z, distuv.UnitNormal.CDF)
-			least = min(least, p)
+			minValue = min(minValue, p)
 		}
-		return 3 * least
+		return 3 * minValue
 	}
 	fit := func(x, y float64) float64 { return -tau * (y - x) * (y - x) / 2 }
 	if p := run(func(x, now, _ float64) float64 { return fit(x, now) }); p < level {

@@ -55,11 +55,11 @@ func TestLogZOnGaussianPath(t *testing.T) {
 	z := logZ(t, r, betas)
 	want := -dim / 2 * math.Ln10
 	for _, e := range []struct {
-		name           string
-		got, err, most float64
+		name             string
+		got, err, maxErr float64
 	}{{"bridge", z.Bridge, z.BridgeErr, 0.03}, {"forward", z.Forward, z.ForwardErr, 0.06}, {"reverse", z.Reverse, z.ReverseErr, 0.06}} {
-		if !(e.err > 0 && e.err < e.most) || math.Abs(e.got-want) > 5*e.err {
-			t.Errorf("%s %.4f ± %.4f, want %.4f within 5 errors, and an error below %g", e.name, e.got, e.err, want, e.most)
+		if !(e.err > 0 && e.err < e.maxErr) || math.Abs(e.got-want) > 5*e.err {
+			t.Errorf("%s %.4f ± %.4f, want %.4f within 5 errors, and an error below %g", e.name, e.got, e.err, want, e.maxErr)
 		}
 	}
 	if z.BridgeErr > z.ForwardErr || z.BridgeErr > z.ReverseErr {

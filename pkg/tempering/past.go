@@ -17,10 +17,10 @@ func (a *Adapter) Dropped(freezeAt float64) int {
 		return 0
 	}
 	shares, _ := barrierShares(rejections, slices.Min(a.Counts()))
-	dropped, least := 0, shares[top]
+	dropped, minGap := 0, shares[top]
 	for j := 1; j < top; j++ {
-		if gap := shares[j-1] + shares[j]; gap < least {
-			dropped, least = j, gap
+		if gap := shares[j-1] + shares[j]; gap < minGap {
+			dropped, minGap = j, gap
 		}
 	}
 	return dropped

@@ -181,7 +181,7 @@ func (r *Round) Row() []string {
 	_, rho := largestOf(r.RhoV)
 	return []string{
 		strconv.Itoa(r.Scans), strconv.FormatUint(r.Restarts, 10), cell(2, r.efficiency()), barrier,
-		fmt.Sprintf("%d/%d", len(r.Betas), r.SuggestedRungs), leastAndMean(r.SwapAccept()), z, leastAndMean(explorer),
+		fmt.Sprintf("%d/%d", len(r.Betas), r.SuggestedRungs), minAndMean(r.SwapAccept()), z, minAndMean(explorer),
 		cell(2, rho), significant(r.Seconds / float64(r.Scans)), significant(r.SwapP50),
 	}
 }
@@ -211,13 +211,13 @@ func significant(x float64) string {
 	return fmt.Sprintf("%.2g", x)
 }
 
-func leastAndMean(v []float64) string {
+func minAndMean(v []float64) string {
 	if len(v) == 0 {
 		return "–"
 	}
-	_, least := smallestOf(v)
+	_, minimum := smallestOf(v)
 	mean, _ := moments(v)
-	return cell(2, least) + "/" + cell(2, mean)
+	return cell(2, minimum) + "/" + cell(2, mean)
 }
 
 // decimalsOf returns how many decimals to show for a number with the standard error err: two digits of the error, or 2 if it is not known.

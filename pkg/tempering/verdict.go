@@ -294,14 +294,14 @@ func (r *Round) lateness() float64 {
 // ladders disagree and fewer than ten were expected of each. The number of actual trips does not matter: a few happen by luck.
 func (r *Round) tooShort() bool {
 	if len(r.Betas) < 2 {
-		return r.Scans < fewestScans
+		return r.Scans < minChainScans
 	}
 	_, rhat := largest(r.RHat, 1)
 	return !(r.expectedTrips() >= 10) || apart(rhat) && r.fewEach()
 }
 
-// fewestScans is the number of draws of chains without swaps that are needed to compare mean and variance of their halves.
-const fewestScans = 10
+// minChainScans is the number of draws of chains without swaps that are needed to compare mean and variance of their halves.
+const minChainScans = 10
 
 // fewEach says that fewer than ten round trips were expected of each ladder.
 func (r *Round) fewEach() bool {

@@ -109,7 +109,7 @@ func (r *Round) pairs() (out []diagnosis) {
 		}
 		return out
 	}
-	easy, least := smallestOf(r.Rejections)
+	easy, minRejection := smallestOf(r.Rejections)
 	atLeast := ""
 	if r.BarrierLowerBound {
 		atLeast = "at least "
@@ -129,10 +129,10 @@ func (r *Round) pairs() (out []diagnosis) {
 			out = append(out, diagnosis{"warn", accepts(i, r.Rejections[i]), r.moreRungs(missing(r.share(i)))})
 		}
 	}
-	if r.Kind == "measure" && r.Search == nil && r.Attempts >= 100 && 1-least > 2*(1-rejection) {
-		out = append(out, diagnosis{"warn", fmt.Sprintf("uneven ladder, %s and %s", accepts(pair, rejection), pairAt(easy, least)), "adapt it longer"})
+	if r.Kind == "measure" && r.Search == nil && r.Attempts >= 100 && 1-minRejection > 2*(1-rejection) {
+		out = append(out, diagnosis{"warn", fmt.Sprintf("uneven ladder, %s and %s", accepts(pair, rejection), pairAt(easy, minRejection)), "adapt it longer"})
 	}
-	if most := 6*r.Barrier + 2; float64(k) > most && !r.BarrierLowerBound {
+	if maxRungs := 6*r.Barrier + 2; float64(k) > maxRungs && !r.BarrierLowerBound {
 		out = append(out, diagnosis{"note", fmt.Sprintf("%s for a barrier of %.2g", number(k, "rung"), r.Barrier),
 			fmt.Sprintf("%s would be enough; more ladders help more", number(SuggestRungs(r.Barrier), "rung"))})
 	}
@@ -234,7 +234,7 @@ func (r *Round) exploration() (out []diagnosis) {
 				off[i] = math.NaN()
 			}
 		}
-		if rung, most := largestOf(off); most > 0.2 {
+		if rung, maxOff := largestOf(off); maxOff > 0.2 {
 			step := "smaller"
 			if r.Accept[rung] > r.TargetAccept {
 				step = "larger"
@@ -261,8 +261,8 @@ func (r *Round) energies() []diagnosis {
 			off[i] = math.NaN()
 		}
 	}
-	if i, most := largestOf(off); rounded(most, 2) > 0.9 {
-		return []diagnosis{{"warn", fmt.Sprintf("rungs %d–%d share %s of their energies, want 10 %%", i, i+1, percent(1-most)), "add a rung between them"}}
+	if i, maxOff := largestOf(off); rounded(maxOff, 2) > 0.9 {
+		return []diagnosis{{"warn", fmt.Sprintf("rungs %d–%d share %s of their energies, want 10 %%", i, i+1, percent(1-maxOff)), "add a rung between them"}}
 	}
 	return nil
 }

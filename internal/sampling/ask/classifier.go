@@ -279,10 +279,10 @@ func FitClassifier(ctx context.Context, b *backend.Backend, m *Model, seed uint6
 	if err != nil {
 		return nil, err
 	}
-	const batch, looks, patience, mostHeld = 256, 24, 5, 4000
+	const batch, looks, patience, maxHeldOut = 256, 24, 5, 4000
 	n, dim := len(rows.Labels), m.Data.Dim
 	order := rng.New(seed, rng.Classifier, 0, 1).Perm(n)
-	held := order[:min(mostHeld, max(1, n/10))]
+	held := order[:min(maxHeldOut, max(1, n/10))]
 	train, steps := order[min(len(held), n-1):], looks*min(200, max(25, n/200))
 	c := &Classifier{Names: rows.Names, NLL: math.Inf(1), network: newClassifierMLP(m, len(rows.Names)), programs: make([]engine.Programs, len(rows.Names))}
 	batches := datasets.NewBatcher(len(train), batch, seed)

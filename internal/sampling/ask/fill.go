@@ -20,24 +20,24 @@ type FillOptions struct {
 	Interval float64 // probability of the central intervals, such as 0.9; 0 for none
 	Scans    int     // measured scans, for rows that need ladders; 0 for 600
 	Seed     uint64
-	Progress func(made, most int) // called after every scan of ladders; may be nil
+	Progress func(made, total int) // called after every scan of ladders; may be nil
 }
 
 // Limits of [FillOptions].
 const (
-	mostDraws   = 10_000
-	fewestScans = 20
+	maxDraws = 10_000
+	minScans = 20
 )
 
 // Validate returns the first fault.
 func (o FillOptions) Validate() error {
 	switch {
-	case o.Draws < 0 || o.Draws > mostDraws:
-		return fault.Keyf("draws", "%d, want 1 to %d", o.Draws, mostDraws)
+	case o.Draws < 0 || o.Draws > maxDraws:
+		return fault.Keyf("draws", "%d, want 1 to %d", o.Draws, maxDraws)
 	case !(o.Interval >= 0 && o.Interval < 1):
 		return fault.Keyf("interval", "%g, want a probability between 0 and 1, such as 0.9", o.Interval)
-	case o.Scans != 0 && o.Scans < fewestScans:
-		return fault.Keyf("scans", "%d, want at least %d", o.Scans, fewestScans)
+	case o.Scans != 0 && o.Scans < minScans:
+		return fault.Keyf("scans", "%d, want at least %d", o.Scans, minScans)
 	}
 	return nil
 }
@@ -95,7 +95,7 @@ func (p *Product) Fill(ctx context.Context, rows [][]float64, o FillOptions) (*F
 	if p.lead().Mixture == nil { // a Gaussian needs more draws to find a narrow mode
 		e.first *= 4
 	}
-	e.most = max(4*e.first, 25_600)
+	e.maxDraws = max(4*e.first, 25_600)
 	err := p.weigh(ctx, rows, asked, e, func(i int, w *weighted) {
 		if w.doubt != "" && p.canTemper() && (w.ess > 0 || !p.lead().discrete()) {
 			tempered = append(tempered, i)

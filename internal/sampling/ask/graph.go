@@ -339,33 +339,33 @@ func (t *term) mapFrom(lead *term, j int) (m linearMap) {
 
 // mapAll builds the images of z [batch, dim] under a map for each coordinate, and the sum of their log slopes, [batch].
 func mapAll(maps []linearMap, z *Node) (images, logSlopes *Node) {
-	batch, dim, most := z.Shape().Dimensions[0], len(maps), 0
+	batch, dim, maxPieces := z.Shape().Dimensions[0], len(maps), 0
 	for _, m := range maps {
-		most = max(most, len(m.logSlopes))
+		maxPieces = max(maxPieces, len(m.logSlopes))
 	}
 	// Each segment adds its slope times the part of the way from the anchor to z that lies in it. Sums that start in the middle keep the
 	// digits of float32 where the states are.
-	lo, hi, slopes, jumps, anchors := make([]float64, dim*most), make([]float64, dim*most), make([]float64, dim*most), make([]float64, dim*most), make([]float64, dim*most)
+	lo, hi, slopes, jumps, anchors := make([]float64, dim*maxPieces), make([]float64, dim*maxPieces), make([]float64, dim*maxPieces), make([]float64, dim*maxPieces), make([]float64, dim*maxPieces)
 	images0, first := make([]float64, dim), 0.0
 	for j, m := range maps {
 		middle, _ := slices.BinarySearch(m.from, 0)
 		middle = min(middle, len(m.from)-1)
 		images0[j], first = m.to[middle], first+m.logSlopes[0]
 		for k := range m.logSlopes {
-			at := j*most + k
+			at := j*maxPieces + k
 			lo[at], hi[at], slopes[at] = m.from[k], m.from[k+1], (m.to[k+1]-m.to[k])/(m.from[k+1]-m.from[k])
 			anchors[at] = min(max(m.from[middle], lo[at]), hi[at])
 			if k > 0 {
 				jumps[at] = m.logSlopes[k] - m.logSlopes[k-1]
 			}
 		}
-		lo[j*most], hi[j*most+len(m.logSlopes)-1] = -math.MaxFloat32, math.MaxFloat32
+		lo[j*maxPieces], hi[j*maxPieces+len(m.logSlopes)-1] = -math.MaxFloat32, math.MaxFloat32
 	}
-	wide := BroadcastToDims(ExpandAxes(z, -1), batch, dim, most)
+	wide := BroadcastToDims(ExpandAxes(z, -1), batch, dim, maxPieces)
 	each := func(values []float64) *Node {
-		return BroadcastToDims(constant(z, values, 1, dim, most), batch, dim, most)
+		return BroadcastToDims(constant(z, values, 1, dim, maxPieces), batch, dim, maxPieces)
 	}
 	images = Add(ReduceSum(Mul(Sub(Min(Max(wide, each(lo)), each(hi)), each(anchors)), each(slopes)), -1), constant(z, images0, 1, dim))
 	passed := Where(GreaterThan(wide, each(lo)), each(jumps), ZerosLike(wide))
-	return images, StopGradient(AddScalar(ReduceSum(Reshape(passed, batch, dim*most), -1), first))
+	return images, StopGradient(AddScalar(ReduceSum(Reshape(passed, batch, dim*maxPieces), -1), first))
 }

@@ -22,11 +22,11 @@ import (
 // a few real gaps, or independent sites. Few discrete gaps are enumerated.
 
 const (
-	mostGuessed    = 3       // real gaps of a row that a Gaussian may propose: in more dimensions it would miss narrow modes
-	mostSitesDrawn = 32      // discrete gaps that independent sites may propose
-	mostEnumerated = 1 << 12 // states of the gaps of a row
-	farOut         = 5       // standard deviations of the training rows beyond which a model is a guess
-	numbersAtOnce  = 2 << 20
+	maxGaussianGaps = 3       // real gaps of a row that a Gaussian may propose: in more dimensions it would miss narrow modes
+	maxDrawnSites   = 32      // discrete gaps that independent sites may propose
+	maxEnumerated   = 1 << 12 // states of the gaps of a row
+	farOut          = 5       // standard deviations of the training rows beyond which a model is a guess
+	numbersAtOnce   = 2 << 20
 )
 
 // Streams of rng.Sample.
@@ -44,14 +44,14 @@ type weighted struct {
 	rejectedBy          string  // a rule of the table that some draw breaks; "" if none does
 }
 
-// effort says how many draws a row gets: first, and then four times as many until it has the ESS, up to most.
+// effort says how many draws a row gets: first, and then four times as many until it has the ESS, up to maxDraws.
 type effort struct {
-	first, most int
-	ess         float64
-	seed        uint64
-	moderate    bool    // see [conditional.Given.Moderate]
-	clean       bool    // under a model of images with noise: known cells and draws have none
-	ranges      []Range // of gaps, in every row
+	first, maxDraws int
+	ess             float64
+	seed            uint64
+	moderate        bool    // see [conditional.Given.Moderate]
+	clean           bool    // under a model of images with noise: known cells and draws have none
+	ranges          []Range // of gaps, in every row
 }
 
 // proposes reports whether importance sampling is worth trying for a row.
@@ -61,9 +61,9 @@ func (p *Product) proposes(row []float64) bool {
 	case gaps == 0 || lead.Mixture != nil:
 		return true
 	case lead.discrete():
-		return gaps <= mostSitesDrawn
+		return gaps <= maxDrawnSites
 	default:
-		return gaps <= mostGuessed && p.spread != nil && lead.Ladder == nil
+		return gaps <= maxGaussianGaps && p.spread != nil && lead.Ladder == nil
 	}
 }
 
@@ -81,7 +81,7 @@ func (p *Product) weigh(ctx context.Context, rows [][]float64, asked []int, e ef
 	if lead := p.lead(); lead.Mixture != nil && p.mixture == nil {
 		p.mixture = conditional.New(lead.Mixture)
 	}
-	for n := e.first; len(asked) > 0; n = min(4*n, e.most) {
+	for n := e.first; len(asked) > 0; n = min(4*n, e.maxDraws) {
 		var again []int
 		for some := range slices.Chunk(asked, max(1, numbersAtOnce/(n*p.lead().Data.Dim))) {
 			all, err := p.weighOnce(ctx, rows, some, n, e)
@@ -89,12 +89,12 @@ func (p *Product) weigh(ctx context.Context, rows [][]float64, asked []int, e ef
 				return err
 			}
 			for k, w := range all {
-				// If the most draws could not reach a usable ESS, they are not tried.
+				// If maxDraws could not reach a usable ESS, they are not tried.
 				hoped := w.ess
 				if w.rejectedBy != "" { // the next draw might have kept the rules
 					hoped = max(hoped, 1)
 				}
-				if w.ess < e.ess && n < e.most && (hoped*float64(e.most)/float64(n) >= min(e.ess/3, 1e4)) {
+				if w.ess < e.ess && n < e.maxDraws && (hoped*float64(e.maxDraws)/float64(n) >= min(e.ess/3, 1e4)) {
 					again = append(again, some[k])
 				} else {
 					done(some[k], w)
@@ -230,7 +230,7 @@ func (f rowForm) proposeSites(x, row []float64, n int, stream *rng.Stream) *weig
 			free, count = append(free, c), count*float64(len(c.Values))
 		}
 	}
-	w, every := &weighted{}, count <= float64(max(n, mostEnumerated))
+	w, every := &weighted{}, count <= float64(max(n, maxEnumerated))
 	if every {
 		n, w.ess = int(count), math.Inf(1)
 	}

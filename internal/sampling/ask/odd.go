@@ -72,9 +72,9 @@ func (p *Product) scoreCells(ctx context.Context, rows [][]float64, out []OddCel
 			}
 		}
 	}
-	e := effort{first: 32, most: 512, ess: 12, seed: seed}
+	e := effort{first: 32, maxDraws: 512, ess: 12, seed: seed}
 	if p.lead().Mixture == nil {
-		e = effort{first: 256, most: 4096, ess: 12, seed: seed}
+		e = effort{first: 256, maxDraws: 4096, ess: 12, seed: seed}
 	}
 	likelihoods, whole := make([]float64, len(places)), make([]float64, len(rows))
 	if err := p.weigh(ctx, questions, asked, e, func(k int, w *weighted) { likelihoods[k] = w.logMass }); err != nil {

@@ -9,8 +9,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// mostPaired is the largest number of free coordinates whose couplings are held as a matrix.
-const mostPaired = 4096
+// maxPairedDim is the largest number of free coordinates whose couplings are held as a matrix.
+const maxPairedDim = 4096
 
 // IsPairwise reports whether an energy of discrete states has only fields and couplings of pairs of sites.
 func IsPairwise(e models.Network) bool {
@@ -24,7 +24,7 @@ func IsPairwise(e models.Network) bool {
 // couplings its changes along the axes.
 func (p *Product) ofOneRow(ctx context.Context, c *conditioned, q question) (models.Energy, []float32, error) {
 	e, theta, dim := c.energy(q.cells), c.weights(q.known, q.gaps, q.noise), c.Dim()
-	if p.label != nil || dim > mostPaired || slices.ContainsFunc(p.terms, func(t *term) bool { return !t.Pairwise }) {
+	if p.label != nil || dim > maxPairedDim || slices.ContainsFunc(p.terms, func(t *term) bool { return !t.Pairwise }) {
 		return e, theta, nil
 	}
 	points := make([]float64, (dim+1)*dim)

@@ -359,7 +359,7 @@ func (p *Product) Energies(ctx context.Context, rows [][]float64, seed uint64) (
 			energy[i], doubts[i] = math.NaN(), "its missing values need a ladder: `coordinator sample --given` measures the likelihood of one row"
 		}
 	}
-	err = p.weigh(ctx, rows, asked, effort{first: 256, most: 1 << 14, ess: 100, seed: seed}, func(i int, w *weighted) {
+	err = p.weigh(ctx, rows, asked, effort{first: 256, maxDraws: 1 << 14, ess: 100, seed: seed}, func(i int, w *weighted) {
 		if energy[i] = constant - w.logMass; w.doubt != "" {
 			energy[i], doubts[i] = math.NaN(), w.doubt
 		}

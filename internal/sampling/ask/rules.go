@@ -72,7 +72,7 @@ func (p *Product) keepRules(summary, given []float64, drawn [][]float64, shares 
 		}
 		return summary
 	}
-	nearest, least := summary, math.Inf(1)
+	nearest, minDistance := summary, math.Inf(1)
 	for k, row := range drawn {
 		distance := 0.0
 		for i, at := range lead.cellOf {
@@ -82,8 +82,8 @@ func (p *Product) keepRules(summary, given []float64, drawn [][]float64, shares 
 				distance++
 			}
 		}
-		if shares[k] > 0 && distance < least {
-			nearest, least = row, distance
+		if shares[k] > 0 && distance < minDistance {
+			nearest, minDistance = row, distance
 		}
 	}
 	return slices.Clone(nearest)

@@ -27,7 +27,7 @@ type SampleOptions struct {
 	Sampler, Tempering []string
 	Burn, Gap          int                    // scans before the first sample, and between two of a ladder; 0 for the defaults
 	Each               func(*tempering.Round) // called with every round of a ladder; may be nil
-	Scan               func(made, most int)   // called after every scan; may be nil
+	Scan               func(made, total int)  // called after every scan; may be nil
 }
 
 // Samples are draws of a product, given some cells.
@@ -114,7 +114,7 @@ func (p *Product) states(row []float64) float64 {
 func (p *Product) sampleByWeights(ctx context.Context, given []float64, o SampleOptions) (*Samples, error) {
 	dim := p.lead().Data.Dim
 	e := effort{first: max(5*o.Samples, 1<<14), ess: max(3*float64(o.Samples), 4000), seed: o.Seed, ranges: o.Ranges, clean: true}
-	if e.most = max(e.first, min(1<<20, 16<<20/dim)); p.lead().discrete() {
+	if e.maxDraws = max(e.first, min(1<<20, 16<<20/dim)); p.lead().discrete() {
 		e.first = 1 << 16
 	}
 	var w *weighted
@@ -159,8 +159,8 @@ func (p *Product) sampleByWeights(ctx context.Context, given []float64, o Sample
 // remote is the doubt about known cells that only the background component of a mixture explains, or that are farOut.
 const remote = "the known cells are unlike any training row"
 
-// mostSearched is the largest number of real gaps of a trained model in which modes are searched. Beyond it the search takes too long.
-const mostSearched = 32
+// maxSearchedGaps is the largest number of real gaps of a trained model in which modes are searched. Beyond it the search takes too long.
+const maxSearchedGaps = 32
 
 // sampleByLadder samples the conditioned energy as any other fixed energy, or along the noise levels of the leading model.
 func (p *Product) sampleByLadder(ctx context.Context, given []float64, o SampleOptions) (*Samples, error) {
@@ -172,7 +172,7 @@ func (p *Product) sampleByLadder(ctx context.Context, given []float64, o SampleO
 		c.constant -= math.Log(width)
 	}
 	draw := p.drawUnknown
-	if lead := p.lead(); lead.Ladder != nil || (lead.Sites != nil || lead.Spread != nil && c.Dim() > mostSearched) && len(o.Sampler)+len(o.Tempering) == 0 {
+	if lead := p.lead(); lead.Ladder != nil || (lead.Sites != nil || lead.Spread != nil && c.Dim() > maxSearchedGaps) && len(o.Sampler)+len(o.Tempering) == 0 {
 		draw = p.drawTrained
 	}
 	e, theta, err := p.ofOneRow(ctx, c, q)
@@ -260,7 +260,7 @@ func (p *Product) drawTrained(ctx context.Context, r oneRow, o SampleOptions, ou
 // checkRange withdraws a good verdict from a product of trained models whose samples lie where no model has seen rows: there the tails of
 // the models decide, which nothing has trained.
 func (p *Product) checkRange(s *Samples, given []float64) {
-	const most = 0.02 // share of the samples
+	const maxShare = 0.02 // share of the samples
 	if len(p.terms) == 1 || !s.Reliable || p.lead().Spread == nil || p.lead().Ladder != nil {
 		return
 	}
@@ -279,7 +279,7 @@ func (p *Product) checkRange(s *Samples, given []float64) {
 			outside++
 		}
 	}
-	if float64(outside) > most*float64(len(s.Rows)) {
+	if float64(outside) > maxShare*float64(len(s.Rows)) {
 		s.doubt(fmt.Sprintf("%d of %d samples are more than %d standard deviations from the training rows, where the models are guesses; want models that overlap more, or weights nearer to 1", outside, len(s.Rows), farOut))
 	}
 }

@@ -67,8 +67,8 @@ const (
 	largeBarrier = 2.5 // the same for [run.largeUnimodal]
 )
 
-// rehearse makes a round in which the steps adapt, and then spaces the rungs evenly along the barrier.
-func (r *run) rehearse(scans int) (*openRound, *tempering.Round, error) {
+// warmUpRound makes a round in which the steps adapt, and then spaces the rungs evenly along the barrier.
+func (r *run) warmUpRound(scans int) (*openRound, *tempering.Round, error) {
 	w, err := r.beginRound(true)
 	for err == nil && (w.scans() < 2 || w.scans() < scans && !r.late(adaptTime)) {
 		err = w.scan()
@@ -80,7 +80,7 @@ func (r *run) rehearse(scans int) (*openRound, *tempering.Round, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	r.tell(round)
+	r.recordRound(round)
 	curve, err := w.curve()
 	if err != nil {
 		return nil, nil, err
@@ -103,7 +103,8 @@ func (r *run) suggestedRungs(round *tempering.Round) int {
 	return round.SuggestedRungs
 }
 
-func (r *run) tell(round *tempering.Round) {
+// recordRound adds a finished round to the results, and reports it.
+func (r *run) recordRound(round *tempering.Round) {
 	r.rounds = append(r.rounds, round)
 	if round.LogZ != nil {
 		r.logZ = round.LogZ.Bridge
@@ -122,15 +123,15 @@ func (r *run) startAdapting() {
 func (r *run) adapt() error {
 	const spacingScans, firstScans = 12, 48
 	scans := min(firstScans<<r.fits, minMeasured)
-	r.most = r.made + scans + 2*minMeasured
+	r.expectedScans = r.made + scans + 2*minMeasured
 	for tries, rungs := 0, 0; tries < 4 && len(r.fitted.kernels) > rungs; tries++ {
 		rungs = max(len(r.fitted.kernels)*5/4, 3)
-		if _, _, err := r.rehearse(spacingScans); err != nil {
+		if _, _, err := r.warmUpRound(spacingScans); err != nil {
 			return err
 		}
 	}
 	before := r.logZ
-	w, round, err := r.rehearse(scans)
+	w, round, err := r.warmUpRound(scans)
 	if err != nil || r.isImproper() || r.late(adaptTime) {
 		r.phase = burningIn
 		return err
@@ -140,7 +141,7 @@ func (r *run) adapt() error {
 	lacking := func(p *place) bool { return !p.explored && !r.tooManyModes && p.logMass > r.logZ+math.Log(10*noMass) }
 	grew := r.absorb() || slices.ContainsFunc(r.places, lacking)
 	enough, agreeing := r.goodEnough(scans)
-	good := round.Barrier < enough && rhat < agreeing && !r.tooManyModes && (!r.hard || r.fits >= 2)
+	good := round.Barrier < enough && rhat < agreeing && !r.tooManyModes && (!r.heavyTailedReference || r.fits >= 2)
 	stalled := r.fits >= 2 && round.Barrier > 0.85*r.bestBarrier && (rhat < 1.05 || r.tooManyModes) && math.Abs(r.logZ-before) < 0.5
 	if r.fits == 0 && r.attempts == 0 && r.coverNecks(w.states(0.2)) {
 		good = false
@@ -150,7 +151,7 @@ func (r *run) adapt() error {
 		return nil
 	}
 	if r.dim() > fullUpTo && r.Ladders < Ladders && !r.legacy { // the fit needs as many states as all ladders would give
-		if w, _, err = r.rehearse(scans * (Ladders / r.Ladders)); err != nil {
+		if w, _, err = r.warmUpRound(scans * (Ladders / r.Ladders)); err != nil {
 			return err
 		}
 	}

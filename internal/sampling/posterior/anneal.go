@@ -24,14 +24,14 @@ func (r *run) wideReference() *mixture {
 	}
 	dim := r.dim()
 	mean, std := make([]float64, dim), make([]float64, dim)
-	least := r.logMass() + math.Log(noMass)
+	minLogMass := r.logMass() + math.Log(noMass)
 	for j, b := range r.bounds {
 		lo, hi := -3*r.Scale, 3*r.Scale
 		if !b.free() {
 			lo, hi = -1.7, 1.7 // like the uniform distribution between two bounds
 		}
 		for _, p := range r.places {
-			if reach := 2 * p.shape.std(j); p.logMass > least && p.effective > 0.1 {
+			if reach := 2 * p.shape.std(j); p.logMass > minLogMass && p.effective > 0.1 {
 				lo, hi = min(lo, 1.5*p.y[j]-reach), max(hi, 1.5*p.y[j]+reach)
 			} else if p == r.places[0] { // it may be the end of a funnel's neck, far from the mass
 				lo, hi = min(lo, p.y[j]), max(hi, p.y[j])
@@ -157,11 +157,11 @@ func metricOf(chains []*chain) triangle {
 			lengths[i] = math.Hypot(lengths[i], v*spread.std(j))
 		}
 	}
-	most := slices.Sorted(slices.Values(lengths))[len(lengths)*3/4]
+	maxLength := slices.Sorted(slices.Values(lengths))[len(lengths)*3/4]
 	curvature := newTriangle(dim, 4*dim <= len(chains))
 	for i, f := range forces {
 		if lengths[i] > 0 && finite(lengths[i]) {
-			floats.Scale(min(1, most/lengths[i]), f)
+			floats.Scale(min(1, maxLength/lengths[i]), f)
 			curvature.addOuter(1/n, f)
 		}
 	}

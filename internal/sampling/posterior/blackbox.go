@@ -86,9 +86,9 @@ func (r *run) annealByValues(wide *mixture) (passed, states []point) {
 func (r *run) adaptByValues() error {
 	const firstStates, growth, maxGrowth = 1024, 1.5, 16
 	scans := int(max(firstStates, 8*minStatesFor(r.dim())) * min(math.Pow(growth, float64(r.fits)), maxGrowth) / float64(r.Ladders))
-	r.most = r.made + scans + 2*minMeasured
+	r.expectedScans = r.made + scans + 2*minMeasured
 	before := r.logZ
-	w, round, err := r.rehearse(scans)
+	w, round, err := r.warmUpRound(scans)
 	if err != nil || r.isImproper() || r.late(adaptTime) {
 		r.phase = burningIn
 		return err

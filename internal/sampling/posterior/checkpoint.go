@@ -234,9 +234,9 @@ type additions struct {
 func (c *codec) additions(r *run) { c.values(&r.legacy, &r.additions) }
 
 func (c *codec) run(r *run) {
-	c.values(&r.phase, &r.steps, &r.gradients, &r.lowest, &r.logZ, &r.made, &r.most)
+	c.values(&r.phase, &r.steps, &r.gradients, &r.lowest, &r.logZ, &r.made, &r.expectedScans)
 	c.values(&r.widest, &r.passes, &r.idlePasses, &r.effort, &r.minima, &r.scanned, &r.rugged, &r.unresolved, &r.dwindling, &r.tooManyModes)
-	c.values(&r.noIntegral, &r.plateau, &r.lateModes, &r.hard, &r.attempts, &r.fits, &r.bestBarrier, &r.nextReview)
+	c.values(&r.noIntegral, &r.plateau, &r.lateModes, &r.heavyTailedReference, &r.attempts, &r.fits, &r.bestBarrier, &r.nextReview)
 	codeSlice(c, &r.bounds, func(b *interval) { c.values(&b.lo, &b.hi) })
 	codeSlice(c, &r.feasibleStarts, c.point)
 	codeSlice(c, &r.arrivals, c.arrival)

@@ -32,52 +32,78 @@ type run struct {
 	Options
 	*target
 	additions
-	phase        phase
-	steps        uint32      // that have ended
-	z            *rng.Stream // of the current step
-	maxGradients uint64      // a limit like Options.Time; 0 for none
-	pilot        bool        // see [RunPilot]
-	byPrecision  bool        // ESS and LogZError end the scans
-	unsaved      []byte      // the last snapshot
-	saved        time.Time
-	result       *Result
-	began        time.Time
+	// phase says what the next step does, and steps counts those that have ended.
+	phase phase
+	steps uint32
+	// z has the random numbers of the current step.
+	z *rng.Stream
+	// maxGradients is a limit like Options.Time. 0 is none.
+	maxGradients uint64
+	// pilot is set by [RunPilot].
+	pilot bool
+	// byPrecision says that Options.ESS and Options.LogZError end the scans.
+	byPrecision bool
+	// unsaved is the last snapshot, and saved the time of the last write.
+	unsaved []byte
+	saved   time.Time
+	// result is nil until the run has finished, and began is when it was called.
+	result *Result
+	began  time.Time
 
-	prior          *mixture  // fitted to Options.Prior
-	feasibleStarts []point   // the first points inside
-	places         []*place  // the heaviest first
-	widest         float64   // of the starts of the search
-	passes         int       // of the search
-	idlePasses     int       // in a row, that have found nothing
-	effort         []int     // of the search, by width
-	minima         []float64 // the energies at which descents have converged
-	scanned        []scannedPlace
-	rugged         []int            // coordinates whose scan needed a finer grid
-	unresolved     []int            // those for which the finest was too coarse
-	dwindling      bool             // only very light modes are too many: the search has ended by itself
-	tooManyModes   bool             // the search has found more modes than it keeps
-	lateModes      int              // times that new modes have arrived after the search
-	hard           bool             // a measurement was slow: the fit and the target rung now mind the tails
-	cutShort       bool             // by the time
-	noIntegral     tempering.Advice // see Result.Improper; zero if there is one
-	plateau        tempering.Advice // zero if there is none
-	logZ           float64          // of the last round; −Inf before
+	// prior is the mixture that was fitted to Options.Prior.
+	prior *mixture
+	// feasibleStarts are the first points that were found within the support.
+	feasibleStarts []point
+	// places are the minima of the energy with their surroundings, the heaviest first.
+	places []*place
+	// widest is the largest width from which the search has started.
+	widest float64
+	// passes counts the passes of the search, and idlePasses the latest ones that have found nothing.
+	passes, idlePasses int
+	// effort has the effort of the search at each width.
+	effort []int
+	// minima has the energies at which descents have converged.
+	minima []float64
+	// scanned has the places around which the coordinates were scanned.
+	scanned []scannedPlace
+	// rugged has the coordinates whose scan needed a finer grid, and unresolved those for which the finest was too coarse.
+	rugged, unresolved []int
+	// tooManyModes says that the search has found more modes than it keeps. With dwindling, only very light modes are too many, and the
+	// search has ended by itself.
+	tooManyModes, dwindling bool
+	// lateModes counts the times that new modes have arrived after the search.
+	lateModes int
+	// heavyTailedReference is set after a slow measurement. The fit of the reference and the target rung then give the tails more weight.
+	heavyTailedReference bool
+	// cutShort says that the time has ended the search or the annealing.
+	cutShort bool
+	// noIntegral is the reason for Result.Improper, and plateau describes a flat region. Each is zero if it does not apply.
+	noIntegral, plateau tempering.Advice
+	// logZ is that of the last round, and −Inf before the first.
+	logZ float64
 
-	ends      []point // of the descents of a black box, also those without mass
-	fitStates []point // of its earlier rounds
+	// ends has the ends of the descents of a black box, also those without mass, and fitStates has states of its earlier rounds.
+	ends, fitStates []point
 
-	fit         *mixture // the fitted reference without its guards
-	wideRef     *mixture
-	fitted      *leg
-	wide        *wideLeg // nil if the annealing has not reached the target
-	arrivals    arrivals
-	attempts    int        // measurements that were given up
-	fits        int        // of the reference, in this attempt
-	bestBarrier float64    // of these fits
-	measured    *openRound // nil unless scans are measured
-	nextReview  int        // the measured scans after which the precision is computed
-	rounds      []*tempering.Round
-	made, most  int // scans
+	// fit is the fitted reference without its guards, and wideRef the reference that covers all places.
+	fit, wideRef *mixture
+	// fitted and wide are the ladders from these two. wide is nil if the annealing has not reached the target.
+	fitted *leg
+	wide   *wideLeg
+	// arrivals has the states of the fitted leg that may belong to unknown modes.
+	arrivals arrivals
+	// attempts counts the measurements that were given up.
+	attempts int
+	// fits counts the fits of the reference in this attempt, and bestBarrier is their lowest barrier.
+	fits        int
+	bestBarrier float64
+	// measured is nil unless scans are being measured. Their precision is computed after nextReview of them.
+	measured   *openRound
+	nextReview int
+	// rounds has the finished rounds.
+	rounds []*tempering.Round
+	// made counts all scans for the progress, and expectedScans is a forecast of their total.
+	made, expectedScans int
 }
 
 // late reports whether a share of the time or of the gradients is spent, or the energy has failed.
@@ -94,7 +120,7 @@ func (r *run) late(share float64) bool {
 func (r *run) progress() {
 	r.made++
 	if r.Scan != nil {
-		r.Scan(r.made, max(r.made, r.most))
+		r.Scan(r.made, max(r.made, r.expectedScans))
 	}
 }
 
@@ -113,7 +139,7 @@ const costOfCoordinate = 200
 
 func newRun(ctx context.Context, energy Energy, dim int, o Options) *run {
 	const unknownCost = 1e5
-	r := &run{Options: o.withDefaults(dim), began: time.Now(), saved: time.Now(), logZ: math.Inf(-1), most: 4 * minMeasured}
+	r := &run{Options: o.withDefaults(dim), began: time.Now(), saved: time.Now(), logZ: math.Inf(-1), expectedScans: 4 * minMeasured}
 	r.byPrecision = o.ESS != 0 || o.LogZError != 0 || o.RHat == 0 && o.Restarts == 0
 	r.target = &target{ctx: ctx, energy: energy, values: o.Values, bounds: r.intervals(), lowest: math.Inf(1), threads: o.Threads, timeSliced: o.TimeSliced, onBatch: r.reportSearch}
 	r.cost = cmp.Or(o.Cost, unknownCost) + costOfCoordinate*float64(dim)
@@ -138,7 +164,7 @@ func (r *run) advance(ctx context.Context, until phase) error {
 		}
 	}()
 	if r.Scan != nil {
-		r.Scan(r.made, r.most)
+		r.Scan(r.made, r.expectedScans)
 	}
 	for r.phase < until {
 		was := r.phase

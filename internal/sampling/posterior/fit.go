@@ -195,7 +195,7 @@ func (c *component) split(points []point, z *rng.Stream) *mixture {
 			to = p.y
 		}
 	}
-	line, odd := difference(to, from), leastNormal(points)
+	line, odd := difference(to, from), farthestFromNormal(points)
 	var chosen *mixture
 	for _, by := range []func(point) float64{
 		func(p point) float64 { return p.energy },
@@ -215,8 +215,8 @@ func (c *component) split(points []point, z *rng.Stream) *mixture {
 	return chosen
 }
 
-// leastNormal returns the coordinate that is most skewed or most clearly has two peaks, by Sarle's coefficient.
-func leastNormal(points []point) (coordinate int) {
+// farthestFromNormal returns the coordinate that is most skewed or most clearly has two peaks, by Sarle's coefficient.
+func farthestFromNormal(points []point) (coordinate int) {
 	c, top, n := around(points, 1), 0.0, float64(len(points))
 	for j, mean := range c.mean {
 		skew, kurtosis := 0.0, 0.0

@@ -77,7 +77,7 @@ func (r *run) respaced(l *leg, q *mixture, betas []float64) (*leg, error) {
 		from[k], _ = slices.BinarySearch(was, beta)
 		from[k] = max(from[k], 1)
 		kernels[k] = *l.kernels[from[k]]
-		kernels[k].beta, kernels[k].patient, kernels[k].logZ = beta, r.hard && k == len(betas)-1, r.logZ
+		kernels[k].beta, kernels[k].patient, kernels[k].logZ = beta, r.heavyTailedReference && k == len(betas)-1, r.logZ
 		if r.tooManyModes && k > 0 && !r.blackBox { // the reference spans all modes, and says nothing about their shapes
 			kernels[k].metric = metricOf(l.chains[from[k]*l.ladders():][:l.ladders()])
 		}
@@ -86,7 +86,7 @@ func (r *run) respaced(l *leg, q *mixture, betas []float64) (*leg, error) {
 	next.localMoves = l.localMoves
 	switch {
 	case err != nil:
-	case q != l.q && (r.hard || r.tooManyModes):
+	case q != l.q && (r.heavyTailedReference || r.tooManyModes):
 		next.jumps = r.newJumps(q)
 	case l.jumps != nil && l.jumps.accepted >= usefulJumps*l.jumps.tried:
 		next.jumps = l.jumps

@@ -97,7 +97,7 @@ func (r *run) measure(interrupted bool) error {
 	w := r.measured
 	ended := w.limit(interrupted)
 	if ended == "" && (w.scans() < r.nextReview || !w.hasSamples()) {
-		r.most = r.made + max(r.nextReview, r.MinScans, r.Samples/r.Ladders) - w.scans()
+		r.expectedScans = r.made + max(r.nextReview, r.MinScans, r.Samples/r.Ladders) - w.scans()
 		return w.scan()
 	}
 	return r.review(ended)
@@ -128,8 +128,8 @@ func (r *run) review(ended string) error {
 	switch {
 	case (grew || slow) && r.attempts+1 < maxAttempts && !r.late(adaptTime):
 		round.Kind, round.Index = "adapt", nil
-		r.tell(round)
-		r.hard = r.hard || slow && !r.blackBox
+		r.recordRound(round)
+		r.heavyTailedReference = r.heavyTailedReference || slow && !r.blackBox
 		r.attempts++
 		r.startAdapting()
 		if r.blackBox && !grew { // shorter rounds would add little to these states
@@ -144,7 +144,7 @@ func (r *run) review(ended string) error {
 	w.check(round, grew)
 	w.checkNeck(round)
 	err = w.illustrate(round)
-	r.tell(round)
+	r.recordRound(round)
 	r.phase, r.result = finished, w.collect(ended)
 	if r.blackBox || r.MaxCalls > 0 {
 		round.Search.Calls = r.allGradients()
@@ -152,13 +152,13 @@ func (r *run) review(ended string) error {
 	return err
 }
 
-// slow reports whether a reference that minds the tails is worth another adaptation.
+// slow reports whether a heavy-tailed reference is worth another adaptation.
 func (w *openRound) slow(round *tempering.Round) bool {
 	const maxUnreached, maxDrawsPerSample = 0.002, 12
 	if w.blackBox {
 		return w.slowByValues(round)
 	}
-	if w.hard || w.tooManyModes || w.scans() < 2*minMeasured {
+	if w.heavyTailedReference || w.tooManyModes || w.scans() < 2*minMeasured {
 		return false
 	}
 	samples := max(w.ESS, 4000*max(1, math.Pow(LogZError/w.LogZError, 2)))

@@ -110,9 +110,9 @@ func (r *run) linearised(c *component) (mean, factor []float64) {
 func (p *Pilot) Modes(n int) []float64 { return p.run.heaviestModes(n) }
 
 func (r *run) heaviestModes(n int) (rows []float64) {
-	least := r.logMass() + math.Log(10*noMass)
+	minLogMass := r.logMass() + math.Log(10*noMass)
 	for _, p := range r.places {
-		if p.isolated && p.logMass > least && len(rows) < n*r.dim() {
+		if p.isolated && p.logMass > minLogMass && len(rows) < n*r.dim() {
 			x, _ := r.original(p.y)
 			rows = append(rows, x...)
 		}

@@ -302,19 +302,19 @@ func (r *run) keep(p *place) {
 		r.tooManyModes = false
 	}
 	r.places = append(r.places, p)
-	least, modes, ridges := r.logMass()+math.Log(noMass), 0, 0
+	minLogMass, modes, ridges := r.logMass()+math.Log(noMass), 0, 0
 	r.places = highest(r.places, len(r.places), func(p *place) float64 { return p.logMass })
 	heaviest := r.places[0]
 	r.places = slices.DeleteFunc(r.places, func(p *place) bool {
 		switch {
-		case p != heaviest && p.maxMass() < least:
+		case p != heaviest && p.maxMass() < minLogMass:
 			return true
 		case !p.isolated && (r.fit == nil || p.explored):
 			ridges++
 			return ridges > maxRidges
 		}
 		modes++
-		r.tooManyModes = r.tooManyModes || modes > maxModes && p.logMass > least-math.Log(maxModes)
+		r.tooManyModes = r.tooManyModes || modes > maxModes && p.logMass > minLogMass-math.Log(maxModes)
 		return modes > maxModes
 	})
 }

@@ -85,7 +85,7 @@ type Options struct {
 
 	Searching func(Progress)         `cbor:"-"` // called often before the first scan; may be nil
 	Each      func(*tempering.Round) `cbor:"-"` // called with every round; may be nil
-	Scan      func(made, most int)   `cbor:"-"` // called after every scan, and with 0 before the first; most is an estimate. It may be nil.
+	Scan      func(made, total int)  `cbor:"-"` // called after every scan, and with 0 before the first; most is an estimate. It may be nil.
 }
 
 // Progress says how far the work before the first scan is.

@@ -25,13 +25,13 @@ const (
 // others are fitted to short chains, whose steps adapt one by one.
 func (r *run) shapes() (parts []*component) {
 	var odd []*place
-	least := r.logMass() + math.Log(noMass)
+	minLogMass := r.logMass() + math.Log(noMass)
 	for _, p := range r.places {
 		switch {
 		case p.explored:
 		case p.effective >= likeNormal || r.late(annealTime) || r.blackBox:
 			parts = append(parts, p.shape)
-		case p.maxMass() > least && len(odd) < 2*maxRidges:
+		case p.maxMass() > minLogMass && len(odd) < 2*maxRidges:
 			odd = append(odd, p)
 		}
 		p.explored = true
@@ -124,7 +124,7 @@ func (r *run) refit(m *mixture, states []point) *mixture {
 	if r.tooManyModes {
 		return newMixture([]*component{r.spanning(states)}, []float64{1})
 	}
-	if r.hard {
+	if r.heavyTailedReference {
 		states = subsample.Evenly(states, 1, 8*n)
 		logs := make([]float64, len(states))
 		for i, p := range states {

@@ -253,9 +253,9 @@ func (w *openRound) round() (*tempering.Round, error) {
 	r.RhoV, r.SwapP50, r.SwapP99 = slices.Repeat([]float64{nan}, rungs), nan, nan
 	r.RHat, r.ESS = w.compare()
 	modes, _ := w.modes()
-	least := w.logMass() + math.Log(10*noMass)
+	minLogMass := w.logMass() + math.Log(10*noMass)
 	r.Search = &tempering.Search{Region: w.region(), Modes: modes, CutShort: w.cutShort,
-		Ridges: slices.ContainsFunc(w.places, func(p *place) bool { return !p.isolated && p.logMass > least })}
+		Ridges: slices.ContainsFunc(w.places, func(p *place) bool { return !p.isolated && p.logMass > minLogMass })}
 	if err := w.awaitWide(); err != nil {
 		return nil, err
 	}

@@ -306,9 +306,9 @@ func (r *run) singletons() (once, all int) {
 
 // modes counts the isolated places with at least 0.1 % of the mass, and those of them that only one descent has reached.
 func (r *run) modes() (n, once int) {
-	least := r.logMass() + math.Log(10*noMass)
+	minLogMass := r.logMass() + math.Log(10*noMass)
 	for _, p := range r.places {
-		if p.isolated && (p.logMass > least || p == r.places[0] || p.effective < 0.1 && p.maxMass() > least) {
+		if p.isolated && (p.logMass > minLogMass || p == r.places[0] || p.effective < 0.1 && p.maxMass() > minLogMass) {
 			if n++; p.hits == 1 {
 				once++
 			}

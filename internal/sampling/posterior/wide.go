@@ -117,11 +117,11 @@ func (all *arrivals) add(p point, logQ, logZ float64) {
 	}
 	*all = append(*all, arrival{p, v})
 	if len(*all) == 4*maxArrivals {
-		*all = all.leastCovered()
+		*all = all.worstCovered()
 	}
 }
 
-func (all arrivals) leastCovered() arrivals {
+func (all arrivals) worstCovered() arrivals {
 	return highest(all, maxArrivals, func(a arrival) float64 { return a.v })
 }
 
@@ -133,7 +133,7 @@ func (r *run) absorb() bool {
 	}
 	const blackBoxDescents = 2 // they are expensive, and the tail of a known mode often exceeds uncovered by a little
 	var starts []point
-	for i, a := range r.arrivals.leastCovered() {
+	for i, a := range r.arrivals.worstCovered() {
 		if !r.blackBox || i < blackBoxDescents && a.v > r.logZ+1.5*uncovered {
 			starts = append(starts, a.point)
 		}

@@ -51,8 +51,8 @@ func Column[T any](matrix []T, dim, j int) []T {
 // Indices returns 0 to n−1.
 func Indices[I int | int32](n I) []I {
 	out := make([]I, n)
-	for i := range n {
-		out[i] = i
+	for i := range out {
+		out[i] = I(i)
 	}
 	return out
 }
