@@ -44,7 +44,8 @@ filled categories, and on request lower, upper and draws [rows, N, …].
 
 The default model of tables, and rows with few missing values, are filled by importance sampling. Other rows get four ladders each, all
 in one batch, which takes seconds for each image. A row is named as not reliable if its effective sample size (ESS) is below
-30, or if its known cells are unlike any training row. FILE is read as by ` + "`coordinator energies`" + `.`,
+30, if its own ladders had too few restarts to find other modes, or if its known cells are unlike any training row. If few rows
+have doubtful ladders, they first run again, with twice the ladders and scans. FILE is read as by ` + "`coordinator energies`" + `.`,
 		Example: `  coordinator fill gaps.csv --run runs/houses --out filled.csv
   coordinator fill gaps.csv --run runs/houses --interval 0.9 --out filled.csv --page filled.html
   coordinator fill digits.npy --run runs/mnist --mask lower-half.npy --draws 6 --out filled.npz --figure filled.png

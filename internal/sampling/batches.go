@@ -20,9 +20,9 @@ import (
 
 // This file samples many distributions at once, such as the conditionals of the rows of a table.
 
-// Doubtful rows run again among themselves, so that the ladder and the step sizes adapt to them, with retryFactor times the scans. That is
-// left out if they are more than a share of all rows and more than a number, since the user should then decide on the cost.
-const retryFactor, maxRetriedShare, alwaysRetried = 4, 0.25, 32
+// Doubtful rows run again among themselves, so that the ladder and the step sizes adapt to them, with four times the work. That is left
+// out if they are more than a share of all rows and more than a number, since the user should then decide on the cost.
+const maxRetriedShare, alwaysRetried = 0.25, 32
 
 // A Batch is one sampler whose ladders belong to several rows. They share the β and the step sizes, and nothing else.
 type Batch struct {
@@ -42,16 +42,16 @@ type Batch struct {
 	Finish func(slot int, row Row) (reliable bool, err error)
 }
 
-// A Plan divides rows into batches with about so many measured scans. attempt is 0 at first, and 1 for doubtful rows, whose results then
-// replace their first ones. A batch is finished before the next is asked for.
-type Plan func(rows []int, scans int, attempt uint32) (iter.Seq[Batch], error)
+// A Plan divides rows into batches. attempt is 0 at first, and 1 for doubtful rows, which get four times the work, and whose results
+// then replace their first ones. A batch is finished before the next is asked for.
+type Plan func(rows []int, attempt uint32) (iter.Seq[Batch], error)
 
 // RunBatches runs the ladders of rows, and those of the doubtful ones once more.
-func RunBatches(ctx context.Context, b *backend.Backend, rows []int, scans int, plan Plan) error {
+func RunBatches(ctx context.Context, b *backend.Backend, rows []int, plan Plan) error {
 	ctx = WithJob(ctx, Job{}) // Batches may be parts of a job, so they have neither replicas nor a checkpoint of their own.
 	maxRetried := max(alwaysRetried, int(maxRetriedShare*float64(len(rows))))
 	for attempt := uint32(0); attempt < 2 && len(rows) > 0; attempt++ {
-		batches, err := plan(rows, scans, attempt)
+		batches, err := plan(rows, attempt)
 		if err != nil {
 			return err
 		}
@@ -72,7 +72,7 @@ func RunBatches(ctx context.Context, b *backend.Backend, rows []int, scans int, 
 		if len(doubtful) > maxRetried {
 			break
 		}
-		rows, scans = doubtful, retryFactor*scans
+		rows = doubtful
 	}
 	return nil
 }

@@ -47,14 +47,14 @@ func TestFillJudgesEachRowByItsOwnLadders(t *testing.T) {
 		switch {
 		case len(f.Draws[i]) != o.Draws:
 			t.Errorf("row %d has %d draws, want %d", i, len(f.Draws[i]), o.Draws)
-		case i < rare && !bothModes && !strings.HasPrefix(doubt, "its 4 ladders"):
+		case i < rare && !bothModes && !strings.HasPrefix(doubt, "its 8 ladders"):
 			t.Errorf("rare row %d has one mode, from %.1f to %.1f with the ESS %.0f, and the note %q", i, f.Lower[i][1], f.Upper[i][1], f.ESS[i], doubt)
 		case i >= rare && (doubt != "" || math.Abs(f.Rows[i][1]) > 5/math.Sqrt(f.ESS[i])):
 			t.Errorf("ordinary row %d has the mean %.2f with the ESS %.0f, and the note %q", i, f.Rows[i][1], f.ESS[i], doubt)
 		}
 	}
-	// The doubtful rows have run again, four times as long.
-	if want := 5 * (usualScans + usualScans/2); !slices.IsSorted(made) || slices.Max(made) != want || slices.Max(total) != want {
+	// The doubtful rows have run again, twice as long.
+	if want := 3 * (usualScans + usualScans/2); !slices.IsSorted(made) || slices.Max(made) != want || slices.Max(total) != want {
 		t.Errorf("the progress ends at %d of %d scans, want %d", slices.Max(made), slices.Max(total), want)
 	}
 }

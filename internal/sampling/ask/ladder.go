@@ -134,15 +134,21 @@ func (p *Product) walls() []string {
 // temper calls done with draws of ladders for each of the asked rows, which must have gaps. It is called again for a row that ran again.
 func (p *Product) temper(ctx context.Context, rows [][]float64, asked []int, o FillOptions, done func(i int, w *weighted)) error {
 	finished := 0 // scans
-	return sampling.RunBatches(ctx, p.backend, asked, cmp.Or(o.Scans, usualScans), func(asked []int, scans int, attempt uint32) (iter.Seq[sampling.Batch], error) {
-		all := p.question(rows, asked, o.Seed)
-		maxSlots := max(1, numbersOfRung/(laddersOfRow*p.lead().Data.Dim))
-		batches := (len(asked) + maxSlots - 1) / maxSlots
-		slots := (len(asked) + batches - 1) / batches
+	return sampling.RunBatches(ctx, p.backend, asked, func(open []int, attempt uint32) (iter.Seq[sampling.Batch], error) {
+		// All four ladders of a hard row can miss the same mode by chance, and then agree. So the second attempt doubles the ladders as
+		// well as the scans. If most rows were doubtful, the others may have passed in that way, and run again too.
+		ladders, scans := laddersOfRow<<attempt, cmp.Or(o.Scans, usualScans)<<attempt
+		if 2*len(open) > len(asked) {
+			open = asked
+		}
+		all := p.question(rows, open, o.Seed)
+		maxSlots := max(1, numbersOfRung/(ladders*p.lead().Data.Dim))
+		batches := (len(open) + maxSlots - 1) / maxSlots
+		slots := (len(open) + batches - 1) / batches
 		c := p.newConditioned(all.cells, slots)
 		c.ragged = all.differ()
-		cfg, err := p.ladder(c, c.energy(all.cells), all.cells, slots*laddersOfRow, o.Seed)
-		gap := max(1, scans/max(keptOfLadder, (o.Draws+laddersOfRow-1)/laddersOfRow))
+		cfg, err := p.ladder(c, c.energy(all.cells), all.cells, slots*ladders, o.Seed)
+		gap := max(1, scans/max(keptOfLadder, (o.Draws+ladders-1)/ladders))
 		options := sampling.TemperOptions{AdaptScans: scans / 2, Tune: p.tunesLadder(), Scans: scans / gap * gap, Gap: gap}
 		length := options.AdaptScans + options.Scans
 		if total := finished + batches*length; o.Progress != nil {
@@ -152,7 +158,7 @@ func (p *Product) temper(ctx context.Context, rows [][]float64, asked []int, o F
 			cfg.Programs = &engine.Programs{}
 			defer cfg.Programs.Close()
 			for batch := range batches {
-				some := asked[batch*len(asked)/batches : (batch+1)*len(asked)/batches]
+				some := open[batch*len(open)/batches : (batch+1)*len(open)/batches]
 				q := p.question(rows, append(slices.Clip(some), some[:slots-len(some)]...), o.Seed) // All batches have one program.
 				cfg.Spec.Seed = rng.Uint64(o.Seed, rng.Sample, uint64(batch), otherStream, attempt)
 				finish := func(k int, row sampling.Row) (bool, error) {

@@ -148,7 +148,7 @@ func (s *Solver) Solve(ctx context.Context, x []float64, o Options) ([]Result, e
 			return nil, err
 		}
 	}
-	if err := sampling.RunBatches(ctx, s.backend, open, o.scans(), p.planBatches); err != nil {
+	if err := sampling.RunBatches(ctx, s.backend, open, p.planBatches); err != nil {
 		return nil, err
 	}
 	if o.Mode {

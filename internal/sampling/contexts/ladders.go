@@ -62,8 +62,13 @@ func LadderWork(n, dim, rungs int, gradientsOfScan, allowed float64) (chains int
 func ceilDiv(a, b int) int { return (a + b - 1) / b }
 
 // planBatches is the [sampling.Plan] for contexts. All batches have one shape, and the first finds the number of rungs for all.
-func (p *problem) planBatches(contexts []int, scans int, attempt uint32) (iter.Seq[sampling.Batch], error) {
-	const maxRecordedScans = 256
+func (p *problem) planBatches(contexts []int, attempt uint32) (iter.Seq[sampling.Batch], error) {
+	const maxRecordedScans, retryFactor = 256, 4
+	scans := p.scans()
+	if attempt > 0 {
+		scans *= retryFactor
+		p.done -= len(contexts)
+	}
 	slots, ladders := p.batchShape(len(contexts))
 	draws := max(min(keptOfLadder, ceilDiv(scans, minGap)), ceilDiv(p.Samples, ladders))
 	gap, rungs := max(minGap, ceilDiv(scans, draws)), max(minRungs, p.Ladder.Spec.Rungs)
@@ -77,9 +82,6 @@ func (p *problem) planBatches(contexts []int, scans int, attempt uint32) (iter.S
 		i := b.Rows[slot]
 		p.results[i], rungs = p.ladderResult(row, i), len(row.Betas)
 		return p.results[i].Doubt == "", nil
-	}
-	if attempt > 0 {
-		p.done -= len(contexts)
 	}
 	var err error
 	cfg.Tempering, err = sampling.TemperingConfig([]string{fmt.Sprint("rungs=", rungs), fmt.Sprint("chains=", cfg.Spec.Chains)})
