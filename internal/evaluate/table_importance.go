@@ -91,21 +91,12 @@ func (d *mixtureDraws) gain(ctx context.Context, m *model.Model, b *backend.Back
 	return g, nil
 }
 
-// weights returns the factor of the trees at each draw, [n].
-func (d *mixtureDraws) weights() []float64 {
-	out := make([]float64, len(d.logWeights))
-	for i, l := range d.logWeights {
-		out[i] = math.Exp(l)
-	}
-	return out
-}
-
 // mean returns the self-normalised estimate of the mean of values [n] at the draws under the base, with its standard error.
 func (d *mixtureDraws) mean(values []float64) (mean, stdErr float64) {
 	if !slices.ContainsFunc(d.logWeights, func(l float64) bool { return l != 0 }) {
 		return sampling.MeanAndError(values)
 	}
-	return weighted{values, d.weights()}.mean()
+	return weighted{values, importance.Normalise(d.logWeights).Shares}.mean()
 }
 
 // sharpening returns the slope of −f on the log density of the base, given f at the draws.
@@ -118,7 +109,8 @@ func (d *mixtureDraws) sharpening(m *model.Model, f []float64) float64 {
 	for i := len(d.logBase); i < n; i++ {
 		d.logBase = append(d.logBase, m.Mixture.LogProb(withoutNoise(d.x[i*dim:][:dim], m.Mixture))+d.logWeights[i])
 	}
-	_, slope := stat.LinearRegression(d.logBase, f[:n], d.weights()[:n], false)
+	weights, _ := importance.Relative(d.logWeights[:n])
+	_, slope := stat.LinearRegression(d.logBase, f[:n], weights, false)
 	if math.IsNaN(slope) { // all draws are one row
 		return 0
 	}
@@ -159,8 +151,8 @@ func (e tableRecipe) importanceLikelihood(ctx context.Context, b *backend.Backen
 		return err
 	}
 	if e.Transform().Corrected() { // the fit has normalised the trees with fewer draws
-		mass, massErr := sampling.MeanAndError(draws.weights())
-		g.logZ, g.logZErr = g.logZ+math.Log(mass), math.Hypot(g.logZErr, massErr/mass)
+		trees := importance.Normalise(draws.logWeights)
+		g.logZ, g.logZErr = g.logZ+trees.LogZ, math.Hypot(g.logZErr, trees.LogZError())
 	}
 	nll, stdErr, err := e.nllWith(g.logZ, l)
 	if err == nil {

@@ -9,6 +9,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/compute/scales"
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/fit/scalefit"
@@ -169,11 +170,7 @@ func (m scalesRecipe) noisyStates(ctx context.Context, b *backend.Backend, w Sna
 		}
 		floats.Scale(-1, f)
 		for at := 0; at < len(f); at += candidates {
-			shares := f[at : at+candidates]
-			total := floats.LogSumExp(shares)
-			for i, v := range shares {
-				shares[i] = math.Exp(v - total)
-			}
+			shares := importance.Normalise(f[at : at+candidates]).Shares
 			out.X = append(out.X, backend.To32(draws[(at+scales.Choose(shares, stream.Float64()))*dim:][:dim])...)
 		}
 	}

@@ -127,7 +127,10 @@ type Row struct {
 
 // slot returns the results of one slot from those of a whole batch.
 func (r Row) slot(slot, slots int) Row {
-	own := subsample.Column(subsample.Indices(len(r.States)/r.Dim), slots, slot) // Those of the first draw are the ladders.
+	var own []int // The indices of the states of the first draw are those of the ladders.
+	for i := slot; i < len(r.States)/r.Dim; i += slots {
+		own = append(own, i)
+	}
 	return Row{r.Select(own[:r.Ladders()/slots]), r.Betas, subsample.Rows(r.States, r.Dim, own), r.Dim}
 }
 

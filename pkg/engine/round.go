@@ -143,12 +143,9 @@ func (s *Sampler) summarise(open *openRound) (r *tempering.Round, err error) {
 	sp, cfg, stats := t.cfg.Spec, t.cfg.Tempering, t.Stats()
 	summary := ladder.Summary{Adapts: open.adapts, Path: cfg.Path, Schedule: cfg.Schedule, Explorer: sp.Sampler.Kind, ChainSteps: sp.Sampler.Steps,
 		Betas: t.adapting.ladder.Betas(), StepSizes: t.StepSizes(), Accept: open.accept, Rejections: stats.Rejections(), Attempts: stats.Attempts(),
-		SkipLogZ: sp.reference() == nil || !sp.Sampler.Adjusted()}
+		SkipLogZ: sp.reference() == nil || !sp.Sampler.Adjusted(), LogMass: t.logMass()}
 	if cfg.Path != "power" {
 		summary.Reference = cfg.Reference
-	}
-	if !summary.SkipLogZ {
-		summary.LogMass = t.logMass()
 	}
 	var grid []float64
 	if summary.Attempts > 0 { // One scan tries only half of the pairs.

@@ -94,8 +94,8 @@ func logZOfPairs(pairs, ladders int, pair func(i int) Pair) (LogZ, error) {
 		reverse.add(b)
 		bridge.add(c)
 		out.Rungs = append(out.Rungs, bridge.value)
-		out.ForwardK = worst(out.ForwardK, diagnostics.ParetoK(slices.Concat(p.Up...)))
-		out.ReverseK = worst(out.ReverseK, diagnostics.ParetoK(slices.Concat(p.Down...)))
+		_, out.ForwardK = largestOf([]float64{out.ForwardK, diagnostics.ParetoK(slices.Concat(p.Up...))})
+		_, out.ReverseK = largestOf([]float64{out.ReverseK, diagnostics.ParetoK(slices.Concat(p.Down...))})
 	}
 	out.Forward, out.ForwardErr = forward.value, forward.standardError()
 	out.Reverse, out.ReverseErr = reverse.value, reverse.standardError()
@@ -114,14 +114,6 @@ func moments(v []float64) (mean, variance float64) {
 		variance += (x - mean) * (x - mean)
 	}
 	return mean, variance / float64(len(v))
-}
-
-// worst is the larger shape; an unknown shape does not count.
-func worst(a, b float64) float64 {
-	if math.IsNaN(a) || b > a {
-		return b
-	}
-	return a
 }
 
 // estimate is a quantity from all ladders, and from all but one.

@@ -70,13 +70,14 @@ func (r *Round) diagnose() []Advice {
 func (r *Round) Findings() []Finding {
 	var out []Finding
 	for _, d := range r.diagnose() {
-		text := d.Problem
-		if d.Remedy != "" {
-			text += ": " + d.Remedy
-		}
-		out = append(out, Finding{d.Level, text})
+		out = append(out, d.finding())
 	}
 	return out
+}
+
+// finding returns the advice in one text.
+func (a Advice) finding() Finding {
+	return Finding{a.Level, strings.TrimSuffix(a.Problem+": "+a.Remedy, ": ")}
 }
 
 // Verdict says in one line whether the round mixes, and what to do if it does not. It says "mixes" only if R̂ is known and below 1.01
@@ -158,11 +159,7 @@ func (r *Round) Warnings() (out []string) {
 	_, _, quoted := r.judge(all)
 	for i, d := range all {
 		if (d.Level == "bad" || d.Level == "warn") && i != quoted {
-			text := d.Problem
-			if d.Remedy != "" {
-				text += ": " + d.Remedy
-			}
-			out = append(out, text)
+			out = append(out, d.finding().Text)
 		}
 	}
 	return out

@@ -157,9 +157,6 @@ func (r *run) adapt() error {
 	}
 	r.fits++
 	r.bestBarrier = min(r.bestBarrier, round.Barrier)
-	if grew {
-		r.bestBarrier = math.Inf(1)
-	}
 	return r.improve(w, grew)
 }
 
@@ -189,6 +186,7 @@ func (r *run) tooManyRidges(round *tempering.Round) bool {
 func (r *run) improve(w *openRound, newPlaces bool) (err error) {
 	if newPlaces {
 		r.lateModes++
+		r.bestBarrier = math.Inf(1) // Earlier fits were of fewer modes.
 		r.tooManyModes = r.tooManyModes || r.lateModes > maxLateModes
 	}
 	r.fit = r.refit(r.fit, r.statesForFit(w, newPlaces))

@@ -103,9 +103,6 @@ func (r *run) adaptByValues() error {
 	}
 	r.fits++
 	r.bestBarrier = min(r.bestBarrier, round.Barrier)
-	if grew {
-		r.bestBarrier = math.Inf(1)
-	}
 	if r.fits > maxBlackBoxFits || !grew && (cheap || stalled) {
 		r.phase = burningIn
 	}

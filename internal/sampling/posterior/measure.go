@@ -171,7 +171,7 @@ func (w *openRound) collect(ended string) *Result {
 	var states []point
 	for _, row := range subsample.Evenly(w.draws.Kept, 1, (w.Samples+w.Ladders-1)/w.Ladders) {
 		for _, d := range row {
-			states, out.Moves = append(states, point{y: d.y, energy: d.energy}), append(out.Moves, d.move)
+			states, out.Moves = append(states, d.point), append(out.Moves, d.move)
 		}
 	}
 	for _, p := range w.withinEdges(states) {

@@ -6,6 +6,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/compute/tape"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
@@ -379,11 +380,5 @@ func (m *mixture) draw(z *rng.Stream) []float64 { return m.parts[pick(m.weights,
 
 // pick draws an index with probabilities of sum 1.
 func pick(shares []float64, z *rng.Stream) int {
-	u := z.Float64()
-	for i, p := range shares {
-		if u -= p; u < 0 {
-			return i
-		}
-	}
-	return floats.MaxIdx(shares)
+	return importance.Systematic(shares, 1, z.Float64())[0]
 }

@@ -27,10 +27,9 @@ const (
 
 // draw is a state of a target chain, after a move.
 type draw struct {
-	y      []float64
-	energy float64
-	v      float64
-	move   Move
+	point // without its gradient
+	v     float64
+	move  Move
 }
 
 // openRound collects the scans of the fitted leg while its reference and its ladder stay.
@@ -100,7 +99,7 @@ func (w *openRound) scan() (err error) {
 	}
 	draws := make([]draw, l.ladders())
 	for i, c := range l.targets() {
-		draws[i] = draw{c.y, c.energy, c.v(), c.last}
+		draws[i] = draw{point{y: c.y, energy: c.energy}, c.v(), c.last}
 		w.arrivals.add(c.point, c.logQ, w.logZ)
 		if c.last.Diverged {
 			w.divergences++
@@ -132,7 +131,7 @@ func (w *openRound) scan() (err error) {
 func (w *openRound) states(from float64) (out []point) {
 	for i := range w.draws.Kept[0] {
 		for _, row := range w.draws.Kept[int(from*float64(len(w.draws.Kept))):] {
-			out = append(out, point{y: row[i].y, energy: row[i].energy})
+			out = append(out, row[i].point)
 		}
 	}
 	return out
