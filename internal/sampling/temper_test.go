@@ -138,16 +138,16 @@ func TestCheckSerialOfALadder(t *testing.T) {
 	b := testBackend(t, backend.Go)
 	o := TemperOptions{CheckSerial: 3, Scans: 1}
 	cfg := tiltedWell(t, b, 3)
-	if err := checkSerial(t.Context(), b, cfg, nil, o); err != nil {
+	if err := checkSerial(t.Context(), b, cfg, nil, o.CheckSerial); err != nil {
 		t.Error(err)
 	}
 	cfg.Tempering.Reference, cfg.Tempering.Exchange = "variational", "label"
 	o.CheckSerial = 8
-	if err := checkSerial(t.Context(), b, cfg, nil, o); err != nil {
+	if err := checkSerial(t.Context(), b, cfg, nil, o.CheckSerial); err != nil {
 		t.Errorf("labels, variational: %v", err)
 	}
 	cfg.Spec.Network = drifting{cfg.Spec.Network, cfg.Spec.Network, new(int)}
-	if err := checkSerial(t.Context(), b, cfg, nil, o); !errors.Is(err, ErrSerial) || !strings.Contains(err.Error(), "after round 1 the digests") {
+	if err := checkSerial(t.Context(), b, cfg, nil, o.CheckSerial); !errors.Is(err, ErrSerial) || !strings.Contains(err.Error(), "after round 1 the digests") {
 		t.Errorf("an energy that changes: %v, want ErrSerial after round 1", err)
 	}
 }

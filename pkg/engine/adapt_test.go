@@ -338,3 +338,5 @@ func TestExplorationCorrelations(t *testing.T) {
 		}
 	}
 }
+
+func mean(v []float64) float64 { return rungMeans(v, 1)[0] }

@@ -213,7 +213,7 @@ func TestRoundWithoutLogZ(t *testing.T) {
 		if r.LogZ != nil {
 			t.Errorf("%s: log Z %+v, want none", name, r.LogZ)
 		}
-		if !(r.Barrier > 0) || len(r.Overlap) != 3 || len(r.LambdaAt) != 3*curvePoints+1 {
+		if !(r.Barrier > 0) || len(r.Overlap) != 3 || len(r.LambdaAt) != 3*16+1 {
 			t.Errorf("%s: barrier %g, overlap %v, λ at %v", name, r.Barrier, r.Overlap, r.LambdaAt)
 		}
 	}

@@ -163,11 +163,10 @@ func (p *Product) temper(ctx context.Context, rows [][]float64, asked []int, o F
 				cfg.Spec.Seed = rng.Uint64(o.Seed, rng.Sample, uint64(batch), otherStream, attempt)
 				finish := func(k int, row sampling.Row) (bool, error) {
 					w, err := c.drawsOfRow(ctx, row, q, k)
-					if err != nil {
-						return false, err
+					if err == nil {
+						done(some[k], w)
 					}
-					done(some[k], w)
-					return w.doubt == "", nil
+					return err == nil && w.doubt == "", err
 				}
 				if !yield(sampling.Batch{Config: cfg, Theta: c.weights(q.known, q.gaps, q.noise), Slots: slots, Rows: some, Options: options, Finish: finish}) {
 					return
