@@ -144,6 +144,7 @@ func (m tableRecipe) fitMixture() (err error) {
 		return nil
 	}
 	o := tablefit.Options{Seed: m.Config.Seed, Components: *section.Components, Transform: section.Transform == "auto", Discrete: section.Categories == "discrete"}
+	o.Repeated = m.Config.Data.Repeats != ""
 	o.Refined = o.Transform && len(section.Rules) > 0
 	sets := []*datasets.Dataset{d}
 	if o.Validated = o.Refined && d.Validation != nil && d.Validation.N() > 0; o.Validated {

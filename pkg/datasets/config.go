@@ -73,6 +73,8 @@ type Config struct {
 	TestPath           string   `yaml:"test_path,omitempty"` // instead of test_fraction
 	TestLabels         string   `yaml:"test_labels,omitempty"`
 	RowWeights         string   `yaml:"row_weights,omitempty"` // for discrete states
+	// Repeats names the array that says how often each row occurs among the training rows, after the split.
+	Repeats string `yaml:"repeats,omitempty" json:",omitempty"` // the hash of the settings of other experiments stays
 
 	States   string   `yaml:"states,omitempty"`   // real, binary or categorical; see StateKind
 	Binarise string   `yaml:"binarise,omitempty"` // threshold or sample

@@ -56,7 +56,7 @@ func openConditional(cfg Config, seed uint64, path string, view View) (train, te
 		return nil, nil, err
 	}
 	// The split depends only on the seed and the number of rows, so both arrays are divided alike.
-	of := Config{Dataset: cfg.Dataset, Path: cfg.Path, Array: cfg.Context[0], TestPath: cfg.TestPath, TestFraction: cfg.TestFraction, ValidationFraction: cfg.ValidationFraction}
+	of := Config{Dataset: cfg.Dataset, Path: cfg.Path, Array: cfg.Context[0], Repeats: cfg.Repeats, TestPath: cfg.TestPath, TestFraction: cfg.TestFraction, ValidationFraction: cfg.ValidationFraction}
 	x, xTest, err := openData(of.WithDefaults(), seed, path, "", View{Flat: true})
 	if err != nil {
 		return nil, nil, fault.Keyf("data.context", "%s", strings.TrimPrefix(err.Error(), "data: "))
@@ -72,6 +72,7 @@ func openConditional(cfg Config, seed uint64, path string, view View) (train, te
 	}
 	for i, d := range parts(train, test) {
 		d.Context = parts(x, xTest)[i]
+		d.Context.Columns = nil // the archive's names are those of the rows
 	}
 	x.Validation, x.Notes = nil, nil
 	if *cfg.Standardise && len(x.Shape) == 1 {

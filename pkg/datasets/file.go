@@ -50,6 +50,7 @@ type table struct {
 	values  [][]string      // for each column the words for its values, nil for a column of numbers; nil if no column has words
 	encoded []Category      // columns of categories, which became several numbers each
 	weights []float64       // weight of each row; nil: all equal
+	repeats []int           // how often each row is trained on; nil: once
 
 	times map[string]timecells.Format // see [Dataset.Times]
 
@@ -193,6 +194,12 @@ func (t *table) readArchive(cfg Config, z *archive, turn turning) (data *array, 
 			return nil, nil, "", err
 		}
 	}
+	if cfg.Repeats != "" && len(data.shape) > 0 && !turn.scored && !turn.second {
+		if t.repeats, err = z.repeats(cfg.Repeats, data.shape[0], name); err != nil {
+			return nil, nil, "", err
+		}
+	}
+	t.columns = z.columnNames(data.shape)
 	if labelsKey != "" && len(data.shape) > 0 {
 		l, err = z.labels(labelsKey, data.shape[0], name)
 	}

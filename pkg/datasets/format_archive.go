@@ -94,7 +94,7 @@ func (f *archive) choose(cfg Config) (data, labels string, notes []string, err e
 		return cfg.Array, cfg.Labels, nil, nil
 	}
 	others := slices.DeleteFunc(f.names(), func(n string) bool {
-		return n == arrayName(cfg.Labels) || n == arrayName(cfg.RowWeights) || slices.Contains(cfg.Context, n)
+		return n == arrayName(cfg.Labels) || n == arrayName(cfg.RowWeights) || n == arrayName(cfg.Repeats) || n == columnNamesArray && f.isText(n) || slices.Contains(cfg.Context, n)
 	})
 	if len(others) == 1 {
 		return others[0], cfg.Labels, nil, nil

@@ -164,6 +164,7 @@ func builtIn() []Kind {
 			Param{Key: "array", Doc: "name of the " + what + "; may be left out if the file has a single one besides the labels, or one that is called x, data or images", Want: "a name"},
 			Param{Key: "labels", Doc: "name of " + article(what) + " of whole numbers or words, one for each row, or with a column for each class; left out, the rows have no labels, unless the file names them", Want: "a name"},
 			contextParam("name of the "+what+" with the context x of each row, a vector or an image", "one name", func(v reflect.Value) bool { return v.Len() == 1 && v.Index(0).String() != "" }),
+			Param{Key: "repeats", Doc: "name of " + article(what) + " of whole numbers: how often each row occurs in the training. The rows are split first, so no copy is a test row, and a test row counts once", Want: "a name"},
 			isTable, missing, channels))
 	}
 	ring := number("radius", 1, 0, true, "radius R")

@@ -116,6 +116,8 @@ func (t *table) agree(file string, first *table, firstFile string) error {
 	switch {
 	case !slices.Equal(rowOf(t), rowOf(first)):
 		return fmt.Errorf("%s: rows of shape %v, those of %s have %v: want one shape in all files", file, rowOf(t), firstFile, rowOf(first))
+	case t.columns != nil && first.columns != nil && !slices.Equal(t.columns, first.columns):
+		return fmt.Errorf("%s: columns %s, %s has %s: want the same in all files", file, listed(t.columns), firstFile, listed(first.columns))
 	case t.dtype != first.dtype:
 		return fmt.Errorf("%s: numbers of type %s, those of %s have %s: want one type in all files", file, t.dtype, firstFile, first.dtype)
 	case t.source != first.source:
@@ -129,7 +131,7 @@ func (t *table) agree(file string, first *table, firstFile string) error {
 // joined returns a table with the rows of all parts, which agree. No number is copied.
 func joined(parts []*table) *table {
 	first := parts[0]
-	t := &table{source: first.source, image: first.image, last: first.last, unsure: first.unsure}
+	t := &table{source: first.source, columns: first.columns, image: first.image, last: first.last, unsure: first.unsure}
 	t.array = array{dtype: first.dtype, shape: slices.Clone(first.shape), inFile: first.inFile, size: first.size, decode: first.decode}
 	t.shape[0] = 0
 	var labelled []*labels
@@ -139,7 +141,7 @@ func joined(parts []*table) *table {
 		}
 		t.shards, t.starts = append(t.shards, &part.array), append(t.starts, t.len())
 		t.shape[0] += part.shape[0]
-		t.weights = append(t.weights, part.weights...)
+		t.weights, t.repeats = append(t.weights, part.weights...), append(t.repeats, part.repeats...)
 		for _, note := range part.notes {
 			if !slices.Contains(t.notes, note) && (part.labelled == nil || !slices.Contains(part.labelled.notes, note)) {
 				t.notes = append(t.notes, note)

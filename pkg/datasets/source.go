@@ -83,6 +83,9 @@ func openData(cfg Config, seed uint64, path, validation string, view View) (trai
 		}
 	}
 	rows, err := t.split(cfg, seed)
+	if err == nil {
+		rows, err = t.repeated(rows)
+	}
 	if err != nil {
 		return nil, nil, fault.Keyf("data", "%s: %w", path, err)
 	}

@@ -176,6 +176,9 @@ func (t *table) openTest(cfg Config, seed uint64, view View) (*table, error) {
 	if !slices.Equal(other.shape[1:], t.shape[1:]) {
 		return nil, fmt.Errorf("%s: rows of shape %v, those of %s have %v", other.path, other.shape[1:], t.path, t.shape[1:])
 	}
+	if !cfg.kind().Table && (other.columns == nil || t.columns == nil) { // an array need not name its columns
+		other.columns = t.columns
+	}
 	if !slices.Equal(other.columns, t.columns) {
 		return nil, fmt.Errorf("%s: columns %s, %s has %s", other.path, listed(other.columns), t.path, listed(t.columns))
 	}

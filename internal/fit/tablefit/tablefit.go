@@ -46,6 +46,8 @@ type Options struct {
 	Trees int
 	// Validated says that some of the rows will validate a network, so that the transform needs its Optimism.
 	Validated bool
+	// Repeated says that equal neighbours among the rows are copies of one row. They are held out together, and make no point mass.
+	Repeated bool
 	// Quiet hides the progress of a slow fit.
 	Quiet bool
 }
@@ -234,12 +236,16 @@ func newTable(values []float64, dim int, o Options) *table {
 	for i := range t.noise {
 		t.noise[i] = stream.Float64()
 	}
+	originals := t.rows
+	if o.Repeated {
+		originals, t.rows = t.withCopiesTogether()
+	}
 	gross := make([]bool, n)
 	for j := range dim {
 		if slices.ContainsFunc(o.Categories, func(c [2]int) bool { return j >= c[0] && j < c[0]+c[1] }) {
 			continue
 		}
-		number, column := columns.Number{At: j}, t.column(j, t.rows)
+		number, column := columns.Number{At: j}, t.column(j, originals)
 		if c, derived := o.derived(j); derived {
 			number = columns.DerivedNumber(c)
 		} else if o.Transform {
@@ -308,6 +314,9 @@ func (t *table) split(n int) (out []parts) {
 	shares = min(shares, n)
 	for f := range min(folds, shares) {
 		from, to := f*n/shares, (f+1)*n/shares
+		if first, end := t.pastCopies(rows, from), t.pastCopies(rows, to); first < end && end-first < n {
+			from, to = first, end
+		}
 		out = append(out, parts{rows[from:to], slices.Concat(rows[:from], rows[to:])})
 	}
 	return out
