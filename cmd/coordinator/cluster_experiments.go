@@ -56,6 +56,8 @@ experiment with --run NAME. It gets one replica unless --replicas asks for more.
 	f.Uint32Var(&s.Replicas, "replicas", 0, "replicas at most (default: as many as there are shards)")
 	f.StringVar(&s.params, "params", "", "safetensors `file` with the first weights, instead of train.params")
 	s.loading.addChooseKeys(cmd)
+	job := f.String(compareFlag, "", "for the Python package: print how the experiment differs from the one of this name, and submit nothing")
+	f.Lookup(compareFlag).Hidden = true
 	addEvents(cmd)
 	f.Lookup("events").Hidden = true // for the Python package, which turns the notes into warnings
 	cluster.add(cmd)
@@ -63,6 +65,9 @@ experiment with --run NAME. It gets one replica unless --replicas asks for more.
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if len(args) == 1 {
 			file = args[0]
+		}
+		if *job != "" {
+			return s.compareWithJob(cmd, &cluster, *job, file, *sets)
 		}
 		var err error
 		if submitsSampling(cmd, args) {

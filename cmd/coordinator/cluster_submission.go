@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -67,16 +68,20 @@ func (s *submission) read(cmd *cobra.Command, file string, sets []string) error 
 	if err := s.checkWait(); err != nil {
 		return err
 	}
-	cfg, err := s.loading.readExperiment(cmd, file, sets)
+	cfg, err := s.readWithParams(cmd, file, sets)
 	if err != nil {
 		return err
 	}
-	if s.params != "" {
-		if cfg.Train.Params, err = filepath.Abs(s.params); err != nil {
-			return err
-		}
-	}
 	return s.take(cmd, cfg)
+}
+
+// readWithParams reads the experiment, with the file of --params as its train.params.
+func (s *submission) readWithParams(cmd *cobra.Command, file string, sets []string) (*experiment.Config, error) {
+	cfg, err := s.loading.readExperiment(cmd, file, sets)
+	if err == nil && s.params != "" {
+		cfg.Train.Params, err = filepath.Abs(s.params)
+	}
+	return cfg, err
 }
 
 func (s *submission) checkWait() error {
@@ -145,12 +150,12 @@ func checkModel(cmd *cobra.Command, cfg *experiment.Config) error {
 	if err != nil {
 		return err
 	}
-	elsewhere := model.StartsElsewhere(m, "")
-	if elsewhere != "" {
-		texts = append(texts, elsewhere)
+	warnings := model.StartsElsewhere(m, "")
+	if cfg.Train.Params != "" {
+		warnings = append(warnings, model.WarnIfStale(datasets.Locate(cfg.Train.Params, cfg.Dir))...)
 	}
-	for _, text := range texts {
-		heard(cmd).feed.Note(runlog.Note{Code: "params", Text: text, Warning: text == elsewhere})
+	for i, text := range slices.Concat(texts, warnings) {
+		heard(cmd).feed.Note(runlog.Note{Code: "params", Text: text, Warning: i >= len(texts)})
 		if err := printf(cmd.ErrOrStderr(), "note: %s\n", text); err != nil {
 			return err
 		}

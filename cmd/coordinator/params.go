@@ -20,6 +20,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/pottsfile"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -43,6 +44,7 @@ func newParamsExportCommand() *cobra.Command {
 	var from sourceFlags
 	var out string
 	var whole bool
+	var inUse string
 	cmd := &cobra.Command{
 		Use:   "export NAME | --run DIR",
 		Short: "Write the parameters as safetensors, or for adabmDCA or plmc",
@@ -61,7 +63,12 @@ ends in .params. --params reads both.`,
 	from.add(cmd, "to read")
 	cmd.Flags().BoolVar(&whole, "whole", false, "add the base and the scaling of the data as tensors")
 	cmd.Flags().StringVar(&out, "out", "", "the `file`: .safetensors, .dat or .params")
+	cmd.Flags().StringVar(&inUse, "in-use", "", "for the Python package: write both files of the weights with which --run answers questions into this `folder`")
+	cmd.Flags().Lookup("in-use").Hidden = true
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if inUse != "" {
+			return writeWeightsInUse(cmd.Context(), from.run, inUse)
+		}
 		if out == "" {
 			return flagErrorf("--out", "missing, want the safetensors file to write")
 		}
@@ -108,6 +115,25 @@ ends in .params. --params reads both.`,
 		return printf(cmd.OutOrStdout(), "%d tensors, step %d → %s\n", len(m.Params), cut.Step, out)
 	}
 	return cmd
+}
+
+// writeWeightsInUse writes params.safetensors and model.safetensors into a folder. It opens the run as every question does, so the weights are
+// those that early stopping has kept in a finished run, and else those of the last checkpoint.
+func writeWeightsInUse(ctx context.Context, dir, out string) (err error) {
+	run, err := runs.OpenRun(ctx, dir, runs.OpenOptions{Kind: backend.Go, WithoutRows: true})
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, run.Close()) }()
+	params, err := run.Trainer.Params()
+	if err != nil {
+		return err
+	}
+	m, err := run.Parts.ModelFile(params)
+	if err != nil {
+		return err
+	}
+	return errors.Join(m.WriteParams(filepath.Join(out, stored.ParamsFile)), m.WriteWhole(filepath.Join(out, "model.safetensors")))
 }
 
 func newExportCommand() *cobra.Command {

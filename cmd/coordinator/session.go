@@ -19,6 +19,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/flagonce"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -163,6 +164,9 @@ type ready struct {
 	Dim     int    `json:"dim"`
 	Backend string `json:"backend"`
 	Version string `json:"version"`
+	// Shape is that of a run's rows, and Columns are their names as a file has them, if they have any.
+	Shape   []int    `json:"shape,omitempty"`
+	Columns []string `json:"columns,omitempty"`
 	// Context is left out unless the model is conditional.
 	Context *readyContext `json:"context,omitempty"`
 }
@@ -188,6 +192,7 @@ func (s *session) serve(ctx context.Context, in io.Reader) error {
 	}
 	if s.run != nil {
 		first.Name, first.Dim = s.run.Parts.Config.Name, s.run.Parts.Data.Dim
+		first.Shape, first.Columns = s.run.Parts.Data.Shape, datasets.FileColumns(s.run.Parts.Data.Columns, s.run.Parts.Data.Categories)
 	} else {
 		first.Name, first.Dim = s.model.Name, s.model.Energy.Dim()
 	}

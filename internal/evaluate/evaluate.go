@@ -100,11 +100,11 @@ func (e plainRecipe) measure(ctx context.Context, b *backend.Backend, w model.Sn
 	return ev, nil
 }
 
-// describeRows adds what makes the training rows hard for the model.
+// describeRows adds what makes the training rows hard for the model, and test rows that are among them.
 func (e Evaluator) describeRows(ev *Evaluation) {
 	found := e.Conditioning()
 	ev.subspace = found.Subspace
-	for _, note := range found.Notes {
+	for _, note := range append(found.Notes, e.Leakage()...) {
 		if note.Warning {
 			ev.DataFindings = append(ev.DataFindings, progress.Trouble{Key: note.Code, Text: note.Text})
 		} else {

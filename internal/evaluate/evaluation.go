@@ -66,8 +66,8 @@ type Evaluation struct {
 
 	// AdviceCodes has a code for each sentence of Advice, as docs/scripting.md lists them; none in evaluations of earlier versions.
 	AdviceCodes []string `json:"advice_codes,omitempty"`
-	// DataFindings has what makes the training rows hard for the model, with the keys outliers, column_scales and subspace. In Advice
-	// they follow the Troubles.
+	// DataFindings has what makes the training rows hard for the model, with the keys outliers, column_scales, subspace and leakage, and
+	// what a resumed run has ignored, with other_data and other_network. In Advice they follow the Troubles.
 	DataFindings []progress.Trouble `json:"data_findings,omitempty"`
 	// RateFactor is the mean factor by which lagging chains have lowered the learning rate over the training; 0 if they never did.
 	RateFactor float64 `json:"learning_rate_factor,omitempty"`

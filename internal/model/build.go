@@ -35,6 +35,7 @@ type Own struct {
 	FitAll bool
 
 	read [2]*datasets.Dataset // the training and the test rows of the data section, if they have been read already
+	like *datasets.About      // of the model that a warm start begins at, whose order the columns get; else nil
 }
 
 // BuildWith is [Build] with the constants of another model; nil computes them from the data, or takes those of train.params.

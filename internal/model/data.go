@@ -158,12 +158,18 @@ func (m *Model) read(cfg *experiment.Config, o Own, given *Constants, wanted boo
 
 // checkedRows reads the rows and compares them with the facts, if there are any. It sets Changed, or returns an error if their form differs.
 func (m *Model) checkedRows(cfg *experiment.Config, o Own, untyped, scaled bool) (data, test *datasets.Dataset, err error) {
-	if data, test, err = o.rows(cfg, untyped, scaled); err != nil || m.facts == nil {
+	if data, test, err = m.rowsInOrder(cfg, o, untyped, scaled); err != nil || m.facts == nil {
 		return data, test, err
 	}
 	was := m.facts.Data
-	if err := was.Fits(data); err != nil || was.Checksum == "" {
+	if err := was.Fits(data); err != nil {
+		if text := identify(was, datasets.AboutOf(data, nil)).describeColumns(); text != "" && isNamed(was) {
+			err = fmt.Errorf("%w: %s", err, text)
+		}
 		return data, test, err
+	}
+	if was.Checksum == "" {
+		return data, test, nil
 	}
 	switch now := checksum(cfg, data, test); {
 	case !rowsum.Agree(now, was.Checksum):

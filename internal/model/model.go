@@ -20,6 +20,9 @@ import (
 // ExperimentFile, in a run's folder, is the resolved experiment.
 const ExperimentFile = "experiment.yaml"
 
+// CutsFolder, in a run's folder, has its checkpoints.
+const CutsFolder = "cuts"
+
 // Model has the components of an experiment, before any device is opened. Its exported fields are those of evaluation.Parts, where every
 // one is a promise: give it methods instead of new ones.
 type Model struct {
@@ -65,6 +68,8 @@ type Model struct {
 	fitAll  bool                                 // see [Own.FitAll]
 	adopted string                               // the constants that a warm start has kept, in words; "" for none
 	sampled bool                                 // Data are samples, see WithSampledRows
+
+	reordered bool // see [IsReordered]
 
 	fixed   terms.Fixed     // of the network before the recipe wraps it
 	teacher *reflow.Teacher // of the coupling reflow; else nil

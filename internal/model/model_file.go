@@ -1,12 +1,16 @@
 package model
 
 import (
+	"encoding/json"
 	"fmt"
+	"path/filepath"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // ModelFile is a trained model for writing to a file.
@@ -16,6 +20,28 @@ type ModelFile struct {
 	Params    []checkpoint.Tensor
 	Constants *Constants // nil if they need data that are missing
 	Why       error      // the error for these data
+
+	names      *datasets.About // of its columns, categories and classes; nil if they are not known
+	checkpoint string          // see [MarkCheckpoint]
+}
+
+// checkpointKey, in the metadata of a file in the folder of an unfinished run, has the digest of the checkpoint with the same weights.
+const checkpointKey = constantsPrefix + "checkpoint"
+
+// MarkCheckpoint records that a file has the weights of the checkpoint with a digest. The files of a finished run need no mark.
+func MarkCheckpoint(file *ModelFile, digest string) { file.checkpoint = digest }
+
+// WarnIfStale returns a warning if a file with weights is that of a run which has been continued since it was written; else nil.
+func WarnIfStale(path string) []string {
+	info, err := runlog.ReadRunInfo(filepath.Dir(path))
+	if err != nil || !info.Finished.IsZero() || !slices.Contains([]string{"params.safetensors", "model.safetensors"}, filepath.Base(path)) {
+		return nil
+	}
+	if _, metadata, err := checkpoint.ReadWeights(path); err != nil || metadata[checkpointKey] == info.Digest {
+		return nil
+	}
+	return []string{fmt.Sprintf("params: %s is used as it is, but its run has not finished, and may have other weights at step %d: `%s` writes those",
+		path, info.Steps, runlog.CommandLine("coordinator", "params", "export", "--run", filepath.Dir(path)))}
 }
 
 // NewModelFile returns the model of an experiment with the parameters of a checkpoint.
@@ -31,7 +57,7 @@ func NewModelFile(cfg *experiment.Config, cut *checkpoint.Cut) (*ModelFile, erro
 	if facts != nil {
 		parts, err := BuildFrom(cfg, Own{}, facts, false)
 		if err != nil { // for example because the model's file is missing
-			return &ModelFile{Model: cfg.Model.Kind, Params: params, Constants: &facts.Constants}, nil
+			return &ModelFile{Model: cfg.Model.Kind, Params: params, Constants: &facts.Constants, names: namesOf(facts.Data)}, nil
 		}
 		return parts.ModelFile(params)
 	}
@@ -44,7 +70,7 @@ func NewModelFile(cfg *experiment.Config, cut *checkpoint.Cut) (*ModelFile, erro
 
 func (m *Model) ModelFile(params []checkpoint.Tensor) (*ModelFile, error) {
 	c := m.Constants()
-	file := &ModelFile{Model: m.ModelName(), Params: params, Constants: &c}
+	file := &ModelFile{Model: m.ModelName(), Params: params, Constants: &c, names: namesOf(datasets.AboutOf(m.Data, nil))}
 	if m.Own {
 		return file, nil
 	}
@@ -73,6 +99,16 @@ func (m *ModelFile) write(path string, more []checkpoint.Tensor) error {
 		metadata[constantsPrefix+"note"] = fmt.Sprintf("the base and the scaling of the data are not in this file: %v", m.Why)
 	}
 	metadata["format"], metadata["model"] = "kelvin", m.Model
+	if m.names != nil {
+		text, err := json.Marshal(m.names)
+		if err != nil {
+			return err
+		}
+		metadata[columnsKey] = string(text)
+	}
+	if m.checkpoint != "" {
+		metadata[checkpointKey] = m.checkpoint
+	}
 	if m.Network != "" {
 		metadata[constantsPrefix+"network"] = m.Network
 	}

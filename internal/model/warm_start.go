@@ -2,6 +2,7 @@ package model
 
 import (
 	"cmp"
+	"reflect"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
@@ -11,17 +12,19 @@ import (
 // BuildWarm is [BuildWith] for a training that begins at the weights in the file params; "" means those of train.params, if it is
 // set. Weights only describe an energy together with the base and the scaling that they were trained with, so the model takes these from the
 // file instead of fitting them to its own rows. It cannot if the file has none, or if the experiment asks for another kind of base or another
-// scaling. [StartsElsewhere] reports that, and [Model.Begin] the faults of the file.
+// scaling, or if the columns or their categories are not the same by name. [StartsElsewhere] reports that, and [Model.Begin] the faults of the file.
 func BuildWarm(cfg *experiment.Config, o Own, params string) (*Model, error) {
+	earlier := earlierWeights(cfg, params)
+	stored := earlier.constants
+	o.like = earlier.names
 	if KindOf(cfg) == Scales {
-		cfg = onLevelsOf(earlierConstants(cfg, params), cfg)
+		cfg = onLevelsOf(stored, cfg)
 	}
 	cold, err := build(cfg, o, nil, nil, true) // only the built model shows which constants the experiment has
 	if err != nil {
 		return nil, err
 	}
-	stored := earlierConstants(cold.Config, params)
-	if stored == nil || !cold.canAdopt(*stored) {
+	if stored == nil || !cold.identityWith(earlier).sameColumns() || !cold.canAdopt(*stored) {
 		return cold, nil
 	}
 	fitted := cold.Constants()
@@ -51,9 +54,9 @@ func onLevelsOf(stored *Constants, cfg *experiment.Config) *experiment.Config {
 	return cfg
 }
 
-// earlierConstants returns the constants in the file params, or else in that of train.params; nil if there are none. It ignores errors:
+// earlierWeights returns the content of the file params, or else of that of train.params; it is empty if there is none. It ignores errors:
 // files of Potts models have other formats, and [Model.Begin] reports the rest.
-func earlierConstants(cfg *experiment.Config, params string) *Constants {
+func earlierWeights(cfg *experiment.Config, params string) *weightsFile {
 	var w *weightsFile
 	switch {
 	case params != "":
@@ -61,10 +64,16 @@ func earlierConstants(cfg *experiment.Config, params string) *Constants {
 	case cfg.Train.Params != "":
 		w, _ = readKeptWeights(cfg)
 	}
-	if w == nil {
-		return nil
+	return cmp.Or(w, &weightsFile{})
+}
+
+// SameWarmStart reports whether train.params has the same tensors in two experiments, or is left out in both.
+func SameWarmStart(a, b *experiment.Config) bool {
+	one, other := earlierWeights(a, ""), earlierWeights(b, "")
+	if (one.constants == nil) != (other.constants == nil) || one.constants != nil && one.constants.Differs(*other.constants) != "" {
+		return false
 	}
-	return w.constants
+	return reflect.DeepEqual(one.tensors, other.tensors)
 }
 
 // canAdopt reports whether the constants of another model can replace those that were fitted to the rows.
@@ -77,7 +86,7 @@ func (m *Model) canAdopt(stored Constants) bool {
 		(stored.channels == nil) == (fitted.channels == nil) &&
 		len(stored.Fitted) == len(fitted.Fitted) &&
 		stored.sameContextKinds(fitted)
-	if !sameKinds || len(stored.Data.Scale) != m.Data.Dim || !sameColumns(stored.transform, fitted.transform) {
+	if !sameKinds || len(stored.Data.Scale) != m.Data.Dim || !sameLayout(stored.transform, fitted.transform) {
 		return false
 	}
 	// A scaling that is not fitted is the user's statement about the units of these rows. A transform takes the rows in their own units.
@@ -86,8 +95,8 @@ func (m *Model) canAdopt(stored Constants) bool {
 	return fitsScaling || fitted.transform != nil || sameScaling(stored.Data, fitted.Data)
 }
 
-// sameColumns reports whether two transforms have their categories in the same coordinates, or are both nil.
-func sameColumns(a, b *columns.Transform) bool {
+// sameLayout reports whether two transforms have their categories in the same coordinates, or are both nil.
+func sameLayout(a, b *columns.Transform) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
@@ -96,17 +105,20 @@ func sameColumns(a, b *columns.Transform) bool {
 	})
 }
 
-// StartsElsewhere says why a training of m that begins with the weights in the file params does not begin at that file's model; "" if it
-// does, or if the file has only weights.
-func StartsElsewhere(m *Model, params string) string {
-	stored := earlierConstants(m.Config, params)
-	if stored == nil {
-		return ""
+// StartsElsewhere returns warnings for a training of m that begins with the weights in the file params: how its data differ from those of
+// that file's model, and why it does not begin at that model.
+func StartsElsewhere(m *Model, params string) []string {
+	earlier := earlierWeights(m.Config, params)
+	warnings := m.otherData(earlier)
+	if params != "" {
+		warnings = append(warnings, WarnIfStale(params)...)
 	}
-	what := stored.Differs(m.Constants())
-	if what == "" {
-		return ""
+	if earlier.constants == nil || !m.identityWith(earlier).sameColumns() {
+		return warnings
 	}
-	return "the training does not begin at the earlier model, since " + what + " cannot be kept: " +
-		"use the same model.base, loss and scaling of the data as its training did"
+	if what := earlier.constants.Differs(m.Constants()); what != "" {
+		warnings = append(warnings, "the training does not begin at the earlier model, since "+what+" cannot be kept: "+
+			"use the same model.base, loss and scaling of the data as its training did")
+	}
+	return warnings
 }

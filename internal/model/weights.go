@@ -3,9 +3,12 @@ package model
 import (
 	"bytes"
 	"fmt"
+	"path/filepath"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/cuts"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -16,6 +19,7 @@ type weightsFile struct {
 	path      string
 	tensors   []checkpoint.Tensor // parameters of the network
 	constants *Constants          // nil if the file has none
+	names     *datasets.About     // of the columns, categories and classes of its model; nil if they are not known
 	notes     []string
 }
 
@@ -24,7 +28,30 @@ func readWeights(path string) (*weightsFile, error) {
 	if err != nil {
 		return nil, fmt.Errorf("params: %w", err)
 	}
-	return newWeightsFile(path, tensors, metadata)
+	w, err := newWeightsFile(path, tensors, metadata)
+	if err == nil && w.names == nil && w.constants != nil {
+		w.names = namesBeside(path, *w.constants)
+	}
+	return w, err
+}
+
+// namesBeside returns the names for a file of an earlier version from the checkpoints in its folder; nil unless it lies in the folder of a
+// run with these constants.
+func namesBeside(path string, constants Constants) *datasets.About {
+	store := checkpoint.Store{Dir: filepath.Join(filepath.Dir(path), CutsFolder)}
+	steps, _ := store.Steps() // none outside of a run
+	if len(steps) == 0 {
+		return nil
+	}
+	tensors, err := cuts.LoadFacts(store, steps[len(steps)-1])
+	if err != nil {
+		return nil
+	}
+	facts, err := DecodeFacts(tensors)
+	if err != nil || facts == nil || constants.Differs(facts.Constants) != "" {
+		return nil
+	}
+	return namesOf(facts.Data)
 }
 
 // readKeptWeights reads the file of train.params, which an experiment may carry in memory.
@@ -43,6 +70,9 @@ func readKeptWeights(cfg *experiment.Config) (*weightsFile, error) {
 func newWeightsFile(path string, tensors []checkpoint.Tensor, metadata map[string]string) (w *weightsFile, err error) {
 	w = &weightsFile{path: path}
 	if w.tensors, w.constants, err = TakeConstants(tensors, metadata); err != nil {
+		return nil, fmt.Errorf("params: %s: %w", path, err)
+	}
+	if w.names, err = namesIn(metadata); err != nil {
 		return nil, fmt.Errorf("params: %s: %w", path, err)
 	}
 	return w, nil
@@ -123,6 +153,9 @@ func FirstWeights(m *Model, params string) (theta []float32, notes []string, err
 	if len(w.tensors) == 0 && w.constants != nil && m.Config.Model.FromFile() {
 		return nil, notes, nil
 	}
+	if w, err = m.carried(w); w == nil || err != nil {
+		return nil, notes, err
+	}
 	theta, renamed, err := w.fit(m.Network)
 	return theta, append(notes, renamed...), err
 }
@@ -134,8 +167,14 @@ func (m *Model) WithParams(cut *checkpoint.Cut, path string, own Own) (_ *Model,
 	if err != nil {
 		return nil, nil, err
 	}
-	if notes, err = w.into(cut, m.Network); err != nil || w.constants == nil {
-		return m, notes, err
+	if notes, err = w.into(cut, m.Network); err != nil {
+		return m, nil, err
+	}
+	if text := m.identityWith(w).describeColumns(); text != "" {
+		notes = append(notes, fmt.Sprintf("params: %s: the run's data differ from those of the file's model: %s; its weights are used by position", w.path, text))
+	}
+	if w.constants == nil {
+		return m, notes, nil
 	}
 	what := w.constants.Differs(m.Constants())
 	if what == "" {

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/trajectory"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -143,6 +144,9 @@ func (f folder) writeCutFiles(cfg *experiment.Config, cut *checkpoint.Cut, param
 	}
 	if params != nil {
 		m.Params = params
+	}
+	if info.Finished.IsZero() {
+		model.MarkCheckpoint(m, cut.Digest)
 	}
 	if err := f.writeModel(m); err != nil {
 		return err

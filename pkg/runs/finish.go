@@ -126,6 +126,7 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 	if records, err := runlog.ReadMetrics(r.folder.dir); err == nil { // a run ends well even if its metrics could not be written
 		evaluate.AddRate(ev, records)
 	}
+	r.addMismatches(ev)
 	r.parts.Trouble(ev, r.loop.Lasting())
 	ev.Notes = append(ev.Notes, r.warnings...)
 	ev.Kept = keptStep(r.loop)

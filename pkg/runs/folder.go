@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -24,7 +25,7 @@ const (
 	modelFile      = "model.safetensors"
 	samplesFile    = "samples.npz"
 	evaluationFile = stored.EvaluationFile
-	cutsFolder     = "cuts"
+	cutsFolder     = model.CutsFolder
 )
 
 // ErrRunExists is returned if a new run would use the folder of an existing one, ErrNoRun if a folder has no run.

@@ -119,6 +119,9 @@ func OpenRun(ctx context.Context, dir string, opts OpenOptions) (*Run, error) {
 			return nil, err
 		}
 		notes = append(notes, taken...)
+		if params != "" {
+			notes = append(notes, model.WarnIfStale(params)...)
+		}
 	}
 	parts = parts.WithKeptStep(kept)
 	b, t, err := parts.Open(ctx, opts.Backend)

@@ -56,14 +56,15 @@ func (r *run) announce() {
 	for _, note := range r.parts.Data.Notes {
 		r.note(runlog.Note{Code: "data", Text: "data: " + note, Warning: true})
 	}
-	for _, note := range (*model.Model)(r.parts).Conditioning().Notes {
+	m := (*model.Model)(r.parts)
+	for _, note := range append(m.Conditioning().Notes, m.Leakage()...) {
 		if note.Code != model.CodeColumnScales || r.parts.Data.ScaleNote() == "" { // that note has the same advice
 			note.Text = "data: " + note.Text
 			r.note(note)
 		}
 	}
-	if m, ok := r.parts.Network.(interface{ Notes() []string }); ok {
-		for _, note := range m.Notes() {
+	if network, ok := r.parts.Network.(interface{ Notes() []string }); ok {
+		for _, note := range network.Notes() {
 			r.note(runlog.Note{Code: "model", Text: "model: " + note, Warning: true})
 		}
 	}

@@ -39,22 +39,30 @@ func (opts Options) withDefaults(ctx context.Context, name string) Options {
 	return opts
 }
 
-// asResumed returns the experiment with the defaults and choices that the run in dir began with.
-func asResumed(cfg *experiment.Config, dir string) *experiment.Config {
+// asResumed returns the experiment with the defaults, the choices and the files that the run in dir began with.
+func asResumed(cfg *experiment.Config, dir string) (_ *experiment.Config, given replaced) {
 	began, err := LoadExperiment(dir)
 	if err != nil { // run.changes reports the error
-		return cfg
+		return cfg, given
 	}
 	cfg = cfg.Clone()
 	cfg.KeepDefaults(began)
 	if undecided(cfg) {
 		cfg.Loss.DataNoise = began.Loss.DataNoise
 	}
+	given.order = model.KeepColumnOrder(cfg, began)
+	if kept := model.WithExportsOf(began, cfg); kept != nil {
+		given.exports, cfg = cfg, kept
+	}
+	before := cfg.Clone()
 	folder{dir: dir}.readKept(cfg, began)
+	if !slices.Equal(before.DataFiles(), cfg.DataFiles()) {
+		given.data = before
+	}
 	if info, err := runlog.ReadRunInfo(dir); err == nil {
 		cfg.Reopen(info.StepsWanted)
 	}
-	return cfg
+	return cfg, given
 }
 
 // buildParts reads the data and builds the model. The notes are about the data of a resumed run.

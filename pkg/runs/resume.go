@@ -30,6 +30,9 @@ func (r *run) resume(cut *checkpoint.Cut, skipped []error) (err error) {
 	for _, note := range r.notes {
 		r.show.Log(note)
 	}
+	for _, n := range r.mismatches {
+		r.note(n)
+	}
 	if text := backend.OtherBits(r.info.Fingerprint, r.backend.Fingerprint().String()); text != "" {
 		r.note(runlog.Note{Code: "other_machine", Step: cut.Step, Text: text, Warning: true})
 	}

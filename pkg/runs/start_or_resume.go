@@ -17,7 +17,14 @@ func (r *run) complete(cut *checkpoint.Cut) *Summary {
 	if err != nil { // resuming makes it again
 		return nil
 	}
+	r.addMismatches(ev)
+	for _, n := range r.mismatches {
+		r.opts.Events.Note(n)
+	}
 	if r.opts.Progress != nil {
+		for _, n := range r.mismatches {
+			fmt.Fprintln(r.opts.Progress, n.Text)
+		}
 		fmt.Fprintf(r.opts.Progress, "the run in %s is complete already\n", r.folder.dir)
 	}
 	return &Summary{Dir: r.folder.dir, Steps: r.info.Steps, Seconds: r.info.Seconds, Digest: r.info.Digest, Evaluation: ev}

@@ -149,6 +149,9 @@ type run struct {
 	camera   *evaluation.Camera // nil until a page is open
 	noting   sync.Mutex         // see evaluationNote
 	compiled func()             // ends the message about waiting for the first step; may be nil
+
+	replaced   replaced      // in a resumed run
+	mismatches []runlog.Note // warnings that these are not the run's
 }
 
 // quietly is how long the first step may take before the user gets an explanation.
@@ -167,8 +170,9 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 	}()
 	given := cfg
 	opts = opts.withDefaults(ctx, cfg.Name)
+	var others replaced
 	if opts.Resume {
-		cfg = asResumed(cfg, opts.Out)
+		cfg, others = asResumed(cfg, opts.Out)
 	}
 	choose := undecided(cfg) && !opts.Resume
 	if choose { // everything else is checked before the noise is chosen
@@ -182,7 +186,7 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 	if err := checkParts(ctx, parts, opts); err != nil {
 		return nil, err
 	}
-	r := &run{opts: opts, parts: parts, folder: folder{dir: opts.Out}, lastCut: -1, notes: notes}
+	r := &run{opts: opts, parts: parts, folder: folder{dir: opts.Out}, lastCut: -1, notes: notes, replaced: others}
 	var cut *checkpoint.Cut
 	var skipped []error
 	unlock, err := r.lockFolder(ctx)
@@ -195,6 +199,9 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 	defer func() { err = errors.Join(err, unlock()) }()
 	if opts.Resume {
 		if cut, skipped, err = r.checkResume(); err != nil {
+			return nil, err
+		}
+		if r.mismatches, err = r.checkIdentity(ctx); err != nil {
 			return nil, err
 		}
 		r.folder.removeTemporary()
@@ -320,7 +327,7 @@ func (r *run) start() (err error) {
 	for _, note := range notes {
 		r.note(runlog.Note{Code: "params", Text: note})
 	}
-	if why := model.StartsElsewhere((*model.Model)(r.parts), r.opts.Params); why != "" {
+	for _, why := range model.StartsElsewhere((*model.Model)(r.parts), r.opts.Params) {
 		r.note(runlog.Note{Code: "params", Text: why, Warning: true})
 	}
 	if err := r.writeExperiment(); err != nil {

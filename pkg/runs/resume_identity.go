@@ -1,0 +1,78 @@
+package runs
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+
+	"github.com/kelvin-ebm/kelvin/internal/data/shards"
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+)
+
+// A run continues with its own copies of the data and of a network from Python. This file compares them with what the caller has given.
+
+// The codes of the warnings about a resumed run.
+const (
+	codeOtherData    = "other_data"
+	codeOtherNetwork = "other_network"
+)
+
+// replaced has the caller's experiment as it was before the run's own files took the place of its files. A field is nil if none did.
+type replaced struct {
+	data, exports *experiment.Config
+	order         bool // of data.columns or data.context
+}
+
+// checkIdentity returns warnings about the caller's data and exports that are not the run's, and an error for another network.
+func (r *run) checkIdentity(ctx context.Context) (warnings []runlog.Note, err error) {
+	warn := func(code, format string, args ...any) {
+		warnings = append(warnings, runlog.Note{Code: code, Text: fmt.Sprintf(format, args...), Warning: true})
+	}
+	own := r.parts.Config
+	var found model.DataDifference
+	if given := r.replaced.data; given != nil && r.opts.Data == nil && !isGone(given) {
+		if found, err = model.CompareData(own, given); err != nil {
+			found.Text = "the run's own could not be compared with them: " + err.Error()
+		}
+	}
+	switch {
+	case found.Text != "" && !found.OnlyOrder:
+		warn(codeOtherData, "resume: the data are not those of the run in %s: %s; it continues with the data that it began with, and ignores these; to train on them, use another --out",
+			r.folder.dir, found.Text)
+	case found.OnlyOrder || r.replaced.order || model.IsReordered((*model.Model)(r.parts)):
+		warn(codeOtherData, "resume: the columns of the data are in another order than in the run in %s; they are matched by name, and arrays of the model keep the run's order", r.folder.dir)
+	}
+	if r.replaced.exports == nil {
+		return warnings, nil
+	}
+	differences, err := model.CompareExports(ctx, own, r.replaced.exports, r.parts.Data)
+	if errors.Is(err, model.ErrOtherNetwork) {
+		return nil, fmt.Errorf("resume: the experiment is not the run's: model.path has %w; use the network of %s, or another --out for a new run", err, r.folder.path(evaluation.ExperimentFile))
+	}
+	for _, d := range differences {
+		warn(codeOtherNetwork, "resume: the run in %s continues with %s that it began with, not with yours: %s; if you have changed it, use another --out", r.folder.dir, d.Part, d.How)
+	}
+	return warnings, err
+}
+
+// isGone reports whether the data of an experiment no longer exist, as after a run has been sent to another machine with its copies.
+func isGone(cfg *experiment.Config) bool {
+	if shards.Scattered(cfg.DataPath()) {
+		files, err := shards.Files(cfg.DataPath(), datasets.IsJunk)
+		return err != nil || len(files) == 0
+	}
+	_, err := os.Stat(cfg.DataPath())
+	return err != nil
+}
+
+// addMismatches adds the warnings about a resumed run to an evaluation's findings, for callers that see no progress.
+func (r *run) addMismatches(ev *evaluation.Evaluation) {
+	for _, n := range r.mismatches {
+		ev.DataFindings = append(ev.DataFindings, evaluation.Trouble{Key: n.Code, Text: n.Text})
+	}
+}
