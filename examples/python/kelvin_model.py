@@ -832,6 +832,30 @@ def _exported(model: Any, example: tuple[Any, ...], train: bool, rowwise: bool, 
     return program
 
 
+def has_current_weights(run: str) -> bool:
+    """Reports whether params.safetensors has the weights that a run uses. It has earlier ones while a training continues, and after that
+    was interrupted."""
+    import json
+
+    from safetensors import safe_open
+
+    info, params = os.path.join(run, "run.json"), os.path.join(run, "params.safetensors")
+    if not os.path.exists(info):  # the files were copied out of their run
+        return True
+    with open(info, encoding="utf-8") as file:
+        state = json.load(file)
+    if state.get("finished") or not os.path.exists(params):
+        return bool(state.get("finished"))
+    with safe_open(params, "numpy") as file:
+        return bool((file.metadata() or {}).get("kelvin.checkpoint") == state.get("digest"))
+
+
+def _warn_of_earlier_weights(run: str) -> None:
+    if not has_current_weights(run) and os.path.exists(os.path.join(run, "params.safetensors")):
+        text = f"{run}: its training has not finished, and params.safetensors is loaded although it may have earlier weights"
+        warnings.warn(f"{text}: resume the training, or use Run.load_into of the package kelvin", stacklevel=3)
+
+
 def load(model, run):
     """Puts the trained weights of a run's folder into a module of the class that was exported, and returns the module. It is the network
     alone, without the base and the scaling of the model: see energy.
@@ -841,6 +865,7 @@ def load(model, run):
     import torch
     from safetensors.torch import load_file
 
+    _warn_of_earlier_weights(run)
     given, model = model, unwrapped(model)
     trained, own, weights = load_file(os.path.join(run, "params.safetensors")), model.state_dict(), {}
     version, read, iterations = 0, set(), []
@@ -1264,6 +1289,7 @@ def load_jax(params, run):
     import jax
     from safetensors.numpy import load_file
 
+    _warn_of_earlier_weights(run)
     weights = {}
     for path in [*glob.glob(os.path.join(glob.escape(run), "model-*.safetensors")), os.path.join(run, "params.safetensors")]:
         weights.update(load_file(path))

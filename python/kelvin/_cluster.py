@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import hashlib
+import json
 import os
 import re
 import secrets
@@ -14,6 +16,7 @@ from ._job import Job, metadata_flags
 from ._run import Run
 
 _LONGEST_NAME = 63
+_OUT_LABEL = "out"  # of a job whose name is made of its folder, with the mark of that folder
 
 
 def submit(
@@ -48,7 +51,9 @@ def submit(
     It takes the arguments of `kelvin.train`. These differ:
 
     out: the folder into which `wait` downloads the run, new or empty; by default runs/NAME.
-    resume: if the cluster has a job of this name, return it, and continue it if it is paused. It keeps the settings with which it began.
+    resume: if the cluster has a job of this name, return it, and continue it if it is paused. It keeps the data, the network and the
+        settings with which it began, and a KelvinWarning names those that differ. If the name is made of out, and belongs to a different
+        training with another out, a new job is submitted under a longer name.
     replicas: the most that the job takes; by default one for each shard.
     callback: gets the metrics while you `wait`, and the training does not wait for it. If it returns True or raises StopIteration, the job
         is cancelled, and its last checkpoint is evaluated on this machine.
@@ -69,16 +74,29 @@ def submit(
         raise ValueError(f"upload: False with a {type(data).__name__}, want the data as the path of files that the replicas can read")
     if resume and name is None and out is None:
         raise ValueError("resume: needs the job's name: give name or out")
-    name = _checked(name) if name is not None else _name_for(out)
     folder = None if out is None else os.path.abspath(out)
-    if resume and (job := _resumed(name, connection, folder, callback, progress, steps or sections.get("train", {}).get("steps"))):
-        return job
-    if folder is not None:
+    mark = _mark_of(folder) if name is None and folder else None
+    name = _checked(name) if name is not None else _name_for(out)
+    job = None
+    if resume:
+        if mark and (job := _find(_longer_name(name, mark), connection, folder, callback, progress)):
+            name = job.name
+        job = job or _find(name, connection, folder, callback, progress)
+    if job is None and folder is not None:
         _experiment.check_free(folder)
     with _experiment.prepare(data, network, model, steps, labels, read, warm_start, sections, context=context, name=name) as experiment:
-        flags = [*experiment.flags, *metadata_flags(experiment), f"--min-replicas={min_replicas}", f"--priority={priority}"]
+        flags = [*experiment.flags, *([] if experiment.params is None else ["--params", experiment.params])]
+        if job:
+            found = json.loads(connection.run("submit", experiment.file, *flags, "--compare-with", name))
+            if not (mark and folder and _is_of_another_folder(job, mark, folder, found)):
+                return _resumed(job, connection, found, experiment.steps)
+            _experiment.check_free(folder)
+            name = _longer_name(name, mark)
+            flags += ["--name", name]
+            _program.warn(f"job {job.name} is another training: {_describe(found)}; this one is submitted as job {name}")
+        flags += [*metadata_flags(experiment), f"--min-replicas={min_replicas}", f"--priority={priority}"]
+        flags += [] if mark is None else [f"--label={_OUT_LABEL}={mark}"]
         flags += _experiment.replica_flags(replicas, experiment.sections, resume=False)
-        flags += [] if experiment.params is None else ["--params", experiment.params]
         flags += [] if time_limit is None else [f"--time-limit={time_limit:.3f}s"]
         flags += [] if upload else ["--dir", os.getcwd()]
         connection.run("submit", experiment.file, *flags, events=lambda event: None)  # warnings are events
@@ -106,22 +124,54 @@ def attach(
     return Job(_checked(name), connection, None if out is None else os.path.abspath(out), None, callback, progress)
 
 
-def _resumed(
-    name: str, connection: Connection, folder: str | None, callback: _callback.Callback | None, progress: bool, steps: int | None
-) -> Job | None:
-    """Continues the job of a name; None if the cluster has none."""
+def _find(name: str, connection: Connection, folder: str | None, callback: _callback.Callback | None, progress: bool) -> Job | None:
+    """The job of a name; None if the cluster has none."""
     try:
-        job = Job(name, connection, folder, None, callback, progress)
+        return Job(name, connection, folder, None, callback, progress)
     except _program.KelvinError as error:
         if error.code != "not_found":
             raise
         return None
-    status = job.status
+
+
+def _is_of_another_folder(job: Job, mark: str, folder: str, differences: dict[str, Any]) -> bool:
+    """Reports whether a job is another training, whose name merely comes from the same last part of a path. differences are those of
+    `coordinator submit --compare-with`."""
+    earlier = job.status.details.get("labels", {}).get(_OUT_LABEL)
+    if earlier == mark or job._holds_result(folder):
+        return False
+    # A job without the label may have this folder, and earlier versions continued it with its own settings.
+    return bool(differences["data"] or differences["network"] or earlier and differences["settings"])
+
+
+def _resumed(job: Job, connection: Connection, differences: dict[str, Any], steps: int | None) -> Job:
+    """Continues a job, and warns of what it does not take from this call."""
+    status, name = job.status, job.name
     if steps is not None and steps != status.steps:
         raise ValueError(f"steps: {steps}, but job {name} has {status.steps}: to train longer, submit another with warm_start=job.wait()")
+    if text := _describe(differences):
+        _program.warn(f"resume: job {name} keeps what it began with, and ignores this call: {text}; to train on these, give another name")
+    elif differences["order"]:
+        _program.warn(f"resume: the columns of the data are in another order than in job {name}; arrays of its model keep the job's order")
     if status.details["desired"] == "pause" and not status.done:
         connection.run("resume", name)
     return job
+
+
+def _describe(differences: dict[str, Any]) -> str:
+    subjects = {"data": "the data differ", "network": "the network differs", "settings": "the settings differ"}
+    if differences["data"] or differences["network"]:  # many settings follow from these
+        del subjects["settings"]
+    return "; ".join(f"{subject} ({differences[key]})" for key, subject in subjects.items() if differences[key])
+
+
+def _mark_of(folder: str) -> str:
+    """Digits that tell folders with the same last part apart."""
+    return hashlib.sha256(os.fsencode(folder)).hexdigest()[:8]
+
+
+def _longer_name(name: str, mark: str) -> str:
+    return f"{name[: _LONGEST_NAME - len(mark) - 1].rstrip('-')}-{mark}"
 
 
 def _checked(name: str) -> str:

@@ -6,7 +6,6 @@ that begins with VERDICT, or "" if the two agree.
 
 from __future__ import annotations
 
-import dataclasses
 import glob
 import json
 import os
@@ -30,7 +29,6 @@ _SCANNED_NUMBERS = 1 << 15  # of the states among which Kelvin looks for extreme
 _WIDENINGS = (2, 4)  # of states around their mean, as on hotter rungs
 _NEGLIGIBLE = 50  # nats above the samples, plus one for each coordinate
 _BACKEND_RTOL = 1e-4  # sums of many terms in float32
-_SAME_MODEL_RTOL = 0.1  # earlier exports have spectral norms that are a few per cent off in each layer
 _TAPE_RTOL = {"float32": 2e-6, "float64": 1e-9}  # by the type of the function's constants
 _SITES_ATOL = 0.02  # nats, the default standard error of log Z
 _SITES_SHARE = 0.25  # of the samples, at which the energies must differ
@@ -128,36 +126,6 @@ def trained_states(data: np.ndarray, folder: str) -> np.ndarray:
         with np.load(path) as samples:
             states += [scanned(samples["x"])] if samples["x"][0].size == states[0].shape[1] else []
     return _network_inputs(np.concatenate(states), folder)
-
-
-def for_resuming(reference: Reference, data: np.ndarray, folder: str) -> Reference:
-    """Replaces an export by the one with which the run in a folder began, if both are of the same model; else the program will refuse it.
-
-    Another version of the exporter writes other bytes, and may have corrected the function a little, so the energies decide. The run
-    continues with its own export, so any difference beyond rounding is a warning.
-    """
-    stored = stored_keys(reference.keys, folder)
-    x = scanned(data).astype("float32")
-    if stored == reference.keys or len(x) == 0:
-        return reference
-    if reference.noise:
-        x = np.column_stack([x, np.ones(len(x))])
-    try:
-        before, now = (
-            evaluate(keys, reference.with_contexts(x), ["--backend", "go", *reference.flags])["go"].energy
-            for keys in (stored, reference.keys)
-        )
-    except _program.KelvinError:  # for example, the run has states of another size
-        return reference
-    differences, typical = np.abs(before - now), np.median(np.abs(now))
-    if not np.median(differences) <= _SAME_MODEL_RTOL * typical:
-        return reference
-    if not np.allclose(before, now, rtol=_BACKEND_RTOL, atol=_BACKEND_RTOL * typical):
-        _program.warn(
-            f"the run in {folder} continues with the model that it began with, not with yours: their initial energies differ by up to "
-            f"{differences.max():.3g}, where {typical:.3g} is typical; if you have changed the model, train it into another folder"
-        )
-    return dataclasses.replace(reference, keys=stored)
 
 
 def stored_keys(keys: dict[str, Any], folder: str) -> dict[str, Any]:

@@ -10,15 +10,22 @@ import os
 import secrets
 import tempfile
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any, Protocol
 
 import numpy as np
 
 from . import _checks, _comparison, _data, _frames, _keywords, _program
 from ._samples import Samples
 
-if TYPE_CHECKING:
-    from ._run import Run
+
+class Run(Protocol):
+    """What these questions need of a `kelvin.Run`."""
+
+    folder: str
+
+    def _process(self) -> _program.Session: ...
+
+    def _ask(self, call: str, **fields: Any) -> dict[str, Any]: ...
 
 
 @dataclasses.dataclass(frozen=True)

@@ -6,7 +6,7 @@ import dataclasses
 import json
 import os
 import sys
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any
 
 import numpy as np
@@ -22,16 +22,18 @@ class ContextData:
     data: Any
     names: list[str] | None = None
     contexts: np.ndarray | None = None
+    repeats: np.ndarray | None = None  # how often each row of the arrays is trained on
 
-    def keys(self, read: dict[str, Any], folder: str, resumed: str | None) -> tuple[dict[str, Any], _frames.Schema]:
+    def keys(self, read: dict[str, Any], folder: str, schema_of: Callable[[Any], _frames.Schema]) -> tuple[dict[str, Any], _frames.Schema]:
         """Writes the data into a folder if needed. Returns the section `data` with the user's keys, and the schema of a frame."""
         if self.contexts is not None:
             path = os.path.join(folder, "data.npz")
-            np.savez(path, x=self.data, context=self.contexts)
-            return {"dataset": "npz", "path": path, "array": "x", "context": "context", **read}, {}
+            more: dict[str, Any] = {} if self.repeats is None else {"repeats": self.repeats}
+            np.savez(path, x=self.data, context=self.contexts, **more)
+            return {"dataset": "npz", "path": path, "array": "x", "context": "context", **{name: name for name in more}, **read}, {}
         if _data.is_files(self.data):
             return {**_data.keys(self.data, None, folder), "context": self.names, **read}, {}
-        schema = _frames.load(resumed) or _frames.describe(self.data)
+        schema = schema_of(self.data)
         keys = _frames.training_keys(self.data, schema, {"categories": ["*"], **read}, folder, default_model=True)
         return {**keys, "context": self.names}, schema
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import glob
 import json
 import os
+import unicodedata
 from typing import Any
 
 import numpy as np
@@ -47,11 +48,12 @@ def is_frame(data: Any) -> bool:
     return (hasattr(data, "to_csv") or hasattr(data, "write_csv")) and getattr(data, "ndim", 2) == 2
 
 
-def keys(data: Any, labels: Any, folder: str, as_table: bool = False) -> dict[str, Any]:
+def keys(data: Any, labels: Any, folder: str, as_table: bool = False, repeats: np.ndarray | None = None) -> dict[str, Any]:
     """Writes the rows into a folder if needed, and returns the keys of the section `data` that read them.
 
     A frame is written as a table, so that its columns keep their names and words are treated as on the command line. With
-    as_table, an array [n, d] of floats is declared a table; otherwise the program may choose.
+    as_table, an array [n, d] of floats is declared a table; otherwise the program may choose. repeats [n] says how often each row of an
+    array is trained on.
     """
     if is_files(data):
         if labels is not None:
@@ -67,7 +69,12 @@ def keys(data: Any, labels: Any, folder: str, as_table: bool = False) -> dict[st
         raise ValueError(f"data of shape {rows['x'].shape}: want [n, ...], a row for each state; of single numbers data[:, None]")
     if labels is not None:
         rows["y"] = array(labels)
+    if repeats is not None:
+        rows["repeats"] = repeats
+    if is_frame(data) and all(isinstance(label, str) for label in data.columns):
+        rows["column_names"] = np.array([unicodedata.normalize("NFC", label.strip()) for label in data.columns])
     path = os.path.join(folder, "data.npz")
     np.savez(path, **rows)  # type: ignore[arg-type]
     table = {"table": True} if as_table and rows["x"].ndim == 2 and rows["x"].dtype.kind == "f" else {}
-    return {"dataset": "npz", "path": path, **table, **({"labels": "y"} if labels is not None else {})}
+    arrays = {key: name for key, name in (("labels", "y"), ("repeats", "repeats")) if name in rows}
+    return {"dataset": "npz", "path": path, **table, **arrays}

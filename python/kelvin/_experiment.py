@@ -13,7 +13,7 @@ import tempfile
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from . import _context_data, _data, _frames, _loaders, _models, _program, _terms, _warm_start
+from . import _context_data, _data, _frames, _loaders, _models, _program, _terms, _warm_start, _weights
 from ._own_model import OwnModel
 from ._run import Run
 
@@ -47,29 +47,38 @@ def prepare(
     resumed: str | None = None,
 ) -> Iterator[Experiment]:
     """Writes the experiment for the arguments of `train`; its files exist until the context ends. resumed is the folder of a run that
-    continues, whose schema and export are kept."""
+    continues, whose schema is kept."""
     sections = dict(sections)
     model, sections["model"] = _network_and_keys(model, network)
     built_in = model is None
     if callable(sections.get("loss")) or isinstance(sections.get("loss"), Mapping):
         sections["loss"] = _terms.section(sections["loss"], built_in)
-    if _loaders.is_loader(data):
-        data, classes = _loaders.read(data)
-        labels = classes if labels is None else labels
     if context is None and "context" in (read or {}):
         read = dict(read or {})
         context = read.pop("context")
+    repeats = None
+    if _loaders.is_loader(data):
+        data, labels, context, repeats = _read_loader(data, labels, context, operator.index(sections.get("seed", 0)), resumed)
     if context is not None and labels is not None:
         raise TypeError("labels: do not work with a context: make the class a part of it, as a column of a frame or one-hot")
     joined = None if context is None else _context_data.join(data, context)
-    earlier = _earlier_run(warm_start)
+    if joined:
+        joined.repeats = repeats
+    earlier_run = _earlier_run(warm_start)
     with tempfile.TemporaryDirectory(prefix="kelvin-") as inputs, contextlib.ExitStack() as stack:
+        earlier = None if earlier_run is None else stack.enter_context(_weights.in_use(earlier_run, named=True))
+        if "loss" in sections:
+            sections["loss"] = _with_teacher_in_use(sections["loss"], stack)
         experiment = {"name": name, **sections}
-        read, own, origin = dict(read or {}), None, None if earlier is None else _warm_start.Origin.read(earlier)
+        read, own, origin = dict(read or {}), None, None if earlier is None else _warm_start.Origin.read(earlier, earlier_run)
         schema: _frames.Schema = {}
         contexts = None
+
+        def schema_of(frame: Any) -> _frames.Schema:
+            return _frames.load(resumed) or _warm_start.in_earlier_units(_frames.describe(frame), origin)
+
         if joined:
-            experiment["data"], schema = joined.keys(read, inputs, resumed)
+            experiment["data"], schema = joined.keys(read, inputs, schema_of)
         if not built_in:
             if earlier is not None:
                 model = stack.enter_context(_models.as_trained(model, earlier))
@@ -83,8 +92,7 @@ def prepare(
         if joined:
             experiment["data"] = {**read, **experiment["data"]}
         elif _data.is_frame(data) and labels is None and not _needs_csv(read, resumed):
-            stored = _frames.load(resumed)
-            schema = stored or _frames.describe(data)
+            stored, schema = _frames.load(resumed), schema_of(data)
             default_model = not any(isinstance(keys, dict) and "kind" in keys for keys in (sections["model"], sections.get("loss")))
             experiment["data"] = _frames.training_keys(data, schema, read, inputs, default_model)
             if stored and read.get("categories", ["*"]) == ["*"]:
@@ -92,10 +100,10 @@ def prepare(
             if not built_in and "categories" not in read:
                 experiment["data"].pop("categories", None)  # the model has one input for each column
         else:
-            experiment["data"] = {**_data.keys(data, labels, inputs, as_table=not built_in), **read}
+            experiment["data"] = {**_data.keys(data, labels, inputs, as_table=not built_in, repeats=repeats), **read}
         if own:
             inherited = origin.model_keys(sections) if origin and not own.inputs.field else {}
-            experiment["model"] = {**own.before_training(resumed), **inherited, **sections["model"]}
+            experiment["model"] = {**own.before_training(), **inherited, **sections["model"]}
         if not experiment["model"]:
             del experiment["model"]
         length = experiment["train"] = {**sections.get("train", {}), **({} if steps is None else {"steps": steps})}
@@ -106,6 +114,29 @@ def prepare(
         if origin:
             params = os.path.join(earlier, "model.safetensors") if earlier and built_in else origin.write(inputs)
         yield Experiment(file, flags, sections, length.get("steps"), params, schema, own)
+
+
+def _read_loader(loader: Any, labels: Any, context: Any, seed: int, resumed: str | None) -> tuple[Any, Any, Any, Any]:
+    """The rows, labels and contexts of a training on a loader, and how often each row is trained on; None if all are once."""
+    began = resumed is not None and os.path.exists(os.path.join(resumed, "experiment.yaml"))
+    if began and not _models._helper().setting(resumed, "data", "repeats"):  # earlier versions copied the rows
+        rows, classes = _loaders.read(loader, seed)
+        return rows, classes if labels is None else labels, context, None
+    rows, classes, repeats = _loaders.read_once(loader, seed)
+    if repeats is not None and (_data.is_frame(context) or hasattr(context, "to_frame")):
+        _program.warn("data: the sampler's weights are not used, since the context is a data frame: give the context as an array")
+        repeats = None
+    if repeats is not None:
+        labels, context = _loaders.once_each(labels, repeats), _loaders.once_each(context, repeats)
+    return rows, classes if labels is None else labels, context, repeats
+
+
+def _with_teacher_in_use(loss: Any, stack: contextlib.ExitStack) -> Any:
+    """The section `loss`, in which a run that is the teacher of a coupling has its present weights until the stack is closed."""
+    coupling = loss.get("coupling") if isinstance(loss, Mapping) else None
+    if not isinstance(coupling, Mapping) or not os.path.isdir(coupling.get("teacher", "")):
+        return loss
+    return {**loss, "coupling": {**coupling, "teacher": stack.enter_context(_weights.in_use(coupling["teacher"]))}}
 
 
 def _network_and_keys(model: Any, network: Any) -> tuple[Any, dict[str, Any]]:

@@ -59,12 +59,8 @@ class OwnModel:
         self.disagreement = ""  # found before the training
         self._side_effect = ""  # that disagreement, if the calls of the module change it
 
-    def before_training(self, resumed: str | None) -> dict[str, Any]:
-        """Compares the initial network, and returns the keys of the section `model`. resumed is the folder of a run that continues."""
-        if resumed is not None:
-            _terms.use_stored(self._loss, resumed)
-            if self.inputs.comparable:
-                self._reference = _comparison.for_resuming(self._reference, self.inputs.states, resumed)
+    def before_training(self) -> dict[str, Any]:
+        """Compares the initial network, and returns the keys of the section `model`."""
         keys, states = self._reference.keys, self.inputs.states
         iterations = _models.power_iterations(keys)
         with _models.borrowed(self._step.model, self._float32) as network, _models.as_trained(network, None, iterations) as energy:

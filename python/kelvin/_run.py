@@ -9,6 +9,7 @@ import operator
 import os
 import secrets
 import tempfile
+import threading
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -28,6 +29,7 @@ from . import (
     _questions,
     _report,
     _warm_start,
+    _weights,
     _whole_energy,
 )
 from ._figure import Figure
@@ -48,21 +50,26 @@ def open(folder: str | os.PathLike[str]) -> Run:
 
 
 class Run:
-    """A trained model and the history of its training. Everything is read from the folder when it is needed."""
+    """A trained model and the history of its training. Everything is read from the folder when it is needed.
+
+    Several threads may use it at once; their questions are answered one after another.
+    """
 
     def __init__(self, folder: str | os.PathLike[str]):
         self.folder = os.fspath(folder)
         self._session: tuple[list[int], _program.Session] | None = None  # and the times of the files that it has read
+        self._lock = threading.RLock()  # a session answers one request at a time
         if not os.path.exists(self._path("run.json")):
             raise FileNotFoundError(f"{self.folder}: no run.json in it, want the folder of a run")
 
     def __getstate__(self) -> dict[str, Any]:
         """A pickle contains the run's files, with its copy of the data."""
-        return {**self.__dict__, "_session": None, "_unpacked": None, "_archive": _pickles.pack(self.folder)}
+        state = {name: value for name, value in self.__dict__.items() if name != "_lock"}
+        return {**state, "_session": None, "_unpacked": None, "_archive": _pickles.pack(self.folder)}
 
     def __setstate__(self, state: dict[str, Any]) -> None:
         """Uses the folder if it still has this run, else a temporary one. Pickles of earlier versions only name theirs."""
-        self.__dict__.update(state)
+        self.__dict__.update(state, _lock=threading.RLock())
         archive = self.__dict__.pop("_archive", None)
         if archive and (state.get("_temporary") or not _pickles.is_in(archive, self.folder)):  # a temporary one ends with its owner
             self._unpacked = _pickles.Unpacked(archive)
@@ -71,7 +78,7 @@ class Run:
     def __copy__(self) -> Run:
         """A copy names the same folder, and starts its own process."""
         other = object.__new__(type(self))
-        other.__dict__.update(self.__dict__, _session=None)
+        other.__dict__.update(self.__dict__, _session=None, _lock=threading.RLock())
         return other
 
     def __deepcopy__(self, memo: Any) -> Run:
@@ -87,12 +94,15 @@ class Run:
     def _process(self) -> _program.Session:
         """The process that keeps this model. It starts at the first request, and again after the run has changed."""
         written = [os.stat(path).st_mtime_ns for path in map(self._path, ("run.json", "evaluation.json")) if os.path.exists(path)]
-        if self._session is None or self._session[0] != written or not self._session[1].alive:
-            self._session = written, _program.Session("--run", self.folder)
-        return self._session[1]
+        with self._lock:
+            if self._session is None or self._session[0] != written or not self._session[1].alive:
+                self._session = written, _program.Session("--run", self.folder)
+            return self._session[1]
 
     def _ask(self, call: str, **fields: Any) -> dict[str, Any]:
-        return self._overruled(self._process().ask(call, **fields))
+        with self._lock:
+            answer = self._process().ask(call, **fields)
+        return self._overruled(answer)
 
     @property
     def context_columns(self) -> list[str] | None:
@@ -155,10 +165,8 @@ class Run:
 
     @property
     def weights(self) -> dict[str, np.ndarray]:
-        """The trained parameters by their names."""
-        from safetensors.numpy import load_file
-
-        return load_file(self._path("params.safetensors"))
+        """The trained parameters by their names: those that `energy` and `sample` use, also after a training was interrupted."""
+        return _weights.read(self.folder)
 
     def load_into(self, model: Any) -> Any:
         """Puts the trained weights into a module of PyTorch or Flax NNX and returns it; for Equinox and params of JAX it returns a copy.
@@ -176,9 +184,10 @@ class Run:
         Categories are whole numbers [n, sites] or one-hot [n, sites, values]. On the path noise, a second argument is the noise level.
         For a conditional model it is E(y, context), with contexts [n, ...] of numbers in the units of the data; see `context_columns`.
 
-        It raises ValueError for a built-in network and for a vector field.
+        It raises ValueError for a built-in network and for a vector field. There is a KelvinWarning if the result differs from `energy`,
+        as for a model with another activation.
         """
-        return _whole_energy.build(model, self.folder, lambda: tuple(self._process().ready["context"]["shape"]))
+        return _whole_energy.build(model, self.folder, lambda: self._process().ready, self.energy)
 
     def sample(
         self,
@@ -368,7 +377,7 @@ class Run:
             points, out = os.path.join(folder, "x.npy"), os.path.join(folder, "energies.npz")
             schema = _frames.load(self)
             words = rows.dtype.kind in "OMm" and _data.is_frame(x)
-            if words or _data.is_frame(x) and _frames.has_columns_of(x, schema):
+            if words or _data.is_frame(x) and (_frames.has_columns_of(x, schema) or self._matches_by_name(x)):
                 points = _frames.write(x, schema, folder)
             else:
                 np.save(points, rows if context is None else _conditional.as_rows(self, rows))
@@ -380,6 +389,16 @@ class Run:
                 _program.warn("; ".join(summary["breaches"]))
             with np.load(out) as found:
                 return dict(found, summary=summary), rows.shape if points.endswith(".npy") else None
+
+    def _matches_by_name(self, frame: Any) -> bool:
+        """Reports whether a frame has all named columns of the model. If it has other names, it warns that they are taken by position."""
+        names = self._process().ready.get("columns", [])
+        if all(name.isdigit() for name in names) or not all(isinstance(label, str) for label in frame.columns):
+            return False
+        has = {_frames.word(label).casefold() for label in frame.columns}
+        if lacking := [name for name in names if name.casefold() not in has]:
+            _program.warn(f"x: it has no column {', '.join(lacking)}, so its columns are taken by position, as {', '.join(names)}")
+        return not lacking
 
     def log_prob(self, x: Any, *, context: Any = None, scans: int | None = None, seed: int | None = None) -> np.ndarray:
         """log p(x) of rows x [n, ...], in nats and in the units of the data; for a row with NaN, that of its known values.

@@ -253,31 +253,6 @@ def stored_paths(folder: str) -> dict[str, str]:
     return {name: os.path.abspath(os.path.join(folder, path)) for name, path in stored}
 
 
-def use_stored(loss: dict[str, Any], folder: str) -> None:
-    """Replaces the files of a section's terms by those of a run that is resumed, with a warning if they compute something else. A new export
-    cannot be compared byte by byte, since it has the initial weights of the module."""
-    stored = stored_paths(folder)
-    for item in loss.get("terms", []):
-        if path := stored.get(item.get("name")):
-            if _operations(path) != _operations(item["path"]):
-                _program.warn(
-                    f"the run in {folder} continues with the loss term {item['name']} that it began with, not with yours; "
-                    "if you have changed the term, train into another folder"
-                )
-            item["path"] = path
-
-
-def _operations(path: str) -> Any:
-    """What a term's file computes, without its weights and the places in the source."""
-    with open(path, "rb") as file:
-        content = file.read()
-    if content.startswith((b"module ", b"#loc")):
-        return re.sub(rb"(?m)^#loc.*\n| loc\(#loc\d*\)", b"", content)
-    import onnx
-
-    return [(node.op_type, list(node.input), list(node.attribute)) for node in onnx.load_from_string(content).graph.node]
-
-
 def warn_of_unused_labels() -> None:
     """Says that a module is trained without its labels, and how it can learn from them."""
     _program.warn(

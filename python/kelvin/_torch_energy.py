@@ -9,7 +9,7 @@ import numpy as np
 import torch
 
 from . import _inputs
-from ._whole_energy import Recipe
+from ._energy_recipe import Recipe
 
 
 class WholeEnergy(torch.nn.Module):

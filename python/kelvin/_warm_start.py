@@ -10,7 +10,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _data, _models
+from . import _data, _frames, _models, _program, _weights
 
 
 @dataclasses.dataclass(frozen=True)
@@ -19,10 +19,14 @@ class Origin:
 
     constants: dict[str, np.ndarray]  # the tensors "kelvin.…" of model.safetensors
     standardised: bool
+    names: dict[str, str]  # metadata by which the program matches columns, categories and classes
+    schema: _frames.Schema  # empty unless it was trained on a frame
 
     @classmethod
-    def read(cls, folder: str) -> Origin:
-        return cls(_models._helper().stored_constants(folder), _models._helper().setting(folder, "data", "standardise") == "true")
+    def read(cls, files: str, run: str | None) -> Origin:
+        """files is the folder of `_weights.in_use` for the run."""
+        standardised = _models._helper().setting(files, "data", "standardise") == "true"
+        return cls(_models._helper().stored_constants(files), standardised, _weights.names(files), _frames.load(run))
 
     @property
     def dim(self) -> int:
@@ -33,7 +37,7 @@ class Origin:
         from safetensors.numpy import save_file
 
         path = os.path.join(folder, "base.safetensors")
-        save_file(self.constants, path)
+        save_file(self.constants, path, self.names or None)
         return path
 
     def data_keys(self, read: Mapping[str, Any]) -> dict[str, Any]:
@@ -50,6 +54,19 @@ class Origin:
         return {} if any(name.startswith("kelvin.base.") for name in self.constants) else {"base": "none"}
 
 
+def in_earlier_units(schema: _frames.Schema, origin: Origin | None) -> _frames.Schema:
+    """The schema of a frame whose times count as those of the earlier model did, since its base and its weights are in these units."""
+    for name, earlier in origin.schema.items() if origin else ():
+        column = schema.get(name)
+        if column and column.kind == earlier.kind and (column.unit, column.local) != (earlier.unit, earlier.local):
+            if column.unit < earlier.unit:
+                _program.warn(
+                    f"warm start: column {name} has times in steps of {column.unit} s; it keeps the earlier model's steps of {earlier.unit} s"
+                )
+            schema[name] = dataclasses.replace(column, unit=earlier.unit, local=earlier.local)
+    return schema
+
+
 # The origins of the weights that were loaded in this process, by their digest. Parameters of JAX cannot carry an attribute, and a digest
 # also finds copies of a module.
 _loaded: dict[bytes, Origin] = {}
@@ -58,16 +75,41 @@ _untrained: set[bytes] = set()
 
 
 def load(model: Any, folder: str) -> Any:
-    """`_models.load`, after which `origin_of` knows the result."""
+    """`_models.load` with the weights that the run uses, after which `origin_of` knows the result."""
+    with _weights.in_use(folder, named=True) as files:
+        return load_files(model, files, folder)
+
+
+def load_files(model: Any, files: str, run: str) -> Any:
+    """`load` from the folder of `_weights.in_use` for a run."""
     before = _digest(model)
-    loaded = _models.load(model, folder)
+    warn_of_other_parameters(model, files, run)
+    loaded = _models.load(model, files)
     after = _digest(loaded)
     # If training has changed nothing, a new module of the same seed has these weights too. Equal digests alone do not show that, since
     # the trained weights may have been loaded in another way before.
     unchanged = after == before and after in _untrained
-    if not unchanged and os.path.exists(os.path.join(folder, "model.safetensors")):
-        _loaded[after] = Origin.read(folder)
+    if not unchanged and os.path.exists(os.path.join(files, "model.safetensors")):
+        _loaded[after] = Origin.read(files, run)
     return loaded
+
+
+def warn_of_other_parameters(model: Any, files: str, run: str) -> None:
+    """Warns if the weights of a run do not fit a tree or a module of JAX, which takes any. PyTorch's modules refuse them."""
+    if _models.is_torch_module(model):
+        return
+    import jax
+    from safetensors import safe_open
+
+    tree = model[1] if _models.is_jax(model) else model
+    trees = [tree, _models._helper().split_module(tree)[1]] if _models._helper().is_jax_module(tree) else [tree]
+    own = {jax.tree_util.keystr(key): np.shape(leaf) for tree in trees for key, leaf in jax.tree.leaves_with_path(tree)}
+    with safe_open(os.path.join(files, "params.safetensors"), "numpy") as file:
+        trained = {name: tuple(file.get_slice(name).get_shape()) for name in file.keys()}
+    if lacking := [name for name in trained if name not in own]:
+        _program.warn(f"model: it is not the network of {run}: it lacks {', '.join(lacking[:6])}, whose trained weights are left out")
+    elif other := [name for name, shape in trained.items() if own[name] != shape]:
+        _program.warn(f"model: it is not the network of {run}: {', '.join(other[:6])} has another shape, and gets that of the run")
 
 
 def origin_of(model: Any) -> Origin | None:

@@ -3,80 +3,24 @@
 from __future__ import annotations
 
 import copy
-import dataclasses
 import glob
-import math
 import os
+import warnings
 from collections.abc import Callable
 from typing import Any
 
-from . import _inputs, _models, _warm_start
+import numpy as np
+
+from . import _data, _inputs, _models, _program, _warm_start, _weights
+from ._energy_recipe import Recipe  # pickles of earlier versions look for it here
+
+_CHECKED_STATES = 7
+# The whole energy may differ from the run's by so many nats, and by this share, since a module may compute in half precision.
+_ATOL, _RTOL = 0.02, 0.02
 
 
-@dataclasses.dataclass(frozen=True)
-class Recipe:
-    """How a run calls its network."""
-
-    dim: int
-    states: str  # real, binary or categorical
-    noise: float | None  # the level of the target rung on the path noise
-    field_energy: str | None  # model.energy, if the network is a field
-    time: bool  # whether that field takes one
-    context: tuple[int, ...] | None = None  # the shape of a context of a conditional model
-
-    def conditional_energy(self, xp: Any, constants: dict[str, Any], network: Callable[..., Any], y: Any, context: Any) -> Any:
-        """E(y | x) [n], for a context for each row or one for all. Both have the type of the constants."""
-        assert self.context is not None
-        n, shape, size = y.shape[0], tuple(y.shape[1:]) or (1,), math.prod(self.context)
-        if math.prod(shape) != self.dim:
-            raise ValueError(f"y: of shape {list(y.shape)}, want a batch of states like the rows of the data, with {self.dim} numbers each")
-        if context is None:
-            raise TypeError(f"context: missing, want contexts {[n, *self.context]} as the second argument")
-        if math.prod(context.shape) != size and (context.shape[:1] != (n,) or math.prod(context.shape) != n * size):
-            raise ValueError(f"context: of shape {list(context.shape)}, want {[n, *self.context]}, or a single one")
-
-        def of_states(z: Any, u: Any) -> Any:
-            assert self.context is not None
-            return network(z.reshape(n, *shape), u.reshape(n, *self.context))
-
-        contexts = xp.broadcast_to(context.reshape(-1, size), (n, size))
-        return _models._helper().with_base(xp, constants, of_states, y.reshape(n, self.dim), contexts)
-
-    def energy(self, xp: Any, constants: dict[str, Any], network: Callable[..., Any], x: Any, sigma: Any, encoding: Any) -> Any:
-        """E(x) [n]. xp is torch or jax.numpy, and x has the type of the constants. For categories, encoding(sites, values) returns the
-        `_inputs.Encoding` of the network."""
-        n, shape = x.shape[0], tuple(x.shape[1:])
-        size = math.prod(shape)
-        if sigma is not None and self.noise is None:
-            raise TypeError("sigma: only a run with tempering={'path': 'noise'} has noise levels: leave it out")
-        if size != self.dim and (self.states != "categorical" or not shape or self.dim % size):
-            raise ValueError(f"x: of shape {list(x.shape)}, want a batch of states like the rows of the data, with {self.dim} numbers each")
-        points, indices = x.reshape(n, size), False
-        if self.states == "binary":
-            points = xp.where(points < 0, 0, points)  # data of spins have -1 for 0
-        if self.states == "categorical":
-            sites = shape if size < self.dim else shape[:-1]
-            values = self.dim // math.prod(sites)
-            if size < self.dim:
-                one_hot = xp.stack([points == value for value in range(values)], -1)
-                points = (one_hot * xp.ones_like(points)[..., None]).reshape(n, self.dim)
-            form = encoding(sites, values)
-            shape, indices = (self.dim,) if form == "flat" else (*sites, values), form == "indices"
-
-        def of_states(z: Any) -> Any:
-            states, zeros = z.reshape(n, *shape), xp.zeros_like(z[:, 0])
-            if self.noise is not None:
-                return network(states, zeros + (self.noise if sigma is None else sigma))
-            if self.field_energy is None:
-                return network(states.argmax(-1) if indices else states)
-            field = network(states, *[zeros] * self.time).reshape(n, self.dim)
-            return -(field * field).sum(1) / 2 if self.field_energy == "l2" else (z * field).sum(1)
-
-        return _models._helper().with_base(xp, constants, of_states, points)
-
-
-def build(model: Any, folder: str, context_shape: Callable[[], tuple[int, ...]]) -> Any:
-    """See `Run.whole_energy`. context_shape is only called for a conditional run."""
+def build(model: Any, folder: str, ready: Callable[[], _program.Event], energy: Callable[..., np.ndarray]) -> Any:
+    """See `Run.whole_energy`. ready returns what the run's session says of its model, and energy is `Run.energy`."""
     helper, is_torch, model = _models._helper(), _models.is_torch_module(model), _models.unwrapped(model)
     exports = {os.path.splitext(path)[1] for path in glob.glob(os.path.join(glob.escape(folder), "model-*"))}
     if not exports:
@@ -87,17 +31,53 @@ def build(model: Any, folder: str, context_shape: Callable[[], tuple[int, ...]])
     kind = helper.setting(folder, "model", "energy")
     if kind == "none":
         raise ValueError(f"{folder}: its model is a vector field, which has no energy: use run.load_into(model) or run.sample()")
-    constants = helper.energy_constants(folder)
     field_energy = kind if kind in _inputs.FIELD_ENERGIES else None
     time = field_energy is not None and _inputs.of_field(model, needs_time=False, labelled=False)[0]
-    context = context_shape() if "context_scale" in constants else None
-    recipe = Recipe(len(constants["scale"]), helper.state_kind(folder), helper.target_noise(folder), field_energy, time, context)
-    if is_torch:
-        from ._torch_energy import ConditionalEnergy, WholeEnergy
+    with _weights.in_use(folder, named=is_torch) as files:
+        constants = helper.energy_constants(files)
+        context = tuple(ready()["context"]["shape"]) if "context_scale" in constants else None
+        recipe = Recipe(len(constants["scale"]), helper.state_kind(files), helper.target_noise(files), field_energy, time, context)
+        if is_torch:
+            from ._torch_energy import ConditionalEnergy, WholeEnergy
 
-        return (WholeEnergy if context is None else ConditionalEnergy)(_warm_start.load(_copy_of_module(model), folder), constants, recipe)
-    function, params = model if _models.is_jax(model) else helper.split_module(model)
-    return _in_jax((function, _models.load(copy.deepcopy(params), folder)), constants, recipe)
+            network = _warm_start.load_files(_copy_of_module(model), files, folder)
+            whole: Any = (WholeEnergy if context is None else ConditionalEnergy)(network, constants, recipe)
+        else:
+            function, params = model if _models.is_jax(model) else helper.split_module(model)
+            _warm_start.warn_of_other_parameters((function, params), files, folder)
+            whole = _in_jax((function, _models.load(copy.deepcopy(params), files)), constants, recipe)
+    if difference := _difference(whole, constants, recipe, ready, energy):
+        _program.warn(
+            f"model: it does not compute the network of {folder}: with the run's weights, its whole energy differs from run.energy by "
+            f"up to {difference:.3g}; the result is the energy of your model: give the one that was trained"
+        )
+    return whole
+
+
+def _difference(
+    whole: Any, constants: dict[str, Any], recipe: Recipe, ready: Callable[[], _program.Event], energy: Callable[..., np.ndarray]
+) -> float:
+    """The largest difference from the run's energy at a few states near the data; 0 if it is rounding, or cannot be measured."""
+    random = np.random.default_rng(0)
+    try:
+        shape = (_CHECKED_STATES, *ready()["shape"])
+        if recipe.states == "real":
+            centre = constants.get("mean", constants.get("whitening_mean", 0))
+            z = centre + constants.get("std", 1) * random.normal(0, 0.5, (_CHECKED_STATES, recipe.dim))
+            x = (z / constants["scale"] + constants["shift"]).reshape(shape)
+        else:
+            x = random.integers(2, size=shape)
+        contexts = []
+        if recipe.context is not None:
+            u = random.uniform(0, 1, (_CHECKED_STATES, len(constants["context_scale"]))).round()  # indicators must be 0 or 1
+            contexts = [(u / constants["context_scale"] + constants["context_shift"]).reshape(_CHECKED_STATES, *recipe.context)]
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")  # they would be about these states
+            want, got = energy(x, context=next(iter(contexts), None)), _data.array(whole(x, *contexts))
+    except Exception:  # the program is missing, or the model refuses these states; the caller's own calls then say why
+        return 0
+    distances = np.abs(got - want)
+    return float(np.max(distances, initial=0, where=np.isfinite(distances) & (distances > _ATOL + _RTOL * np.abs(want - want.mean()))))
 
 
 def _copy_of_module(module: Any) -> Any:

@@ -8,6 +8,7 @@ import pickle
 import socket
 import subprocess
 import sys
+import warnings
 
 import kelvin
 import numpy as np
@@ -159,3 +160,37 @@ def test_a_token_is_on_no_command_line_and_in_no_error(cluster, monkeypatch):
         with pytest.raises((kelvin.KelvinError, ValueError, FileNotFoundError), match="token") as refusal:
             kelvin.attach(job.name, **{"server": server, **wrong})
         assert SECRET not in repr((refusal.value, vars(refusal.value), commands))
+
+
+def test_resume_returns_no_job_of_other_data_in_silence(cluster):
+    def submit(rows, out, **keys):
+        with warnings.catch_warnings(record=True) as caught:
+            warnings.simplefilter("always", kelvin.KelvinWarning)
+            job = kelvin.submit(rows, steps=2, out=out, resume=True, **{**SMALL, **keys})
+        return job, " ".join(str(w.message) for w in caught)
+
+    first, _ = submit(X, "first/same")
+    second, said = submit(X + 50, "second/same")
+    assert (first.name, second.name[:5]) == ("same", "same-") and "job same is another training: the data differ (400 of 400" in said
+    assert second.wait().sample(50, seed=1, scans=1).mean() == pytest.approx(49.5, abs=2)
+    for rows, out, earlier in [(X, "first/same", first), (X[::-1], "moved/same", first), (X + 50, "second/same", second)]:
+        job, said = submit(rows, out)
+        assert (job.name, said) == (earlier.name, "")
+    job, said = submit(X[:300], "first/same")
+    assert job.name == "same" and "keeps what it began with" in said and "100 of 400 rows are missing" in said
+    job, said = submit(X, "third/same", seed=5)
+    assert job.name not in (first.name, second.name) and "seed is 5" in said
+
+
+def test_resume_compares_the_network_of_a_job(cluster):
+    jnp = pytest.importorskip("jax.numpy")
+
+    def submit(seed, activation):
+        network = (lambda params, x: activation(x @ params["w"]).sum(1)), {"w": np.random.default_rng(seed).normal(size=(2, 4)).astype("f")}
+        with warnings.catch_warnings(record=True) as caught:
+            warnings.simplefilter("always", kelvin.KelvinWarning)
+            kelvin.submit(X, network, steps=2, name="own", resume=True, **{**SMALL, "model": {}})
+        return " ".join(str(w.message) for w in caught)
+
+    assert submit(0, jnp.tanh) == submit(1, jnp.tanh) == ""
+    assert "the network differs" in submit(0, jnp.cos)
