@@ -26,11 +26,15 @@ class Result:
 
 
 class Torch:
-    """A borrowed module of PyTorch. iterations are the spectral norms, written by hand, that its export follows."""
+    """A borrowed module of PyTorch. iterations are the spectral norms, written by hand, that its export follows.
+
+    Its spectral norms must have the vectors of the export, or with iterations of None those that Kelvin computes from them. Iterating
+    twice would give other vectors if the two largest singular values are close, as they are after a training.
+    """
 
     name = "PyTorch"
 
-    def __init__(self, step: Step, module: Any, iterations: Sequence[Any]):
+    def __init__(self, step: Step, module: Any, iterations: Sequence[Any] | None):
         self.step, self.module, self.iterations = step, module, iterations
 
     def parameters(self) -> dict[str, Any]:
@@ -52,7 +56,8 @@ class Torch:
             warnings.simplefilter("ignore")
             for name, parameter in self.parameters().items():
                 parameter.data = torch.tensor(np.asarray(weights[name]), dtype=torch.float64 if wide else parameter.dtype)
-            helper.update_spectral_norms(self.module, iterations=self.iterations)
+            if self.iterations is not None:
+                helper.update_spectral_norms(self.module, iterations=self.iterations)
             with torch_context(float64=wide):
                 yield
 

@@ -36,8 +36,8 @@ _VALUE = ""  # stands for the values of an objective among the names of the weig
 
 
 def before_training(step: Step, energy: Any, keys: dict[str, Any], iterations: Sequence[Any]) -> str:
-    """The verdict for a model as `_models.as_trained` yields it, whose export has the keys and follows the power iterations; "" if they
-    agree. It uses the Go backend, which compiles at once."""
+    """The verdict for a borrowed model, whose export has the keys and follows the power iterations; "" if they agree.
+    It uses the Go backend, which compiles at once."""
     library, batch = _library(step, energy, iterations), step.batch(step.inputs.states)
     if library is None or batch is None:
         return ""
@@ -46,20 +46,22 @@ def before_training(step: Step, energy: Any, keys: dict[str, Any], iterations: S
 
 
 def after_training(step: Step, energy: Any, keys: dict[str, Any], states: np.ndarray, terms: Mapping[str, str], backend: str) -> str:
-    """`before_training` for the trained weights, at states [n, ...] as the network gets them, and on the backend of the run's loss.
-    terms has the run's files by the names of the terms."""
+    """`before_training` for a model that `_models.as_trained` has loaded, at states [n, ...] as the network gets them, and on the
+    backend of the run's loss. terms has the run's files by the names of the terms."""
     step = dataclasses.replace(step, terms=[term for term in step.terms if term.item["name"] in terms])
-    library, batch = _library(step, energy, _models.power_iterations(keys)), step.batch(states)
+    library, batch = _library(step, energy, None), step.batch(states)
     if library is None or batch is None:
         return ""
     paths = [terms[term.item["name"]] for term in step.terms]
     return _compare(library, library.weights(), batch, keys, paths, backend, _comparison.TRAINED)
 
 
-def _library(step: Step, energy: Any, iterations: Sequence[Any]) -> Torch | Jax | None:
+def _library(step: Step, energy: Any, iterations: Sequence[Any] | None) -> Torch | Jax | None:
     """None for a plain function, which has no weights."""
     if _models.is_torch_module(energy):
         return Torch(step, energy, iterations)
+    if _models._helper().is_jax_module(energy):
+        energy = _models._helper().split_module(energy)
     return Jax(step, energy) if _models.is_jax(energy) else None
 
 

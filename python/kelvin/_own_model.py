@@ -63,11 +63,12 @@ class OwnModel:
         """Compares the initial network, and returns the keys of the section `model`."""
         keys, states = self._reference.keys, self.inputs.states
         iterations = _models.power_iterations(keys)
-        with _models.borrowed(self._step.model, self._float32) as network, _models.as_trained(network, None, iterations) as energy:
-            self._side_effect = _side_effects.check(self._step, energy, iterations)
-            self.disagreement = self._side_effect or _gradients.before_training(self._step, energy, keys, iterations)
+        with _models.borrowed(self._step.model, self._float32) as network:
+            self._side_effect = _side_effects.check(self._step, network, iterations)
+            self.disagreement = self._side_effect or _gradients.before_training(self._step, network, keys, iterations)
             if not self.disagreement and self.inputs.comparable:
-                self.disagreement = _comparison.before_training(dataclasses.replace(self._reference, energy=energy), states)
+                with _models.as_trained(network, None, iterations) as energy:
+                    self.disagreement = _comparison.before_training(dataclasses.replace(self._reference, energy=energy), states)
         if self.disagreement:
             _program.warn(f"Kelvin {self.disagreement}")
         return {**keys, **({"num_classes": self._classes} if self._classes else {})}

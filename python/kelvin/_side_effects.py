@@ -80,7 +80,7 @@ def _calls(library: Torch, objective: Objective, weights: Weights, batches: list
 
 
 def _state(library: Torch) -> dict[str, Any]:
-    followed = {name for iteration in library.iterations for name in (iteration.u, iteration.v)}
+    followed = {name for iteration in library.iterations or () for name in (iteration.u, iteration.v)}
     state = {name: tensor.detach().clone() for name, tensor in _models._helper().tensors_of(library.module).items() if name not in followed}
     for prefix, module in library.module.named_modules():
         state |= {f"{prefix}.{key}".lstrip("."): value for key, value in vars(module).items() if isinstance(value, (int, float))}
