@@ -7,7 +7,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/probes"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
@@ -58,12 +57,12 @@ func exportOf(cfg *experiment.Config) probes.Export {
 func CompareExports(ctx context.Context, was, now *experiment.Config, rows *datasets.Dataset) ([]probes.Difference, error) {
 	const maxRows = 16
 	n := min(rows.N(), maxRows)
-	at := probes.Examples{Dim: rows.Dim, X: backend.To32(subset.Evenly(rows, n)), Labels: make([]int32, n), Classes: rows.Classes()}
+	at := probes.Examples{Dim: rows.Dim, X: subset.Evenly(rows, n), Labels: make([]float64, n), Classes: rows.Classes()}
 	if rows.Context != nil {
-		at.Contexts = backend.To32(subset.Evenly(rows.Context, n))
+		at.Contexts = subset.Evenly(rows.Context, n)
 	}
 	for i := 0; i < n && rows.Labels != nil; i++ {
-		at.Labels[i] = int32(rows.Labels[i*rows.N()/n])
+		at.Labels[i] = float64(rows.Labels[i*rows.N()/n])
 	}
 	differences, err := probes.CompareExports(ctx, exportOf(was), exportOf(now), at)
 	if err != nil && !errors.Is(err, ErrOtherNetwork) && ctx.Err() == nil {

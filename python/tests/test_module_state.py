@@ -18,6 +18,12 @@ from torch import nn  # noqa: E402
 from torch.nn.utils import parametrizations, prune  # noqa: E402
 
 X = np.random.default_rng(0).normal(size=(64, 3)).astype("float32")
+BRIEF = {
+    "progress": False,
+    "backend": {"kind": "go", "threads": 1},
+    "train": {"batch": 16, "frames": 0},
+    "evaluate": {"samples": 4, "scans": 1, "measure": 0, "figures": False},
+}
 
 
 @contextlib.contextmanager
@@ -37,10 +43,9 @@ def unchanged(net):
 
 def train(net, x=X, steps=5, **keys):
     """Returns the run, and the warnings about the model."""
-    brief = {"train": {"batch": 16, "frames": 0}, "evaluate": {"samples": 4, "scans": 1, "measure": 0, "figures": False}}
     with warnings.catch_warnings(record=True) as caught, unchanged(net):
         warnings.simplefilter("always")
-        run = kelvin.train(x, net, steps=steps, progress=False, backend={"kind": "go", "threads": 1}, **brief, **keys)
+        run = kelvin.train(x, net, steps=steps, **BRIEF, **keys)
     signs = ("your function", "each call of", "overwrites the parameter")
     return run, [str(w.message) for w in caught if any(sign in str(w.message) for sign in signs)]
 
@@ -164,6 +169,15 @@ def test_spectral_norms_written_by_hand_bind():
     for layer in run.load_into(net).eval()[::2]:
         matrix = layer(torch.eye(layer.in_features)) - layer.bias
         assert torch.linalg.matrix_norm(matrix, 2).item() == pytest.approx(1, abs=1e-3)
+
+
+def test_a_run_whose_export_had_fixed_vectors_resumes(monkeypatch):
+    with monkeypatch.context() as earlier_version:
+        earlier_version.setattr(kelvin._models._helper(), "_find_power_iterations", lambda *_: [])
+        run, _ = train(mlp(Rebinding))
+    with pytest.warns(kelvin.KelvinWarning, match="its spectral norms have fixed vectors in the earlier export"):
+        resumed = kelvin.train(X, mlp(Rebinding), steps=6, out=run.folder, resume=True, **BRIEF)
+    assert resumed.metrics["step"][-1] == 6
 
 
 class Centred(nn.Linear):

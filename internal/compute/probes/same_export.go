@@ -1,6 +1,7 @@
 package probes
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -8,14 +9,11 @@ import (
 	"math"
 	"slices"
 
-	"github.com/gomlx/gomlx/pkg/core/graph"
-
-	"github.com/kelvin-ebm/kelvin/internal/compute/terms"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/imported"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
-	"github.com/kelvin-ebm/kelvin/pkg/programs"
 )
 
 // This file compares two exports by what they compute. Their bytes say nothing: they contain the initial weights, and every version of an
@@ -31,10 +29,34 @@ type Export struct {
 // Examples are the inputs at which two exports are compared.
 type Examples struct {
 	Dim      int
-	X        []float32 // [n·Dim], in the scaling of the model
-	Contexts []float32 // [n·numbers]; nil for none
-	Labels   []int32   // [n], all 0 for rows without
+	X        []float64 // [n·Dim], in the scaling of the model
+	Contexts []float64 // [n·numbers]; nil for none
+	Labels   []float64 // [n], all 0 for rows without
 	Classes  int       // of the rows
+}
+
+// batch returns the arrays of a [Step]. Unless the network is conditional on labels, it gets the null label, which is then 0.
+func (at Examples) batch(conditional bool) []datasets.Array {
+	n := len(at.Labels)
+	times, labels := make([]float64, n), make([]float64, n)
+	for i := range times {
+		times[i] = (float64(i) + 0.5) / float64(n)
+	}
+	if conditional {
+		labels = at.Labels
+	}
+	batch := []datasets.Array{
+		{Name: arrayStates, Shape: []int{n, at.Dim}, Data: at.X},
+		{Name: arrayNegatives, Shape: []int{n, at.Dim}, Data: slices.Concat(at.X[n/2*at.Dim:], at.X[:n/2*at.Dim])},
+		{Name: arrayCotangent, Shape: []int{n, 1}, Data: slices.Repeat([]float64{1}, n)},
+		{Name: arrayTimes, Shape: []int{n}, Data: times},
+		{Name: arrayLabels, Shape: []int{n}, Data: labels},
+		{Name: arrayTermLabels, Shape: []int{n}, Data: at.Labels},
+	}
+	if at.Contexts != nil {
+		batch = append(batch, datasets.Array{Name: arrayContexts, Shape: []int{n, len(at.Contexts) / n}, Data: at.Contexts})
+	}
+	return batch
 }
 
 // Difference is a part of an export that computes something else than it did.
@@ -47,6 +69,9 @@ type Difference struct {
 var ErrOtherNetwork = errors.New("another network")
 
 const wholeModel = "the model"
+
+// powerIterationMark is in the file of a network whose spectral norms, written by hand, are iterated to convergence; see kelvin_model.py.
+const powerIterationMark = "kelvin.power_iteration"
 
 const (
 	roundingTolerance = 1e-3 // relative to the largest number, for long sums in float32
@@ -89,8 +114,9 @@ func CompareExports(ctx context.Context, was, now Export, at Examples) (differen
 
 // exported is a network that was read.
 type exported struct {
-	models.Network
-	file *imported.Model
+	*Step
+	// iterates says that the file has the powerIterationMark.
+	iterates bool
 }
 
 func readExport(e Export, at Examples) (_ *exported, err error) {
@@ -98,28 +124,24 @@ func readExport(e Export, at Examples) (_ *exported, err error) {
 	if err != nil {
 		return nil, err
 	}
-	out := &exported{}
+	var m *imported.Model
 	if e.Section.Kind == "jax" {
-		out.file, err = readJAX(e, content)
+		m, err = readJAX(e, content)
 	} else {
-		out.file, err = imported.ReadONNX(content)
+		m, err = imported.ReadONNX(content)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if err := out.file.Freeze(e.Section.Frozen); err != nil {
+	if err := m.Freeze(e.Section.Frozen); err != nil {
 		return nil, err
-	}
-	if at.Contexts != nil {
-		out.Network, err = e.Section.BuildFitted(e.Read, at.Dim, 0, models.Fit{Context: len(at.Contexts) / len(at.Labels)})
-		return out, err
 	}
 	classes := 0
 	if e.Section.NumClasses != nil {
 		classes = *e.Section.NumClasses
 	}
-	out.Network, err = models.FromPython(out.file, at.Dim, classes)
-	return out, err
+	step, err := newStep(m, at.batch(classes > 0), classes)
+	return &exported{step, bytes.Contains(content, []byte(powerIterationMark))}, err
 }
 
 func readJAX(e Export, content []byte) (*imported.Model, error) {
@@ -136,7 +158,7 @@ func readJAX(e Export, content []byte) (*imported.Model, error) {
 
 // arrayNamed returns an array of the file, whether it is trained or not.
 func (e *exported) arrayNamed(name string) (imported.Param, bool) {
-	for _, p := range slices.Concat(e.file.Params(), e.file.Fixed()) {
+	for _, p := range slices.Concat(e.model.Params(), e.model.Fixed()) {
 		if p.Name == name {
 			return p, true
 		}
@@ -146,7 +168,7 @@ func (e *exported) arrayNamed(name string) (imported.Param, bool) {
 
 // sameParameters returns an error unless each network has the arrays that the other one trains.
 func sameParameters(earlier, later *exported) error {
-	for _, p := range earlier.file.Params() {
+	for _, p := range earlier.model.Params() {
 		switch other, found := later.arrayNamed(p.Name); {
 		case !found:
 			return fmt.Errorf("it lacks the parameter %s", p.Name)
@@ -154,7 +176,7 @@ func sameParameters(earlier, later *exported) error {
 			return fmt.Errorf("its parameter %s has the shape %v instead of %v", p.Name, other.Shape, p.Shape)
 		}
 	}
-	for _, p := range later.file.Params() {
+	for _, p := range later.model.Params() {
 		if other, found := earlier.arrayNamed(p.Name); !found || !slices.Equal(other.Shape, p.Shape) {
 			return fmt.Errorf("its parameter %s is new", p.Name)
 		}
@@ -164,7 +186,7 @@ func sameParameters(earlier, later *exported) error {
 
 // otherFixedArray names an array that the later network does not train, and that has other values than in the earlier one; "" for none.
 func otherFixedArray(earlier, later *exported) string {
-	for _, p := range later.file.Fixed() {
+	for _, p := range later.model.Fixed() {
 		if other, found := earlier.arrayNamed(p.Name); found && !slices.Equal(other.First(), p.First()) {
 			return p.Name
 		}
@@ -173,9 +195,9 @@ func otherFixedArray(earlier, later *exported) string {
 }
 
 // sharedWeights returns the earlier network's initial weights by their names, and a copy in which those that both networks train are moved.
-func sharedWeights(earlier, later *exported) (initial, perturbed map[string][]float32) {
-	initial, perturbed = map[string][]float32{}, map[string][]float32{}
-	for i, p := range slices.Concat(earlier.file.Params(), earlier.file.Fixed()) {
+func sharedWeights(earlier, later *exported) (initial, perturbed weightsByName) {
+	initial, perturbed = weightsByName{}, weightsByName{}
+	for i, p := range slices.Concat(earlier.model.Params(), earlier.model.Fixed()) {
 		values := p.First()
 		initial[p.Name] = backend.To32(values)
 		if earlier.trains(p.Name) && later.trains(p.Name) {
@@ -198,94 +220,23 @@ type comparison struct {
 	backend            *backend.Backend
 	at                 Examples
 	networks           [2]*exported
-	initial, perturbed map[string][]float32
+	initial, perturbed weightsByName
 }
 
-// function builds numbers from the inputs x, negatives, labels, times and contexts, and the weights of a network.
-type function func(in programs.Nodes, weights []*graph.Node) *graph.Node
-
-// outcome has the numbers of a function, and the gradient of their sum by the names of the parameters.
-type outcome struct {
-	values    []float32
-	gradients map[string][]float32
-}
-
-// results builds the energies or the field of a network.
-func (e *exported) results(in programs.Nodes, weights []*graph.Node) *graph.Node {
-	if contexts := in["contexts"]; contexts != nil {
-		weights = append(slices.Clip(weights), contexts) // see models.Contextual
+// both evaluates an objective of each network. If only the later one fails, the error is [ErrOtherNetwork].
+func (c comparison) both(objectives [2]objective, weights weightsByName) (out [2]outcome, err error) {
+	if out[0], err = c.networks[0].evaluate(c.backend, objectives[0], weights); err != nil {
+		return out, err
 	}
-	switch n := e.Network.(type) {
-	case models.NoiseConditional:
-		energy, _ := n.AtNoise(in["x"], in["times"], weights)
-		return energy
-	case models.Energy:
-		return n.Energy(in["x"], weights)
-	}
-	field := e.Network.(models.Field)
-	if field.Classes() == 0 {
-		return field.Field(in["x"], in["times"], nil, weights)
-	}
-	return field.Field(in["x"], in["times"], in["labels"], weights)
-}
-
-// evaluate computes a function of one of the networks with the given weights.
-func (c comparison) evaluate(of *exported, f function, weights map[string][]float32) (outcome, error) {
-	n := len(c.at.Labels)
-	times := make([]float32, n)
-	for i := range times {
-		times[i] = (float32(i) + 0.5) / float32(n)
-	}
-	negatives := slices.Concat(c.at.X[n/2*c.at.Dim:], c.at.X[:n/2*c.at.Dim])
-	inputs := []programs.Input{programs.Brought("x", c.at.X, n, c.at.Dim), programs.Brought("negatives", negatives, n, c.at.Dim),
-		programs.Brought("labels", c.at.Labels, n), programs.Brought("times", times, n)}
-	if c.at.Contexts != nil {
-		inputs = append(inputs, programs.Brought("contexts", c.at.Contexts, n, len(c.at.Contexts)/n))
-	}
-	params := of.Params()
-	for i, p := range params {
-		inputs = append(inputs, programs.Brought(fmt.Sprint("weight", i), weights[p.Name], p.Size()))
-	}
-	cache := &programs.Cache{}
-	defer cache.Close()
-	device := programs.On(c.backend, cache)
-	results, err := device.Run(programs.Program{Name: "export", Of: device.Of(), In: inputs, Graph: func(in programs.Nodes) []*graph.Node {
-		var nodes []*graph.Node
-		for i, p := range params {
-			nodes = append(nodes, graph.Reshape(in[fmt.Sprint("weight", i)], p.Shape...))
-		}
-		values := f(in, nodes)
-		return append([]*graph.Node{values}, graph.Gradient(graph.ReduceAllSum(values), nodes...)...)
-	}})
-	if err != nil {
-		return outcome{}, err
-	}
-	defer backend.Release(results...)
-	out := outcome{gradients: map[string][]float32{}}
-	if out.values, err = backend.Read[float32](results[0]); err != nil {
-		return outcome{}, err
-	}
-	for i, p := range params {
-		if out.gradients[p.Name], err = backend.Read[float32](results[1+i]); err != nil {
-			return outcome{}, err
-		}
-	}
-	return out, nil
-}
-
-// both evaluates a function of each network.
-func (c comparison) both(functions [2]function, weights map[string][]float32) (out [2]outcome, err error) {
-	for i, network := range c.networks {
-		if out[i], err = c.evaluate(network, functions[i], weights); err != nil {
-			return out, err
-		}
+	if out[1], err = c.networks[1].evaluate(c.backend, objectives[1], weights); err != nil {
+		return out, fmt.Errorf("%w: %w", ErrOtherNetwork, err)
 	}
 	return out, nil
 }
 
 func (c comparison) ofNetworks() ([]Difference, error) {
-	functions := [2]function{c.networks[0].results, c.networks[1].results}
-	moved, err := c.both(functions, c.perturbed)
+	objectives := [2]objective{{build: c.networks[0].network}, {build: c.networks[1].network}}
+	moved, err := c.both(objectives, c.perturbed)
 	if err != nil {
 		return nil, err
 	}
@@ -293,7 +244,10 @@ func (c comparison) ofNetworks() ([]Difference, error) {
 	if text == "" {
 		return nil, nil
 	}
-	first, err := c.both(functions, c.initial)
+	if c.networks[1].iterates && !c.networks[0].iterates { // one iteration from a random vector can be off by any factor
+		return []Difference{{wholeModel, "its spectral norms have fixed vectors in the earlier export, and " + text}}, nil
+	}
+	first, err := c.both(objectives, c.initial)
 	if err != nil {
 		return nil, err
 	}
@@ -318,15 +272,15 @@ func (c comparison) ofTerms(was, now Export) (differences []Difference, err erro
 		if now.Terms[name] == "" {
 			continue
 		}
-		var functions [2]function
-		if functions[0], err = c.term(was, was.Terms[name], c.networks[0]); err != nil {
+		var objectives [2]objective
+		if objectives[0], err = c.term(was, was.Terms[name], c.networks[0]); err != nil {
 			return nil, err
 		}
-		if functions[1], err = c.term(now, now.Terms[name], c.networks[1]); err != nil {
+		if objectives[1], err = c.term(now, now.Terms[name], c.networks[1]); err != nil {
 			differences = append(differences, Difference{"the loss term " + name, err.Error()})
 			continue
 		}
-		found, err := c.both(functions, c.perturbed)
+		found, err := c.both(objectives, c.perturbed)
 		if err != nil {
 			return nil, err
 		}
@@ -338,18 +292,12 @@ func (c comparison) ofTerms(was, now Export) (differences []Difference, err erro
 }
 
 // term reads a term of a network.
-func (c comparison) term(e Export, path string, of *exported) (function, error) {
+func (c comparison) term(e Export, path string, of *exported) (objective, error) {
 	content, err := e.Read(path)
 	if err != nil {
-		return nil, err
+		return objective{}, err
 	}
-	t, err := terms.Read(content, of.Network, of.file.Fixed(), c.at.Classes, len(c.at.Labels))
-	if err != nil {
-		return nil, err
-	}
-	return func(in programs.Nodes, weights []*graph.Node) *graph.Node {
-		return t.Build(in["x"], in["labels"], in["negatives"], weights)
-	}, nil
+	return of.readTerm(path, content, c.at.Classes)
 }
 
 // difference says how the outcomes of the two networks differ beyond rounding; "" if they do not.

@@ -18,11 +18,11 @@ import (
 
 // The arrays of a batch of n rows. All are float64, and those that neither the network nor a term reads may be left out.
 const (
-	arrayStates     = "x"           // [n, …] in the shape that the network takes; categories are one-hot, [n, sites, values]
+	arrayStates     = "x"           // [n, …]; categories are one-hot
 	arrayTimes      = "times"       // [n], times or noise levels
 	arrayLabels     = "labels"      // [n], for the network, which also knows the null label
 	arrayContexts   = "contexts"    // [n, …]
-	arrayCotangent  = "cotangent"   // [n, outputs], the factors of the network's outputs
+	arrayCotangent  = "cotangent"   // [n, outputs] or [n, 1], the factors of the network's outputs
 	arrayDirection  = "direction"   // like x, the factors of the gradient for x
 	arrayTermLabels = "term_labels" // [n]
 	arrayNegatives  = "negatives"   // like x
@@ -39,16 +39,31 @@ var arrayOfRole = map[imported.Role]string{
 // Step is an imported network with its loss terms, at one batch. The gradient of a training step is a weighted sum of the gradients that
 // it computes, so these show whether the step is the one that PyTorch or JAX would make, whatever the loss is.
 type Step struct {
-	model   *imported.Model
-	weights [][]float64
-	roles   []imported.Role
-	terms   []*terms.Term
-	batch   []programs.Input
-	rows    int
-	dim     int
+	model *imported.Model
+	roles []imported.Role
+	// classes is the number of labels that the network knows, without the null label.
 	classes int
-	// secondOrder is set if the batch has a direction.
-	secondOrder bool
+	// batch has the arrays, whose x has so many rows of dim numbers.
+	batch     []programs.Input
+	rows, dim int
+	// weights and objectives are what [Step.Gradients] computes.
+	weights    weightsByName
+	objectives []objective
+}
+
+// weightsByName has flat parameters, or their gradients.
+type weightsByName map[string][]float32
+
+// An objective is a part of a step. build returns its values, and the scalar whose gradient for the weights is wanted.
+type objective struct {
+	name  string
+	build func(n programs.Nodes, weights []*graph.Node) (values, scalar *graph.Node)
+}
+
+// An outcome has the flat values of an objective, and its gradients.
+type outcome struct {
+	values    []float32
+	gradients weightsByName
 }
 
 // ReadStep reads a network as [ReadFunction] does, and the files of its loss terms. classes is the number of labels without the null
@@ -58,40 +73,53 @@ func ReadStep(path, firstPath, trainedPath string, termPaths []string, batch []d
 	if err != nil {
 		return nil, err
 	}
-	has := func(name string) bool {
-		return slices.ContainsFunc(batch, func(a datasets.Array) bool { return a.Name == name })
-	}
-	s := &Step{model: m, weights: weights, classes: classes, secondOrder: has(arrayDirection)}
-	if s.roles, err = rolesOf(m, has(arrayContexts)); err != nil {
+	s, err := newStep(m, batch, classes)
+	if err != nil {
 		return nil, err
 	}
-	needed := []string{arrayCotangent}
-	for _, role := range s.roles {
-		needed = append(needed, arrayOfRole[role])
+	s.weights = weightsByName{}
+	for i, p := range m.Params() {
+		s.weights[p.Name] = backend.To32(weights[i])
 	}
-	if len(termPaths) > 0 {
-		needed = append(needed, arrayTermLabels, arrayNegatives)
+	s.objectives = []objective{{"network", s.network}}
+	if hasArray(batch, arrayDirection) {
+		s.objectives = append(s.objectives, objective{"score", s.score})
 	}
-	for _, name := range needed {
-		if !has(name) {
-			return nil, fmt.Errorf("the batch has no array %s", name)
-		}
-	}
-	if err := s.setBatch(batch); err != nil {
-		return nil, err
-	}
-	for _, path := range termPaths {
+	for i, path := range termPaths {
 		content, err := wholefile.ReadModel(path)
 		if err != nil {
 			return nil, err
 		}
-		term, err := terms.Read(content, s, m.Fixed(), classes, s.rows)
+		term, err := s.readTerm(fmt.Sprint("term", i), content, classes)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", path, err)
 		}
-		s.terms = append(s.terms, term)
+		s.objectives = append(s.objectives, term)
 	}
 	return s, nil
+}
+
+// newStep returns a step without weights and objectives.
+func newStep(m *imported.Model, batch []datasets.Array, classes int) (*Step, error) {
+	roles, err := rolesOf(m, hasArray(batch, arrayContexts))
+	if err != nil {
+		return nil, err
+	}
+	needed := []string{arrayCotangent}
+	for _, role := range roles {
+		needed = append(needed, arrayOfRole[role])
+	}
+	for _, name := range needed {
+		if !hasArray(batch, name) {
+			return nil, fmt.Errorf("the batch has no array %s", name)
+		}
+	}
+	s := &Step{model: m, roles: roles, classes: classes}
+	return s, s.setBatch(batch)
+}
+
+func hasArray(batch []datasets.Array, name string) bool {
+	return slices.ContainsFunc(batch, func(a datasets.Array) bool { return a.Name == name })
 }
 
 // setBatch turns the arrays of a batch into inputs of float32.
@@ -122,53 +150,57 @@ func (s *Step) Params() []models.Param {
 	return params
 }
 
-// An objective builds some values [any], and the scalar whose gradient for the weights is wanted.
-type objective func(n programs.Nodes, weights []*graph.Node) (values, scalar *graph.Node)
-
 // Gradients computes these objectives in float32, and returns the arrays NAME.value and NAME.gradient.PARAMETER of each:
 //
 //	network   the value is f(x), and the gradient that of Σ cotangent·f(x)
 //	score     only with a direction: the value is g = ∂(Σ cotangent·f)/∂x, and the gradient that of Σ direction·g
 //	term0, …  the value of a loss term, and its gradient
 func (s *Step) Gradients(b *backend.Backend) ([]datasets.Array, error) {
-	cache := &programs.Cache{}
-	defer cache.Close()
-	device := programs.On(b, cache)
-	theta := backend.To32(slices.Concat(s.weights...))
-	inputs := append(slices.Clone(s.batch), programs.Brought("theta", theta, len(theta)))
-
-	names := []string{"network"}
-	objectives := []objective{s.network}
-	if s.secondOrder {
-		names = append(names, "score")
-		objectives = append(objectives, s.score)
-	}
-	for i, term := range s.terms {
-		names = append(names, fmt.Sprint("term", i))
-		objectives = append(objectives, s.ofTerm(term))
-	}
-
 	var results []datasets.Array
-	for i, name := range names {
-		numbers, err := device.Read(programs.New(name, device.Of(), inputs, func(n programs.Nodes) []*graph.Node {
-			weights := models.Unpack(s, n["theta"])
-			values, scalar := objectives[i](n, weights)
-			parts := append(graph.Gradient(scalar, weights...), values)
-			for k, part := range parts {
-				parts[k] = graph.Reshape(part, part.Shape().Size())
-			}
-			return []*graph.Node{graph.Concatenate(parts, 0)}
-		}))
+	for _, o := range s.objectives {
+		found, err := s.evaluate(b, o, s.weights)
 		if err != nil {
 			return nil, err
 		}
-		for _, p := range s.Params() {
-			results = append(results, datasets.Array{Name: name + ".gradient." + p.Name, Shape: []int{p.Size()}, Data: numbers[:p.Size()]})
-			numbers = numbers[p.Size():]
+		add := func(name string, numbers []float32) {
+			results = append(results, datasets.Array{Name: o.name + "." + name, Shape: []int{len(numbers)}, Data: numbers})
 		}
-		results = append(results, datasets.Array{Name: name + ".value", Shape: []int{len(numbers)}, Data: numbers})
+		add("value", found.values)
+		for _, p := range s.Params() {
+			add("gradient."+p.Name, found.gradients[p.Name])
+		}
 	}
 	return results, nil
+}
+
+// evaluate computes an objective with weights, which must include those of the step's parameters.
+func (s *Step) evaluate(b *backend.Backend, o objective, weights weightsByName) (outcome, error) {
+	var theta []float32
+	for _, p := range s.Params() {
+		theta = append(theta, weights[p.Name]...)
+	}
+	cache := &programs.Cache{}
+	defer cache.Close()
+	device := programs.On(b, cache)
+	inputs := append(slices.Clone(s.batch), programs.Brought("theta", theta, len(theta)))
+	numbers, err := device.Read(programs.New("gradients", device.Of(), inputs, func(n programs.Nodes) []*graph.Node {
+		pieces := models.Unpack(s, n["theta"])
+		values, scalar := o.build(n, pieces)
+		parts := append(graph.Gradient(scalar, pieces...), values)
+		for i, part := range parts {
+			parts[i] = graph.Reshape(part, part.Shape().Size())
+		}
+		return []*graph.Node{graph.Concatenate(parts, 0)}
+	}))
+	if err != nil {
+		return outcome{}, err
+	}
+	gradients := weightsByName{}
+	for _, p := range s.Params() {
+		gradients[p.Name] = numbers[:p.Size()]
+		numbers = numbers[p.Size():]
+	}
+	return outcome{numbers, gradients}, nil
 }
 
 // network is the objective of the losses that compute with the network's outputs.
@@ -185,13 +217,14 @@ func (s *Step) score(n programs.Nodes, weights []*graph.Node) (values, scalar *g
 	return values, graph.ReduceAllSum(graph.Mul(values, n[arrayDirection]))
 }
 
-// ofTerm returns the objective of a loss term.
-func (s *Step) ofTerm(term *terms.Term) objective {
-	return func(n programs.Nodes, weights []*graph.Node) (values, scalar *graph.Node) {
+// readTerm returns the objective of a loss term, whose labels are below classes.
+func (s *Step) readTerm(name string, content []byte, classes int) (objective, error) {
+	term, err := terms.Read(content, s, s.model.Fixed(), classes, s.rows)
+	return objective{name, func(n programs.Nodes, weights []*graph.Node) (values, scalar *graph.Node) {
 		labels := graph.ConvertDType(n[arrayTermLabels], dtypes.Int32)
 		value := term.Build(n[arrayStates], labels, n[arrayNegatives], weights)
 		return value, value
-	}
+	}}, err
 }
 
 // outputs builds the network's outputs [n, outputs] for the states x, with the other inputs of the batch.
@@ -201,6 +234,9 @@ func (s *Step) outputs(n programs.Nodes, x *graph.Node, weights []*graph.Node) *
 		switch role {
 		case imported.State:
 			in[i].Node = x
+			if s.model.Categories() {
+				in[i].Node = graph.Reshape(x, slices.Concat([]int{s.rows}, s.model.StateShape(), []int{-1})...)
+			}
 		case imported.Label:
 			in[i] = imported.Argument{Node: graph.ConvertDType(n[arrayLabels], dtypes.Int32), Labels: s.classes + 1}
 		default:
