@@ -62,8 +62,8 @@ func run(ctx context.Context) error {
 	for t.Layout = range strings.SplitSeq(*layouts, ",") {
 		for size := range strings.SplitSeq(*sizes, ",") {
 			var err error
-			if t.Replicas, err = strconv.Atoi(size); err != nil || t.Replicas < 2 || t.Replicas > mostHosts-1 {
-				return fmt.Errorf("%s replicas, want 2 to %d", size, mostHosts-1)
+			if t.Replicas, err = strconv.Atoi(size); err != nil || t.Replicas < 2 || t.Replicas > maxHosts-1 {
+				return fmt.Errorf("%s replicas, want 2 to %d", size, maxHosts-1)
 			}
 			if err := measure(ctx, t, l); err != nil {
 				return fmt.Errorf("%s on %d replicas: %w", t.Layout, t.Replicas, err)
@@ -121,8 +121,8 @@ func measure(ctx context.Context, t training, l links) error {
 	var copies [2][2]float64 // of the coordinator and of the replicas
 	for host, last := range counts[t.Steps-1] {
 		for way := range last {
-			most := &copies[min(host, 1)][way]
-			*most = max(*most, (last[way]-counts[0][host][way])/float64(t.Steps-1)/float64(4*t.params()))
+			maxCopies := &copies[min(host, 1)][way]
+			*maxCopies = max(*maxCopies, (last[way]-counts[0][host][way])/float64(t.Steps-1)/float64(4*t.params()))
 		}
 	}
 	share, trips := "", ""

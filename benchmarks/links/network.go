@@ -17,8 +17,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// mostHosts is the number of addresses in the subnet.
-const mostHosts = 254
+// maxHosts is the number of addresses in the subnet.
+const maxHosts = 254
 
 // subnet is in the range for benchmarks of RFC 2544.
 const subnet = "198.18.0.0"

@@ -34,12 +34,12 @@ func (f *certsFlags) add(cmd *cobra.Command, days int) {
 
 // valid returns the validity in the flag.
 func (f *certsFlags) valid() (time.Duration, error) {
-	const most = 100 * certs.Year
+	const maxValidity = 100 * certs.Year
 	if err := positive(map[string]int{"days": f.days}); err != nil {
 		return 0, err
 	}
-	if f.days > int(most/(24*time.Hour)) {
-		return 0, flagErrorf("--days", "%d, want at most %d", f.days, int(most/(24*time.Hour)))
+	if f.days > int(maxValidity/(24*time.Hour)) {
+		return 0, flagErrorf("--days", "%d, want at most %d", f.days, int(maxValidity/(24*time.Hour)))
 	}
 	return time.Duration(f.days) * 24 * time.Hour, nil
 }

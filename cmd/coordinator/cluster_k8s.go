@@ -228,7 +228,7 @@ checkpoint, so no step is repeated, and the results do not change. If the comman
 				had = int(*job.Spec.Completions)
 			}
 			if standbys < 0 {
-				standbys = max(0, had-int(mostReplicas(exp)))
+				standbys = max(0, had-int(replicaLimit(exp)))
 			}
 			return scale(cmd, c, k, exp, scaling{had: had, replicas: replicas, standbys: standbys})
 		})

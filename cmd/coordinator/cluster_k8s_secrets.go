@@ -18,8 +18,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/kube"
 )
 
-// mostCoordinators is a limit above any useful number.
-const mostCoordinators = 9
+// maxCoordinators is a limit above any useful number.
+const maxCoordinators = 9
 
 func newKubernetesCertsCommand() *cobra.Command {
 	var k kubeFlags
@@ -44,8 +44,8 @@ Kubernetes.`,
 	flags.StringVarP(&output, "output", "o", "", "yaml or json: write the Secret here")
 	k.add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		if coordinators < 1 || coordinators > mostCoordinators {
-			return flagErrorf("--coordinators", "%d, want 1 to %d", coordinators, mostCoordinators)
+		if coordinators < 1 || coordinators > maxCoordinators {
+			return flagErrorf("--coordinators", "%d, want 1 to %d", coordinators, maxCoordinators)
 		}
 		if output != "" && output != "yaml" && output != "json" {
 			return flagErrorf("-o", "%q, want yaml or json", output)

@@ -160,7 +160,7 @@ has as many replicas as the experiment may have.`,
 				return &api.Error{Code: api.Conflict, Message: fmt.Sprintf("%s is %s: replicas would find nothing to do", exp.Name, exp.Phase)}
 			}
 			if f.replicas.Replicas == 0 {
-				f.replicas.Replicas = int(mostReplicas(exp))
+				f.replicas.Replicas = int(replicaLimit(exp))
 			}
 			if err := f.planSubmitted(cmd, c, client, exp); err != nil {
 				return err

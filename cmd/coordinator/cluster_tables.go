@@ -22,15 +22,15 @@ func experimentSheet(list []api.Experiment) func() *sheet {
 			if e.LastCut != nil {
 				cut = fmt.Sprintf("%d, %s", e.LastCut.Step, since(e.LastCut.At))
 			}
-			s.row(e.Name, e.Phase, stepOf(e), fmt.Sprintf("%d of %d", e.LiveReplicas, mostReplicas(e)), cut, ago(e.Created),
+			s.row(e.Name, e.Phase, stepOf(e), fmt.Sprintf("%d of %d", e.LiveReplicas, replicaLimit(e)), cut, ago(e.Created),
 				e.Desired, e.Priority, dash(e.Owner), e.Generation, e.StepsRedone, size(float64(e.Bytes)), dash(string(e.Labels)), short(e.Message, 60))
 		}
 		return s
 	}
 }
 
-// mostReplicas returns how many replicas an experiment may have.
-func mostReplicas(e api.Experiment) uint32 {
+// replicaLimit returns how many replicas an experiment may have.
+func replicaLimit(e api.Experiment) uint32 {
 	if e.Replicas == 0 {
 		return e.Shards
 	}
@@ -160,11 +160,11 @@ func tokenSheet(list []api.Token) func() *sheet {
 func quotaSheet(list []api.Quota) func() *sheet {
 	return func() *sheet {
 		s := &sheet{header: []string{"owner", "experiments", "replicas", "blobs"}}
-		of := func(used, most uint64, text func(uint64) string) string {
-			if most == 0 {
+		of := func(used, limit uint64, text func(uint64) string) string {
+			if limit == 0 {
 				return text(used)
 			}
-			return text(used) + " of " + text(most)
+			return text(used) + " of " + text(limit)
 		}
 		number := func(n uint64) string { return fmt.Sprint(n) }
 		shared := slices.ContainsFunc(list, func(q api.Quota) bool { return q.Share > 0 })

@@ -226,15 +226,15 @@ func (s *fillSummary) verdict() string {
 }
 
 // doubts returns a line for each of the first rows that are not reliable, and lines for empty rows and for columns that stay empty.
-func (s *fillSummary) doubts(most int) (lines []string) {
-	for _, row := range s.Unreliable[:min(len(s.Unreliable), most)] {
+func (s *fillSummary) doubts(maxLines int) (lines []string) {
+	for _, row := range s.Unreliable[:min(len(s.Unreliable), maxLines)] {
 		name := "row " + strconv.Itoa(row.Row)
 		if row.Name != "" {
 			name += fmt.Sprintf(" (%.40s)", oneLine(row.Name))
 		}
 		lines = append(lines, name+": "+oneLine(row.Why))
 	}
-	if more := len(s.Unreliable) - most; more > 0 {
+	if more := len(s.Unreliable) - maxLines; more > 0 {
 		lines = append(lines, fmt.Sprintf("and %d more; -o json lists all", more))
 	}
 	if s.Empty > 0 {

@@ -244,17 +244,17 @@ func (f *filling) words(compact bool) (out []string) {
 
 // writePage writes a page with the figure and, for a table, its first rows with gaps.
 func (f *filling) writePage(path, title string, summary *fillSummary, figure func() (*plots.Figure, error)) error {
-	const mostRows, mostColumns = 200, 60
+	const maxShownRows, maxShownColumns = 200, 60
 	fig, err := figure()
 	if err != nil {
 		return err
 	}
 	page := plots.ReportData{Name: title, Subtitle: fmt.Sprintf("%d cells in %d of %d rows", summary.Cells, summary.RowsWithGaps, summary.Rows), Verdict: summary.verdict(), Warnings: summary.doubts(20),
 		Figures: []plots.ReportFigure{{Figure: fig, Title: "Given and filled", Wide: true}}}
-	if s := f.sheet(); len(s.Names) <= mostColumns {
+	if s := f.sheet(); len(s.Names) <= maxShownColumns {
 		table := plots.DataTable{Title: "Filled cells are marked", Columns: append([]string{"row"}, s.Names...)}
 		for i, row := range f.Given {
-			if len(table.Rows) == mostRows || !slices.ContainsFunc(row, math.IsNaN) {
+			if len(table.Rows) == maxShownRows || !slices.ContainsFunc(row, math.IsNaN) {
 				continue
 			}
 			marked := make([]bool, len(table.Columns))

@@ -232,13 +232,13 @@ func peakMemory(r plan.Replica) int { return max(r.Memory.Total, r.Evaluation) }
 
 // largest returns the replica that needs the most device memory.
 func (p *planned) largest() plan.Replica {
-	most := p.Replicas[0]
+	top := p.Replicas[0]
 	for _, r := range p.Replicas {
-		if peakMemory(r) > peakMemory(most) {
-			most = r
+		if peakMemory(r) > peakMemory(top) {
+			top = r
 		}
 	}
-	return most
+	return top
 }
 
 func (p *planned) render(w io.Writer) error {
@@ -280,23 +280,23 @@ func (p *planned) render(w io.Writer) error {
 		fmt.Fprintf(w, "rungs: %d; %s asks for %d, its barrier Λ being %.2f\n", p.Rungs, p.Measured, p.SuggestedRungs, p.Barrier)
 	}
 	if p.Fits != nil {
-		most := p.largest()
+		top := p.largest()
 		verdict := "it fits"
 		if !*p.Fits {
 			verdict = "it does not fit: use more replicas, a larger tempering.split, or fewer chains"
 		}
-		if !*p.Fits && most.Memory.Total <= p.DeviceMemory {
+		if !*p.Fits && top.Memory.Total <= p.DeviceMemory {
 			verdict = "the training fits, its evaluation does not: use more replicas and shards, or fewer evaluate.samples"
 		}
-		return printf(w, "memory: replica %d needs ~%s, the most, of %s: %s\n", most.ID, size(float64(peakMemory(most))), size(float64(p.DeviceMemory)), verdict)
+		return printf(w, "memory: replica %d needs ~%s, the most, of %s: %s\n", top.ID, size(float64(peakMemory(top))), size(float64(p.DeviceMemory)), verdict)
 	}
 	return nil
 }
 
 // shardTable prints a row for each shard, or only their number if there are many.
 func (p *planned) shardTable(w io.Writer) {
-	const most = 64
-	if len(p.Shards) > most {
+	const maxShards = 64
+	if len(p.Shards) > maxShards {
 		fmt.Fprintf(w, "%d shards: -o json lists them\n", len(p.Shards))
 		return
 	}

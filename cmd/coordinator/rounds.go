@@ -53,20 +53,20 @@ func sampleWithProgress(cmd call, show runlog.ProgressOptions, sample sampler, a
 func (t *roundTable) asBar() bool { return t.show.Terminal && t.show.Brief }
 
 // scan moves the bar, and tells programs how far the scans are.
-func (t *roundTable) scan(made, most int) {
+func (t *roundTable) scan(made, maxScans int) {
 	if t.feed != nil && time.Since(t.told) > time.Second/2 {
 		t.told = time.Now()
-		t.feed.Tell("scans", map[string]int{"made": made, "most": most})
+		t.feed.Tell("scans", map[string]int{"made": made, "most": maxScans})
 	}
 	if !t.asBar() {
 		t.log(made)
 		return
 	}
 	if t.bar == nil {
-		t.show.Total, t.last.Loss = most, math.NaN()
+		t.show.Total, t.last.Loss = maxScans, math.NaN()
 		t.bar = runlog.NewProgress(t.w, t.show)
 	}
-	t.bar.Update(made*t.show.Total/max(most, 1), t.last) // most may change
+	t.bar.Update(made*t.show.Total/max(maxScans, 1), t.last) // most may change
 }
 
 // log shows the progress of a long sampling where there is neither a bar nor a table.

@@ -27,8 +27,8 @@ import (
 
 const (
 	sessionName = "session"
-	// mostAsked limits the size of a request in bytes, mostDrawn its number of samples.
-	mostAsked, mostDrawn = 1 << 20, 10_000_000
+	// maxRequestBytes limits the size of a request in bytes, maxSamplesPerRequest its number of samples.
+	maxRequestBytes, maxSamplesPerRequest = 1 << 20, 10_000_000
 )
 
 // kept is what a session keeps open between requests: a run, or an energy from a file.
@@ -240,12 +240,12 @@ type request struct {
 
 // read sends lines to the channel until the input ends. Lines that are too long are skipped.
 func read(ctx context.Context, in io.Reader, lines chan<- request) {
-	r := bufio.NewReaderSize(in, mostAsked)
+	r := bufio.NewReaderSize(in, maxRequestBytes)
 	for {
 		line, err := r.ReadSlice('\n')
 		next := request{line: bytes.Clone(bytes.TrimSpace(line))}
 		for errors.Is(err, bufio.ErrBufferFull) {
-			next = request{err: usageErrorf("a request of more than %d KiB: send arrays as files", mostAsked>>10)}
+			next = request{err: usageErrorf("a request of more than %d KiB: send arrays as files", maxRequestBytes>>10)}
 			_, err = r.ReadSlice('\n')
 		}
 		if len(next.line) > 0 || next.err != nil {
@@ -342,8 +342,8 @@ func (s *session) decode(fields map[string]any, op operation, flags *pflag.FlagS
 	flagonce.Guard(flags, s.cmd.ErrOrStderr)
 	withPoints, needsPoints := op.(onPoints)
 	if n, is := fields["samples"].(json.Number); is {
-		if n, err := n.Int64(); err != nil || n > mostDrawn {
-			return usageErrorf("samples: %v, want at most %d in one request", fields["samples"], mostDrawn)
+		if n, err := n.Int64(); err != nil || n > maxSamplesPerRequest {
+			return usageErrorf("samples: %v, want at most %d in one request", fields["samples"], maxSamplesPerRequest)
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(fields)) {

@@ -11,7 +11,7 @@ func TestRequestsAreBounded(t *testing.T) {
 	lines := make(chan request)
 	go func() {
 		defer close(lines)
-		read(t.Context(), strings.NewReader("first\n"+strings.Repeat("x", 3*mostAsked)+"\n\n  last"), lines)
+		read(t.Context(), strings.NewReader("first\n"+strings.Repeat("x", 3*maxRequestBytes)+"\n\n  last"), lines)
 	}()
 	var got []string
 	for r := range lines {

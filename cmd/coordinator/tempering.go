@@ -272,9 +272,9 @@ func writeDiagnosis(w io.Writer, got *evaluation.Tempering) error {
 		PerSecond        float64 `json:"per_second"`
 		PerGradient      float64 `json:"per_gradient"`
 	}
-	var least *yield // null if no statistic has one
+	var minYield *yield // null if no statistic has one
 	if name, samples, perSecond, perGradient := got.Final().Yield(); !math.IsNaN(samples) {
-		least = &yield{name, samples, perSecond, perGradient}
+		minYield = &yield{name, samples, perSecond, perGradient}
 	}
 	text, err := json.MarshalIndent(struct {
 		*evaluation.Tempering
@@ -284,7 +284,7 @@ func writeDiagnosis(w io.Writer, got *evaluation.Tempering) error {
 		Unseen   string              `json:"unseen"`
 		Status   tempering.Status    `json:"status"`
 		Advice   []tempering.Advice  `json:"advice,omitempty"`
-	}{got, least, got.Final().Findings(), got.Final().Verdict(), tempering.Unseen, got.Final().Status(), got.Final().Advice()}, "", " ")
+	}{got, minYield, got.Final().Findings(), got.Final().Verdict(), tempering.Unseen, got.Final().Status(), got.Final().Advice()}, "", " ")
 	if err != nil {
 		return fmt.Errorf("diagnosis: %w", err)
 	}

@@ -119,7 +119,7 @@ func (e Evaluator) detectBy(ev *Evaluation, in detectionInput) {
 		return
 	}
 	if in.names != nil {
-		ev.detectedBy = mostImportant(in.names, result.Importance)
+		ev.detectedBy = topColumns(in.names, result.Importance)
 	}
 	// Test rows from another file, or from other clusters of sequences, may differ from the training rows too.
 	data.Extra = nil
@@ -179,8 +179,8 @@ func (e Evaluator) detectionFeatures(in detectionInput) func(row []float64, gaps
 	}
 }
 
-// mostImportant names the few columns that help the classifier most, the best first.
-func mostImportant(columns []string, importance []float64) (names []string) {
+// topColumns names the few columns that help the classifier most, the best first.
+func topColumns(columns []string, importance []float64) (names []string) {
 	const maxNames, minShareOfBest = 4, 0.25
 	var order []int
 	threshold := minShareOfBest * slices.Max(importance)

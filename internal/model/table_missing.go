@@ -66,12 +66,12 @@ func (m *Model) completed(d *datasets.Dataset, i int) *completions {
 // imputationDraws returns the number of draws from which the completions of a row of d are chosen. Few bias its likelihood a little,
 // which only matters for test rows, so large sets of other rows get fewer.
 func (m *Model) imputationDraws(d *datasets.Dataset) int {
-	const usual, fewest, enough = 64, 8, 100_000 // draws; the last for all rows
+	const usual, minDraws, enough = 64, 8, 100_000 // draws; the last for all rows
 	isTest := d == m.Test && d != m.Data.Validation
 	if len(m.Config.Model.Rules) == 0 || isTest {
 		return usual
 	}
-	return min(usual, max(fewest, enough/d.N()))
+	return min(usual, max(minDraws, enough/d.N()))
 }
 
 // hasMissing reports whether row i of d has missing values.

@@ -40,8 +40,8 @@ type SampleRequest struct {
 	// TrajectoryIfAny is Trajectory for models that are sampled by chains, and is ignored otherwise.
 	TrajectoryIfAny bool
 
-	Each func(*tempering.Round) // called with every round of a ladder; may be nil
-	Scan func(made, most int)   // called after every scan of a ladder; may be nil
+	Each func(*tempering.Round)   // called with every round of a ladder; may be nil
+	Scan func(made, maxScans int) // called after every scan of a ladder; may be nil
 }
 
 // Samples are draws of a model, with what the chains found. Exactly one of States and Conditional is set.

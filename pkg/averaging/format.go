@@ -15,7 +15,7 @@ const (
 	signBit     = 1 << 31
 	infinity    = 0xff << 23       // bits of +Inf; a NaN without its sign has larger ones
 	nanScale    = infinity | 1<<22 // scale of a block with a number that is not finite
-	least       = 0x1p-126         // the smallest normal float32
+	minNormal   = 0x1p-126         // the smallest normal float32
 	roundToUnit = 3 << 22          // near 1.5·2²³ float32 numbers differ by 1, and their last bits are those of a small integer
 )
 
@@ -93,7 +93,7 @@ func checkBlocks(data []byte) error {
 			if i := slices.IndexFunc(q, func(b byte) bool { return b != 0 }); i >= 0 {
 				return fmt.Errorf("block %d: element %d is %d under the scale %g, want 0", block, i, int8(q[i]), s)
 			}
-		case !(s >= least) || u >= infinity:
+		case !(s >= minNormal) || u >= infinity:
 			return fmt.Errorf("block %d: scale %g, want 0, a positive normal number, or NaN", block, s)
 		default:
 			if i := slices.Index(q, 0x80); i >= 0 {
@@ -194,7 +194,7 @@ func quantise(q []byte, x, residual []float32) float32 {
 		return nan32
 	}
 	s := largest / 127
-	if s < least { // a scale below the normal numbers has too few digits; the residual keeps everything
+	if s < minNormal { // a scale below the normal numbers has too few digits; the residual keeps everything
 		copy(residual, y)
 		return 0
 	}

@@ -6,8 +6,9 @@ import (
 	"slices"
 )
 
-// leastKnown is the number of rounds after which their median limits the norms: in the first rounds of a training, norms may well grow tenfold.
-const leastKnown = 8
+// minKnownRounds is the number of rounds after which their median limits the norms: in the first rounds of a training, norms may well grow
+// tenfold.
+const minKnownRounds = 8
 
 // Outer is the leader's side: it opens rounds, turns the contributions of a round into what is published, and keeps the state for that: the
 // parameters published last, momentum, residual, norms. It is not safe for concurrent use.
@@ -60,7 +61,7 @@ func (o *Outer) Open(generation uint64) *Round {
 	if o.cfg.whole() {
 		r.base = o.state.Theta
 	}
-	if len(o.state.Norms) >= leastKnown {
+	if len(o.state.Norms) >= minKnownRounds {
 		r.median = median(o.state.Norms)
 	}
 	o.open = r

@@ -65,9 +65,9 @@ func (b *Backend) judge(inputs []Input, build func(in []*graph.Node) []*graph.No
 	return judge
 }
 
-// mostOnOne is the largest number of multiplications of a training step that one thread computes faster: below it, XLA's threads take
+// maxWorkOnOneThread is the largest number of multiplications of a training step that one thread computes faster: below it, XLA's threads take
 // longer to wake each other than they save.
-const mostOnOne = 16e6
+const maxWorkOnOneThread = 16e6
 
 // ForLoss returns the backend for a loss and its optimizer if the chains run on another backend: b itself, or for small losses an XLA
 // client with one thread. build computes the energies of all rows of a training step; their gradients take twice as many multiplications
@@ -79,7 +79,7 @@ func (b *Backend) ForLoss(inputs []Input, build func(in []*graph.Node) []*graph.
 	if !b.judged || b.threads == 1 {
 		return b, nil
 	}
-	if judge := b.judge(inputs, build); judge == nil || 3*judge.Multiplications() > mostOnOne {
+	if judge := b.judge(inputs, build); judge == nil || 3*judge.Multiplications() > maxWorkOnOneThread {
 		return b, nil
 	}
 	b.loading.Lock()

@@ -77,8 +77,8 @@ func checkCluster(name string) error {
 }
 
 // made reports whether a name consists of the given characters and is not too long.
-func made(name string, most int, of string) bool {
-	return name != "" && len(name) <= most && strings.Trim(name, of) == ""
+func made(name string, maxLength int, of string) bool {
+	return name != "" && len(name) <= maxLength && strings.Trim(name, of) == ""
 }
 
 // ErrPeer is returned if the peer of a connection is not a coordinator of the cluster.

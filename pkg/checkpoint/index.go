@@ -92,15 +92,15 @@ func (x Index) Load(open func(File) (io.ReadCloser, error), parallel int, keep f
 	return cut, err
 }
 
-// leastShared is the size in bytes from which identical files share their memory, and their place on a disk.
-const leastShared = 1 << 20
+// minSharedBytes is the size in bytes from which identical files share their memory, and their place on a disk.
+const minSharedBytes = 1 << 20
 
 // originals returns for each file the number of the first one with the same content; for a small file, its own.
 func (m manifest) originals() []int {
 	from, first := make([]int, len(m.Files)), map[manifestFile]int{}
 	for i, file := range m.Files {
 		file.Name = ""
-		if _, seen := first[file]; !seen || file.Bytes < leastShared {
+		if _, seen := first[file]; !seen || file.Bytes < minSharedBytes {
 			first[file] = i
 		}
 		from[i] = first[file]

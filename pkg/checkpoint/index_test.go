@@ -16,7 +16,7 @@ import (
 // twins is a cut with two identical large files.
 func twins() Cut {
 	large := func() []Tensor {
-		v := make([]float32, leastShared/4)
+		v := make([]float32, minSharedBytes/4)
 		v[7] = 7
 		return []Tensor{{Name: "theta", Shape: []int{len(v)}, Data: v}}
 	}

@@ -71,8 +71,8 @@ func Open(path string, skip func(name string) bool) (*Content, error) {
 		return nil, plain(path, err)
 	}
 	c := &Content{Path: path, Folder: info.IsDir(), Bytes: info.Size()}
-	if c.Bytes > mostBytes {
-		return nil, fmt.Errorf("%s: %d bytes, want at most %d", path, c.Bytes, int64(mostBytes))
+	if c.Bytes > maxBytes {
+		return nil, fmt.Errorf("%s: %d bytes, want at most %d", path, c.Bytes, int64(maxBytes))
 	}
 	if !c.Folder {
 		if !info.Mode().IsRegular() {
@@ -242,7 +242,7 @@ func unpack(r io.Reader, dir string) error {
 			return err
 		}
 		length, bytes := binary.LittleEndian.Uint32(head[:]), binary.LittleEndian.Uint64(head[4:])
-		if length == 0 || length > maxPath || bytes > mostBytes {
+		if length == 0 || length > maxPath || bytes > maxBytes {
 			return fmt.Errorf("%w: a file of %d bytes whose name has %d, want at most %d", errDamaged, bytes, length, maxPath)
 		}
 		text := make([]byte, length)

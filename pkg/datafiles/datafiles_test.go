@@ -475,7 +475,7 @@ func TestDataInUseCanBeTakenAgain(t *testing.T) {
 }
 
 func TestPartsGrowWithTheFile(t *testing.T) {
-	for size, want := range map[int64]int64{0: leastPart, 200e6: leastPart, leastPart * mostParts: leastPart, leastPart*mostParts + 1: 2 * leastPart, mostBytes: mostPart} {
+	for size, want := range map[int64]int64{0: minPartBytes, 200e6: minPartBytes, minPartBytes * maxParts: minPartBytes, minPartBytes*maxParts + 1: 2 * minPartBytes, maxBytes: maxPartBytes} {
 		if got := PartBytes(size); got != want {
 			t.Errorf("%d bytes in parts of %d, want %d", size, got, want)
 		}

@@ -16,16 +16,16 @@ import (
 
 // How files are cut into parts. Parts grow with the file, so that there are never more than the coordinators accept.
 const (
-	leastPart = 8 << 20 // bytes
-	mostPart  = 4 << 30
-	mostParts = 1 << 14
-	mostBytes = mostPart * mostParts
+	minPartBytes = 8 << 20 // bytes
+	maxPartBytes = 4 << 30
+	maxParts     = 1 << 14
+	maxBytes     = maxPartBytes * maxParts
 )
 
 // PartBytes is the size of the parts of a file, in bytes.
 func PartBytes(size int64) int64 {
-	part := int64(leastPart)
-	for size > part*mostParts && part < mostPart {
+	part := int64(minPartBytes)
+	for size > part*maxParts && part < maxPartBytes {
 		part *= 2
 	}
 	return part

@@ -128,11 +128,11 @@ var manySequences = 50_000
 
 // relate compares all pairs of rows [n·sites].
 func relate(rows []uint8, sites int, identity float64) kinship {
-	most := 0 // largest number of sites in which two similar sequences differ
-	for most < sites && float64(sites-most-1) >= identity*float64(sites)-1e-9 {
-		most++
+	maxDistance := 0 // largest number of sites in which two similar sequences differ
+	for maxDistance < sites && float64(sites-maxDistance-1) >= identity*float64(sites)-1e-9 {
+		maxDistance++
 	}
-	p := pack(rows, sites, most)
+	p := pack(rows, sites, maxDistance)
 	if len(p.first) >= manySequences {
 		tell(fmt.Sprintf("comparing %d sequences with each other, for their weights and the held-out set: data.reweight: 0 and data.split: random do without", len(p.first)))
 	}

@@ -62,8 +62,8 @@ func isRemark(line string) bool {
 	return line == "" || line[0] == ';' || line[0] == '!' || line[0] == '%' || strings.HasPrefix(line, "//") || line[0] == '#' && !strings.HasPrefix(line, "# STOCKHOLM")
 }
 
-// mostRemarks limits the text before an alignment, in bytes.
-const mostRemarks = 1 << 20
+// maxRemarks limits the text before an alignment, in bytes.
+const maxRemarks = 1 << 20
 
 // aligned detects the format of aligned sequences; ok is false if the text has none of these formats.
 func aligned(r io.Reader) (format alignedFormat, ok bool) {
@@ -72,7 +72,7 @@ func aligned(r io.Reader) (format alignedFormat, ok bool) {
 		return format, false
 	}
 	var begin []string
-	lines := newLines(io.LimitReader(text, mostRemarks))
+	lines := newLines(io.LimitReader(text, maxRemarks))
 	lines.Buffer(nil, 1<<16)
 	for len(begin) < 2 && lines.Scan() {
 		if line := strings.TrimSpace(lines.Text()); !isRemark(line) {
@@ -353,8 +353,8 @@ func phylipInTurn(lines []string, n, columns int, cut func(string) (string, stri
 
 // isPlainAlignment reports whether a text begins with two lines of capitals and gaps of one length, too long for a table of words.
 func isPlainAlignment(lines []string) bool {
-	const fewestColumns = 10
-	return len(lines) == 2 && len(lines[0]) >= fewestColumns && len(lines[0]) == len(lines[1]) && hasUpper(lines[0]) &&
+	const minColumns = 10
+	return len(lines) == 2 && len(lines[0]) >= minColumns && len(lines[0]) == len(lines[1]) && hasUpper(lines[0]) &&
 		!strings.ContainsFunc(lines[0]+lines[1], func(c rune) bool { return (c < 'A' || c > 'Z') && c != '-' && c != '.' })
 }
 

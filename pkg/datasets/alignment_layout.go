@@ -216,8 +216,8 @@ func (d *Dataset) summariseColumns() (out []ColumnSummary) {
 		if d.Letters[0] == '-' {
 			c.Gaps, f[0] = f[0], 0
 		}
-		most := floats.MaxIdx(f)
-		c.Consensus, c.Conservation = d.Letters[most:most+1], f[most]
+		commonest := floats.MaxIdx(f)
+		c.Consensus, c.Conservation = d.Letters[commonest:commonest+1], f[commonest]
 		out = append(out, c)
 	}
 	return out

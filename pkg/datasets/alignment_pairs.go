@@ -11,7 +11,7 @@ import (
 // packed has the distinct rows of an alignment, in a form that allows comparing 64 sites of two rows at once. Distinct rows are numbered in
 // the order of their first appearance.
 type packed struct {
-	most int // largest number of sites in which two similar rows differ
+	maxDistance int // largest number of sites in which two similar rows differ
 
 	of    []int32 // for each row of the alignment, the number of its distinct row
 	first []int32 // for each distinct row, its first row in the alignment
@@ -24,9 +24,9 @@ type packed struct {
 	values [][]uint64 // [words][n·planes]
 }
 
-// pack prepares rows [n·sites]. Two rows are similar if they differ in no more than most sites.
-func pack(rows []uint8, sites, most int) *packed {
-	p := &packed{most: most, of: make([]int32, len(rows)/sites), words: (sites + 63) / 64}
+// pack prepares rows [n·sites]. Two rows are similar if they differ in no more than maxDistance sites.
+func pack(rows []uint8, sites, maxDistance int) *packed {
+	p := &packed{maxDistance: maxDistance, of: make([]int32, len(rows)/sites), words: (sites + 63) / 64}
 	seen := make(map[string]int32, len(p.of))
 	for i := range p.of {
 		row := rows[i*sites : (i+1)*sites]
@@ -58,7 +58,7 @@ func pack(rows []uint8, sites, most int) *packed {
 				}
 			}
 		}
-		if expected-2*math.Sqrt(variance) <= float64(most) {
+		if expected-2*math.Sqrt(variance) <= float64(maxDistance) {
 			expected, variance = expected+s.apart, variance+s.apart*(1-s.apart)
 			p.heads = word + 1
 		}
@@ -113,10 +113,10 @@ func (p *packed) halve(rows []uint8, sites int) []halving {
 
 // differ returns the number of sites in which two rows differ. It stops counting above limit.
 func (p *packed) differ(i, j, limit int) int {
-	least := 0
+	minDistance := 0
 	for _, marks := range p.marks {
-		if least += bits.OnesCount64(marks[i] ^ marks[j]); least > limit {
-			return least
+		if minDistance += bits.OnesCount64(marks[i] ^ marks[j]); minDistance > limit {
+			return minDistance
 		}
 	}
 	n := 0
@@ -218,17 +218,17 @@ func (p *packed) joinGroup(r *relations, g *group) {
 func (p *packed) compareGroup(r *relations, g *group, others []int32) {
 	middle, toAll := g.rows[0], int32(0)
 	for _, row := range others {
-		away := p.differ(int(row), int(middle), p.most+g.radius)
+		away := p.differ(int(row), int(middle), p.maxDistance+g.radius)
 		switch {
-		case away > p.most+g.radius:
-		case away+g.radius <= p.most:
+		case away > p.maxDistance+g.radius:
+		case away+g.radius <= p.maxDistance:
 			r.alike[row] += g.count
 			toAll += p.count[row]
 			r.join(row, middle)
 		default:
 			for k, member := range g.rows {
-				least, largest := max(away-int(g.away[k]), int(g.away[k])-away), away+int(g.away[k])
-				if least <= p.most && (largest <= p.most || p.differ(int(row), int(member), p.most) <= p.most) {
+				minDistance, largest := max(away-int(g.away[k]), int(g.away[k])-away), away+int(g.away[k])
+				if minDistance <= p.maxDistance && (largest <= p.maxDistance || p.differ(int(row), int(member), p.maxDistance) <= p.maxDistance) {
 					r.alike[row] += p.count[member]
 					r.alike[member] += p.count[row]
 					r.join(row, member)
@@ -257,15 +257,15 @@ func (p *packed) compareSingle(r *relations, single []int32, heads [][]uint64, f
 			}
 			switch len(heads) {
 			case 1:
-				near = nearOne(near[:0], one[0], heads[0][at:end], p.most)
+				near = nearOne(near[:0], one[0], heads[0][at:end], p.maxDistance)
 			case 2:
-				near = nearTwo(near[:0], one[0], one[1], heads[0][at:end], heads[1][at:end], p.most)
+				near = nearTwo(near[:0], one[0], one[1], heads[0][at:end], heads[1][at:end], p.maxDistance)
 			default:
-				near = nearThree(near[:0], one[0], one[1], one[2], heads[0][at:end], heads[1][at:end], heads[2][at:end], p.most)
+				near = nearThree(near[:0], one[0], one[1], one[2], heads[0][at:end], heads[1][at:end], heads[2][at:end], p.maxDistance)
 			}
 			a := single[i]
 			for _, j := range near {
-				if b := single[at+int(j)]; p.differ(int(a), int(b), p.most) <= p.most {
+				if b := single[at+int(j)]; p.differ(int(a), int(b), p.maxDistance) <= p.maxDistance {
 					r.alike[a] += p.count[b]
 					r.alike[b] += p.count[a]
 					r.join(a, b)
@@ -275,11 +275,11 @@ func (p *packed) compareSingle(r *relations, single []int32, heads [][]uint64, f
 	}
 }
 
-// nearOne appends the indices of the words that differ from a in no more than most bits. Almost all of the time is spent in this loop and the
-// two below.
-func nearOne(out []int32, a uint64, words []uint64, most int) []int32 {
+// nearOne appends the indices of the words that differ from a in no more than maxDistance bits. Almost all of the time is spent in this
+// loop and the two below.
+func nearOne(out []int32, a uint64, words []uint64, maxDistance int) []int32 {
 	for j, b := range words {
-		if bits.OnesCount64(a^b) <= most {
+		if bits.OnesCount64(a^b) <= maxDistance {
 			out = append(out, int32(j))
 		}
 	}
@@ -287,10 +287,10 @@ func nearOne(out []int32, a uint64, words []uint64, most int) []int32 {
 }
 
 // nearTwo is nearOne for rows of two words.
-func nearTwo(out []int32, a0, a1 uint64, words0, words1 []uint64, most int) []int32 {
+func nearTwo(out []int32, a0, a1 uint64, words0, words1 []uint64, maxDistance int) []int32 {
 	words1 = words1[:len(words0)]
 	for j, b := range words0 {
-		if bits.OnesCount64(a0^b)+bits.OnesCount64(a1^words1[j]) <= most {
+		if bits.OnesCount64(a0^b)+bits.OnesCount64(a1^words1[j]) <= maxDistance {
 			out = append(out, int32(j))
 		}
 	}
@@ -298,10 +298,10 @@ func nearTwo(out []int32, a0, a1 uint64, words0, words1 []uint64, most int) []in
 }
 
 // nearThree is nearOne for rows of three words.
-func nearThree(out []int32, a0, a1, a2 uint64, words0, words1, words2 []uint64, most int) []int32 {
+func nearThree(out []int32, a0, a1, a2 uint64, words0, words1, words2 []uint64, maxDistance int) []int32 {
 	words1, words2 = words1[:len(words0)], words2[:len(words0)]
 	for j, b := range words0 {
-		if bits.OnesCount64(a0^b)+bits.OnesCount64(a1^words1[j])+bits.OnesCount64(a2^words2[j]) <= most {
+		if bits.OnesCount64(a0^b)+bits.OnesCount64(a1^words1[j])+bits.OnesCount64(a2^words2[j]) <= maxDistance {
 			out = append(out, int32(j))
 		}
 	}
@@ -317,7 +317,7 @@ type group struct {
 }
 
 const (
-	mostGroups = 512
+	maxGroups  = 512
 	candidates = 4096
 )
 
@@ -327,13 +327,13 @@ func (p *packed) gather() (groups []group, single []int32) {
 	n := len(p.first)
 	near := func(i int) (int, int) {
 		for g := range groups {
-			if away := p.differ(i, int(groups[g].rows[0]), p.most/2); away <= p.most/2 {
+			if away := p.differ(i, int(groups[g].rows[0]), p.maxDistance/2); away <= p.maxDistance/2 {
 				return g, away
 			}
 		}
 		return -1, 0
 	}
-	for i := 0; i < n && len(groups) < mostGroups; i += max(1, n/candidates) {
+	for i := 0; i < n && len(groups) < maxGroups; i += max(1, n/candidates) {
 		if g, _ := near(i); g < 0 {
 			groups = append(groups, group{rows: []int32{int32(i)}, away: []int32{0}, count: p.count[i]})
 		}

@@ -109,22 +109,22 @@ type layout struct {
 	last    bool // rows are [height, width, channels] and become [channels, height, width]
 }
 
-// readArray reads the numbers that make up the rest of a stream. most is the number of bytes that the stream can have: no more is ever
+// readArray reads the numbers that make up the rest of a stream. maxBytes is the number of bytes that the stream can have: no more is ever
 // allocated. An array that needs more memory than the machine has is refused before anything is read.
-func readArray(r io.Reader, d dtype, shape []int, l layout, most int64) (*array, error) {
+func readArray(r io.Reader, d dtype, shape []int, l layout, maxBytes int64) (*array, error) {
 	size, decode, err := d.numbers()
 	if err != nil {
 		return nil, err
 	}
 	a := &array{dtype: d, shape: shape, size: size, decode: decode}
-	if err := a.fill(r, l, most); err != nil {
+	if err := a.fill(r, l, maxBytes); err != nil {
 		return nil, err
 	}
 	return a, nil
 }
 
 // fill reads the numbers, or the words, into stored.
-func (a *array) fill(r io.Reader, l layout, most int64) error {
+func (a *array) fill(r io.Reader, l layout, maxBytes int64) error {
 	size := a.size
 	n, err := sizeOf(a.shape)
 	if err != nil {
@@ -134,8 +134,8 @@ func (a *array) fill(r io.Reader, l layout, most int64) error {
 	if want/int64(size) != int64(n) {
 		return fmt.Errorf("shape %v: too large", a.shape)
 	}
-	if want > most {
-		return truncated(max(most, 0), want, a.shape)
+	if want > maxBytes {
+		return truncated(max(maxBytes, 0), want, a.shape)
 	}
 	if err := fits(want); err != nil {
 		return fmt.Errorf("shape %v: %w; %s", a.shape, err, whatIsMapped)

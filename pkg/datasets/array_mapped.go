@@ -14,9 +14,9 @@ import (
 
 // This file has the arrays whose numbers stay in their file.
 
-// leastMapped is the size in bytes from which the files of a data set are mapped. Smaller ones are read, and may then change during a
+// minMappedBytes is the size in bytes from which the files of a data set are mapped. Smaller ones are read, and may then change during a
 // training. Tests lower it.
-var leastMapped int64 = 64 << 20
+var minMappedBytes int64 = 64 << 20
 
 const whatIsMapped = "only arrays in C order that are not compressed are mapped, on Linux and macOS"
 
@@ -24,7 +24,7 @@ const whatIsMapped = "only arrays in C order that are not compressed are mapped,
 // cannot map it, or if its rows are to be scored, which needs all of them in memory anyway.
 func mapLarge(f *os.File, size int64, view View) *mapped.File {
 	var magic [2]byte
-	if _, err := f.ReadAt(magic[:], 0); err != nil || magic == [2]byte{0x1f, 0x8b} || view.scored || max(size, view.total) < leastMapped {
+	if _, err := f.ReadAt(magic[:], 0); err != nil || magic == [2]byte{0x1f, 0x8b} || view.scored || max(size, view.total) < minMappedBytes {
 		return nil
 	}
 	file, err := mapped.Open(f)
@@ -40,16 +40,16 @@ type extent struct {
 	crc       *uint32 // IEEE CRC-32 of the range; nil if the format has none
 }
 
-// arrayOf returns the array with the header h, which r has just read: mapped if that is possible, else read from r. most limits the bytes
+// arrayOf returns the array with the header h, which r has just read: mapped if that is possible, else read from r. maxBytes limits the bytes
 // that may follow.
-func arrayOf(r io.Reader, h *npyHeader, most int64, turn turning) (*array, error) {
+func arrayOf(r io.Reader, h *npyHeader, maxBytes int64, turn turning) (*array, error) {
 	l := layout{fortran: h.fortran, last: turn.decide(h.shape)}
 	size, decode, err := h.dtype.numbers()
 	n, tooLarge := sizeOf(h.shape)
 	// Rows in Fortran's order are spread over the whole file. For a damaged array, reading finds the words.
 	if err != nil || tooLarge != nil || n == 0 || turn.file == nil || h.at == 0 || l.fortran && len(h.shape) > 1 ||
-		int64(n*size) != most || h.at+most > int64(turn.file.Len()) {
-		return readArray(r, h.dtype, h.shape, l, most)
+		int64(n*size) != maxBytes || h.at+maxBytes > int64(turn.file.Len()) {
+		return readArray(r, h.dtype, h.shape, l, maxBytes)
 	}
 	if h.entry.crc != nil {
 		if err := verifyCRC(turn.file, h.entry); err != nil {
@@ -202,7 +202,7 @@ func (d *Dataset) Verify(rows []int) error {
 
 // noteLoaded adds a note if large arrays are in the memory of the process.
 func (t *table) noteLoaded(view View) {
-	if bytes := t.loaded(); bytes >= leastMapped && !view.scored {
+	if bytes := t.loaded(); bytes >= minMappedBytes && !view.scored {
 		t.notes = append(t.notes, fmt.Sprintf("%.3g GB are loaded into the memory of each process: %s", float64(bytes)/1e9, whatIsMapped))
 	}
 }

@@ -11,9 +11,9 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/rowsum"
 )
 
-// mostSampled is how many numbers of a set the first checksum reads. In a larger set it reads evenly spaced rows, and a second checksum
+// maxSampledNumbers is how many numbers of a set the first checksum reads. In a larger set it reads evenly spaced rows, and a second checksum
 // reads all. The first is part of the digest of every checkpoint, so it must not change. Tests lower the limit.
-var mostSampled = 1 << 26
+var maxSampledNumbers = 1 << 26
 
 // Checksum identifies sets of rows by a short text with the beginning of their SHA-256. The hash covers every number as the file has it,
 // before scaling, the labels, the weights, the contexts, and the words for the values. It does not depend on the type in which the file stores numbers.
@@ -68,7 +68,7 @@ func (d *Dataset) hashes() rowHashes {
 // sampledRows is the number of rows that the first checksum reads.
 func (d *Dataset) sampledRows() int {
 	width, _ := d.unscaled()
-	return min(d.N(), max(1, mostSampled/max(1, width)))
+	return min(d.N(), max(1, maxSampledNumbers/max(1, width)))
 }
 
 // large reports whether the rows have a second checksum.
@@ -112,18 +112,18 @@ func (d *Dataset) unscaled() (width int, read func(out []float64, i int)) {
 //
 // The sets advance together, so that a file whose rows they share comes from the disk once, even if it is larger than the memory.
 func hashNumbers(sets ...*Dataset) [][]byte {
-	out, hashes, rows, most := make([][]byte, len(sets)), make([]hash.Hash, len(sets)), make([]func(int) []byte, len(sets)), 0
+	out, hashes, rows, maxRows := make([][]byte, len(sets)), make([]hash.Hash, len(sets)), make([]func(int) []byte, len(sets)), 0
 	for k, d := range sets {
 		if d.source != nil && d.source.hash.Load() != nil {
 			out[k] = *d.source.hash.Load()
 		} else {
-			hashes[k], rows[k], most = sha256.New(), d.narrowRows(), max(most, d.N())
+			hashes[k], rows[k], maxRows = sha256.New(), d.narrowRows(), max(maxRows, d.N())
 		}
 	}
 	done := make([]int, len(sets))
-	for step := range most {
+	for step := range maxRows {
 		for k, d := range sets {
-			for to := int(float64(step+1) / float64(most) * float64(d.N())); out[k] == nil && done[k] < to; done[k]++ {
+			for to := int(float64(step+1) / float64(maxRows) * float64(d.N())); out[k] == nil && done[k] < to; done[k]++ {
 				hashes[k].Write(rows[k](done[k]))
 			}
 		}

@@ -27,7 +27,7 @@ func earlierChecksum(x []float64, looked int) string {
 }
 
 func TestChecksumNoticesEveryNumber(t *testing.T) {
-	defer func(most, was int) { mostSampled, held = most, was }(mostSampled, held)
+	defer func(most, was int) { maxSampledNumbers, held = most, was }(maxSampledNumbers, held)
 	const n = 10
 	x, bytes, y := make([]float64, 2*n), make([]uint8, 2*n), make([]int64, n)
 	for i := range x {
@@ -48,7 +48,7 @@ func TestChecksumNoticesEveryNumber(t *testing.T) {
 	if got, want := sum("<f8", x, nil), earlierChecksum(x, n); got != want {
 		t.Errorf("small data: %s, want %s as before, since the digest of a checkpoint covers it", got, want)
 	}
-	mostSampled = 6
+	maxSampledNumbers = 6
 	for _, held = range []int{0, 100} { // rows in the type of the file, and as float64
 		was := sum("<f8", x, nil)
 		if earlier := earlierChecksum(x, 3); !strings.HasPrefix(was, earlier) || !rowsum.Agree(was, earlier) {

@@ -160,7 +160,7 @@ func (d *Dataset) Describe() *Description {
 
 // recorded returns [Description.Recorded], from at most 50,000 rows; it is empty unless the rows are those of a table in a file.
 func (d *Dataset) recorded() []string {
-	if d.Name == "" || d.Law != nil || d.Space.Discrete() || len(d.Shape) != 1 || d.image != nil || d.Columns == nil && d.Dim > mostColumns || d.Scale != nil {
+	if d.Name == "" || d.Law != nil || d.Space.Discrete() || len(d.Shape) != 1 || d.image != nil || d.Columns == nil && d.Dim > maxColumns || d.Scale != nil {
 		return []string{}
 	}
 	n := min(d.N(), 50_000, max(1, held/d.Dim))
@@ -235,7 +235,7 @@ func Suggest(cfg Config, seed uint64, baseDir string, d *Dataset, about *Descrip
 		if !d.Space.Discrete() && (cfg.Divide == nil || *cfg.Divide == 1) && cfg.Subtract == nil && farFromOne(about.Std) {
 			cfg.Standardise = new(true)
 		}
-		if slices.ContainsFunc(cfg.kind().Params, func(p Param) bool { return p.Key == "table" }) && !d.Space.Discrete() && len(d.Shape) == 1 && d.Shape[0] <= mostColumns {
+		if slices.ContainsFunc(cfg.kind().Params, func(p Param) bool { return p.Key == "table" }) && !d.Space.Discrete() && len(d.Shape) == 1 && d.Shape[0] <= maxColumns {
 			cfg.Table = new(true)
 		}
 		_, sets := findImageSets(Locate(cfg.Path, baseDir)) // folders of images may have their own test rows
@@ -260,8 +260,8 @@ func Suggest(cfg Config, seed uint64, baseDir string, d *Dataset, about *Descrip
 	return cfg
 }
 
-// mostColumns is the largest width at which the rows of an array are taken for records. Longer rows are more likely flattened images or signals.
-const mostColumns = 60
+// maxColumns is the largest width at which the rows of an array are taken for records. Longer rows are more likely flattened images or signals.
+const maxColumns = 60
 
 // farFromOne reports whether some standard deviation is far from 1, which the defaults of step sizes and layers expect.
 func farFromOne(std []float64) bool {

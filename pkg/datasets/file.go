@@ -111,11 +111,11 @@ func (t *table) hold(data *array, cfg Config, path, name string, view View) erro
 // readNPYTable reads a npy file, plain or packed by gzip.
 func readNPYTable(cfg Config, path string, view View) (*table, error) {
 	return readArrays(cfg, path, view, func(_ *table, f *os.File, size int64, turn turning) (*array, *labels, string, error) {
-		r, most, err := unpackedSize(f, size)
+		r, maxBytes, err := unpackedSize(f, size)
 		if err != nil {
 			return nil, nil, "", err
 		}
-		data, err := readNPY(r, most, turn)
+		data, err := readNPY(r, maxBytes, turn)
 		return data, nil, "array", err
 	})
 }
@@ -244,8 +244,8 @@ func unpacked(r io.Reader) (io.Reader, error) {
 	return z, nil
 }
 
-// unpackedSize is unpacked for a stream of size bytes. most is the largest possible length of the result.
-func unpackedSize(stream io.Reader, size int64) (r io.Reader, most int64, err error) {
+// unpackedSize is unpacked for a stream of size bytes. maxBytes is the largest possible length of the result.
+func unpackedSize(stream io.Reader, size int64) (r io.Reader, maxBytes int64, err error) {
 	r, err = unpacked(stream)
 	if _, packed := r.(*gzip.Reader); packed {
 		size *= deflateRatio
@@ -262,16 +262,16 @@ func seekable(f *os.File, size int64) (io.ReaderAt, int64, error) {
 	if _, packed := r.(*gzip.Reader); !packed {
 		return f, size, nil
 	}
-	most := min(size*deflateRatio, math.MaxInt64-1)
+	maxBytes := min(size*deflateRatio, math.MaxInt64-1)
 	if have := memory(); have > 0 {
-		most = min(most, have/2)
+		maxBytes = min(maxBytes, have/2)
 	}
-	content, err := io.ReadAll(io.LimitReader(r, most+1))
+	content, err := io.ReadAll(io.LimitReader(r, maxBytes+1))
 	if err != nil {
 		return nil, 0, err
 	}
-	if int64(len(content)) > most {
-		return nil, 0, fmt.Errorf("more than %d bytes, packed by gzip: unpack it", most)
+	if int64(len(content)) > maxBytes {
+		return nil, 0, fmt.Errorf("more than %d bytes, packed by gzip: unpack it", maxBytes)
 	}
 	return bytes.NewReader(content), int64(len(content)), nil
 }

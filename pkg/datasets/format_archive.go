@@ -15,7 +15,7 @@ type archive struct {
 }
 
 // entry opens an array and reads its header. most limits the bytes that may follow.
-type entry func() (r io.ReadCloser, h *npyHeader, most int64, err error)
+type entry func() (r io.ReadCloser, h *npyHeader, maxBytes int64, err error)
 
 // names are the arrays of the archive, sorted.
 func (f *archive) names() []string {
@@ -27,27 +27,28 @@ func (f *archive) names() []string {
 	return out
 }
 
-// open opens an array and reads its header. The name may include the ending of its file in the archive. most limits the bytes that may follow.
-func (f *archive) open(name string) (r io.ReadCloser, h *npyHeader, most int64, err error) {
+// open opens an array and reads its header. The name may include the ending of its file in the archive. maxBytes limits the bytes that may
+// follow.
+func (f *archive) open(name string) (r io.ReadCloser, h *npyHeader, maxBytes int64, err error) {
 	name = arrayName(name)
 	e, ok := f.entries[name]
 	if !ok {
 		return nil, nil, 0, fmt.Errorf("array %q: not in the file, which has %s", name, listed(f.names()))
 	}
-	if r, h, most, err = e(); err != nil {
+	if r, h, maxBytes, err = e(); err != nil {
 		return nil, nil, 0, fmt.Errorf("array %q: %w", name, err)
 	}
-	return r, h, most, nil
+	return r, h, maxBytes, nil
 }
 
 // read decodes one array. The name may include the ending of its file in the archive.
 func (f *archive) read(name string, turn turning) (*array, error) {
-	r, h, most, err := f.open(name)
+	r, h, maxBytes, err := f.open(name)
 	if err != nil {
 		return nil, err
 	}
 	defer r.Close()
-	a, err := arrayOf(r, h, most, turn)
+	a, err := arrayOf(r, h, maxBytes, turn)
 	if err != nil {
 		return nil, fmt.Errorf("array %q: %w", arrayName(name), err)
 	}
@@ -56,12 +57,12 @@ func (f *archive) read(name string, turn turning) (*array, error) {
 
 // labels reads an array with one label for each of the given number of rows. Messages call the rows data.
 func (f *archive) labels(name string, rows int, data string) (*labels, error) {
-	r, h, most, err := f.open(name)
+	r, h, maxBytes, err := f.open(name)
 	if err != nil {
 		return nil, err
 	}
 	defer r.Close()
-	l, err := readLabels(r, h.dtype, h.shape, h.fortran, most, rows, data)
+	l, err := readLabels(r, h.dtype, h.shape, h.fortran, maxBytes, rows, data)
 	if err != nil {
 		return nil, fmt.Errorf("array %q: %w", arrayName(name), err)
 	}

@@ -89,7 +89,7 @@ type labels struct {
 
 // readLabels reads one label for each of the given number of rows, which messages call data. Labels may be whole numbers of any type,
 // words, or one column for each class.
-func readLabels(r io.Reader, d dtype, shape []int, fortran bool, most int64, rows int, data string) (*labels, error) {
+func readLabels(r io.Reader, d dtype, shape []int, fortran bool, maxBytes int64, rows int, data string) (*labels, error) {
 	n, err := sizeOf(shape)
 	if err != nil {
 		return nil, err
@@ -102,7 +102,7 @@ func readLabels(r io.Reader, d dtype, shape []int, fortran bool, most int64, row
 	}
 	if size, word, ok := d.text(); ok && !columns {
 		a := &array{dtype: d, shape: []int{rows}, size: size}
-		if err := a.fill(r, layout{}, most); err != nil {
+		if err := a.fill(r, layout{}, maxBytes); err != nil {
 			return nil, err
 		}
 		words := make([]string, rows)
@@ -112,7 +112,7 @@ func readLabels(r io.Reader, d dtype, shape []int, fortran bool, most int64, row
 		runtime.KeepAlive(a.stored)
 		return labelWords(words), nil
 	}
-	a, err := readArray(r, d, shape, layout{fortran: fortran}, most)
+	a, err := readArray(r, d, shape, layout{fortran: fortran}, maxBytes)
 	if err != nil {
 		return nil, err
 	}

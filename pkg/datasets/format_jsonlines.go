@@ -18,8 +18,8 @@ import (
 // records is read too. Nested values become columns of their own, such as position.x and embedding.0.
 
 const (
-	mostNestedJSON = 32
-	mostJSONCells  = 1 << 20 // limit of the values in a record
+	maxJSONNesting = 32
+	maxJSONCells   = 1 << 20 // limit of the values in a record
 	sampledRecords = 5000    // number of records whose keys become the columns, unless later records have others
 )
 
@@ -283,8 +283,8 @@ type jsonRecord struct {
 
 // values reads the values of an object or a list up to its end.
 func (r *jsonRecord) values(name string, kind json.Delim, depth int) error {
-	if depth > mostNestedJSON {
-		return fmt.Errorf("more than %d lists or objects within one another", mostNestedJSON)
+	if depth > maxJSONNesting {
+		return fmt.Errorf("more than %d lists or objects within one another", maxJSONNesting)
 	}
 	for i := 0; r.dec.More(); i++ {
 		key := strconv.Itoa(i)
@@ -309,8 +309,8 @@ func (r *jsonRecord) values(name string, kind json.Delim, depth int) error {
 			}
 			continue
 		}
-		if len(r.cells) == mostJSONCells {
-			return fmt.Errorf("more than %d values", mostJSONCells)
+		if len(r.cells) == maxJSONCells {
+			return fmt.Errorf("more than %d values", maxJSONCells)
 		}
 		cell := ""
 		switch v := token.(type) {

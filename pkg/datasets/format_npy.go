@@ -124,14 +124,14 @@ func (h *npyHeader) parse(text string) error {
 	return nil
 }
 
-// readNPY decodes a .npy stream of no more than most bytes.
-func readNPY(r io.Reader, most int64, turn turning) (*array, error) {
+// readNPY decodes a .npy stream of no more than maxBytes bytes.
+func readNPY(r io.Reader, maxBytes int64, turn turning) (*array, error) {
 	h, err := readNPYHeader(r)
 	if err != nil {
 		return nil, err
 	}
 	h.at = h.length
-	return arrayOf(r, h, most-h.length, turn)
+	return arrayOf(r, h, maxBytes-h.length, turn)
 }
 
 // deflateRatio is how many bytes deflate can compress to one, at most.
@@ -161,8 +161,8 @@ func openNPZ(r io.ReaderAt, size int64) (*archive, error) {
 	return f, f.unpackSparse()
 }
 
-// openNPYEntry opens an array of a zip archive and reads its header. most limits the bytes that may follow.
-func openNPYEntry(e *zip.File) (r io.ReadCloser, h *npyHeader, most int64, err error) {
+// openNPYEntry opens an array of a zip archive and reads its header. maxBytes limits the bytes that may follow.
+func openNPYEntry(e *zip.File) (r io.ReadCloser, h *npyHeader, maxBytes int64, err error) {
 	if r, err = e.Open(); err != nil {
 		return nil, nil, 0, err
 	}
@@ -171,9 +171,9 @@ func openNPYEntry(e *zip.File) (r io.ReadCloser, h *npyHeader, most int64, err e
 		return nil, nil, 0, err
 	}
 	// The length in the archive's directory may be wrong.
-	most = int64(min(e.UncompressedSize64, (e.CompressedSize64+1)*deflateRatio, math.MaxInt64))
+	maxBytes = int64(min(e.UncompressedSize64, (e.CompressedSize64+1)*deflateRatio, math.MaxInt64))
 	h.within(e, h.length)
-	return r, h, most - h.length, nil
+	return r, h, maxBytes - h.length, nil
 }
 
 // within records that the numbers begin at an offset in an entry of a zip archive, unless the entry is compressed.
@@ -202,8 +202,8 @@ func arrayName(name string) string {
 // idxTypes are the types of numbers by their byte, under NumPy's names.
 var idxTypes = map[byte]dtype{0x08: "|u1", 0x09: "|i1", 0x0B: ">i2", 0x0C: ">i4", 0x0D: ">f4", 0x0E: ">f8"}
 
-// openIDX reads everything before the numbers of an IDX stream of size bytes, which may be gzipped. most limits the bytes that may follow.
-func openIDX(stream io.Reader, size int64) (r io.Reader, d dtype, shape []int, most int64, err error) {
+// openIDX reads everything before the numbers of an IDX stream of size bytes, which may be gzipped. maxBytes limits the bytes that may follow.
+func openIDX(stream io.Reader, size int64) (r io.Reader, d dtype, shape []int, maxBytes int64, err error) {
 	fail := func(err error) (io.Reader, dtype, []int, int64, error) { return nil, "", nil, 0, err }
 	if r, size, err = unpackedSize(stream, size); err != nil {
 		return fail(err)
@@ -226,11 +226,11 @@ func openIDX(stream io.Reader, size int64) (r io.Reader, d dtype, shape []int, m
 }
 
 func readIDX(stream io.Reader, size int64, turn turning) (*array, error) {
-	r, d, shape, most, err := openIDX(stream, size)
+	r, d, shape, maxBytes, err := openIDX(stream, size)
 	if err != nil {
 		return nil, err
 	}
-	return arrayOf(r, &npyHeader{dtype: d, shape: shape, at: 4 + 4*int64(len(shape))}, most, turn)
+	return arrayOf(r, &npyHeader{dtype: d, shape: shape, at: 4 + 4*int64(len(shape))}, maxBytes, turn)
 }
 
 // readIDXLabels reads one label for each of the given number of rows.
@@ -240,11 +240,11 @@ func readIDXLabels(path string, rows int) (*labels, error) {
 		return nil, err
 	}
 	defer f.Close()
-	r, d, shape, most, err := openIDX(f, size)
+	r, d, shape, maxBytes, err := openIDX(f, size)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
-	l, err := readLabels(r, d, shape, false, most, rows, "the data")
+	l, err := readLabels(r, d, shape, false, maxBytes, rows, "the data")
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}

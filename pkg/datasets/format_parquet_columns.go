@@ -38,8 +38,8 @@ type parquetMap struct {
 	keys   []string // of all rows, sorted
 }
 
-// mostMapKeys is the largest number of different keys that become columns.
-const mostMapKeys = 4096
+// maxMapKeys is the largest number of different keys that become columns.
+const maxMapKeys = 4096
 
 // parquetSchema says how the leaves of a file become the columns of a table.
 type parquetSchema struct {
@@ -136,8 +136,8 @@ func (s *parquetSchema) addMap(c *parquet.Column, from int) error {
 		return fmt.Errorf("the keys of column %s: %w", name, err)
 	case len(keys) == 0:
 		return leaveOut("all its maps are empty")
-	case len(keys) > mostMapKeys:
-		return leaveOut(fmt.Sprintf("its maps have more than %d different keys", mostMapKeys))
+	case len(keys) > maxMapKeys:
+		return leaveOut(fmt.Sprintf("its maps have more than %d different keys", maxMapKeys))
 	}
 	m := &parquetMap{column: from, keys: keys}
 	for i, v := range values {
@@ -160,12 +160,12 @@ func leavesOf(c *parquet.Column) (leaves []*parquet.Column) {
 	return leaves
 }
 
-// differentValues returns the values of a leaf as text, sorted. It stops when there are more than mostMapKeys.
+// differentValues returns the values of a leaf as text, sorted. It stops when there are more than maxMapKeys.
 func differentValues(c *parquet.Column, text func(parquet.Value) string) ([]string, error) {
 	pages := c.Pages()
 	defer pages.Close()
 	seen, batch := map[string]bool{}, make([]parquet.Value, 256)
-	for len(seen) <= mostMapKeys {
+	for len(seen) <= maxMapKeys {
 		page, err := pages.ReadPage()
 		if err == io.EOF {
 			break

@@ -55,8 +55,8 @@ var torchNames = []pickleName{"torch._utils._rebuild_tensor_v3", "torch._utils._
 
 // Limits of a pickle.
 const (
-	mostPickle = 64 << 20 // bytes
-	mostMemo   = 4 << 20  // values that later operations refer to
+	maxPickleBytes = 64 << 20 // bytes
+	maxMemo        = 4 << 20  // values that later operations refer to
 )
 
 // unpickler runs a pickle of tensors.
@@ -167,7 +167,7 @@ func (u *unpickler) top() any {
 }
 
 func (u *unpickler) keep(i int) error {
-	if len(u.stack) == 0 || len(u.memo) >= mostMemo {
+	if len(u.stack) == 0 || len(u.memo) >= maxMemo {
 		return errPickle
 	}
 	u.memo[i] = u.top()

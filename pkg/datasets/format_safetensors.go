@@ -11,8 +11,8 @@ import (
 // The safetensors format: the length of a header in 64 bits, the header, which is a JSON object with the type, the shape and the place of each
 // tensor, and their numbers, row-major and little-endian.
 
-// mostTensorHeader is the limit of the format's own library, in bytes.
-const mostTensorHeader = 100_000_000
+// maxTensorHeader is the limit of the format's own library, in bytes.
+const maxTensorHeader = 100_000_000
 
 // tensorTypes are the types of numbers under NumPy's names.
 var tensorTypes = map[string]dtype{
@@ -26,7 +26,7 @@ func (f File) isSafetensors() bool {
 		return false
 	}
 	n := binary.LittleEndian.Uint64(f.Head)
-	return n >= 2 && n <= uint64(max(f.size, mostTensorHeader))
+	return n >= 2 && n <= uint64(max(f.size, maxTensorHeader))
 }
 
 // openSafetensors reads the header of a file of size bytes.
@@ -37,8 +37,8 @@ func openSafetensors(r io.ReaderAt, size int64) (*archive, error) {
 	}
 	n := binary.LittleEndian.Uint64(head[:])
 	switch {
-	case n > mostTensorHeader:
-		return nil, fmt.Errorf("a header of %d bytes, want at most %d", n, mostTensorHeader)
+	case n > maxTensorHeader:
+		return nil, fmt.Errorf("a header of %d bytes, want at most %d", n, maxTensorHeader)
 	case int64(n) > size-8:
 		return nil, fmt.Errorf("truncated: %d of the %d bytes of the header", size-8, n)
 	}

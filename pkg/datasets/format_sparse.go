@@ -110,8 +110,8 @@ func (f *archive) places(format string, shape []int) (rows, columns []int, err e
 	}
 	both := make([]int, a.len())
 	for i, v := range a.float64s() {
-		if most := shape[i/a.shape[1]]; v < 0 || v >= float64(most) {
-			return nil, nil, fmt.Errorf("array \"coords\": %g, want 0 to %d", v, most-1)
+		if limit := shape[i/a.shape[1]]; v < 0 || v >= float64(limit) {
+			return nil, nil, fmt.Errorf("array \"coords\": %g, want 0 to %d", v, limit-1)
 		}
 		both[i] = int(v)
 	}

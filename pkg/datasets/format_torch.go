@@ -48,7 +48,7 @@ func openTorch(r io.ReaderAt, size int64) (*archive, error) {
 	if files[folder+"constants.pkl"] != nil {
 		return nil, errors.New("a TorchScript model, want tensors, as torch.save(x, file)")
 	}
-	text, err := readEntry(about, mostPickle)
+	text, err := readEntry(about, maxPickleBytes)
 	if err != nil {
 		return nil, err
 	}
@@ -76,32 +76,32 @@ func openTorch(r io.ReaderAt, size int64) (*archive, error) {
 	return f, nil
 }
 
-// readEntry reads a whole entry, which may have no more than most bytes.
-func readEntry(e *zip.File, most int64) ([]byte, error) {
+// readEntry reads a whole entry, which may have no more than maxBytes bytes.
+func readEntry(e *zip.File, maxBytes int64) ([]byte, error) {
 	r, err := e.Open()
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", e.Name, err)
 	}
 	defer r.Close()
-	out, err := io.ReadAll(io.LimitReader(r, most+1))
+	out, err := io.ReadAll(io.LimitReader(r, maxBytes+1))
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", e.Name, err)
 	}
-	if int64(len(out)) > most {
-		return nil, fmt.Errorf("%s: more than %d bytes", e.Name, most)
+	if int64(len(out)) > maxBytes {
+		return nil, fmt.Errorf("%s: more than %d bytes", e.Name, maxBytes)
 	}
 	return out, nil
 }
 
 // Limits of the lists and dictionaries around tensors.
 const (
-	mostNested  = 16 // levels of nesting
-	mostVisited = 1 << 20
+	maxNesting = 16 // levels of nesting
+	maxVisited = 1 << 20
 )
 
 // addTensors finds the tensors in the value of a file. Their names are the keys of dictionaries and the indices in lists, joined by dots.
 func (f *archive) addTensors(name string, v any, open func(torchTensor) entry, depth int) {
-	if f.visited++; depth > mostNested || f.visited > mostVisited { // a list may contain itself
+	if f.visited++; depth > maxNesting || f.visited > maxVisited { // a list may contain itself
 		return
 	}
 	below := func(key string) string {

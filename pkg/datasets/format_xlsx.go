@@ -23,12 +23,12 @@ import (
 
 // Limits of workbooks. Excel's own are 1,048,576 rows of 16,384 cells.
 const (
-	mostSheetRows    = 1 << 20
-	mostSheetColumns = 1 << 14
-	mostSheetGaps    = 1 << 25 // limit of empty cells between others, which the file leaves out
-	mostStrayGaps    = 1 << 22 // limit of all empty cells, if fewer than one cell in a hundred has a value
-	mostSheetBytes   = 4 << 30 // limit of a sheet, decompressed
-	mostWordBytes    = 1 << 30 // limit of the shared words and of each other part, decompressed
+	maxSheetRows    = 1 << 20
+	maxSheetColumns = 1 << 14
+	maxSheetGaps    = 1 << 25 // limit of empty cells between others, which the file leaves out
+	maxStrayGaps    = 1 << 22 // limit of all empty cells, if fewer than one cell in a hundred has a value
+	maxSheetBytes   = 4 << 30 // limit of a sheet, decompressed
+	maxWordBytes    = 1 << 30 // limit of the shared words and of each other part, decompressed
 )
 
 // usualWorkbook is the name that Excel gives to the main part. Relationships may name another.
@@ -170,24 +170,24 @@ func target(links []relationship, kind, usual string) string {
 }
 
 // part opens a part of the file; nil if there is none.
-func (w *workbook) part(name string, most uint64) (io.Reader, error) {
+func (w *workbook) part(name string, maxBytes uint64) (io.Reader, error) {
 	e := w.files[partName(name)]
 	if e == nil {
 		return nil, nil
 	}
-	if e.UncompressedSize64 > most {
-		return nil, fmt.Errorf("%s: %d bytes unpacked, want at most %d", name, e.UncompressedSize64, most)
+	if e.UncompressedSize64 > maxBytes {
+		return nil, fmt.Errorf("%s: %d bytes unpacked, want at most %d", name, e.UncompressedSize64, maxBytes)
 	}
 	r, err := e.Open()
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
-	return io.LimitReader(r, int64(most)), nil // the part may be longer than the archive says; it need not be closed
+	return io.LimitReader(r, int64(maxBytes)), nil // the part may be longer than the archive says; it need not be closed
 }
 
 // walk decodes a part into a value.
 func (w *workbook) walk(name string, into any) error {
-	r, err := w.part(name, mostWordBytes)
+	r, err := w.part(name, maxWordBytes)
 	if r == nil || err != nil {
 		return err
 	}
@@ -237,7 +237,7 @@ func (w *workbook) readSheets() error {
 // readWords reads the words that cells share. A word with mixed formatting is split into pieces.
 func (w *workbook) readWords() error {
 	name := target(w.links, "sharedStrings", "xl/sharedStrings.xml")
-	r, err := w.part(name, mostWordBytes)
+	r, err := w.part(name, maxWordBytes)
 	if r == nil || err != nil {
 		return err
 	}

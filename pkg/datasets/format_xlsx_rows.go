@@ -32,7 +32,7 @@ type sheetRows struct {
 
 func (w *workbook) open(name string) (*sheetRows, error) {
 	i := slices.IndexFunc(w.sheets, func(s sheetAbout) bool { return s.name == name })
-	r, err := w.part(w.sheets[i].file, mostSheetBytes)
+	r, err := w.part(w.sheets[i].file, maxSheetBytes)
 	if err != nil {
 		return nil, fmt.Errorf("sheet %s: %w", name, err)
 	}
@@ -71,7 +71,7 @@ func (s *sheetRows) pad() error {
 		s.padded += s.width - len(s.cells)
 		s.cells = append(s.cells, make([]string, s.width-len(s.cells))...)
 	}
-	if empty := s.gaps + s.padded; empty > mostStrayGaps && empty > 100*s.filled {
+	if empty := s.gaps + s.padded; empty > maxStrayGaps && empty > 100*s.filled {
 		return fmt.Errorf("sheet %s: cell %s%d has a value, but nearly all cells up to its column are empty: delete it, or move it next to the table", s.name, columnName(s.width), s.widest)
 	}
 	return nil
@@ -100,8 +100,8 @@ func (s *sheetRows) read() error {
 			case "row":
 				number := s.row + 1
 				if at := attribute(e, "r"); at != "" {
-					if number, err = strconv.Atoi(at); err != nil || number <= s.row || number > mostSheetRows {
-						return fmt.Errorf("a row of the number %.20q, want a larger one, up to %d", at, mostSheetRows)
+					if number, err = strconv.Atoi(at); err != nil || number <= s.row || number > maxSheetRows {
+						return fmt.Errorf("a row of the number %.20q, want a larger one, up to %d", at, maxSheetRows)
 					}
 				}
 				s.row, s.cells, s.numbers, s.column, in = number, s.cells[:0], s.numbers[:0], 0, true
@@ -130,7 +130,7 @@ func (s *sheetRows) cell(c xml.StartElement) error {
 	if letters := strings.TrimRight(at, "0123456789"); letters != "" {
 		column := 0
 		for _, l := range []byte(strings.ToUpper(letters)) {
-			if column = 26*column + int(l) - 'A' + 1; l < 'A' || l > 'Z' || column > mostSheetColumns {
+			if column = 26*column + int(l) - 'A' + 1; l < 'A' || l > 'Z' || column > maxSheetColumns {
 				return fmt.Errorf("a cell %.20q", at)
 			}
 		}
@@ -138,8 +138,8 @@ func (s *sheetRows) cell(c xml.StartElement) error {
 			return fmt.Errorf("cell %s: after a cell of column %s, want them in order", at, columnName(before))
 		}
 	}
-	if s.column > mostSheetColumns {
-		return fmt.Errorf("more than %d cells in a row", mostSheetColumns)
+	if s.column > maxSheetColumns {
+		return fmt.Errorf("more than %d cells in a row", maxSheetColumns)
 	}
 	kind, value, text, formula := attribute(c, "t"), "", "", ""
 	computed := false // the cell has a result, which may be the empty text
@@ -180,8 +180,8 @@ func (s *sheetRows) cell(c xml.StartElement) error {
 		return nil
 	}
 	gap := s.column - 1 - len(s.cells)
-	if s.gaps, s.filled = s.gaps+gap, s.filled+1; s.gaps > mostSheetGaps {
-		return fmt.Errorf("cell %s: more than %d empty cells between others, want the cells of a table next to each other", at, mostSheetGaps)
+	if s.gaps, s.filled = s.gaps+gap, s.filled+1; s.gaps > maxSheetGaps {
+		return fmt.Errorf("cell %s: more than %d empty cells between others, want the cells of a table next to each other", at, maxSheetGaps)
 	}
 	s.cells = append(append(s.cells, make([]string, gap)...), text)
 	s.numbers = append(append(s.numbers, make([]bool, gap)...), (kind == "" || kind == "n") && text == value) // a date has other text

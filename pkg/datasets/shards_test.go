@@ -22,9 +22,9 @@ func asLarge(t *testing.T) {
 	if runtime.GOOS != "linux" && runtime.GOOS != "darwin" {
 		t.Skip("files are not mapped here")
 	}
-	a, b, c := leastMapped, held, mostSampled
-	t.Cleanup(func() { leastMapped, held, mostSampled = a, b, c })
-	leastMapped, held, mostSampled = 0, 0, 100
+	a, b, c := minMappedBytes, held, maxSampledNumbers
+	t.Cleanup(func() { minMappedBytes, held, maxSampledNumbers = a, b, c })
+	minMappedBytes, held, maxSampledNumbers = 0, 0, 100
 }
 
 // pixels returns rows from (included) to (excluded) of a data set with 60 numbers a row, no two rows alike.
@@ -104,9 +104,9 @@ func TestShardsAreTheRowsOfOneFile(t *testing.T) {
 				train.Prefetch([]int{0, train.N() - 1})
 				return [][]float64{train.Block(0, train.N()), test.Block(0, test.N()), part}, train.Labels, fmt.Sprint(Checksum(train, test), train.Shape, train.ClassNames), train.Mapped()
 			}
-			leastMapped = math.MaxInt64
+			minMappedBytes = math.MaxInt64
 			wantRows, wantLabels, want, _ := read("all")
-			leastMapped = 0
+			minMappedBytes = 0
 			for _, path := range []string{"all", "p[1]", "p[1]/part-*", "*/part-[0-9]*", `["p[1]/part-2", "p[1]/part-1?"]`} {
 				rows, labels, about, mapped := read(path)
 				if !reflect.DeepEqual(rows, wantRows) || !slices.Equal(labels, wantLabels) || about != want || mapped != tc.mapped {
@@ -287,7 +287,7 @@ func TestMappedTensorsAreTheLoadedOnes(t *testing.T) {
 		}
 		var got [2]string
 		for i, least := range []int64{math.MaxInt64, 0} {
-			leastMapped = least
+			minMappedBytes = least
 			d, err := Whole(Config{Dataset: "pt", Path: path}, 1, "")
 			if got[i] = fmt.Sprint(err); err == nil {
 				if got[i] = fmt.Sprint(d.Block(0, d.N()), d.Shape, d.Labels); d.Mapped() {

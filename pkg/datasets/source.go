@@ -165,10 +165,10 @@ func (d *Dataset) scaling(divide, subtract float64, standardise, all bool) Affin
 	}
 	// Several columns at once, always whole and starting at an even index: the order of the additions must not change, so that runs stay
 	// equal bit for bit.
-	const most = 64 << 20 / 8
+	const maxNumbers = 64 << 20 / 8
 	n := len(rows)
 	stride := n + n%2
-	width := min(d.Dim, max(1, most/stride))
+	width := min(d.Dim, max(1, maxNumbers/stride))
 	columns, part := make([]float64, width*stride), make([]float64, width)
 	for from := 0; from < d.Dim; from += width {
 		part = part[:min(width, d.Dim-from)]

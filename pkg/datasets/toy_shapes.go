@@ -63,7 +63,7 @@ func (m moons) logDensity(x []float64) float64 {
 // mean is the log of the mean of two densities: that of one arc, whose log is a, and that of the other arc. The latter is at most that of a
 // point in its nearest place, and is left out if it is too small to change the sum.
 func (m moons) mean(a float64, other fromArc) float64 {
-	if most := -other.square/(2*m.sigma*m.sigma) - math.Log(2*math.Pi*m.sigma*m.sigma); most < a-45 {
+	if maxLog := -other.square/(2*m.sigma*m.sigma) - math.Log(2*math.Pi*m.sigma*m.sigma); maxLog < a-45 {
 		return a - math.Ln2
 	}
 	b := m.arc(other)

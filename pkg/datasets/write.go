@@ -113,11 +113,11 @@ func writeNPY(w io.Writer, a Array) error {
 
 // longest returns the length of the longest text in characters, at least 1 because NumPy needs that.
 func longest(texts []string) int {
-	most := 1
+	maxLength := 1
 	for _, text := range texts {
-		most = max(most, utf8.RuneCountInString(text))
+		maxLength = max(maxLength, utf8.RuneCountInString(text))
 	}
-	return most
+	return maxLength
 }
 
 // writeTexts writes texts in NumPy's form: four bytes for each character, padded with zeros to width.

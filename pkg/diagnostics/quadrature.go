@@ -201,12 +201,12 @@ func (g *grid) sum(nodes []int) (logZ, half float64, rim []float64, err error) {
 }
 
 // checkRows refuses a table that is not [n, dim] with finite numbers and at least the given number of rows.
-func checkRows(name string, rows []float64, dim, least int) error {
+func checkRows(name string, rows []float64, dim, minRows int) error {
 	if dim < 1 || len(rows)%dim != 0 {
 		return fmt.Errorf("%s: %d numbers, want a multiple of the dimension %d", name, len(rows), dim)
 	}
-	if len(rows)/dim < least {
-		return fmt.Errorf("%s: %d of them, want at least %d", name, len(rows)/dim, least)
+	if len(rows)/dim < minRows {
+		return fmt.Errorf("%s: %d of them, want at least %d", name, len(rows)/dim, minRows)
 	}
 	for i, v := range rows {
 		if math.IsNaN(v) || math.IsInf(v, 0) {

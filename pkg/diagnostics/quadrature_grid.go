@@ -154,7 +154,7 @@ func (g *grid) probe() (outside bool, err error) {
 	}
 	rings := 1 + int(math.Log2(furthest))
 	logs := make([][]float64, rings)
-	most, lowest := make([]float64, rings), make([][]float64, rings) // for each ring, the largest of logs and its point
+	maxLogs, lowest := make([]float64, rings), make([][]float64, rings) // for each ring, the largest of logs and its point
 	err = g.evaluate(rings*each, func(i int, x []float64) {
 		r := radius * math.Exp2(float64(i/each))
 		sin, cos := math.Sincos(2 * math.Pi * (float64(i%each) + offset) / float64(each))
@@ -164,8 +164,8 @@ func (g *grid) probe() (outside bool, err error) {
 		}
 	}, func(i int, x []float64, e float64) {
 		k := i / each
-		if len(logs[k]) == 0 || -e > most[k] {
-			most[k], lowest[k] = -e, slices.Clone(x)
+		if len(logs[k]) == 0 || -e > maxLogs[k] {
+			maxLogs[k], lowest[k] = -e, slices.Clone(x)
 		}
 		logs[k] = append(logs[k], -e)
 	})
@@ -184,7 +184,7 @@ func (g *grid) probe() (outside bool, err error) {
 		}
 		if math.Exp2(float64(k)) > maxGrowth {
 			return false, fmt.Errorf("%w: at %.4g, %.0f times as far out as the box around the data, it is %.4g, which puts e^%.3g times the mass of the box out there; "+
-				"use an energy that grows outwards, such as with model.base: gaussian", ErrNotIntegrable, lowest[k], math.Exp2(float64(k)), -most[k], share)
+				"use an energy that grows outwards, such as with model.base: gaussian", ErrNotIntegrable, lowest[k], math.Exp2(float64(k)), -maxLogs[k], share)
 		}
 		outside = true
 	}

@@ -27,8 +27,8 @@ type Pairs struct {
 	Two [][]float64
 }
 
-// mostPaired is the largest number of values over all sites, at which the pairs take a gigabyte.
-const mostPaired = 12_000
+// maxPairedValues is the largest number of values over all sites, at which the pairs take a gigabyte.
+const maxPairedValues = 12_000
 
 // CountPairs counts rows [n·sites]; weights [n] are the weights of the rows; nil: all equal. It takes time n·sites², on all
 // cores, and about a fiftieth of it for bits without weights.
@@ -38,7 +38,7 @@ func CountPairs(space states.Space, rows []uint8, weights []float64) (*Pairs, er
 		return nil, err
 	}
 	sites, values := space.Sites, space.Values
-	if sites*values > mostPaired {
+	if sites*values > maxPairedValues {
 		return nil, tooManyPairs(space)
 	}
 	p := &Pairs{space, s.one, make([][]float64, sites*values)}
@@ -63,7 +63,7 @@ func CountPairs(space states.Space, rows []uint8, weights []float64) (*Pairs, er
 }
 
 func tooManyPairs(space states.Space) error {
-	return fmt.Errorf("diagnostics: pairs of sites: %v are %d numbers, want at most %d: no pair correlations", space, space.Sites*space.Values, mostPaired)
+	return fmt.Errorf("diagnostics: pairs of sites: %v are %d numbers, want at most %d: no pair correlations", space, space.Sites*space.Values, maxPairedValues)
 }
 
 // fewValues is the largest number of values at a site for which intersecting sets of 64 rows a word is faster than going through the rows.
@@ -186,8 +186,8 @@ func newAgreement(data, model []float64, sums pearson) (out Agreement) {
 }
 
 const (
-	mostTriples = 10_000 // largest number of triples that are compared
-	mostWork    = 2e8    // limit for their counts and correlations, so that it does not take too long for sites with many values
+	maxTriples = 10_000 // largest number of triples that are compared
+	maxWork    = 2e8    // limit for their counts and correlations, so that it does not take too long for sites with many values
 )
 
 // TriplesAgreement is Pearson's coefficient of the correlations of three sites, ⟨(x_i − f_i)(x_j − f_j)(x_k − f_k)⟩ for every choice of
@@ -214,7 +214,7 @@ func agreeOnTriples(space states.Space, data []uint8, weights []float64, model [
 	work := float64(len(data)+len(model))/float64(space.Sites) + perCorrelation*float64(cube)
 	a, b := make([]float64, cube), make([]float64, cube)
 	var sums pearson
-	for _, sites := range triples(space.Sites, min(mostTriples, max(1, int(mostWork/work))), seed) {
+	for _, sites := range triples(space.Sites, min(maxTriples, max(1, int(maxWork/work))), seed) {
 		triple(space, sites, data, weights, a)
 		triple(space, sites, model, nil, b)
 		for i := range a {
@@ -224,9 +224,9 @@ func agreeOnTriples(space states.Space, data []uint8, weights []float64, model [
 	return sums.coefficient()
 }
 
-// triples returns all choices of three sites, or if there are more than most, a random selection.
-func triples(sites, most int, seed uint64) (out [][3]int) {
-	if n := float64(sites); n*(n-1)*(n-2)/6 <= float64(most) {
+// triples returns all choices of three sites, or if there are more than limit, a random selection.
+func triples(sites, limit int, seed uint64) (out [][3]int) {
+	if n := float64(sites); n*(n-1)*(n-2)/6 <= float64(limit) {
 		for i := range sites {
 			for j := i + 1; j < sites; j++ {
 				for k := j + 1; k < sites; k++ {
@@ -237,7 +237,7 @@ func triples(sites, most int, seed uint64) (out [][3]int) {
 		return out
 	}
 	random := rng.New(seed, rng.Evaluate, 0, 3)
-	for len(out) < most {
+	for len(out) < limit {
 		i, j, k := random.IntN(sites), random.IntN(sites), random.IntN(sites)
 		if i < j && j < k {
 			out = append(out, [3]int{i, j, k})
@@ -318,9 +318,9 @@ func Diversify(space states.Space, data []uint8, weights []float64, samples []ui
 	}
 	rows, sites := len(data)/space.Sites, space.Sites
 	out := Diversity{Identity: identity(with, sites, nil, len(samples)/sites), DataIdentity: identity(of, sites, weights, rows)}
-	const most = 2e9 // limit of the comparisons of sites
+	const maxComparisons = 2e9 // limit of the comparisons of sites
 	m := len(samples) / sites
-	out.Compared = min(m, max(1, int(most/float64(len(data)))))
+	out.Compared = min(m, max(1, int(maxComparisons/float64(len(data)))))
 	distances, copies := make([]float64, out.Compared), 0
 	for i := range distances {
 		state, nearest := samples[i*m/out.Compared*sites:], sites

@@ -24,7 +24,7 @@ func NewSiteRows(space states.Space, rows []uint8, weights []float64) (*SiteRows
 	if err != nil {
 		return nil, fmt.Errorf("diagnostics: pairs of sites: %w", err)
 	}
-	if n := space.Sites * space.Values; n > mostPaired && space.Sites > mostPairedSites {
+	if n := space.Sites * space.Values; n > maxPairedValues && space.Sites > maxPairedSites {
 		return nil, tooManyPairs(space)
 	}
 	s := &SiteRows{space: space, rows: rows, weights: weights, total: total}
@@ -35,8 +35,8 @@ func NewSiteRows(space states.Space, rows []uint8, weights []float64) (*SiteRows
 	return s, err
 }
 
-// mostPairedSites limits the time of counting where mostPaired would only limit the memory.
-const mostPairedSites = 2000
+// maxPairedSites limits the time of counting where maxPairedValues would only limit the memory.
+const maxPairedSites = 2000
 
 // Frequencies returns those of each value at each site, [sites·values].
 func (s *SiteRows) Frequencies() []float64 { return s.one }

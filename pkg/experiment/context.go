@@ -136,7 +136,7 @@ func (c *Config) validateContext() (errs clashes) {
 	errs.when(c.hasBuffer() && c.Buffer.Init == "data", "buffer.init: data draws any row, whatever its context: use reference, or loss.kind: %s for chains that start at their rows", plainCD)
 	errs.when(c.Buffer.Warmup > 0, "buffer.warmup: %d with data.context, where a ladder starts when its row is first in a batch: leave it out", c.Buffer.Warmup)
 	errs.when(c.Model.Transform != "" || c.Model.Categories != "" || len(c.Model.Rules) > 0 || c.Model.Trees != nil, "model.transform, model.categories, model.rules, model.trees: for the default model of tables, not with data.context: leave them out")
-	errs.when(value(c.Model.Components) > mostComponents, "model.components: %d, want at most %d", value(c.Model.Components), mostComponents)
+	errs.when(value(c.Model.Components) > maxComponents, "model.components: %d, want at most %d", value(c.Model.Components), maxComponents)
 	errs.when(c.Model.Components != nil && !c.FitsContextMixture(), "model.components: for a mixture as model.base or tempering.reference: leave it out")
 	errs.when(c.FitsContextMixture() && t.Fresh() && t.Reference != mixtureReference, "tempering.reference: %s with model.base: %s, want mixture", t.Reference, c.Model.Base)
 	errs.when(c.FitsContextMixture() && len(c.Sampler.Box) > 0, "sampler.box: a mixture covers all of space, want gaussian as model.base and tempering.reference")

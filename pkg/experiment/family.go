@@ -149,9 +149,9 @@ func (c *Config) CompleteStates(space states.Space, rows float64) {
 	if c.Loss.L2 == byTable {
 		const precision = 1e7
 		l2 := familyShrinkage * float64(max(1, space.Sites-1)) / max(1, rows)
-		c.Loss.L2 = math.Ceil(min(l2, mostShrinkage)*precision) / precision
+		c.Loss.L2 = math.Ceil(min(l2, maxShrinkage)*precision) / precision
 	}
 }
 
-// mostShrinkage keeps a step at the default rate from taking a coupling beyond 0, for very few sequences.
-const mostShrinkage = 0.5
+// maxShrinkage keeps a step at the default rate from taking a coupling beyond 0, for very few sequences.
+const maxShrinkage = 0.5

@@ -81,26 +81,26 @@ func box(text string) string {
 
 // printable shortens a text for an error and makes it safe to print.
 func printable(text string) string {
-	const most = 800
-	if runes := []rune(box(text)); len(runes) > most {
-		return string(runes[:most]) + "…"
+	const maxLength = 800
+	if runes := []rune(box(text)); len(runes) > maxLength {
+		return string(runes[:maxLength]) + "…"
 	}
 	return box(text)
 }
 
 // excerpt writes the line with an arrow under the key. Long lines are shortened around the key.
 func excerpt(b *strings.Builder, at Origin, line string) {
-	const most, before = 110, 40
+	const maxLength, before = 110, 40
 	runes := []rune(box(strings.ReplaceAll(line, "\t", " ")))
 	col := min(at.Col-1, len(runes))
 	width := max(1, min(at.width, len(runes)-col))
 	head, tail := "", ""
-	if len(runes) > most {
+	if len(runes) > maxLength {
 		if col > before {
 			runes, col, head = runes[col-before:], before, "…"
 		}
-		if len(runes) > most {
-			runes, tail = runes[:most], "…"
+		if len(runes) > maxLength {
+			runes, tail = runes[:maxLength], "…"
 		}
 		width = max(1, min(width, len(runes)-col))
 	}

@@ -136,8 +136,8 @@ func (c *Config) fillPhotographLoss(s dataSize) {
 	l := &c.Loss
 	axes := s.photographs.spectrum.AxesAbove(c.Tempering.SigmaMin)
 	share := axes / float64(s.dim)
-	least := pick(s.dim > maxFullDim, 1, minWorkWeight) // with less, CIFAR-10 at 16×16 does not mix
-	weight := min(max(least, noiselessWorkWeight*math.Pow(share, 3)), maxWorkWeight)
+	minWeight := pick(s.dim > maxFullDim, 1, minWorkWeight) // with less, CIFAR-10 at 16×16 does not mix
+	weight := min(max(minWeight, noiselessWorkWeight*math.Pow(share, 3)), maxWorkWeight)
 	fill(c, "loss.work_weight", &l.WorkWeight, new(twoDigits(weight)))
 	if work := value(l.WorkWeight); work > 0 { // without the work, contrastive divergence alone weights the modes
 		fill(c, "loss.work_jitter", &l.WorkJitter, new(usualWorkJitter))

@@ -103,7 +103,7 @@ func (c *Config) fillScales() {
 	fill(c, "evaluate.measure", &c.Evaluate.Measure, 480)
 	c.fillEarlyStopping()
 	if first && c.filled["evaluate.every"] && c.Train.Steps > 0 {
-		c.Evaluate.Every = max(fewestSteps, c.Train.Steps/looksAtScales)
+		c.Evaluate.Every = max(minSteps, c.Train.Steps/looksAtScales)
 	}
 	if first && c.filled["data.validation_fraction"] {
 		c.Data.ValidationFraction = new(min(heldOut, twoDigits(scalesValidationRows/float64(max(1, s.rows)))))

@@ -44,14 +44,14 @@ const (
 	tableScans, tableMeasure = 80, 160
 
 	looksAtTable   = 24   // measurements on held-out rows in a training with early stopping
-	fewestSteps    = 25   // between two measurements, at least
+	minSteps       = 25   // between two measurements, at least
 	patienceOfLook = 6    // measurements without a better likelihood that end the training
 	usualWaves     = 64   // sines among the inputs of the network
 	heldOut        = 0.15 // share of the rows that judge the network
 	// usualBound is in nats. Whatever the network does, a region that 40,000 draws of the mixture miss then has little mass.
-	usualBound     = 5.0
-	mostComponents = 1024
-	maxTrees       = 10_000
+	usualBound    = 5.0
+	maxComponents = 1024
+	maxTrees      = 10_000
 )
 
 // correctsMixture reports whether an MLP will get a mixture as its base, before the defaults that decide it are filled in. It is false for an
@@ -178,7 +178,7 @@ func (c *Config) fillEarlyStopping() {
 	if c.Train.Patience == 0 {
 		return
 	}
-	fill(c, "evaluate.every", &c.Evaluate.Every, pick(c.Train.Steps > 0, max(fewestSteps, c.Train.Steps/looksAtTable), 250))
+	fill(c, "evaluate.every", &c.Evaluate.Every, pick(c.Train.Steps > 0, max(minSteps, c.Train.Steps/looksAtTable), 250))
 	fill(c, "data.validation_fraction", &c.Data.ValidationFraction, new(heldOut))
 }
 
@@ -204,8 +204,8 @@ func (c *Config) validateTable() []error {
 		return []error{fault.Keyf("model.trees", "need the default model of tables, with model.transform: auto: leave them out")}
 	case m.Base != "mixture":
 		return nil
-	case m.Components != nil && (*m.Components < 0 || *m.Components > mostComponents):
-		return []error{fault.Keyf("model.components", "%d, want 0 to %d", *m.Components, mostComponents)}
+	case m.Components != nil && (*m.Components < 0 || *m.Components > maxComponents):
+		return []error{fault.Keyf("model.components", "%d, want 0 to %d", *m.Components, maxComponents)}
 	case m.Transform != "" && m.Transform != "auto" && m.Transform != "none":
 		return []error{fault.Keyf("model.transform", "%q, want auto or none", m.Transform)}
 	case m.Transform == "auto" && (m.Components == nil || *m.Components == 0):

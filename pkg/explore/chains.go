@@ -117,11 +117,11 @@ func (c *Chains) weights() []programs.Input {
 	return programs.Theta(c.spec.Network, programs.Kept("theta", c.theta))
 }
 
-// cut divides a scan into blocks of at most `most` chain steps, as equal as possible, so that one program runs all blocks except perhaps
+// cut divides a scan into blocks of at most `limit` chain steps, as equal as possible, so that one program runs all blocks except perhaps
 // the last.
-func (c *Chains) cut(most int) {
+func (c *Chains) cut(limit int) {
 	n := c.spec.Sampler.Steps
-	blocks := (n + most - 1) / most
+	blocks := (n + limit - 1) / limit
 	size := (n + blocks - 1) / blocks
 	c.blockLen, c.stepFactors, c.noiseFactors = nil, nil, nil
 	for left := n; left > 0; left -= size {

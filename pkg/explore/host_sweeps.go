@@ -175,14 +175,14 @@ func (c *Chains) withBase(n programs.Nodes, weights []*Node) []*Node {
 	return weights
 }
 
-// mostDraws is the most sites that one program draws one after another: XLA takes too long to compile longer programs.
-const mostDraws = 70
+// maxSitesPerProgram is the largest number of sites that one program draws one after another: XLA takes too long to compile longer programs.
+const maxSitesPerProgram = 70
 
-// sweepOnDevice makes the sweeps on a GPU, where many chains take little longer than one. Each program draws at most mostDraws sites. The
-// key and the number of the call stay on the device, so that the host sends nothing between two calls.
+// sweepOnDevice makes the sweeps on a GPU, where many chains take little longer than one. Each program draws at most maxSitesPerProgram
+// sites. The key and the number of the call stay on the device, so that the host sends nothing between two calls.
 func (c *Chains) sweepOnDevice(scan uint64) error {
 	sites := c.spec.Space.Sites
-	parts := (sites + mostDraws - 1) / mostDraws
+	parts := (sites + maxSitesPerProgram - 1) / maxSitesPerProgram
 	size := (sites + parts - 1) / parts
 	key := tensors.FromFlatDataAndDimensions([]uint64{rng.Uint64(c.Seed, rng.Explore, scan, c.shard, 1), 0, 0}, samplers.KeyShape.Dimensions...)
 	defer func() { backend.Release(key) }()

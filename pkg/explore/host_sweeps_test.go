@@ -158,7 +158,7 @@ func TestSweepsOfSeveralCallsDrawEverySiteAnew(t *testing.T) {
 		if b.Kind() == backend.Go {
 			return
 		}
-		const chains, sites = 64, mostDraws + 1
+		const chains, sites = 64, maxSitesPerProgram + 1
 		space := states.Space{Sites: sites, Values: 2}
 		network, err := models.NewPairwise(models.UniformSites(space))
 		if err != nil {

@@ -58,15 +58,15 @@ func (s Spec) graph(base, reference models.Density) Spec {
 	return s
 }
 
-// mostWhole is the largest dimension in which a rung learns a full covariance; above it the factor is diagonal.
-const mostWhole = 200
+// maxFullCovarianceDim is the largest dimension in which a rung learns a full covariance; above it the factor is diagonal.
+const maxFullCovarianceDim = 200
 
 // Factored and Widened report which [samplers.Scales] a step uses.
 func (s Spec) Factored() bool { return s.Sampler.Mass.Adapts() }
 func (s Spec) Widened() bool  { return s.Sampler.Learns() && !s.Factored() || s.Sampler.Slices > 0 }
 
 // Whole reports whether the factor of a rung is a matrix.
-func (s Spec) Whole() bool { return s.dim() <= mostWhole }
+func (s Spec) Whole() bool { return s.dim() <= maxFullCovarianceDim }
 
 func (s Spec) dim() int  { return s.Network.Dim() }
 func (s Spec) rows() int { return s.Rungs * s.Chains }

@@ -289,8 +289,8 @@ func (p guarded) velocityToNoise(x, v, t *Node) *Node {
 	slope = Where(LessThan(Abs(slope), Scalar(t.Graph(), t.DType(), tiny)), MulScalar(OnesLike(t), tiny), slope)
 	rho := Div(p.Alpha(t), slope)
 	divisor := Sub(p.Sigma(t), Mul(rho, p.DSigma(t)))
-	least := MulScalar(Where(LessThan(divisor, ZerosLike(divisor)), Neg(OnesLike(t)), OnesLike(t)), floor)
-	divisor = Where(LessThan(Abs(divisor), Abs(least)), least, divisor)
+	minDivisor := MulScalar(Where(LessThan(divisor, ZerosLike(divisor)), Neg(OnesLike(t)), OnesLike(t)), floor)
+	divisor = Where(LessThan(Abs(divisor), Abs(minDivisor)), minDivisor, divisor)
 	return Div(Sub(x, Mul(over(rho, x), v)), over(divisor, x))
 }
 

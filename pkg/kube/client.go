@@ -149,8 +149,8 @@ func (c *Client) Job(ctx context.Context, experiment string) (*batch.Job, error)
 
 // Scale changes the number of pods of an experiment's Job while it runs. Surplus pods are asked to end.
 func (c *Client) Scale(ctx context.Context, experiment string, pods int) error {
-	if pods < 1 || pods > mostPods {
-		return fmt.Errorf("kube: scale %s: %d pods, want 1 to %d", experiment, pods, mostPods)
+	if pods < 1 || pods > maxPods {
+		return fmt.Errorf("kube: scale %s: %d pods, want 1 to %d", experiment, pods, maxPods)
 	}
 	change := map[string]any{"spec": map[string]any{"completions": pods, "parallelism": pods, "maxFailedIndexes": pods / 2}}
 	query := url.Values{"fieldManager": {scaler}, "fieldValidation": {"Strict"}}

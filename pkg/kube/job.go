@@ -78,8 +78,8 @@ func (c Claim) validate() error {
 const (
 	// longestName leaves space for an index of four digits, since a pod's host name has at most 63 letters.
 	longestName = 58
-	// mostPods is the limit of Kubernetes for Jobs with a retry limit per index.
-	mostPods = 10_000
+	// maxPods is the limit of Kubernetes for Jobs with a retry limit per index.
+	maxPods = 10_000
 
 	temporary   = "/tmp"
 	credentials = "/run/kelvin"
@@ -110,8 +110,8 @@ func (r Replicas) Validate() error {
 	if r.Standbys < 0 {
 		wrong("standbys: %d, want 0 or more", r.Standbys)
 	}
-	if r.Replicas+r.Standbys > mostPods {
-		wrong("replicas, standbys: %d together, want at most %d", r.Replicas+r.Standbys, mostPods)
+	if r.Replicas+r.Standbys > maxPods {
+		wrong("replicas, standbys: %d together, want at most %d", r.Replicas+r.Standbys, maxPods)
 	}
 	if r.Image == "" || strings.ContainsAny(r.Image, " \t\n") {
 		wrong("image: %q, want that with the program replica", r.Image)

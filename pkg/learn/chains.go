@@ -13,8 +13,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
 
-// mostSteps is the largest number of gradients of the energy that are unrolled into one program, since the compile time grows with them.
-const mostSteps = 10
+// maxSteps is the largest number of gradients of the energy that are unrolled into one program, since the compile time grows with them.
+const maxSteps = 10
 
 // Negatives runs the chains of a loss over data from their starts [rows·dim], in blocks, and leaves their ends on the device, [rows,
 // dim].
@@ -23,12 +23,12 @@ func (d *Descent) Negatives(c *losses.Chains, starts []float32, step int, shard 
 	if !c.On(step) {
 		return x, nil
 	}
-	most := mostSteps
+	stepLimit := maxSteps
 	if models.FactorsMatrices(d.Network) {
-		most = 1
+		stepLimit = 1
 	}
 	for at, block := 0, uint32(1); at < c.Steps; block++ {
-		n := min(c.Steps-at, most)
+		n := min(c.Steps-at, stepLimit)
 		temperatures := make([]float32, 0, n*c.Rows)
 		for m := range n {
 			for i := range c.Rows {

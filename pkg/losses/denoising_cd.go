@@ -107,8 +107,8 @@ func levelWeights(c *spectral.Covariance, levels models.NoiseLevels, sigma *Node
 	if c == nil {
 		return func(loss *Node) *Node { return loss }
 	}
-	most := 1 + c.AxesAbove(levels.SigmaMin)
-	weights := MulScalar(Rsqrt(OnePlus(rowSum(c.Kappa(sigma)))), math.Sqrt(most))
+	maxAxes := 1 + c.AxesAbove(levels.SigmaMin)
+	weights := MulScalar(Rsqrt(OnePlus(rowSum(c.Kappa(sigma)))), math.Sqrt(maxAxes))
 	return func(loss *Node) *Node { return Mul(loss, weights) }
 }
 

@@ -48,10 +48,10 @@ func (a About) String() string {
 
 // Limits of a fit. Full covariances of K components need K·dim² numbers, and as many multiplications in each step of a chain.
 const (
-	mostComponents = 32
-	mostNumbers    = 1 << 15
-	widestFull     = 256 // columns; with more, covariances are diagonal. From 182 on there is only one component, see mostNumbers.
-	rowsEach       = 8   // of a component, at least
+	maxComponents = 32
+	maxNumbers    = 1 << 15
+	widestFull    = 256 // columns; with more, covariances are diagonal. From 182 on there is only one component, see maxNumbers.
+	rowsEach      = 8   // of a component, at least
 )
 
 // recent has the last fits of this process, since the parts of an experiment are built several times: for its replicas, its report and its files.
@@ -98,7 +98,7 @@ func fit(rows []float64, dim int, o Options) (*models.NormalMixture, About, erro
 	}
 	s := newSearch(subsample.Evenly(scaled, dim, o.Rows), dim, o.Seed)
 	s.slow = len(whole)*dim >= slowFit
-	s.say("%d rows of %d numbers, components: at most %d", len(whole)/dim, dim, s.most())
+	s.say("%d rows of %d numbers, components: at most %d", len(whole)/dim, dim, s.componentLimit())
 	best := s.run()
 	s.say("chose %d, fitting to all rows", best.components)
 	final := s.final(scaled, best)
@@ -201,13 +201,13 @@ func newSearch(rows []float64, dim int, seed uint64) *search {
 	return s
 }
 
-// most returns the largest number of components.
-func (s *search) most() int {
+// componentLimit returns the largest number of components.
+func (s *search) componentLimit() int {
 	numbers := s.dim * s.dim
 	if s.diagonal {
 		numbers = s.dim
 	}
-	return max(1, min(mostComponents, mostNumbers/numbers, len(s.folds[0].rest)/s.dim/rowsEach))
+	return max(1, min(maxComponents, maxNumbers/numbers, len(s.folds[0].rest)/s.dim/rowsEach))
 }
 
 // run increases the number of components, each time with the best shrinkage, until two increases have not helped.
@@ -215,7 +215,7 @@ func (s *search) run() choice {
 	var best choice
 	shrink, without := len(shrinkages)/2, 0
 	for _, k := range []int{1, 2, 3, 4, 6, 8, 12, 16, 24, 32} {
-		if k > s.most() {
+		if k > s.componentLimit() {
 			break
 		}
 		here := s.try(k, shrink)

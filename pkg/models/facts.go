@@ -159,9 +159,9 @@ func (f *faults) add(key, format string, args ...any) {
 	*f = append(*f, fmt.Errorf("%s: "+format, append([]any{key}, args...)...))
 }
 
-func (f *faults) dim(dim, least int) {
-	if dim < least {
-		f.add("dim", "%d, want at least %d", dim, least)
+func (f *faults) dim(dim, minDim int) {
+	if dim < minDim {
+		f.add("dim", "%d, want at least %d", dim, minDim)
 	}
 }
 

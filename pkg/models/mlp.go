@@ -69,13 +69,13 @@ func newMLP(dim, more int, config MLPConfig) (*MLP, error) {
 // maxSquares is far above the number that improves a model.
 const maxSquares = 1 << 12
 
-// mostWaves is far above the number that improves a model.
-const mostWaves = 1 << 12
+// maxWaves is far above the number that improves a model.
+const maxWaves = 1 << 12
 
 func (c MLPConfig) checkWaves() error {
 	var f faults
-	if c.Waves < 0 || c.Waves > mostWaves {
-		f.add("waves", "%d, want 0 to %d", c.Waves, mostWaves)
+	if c.Waves < 0 || c.Waves > maxWaves {
+		f.add("waves", "%d, want 0 to %d", c.Waves, maxWaves)
 	} else if c.Waves > 0 && c.SpectralNorm {
 		f.add("waves", "%d with spectral_norm: true, which limits their frequencies: want waves: 0 or spectral_norm: false", c.Waves)
 	}

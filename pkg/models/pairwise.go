@@ -132,7 +132,7 @@ func (e *Pairwise) SweepSites(x, first, beta, logs, u *Node, weights []*Node) *N
 	drawn := make([]*Node, sites)      // [rows, 1] each: a bit, or the index of a value
 	added := 0                         // the number of drawn sites that field includes
 	for i := range drawn {
-		if i-added == mostLookups {
+		if i-added == maxLookups {
 			field, added = Add(field, Dot(numbers(drawn[added:i]), Slice(among, AxisRange(added*width, i*width)))), i
 		}
 		own := func(v *Node) *Node { return Slice(v, AxisRange(), AxisRange(i*width, (i+1)*width)) }
@@ -157,9 +157,9 @@ func (e *Pairwise) SweepSites(x, first, beta, logs, u *Node, weights []*Node) *N
 	return DynamicUpdateSlice(x, numbers(drawn), []*Node{zero, at})
 }
 
-// mostLookups is the number of drawn sites whose fields are added by one product. Until then each site looks them up itself; with more of
+// maxLookups is the number of drawn sites whose fields are added by one product. Until then each site looks them up itself; with more of
 // them, XLA takes two kernels for a site.
-const mostLookups = 14
+const maxLookups = 14
 
 // Coupled is implemented by energies whose value at one row depends on the other rows of the batch. The gradient of the sum over the batch
 // moves all rows together, which works for unadjusted Langevin dynamics. Accepting or rejecting single rows, swapping rows and scores of

@@ -103,9 +103,9 @@ func (c TransformerConfig) Validate() error {
 	return f.err()
 }
 
-func (f *faults) atLeast(key string, v, least int) {
-	if v < least {
-		f.add(key, "%d, want at least %d", v, least)
+func (f *faults) atLeast(key string, v, minValue int) {
+	if v < minValue {
+		f.add(key, "%d, want at least %d", v, minValue)
 	}
 }
 

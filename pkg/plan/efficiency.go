@@ -22,7 +22,7 @@ type Efficiency struct {
 
 // The thresholds of [Efficiency.Better].
 const (
-	leastGain  = 0.05
+	minGain    = 0.05
 	goodEnough = 0.7
 )
 
@@ -40,7 +40,7 @@ func (p *Plan) Efficiency(speed, mean, busiest float64) Efficiency {
 		if other.Layout != p.experiment.Layout || other.OnAll != p.experiment.OnAll { // every replica then has the same work
 			computing, holders = mean, engine.Spread(other.Layout.NumShards(), len(p.Replicas))
 		}
-		if share := mean / (computing + other.links(holders).Wait(speed)); share >= best+leastGain {
+		if share := mean / (computing + other.links(holders).Wait(speed)); share >= best+minGain {
 			out.Better, out.BetterShare = other.keys, share
 		}
 	}

@@ -79,11 +79,11 @@ func (e Experiment) links(holders []int) Links {
 	var out Links
 	total := newLoad(replicas)
 	for _, l := range append(e.round(holders), relayed, reduced, broadcast) {
-		most := max(slices.Max(l.sent), slices.Max(l.received))
+		maxBytes := max(slices.Max(l.sent), slices.Max(l.received))
 		if l.stages > 0 && replicas > 2 {
-			most *= 1 + 1/float64(l.stages)
+			maxBytes *= 1 + 1/float64(l.stages)
 		}
-		out.Serial += most
+		out.Serial += maxBytes
 		for i := range l.sent {
 			total.sent[i] += l.sent[i]
 			total.received[i] += l.received[i]

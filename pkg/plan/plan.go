@@ -91,12 +91,12 @@ func (e Experiment) Validate() error {
 		fault("exchange: %q, want one of %v", e.Exchange, engine.Exchanges())
 	}
 	for _, n := range []struct {
-		name         string
-		value, least int
+		name            string
+		value, minValue int
 	}{{"rungs", e.Layout.Rungs, 1}, {"chains", e.Layout.Chains, 0}, {"scans", e.Scans, 1}, {"window", e.Window, 0}, {"parameters", e.Params, 1}, {"dimension", e.Dim, 1},
 		{"batch", e.Batch, 1}, {"pool", e.Pool, 0}, {"products", e.Products, 0}, {"patches", e.Patches, 0}, {"normalised", e.Normalised, 0}} {
-		if n.value < n.least {
-			fault("%s: %d, want at least %d", n.name, n.value, n.least)
+		if n.value < n.minValue {
+			fault("%s: %d, want at least %d", n.name, n.value, n.minValue)
 		}
 	}
 	if e.Accept != nil && len(e.Accept) != e.Layout.Rungs-1 {

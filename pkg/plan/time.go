@@ -25,7 +25,7 @@ type Time struct {
 // Predict divides the work among the replicas of the plan. onAll is [Experiment.OnAll].
 func (p *Plan) Predict(w Work, onAll bool) Time {
 	rows, learning := make([]float64, len(p.Replicas)), make([]float64, len(p.Replicas))
-	var all, mostRows, mostLearning float64
+	var all, maxRows, maxLearning float64
 	for _, s := range p.Shards {
 		rows[s.Replica] += float64(s.Rows)
 		all += float64(s.Rows)
@@ -35,12 +35,12 @@ func (p *Plan) Predict(w Work, onAll bool) Time {
 		case s.Lead:
 			learning[s.Replica]++
 		}
-		mostRows, mostLearning = max(mostRows, rows[s.Replica]), max(mostLearning, learning[s.Replica])
+		maxRows, maxLearning = max(maxRows, rows[s.Replica]), max(maxLearning, learning[s.Replica])
 	}
 	groups := float64(p.Groups)
 	t := Time{
 		Work: w,
-		Step: mostLearning*w.Learning + mostRows/max(1, all/groups)*w.Scans, Matching: mostLearning * w.Matching,
+		Step: maxLearning*w.Learning + maxRows/max(1, all/groups)*w.Scans, Matching: maxLearning * w.Matching,
 		Shared: groups * (w.Learning + w.Scans), SharedMatching: groups * w.Matching,
 	}
 	if p.Job != nil {

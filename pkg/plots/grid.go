@@ -107,11 +107,11 @@ func (g Grid) Density() (Grid, error) {
 	if err := g.check(); err != nil {
 		return Grid{}, fmt.Errorf("plots: density: %w", err)
 	}
-	least := slices.Min(g.Values)
+	minValue := slices.Min(g.Values)
 	out := g
 	out.Values = make([]float64, len(g.Values))
 	for i, e := range g.Values {
-		out.Values[i] = math.Exp(least - e)
+		out.Values[i] = math.Exp(minValue - e)
 	}
 	mass := 0.0
 	for i, p := range out.Values {

@@ -53,9 +53,9 @@ func Landscape(g Grid, o LandscapeOptions) (*Figure, error) {
 	if !(o.Depth > 0) || math.IsInf(o.Depth, 0) {
 		errs = append(errs, fmt.Errorf("depth: %g, want a finite number above 0", o.Depth))
 	}
-	least := slices.Min(g.Values)
-	if o.Quantity == Density && least < 0 {
-		errs = append(errs, fmt.Errorf("grid: density %g, want at least 0", least))
+	minValue := slices.Min(g.Values)
+	if o.Quantity == Density && minValue < 0 {
+		errs = append(errs, fmt.Errorf("grid: density %g, want at least 0", minValue))
 	}
 	if err := errors.Join(errs...); err != nil {
 		return nil, fmt.Errorf("plots: landscape: %w", err)
@@ -76,11 +76,11 @@ func Landscape(g Grid, o LandscapeOptions) (*Figure, error) {
 		var keys []key
 		points := o.Points
 		if all := len(points) / 2; all > 0 {
-			most, label := mostRings, o.Label
+			ringLimit, label := maxRings, o.Label
 			if l.paper { // as dense as on a screen
-				most = max(int(mostRings*min(1, w*w/(onScreen*onScreen))), 1)
+				ringLimit = max(int(maxRings*min(1, w*w/(onScreen*onScreen))), 1)
 			}
-			points = thinned(points, most)
+			points = thinned(points, ringLimit)
 			if shown := len(points) / 2; shown < all {
 				label += fmt.Sprintf(", %s shown", count(shown)) // callers may have thinned the points already
 			}
@@ -126,8 +126,8 @@ func Landscape(g Grid, o LandscapeOptions) (*Figure, error) {
 // pointColor is clearly different from every colour of Heat.
 var pointColor = rgb(0x5fd3f3)
 
-// mostRings is the largest number of points on a landscape: more would hide it.
-const mostRings = 400
+// maxRings is the largest number of points on a landscape: more would hide it.
+const maxRings = 400
 
 // thinned returns at most n evenly spaced points of points [·, 2].
 func thinned(points []float64, n int) []float64 {

@@ -82,9 +82,9 @@ func sideBySide(title, subtitle string, w, h vg.Length, panels ...sidePanel) *Fi
 		const maxColumns = 3
 		w, h, columns := w, h, min(len(shown), maxColumns)
 		if l.width > 0 { // as many side by side as are still readable
-			const least = 80
+			const minWidth = 80
 			fits := func(n int) vg.Length { return (l.room(0)+gap)/vg.Length(n) - gap - left }
-			for columns > 1 && fits(columns) < least {
+			for columns > 1 && fits(columns) < minWidth {
 				columns--
 			}
 			h, w = h*fits(columns)/w, fits(columns)

@@ -87,16 +87,16 @@ func (s Setting) axis() (x []float64, names plot.ConstantTicks, logarithm bool) 
 		}
 		x[i] = v
 	}
-	least := slices.Min(x)
-	return x, nil, least > 0 && slices.Max(x) > 30*least
+	minValue := slices.Min(x)
+	return x, nil, minValue > 0 && slices.Max(x) > 30*minValue
 }
 
 // resultRange returns the range of an axis that shows the better results, or all.
 func resultRange(results []float64) (lo, hi float64) {
 	all := slices.Sorted(slices.Values(results))
 	lo, hi = all[0], all[len(all)-1]
-	if most := all[(len(all)-1)*9/10]; hi-lo > 5*(most-lo) && most > lo {
-		hi = lo + 1.3*(most-lo)
+	if upperDecile := all[(len(all)-1)*9/10]; hi-lo > 5*(upperDecile-lo) && upperDecile > lo {
+		hi = lo + 1.3*(upperDecile-lo)
 	}
 	pad := 0.06 * (hi - lo)
 	if pad == 0 {

@@ -239,8 +239,8 @@ func (t Tempering) subtitle(parts ...string) string {
 // warnColor is the colour for important warnings, in either theme.
 func warnColor(th Theme) color.NRGBA { return th.Model }
 
-// leastShare is the smallest good share of accepted swaps, or of common mass, of a pair.
-const leastShare = 0.1
+// minShare is the smallest good share of accepted swaps, or of common mass, of a pair.
+const minShare = 0.1
 
 // temperingWidth lets two figures of tempering fit side by side in a report.
 const temperingWidth = 420

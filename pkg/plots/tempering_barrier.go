@@ -74,8 +74,8 @@ func (t Tempering) localBarrierAxes(scale betaScale) func(th Theme) *plot.Plot {
 		t.betaAxis(&p.X, scale)
 		p.Y.Min, p.Y.Max = 0, 1.08*slices.Max(t.GridLambda)
 		if scale.knee > 0 { // λ then covers several decades, like β
-			if least := leastPositive(t.GridLambda); least > 0 && p.Y.Max > 30*least {
-				p.Y.Min, p.Y.Max = max(least/1.5, p.Y.Max/1e6), 1.4*p.Y.Max
+			if minLambda := minPositive(t.GridLambda); minLambda > 0 && p.Y.Max > 30*minLambda {
+				p.Y.Min, p.Y.Max = max(minLambda/1.5, p.Y.Max/1e6), 1.4*p.Y.Max
 				logarithmic(&p.Y)
 				lambda.Y = slices.Clone(t.GridLambda)
 				for i, y := range lambda.Y {
@@ -112,17 +112,17 @@ func (t Tempering) globalBarrierAxes(scale betaScale) func(th Theme) *plot.Plot 
 	}
 }
 
-func leastPositive(xs []float64) float64 {
-	least := math.Inf(1)
+func minPositive(xs []float64) float64 {
+	minValue := math.Inf(1)
 	for _, x := range xs {
 		if x > 0 {
-			least = min(least, x)
+			minValue = min(minValue, x)
 		}
 	}
-	if math.IsInf(least, 1) {
+	if math.IsInf(minValue, 1) {
 		return 0
 	}
-	return least
+	return minValue
 }
 
 // interpolate returns the value at x on the line through points with increasing xs; outside, the value of the nearest point.

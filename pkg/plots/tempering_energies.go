@@ -97,7 +97,7 @@ func (t Tempering) energiesTitle() string {
 	switch {
 	case low < 0:
 		return "Energies on every rung"
-	case t.Overlap[low] < leastShare:
+	case t.Overlap[low] < minShare:
 		return fmt.Sprintf("Energies of rungs %d and %d hardly overlap: %.2f", low, low+1, t.Overlap[low])
 	default:
 		return fmt.Sprintf("Energies of neighbours overlap, lowest on rungs %d and %d: %.2f", low, low+1, t.Overlap[low])
@@ -178,13 +178,13 @@ func (h EnergyHistogram) peak(axis float64) float64 {
 }
 
 // highest returns the largest count of the bins in a range.
-func (h EnergyHistogram) highest(lo, hi float64) (most float64) {
+func (h EnergyHistogram) highest(lo, hi float64) (maxHeight float64) {
 	for i, c := range h.Counts {
 		if h.edge(i+1) > lo && h.edge(i) < hi {
-			most = max(most, float64(c))
+			maxHeight = max(maxHeight, float64(c))
 		}
 	}
-	return most
+	return maxHeight
 }
 
 // ridge draws a histogram on a row, with a height of rise rows for a bin with peak counts.
@@ -215,7 +215,7 @@ func overlaps(values []float64, th Theme) drawing {
 		c.FillText(head, vg.Point{X: c.Max.X + 44, Y: ys(float64(len(values)+1)) + 2}, "overlap")
 		for i, v := range values {
 			st := style(tickSize, false, th.Foreground)
-			if v < leastShare {
+			if v < minShare {
 				st = style(tickSize, true, warnColor(th))
 			}
 			st.XAlign, st.YAlign = text.XRight, text.YCenter

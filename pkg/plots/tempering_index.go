@@ -11,8 +11,8 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// mostWalkers is the largest number of walkers in IndexFigure.
-const mostWalkers = 16
+// maxWalkers is the largest number of walkers in IndexFigure.
+const maxWalkers = 16
 
 // IndexFigure draws the index process: the walker that came from rung 0 to the target most often as a line, and every
 // walker as a stripe in the colours of the rungs it was on. It needs Index, and also Betas if the walkers have not
@@ -22,7 +22,7 @@ func (t Tempering) IndexFigure() (*Figure, error) {
 	if err != nil {
 		return nil, fmt.Errorf("plots: index: %w", err)
 	}
-	walkers := min(len(t.Index[0]), mostWalkers)
+	walkers := min(len(t.Index[0]), maxWalkers)
 	stride := max(1, t.IndexStride)
 	restarts, best, bestRestarts, still := 0, 0, -1, 0
 	for w := range walkers {

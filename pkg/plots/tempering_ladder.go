@@ -75,7 +75,7 @@ func (t Tempering) ladderTitle() string {
 	}
 	pair := func(i int) string { return fmt.Sprintf("rungs %d–%d", i, i+1) }
 	switch lo, hi := alpha[low], alpha[high]; {
-	case lo < leastShare:
+	case lo < minShare:
 		return fmt.Sprintf("Swaps between %s are rare: %s accepted", pair(low), percent(lo))
 	case tried == 1:
 		return fmt.Sprintf("%s of the swaps between %s are accepted", percent(lo), pair(low))
@@ -149,14 +149,14 @@ func (t Tempering) acceptanceStrip() strip {
 		p.Add(pairBars(alpha, rungColor(th, n-1)), level(mean, th.Foreground))
 		for i, a := range alpha {
 			st := style(tickSize, false, th.Foreground)
-			if a < leastShare {
+			if a < minShare {
 				st = style(tickSize, true, warnColor(th))
 			}
 			st.XAlign = text.XCenter
 			switch {
 			case math.IsNaN(a):
 				p.Add(label(float64(i)+0.5, 1.08, 0, 0, "–", st))
-			case n <= 13 || a < leastShare:
+			case n <= 13 || a < minShare:
 				p.Add(label(float64(i)+0.5, 1.08, 0, 0, fmt.Sprintf("%.2f", a), st))
 			}
 		}
@@ -251,19 +251,19 @@ type betaScale struct {
 }
 
 func newBetaScale(ladders ...[]float64) betaScale {
-	least, most, steps := math.Inf(1), 0.0, 1
+	minBeta, maxBeta, steps := math.Inf(1), 0.0, 1
 	for _, l := range ladders {
 		positive := l
 		if l[0] == 0 {
 			positive = l[1:]
 		}
-		least, most = min(least, positive[0]), max(most, positive[len(positive)-1])
+		minBeta, maxBeta = min(minBeta, positive[0]), max(maxBeta, positive[len(positive)-1])
 		steps = max(steps, len(positive)-1)
 	}
-	if least > most/25 {
+	if minBeta > maxBeta/25 {
 		return betaScale{}
 	}
-	return betaScale{least, math.Log(most/least) / float64(max(steps, 4))}
+	return betaScale{minBeta, math.Log(maxBeta/minBeta) / float64(max(steps, 4))}
 }
 
 // at returns the position of β on the axis, in nats from the knee.

@@ -61,17 +61,17 @@ func (t Tempering) tripsTitle() (title, detail string) {
 func (t Tempering) ratesStrip() strip {
 	n := len(t.Rounds)
 	scans, measured, predicted, bound := make([]float64, n), make([]float64, n), make([]float64, n), make([]float64, n)
-	most := 0.0
+	maxRate := 0.0
 	for i, r := range t.Rounds {
 		scans[i], measured[i], predicted[i], bound[i] = float64(r.Scan), r.TripRate, r.Predicted, r.Bound
 		for _, y := range []float64{r.TripRate, r.Predicted, r.Bound} {
-			if y > most { // false for NaN
-				most = y
+			if y > maxRate { // false for NaN
+				maxRate = y
 			}
 		}
 	}
-	if most == 0 {
-		most = 1
+	if maxRate == 0 {
+		maxRate = 1
 	}
 	keys := func(th Theme) []key {
 		return []key{{"measured", th.Model, markLine}, {"predicted", th.Data, markLine}, {"bound", th.Muted, markDashes}}
@@ -79,7 +79,7 @@ func (t Tempering) ratesStrip() strip {
 	return strip{title: "round trips per scan", keys: keys, height: 130, axes: func(th Theme) *plot.Plot {
 		p := newAxes(th, "", "round trips a scan")
 		scanAxis(&p.X, t.Rounds)
-		p.Y.Min, p.Y.Max = 0, 1.1*most
+		p.Y.Min, p.Y.Max = 0, 1.1*maxRate
 		for _, s := range knownPieces(scans, bound) {
 			p.Add(dashed(s, th.Muted))
 		}

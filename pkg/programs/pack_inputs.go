@@ -13,8 +13,8 @@ import (
 
 // Arrays from the host are sent together up to these lengths: up to there, a copy takes less time than sending another array.
 const (
-	mostSmall      = 4096
-	mostSmallOnGPU = 1 << 16
+	maxSmall      = 4096
+	maxSmallOnGPU = 1 << 16
 )
 
 // sendsTogether reports whether programs of a backend get their small arrays from the host as one. XLA takes several microseconds for each
@@ -24,9 +24,9 @@ func sendsTogether(b *backend.Backend) bool { return b.Kind() != backend.Go }
 // small reports whether an input is sent with the others. On the CPU only float32 is, and on a GPU, where every transfer is a wait, any type.
 func (in Input) small(b *backend.Backend) bool {
 	if b.Kind() == backend.CUDA {
-		return in.host && in.shape.Size() <= mostSmallOnGPU
+		return in.host && in.shape.Size() <= maxSmallOnGPU
 	}
-	return in.host && in.shape.Size() <= mostSmall && in.shape.DType == dtypes.Float32
+	return in.host && in.shape.Size() <= maxSmall && in.shape.DType == dtypes.Float32
 }
 
 // wordsEach is the size of one of the input's numbers in words of 32 bits.

@@ -19,7 +19,7 @@ func TestSmallArraysAreSentTogether(t *testing.T) {
 		defer d.cache.Close()
 		x := tensors.FromValue([]float32{1, 2})
 		defer func() { backend.Release(x) }()
-		long := slices.Repeat([]float32{1}, mostSmall+1)
+		long := slices.Repeat([]float32{1}, maxSmall+1)
 		program := func(rows []float32) Program {
 			return New("sum", "", []Input{Brought("rows", rows, 3, 2), State("x", &x), Brought("long", long, len(long)), Brought("at", []int32{1}, 1), Brought("scale", []float32{10}, 1)}, func(n Nodes) []*Node {
 				n["x"] = Add(n["x"], Reshape(Gather(n["rows"], ExpandAxes(n["at"], -1)), 2))
@@ -31,7 +31,7 @@ func TestSmallArraysAreSentTogether(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if sum := []float32{90 + mostSmall + 1, 120 + mostSmall + 1}; !slices.Equal(got, sum) {
+			if sum := []float32{90 + maxSmall + 1, 120 + maxSmall + 1}; !slices.Equal(got, sum) {
 				t.Errorf("step %d: %v, want %v", step, got, sum)
 			}
 			if state, err := backend.Read[float32](x); err != nil || !slices.Equal(state, want) {

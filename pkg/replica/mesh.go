@@ -395,7 +395,7 @@ func (m *Mesh) fetch(ctx context.Context, holder string, request transport.Pull)
 		}
 		// A long step is still computing it. A request waits for it and notices a lost replica, but need not bring a large blob.
 		small := request
-		small.Max = leastShared - 1
+		small.Max = minSharedBytes - 1
 		if data, err := m.conn.Pull(ctx, small); !errors.Is(err, transport.ErrTooLarge) {
 			return data, err
 		}

@@ -52,8 +52,8 @@ const (
 	refuseFor = time.Minute
 	// The pause before the next request after something went wrong; it doubles every time.
 	firstPause, longestPause = 100 * time.Millisecond, 5 * time.Second
-	// mostRefused limits the list of refused experiments in a request.
-	mostRefused = 64
+	// maxRefused limits the list of refused experiments in a request.
+	maxRefused = 64
 )
 
 // Pool works for one experiment after another, as the coordinators say. It returns nil when the only experiment is done or cancelled, and with Once
@@ -175,7 +175,7 @@ func (p *pool) refuse(uid string, why error) {
 	}
 	p.refused[uid] = time.Now()
 	p.ask.Refuses = append(p.ask.Refuses, uid)
-	p.ask.Refuses = p.ask.Refuses[max(0, len(p.ask.Refuses)-mostRefused):]
+	p.ask.Refuses = p.ask.Refuses[max(0, len(p.ask.Refuses)-maxRefused):]
 	reasons := map[string]string{uid: p.reason(why)}
 	for _, old := range p.ask.Refuses {
 		if text, there := p.ask.Reasons[old]; there && old != uid && len(reasons) < api.MostReasons {

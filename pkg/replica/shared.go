@@ -17,8 +17,8 @@ import (
 const sharedRoot = "/dev/shm"
 
 const (
-	// leastShared is the size in bytes from which a file in memory is faster than a message.
-	leastShared = 64 << 10
+	// minSharedBytes is the size in bytes from which a file in memory is faster than a message.
+	minSharedBytes = 64 << 10
 	// abandonedAfter is the age at which a folder without a lock counts as left by replicas that were all killed. If they do live, they use messages.
 	abandonedAfter = time.Hour
 	// sharedLock is the file whose lock the live replicas of a folder share.
@@ -102,7 +102,7 @@ func (s *sharedMemory) has(replica string) bool {
 
 // put stores a large blob, and returns those of the replicas that can get it; nil if it is not stored.
 func (s *sharedMemory) put(key transport.Key, data []byte, replicas []string) []string {
-	if len(data) < leastShared {
+	if len(data) < minSharedBytes {
 		return nil
 	}
 	near := slices.DeleteFunc(slices.Clone(replicas), func(id string) bool { return !s.has(id) })

@@ -40,7 +40,7 @@ func TestParametersPassThroughSharedMemory(t *testing.T) {
 
 	// The file is changed after it is posted, which shows who reads it.
 	key := engine.Key{Shard: 3, Kind: engine.ThetaBlob, Scan: 1}
-	posted, inMemory := bytes.Repeat([]byte{1}, 2*leastShared), bytes.Repeat([]byte{2}, 2*leastShared)
+	posted, inMemory := bytes.Repeat([]byte{1}, 2*minSharedBytes), bytes.Repeat([]byte{2}, 2*minSharedBytes)
 	lead.Post(key, posted)
 	if got := shared.get(lead.wire(key)); !bytes.Equal(got, posted) {
 		t.Fatalf("%d bytes in shared memory, want the %d that were posted", len(got), len(posted))

@@ -316,8 +316,8 @@ func statusParts(s Status) []string {
 		parts = append(parts, "loss "+formatLoss(s.Loss))
 	}
 	if len(s.SwapAccept) > 0 {
-		least, mean := leastAndMean(s.SwapAccept)
-		parts = append(parts, fmt.Sprintf(swapFormat, least, mean))
+		minAccept, mean := minAndMean(s.SwapAccept)
+		parts = append(parts, fmt.Sprintf(swapFormat, minAccept, mean))
 	}
 	if s.Note != "" {
 		parts = append(parts, s.Note)
@@ -327,7 +327,7 @@ func statusParts(s Status) []string {
 
 const swapFormat = "swap %.2f min %.2f mean"
 
-func leastAndMean(accept []float64) (least, mean float64) {
+func minAndMean(accept []float64) (minAccept, mean float64) {
 	for _, a := range accept {
 		mean += a / float64(len(accept))
 	}

@@ -78,8 +78,8 @@ func (r Round) line(step, total, width int) string {
 	line := func(stepFormat, swapFormat string, loss bool) string {
 		parts := []string{fmt.Sprintf(stepFormat, len(fmt.Sprint(total)), step)}
 		if len(r.SwapAccept) > 0 {
-			least, mean := leastAndMean(r.SwapAccept)
-			parts = append(parts, r.barrier(), fmt.Sprintf(swapFormat, least, mean), fmt.Sprintf("trips %d", r.Trips))
+			minAccept, mean := minAndMean(r.SwapAccept)
+			parts = append(parts, r.barrier(), fmt.Sprintf(swapFormat, minAccept, mean), fmt.Sprintf("trips %d", r.Trips))
 		}
 		if loss {
 			parts = append(parts, "loss "+formatLoss(r.Loss))

@@ -224,8 +224,8 @@ type LogOptions struct {
 // LogFlags converts the flags --log and --log-level for a log that goes to w. format is "text", "json" or "auto", which is text if w is a
 // terminal. level is "debug", "info", "warn" or "error".
 func LogFlags(w io.Writer, format, level string) (o LogOptions, err error) {
-	var least slog.Level
-	if err := least.UnmarshalText([]byte(level)); err != nil {
+	var minLevel slog.Level
+	if err := minLevel.UnmarshalText([]byte(level)); err != nil {
 		return o, fault.Flagf("--log-level", "%q, want debug, info, warn or error", level)
 	}
 	if format != "auto" && format != "text" && format != "json" {
@@ -233,7 +233,7 @@ func LogFlags(w io.Writer, format, level string) (o LogOptions, err error) {
 	}
 	file, isFile := w.(*os.File)
 	terminal := isFile && term.IsTerminal(int(file.Fd()))
-	return LogOptions{Level: least, JSON: format == "json" || format == "auto" && !terminal, Color: terminal && os.Getenv("NO_COLOR") == ""}, nil
+	return LogOptions{Level: minLevel, JSON: format == "json" || format == "auto" && !terminal, Color: terminal && os.Getenv("NO_COLOR") == ""}, nil
 }
 
 // NewHandler returns a handler whose lines go to w.
@@ -251,26 +251,26 @@ func NewHandler(w io.Writer, o LogOptions) slog.Handler {
 //	recent := runlog.NewRecent(2000)
 //	log := slog.New(slog.NewMultiHandler(handler, runlog.NewHandler(recent, runlog.LogOptions{JSON: true})))
 type Recent struct {
-	most int
+	maxLines int
 
 	mu    sync.Mutex
 	lines []string // a ring buffer: once it is full, the next line replaces the one at next
 	next  int
 }
 
-// NewRecent returns a Recent that keeps at most most lines.
-func NewRecent(most int) *Recent { return &Recent{most: most} }
+// NewRecent returns a Recent that keeps at most maxLines lines.
+func NewRecent(maxLines int) *Recent { return &Recent{maxLines: maxLines} }
 
 // Write adds one line, as handlers of [slog] write them. It never fails.
 func (r *Recent) Write(line []byte) (int, error) {
 	text := string(bytes.TrimSuffix(line, []byte{'\n'}))
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if len(r.lines) < r.most {
+	if len(r.lines) < r.maxLines {
 		r.lines = append(r.lines, text)
 	} else {
 		r.lines[r.next] = text
-		r.next = (r.next + 1) % r.most
+		r.next = (r.next + 1) % r.maxLines
 	}
 	return len(line), nil
 }

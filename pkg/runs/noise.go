@@ -20,9 +20,9 @@ import (
 var noises = []float64{0, 0.05, 0.15, 0.5}
 
 const (
-	noiseLooks    = 8    // measurements on held-out rows in a trial
-	noiseHeldOut  = 0.15 // share of the rows that judge, if the experiment holds out none
-	fewestToJudge = 25   // steps between two measurements, at least
+	noiseLooks            = 8    // measurements on held-out rows in a trial
+	noiseHeldOut          = 0.15 // share of the rows that judge, if the experiment holds out none
+	minStepsBetweenChecks = 25   // steps between two measurements, at least
 )
 
 // chooseNoise finds loss.data_noise for an experiment whose noise is 0 now. It makes a trial with each of several noises, always on the same
@@ -46,7 +46,7 @@ func chooseNoise(ctx context.Context, p *evaluation.Parts, opts Options) (noise 
 		}
 		trial.Data.ValidationFraction = new(noiseHeldOut)
 	}
-	every := max(fewestToJudge, p.Steps/noiseLooks)
+	every := max(minStepsBetweenChecks, p.Steps/noiseLooks)
 	last := every * min(noiseLooks, max(1, p.Steps/every))
 	trial.Reopen(p.Steps)
 	trial.Train.Epochs, trial.Train.Steps, trial.Train.Patience, trial.Train.Frames = 0, last+1, 0, 0 // the last step is never made, so that nothing is evaluated after it

@@ -54,8 +54,8 @@ func (b Box) Normal(z, mean, std *Node) *Node {
 	mean, std = row(mean), row(std)
 	lo, hi := Div(AddScalar(Neg(mean), b.Lo), std), Div(AddScalar(Neg(mean), b.Hi), std)
 	below, above := normalCDF(lo), normalCDF(Neg(hi))
-	const least = 0x1p-100 // avoids NaN for a tail without mass
-	u := Where(LessThan(z, lo), Div(normalCDF(z), MaxScalar(below, least)), Div(normalCDF(Neg(z)), MaxScalar(above, least)))
+	const minMass = 0x1p-100 // avoids NaN for a tail without mass
+	u := Where(LessThan(z, lo), Div(normalCDF(z), MaxScalar(below, minMass)), Div(normalCDF(Neg(z)), MaxScalar(above, minMass)))
 	drawn := normalQuantile(Add(below, Mul(u, Sub(OneMinus(below), above))))
 	outside := LogicalOr(LessThan(z, lo), GreaterThan(z, hi))
 	x := Add(mean, Mul(std, Where(outside, drawn, z)))

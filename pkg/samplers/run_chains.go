@@ -39,16 +39,16 @@ type chainRun struct {
 
 func (o RunOptions) newChainRun() (*chainRun, error) {
 	r := &chainRun{RunOptions: o, kernel: o.Sampler.NewKernel(nil), steps: o.Burn + o.Sampler.Steps}
-	most := max(1, o.BlockGradients/r.kernel.Gradients())
+	maxSteps := max(1, o.BlockGradients/r.kernel.Gradients())
 	if o.Trajectory {
-		most = max(1, min(most, maxBlockStates/(o.Chains*o.Network.Dim())))
+		maxSteps = max(1, min(maxSteps, maxBlockStates/(o.Chains*o.Network.Dim())))
 	}
-	most = min(most, r.steps)
-	r.block = most
+	maxSteps = min(maxSteps, r.steps)
+	r.block = maxSteps
 	switch {
 	case !o.Trajectory && !o.Diagnostics:
-	case o.Thin <= most:
-		r.block = most / o.Thin * o.Thin
+	case o.Thin <= maxSteps:
+		r.block = maxSteps / o.Thin * o.Thin
 		for at := o.Thin - 1; at < r.block; at += o.Thin {
 			r.places = append(r.places, at)
 		}

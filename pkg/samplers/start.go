@@ -26,7 +26,7 @@ type Starts struct {
 }
 
 const (
-	mostDraws     = 1000 // draws of a start, after which a chain is considered to have none
+	maxDraws      = 1000 // draws of a start, after which a chain is considered to have none
 	hopelessDraws = 100  // the same if no chain has found one
 )
 
@@ -49,7 +49,7 @@ func (s Starts) Settle(x []float64, good []bool) error {
 	}
 	hopeless := cmp.Or(s.hopeless, hopelessDraws)
 	for drawn := 0; len(waiting) > 0; {
-		if drawn >= mostDraws || drawn >= hopeless && len(waiting) == s.Rows {
+		if drawn >= maxDraws || drawn >= hopeless && len(waiting) == s.Rows {
 			return &NoStartError{len(waiting), s.Rows, drawn}
 		}
 		each := s.Rows / len(waiting) // draws for every waiting row
@@ -169,7 +169,7 @@ func (s *starting) again(call int, good *tensors.Tensor, now *chainState, factor
 			}
 		}
 		return ok, err
-	}}, moved, s.tries*2*mostDraws)
+	}}, moved, s.tries*2*maxDraws)
 	var none *NoStartError
 	if errors.As(err, &none) { // the trace will report the chains that never moved
 		s.tries = restarts

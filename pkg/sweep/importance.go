@@ -59,12 +59,12 @@ func groupsOf(of []Ranked, key string) (groups [][]float64) {
 		numbers = numbers && err == nil
 		all[i], different[t.Value(key)] = one{t.Value(key), v, float64(i)}, true
 	}
-	const most = 4
-	if numbers && len(different) > most {
+	const maxGroups = 4
+	if numbers && len(different) > maxGroups {
 		slices.SortStableFunc(all, func(a, b one) int { return cmp.Compare(a.value, b.value) })
-		for k := range most {
+		for k := range maxGroups {
 			var group []float64
-			for _, o := range all[k*len(all)/most : (k+1)*len(all)/most] {
+			for _, o := range all[k*len(all)/maxGroups : (k+1)*len(all)/maxGroups] {
 				group = append(group, o.rank)
 			}
 			groups = append(groups, group)

@@ -12,11 +12,11 @@ import (
 )
 
 const (
-	looks   = 16   // measurements of the test likelihood in a training run that may be stopped early
-	grace   = 0.25 // share of the steps before which no training is stopped
-	fewest  = 3    // number of other runs needed for the comparison
-	nllKey  = "test_nll"
-	lossKey = "loss"
+	looks     = 16   // measurements of the test likelihood in a training run that may be stopped early
+	grace     = 0.25 // share of the steps before which no training is stopped
+	minOthers = 3    // number of other runs needed for the comparison
+	nllKey    = "test_nll"
+	lossKey   = "loss"
 )
 
 // race compares trainings while they run, with the median stopping rule of Golovin et al. (2017), "Google Vizier": a training is stopped if
@@ -98,7 +98,7 @@ func (r *race) see(t *Trial, rec runlog.Record) string {
 			others = append(others, best)
 		}
 	}
-	if len(others) < fewest {
+	if len(others) < minOthers {
 		return ""
 	}
 	slices.Sort(others)

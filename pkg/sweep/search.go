@@ -126,7 +126,7 @@ func (s Setting) density(of []Tried, i int) parzen {
 	// The width of a bell is the distance to the farther neighbour, as in the paper. It is larger if few values were tried, so that the
 	// search does not stay in one region.
 	slices.Sort(p.places)
-	least := 1 / float64(min(100, 1+len(p.places)))
+	minWidth := 1 / float64(min(100, 1+len(p.places)))
 	for k, u := range p.places {
 		before, after := 0.0, 1.0
 		if k > 0 {
@@ -135,7 +135,7 @@ func (s Setting) density(of []Tried, i int) parzen {
 		if k+1 < len(p.places) {
 			after = p.places[k+1]
 		}
-		p.widths = append(p.widths, max(u-before, after-u, least))
+		p.widths = append(p.widths, max(u-before, after-u, minWidth))
 	}
 	return p
 }

@@ -176,8 +176,8 @@ func (s Setting) draw(u float64) string {
 	}
 }
 
-// most is the largest number of trainings in a sweep.
-const most = 10_000
+// maxTrials is the largest number of trainings in a sweep.
+const maxTrials = 10_000
 
 // grid returns all combinations of the values. The last setting varies fastest.
 func grid(settings []Setting) (sets [][]string, err error) {
@@ -186,8 +186,8 @@ func grid(settings []Setting) (sets [][]string, err error) {
 		if s.Range != nil {
 			return nil, fault.Flagf("--set "+s.Key, "a range, use --samples N to draw from it, or values with commas between")
 		}
-		if len(sets)*len(s.Values) > most {
-			return nil, fault.Flagf("--set "+s.Key, "more than %d runs, want fewer values, or --samples N", most)
+		if len(sets)*len(s.Values) > maxTrials {
+			return nil, fault.Flagf("--set "+s.Key, "more than %d runs, want fewer values, or --samples N", maxTrials)
 		}
 		var next [][]string
 		for _, set := range sets {
@@ -202,8 +202,8 @@ func grid(settings []Setting) (sets [][]string, err error) {
 
 // samples returns n different random combinations. A larger n gives the same first ones.
 func samples(settings []Setting, n int, seed uint64) ([][]string, error) {
-	if n > most {
-		return nil, fault.Flagf("--samples", "%d, want at most %d", n, most)
+	if n > maxTrials {
+		return nil, fault.Flagf("--samples", "%d, want at most %d", n, maxTrials)
 	}
 	var sets [][]string
 	seen := map[string]bool{}

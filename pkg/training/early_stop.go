@@ -15,20 +15,20 @@ import (
 // improvement. A likelihood that is too uncertain to report is never the best; if there was a reliable one before, it counts as an
 // evaluation without an improvement. The decision depends only on the records of the run, so that an interrupted run ends at the same step.
 type earlyStop struct {
-	most    int     // allowed evaluations without an improvement; 0: no limit
-	found   bool    // there was a reliable likelihood
-	step    int     // with the best likelihood; 0 is the start
-	nll     float64 // there, in nats
-	shown   float64 // the same in the units of the data
-	stdErr  float64 // standard error of its log Z; 0 if it is exact
-	without int     // evaluations since then
-	minGain float64 // in nats, from which a network may go on without improving, see level
-	gain    float64 // of the network over its base at the best step, in nats
-	onTrial bool    // see futile
-	looks   int     // evaluations after the start
-	last    int     // step of the latest
-	harms   bool    // there, the network was significantly worse than its base
-	began   bool    // the start was evaluated
+	patience int     // allowed evaluations without an improvement; 0: no limit
+	found    bool    // there was a reliable likelihood
+	step     int     // with the best likelihood; 0 is the start
+	nll      float64 // there, in nats
+	shown    float64 // the same in the units of the data
+	stdErr   float64 // standard error of its log Z; 0 if it is exact
+	without  int     // evaluations since then
+	minGain  float64 // in nats, from which a network may go on without improving, see level
+	gain     float64 // of the network over its base at the best step, in nats
+	onTrial  bool    // see futile
+	looks    int     // evaluations after the start
+	last     int     // step of the latest
+	harms    bool    // there, the network was significantly worse than its base
+	began    bool    // the start was evaluated
 }
 
 // worthwhileGain is what a network must add to its mixture, in nats, for the training to wait for a lower learning rate.
@@ -36,7 +36,7 @@ const worthwhileGain = 0.05
 
 // newEarlyStop returns the rule of an experiment. Those without model.rules are of earlier versions, and end where they did.
 func newEarlyStop(cfg *experiment.Config) earlyStop {
-	p := earlyStop{most: cfg.Train.Patience}
+	p := earlyStop{patience: cfg.Train.Patience}
 	if len(cfg.Model.Rules) > 0 {
 		p.minGain = worthwhileGain
 		p.onTrial = cfg.Optimizer.WeightDecay != 0 // without it, as in up to three dimensions, a network finds edges late
@@ -47,7 +47,7 @@ func newEarlyStop(cfg *experiment.Config) earlyStop {
 // see reads a record, and reports whether it has the best likelihood so far. A difference within the error of log Z is not an improvement.
 func (p *earlyStop) see(rec runlog.Record) (better bool) {
 	p.began = p.began || rec.Step == 0
-	if p.most == 0 {
+	if p.patience == 0 {
 		return false
 	}
 	nll, quoted := rec.Number(evaluation.NLLKey)
@@ -99,7 +99,7 @@ func harmful(rec runlog.Record) bool {
 }
 
 // over reports whether it is time to stop.
-func (p *earlyStop) over() bool { return p.most > 0 && (p.without >= p.most || p.futile()) }
+func (p *earlyStop) over() bool { return p.patience > 0 && (p.without >= p.patience || p.futile()) }
 
 // A network that corrects a mixture is given up if it has gained less than promisingGain nats after a third of its patience and
 // minTrialSteps steps. Half of that is enough if it only does harm.
@@ -111,7 +111,7 @@ func (p *earlyStop) futile() bool {
 	if p.harms && p.step == 0 {
 		looks, steps = 2*looks, 2*steps
 	}
-	return p.onTrial && p.found && 3*looks >= p.most && steps >= minTrialSteps && p.gain < promisingGain
+	return p.onTrial && p.found && 3*looks >= p.patience && steps >= minTrialSteps && p.gain < promisingGain
 }
 
 // slowdown notices that a training has become much slower than it was. One slow minute tells nothing: replicas may have been lost, or the

@@ -30,7 +30,7 @@ func TestEarlyStopTakesLikelihoodsThatMayBeQuoted(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			t.Parallel()
-			early, over := earlyStop{most: 3}, -1
+			early, over := earlyStop{patience: 3}, -1
 			for i, l := range tc.looks {
 				rec := runlog.Record{Step: 100 * i}
 				rec.Set(l.key, l.nll)

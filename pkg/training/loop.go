@@ -104,10 +104,10 @@ func (l *Loop) Stopped() string {
 	if !l.early.over() {
 		return l.asked
 	}
-	if l.early.without < l.early.most {
+	if l.early.without < l.early.patience {
 		return fmt.Sprintf("stopped: the network adds less than %g nats to the likelihood of held-out rows", promisingGain)
 	}
-	return fmt.Sprintf("stopped: %d checks without a better likelihood of held-out rows than at step %d", l.early.most, l.early.step)
+	return fmt.Sprintf("stopped: %d checks without a better likelihood of held-out rows than at step %d", l.early.patience, l.early.step)
 }
 
 // Run makes the remaining steps: each is a call of the learner's TrainStep, after which the hooks that are due are called. It ends after the

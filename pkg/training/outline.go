@@ -25,10 +25,10 @@ type Outline struct {
 	CutEvery  time.Duration // between cuts; 0: only at the end
 }
 
-// mostLed is the largest number of rows that are drawn to check an experiment with toy data.
-const mostLed = 10_000_000
+// maxOutlineRows is the largest number of rows that are drawn to check an experiment with toy data.
+const maxOutlineRows = 10_000_000
 
-func many(n *int) bool { return n != nil && *n > mostLed }
+func many(n *int) bool { return n != nil && *n > maxOutlineRows }
 
 // ReadOutline reads an experiment, whose relative paths start at dir on the replicas, and checks it. It does not read their files: an
 // experiment with data in files must set the number of steps.
@@ -51,7 +51,7 @@ func ReadOutline(yaml []byte, dir string) (*Outline, error) {
 		cfg = cfg.Clone()
 		cfg.Complete(0)
 	case many(cfg.Data.Samples) || many(cfg.Data.TestSamples):
-		return nil, fmt.Errorf("data.samples, data.test_samples: want at most %d on a cluster", mostLed)
+		return nil, fmt.Errorf("data.samples, data.test_samples: want at most %d on a cluster", maxOutlineRows)
 	case cfg.ModelElsewhere():
 		data, _, err := datasets.Open(cfg.Data, cfg.Seed, cfg.Dir, datasets.View{Flat: true})
 		if err != nil {

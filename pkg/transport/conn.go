@@ -123,7 +123,7 @@ func Dial(ctx context.Context, o Options) (*Conn, error) {
 		return nil, fmt.Errorf("transport: dial: %w", err)
 	}
 	c := &Conn{experiment: o.Experiment, server: o.Server, notify: o.Notify, services: map[*Service]struct{}{}, calls: map[*call]struct{}{}}
-	c.transit = make(chan struct{}, mostInTransit)
+	c.transit = make(chan struct{}, maxInTransit)
 	if c.notify == nil {
 		c.notify = func(Event) {}
 	}
@@ -154,9 +154,9 @@ func Dial(ctx context.Context, o Options) (*Conn, error) {
 		return nil, fmt.Errorf("transport: dial %s: %w", o.target(), natsError(err))
 	}
 	// The server announces its limit when a client connects. Every larger message would close the connection.
-	if most := nc.MaxPayload(); most < HeaderSize+MaxPayload {
+	if maxPayload := nc.MaxPayload(); maxPayload < HeaderSize+MaxPayload {
 		nc.Close()
-		return nil, fmt.Errorf("transport: dial %s: the NATS server takes messages of at most %d bytes, want %d: set max_payload to 1MB, its default", o.target(), most, HeaderSize+MaxPayload)
+		return nil, fmt.Errorf("transport: dial %s: the NATS server takes messages of at most %d bytes, want %d: set max_payload to 1MB, its default", o.target(), maxPayload, HeaderSize+MaxPayload)
 	}
 	c.nats = nc
 	return c, nil

@@ -12,12 +12,12 @@ import (
 )
 
 const (
-	// A pull is between leastWindow and mostWindow chunks ahead of its reader: 1 to 16 MiB.
-	leastWindow = 4
-	mostWindow  = 64
-	// mostInTransit limits the chunks of all pulls of a connection to 32 MiB. A NATS server disconnects a client for which 64 MiB are
+	// A pull is between minWindow and maxWindow chunks ahead of its reader: 1 to 16 MiB.
+	minWindow = 4
+	maxWindow = 64
+	// maxInTransit limits the chunks of all pulls of a connection to 32 MiB. A NATS server disconnects a client for which 64 MiB are
 	// waiting (max_pending).
-	mostInTransit = 128
+	maxInTransit = 128
 	// jitter is a delay of a chunk that does not count as a queue.
 	jitter = 20 * time.Millisecond
 )
@@ -35,9 +35,9 @@ type window struct {
 func (w *window) see(took time.Duration) {
 	w.fastest = min(w.fastest, took)
 	if took <= min(2*w.fastest+jitter, w.limit) {
-		w.size = min(w.size+1, mostWindow)
+		w.size = min(w.size+1, maxWindow)
 	} else {
-		w.size = max(w.size-1, leastWindow)
+		w.size = max(w.size-1, minWindow)
 	}
 }
 
@@ -74,7 +74,7 @@ func openStream(ctx context.Context, p Pull, fetch func(context.Context, uint32)
 	if err != nil {
 		return nil, fmt.Errorf("pull %v: %w", p.Key, err)
 	}
-	s.offer, s.window = offer, window{size: leastWindow, fastest: time.Since(start), limit: p.Timeout / 2}
+	s.offer, s.window = offer, window{size: minWindow, fastest: time.Since(start), limit: p.Timeout / 2}
 	s.ctx, s.cancel = context.WithCancelCause(ctx)
 	if err := s.take(part); err != nil {
 		return nil, err

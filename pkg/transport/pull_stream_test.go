@@ -50,10 +50,10 @@ func TestTheWindowFollowsTheLine(t *testing.T) {
 		ahead                     int
 	}{
 		// 1 + 4 + 8 + 16 + 32 + 64 + 29 chunks
-		{name: "a long line takes seven round trips", roundTrip: 200 * ms, all: 7 * 200 * ms, slowest: 200 * ms, ahead: mostWindow},
-		{name: "a short line too", roundTrip: ms, all: 7 * ms, slowest: ms, ahead: mostWindow},
+		{name: "a long line takes seven round trips", roundTrip: 200 * ms, all: 7 * 200 * ms, slowest: 200 * ms, ahead: maxWindow},
+		{name: "a short line too", roundTrip: ms, all: 7 * ms, slowest: ms, ahead: maxWindow},
 		{name: "a slow line is busy, without a queue that grows", roundTrip: ms, perChunk: 100 * ms, all: chunks*100*ms + 2*ms, slowest: 600 * ms, ahead: 6},
-		{name: "a slow reader gets few chunks ahead", roundTrip: ms, read: 250 * ms, all: chunks*250*ms + ms, slowest: ms, ahead: leastWindow},
+		{name: "a slow reader gets few chunks ahead", roundTrip: ms, read: 250 * ms, all: chunks*250*ms + ms, slowest: ms, ahead: minWindow},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -88,9 +88,9 @@ func TestTheWindowFollowsTheLine(t *testing.T) {
 // Many pulls of one connection do not request more than its server would keep for it.
 func TestPullsShareTheLimitOfTheirConnection(t *testing.T) {
 	a, b := pair(t)
-	blobs, want := NewBlobServer(), randomBytes(leastWindow*ChunkSize+1)
+	blobs, want := NewBlobServer(), randomBytes(minWindow*ChunkSize+1)
 	put(t, blobs, someKey, want)
-	const pulls = mostInTransit/leastWindow + 4
+	const pulls = maxInTransit/minWindow + 4
 	var first, held atomic.Int32
 	full, all := make(chan struct{}), make(chan struct{})
 	serve(t, b, "x", ServeOptions{Handler: func(ctx context.Context, m Message) (Message, error) {
@@ -99,9 +99,9 @@ func TestPullsShareTheLimitOfTheirConnection(t *testing.T) {
 		}
 		if m.Chunk > 0 {
 			switch n := held.Add(1); {
-			case n > mostInTransit:
-				t.Errorf("%d chunks in transit, want at most %d", n, mostInTransit)
-			case n == mostInTransit:
+			case n > maxInTransit:
+				t.Errorf("%d chunks in transit, want at most %d", n, maxInTransit)
+			case n == maxInTransit:
 				select {
 				case <-full:
 				default:

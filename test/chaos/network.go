@@ -309,11 +309,11 @@ func (n *Network) pump(c *conn, d direction, src, dst *net.TCPConn) {
 	}
 }
 
-func jitter(most time.Duration) time.Duration {
-	if most <= 0 {
+func jitter(maxDelay time.Duration) time.Duration {
+	if maxDelay <= 0 {
 		return 0
 	}
-	return rand.N(most)
+	return rand.N(maxDelay)
 }
 
 // arrives waits until bytes that are due at a time can be delivered. It returns false if the connection has ended.

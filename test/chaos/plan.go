@@ -92,16 +92,16 @@ var Everything = Deck{
 }
 
 // Plan draws n faults. Like a deck of cards, all kinds are used before they are shuffled again, so that none is left out. No Hold is longer
-// than most, which must be longer than a second. Equal arguments give equal plans.
-func Plan(seed uint64, deck Deck, n int, most time.Duration) []Fault {
+// than maxDuration, which must be longer than a second. Equal arguments give equal plans.
+func Plan(seed uint64, deck Deck, n int, maxDuration time.Duration) []Fault {
 	random := rand.New(rand.NewPCG(seed, 7))
 	var cards []Kind
 	for kind, times := range deck {
 		cards = append(cards, slices.Repeat([]Kind{kind}, times)...)
 	}
 	slices.Sort(cards) // a map has no order
-	between := func(least, longest time.Duration) time.Duration {
-		return least + time.Duration(random.Int64N(int64(longest-least)))
+	between := func(shortest, longest time.Duration) time.Duration {
+		return shortest + time.Duration(random.Int64N(int64(longest-shortest)))
 	}
 	var faults []Fault
 	for i := range n {
@@ -112,11 +112,11 @@ func Plan(seed uint64, deck Deck, n int, most time.Duration) []Fault {
 		f := Fault{Kind: cards[at], Gap: 10 + random.IntN(100), Pick: random.Uint64()}
 		switch word, _, _ := strings.Cut(string(f.Kind), " "); word {
 		case "freeze":
-			f.Hold = between(time.Second, min(30*time.Second, most))
+			f.Hold = between(time.Second, min(30*time.Second, maxDuration))
 		case "cut", "part", "mute", "lose", "delay", "narrow", "restore", "expire", "jump":
-			f.Hold = between(time.Second, min(10*time.Second, most))
+			f.Hold = between(time.Second, min(10*time.Second, maxDuration))
 		case "kill", "end":
-			f.Hold = between(0, min(3*time.Second, most))
+			f.Hold = between(0, min(3*time.Second, maxDuration))
 		}
 		low := between(5*time.Millisecond, 50*time.Millisecond)
 		switch f.Kind {
@@ -134,8 +134,8 @@ func Plan(seed uint64, deck Deck, n int, most time.Duration) []Fault {
 
 // jump draws how far a clock jumps: between a minute and three years, forwards or backwards, all magnitudes equally often.
 func jump(random *rand.Rand) time.Duration {
-	const least, most = time.Minute, 3 * 365 * 24 * time.Hour
-	d := time.Duration(float64(least) * math.Pow(float64(most)/float64(least), random.Float64())).Truncate(time.Second)
+	const minJump, maxJump = time.Minute, 3 * 365 * 24 * time.Hour
+	d := time.Duration(float64(minJump) * math.Pow(float64(maxJump)/float64(minJump), random.Float64())).Truncate(time.Second)
 	if random.IntN(2) == 0 {
 		return -d
 	}

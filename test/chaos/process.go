@@ -127,15 +127,15 @@ func (p *Place) Kill() error {
 }
 
 // Wait waits until no process is running, and returns the exit code of the last one; −1 after a signal.
-func (p *Place) Wait(most time.Duration) (code int, err error) {
+func (p *Place) Wait(maxWait time.Duration) (code int, err error) {
 	p.mu.Lock()
 	ended, running := p.ended, p.process != nil
 	p.mu.Unlock()
 	if running {
 		select {
 		case <-ended:
-		case <-time.After(most):
-			return 0, fmt.Errorf("chaos: %s still runs after %v", p.Name, most)
+		case <-time.After(maxWait):
+			return 0, fmt.Errorf("chaos: %s still runs after %v", p.Name, maxWait)
 		}
 	}
 	p.mu.Lock()

@@ -66,13 +66,13 @@ func row(b *strings.Builder, name string, outcomes []Outcome) {
 		return
 	}
 	var still []time.Duration
-	var most Outcome
+	var worst Outcome
 	for _, o := range outcomes {
 		still = append(still, o.Standstill)
-		most.Answered, most.Whole, most.Again, most.Redone = max(most.Answered, o.Answered), max(most.Whole, o.Whole), max(most.Again, o.Again), max(most.Redone, o.Redone)
+		worst.Answered, worst.Whole, worst.Again, worst.Redone = max(worst.Answered, o.Answered), max(worst.Whole, o.Whole), max(worst.Again, o.Again), max(worst.Redone, o.Redone)
 	}
 	slices.Sort(still)
 	at := func(q float64) float64 { return still[min(len(still)-1, int(q*float64(len(still))))].Seconds() }
 	fmt.Fprintf(b, "%-30s  %2d  %6.2f  %6.2f  %6.2f  %8.2f  %6.2f  %6d  %6.2f\n",
-		name, len(outcomes), at(0.5), at(0.99), at(1), most.Answered.Seconds(), most.Whole.Seconds(), most.Redone, most.Again.Seconds())
+		name, len(outcomes), at(0.5), at(0.99), at(1), worst.Answered.Seconds(), worst.Whole.Seconds(), worst.Redone, worst.Again.Seconds())
 }

@@ -182,8 +182,8 @@ func (w *watch) setBack(now time.Time, from, to uint64, exp api.Experiment) {
 		}
 	}
 	w.back = append(w.back, b)
-	if most := time.Duration(exp.CutEverySeconds * float64(generations) * float64(time.Second)); w.punctual && most > 0 && b.took > most+blur {
-		w.wrong("%d steps are made again that took %v, want at most %v: one interval for each of %d generations", b.steps, b.took, most, generations)
+	if maxTime := time.Duration(exp.CutEverySeconds * float64(generations) * float64(time.Second)); w.punctual && maxTime > 0 && b.took > maxTime+blur {
+		w.wrong("%d steps are made again that took %v, want at most %v: one interval for each of %d generations", b.steps, b.took, maxTime, generations)
 	}
 }
 

@@ -88,8 +88,8 @@ numpy.save("points.npy", torch.randn(1000, 2))
 			t.Logf("$ %s\n%s", text, s.do(command{text: text}))
 		}
 	}
-	learntMoons(t, filepath.Join(s.dir, "runs", "moons"), mostOfWay)
-	learntMoons(t, filepath.Join(s.dir, "runs", "jax"), mostOfWay)
+	learntMoons(t, filepath.Join(s.dir, "runs", "moons"), betterThanHalfway)
+	learntMoons(t, filepath.Join(s.dir, "runs", "jax"), betterThanHalfway)
 	s.do(command{text: "coordinator energies points.npy --run runs/moons --gradients --out energies.npz"})
 	write(t, s.dir, "compare.py", jax+`
 assert (load_jax(params, "runs/jax")[0]["w"] != params[0]["w"]).any()

@@ -55,8 +55,8 @@ func write(t *testing.T, dir, name, text string) {
 
 // Limits for the NLL of two moons with a noise of 0.05, whose entropy is 0.289 nats.
 const (
-	nearEntropy = 0.289 + 4*0.034    // a mean over 600 test rows has a standard error of 0.034
-	mostOfWay   = (0.289 + 1.88) / 2 // nearer to the entropy than to one normal distribution, where a training starts
+	nearEntropy       = 0.289 + 4*0.034    // a mean over 600 test rows has a standard error of 0.034
+	betterThanHalfway = (0.289 + 1.88) / 2 // nearer to the entropy than to one normal distribution, where a training starts
 )
 
 func learntMoons(t *testing.T, run string, limit float64) {

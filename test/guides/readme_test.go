@@ -82,7 +82,7 @@ print("spread of one step, before and after reflow:", crooked.std(0) / spread, o
 assert (crooked.std(0) < 0.6 * spread).all() and (abs(one_step.std(0) / spread - 1) < 0.25).all()
 `)
 	t.Log(s.do(command{text: "python3 page.py"}))
-	learntMoons(t, filepath.Join(dir, "runs", "article"), mostOfWay)
+	learntMoons(t, filepath.Join(dir, "runs", "article"), betterThanHalfway)
 	for _, name := range []string{"article", "first", "second"} { // the other pages list the runs, and make their own
 		if err := os.RemoveAll(filepath.Join(dir, "runs", name)); err != nil {
 			t.Fatal(err)

@@ -21,10 +21,10 @@ const (
 	Large = 256 << 10
 	// align is the number of elements of which every slice but the last has a multiple: the block of averaging's int8 format.
 	align = 256
-	// pipelined is the least size in bytes of the slices of an owner that has more than one, and mostStages their largest number. With k
+	// pipelined is the least size in bytes of the slices of an owner that has more than one, and maxStages their largest number. With k
 	// slices for each owner, the two hops of a collective take the time of 1 + 1/k.
-	pipelined  = 32 << 10
-	mostStages = 8
+	pipelined = 32 << 10
+	maxStages = 8
 	// window is the number of slices that a process waits for at the same time. It matters only if they must be requested.
 	window = 32
 )
@@ -43,7 +43,7 @@ func Divide(size int, owners []uint32) Slices {
 		return Slices{size, len(owners), owners}
 	}
 	owners = owners[:min(len(owners), size/align)]
-	return Slices{size, len(owners) * max(1, min(4*size/len(owners)/pipelined, mostStages)), owners}
+	return Slices{size, len(owners) * max(1, min(4*size/len(owners)/pipelined, maxStages)), owners}
 }
 
 // Range returns the elements of slice i.

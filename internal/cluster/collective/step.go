@@ -116,11 +116,11 @@ func NewStep(shards Shards, groups []int, onAll bool, size int) Step {
 	}
 	// The leads receive the whole result, so their links are the busiest unless they own no slices. But a few other processes cannot
 	// take the slices of many leads within the budget: the leads then own half as many as the others, or as many.
-	best, least := s.Reduce, s.cost()
+	best, minCost := s.Reduce, s.cost()
 	for _, owners := range [][]uint32{others, slices.Concat(s.Leads, others), slices.Concat(others, s.Leads, others)} {
 		s.Reduce = Divide(size, owners)
-		if cost := s.cost(); slices.Compare(cost[:], least[:]) < 0 {
-			best, least = s.Reduce, cost
+		if cost := s.cost(); slices.Compare(cost[:], minCost[:]) < 0 {
+			best, minCost = s.Reduce, cost
 		}
 	}
 	s.Reduce = best

@@ -246,9 +246,9 @@ func (l *Leader) Close() {
 	l.serving.Wait()
 }
 
-// await waits until done is true, but not longer than most.
-func (l *Leader) await(most time.Duration, done func(*roster) bool) {
-	late := time.After(most)
+// await waits until done is true, but not longer than maxWait.
+func (l *Leader) await(maxWait time.Duration, done func(*roster) bool) {
+	late := time.After(maxWait)
 	for {
 		l.mu.Lock()
 		over := done(&l.roster)

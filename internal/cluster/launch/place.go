@@ -73,13 +73,13 @@ func Find(getenv func(string) string) (Place, error) {
 }
 
 func (l launcher) read(p Place, getenv func(string) string) (_ Place, err error) {
-	number := func(name string, least int) int {
+	number := func(name string, minValue int) int {
 		if name == "" || getenv(name) == "" {
 			return -1
 		}
 		n, bad := strconv.Atoi(getenv(name))
-		if bad != nil || n < least {
-			err = cmp.Or(err, fmt.Errorf("variable %s of %s: %q, want a whole number of at least %d", name, l.name, getenv(name), least))
+		if bad != nil || n < minValue {
+			err = cmp.Or(err, fmt.Errorf("variable %s of %s: %q, want a whole number of at least %d", name, l.name, getenv(name), minValue))
 		}
 		return n
 	}

@@ -88,8 +88,8 @@ func (r *roster) leave(rank int) error {
 	return fmt.Errorf("%s %w: it ended before all tasks were ready, without a reason: was it killed for lack of memory?", r.name(rank), ErrFailed)
 }
 
-// mostNamed limits the tasks that an error describes.
-const mostNamed = 3
+// maxNamedTasks limits the tasks that an error describes.
+const maxNamedTasks = 3
 
 // tick lets a beat pass, and returns an error if tasks have not been ready for longer than patience.
 func (r *roster) tick(patience time.Duration) error {
@@ -134,8 +134,8 @@ func (r *roster) missing(patience time.Duration) (n int, which string) {
 		missing = append(missing, r.name(rank)+" "+why)
 	}
 	n = len(missing)
-	if n > mostNamed {
-		missing = append(missing[:mostNamed], fmt.Sprintf("and %d more", n-mostNamed))
+	if n > maxNamedTasks {
+		missing = append(missing[:maxNamedTasks], fmt.Sprintf("and %d more", n-maxNamedTasks))
 	}
 	return n, strings.Join(missing, ", ")
 }

@@ -39,7 +39,7 @@ type Leading struct {
 	Training *checkpoint.Cut
 	Input    []byte
 	// Scan tells users how many scans have been made.
-	Scan func(made, most int)
+	Scan func(made, maxScans int)
 }
 
 // The file of a cut, and its tensors of bytes.

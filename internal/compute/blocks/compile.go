@@ -240,11 +240,12 @@ func (e *emitter) joinedVectors(nodes []*node) int {
 	return e.owner.kernels.Vectors
 }
 
-// join makes one block of up to most neighbouring ones, and returns how many it joined. Large blocks have faster products, and read and write sums over
-// rows less often. Results keep their bits: with sums, each seat still gets the same rows. Without them, there are at least two blocks for each thread.
-func (b *blocked) join(most, threads int) int {
+// join makes one block of up to maxBlocks neighbouring ones, and returns how many it joined. Large blocks have faster products, and read
+// and write sums over rows less often. Results keep their bits: with sums, each seat still gets the same rows. Without them, there are at
+// least two blocks for each thread.
+func (b *blocked) join(maxBlocks, threads int) int {
 	joined := 1
-	for ; 2*joined <= most; joined *= 2 {
+	for ; 2*joined <= maxBlocks; joined *= 2 {
 		if b.sums && !evenShares(b.blocks, b.seats) || !b.sums && b.blocks < 4*threads {
 			break
 		}
@@ -270,8 +271,8 @@ func taskOf(b *blocked) task { return task{blocks: b} }
 // bits of sums over rows depend on the blocks.
 func vectorsOf(rows, widest int, work float64) int {
 	all := (rows + lanes.Lanes - 1) / lanes.Lanes
-	const most = 32 // arrays of few numbers are many, and all of them should fit
-	n := min(max(1, 8192/(widest*vector)), all, most)
+	const maxVectors = 32 // arrays of few numbers are many, and all of them should fit
+	n := min(max(1, 8192/(widest*vector)), all, maxVectors)
 	for n > 1 && (all+n-1)/n < 8 && work*float64(n)/float64(all) > 20000 {
 		n = (n + 1) / 2
 	}

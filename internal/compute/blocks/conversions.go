@@ -42,15 +42,15 @@ func convert[X, Y int32 | int64 | uint32 | float32](f *frame, in, out ref, n int
 // depends on the processor.
 func truncate[Y int32 | int64](f *frame, in, out ref, n int) {
 	from, to := view[float32](f, in), view[Y](f, out)
-	least := Y(-1) << (8*unsafe.Sizeof(Y(0)) - 1)
+	minValue := Y(-1) << (8*unsafe.Sizeof(Y(0)) - 1)
 	for i, x := range from[:n] {
 		switch {
 		case x != x:
 			to[i] = 0
-		case x < float32(least):
-			to[i] = least
-		case x >= -float32(least):
-			to[i] = ^least
+		case x < float32(minValue):
+			to[i] = minValue
+		case x >= -float32(minValue):
+			to[i] = ^minValue
 		default:
 			to[i] = Y(x)
 		}

@@ -77,8 +77,8 @@ func (s *simplifier) inFloats(n *node) *node {
 	return nil
 }
 
-// truncated has the numbers of [truncate] in float32, for integers from −most to most.
-func (s *simplifier) truncated(x *node, most float32) *node {
+// truncated has the numbers of [truncate] in float32, for integers from −maxValue to maxValue.
+func (s *simplifier) truncated(x *node, maxValue float32) *node {
 	do := func(kind backends.OpType, in ...*node) *node {
 		return s.made(kind, dtypes.Float32, x.shape.Dimensions, nil, in...)
 	}
@@ -87,7 +87,7 @@ func (s *simplifier) truncated(x *node, most float32) *node {
 	}
 	zero := s.constant([]float32{0})
 	x = do(backends.OpTypeWhere, is(backends.OpTypeNotEqual, x, x), zero, x)
-	x = do(backends.OpTypeMin, do(backends.OpTypeMax, x, s.constant([]float32{-most})), s.constant([]float32{most}))
+	x = do(backends.OpTypeMin, do(backends.OpTypeMax, x, s.constant([]float32{-maxValue})), s.constant([]float32{maxValue}))
 	return do(backends.OpTypeWhere, is(backends.OpTypeLessThan, x, zero), do(backends.OpTypeCeil, x), do(backends.OpTypeFloor, x))
 }
 
@@ -110,7 +110,7 @@ func (s *simplifier) extreme(n *node) *node {
 		return s.add(n)
 	}
 	kind, far := backends.OpTypeReduceMax, math.Inf(1)
-	if at.least {
+	if at.isMin {
 		kind, far = backends.OpTypeReduceMin, math.Inf(-1)
 	}
 	places, one, kept := make([]float32, length), make([]int, len(dims)), append([]int(nil), dims...)

@@ -112,12 +112,12 @@ func (i instr) part(from, to int) instr {
 }
 
 // short divides an operation into parts that take at most some nanoseconds, if possible.
-func (i instr) short(most float64) (all []instr) {
+func (i instr) short(maxWork float64) (all []instr) {
 	cost, entries := i.cost(), i.grain().entries
-	if cost <= most || entries == 1 { // the N of an operation without parts does not count entries, so part must not set it
+	if cost <= maxWork || entries == 1 { // the N of an operation without parts does not count entries, so part must not set it
 		return []instr{i}
 	}
-	step := max(1, int(most/cost*float64(entries)))
+	step := max(1, int(maxWork/cost*float64(entries)))
 	for from := 0; from < entries; from += step {
 		all = append(all, i.part(from, min(from+step, entries)))
 	}

@@ -8,9 +8,9 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
 
-// leastExternal is the size in bytes from which an argument or a result is worth using where it is. A training step would otherwise copy the
+// minExternalBytes is the size in bytes from which an argument or a result is worth using where it is. A training step would otherwise copy the
 // parameters and the optimizer's state into its frame and out of it, which takes longer than updating them.
-const leastExternal = 8 << 10
+const minExternalBytes = 8 << 10
 
 // chooseExternal moves arguments and results out of the frame, if only kernels use them that need no alignment and stay within the array. Go
 // functions may use them too, since their views have bounds.
@@ -38,7 +38,7 @@ func (p *program) chooseExternal() {
 	}
 	end := 0
 	choose := func(r ref, t dtypes.DType, bytes int) bool {
-		if r.space != inFrame || needsFrame[r.place] || r.place.bytes != bytes || bytes < leastExternal || t == dtypes.Bool {
+		if r.space != inFrame || needsFrame[r.place] || r.place.bytes != bytes || bytes < minExternalBytes || t == dtypes.Bool {
 			return false
 		}
 		r.space, r.number, r.at = external, p.externals, end // at only keeps their spans apart

@@ -15,7 +15,7 @@ import (
 // Large arrays are used where they are. A later call must neither read the arguments of an earlier one nor write into its results, also for a
 // result that is an argument, a part of one or of another result, or is returned twice.
 func TestCallsKeepTheirOwnBuffers(t *testing.T) {
-	const n = 3*leastExternal/4 + 5
+	const n = 3*minExternalBytes/4 + 5
 	compiled := func(b backends.Backend) *Graph {
 		g := NewGraph(b, "test")
 		x, y := Parameter(g, "x", shapes.Make(dtypes.Float32, n)), Parameter(g, "y", shapes.Make(dtypes.Float32, n))

@@ -6,12 +6,12 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/dtypes"
 )
 
-// mostOfFew is the largest number of multiplications for [compiler.fewProducts]; they take 0.1 ms.
-const mostOfFew = 1 << 16
+// maxFewProducts is the largest number of multiplications for [compiler.fewProducts]; they take 0.1 ms.
+const maxFewProducts = 1 << 16
 
 // areFew reports whether a matrix product is so small that plain Go is fast enough.
 func areFew(n *node) bool {
-	return n.shape.DType == dtypes.Float32 && n.shape.Size()*size(pickDims(n.in[0].shape.Dimensions, n.at.(productAt).summed[0])) <= mostOfFew
+	return n.shape.DType == dtypes.Float32 && n.shape.Size()*size(pickDims(n.in[0].shape.Dimensions, n.at.(productAt).summed[0])) <= maxFewProducts
 }
 
 // fewProducts computes a small matrix product for which there is no stretch. It adds in order.

@@ -11,8 +11,8 @@ import (
 // single operations mostly wait for memory. Every number has the same operations in a formula, and so the same bits.
 
 const (
-	strip     = lanes.Strip * vector // bytes
-	mostSteps = 24                   // of a formula: the processor has to predict its branches, and to prefetch its arrays
+	strip    = lanes.Strip * vector // bytes
+	maxSteps = 24                   // of a formula: the processor has to predict its branches, and to prefetch its arrays
 )
 
 // term is a [lanes.Operand] without an address yet.
@@ -91,7 +91,7 @@ func withFormulas(ops []instr) (all []instr) {
 		strips := i.op.N * i.op.M / lanes.Strip
 		switch terms := i.terms(); {
 		case terms != nil:
-			if strips != f.op.N || len(f.steps) == mostSteps || i.uses(f.late) {
+			if strips != f.op.N || len(f.steps) == maxSteps || i.uses(f.late) {
 				end()
 			}
 			f.add(i, terms)

@@ -78,7 +78,7 @@ func TestFormulasHaveTheBitsOfSingleOperations(t *testing.T) {
 // Sums of whole arrays and choices between their rows need no stretch.
 func TestWideRowsAreChosenWhereTheyAre(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
-	in := []array{random(r, 1, 35), random(r, 1, 35, 3*leastWide), random(r, 1, 35, 3*leastWide), random(r, 1, 35)}
+	in := []array{random(r, 1, 35), random(r, 1, 35, 3*minWideFeatures), random(r, 1, 35, 3*minWideFeatures), random(r, 1, 35)}
 	build := func(in []*Node) []*Node {
 		take := GreaterThan(in[0], in[3])
 		return []*Node{Where(BroadcastToShape(ExpandAxes(take, -1), in[1].Shape()), in[1], Add(in[1], in[2])), Where(take, in[0], in[3])}

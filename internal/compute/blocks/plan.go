@@ -29,8 +29,8 @@ type plan struct {
 	left     []*node // nodes whose work does not belong to a family yet
 }
 
-// least is the smallest work in nanoseconds for which a stretch is worth it.
-const least = 5
+// minLoopWork is the smallest work in nanoseconds for which a stretch is worth it.
+const minLoopWork = 5
 
 func planned(nodes []*node) *plan {
 	p := &plan{axes: axesOf(nodes), nodes: nodes, family: make([]int, len(nodes)), sums: make([]bool, len(nodes)), level: make([]int, len(nodes))}
@@ -75,9 +75,9 @@ func (p *plan) choose() bool {
 	}
 	ranked := slices.SortedFunc(maps.Values(all), func(a, b *candidate) int { return cmp.Or(cmp.Compare(b.work, a.work), cmp.Compare(a.root, b.root)) })
 	var best family
-	most, chosen := float64(least), map[*node]standing(nil)
+	maxWork, chosen := float64(minLoopWork), map[*node]standing(nil)
 	for _, c := range ranked[:min(len(ranked), 6)] {
-		if c.work <= most {
+		if c.work <= maxWork {
 			break
 		}
 		f := p.axes.familyOf(c.root, c.rows)
@@ -92,8 +92,8 @@ func (p *plan) choose() bool {
 				standings[n] = s
 			}
 		}
-		if total > most {
-			best, most, chosen = f, total, standings
+		if total > maxWork {
+			best, maxWork, chosen = f, total, standings
 		}
 	}
 	if chosen == nil {

@@ -22,9 +22,9 @@ func freeAxes(n *node, side int) (free []int) {
 // unpacked reports whether a product reads weights [outputs, inputs] where they are. Small ones take no time to pack. Longer rows compete for
 // the same sets of the cache, and are faster in panels.
 func (e *emitter) unpacked(w *node, summed []int) bool {
-	const least, mostInputs = 1 << 14, 256
+	const minSize, maxInputs = 1 << 14, 256
 	dims := w.shape.Dimensions
-	return e.owner.kernels.Unpacked && len(dims) == 2 && slices.Equal(summed, []int{1}) && dims[0]%2 == 0 && dims[1] <= mostInputs && w.shape.Size() >= least
+	return e.owner.kernels.Unpacked && len(dims) == 2 && slices.Equal(summed, []int{1}) && dims[0]%2 == 0 && dims[1] <= maxInputs && w.shape.Size() >= minSize
 }
 
 // product multiplies a value by weights, or two values of each row. A product with weights can have a bias.

@@ -46,23 +46,23 @@ func (c *compiler) stateAfter(n *node) {
 	}, in, out)
 }
 
-// leastUniforms is the number of uniform numbers from which they are made in one pass.
-const leastUniforms = 1 << 12
+// minUniforms is the number of uniform numbers from which they are made in one pass.
+const minUniforms = 1 << 12
 
 // bounds are the least and the largest number of an opUniform.
-type bounds struct{ least, most float32 }
+type bounds struct{ lower, upper float32 }
 
 // uniform returns an opUniform for a node that ends GoMLX's RandomUniform, min(|bits·2⁻³²|, most), or that gives such numbers a lower
 // bound; else nil.
 func uniform(n *node) *node {
 	bound, known := evenly(n.in[1])
 	x := n.in[0]
-	if !known || !(bound > 0) || n.shape.Size() < leastUniforms || !x.shape.Equal(n.shape) {
+	if !known || !(bound > 0) || n.shape.Size() < minUniforms || !x.shape.Equal(n.shape) {
 		return nil
 	}
 	if n.op == backends.OpTypeMax {
-		if at, ok := x.at.(bounds); ok && at.least == 0 && float32(bound) <= at.most {
-			return &node{op: opUniform, in: x.in, shape: n.shape, at: bounds{float32(bound), at.most}}
+		if at, ok := x.at.(bounds); ok && at.lower == 0 && float32(bound) <= at.upper {
+			return &node{op: opUniform, in: x.in, shape: n.shape, at: bounds{float32(bound), at.upper}}
 		}
 		return nil
 	}
@@ -89,6 +89,6 @@ func (c *compiler) uniforms(n *node) {
 	state, next, out, at, vectors := c.whole(n.in[0]), c.temporary(16), c.result(n), n.at.(bounds), up(n.shape.Size(), lanes.Lanes)
 	for from := 0; from < vectors; from, state = from+together, next {
 		c.now(instr{kernel: lanes.Uniforms, out: out.plus(from * vector), a: state, d: next,
-			op: lanes.Op{N: int64(min(together, vectors-from)), X: int64(math.Float32bits(at.least)), Y: int64(math.Float32bits(at.most))}})
+			op: lanes.Op{N: int64(min(together, vectors-from)), X: int64(math.Float32bits(at.lower)), Y: int64(math.Float32bits(at.upper))}})
 	}
 }

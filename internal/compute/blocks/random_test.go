@@ -13,7 +13,7 @@ import (
 // A key gives the numbers of GoMLX's Go backend, and so does the key that a draw returns.
 func TestRandomNumbersAreThoseOfGoMLX(t *testing.T) {
 	for _, key := range [][]uint64{{0, 0, 0}, {0x0123456789abcdef, 0, 0}, {1<<64 - 1, 1<<64 - 1, 7}} {
-		for _, n := range []int{1, 2, 17, 1000, leastUniforms, leastUniforms + 1} {
+		for _, n := range []int{1, 2, 17, 1000, minUniforms, minUniforms + 1} {
 			draw := func(b backends.Backend) (all []any) {
 				for _, out := range MustExecOnceN(b, func(key *Node) []*Node {
 					key, first := RandomUniform(key, shapes.Make(dtypes.Float32, n))

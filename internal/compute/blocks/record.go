@@ -338,13 +338,13 @@ func (b *builder) ReduceWindow(x op, reduction backends.ReduceOpType, windows, s
 
 type extremeAt struct {
 	axis  int
-	least bool
+	isMin bool
 }
 
 // ArgMinMax implements [backends.Builder].
-func (b *builder) ArgMinMax(x op, axis int, dtype dtypes.DType, least bool) (op, error) {
-	return b.record(backends.OpTypeArgMinMax, extremeAt{axis, least}, []op{x}, func(b backends.Builder, in []op) (op, error) {
-		return b.ArgMinMax(in[0], axis, dtype, least)
+func (b *builder) ArgMinMax(x op, axis int, dtype dtypes.DType, isMin bool) (op, error) {
+	return b.record(backends.OpTypeArgMinMax, extremeAt{axis, isMin}, []op{x}, func(b backends.Builder, in []op) (op, error) {
+		return b.ArgMinMax(in[0], axis, dtype, isMin)
 	})
 }
 

@@ -121,7 +121,7 @@ func (p *program) arrange() {
 		}
 		if b := t.blocks; b != nil {
 			threads := min(p.owner.cores, b.worthy())
-			if pieces, _ := b.mostPieces(threads); pieces == 1 { // stages are made of single operations
+			if pieces, _ := b.pieceLimit(threads); pieces == 1 { // stages are made of single operations
 				b.ops = withFormulas(b.ops)
 			}
 			bytes := b.schedule(threads, b.arrange())

@@ -10,8 +10,8 @@ import (
 
 // This file has the sums over rows of the seats of a stretch, see [blocked].
 
-// leastFolded is the size in bytes from which the sums of all seats would leave the caches before they are added.
-const leastFolded = 32 << 10
+// minFoldedBytes is the size in bytes from which the sums of all seats would leave the caches before they are added.
+const minFoldedBytes = 32 << 10
 
 // adding returns an array for each seat, to which its blocks add. Large ones are folded: added to that of the first seat, in order. A single
 // thread finishes the seats in turn, and then needs only two arrays: that of the first seat, and one for each of the others.
@@ -27,7 +27,7 @@ func (e *emitter) adding(bytes int) ref {
 	return ref{p, 0}
 }
 
-func (e *emitter) folds(sums *place) bool { return e.seats > 1 && sums.each >= leastFolded }
+func (e *emitter) folds(sums *place) bool { return e.seats > 1 && sums.each >= minFoldedBytes }
 
 func (e *emitter) foldsInTurn(sums *place) bool { return e.owner.threads == 1 && e.folds(sums) }
 

@@ -190,7 +190,7 @@ func (c *compiler) rowsTaken(n *node) {
 // aligned returns the array, copied if necessary so that it has the alignment that kernels need. A part of a large argument is always copied, so
 // that the rest can stay where it is, see [program.chooseExternal].
 func (c *compiler) aligned(r ref, bytes int) ref {
-	if part := r.argument && r.place.bytes >= max(2*bytes, leastExternal); r.off%vector == 0 && !part {
+	if part := r.argument && r.place.bytes >= max(2*bytes, minExternalBytes); r.off%vector == 0 && !part {
 		return r
 	}
 	out := c.temporary(bytes)

@@ -124,21 +124,21 @@ func (s *stager) add(i instr) {
 
 // whole returns a stage in which one piece has the whole operation: the only one that it has to follow, or the one with least to do.
 func (s *stager) whole(i instr) stage {
-	one, before, least := pieceOf(i), []int{}, 0
+	one, before, cheapest := pieceOf(i), []int{}, 0
 	for p := range s.now {
 		if one.disturbs(&s.now[p]) {
 			before = append(before, p)
 		}
-		if s.now[p].cost < s.now[least].cost {
-			least = p
+		if s.now[p].cost < s.now[cheapest].cost {
+			cheapest = p
 		}
 	}
 	const little = 1000 // nanoseconds: neighbouring operations stay together
 	switch {
 	case len(before) == 1:
 		s.last = before[0]
-	case s.now[s.last].cost > s.now[least].cost+little:
-		s.last = least
+	case s.now[s.last].cost > s.now[cheapest].cost+little:
+		s.last = cheapest
 	}
 	all := make(stage, s.pieces)
 	all[s.last] = one
@@ -171,8 +171,8 @@ func (s *stager) cutsOf(i *instr, g grain) []int {
 	return cuts
 }
 
-// mostPieces returns into how many pieces the work on a block may be divided, and on how many blocks a thread then works.
-func (b *blocked) mostPieces(threads int) (pieces, each int) {
+// pieceLimit returns into how many pieces the work on a block may be divided, and on how many blocks a thread then works.
+func (b *blocked) pieceLimit(threads int) (pieces, each int) {
 	if b.seats >= threads && b.blocks > threads && b.blocks < 2*threads { // threads without another block help at the seats of others
 		return threads, b.blocks
 	}
@@ -191,8 +191,8 @@ func (b *blocked) schedule(threads, bytes int) int {
 		besides = max(besides, b.ops[i].besides())
 	}
 	longest := up(b.seats, threads) * up(b.blocks, b.seats) // blocks of the thread with most, if each works on other ones
-	pieces, each := b.mostPieces(threads)
-	stages, least, need := []stage{{alone}}, 0.8*float64(longest)*alone.cost, bytes // a smaller gain is not worth the processor time of waiting
+	pieces, each := b.pieceLimit(threads)
+	stages, minCost, need := []stage{{alone}}, 0.8*float64(longest)*alone.cost, bytes // a smaller gain is not worth the processor time of waiting
 	for pieces = min(pieces, maxPieces); pieces > 1; pieces /= 2 {
 		aside := make([]ref, pieces)
 		for p := range aside {
@@ -202,8 +202,8 @@ func (b *blocked) schedule(threads, bytes int) int {
 		for _, s := range divided {
 			cost += float64(each) * (s.cost() + wait)
 		}
-		if cost < least {
-			stages, least, need = divided, cost, bytes+pieces*besides
+		if cost < minCost {
+			stages, minCost, need = divided, cost, bytes+pieces*besides
 		} else if len(stages) > 1 {
 			break // with fewer pieces it takes longer
 		}
@@ -214,12 +214,12 @@ func (b *blocked) schedule(threads, bytes int) int {
 
 // sideBySide returns operations on whole arrays as a stretch of one block that several threads share; nil if one thread is about as fast.
 func sideBySide(ops []instr, cores int) *blocked {
-	const least = 50000 // nanoseconds
+	const minWork = 50000 // nanoseconds
 	b := &blocked{ops: ops, blocks: 1, seats: 1}
 	for i := range ops {
 		b.work += ops[i].cost()
 	}
-	if b.work < least || cores == 1 {
+	if b.work < minWork || cores == 1 {
 		return nil
 	}
 	if b.schedule(min(cores, b.worthy()), 0); b.pieces == 1 {
@@ -232,7 +232,7 @@ func sideBySide(ops []instr, cores int) *blocked {
 func (b *blocked) lay(stages []stage) {
 	b.ops, b.runs, b.pieces, b.emptyPieces, b.spinLimits = nil, nil, len(stages[0]), make([]uint64, len(stages)), nil
 	b.summing = nil
-	const most = 50000 // nanoseconds without interruption
+	const maxWork = 50000 // nanoseconds without interruption
 	for s, stage := range stages {
 		b.spinLimits = append(b.spinLimits, max(patience, time.Duration(stage.cost())))
 		for p, piece := range stage {
@@ -242,8 +242,8 @@ func (b *blocked) lay(stages []stage) {
 			var ends []int
 			cost := 0.0
 			for _, whole := range piece.ops {
-				for _, i := range whole.short(most) {
-					if cost += i.cost(); cost > most && cost > i.cost() {
+				for _, i := range whole.short(maxWork) {
+					if cost += i.cost(); cost > maxWork && cost > i.cost() {
 						ends, cost = append(ends, len(b.ops)), i.cost()
 					}
 					if i.out.place != nil && i.out.each > 0 {

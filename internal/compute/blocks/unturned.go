@@ -6,8 +6,8 @@ import (
 	"github.com/gomlx/gomlx/backends"
 )
 
-// leastWide is the number of features from which turning a row into the lanes and back takes longer than a Go function for each row.
-const leastWide = 32
+// minWideFeatures is the number of features from which turning a row into the lanes and back takes longer than a Go function for each row.
+const minWideFeatures = 32
 
 // unturned adds the operations of a stretch one by one on whole arrays, and reports whether it did. It does so if they only add wide arrays or
 // choose between their rows, since turning the rows would take most of the time. There is no product that a sum could include, so the bits are the same.
@@ -25,7 +25,7 @@ func (c *compiler) unturned(s stretch) bool {
 			return false
 		case n.shape.Size() == rows && (comparisons[n.op] || n.op == backends.OpTypeAdd && alike(n, n.in...) || n.op == backends.OpTypeWhere || n.op == backends.OpTypeReshape || n.op == backends.OpTypeBroadcastInDim):
 		case conditions[n] > 0 && conditions[n] == c.read[n]:
-		case n.shape.Size() >= leastWide*rows && (choosesRows(n) && slices.Contains(s.nodes, n.in[0]) || n.op == backends.OpTypeAdd && alike(n, n.in...)):
+		case n.shape.Size() >= minWideFeatures*rows && (choosesRows(n) && slices.Contains(s.nodes, n.in[0]) || n.op == backends.OpTypeAdd && alike(n, n.in...)):
 			wide = true
 		default:
 			return false

@@ -119,11 +119,11 @@ func (c *workerPool) help(h *helper, thread int) {
 
 // sleep leaves the processor to others, for longer if the helper has not worked for long since the last time.
 func (h *helper) sleep() {
-	const least, most = time.Millisecond, 32 * time.Millisecond
+	const minPause, maxPause = time.Millisecond, 32 * time.Millisecond
 	if time.Since(h.back) > 10*h.rest {
-		h.rest = least
+		h.rest = minPause
 	} else {
-		h.rest = min(2*h.rest, most)
+		h.rest = min(2*h.rest, maxPause)
 	}
 	time.Sleep(h.rest)
 	h.back = time.Now()

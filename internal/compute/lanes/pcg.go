@@ -25,8 +25,8 @@ func (p PCG) Bits() uint64 {
 
 func (o *Op) uniforms() {
 	state, y := *(*PCG)(o.A), numbers(o.Out, o.N*Lanes)
-	least, most := math.Float32frombits(uint32(o.X)), math.Float32frombits(uint32(o.Y))
-	number := func(drawn uint32) float32 { return max(min(float32(drawn)*0x1p-32, most), least) }
+	lower, upper := math.Float32frombits(uint32(o.X)), math.Float32frombits(uint32(o.Y))
+	number := func(drawn uint32) float32 { return max(min(float32(drawn)*0x1p-32, upper), lower) }
 	for i := 0; i < len(y); i += 2 {
 		state = state.Next()
 		drawn := state.Bits()

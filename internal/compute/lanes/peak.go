@@ -13,11 +13,11 @@ func (s *Set) Peak() float64 { return s.rate(20 * time.Millisecond) }
 // fastest returns the one of several sets that multiplies fastest, after half a millisecond for each. All give the same bits. Wider vectors are
 // not always faster: some processors have fewer units for them, or run slower.
 func fastest(sets []*Set) *Set {
-	best, most := sets[0], 0.
+	best, maxRate := sets[0], 0.
 	if len(sets) > 1 {
 		for _, s := range sets {
-			if rate := s.rate(time.Millisecond / 2); rate > most {
-				best, most = s, rate
+			if rate := s.rate(time.Millisecond / 2); rate > maxRate {
+				best, maxRate = s, rate
 			}
 		}
 	}
@@ -39,11 +39,11 @@ func (s *Set) rate(atLeast time.Duration) float64 {
 	for i := range all {
 		all[i] = o
 	}
-	least := math.Inf(1)
+	minTime := math.Inf(1)
 	for began, round := time.Now(), 0; round < 3 || time.Since(began) < atLeast; round++ {
 		start := time.Now()
 		s.Run(all, 0)
-		least = min(least, time.Since(start).Seconds())
+		minTime = min(minTime, time.Since(start).Seconds())
 	}
-	return ops * inputs * vectors * Lanes * panels * Panel / least
+	return ops * inputs * vectors * Lanes * panels * Panel / minTime
 }

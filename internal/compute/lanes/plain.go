@@ -48,8 +48,8 @@ func absolute(x float32) float32       { return floatOf(bitsOf(x) & 0x7fffffff) 
 func signedAs(x, sign float32) float32 { return floatOf(bitsOf(x) | bitsOf(sign)&math.MinInt32) }
 func larger(a, b float32) float32      { return pick(a > b || a != a, a, b) }
 func smaller(a, b float32) float32     { return pick(a < b || a != a, a, b) }
-func atLeast(x, least float32) float32 { return pick(least > x, least, x) }
-func atMost(x, most float32) float32   { return pick(most < x, most, x) }
+func atLeast(x, lower float32) float32 { return pick(lower > x, lower, x) }
+func atMost(x, upper float32) float32  { return pick(upper < x, upper, x) }
 func root(x float32) float32           { return float32(math.Sqrt(float64(x))) }
 
 // polynomial is c[0]xⁿ + … + c[n].

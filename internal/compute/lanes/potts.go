@@ -68,15 +68,15 @@ func (o *Op) categorical() {
 	groups, states := unsafe.Slice((*Chains)(o.C), o.N), unsafe.Slice((*[Lanes]uint16)(o.Out), (o.N-1)*o.Z+1)
 	for chain := range o.N * Lanes {
 		c, lane := &groups[chain/Lanes], int(chain%Lanes)
-		most, total := float32(-0x1p127), float32(0)
+		maxLogit, total := float32(-0x1p127), float32(0)
 		for k, field := range fields[chain*o.Y:][:o.X] {
 			x[k] = fma(c.Beta[lane], field, c.Rest[lane]*logs[k])
-			if x[k] > most {
-				most = x[k]
+			if x[k] > maxLogit {
+				maxLogit = x[k]
 			}
 		}
 		for k := range x {
-			total += expNormal(x[k] - most)
+			total += expNormal(x[k] - maxLogit)
 			x[k] = total
 		}
 		u, value := c.uniform(o.M, lane)*total, int64(0)

@@ -40,7 +40,7 @@ func (o *Op) sweep() {
 		from, to := number[site], number[site+1]
 		weights := make([]float32, to-from)
 		for lane := range Lanes {
-			u, most := c.uniform(o.Y+site-o.N, lane), float32(-0x1p127)
+			u, maxLogit := c.uniform(o.Y+site-o.N, lane), float32(-0x1p127)
 			for k := range weights {
 				of := links[link[int(from)+k]:link[int(from)+k+1]]
 				field := of[0].Weight
@@ -49,9 +49,9 @@ func (o *Op) sweep() {
 				}
 				rest := c.Rest[lane] * of[1].Weight
 				weights[k] = fma(c.Beta[lane], field, rest)
-				most = larger(most, weights[k])
+				maxLogit = larger(maxLogit, weights[k])
 			}
-			value := drawn(weights, u, most, o.Z == 1)
+			value := drawn(weights, u, maxLogit, o.Z == 1)
 			for k := range weights {
 				x[(int(from)+k)*Lanes+lane] = 0
 			}
@@ -63,7 +63,7 @@ func (o *Op) sweep() {
 }
 
 // drawn draws a value from the logarithms of the weights, which it writes over; −1 is the 0 of a bit.
-func drawn(weights []float32, u, most float32, bit bool) int {
+func drawn(weights []float32, u, maxLogit float32, bit bool) int {
 	if bit {
 		other := u*(1+expNormal(absolute(weights[0]))) < 1
 		if (weights[0] > 0) != other {
@@ -73,7 +73,7 @@ func drawn(weights []float32, u, most float32, bit bool) int {
 	}
 	total := float32(0)
 	for k, w := range weights {
-		weights[k] = expNormal(w - most)
+		weights[k] = expNormal(w - maxLogit)
 		total += weights[k]
 	}
 	top, sum := -1, float32(0)

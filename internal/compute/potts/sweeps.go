@@ -9,9 +9,9 @@ import (
 )
 
 const (
-	cachedBytes  = 32 << 10 // of the table, that stay in the first-level cache
-	mostGroups   = 32       // of 16 chains in a call of a kernel, which cannot be interrupted
-	fewestGroups = 4        // of a thread: each reads the whole table, and with fewer it only waits for that
+	cachedBytes = 32 << 10 // of the table, that stay in the first-level cache
+	maxGroups   = 32       // of 16 chains in a call of a kernel, which cannot be interrupted
+	minGroups   = 4        // of a thread: each reads the whole table, and with fewer it only waits for that
 )
 
 // Sweeps makes Gibbs sweeps. All chains of a thread draw a site before any draws the next one, so that its couplings are read from memory once.
@@ -74,8 +74,8 @@ func (s *Sweeps) RunTracked(rows []uint8, beta []float32, n int, seed, scan uint
 		return fmt.Errorf("potts: sweeps: %d rows, want one for each of %d temperatures", len(rows)/sites, len(beta))
 	}
 	groups, work := (len(beta)+lanes.Lanes-1)/lanes.Lanes, n*len(rows)*sites
-	each := threads(groups/fewestGroups, work)
-	parts := (groups + each*mostGroups - 1) / (each * mostGroups) * each
+	each := threads(groups/minGroups, work)
+	parts := (groups + each*maxGroups - 1) / (each * maxGroups) * each
 	parallel(parts, work, func(part int) {
 		from, to := part*groups/parts*lanes.Lanes, min(len(beta), (part+1)*groups/parts*lanes.Lanes)
 		s.sweep(rows[from*sites:to*sites], beta[from:to], n, seed, scan, first+uint32(from), gains[min(from, len(gains)):])

@@ -62,8 +62,8 @@ func Parse(numbers []float64, dim int) (*Covariance, error) {
 	moments, axes := numbers[2:2+2*dim], numbers[2+2*dim:]
 	c.Mean, c.Variances = moments[:dim], moments[dim:]
 	c.Left, c.Right = axes[:left], axes[left:]
-	if least := slices.Min(c.Variances); least <= 0 {
-		return nil, fmt.Errorf("a covariance with the variance %g, want positive ones", least)
+	if minVariance := slices.Min(c.Variances); minVariance <= 0 {
+		return nil, fmt.Errorf("a covariance with the variance %g, want positive ones", minVariance)
 	}
 	return c, nil
 }

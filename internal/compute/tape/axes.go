@@ -183,7 +183,7 @@ func (b *builder) reduce(x op, axes []int, f func(p, q number) number) (op, erro
 
 func (b *builder) ReduceProduct(x op, axes ...int) (op, error) { return b.reduce(x, axes, b.by(opMul)) }
 func (b *builder) ReduceMax(x op, axes ...int) (op, error)     { return b.reduce(x, axes, b.by(opMax)) }
-func (b *builder) ReduceMin(x op, axes ...int) (op, error)     { return b.reduce(x, axes, b.least) }
+func (b *builder) ReduceMin(x op, axes ...int) (op, error)     { return b.reduce(x, axes, b.minimum) }
 
 func (b *builder) ReduceLogicalAnd(x op, axes ...int) (op, error) { return b.ReduceProduct(x, axes...) }
 func (b *builder) ReduceLogicalOr(x op, axes ...int) (op, error)  { return b.ReduceMax(x, axes...) }
@@ -223,7 +223,7 @@ func (b *builder) windows(x, indices op, vectorAxis int, axes, sizes []int, clam
 		for k, axis := range axes {
 			index, from, last := numbers[first+within[k]], 0, dimsOf(x)[axis]-sizes[axis]
 			if clamp {
-				index = b.least(b.apply(opMax, index, b.constant(0)), b.constant(float64(last)))
+				index = b.minimum(b.apply(opMax, index, b.constant(0)), b.constant(float64(last)))
 			}
 			if v, fixed := b.value(index); fixed {
 				from, last = max(from, int(v)), min(last, int(v))

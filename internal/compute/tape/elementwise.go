@@ -43,7 +43,7 @@ func newBuilder() *builder { return &builder{scalars: scalars{known: map[key]num
 func (b *builder) lazy(dtype dtypes.DType, dims []int, fill func(into []number)) (op, error) {
 	shape := shapes.Make(dtype, dims...)
 	return &array{shape: shape, make: func() []number {
-		if b.elements += shape.Size(); b.elements > mostElements {
+		if b.elements += shape.Size(); b.elements > maxElements {
 			panic("arrays too large")
 		}
 		into := make([]number, shape.Size())
@@ -161,7 +161,7 @@ func (b *builder) LogicalOr(x, y op) (op, error)  { return b.binary(opMax, x, y)
 func (b *builder) Log1p(x op) (op, error)      { return b.each(typeOf(x), x, b.log1p) }
 func (b *builder) Tanh(x op) (op, error)       { return b.each(typeOf(x), x, b.tanh) }
 func (b *builder) LogicalNot(x op) (op, error) { return b.each(dtypes.Bool, x, b.not) }
-func (b *builder) Min(x, y op) (op, error)     { return b.pairs(typeOf(x), x, y, b.least) }
+func (b *builder) Min(x, y op) (op, error)     { return b.pairs(typeOf(x), x, y, b.minimum) }
 
 func (b *builder) Equal(x, y op) (op, error)    { return b.pairs(dtypes.Bool, x, y, b.by(opEqual)) }
 func (b *builder) LessThan(x, y op) (op, error) { return b.pairs(dtypes.Bool, x, y, b.by(opLess)) }
@@ -173,7 +173,7 @@ func (b *builder) GreaterOrEqual(x, y op) (op, error) { return b.LessOrEqual(y, 
 func (b *builder) LogicalXor(x, y op) (op, error)     { return b.NotEqual(x, y) }
 func (b *builder) IsNaN(x op) (op, error)             { return b.NotEqual(x, x) }
 
-func (b *builder) least(p, q number) number {
+func (b *builder) minimum(p, q number) number {
 	return b.scale(b.apply(opMax, b.scale(p, -1), b.scale(q, -1)), -1)
 }
 
@@ -216,9 +216,9 @@ func (b *builder) IsFinite(x op) (op, error) {
 	return b.each(dtypes.Bool, x, func(a number) number { return b.apply(opLess, b.apply(opAbs, a, none), b.constant(math.Inf(1))) })
 }
 
-func (b *builder) Clamp(least, x, most op) (op, error) {
-	x, _ = b.Max(x, least)
-	return b.Min(x, most)
+func (b *builder) Clamp(lower, x, upper op) (op, error) {
+	x, _ = b.Max(x, lower)
+	return b.Min(x, upper)
 }
 
 // ConvertDType does not round to narrower floating-point types.

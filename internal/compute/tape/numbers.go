@@ -9,8 +9,8 @@ const none number = -1
 
 // Limits of a graph: its instructions, and the elements of all arrays that its results need.
 const (
-	mostInstructions = 1 << 21
-	mostElements     = 1 << 27
+	maxInstructions = 1 << 21
+	maxElements     = 1 << 27
 )
 
 // scalars records operations on single numbers. It computes those of constants, drops those that change nothing, and records equal ones once.
@@ -31,7 +31,7 @@ func (s *scalars) record(op opcode, a, b, c number, k float64) number {
 	id := key{op, a, b, c, math.Float64bits(k)}
 	n, ok := s.known[id]
 	if !ok {
-		if n = number(len(s.code)); n == mostInstructions {
+		if n = number(len(s.code)); n == maxInstructions {
 			panic("too many operations")
 		}
 		s.code, s.known[id] = append(s.code, instruction{op: op, a: a, b: b, c: c, k: k}), n

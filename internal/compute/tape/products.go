@@ -96,7 +96,7 @@ func equalVectors(vectors [][]number) (groups [][]int) {
 // countProducts adds n multiplications to the size of the graph, and panics if a backend should compute so many.
 func (b *builder) countProducts(n int) {
 	b.elements += n
-	if n > 4*mostInstructions {
+	if n > 4*maxInstructions {
 		panic("a product too large")
 	}
 }

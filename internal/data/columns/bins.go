@@ -31,7 +31,7 @@ func (n *Number) Bin(values []float64) (ok bool) {
 		return is
 	}
 	others := len(slices.DeleteFunc(slices.Clone(sorted), isMass))
-	size := max(fewestOfMass, int(math.Sqrt(float64(others))), others/maxBins)
+	size := max(minMassRows, int(math.Sqrt(float64(others))), others/maxBins)
 	margin := func(v float64) float64 { return max(n.Interval(v), n.Width/1000) / 2 }
 	n.Levels, n.Edges = nil, []float64{sorted[0] - margin(sorted[0])}
 	from := 0

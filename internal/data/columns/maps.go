@@ -205,8 +205,8 @@ func normalScores(sorted, forced []float64) Map {
 	cost := 1 + 0.5*math.Log(float64(n))
 	var divide func(a, b int)
 	divide = func(a, b int) {
-		const fewest, tried = 3, 200 // rows of a segment; places of a knot
-		if b-a < 2*fewest || sorted[a] == sorted[b] {
+		const minRows, tried = 3, 200 // rows of a segment; places of a knot
+		if b-a < 2*minRows || sorted[a] == sorted[b] {
 			return
 		}
 		sums, squares := make([]float64, b-a+1), make([]float64, b-a+1)
@@ -222,7 +222,7 @@ func normalScores(sorted, forced []float64) Map {
 		}
 		best, gain := 0, likelihood(a, b)+cost
 		try := func(from, to, step int) {
-			for c := max(from, a+fewest); c <= min(to, b-fewest); c += step {
+			for c := max(from, a+minRows); c <= min(to, b-minRows); c += step {
 				if sorted[c] > sorted[a] && sorted[c] < sorted[b] {
 					if l := likelihood(a, c) + likelihood(c, b); l > gain {
 						best, gain = c, l

@@ -37,14 +37,14 @@ type Mass struct {
 }
 
 const (
-	onStep       = 0.95 // share of the rows that must be multiples of a step
-	mostDecimals = 6
-	mostDiscrete = 12    // values of a discrete column
-	fewestOfMass = 10    // rows of a point mass, at least
-	leastOfMass  = 0.002 // and their share
-	mostMasses   = 64
-	aboveOthers  = 4    // times as frequent as its neighbours
-	massWidth    = 1e-3 // in standard deviations; the narrowest width of a component of the mixture
+	onStep            = 0.95 // share of the rows that must be multiples of a step
+	maxDecimals       = 6
+	maxDiscreteValues = 12    // values of a discrete column
+	minMassRows       = 10    // rows of a point mass, at least
+	minMassShare      = 0.002 // and their share
+	maxPointMasses    = 64
+	aboveOthers       = 4    // times as frequent as its neighbours
+	massWidth         = 1e-3 // in standard deviations; the narrowest width of a component of the mixture
 )
 
 // level is a value and the number of its rows.
@@ -55,7 +55,7 @@ type level struct {
 
 // Detect finds the form of a column from its values, which must be finite. With fewer than 10 it finds nothing.
 func Detect(values []float64) (f Form) {
-	if len(values) < fewestOfMass {
+	if len(values) < minMassRows {
 		return f
 	}
 	sorted := slices.Sorted(slices.Values(values))
@@ -88,7 +88,7 @@ func stepOf(levels []level) float64 {
 	for _, l := range levels {
 		others += l.count
 	}
-	for exponent := 6; exponent >= -mostDecimals; exponent-- {
+	for exponent := 6; exponent >= -maxDecimals; exponent-- {
 		for _, digits := range []string{"5", "2.5", "1"} {
 			step, _ := strconv.ParseFloat(digits+"e"+strconv.Itoa(exponent), 64)
 			off, on := 0, 0
@@ -119,10 +119,10 @@ func isMultiple(v, step float64) bool {
 // findMasses sets Masses, Discrete and Width.
 func (f *Form) findMasses(levels []level, sorted []float64) {
 	n := len(sorted)
-	f.Discrete = f.Step == 0 && len(levels) <= mostDiscrete && n >= 5*len(levels)
+	f.Discrete = f.Step == 0 && len(levels) <= maxDiscreteValues && n >= 5*len(levels)
 	var found []level
 	for i, l := range levels {
-		frequent := l.count >= fewestOfMass && float64(l.count) >= leastOfMass*float64(n)
+		frequent := l.count >= minMassRows && float64(l.count) >= minMassShare*float64(n)
 		if !f.Discrete && !frequent {
 			continue
 		}
@@ -132,7 +132,7 @@ func (f *Form) findMasses(levels []level, sorted []float64) {
 		}
 	}
 	slices.SortStableFunc(found, func(a, b level) int { return cmp.Compare(b.count, a.count) })
-	found = found[:min(len(found), mostMasses)]
+	found = found[:min(len(found), maxPointMasses)]
 	slices.SortFunc(found, func(a, b level) int { return cmp.Compare(a.value, b.value) })
 	if len(found) == 0 {
 		return
@@ -166,7 +166,7 @@ func (f *Form) findBounds(levels []level, sorted []float64) {
 	n := len(sorted)
 	const edgeRows, lastHour = 50, 23
 	edge := func(l level, outer, middle, inner int) bool {
-		if l.count >= fewestOfMass/2 && float64(l.count) >= leastOfMass*float64(n) || f.Discrete {
+		if l.count >= minMassRows/2 && float64(l.count) >= minMassShare*float64(n) || f.Discrete {
 			return true
 		}
 		// The outermost rows of a uniform distribution take as much room as the next ones, those of a normal distribution four times as much.
@@ -297,7 +297,7 @@ func Outliers(values []float64) (lo, hi float64) {
 // withoutOutliers returns the sorted values within the range of [Outliers].
 func withoutOutliers(sorted []float64) []float64 {
 	n := len(sorted)
-	few := min(fewestOfMass-1, n/30)
+	few := min(minMassRows-1, n/30)
 	from, to := few, n-1-few
 	span := sorted[to] - sorted[from]
 	if span == 0 {

@@ -17,7 +17,7 @@ const (
 
 // Refine adds what [Detect] leaves out to the form of the same values.
 func (f *Form) Refine(values []float64) {
-	if len(values) < fewestOfMass || f.Discrete {
+	if len(values) < minMassRows || f.Discrete {
 		return
 	}
 	sorted := slices.Sorted(slices.Values(values))
@@ -39,7 +39,7 @@ func (f *Form) hasFewValues(levels []level, n int) bool {
 			spaced++
 		}
 	}
-	return len(levels) > 2 && len(levels) <= min(maxFewValues, n/fewestOfMass) && float64(unique) <= maxUnique*float64(n) && 2*spaced >= len(levels)-1
+	return len(levels) > 2 && len(levels) <= min(maxFewValues, n/minMassRows) && float64(unique) <= maxUnique*float64(n) && 2*spaced >= len(levels)-1
 }
 
 // keepOnly makes every value a point mass.

@@ -13,20 +13,20 @@ import "github.com/kelvin-ebm/kelvin/internal/support/rng"
 const (
 	// whole is the most numbers of data that are fitted whole. MNIST has 47 million.
 	whole = 1 << 26
-	// A sample has about this many numbers, and at least leastRows rows. The standard error of a mean is then at most 3 % of its column's
+	// A sample has about this many numbers, and at least minRows rows. The standard error of a mean is then at most 3 % of its column's
 	// standard deviation.
-	sampled, leastRows = 1 << 24, 1000
+	sampled, minRows = 1 << 24, 1000
 )
 
 // Sampled reports whether n rows of dim numbers are fitted by a sample.
-func Sampled(n, dim int) bool { return n > leastRows && n > whole/max(1, dim) }
+func Sampled(n, dim int) bool { return n > minRows && n > whole/max(1, dim) }
 
 // Of returns the indices of the rows to fit, ascending: all if the data are small or all is set, else one from each of equal stretches of
 // the rows. It is a random one, since an even step could always hit the same class.
 func Of(n, dim int, all bool) []int {
 	count := n
 	if !all && Sampled(n, dim) {
-		count = max(leastRows, sampled/dim)
+		count = max(minRows, sampled/dim)
 	}
 	out, random := make([]int, count), rng.New(0, rng.Split, 0, 1)
 	for i := range out {

@@ -84,8 +84,8 @@ func (r *Reference) Renumber(whole *Reference) (*Reference, error) {
 func align(n, sites int, match func(i, column int) float64, skip func(column int) float64) (columns []int, score float64) {
 	const matched, inserted, deleted = 0, 1, 2
 	best := func(of ...float64) (float64, uint8) {
-		most := slices.Max(of)
-		return most, uint8(slices.Index(of, most))
+		maxScore := slices.Max(of)
+		return maxScore, uint8(slices.Index(of, maxScore))
 	}
 	edge := [3]float64{0, math.Inf(-1), math.Inf(-1)}
 	above := slices.Repeat([][3]float64{edge}, sites+1)

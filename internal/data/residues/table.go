@@ -142,18 +142,18 @@ func (t *Table) Numbers(j int) []float64 {
 }
 
 // Mutants returns the index of the column with the most mutants, or −1 if none has any.
-func (t *Table) Mutants() int { return t.most(isMutant) }
+func (t *Table) Mutants() int { return t.bestColumn(isMutant) }
 
 // Sequences is like Mutants for sequences of at least some letters.
 func (t *Table) Sequences(letters int) int {
-	return t.most(func(cell string) bool { return len(cell) >= letters && isSequence(cell) && math.IsNaN(number(cell)) })
+	return t.bestColumn(func(cell string) bool { return len(cell) >= letters && isSequence(cell) && math.IsNaN(number(cell)) })
 }
 
-func (t *Table) most(is func(cell string) bool) int {
-	best, most := none, 0
+func (t *Table) bestColumn(is func(cell string) bool) int {
+	best, maxCount := none, 0
 	for j := range t.Head {
-		if n := len(t.Rows) - len(slices.DeleteFunc(t.Column(j), is)); n > most {
-			best, most = j, n
+		if n := len(t.Rows) - len(slices.DeleteFunc(t.Column(j), is)); n > maxCount {
+			best, maxCount = j, n
 		}
 	}
 	return best

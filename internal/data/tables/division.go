@@ -62,8 +62,8 @@ func (d division) explains(other division) bool {
 // outranks reports whether d is the right division although best has a larger share of numbers. That share misleads in a table of words,
 // where a wrong separator cuts a number off the end of each line.
 func (d division) outranks(best division) bool {
-	const mostRows = 0.75
-	if d.share < min(mostRows, best.share) || !best.hasCell(func(cell string) bool { return kindOf(cell) != number && !isMissing(cell) }) {
+	const minRowShare = 0.75
+	if d.share < min(minRowShare, best.share) || !best.hasCell(func(cell string) bool { return kindOf(cell) != number && !isMissing(cell) }) {
 		return false
 	}
 	explains, explained := d.explains(best), best.explains(d)

@@ -80,12 +80,12 @@ func (b *rows) findMarks(t *Table) {
 		strings.Join(marks, ", "), way, does, count(len(lost), "row"), b.n)
 }
 
-// mostMarks is the largest number of different marks that are looked for at each end of a column.
-const mostMarks = 3
+// maxMarksAtEnd is the largest number of different marks that are looked for at each end of a column.
+const maxMarksAtEnd = 3
 
 // extremes returns the lowest different values of a column, or the highest if sign is −1, the outermost first.
 func (b *rows) extremes(i, width int, sign float64) []extreme {
-	out := make([]extreme, 0, mostMarks+2)
+	out := make([]extreme, 0, maxMarksAtEnd+2)
 	for row := range b.n {
 		v := sign * b.data[row*width+i]
 		if n := len(out); math.IsNaN(v) || n == cap(out) && v > out[n-1].value {
@@ -117,7 +117,7 @@ func (b *rows) extremes(i, width int, sign float64) []extreme {
 
 // markIn returns how many values at one end of a column are marks: their distance from the other values is larger than the range of these.
 func markIn(end, other []extreme) int {
-	for k := min(mostMarks, len(end)-2); k > 0; k-- {
+	for k := min(maxMarksAtEnd, len(end)-2); k > 0; k-- {
 		inner, far := end[k].value, other[0].value
 		width, gap := math.Abs(far-inner), math.Abs(inner-end[k-1].value)
 		if width == 0 {

@@ -145,6 +145,6 @@ func usualWidth(records []record, comma rune) (width int, share, ofSplit float64
 			width = w
 		}
 	}
-	most := float64(counts[width])
-	return width, most / float64(max(all, 1)), most / float64(max(all-counts[1], 1))
+	maxCount := float64(counts[width])
+	return width, maxCount / float64(max(all, 1)), maxCount / float64(max(all-counts[1], 1))
 }

@@ -178,7 +178,7 @@ func (b *rows) take(right func(row int) bool) {
 }
 
 // moments has the moments and limits of the numbers of a column.
-type moments struct{ n, sum, size, mean, squares, least, largest float64 }
+type moments struct{ n, sum, size, mean, squares, smallest, largest float64 }
 
 // momentsOf returns the moments of each column over a range of rows, without the sums among them.
 func (b *rows) momentsOf(from, to int, isSum map[int]bool) []moments {
@@ -193,13 +193,13 @@ func (b *rows) momentsOf(from, to int, isSum map[int]bool) []moments {
 				continue
 			}
 			if m.n == 0 {
-				m.least, m.largest = v, v
+				m.smallest, m.largest = v, v
 			}
 			m.n++
 			off := v - m.mean
 			m.mean += off / m.n
 			m.squares += float64(off * (v - m.mean))
-			m.sum, m.size, m.least, m.largest = m.sum+v, m.size+math.Abs(v), min(m.least, v), max(m.largest, v)
+			m.sum, m.size, m.smallest, m.largest = m.sum+v, m.size+math.Abs(v), min(m.smallest, v), max(m.largest, v)
 		}
 	}
 	return out
@@ -226,7 +226,7 @@ func (b *rows) holds(s *sumRow, of []moments) bool {
 		case stdFigure:
 			ok = near(math.Sqrt(m.squares/(m.n-1)), math.Sqrt(m.squares/m.n)) || near(math.Sqrt(m.squares/m.n), 0)
 		case minFigure:
-			ok = v == m.least
+			ok = v == m.smallest
 		case maxFigure:
 			ok = v == m.largest
 		case countFigure:

@@ -25,14 +25,14 @@ func kernelEstimate(train, test []float64, dim int) Estimate {
 	for i := range probes {
 		between[i][i] = math.Inf(1)
 	}
-	nearest := leastOf(between)
+	nearest := rowMinima(between)
 	likelihood := func(width float64) float64 {
 		return floats.Sum(kernelDensities(between, nearest, width, dim, n-1))
 	}
-	best, most := 0.0, math.Inf(-1)
+	best, maxScore := 0.0, math.Inf(-1)
 	try := func(width float64) {
-		if l := likelihood(width); l > most {
-			best, most = width, l
+		if l := likelihood(width); l > maxScore {
+			best, maxScore = width, l
 		}
 	}
 	const ratio = 1.5
@@ -46,7 +46,7 @@ func kernelEstimate(train, test []float64, dim int) Estimate {
 	toTest := squaredDistances(test, train, dim)
 	return Estimate{
 		Name: "kernel density estimate", Setting: fmt.Sprintf("Gaussians %.2g standard deviations wide", best),
-		LogDensity: kernelDensities(toTest, leastOf(toTest), best, dim, n), Width: best,
+		LogDensity: kernelDensities(toTest, rowMinima(toTest), best, dim, n), Width: best,
 	}
 }
 
@@ -67,8 +67,8 @@ func squaredDistances(a, b []float64, dim int) [][]float64 {
 	return out
 }
 
-// leastOf returns the least number of each row.
-func leastOf(rows [][]float64) []float64 {
+// rowMinima returns the least number of each row.
+func rowMinima(rows [][]float64) []float64 {
 	out := make([]float64, len(rows))
 	for i, row := range rows {
 		out[i] = slices.Min(row)

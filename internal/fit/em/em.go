@@ -65,7 +65,7 @@ type Options struct {
 }
 
 const (
-	mostIterations = 100
+	defaultIterations = 100
 	// Terms that are this many nats below the largest one of their row count as 0.
 	exactCutoff, sparseCutoff = 40, 7
 	refresh                   = 4
@@ -78,7 +78,7 @@ func (m *Mixture) Improved(rows []float64, o Options) *Mixture {
 		every = refresh
 	}
 	if o.Iterations == 0 {
-		o.Iterations = mostIterations
+		o.Iterations = defaultIterations
 	}
 	for i := range o.Iterations {
 		next := now.maximised(rows, o)

@@ -14,23 +14,23 @@ import (
 func KMeans(rows []float64, dim, k int, diagonal bool, stream *rng.Stream) *Mixture {
 	n := len(rows) / dim
 	centres := append([]float64{}, rows[stream.IntN(n)*dim:][:dim]...)
-	nearest, least := make([]int, n), make([]float64, n)
-	for i := range least {
-		least[i] = math.Inf(1)
+	nearest, minDistance := make([]int, n), make([]float64, n)
+	for i := range minDistance {
+		minDistance[i] = math.Inf(1)
 	}
 	look := func(from int) { // at the centres from one on
 		for i := range n {
 			for c := from; c < len(centres)/dim; c++ {
-				if d := squared(rows[i*dim:(i+1)*dim], centres[c*dim:(c+1)*dim]); d < least[i] {
-					nearest[i], least[i] = c, d
+				if d := squared(rows[i*dim:(i+1)*dim], centres[c*dim:(c+1)*dim]); d < minDistance[i] {
+					nearest[i], minDistance[i] = c, d
 				}
 			}
 		}
 	}
 	look(0)
 	for c := 1; c < k; c++ {
-		at, left := 0, stream.Float64()*floats.Sum(least)
-		for i, d := range least {
+		at, left := 0, stream.Float64()*floats.Sum(minDistance)
+		for i, d := range minDistance {
 			if at = i; left < d {
 				break
 			}
@@ -50,8 +50,8 @@ func KMeans(rows []float64, dim, k int, diagonal bool, stream *rng.Stream) *Mixt
 				floats.ScaleTo(centres[c*dim:(c+1)*dim], 1/count, sums[c*dim:(c+1)*dim])
 			}
 		}
-		for i := range least {
-			least[i] = math.Inf(1)
+		for i := range minDistance {
+			minDistance[i] = math.Inf(1)
 		}
 		look(0)
 	}

@@ -10,8 +10,8 @@ import (
 	"gonum.org/v1/gonum/floats"
 )
 
-// mostSplitRows limits the rows on which the split of a component is tried.
-const mostSplitRows = 400
+// maxSplitRows limits the rows on which the split of a component is tried.
+const maxSplitRows = 400
 
 // Split returns a mixture of up to k components, and at most twice as many as m, for the rows of m. It splits the components whose rows
 // gain most from it (greedy EM, Verbeek et al. 2003), which finds better maxima than a new start. No part gets fewer than o.Fewest rows.
@@ -35,7 +35,7 @@ func (m *Mixture) Split(rows []float64, k int, o Options, stream *rng.Stream) *M
 		if float64(len(all)) < max(2*o.Fewest, 4) {
 			continue
 		}
-		n := min(len(all), max(mostSplitRows, 20*dim))
+		n := min(len(all), max(maxSplitRows, 20*dim))
 		own := make([]float64, 0, n*dim)
 		for i := range n {
 			own = append(own, rows[all[i*len(all)/n]*dim:][:dim]...)
@@ -71,14 +71,14 @@ func (m *Mixture) halves(rows []float64, o Options, stream *rng.Stream) (best *M
 		}
 		return out
 	}
-	fewest, bimodal, clearest := max(1, int(math.Ceil(o.Fewest))), 0, -1.0
+	minRows, bimodal, clearest := max(1, int(math.Ceil(o.Fewest))), 0, -1.0
 	for j := range dim {
-		if _, explained := bestCut(column(j), fewest); explained > clearest {
+		if _, explained := bestCut(column(j), minRows); explained > clearest {
 			bimodal, clearest = j, explained
 		}
 	}
 	for _, along := range [][]float64{widest(rows, one.Means[0], stream), column(bimodal), column(stream.IntN(dim))} {
-		at, _ := bestCut(along, fewest)
+		at, _ := bestCut(along, minRows)
 		side := make([]int, n)
 		for i, v := range along {
 			if v > at {
@@ -109,9 +109,9 @@ func widest(rows, mean []float64, stream *rng.Stream) []float64 {
 	return along
 }
 
-// bestCut returns the threshold between two groups of at least fewest numbers that explains most of their variance, and this share (Otsu
+// bestCut returns the threshold between two groups of at least minRows numbers that explains most of their variance, and this share (Otsu
 // 1979).
-func bestCut(v []float64, fewest int) (at, explained float64) {
+func bestCut(v []float64, minRows int) (at, explained float64) {
 	sorted, n := slices.Sorted(slices.Values(v)), len(v)
 	mean, variance, below := floats.Sum(sorted)/float64(n), 1e-300, 0.0
 	for _, x := range sorted {
@@ -119,7 +119,7 @@ func bestCut(v []float64, fewest int) (at, explained float64) {
 	}
 	at = sorted[n/2]
 	for i, x := range sorted[:n-1] {
-		if below += x - mean; i+1 >= fewest && n-i-1 >= fewest && x < sorted[i+1] {
+		if below += x - mean; i+1 >= minRows && n-i-1 >= minRows && x < sorted[i+1] {
 			if e := below * below * float64(n) / float64((i+1)*(n-i-1)) / variance; e > explained {
 				at, explained = (x+sorted[i+1])/2, e
 			}

@@ -6,10 +6,10 @@ import (
 	"gonum.org/v1/gonum/floats"
 )
 
-// Tails has the widths that every component has, relative to its own, and their shares: a scale mixture of at most mostWidths terms.
+// Tails has the widths that every component has, relative to its own, and their shares: a scale mixture of at most maxWidths terms.
 type Tails struct{ Shares, Widths []float64 }
 
-const mostWidths = 3
+const maxWidths = 3
 
 // Normal returns the tails of a normal distribution.
 func Normal() Tails { return beginnings[0] }
@@ -18,7 +18,7 @@ func Normal() Tails { return beginnings[0] }
 func Heavy() Tails { return beginnings[2] }
 
 // logs returns the logarithm of each term's share, divided by its volume.
-func (t Tails) logs(dim int) (out [mostWidths]float64) {
+func (t Tails) logs(dim int) (out [maxWidths]float64) {
 	for w, s := range t.Widths {
 		out[w] = math.Log(t.Shares[w]) - float64(float64(dim)*math.Log(s))
 	}
@@ -26,7 +26,7 @@ func (t Tails) logs(dim int) (out [mostWidths]float64) {
 }
 
 // moments has what a maximisation of tails needs: for each width its mass of rows, and their sum of squared distances.
-type moments struct{ mass, squares [mostWidths]float64 }
+type moments struct{ mass, squares [maxWidths]float64 }
 
 // maximised returns the tails with the largest likelihood. prior counts like one additional row, so that no width disappears.
 func (of moments) maximised(prior Tails, dim int) Tails {
@@ -122,7 +122,7 @@ func (d Distances) LogDensity(t Tails) []float64 {
 // Fit moves the shares and widths of tails by EM, until an iteration gains less than tolerance nats per row. It also returns the log
 // density of each row.
 func (d Distances) Fit(from Tails, tolerance float64) (t Tails, each []float64) {
-	return d.fit(from, tolerance, mostIterations)
+	return d.fit(from, tolerance, defaultIterations)
 }
 
 func (d Distances) fit(from Tails, tolerance float64, maxIterations int) (t Tails, each []float64) {

@@ -81,12 +81,12 @@ func usualCovariance(dim int) mdn.Covariance {
 
 // usualComponents gives every component some hundreds of rows. Wide rows get fewer, since each costs time in every chain step.
 func usualComponents(rows, dim int) int {
-	const fewest, rowsOfEach = 4, 250
+	const minComponents, rowsOfEach = 4, 250
 	limit := 16
 	if dim > maxFullDim {
 		limit = 8
 	}
-	return max(fewest, min(limit, rows/rowsOfEach))
+	return max(minComponents, min(limit, rows/rowsOfEach))
 }
 
 // pairs are rows y [n·dim] with their contexts x [n·width].

@@ -28,7 +28,7 @@ func (t *table) findDiscrete() {
 	t.numbers = slices.DeleteFunc(slices.Clone(t.numbers), func(n columns.Number) bool {
 		known := t.column(n.At, t.rows)
 		levels, _ := distinct(known)
-		if len(levels) > min(maxLevels, len(known)/fewestRows) {
+		if len(levels) > min(maxLevels, len(known)/minRows) {
 			return false
 		}
 		trial := t.withLevels(n, levels)
@@ -166,7 +166,7 @@ func (t *table) coarseTrial() trial {
 	f := &s.folds[0]
 	f.rest, _ = t.coordinates(by, folds[0].rest)
 	f.held, f.jacobians = t.coordinates(by, folds[0].held)
-	return s.grow(s.first(), min(t.most(), choiceComponents), func(trial) {})
+	return s.grow(s.first(), min(t.componentLimit(), choiceComponents), func(trial) {})
 }
 
 // lastExplained returns the largest share of the entropy of the last discrete column that one category explains.

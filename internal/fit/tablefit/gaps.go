@@ -136,7 +136,7 @@ func (t *table) impute(kinds []columns.Kind, s *search, from trial) *em.Mixture 
 // confirm itself through the gaps.
 func (t *table) imputeUpTo(kinds []columns.Kind, components, rows int) *em.Mixture {
 	s := t.search(t.split(rows), kinds)
-	return t.impute(kinds, s, s.grow(s.first(), max(1, min(t.most(), components)), func(trial) {}))
+	return t.impute(kinds, s, s.grow(s.first(), max(1, min(t.componentLimit(), components)), func(trial) {}))
 }
 
 // imputeCoarsely imputes with a small mixture of normal scores. A refined fit needs only the rows that choose the transforms for it, and
@@ -156,15 +156,15 @@ func (t *table) imputeCoarsely(components int, last bool) {
 // completions returns the coordinates and discrete values of several completions of all rows, one after another, and their number. A fit to all of them has
 // less of the noise of the draws (multiple imputation), which matters for small tables.
 func (t *table) completions(kinds []columns.Kind, s *search, best trial) (z []float64, values []int, copies int) {
-	const enough, enoughRefined, most = 40_000, 8000, 8 // rows; copies
+	const enough, enoughRefined, maxCopies = 40_000, 8000, 8 // rows; copies
 	m, by := t.impute(kinds, s, best), t.transform(t.rows, kinds)
 	switch {
 	case t.hasFewGaps():
 		copies = 1
 	case t.Refined:
-		copies = max(1, min(most, enoughRefined/len(t.rows)))
+		copies = max(1, min(maxCopies, enoughRefined/len(t.rows)))
 	default:
-		copies = max(1, min(most, enough/len(t.rows)))
+		copies = max(1, min(maxCopies, enough/len(t.rows)))
 	}
 	for k := range copies {
 		if k > 0 {

@@ -17,8 +17,8 @@ import (
 // other, where components are much narrower in some directions than their common covariance.
 var shrinkages = []float64{0.0005, 0.005, 0.04, 0.12, 0.3, 0.75, 2.5, 7.5, 25}
 
-// fewestRows is the smallest number of rows of a component: a handful of rows are outliers, not a cluster.
-const fewestRows = 10
+// minRows is the smallest number of rows of a component: a handful of rows are outliers, not a cluster.
+const minRows = 10
 
 // Values of [em.Options.DiscretePrior]. The weak one is for categories that the numbers determine.
 const usualPrior, weakPrior = 5, 0.2
@@ -51,7 +51,7 @@ type search struct {
 
 func (s *search) options(shrink int) em.Options {
 	rows := float64(len(s.folds[0].rest) / s.dim)
-	return em.Options{Shrink: shrinkages[shrink] * float64(s.dim), Tolerance: 1e-3, Sparse: true, FitTails: true, Fewest: min(fewestRows, rows/8), DiscretePrior: cmp.Or(s.prior, usualPrior)}
+	return em.Options{Shrink: shrinkages[shrink] * float64(s.dim), Tolerance: 1e-3, Sparse: true, FitTails: true, Fewest: min(minRows, rows/8), DiscretePrior: cmp.Or(s.prior, usualPrior)}
 }
 
 // nearest is the number of components that count for the density of a held-out row, at most.
@@ -145,11 +145,12 @@ func (s *search) choosePrior(t trial) trial {
 	return t
 }
 
-// grow adds components by splitting, up to most, until two increases have not helped. It returns the best trial, and calls tried with each.
-func (s *search) grow(from trial, most int, tried func(trial)) trial {
+// grow adds components by splitting, up to maxComponents, until two increases have not helped. It returns the best trial, and calls tried
+// with each.
+func (s *search) grow(from trial, maxComponents int, tried func(trial)) trial {
 	best, now, without := from, from, 0
-	for k := from.components(); k < most && without < 2; {
-		k = min(most, k+max(1, k/2))
+	for k := from.components(); k < maxComponents && without < 2; {
+		k = min(maxComponents, k+max(1, k/2))
 		last := now
 		now = s.shrunk(s.try(last.shrink, func(i int, rest []float64, o em.Options) *em.Mixture {
 			return last.fits[i].Split(rest, k, o, rng.New(s.seed, rng.Split, 3+uint64(i), uint32(k))).Improved(rest, o)
@@ -162,10 +163,10 @@ func (s *search) grow(from trial, most int, tried func(trial)) trial {
 	return best
 }
 
-// partners returns fits of larger trials that raise the likelihood of held-out rows when they are averaged with those of t, up to most
+// partners returns fits of larger trials that raise the likelihood of held-out rows when they are averaged with those of t, up to maxComponents
 // components in all. Alone they overfit, but they have relations between discrete columns for which t has no components.
-func (t trial) partners(tried []trial, most int) (fits []*em.Mixture) {
-	room, members := most-len(t.fits)*t.components(), 1.0
+func (t trial) partners(tried []trial, maxComponents int) (fits []*em.Mixture) {
+	room, members := maxComponents-len(t.fits)*t.components(), 1.0
 	average := t.each
 	for _, other := range tried {
 		n := min(len(other.fits), room/other.components())
@@ -188,7 +189,7 @@ func (t trial) partners(tried []trial, most int) (fits []*em.Mixture) {
 // final continues the fits of a trial on all rows, and returns their average with tails for new rows. Each is another local maximum, and
 // averaging removes much of their variance. It takes the best fits, as many as have at most so many components in all. rows has the given
 // number of copies of each row, and values their discrete columns. partners are further fits for the average.
-func (s *search) final(rows []float64, values []int, copies int, t trial, partners []*em.Mixture, most int) *em.Mixture {
+func (s *search) final(rows []float64, values []int, copies int, t trial, partners []*em.Mixture, maxComponents int) *em.Mixture {
 	o := s.options(t.shrink)
 	o.Shrink, o.Fewest = o.Shrink*float64(copies), o.Fewest*float64(copies)
 	o.DiscretePrior *= float64(copies)
@@ -206,7 +207,7 @@ func (s *search) final(rows []float64, values []int, copies int, t trial, partne
 	if k := t.components(); k == 1 { // all are the same
 		fits = fits[:1]
 	} else {
-		fits = fits[:max(1, min(len(fits), most/k))]
+		fits = fits[:max(1, min(len(fits), maxComponents/k))]
 	}
 	for _, m := range partners {
 		fits = append(fits, m.WithValues(values).For(rows, t.fits[0].Tails))

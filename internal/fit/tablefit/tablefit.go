@@ -110,10 +110,10 @@ func fit(rows []float64, dim int, o Options) (*Base, error) {
 	}
 	folds := t.split(t.searchedRows())
 	s := t.search(folds, kinds)
-	most := t.most()
-	say("%d rows, at most %d components", len(t.rows), most)
+	maxComponents := t.componentLimit()
+	say("%d rows, at most %d components", len(t.rows), maxComponents)
 	var tried []trial
-	best := s.grow(s.first(), most, func(tr trial) {
+	best := s.grow(s.first(), maxComponents, func(tr trial) {
 		if s.tree != nil {
 			tried = append(tried, tr)
 		}
@@ -284,8 +284,8 @@ func (t *table) column(j int, rows []int) []float64 {
 	return out
 }
 
-// most returns the largest number of components.
-func (t *table) most() int { return max(1, min(t.Components, len(t.rows)/fewestRows)) }
+// componentLimit returns the largest number of components.
+func (t *table) componentLimit() int { return max(1, min(t.Components, len(t.rows)/minRows)) }
 
 // searchedRows returns the number of rows on which the components are grown. The final fit has all.
 func (t *table) searchedRows() int {
@@ -439,7 +439,7 @@ func (t *table) chooseKinds() (kinds []columns.Kind) {
 			continue
 		}
 		other := t.search(folds, tried)
-		if got := other.grow(other.first(), min(t.most(), choiceComponents), func(trial) {}); s == nil || got.beats(best) {
+		if got := other.grow(other.first(), min(t.componentLimit(), choiceComponents), func(trial) {}); s == nil || got.beats(best) {
 			kinds, s, best = tried, other, got
 		}
 	}

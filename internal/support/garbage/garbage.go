@@ -12,8 +12,8 @@ import (
 	"sync"
 )
 
-// leastRoom is the garbage in bytes up to which the heap may double as usual.
-const leastRoom = 48 << 20
+// minRoom is the garbage in bytes up to which the heap may double as usual.
+const minRoom = 48 << 20
 
 // Limit sets the collector's target after every collection, for the rest of the process, see [percent]. It does nothing if the environment
 // variable GOGC is set.
@@ -46,8 +46,8 @@ func adjust(minLive uint64) {
 }
 
 // percent returns the value of GOGC for a heap with some live bytes, of which the collector must scan some: the garbage may reach the size
-// of these, a sixteenth of the heap, or leastRoom, and never more than by default.
+// of these, a sixteenth of the heap, or minRoom, and never more than by default.
 func percent(live, scanned uint64) int {
-	room := max(scanned, live/16, leastRoom)
+	room := max(scanned, live/16, minRoom)
 	return int(100 * room / max(live, room))
 }

@@ -31,7 +31,7 @@ func TestTheTargetFollowsTheHeap(t *testing.T) {
 		}
 		t.Fatalf("GOGC %d %s", sample[0].Value.Uint64(), what)
 	}
-	numbers := make([]byte, 4*leastRoom)
+	numbers := make([]byte, 4*minRoom)
 	await("with a large array, want at most 25", func(percent uint64) bool { return percent <= 25 })
 	runtime.KeepAlive(numbers)
 	await("without it, want 100", func(percent uint64) bool { return percent == 100 })

@@ -63,7 +63,7 @@ func Total() int64 {
 // limitOf returns the lowest memory limit of the control groups of a process and of those above them, in bytes. groups has the lines of
 // /proc/self/cgroup, see cgroups(7): 0::PATH for version 2, and ID:memory:PATH for version 1.
 func limitOf(mounted fs.FS, groups string) int64 {
-	least := int64(math.MaxInt64)
+	minLimit := int64(math.MaxInt64)
 	for line := range strings.Lines("0::/\n" + groups) {
 		fields := strings.SplitN(strings.TrimSpace(line), ":", 3)
 		if len(fields) < 3 || fields[1] != "" && fields[1] != "memory" {
@@ -73,9 +73,9 @@ func limitOf(mounted fs.FS, groups string) int64 {
 		for group, top := path.Join("/", fields[2]), false; !top; group, top = path.Dir(group), group == "/" {
 			limit, _ := fs.ReadFile(mounted, path.Join(".", fields[1], group, file))
 			if n, err := strconv.ParseInt(strings.TrimSpace(string(limit)), 10, 64); err == nil { // neither missing nor "max"
-				least = min(least, n)
+				minLimit = min(minLimit, n)
 			}
 		}
 	}
-	return least
+	return minLimit
 }

@@ -11,8 +11,8 @@ import (
 	"sync"
 )
 
-// most is the number of results that are kept.
-const most = 8
+// maxResults is the number of results that are kept.
+const maxResults = 8
 
 // Last has the last results of one function. The zero value has none.
 type Last[T any] struct {
@@ -40,7 +40,7 @@ func (l *Last[T]) Of(rows []float64, settings string, fit func() (T, error)) (T,
 	}
 	value, err := fit()
 	if err == nil {
-		l.results = append(l.results[max(0, len(l.results)+1-most):], result[T]{key, value})
+		l.results = append(l.results[max(0, len(l.results)+1-maxResults):], result[T]{key, value})
 	}
 	return value, err
 }

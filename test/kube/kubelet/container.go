@@ -371,7 +371,7 @@ func (c *container) stop(p *process, grace time.Duration) {
 // lastWords returns the termination message of the container; after a failure without a message, it is the end of the log if the policy
 // allows this.
 func (c *container) lastWords(log *os.File, from int64, failed bool) string {
-	const most, mostLines = 2048, 80
+	const maxBytes, maxLines = 2048, 80
 	text, err := os.ReadFile(c.messageFile())
 	if err != nil || len(text) > 0 {
 		return string(text[:min(len(text), 4096)])
@@ -383,10 +383,10 @@ func (c *container) lastWords(log *os.File, from int64, failed bool) string {
 	if err != nil {
 		return ""
 	}
-	tail := make([]byte, min(size-from, most))
+	tail := make([]byte, min(size-from, maxBytes))
 	if _, err := log.ReadAt(tail, size-int64(len(tail))); err != nil {
 		return ""
 	}
 	lines := bytes.SplitAfter(tail, []byte("\n"))
-	return string(bytes.Join(lines[max(0, len(lines)-mostLines):], nil))
+	return string(bytes.Join(lines[max(0, len(lines)-maxLines):], nil))
 }

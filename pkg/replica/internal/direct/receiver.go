@@ -20,13 +20,13 @@ import (
 const (
 	// patience is how long it may take to connect. A firewall that drops packets delays the start of a generation by this much.
 	patience = 5 * time.Second
-	// The pause before the next attempt doubles from leastPause to mostPause.
-	leastPause, mostPause = 100 * time.Millisecond, 30 * time.Second
+	// The pause before the next attempt doubles from minPause to maxPause.
+	minPause, maxPause = 100 * time.Millisecond, 30 * time.Second
 )
 
 // Lanes returns the number of connections to each of some senders. One connection is limited by the core that decrypts it and by the
 // kernel's send buffer, 4 MiB in a round trip on Linux, so a receiver has about 16 in all.
-func Lanes(senders int) int { return max(1, min(16/max(senders, 1), mostLanes)) }
+func Lanes(senders int) int { return max(1, min(16/max(senders, 1), maxLanes)) }
 
 // Receiver gets the blobs that one sender has for it. Set the fields and call Run.
 type Receiver struct {
@@ -45,9 +45,9 @@ func (r *Receiver) Connected() bool { return r != nil && r.connected.Load() }
 // Run receives until ctx ends, and connects again whenever it must. It calls first once, with the result of the first attempt.
 func (r *Receiver) Run(ctx context.Context, first func(error)) {
 	var once sync.Once
-	for pause := leastPause; ; pause = min(2*pause, mostPause) {
+	for pause := minPause; ; pause = min(2*pause, maxPause) {
 		err := r.session(ctx, func() {
-			pause = leastPause
+			pause = minPause
 			once.Do(func() { first(nil) })
 		})
 		once.Do(func() { first(err) })

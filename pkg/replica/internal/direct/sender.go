@@ -40,8 +40,8 @@ type Address struct {
 const (
 	// silence is how long a connection may be quiet before a ping, and how long the answer may take.
 	silence = 5 * time.Second
-	// mostLanes is the largest number of connections from one receiver.
-	mostLanes = 8
+	// maxLanes is the largest number of connections from one receiver.
+	maxLanes = 8
 )
 
 // http2 configures both ends. A stream's window is so large that TCP alone limits what is in flight.
@@ -157,8 +157,8 @@ func (s *Sender) stream(w http.ResponseWriter, r *http.Request) {
 	q := s.queues[r.PathValue("receiver")]
 	lane, err := strconv.ParseUint(r.PathValue("lane"), 10, 8)
 	lanes, _ := strconv.ParseUint(r.PathValue("lanes"), 10, 8)
-	if q == nil || err != nil || lane >= lanes || lanes > mostLanes {
-		http.Error(w, fmt.Sprintf("want a replica of this generation and one of at most %d lanes", mostLanes), http.StatusNotFound)
+	if q == nil || err != nil || lane >= lanes || lanes > maxLanes {
+		http.Error(w, fmt.Sprintf("want a replica of this generation and one of at most %d lanes", maxLanes), http.StatusNotFound)
 		return
 	}
 	q.count(1)
