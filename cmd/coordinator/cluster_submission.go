@@ -155,7 +155,7 @@ func checkModel(cmd *cobra.Command, cfg *experiment.Config) error {
 		warnings = append(warnings, model.WarnIfStale(datasets.Locate(cfg.Train.Params, cfg.Dir))...)
 	}
 	for i, text := range slices.Concat(texts, warnings) {
-		heard(cmd).feed.Note(runlog.Note{Code: "params", Text: text, Warning: i >= len(texts)})
+		listenerOf(cmd).feed.Note(runlog.Note{Code: "params", Text: text, Warning: i >= len(texts)})
 		if err := printf(cmd.ErrOrStderr(), "note: %s\n", text); err != nil {
 			return err
 		}

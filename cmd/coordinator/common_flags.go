@@ -161,8 +161,8 @@ type listener struct {
 
 type listenerKey struct{}
 
-// heard returns the listener of a command, or one that ignores everything.
-func heard(cmd call) *listener {
+// listenerOf returns the listener of a command, or one that ignores everything.
+func listenerOf(cmd call) *listener {
 	if l, ok := cmd.Context().Value(listenerKey{}).(*listener); ok {
 		return l
 	}

@@ -61,7 +61,7 @@ or with a longer --measure if log Z was not reliable. --stored prints the run's 
 		if err := job.shareRun(s.Model, overrideSets(cmd, lengthKeys)); err != nil {
 			return err
 		}
-		feed := heard(cmd).feed
+		feed := listenerOf(cmd).feed
 		feed.Phase(runlog.PhaseEvaluate, 0, 0)
 		ev, fault := s.Evaluate(cmd.Context(), query.EvaluateRequest{Set: overrideSets(cmd, lengthKeys), AlongPastModels: path != "", Save: save})
 		if ev == nil {
@@ -143,7 +143,7 @@ func openRun(cmd call, dir string, b backendFlags) (*runs.Run, error) {
 	if k := keptFor(cmd); k != nil {
 		return k.run, nil
 	}
-	l := heard(cmd)
+	l := listenerOf(cmd)
 	l.run = dir
 	l.feed.Phase(runlog.PhaseCompile, 0, 0)
 	run, err := runs.OpenRun(cmd.Context(), dir, b.runOptions(cmd))

@@ -11,6 +11,9 @@ import (
 
 // jsonPath is a template of text and paths in braces, as in "{.items[*].name}". A path consists of .key, ['key'], [3],
 // [-1] (the last) and [*] (all). Strings are printed without quotes, several values with a blank between.
+//
+// The JSONPath of client-go gives other results: it refuses {.} and quoted keys with a blank, splits quoted keys at their dots, and
+// silently skips the elements of a list that lack a key.
 type jsonPath []pathPart
 
 // pathPart is a piece of text, or a path if keys is not nil.

@@ -46,7 +46,7 @@ func (l loading) load(cmd call, path string, sets []string) (cfg *experiment.Con
 	}
 	if choice != nil {
 		for _, line := range choice.Summary {
-			heard(cmd).feed.Note(runlog.Note{Code: "recipe", Text: line})
+			listenerOf(cmd).feed.Note(runlog.Note{Code: "recipe", Text: line})
 			if err := printf(cmd.ErrOrStderr(), "%s\n", line); err != nil {
 				return nil, nil, err
 			}
@@ -121,7 +121,7 @@ func isInFolder(path, folder string) bool {
 // sayNotes prints the notes of an experiment to standard error.
 func sayNotes(cmd call, c *experiment.Config) error {
 	for _, note := range c.Notes() {
-		heard(cmd).feed.Note(runlog.Note{Code: "experiment", Text: note, Warning: true})
+		listenerOf(cmd).feed.Note(runlog.Note{Code: "experiment", Text: note, Warning: true})
 		if err := printf(cmd.ErrOrStderr(), "note: %s\n", note); err != nil {
 			return err
 		}

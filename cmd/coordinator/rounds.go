@@ -40,7 +40,7 @@ type sampler func(context.Context, query.SampleRequest) (*query.Samples, error)
 // sampleWithProgress draws the samples of a request, and meanwhile shows its rounds on standard error and tells programs about them. The
 // error includes that of writing the rounds.
 func sampleWithProgress(cmd call, show runlog.ProgressOptions, sample sampler, asked query.SampleRequest) (*query.Samples, error) {
-	feed := heard(cmd).feed
+	feed := listenerOf(cmd).feed
 	feed.Phase(runlog.PhaseSample, 0, 0)
 	rounds := &roundTable{w: cmd.ErrOrStderr(), feed: feed, show: show}
 	asked.Each, asked.Scan = rounds.add, rounds.scan
@@ -232,9 +232,10 @@ func longerLines(r *tempering.Round, flag string) []string {
 }
 
 // verdictLines returns the verdict of a round, the comparison with known values, further warnings, and the limits of the verdict.
-func verdictLines(r *tempering.Round) []string { return saidOf(r, r.Verdict()) }
+func verdictLines(r *tempering.Round) []string { return formatVerdict(r, r.Verdict()) }
 
-func saidOf(r *tempering.Round, verdict string) (lines []string) {
+// formatVerdict is [verdictLines] with another sentence as the verdict.
+func formatVerdict(r *tempering.Round, verdict string) (lines []string) {
 	sentence := func(prefix, s string) { lines = append(lines, wrapped(prefix, s)) }
 	if r.Reference == tempering.MixtureReference && r.Search == nil {
 		sentence("reference: ", "a mixture of normal distributions, fitted to the chains, since with a single one they hardly came from one place to another")

@@ -59,7 +59,7 @@ func (r *sampleRequest) drawForContexts(cmd call) (drawn drawnStates, err error)
 		return drawn, err
 	}
 	drawn = drawnStates{Samples: len(got.Samples) / got.Dim, Out: out, Verdict: summary.Verdict, Status: summary.Status, Mixes: len(got.Unreliable) == 0, Contexts: &summary}
-	heard(cmd).feed.Tell("samples", drawn)
+	listenerOf(cmd).feed.Tell("samples", drawn)
 	if r.output == "json" {
 		return drawn, writeJSON(cmd.OutOrStdout(), []drawnStates{drawn})
 	}

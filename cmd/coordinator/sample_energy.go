@@ -210,7 +210,7 @@ func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s evaluatio
 			return last, flagErrorf("--energy", "%w", err)
 		}
 	}
-	feed := heard(cmd).feed
+	feed := listenerOf(cmd).feed
 	feed.Phase(runlog.PhaseCompile, 0, 0)
 	b, err := flags.open(cmd)
 	if err != nil {

@@ -121,14 +121,14 @@ func (r *sampleRequest) drawConditional(cmd call, show runlog.ProgressOptions) (
 	lines := []string{wrapped("log Z ", logZOfConditional(got, r.product.asked() || r.guidance != 1)), wrapped("verdict: ", got.Verdict)}
 	if t := got.Tempering; t != nil {
 		drawn.Warnings = t.Final().Warnings()
-		lines = append([]string{lines[0]}, saidOf(t.Final(), got.Verdict)...)
+		lines = append([]string{lines[0]}, formatVerdict(t.Final(), got.Verdict)...)
 		if t.Name = name; r.temperingOut != "" {
 			err = t.Write(r.temperingOut)
 		}
 	} else if r.temperingOut != "" {
 		lines = append(lines, "--tempering-out: nothing is written, since no ladder was needed")
 	}
-	heard(cmd).feed.Tell("samples", drawn)
+	listenerOf(cmd).feed.Tell("samples", drawn)
 	if r.output == "json" {
 		return drawn, errors.Join(err, writeJSON(cmd.OutOrStdout(), []drawnStates{drawn}), interrupted(got.Tempering))
 	}

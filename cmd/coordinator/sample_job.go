@@ -161,7 +161,7 @@ func (j *samplingJobFlags) open(cmd call, path string) (*sampling.Checkpoint, er
 // jobNote tells people and programs about a job. It ignores errors, since a launcher may close the output of a task that still has to save.
 func jobNote(cmd call, warning bool, format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
-	heard(cmd).feed.Note(runlog.Note{Code: "sampling", Text: text, Warning: warning})
+	listenerOf(cmd).feed.Note(runlog.Note{Code: "sampling", Text: text, Warning: warning})
 	_ = printf(cmd.ErrOrStderr(), "%s\n", text)
 }
 
@@ -176,7 +176,7 @@ func searchNotes(cmd call) func(posterior.Progress) {
 			return
 		}
 		last = time.Now()
-		heard(cmd).feed.Tell("search", p)
+		listenerOf(cmd).feed.Tell("search", p)
 		_ = printf(cmd.ErrOrStderr(), "searching for modes (%s): %d found, %d gradients\n", p.Phase, p.Modes, p.Gradients)
 	}
 }

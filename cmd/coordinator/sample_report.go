@@ -73,7 +73,7 @@ func (d *drawnEnergy) print(w io.Writer, stop *stopFlags, verbose bool) error {
 		lines = append(lines, logZLines(d.Tempering, facts.LogZ, verbose)...)
 	}
 	if d.Round != nil {
-		lines = append(lines, saidOf(d.Round, d.Verdict())...)
+		lines = append(lines, formatVerdict(d.Round, d.Verdict())...)
 	}
 	if len(d.Energy) == 0 && interrupted(d.Tempering) == nil {
 		lines = append(lines, "warning: no samples were written, since the scans ended before the first: use more --scans or a smaller --gap")

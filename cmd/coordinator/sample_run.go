@@ -121,7 +121,7 @@ func (r *sampleRequest) drawRun(cmd call, show runlog.ProgressOptions) (drawn dr
 	if got.Starts != "" {
 		drawn.Starts, drawn.Status, drawn.Advice = got.Starts, got.Status, got.Advice
 	}
-	heard(cmd).feed.Tell("samples", drawn)
+	listenerOf(cmd).feed.Tell("samples", drawn)
 	lines, err := r.runVerdictLines(cmd, got, show)
 	if err != nil {
 		return drawn, err

@@ -194,7 +194,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, file string) error {
 	if !f.quiet {
 		f.tell(stderr, plan, &o)
 	}
-	l := heard(cmd)
+	l := listenerOf(cmd)
 	l.run = f.dir
 	train := plan.Run
 	if f.budget > 0 {
@@ -272,7 +272,7 @@ func anyHas(of []sweep.Ranked, f runs.KeyFigure) bool {
 // localOptions are those of each training in this process. A training shows its own progress if only one runs at a time.
 func (f *sweepFlags) localOptions(cmd *cobra.Command, file string, parallel int) runs.Options {
 	stderr := cmd.ErrOrStderr()
-	opts := runs.Options{Version: version(), Backend: f.backend.options(stderr), Replicas: max(1, f.replicas), Spawn: runs.SpawnGoroutine, Events: heard(cmd).feed}
+	opts := runs.Options{Version: version(), Backend: f.backend.options(stderr), Replicas: max(1, f.replicas), Spawn: runs.SpawnGoroutine, Events: listenerOf(cmd).feed}
 	opts.Command = []string{"coordinator", "sweep", file}
 	for _, s := range f.sets {
 		opts.Command = append(opts.Command, "--set", s)

@@ -133,7 +133,7 @@ overwrites a file, and takes another name if it must.`,
 		if opts.Out == "" {
 			opts.Out = "runs/" + cfg.Name
 		}
-		l := heard(cmd)
+		l := listenerOf(cmd)
 		if _, err := runs.LoadExperiment(opts.Out); opts.Resume && opts.FromCut == nil && errors.Is(err, runs.ErrNoRun) {
 			opts.Resume = false // so that one command line serves every attempt of a batch job
 			if err := printf(stderr, "--resume: %s has no run yet, so one is started\n", opts.Out); err != nil {

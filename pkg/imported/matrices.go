@@ -128,7 +128,7 @@ func (b *builder) factored(x value) *derivatives.Factors {
 func (b *builder) factors(x value) (packed, pivots value) {
 	f, d := b.factored(x), x.dims()
 	packed, pivots = b.reshape(b.made(f.Packed), d...), b.reshape(b.made(f.Pivots()), d[:len(d)-1]...)
-	pivots.order = b.on(b.reshape(b.made(f.Places()), d[:len(d)-1]...))
+	pivots.order = b.on(b.reshape(b.made(f.Permutation()), d[:len(d)-1]...))
 	return packed, pivots
 }
 

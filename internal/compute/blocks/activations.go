@@ -179,7 +179,7 @@ func evenly(n *node) (float64, bool) {
 	case backends.OpTypeBroadcastInDim, backends.OpTypeReshape:
 		return evenly(n.in[0])
 	case backends.OpTypeConstant:
-		if v, ok := n.at.([]float32); ok && len(v) == 1 {
+		if v, ok := n.attributes.([]float32); ok && len(v) == 1 {
 			return float64(v[0]), true
 		}
 	}
@@ -232,8 +232,8 @@ func replace(candidates []*node, readers map[*node][]*node, replaced map[*node]*
 // replace replaces the operations that compute the activation of x, or its slope. One of the two may be missing: a graph for the gradient
 // alone does not compute the energy.
 func (a activation) replace(x *node, curves map[*node]curve, replaced map[*node]*node, added map[*node][]*node) bool {
-	value := &node{op: opActivation, in: []*node{x}, shape: x.shape, at: a.kernel}
-	slope := &node{op: opSlope, in: []*node{x}, shape: x.shape, at: a.kernel}
+	value := &node{op: opActivation, in: []*node{x}, shape: x.shape, attributes: a.kernel}
+	slope := &node{op: opSlope, in: []*node{x}, shape: x.shape, attributes: a.kernel}
 	scaledSlope := a.slope.times(symFactor.polynomial())
 	found, valued := false, false
 	for _, c := range curves {
@@ -249,7 +249,7 @@ func (a activation) replace(x *node, curves map[*node]curve, replaced map[*node]
 		case c.other == nil && valued && c.equals(a.slope): // without the activation, this is an ordinary function
 			replaced[n] = slope
 		case c.other != nil && c.equals(scaledSlope):
-			product := &node{op: backends.OpTypeMul, in: []*node{c.other, slope}, shape: n.shape, again: func(b backends.Builder, in []op) ([]op, error) {
+			product := &node{op: backends.OpTypeMul, in: []*node{c.other, slope}, shape: n.shape, replay: func(b backends.Builder, in []op) ([]op, error) {
 				out, err := b.Mul(in[0], in[1])
 				return []op{out}, err
 			}}

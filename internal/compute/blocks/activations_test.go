@@ -29,7 +29,7 @@ func (o *observed) Builder(name string) backends.Builder {
 }
 
 func (b observedBuilder) Compile(outputs []op, shardings []*backends.ShardingSpec) (backends.Executable, error) {
-	_, nodes, err := b.theirs(outputs)
+	_, nodes, err := b.unwrap(outputs)
 	if err != nil {
 		return nil, err
 	}
@@ -49,7 +49,7 @@ func TestActivationsAndTheirSlopesGetOneKernel(t *testing.T) {
 			if slices.Contains([]backends.OpType{backends.OpTypeTanh, backends.OpTypeExp, backends.OpTypeLogistic}, n.op) {
 				t.Errorf("%s: the graph still has %s", kernel, n.op)
 			}
-			if n.op == opSlope && n.at == kernel {
+			if n.op == opSlope && n.attributes == kernel {
 				kernels++
 			}
 		}

@@ -53,23 +53,23 @@ func (a *axes) join(n *node) {
 	case backends.OpTypeReshape:
 		a.reshape(n, n.in[0])
 	case backends.OpTypeTranspose:
-		for i, from := range n.at.([]int) {
+		for i, from := range n.attributes.([]int) {
 			a.same(n, i, n.in[0], from)
 		}
 	case backends.OpTypeBroadcastInDim:
-		for i, to := range n.at.([]int) {
+		for i, to := range n.attributes.([]int) {
 			a.same(n, to, n.in[0], i)
 		}
 	case backends.OpTypeReduceSum, backends.OpTypeReduceMax, backends.OpTypeReduceMin, backends.OpTypeReduceProduct:
 		to := 0
 		for i := range n.in[0].shape.Rank() {
-			if !slices.Contains(n.at.([]int), i) {
+			if !slices.Contains(n.attributes.([]int), i) {
 				a.same(n, to, n.in[0], i)
 				to++
 			}
 		}
 	case backends.OpTypeDotGeneral:
-		at, x, y := n.at.(productAt), n.in[0], n.in[1]
+		at, x, y := n.attributes.(productAttributes), n.in[0], n.in[1]
 		for i := range at.summed[0] {
 			a.same(x, at.summed[0][i], y, at.summed[1][i])
 		}
@@ -89,7 +89,7 @@ func (a *axes) join(n *node) {
 	case backends.OpTypeConcatenate:
 		for _, in := range n.in {
 			for i := range n.shape.Rank() {
-				if i != n.at.(int) {
+				if i != n.attributes.(int) {
 					a.same(n, i, in, i)
 				}
 			}
@@ -105,7 +105,7 @@ func (a *axes) join(n *node) {
 			}
 		}
 	case backends.OpTypeGather:
-		to, at := 0, n.at.(gatherAt)
+		to, at := 0, n.attributes.(gatherAttributes)
 		for i, size := range at.sizes {
 			if slices.Contains(at.collapsed, i) {
 				continue
@@ -131,8 +131,8 @@ func (a *axes) join(n *node) {
 
 // keeps reports whether a slice, a padding or a reversal does not change an axis.
 func (n *node) keeps(axis int) bool {
-	switch at := n.at.(type) {
-	case sliceAt:
+	switch at := n.attributes.(type) {
+	case sliceAttributes:
 		return at.strides[axis] == 1 && n.shape.Dimensions[axis] == n.in[0].shape.Dimensions[axis]
 	case []backends.PadAxis:
 		return axis >= len(at) || at[axis] == backends.PadAxis{}

@@ -3,8 +3,8 @@
 // caches. Each row is in its own lane of the vectors, see package lanes. If there are fewer blocks than threads, several threads share the
 // operations of a block.
 //
-// The package records a graph ([builder]), removes repeated operations ([simplified]), and divides it into stretches ([planned]): in a
-// stretch, each operation only needs the same row of its operands. The operations between the stretches work on whole arrays. There is no
+// The package records a graph ([builder]), removes repeated operations ([simplified]), and divides it into fused loops ([planned]): in a
+// fused loop, each operation only needs the same row of its operands. The operations between the fused loops work on whole arrays. There is no
 // compiler: a program is ready within milliseconds. Results have the same bits with any number of threads, and on every processor.
 package blocks
 
@@ -94,7 +94,7 @@ func (b *Backend) Fallen() map[string]int {
 
 // Compile implements [backends.Builder].
 func (b *builder) Compile(outputs []op, shardings []*backends.ShardingSpec) (backends.Executable, error) {
-	theirs, nodes, err := b.theirs(outputs)
+	wrapped, nodes, err := b.unwrap(outputs)
 	if err != nil {
 		return nil, err
 	}
@@ -103,7 +103,7 @@ func (b *builder) Compile(outputs []op, shardings []*backends.ShardingSpec) (bac
 			if err := refused([]*node{n}); err != nil {
 				return nil, err
 			}
-			return b.Builder.Compile(theirs, shardings) // this package cannot make it faster
+			return b.Builder.Compile(wrapped, shardings) // this package cannot make it faster
 		}
 	}
 	p, err := b.owner.compile(b.nodes, nodes)

@@ -189,7 +189,7 @@ func TestResultsAreTheSameBitsOnAnyThreadsAndProcessor(t *testing.T) {
 	}
 }
 
-// Operations that wait for something made elsewhere from a stretch's results must not be in that stretch.
+// Operations that wait for something made elsewhere from a fused loop's results must not be in that fused loop.
 func TestRowsThatWaitForASumOverRows(t *testing.T) {
 	r := rand.New(rand.NewPCG(5, 6))
 	in := []array{random(r, 1, 40, 3), random(r, 1, 3, 3)}

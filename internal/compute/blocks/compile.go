@@ -11,7 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
 
-// task is a part of a program: operations on whole arrays, a stretch that runs by blocks of rows, or a Go function.
+// task is a part of a program: operations on whole arrays, a fused loop that runs by blocks of rows, or a Go function.
 type task struct {
 	ops    []instr
 	blocks *blocked
@@ -136,8 +136,8 @@ func (b *Backend) compile(nodes, outputs []*node) (*program, error) {
 	p := &program{owner: b}
 	for _, s := range c.plan.steps() {
 		if s.family.rows > 0 {
-			if !c.unturned(s) {
-				c.stretch(s)
+			if !c.withoutTranspose(s) {
+				c.fusedLoop(s)
 			}
 			continue
 		}
@@ -150,7 +150,7 @@ func (b *Backend) compile(nodes, outputs []*node) (*program, error) {
 		for _, n := range s.nodes {
 			c.single(n)
 			if n.op == backends.OpTypeParameter {
-				p.inputs = append(p.inputs, input{number: n.at.(int), port: port{ref: c.where[n], shape: n.shape}})
+				p.inputs = append(p.inputs, input{number: n.attributes.(int), port: port{ref: c.where[n], shape: n.shape}})
 			}
 		}
 	}
@@ -164,10 +164,10 @@ func (b *Backend) compile(nodes, outputs []*node) (*program, error) {
 	return p, nil
 }
 
-// stretch adds a task that runs the operations of a stretch by blocks of rows.
-func (c *compiler) stretch(s stretch) {
+// fusedLoop adds a task that runs the operations of a fused loop by blocks of rows.
+func (c *compiler) fusedLoop(s fusedLoop) {
 	e := &emitter{compiler: c, family: s.family, values: map[*node]value{}, uses: map[*node]int{}, inside: map[*node]bool{}, spread: map[*node]ref{},
-		curves: map[curveKey][2]value{}, angles: map[curveKey]bool{}, turns: map[turnKey]ref{}, fused: map[*node]bool{}, near: map[*node]bool{}}
+		curves: map[curveKey][2]value{}, angles: map[curveKey]bool{}, transposes: map[transposeKey]ref{}, fused: map[*node]bool{}, near: map[*node]bool{}}
 	sums, widest, total := false, 1, 0.0
 	for _, n := range s.nodes {
 		e.inside[n] = true
@@ -189,19 +189,19 @@ func (c *compiler) stretch(s stretch) {
 	}
 	e.vectors = vectorsOf(s.family.rows, widest, total)
 	blocks := (s.family.rows + e.vectors*lanes.Lanes - 1) / (e.vectors * lanes.Lanes)
-	task := &blocked{blocks: blocks, sums: sums, seats: c.owner.threads, work: total}
+	task := &blocked{blocks: blocks, sums: sums, partitions: c.owner.threads, work: total}
 	if sums {
-		room := widest * e.vectors * vector * 8 // approximate bytes of a seat
-		task.seats = min(blocks, max(2, min(16, blocks/4)), max(1, (128<<20)/room))
+		room := widest * e.vectors * vector * 8 // approximate bytes of a workspace
+		task.partitions = min(blocks, max(2, min(16, blocks/4)), max(1, (128<<20)/room))
 	}
 	if len(e.near) == 0 && widest*e.vectors*vector <= 128<<10 { // else arrays leave the caches, and neighbouring pixels share weights already
 		e.vectors *= task.join(e.joinedVectors(s.nodes)/e.vectors, c.owner.threads)
 	}
 	if !sums {
-		task.seats = min(task.seats, task.blocks)
+		task.partitions = min(task.partitions, task.blocks)
 	}
 	task.work *= float64(task.blocks*e.vectors*lanes.Lanes) / float64(s.family.rows) // the last block has all its rows
-	e.seats = task.seats
+	e.partitions = task.partitions
 	e.fuse(s.nodes)
 	for _, n := range s.nodes {
 		if e.fused[n] {
@@ -225,7 +225,7 @@ func (c *compiler) stretch(s stretch) {
 // tokenVectors is the number of vectors up to which blocks with a sum over tokens are joined, on every processor.
 const tokenVectors = 2
 
-// joinedVectors returns the number of vectors up to which the blocks of a stretch are joined. It is the fastest one for the instruction
+// joinedVectors returns the number of vectors up to which the blocks of a fused loop are joined. It is the fastest one for the instruction
 // set, unless it affects the result: a product that sums over rows and tokens adds token by token within a block, see [emitter.sum].
 func (e *emitter) joinedVectors(nodes []*node) int {
 	for _, n := range nodes {
@@ -233,7 +233,7 @@ func (e *emitter) joinedVectors(nodes []*node) int {
 			continue
 		}
 		dims, _ := e.rowDims(n.in[0])
-		if size(pickDims(dims, n.at.(productAt).summed[0])) > 1 {
+		if size(pickDims(dims, n.attributes.(productAttributes).summed[0])) > 1 {
 			return tokenVectors
 		}
 	}
@@ -241,12 +241,12 @@ func (e *emitter) joinedVectors(nodes []*node) int {
 }
 
 // join makes one block of up to maxBlocks neighbouring ones, and returns how many it joined. Large blocks have faster products, and read
-// and write sums over rows less often. Results keep their bits: with sums, each seat still gets the same rows. Without them, there are at
+// and write sums over rows less often. Results keep their bits: with sums, each partition still gets the same rows. Without them, there are at
 // least two blocks for each thread.
 func (b *blocked) join(maxBlocks, threads int) int {
 	joined := 1
 	for ; 2*joined <= maxBlocks; joined *= 2 {
-		if b.sums && !evenShares(b.blocks, b.seats) || !b.sums && b.blocks < 4*threads {
+		if b.sums && !evenShares(b.blocks, b.partitions) || !b.sums && b.blocks < 4*threads {
 			break
 		}
 		b.blocks = (b.blocks + 1) / 2
@@ -254,10 +254,10 @@ func (b *blocked) join(maxBlocks, threads int) int {
 	return joined
 }
 
-// evenShares reports whether each seat has an even number of blocks, see blocked.from.
-func evenShares(blocks, seats int) bool {
-	for i := range seats + 1 {
-		if i*blocks/seats%2 != 0 {
+// evenShares reports whether each partition has an even number of blocks, see blocked.from.
+func evenShares(blocks, partitions int) bool {
+	for i := range partitions + 1 {
+		if i*blocks/partitions%2 != 0 {
 			return false
 		}
 	}

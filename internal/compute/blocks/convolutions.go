@@ -15,7 +15,7 @@ const taps = 9
 // neighbourhoods gives the images [rows, height, width, channels] whose 3×3 neighbours a Concatenate puts next to each other, tap by tap; nil if it is
 // something else. A convolution is a product with such an array, nine times as large as the images, which then need not be made.
 func neighbourhoods(n *node) *node {
-	if n.op != backends.OpTypeConcatenate || len(n.in) != taps || n.shape.DType != dtypes.Float32 || n.shape.Rank() != 4 || n.at.(int) != 3 {
+	if n.op != backends.OpTypeConcatenate || len(n.in) != taps || n.shape.DType != dtypes.Float32 || n.shape.Rank() != 4 || n.attributes.(int) != 3 {
 		return nil
 	}
 	var padded *node
@@ -24,7 +24,7 @@ func neighbourhoods(n *node) *node {
 			return nil
 		}
 		padded = in.in[0]
-		if at := in.at.(sliceAt); !slices.Equal(at.starts, []int{0, tap / 3, tap % 3, 0}) || !slices.Equal(at.strides, []int{1, 1, 1, 1}) {
+		if at := in.attributes.(sliceAttributes); !slices.Equal(at.starts, []int{0, tap / 3, tap % 3, 0}) || !slices.Equal(at.strides, []int{1, 1, 1, 1}) {
 			return nil
 		}
 	}
@@ -33,14 +33,15 @@ func neighbourhoods(n *node) *node {
 	}
 	x, around := padded.in[0], backends.PadAxis{Start: 1, End: 1}
 	fill, known := evenly(padded.in[1])
-	axes := append(slices.Clone(padded.at.([]backends.PadAxis)), make([]backends.PadAxis, 4)...)[:4]
+	axes := append(slices.Clone(padded.attributes.([]backends.PadAxis)), make([]backends.PadAxis, 4)...)[:4]
 	if !known || fill != 0 || !slices.Equal(axes, []backends.PadAxis{{}, around, around, {}}) || !slices.Equal(x.shape.Dimensions[:3], n.shape.Dimensions[:3]) {
 		return nil
 	}
 	return x
 }
 
-// separated gives each product neighbourhoods of its own: they cost nothing where one product reads them, and would be stored between stretches.
+// separated gives each product neighbourhoods of its own: they cost nothing where one product reads them, and would be stored between fused
+// loops.
 func separated(nodes []*node) (all []*node) {
 	for _, n := range nodes {
 		if n.op == backends.OpTypeDotGeneral && n.in[0].op == opNeighbours {
@@ -82,7 +83,7 @@ func (e *emitter) convolutions(nodes []*node) {
 			continue
 		}
 		dims, row := e.rowDims(n.in[0])
-		at := n.at.(productAt)
+		at := n.attributes.(productAttributes)
 		if row != 0 || dims[0] != 1 || len(at.batch[0]) > 0 {
 			continue
 		}
@@ -109,7 +110,7 @@ func (e *emitter) images(n *node) (v value, height, width, channels int) {
 // convolved is the product of neighbourhoods with weights.
 func (e *emitter) convolved(n *node, dims []int, bias *node) value {
 	v, height, width, channels := e.images(n.in[0])
-	w, summed := n.in[1], n.at.(productAt).summed[1]
+	w, summed := n.in[1], n.attributes.(productAttributes).summed[1]
 	outputs := w.shape.Size() / (taps * channels)
 	panels := (outputs + lanes.Panel - 1) / lanes.Panel
 	out := e.room((height*width-1)*outputs + panels*lanes.Panel)
@@ -130,20 +131,20 @@ func (e *emitter) kernelSum(n *node) {
 	other := e.own(e.operand(n.in[1]))
 	columns := other.features() / (height * across)
 	width := (columns + lanes.Lanes - 1) / lanes.Lanes
-	sums := e.adding(taps * channels * width * vector)
+	sums := e.partialSums(taps * channels * width * vector)
 	e.cleared = append(e.cleared, sums.place)
-	turned := e.turned(value{other.ref, []int{height * across, columns}, false}, height*across, width, width)
+	transposed := e.transposed(value{other.ref, []int{height * across, columns}, false}, height*across, width, width)
 	// Few rows of pixels at once, so that all taps and channels find them in a near cache.
 	step := max(1, (64<<10)/(across*e.vectors*lanes.Lanes*width*vector))
 	for first := 0; first < height; first += step {
 		for tap := range taps {
 			for c := 0; c < channels; c += lanes.Panel {
-				e.add(instr{kernel: lanes.ConvolveAcross, out: sums.plus((tap*channels + c) * width * vector), a: v.plus(c * e.feature()), b: turned,
+				e.add(instr{kernel: lanes.ConvolveAcross, out: sums.plus((tap*channels + c) * width * vector), a: v.plus(c * e.feature()), b: transposed,
 					op: lanes.Op{N: int64(min(lanes.Panel, channels-c)), M: int64(e.vectors), X: int64(e.family.rows), Y: int64(width), Z: int64(channels),
 						FA: int32(height), VA: int32(across), FB: int32(first), VB: int32(min(step, height-first)), FC: int32(tap)}})
 			}
 		}
 	}
 	order := walk([]int{taps * channels, columns}, []int{width * lanes.Lanes, 1}, 0)
-	e.after = append(e.after, func() { e.rearranged(e.result(n), e.added(sums), order) })
+	e.after = append(e.after, func() { e.rearranged(e.result(n), e.sumOfPartitions(sums), order) })
 }

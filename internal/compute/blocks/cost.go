@@ -64,7 +64,7 @@ func (b *Backend) weigh(p *plan) {
 		switch n.op {
 		case backends.OpTypeDotGeneral:
 			c.products += w
-			if len(n.at.(productAt).batch[0]) > 0 {
+			if len(n.attributes.(productAttributes).batch[0]) > 0 {
 				c.pairs += w
 			}
 			if n.in[0].op == opNeighbours {

@@ -24,11 +24,11 @@ var comparisons = map[backends.OpType]bool{
 
 // made adds an operation that always has code in this package.
 func (s *simplifier) made(kind backends.OpType, dtype dtypes.DType, dims []int, at any, in ...*node) *node {
-	return s.add(&node{op: kind, in: in, shape: shapes.Make(dtype, dims...), at: at})
+	return s.add(&node{op: kind, in: in, shape: shapes.Make(dtype, dims...), attributes: at})
 }
 
 func (s *simplifier) constant(values []float32, dims ...int) *node {
-	return s.add(&node{op: backends.OpTypeConstant, shape: shapes.Make(dtypes.Float32, dims...), at: values, again: func(b backends.Builder, _ []op) ([]op, error) {
+	return s.add(&node{op: backends.OpTypeConstant, shape: shapes.Make(dtypes.Float32, dims...), attributes: values, replay: func(b backends.Builder, _ []op) ([]op, error) {
 		out, err := b.Constant(values, dims...)
 		return []op{out}, err
 	}})
@@ -60,7 +60,7 @@ func (s *simplifier) inFloats(n *node) *node {
 		}
 	case backends.OpTypeBroadcastInDim:
 		if x := s.inFloats(n.in[0]); x != nil {
-			return s.made(n.op, dtypes.Float32, dims, n.at, x)
+			return s.made(n.op, dtypes.Float32, dims, n.attributes, x)
 		}
 	case backends.OpTypeConvertDType:
 		x := n.in[0]
@@ -69,7 +69,7 @@ func (s *simplifier) inFloats(n *node) *node {
 			return s.made(n.op, dtypes.Float32, dims, nil, x)
 		case x.shape.DType != dtypes.Float32:
 			return nil
-		case n.at == exactly{}:
+		case n.attributes == exactly{}:
 			return x
 		}
 		return s.truncated(x, float32(math.Exp2(float64(8*n.shape.DType.Size()-1))))
@@ -101,7 +101,7 @@ func (s *simplifier) compared(n *node) *node {
 
 // extreme returns the first place of the largest or smallest number along an axis. NaN counts as infinity, so that it is found.
 func (s *simplifier) extreme(n *node) *node {
-	at, x := n.at.(extremeAt), n.in[0]
+	at, x := n.attributes.(extremeAttributes), n.in[0]
 	if f := s.inFloats(x); f != nil {
 		x = f
 	}
@@ -140,6 +140,6 @@ func (s *simplifier) anyOrAll(n *node) *node {
 		kind = backends.OpTypeReduceMin
 	}
 	x := s.made(backends.OpTypeConvertDType, dtypes.Float32, n.in[0].shape.Dimensions, nil, n.in[0])
-	x = s.made(kind, dtypes.Float32, n.shape.Dimensions, n.at, x)
+	x = s.made(kind, dtypes.Float32, n.shape.Dimensions, n.attributes, x)
 	return s.made(backends.OpTypeNotEqual, dtypes.Bool, n.shape.Dimensions, nil, x, s.constant([]float32{0}))
 }

@@ -6,10 +6,10 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
 
-// This file has the stretches whose rows are single numbers, such as an optimizer's step. A block of them is a piece of each array as it is,
+// This file has the fused loops whose rows are single numbers, such as an optimizer's step. A block of them is a piece of each array as it is,
 // so a formula can read and write the arrays themselves, where copies into the block and out of it would take as long as the arithmetic.
 
-// direct is a formula that replaces all operations of a stretch in its full blocks.
+// direct is a formula that replaces all operations of a fused loop in its full blocks.
 type direct struct {
 	instr
 	blocks int // that are full

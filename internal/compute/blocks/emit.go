@@ -19,25 +19,25 @@ type value struct {
 
 func (v value) features() int { return size(v.dims) }
 
-// emitter writes the instructions of a stretch.
+// emitter writes the instructions of a fused loop.
 type emitter struct {
 	*compiler
-	family  family
-	vectors int // of a block
-	values  map[*node]value
-	block   []instr
-	after   []func() // functions that add the operations after the blocks
-	seats   int
-	uses    map[*node]int         // how often the operations of this stretch use each node
-	inside  map[*node]bool        // nodes that are computed in this stretch
-	spread  map[*node]ref         // uniform operands, with each number in a vector
-	curves  map[curveKey][2]value // activations and their slopes
-	turns   map[turnKey]ref       // values that are turned already
-	angles  map[curveKey]bool     // sines and cosines of this stretch
-	cleared []*place              // sums over rows that start with zeros
-	folded  []*place              // large sums over rows, see [emitter.adding]
-	fused   map[*node]bool        // operations that the one that reads them includes
-	near    map[*node]bool        // neighbourhoods that are not made, see convolutions
+	family     family
+	vectors    int // of a block
+	values     map[*node]value
+	block      []instr
+	after      []func() // functions that add the operations after the blocks
+	partitions int
+	uses       map[*node]int         // how often the operations of this fused loop use each node
+	inside     map[*node]bool        // nodes that are computed in this fused loop
+	spread     map[*node]ref         // uniform operands, with each number in a vector
+	curves     map[curveKey][2]value // activations and their slopes
+	transposes map[transposeKey]ref  // values that are transposed already
+	angles     map[curveKey]bool     // sines and cosines of this fused loop
+	cleared    []*place              // sums over rows that start with zeros
+	folded     []*place              // large sums over rows, see [emitter.partialSums]
+	fused      map[*node]bool        // operations that the one that reads them includes
+	near       map[*node]bool        // neighbourhoods that are not made, see convolutions
 }
 
 type panelKey struct {
@@ -79,7 +79,7 @@ func (e *emitter) feature() int { return e.vectors * vector } // bytes
 
 // room returns a new array for a number of features in the block's memory.
 func (e *emitter) room(features int) ref {
-	return ref{&place{space: inSeat, bytes: (features) * e.feature()}, 0}
+	return ref{&place{space: inWorkspace, bytes: (features) * e.feature()}, 0}
 }
 
 func (e *emitter) add(i instr) { e.block = append(e.block, i) }
@@ -94,7 +94,8 @@ func (e *emitter) rowDims(n *node) (dims []int, row int) {
 	return dims, row
 }
 
-// operand returns an operand of an operation of the stretch: it was computed in the stretch, is loaded from outside, or is the same for all rows.
+// operand returns an operand of an operation of the fused loop: it was computed in the fused loop, is loaded from outside, or is the same
+// for all rows.
 func (e *emitter) operand(n *node) value {
 	if v, ok := e.values[n]; ok {
 		return v
@@ -220,7 +221,7 @@ func (e *emitter) write(n *node) {
 	case backends.OpTypeConcatenate:
 		out = e.joined(n, dims)
 	case backends.OpTypeReduceSum, backends.OpTypeReduceProduct, backends.OpTypeReduceMax, backends.OpTypeReduceMin:
-		out = e.reduced(n.op, e.operand(n.in[0]), n.at.([]int), dims)
+		out = e.reduced(n.op, e.operand(n.in[0]), n.attributes.([]int), dims)
 	case backends.OpTypeConvertDType:
 		k := lanes.Copy
 		switch from, to := n.in[0].shape.DType, n.shape.DType; {
@@ -245,9 +246,9 @@ func (e *emitter) write(n *node) {
 		v := e.operand(n.in[0])
 		out = e.own(e.moved(v, places(n, dims, v.dims, row), dims, e.zeros(lanes.Lanes)))
 	case opActivation:
-		out = e.activated(n.in[0], n.at.(lanes.Kernel))[0]
+		out = e.activated(n.in[0], n.attributes.(lanes.Kernel))[0]
 	case opSlope:
-		out = e.activated(n.in[0], n.at.(lanes.Kernel))[1]
+		out = e.activated(n.in[0], n.attributes.(lanes.Kernel))[1]
 	case backends.OpTypeSin, backends.OpTypeCos:
 		out = e.sine(n, dims)
 	default:
@@ -307,7 +308,7 @@ func (e *emitter) together(n *node, dims []int) (value, bool) {
 	return value{}, false
 }
 
-// fuse finds the operations that another operation of the stretch can include.
+// fuse finds the operations that another operation of the fused loop can include.
 func (e *emitter) fuse(nodes []*node) {
 	taken := map[*node]bool{}
 	for _, n := range nodes {
@@ -340,14 +341,14 @@ func (e *emitter) biased(product, bias *node) bool {
 	}
 	_, x := e.rowDims(product.in[0])
 	_, y := e.rowDims(product.in[1])
-	outputs := product.in[1].shape.Size() / size(pickDims(product.in[1].shape.Dimensions, product.at.(productAt).summed[1]))
+	outputs := product.in[1].shape.Size() / size(pickDims(product.in[1].shape.Dimensions, product.attributes.(productAttributes).summed[1]))
 	last := bias.shape.Dimensions
 	return x >= 0 && y < 0 && bias.shape.Size() == outputs && len(last) > 0 && last[len(last)-1] == outputs
 }
 
 // joined concatenates the operands.
 func (e *emitter) joined(n *node, dims []int) value {
-	axis := n.at.(int)
+	axis := n.attributes.(int)
 	lead, rest := size(dims[:axis]), size(dims[axis+1:])
 	out, at := value{e.room(size(dims)), dims, false}, 0
 	for _, in := range n.in {

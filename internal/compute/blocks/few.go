@@ -11,12 +11,12 @@ const maxFewProducts = 1 << 16
 
 // areFew reports whether a matrix product is so small that plain Go is fast enough.
 func areFew(n *node) bool {
-	return n.shape.DType == dtypes.Float32 && n.shape.Size()*size(pickDims(n.in[0].shape.Dimensions, n.at.(productAt).summed[0])) <= maxFewProducts
+	return n.shape.DType == dtypes.Float32 && n.shape.Size()*size(pickDims(n.in[0].shape.Dimensions, n.attributes.(productAttributes).summed[0])) <= maxFewProducts
 }
 
-// fewProducts computes a small matrix product for which there is no stretch. It adds in order.
+// fewProducts computes a small matrix product for which there is no fused loop. It adds in order.
 func (c *compiler) fewProducts(n *node) {
-	at, out := n.at.(productAt), c.result(n)
+	at, out := n.attributes.(productAttributes), c.result(n)
 	var in [2]ref
 	var batch, free, summed [2][]int32 // places relative to each other
 	for side, x := range n.in {
@@ -45,7 +45,7 @@ func (c *compiler) fewProducts(n *node) {
 
 // addsRows reports whether a ScatterSum adds whole rows to those of an array, by their numbers.
 func addsRows(n *node) bool {
-	at, x, indices, rows := n.at.(scatterAt), n.in[0].shape, n.in[1].shape, n.in[2].shape
+	at, x, indices, rows := n.attributes.(scatterAttributes), n.in[0].shape, n.in[1].shape, n.in[2].shape
 	if x.DType != dtypes.Float32 || indices.DType != dtypes.Int32 || !slices.Equal(at.places, []int{0}) || !slices.Equal(at.inserted, []int{0}) ||
 		at.indexAxis < indices.Rank()-1 || at.indexAxis < indices.Rank() && indices.Dimensions[at.indexAxis] != 1 {
 		return false

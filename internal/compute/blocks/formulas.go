@@ -165,7 +165,7 @@ func shrink(ops []instr) {
 				if short[t.place] {
 					t.strip = 0
 				}
-				whole := t.place != nil && t.space == inSeat && *t == evenTerm(ref{t.place, 0}, vector)
+				whole := t.place != nil && t.space == inWorkspace && *t == evenTerm(ref{t.place, 0}, vector)
 				if ends && whole && !slices.Contains(free, t.place) {
 					free = append(free, t.place)
 				}
@@ -194,10 +194,10 @@ func fromStrip(steps []step, first int) []step {
 	return steps
 }
 
-// placed returns the address of steps for a seat.
-func (f *frame) placed(steps []step, seat int) unsafe.Pointer {
+// placed returns the address of steps for a workspace.
+func (f *frame) placed(steps []step, workspace int) unsafe.Pointer {
 	at := func(t term) lanes.Operand {
-		return lanes.Operand{At: f.address(t.ref, seat), Strip: int64(t.strip), Second: int32(t.second), Third: int32(t.third)}
+		return lanes.Operand{At: f.address(t.ref, workspace), Strip: int64(t.strip), Second: int32(t.second), Third: int32(t.third)}
 	}
 	all := make([]lanes.Step, len(steps))
 	for i, s := range steps {

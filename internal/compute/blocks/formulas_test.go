@@ -75,7 +75,7 @@ func TestFormulasHaveTheBitsOfSingleOperations(t *testing.T) {
 	}
 }
 
-// Sums of whole arrays and choices between their rows need no stretch.
+// Sums of whole arrays and choices between their rows need no fused loop.
 func TestWideRowsAreChosenWhereTheyAre(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 4))
 	in := []array{random(r, 1, 35), random(r, 1, 35, 3*minWideFeatures), random(r, 1, 35, 3*minWideFeatures), random(r, 1, 35)}
@@ -85,7 +85,7 @@ func TestWideRowsAreChosenWhereTheyAre(t *testing.T) {
 	}
 	ours := watched{New(inner(t), plainBuilder, 1), func(p *program) {
 		if slices.ContainsFunc(p.tasks, func(t task) bool { return t.blocks != nil }) {
-			t.Error("the program has a stretch")
+			t.Error("the program has a fused loop")
 		}
 	}}
 	if got, want := evaluate(ours, in, build), evaluate(inner(t), in, build); !slices.EqualFunc(got, want, slices.Equal) {

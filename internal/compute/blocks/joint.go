@@ -8,7 +8,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
 
-// stageBarrier runs the stages of blocks on several threads, with work stealing. It is used when a stretch ([blocked]) has too few blocks to
+// stageBarrier runs the stages of blocks on several threads, with work stealing. It is used when a fused loop ([blocked]) has too few blocks to
 // give every thread its own.
 //
 // A step is one stage of one block. It consists of independent pieces, one for each thread, and the next step begins when all of them are
@@ -99,25 +99,25 @@ func (s *stageBarrier) park(step int) {
 	}
 }
 
-// inStages returns the work of each thread in a stretch whose blocks are divided into stages; thread 0 is the caller. The function reports
-// whether the thread stayed to the end. Each seat, a fixed range of the blocks with its own partial sums, gets a barrier.
+// inStages returns the work of each thread in a fused loop whose blocks are divided into stages; thread 0 is the caller. The function reports
+// whether the thread stayed to the end. Each partition, a fixed range of the blocks with its own partial sums, gets a barrier.
 func (b *blocked) inStages(f *frame, set *lanes.Set, ops [][]lanes.Op) func(thread int) bool {
 	stages := len(b.emptyPieces)
-	for seat := range b.seats {
-		b.begin(f, ops[seat], seat)
-		barrier := &f.barriers[seat]
-		barrier.steps = (b.from(seat+1) - b.from(seat)) * stages
+	for partition := range b.partitions {
+		b.begin(f, ops[partition], partition)
+		barrier := &f.barriers[partition]
+		barrier.steps = (b.from(partition+1) - b.from(partition)) * stages
 		barrier.pieces, barrier.emptyPieces, barrier.spinLimits = b.pieces, b.emptyPieces, b.spinLimits
 		barrier.run = func(step, piece int) {
-			block, stage := b.from(seat)+step/stages, step%stages
-			b.run(set, ops[seat], block, stage*b.pieces+piece)
+			block, stage := b.from(partition)+step/stages, step%stages
+			b.run(set, ops[partition], block, stage*b.pieces+piece)
 		}
 		barrier.beginStep(0)
 	}
 	return func(thread int) bool {
-		for i := range b.seats { // A thread begins at its own seat, and then helps at the others.
-			seat, ownPiece := (thread+i)%b.seats, (thread/b.seats+i)%b.pieces
-			if !f.barriers[seat].work(ownPiece, thread == 0) {
+		for i := range b.partitions { // A thread begins at its own partition, and then helps at the others.
+			partition, ownPiece := (thread+i)%b.partitions, (thread/b.partitions+i)%b.pieces
+			if !f.barriers[partition].work(ownPiece, thread == 0) {
 				return false
 			}
 		}

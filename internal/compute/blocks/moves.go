@@ -71,17 +71,17 @@ func places(n *node, to, from []int, row int) []int32 {
 	case backends.OpTypeReshape:
 		return walk(to, strides(to), 0)
 	case backends.OpTypeTranspose:
-		for i, a := range n.at.([]int) {
+		for i, a := range n.attributes.([]int) {
 			step[i] = in[a]
 		}
 	case backends.OpTypeBroadcastInDim:
-		for i, a := range n.at.([]int) {
+		for i, a := range n.attributes.([]int) {
 			if from[i] > 1 {
 				step[a] = in[i]
 			}
 		}
 	case backends.OpTypeSlice:
-		at := n.at.(sliceAt)
+		at := n.attributes.(sliceAttributes)
 		for i := range to {
 			if step[i] = in[i]; i != row {
 				step[i], base = in[i]*at.strides[i], base+at.starts[i]*in[i]
@@ -89,14 +89,14 @@ func places(n *node, to, from []int, row int) []int32 {
 		}
 	case backends.OpTypeReverse:
 		for i := range to {
-			if step[i] = in[i]; slices.Contains(n.at.([]int), i) {
+			if step[i] = in[i]; slices.Contains(n.attributes.([]int), i) {
 				step[i], base = -in[i], base+(from[i]-1)*in[i]
 			}
 		}
 	case opNeighbours:
 		return neighbourPlaces(to, from)
 	case backends.OpTypePad:
-		return padPlaces(n.at.([]backends.PadAxis), to, from)
+		return padPlaces(n.attributes.([]backends.PadAxis), to, from)
 	case backends.OpTypeGather:
 		return gatherPlaces(n, to, from)
 	default:
@@ -137,7 +137,7 @@ func constants(n *node) []int {
 	case backends.OpTypeReshape:
 		return constants(n.in[0])
 	case backends.OpTypeConstant:
-		switch v := n.at.(type) {
+		switch v := n.attributes.(type) {
 		case []int32:
 			return wide(v)
 		case []int64:
@@ -157,7 +157,7 @@ func wide[T int32 | int64](v []T) []int {
 
 // gatherPlaces returns the places for a Gather with constant indices. As on XLA, an index beyond the end selects the last entry.
 func gatherPlaces(n *node, to, from []int) []int32 {
-	at, indices, shape := n.at.(gatherAt), constants(n.in[1]), n.in[1].shape.Dimensions
+	at, indices, shape := n.attributes.(gatherAttributes), constants(n.in[1]), n.in[1].shape.Dimensions
 	if indices == nil {
 		return nil
 	}

@@ -12,18 +12,19 @@ import (
 type space int
 
 const (
-	inFrame  space = iota // in the memory of a call
-	inSeat                // in the memory of each seat, which works on one block at a time
-	fixed                 // created once, and then only read
-	external              // in the buffer of an argument or a result
+	inFrame     space = iota // in the memory of a call
+	inWorkspace              // in the scratch memory of each thread, which has one block at a time
+	fixed                    // created once, and then only read
+	external                 // in the buffer of an argument or a result
 )
 
-// place is a piece of memory. It is in use from the first to the last step that refers to it; in a seat, from the first to the last instruction.
+// place is a piece of memory. It is in use from the first to the last step that refers to it; in a workspace, from the first to the last
+// instruction.
 type place struct {
 	space       space
 	bytes       int
 	first, last int
-	each        int            // bytes for each seat, if the seats have separate pieces
+	each        int            // bytes for each partition, if the partitions have separate pieces
 	at          int            // set when it is known how long each place is in use
 	base        unsafe.Pointer // address of a fixed place
 	number      int            // among the external places
@@ -43,8 +44,8 @@ type instr struct {
 	kernel             lanes.Kernel
 	out, a, b, c, d, e ref
 	op                 lanes.Op
-	begins             bool   // a sum over rows: the first block of a seat does not add to anything
-	ends               bool   // an Across whose last block of a seat adds to the sums of the first seat, see [emitter.adding]
+	begins             bool   // a sum over rows: the first block of a partition does not add to anything
+	ends               bool   // an Across whose last block of a partition adds to the sums of the first partition, see [emitter.partialSums]
 	steps              []step // of a formula
 	step               int    // of a load or a store that has a direct form, see [directOf]
 }

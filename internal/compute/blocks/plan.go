@@ -8,8 +8,8 @@ import (
 	"github.com/gomlx/gomlx/backends"
 )
 
-// stretch is a part of a graph. All its operations run on one block of rows before the next block starts.
-type stretch struct {
+// fusedLoop is a part of a graph. All its operations run on one block of rows before the next block starts.
+type fusedLoop struct {
 	family  family
 	foreign bool // runs on GoMLX's Go backend
 	nodes   []*node
@@ -29,7 +29,7 @@ type plan struct {
 	left     []*node // nodes whose work does not belong to a family yet
 }
 
-// minLoopWork is the smallest work in nanoseconds for which a stretch is worth it.
+// minLoopWork is the smallest work in nanoseconds for which a fused loop is worth it.
 const minLoopWork = 5
 
 func planned(nodes []*node) *plan {
@@ -130,7 +130,7 @@ func (p *plan) count(n *node, found func(root, rows int)) {
 	}
 }
 
-// prune removes operations that only move numbers from outside the stretch: they can run once on whole arrays, or need no work at all.
+// prune removes operations that only move numbers from outside the fused loop: they can run once on whole arrays, or need no work at all.
 func (p *plan) prune() {
 	for _, n := range p.nodes {
 		if p.family[n.id] < 0 || work(n) > 0 || n.op == backends.OpTypeBroadcastInDim || n.op == opNeighbours {
@@ -142,13 +142,13 @@ func (p *plan) prune() {
 	}
 }
 
-// joined reports whether an operand is computed in the same stretch, just before n.
+// joined reports whether an operand is computed in the same fused loop, just before n.
 func (p *plan) joined(in, n *node) bool {
 	return p.family[n.id] >= 0 && p.family[in.id] == p.family[n.id] && !p.sums[in.id] && !p.counts(n)
 }
 
-// counts reports whether a node sums one number of each row, such as its accepted proposals. That is cheap to store, and to sum afterwards: if a stretch has no
-// sums, any thread can take any block, and so a faster one takes more.
+// counts reports whether a node sums one number of each row, such as its accepted proposals. That is cheap to store, and to sum afterwards:
+// if a fused loop has no sums, any thread can take any block, and so a faster one takes more.
 //
 // The exception is the norm of a long vector, whose squares would take longer to store than to sum.
 func (p *plan) counts(n *node) bool {
@@ -160,8 +160,8 @@ func (p *plan) counts(n *node) bool {
 	return !norm
 }
 
-// order assigns levels to the operations: an operand from another stretch, or one that is computed as a whole array, has a lower level. So
-// no stretch waits for a result that needs the stretch itself. Each operation runs as late as possible, which keeps those of a stretch
+// order assigns levels to the operations: an operand from another fused loop, or one that is computed as a whole array, has a lower level. So
+// no fused loop waits for a result that needs the fused loop itself. Each operation runs as late as possible, which keeps those of a fused loop
 // together.
 func (p *plan) order() {
 	last := make([]int, len(p.nodes))
@@ -192,15 +192,15 @@ func (p *plan) apart(in, n *node) int {
 	return 1
 }
 
-// steps returns the operations in the order in which they run: single operations on whole arrays, and stretches.
-func (p *plan) steps() (all []stretch) {
+// steps returns the operations in the order in which they run: single operations on whole arrays, and fused loops.
+func (p *plan) steps() (all []fusedLoop) {
 	type key struct{ level, family int }
-	groups := map[key]*stretch{}
+	groups := map[key]*fusedLoop{}
 	var order []key
 	for _, n := range p.nodes {
 		k := key{p.level[n.id], p.family[n.id]}
 		if groups[k] == nil {
-			s := &stretch{}
+			s := &fusedLoop{}
 			if s.foreign = k.family == foreign; k.family >= 0 && !s.foreign {
 				s.family = p.families[k.family]
 			}

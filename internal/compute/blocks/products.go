@@ -10,7 +10,7 @@ import (
 
 // freeAxes returns the axes of an operand that a product neither sums over nor pairs.
 func freeAxes(n *node, side int) (free []int) {
-	p := n.at.(productAt)
+	p := n.attributes.(productAttributes)
 	for a := range n.in[side].shape.Rank() {
 		if !slices.Contains(p.summed[side], a) && !slices.Contains(p.batch[side], a) {
 			free = append(free, a)
@@ -32,7 +32,7 @@ func (e *emitter) product(n *node, dims []int, bias *node) value {
 	if e.near[n.in[0]] {
 		return e.convolved(n, dims, bias)
 	}
-	p := n.at.(productAt)
+	p := n.attributes.(productAttributes)
 	side := 0
 	_, x := e.rowDims(n.in[0])
 	_, y := e.rowDims(n.in[1])
@@ -118,7 +118,7 @@ func (e *emitter) packed(w *node, outputs, inputs []int) ref {
 
 // pairs multiplies two values of each row, for each entry of their common axes.
 func (e *emitter) pairs(n *node, dims []int) value {
-	p := n.at.(productAt)
+	p := n.attributes.(productAttributes)
 	var in [2]value
 	for side := range in {
 		free := freeAxes(n, side)
@@ -134,7 +134,7 @@ func (e *emitter) pairs(n *node, dims []int) value {
 	return value{out, dims, false}
 }
 
-// sum adds the rows of a block to a sum over all rows. Each seat has its own sums, which are added in order after the last block.
+// sum adds the rows of a block to a sum over all rows. Each partition has its own sums, which are added in order after the last block.
 func (e *emitter) sum(n *node) {
 	if n.op == backends.OpTypeReduceSum {
 		e.total(n)
@@ -144,7 +144,7 @@ func (e *emitter) sum(n *node) {
 		e.kernelSum(n)
 		return
 	}
-	p := n.at.(productAt)
+	p := n.attributes.(productAttributes)
 	var in [2]value
 	for side := range in {
 		free := freeAxes(n, side)
@@ -161,14 +161,14 @@ func (e *emitter) sum(n *node) {
 	}
 	rows, columns := left.dims[1], right.dims[1]
 	width := (columns + lanes.Lanes - 1) / lanes.Lanes
-	sums := e.adding((rows + lanes.Panel - 1) / lanes.Panel * lanes.Panel * width * vector)
-	turned := e.turned(right, times, width, 1)
+	sums := e.partialSums((rows + lanes.Panel - 1) / lanes.Panel * lanes.Panel * width * vector)
+	transposed := e.transposed(right, times, width, 1)
 	for t := range times {
-		e.add(instr{kernel: lanes.Across, out: sums, a: left.plus(t * rows * e.feature()), b: turned.plus(t * e.vectors * lanes.Lanes * width * vector), begins: t == 0,
+		e.add(instr{kernel: lanes.Across, out: sums, a: left.plus(t * rows * e.feature()), b: transposed.plus(t * e.vectors * lanes.Lanes * width * vector), begins: t == 0,
 			ends: t == times-1 && e.foldsInTurn(sums.place), op: lanes.Op{N: int64(rows), M: int64(e.vectors), X: int64(e.family.rows), Y: int64(width), Z: -1}})
 	}
 	e.after = append(e.after, func() {
-		switch total := e.added(sums); {
+		switch total := e.sumOfPartitions(sums); {
 		case swapped:
 			e.now(instr{kernel: lanes.Store, out: e.result(n), a: total, op: lanes.Op{N: int64(rows), M: int64(width), X: int64(columns), Y: 1}})
 		case columns%lanes.Lanes == 0:
@@ -179,20 +179,20 @@ func (e *emitter) sum(n *node) {
 	})
 }
 
-// turnKey has what [emitter.turned] depends on.
-type turnKey struct {
+// transposeKey has what [emitter.transposed] depends on.
+type transposeKey struct {
 	ref
 	times, features, together int
 }
 
-// turned returns a value with the features of each row next to each other: of its width in vectors, so many together.
-func (e *emitter) turned(v value, times, width, together int) ref {
-	key := turnKey{v.ref, times, v.dims[1], together}
-	if out, known := e.turns[key]; known {
+// transposed returns a value with the features of each row next to each other: of its width in vectors, so many together.
+func (e *emitter) transposed(v value, times, width, together int) ref {
+	key := transposeKey{v.ref, times, v.dims[1], together}
+	if out, known := e.transposes[key]; known {
 		return out
 	}
-	out, f := ref{&place{space: inSeat, bytes: times * e.vectors * lanes.Lanes * width * vector}, 0}, v.dims[1]
-	e.turns[key] = out
+	out, f := ref{&place{space: inWorkspace, bytes: times * e.vectors * lanes.Lanes * width * vector}, 0}, v.dims[1]
+	e.transposes[key] = out
 	for t := range times {
 		e.add(instr{kernel: lanes.Turn, out: out.plus(t * e.vectors * lanes.Lanes * width * vector), a: v.plus(t * f * e.feature()),
 			op: lanes.Op{N: int64(f), M: int64(e.vectors), Y: int64(together * lanes.Lanes)}})
@@ -202,11 +202,11 @@ func (e *emitter) turned(v value, times, width, together int) ref {
 
 func (e *emitter) total(n *node) {
 	v := e.own(e.operand(n.in[0]))
-	v = e.reduced(n.op, v, n.at.([]int), n.shape.Dimensions)
+	v = e.reduced(n.op, v, n.attributes.([]int), n.shape.Dimensions)
 	features := n.shape.Size()
-	sums := e.adding(features * vector)
+	sums := e.partialSums(features * vector)
 	e.add(instr{kernel: lanes.Total, out: sums, a: v.ref, begins: true, op: lanes.Op{N: int64(features), M: int64(e.vectors), X: int64(e.family.rows)}})
 	e.after = append(e.after, func() {
-		e.now(instr{kernel: lanes.Gather, out: e.result(n), a: e.added(sums), op: lanes.Op{N: int64(features)}})
+		e.now(instr{kernel: lanes.Gather, out: e.result(n), a: e.sumOfPartitions(sums), op: lanes.Op{N: int64(features)}})
 	})
 }

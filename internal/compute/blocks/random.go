@@ -33,7 +33,7 @@ func (c *compiler) random(n *node) {
 
 // stateAfter returns the state of the generator of [compiler.random] after it has drawn the bits.
 func (c *compiler) stateAfter(n *node) {
-	in, out, draws := c.whole(n.in[0]), c.result(n), (bytesOf(n.at.(shapes.Shape))+7)/8
+	in, out, draws := c.whole(n.in[0]), c.result(n), (bytesOf(n.attributes.(shapes.Shape))+7)/8
 	c.then(func(f *frame) error {
 		seed, to := view[uint64](f, in), view[uint64](f, out)[:n.shape.Size()]
 		copy(to, seed)
@@ -61,8 +61,8 @@ func uniform(n *node) *node {
 		return nil
 	}
 	if n.op == backends.OpTypeMax {
-		if at, ok := x.at.(bounds); ok && at.lower == 0 && float32(bound) <= at.upper {
-			return &node{op: opUniform, in: x.in, shape: n.shape, at: bounds{float32(bound), at.upper}}
+		if at, ok := x.attributes.(bounds); ok && at.lower == 0 && float32(bound) <= at.upper {
+			return &node{op: opUniform, in: x.in, shape: n.shape, attributes: bounds{float32(bound), at.upper}}
 		}
 		return nil
 	}
@@ -80,13 +80,13 @@ func uniform(n *node) *node {
 	if x.op != backends.OpTypeRNGBitGenerator || x.shape.DType != dtypes.Uint32 {
 		return nil
 	}
-	return &node{op: opUniform, in: x.in, shape: n.shape, at: bounds{0, float32(bound)}}
+	return &node{op: opUniform, in: x.in, shape: n.shape, attributes: bounds{0, float32(bound)}}
 }
 
 // uniforms draws the numbers of an opUniform, from the bits of [compiler.random].
 func (c *compiler) uniforms(n *node) {
 	const together = 128 // vectors: their bits stay in the first-level cache until they are converted
-	state, next, out, at, vectors := c.whole(n.in[0]), c.temporary(16), c.result(n), n.at.(bounds), up(n.shape.Size(), lanes.Lanes)
+	state, next, out, at, vectors := c.whole(n.in[0]), c.temporary(16), c.result(n), n.attributes.(bounds), up(n.shape.Size(), lanes.Lanes)
 	for from := 0; from < vectors; from, state = from+together, next {
 		c.now(instr{kernel: lanes.Uniforms, out: out.plus(from * vector), a: state, d: next,
 			op: lanes.Op{N: int64(min(together, vectors-from)), X: int64(math.Float32bits(at.lower)), Y: int64(math.Float32bits(at.upper))}})

@@ -9,17 +9,24 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 )
 
-// node is one operation of a recorded graph. Operands come before it.
+// node is one operation of a recorded graph. Its operands come before it.
 type node struct {
-	id    int
-	op    backends.OpType
-	in    []*node
+	// id is the position of the node in its graph.
+	id int
+	// op is the kind of the operation.
+	op backends.OpType
+	// in has the operands.
+	in []*node
+	// shape is that of the result.
 	shape shapes.Shape
-	at    any // the operation's other arguments: see the builder's methods for their types
-	// again repeats the operation on another builder, for operations without code in this package.
-	again  func(b backends.Builder, in []backends.Op) ([]backends.Op, error)
-	output int         // the index of this result among those of again
-	theirs backends.Op // the same operation in the wrapped builder
+	// attributes has the arguments that are not operands. Its type depends on op: see the methods of [builder].
+	attributes any
+	// replay repeats the operation on another builder, for operations without code in this package.
+	replay func(b backends.Builder, in []backends.Op) ([]backends.Op, error)
+	// output is the index of this node among the results of replay.
+	output int
+	// wrappedOp is the same operation in the wrapped builder.
+	wrappedOp backends.Op
 }
 
 // builder records a graph. It also passes each operation to a builder of GoMLX's Go backend, which checks the operands and computes the shapes.
@@ -33,22 +40,23 @@ type builder struct {
 
 type op = backends.Op
 
-func (b *builder) theirs(in []op) ([]op, []*node, error) {
+// unwrap returns the operations of the wrapped builder, and the nodes, for operands of this builder.
+func (b *builder) unwrap(in []op) ([]op, []*node, error) {
 	out, nodes := make([]op, len(in)), make([]*node, len(in))
 	for i, x := range in {
 		n, ok := x.(*node)
 		if !ok || n == nil {
 			return nil, nil, fmt.Errorf("operand %d is not from this backend", i)
 		}
-		out[i], nodes[i] = n.theirs, n
+		out[i], nodes[i] = n.wrappedOp, n
 	}
 	return out, nodes, nil
 }
 
 // record adds an operation with one result.
-func (b *builder) record(kind backends.OpType, at any, in []op, again func(b backends.Builder, in []op) (op, error)) (op, error) {
-	all, err := b.recordAll(kind, at, in, func(b backends.Builder, in []op) ([]op, error) {
-		out, err := again(b, in)
+func (b *builder) record(kind backends.OpType, attributes any, in []op, replay func(b backends.Builder, in []op) (op, error)) (op, error) {
+	all, err := b.recordAll(kind, attributes, in, func(b backends.Builder, in []op) ([]op, error) {
+		out, err := replay(b, in)
 		return []op{out}, err
 	})
 	if err != nil {
@@ -57,12 +65,13 @@ func (b *builder) record(kind backends.OpType, at any, in []op, again func(b bac
 	return all[0], nil
 }
 
-func (b *builder) recordAll(kind backends.OpType, at any, in []op, again func(b backends.Builder, in []op) ([]op, error)) ([]op, error) {
-	theirs, nodes, err := b.theirs(in)
+// recordAll adds an operation with a node for each of its results.
+func (b *builder) recordAll(kind backends.OpType, attributes any, in []op, replay func(b backends.Builder, in []op) ([]op, error)) ([]op, error) {
+	wrapped, nodes, err := b.unwrap(in)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", kind, err)
 	}
-	results, err := again(b.Builder, theirs)
+	results, err := replay(b.Builder, wrapped)
 	if err != nil {
 		return nil, err
 	}
@@ -72,7 +81,7 @@ func (b *builder) recordAll(kind backends.OpType, at any, in []op, again func(b 
 		if err != nil {
 			return nil, err
 		}
-		n := &node{id: len(b.nodes), op: kind, in: nodes, shape: shape, at: at, again: again, output: i, theirs: r}
+		n := &node{id: len(b.nodes), op: kind, in: nodes, shape: shape, attributes: attributes, replay: replay, output: i, wrappedOp: r}
 		b.nodes, out[i] = append(b.nodes, n), n
 	}
 	return out, nil
@@ -140,12 +149,12 @@ func counted[T float32 | int32 | int64](n, repeats, length int) []T {
 	return out
 }
 
-func (b *builder) unary(kind backends.OpType, x op, again func(b backends.Builder, x op) (op, error)) (op, error) {
-	return b.record(kind, nil, []op{x}, func(b backends.Builder, in []op) (op, error) { return again(b, in[0]) })
+func (b *builder) unary(kind backends.OpType, x op, replay func(b backends.Builder, x op) (op, error)) (op, error) {
+	return b.record(kind, nil, []op{x}, func(b backends.Builder, in []op) (op, error) { return replay(b, in[0]) })
 }
 
-func (b *builder) binary(kind backends.OpType, x, y op, again func(b backends.Builder, x, y op) (op, error)) (op, error) {
-	return b.record(kind, nil, []op{x, y}, func(b backends.Builder, in []op) (op, error) { return again(b, in[0], in[1]) })
+func (b *builder) binary(kind backends.OpType, x, y op, replay func(b backends.Builder, x, y op) (op, error)) (op, error) {
+	return b.record(kind, nil, []op{x, y}, func(b backends.Builder, in []op) (op, error) { return replay(b, in[0], in[1]) })
 }
 
 // ConvertDType implements [backends.Builder].
@@ -192,16 +201,16 @@ func (b *builder) BroadcastInDim(x op, shape shapes.Shape, axes []int) (op, erro
 	})
 }
 
-type sliceAt struct{ starts, limits, strides []int }
+type sliceAttributes struct{ starts, limits, strides []int }
 
 // Slice implements [backends.Builder].
 func (b *builder) Slice(x op, starts, limits, strides []int) (op, error) {
-	at := sliceAt{slices.Clone(starts), slices.Clone(limits), slices.Clone(strides)}
-	if len(at.strides) == 0 {
-		at.strides = slices.Repeat([]int{1}, len(starts))
+	attributes := sliceAttributes{slices.Clone(starts), slices.Clone(limits), slices.Clone(strides)}
+	if len(attributes.strides) == 0 {
+		attributes.strides = slices.Repeat([]int{1}, len(starts))
 	}
-	return b.record(backends.OpTypeSlice, at, []op{x}, func(b backends.Builder, in []op) (op, error) {
-		return b.Slice(in[0], at.starts, at.limits, at.strides)
+	return b.record(backends.OpTypeSlice, attributes, []op{x}, func(b backends.Builder, in []op) (op, error) {
+		return b.Slice(in[0], attributes.starts, attributes.limits, attributes.strides)
 	})
 }
 
@@ -222,8 +231,8 @@ func (b *builder) Reverse(x op, axes ...int) (op, error) {
 	return b.record(backends.OpTypeReverse, axes, []op{x}, func(b backends.Builder, in []op) (op, error) { return b.Reverse(in[0], axes...) })
 }
 
-// productAt holds the axes of a matrix product, for its left and its right operand.
-type productAt struct{ summed, batch [2][]int }
+// productAttributes holds the axes of a matrix product, for its left and its right operand.
+type productAttributes struct{ summed, batch [2][]int }
 
 // Dot implements [backends.Builder].
 func (b *builder) Dot(x, y op) (op, error) {
@@ -243,14 +252,14 @@ func (b *builder) Dot(x, y op) (op, error) {
 
 // DotGeneral implements [backends.Builder].
 func (b *builder) DotGeneral(x op, sumX, batchX []int, y op, sumY, batchY []int) (op, error) {
-	at := productAt{[2][]int{slices.Clone(sumX), slices.Clone(sumY)}, [2][]int{slices.Clone(batchX), slices.Clone(batchY)}}
-	return b.record(backends.OpTypeDotGeneral, at, []op{x, y}, func(b backends.Builder, in []op) (op, error) {
+	attributes := productAttributes{[2][]int{slices.Clone(sumX), slices.Clone(sumY)}, [2][]int{slices.Clone(batchX), slices.Clone(batchY)}}
+	return b.record(backends.OpTypeDotGeneral, attributes, []op{x, y}, func(b backends.Builder, in []op) (op, error) {
 		// The wrapped builder changes these slices.
-		return b.DotGeneral(in[0], slices.Clone(at.summed[0]), slices.Clone(at.batch[0]), in[1], slices.Clone(at.summed[1]), slices.Clone(at.batch[1]))
+		return b.DotGeneral(in[0], slices.Clone(attributes.summed[0]), slices.Clone(attributes.batch[0]), in[1], slices.Clone(attributes.summed[1]), slices.Clone(attributes.batch[1]))
 	})
 }
 
-type convolutionAt struct {
+type convolutionAttributes struct {
 	axes                            backends.ConvolveAxesConfig
 	strides                         []int
 	paddings                        [][2]int
@@ -261,27 +270,27 @@ type convolutionAt struct {
 // ConvGeneral implements [backends.Builder].
 func (b *builder) ConvGeneral(x, kernel op, axes backends.ConvolveAxesConfig, strides []int, paddings [][2]int,
 	inputDilations, kernelDilations []int, channelGroups, batchGroups int) (op, error) {
-	at := convolutionAt{axes.Clone(), slices.Clone(strides), slices.Clone(paddings), slices.Clone(inputDilations), slices.Clone(kernelDilations), channelGroups, batchGroups}
-	return b.record(backends.OpTypeConvGeneral, at, []op{x, kernel}, func(b backends.Builder, in []op) (op, error) {
-		return b.ConvGeneral(in[0], in[1], at.axes, slices.Clone(at.strides), slices.Clone(at.paddings), slices.Clone(at.inputDilations), slices.Clone(at.kernelDilations),
+	attributes := convolutionAttributes{axes.Clone(), slices.Clone(strides), slices.Clone(paddings), slices.Clone(inputDilations), slices.Clone(kernelDilations), channelGroups, batchGroups}
+	return b.record(backends.OpTypeConvGeneral, attributes, []op{x, kernel}, func(b backends.Builder, in []op) (op, error) {
+		return b.ConvGeneral(in[0], in[1], attributes.axes, slices.Clone(attributes.strides), slices.Clone(attributes.paddings), slices.Clone(attributes.inputDilations), slices.Clone(attributes.kernelDilations),
 			channelGroups, batchGroups)
 	})
 }
 
-type gatherAt struct {
+type gatherAttributes struct {
 	indexAxis                         int
 	offsets, collapsed, starts, sizes []int
 }
 
 // Gather implements [backends.Builder].
 func (b *builder) Gather(x, indices op, indexAxis int, offsets, collapsed, starts, sizes []int, sorted bool) (op, error) {
-	at := gatherAt{indexAxis, slices.Clone(offsets), slices.Clone(collapsed), slices.Clone(starts), slices.Clone(sizes)}
-	return b.record(backends.OpTypeGather, at, []op{x, indices}, func(b backends.Builder, in []op) (op, error) {
-		return b.Gather(in[0], in[1], indexAxis, at.offsets, at.collapsed, at.starts, at.sizes, sorted)
+	attributes := gatherAttributes{indexAxis, slices.Clone(offsets), slices.Clone(collapsed), slices.Clone(starts), slices.Clone(sizes)}
+	return b.record(backends.OpTypeGather, attributes, []op{x, indices}, func(b backends.Builder, in []op) (op, error) {
+		return b.Gather(in[0], in[1], indexAxis, attributes.offsets, attributes.collapsed, attributes.starts, attributes.sizes, sorted)
 	})
 }
 
-type scatterAt struct {
+type scatterAttributes struct {
 	indexAxis                 int
 	windows, inserted, places []int
 }
@@ -289,9 +298,9 @@ type scatterAt struct {
 type scatterFunc = func(b backends.Builder, x, indices, updates op, indexAxis int, windows, inserted, places []int, sorted, unique bool) (op, error)
 
 func (b *builder) scatter(kind backends.OpType, f scatterFunc, x, indices, updates op, indexAxis int, windows, inserted, places []int, sorted, unique bool) (op, error) {
-	at := scatterAt{indexAxis, slices.Clone(windows), slices.Clone(inserted), slices.Clone(places)}
-	return b.record(kind, at, []op{x, indices, updates}, func(b backends.Builder, in []op) (op, error) {
-		return f(b, in[0], in[1], in[2], indexAxis, at.windows, at.inserted, at.places, sorted, unique)
+	attributes := scatterAttributes{indexAxis, slices.Clone(windows), slices.Clone(inserted), slices.Clone(places)}
+	return b.record(kind, attributes, []op{x, indices, updates}, func(b backends.Builder, in []op) (op, error) {
+		return f(b, in[0], in[1], in[2], indexAxis, attributes.windows, attributes.inserted, attributes.places, sorted, unique)
 	})
 }
 
@@ -322,7 +331,7 @@ func (b *builder) RNGBitGenerator(state op, shape shapes.Shape) (next, bits op, 
 	return all[0], all[1], nil
 }
 
-type windowAt struct {
+type windowAttributes struct {
 	reduction                                        backends.ReduceOpType
 	windows, strides, baseDilations, windowDilations []int
 	paddings                                         [][2]int
@@ -330,20 +339,20 @@ type windowAt struct {
 
 // ReduceWindow implements [backends.Builder].
 func (b *builder) ReduceWindow(x op, reduction backends.ReduceOpType, windows, strides, baseDilations, windowDilations []int, paddings [][2]int) (op, error) {
-	at := windowAt{reduction, slices.Clone(windows), slices.Clone(strides), slices.Clone(baseDilations), slices.Clone(windowDilations), slices.Clone(paddings)}
-	return b.record(backends.OpTypeReduceWindow, at, []op{x}, func(b backends.Builder, in []op) (op, error) {
-		return b.ReduceWindow(in[0], reduction, at.windows, at.strides, at.baseDilations, at.windowDilations, at.paddings)
+	attributes := windowAttributes{reduction, slices.Clone(windows), slices.Clone(strides), slices.Clone(baseDilations), slices.Clone(windowDilations), slices.Clone(paddings)}
+	return b.record(backends.OpTypeReduceWindow, attributes, []op{x}, func(b backends.Builder, in []op) (op, error) {
+		return b.ReduceWindow(in[0], reduction, attributes.windows, attributes.strides, attributes.baseDilations, attributes.windowDilations, attributes.paddings)
 	})
 }
 
-type extremeAt struct {
+type extremeAttributes struct {
 	axis  int
 	isMin bool
 }
 
 // ArgMinMax implements [backends.Builder].
 func (b *builder) ArgMinMax(x op, axis int, dtype dtypes.DType, isMin bool) (op, error) {
-	return b.record(backends.OpTypeArgMinMax, extremeAt{axis, isMin}, []op{x}, func(b backends.Builder, in []op) (op, error) {
+	return b.record(backends.OpTypeArgMinMax, extremeAttributes{axis, isMin}, []op{x}, func(b backends.Builder, in []op) (op, error) {
 		return b.ArgMinMax(in[0], axis, dtype, isMin)
 	})
 }

@@ -72,17 +72,17 @@ func (a *axes) stands(n *node, f family) standing {
 	case backends.OpTypeReshape:
 		return has(at[0] >= 0 && size(x.Dimensions[:at[0]]) == size(n.shape.Dimensions[:max(row, 0)]))
 	case backends.OpTypeTranspose:
-		return has(at[0] >= 0 && n.at.([]int)[max(row, 0)] == at[0])
+		return has(at[0] >= 0 && n.attributes.([]int)[max(row, 0)] == at[0])
 	case backends.OpTypeBroadcastInDim:
-		return has(at[0] < 0 || n.at.([]int)[at[0]] == row)
+		return has(at[0] < 0 || n.attributes.([]int)[at[0]] == row)
 	case backends.OpTypeSlice, backends.OpTypeReverse, backends.OpTypePad:
 		return has(at[0] == row && n.keeps(max(row, 0)) && (len(at) == 1 || at[1] < 0))
 	case opNeighbours:
 		return has(row == 0 && at[0] == 0)
 	case backends.OpTypeConcatenate:
-		return has(row != n.at.(int) && !slices.ContainsFunc(at, func(r int) bool { return r != row }))
+		return has(row != n.attributes.(int) && !slices.ContainsFunc(at, func(r int) bool { return r != row }))
 	case backends.OpTypeGather:
-		g := n.at.(gatherAt)
+		g := n.attributes.(gatherAttributes)
 		if constants(n.in[1]) == nil || at[0] < 0 || slices.Contains(g.collapsed, at[0]) || slices.Contains(g.starts, at[0]) || g.sizes[at[0]] != x.Dimensions[at[0]] {
 			return outside
 		}
@@ -97,7 +97,7 @@ func (a *axes) stands(n *node, f family) standing {
 		if x.DType != dtypes.Float32 || at[0] < 0 {
 			return outside
 		}
-		if slices.Contains(n.at.([]int), at[0]) {
+		if slices.Contains(n.attributes.([]int), at[0]) {
 			if n.op == backends.OpTypeReduceSum && row < 0 {
 				return overRows
 			}
@@ -105,7 +105,7 @@ func (a *axes) stands(n *node, f family) standing {
 		}
 		return has(true)
 	case backends.OpTypeDotGeneral:
-		return productStands(n.at.(productAt), at, row, n)
+		return productStands(n.attributes.(productAttributes), at, row, n)
 	}
 	if !hasLanes(n) {
 		return outside
@@ -118,7 +118,7 @@ func (a *axes) stands(n *node, f family) standing {
 	return has(true)
 }
 
-func productStands(p productAt, at []int, row int, n *node) standing {
+func productStands(p productAttributes, at []int, row int, n *node) standing {
 	if n.shape.DType != dtypes.Float32 {
 		return outside
 	}
@@ -153,7 +153,7 @@ func work(n *node) float64 {
 	numbers := float64(n.shape.Size())
 	switch n.op {
 	case backends.OpTypeDotGeneral:
-		return numbers * float64(size(pickDims(n.in[0].shape.Dimensions, n.at.(productAt).summed[0]))) / perNanosecond
+		return numbers * float64(size(pickDims(n.in[0].shape.Dimensions, n.attributes.(productAttributes).summed[0]))) / perNanosecond
 	case backends.OpTypeReshape, backends.OpTypeTranspose, backends.OpTypeSlice, backends.OpTypeReverse, backends.OpTypePad, backends.OpTypeConcatenate, backends.OpTypeGather:
 		return 0
 	case backends.OpTypeBroadcastInDim:

@@ -14,14 +14,14 @@ import (
 
 // program is a compiled graph. Several goroutines may run it at the same time; each has its own [arena].
 type program struct {
-	owner   *Backend
-	tasks   []task
-	inputs  []input
-	outputs []port
-	bytes   int // of a frame
-	seats   int
-	seat    int // bytes of one seat
-	threads int // the most that share a stretch
+	owner          *Backend
+	tasks          []task
+	inputs         []input
+	outputs        []port
+	bytes          int // of a frame
+	workspaces     int // the pieces of scratch memory in a frame, each for one block at a time
+	workspaceBytes int // of each
+	threads        int // the largest number that share a fused loop
 
 	externals int  // places
 	finalized bool // under the owner's lock
@@ -40,8 +40,9 @@ type port struct {
 	over     *input // the argument whose buffer a result may take, if that is donated
 }
 
-// blocked is a stretch: its operations run on one block after another. If blocks add to sums, each seat has a fixed share of the blocks and
-// its own sums, so that they do not depend on the number of threads. A thread uses the same memory for the blocks of all its seats.
+// blocked is a fused loop: its operations run on one block after another. If blocks add to sums, each partition has a fixed share of the
+// blocks and its own sums, so that they do not depend on the number of threads. A thread uses the same workspace for the blocks of all its
+// partitions.
 //
 // If there are fewer blocks than threads, or a few more, several threads work on a block together: its operations are divided into stages.
 type blocked struct {
@@ -53,24 +54,24 @@ type blocked struct {
 	emptyPieces []uint64
 	spinLimits  []time.Duration
 	blocks      int
-	seats       int
+	partitions  int
 	sums        bool
 	cleared     []*place // places that are set to zero before the first block, since several operations of a block add to them
-	inTurn      []*place // sums to which each seat is added when it is finished, see [emitter.adding]
-	atEnd       []ref    // parts of sums to which all seats are added after the last block
+	inTurn      []*place // sums to which each partition is added when it is finished, see [emitter.partialSums]
+	atEnd       []ref    // parts of sums to which all partitions are added after the last block
 	summing     []int    // the operations that add to sums
 	work        float64  // nanoseconds
 }
 
-// from returns the first block of a seat in a stretch with sums.
-func (b *blocked) from(seat int) int { return seat * b.blocks / b.seats }
+// from returns the first block of a partition in a fused loop with sums.
+func (b *blocked) from(partition int) int { return partition * b.blocks / b.partitions }
 
 // frame is the memory of one call, with the operations that use it.
 type frame struct {
-	base     unsafe.Pointer
-	seats    []unsafe.Pointer
-	barriers []stageBarrier // of the seats, in stretches where several threads work together
-	ops      [][][]lanes.Op // for each task and each memory for a block
+	base       unsafe.Pointer
+	workspaces []unsafe.Pointer
+	barriers   []stageBarrier // of the partitions, in fused loops where several threads work together
+	ops        [][][]lanes.Op // for each task and each memory for a block
 
 	externals []unsafe.Pointer
 	operands  []operand
@@ -117,7 +118,7 @@ func (p *program) arrange() {
 	p.bytes = arrange(all)
 	for i, t := range p.tasks {
 		if b := sideBySide(t.ops, p.owner.cores); b != nil {
-			p.tasks[i], p.seats, p.threads = taskOf(b), max(p.seats, 1), max(p.threads, p.owner.threadsOf(b))
+			p.tasks[i], p.workspaces, p.threads = taskOf(b), max(p.workspaces, 1), max(p.threads, p.owner.threadsOf(b))
 		}
 		if b := t.blocks; b != nil {
 			threads := min(p.owner.cores, b.worthy())
@@ -128,18 +129,18 @@ func (p *program) arrange() {
 			if b.pieces == 1 {
 				b.direct = directOf(b.ops)
 			}
-			p.seats, p.seat, p.threads = max(p.seats, p.owner.memoriesOf(b)), max(p.seat, bytes), max(p.threads, p.owner.threadsOf(b))
+			p.workspaces, p.workspaceBytes, p.threads = max(p.workspaces, p.owner.memoriesOf(b)), max(p.workspaceBytes, bytes), max(p.threads, p.owner.threadsOf(b))
 		}
 	}
 }
 
-// arrange assigns memory in a seat to the arrays of a block, and returns how much.
+// arrange assigns memory in a workspace to the arrays of a block, and returns how much.
 func (b *blocked) arrange() int {
 	var all []*place
 	seen := map[*place]bool{}
 	for i := range b.ops {
 		for _, r := range b.ops[i].refs() {
-			if r.place == nil || r.space != inSeat {
+			if r.place == nil || r.space != inWorkspace {
 				continue
 			}
 			if !seen[r.place] {
@@ -152,15 +153,15 @@ func (b *blocked) arrange() int {
 	return arrange(all)
 }
 
-func (f *frame) address(r ref, seat int) unsafe.Pointer {
+func (f *frame) address(r ref, workspace int) unsafe.Pointer {
 	if r.place == nil {
 		return nil
 	}
 	switch r.space {
 	case fixed:
 		return unsafe.Add(r.base, r.off)
-	case inSeat:
-		return unsafe.Add(f.seats[seat], r.at+r.off)
+	case inWorkspace:
+		return unsafe.Add(f.workspaces[workspace], r.at+r.off)
 	case external:
 		if base := f.externals[r.number]; base != nil {
 			return unsafe.Add(base, r.off)
@@ -172,24 +173,24 @@ func (f *frame) address(r ref, seat int) unsafe.Pointer {
 
 func (f *frame) bytes(r ref) []byte { return view[byte](f, r) }
 
-// size returns the bytes of a frame with its seats.
-func (p *program) size() int { return p.bytes + p.seats*(slack+p.seat) }
+// size returns the bytes of a frame with its workspaces.
+func (p *program) size() int { return p.bytes + p.workspaces*(slack+p.workspaceBytes) }
 
 func (p *program) frame(base unsafe.Pointer) *frame {
-	f := &frame{base: base, barriers: make([]stageBarrier, p.seats), externals: make([]unsafe.Pointer, p.externals)}
+	f := &frame{base: base, barriers: make([]stageBarrier, p.workspaces), externals: make([]unsafe.Pointer, p.externals)}
 	for s := range f.barriers {
-		f.seats = append(f.seats, unsafe.Add(f.base, p.bytes+slack+s*(slack+p.seat)))
+		f.workspaces = append(f.workspaces, unsafe.Add(f.base, p.bytes+slack+s*(slack+p.workspaceBytes)))
 		f.barriers[s].wake = make(chan struct{}, 1)
 	}
 	set := p.owner.kernels
-	placed := func(ops []instr, seat int) []lanes.Op {
+	placed := func(ops []instr, workspace int) []lanes.Op {
 		out := make([]lanes.Op, len(ops))
 		for i, o := range ops {
 			op := o.op
-			op.Out, op.A, op.B, op.C = f.address(o.out, seat), f.address(o.a, seat), f.address(o.b, seat), f.address(o.c, seat)
-			op.D, op.E = f.address(o.d, seat), f.address(o.e, seat)
+			op.Out, op.A, op.B, op.C = f.address(o.out, workspace), f.address(o.a, workspace), f.address(o.b, workspace), f.address(o.c, workspace)
+			op.D, op.E = f.address(o.d, workspace), f.address(o.e, workspace)
 			if o.steps != nil {
-				op.C = f.placed(o.steps, seat)
+				op.C = f.placed(o.steps, workspace)
 			}
 			out[i] = set.Op(o.kernel, op)
 			f.relink(operand{&out[i].Out, o.out}, operand{&out[i].A, o.a}, operand{&out[i].B, o.b})
@@ -231,26 +232,26 @@ func (p *program) run(f *frame, c *workerPool) error {
 	return nil
 }
 
-// worthy returns for how many threads a stretch has enough work.
+// worthy returns for how many threads a fused loop has enough work.
 func (b *blocked) worthy() int { return 1 + int(b.work/10000) }
 
-// threadsOf returns how many threads share a stretch.
+// threadsOf returns how many threads share a fused loop.
 func (b *Backend) threadsOf(s *blocked) int {
 	if s.pieces > 1 {
-		return min(b.cores, s.worthy(), s.seats*s.pieces)
+		return min(b.cores, s.worthy(), s.partitions*s.pieces)
 	}
-	return min(b.threads, s.worthy(), s.blocks, s.seats)
+	return min(b.threads, s.worthy(), s.blocks, s.partitions)
 }
 
-// memoriesOf returns how many blocks of a stretch are in memory at the same time.
+// memoriesOf returns how many blocks of a fused loop are in memory at the same time.
 func (b *Backend) memoriesOf(s *blocked) int {
 	if s.pieces > 1 {
-		return s.seats
+		return s.partitions
 	}
 	return b.threadsOf(s)
 }
 
-// blocks runs a stretch on all threads, or on fewer if there is too little work for all.
+// blocks runs a fused loop on all threads, or on fewer if there is too little work for all.
 func (p *program) blocks(f *frame, b *blocked, ops [][]lanes.Op, c *workerPool) {
 	each := b.separately
 	if b.pieces > 1 {
@@ -289,7 +290,7 @@ func (b *blocked) run(set *lanes.Set, ops []lanes.Op, block, piece int) {
 // separately returns what each thread does if each works on other blocks.
 func (b *blocked) separately(f *frame, set *lanes.Set, ops [][]lanes.Op) func(thread int) bool {
 	var next atomic.Int64
-	some := max(1, b.blocks/(16*b.seats)) // neighbouring blocks at a time, since each prefetches for the next
+	some := max(1, b.blocks/(16*b.partitions)) // neighbouring blocks at a time, since each prefetches for the next
 	return func(thread int) bool {
 		for {
 			i := int(next.Add(1)) - 1
@@ -298,7 +299,7 @@ func (b *blocked) separately(f *frame, set *lanes.Set, ops [][]lanes.Op) func(th
 				for block := i * some; block < min((i+1)*some, b.blocks); block++ {
 					b.run(set, ops[thread], block, 0)
 				}
-			case b.sums && i < b.seats:
+			case b.sums && i < b.partitions:
 				b.begin(f, ops[thread], i)
 				for block := b.from(i); block < b.from(i+1); block++ {
 					b.run(set, ops[thread], block, 0)

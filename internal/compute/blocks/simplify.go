@@ -81,7 +81,7 @@ func (s *simplifier) rewrite(n *node) *node {
 		return s.reshaped(n.in[0], n.shape)
 	case backends.OpTypeTranspose:
 		last, sorted := -1, true
-		for _, a := range n.at.([]int) {
+		for _, a := range n.attributes.([]int) {
 			if n.in[0].shape.Dimensions[a] != 1 {
 				sorted, last = sorted && a > last, a
 			}
@@ -108,7 +108,7 @@ func (s *simplifier) rewrite(n *node) *node {
 		return s.apart(n)
 	case backends.OpTypeWhere:
 		// Derivatives that are set by hand come with a choice that is known, and would tie each result to a sum over all rows.
-		if truth, known := n.in[0].at.([]bool); known && len(truth) == 1 && n.in[0].op == backends.OpTypeConstant {
+		if truth, known := n.in[0].attributes.([]bool); known && len(truth) == 1 && n.in[0].op == backends.OpTypeConstant {
 			chosen := n.in[2]
 			if truth[0] {
 				chosen = n.in[1]
@@ -141,9 +141,9 @@ func (s *simplifier) rewrite(n *node) *node {
 }
 
 // opApart is its operand, but axes of the two have nothing to do with each other. A product of a matrix with itself would otherwise have the
-// same rows on both sides, and no stretch could run it.
+// same rows on both sides, and no fused loop could run it.
 func (s *simplifier) apart(n *node) *node {
-	at := n.at.(productAt)
+	at := n.attributes.(productAttributes)
 	if n.in[0] == n.in[1] && n.shape.DType == dtypes.Float32 && len(at.batch[0]) == 0 && !slices.Equal(at.summed[0], at.summed[1]) {
 		x := n.in[0]
 		for side := range n.in {
@@ -160,7 +160,7 @@ func (s *simplifier) narrow(n *node) {
 			continue
 		}
 		from, dims := in.in[0], slices.Repeat([]int{1}, n.shape.Rank())
-		for j, a := range in.at.([]int) {
+		for j, a := range in.attributes.([]int) {
 			dims[a] = from.shape.Dimensions[j]
 		}
 		if from.shape.Size() == 1 {
@@ -177,7 +177,7 @@ func one(n *node) bool {
 	case backends.OpTypeBroadcastInDim, backends.OpTypeReshape:
 		return one(n.in[0])
 	case backends.OpTypeConstant:
-		v, ok := n.at.([]float32)
+		v, ok := n.attributes.([]float32)
 		return ok && len(v) == 1 && v[0] == 1
 	}
 	return false
@@ -191,7 +191,7 @@ func (s *simplifier) reshaped(x *node, shape shapes.Shape) *node {
 		return x
 	}
 	dims := shape.Dimensions
-	return s.add(&node{op: backends.OpTypeReshape, in: []*node{x}, shape: shape, again: func(b backends.Builder, in []op) ([]op, error) {
+	return s.add(&node{op: backends.OpTypeReshape, in: []*node{x}, shape: shape, replay: func(b backends.Builder, in []op) ([]op, error) {
 		out, err := b.Reshape(in[0], dims...)
 		return []op{out}, err
 	}})
@@ -210,8 +210,8 @@ func (s *simplifier) add(n *node) *node {
 	key = strconv.AppendInt(append(key, '/'), int64(n.output), 10)
 	if n.op == backends.OpTypeConstant && n.shape.Size() > 64 {
 		key = strconv.AppendInt(append(key, '@'), int64(len(s.nodes)), 10) // large constants are not compared
-	} else if n.at != nil {
-		key = fmt.Appendf(key, " %v", n.at)
+	} else if n.attributes != nil {
+		key = fmt.Appendf(key, " %v", n.attributes)
 	}
 	if old := s.same[string(key)]; old != nil && n.op != backends.OpTypeParameter {
 		return old

@@ -19,7 +19,7 @@ func (c *compiler) single(n *node) {
 		c.result(n).argument = true
 		return
 	case backends.OpTypeConstant:
-		c.where[n] = constant(n.at)
+		c.where[n] = constant(n.attributes)
 		return
 	case backends.OpTypeReshape, opApart:
 		c.where[n] = c.whole(n.in[0])
@@ -94,7 +94,7 @@ func constant(flat any) ref {
 
 // oneRun returns where a slice begins if it is one contiguous piece of its operand.
 func oneRun(n *node) (at int, ok bool) {
-	s, dims := n.at.(sliceAt), n.in[0].shape.Dimensions
+	s, dims := n.attributes.(sliceAttributes), n.in[0].shape.Dimensions
 	step, several := strides(dims), false
 	for i, d := range n.shape.Dimensions {
 		if d > 1 && s.strides[i] != 1 || several && d != dims[i] {
@@ -107,7 +107,7 @@ func oneRun(n *node) (at int, ok bool) {
 }
 
 func (c *compiler) concatenated(n *node) {
-	out, axis, bytes := c.result(n), n.at.(int), width(n.shape.DType)
+	out, axis, bytes := c.result(n), n.attributes.(int), width(n.shape.DType)
 	lead, rest := size(n.shape.Dimensions[:axis]), size(n.shape.Dimensions[axis+1:])*bytes
 	uses, widths := []ref{out}, []int{}
 	for _, in := range n.in {
@@ -138,12 +138,12 @@ var folds = map[backends.OpType]struct {
 	backends.OpTypeReduceMin:     {float32(math.Inf(1)), func(y, x float32) float32 { return min(y, x) }},
 }
 
-// reduced combines numbers along some axes, in order: few of them, for which no stretch is worth its while.
+// reduced combines numbers along some axes, in order: few of them, for which no fused loop is worth its while.
 func (c *compiler) reduced(n *node) {
 	dims, fold := n.in[0].shape.Dimensions, folds[n.op]
 	step, left := make([]int, len(dims)), strides(n.shape.Dimensions)
 	for a := range dims {
-		if !slices.Contains(n.at.([]int), a) {
+		if !slices.Contains(n.attributes.([]int), a) {
 			step[a], left = left[0], left[1:]
 		}
 	}
@@ -162,7 +162,7 @@ func (c *compiler) reduced(n *node) {
 
 // takesRows reports whether a Gather selects whole rows of an array by their numbers.
 func takesRows(n *node) bool {
-	at, x, indices := n.at.(gatherAt), n.in[0].shape, n.in[1].shape
+	at, x, indices := n.attributes.(gatherAttributes), n.in[0].shape, n.in[1].shape
 	if indices.DType != dtypes.Int32 || !slices.Equal(at.starts, []int{0}) || !slices.Equal(at.collapsed, []int{0}) || !slices.Equal(at.sizes[1:], x.Dimensions[1:]) ||
 		at.indexAxis < indices.Rank() && indices.Dimensions[at.indexAxis] != 1 {
 		return false
@@ -241,9 +241,9 @@ func (c *compiler) elementwise(n *node) {
 	i.out = c.result(n)
 	switch n.op {
 	case opActivation:
-		i.kernel, i.c = n.at.(lanes.Kernel), c.temporary(bytesOf(n.shape))
+		i.kernel, i.c = n.attributes.(lanes.Kernel), c.temporary(bytesOf(n.shape))
 	case opSlope:
-		i.kernel, i.c, i.out = n.at.(lanes.Kernel), i.out, c.temporary(bytesOf(n.shape))
+		i.kernel, i.c, i.out = n.attributes.(lanes.Kernel), i.out, c.temporary(bytesOf(n.shape))
 	}
 	c.now(i)
 }
@@ -301,7 +301,7 @@ func (c *compiler) foreign(nodes []*node) error {
 		var err error
 		if n.op == backends.OpTypeConstant {
 			var all []backends.Op
-			if all, err = n.again(b, nil); err == nil {
+			if all, err = n.replay(b, nil); err == nil {
 				x = all[0]
 			}
 		} else {
@@ -319,7 +319,7 @@ func (c *compiler) foreign(nodes []*node) error {
 				return err
 			}
 		}
-		out, err := n.again(b, in)
+		out, err := n.replay(b, in)
 		if err != nil {
 			return err
 		}

@@ -7,7 +7,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
 
-// stage is a part of a stretch that several threads run without waiting for each other: a piece for each of them.
+// stage is a part of a fused loop that several threads run without waiting for each other: a piece for each of them.
 type stage []piece
 
 // piece has operations with their cost, and the memory that they use.
@@ -75,7 +75,7 @@ func (s stage) with(more stage) (cost float64, waits bool) {
 	return cost, false
 }
 
-// stager divides the operations of a stretch into stages.
+// stager divides the operations of a fused loop into stages.
 type stager struct {
 	pieces int
 	aside  []ref            // memory for each piece, see [instr.divided]
@@ -173,10 +173,10 @@ func (s *stager) cutsOf(i *instr, g grain) []int {
 
 // pieceLimit returns into how many pieces the work on a block may be divided, and on how many blocks a thread then works.
 func (b *blocked) pieceLimit(threads int) (pieces, each int) {
-	if b.seats >= threads && b.blocks > threads && b.blocks < 2*threads { // threads without another block help at the seats of others
+	if b.partitions >= threads && b.blocks > threads && b.blocks < 2*threads { // threads without another block help at the partitions of others
 		return threads, b.blocks
 	}
-	return up(threads, b.seats), up(b.blocks, b.seats)
+	return up(threads, b.partitions), up(b.blocks, b.partitions)
 }
 
 // up divides and rounds up.
@@ -190,13 +190,13 @@ func (b *blocked) schedule(threads, bytes int) int {
 		alone.cost += b.ops[i].cost()
 		besides = max(besides, b.ops[i].besides())
 	}
-	longest := up(b.seats, threads) * up(b.blocks, b.seats) // blocks of the thread with most, if each works on other ones
+	longest := up(b.partitions, threads) * up(b.blocks, b.partitions) // blocks of the thread with most, if each works on other ones
 	pieces, each := b.pieceLimit(threads)
 	stages, minCost, need := []stage{{alone}}, 0.8*float64(longest)*alone.cost, bytes // a smaller gain is not worth the processor time of waiting
 	for pieces = min(pieces, maxPieces); pieces > 1; pieces /= 2 {
 		aside := make([]ref, pieces)
 		for p := range aside {
-			aside[p] = ref{&place{space: inSeat, bytes: besides, at: bytes + p*besides}, 0}
+			aside[p] = ref{&place{space: inWorkspace, bytes: besides, at: bytes + p*besides}, 0}
 		}
 		cost, divided := 0.0, staged(b.ops, pieces, aside)
 		for _, s := range divided {
@@ -212,10 +212,10 @@ func (b *blocked) schedule(threads, bytes int) int {
 	return need
 }
 
-// sideBySide returns operations on whole arrays as a stretch of one block that several threads share; nil if one thread is about as fast.
+// sideBySide returns operations on whole arrays as a fused loop of one block that several threads share; nil if one thread is about as fast.
 func sideBySide(ops []instr, cores int) *blocked {
 	const minWork = 50000 // nanoseconds
-	b := &blocked{ops: ops, blocks: 1, seats: 1}
+	b := &blocked{ops: ops, blocks: 1, partitions: 1}
 	for i := range ops {
 		b.work += ops[i].cost()
 	}

@@ -84,7 +84,7 @@ func TestThreadsShareABlock(t *testing.T) {
 						want = got
 					}
 					if rows <= lanes.Lanes && (shared > 0) != (threads > 1) {
-						t.Errorf("%s, %d rows, %d threads: %d stretches whose blocks have several threads", name, rows, threads, shared)
+						t.Errorf("%s, %d rows, %d threads: %d fused loops whose blocks have several threads", name, rows, threads, shared)
 					}
 					for i := range want {
 						if !slices.EqualFunc(got[i], want[i], sameBits) {
@@ -127,7 +127,7 @@ func few(t *testing.T, set *lanes.Set, threads int) *Backend {
 	return b
 }
 
-// together returns the stretches of a program whose blocks have several threads.
+// together returns the fused loops of a program whose blocks have several threads.
 func together(p *program) (all []*blocked) {
 	for _, t := range p.tasks {
 		if t.blocks != nil && t.blocks.pieces > 1 {
@@ -137,7 +137,7 @@ func together(p *program) (all []*blocked) {
 	return all
 }
 
-// mix gives a stretch to one thread. In each stage, the operations of different pieces come in a random order.
+// mix gives a fused loop to one thread. In each stage, the operations of different pieces come in a random order.
 func mix(b *blocked, r *rand.Rand) {
 	var pieces [][]instr
 	from := 0

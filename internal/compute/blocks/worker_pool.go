@@ -8,13 +8,14 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
 
-// workerPool has the goroutines that share a stretch with its caller. Waking a sleeping thread takes up to 50 µs, as long as a small stretch takes.
-// So a helper that has finished waits without sleeping for the next stretch, of this call or the next one, and ends after patience.
+// workerPool has the goroutines that share a fused loop with its caller. Waking a sleeping thread takes up to 50 µs, as long as a small
+// fused loop takes. So a helper that has finished waits without sleeping for the next fused loop, of this call or the next one, and ends
+// after patience.
 //
 // Between two calls another backend may compute the loss, on one thread. The helper then waits for it too, if that has been quick in the
 // last calls: other programs would have delayed some of them, and need the processor.
 type workerPool struct {
-	work    func(thread int) bool // the current stretch
+	work    func(thread int) bool // the current fused loop
 	helpers []*helper
 	left    atomic.Int64 // helpers that have not finished it
 	done    sync.WaitGroup
@@ -35,8 +36,8 @@ type helper struct {
 // The states of a helper.
 const (
 	absent  = iota // there is no goroutine
-	waiting        // for a stretch
-	called         // to a stretch, which it has not begun
+	waiting        // for a fused loop
+	called         // to a fused loop, which it has not begun
 	working
 )
 
@@ -102,7 +103,7 @@ func (c *workerPool) share(threads int, work func(thread int) bool) {
 	c.done.Wait()
 }
 
-// help works on one stretch after another.
+// help works on one fused loop after another.
 func (c *workerPool) help(h *helper, thread int) {
 	for soon(func() bool { return h.state.Load() == called }, time.Duration(c.patience.Load())) || !h.state.CompareAndSwap(waiting, absent) {
 		if h.state.CompareAndSwap(called, working) {
@@ -129,7 +130,7 @@ func (h *helper) sleep() {
 	h.back = time.Now()
 }
 
-// finished says that a helper is not needed any more for the current stretch.
+// finished says that a helper is not needed any more for the current fused loop.
 func (c *workerPool) finished() {
 	c.left.Add(-1)
 	c.done.Done()

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// Every part of every stretch is done once when it ends, also after the helpers have ended, and with more or fewer threads than before.
-func TestWorkerPoolSharesEveryStretch(t *testing.T) {
+// Every part of every fused loop is done once when it ends, also after the helpers have ended, and with more or fewer threads than before.
+func TestWorkerPoolSharesEveryFusedLoop(t *testing.T) {
 	var c workerPool
 	for i := range 3000 {
 		threads := 2 + i%4
@@ -21,7 +21,7 @@ func TestWorkerPoolSharesEveryStretch(t *testing.T) {
 		})
 		for part, n := range parts {
 			if n != 1 {
-				t.Fatalf("stretch %d of %d threads: part %d was done %d times, want once", i, threads, part, n)
+				t.Fatalf("fused loop %d of %d threads: part %d was done %d times, want once", i, threads, part, n)
 			}
 		}
 		if i%1000 == 999 {

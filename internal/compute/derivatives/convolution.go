@@ -63,12 +63,12 @@ func (c correlation) toImages(v, w *Node) *Node {
 		pads[i][0] = reach - c.Pads[i][0]
 		pads[i][1] = c.x[i] + reach - pads[i][0] - ((c.v[i]-1)*c.Strides[i] + 1) // as many pixels as x has
 	}
-	turned := Reverse(w, axes(2, w.Rank())...)
+	flipped := Reverse(w, axes(2, w.Rank())...)
 	d := w.Shape().Dimensions // [groups·out, in, …] becomes [groups·in, out, …]
-	turned = Reshape(turned, append([]int{c.Groups, d[0] / c.Groups, d[1]}, d[2:]...)...)
-	turned = Reshape(TransposeAllAxes(turned, append([]int{0, 2, 1}, axes(3, turned.Rank())...)...), append([]int{c.Groups * d[1], d[0] / c.Groups}, d[2:]...)...)
+	flipped = Reshape(flipped, append([]int{c.Groups, d[0] / c.Groups, d[1]}, d[2:]...)...)
+	flipped = Reshape(TransposeAllAxes(flipped, append([]int{0, 2, 1}, axes(3, flipped.Rank())...)...), append([]int{c.Groups * d[1], d[0] / c.Groups}, d[2:]...)...)
 	ones := slices.Repeat([]int{1}, len(c.x))
-	return Set(c.correlate(v, turned, ones, pads, c.Strides, c.Dilations),
+	return Set(c.correlate(v, flipped, ones, pads, c.Strides, c.Dilations),
 		By{v, func(u *Node) *Node { return c.forward(u, w) }},
 		By{w, func(u *Node) *Node { return c.toKernels(u, v) }})
 }

@@ -90,9 +90,9 @@ func Place(x *Node, dims []int, parts ...Part) *Node {
 	return Set(Pad(x, ScalarZero(x.Graph(), x.DType()), pads...), By{x, func(v *Node) *Node { return Cut(v, parts...) }})
 }
 
-// Turn reverses the order along an axis.
-func Turn(x *Node, axis int) *Node {
-	return Set(Reverse(x, axis), By{x, func(v *Node) *Node { return Turn(v, axis) }})
+// Flip reverses the order along an axis.
+func Flip(x *Node, axis int) *Node {
+	return Set(Reverse(x, axis), By{x, func(v *Node) *Node { return Flip(v, axis) }})
 }
 
 // Join concatenates arrays along an axis.

@@ -24,10 +24,10 @@ func Factor(a *Node) *Factors {
 	f.raw, f.Order = eliminated(StopGradient(a))
 	f.Packed = Set(f.raw, By{a, func(v *Node) *Node {
 		l := Lower(f.Packed, true)
-		u := Lower(turned(f.Packed), false) // Uᵀ
+		u := Lower(transpose(f.Packed), false) // Uᵀ
 		ones := Sub(lower(OnesLike(a), 0), lower(OnesLike(a), -1))
 		inner := lower(product(Add(lower(f.Packed, -1), ones), lower(v, -1), true, false), -1)
-		inner = Add(inner, turned(lower(product(lower(u.L, 0), Sub(v, lower(v, -1)), true, true), 0)))
+		inner = Add(inner, transpose(lower(product(lower(u.L, 0), Sub(v, lower(v, -1)), true, true), 0)))
 		return product(f.Order, product(l.Inverse(), product(inner, u.Inverse(), false, false), true, false), true, false)
 	}})
 	return f
@@ -36,7 +36,7 @@ func Factor(a *Node) *Factors {
 // Inverse returns the inverses of the matrices.
 func (f *Factors) Inverse() *Node {
 	if f.inverse == nil {
-		low, up := Lower(f.raw, true).Inverse(), Lower(turned(f.raw), false).Inverse()
+		low, up := Lower(f.raw, true).Inverse(), Lower(transpose(f.raw), false).Inverse()
 		f.inverse = Set(product(up, product(low, f.Order, false, false), true, false), By{f.a, func(v *Node) *Node {
 			return Neg(product(f.inverse, product(v, f.inverse, false, true), true, false))
 		}})
@@ -49,26 +49,26 @@ func (f *Factors) Inverse() *Node {
 func (f *Factors) LogDet() (sign, log *Node) {
 	diagonal := ReduceSum(Sub(lower(f.raw, 0), lower(f.raw, -1)), 2)
 	sign = Mul(f.sign(), ReduceMultiply(Sign(diagonal), 1))
-	log = Set(ReduceSum(Log(Abs(diagonal)), 1), By{f.a, func(v *Node) *Node { return Mul(Reshape(v, -1, 1, 1), turned(f.Inverse())) }})
+	log = Set(ReduceSum(Log(Abs(diagonal)), 1), By{f.a, func(v *Node) *Node { return Mul(Reshape(v, -1, 1, 1), transpose(f.Inverse())) }})
 	return sign, log
 }
 
-// Places returns the row numbers of a in their new order, [batch, n], as int32.
-func (f *Factors) Places() *Node {
+// Permutation returns the row numbers of a in their new order, [batch, n], as int32.
+func (f *Factors) Permutation() *Node {
 	return ArgMax(f.Order, 2, dtypes.Int32)
 }
 
 // Pivots returns the rows [batch, n] that are swapped with rows 0, 1, …, one pair after the other, as in LAPACK, but counted from 0.
 func (f *Factors) Pivots() *Node {
 	n, g := side(f.a), f.a.Graph()
-	places := f.Places()
-	batch := places.Shape().Dimensions[0]
+	permutation := f.Permutation()
+	batch := permutation.Shape().Dimensions[0]
 	column := func(x *Node, i int) *Node { return BroadcastToDims(Slice(x, AxisRange(), AxisRange(i, i+1)), batch, n) }
-	rows := Iota(g, places.Shape(), 1)
+	rows := Iota(g, permutation.Shape(), 1)
 	now := rows // the current order of the rows of a
 	out := make([]*Node, n)
 	for i := range n {
-		wanted := column(places, i)
+		wanted := column(permutation, i)
 		at := ArgMax(ConvertDType(Equal(now, wanted), dtypes.Int32), 1, dtypes.Int32)
 		out[i] = InsertAxes(at, 1)
 		now = Where(Equal(rows, BroadcastToDims(out[i], batch, n)), column(now, i), now) // the row that was at i is needed only there
@@ -80,8 +80,8 @@ func (f *Factors) Pivots() *Node {
 func (f *Factors) sign() *Node {
 	g, dims := f.a.Graph(), f.a.Shape().Dimensions
 	at := shapes.Make(dtypes.Int32, dims...)
-	places, earlier := f.Places(), LessThan(Iota(g, at, 1), Iota(g, at, 2))
-	swapped := And(GreaterThan(BroadcastToDims(InsertAxes(places, 2), dims...), BroadcastToDims(InsertAxes(places, 1), dims...)), earlier)
+	permutation, earlier := f.Permutation(), LessThan(Iota(g, at, 1), Iota(g, at, 2))
+	swapped := And(GreaterThan(BroadcastToDims(InsertAxes(permutation, 2), dims...), BroadcastToDims(InsertAxes(permutation, 1), dims...)), earlier)
 	pairs := ReduceSum(ConvertDType(swapped, dtypes.Int32), 1, 2)
 	odd := Rem(pairs, Const(g, int32(2)))
 	return OneMinus(MulScalar(ConvertDType(odd, f.a.DType()), 2))
@@ -120,7 +120,7 @@ func eliminated(a *Node) (packed, order *Node) {
 		}
 		upper = append(upper, pads(own, 0, 0, from, 0))
 	}
-	order = turned(joined(2, chosen))
+	order = transpose(joined(2, chosen))
 	u := joined(1, upper)
 	return Add(Sub(u, lower(u, -1)), lower(product(order, joined(2, factors), false, false), -1)), order
 }

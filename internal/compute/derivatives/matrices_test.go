@@ -23,7 +23,7 @@ func matrices(batch, n int) testutil.Tensor {
 
 func times(x, y *Node) *Node { return DotGeneral(x, []int{2}, []int{0}, y, []int{1}, []int{0}) }
 
-func turned(x *Node) *Node { return TransposeAllAxes(x, 0, 2, 1) }
+func transpose(x *Node) *Node { return TransposeAllAxes(x, 0, 2, 1) }
 
 // The factors give the matrices again, for sizes within a group of columns, within a block, and with several blocks.
 func TestFactorsOfMatrices(t *testing.T) {
@@ -36,12 +36,12 @@ func TestFactorsOfMatrices(t *testing.T) {
 			got := testutil.Eval(t, b, dtypes.Float64, []testutil.Tensor{x}, func(in []*Node) []*Node {
 				a := in[0]
 				one := ConvertDType(Equal(Iota(a.Graph(), a.Shape(), 1), Iota(a.Graph(), a.Shape(), 2)), a.DType())
-				positive := Add(times(a, turned(a)), MulScalar(one, 0.1))
+				positive := Add(times(a, transpose(a)), MulScalar(one, 0.1))
 				l := derivatives.Cholesky(positive)
 				f := derivatives.Factor(a)
 				up := Where(LessOrEqual(Iota(a.Graph(), a.Shape(), 1), Iota(a.Graph(), a.Shape(), 2)), f.Packed, ZerosLike(a))
 				return []*Node{
-					Sub(times(l.L, turned(l.L)), positive), Sub(times(l.Inverse(), l.L), one),
+					Sub(times(l.L, transpose(l.L)), positive), Sub(times(l.Inverse(), l.L), one),
 					Sub(times(f.Order, a), times(Add(Sub(f.Packed, up), one), up)), Sub(times(a, f.Inverse()), one),
 				}
 			})
@@ -78,9 +78,9 @@ func TestDerivativesOfFactors(t *testing.T) {
 		return ReduceAllSum(Mul(x, Cos(at)))
 	}
 	for name, f := range map[string]func(a *Node) *Node{
-		"cholesky": func(a *Node) *Node { return weighted(derivatives.Cholesky(times(a, turned(a))).L) },
+		"cholesky": func(a *Node) *Node { return weighted(derivatives.Cholesky(times(a, transpose(a))).L) },
 		"inverse of a factor": func(a *Node) *Node {
-			return weighted(derivatives.Cholesky(Add(times(a, turned(a)), OnesLike(a))).Inverse())
+			return weighted(derivatives.Cholesky(Add(times(a, transpose(a)), OnesLike(a))).Inverse())
 		},
 		"inverse of a triangle": func(a *Node) *Node { return weighted(derivatives.Lower(a, false).Inverse()) },
 		"inverse with ones":     func(a *Node) *Node { return weighted(derivatives.Lower(a, true).Inverse()) },

@@ -65,7 +65,7 @@ func Cholesky(a *Node) *Triangular {
 		inverse, inner := t.Inverse(), product(t.L, v, true, false)
 		inner = MulScalar(Add(lower(inner, 0), lower(inner, -1)), 0.5)
 		s := product(inverse, product(inner, inverse, false, false), true, false)
-		return MulScalar(Add(s, turned(s)), 0.5)
+		return MulScalar(Add(s, transpose(s)), 0.5)
 	}})
 	return t
 }
@@ -108,18 +108,18 @@ func (t *Triangular) Inverse() *Node {
 	return t.inverse
 }
 
-// Solve returns X [batch, n, k] with L X = y, or with Lᵀ X = y if turned. Its derivative with respect to L is a product of n × k matrices, which
-// for few columns costs much less than that of the inverse.
-func (t *Triangular) Solve(y *Node, turnedL bool) *Node {
+// Solve returns X [batch, n, k] with L X = y, or with Lᵀ X = y if transposed. Its derivative with respect to L is a product of n × k
+// matrices, which for few columns costs much less than that of the inverse.
+func (t *Triangular) Solve(y *Node, transposed bool) *Node {
 	inverse := t.Inverse()
 	last := 0
 	if t.unit {
 		last = -1
 	}
 	var x *Node
-	back := func(v *Node) *Node { return product(inverse, v, !turnedL, false) } // ∂L/∂y
-	x = Set(product(StopGradient(inverse), StopGradient(y), turnedL, false), By{y, back}, By{t.L, func(v *Node) *Node {
-		if turnedL {
+	back := func(v *Node) *Node { return product(inverse, v, !transposed, false) } // ∂L/∂y
+	x = Set(product(StopGradient(inverse), StopGradient(y), transposed, false), By{y, back}, By{t.L, func(v *Node) *Node {
+		if transposed {
 			return Neg(lower(product(x, back(v), false, true), last))
 		}
 		return Neg(lower(product(back(v), x, false, true), last))
@@ -231,4 +231,4 @@ func product(x, y *Node, turnX, turnY bool) *Node {
 	return DotGeneral(x, []int{summedX}, []int{0}, y, []int{summedY}, []int{0})
 }
 
-func turned(a *Node) *Node { return TransposeAllAxes(a, 0, 2, 1) }
+func transpose(a *Node) *Node { return TransposeAllAxes(a, 0, 2, 1) }

@@ -6,12 +6,14 @@ import (
 	"github.com/gomlx/gomlx/backends"
 )
 
-// minWideFeatures is the number of features from which turning a row into the lanes and back takes longer than a Go function for each row.
+// minWideFeatures is the number of features from which transposing a row to the SIMD layout and back takes longer than a Go
+// function for each row.
 const minWideFeatures = 32
 
-// unturned adds the operations of a stretch one by one on whole arrays, and reports whether it did. It does so if they only add wide arrays or
-// choose between their rows, since turning the rows would take most of the time. There is no product that a sum could include, so the bits are the same.
-func (c *compiler) unturned(s stretch) bool {
+// withoutTranspose adds the operations of a fused loop one by one on whole arrays, and reports whether it did. It does so if they only add
+// wide arrays or choose between their rows, since transposing them to the SIMD layout would take most of the time. There is no product
+// that a sum could include, so the bits are the same.
+func (c *compiler) withoutTranspose(s fusedLoop) bool {
 	rows, wide := s.family.rows, false
 	conditions := map[*node]int{} // how often each chooses between rows
 	for _, n := range s.nodes {
@@ -38,7 +40,7 @@ func (c *compiler) unturned(s stretch) bool {
 		switch {
 		case conditions[n] == c.read[n]: // is not needed for each number
 		case choosesRows(n) && slices.Contains(s.nodes, n.in[0]):
-			c.rowsChosen(n)
+			c.selectRows(n)
 		default:
 			c.single(n)
 		}
@@ -56,11 +58,12 @@ func choosesRows(n *node) bool {
 	if n.op != backends.OpTypeWhere || n.in[0].op != backends.OpTypeBroadcastInDim || !n.in[0].shape.EqualDimensions(n.shape) || !alike(n, n.in[1:]...) {
 		return false
 	}
-	of, axes := n.in[0].in[0].shape, n.in[0].at.([]int)
+	of, axes := n.in[0].in[0].shape, n.in[0].attributes.([]int)
 	return of.Rank() > 0 && axes[0] == 0 && of.Dimensions[0] == n.shape.Dimensions[0] && of.Size() == of.Dimensions[0] && of.Size() < n.shape.Size()
 }
 
-func (c *compiler) rowsChosen(n *node) {
+// selectRows adds a task that copies each row of a Where from the operand that its condition chooses.
+func (c *compiler) selectRows(n *node) {
 	rows := n.shape.Dimensions[0]
 	condition, yes, no, out, row := c.whole(n.in[0].in[0]), c.whole(n.in[1]), c.whole(n.in[2]), c.result(n), bytesOf(n.shape)/rows
 	c.then(func(f *frame) error {

@@ -10,7 +10,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
 
-// One thread adds the large sums of each seat when it is finished, and several threads add all of them at the end.
+// One thread adds the large sums of each partition when it is finished, and several threads add all of them at the end.
 func TestLargeSumsHaveTheSameBitsOnAnyThreads(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	for name, tc := range map[string]struct {
@@ -26,7 +26,7 @@ func TestLargeSumsHaveTheSameBitsOnAnyThreads(t *testing.T) {
 		folded := 0
 		want := evaluate(watched{few(t, lanes.Best(), 1), func(p *program) {
 			for _, task := range p.tasks {
-				if task.blocks != nil && task.blocks.seats > 2 {
+				if task.blocks != nil && task.blocks.partitions > 2 {
 					folded += len(task.blocks.inTurn)
 					if slices.ContainsFunc(task.blocks.ops, func(i instr) bool { return i.ends }) {
 						folded++
@@ -35,7 +35,7 @@ func TestLargeSumsHaveTheSameBitsOnAnyThreads(t *testing.T) {
 			}
 		}}, tc.in, tc.build)
 		if folded == 0 {
-			t.Errorf("%s: no large sum with more than two seats", name)
+			t.Errorf("%s: no large sum with more than two partitions", name)
 		}
 		if got := evaluate(few(t, lanes.Best(), 2), tc.in, tc.build); !slices.EqualFunc(got, want, slices.Equal) {
 			t.Errorf("%s: the results of two threads differ from those of one", name)
