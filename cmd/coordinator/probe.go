@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -69,59 +70,60 @@ func (r *probeRequest) run(cmd call, points string) (err error) {
 	if err != nil {
 		return err
 	}
-	if r.weights {
-		return r.writeGradients(cmd, arrays)
-	}
-	var x []float64
-	if len(arrays) == 1 && len(arrays[0].Shape) == 2 {
-		x, _ = arrays[0].Data.([]float64)
-	}
-	if len(x) == 0 {
-		return fmt.Errorf("%s: no points, want one array [n, dim] of float64", points)
-	}
-	f, err := probes.ReadFunction(r.model, r.backend.params, r.trained, arrays[0].Shape[1], r.context)
-	if err != nil {
-		return fmt.Errorf("%s: %w", r.model, err)
-	}
 	b, err := r.backend.open(cmd)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, b.Close()) }()
 	var results []datasets.Array
+	if r.weights {
+		results, err = r.gradients(b, arrays)
+	} else {
+		results, err = r.values(cmd.Context(), b, arrays)
+	}
+	if err != nil {
+		return fmt.Errorf("%s at %s: %w", r.model, points, err)
+	}
+	return runs.WriteArrays(r.out, results)
+}
+
+// values returns the energies and their gradients for x at some points, on each engine.
+func (r *probeRequest) values(ctx context.Context, b *backend.Backend, points []datasets.Array) (results []datasets.Array, err error) {
+	var x []float64
+	if len(points) == 1 && len(points[0].Shape) == 2 {
+		x, _ = points[0].Data.([]float64)
+	}
+	if len(x) == 0 {
+		return nil, errors.New("no points, want one array [n, dim] of float64")
+	}
+	f, err := probes.ReadFunction(r.model, r.backend.params, r.trained, points[0].Shape[1], r.context)
+	if err != nil {
+		return nil, err
+	}
 	for _, engine := range slices.Compact([]*backend.Backend{b, b.Chains()}) {
-		values, err := f.OnBackend(cmd.Context(), engine, x)
+		values, err := f.OnBackend(ctx, engine, x)
 		if err != nil {
-			return fmt.Errorf("%s: %w", r.model, err)
+			return nil, err
 		}
 		results = append(results, values.Arrays(engine.Kind())...)
 	}
 	if r.tape {
 		values, err := f.OnTape(x)
 		if err != nil {
-			return fmt.Errorf("%s: %w", r.model, err)
+			return nil, err
 		}
 		results = append(results, values.Arrays("tape")...)
 	}
-	return runs.WriteArrays(r.out, results)
+	return results, nil
 }
 
-// writeGradients writes the values and the gradients for the weights at a batch, computed where a training computes its loss.
-func (r *probeRequest) writeGradients(cmd call, batch []datasets.Array) (err error) {
+// gradients returns the values and the gradients for the weights at a batch, computed where a training computes its loss.
+func (r *probeRequest) gradients(b *backend.Backend, batch []datasets.Array) ([]datasets.Array, error) {
 	step, err := probes.ReadStep(r.model, r.backend.params, r.trained, r.terms, batch, r.classes)
 	if err != nil {
-		return fmt.Errorf("%s: %w", r.model, err)
+		return nil, err
 	}
-	b, err := r.backend.open(cmd)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, b.Close()) }()
-	results, err := step.Gradients(b)
-	if err != nil {
-		return fmt.Errorf("%s: %w", r.model, err)
-	}
-	return runs.WriteArrays(r.out, results)
+	return step.Gradients(b)
 }
 
 // writeRows writes examples for the export of a conditional network, whose inputs depend on how the categories of a table are encoded.
