@@ -764,8 +764,8 @@ def export(model, example, path="energy.onnx", *, train: bool = True, rowwise: b
         with borrowed(model) as module, in_eval_mode(module):
             try:
                 module(*(x.clone() for x in example))
-            except RuntimeError:
-                cast = True
+            except (RuntimeError, ValueError) as error:
+                cast = "type" in str(error)  # as in "must have the same dtype", and not in the error of a singular matrix
     with borrowed(model, cast) as module:
         example = tuple(x.detach().cpu().clone() for x in example)
         iterations = _find_power_iterations(module, example) if train else []
@@ -796,20 +796,20 @@ def _exported(model: Any, example: tuple[Any, ...], train: bool, rowwise: bool, 
     def program_of(call: Callable[..., Any]) -> Any:
         # optimize=False keeps every parameter under its own name
         with mock.patch.object(model, "_call_impl", call):
-            program = torch.onnx.export(model, example, dynamo=True, dynamic_shapes=_variable_batch(model, example), optimize=False)
-        if train and isinstance(program.model.graph.inputs[0].shape[0], int):
-            raise ValueError("model: it works only for batches of the example's size: write it for any number of rows")
-        return program
+            return torch.onnx.export(model, example, dynamo=True, dynamic_shapes=_variable_batch(model, example), optimize=False)
 
     with contextlib.ExitStack() as stack:
         stack.enter_context(in_eval_mode(model))
         stack.enter_context(mock.patch.object(torch.distributions.Distribution, "_validate_args", False))  # the exporter does not know them
-        written, custom, differentiates = _trial(model, example)
-        custom = custom if train else set()
+        trial = None
+        with contextlib.suppress(Exception):  # a matrix may be singular at the example, which the replacements below do not notice
+            trial = _trial(model, example)
         stack.enter_context(torch.backends.opt_einsum.flags(enabled=False))  # the search for the best order would fix the size of the batch
         for change in [*_replaced(), _spectral_norms(vectors), warnings.catch_warnings()]:
             stack.enter_context(change)
         warnings.filterwarnings("ignore", "# The axis name: batch will not be used")  # all inputs share it, as they should
+        written, custom, differentiates = trial or _trial(model, example)
+        custom = custom if train else set()
         call = _faithful_call(model, train, written, custom, iterations)
         try:
             program = program_of(_traced(model, call, example) if differentiates or custom else call)

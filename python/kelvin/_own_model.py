@@ -115,7 +115,7 @@ def _find_inputs(
 
 def _count_classes(labels: Any) -> int:
     values = _data.array(labels)
-    return int(values.max()) + 1 if values.dtype.kind in "biuf" else len(np.unique(values))
+    return int(np.nanmax(values)) + 1 if values.dtype.kind in "biuf" else len(np.unique(values))
 
 
 def _switched_off(model: Any) -> list[str]:

@@ -103,7 +103,7 @@ def first_argument(model: Any) -> Any:
     import torch
 
     inner = _models.unwrapped(model)
-    if inner is model or getattr(model, "module", None) is not inner:
+    if inner is model or _models.unwrapped(getattr(model, "module", None)) is not inner:
         return inner
 
     class Parallel(torch.nn.Module):

@@ -259,6 +259,16 @@ def test_a_loop_over_the_batch_in_a_term_is_refused_with_its_line():
     assert not os.path.exists("refused")
 
 
+def test_a_module_is_exported_although_a_matrix_is_singular_at_the_example():
+    class Roots(nn.Module):
+        def forward(self, x):
+            return torch.linalg.cholesky(torch.diag_embed(x)).sum((1, 2))
+
+    kelvin._models._helper().export(Roots(), -torch.ones(2, 3), "singular.onnx", train=False)
+    values = kelvin._comparison.evaluate({"path": "singular.onnx"}, np.array([[1.0, 4, 9]]), ["--backend", "go"])
+    assert values["go"].energy == pytest.approx([6])
+
+
 def test_a_lazy_module_is_refused_as_it_is():
     net = nn.LazyLinear(1)
     with pytest.raises(ValueError, match="weight has no values yet"):
