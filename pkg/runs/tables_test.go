@@ -129,7 +129,9 @@ func TestEnergiesOfATableAreInItsUnits(t *testing.T) {
 func TestANetworkCannotRuinItsMixture(t *testing.T) {
 	testlength.Slow(t)
 	t.Parallel()
-	s, _ := tableRun(t, rides(), "model.bound=0", "loss.energy_penalty=0", "optimizer.lr=1", "optimizer.weight_decay=0", "optimizer.min_drift_ess=0", "train.steps=100")
+	// Units with SiLU would die at this rate, and a constant network ties with the mixture. Those with tanh saturate.
+	s, _ := tableRun(t, rides(), "model.activation=tanh", "model.hidden=[64]", "model.bound=0", "loss.energy_penalty=0",
+		"optimizer.lr=1", "optimizer.weight_decay=0", "optimizer.min_drift_ess=0", "train.steps=100")
 	if ev := s.Evaluation; ev.Quoted() == nil || *ev.NLL > *ev.BaseNLL+1e-3 || *ev.Kept != 0 {
 		t.Errorf("NLL %v (%s) of step %d, want that of the mixture, %.4f", ev.Quoted(), ev.NLLDoubt, *ev.Kept, *ev.BaseNLL)
 	}
