@@ -149,4 +149,8 @@ func TestLargeBlobDoesNotChangeTheTerm(t *testing.T) {
 	if now := n.Stats().Term; now != term || !n.Leads() {
 		t.Errorf("term %d, leads %v, want term %d and the same leader", now, n.Leads(), term)
 	}
+	// The put returns with a quorum, and the last node must not be writing while its folder is removed.
+	for name, node := range c.nodes {
+		eventually(t, "the blob on "+name, func() bool { return node.blobs.Has(digest) })
+	}
 }
