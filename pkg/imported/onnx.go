@@ -2,6 +2,7 @@ package imported
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"math"
@@ -165,6 +166,12 @@ const foreignWeights = "a file of safetensors, which only holds weights"
 
 // foreign names the format of a file that is not a model.
 func foreign(content []byte) string {
+	// Safetensors begin with the length of their header, whose bytes may be those of a prefix below: 640 is that of a pickle.
+	const lengthBytes = 8
+	hasHeader := len(content) > lengthBytes+1 && content[lengthBytes] == '{'
+	if hasHeader && binary.LittleEndian.Uint64(content) <= uint64(len(content)-lengthBytes) {
+		return foreignWeights
+	}
 	for _, f := range []struct{ prefix, what string }{
 		{"PK\x03\x04", "a zip file: weights of torch.save, or an archive"},
 		{"\x80\x02", "a pickle of Python"}, {"\x80\x04", "a pickle of Python"}, {"\x80\x05", "a pickle of Python"},
@@ -179,7 +186,7 @@ func foreign(content []byte) string {
 	switch {
 	case len(content) == 0:
 		return "an empty file"
-	case len(content) > 9 && content[8] == '{':
+	case hasHeader: // truncated
 		return foreignWeights
 	}
 	return ""

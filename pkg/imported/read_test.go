@@ -2,6 +2,7 @@ package imported
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"os"
 	"path/filepath"
@@ -180,6 +181,17 @@ func TestPerceptronsAreKnown(t *testing.T) {
 		"python/EncoderOld.onnx": false, "python/RBF.onnx": false, "python/Fourier.onnx": false, "python/Quad.onnx": false, "jax/Conv.mlir": false, "jax/Attention.mlir": false, "jax/MLP.safetensors": false} {
 		if Perceptron(content(t, name)) != want {
 			t.Errorf("%s: want %v", name, want)
+		}
+	}
+}
+
+func TestWeightsAreReadWhateverTheLengthOfTheirHeader(t *testing.T) {
+	const header = `{"w":{"dtype":"F32","shape":[1],"data_offsets":[0,4]}}`
+	for _, length := range []int{'<', '{', 0x0280, 0x0480, 0x0580, 0x8b1f} { // the first bytes of other formats
+		file := binary.LittleEndian.AppendUint64(nil, uint64(length))
+		file = append(file, header+strings.Repeat(" ", length-len(header))+"\x00\x00\x80\x3f"...)
+		if arrays, err := ReadWeights(file); err != nil || len(arrays) != 1 || arrays[0].Data[0] != 1 {
+			t.Errorf("a header of %d bytes: %v, %v, want one array with the number 1", length, arrays, err)
 		}
 	}
 }
