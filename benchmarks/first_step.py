@@ -20,6 +20,7 @@ from typing import Any
 import numpy as np
 
 CASES = ("torch-mlp", "torch-cnn", "torch-jem", "jax-mlp", "jax-jem")
+ROUNDS = 3  # of which the medians count
 
 
 def seconds() -> float:
@@ -113,5 +114,6 @@ if __name__ == "__main__":
         measure(sys.argv[2], sys.argv[1] == "--with")
         sys.exit()
     for name in sys.argv[1:] or CASES:
-        (total, before), (_, now) = in_process(name, "--without"), in_process(name, "--with")
+        rounds = [in_process(name, "--without") + in_process(name, "--with") for _ in range(ROUNDS)]
+        total, before, _, now = np.median(rounds, 0)
         print(f"{name:10} {total:5.1f} s until the first step without it; it adds {now - before:.2f} s, {(now - before) / total:.0%}", flush=True)
