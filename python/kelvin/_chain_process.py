@@ -61,29 +61,40 @@ class ChainProcess:
             )
         raise _program.failure(said, code)
 
-    def _answer(self, call: str, fields: dict[str, Any]) -> _program.Event:
-        """Sends a request, and skips what is left of the answers to interrupted ones."""
+    def _answer(self, request: bytes) -> _program.Event:
+        """Sends a request of `_request`, and skips what is left of the answers to interrupted ones."""
         assert self._process.stdin
         self._asked += 1
-        with contextlib.suppress(OSError):  # the process has ended, and its last output says why
-            os.write(self._process.stdin.fileno(), json.dumps({"id": self._asked, "call": call, **fields}).encode() + b"\n")
         beginning = b'{"id":%d' % self._asked
+        try:
+            os.write(self._process.stdin.fileno(), beginning + request)
+        except OSError:
+            pass  # the process has ended, and its last output says why
         while not (line := self._line()).startswith((beginning + b",", beginning + b"}")):
             pass
         self._answered = self._asked
-        return dict(json.loads(line))
+        return {} if line == beginning + b"}\n" else dict(json.loads(line))
 
     def wait(self) -> None:
         """Waits until the program has finished a request that was interrupted, so that the memory is free."""
         if os.getpid() != self._owner:
             raise RuntimeError("chains: they belong to the process that made them: make Chains in this one")
         if self._answered < self._asked:
-            self._answer("wait", {})
+            self._answer(_request("wait"))
 
     def ask(self, call: str, **fields: Any) -> Any:
         """Sends a request, and returns its result."""
         self.wait()
-        answer = self._answer(call, fields)
+        return self._result(self._answer(_request(call, **fields)))
+
+    def step(self, states: int, contexts: int) -> None:
+        """Asks for a step with new weights, and with the states and contexts of so many ladders. The program must be ready, see `wait`.
+
+        The scan displaces the interpreter from the processor's caches, after which the module json takes 3 % of a small step.
+        """
+        self._result(self._answer(b',"call":"step","weights":true,"states":%d,"contexts":%d}\n' % (states, contexts)))
+
+    def _result(self, answer: _program.Event) -> Any:
         for text in answer.get("warnings", ()):
             _program.warn(text)
         if fault := answer.get("error"):
@@ -98,6 +109,11 @@ class ChainProcess:
             _program.interrupt(self._process)
         _program._end(self._process, self._errors)
         self._memory.close()
+
+
+def _request(call: str, **fields: Any) -> bytes:
+    """The line of a request, without its opening brace and its id."""
+    return b"," + json.dumps({"call": call, **fields}).encode()[1:] + b"\n"
 
 
 def _shared_file(folder: str) -> tuple[Any, str, list[int]]:

@@ -124,9 +124,11 @@ class Chains:
 
     def _with_weights(self, params: Any, required: bool = False) -> ChainProcess:
         """The program, with the present weights in its memory."""
-        if changed := self._network.write(params, self._process.weights, required):
+        process = self._process
+        if changed := self._network.write(params, process.weights, required):
             self._restart([*self._network.inputs, *changed])
-        return self._process
+            return self._process
+        return process
 
     def step(self, params: Any = None, *, starts: Any = None, context: Any = None) -> Any:
         """Moves the chains under the present weights, adapts the ladder and the step sizes, and returns the negatives [chains, ...].
@@ -148,14 +150,14 @@ class Chains:
         contexts = 0 if context is None else self._put_contexts(context)
         if started and contexts and started != contexts:
             raise ValueError(f"starts: {started} for {contexts} contexts, want one for each")
-        process.ask("step", weights=True, states=started, contexts=contexts)
-        return self._network.array(self._get_states(started or contexts or process.chains))
+        process.step(started, contexts)
+        return self._network.array(self._get_states(process, started or contexts or process.chains))
 
     def states(self) -> Any:
         """A copy of the states on all rungs, [rungs, chains, ...], from the hottest rung on. The last rung has the last negatives."""
         process = self._process
         process.ask("states")
-        states = self._get_states(process.rungs * process.chains)
+        states = self._get_states(process, process.rungs * process.chains)
         return self._network.array(states.reshape(process.rungs, process.chains, *states.shape[1:]))
 
     def set_states(self, states: Any) -> None:
@@ -184,9 +186,9 @@ class Chains:
         process.states[: x.size].reshape(x.shape)[...] = x
         return n
 
-    def _get_states(self, n: int) -> np.ndarray:
+    def _get_states(self, process: ChainProcess, n: int) -> np.ndarray:
         """A copy of the first n states in the shared memory, as the network takes them."""
-        process, shape = self._process, self._inputs.states.shape[1:]
+        shape = self._inputs.states.shape[1:]
         x = process.states[: n * process.dim]
         return np.asarray(x.reshape(n, *shape, -1).argmax(-1)) if self._inputs.encoding == "indices" else x.reshape(n, *shape).copy()
 

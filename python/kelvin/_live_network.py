@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import functools
+import operator
 import sys
 from collections.abc import Callable, Collection
 from typing import Any
@@ -45,6 +46,30 @@ def _check_shape(name: str, shape: Any, view: np.ndarray) -> None:
         raise ValueError(f"network: its parameter {name} has the shape {list(shape)} instead of {list(view.shape)}, and {_NEW_CHAINS}")
 
 
+class _Layout:
+    """Where a module of PyTorch keeps its tensors. To walk through a small module takes a twentieth of its scan, and `is_current` far less."""
+
+    def __init__(self, module: Any):
+        self.slots: dict[str, tuple[dict[str, Any], str]] = _models._helper().tensor_slots(module)
+        self.parameters: dict[str, Any] = dict(module.named_parameters())
+        self.first_float = next(parameter for parameter in self.parameters.values() if parameter.is_floating_point())
+        self._holders = [holder for part in module.modules() for holder in (part._modules, part._parameters, part._buffers)]
+        self._members = self._present_members()
+
+    def _present_members(self) -> list[Any]:
+        return [member for holder in self._holders for member in holder.values()]
+
+    def is_current(self) -> bool:
+        """Whether no submodule, parameter or buffer has been added, removed or replaced."""
+        members = self._present_members()
+        return len(members) == len(self._members) and all(map(operator.is_, members, self._members))
+
+    def tensor(self, name: str) -> Any:
+        """The present tensor with this name, or None."""
+        holder, key = self.slots.get(name, ({}, name))
+        return holder.get(key)
+
+
 class Torch:
     """A module of PyTorch. Its export has buffers and frozen parameters as constants. Those that change nevertheless, as the statistics of
     a batch norm or an average of the weights do, must become inputs: see `write` and `rewrite`."""
@@ -54,10 +79,16 @@ class Torch:
 
         self.xp, self._module, self._path = torch, _models.unwrapped(network), keys["path"]
         self._iterations = _models.power_iterations(keys)
-        self._parameters = {name for name, _ in self._module.named_parameters()}
+        self._layout = _Layout(self._module)
+        self._parameters = set(self._layout.parameters)
         self._targets: dict[str, Any] = {}  # the views as tensors
         self._constants: dict[str, Any] = {}  # copies of those that the export reads
         self.inputs: list[str] = []  # constants that have become inputs
+
+    def _present_layout(self) -> _Layout:
+        if not self._layout.is_current():
+            self._layout = _Layout(self._module)
+        return self._layout
 
     def attach(self, views: Views) -> None:
         """Begins to follow the weights of a program that has read the export."""
@@ -80,14 +111,15 @@ class Torch:
         """Copies the present weights into the views, and returns the names of the constants that have changed."""
         if params is not None:
             raise TypeError("params: a module of PyTorch has its weights: leave the argument out, and give starts= and context= by name")
-        tensors = _models._helper().tensors_of(self._module)
+        layout = self._present_layout()
         for name, target in self._targets.items():
-            tensor = tensors.get(name)
+            tensor = layout.tensor(name)
             _check_shape(name, None if tensor is None else tensor.shape, views[name])
-            target.copy_(tensors[name].detach())
-        if added := [name for name, _ in self._module.named_parameters() if name not in self._parameters]:
-            raise ValueError(f"network: its parameter {added[0]} is new, and {_NEW_CHAINS}")
-        return [name for name, kept in self._constants.items() if self._differs(name, tensors.get(name), kept)]
+            target.copy_(tensor.detach())
+        if not self._parameters.issuperset(layout.parameters):
+            added = next(name for name in layout.parameters if name not in self._parameters)
+            raise ValueError(f"network: its parameter {added} is new, and {_NEW_CHAINS}")
+        return [name for name, kept in self._constants.items() if self._differs(name, layout.tensor(name), kept)]
 
     def _differs(self, name: str, tensor: Any, kept: Any) -> bool:
         if tensor is None or tensor.shape != kept.shape:
@@ -121,7 +153,7 @@ class Torch:
 
     def array(self, values: np.ndarray) -> Any:
         """A tensor on the device of the module, and for floats in its type. It may share the memory of values."""
-        like = next(parameter for parameter in self._module.parameters() if parameter.is_floating_point())
+        like = self._present_layout().first_float
         return self.xp.from_numpy(values).to(like.device, like.dtype if values.dtype.kind == "f" else None)
 
     def stored(self, values: np.ndarray) -> Any:
@@ -196,10 +228,12 @@ class Jax:
         params = self._params if params is None else params
         leaves = self._leaves(params)
         for name, view in views.items():
-            _check_shape(name, np.shape(leaves[name]) if name in leaves else None, view)
-            view[...] = leaves[name]
-        if added := leaves.keys() - self._known:
-            raise ValueError(f"network: its parameter {min(added)} is new, and {_NEW_CHAINS}")
+            leaf = leaves.get(name)
+            if getattr(leaf, "shape", None) != view.shape:  # a number of Python has none
+                _check_shape(name, None if leaf is None else np.shape(leaf), view)
+            view[...] = leaf
+        if not self._known.issuperset(leaves):
+            raise ValueError(f"network: its parameter {min(leaves.keys() - self._known)} is new, and {_NEW_CHAINS}")
         for name, kept in self._constants.items():
             if name not in leaves or not np.array_equal(leaves[name], kept):
                 raise ValueError(f"network: {name} has changed, and is a constant of its export: make it an array of floats in (f, params)")
