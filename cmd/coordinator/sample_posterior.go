@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"os"
@@ -12,6 +13,7 @@ import (
 	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/probes"
+	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
@@ -182,12 +184,7 @@ func (d *drawnEnergy) writeReport(dir string) (string, error) {
 	r, dim := d.Round, d.of.energy.Dim()
 	page := plots.ReportData{Name: d.of.name, Subtitle: fmt.Sprintf("%d samples from %d ladders", len(d.Energy), d.Chains), Answers: d.answers(), Warnings: d.warnings(), Footer: "Kelvin " + version()}
 	if r.LogZDoubt() == "" {
-		note := "nats"
-		if slices.Contains(r.CheckCodes, "flat_prior") {
-			note = "arbitrary, since a prior is not normalised"
-		} else if slices.Contains(r.CheckCodes, "nan_region") {
-			note = "without a region of NaN next to the samples"
-		}
+		note := cmp.Or(reliability.LogZMark(r.CheckCodes), "nats")
 		page.Numbers = append(page.Numbers, plots.Number{Label: "log Z", Value: evaluation.Uncertain(r.LogZ.Bridge, r.LogZ.BridgeErr), Note: note})
 	}
 	if name, effective, _, _ := r.Yield(); effective > 0 {

@@ -186,8 +186,10 @@ func (o *SampleOptions) distribution(ctx context.Context, b *backend.Backend, e 
 		if o.pilot, err = o.runPilot(ctx, b, e); err != nil {
 			return nil, err
 		}
-		if o.FindReference {
-			o.chooseReference(e.Dim(), adapts)
+		if o.FindReference && o.chooseReference(e.Dim(), adapts) {
+			if err := jobOf(ctx).Checkpoint.carrySamples(*o, e.Dim()); err != nil {
+				return nil, err
+			}
 		}
 	}
 	if o.Weights == nil {

@@ -32,6 +32,8 @@ type ladderState struct {
 	Elsewhere     *tempering.Elsewhere // what the comparison has found after so many Scans; nil before its end
 	Continued     bool                 // see [Continued]
 	OwnSteps      bool                 // each shard adapts its own step sizes, see [ladder.Outlook.PooledSteps]
+	Pilot         int                  // the [posterior.PilotVersion] of the program that wrote it
+	Carried       int                  // measured scans of other ladders, whose draws begin X; see [Checkpoint.carrySamples]
 }
 
 // readLadderState decodes a state; ok is false if data are none.
@@ -40,9 +42,16 @@ func readLadderState(data []byte) (state ladderState, ok bool) {
 	return state, ok && gob.NewDecoder(bytes.NewReader(data)).Decode(&state) == nil
 }
 
+// encode is the inverse of readLadderState.
+func (s ladderState) encode() ([]byte, error) {
+	data := bytes.NewBufferString(ladderMagic)
+	err := gob.NewEncoder(data).Encode(s)
+	return data.Bytes(), err
+}
+
 // scans returns the number of scans that have led to the state, apart from those that only let the chains settle.
 func (s ladderState) scans() int {
-	n := s.Scans
+	n := s.Scans + s.Carried
 	for _, r := range s.Rounds {
 		n += r.Scans
 	}
@@ -84,7 +93,7 @@ func newLadderSaver(ctx context.Context, s *engine.Sampler, cfg engine.SamplerCo
 		return l, nil
 	}
 	switch stored, ok := readLadderState(data); {
-	case ok && stored.Identity == l.identity:
+	case ok && (stored.Identity == l.identity || stored.Identity == carriedIdentity):
 		l.stored = stored
 	case c.Optional == nil:
 		return nil, fmt.Errorf("%w: the checkpoint is of another model, seed, kernel, ladder, burn-in or backend, or only one of the runs has replicas", posterior.ErrCheckpoint)
@@ -171,6 +180,10 @@ func (l *ladderSaver) due() bool { return time.Since(l.saved) > l.checkpoint.int
 func (l *ladderSaver) snapshot(s *engine.Sampler, cfg engine.SamplerConfig, state ladderState) (err error) {
 	state.Identity, state.Shards, state.Rungs, state.Start = l.identity, max(1, cfg.Shards), cfg.Spec.Rungs, cfg.Start
 	state.OwnSteps, state.Continued = !l.pooledSteps(), l.continued
+	state.Pilot, state.Carried = posterior.PilotVersion, l.stored.Carried
+	if !state.Measuring {
+		state.X = l.stored.X
+	}
 	save := s.SaveChains // the identity has the digest of the parameters
 	if l.checkpoint.Optional == nil {
 		save = s.Save // in a cluster, a replica of commit 296dadf4 may resume it
@@ -190,12 +203,12 @@ func (l *ladderSaver) flush() error {
 	if state == nil {
 		return nil
 	}
-	data := bytes.NewBufferString(ladderMagic)
-	if err := gob.NewEncoder(data).Encode(state); err != nil {
+	data, err := state.encode()
+	if err != nil {
 		return err
 	}
 	l.last = state
-	return l.write(data.Bytes(), state.scans())
+	return l.write(data, state.scans())
 }
 
 // scansAfter returns Scans for a round that resumes at a scan with so many samples. The stored round may have gone beyond its samples, and more

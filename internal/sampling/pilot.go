@@ -59,19 +59,20 @@ func (o SampleOptions) runPilot(ctx context.Context, b *backend.Backend, e model
 	return pilot, err
 }
 
-// chooseReference sets the reference from the box or from the pilot. Unless the ladder adapts, it is a single Gaussian.
-func (o *SampleOptions) chooseReference(dim int, adapts bool) {
+// chooseReference sets the reference from the box or from the pilot, and reports whether it is the pilot's. Unless the ladder adapts, it is a
+// single Gaussian.
+func (o *SampleOptions) chooseReference(dim int, adapts bool) (fromPilot bool) {
 	const widening = 1.1 // on top of the mixture's tails: a narrow reference misses mass, while a wide one costs little
 	if box, walled := o.Sampler.Bounds(); walled {
 		o.Reference = &models.Gaussian{Mean: slices.Repeat([]float64{(box.Lo + box.Hi) / 2}, dim), Std: slices.Repeat([]float64{(box.Hi - box.Lo) / 2}, dim)}
-		return
+		return false
 	}
 	if o.pilot == nil {
-		return
+		return false
 	}
 	q := o.pilot.Mixture()
 	if q == nil {
-		return
+		return false
 	}
 	o.Reference = new(q.Moments())
 	floats.Scale(widening, o.Reference.Std)
@@ -82,6 +83,7 @@ func (o *SampleOptions) chooseReference(dim int, adapts bool) {
 	default:
 		t.Reference = "variational"
 	}
+	return true
 }
 
 // checkChains adds to the measured round of chains on the device what they cannot see. x [n·dim] has their states, and energy [n] may be nil.

@@ -134,6 +134,7 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 	if err := t.compareAfter(ctx, r, compared); err != nil {
 		return nil, err
 	}
+	t.noteCarried(r)
 	t.addRound(r)
 	return t.out, nil
 }
@@ -269,6 +270,7 @@ func (t *temperer) addRound(r *tempering.Round) {
 // measure lets the chains settle, or resumes them, and then makes the measured round and keeps its samples.
 func (t *temperer) measure(ctx context.Context) (r *tempering.Round, err error) {
 	s, out, ladders := t.sampler, t.out, t.cfg.Spec.Chains
+	t.takeCarried()
 	if from := t.saver.stored; from.Measuring {
 		out.Ended, out.X = from.Ended, from.X[:min(len(from.X), t.Samples*s.Dim())]
 		t.Scans = t.scansAfter(from.Scans, len(out.X)/s.Dim(), ladders)

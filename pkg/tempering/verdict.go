@@ -262,10 +262,8 @@ func (r *Round) summary() string {
 		if !math.IsNaN(z.BridgeErr) {
 			text += fmt.Sprintf(" ± %.*f", decimals, z.BridgeErr)
 		}
-		if slices.Contains(r.CheckCodes, "flat_prior") {
-			text += " (arbitrary, since a prior is not normalised)"
-		} else if slices.Contains(r.CheckCodes, "nan_region") {
-			text += " (without a region of NaN next to the samples)"
+		if mark := reliability.LogZMark(r.CheckCodes); mark != "" {
+			text += " (" + mark + ")"
 		}
 		parts = append(parts, text)
 	}

@@ -46,7 +46,7 @@ def test_a_black_box_takes_few_calls(error):
     assert samples.log_z == pytest.approx(LOG_Z, abs=0.03)
     np.testing.assert_allclose(samples.std(0), WIDTHS, rtol=0.1)
     probes = math.log(20) / samples.search["basin"]
-    assert probes == pytest.approx(23_000) and energy.calls - probes < 20_000 and abs(energy.calls - samples.search["calls"]) < 50
+    assert probes == pytest.approx(20_000) and energy.calls - probes < 20_000 and abs(energy.calls - samples.search["calls"]) < 50
 
 
 @pytest.mark.parametrize("limit", [100, 2000, 8000])

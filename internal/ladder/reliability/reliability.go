@@ -6,6 +6,8 @@
 // and a large ESS. So a result is judged by its own ladders, and never by the restarts of others that ran in the same batch.
 package reliability
 
+import "slices"
+
 // Chains have mixed if their R̂ is below MixedRHat (Vehtari et al. 2021). Above ApartRHat they have not reached the same distribution
 // (Gelman and Rubin 1992).
 const MixedRHat, ApartRHat = 1.01, 1.1
@@ -85,4 +87,15 @@ func (q Requirement) MinRestarts(ladders int) uint64 { return q.RestartsPerLadde
 // HasRestarts reports whether so many ladders together have enough restarts.
 func (q Requirement) HasRestarts(restarts uint64, ladders int) bool {
 	return restarts >= q.MinRestarts(ladders)
+}
+
+// LogZMark returns what a reliable log Z must be shown with, by the codes of a round's findings; "" for nothing.
+func LogZMark(codes []string) string {
+	switch {
+	case slices.Contains(codes, "flat_prior"):
+		return "arbitrary, since a prior is not normalised"
+	case slices.Contains(codes, "nan_region"):
+		return "without a region of NaN next to the samples"
+	}
+	return ""
 }

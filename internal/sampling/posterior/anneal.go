@@ -52,63 +52,57 @@ type stage struct {
 // mass that no descent points to: a plateau, the mouth of a funnel, the slab around a spike. Its stages become the rungs of the wide
 // ladder. states are those at the target; nil if it did not get there.
 func (r *run) anneal(wide *mixture) (stages []stage, states []point) {
-	particles := maxParticles
-	if r.largeUnimodal() {
+	const maxTries, minParticles = 16, 8 // the support may be a small part of the wide reference
+	particles, k := maxParticles, &kernel{q: wide, step: 0.5, path: fullPath, maxSteps: wideSteps}
+	if r.movesByValues() {
+		particles, k.step = max(blackBoxParticles, 8*min(r.dim(), blockRows)), 0.7
+	} else if r.largeUnimodal() {
 		particles /= 4
 	}
 	var chains []*chain
-	for tries := 0; len(chains) < particles && tries < maxParticleTries; tries++ {
-		chains = append(chains, r.drawParticles(wide, 2*particles, r.at)...)
-	}
-	if len(chains) < 8 {
-		return nil, nil
-	}
-	k := &kernel{q: wide, step: 0.5, path: fullPath, maxSteps: wideSteps}
-	for k.beta < 1 {
-		if len(stages) == maxStages || r.late(annealTime) {
-			r.cutShort = r.cutShort || r.late(annealTime)
-			return nil, nil
+	for tries := 0; len(chains) < particles && tries < maxTries && !r.late(annealTime); tries++ {
+		ys := make([][]float64, 2*particles)
+		for i := range ys {
+			ys[i] = wide.draw(r.z)
 		}
-		chains = r.nextStage(k, chains, particles)
-		k.metric = metricOf(chains)
-		for range stageMoves {
+		for _, p := range insideOnly(r.statesAt(ys)) {
+			chains = append(chains, &chain{point: p, logQ: wide.logDensity(p.y)})
+		}
+	}
+	for k.beta < 1 {
+		if len(chains) < minParticles || len(stages) == maxStages || r.late(annealTime) {
+			r.cutShort = r.cutShort || r.late(annealTime)
+			return stages, nil
+		}
+		was := chains
+		beta, shares := nextBeta(was, k.beta)
+		k.beta, chains, states = beta, nil, nil
+		for _, from := range importance.Systematic(shares, particles, r.z.Float64()) {
+			chains = append(chains, &chain{point: was[from].point, kernel: k})
+		}
+		for range r.fitKernel(k, chains) {
 			r.move(chains, r.z.Uint64())
 			k.tune(1)
+			states = append(states, pointsOf(chains)...)
 		}
 		stages = append(stages, stage{*k, pointsOf(chains)})
 	}
-	for len(states) < annealedStates {
-		r.move(chains, r.z.Uint64())
-		k.tune(1)
-		states = append(states, pointsOf(chains)...)
-	}
-	return stages, states
+	return stages, states[max(0, len(states)-annealedStates):]
 }
 
-// maxParticleTries limits the calls of drawParticles, where the support is a small part of the wide reference.
-const maxParticleTries = 16
-
-// drawParticles makes n draws of the wide reference, and returns those within the support.
-func (r *run) drawParticles(wide *mixture, n int, evaluate func([][]float64) []point) (chains []*chain) {
-	ys := make([][]float64, n)
-	for i := range ys {
-		ys[i] = wide.draw(r.z)
+// fitKernel fits a kernel to the particles of a stage, and returns the number of their moves. Those at the target make more, for their states.
+func (r *run) fitKernel(k *kernel, chains []*chain) (moves int) {
+	const proposalDegrees = 8
+	if !r.movesByValues() {
+		k.metric = metricOf(chains)
+		return stageMoves + int(k.beta)*annealedStates/len(chains)
 	}
-	for _, p := range insideOnly(evaluate(ys)) {
-		chains = append(chains, &chain{point: p, logQ: wide.logDensity(p.y)})
-	}
-	return chains
+	k.proposal = fitTo(pointsOf(chains), around(pointsOf(chains), proposalDegrees), 2, r.z)
+	return min(max(int(math.Round(1/(k.step*k.step))), stageMoves), stageMoves+r.dim()/4) * (1 + int(k.beta))
 }
 
-// nextStage raises the β of a kernel, and returns n particles for it that are resampled from chains.
-func (r *run) nextStage(k *kernel, chains []*chain, n int) (next []*chain) {
-	beta, shares := nextBeta(chains, k.beta)
-	k.beta = beta
-	for _, from := range importance.Systematic(shares, n, r.z.Float64()) {
-		next = append(next, &chain{point: chains[from].point, kernel: k})
-	}
-	return next
-}
+// statesAt evaluates positions at which chains start, which need their gradients only for trajectories.
+func (r *run) statesAt(ys [][]float64) []point { return r.checked(r.evaluated(ys, !r.movesByValues())) }
 
 func pointsOf(chains []*chain) []point {
 	out := make([]point, len(chains))

@@ -14,7 +14,6 @@ const (
 	differenceStep = 0.3  // in standard deviations
 	minGain        = 2e-3 // nats; an iteration that gains less has stalled
 	maxBoundedStep = 4    // of a logit or a logarithm, in one trial
-	lineTrials     = 6
 	// negligible is the number of nats below the known mass at which a minimum is not weighed.
 	negligible = 14
 )
@@ -57,7 +56,7 @@ func (r *run) newValueDescent(p point) *valueDescent {
 }
 
 // descendByValues runs descents side by side, so that each call of the energy has many points.
-func (r *run) descendByValues(starts []point) []*valueDescent {
+func (r *run) descendByValues(starts []point) (ends []*descent) {
 	all := make([]*valueDescent, len(starts))
 	for i, p := range starts {
 		all[i] = r.newValueDescent(p)
@@ -93,7 +92,10 @@ func (r *run) descendByValues(starts []point) []*valueDescent {
 			d.finishIteration(r.lowest)
 		}
 	}
-	return all
+	for _, d := range all {
+		ends = append(ends, &descent{point: d.point, variance: d.variances(), done: true, byValues: d})
+	}
+	return ends
 }
 
 // shortened returns the length, or less if a step of it along a direction would change a bounded coordinate by more than maxBoundedStep.
@@ -170,31 +172,38 @@ func (d *valueDescent) along(v []float64) []float64 {
 	return sum
 }
 
-// searchLines shortens each step until the energy falls, or lengthens it while that falls faster than a parabola does. A trial costs a small
-// part of a gradient.
+// searchLines shortens each step until the energy falls, or lengthens it while that falls further. It tries several lengths in a call, which
+// cost a small part of a gradient, and keep a pool of workers from waiting for one after another.
 func (r *run) searchLines(going []*valueDescent) {
-	const growth = 2.5
-	for range lineTrials {
+	const rounds, ratio = 3, 2.5
+	factors := []float64{1 / ratio, 1, ratio}
+	for range rounds {
+		var trials [][]float64
 		going = slices.DeleteFunc(going, func(d *valueDescent) bool {
-			d.length = r.shortened(d.direction, d.length)
-			return d.length <= d.found || !(d.length*floats.Dot(d.slopes, d.slopes) > minGain/100)
+			d.length = r.shortened(d.direction, ratio*d.length) / ratio
+			return ratio*d.length <= 1.01*d.found || !(d.length*floats.Dot(d.slopes, d.slopes) > minGain/100)
 		})
-		trials := make([][]float64, len(going))
-		for i, d := range going {
-			trials[i] = moved(d.origin.y, d.length, d.direction)
+		for _, d := range going {
+			for _, factor := range factors {
+				trials = append(trials, moved(d.origin.y, factor*d.length, d.direction))
+			}
 		}
-		for i, p := range r.energiesAt(trials) {
-			d := going[i]
-			linear, gain := d.length*floats.Dot(d.slopes, d.slopes), d.origin.energy-p.energy
-			switch {
-			case p.energy < d.energy:
-				if d.point, d.found = p, d.length; gain > 0.6*linear || d.length > 1 {
-					d.length *= growth
+		points := r.energiesAt(trials)
+		for i, d := range going {
+			own := points[i*len(factors):][:len(factors)]
+			for k, p := range own {
+				if p.energy < d.energy {
+					d.point, d.found = p, factors[k]*d.length
 				}
-			case d.found > 0:
-				d.length = 0
+			}
+			switch shortest := factors[0] * d.length; {
+			case d.found == 0: // go on around the minimum of a parabola
+				linear := shortest * floats.Dot(d.slopes, d.slopes)
+				d.length = shortest * min(max(linear/(2*(linear+own[0].energy-d.energy)), 0.02), 0.2)
+			case d.found == ratio*d.length:
+				d.length = d.found * ratio * ratio
 			default:
-				d.length *= min(max(linear/(2*(linear-gain)), 0.1), 0.5) // the minimum of a parabola
+				d.length = 0
 			}
 		}
 	}
@@ -284,25 +293,6 @@ func (r *run) curvatureByValues(d *valueDescent, h float64) triangle {
 	return covariance.cholesky()
 }
 
-// weighByValues is [run.weigh] for a black box.
-func (r *run) weighByValues(d *valueDescent) *place {
-	p := &place{point: d.point, hits: 1}
-	var factor triangle
-	for _, h := range []float64{differenceStep, 1.5} { // the second is for large errors, kinks and flat bottoms
-		if r.dim() > fullUpTo || p.isolated || factor != nil && !d.converged {
-			break
-		}
-		if l := r.curvatureByValues(d, h); l != nil && r.describes(l, d.point, 0.5) {
-			factor, p.isolated = l, d.converged && r.describes(l, d.point, 1.5)
-		}
-	}
-	if factor == nil {
-		factor, p.isolated = diagonalOf(r.reaches(d.point, d.variances())), d.converged && r.dim() > fullUpTo
-	}
-	r.measureMass(p, factor)
-	return p
-}
-
 // differenced sets the gradients of evaluated points of a black box, by central differences over a part of the widths of the heaviest place.
 // Few steps of the search need them.
 func (r *run) differenced(points []point) {
@@ -334,21 +324,4 @@ func (r *run) differenced(points []point) {
 			sides = sides[2*dim:]
 		}
 	}
-}
-
-// startsAt evaluates positions from which descents start, which need a gradient only if the energy has one.
-func (t *target) startsAt(ys [][]float64) []point { return t.checked(t.evaluated(ys, !t.blackBox)) }
-
-// endsFrom returns the ends of descents, with gradients or without.
-func (r *run) endsFrom(starts []point) (ends []point) {
-	if r.blackBox {
-		for _, d := range r.descendByValues(starts) {
-			ends = append(ends, d.point)
-		}
-		return ends
-	}
-	for _, d := range r.descend(r.withGradients(starts)) {
-		ends = append(ends, d.point)
-	}
-	return ends
 }

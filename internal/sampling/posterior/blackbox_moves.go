@@ -13,12 +13,13 @@ import (
 // accepted by the change of π/p.
 
 const (
-	// wantedLocalAccept is the acceptance to which the step of local moves adapts.
-	wantedLocalAccept = 0.3
+	// wantedLocalAccept is the acceptance to which the step of local moves adapts. Up to maxLocalStep some steps stay below 1.
+	wantedLocalAccept, maxLocalStep = 0.3, 1.2
 	// drawnAhead is the number of scans whose draws of the reference go into one call, which keeps a pool of workers busy.
-	drawnAhead = 8
-	// With two rungs, only states at which the target exceeds the reference by thinReference nats get local moves, thinMoves in a scan.
-	thinReference, thinMoves = 1.5, 3
+	drawnAhead = 16
+	// With two rungs, only states at which the target exceeds the reference by thinReference nats get local moves. They are few, so they get
+	// thinProposals at once every thinEvery scans, instead of a small batch in each.
+	thinReference, thinEvery, thinProposals = 1.5, 4, 12
 )
 
 // near proposes a position by preconditioned Crank-Nicolson for Student's distribution (Grumitt, Karamanis and Seljak, "Sequential Kalman
@@ -30,11 +31,22 @@ func (c *component) near(y []float64, square, step float64, z *rng.Stream) []flo
 	return next
 }
 
-// moveByValues makes one move of every chain, near its state within a component of the kernel's proposal. The component is drawn by its
-// responsibility, so the move is reversible for the whole mixture. The chains must have the same reference and the same proposal.
+// near proposes a position within a component that is drawn by its responsibility, which is reversible for the whole mixture.
+func (m *mixture) near(y []float64, step float64, z *rng.Stream) []float64 {
+	if step >= 1 {
+		return m.draw(z)
+	}
+	m.logDensity(y)
+	part := pick(m.shares, z)
+	return m.parts[part].near(y, m.squares[part], step, z)
+}
+
+// moveByValues makes one move of every chain with a number of proposals, in one call. The chains must have the same reference and the same
+// proposal. Several proposals lie around a common one that is not evaluated, and the next state is drawn from them and the present one by
+// their weights (Tjelmeland, "Using all Metropolis-Hastings proposals to estimate mean values", 2004).
 //
 // It is confined to states whose V is above minV: other chains stay without a call, and proposals below it are rejected.
-func (t *target) moveByValues(chains []*chain, minV float64, key uint64) {
+func (t *target) moveByValues(chains []*chain, proposals int, minV float64, key uint64) {
 	if finite(minV) {
 		chains = slices.DeleteFunc(slices.Clone(chains), func(c *chain) bool { return !(c.v() > minV) })
 	}
@@ -42,29 +54,38 @@ func (t *target) moveByValues(chains []*chain, minV float64, key uint64) {
 		return
 	}
 	levelShares := []float64{0.85, 0.08, 0.04, 0.03}
-	q, p := chains[0].q.view(), chains[0].proposal.view()
-	ys, streams := make([][]float64, len(chains)), make([]*rng.Stream, len(chains))
-	before, level := make([]float64, len(chains)), make([]int, len(chains))
+	q, p := chains[0].q.view(), chains[0].proposal.withoutCurved()
+	var ys [][]float64
+	streams, level := make([]*rng.Stream, len(chains)), make([]int, len(chains))
 	for i, c := range chains {
 		z := chainStream(key, i)
-		c.logQ = q.logDensity(c.y)
-		before[i] = c.beta*c.v() + c.logQ - p.logDensity(c.y)
 		streams[i], level[i] = z, pick(levelShares, z)
-		step := min(1, c.step*(0.5+z.Float64())) / math.Pow(finerBy, float64(level[i]))
-		c.last = Move{StepSize: step, Steps: 1}
-		if part := pick(p.shares, z); step < 1 {
-			ys[i] = p.parts[part].near(c.y, p.squares[part], step, z)
-		} else {
-			ys[i] = p.draw(z)
+		step, from := min(1, c.step*(0.5+z.Float64()))/math.Pow(finerBy, float64(level[i])), c.y
+		c.logQ, c.last = q.logDensity(c.y), Move{StepSize: step, Steps: 1}
+		if proposals > 1 {
+			from = p.near(from, step, z)
+		}
+		for range proposals {
+			ys = append(ys, p.near(from, step, z))
 		}
 	}
-	for i, next := range t.energiesAt(ys) {
-		c := chains[i]
-		if logQ := q.logDensity(next.y); -next.energy-logQ > minV {
-			c.tryPoint(next, logQ, c.beta*(-next.energy-logQ)+logQ-p.logDensity(next.y)-before[i], streams[i])
+	points := t.energiesAt(ys)
+	for i, c := range chains {
+		first := c.beta*c.v() + c.logQ - p.logDensity(c.y)
+		total, accept := first, 0.0
+		for _, next := range points[i*proposals:][:proposals] {
+			logQ := q.logDensity(next.y)
+			if v := -next.energy - logQ; v > minV {
+				weight := c.beta*v + logQ - p.logDensity(next.y)
+				if proposals > 1 { // the states so far hold a lottery; a single proposal gets the Metropolis test
+					total = floats.LogSumExp([]float64{total, weight})
+				}
+				c.tryPoint(next, logQ, weight-total, streams[i])
+				accept += math.Exp(min(weight-first, 0)) / float64(proposals)
+			}
 		}
-		if level[i] == 0 {
-			c.moves, c.accepted = c.moves+1, c.accepted+c.last.Accept
+		if c.last.Accept = accept; level[i] == 0 {
+			c.moves, c.accepted = c.moves+1, c.accepted+accept
 		}
 	}
 }
@@ -77,13 +98,6 @@ func (c *chain) tryPoint(p point, logQ, gain float64, z *rng.Stream) {
 	if c.last.Accept = math.Exp(min(gain, 0)); z.Float64() < c.last.Accept {
 		c.point, c.logQ = p, logQ
 	}
-}
-
-// tuneByValues adapts the step of local moves.
-func (k *kernel) tuneByValues(rate float64) {
-	const maxStep = 1.2 // a part of the steps stays below 1
-	k.step = min(max(k.step*math.Exp(2*rate*(k.accepted/k.moves-wantedLocalAccept)), 1e-6), maxStep)
-	k.moves, k.accepted = 0, 0
 }
 
 // exploreByValues draws rung 0, and moves the other chains of a leg.
@@ -110,34 +124,24 @@ func (l *leg) exploreByValues(t *target, z *rng.Stream) {
 			c.tryPoint(fresh.point, fresh.logQ, c.beta*(fresh.v()-c.v()), z)
 		}
 	}
-	minV := math.Inf(-1)
-	if len(l.kernels) == 2 { // draws of the reference replace a state soon, unless the reference is too thin there
-		minV = l.kernels[1].logZ + thinReference
-	}
-	for range l.localMoves {
-		t.moveByValues(l.chains[ladders:], minV, z.Uint64())
+	if len(l.kernels) > 2 {
+		for range l.localMoves {
+			t.moveByValues(l.chains[ladders:], 1, math.Inf(-1), z.Uint64())
+		}
+	} else if l.scans%thinEvery == 0 { // draws of the reference replace a state soon, unless the reference is too thin there
+		t.moveByValues(l.chains[ladders:], thinProposals, l.kernels[1].logZ+thinReference, z.Uint64())
 	}
 }
 
 // localMovesFor returns the moves of a chain in a scan of a leg. With more than two rungs V must change between swaps, which takes about
 // 1/step² moves.
 func (r *run) localMovesFor(l *leg) int {
-	if len(l.kernels) == 2 {
-		return thinMoves
-	}
-	if l.jumps != nil { // they change V far more
+	if len(l.kernels) == 2 || l.jumps != nil { // draws and jumps change V far more
 		return 1
 	}
-	var steps []float64
+	moving, step := float64(len(l.kernels)-1), 0.0
 	for _, k := range l.kernels[1:] {
-		steps = append(steps, k.step)
+		step += k.step / moving
 	}
-	step := floats.Sum(steps) / float64(len(steps))
-	return int(min(math.Ceil(float64(len(steps))/(step*step)/2), 4*float64(r.dim()), 16))
-}
-
-// proposalFor returns a mixture for the moves of particles, fitted to them.
-func proposalFor(states []point, z *rng.Stream) *mixture {
-	const degrees = 8
-	return fitTo(states, around(states, degrees), 2, z)
+	return int(min(math.Ceil(moving/(step*step)/2), 4*float64(r.dim()), 16))
 }

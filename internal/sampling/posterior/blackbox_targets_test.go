@@ -74,8 +74,8 @@ func positive(j int) func([]float64) bool { return func(x []float64) bool { retu
 var blackBoxes = map[string]blackBox{
 	"correlated":        {10, correlated, Options{}, 0, 0.5, func(x []float64) bool { return x[2] > 3 }, 40_000},
 	"a solver's errors": {10, withErrors(correlated, 0.01), Options{}, 0, 0.5, func(x []float64) bool { return x[2] > 3 }, 40_000},
-	"bananas":           {4, bananas, box(4, -30, 30), 0, 0.0455, func(x []float64) bool { return math.Abs(x[0]) > 2 }, 200_000},
-	"egg-box":           {2, eggBox, box(2, 0, 10*math.Pi), 235.85594, 0.02, func(x []float64) bool { return max(x[0], x[1]) < 2 }, 60_000},
+	"bananas":           {4, bananas, box(4, -30, 30), 0, 0.0455, func(x []float64) bool { return math.Abs(x[0]) > 2 }, 100_000},
+	"egg-box":           {2, eggBox, box(2, 0, 10*math.Pi), 235.85594, 0.02, func(x []float64) bool { return max(x[0], x[1]) < 2 }, 70_000},
 	"unequal modes": {6, func(x []float64) float64 {
 		return -logSum(math.Log(0.7)+logSphere(x, -3, 0.5), math.Log(0.3)+logSphere(x, 4, 0.2))
 	}, box(6, -10, 10), 0, 0.3, positive(0), 40_000},

@@ -4,16 +4,13 @@ import (
 	"context"
 	"errors"
 	"math"
-	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"gonum.org/v1/gonum/floats"
-	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -45,33 +42,20 @@ func TestBlackBoxesHaveTheirKnownAnswers(t *testing.T) {
 // Draws of the reference as proposals, and local moves that only some states get, keep the target.
 func TestMovesWithoutGradientsKeepTheirDistribution(t *testing.T) {
 	const n = 10_000
-	q := newMixture([]*component{newComponent([]float64{-1, 0}, triangle{{0.3}, {0.1, 0.2}}, 5), newComponent([]float64{1, 0}, triangle{{2}, {1}}, 3),
-		newComponent([]float64{0, 2}, triangle{{1}, {-1, 0.5}}, 50)}, []float64{1, 2, 1})
-	r := newRun(t.Context(), differenced(2, func(x []float64) float64 { return floats.Dot(x, x) / 2 }), 2, Options{NoGradients: true})
-	r.z = rng.New(1, rng.Sample, 0, 0)
-	states := r.energiesAt(slices.Collect(slices.Chunk(r.z.Normals(2*n), 2)))
-	l, err := r.newLeg(q, []kernel{{}, {beta: 1, step: 0.8, logZ: 1}}, n, func(_, i int) point { return states[i] })
+	r, states := standardNormal(t, n, Options{NoGradients: true})
+	l, err := r.newLeg(unevenMixture(), []kernel{{}, {beta: 1, step: 0.8, logZ: 1}}, n, func(_, i int) point { return states[i] })
 	if err != nil {
 		t.Fatal(err)
 	}
-	l.localMoves = thinMoves
-	for range 4 {
+	for range thinEvery + 1 {
 		if _, err := l.swap(l.explore(r.target)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if k := l.kernels[1]; k.accepted < n/2 || k.moves > 4*thinMoves*n*0.8 {
+	if k := l.kernels[1]; k.accepted < n/20 || k.moves > 2*n*0.8 {
 		t.Errorf("%g of %g local moves were accepted, want many, and none for a part of the states", k.accepted, k.moves)
 	}
-	for j := range 2 {
-		var column []float64
-		for _, c := range l.targets() {
-			column = append(column, c.y[j])
-		}
-		if mean, variance := stat.MeanVariance(column, nil); math.Abs(mean) > 4/math.Sqrt(n) || math.Abs(variance-1) > 4*math.Sqrt(2.0/n) {
-			t.Errorf("coordinate %d has the mean %.3f and the variance %.3f", j, mean, variance)
-		}
-	}
+	wantStandardNormal(t, l.targets())
 }
 
 func TestCallsThatRunOutNeverMix(t *testing.T) {
@@ -152,22 +136,6 @@ func TestABlackBoxResumesExactly(t *testing.T) {
 	}
 	if _, err := Sample(t.Context(), differenced(2, curved), 2, Options{Samples: 1000, Seed: 1, Resume: states[1]}); !errors.Is(err, ErrCheckpoint) {
 		t.Errorf("resumed with gradients: %v", err)
-	}
-}
-
-func TestImproperBlackBoxesAreNamed(t *testing.T) {
-	for want, energy := range map[string]func([]float64) float64{
-		"does not fall off along x_1": func(x []float64) float64 { return x[0] * x[0] },
-		"do not tell apart":           func(x []float64) float64 { return math.Pow(x[0]+2*x[1]-1, 2) },
-		"falls without end":           func(x []float64) float64 { return -floats.Dot(x, x) },
-	} {
-		got, _, err := blackBox{dim: 2, energy: energy, options: Options{MaxCalls: 100_000}}.sample(t.Context(), 1)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if !strings.Contains(got.Improper, want) {
-			t.Errorf("%s, want %q", final(got).Verdict(), want)
-		}
 	}
 }
 

@@ -70,10 +70,10 @@ func (t *target) forFork() limits {
 // outOfCalls reports whether another scan and the checks may exceed Options.MaxCalls.
 func (w *openRound) outOfCalls() bool {
 	scan := (w.allGradients() - w.gradientsBefore) / uint64(w.scans())
-	return w.MaxCalls > 0 && w.allGradients()+2*scan+uint64(drawnAhead*w.Ladders)+checkCalls > w.maxCalls
+	return w.MaxCalls > 0 && w.allGradients()+2*scan+uint64((drawnAhead+thinProposals)*w.Ladders)+checkCalls > w.maxCalls
 }
 
-// countsCalls reports whether calls are the cost that the user cares about. It does not depend on [run.gradientsDoNotPay].
+// countsCalls reports whether calls are the cost that the user cares about.
 func (r *run) countsCalls() bool { return r.NoGradients || r.MaxCalls > 0 }
 
 // checkBudget adds a finding to the last round if a limit has ended the run before its work was done. shortfall is that of the round. The

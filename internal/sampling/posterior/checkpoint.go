@@ -8,9 +8,9 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strconv"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/fit/autoregressive"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -42,9 +42,8 @@ func (r *run) snapshot() error {
 	}
 	c := &codec{encoder: gob.NewEncoder(buffer)}
 	c.values(new(r.settings()))
-	c.additions(r)
-	c.run(r)
-	c.ends(r)
+	c.values(&r.firstVersion, &r.additions)
+	c.run(r, true)
 	if c.err != nil {
 		return c.err
 	}
@@ -88,29 +87,15 @@ func (o Options) settings() [][2]string {
 
 var blackBoxSetting = [2]string{"gradients", "none"}
 
-// storedSettings returns those of a checkpoint; nil if it is damaged, which [run.restore] reports.
-func storedSettings(data []byte) (stored [][2]string) {
+// storedSetting returns the value of a key in a checkpoint; "" if it has none or is damaged, which [run.restore] reports.
+func storedSetting(data []byte, key string) string {
+	var stored [][2]string
 	_, stream, _ := bytes.Cut(data, []byte("\n"))
-	if gob.NewDecoder(bytes.NewReader(stream)).Decode(&stored) != nil {
-		return nil
+	err := gob.NewDecoder(bytes.NewReader(stream)).Decode(&stored)
+	if i := slices.IndexFunc(stored, func(s [2]string) bool { return s[0] == key }); err == nil && i >= 0 {
+		return stored[i][1]
 	}
-	return stored
-}
-
-// hasGradients reports whether a checkpoint is that of a run with gradients.
-func hasGradients(data []byte) bool {
-	stored := storedSettings(data)
-	return stored != nil && !slices.Contains(stored, blackBoxSetting)
-}
-
-// storedLadders returns the number of ladders in a checkpoint; 0 if it is damaged.
-func storedLadders(data []byte) (ladders int) {
-	for _, setting := range storedSettings(data) {
-		if setting[0] == "chains" {
-			ladders, _ = strconv.Atoi(setting[1])
-		}
-	}
-	return max(ladders, 0)
+	return ""
 }
 
 // restore sets the state to that of a checkpoint.
@@ -134,15 +119,12 @@ func (r *run) restore(data []byte) error {
 			return fmt.Errorf("%w: %s: %s, and the checkpoint has %s", ErrCheckpoint, now[0], now[1], stored[i][1])
 		}
 	}
-	if first {
-		r.legacy = true
-	} else {
-		c.additions(r)
+	if r.firstVersion = first; !first {
+		c.values(&r.firstVersion, &r.additions)
 	}
-	r.blackBox = r.blackBox || r.WithoutGradients
-	c.run(r)
-	if !first && !second {
-		c.ends(r)
+	c.run(r, !first && !second)
+	if r.firstVersion { // its search has scanned no groups, so the next pass or review scans again
+		r.scanned = nil
 	}
 	if c.err != nil {
 		return fmt.Errorf("%w: %w", ErrCheckpoint, c.err)
@@ -161,6 +143,7 @@ func (r *run) checkEnergy() error {
 		stored = pointsOf(r.fitted.targets())
 	}
 	var ys [][]float64
+	stored = slices.DeleteFunc(stored, func(p point) bool { return r.atEdges([]point{p}) != nil }) // the first version did not extrapolate there
 	for _, p := range stored {
 		ys = append(ys, p.y)
 	}
@@ -232,19 +215,17 @@ func codePointers[T any](c *codec, s *[]*T, value func(*T)) {
 // additions has the state of a run that the first version of checkpoints lacks. Package gob finds fields by their names, so more need no new
 // version.
 type additions struct {
-	Groups   []scannedGroup
-	CaughtUp bool // see [run.catchUp]
-
-	RegionProbes     int  // of the last [run.findsSmallBasin]
-	WithoutGradients bool // see [run.gradientsDoNotPay]
+	Groups           []scannedGroup
+	RegionProbes     int                     // of the last [run.findsSmallBasin]
+	WithoutGradients bool                    // see [run.gradientsDoNotPay]
+	Curved           *autoregressive.Density // see [run.fitCurved]
 }
 
-// additions come before the rest. A run from a checkpoint without them stays legacy, and so ends with the samples that it would have had.
-func (c *codec) additions(r *run) { c.values(&r.legacy, &r.additions) }
-
-func (c *codec) run(r *run) {
+// run lists the state between two steps. Without allEnds, only a run without trajectories has the ends of its descents.
+func (c *codec) run(r *run, allEnds bool) {
 	c.values(&r.phase, &r.steps, &r.gradients, &r.lowest, &r.logZ, &r.made, &r.expectedScans)
-	c.values(&r.widest, &r.passes, &r.idlePasses, &r.effort, &r.minima, &r.scanned, &r.rugged, &r.unresolved, &r.dwindling, &r.tooManyModes)
+	var unused []int // the format has a place for the state of an earlier search
+	c.values(&r.widest, &r.passes, &r.idlePasses, &unused, &r.minima, &r.scanned, &r.rugged, &r.unresolved, &r.dwindling, &r.tooManyModes)
 	c.values(&r.noIntegral, &r.plateau, &r.lateModes, &r.heavyTailedReference, &r.attempts, &r.fits, &r.bestBarrier, &r.nextReview)
 	codeSlice(c, &r.bounds, func(b *interval) { c.values(&b.lo, &b.hi) })
 	codeSlice(c, &r.feasibleStarts, c.point)
@@ -269,25 +250,23 @@ func (c *codec) run(r *run) {
 		}
 		c.openRound(w)
 	})
-	if r.blackBox {
-		c.blackBox(r)
-	}
-}
-
-// ends lists the ends of descents, unless [codec.blackBox] has.
-func (c *codec) ends(r *run) {
-	if !r.blackBox {
+	if allEnds || r.movesByValues() {
 		codeSlice(c, &r.ends, c.point)
 	}
+	if r.movesByValues() {
+		c.byValues(r)
+	}
 }
 
-// blackBox lists what only a run without gradients has.
-func (c *codec) blackBox(r *run) {
-	codeSlice(c, &r.ends, c.point)
+// byValues lists what only a run without trajectories has.
+func (c *codec) byValues(r *run) {
 	codeSlice(c, &r.fitStates, c.point)
 	if l := r.fitted; l != nil {
 		c.values(&l.localMoves)
 		codeSlice(c, &l.drawn, c.point)
+		if c.reading() {
+			l.q.curved = r.Curved
+		}
 		for _, k := range l.kernels {
 			k.proposal = l.q
 		}
@@ -296,9 +275,9 @@ func (c *codec) blackBox(r *run) {
 
 func (c *codec) point(p *point) { c.values(&p.y, &p.gradient, &p.energy) }
 
-func (c *codec) arrival(a *arrival) {
+func (c *codec) arrival(a *ranked) {
 	c.point(&a.point)
-	c.values(&a.v)
+	c.values(&a.score)
 }
 
 func (c *codec) place(p *place) {

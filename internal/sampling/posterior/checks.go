@@ -69,28 +69,24 @@ func (w *openRound) nextToNaN() tempering.Advice {
 		x, _ := w.original(p.y)
 		samples = append(samples, x)
 	}
-	declared := &target{bounds: w.intervals()}
-	var rows []float64
+	var ys, failed [][]float64
+	own := w.fork()
+	own.bounds, own.limits = w.intervals(), w.limits
+	own.gradients, own.onNaN = w.gradients, func(x []float64) { failed = append(failed, x) }
 	for i, x := range samples {
 		a, b := samples[(i+1)%len(samples)], samples[(i+len(samples)/2)%len(samples)]
-		if near := moved(x, 1, difference(a, b)); finite(floats.Sum(declared.unbounded(near))) {
-			rows = append(rows, near...)
+		if y := own.unbounded(moved(x, 1, difference(a, b))); finite(floats.Sum(y)) {
+			ys = append(ys, y)
 		}
 	}
-	n := w.allowed(len(rows) / w.dim())
-	if n == 0 || w.err != nil {
-		return tempering.Advice{}
-	}
-	var energies []float64
-	energies, _, w.err = w.call(rows[:n*w.dim()], false)
-	w.gradients += uint64(n)
-	first, count := slices.IndexFunc(energies, math.IsNaN), floats.Count(math.IsNaN, energies)
-	if count < minNaN {
+	own.uncheckedEnergies(ys)
+	w.gradients, w.err = own.gradients, own.err
+	if len(failed) < minNaN {
 		return tempering.Advice{}
 	}
 	return tempering.Advice{Code: "nan_region", Level: "note",
 		Problem: fmt.Sprintf("the energy is NaN at %d of %d points next to the samples, such as %.4g, and samples and log Z leave that region out",
-			count, n, rows[first*w.dim():][:min(w.dim(), 4)]),
+			len(failed), len(ys), failed[0][:min(w.dim(), 4)]),
 		Remedy: "return +Inf if it is outside of the support, and otherwise repair the energy there"}
 }
 

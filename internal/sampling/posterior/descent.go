@@ -28,11 +28,16 @@ type descent struct {
 	variance     []float64   // the diagonal of the inverse Hessian
 	stalledSteps int         // successive steps that gained nothing
 	done         bool
-	converged    bool // only for a black box, whose descents leave nothing else but their point
+	byValues     *valueDescent // of a black box, which sets only the point and the variance; else nil
 }
 
-// descend runs descents side by side, from points inside, until they end or the time for the search is over.
+// descend runs descents side by side, until they end or the time for the search is over. The starts may lack their gradients, and those
+// outside of the support are left out.
 func (r *run) descend(starts []point) []*descent {
+	if r.blackBox {
+		return r.descendByValues(insideOnly(slices.Clone(starts)))
+	}
+	starts = r.withGradients(starts)
 	all := make([]*descent, len(starts))
 	for i, p := range starts {
 		all[i] = &descent{point: p, variance: slices.Repeat([]float64{1}, len(p.y))}
@@ -134,9 +139,12 @@ func (d *descent) roughMass() float64 {
 // atMinimum reports whether the descent has ended where the gradient vanishes, and not at a kink or a wall.
 func (d *descent) atMinimum() bool {
 	const maxGradient, maxDecrement = 1, 1e-6
+	if d.byValues != nil {
+		return d.byValues.converged
+	}
 	decrement := 0.0
 	for i, g := range d.gradient {
 		decrement += g * g * d.variance[i]
 	}
-	return d.converged || d.done && len(d.s) > 0 && decrement < maxDecrement && floats.Norm(d.gradient, 2) < maxGradient
+	return d.done && len(d.s) > 0 && decrement < maxDecrement && floats.Norm(d.gradient, 2) < maxGradient
 }

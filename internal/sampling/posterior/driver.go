@@ -39,8 +39,10 @@ type run struct {
 	z *rng.Stream
 	// maxGradients is a limit like Options.Time. 0 is none.
 	maxGradients uint64
-	// pilot is set by [RunPilot].
-	pilot bool
+	// pilot is set by [RunPilot], and onlyLines by [ModesFrom], which scans no groups.
+	pilot, onlyLines bool
+	// firstVersion says that the run began with that version of checkpoints.
+	firstVersion bool
 	// byPrecision says that Options.ESS and Options.LogZError end the scans.
 	byPrecision bool
 	// unsaved is the last snapshot, and saved the time of the last write.
@@ -60,8 +62,6 @@ type run struct {
 	widest float64
 	// passes counts the passes of the search, and idlePasses the latest ones that have found nothing.
 	passes, idlePasses int
-	// effort has the effort of a legacy search at each width.
-	effort []int
 	// minima has the energies at which descents have converged.
 	minima []float64
 	// scanned has the places around which the coordinates were scanned.
@@ -115,13 +115,6 @@ func (r *run) late(share float64) bool {
 		return true
 	}
 	return r.err != nil || r.refused || r.Time > 0 && time.Since(r.began).Seconds() > share*r.Time.Seconds()
-}
-
-func (r *run) progress() {
-	r.made++
-	if r.Scan != nil {
-		r.Scan(r.made, max(r.made, r.expectedScans))
-	}
 }
 
 // lateForDescents reports whether descents must end where they are.
@@ -191,29 +184,24 @@ func (r *run) advance(ctx context.Context, until phase) error {
 func (r *run) step(ctx context.Context) error {
 	r.z = rng.New(r.Seed, rng.Sample, 1<<32, r.steps)
 	r.ctx = ctx
-	pass, start, adapt := r.searchPass, r.start, r.adapt
-	if r.legacy {
-		pass = r.legacyPass
-	}
-	if r.blackBox {
-		start, adapt = r.startByValues, r.adaptByValues
-	}
 	switch r.phase {
 	case findingSupport:
 		return r.findSupport()
 	case searching:
-		if r.isImproper() || pass() {
+		if r.isImproper() || r.searchPass() {
 			r.dwindling = !r.tooManyModes && r.lightShare() > maxLight
 			r.tooManyModes = r.tooManyModes || r.dwindling
 			r.phase = annealing
 			r.WithoutGradients = r.gradientsDoNotPay()
-			r.blackBox = r.blackBox || r.WithoutGradients
 		}
 		return nil
 	case annealing:
-		return start()
+		return r.start()
 	case adapting:
-		return adapt()
+		if r.movesByValues() {
+			return r.adaptByValues()
+		}
+		return r.adapt()
 	case burningIn:
 		return r.burnIn()
 	}
@@ -225,16 +213,12 @@ func (r *run) step(ctx context.Context) error {
 func (r *run) findSupport() error {
 	known := slices.Collect(slices.Chunk(r.Starts, r.dim()))
 	r.seen = slices.Repeat([]interval{{math.Inf(1), math.Inf(-1)}}, r.dim())
-	begin := r.begin
-	if r.legacy {
-		begin = r.legacyBegin
-	}
-	if err := begin(known); err != nil {
+	if err := r.begin(known); err != nil {
 		return err
 	}
 	bounds, found := r.implicitBounds()
 	if found { // whatever is finite out there rules out a bound before it
-		r.probeAllWidths()
+		r.probesOfPass()
 		bounds, found = r.implicitBounds()
 	}
 	r.seen = nil
@@ -246,22 +230,11 @@ func (r *run) findSupport() error {
 		}
 		r.bounds, r.lowest = bounds, math.Inf(1)
 		r.places, r.minima, r.ends, r.tooManyModes = nil, nil, nil, false
-		if err := begin(known); err != nil {
+		if err := r.begin(known); err != nil {
 			return err
 		}
 	}
 	r.noIntegral = r.checkProper()
 	r.phase = searching
 	return nil
-}
-
-// probeAllWidths evaluates the probes of a pass, only for their ranges.
-func (r *run) probeAllWidths() {
-	if !r.legacy {
-		r.probesOfPass()
-		return
-	}
-	for i := 0; i < firstWidths && !r.late(searchTime); i++ {
-		r.starts(i, 2)
-	}
 }

@@ -42,9 +42,6 @@ func (b interval) resolved() interval {
 // atEdges returns for each point that lies beyond the resolved range of a coordinate the nearest position within; nil for the others, and
 // nil if there is none.
 func (t *target) atEdges(points []point) (edges [][]float64) {
-	if t.legacy {
-		return nil
-	}
 	for j, b := range t.bounds {
 		if b.free() {
 			continue

@@ -22,10 +22,7 @@ func beta(a, b float64, rounded func(float64) float64) Energy {
 func TestMassAtABoundIsKept(t *testing.T) {
 	testlength.Slow(t)
 	exact := func(v float64) float64 { return v }
-	logGamma := func(a float64) float64 {
-		v, _ := math.Lgamma(a)
-		return v
-	}
+	logGamma, _ := math.Lgamma(0.03)
 	// Below an upper bound of 5, the distance has the distribution Gamma(0.03) times a scale that depends on a normal coordinate.
 	coupled := rowwise(2, func(x, gradient []float64) float64 {
 		distance := (5 - x[0]) * math.Exp(x[1])
@@ -40,7 +37,7 @@ func TestMassAtABoundIsKept(t *testing.T) {
 	}{
 		"an upper bound of 1": {beta(20.1, 0.1, exact), []float64{1}, []float64{0}, mathext.Lbeta(20.1, 0.1)},
 		"both bounds":         {beta(0.004, 0.01, exact), []float64{1}, []float64{0}, mathext.Lbeta(0.004, 0.01)},
-		"a half-line":         {coupled, []float64{5, math.Inf(1)}, nil, logGamma(0.03) + math.Log(2*math.Pi)/2},
+		"a half-line":         {coupled, []float64{5, math.Inf(1)}, nil, logGamma + math.Log(2*math.Pi)/2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dim := len(c.upper)

@@ -1,6 +1,7 @@
 package posterior
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -202,7 +203,7 @@ func (c *component) split(points []point, z *rng.Stream) *mixture {
 		func(p point) float64 { return p.y[odd] },
 		func(p point) float64 { return dot(line, p.y) },
 	} {
-		sorted := slices.SortedStableFunc(slices.Values(points), func(a, b point) int { return compareBy(by, a, b) })
+		sorted := slices.SortedStableFunc(slices.Values(points), func(a, b point) int { return cmp.Compare(by(a), by(b)) })
 		var halves []*component
 		for _, half := range [][]point{sorted[:len(sorted)/2], sorted[len(sorted)/2:]} {
 			halves = append(halves, whole.parts[0].refitted(half, slices.Repeat([]float64{1}, len(half))))

@@ -220,9 +220,9 @@ func (r *run) scanGroup(g group) (finished, found bool) {
 	deepest, hits, others := through.point, 0, 0
 	for made := 0; made < budget && !r.late(searchTime); {
 		n := min(max(int(cells), made/4, minGroupBatch), maxGroupBatch)
-		fruitful, ends := r.descendAndSettle(r.bestOfBatch(g, sequence, n))
+		ends := r.descend(r.bestOfBatch(g, sequence, n))
 		made += n
-		found = len(fruitful) > 0 || found
+		found = r.settleEnds(ends) || found
 		for _, d := range ends {
 			if d.energy < deepest.energy-minProminence {
 				if !g.together(d.y, deepest.y) {

@@ -18,7 +18,7 @@ func finalRound(t *testing.T, energy Energy, dim int, o Options) (*Result, *temp
 	if err != nil {
 		t.Fatal(err)
 	}
-	return got, got.Rounds[len(got.Rounds)-1]
+	return got, final(got)
 }
 
 // wantLogZ fails unless a round mixes without a warning, and has a log Z.

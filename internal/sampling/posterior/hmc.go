@@ -1,7 +1,6 @@
 package posterior
 
 import (
-	"cmp"
 	"math"
 	"slices"
 
@@ -70,14 +69,14 @@ func (k *kernel) tune(rate float64) {
 		return
 	}
 	if k.proposal != nil {
-		k.tuneByValues(rate)
-		return
+		k.step = min(max(k.step*math.Exp(2*rate*(k.accepted/k.moves-wantedLocalAccept)), 1e-6), maxLocalStep)
+	} else {
+		k.path = min(fullPath, k.path*math.Exp(rate*(k.stayed/k.moves-wantedInside)))
+		if k.stayed > 0 {
+			k.step *= math.Exp(2 * rate * (k.accepted/k.stayed - wantedAccept))
+		}
+		k.step = max(min(k.step, k.path), 1e-12)
 	}
-	k.path = min(fullPath, k.path*math.Exp(rate*(k.stayed/k.moves-wantedInside)))
-	if k.stayed > 0 {
-		k.step *= math.Exp(2 * rate * (k.accepted/k.stayed - wantedAccept))
-	}
-	k.step = max(min(k.step, k.path), 1e-12)
 	k.moves, k.stayed, k.accepted = 0, 0, 0
 }
 
@@ -152,7 +151,13 @@ func launch(c *chain, q *mixture, z *rng.Stream) *trajectory {
 
 // move makes one move of every chain, with the random numbers of a key. The chains must have the same reference. Each thread evaluates the
 // points of all its chains in one call.
-func (t *target) move(chains []*chain, key uint64) { t.drawAndMove(chains, 0, key) }
+func (t *target) move(chains []*chain, key uint64) {
+	if chains[0].proposal != nil {
+		t.moveByValues(chains, 1, math.Inf(-1), key)
+	} else {
+		t.drawAndMove(chains, 0, key)
+	}
+}
 
 // drawAndMove is move, except that the first chains get independent draws of the reference.
 func (t *target) drawAndMove(chains []*chain, drawn int, key uint64) {
@@ -252,8 +257,6 @@ func (t *trajectory) updateKernel() {
 		t.stretch[t.part] = min(max(stretch, minStretch), maxStretch)
 	}
 }
-
-func compareBy[T any](key func(T) float64, a, b T) int { return cmp.Compare(key(a), key(b)) }
 
 // highest returns the n elements with the highest keys, the highest first.
 func highest[T any](all []T, n int, key func(T) float64) []T {

@@ -45,7 +45,7 @@ func (r *run) newLeg(q *mixture, kernels []kernel, ladders int, state func(rung,
 	l := &leg{q: q, seed: r.z.Uint64(), localMoves: 1}
 	for rung, k := range kernels {
 		k.q, k.stretch = q, slices.Concat(k.stretch, slices.Repeat([]float64{1}, len(q.parts)))[:len(q.parts)] // a refit keeps the order of most components
-		if r.blackBox {
+		if r.movesByValues() {
 			k.proposal = q
 		}
 		l.kernels = append(l.kernels, &k)
@@ -78,7 +78,7 @@ func (r *run) respaced(l *leg, q *mixture, betas []float64) (*leg, error) {
 		from[k] = max(from[k], 1)
 		kernels[k] = *l.kernels[from[k]]
 		kernels[k].beta, kernels[k].patient, kernels[k].logZ = beta, r.heavyTailedReference && k == len(betas)-1, r.logZ
-		if r.tooManyModes && k > 0 && !r.blackBox { // the reference spans all modes, and says nothing about their shapes
+		if r.tooManyModes && k > 0 && !r.movesByValues() { // the reference spans all modes, and says nothing about their shapes
 			kernels[k].metric = metricOf(l.chains[from[k]*l.ladders():][:l.ladders()])
 		}
 	}
@@ -97,7 +97,7 @@ func (r *run) respaced(l *leg, q *mixture, betas []float64) (*leg, error) {
 // explore draws rung 0, moves all other chains, and returns their V, [rungs·ladders].
 func (l *leg) explore(t *target) []float64 {
 	z := rng.New(l.seed, rng.Sample, l.scans, 0)
-	if t.blackBox {
+	if l.kernels[0].proposal != nil {
 		l.exploreByValues(t, z)
 	} else {
 		t.drawAndMove(l.chains, l.ladders(), z.Uint64())

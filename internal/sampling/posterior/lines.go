@@ -91,14 +91,14 @@ func (r *run) scanLines() (found bool) {
 			}
 			l := &profile{line: r.lineThrough(p, j)}
 			starts = append(starts, r.scanLine(l, func(grid []point) {
-				if (l.rugged || l.flat(grid)) && !r.legacy && examined < maxExamined {
+				if (l.rugged || l.flat(grid)) && !r.onlyLines && examined < maxExamined {
 					examined++
 					l.partners = r.findPartners(l, grid)
 				}
 			})...)
 			lines = append(lines, l)
 		}
-		found = len(r.settle(starts)) > 0 || found
+		found = r.settle(starts) || found
 		found = r.scanGroups(lines) || found
 	}
 	return found
@@ -172,7 +172,7 @@ func (r *run) scanLine(l *profile, surveyed func(grid []point)) []point {
 					toRelax = append(toRelax, points...)
 				}
 			}
-			steps := r.startsAt(newtonSteps(l.through, []int{l.coordinate}, r.withGradients(toRelax)))
+			steps := r.energiesAt(newtonSteps(l.through, []int{l.coordinate}, r.withGradients(toRelax)))
 			for points := range slices.Chunk(insideOnly(steps), segmentPoints) {
 				relaxed = append(relaxed, slices.MinFunc(points, lowerEnergy))
 			}

@@ -121,18 +121,18 @@ func (r *run) review(ended string) error {
 		}
 	}
 	grew := ended != "interrupted" && !r.isImproper() && r.absorb()
-	if ended != "interrupted" && !r.pilot && r.catchUp() {
-		grew = true
+	if ended != "interrupted" && !r.isImproper() && r.scanned == nil { // see [run.restore]
+		grew = r.scanLines() || grew
 	}
 	slow := ended == "" && w.slow(round)
 	switch {
 	case (grew || slow) && r.attempts+1 < maxAttempts && !r.late(adaptTime):
 		round.Kind, round.Index = "adapt", nil
 		r.recordRound(round)
-		r.heavyTailedReference = r.heavyTailedReference || slow && !r.blackBox
+		r.heavyTailedReference = r.heavyTailedReference || slow && !r.movesByValues()
 		r.attempts++
 		r.startAdapting()
-		if r.blackBox && !grew { // shorter rounds would add little to these states
+		if r.movesByValues() && !grew { // shorter rounds would add little to these states
 			r.phase = burningIn
 		}
 		return r.improve(w, grew)
@@ -152,11 +152,12 @@ func (r *run) review(ended string) error {
 	return err
 }
 
-// slow reports whether a heavy-tailed reference is worth another adaptation.
+// slow reports whether a better or a heavy-tailed reference is worth another adaptation.
 func (w *openRound) slow(round *tempering.Round) bool {
-	const maxUnreached, maxDrawsPerSample = 0.002, 12
-	if w.blackBox {
-		return w.slowByValues(round)
+	const maxUnreached, maxDrawsPerSample, minShortfall = 0.002, 12, 4
+	if w.movesByValues() { // most of the calls are still to come, and the states so far are enough for a better fit
+		asked := max(1, w.ESS/MinESS, math.Pow(LogZError/w.LogZError, 2))
+		return !w.tooManyModes && w.scans()*w.Ladders >= maxFitted && w.shortfall(round) > minShortfall*asked
 	}
 	if w.heavyTailedReference || w.tooManyModes || w.scans() < 2*minMeasured {
 		return false

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/compute/tape"
+	"github.com/kelvin-ebm/kelvin/internal/fit/autoregressive"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -230,6 +231,9 @@ type mixture struct {
 	logs    []float64 // of the weights
 	twins   []int     // for each component the first with the same mean and factor, whose distances it shares
 
+	// curved has curvedShare of the mass, and the components the rest. It has no gradient, and is nil unless chains move by values.
+	curved *autoregressive.Density
+
 	// columns has for coordinate j the elements i ≥ j of column j of every L⁻¹, [(dim−j)·parts], and offsets has L⁻¹(origin − mean) in the
 	// same order, where the origin is the mean of the first component. They are nil in many dimensions.
 	columns [][]float64
@@ -256,6 +260,13 @@ func (m *mixture) view() *mixture {
 	own := *m
 	own.allocate()
 	return &own
+}
+
+// withoutCurved returns a view of the components alone.
+func (m *mixture) withoutCurved() *mixture {
+	own := m.view()
+	own.curved = nil
+	return own
 }
 
 func (m *mixture) allocate() {
@@ -347,6 +358,9 @@ func (m *mixture) logDensity(y []float64) float64 {
 	tape.Exps(m.shares)
 	sum := floats.Sum(m.shares)
 	floats.Scale(1/sum, m.shares)
+	if m.curved != nil {
+		return floats.LogSumExp([]float64{top + math.Log((1-curvedShare)*sum), math.Log(curvedShare) + m.curved.LogDensity(y)})
+	}
 	return top + math.Log(sum)
 }
 
@@ -376,7 +390,12 @@ func (m *mixture) addGradient(to []float64, by float64) {
 	}
 }
 
-func (m *mixture) draw(z *rng.Stream) []float64 { return m.parts[pick(m.weights, z)].draw(z) }
+func (m *mixture) draw(z *rng.Stream) []float64 {
+	if m.curved != nil && z.Float64() < curvedShare {
+		return m.curved.Draw(z)
+	}
+	return m.parts[pick(m.weights, z)].draw(z)
+}
 
 // pick draws an index with probabilities of sum 1.
 func pick(shares []float64, z *rng.Stream) int {

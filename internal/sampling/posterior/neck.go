@@ -50,11 +50,8 @@ func (r *run) coverNecks(states []point) (added bool) {
 		}
 		step := -math.Copysign(spread.std(j)/2, correlations[j])
 		inwards := highest(states, len(states), func(p point) float64 { return step * p.y[j] })
-		var parts []*component
-		var shares []float64
-		if !r.legacy { // chains that are stuck in the neck may be the whole tail, with nothing between them and the rest
-			parts, shares = r.followNeck(inwards[len(states)/3].y, j, step/2, inwards[0].y[j])
-		}
+		// Chains that are stuck in the neck may be the whole tail, with nothing between them and the rest.
+		parts, shares := r.followNeck(inwards[len(states)/3].y, j, step/2, inwards[0].y[j])
 		if parts == nil {
 			parts, shares = r.followNeck(inwards[len(states)/20].y, j, step, inwards[0].y[j])
 		}
@@ -83,7 +80,7 @@ func (r *run) followNeck(y []float64, j int, step, reached float64) (parts []*co
 		}
 		if (y[j]-reached)*step > 0 {
 			unreached += share
-		} else if !r.legacy { // a single chain that is stuck in the neck has reached it too
+		} else { // a single chain that is stuck in the neck has reached it too
 			unreached += share * r.lacks(p.shape, share)
 		}
 		y = shifted(p.y, j, y[j]+step)
@@ -142,14 +139,7 @@ func (r *run) conditionalMode(y []float64, j int, width float64) *place {
 	}
 	conditional := newRun(r.ctx, held, dim, Options{NoGradients: r.blackBox})
 	conditional.z = r.z
-	if r.blackBox {
-		ends := conditional.descendByValues(insideOnly(conditional.energiesAt([][]float64{y})))
-		if len(ends) == 0 {
-			return nil
-		}
-		return conditional.weighByValues(ends[0])
-	}
-	ends := conditional.descend(insideOnly(conditional.at([][]float64{y})))
+	ends := conditional.descend(conditional.energiesAt([][]float64{y}))
 	if len(ends) == 0 {
 		return nil
 	}

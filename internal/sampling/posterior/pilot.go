@@ -1,7 +1,6 @@
 package posterior
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -29,11 +28,12 @@ const (
 	maxReferenceParts                    = 128 // more take long to compile
 )
 
+// PilotVersion is raised by every change to the bits of a pilot's reference. A sampling on the device runs its pilot again when it resumes, and
+// its ladders continue only with the same reference.
+const PilotVersion = 1
+
 // RunPilot searches for modes and tempers as [Sample] does, with limited work. Of the options it uses those that describe the density, the
 // seed, Threads and Searching. The energy is not called after it returns.
-//
-// A sampling on the device runs its pilot again when it resumes, and needs the same reference, bit for bit. So the pilot searches as it always
-// has, and the scans of groups come last, where they only check.
 func RunPilot(ctx context.Context, energy Energy, dim int, o Options) (*Pilot, error) {
 	o = Options{Samples: MinESS, LogZError: LogZError, MaxScans: 2 * minMeasured, Seed: o.Seed, Cost: o.Cost, Values: o.Values, Threads: o.Threads, Searching: o.Searching,
 		Lower: o.Lower, Upper: o.Upper, Prior: o.Prior, Starts: o.Starts, Scale: o.Scale, Names: o.Names}
@@ -41,8 +41,7 @@ func RunPilot(ctx context.Context, energy Energy, dim int, o Options) (*Pilot, e
 		return nil, err
 	}
 	r := newRun(ctx, energy, dim, o)
-	searchGradients := uint64(max(pilotOperations/r.cost, minPilotGradients))
-	r.pilot, r.legacy, r.maxGradients = true, true, searchGradients
+	r.pilot, r.maxGradients = true, uint64(max(pilotOperations/r.cost, minPilotGradients))
 	if err := r.advance(ctx, annealing); err != nil {
 		return nil, err
 	}
@@ -50,9 +49,7 @@ func RunPilot(ctx context.Context, energy Energy, dim int, o Options) (*Pilot, e
 	if err := r.advance(ctx, finished); err != nil {
 		return nil, err
 	}
-	r.gradients, r.maxGradients = 0, searchGradients
-	r.catchUp()
-	return &Pilot{r}, cmp.Or(r.err, ctx.Err())
+	return &Pilot{r}, ctx.Err()
 }
 
 // Improper is as in [Result].
@@ -107,9 +104,8 @@ func (r *run) linearised(c *component) (mean, factor []float64) {
 }
 
 // Modes returns the heaviest isolated minima with mass, [n·dim], at most n.
-func (p *Pilot) Modes(n int) []float64 { return p.run.heaviestModes(n) }
-
-func (r *run) heaviestModes(n int) (rows []float64) {
+func (p *Pilot) Modes(n int) (rows []float64) {
+	r := p.run
 	minLogMass := r.logMass() + math.Log(10*noMass)
 	for _, p := range r.places {
 		if p.isolated && p.logMass > minLogMass && len(rows) < n*r.dim() {
@@ -125,13 +121,13 @@ func (r *run) heaviestModes(n int) (rows []float64) {
 func ModesFrom(ctx context.Context, energy Energy, dim int, starts []float64, logZ float64, n int, seed uint64) ([]float64, error) {
 	const gradients = 50_000
 	r := newRun(ctx, energy, dim, Options{})
-	r.legacy = true // the scan of a group takes more gradients than this search has
+	r.onlyLines = true // the scan of a group takes more gradients than this search has
 	r.z, r.logZ, r.maxGradients = rng.New(seed, rng.Sample, 1<<32, 0), logZ, gradients
 	r.settle(insideOnly(r.at(slices.Collect(slices.Chunk(starts, dim)))))
 	if len(r.places) > 0 {
 		r.scanLines()
 	}
-	return r.heaviestModes(n), r.err
+	return (&Pilot{r}).Modes(n), r.err
 }
 
 // Check adds to the measured round of another sampler what the search has found, and where that sampler differs from the pilot. x [n·dim] has

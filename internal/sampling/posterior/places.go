@@ -3,6 +3,7 @@ package posterior
 import (
 	"math"
 	"slices"
+	"sync"
 
 	"gonum.org/v1/gonum/floats"
 
@@ -106,24 +107,28 @@ func (r *run) curvature(p point, reach []float64, share float64) triangle {
 
 // weigh finds the shape and the mass around the end of a descent.
 func (r *run) weigh(d *descent) *place {
-	dim, reach := r.dim(), r.reaches(d.point, d.variance)
-	p := &place{point: d.point, hits: 1}
-	factor := diagonalOf(reach)
-	if p.isolated = dim > fullUpTo; !p.isolated {
-		for _, share := range []float64{1e-3, 1} { // the second is for kinks and flat bottoms
-			if l := r.curvature(d.point, reach, share); l != nil && r.describes(l, d.point, 0.5) {
-				factor, p.isolated = l, d.done && r.describes(l, d.point, 1.5)
-				break
-			}
+	dim, p := r.dim(), &place{point: d.point, hits: 1}
+	reach := sync.OnceValue(func() []float64 { return r.reaches(d.point, d.variance) }) // a black box seldom needs it
+	// The second step of the differences is for kinks, flat bottoms and the errors of a solver.
+	converged, steps := d.done || dim > fullUpTo, []float64{1e-3, 1}
+	curvature := func(share float64) triangle { return r.curvature(d.point, reach(), share) }
+	if v := d.byValues; v != nil {
+		converged, steps = v.converged, []float64{differenceStep, 1.5}
+		curvature = func(h float64) triangle { return r.curvatureByValues(v, h) }
+	}
+	var factor triangle
+	p.isolated = converged && dim > fullUpTo
+	for _, step := range steps {
+		if dim > fullUpTo || p.isolated || factor != nil && (!converged || !r.blackBox) {
+			break
+		}
+		if l := curvature(step); l != nil && r.describes(l, d.point, 0.5) {
+			factor, p.isolated = l, converged && r.describes(l, d.point, 1.5)
 		}
 	}
-	r.measureMass(p, factor)
-	return p
-}
-
-// measureMass gives a place its shape, and the mass that draws of this find.
-func (r *run) measureMass(p *place, factor triangle) {
-	dim := r.dim()
+	if factor == nil {
+		factor = diagonalOf(reach())
+	}
 	p.shape = newComponent(p.y, factor, nearlyNormal(dim))
 	ys, logs, z := make([][]float64, placeDraws), make([]float64, placeDraws), make([]float64, dim)
 	for i := range ys {
@@ -140,6 +145,7 @@ func (r *run) measureMass(p *place, factor triangle) {
 	if w.ESS == 0 { // in a corner of the support
 		p.logMass = -p.energy - p.shape.logPeak - float64(dim)
 	}
+	return p
 }
 
 // describes reports whether the energy rises about as a normal distribution with this factor says, so many deviations along each of its columns. On a curved
@@ -202,43 +208,25 @@ func (r *run) logMass() float64 {
 	return max(floats.LogSumExp(logs), r.logZ)
 }
 
-// settle descends from points, and adds the minima that are new and may have mass to the places. It returns the indices of the points that
-// have led to new modes, or to a ridge that is deeper than all before or that the reference lacks.
-func (r *run) settle(starts []point) (fruitful []int) {
-	fruitful, _ = r.descendAndSettle(starts)
-	return fruitful
-}
-
-// descendAndSettle is settle that also returns the descents. The starts must be inside, and may lack their gradients.
-func (r *run) descendAndSettle(starts []point) (fruitful []int, ends []*descent) {
-	if !r.blackBox {
-		ends = r.descend(r.withGradients(starts))
-		return r.settleEnds(ends), ends
-	}
-	byValues := r.descendByValues(starts)
-	for _, d := range byValues {
-		ends = append(ends, &descent{point: d.point, converged: d.converged})
-	}
-	return r.settleByValues(byValues), ends
-}
+// settle descends from points, and adds the minima that are new and may have mass to the places. It reports whether that has found a new
+// mode, or a ridge that is deeper than all before or that the reference lacks.
+func (r *run) settle(starts []point) bool { return r.settleEnds(r.descend(starts)) }
 
 // settleEnds is settle for descents that have ended.
-func (r *run) settleEnds(ends []*descent) (fruitful []int) {
-	order := make([]int, len(ends))
+func (r *run) settleEnds(ends []*descent) (fruitful bool) {
 	minimumOf := map[int]int{} // for an end, its index in r.minima
 	for i, d := range ends {
-		if d.atMinimum() {
-			minimumOf[i], r.minima = len(r.minima), append(r.minima, d.energy)
+		energy, counts := d.energy, d.atMinimum()
+		first, known := r.noteEnd(d.point, d.variance)
+		if r.blackBox { // its descents are too rough for [run.singletons] to tell minima apart by their own energies
+			energy, counts = first, counts || known || d.byValues.joined != nil
 		}
-		if !r.legacy {
-			r.noteEnd(d.point, d.variance)
+		if counts {
+			minimumOf[i], r.minima = len(r.minima), append(r.minima, energy)
 		}
 	}
-	apart := make([]float64, len(ends)) // from the nearest end that was looked at
-	for i := range order {
-		order[i], apart[i] = i, math.Inf(1)
-	}
-	order = highest(order, len(order), func(i int) float64 { return -ends[i].energy })
+	apart := slices.Repeat([]float64{math.Inf(1)}, len(ends)) // from the nearest end that was looked at
+	order := highest(subsample.Indices(len(ends)), len(ends), func(i int) float64 { return -ends[i].energy })
 	var weighed []point
 	for turn, light, ridges := 0, 0, 0; ridges < maxOdd && len(order) > 0 && (len(r.places) == 0 || !r.lateForDescents()); turn++ {
 		next := 0
@@ -253,11 +241,17 @@ func (r *run) settleEnds(ends []*descent) (fruitful []int) {
 			apart[k] = min(apart[k], floats.Distance(ends[k].y, d.y, 2))
 		}
 		all := r.logMass()
-		if max(d.roughMass(), -d.energy) < all-30-3*float64(r.dim()) || light >= maxOdd && d.roughMass() < all+math.Log(noMass)-2-float64(r.dim())/2 {
+		var p *place
+		switch {
+		case r.blackBox && d.byValues.joined != nil:
+			p = d.byValues.joined
+		case r.blackBox && d.roughMass() < all-negligible, max(d.roughMass(), -d.energy) < all-30-3*float64(r.dim()),
+			light >= maxOdd && d.roughMass() < all+math.Log(noMass)-2-float64(r.dim())/2:
 			continue
+		default:
+			p = r.known(d.point)
 		}
-		p := r.known(d.point)
-		if p == nil && r.costlyToWeigh() {
+		if p == nil && r.dim() > fullUpTo { // weighing takes far more evaluations than a descent, which is better finished first
 			if !d.done {
 				d = r.descend([]point{d.point})[0]
 				p = r.known(d.point)
@@ -269,15 +263,14 @@ func (r *run) settleEnds(ends []*descent) (fruitful []int) {
 		}
 		if p != nil {
 			p.hits++
-			// In a narrow valley descents stall at many energies. The samples of a large legacy run depend on these, see [run.largeUnimodal].
-			if at, counted := minimumOf[i]; counted && !(r.legacy && r.dim() > manyDims) {
+			if at, counted := minimumOf[i]; counted { // in a narrow valley descents stall at many energies
 				r.minima[at] = p.energy
 			}
 			continue
 		}
 		p = r.weigh(d)
 		if r.isNew(p, all) {
-			fruitful = append(fruitful, i)
+			fruitful = true
 		} else if p.maxMass() < all+math.Log(noMass) {
 			if light++; !p.isolated && light > maxOdd {
 				ridges++
@@ -290,40 +283,7 @@ func (r *run) settleEnds(ends []*descent) (fruitful []int) {
 	return fruitful
 }
 
-// settleByValues is [run.settleEnds] for a black box.
-func (r *run) settleByValues(ends []*valueDescent) (fruitful []int) {
-	for _, i := range highest(subsample.Indices(len(ends)), len(ends), func(i int) float64 { return -ends[i].energy }) {
-		d := ends[i]
-		if len(r.places) > 0 && r.lateForDescents() {
-			break
-		}
-		all, to := r.logMass(), d.joined
-		light := (&descent{point: d.point, variance: d.variances()}).roughMass() < all-negligible
-		if to == nil && !light {
-			to = r.known(d.point)
-		}
-		if to != nil {
-			to.hits++
-			r.minima = append(r.minima, to.energy)
-			continue
-		}
-		// These descents are too rough for [run.singletons] to tell minima apart by their own energies.
-		if energy, known := r.noteEnd(d.point, d.variances()); known || d.converged {
-			r.minima = append(r.minima, energy)
-		}
-		if light {
-			continue
-		}
-		p := r.weighByValues(d)
-		if r.isNew(p, all) {
-			fruitful = append(fruitful, i)
-		}
-		r.keep(p)
-	}
-	return fruitful
-}
-
-// noteEnd remembers the end of a descent that is not at a place, where the density has some variances. If it is known already, noteEnd
+// noteEnd remembers the end of a descent, where the density has some variances. If it is known already, noteEnd
 // returns its first energy.
 func (r *run) noteEnd(d point, variances []float64) (first float64, known bool) {
 	const tolerance, maxEnds = 0.05, 4 * maxModes // nats
@@ -341,9 +301,6 @@ func (r *run) noteEnd(d point, variances []float64) (first float64, known bool) 
 	r.ends = lowestPoints(append(r.ends, point{y: d.y, energy: d.energy}), maxEnds)
 	return d.energy, false
 }
-
-// costlyToWeigh reports whether weighing a place takes far more evaluations than a descent, which is then better finished first.
-func (r *run) costlyToWeigh() bool { return r.dim() > fullUpTo && !r.legacy }
 
 // sameMinimum reports whether two descents have converged to the same point.
 func sameMinimum(a, b point) bool {

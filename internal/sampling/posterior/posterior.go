@@ -27,6 +27,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -172,7 +173,8 @@ func (o Options) fewerLadders(dim int) int {
 		return 0
 	}
 	if o.Resume != nil {
-		return storedLadders(o.Resume)
+		stored, _ := strconv.Atoi(storedSetting(o.Resume, "chains"))
+		return max(stored, 0)
 	}
 	ladders, ess := Ladders, o.withDefaults(dim).ESS
 	for limit := fullUpTo; dim > limit && ladders > minLadders && ess <= float64(ladders/2*essPerLadder); limit *= 2 {
@@ -218,7 +220,7 @@ func Sample(ctx context.Context, energy Energy, dim int, o Options) (*Result, er
 	if err := o.Validate(dim); err != nil {
 		return nil, err
 	}
-	if o.Resume != nil && energy != nil && hasGradients(o.Resume) {
+	if o.Resume != nil && energy != nil && storedSetting(o.Resume, blackBoxSetting[0]) == "" {
 		o.NoGradients = false
 	}
 	o.Ladders = cmp.Or(o.Ladders, o.fewerLadders(dim))
@@ -227,7 +229,7 @@ func Sample(ctx context.Context, energy Energy, dim int, o Options) (*Result, er
 		if err := r.restore(o.Resume); err != nil {
 			return nil, err
 		}
-		if r.legacy {
+		if r.firstVersion { // its default did not grow with the dimension
 			r.LogZError = cmp.Or(o.LogZError, LogZError)
 		}
 	}

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"gonum.org/v1/gonum/floats"
-	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
@@ -43,11 +42,7 @@ func logSum(a ...float64) float64 { return floats.LogSumExp(a) }
 func sampled(t *testing.T, dim int, f func([]float64) float64, o Options) (*Result, *tempering.Round) {
 	t.Helper()
 	o.Samples, o.Seed = max(o.Samples, 2000), o.Seed+1
-	got, err := Sample(t.Context(), differenced(dim, f), dim, o)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return got, got.Rounds[len(got.Rounds)-1]
+	return finalRound(t, differenced(dim, f), dim, o)
 }
 
 func share(x []float64, dim int, in func([]float64) bool) (s float64) {
@@ -66,10 +61,11 @@ func searchedForHMC(t *testing.T, energy Energy, dim int) *run {
 	if err := r.advance(t.Context(), annealing); err != nil {
 		t.Fatal(err)
 	}
-	r.WithoutGradients, r.blackBox = false, false
+	r.WithoutGradients = false
 	return r
 }
 
+// eggBox is that of Feroz, Hobson and Bridges 2009. The corner at 0 has a quarter of a mode's 8 %.
 func eggBox(x []float64) float64 {
 	if min(x[0], x[1]) < 0 || max(x[0], x[1]) > 10*math.Pi {
 		return math.Inf(1)
@@ -93,43 +89,30 @@ func TestKnownDensities(t *testing.T) {
 	for range 200 {
 		nearNeedle = append(nearNeedle, 40.7+2e-3*z.Normal(), -13.1+2e-3*z.Normal())
 	}
-	for name, c := range map[string]struct {
-		dim         int
-		energy      func([]float64) float64
-		options     Options
-		logZ, share float64
-		part        func([]float64) bool
-		modes       int
-	}{
-		// Feroz, Hobson and Bridges 2009; the corner at 0 has a quarter of a mode's 8 %.
-		"egg-box": {2, eggBox, Options{}, 235.85594, 0.02, func(x []float64) bool { return max(x[0], x[1]) < 2 }, 18},
-		"narrow modes far away": {2, func(x []float64) float64 {
-			return math.Log(4) - logSum(logNormal(x[0], 0, 1), logNormal(x[0], 30, 0.1)) - logSum(logNormal(x[1], 0, 1), logNormal(x[1], 30, 0.1))
-		}, Options{}, 0, 0.25, func(x []float64) bool { return min(x[0], x[1]) > 15 }, 4},
-		"a Julian date": {1, func(x []float64) float64 { return 1e7 - logNormal(x[0], 2459000.36, 0.02) }, Options{}, -1e7, 0.1587, func(x []float64) bool { return x[0] > 2459000.38 }, 1},
-		"a spike on a slab": {4, func(x []float64) float64 {
-			square := floats.Dot(x, x)
-			return math.Log(2) + 2*math.Log(2*math.Pi) - logSum(-square/2, -square/2e-4-4*math.Log(0.01))
-		}, Options{}, 0, 0.5, func(x []float64) bool { return floats.Norm(x, 2) < 0.06 }, 1},
+	cases := map[string]blackBox{
 		"bounds of every kind": {3, func(x []float64) float64 { return x[0] - x[1] }, Options{Lower: []float64{1, -inf, 2}, Upper: []float64{inf, 0, 5}},
-			math.Log(3) - 1, math.Exp(-1) / 3, func(x []float64) bool { return x[0] > 2 && x[2] > 4 }, 1},
-		"NaN outside of a triangle": {2, func(x []float64) float64 { return -math.Log(x[0]) - math.Log(x[1]) - math.Log(1-x[0]-x[1]) }, Options{},
-			-math.Log(120), 0.1875, func(x []float64) bool { return x[0] > 0.5 }, 1},
-		"a heavy tail far away": {1, func(x []float64) float64 { return math.Log(math.Pi * (1 + (x[0]-5e4)*(x[0]-5e4))) }, Options{}, 0, 0.25, func(x []float64) bool { return x[0] > 5e4+1 }, 1},
-		"a needle at a start":   {2, needle, Options{Starts: []float64{40.7002, -13.1}}, 0, 0.5, func(x []float64) bool { return x[0] > 20 }, 2},
-		"a needle in the prior": {2, needle, Options{Prior: nearNeedle}, 0, 0.5, func(x []float64) bool { return x[0] > 20 }, 2},
+			math.Log(3) - 1, math.Exp(-1) / 3, func(x []float64) bool { return x[0] > 2 && x[2] > 4 }, 0},
+		"a needle at a start":   {2, needle, Options{Starts: []float64{40.7002, -13.1}}, 0, 0.5, func(x []float64) bool { return x[0] > 20 }, 0},
+		"a needle in the prior": {2, needle, Options{Prior: nearNeedle}, 0, 0.5, func(x []float64) bool { return x[0] > 20 }, 0},
 		// Terms that cancel, as log Γ(y+φ) − log Γ(φ) does, give any number far from the mass.
 		"rounding errors far away": {1, func(x []float64) float64 {
 			if x[0] > 20 && x[0] < 30 {
 				return 1e6 * math.Sin(1e17*x[0])
 			}
 			return -logNormal(x[0], 0, 1)
-		}, Options{}, 0, 0.5, func(x []float64) bool { return x[0] > 0 }, 1},
-	} {
+		}, Options{}, 0, 0.5, positive(0), 0},
+	}
+	for _, name := range []string{"egg-box", "narrow modes far away", "a Julian date", "a spike on a slab", "NaN outside of a triangle", "a heavy tail far away"} {
+		c := blackBoxes[name]
+		c.options = Options{} // the search finds the bounds by itself
+		cases[name] = c
+	}
+	modes := map[string]int{"egg-box": 18, "narrow modes far away": 4, "a needle at a start": 2, "a needle in the prior": 2}
+	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
 			got, r := sampled(t, c.dim, c.energy, c.options)
-			if !strings.HasPrefix(r.Verdict(), "mixes: ") || r.LogZDoubt() != "" || got.Ended != "precision" || r.Search.Modes != c.modes {
-				t.Fatalf("%s, ended by %s; want that it mixes with %d modes", r.Verdict(), got.Ended, c.modes)
+			if !strings.HasPrefix(r.Verdict(), "mixes: ") || r.LogZDoubt() != "" || got.Ended != "precision" || r.Search.Modes != max(1, modes[name]) {
+				t.Fatalf("%s, ended by %s; want that it mixes with %d modes", r.Verdict(), got.Ended, max(1, modes[name]))
 			}
 			if z := r.LogZ; math.Abs(z.Bridge-c.logZ) > 4*z.BridgeErr || z.BridgeErr > LogZError+0.002 {
 				t.Errorf("log Z %.4f ± %.4f, want %.4f", z.Bridge, z.BridgeErr, c.logZ)
@@ -175,6 +158,10 @@ func TestImproperDensitiesAreNamed(t *testing.T) {
 		if got, r := sampled(t, 2, c.energy, c.options); !strings.Contains(got.Improper, want) || r.Mixes() || r.LogZDoubt() == "" {
 			t.Errorf("%q, %s; want %q", got.Improper, r.Verdict(), want)
 		}
+		c.options.NoGradients, c.options.MaxCalls = true, 100_000
+		if got, r := sampled(t, 2, c.energy, c.options); !strings.Contains(got.Improper, want) {
+			t.Errorf("as a black box: %s; want %q", r.Verdict(), want)
+		}
 	}
 	wide := func(x []float64) float64 { return math.Pow(x[0]+x[1], 2) - logNormal(x[0], 0, 1e3) }
 	if got, r := sampled(t, 2, wide, Options{}); got.Improper != "" || !r.Mixes() {
@@ -210,7 +197,7 @@ func finish(t *testing.T, r *run) *Result {
 // A mode that the search has missed arrives, and the reference then covers it.
 func TestAMissedModeArrives(t *testing.T) {
 	got := finish(t, started(t))
-	r := got.Rounds[len(got.Rounds)-1]
+	r := final(got)
 	if s := share(got.X, 1, func(x []float64) bool { return x[0] > 2 }); !r.Mixes() || r.Search.Modes != 2 || r.Search.Arrivals == 0 || math.Abs(s-0.5) > 0.06 {
 		t.Errorf("%s; %.2f of the samples in the second mode, %d arrivals", r.Verdict(), s, r.Search.Arrivals)
 	}
@@ -219,24 +206,43 @@ func TestAMissedModeArrives(t *testing.T) {
 func TestSamplesThatLackAKnownModeDoNotMix(t *testing.T) {
 	r := started(t)
 	r.places = append(r.places, &place{point: point{y: []float64{90}}, shape: newComponent([]float64{90}, triangle{{1}}, 40), logMass: -3, effective: 1, explored: true, isolated: true})
-	got := finish(t, r)
-	if v := got.Rounds[len(got.Rounds)-1].Verdict(); !strings.HasPrefix(v, "does not mix: the mode at [90]") {
+	if v := final(finish(t, r)).Verdict(); !strings.HasPrefix(v, "does not mix: the mode at [90]") {
 		t.Error(v)
+	}
+}
+
+// unevenMixture is far from a standard normal distribution, and its components have unequal shapes.
+func unevenMixture() *mixture {
+	return newMixture([]*component{newComponent([]float64{-1, 0}, triangle{{0.3}, {0.1, 0.2}}, 5), newComponent([]float64{1, 0}, triangle{{2}, {1}}, 3),
+		newComponent([]float64{0, 2}, triangle{{1}, {-1, 0.5}}, 50)}, []float64{1, 2, 1})
+}
+
+// standardNormal returns a run for that distribution in two dimensions, and n draws of it.
+func standardNormal(t *testing.T, n int, o Options) (*run, []point) {
+	r := newRun(t.Context(), differenced(2, func(x []float64) float64 { return floats.Dot(x, x) / 2 }), 2, o)
+	r.z = rng.New(1, rng.Sample, 0, 0)
+	return r, r.statesAt(slices.Collect(slices.Chunk(r.z.Normals(2*n), 2)))
+}
+
+func wantStandardNormal(t *testing.T, chains []*chain) {
+	t.Helper()
+	c, n := around(pointsOf(chains), 1), float64(len(chains))
+	for j, mean := range c.mean {
+		if math.Abs(mean) > 4/math.Sqrt(n) || math.Abs(c.std(j)-1) > 4/math.Sqrt(2*n) {
+			t.Errorf("coordinate %d has the mean %.3f and the deviation %.3f", j, mean, c.std(j))
+		}
 	}
 }
 
 // Moves and jumps keep a distribution, although the choice of metric and step depends on the state.
 func TestKernelsKeepTheirDistribution(t *testing.T) {
 	testlength.Slow(t)
-	q := newMixture([]*component{newComponent([]float64{-1, 0}, triangle{{0.3}, {0.1, 0.2}}, 5), newComponent([]float64{1, 0}, triangle{{2}, {1}}, 3),
-		newComponent([]float64{0, 2}, triangle{{1}, {-1, 0.5}}, 50)}, []float64{1, 2, 1})
+	q := unevenMixture()
 	for _, jumping := range []bool{false, true} {
-		r := &run{z: rng.New(1, rng.Sample, 0, 0), target: &target{ctx: t.Context(), lowest: math.Inf(-1), seen: make([]interval, 2),
-			bounds: Options{}.withDefaults(2).intervals(), energy: differenced(2, func(x []float64) float64 { return floats.Dot(x, x) / 2 })}}
-		const n = 20_000
+		r, states := standardNormal(t, 20_000, Options{})
 		k := &kernel{beta: 1, q: q, step: 0.9, path: fullPath, maxSteps: 3, stretch: []float64{1, 0.5, 2}, patient: true, logZ: 1}
 		var chains []*chain
-		for _, p := range r.at(slices.Collect(slices.Chunk(r.z.Normals(2*n), 2))) {
+		for _, p := range states {
 			chains = append(chains, &chain{point: p, kernel: k, logQ: q.logDensity(p.y)})
 		}
 		for range 6 {
@@ -246,15 +252,7 @@ func TestKernelsKeepTheirDistribution(t *testing.T) {
 				r.move(chains, r.z.Uint64())
 			}
 		}
-		for j := range 2 {
-			column := make([]float64, n)
-			for i, c := range chains {
-				column[i] = c.y[j]
-			}
-			if mean, variance := stat.MeanVariance(column, nil); math.Abs(mean) > 4/math.Sqrt(n) || math.Abs(variance-1) > 4*math.Sqrt(2.0/n) {
-				t.Errorf("jumps %t: coordinate %d has the mean %.3f and the variance %.3f", jumping, j, mean, variance)
-			}
-		}
+		wantStandardNormal(t, chains)
 	}
 }
 

@@ -86,7 +86,7 @@ func (r *run) findFeasible() (found []point) {
 			}
 			ys = append(ys, y)
 		}
-		inside := insideOnly(r.startsAt(ys))
+		inside := insideOnly(r.energiesAt(ys))
 		found = append(found, inside[:min(len(inside), 32)]...)
 	}
 	return found
@@ -247,9 +247,9 @@ func (r *run) apartFromEnds(points []point) (apart []point) {
 	return apart
 }
 
-// surprising returns the n points whose energies are lowest, compared with what the curvatures of the places predict. Beside modes that are
-// normal distributions, these are in other basins. It extrapolates in the user's coordinates, since a logit would flatten every tail.
-func (r *run) surprising(points []point, n int) []point {
+// surprise returns a score of how low the energy of a point is, compared with what the curvatures of the places predict. Beside modes that are
+// normal distributions, the highest scores are in other basins. It extrapolates in the user's coordinates, since a logit would flatten every tail.
+func (r *run) surprise() func(point) float64 {
 	type mapped struct {
 		x, slopes []float64 // the user's coordinates, and their derivatives
 		logSlope  float64
@@ -268,7 +268,7 @@ func (r *run) surprising(points []point, n int) []point {
 		centres = append(centres, inUserCoordinates(to.y))
 	}
 	linear, scratch := make([]float64, r.dim()), make([]float64, r.dim())
-	return highest(points, n, func(p point) float64 {
+	return func(p point) float64 {
 		predicted, own := math.Inf(1), inUserCoordinates(p.y)
 		for k, centre := range centres {
 			to := r.places[k]
@@ -279,5 +279,5 @@ func (r *run) surprising(points []point, n int) []point {
 		}
 		offset := 1 + recordMargin - r.lowest
 		return (predicted + offset) / (p.energy + offset)
-	})
+	}
 }

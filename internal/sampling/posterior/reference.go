@@ -19,6 +19,7 @@ const (
 	partDraws   = 96   // of each component, that weigh it
 	guardShare  = 0.02 // of the reference that has heavy tails over all components
 	wideShare   = 0.01 // and that is the wide reference
+	curvedShare = 0.75 // and that is an autoregressive density, if there is one
 )
 
 // shapes returns components for the places that have none yet. Those that resemble a normal distribution have theirs; the shapes of the
@@ -29,7 +30,7 @@ func (r *run) shapes() (parts []*component) {
 	for _, p := range r.places {
 		switch {
 		case p.explored:
-		case p.effective >= likeNormal || r.late(annealTime) || r.blackBox:
+		case p.effective >= likeNormal || r.late(annealTime) || r.movesByValues():
 			parts = append(parts, p.shape)
 		case p.maxMass() > minLogMass && len(odd) < 2*maxRidges:
 			odd = append(odd, p)
@@ -79,16 +80,16 @@ func (r *run) shapes() (parts []*component) {
 func (r *run) weighed(parts []*component) (*mixture, []point) {
 	all := newMixture(parts, slices.Repeat([]float64{1}, len(parts)))
 	var ys [][]float64
-	each, evaluate := max(partDraws, 1024/len(parts)), r.at
-	if r.blackBox {
-		each, evaluate = max(partDraws/4, 256/len(parts)), r.energiesAt
+	each := max(partDraws, 1024/len(parts))
+	if r.movesByValues() {
+		each = max(partDraws/4, 256/len(parts))
 	}
 	for _, c := range parts {
 		for range each {
 			ys = append(ys, c.draw(r.z))
 		}
 	}
-	draws := evaluate(ys)
+	draws := r.statesAt(ys)
 	logs := all.logDensities(draws, nil)
 	for i, p := range draws {
 		logs[i] = -p.energy - logs[i]

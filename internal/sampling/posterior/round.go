@@ -117,7 +117,9 @@ func (w *openRound) scan() (err error) {
 		return err
 	}
 	w.recorder.Add(scan)
-	w.progress()
+	if w.made++; w.Scan != nil {
+		w.Scan(w.made, max(w.made, w.expectedScans))
+	}
 	if w.wide != nil {
 		w.wide.due += w.wideWork(w.gradients - before)
 	}
@@ -239,7 +241,7 @@ func (w *openRound) round() (*tempering.Round, error) {
 		Betas: l.betas(), Accept: floats.ScaleTo(make([]float64, rungs), 1/float64(w.scans()*l.ladders()), w.accept),
 		Rejections: stats.Rejections(), Attempts: stats.Attempts(), Curve: curve}
 	summary.Accept[0] = 1
-	if w.blackBox {
+	if w.movesByValues() {
 		summary.Explorer, summary.ChainSteps = "pcn", l.localMoves
 	}
 	for _, k := range l.kernels {

@@ -24,8 +24,8 @@ const (
 	maxPassEffort, minStartsWithGradients = 8, 4
 	// maxUnseen is the share of descents that end in a minimum of their own, above which the search goes on.
 	maxUnseen = 0.4
-	// regionProbes miss a basin that fills 0.02 % of the region in one search of a hundred.
-	regionProbes = 23_000
+	// regionProbes and those of the passes miss a basin that fills 0.02 % of the region in one search of seventy.
+	regionProbes = 20_000
 )
 
 // ErrNoSupport says that the search has found no point with a finite energy.
@@ -104,8 +104,8 @@ func (r *run) searchPass() (over bool) {
 		each, maxEffort = max(each, minStartsWithGradients), maxPassEffort*minStartsWithGradients
 	}
 	each *= min(max(modes, r.passes, 1), maxEffort)
-	starts := slices.Concat(r.localMinima(probes, each), r.surprising(probes, each), probes[:min(len(probes), each/2)])
-	if len(r.settle(starts)) > 0 {
+	starts := slices.Concat(r.localMinima(probes, each), highest(probes, each, r.surprise()), probes[:min(len(probes), each/2)])
+	if r.settle(starts) {
 		r.idlePasses = 0
 		r.scanLines()
 	}
@@ -117,11 +117,6 @@ func (r *run) searchPass() (over bool) {
 	if exhausted && r.findsSmallBasin() {
 		r.idlePasses, exhausted = 0, false
 	}
-	return r.endsSearch(exhausted)
-}
-
-// endsSearch reports whether the search is over after a pass, and notes why if it is not exhausted.
-func (r *run) endsSearch(exhausted bool) bool {
 	r.cutShort = r.late(searchTime)
 	r.tooManyModes = r.tooManyModes || !exhausted && r.passes == maxPasses
 	return exhausted || r.cutShort || r.tooManyModes
@@ -132,19 +127,27 @@ func (r *run) endsSearch(exhausted bool) bool {
 func (r *run) findsSmallBasin() bool {
 	const candidates, starts, lastBatchTime = 64, 6, searchTime / 4
 	r.RegionProbes = 0
-	var best []point
+	var best []ranked
+	surprise := r.surprise()
 	for r.hasRegion() && !r.tooManyModes && r.RegionProbes < regionProbes && !r.late(lastBatchTime) {
 		ys := make([][]float64, min(firstProbes, regionProbes-r.RegionProbes))
 		for i := range ys {
 			ys[i] = r.fromRegion()
 		}
-		best = r.surprising(append(best, insideOnly(r.energiesAt(ys))...), candidates)
+		for _, p := range insideOnly(r.energiesAt(ys)) {
+			best = append(best, ranked{p, surprise(p)})
+		}
+		best = topRanked(best, candidates)
 		r.RegionProbes += len(ys)
 	}
 	// Heavy tails of a known mode are surprising too, and the energy falls steadily from them. So it may from the rim of another basin.
-	first := min(starts, len(best))
-	apart := r.apartFromEnds(best[first:])
-	return len(r.settle(slices.Concat(best[:first], apart[:min(starts, len(apart))]))) > 0
+	var top []point
+	for _, p := range best {
+		top = append(top, p.point)
+	}
+	first := min(starts, len(top))
+	apart := r.apartFromEnds(top[first:])
+	return r.settle(slices.Concat(top[:first], apart[:min(starts, len(apart))]))
 }
 
 // smallestBasin returns the share of the region that a basin must fill so that the last probes hit it in 19 of 20 searches; 0 without any.
@@ -207,14 +210,10 @@ func (r *run) region() string {
 	if r.boxed() {
 		return "within the bounds"
 	}
-	if r.prior != nil && !r.legacy {
+	if r.prior != nil {
 		return "from the prior"
 	}
-	text := fmt.Sprintf("up to about %.0e from 0", r.widest)
-	if r.Prior != nil {
-		text = "from the prior and " + text
-	}
-	return text
+	return fmt.Sprintf("up to about %.0e from 0", r.widest)
 }
 
 // unsaturated reports whether descents still end in new minima among the deepest, which no scan has covered.

@@ -39,21 +39,40 @@ func incomes(seed uint64) (energy Energy, logZ float64) {
 	}), logZ
 }
 
-// Descents stall all along its narrow valley, which must not look like many minima.
-func TestARegressionInRawUnitsMixesWithFewEvaluations(t *testing.T) {
+// Descents stall all along the narrow valley of a regression, which must not look like many minima. No mixture fits the others well.
+func TestSmallModelsMixWithFewEvaluations(t *testing.T) {
 	testlength.Slow(t)
-	for seed := range uint64(4) {
+	check := func(energy Energy, dim int, logZ float64, seed uint64) {
+		r := newRun(t.Context(), energy, dim, Options{Samples: 1000, Seed: seed})
+		got := finish(t, r)
+		wantLogZ(t, final(got), logZ)
+		if r.allGradients() > 50_000 || got.Ladders != Ladders {
+			t.Errorf("%d coordinates: %d evaluations on %d ladders, want at most 50,000 on %d", dim, r.allGradients(), got.Ladders, Ladders)
+		}
+	}
+	for seed := range uint64(2) {
 		energy, logZ := incomes(seed)
-		evaluations := 0
-		counted := func(ctx context.Context, x []float64) ([]float64, []float64, error) {
-			evaluations += len(x) / 3
-			return energy(ctx, x)
+		check(energy, 3, logZ, seed)
+	}
+	check(differenced(4, bananas), 4, 0, 1)
+	check(rowwise(5, func(x, gradient []float64) (energy float64) { // Cauchy's distribution
+		for j, v := range x {
+			energy, gradient[j] = energy+math.Log1p(v*v), 2*v/(1+v*v)
 		}
-		got, r := finalRound(t, counted, 3, Options{Samples: 1000, Seed: seed})
-		wantLogZ(t, r, logZ)
-		if evaluations > 50_000 || got.Ladders != Ladders {
-			t.Errorf("seed %d: %d evaluations on %d ladders, want at most 50,000 on %d", seed, evaluations, got.Ladders, Ladders)
-		}
+		return energy
+	}), 5, 5*math.Log(math.Pi), 1)
+}
+
+func TestBatchesKeepAPoolBusy(t *testing.T) {
+	testlength.Slow(t)
+	const dim, workers = 6, 32
+	calls, rounds := 0, 0
+	finalRound(t, func(ctx context.Context, x []float64) ([]float64, []float64, error) {
+		calls, rounds = calls+len(x)/dim, rounds+(len(x)/dim+workers-1)/workers
+		return rowwise(dim, func(x, _ []float64) float64 { return bananas(x[:2]) + correlated(x[2:]) })(ctx, x)
+	}, dim, Options{Samples: 1000, NoGradients: true})
+	if calls < rounds*workers/2 {
+		t.Errorf("%d workers need %d rounds for %d calls, and are idle most of the time", workers, rounds, calls)
 	}
 }
 
@@ -61,10 +80,9 @@ func TestARegressionInRawUnitsMixesWithFewEvaluations(t *testing.T) {
 func smallBasin(dim int, seed uint64, share float64) Energy {
 	const wide, points = 0.02, 200_000
 	z := rng.New(seed, rng.Dataset, 0, 0)
-	uniform := func(lo, hi float64) []float64 {
-		x := make([]float64, dim)
-		for j := range x {
-			x[j] = lo + (hi-lo)*z.Float64()
+	uniform := func(lo, hi float64) (x []float64) {
+		for range dim {
+			x = append(x, lo+(hi-lo)*z.Float64())
 		}
 		return x
 	}

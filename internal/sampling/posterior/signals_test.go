@@ -97,7 +97,7 @@ func pointSource() photons {
 	return photons{n, peak, truth, [2]float64{8 * sigma, 8 * sigma}}
 }
 
-// bent is a curved density whose pilot fits its reference several times.
+// bent is a curved density whose reference is fitted several times.
 var bent = rowwise(2, func(x, gradient []float64) float64 {
 	off := x[1] - x[0]*x[0]
 	gradient[0], gradient[1] = x[0]-8*off*x[0], 4*off

@@ -108,7 +108,7 @@ func (r *run) unboundedSides(p point) []bool {
 				distances[i] /= shrink
 			case try == 0 || energy > p.energy+overflowRise || r.farFromMass(valueOf(i), energy-p.energy):
 				unbounded[i] = true
-			case !r.legacy:
+			default:
 				bracketed = append(bracketed, i)
 				distances[i] *= math.Sqrt(shrink)
 			}
@@ -135,7 +135,7 @@ func (r *run) unboundedSides(p point) []bool {
 // of which may overflow somewhere, that would take more evaluations than the sampling.
 func (r *run) farFromMass(value, rise float64) bool {
 	const minDistance = 10 // from 0, where bounds are usual, in units of r.Scale
-	return !r.legacy && r.dim() > maxScannedDim && rise > clippedPlateau && math.Abs(value) > minDistance*r.Scale
+	return r.dim() > maxScannedDim && rise > clippedPlateau && math.Abs(value) > minDistance*r.Scale
 }
 
 // findBound returns the implicit bound of coordinate j on one side, −1 or +1: the value nearest to from[0] at which the energy is not
@@ -190,7 +190,7 @@ func (r *run) findBound(from []point, j int, side float64) float64 {
 	}
 	points := r.energiesAt(ys)
 	underflows := math.Abs(bound) > minUnderflow && math.Abs(bound) < maxUnderflow && points[0].energy > p.energy+minPlateau
-	if points[0].energy > p.energy+overflowRise || underflows && !r.legacy {
+	if points[0].energy > p.energy+overflowRise || underflows {
 		return math.NaN()
 	}
 	for pair := range slices.Chunk(points[1:], 2) {
@@ -313,7 +313,7 @@ func (r *run) findEndlessRidge() (a, b int, found bool) {
 	if r.blackBox && (r.places[0].isolated || r.boxed()) { // its descents are too expensive for a mere precaution
 		return 0, 0, false
 	}
-	ends := r.endsFrom(r.feasibleStarts[:min(maxStarts, len(r.feasibleStarts))])
+	ends := r.descend(r.feasibleStarts[:min(maxStarts, len(r.feasibleStarts))])
 	for range maxRounds {
 		var ys [][]float64
 		for _, p := range ends {
@@ -325,9 +325,9 @@ func (r *run) findEndlessRidge() (a, b int, found bool) {
 				ys = append(ys, moved(mode.y, extrapolation, offset))
 			}
 		}
-		starts := insideOnly(r.startsAt(ys))
+		starts := insideOnly(r.energiesAt(ys))
 		ends = nil
-		for i, d := range r.endsFrom(starts) {
+		for i, d := range r.descend(starts) {
 			if floats.Distance(d.y, mode.y, 2) > max(floats.Distance(starts[i].y, mode.y, 2)/maxRetreat, r.Scale) {
 				ends = append(ends, d)
 			}

@@ -80,8 +80,6 @@ type target struct {
 	gradients uint64     // points that were evaluated, also without their gradient
 	lowest    float64    // the lowest energy that has passed the test for noise
 	seen      []interval // the range of every coordinate over all points inside; nil once the implicit bounds are known
-	// legacy searches and evaluates as commit 296dadf4 did, since stored samplings depend on that: see [RunPilot] and [codec.additions].
-	legacy bool
 
 	limits
 	blackBox    bool          // see Options.NoGradients
@@ -93,6 +91,8 @@ type target struct {
 	cost        float64 // operations of an evaluation, with those of the sampler
 	yields      bool    // other goroutines go first after every batch
 	onBatch     func()  // called after evaluations; may be nil
+
+	onNaN func(x []float64) // called with every point of the user's at which the energy is NaN; may be nil
 }
 
 func (t *target) report() {
@@ -130,7 +130,7 @@ func (t *target) unbounded(x []float64) []float64 {
 }
 
 // at evaluates positions, which the points keep.
-func (t *target) at(ys [][]float64) []point { return t.checked(t.unchecked(ys)) }
+func (t *target) at(ys [][]float64) []point { return t.checked(t.evaluated(ys, true)) }
 
 // energiesAt is at without the gradients, which take most of the work.
 func (t *target) energiesAt(ys [][]float64) []point { return t.checked(t.uncheckedEnergies(ys)) }
@@ -145,7 +145,7 @@ func (t *target) withGradients(points []point) []point {
 			lacking, ys = append(lacking, i), append(ys, p.y)
 		}
 	}
-	for k, p := range t.unchecked(ys) {
+	for k, p := range t.evaluated(ys, true) {
 		if !p.inside() { // only after an error; callers rely on the positions of their points
 			p.gradient = make([]float64, len(p.y))
 		}
@@ -182,10 +182,7 @@ func (t *target) atEach(ys [][]float64) []point {
 	return points
 }
 
-// unchecked evaluates positions without the test for noise.
-func (t *target) unchecked(ys [][]float64) []point { return t.evaluated(ys, true) }
-
-// uncheckedEnergies is unchecked without the gradients.
+// uncheckedEnergies is energiesAt without the test for noise.
 func (t *target) uncheckedEnergies(ys [][]float64) []point { return t.evaluated(ys, false) }
 
 // evaluated returns the points at positions. Those that the limits do not allow are outside.
@@ -214,16 +211,6 @@ func (t *target) evaluated(ys [][]float64, gradients bool) []point {
 	return points
 }
 
-// call returns the energies of rows x, and their gradients if these are asked for or come with them anyway.
-func (t *target) call(x []float64, gradients bool) (energy, gradient []float64, err error) {
-	t.wrap(x)
-	if gradients || t.values == nil {
-		return t.energy(t.ctx, x)
-	}
-	energy, err = t.values(t.ctx, x)
-	return energy, nil, err
-}
-
 // evaluate sets the energy of the points that are inside, and their gradient if it is asked for, with one call of the energy.
 func (t *target) evaluate(points []point, gradients bool) error {
 	var bounded []int
@@ -250,11 +237,21 @@ func (t *target) evaluate(points []point, gradients bool) error {
 			logSlopes[i] = math.NaN()
 		}
 	}
-	energy, gradient, err := t.call(x, gradients)
+	t.wrap(x)
+	var energy, gradient []float64
+	var err error
+	if gradients || t.values == nil {
+		energy, gradient, err = t.energy(t.ctx, x)
+	} else {
+		energy, err = t.values(t.ctx, x)
+	}
 	if err != nil {
 		return err
 	}
 	for i := range points {
+		if t.onNaN != nil && math.IsNaN(energy[i]) {
+			t.onNaN(x[i*dim:][:dim])
+		}
 		if !finite(energy[i] - logSlopes[i]) {
 			continue
 		}

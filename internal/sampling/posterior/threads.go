@@ -65,7 +65,7 @@ func (t *target) threadsFor(evaluations int) int {
 // fork returns a target for another goroutine, which has counted no gradients yet.
 func (t *target) fork() *target {
 	return &target{ctx: t.ctx, energy: t.energy, values: t.values, bounds: t.bounds, err: t.err, lowest: t.lowest, lowestMoved: t.lowest, yields: t.yields,
-		legacy: t.legacy, limits: t.forFork(), periods: t.periods, blackBox: t.blackBox}
+		limits: t.forFork(), periods: t.periods, blackBox: t.blackBox}
 }
 
 // forChains calls f for ranges of n chains that need about so many evaluations each. Every call has its own target.

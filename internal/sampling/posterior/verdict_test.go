@@ -1,7 +1,6 @@
 package posterior
 
 import (
-	"context"
 	"math"
 	"slices"
 	"testing"
@@ -30,21 +29,17 @@ func sinusoid(span float64, frequency func(v float64) (f, slope, prior, pull flo
 		times[i] = span * (z.Float64() - 0.5)
 		values[i] = 5*math.Sin(2*math.Pi*0.7*times[i]+1) + 3*math.Sin(2*math.Pi*0.002*times[i]) + z.Normal()
 	}
-	return func(_ context.Context, x []float64) (energy, gradient []float64, _ error) {
-		for row := range slices.Chunk(x, 3) {
-			f, slope, e, pull := frequency(row[0])
-			e += (row[1]*row[1] + row[2]*row[2]) / 200
-			g := []float64{pull, row[1] / 100, row[2] / 100}
-			for i, t := range times {
-				sin, cos := math.Sincos(2 * math.Pi * f * t)
-				off := row[1]*sin + row[2]*cos - values[i]
-				e += off * off / 2
-				addScaled(g, off, []float64{(row[1]*cos - row[2]*sin) * 2 * math.Pi * t * slope, sin, cos})
-			}
-			energy, gradient = append(energy, e), append(gradient, g...)
+	return rowwise(3, func(x, gradient []float64) float64 {
+		f, slope, energy, pull := frequency(x[0])
+		copy(gradient, []float64{pull, x[1] / 100, x[2] / 100})
+		for i, t := range times {
+			sin, cos := math.Sincos(2 * math.Pi * f * t)
+			off := x[1]*sin + x[2]*cos - values[i]
+			energy += off * off / 2
+			addScaled(gradient, off, []float64{(x[1]*cos - x[2]*sin) * 2 * math.Pi * t * slope, sin, cos})
 		}
-		return energy, gradient, nil
-	}
+		return energy + (x[1]*x[1]+x[2]*x[2])/200
+	})
 }
 
 func TestNarrowModesAlongACoordinate(t *testing.T) {
@@ -68,11 +63,7 @@ func TestNarrowModesAlongACoordinate(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			tc.options.Samples, tc.options.Seed, tc.options.MaxScans = 100, 1, 400
-			got, err := Sample(t.Context(), sinusoid(tc.span, tc.frequency), 3, tc.options)
-			if err != nil {
-				t.Fatal(err)
-			}
-			r := got.Rounds[len(got.Rounds)-1]
+			got, r := finalRound(t, sinusoid(tc.span, tc.frequency), 3, tc.options)
 			f, _, _, _ := tc.frequency(got.X[0])
 			if r.Status() != tc.want || r.Mixes() && math.Abs(f-0.7) > 1e-3 || r.Mixes() != (adviceOf(r, "unfinished_search").Code == "") {
 				t.Errorf("frequency %.4f, %s; want 0.7 and %s", f, r.Verdict(), tc.want)
@@ -103,24 +94,18 @@ func TestTheNeckOfAFunnelHasItsMass(t *testing.T) {
 			below = all
 		}
 	}
-	energy := func(_ context.Context, x []float64) (energy, gradient []float64, _ error) {
-		for row := range slices.Chunk(x, groups+1) {
-			tau := math.Exp(row[0])
-			e, g := -logNormal(row[0], -3, 3), []float64{(row[0] + 3) / 9}
-			for _, v := range row[1:] {
-				e -= logNormal(v, 0, tau) + logNormal(y, v, 1)
-				g[0] += 1 - v*v/(tau*tau)
-				g = append(g, v/(tau*tau)+v-y)
-			}
-			energy, gradient = append(energy, e), append(gradient, g...)
+	energy := rowwise(groups+1, func(x, gradient []float64) float64 {
+		tau, energy := math.Exp(x[0]), -logNormal(x[0], -3, 3)
+		gradient[0] = (x[0] + 3) / 9
+		for j, v := range x[1:] {
+			energy -= logNormal(v, 0, tau) + logNormal(y, v, 1)
+			gradient[0] += 1 - v*v/(tau*tau)
+			gradient[1+j] = v/(tau*tau) + v - y
 		}
-		return energy, gradient, nil
-	}
-	got, err := Sample(t.Context(), energy, groups+1, Options{Samples: 4000, Seed: 1})
-	if err != nil {
-		t.Fatal(err)
-	}
-	r, want := got.Rounds[len(got.Rounds)-1], below/all
+		return energy
+	})
+	got, r := finalRound(t, energy, groups+1, Options{Samples: 4000, Seed: 1})
+	want := below / all
 	found := share(got.X, groups+1, func(x []float64) bool { return x[0] < neck })
 	if !r.Mixes() || math.Abs(r.LogZ.Bridge-math.Log(all)) > 4*r.LogZ.BridgeErr || math.Abs(found-want) > 4*math.Sqrt(want/2000) {
 		t.Errorf("%s, %.3f in the neck; want log Z %.3f and %.3f", r.Verdict(), found, math.Log(all), want)

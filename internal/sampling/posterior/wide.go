@@ -21,11 +21,8 @@ type wideLeg struct {
 	running  sync.WaitGroup
 }
 
-// newWideLeg makes ladders of the stages of the annealing, with about as many chains as a rung of the fitted leg; nil without stages.
+// newWideLeg makes ladders of the stages of the annealing, with about as many chains as a rung of the fitted leg.
 func (r *run) newWideLeg(stages []stage) (*wideLeg, error) {
-	if len(stages) == 0 {
-		return nil, nil
-	}
 	stages = append(stages[:1:1], stages...)
 	kernels := make([]kernel, len(stages))
 	for k, s := range stages[1:] {
@@ -97,14 +94,19 @@ func (r *run) allGradients() uint64 {
 	return r.gradients + r.wide.due
 }
 
-// arrival is a state of the target with its log weight under the fitted reference.
-type arrival struct {
+// ranked is a point with a score.
+type ranked struct {
 	point
-	v float64
+	score float64
 }
 
-// arrivals are the states that the fitted reference covers least.
-type arrivals []arrival
+// topRanked returns the n points with the highest scores, the highest first.
+func topRanked(all []ranked, n int) []ranked {
+	return highest(all, n, func(p ranked) float64 { return p.score })
+}
+
+// arrivals are the states that the fitted reference covers least, with their log weights under it.
+type arrivals []ranked
 
 const (
 	maxArrivals = 16
@@ -114,17 +116,13 @@ const (
 
 func (all *arrivals) add(p point, logQ, logZ float64) {
 	v := -p.energy - logQ
-	if !(v > logZ+uncovered) || slices.ContainsFunc(*all, func(a arrival) bool { return a.v == v }) {
+	if !(v > logZ+uncovered) || slices.ContainsFunc(*all, func(a ranked) bool { return a.score == v }) {
 		return
 	}
-	*all = append(*all, arrival{p, v})
+	*all = append(*all, ranked{p, v})
 	if len(*all) == 4*maxArrivals {
-		*all = all.worstCovered()
+		*all = topRanked(*all, maxArrivals)
 	}
-}
-
-func (all arrivals) worstCovered() arrivals {
-	return highest(all, maxArrivals, func(a arrival) float64 { return a.v })
 }
 
 // absorb descends from the arrivals of both legs, and reports whether that has found a new mode.
@@ -135,11 +133,11 @@ func (r *run) absorb() bool {
 	}
 	const blackBoxDescents = 2 // they are expensive, and the tail of a known mode often exceeds uncovered by a little
 	var starts []point
-	for i, a := range r.arrivals.worstCovered() {
-		if !r.blackBox || i < blackBoxDescents && a.v > r.logZ+1.5*uncovered {
+	for i, a := range topRanked(r.arrivals, maxArrivals) {
+		if !r.blackBox || i < blackBoxDescents && a.score > r.logZ+1.5*uncovered {
 			starts = append(starts, a.point)
 		}
 	}
 	r.arrivals = nil
-	return len(starts) > 0 && !r.tooManyModes && len(r.settle(starts)) > 0
+	return len(starts) > 0 && !r.tooManyModes && r.settle(starts)
 }
