@@ -12,7 +12,7 @@ from typing import Any
 import numpy as np
 
 from . import _simplex, _sites
-from ._reference import jax_x64
+from ._reference import jax_jit, jax_x64
 from ._sites import Sites
 
 _UNWRAPPED, _FACTOR = "_unwrapped", "_factor"  # the endings of the two sites that CircularReparam puts in place of an angle
@@ -85,7 +85,7 @@ class Model(_sites.Model):
             raise TypeError("dim: not given, and the function has no latent site of NumPyro: give the dimension of an energy")
         if self._discrete and not importlib.util.find_spec("funsor"):
             raise ImportError(f"site {self._discrete[0]!r}: NumPyro sums out discrete sites with funsor: pip install funsor")
-        intervals, self._params = jax.jit(constants_at)(0.0) if shapes or params else ({}, {})
+        intervals, self._params = jax_jit(constants_at)(0.0) if shapes or params else ({}, {})
         for name in intervals:
             wanted = [other == name for other in sorted(shapes)] + [False] * len(jax.tree.leaves(params))
             _, (depends_on_sites,) = partial_eval.dce_jaxpr(traced.jaxpr, wanted)
@@ -190,7 +190,7 @@ class Model(_sites.Model):
 
         with warnings.catch_warnings():
             warnings.simplefilter("ignore")  # NumPyro's advice on plates
-            return np.asarray(jax.jit(of_rows)(np.asarray(x, "float64")))
+            return np.asarray(jax_jit(of_rows)(np.asarray(x, "float64")))
 
     def comparable(self, x: np.ndarray) -> np.ndarray:
         in_simplex = np.repeat([name in self._simplexes for name in self._shapes], [math.prod(shape) for shape in self._shapes.values()])
@@ -217,7 +217,7 @@ class Model(_sites.Model):
 
         shapes = jax.eval_shape(lambda row: _values_in(_trace_of(self._at(row), 0, {})), np.zeros(len(self.names)))
         batch = {name: np.asarray(values[name], "float64").reshape(-1, *shapes[name].shape) for name in self._shapes}
-        return np.asarray(jax.jit(jax.vmap(lambda point: self._row(point, jax.random.key(0))))(batch))
+        return np.asarray(jax_jit(jax.vmap(lambda point: self._row(point, jax.random.key(0))))(batch))
 
     def _prior_rows(self, count: int, seed: int) -> np.ndarray:
         import jax
@@ -229,7 +229,7 @@ class Model(_sites.Model):
             }
             return self._row(angles, key)
 
-        return np.asarray(jax.jit(jax.vmap(draw))(jax.random.split(jax.random.key(seed), count)))
+        return np.asarray(jax_jit(jax.vmap(draw))(jax.random.split(jax.random.key(seed), count)))
 
     def _row(self, values: Sites, key: Any) -> Any:
         import jax.numpy as jnp
@@ -314,7 +314,7 @@ class Model(_sites.Model):
 
         row = np.where(np.isfinite(self.bounds()).all(1), np.nan_to_num(self.bounds(), posinf=0, neginf=0).mean(1), 0)
         if jax.eval_shape(inspect, row):  # the model computes its data, or a scan stacks them
-            constant.update({name: np.array(value) for name, value in jax.jit(inspect)(row).items()})
+            constant.update({name: np.array(value) for name, value in jax_jit(inspect)(row).items()})
         try:
             if self._discrete:
                 jax.eval_shape(sites, row, jax.random.key(0))
