@@ -2,14 +2,13 @@ package model
 
 import (
 	"math"
-	"runtime"
 	"slices"
-	"sync"
 
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 )
 
 // This file gives a row of a table the probability of its cell. The density at the centre is too high where columns nearly determine each
@@ -37,22 +36,16 @@ func (m *Model) spreadOverCells(energy, x []float64, ofStates func(states []floa
 	for from := 0; from < len(energy); from += block {
 		own := energy[from:min(from+block, len(energy))]
 		cells, centres := make([]conditional.Cell, len(own)), make([]float64, len(own)*dim)
-		var group sync.WaitGroup
-		for part, parts := 0, runtime.GOMAXPROCS(0); part < parts; part++ {
-			group.Go(func() {
-				for i := part; i < len(own); i += parts {
-					row, centre := x[(from+i)*dim:][:dim], centres[i*dim:][:dim]
-					atCentre := m.transform.Forward(centre, row, nil)
-					atCentre += m.Mixture.LogProb(centre)
-					lo, hi, logScale := m.transform.Box(row, nil)
-					cells[i] = mixture.Cell(conditional.Box{Lo: lo, Hi: hi})
-					if change := atCentre - cells[i].LogMass - logScale; !math.IsNaN(change) && !math.IsInf(change, 0) {
-						own[i] += change
-					}
-				}
-			})
-		}
-		group.Wait()
+		parallel.For(len(own), func(i int) {
+			row, centre := x[(from+i)*dim:][:dim], centres[i*dim:][:dim]
+			atCentre := m.transform.Forward(centre, row, nil)
+			atCentre += m.Mixture.LogProb(centre)
+			lo, hi, logScale := m.transform.Box(row, nil)
+			cells[i] = mixture.Cell(conditional.Box{Lo: lo, Hi: hi})
+			if change := atCentre - cells[i].LogMass - logScale; !math.IsNaN(change) && !math.IsInf(change, 0) {
+				own[i] += change
+			}
+		})
 		if dim <= maxCellNetworkDim && m.Mixture.Discrete == nil {
 			if err := m.averageNetwork(own, centres, cells, ofStates); err != nil {
 				return err

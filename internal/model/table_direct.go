@@ -3,7 +3,6 @@ package model
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/fit/tablefit"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -25,10 +24,8 @@ func (m *Model) hasZeroNetwork(w Snapshot) bool {
 	if m.Own || section.Kind != "mlp" || len(w.Theta) != models.NumParams(m.Network) {
 		return false
 	}
+	// The last weight and bias are those of the output, or of the squares, which never start at 0.
 	params := m.Network.Params()
-	if !strings.HasPrefix(params[len(params)-1].Name, "net.") { // squares follow the last layer
-		return false
-	}
 	lastLayer := params[len(params)-2].Size() + params[len(params)-1].Size()
 	return !slices.ContainsFunc(w.Theta[len(w.Theta)-lastLayer:], func(v float32) bool { return v != 0 })
 }

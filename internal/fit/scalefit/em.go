@@ -5,11 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"runtime"
 	"slices"
 	"sync/atomic"
 
-	"golang.org/x/sync/errgroup"
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
 	"gonum.org/v1/gonum/stat"
@@ -17,6 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
 	"github.com/kelvin-ebm/kelvin/internal/compute/scales"
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
+	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -149,19 +148,6 @@ func (s *search) byContrast(count int) []int {
 	return labels
 }
 
-// inParallel calls f for 0 to n − 1.
-func inParallel(n int, f func(i int)) {
-	var group errgroup.Group
-	group.SetLimit(runtime.GOMAXPROCS(0))
-	for i := range n {
-		group.Go(func() error {
-			f(i)
-			return nil
-		})
-	}
-	_ = group.Wait() // none fails
-}
-
 // assign draws a component for each fitted row, given the row with its noise. candidates has the rows for which each set is tried, in
 // order; nil tries all. The second result has the rows for which each set is among the likeliest few.
 func (s *search) assign(q *scales.Mixture, candidates [][]int) (labels []int, likely [][]int) {
@@ -174,7 +160,7 @@ func (s *search) assign(q *scales.Mixture, candidates [][]int) (labels []int, li
 	}
 	// For each row and set: the log of its weighted density, and the component that the row gets if that set is drawn.
 	logs, within := slices.Repeat([]float64{math.Inf(-1)}, s.fitted*sets), make([]uint8, s.fitted*sets)
-	inParallel(sets, func(k int) {
+	parallel.For(sets, func(k int) {
 		alone, block := scales.New(q.Noise, q.Sets[k:k+1]), make([]float32, 0, gatheredRows*s.dim)
 		for rows := range slices.Chunk(candidates[k], gatheredRows) {
 			block = block[:0]
@@ -207,7 +193,7 @@ func (s *search) assign(q *scales.Mixture, candidates [][]int) (labels []int, li
 // estimate returns t with the mixture that its labels give, of so many sets with count components each.
 func (s *search) estimate(t trial, sets, count int) trial {
 	members, all := s.members(t.labels, sets, count), make([]scales.Set, sets)
-	inParallel(sets, func(k int) { all[k] = s.estimateSet(t, members[k], count) })
+	parallel.For(sets, func(k int) { all[k] = s.estimateSet(t, members[k], count) })
 	total := 0.0
 	for _, set := range all {
 		total += floats.Sum(set.Weights)

@@ -2,14 +2,13 @@ package tablefit
 
 import (
 	"math"
-	"runtime"
 	"slices"
-	"sync"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/missingness"
 	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
+	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -49,26 +48,20 @@ func (t *table) redraw(by *columns.Transform, m *em.Mixture) {
 	const draws = 16 // among which one is chosen, if steps or categories make the known cells intervals
 	t.redraws++
 	mixture := conditional.New(normalMixture(m))
-	var group sync.WaitGroup
-	for part, parts := 0, runtime.GOMAXPROCS(0); part < parts; part++ {
-		group.Go(func() {
-			drawn := make([]float64, t.dim)
-			for _, i := range t.rows[part*len(t.rows)/parts : (part+1)*len(t.rows)/parts] {
-				if t.Gaps[i] == nil {
-					continue
-				}
-				row := t.values[i*t.dim : (i+1)*t.dim]
-				lo, hi, _ := by.Box(row, t.Gaps[i])
-				if t.Refined {
-					t.pinKnown(by, i, lo, hi)
-				}
-				z, _ := mixture.Given(conditional.Box{Lo: lo, Hi: hi}).Resampled(rng.New(t.Seed, rng.Split, gapStream+t.redraws, uint32(i)), draws, 1)
-				by.Record(drawn, z)
-				t.fillGaps(i, drawn)
-			}
-		})
-	}
-	group.Wait()
+	parallel.For(len(t.rows), func(k int) {
+		i := t.rows[k]
+		if t.Gaps[i] == nil {
+			return
+		}
+		lo, hi, _ := by.Box(t.values[i*t.dim:(i+1)*t.dim], t.Gaps[i])
+		if t.Refined {
+			t.pinKnown(by, i, lo, hi)
+		}
+		z, _ := mixture.Given(conditional.Box{Lo: lo, Hi: hi}).Resampled(rng.New(t.Seed, rng.Split, gapStream+t.redraws, uint32(i)), draws, 1)
+		drawn := make([]float64, t.dim)
+		by.Record(drawn, z)
+		t.fillGaps(i, drawn)
+	})
 }
 
 // fillGaps gives the gaps of row i the values of a drawn row, [dim].

@@ -1,0 +1,22 @@
+// Package parallel runs the independent iterations of a loop on all cores.
+package parallel
+
+import (
+	"runtime"
+	"sync"
+	"sync/atomic"
+)
+
+// For calls f once for each of 0 to n − 1, in any order, and returns when all calls have.
+func For(n int, f func(i int)) {
+	var group sync.WaitGroup
+	var taken atomic.Int64
+	for range min(n, runtime.GOMAXPROCS(0)) {
+		group.Go(func() {
+			for i := int(taken.Add(1)) - 1; i < n; i = int(taken.Add(1)) - 1 {
+				f(i)
+			}
+		})
+	}
+	group.Wait()
+}
