@@ -25,7 +25,7 @@ func (n *Network) Kind() models.Density { return &Network{Shape: n.Shape} }
 
 // Packed implements [models.Packed]: the arrays, followed by the inverse that draws need with shared covariances.
 func (n *Network) Packed() []float32 {
-	return backend.To32(append(slices.Concat(slices.Concat(n.members()...)...), n.sharedInverse()...))
+	return backend.To32(append(slices.Concat(n.parts...), n.sharedInverse()...))
 }
 
 // Given returns the network with the numbers of [Network.Packed] at the contexts x [B, Context].
@@ -124,7 +124,14 @@ func silu(x *Node) *Node {
 // logSumExpOfRows reduces v [n, K] to [n].
 func logSumExpOfRows(v *Node) *Node {
 	top := StopGradient(ReduceMax(v, -1))
-	return Add(Log(ReduceSum(Exp(Sub(v, ExpandAxes(top, -1))), -1)), top)
+	return Add(Log(ReduceSum(expBelow(v, ExpandAxes(top, -1)), -1)), top)
+}
+
+// expBelow returns exp(v − top) for terms of a sum whose largest is top. Terms that float32 cannot add to 1 are raised and get no gradient,
+// since their products would be denormal numbers, which make a step several times as slow on a CPU.
+func expBelow(v, top *Node) *Node {
+	const negligible = 30 // nats
+	return Exp(MaxScalar(Sub(v, top), -negligible))
 }
 
 // LogDensity builds log q(y | x), normalised: y [n, D] → [n].
@@ -140,7 +147,7 @@ func (q *Nodes) LogDensity(y *Node) *Node {
 	narrow := Sub(models.Tile(heights, y), MulScalar(ReduceSum(Square(z), -1), 0.5))
 	wide := AddScalar(MulScalar(ReduceSum(Square(v), -1), -0.5/(wideStd*wideStd)), math.Log(q.shape.wideShare())-float64(d)*math.Log(wideStd))
 	top := StopGradient(Max(ReduceMax(narrow, -1), wide))
-	sum := Add(ReduceSum(Exp(Sub(narrow, ExpandAxes(top, -1))), -1), Exp(Sub(wide, top)))
+	sum := Add(ReduceSum(expBelow(narrow, ExpandAxes(top, -1)), -1), expBelow(wide, top))
 	return Add(Add(Log(sum), top), AddScalar(ReduceAllSum(Log(q.scale)), -float64(d)*halfLog2Pi))
 }
 

@@ -21,7 +21,19 @@ type Mixture struct {
 func linear(weight, bias, in []float64) []float64 {
 	out := make([]float64, len(weight)/len(in))
 	copy(out, bias)
-	for i := range out {
+	n, i := len(in), 0
+	for ; i+4 <= len(out); i += 4 { // four sums at once, since each addition waits for the one before
+		rowA, rowB, rowC, rowD := weight[i*n:][:n], weight[(i+1)*n:][:n], weight[(i+2)*n:][:n], weight[(i+3)*n:][:n]
+		var a, b, c, d float64
+		for j, v := range in {
+			a += float64(rowA[j] * v)
+			b += float64(rowB[j] * v)
+			c += float64(rowC[j] * v)
+			d += float64(rowD[j] * v)
+		}
+		out[i], out[i+1], out[i+2], out[i+3] = out[i]+a, out[i+1]+b, out[i+2]+c, out[i+3]+d
+	}
+	for ; i < len(out); i++ {
 		sum := 0.0
 		for j, w := range weight[i*len(in):][:len(in)] {
 			sum += float64(w * in[j])

@@ -109,8 +109,7 @@ func size(dims []int) int {
 // Network is a fitted mixture density network. It must not be changed.
 type Network struct {
 	Shape
-	parts  [][]float64 // by Part; nil in the result of Kind
-	others []*Network  // the further members
+	parts [][]float64 // by Part, of one member after another; nil in the result of Kind
 }
 
 // Average returns the mean of the densities of single networks, which must have the same shape and the same scaling of y. Several cannot have
@@ -121,18 +120,15 @@ func Average(members ...*Network) (*Network, error) {
 		if m.Shape != out.Shape || m.Covariance == Shared || !slices.Equal(m.parts[YShift], out.parts[YShift]) || !slices.Equal(m.parts[YScale], out.parts[YScale]) {
 			return nil, errors.New("the members differ in their sizes or their scaling, or have shared covariances")
 		}
+		out.parts = slices.Concat(out.parts, m.parts)
 	}
-	out.others, out.further = members[1:], len(members)-1
+	out.further = len(members) - 1
 	return &out, nil
 }
 
 // members returns the arrays of each member.
 func (n *Network) members() [][][]float64 {
-	all := [][][]float64{n.parts}
-	for _, other := range n.others {
-		all = append(all, other.parts)
-	}
-	return all
+	return slices.Collect(slices.Chunk(n.parts, max(1, len(n.parts)/n.Members())))
 }
 
 // New returns the network with the given arrays, one after another.

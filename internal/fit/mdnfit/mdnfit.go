@@ -1,7 +1,8 @@
 // Package mdnfit fits the mixture density network of package mdn to rows with contexts, by maximum likelihood.
 //
-// Short trainings with AdamW choose the weight decay by the likelihood of held-out rows. Several networks are then trained for longer and
-// averaged, since each ends in another local optimum. The fit runs on the backend in Go, whose results depend neither on the processor nor on the number of threads.
+// Short trainings with AdamW choose the weight decay and a few other settings by the likelihood of held-out rows. Several networks are then
+// trained for longer and averaged, since each ends in another local optimum.
+// The fit runs on the backend in Go, whose results depend neither on the processor nor on the number of threads.
 package mdnfit
 
 import (
@@ -111,9 +112,9 @@ func usualCovariance(dim int) mdn.Covariance {
 	return mdn.Full
 }
 
-// usualComponents gives every component some hundreds of rows. Wide rows get fewer, since each costs time in every chain step.
+// usualComponents gives every component over a hundred rows. Wide rows get fewer, since each costs time in every chain step.
 func usualComponents(rows, dim int) int {
-	const minComponents, rowsOfEach = 4, 250
+	const minComponents, rowsOfEach = 4, 125
 	limit := 16
 	if dim > maxFullDim {
 		limit = 8

@@ -12,7 +12,7 @@ import (
 
 // The density of seven clusters around the context is found, and the stored numbers keep all members of the average.
 func TestAveragedMixtureNetworksFindClusters(t *testing.T) {
-	const rows, clusters, radius, noise = 4000, 7, 2.0, 0.06
+	const rows, clusters, radius, noise = 2000, 7, 2.0, 0.06
 	z := rng.New(1, rng.Dataset, 0, 0)
 	var y, x []float64
 	for range 2 * rows {
@@ -33,6 +33,34 @@ func TestAveragedMixtureNetworksFindClusters(t *testing.T) {
 	}
 	if math.Abs(kl) > 0.15 {
 		t.Errorf("KL %.3f, want below 0.15", kl)
+	}
+}
+
+// On a thin arc, components that lose their rows early would leave too few to follow it. The noise is across the arc.
+func TestOneMixtureNetworkFollowsAnArc(t *testing.T) {
+	const rows, noise = 3000, 0.05
+	z := rng.New(1, rng.Dataset, 0, 0)
+	var y, x []float64
+	truth := 0.0
+	for i := range 2 * rows {
+		u, angle, across, side := 4*z.Normal(), math.Pi*z.Float64(), z.Normal(), float64(2*z.IntN(2)-1)
+		radius := 1 + noise*across
+		x, y = append(x, u), append(y, u+radius*math.Cos(angle), side*(3+radius*math.Sin(angle)))
+		if i >= rows {
+			truth -= across*across/2 + math.Log(math.Sqrt(2*math.Pi)*noise*2*math.Pi*radius)
+		}
+	}
+	data := &datasets.Dataset{Dim: 2, Rows: y[:2*rows], Context: &datasets.Dataset{Dim: 1, Rows: x[:rows]}}
+	fitted, err := mdnfit.Fit(data, mdnfit.Options{Seed: 1, Single: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	kl := truth / rows
+	for i := rows; i < 2*rows; i++ {
+		kl -= fitted.At(x[i:]).LogDensity(y[2*i:][:2]) / rows
+	}
+	if math.Abs(kl) > 0.3 {
+		t.Errorf("KL %.3f, want below 0.3", kl)
 	}
 }
 

@@ -63,7 +63,7 @@ func Regress(values, x []float64, enough float64, seed uint64) (_ Regression, er
 	}
 	defer func() { err = errors.Join(err, closeDevice()) }()
 	shape := mdn.Shape{Dim: 1, Context: all.width, Components: 1, Hidden: hidden}
-	c, err := t.train(shape, setting{decay: decay, steps: longSteps(len(values))}, func() bool { return false })
+	c, err := t.train(shape, setting{variant: usualVariant, decay: decay, steps: longSteps(len(values))}, func() bool { return false })
 	if err != nil || c.Theta == nil {
 		return constant, err
 	}

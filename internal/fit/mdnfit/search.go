@@ -24,15 +24,45 @@ const (
 	firstDecay, usualRows = 0.4, 8000
 	decayFactor           = 4
 	maxMoves              = 2
-	// minGain, in nats for each row, is the gain of a candidate that is worth trying a further one.
+	// minGain, in nats for each row, is the gain of a candidate that is worth trying a further one, or leaving the usual variant.
 	minGain = 0.02
 )
 
 // setting is that in which candidates differ.
 type setting struct {
+	variant
 	decay  float64
 	steps  int
 	member int // which changes the seed
+}
+
+// changes returns the changes of a setting that are tried for a shape, each once.
+func changes(shape mdn.Shape) []func(setting) setting {
+	// For noisy rows: the noise of a higher rate regularises, and the weights shrink as much as before.
+	smoother := func(of setting) setting {
+		const faster, stiffer = 2.5, 4
+		of.firstBound, of.secondBound = 1, 1
+		of.rate, of.decay, of.widthDecay = of.rate*faster, of.decay/faster, of.widthDecay*stiffer
+		return of
+	}
+	// For rows that are overfitted before the weights of the components would be learnt.
+	unbalanced := func(of setting) setting {
+		of.balanced = 0
+		return of
+	}
+	// For thin sheets whose direction changes with the context.
+	turning := func(of setting) setting {
+		of.correlationDecay = 1
+		return of
+	}
+	all := []func(setting) setting{smoother}
+	if shape.Components > 1 {
+		all = append(all, unbalanced)
+	}
+	if shape.Covariance == mdn.Full {
+		all = append(all, turning)
+	}
+	return all
 }
 
 // search is one thread's search.
@@ -48,30 +78,34 @@ type search struct {
 
 // choose returns the members of the result among the known candidates. If it needs another, wanted has its setting, and then likely further ones.
 func (s *search) choose() (members []candidate, wanted []setting) {
-	short := func(decay float64) setting { return setting{decay: decay, steps: shortSteps} }
+	decayed := func(of setting, factor float64) setting {
+		of.decay *= factor
+		return of
+	}
 	lacking := func(likely ...setting) []setting {
 		return slices.DeleteFunc(slices.Compact(likely), func(of setting) bool {
 			_, has := s.known[of]
 			return has
 		})
 	}
-	first := firstDecay * min(1, usualRows/float64(s.fitted.n()))
-	best, has := s.known[short(first)]
-	switch {
+	first := setting{variant: usualVariant, decay: firstDecay * min(1, usualRows/float64(s.fitted.n())), steps: shortSteps}
+	switch c, has := s.known[first]; {
 	case !has && s.quick:
-		return nil, []setting{short(first)}
+		return nil, []setting{first}
 	case !has:
-		return nil, lacking(short(first), short(first/decayFactor), short(first*decayFactor))
-	case best.Theta == nil || s.quick:
-		return []candidate{best}, nil
+		return nil, lacking(first, decayed(first, 1.0/decayFactor), decayed(first, decayFactor))
+	case c.Theta == nil || s.quick:
+		return []candidate{c}, nil
 	}
+	best := first
+	gainOf := func(of setting) float64 { return s.known[best].Loss - s.known[of].Loss }
 	for _, factor := range []float64{1.0 / decayFactor, decayFactor} {
 		for range maxMoves {
-			next, has := s.known[short(best.Decay*factor)]
-			if !has {
-				return nil, lacking(short(best.Decay*factor), short(best.Decay/decayFactor), short(best.Decay*decayFactor))
+			next := decayed(best, factor)
+			if _, has := s.known[next]; !has {
+				return nil, lacking(next, decayed(best, 1.0/decayFactor), decayed(best, decayFactor))
 			}
-			gain := best.Loss - next.Loss
+			gain := gainOf(next)
 			if gain > 0 {
 				best = next
 			}
@@ -79,15 +113,27 @@ func (s *search) choose() (members []candidate, wanted []setting) {
 				break
 			}
 		}
-		if best.Decay != first {
+		if best != first {
 			break
 		}
 	}
+	for rest := changes(s.shape); len(rest) > 0; rest = rest[1:] {
+		next := rest[0](best)
+		if _, has := s.known[next]; !has {
+			for _, change := range rest {
+				wanted = append(wanted, change(best))
+			}
+			return nil, lacking(wanted...)
+		}
+		if gainOf(next) > minGain {
+			best = next
+		}
+	}
 	// The product of decay and steps says how much the weights shrink.
-	steps := longSteps(s.fitted.n())
-	for member := range s.members {
-		of := setting{best.Decay / float64(steps/shortSteps), steps, member}
-		wanted, members = append(wanted, of), append(members, s.known[of])
+	best.steps = longSteps(s.fitted.n())
+	best.decay /= float64(best.steps / shortSteps)
+	for best.member = range s.members {
+		wanted, members = append(wanted, best), append(members, s.known[best])
 	}
 	if wanted = lacking(wanted...); len(wanted) > 0 {
 		return nil, wanted

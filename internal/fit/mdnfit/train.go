@@ -24,7 +24,6 @@ import (
 const (
 	shortSteps = 1500 // of a candidate
 	batch      = 128
-	rate       = 0.01
 	average    = 0.98 // decay of the averaged weights
 	looks      = 30   // at the held-out rows
 
@@ -32,14 +31,29 @@ const (
 	patience, overfit = 6, 0.05
 )
 
+// variant has the settings besides the weight decay that no one choice suits for all data.
+type variant struct {
+	rate float64 // at the first step
+	// firstBound and secondBound scale the first weights of the hidden layers, relative to those of PyTorch. With larger ones a network
+	// learns sharp functions of the context sooner.
+	firstBound, secondBound float64
+	// widthDecay and correlationDecay are factors on the weight decay of the covariances, which overfit before the means do.
+	widthDecay, correlationDecay float64
+	// balanced is the share of the steps in which the components have equal weights. Without it a few take all rows early, and the others
+	// never return: on a curved density that costs some tenths of a nat.
+	balanced float64
+}
+
+var usualVariant = variant{rate: 0.01, firstBound: 3, secondBound: 2.5, widthDecay: 5, correlationDecay: 64, balanced: 0.3}
+
 // trainable is the energy −log q(y | x) of standardised rows, whose parameters are the arrays of the network from FirstWeight on.
 type trainable struct {
 	shape  mdn.Shape
 	params []models.Param
 }
 
-// newTrainable starts the components at rows of the data with their width, and the hidden layers as PyTorch does.
-func newTrainable(shape mdn.Shape, rows pairs) models.Energy {
+// newTrainable starts the components at rows of the data with their width.
+func newTrainable(shape mdn.Shape, rows pairs, v variant) models.Energy {
 	t := &trainable{shape: shape}
 	for part, dims := range shape.Dims() {
 		bound := 0.0
@@ -47,9 +61,9 @@ func newTrainable(shape mdn.Shape, rows pairs) models.Energy {
 		case mdn.XShift, mdn.XScale, mdn.YShift, mdn.YScale:
 			continue
 		case mdn.FirstWeight, mdn.FirstBias:
-			bound = 1 / math.Sqrt(float64(shape.Context))
+			bound = v.firstBound / math.Sqrt(float64(shape.Context))
 		case mdn.SecondWeight, mdn.SecondBias:
-			bound = 1 / math.Sqrt(hidden)
+			bound = v.secondBound / math.Sqrt(hidden)
 		case mdn.MeanWeight:
 			bound = 0.1 / math.Sqrt(hidden)
 		}
@@ -102,7 +116,6 @@ type trainer struct {
 type candidate struct {
 	Theta []float32
 	Loss  float64
-	Decay float64
 }
 
 var errUnwanted = errors.New("the candidate is no longer wanted")
@@ -110,30 +123,35 @@ var errUnwanted = errors.New("the candidate is no longer wanted")
 // train returns the best averaged weights of a training with the given setting. It asks unwanted now and then, and ends with
 // errUnwanted if that says so.
 func (t trainer) train(shape mdn.Shape, of setting, unwanted func() bool) (candidate, error) {
-	decay, steps, seed := of.decay, of.steps, t.seed
+	steps, seed := of.steps, t.seed
 	if of.member > 0 {
 		seed = rng.Uint64(seed, rng.InitParams, uint64(of.member), 0, 0)
 	}
-	network := newTrainable(shape, t.fitted)
+	network := newTrainable(shape, t.fitted, of.variant)
 	best := candidate{Loss: math.Inf(1)}
-	rates, err := schedules.Config{Kind: "cosine", Start: rate, End: rate / 100, Steps: steps}.Build()
+	rates, err := schedules.Config{Kind: "cosine", Start: of.rate, End: of.rate / 100, Steps: steps}.Build()
 	if err != nil {
 		return best, err
 	}
-	optimizer := learn.OptimizerConfig{Kind: "adam", Beta1: 0.9, Beta2: 0.999, Epsilon: 1e-8, ClipNorm: 1, EMA: average}
+	optimizer := learn.OptimizerConfig{Kind: "adam", Beta1: 0.9, Beta2: 0.99, Epsilon: 1e-8, ClipNorm: 1, EMA: average}
 	d := learn.New(t.device, learn.Config{Network: network, Loss: likelihood{}, Optimizer: optimizer, Seed: seed})
 	defer d.Close()
 	if err := d.Load(d.Begin(backend.To32(models.InitParams(network, seed))), true); err != nil {
 		return best, err
 	}
-	decays := decaysOf(shape, network, decay)
-	defer backend.Release(decays)
+	balancing, later := decaysOf(shape, network, of, true), decaysOf(shape, network, of, false)
+	defer backend.Release(balancing)
+	defer backend.Release(later)
 	batches := datasets.NewBatcher(t.fitted.n(), batch, seed)
 	for step, waited := 0, 0; step < steps; step++ {
+		decays := &later
+		if float64(step) < of.balanced*float64(steps) {
+			decays = &balancing
+		}
 		rows := t.fitted.take(batches.Indices(step))
 		learned := d.Learn(rates.At(step), step, []programs.Input{programs.Brought("rows", backend.To32(rows.y), batch, rows.dim),
 			programs.Brought(learn.RowContexts, backend.To32(rows.x), batch, rows.width)})
-		if _, err := t.device.Read(programs.Joined(shrink(d, &decays, rates.At(step)), learned)); err != nil {
+		if _, err := t.device.Read(programs.Joined(shrink(d, decays, rates.At(step)), learned)); err != nil {
 			return best, err
 		}
 		if (step+1)%(steps/looks) != 0 {
@@ -148,7 +166,6 @@ func (t trainer) train(shape mdn.Shape, of setting, unwanted func() bool) (candi
 		}
 		if waited++; now.Loss < best.Loss {
 			best, waited = now, 0
-			best.Decay = decay
 		} else if waited >= patience && !(now.Loss < best.Loss+overfit) {
 			break
 		}
@@ -156,22 +173,25 @@ func (t trainer) train(shape mdn.Shape, of setting, unwanted func() bool) (candi
 	return best, nil
 }
 
-// widthDecay is the factor on the weight decay of the widths, which overfit before the means do.
-const widthDecay = 5
-
-// decaysOf returns the weight decay of every parameter. What does not depend on the context has none.
-func decaysOf(shape mdn.Shape, network models.Network, decay float64) *tensors.Tensor {
+// decaysOf returns the weight decay of every parameter. What does not depend on the context has none. With balance, the logits of the
+// components have the largest, which keeps them near 0.
+func decaysOf(shape mdn.Shape, network models.Network, of setting, balance bool) *tensors.Tensor {
+	maxDecay := 0.5 / of.rate // which halves a weight in one step
 	var all []float32
 	for i, p := range network.Params() {
-		own := decay * float64(len(p.Shape)-1)
+		own := of.decay * float64(len(p.Shape)-1)
 		switch part := mdn.FirstWeight + mdn.Part(i); {
+		case balance && (part == mdn.LogitWeight || part == mdn.LogitBias):
+			own = maxDecay
 		case part == mdn.PrecisionWeight:
-			own *= widthDecay
+			own *= of.widthDecay
 		case part == mdn.SharedLower && shape.Covariance == mdn.Shared:
 			own = 0
+		case part == mdn.LowerWeight:
+			own *= of.correlationDecay
 		}
 		for range p.Size() {
-			all = append(all, float32(own))
+			all = append(all, float32(min(own, maxDecay)))
 		}
 	}
 	return tensors.FromFlatDataAndDimensions(all, len(all))
