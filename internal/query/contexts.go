@@ -204,9 +204,6 @@ type usableContexts struct {
 	remote map[int]string // why the answers for some of the usable ones are unfounded
 }
 
-// extrapolation begins the note about a context that is unlike all training rows.
-const extrapolation = "its answer is an extrapolation: "
-
 // scaleContexts converts contexts for the network. It is an error if none can be used.
 func (m *Model) scaleContexts(d *datasets.Dataset) (u usableContexts, err error) {
 	own := m.Context()
@@ -223,7 +220,7 @@ func (m *Model) scaleContexts(d *datasets.Dataset) (u usableContexts, err error)
 			continue
 		}
 		if why := cmp.Or(d.UnseenValues()[i], (*model.Model)(m.run.Parts).OutsideTraining(row)); why != "" {
-			u.remote[i] = extrapolation + why
+			u.remote[i] = "its answer is an extrapolation: " + why
 		}
 		u.scaled, u.rows = append(u.scaled, row...), append(u.rows, i)
 	}

@@ -7,7 +7,6 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -44,6 +43,8 @@ type Integrals struct {
 	// Unreliable says why the answers for some contexts must not be used, by their index: they are unlike all training rows, or their
 	// integral is in doubt. Those without any estimate have NaN.
 	Unreliable map[int]string
+
+	extrapolated map[int]bool // those of them that are unlike all training rows
 }
 
 // Prediction describes p(y | x) for n contexts, in the units of the data. Results that were not requested are nil.
@@ -131,13 +132,13 @@ func (m *Model) solve(ctx context.Context, x *datasets.Dataset, effort Effort, o
 	}
 	n, logDet := x.N(), model.ScalingLogDet(m.run.Parts.Constants())
 	results := make([]*contexts.Result, n)
-	in := Integrals{LogZ: nans(n), LogZError: nans(n), ESS: nans(n), Methods: map[string]int{}, Unreliable: usable.unfit}
+	in := Integrals{LogZ: nans(n), LogZError: nans(n), ESS: nans(n), Methods: map[string]int{}, Unreliable: usable.unfit, extrapolated: map[int]bool{}}
 	for k, i := range usable.rows {
 		r := &solved[k]
 		results[i], in.LogZ[i], in.LogZError[i], in.ESS[i] = r, r.LogZ-logDet-fitted[k], r.LogZError, r.ESS
 		in.Methods[r.Method]++
 		if why := cmp.Or(usable.remote[i], r.Doubt); why != "" {
-			in.Unreliable[i] = why
+			in.Unreliable[i], in.extrapolated[i] = why, usable.remote[i] != ""
 		}
 	}
 	return results, in, nil
@@ -150,7 +151,7 @@ func (in Integrals) Verdict(first int) (tempering.Status, Message) {
 		return tempering.StatusMixes, messagef("reliable: %s", contexts.DescribeMethods(in.Methods))
 	}
 	text := fmt.Sprintf("not reliable for %d of %d contexts, %s; row %d: %s", len(rows), len(in.LogZ), contexts.ListRows(rows, first), rows[0]+first, in.Unreliable[rows[0]])
-	if math.IsNaN(in.LogZ[rows[0]]) || strings.HasPrefix(in.Unreliable[rows[0]], extrapolation) { // more scans would not help
+	if math.IsNaN(in.LogZ[rows[0]]) || in.extrapolated[rows[0]] { // more scans would not help
 		return tempering.StatusDoesNotMix, messagef("%s", text)
 	}
 	return tempering.StatusDoesNotMix, messagef("%s; do: ask for these rows with more %s, such as %d", text, Option("scans"), contexts.LongScans)
@@ -203,13 +204,13 @@ func (m *Model) scoreGiven(ctx context.Context, points *datasets.Dataset, r Scor
 		return nil, err
 	}
 	scores.LogProb = m.logProbs(points, scores.Energy, 0)
-	scores.Integrals = &Integrals{Methods: found.Methods, Unreliable: map[int]string{}}
+	scores.Integrals = &Integrals{Methods: found.Methods, Unreliable: map[int]string{}, extrapolated: map[int]bool{}}
 	for i, in := 0, scores.Integrals; i < n; i++ {
 		k := of[i%len(of)]
 		in.LogZ, in.LogZError, in.ESS = append(in.LogZ, found.LogZ[k]), append(in.LogZError, found.LogZError[k]), append(in.ESS, found.ESS[k])
 		scores.LogProb[i] -= found.LogZ[k]
 		if why := cmp.Or(scores.Unfit[i], usable.remote[i%x.N()], found.Unreliable[k]); why != "" {
-			in.Unreliable[i] = why
+			in.Unreliable[i], in.extrapolated[i] = why, usable.remote[i%x.N()] != ""
 		}
 	}
 	return scores, nil

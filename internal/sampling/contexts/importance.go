@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 // This file answers by importance sampling from the model's mixture q(y | x): Z(x) is the mean of exp(−E)/q over draws of q.
@@ -52,6 +53,24 @@ type proposals struct {
 	states, logWeights []float64
 }
 
+// weighingSpec returns the energy that weighs draws of the mixture, together with [Model.weighingDensities]. A mixture that is also the base
+// cancels, and costs several times as much as the network.
+func (m *Model) weighingSpec() engine.Spec {
+	spec := m.Ladder.Spec
+	if m.Corrects {
+		spec.Base, spec.ContextBase = nil, nil
+	}
+	return spec
+}
+
+// weighingDensities returns what to add to the energies of [Model.weighingSpec] for minus the log weights of states [n·Dim] of q, [n].
+func (m *Model) weighingDensities(q *mdn.Mixture, states []float64) []float64 {
+	if m.Corrects {
+		return make([]float64, len(states)/m.Dim)
+	}
+	return q.LogDensities(states)
+}
+
 // weigh answers contexts by importance sampling, and returns those whose weights are too uneven.
 func (p *problem) weigh(ctx context.Context, contexts []int) (uneven []int, err error) {
 	if p.wantedESS() > maxDraws/2 {
@@ -69,12 +88,12 @@ func (p *problem) weigh(ctx context.Context, contexts []int) (uneven []int, err 
 				d.states = drawsOf(d.states, d.mixture, more, p.Dim, d.stream)
 				blocks = append(blocks, p.blocksOf(p.context(d.context), d.states[drawn*p.Dim:])...)
 			}
-			energies, _, err := p.evaluate(ctx, blocks, statesOfBlock, false)
+			energies, _, err := p.evaluateSpec(ctx, p.weighingSpec(), blocks, statesOfBlock, false)
 			if err != nil {
 				return nil, err
 			}
 			open = slices.DeleteFunc(open, func(d *proposals) bool {
-				for k, logDensity := range d.mixture.LogDensities(d.states[drawn*p.Dim:]) {
+				for k, logDensity := range p.weighingDensities(d.mixture, d.states[drawn*p.Dim:]) {
 					d.logWeights = append(d.logWeights, -energies[k]-logDensity)
 				}
 				energies = energies[more:]
@@ -147,7 +166,7 @@ type Ranking struct {
 
 	solver       *Solver
 	blocks       []block
-	logDensities []float64 // under q, of all states
+	logDensities []float64 // of all states, see [Model.weighingDensities]
 }
 
 // rankedStates is the number of states of a context: its row, and the draws.
@@ -160,8 +179,8 @@ func NewRanking(s *Solver, y, x []float64, seed uint64) *Ranking {
 		row, context := y[i*s.Dim:(i+1)*s.Dim], x[i*s.Width:(i+1)*s.Width]
 		q := s.Mixture.At(context)
 		states := drawsOf(slices.Clone(row), q, rankedStates-1, s.Dim, rng.New(seed, rng.Sample, uint64(i), rankingStream))
-		logDensities := q.LogDensities(states)
-		r.LogMixture, r.logDensities = append(r.LogMixture, logDensities[0]), append(r.logDensities, logDensities...)
+		r.LogMixture = append(r.LogMixture, q.LogDensities(row)...)
+		r.logDensities = append(r.logDensities, s.weighingDensities(q, states)...)
 		r.blocks = append(r.blocks, s.blocksOf(context, states)...)
 	}
 	return r
@@ -169,7 +188,7 @@ func NewRanking(s *Solver, y, x []float64, seed uint64) *Ranking {
 
 // Gains returns log p(y | x) − log q(y | x) of each row under the solver's present weights, [n], in nats.
 func (r *Ranking) Gains(ctx context.Context) (gains []float64, err error) {
-	energies, _, err := r.solver.evaluate(ctx, r.blocks, statesOfBlock, false)
+	energies, _, err := r.solver.evaluateSpec(ctx, r.solver.weighingSpec(), r.blocks, statesOfBlock, false)
 	if err != nil {
 		return nil, err
 	}

@@ -4,8 +4,10 @@ import (
 	"context"
 	"math"
 	"slices"
+	"sync"
 
 	"gonum.org/v1/gonum/floats"
+	"gonum.org/v1/gonum/stat/distuv"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -13,29 +15,57 @@ import (
 
 // This file answers from the distribution functions of the mixture that is a model's base, which are known exactly.
 
+// normalReach is the number of standard deviations beyond which a component has no mass.
+const normalReach, levelsOfUnit = 5.5, 256
+
+// normalLevels has the standard normal distribution function from −normalReach to normalReach. Between its entries a line is right to 5e-7,
+// and in the tails to 1e-4 of the value, in a tenth of the time of [math.Erfc].
+type normalLevels [2*normalReach*levelsOfUnit + 1]float64
+
+var normalTable = sync.OnceValue(func() *normalLevels {
+	var levels normalLevels
+	for k := range levels {
+		levels[k] = distuv.UnitNormal.CDF(float64(k)/levelsOfUnit - normalReach)
+	}
+	return &levels
+})
+
+// at returns the distribution function at t.
+func (l *normalLevels) at(t float64) float64 {
+	place := (t + normalReach) * levelsOfUnit
+	switch {
+	case place >= float64(len(l)-1):
+		return 1
+	case !(place > 0):
+		return 0
+	}
+	k := int(place)
+	return l[k] + (l[k+1]-l[k])*(place-float64(k))
+}
+
 // marginalsOf returns the distribution of each coordinate of a mixture. Knots are added until no interval has much of the mass, or of
 // the tail in which it is.
 func marginalsOf(q *mdn.Mixture, dim int) []marginal {
 	const (
-		minWeight, reach            = 1e-6, 5.5 // the second in standard deviations
+		minWeight                   = 1e-6
 		maxMass, tailShare, minMass = 1.0 / 64, 0.25, 3e-5
 		maxHalvings                 = 40
 	)
-	type component struct{ weight, mean, std float64 }
+	type component struct{ weight, mean, std, precision float64 }
 	components, total := make([][]component, dim), 0.0
 	for k := range q.Components() {
 		if weight, mean, std, _ := q.Component(k); weight >= minWeight {
 			total += weight
 			for j := range dim {
-				components[j] = append(components[j], component{weight, mean[j], std[j]})
+				components[j] = append(components[j], component{weight, mean[j], std[j], 1 / std[j]})
 			}
 		}
 	}
-	marginals := make([]marginal, dim)
+	marginals, normal := make([]marginal, dim), normalTable()
 	for j, of := range components {
 		m, lo, hi := &marginals[j], math.Inf(1), math.Inf(-1)
 		for _, c := range of {
-			lo, hi, m.mean = min(lo, c.mean-reach*c.std), max(hi, c.mean+reach*c.std), m.mean+c.weight*c.mean/total
+			lo, hi, m.mean = min(lo, c.mean-normalReach*c.std), max(hi, c.mean+normalReach*c.std), m.mean+c.weight*c.mean/total
 		}
 		for _, c := range of {
 			m.std += c.weight * (c.std*c.std + (c.mean-m.mean)*(c.mean-m.mean)) / total
@@ -50,11 +80,7 @@ func marginalsOf(q *mdn.Mixture, dim int) []marginal {
 			}
 			middle, sum := (from+to)/2, 0.0
 			for _, c := range of {
-				if t := (middle - c.mean) / c.std; t > reach {
-					sum += c.weight
-				} else if t > -reach {
-					sum += c.weight * math.Erfc(-t/math.Sqrt2) / 2
-				}
+				sum += c.weight * normal.at((middle-c.mean)*c.precision)
 			}
 			extend(middle, sum/total, halvings+1)
 			extend(to, level, halvings+1)
@@ -89,9 +115,11 @@ func (p *problem) describeMixture(r *Result, i int) {
 	}
 	if p.Moments || p.Levels != nil || p.Points != nil || p.Mode {
 		marginals := marginalsOf(q, p.Dim)
-		if p.describe(r, i, marginals); p.Mode && p.Dim == 1 {
-			r.Starts = p.densest(marginals[0])
-		} else if p.Mode {
+		switch p.describe(r, i, marginals); {
+		case !p.Mode || r.Mode != nil:
+		case p.Dim == 1:
+			r.Mode = p.densest(marginals[0])
+		default:
 			r.Starts = highestPeaks(q, maxStarts/2)
 		}
 	}
@@ -109,22 +137,31 @@ func (m marginal) middles() []float64 {
 	return out
 }
 
-// densest returns the middle of the interval in which the density of the one column is highest, [1].
+// densest returns the state at which the density of the one column is highest, [1]: the top of the parabola through the logarithms of the
+// densest interval and its neighbours. That is right to a hundredth of a standard deviation, and needs no program for a descent.
 func (p *problem) densest(m marginal) []float64 {
 	middles := m.middles()
 	logs := make([]float64, len(middles))
 	for k := range middles {
 		logs[k] = math.Log((m.levels[k+1]-m.levels[k])/(m.knots[k+1]-m.knots[k])) + p.logJacobian(middles[k:], nil)
 	}
-	return []float64{middles[floats.MaxIdx(logs)]}
+	k := floats.MaxIdx(logs)
+	if k == 0 || k == len(logs)-1 {
+		return []float64{middles[k]}
+	}
+	left, right := middles[k]-middles[k-1], middles[k+1]-middles[k]
+	rise, fall := (logs[k]-logs[k-1])/left, (logs[k]-logs[k+1])/right
+	shift := (rise*right - fall*left) / (rise + fall) / 2
+	if math.IsNaN(shift) { // the three are level, or a neighbour has no mass
+		shift = 0
+	}
+	return []float64{middles[k] + shift}
 }
 
 // integrateOverMixture answers contexts of one coordinate: each interval of the mixture's marginal is weighted by the network at its middle.
 // It returns the contexts in which the network varies too much for that.
 func (p *problem) integrateOverMixture(ctx context.Context, contexts []int) (unresolved []int, err error) {
 	const contextsAtOnce = 1024
-	network := p.Ladder.Spec
-	network.Base, network.ContextBase = nil, nil
 	for some := range slices.Chunk(contexts, contextsAtOnce) {
 		marginals, before := make([]marginal, len(some)), len(unresolved)
 		var blocks []block
@@ -132,7 +169,7 @@ func (p *problem) integrateOverMixture(ctx context.Context, contexts []int) (unr
 			marginals[k] = marginalsOf(p.Mixture.At(p.context(i)), 1)[0]
 			blocks = append(blocks, p.blocksOf(p.context(i), marginals[k].middles())...)
 		}
-		energies, _, err := p.evaluateSpec(ctx, network, blocks, statesOfBlock, false)
+		energies, _, err := p.evaluateSpec(ctx, p.weighingSpec(), blocks, statesOfBlock, false)
 		if err != nil {
 			return nil, err
 		}
@@ -173,8 +210,8 @@ func (p *problem) reweigh(i int, m marginal, network []float64) bool {
 		squares += mass / sum * (middles[k] - m.mean) * (middles[k] - m.mean)
 	}
 	m.std = math.Sqrt(squares)
-	if p.describe(&r, i, []marginal{m}); p.Mode {
-		r.Starts = p.densest(m)
+	if p.describe(&r, i, []marginal{m}); p.Mode && r.Mode == nil {
+		r.Mode = p.densest(m)
 	}
 	stream := rng.New(p.Seed, rng.Sample, uint64(i), gridStream)
 	for range p.Samples {
