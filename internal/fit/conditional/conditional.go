@@ -84,7 +84,7 @@ type Given struct {
 	shares  []float64
 	pilots  []float64 // log weight of one path of each part, [K·J]
 	squares []float64 // squared Mahalanobis distance of the known coordinates on that path, [K·J]
-	tilts   []float64 // added to the log weights of each component, [K]; nil for none
+	tilts   []float64 // added to the log weights of each part, [K·J]; nil for none
 	normals []float64 // [dim], of the latest path
 	places  []float64 // [dim], within the intervals on a path without a stream; nil for the middle
 
@@ -214,9 +214,11 @@ func (g *Given) shareParts() {
 // Moderate allows for the error of a mixture that was fitted to so many rows, as a predictive distribution does. The log density of a
 // component with n rows has a variance of about q²/n at the squared distance q, so where a few rows decide, the mixture is too sure which
 // component explains the known coordinates. Their likelihoods are raised to the power 1/√(1 + q²/n), as MacKay 1992 moderates the outputs
-// of a classifier; with many rows that changes nothing. The first skip components keep their ratio to the best other one. Afterwards the
-// mean weight of draws is no likelihood.
-func (g *Given) Moderate(rows float64, skip int) {
+// of a classifier; with many rows that changes nothing. Afterwards the mean weight of draws is no likelihood.
+//
+// The first skip components keep their ratio to the best other one, and so do the tails that are more than maxWidth times as wide as the
+// narrowest. Such a tail reaches every row, so all remote components would be raised by theirs, and their regressions be followed far out.
+func (g *Given) Moderate(rows float64, skip int, maxWidth float64) {
 	widths, total := len(g.q.Widths), floats.LogSumExp(g.pilots)
 	var own, square float64 // means over the parts
 	for part, pilot := range g.pilots {
@@ -224,15 +226,27 @@ func (g *Given) Moderate(rows float64, skip int) {
 		own, square = own+float64(share*rows*g.q.Weights[part/widths]), square+float64(share*g.squares[part])
 	}
 	power, before, after := 1/math.Sqrt(1+square*square/own), math.Inf(-1), math.Inf(-1)
-	g.tilts = make([]float64, len(g.q.Weights))
-	for k := skip; k < len(g.tilts); k++ {
-		joint := floats.LogSumExp(g.pilots[k*widths : (k+1)*widths])
-		g.tilts[k] = (power - 1) * (joint - math.Log(g.q.Weights[k]))
-		before, after = max(before, joint), max(after, joint+g.tilts[k])
+	limit := maxWidth * slices.Min(g.q.Widths)
+	var moderated []int // parts
+	g.tilts = make([]float64, len(g.pilots))
+	for k := skip; k < len(g.q.Weights); k++ {
+		first := len(moderated)
+		var pilots []float64
+		for w, width := range g.q.Widths {
+			if width <= limit {
+				moderated, pilots = append(moderated, k*widths+w), append(pilots, g.pilots[k*widths+w])
+			}
+		}
+		joint := floats.LogSumExp(pilots)
+		tilt := (power - 1) * (joint - math.Log(g.q.Weights[k]))
+		for _, part := range moderated[first:] {
+			g.tilts[part] = tilt
+		}
+		before, after = max(before, joint), max(after, joint+tilt)
 	}
-	floats.AddConst(before-after, g.tilts[skip:])
-	for part := range g.pilots {
-		g.pilots[part] += g.tilts[part/widths]
+	for _, part := range moderated {
+		g.tilts[part] += before - after
+		g.pilots[part] += g.tilts[part]
 	}
 	g.shareParts()
 }
@@ -244,7 +258,7 @@ func (g *Given) path(part, n int, stream *rng.Stream, state []float64) float64 {
 	width, factor, mean := g.q.Widths[w], g.factors[k], g.q.Means[k]
 	logWeight := g.logWeights[part]
 	if g.tilts != nil {
-		logWeight += g.tilts[k]
+		logWeight += g.tilts[part]
 	}
 	if g.discrete != nil {
 		logWeight += g.discreteLogs[k]

@@ -78,3 +78,17 @@ func TestFarTailsKeepTheirMass(t *testing.T) {
 		}
 	}
 }
+
+// A component far from the known cell reaches it only by the tail of gross errors. Moderation must not follow its regression out there.
+func TestModerationRaisesNoComponentByItsWidestTail(t *testing.T) {
+	q := &models.NormalMixture{Weights: []float64{0.5, 0.5}, Means: [][]float64{{0, 0}, {-60, 0}}, Factors: [][]float64{{1, 0, 0, 1}, {1, 0, 1, 1}},
+		Shares: []float64{0.999, 0.001}, Widths: []float64{1, 20}}
+	remoteShare := func(maxWidth float64) float64 {
+		given := New(q).Given(Box{Lo: []float64{4, -inf}, Hi: []float64{4, inf}})
+		given.Moderate(20, 0, maxWidth)
+		return given.Share(1)
+	}
+	if limited, unlimited := remoteShare(5), remoteShare(inf); limited > 0.01 || unlimited < 0.1 {
+		t.Errorf("the remote component has the share %.3g, and %.3g without a limit; want next to none, and much", limited, unlimited)
+	}
+}

@@ -244,7 +244,14 @@ func (p *Product) winsorised(row []float64, j int, draws, shares []float64) []fl
 	if own == nil || len(p.terms) > 1 {
 		return draws
 	}
-	return winsorisedWithin(draws, shares, own[0], own[1])
+	if lead.Transform.HasCells() {
+		return winsorisedWithin(draws, shares, own[0], own[1])
+	}
+	out := make([]float64, len(draws)) // earlier models keep their answers
+	for k, v := range draws {
+		out[k] = min(max(v, own[0]), own[1])
+	}
+	return out
 }
 
 // winsorisedWithin limits draws, whose shares have the sum 1, to lo and hi, and gives both tails the same share. If each were only cut at its

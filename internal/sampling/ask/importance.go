@@ -183,7 +183,7 @@ func (p *Product) propose(row []float64, n int, e effort, stream *rng.Stream) *w
 			background, w.remote = 1, given.Share(0) > 0.5
 		}
 		if e.moderate && lead.MixtureRows > 0 {
-			given.Moderate(float64(lead.MixtureRows), background)
+			given.Moderate(float64(lead.MixtureRows), background, lead.maxModeratedWidth())
 		}
 		given.Draw(stream, w.states, w.logWeights)
 		p.rejectBreaking(w, ruled)
@@ -202,6 +202,15 @@ func (p *Product) propose(row []float64, n int, e effort, stream *rng.Stream) *w
 		w.logWeights[i] -= q.LogProb(w.states[i*len(x) : (i+1)*len(x)])
 	}
 	return w
+}
+
+// maxModeratedWidth returns the last argument of [conditional.Given.Moderate]. Earlier models keep their answers.
+func (m *Model) maxModeratedWidth() float64 {
+	const grossErrors = 5 // from this width on, a tail describes wrong cells and not the spread of its component
+	if !m.Transform.HasCells() {
+		return math.Inf(1)
+	}
+	return grossErrors
 }
 
 // box returns what an expanded row says about its state, and the other results of [columns.Transform.KnownBox].
