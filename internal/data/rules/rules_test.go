@@ -128,3 +128,15 @@ func FuzzParse(f *testing.F) {
 		}
 	})
 }
+
+func TestTheTermsOfASumKeepTheirOrder(t *testing.T) {
+	var rows [][]float64
+	for i := range 300 {
+		low, gap := float64(i*7%50), float64(i*11%31)
+		rows = append(rows, []float64{low, low + gap, 2*low + gap})
+	}
+	set := Find([]Column{{Name: "low", Step: 1, Std: 14}, {Name: "high", At: 1, Step: 1, Std: 17}, {Name: "total", At: 2, Step: 1, Std: 30}}, rows)
+	if got, want := set.Texts(), []string{"total = low + high", "low <= high"}; !slices.Equal(got, want) {
+		t.Errorf("found %q, want %q", got, want)
+	}
+}

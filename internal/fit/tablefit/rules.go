@@ -5,9 +5,12 @@ import (
 	"math"
 	"slices"
 
+	"gonum.org/v1/gonum/floats"
+
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/rules"
 	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -67,7 +70,7 @@ func (b *Base) restrict(set rules.Set, seed uint64) error {
 		}
 		switch {
 		case share >= minKept || worst < 0 && share >= minKeptGiven:
-			set.LogKept = float64(float32(math.Log(share)))
+			set.LogKept = float64(float32(math.Log(b.restoreWeights(seed, share))))
 			return nil
 		case worst < 0:
 			return fmt.Errorf("only %.2g %% of the model's rows keep the given rules, mostly because of %q: check it against the data", 100*share,
@@ -79,6 +82,38 @@ func (b *Base) restrict(set rules.Set, seed uint64) error {
 		b.Transform.Rules = nil
 	}
 	return nil
+}
+
+// restoreWeights divides the weight of each component by the share of its draws that keep the rules, and returns the new result of
+// [Base.keptShare], which was share. Otherwise the kinds of rows that rules constrain most would be too rare among the samples.
+func (b *Base) restoreWeights(seed uint64, share float64) float64 {
+	const (
+		enough     = 0.97 // share from which the noise of the draws would do more harm
+		priorDraws = 10   // of each component that count as kept at the overall share, so that few draws move a weight little
+		maxFactor  = 3    // on a weight, since the draws of such components are mostly rejected
+	)
+	if share > enough {
+		return share
+	}
+	q, stream, z := *b.Mixture, rng.New(seed, rng.Split, keptStream, 1), make([]float64, b.Mixture.Dim())
+	weights, total := slices.Clone(q.Weights), 0.0
+	for k := 1; k < len(weights); k++ { // the background stays
+		q.Weights = make([]float64, len(weights))
+		q.Weights[k] = 1
+		draws, kept := int(weights[k]*keptDraws), 0
+		for range draws {
+			if q.Draw(stream.Float64, stream.Normal, z); b.Transform.Keeps(z) {
+				kept++
+			}
+		}
+		own := (float64(kept) + float64(priorDraws*share)) / float64(draws+priorDraws)
+		weights[k] *= min(maxFactor, share/own)
+		total += weights[k]
+	}
+	floats.Scale((1-weights[0])/total, weights[1:])
+	b.Mixture.Weights = em.SingleShares(weights)
+	share, _ = b.keptShare(seed)
+	return share
 }
 
 // keptShare returns the share of the mixture's draws that keep the rules, and how many each rule rejects.
