@@ -58,3 +58,12 @@ def test_probabilities_sum_to_one_and_direct_samples_follow_them(pandas):
     assert p.sum() == pytest.approx(1, abs=0.02)
     assert (samples.x[:, 0] == samples.x[:, 1]).mean() == pytest.approx(p[grid.ordered == grid.delivered].sum(), abs=0.04)
     assert run.evaluation["kept_step"] == 0 and "without chains" in samples.verdict
+
+
+def test_spellings_and_unmodelled_words_are_named(pandas):
+    rng = np.random.default_rng(0)
+    table = pandas.DataFrame({"town": rng.choice(["Paris", "PARIS", "Rome"], 100), "price": rng.normal(50, 9, 100)})
+    with pytest.warns(kelvin.KelvinWarning, match="PARIS"):
+        assert set(kelvin.train(table, read={"categories": ["*"]}, **QUICK).sample(50, seed=1).to_frame().town) == set(table.town)
+    with pytest.warns(kelvin.KelvinWarning, match="column town .* to model it use read="):
+        kelvin.train(table, **QUICK)

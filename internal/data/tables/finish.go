@@ -77,7 +77,7 @@ func (b *rows) finish() (*Table, error) {
 				out.Labels, out.Classes = nil, nil
 				b.note("column %s is text: left out; data.labels: %s uses it as the classes", b.label.name, yaml(b.label.name))
 			} else {
-				b.note("column %s is text: used as the classes (data.labels)", b.label.name)
+				b.note(`column %s is text: used as the classes (data.labels); to model it use data.categories: ["*"]`, b.label.name)
 				b.advice.Labels = b.label.name
 			}
 		}
