@@ -92,10 +92,7 @@ func (t *target) moveByValues(chains []*chain, proposals int, minV float64, key 
 
 // tryPoint moves the chain to p with the probability exp(gain).
 func (c *chain) tryPoint(p point, logQ, gain float64, z *rng.Stream) {
-	if math.IsNaN(gain) {
-		return
-	}
-	if c.last.Accept = math.Exp(min(gain, 0)); z.Float64() < c.last.Accept {
+	if z.Float64() < math.Exp(gain) {
 		c.point, c.logQ = p, logQ
 	}
 }
@@ -117,11 +114,15 @@ func (l *leg) exploreByValues(t *target, z *rng.Stream) {
 		c.logQ = q.logDensity(c.y)
 	}
 	l.drawn = l.drawn[ladders:]
-	if l.scans%2 == 1 { // rung 0 has no partner in these scans, so its draws are proposals for rung 1
-		for i, c := range l.chains[ladders : 2*ladders] {
-			fresh := l.chains[i]
-			c.last = Move{StepSize: 1, Steps: 1}
-			c.tryPoint(fresh.point, fresh.logQ, c.beta*(fresh.v()-c.v()), z)
+	for i, c := range l.chains[ladders : 2*ladders] { // the draws are proposals for rung 1, in even scans by the swap
+		fresh := l.chains[i]
+		gain := c.beta * (fresh.v() - c.v())
+		if math.IsNaN(gain) { // both are outside of the support
+			gain = math.Inf(-1)
+		}
+		c.last = Move{Accept: math.Exp(min(gain, 0)), StepSize: 1, Steps: 1}
+		if l.scans%2 == 1 {
+			c.tryPoint(fresh.point, fresh.logQ, gain, z)
 		}
 	}
 	if len(l.kernels) > 2 {

@@ -19,6 +19,7 @@ const (
 	unresolvedMinima = 5
 	minProminence    = 0.5 // nats by which the energy must rise on both sides of a minimum
 	lineStarts       = 24  // descents for each ranking of the minima of a line
+	noiseLevels      = 3   // of refinement at which minima are tested for being rounding errors
 	maxScannedPlaces = 6
 	maxScannedDim    = 128 // beyond it only coordinates with two bounds are scanned
 
@@ -157,7 +158,8 @@ func (r *run) scanLine(l *profile, surveyed func(grid []point)) []point {
 				points := grid[i*segmentPoints:][:segmentPoints]
 				lows := prominentMinima(points)
 				minima = append(minima, lows...)
-				if len(lows) >= unresolvedMinima {
+				// No grid resolves rounding errors, as those deep in a funnel. A few tests suffice, since they fill whole segments.
+				if len(lows) >= unresolvedMinima && (level > noiseLevels || !r.jumpsBy(lows[0], minProminence/10)) {
 					l.rugged = true
 					for part := range segmentSplit {
 						next = append(next, from+width*float64(part)/segmentSplit)

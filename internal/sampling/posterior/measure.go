@@ -163,7 +163,8 @@ func (w *openRound) slow(round *tempering.Round) bool {
 		return false
 	}
 	samples := max(w.ESS, 4000*max(1, math.Pow(LogZError/w.LogZError, 2)))
-	return w.unreached(round) > maxUnreached || w.shortfall(round)*float64(w.scans()*w.Ladders) > maxDrawsPerSample*samples
+	thin := w.unreached(round) > maxUnreached && !w.largeUnimodal() // whose few rungs leave some states unreached under any reference
+	return thin || w.shortfall(round)*float64(w.scans()*w.Ladders) > maxDrawsPerSample*samples
 }
 
 // collect takes the draws evenly from the measured scans.

@@ -298,9 +298,12 @@ func (t *target) dropNoise(points []point) {
 	}
 }
 
-// noisy reports whether the energy jumps when the last digits of a position change.
-func (t *target) noisy(p point) bool {
-	const jump, nudge = 0.5, 2e-14 // nats, and a share of a coordinate
+// noisy reports whether the energy jumps by half a nat when the last digits of a position change.
+func (t *target) noisy(p point) bool { return t.jumpsBy(p, 0.5) }
+
+// jumpsBy is noisy for another number of nats.
+func (t *target) jumpsBy(p point, jump float64) bool {
+	const nudge = 2e-14 // a share of a coordinate
 	rounding := 1e-9 * math.Abs(p.energy)
 	if t.blackBox { // a solver has relative errors, which are many nats far from the data
 		rounding = 1e-3 * math.Abs(p.energy)
