@@ -30,7 +30,10 @@ func TestALadderOfAnEarlierPilotKeepsItsSamples(t *testing.T) {
 		}
 		return c
 	}
-	stored, _ := readLadderState(open().peek())
+	stored, ok := readLadderState(open().peek())
+	if !ok || len(stored.X) == 0 {
+		t.Fatal("the checkpoint has no samples")
+	}
 	got, err := SampleEnergy(WithJob(t.Context(), Job{Checkpoint: open()}), b, energy, o)
 	if err != nil {
 		t.Fatal(err)
