@@ -24,6 +24,8 @@ type shardLadders struct {
 	// epoch names the round, in all processes; 0 before the first.
 	epoch  uint64
 	adapts bool
+	// compared computes the statistics of a target state, for the seed of the round.
+	compared diagnostics.Statistics
 }
 
 // shardState is all that the next scans of a shard depend on, besides the configuration and the weights.
@@ -162,6 +164,7 @@ func (l *shardLadders) restore(epoch uint64, st *shardState) error {
 		}
 	}
 	l.epoch, l.adapts = epoch, st.Adapts
+	l.compared = diagnostics.NewStatistics(sp.Seed, sp.dim())
 	return nil
 }
 
@@ -258,9 +261,8 @@ func (l *shardLadders) scan(want wanted) (scanRecord, error) {
 
 // statistics returns what a recorder keeps of the target states [L·dim] after a scan that has found v, [L·statistics].
 func (l *shardLadders) statistics(states []float32, v []float64) (out []float64) {
-	of := diagnostics.NewStatistics(l.t.cfg.Spec.Seed, l.t.Dim())
 	for ladder, energy := range l.t.targetEnergies(states, v) {
-		out = append(append(out, energy), of.Of(states[ladder*l.t.Dim():][:l.t.Dim()])...)
+		out = append(append(out, energy), l.compared.Of(states[ladder*l.t.Dim():][:l.t.Dim()])...)
 	}
 	return out
 }

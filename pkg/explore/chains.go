@@ -34,6 +34,8 @@ type Chains struct {
 	memory          []*tensors.Tensor // what the kernel remembers from one block to the next, see remembered
 	base, reference *programs.Distribution
 
+	copied, copiedFrom *tensors.Tensor // the parameters on the device of chains that are apart, see copyTheta
+
 	sweeps   sweeper // sweeps on the host, and the parameters they were made for
 	sweepsOf *tensors.Tensor
 	indexed  *indexed // in place of live and pool; nil unless [Spec.Indexed]
@@ -115,10 +117,41 @@ func (c *Chains) typical() programs.Program {
 
 // weights are the inputs with the parameters.
 func (c *Chains) weights() []programs.Input {
-	if c.apart {
-		return programs.Theta(c.spec.Network, programs.Moved("theta", c.theta))
+	switch {
+	case !c.apart:
+		return programs.Theta(c.spec.Network, programs.Kept("theta", c.theta))
+	case c.copyTheta():
+		return programs.Theta(c.spec.Network, programs.Kept("theta", &c.copied))
 	}
-	return programs.Theta(c.spec.Network, programs.Kept("theta", c.theta))
+	return programs.Theta(c.spec.Network, programs.Moved("theta", c.theta))
+}
+
+// maxCopied is the number of parameters up to which every shard can afford to keep a copy of them.
+const maxCopied = 1 << 19
+
+// copyTheta copies the parameters to the device of the chains if they have changed, and reports whether they are there. If not, every
+// call copies them, and reports why it cannot.
+func (c *Chains) copyTheta() bool {
+	theta := *c.theta
+	if theta == nil || theta.Size() > maxCopied {
+		return false
+	}
+	if theta == c.copiedFrom {
+		return true
+	}
+	c.dropCopy()
+	var uploading error
+	reading := theta.ConstFlatData(func(flat any) { c.copied, uploading = c.device.Backend.Upload(flat, theta.Shape()) })
+	if reading != nil || uploading != nil {
+		return false
+	}
+	c.copiedFrom = theta
+	return true
+}
+
+func (c *Chains) dropCopy() {
+	backend.Release(c.copied)
+	c.copied, c.copiedFrom = nil, nil
 }
 
 // cut divides a scan into blocks of at most `limit` chain steps, as equal as possible, so that one program runs all blocks except perhaps
@@ -136,6 +169,7 @@ func (c *Chains) cut(limit int) {
 
 // Close frees the device memory.
 func (c *Chains) Close() {
+	c.dropCopy()
 	backend.Release(c.live, c.pool, c.beta, c.stepSizes, c.factor, c.width)
 	c.noise.close()
 	c.indexed, c.sweeps = nil, nil

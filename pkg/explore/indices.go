@@ -32,7 +32,10 @@ func (s Spec) Indexed(b *backend.Backend) bool {
 func (c *Chains) Indices(rows []int32) []uint8 { return c.take(c.indexed.live, rows) }
 
 // ThetaChanged tells the chains that the parameters were changed in place. They notice themselves if the array is replaced.
-func (c *Chains) ThetaChanged() { c.sweeps = nil }
+func (c *Chains) ThetaChanged() {
+	c.sweeps = nil
+	c.dropCopy()
+}
 
 // FreeTables drops the couplings as sweeps look them up, which the next scan makes again.
 func (c *Chains) FreeTables() {
