@@ -32,6 +32,7 @@ PROGRAM = pathlib.Path(os.environ.get("KELVIN_PROGRAM", pathlib.Path(__file__).r
 PHASES = ("step", "evaluation", "job")
 COMPILING_STEPS = 3  # the longest steps, which include compilations
 POLL_SECONDS = 0.1
+OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
 class Case(NamedTuple):
@@ -107,7 +108,7 @@ class Cluster:
     def get(self, path: str) -> list[Any]:
         """Returns the JSON values of an answer, one for each line."""
         request = urllib.request.Request(self.url + path, headers={"Authorization": "Bearer " + self.env["KELVIN_TOKEN"]})
-        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=60) as answer:
+        with OPENER.open(request, timeout=60) as answer:
             text = answer.read().decode()
         try:
             return [json.loads(text)]

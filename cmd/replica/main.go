@@ -126,7 +126,7 @@ and 43 would another attempt fail again.`,
 // work runs the replica.
 func (o *options) work(cmd *cobra.Command) error {
 	backend.LimitHeap()
-	garbage.LimitLarge()
+	garbage.LimitReplica()
 	token, err := api.ExperimentToken(o.tokenFile)
 	if err != nil {
 		return fmt.Errorf("%w: %w", replica.ErrConfig, err)

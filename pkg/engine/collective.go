@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -73,8 +74,8 @@ func (p *shardGroup) plan(onAll bool, size int) *collective.Step {
 
 // scatterParts begins the sum of the gradients of a call: it adds those of the local shards, and sends the sums to the owners of their
 // slices. parts has a vector for each local shard that has computed one, and nil for the others: the gradient [P], followed by a tail of
-// the same length everywhere. They are changed in place.
-func (p *shardGroup) scatterParts(plan *collective.Step, call uint64, parts [][]float32) {
+// the same length everywhere. They are changed in place. lent says that they are freed after the step, so that the mesh must get copies.
+func (p *shardGroup) scatterParts(plan *collective.Step, call uint64, parts [][]float32, lent bool) {
 	n, net := len(p.places), meshNetwork{shardGroup: p}
 	for _, source := range plan.Sources {
 		if !net.Holds(source.Shard) {
@@ -85,18 +86,33 @@ func (p *shardGroup) scatterParts(plan *collective.Step, call uint64, parts [][]
 		}
 	}
 	if len(plan.Sources) > 1 {
-		p.scatterSums(plan, call, parts)
+		p.scatterSums(plan, call, parts, lent)
 	}
 }
 
 // scatterSums sends the sum of each source whose first shard is local, which parts has at the index of that shard.
-func (p *shardGroup) scatterSums(plan *collective.Step, call uint64, parts [][]float32) {
+func (p *shardGroup) scatterSums(plan *collective.Step, call uint64, parts [][]float32, lent bool) {
 	net := meshNetwork{p, [2]Kind{PartBlob, GradientBlob}, call}
+	_, direct := p.mesh.(routed)
+	stays := direct && net.leadOwnsAll(plan) // only this step reads the slices
 	for _, source := range plan.Sources {
-		if sum := parts[(plan.Lead+source.Place)%len(p.places)]; net.Holds(source.Shard) {
-			plan.Reduce.Scatter(net, source.Shard, func(from, to int) []byte { return Bytes(sliceOf(sum, from, to, plan.Reduce.Size)) })
+		if !net.Holds(source.Shard) {
+			continue
 		}
+		sum := parts[(plan.Lead+source.Place)%len(p.places)]
+		plan.Reduce.Scatter(net, source.Shard, func(from, to int) []byte {
+			slice := sliceOf(sum, from, to, plan.Reduce.Size)
+			if lent && !stays {
+				slice = slices.Clone(slice)
+			}
+			return Bytes(slice)
+		})
 	}
+}
+
+// leadOwnsAll reports whether a local lead adds up all slices of a reduction.
+func (n meshNetwork) leadOwnsAll(plan *collective.Step) bool {
+	return len(plan.Leads) == 1 && slices.Equal(plan.Reduce.Owners, plan.Leads) && n.Holds(plan.Leads[0])
 }
 
 // reduce adds up the gradients that [shardGroup.scatterParts] has sent for this call. If mean is set, the sum of a group is divided by the
@@ -119,7 +135,7 @@ func (p *shardGroup) reduce(plan *collective.Step, parts [][]float32, mean bool)
 		return own[:size], [][]float32{own[size:]}, nil
 	}
 	// A lead that owns all slices adds them up in its own part, the first term, which no other process reads.
-	inPlace := len(plan.Leads) == 1 && slices.Equal(plan.Reduce.Owners, plan.Leads) && net.Holds(plan.Leads[0])
+	inPlace := net.leadOwnsAll(plan)
 	err = plan.Reduce.Combine(ctx, net, sources, func(slice int, terms [][]byte) error {
 		from, to := plan.Reduce.Range(slice)
 		var into []float32
@@ -196,37 +212,65 @@ func combine(plan *collective.Step, terms [][]byte, n int, divisor float32, firs
 	return out, averaging.Mean(out[:n], sums, nil)
 }
 
-// share sends the lead's parameters and scores to all shards of the group; all is nil except at the lead, which does not wait.
-func (p *shardGroup) share(plan *collective.Step, all []float32) (_ []float32, err error) {
-	size := plan.Reduce.Size
-	divided, others := plan.Broadcast(p.group)
-	net, lead, key := meshNetwork{p, [2]Kind{ThetaBlob, ThetaBlob}, p.call}, plan.At(p.group, 0), p.leadKey(ThetaBlob)
-	switch {
-	case divided.Count == 0 && all != nil:
-		p.mesh.Post(key, Bytes(all))
+// broadcast sends a copy of the lead's parameters [P] and scores to the other processes of the group, without waiting.
+func (p *shardGroup) broadcast(plan *collective.Step, theta, scores []float32) error {
+	slice := func(from, to int) []byte {
+		if to == len(theta) {
+			return Bytes(slices.Concat(theta[from:], scores))
+		}
+		return Bytes(slices.Clone(theta[from:to]))
+	}
+	switch divided, others := plan.Broadcast(p.group); {
+	case len(others) == 0:
 	case divided.Count == 0:
-		all, err = pull[float32](p.mesh, key, anyLength)
+		p.mesh.Post(p.leadKey(ThetaBlob), slice(0, len(theta)))
 	default:
-		if all != nil {
-			divided.Scatter(net, lead, func(from, to int) []byte { return Bytes(sliceOf(all, from, to, size)) })
-		}
-		err = divided.Combine(context.Background(), net, []uint32{lead}, func(slice int, terms [][]byte) error {
-			data := terms[0]
-			if len(others) > 1 { // the mesh may have only lent it, and now sends it on
-				data = slices.Clone(data)
-			}
-			divided.Publish(net, slice, data, others)
-			return nil
-		})
-		if err == nil && all == nil {
-			all, err = gathered(divided, net, size+4*NumScores)
-		}
-		err = wrapped("parameters", err)
+		divided.Scatter(p.thetaNetwork(), plan.At(p.group, 0), slice)
+		return p.relay(plan, func([]byte) {}) // unless the mesh is routed, other shards of this process own slices
 	}
-	if err == nil && len(all) < size+2 {
-		err = fmt.Errorf("engine: %v: %d numbers, want more than the %d parameters", key, len(all), size)
+	return nil
+}
+
+func (p *shardGroup) thetaNetwork() meshNetwork {
+	return meshNetwork{p, [2]Kind{ThetaBlob, ThetaBlob}, p.call}
+}
+
+// relay passes on the slices of a broadcast that local shards own. If they are for no other process, it calls keep with each instead.
+func (p *shardGroup) relay(plan *collective.Step, keep func(data []byte)) error {
+	divided, others := plan.Broadcast(p.group)
+	net := p.thetaNetwork()
+	return divided.Combine(context.Background(), net, []uint32{plan.At(p.group, 0)}, func(slice int, terms [][]byte) error {
+		if len(others) == 1 {
+			keep(terms[0])
+		} else {
+			divided.Publish(net, slice, slices.Clone(terms[0]), others) // the mesh may have only lent it
+		}
+		return nil
+	})
+}
+
+// receiveBroadcast writes the parameters of [shardGroup.broadcast] to theta [P] as they arrive, and returns the scores.
+func (p *shardGroup) receiveBroadcast(plan *collective.Step, theta []float32) (scores []float32, err error) {
+	received := 0
+	var malformed error
+	keep := func(data []byte) {
+		numbers, err := Numbers[float32](data)
+		n := copy(theta[received:], numbers)
+		received += n
+		scores = append(scores, numbers[n:]...)
+		malformed = cmp.Or(malformed, err)
 	}
-	return all, err
+	if divided, others := plan.Broadcast(p.group); divided.Count == 0 {
+		var data []byte
+		data, err = p.mesh.Pull(context.Background(), p.leadKey(ThetaBlob))
+		keep(data)
+	} else if err = p.relay(plan, keep); err == nil && len(others) > 1 {
+		err = divided.Each(context.Background(), p.thetaNetwork(), keep)
+	}
+	if err = cmp.Or(err, malformed); err == nil && len(scores) < 2 {
+		err = fmt.Errorf("%v: %d numbers, want more than the %d parameters", p.leadKey(ThetaBlob), received+len(scores), len(theta))
+	}
+	return scores, err
 }
 
 // gathered returns the result of a collective, of about room numbers.

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gomlx/gomlx/pkg/core/tensors"
+
 	"github.com/kelvin-ebm/kelvin/internal/cluster/collective"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -125,7 +127,6 @@ type teach func(shard int, run func([]programs.Input) ([]float32, error)) ([]flo
 // parameters: these themselves, or the scores if the parameters stay on the devices.
 func (l *learning) learn(rate float64, step int, all, mean bool, from teach, sent *contribution) (witness, scores []float32, err error) {
 	all = all && len(l.places) > 1
-	var found []float32 // at the lead, the parameters followed by the scores; only the scores if the parameters stay on the devices
 	switch {
 	case all || l.sync:
 		if sent == nil {
@@ -133,7 +134,7 @@ func (l *learning) learn(rate float64, step int, all, mean bool, from teach, sen
 				return nil, nil, err
 			}
 		}
-		found, err = l.descend(rate, step, all, mean, sent)
+		scores, err = l.descend(rate, step, all, mean, sent)
 	case l.Lead():
 		learned := l.computes("gradient and optimizer")
 		scores, err = from(l.layout.Lead(), func(in []programs.Input) ([]float32, error) {
@@ -143,27 +144,20 @@ func (l *learning) learn(rate float64, step int, all, mean bool, from teach, sen
 		if err != nil || l.alone || l.unshared {
 			return nil, scores, err
 		}
-		var theta []float32
-		if !l.onDevices() {
-			theta, err = l.theta.ReadTheta()
-		}
-		found = slices.Concat(theta, scores)
 	}
 	if err != nil {
 		return nil, nil, err
 	}
-	if l.onDevices() {
-		scores, err = l.shareOnDevices(l.plan(all, l.theta.Size), found)
+	switch plan := l.plan(all, l.theta.Size); {
+	case l.onDevices():
+		scores, err = l.shareOnDevices(plan, scores)
 		return scores, scores, err
+	case l.Lead():
+		witness, err = l.sendTheta(plan, scores)
+		return witness, scores, err
+	default:
+		return l.receiveTheta(plan)
 	}
-	if found, err = l.share(l.plan(all, l.theta.Size), found); err != nil {
-		return nil, nil, err
-	}
-	theta, scores := found[:l.theta.Size], slices.Clone(found[l.theta.Size:]) // found may be lent by the mesh
-	if !l.Lead() {
-		l.theta.SetTheta(theta)
-	}
-	return theta, scores, nil
 }
 
 // paced returns the learning rate of a step.
@@ -183,8 +177,9 @@ func (l *learning) withPace(sum []float32, i int) []float32 {
 
 // contribution has the gradients of the local shards in a step, until [learning.descend] uses them.
 type contribution struct {
-	parts    [][]float32 // on the host, see [shardGroup.scatterParts]; they have been sent
-	subtrees []subtree   // or on the device, see [learning.sumLocalShards]
+	parts    [][]float32       // on the host, see [shardGroup.scatterParts]; they have been sent
+	arrays   []*tensors.Tensor // that have the memory of the parts, see [learning.inPlace]
+	subtrees []subtree         // or on the device, see [learning.sumLocalShards]
 }
 
 // release frees what has not been used. It does nothing for nil.
@@ -195,7 +190,8 @@ func (c *contribution) release() {
 	for _, s := range c.subtrees {
 		backend.Release(s.sum)
 	}
-	c.subtrees = nil
+	backend.Release(c.arrays...)
+	*c = contribution{}
 }
 
 // contribute computes the gradients of all local shards, or only that of the lead, and begins their reduction in a call.
@@ -205,41 +201,57 @@ func (l *learning) contribute(call uint64, all bool, from teach) (*contribution,
 		defer computed()
 		return l.sumLocalShards(plan, from)
 	}
-	parts := make([][]float32, len(l.places))
-	err := l.each(func(i int) (err error) {
+	c := &contribution{parts: make([][]float32, len(l.places)), arrays: make([]*tensors.Tensor, len(l.places))}
+	err := l.each(func(i int) error {
 		if !all && i != l.layout.Lead() {
 			return nil
 		}
-		parts[i], err = from(i, func(in []programs.Input) ([]float32, error) { return l.theta.Device.Read(l.theta.Gradient(in)) })
-		parts[i] = l.withPace(parts[i], i)
+		part, err := from(i, func(in []programs.Input) ([]float32, error) {
+			out, err := l.theta.Device.Run(l.theta.Gradient(in))
+			if err != nil {
+				return nil, err
+			}
+			if !l.inPlace() {
+				return programs.ReadOnce(out[0])
+			}
+			c.arrays[i] = out[0]
+			return view(out[0])
+		})
+		c.parts[i] = l.withPace(part, i)
 		return err
 	})
 	computed()
 	if err != nil {
+		c.release()
 		return nil, err
 	}
-	l.scatterParts(plan, call, parts)
-	return &contribution{parts: parts}, nil
+	l.scatterParts(plan, call, c.parts, slices.ContainsFunc(c.arrays, func(array *tensors.Tensor) bool { return array != nil }))
+	return c, nil
 }
 
-// descend takes part in the reduction of the gradients that were contributed. At the lead it makes the optimizer step, and returns the
-// parameters, unless they stay on the devices, followed by the scores; elsewhere nil.
+// descend takes part in the reduction of the gradients that were contributed. At the lead it makes the optimizer step, and returns its
+// scores; elsewhere nil.
 func (l *learning) descend(rate float64, step int, all, mean bool, c *contribution) ([]float32, error) {
 	plan := l.plan(all, l.theta.Size)
 	if l.onDevices() {
 		return l.descendOnDevices(rate, step, plan, mean, c)
 	}
+	defer c.release()
 	gradient, scores, rate, err := l.reduced(rate, step, plan, mean, c.parts)
 	if err != nil || gradient == nil {
 		return nil, err
 	}
 	defer l.computes("optimizer")()
-	theta, norm, err := l.theta.Descend(rate, step, gradient)
-	if err != nil {
-		return nil, err
+	scores = slices.Clone(scores)
+	if own := c.arrays[l.layout.Lead()]; own != nil {
+		scores[1], err = l.descendInPlace(rate, step, own, gradient)
+	} else {
+		err = l.theta.Borrow(func() (err error) {
+			_, scores[1], err = l.theta.Descend(rate, step, gradient)
+			return err
+		})
 	}
-	scores[1] = norm
-	return append(theta, scores...), nil
+	return scores, err
 }
 
 // reduced is [shardGroup.reduce] with the scores of this group, and with the learning rate, which changes if the groups share their pace.

@@ -113,9 +113,6 @@ func (m *LocalMesh) Release(shard uint32, scan uint64) {
 	}
 }
 
-// anyLength is for a blob whose length only its sender knows.
-const anyLength = -1
-
 // pull waits for a blob of n numbers. The caller must not change them, since others may read the same memory.
 func pull[T float32 | float64](mesh Mesh, key Key, n int) ([]T, error) {
 	data, err := pullBytes(mesh, key)
@@ -123,7 +120,7 @@ func pull[T float32 | float64](mesh Mesh, key Key, n int) ([]T, error) {
 		return nil, err
 	}
 	out, err := Numbers[T](data)
-	if err == nil && n != anyLength && len(out) != n {
+	if err == nil && len(out) != n {
 		err = fmt.Errorf("%d bytes, want %d", len(data), n*size[T]())
 	}
 	if err != nil {

@@ -159,7 +159,7 @@ func (l *learning) sumOfSubtree(c *contribution, place, width int) (sum *tensors
 	return l.add(sum, term)
 }
 
-// descendOnDevices is [learning.descend] for gradients on the devices. At the lead it returns only the scores.
+// descendOnDevices is [learning.descend] for gradients on the devices.
 func (l *learning) descendOnDevices(rate float64, step int, plan *collective.Step, mean bool, c *contribution) (scores []float32, err error) {
 	var sum *tensors.Tensor
 	defer func() { backend.Release(sum) }()
@@ -179,7 +179,7 @@ func (l *learning) descendOnDevices(rate float64, step int, plan *collective.Ste
 	}
 	terms := len(l.places)
 	if len(plan.Sources) > 1 {
-		l.scatterSums(plan, l.call, parts)
+		l.scatterSums(plan, l.call, parts, false)
 		var gradient []float32
 		if gradient, scores, rate, err = l.reduced(rate, step, plan, mean, parts); err != nil || gradient == nil {
 			return nil, err
@@ -233,12 +233,9 @@ func (l *learning) shareOnDevices(plan *collective.Step, scores []float32) (_ []
 		backend.Release(l.theta.Theta)
 		l.theta.Theta = theta
 	case !l.Lead():
-		all, err := l.share(plan, nil)
-		if err != nil {
+		if _, scores, err = l.receiveTheta(plan); err != nil {
 			return nil, err
 		}
-		l.theta.SetTheta(all[:l.theta.Size])
-		scores = slices.Clone(all[l.theta.Size:]) // all may be lent by the mesh
 	}
 	for ; own+distance < len(siblings); distance *= 2 {
 		if err := l.mesh.(linked).Pass(l.keyTo(ThetaBlob, siblings[own], siblings[own+distance]), l.theta.Theta, slices.Clone(scores)); err != nil {
@@ -248,10 +245,6 @@ func (l *learning) shareOnDevices(plan *collective.Step, scores []float32) (_ []
 	if !l.Lead() || len(plan.Members(l.group)) == 1 {
 		return scores, nil
 	}
-	var all []float32
-	if err := tensors.ConstFlatData(l.theta.Theta, func(theta []float32) { all = slices.Concat(theta, scores) }); err != nil {
-		return nil, fmt.Errorf("engine: read parameters: %w", err)
-	}
-	_, err = l.share(plan, all)
+	_, err = l.sendTheta(plan, scores)
 	return scores, err
 }

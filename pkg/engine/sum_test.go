@@ -130,13 +130,16 @@ func (e exchange) run(t *testing.T, plain bool) *traffic {
 			wait.Go(func() {
 				p := newShardGroup(e.layout, g, local, mesh, true)
 				plan := p.plan(e.onAll, e.size)
-				p.scatterParts(plan, p.call, parts)
+				p.scatterParts(plan, p.call, parts, plain)
 				all, tails, err := p.reduce(plan, parts, e.mean)
 				if err == nil && all != nil {
+					err = p.broadcast(plan, all, tails[g])
 					all = slices.Concat(all, tails[g])
-				}
-				if err == nil {
-					all, err = p.share(plan, all)
+				} else if err == nil {
+					var scores []float32
+					all = make([]float32, e.size)
+					scores, err = p.receiveBroadcast(plan, all)
+					all = append(all, scores...)
 				}
 				if err != nil || !slices.Equal(all, want[g]) {
 					t.Errorf("%+v: process %d, group %d: other numbers than in one loop, error %v", e, self, g, err)

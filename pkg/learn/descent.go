@@ -105,16 +105,8 @@ func (d *Descent) Descend(lr float64, step int, gradient []float32) (theta []flo
 	if err != nil {
 		return nil, 0, err
 	}
-	err = tensors.ConstFlatData(d.Theta, func(flat []float32) {
-		const room = 16 // for the scores, which the caller appends without another copy
-		roomy := make([]float32, len(flat)+room)
-		copy(roomy, flat)
-		theta = roomy[:len(flat)]
-	})
-	if err != nil {
-		return nil, 0, fmt.Errorf("engine: read parameters: %w", err)
-	}
-	return theta, packed[0], nil
+	theta, err = d.ReadTheta()
+	return theta, packed[0], err
 }
 
 // DescendBy returns the program for an optimizer step with a sum of results of [Descent.Gradient] that is on the device. If terms is not 0,

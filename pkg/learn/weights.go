@@ -101,8 +101,8 @@ func (d *Descent) SetTheta(theta []float32) {
 	d.Theta = d.vector(theta)
 }
 
-// Borrow calls use, during which State, ReadTheta and Averaged return the descent's own memory instead of copies. use must neither change
-// nor keep these vectors, and must make no step.
+// Borrow calls use, during which State, ReadTheta, Averaged and Descend return the descent's own memory instead of copies. use must
+// neither change nor keep these vectors, and must not read them after a further step.
 func (d *Descent) Borrow(use func() error) error {
 	d.borrowed = true
 	defer func() { d.borrowed = false }()

@@ -271,10 +271,18 @@ func (m *Mesh) keep(key engine.Key, data []byte, others []string) (far []string,
 	return slices.DeleteFunc(slices.Clone(others), func(id string) bool { return slices.Contains(near, id) }), true
 }
 
-// shares reports whether a blob takes the shared memory to replicas of this machine: a large one, and the gradients and parameters of a
-// small model, for which a step waits and which have no direct connection.
+// shares reports whether a blob takes the shared memory to replicas of this machine: a large one; the gradients and parameters of a small
+// model, which have no direct connection; and the energies of whole ladders, for which the message server would take a core in every step.
 func (m *Mesh) shares(key engine.Key, bytes int) bool {
-	return unasked(key.Kind) && (bytes >= minSharedBytes || bytes > 0 && ofOptimizerStep(m.wire(key)) && !m.large)
+	switch {
+	case !unasked(key.Kind) || bytes == 0:
+		return false
+	case bytes >= minSharedBytes:
+		return true
+	case key.Kind == engine.EnergiesBlob || key.Kind == engine.GatheredBlob:
+		return m.layout.Placement == "ladder"
+	}
+	return ofOptimizerStep(m.wire(key)) && !m.large
 }
 
 // Post implements [engine.Mesh].

@@ -119,16 +119,21 @@ func (s Slices) Publish(n Network, i int, data []byte, to []uint32) {
 
 // Gather returns the slices that the owners publish, one after the other in one array. room is the expected number of bytes.
 func (s Slices) Gather(ctx context.Context, n Network, room int) ([]byte, error) {
+	all := make([]byte, 0, room)
+	err := s.Each(ctx, n, func(data []byte) { all = append(all, data...) })
+	return all, err
+}
+
+// Each calls f with the slices that the owners publish, in order. It must not change them.
+func (s Slices) Each(ctx context.Context, n Network, f func(data []byte)) error {
 	keys := make([]Key, s.Count)
 	for i := range keys {
 		keys[i] = Key{FromOwner, s.Owner(i), uint32(i)}
 	}
-	all := make([]byte, 0, room)
-	err := receive(ctx, n, keys, func(_ Key, data []byte) error {
-		all = append(all, data...)
+	return receive(ctx, n, keys, func(_ Key, data []byte) error {
+		f(data)
 		return nil
 	})
-	return all, err
 }
 
 // receive calls f with the slices of some keys, in their order, while it waits for the following ones too.

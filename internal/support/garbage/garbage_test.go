@@ -19,6 +19,15 @@ func TestPercent(t *testing.T) {
 	}
 }
 
+func TestASmallReplicaHasRoomForGarbage(t *testing.T) {
+	const mib = 1 << 20
+	for live, want := range map[uint64]int{0: 1200, 12 * mib: 400, 100 * mib: 100, 480 * mib: 10} {
+		if got := replicaPercent(live, 0); got != want {
+			t.Errorf("%d bytes: %d, want %d", live, got, want)
+		}
+	}
+}
+
 func TestTheTargetFollowsTheHeap(t *testing.T) {
 	t.Setenv("GOGC", "")
 	Limit()
