@@ -66,15 +66,15 @@ func (e Evaluator) detect(ev *Evaluation) {
 		return
 	}
 	in := e.recipe().detectionInput(ev.samples)
-	if e.detectBy(ev, in); in.beforeDenoising != nil && ev.detected() != "" {
+	if e.detectBy(ev, in, true); in.beforeDenoising != nil && ev.detected() != "" {
 		noisy := Evaluation{samples: ev.samples}
-		e.detectBy(&noisy, *in.beforeDenoising)
+		e.detectBy(&noisy, *in.beforeDenoising, false)
 		ev.noisyDetection = noisy.Detection
 	}
 }
 
-// detectBy sets the detection AUROC for an input.
-func (e Evaluator) detectBy(ev *Evaluation, in detectionInput) {
+// detectBy sets the detection AUROC for an input. With explain, it also looks for the cause of a high one, which takes longer.
+func (e Evaluator) detectBy(ev *Evaluation, in detectionInput, explain bool) {
 	s, dim, seed := ev.samples, e.Data.Dim, e.Config.Seed
 	states, noise, width := in.states, in.noise, len(in.columns)+len(in.differences)
 	stream := rng.New(seed, rng.Evaluate, detectionStream, 0)
@@ -115,7 +115,7 @@ func (e Evaluator) detectBy(ev *Evaluation, in detectionInput) {
 		return
 	}
 	ev.Detection, ev.DetectionNullSD = &result.AUROC, &result.NullSD
-	if ev.detected() == "" {
+	if !explain || ev.detected() == "" {
 		return
 	}
 	if in.names != nil {

@@ -41,8 +41,6 @@ const (
 	AnyPart = -1
 	// Aside is the part of a long task that runs beside the others. While a replica has it, this process does that replica's parts.
 	Aside = -2
-	// HelperFirst is [AnyPart] for a long task, which must be sent before this process is busy with another one.
-	HelperFirst = -3
 )
 
 // Do returns the answer to a task, from one of the replicas or from stage.Local. Errors are those of stage.Local, or of ctx.

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/radix"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
@@ -85,12 +86,14 @@ func MMD2From(samples []float64, data Rows, o MMDOptions) (MMD, error) {
 	out := MMD{Bandwidth: h, Rows: [2]int{len(x), len(y)}, Factors: [5]float64{0.25, 0.5, 1, 2, 4}}
 	kernel := both.kernel(h)
 	xx, xy := 0.0, 0.0
+	row := make([]float64, len(y)+len(x))
 	for i := range x {
-		for j := range i {
-			xx += 2 * kernel(len(y)+i, len(y)+j)
+		kernel(row[:len(y)+i], len(y)+i)
+		for _, k := range row[len(y):][:i] {
+			xx += 2 * k
 		}
-		for j := range y {
-			xy += kernel(len(y)+i, j)
+		for _, k := range row[:len(y)] {
+			xy += k
 		}
 	}
 	// The data's own kernel matrix, kept whole: its centred form gives the variance under equal distributions.
@@ -100,9 +103,9 @@ func MMD2From(samples []float64, data Rows, o MMDOptions) (MMD, error) {
 	for i := range y {
 		gram[i*len(y)+i] = 1
 		means[i] += 1 / n
-		for j := range i {
-			k := kernel(i, j)
-			gram[i*len(y)+j] = k
+		row := gram[i*len(y):][:i]
+		kernel(row, i)
+		for j, k := range row {
 			means[i] += k / n
 			means[j] += k / n
 			yy += 2 * k
@@ -156,16 +159,24 @@ func nullDegrees(n int, centred func(i, j int) float64) float64 {
 	return min(max(second*second*second/(third*third), 1), maxDegrees)
 }
 
-// gaussians is the mean of the five Gaussians at a squared distance. Each is the fourth power of the next wider one.
-func gaussians(d2, h float64) float64 {
-	k := math.Exp(-d2 / (32 * h * h))
-	sum := k
-	for range 4 {
-		k *= k
-		k *= k
-		sum += k
+// gaussians replaces squared distances by the mean of the five Gaussians there. Each is the fourth power of the next wider one. The
+// processor overlaps the iterations of these short loops, which it cannot do in a single one.
+func gaussians(values []float64, h float64) {
+	for i, d2 := range values {
+		values[i] = -d2 / (32 * h * h)
 	}
-	return sum / 5
+	for i, exponent := range values {
+		values[i] = math.Exp(exponent)
+	}
+	for i, k := range values {
+		sum := k
+		for range 4 {
+			k *= k
+			k *= k
+			sum += k
+		}
+		values[i] = sum / 5
+	}
 }
 
 // subset returns the indices of at most n of the rows, chosen by the stream.
@@ -189,7 +200,7 @@ func medianDistance(rows points, n int) float64 {
 			d = append(d, rows.distance(i, j))
 		}
 	}
-	sortFloats(d)
+	radix.Floats(d)
 	if middle := d[len(d)/2]; middle > 0 {
 		return middle
 	}
@@ -276,7 +287,7 @@ func project(rows Rows, directions [][]float64) [][]float64 {
 		}
 	}
 	for _, projected := range out {
-		sortFloats(projected)
+		radix.Floats(projected)
 	}
 	return out
 }

@@ -61,20 +61,29 @@ func (p points) distance(i, j int) float64 {
 	return floats.Distance(p.numbers[i], p.numbers[j], 2)
 }
 
-// kernel returns the kernel between two rows for the bandwidth h.
-func (p points) kernel(h float64) func(i, j int) float64 {
+// kernel returns a function for the bandwidth h that writes the kernel between row i and each of the first len(out) rows to out.
+func (p points) kernel(h float64) func(out []float64, i int) {
 	if p.bits != nil {
 		known := make([]float64, 64*len(p.bits[0])+1)
 		for n := range known {
-			known[n] = gaussians(float64(n), h)
+			known[n] = float64(n)
 		}
-		return func(i, j int) float64 { return known[p.differing(i, j)] }
+		gaussians(known, h)
+		return func(out []float64, i int) {
+			for j := range out {
+				out[j] = known[p.differing(i, j)]
+			}
+		}
 	}
-	return func(i, j int) float64 {
-		d2, b := 0.0, p.numbers[j]
-		for k, v := range p.numbers[i] {
-			d2 += (v - b[k]) * (v - b[k])
+	return func(out []float64, i int) {
+		a := p.numbers[i]
+		for j := range out {
+			d2, b := 0.0, p.numbers[j][:len(a)]
+			for k, v := range a {
+				d2 += (v - b[k]) * (v - b[k])
+			}
+			out[j] = d2
 		}
-		return gaussians(d2, h)
+		gaussians(out, h)
 	}
 }

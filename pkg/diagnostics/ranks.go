@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"gonum.org/v1/gonum/mathext"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/radix"
 )
 
 // draw is a number of several chains of equal length, and its place if they stand one after the other.
@@ -14,7 +16,7 @@ type draw struct {
 	at int
 }
 
-// sorted returns the finite draws of all chains in ascending order, as [sortFloats] does: rounds look at R̂ of a million draws several times.
+// sorted returns the finite draws of all chains in ascending order, as [radix.Floats] does: rounds look at R̂ of a million draws several times.
 func sorted(chains [][]float64) []draw {
 	all := make([]draw, 0, len(chains)*len(chains[0]))
 	for _, chain := range chains {
@@ -25,11 +27,11 @@ func sorted(chains [][]float64) []draw {
 			all = append(all, draw{v, len(all)})
 		}
 	}
-	if len(all) < fewNumbers {
+	if len(all) < radix.Few {
 		slices.SortFunc(all, func(a, b draw) int { return cmp.Or(cmp.Compare(a.v, b.v), a.at-b.at) })
 		return all
 	}
-	return byDigits(all, func(x draw) uint64 { return orderKey(x.v) })
+	return radix.ByKey(all, func(x draw) uint64 { return radix.Key(x.v) })
 }
 
 // normalScores replaces every draw by Φ⁻¹((r − 3/8)/(S + 1/4)), where r is its rank among all S draws, and equal draws share the mean of

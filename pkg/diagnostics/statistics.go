@@ -54,7 +54,7 @@ func (s Statistics) Of(x []float32) []float64 {
 	for _, v := range x {
 		square += float64(v) * float64(v)
 	}
-	out := []float64{math.Sqrt(square)}
+	out := append(make([]float64, 0, 1+len(s.directions)+s.coordinates), math.Sqrt(square))
 	for _, u := range s.directions {
 		dot := 0.0
 		for i, v := range x {

@@ -139,8 +139,8 @@ type picture struct {
 	Title, Caption, Alt string
 	Wide                bool
 	Width, Height       int // in CSS pixels
-	Light               template.URL
-	Dark                template.Srcset // empty if both themes use the same file
+	Light               template.HTMLAttr
+	Dark                template.HTMLAttr // empty if both themes use the same file
 }
 
 // newPictures draws several figures at once, as a reader waits for the report.
@@ -174,25 +174,27 @@ func newPicture(f ReportFigure) (picture, error) {
 		if err != nil {
 			return p, err
 		}
-		p.Light, p.Dark = template.URL(dataURI("image/png", light)), template.Srcset(dataURI("image/png", dark))
+		p.Light, p.Dark = dataAttribute("src", "image/png", light), dataAttribute("srcset", "image/png", dark)
 		p.Width = int(math.Ceil(float64(f.Figure.width) * 96 / 72))
 		p.Height = int(math.Ceil(float64(f.Figure.height) * 96 / 72))
 		return p, nil
 	}
 	if c, err := png.DecodeConfig(bytes.NewReader(f.File)); err == nil {
-		p.Width, p.Height, p.Light = c.Width, c.Height, template.URL(dataURI("image/png", f.File))
+		p.Width, p.Height, p.Light = c.Width, c.Height, dataAttribute("src", "image/png", f.File)
 		return p, nil
 	}
 	c, err := gif.DecodeConfig(bytes.NewReader(f.File))
 	if err != nil {
 		return p, fmt.Errorf("%d bytes that are neither a PNG nor a GIF", len(f.File))
 	}
-	p.Width, p.Height, p.Light = c.Width, c.Height, template.URL(dataURI("image/gif", f.File))
+	p.Width, p.Height, p.Light = c.Width, c.Height, dataAttribute("src", "image/gif", f.File)
 	return p, nil
 }
 
-func dataURI(kind string, data []byte) string {
-	return "data:" + kind + ";base64," + base64.StdEncoding.EncodeToString(data)
+// dataAttribute returns an attribute whose value is a file of a media type. Base64 needs no escaping, which would take longer than the rest
+// of the page.
+func dataAttribute(name, kind string, data []byte) template.HTMLAttr {
+	return template.HTMLAttr(name + `="data:` + kind + ";base64," + base64.StdEncoding.EncodeToString(data) + `"`)
 }
 
 var unbroken = strings.NewReplacer(" ± ", "\u00a0±\u00a0", " σ)", "\u00a0σ)")

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
+	"github.com/kelvin-ebm/kelvin/internal/support/radix"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 )
 
@@ -75,7 +76,7 @@ func (r *Record) sortedRungs() [][]float64 {
 	defer r.mu.Unlock()
 	for k := len(r.sorted); k < r.rungs; k++ {
 		v := r.rung(k)
-		slices.Sort(v)
+		radix.Floats(v)
 		r.sorted = append(r.sorted, v)
 	}
 	return r.sorted

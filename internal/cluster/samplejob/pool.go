@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"runtime"
-	"slices"
 	"sync"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -157,9 +156,6 @@ func (p *pool) candidates(stage *sampling.Stage, part int) (ids []int) {
 	case part == sampling.Aside:
 		return ids[len(ids)-1:]
 	case part == sampling.AnyPart:
-		return ids
-	case part == sampling.HelperFirst:
-		slices.Reverse(ids)
 		return ids
 	}
 	if id := ids[part%len(ids)]; !p.replicas[id].aside {

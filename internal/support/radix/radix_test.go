@@ -1,4 +1,4 @@
-package diagnostics
+package radix
 
 import (
 	"math"
@@ -16,6 +16,7 @@ func TestFloatsAreSorted(t *testing.T) {
 			"few":       func() float64 { return float64(r.IntN(3) - 1) },
 			"constant":  func() float64 { return -2.5 },
 			"any order": func() float64 { return math.Ldexp(r.Float64()-0.5, r.IntN(2000)-1000) },
+			"NaN":       func() float64 { return math.Log(r.NormFloat64()) },
 			"infinite":  func() float64 { return math.Inf(r.IntN(3) - 1) },
 		} {
 			xs := make([]float64, n)
@@ -23,7 +24,7 @@ func TestFloatsAreSorted(t *testing.T) {
 				xs[i] = draw()
 			}
 			want := slices.Sorted(slices.Values(xs))
-			if sortFloats(xs); !slices.Equal(xs, want) {
+			if Floats(xs); slices.Compare(xs, want) != 0 {
 				t.Errorf("%d numbers, %s: not sorted", n, name)
 			}
 		}
@@ -36,7 +37,7 @@ func BenchmarkSortFloats(b *testing.B) {
 	for i := range from {
 		from[i] = r.NormFloat64()
 	}
-	for name, sort := range map[string]func([]float64){"digits": sortFloats, "comparisons": slices.Sort[[]float64]} {
+	for name, sort := range map[string]func([]float64){"digits": Floats, "comparisons": slices.Sort[[]float64]} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
 				copy(xs, from)

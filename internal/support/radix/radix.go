@@ -1,20 +1,22 @@
-package diagnostics
+// Package radix sorts numbers by one digit after the other, from the lowest to the highest, which takes a small part of the time of
+// comparisons.
+package radix
 
 import (
 	"math"
 	"slices"
 )
 
-// Numbers are sorted by one digit after the other, from the lowest to the highest, which takes a small part of the time of comparisons.
 const (
 	digitBits = 11
 	digits    = (64 + digitBits - 1) / digitBits
 
-	fewNumbers = 512 // fewer are sorted faster by comparisons
+	// Few is the count below which numbers are sorted faster by comparisons.
+	Few = 512
 )
 
-// orderKey returns a number whose order is that of v: sign and exponent come first in the bits of a float.
-func orderKey(v float64) uint64 {
+// Key returns a number whose order is that of v: sign and exponent come first in the bits of a float.
+func Key(v float64) uint64 {
 	if bits := math.Float64bits(v); bits>>63 == 0 {
 		return bits | 1<<63
 	} else { // the larger the bits, the smaller the negative number
@@ -24,8 +26,8 @@ func orderKey(v float64) uint64 {
 
 func digitOf(key uint64, d int) int { return int(key >> (digitBits * d) & (1<<digitBits - 1)) }
 
-// byDigits returns all in the order of their keys; equal keys keep their order. It changes all, which must not be empty.
-func byDigits[T any](all []T, key func(T) uint64) []T {
+// ByKey returns all in the order of their keys; equal keys keep their order. It changes all, which must not be empty.
+func ByKey[T any](all []T, key func(T) uint64) []T {
 	var counts [digits][1 << digitBits]int
 	for _, x := range all {
 		k := key(x)
@@ -54,17 +56,17 @@ func byDigits[T any](all []T, key func(T) uint64) []T {
 	return all
 }
 
-// sortFloats sorts numbers in ascending order. There must be no NaN.
-func sortFloats(xs []float64) {
-	if len(xs) < fewNumbers {
+// Floats sorts numbers in ascending order, after NaN.
+func Floats(xs []float64) {
+	if len(xs) < Few || slices.ContainsFunc(xs, math.IsNaN) {
 		slices.Sort(xs)
 		return
 	}
 	keys := make([]uint64, len(xs))
 	for i, v := range xs {
-		keys[i] = orderKey(v)
+		keys[i] = Key(v)
 	}
-	for i, key := range byDigits(keys, func(key uint64) uint64 { return key }) {
+	for i, key := range ByKey(keys, func(key uint64) uint64 { return key }) {
 		if key>>63 != 0 {
 			xs[i] = math.Float64frombits(key &^ (1 << 63))
 		} else {
@@ -73,12 +75,12 @@ func sortFloats(xs []float64) {
 	}
 }
 
-// sortedLargest returns the n largest numbers, or all if they are fewer, in ascending order. There must be no NaN.
-func sortedLargest(xs []float64, n int) []float64 {
+// Largest returns the n largest numbers, or all if they are fewer, in ascending order. There must be no NaN.
+func Largest(xs []float64, n int) []float64 {
 	const room = 4 // times n numbers are sorted at once
 	kept, floor := make([]float64, 0, room*n), math.Inf(-1)
 	trim := func() {
-		sortFloats(kept)
+		Floats(kept)
 		kept = slices.Delete(kept, 0, max(0, len(kept)-n))
 	}
 	for _, v := range xs {
