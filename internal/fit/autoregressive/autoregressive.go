@@ -24,6 +24,7 @@ const (
 	MaxDim = 24
 
 	maxPaired    = 5   // earlier coordinates up to which a location has all their products, and not only their squares
+	maxCubic     = 4   // and up to which it is a cubic polynomial, which follows the ridge of a nonlinear regression into its tails
 	maxInput     = 5   // in widths; beyond it a coordinate no longer changes the scale of others
 	maxLogScale  = 30  // keeps far points finite
 	degrees      = 4.0 // of the Student's distribution by which locations and scales are fitted
@@ -39,7 +40,7 @@ type Density struct {
 // Conditional is the distribution of a standardised coordinate, given the earlier ones.
 type Conditional struct {
 	Coordinate         int
-	Location, LogScale []float64 // the coefficients of [terms]
+	Location, LogScale []float64 // the coefficients of [terms]; stored locations may end before the cubic ones
 	Noise              Noise
 }
 
@@ -113,7 +114,7 @@ func (d *Density) Draw(z *rng.Stream) []float64 {
 // at returns the location and the logarithm of the scale for the inputs of t.
 func (c Conditional) at(t *terms) (location, logScale float64) {
 	t.expand(true)
-	return floats.Dot(c.Location, t.location), min(max(floats.Dot(c.LogScale, t.scale), -maxLogScale), maxLogScale)
+	return floats.Dot(c.Location, t.location[:len(c.Location)]), min(max(floats.Dot(c.LogScale, t.scale), -maxLogScale), maxLogScale)
 }
 
 // terms are the functions of the earlier coordinates in which a location and the logarithm of a scale are linear.
@@ -122,7 +123,7 @@ type terms struct {
 }
 
 func newTerms(dim int) *terms {
-	return &terms{make([]float64, 0, dim), make([]float64, 0, 1+4*dim), make([]float64, 0, 1+2*dim)}
+	return &terms{make([]float64, 0, dim), make([]float64, 0, 1+8*dim), make([]float64, 0, 1+2*dim)}
 }
 
 // expand computes the terms of the inputs. Without curved they are those of a normal distribution.
@@ -136,6 +137,13 @@ func (t *terms) expand(curved bool) {
 		}
 		clipped := min(max(v, -maxInput), maxInput)
 		t.scale = append(t.scale, clipped, math.Sqrt(1+clipped*clipped))
+	}
+	for k := 0; curved && k < len(t.inputs) && len(t.inputs) <= maxCubic; k++ {
+		for l, second := range t.inputs[:k+1] {
+			for _, third := range t.inputs[:l+1] {
+				t.location = append(t.location, t.inputs[k]*second*third)
+			}
+		}
 	}
 }
 

@@ -64,3 +64,29 @@ func TestDegenerateRowsHaveNoFit(t *testing.T) {
 		t.Error("a constant coordinate or 20 rows have a fit")
 	}
 }
+
+func TestACubicRidgeIsFollowed(t *testing.T) {
+	const n, noise = 2000, 0.05
+	z := rng.New(2, rng.Sample, 0, 0)
+	var rows [][]float64
+	for range 2 * n {
+		v := z.Normal()
+		rows = append(rows, []float64{v*v*v - 2*v + noise*z.Normal(), v})
+	}
+	d, divergence := Fit(rows[:n]), 0.0
+	for _, y := range rows[n:] {
+		v := y[1]
+		divergence += (logNormal(y[0], v*v*v-2*v, noise) + logNormal(v, 0, 1) - d.LogDensity(y)) / n
+	}
+	if math.Abs(divergence) > 0.1 {
+		t.Errorf("a Kullback-Leibler divergence of %.3f nats", divergence)
+	}
+}
+
+// Checkpoints of commit f72b05f0 have the coefficients of 1, a, b, a², b² and ab.
+func TestAStoredLocationWithoutCubicTerms(t *testing.T) {
+	stored := Conditional{Location: []float64{1, 2, 3, 4, 5, 6}, LogScale: make([]float64, 5)}
+	if got, _ := stored.at(&terms{inputs: []float64{2, 10}}); got != 1+4+30+16+500+120 {
+		t.Errorf("a location of %g, want 671", got)
+	}
+}

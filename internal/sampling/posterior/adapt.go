@@ -36,7 +36,8 @@ func (r *run) start() (err error) {
 	if r.fit, states = r.weighed(append(parts, r.beyond(parts, annealed)...)); r.err != nil {
 		return r.err
 	}
-	if modes, _ := r.modes(); modes <= 1 { // the particles say little about the masses of several
+	// The particles say little about the masses of several modes, and in few dimensions the components are the better start.
+	if modes, _ := r.modes(); modes <= 1 && r.dim() > fewDims {
 		r.fitCurved(annealed)
 	}
 	kernels := slices.Repeat([]kernel{first}, rungs)

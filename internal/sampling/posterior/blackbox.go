@@ -19,6 +19,7 @@ const (
 	// more ladders would take more calls than the default ESS does.
 	BlackBoxLadders = 8
 
+	fewDims             = 5 // up to which a reference can fit nearly any single mode
 	blackBoxParticles   = 128
 	goodBlackBoxBarrier = 0.75
 	maxBlackBoxFits     = 10
@@ -31,7 +32,6 @@ func (r *run) movesByValues() bool { return r.blackBox || r.WithoutGradients }
 // gradientsDoNotPay reports whether an energy with gradients is better sampled without trajectories after the search. Around one mode in few
 // dimensions most draws of the reference are accepted, and trajectories would take several times as many evaluations.
 func (r *run) gradientsDoNotPay() bool {
-	const fewDims = 5
 	isolated := slices.DeleteFunc(slices.Clone(r.places), func(p *place) bool { return !p.isolated })
 	return !r.pilot && !r.blackBox && r.dim() <= fewDims && len(isolated) <= 1 && len(r.rugged) == 0 && !r.tooManyModes && !r.isImproper()
 }
@@ -54,12 +54,13 @@ func (r *run) descendFrom(stages []stage) {
 // when the fits no longer help. If there are gradients and no reference fits, the run goes back to use trajectories.
 func (r *run) adaptByValues() error {
 	const firstStates, growth, maxGrowth, maxFruitlessFits = 1024, 1.5, 16, 4
+	const maxShortfall = 10 // of a round, which the fit after it about halves
 	scans := int(max(firstStates, 8*minStatesFor(r.dim())) * min(math.Pow(growth, float64(r.fits)), maxGrowth) / float64(r.Ladders))
-	t, err := r.tryReference(scans)
+	t, err := r.tryReference(max(drawnAhead, scans-scans%drawnAhead)) // so that no draw is left over
 	if t == nil {
 		return err
 	}
-	cheap := r.shortfall(t.round) < 4*growth && t.round.Barrier < goodBlackBoxBarrier && !t.necks
+	cheap := r.shortfall(t.round) < maxShortfall && t.round.Barrier < goodBlackBoxBarrier && !t.necks
 	stalled := r.fits >= 3 && t.round.Barrier > 0.95*r.bestBarrier && t.steady
 	r.fits++
 	r.bestBarrier = min(r.bestBarrier, t.round.Barrier)

@@ -17,9 +17,9 @@ const (
 	wantedLocalAccept, maxLocalStep = 0.3, 1.2
 	// drawnAhead is the number of scans whose draws of the reference go into one call, which keeps a pool of workers busy.
 	drawnAhead = 16
-	// With two rungs, only states at which the target exceeds the reference by thinReference nats get local moves. They are few, so they get
-	// thinProposals at once every thinEvery scans, instead of a small batch in each.
-	thinReference, thinEvery, thinProposals = 1.5, 4, 12
+	// With two rungs, only states at which the target exceeds the reference by thinReference nats get local moves, thinMoves in a scan. They
+	// are few, so for the pool of a black box they get thinProposals at once every thinEvery scans instead.
+	thinReference, thinMoves, thinEvery, thinProposals = 1.5, 8, 4, 12
 )
 
 // near proposes a position by preconditioned Crank-Nicolson for Student's distribution (Grumitt, Karamanis and Seljak, "Sequential Kalman
@@ -125,12 +125,19 @@ func (l *leg) exploreByValues(t *target, z *rng.Stream) {
 			c.tryPoint(fresh.point, fresh.logQ, gain, z)
 		}
 	}
-	if len(l.kernels) > 2 {
-		for range l.localMoves {
-			t.moveByValues(l.chains[ladders:], 1, math.Inf(-1), z.Uint64())
-		}
-	} else if l.scans%thinEvery == 0 { // draws of the reference replace a state soon, unless the reference is too thin there
-		t.moveByValues(l.chains[ladders:], thinProposals, l.kernels[1].logZ+thinReference, z.Uint64())
+	moves, proposals, minV := 1, 1, l.kernels[1].logZ+thinReference // elsewhere draws of the reference replace a state soon
+	switch {
+	case len(l.kernels) > 2:
+		moves, minV = l.localMoves, math.Inf(-1)
+	case t.blackBox && l.scans%thinEvery != 0:
+		return
+	case t.blackBox:
+		proposals = thinProposals
+	case !l.kernels[1].learns: // the first references are thin in many places
+		moves = thinMoves
+	}
+	for range moves {
+		t.moveByValues(l.chains[ladders:], proposals, minV, z.Uint64())
 	}
 }
 

@@ -121,9 +121,11 @@ func (l *leg) swap(v []float64) (restarted []bool, err error) {
 		return nil, err
 	}
 	l.scans, l.restarts = l.scans+1, l.restarts+uint64(swept.Restarts)
-	was := pointsOf(l.chains)
 	for row, from := range swept.Perm {
-		l.chains[row].point = was[from]
+		if a, b := l.chains[row], l.chains[from]; row < int(from) {
+			a.point, b.point = b.point, a.point
+			a.logQ, b.logQ = b.logQ, a.logQ
+		}
 	}
 	return swept.Restarted, nil
 }

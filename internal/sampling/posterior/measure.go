@@ -62,6 +62,9 @@ func (r *run) burnIn() error {
 		return err
 	}
 	r.phase, r.nextReview = measuring, minMeasured
+	if r.WithoutGradients { // its draws are nearly independent
+		r.nextReview = minMeasured * 2 / 3
+	}
 	r.measured, err = r.beginRound(false)
 	return err
 }
@@ -136,6 +139,9 @@ func (r *run) review(ended string) error {
 			r.phase = burningIn
 		}
 		return r.improve(w, grew)
+	case ended == "" && r.movesByValues(): // one long stay in a tail raises R̂ far more than the scans that are needed
+		r.nextReview = int(float64(w.scans()) * min(max(math.Pow(factor, 0.25), 1.1), 3))
+		return nil
 	case ended == "":
 		r.nextReview = int(float64(w.scans()) * min(max(1.1*factor, 1.25), 3))
 		return nil
@@ -154,10 +160,14 @@ func (r *run) review(ended string) error {
 
 // slow reports whether a better or a heavy-tailed reference is worth another adaptation.
 func (w *openRound) slow(round *tempering.Round) bool {
-	const maxUnreached, maxDrawsPerSample, minShortfall = 0.002, 12, 4
+	const maxUnreached, maxDrawsPerSample, minShortfall = 0.002, 12, 2.5
 	if w.movesByValues() { // most of the calls are still to come, and the states so far are enough for a better fit
 		asked := max(1, w.ESS/MinESS, math.Pow(LogZError/w.LogZError, 2))
-		return !w.tooManyModes && w.scans()*w.Ladders >= maxFitted && w.shortfall(round) > minShortfall*asked
+		states, shortfall := float64(w.scans()*w.Ladders), w.shortfall(round)
+		if w.WithoutGradients { // a new measurement takes about maxFitted states, however long this one has become
+			shortfall = 1 + (shortfall-1)*states/maxFitted
+		}
+		return !w.tooManyModes && states >= maxFitted && shortfall > minShortfall*asked
 	}
 	if w.heavyTailedReference || w.tooManyModes || w.scans() < 2*minMeasured {
 		return false

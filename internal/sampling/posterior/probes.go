@@ -130,11 +130,14 @@ func (r *run) probe(width float64) []float64 {
 	return y
 }
 
+// passSize returns the probes of a pass in a region. In few dimensions they are more, since they can hit small basins there.
+func (r *run) passSize() int { return min(max(12288/r.dim(), 512), 1536) }
+
 // probesOfPass evaluates the probes of a pass, and returns those that are inside. Most are from the region if there is one, and the others
-// at all widths. In few dimensions they are more, since they can hit small basins there.
+// at all widths.
 func (r *run) probesOfPass() (probes []point) {
 	const nearWidths, usualWidths = 3, 5
-	n, widths := min(max(12288/r.dim(), 512), 1536), subsample.Indices(nearWidths)
+	n, widths := r.passSize(), subsample.Indices(nearWidths)
 	if !r.hasRegion() {
 		all := firstWidths
 		for r.needsWiderStarts(all) {

@@ -97,15 +97,9 @@ func (w *openRound) scan() (err error) {
 			w.outside++
 		}
 	}
-	draws := make([]draw, l.ladders())
-	for i, c := range l.targets() {
-		draws[i] = draw{point{y: c.y, energy: c.energy}, c.v(), c.last}
-		w.arrivals.add(c.point, c.logQ, w.logZ)
-		if c.last.Diverged {
-			w.divergences++
-		}
+	if !w.movesByValues() {
+		w.keepDraws()
 	}
-	w.draws.Add(w.scans(), draws)
 	if w.adapts {
 		for _, k := range l.kernels[1:] {
 			k.tune(2 / math.Sqrt(float64(4+w.scans())))
@@ -115,6 +109,9 @@ func (w *openRound) scan() (err error) {
 	}
 	if scan.Restarted, err = l.swap(scan.V); err != nil {
 		return err
+	}
+	if w.movesByValues() { // the swap is the move of an even scan, so before it most states would be those of the last scan
+		w.keepDraws()
 	}
 	w.recorder.Add(scan)
 	if w.made++; w.Scan != nil {
@@ -127,6 +124,20 @@ func (w *openRound) scan() (err error) {
 		w.advanceWide()
 	}
 	return nil
+}
+
+// keepDraws records the states of the target chains in the current scan.
+func (w *openRound) keepDraws() {
+	l := w.fitted
+	draws := make([]draw, l.ladders())
+	for i, c := range l.targets() {
+		draws[i] = draw{point{y: c.y, energy: c.energy}, c.v(), c.last}
+		w.arrivals.add(c.point, c.logQ, w.logZ)
+		if c.last.Diverged {
+			w.divergences++
+		}
+	}
+	w.draws.Add(w.scans(), draws)
 }
 
 // states returns the kept states from a share of the round on, ladder by ladder. They have no gradients.

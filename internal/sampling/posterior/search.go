@@ -24,7 +24,7 @@ const (
 	maxPassEffort, minStartsWithGradients = 8, 4
 	// maxUnseen is the share of descents that end in a minimum of their own, above which the search goes on.
 	maxUnseen = 0.4
-	// regionProbes and those of the passes miss a basin that fills 0.02 % of the region in one search of seventy.
+	// regionProbes miss a basin that fills 0.02 % of the region in one search of fifty-five.
 	regionProbes = 20_000
 )
 
@@ -127,6 +127,9 @@ func (r *run) searchPass() (over bool) {
 func (r *run) findsSmallBasin() bool {
 	const candidates, starts, lastBatchTime = 64, 6, searchTime / 4
 	r.RegionProbes = 0
+	if r.hasRegion() && r.dim() <= fewDims && !r.late(lastBatchTime) { // half of the probes of the idle passes were such probes
+		r.RegionProbes = r.idlePasses * r.passSize() / 2
+	}
 	var best []ranked
 	surprise := r.surprise()
 	for r.hasRegion() && !r.tooManyModes && r.RegionProbes < regionProbes && !r.late(lastBatchTime) {

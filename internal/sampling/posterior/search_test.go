@@ -46,6 +46,9 @@ func TestSmallModelsMixWithFewEvaluations(t *testing.T) {
 		r := newRun(t.Context(), energy, dim, Options{Samples: 1000, Seed: seed})
 		got := finish(t, r)
 		wantLogZ(t, final(got), logZ)
+		if last := final(got); dim == 3 && last.ESS["x_0"] <= float64(last.Scans*last.Ladders)/2 {
+			t.Errorf("an ESS of %.0f in %d scans, as if every state were kept twice", last.ESS["x_0"], last.Scans)
+		}
 		if r.allGradients() > 50_000 || got.Ladders != Ladders {
 			t.Errorf("%d coordinates: %d evaluations on %d ladders, want at most 50,000 on %d", dim, r.allGradients(), got.Ladders, Ladders)
 		}

@@ -131,10 +131,10 @@ func (r *run) absorb() bool {
 		r.arrivals = append(r.arrivals, r.wide.arrivals...)
 		r.wide.arrivals = nil
 	}
-	const blackBoxDescents = 2 // they are expensive, and the tail of a known mode often exceeds uncovered by a little
+	const fewDescents = 2 // without trajectories they cost as much as a round, and the tail of a known mode often exceeds uncovered by a little
 	var starts []point
 	for i, a := range topRanked(r.arrivals, maxArrivals) {
-		if !r.blackBox || i < blackBoxDescents && a.score > r.logZ+1.5*uncovered {
+		if !r.movesByValues() || i < fewDescents && a.score > r.logZ+1.5*uncovered {
 			starts = append(starts, a.point)
 		}
 	}
