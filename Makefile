@@ -2,7 +2,7 @@
 # make test-short  the quickest of them (go test -short)
 # make test-heavy  the tests of test/heavy.txt, which make test leaves out
 # make test-xla   the statistical tests of Markov chains on XLA; make test runs them on the Go backend
-# make test-guides  the commands and the Python code of the guides; installs PyTorch and JAX into bin/
+# make test-guides  the commands and the Python code of the guides; installs PyTorch and JAX
 # make test-python  all tests of the Python package, with the program, PyTorch and JAX
 # make test-long  also the tests that take minutes each
 # make gpu-compile  compiles the examples for a GPU without one, and counts launches, memory, transfers and waits
@@ -130,7 +130,7 @@ kube-test: xla
 slurm-test: xla build
 	PATH="$$PWD/bin:$$PATH" $(GO) test -vet=off -count=1 -v -parallel 3 -timeout 20m -exec $$PWD/test/slurm/cluster.sh ./test/slurm
 
-# benchmarks/README.md has the table. pip installs XLA's compiler for CUDA into bin/. GPU_COMPILE=--help lists the options.
+# benchmarks/README.md has the table. pip installs XLA's compiler for CUDA. GPU_COMPILE=--help lists the options.
 gpu-compile: xla
 	$(GO) build -o bin/ ./cmd/coordinator
 	GO="$(GO)" TMPDIR=$$(scripts/temporary.sh) python3 -B test/gpu/compile/main.py $(GPU_COMPILE)

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Checks the project's Python files with ruff, checks the types of the package, and runs its tests that do not need the program that
 # computes. With the argument lint it runs no tests. With tests it only runs them, including those that need the program in
-# KELVIN_TEST_PROGRAM. pip installs the tools into bin/. Without pip or a network it says so and succeeds.
+# KELVIN_TEST_PROGRAM. pip installs the tools, see python-env.sh. Without pip or a network it says so and succeeds.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 needs=python/requirements-dev.txt

@@ -1,12 +1,11 @@
 #!/usr/bin/env bash
-# Prints the folder of a virtual environment in bin/ with the packages of a requirements file, and makes it if it is missing. It fails, with
-# pip's reason on standard error, if they cannot be installed.
+# Prints the folder of a virtual environment with the packages of a requirements file, and makes it in that of cache.sh if it is missing. It
+# fails, with pip's reason on standard error, if they cannot be installed.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 needs=$1
-env=$PWD/bin/python-$(sha256sum "$needs" | cut -c1-12)
+env=$(scripts/cache.sh)/python-$(python3 -c 'import sys; print(sys.base_prefix, sys.version)' | cat - "$needs" | sha256sum | cut -c1-12)
 if [[ ! -f $env/ready ]] && command -v flock >/dev/null; then # wait for another process that installs the same
-	mkdir -p bin
 	exec 9>"$env.lock"
 	flock 9
 fi

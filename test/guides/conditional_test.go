@@ -11,7 +11,7 @@ func TestConditionalGuide(t *testing.T) {
 	long(t, "docs/howto/conditional.md as it stands")
 	needPython(t)
 	dir, env := checkout(t, 0)
-	s := newShell(t, dir, append(withPackage(t, dir, env), "OMP_NUM_THREADS=1"))
+	s := newShell(t, dir, withPackage(t, dir, env))
 	const page = "howto/conditional.md"
 	code := pythonOf(t, page)
 	if !strings.HasSuffix(read(t, filepath.Join(dir, "examples", "python", "conditional.py")), code[0]) {

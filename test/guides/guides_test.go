@@ -100,6 +100,7 @@ func checkout(t *testing.T, first int) (dir string, env []string) {
 		t.Fatal(err)
 	}
 	return dir, []string{"HOME=" + home, "XDG_CONFIG_HOME=" + filepath.Join(dir, "config"), "PATH=" + filepath.Join(dir, "bin") + ":" + os.Getenv("PATH"),
+		"OMP_NUM_THREADS=1", // small tensors: more threads only wait
 		"NO_COLOR=1", "KELVIN_NO_INSTALL=1", "KELVIN_PORTS=" + strconv.Itoa(first)}
 }
 

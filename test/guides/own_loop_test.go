@@ -10,7 +10,7 @@ func TestOwnLoopGuide(t *testing.T) {
 	long(t, "docs/howto/own-loop.md as it stands")
 	needPython(t)
 	dir, env := checkout(t, 0)
-	s := newShell(t, dir, append(withPackage(t, dir, env), "OMP_NUM_THREADS=1"))
+	s := newShell(t, dir, withPackage(t, dir, env))
 	write(t, dir, "page.py", strings.Join(pythonOf(t, "howto/own-loop.md"), "")+`
 precision = np.exp(params["log_precision"]) + 1 / (4 * rows.var(0))  # with that of the base
 assert abs(params["mean"] - 1).max() < 0.15 and abs(precision ** -0.5 - 0.5).max() < 0.05, params

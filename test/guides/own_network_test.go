@@ -11,7 +11,7 @@ func TestOwnNetworkGuide(t *testing.T) {
 	long(t, "docs/howto/own-network.md as it stands")
 	needPython(t)
 	dir, env := checkout(t, freePorts(t))
-	s := newShell(t, dir, append(withPackage(t, dir, env), "OMP_NUM_THREADS=1"))
+	s := newShell(t, dir, withPackage(t, dir, env))
 	page := followedBy(t).open("howto/own-network.md")
 	trainModule(s, section(t, page, "Train it"))
 	trainWithTerms(s, section(t, page, "Add terms to the loss"))

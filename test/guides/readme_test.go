@@ -33,7 +33,7 @@ func TestReadme(t *testing.T) {
 	long(t, "README.md as it stands")
 	needPython(t)
 	dir, env := checkout(t, 0)
-	s := newShell(t, dir, append(withPackage(t, dir, env), "OMP_NUM_THREADS=1")) // small tensors: more threads only wait
+	s := newShell(t, dir, withPackage(t, dir, env))
 	for _, c := range readPage(t, "../README.md") {
 		c.text = built(c.text)
 		output := s.do(c)
@@ -78,7 +78,7 @@ func TestPagesAboutARun(t *testing.T) {
 	long(t, "docs/runs.md, scripting.md and coming-from-torchebm.md as they stand")
 	needPython(t)
 	dir, env := checkout(t, 0)
-	s := newShell(t, dir, append(withPackage(t, dir, env), "OMP_NUM_THREADS=1")) // small tensors: more threads only wait
+	s := newShell(t, dir, withPackage(t, dir, env))
 	s.do(command{text: "coordinator train examples/two-moons.yaml -q --set train.steps=200"})
 
 	write(t, dir, "page.py", strings.Join(pythonOf(t, "coming-from-torchebm.md"), "")+`

@@ -48,10 +48,12 @@ class Compiler:
         self.version = next(packages.glob("jax_cuda*_pjrt-*.dist-info")).stem
         self.nvidia = next(nvidia.glob("nvidia/*/bin/ptxas")).parents[1]
         self.card = card.describe(name, int(self.plugin.parent.name[-2:]), driver=int(self.version.split(".")[1]) >= 10)
+        sources = [Path(__file__), Path(__file__).with_name("deviceless.c")]
+        self.identity = [self.version, str(self.nvidia), self.card, *(source.read_text() for source in sources)]
         results.mkdir(parents=True, exist_ok=True)
 
     def compile(self, program: Path, flags: str) -> Compiled:
-        key = hashlib.sha256("\n".join([self.version, self.card, flags, Path(__file__).read_text(), program.read_text()]).encode()).hexdigest()
+        key = hashlib.sha256("\n".join([*self.identity, flags, program.read_text()]).encode()).hexdigest()
         kept = self.results / f"{key}.json"
         if kept.exists():
             return Compiled(**json.loads(kept.read_text()))

@@ -28,6 +28,7 @@ from compiler import Compiled, CompileError, Compiler
 
 HERE = Path(__file__).resolve().parent
 WORK = Path("bin/gpu-compile").resolve()
+CACHE = Path(subprocess.check_output([HERE.parents[2] / "scripts" / "cache.sh"], text=True).rstrip("\n"), "gpu-compile")
 COORDINATOR = "bin/coordinator"
 MIB = 2**20
 
@@ -88,11 +89,11 @@ def run(*command: object, env: dict[str, str] | None = None) -> str:
 def install() -> Path:
     """Returns the folder with the packages of requirements.txt. It waits for another process that installs them."""
     needs = HERE / "requirements.txt"
-    packages = WORK / f"packages-{hashlib.sha256(needs.read_bytes()).hexdigest()[:12]}"
-    with open(WORK / "packages.lock", "w") as lock:
+    packages = CACHE / f"packages-{hashlib.sha256(needs.read_bytes()).hexdigest()[:12]}"
+    with open(CACHE / "packages.lock", "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not packages.exists():
-            part = WORK / "packages.part"
+            part = CACHE / "packages.part"
             shutil.rmtree(part, ignore_errors=True)
             run(sys.executable, "-m", "pip", "install", "--quiet", "--no-deps", "--no-compile", "--target", part, "-r", needs)
             part.rename(packages)
@@ -264,12 +265,13 @@ def main() -> int:
     if args.update and not checked:
         parser.error("--update: counts.json is for the default card and plugin")
     WORK.mkdir(parents=True, exist_ok=True)
+    CACHE.mkdir(exist_ok=True)
     packages = install()
     if args.install:
         return 0
     env = prepare(packages)
     plugin = (args.plugin or packages).resolve()
-    compiler = Compiler(WORK / "deviceless", plugin, plugin if any(plugin.glob("nvidia/*/bin/ptxas")) else packages, args.card, WORK / "results")
+    compiler = Compiler(WORK / "deviceless", plugin, plugin if any(plugin.glob("nvidia/*/bin/ptxas")) else packages, args.card, CACHE / "results")
 
     counts, failed = {}, []
     with concurrent.futures.ThreadPoolExecutor(args.jobs) as pool:
