@@ -139,7 +139,7 @@ func (r *run) review(ended string) error {
 			r.phase = burningIn
 		}
 		return r.improve(w, grew)
-	case ended == "" && r.movesByValues(): // one long stay in a tail raises R̂ far more than the scans that are needed
+	case ended == "" && r.movesByValues() && r.ESS <= maxFitted: // R̂ decides, and after one long stay in a tail it overstates the need
 		r.nextReview = int(float64(w.scans()) * min(max(math.Pow(factor, 0.25), 1.1), 3))
 		return nil
 	case ended == "":
