@@ -35,6 +35,9 @@ func (c *Chains) Indices(rows []int32) []uint8 { return c.take(c.indexed.live, r
 func (c *Chains) ThetaChanged() {
 	c.sweeps = nil
 	c.dropCopy()
+	if c.noise != nil {
+		c.noise.weightsOf = nil
+	}
 }
 
 // FreeTables drops the couplings as sweeps look them up, which the next scan makes again.
