@@ -12,7 +12,7 @@ GO          ?= go
 STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
 # Compilers and tests collect garbage less often: they take a tenth less processor time, and up to 3 GB of memory.
-build xla fused apidiff vet staticcheck test test-short test-heavy test-xla race chaos: export GOGC ?= 400
+build xla fused apidiff vet staticcheck test test-short test-heavy test-xla test-long race chaos: export GOGC ?= 400
 
 .PHONY: all test test-short test-heavy test-xla test-guides test-python test-packages test-long race check fmt vet staticcheck python python-lint python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images release wheels kube-test slurm-test
 
@@ -65,7 +65,7 @@ test-packages:
 # Longer statistical tests, with many seeds and scans. When make test skips them, they say what they add (go test -v).
 # If pip cannot install their packages, the guides with Python code are skipped.
 test-long: xla
-	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH"; KELVIN_TEST_LONG=1 $(GO) test -timeout 120m ./...
+	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH"; KELVIN_TEST_LONG=1 $(TEST) -timeout 120m ./test/guides $(SLOWEST) ./...
 
 # The tag makes go-xla lock its pools, whose synchronisation the detector cannot see otherwise.
 race: xla
