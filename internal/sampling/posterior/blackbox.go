@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/fit/autoregressive"
+	"github.com/kelvin-ebm/kelvin/internal/fit/ridge"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -60,6 +61,9 @@ func (r *run) adaptByValues() error {
 	if t == nil {
 		return err
 	}
+	if r.WithoutGradients && r.fits+r.attempts == 0 && !t.necks && !r.places[0].shape.proven {
+		r.followRidge(t.scans.states(0.2))
+	}
 	cheap := r.shortfall(t.round) < maxShortfall && t.round.Barrier < goodBlackBoxBarrier && !t.necks
 	stalled := r.fits >= 3 && t.round.Barrier > 0.95*r.bestBarrier && t.steady
 	r.fits++
@@ -79,6 +83,17 @@ func (r *run) adaptByValues() error {
 	}
 	r.fitted.localMoves = r.localMovesFor(r.fitted)
 	return nil
+}
+
+// followRidge finds components for the tails beyond states of the target. They are never fitted again, since few states get there.
+func (r *run) followRidge(states []point) {
+	bulk := fitTo(states, around(states, 8), 0, r.z).parts[0]
+	r.Tails = ridge.Tails(func(ys [][]float64) (energies []float64, gradients [][]float64) {
+		for _, p := range r.evaluated(ys, true) {
+			energies, gradients = append(energies, p.energy), append(gradients, p.gradient)
+		}
+		return energies, gradients
+	}, ridge.Normal{Mean: bulk.mean, Factor: bulk.factor}, r.logZ)
 }
 
 // statesForFit returns the states of a round to which the reference is fitted. A black box keeps the later half of the earlier ones too.
@@ -112,7 +127,7 @@ func withFewRepeats(states []point) (kept []point) {
 // reference returns that of the fitted leg. Without gradients a chain is slow to leave a place where the reference is too thin, so each
 // component then has a twin with heavy tails.
 func (r *run) reference() *mixture {
-	const twinShare, twinDegrees = 0.3, 3
+	const twinShare, twinDegrees, tailWeight = 0.3, 3, 0.3
 	if !r.movesByValues() || r.tooManyModes {
 		return guarded(r.fit, r.wideRef)
 	}
@@ -121,6 +136,9 @@ func (r *run) reference() *mixture {
 	for k, c := range r.fit.parts {
 		parts = append(parts, c, newComponent(c.mean, c.factor, min(c.degrees, twinDegrees)))
 		weights = append(weights, (1-twinShare)*r.fit.weights[k], twinShare*r.fit.weights[k])
+	}
+	for _, tail := range r.Tails { // light ones get more than their share, since the fit misses them most
+		parts, weights = append(parts, newComponent(tail.Mean, tail.Factor, twinDegrees)), append(weights, tailWeight*math.Sqrt(tail.Share))
 	}
 	q := guarded(newMixture(parts, weights), r.wideRef)
 	q.curved = r.Curved

@@ -7,6 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
@@ -90,7 +91,7 @@ func scatterOf(points []point, mean, weights []float64) triangle {
 		threads = coresFor(len(points) * dim * dim)
 	}
 	edge := func(thread int) int { return int(float64(dim) * math.Sqrt(float64(thread)/float64(threads))) } // of equal areas
-	concurrently(threads, func(thread int) {
+	parallel.For(threads, func(thread int) {
 		z, from, to := make([]float64, dim), edge(thread), edge(thread+1)
 		for i, p := range points {
 			if !(weights[i] > 0) {
@@ -190,12 +191,8 @@ func (c *component) split(points []point, z *rng.Stream) *mixture {
 	whole := newMixture([]*component{c}, []float64{1}).improved(points, 1)
 	_, best := whole.responsibilities(points)
 	best += 1.5*parameters + 0.01*float64(len(points))
-	from, to := points[z.IntN(len(points))].y, points[0].y
-	for _, p := range points {
-		if floats.Distance(p.y, from, 2) > floats.Distance(to, from, 2) {
-			to = p.y
-		}
-	}
+	from := points[z.IntN(len(points))].y
+	to := highest(points, 1, func(p point) float64 { return floats.Distance(p.y, from, 2) })[0].y
 	line, odd := difference(to, from), farthestFromNormal(points)
 	var chosen *mixture
 	for _, by := range []func(point) float64{

@@ -280,14 +280,10 @@ func (m *mixture) prepare() {
 	parts := m.parts
 	n, dim := len(parts), len(parts[0].mean)
 	m.allocate()
-	for k, c := range parts {
-		twin := slices.IndexFunc(parts[:k], func(other *component) bool {
-			return slices.Equal(other.mean, c.mean) && slices.EqualFunc(other.factor, c.factor, slices.Equal)
-		})
-		if twin < 0 {
-			twin = k
-		}
-		m.twins = append(m.twins, twin)
+	for _, c := range parts {
+		m.twins = append(m.twins, slices.IndexFunc(parts, func(other *component) bool {
+			return other == c || slices.Equal(other.mean, c.mean) && slices.EqualFunc(other.factor, c.factor, slices.Equal)
+		}))
 	}
 	m.logs = slices.Clone(m.weights)
 	tape.Logs(m.logs)

@@ -3,7 +3,6 @@ package posterior
 import (
 	"maps"
 	"math"
-	"runtime"
 	"slices"
 	"sync"
 	"time"
@@ -13,6 +12,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
+	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -199,12 +199,7 @@ func (w *openRound) compare() (rhat, ess map[string]float64) {
 	names := []string{"energy", "V"}
 	statistics := []func(draw) float64{func(d draw) float64 { return d.energy }, func(d draw) float64 { return d.v }}
 	disagreements := make([]float64, w.dim())
-	threads := min(runtime.GOMAXPROCS(0), w.dim())
-	concurrently(threads, func(thread int) {
-		for j := thread * w.dim() / threads; j < (thread+1)*w.dim()/threads; j++ {
-			disagreements[j] = disagreement(w.series(coordinate(j)))
-		}
-	})
+	parallel.For(w.dim(), func(j int) { disagreements[j] = disagreement(w.series(coordinate(j))) })
 	for _, j := range highest(subsample.Indices(w.dim()), maxCompared, func(j int) float64 { return disagreements[j] }) {
 		name := w.Names[j]
 		if slices.Contains(names, name) {
@@ -214,13 +209,8 @@ func (w *openRound) compare() (rhat, ess map[string]float64) {
 	}
 	rhat, ess = map[string]float64{}, map[string]float64{}
 	var merging sync.Mutex
-	concurrently(threads, func(thread int) {
-		from, to := thread*len(names)/threads, (thread+1)*len(names)/threads
-		var series [][][]float64
-		for _, statistic := range statistics[from:to] {
-			series = append(series, w.series(statistic))
-		}
-		ownRHat, ownESS := diagnostics.Compared(names[from:to], series)
+	parallel.For(len(names), func(i int) {
+		ownRHat, ownESS := diagnostics.Compared(names[i:i+1], [][][]float64{w.series(statistics[i])})
 		merging.Lock()
 		defer merging.Unlock()
 		maps.Copy(rhat, ownRHat)

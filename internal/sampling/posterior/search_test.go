@@ -42,22 +42,25 @@ func incomes(seed uint64) (energy Energy, logZ float64) {
 // Descents stall all along the narrow valley of a regression, which must not look like many minima. No mixture fits the others well.
 func TestSmallModelsMixWithFewEvaluations(t *testing.T) {
 	testlength.Slow(t)
-	check := func(energy Energy, dim int, logZ float64, seed uint64) {
+	check := func(energy Energy, dim int, logZ float64, seed uint64) *Result {
 		r := newRun(t.Context(), energy, dim, Options{Samples: 1000, Seed: seed})
 		got := finish(t, r)
 		wantLogZ(t, final(got), logZ)
-		if last := final(got); dim == 3 && last.ESS["x_0"] <= float64(last.Scans*last.Ladders)/2 {
-			t.Errorf("an ESS of %.0f in %d scans, as if every state were kept twice", last.ESS["x_0"], last.Scans)
-		}
 		if r.allGradients() > 50_000 || got.Ladders != Ladders {
 			t.Errorf("%d coordinates: %d evaluations on %d ladders, want at most 50,000 on %d", dim, r.allGradients(), got.Ladders, Ladders)
 		}
+		return got
 	}
 	for seed := range uint64(2) {
 		energy, logZ := incomes(seed)
-		check(energy, 3, logZ, seed)
+		if last := final(check(energy, 3, logZ, seed)); last.ESS["x_0"] <= float64(last.Scans*last.Ladders)/2 {
+			t.Errorf("an ESS of %.0f in %d scans, as if every state were kept twice", last.ESS["x_0"], last.Scans)
+		}
 	}
 	check(differenced(4, bananas), 4, 0, 1)
+	check(differenced(3, func(x []float64) float64 { // a sum is known, and one of its terms has a long tail
+		return x[0] + math.Exp(-x[0]) - logNormal(x[1], -math.Exp(x[0]/3), 0.02) - logNormal(x[2], math.Atan(x[0]), 0.05)
+	}), 3, 0, 1)
 	check(rowwise(5, func(x, gradient []float64) (energy float64) { // Cauchy's distribution
 		for j, v := range x {
 			energy, gradient[j] = energy+math.Log1p(v*v), 2*v/(1+v*v)

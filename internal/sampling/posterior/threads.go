@@ -47,16 +47,6 @@ func coresFor(operations int) int {
 	return max(1, min(runtime.GOMAXPROCS(0), operations/minThreadCost))
 }
 
-// concurrently calls f for 0 to n−1, each in a goroutine.
-func concurrently(n int, f func(i int)) {
-	var others sync.WaitGroup
-	for i := 1; i < n; i++ {
-		others.Go(func() { f(i) })
-	}
-	f(0)
-	others.Wait()
-}
-
 // threadsFor returns the number of threads that pay for so many evaluations.
 func (t *target) threadsFor(evaluations int) int {
 	return max(1, min(t.threads, int(float64(evaluations)*t.cost/minThreadCost)))
