@@ -164,8 +164,9 @@ func (w *openRound) slow(round *tempering.Round) bool {
 	if w.movesByValues() { // most of the calls are still to come, and the states so far are enough for a better fit
 		asked := max(1, w.ESS/MinESS, math.Pow(LogZError/w.LogZError, 2))
 		states, shortfall := float64(w.scans()*w.Ladders), w.shortfall(round)
-		if w.WithoutGradients { // a new measurement takes about maxFitted states, however long this one has become
-			shortfall = 1 + (shortfall-1)*states/maxFitted
+		if w.WithoutGradients { // a new measurement takes about maxFitted effective states, however long this one has become
+			rejected := min(round.Barrier, 0.5) // another fit may lower a higher rate, but seldom a lower one
+			shortfall = 1 + (shortfall-1)*states/maxFitted*(1-rejected)/(1+rejected)
 		}
 		return !w.tooManyModes && states >= maxFitted && shortfall > minShortfall*asked
 	}
