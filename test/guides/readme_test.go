@@ -52,7 +52,7 @@ func TestReadme(t *testing.T) {
 		}
 	}
 	write(t, dir, "page.py", strictWarnings+strings.Join(pythonOf(t, "../README.md"), "")+`
-assert abs(energy(torch.tensor(x[:3])).detach().numpy() - run.energy(x[:3])).max() < 1e-3
+assert abs(run.whole_energy(net)(torch.tensor(x[:3])).detach().numpy() - run.energy(x[:3])).max() < 1e-3
 assert torch.isfinite(loss)
 `)
 	t.Log(s.do(command{text: "python3 page.py", want: printed}))
