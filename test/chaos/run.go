@@ -25,6 +25,8 @@ type Experiment struct {
 	YAML   []byte
 	Digest string // of its last cut, in a run without faults
 	Dir    string // the folder of that run, which an export must equal; "" is not compared
+
+	earlier bool // an earlier revision made that run, so its models may have less metadata
 }
 
 // patience is how long an experiment may go without a step after all faults are over.

@@ -79,9 +79,10 @@ func TestReplicasOfTheLastRevisionServeNewCoordinators(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	earlier := undisturbed(t, before, text)
-	earlier.YAML = []byte(strings.Replace(text, "optimizer: {", "optimizer: {drift_horizon: 0, ", 1))
-	r := cluster.newRun([]Experiment{earlier}, t.Logf)
+	old := undisturbed(t, before, text)
+	old.earlier = true
+	old.YAML = []byte(strings.Replace(text, "optimizer: {", "optimizer: {drift_horizon: 0, ", 1))
+	r := cluster.newRun([]Experiment{old}, t.Logf)
 	defer r.leave()
 	if err := errors.Join(r.begin(t.Context()), r.finish(t.Context())); err != nil {
 		t.Fatalf("%v\n%s", err, cluster.Logs(30))
