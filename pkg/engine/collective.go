@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 
+	"gonum.org/v1/gonum/blas/gonum"
+
 	"github.com/kelvin-ebm/kelvin/internal/cluster/collective"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
@@ -20,6 +22,12 @@ type routed interface {
 	Expect(params int)
 	// PostTo is Post for the processes of some shards.
 	PostTo(key Key, data []byte, to []uint32)
+}
+
+// copying is a [routed] mesh that can send a slice from memory that it must not keep.
+type copying interface {
+	// CopyTo is PostTo for data that may change after the call.
+	CopyTo(key Key, data []byte, to []uint32)
 }
 
 // meshNetwork carries one collective of a call over the mesh; kinds has the kind of blob for each hop. It implements [collective.Network].
@@ -43,6 +51,17 @@ func (n meshNetwork) Send(k collective.Key, data []byte, to []uint32) {
 		r.PostTo(n.key(k), data, to)
 	} else {
 		n.mesh.Post(n.key(k), data)
+	}
+}
+
+// lentNetwork is a meshNetwork for slices that may change after they were sent.
+type lentNetwork struct{ meshNetwork }
+
+func (n lentNetwork) Send(k collective.Key, data []byte, to []uint32) {
+	if c, ok := n.mesh.(copying); ok {
+		c.CopyTo(n.key(k), data, to)
+	} else {
+		n.meshNetwork.Send(k, slices.Clone(data), to)
 	}
 }
 
@@ -95,18 +114,16 @@ func (p *shardGroup) scatterSums(plan *collective.Step, call uint64, parts [][]f
 	net := meshNetwork{p, [2]Kind{PartBlob, GradientBlob}, call}
 	_, direct := p.mesh.(routed)
 	stays := direct && net.leadOwnsAll(plan) // only this step reads the slices
+	var out collective.Network = net
+	if lent && !stays {
+		out = lentNetwork{net}
+	}
 	for _, source := range plan.Sources {
 		if !net.Holds(source.Shard) {
 			continue
 		}
 		sum := parts[(plan.Lead+source.Place)%len(p.places)]
-		plan.Reduce.Scatter(net, source.Shard, func(from, to int) []byte {
-			slice := sliceOf(sum, from, to, plan.Reduce.Size)
-			if lent && !stays {
-				slice = slices.Clone(slice)
-			}
-			return Bytes(slice)
-		})
+		plan.Reduce.Scatter(out, source.Shard, func(from, to int) []byte { return Bytes(sliceOf(sum, from, to, plan.Reduce.Size)) })
 	}
 }
 
@@ -218,14 +235,14 @@ func (p *shardGroup) broadcast(plan *collective.Step, theta, scores []float32) e
 		if to == len(theta) {
 			return Bytes(slices.Concat(theta[from:], scores))
 		}
-		return Bytes(slices.Clone(theta[from:to]))
+		return Bytes(theta[from:to])
 	}
 	switch divided, others := plan.Broadcast(p.group); {
 	case len(others) == 0:
 	case divided.Count == 0:
 		p.mesh.Post(p.leadKey(ThetaBlob), slice(0, len(theta)))
 	default:
-		divided.Scatter(p.thetaNetwork(), plan.At(p.group, 0), slice)
+		divided.Scatter(lentNetwork{p.thetaNetwork()}, plan.At(p.group, 0), slice)
 		return p.relay(plan, func([]byte) {}) // unless the mesh is routed, other shards of this process own slices
 	}
 	return nil
@@ -243,7 +260,7 @@ func (p *shardGroup) relay(plan *collective.Step, keep func(data []byte)) error 
 		if len(others) == 1 {
 			keep(terms[0])
 		} else {
-			divided.Publish(net, slice, slices.Clone(terms[0]), others) // the mesh may have only lent it
+			divided.Publish(lentNetwork{net}, slice, terms[0], others) // the mesh may have only lent it
 		}
 		return nil
 	})
@@ -290,11 +307,8 @@ func sliceOf(v []float32, from, to, size int) []float32 {
 	return v[from:to]
 }
 
-func addTo(sum, term []float32) {
-	for i, v := range term[:len(sum)] {
-		sum[i] += v
-	}
-}
+// addTo adds a term to a sum with vector instructions. A factor of 1 is exact, so the bits are those of a plain addition.
+func addTo(sum, term []float32) { gonum.Implementation{}.Saxpy(len(sum), 1, term, 1, sum, 1) }
 
 func divide(v []float32, by float32) {
 	if by == 1 {

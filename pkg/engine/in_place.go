@@ -10,7 +10,7 @@ import (
 )
 
 // XLA's arrays on the CPU are in the host's memory. Gradients are added there, and parameters are sent from there and received there: the
-// step of a wide network waits for every copy of them. Only the slices for other processes are copied, since the mesh keeps these.
+// step of a wide network waits for every copy of them. Only the slices for other processes are copied, by the mesh.
 
 // inPlace reports whether the host reads and writes the gradients and the parameters in the arrays of the device.
 func (l *learning) inPlace() bool { return l.theta.Device.Backend.Kind() == backend.CPU }

@@ -39,7 +39,7 @@ const (
 // Mesh exchanges the blobs of one generation between the shards of this replica and those of others. A blob between two local shards never
 // leaves the process. Blobs that others need for their next step are sent immediately. All other blobs, and those that are too large or get
 // lost, are sent on request. Replicas of one machine pass gradients, parameters and large blobs through [sharedMemory], and slices of large vectors take
-// direct connections, see [Mesh.postTo]. It implements [engine.Mesh] and is safe for concurrent use.
+// direct connections, see [Mesh.sendFar]. It implements [engine.Mesh] and is safe for concurrent use.
 type Mesh struct {
 	conn       *transport.Conn
 	blobs      *transport.BlobServer
@@ -268,7 +268,12 @@ func (m *Mesh) keep(key engine.Key, data []byte, others []string) (far []string,
 		m.abort(err)
 		return nil, false
 	}
-	return slices.DeleteFunc(slices.Clone(others), func(id string) bool { return slices.Contains(near, id) }), true
+	return without(others, near), true
+}
+
+// without returns the replicas that are not among some.
+func without(ids, some []string) []string {
+	return slices.DeleteFunc(slices.Clone(ids), func(id string) bool { return slices.Contains(some, id) })
 }
 
 // shares reports whether a blob takes the shared memory to replicas of this machine: a large one; the gradients and parameters of a small

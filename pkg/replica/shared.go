@@ -2,6 +2,7 @@ package replica
 
 import (
 	"bufio"
+	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -107,7 +109,7 @@ func openShared(server, subject, self string, noticed func(transport.Key, extent
 		s.root.Close()
 		return nil
 	}
-	if s.blobs, err = s.root.OpenFile(blobsOf(self), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600); err == nil {
+	if s.blobs, err = s.root.OpenFile(blobsOf(self), os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o600); err == nil {
 		err = makePipe(filepath.Join(s.dir, markOf(self)))
 	}
 	if err == nil { // open for writing too, so that reading does not end with the last sender
@@ -182,22 +184,25 @@ func (s *sharedMemory) has(replica string) bool { return s.pipe(replica) != nil 
 
 // put stores a blob that is not empty for those of the replicas that use the folder, and returns the ones that have got its notice.
 func (s *sharedMemory) put(key transport.Key, data []byte, replicas []string) (near []string) {
-	var notice []byte
+	if !slices.ContainsFunc(replicas, s.has) {
+		return nil
+	}
+	at, stored := s.store(key, data)
+	if !stored {
+		return nil
+	}
+	return s.notify(key, at, replicas)
+}
+
+// notify tells those of the replicas that use the folder where a blob is stored, and returns the ones that have got the notice.
+func (s *sharedMemory) notify(key transport.Key, at extent, replicas []string) (near []string) {
+	notice := make([]byte, 0, noticeBytes)
+	for _, word := range []uint64{uint64(key.Kind), key.Scan, uint64(key.Shard), uint64(key.Peer), uint64(at.offset), uint64(at.bytes), at.stamp} {
+		notice = binary.LittleEndian.AppendUint64(notice, word)
+	}
 	for _, id := range replicas {
 		pipe := s.pipe(id)
-		if pipe == nil {
-			continue
-		}
-		if notice == nil {
-			at, stored := s.store(key, data)
-			if !stored {
-				return nil
-			}
-			for _, word := range []uint64{uint64(key.Kind), key.Scan, uint64(key.Shard), uint64(key.Peer), uint64(at.offset), uint64(at.bytes), at.stamp} {
-				notice = binary.LittleEndian.AppendUint64(notice, word)
-			}
-		}
-		if pipe.SetWriteDeadline(time.Now().Add(meshGrace)) != nil { // a pipe holds the notices of many steps, but its replica may hang
+		if pipe == nil || pipe.SetWriteDeadline(time.Now().Add(meshGrace)) != nil { // a pipe holds the notices of many steps, but its replica may hang
 			continue
 		}
 		if _, err := pipe.Write(notice); err == nil {
@@ -232,6 +237,15 @@ func (s *sharedMemory) store(key transport.Key, data []byte) (at extent, stored 
 	}
 	s.posted[key] = at
 	return at, true
+}
+
+// source reads a blob of this replica back, for a request.
+func (s *sharedMemory) source(at extent) (transport.Source, error) {
+	data := make([]byte, at.bytes)
+	if _, err := s.blobs.ReadAt(data, at.offset); err != nil {
+		return transport.Source{}, fmt.Errorf("read a blob from %s: %w", s.dir, err)
+	}
+	return transport.Source{Offer: transport.Offer{Bytes: uint64(len(data)), Digest: sha256.Sum256(data)}, Content: bytes.NewReader(data)}, nil
 }
 
 // writeStamp writes a stamp after a blob of this replica.

@@ -157,3 +157,33 @@ func BenchmarkParameters(b *testing.B) {
 		})
 	}
 }
+
+// The engine overwrites a gradient after CopyTo. Replicas of the machine, requests and other machines must all get what it was before.
+func TestACopiedSliceOutlivesItsMemory(t *testing.T) {
+	all := apart(t, "near", "far", "lead")
+	lead := &groupMesh{Mesh: all["lead"].mesh}
+	if lead.shared == nil {
+		t.Skip("this machine has no " + sharedRoot)
+	}
+	if err := lead.shared.root.Remove(markOf("far")); err != nil { // as on another machine
+		t.Fatal(err)
+	}
+	want := bytes.Repeat([]byte{1}, 2*minSharedBytes)
+	for slice, to := range [][]uint32{{0}, {0, 1}, {0, 2}} {
+		key, lent := engine.Key{Shard: 2, Kind: engine.ThetaBlob, Scan: 1, To: uint32(slice)}, bytes.Clone(want)
+		lead.CopyTo(key, lent, to)
+		clear(lent)
+		if onHeap := all["lead"].blobs.Bytes(); onHeap != int64(slice*len(want)) {
+			t.Errorf("shards %v: %d bytes on the heap, want a copy only of slices that are not just for this machine's other replicas", to, onHeap)
+		}
+		for _, shard := range to {
+			if got, err := all[lead.holders[shard]].mesh.Pull(t.Context(), key); err != nil || !bytes.Equal(got, want) {
+				t.Errorf("shard %d of %v: %d bytes, %.1x…, %v, want %.1x…", shard, to, len(got), got, err, want)
+			}
+		}
+		request := transport.Pull{Subject: lead.exchange("lead"), Key: lead.wire(key), Max: transport.MaxBlob}
+		if got, err := all["near"].conn.Pull(t.Context(), request); err != nil || !bytes.Equal(got, want) {
+			t.Errorf("shards %v, on request: %d bytes, %.1x…, %v, want %.1x…", to, len(got), got, err, want)
+		}
+	}
+}

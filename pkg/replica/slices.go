@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/collective"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/timeline"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
 // groupMesh is the mesh as the trainer of one group gets it. Its further methods let the engine divide gradients and parameters among the
@@ -36,6 +37,11 @@ func (g *groupMesh) Computes(what string) (end func()) {
 // otherwise run only when the next computation is preempted, after up to 10 ms in which the receiver waits.
 func (g *groupMesh) sent(key engine.Key, bytes int, start time.Time) {
 	runtime.Gosched()
+	g.traceSend(key, bytes, start)
+}
+
+// traceSend adds the sending of a blob, which began at start, to the timeline.
+func (g *groupMesh) traceSend(key engine.Key, bytes int, start time.Time) {
 	if g.timeline != nil {
 		g.timeline.Add(g.track, timeline.Send, "send "+blobName(key), start, map[string]any{"blob": key.String(), "bytes": bytes})
 	}
@@ -78,6 +84,16 @@ func (g *groupMesh) PostTo(key engine.Key, data []byte, to []uint32) {
 	}
 }
 
+// CopyTo is PostTo for data that may change after the call.
+func (g *groupMesh) CopyTo(key engine.Key, data []byte, to []uint32) {
+	start := time.Now()
+	if g.shareOnly(key, data, to) {
+		g.traceSend(key, len(data), start)
+		return
+	}
+	g.PostTo(key, slices.Clone(data), to)
+}
+
 // Pull implements [engine.Mesh].
 func (g *groupMesh) Pull(ctx context.Context, key engine.Key) ([]byte, error) {
 	if g.holders[key.Shard] == g.self && g.group(key.Shard) == g.track { // this trainer has posted it
@@ -97,9 +113,7 @@ func (g *groupMesh) waitsFor(key engine.Key) (end func()) {
 	}
 }
 
-// postTo sends a slice to the replicas of some shards. A slice of a large vector takes the direct connection. Without one it is only
-// announced and then pulled, since the message server would drop a receiver to which all replicas push their gradients at once. It
-// reports whether the slice leaves this replica.
+// postTo sends a slice to the replicas of some shards. It reports whether the slice leaves this replica.
 func (m *Mesh) postTo(key engine.Key, data []byte, to []uint32) bool {
 	var others []string
 	for _, shard := range to {
@@ -110,7 +124,15 @@ func (m *Mesh) postTo(key engine.Key, data []byte, to []uint32) bool {
 	if !kept {
 		return false
 	}
-	wire, sender := m.wire(key), m.peers.Load().sender
+	m.sendFar(m.wire(key), data, far)
+	m.counts.sent(key.Kind, len(data), len(others))
+	return true
+}
+
+// sendFar sends a slice to replicas that do not get it through shared memory. A slice of a large vector takes the direct connection. Without
+// one it is only announced and then pulled, since the message server would drop a receiver to which all replicas push their gradients at once.
+func (m *Mesh) sendFar(wire transport.Key, data []byte, far []string) {
+	sender := m.peers.Load().sender
 	var pushed, announced []string
 	for _, id := range far {
 		switch {
@@ -123,6 +145,35 @@ func (m *Mesh) postTo(key engine.Key, data []byte, to []uint32) bool {
 	}
 	m.bring(wire, data, pushed)
 	m.bring(wire, nil, announced)
+}
+
+// shareOnly sends a slice whose receivers are all other replicas of this machine, and reports whether it has. Its only copy is then the one
+// in the shared memory, which also answers requests: a copy on the heap costs as much again, and page faults and collections on top.
+func (m *Mesh) shareOnly(key engine.Key, data []byte, to []uint32) bool {
+	var others []string
+	for _, shard := range to {
+		id := m.holders[shard]
+		if id == m.self || !m.shared.has(id) {
+			return false
+		}
+		others = append(others, id)
+	}
+	if m.ctx.Err() != nil || len(others) == 0 || !m.shares(key, len(data)) {
+		return false
+	}
+	wire := m.wire(key)
+	at, stored := m.shared.store(wire, data)
+	if !stored {
+		return false
+	}
+	others = m.others(others)
+	near := m.shared.notify(wire, at, others) // first, so that it is there when a request finds the blob
+	if err := m.blobs.PutSource(wire, func() (transport.Source, error) { return m.shared.source(at) }); err != nil {
+		m.abort(err)
+	}
+	if len(near) < len(others) {
+		m.sendFar(wire, slices.Clone(data), without(others, near))
+	}
 	m.counts.sent(key.Kind, len(data), len(others))
 	return true
 }
