@@ -54,6 +54,7 @@ type Fleet struct {
 	given   int // step of the last report that the caller received
 	queue   []engine.Report
 	passing passing
+	thetas  passedThetas
 	fault   error // ends the training when the queue is empty
 	facts   replica.Facts
 	sums    cuts.Explored            // of all groups
@@ -194,7 +195,7 @@ func (f *Fleet) advance() error {
 	if err := f.secure(); err != nil {
 		return err
 	}
-	marks := slices.Concat(f.marks, f.stops)
+	marks := slices.Concat(f.marks, f.stops, f.thetas.stops(f.at))
 	if f.at < f.given {
 		marks = append(marks, f.given)
 	}
@@ -203,17 +204,22 @@ func (f *Fleet) advance() error {
 		return fmt.Errorf("coordinator: the replicas are at step %d, the last, and gave no report of step %d", f.at, f.given+1)
 	}
 	start := f.now()
-	groups, err := f.all(replica.Command{Op: replica.Run, To: to, Records: records})
+	run := replica.Command{Op: replica.Run, To: to, Records: records, Thetas: f.thetas.between(max(f.at, f.given), to)}
+	groups, err := f.all(run)
+	took := f.now().Sub(start)
 	f.passing.keep(groups, records, to, f.now().Add(-f.took))
-	var fault *engine.NonFiniteError
-	if errors.As(err, &fault) {
+	fault, diverged := errors.AsType[*engine.NonFiniteError](err)
+	if err != nil && !diverged {
+		return err
+	}
+	if err := f.fetchThetas(run.Thetas, groups); err != nil {
+		return err
+	}
+	if diverged {
 		f.fault, f.queue = fault, f.fresh(groups)
 		return nil
 	}
-	if err != nil {
-		return err
-	}
-	f.measure(f.now().Sub(start), to-f.at)
+	f.measure(took, to-f.at)
 	f.at, f.idle = to, 0
 	if f.passing.facts == nil {
 		f.note(groups)

@@ -10,6 +10,9 @@ import (
 
 // Theta implements [engine.Learner].
 func (f *Fleet) Theta() ([]float32, error) {
+	if theta, passed := f.thetas.kept[f.given]; passed {
+		return slices.Clone(theta), nil
+	}
 	data, err := f.look(replica.Theta, nil)
 	if err != nil {
 		return nil, err

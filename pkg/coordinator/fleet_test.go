@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"math"
 	"os"
 	"sync"
 	"testing"
@@ -57,6 +58,7 @@ type scenario struct {
 	Hidden     []int  // nil: one layer of 8
 	Dies       string // the process that has a dying mesh
 	Facts      bool   // cuts have fittedFacts
+	NaNAt      int    // the step whose batch is not finite; 0 for none
 }
 
 func (s scenario) offer() replica.Offer {
@@ -103,6 +105,9 @@ func build(text []byte, _ string) (replica.Experiment, error) {
 		Positives: func(step int, into []float32) {
 			for i := range into {
 				into[i] = float32(rows[(step*len(into)+i)%len(rows)])
+			}
+			if step+1 == s.NaNAt {
+				into[0] = float32(math.NaN())
 			}
 		},
 	}

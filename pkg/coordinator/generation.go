@@ -186,6 +186,7 @@ func (f *Fleet) send(cmd replica.Command, to []string, failed func()) ([]replica
 	if cmd.Op == replica.Open {
 		f.leads = !slices.ContainsFunc(answers, func(a replica.Answer) bool { return !a.Leads })
 		f.passing.able = !slices.ContainsFunc(answers, func(a replica.Answer) bool { return !a.Records })
+		f.thetas.able = !slices.ContainsFunc(answers, func(a replica.Answer) bool { return !a.Thetas })
 		f.processes = processesOf(to, answers)
 	}
 	for i, a := range answers {
@@ -330,7 +331,7 @@ func (f *Fleet) placeShards() (ids []string, err error) {
 			return nil, err
 		}
 		f.generation, f.holders, f.queue = generation, holders, nil
-		f.tokens, f.passing = tokens, passing{}
+		f.tokens, f.passing, f.thetas.kept = tokens, passing{}, nil
 		if f.job != nil {
 			f.job.training.generation = generation
 		}

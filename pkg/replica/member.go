@@ -75,8 +75,8 @@ func (w *worker) restore(m *member, a *GroupAnswer, cut *checkpoint.Cut) error {
 	return m.side.Restore(theta, residual)
 }
 
-// run makes the steps of a command.
-func (w *worker) run(m *member, a *GroupAnswer, cmd Command) error {
+// run makes the steps of a command. It returns the parameters of [Command.Thetas], also with an error.
+func (w *worker) run(m *member, a *GroupAnswer, cmd Command) (thetas []byte, _ error) {
 	began := time.Now()
 	m.mesh.lastStep = cmd.To
 	for m.Step() < cmd.To {
@@ -89,7 +89,7 @@ func (w *worker) run(m *member, a *GroupAnswer, cmd Command) error {
 			err = cmp.Or(w.verify(), err)
 		}
 		if err != nil {
-			return err
+			return thetas, err
 		}
 		if m.Lead() {
 			a.Reports = append(a.Reports, report)
@@ -101,12 +101,19 @@ func (w *worker) run(m *member, a *GroupAnswer, cmd Command) error {
 		if m.Step() < cmd.To && slices.Contains(cmd.Records, m.Step()) {
 			m.record(a, time.Since(began))
 		}
+		if slices.Contains(cmd.Thetas, m.Step()) {
+			theta, err := m.look(Theta, nil)
+			if err != nil {
+				return thetas, err
+			}
+			thetas = append(thetas, theta...)
+		}
 	}
 	a.Facts = m.facts()
 	if slices.Contains(cmd.Records, cmd.To) {
 		m.resetPairs()
 	}
-	return nil
+	return thetas, nil
 }
 
 // record adds the facts of the current step to an answer, and starts the statistics of the next record.

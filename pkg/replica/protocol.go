@@ -94,6 +94,9 @@ type Command struct {
 	// Records has the steps of a Run, in order, after which the replica keeps the facts of its chains for [GroupAnswer.Recorded] and clears the
 	// statistics of the pairs, as Reset would. See [Answer.Records].
 	Records []int `cbor:",omitempty"`
+	// Thetas has the steps of a Run, in order, after which the lead of group 0 keeps what Theta would answer. These parameters are its bulk,
+	// [n, P] float32, with fewer rows if the Run fails. See [Answer.Thetas].
+	Thetas []int `cbor:",omitempty"`
 	// Files is for Cut and Restore: the coordinator can move the cut file by file. Earlier versions neither set nor read it, and move one blob.
 	Files bool `cbor:",omitempty"`
 	// Keep is the number of an earlier command whose blobs the coordinator is still pulling. Those of all others are released.
@@ -117,6 +120,8 @@ type Answer struct {
 	Leads  bool          `cbor:",omitempty"` // Open: see [Job]
 	// Records answers Open: the replica reads [Command.Records]. Earlier versions must stop at every record.
 	Records bool `cbor:",omitempty"`
+	// Thetas answers Open: the replica reads [Command.Thetas]. Earlier versions must stop wherever their parameters are wanted.
+	Thetas bool `cbor:",omitempty"`
 	// Process answers Open. It is equal for the replicas of one call of [Options.OnDevices], and "" for others.
 	Process string `cbor:",omitempty"`
 	// Warning answers Start and Restore with what slows the training down, since nobody may read the replica's own log.

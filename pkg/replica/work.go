@@ -268,7 +268,7 @@ func (w *worker) execute(mesh *Mesh, cmd Command) (Answer, error) {
 	var out Answer
 	switch cmd.Op {
 	case Open:
-		out = Answer{At: int(w.step.Swap(0)), Rows: w.exp.Rows, Leads: w.exp.Job != nil && w.exp.Job.Leads, Records: true, Process: w.processID()}
+		out = Answer{At: int(w.step.Swap(0)), Rows: w.exp.Rows, Leads: w.exp.Job != nil && w.exp.Job.Leads, Records: true, Thetas: true, Process: w.processID()}
 		if w.inJob {
 			out.At = 0 // no steps of the training
 		}
@@ -298,9 +298,9 @@ func (w *worker) execute(mesh *Mesh, cmd Command) (Answer, error) {
 		wait.Go(func() {
 			answers[i].Group = m.group
 			var data []byte
-			if data, errs[i] = do(m, &answers[i]); data != nil && errs[i] == nil {
+			if data, errs[i] = do(m, &answers[i]); data != nil && (errs[i] == nil || cmd.Op == Run) { // a Run reports the steps before its failure
 				answers[i].Bulk = true
-				errs[i] = w.blobs.Put(BulkKey(mesh.generation, cmd.Seq, m.group), data)
+				errs[i] = cmp.Or(errs[i], w.blobs.Put(BulkKey(mesh.generation, cmd.Seq, m.group), data))
 			}
 			if errs[i] != nil && cmd.Op.collective() {
 				mesh.abort(errAborted) // other groups may wait for this one, and the answer needs all groups
@@ -390,7 +390,7 @@ func (w *worker) action(mesh *Mesh, cmd Command) (func(m *member, a *GroupAnswer
 		groups, err := w.pullCuts(mesh, cmd, from)
 		return func(m *member, a *GroupAnswer) ([]byte, error) { return nil, w.restore(m, a, groups[m.group]) }, err
 	case Run:
-		return func(m *member, a *GroupAnswer) ([]byte, error) { return nil, w.run(m, a, cmd) }, nil
+		return func(m *member, a *GroupAnswer) ([]byte, error) { return w.run(m, a, cmd) }, nil
 	case Reset:
 		return func(m *member, _ *GroupAnswer) ([]byte, error) {
 			m.resetPairs()

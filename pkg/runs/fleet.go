@@ -19,6 +19,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/training"
@@ -291,7 +292,7 @@ func (r *run) open(ctx context.Context) (err error) {
 	if err != nil {
 		return errors.Join(err, r.backend.Close())
 	}
-	f.StopAt(r.past)
+	f.KeepThetaAt(r.past, models.NumParams(r.parts.Network))
 	r.trainer = f
 	if r.opts.Replicas > 1 {
 		r.replicas = &replicaTable{layout: r.parts.Layout(), scans: max(1, r.parts.Config.Tempering.Scans)}

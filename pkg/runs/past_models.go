@@ -51,7 +51,7 @@ func (r *run) prunePast() error {
 	return r.folder.removeSteps(pastModels, func(step int) bool { return !slices.Contains(kept, step) })
 }
 
-// keepPast saves the weights if they are due. It is called before each such step: replicas stop there.
+// keepPast saves the weights if they are due. It is called before each step.
 func (r *run) keepPast() error {
 	step := r.trainer.Step()
 	if !slices.Contains(r.past, step) {

@@ -290,12 +290,8 @@ func (r *run) train(ctx context.Context) (summary *Summary, err error) {
 	if err := r.prunePast(); err != nil {
 		return nil, err
 	}
-	r.loop.Ready = func() error {
-		if err := r.interrupted(ctx); err != nil {
-			return err
-		}
-		return r.borrow(r.keepPast)
-	}
+	r.loop.Ready = func() error { return r.interrupted(ctx) }
+	r.loop.KeepPast = func() error { return r.borrow(r.keepPast) }
 	if err := r.loop.Run(ctx); err != nil {
 		if ctx.Err() != nil && backend.Abandoned(err) {
 			return nil, r.saved()

@@ -45,6 +45,8 @@ type Hooks struct {
 	// Ready is called before each step when the learner is at the step of its last report, so that it can answer requests, be saved and be
 	// stopped.
 	Ready func() error
+	// KeepPast is called before each step, after Ready, and also if replicas are ahead. It stores the weights of steps that are due.
+	KeepPast func() error
 	// Made is called after every step, with the time that it took.
 	Made func(report engine.Report, took time.Duration)
 	// HeldOut evaluates the model on the held-out rows, when this is [evaluation.Due]. Its error is reported, and does not end the
@@ -129,6 +131,11 @@ func (l *Loop) Run(ctx context.Context) error {
 	for l.Learner.Step() < l.Steps && l.Stopped() == "" {
 		if l.Ready != nil && progress.Settled(l.Learner) {
 			if err := l.Ready(); err != nil {
+				return err
+			}
+		}
+		if l.KeepPast != nil {
+			if err := l.KeepPast(); err != nil {
 				return err
 			}
 		}

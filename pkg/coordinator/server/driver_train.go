@@ -28,11 +28,9 @@ func (d *driver) train(fleet *coordinator.Fleet) (made string, err error) {
 	loop.Hooks = training.Hooks{
 		Ready: func() error {
 			d.showEvaluation(nil) // a user has gone back to an earlier cut
-			if err := d.answer(fleet); err != nil {
-				return err
-			}
-			return past.keep()
+			return d.answer(fleet)
 		},
+		KeepPast: past.keep,
 		Made: func(report engine.Report, took time.Duration) {
 			d.note(fleet, &report, took)
 			camera.Show(d.page, fleet)

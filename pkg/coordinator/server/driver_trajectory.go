@@ -22,7 +22,7 @@ func pastModelPart(step int) string {
 	return fmt.Sprintf("%s%08d.safetensors", coordinator.TrajectoryPart, step)
 }
 
-// pastModels chooses the steps whose models are kept, and makes the replicas stop there. A training that began without them keeps none,
+// pastModels chooses the steps whose models are kept. A training that began without them keeps none,
 // since a ladder needs the early ones.
 func (d *driver) pastModels(fleet *coordinator.Fleet) (*pastModels, error) {
 	p := &pastModels{store: d.store, fleet: fleet}
@@ -36,7 +36,7 @@ func (d *driver) pastModels(fleet *coordinator.Fleet) (*pastModels, error) {
 		return nil, err
 	}
 	p.steps = trajectory.Steps(d.outline.Steps, len(theta), limit)
-	fleet.StopAt(p.steps)
+	fleet.KeepThetaAt(p.steps, len(theta))
 	return p, nil
 }
 
@@ -55,9 +55,19 @@ func (d *driver) paramsBytes() uint64 {
 
 // keep attaches the current model to the next checkpoints if it is due.
 func (p *pastModels) keep() error {
-	if !slices.Contains(p.steps, p.fleet.Step()) {
+	if slices.Contains(p.steps, p.fleet.Step()) {
+		if err := p.attach(); err != nil {
+			return err
+		}
+	}
+	if p.unsaved <= trajectory.ClusterBytes || !p.fleet.Settled() {
 		return nil
 	}
+	p.unsaved = 0
+	return p.fleet.Save()
+}
+
+func (p *pastModels) attach() error {
 	theta, err := p.fleet.Theta()
 	if err != nil {
 		return err
@@ -68,9 +78,5 @@ func (p *pastModels) keep() error {
 	}
 	p.store.Attach(pastModelPart(p.fleet.Step()), data)
 	p.unsaved += len(data)
-	if p.unsaved <= trajectory.ClusterBytes {
-		return nil
-	}
-	p.unsaved = 0
-	return p.fleet.Save()
+	return nil
 }
