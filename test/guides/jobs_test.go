@@ -32,6 +32,9 @@ func TestGuidesByJob(t *testing.T) {
 				if strings.HasPrefix(text, "coordinator train photos/") { // the reader's own
 					text += " --set train.steps=24 --set data.resize=8,8"
 				}
+				if text == "coordinator train digits/transformer.yaml" { // minutes, and only its files are checked
+					text += " --set train.steps=50"
+				}
 				output := s.do(command{c.line, text, c.want})
 				t.Logf("line %d: $ %s\n%s", c.line, text, output)
 				if strings.Contains(text, "--labels odd") { // as good as the isolation forest of the page
