@@ -1,9 +1,13 @@
+import gc
 import json
 import os
 import stat
 import sys
 
 import pytest
+
+# PyTorch and JAX keep millions of objects, which the default of 700 allocations makes the collector visit again and again.
+gc.set_threshold(100_000)
 
 
 class Program:
