@@ -64,7 +64,7 @@ func poolReplica() {
 }
 
 // heavyScripts matches the scripts that start clusters, or train or sample many times.
-var heavyScripts = regexp.MustCompile(`^(cluster-.*|column-kinds|noise|run|run-signals|sample-model|sample-posterior|session|shards)\.txtar$`)
+var heavyScripts = regexp.MustCompile(`^(cluster-.*|column-kinds|gaps|noise|run|run-signals|sample-model|sample-posterior|session|shards)\.txtar$`)
 
 func TestScripts(t *testing.T)      { runScripts(t, false) }
 func TestHeavyScripts(t *testing.T) { runScripts(t, true) }
