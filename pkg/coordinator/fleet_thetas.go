@@ -14,7 +14,7 @@ const maxThetaBytes = 8 << 20
 type passedThetas struct {
 	able   bool              // all replicas of the generation can keep them
 	wanted []int             // steps, in order
-	params int               // length of each
+	params int               // length of each, which limits their number in a Run
 	kept   map[int][]float32 // of the last Run, by step
 }
 
@@ -57,12 +57,13 @@ func (f *Fleet) fetchThetas(steps []int, groups []replica.GroupAnswer) error {
 	if err != nil {
 		return err
 	}
+	made, _ := slices.BinarySearch(steps, f.at+len(groups[0].Reports)+1) // fewer than all after a failure
 	all, err := replica.Numbers[float32](data)
-	if err != nil || len(all)%p.params != 0 || len(all) > len(steps)*p.params {
-		return fmt.Errorf("coordinator: parameters of the steps %v: %d bytes, want %d for each", steps, len(data), 4*p.params)
+	if err != nil || made == 0 || len(all)%made != 0 {
+		return fmt.Errorf("coordinator: parameters of the steps %v: %d bytes, want as many float32 for each", steps[:made], len(data))
 	}
-	for i := range len(all) / p.params {
-		p.kept[steps[i]] = all[i*p.params : (i+1)*p.params]
+	for i, step := range steps[:made] {
+		p.kept[step] = all[i*len(all)/made : (i+1)*len(all)/made]
 	}
 	return nil
 }

@@ -67,6 +67,7 @@ func (p *pastModels) keep() error {
 	return p.fleet.Save()
 }
 
+// attach adds the model of the current step to the next checkpoints.
 func (p *pastModels) attach() error {
 	theta, err := p.fleet.Theta()
 	if err != nil {
