@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import inspect
 import json
 import math
@@ -198,7 +199,10 @@ def sample(
     """
     options = dict(locals())
     if dim is None:
-        return _sample_model(**options)
+        try:
+            return _sample_model(**options)
+        finally:
+            gc.collect()  # dead traces hold JAX's float64 views of the user's arrays, which would break their next call in float32
     if _pymc.is_model(energy):
         raise TypeError(f"dim: {dim!r}, but a PyMC model has its own: leave dim out")
     _check_calls(energy, gradient, pool, max_calls, replicas)

@@ -1,5 +1,6 @@
 """Discrete and circular sites of NumPyro, models of PyMC, and what ArviZ gets of both."""
 
+import gc
 import math
 import pickle
 
@@ -97,8 +98,10 @@ def check_leave_one_out(data, y):
     np.testing.assert_array_equal(data.observed_data["y"], y)
 
 
-def test_arviz_gets_the_data_and_the_plates_of_a_numpyro_model():
+def test_arviz_gets_the_data_and_the_plates_of_a_numpyro_model(request):
     numpyro = pytest.importorskip("numpyro")
+    gc.disable()  # the call in float32 below must not depend on when the collector happens to run
+    request.addfinalizer(gc.enable)
     D, y = numpyro.distributions, np.array([1.2, 0.4, 2.1, 1.7, 0.9, -0.2, 1.1, 1.5])
     now, ones = {"y": y}, np.ones(8)
 
