@@ -170,7 +170,8 @@ func (f *Fleet) TrainStep() (engine.Report, error) {
 }
 
 // Settled reports whether the replicas are at the step of the last report. This is necessary for Cut, Theta and all other methods that ask
-// the replicas. It is true at every multiple of the steps in Config.Every, except those of Config.Passes.
+// the replicas. It is true at every multiple of the steps in Config.Every, except those of Config.Passes. Theta also answers at the steps
+// of [Fleet.KeepThetaAt].
 func (f *Fleet) Settled() bool { return len(f.queue) == 0 }
 
 // StopAt makes the replicas stop at these steps too, so that the Fleet is settled there. It replaces the steps of an earlier call.
