@@ -20,7 +20,8 @@ func TestGPUGuide(t *testing.T) {
 	for _, c := range readPage(t, "gpu.md") {
 		want := "xla:cuda"
 		if strings.Contains(c.text, "--replicas 8") { // which share the processors here
-			c.text, want = manual.Bare(c.text)+" --set train.steps=20", "6 on GPU 6, 7 on GPU 7"
+			const short = " --set train.steps=20 --set evaluate.scans=20 --set evaluate.measure=20"
+			c.text, want = manual.Bare(c.text)+short, "6 on GPU 6, 7 on GPU 7"
 		}
 		output := s.do(c)
 		if t.Logf("line %d: $ %s\n%s", c.line, c.text, output); !strings.Contains(output, want) || strings.Contains(output, "not xla:cuda") {
