@@ -78,26 +78,12 @@ func (t *Trainer) beginNextStep(scan uint64, step int, live []int32, local Resul
 func (t *Trainer) localSwaps(scan uint64, live []int32, local Result) ([]int32, error) {
 	defer t.computes("local swaps")()
 	var err error
-	if t.preview == nil {
-		if t.preview, err = t.newEnsemble(); err != nil {
-			return nil, err
-		}
-	}
-	if err := t.preview.SetLadder(t.ensemble.Ladder()); err != nil {
-		return nil, err
-	}
-	if err := t.preview.SetWindow(t.ensemble.Window()); err != nil {
-		return nil, err
-	}
-	if err := t.preview.Restore(t.ensemble.Snapshot()); err != nil {
-		return nil, err
-	}
 	var swept tempering.Swept
 	if t.cfg.Spec.noisy() != nil {
 		down, up := works(local, t.Chains())
-		swept, err = t.preview.SweepRatios(scan, nil, down, up)
+		swept, err = t.ensemble.Clone().SweepRatios(scan, nil, down, up)
 	} else {
-		swept, err = t.preview.Sweep(scan, live, local.V)
+		swept, err = t.ensemble.Clone().Sweep(scan, live, local.V)
 	}
 	return swept.Perm, err
 }

@@ -138,11 +138,12 @@ func gather[T any](at []position, parts [][]T, width int) []T {
 // rungMeans returns the means of v [rungs·ladders] over the ladders.
 func rungMeans(v []float64, rungs int) []float64 {
 	means, ladders := make([]float64, rungs), len(v)/rungs
-	for i, x := range v {
-		means[i/ladders] += x
-	}
 	for k := range means {
-		means[k] /= float64(ladders)
+		sum := 0.0
+		for _, x := range v[k*ladders:][:ladders] {
+			sum += x
+		}
+		means[k] = sum / float64(ladders)
 	}
 	return means
 }

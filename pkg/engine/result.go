@@ -89,12 +89,21 @@ func (g *group) result(found []explore.Found) (r Result) {
 		return r
 	}
 	for i, f := range found {
-		for row := range g.places[i].Rows() { // one for each rung, or for each row
-			accept[i] = append(accept[i], f.Accept[row*len(f.Accept)/g.places[i].Rows()])
-		}
+		accept[i] = repeatEach(f.Accept, g.places[i].Rows()/len(f.Accept)) // a shard has one for each rung, or for each row
 	}
 	r.Accept = rungMeans(gather(g.at, accept, 1), g.spec.Rungs)
 	return r
+}
+
+// repeatEach returns each of the values n times in a row.
+func repeatEach(values []float64, n int) []float64 {
+	out := make([]float64, 0, n*len(values))
+	for _, v := range values {
+		for range n {
+			out = append(out, v)
+		}
+	}
+	return out
 }
 
 // Programs stores compiled programs, so that trainers can share them; see [programs.Cache].

@@ -72,17 +72,23 @@ func (p *shardGroup) keyTo(kind Kind, from, to int) Key {
 
 func (p *shardGroup) leadKey(kind Kind) Key { return p.key(kind, p.layout.Lead()) }
 
-// each calls f for every local shard, in parallel.
+// each calls f for every local shard, in parallel. The last one uses the caller's goroutine, so that a replica with one shard does not grow
+// a new stack for every program that it runs.
 func (p *shardGroup) each(f func(i int) error) error {
 	errs := make([]error, len(p.places))
+	call := func(i int) {
+		if err := f(i); err != nil {
+			errs[i] = fmt.Errorf("shard %d: %w", p.places[i].ID, err)
+		}
+	}
 	var wait sync.WaitGroup
 	for i, held := range p.held {
-		if held {
-			wait.Go(func() {
-				if err := f(i); err != nil {
-					errs[i] = fmt.Errorf("shard %d: %w", p.places[i].ID, err)
-				}
-			})
+		switch {
+		case !held:
+		case slices.Contains(p.held[i+1:], true):
+			wait.Go(func() { call(i) })
+		default:
+			call(i)
 		}
 	}
 	wait.Wait()

@@ -84,7 +84,6 @@ type Trainer struct {
 	cfg      TrainerConfig
 	group    *group
 	ensemble *tempering.Ensemble // nil for one rung
-	preview  *tempering.Ensemble // see localSwaps; nil until then
 	buffer   *buffer.Buffer      // nil if every scan starts from the data
 	adapting adapting
 	moves    correlations // correlations of V before and after exploration

@@ -85,16 +85,37 @@ func NewEnsemble(s Settings) (*Ensemble, error) {
 	}
 	e := &Ensemble{
 		settings: s, betas: s.Ladder.Betas(), rungs: k, columns: m, window: uint64(max(s.Window, 1)),
-		windowed: s.Schedule == "windowed", tossed: s.Schedule == "seo", turns: [2]turn{newTurn(m), newTurn(m)},
-		live: make([]int32, m), seen: make([]bool, m), lower: make([]float64, m), upper: make([]float64, m),
-		alphas: make([]float64, m), draws: make([]float64, m), masks: make([]int32, m), warming: make([]bool, m),
+		windowed: s.Schedule == "windowed", tossed: s.Schedule == "seo",
+		live: make([]int32, m), ladders: make([]uint32, m),
 	}
-	e.ladders = make([]uint32, m)
+	e.allocateScratch()
 	for c := range e.live {
 		e.live[c], e.ladders[c] = int32(c), s.Offset+uint32(c)
 	}
 	e.take(newState(k, m))
 	return e, nil
+}
+
+// allocateScratch makes the buffers that a sweep overwrites.
+func (e *Ensemble) allocateScratch() {
+	m := e.columns
+	e.turns = [2]turn{newTurn(m), newTurn(m)}
+	e.seen = make([]bool, m)
+	e.lower = make([]float64, m)
+	e.upper = make([]float64, m)
+	e.alphas = make([]float64, m)
+	e.draws = make([]float64, m)
+	e.masks = make([]int32, m)
+	e.warming = make([]bool, m)
+}
+
+// Clone returns an independent ensemble with the same ladder, window and state, which decides the same swaps from the same energies.
+func (e *Ensemble) Clone() *Ensemble {
+	clone := *e
+	clone.state = e.state.clone()
+	clone.walkers = slices.Clone(e.walkers)
+	clone.allocateScratch()
+	return &clone
 }
 
 // NumRungs is K, NumColumns is M.

@@ -83,9 +83,17 @@ func TestEnsembleStateMachine(t *testing.T) {
 			"sweep": func(t *rapid.T) {
 				live := some.Draw(t, "live")
 				v := rapid.SliceOfN(energy, rungs*len(live), rungs*len(live)).Draw(t, "v")
+				clone := e.Clone() // the twin shows that its sweep leaves e as it is
+				ofClone, err := clone.Sweep(scan, live, v)
+				if err != nil {
+					t.Fatal(err)
+				}
 				swept, err := e.Sweep(scan, live, v)
 				if err != nil {
 					t.Fatal(err)
+				}
+				if !slices.Equal(ofClone.Perm, swept.Perm) || !equalStates(clone.Snapshot(), e.Snapshot()) {
+					t.Fatalf("a clone swaps to %v, want %v and the same state", ofClone.Perm, swept.Perm)
 				}
 				if _, err := twin.Sweep(scan, live, v); err != nil {
 					t.Fatal(err)
