@@ -9,9 +9,16 @@ import (
 
 // For calls f once for each of 0 to n − 1, in any order, and returns when all calls have.
 func For(n int, f func(i int)) {
+	workers := min(n, runtime.GOMAXPROCS(0))
+	if workers == 1 {
+		for i := range n {
+			f(i)
+		}
+		return
+	}
 	var group sync.WaitGroup
 	var taken atomic.Int64
-	for range min(n, runtime.GOMAXPROCS(0)) {
+	for range workers {
 		group.Go(func() {
 			for i := int(taken.Add(1)) - 1; i < n; i = int(taken.Add(1)) - 1 {
 				f(i)
