@@ -1,4 +1,6 @@
+import functools
 import gc
+import importlib.util
 import json
 import os
 import stat
@@ -8,6 +10,18 @@ import pytest
 
 # PyTorch and JAX keep millions of objects, which the default of 700 allocations makes the collector visit again and again.
 gc.set_threshold(100_000)
+
+
+@pytest.fixture(scope="session", autouse=True)
+def one_onnx_registry():
+    """Lets all exports share PyTorch's table of ONNX functions. It otherwise parses their sources for every export, which is more than half
+    of the time of a small one. Only a custom_translation_table would change the table (export_compat in torch.onnx), and Kelvin has none."""
+    with pytest.MonkeyPatch.context() as patch:
+        if "torch" in sys.modules and importlib.util.find_spec("onnxscript"):
+            from torch.onnx._internal.exporter._registration import ONNXRegistry
+
+            patch.setattr(ONNXRegistry, "from_torchlib", staticmethod(functools.cache(ONNXRegistry.from_torchlib)))
+        yield
 
 
 class Program:
