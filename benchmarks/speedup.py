@@ -1,10 +1,12 @@
 """Does a second core make a job faster? Times a job on a cluster with one replica on one core, and with two replicas on two cores.
 
-    python3 benchmarks/speedup.py [--rounds 3] [--scale 1] [mlp noise cnn]
+    python3 benchmarks/speedup.py [--rounds 3] [--scale 1] [--ceiling] [mlp noise cnn]
 
 The control is two independent jobs at the same time, each with one replica on its own core: twice their rate is what this machine
 gives for perfect scaling. The share is the speed-up over that of the control, and a median of the rounds. It does not depend on the
 time of one job alone, which is measured once. The step leaves out compilation; the job is the time from `submit` to its results.
+With --ceiling, two independent jobs with half the batch and half the ladders each take the place of the two replicas. They exchange
+nothing and never wait for each other, so their share shows what the smaller batches alone cost.
 The benchmark needs Linux, two idle cores, which the coordinator shares, NumPy, and `make build`.
 """
 
@@ -31,14 +33,16 @@ import numpy as np
 PROGRAM = pathlib.Path(os.environ.get("KELVIN_PROGRAM", pathlib.Path(__file__).resolve().parents[1] / "bin" / "coordinator"))
 PHASES = ("step", "evaluation", "job")
 COMPILING_STEPS = 3  # the longest steps, which include compilations
+BATCH = 128  # rows; this and the ladders of the cases are the defaults
 POLL_SECONDS = 0.1
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
 class Case(NamedTuple):
-    """An experiment with its numbers of steps, and of the evaluation's adapting and measured scans."""
+    """An experiment with its numbers of ladders and steps, and of the evaluation's adapting and measured scans."""
 
     keys: str
+    chains: int
     steps: int
     scans: int
     measure: int
@@ -46,9 +50,9 @@ class Case(NamedTuple):
 
 
 CASES = {
-    "mlp": Case("model: {kind: mlp, hidden: [128, 128]}", 800, 50, 200, 500),  # 10 numbers on a ladder of temperatures
-    "noise": Case("tempering: {path: noise}", 200, 50, 500, 128),  # 14 × 14 pixels, as in examples/mnist.yaml
-    "cnn": Case("model: {kind: conv, channels: [8, 16]}", 20, 4, 8, 256),  # 12 × 12 pixels on a ladder of temperatures
+    "mlp": Case("model: {kind: mlp, hidden: [128, 128]}", 128, 800, 50, 200, 500),  # 10 numbers on a ladder of temperatures
+    "noise": Case("tempering: {path: noise}", 16, 200, 50, 500, 128),  # 14 × 14 pixels, as in examples/mnist.yaml
+    "cnn": Case("model: {kind: conv, channels: [8, 16]}", 128, 20, 4, 8, 256),  # 12 × 12 pixels on a ladder of temperatures
 }
 
 
@@ -122,14 +126,19 @@ def cluster() -> Iterator[Cluster]:
         yield Cluster(pathlib.Path(folder), stack)
 
 
-def timed(experiment: pathlib.Path, cores: list[int], args: argparse.Namespace) -> dict[str, float]:
-    """Returns the seconds of a step, of the evaluation and of the whole job, with one replica and one shard for each core."""
+def timed(experiment: pathlib.Path, cores: list[int], args: argparse.Namespace, divisor: int = 1) -> dict[str, float]:
+    """Returns the seconds of a step, of the evaluation and of the whole job, with one replica and one shard for each core.
+
+    The batch and the ladders are divided by divisor.
+    """
     case = CASES[experiment.stem]
     steps = max(2 * COMPILING_STEPS, int(case.steps * args.scale))
     keys = {
         "train.steps": steps,
         "train.frames": 0,
         "train.log_every": 1,
+        "train.batch": BATCH // divisor,
+        "tempering.chains": case.chains // divisor,
         "tempering.split": len(cores),
         "evaluate.scans": max(2, int(case.scans * args.scale)),
         "evaluate.measure": max(4, int(case.measure * args.scale)),
@@ -156,29 +165,38 @@ def timed(experiment: pathlib.Path, cores: list[int], args: argparse.Namespace) 
     return {"step": float(usual.mean()), "evaluation": ended - trained, "job": ended - submitted}
 
 
+def side_by_side(experiment: pathlib.Path, cores: list[int], args: argparse.Namespace, divisor: int = 1) -> dict[str, float]:
+    """Returns the mean of the results of timed for independent jobs that run at the same time, one on each core."""
+    with ThreadPoolExecutor(len(cores)) as pool:
+        jobs = list(pool.map(lambda core: timed(experiment, [core], args, divisor), cores))
+    return {phase: statistics.mean(times[phase] for times in jobs) for phase in PHASES}
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("cases", nargs="*", default=list(CASES))
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--scale", type=float, default=1, help="factor of the steps and the scans")
     parser.add_argument("--steps-only", action="store_true", help="do not wait for the evaluation")
+    parser.add_argument("--ceiling", action="store_true", help="time two independent halves of a step instead of two replicas")
     parser.add_argument("--traces", type=lambda text: pathlib.Path(text).resolve(), help="folder for the timelines of the replicas")
     args = parser.parse_args()
+    args.steps_only |= args.ceiling  # an evaluation does not shrink with the batch
     cores = sorted(os.sched_getaffinity(0))[:2]
     phases = PHASES[:1] if args.steps_only else PHASES
     rounds: dict[str, list[tuple[dict[str, float], ...]]] = {name: [] for name in args.cases}
-    with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(2) as pool:
+    with tempfile.TemporaryDirectory() as folder:
         write_experiments(pathlib.Path(folder))
         for _ in range(args.rounds):
             for name in args.cases:
                 experiment = pathlib.Path(folder, f"{name}.yaml")
                 one = rounds[name][0][0] if rounds[name] else timed(experiment, cores[:1], args)
-                both = list(pool.map(lambda core: timed(experiment, [core], args), cores))
-                control = {phase: statistics.mean(times[phase] for times in both) for phase in phases}
-                two = timed(experiment, cores, args)
+                control = side_by_side(experiment, cores, args)
+                two = side_by_side(experiment, cores, args, divisor=2) if args.ceiling else timed(experiment, cores, args)
                 rounds[name].append((one, control, two))
                 print(name, *(f"{p} {one[p]:.4g}, {control[p]:.4g}, {two[p]:.4g} s;" for p in phases), file=sys.stderr, flush=True)
-    print("| job | phase | one replica, s | two replicas, s | speed-up | of the control | share |\n|---|---|---|---|---|---|---|")
+    compared = "two halves" if args.ceiling else "two replicas"
+    print(f"| job | phase | one replica, s | {compared}, s | speed-up | of the control | share |\n|---|---|---|---|---|---|---|")
     for name, results in rounds.items():
         for p in phases:
             table = [(one[p], two[p], one[p] / two[p], 2 * one[p] / control[p], control[p] / two[p] / 2) for one, control, two in results]
