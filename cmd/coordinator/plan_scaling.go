@@ -27,7 +27,7 @@ func (p *planned) scalingLines(w io.Writer) {
 		basis = "timed for such a machine in each replica"
 	}
 	if n := len(p.Replicas); s.Step > 0 {
-		fmt.Fprintf(w, "a step on %d %s in %s: ~%s ms", n, plural(n, "GPU"), s.Precision, twoDigits(1000*s.Step))
+		fmt.Fprintf(w, "the mean step on %d %s in %s: ~%s ms", n, plural(n, "GPU"), s.Precision, twoDigits(1000*s.Step))
 		if n > 1 {
 			fmt.Fprintf(w, ", efficiency ~%s %%, with NVLink between eight", twoDigits(100*s.Speedup/float64(n)))
 		}

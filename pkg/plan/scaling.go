@@ -19,7 +19,7 @@ type Scaling struct {
 	// checks on held-out rows, and the gradient unless all shards compute it. Messages come in addition.
 	Serial  float64 `json:"serial"`
 	Speedup float64 `json:"speedup"` // of the training
-	// Step is the seconds of a training step on GPUs, with eight in a machine, and Precision that of its products; both are zero on CPUs.
+	// Step is the mean seconds of a training step on GPUs, with eight in a machine, and Precision that of its products; both are zero on CPUs.
 	Step      float64 `json:"step,omitempty"`
 	Precision string  `json:"precision,omitempty"`
 	// Evaluation is the largest speed-up of the evaluation's chains, whose shards send only records; 0 if it has none.
@@ -153,8 +153,32 @@ func (e Experiment) wayOut(on, group stepCost, replicas int) string {
 	}, func(a, b cause) int { return cmp.Compare(a.seconds, b.seconds) }).text
 }
 
-// groupCost returns the cost of a step of one group on one replica. Measured seconds are divided among the parts in the proportions of the counts.
+// groupCost returns the mean cost of a step of one group on one replica. Steps of score matching have no chains, so more of them is serial.
+// Measured seconds are divided among the parts in the proportions of the counts.
 func (e Experiment) groupCost(measured *Work) stepCost {
+	j, c := e.Job, e.fullStepCost(measured)
+	if j.MatchingSteps == 0 {
+		return c
+	}
+	later := float64(j.Steps-j.MatchingSteps) * (j.TimedGradients + j.LearningGradients)
+	gradient := e.secondsOfGradient() * max(0, j.TrainingGradients-later) / float64(j.MatchingSteps)
+	optimizer := e.optimizerSeconds()
+	if measured != nil {
+		factor := measured.Matching / (gradient + optimizer)
+		gradient *= factor
+		optimizer *= factor
+	}
+	matching := float64(j.MatchingSteps) / float64(j.Steps)
+	c.gradient += matching * (gradient - c.gradient)
+	c.optimizer += matching * (optimizer - c.optimizer)
+	c.chains *= 1 - matching
+	c.minChains *= 1 - matching
+	c.sweep *= 1 - matching
+	return c
+}
+
+// fullStepCost is [Experiment.groupCost] for the steps after those of score matching.
+func (e Experiment) fullStepCost(measured *Work) stepCost {
 	j, each := e.Job, e.secondsOfGradient()
 	c := stepCost{gradient: each * j.LearningGradients, optimizer: e.optimizerSeconds(), checks: each * j.CheckGradients / float64(max(1, j.Steps))}
 	if e.Layout.Chains > 0 {

@@ -101,6 +101,27 @@ func TestScalingFollowsAmdahl(t *testing.T) {
 	}
 }
 
+// A training with both kinds of steps takes the sum of their times, on one replica and on two.
+func TestScalingCountsScoreMatching(t *testing.T) {
+	const steps, matchingGradients = 100, 384
+	scaling := func(matching int, measured *plan.Work) *plan.Scaling {
+		e := longSteps(2)
+		j := e.Job
+		j.MatchingSteps = matching
+		j.TrainingGradients = float64(matching*matchingGradients) + float64(steps-matching)*(j.TimedGradients+j.LearningGradients)
+		return must(t, e, 0, 1).Scaling(measured)
+	}
+	work := &plan.Work{Learning: 1, Scans: 9, Matching: 0.5}
+	before, after := 90*work.Matching, 10*(work.Learning+work.Scans)
+	want := (before + after) / (before/scaling(steps, work).Speedup + after/scaling(0, work).Speedup)
+	if got := scaling(90, work).Speedup; !near(got, want) {
+		t.Errorf("a speed-up of %g, want %g", got, want)
+	}
+	if got := scaling(steps, nil).Warnings; len(got) != 1 || !strings.Contains(got[0], "2 replicas hardly help") {
+		t.Errorf("only score matching: warnings %q, want that a step of 1 ms gains nothing", got)
+	}
+}
+
 func TestScalingWarnsWithTheCause(t *testing.T) {
 	for _, tc := range []struct {
 		name             string
