@@ -72,23 +72,23 @@ func (p *shardGroup) keyTo(kind Kind, from, to int) Key {
 
 func (p *shardGroup) leadKey(kind Kind) Key { return p.key(kind, p.layout.Lead()) }
 
-// each calls f for every local shard, in parallel. The last one uses the caller's goroutine, so that a replica with one shard does not grow
-// a new stack for every program that it runs.
+// each calls f for every local shard, in parallel. A single one uses the caller's goroutine, so that its replica does not grow a new stack
+// for every program that it runs.
 func (p *shardGroup) each(f func(i int) error) error {
-	errs := make([]error, len(p.places))
-	call := func(i int) {
+	call := func(i int) error {
 		if err := f(i); err != nil {
-			errs[i] = fmt.Errorf("shard %d: %w", p.places[i].ID, err)
+			return fmt.Errorf("shard %d: %w", p.places[i].ID, err)
 		}
+		return nil
 	}
+	if first := slices.Index(p.held, true); first >= 0 && !slices.Contains(p.held[first+1:], true) {
+		return call(first)
+	}
+	errs := make([]error, len(p.places))
 	var wait sync.WaitGroup
 	for i, held := range p.held {
-		switch {
-		case !held:
-		case slices.Contains(p.held[i+1:], true):
-			wait.Go(func() { call(i) })
-		default:
-			call(i)
+		if held {
+			wait.Go(func() { errs[i] = call(i) })
 		}
 	}
 	wait.Wait()
