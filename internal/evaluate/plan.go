@@ -25,6 +25,9 @@ func (e Evaluator) PlannedJob(ctx context.Context) (*plan.Job, error) {
 	if c.Loss.Chains() {
 		job.TimedGradients = float64(t.Scans*t.Rungs*t.Chains) * e.stepGradients()
 		job.LearningGradients = max(job.LearningGradients-job.TimedGradients, float64(c.Train.Batch))
+		// The total must include that lower limit, since a plan takes the rest of it for the steps of score matching.
+		later := float64(job.Steps-job.MatchingSteps) * (job.TimedGradients + job.LearningGradients)
+		job.TrainingGradients = e.trainingGradients(job.MatchingSteps) + later
 	}
 	if rows := e.validationRows().N(); c.Evaluate.Every > 0 && rows > 0 && e.recipe().whyNoLikelihood() == "" {
 		job.CheckGradients = float64(e.Steps/c.Evaluate.Every) * (energyGradients*float64(rows) + e.recipe().checkGradients(rows))
