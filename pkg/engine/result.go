@@ -76,7 +76,7 @@ func (r *Result) score(packed []float32, parts []string) {
 
 // result puts the results of the shards into the order of the group.
 func (g *group) result(found []explore.Found) (r Result) {
-	v, v0, accept := make([][]float64, len(found)), make([][]float64, len(found)), make([][]float64, len(found))
+	v, v0 := make([][]float64, len(found)), make([][]float64, len(found))
 	for i, f := range found {
 		v[i], v0[i] = f.V, f.V0
 		r.NonFinite += f.NonFinite
@@ -88,22 +88,18 @@ func (g *group) result(found []explore.Found) (r Result) {
 		r.Accept = g.rates(0, found[0].Accept)
 		return r
 	}
+	rowsPerRate := make([]int, len(found)) // a shard has an acceptance for each rung, or for each row
 	for i, f := range found {
-		accept[i] = repeatEach(f.Accept, g.places[i].Rows()/len(f.Accept)) // a shard has one for each rung, or for each row
+		rowsPerRate[i] = g.places[i].Rows() / len(f.Accept)
 	}
-	r.Accept = rungMeans(gather(g.at, accept, 1), g.spec.Rungs)
-	return r
-}
-
-// repeatEach returns each of the values n times in a row.
-func repeatEach(values []float64, n int) []float64 {
-	out := make([]float64, 0, n*len(values))
-	for _, v := range values {
-		for range n {
-			out = append(out, v)
+	r.Accept = make([]float64, g.spec.Rungs)
+	for k := range r.Accept {
+		for _, p := range g.at[k*g.spec.Chains:][:g.spec.Chains] {
+			r.Accept[k] += found[p.shard].Accept[p.row/rowsPerRate[p.shard]]
 		}
+		r.Accept[k] /= float64(g.spec.Chains)
 	}
-	return out
+	return r
 }
 
 // Programs stores compiled programs, so that trainers can share them; see [programs.Cache].
