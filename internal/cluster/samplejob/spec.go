@@ -1,12 +1,3 @@
-// Package samplejob runs samplings and evaluations on replicas. To coordinators and replicas such a [Job] is a training with one group, so
-// it has their leases, generations and checkpoints. The replica with shard 0 runs the sampler, and the others answer its tasks. In a folder
-// and under a launcher the lead is the command's own process, see [Local]. On a cluster a sampling is an experiment with a [Spec]:
-//
-//	spec.Sample.Plan = files.Add(plan)          // the client, which uploads the files and submits spec.Text()
-//	exp, err := spec.Replicated(offer.Files)    // a replica
-//	state, result, err := samplejob.Contents(cut)    // the client again
-//
-// pkg/transport/DESIGN.md describes the text of the experiment, the steps and the checkpoints.
 package samplejob
 
 import (
