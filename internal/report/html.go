@@ -18,11 +18,14 @@ import (
 // reportFile, in a run's folder, is the report.
 const reportFile = "report.html"
 
+// backendNames spells the kinds of backend for a sentence.
+var backendNames = strings.NewReplacer("go", "Go", "xla:cpu", "XLA CPU", "xla:cuda", "XLA CUDA")
+
 // writeReport writes report.html with the settings of the run, the evaluation and all figures.
 func (r Reporter) writeReport(dir string, figures []plots.ReportFigure, sections []plots.Section, info runlog.RunInfo, ev *evaluate.Evaluation) error {
 	d := plots.ReportData{
 		Name:     r.Config.Name,
-		Subtitle: fmt.Sprintf("%d steps on the backend %s in %.1f s", ev.Step, ev.Backend, info.Seconds),
+		Subtitle: fmt.Sprintf("%d steps on the %s backend in %.1f s", ev.Step, backendNames.Replace(ev.Backend), info.Seconds),
 		Verdict:  evaluate.Problems(ev),
 		Figures:  figures,
 		Sections: sections,

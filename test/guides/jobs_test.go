@@ -35,6 +35,9 @@ func TestGuidesByJob(t *testing.T) {
 				if text == "coordinator train digits/transformer.yaml" { // minutes, and only its files are checked
 					text += " --set train.steps=50"
 				}
+				if strings.HasPrefix(text, "python3 ") {
+					needPython(t)
+				}
 				output := s.do(command{c.line, text, c.want})
 				t.Logf("line %d: $ %s\n%s", c.line, text, output)
 				if strings.Contains(text, "--labels odd") { // as good as the isolation forest of the page
