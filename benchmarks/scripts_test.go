@@ -23,6 +23,7 @@ var shortRuns = map[string]string{
 	"posteriors.black_boxes":    "--targets bananas --samplers kelvin --seeds 1",
 	"posteriors.everyday":       "--only divorces",
 	"cluster.rounds":            "--width 300",
+	"cluster.planned":           "rungs:64 --backend go",
 }
 
 // Each module of the benchmarks is started as users start it, so that none decays unseen.

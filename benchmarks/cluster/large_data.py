@@ -95,7 +95,7 @@ def train(coordinator: pathlib.Path, file: pathlib.Path, work: pathlib.Path, cas
 
 def submit(coordinator: pathlib.Path, file: pathlib.Path, work: pathlib.Path, case: str) -> None:
     with cluster(coordinator.parent, work) as c:
-        c.serve(1)
+        c.serve()
         c.run("submit", str(file), "--min-replicas", "2", *(["--dir", str(file.parent)] if case == "submit" else []))
         c.join(2)
         report(case, lambda: {f"replica {i}": c.processes[f"r{i}"].pid for i in range(2)},

@@ -6,7 +6,6 @@ import socket
 import subprocess
 import tempfile
 import time
-import urllib.request
 from collections.abc import Callable, Iterator
 
 
@@ -16,29 +15,26 @@ def free_address() -> str:
 
 
 class Cluster:
-    """Coordinators and replicas on loopback."""
+    """A coordinator and replicas on loopback."""
 
     def __init__(self, programs: pathlib.Path, folder: pathlib.Path) -> None:
         self.programs, self.folder = programs, folder
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
-        self.url, self.admin = "", ""
+        self.url = ""
 
     def start(self, name: str, program: str, *args: str) -> None:
         with open(self.folder / f"{name}.log", "w") as log:
             self.processes[name] = subprocess.Popen([self.programs / program, *args], cwd=self.folder, stdout=log, stderr=log)
 
-    def serve(self, coordinators: int, *flags: str) -> None:
-        """Starts the coordinators; the first one leads."""
-        first: list[str] = []
-        for i in range(coordinators):
-            listen, admin, peer, route = (free_address() for _ in range(4))
-            self.start(f"c{i}", "coordinator", "serve", "--name", f"c{i}", "--data-dir", f"c{i}", "--listen", listen, "--admin-listen", admin, "--peer-listen", peer,
-                       "--nats-listen", free_address(), "--nats-cluster-listen", route, "--ready-file", f"ready{i}", "--log", "text", *first, *flags)
-            self.until((self.folder / f"ready{i}").exists)
-            if i == 0:
-                self.url, self.admin, first = f"http://{listen}", f"http://{admin}", ["--join", peer, "--nats-routes", route]
-                self.run("token", "bootstrap", "--out", "token")
-                self.run("token", "create", "join", "--scope", "join", "--out", "join")
+    def serve(self) -> None:
+        """Starts a coordinator as c0."""
+        listen, admin, peer, nats, route = (free_address() for _ in range(5))
+        self.start("c0", "coordinator", "serve", "--name", "c0", "--data-dir", "c0", "--listen", listen, "--admin-listen", admin, "--peer-listen", peer,
+                   "--nats-listen", nats, "--nats-cluster-listen", route, "--ready-file", "ready", "--log", "text")
+        self.until((self.folder / "ready").exists)
+        self.url = f"http://{listen}"
+        self.run("token", "bootstrap", "--out", "token")
+        self.run("token", "create", "join", "--scope", "join", "--out", "join")
 
     def run(self, *args: str) -> str:
         token = self.folder / "token"
@@ -60,11 +56,6 @@ class Cluster:
         self.start("c0", "coordinator", "train", *args, "--out", "run", "--spawn", "none", "--replicas", str(replicas), "--listen", address, "--token-file", "token")
         for i in range(replicas):
             self.start(f"r{i}", "replica", "--coordinator", f"nats://{address}", "--token-file", "token", "--id", f"r{i}")
-
-    def metric(self, name: str) -> float:
-        with urllib.request.urlopen(f"{self.admin}/metrics") as answer:
-            lines = answer.read().decode().splitlines()
-        return sum(float(line.split()[-1]) for line in lines if line.split("{")[0] == name)
 
     def until(self, done: Callable[[], bool]) -> None:
         deadline = time.monotonic() + 900

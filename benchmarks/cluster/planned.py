@@ -1,7 +1,7 @@
 """What `coordinator plan` predicts for four replicas on one Linux machine, beside what the training then needs: predicted, measured.
 
 colour              32×32 colour images with the defaults of tempering.path: noise; they are made up, since only their shape matters
-rungs:W, ladders:W  the MLP of checkpoints.py with two hidden layers of W units, with a rung or a quarter of the ladders on each replica
+rungs:W, ladders:W  an MLP with two hidden layers of W units, with a rung or a quarter of the ladders on each replica
 single:W            that MLP with one shard, on one replica"""
 import argparse
 import json
@@ -9,7 +9,6 @@ import tempfile
 
 import numpy as np
 
-from benchmarks.cluster import checkpoints
 from benchmarks.cluster.local_cluster import Cluster, cluster
 from benchmarks.program import built
 
@@ -23,6 +22,22 @@ tempering: {{path: noise, split: {REPLICAS}}}
 loss: {{contrast_from: {STEPS}}}
 train: {{steps: 1000}}
 """
+# So few rows and chains that a step is little more than an update of the parameters.
+WIDE = """
+name: wide
+data: {dataset: two_moons}
+model: {kind: mlp}
+loss: {kind: parallel_tempering_cd}
+sampler: {kind: mala, steps: 1}
+tempering: {rungs: 2, chains: 4}
+optimizer: {lr: 1.0e-5}
+train: {steps: 1000000, batch: 4, frames: 0, cut_every: 1}
+"""
+LAYOUTS = {
+    "single": [],
+    "rungs": ["tempering.placement=rung", f"tempering.rungs={REPLICAS}"],
+    "ladders": [f"tempering.split={REPLICAS}", f"tempering.chains={4 * REPLICAS}", f"train.batch={4 * REPLICAS}"],
+}
 
 
 def images(n: int) -> np.ndarray:
@@ -39,15 +54,14 @@ def write(c: Cluster, case: str) -> list[str]:
         (c.folder / "x.yaml").write_text(COLOUR)
         return []
     layout, width = case.split(":")
-    (c.folder / "x.yaml").write_text(checkpoints.EXPERIMENT)
-    shards = [] if layout == "single" else checkpoints.LAYOUTS[layout](REPLICAS)
-    return [*shards, f"model.hidden=[{width},{width}]"]
+    (c.folder / "x.yaml").write_text(WIDE)
+    return [*LAYOUTS[layout], f"model.hidden=[{width},{width}]"]
 
 
 def compare(c: Cluster, case: str, backend: str, settings: list[str]) -> None:
     """Trains a case for at least 2·STEPS steps, and prints its row of the table."""
     keys = [*write(c, case), f"backend.kind={backend}", "train.log_every=1", *settings]
-    experiment = ["x.yaml", *checkpoints.sets(keys)]
+    experiment = ["x.yaml", *(f"--set={key}" for key in keys)]
     replicas = 1 if case.startswith("single") else REPLICAS
     plan = json.loads(c.run("plan", *experiment, "--replicas", str(replicas), "-o", "json"))
     c.train(replicas, *experiment)

@@ -3,8 +3,6 @@
 // Command links measures a training over a network: the coordinator and every replica are processes in network namespaces of their own,
 // whose links have a limited speed or a delay. The replicas train an MLP on a few rows, and wait for a fixed time in every step in place of
 // computing. It prints the time of a step, and the bytes of the busiest links as the kernel counts them. It needs root, iproute2 and unshare.
-//
-// It uses only names that commit 40f897bd has too, so it can be copied into that version for a comparison.
 package main
 
 import (
