@@ -9,6 +9,8 @@ from torch import nn
 from benchmarks.learning.tasks import Energy
 
 BATCH, LANGEVIN_STEPS, FLIPS, BUFFER = 128, 20, 10, 1024
+TARGET_ACCEPT, ADAPTATION_RATE, FIRST_STEP_SIZE = 0.57, 0.05, 0.05  # of MALA
+NARROW_BASE = 1.1  # in standard deviations of the rows; residual networks diverge on a wide one
 
 
 def shares_left(seconds: float) -> Iterator[float]:
@@ -63,6 +65,35 @@ def persistent_cd(net: nn.Module, rows: torch.Tensor, seconds: float, rate: floa
     return energy
 
 
+def persistent_cd_with_mala(net: nn.Module, rows: torch.Tensor, seconds: float, rate: float, steps: int, restart: float) -> Energy:
+    """Trains net with MALA chains that start, and with the probability restart start again, at rows. Their step size adapts."""
+    centre, width = rows.mean(0), NARROW_BASE * rows.std(0)
+
+    def energy(x: torch.Tensor) -> torch.Tensor:
+        return net(x).flatten() + ((x - centre) / width).square().sum(1) / 2
+
+    def with_gradient(x: torch.Tensor) -> tuple[torch.Tensor, torch.Tensor]:
+        x = x.detach().requires_grad_()
+        energies = energy(x)
+        return energies.detach()[:, None], torch.autograd.grad(energies.sum(), x)[0]
+
+    optimizer = torch.optim.Adam(net.parameters(), rate, (0.5, 0.999))
+    chains, step_size = batch_of(rows), FIRST_STEP_SIZE
+    for left in shares_left(seconds):
+        chains = torch.where(torch.rand(BATCH, 1) < restart, batch_of(rows), chains)
+        here, gradient = with_gradient(chains)
+        for _ in range(steps):
+            noise, scale = torch.randn_like(chains), math.sqrt(2 * step_size)
+            proposal = chains - step_size * gradient + scale * noise
+            there, next_gradient = with_gradient(proposal)
+            back = (chains - proposal + step_size * next_gradient) / scale
+            accept = torch.rand_like(here).log() < here - there + (noise.square() - back.square()).sum(1, keepdim=True) / 2
+            chains, here, gradient = (torch.where(accept, *pair) for pair in ((proposal, chains), (there, here), (next_gradient, gradient)))
+            step_size *= math.exp(ADAPTATION_RATE * (accept.float().mean().item() - TARGET_ACCEPT))
+        descend(net, optimizer, rows, chains, left)
+    return energy
+
+
 def persistent_cd_of_bits(net: nn.Module, rows: torch.Tensor, seconds: float, rate: float, redraw: float) -> Energy:
     """Its chains make Metropolis steps that flip one bit, or with the probability redraw propose uniform bits."""
     optimizer = torch.optim.Adam(net.parameters(), rate)
@@ -94,6 +125,6 @@ def noise_contrastive(net: nn.Module, rows: torch.Tensor, seconds: float, rate: 
 Control = tuple[Callable[..., Energy], list[tuple[float, ...]]]  # with its settings, the arguments after the seconds
 NCE: Control = noise_contrastive, [(0.01,), (0.003,)]
 CONTROLS: dict[str, dict[str, Control]] = {
-    "real": {"PCD": (persistent_cd, [(0.01, 0.05, 0.05, 2), (0.01, 0.05, 0.05, 1.1), (0.003, 0.02, 0.01, 1.1)]), "NCE": NCE},
+    "real": {"PCD": (persistent_cd_with_mala, [(0.01, 2, 0), (0.003, 5, 0.02), (0.001, 10, 0.02)]), "NCE": NCE},
     "binary": {"PCD": (persistent_cd_of_bits, [(0.003, 0), (0.003, 0.3), (0.01, 0.3)]), "NCE": NCE},
 }
