@@ -4,7 +4,7 @@
     python3 -m benchmarks.learning.four_particles --without-chains    # score matching and noise-contrastive estimation (NCE)
     python3 -m benchmarks.learning.four_particles --write-data        # examples/data/particles.npy
 
-Tempering is examples/particles.yaml on a Gaussian base. Persistent CD is the same experiment on one rung, with as many gradients of the energy;
+Tempering is examples/particles.yaml. Persistent CD is the same experiment on one rung, with as many gradients of the energy;
 its chains start in all modes. The methods without chains train the same network in PyTorch, for as long as the example takes.
 Validation rows choose the setting of each control, and test rows give the results; both are new draws.
 log Z and the samples of the networks come from this script's sequential Monte Carlo (SMC), not from Kelvin.
@@ -37,8 +37,8 @@ DIM, ROWS, BARRIER = 8, 10_000, 4  # the barrier is the distance between the two
 OPEN, COMPACT = 2, 4  # the pairs in the inner well, in the two kinds of cluster
 PAIRS = torch.stack([torch.eye(4)[i] - torch.eye(4)[j] for i, j in itertools.combinations(range(4), 2)], 1)  # [4, 6]: takes differences
 
-# The ladder has 7 rungs that make 5 steps each, and averages its weights.
-PERSISTENT_CD = ["loss.kind=persistent_cd", "tempering.rungs=1", "sampler.steps=35", "optimizer.ema=0.998"]
+# The ladder has 7 rungs that make 5 steps each, averages its weights, and has a base that confines its chains.
+PERSISTENT_CD = ["loss.kind=persistent_cd", "tempering.rungs=1", "sampler.steps=35", "optimizer.ema=0.998", "model.base=gaussian"]
 SETTINGS = [
     [f"optimizer.lr={{kind: cosine, start: {rate}, end: {rate / 100:.5f}}}", *sampler, f"buffer={{size: {size}, init: {init}, reinit: {reinit}}}"]
     for rate in (0.01, 0.003, 0.001)
@@ -133,7 +133,6 @@ def normalised(energy: Energy, rows: torch.Tensor, true_log_z: float, seed: int)
 def trained(program: pathlib.Path, sets: list[str]) -> Energy:
     """The energy of the example after a training with these settings, and without Kelvin's evaluation."""
     with tempfile.TemporaryDirectory() as run:
-        sets = ["model.base=gaussian", "loss.energy_penalty=0.0001", *sets]
         sets = [*sets, "backend.threads=1", "train.frames=0", "evaluate={samples: 16, scans: 2, measure: 0, figures: false}"]
         subprocess.run([program, "train", EXPERIMENT, "--out", run, "--quiet", *(f"--set={s}" for s in sets)], check=True, capture_output=True)
         energy = kelvin_model.energy(Network(), run)
