@@ -48,9 +48,16 @@ func (c *Config) fillFewRows() {
 			fill(c, "tempering.reference_scale", &c.Tempering.ReferenceScale, narrowReference)
 		}
 	}
-	if c.fewRows == 0 && (c.Train.Patience == 0 || c.isSet("evaluate.every")) {
-		return
+	if c.fewRows > 0 || c.hasPatienceAlone() {
+		c.fillFrequentChecks()
 	}
+}
+
+// hasPatienceAlone reports whether the experiment asks for early stopping, and leaves its checks to Kelvin.
+func (c *Config) hasPatienceAlone() bool { return c.Train.Patience != 0 && !c.isSet("evaluate.every") }
+
+// fillFrequentChecks sets the early stopping that keeps the best weights of many checks.
+func (c *Config) fillFrequentChecks() {
 	const checksOfEpochs = 50 // steps between two checks if the number of steps is not known yet
 	c.fillEarlyStopping(patienceOfChecks, c.stepsBetween(checksOfFewRows, checksOfEpochs), heldOut)
 	if c.Train.Patience > 0 {

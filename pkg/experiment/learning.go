@@ -87,6 +87,8 @@ func (c *Config) fillLearning() {
 	}
 	if c.trainsToTheEnd() && !c.isWellDetermined() {
 		c.fillValidation(c.sizeOf(c.Data))
+	} else if c.discrete() && c.Data.Path != "" && c.hasPatienceAlone() { // fillFewRows does this for real numbers.
+		c.fillFrequentChecks()
 	}
 }
 

@@ -116,7 +116,21 @@ func TestStatingDefaultsChangesNothing(t *testing.T) {
 func (c *Config) statingChooses(path string) bool {
 	return path == "evaluate.scans" || path == "evaluate.measure" || // A length that was asked for is not cut to a budget.
 		path == "evaluate.every" && c.isGiven("train.patience") || // With both keys, the user also chooses the held-out rows.
+		(path == "train.steps" || path == "sampler.steps") && c.learnsOnTemperatures() || // The training then does not choose them.
 		c.isPotts() && slices.Contains([]string{"tempering.ladder", "tempering.path", "tempering.reference_scale"}, path) // These ask for a ladder.
+}
+
+func TestPatienceAloneHoldsOutRowsOfBits(t *testing.T) {
+	recipeData(t)
+	for _, length := range []string{"train.steps=700", "train.epochs=3"} {
+		c, err := ParseLocal("e.yaml", []byte(recipes["bits"]), []string{length, "train.patience=4"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if c.Evaluate.Every == 0 || value(c.Data.ValidationFraction) == 0 {
+			t.Errorf("%s: data %+v, evaluate %+v, want checks of validation rows", length, c.Data, c.Evaluate)
+		}
+	}
 }
 
 func TestADeletedLineOfExplainGetsItsDefault(t *testing.T) {
