@@ -10,7 +10,7 @@ from benchmarks.learning.tasks import Energy
 
 BATCH, LANGEVIN_STEPS, FLIPS, BUFFER = 128, 20, 10, 1024
 TARGET_ACCEPT, ADAPTATION_RATE, FIRST_STEP_SIZE = 0.57, 0.05, 0.05  # of MALA
-NARROW_BASE = 1.1  # in standard deviations of the rows; residual networks diverge on a wide one
+NARROW_BASE, WIDE_BASE = 1.1, 2  # in standard deviations of the rows; residual networks diverge on the wide one
 
 
 def shares_left(seconds: float) -> Iterator[float]:
@@ -39,9 +39,9 @@ def descend(net: nn.Module, optimizer: torch.optim.Optimizer, rows: torch.Tensor
     minimise(optimizer, (positive - negative + 1e-4 * (positive**2 + negative**2)).mean(), left)
 
 
-def persistent_cd(net: nn.Module, rows: torch.Tensor, seconds: float, rate: float, step_size: float, restart: float, base_width: float = 2) -> Energy:
+def persistent_cd(net: nn.Module, rows: torch.Tensor, seconds: float, rate: float, step_size: float, restart: float) -> Energy:
     """Trains net with unadjusted Langevin chains from a replay buffer, at a rate that falls over the given processor time."""
-    centre, width = rows.mean(0), base_width * rows.std(0)
+    centre, width = rows.mean(0), WIDE_BASE * rows.std(0)
 
     def energy(x: torch.Tensor) -> torch.Tensor:
         return net(x).flatten() + ((x - centre) / width).square().flatten(1).sum(1) / 2
