@@ -3,7 +3,12 @@
 #   coordinator train benchmarks/discrete/genomes.yaml --set data.path=$PWD/haplotypes.npz
 name: genomes
 seed: 1
-data: {dataset: npz, path: haplotypes.npz, states: binary, seed: 1}
+data:
+  dataset: npz
+  path: haplotypes.npz
+  states: binary
+  seed: 1
+  block_rows: 1              # rows that are sorted by population look like a series, whose blocks would hold out whole populations
 model:
   kind: rbm
   hidden_units: 16

@@ -12,8 +12,8 @@ import subprocess
 import tempfile
 
 import numpy as np
-from safetensors.numpy import load_file
 
+from benchmarks.discrete.exact_rbm import solve
 from benchmarks.program import built
 
 HIDDEN, ROWS = 10, 4000
@@ -37,19 +37,9 @@ def clusters(sites: int, seed: int) -> tuple[np.ndarray, np.ndarray, np.ndarray,
 
 def judged(run: pathlib.Path, centres: np.ndarray, test: np.ndarray, shares: np.ndarray) -> tuple[float, float]:
     """Log likelihood of a test row in nats, and the share of the model in a wrong cluster."""
-    params, mean = load_file(run / "params.safetensors"), load_file(run / "model.safetensors")["kelvin.fitted"].astype(float)
-    weights = params["weights"].astype(float)
-    visible, hidden = params["visible_bias"] - weights.sum(1) / 2, params["hidden_bias"] - mean @ weights  # without the centring
-    units = ((np.arange(2**HIDDEN)[:, None] >> np.arange(HIDDEN)) & 1).astype(float)
-    logs = units @ hidden + np.logaddexp(0, visible + units @ weights.T).sum(1)
-    log_z = np.logaddexp.reduce(logs)
-    energy = -(test @ visible) - np.logaddexp(0, test @ weights + hidden).sum(1)
-    rng, n = np.random.default_rng(0), 20_000
-    chances = np.exp(logs - log_z)
-    drawn = units[rng.choice(len(units), n, p=chances / chances.sum())]
-    samples = rng.random((n, len(visible))) < 1 / (1 + np.exp(-np.clip(drawn @ weights.T + visible, -80, 80)))
+    likelihood, samples = solve(run, test, 20_000)
     nearest = np.stack([np.abs(samples - centre).sum(1) for centre in centres], 1).argmin(1)
-    return -float(energy.mean() + log_z), float(np.abs(np.bincount(nearest, minlength=3) / n - shares).sum() / 2)
+    return likelihood, float(np.abs(np.bincount(nearest, minlength=3) / len(samples) - shares).sum() / 2)
 
 
 def train(program: pathlib.Path, folder: pathlib.Path, experiment: str) -> tuple[pathlib.Path, float]:
