@@ -1,27 +1,37 @@
-"""Trains on mixtures with kelvin.train, with a loop of PyTorch around kelvin.Chains, and with the same loop around Langevin chains.
+"""Trains on mixtures with kelvin.train, with a loop of PyTorch around kelvin.Chains, and with persistent CD and NCE in plain PyTorch.
 
     python3 -m benchmarks.learning.own_loop [--dims 10 32] [--seeds 0 1 2] [--steps 3000] [--only-chains]
 
 The loop around kelvin.Chains runs twice: on the flat base, where the network alone is measured, and on the Gaussian base, whose whole
-energy is. The Langevin chains are those of the benchmark of learning. They get the processor time of the first loop, which includes its export and
-its compilation. Their best setting for the first seed is used for the others.
+energy is. The controls get the processor time of the first loop, which includes its export and its compilation. The best setting of each
+for the first seed is used for the others.
 """
 import argparse
 import os
 import tempfile
 import warnings
+from collections.abc import Callable
 
 import kelvin
 import numpy as np
 import torch
 from torch import nn
 
-from benchmarks.learning.controls import descend, persistent_cd
+from benchmarks.learning.controls import descend, noise_contrastive, persistent_cd, persistent_cd_with_mala
 from benchmarks.learning.tasks import NETWORKS, UNEQUAL, Energy, Modes
 from benchmarks.program import built, processor_time
 
 ROWS = 8000
-SETTINGS = [(0.01, 0.05, 0.0), (0.01, 0.05, 0.05), (0.003, 0.02, 0.01)]  # learning rate, step size, share of restarted chains
+Setting = tuple[Callable[..., Energy], tuple[float, ...]]  # a control, and its arguments after the seconds
+CONTROLS: dict[str, list[Setting]] = {
+    "persistent CD": [
+        (persistent_cd, (0.01, 0.05, 0.0)),
+        (persistent_cd, (0.01, 0.05, 0.05)),
+        (persistent_cd, (0.003, 0.02, 0.01)),
+        (persistent_cd_with_mala, (0.001, 10, 0.02)),
+    ],
+    "NCE": [(noise_contrastive, (rate,)) for rate in (0.003, 0.001, 0.0003)],
+}
 BACKEND = {"threads": 1}
 MINIMAL = {"samples": 128, "scans": 4, "measure": 4, "figures": False}
 
@@ -42,8 +52,8 @@ def built_in(net: nn.Module, rows: torch.Tensor, steps: int, seed: int, folder: 
     return run.whole_energy(net)
 
 
-def compare(dim: int, seed: int, steps: int, settings: list[tuple[float, ...]], folder: str) -> list[tuple[float, ...]]:
-    """Prints a line of results, and returns the best of the Langevin chains' settings. Without any, only kelvin.Chains run."""
+def compare(dim: int, seed: int, steps: int, controls: dict[str, list[Setting]], folder: str) -> dict[str, list[Setting]]:
+    """Prints a line of results, and returns the controls with their best setting alone. Without any, only kelvin.Chains run."""
     task = Modes(dim, UNEQUAL, [0.5], seed=1, rotated=False)
     rows = torch.tensor(task.draw(ROWS, np.random.default_rng(seed))).float()
 
@@ -57,13 +67,17 @@ def compare(dim: int, seed: int, steps: int, settings: list[tuple[float, ...]], 
     gaussian = measured(own_loop, steps, seed, "gaussian")  # first, since the first export of a process takes long
     flat = measured(own_loop, steps, seed, "flat")
     line = f"{dim}-D, seed {seed}: KL of Chains {flat[0]:.3f} in {flat[1]:.0f} s, on the Gaussian base {gaussian[0]:.3f}"
-    if settings:
+    if controls:
         trained = measured(built_in, steps, seed, folder)
-        errors = {setting: measured(persistent_cd, flat[1], *setting)[0] for setting in settings}
-        settings = [min(errors, key=errors.__getitem__)]
-        line += f", of kelvin.train {trained[0]:.3f} in {trained[1]:.0f} s, of Langevin chains {errors[settings[0]]:.3f} with {settings[0]}"
+        line += f", of kelvin.train {trained[0]:.3f} in {trained[1]:.0f} s"
+    best = {}
+    for method, settings in controls.items():
+        errors = {(train, arguments): measured(train, flat[1], *arguments)[0] for train, arguments in settings}
+        train, arguments = min(errors, key=errors.__getitem__)
+        best[method] = [(train, arguments)]
+        line += f", of {method} {errors[train, arguments]:.3f} with {train.__name__}{arguments}"
     print(line, flush=True)
-    return settings
+    return best
 
 
 def main() -> None:
@@ -71,16 +85,16 @@ def main() -> None:
     parser.add_argument("--dims", type=int, nargs="+", default=[10, 32])
     parser.add_argument("--seeds", type=int, nargs="+", default=[0, 1, 2])
     parser.add_argument("--steps", type=int, default=3000)
-    parser.add_argument("--only-chains", action="store_true", help="leave out kelvin.train and the Langevin chains")
+    parser.add_argument("--only-chains", action="store_true", help="leave out kelvin.train and the controls")
     parser.add_argument("--coordinator", help="the program; by default it is built")
     args = parser.parse_args()
     torch.set_num_threads(1)
     with tempfile.TemporaryDirectory() as folder:
         os.environ["KELVIN_PROGRAM"] = str(built(folder, args.coordinator))
-        settings = {dim: [] if args.only_chains else SETTINGS for dim in args.dims}
+        controls = {dim: {} if args.only_chains else CONTROLS for dim in args.dims}
         for seed in args.seeds:
             for dim in args.dims:
-                settings[dim] = compare(dim, seed, args.steps, settings[dim], folder)
+                controls[dim] = compare(dim, seed, args.steps, controls[dim], folder)
 
 
 if __name__ == "__main__":
