@@ -66,8 +66,8 @@ func TestExamplesTrain(t *testing.T) {
 	}
 }
 
-// Two moons reach the likelihood that the benchmarks state: seeds 7, 1, 2, 3 and 4 gave 0.303 to 0.314 nats, of which 0.289 are the
-// entropy of the data's distribution.
+// Two moons reach the likelihood that the benchmarks state for five seeds. Of it, 0.289 nats are the entropy of the data's
+// distribution.
 func TestTwoMoonsReachesItsLikelihood(t *testing.T) {
 	testlength.Heavy(t)
 	t.Parallel()
