@@ -39,12 +39,14 @@ def descend(net: nn.Module, optimizer: torch.optim.Optimizer, rows: torch.Tensor
     minimise(optimizer, (positive - negative + 1e-4 * (positive**2 + negative**2)).mean(), left)
 
 
+def on_gaussian_base(net: nn.Module, centre: torch.Tensor, width: torch.Tensor) -> Energy:
+    """The whole energy of net on a Gaussian whose mean and standard deviations have the shape of a row."""
+    return lambda x: net(x).flatten() + ((x - centre) / width).square().flatten(1).sum(1) / 2
+
+
 def persistent_cd(net: nn.Module, rows: torch.Tensor, seconds: float, rate: float, step_size: float, restart: float) -> Energy:
     """Trains net with unadjusted Langevin chains from a replay buffer, at a rate that falls over the given processor time."""
     centre, width = rows.mean(0), WIDE_BASE * rows.std(0)
-
-    def energy(x: torch.Tensor) -> torch.Tensor:
-        return net(x).flatten() + ((x - centre) / width).square().flatten(1).sum(1) / 2
 
     def from_base(n: int) -> torch.Tensor:
         return centre + width * torch.randn(n, *centre.shape)
@@ -62,15 +64,12 @@ def persistent_cd(net: nn.Module, rows: torch.Tensor, seconds: float, rate: floa
             chains = chains - step_size * (gradient + (chains - centre) / width**2) + math.sqrt(2 * step_size) * torch.randn_like(chains)
         buffer[chosen] = chains
         descend(net, optimizer, rows, chains, left)
-    return energy
+    return on_gaussian_base(net, centre, width)
 
 
 def persistent_cd_with_mala(net: nn.Module, rows: torch.Tensor, seconds: float, rate: float, steps: int, restart: float) -> Energy:
     """Trains net with MALA chains that start, and with the probability restart start again, at rows. Their step size adapts."""
-    centre, width = rows.mean(0), NARROW_BASE * rows.std(0)
-
-    def energy(x: torch.Tensor) -> torch.Tensor:
-        return net(x).flatten() + ((x - centre) / width).square().sum(1) / 2
+    energy = on_gaussian_base(net, rows.mean(0), NARROW_BASE * rows.std(0))
 
     def with_gradient(x: torch.Tensor) -> tuple[torch.Tensor, torch.Tensor]:
         x = x.detach().requires_grad_()
