@@ -152,16 +152,17 @@ func (p *plain) Update(step int, s Status) {
 		return
 	}
 	p.seen, p.due = true, due(passed)
-	p.line(s)
+	p.line(s, false)
 }
 
-func (p *plain) line(s Status) {
+// line writes the last step. Work that is finished has no time left, also if it stopped early.
+func (p *plain) line(s Status, finished bool) {
 	p.shown = p.pace.step
 	percent := 100 * p.pace.step / p.o.Total
 	parts := []string{fmt.Sprintf("step %d/%d", p.pace.step, p.o.Total), fmt.Sprintf("%d%%", percent)}
 	if rate := p.pace.rate(); rate > 0 {
 		parts = append(parts, formatRate(rate)+" steps/s")
-		if p.pace.step < p.o.Total {
+		if !finished && p.pace.step < p.o.Total {
 			parts = append(parts, formatLeft(p.pace.left())+" left")
 		}
 	}
@@ -199,7 +200,7 @@ func (p *plain) Done(closing string) {
 	}
 	p.done = true
 	if p.seen && p.shown != p.pace.step {
-		p.line(p.last)
+		p.line(p.last, closing != "") // an interruption has no closing line
 	}
 	if closing != "" {
 		writeLine(p.w, closing)

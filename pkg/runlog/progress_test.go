@@ -77,6 +77,21 @@ func TestPlainInterruptedRunSaysItsLastStep(t *testing.T) {
 	}
 }
 
+func TestPlainRunThatStopsEarlyHasNoTimeLeft(t *testing.T) {
+	var out bytes.Buffer
+	c := newClock()
+	p := NewProgress(&out, ProgressOptions{Total: 100, Now: c.now})
+	for s := 1; s <= 10; s++ {
+		c.t = c.t.Add(20 * time.Millisecond)
+		p.Update(s, Status{Loss: 0.5})
+	}
+	p.Done("evaluating")
+	want := "step 1/100  1%  loss 0.5000\nstep 10/100  10%  50.0 steps/s  loss 0.5000\nevaluating\n"
+	if out.String() != want {
+		t.Errorf("got\n%swant\n%s", out.String(), want)
+	}
+}
+
 func TestQuietShowsLogLinesAlone(t *testing.T) {
 	var out bytes.Buffer
 	c := newClock()
