@@ -104,7 +104,7 @@ kernels:
 fused:
 	GO="$(GO)" scripts/fused.sh
 
-# Checks that programs that compile against commits 031cd84, 29f4110, 40f897bd, f2d2ffd5, 296dadf4, 49120396 and 843e5c29 also compile against this tree.
+# Checks that programs that compile against commits 031cd84, 29f4110, 40f897bd, f2d2ffd5, 296dadf4, 49120396, 843e5c29 and 362d507d also compile against this tree.
 apidiff:
 	GO="$(GO)" scripts/apidiff.sh
 
