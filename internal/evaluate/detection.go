@@ -7,6 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
 	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/internal/fit/detection"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -134,12 +135,12 @@ func (e Evaluator) detectBy(ev *Evaluation, in detectionInput, explain bool) {
 func detectionRows(d *datasets.Dataset, labels []int32, seed uint64) []int {
 	n, weights := maxDetectionRows, weightsForLabels(d, labels)
 	if weights != nil {
-		total := floats.Sum(weights)
-		if total == 0 {
+		ess := fitrows.ESS(weights)
+		if ess == 0 {
 			return nil
 		}
 		// Beyond their ESS, rows would be repeats or close relatives, which the classifier could overfit.
-		n = min(n, int(math.Round(total*total/floats.Dot(weights, weights))))
+		n = min(n, int(math.Round(ess)))
 	}
 	return subset.Random(d.N(), weights, n, seed)
 }

@@ -126,7 +126,7 @@ func (e plainRecipe) measure(ctx context.Context, b *backend.Backend, w model.Sn
 func (e Evaluator) describeRows(ev *Evaluation) {
 	found := e.Conditioning()
 	ev.subspace = found.Subspace
-	if e.Kind() == model.Plain && e.Data.Weights != nil && e.Test.N() > 0 && e.Test.Weights == nil {
+	if e.Kind() != model.Discrete && e.Data.Weights != nil && e.Test.N() > 0 && e.Test.Weights == nil {
 		ev.Notes = append(ev.Notes, "the training rows have weights, and the rows of data.test_path count equally")
 	}
 	if constraints := model.DomainOf(e.Model).Constraints(); constraints > 0 {

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -114,6 +115,7 @@ func (w weighted) with(values []float64) weighted {
 
 // mean returns the weighted mean with its standard error, NaN for a single number.
 func (w weighted) mean() (mean, stdErr float64) {
+	w.weights = fitrows.Relative(w.weights)
 	mean, stdErr = w.meanOverRows()
 	return mean, stdErr * w.blocks.Inflation(w.values, w.weights)
 }

@@ -96,7 +96,7 @@ func (e plainRecipe) quadrature(ev *Evaluation, l engine.Learner) (nll diagnosti
 	}
 	// A network without a base may be unbounded below. Then restrict the distribution to a large square, with a note.
 	ev.NLLNote = err.Error()
-	lo, hi := subset.Range(subset.All(e.Data))
+	lo, hi := subset.Range(subset.Shown(e.Data, e.Data.N(), e.Config.Seed))
 	mid, half := (lo+hi)/2, 5*(hi-lo)/2
 	return within(mid-half, mid+half)
 }

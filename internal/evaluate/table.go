@@ -78,7 +78,7 @@ func (e tableRecipe) quadratureLikelihood(ev *Evaluation, l engine.Learner) erro
 		return nil
 	}
 	nll, err := e.quadrature(ev, l)
-	if err == nil && (e.Transform() != nil || e.Test.Blocks != nil) { // with the Jacobian, and an error over blocks
+	if err == nil && (e.Transform() != nil || e.Test.Blocks != nil || e.Test.Weights != nil) { // with the Jacobian, the weights, and an error over blocks
 		nll.NLL, nll.StdErr, err = e.nllWith(nll.LogZ, l)
 	}
 	if err == nil {

@@ -77,7 +77,7 @@ func (d *mixtureDraws) gain(ctx context.Context, m *model.Model, b *backend.Back
 	factors, top := importance.Relative(logs)
 	mean, stdErr := d.mean(factors)
 	g.logZ, g.logZErr, g.drawn = top+math.Log(mean), stdErr/mean, drawn
-	mean, g.gainErr = weighted{values: test, blocks: m.Test.Blocks}.mean()
+	mean, g.gainErr = weighted{values: test, weights: m.Test.Weights, blocks: m.Test.Blocks}.mean()
 	if g.gain = -mean - g.logZ; math.IsNaN(g.gain) || math.IsInf(g.gain, 0) {
 		return g, fmt.Errorf("log Z is %v, and the mean of the network over the test rows %v: no likelihood", g.logZ, mean)
 	}
@@ -133,10 +133,7 @@ func withoutNoise(z []float64, q *models.NormalMixture) []float64 {
 // mixture give a reliable log Z.
 func (e tableRecipe) importanceLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner) error {
 	SetUnits(ev, e.Constants())
-	ev.BaseNLL = new(e.nllOfBase())
-	for i := range e.Test.N() {
-		*ev.BaseNLL += e.LogCorrection(e.Test, i) / float64(e.Test.N())
-	}
+	ev.BaseNLL = new(e.nllOfBase() + e.averageTestRows(func(i int) float64 { return e.LogCorrection(e.Test, i) }))
 	if ev.NLL != nil {
 		return nil
 	}
@@ -163,12 +160,21 @@ func (e tableRecipe) importanceLikelihood(ctx context.Context, b *backend.Backen
 
 // nllOfBase returns the NLL of the test rows under the model without its network, in nats.
 func (e tableRecipe) nllOfBase() float64 {
-	row, sum := make([]float64, e.Test.Dim), 0.0
+	return -e.averageTestRows(func(i int) float64 { return e.Mixture.LogProb(e.Test.Row(i)) + e.LogDet(e.Test, i) })
+}
+
+// averageTestRows returns the weighted mean of a value of each test row.
+func (e Evaluator) averageTestRows(value func(i int) float64) float64 {
+	var sum, total float64
 	for i := range e.Test.N() {
-		e.Test.ReadRow(row, i)
-		sum -= e.Mixture.LogProb(row) + e.LogDet(e.Test, i)
+		weight := 1.0
+		if e.Test.Weights != nil {
+			weight = e.Test.Weights[i]
+		}
+		sum += float64(weight * value(i))
+		total += weight
 	}
-	return sum / float64(e.Test.N())
+	return sum / total
 }
 
 // networkEnergies returns the network's part of the energies from [Evaluator.rowEnergies].

@@ -68,7 +68,7 @@ func (e Evaluator) compareMarginals(ev *Evaluation) {
 			}
 			return cells
 		}
-		if d := e.largestDifference(c, known(data, gaps, e.Data.Blocks.Thinned(rows)), known(samples, empty, chains)); d.Errors > minMarginalErrors {
+		if d := e.largestDifference(c, known(data, gaps, subset.BlocksOf(e.Data, rows)), known(samples, empty, chains)); d.Errors > minMarginalErrors {
 			ev.Marginals = append(ev.Marginals, d)
 		}
 	}

@@ -41,9 +41,13 @@ type Conditioning struct {
 	Subspace *Subspace     // nil if the rows have full rank, or if that does not matter to the model
 }
 
-// Conditioning inspects the training rows for outliers, columns of very different scales, and linear constraints. Of large data it reads
+// Conditioning inspects the training rows for uneven weights, outliers, columns of very different scales, and linear constraints. Of large data it reads
 // [subset.MaxBlock] numbers. It finds nothing in images, toy distributions, and the rows of a recipe that transforms them.
-func (m *Model) Conditioning() Conditioning { return m.recipe().conditioning() }
+func (m *Model) Conditioning() Conditioning {
+	c := m.recipe().conditioning()
+	c.Notes = append(c.Notes, m.weightNotes()...)
+	return c
+}
 
 // inspectRows implements [Model.Conditioning]. density says whether the model is a density, which needs rows of full rank.
 func (m *Model) inspectRows(density bool) (c Conditioning) {
@@ -59,7 +63,7 @@ func (m *Model) inspectRows(density bool) (c Conditioning) {
 	if m.HasImages() && !areParticles(d) {
 		return c
 	}
-	rows := subset.Evenly(d, n)
+	rows := subset.Shown(d, n, m.Config.Seed)
 	columns := make([]columnSpread, d.Dim)
 	for j := range columns {
 		columns[j] = spreadOf(rows, d.Dim, j)

@@ -26,7 +26,7 @@ func (m *Model) gaussian(scale float64) (models.Gaussian, error) {
 	}
 	if m.fitted == nil {
 		of, read := fitrows.Of(m.Data.N(), m.Data.Dim, m.fitAll), subset.Augmented(m.Data)
-		if m.Data.Weights != nil && m.Kind() == Plain {
+		if m.Data.Weights != nil && (m.Kind() == Plain || m.Kind() == Table) {
 			of = subset.ByWeight(m.Data, len(of), m.Config.Seed)
 		}
 		if m.channels != nil {

@@ -46,9 +46,6 @@ func (m discreteRecipe) configure(chains *engine.TrainerConfig, stored *Constant
 	if m.Config.Train.CorrectShares && m.MayHaveSubfamilies() {
 		chains.Finish, chains.LastStep = m.correctShares, m.Steps
 	}
-	if m.Config.Data.Aligned() && m.Data.Weights != nil && m.Data.N() > 0 {
-		m.startByWeight(chains)
-	}
 	spec := &chains.Spec
 	spec.Space = m.Data.Space
 	if m.Config.Model.Base == "sites" {

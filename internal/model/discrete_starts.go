@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"slices"
 
-	"gonum.org/v1/gonum/floats"
-
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -124,17 +122,4 @@ func withoutLadder(cfg engine.TrainerConfig) engine.TrainerConfig {
 		cfg.Start = engine.Adapted{}
 	}
 	return cfg
-}
-
-// startByWeight lets the chains of a training start at each row as often as its weight says. Otherwise they would have other shares of the
-// subfamilies than the weighted rows, and the gradient would never vanish.
-func (m *Model) startByWeight(chains *engine.TrainerConfig) {
-	const tickets = 1 << 30
-	d := m.Data
-	sums := floats.CumSum(make([]float64, d.N()), d.Weights)
-	chains.Data, chains.NumData = nil, tickets
-	chains.ReadData = func(out []float64, ticket int) {
-		i, _ := slices.BinarySearch(sums, (float64(ticket)+0.5)/tickets*sums[len(sums)-1])
-		d.ReadRow(out, i)
-	}
 }

@@ -160,7 +160,7 @@ func (m *Model) missingPeriods() string {
 	if m.domain.Angles() == d.Dim || d.Dim > maxDim || d.Dim*models.NumParams(network) > maxWork {
 		return ""
 	}
-	periods, err := flat.Periods(network, subset.Evenly(d, inspectedRows))
+	periods, err := flat.Periods(network, subset.Shown(d, inspectedRows, m.Config.Seed))
 	if err != nil { // The training reports what the network cannot do.
 		return ""
 	}

@@ -100,7 +100,7 @@ func (m plainRecipe) setFlatBase(spec *engine.Spec, stored *Constants) error {
 		if err != nil {
 			return fault.Keyf("data", "%w", err)
 		}
-		rows, read := fitrows.Of(m.Data.N(), m.Data.Dim, m.fitAll), subset.Augmented(m.Data)
+		rows, read := fitrows.ByWeight(m.Data.N(), m.Data.Dim, m.fitAll, m.fittedWeights()), subset.Augmented(m.Data)
 		spec.Flat = flat.Fit(flat.Without(q, m.domain), m.Config.Loss.DataNoise, len(rows), func(out []float64, k int) { read(out, rows[k]) })
 	}
 	m.data.Flat = spec.Flat

@@ -93,7 +93,7 @@ func (m *Model) StartingRows() []float32 {
 	if data == nil || data.N() == 0 {
 		return nil
 	}
-	return backend.To32(subset.Evenly(data, maxStartingRows))
+	return backend.To32(subset.Shown(data, maxStartingRows, m.Config.Seed))
 }
 
 // A Continuation has the ladders of a model's evaluation, and the lengths of a sampling that continues them.

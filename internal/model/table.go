@@ -5,6 +5,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
 	"github.com/kelvin-ebm/kelvin/internal/fit/tablefit"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
@@ -62,7 +63,7 @@ func (m tableRecipe) prepareRows() error {
 	m.imputer = newImputer(m.Mixture) // also without missing values: a model that was opened without its rows may read them later
 	m.imputeTestRows()
 	m.noteRules()
-	if m.transform.Corrected() && m.Data.N() > 0 && m.Data.Weights == nil {
+	if m.transform.Corrected() && m.Data.N() > 0 {
 		m.batches = m.residualBatches()
 	}
 	return nil
@@ -156,12 +157,15 @@ func (m tableRecipe) fitMixture() (err error) {
 	if o.Validated = o.Refined && d.Validation != nil && d.Validation.N() > 0; o.Validated {
 		sets = append(sets, d.Validation)
 	}
-	if section.Trees != nil && d.Weights == nil { // the base knows no weights, so the network has to learn them
+	if section.Trees != nil {
 		o.Trees = *section.Trees
 		o.Rake = section.Rake != nil && *section.Rake
 	}
-	var rows []float64
-	rows, o.Gaps, o.Blocks = fittedRows(sets)
+	fitted := m.selectFittedRows(sets, min(MaxFittedRows, max(1, subset.MaxBlock/d.Dim)))
+	rows := fitted.values
+	o.Gaps = fitted.gaps
+	o.Blocks = fitted.blocks
+	o.Copies = fitted.copies
 	if o.Transform {
 		o.Ranges = columns.CalendarRanges(d.Columns, d.Times)
 		for row := range slices.Chunk(rows, d.Dim) {
@@ -186,28 +190,47 @@ func (m tableRecipe) fitMixture() (err error) {
 	return nil
 }
 
-// fittedRows returns the rows of some sets [n·dim], or evenly spaced ones of too many, their gaps, nil if no set has any, and their blocks.
-func fittedRows(sets []*datasets.Dataset) (rows []float64, gaps [][]bool, _ *dependence.Blocks) {
-	all, dim, hasGaps := 0, sets[0].Dim, false
+// fittedRows are the rows to which a mixture is fitted. They all count equally.
+type fittedRows struct {
+	values []float64 // [n·dim]
+	gaps   [][]bool  // [n]; nil if no set has any
+	copies []bool    // see [tablefit.Options.Copies]
+	blocks *dependence.Blocks
+}
+
+// selectFittedRows returns the rows of some sets, or evenly spaced ones of more than limit. Weighted rows are resampled.
+func (m *Model) selectFittedRows(sets []*datasets.Dataset, limit int) (out fittedRows) {
+	const drawsPerESS = 2 // Further draws would mostly be copies, which weaken the priors of the fit.
+	all := 0
 	for _, d := range sets {
-		all, hasGaps = all+d.N(), hasGaps || d.Gaps != nil
+		all += d.N()
 	}
-	limit, row := min(all, MaxFittedRows, max(1, subset.MaxBlock/dim)), make([]float64, dim)
+	hasGaps := slices.ContainsFunc(sets, func(d *datasets.Dataset) bool { return d.Gaps != nil })
+	row := make([]float64, m.Data.Dim)
 	var blocks []*dependence.Blocks
 	for _, d := range sets {
-		n, read := max(1, d.N()*limit/all), subset.Augmented(d)
-		blocks = append(blocks, d.Blocks.Evenly(n))
-		for i := range n {
-			read(row, i*d.N()/n)
-			rows = append(rows, row...)
+		n := min(d.N(), max(1, d.N()*limit/all))
+		indices := fitrows.Evenly(d.N(), n, nil)
+		if ess := fitrows.ESS(d.Weights); ess > 0 {
+			indices = subset.Random(d.N(), d.Weights, min(n, int(drawsPerESS*ess)), m.Config.Seed)
+		}
+		blocks = append(blocks, subset.BlocksOf(d, indices))
+		read := subset.Augmented(d)
+		for k, i := range indices {
+			read(row, i)
+			out.values = append(out.values, row...)
 			if d.Gaps != nil {
-				gaps = append(gaps, d.Gaps[i*d.N()/n])
+				out.gaps = append(out.gaps, d.Gaps[i])
 			} else if hasGaps {
-				gaps = append(gaps, nil)
+				out.gaps = append(out.gaps, nil)
+			}
+			if m.Data.Weights != nil {
+				out.copies = append(out.copies, k > 0 && i == indices[k-1])
 			}
 		}
 	}
-	return rows, gaps, dependence.Join(blocks...)
+	out.blocks = dependence.Join(blocks...)
+	return out
 }
 
 // normalDim is the dimension that decides how many components a table can afford. A discrete column costs little, but a table that has
@@ -227,24 +250,7 @@ func (m tableRecipe) earlierMixture() (*models.NormalMixture, error) {
 	if m.Data.Validation != nil {
 		sets = append(sets, m.Data.Validation)
 	}
-	all := 0
-	for _, d := range sets {
-		all += d.N()
-	}
-	var rows []float64
-	var blocks []*dependence.Blocks
-	row := make([]float64, m.Data.Dim)
-	for _, d := range sets {
-		n := d.N()
-		if all > maxRows {
-			n = max(1, n*maxRows/all)
-		}
-		blocks = append(blocks, d.Blocks.Evenly(n))
-		for i := range n {
-			subset.Augmented(d)(row, i*d.N()/n)
-			rows = append(rows, row...)
-		}
-	}
-	q, _, err := mixtures.Fit(rows, m.Data.Dim, mixtures.Options{Seed: m.Config.Seed, Blocks: dependence.Join(blocks...)})
+	fitted := m.selectFittedRows(sets, maxRows)
+	q, _, err := mixtures.Fit(fitted.values, m.Data.Dim, mixtures.Options{Seed: m.Config.Seed, Blocks: fitted.blocks})
 	return q, err
 }

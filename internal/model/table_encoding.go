@@ -107,6 +107,9 @@ func (m *Model) StatesOf(d *datasets.Dataset, n int) (states *datasets.Dataset, 
 	}
 	for i := range logDets {
 		row := i * d.N() / n
+		if d.Weights != nil {
+			states.Weights = append(states.Weights, d.Weights[row])
+		}
 		logDets[i] = transformedColumns{m}.encodeRow(states.Row(i), d, row, rng.New(m.Config.Seed, rng.Dequantise, uint64(i), stream))
 		if hasMissing(d, row) {
 			logDets[i] = m.completed(d, row).likelihood - m.Mixture.LogProb(states.Row(i))

@@ -116,6 +116,9 @@ func (m tableRecipe) residualBatches() lazyBatcher {
 		for i := range weights {
 			transformedColumns{m.Model}.encodeState(state, m.Data, i, rng.New(m.Config.Seed, rng.Dequantise, uint64(i), trainNoise))
 			weights[i] = float64(float32(math.Exp(min(-m.transform.LogCorrection(state), maxLogWeight))))
+			if m.Data.Weights != nil {
+				weights[i] *= m.Data.Weights[i]
+			}
 		}
 		return datasets.NewWeightedBatcher(weights, m.Config.Train.Batch, m.Config.Seed)
 	})

@@ -62,6 +62,9 @@ func (m *Model) buildChains(energy models.Energy, given *Constants) error {
 	if err := m.recipe().configure(&m.chains, given); err != nil {
 		return err
 	}
+	if m.Data.N() > 0 && (m.fittedWeights() != nil || cfg.Data.Aligned() && m.Data.Weights != nil) {
+		m.startByWeight(&m.chains)
+	}
 	spec := &m.chains.Spec
 	if err := m.setMass(spec); err != nil {
 		return err

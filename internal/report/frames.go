@@ -54,7 +54,7 @@ func (r Reporter) surface(l engine.Learner, n int) (*Landscape, error) {
 		return nil, fmt.Errorf("landscape: dimension %d, want 2", r.Data.Dim)
 	}
 	out := &Landscape{Step: l.Step(), N: n}
-	out.X0, out.X1, out.Y0, out.Y1 = frame(subset.All(r.Data))
+	out.X0, out.X1, out.Y0, out.Y1 = frame(subset.Shown(r.Data, r.Data.N(), r.Config.Seed))
 	var err error
 	out.Energy, err = r.recipe().rowEnergies(l)(out.grid().Points())
 	return out, err

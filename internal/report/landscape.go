@@ -24,7 +24,7 @@ func (r Reporter) LandscapeFigure(t engine.Learner) (*plots.Figure, error) {
 	default:
 		return nil, fmt.Errorf("landscape: the data have %d dimensions (%s), want 2 to %d of real numbers", r.Data.Dim, r.Data.Name, maxPlaneDim)
 	}
-	grid, err := plots.GridAround(subset.All(r.Data), 0.25, landscapeGrid)
+	grid, err := plots.GridAround(subset.Shown(r.Data, r.Data.N(), r.Config.Seed), 0.25, landscapeGrid)
 	if err != nil {
 		return nil, err
 	}

@@ -2,16 +2,10 @@ package datasets
 
 import (
 	"fmt"
-	"math"
-	"os"
 	"path/filepath"
 	"reflect"
 	"slices"
-	"strconv"
-	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/shards"
-	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
@@ -33,7 +27,7 @@ func fastaParams() []Param {
 		{Key: "duplicates", Default: "drop", Doc: "whether a sequence that is in the file already is left out", Want: "drop or keep", valid: words("drop", "keep")},
 		{Key: "reweight", Default: 0.8, Doc: "a row has the weight 1/n, with n the number of rows with at least this share of equal columns; 0: all have the weight 1", Want: "a share from 0 to 1", valid: share},
 		{Key: "test_fraction", Default: 0.2, Doc: "share of the rows kept for the test set; 0 keeps none", Want: "a share in [0, 1)", valid: isShare},
-		validationParam, testPathParam, weights,
+		validationParam, testPathParam, weights, normaliseWeightsParam,
 		{Key: "split", Default: "clusters", Doc: "clusters: whole groups of alike sequences (see reweight; 0.8 under 0) go to one of the two sets, the largest trains; random: single rows do, and the test set has relatives of what trained",
 			Want: "clusters or random", valid: words("clusters", "random")},
 		seedParam,
@@ -187,93 +181,4 @@ func (k kinship) splitClusters(seed uint64, wants ...int) (parts [][]int, train 
 		slices.Sort(rows)
 	}
 	return parts, train
-}
-
-var rowWeightsParam = Param{Key: "row_weights", Want: "a name", File: true,
-	Doc: "the weight of each row, for plain energies, bits and categories: an array of the npz file, a column of the table, or a file with one number on each line, whose relative path starts at the folder of path; left out, all are equal"}
-
-// readWeights reads a file with one number on each line, plain or packed by gzip.
-func readWeights(path string) ([]float64, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, plain(path, err)
-	}
-	defer f.Close()
-	r, err := openText(f)
-	if err != nil {
-		return nil, plain(path, err)
-	}
-	var out []float64
-	lines := newLines(r)
-	for number := 1; lines.Scan(); number++ {
-		text := strings.TrimSpace(lines.Text())
-		if text == "" || text[0] == '#' {
-			continue
-		}
-		w, err := strconv.ParseFloat(text, 64)
-		if err != nil {
-			return nil, fmt.Errorf("%s:%d: %.40q, want a weight, one on each line", path, number, text)
-		}
-		out = append(out, w)
-	}
-	if err := lines.Err(); err != nil {
-		return nil, plain(path, err)
-	}
-	return out, checkWeights(path, out)
-}
-
-// checkWeights returns an error unless all weights are finite and at least 0, and some are positive.
-func checkWeights(from string, weights []float64) error {
-	for i, w := range weights {
-		if !(w >= 0) || math.IsInf(w, 0) {
-			return fmt.Errorf("%s: weight %d is %g, want finite numbers of at least 0: correct or remove row %[2]d", from, i+1, w)
-		}
-	}
-	if len(weights) > 0 && slices.Max(weights) == 0 {
-		return fmt.Errorf("%s: all weights are 0, want some above it", from)
-	}
-	return nil
-}
-
-// weightRows reads the weights of the rows, unless the reader of the format has done so.
-func (t *table) weightRows(cfg Config, path string) (err error) {
-	if cfg.RowWeights == "" || t.weights != nil {
-		return nil
-	}
-	from := Locate(cfg.RowWeights, shards.Folder(path))
-	if t.weights, err = readWeights(from); err != nil {
-		return err
-	}
-	if n := t.shape[0]; len(t.weights) != n {
-		return fmt.Errorf("%s: %d weights, want %d as %s has rows", from, len(t.weights), n, path)
-	}
-	return nil
-}
-
-// takeWeights removes the column with the weights from the data of a table and returns it.
-func takeWeights(t *tables.Table, name, path string) ([]float64, error) {
-	at := slices.Index(t.Columns, name)
-	switch {
-	case at < 0:
-		return nil, fmt.Errorf("%s: row_weights: no column %q with numbers, want one of %s", path, name, listed(t.Columns))
-	case len(t.Columns) == 1:
-		return nil, fmt.Errorf("%s: row_weights: %q is the only column, use others with the data", path, name)
-	case t.Values != nil && t.Values[at] != nil:
-		return nil, fmt.Errorf("%s: row_weights: column %q has words, want numbers", path, name)
-	}
-	width := len(t.Columns)
-	var weights []float64
-	data := t.Data[:0]
-	for i, v := range t.Data {
-		if i%width == at {
-			weights = append(weights, v)
-		} else {
-			data = append(data, v)
-		}
-	}
-	t.Data, t.Columns = data, slices.Delete(t.Columns, at, at+1)
-	if t.Values != nil {
-		t.Values = slices.Delete(t.Values, at, at+1)
-	}
-	return weights, checkWeights(path+": column "+name, weights)
 }

@@ -298,18 +298,28 @@ func columnOrder(shape []int, l layout) []int {
 	return order
 }
 
-// check refuses arrays without rows and numbers that are not finite or too large for models. With whole, it also refuses fractions. In
-// errors, rows and columns count from 0; if a row has several axes, the column is given by its index along each.
-func check(a *array, whole bool, largest float64, gaps bool) error {
+// checkShape refuses arrays without rows.
+func checkShape(a *array) error {
 	if len(a.shape) == 0 {
 		return errors.New("a single number, want an array of rows")
 	}
 	if a.len() == 0 {
 		return fmt.Errorf("shape %v is empty, want at least one row of one number", a.shape)
 	}
+	return nil
+}
+
+// checkNumbers refuses numbers that are not finite or too large for models, and fractions that would be dequantised. It ignores the rows
+// whose weight is 0; weights may be nil. In errors, rows and columns count from 0; if a row has several axes, the column is given by its
+// index along each.
+func checkNumbers(a *array, cfg Config, view View, weights []float64) error {
 	if a.dtype.whole() {
 		return nil
 	}
+	whole := cfg.Dequantise == "uniform"
+	gaps := cfg.Missing == "keep"
+	largest := max(view.largest, cfg.largest())
+	width := a.row()
 	buf := make([]float64, min(a.len(), 1<<16))
 	for from := 0; from < a.len(); from += len(buf) {
 		part := buf[:min(len(buf), a.len()-from)]
@@ -318,7 +328,7 @@ func check(a *array, whole bool, largest float64, gaps bool) error {
 			if !whole && math.Abs(v) <= largest {
 				continue
 			}
-			if gaps && math.IsNaN(v) {
+			if gaps && math.IsNaN(v) || weights != nil && weights[(from+i)/width] == 0 {
 				continue
 			}
 			if math.IsNaN(v) || math.IsInf(v, 0) {

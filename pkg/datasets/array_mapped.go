@@ -147,7 +147,7 @@ func (a *array) files() (out []*mapped.File) {
 	for _, shard := range a.shards {
 		out = append(out, shard.files()...)
 	}
-	return out
+	return slices.Compact(out) // Neighbouring shards may be parts of one file.
 }
 
 // verify returns the error of the first file that has changed since it was mapped.

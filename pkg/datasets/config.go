@@ -75,6 +75,8 @@ type Config struct {
 	TestPath           string   `yaml:"test_path,omitempty"` // instead of test_fraction
 	TestLabels         string   `yaml:"test_labels,omitempty"`
 	RowWeights         string   `yaml:"row_weights,omitempty"`
+	// NormaliseWeights removes the rows whose weight is 0, divides the other weights by the largest, and lets the scaling follow them.
+	NormaliseWeights *bool `yaml:"normalise_weights,omitempty" json:",omitempty"` // the hash of the settings of other experiments stays
 	// BlockRows is the number of neighbouring rows that are held out together; nil or 1 for single rows. With -1, the word auto of
 	// experiments, it follows from their autocorrelation, see [Dataset.Blocks].
 	BlockRows *int `yaml:"block_rows,omitempty" json:",omitempty"` // the hash of the settings of other experiments stays

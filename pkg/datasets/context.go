@@ -109,7 +109,7 @@ func withContexts(sets []*Dataset) []*Dataset {
 // standardiseContexts scales the unscaled contexts of all sets by the moments of the training rows, except for the indicators of categories.
 func standardiseContexts(train, test *Dataset, all bool) {
 	x := train.Context
-	scaling := x.scaling(1, 0, true, all)
+	scaling := x.scaling(1, 0, true, all, nil)
 	for _, c := range x.Categories {
 		for j := c.At; j < c.At+len(c.Values); j++ {
 			scaling.Shift[j], scaling.Scale[j] = 0, 1
@@ -159,7 +159,7 @@ func openContextColumns(cfg Config, seed uint64, path string, view View) (train,
 	if cfg.Subtract != nil {
 		subtract = *cfg.Subtract
 	}
-	scaling := train.scaling(*cfg.Divide, subtract, *cfg.Standardise, view.FitAll)
+	scaling := train.scaling(*cfg.Divide, subtract, *cfg.Standardise, view.FitAll, nil)
 	for _, d := range parts(train, test) {
 		d.Rescale(scaling)
 	}

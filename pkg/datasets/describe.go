@@ -11,6 +11,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
@@ -89,8 +90,8 @@ func (d *Dataset) noteSpread() {
 	}
 	n := min(d.N(), 1000, max(10, 1<<20/d.Dim))
 	some := &Dataset{Dim: d.Dim, Shape: d.Shape, Rows: make([]float64, n*d.Dim)}
-	for i := range n {
-		d.ReadRow(some.Rows[i*d.Dim:(i+1)*d.Dim], i*d.N()/n)
+	for i, row := range fitrows.Evenly(d.N(), n, d.Weights) {
+		d.ReadRow(some.Rows[i*d.Dim:(i+1)*d.Dim], row)
 	}
 	std := some.Describe().Std
 	if !farFromOne(std) {
@@ -250,6 +251,9 @@ func Suggest(cfg Config, seed uint64, baseDir string, d *Dataset, about *Descrip
 	}
 	if cfg.BlockRows != nil && *cfg.BlockRows == dependence.Auto {
 		cfg.BlockRows = nil
+	}
+	if cfg.normalisesWeights(View{}) { // It is the default.
+		cfg.NormaliseWeights = nil
 	}
 	if cfg.Missing == "keep" && d.Gaps == nil {
 		cfg.Missing = ""

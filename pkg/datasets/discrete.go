@@ -24,7 +24,7 @@ func stateParams() []Param {
 			Doc: "how numbers become bits, after dividing: threshold: 1 from `level` on; sample: 1 with the number as its probability, drawn once by counter; left out, they must be bits"},
 		{Key: "level", Want: "a finite number", valid: func(v reflect.Value) bool { return !math.IsNaN(v.Float()) && !math.IsInf(v.Float(), 0) },
 			Doc: "threshold of binarise, ½ if it is left out"},
-		rowWeightsParam,
+		rowWeightsParam, normaliseWeightsParam,
 		{Key: "values", Want: fmt.Sprintf("a whole number from 2 to %d", states.MaxValues), valid: func(v reflect.Value) bool { return v.Int() >= 2 && v.Int() <= states.MaxValues },
 			Doc: "categorical: number of values of a site; left out, one more than the largest of the file"},
 	}

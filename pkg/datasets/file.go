@@ -54,6 +54,8 @@ type table struct {
 	weights []float64       // weight of each row; nil: all equal
 	repeats []int           // how often each row is trained on; nil: once
 
+	positions []int // of the rows before those with the weight 0 were removed; nil if none were
+
 	times map[string]timecells.Format // see [Dataset.Times]
 
 	relatives *kinship           // of all rows, if they are split by clusters
@@ -100,7 +102,12 @@ func (k Kind) open(cfg Config, path string, view View) (*table, error) {
 
 // hold stores the numbers in the table. Messages call them name.
 func (t *table) hold(data *array, cfg Config, path, name string, view View) error {
-	if err := check(data, cfg.Dequantise == "uniform", max(view.largest, cfg.largest()), cfg.Missing == "keep"); err != nil && !(view.scored && len(data.shape) > 0 && data.len() > 0) {
+	err := checkShape(data)
+	waitsForWeights := t.source != "" && cfg.normalisesWeights(view)
+	if err == nil && !view.scored && !waitsForWeights {
+		err = checkNumbers(data, cfg, view, nil)
+	}
+	if err != nil {
 		return cmp.Or(verify(data.files()), fmt.Errorf("%s: %s: %w", path, name, err))
 	}
 	t.array = *data
@@ -172,10 +179,11 @@ func readArrays(cfg Config, path string, view View, decode func(t *table, f *os.
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
+	t.source = name
 	if err := t.hold(data, cfg, path, name, view); err != nil {
 		return nil, err
 	}
-	if t.source = name; l != nil {
+	if l != nil {
 		t.label(l)
 	}
 	return t, nil

@@ -79,7 +79,7 @@ func (f *archive) weights(name string, rows int, data string) ([]float64, error)
 		return nil, fmt.Errorf("row_weights: array %q has shape %v, want [%d]: one weight for each row of %s", name, a.shape, rows, data)
 	}
 	out := a.float64s()
-	return out, checkWeights(fmt.Sprintf("array %q", name), out)
+	return out, checkEachWeight(fmt.Sprintf("array %q", name), out) // A shard may have only zeros.
 }
 
 // Usual names for the rows and their labels, in the order of preference. numpy.savez calls unnamed arrays arr_0, arr_1 and so on.

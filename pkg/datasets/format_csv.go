@@ -88,6 +88,12 @@ func tableOf(cfg Config, path string, view View, read func(tables.Options) (*tab
 	if cfg.Skip != nil {
 		o.Skip = *cfg.Skip
 	}
+	if view.scored && o.Columns != nil && !slices.Contains(o.Columns, cfg.RowWeights) { // Such a file need not have weights.
+		cfg.RowWeights = ""
+	}
+	if cfg.normalisesWeights(view) {
+		o.Weights = cfg.RowWeights
+	}
 	if cfg.RowWeights != "" && o.Columns != nil && !slices.Contains(o.Columns, cfg.RowWeights) {
 		o.Columns = append(slices.Clone(o.Columns), cfg.RowWeights)
 	}
@@ -125,7 +131,7 @@ func tableOf(cfg Config, path string, view View, read func(tables.Options) (*tab
 			return nil, fmt.Errorf("%s: data.dequantise_columns: no column %q among those read: %s", path, name, listed(t.Columns))
 		}
 	}
-	return &table{array: array{data: t.Data, shape: []int{len(t.Data) / len(t.Columns), len(t.Columns)}}, labels: t.Labels, classes: t.Classes, columns: t.Columns, values: t.Values, weights: weights, notes: t.Notes, advice: t.Advice, numbers: t.Numbers, names: t.Names, unfit: t.Unfit, sheet: t.Sheet, times: t.Times}, nil
+	return &table{array: array{data: t.Data, shape: []int{len(t.Data) / len(t.Columns), len(t.Columns)}}, labels: t.Labels, classes: t.Classes, columns: t.Columns, values: t.Values, weights: weights, positions: t.Positions, notes: t.Notes, advice: t.Advice, numbers: t.Numbers, names: t.Names, unfit: t.Unfit, sheet: t.Sheet, times: t.Times}, nil
 }
 
 // dequantises reports whether noise is added to the numbers of a column: to those that dequantise_columns names, else to all with

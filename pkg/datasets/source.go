@@ -110,7 +110,11 @@ func openData(cfg Config, seed uint64, path, validation string, view View) (trai
 	}
 	scaling := Affine{}
 	if !t.space.Discrete() && !(view.FitNone && *cfg.Standardise && t.len() > held) {
-		scaling = train.scaling(*cfg.Divide, *cmp.Or(cfg.Subtract, new(0.0)), *cfg.Standardise, view.FitAll)
+		var weights []float64
+		if cfg.normalisesWeights(view) {
+			weights = train.Weights
+		}
+		scaling = train.scaling(*cfg.Divide, *cmp.Or(cfg.Subtract, new(0.0)), *cfg.Standardise, view.FitAll, weights)
 	}
 	for _, d := range all {
 		d.Affine = scaling
@@ -147,8 +151,8 @@ func (d *Dataset) hold() {
 }
 
 // scaling returns the scaling by divide and subtract or, with standardise, by the moments of the training rows (n − 1). Of large
-// data it takes a sample, unless all is set.
-func (d *Dataset) scaling(divide, subtract float64, standardise, all bool) Affine {
+// data it takes a sample, unless all is set. weights [N] may be nil.
+func (d *Dataset) scaling(divide, subtract float64, standardise, all bool, weights []float64) Affine {
 	if divide == 1 && subtract == 0 && !standardise {
 		return Affine{}
 	}
@@ -159,7 +163,7 @@ func (d *Dataset) scaling(divide, subtract float64, standardise, all bool) Affin
 	if !standardise {
 		return a
 	}
-	rows := fitrows.Of(d.N(), d.Dim, all)
+	rows := fitrows.ByWeight(d.N(), d.Dim, all, weights)
 	if d.augment != nil {
 		d.standardiseAugmented(a, rows)
 		return a

@@ -82,7 +82,8 @@ func (t *table) part(cfg Config, rows []int, noise uint64) *Dataset {
 	}
 	d := &Dataset{Name: cmp.Or(t.name, filepath.Base(t.path)), Dim: dim, Space: t.space, Shape: t.shape[1:], ClassNames: t.classes, Columns: t.columns, ValueNames: t.values, Categories: t.encoded, Times: t.times, Letters: t.letters, Layout: t.layout, Notes: t.notes, unseenNotes: t.unseenNotes, unseen: t.unseen,
 		source: &source{numbers: &t.array, files: t.files(), rows: rows, noise: seed, noisy: noisy, space: t.space, relatives: t.relatives}, advice: t.advice, numbers: t.numbers, image: t.image, last: t.last, unsure: t.unsure, Sheet: t.sheet, turned: t.inFile != nil}
-	d.Blocks, d.positions = t.blocks.Part(rows), rows
+	d.Blocks = t.blocks.Part(rows)
+	d.positions = t.positionsOf(rows)
 	if len(d.Shape) == 0 || cfg.Flatten != nil && *cfg.Flatten {
 		d.Shape = []int{d.Dim}
 	}
@@ -119,6 +120,11 @@ func openTable(cfg Config, seed uint64, path string, view View) (_ *table, err e
 	t.path = path
 	if err := t.weightRows(cfg, path); err != nil {
 		return nil, err
+	}
+	if cfg.normalisesWeights(view) {
+		if err := t.normaliseWeights(cfg, view); err != nil {
+			return nil, err
+		}
 	}
 	if err := t.findGaps(cfg, seed, view); err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)

@@ -41,6 +41,9 @@ func (c *Config) fillNewData() {
 	if c.dataTakes("block_rows") {
 		fill(c, "data.block_rows", &c.Data.BlockRows, new(dependence.Auto))
 	}
+	if c.Data.RowWeights != "" && c.dataTakes("normalise_weights") {
+		fill(c, "data.normalise_weights", &c.Data.NormaliseWeights, new(true))
+	}
 	c.fillContextData()
 }
 

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"sync"
 
-	"gonum.org/v1/gonum/floats"
-
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
@@ -100,12 +98,12 @@ func (c *Config) readSize(data datasets.Config, needsRange bool) (size dataSize)
 	if c.hasOwnNetwork() && d.Dim <= maxTailsDim && !d.Space.Discrete() {
 		size.radius, size.heavyTails = radiusOf(d)
 		size.subspace = domain.SubspaceOf(d)
-		for i := range min(d.N(), probedRows) {
-			size.probedRows = append(size.probedRows, d.Row(i*d.N()/min(d.N(), probedRows))...)
+		for _, i := range fitrows.Evenly(d.N(), min(d.N(), probedRows), d.Weights) {
+			size.probedRows = append(size.probedRows, d.Row(i)...)
 		}
 	}
-	if d.Weights != nil && !d.Space.Discrete() && floats.Max(d.Weights) > 0 {
-		size.effectiveRows = int(math.Round(math.Pow(floats.Sum(d.Weights)/floats.Norm(d.Weights, 2), 2)))
+	if !d.Space.Discrete() {
+		size.effectiveRows = int(math.Round(fitrows.ESS(d.Weights)))
 	}
 	if d.Context != nil {
 		size.contextAxes = len(d.Context.Shape)
@@ -167,7 +165,7 @@ func rangeOf(d *datasets.Dataset) (low, high float64) {
 
 // radiusOf returns the radius of the rows' flat base, 0 if they have none, and whether their tails are heavy.
 func radiusOf(d *datasets.Dataset) (radius float64, heavyTails bool) {
-	rows := fitrows.Of(d.N(), d.Dim, false)
+	rows := fitrows.ByWeight(d.N(), d.Dim, false, d.Weights)
 	read := func(out []float64, k int) { d.ReadRow(out, rows[k]) }
 	q, err := models.FitGaussianTo(len(rows), d.Dim, read, 1)
 	if err != nil {

@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"cmp"
 	"math"
 
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
@@ -46,7 +47,11 @@ func (c *Config) isSystem() bool { return c.isPhysical() && c.sizeOf(c.Data).dim
 // isWellDetermined reports whether a physical energy has too few weights to overfit. Early stopping would only cost it rows, and end it
 // before its rate has fallen.
 func (c *Config) isWellDetermined() bool {
-	return c.isPhysical() && c.numWeights() > 0 && c.sizeOf(c.Data).rows >= rowsPerCoefficient*c.numWeights()
+	if !c.isPhysical() {
+		return false
+	}
+	s := c.sizeOf(c.Data)
+	return c.numWeights() > 0 && cmp.Or(s.effectiveRows, s.rows) >= rowsPerCoefficient*c.numWeights()
 }
 
 // fillPhysical sets the chains of a physical energy.

@@ -34,8 +34,8 @@ func (c *Config) mixtureFault() string {
 		return "sampler.box, clamp or mass, want none of them"
 	case c.hasDomain() || len(c.Model.Periodic) > 0:
 		return "model.bounds, periodic or subspace, want none of them: model.transform finds the bounds of a table"
-	case c.Data.RowWeights != "":
-		return "data.row_weights, want none: the fit of the mixture cannot use them"
+	case c.Data.RowWeights != "" && !value(c.Data.NormaliseWeights):
+		return "data.row_weights that are not normalised, want data.normalise_weights: true"
 	case c.Model.SpectralNorm != nil && *c.Model.SpectralNorm:
 		return "model.spectral_norm: true, want false: the network starts at 0"
 	}

@@ -48,6 +48,14 @@ def is_frame(data: Any) -> bool:
     return (hasattr(data, "to_csv") or hasattr(data, "write_csv")) and getattr(data, "ndim", 2) == 2
 
 
+def weights_array(weights: Any, rows: int) -> np.ndarray:
+    """The weights of so many rows as float64, [rows]. The program checks their values."""
+    values = array(weights).astype("float64")
+    if values.shape != (rows,):
+        raise ValueError(f"weights of shape {values.shape}: want ({rows},), one for each row")
+    return values
+
+
 def keys(
     data: Any, labels: Any, folder: str, as_table: bool = False, repeats: np.ndarray | None = None, weights: Any = None
 ) -> dict[str, Any]:
@@ -76,9 +84,7 @@ def keys(
     if repeats is not None:
         rows["repeats"] = repeats
     if weights is not None:
-        rows["weights"] = array(weights).astype("float64")
-        if rows["weights"].shape != rows["x"].shape[:1]:
-            raise ValueError(f"weights of shape {rows['weights'].shape}: want ({len(rows['x'])},), one for each row")
+        rows["weights"] = weights_array(weights, len(rows["x"]))
     if is_frame(data) and all(isinstance(label, str) for label in data.columns):
         rows["column_names"] = np.array([unicodedata.normalize("NFC", label.strip()) for label in data.columns])
     path = os.path.join(folder, "data.npz")

@@ -12,7 +12,7 @@ import os
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from . import _context_data, _data, _folders, _frames, _inputs, _loaders, _models, _program, _terms, _warm_start, _weights
+from . import _context_data, _data, _folders, _frames, _inputs, _loaders, _models, _program, _row_weights, _terms, _warm_start, _weights
 from ._exporter import run_files
 from ._own_model import OwnModel
 from ._run import Run
@@ -82,6 +82,9 @@ def prepare(
         read, own, origin = dict(read or {}), None, None if earlier is None else _warm_start.Origin.read(earlier, earlier_run)
         schema: _frames.Schema = {}
         contexts = None
+        if weights is not None and labels is None and _data.is_frame(data) and not _row_weights.needs_arrays(read, resumed):
+            data, read["row_weights"] = _row_weights.add_column(data, weights)
+            weights = None
 
         def schema_of(frame: Any) -> _frames.Schema:
             return _frames.load(resumed) or _warm_start.in_earlier_units(_frames.describe(frame), origin)
@@ -93,7 +96,7 @@ def prepare(
                 model = stack.enter_context(_models.as_trained(model, earlier))
             if joined:
                 data, contexts = joined.examples(experiment["data"], inputs)
-            own = OwnModel(model, data, labels, read, sections, inputs, contexts)
+            own = OwnModel(model, _row_weights.select_modelled(data, weights, read), labels, read, sections, inputs, contexts)
             read |= {"states": "categorical"} if own.inputs.encoding else {}
             read |= {"context": ["labels"]} if own.inputs.by_class else {}
             if warm_start is None and (loaded := _warm_start.origin_of(model)) and loaded.dim == own.inputs.dim:
@@ -102,7 +105,7 @@ def prepare(
         if joined:
             experiment["data"] = {**read, **experiment["data"]}
         elif _data.is_frame(data) and labels is None and weights is None and not _needs_csv(read, resumed):
-            stored, schema = _frames.load(resumed), schema_of(data)
+            stored, schema = _frames.load(resumed), schema_of(_row_weights.select_modelled(data, None, read))
             default_model = not any(isinstance(keys, dict) and "kind" in keys for keys in (sections["model"], sections.get("loss")))
             experiment["data"] = _frames.training_keys(data, schema, read, inputs, default_model)
             if stored and read.get("categories", ["*"]) == ["*"]:

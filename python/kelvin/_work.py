@@ -84,6 +84,7 @@ def train(
     out: the run's folder; by default a new one in runs/. A folder that contains a run is refused unless resume is true.
     labels: a class for each row, for an energy E(x, y), a field or a loss term that takes labels, and for `Run.class_prob`.
     weights: a number of at least 0 for each row, such as that of a reweighted simulation. The training and the evaluation use them.
+        0 removes a row, and a common factor changes nothing.
     read: keys of the section `data`, such as {"categories": ["*"]} to model the columns of words of a table too.
     warm_start: a finished Run or its folder. The training begins at its model: with its weights, and with its base and its scaling, which
         are not fitted again. That is the default for a network that `Run.load_into` has loaded; False keeps only its weights.

@@ -46,6 +46,7 @@ func (b *rows) finish() (*Table, error) {
 			}
 		}
 	}
+	b.leaveOutWeightless()
 	if l := b.label; l != nil && l.chosen && !b.Every && l.sparse() {
 		b.label = nil
 		b.note("column %s is text, with empty cells: left out; data.labels: %s and data.missing: drop use it as the classes", l.name, yaml(l.name))
@@ -58,7 +59,8 @@ func (b *rows) finish() (*Table, error) {
 	if b.n == len(b.unfit) && b.Every {
 		return nil, refuse(b.path, Keys{}, "no row has all its numbers: %s", b.unfit[0])
 	}
-	b.compact(keep, drop)
+	b.noteLacking(keep, b.compact(keep, drop))
+	out.Positions = b.positions
 	for i, c := range b.columns {
 		if keep[i] {
 			out.Columns = append(out.Columns, c.name)
@@ -100,7 +102,7 @@ func (b *rows) leaveOutIdentifiers(keep []bool, filled []int) error {
 	var counting, repeated, ids []string
 	for _, i := range filled {
 		c := b.columns[i]
-		if c.time != nil || c.words != nil && !c.nameless && !identifiers.MatchString(c.name) {
+		if c.time != nil || c.name == b.Weights || c.words != nil && !c.nameless && !identifiers.MatchString(c.name) {
 			continue
 		}
 		counts, differ := b.counts(i), b.differ(i)
@@ -218,7 +220,7 @@ func (b *rows) lacking(keep []bool) (drop func(row int) bool, err error) {
 		lacks, has := false, false
 		for i := range b.columns {
 			gap := math.IsNaN(b.data[row*len(b.columns)+i])
-			lacks, has = lacks || keep[i] && gap, has || keep[i] && !gap
+			lacks, has = lacks || keep[i] && gap, has || keep[i] && !gap && b.columns[i].name != b.Weights
 		}
 		return lacks && !(has && b.keepsGaps()) || b.label != nil && b.label.lacks(row)
 	}
@@ -308,13 +310,13 @@ func (b *rows) emptiest(keep []bool) (names []string, lost int) {
 	return names, lost
 }
 
-// compact removes the columns and rows that are not kept.
-func (b *rows) compact(keep []bool, drop func(row int) bool) {
-	width, to, rows := len(b.columns), 0, 0
+// compact removes the columns and rows that are not kept, and returns the number of such rows. drop may be nil.
+func (b *rows) compact(keep []bool, drop func(row int) bool) (lost int) {
+	if drop != nil {
+		lost = b.dropRows(drop)
+	}
+	width, to := len(b.columns), 0
 	for row := range b.n {
-		if drop != nil && drop(row) {
-			continue
-		}
 		for i, v := range b.data[row*width : (row+1)*width] {
 			if keep[i] {
 				if math.IsNaN(v) && !b.keepsGaps() { // in a row that cannot be used
@@ -324,21 +326,49 @@ func (b *rows) compact(keep []bool, drop func(row int) bool) {
 				to++
 			}
 		}
-		if b.label != nil {
-			b.label.rowsOf[rows] = b.label.rowsOf[row]
+	}
+	b.data = b.data[:to]
+	return lost
+}
+
+// dropRows removes some rows, and returns their number.
+func (b *rows) dropRows(drop func(row int) bool) (lost int) {
+	width := len(b.columns)
+	for row := range b.n {
+		if drop(row) {
+			lost++
+			continue
 		}
-		rows++
+		copy(b.data[(row-lost)*width:], b.data[row*width:][:width])
+		if b.label != nil {
+			b.label.rowsOf[row-lost] = b.label.rowsOf[row]
+		}
+		if b.positions != nil {
+			b.positions[row-lost] = b.positions[row]
+		}
 	}
-	if lost := b.n - rows; lost > 0 && b.Missing == "drop" {
-		b.note("%s of %d left out because a value is missing (data.missing: drop)", count(lost, "row"), b.n)
-	} else if lost > 0 && b.keepsGaps() {
-		b.note("%s of %d left out because the label or all values are missing", count(lost, "row"), b.n)
-	} else if lost > 0 {
-		b.note("%s of %d left out because a value is missing%s; data.missing: refuse makes this an error", count(lost, "row"), b.n, b.firstLacking(keep))
-	}
-	b.data, b.n = b.data[:to], rows
+	b.n -= lost
+	b.data = b.data[:b.n*width]
 	if b.label != nil {
-		b.label.rowsOf = b.label.rowsOf[:rows]
+		b.label.rowsOf = b.label.rowsOf[:b.n]
+	}
+	if b.positions != nil {
+		b.positions = b.positions[:b.n]
+	}
+	return lost
+}
+
+// noteLacking says how many rows were left out because they lack a value.
+func (b *rows) noteLacking(keep []bool, lost int) {
+	all := b.n + lost
+	switch {
+	case lost == 0:
+	case b.Missing == "drop":
+		b.note("%s of %d left out because a value is missing (data.missing: drop)", count(lost, "row"), all)
+	case b.keepsGaps():
+		b.note("%s of %d left out because the label or all values are missing", count(lost, "row"), all)
+	default:
+		b.note("%s of %d left out because a value is missing%s; data.missing: refuse makes this an error", count(lost, "row"), all, b.firstLacking(keep))
 	}
 }
 

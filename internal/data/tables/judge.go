@@ -21,7 +21,7 @@ func (b *rows) judgeColumns(t *Table) {
 			}
 			continue
 		}
-		if b.n > 1 && (b.Whole == nil || !b.Whole(name)) && len(b.extremes(i, len(t.Columns), 1)) == 1 {
+		if b.n > 1 && name != b.Weights && (b.Whole == nil || !b.Whole(name)) && len(b.extremes(i, len(t.Columns), 1)) == 1 {
 			constant = append(constant, name)
 		}
 	}
@@ -46,7 +46,7 @@ func (b *rows) findMarks(t *Table) {
 	var marks, names []string
 	lost := map[int]bool{}
 	for i, name := range t.Columns {
-		if t.Values != nil && t.Values[i] != nil {
+		if t.Values != nil && t.Values[i] != nil || name == b.Weights {
 			continue
 		}
 		low, high := b.extremes(i, len(t.Columns), 1), b.extremes(i, len(t.Columns), -1)

@@ -52,6 +52,8 @@ type rows struct {
 	cut     bool          // some line ended before a column of numbers, as in a file that was cut off
 	ended   bool          // some line ended before a column of words
 
+	positions []int // see [Table.Positions]
+
 	namesIn    map[int]bool    // whether rows have words in a column; filled by hasNames
 	totals     map[string]bool // the results of isTotalAmongCategories
 	nameFields []int           // the fields with the names of the rows; for Every
@@ -371,6 +373,7 @@ func (b *rows) number(c *column, cell string, stored bool) (float64, error) {
 		return 0, err
 	case len(b.marked) > 0 && slices.Contains(b.marked, float32(v)):
 		return 0, errNumber
+	case c.name == b.Weights:
 	case v > b.largest || v < -b.largest:
 		return 0, errLarge
 	case c.whole && v != math.Trunc(v):

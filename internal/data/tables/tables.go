@@ -31,6 +31,7 @@ type Options struct {
 	Header    *bool    // whether a line has the names of the columns
 	Columns   []string // the columns to read, in this order
 	Labels    string   // the column of the classes
+	Weights   string   // the column of the weights, which may have any size; rows whose weight is 0 or missing are left out
 	LeaveOut  []string // columns that are not data, by name or by a pattern such as sensor_*
 	Missing   string   // keep keeps rows that lack a value, drop leaves them out, refuse makes them a fault, and "" leaves out up to a quarter
 
@@ -71,6 +72,8 @@ type Table struct {
 	Advice  Keys       // the keys that a training on these columns should set, for the reasons in Notes
 
 	Times map[string]timecells.Format // of the columns of dates and times, by their names; nil for none
+
+	Positions []int // with Options.Weights: the index of each row among all rows of the file
 
 	Names []string       // with Options.Every: the names of the rows, nil if the file has none
 	Unfit map[int]string // with Options.Every: the rows that cannot be used, by their number from 0, and why; their numbers have no meaning

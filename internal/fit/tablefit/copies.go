@@ -6,6 +6,9 @@ import "slices"
 
 // isCopy reports whether row i is a copy of the row before it.
 func (t *table) isCopy(i int) bool {
+	if t.Copies != nil && t.Copies[i] {
+		return true
+	}
 	return t.Repeated && i > 0 && slices.Equal(t.values[(i-1)*t.dim:][:t.dim], t.values[i*t.dim:][:t.dim])
 }
 

@@ -51,6 +51,8 @@ type Options struct {
 	Validated bool
 	// Repeated says that equal neighbours among the rows are copies of one row. They are held out together, and make no point mass.
 	Repeated bool
+	// Copies marks further rows that are copies of the row before them, [n]; nil for none.
+	Copies []bool
 	// Blocks has the rows that are held out together, since they depend on each other; nil for none.
 	Blocks *dependence.Blocks
 	// Quiet hides the progress of a slow fit.
@@ -246,7 +248,7 @@ func newTable(values []float64, dim int, o Options) *table {
 		t.noise[i] = stream.Float64()
 	}
 	originals := t.rows
-	if o.Repeated {
+	if o.Repeated || o.Copies != nil {
 		originals, t.rows = t.withCopiesTogether()
 	}
 	gross := make([]bool, n)

@@ -8,6 +8,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
@@ -76,7 +77,7 @@ func Representative(d *datasets.Dataset, n int, seed uint64) (rows []float64) {
 	return rows
 }
 
-// Shown returns at most n rows [n·dim] for a figure: evenly spaced ones, unless they have weights.
+// Shown returns at most n rows [n·dim] for a figure or a check: evenly spaced ones, unless they have weights.
 func Shown(d *datasets.Dataset, n int, seed uint64) []float64 {
 	if d.Weights == nil {
 		return Evenly(d, n)
@@ -86,10 +87,27 @@ func Shown(d *datasets.Dataset, n int, seed uint64) []float64 {
 
 // RepresentativeBlocks returns the blocks of the rows of [Representative].
 func RepresentativeBlocks(d *datasets.Dataset, n int, seed uint64) *dependence.Blocks {
-	if d.Blocks == nil {
-		return nil
+	return BlocksOf(d, Random(d.N(), d.Weights, n, seed))
+}
+
+// BlocksOf returns the blocks of the rows that [Random] has chosen; nil if they are independent. The copies of a weighted row are in one
+// block, since a fit that holds out only some of them would be rewarded for memorising.
+func BlocksOf(d *datasets.Dataset, indices []int) *dependence.Blocks {
+	blocks := d.Blocks.Thinned(indices)
+	if d.Weights == nil {
+		return blocks
 	}
-	return d.Blocks.Thinned(Random(d.N(), d.Weights, n, seed))
+	copies := make([]float64, d.N())
+	numbers := make([]int, len(indices))
+	for k, i := range indices {
+		copies[i]++
+		numbers[k] = d.RowNumber(i)
+	}
+	if blocks == nil {
+		return &dependence.Blocks{Of: numbers, Length: 1, ESS: fitrows.ESS(copies)}
+	}
+	blocks.ESS = min(blocks.ESS, fitrows.ESS(copies))
+	return blocks
 }
 
 // Independent is [Reader] for a test that needs independent rows. It thins dependent and weighted ones to their effective number.
