@@ -520,14 +520,21 @@ def log_z_constants(fitted: dict[str, Any] | None) -> dict[str, Any]:
 
 
 def _domain_constants(numbers: Any, dim: int) -> dict[str, Any]:
-    """The arrays [dim] that wrap angles, and that mark the coordinates of a Gaussian base; Kelvin's internal/compute/domain has the layout."""
+    """The arrays that wrap angles, mark the coordinates of a Gaussian base, and describe the bounds and the subspace. Kelvin's
+    internal/compute/domain has the layout."""
     import numpy as np
 
     lower, upper, periodic = numbers[: 3 * dim].reshape(3, dim)
     no_bound, angles = np.finfo("float64").max, periodic != 0
     start, end = np.where(angles, lower, 0), np.where(angles, upper, 1)
     is_open = (lower == -no_bound) | (upper == no_bound)
-    return {"angle_start": start, "angle_period": end - start, "is_angle": angles.astype("float64"), "is_open": is_open.astype("float64")}
+    out = {"angle_start": start, "angle_period": end - start, "is_angle": angles.astype("float64"), "is_open": is_open.astype("float64")}
+    out["lower_bound"] = np.where(angles | (lower == -no_bound), -np.inf, lower)
+    out["upper_bound"] = np.where(angles | (upper == no_bound), np.inf, upper)
+    if len(numbers) > 3 * dim:
+        vectors = numbers[3 * dim : -1].reshape(-1, dim)
+        out.update(subspace_origin=vectors[0], subspace_normals=vectors[1:], subspace_tolerance=numbers[-1:])
+    return out
 
 
 def _map_constants(transform: bytes) -> dict[str, Any]:
@@ -1010,7 +1017,23 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
     if "mdn_slope" in c:
         members = [{name: c[name][i] for name in c if name.startswith("mdn_")} for i in range(len(c["mdn_slope"]))]
         log_q = functools.reduce(xp.logaddexp, (_log_mixture_network(xp, m, z, contexts[0]) for m in members)) - math.log(len(members))
-    return (network(seen, *contexts).reshape(z.shape[0]) - log_q) / c["temperature"]
+    return (network(seen, *contexts).reshape(z.shape[0]) - log_q) / c["temperature"] + _domain_penalty(xp, c, z)
+
+
+def _domain_penalty(xp: Any, c: dict[str, Any], z: Any) -> Any:
+    """What the energy gains outside of the bounds and the subspace, [n] or 0. Kelvin's internal/compute/domain has the formula."""
+    bound_width = 1e-4
+    subspace_width = 0.1
+
+    def parabola(values: Any, lower: Any, upper: Any, width: Any) -> Any:
+        return (((values - xp.minimum(xp.maximum(values, lower), upper)) / width) ** 2).sum(1)
+
+    penalty = parabola(z, c["lower_bound"], c["upper_bound"], bound_width) if "lower_bound" in c else 0
+    if "subspace_normals" in c:
+        offsets = ((z - c["subspace_origin"])[:, None] * c["subspace_normals"]).sum(2)  # Tensor cores would round a matrix product.
+        tolerance = c["subspace_tolerance"]
+        penalty = penalty + parabola(offsets, -tolerance, tolerance, subspace_width * tolerance)
+    return penalty
 
 
 def _layer(c: dict[str, Any], name: str, inputs: Any) -> Any:

@@ -9,17 +9,21 @@ import (
 	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
+	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // The codes of the notes of a [Conditioning].
 const (
-	CodeOutliers     = "outliers"
-	CodeColumnScales = "column_scales"
-	CodeSubspace     = "subspace"
-	CodePeriodic     = "periodic"
+	CodeOutliers      = "outliers"
+	CodeColumnScales  = "column_scales"
+	CodeSubspace      = "subspace"
+	CodeThinDirection = "thin_direction"
+	CodePeriodic      = "periodic"
 )
 
 const (
@@ -45,7 +49,7 @@ type Conditioning struct {
 // [subset.MaxBlock] numbers. It finds nothing in images, toy distributions, and the rows of a recipe that transforms them.
 func (m *Model) Conditioning() Conditioning {
 	c := m.recipe().conditioning()
-	c.Notes = append(c.Notes, m.weightNotes()...)
+	c.Notes = slices.Concat(c.Notes, m.outsideNotes(), m.weightNotes())
 	return c
 }
 
@@ -71,13 +75,18 @@ func (m *Model) inspectRows(density bool) (c Conditioning) {
 	if text := describeOutliers(d, columns, n); text != "" {
 		c.Notes = append(c.Notes, runlog.Note{Code: CodeOutliers, Text: text, Warning: true})
 	}
-	if text := describeScales(d, columns); text != "" {
+	if text := describeScales(d, columns); text != "" && !m.needsOwnUnits() {
 		c.Notes = append(c.Notes, runlog.Note{Code: CodeColumnScales, Text: text, Warning: true})
 	}
-	if !density || m.domain.Constraints() > 0 || d.Dim > domain.MaxSubspaceDim || len(d.Categories) > 0 { // the indicators of a category add up to 1
+	if !density || d.Dim > domain.MaxSubspaceDim || len(d.Categories) > 0 { // the indicators of a category add up to 1
 		return c
 	}
-	if c.Subspace = findSubspace(rows, columns); c.Subspace != nil {
+	found := findSubspace(d, n, columns)
+	if found.Thin != nil {
+		c.Notes = append(c.Notes, runlog.Note{Code: CodeThinDirection, Text: m.describeThinDirection(found), Warning: m.Config.Loss.DataNoise == 0})
+	}
+	if found.Exact != nil && m.domain.Constraints() == 0 {
+		c.Subspace = &Subspace{d.Dim - found.Exact.Constraints(), found.Exact}
 		note := runlog.Note{Code: CodeSubspace, Warning: m.Config.Loss.DataNoise == 0}
 		note.Text = fmt.Sprintf("the rows span only %d of %d dimensions, so they have no density in all %[2]d: "+
 			"the likelihood is not compared with baselines, and samples are compared with the rows within that subspace", c.Subspace.Rank, d.Dim)
@@ -87,6 +96,34 @@ func (m *Model) inspectRows(density bool) (c Conditioning) {
 		c.Notes = append(c.Notes, note)
 	}
 	return c
+}
+
+// describeThinDirection names the columns that nearly determine each other, and says what the model makes of that.
+func (m *Model) describeThinDirection(found domain.Found) string {
+	names := subsample.Rows(m.coordinateNames(), 1, found.ThinColumns)
+	text := "a combination of " + firstOf(names, ", ") + " varies a thousand times less than these columns, but more than their rounding explains"
+	if m.domain.Constraints() >= found.Thin.Constraints() {
+		return text + ", and the model's subspace removes that variation: use model.subspace: false to keep it"
+	}
+	text += "; a network learns so thin a direction poorly: replace one of the columns by that combination, such as their difference"
+	if found.Exact == nil && m.Kind() == Plain && m.Config.Model.Takes("subspace") {
+		text += ", or set model.subspace: true if the variation is only noise"
+	}
+	return text
+}
+
+// needsOwnUnits reports whether scaling the rows would change what the energy means: it has periods, or it is the user's formula.
+func (m *Model) needsOwnUnits() bool {
+	if len(m.Config.Model.Periodic) > 0 {
+		return true
+	}
+	energy, isEnergy := m.Network.(models.Energy)
+	isUsers := m.Own || m.Config.Model.FromFile()
+	if !isEnergy || !isUsers || m.Kind() != Plain || m.HasImages() && !areParticles(m.Data) { // Convolutions count as structured too.
+		return false
+	}
+	isFormula, err := flat.IsStructured(energy)
+	return err == nil && isFormula
 }
 
 // areParticles reports whether a row is a list of points, [particles, 2] or [particles, 3]. Other code takes any matrix for an image.
@@ -209,19 +246,16 @@ type Subspace struct {
 	domain *domain.Domain
 }
 
-// findSubspace returns the subspace of those rows [n·dim] that have no outliers; nil if they have full rank, or are too few to tell.
-func findSubspace(rows []float64, columns []columnSpread) *Subspace {
+// findSubspace inspects n evenly spaced rows, without those that have outliers. It does not resample them by their weights, since the
+// copies of a few rows always span a subspace.
+func findSubspace(d *datasets.Dataset, n int, columns []columnSpread) domain.Found {
 	var bulk []float64
-	for row := range slices.Chunk(rows, len(columns)) {
+	for row := range slices.Chunk(subset.Evenly(d, n), d.Dim) {
 		if !hasOutlier(row, columns) {
 			bulk = append(bulk, row...)
 		}
 	}
-	found := domain.FindSubspace(bulk, len(columns))
-	if found == nil {
-		return nil
-	}
-	return &Subspace{len(columns) - found.Constraints(), found}
+	return domain.FindSubspace(bulk, d.Dim, d.Affine)
 }
 
 func hasOutlier(row []float64, columns []columnSpread) bool {

@@ -295,7 +295,8 @@ func (m *Model) HasImages() bool {
 }
 
 // Encoded returns a copy of the model whose Data and Test are what the density of the learner describes: rows with the noise of the target
-// rung on the path noise, and states under a transform of the columns. Other models are returned as they are.
+// rung on the path noise, and states under a transform of the columns. Test rows outside of a subspace are left out. Other models are
+// returned as they are.
 func (m *Model) Encoded() *Model { return m.recipe().encoded() }
 
 // RowsOfStates converts states of the chains, [n·dim], to rows like those of Data.
@@ -303,7 +304,7 @@ func (m *Model) RowsOfStates(states []float32) []float64 {
 	return m.recipe().encoding().decodeRows(states)
 }
 
-// dropScaleNote removes the advice to standardise the data, for a recipe that scales the rows itself.
+// dropScaleNote removes the advice to standardise the data, for a model that scales the rows itself or needs their units.
 func (m *Model) dropScaleNote() {
 	d := m.Data
 	d.Notes = slices.DeleteFunc(slices.Clone(d.Notes), func(note string) bool { return note == d.ScaleNote() })

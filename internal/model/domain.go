@@ -41,7 +41,7 @@ func (m plainRecipe) setDomain(stored *Constants) error {
 	}
 	m.domain = domain.New(given).Rescaled(datasets.Affine{}, m.Constants().Data)
 	if asked := m.Config.Model.Subspace; asked != nil && *asked {
-		m.domain, _ = domain.Intersect(m.domain, domain.SubspaceOf(m.Data)) // [Model.Conditioning] warns of a subspace that is not used.
+		m.domain, _ = domain.Intersect(m.domain, domain.SubspaceOf(m.Data).Subspace()) // [Model.Conditioning] warns of a subspace that is not used.
 	}
 	return nil
 }
@@ -121,16 +121,13 @@ func (m *Model) checkRowsWithin(intervals []domain.Interval, names []string) (er
 	for _, d := range []*datasets.Dataset{m.Data, m.Data.Validation, m.Test} {
 		for i := 0; bounds != nil && d != nil && i < d.N() && d.RowNumber(i) < first; i++ {
 			point := m.pointsOfRows(d.Row(i))
+			bounds.Wrap(point)
 			j := bounds.Outside(point)
-			if j < 0 {
+			if j < 0 || d.Weights != nil && d.Weights[i] == 0 {
 				continue
 			}
-			remedy := "use wider bounds, or remove such rows"
-			if intervals[j].Periodic {
-				remedy = "wrap the rows into that range, or give theirs"
-			}
 			first = d.RowNumber(i)
-			err = fmt.Errorf("%s: row %d has %s = %g, outside of %g to %g: %s", d.Name, first, names[j], point[j], intervals[j].Lo, intervals[j].Hi, remedy)
+			err = fmt.Errorf("%s: row %d has %s = %g, outside of %g to %g: use wider bounds, or remove such rows", d.Name, first, names[j], point[j], intervals[j].Lo, intervals[j].Hi)
 		}
 	}
 	return err

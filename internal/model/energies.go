@@ -27,7 +27,7 @@ func energiesAt(ctx context.Context, b *backend.Backend, compiled *engine.Progra
 }
 
 // EnergiesAt evaluates the energy of the learner's model at points x [n·dim] in the units of the data. The error is
-// [engine.ErrNoEnergy] for a model that is a vector field.
+// [engine.ErrNoEnergy] for a model that is a vector field. Outside of the model's bounds and subspace the energy rises steeply.
 func (m *Model) EnergiesAt(ctx context.Context, b *backend.Backend, l engine.Learner, x []float64, scores bool) (*sampling.PointEnergies, error) {
 	return m.EnergiesAgain(ctx, b, nil, l, x, scores)
 }
@@ -50,11 +50,23 @@ func (m *Model) EnergiesAgain(ctx context.Context, b *backend.Backend, compiled 
 	for i, logDet := range logDets {
 		out.Energy[i] -= logDet
 	}
+	m.penaliseOutside(out, states)
 	encoding.pullBack(out.Score, x)
 	return out, m.spreadOverCells(out.Energy, x, func(states []float64) ([]float64, error) {
 		energy, _, err := engine.AtPointsAgain(ctx, b, compiled, m.chains.Spec.Energy(), theta, states, false)
 		return energy, err
 	})
+}
+
+// penaliseOutside adds the penalty of the domain to the energies and the scores of states [n·dim].
+func (m *Model) penaliseOutside(at *sampling.PointEnergies, states []float64) {
+	for i := 0; m.domain != nil && i < len(at.Energy); i++ {
+		var score []float64
+		if len(at.Score) > 0 {
+			score = at.Score[i*at.Dim:][:at.Dim]
+		}
+		at.Energy[i] += m.domain.Penalty(states[i*at.Dim:][:at.Dim], score)
+	}
 }
 
 // LearnerEnergies adapts a learner to the interface of package diagnostics.

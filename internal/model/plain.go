@@ -38,6 +38,12 @@ func (m plainRecipe) wrap(network models.Network, _ models.Fit) (models.Network,
 
 func (m plainRecipe) prepareRows() error {
 	m.noteFewValues()
+	if m.Data.ScaleNote() != "" && m.needsOwnUnits() {
+		m.dropScaleNote()
+	}
+	if err := m.wrapAngles(); err != nil {
+		return err
+	}
 	return m.refuseMissing()
 }
 
@@ -160,7 +166,7 @@ func (m plainRecipe) storeStatistics(f *Facts) error {
 
 func (m plainRecipe) encoding() encoding { return scalingOnly(m) }
 
-func (m plainRecipe) encoded() *Model { return m.Model }
+func (m plainRecipe) encoded() *Model { return m.withTestRowsInSubspace() }
 
 func (m plainRecipe) describe(to *ask.Model, _ engine.SamplerConfig) {
 	to.Spread, to.Domain = &m.Gaussian, m.domain
@@ -216,6 +222,8 @@ func addedBase(m *Model) string {
 	case !m.Config.Model.FromFile() && !m.Own:
 	case m.Kind() == Plain && m.Base != nil && !m.domain.Compact():
 		return "the energy is your network plus that of a Gaussian, which confines the chains" + alone
+	case m.Kind() == Table && m.transform == nil:
+		return "the energy is your network on whitened rows plus that of a Gaussian mixture" + alone
 	case m.Kind() == Discrete && m.Config.Model.Base == "sites":
 		return "the energy is your network plus that of independent sites" + alone
 	}

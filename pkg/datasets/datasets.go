@@ -94,6 +94,8 @@ type Dataset struct {
 	unseenNotes []string       // see [Dataset.UnseenNotes]
 	unseen      map[int]string // see [Dataset.UnseenValues]
 
+	transform func(row []float64) // of the rows of source, see [Dataset.Transformed]; nil for none
+
 	augment   *augmentation // nil for none
 	source    *source       // the rows if Rows is nil
 	advice    tables.Keys
@@ -161,6 +163,30 @@ func (d *Dataset) ReadRow(out []float64, i int) {
 	}
 	d.source.read(out, i, 0)
 	d.apply(out)
+	if d.transform != nil {
+		d.transform(out)
+	}
+}
+
+// Transformed returns a copy of the set in which transform has changed each scaled row, [Dim], in place. Rows that are not in memory are
+// changed whenever they are read. The copy has the [Checksum] of the set, and shares its Validation.
+func (d *Dataset) Transformed(transform func(row []float64)) *Dataset {
+	out := *d
+	if d.source == nil {
+		out.sums = d.hashes()
+		out.Rows = slices.Clone(d.Rows)
+		for i := range out.N() {
+			transform(out.Row(i))
+		}
+		return &out
+	}
+	out.transform = func(row []float64) {
+		if d.transform != nil {
+			d.transform(row)
+		}
+		transform(row)
+	}
+	return &out
 }
 
 // Classes is the number of classes: the largest label plus one, or 0 without labels. Ask the training set, since a test set may lack the

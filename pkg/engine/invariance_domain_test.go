@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -89,7 +90,7 @@ func domainOf(factors []factor) (*domain.Domain, models.Gaussian) {
 	for j := range dim {
 		q.Mean, q.Std = append(q.Mean, 0.3), append(q.Std, 1+0.2*float64(j))
 	}
-	states, _ := domain.Intersect(domain.New(intervals), domain.FindSubspace(rows, dim))
+	states, _ := domain.Intersect(domain.New(intervals), domain.FindSubspace(rows, dim, datasets.Affine{}).Subspace())
 	return states, q
 }
 

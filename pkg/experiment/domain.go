@@ -76,7 +76,24 @@ func (c *Config) fillSubspace() {
 	if !suitsBase || c.domainFault() != "" || c.Loss.DataNoise != 0 || c.facts.startBase == "gaussian" || !c.hasEnergyOfStates() {
 		return
 	}
-	if s := c.sizeOf(c.Data); s.subspace != nil && s.image == nil && !c.hasOnlyClosedBounds() {
+	switch s := c.sizeOf(c.Data); {
+	case s.subspace == nil || s.image != nil || c.hasOnlyClosedBounds():
+	case s.isThin:
+		c.fillThinBase(s)
+	default:
 		fill(c, "model.subspace", &c.Model.Subspace, new(true))
+	}
+}
+
+// fillThinBase gives a mixture as the base to rows that nearly lie in a subspace, since a network cannot resolve their variation across it
+// unless they are whitened. A formula needs the rows as they are, and a warm start keeps its base.
+func (c *Config) fillThinBase(s dataSize) {
+	if !c.Model.FromFile() || c.isSet("model.subspace") || c.facts.startBase != "" || len(c.Loss.Terms) > 0 {
+		return
+	}
+	later := *c
+	later.Tempering = c.Tempering.WithDefaults()
+	if later.mixtureFault() == "" && !c.networkIsStructured(s) {
+		fill(c, "model.base", &c.Model.Base, "mixture")
 	}
 }

@@ -379,7 +379,7 @@ class Run:
     def energy(self, x: Any, gradient: bool = False, *, context: Any = None) -> Any:
         """E(x) [n] of rows x [n, ...], or of a data frame with words; with gradient also ∇E, of x's shape. Low energies are likely.
 
-        A row with NaN gets the energy of its known values.
+        A row with NaN gets the energy of its known values. Outside of the model's bounds and subspace the energy rises steeply.
         context: for a conditional model one for each row, or a single one for all. It may be left out if x is a frame that has its columns.
         """
         found, shape = self._score(x, context=context, gradient=gradient)

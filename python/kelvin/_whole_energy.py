@@ -78,7 +78,7 @@ def _difference(
             centre = constants.get("mean", constants.get("whitening_mean", constants.get("axes_mean", 0)))
             std = constants["noise_range"][0] if "noise_range" in constants else constants.get("std", 1)
             z = centre + std * random.normal(0, 0.5, (_CHECKED_STATES, recipe.dim))
-            x = (z / constants["scale"] + constants["shift"]).reshape(shape)
+            x = (_move_into_domain(z, constants) / constants["scale"] + constants["shift"]).reshape(shape)
         else:
             x = random.integers(2, size=shape)
         contexts: list[np.ndarray] = []
@@ -94,6 +94,14 @@ def _difference(
         return 0
     distances = np.abs(got - want)
     return float(np.max(distances, initial=0, where=np.isfinite(distances) & (distances > _ATOL + _RTOL * np.abs(want - want.mean()))))
+
+
+def _move_into_domain(z: np.ndarray, constants: dict[str, Any]) -> np.ndarray:
+    """The nearest states [n, dim] within the bounds and the subspace. The penalty outside of them would hide any other difference."""
+    if "subspace_normals" in constants:
+        normals = constants["subspace_normals"]
+        z = z - (z - constants["subspace_origin"]) @ normals.T @ normals
+    return np.clip(z, constants.get("lower_bound", -np.inf), constants.get("upper_bound", np.inf))
 
 
 def _copy_of_module(module: Any) -> Any:

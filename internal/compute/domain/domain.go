@@ -4,7 +4,7 @@
 // move in all of space under the density π(fold(x)). A step with a diagonal mass commutes with these maps, so the folded chain keeps π, and no
 // proposal is lost at a wall. For HMC that is the reflective scheme of Neal 2011, section 5.5.1.
 //
-// A nil *Domain is all of space. python/kelvin/_exporter has the same wrapping, and stored runs depend on [Domain.Numbers].
+// A nil *Domain is all of space. python/kelvin/_exporter has the same wrapping and penalty, and stored runs depend on [Domain.Numbers].
 package domain
 
 import (
@@ -62,10 +62,9 @@ func (in Interval) Width() float64 { return in.Hi - in.Lo }
 
 // Contains allows for the rounding of v, and of the ends, to float32. It is false for NaN.
 func (in Interval) Contains(v float64) bool {
-	const rounding = 2.4e-7
-	slack := rounding * math.Abs(v)
+	slack := singleRounding * math.Abs(v)
 	if in.Closed() {
-		slack = rounding * max(math.Abs(in.Lo), math.Abs(in.Hi))
+		slack = singleRounding * max(math.Abs(in.Lo), math.Abs(in.Hi))
 	}
 	return v >= in.Lo-slack && v <= in.Hi+slack
 }

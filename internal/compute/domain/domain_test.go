@@ -11,6 +11,7 @@ import (
 	"gonum.org/v1/gonum/stat/distuv"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
 // centred returns 200 rows of three numbers with the sum 3, after a number in [0, 1).
@@ -24,7 +25,7 @@ func centred() []float64 {
 }
 
 func mixed(t testing.TB) *Domain {
-	d, ok := Intersect(New([]Interval{{0, 1, true}, Free(), Free(), Free()}), FindSubspace(centred(), 4))
+	d, ok := Intersect(New([]Interval{{0, 1, true}, Free(), Free(), Free()}), FindSubspace(centred(), 4, datasets.Affine{}).Subspace())
 	if !ok || d.Constraints() != 1 {
 		t.Fatalf("%+v, want one constraint", d)
 	}
@@ -52,12 +53,12 @@ func TestWhichRowsHaveASubspace(t *testing.T) {
 	copy(huge, []float64{1e7, 1e7, 1e7, 1e7})
 	broken[len(broken)-1] += 0.1
 	for name, rows := range map[string][]float64{"full rank": full, "one huge row": huge, "one row outside": broken, "too few": centred()[:40], "all equal": make([]float64, 400)} {
-		if d := FindSubspace(rows, 4); d != nil {
+		if d := FindSubspace(rows, 4, datasets.Affine{}).Subspace(); d != nil {
 			t.Errorf("%s: %d constraints, want none", name, d.Constraints())
 		}
 	}
 	bounds := New([]Interval{Free(), {-9, 9, false}, Free(), Free()})
-	if d, ok := Intersect(bounds, FindSubspace(centred(), 4)); ok || d != bounds {
+	if d, ok := Intersect(bounds, FindSubspace(centred(), 4, datasets.Affine{}).Subspace()); ok || d != bounds {
 		t.Error("a subspace of a bounded coordinate was used")
 	}
 }

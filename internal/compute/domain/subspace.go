@@ -1,6 +1,7 @@
 package domain
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -19,7 +20,7 @@ const (
 	MaxSubspaceDim = 256
 
 	// A direction is flat if the correlation matrix has an eigenvalue below flatVariance: the rows are a thousand times thinner there than
-	// their columns, which allows for numbers that a file has rounded. A row may be flatDeviations of that thickness away.
+	// their columns. A row may be flatDeviations of that thickness away.
 	flatVariance   = 1e-6
 	flatDeviations = 10
 
@@ -32,11 +33,24 @@ const (
 	negligible = 1e-3
 )
 
-// FindSubspace returns the subspace in which all rows [n·dim] lie; nil if they have full rank, are all equal, or are too few to tell.
-func FindSubspace(rows []float64, dim int) *Domain {
+// Found is what [FindSubspace] has found. It is zero if the rows have full rank, are all equal, or are too few to tell.
+type Found struct {
+	// Exact is the subspace that the rows leave only by the rounding of their numbers; nil for none.
+	Exact *Domain
+	// Thin is the subspace without all flat directions, if the rows vary by more than their rounding along one of these; else nil.
+	Thin *Domain
+	// ThinColumns are the columns that make up such a direction.
+	ThinColumns []int
+}
+
+// Subspace returns the one that model.subspace: true stands for; nil for none.
+func (f Found) Subspace() *Domain { return cmp.Or(f.Exact, f.Thin) }
+
+// FindSubspace looks for a subspace in which all rows [n·dim] lie. scaling has made them from the recorded numbers.
+func FindSubspace(rows []float64, dim int, scaling datasets.Affine) (found Found) {
 	n := min(len(rows)/dim, maxFittedRows)
 	if dim > MaxSubspaceDim || n < max(minRows, minRowsPerDim*dim) || floats.HasNaN(rows) {
-		return nil
+		return found
 	}
 	x := mat.NewDense(n, dim, slices.Clone(subsample.Evenly(rows, dim, n)))
 	d := &Domain{intervals: slices.Repeat([]Interval{Free()}, dim), origin: make([]float64, dim)}
@@ -57,56 +71,96 @@ func FindSubspace(rows []float64, dim int) *Domain {
 	stat.CovarianceMatrix(&correlation, x, nil)
 	var eigen mat.EigenSym
 	if !eigen.Factorize(&correlation, true) {
-		return nil
+		return found
 	}
 	var vectors mat.Dense
 	eigen.VectorsTo(&vectors)
-	for k, variance := range eigen.Values(nil) {
-		if variance < flatVariance {
-			normal := mat.Col(nil, k, &vectors)
-			floats.Mul(normal, scale)
-			d.normals = appendOrthonormal(d.normals, normal)
+	variances := eigen.Values(nil) // ascending
+	constraints, _ := slices.BinarySearch(variances, flatVariance)
+	if constraints == 0 || constraints == dim {
+		return found
+	}
+	recorded := measurePrecision(rows, dim, scaling)
+	exact := &Domain{intervals: d.intervals, origin: d.origin}
+	for k := range constraints {
+		direction := mat.Col(nil, k, &vectors)
+		normal := floats.MulTo(make([]float64, dim), direction, scale)
+		if recorded.explains(normal, d.offsets(normal, rows)) {
+			exact.normals = appendOrthonormal(exact.normals, slices.Clone(normal))
+		} else {
+			found.Thin = d
+			found.ThinColumns = mainColumns(direction)
+		}
+		d.normals = appendOrthonormal(d.normals, normal)
+	}
+	if !d.fitTolerance(rows, spread, recorded) { // The fitted rows may have missed the rare values of a sparse column.
+		return Found{}
+	}
+	if exact.normals != nil && exact.fitTolerance(rows, spread, recorded) {
+		found.Exact = exact
+	}
+	return found
+}
+
+// mainColumns returns the columns with a large share in a direction of standardised rows.
+func mainColumns(direction []float64) (columns []int) {
+	const minShare = 0.1 // of the largest
+	largest := floats.Norm(direction, math.Inf(1))
+	for j, share := range direction {
+		if math.Abs(share) >= minShare*largest {
+			columns = append(columns, j)
 		}
 	}
-	if len(d.normals) == 0 || len(d.normals) == dim {
-		return nil
+	return columns
+}
+
+// offsets returns [Domain.offset] of rows [n·dim], [n].
+func (d *Domain) offsets(normal, rows []float64) (out []float64) {
+	for row := range slices.Chunk(rows, len(normal)) {
+		out = append(out, d.offset(normal, row))
 	}
+	return out
+}
+
+// fitTolerance sets the tolerance for new rows that are as precise as these, [n·dim], and for samples. It reports false if a row is too far
+// from the subspace for the spread of the columns, [dim].
+func (d *Domain) fitTolerance(rows, spread []float64, recorded precision) bool {
+	const margin = 3 // times the largest offset of a row
 	for _, normal := range d.normals {
-		tolerance := d.toleranceAlong(normal, spread)
-		for row := range slices.Chunk(rows, dim) { // The fitted rows may have missed the rare values of a sparse column.
-			if !(math.Abs(d.offset(normal, row)) <= tolerance) {
-				return nil
-			}
+		largest := floats.Norm(d.offsets(normal, rows), math.Inf(1))
+		if !(largest <= d.maxOffset(normal, spread)) {
+			return false
 		}
-		d.tolerance = max(d.tolerance, tolerance)
+		d.tolerance = max(d.tolerance, margin*largest, boundAlong(normal, recorded.ofSamples))
 	}
-	return d
+	return true
 }
 
 // SubspaceOf is [FindSubspace] for a dataset, of which it reads at most four million numbers. The indicators of a category always add up
 // to 1, so data with categories have none.
-func SubspaceOf(d *datasets.Dataset) *Domain {
+func SubspaceOf(d *datasets.Dataset) Found {
 	const maxNumbers = 4 << 20
 	if d.Dim < 1 || d.Dim > MaxSubspaceDim || len(d.Categories) > 0 {
-		return nil
+		return Found{}
 	}
 	n := min(d.N(), maxNumbers/d.Dim)
-	rows := make([]float64, n*d.Dim)
-	for i := range n {
-		d.ReadRow(rows[i*d.Dim:][:d.Dim], i*d.N()/n)
+	rows := make([]float64, 0, n*d.Dim)
+	for k := range n {
+		if i := k * d.N() / n; d.Weights == nil || d.Weights[i] > 0 {
+			rows = append(rows, d.Row(i)...)
+		}
 	}
-	return FindSubspace(rows, d.Dim)
+	return FindSubspace(rows, d.Dim, d.Affine)
 }
 
-// toleranceAlong returns how far along a normal rows may be whose columns have a spread, [dim].
-func (d *Domain) toleranceAlong(normal, spread []float64) float64 {
-	const rounding = 2.4e-7 // of float32, which is all that a constant column may vary by
+// maxOffset returns how far along a normal rows may be whose columns have a spread, [dim].
+func (d *Domain) maxOffset(normal, spread []float64) float64 {
 	width, size := 0.0, 0.0
 	for j, share := range normal {
 		width = math.Hypot(width, share*spread[j])
 		size += math.Abs(share * d.origin[j])
 	}
-	return max(flatDeviations*math.Sqrt(flatVariance)*width, rounding*(1+size))
+	return max(flatDeviations*math.Sqrt(flatVariance)*width, singleRounding*(1+size)) // The latter is for constant columns.
 }
 
 // appendOrthonormal adds the part of v that is orthogonal to some orthonormal vectors, normalised (Gram–Schmidt). It changes v.

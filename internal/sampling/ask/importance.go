@@ -151,7 +151,9 @@ func (p *Product) aboveProposal(ctx context.Context, z []float64, stream *rng.St
 		floats.Add(energy, more)
 	}
 	for i := 0; i < len(energy) && lead.Domain != nil; i++ {
-		if lead.Domain.Outside(z[i*lead.Data.Dim:][:lead.Data.Dim]) >= 0 {
+		state := z[i*lead.Data.Dim:][:lead.Data.Dim]
+		energy[i] += lead.Domain.Penalty(state, nil)
+		if lead.Domain.Outside(state) >= 0 {
 			energy[i] = math.Inf(1)
 		}
 	}

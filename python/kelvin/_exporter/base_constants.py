@@ -59,14 +59,21 @@ def log_z_constants(fitted: dict[str, Any] | None) -> dict[str, Any]:
 
 
 def _domain_constants(numbers: Any, dim: int) -> dict[str, Any]:
-    """The arrays [dim] that wrap angles, and that mark the coordinates of a Gaussian base; Kelvin's internal/compute/domain has the layout."""
+    """The arrays that wrap angles, mark the coordinates of a Gaussian base, and describe the bounds and the subspace. Kelvin's
+    internal/compute/domain has the layout."""
     import numpy as np
 
     lower, upper, periodic = numbers[: 3 * dim].reshape(3, dim)
     no_bound, angles = np.finfo("float64").max, periodic != 0
     start, end = np.where(angles, lower, 0), np.where(angles, upper, 1)
     is_open = (lower == -no_bound) | (upper == no_bound)
-    return {"angle_start": start, "angle_period": end - start, "is_angle": angles.astype("float64"), "is_open": is_open.astype("float64")}
+    out = {"angle_start": start, "angle_period": end - start, "is_angle": angles.astype("float64"), "is_open": is_open.astype("float64")}
+    out["lower_bound"] = np.where(angles | (lower == -no_bound), -np.inf, lower)
+    out["upper_bound"] = np.where(angles | (upper == no_bound), np.inf, upper)
+    if len(numbers) > 3 * dim:
+        vectors = numbers[3 * dim : -1].reshape(-1, dim)
+        out.update(subspace_origin=vectors[0], subspace_normals=vectors[1:], subspace_tolerance=numbers[-1:])
+    return out
 
 
 def _map_constants(transform: bytes) -> dict[str, Any]:

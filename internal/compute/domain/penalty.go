@@ -1,0 +1,41 @@
+package domain
+
+import "gonum.org/v1/gonum/floats"
+
+// The distances from the domain at which the penalty is one nat: beyond a bound in the units of the states, and beyond the tolerance of the
+// subspace as a share of it.
+const (
+	boundPenaltyWidth    = 1e-4
+	subspacePenaltyWidth = 0.1
+)
+
+// Penalty returns what the energy of a scored state [dim] gains outside of the domain, in nats, and 0 within it. It subtracts the gradient
+// from score, [dim] or nil.
+//
+// The density is 0 there, and the network was never trained there. A steep parabola stands for the infinite energy, so that such rows are
+// ranked by their distance, gradients lead back, and the results fit into JSON.
+func (d *Domain) Penalty(state, score []float64) (nats float64) {
+	if d == nil {
+		return 0
+	}
+	for j, in := range d.intervals {
+		walls := in.walls()
+		excess := excessOver(state[j], walls.Lo, walls.Hi) / boundPenaltyWidth
+		nats += excess * excess
+		if score != nil {
+			score[j] -= 2 * excess / boundPenaltyWidth
+		}
+	}
+	width := subspacePenaltyWidth * d.tolerance
+	for _, normal := range d.normals {
+		excess := excessOver(d.offset(normal, state), -d.tolerance, d.tolerance) / width
+		nats += excess * excess
+		if score != nil {
+			floats.AddScaled(score, -2*excess/width, normal)
+		}
+	}
+	return nats
+}
+
+// excessOver returns the signed distance of v from the interval between lo and hi.
+func excessOver(v, lo, hi float64) float64 { return v - min(max(v, lo), hi) }
