@@ -127,6 +127,11 @@ func (m *Model) read(cfg *experiment.Config, o Own, given *Constants, wanted boo
 		}
 	}
 	data, test, err := m.checkedRows(cfg, o, false, given != nil)
+	if m.Changed != "" && o.Data == nil && MeasuresBlocks(cfg) {
+		if d, t, ok := m.readWithEarlierBlocks(cfg, o); ok {
+			data, test, m.Changed = d, t, ""
+		}
+	}
 	if (err != nil || m.Changed != "") && m.facts != nil && o.Data == nil && slices.Contains([]string{"csv", "xlsx", "parquet", "jsonl", "fasta"}, cfg.Data.Dataset) {
 		earlier := &Model{facts: m.facts}
 		if d, t, failed := earlier.checkedRows(cfg, o, true, true); failed == nil && earlier.Changed == "" {

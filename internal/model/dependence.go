@@ -29,6 +29,17 @@ func CompleteBlocks(cfg *experiment.Config, data *datasets.Dataset) {
 	}
 }
 
+// readWithEarlierBlocks returns the rows of a trained model whose experiment still has data.block_rows: auto, as a cluster may store it, in the
+// split of an earlier version. ok is false unless the model was trained on these.
+func (m *Model) readWithEarlierBlocks(cfg *experiment.Config, o Own) (data, test *datasets.Dataset, ok bool) {
+	cfg = cfg.Clone()
+	cfg.Data.BlockRows = new(dependence.EarlierAuto)
+	o.read = [2]*datasets.Dataset{}
+	earlier := &Model{facts: m.facts}
+	data, test, err := earlier.checkedRows(cfg, o, false, true)
+	return data, test, err == nil && earlier.Changed == ""
+}
+
 // dependenceNotes gives the effective number of rows that were split by blocks. It is a warning if the blocks are too short to be independent.
 func (m *Model) dependenceNotes() []runlog.Note {
 	const minTimesInBlock = 2
@@ -43,5 +54,6 @@ func (m *Model) dependenceNotes() []runlog.Note {
 	if note.Warning {
 		note.Text += "; these are not independent, so the test NLL may look too good: use a longer series, or another one as data.test_path"
 	}
+	note.Text += "; if the rows are no time series but sorted by class, blocks hide whole classes from the model: use data.block_rows: 1"
 	return []runlog.Note{note}
 }

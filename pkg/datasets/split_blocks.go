@@ -1,6 +1,7 @@
 package datasets
 
 import (
+	"fmt"
 	"math"
 	"reflect"
 	"slices"
@@ -11,7 +12,9 @@ import (
 // This file keeps rows that depend on their neighbours together in a split.
 
 var blockRowsParam = Param{Key: "block_rows", Want: "auto, or a whole number of at least 1",
-	valid: func(v reflect.Value) bool { return v.Int() >= 1 || v.Int() == dependence.Auto },
+	valid: func(v reflect.Value) bool {
+		return v.Int() >= 1 || v.Int() == dependence.Auto || v.Int() == dependence.EarlierAuto
+	},
 	Doc: "neighbouring rows that are held out together, for time series and trajectories; 1 holds out single rows. " +
 		"auto, the default of a new run, measures the autocorrelation in the file's order, and the run stores what it has found"}
 
@@ -22,13 +25,16 @@ func (t *table) divide(cfg Config, others ...*table) {
 		return
 	}
 	found := dependence.Measure(t.inOrder())
-	if *cfg.BlockRows != dependence.Auto {
-		found.BlockRows = *cfg.BlockRows
+	length := found.Choose(*cfg.BlockRows)
+	if length == 0 && found.Classes > 0 {
+		t.notes = append(t.notes, fmt.Sprintf("the rows come in about %d groups of similar neighbours, which are taken for sorted classes, so splits hold out single rows; "+
+			"if they are a time series or repeated measurements, and new rows come from other groups, the test NLL looks too good: "+
+			"use data.block_rows: %d then, or data.block_rows: 1 to confirm classes", found.Classes, found.BlockRows))
 	}
-	t.blocks = dependence.Divide(t.shape[0], found.BlockRows, found.Time)
+	t.blocks = dependence.Divide(t.shape[0], length, found.Time)
 	for _, other := range others {
 		if other != nil && t.blocks != nil {
-			other.blocks = dependence.Divide(other.shape[0], min(found.BlockRows, other.shape[0]/minBlocks), found.Time)
+			other.blocks = dependence.Divide(other.shape[0], min(length, other.shape[0]/minBlocks), found.Time)
 		}
 	}
 }

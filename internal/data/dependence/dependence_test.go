@@ -68,13 +68,33 @@ func TestSortedRowsAreIndependent(t *testing.T) {
 	}
 }
 
+func TestManySortedClassesGetNoBlocks(t *testing.T) {
+	const n = 2400
+	z := rng.New(0, rng.Dataset, 0, 0)
+	for _, classes := range []int{40, 100} {
+		means := z.Normals(2 * classes)
+		around := func(noise func() float64) Result {
+			return measured(made(n, func(i int) []float64 {
+				mean := means[2*(i*classes/n):]
+				return []float64{10*mean[0] + noise(), 10*mean[1] + z.Normal()}
+			}))
+		}
+		if got := around(z.Normal); got.Choose(Auto) != 0 || got.Choose(EarlierAuto) < 2 || got.Choose(7) != 7 {
+			t.Errorf("%d classes: %+v, want blocks only as in earlier versions or by request", classes, got)
+		}
+		if got := around(autoregressive(z, 10)); got.Choose(Auto) < 2 {
+			t.Errorf("%d trajectories: %+v, want blocks", classes, got)
+		}
+	}
+}
+
 func TestDependenceIsFound(t *testing.T) {
 	const n = 4000
 	for seed := range uint64(3) {
 		z := rng.New(seed, rng.Dataset, 0, 0)
 		fast, slow, walk, held := autoregressive(z, 4), autoregressive(z, 40), 0.0, 0.0
 		var walkers []func() float64
-		for range 8 {
+		for range 300 {
 			walkers = append(walkers, autoregressive(z, 10))
 		}
 		for _, tc := range []struct {
@@ -94,6 +114,13 @@ func TestDependenceIsFound(t *testing.T) {
 			{"volatility", n, 0, func(int) []float64 { return []float64{math.Exp(slow()) * z.Normal()} }},
 			{"bits", n, 0, func(int) []float64 { return []float64{math.Copysign(1, slow())} }},
 			{"walkers in turn", n, 10, func(i int) []float64 { return []float64{walkers[i%8]()} }},
+			{"300 walkers in turn", 3 * n, 0, func(i int) []float64 { return []float64{walkers[i%300]()} }},
+			{"states that return", n, 0, func(i int) []float64 {
+				if i%60 == 0 {
+					held = float64(z.IntN(3))
+				}
+				return []float64{held + z.Normal()/10}
+			}},
 			{"a random walk", 400, 0, func(int) []float64 {
 				walk += z.Normal()
 				return []float64{walk}
@@ -107,7 +134,7 @@ func TestDependenceIsFound(t *testing.T) {
 		} {
 			// An estimate of the time from a hundred effective rows has an error of about a third.
 			got := measured(made(tc.n, tc.row))
-			if got.BlockRows < 2 || got.BlockRows > tc.n/minBlocks || tc.time > 0 && (got.Time < tc.time/2.5 || got.Time > 2.5*tc.time) {
+			if got.Choose(Auto) < 2 || got.BlockRows > tc.n/minBlocks || tc.time > 0 && (got.Time < tc.time/2.5 || got.Time > 2.5*tc.time) {
 				t.Errorf("seed %d, %s: %+v, want blocks, and a time of about %g", seed, tc.name, got, tc.time)
 			}
 		}

@@ -9,7 +9,7 @@ import (
 )
 
 // This file measures the dependence of a file's rows. An experiment on a cluster may store data.block_rows: auto, so a change to the
-// results changes the rows of such a training.
+// results needs a way back for such a training, see [EarlierAuto].
 
 // Rows are those of a file, in its order.
 type Rows struct {
@@ -24,10 +24,28 @@ type Rows struct {
 // Auto stands for the word auto in data.block_rows.
 const Auto = -1
 
+// EarlierAuto stands for auto as it was up to commit 362d507d, which knew neither [Result.Classes] nor [Result.LongPeriod].
+const EarlierAuto = math.MinInt32
+
 // Result is what [Measure] has found. It is zero for independent rows.
 type Result struct {
 	Time      float64 // the integrated autocorrelation time of the slowest columns, in rows
 	BlockRows int     // a length of blocks that are nearly independent, as far as the file allows
+	// Classes is about the number of sorted classes that explain this dependence; 0 for a series. Blocks would hold out whole classes.
+	Classes int
+	// LongPeriod says that more than shortPeriods series take turns.
+	LongPeriod bool
+}
+
+// Choose returns the length of blocks for a value of data.block_rows; 0 for none.
+func (r Result) Choose(blockRows int) int {
+	switch {
+	case blockRows > 0:
+		return blockRows
+	case blockRows == Auto && r.Classes > 0, blockRows == EarlierAuto && r.LongPeriod:
+		return 0
+	}
+	return r.BlockRows
 }
 
 const (
@@ -42,22 +60,39 @@ const (
 	slowRatio = 4
 )
 
-// Measure finds out whether rows depend on their neighbours. Rows that are only sorted, by columns or by classes, do not.
+// Measure finds out whether rows depend on their neighbours. Rows that are only sorted, by columns or by a few classes, do not.
 func Measure(rows Rows) Result {
 	if rows.N < minRows {
 		return Result{}
 	}
 	limit := max(minLimit, min(maxRows, maxCells/min(rows.Dim, maxColumns), maxNumbers/rows.Dim))
 	step := (rows.N + limit - 1) / limit
-	time, length := measure(rows.read(0, step, rows.N/step))
-	if time == 0 && step > 1 { // The dependence may be shorter than a step.
+	ranks := rankColumns(rows.read(0, step, rows.N/step))
+	found := ranks.measure(periodOf(ranks.all))
+	if found.time == 0 && step > 1 { // The dependence may be shorter than a step.
 		step = 1
-		time, length = measure(rows.read((rows.N-limit)/2, step, limit))
+		ranks = rankColumns(rows.read((rows.N-limit)/2, step, limit))
+		found = ranks.measure(periodOf(ranks.all))
 	}
-	if time*float64(step) < minTime {
+	longPeriod := 1
+	if found.time == 0 {
+		longPeriod = longPeriodOf(ranks.all)
+	}
+	if longPeriod > 1 {
+		found = ranks.measure(longPeriod)
+	}
+	if found.time*float64(step) < minTime {
 		return Result{}
 	}
-	return Result{Time: time * float64(step), BlockRows: max(2, min(int(length)*step, rows.N/minBlocks))}
+	result := Result{Time: found.time * float64(step), BlockRows: max(2, min(int(found.length)*step, rows.N/minBlocks)), LongPeriod: longPeriod > 1}
+	result.Classes = countClasses(found.dependent)
+	if result.Classes > 0 && step > 1 { // The rows of a class may be a series that is faster than a step.
+		ranks = rankColumns(rows.read((rows.N-limit)/2, 1, limit))
+		if near := ranks.measure(1); near.time > 0 && countClasses(near.dependent) == 0 {
+			result.Classes = 0
+		}
+	}
+	return result
 }
 
 // read returns the labels and up to maxColumns columns of n rows at equal steps. A category is the index of its value.
@@ -99,8 +134,19 @@ func (r Rows) read(first, step, n int) []column {
 // columnStream is the stream of rng.Split that chooses among many columns.
 const columnStream = 2
 
-// measure returns the autocorrelation time and the length of a block; both are 0 for independent rows.
-func measure(columns []column) (time, length float64) {
+// rankedColumns has the sorting of a file, and the ranks of the columns that are no keys of it.
+type rankedColumns struct {
+	order sorting
+	all   []series
+}
+
+// measurement is zero for independent rows.
+type measurement struct {
+	time, length float64  // the autocorrelation time and the length of a block, in rows that were read
+	dependent    []series // the columns that show the dependence; nil if several series take turns
+}
+
+func rankColumns(columns []column) rankedColumns {
 	order, others := findOrder(columns)
 	var all []series
 	for _, c := range others {
@@ -110,22 +156,28 @@ func measure(columns []column) (time, length float64) {
 			all = append(all, ranks.folded())
 		}
 	}
-	period := periodOf(all)
-	if period == 1 || order.byValue {
-		return slowest(all, order)
-	}
-	// Classes, walkers or stations take turns. Each has a mean of its own, and may be a series of its own.
-	apart := make([]series, len(all))
-	for i, s := range all {
-		apart[i] = s.separate(period)
-	}
-	time, length = slowest(all, order)
-	timeOfEach, lengthOfEach := slowest(apart, sorting{runs: []int{0, len(all[0])}})
-	return max(time, timeOfEach), max(length, lengthOfEach*float64(period))
+	return rankedColumns{order, all}
 }
 
-// slowest is [measure] for ranks.
-func slowest(all []series, order sorting) (time, length float64) {
+// measure measures the dependence of rows in which so many series take turns.
+func (r rankedColumns) measure(period int) measurement {
+	if period == 1 || r.order.byValue {
+		return slowest(r.all, r.order)
+	}
+	// Classes, walkers or stations take turns. Each has a mean of its own, and may be a series of its own.
+	centred := make([]series, len(r.all))
+	apart := make([]series, len(r.all))
+	for i, s := range r.all {
+		centred[i] = slices.Clone(s)
+		apart[i] = centred[i].separate(period)
+	}
+	together := slowest(centred, r.order)
+	each := slowest(apart, sorting{runs: []int{0, len(apart[0])}})
+	return measurement{time: max(together.time, each.time), length: max(together.length, each.length*float64(period))}
+}
+
+// slowest measures the slowest columns of a single series.
+func slowest(all []series, order sorting) (m measurement) {
 	var times []float64
 	continues := false
 	for _, s := range all {
@@ -136,19 +188,20 @@ func slowest(all []series, order sorting) (time, length float64) {
 		if order.hasPeriods() && s.continuesAcross(order.runs) { // as the hours of a file that is sorted by days
 			within, continues = s, true
 		}
+		m.dependent = append(m.dependent, s)
 		times = append(times, within.autocorrelationTime())
 	}
 	if times == nil {
-		return 0, 0
+		return m
 	}
 	longest := slices.Max(times)
 	times = slices.DeleteFunc(times, func(t float64) bool { return slowRatio*t < longest })
 	for _, t := range times {
-		time += t / float64(len(times))
+		m.time += t / float64(len(times))
 	}
-	length = timesInBlock * time
+	m.length = timesInBlock * m.time
 	if !continues { // The runs may be classes, of which each needs training rows.
-		length = min(length, order.meanRun()/2)
+		m.length = min(m.length, order.meanRun()/2)
 	}
-	return time, length
+	return m
 }

@@ -5,6 +5,8 @@ import (
 	"math"
 	"slices"
 
+	"gonum.org/v1/gonum/floats"
+
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
 
@@ -157,13 +159,16 @@ func (s series) autocorrelationTime() float64 {
 	return time
 }
 
+// shortPeriods is the longest period that [periodOf] finds.
+const shortPeriods = 256
+
 // periodOf returns the shortest lag at which rows are about as alike as at any; 1 unless they are clearly more alike than neighbours.
 func periodOf(all []series) int {
-	const maxPeriod, minTurns, usedRows, nearlyBest = 256, 20, 4096, 0.9
+	const minTurns, usedRows = 20, 4096
 	if all == nil {
 		return 1
 	}
-	sums := make([]float64, min(maxPeriod, len(all[0])/minTurns)+1)
+	sums := make([]float64, min(shortPeriods, len(all[0])/minTurns)+1)
 	for _, s := range all {
 		s = s[:min(len(s), usedRows)]
 		variance := s.products(0)
@@ -173,6 +178,40 @@ func periodOf(all []series) int {
 			}
 		}
 	}
+	return choosePeriod(sums)
+}
+
+// longPeriodOf is [periodOf] for all longer periods of which the rows have several turns. It tries many lags, and so compares few rows.
+func longPeriodOf(all []series) int {
+	const minTurns = 10
+	const usedRows = 512 // With these, minCorrelation is nearly seven standard errors.
+	if all == nil || len(all[0]) <= minTurns*shortPeriods {
+		return 1
+	}
+	sums := make([]float64, len(all[0])/minTurns+1)
+	for _, s := range all {
+		s = s[len(s)/2:] // Walkers may all begin at one point.
+		first := s[:usedRows]
+		variance := floats.Dot(first, first)
+		for lag := 1; lag < len(sums); lag++ {
+			later := s[lag:][:usedRows]
+			if correlation := floats.Dot(first, later) / math.Sqrt(variance*floats.Dot(later, later)); correlation > minCorrelation {
+				sums[lag] += correlation
+			}
+		}
+	}
+	period := choosePeriod(sums)
+	// A few rows of a trend may resemble later ones by chance, so all rows must confirm the period.
+	confirms := func(s series) bool { return s.products(period)-s.products(1) > minCorrelation*s.products(0) }
+	if period > shortPeriods && slices.ContainsFunc(all, confirms) {
+		return period
+	}
+	return 1
+}
+
+// choosePeriod returns the period for the sums of the columns' correlations at each lag.
+func choosePeriod(sums []float64) int {
+	const nearlyBest = 0.9
 	best := slices.Max(sums)
 	if best < sums[1]+minCorrelation {
 		return 1
