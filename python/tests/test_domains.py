@@ -23,10 +23,10 @@ def quadratic(p, x):
     return p.mean() * (x * x).sum(1)
 
 
-def train(x, energy, steps=500, measure=300, **keys):
+def train(x, energy, steps=500, measure=300, progress=False, **keys):
     brief = {"samples": 512, "scans": 40, "measure": measure, "figures": False}
     usual = {"tempering": {"rungs": 3, "chains": 64}, "optimizer": {"ema": 0.98}, "train": {"frames": 0}, "backend": {"kind": "go"}}
-    return kelvin.train(x, (energy, FIRST), steps=steps, progress=False, evaluate=brief, **usual | keys)
+    return kelvin.train(x, (energy, FIRST), steps=steps, progress=progress, evaluate=brief, **usual | keys)
 
 
 @pytest.mark.parametrize("base", ["flat", "gaussian"])
@@ -37,7 +37,8 @@ def test_mixed_coordinates_have_their_density_in_every_answer(base):
     got = run.log_prob(points)
     np.testing.assert_allclose(got[:3], -mixed([2, 2, 2], points[:3]) - log_z, atol=0.15 if base == "flat" else 0.3)
     assert got[3] == -np.inf
-    np.testing.assert_allclose(run.whole_energy((mixed, FIRST))(jnp.asarray(points[:3])), run.energy(points[:3]), atol=1e-4)
+    np.testing.assert_allclose(run.whole_energy((mixed, FIRST))(jnp.asarray(points)), run.energy(points), atol=1e-4, rtol=1e-5)
+    assert run.energy(points)[3] > 100
     samples = np.asarray(run.sample(500), float)
     assert samples[:, :2].min() >= 0 and samples[:, 0].max() <= TURN
     if base == "flat":
@@ -46,10 +47,14 @@ def test_mixed_coordinates_have_their_density_in_every_answer(base):
         assert np.cos(angle) > 0.95 and positive == pytest.approx(0.5, abs=0.1)  # The mean of the numbers would be π.
 
 
-def test_centred_rows_are_modelled_within_their_plane():
+def test_centred_rows_are_modelled_within_their_plane(capsys):
     x = RNG.normal(0, 0.5, (N, 3))
     x = (x - x.mean(1, keepdims=True)).astype("float32")
-    run = train(x, quadratic, read={"divide": 0.5})
+    run = train(x, quadratic, read={"divide": 0.5}, progress=True)
+    assert "a density within that subspace" in capsys.readouterr().err
+    points = np.array([[2, -2, 0], [0, 0, 0.002]], "float32")
+    assert run.energy(points)[0] < 100 < run.energy(points)[1]
+    np.testing.assert_allclose(run.whole_energy((quadratic, FIRST))(points), run.energy(points), rtol=1e-3)
     assert run.evaluation["subspace_dim"] == 2 and not run.evaluation.get("data_findings")
     assert run.load_into(FIRST).mean() == pytest.approx(0.5, rel=0.06)
     got = run.log_prob([[0.5, -0.5, 0], [0.5, 0.5, 0]])
@@ -68,6 +73,26 @@ def test_weights_count_in_the_training_and_in_the_evaluation():
     found = run.evaluation
     assert found["nll"] == pytest.approx(1 + np.log(np.pi / 2), abs=0.08)
     assert found["mmd2_p_value"] > 0.001 and found["detection_auroc"] < 0.58 and not found["poor_fit"]
+
+
+def test_a_weighted_frame_equals_the_frame_without_its_weightless_rows():
+    frame = pytest.importorskip("pandas").DataFrame({"size": MIXED[:90, 1], "kind": ["a", "b", "masked"] * 30})
+    kept = frame.kind != "masked"
+    keys = {"steps": 2, "progress": False, "evaluate": {"samples": 32, "figures": False}}
+    weighted = kelvin.train(frame, weights=1e200 * kept, **keys)
+    np.testing.assert_array_equal(weighted.energy(frame[kept]), kelvin.train(frame[kept], **keys).energy(frame[kept]))
+    assert list(weighted.sample(5).to_frame().columns) == ["size", "kind"]
+
+
+def test_a_thin_spread_is_no_subspace():
+    def mlp(p, x):
+        return jnp.tanh(x @ p).mean(1)
+
+    x = np.stack([MIXED[:500, 2], MIXED[:500, 2] + 1e-3 * MIXED[:500, 1]], 1)
+    keys = {"steps": 2, "progress": False, "backend": {"kind": "go"}, "evaluate": {"samples": 32, "figures": False}}
+    run = kelvin.train(x, (mlp, np.full((2, 16), 0.1, "float32")), **keys)
+    usual, negative = run.energy([[0, 0.0005], [0, -0.004]])
+    assert not run.evaluation.get("subspace_dim") and negative > usual + 3
 
 
 def test_a_periodic_energy_is_named_and_bad_rows_by_their_number():

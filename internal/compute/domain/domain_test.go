@@ -63,6 +63,50 @@ func TestWhichRowsHaveASubspace(t *testing.T) {
 	}
 }
 
+func TestOnlyRoundingMakesASubspaceExact(t *testing.T) {
+	cents := func(v float64) float64 { return math.Round(100*v) / 100 }
+	scaling := datasets.Affine{Shift: []float64{99.9, 0.3, 100.1}, Scale: []float64{0.051, 0.049, 0.036}}
+	for name, record := range map[string]func(float64) float64{
+		"float64":          func(v float64) float64 { return v },
+		"float32":          func(v float64) float64 { return float64(float32(v)) },
+		"cents":            cents,
+		"cents in float32": func(v float64) float64 { return float64(float32(cents(v))) },
+	} {
+		for _, fee := range []float64{0, 0.06} {
+			random := rand.New(rand.NewPCG(4, 4))
+			var rows []float64
+			for range 200 {
+				a := 100 + 20*random.NormFloat64()
+				b := 20 * random.NormFloat64()
+				rows = append(rows, record(a), record(b), record(a+b+fee*random.Float64()))
+			}
+			if found := FindSubspace(scaling.Scaled(rows), 3, scaling); (found.Exact != nil) != (fee == 0) || (found.Thin != nil) != (fee > 0) {
+				t.Errorf("%s, totals with a fee of up to %g: %+v", name, fee, found)
+			}
+		}
+	}
+}
+
+func TestThePenaltyRisesOnlyOutside(t *testing.T) {
+	const step = 1e-7
+	for _, tc := range []struct {
+		domain          *Domain
+		within, outside []float64
+	}{
+		{mixed(t), []float64{7, 1, 1, 1}, []float64{0.5, 1.001, 1, 1}},
+		{New([]Interval{Free(), {0, math.Inf(1), false}}), []float64{-5, 0}, []float64{0, -0.01}},
+	} {
+		score := make([]float64, len(tc.within))
+		within := tc.domain.Penalty(tc.within, score)
+		outside := tc.domain.Penalty(tc.outside, score)
+		tc.outside[1] += step
+		slope := (tc.domain.Penalty(tc.outside, nil) - outside) / step
+		if within != 0 || outside < 100 || math.Abs(score[1]/slope+1) > 1e-3 {
+			t.Errorf("%g nats within, and %g at %v with the slope %g and the score %v", within, outside, tc.outside, slope, score)
+		}
+	}
+}
+
 func TestACorrectionChangesOnlyItsCoordinates(t *testing.T) {
 	d, state := mixed(t), []float64{0.5, 1, 0, 7}
 	c := d.CorrectionIn([]float64{1, 0, 1, 2}) // The excess of 5 is divided as the squares of the units.
