@@ -82,7 +82,7 @@ func (m *Model) inspectRows(density bool) (c Conditioning) {
 		return c
 	}
 	found := findSubspace(d, n, columns)
-	if found.Thin != nil {
+	if found.Thin != nil || found.Broken {
 		c.Notes = append(c.Notes, runlog.Note{Code: CodeThinDirection, Text: m.describeThinDirection(found), Warning: m.Config.Loss.DataNoise == 0})
 	}
 	if found.Exact != nil && m.domain.Constraints() == 0 {
@@ -100,7 +100,11 @@ func (m *Model) inspectRows(density bool) (c Conditioning) {
 
 // describeThinDirection names the columns that nearly determine each other, and says what the model makes of that.
 func (m *Model) describeThinDirection(found domain.Found) string {
-	names := subsample.Rows(m.coordinateNames(), 1, found.ThinColumns)
+	names := subsample.Rows(m.coordinateNames(), 1, found.Columns)
+	if found.Broken {
+		return "all but a few rows keep a linear relation between " + firstOf(names, ", ") + ", and a network learns so thin a direction poorly: " +
+			"correct or remove the rows that break it, or leave out one of these columns"
+	}
 	text := "a combination of " + firstOf(names, ", ") + " varies a thousand times less than these columns, but more than their rounding explains"
 	if m.domain.Constraints() >= found.Thin.Constraints() {
 		return text + ", and the model's subspace removes that variation: use model.subspace: false to keep it"

@@ -72,6 +72,11 @@ func TestConditioningNamesHardRows(t *testing.T) {
 		{"scales", 500, 4, func(_ int, r []float64) { r[1] *= 1e-3; r[3] *= 5 }, model.CodeColumnScales, "(number 2 of the rows) to "},
 		{"centred particles", 500, 8, centre, model.CodeSubspace, "span only 6 of 8 dimensions"},
 		{"a thin spread", 500, 4, func(_ int, r []float64) { r[1] = r[0] + 5e-4*r[1] }, model.CodeThinDirection, "a combination of x[0], x[1] varies"},
+		{"a wrong total", 500, 4, func(i int, r []float64) {
+			if i != 7 {
+				r[3] = r[0] + r[1]
+			}
+		}, model.CodeThinDirection, "all but a few rows keep a linear relation between x[0], x[1], x[3]"},
 		{"a constant column", 500, 4, func(_ int, r []float64) { r[0] = 0.1 }, model.CodeSubspace, "span only 3 of 4 dimensions"},
 		{"a rounded sum", 500, 4, func(_ int, r []float64) { r[3] = math.Round(1e3*(r[0]+r[1]+7)) / 1e3 }, model.CodeSubspace, "span only 3 of 4 dimensions"},
 	} {

@@ -77,10 +77,10 @@ func (c *Config) fillSubspace() {
 		return
 	}
 	switch s := c.sizeOf(c.Data); {
-	case s.subspace == nil || s.image != nil || c.hasOnlyClosedBounds():
+	case s.image != nil || c.hasOnlyClosedBounds():
 	case s.isThin:
 		c.fillThinBase(s)
-	default:
+	case s.subspace != nil:
 		fill(c, "model.subspace", &c.Model.Subspace, new(true))
 	}
 }

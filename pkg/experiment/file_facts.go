@@ -57,7 +57,7 @@ type dataSize struct {
 	photographs *photographs // nil for other images
 
 	subspace      *domain.Domain // of the rows; nil if they have full rank. Only for a user's network
-	isThin        bool           // the rows leave that subspace by more than their rounding
+	isThin        bool           // see [domain.Found.IsNearlyFlat]
 	probedRows    []float64      // a few rows [n·dim]; only for a user's network
 	effectiveRows int            // the ESS of weighted rows of real numbers; else 0
 	hasFewWeights bool           // an energy on a domain has too few to overfit the rows
@@ -100,7 +100,7 @@ func (c *Config) readSize(data datasets.Config, needsRange bool) (size dataSize)
 		size.radius, size.heavyTails = radiusOf(d)
 		found := domain.SubspaceOf(d)
 		size.subspace = found.Subspace()
-		size.isThin = found.Exact == nil && found.Thin != nil
+		size.isThin = found.IsNearlyFlat()
 		for _, i := range fitrows.Evenly(d.N(), min(d.N(), probedRows), d.Weights) {
 			size.probedRows = append(size.probedRows, d.Row(i)...)
 		}

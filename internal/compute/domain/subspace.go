@@ -7,7 +7,6 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
-	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -39,9 +38,14 @@ type Found struct {
 	Exact *Domain
 	// Thin is the subspace without all flat directions, if the rows vary by more than their rounding along one of these; else nil.
 	Thin *Domain
-	// ThinColumns are the columns that make up such a direction.
-	ThinColumns []int
+	// Broken says that there is neither, only because a few rows break a relation between columns.
+	Broken bool
+	// Columns are those of a thin direction, or of that relation.
+	Columns []int
 }
+
+// IsNearlyFlat reports whether the rows are close to a subspace, but lie in none.
+func (f Found) IsNearlyFlat() bool { return f.Exact == nil && (f.Thin != nil || f.Broken) }
 
 // Subspace returns the one that model.subspace: true stands for; nil for none.
 func (f Found) Subspace() *Domain { return cmp.Or(f.Exact, f.Thin) }
@@ -52,51 +56,47 @@ func FindSubspace(rows []float64, dim int, scaling datasets.Affine) (found Found
 	if dim > MaxSubspaceDim || n < max(minRows, minRowsPerDim*dim) || floats.HasNaN(rows) {
 		return found
 	}
-	x := mat.NewDense(n, dim, slices.Clone(subsample.Evenly(rows, dim, n)))
-	d := &Domain{intervals: slices.Repeat([]Interval{Free()}, dim), origin: make([]float64, dim)}
-	scale, spread := slices.Repeat([]float64{1}, dim), make([]float64, dim)
-	for j := range dim {
-		column := mat.Col(nil, j, x)
-		slices.Sort(column)
-		if d.origin[j] = column[0]; column[0] == column[n-1] { // A computed deviation would be the rounding error of the mean.
-			continue
-		}
-		mean, std := stat.MeanStdDev(column, nil)
-		tail := int(bulkTail * float64(n))
-		d.origin[j], scale[j] = mean, 1/std
-		spread[j] = min(std, column[n-1-tail]-column[tail]) // Beside one huge row, all other directions look flat.
-	}
-	x.Apply(func(_, j int, v float64) float64 { return (v - d.origin[j]) * scale[j] }, x)
-	var correlation mat.SymDense
-	stat.CovarianceMatrix(&correlation, x, nil)
-	var eigen mat.EigenSym
-	if !eigen.Factorize(&correlation, true) {
+	fitted := subsample.Evenly(rows, dim, n)
+	axes := fitAxes(fitted, dim)
+	if found = axes.findSubspace(rows, scaling); found.Subspace() != nil {
 		return found
 	}
-	var vectors mat.Dense
-	eigen.VectorsTo(&vectors)
-	variances := eigen.Values(nil) // ascending
-	constraints, _ := slices.BinarySearch(variances, flatVariance)
-	if constraints == 0 || constraints == dim {
+	bulk := axes.trimRows(fitted)
+	axes = fitAxes(bulk, dim)
+	if axes.findSubspace(bulk, scaling).Subspace() == nil {
+		return found
+	}
+	for _, direction := range axes.flat {
+		if columns := mainColumns(direction); len(columns) > 1 { // A single one is a sparse column.
+			return Found{Broken: true, Columns: columns}
+		}
+	}
+	return found
+}
+
+// findSubspace sets all fields but Broken, for rows [n·dim] that include those of the fit.
+func (a principalAxes) findSubspace(rows []float64, scaling datasets.Affine) (found Found) {
+	dim := len(a.origin)
+	if len(a.flat) == 0 || len(a.flat) == dim {
 		return found
 	}
 	recorded := measurePrecision(rows, dim, scaling)
-	exact := &Domain{intervals: d.intervals, origin: d.origin}
-	for k := range constraints {
-		direction := mat.Col(nil, k, &vectors)
-		normal := floats.MulTo(make([]float64, dim), direction, scale)
-		if recorded.explains(normal, d.offsets(normal, rows)) {
+	all := &Domain{intervals: slices.Repeat([]Interval{Free()}, dim), origin: a.origin}
+	exact := new(*all)
+	for _, direction := range a.flat {
+		normal := floats.MulTo(make([]float64, dim), direction, a.scale)
+		if recorded.explains(normal, all.offsets(normal, rows)) {
 			exact.normals = appendOrthonormal(exact.normals, slices.Clone(normal))
 		} else {
-			found.Thin = d
-			found.ThinColumns = mainColumns(direction)
+			found.Thin = all
+			found.Columns = mainColumns(direction)
 		}
-		d.normals = appendOrthonormal(d.normals, normal)
+		all.normals = appendOrthonormal(all.normals, normal)
 	}
-	if !d.fitTolerance(rows, spread, recorded) { // The fitted rows may have missed the rare values of a sparse column.
+	if !all.fitTolerance(rows, a.spread, recorded) { // The fitted rows may have missed the rare values of a sparse column.
 		return Found{}
 	}
-	if exact.normals != nil && exact.fitTolerance(rows, spread, recorded) {
+	if exact.normals != nil && exact.fitTolerance(rows, a.spread, recorded) {
 		found.Exact = exact
 	}
 	return found
