@@ -1,7 +1,6 @@
 package datasets
 
 import (
-	"fmt"
 	"math"
 	"reflect"
 	"slices"
@@ -27,9 +26,7 @@ func (t *table) divide(cfg Config, others ...*table) {
 	found := dependence.Measure(t.inOrder())
 	length := found.Choose(*cfg.BlockRows)
 	if length == 0 && found.Classes > 0 {
-		t.notes = append(t.notes, fmt.Sprintf("the rows come in about %d groups of similar neighbours, which are taken for sorted classes, so splits hold out single rows; "+
-			"if they are a time series or repeated measurements, and new rows come from other groups, the test NLL looks too good: "+
-			"use data.block_rows: %d then, or data.block_rows: 1 to confirm classes", found.Classes, found.BlockRows))
+		t.notes = append(t.notes, found.DescribeClasses())
 	}
 	t.blocks = dependence.Divide(t.shape[0], length, found.Time)
 	for _, other := range others {

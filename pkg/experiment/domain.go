@@ -70,7 +70,8 @@ func (c *Config) validateWeights() (errs clashes) {
 	return errs
 }
 
-// fillSubspace lets a user's energy model its rows within their subspace. Who asks for a base other than the flat one keeps all of space.
+// fillSubspace lets a user's energy model its rows within their subspace, or on a mixture if they are only close to one.
+// Who asks for a base other than the flat one keeps all of space.
 func (c *Config) fillSubspace() {
 	suitsBase := !c.isSet("model.base") || c.Model.Base == flatBase
 	if !suitsBase || c.domainFault() != "" || c.Loss.DataNoise != 0 || c.facts.startBase == "gaussian" || !c.hasEnergyOfStates() {
@@ -78,22 +79,20 @@ func (c *Config) fillSubspace() {
 	}
 	switch s := c.sizeOf(c.Data); {
 	case s.image != nil || c.hasOnlyClosedBounds():
-	case s.isThin:
-		c.fillThinBase(s)
-	case s.subspace != nil:
+	case s.isNearlyFlat && c.takesWhitening(s): // A network cannot resolve so thin a direction of rows that are not whitened.
+		fill(c, "model.base", &c.Model.Base, "mixture")
+	case s.hasExactSubspace:
 		fill(c, "model.subspace", &c.Model.Subspace, new(true))
 	}
 }
 
-// fillThinBase gives a mixture as the base to rows that nearly lie in a subspace, since a network cannot resolve their variation across it
-// unless they are whitened. A formula needs the rows as they are, and a warm start keeps its base.
-func (c *Config) fillThinBase(s dataSize) {
-	if !c.Model.FromFile() || c.isSet("model.subspace") || c.facts.startBase != "" || len(c.Loss.Terms) > 0 {
-		return
+// takesWhitening reports whether a network from a file may get a mixture as its base, which whitens its input. A formula needs the rows as
+// they are, and a warm start keeps its base.
+func (c *Config) takesWhitening(s dataSize) bool {
+	if !c.Model.FromFile() || c.isSet("model.base") || c.isSet("model.subspace") || c.facts.startBase != "" || len(c.Loss.Terms) > 0 {
+		return false
 	}
 	later := *c
 	later.Tempering = c.Tempering.WithDefaults()
-	if later.mixtureFault() == "" && !c.networkIsStructured(s) {
-		fill(c, "model.base", &c.Model.Base, "mixture")
-	}
+	return later.mixtureFault() == "" && !c.networkIsStructured(s)
 }

@@ -56,11 +56,12 @@ type dataSize struct {
 	image       []int        // channels, height, width; nil if the rows are not images
 	photographs *photographs // nil for other images
 
-	subspace      *domain.Domain // of the rows; nil if they have full rank. Only for a user's network
-	isThin        bool           // see [domain.Found.IsNearlyFlat]
-	probedRows    []float64      // a few rows [n·dim]; only for a user's network
-	effectiveRows int            // the ESS of weighted rows of real numbers; else 0
-	hasFewWeights bool           // an energy on a domain has too few to overfit the rows
+	subspace         *domain.Domain // of the rows; nil if they have full rank. Only for a user's network
+	hasExactSubspace bool           // the rows leave it only by their rounding
+	isNearlyFlat     bool           // see [domain.Found.IsNearlyFlat]
+	probedRows       []float64      // a few rows [n·dim]; only for a user's network
+	effectiveRows    int            // the ESS of weighted rows of real numbers; else 0
+	hasFewWeights    bool           // an energy on a domain has too few to overfit the rows
 
 	needsMaps         bool         // see [channels.Fit]
 	mappedPhotographs *photographs // replaces photographs under these maps
@@ -100,7 +101,8 @@ func (c *Config) readSize(data datasets.Config, needsRange bool) (size dataSize)
 		size.radius, size.heavyTails = radiusOf(d)
 		found := domain.SubspaceOf(d)
 		size.subspace = found.Subspace()
-		size.isThin = found.IsNearlyFlat()
+		size.hasExactSubspace = found.Exact != nil
+		size.isNearlyFlat = found.IsNearlyFlat()
 		for _, i := range fitrows.Evenly(d.N(), min(d.N(), probedRows), d.Weights) {
 			size.probedRows = append(size.probedRows, d.Row(i)...)
 		}

@@ -14,6 +14,7 @@ import (
 type principalAxes struct {
 	origin, scale []float64   // [dim], which standardise the columns
 	spread        []float64   // [dim], the width of each column without its outliers
+	constant      []int       // the columns with one value
 	flat          [][]float64 // the eigenvectors with a variance below flatVariance, the flattest first
 	distances     []float64   // [n], the squared Mahalanobis distance of each row
 }
@@ -27,6 +28,7 @@ func fitAxes(rows []float64, dim int) principalAxes {
 		column := mat.Col(nil, j, x)
 		slices.Sort(column)
 		if a.origin[j] = column[0]; column[0] == column[n-1] { // A computed deviation would be the rounding error of the mean.
+			a.constant = append(a.constant, j)
 			continue
 		}
 		mean, std := stat.MeanStdDev(column, nil)

@@ -38,14 +38,14 @@ type Found struct {
 	Exact *Domain
 	// Thin is the subspace without all flat directions, if the rows vary by more than their rounding along one of these; else nil.
 	Thin *Domain
-	// Broken says that there is neither, only because a few rows break a relation between columns.
+	// Broken says that all but a few rows keep a further relation between columns.
 	Broken bool
 	// Columns are those of a thin direction, or of that relation.
 	Columns []int
 }
 
-// IsNearlyFlat reports whether the rows are close to a subspace, but lie in none.
-func (f Found) IsNearlyFlat() bool { return f.Exact == nil && (f.Thin != nil || f.Broken) }
+// IsNearlyFlat reports whether the rows are close to a subspace in which they do not lie.
+func (f Found) IsNearlyFlat() bool { return f.Thin != nil || f.Broken }
 
 // Subspace returns the one that model.subspace: true stands for; nil for none.
 func (f Found) Subspace() *Domain { return cmp.Or(f.Exact, f.Thin) }
@@ -58,20 +58,32 @@ func FindSubspace(rows []float64, dim int, scaling datasets.Affine) (found Found
 	}
 	fitted := subsample.Evenly(rows, dim, n)
 	axes := fitAxes(fitted, dim)
-	if found = axes.findSubspace(rows, scaling); found.Subspace() != nil {
+	if found = axes.findSubspace(rows, scaling); found.Thin != nil {
 		return found
+	}
+	known := 0
+	if found.Exact != nil {
+		known = len(axes.listRelations())
 	}
 	bulk := axes.trimRows(fitted)
 	axes = fitAxes(bulk, dim)
-	if axes.findSubspace(bulk, scaling).Subspace() == nil {
-		return found
-	}
-	for _, direction := range axes.flat {
-		if columns := mainColumns(direction); len(columns) > 1 { // A single one is a sparse column.
-			return Found{Broken: true, Columns: columns}
-		}
+	if relations := axes.listRelations(); len(relations) > known && axes.findSubspace(bulk, scaling).Subspace() != nil {
+		found.Broken = true
+		found.Columns = slices.Compact(slices.Sorted(slices.Values(slices.Concat(relations...))))
 	}
 	return found
+}
+
+// listRelations returns the columns of each flat direction that is not merely a constant column.
+func (a principalAxes) listRelations() (relations [][]int) {
+	const minColumns = 2
+	for _, direction := range a.flat {
+		columns := slices.DeleteFunc(mainColumns(direction), func(j int) bool { return slices.Contains(a.constant, j) })
+		if len(columns) >= minColumns {
+			relations = append(relations, columns)
+		}
+	}
+	return relations[:min(len(relations), max(0, len(a.flat)-len(a.constant)))] // Eigenvectors may mix a relation with constant columns.
 }
 
 // findSubspace sets all fields but Broken, for rows [n·dim] that include those of the fit.

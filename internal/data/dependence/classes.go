@@ -1,6 +1,7 @@
 package dependence
 
 import (
+	"fmt"
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
@@ -12,6 +13,15 @@ import (
 
 // jumpWindow is the number of rows that are compared on each side of a jump. Smaller classes count as repeated measurements.
 const jumpWindow = 8
+
+// ClassesNote begins the text of [Result.DescribeClasses].
+const ClassesNote = "the rows seem to be sorted by class"
+
+// DescribeClasses returns the warning for rows that get no blocks because of their Classes. It names the other reading.
+func (r Result) DescribeClasses() string {
+	return fmt.Sprintf("%s, in about %d groups, so splits hold out single rows; to confirm that, use data.block_rows: 1; "+
+		"if they are a time series or repeated measurements, the test NLL looks too good: use data.block_rows: %d", ClassesNote, r.Classes, r.BlockRows)
+}
 
 // countClasses returns the number of sorted classes that explain the dependence of some columns; 0 if classes do not explain it.
 func countClasses(dependent []series) int {
