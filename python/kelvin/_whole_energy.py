@@ -101,7 +101,7 @@ def _move_into_domain(z: np.ndarray, constants: dict[str, Any]) -> np.ndarray:
     if "subspace_normals" in constants:
         normals = constants["subspace_normals"]
         z = z - (z - constants["subspace_origin"]) @ normals.T @ normals
-    return np.clip(z, constants.get("lower_bound", -np.inf), constants.get("upper_bound", np.inf))
+    return np.asarray(np.clip(z, constants.get("lower_bound", -np.inf), constants.get("upper_bound", np.inf)))
 
 
 def _copy_of_module(module: Any) -> Any:

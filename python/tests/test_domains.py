@@ -78,7 +78,7 @@ def test_weights_count_in_the_training_and_in_the_evaluation():
 def test_a_weighted_frame_equals_the_frame_without_its_weightless_rows():
     frame = pytest.importorskip("pandas").DataFrame({"size": MIXED[:90, 1], "kind": ["a", "b", "masked"] * 30})
     kept = frame.kind != "masked"
-    keys = {"steps": 2, "progress": False, "evaluate": {"samples": 32, "figures": False}}
+    keys = {"steps": 2, "progress": False, "read": {"categories": ["kind"]}, "evaluate": {"samples": 32, "figures": False}}
     weighted = kelvin.train(frame, weights=1e200 * kept, **keys)
     np.testing.assert_array_equal(weighted.energy(frame[kept]), kelvin.train(frame[kept], **keys).energy(frame[kept]))
     assert list(weighted.sample(5).to_frame().columns) == ["size", "kind"]
