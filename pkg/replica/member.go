@@ -144,7 +144,9 @@ func (w *worker) judge(ctx context.Context, m *member) ([]byte, error) {
 	var out Judgement
 	if w.exp.Judge != nil {
 		var err error
-		if out, err = w.exp.Judge(ctx, w.backend, m.Member); err != nil {
+		out, err = w.exp.Judge(ctx, w.backend, m.Member)
+		// If the generation has ended meanwhile, the leader must ask again, and not go on without the check.
+		if err = cmp.Or(context.Cause(ctx), err); err != nil {
 			return nil, err
 		}
 	}

@@ -68,6 +68,10 @@ func (r *run) resume(cut *checkpoint.Cut, skipped []error) (err error) {
 	r.info.Backend, r.info.ChainsOn, r.info.Fingerprint = r.backend.Kind(), r.parts.ChainsOn(r.backend), r.backend.Fingerprint().String()
 	r.info.Finished, r.info.Ended, r.info.Why, r.info.Reached = time.Time{}, "", "", 0
 	r.begin(records, spent)
+	if r.loop.Postponed, err = r.folder.readPostponed(cut.Step, records); err != nil {
+		return fmt.Errorf("resume: %w", err)
+	}
+	r.noteEarlierStop(cut.Step)
 	// Readers of the folder must see that the run is no longer finished, and at which step it continues.
 	r.info.Steps, r.info.Seconds, r.info.Digest = cut.Step, r.loop.Seconds(), cut.Digest
 	if err := runlog.WriteRunInfo(r.folder.dir, r.info); err != nil || cut.Step > 0 {

@@ -131,7 +131,7 @@ var ErrInterrupted = errors.New("interrupted")
 // run is a running training.
 type run struct {
 	cards    []runlog.Note // about the replicas, such as their GPUs; shown at the start
-	warnings []string      // of the replicas, for the report
+	warnings []string      // for the report, such as those of the replicas
 	opts     Options
 	parts    *evaluation.Parts
 	folder   folder
@@ -291,12 +291,16 @@ func (r *run) train(ctx context.Context) (summary *Summary, err error) {
 		return nil, err
 	}
 	r.loop.Ready = func() error { return r.interrupted(ctx) }
+	r.loop.Postpone = r.postpone
 	r.loop.KeepPast = func() error { return r.borrow(r.keepPast) }
 	if err := r.loop.Run(ctx); err != nil {
 		if ctx.Err() != nil && backend.Abandoned(err) {
 			return nil, r.saved()
 		}
 		return nil, r.explain(err)
+	}
+	if err := r.forgetPostponed(); err != nil {
+		return nil, err
 	}
 	if r.replicas != nil && !r.opts.Show.Brief {
 		r.show.Log(r.replicas.total(r.trainer.(*fleet).Moved()))

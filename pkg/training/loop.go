@@ -10,6 +10,7 @@
 package training
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,6 +32,8 @@ type Loop struct {
 	Learner engine.Learner     // started, or restored to a cut
 	Before  []runlog.Record    // of the steps before this start
 	Spent   float64            // the seconds that these took, if this is more than in the last record
+	// Postponed is the record that [Hooks.Postpone] got at the learner's step; nil if there is none. Run completes it first.
+	Postponed *runlog.Record
 	Hooks
 
 	rate  *progress.Rate
@@ -53,6 +56,9 @@ type Hooks struct {
 	// HeldOut evaluates the model on the held-out rows, when this is [evaluation.Due]. Its error is reported, and does not end the
 	// training.
 	HeldOut func(context.Context) (runlog.Judgement, error)
+	// Postpone saves the state if the context has ended while HeldOut measured a likelihood, and the step's record for [Loop.Postponed].
+	// Run then returns its error, or that of the context. Without this hook, HeldOut is not interrupted.
+	Postpone func(runlog.Record) error
 	// Record gets a record, with the problems that are new in it. Afterwards the statistics of the swaps start again.
 	Record func(rec runlog.Record, fresh []evaluation.Trouble) error
 	// KeepBest stores the current weights, which have the best likelihood of held-out rows so far.
@@ -129,6 +135,9 @@ func (l *Loop) Run(ctx context.Context) error {
 	if err := l.start(ctx); err != nil {
 		return err
 	}
+	if err := l.completePostponed(ctx); err != nil {
+		return err
+	}
 	for l.Learner.Step() < l.Steps && l.Stopped() == "" {
 		if l.Ready != nil && progress.Settled(l.Learner) {
 			if err := l.Ready(); err != nil {
@@ -167,14 +176,8 @@ func (l *Loop) Run(ctx context.Context) error {
 				return err
 			}
 		}
-		if why := l.Stopped(); why != "" && !last {
-			last = true
-			l.tellAt(report.Step, "stopped", why, false)
-		}
-		if l.Frame != nil && l.Config.Train.Frames > 0 && (last || report.Step%progress.FrameEvery(l.Config, l.Steps) == 0) {
-			if err := l.Frame(); err != nil {
-				return err
-			}
+		if last, err = l.endStep(report.Step); err != nil {
+			return err
 		}
 		if l.Cut != nil && (last || l.CutEvery > 0 && time.Since(lastCut) >= max(l.CutEvery, saves.Least()) && progress.Settled(l.Learner)) {
 			if err := l.save(&saves, last); err != nil {
@@ -184,6 +187,19 @@ func (l *Loop) Run(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// endStep announces an early stop, and stores the picture of the step if one is due. It reports whether the step is the last one.
+func (l *Loop) endStep(step int) (last bool, err error) {
+	last = step == l.Steps
+	if why := l.Stopped(); why != "" && !last {
+		last = true
+		l.tellAt(step, "stopped", why, false)
+	}
+	if l.Frame != nil && l.Config.Train.Frames > 0 && (last || step%progress.FrameEvery(l.Config, l.Steps) == 0) {
+		return last, l.Frame()
+	}
+	return last, nil
 }
 
 // save calls Cut, and says so if slow cuts begin to lengthen the interval.
@@ -207,10 +223,11 @@ func (l *Loop) start(ctx context.Context) error {
 		return nil
 	}
 	heldOut, err := l.HeldOut(ctx)
+	if ctx.Err() != nil { // The next start repeats it, since there is no record.
+		return nil
+	}
 	if err != nil {
-		if ctx.Err() == nil {
-			l.tellAt(0, "held_out", fmt.Sprintf("held-out rows: %v", err), true)
-		}
+		l.tellAt(0, "held_out", fmt.Sprintf("held-out rows: %v", err), true)
 		return nil
 	}
 	return l.judge(runlog.Record{Seconds: l.Seconds(), Values: heldOut.Values}, nil)
@@ -231,17 +248,74 @@ func (l *Loop) judge(rec runlog.Record, fresh []evaluation.Trouble) error {
 
 // record makes the record of a step, and checks the training with it.
 func (l *Loop) record(ctx context.Context, recorder *Recorder, report engine.Report) error {
-	var heldOut runlog.Judgement
-	if l.HeldOut != nil && progress.DueAt(l.Config, report.Step, l.Steps).Any() {
-		var err error
-		// After an interruption the next step does this.
-		if heldOut, err = l.HeldOut(ctx); err != nil && ctx.Err() == nil {
-			l.tellAt(report.Step, "held_out", fmt.Sprintf("held-out rows: %v", err), true)
-		}
+	heldOut, interrupted := l.measureHeldOut(ctx, report.Step)
+	if interrupted != nil && l.Postpone == nil {
+		return interrupted
 	}
 	chains := progress.ChainsOf(l.Config, l.Learner)
 	made := time.Now().Add(-progress.Lag(l.Learner))
 	rec := recorder.recordAt(made, report, chains, made.Sub(l.began).Seconds())
+	if interrupted == nil {
+		if err := l.completeRecord(rec, heldOut); err != nil {
+			return err
+		}
+	}
+	if chains != nil {
+		chains.ResetPairs()
+	}
+	if interrupted != nil {
+		return cmp.Or(l.Postpone(rec), interrupted)
+	}
+	return l.watch.Hopeless()
+}
+
+// measureHeldOut calls HeldOut if it is due at the step. Early stopping must see every likelihood, so it is an error if the end of ctx has
+// prevented one. Other faults are only reported.
+func (l *Loop) measureHeldOut(ctx context.Context, step int) (runlog.Judgement, error) {
+	due := progress.DueAt(l.Config, step, l.Steps)
+	if l.HeldOut == nil || !due.Any() {
+		return runlog.Judgement{}, nil
+	}
+	measuring := ctx
+	if l.Postpone == nil {
+		measuring = context.WithoutCancel(ctx)
+	}
+	heldOut, err := l.HeldOut(measuring)
+	if ctx.Err() != nil && due.Likelihood {
+		return heldOut, cmp.Or(err, measuring.Err())
+	}
+	if err != nil && ctx.Err() == nil {
+		l.tellAt(step, "held_out", fmt.Sprintf("held-out rows: %v", err), true)
+	}
+	return heldOut, nil
+}
+
+// completePostponed repeats the measurement that was interrupted, and ends its step, whose state is saved already.
+func (l *Loop) completePostponed(ctx context.Context) error {
+	if l.Postponed == nil {
+		return nil
+	}
+	rec := *l.Postponed
+	heldOut, interrupted := l.measureHeldOut(ctx, rec.Step)
+	if interrupted != nil && l.Postpone != nil {
+		return cmp.Or(l.Postpone(rec), interrupted)
+	}
+	if interrupted != nil {
+		return interrupted
+	}
+	l.Postponed = nil
+	if err := l.completeRecord(rec, heldOut); err != nil {
+		return err
+	}
+	if err := l.watch.Hopeless(); err != nil {
+		return err
+	}
+	_, err := l.endStep(rec.Step)
+	return err
+}
+
+// completeRecord adds the results of the held-out rows to a record, and passes it on.
+func (l *Loop) completeRecord(rec runlog.Record, heldOut runlog.Judgement) error {
 	rec.Values = append(rec.Values, heldOut.Values...)
 	for _, note := range heldOut.Notes {
 		l.tellAt(rec.Step, "held_out", note, true)
@@ -249,13 +323,8 @@ func (l *Loop) record(ctx context.Context, recorder *Recorder, report engine.Rep
 	if note, changed := l.rate.See(rec); changed {
 		l.tellAt(note.Step, note.Code, note.Text, false)
 	}
-	if err := l.judge(rec, l.watch.See(&rec)); err != nil {
-		return err
-	}
-	if chains != nil {
-		chains.ResetPairs()
-	}
-	return l.watch.Hopeless()
+	fresh := l.watch.See(&rec)
+	return l.judge(rec, fresh)
 }
 
 // tell sends a line of text to people, and a note to programs.

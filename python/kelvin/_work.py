@@ -115,8 +115,10 @@ def train(
         flags: list[object] = [*experiment.flags, *([] if _data.is_large(data) else ["--keep-data"])]
         if experiment.params and not (resume and os.path.exists(os.path.join(folder, "run.json"))):
             flags += ["--params", experiment.params]
-        elif resume:  # a run keeps the settings with which it began; only the number of steps may change
+        elif resume:  # a run keeps the settings with which it began; only its length may change
             flags += ["--resume", *([] if experiment.steps is None else ["--set", f"train.steps={experiment.steps}"])]
+            if (patience := (sections.get("train") or {}).get("patience")) is not None:
+                flags += ["--set", f"train.patience={patience}"]
         flags += [] if replicas is None else ["--replicas", operator.index(replicas)]
         flags += [] if callback is None else ["--callback"]
         warned: set[str] = set()
