@@ -11,8 +11,8 @@ type Column struct {
 	Key   string `json:"key"`
 	Title string `json:"title"`          // a few words
 	Unit  string `json:"unit,omitempty"` // nats, steps, β; "share" is a number from 0 to 1; "" for a plain number
-	// By says what the numbers of a list stand for: "rung", from the hottest to the target, or "pair" of neighbouring rungs. "" means a
-	// single number.
+	// By says what the numbers of a list stand for: "rung", from the hottest to the target, "pair" of neighbouring rungs, or "batch" of rows.
+	// "" means a single number.
 	By string `json:"by,omitempty"`
 	// Panel is the title of the panel that this curve shares with others, and Name its name there; "" for a panel of its own.
 	Panel string `json:"panel,omitempty"`
@@ -43,6 +43,7 @@ var columnTable = []Column{
 
 	{Key: "test_nll_in_doubt", Title: "held-out NLL in doubt", Unit: "nats", Only: onlyDetail, About: "As `test_nll`, if log Z is not reliable enough to report it."},
 	{Key: "validation_gap", Title: "validation gap", Unit: "nats", Only: onlyDetail, About: "As `generalisation_gap`, for the validation rows; only with `train.keep_latest`."},
+	{Key: "validation_batches", Title: "batches of the validation rows", Unit: "nats", By: "batch", Only: onlyDetail, About: "Mean energy of each batch of the validation rows less that of all, which gives their sampling error; only with `train.keep_latest`."},
 	{Key: "sample_gap", Title: "gap of the samples", Unit: "nats", Only: onlyDetail, About: "Mean energy of new chains less that of training rows; only with `train.keep_latest`, and if it is significantly above 0."},
 	{Key: "test_nll_scaled", Title: "held-out NLL of the scaled rows", Unit: "nats", Only: onlyDetail, About: "As `test_nll`, for the rows as `data.standardise` or `data.divide` have scaled them; only where that differs."},
 	{Key: "gain", Title: "gain over the mixture", Unit: "nats", Only: onlyDetail, About: "By how much the network explains held-out rows better than the mixture that it improves, per row."},

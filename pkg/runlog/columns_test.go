@@ -73,7 +73,7 @@ func TestEveryColumnHasARow(t *testing.T) {
 func TestColumns(t *testing.T) {
 	seen := map[string]bool{}
 	for _, c := range runlog.Columns() {
-		if seen[c.Key] || c.Title == "" || c.About == "" || !slices.Contains([]string{"", "rung", "pair"}, c.By) || !slices.Contains([]string{"", "run", "detail"}, c.Only) {
+		if seen[c.Key] || c.Title == "" || c.About == "" || !slices.Contains([]string{"", "rung", "pair", "batch"}, c.By) || !slices.Contains([]string{"", "run", "detail"}, c.Only) {
 			t.Errorf("%+v: want one row a key, with a title and a description, and known values", c)
 		}
 		seen[c.Key] = true

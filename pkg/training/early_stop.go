@@ -85,7 +85,8 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 	if p.keepsLatest && quoted && !math.IsNaN(nll) {
 		gap, _ := rec.Number(evaluate.ValidationGapKey)
 		sampleGap, _ := rec.Number(evaluate.SampleGapKey)
-		return p.seeLatest(check{rec.Step, nll, stdErr, gap, sampleGap}, shown)
+		batches, _ := rec.List(evaluate.ValidationBatchesKey)
+		return p.seeLatest(check{rec.Step, nll, stdErr, gap, sampleGap, batches}, shown)
 	}
 	if !quoted || math.IsNaN(nll) || p.found && !(p.nll-nll > math.Hypot(stdErr, p.stdErr) && certain(rec)) {
 		if p.found && !(quoted && p.level(rec, nll)) {

@@ -8,7 +8,24 @@ import "math"
 type check struct {
 	step           int
 	nll, stdErr    float64
-	gap, sampleGap float64 // see [evaluate.ValidationGapKey]
+	gap, sampleGap float64   // see [evaluate.ValidationGapKey]
+	batches        []float64 // see [evaluate.ValidationBatchesKey]; nil in records of earlier versions
+}
+
+// lossByChance returns by how many nats the choice of the validation rows may make a check worse than the reference: twice the standard
+// error of their difference. One very unlikely row raises that as much as the difference, so the standard error of the reference limits it.
+func (c check) lossByChance(reference check) float64 {
+	n := len(c.batches)
+	if n < 2 || n != len(reference.batches) {
+		return 0
+	}
+	var ofDifference, ofReference float64 // sums of squares
+	for k, before := range reference.batches {
+		difference := c.batches[k] - before
+		ofDifference += float64(difference * difference)
+		ofReference += float64(before * before)
+	}
+	return min(2*math.Sqrt(ofDifference), math.Sqrt(ofReference)) / math.Sqrt(float64(n*(n-1)))
 }
 
 // minChange is the smallest change of a likelihood that counts, in nats, even if log Z is exact.
@@ -22,7 +39,8 @@ func (c check) hasHiddenWells() bool {
 }
 
 // seeLatest reports whether the weights of a check are kept: unless they overfit. A short ladder may miss a mode, and its likelihood is
-// then too good by far more than its standard error. So a worse one counts as overfitting only if the gap, which needs no log Z, explains it.
+// then too good by far more than its standard error. So a worse one counts as overfitting only if the gap, which needs no log Z, explains it,
+// and the sampling error of the validation rows does not.
 func (p *earlyStop) seeLatest(now check, shown float64) (kept bool) {
 	const wrongFrom = 4 // standard errors
 	noise := max(math.Hypot(now.stdErr, p.reference.stdErr), minChange)
@@ -37,7 +55,9 @@ func (p *earlyStop) seeLatest(now check, shown float64) (kept bool) {
 		p.without = 0
 	case loss > 0 && widened > max(noise, loss/2), loss > noise && now.stdErr == 0:
 		p.without++
-		return false
+		if loss > now.lossByChance(p.reference) {
+			return false
+		}
 	case loss > wrongFrom*noise: // The log Z of the reference was wrong.
 		p.reference, p.without = now, 0
 	default:

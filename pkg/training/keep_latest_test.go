@@ -47,3 +47,25 @@ func TestTheLatestWeightsAreKeptUnlessTheyOverfit(t *testing.T) {
 		}
 	}
 }
+
+func TestALossWithinTheSamplingErrorIsNoOverfitting(t *testing.T) {
+	reference := check{step: 1, nll: 5, batches: []float64{-1, 1, -1, 1}} // Its standard error is 0.58.
+	for _, tc := range []struct {
+		name    string
+		loss    float64
+		batches []float64
+		kept    bool
+	}{
+		{"some rows lose and others gain", 0.2, []float64{-1.5, 1.5, -0.5, 0.5}, true},
+		{"all rows lose", 0.2, reference.batches, false},
+		{"one batch loses 40 nats", 10, []float64{-11, -9, -11, 31}, false},
+		{"a record of an earlier version", 0.2, nil, false},
+	} {
+		var early earlyStop
+		early.seeLatest(reference, reference.nll)
+		now := check{step: 2, nll: reference.nll + tc.loss, gap: tc.loss, batches: tc.batches}
+		if kept := early.seeLatest(now, now.nll); kept != tc.kept {
+			t.Errorf("%s: kept is %t, want %t", tc.name, kept, tc.kept)
+		}
+	}
+}
