@@ -23,7 +23,7 @@ import (
 )
 
 // pastModels is the sub-folder with earlier models of the training, one file per step. They form a ladder of distributions for sampling.
-const pastModels = "trajectory"
+const pastModels = trajectory.Folder
 
 // pastLimit returns the bytes that the run's past models may take.
 func (r *run) pastLimit() int {
@@ -92,11 +92,10 @@ func (f folder) addLateGain(ctx context.Context, p *evaluation.Parts, b *backend
 		ev.Notes = append(ev.Notes, fmt.Sprintf("no comparison with an earlier model: %v", err))
 		return
 	}
-	steps = slices.DeleteFunc(steps, func(step int) bool { return 2*step > ev.Step || 4*step < ev.Step })
-	if len(steps) == 0 {
+	half, found := trajectory.Halfway(steps, ev.Step)
+	if !found {
 		return
 	}
-	half := slices.Max(steps)
 	theta, err := trajectory.Read(f.stepFile(pastModels, half))
 	if err == nil {
 		err = e.AddLateGain(ctx, b, l, model.PastModel{Step: half, Theta: theta}, ev)

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
+	"github.com/kelvin-ebm/kelvin/internal/run/trajectory"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -34,7 +35,7 @@ func evaluate(ctx context.Context, p *evaluation.Parts, l samplejob.Leading) ([]
 	})
 }
 
-// writeEnding writes what a training would have left in the run's folder, as far as the report reads it.
+// writeEnding writes what a training would have left in the run's folder, as far as the evaluation and the report read it.
 func writeEnding(run *runs.Run, e samplejob.Ending) error {
 	var info runlog.RunInfo
 	if err := json.Unmarshal(e.Info, &info); err != nil {
@@ -54,6 +55,15 @@ func writeEnding(run *runs.Run, e samplejob.Ending) error {
 			if err := frame.Save(run.Dir); err != nil {
 				return err
 			}
+		}
+	}
+	if e.Halfway != nil {
+		folder := filepath.Join(run.Dir, trajectory.Folder)
+		if err := os.Mkdir(folder, 0o755); err != nil {
+			return err
+		}
+		if err := os.WriteFile(filepath.Join(folder, trajectory.FileName(e.HalfwayStep)), e.Halfway, 0o644); err != nil {
+			return err
 		}
 	}
 	return os.WriteFile(filepath.Join(run.Dir, runlog.MetricsFile), e.Metrics, 0o644)

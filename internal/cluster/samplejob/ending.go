@@ -10,6 +10,10 @@ type Ending struct {
 	Metrics []byte   // metrics.jsonl
 	Frames  [][]byte // pages of pictures
 	Best    []byte   // the weights that early stopping has kept, as safetensors; nil for those of the cut
+
+	// Halfway is the file of the model of HalfwayStep, which shows whether the training still improved; nil if none was kept.
+	Halfway     []byte `cbor:",omitempty"`
+	HalfwayStep int    `cbor:",omitempty"`
 }
 
 // Encode returns the input for [DecodeEnding].

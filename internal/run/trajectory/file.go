@@ -12,6 +12,12 @@ const (
 	maxHeader = 128
 )
 
+// Folder is the sub-folder of a run with its earlier models.
+const Folder = "trajectory"
+
+// FileName returns the name of the file with the model of a step.
+func FileName(step int) string { return fmt.Sprintf("%08d.safetensors", step) }
+
 // FileBytes returns an upper bound of the size of a model's file.
 func FileBytes(params int) int { return maxHeader + 4*params }
 

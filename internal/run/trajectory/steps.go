@@ -73,3 +73,15 @@ func Thin(steps []int, n int) []int {
 	}
 	return kept
 }
+
+// Halfway returns the last of the steps that is in the second quarter of a training that ended at a step, and whether there is one. The
+// evaluation compares the trained model with its model.
+func Halfway(steps []int, end int) (step int, found bool) {
+	for _, s := range steps {
+		if 2*s <= end && 4*s >= end {
+			step = max(step, s)
+			found = true
+		}
+	}
+	return step, found
+}

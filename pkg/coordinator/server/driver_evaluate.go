@@ -125,6 +125,7 @@ func (d *driver) endingOf(stopped string) ([]byte, error) {
 		info.Ended = runlog.Stopped
 	}
 	var e samplejob.Ending
+	e.HalfwayStep, e.Halfway = d.readHalfwayModel(cut)
 	lines, err := d.history.All(d.asked)
 	if err != nil {
 		d.log.Warn("the report lacks a part of the metrics", "error", err)

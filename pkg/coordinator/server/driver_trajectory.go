@@ -2,11 +2,13 @@ package server
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/run/trajectory"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 )
 
@@ -19,7 +21,7 @@ type pastModels struct {
 }
 
 func pastModelPart(step int) string {
-	return fmt.Sprintf("%s%08d.safetensors", coordinator.TrajectoryPart, step)
+	return coordinator.TrajectoryPart + trajectory.FileName(step)
 }
 
 // pastModels chooses the steps whose models are kept. A training that began without them keeps none,
@@ -80,4 +82,24 @@ func (p *pastModels) attach() error {
 	p.store.Attach(pastModelPart(p.fleet.Step()), data)
 	p.unsaved += len(data)
 	return nil
+}
+
+// readHalfwayModel returns the step and the file of the earlier model that the evaluation of a checkpoint needs; nil if there is none.
+func (d *driver) readHalfwayModel(cut ledger.Cut) (step int, file []byte) {
+	parts := map[int]ledger.Part{}
+	for _, part := range cut.Parts {
+		if _, err := fmt.Sscanf(part.Name, coordinator.TrajectoryPart+"%d", &step); err == nil {
+			parts[step] = part
+		}
+	}
+	step, found := trajectory.Halfway(slices.Collect(maps.Keys(parts)), int(cut.Step))
+	if !found {
+		return 0, nil
+	}
+	file, err := d.node.Blob(d.asked, parts[step].Digest)
+	if err != nil {
+		d.log.Warn("the evaluation lacks the comparison with an earlier model", "step", step, "error", err)
+		return 0, nil
+	}
+	return step, file
 }
