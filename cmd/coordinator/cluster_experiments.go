@@ -27,6 +27,7 @@ func newSubmitCommand() *cobra.Command {
 		Long: `Submit an experiment to a cluster. Its replicas train it as soon as enough of them are free. The file is checked both here
 and by the coordinators; - is the standard input. The data are uploaded to the coordinators, and each replica downloads them
 once. With --dir nothing is uploaded, and replicas read the data in that folder, for example on a shared file system.
+Defaults follow the data, so there is a warning if this machine cannot read them too.
 
 After the last step the replicas evaluate the model. The command describe shows the result, and export fetches the report.
 
@@ -111,7 +112,11 @@ func (l loading) readExperiment(cmd *cobra.Command, file string, sets []string) 
 	if err != nil {
 		return nil, err
 	}
-	cfg, err := experiment.ParseLocal(filepath.Join(dir, "standard input"), text, sets)
+	parse := experiment.ParseLocal
+	if l.submitted != nil {
+		parse = l.submitted.Parse
+	}
+	cfg, err := parse(filepath.Join(dir, "standard input"), text, sets)
 	if err != nil {
 		return nil, usageError{err}
 	}

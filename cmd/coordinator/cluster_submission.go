@@ -2,12 +2,15 @@ package main
 
 import (
 	"context"
+	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/shards"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -30,6 +33,7 @@ type submission struct {
 	config   *experiment.Config // as it was read, with the paths of this machine
 	missing  error              // the data are not on this machine
 	anchored bool               // their path does not depend on the folder
+	counted  bool               // the rows that the replicas will read were counted here
 
 	choseShards bool // the shards follow from Replicas
 	// pool is the cluster for whose machines the experiment gets groups; nil if its replicas start later.
@@ -89,6 +93,7 @@ func (s *submission) read(cmd *cobra.Command, file string, sets []string) error 
 
 // readWithParams reads the experiment, with the file of --params as its train.params.
 func (s *submission) readWithParams(cmd *cobra.Command, file string, sets []string) (*experiment.Config, error) {
+	s.loading.submitted = &experiment.ForReplicas{DataDir: s.Dir}
 	cfg, err := s.loading.readExperiment(cmd, file, sets)
 	if err == nil && s.params != "" {
 		cfg.Train.Params, err = filepath.Abs(s.params)
@@ -121,6 +126,9 @@ func (s *submission) take(cmd *cobra.Command, cfg *experiment.Config) (err error
 		return err
 	}
 	s.missing, s.anchored = missingData(cfg), datasets.IsAnchored(cfg.Data.Path)
+	if s.missing == nil && s.Dir != "" {
+		s.missing = missingSideFile(cfg)
+	}
 	cfg = model.OnBaseOfWarmStart(cfg)
 	s.config = cfg
 	cfg = cfg.Clone()
@@ -132,10 +140,14 @@ func (s *submission) take(cmd *cobra.Command, cfg *experiment.Config) (err error
 			return err
 		}
 	}
-	if s.missing == nil && s.Dir == "" && cfg.Data.Path != "" {
-		s.data = &dataUpload{config: cfg, out: cmd.ErrOrStderr()}
-		if err := s.data.count(); err != nil {
+	s.counted = s.missing == nil && cfg.Data.Path != "" && (s.Dir == "" || s.anchored || cfg.Dir == s.Dir)
+	if s.counted {
+		data := &dataUpload{config: cfg, out: cmd.ErrOrStderr()}
+		if err := data.count(); err != nil {
 			return err
+		}
+		if s.Dir == "" {
+			s.data = data
 		}
 	}
 	if s.files, err = cfg.StoreModel(); err != nil {
@@ -150,6 +162,16 @@ func (s *submission) take(cmd *cobra.Command, cfg *experiment.Config) (err error
 		s.Dir, err = filepath.Abs(cfg.Dir)
 	}
 	return err
+}
+
+// missingSideFile returns an error if this machine lacks a file that the data section names beside data.path, such as that of the test rows.
+func missingSideFile(cfg *experiment.Config) error {
+	for _, f := range cfg.DataFiles() {
+		if _, err := os.Stat(f.At); err != nil && !shards.Scattered(f.At) {
+			return fmt.Errorf("%s: %w", f.Key, err)
+		}
+	}
+	return nil
 }
 
 // checkModel builds the model of an experiment and reads its first weights, so that their faults and notes reach the user and not only the
@@ -167,9 +189,13 @@ func checkModel(cmd *cobra.Command, cfg *experiment.Config) error {
 	if cfg.Train.Params != "" {
 		warnings = append(warnings, model.WarnIfStale(datasets.Locate(cfg.Train.Params, cfg.Dir))...)
 	}
+	notes := model.NetworkNotes(m)
 	for i, text := range slices.Concat(texts, warnings) {
-		listenerOf(cmd).feed.Note(runlog.Note{Code: "params", Text: text, Warning: i >= len(texts)})
-		if err := printf(cmd.ErrOrStderr(), "note: %s\n", text); err != nil {
+		notes = append(notes, runlog.Note{Code: "params", Text: text, Warning: i >= len(texts)})
+	}
+	for _, note := range notes {
+		listenerOf(cmd).feed.Note(note)
+		if err := printf(cmd.ErrOrStderr(), "note: %s\n", note.Text); err != nil {
 			return err
 		}
 	}

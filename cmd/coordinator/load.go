@@ -9,6 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/autoconfig"
 	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -27,6 +28,8 @@ type loading struct {
 	out        string // the flag --out
 	resume     bool   // a run that exists is continued
 	chooseKeys bool   // the path is an experiment whose data keys are to be chosen
+
+	submitted *experiment.ForReplicas // nil unless the experiment is for a cluster
 }
 
 // addChooseKeys adds the flag with which the Python package asks for chooseKeys.
@@ -39,8 +42,10 @@ func (l *loading) addChooseKeys(cmd call) {
 func (l loading) load(cmd call, path string, sets []string) (cfg *experiment.Config, choice *autoconfig.Choice, err error) {
 	if l.chooseKeys {
 		cfg, err = l.complete(path, sets)
-	} else if cfg, err = experiment.Load(path, sets); err != nil && autoconfig.IsData(path) {
-		cfg, choice, err = l.forData(path, inDataSection(sets), err)
+	} else if cfg, err = l.loadFile(path, sets); err != nil {
+		if data := l.locateData(path); autoconfig.IsData(data) {
+			cfg, choice, err = l.forData(data, inDataSection(sets), err)
+		}
 	}
 	if err != nil {
 		return nil, nil, asUsage(err)
@@ -54,6 +59,26 @@ func (l loading) load(cmd call, path string, sets []string) (cfg *experiment.Con
 		}
 	}
 	return cfg, choice, sayNotes(cmd, cfg)
+}
+
+// loadFile reads the file of an experiment.
+func (l loading) loadFile(path string, sets []string) (*experiment.Config, error) {
+	if l.submitted != nil {
+		return l.submitted.Load(path, sets)
+	}
+	return experiment.Load(path, sets)
+}
+
+// locateData returns the path of the data that an argument names: below --dir if they are there, since the replicas read those.
+func (l loading) locateData(path string) string {
+	if l.submitted == nil || !filepath.IsAbs(l.submitted.DataDir) {
+		return path
+	}
+	shared := datasets.Locate(path, l.submitted.DataDir)
+	if _, err := datasets.KindOf(shared); err != nil {
+		return path
+	}
+	return shared
 }
 
 // asUsage makes a usage error of the faults of an experiment.
@@ -70,7 +95,11 @@ func (l loading) complete(path string, sets []string) (*experiment.Config, error
 	if err != nil {
 		return nil, err
 	}
-	return autoconfig.Complete(path, text, sets, l.resume && autoconfig.HasCheckpoint(l.out))
+	cfg, err := autoconfig.Complete(path, text, sets, l.resume && autoconfig.HasCheckpoint(l.out))
+	if err == nil && l.submitted != nil && missingData(cfg) != nil { // Nothing was chosen, and the user must be warned.
+		return l.loadFile(path, sets)
+	}
+	return cfg, err
 }
 
 // forData makes the experiment for data. asExperiment is the error of reading the path as an experiment.

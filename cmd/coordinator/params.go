@@ -158,6 +158,8 @@ The folder of a sampling gets its checkpoint and, once it is completed, samples.
 	cmd.Flags().StringVar(&from.cut, "cut", "last", "`step` of the checkpoint to export")
 	noReport := false
 	cmd.Flags().BoolVar(&noReport, "no-report", false, "no report, figures and samples, and nothing is computed")
+	addEvents(cmd)
+	cmd.Flags().Lookup("events").Hidden = true // for the Python package, which turns the notes into warnings
 	var b backendFlags
 	b.add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -260,6 +262,7 @@ func printConcluded(cmd *cobra.Command, dir string, ev *evaluation.Evaluation, n
 		return err
 	}
 	for _, note := range notes {
+		listenerOf(cmd).feed.Note(runlog.Note{Code: "data", Text: "data: " + note, Warning: true})
 		if err := printf(cmd.ErrOrStderr(), "data: %s\n", note); err != nil {
 			return err
 		}

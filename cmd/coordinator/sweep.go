@@ -129,6 +129,7 @@ func (f *sweepFlags) check(cmd *cobra.Command) error {
 		return flagErrorf("--budget", "is the time of runs here, and how long one waits in a cluster is not known: leave out --submit")
 	}
 	f.plan.Search = f.budget > 0
+	f.plan.DataDir = f.limits.Dir
 	if err := f.figure.read(cmd); err != nil {
 		return err
 	}

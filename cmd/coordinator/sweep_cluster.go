@@ -70,7 +70,12 @@ func (s *clusterSweep) known(ctx context.Context, t *sweep.Trial, sub submission
 	}
 	ours, _ := model.WithShards(t.Config, model.LayoutOf(theirs).NumShards()) // it keeps the shards that it was submitted with
 	ours.KeepDefaults(theirs)
-	if sub.data != nil { // the upload knows the number of rows
+	if sub.counted && sub.data == nil { // Earlier versions left the counting under --dir to the replicas.
+		if err := (&dataUpload{config: theirs}).count(); err != nil {
+			return nil, err
+		}
+	}
+	if sub.counted {
 		if err := (&dataUpload{config: ours}).count(); err != nil {
 			return nil, err
 		}

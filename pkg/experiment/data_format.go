@@ -2,14 +2,13 @@ package experiment
 
 import (
 	"cmp"
-	"path/filepath"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/shards"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
-// detectDataset adds data.dataset to a tree that only has data.path, from the content of that file or folder.
-func (r *reading) detectDataset(root *node, file string) {
+// detectDataset adds data.dataset to a tree that only has data.path, from the content of that file or folder. A relative path starts at dir.
+func (r *reading) detectDataset(root *node, dir string) {
 	data := root.get("data")
 	if data == nil || data.value.get("dataset") != nil {
 		return
@@ -22,7 +21,7 @@ func (r *reading) detectDataset(root *node, file string) {
 	if text == "" {
 		return
 	}
-	kind, err := datasets.KindOf(datasets.Locate(text, filepath.Dir(file)))
+	kind, err := datasets.KindOf(datasets.Locate(text, dir))
 	if err != nil {
 		r.fault(path.at, "data.dataset", "data.path: %v; without data.dataset, the format is detected from its content", err)
 		return

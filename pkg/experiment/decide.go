@@ -15,6 +15,7 @@ type facts struct {
 	earlier *Config // the stored experiment of the run that continues; nil for a new run
 
 	files        *fileCache // nil if no file may be read
+	dataDir      string     // see [ForReplicas]
 	onlyRate     bool       // only the model's file may be read, and only for the learning rate
 	rows, values int        // the training rows, and the values of a discrete site; 0 until the data have been read
 

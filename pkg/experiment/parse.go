@@ -21,6 +21,15 @@ import (
 // Load reads an experiment from a file, applies the overrides ("a.b=c", where c is YAML), fills the defaults and checks it. A *Error
 // lists every fault.
 func Load(path string, sets []string) (*Config, error) {
+	raw, err := readText(path)
+	if err != nil {
+		return nil, err
+	}
+	return ParseLocal(path, raw, sets)
+}
+
+// readText reads the file of an experiment. The error is an [*Error].
+func readText(path string) ([]byte, error) {
 	whole := func(format string, args ...any) error {
 		return &Error{File: path, Faults: []Fault{{At: Origin{File: path}, Text: fmt.Sprintf(format, args...)}}}
 	}
@@ -42,23 +51,22 @@ func Load(path string, sets []string) (*Config, error) {
 	if err != nil {
 		return nil, whole("cannot be read: %v", err)
 	}
-	return ParseLocal(path, raw, sets)
+	return raw, nil
 }
 
 // Parse is Load for a text. Errors call the file name, and relative paths start at its folder. It opens no file, so the text must
 // have data.dataset, the defaults of the path noise do not follow the data, and images get that path only if the text names it.
 func Parse(name string, raw []byte, sets []string) (*Config, error) {
-	return parseWith(name, raw, sets, nil)
+	return parseWith(name, raw, sets, facts{})
 }
 
 // ParseLocal is [Parse] for a text whose files are on this machine: as with [Load], defaults may follow them.
 func ParseLocal(name string, raw []byte, sets []string) (*Config, error) {
-	return parseWith(name, raw, sets, &fileCache{})
+	return parseWith(name, raw, sets, facts{files: &fileCache{}})
 }
 
-// parseWith is Parse if files is nil; otherwise it may open the data, also to detect a missing data.dataset.
-func parseWith(name string, raw []byte, sets []string, files *fileCache) (*Config, error) {
-	f := facts{files: files}
+// parseWith is Parse if f.files is nil; otherwise it may open the data, also to detect a missing data.dataset.
+func parseWith(name string, raw []byte, sets []string, f facts) (*Config, error) {
 	c, err := f.parse(name, raw, sets)
 	if err != nil && f.text.isStored() { // People edit copies of stored experiments.
 		f.text = byExplain
@@ -112,7 +120,7 @@ func (f *facts) parse(name string, raw []byte, sets []string) (*Config, error) {
 		}
 	}
 	if f.files != nil {
-		r.detectDataset(root, name)
+		r.detectDataset(root, f.chooseFolder(root, name))
 	}
 	c, faults := build(root, name, r.faults, *f)
 	if len(faults) > 0 && len(overrides) > 0 {
@@ -147,6 +155,9 @@ func build(root *node, name string, known []Fault, given facts) (*Config, []Faul
 		c.defaults = map[string]decision{"name": {layer: general}}
 	} else if !nameForm.MatchString(c.Name) && isOrdinaryName(c.Name) {
 		c.Name = usertext.Name(c.Name, 100)
+	}
+	if err := c.moveToFolder(given.chooseFolder(root, name)); err != nil {
+		d.faults = append(d.faults, Fault{At: Origin{File: name}, Text: err.Error()})
 	}
 	c.decide()
 	errs := flatten(c.Validate())

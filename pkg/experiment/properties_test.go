@@ -36,7 +36,7 @@ func eachExperiment(t *testing.T, check func(c *Config, read func(text string, s
 	recipeData(t)
 	random, files, valid := rand.New(rand.NewPCG(1, 0)), &fileCache{}, 0
 	read := func(text string, sets ...string) *Config {
-		c, err := parseWith("e.yaml", []byte(text), sets, files)
+		c, err := parseWith("e.yaml", []byte(text), sets, facts{files: files})
 		if err != nil {
 			t.Fatalf("%s with %q: %v", text, sets, err)
 		}
@@ -45,12 +45,12 @@ func eachExperiment(t *testing.T, check func(c *Config, read func(text string, s
 	for _, name := range slices.Sorted(maps.Keys(recipes)) {
 		for range testutil.Often(5, 50) {
 			sets := []string{variations[random.IntN(len(variations))], variations[random.IntN(len(variations))]}
-			base, err := parseWith("e.yaml", []byte(recipes[name]), sets, files)
+			base, err := parseWith("e.yaml", []byte(recipes[name]), sets, facts{files: files})
 			if err != nil {
 				continue
 			}
 			for _, set := range append(zeros(base), "seed=1") {
-				if c, err := parseWith("e.yaml", []byte(recipes[name]), append(sets, set), files); err == nil {
+				if c, err := parseWith("e.yaml", []byte(recipes[name]), append(sets, set), facts{files: files}); err == nil {
 					valid++
 					check(c, read, random)
 				}

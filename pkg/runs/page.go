@@ -66,16 +66,8 @@ func (r *run) announce() {
 			r.note(note)
 		}
 	}
-	if base := model.BaseNote(m); base != "" {
-		r.note(runlog.Note{Code: "base", Text: "model: " + base})
-	}
-	if around := m.Around(); around != "" {
-		r.note(runlog.Note{Code: "noise_levels", Text: "model: " + around})
-	}
-	if network, ok := r.parts.Network.(interface{ Notes() []string }); ok {
-		for _, note := range network.Notes() {
-			r.note(runlog.Note{Code: "model", Text: "model: " + note, Warning: true})
-		}
+	for _, note := range model.NetworkNotes(m) {
+		r.note(note)
 	}
 }
 

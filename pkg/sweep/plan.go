@@ -20,10 +20,11 @@ type Plan struct {
 	Trials []*Trial
 	Notes  []string // tell what was left out, one line each
 
-	base  *experiment.Config // the experiment without any setting
-	name  string
-	dir   string
-	index trialIndex
+	base   *experiment.Config // the experiment without any setting
+	reader experiment.ForReplicas
+	name   string
+	dir    string
+	index  trialIndex
 
 	search *Search // nil for a grid or random samples
 
@@ -58,11 +59,14 @@ type PlanOptions struct {
 	Samples     int  // number of random samples, which depend on the experiment's seed; 0: the whole grid
 	Search      bool // choose settings while the sweep runs, see [Plan.Search]; the plan starts with one training run
 	SkipInvalid bool // leave out combinations that are not valid experiments, instead of refusing the sweep
+
+	// DataDir is the folder in which replicas read the data, see [experiment.ForReplicas]; "" for that of the experiment's file.
+	DataDir string
 }
 
 // New reads the settings of a sweep, see [ParseSetting], and checks the experiments of all trainings.
 func New(file string, sets []string, o PlanOptions) (*Plan, error) {
-	p := &Plan{File: file}
+	p := &Plan{File: file, reader: experiment.ForReplicas{DataDir: o.DataDir}}
 	settings, err := parseSettings(sets)
 	if err != nil {
 		return nil, err
@@ -75,8 +79,11 @@ func New(file string, sets []string, o PlanOptions) (*Plan, error) {
 	if len(p.Keys) == 0 {
 		return nil, fault.Flagf("--set", "no setting with several values, give one such as --set optimizer.lr=0.001,0.01")
 	}
-	if p.base, err = experiment.Load(file, nil); err != nil { // faults of the file itself, not of a setting
+	if p.base, err = p.reader.Load(file, nil); err != nil { // faults of the file itself, not of a setting
 		return nil, err
+	}
+	if o.DataDir != "" {
+		p.Notes = p.base.Notes()
 	}
 	if o.Search {
 		p.search = &Search{Settings: settings, Seed: p.base.Seed}
@@ -124,7 +131,7 @@ func (p *Plan) check(combinations [][]string, skip bool) error {
 	invalid := 0
 	models := buildable{}
 	for _, set := range combinations {
-		cfg, left, err := load(p.File, set, unread)
+		cfg, left, err := p.load(set, unread)
 		steps := 0
 		if err == nil {
 			if steps, err = models.steps(cfg); err != nil {
@@ -195,9 +202,9 @@ func (b buildable) steps(cfg *experiment.Config) (int, error) {
 
 // load reads an experiment with the settings that apply to it: if a sweep compares kinds, each kind reads only its own options. The errors
 // of the other settings go into unread, by key.
-func load(file string, set []string, unread map[string]error) (*experiment.Config, []string, error) {
+func (p *Plan) load(set []string, unread map[string]error) (*experiment.Config, []string, error) {
 	for {
-		cfg, err := experiment.Load(file, set)
+		cfg, err := p.reader.Load(p.File, set)
 		faults, ours := errors.AsType[*experiment.Error](err)
 		if !ours {
 			return cfg, set, err

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
 // Search searches for good settings and learns from earlier trainings, with a tree-structured Parzen estimator (Bergstra et al. 2011,
@@ -277,7 +276,7 @@ func (p *Plan) find(tried []Tried, unread map[string]error) (*Trial, error) {
 		for i, s := range p.search.Settings {
 			set[i] = s.set(values[i])
 		}
-		cfg, left, err := load(p.File, set, unread)
+		cfg, left, err := p.load(set, unread)
 		if err != nil {
 			fault = fmt.Errorf("with --set %s: %w", strings.Join(set, " --set "), err)
 			continue
@@ -325,7 +324,7 @@ func (p *Plan) remember() error {
 		if slices.Contains(p.Trials, old) || !slices.ContainsFunc(p.search.Settings, func(s Setting) bool { return old.Value(s.Key) != "" }) {
 			continue
 		}
-		cfg, err := experiment.Load(p.File, old.Set)
+		cfg, err := p.reader.Load(p.File, old.Set)
 		if err != nil {
 			return fmt.Errorf("training %02d of %s: %w", old.Number, p.dir, err)
 		}

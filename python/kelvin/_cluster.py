@@ -8,6 +8,7 @@ import operator
 import os
 import re
 import secrets
+import sys
 from collections.abc import Sequence
 from typing import Any, Literal
 
@@ -104,7 +105,7 @@ def submit(
         flags += [] if replicas is None else ["--replicas", operator.index(replicas)]
         flags += [] if time_limit is None else [f"--time-limit={time_limit:.3f}s"]
         flags += [] if upload else ["--dir", os.getcwd()]
-        connection.run("submit", experiment.file, *flags, events=lambda event: None)  # warnings are events
+        connection.run("submit", experiment.file, *flags, events=_print_note if progress else lambda event: None)  # warnings are events
     return Job(name, connection, folder, experiment.own, callback, progress)
 
 
@@ -127,6 +128,12 @@ def attach(
     _callback.check(callback)
     connection = Connection.to(server, cluster, token, token_file, ca)
     return Job(_checked(name), connection, None if out is None else os.path.abspath(out), None, callback, progress)
+
+
+def _print_note(event: _program.Event) -> None:
+    """Shows what the model is beside the user's network, as `kelvin.train` does."""
+    if event.get("event") == "note" and event.get("code") in ("base", "noise_levels"):
+        print(f"note: {event['text']}", file=sys.stderr)
 
 
 def _find(name: str, connection: Connection, folder: str | None, callback: _callback.Callback | None, progress: bool) -> Job | None:

@@ -188,7 +188,7 @@ class Job:
         _experiment.check_free(folder)
         existed = os.path.isdir(folder)
         try:
-            self._connection.run("export", self.name, f"--out={folder}")
+            self._connection.run("export", self.name, f"--out={folder}", events=lambda event: None)  # warnings are events
             run = Run(folder)
             if finish and self._stopped and not os.path.exists(run._path("evaluation.json")):
                 run.evaluate(save=True)
