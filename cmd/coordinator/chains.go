@@ -359,7 +359,7 @@ func (s *chainsSession) logZ(ctx context.Context, scans int) (any, error) {
 	all, err := s.chains.LogZ(ctx, scans)
 	var out []map[string]any
 	for _, z := range all {
-		out = append(out, map[string]any{"numbers": numbersOrNull(z.Value, z.Error), "doubt": z.Doubt})
+		out = append(out, map[string]any{"numbers": numbersOrNull(z.Value, z.Error), "doubt": z.Doubt, "beyond_wall": z.BeyondWall, "samples": z.Samples})
 	}
 	return out, err
 }

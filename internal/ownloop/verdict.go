@@ -106,8 +106,8 @@ func (c *Chains) measure(ctx context.Context, scans int) (*tempering.Round, erro
 	return t.Final(), nil
 }
 
-// measureLogZ is measure on a linear path, which the chains may lack.
-func (c *Chains) measureLogZ(ctx context.Context, scans int) (*tempering.Round, error) {
+// measureLogZ is measure on a linear path, which the chains may lack. It also draws some states.
+func (c *Chains) measureLogZ(ctx context.Context, scans, samples int) (*sampling.Tempering, error) {
 	w, err := model.SnapshotOf(c.trainer)
 	if err != nil {
 		return nil, err
@@ -116,11 +116,13 @@ func (c *Chains) measureLogZ(ctx context.Context, scans int) (*tempering.Round, 
 	if err != nil {
 		return nil, err
 	}
-	t, err := sampling.Temper(c.job(ctx), c.backend, cfg, w.Theta, sampling.CheckedFrom(c.model.Sharded(c.temperOptions(scans)), c.model.StartingRows))
-	if err = cmp.Or(err, ctx.Err()); err != nil {
-		return nil, err
+	o := c.temperOptions(scans)
+	if states := o.Scans * cfg.Spec.Chains; samples > 0 {
+		o.Samples = min(samples, states)
+		o.Gap = max(1, states/(o.Samples+cfg.Spec.Chains))
 	}
-	return t.Final(), nil
+	t, err := sampling.Temper(c.job(ctx), c.backend, cfg, w.Theta, sampling.CheckedFrom(c.model.Sharded(o), c.model.StartingRows))
+	return t, cmp.Or(err, ctx.Err())
 }
 
 // solve answers for the contexts x [n·context] of a conditional model.
@@ -164,23 +166,33 @@ func (c *Chains) diagnoseContexts(ctx context.Context, scans int) (Diagnosis, er
 type LogZ struct {
 	Value, Error float64 // NaN if there is no estimate
 	Doubt        string  // why it is not reliable; "" if it is
+	// BeyondWall of so many Samples of the measurement lie beyond the wall of a flat base. Both are 0 without one.
+	BeyondWall, Samples int
 }
 
 // LogZ measures log Z for so many scans; 0 is the default. For a conditional model there is one for the context of each ladder.
 func (c *Chains) LogZ(ctx context.Context, scans int) ([]LogZ, error) {
+	const wallSamples, wallSamplesOfContext = 2048, 64
+	wall := c.model.Spec().Flat
+	samples := 0
+	if wall != nil {
+		samples = wallSamples
+	}
+	dim := c.model.Data.Dim
 	if c.model.ContextDim() > 0 {
-		results, err := c.solve(ctx, c.Contexts(), contexts.Options{Scans: scans})
+		results, err := c.solve(ctx, c.Contexts(), contexts.Options{Scans: scans, Samples: min(samples, wallSamplesOfContext)})
 		out := make([]LogZ, len(results))
 		for i, r := range results {
-			out[i] = LogZ{r.LogZ, r.LogZError, r.Doubt}
+			out[i] = LogZ{r.LogZ, r.LogZError, r.Doubt, wall.CountBeyond(r.Samples), len(r.Samples) / dim}
 		}
 		return out, err
 	}
-	r, err := c.measureLogZ(ctx, scans)
+	t, err := c.measureLogZ(ctx, scans, samples)
 	if err != nil {
 		return nil, err
 	}
-	out := LogZ{math.NaN(), math.NaN(), r.LogZDoubt()}
+	r := t.Final()
+	out := LogZ{math.NaN(), math.NaN(), r.LogZDoubt(), wall.CountBeyond(backend.To64(t.X)), len(t.X) / dim}
 	if r.LogZ != nil {
 		out.Value, out.Error = r.LogZ.Bridge, r.LogZ.BridgeErr
 	}

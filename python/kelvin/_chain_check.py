@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import collections
 import dataclasses
 from collections.abc import Callable
 
@@ -24,6 +25,9 @@ _MIN_CHECKS = 3  # in which the rows were so far above the negatives, and in whi
 _MIN_SHARE, _MIN_SHARE_OF_STEADY_RISE, _STEADY_CHECKS = 0.5, 0.1, 5
 
 _MAX_SHARE_BEYOND = 0.1  # of the negatives, beyond the wall or escaped
+_NEGLIGIBLE_SHARE = 0.01  # of them beyond the wall, which then changes log Z by a few hundredths of a nat
+_NEW_ROWS_BEYOND = 5  # The mass beyond the farthest of n rows exceeds 5/n with a probability of exp(-5).
+_SIGNIFICANT_ERRORS = 3
 _WALL_STEPS = 200  # for which a new network may lean on the wall without progress
 _MIN_PROGRESS = 0.8  # the factor by which the share beyond the wall must fall in that time
 _ESCAPE_RADII = 5  # in units of the largest distance of a row from their mean
@@ -134,45 +138,70 @@ class Sign:
         )
 
 
-def _share_beyond(states: np.ndarray, wall: np.ndarray | None) -> float:
-    if wall is None:
-        return 0
-    mean, std = wall[:-1].reshape(2, -1)
-    return float((np.linalg.norm((states.reshape(len(states), -1) - mean) / std, axis=1) > wall[-1]).mean())
+class Wall:
+    """Watches whether the wall of a flat base holds more of the model's states than it would hold of new rows."""
 
+    def __init__(self, rows: Batch):
+        self._limit = min(max(_NEW_ROWS_BEYOND / len(rows), _NEGLIGIBLE_SHARE), _MAX_SHARE_BEYOND)
+        self._has_contexts = rows.contexts is not None
+        self.forget()
 
-def at_wall(states: np.ndarray, wall: np.ndarray | None) -> str:
-    """The warning if the wall of a flat base holds many of the negatives, or "". wall has its means, standard deviations and radius."""
-    if (share := _share_beyond(states, wall)) <= _MAX_SHARE_BEYOND:
-        return ""
-    return (
-        f"{share:.0%} of the negatives have escaped beyond all rows, where only the wall of the flat base holds them, so exp(-energy) has "
-        "more mass there than they show, or no finite integral: train longer, add a confining term, or give rows that cover it"
-    )
+    def forget(self) -> None:
+        """Resets the state, for other chains."""
+        self._beyond: collections.deque[np.ndarray] = collections.deque(maxlen=INTERVAL)  # for each of the last steps, [chains]
+        self._leaning: tuple[int, float] | None = None  # the step of the last progress, and the share beyond the wall there
+
+    def add(self, states: np.ndarray, wall: np.ndarray | None) -> None:
+        """Takes the negatives of all chains. wall has its means, standard deviations and radius, or is None without a flat base."""
+        if wall is not None:
+            mean, std = wall[:-1].reshape(2, -1)
+            self._beyond.append(np.linalg.norm((states.reshape(len(states), -1) - mean) / std, axis=1) > wall[-1])
+
+    def describe(self, beyond: np.ndarray, draws: int) -> str:
+        """The warning, or "", if of so many draws of each chain, beyond [chains] lie beyond the wall."""
+        allowed = self._limit * draws * len(beyond)
+        if beyond.sum() > allowed + _SIGNIFICANT_ERRORS * allowed**0.5:
+            which = f"{beyond.mean() / draws:.0%} of the negatives"
+        elif self._has_contexts and draws >= INTERVAL and beyond.max() > draws / 2:  # Each context has a distribution of its own.
+            which = f"{beyond.max() / draws:.0%} of the negatives of chain {beyond.argmax()}"
+        else:
+            return ""
+        return (
+            f"{which} have escaped beyond all rows, where only the wall of the flat base holds them, so exp(-energy) has more mass there "
+            "than they and log Z show, or no finite integral: remove a penalty on squared energies from your loss, which keeps the energy "
+            "flat and which a ladder does not need; else give rows that cover that mass, add a confining term, or train longer"
+        )
+
+    def describe_last_steps(self) -> str:
+        """`describe` for the negatives of the last steps."""
+        return self.describe(np.sum(self._beyond, 0), len(self._beyond)) if self._beyond else ""
+
+    def observe(self, step: int) -> str:
+        """Returns that warning if it lasts without progress, or ""."""
+        warning = self.describe_last_steps()
+        if not warning:
+            self._leaning = None
+            return ""
+        share = float(np.mean(self._beyond))
+        if self._leaning is None or share < _MIN_PROGRESS * self._leaning[1]:
+            self._leaning = step, share
+        return warning if step - self._leaning[0] >= _WALL_STEPS else ""
 
 
 class Escape:
-    """Watches for real states that leave the rows behind, or that only the wall of a flat base keeps near them."""
+    """Watches for real states that leave the rows behind."""
 
     def __init__(self, rows: Batch):
         some = rows.thinned(_RADIUS_ROWS).states
         self._mean = some.reshape(len(some), -1).mean(0, "float64")
         self._radius = float(self._distances(some).max())
         self._escaped = False  # at the last check
-        self._leaning: tuple[int, float] | None = None  # the step of the last progress, and the share beyond the wall there
 
     def _distances(self, states: np.ndarray) -> np.ndarray:
         return np.asarray(np.linalg.norm(states.reshape(len(states), -1) - self._mean, axis=1))
 
-    def observe(self, step: int, states: np.ndarray, wall: np.ndarray | None) -> str:
-        """Takes the negatives of a check, and returns the warning of a lasting escape, or "". See `at_wall`."""
-        share = _share_beyond(states, wall)
-        if share <= _MAX_SHARE_BEYOND:
-            self._leaning = None
-        elif self._leaning is None or share < _MIN_PROGRESS * self._leaning[1]:
-            self._leaning = step, share
-        elif step - self._leaning[0] >= _WALL_STEPS:
-            return at_wall(states, wall)
+    def observe(self, states: np.ndarray, wall: np.ndarray | None) -> str:
+        """Takes the negatives of a check, and returns the warning of a lasting escape, or "". See `Wall.add`."""
         distances = self._distances(states)
         before, self._escaped = self._escaped, bool((distances > _ESCAPE_RADII * self._radius).mean() > _MAX_SHARE_BEYOND)
         if not (before and self._escaped and self._radius > 0):

@@ -97,6 +97,7 @@ class Chains(ChainProgram):
         self._schedule, self._said = _chain_check.Schedule(), set[str]()
         self._sign = _chain_check.Sign(self._rows, may_be_posterior=contexts is not None and self._network.form.dtype is None)
         self._escape = _chain_check.Escape(self._rows) if self._kind == "real" else None
+        self._wall = _chain_check.Wall(self._rows)
         self._exports = 1
         self._schedule.watch(self._network.variables())
         return warnings
@@ -185,7 +186,10 @@ class Chains(ChainProgram):
             raise ValueError(f"starts: {started} for {contexts} contexts, want one for each")
         process.step(started, contexts)
         self._schedule.step += 1
-        return self._network.array(self._get_states(process, started or contexts or process.chains))
+        negatives = self._get_states(process, started or contexts or process.chains)
+        if len(negatives) == process.chains:
+            self._wall.add(negatives, self._constants.get("flat"))
+        return self._network.array(negatives)
 
     def sample(
         self,
@@ -307,7 +311,8 @@ class Chains(ChainProgram):
         comparison = self._compare()
         if disagreement := _disagreement(comparison):
             found.update(status="wrong_energy", verdict=disagreement)
-        if self._escape and (at_wall := _chain_check.at_wall(comparison.negatives.states, self._constants.get("flat"))):
+        self._wall.add(comparison.negatives.states, self._constants.get("flat"))
+        if at_wall := self._wall.describe_last_steps():
             found["warnings"].append(at_wall)
         found.update(verdict=_keywords.advice(found["verdict"]), warnings=[_keywords.advice(text) for text in found["warnings"]])
         if _checks.fails(found):
@@ -331,7 +336,9 @@ class Chains(ChainProgram):
         found = {"mode": f"Kelvin {_disagreement(comparison._replace(of_export=0))}" if comparison.of_mode else ""}
         found["sign"] = self._sign.observe(comparison.negatives, comparison.energies, comparison.others)
         if self._escape:
-            found["escape"] = self._escape.observe(self._schedule.step, comparison.negatives.states, self._constants.get("flat"))
+            wall = self._constants.get("flat")
+            self._wall.add(comparison.negatives.states, wall)  # A step that returns only some chains adds nothing.
+            found["escape"] = self._wall.observe(self._schedule.step) or self._escape.observe(comparison.negatives.states, wall)
         self._schedule.checked(in_doubt=self._sign.in_doubt and "sign" not in self._said)
         for topic, text in found.items():
             if text:
@@ -388,7 +395,7 @@ class Chains(ChainProgram):
         """Measures log ∫ exp(-energy) of the present model, and returns it with its standard error, in nats. With contexts both are arrays
         [chains], for the present context of each chain. The arguments are those of `diagnose`.
 
-        If it is not reliable, there is a KelvinWarning.
+        If it is not reliable, or if the wall of a flat base lowers it, there is a KelvinWarning.
         """
         self._with_weights(params)
         if "unchecked" not in self._said:
@@ -398,6 +405,8 @@ class Chains(ChainProgram):
         if doubts := [one["doubt"] for one in found if one["doubt"]]:
             share = "" if self._contexts is None else f" for {len(doubts)} of {len(found)} contexts"
             _program.warn(f"log Z is not reliable{share}: {doubts[0]}")
+        if at_wall := self._wall.describe(np.array([one["beyond_wall"] for one in found]), max(one["samples"] for one in found)):
+            _program.warn(f"log Z includes the wall: {at_wall}")
         return (float(value[0]), float(error[0])) if self._contexts is None else (value, error)
 
     def state_dict(self) -> dict[str, Any]:
@@ -421,6 +430,7 @@ class Chains(ChainProgram):
         clamp = [*map(float, state["clamp"])] if "clamp" in state else None
         self._load(_data.array(state["state"]).astype("uint8"), sorted(state.get("inputs", ())), clamp)
         self._sign.forget()
+        self._wall.forget()
 
     def to_run(
         self,

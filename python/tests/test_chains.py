@@ -14,12 +14,13 @@ import warnings
 import kelvin
 import numpy as np
 import pytest
+from kelvin import _chain_check
 
 jax = pytest.importorskip("jax")
 stats = pytest.importorskip("scipy.stats")
 pytestmark = [pytest.mark.usefixtures("real_program"), pytest.mark.filterwarnings("error::kelvin.KelvinWarning")]
 
-import jax.numpy as jnp  # noqa: E402
+import jax.numpy as jnp
 
 DIM = 4
 ROWS = np.random.default_rng(0).normal(size=(500, DIM)).astype("float32")
@@ -233,6 +234,25 @@ def test_on_a_flat_base_the_energy_is_the_model_and_a_wall_that_matters_is_named
         with pytest.warns(kelvin.KelvinWarning, match="only the wall of the flat base holds them"):
             for _ in range(350):
                 chains.step({**PARAMS, "precision": np.float32(0)})
+
+
+def test_log_z_names_a_wall_that_holds_a_few_percent_of_the_model():
+    rows = np.random.default_rng(0).normal(size=(2000, 2)).astype("float32")
+    energy = (lambda temperature, x: (x * x).sum(1) / (2 * temperature), np.ones(1, "float32"))
+    with kelvin.Chains(energy, rows, base="flat", tempering={"chains": 32, "rungs": 3}) as chains, warnings.catch_warnings():
+        warnings.simplefilter("error", kelvin.KelvinWarning)
+        assert chains.log_z(energy[1])[0] == pytest.approx(np.log(2 * np.pi), abs=0.02)
+        with pytest.warns(kelvin.KelvinWarning, match=r"log Z includes the wall: \d% .* remove a penalty on squared energies"):
+            chains.log_z(4 * energy[1])
+
+
+def test_one_context_at_the_wall_is_named():
+    rows, negatives = np.zeros((1000, 1)), np.zeros((128, 1))
+    negatives[7] = 5
+    wall = _chain_check.Wall(_chain_check.Batch(rows, rows))
+    for _ in range(_chain_check.INTERVAL):
+        wall.add(negatives, np.array([0.0, 1.0, 3.0]))
+    assert wall.describe_last_steps().startswith("100% of the negatives of chain 7")
 
 
 def test_chains_that_escape_are_named():

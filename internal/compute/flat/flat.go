@@ -58,6 +58,25 @@ func Without(q models.Gaussian, bounds *domain.Domain) models.Gaussian {
 // Radius is that of the ellipsoid, in standard deviations.
 func (b Base) Radius() float64 { return b[len(b)-1] }
 
+// CountBeyond returns how many of the states [n·dim] lie outside of the ellipsoid; 0 for a nil base.
+func (b Base) CountBeyond(states []float64) (n int) {
+	if b == nil {
+		return 0
+	}
+	dim := len(b) / 2
+	for state := range slices.Chunk(states, dim) {
+		square := 0.0
+		for j, v := range state {
+			z := (v - b[j]) / b[dim+j]
+			square += float64(z * z)
+		}
+		if math.Sqrt(square) > b.Radius() {
+			n++
+		}
+	}
+	return n
+}
+
 // Validate returns an error unless the numbers are those of a base in dim dimensions.
 func (b Base) Validate(dim int) error {
 	if len(b) != 2*dim+1 {
