@@ -49,7 +49,7 @@ var optionNames = map[query.Option]string{
 	"save":       "Save",
 	"separation": "Separation",
 	"set":        "WithSet",
-	"starts":     "WithStartsAtData",
+	"starts":     "WithStarts or WithStartsAtData",
 	"times":      "Times",
 }
 

@@ -111,7 +111,8 @@ func (s sampleSettings) sections() (map[string][]string, error) {
 // WithSeed makes the draws those of a seed, as the flag --seed does; 0 is no seed.
 func WithSeed(seed uint64) SampleOption { return func(s *sampleSettings) { s.seed = seed } }
 
-// WithSet replaces keys of the sections sampler and tempering: "sampler.box=[-5, 5]", "tempering.rungs=12".
+// WithSet replaces keys of the sections sampler and tempering: "sampler.box=[-5, 5]", "tempering.rungs=12". With
+// "sampler.kind=gradient_descent" or nesterov, the rows are minima of the energy.
 func WithSet(sets ...string) SampleOption {
 	return func(s *sampleSettings) { s.sets = append(s.sets, sets...) }
 }
@@ -132,7 +133,7 @@ func WithRaw() SampleOption { return func(s *sampleSettings) { s.raw = true } }
 // draws. The rows are approximate.
 func WithQuick() SampleOption { return func(s *sampleSettings) { s.quick = true } }
 
-// WithStartsAtData makes [Model.Sample] of sequences, bits or categories start each chain at a training row, or with false at independent
+// WithStartsAtData makes [Model.Sample] start each chain or descent at a training row, or with false at the reference, such as independent
 // sites. From training rows, the shares of the modes are the data's and not the model's. That is the default for aligned sequences whose
 // chains do not mix; the verdict then says so.
 func WithStartsAtData(atData bool) SampleOption {
@@ -150,8 +151,8 @@ func WithSubfamilyLadders() SampleOption {
 	return func(s *sampleSettings) { s.starts, s.startRows = query.StartsSubfamilies, nil }
 }
 
-// WithStarts makes [Model.Sample] of sequences, bits or categories start the chain of sample i at rows[i mod len(rows)]. The rows have the
-// form of [Samples.Rows].
+// WithStarts makes [Model.Sample] start the chain or the descent of sample i at rows[i mod len(rows)]. The rows have the form of
+// [Samples.Rows]. Such chains have no ladder, and WithSet("evaluate.scans=1") shortens them to one scan.
 func WithStarts(rows [][]float64) SampleOption {
 	return func(s *sampleSettings) { s.starts, s.startRows = "", append([][]float64{}, rows...) }
 }

@@ -75,7 +75,8 @@ resamples draws of the mixture.
 the log likelihood of what is given, or the integral of the product. The default model of tables is sampled by importance
 sampling, few discrete sites by enumeration, and all else by a ladder. The npz file has x and given [dim], and no energy.
 
---starts data starts the chains of sequences, bits or categories at training rows, and --starts FILE at its rows in turn. The
+--sampler gradient_descent or nesterov finds the minima of a run's energy instead of samples.
+--starts data starts the chains or descents of a run at training rows, and --starts FILE at its rows in turn. The
 shares of the modes are then those of the starts. For sequences whose chains do not mix, data is the default; --starts reference
 turns that off. --starts subfamilies gives the own shares of a Potts model, by ladders for each subfamily, also on --replicas.
 --rungs gives a ladder to a run that has none. --given takes residues of sequences as E105W.

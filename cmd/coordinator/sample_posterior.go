@@ -52,7 +52,7 @@ func (p *posteriorFlags) add(cmd call) {
 	f.StringVar(&p.upper, "upper", "", "upper `bounds`, as --lower")
 	f.IntSliceVar(&p.periodic, "periodic", nil, "`positions` from 0 of the coordinates whose two bounds are the same point, such as angles")
 	f.StringVar(&p.prior, "prior", "", "`file` of draws from the prior, with --model: modes are searched from them, and the wide reference is fitted to them")
-	f.StringVar(&p.starts, "starts", "", "where chains start, with --run of sequences, bits or categories: data, reference, subfamilies, or a `file` of rows; under loss.kind: short_run, reference for new chains; with --model a file of points from which modes are searched too")
+	f.StringVar(&p.starts, "starts", "", "where chains or descents start, with --run: data, reference, subfamilies, or a `file` of rows; under loss.kind: short_run, reference for new chains; with --model a file of points from which modes are searched too")
 	f.Float64Var(&p.scale, "scale", 0, "width around 0 at which the search for modes begins, with --model (default 1)")
 	f.StringSliceVar(&p.names, "names", nil, "`names` of the coordinates, such as mu,sigma; with --energy and --model")
 	f.Float64Var(&p.ess, "ess", 0, fmt.Sprintf("minimum effective sample size to reach, with --model (default: --samples, at least %d)", posterior.MinESS))

@@ -59,6 +59,9 @@ func (r *sampleRequest) checkWithRun(cmd call, m *query.Model, along bool) error
 			slices.Concat(stopFlagNames, []string{"tempering-out", "replicas", "resume", "chains"})...)
 	}
 	switch {
+	case m.SearchesModes():
+		return refuseFlags(cmd, "needs a ladder, and a descent has none: leave out one of the two",
+			slices.Concat(stopFlagNames, []string{"tempering-out", "replicas", "resume"})...)
 	case r.posterior.starts == query.StartsSubfamilies:
 		return refuseFlags(cmd, "does not work with the ladders of subfamilies, which choose their own size and length: leave it out, or use --min-scans",
 			slices.Concat(stopFlagNames, []string{"rungs", "chains"})...)

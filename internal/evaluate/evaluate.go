@@ -28,6 +28,9 @@ func (e Evaluator) Evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 }
 
 func (e Evaluator) evaluate(ctx context.Context, b *backend.Backend, l engine.Learner) (*Evaluation, error) {
+	if model.SearchesModes(e.Model) {
+		return nil, fmt.Errorf("sampler.kind: %s finds minima, and an evaluation needs samples: use mala, hmc or langevin", e.Config.Sampler.Kind)
+	}
 	e, shortened, err := e.withinBudget(ctx, l.Step())
 	if err != nil {
 		return nil, err

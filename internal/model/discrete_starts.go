@@ -9,6 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
@@ -91,25 +92,32 @@ func (m *Model) SampleFrom(ctx context.Context, b *backend.Backend, w Snapshot, 
 	return s, started, nil
 }
 
-// drawTrainingRows returns the sites of n training rows in random order, [n·sites]; nil if the rows are not available. The draw is
-// systematic, so the shares of the modes have less noise than with independent draws.
+// drawTrainingRows returns the sites of n training rows in random order, [n·sites]; nil if the rows are not available.
 func (m *Model) drawTrainingRows(n int, seed uint64) (states []uint8) {
-	const orderStream = 1 // under rng.Sample
 	d := m.trainingRows()
 	if d == nil || d.N() == 0 {
 		return nil
 	}
-	var rows []int
+	all, sites := d.States(), d.Space.Sites
+	for _, row := range drawRowNumbers(d, n, seed) {
+		states = append(states, all[row*sites:][:sites]...)
+	}
+	return slices.Clip(states)
+}
+
+// drawRowNumbers returns n rows of d in random order. The draw is systematic, so the shares of the modes have less noise than with
+// independent draws.
+func drawRowNumbers(d *datasets.Dataset, n int, seed uint64) (rows []int) {
+	const orderStream = 1 // under rng.Sample
 	for round := uint64(0); len(rows) < n; round++ {
 		rows = append(rows, subset.Random(d.N(), d.Weights, n-len(rows), seed+round)...)
 	}
-	stream, all, sites := rng.New(seed, rng.Sample, orderStream, 0), d.States(), d.Space.Sites
+	stream := rng.New(seed, rng.Sample, orderStream, 0)
 	for i := range rows {
 		j := i + stream.IntN(n-i)
 		rows[i], rows[j] = rows[j], rows[i]
-		states = append(states, all[rows[i]*sites:][:sites]...)
 	}
-	return slices.Clip(states)
+	return rows
 }
 
 // withoutLadder returns the configuration for chains of the target rung alone, in one shard.

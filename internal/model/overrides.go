@@ -39,7 +39,7 @@ func (m *Model) With(sets []string) (*Model, error) {
 	if out.trainedWith == nil {
 		out.trainedWith = m.Config
 	}
-	if energy, ok := m.Network.(models.Energy); ok {
+	if energy, ok := m.Network.(models.Energy); ok && !SearchesModes(&out) { // A search needs only the energy of the training's chains.
 		constants := m.Constants()
 		if err := out.buildChains(energy, &constants); err != nil {
 			return nil, err

@@ -30,7 +30,7 @@ func (m plainRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot,
 	case s.IsFlow():
 		return m.sampleSeparately(ctx, b, m.separateRuns(m.Network, w, o), o)
 	case s.Settles():
-		return m.sampleSeparately(ctx, b, m.separateRuns(m.chains.Spec.Network, w, o), o)
+		return m.sampleSeparately(ctx, b, m.separateRuns(m.chains.Spec.Energy(), w, o), o)
 	case m.Config.Tempering.Rungs > 1:
 		return m.sampleLadder(ctx, b, w, o)
 	}

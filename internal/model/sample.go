@@ -34,8 +34,9 @@ type Samples struct {
 	// Without it, only cells that a rule empties and columns that many rows lack are left so, and only by a model with model.rules.
 	Missing bool
 
-	complete bool // see [Completed]
-	direct   bool // see [IsDirect]
+	complete bool  // see [Completed]
+	direct   bool  // see [IsDirect]
+	moved    Moved // see [MovedOf]
 
 	testRows []int     // of a conditional model: the row whose context each sample has
 	noisy    []float32 // X before it was denoised; nil unless it was
@@ -71,10 +72,12 @@ type DrawOptions struct {
 	parts        int                          // number of parts of which these samples are one, see [Model.sampleInParts]; 0 for all samples
 	keepsLadders bool                         // see [KeepingLadders]
 	continued    *Continuation                // see [Continued]
-	starts       []float32                    // at which short-run chains begin, [n·dim]; nil for new chains
+	starts       []float32                    // at which short-run chains or separate runs begin, [n·dim]; nil for new chains
 	first        int                          // the number of the first of these samples among all parts
 	repulsive    bool                         // see [SampleRepulsive]
 	direct       bool                         // see [Directly]
+	fromPoints   bool                         // see [StartingAt]
+	points       []float64                    // the same
 }
 
 // Sample draws from the model with the weights w, by the experiment's sampler. After an error it may also return the samples so far.
@@ -93,6 +96,9 @@ func (m *Model) Sample(ctx context.Context, b *backend.Backend, w Snapshot, o Dr
 	}
 	if o.Seed == 0 {
 		o.Seed = rng.Uint64(m.Config.Seed, rng.Sample, 0, 0, 0) // independent of all draws of the training
+	}
+	if o.fromPoints || SearchesModes(m) {
+		return m.sampleFromPoints(ctx, b, w, o)
 	}
 	if m.ContinuesBuffer() && !o.repulsive {
 		var err error
@@ -165,7 +171,7 @@ func IsThinned(o DrawOptions) bool { return o.thinned }
 
 // separateRuns returns the options for one run of the experiment's sampler on a network for each sample.
 func (m *Model) separateRuns(network models.Network, w Snapshot, o DrawOptions) samplers.RunOptions {
-	return samplers.RunOptions{Sampler: m.Config.Sampler.WithoutRepulsion(), Network: network, Params: w.Theta, Chains: o.Samples, Seed: o.Seed}
+	return samplers.RunOptions{Sampler: m.Config.Sampler.WithoutRepulsion(), Network: network, Params: w.Theta, Chains: o.Samples, Start: o.starts, Seed: o.Seed}
 }
 
 // sampleSeparately returns the ends of independent runs, as flows and descents give them.

@@ -54,8 +54,8 @@ type Samples struct {
 	// Run is the run with the settings of the request, which writes and draws States; nil for an imported energy.
 	Run *runs.Run
 
-	// Starts is StartsData or StartsGiven if the chains started at such rows, and StartsReference if that makes their shares doubtful.
-	// Verdict then explains it. Otherwise it is "".
+	// Starts is StartsData or StartsGiven if the chains started at such rows, and StartsReference if that makes their shares doubtful
+	// or descents started there. Verdict then explains it. Otherwise it is "".
 	Starts string
 
 	// Mixes says that the rows can be used. Without chains, as for a flow, it is false and the other three are empty.
@@ -111,13 +111,17 @@ func (m *Model) Sample(ctx context.Context, r SampleRequest) (*Samples, error) {
 	if err := m.CheckContexts(false); err != nil && !m.hasClassContexts() {
 		return nil, err
 	}
-	if r.Starts.Named == StartsReference && (*model.Model)(m.run.Parts).ContinuesBuffer() { // new chains, as the training starts them
-		r.Set, r.Starts = append([]string{"buffer.init=" + m.run.Parts.Config.Buffer.Init}, r.Set...), Starts{}
-	}
-	m, err := m.With(r.Set)
+	changed, err := m.With(r.Set)
 	if err != nil {
 		return nil, err
 	}
+	if r.Starts.Named == StartsReference && (*model.Model)(m.run.Parts).ContinuesBuffer() && !changed.SearchesModes() { // new chains, as the training starts them
+		r.Set, r.Starts = append([]string{"buffer.init=" + m.run.Parts.Config.Buffer.Init}, r.Set...), Starts{}
+		if changed, err = m.With(r.Set); err != nil {
+			return nil, err
+		}
+	}
+	m = changed
 	o, err := m.drawOptions(r)
 	if err != nil {
 		return nil, err
@@ -128,6 +132,8 @@ func (m *Model) Sample(ctx context.Context, r SampleRequest) (*Samples, error) {
 	switch {
 	case r.Starts.Named == StartsSubfamilies:
 		return m.sampleSubfamilies(ctx, r, o)
+	case m.SearchesModes() || r.Starts.atRows() && !m.run.Parts.Data.Space.Discrete():
+		return m.sampleFromPoints(ctx, r, o)
 	case r.Starts.atRows():
 		return m.sampleFromRows(ctx, r, o, false)
 	case !r.Starts.given() && !r.AlongPastModels && (*model.Model)(m.run.Parts).StartsAtDataUnlessMixed():

@@ -19,12 +19,12 @@ import (
 // The named places at which the chains of a run can start.
 const (
 	StartsData        = "data"        // training rows
-	StartsReference   = "reference"   // independent sites, from which the chains must find the model's own shares
+	StartsReference   = "reference"   // its draws, such as independent sites, from which the chains must find the model's own shares
 	StartsSubfamilies = "subfamilies" // states of ladders for each subfamily, with the model's own shares
 	StartsGiven       = "given"       // only in results: [Starts.Rows]
 )
 
-// Starts says where the chains of a run of discrete states start. With the zero value they start at the reference, except that those of
+// Starts says where the chains of a run start. With the zero value they start at the reference, except that those of
 // aligned sequences start at training rows if they do not mix.
 type Starts struct {
 	Named string            // StartsData, StartsReference, StartsSubfamilies or ""
@@ -41,8 +41,8 @@ func (m *Model) checkStarts(r SampleRequest) error {
 		return nil
 	case named != "" && named != StartsData && named != StartsReference && named != StartsSubfamilies:
 		return invalid(InvalidOption, "starts", "%q, want %s, %s, %s or rows", named, StartsData, StartsReference, StartsSubfamilies)
-	case !m.run.Parts.Data.Space.Discrete():
-		return invalid(InvalidOption, "starts", "%s is a model of real numbers, want one of sequences, bits or categories", m.name)
+	case !m.run.Parts.Data.Space.Discrete() && m.hasClassContexts():
+		return invalid(InvalidOption, "starts", "%s is a conditional model, which is sampled for each context by itself: leave them out", m.name)
 	case named == StartsSubfamilies && !(*model.Model)(m.run.Parts).MayHaveSubfamilies():
 		return invalid(InvalidOption, "starts", "%s needs a Potts model of aligned sequences, which %s is not: use %s or %s", named, m.name, StartsData, StartsReference)
 	case named == StartsSubfamilies && (r.AlongPastModels || r.Scans > 0 || r.Stop != evaluation.Until{}):
@@ -187,20 +187,28 @@ func (m *Model) sitesOf(rows *datasets.Dataset) ([]uint8, error) {
 	if rows == nil {
 		return nil, nil
 	}
-	if rows.N() == 0 {
-		return nil, invalid(InvalidOption, "starts", "%s has no rows, want at least one", rows.Name)
-	}
-	for i := range rows.N() {
-		if why, unfit := rows.Unfit[i]; unfit {
-			return nil, invalid(InvalidOption, "starts", "%s: row %d: %s", rows.Name, i+1, why)
-		}
-		if missingIn(rows, i) != nil {
-			return nil, invalid(InvalidOption, "starts", "%s: row %d has missing values, want complete rows", rows.Name, i+1)
-		}
+	if err := checkStartRows(rows); err != nil {
+		return nil, err
 	}
 	states, err := m.run.Parts.Data.Space.Compact(backend.To32(rows.Block(0, rows.N())))
 	if err != nil {
 		return nil, invalid(InvalidOption, "starts", "%s: %v", rows.Name, err)
 	}
 	return states, nil
+}
+
+// checkStartRows refuses rows at which no chain can start.
+func checkStartRows(rows *datasets.Dataset) error {
+	if rows.N() == 0 {
+		return invalid(InvalidOption, "starts", "%s has no rows, want at least one", rows.Name)
+	}
+	for i := range rows.N() {
+		if why, unfit := rows.Unfit[i]; unfit {
+			return invalid(InvalidOption, "starts", "%s: row %d: %s", rows.Name, i+1, why)
+		}
+		if missingIn(rows, i) != nil {
+			return invalid(InvalidOption, "starts", "%s: row %d has missing values, want complete rows", rows.Name, i+1)
+		}
+	}
+	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
 
 // This file has the settings for sampling and evaluating a trained model.
@@ -33,8 +34,12 @@ const (
 
 // ForSampling returns the experiment of a trained model with overrides, "sampler.steps=60", of the keys that only say how it is sampled and
 // evaluated: those of sampler and evaluate, tempering.chains, the starts of chains in buffer, and tempering.rungs for a model that was
-// trained without a ladder. The result is not for training.
+// trained without a ladder. A descent replaces the whole sampler of a model with chains, a ladder or a domain. The result is not for
+// training.
 func (c *Config) ForSampling(sets []string) (*Config, error) {
+	if c.trainsWithoutDescents() && choosesDescent(sets) {
+		return c.forDescent(sets)
+	}
 	var others []string
 	chains, rungs := 0, 0 // unless they are set
 	for _, set := range sets {
@@ -77,5 +82,51 @@ func (c *Config) ForSampling(sets []string) (*Config, error) {
 	if chains != 0 && chains != c.Tempering.Chains {
 		changed.Tempering.Chains, changed.Tempering.Split, changed.Buffer.Size = chains, 1, chains
 	}
+	return changed, nil
+}
+
+// trainsWithoutDescents reports whether the model has an energy of real numbers, and a training whose rules forbid a descent as its sampler.
+func (c *Config) trainsWithoutDescents() bool {
+	return !c.discrete() && !c.hasContext() && !c.Model.IsField() && (c.Loss.Chains() || c.tempered() || c.hasDomain())
+}
+
+// parseSampler reads the section sampler from overrides alone, in an experiment that allows descents.
+func parseSampler(sets []string) (samplers.Config, error) {
+	const frame = "data: {dataset: two_moons}\nloss: {kind: score_matching}\ntempering: {rungs: 1}\ntrain: {steps: 1}\n"
+	c, err := Parse("sampler", []byte(frame), sets)
+	if err != nil {
+		return samplers.Config{}, err
+	}
+	return c.Sampler, nil
+}
+
+// choosesDescent reports whether overrides make the sampler a descent.
+func choosesDescent(sets []string) bool {
+	kinds := slices.DeleteFunc(slices.Clone(sets), func(set string) bool { return keyOfOverride(set) != "sampler" && keyOfOverride(set) != "sampler.kind" })
+	if len(kinds) == 0 {
+		return false
+	}
+	s, err := parseSampler(kinds)
+	return err == nil && s.Deterministic() && !s.IsFlow()
+}
+
+func keyOfOverride(set string) string {
+	key, _, _ := strings.Cut(set, "=")
+	return strings.TrimSpace(key)
+}
+
+// forDescent is ForSampling for a descent. It takes nothing from the sampler of the training, whose few steps are those of one scan.
+func (c *Config) forDescent(sets []string) (*Config, error) {
+	for _, set := range sets {
+		if section, _, _ := strings.Cut(keyOfOverride(set), "."); section != "sampler" {
+			return nil, fault.Keyf(keyOfOverride(set), "not read by a descent, which makes each sample by a separate run: leave it out")
+		}
+	}
+	sampler, err := parseSampler(sets)
+	if err != nil {
+		return nil, err
+	}
+	changed := c.Clone()
+	changed.Sampler = sampler
 	return changed, nil
 }

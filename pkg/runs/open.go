@@ -181,7 +181,7 @@ func (r *Run) Samples(ctx context.Context, o evaluation.DrawOptions) (*evaluatio
 	if r.Parts.Config.Sampler.Repels() {
 		return model.SampleRepulsive(ctx, (*model.Model)(r.Parts), r.Backend, r.Trainer, o)
 	}
-	if past := ownRungs(r.Trainer); past != nil {
+	if past := ownRungs(r.Trainer); past != nil && !model.SearchesModes((*model.Model)(r.Parts)) {
 		return r.samplesAlong(ctx, past, o)
 	}
 	return r.Parts.Samples(ctx, r.Backend, r.Trainer, o)

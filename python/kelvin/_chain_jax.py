@@ -31,7 +31,7 @@ class Closure:
             self._names.append({i: re.sub(r"\W+", ".", f"{path}.{i}", flags=re.ASCII) for i, path in paths.items()})
 
     def _is_weight(self, leaf: Any) -> bool:
-        return isinstance(leaf, self._kinds) and bool(jax.numpy.issubdtype(leaf.dtype, jax.numpy.floating))
+        return isinstance(leaf, self._kinds) and bool(jax.numpy.issubdtype(getattr(leaf, "dtype"), jax.numpy.floating))
 
     def _has_weights(self, value: Any) -> bool:
         with contextlib.suppress(TypeError, ValueError):  # the keys of a dict may have no order

@@ -250,11 +250,12 @@ class Run:
         replicas: the number of processes that share the ladders of an unconditional sampling. The samples are the same for every
         number, and differ from those without one.
         sampler: keys of the section `sampler` for this call, such as {"steps": 1} for a flow, or {"kind": "langevin", "repulsion": 0.15,
-        "sigma_w": 4} for samples that push each other apart.
-        starts: where the chains of sequences, bits or categories start: "data" (training rows), "reference" (independent sites), or in turn
+        "sigma_w": 4} for samples that push each other apart. The kinds "gradient_descent" and "nesterov" give minima of the energy.
+        starts: where the chains or descents start: "data" (training rows), "reference" (such as independent sites), or in turn
         at the rows of a file, a list of sequences, an array or a frame. From rows, the shares of the modes are those of the starts. For
         sequences whose chains do not mix the default is "data", with a KelvinWarning. "subfamilies" runs ladders for each subfamily of a
         Potts model, which gives the model's own shares. Under the loss short_run, "reference" starts new chains instead of the buffer's.
+        From rows of real numbers, a chain makes `scans` scans.
         rungs: the rungs of a ladder, for a run that was trained without one.
         """
         if context is not None:
@@ -283,7 +284,9 @@ class Run:
             }
             fields = {"samples": operator.index(n), "seed": secrets.randbits(63) if seed is None else operator.index(seed), "out": out}
             fields |= {name: value for name, value in optional.items() if value}
-            if replicas is None or replicas == 1 and (given or times or label is not None or quick or not self._has_ladder()):
+            is_separate = quick or (sampler or {}).get("kind") in ("gradient_descent", "nesterov")
+            is_separate = is_separate or fields.get("starts") not in (None, "reference", "subfamilies")
+            if replicas is None or replicas == 1 and (given or times or label is not None or is_separate or not self._has_ladder()):
                 found = self._ask("sample", trajectory_if_any=True, **fields)
             else:
                 found = self._sample_on_replicas(operator.index(replicas), fields)
@@ -293,7 +296,7 @@ class Run:
             samples = self._typed(read_samples(out, found))
         samples._often_missing = [name for name, column in schema.items() if column.often_missing]
         if found.get("starts"):
-            if starts is None or found["starts"] == "reference":
+            if found["status"] == "does_not_mix" or found.get("advice"):
                 _program.warn(_keywords.advice(found["verdict"]))
         elif not quick:
             _checks.sampling(found, longer=f"use scans={max(4 * found.get('scans', 0), _SCANS)}")

@@ -57,3 +57,20 @@ def test_the_fields_of_bits_are_their_log_odds_and_warm_starts_keep_their_base()
     np.testing.assert_allclose(many.load_into(FIRST), np.log(1 / bits.mean(0) - 1), atol=0.1)
     assert base_of(train(bits[:100], warm_start=many, **keys)) in ("flat", "none")  # both are uniform
     assert base_of(train(bits, warm_start=few, **keys)) == "sites"
+
+
+def test_a_stopped_run_says_how_it_trains_on_and_its_minimum_is_found(tmp_path):
+    pytest.importorskip("jax")
+    rows = np.random.default_rng(0).normal(size=(100, 1))
+    energy = (lambda centre, x: ((x - centre) ** 2).sum(1) / 2, np.full(1, 0.5, "float32"))
+    keys = {"out": tmp_path / "run", "model": {"base": "flat"}, "optimizer": {"lr": 1e-7}, "backend": {"kind": "go"}}
+    keys["evaluate"] = {"every": 2, "samples": 8, "scans": 2, "measure": 0, "figures": False}
+    stopping = {"patience": 1, "keep_latest": True}
+    with pytest.warns(kelvin.KelvinWarning, match='nothing is trained.*resume=True and train={"patience": 0}'):
+        kelvin.train(rows, energy, steps=4, train=stopping, **keys)
+        kelvin.train(rows, energy, steps=6, train=stopping, resume=True, **keys)
+        run = kelvin.train(rows, energy, steps=6, train={"patience": 0}, resume=True, **keys)
+    assert run.evaluation["step"] == 6
+    np.testing.assert_allclose(run.sample(3, starts=rows[:3], sampler={"kind": "gradient_descent", "step_size": 0.5}), 0.5, atol=1e-4)
+    with pytest.warns(kelvin.KelvinWarning, match="ended at a higher energy"):
+        run.sample(3, sampler={"kind": "gradient_descent", "step_size": 3, "steps": 1})
