@@ -158,8 +158,10 @@ func scan(r io.Reader, path string, each func(rec Record, bytes int)) (torn int,
 	}
 }
 
-// repair removes incomplete records and those after a step, and leaves the file position at the new end.
-func repair(f *os.File, path string, step int) (size int64, rec Recovered, err error) {
+// repair removes incomplete records and those after a step, and leaves the file position at the new end. The next record must come
+// after lastStep.
+func repair(f *os.File, path string, step int) (size int64, lastStep int, rec Recovered, err error) {
+	lastStep = step - 1
 	previous := -1
 	var order error
 	rec.TornBytes, err = scan(f, path, func(r Record, bytes int) {
@@ -172,17 +174,18 @@ func repair(f *os.File, path string, step int) (size int64, rec Recovered, err e
 			return
 		}
 		size += int64(bytes)
+		lastStep = max(lastStep, r.Step)
 	})
 	if err = errors.Join(err, order); err != nil {
-		return 0, rec, err
+		return 0, 0, rec, err
 	}
 	if rec != (Recovered{}) {
 		if err := errors.Join(f.Truncate(size), f.Sync()); err != nil {
-			return 0, rec, err
+			return 0, 0, rec, err
 		}
 	}
 	_, err = f.Seek(size, io.SeekStart)
-	return size, rec, err
+	return size, lastStep, rec, err
 }
 
 // ReadMetrics reads the metrics of a run, which may still be running: an incomplete last line is ignored.

@@ -160,7 +160,7 @@ type Writer struct {
 func Create(dir string) (*Writer, error) { return open(dir, false, -1, time.Now) }
 
 // Resume continues the metrics of a run after step. It removes later records and a damaged last line, see Recovered, and an event tells
-// TensorBoard to drop them. If there is no metrics file, it starts one.
+// TensorBoard to drop them. If there is no metrics file, it starts one. The record of step itself may follow if it is missing.
 func Resume(dir string, step int) (*Writer, error) {
 	if step < 0 {
 		return nil, fmt.Errorf("runlog: resume after step %d, want at least 0", step)
@@ -180,7 +180,7 @@ func open(dir string, resume bool, step int, now func() time.Time) (*Writer, err
 	}
 	w := &Writer{metrics: f, lastStep: step}
 	if resume {
-		w.size, w.recovered, err = repair(f, path, step)
+		w.size, w.lastStep, w.recovered, err = repair(f, path, step)
 	}
 	if err == nil {
 		w.events, err = createEvents(dir, step, now)
