@@ -187,12 +187,14 @@ func (m *Model) configureSingleRung(w Snapshot, o DrawOptions) (s samplers.Confi
 			return s, 0, err
 		}
 	}
-	if isGiven {
+	factor := 1.0
+	if m.Kind() == Noise { // Its step sizes are in units of the variance of the noise.
+		factor = m.levels.SigmaMin * m.levels.SigmaMin
+	} else if isGiven {
 		return s, burn, nil
 	}
-	factor := 1.0
-	if factors := m.initialAdaptation(w).Factors; len(factors) > 0 {
-		factor = factors[len(factors)-1]
+	if factors := m.initialAdaptation(w).Factors; len(factors) > 0 && !isGiven {
+		factor *= factors[len(factors)-1]
 	}
 	s.StepSize, err = freezeSchedule(s.StepSize, w.Step, factor)
 	return s, burn, err

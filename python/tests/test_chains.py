@@ -20,7 +20,7 @@ jax = pytest.importorskip("jax")
 stats = pytest.importorskip("scipy.stats")
 pytestmark = [pytest.mark.usefixtures("real_program"), pytest.mark.filterwarnings("error::kelvin.KelvinWarning")]
 
-import jax.numpy as jnp
+import jax.numpy as jnp  # noqa: E402
 
 DIM = 4
 ROWS = np.random.default_rng(0).normal(size=(500, DIM)).astype("float32")
