@@ -6,14 +6,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/gomlx/gomlx/pkg/core/graph"
-
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
@@ -80,11 +77,7 @@ func (m *Model) runFromStarts(ctx context.Context, b *backend.Backend, w Snapsho
 	}
 	support := m.chooseSupport()
 	support.Fold(starts)
-	energy := m.chains.Spec.Energy()
-	if support != nil {
-		energy = foldedEnergy{energy, support}
-	}
-	run := m.separateRuns(energy, w, o)
+	run := m.separateRuns(support.Extend(m.chains.Spec.Energy()), w, o)
 	run.Start = starts
 	if run.Sampler, run.Burn, err = m.configureSingleRung(w, o); err != nil {
 		return nil, err
@@ -145,18 +138,6 @@ func (m *Model) chooseSupport() *domain.Domain {
 		return m.domain
 	}
 	return domain.New(slices.Repeat([]domain.Interval{{Lo: box[0], Hi: box[1]}}, m.Data.Dim))
-}
-
-// foldedEnergy extends an energy on a domain to all of space, so that a sampler needs to know nothing of the domain.
-type foldedEnergy struct {
-	inner   models.Energy
-	support *domain.Domain
-}
-
-func (e foldedEnergy) Dim() int               { return e.inner.Dim() }
-func (e foldedEnergy) Params() []models.Param { return e.inner.Params() }
-func (e foldedEnergy) Energy(x *graph.Node, weights []*graph.Node) *graph.Node {
-	return e.inner.Energy(e.support.Folded(x), weights)
 }
 
 // configureSingleRung returns the sampler of the target rung without what needs a ladder, and its steps before the last scan. Unless the

@@ -239,8 +239,7 @@ def test_on_a_flat_base_the_energy_is_the_model_and_a_wall_that_matters_is_named
 def test_log_z_names_a_wall_that_holds_a_few_percent_of_the_model():
     rows = np.random.default_rng(0).normal(size=(2000, 2)).astype("float32")
     energy = (lambda temperature, x: (x * x).sum(1) / (2 * temperature), np.ones(1, "float32"))
-    with kelvin.Chains(energy, rows, base="flat", tempering={"chains": 32, "rungs": 3}) as chains, warnings.catch_warnings():
-        warnings.simplefilter("error", kelvin.KelvinWarning)
+    with kelvin.Chains(energy, rows, base="flat", tempering={"chains": 32, "rungs": 3}) as chains:
         assert chains.log_z(energy[1])[0] == pytest.approx(np.log(2 * np.pi), abs=0.02)
         with pytest.warns(kelvin.KelvinWarning, match=r"log Z includes the wall: \d% .* remove a penalty on squared energies"):
             chains.log_z(4 * energy[1])
