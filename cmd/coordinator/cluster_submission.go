@@ -146,6 +146,9 @@ func (s *submission) take(cmd *cobra.Command, cfg *experiment.Config) (err error
 		if err := data.count(); err != nil {
 			return err
 		}
+		if err := printNotes(cmd, data.notes); err != nil {
+			return err
+		}
 		if s.Dir == "" {
 			s.data = data
 		}
@@ -193,6 +196,11 @@ func checkModel(cmd *cobra.Command, cfg *experiment.Config) error {
 	for i, text := range slices.Concat(texts, warnings) {
 		notes = append(notes, runlog.Note{Code: "params", Text: text, Warning: i >= len(texts)})
 	}
+	return printNotes(cmd, notes)
+}
+
+// printNotes shows notes to the user, and to a program that follows the events.
+func printNotes(cmd *cobra.Command, notes []runlog.Note) error {
 	for _, note := range notes {
 		listenerOf(cmd).feed.Note(note)
 		if err := printf(cmd.ErrOrStderr(), "note: %s\n", note.Text); err != nil {

@@ -16,12 +16,15 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // dataUpload uploads the data of an experiment to the coordinators.
 type dataUpload struct {
 	config *experiment.Config
 	out    io.Writer // for the progress
+	// notes are those that the replicas cannot give, since count has replaced data.block_rows: auto.
+	notes []runlog.Note
 }
 
 // dataFeature is the feature level at which coordinators started to store data files.
@@ -56,6 +59,7 @@ func (d *dataUpload) measureBlocks() {
 	}
 	if data, _, err := model.ReadRows(d.config); err == nil {
 		model.CompleteBlocks(d.config, data)
+		d.notes = model.SortedClassesNotes(data)
 	}
 }
 

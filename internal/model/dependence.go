@@ -2,6 +2,7 @@ package model
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -27,6 +28,16 @@ func CompleteBlocks(cfg *experiment.Config, data *datasets.Dataset) {
 	if data.Blocks != nil {
 		cfg.Data.BlockRows = new(data.Blocks.Length)
 	}
+}
+
+// SortedClassesNotes returns the warning with which data.block_rows: auto has taken the training rows for sorted classes; nil if it has not.
+func SortedClassesNotes(data *datasets.Dataset) []runlog.Note {
+	for _, text := range data.Notes {
+		if strings.HasPrefix(text, dependence.ClassesNote) {
+			return []runlog.Note{{Code: "data", Text: "data: " + text, Warning: true}}
+		}
+	}
+	return nil
 }
 
 // readWithEarlierBlocks returns the rows of a trained model whose experiment still has data.block_rows: auto, as a cluster may store it, in the

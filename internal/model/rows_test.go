@@ -106,7 +106,7 @@ func TestSortedClassesKeepTheBlocksThatTheyWereTrainedWith(t *testing.T) {
 	m := buildOnTable(t, 1200, func(i int, u, v float64) (a, b, c float64) {
 		return means[i/30] + u/20, means[40+i/30] + v/20, u * v
 	}, "model.base=gaussian")
-	if m.Data.Blocks != nil || !strings.Contains(strings.Join(m.Data.Notes, " "), "data.block_rows") {
+	if m.Data.Blocks != nil || !strings.Contains(fmt.Sprint(model.SortedClassesNotes(m.Data)), "data.block_rows") {
 		t.Fatalf("blocks %v with the notes %q, want none, and a note with the key", m.Data.Blocks, m.Data.Notes)
 	}
 	cfg := m.Config.Clone()
