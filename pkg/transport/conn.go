@@ -21,6 +21,12 @@ type Options struct {
 	Server *Server     // instead of URL: a server in this process
 	TLS    *tls.Config // for URL: own and trusted certificates; nil: as the URL and the server require
 
+	// Ordered says that the servers of URL and of [Conn.SetServers] are in the order of preference. Otherwise a random one is dialled.
+	Ordered bool
+	// FollowLeader keeps the connection at a server through which the leader of the experiment answers heartbeats; with Ordered, at the
+	// first such server. Otherwise it moves only when its server is lost.
+	FollowLeader bool
+
 	// The login at the server of URL, if it needs one: a user of one experiment with a secret, or with a file that has the secret and is
 	// read for every connection; or a token; or a file with the JWT and the seed of a NATS user. See [ServerOptions].
 	User, Secret, SecretFile string
@@ -79,6 +85,8 @@ type Conn struct {
 	notify     func(Event)
 	counts     counters
 	transit    chan struct{} // has a value for each requested chunk that has not arrived
+	dialer     *dialer
+	follower   *follower // nil without Options.FollowLeader
 
 	mu       sync.Mutex
 	down     error                 // why requests fail immediately; nil while they can be sent
@@ -127,11 +135,17 @@ func Dial(ctx context.Context, o Options) (*Conn, error) {
 	if c.notify == nil {
 		c.notify = func(Event) {}
 	}
-	d := &dialer{ctx: ctx}
+	c.dialer = &dialer{ctx: ctx}
+	if o.FollowLeader && o.Server == nil {
+		c.follower = &follower{conn: c, options: o}
+	}
 	opts := append(o.nats(c.notify),
-		nats.SetCustomDialer(d),
+		nats.SetCustomDialer(c.dialer),
 		nats.DisconnectErrHandler(func(_ *nats.Conn, err error) { c.disconnected(Disconnected, err) }),
-		nats.ReconnectHandler(func(*nats.Conn) { c.reconnected() }),
+		nats.ReconnectHandler(func(nc *nats.Conn) {
+			c.follower.setCurrent(nc.ConnectedUrl())
+			c.reconnected()
+		}),
 		nats.ClosedHandler(func(nc *nats.Conn) { c.disconnected(Lost, nc.LastError()) }),
 		nats.ErrorHandler(func(_ *nats.Conn, sub *nats.Subscription, err error) {
 			switch {
@@ -142,8 +156,11 @@ func Dial(ctx context.Context, o Options) (*Conn, error) {
 			}
 		}),
 	)
+	if c.follower != nil {
+		opts = append(opts, nats.ReconnectToServer(c.follower.chooseServer))
+	}
 	nc, err := nats.Connect(o.URL, opts...)
-	d.done()
+	c.dialer.done()
 	if err == nil && ctx.Err() != nil {
 		nc.Close()
 	}
@@ -159,6 +176,7 @@ func Dial(ctx context.Context, o Options) (*Conn, error) {
 		return nil, fmt.Errorf("transport: dial %s: the NATS server takes messages of at most %d bytes, want %d: set max_payload to 1MB, its default", o.target(), maxPayload, HeaderSize+MaxPayload)
 	}
 	c.nats = nc
+	c.follower.start()
 	return c, nil
 }
 
@@ -188,6 +206,9 @@ func (o Options) nats(notify func(Event)) []nats.Option {
 		nats.MaxPingsOutstanding(2),
 		nats.NoCallbacksAfterClientClose(),
 	}
+	if o.Ordered {
+		opts = append(opts, nats.DontRandomize())
+	}
 	if o.NoEcho {
 		opts = append(opts, nats.NoEcho())
 	}
@@ -211,41 +232,8 @@ func (o Options) nats(notify func(Event)) []nats.Option {
 	return opts
 }
 
-// dialer opens TCP connections. Those of the first dial end with its context: NATS itself has only a timeout.
-type dialer struct {
-	mu    sync.Mutex
-	ctx   context.Context // nil once Dial is done
-	stops []func() bool
-}
-
-func (d *dialer) Dial(network, address string) (net.Conn, error) {
-	d.mu.Lock()
-	ctx := d.ctx
-	d.mu.Unlock()
-	plain := net.Dialer{Timeout: dialTimeout}
-	if ctx == nil {
-		return plain.Dial(network, address)
-	}
-	conn, err := plain.DialContext(ctx, network, address)
-	if err != nil {
-		return nil, err
-	}
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.stops = append(d.stops, context.AfterFunc(ctx, func() { conn.Close() }))
-	return conn, nil
-}
-
-func (d *dialer) done() {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	for _, stop := range d.stops {
-		stop()
-	}
-	d.ctx, d.stops = nil, nil
-}
-
 func (c *Conn) disconnected(kind EventKind, err error) {
+	c.follower.setCurrent("")
 	c.mu.Lock()
 	switch {
 	case kind == Lost:
@@ -364,8 +352,8 @@ func (c *Conn) checkAnswer(subject string, m, answer Message) error {
 	return nil
 }
 
-// SetServers sets where the connection goes when its own server is lost: URLs as in [Options], separated by commas. Until then it stays.
-// A connection within the process has no other server.
+// SetServers sets where the connection goes when its own server is lost: URLs as in [Options], separated by commas. Until then it stays,
+// unless it follows the leader. A connection within the process has no other server.
 func (c *Conn) SetServers(urls string) error {
 	if c.server != nil {
 		return nil
@@ -373,6 +361,7 @@ func (c *Conn) SetServers(urls string) error {
 	if err := c.nats.SetServerPool(strings.Split(urls, ",")); err != nil {
 		return fmt.Errorf("transport: servers %s: %w", Options{URL: urls}.target(), natsError(err))
 	}
+	c.follower.setServers(urls)
 	return nil
 }
 
@@ -400,6 +389,7 @@ func (c *Conn) Close() {
 	c.mu.Unlock()
 	c.sending.Wait()
 	c.nats.Close()
+	c.follower.close()
 }
 
 // buffers hold encoded messages while NATS copies them into its own buffer.
