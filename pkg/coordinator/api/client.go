@@ -51,7 +51,7 @@ type Client struct {
 	endpoints   []*url.URL
 	http        *http.Client
 	consistency string
-	at          *atomic.Uint32 // endpoint that answered last; shared with the clients of Reading
+	at          *atomic.Uint32 // endpoint that is tried first; shared with the clients of Reading
 	credential  *atomic.Value  // string that replaces the token in Ask; also shared
 	exchanged   bool           // the credential replaces the token everywhere
 }
@@ -89,6 +89,8 @@ func New(cfg Config) (*Client, error) {
 			TLSClientConfig:     cfg.TLS,
 			TLSHandshakeTimeout: dialTimeout,
 			ForceAttemptHTTP2:   true,
+			// Without pings, all requests would keep using a connection whose link is broken.
+			HTTP2:               &http.HTTP2Config{SendPingTimeout: dialTimeout, PingTimeout: 2 * dialTimeout},
 			MaxIdleConnsPerHost: 4,
 			// The client does not need to send a blob that the coordinator already has.
 			ExpectContinueTimeout: dialTimeout,
@@ -166,6 +168,9 @@ func (c *Client) send(ctx context.Context, r request) (*http.Response, error) {
 		if err == nil {
 			c.at.Store(which)
 			return res, nil
+		}
+		if errors.Is(ctx.Err(), context.DeadlineExceeded) { // Otherwise calls with a short deadline would never get past a silent endpoint.
+			c.at.CompareAndSwap(first, (which+1)%n)
 		}
 		if ctx.Err() != nil {
 			return nil, gaveUp(ctx, r, cmp.Or(last, err))

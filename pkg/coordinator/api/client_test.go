@@ -524,3 +524,14 @@ func TestLongUploadsAreRenewed(t *testing.T) {
 		}
 	})
 }
+
+func TestTheNextCallAvoidsASilentEndpoint(t *testing.T) {
+	silent := serve(t, func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() })
+	good := serve(t, func(w http.ResponseWriter, _ *http.Request) { answer(w, Build{}) })
+	c := dial(t, Config{Endpoints: []string{silent, good}})
+	ctx, cancel := context.WithTimeout(t.Context(), time.Millisecond)
+	defer cancel()
+	if _, err := c.Build(ctx); err == nil || c.at.Load() != 1 {
+		t.Errorf("error %v, and endpoint %d is next, want a timeout and endpoint 1", err, c.at.Load())
+	}
+}

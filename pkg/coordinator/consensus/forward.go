@@ -2,12 +2,14 @@ package consensus
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"net/http/httputil"
 	"net/url"
 	"strings"
+	"time"
 )
 
 // ForwardedBy is the header with the name of the coordinator that received a request first.
@@ -69,9 +71,31 @@ func (n *Node) Forward(w http.ResponseWriter, r *http.Request) error {
 		FlushInterval: -1, // watches need every line immediately
 		ErrorHandler:  func(_ http.ResponseWriter, _ *http.Request, err error) { failed = err },
 	}
-	proxy.ServeHTTP(w, r)
+	ctx, cancel := context.WithCancel(r.Context())
+	defer cancel()
+	go n.cancelWithoutLeader(ctx, cancel)
+	proxy.ServeHTTP(w, r.WithContext(ctx))
+	if errors.Is(failed, context.DeadlineExceeded) { // The connection may be half-open, and then so are the idle ones.
+		n.peer.client.CloseIdleConnections()
+	}
 	if failed != nil {
 		return fmt.Errorf("forward to %s: %w", name, failed)
 	}
 	return nil
+}
+
+// cancelWithoutLeader ends a forwarded request when this node has known no leader for a while, so that the client asks another coordinator
+// instead of waiting behind a broken link. It returns when ctx ends.
+func (n *Node) cancelWithoutLeader(ctx context.Context, cancel context.CancelFunc) {
+	defer cancel()
+	for known := time.Now(); time.Since(known) < n.cfg.linkTimeout(); {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(n.cfg.Heartbeat):
+		}
+		if name, _ := n.Leader(); name != "" {
+			known = time.Now()
+		}
+	}
 }

@@ -39,6 +39,13 @@ const (
 // helloTimeout is how long a connection may take to send its first byte.
 const helloTimeout = 10 * time.Second
 
+// linkTimeout is how long another coordinator may be out of reach before HTTP requests to it fail: a few heartbeat timeouts, and long enough
+// for TCP to repeat a lost SYN.
+func (c Config) linkTimeout() time.Duration {
+	const heartbeats = 3
+	return heartbeats * max(c.Heartbeat, time.Second)
+}
+
 // peerPort is the port for other coordinators. It separates connections for raft from those for HTTP.
 type peerPort struct {
 	listener  net.Listener
@@ -77,6 +84,8 @@ func listenPeers(c Config) (*peerPort, error) {
 	p.server = &http.Server{Handler: p.mux, ReadHeaderTimeout: helloTimeout, ErrorLog: slog.NewLogLogger(c.Log.Handler(), slog.LevelDebug)}
 	transport := &http.Transport{
 		DialContext: func(ctx context.Context, _, address string) (net.Conn, error) {
+			ctx, cancel := context.WithTimeout(ctx, c.linkTimeout())
+			defer cancel()
 			return p.open(ctx, address, speaksHTTP)
 		},
 		MaxIdleConnsPerHost: 8, IdleConnTimeout: time.Minute, DisableCompression: true,
@@ -85,6 +94,8 @@ func listenPeers(c Config) (*peerPort, error) {
 	p.client = &http.Client{Transport: transport}
 	transport = transport.Clone()
 	transport.ExpectContinueTimeout = time.Hour // a node that already has a blob first verifies it, and then answers before the blob is sent
+	// Each blob gets a new connection. An idle one may be half-open, which a transfer could not tell from a slow disk.
+	transport.MaxIdleConnsPerHost = -1
 	p.blobs = &http.Client{Transport: transport}
 	return p, nil
 }
@@ -238,7 +249,6 @@ func (p *peerPort) Close() error {
 	}
 	err = errors.Join(err, p.server.Close())
 	p.client.CloseIdleConnections()
-	p.blobs.CloseIdleConnections()
 	p.wg.Wait()
 	return err
 }

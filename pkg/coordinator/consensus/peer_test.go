@@ -2,9 +2,13 @@ package consensus
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"io"
 	"net"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httptrace"
 	"testing"
 	"time"
 
@@ -63,6 +67,46 @@ func FuzzDecodeSnapshot(f *testing.F) {
 		again, err := encodeSnapshot(*meta, data)
 		if _, back, err2 := decodeSnapshot(again); err != nil || err2 != nil || !bytes.Equal(back, data) {
 			t.Errorf("taken and not written back: %v, %v", err, err2)
+		}
+	})
+}
+
+// An idle connection may be half-open, and would stop a checkpoint until the transfer counts as stalled.
+func TestBlobsTakeNoIdleConnection(t *testing.T) {
+	simulate(t, func(t *testing.T) {
+		c := newCluster(t, "a", "b")
+		c.startAll()
+		peer := c.leader().peers()[0]
+		ctx := httptrace.WithClientTrace(within(t), &httptrace.ClientTrace{GotConn: func(info httptrace.GotConnInfo) {
+			if info.Reused {
+				t.Error("a connection is used again")
+			}
+		}})
+		for range 2 {
+			request, _ := http.NewRequestWithContext(ctx, http.MethodHead, peer.URL+statusPath, nil)
+			response, err := peer.Client.Do(request)
+			if err != nil {
+				t.Fatal(err)
+			}
+			response.Body.Close()
+		}
+	})
+}
+
+func TestAForwardedRequestEndsWhenTheLeaderIsSilent(t *testing.T) {
+	simulate(t, func(t *testing.T) {
+		c := newCluster(t, "a", "b")
+		c.startAll()
+		leader := c.leader()
+		follower := c.nodes[leader.peers()[0].Name]
+		leader.Handle("/silent", http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+			leader.stop(exitFailed, errors.New("it sends no more heartbeats"))
+			<-r.Context().Done()
+		}))
+		ctx := within(t)
+		err := follower.Forward(httptest.NewRecorder(), httptest.NewRequestWithContext(ctx, http.MethodGet, "/silent", nil))
+		if !errors.Is(err, context.Canceled) || ctx.Err() != nil {
+			t.Errorf("error %v, want the request cancelled before its deadline", err)
 		}
 	})
 }
