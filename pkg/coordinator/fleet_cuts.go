@@ -213,7 +213,7 @@ func (f *Fleet) groupFiles(a replica.GroupAnswer) (func() (cutfiles.Source, erro
 		}, nil
 	}
 	members, lead, bulk := f.members, f.leadOf(a.Group), f.bulkKey(a.Group)
-	lost := func(err error) error { return &brokenError{[]string{lead}, err} }
+	lost := func(err error) error { return &brokenError{lost: []string{lead}, err: err} }
 	return func() (cutfiles.Source, error) {
 		return cutfiles.Pull(bulk, func(key transport.Key) (io.ReadCloser, error) {
 			content, err := members.stream(lead, key)

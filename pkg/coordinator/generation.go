@@ -13,8 +13,9 @@ import (
 
 // brokenError means that a generation has ended. It contains the lost replicas, if there are any.
 type brokenError struct {
-	lost []string
-	err  error
+	lost  []string
+	links []brokenLink
+	err   error
 }
 
 func (e *brokenError) Error() string { return e.err.Error() }
@@ -81,6 +82,10 @@ func (f *Fleet) dropLost(b *brokenError) error {
 	}
 	if len(b.lost) > 0 {
 		f.cfg.Notice(fmt.Sprintf("lost at step %d: replica %s (%v)", f.at, strings.Join(b.lost, ", "), b.err))
+		return nil
+	}
+	if len(b.links) > 0 && f.idle+1 >= partitionAfter {
+		f.avoidLinks(b.links)
 		return nil
 	}
 	if f.idle++; f.idle > maxIdle {
@@ -247,7 +252,11 @@ func (f *Fleet) verdict(to []string, answers []replica.Answer, errs []error) err
 			if broken.err == nil {
 				broken.err = errors.New(failed.Text)
 			}
-			if !slices.Contains(broken.lost, failed.Lost) && !f.members.reachable(failed.Lost, f.generation) {
+			switch {
+			case slices.Contains(broken.lost, failed.Lost):
+			case f.members.reachable(failed.Lost, f.generation):
+				broken.links = append(broken.links, brokenLink{from: id, to: failed.Lost})
+			default:
 				broken.lost = append(broken.lost, failed.Lost)
 			}
 		case failed.Aborted:
@@ -264,7 +273,7 @@ func (f *Fleet) verdict(to []string, answers []replica.Answer, errs []error) err
 	broken.lost = slices.Compact(broken.lost)
 	switch {
 	case badCard != nil:
-		return &brokenError{broken.lost, badCard}
+		return &brokenError{lost: broken.lost, err: badCard}
 	case nonFinite != nil:
 		return nonFinite
 	case fatal != nil:
@@ -283,7 +292,7 @@ func (f *Fleet) fetch(group int) ([]byte, error) {
 func pulled(from members, id string, key transport.Key) ([]byte, error) {
 	data, err := from.pull(id, key)
 	if err != nil {
-		return nil, &brokenError{[]string{id}, err}
+		return nil, &brokenError{lost: []string{id}, err: err}
 	}
 	return data, nil
 }

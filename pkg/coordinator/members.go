@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
@@ -25,6 +26,8 @@ type members interface {
 	unbalanced(holders []string) bool
 	spare(id string) // ends a membership without ending the generation, and asks the replica to leave
 
+	// exclude leaves replicas out of alive for the time that it returns.
+	exclude(ids []string) time.Duration
 	// ask sends a command to some members and waits for their answers, as long as the members are alive. At the first failure it calls failed.
 	ask(to []string, generation uint64, cmd replica.Command, failed func()) ([]replica.Answer, []error)
 	// reachable reports whether a replica answers.

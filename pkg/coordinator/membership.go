@@ -25,6 +25,7 @@ type membership struct {
 
 	mu          sync.Mutex
 	registry    *registry
+	excluded    exclusion
 	registering map[string]bool              // ids for which a lease is being written
 	news        chan struct{}                // closed at the next registration
 	members     map[string]*generationMember // members of the generation
@@ -215,7 +216,15 @@ func (r *membership) await(ctx context.Context, n int) error {
 func (r *membership) alive() []string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.registry.alive()
+	return r.excluded.filter(r.now(), r.registry.alive())
+}
+
+// exclude implements [members].
+func (r *membership) exclude(ids []string) time.Duration {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.excluded.add(r.now(), ids)
+	return r.excluded.lasts
 }
 
 // require only accepts replicas that read the same rows as the training so far. Other replicas lose their lease, and cannot get a new one.
