@@ -183,7 +183,7 @@ func (o *options) work(cmd *cobra.Command) error {
 	}
 	all := func(run func(context.Context, replica.Options) error) error {
 		if cards == nil {
-			return run(cmd.Context(), opts)
+			return spawn.Together(cmd.Context(), []replica.Options{opts}, run)
 		}
 		return spawn.Together(cmd.Context(), opts.OnDevices(cards, cards.Count()), run)
 	}

@@ -4,10 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
@@ -164,8 +166,50 @@ func outOfMemory(err error) bool {
 	return strings.Contains(text, "out of memory") || strings.Contains(text, "out_of_memory") || strings.Contains(text, "resource_exhausted")
 }
 
-// uncorrectable reports whether CUDA blames the hardware: CUDA_ERROR_ECC_UNCORRECTABLE or CUDA_ERROR_NVLINK_UNCORRECTABLE.
-func uncorrectable(err error) bool { return strings.Contains(err.Error(), "_UNCORRECTABLE") }
+// openInTime returns the result of open, or a [*backend.CardError] if the self-test in it does not end. card is the name of the GPU; with
+// "" there is no limit.
+func openInTime(card string, open func() (*backend.Backend, error)) (*backend.Backend, error) {
+	if card == "" {
+		return open()
+	}
+	var b *backend.Backend
+	done := make(chan error, 1)
+	go func() {
+		var err error
+		b, err = open()
+		done <- err
+	}()
+	select {
+	case err := <-done:
+		return b, err
+	case <-time.After(patient):
+		return nil, &backend.CardError{Card: card, Hung: true, Err: fmt.Errorf("it has not finished its self-test in %v", patient)}
+	}
+}
+
+// blamesCard reports whether the error of opening a backend comes from the card rather than from the installation, which all nodes share.
+func blamesCard(text string) bool {
+	signs := []string{"CUDA_ERROR_UNKNOWN", "CUDA_ERROR_DEVICE_UNAVAILABLE", "self-test on " + backend.CUDA + ": gradient off"}
+	has := func(sign string) bool { return strings.Contains(text, sign) }
+	return messages.BlamesHardware(text) || messages.BlamesProgram(text) || slices.ContainsFunc(signs, has)
+}
+
+// explainOpening returns the error of a replica of a pool that cannot open its backend. No experiment has run yet, so a card that fails now
+// is bad for certain. If it is the only one of its process, the process ends as after a fault at work: the next one may get another card.
+func (o Options) explainOpening(err error) error {
+	bad := cardErrorOf(err)
+	if bad == nil && blamesCard(err.Error()) {
+		bad = &backend.CardError{Card: backend.CardName(o.Backend.Device), Err: err}
+	}
+	if bad == nil {
+		return fmt.Errorf("%w: %w", ErrConfig, err)
+	}
+	bad = &backend.CardError{Card: bad.Card, Hung: bad.Hung, Err: fmt.Errorf("%s: %w", messages.BeforeWork, bad.Err)}
+	if o.process == nil {
+		return fmt.Errorf("%w; %w", bad, errBadCard)
+	}
+	return fmt.Errorf("%w: %w", ErrConfig, bad)
+}
 
 // explain returns the failure of a command. If the error may come from a GPU, it first repeats the self-test on the cards that the process
 // uses for the experiment, since a copy carries an error from one to another.
@@ -185,7 +229,7 @@ func (w *worker) explain(err error) *Failure {
 			return suspect.cardFailure()
 		}
 	}
-	if uncorrectable(err) {
+	if messages.BlamesHardware(err.Error()) {
 		w.card.fail(false, err)
 		return w.cardFailure()
 	}

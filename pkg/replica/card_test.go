@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
 	"github.com/kelvin-ebm/kelvin/internal/support/activity"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -175,6 +176,55 @@ func TestPoolReportsABadCard(t *testing.T) {
 			want := api.Preparing{ID: "a-1", Experiment: "a", Failed: bad.Error(), Fault: api.CardHung, Card: bad.Card}
 			if ExitCode(err) != code || len(coordinators.reports) != 1 || coordinators.reports[0] != want {
 				t.Errorf("error %v after the reports %+v, want exit code %d after %+v", err, coordinators.reports, code, want)
+			}
+		})
+	}
+}
+
+// Exit code 42 would fail the index of a Job.
+func TestAnOnlyCardThatFailsAtTheStartIsABadCard(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		_, hung := openInTime("GPU 0", func() (*backend.Backend, error) {
+			<-t.Context().Done()
+			return nil, nil
+		})
+		for cause, code := range map[error]int{hung: 75, errors.New("CUDA_ERROR_ECC_UNCORRECTABLE"): 75, errors.New("CUDA_ERROR_UNKNOWN"): 75, errors.New("no plugin found"): 42} {
+			err := Options{}.explainOpening(cause)
+			bad := cardErrorOf(err)
+			blamed := bad != nil && strings.Contains(bad.Error(), messages.BeforeWork)
+			if ExitCode(err) != code || blamed != (code == 75) {
+				t.Errorf("%v has exit code %d, want %d", err, ExitCode(err), code)
+			}
+		}
+	})
+}
+
+func TestAReplicaEndsAlthoughItsCommandDoesNot(t *testing.T) {
+	inPool := Options{backends: new(backendCache)}
+	for name, c := range map[string]struct {
+		options   Options
+		signalled bool
+		err, want error
+		waits     time.Duration
+	}{
+		"its coordinator is gone": {Options{}, false, ErrTemporary, ErrTemporary, closeTimeout},
+		"it is asked to end":      {inPool, true, ErrPreempted, ErrPreempted, closeTimeout},
+		"it is stuck":             {inPool, false, stuckError("run"), errStuck, closeTimeout},
+		"it would take more work": {inPool, false, nil, errStuck, patient + closeTimeout},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			w := &worker{status: new(Status), last: &call{done: make(chan struct{})}}
+			defer close(w.last.done)
+			w.status.begins(Run)
+			ctx, signal := context.WithCancel(t.Context())
+			defer signal()
+			if c.signalled {
+				signal()
+			}
+			began := time.Now()
+			closed, err := c.options.endWork(ctx, w, c.err)
+			if closed || !errors.Is(err, c.want) || time.Since(began) != c.waits || messages.IsStuck(err.Error()) != (c.want == errStuck) {
+				t.Errorf("%s: %v after %v, closed %t, want %v after %v", name, err, time.Since(began), closed, c.want, c.waits)
 			}
 		})
 	}

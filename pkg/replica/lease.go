@@ -43,7 +43,7 @@ func (l *lease) keep(ctx, over context.Context, grace time.Duration) error {
 			return nil
 		case ctx.Err() != nil, errors.Is(err, errDrained):
 			// After these it must not go on for long, even if no other replica can take its shards.
-			if why := context.Cause(ctx); errors.Is(why, errRevoked) || errors.Is(why, errBadCard) {
+			if why := context.Cause(ctx); errors.Is(why, errRevoked) || errors.Is(why, errBadCard) || errors.Is(why, errStuck) {
 				grace = min(grace, Lease)
 			}
 			if l.token != 0 {
@@ -117,7 +117,7 @@ func (l *lease) renew(ctx, over context.Context) error {
 		}
 		if late > 1 { // a single late answer may mean that this process was suspended
 			l.leave(ctx, over)
-			return fmt.Errorf("%w: %w: %s", ErrTemporary, errStuck, what)
+			return stuckError(what)
 		}
 		state := transport.Active
 		if l.worker.gate.Generation() == 0 {

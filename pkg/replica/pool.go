@@ -64,7 +64,7 @@ const (
 //
 // If it ends with an error of an experiment, it tells the coordinators, which show it as an event. It also tells them of a bad card, which
 // then gets no work for a while. If that card has failed at work, Pool ends, so that the process is started again; if it fails when it is
-// opened, the other cards of the process work without it.
+// opened, the other cards of the process work without it, if there are any.
 //
 // It also ends with ErrIncompatible if its program is older than that of the working replicas, which would always refuse it.
 func Pool(ctx context.Context, o PoolOptions) error {
@@ -97,7 +97,7 @@ func Pool(ctx context.Context, o PoolOptions) error {
 	err := p.work(ctx)
 	p.sayWhy(ctx, err)
 	if p.backends != nil {
-		err = p.backends.closeAfter(err)
+		err = errors.Join(err, p.backends.close())
 	}
 	if err != nil {
 		return fmt.Errorf("replica %s: %w", o.ID, err)
@@ -219,8 +219,8 @@ func (p *pool) sayWhy(ctx context.Context, why error) {
 		to = c.AsReplica()
 	}
 	report := api.Preparing{ID: p.ask.ID, Incarnation: p.ask.Incarnation, Experiment: p.given, Failed: p.reason(why)}
+	ctx = context.WithoutCancel(ctx) // Another replica may be ending the process.
 	if bad := cardErrorOf(why); bad != nil {
-		ctx = context.WithoutCancel(ctx) // another bad card may be ending the process
 		report.Failed = p.reason(bad)
 		if p.ask.Card != "" { // the coordinators know of cards
 			report.Card, report.Fault = p.ask.Card, api.CardBroken
@@ -324,6 +324,8 @@ func (p *pool) train(ctx context.Context, work api.Assignment) error {
 	o := p.Options
 	o.URL, o.Token, o.Patience = strings.Join(work.NATS, ","), work.Secret, min(o.Patience, workPatience)
 	o.look = min(patience, p.Patience)
+	o.last = p.Once
+	o.Dial.Ordered = !work.ForeignNATS // The leader names its own server first, at which the replicas need no routes.
 	if !p.hasServerLogin() {
 		o.Dial.User, o.Dial.Secret = work.UID, work.Secret
 	}
@@ -402,7 +404,12 @@ func (k *backendCache) open(ctx context.Context, cfg backend.Config, o backend.O
 	if err := k.close(); err != nil {
 		return nil, err
 	}
-	b, err := backend.Open(ctx, cfg, o)
+	open := func() (*backend.Backend, error) { return backend.Open(ctx, cfg, o) }
+	card := ""
+	if o.Devices == nil && cfg.Kind != backend.CPU && cfg.Kind != backend.Go { // Devices find their hung cards themselves.
+		card = backend.CardName(o.Device)
+	}
+	b, err := openInTime(card, open)
 	if err != nil {
 		return nil, err
 	}
@@ -419,14 +426,8 @@ func (k *backendCache) close() error {
 	return b.Close()
 }
 
-// closeAfter closes the backend after the work has ended with err, and returns both errors. It leaves a bad card open, since closing would
-// wait for its programs.
-func (k *backendCache) closeAfter(err error) error {
-	if errors.Is(err, errBadCard) {
-		return err
-	}
-	return errors.Join(err, k.close())
-}
+// abandon leaves the backend open for good, since closing would wait for its programs.
+func (k *backendCache) abandon() { k.opened = nil }
 
 // describe returns the device and the platform for a registration; before a backend is open, only the program.
 func (k *backendCache) describe(version string) (device, platform string) {

@@ -141,7 +141,7 @@ func TestWorkComesWithItsCredentials(t *testing.T) {
 		if err := Pool(t.Context(), o); err != nil {
 			t.Fatal(err)
 		}
-		want := transport.Options{User: "uid-a", Secret: "secret-a"}
+		want := transport.Options{User: "uid-a", Secret: "secret-a", Ordered: true}
 		if got.URL != "nats://a:1,nats://b:2" || got.Token != "secret-a" || !reflect.DeepEqual(got.Dial, want) || got.Patience != workPatience {
 			t.Errorf("work with %q, token %q, dial %+v, patience %v", got.URL, got.Token, got.Dial, got.Patience)
 		}

@@ -25,6 +25,7 @@ import (
 	"os"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/timeline"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -110,6 +111,7 @@ type Options struct {
 	process *process // see OnDevices; nil for a replica that is alone
 
 	backends *backendCache // keeps backends open between experiments; nil: they are closed
+	last     bool          // the pool ends with this experiment
 	look     time.Duration // how long to search for the coordinator; 0: Patience, or patience if that is 0
 }
 
@@ -125,7 +127,7 @@ var (
 	errNoServer     = errors.New("no message server can be reached")                 // an ErrTemporary, with its URL
 	errLeaseLost    = errors.New("the lease is lost")                                // it registers again
 	errDrained      = errors.New("the coordinator asks to leave")                    // the replica leaves as if ctx had ended
-	errStuck        = errors.New("no progress")                                      // the running step may never end
+	errStuck        = errors.New(messages.Stuck)                                     // the running step may never end
 	errBadCard      = errors.New("only a new process helps")                         // 75, with a [*backend.CardError]
 )
 
@@ -200,6 +202,7 @@ func run(ctx context.Context, o Options) (err error) {
 		}
 	}}
 	to.Notify = outage.Notify
+	to.FollowLeader = true
 	if to.User == "" && to.Credentials == "" {
 		to.Token = o.Token
 	}
@@ -236,18 +239,21 @@ func run(ctx context.Context, o Options) (err error) {
 	}
 	o.Status.waits("the backend")
 	b, moved := o.Opened, ""
+	keep := o.backends
 	if b == nil {
-		keep := o.backends
 		if keep == nil {
 			keep = new(backendCache)
-			defer func() { err = keep.closeAfter(err) }()
+			defer func() { err = errors.Join(err, keep.close()) }()
 		}
 		b, err = keep.open(ctx, exp.Backend, o.Backend)
 		// A single training waits for a fixed number of replicas, while a cluster goes on without this one. Some card is good.
-		for o.backends == nil && cardErrorOf(err) != nil {
+		for o.backends == nil && o.Backend.Devices != nil && cardErrorOf(err) != nil {
 			o.Backend.Device = (o.Backend.Device + 1) % o.Backend.Devices.Count()
 			moved = fmt.Sprintf("it shares %s with another replica, since %v", backend.CardName(o.Backend.Device), cardErrorOf(err))
 			b, err = keep.open(ctx, exp.Backend, o.Backend)
+		}
+		if err != nil && o.backends != nil && ctx.Err() == nil {
+			return o.explainOpening(err)
 		}
 		if err != nil {
 			return failed(ErrConfig, err)
@@ -270,11 +276,12 @@ func run(ctx context.Context, o Options) (err error) {
 	w := &worker{self: o.ID, place: place, conn: conn, blobs: transport.NewBlobServer(), gate: new(transport.Gate), backend: b, exp: exp, listen: listen, process: o.process, log: o.Log, status: o.Status, timeline: trace, leave: leave}
 	w.card, w.moved, w.port = watchCard(b, o.Backend.Device, o.Status), moved, o.process.directPort()
 	defer func() {
-		if errors.Is(err, errStuck) { // a hanging step would block close forever; only the end of the process helps
-			w.card.close()
-		} else if bad := w.close(); bad != nil {
-			err = bad
-		} else if exp.Close != nil {
+		var closed bool
+		closed, err = o.endWork(ctx, w, err)
+		switch {
+		case !closed && keep != nil:
+			keep.abandon()
+		case closed && exp.Close != nil:
 			exp.Close()
 		}
 	}()

@@ -72,6 +72,26 @@ func (p Prefix) With(reason string) string { return string(p) + reason }
 // Begins reports whether a message has the prefix.
 func (p Prefix) Begins(message string) bool { return strings.HasPrefix(message, string(p)) }
 
+// Parts of the text with which a replica reports why it ends.
+const (
+	BeforeWork = "before any work" // Its card has failed when it was opened, so no experiment is the cause.
+	Stuck      = "no progress"     // A command has not ended in time.
+)
+
+// IsStuck reports whether the text of a replica's error has [Stuck] as a cause.
+func IsStuck(text string) bool { return strings.Contains(text, ": "+Stuck+": ") }
+
+// BlamesHardware reports whether a text has CUDA_ERROR_ECC_UNCORRECTABLE or CUDA_ERROR_NVLINK_UNCORRECTABLE.
+func BlamesHardware(text string) bool { return strings.Contains(text, "_UNCORRECTABLE") }
+
+// BlamesProgram reports whether a text has one of CUDA's errors for an exception in a kernel. After them all work of the process on that
+// card fails, so a failed self-test says nothing about the card.
+func BlamesProgram(text string) bool {
+	codes := []string{"ILLEGAL_ADDRESS", "ILLEGAL_INSTRUCTION", "MISALIGNED_ADDRESS", "INVALID_ADDRESS_SPACE", "INVALID_PC", "HARDWARE_STACK_ERROR",
+		"ASSERT", "LAUNCH_FAILED", "LAUNCH_TIMEOUT"}
+	return slices.ContainsFunc(codes, func(code string) bool { return strings.Contains(text, "CUDA_ERROR_"+code) })
+}
+
 // Incarnation returns the number with which a replica of a process with several cards registers: a checksum of the process's name, followed
 // by 32 random bits. So its lease says which replicas share a process, to every coordinator and in the ledger's format of every version.
 func Incarnation(process string, random uint64) uint64 {

@@ -1,39 +1,55 @@
 package spawn
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"sync"
+	"fmt"
+	"time"
 
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 )
 
-// Together runs the replicas of [replica.Options.OnDevices] with run, and returns when all have ended. If one fails, the others hand their
+const (
+	// defaultGrace is that of [replica.Options].
+	defaultGrace = 25 * time.Second
+	// exitTimeout is how long a replica may take after its grace: a lease each to wait for its card, to report, and to free its memory.
+	exitTimeout = 3 * replica.Lease
+)
+
+// Together runs the replicas of a process with run: one, or those of [replica.Options.OnDevices]. If one fails, the others hand their
 // shards over and leave, so that the process can be started again; the error is that of the first. If all were only asked to leave, or
 // some were, it is [replica.ErrPreempted].
+//
+// It returns when all have ended, and at the latest their grace and exitTimeout after a failure or the end of ctx. Calls into a driver
+// cannot be interrupted, so some replicas may then still run, and the process must exit.
 func Together(ctx context.Context, all []replica.Options, run func(context.Context, replica.Options) error) error {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	errs := make(chan error, len(all))
-	var running sync.WaitGroup
 	for _, o := range all {
-		running.Go(func() {
-			err := run(ctx, o)
-			errs <- err
-			if err != nil && !errors.Is(err, replica.ErrPreempted) {
+		go func() { errs <- run(ctx, o) }()
+	}
+	limit := cmp.Or(all[0].Grace, defaultGrace) + exitTimeout
+	ending := ctx.Done()
+	var deadline <-chan time.Time
+	var failed, preempted error
+	for running := len(all); running > 0; {
+		select {
+		case err := <-errs:
+			running--
+			if errors.Is(err, replica.ErrPreempted) {
+				preempted = err
+			} else if err != nil && failed == nil {
+				failed = err
 				stop(err)
 			}
-		})
-	}
-	running.Wait()
-	close(errs)
-	var preempted error
-	for err := range errs {
-		if errors.Is(err, replica.ErrPreempted) {
-			preempted = err
-		} else if err != nil {
-			return err
+		case <-ending:
+			ending = nil
+			deadline = time.After(limit)
+		case <-deadline:
+			return fmt.Errorf("%w; %d of %d replicas have not ended within %v", cmp.Or(failed, replica.ErrPreempted), running, len(all), limit)
 		}
 	}
-	return preempted
+	return cmp.Or(failed, preempted)
 }

@@ -4,6 +4,10 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/kelvin-ebm/kelvin/pkg/replica"
 )
 
 // A replica process that ends during the training is started again, but not without limit.
@@ -27,6 +31,28 @@ func TestReplicasAreStartedAgain(t *testing.T) {
 			})
 			if runs != tc.want || (err == nil) != (tc.fails < tc.want) {
 				t.Errorf("%d runs, %v, want %d", runs, err, tc.want)
+			}
+		})
+	}
+}
+
+func TestAProcessEndsWithoutItsBlockedReplicas(t *testing.T) {
+	for _, why := range []error{replica.ErrTemporary, replica.ErrPreempted} {
+		synctest.Test(t, func(t *testing.T) {
+			ctx, signal := context.WithCancel(t.Context())
+			defer signal()
+			if why == replica.ErrPreempted {
+				signal()
+			}
+			began := time.Now()
+			err := Together(ctx, []replica.Options{{ID: "ends"}, {ID: "blocks"}}, func(_ context.Context, o replica.Options) error {
+				if o.ID == "blocks" {
+					<-t.Context().Done()
+				}
+				return why
+			})
+			if !errors.Is(err, why) || time.Since(began) != defaultGrace+exitTimeout {
+				t.Errorf("%v after %v, want %v at the deadline", err, time.Since(began), why)
 			}
 		})
 	}
