@@ -72,6 +72,13 @@ groups:
         annotations:
           summary: "{{ $labels.experiment }} makes no steps"
           runbook_url: https://github.com/kelvin-ebm/kelvin/blob/main/docs/alerts.md#kelvinnosteps
+      - alert: KelvinRestarts
+        expr: max by (experiment) (kelvin_restarts_without_progress) >= 3
+        for: 1m
+        labels: {severity: warn}
+        annotations:
+          summary: "{{ $labels.experiment }} keeps restarting without a new checkpoint"
+          runbook_url: https://github.com/kelvin-ebm/kelvin/blob/main/docs/alerts.md#kelvinrestarts
       - alert: KelvinReplicasLost
         expr: sum by (experiment) (increase(kelvin_lease_expired_total[1h])) > 3
         labels: {severity: warn}

@@ -106,6 +106,8 @@ type Experiment struct {
 
 	// Held means that the coordinators have paused it, since it kept losing its replicas without progress. Message says more.
 	Held bool `json:"held,omitempty"`
+	// Restarts is the number of generations in a row that have ended without a new checkpoint; 0 unless it is waiting or running.
+	Restarts uint32 `json:"restarts_without_progress,omitempty"`
 
 	// Evaluation is absent before the last step, for a sampling, and if the replicas or the coordinators are of a version that only trains.
 	Evaluation *Evaluation `json:"evaluation,omitempty"`

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -184,8 +185,8 @@ func refusals(e *ledger.Experiment, replicas []idleReplica) string {
 	more := 0
 	for _, h := range replicas {
 		why, refuses := h.reasons[uid]
-		if h.badCard != "" {
-			why, refuses = h.badCard, h.bound == "" || h.bound == e.Name
+		if kept := cmp.Or(h.badCard, h.avoids[e.ID]); kept != "" {
+			why, refuses = kept, h.bound == "" || h.bound == e.Name
 		}
 		switch {
 		case !refuses:

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
@@ -127,7 +128,7 @@ func (c *call) failed(in api.Preparing) error {
 	switch {
 	case !hears:
 		return nil
-	case in.Fault != "":
+	case in.Fault != "", messages.IsStuck(in.Failed):
 		return w.cardFails(c.r.Context(), in, e.ID)
 	}
 	return w.fails(in, e.ID)

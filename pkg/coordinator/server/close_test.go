@@ -2,10 +2,12 @@ package server
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -125,4 +127,17 @@ func TestForget(t *testing.T) {
 	if err != nil || len(left) != 1 || left[0].Name() != kept.String() || d.all[kept] == nil || len(d.all) != 1 || len(d.outlines) != 1 {
 		t.Errorf("%v, folders %v, %d drivers, %d layouts, want those of one experiment", err, left, len(d.all), len(d.outlines))
 	}
+}
+
+func TestAShutdownHasADeadline(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		err := limitShutdown("a", func(ending chan<- error) error {
+			ending <- errors.New("a failed write")
+			<-t.Context().Done()
+			return nil
+		})
+		if err == nil || !strings.Contains(err.Error(), "a failed write") {
+			t.Errorf("error %v, want one with the reason", err)
+		}
+	})
 }

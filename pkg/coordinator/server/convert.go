@@ -25,6 +25,8 @@ func (s *Server) experiment(e ledger.Experiment) api.Experiment {
 	if e.Phase == ledger.Waiting {
 		out.Message += preparing(e.Name, s.work.Pool())
 	}
+	out.Restarts = countRestarts(&e)
+	out.Message = addRestarts(out.Message, &e)
 	labels := map[string]string{}
 	for _, l := range e.Labels {
 		labels[l.Key] = l.Value

@@ -119,7 +119,8 @@ func (d *driver) watch() {
 			d.desired, d.want, d.limit = exp.Desired, exp.Want, exp.Terms.Limit
 		}
 		next, _ := d.ending()
-		stuck := d.waiting && next != 0
+		held := next == ledger.Paused && holdMessage(&exp) != "" // Another attempt at its step would cost further replicas.
+		stuck := d.waiting && next != 0 || held
 		d.mu.Unlock()
 		if stuck {
 			d.stopWaiting(errAsked)
@@ -325,7 +326,7 @@ func (d *driver) open(lead context.Context) (fleet *coordinator.Fleet, err error
 
 // servers returns the addresses of the message servers for replicas.
 func (d *driver) servers() (urls string) {
-	_, _, _ = d.node.View(d.asked, consensus.Stale, func(s *ledger.State) { urls = strings.Join(natsOf(s), ",") }) // never fails
+	_, _, _ = d.node.View(d.asked, consensus.Stale, func(s *ledger.State) { urls = strings.Join(natsOf(s, d.name), ",") }) // never fails
 	return urls
 }
 

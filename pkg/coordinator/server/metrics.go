@@ -76,6 +76,7 @@ var (
 	notices      = describe("notices_waiting", "Notices of experiments that have yet to reach a webhook or program.")
 	experiments  = describe("experiments", "Experiments, by phase.", "phase")
 	generation   = describe("generation", "Generation of an experiment.", "experiment")
+	restartCount = describe("restarts_without_progress", "Generations in a row that have ended without a new checkpoint.", "experiment")
 	replicas     = describe("replicas", "Replicas with a lease.", "experiment")
 	lastCutStep  = describe("last_cut_step", "Step of the last checkpoint.", "experiment")
 	step         = describe("step", "Steps that were made.", "experiment")
@@ -152,6 +153,7 @@ func (c *collector) Collect(out chan<- prometheus.Metric) {
 	for _, e := range all {
 		phases[e.Phase]++
 		gauge(generation, float64(e.Generation), e.Name)
+		gauge(restartCount, float64(countRestarts(&e)), e.Name)
 		gauge(replicas, float64(len(e.Replicas)), e.Name)
 		if n := len(e.Cuts); n > 0 {
 			gauge(lastCutStep, float64(e.Cuts[n-1].Step), e.Name)

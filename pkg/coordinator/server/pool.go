@@ -35,12 +35,12 @@ type pool struct {
 	news chan struct{} // has one element after a change
 
 	mu       sync.Mutex
-	over     chan struct{}        // closed at the end of the leadership; nil if this coordinator does not lead
-	members  map[string]*member   // by id
-	released map[string]time.Time // when users asked them to leave, until they ask for work again
-	failed   map[string]failure   // by id, until they ask for work again
-	bad      map[string]badCard   // by the id of the replica
-	early    []earlyLoss          // until the scheduler takes them
+	over     chan struct{}             // closed at the end of the leadership; nil if this coordinator does not lead
+	members  map[string]*member        // by id
+	released map[string]time.Time      // when users asked them to leave, until they ask for work again
+	failed   map[string]failure        // by id, until they ask for work again
+	faults   map[string][]*deviceFault // by the id of the replica, the oldest first
+	early    []earlyLoss               // until the scheduler takes them
 }
 
 // earlyLoss is a replica that was lost between its assignment and its lease.
@@ -74,7 +74,8 @@ func (p *pool) begin() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.over, p.members, p.released = make(chan struct{}), map[string]*member{}, map[string]time.Time{}
-	p.failed, p.bad = map[string]failure{}, map[string]badCard{}
+	p.failed = map[string]failure{}
+	p.faults = map[string][]*deviceFault{}
 }
 
 // end closes the pool, and sends waiting replicas to the next leader.
@@ -82,7 +83,7 @@ func (p *pool) end() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	close(p.over)
-	p.over, p.members, p.released, p.failed, p.bad, p.early = nil, nil, nil, nil, nil, nil
+	p.over, p.members, p.released, p.failed, p.faults, p.early = nil, nil, nil, nil, nil, nil
 }
 
 func (p *pool) tell() {
@@ -255,10 +256,11 @@ func (p *pool) idle(admitted []ledger.Experiment) (replicas []idleReplica, calle
 		if !until.IsZero() {
 			changesAt(until)
 		}
-		if bad, kept := p.inQuarantine(id); kept {
-			h.badCard = bad.message()
-			changesAt(bad.until())
-		} else if h.away {
+		for _, f := range p.activeFaults(id) {
+			f.restrict(&h)
+			changesAt(f.until())
+		}
+		if h.away && h.badCard == "" {
 			incomplete[m.Process] = true
 		}
 		if gathered := m.since.Add(gathering); m.Process != "" && m.answer != nil && time.Now().Before(gathered) {
@@ -334,14 +336,16 @@ func (p *pool) list() []api.PoolReplica {
 		out = append(out, api.PoolReplica{Meta: api.Kind("PoolReplica"), ID: id, Bound: m.Experiment, Experiment: m.name, Device: m.Device, Platform: m.Platform, Version: replica.VersionOf(m.Platform), Since: m.since, Preparing: m.doing,
 			Process: m.Process, Card: m.Card})
 	}
-	for id, bad := range p.bad {
-		if p.members[id] == nil && time.Now().Before(bad.until()) {
-			out = append(out, api.PoolReplica{Meta: api.Kind("PoolReplica"), ID: id, Since: bad.at, Process: bad.process})
+	for id := range p.faults {
+		if f := p.findCardFault(id); f != nil && p.members[id] == nil {
+			out = append(out, api.PoolReplica{Meta: api.Kind("PoolReplica"), ID: id, Since: f.at, Process: messages.ProcessOf(id, f.Incarnation)})
 		}
 	}
 	for i := range out {
-		if bad, kept := p.inQuarantine(out[i].ID); kept {
-			out[i].Card, out[i].Fault, out[i].Message = bad.card, bad.fault, bad.message()
+		if f := p.findCardFault(out[i].ID); f != nil {
+			out[i].Card = f.Card
+			out[i].Fault = f.Fault
+			out[i].Message = f.message()
 		}
 	}
 	slices.SortFunc(out, func(a, b api.PoolReplica) int { return strings.Compare(a.ID, b.ID) })

@@ -106,7 +106,7 @@ func TestABadCardKeepsItsMachine(t *testing.T) {
 	p := newPool()
 	p.begin()
 	report := api.Preparing{ID: "a-2", Incarnation: messages.Incarnation("a", 7), Failed: "GPU 2 hangs", Card: "GPU 2", Fault: api.CardHung}
-	if _, err := p.quarantine(report); err != nil {
+	if _, err := p.quarantine(report, ledger.ID{}, 1); err != nil {
 		t.Fatal(err)
 	}
 	if got := p.list(); len(got) != 1 || got[0].Process != "a" || got[0].Fault != api.CardHung {

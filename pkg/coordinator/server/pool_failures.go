@@ -62,10 +62,15 @@ func (p *pool) failures() (out []idleReplica) {
 	for _, id := range slices.Sorted(maps.Keys(p.failed)) {
 		out = append(out, idleReplica{id: id, reasons: map[string]string{p.failed[id].uid: p.failed[id].why}})
 	}
-	for _, id := range slices.Sorted(maps.Keys(p.bad)) {
-		if bad, kept := p.inQuarantine(id); kept && p.members[id] == nil {
-			out = append(out, idleReplica{id: id, badCard: bad.message()})
+	for _, id := range slices.Sorted(maps.Keys(p.faults)) {
+		if p.members[id] != nil {
+			continue
 		}
+		h := idleReplica{id: id}
+		for _, f := range p.activeFaults(id) {
+			f.restrict(&h)
+		}
+		out = append(out, h)
 	}
 	return out
 }

@@ -41,6 +41,7 @@ type Scheduler struct {
 	// Preempt allows it to take replicas from running experiments, for others that come first. Set it before Lead.
 	Preempt bool
 
+	name   string // of this coordinator
 	ledger Ledger
 	start  func(ctx context.Context, exp ledger.Experiment) Driver
 	log    *slog.Logger
@@ -136,14 +137,16 @@ func (l *leadership) read(ctx context.Context) (c cluster, err error) {
 	c.index, _, err = l.ledger.View(ctx, consensus.Leader, func(st *ledger.State) {
 		c.exps = st.Working()
 		_, c.secret, _ = st.Cluster()
-		c.nats, c.quotas = natsOf(st), st.Quotas()
+		c.nats, c.quotas = natsOf(st, l.name), st.Quotas()
 	})
 	return c, err
 }
 
-// natsOf returns the URLs of the message servers.
-func natsOf(st *ledger.State) (urls []string) {
-	for _, n := range st.Nodes() {
+// natsOf returns the URLs of the message servers in the order in which replicas prefer them, that of the leader first.
+func natsOf(st *ledger.State, leader string) (urls []string) {
+	nodes := st.Nodes()
+	first := max(0, slices.IndexFunc(nodes, func(n ledger.Node) bool { return n.Name == leader }))
+	for _, n := range slices.Concat(nodes[first:], nodes[:first]) {
 		if n.NATS != "" && !slices.Contains(urls, n.NATS) {
 			urls = append(urls, n.NATS)
 		}
@@ -168,10 +171,15 @@ func (l *leadership) look(ctx context.Context) (next time.Time, err error) {
 		}
 		l.limit(&c.exps[i])
 	}
+	l.pool.releaseCards(c.exps)
 	replicas, callers, next := l.pool.idle(slices.DeleteFunc(slices.Clone(c.exps), func(e ledger.Experiment) bool { return !admitted(&e) }))
 	if err := l.recordEarlyLosses(ctx, &c); err != nil {
 		return next, err
 	}
+	for i := range c.exps {
+		l.pool.retryCards(&c.exps[i], replicas)
+	}
+	l.separateCrashing(c.exps, replicas)
 	for i := range replicas {
 		if caller, waits := callers[replicas[i].id]; waits {
 			l.answerAtOnce(c, &replicas[i], caller)

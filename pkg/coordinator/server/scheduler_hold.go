@@ -47,13 +47,9 @@ func lossOf(event ledger.Event) (replicaLoss, bool) {
 // replicas that began before the index since, at which this leadership began: a change of the leader can cost leases too. reason is that
 // of a hold in this time; "" if there is none.
 func recentLosses(e *ledger.Experiment, since uint64) (losses []replicaLoss, reason string) {
-	var progress uint64 // the event of the last checkpoint may have been dropped
-	if n := len(e.Cuts); n > 0 && e.Cuts[n-1].Step > 0 {
-		progress = e.Cuts[n-1].Index
-	}
+	progress := findProgress(e)
 	for _, event := range slices.Backward(e.Events) {
-		saved := event.Kind == "cut" && event.Text != messages.Checkpoint(0) // also the checkpoint of an evaluation
-		if event.Index <= progress || saved || event.Kind == "set" || event.Kind == messagesKind {
+		if event.Index <= progress || event.Kind == "set" || event.Kind == messagesKind {
 			break
 		}
 		if event.Kind == heldKind {
@@ -67,9 +63,8 @@ func recentLosses(e *ledger.Experiment, since uint64) (losses []replicaLoss, rea
 	return losses, ""
 }
 
-// tooManyLosses reports whether losses without progress hold an experiment that wants so many replicas.
-func tooManyLosses(losses []replicaLoss, wanted int) bool {
-	rounds := 0
+// countRounds returns the number of rounds of some losses, see maxLossRounds.
+func countRounds(losses []replicaLoss) (rounds int) {
 	var roundBegan uint64
 	for _, l := range losses {
 		if l.began >= roundBegan {
@@ -77,19 +72,53 @@ func tooManyLosses(losses []replicaLoss, wanted int) bool {
 			roundBegan = l.lost
 		}
 	}
-	return rounds >= maxLossRounds || len(losses) >= maxLossRounds && len(losses) > maxLostFleets*wanted
+	return rounds
+}
+
+// tooManyLosses reports whether losses without progress hold an experiment that wants so many replicas.
+func tooManyLosses(losses []replicaLoss, wanted int) bool {
+	return countRounds(losses) >= maxLossRounds || len(losses) >= maxLossRounds && len(losses) > maxLostFleets*wanted
+}
+
+// separateCrashing gives the cards of a process to only one of the experiments that keep losing replicas. One that crashes the process takes
+// the replicas of its neighbours along, and they would be held for it. They are separated in the last round before that can happen.
+func (l *leadership) separateCrashing(exps []ledger.Experiment, replicas []idleReplica) {
+	var crashing []*contender
+	for i := range exps {
+		e := &exps[i]
+		if losses, _ := recentLosses(e, l.since); admitted(e) && countRounds(losses) >= maxLostFleets {
+			crashing = append(crashing, &contender{Experiment: *e, uid: e.ID.String()})
+		}
+	}
+	users := map[string]*contender{} // by process: the experiment that works there, or else the oldest that wants to
+	for _, c := range crashing {
+		for _, h := range replicas {
+			if h.at == c.ID {
+				c.has++
+				users[h.process] = c
+			}
+		}
+	}
+	for _, c := range crashing {
+		for i := range replicas {
+			h := &replicas[i]
+			switch user := users[h.process]; {
+			case h.process == "" || h.at != ledger.ID{} || !c.suits(h) || user == c:
+			case user != nil:
+				h.avoid(c.ID, fmt.Sprintf("its process is kept for experiment %s, until it is known which of the two crashes it", user.Name))
+			case c.has < c.wanted():
+				users[h.process] = c
+			}
+		}
+	}
 }
 
 // explainHold returns why an experiment is held, and how to continue. It names the last loss, since the ledger drops an event that equals
 // the one before.
 func explainHold(e *ledger.Experiment, losses []replicaLoss) string {
-	from := "its start"
-	if n := len(e.Cuts); n > 0 && e.Cuts[n-1].Step > 0 {
-		from = fmt.Sprintf("step %d", e.Cuts[n-1].Step)
-	}
 	last := losses[len(losses)-1]
 	return fmt.Sprintf("it has lost %d replicas without progress since %s, last %s (log index %d): look in their logs for the cause, "+
-		"such as too little memory, then `coordinator resume %s`", len(losses), from, last.replica, last.lost, e.Name)
+		"such as too little memory, then `coordinator resume %s`", len(losses), describeProgress(e), last.replica, last.lost, e.Name)
 }
 
 // holdMessage returns the message of a paused experiment that was held and has not been resumed; otherwise "".
@@ -110,7 +139,8 @@ func isHeld(e *ledger.Experiment) bool {
 	return e.Phase == ledger.Paused && e.Desired == ledger.Pause && messages.Held.Begins(e.Message)
 }
 
-// hold pauses an experiment that has lost too many replicas, also in e. The reason is written first, so that the next leader can finish.
+// hold pauses an experiment that has lost too many replicas or fails on every card, also in e. The reason is written first,
+// so that the next leader can finish.
 func (l *leadership) hold(ctx context.Context, e *ledger.Experiment) error {
 	if isHeld(e) {
 		return l.announceHold(ctx, e)
@@ -120,10 +150,13 @@ func (l *leadership) hold(ctx context.Context, e *ledger.Experiment) error {
 	}
 	losses, reason := recentLosses(e, l.since)
 	if reason == "" {
-		if !tooManyLosses(losses, int(e.Wanted())) {
+		reason = l.pool.judgeFaults(e)
+		if reason == "" && tooManyLosses(losses, int(e.Wanted())) {
+			reason = explainHold(e, losses)
+		}
+		if reason == "" {
 			return nil
 		}
-		reason = explainHold(e, losses)
 		if done, err := l.note(ctx, e, heldKind, reason); !done {
 			return err
 		}

@@ -10,13 +10,22 @@ import (
 // idleReplica describes a replica that can work.
 type idleReplica struct {
 	id      string
-	process string            // see [api.Ask]
-	badCard string            // why it gets no work at all; "" if it may
-	bound   string            // name of the only experiment for which it works; "" for any
-	refuses []string          // uids of experiments for which it cannot work
-	reasons map[string]string // the reasons, by uid, if it has given any
-	at      ledger.ID         // experiment for which it works or that it was assigned to; zero for none
-	away    bool              // between two requests for work, so that it will be free in a moment
+	process string               // see [api.Ask]
+	badCard string               // why it gets no work at all; "" if it may
+	avoids  map[ledger.ID]string // why it gets no work from some experiments
+	bound   string               // name of the only experiment for which it works; "" for any
+	refuses []string             // uids of experiments for which it cannot work
+	reasons map[string]string    // the reasons, by uid, if it has given any
+	at      ledger.ID            // experiment for which it works or that it was assigned to; zero for none
+	away    bool                 // between two requests for work, so that it will be free in a moment
+}
+
+// avoid keeps an experiment from the replica.
+func (h *idleReplica) avoid(exp ledger.ID, why string) {
+	if h.avoids == nil {
+		h.avoids = map[ledger.ID]string{}
+	}
+	h.avoids[exp] = why
 }
 
 // plan has the next decisions of the leader.
@@ -95,7 +104,7 @@ func (c *contender) needed() int { return min(c.wanted(), int(c.Shards)) }
 func (c *contender) minReplicas() int { return int(max(1, c.Min)) }
 
 func (c *contender) suits(h *idleReplica) bool {
-	return h.badCard == "" && (h.bound == "" || h.bound == c.Name) && !slices.Contains(h.refuses, c.uid)
+	return h.badCard == "" && h.avoids[c.ID] == "" && (h.bound == "" || h.bound == c.Name) && !slices.Contains(h.refuses, c.uid)
 }
 
 // admitted reports whether an experiment may have replicas: it is waiting or running.

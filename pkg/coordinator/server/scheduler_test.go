@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -285,4 +286,9 @@ func TestSchedulerComesToRest(t *testing.T) {
 		}
 		s.expect("log index", s.index(), index)
 	})
+}
+
+func TestTheLeadersServerComesFirst(t *testing.T) {
+	s := newStage(t)
+	s.expect("the servers", strings.Join(natsOf(s.state, "n2"), " "), "nats://n2:4222 nats://n:4222 nats://n1:4222")
 }

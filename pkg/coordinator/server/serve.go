@@ -85,6 +85,7 @@ type Reached struct {
 const (
 	handoverTimeout = 5 * time.Second  // longest time to hand over the leadership
 	closing         = 10 * time.Second // longest time for requests in progress
+	shutdownTimeout = time.Minute      // longest time for all of a shutdown
 )
 
 // Serve runs a coordinator until ctx ends. Then it hands over the leadership and closes everything. A [*consensus.FatalError] says why it
@@ -111,11 +112,32 @@ const maxRestarts = 2
 
 func serve(ctx context.Context, cfg Config) error {
 	c := &assembly{cfg: cfg}
-	defer c.close()
 	if err := c.open(ctx); err != nil {
+		c.close()
 		return fmt.Errorf("coordinator %s: %w", cfg.Consensus.Name, err)
 	}
-	return c.run(ctx)
+	return limitShutdown(cfg.Consensus.Name, func(ending chan<- error) error {
+		defer c.close()
+		return c.run(ctx, ending)
+	})
+}
+
+// limitShutdown returns the result of run, which sends its reason, or nil, when it begins to end. After that it has shutdownTimeout.
+func limitShutdown(name string, run func(ending chan<- error) error) error {
+	ending := make(chan error)
+	ended := make(chan error, 1)
+	go func() { ended <- run(ending) }()
+	why := <-ending
+	select {
+	case err := <-ended:
+		return err
+	case <-time.After(shutdownTimeout):
+	}
+	text := fmt.Sprintf("coordinator %s has not shut down within %v: check whether its disk hangs", name, shutdownTimeout)
+	if why != nil { // It is not wrapped, since Serve must not start again beside the parts that still run.
+		text += "; it ends because of: " + why.Error()
+	}
+	return errors.New(text)
 }
 
 // assembly has the parts of a coordinator, in the order in which they are opened.
@@ -169,6 +191,7 @@ func (c *assembly) open(ctx context.Context) (err error) {
 	drivers := newDrivers(at)
 	c.drivers = drivers
 	scheduler := NewScheduler(c.node, drivers.start, cfg.Log)
+	scheduler.name = cfg.Consensus.Name
 	scheduler.Preempt = cfg.Preempt
 	c.server, err = New(Options{
 		Name: cfg.Consensus.Name, Node: c.node, Work: work{drivers, scheduler}, Check: check,
@@ -264,8 +287,8 @@ func (w work) Drain(ctx context.Context, exp ledger.ID, replica string) error {
 	return nil
 }
 
-// run serves until ctx ends or a part fails.
-func (c *assembly) run(ctx context.Context) error {
+// run serves until ctx ends or a part fails, see limitShutdown.
+func (c *assembly) run(ctx context.Context, ending chan<- error) error {
 	c.failed = make(chan error, 2)
 	c.node.Handle("/v1/", c.server.PeerHandler())
 	c.node.Handle("POST "+formerPath+"{uid}", c.drivers)
@@ -297,6 +320,7 @@ func (c *assembly) run(ctx context.Context) error {
 	case err = <-c.node.Fatal():
 	case err = <-c.failed:
 	}
+	ending <- err
 	c.server.end()
 	if err == nil && c.node.Leads() {
 		c.server.saveCuts(leading)
