@@ -26,8 +26,8 @@ func newKubernetesControllerCommand() *cobra.Command {
 		Short: "Suspend the Jobs of experiments that are paused or wait for a quota",
 		Long: `Suspend the Job of an experiment while it is paused or waits for its owner's quota, so that its GPUs are free, and resume it
 afterwards. For a Job in a queue of Kueue, the Workload is deactivated. A suspended Job is deleted if its experiment is
-cancelled. The command runs until it is interrupted, usually in the pod of k8s/components/controller. It needs a token of the
-scope read that sees all experiments.`,
+cancelled. A Job gets another index for each pod that has only bad cards. The command runs until it is interrupted, usually in
+the pod of k8s/components/controller. It needs a token of the scope read that sees all experiments.`,
 		Example: "  coordinator k8s controller --namespace lab",
 		Args:    noArgs,
 	}

@@ -123,6 +123,11 @@ func (c *Client) Apply(ctx context.Context, o Object, m Mode) error {
 	if kind != "Job" {
 		return err
 	}
+	// The Job of an earlier version has no success policy, and cannot get one.
+	if spec, is := fields["spec"].(map[string]any); is && err != nil && strings.Contains(err.Error(), "spec.successPolicy") && strings.Contains(err.Error(), "field is immutable") {
+		delete(spec, "successPolicy")
+		err = c.call(ctx, http.MethodPatch, path, query, "application/apply-patch+yaml", fields, &now)
+	}
 	inTheWay := func(why string) error {
 		return &api.Error{Code: api.Conflict, Message: fmt.Sprintf("Kubernetes: there is a job %s in %s %s", o.GetName(), namespace, why),
 			Next: fmt.Sprintf("`kubectl delete job %s -n %s` makes room for another", o.GetName(), namespace)}
@@ -152,9 +157,17 @@ func (c *Client) Scale(ctx context.Context, experiment string, pods int) error {
 	if pods < 1 || pods > maxPods {
 		return fmt.Errorf("kube: scale %s: %d pods, want 1 to %d", experiment, pods, maxPods)
 	}
+	return c.resizeJob(ctx, c.job(experiment), pods, nil)
+}
+
+// resizeJob sets the number of indexes of the Job at a path, together with some metadata, which may be nil.
+func (c *Client) resizeJob(ctx context.Context, path string, pods int, metadata map[string]any) error {
 	change := map[string]any{"spec": map[string]any{"completions": pods, "parallelism": pods, "maxFailedIndexes": pods / 2}}
+	if metadata != nil {
+		change["metadata"] = metadata
+	}
 	query := url.Values{"fieldManager": {scaler}, "fieldValidation": {"Strict"}}
-	return c.call(ctx, http.MethodPatch, c.job(experiment), query, "application/merge-patch+json", change, nil)
+	return c.call(ctx, http.MethodPatch, path, query, "application/merge-patch+json", change, nil)
 }
 
 // Look reads the Job of an experiment, its pods and the warnings of the cluster.

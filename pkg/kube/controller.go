@@ -34,6 +34,8 @@ const (
 // Kueue sets spec.suspend of the Jobs in its queues, and would undo a change. For these, the Workload is deactivated instead, which also
 // releases its quota in Kueue.
 //
+// A Job gets another index for each pod whose cards are all in quarantine.
+//
 // The coordinators' token needs the scope read. All state is in annotations, so calls may stop and begin again at any time. An error of
 // one Job does not keep the others from being handled. Changes are logged.
 func (c *Client) Reconcile(ctx context.Context, coordinators *api.Client, log *slog.Logger) error {
@@ -62,6 +64,7 @@ func (c *Client) Reconcile(ctx context.Context, coordinators *api.Client, log *s
 			errs = append(errs, fmt.Errorf("job %s: %w", job.Name, err))
 		}
 	}
+	errs = append(errs, c.replaceBadCards(ctx, coordinators, jobs, exps.Items, log))
 	return errors.Join(errs...)
 }
 
@@ -69,8 +72,9 @@ func (c *Client) Reconcile(ctx context.Context, coordinators *api.Client, log *s
 type suspendable struct {
 	meta.ObjectMeta `json:"metadata"`
 	Spec            struct {
-		Suspend bool  `json:"suspend"` // of a Job or a JobSet
-		Active  *bool `json:"active"`  // of a Workload; nil: true
+		Suspend     bool  `json:"suspend"`     // of a Job or a JobSet
+		Completions int   `json:"completions"` // of a Job
+		Active      *bool `json:"active"`      // of a Workload; nil: true
 	} `json:"spec"`
 	Status struct {
 		Conditions []struct {

@@ -42,6 +42,7 @@ type world struct {
 	resources map[string][]*stored // by path; one that is missing is not installed
 	exps      []api.Experiment
 	quotas    []api.Quota
+	pool      []api.PoolReplica
 	forbidden string // name of an object that may not be changed
 	meanwhile func() // called after the Jobs were read
 	writes    int
@@ -82,6 +83,8 @@ func (w *world) ServeHTTP(out http.ResponseWriter, r *http.Request) {
 			w.meanwhile()
 		}
 		answer = api.List[api.Experiment]{Items: w.exps}
+	case r.URL.Path == "/v1/pool":
+		answer = api.List[api.PoolReplica]{Items: w.pool}
 	case r.URL.Path == "/v1/quotas":
 		answer = api.List[api.Quota]{Items: w.quotas}
 	case r.URL.Path == "/apis/kueue.x-k8s.io" && w.resources[workloads] != nil:
@@ -284,4 +287,30 @@ func TestOneJobDoesNotHoldUpTheOthers(t *testing.T) {
 	}
 	w.forbidden, w.meanwhile = "", nil
 	w.stops(t, "changed", "plain", "refused")
+}
+
+func TestAJobGetsAnIndexForEachPodWithoutAGoodCard(t *testing.T) {
+	w := newWorld(t)
+	job := w.add(jobs, "a")
+	job.Spec["completions"] = 2.0
+	w.becomes("a", api.Run, api.Running)
+	check := func(what string, want float64, pool ...api.PoolReplica) {
+		t.Helper()
+		w.pool = pool
+		w.stops(t)
+		if job.Spec["completions"] != want {
+			t.Errorf("%s: %v, want %g indexes", what, job.Spec, want)
+		}
+	}
+	broken := api.PoolReplica{ID: "a-0", Bound: "a", Fault: api.CardBroken}
+	hung := api.PoolReplica{ID: "a-1-0", Process: "a-1", Bound: "a", Fault: api.CardHung}
+	check("no pod occupies the card", 2, api.PoolReplica{ID: "a-0", Fault: api.CardBroken})
+	check("a pod has another card", 2, hung, api.PoolReplica{ID: "a-1-1", Process: "a-1", Fault: api.CardSlow})
+	check("one pod", 3, broken)
+	check("its quarantine is over", 3)
+	check("it fails again", 3, broken)
+	job.Labels["kueue.x-k8s.io/queue-name"] = "lab"
+	check("Kueue would interrupt it", 3, broken, hung)
+	w.becomes("a", api.Run, api.Waiting)
+	check("two pods", 4, broken, hung)
 }

@@ -181,6 +181,8 @@ func NewJob(r Replicas) (*batch.Job, error) {
 			// An index that fails too often is given up. If half of them are, the Job fails.
 			BackoffLimitPerIndex: new(int32(20)),
 			MaxFailedIndexes:     new(pods / 2),
+			// A replica ends with 0 only when its experiment is over. Pods that still wait for a node must not keep the Job open then.
+			SuccessPolicy: &batch.SuccessPolicy{Rules: []batch.SuccessPolicyRule{{SucceededCount: new(int32(1))}}},
 			// Wait until the old pod is gone, since two pods with one index would be the same replica.
 			PodReplacementPolicy:    new(batch.Failed),
 			PodFailurePolicy:        failures(),

@@ -353,7 +353,7 @@ func exit(t *core.ContainerStateTerminated, logs string) (what, fix string) {
 	case t.ExitCode == 43:
 		return code + "another program or kind of device than the other replicas'", "one image and one kind of node for all replicas; " + logs
 	case t.ExitCode == 75:
-		return code + "no coordinator answered", "kubectl get pods -l app.kubernetes.io/component=coordinator; " + logs
+		return code + "no coordinator answered, or its device has failed", "kubectl get pods -l app.kubernetes.io/component=coordinator; " + logs
 	case t.ExitCode == 143:
 		return code + "it was asked to end", ""
 	case t.ExitCode == 137:

@@ -84,7 +84,24 @@ func cards(t *testing.T, c *cluster) {
 	}
 	shows("new pods work without the broken cards", "broken: 1; for cards: 0", "get", "machines")
 	c.coordinator(t, "wait", name, "--timeout", "10m")
-	c.untilComplete(t, name, "0,1")
+	c.untilComplete(t, name, 2)
 	c.coordinator(t, "export", name, "--out", "runs/"+name)
 	c.sameNumbers(t, name, alone)
+}
+
+// badCard runs a Job of one pod with one card. Every pod of index 0 gets a broken card, as from a device plugin that has seen no fault.
+func badCard(t *testing.T, c *cluster) {
+	const name = "bad-card"
+	const patch = `spec: {template: {spec: {containers: [{name: replica, args: [--device=0], env: [
+  {name: INDEX, valueFrom: {fieldRef: {fieldPath: "metadata.annotations['batch.kubernetes.io/job-completion-index']"}}},
+  {name: STANDIN_STATE, value: "/usr/local/lib/cards/state-$(INDEX)"}]}]}}}`
+	for file, text := range map[string]string{"state-0": "fail 0", "patch.yaml": patch} {
+		if err := os.WriteFile(c.path("cards", file), []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	c.coordinator(t, "k8s", "submit", c.file(t, twoMoons), "--name", name, "--replicas", "1", "--memory", "1Gi", "--cpu", "500m", "--image", cardsImage,
+		"--patch", c.path("cards", "patch.yaml"), "--set", "train.steps=20", "--set", "backend.kind=xla:cuda")
+	c.coordinator(t, "wait", name, "--timeout", "5m")
+	c.untilComplete(t, name, 2)
 }

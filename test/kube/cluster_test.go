@@ -63,6 +63,7 @@ func TestKelvinOnKubernetes(t *testing.T) {
 		{"Evaluation", evaluationFaults},
 		{"Disturbances", disturbances},
 		{"Cards", cards},
+		{"BadCard", badCard},
 		{"Removal", removal},
 		{"Production", production},
 	}

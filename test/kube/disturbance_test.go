@@ -81,7 +81,7 @@ func disturbances(t *testing.T, c *cluster) {
 		c.goesOn(t, name)
 	}
 	c.coordinator(t, "wait", name, "--timeout", "10m")
-	c.untilComplete(t, name, "0-2")
+	c.untilComplete(t, name, 3)
 	c.coordinator(t, "export", name, "--out", "runs/"+name)
 	c.sameNumbers(t, name, alone)
 }

@@ -34,7 +34,7 @@ func evaluationFaults(t *testing.T, c *cluster) {
 	c.untilEvaluated(t, name, saved)
 
 	c.coordinator(t, "wait", name, "--timeout", "10m")
-	c.untilComplete(t, name, "0-3")
+	c.untilComplete(t, name, 4)
 	c.untilReady(t)
 	if e, err := c.experiment(t, name); err != nil || e.Evaluation.State != "completed" {
 		t.Errorf("%+v, %v, want an evaluation that the replicas have finished", e, err)

@@ -115,7 +115,7 @@ func firstExperiment(t *testing.T, c *cluster) {
 	submit := c.start(t, "coordinator k8s submit examples/")
 	whileItRuns(t, c)
 	submit.wait(t)
-	c.untilComplete(t, "replicas", "0-6")
+	c.untilComplete(t, "replicas", 7)
 	if failed := c.job(t, "replicas").Status.Failed; failed != 0 {
 		t.Errorf("%d failures are counted, want none for the pause", failed)
 	}
@@ -194,16 +194,17 @@ func (c *cluster) reach(t *testing.T) {
 	}
 }
 
-// untilComplete waits until a Job is, with these indexes.
-func (c *cluster) untilComplete(t *testing.T, name, indexes string) {
+// untilComplete waits until a Job is, with so many indexes, none of which has failed.
+func (c *cluster) untilComplete(t *testing.T, name string, indexes int32) {
 	t.Helper()
 	c.until(t, "the Job "+name+" is complete", func() error {
 		job, err := c.client.BatchV1().Jobs(namespace).Get(t.Context(), name, meta.GetOptions{})
 		if err != nil {
 			return err
 		}
+		failed := job.Status.FailedIndexes != nil && *job.Status.FailedIndexes != ""
 		for _, condition := range job.Status.Conditions {
-			if condition.Type == batch.JobComplete && condition.Status == core.ConditionTrue && job.Status.CompletedIndexes == indexes {
+			if condition.Type == batch.JobComplete && condition.Status == core.ConditionTrue && *job.Spec.Completions == indexes && !failed {
 				return nil
 			}
 		}

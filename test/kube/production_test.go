@@ -59,7 +59,7 @@ func production(t *testing.T, c *cluster) {
 	c.renewToken(t)
 	c.coordinator(t, "k8s", "submit", c.file(t, twoMoons), "--name", "short", "--replicas", "2", "--memory", "1Gi", "--cpu", "500m", "--image", cpuImage,
 		"--set", "train.steps=300", "--wait=completed", "--timeout", "2m")
-	c.untilComplete(t, "short", "0,1")
+	c.untilComplete(t, "short", 2)
 }
 
 // request is what Kelvin's objects of the kind Certificate say.

@@ -30,7 +30,7 @@ func reductions(t *testing.T, c *cluster) {
 	}
 	c.goesOn(t, name)
 	c.coordinator(t, "wait", name, "--timeout", "10m")
-	c.untilComplete(t, name, "0-3")
+	c.untilComplete(t, name, 4)
 	c.coordinator(t, "export", name, "--out", "runs/"+name)
 	c.sameNumbers(t, name, alone)
 }

@@ -40,7 +40,7 @@ func removal(t *testing.T, c *cluster) {
 	c.goesOn(t, lasting)
 
 	c.follow(t, "coordinator cancel")
-	c.untilComplete(t, lasting, "0-2") // by itself
+	c.untilComplete(t, lasting, 3) // by itself
 	c.follow(t, "coordinator backup")
 	c.follow(t, "kubectl delete -k")
 	c.until(t, "the namespace is gone, and the volumes with it", func() error {

@@ -34,6 +34,9 @@ spec:
         values:
         - 143
   podReplacementPolicy: Failed
+  successPolicy:
+    rules:
+    - succeededCount: 1
   template:
     metadata:
       labels:
