@@ -199,6 +199,21 @@ func TestFaultsInTheMiddleOfReductions(t *testing.T) {
 	struckIn(t, wide, 4, faults)
 }
 
+// Each kind of link breaks in both directions and in each alone, and then several at once. The training must go on before they are repaired.
+func TestTrainingGoesOnOverBrokenLinks(t *testing.T) {
+	if os.Getenv("KELVIN_TEST_LONG") != "1" && os.Getenv("KELVIN_CHAOS") != "long" {
+		t.Skip("breaks links for three minutes, want KELVIN_TEST_LONG=1")
+	}
+	const hold = 7 * time.Second // Leases, routes and connections time out within it.
+	faults := []Fault{{Kind: SplitReplicas, Gap: 20, Hold: hold}, {Kind: BreakReplicasLeader, Gap: 20, Hold: hold}}
+	for _, way := range []Way{BothWays, Forward, Backward} {
+		for _, kind := range singleLinks {
+			faults = append(faults, Fault{Kind: kind, Gap: 20, Hold: hold, Way: way})
+		}
+	}
+	struckIn(t, strings.Replace(ladder, "STEPS", "6000", 1), 4, faults)
+}
+
 // A replica and the leader are killed while the replicas evaluate. The evaluation continues from its checkpoints, and ends with the
 // metrics and the samples of one process.
 func TestFaultsDuringAnEvaluation(t *testing.T) {

@@ -50,6 +50,32 @@ const (
 	HangCard          Kind = "hang a card"
 )
 
+// The partial partitions. They last until the training has made new steps, and at least for Fault.Hold.
+const (
+	BreakFollowers       Kind = "break follower-follower"
+	BreakLeaderFollower  Kind = "break leader-follower"
+	BreakReplicaLeader   Kind = "break replica-leader"
+	BreakReplicaFollower Kind = "break replica-follower"
+	BreakReplicasLeader  Kind = "break all replicas-leader"
+	SplitReplicas        Kind = "split replicas" // each reaches only one follower, and these do not reach each other
+)
+
+// singleLinks break one link, and linkKinds are all partial partitions. They need three coordinators, and are in no deck.
+var (
+	singleLinks = []Kind{BreakFollowers, BreakLeaderFollower, BreakReplicaLeader, BreakReplicaFollower}
+	linkKinds   = append(slices.Clip(singleLinks), BreakReplicasLeader, SplitReplicas)
+)
+
+// Way says in which directions a link is broken.
+type Way int
+
+// The directions. Forward is from the first process in the name of the kind to the second.
+const (
+	BothWays Way = iota
+	Forward
+	Backward
+)
+
 // kinds lists all kinds, in the order of reports.
 var kinds = []Kind{
 	KillReplica, KillReplicas, KillFollower, KillLeader, KillLeaderReplica, KillCoordinators, CrashReplica, CrashLeader, LoseReplica, LoseLeader,
@@ -67,6 +93,7 @@ type Fault struct {
 	Hold time.Duration // time until the fault is undone
 	Pick uint64        // selects one of the possible processes
 	Link Link          // for Delay and Narrow
+	Way  Way           // of a partial partition
 	Jump time.Duration // of a clock, in whole seconds; negative: it is set back
 	// InEvaluation waits for a new checkpoint of the experiment's evaluation instead of Gap steps. The evaluation must last that long.
 	InEvaluation bool

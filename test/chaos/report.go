@@ -54,7 +54,7 @@ func (r *Report) String() string {
 	for _, o := range r.Outcomes {
 		byKind[o.Kind] = append(byKind[o.Kind], o)
 	}
-	for _, kind := range slices.Concat(kinds, cardKinds) {
+	for _, kind := range slices.Concat(kinds, linkKinds, cardKinds) {
 		row(&b, string(kind), byKind[kind])
 	}
 	row(&b, "all", r.Outcomes)

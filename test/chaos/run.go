@@ -183,6 +183,11 @@ func (r *run) suffer(ctx context.Context, f Fault) error {
 	if err := r.command(ctx, f.Hold); err != nil { // meanwhile the watch checks what happens
 		return err
 	}
+	if slices.Contains(linkKinds, f.Kind) {
+		if err := r.awaitNewSteps(ctx); err != nil {
+			return fmt.Errorf("while it lasts: %w", err)
+		}
+	}
 	if err := heal(); err != nil {
 		return err
 	}
@@ -196,9 +201,7 @@ func (r *run) suffer(ctx context.Context, f Fault) error {
 	if err := r.remembered(ctx); err != nil {
 		return err
 	}
-	// The cluster has recovered when it makes new steps, after it has repeated the lost ones.
-	high := r.watch.highest()
-	if _, err := r.watch.until(ctx, patience, func(e api.Experiment) bool { return api.Final(e.Phase) || e.Step > high+mended }); err != nil {
+	if err := r.awaitNewSteps(ctx); err != nil {
 		return err
 	}
 	longest, redone, took := r.watch.standstill(struck, time.Now())
@@ -212,6 +215,13 @@ func (r *run) suffer(ctx context.Context, f Fault) error {
 		return err
 	}
 	return errors.Join(r.watch.faults(), r.unexpected())
+}
+
+// awaitNewSteps waits until the cluster has recovered: it has repeated the lost steps, and made new ones.
+func (r *run) awaitNewSteps(ctx context.Context) error {
+	high := r.watch.highest()
+	_, err := r.watch.until(ctx, patience, func(e api.Experiment) bool { return api.Final(e.Phase) || e.Step > high+mended })
+	return err
 }
 
 // command gives the coordinators one command after another for a time, and remembers those that were acknowledged.

@@ -88,6 +88,25 @@ func (c *Cluster) strike(ctx context.Context, f Fault) (whom string, heal func()
 			n.Set(leader.Name, other.Name, Link{Drop: true})
 		}
 		return leader.Name, healed, nil
+	case BreakFollowers:
+		return breakLink(n, followers[0].Name, followers[1].Name, f.Way), healed, nil
+	case BreakLeaderFollower:
+		return breakLink(n, leader.Name, follower.Name, f.Way), healed, nil
+	case BreakReplicaLeader:
+		return breakLink(n, replica.Name, leader.Name, f.Way), healed, nil
+	case BreakReplicaFollower:
+		return breakLink(n, replica.Name, follower.Name, f.Way), healed, nil
+	case SplitReplicas:
+		breakLink(n, followers[0].Name, followers[1].Name, f.Way)
+		for i, r := range c.Replicas {
+			breakLink(n, r.Name, followers[i%2].Name, f.Way)
+		}
+		fallthrough
+	case BreakReplicasLeader:
+		for _, r := range c.Replicas {
+			breakLink(n, r.Name, leader.Name, f.Way)
+		}
+		return "all replicas", healed, nil
 	case Delay:
 		n.Set(Any, Any, f.Link)
 		return "everybody", healed, nil
@@ -123,6 +142,19 @@ func (c *Cluster) strike(ctx context.Context, f Fault) (whom string, heal func()
 		return shift(leader.Place, f.Jump)
 	}
 	return "", nil, fmt.Errorf("chaos: fault %q is not known", f.Kind)
+}
+
+// breakLink drops what two processes send each other, and returns the name of the link.
+func breakLink(n *Network, a, b string, way Way) string {
+	switch way {
+	case Forward:
+		n.Set(a, b, Link{Drop: true})
+		return a + " to " + b
+	case Backward:
+		return breakLink(n, b, a, Forward)
+	}
+	n.Part(a, b)
+	return a + " and " + b
 }
 
 // kill kills processes; heal starts them again.
