@@ -3,7 +3,8 @@
     python3 -m benchmarks.learning [TASK[:NETWORK] ...] [--seeds 0 1 2] [--steps 0 720] [--controls 20]
 
 It prints a JSON line for each run. Kelvin's time is that of its whole process, with compilation and evaluation. The controls are persistent
-CD and noise-contrastive estimation of the same network; the best of their settings counts, by the true error. Physical systems have
+CD and noise-contrastive estimation of the same network, whose best setting counts, by the true error, and a flow. NCE corrects the
+mixture that Kelvin's run has fitted. `digits` and `magic` read their files from the folder $KELVIN_DATA. Physical systems have
 score matching instead, and their own network, `formula`. No time includes importing
 PyTorch or exporting the network. With --binary-sets, a task may also be one of the twenty binary sets, whose density is unknown.
 """
@@ -11,6 +12,7 @@ import argparse
 import contextlib
 import json
 import pathlib
+import subprocess
 import sys
 import tempfile
 import time
@@ -21,14 +23,17 @@ import numpy as np
 import torch
 from torch import nn
 
-from benchmarks.learning import tasks
-from benchmarks.learning.controls import CONTROLS
+from benchmarks.learning import judge, shapes, tasks
+from benchmarks.learning.controls import CONTROLS, train_flow
+from benchmarks.learning.mixtures import Mixture, read_mixture
 from benchmarks.learning.physics import SYSTEMS, Coefficients, Pairs, Particles, System
 from benchmarks.learning.tasks import NETWORKS, TUNING
 from benchmarks.program import built, processor_seconds
 
-TASKS = tasks.TASKS | SYSTEMS
+TASKS = tasks.TASKS | shapes.TASKS | SYSTEMS
 TEST_ROWS = 5000
+SAMPLES = 4000
+METHODS = ["PCD", "NCE", "flow"]
 
 
 class Case:
@@ -37,11 +42,11 @@ class Case:
     def __init__(self, task: str, network: str, seed: int, binary_sets: pathlib.Path):
         self.name, self.seed, self.task, self.build = f"{task}:{network}", seed, TASKS.get(task), NETWORKS.get(network)
         if self.task:
-            rng = np.random.default_rng(seed)
-            parts = [self.task.draw(n, rng) for n in (self.task.rows, TEST_ROWS)]
+            parts = self.task.split(TEST_ROWS, np.random.default_rng(seed))
         else:
             parts = [np.loadtxt(binary_sets / f"{task}.{part}.data", delimiter=",") for part in ("train", "test")]
         self.rows, self.test = (torch.tensor(part).float() for part in parts)
+        self.mixture: Mixture | None = None
 
     def network(self) -> nn.Module:
         torch.manual_seed(self.seed)
@@ -74,14 +79,41 @@ class Case:
         seconds = processor_seconds([program, "train", file, "--out", run, "--quiet", *(f"--set={setting}" for setting in settings)])
         found = json.loads((run / "evaluation.json").read_text())
         figures = {"own_nll": found.get("nll"), "own_log_z": found.get("log_z"), "status": found.get("status"), "advice": found.get("advice_codes")}
+        figures["doubt"] = found.get("nll_doubt")
         net = self.network()
         if self.task:
-            figures |= self.task.error(kelvin_model.energy(net, str(run)))._asdict()
-            figures["kl_of_network_alone"] = self.task.error(net).kl
+            figures |= self.task.error(kelvin_model.energy(net, str(run)), self.rows)._asdict()
+            figures |= self.measure_ladder(program, run)
+            self.mixture = read_mixture(run)
         self.show("Kelvin", steps=found["step"], seconds=seconds, **figures, **coefficients_of(net))
+        if mixture := self.mixture:
+            self.show_density("mixture", lambda x: -mixture.log_prob(x), components=len(mixture.weights))
         return net
 
-    def run_controls(self, seconds: float) -> None:
+    def measure_ladder(self, program: pathlib.Path, run: pathlib.Path) -> dict[str, Any]:
+        """The efficiency of the evaluation's ladder, and the error of the shares in the output of `sample`, beside that of exact draws."""
+        assert self.task
+        if not (run / "tempering.json").exists():
+            return {}
+        last = json.loads((run / "tempering.json").read_text())["rounds"][-1]
+        sizes = [size for size in (last["ess"] or {}).values() if size is not None]
+        figures = {"ess_per_1000_gradients": 1000 * min(sizes, default=0) / last["gradients"]}
+        if len(self.task.log_modes(self.test[:1].double().numpy())) > 1:
+            file = run.parent / "samples.npz"
+            subprocess.run([program, "sample", "--run", run, f"--samples={SAMPLES}", "--out", file], check=True, capture_output=True)
+            figures["share_error_of_samples"] = self.task.share_error(np.load(file)["x"].astype(float))
+            exact = np.random.default_rng(0).multinomial(SAMPLES, self.task.true_shares, 100) / SAMPLES
+            figures["share_error_of_exact_draws"] = abs(exact - self.task.true_shares).sum(1).mean() / 2
+        return figures
+
+    def show_density(self, method: str, energy: judge.Energy, **figures: Any) -> None:
+        """Prints the error of a normalised model."""
+        assert self.task
+        test, entropy, _, _ = self.task.probes
+        nll = float(judge.evaluate(energy, torch.tensor(test)).mean())
+        self.show(method, **figures, kl=nll - entropy, nll=nll)
+
+    def run_controls(self, seconds: float, methods: list[str]) -> None:
         if not self.task:
             return
         if isinstance(self.task, System):  # These controls solve equations, and take the time that they need.
@@ -91,8 +123,15 @@ class Case:
                 self.show(method, seconds=time.process_time() - begin, kl=self.task.error(energy).kl, **coefficients_of(net))
             return
         for method, (train, settings) in CONTROLS[self.task.states].items():
-            error, setting = min((self.task.error(train(self.network(), self.rows, seconds, *setting)), setting) for setting in settings)
+            if method not in methods:
+                continue
+            noise = {"mixture": self.mixture} if method == "NCE" else {}
+            errors = {setting: self.task.error(train(self.network(), self.rows, seconds, *setting, **noise), self.rows) for setting in settings}
+            setting, error = min(errors.items(), key=lambda result: result[1].nll)
             self.show(method, seconds=seconds, setting=setting, **error._asdict())
+        if self.task.states == "real" and "flow" in methods:
+            torch.manual_seed(self.seed)
+            self.show_density("flow", train_flow(self.rows, seconds), seconds=seconds)
 
 
 def coefficients_of(net: nn.Module) -> dict[str, list[float]]:
@@ -122,6 +161,7 @@ def main() -> None:
     parser.add_argument("--seeds", type=int, nargs="+", default=[0])
     parser.add_argument("--steps", type=int, nargs="*", default=[0], help="the lengths of Kelvin's runs; 0 is its default")
     parser.add_argument("--controls", type=float, nargs="+", default=[], metavar="SECONDS", help="processor times of each setting of a control")
+    parser.add_argument("--methods", nargs="+", choices=METHODS, default=METHODS, help="the controls to run")
     parser.add_argument("--set", action="append", default=[], help="a key of the experiment, such as model.base=gaussian")
     parser.add_argument("--binary-sets", type=pathlib.Path, help="a folder with NAME.train.data and NAME.test.data")
     parser.add_argument("--figure", type=pathlib.Path, help="a picture of the pair potentials of the last seed")
@@ -133,6 +173,7 @@ def main() -> None:
             parser.error(f"{task}:{network}: want a task and a network of --help, or a binary set with a network and --binary-sets")
         pairs += [(task, name) for name in ([network] if network else TASKS[task].networks)]
     torch.set_num_threads(1)
+    torch.set_flush_denormal(True)
     with tempfile.TemporaryDirectory() as folder:
         program, learnt = built(folder, args.coordinator), {}
         for case in (Case(task, network, seed, args.binary_sets) for task, network in pairs for seed in args.seeds):
@@ -142,7 +183,7 @@ def main() -> None:
                 if isinstance(net, Pairs):
                     learnt[case.name] = case, net
             for seconds in args.controls:
-                case.run_controls(seconds)
+                case.run_controls(seconds, args.methods)
     if args.figure and learnt:
         draw_potentials(learnt, args.figure)
 

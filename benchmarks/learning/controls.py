@@ -1,4 +1,5 @@
 """The controls of the benchmark of learning, in plain PyTorch. Each trains a network for a processor time, and returns the whole energy."""
+import copy
 import math
 import time
 from collections.abc import Callable, Iterator
@@ -6,6 +7,7 @@ from collections.abc import Callable, Iterator
 import torch
 from torch import nn
 
+from benchmarks.learning.mixtures import Mixture
 from benchmarks.learning.tasks import Energy
 
 BATCH, LANGEVIN_STEPS, FLIPS, BUFFER = 128, 20, 10, 1024
@@ -109,16 +111,44 @@ def persistent_cd_of_bits(net: nn.Module, rows: torch.Tensor, seconds: float, ra
     return net
 
 
-def noise_contrastive(net: nn.Module, rows: torch.Tensor, seconds: float, rate: float) -> Energy:
-    """Noise-contrastive estimation (Gutmann and Hyvärinen 2010). The network corrects the noise: the rows' Gaussian, or independent bits."""
+def noise_contrastive(net: nn.Module, rows: torch.Tensor, seconds: float, rate: float, mixture: Mixture | None = None) -> Energy:
+    """Noise-contrastive estimation (Gutmann and Hyvärinen 2010). The network corrects the noise: a mixture, or else the rows' Gaussian or
+    independent bits."""
     d, size = torch.distributions, 4 * BATCH
     has_bits = bool(((rows == 0) | (rows == 1)).all())
     noise = d.Independent(d.Bernoulli(rows.mean(0)), 1) if has_bits else d.MultivariateNormal(rows.mean(0), rows.T.cov())
     optimizer = torch.optim.Adam(net.parameters(), rate)
     for left in shares_left(seconds):
-        real, fake = net(torch.cat([batch_of(rows, size), noise.sample((size,))])).chunk(2)
+        draws = mixture.sample(size) if mixture else noise.sample((size,))
+        real, fake = net(torch.cat([batch_of(rows, size), draws])).chunk(2)
         minimise(optimizer, (nn.functional.softplus(real) + nn.functional.softplus(-fake)).mean(), left)
-    return lambda x: net(x).flatten() - noise.log_prob(x)
+    return lambda x: net(x).flatten() - (mixture or noise).log_prob(x)
+
+
+def train_flow(rows: torch.Tensor, seconds: float, rate: float = 3e-3, checks: int = 10) -> Energy:
+    """Trains zuko's masked autoregressive flow on whitened rows, and keeps the weights that a twentieth of them prefers. Returns −log p."""
+    import zuko
+
+    mean = rows.mean(0)
+    values, axes = torch.linalg.eigh(rows.double().T.cov())
+    whitening = (axes * values**-0.5 @ axes.T).float()
+    flow = zuko.flows.MAF(len(mean), transforms=4, hidden_features=[max(128, 2 * len(mean))] * 2, activation=nn.SiLU)
+
+    def energy(x: torch.Tensor) -> torch.Tensor:
+        return float(values.log().sum()) / 2 - flow().log_prob((x - mean) @ whitening)
+
+    def validate() -> tuple[float, dict[str, torch.Tensor]]:
+        return float(energy(validation).detach().mean()), copy.deepcopy(flow.state_dict())
+
+    validation, training = rows.tensor_split([len(rows) // 20])
+    optimizer = torch.optim.AdamW(flow.parameters(), rate, weight_decay=0.2)
+    seen = [validate()]
+    for left in shares_left(seconds):
+        minimise(optimizer, energy(batch_of(training, 2 * BATCH)).mean(), left)
+        if 1 - left > len(seen) / checks:
+            seen.append(validate())
+    flow.load_state_dict(min([*seen, validate()], key=lambda check: check[0])[1])
+    return energy
 
 
 Control = tuple[Callable[..., Energy], list[tuple[float, ...]]]  # with its settings, the arguments after the seconds

@@ -40,7 +40,7 @@ class System(Task):
         return self.draw(self.rows, np.random.default_rng(1000))
 
     @torch.no_grad()
-    def error(self, energy: Energy) -> Error:
+    def error(self, energy: Energy, rows: Tensor | None = None) -> Error:
         """Reweights true rows. That is a lower bound of the KL divergence, which misses mass where the truth has none."""
         excess = energy(torch.tensor(self.fresh).float()).flatten().double().numpy() + self.log_p(self.fresh)
         weights = excess.mean() - excess

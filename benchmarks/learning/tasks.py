@@ -1,4 +1,4 @@
-"""The tasks and networks of the benchmark of learning. Each task has a known density, and measures a model's log Z by its own importance sample."""
+"""The tasks and networks of the benchmark of learning. Each task has a known density, and measures a model's log Z with judge.py."""
 import abc
 import functools
 import math
@@ -10,7 +10,10 @@ import torch
 from numpy.random import Generator
 from torch import Tensor, nn
 
-Energy = Callable[[Tensor], Tensor]
+from benchmarks.learning import judge
+from benchmarks.learning.judge import Energy
+from benchmarks.learning.mixtures import fit_mixture
+
 log_sum_exp = np.logaddexp.reduce
 
 TEST_ROWS, DRAWS = 40_000, 60_000
@@ -38,6 +41,7 @@ def mlp(activation: type[nn.Module], hidden: list[int], dim: int) -> nn.Module:
 NETWORKS: dict[str, Callable[[int], nn.Module]] = {
     "residual": Residual,
     "silu": functools.partial(mlp, nn.SiLU, [64] * 2),
+    "silu128": functools.partial(mlp, nn.SiLU, [128] * 2),
     "relu": functools.partial(mlp, nn.ReLU, [64] * 2),
     "tanh": functools.partial(mlp, nn.Tanh, [32] * 2),
     "elu64": functools.partial(mlp, nn.ELU, [64] * 3),
@@ -50,6 +54,8 @@ class Error(NamedTuple):
     nll: float
     log_z: float
     ess: float  # of the importance sample; if it is small, the figures are lower bounds
+    far_share: float = math.nan  # of the model's mass, beyond 99.9 % of the rows
+    share_error: float = math.nan  # see Task.share_error
 
 
 class Task(abc.ABC):
@@ -88,18 +94,50 @@ class Task(abc.ABC):
         test = self.draw(TEST_ROWS, rng)
         return test, -self.log_p(test).mean(), *self.proposal(rng)
 
-    def error(self, energy: Energy) -> Error:
-        """Measures a model, with the same random numbers for all."""
+    def split(self, test_rows: int, rng: Generator) -> list[np.ndarray]:
+        """The training and the test rows."""
+        return [self.draw(n, rng) for n in (self.rows, test_rows)]
+
+    def log_modes(self, x: np.ndarray) -> np.ndarray:
+        """The weighted log density of each mode, up to a constant, [modes, n]."""
+        return np.zeros((1, len(x)))
+
+    def shares_of(self, x: np.ndarray, weights: np.ndarray | None = None) -> np.ndarray:
+        """The share of points that each mode explains best, [modes]."""
+        terms = self.log_modes(x)
+        counts = np.bincount(terms.argmax(0), weights, len(terms))
+        return counts / counts.sum()
+
+    @functools.cached_property
+    def true_shares(self) -> np.ndarray:
+        return self.shares_of(self.probes[0])
+
+    def share_error(self, x: np.ndarray, weights: np.ndarray | None = None) -> float:
+        """The total variation distance between the shares of the modes among points and in the truth."""
+        return float(abs(self.shares_of(x, weights) - self.true_shares).sum() / 2)
+
+    @torch.random.fork_rng(devices=[])
+    def error(self, energy: Energy, rows: Tensor | None = None) -> Error:
+        """Measures a model, with the same random numbers for all. Its training rows, if given, say where the wall is."""
+        torch.manual_seed(0)
         test, entropy, draws, log_q = self.probes
-
-        @torch.no_grad()
-        def at(x: np.ndarray) -> np.ndarray:
-            return torch.cat([energy(rows).flatten() for rows in torch.tensor(x).float().split(2000)]).double().numpy()
-
-        weights = -at(draws) - log_q
-        log_z = log_sum_exp(weights) - math.log(len(weights))
-        nll = np.nan_to_num(at(test).mean() + log_z, nan=math.inf)
-        return Error(nll - entropy, nll, log_z, np.exp(2 * log_sum_exp(weights) - log_sum_exp(2 * weights)))
+        rows = torch.tensor(test).float() if rows is None else rows
+        x = torch.tensor(draws)
+        log_weights = -judge.evaluate(energy, x) - torch.tensor(log_q)
+        log_z = judge.log_mean_exp(log_weights)
+        far_share = math.nan
+        if self.states == "real" and math.isfinite(log_z):
+            if judge.effective_size(log_weights) < judge.MIN_ESS:
+                annealed = judge.anneal(energy, fit_mixture(rows), rows)
+                x, log_weights = max((x, log_weights), annealed, key=lambda sample: judge.log_mean_exp(sample[1]))
+            space = judge.FarSpace(rows)
+            near, far = (judge.log_mean_exp(log_weights.where(space.contains(x) == is_far, -math.inf)) for is_far in (False, True))
+            far = max(far, space.log_mass(energy))
+            log_z = float(np.logaddexp(near, far))
+            far_share = math.exp(far - log_z)
+        nll = float(np.nan_to_num(float(judge.evaluate(energy, torch.tensor(test)).mean()) + log_z, nan=math.inf))
+        shares = self.share_error(x.double().numpy(), log_weights.softmax(0).numpy())
+        return Error(nll - entropy, nll, log_z, judge.effective_size(log_weights), far_share, shares)
 
 
 def log_normal(x: np.ndarray, std: np.ndarray | float) -> np.ndarray:
@@ -121,9 +159,12 @@ class Modes(Task):
         return z @ self.rotation
 
     def log_p(self, x: np.ndarray) -> np.ndarray:
+        return log_sum_exp(self.log_modes(x))
+
+    def log_modes(self, x: np.ndarray) -> np.ndarray:
         z = x @ self.rotation.T
         z[:, 1::2] -= self.bend * np.cos(1.5 * z[:, ::2])
-        return log_sum_exp([math.log(weight) + log_normal(z - mean, self.std).sum(1) for weight, mean in zip(self.weights, self.means)])
+        return np.array([math.log(weight) + log_normal(z - mean, self.std).sum(1) for weight, mean in zip(self.weights, self.means)])
 
 
 class Tails(Task):
@@ -136,6 +177,10 @@ class Tails(Task):
 
     def log_p(self, x: np.ndarray) -> np.ndarray:
         return math.lgamma(6) - 4 * math.log(4 * math.pi) - 6 * np.log1p((x**2).sum(1) / 4)
+
+    def log_modes(self, x: np.ndarray) -> np.ndarray:
+        """The centre and two shells stand for modes."""
+        return np.where(np.searchsorted([5, 10], np.linalg.norm(x, axis=1)) == np.arange(3)[:, None], 0, -math.inf)
 
 
 class Funnel(Task):

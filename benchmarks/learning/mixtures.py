@@ -1,0 +1,66 @@
+"""Gaussian mixtures with heavy tails in PyTorch: the one that a run of Kelvin has fitted, for NCE, and an independent fit, for the judge."""
+import math
+import pathlib
+
+import torch
+from safetensors.torch import load_file
+from torch import Tensor
+
+
+class Mixture:
+    """Σ weights[k] shares[j] N(means[k], widths[j]² L Lᵀ), with lower triangular factors L [K, dim, dim]."""
+
+    def __init__(self, weights: Tensor, means: Tensor, factors: Tensor, shares: Tensor, widths: Tensor):
+        self.weights = (weights / weights.sum()).float()
+        self.means = means.float()
+        self.factors = factors.float()
+        self.shares = shares.float()
+        self.widths = widths.float()
+        self.dim = means.shape[1]
+        inverse = factors.double().inverse().float()
+        self.whitening = inverse.flatten(0, 1)
+        self.offset = -(inverse @ self.means[..., None]).flatten()
+        of_components = self.weights.log() - self.factors.diagonal(0, 1, 2).log().sum(1)
+        self.log_peaks = of_components[:, None] + self.shares.log() - self.dim * (self.widths * math.sqrt(2 * math.pi)).log()
+
+    def log_terms(self, x: Tensor) -> Tensor:
+        """[n, K, J] for points [n, dim]."""
+        squares = torch.nn.functional.linear(x, self.whitening, self.offset).view(len(x), -1, self.dim).square().sum(2)
+        return self.log_peaks - squares[..., None] / (2 * self.widths**2)
+
+    def log_prob(self, x: Tensor) -> Tensor:
+        return self.log_terms(x).logsumexp((1, 2))
+
+    def sample(self, n: int) -> Tensor:
+        """Draws [n, dim], sorted by their component."""
+        counts = torch.multinomial(self.weights, n, True).bincount(minlength=len(self.weights)).tolist()
+        z = torch.randn(n, self.dim) * self.widths[torch.multinomial(self.shares, n, True), None]
+        return torch.cat([mean + part @ factor.T for mean, factor, part in zip(self.means, self.factors, z.split(counts))])
+
+
+def read_mixture(run: pathlib.Path) -> Mixture | None:
+    """The mixture that a run has fitted as its reference or its base, without defensive components; None if it has none."""
+    facts = load_file(max((run / "cuts").glob("*/facts.safetensors")))
+    prefix = "reference.kelvin.base." if "reference.defensive" in facts else "kelvin.base."
+    if prefix + "weights" not in facts:
+        return None
+    weights, means, factors, shares, widths = (facts[prefix + name] for name in ("weights", "means", "factors", "shares", "widths"))
+    means = means.view(len(weights), -1)
+    first = int(facts.get("reference.defensive", 0))
+    return Mixture(weights[first:], means[first:], factors.view(*means.shape, -1)[first:], shares, widths)
+
+
+def fit_mixture(rows: Tensor, components: int = 12, rounds: int = 8) -> Mixture:
+    """Hard EM from random rows, with fixed heavy tails."""
+    dim = rows.shape[1]
+    widths = torch.logspace(-0.6, 0.6, 13)
+    shares = (-4 * widths.log().abs()).softmax(0)
+    floor = 1e-6 * rows.double().var(0).diag()
+    scaled = rows / rows.std(0)
+    owner = torch.cdist(scaled, scaled[torch.randperm(len(rows))[:components]]).argmin(1)
+    for _ in range(rounds):
+        parts = [rows[owner == k].double() for k in owner.unique() if (owner == k).sum() > 3 * dim]
+        factors = torch.linalg.cholesky(torch.stack([part.T.cov() + floor for part in parts]))
+        mixture = Mixture(torch.tensor([len(part) for part in parts]), torch.stack([part.mean(0) for part in parts]), factors, shares, widths)
+        owner = torch.cat([mixture.log_terms(block).logsumexp(2).argmax(1) for block in rows.split(2000)])
+    return mixture

@@ -1,0 +1,146 @@
+"""The tasks of the benchmark of learning on which a ladder can fail: unequal, rare, many and correlated modes, random tasks, and real rows."""
+import functools
+import math
+import os
+import pathlib
+from collections.abc import Callable
+
+import numpy as np
+import torch
+from numpy.random import Generator
+from numpy.typing import ArrayLike
+
+from benchmarks.learning import judge
+from benchmarks.learning.mixtures import fit_mixture
+from benchmarks.learning.tasks import DRAWS, Task, log_normal, log_sum_exp
+
+
+class Blobs(Task):
+    """Modes that each have their own width. With bend they are curved, so that no small mixture is exact, and with condition they pass a linear
+    map of that condition number."""
+
+    networks = ("silu",)
+
+    def __init__(self, means: ArrayLike, weights: ArrayLike, stds: ArrayLike, bend: float = 0, condition: float = 1, rows: int = 20_000):
+        self.means = np.asarray(means)
+        self.weights = np.asarray(weights) / np.sum(weights)
+        self.stds = np.resize(stds, len(self.weights))
+        self.dim = self.means.shape[1]
+        self.bend = bend
+        self.rows = rows
+        rng = np.random.default_rng(2)
+        u, v = (np.linalg.qr(rng.normal(size=(self.dim, self.dim)))[0] for _ in range(2))
+        self.map = u * np.geomspace(2, 2 / condition, self.dim) @ v if condition > 1 else np.eye(self.dim)
+
+    def draw(self, n: int, rng: Generator) -> np.ndarray:
+        k = rng.choice(len(self.weights), n, p=self.weights)
+        z = rng.normal(size=(n, self.dim))
+        z[:, 1::2] += self.bend * np.cos(1.5 * z[:, ::2])
+        return (self.means[k] + self.stds[k, None] * z) @ self.map
+
+    def log_modes(self, x: np.ndarray) -> np.ndarray:
+        x = x @ np.linalg.inv(self.map)
+        terms = []
+        for weight, mean, std in zip(self.weights, self.means, self.stds):
+            z = (x - mean) / std
+            if self.bend:
+                z[:, 1::2] -= self.bend * np.cos(1.5 * z[:, ::2])
+            terms.append(math.log(weight) + log_normal(z, 1).sum(1) - self.dim * math.log(std))
+        return np.array(terms) - np.linalg.slogdet(self.map)[1]
+
+    def log_p(self, x: np.ndarray) -> np.ndarray:
+        return log_sum_exp(self.log_modes(x))
+
+
+def draw_means(modes: int, dim: int, apart: float = 1) -> np.ndarray:
+    return apart * np.random.default_rng(5).normal(size=(modes, dim))
+
+
+def draw_task(seed: int) -> Blobs:
+    """A random task with 2 to 10 modes in 4 to 32 dimensions. Half of these tasks are curved, and half are correlated."""
+    rng = np.random.default_rng([7, seed])
+    dim = int(rng.choice([4, 6, 8, 12, 16, 24, 32]))
+    modes = int(rng.integers(2, 11))
+    means = rng.uniform(0.7, 1.5) * rng.normal(size=(modes, dim))
+    weights = 0.01 + rng.dirichlet(np.ones(modes))
+    stds = 0.15 * 5 ** rng.random(modes)
+    return Blobs(means, weights, stds, bend=rng.choice([0, rng.uniform(0.5, 1.5)]), condition=rng.choice([1, 50 ** rng.random()]))
+
+
+class RealRows(Task):
+    """Rows whose density is unknown, so that a model has an NLL and no KL divergence. read returns the training and the test rows."""
+
+    networks = ("silu128",)
+
+    def __init__(self, read: Callable[[Generator], list[np.ndarray]]):
+        self.read = functools.cache(lambda: read(np.random.default_rng(0)))
+
+    def split(self, test_rows: int, rng: Generator) -> list[np.ndarray]:
+        return self.read()
+
+    def draw(self, n: int, rng: Generator) -> np.ndarray:
+        return self.read()[1][:n]
+
+    def log_p(self, x: np.ndarray) -> np.ndarray:
+        return np.full(len(x), math.nan)
+
+    def proposal(self, rng: Generator) -> tuple[np.ndarray, np.ndarray]:
+        mixture = fit_mixture(torch.tensor(self.read()[0]).float())
+        x = mixture.sample(DRAWS)
+        return x.numpy(), judge.evaluate(mixture.log_prob, x).numpy()
+
+
+REAL_ROWS, REAL_TEST_ROWS = 40_000, 5000
+
+
+def find_file(name: str) -> pathlib.Path:
+    path = pathlib.Path(os.environ.get("KELVIN_DATA", ".")) / name
+    if not path.exists():
+        raise SystemExit(f"{path}: not found; set KELVIN_DATA to the folder that has {name}")
+    return path
+
+
+def read_digits(rng: Generator) -> list[np.ndarray]:
+    """The first 50 principal components of MNIST."""
+    images = np.fromfile(find_file("train-images-idx3-ubyte"), "u1", offset=16).reshape(-1, 784)
+    x = rng.permutation(images)[: REAL_ROWS + REAL_TEST_ROWS].astype("f4") / 255
+    x -= x[:REAL_ROWS].mean(0)
+    return np.split(x @ np.linalg.eigh(x[:10_000].T @ x[:10_000])[1][:, -50:], [REAL_ROWS])
+
+
+def read_patches(rng: Generator) -> list[np.ndarray]:
+    """8×8 grey patches of scikit-learn's two photographs, without their mean and their last pixel. Test patches come from other stripes."""
+    from sklearn.datasets import load_sample_images
+
+    grey = np.stack(load_sample_images().images).mean(3).round()
+    stripes = np.lib.stride_tricks.sliding_window_view(np.stack(np.split(grey, 20, 2)), (8, 8), (2, 3))
+    is_test = np.arange(20) % 5 == 2
+    parts = []
+    for chosen, n in ((~is_test, REAL_ROWS), (is_test, REAL_TEST_ROWS)):
+        x = rng.choice(stripes[chosen].reshape(-1, 64), n, replace=False)
+        x = (x + rng.random(x.shape)) / 16
+        parts.append((x - x.mean(1, keepdims=True))[:, :63])
+    return parts
+
+
+def read_magic(rng: Generator) -> list[np.ndarray]:
+    """The ten numbers of the UCI repository's MAGIC gamma telescope, standardised."""
+    x = rng.permutation(np.unique(np.loadtxt(find_file("magic04.data"), delimiter=",", usecols=range(10)), axis=0))
+    return np.split((x - x.mean(0)) / x.std(0), [len(x) * 4 // 5])
+
+
+TUNING: dict[str, Task] = {
+    "pair4": Blobs([[0.5] * 4, [-0.5] * 4], [0.1, 0.9], [0.1]),
+    "widths8": Blobs(draw_means(3, 8, 1.5), [0.5, 0.3, 0.2], [0.15, 0.4, 0.8]),
+    "bent16": Blobs(draw_means(3, 16), [0.5, 0.3, 0.2], [0.2, 0.35, 0.6], bend=1.5),
+    "many8": Blobs(draw_means(30, 8), np.linspace(1, 4, 30), [0.3]),
+    "rare32": Blobs(draw_means(3, 32), [0.69, 0.3, 0.01], [0.5]),
+    "two64": Blobs(draw_means(2, 64, 0.7), [0.75, 0.25], [0.5, 0.7]),
+    "correlated12": Blobs(draw_means(3, 12), [0.6, 0.3, 0.1], [0.25, 0.4, 0.7], bend=1.5, condition=50, rows=50_000),
+    "digits": RealRows(read_digits),
+    "patches": RealRows(read_patches),
+    **{f"random{seed}": draw_task(seed) for seed in range(10)},
+}
+# No default may be chosen on these.
+HELD_OUT: dict[str, Task] = {"magic": RealRows(read_magic), **{f"random{seed}": draw_task(seed) for seed in range(100, 110)}}
+TASKS = TUNING | HELD_OUT
