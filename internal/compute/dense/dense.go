@@ -7,6 +7,7 @@ package dense
 
 import (
 	"slices"
+	"sync"
 	"unsafe"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
@@ -46,7 +47,11 @@ func (f *Factor) Product(out, a []float32) { f.product(out, a, len(a)/f.inner, f
 // product is Product for a left factor of n rows whose element (i, k) is a[i·rowStride + k·innerStride].
 func (f *Factor) product(out, a []float32, n, rowStride, innerStride int) {
 	set, room := lanes.Best(), min(n, rowsAtOnce)+2*lanes.Panel // kernels write whole panels, and a little beyond them
-	panels, result, bias := aligned(room*f.inner), aligned(room*f.width), aligned(room)
+	memory := scratches.Get().(*scratch)
+	defer scratches.Put(memory)
+	panels := grow(&memory.panels, room*f.inner)
+	result := grow(&memory.result, room*f.width)
+	bias := grow(&memory.bias, room)
 	pointer := func(v []float32) unsafe.Pointer { return unsafe.Pointer(&v[0]) }
 	ops := make([]lanes.Op, 1)
 	for first := 0; first < n; first += rowsAtOnce {
@@ -63,6 +68,19 @@ func (f *Factor) product(out, a []float32, n, rowStride, innerStride int) {
 			}
 		}
 	}
+}
+
+// scratch is the memory of a product, which takes as long to allocate as a small product to compute. bias stays zero.
+type scratch struct{ panels, result, bias []float32 }
+
+var scratches = sync.Pool{New: func() any { return new(scratch) }}
+
+// grow returns an aligned buffer, which it replaces if that has fewer than n numbers.
+func grow(buffer *[]float32, n int) []float32 {
+	if len(*buffer) < n {
+		*buffer = aligned(n)
+	}
+	return *buffer
 }
 
 // Gram returns Σ vvᵀ over vectors [count·n], [n·n].

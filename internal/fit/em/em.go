@@ -26,6 +26,7 @@ const Narrowest = 1e-3
 type Mixture struct {
 	Dim        int
 	Diagonal   bool
+	Products   bool        // wide rows are multiplied as matrices in float32, which is several times as fast and gives other last digits
 	Weights    []float64   // [K]
 	Means      [][]float64 // [K][Dim]
 	Factors    [][]float64 // L of the covariances LLᵀ, [K][Dim·Dim], or [K][Dim] if these are diagonal
@@ -58,6 +59,8 @@ type Options struct {
 	Sparse   bool
 	FitTails bool    // the tails are fitted too; they must have three widths
 	Fewest   float64 // a component with fewer rows is removed
+	// KeepSizes scales the common covariance to the size of each component, so that shrinkage does not widen the narrow ones.
+	KeepSizes bool
 	// Floor [Dim] is added to the variances of every component; nil for none.
 	Floor []float64
 	// DiscretePrior is the number of rows that the common frequencies of discrete columns count like in each component.
@@ -166,7 +169,7 @@ func (m *Mixture) maximised(rows []float64, o Options) *Mixture {
 			pooled[at], j = pooled[at]/(float64(n)+o.Shrink/3), j+1
 		}
 	}
-	out := &Mixture{Dim: dim, Diagonal: m.Diagonal, Tails: m.Tails}
+	out := &Mixture{Dim: dim, Diagonal: m.Diagonal, Products: m.Products, Tails: m.Tails}
 	if o.FitTails && m.Means != nil {
 		out.Tails = m.sums.maximised(Heavy(), dim)
 		// Widths and covariances have a common factor that the likelihood leaves open: the most frequent width stays 1.
@@ -182,7 +185,11 @@ func (m *Mixture) maximised(rows []float64, o Options) *Mixture {
 		}
 		kept = append(kept, c)
 		spread := spreads[c*size : (c+1)*size]
-		floats.AddScaled(spread, o.Shrink, pooled)
+		prior := o.Shrink
+		if o.KeepSizes {
+			prior *= m.relativeSize(spread, pooled) / count
+		}
+		floats.AddScaled(spread, prior, pooled)
 		floats.Scale(1/(count+o.Shrink), spread)
 		for j, variance := range o.Floor {
 			if m.Diagonal {
@@ -202,8 +209,23 @@ func (m *Mixture) maximised(rows []float64, o Options) *Mixture {
 	return out
 }
 
+// relativeSize returns the mean ratio of the variances of two covariances, [triangle].
+func (m *Mixture) relativeSize(covariance, common []float64) (ratio float64) {
+	for j := range m.Dim {
+		at := j
+		if !m.Diagonal {
+			at += j * (j + 1) / 2
+		}
+		ratio += covariance[at] / common[at]
+	}
+	return ratio / float64(m.Dim)
+}
+
 // spreads returns the weighted sums of (x − mean)(x − mean)ᵀ of all components, [K·triangle].
 func (m *Mixture) spreads(rows, means []float64) []float64 {
+	if m.usesProducts() {
+		return m.spreadsByProducts(rows, means)
+	}
 	dim, size := m.Dim, m.triangle()
 	var sums [parts][]float64
 	inParts(len(m.shares), len(m.shares)*size*min(len(m.Weights), 4), func(part, from, to int) {

@@ -40,7 +40,11 @@ func (m *Mixture) expectAll(rows []float64, earlier [][]share, sparse bool) {
 	if sparse {
 		cutoff = sparseCutoff
 	}
+	squares := m.squaresByProducts(rows)
 	m.expect(rows, cutoff, func(e *expectation, i int, row []float64) {
+		if squares != nil {
+			e.known = squares[i*len(m.Weights):]
+		}
 		scales := m.scalesAt(i, e.buffer)
 		if c := likeliest(earlier, i); c < len(scales) {
 			e.try(c, scales[c], row)
@@ -115,7 +119,8 @@ type expectation struct {
 	// Of the current row: the components that may count, their squared distances and their terms, [components·widths].
 	components     []int
 	squares, terms []float64
-	floor          float64 // a term below it counts as 0
+	known          []float32 // its squared distances from all components; nil if they are computed as needed
+	floor          float64   // a term below it counts as 0
 
 	sums    moments
 	density float64 // sum of the rows' log densities
@@ -149,7 +154,12 @@ func (e *expectation) try(c int, scale float64, row []float64) {
 			limit = l
 		}
 	}
-	square := e.of.square(c, row, e.apart, limit)
+	var square float64
+	if e.known != nil {
+		square = float64(e.known[c])
+	} else {
+		square = e.of.square(c, row, e.apart, limit)
+	}
 	if square > limit {
 		return
 	}

@@ -40,14 +40,14 @@ func (m *Mixture) Split(rows []float64, k int, o Options, stream *rng.Stream) *M
 		for i := range n {
 			own = append(own, rows[all[i*len(all)/n]*dim:][:dim]...)
 		}
-		local := Options{Shrink: o.Shrink, Iterations: 5, Sparse: true, Fewest: o.Fewest * float64(n) / float64(len(all))}
+		local := Options{Shrink: o.Shrink, KeepSizes: o.KeepSizes, Iterations: 5, Sparse: true, Fewest: o.Fewest * float64(n) / float64(len(all))}
 		if into, gain := m.halves(own, local, stream); into != nil {
 			// The parameters of a second component gain about half a nat each by chance.
 			splits = append(splits, split{c, into, (gain - 0.5*float64(m.triangle()+dim)/float64(n)) * float64(len(all))})
 		}
 	}
 	slices.SortStableFunc(splits, func(a, b split) int { return cmp.Compare(b.gain, a.gain) })
-	out := &Mixture{Dim: dim, Diagonal: m.Diagonal, Tails: m.Tails, Weights: slices.Clone(m.Weights), Means: slices.Clone(m.Means), Factors: slices.Clone(m.Factors), inverse: slices.Clone(m.inverse)}
+	out := &Mixture{Dim: dim, Diagonal: m.Diagonal, Products: m.Products, Tails: m.Tails, Weights: slices.Clone(m.Weights), Means: slices.Clone(m.Means), Factors: slices.Clone(m.Factors), inverse: slices.Clone(m.inverse)}
 	for _, s := range splits[:max(0, min(len(splits), k-len(m.Weights)))] {
 		c, h := s.of, s.into
 		out.Weights, out.Means = append(out.Weights, m.Weights[c]*h.Weights[1]), append(out.Means, h.Means[1])
@@ -63,7 +63,7 @@ func (m *Mixture) Split(rows []float64, k int, o Options, stream *rng.Stream) *M
 // starts from three cuts: across the widest direction, across the column that is most clearly bimodal, and across a random column.
 func (m *Mixture) halves(rows []float64, o Options, stream *rng.Stream) (best *Mixture, gain float64) {
 	dim, n := m.Dim, len(rows)/m.Dim
-	one := assigned(make([]int, n), dim, 1, m.Diagonal, m.Tails).Improved(rows, Options{Shrink: o.Shrink, Iterations: 3})
+	one := m.assignRows(make([]int, n), 1).Improved(rows, Options{Shrink: o.Shrink, Iterations: 3})
 	column := func(j int) []float64 {
 		out := make([]float64, n)
 		for i := range out {
@@ -85,12 +85,19 @@ func (m *Mixture) halves(rows []float64, o Options, stream *rng.Stream) (best *M
 				side[i] = 1
 			}
 		}
-		two := assigned(side, dim, 2, m.Diagonal, m.Tails).Improved(rows, o)
+		two := m.assignRows(side, 2).Improved(rows, o)
 		if len(two.Weights) == 2 && (best == nil || two.Likelihood > best.Likelihood) {
 			best, gain = two, two.Likelihood-one.Likelihood
 		}
 	}
 	return best, gain
+}
+
+// assignRows returns a mixture with the settings of m and k components without parameters, in which row i belongs to component of[i].
+func (m *Mixture) assignRows(of []int, k int) *Mixture {
+	out := assigned(of, m.Dim, k, m.Diagonal, m.Tails)
+	out.Products = m.Products
+	return out
 }
 
 // widest returns the coordinate of each row along their first principal axis, by power iteration.

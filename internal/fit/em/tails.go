@@ -67,10 +67,16 @@ func (m *Mixture) Distances(rows []float64, each int) Distances {
 	logs, apart := m.Tails.logs(dim), make([]float64, dim)
 	squares, best, order := make([]float64, k), make([]float64, k), make([]int, k)
 	buffer := make([]float64, k)
+	known := m.squaresByProducts(rows)
 	for r := range len(rows) / dim {
 		row, scales := rows[r*dim:][:dim], m.scalesAt(r, buffer)
 		for c := range k {
-			squares[c], best[c], order[c] = m.square(c, row, apart, math.Inf(1)), math.Inf(-1), c
+			if known != nil {
+				squares[c] = float64(known[r*k+c])
+			} else {
+				squares[c] = m.square(c, row, apart, math.Inf(1))
+			}
+			best[c], order[c] = math.Inf(-1), c
 			for w, s := range m.Tails.Widths {
 				best[c] = max(best[c], scales[c]+logs[w]-squares[c]/(2*s*s))
 			}

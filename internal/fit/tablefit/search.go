@@ -48,13 +48,19 @@ type search struct {
 	dim   int
 	seed  uint64
 	folds []fold
+	plain bool               // see [Options.Plain]
 	prior float64            // of the discrete columns; 0 for the usual one
 	tree  *categorical.Model // of the discrete columns, with one component; nil for none
 }
 
 func (s *search) options(shrink int) em.Options {
 	rows := float64(len(s.folds[0].rest) / s.dim)
-	return em.Options{Shrink: shrinkages[shrink] * float64(s.dim), Tolerance: 1e-3, Sparse: true, FitTails: true, Fewest: min(minRows, rows/8), DiscretePrior: cmp.Or(s.prior, usualPrior)}
+	o := em.Options{Shrink: shrinkages[shrink] * float64(s.dim), Tolerance: 1e-3, Sparse: true, FitTails: true, Fewest: min(minRows, rows/8), DiscretePrior: cmp.Or(s.prior, usualPrior)}
+	if s.plain {
+		o.KeepSizes = true
+		o.Tolerance = max(o.Tolerance, tolerancePerDim*float64(s.dim))
+	}
+	return o
 }
 
 // nearest is the number of components that count for the density of a held-out row, at most.
@@ -107,8 +113,9 @@ func (t trial) beats(other trial) bool {
 // first returns the trial of one component.
 func (s *search) first() trial {
 	return s.shrunk(s.try(len(shrinkages)/2, func(i int, rest []float64, o em.Options) *em.Mixture {
-		m := em.KMeans(rest, s.dim, 1, s.dim > widestFull, rng.New(s.seed, rng.Split, 2, 0))
+		m := em.KMeans(rest, s.dim, 1, s.isDiagonal(), rng.New(s.seed, rng.Split, 2, 0))
 		m.Tails, m.Discrete = em.Heavy(), s.tree
+		m.Products = s.plain
 		return m.WithValues(s.folds[i].restValues).Improved(rest, o)
 	}))
 }
@@ -201,7 +208,10 @@ func (s *search) final(rows []float64, values []int, copies int, t trial, partne
 	o := s.options(t.shrink)
 	o.Shrink, o.Fewest = o.Shrink*float64(copies), o.Fewest*float64(copies)
 	o.DiscretePrior *= float64(copies)
-	o.Tolerance, o.FitTails = 3e-4, false
+	o.FitTails = false
+	if !s.plain {
+		o.Tolerance = 3e-4
+	}
 	fits, held := make([]*em.Mixture, len(t.fits)), make([]em.Distances, len(t.fits))
 	var group sync.WaitGroup
 	for i, m := range t.fits {
@@ -212,6 +222,9 @@ func (s *search) final(rows []float64, values []int, copies int, t trial, partne
 	}
 	group.Wait()
 	slices.SortStableFunc(fits, func(a, b *em.Mixture) int { return cmp.Compare(b.Likelihood, a.Likelihood) })
+	if s.plain { // Folds often reach the same maximum, whose copies would only slow the chains.
+		fits = slices.CompactFunc(fits, func(a, b *em.Mixture) bool { return math.Abs(a.Likelihood-b.Likelihood) < o.Tolerance })
+	}
 	if k := t.components(); k == 1 { // all are the same
 		fits = fits[:1]
 	} else {

@@ -55,6 +55,10 @@ type Options struct {
 	Copies []bool
 	// Blocks has the rows that are held out together, since they depend on each other; nil for none.
 	Blocks *dependence.Blocks
+	// Plain selects the fit for a plain energy, see plain.go. It excludes Transform.
+	Plain bool
+	// Noise is the standard deviation of normal noise that a Plain fit adds to the rows.
+	Noise float64
 	// Quiet hides the progress of a slow fit.
 	Quiet bool
 }
@@ -96,6 +100,9 @@ func fit(rows []float64, dim int, o Options) (*Base, error) {
 		}
 	}
 	t := newTable(o.withoutDerived(rows, dim), dim, o)
+	if o.Plain {
+		t.addNoise()
+	}
 	kinds := t.uniform(columns.Linear)
 	if o.Gaps != nil {
 		say("imputing the missing values")
@@ -301,7 +308,7 @@ func (t *table) componentLimit() int { return max(1, min(t.Components, len(t.row
 // searchedRows returns the number of rows on which the components are grown. The final fit has all.
 func (t *table) searchedRows() int {
 	const enough = 20_000 // for the usual limit of 128 components
-	if t.Refined {
+	if t.Refined || t.Plain {
 		return min(len(t.rows), max(enough, enough*t.Components/128))
 	}
 	return len(t.rows)
@@ -401,7 +408,7 @@ func (t *table) coordinates(by *columns.Transform, rows []int) (z, jacobians []f
 
 // search returns a search on the folds, with maps of the given kinds.
 func (t *table) search(folds []parts, kinds []columns.Kind) *search {
-	s := &search{dim: t.width(), seed: t.Seed}
+	s := &search{dim: t.width(), seed: t.Seed, plain: t.Plain}
 	if t.discrete != nil {
 		s.tree = categorical.NewTree(t.dim, t.discrete, t.discreteValues(t.rows))
 	}

@@ -1,0 +1,63 @@
+package tablefit
+
+import (
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+)
+
+// This file adapts the search to the rows of a plain energy, which may be wide and have no transform. Tables keep their arithmetic, since the
+// replicas of a stored job may have to repeat its fit.
+
+const (
+	// widestProducts replaces widestFull. Held-out rows choose how far such covariances shrink towards their diagonal.
+	widestProducts = 1024
+	// tolerancePerDim ends EM, in nats per row, coordinate and iteration.
+	tolerancePerDim = 5e-4
+)
+
+// isDiagonal reports whether the rows are too wide for full covariances.
+func (s *search) isDiagonal() bool {
+	return s.dim > widestProducts || s.dim > widestFull && !s.plain
+}
+
+// addNoise adds Options.Noise to the rows, and spreads each value over the smallest step of its column. Components would otherwise collapse
+// onto rounded values, where no smooth energy follows them. Copies of a row stay equal.
+func (t *table) addNoise() {
+	const inspectedRows, noiseStream = 2000, 1
+	steps := make([]float64, t.dim)
+	for j := range steps {
+		steps[j] = smallestStep(t.column(j, t.rows[:min(len(t.rows), inspectedRows)]))
+	}
+	stream := rng.New(t.Seed, rng.Split, 1, noiseStream)
+	noisy := make([]float64, len(t.values))
+	for i := range len(noisy) / t.dim {
+		row := noisy[i*t.dim:][:t.dim]
+		if t.isCopy(i) {
+			copy(row, noisy[(i-1)*t.dim:])
+			continue
+		}
+		for j, step := range steps {
+			row[j] = t.values[i*t.dim+j] + float64(step*(t.noise[i*t.dim+j]-0.5))
+			if t.Noise > 0 {
+				row[j] += float64(t.Noise * stream.Normal())
+			}
+		}
+	}
+	t.values = noisy
+}
+
+// smallestStep sorts values, and returns the smallest distance between two that differ; 0 if all are equal.
+func smallestStep(values []float64) float64 {
+	slices.Sort(values)
+	values = slices.Compact(values)
+	if len(values) < 2 {
+		return 0
+	}
+	step := math.Inf(1)
+	for i, v := range values[1:] {
+		step = min(step, v-values[i])
+	}
+	return step
+}
