@@ -111,6 +111,7 @@ func (s *chainsSession) run() (err error) {
 		return err
 	}
 	cfg = cfg.ForWarmStart("gaussian") // A loop may have trained its network on that base already.
+	cfg = cfg.ForOwnLoop(cfg.Model.Base == "flat")
 	m, err := model.BuildWarm(cfg, model.Own{}, s.backend.params)
 	if err == nil && s.state != "" {
 		m, err = ownloop.ModelFor(m, s.state)

@@ -237,7 +237,7 @@ func verdictLines(r *tempering.Round) []string { return formatVerdict(r, r.Verdi
 // formatVerdict is [verdictLines] with another sentence as the verdict.
 func formatVerdict(r *tempering.Round, verdict string) (lines []string) {
 	sentence := func(prefix, s string) { lines = append(lines, wrapped(prefix, s)) }
-	if r.Reference == tempering.MixtureReference && r.Search == nil {
+	if r.Reference == tempering.MixtureReference && r.Search == nil && r.Flags {
 		sentence("reference: ", "a mixture of normal distributions, fitted to the chains, since with a single one they hardly came from one place to another")
 	}
 	sentence("verdict: ", verdict)

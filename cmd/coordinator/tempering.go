@@ -392,8 +392,8 @@ func tunedSections(r *tempering.Round, l *temperedTarget) string {
 	line("  ladder: adaptive")
 	switch {
 	case r.Path == "power":
-	case r.Reference == tempering.MixtureReference:
-		line("  # the reference was a mixture of normal distributions, fitted to the chains; a training run has one with model.base: mixture")
+	case r.Reference == tempering.MixtureReference && r.Flags:
+		line("  # the reference was a mixture of normal distributions, fitted to the chains; a training run has one with reference: mixture")
 	case r.Reference == "variational":
 		line("  reference: variational  # refitted here as in training, where the ladder finds its own β")
 	default:

@@ -16,6 +16,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 const (
@@ -101,12 +102,26 @@ func (e Evaluator) searchMixture(chart domain.Chart, test []float64, dim int) (b
 	if err != nil {
 		return baseline.Estimate{}, fmt.Errorf("baseline mixture: %w", err)
 	}
-	components := len(base.Mixture.Weights) - 1 // without that for gross outliers
-	estimate := baseline.Estimate{Name: baseline.MixtureName, Setting: baseline.Components(components)}
-	for row := range slices.Chunk(test, dim) {
-		estimate.LogDensity = append(estimate.LogDensity, base.Mixture.LogProb(row))
+	return evaluateMixture(base.Mixture, 1, test), nil
+}
+
+// evaluateReference evaluates the fit of a reference at test [m·dim]. Its defensive components only keep a weight for gross outliers.
+func evaluateReference(reference *models.NormalMixture, test []float64) baseline.Estimate {
+	const outlierFactor = 1e-5
+	q := *reference
+	q.Weights = slices.Clone(q.Weights)
+	floats.Scale(outlierFactor, q.Weights[:q.Defensive])
+	floats.Scale(1/floats.Sum(q.Weights), q.Weights)
+	return evaluateMixture(&q, q.Defensive, test)
+}
+
+// evaluateMixture evaluates a mixture at test [m·dim]. So many of its components are for outliers, and are not counted.
+func evaluateMixture(q *models.NormalMixture, forOutliers int, test []float64) baseline.Estimate {
+	estimate := baseline.Estimate{Name: baseline.MixtureName, Setting: baseline.Components(len(q.Weights) - forOutliers)}
+	for row := range slices.Chunk(test, q.Dim()) {
+		estimate.LogDensity = append(estimate.LogDensity, q.LogProb(row))
 	}
-	return estimate, nil
+	return estimate
 }
 
 // Estimate is the result of a baseline that was fitted to the training rows, for the same test rows as the model.
@@ -129,8 +144,8 @@ func (e Evaluator) baselineRows(d *datasets.Dataset, steps int) (train []float64
 }
 
 // standardBaselines fits a kernel density estimate, a Gaussian mixture and a Gaussian to train [n·dim], and evaluates them at test [m·dim].
-// In few dimensions the mixture is that of the default model of tables, and is only fitted with search. On a domain they are
-// fitted in a [domain.Chart], so that they lose no mass beyond it.
+// The mixture is the reference if that is one. Otherwise, in few dimensions, it is that of the default model of tables, and is only fitted
+// with search. On a domain they are fitted in a [domain.Chart], so that they lose no mass beyond it.
 func (e Evaluator) standardBaselines(ctx context.Context, train, test []float64, o baseline.Options, search bool) (out []baseline.Estimate, err error) {
 	states := model.DomainOf(e.Model)
 	chart, dim := states.ChartFor(train), e.Data.Dim-states.Constraints()
@@ -145,11 +160,15 @@ func (e Evaluator) standardBaselines(ctx context.Context, train, test []float64,
 	if dim <= diagnostics.MaxEstimateDim {
 		out = append(out, task.Kernel(baseline.KernelRows))
 	}
-	if dim > maxSearchDim { // also beside a model's own mixture, which has few components there
+	switch reference := model.ReferenceMixture(e.Model); {
+	case reference != nil && e.Config.Loss.DataNoise == 0:
+		out = append(out, evaluateReference(reference, test))
+	case e.Mixture != nil && e.Config.Tempering.Reference == tempering.MixtureReference: // The base is the baseline.
+	case dim > maxSearchDim: // also beside a table's own mixture, which has few components there
 		if estimate, ok := task.Mixture(ctx); ok {
 			out = append(out, estimate)
 		}
-	} else if search {
+	case search:
 		estimate, err := e.searchMixture(chart, test, dim)
 		if err != nil {
 			return out, err

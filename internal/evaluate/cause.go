@@ -36,12 +36,13 @@ var symptoms = map[string]string{
 	"miscalibrated":    "miscalibrated intervals",
 	"samples_detected": "samples that are easily told from data",
 	"marginals":        "columns whose samples differ from the data",
+	codeFarMass:        "mass far from all rows",
 	codeNotMixed:       "an evaluation whose chains do not mix",
 }
 
 // causes has the codes of the problems that explain others, in the order in which they are preferred. Each explains all symptoms
 // that do not come before it.
-var causes = []string{"diverged", "collapsed", model.CodePeriodic, codeImages, model.CodeOutliers, model.CodeColumnScales, "overfitted", "frozen_chains", "chains_astray", "dead_swaps", "low_rate"}
+var causes = []string{"diverged", "collapsed", model.CodePeriodic, codeImages, model.CodeOutliers, model.CodeColumnScales, codeFarMass, "overfitted", "frozen_chains", "chains_astray", "dead_swaps", "low_rate"}
 
 // explains reports whether a problem may be the reason for another one.
 func explains(cause, other string) bool {

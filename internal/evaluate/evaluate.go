@@ -195,6 +195,11 @@ func (e Evaluator) drawSamples(ctx context.Context, b *backend.Backend, w model.
 	if s == nil {
 		return err
 	}
+	if err == nil {
+		if failure := e.checkFarMass(ctx, b, w, ev, s); failure != nil && ctx.Err() == nil {
+			ev.Notes = append(ev.Notes, "no search for mass far from the rows: "+failure.Error())
+		}
+	}
 	ev.ExplorerAccept = s.Accept
 	if s.Tempering != nil {
 		last := s.Tempering.Final()

@@ -80,7 +80,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 			cfg = onBaseOf(given, cfg).ForPlainEnergy(network.(models.Energy), o.Data != nil)
 		}
 	}
-	m := &Model{facts: facts, ownRows: o.Data != nil, fitAll: o.FitAll, fitParts: o.parts, contextMixture: o.mixture}
+	m := &Model{facts: facts, ownRows: o.Data != nil, ownKernel: o.Kernel != nil, fitAll: o.FitAll, fitParts: o.parts, contextMixture: o.mixture}
 	if err := m.read(cfg, o, given, rows); err != nil {
 		return nil, err
 	}

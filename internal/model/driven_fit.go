@@ -29,6 +29,7 @@ func (m *Model) FitOf(saved *Facts) (*Facts, error) {
 		return nil, ErrOtherBase
 	}
 	fit.Gaussian, fit.Sites = saved.Gaussian, slices.Clone(saved.Sites)
+	fit.reference = saved.reference
 	fit.Constants.flat, fit.Constants.Sites = c.flat, c.Sites
 	if c.Base != nil && fit.Constants.Base != nil {
 		fit.Constants.Base = c.Base
@@ -42,4 +43,9 @@ func (m *Model) FitOf(saved *Facts) (*Facts, error) {
 		return nil, err
 	}
 	return &fit, nil
+}
+
+// WithFit builds the model of driven chains again, with the result of [Model.FitOf]. Chains that had a Gaussian as their reference keep it.
+func WithFit(m *Model, fit *Facts) (*Model, error) {
+	return BuildFrom(m.Config.ForOwnLoop(fit.reference != nil), Own{}, fit, true)
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
@@ -18,6 +19,8 @@ type Facts struct {
 	Gaussian  *models.Gaussian // fitted to the scaled training rows; nil for discrete states
 	Sites     []float64        // the frequencies of discrete states as Logs, see [models.Sites]; nil for real numbers
 	Data      datasets.About
+
+	reference *models.NormalMixture // see [ReferenceMixture]; nil for none
 }
 
 // Names of the tensors in a checkpoint's facts, in addition to those of the constants.
@@ -26,6 +29,9 @@ const (
 	factsStd   = "gaussian.std"
 	factsSites = "sites.logs"
 	factsAbout = "about" // JSON, as bytes
+	// factsReference precedes the names that a mixture has as a base, and factsDefensive.
+	factsReference = "reference."
+	factsDefensive = "defensive"
 )
 
 // Facts returns the facts of the model.
@@ -58,6 +64,14 @@ func (f *Facts) tensors() ([]checkpoint.Tensor, error) {
 	if q := f.Gaussian; q != nil {
 		add(factsMean, q.Mean)
 		add(factsStd, q.Std)
+	}
+	if q := f.reference; q != nil {
+		add(factsReference+baseWeights, q.Weights)
+		add(factsReference+baseMeans, slices.Concat(q.Means...))
+		add(factsReference+baseFactors, slices.Concat(q.Factors...))
+		add(factsReference+baseShares, q.Shares)
+		add(factsReference+baseWidths, q.Widths)
+		add(factsReference+factsDefensive, []float64{float64(q.Defensive)})
 	}
 	return out, nil
 }
@@ -115,7 +129,31 @@ func DecodeFacts(tensors []checkpoint.Tensor) (*Facts, error) {
 		return fail(err)
 	}
 	f.Gaussian = &q
+	if f.reference, err = decodeReference(rest, f.Data.Dim); err != nil {
+		return fail(fmt.Errorf("reference: %w", err))
+	}
 	return f, nil
+}
+
+// decodeReference returns the mixture among the tensors of facts that is the reference; nil if there is none.
+func decodeReference(tensors []checkpoint.Tensor, dim int) (*models.NormalMixture, error) {
+	lists := map[string][]float64{}
+	for _, t := range tensors {
+		name, ofReference := strings.CutPrefix(t.Name, factsReference)
+		if values, ok := t.Data.([]float64); ok && ofReference {
+			lists[name] = values
+		}
+	}
+	q, err := takeMixture(lists, nil, dim)
+	if q == nil {
+		return nil, err
+	}
+	defensive := lists[factsDefensive]
+	if len(defensive) != 1 || !(defensive[0] >= 1) {
+		return nil, fmt.Errorf("%s: %v, want one number of at least 1", factsDefensive, defensive)
+	}
+	q.Defensive = int(defensive[0])
+	return q, q.Validate()
 }
 
 // under converts the Gaussian of the data to another scaling.

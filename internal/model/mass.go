@@ -15,14 +15,21 @@ func (m *Model) setMass(spec *engine.Spec) (err error) {
 	if !spec.Sampler.Mass.FollowsData() {
 		return nil
 	}
+	takesMass := isMALAOrHMC(spec.Sampler)
+	if takesMass && spec.Reference != nil && ReferenceMixture(m) != nil && !m.ownKernel {
+		return nil // The chains take the covariance of its components.
+	}
 	spec.Sampler.Mass = nil
 	inDataUnits := (m.Kind() == Plain || m.Kind() == Conditional) && spec.ContextReference == nil
-	if kind := spec.Sampler.Kind; inDataUnits && (kind == "mala" || kind == "hmc") {
+	if inDataUnits && takesMass {
 		spec.Sampler.Mass, err = m.dataMass()
 	}
 	spec.Sampler = spec.Sampler.WithDefaults()
 	return err
 }
+
+// isMALAOrHMC reports whether a sampler is one of the two that take a mass and independence proposals.
+func isMALAOrHMC(s samplers.Config) bool { return s.Kind == "mala" || s.Kind == "hmc" }
 
 // dataMass returns the mass for the training rows with their noise, see [massFor].
 func (m *Model) dataMass() (samplers.Mass, error) {

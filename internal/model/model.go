@@ -72,6 +72,9 @@ type Model struct {
 	adopted  string                               // the constants that a warm start has kept, in words; "" for none
 	sampled  bool                                 // Data are samples, see WithSampledRows
 
+	reference *models.NormalMixture // see [ReferenceMixture]
+	ownKernel bool                  // the caller brings the kernel, which moves in the units of the states
+
 	reordered  bool   // see [IsReordered]
 	shardsNote string // see [ShardsNote]
 

@@ -52,7 +52,7 @@ func (m *Model) With(sets []string) (*Model, error) {
 // initialAdaptation returns the adaptation that new chains begin with. Step sizes and scales of the training do not fit another sampler.
 func (m *Model) initialAdaptation(w Snapshot) engine.Adapted {
 	if m.trainedWith != nil {
-		if m.trainedWith.Tempering.Rungs != m.Config.Tempering.Rungs {
+		if was := m.trainedWith.Tempering; was.Rungs != m.Config.Tempering.Rungs || was.Reference != m.Config.Tempering.Reference {
 			return engine.Adapted{}
 		}
 		now, was := m.Config.Sampler, m.trainedWith.Sampler

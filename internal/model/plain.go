@@ -93,7 +93,10 @@ func (m plainRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 	}
 	chains.Spec.Domain = m.domain
 	m.setBase(&chains.Spec, q, stored)
-	return m.setFlatBase(&chains.Spec, stored)
+	if err := m.setFlatBase(&chains.Spec, stored); err != nil {
+		return err
+	}
+	return m.setReference(&chains.Spec)
 }
 
 // setFlatBase fits the wall of model.base: flat, or takes that of a trained model.
@@ -161,6 +164,7 @@ func (m plainRecipe) writeBatch(step, from, to int, x []float32, labels []int32)
 func (m plainRecipe) storeStatistics(f *Facts) error {
 	q, err := m.gaussian(1)
 	f.Gaussian = &q
+	f.reference = m.reference
 	return err
 }
 
@@ -170,6 +174,7 @@ func (m plainRecipe) encoded() *Model { return m.withTestRowsInSubspace() }
 
 func (m plainRecipe) describe(to *ask.Model, _ engine.SamplerConfig) {
 	to.Spread, to.Domain = &m.Gaussian, m.domain
+	to.Reference = ReferenceMixture(m.Model)
 }
 
 // scalingOnly is the encoding whose states are the rows themselves.

@@ -46,7 +46,10 @@ func (m plainRecipe) restrict(context.Context, *backend.Backend, Snapshot, *Samp
 	return nil
 }
 
-func (m plainRecipe) addLadder(cfg *engine.SamplerConfig) { cfg.Spec.Reference = new(m.Gaussian) }
+func (m plainRecipe) addLadder(cfg *engine.SamplerConfig) {
+	cfg.Spec.Reference = new(m.Gaussian)
+	m.proposeFromReference(&cfg.Spec)
+}
 
 func (m plainRecipe) startingStates(rows *datasets.Dataset) *datasets.Dataset { return rows }
 

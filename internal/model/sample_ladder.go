@@ -56,6 +56,7 @@ func (m *Model) ladderConfig(w Snapshot, seed uint64, exact bool) (engine.Sample
 		cfg.Spec.Sampler.Test = new(true)
 	case exact && !s.Adjusted():
 		cfg.Spec.Sampler = ExactSampler(s)
+		m.proposeFromReference(&cfg.Spec)
 		cfg.Start.Factors = nil
 	}
 	return cfg, nil
@@ -122,6 +123,9 @@ func (m *Model) sampleLadder(ctx context.Context, b *backend.Backend, w Snapshot
 		return nil, err
 	}
 	temper := sampling.TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan, Tune: m.tunesRungs()}
+	if ReferenceMixture(m) != nil && cfg.Tempering.Ladder == "adaptive" && cfg.Spec.Rungs < maxRungsFromMixture {
+		temper = sampling.AllowMoreRungs(temper, maxRungsFromMixture)
+	}
 	if c := o.continued; c != nil && c.Ladders.Continue(ctx, cfg, w.Theta) {
 		temper.Gap, temper.Scans, temper.Beyond = c.Gap, c.Scans, c.Beyond
 		temper = sampling.Continued(temper, c.Ladders, c.Inherits)

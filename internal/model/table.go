@@ -75,6 +75,7 @@ func (m tableRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 	}
 	m.setBase(&chains.Spec, m.Mixture.Moments(), stored)
 	chains.Spec.Mixture = m.Mixture
+	m.proposeFromReference(&chains.Spec)
 	if m.transform != nil {
 		m.readStates(chains)
 	}
@@ -144,6 +145,9 @@ func (m tableRecipe) startingStates(rows *datasets.Dataset) *datasets.Dataset {
 // fits left them out: on rows that the mixture has seen, a network gains by overfitting further.
 func (m tableRecipe) fitMixture() (err error) {
 	section, d := m.Config.Model, m.Data
+	if m.hasPlainMixture() && section.Components == nil {
+		return m.fitPlainMixture()
+	}
 	if section.Components == nil || *section.Components == 0 {
 		if m.Mixture, err = m.earlierMixture(); err != nil {
 			return fault.Keyf("model.base", "mixture: %w", err)
@@ -151,6 +155,7 @@ func (m tableRecipe) fitMixture() (err error) {
 		return nil
 	}
 	o := tablefit.Options{Seed: m.Config.Seed, Components: *section.Components, Transform: section.Transform == "auto", Discrete: section.Categories == "discrete"}
+	o.Plain = m.hasPlainMixture()
 	o.Repeated = m.Config.Data.Repeats != ""
 	o.Refined = o.Transform && len(section.Rules) > 0
 	sets := []*datasets.Dataset{d}
@@ -190,6 +195,22 @@ func (m tableRecipe) fitMixture() (err error) {
 	return nil
 }
 
+// fitPlainMixture sets Mixture for a network without the key model.components, whose size then limits them.
+func (m tableRecipe) fitPlainMixture() error {
+	q, err := m.gaussian(1)
+	if err != nil {
+		return fault.Keyf("data", "%w", err)
+	}
+	network, err := m.Config.Model.BuildFitted(m.Config.ReadFile, m.Data.Dim, m.Classes, models.Fit{Gaussian: &q})
+	if err != nil {
+		return fault.Keyf("model", "%w", err)
+	}
+	if m.Mixture, err = m.searchMixture(m.Data, models.NumParams(network)); err != nil {
+		return fault.Keyf("model.base", "mixture: %w", err)
+	}
+	return nil
+}
+
 // fittedRows are the rows to which a mixture is fitted. They all count equally.
 type fittedRows struct {
 	values []float64 // [n·dim]
@@ -198,7 +219,7 @@ type fittedRows struct {
 	blocks *dependence.Blocks
 }
 
-// selectFittedRows returns the rows of some sets, or evenly spaced ones of more than limit. Weighted rows are resampled.
+// selectFittedRows returns the rows of some sets, or a sample if there are more than limit. Weighted rows are resampled.
 func (m *Model) selectFittedRows(sets []*datasets.Dataset, limit int) (out fittedRows) {
 	const drawsPerESS = 2 // Further draws would mostly be copies, which weaken the priors of the fit.
 	all := 0
@@ -213,6 +234,8 @@ func (m *Model) selectFittedRows(sets []*datasets.Dataset, limit int) (out fitte
 		indices := fitrows.Evenly(d.N(), n, nil)
 		if ess := fitrows.ESS(d.Weights); ess > 0 {
 			indices = subset.Random(d.N(), d.Weights, min(n, int(drawsPerESS*ess)), m.Config.Seed)
+		} else if m.hasPlainMixture() { // An even step could miss one of several interleaved modes.
+			indices = subset.Random(d.N(), nil, n, m.Config.Seed)
 		}
 		blocks = append(blocks, subset.BlocksOf(d, indices))
 		read := subset.Augmented(d)
@@ -224,7 +247,7 @@ func (m *Model) selectFittedRows(sets []*datasets.Dataset, limit int) (out fitte
 			} else if hasGaps {
 				out.gaps = append(out.gaps, nil)
 			}
-			if m.Data.Weights != nil {
+			if sets[0].Weights != nil {
 				out.copies = append(out.copies, k > 0 && i == indices[k-1])
 			}
 		}

@@ -85,7 +85,7 @@ func ModelFor(m *model.Model, path string) (*model.Model, error) {
 	if fit == nil {
 		return m, err
 	}
-	return model.BuildFrom(m.Config, model.Own{}, fit, true)
+	return model.WithFit(m, fit)
 }
 
 // Load continues from a file of Save, which chains with the same settings have written. After an error the chains are as they were.

@@ -69,6 +69,8 @@ func (o TemperOptions) resized(r *tempering.Round, rungs int) int {
 	}
 	want := r.SuggestedRungs
 	switch fewerLevels := r.Path == tempering.PathNoise && want < rungs; {
+	case o.onlyGrows:
+		want = max(rungs, min(want, o.maxRungs))
 	case o.maxRungs > 0:
 		want = min(ampleRungs(r.Barrier), o.maxRungs)
 	case fewerLevels && o.endsEarly():
@@ -136,6 +138,14 @@ func (o TemperOptions) withPruning(cfg engine.SamplerConfig) TemperOptions {
 	if o.endsEarly() && !o.Tune && cfg.Tempering.Ladder == "adaptive" {
 		o.Tune, o.maxRungs = true, cfg.Spec.Rungs
 	}
+	return o
+}
+
+// AllowMoreRungs returns options with which a ladder gains the rungs that its barrier needs, up to a limit, and loses none.
+func AllowMoreRungs(o TemperOptions, limit int) TemperOptions {
+	o.Tune = true
+	o.onlyGrows = true
+	o.maxRungs = limit
 	return o
 }
 

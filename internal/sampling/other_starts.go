@@ -170,7 +170,7 @@ func (t *temperer) startingPoints(ctx context.Context, target []float32, z *temp
 			return farAndNear(rows, target, s.Dim(), cfg.Spec.Chains/2, cfg.Spec.Seed), tempering.FromData, nil
 		}
 	}
-	if cfg.Spec.Space.Discrete() || cfg.Spec.Mixture != nil || cfg.Tempering.Path == tempering.PathNoise {
+	if cfg.Spec.Space.Discrete() || cfg.Spec.Mixture != nil && cfg.Spec.Mixture.Defensive == 0 || cfg.Tempering.Path == tempering.PathNoise {
 		return nil, "", nil
 	}
 	minima, err := searchMinima(ctx, t.backend, cfg.Spec, t.theta, target, z)

@@ -39,10 +39,11 @@ type TemperOptions struct {
 	slices        bool                            // mix in slice steps where they help, see SampleOptions.AddSlices
 	starts        *dispersedStarts                // other starting points, to check whether the result depends on them; nil: no check
 
-	streamed func(x []float32) error    // see Streamed
-	thinned  bool                       // see Thinned
-	ends     func(engine.Standing) bool // see EndedBy; may be nil
-	maxRungs int                        // that Tune may choose for a ladder that is only pruned, see withPruning; else 0
+	streamed  func(x []float32) error    // see Streamed
+	thinned   bool                       // see Thinned
+	ends      func(engine.Standing) bool // see EndedBy; may be nil
+	maxRungs  int                        // that Tune may choose under withPruning and [AllowMoreRungs]; else 0
+	onlyGrows bool                       // see [AllowMoreRungs]
 
 	keepsLadders bool     // see [KeepingLadders]
 	continued    *Ladders // see [Continued], also for inherits; nil for new ladders

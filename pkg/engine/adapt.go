@@ -186,7 +186,8 @@ func (t *Trainer) stepSizesBy(earlier bool, eps float64) []float64 {
 	if sp.Reference != nil {
 		std = t.adapting.reference.Std
 	}
-	if sp.Mixture != nil || sp.contextMixture() != nil { // in its coordinates
+	inMixtureUnits := sp.Mixture != nil && (sp.Mixture.Defensive == 0 || sp.Sampler.Mass.FollowsData())
+	if inMixtureUnits || sp.contextMixture() != nil {
 		std = slices.Repeat([]float64{1}, sp.dim())
 	}
 	if !earlier {

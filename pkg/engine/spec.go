@@ -38,7 +38,8 @@ type Spec struct {
 	// Domain has the real states; nil for all of space. Base and Reference are constant along its closed intervals.
 	Domain *domain.Domain
 	// Mixture replaces Base and Reference, which then have its moments, if they are set. Chains then move in coordinates in which its
-	// components are nearly spherical.
+	// components are nearly spherical. One with defensive components replaces only Reference, and sets the coordinates only under
+	// [samplers.DataMass].
 	Mixture *models.NormalMixture
 
 	// Context is the number of values in the context of a ladder if Network is a [models.Contextual] one; else 0. ContextBase and
@@ -239,7 +240,7 @@ func (s Spec) base() models.Density {
 		return s.Flat
 	case s.SiteBase != nil:
 		return s.SiteBase
-	case s.Base != nil && s.Mixture != nil:
+	case s.Base != nil && s.Mixture != nil && s.Mixture.Defensive == 0:
 		return s.Mixture
 	case s.Base != nil && s.ContextBase != nil:
 		return s.ContextBase

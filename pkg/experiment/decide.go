@@ -28,6 +28,8 @@ type facts struct {
 	ownImages  bool          // the contexts of its rows have several axes
 	ownScales  bool          // the columns of its rows need a mass
 
+	ownLoop, keepsGaussian bool // see [Config.ForOwnLoop]
+
 	chainSplit, rowSplit int  // the parts into which replicas divide the chains, or else the rows; 0 if they do not
 	wholeBatch           bool // the loss must see all rows in one shard
 	groups               chosenGroups
@@ -59,7 +61,7 @@ func (r recipe) layers() (first, later []layer) {
 	later = []layer{{"default on a mixture", (*Config).fillMixture}, {"default of early stopping", (*Config).fillFewRows}}
 	switch r {
 	case plainRecipe:
-		first = []layer{{"default of own networks", (*Config).fillOwnNetwork}}
+		first = []layer{{"default of own networks", (*Config).fillOwnNetwork}, {"default of plain energies", (*Config).fillReference}}
 		later = append(later, layer{"default of own networks", (*Config).fillLearning})
 	case tableRecipe:
 		first = []layer{{"default of tables", (*Config).fillCorrection}}

@@ -90,7 +90,7 @@ func (c *Config) fillStructure() {
 
 func (c *Config) fillLadder() {
 	t := &c.Tempering
-	fill(c, "tempering.rungs", &t.Rungs, pick(len(t.Betas) > 0, len(t.Betas), pick(c.Loss.Negatives() == losses.NegativesTempered, 6, 1)))
+	fill(c, "tempering.rungs", &t.Rungs, pick(len(t.Betas) > 0, len(t.Betas), pick(c.Loss.Negatives() == losses.NegativesTempered, usualRungs, 1)))
 	// Only with contrastive divergence does a chain start at every row of the batch.
 	fill(c, "tempering.chains", &t.Chains, pick(c.Train.Batch == AllRows && !c.startsAtData(), usualBatch, c.Train.Batch))
 	if c.discrete() {

@@ -72,7 +72,7 @@ func docs() map[string]keyDoc {
 		"tempering.no_swaps":        {text: "path noise: train with persistent chains that never swap, as a control; samples and log Z still use swaps"},
 		"tempering.freeze_at":       {text: "share of rejected swaps between the model and the last earlier one from which the model becomes a rung too; 0.5 under path: trajectory, and not read under the others", above: 0, below: 1},
 		"tempering.beta_min":        {text: "β of the hottest rung on the power path, in (0, 1)", above: 0, below: 1},
-		"tempering.reference":       {text: "gaussian: fitted to the data once; variational: fitted to the target rung again and again, after longer and longer times; mixture: a mixture density network of y given data.context, the default there unless the contexts are images", oneOf: tempering.References},
+		"tempering.reference":       {text: "gaussian: fitted to the data once; variational: fitted to the target rung again and again, after longer and longer times; mixture: a Gaussian mixture that is fitted to the rows, the default for a plain energy of real numbers from a file or with your own network, except on images, on a domain and with hard cores; with data.context a mixture density network of y, the default there unless the contexts are images", oneOf: tempering.References},
 		"tempering.schedule":        {text: "pairs that swap in a scan: deo, even and odd ones in turn; seo, even or odd ones at random; windowed, the same ones for several scans, with at most one swap per pair", oneOf: tempering.Schedules},
 		"tempering.window":          {text: "windowed: number of scans with the same pairs; 0 chooses it from the rejection rates", min: 0},
 		"tempering.exchange":        {text: "what an accepted swap moves: states between rows, or β and step sizes", oneOf: tempering.Exchanges},
@@ -81,7 +81,7 @@ func docs() map[string]keyDoc {
 		"tempering.gradient_on":     {text: "shards that compute the gradient of a step: cold, only the one that makes the optimizer steps; all, each for a part of the batch and of the negatives", follows: "tempering.placement and tempering.split", oneOf: tempering.Learners},
 		"tempering.virtual_swaps":   {text: "use both states of a pair as negatives, weighted by the probability of their swap: the same mean with less variance"},
 		"tempering.adapt_every":     {text: "training steps between two changes of the ladder and the step sizes", min: 1},
-		"tempering.reference_scale": {text: "width of the Gaussian reference, in standard deviations of the training data", above: 0},
+		"tempering.reference_scale": {text: "width of the Gaussian base and reference, or of the first defensive component of a mixture, in standard deviations of the training data", above: 0},
 
 		"buffer":        {text: "the replay buffer: columns of chain states that are kept from step to step"},
 		"buffer.size":   {text: "number of columns, at least tempering.chains and a multiple of tempering.split, since each shard has an equal part; with data.context, the largest number of rows that keep a ladder at a time", follows: "tempering.chains, loss.compat and data.context", min: 1},

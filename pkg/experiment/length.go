@@ -36,6 +36,7 @@ func (c *Config) Complete(nTrain int) {
 		c.Resolve()
 	}
 	c.keepChangedSteps()
+	c.dropStaleReference()
 	c.stretch(max(1, c.TotalSteps(nTrain)))
 	if nTrain > 0 {
 		c.countRows(nTrain)

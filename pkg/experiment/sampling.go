@@ -33,15 +33,16 @@ const (
 )
 
 // ForSampling returns the experiment of a trained model with overrides, "sampler.steps=60", of the keys that only say how it is sampled and
-// evaluated: those of sampler and evaluate, tempering.chains, the starts of chains in buffer, and tempering.rungs for a model that was
-// trained without a ladder. A descent replaces the whole sampler of a model with chains, a ladder or a domain. The result is not for
-// training.
+// evaluated: those of sampler and evaluate, tempering.chains, the starts of chains in buffer, tempering.reference of a plain energy, and
+// tempering.rungs for a model that was trained without a ladder. A descent replaces the whole sampler of a model with chains, a
+// ladder or a domain. The result is not for training.
 func (c *Config) ForSampling(sets []string) (*Config, error) {
 	if c.trainsWithoutDescents() && choosesDescent(sets) {
 		return c.forDescent(sets)
 	}
 	var others []string
 	chains, rungs := 0, 0 // unless they are set
+	reference := ""
 	for _, set := range sets {
 		key, value, _ := strings.Cut(set, "=")
 		key = strings.TrimSpace(key)
@@ -55,6 +56,8 @@ func (c *Config) ForSampling(sets []string) (*Config, error) {
 			if s := c.Sampler; c.Model.IsField() || s.IsFlow() || s.Settles() {
 				return nil, fmt.Errorf("tempering.chains: sampler.kind: %s makes each sample by a separate run: leave it out", s.Kind)
 			}
+		case key == "tempering.reference" && c.hasFreeReference():
+			reference = strings.Trim(value, ` "'`)
 		case key == "tempering.rungs" && c.Tempering.Rungs == 1 && !c.Model.IsField() && !c.Sampler.IsFlow() && !c.Sampler.Settles():
 			var err error
 			if rungs, err = strconv.Atoi(strings.TrimSpace(value)); err != nil || rungs < 1 || rungs > maxAddedRungs {
@@ -66,7 +69,11 @@ func (c *Config) ForSampling(sets []string) (*Config, error) {
 			return nil, fault.Flagf("--set "+set, "%s belongs to the training, want a key of sampler or evaluate, tempering.chains, or buffer.init, range or point", key)
 		}
 	}
-	text, err := Marshal(c)
+	trained := *c
+	if c.hasMixtureReference() { // The overrides need not suit it.
+		trained.Tempering.Reference = gaussianReference
+	}
+	text, err := Marshal(&trained)
 	if err != nil {
 		return nil, err
 	}
@@ -75,6 +82,9 @@ func (c *Config) ForSampling(sets []string) (*Config, error) {
 		return nil, err
 	}
 	changed.Files = c.Files
+	if err := changed.setSamplingReference(c, reference); err != nil {
+		return nil, err
+	}
 	if t := &changed.Tempering; rungs > 1 {
 		t.Rungs, t.Betas, t.Path, t.Ladder = rungs, nil, "linear", "adaptive"
 		chains = cmp.Or(chains, min(t.Chains, maxAddedLadders))

@@ -26,7 +26,7 @@ func (c *Config) mixtureFault() string {
 		return "loss.kind: " + c.Loss.Kind + ", want " + temperedCD
 	case !c.Tempering.Fresh():
 		return "tempering without a reference, want rungs of at least 2 and path: linear"
-	case c.Tempering.Reference != "" && c.Tempering.Reference != usual.Reference:
+	case c.Tempering.Reference != "" && c.Tempering.Reference != usual.Reference && c.Tempering.Reference != mixtureReference:
 		return "tempering.reference: " + c.Tempering.Reference + ", want gaussian: the mixture takes its place"
 	case c.Tempering.ReferenceScale != 0 && c.Tempering.ReferenceScale != usual.ReferenceScale:
 		return fmt.Sprintf("tempering.reference_scale: %g, leave it out: the mixture has its own widths", c.Tempering.ReferenceScale)
@@ -77,6 +77,8 @@ func (c *Config) fillCorrection() {
 	fill(c, "model.transform", &m.Transform, pick(c.Data.IsTable() && c.Loss.DataNoise == 0 && value(m.Components) != 0, "auto", "none"))
 	if m.Transform == "auto" {
 		fill(c, "model.rules", &m.Rules, []string{"auto"})
+	} else if !c.Data.IsTable() && c.Data.Path != "" && c.referenceFault() == "" {
+		fill(c, "tempering.reference", &t.Reference, mixtureReference)
 	}
 	if m.Transform == "auto" && len(m.Rules) > 0 {
 		fill(c, "model.trees", &m.Trees, new(byTable))

@@ -48,6 +48,10 @@ func (c *Config) Validate() error {
 		c.CompleteTable(1, 1)
 		c.CompleteStates(states.Space{}, 1)
 	}
+	if c.hasStaleReference() {
+		c = c.Clone()
+		c.dropStaleReference()
+	}
 	if err := c.noiseClash(); err != nil {
 		if c.Model.TakesNoise() { // keys of another network must be known, so that an override can leave them out
 			return errors.Join(append(under("model", c.Model.Validate()), err)...)

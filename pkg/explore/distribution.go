@@ -48,7 +48,10 @@ func (s Spec) draw(source *samplers.Source, rows int, reference models.Density) 
 
 // round returns the functions to the coordinates in which chains move, and back. With a mixture its components are nearly spherical in
 // these coordinates, so that one step length suits all directions. Nil means the coordinates of the states.
-func round(base, reference models.Density) (to, from func(x *Node) *Node) {
+func (s Spec) round(base, reference models.Density) (to, from func(x *Node) *Node) {
+	if q, ok := s.Reference.(*models.NormalMixture); ok && q.Defensive > 0 && !s.Sampler.Mass.FollowsData() {
+		return nil, nil // The user's step sizes and masses are in the units of the states.
+	}
 	for _, q := range []models.Density{reference, base} {
 		switch q := q.(type) {
 		case *models.NormalMixtureNodes:

@@ -39,7 +39,7 @@ func (c *Chains) path(n programs.Nodes, weights []*Node) samplers.Path {
 // converts back.
 func (c *Chains) target(n programs.Nodes, weights []*Node, beta *Node) (t samplers.Target, to, from func(x *Node) *Node) {
 	t = samplers.Target{Path: c.path(n, weights), Beta: beta}
-	if to, from = round(c.base.In(n), c.reference.In(n)); to == nil {
+	if to, from = c.spec.round(c.base.In(n), c.reference.In(n)); to == nil {
 		same := func(x *Node) *Node { return x }
 		return t, same, same
 	}

@@ -9,6 +9,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 	"github.com/kelvin-ebm/kelvin/internal/compute/scales"
 	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -27,6 +28,10 @@ type NormalMixture struct {
 	Factors [][]float64
 	Shares  []float64 // p, [J], of sum 1
 	Widths  []float64 // s, [J]
+
+	// Defensive is the number of first components that were not fitted, and only make the mixture wider. A mixture with some is the
+	// reference of a ladder, and never the base of its energy.
+	Defensive int
 
 	// Discrete has the probabilities of a table's discrete columns in each component; nil for none. Means and Factors then describe only
 	// the real coordinates of a state. Kelvin's fit sets it, and its type is not part of the API.
@@ -63,6 +68,9 @@ func (q *NormalMixture) Validate() error {
 				f.add(key, "element %d is %g, want a positive number", i, v)
 			}
 		}
+	}
+	if q.Defensive < 0 || q.Defensive > 0 && q.Defensive >= len(q.Means) {
+		f.add("defensive", "%d, want 0 to %d, fewer than there are means", q.Defensive, len(q.Means)-1)
 	}
 	positive("weights", q.Weights)
 	positive("shares", q.Shares)
@@ -291,6 +299,17 @@ func (q *NormalMixture) shape(whole bool) (a, inverse []float64) {
 	return a, inverseOf(a, dim)
 }
 
+// withoutDefensive returns the mixture of the fitted components.
+func (q *NormalMixture) withoutDefensive() *NormalMixture {
+	n := q.Defensive
+	if n == 0 {
+		return q
+	}
+	weights := slices.Clone(q.Weights[n:])
+	floats.Scale(1/floats.Sum(weights), weights)
+	return &NormalMixture{Weights: weights, Means: q.Means[n:], Factors: q.Factors[n:], Shares: q.Shares, Widths: q.Widths}
+}
+
 // inverseOf returns the inverse of a lower triangular matrix [dim·dim].
 func inverseOf(lower []float64, dim int) []float64 {
 	out := make([]float64, dim*dim)
@@ -312,6 +331,7 @@ func inverseOf(lower []float64, dim int) []float64 {
 // Kind returns a mixture with the same number of components and widths, without their values, see [Packed].
 func (q *NormalMixture) Kind() Density {
 	k := &NormalMixture{Weights: make([]float64, len(q.Weights)), Shares: make([]float64, len(q.Shares)), Widths: make([]float64, len(q.Widths))}
+	k.Defensive = q.Defensive
 	k.Discrete = q.Discrete // constants of the graph
 	k.Scales = q.Scales     // only its size is read
 	for i := range q.Means {
@@ -335,7 +355,7 @@ func (q *NormalMixture) Packed() []float32 {
 		return q.normals().Packed()
 	}
 	dim, centre := q.Dim(), q.Moments().Mean
-	a, inverse := q.shape(false)
+	a, inverse := q.withoutDefensive().shape(false)
 	var means, offsets, logs []float64
 	square := len(q.Factors[0])
 	whiten, colour := make([]float64, len(q.Means)*square), make([]float64, len(q.Means)*square)
@@ -460,7 +480,9 @@ func (l *NormalMixtureNodes) logNormals(x, logs *Node) *Node {
 	z := Sub(l.each(Sub(x, l.centre), l.whiten, l.components), l.offsets)
 	square := ReduceSum(Reshape(Square(z), batch, l.components, l.dim), -1) // [batch, K]
 	terms := Sub(logs, Div(ExpandAxes(square, -1), MulScalar(Square(l.widths), 2)))
-	return logSumExp(Reshape(terms, batch, -1))
+	terms = Reshape(terms, batch, -1)
+	top := StopGradient(ReduceMax(terms, -1))
+	return Add(top, Log(ReduceSum(derivatives.ExpBelow(terms, ExpandAxes(top, -1)), -1)))
 }
 
 // FromNormal turns standard normals z [batch, dim] into draws, with uniform numbers u [batch, [NormalMixture.Uniforms]].

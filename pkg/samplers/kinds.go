@@ -97,7 +97,7 @@ func builtIn() []Kind {
 			fmt.Sprint(usual))
 	}
 	sweeps := follows("slices", "sweeps of slice steps between the others, after about every ten gradients: for distributions whose scales differ from place to place", "0")
-	independent := follows("independent", "independence Metropolis steps, whose proposals are draws of the ladder's reference, before about every ten gradients: for a model near its reference", "2 for an MLP with base: mixture, else 0")
+	independent := follows("independent", "independence Metropolis steps, whose proposals are draws of the ladder's reference, before about every ten gradients: for a model near its reference. A plain energy with tempering.reference: mixture makes at least 1", "2 for an MLP with base: mixture, else 0")
 	repulsion := follows("repulsion", "strength s with which the samples of `sample` push each other apart, by −½ s/σ² Σⱼ ‖xᵢ − xⱼ‖² in the energy of each; below 0 they attract each other. Training and evaluation leave it out", "0")
 	width := follows("sigma_w", "σ of the repulsion, positive", "1")
 	leapfrogs := []KindParam{steps(5), size("ε, length of a leapfrog step", 0.1), option("leapfrog_steps", "leapfrog steps L a proposal", 10)}

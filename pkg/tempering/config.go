@@ -35,8 +35,8 @@ type Config struct {
 	// NoSwaps trains on the path noise with persistent chains that never swap: the control for what swaps contribute.
 	NoSwaps bool `yaml:"no_swaps,omitempty"`
 
-	// Reference of the linear path: gaussian, fitted to the data once, or variational, refitted to the target rung; for a conditional
-	// model also mixture, a mixture density network.
+	// Reference of the linear path: gaussian or mixture, fitted to the data once, or variational, refitted to the target rung. The mixture
+	// of a conditional model is a mixture density network.
 	Reference string `yaml:"reference"`
 	// ReferenceScale is the width of the Gaussian reference in standard deviations of the training data.
 	ReferenceScale float64 `yaml:"reference_scale"`

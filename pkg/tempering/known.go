@@ -148,6 +148,10 @@ func (r *Round) otherStarts() []diagnosis {
 	if r.Path == PathNoise {
 		cure = "train with more train.steps, or a larger tempering.sigma_min"
 	}
+	if e.Places == FromWall {
+		return []diagnosis{{"bad", fmt.Sprintf("the ladder misses a part of the distribution: about %s of it is far from all rows, and %s of the samples are",
+			percent(e.Expected), percent(e.Found)), "train the model again"}}
+	}
 	if !e.Apart {
 		return []diagnosis{{"bad", fmt.Sprintf("the ladder misses a part of the distribution: about %s of it should be at another minimum of the energy, and %s of the samples are",
 			percent(e.Expected), percent(e.Found)), cure}}
@@ -197,5 +201,6 @@ func (r *Round) bothPaths() []diagnosis {
 const (
 	FromData      = "rows of the data"
 	FromAlignment = "sequences of the alignment"
+	FromWall      = "the wall around the rows"
 	FromSearch    = "other minima of the energy"
 )

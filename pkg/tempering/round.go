@@ -131,7 +131,7 @@ func (s *Search) String() string {
 	return found
 }
 
-// MixtureReference is the name of a reference that is a mixture of normal distributions, fitted to the chains.
+// MixtureReference is the name of a reference that is a mixture of normal distributions, fitted to the rows or to the chains.
 const MixtureReference = "mixture"
 
 // Sampler names the explorer, with the slice steps between its own.

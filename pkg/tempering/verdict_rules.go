@@ -198,7 +198,7 @@ func (r *Round) smootherPath() string {
 		return r.moreSteps()
 	case r.Path == "power":
 		return "use " + r.set("tempering.path", "linear") + " and " + r.set("tempering.reference", "variational")
-	case r.Reference == "variational", r.Reference == "sites", r.Path == PathNoise:
+	case r.Reference == "variational", r.Reference == MixtureReference, r.Reference == "sites", r.Path == PathNoise:
 		return "use " + adaptive + " and more rungs"
 	case r.Reference == "uniform":
 		return "use a " + r.key("tempering.reference") + " with the frequencies of the distribution, sites for those of data, else variational, and " + adaptive

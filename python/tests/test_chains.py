@@ -218,6 +218,13 @@ def test_a_state_of_an_earlier_version_brings_its_gaussian():
         np.testing.assert_array_equal(steps(second, range(5, 25)), steps(first, range(5, 25)))
 
 
+def test_flat_chains_start_from_a_mixture_unless_their_saved_state_had_a_gaussian():
+    with chains_of(base="flat", tempering={**SMALL, "reference": "gaussian"}) as first, chains_of(base="flat") as second:
+        assert not np.array_equal(steps(second, range(5)), steps(first, range(5)))
+        second.load_state_dict(first.state_dict())
+        np.testing.assert_array_equal(steps(second, range(5, 15)), steps(first, range(5, 15)))
+
+
 def test_a_call_without_a_base_keeps_the_gaussian_and_names_both_choices():
     with pytest.warns(kelvin.KelvinWarning, match='base="flat".*base="gaussian"') as heard:
         unnamed = chains_of(base=None)

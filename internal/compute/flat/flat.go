@@ -77,6 +77,24 @@ func (b Base) CountBeyond(states []float64) (n int) {
 	return n
 }
 
+// Cover returns Gaussians whose draws fill the space between the rows and the wall: those of the first lie at the wall, and each further one
+// has half the width. A nil base has none.
+func (b Base) Cover() (gaussians []models.Gaussian) {
+	const narrowest = 1.5 // in standard deviations of the rows, whose own Gaussian covers the rest
+	if b == nil {
+		return nil
+	}
+	dim := len(b) / 2
+	for width := b.Radius() / math.Sqrt(float64(dim)); gaussians == nil || width > narrowest; width /= 2 {
+		std := slices.Clone(b[dim : 2*dim])
+		for j := range std {
+			std[j] *= width
+		}
+		gaussians = append(gaussians, models.Gaussian{Mean: b[:dim], Std: std})
+	}
+	return gaussians
+}
+
 // Validate returns an error unless the numbers are those of a base in dim dimensions.
 func (b Base) Validate(dim int) error {
 	if len(b) != 2*dim+1 {

@@ -8,6 +8,7 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -124,14 +125,7 @@ func silu(x *Node) *Node {
 // logSumExpOfRows reduces v [n, K] to [n].
 func logSumExpOfRows(v *Node) *Node {
 	top := StopGradient(ReduceMax(v, -1))
-	return Add(Log(ReduceSum(expBelow(v, ExpandAxes(top, -1)), -1)), top)
-}
-
-// expBelow returns exp(v − top) for terms of a sum whose largest is top. Terms that float32 cannot add to 1 are raised and get no gradient,
-// since their products would be denormal numbers, which make a step several times as slow on a CPU.
-func expBelow(v, top *Node) *Node {
-	const negligible = 30 // nats
-	return Exp(MaxScalar(Sub(v, top), -negligible))
+	return Add(Log(ReduceSum(derivatives.ExpBelow(v, ExpandAxes(top, -1)), -1)), top)
 }
 
 // LogDensity builds log q(y | x), normalised: y [n, D] → [n].
@@ -147,7 +141,7 @@ func (q *Nodes) LogDensity(y *Node) *Node {
 	narrow := Sub(models.Tile(heights, y), MulScalar(ReduceSum(Square(z), -1), 0.5))
 	wide := AddScalar(MulScalar(ReduceSum(Square(v), -1), -0.5/(wideStd*wideStd)), math.Log(q.shape.wideShare())-float64(d)*math.Log(wideStd))
 	top := StopGradient(Max(ReduceMax(narrow, -1), wide))
-	sum := Add(ReduceSum(expBelow(narrow, ExpandAxes(top, -1)), -1), expBelow(wide, top))
+	sum := Add(ReduceSum(derivatives.ExpBelow(narrow, ExpandAxes(top, -1)), -1), derivatives.ExpBelow(wide, top))
 	return Add(Add(Log(sum), top), AddScalar(ReduceAllSum(Log(q.scale)), -float64(d)*halfLog2Pi))
 }
 

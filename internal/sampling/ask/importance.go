@@ -18,8 +18,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// This file answers by importance sampling. The proposal is the mixture of the leading model given the known cells, or a wide Gaussian for
-// a few real gaps, or independent sites. Few discrete gaps are enumerated.
+// This file answers by importance sampling. The proposal is the leading model's base or reference mixture given the known cells, or a wide
+// Gaussian for a few real gaps, or independent sites. Few discrete gaps are enumerated.
 
 const (
 	maxGaussianGaps = 3       // real gaps of a row that a Gaussian may propose: in more dimensions it would miss narrow modes
@@ -58,13 +58,18 @@ type effort struct {
 func (p *Product) proposes(row []float64) bool {
 	gaps := floats.Count(math.IsNaN, row)
 	switch lead := p.lead(); {
-	case gaps == 0 || lead.Mixture != nil:
+	case gaps == 0 || lead.Mixture != nil || p.hasReference():
 		return true
 	case lead.discrete():
 		return gaps <= maxDrawnSites
 	default:
 		return gaps <= maxGaussianGaps && p.spread != nil && lead.Ladder == nil && lead.Domain.Constraints() == 0
 	}
+}
+
+// hasReference reports whether the reference of a model is near the product. Other factors may move its mass to where no row lies.
+func (p *Product) hasReference() bool {
+	return p.lead().Reference != nil && len(p.terms) == 1 && p.lead().weight == 1
 }
 
 // gaussian returns the proposal of a model without a mixture. Its tails are heavy, since conditionals may lie far from the mean.
@@ -80,6 +85,8 @@ func (p *Product) gaussian() *models.NormalMixture {
 func (p *Product) weigh(ctx context.Context, rows [][]float64, asked []int, e effort, done func(i int, w *weighted)) error {
 	if lead := p.lead(); lead.Mixture != nil && p.mixture == nil {
 		p.mixture = conditional.New(lead.Mixture)
+	} else if p.hasReference() && p.mixture == nil {
+		p.mixture = conditional.New(lead.Reference)
 	}
 	for n := e.first; len(asked) > 0; n = min(4*n, e.maxDraws) {
 		var again []int
@@ -203,12 +210,34 @@ func (p *Product) propose(row []float64, n int, e effort, stream *rng.Stream) *w
 	for j := 0; j < len(x) && lead.Labelled != nil; j++ {
 		w.remote = w.remote || box.Lo[j] == box.Hi[j] && math.Abs(box.Lo[j]-lead.Spread.Mean[j]) > farOut*lead.Spread.Std[j]
 	}
+	if p.hasReference() && n > 1 {
+		p.proposeFromReference(w, box, stream)
+		return w
+	}
 	q := p.gaussian()
 	conditional.New(q).Given(box).Draw(stream, w.states, w.logWeights)
 	for i := range w.logWeights {
 		w.logWeights[i] -= q.LogProb(w.states[i*len(x) : (i+1)*len(x)])
 	}
 	return w
+}
+
+// proposeFromReference fills w with draws of the gaps of a box without intervals. Half are from the wide Gaussian, since known cells can take
+// all weight from the defensive components of the reference. The weights are those of the mixture of both proposals.
+func (p *Product) proposeFromReference(w *weighted, box conditional.Box, stream *rng.Stream) {
+	n := len(w.logWeights)
+	dim := len(box.Lo)
+	half := n / 2
+	gaussian := p.gaussian()
+	p.mixture.Given(box).Draw(stream, w.states[:half*dim], w.logWeights[:half])
+	conditional.New(gaussian).Given(box).Draw(stream, w.states[half*dim:], w.logWeights[half:])
+	// The weights of each half are its density of the known cells.
+	ofReference := math.Log(float64(half)/float64(n)) - importance.LogMean(w.logWeights[:half])
+	ofGaussian := math.Log(float64(n-half)/float64(n)) - importance.LogMean(w.logWeights[half:])
+	for i := range w.logWeights {
+		state := w.states[i*dim:][:dim]
+		w.logWeights[i] = -floats.LogSumExp([]float64{ofReference + p.lead().Reference.LogProb(state), ofGaussian + gaussian.LogProb(state)})
+	}
 }
 
 // maxModeratedWidth returns the last argument of [conditional.Given.Moderate]. Earlier models keep their answers.

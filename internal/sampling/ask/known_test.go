@@ -213,12 +213,16 @@ func TestFillAgreesWithQuadrature(t *testing.T) {
 	modes, modesDensity := table(nil, modeWeights, modeMeans, 0.5, 0.1)
 	imported := twoModesImported()
 	imported.Spread = &models.Gaussian{Mean: []float64{0, 1.6}, Std: []float64{0.7, 3.7}}
+	plain := twoModesImported()
+	plain.Spread = imported.Spread
+	plain.Reference = &models.NormalMixture{Weights: []float64{1}, Means: modeMeans[:1], Factors: [][]float64{{0.5, 0.5}}, Shares: []float64{1}, Widths: []float64{1}}
 	rows := [][]float64{{-0.3, gap}, {gap, 4.2}, nil, {0.25, gap}, {0.1, 4}, {gap, gap}}
 	for name, tc := range map[string]struct {
 		m      *Model
 		p      density
 		ladder bool
-	}{"a table": {modes, modesDensity, false}, "a file": {twoModesImported(), twoModes, false}, "ladders": {imported, twoModes, true}} {
+	}{"a table": {modes, modesDensity, false}, "a file": {twoModesImported(), twoModes, false}, "ladders": {imported, twoModes, true},
+		"a reference that lacks a mode": {plain, twoModes, false}} {
 		t.Run(name, func(t *testing.T) {
 			p, o := product(t, of(tc.m, 1)), FillOptions{Draws: 400, Interval: 0.9, Scans: 2000, Seed: 2}
 			f, err := p.Fill(t.Context(), rows, o)

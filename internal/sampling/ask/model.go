@@ -56,6 +56,9 @@ type Model struct {
 	MixtureRows int
 	Levels      *models.NoiseLevels // of the states, if Mixture is a scale mixture
 
+	// Reference is the mixture from which the ladder of a plain energy starts, and which proposes the values of gaps; nil for none.
+	Reference *models.NormalMixture
+
 	Spread *models.Gaussian      // fitted to the real states of the training; nil for an imported model
 	Sites  *models.Sites         // fitted to discrete ones
 	Ladder *engine.SamplerConfig // of the training, if its rungs are noise levels; else nil

@@ -1,0 +1,12 @@
+package derivatives
+
+import (
+	. "github.com/gomlx/gomlx/pkg/core/graph"
+)
+
+// ExpBelow returns exp(v − top) for terms of a sum whose largest is top. Terms that float32 cannot add to 1 are raised and get no gradient,
+// since their products would be subnormal numbers, which make a step up to ten times as slow on a CPU.
+func ExpBelow(v, top *Node) *Node {
+	const negligible = 30 // nats
+	return Exp(MaxScalar(Sub(v, top), -negligible))
+}

@@ -1,0 +1,87 @@
+package evaluate
+
+import (
+	"context"
+	"fmt"
+	"math"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/farmass"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+const (
+	// codeFarMass is the code of the advice about mass that is far from all rows.
+	codeFarMass = "far_mass"
+	// minFarShare of the mass is reported. It would change log Z by as many nats, and at most half as many held-out rows are that far.
+	minFarShare = 0.02
+	// The rows that decide what is far, and the index of the search's random stream.
+	farTrainingRows, farHeldOutRows = 2000, 500
+	farStream                       = 47
+)
+
+// checkFarMass searches a plain energy for mass between the rows and the wall. If the samples lack that mass, it adds a finding to the
+// evaluation and changes the verdict of their ladder. Mass that they have is in log Z, and shows as a poor fit.
+func (e Evaluator) checkFarMass(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, s *model.Samples) error {
+	spec := e.Spec()
+	_, walled := e.Config.Sampler.Bounds()
+	isSearched := e.Kind() == model.Plain && (spec.Flat != nil || spec.Mixture != nil) && spec.Domain == nil && !walled
+	if !isSearched || s.Tempering == nil || s.Tempering.Final().LogZ == nil || e.Data.N() < 2 {
+		return nil
+	}
+	wall, region := e.findFarRegion()
+	compiled := &engine.Programs{}
+	defer compiled.Close()
+	whole := spec.Energy()
+	energy := func(ctx context.Context, x []float64) ([]float64, []float64, error) {
+		return engine.AtPointsAgain(ctx, b, compiled, whole, w.Theta, x, true)
+	}
+	logMass, err := farmass.Search(ctx, energy, wall, region, rng.New(e.Config.Seed, rng.Evaluate, farStream, 0))
+	if err != nil || math.IsInf(logMass, -1) {
+		return err
+	}
+	round := s.Tempering.Final()
+	sampled := region.Share(backend.To64(s.X))
+	logNear := round.LogZ.Bridge + math.Log1p(-sampled)
+	share := 1 / (1 + math.Exp(logNear-logMass))
+	if !(share >= minFarShare) || sampled >= share/2 {
+		return nil
+	}
+	round.Elsewhere = &tempering.Elsewhere{Places: tempering.FromWall, Expected: share, Found: sampled}
+	text := fmt.Sprintf("about %.0f %% of the model's mass is far from all rows: train again without outliers, or with %s", 100*share, confining(e.Config))
+	ev.DataFindings = append(ev.DataFindings, progress.Trouble{Key: codeFarMass, Text: text})
+	return nil
+}
+
+// findFarRegion returns the model's wall, or without one that of its rows, and the points that are far from the rows.
+func (e Evaluator) findFarRegion() (farmass.Wall, *farmass.Region) {
+	dim := e.Data.Dim
+	train := subset.Representative(e.Data, farTrainingRows, e.Config.Seed)
+	wall := e.Spec().Flat
+	if wall == nil {
+		wall = flat.Fit(e.Gaussian, 0, len(train)/dim, func(out []float64, i int) { copy(out, train[i*dim:]) })
+	}
+	var heldOut []float64
+	if e.Test.N() > 0 {
+		heldOut = subset.Representative(e.Test, farHeldOutRows, e.Config.Seed)
+	} else {
+		train, heldOut = alternateRows(train, dim)
+	}
+	std := wall[dim : 2*dim]
+	return farmass.Wall{Mean: wall[:dim], Std: std, Radius: wall.Radius()}, farmass.NewRegion(train, heldOut, std)
+}
+
+// alternateRows divides rows [n·dim] into the even and the odd ones.
+func alternateRows(rows []float64, dim int) (even, odd []float64) {
+	for at := 0; at+2*dim <= len(rows); at += 2 * dim {
+		even = append(even, rows[at:][:dim]...)
+		odd = append(odd, rows[at+dim:][:dim]...)
+	}
+	return even, odd
+}

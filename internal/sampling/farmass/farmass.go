@@ -1,0 +1,157 @@
+// Package farmass searches a trained energy for mass that is far from all rows. No row lowers the energy there and few negatives raise it,
+// so a network may have a spurious mode that neither its training nor a ladder has seen.
+//
+//	region := farmass.NewRegion(train, heldOut, std)
+//	logMass, err := farmass.Search(ctx, energy, wall, region, stream)
+//
+// Descents from the wall find local minima. Chains then measure the shape of those that are far from the rows, and importance sampling
+// measures their mass. The result is a lower bound.
+package farmass
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+)
+
+// Energy returns E [n] and ∇E [n·dim] at points [n·dim].
+type Energy func(ctx context.Context, x []float64) (energy, gradient []float64, err error)
+
+// Wall is the ellipsoid ‖(x − Mean)/Std‖ = Radius, on which the search begins.
+type Wall struct {
+	Mean, Std []float64 // [dim]
+	Radius    float64
+}
+
+const (
+	// paths is the number of descents, and of chains.
+	paths = 128
+	// Half of the descents first follow the wall to its lowest parts. Then all are free.
+	stepsOnWall = 40
+	freeSteps   = 80
+	// maxMinima limits the minima whose mass is measured.
+	maxMinima = 3
+)
+
+// Search returns the logarithm of ∫ exp(−E) around the minima of the energy in a region; −Inf if it finds none. Its errors are those of energy.
+func Search(ctx context.Context, energy Energy, wall Wall, region *Region, stream *rng.Stream) (float64, error) {
+	s := search{energy: energy, wall: wall, region: region, stream: stream, dim: len(wall.Mean)}
+	ends, err := s.descend(ctx)
+	if err != nil {
+		return 0, err
+	}
+	minima := s.chooseMinima(ends)
+	if minima == nil {
+		return math.Inf(-1), nil
+	}
+	return s.measureMass(ctx, minima)
+}
+
+// search works in the coordinates z = (x − Mean)/Std of the wall.
+type search struct {
+	energy Energy
+	wall   Wall
+	region *Region
+	stream *rng.Stream
+	dim    int
+}
+
+// point has coordinates z [dim], with the energy and its gradient in these coordinates.
+type point struct {
+	z, gradient []float64
+	energy      float64
+}
+
+// toState returns the state x of coordinates z.
+func (s search) toState(z []float64) []float64 {
+	x := floats.MulTo(make([]float64, s.dim), z, s.wall.Std)
+	floats.Add(x, s.wall.Mean)
+	return x
+}
+
+// evaluate sets the energies and gradients of points. Where these are not finite, the energy is +Inf and the gradient 0.
+func (s search) evaluate(ctx context.Context, points []point) error {
+	var x []float64
+	for _, p := range points {
+		x = append(x, s.toState(p.z)...)
+	}
+	energy, gradient, err := s.energy(ctx, x)
+	if err != nil {
+		return err
+	}
+	for i := range points {
+		p := &points[i]
+		p.energy = energy[i]
+		p.gradient = gradient[i*s.dim:][:s.dim]
+		floats.Mul(p.gradient, s.wall.Std)
+		if sum := p.energy + floats.Sum(p.gradient); math.IsNaN(sum) || math.IsInf(sum, 0) {
+			p.energy = math.Inf(1)
+			clear(p.gradient)
+		}
+	}
+	return nil
+}
+
+// descend returns the ends of descents from random points of the wall. They make steps of Rprop (Riedmiller and Braun 1993), which need no
+// scale of the energy.
+func (s search) descend(ctx context.Context) ([]point, error) {
+	const firstStep, longestStep, longer, shorter = 0.03, 0.1, 1.2, 0.5 // The steps are shares of a coordinate at the wall.
+	unit := s.wall.Radius / math.Sqrt(float64(s.dim))
+	points := make([]point, paths)
+	for i := range points {
+		points[i].z = s.stream.Normals(s.dim)
+	}
+	var lengths []float64
+	previous := make([]float64, paths*s.dim)
+	for step := range stepsOnWall + freeSteps {
+		if step == 0 || step == stepsOnWall {
+			lengths = slices.Repeat([]float64{firstStep * unit}, paths*s.dim)
+		}
+		isOnWall := func(i int) bool { return step == 0 || step < stepsOnWall && i%2 == 0 }
+		for i, p := range points {
+			if isOnWall(i) {
+				floats.Scale(s.wall.Radius/floats.Norm(p.z, 2), p.z)
+			}
+		}
+		if err := s.evaluate(ctx, points); err != nil {
+			return nil, err
+		}
+		for i, p := range points {
+			if isOnWall(i) {
+				floats.AddScaled(p.gradient, -floats.Dot(p.gradient, p.z)/floats.Dot(p.z, p.z), p.z)
+			}
+			for j, slope := range p.gradient {
+				at := i*s.dim + j
+				if slope*previous[at] > 0 {
+					lengths[at] = min(longer*lengths[at], longestStep*unit)
+				} else {
+					lengths[at] *= shorter
+				}
+				previous[at] = slope
+				p.z[j] -= math.Copysign(lengths[at], slope)
+			}
+		}
+	}
+	return points, s.evaluate(ctx, points)
+}
+
+// chooseMinima returns the lowest ends of descents that are in the region, and as far from each other as from the rows.
+func (s search) chooseMinima(ends []point) (minima []point) {
+	slices.SortStableFunc(ends, func(a, b point) int { return cmp.Compare(a.energy, b.energy) })
+	var chosen []float64
+	for _, p := range ends {
+		if len(minima) == maxMinima || math.IsInf(p.energy, 1) {
+			break
+		}
+		if x := s.toState(p.z); s.region.isFarFrom(chosen, x) && s.region.Contains(x) {
+			minima = append(minima, p)
+			chosen = append(chosen, x...)
+		}
+	}
+	return minima
+}
