@@ -15,7 +15,8 @@ model:
 
 tempering:
   rungs: 8                   # rung 0 is drawn from a Gaussian in every scan, rung 7 is the model
-  chains: 16                 # ladders in parallel
+  chains: 64                 # ladders in parallel
+  reference: gaussian        # no small mixture describes clusters that can turn
   reference_scale: 1.2       # the width of that Gaussian, in standard deviations of the data
 
 sampler:
@@ -24,9 +25,11 @@ sampler:
 
 optimizer:
   lr: {kind: cosine, start: 1.0e-2, end: 1.0e-4}
+  ema: 0.9995                # the shares swing from step to step, so the weights are averaged over thousands of restarts
 
 train:
-  steps: 1000
+  steps: 8000
+  chain_steps: 2             # in place of sampler.steps while it trains
 
 evaluate:
   measure: 3000              # scans for log Z; the clusters turn slowly, so R̂ needs more than the default

@@ -57,6 +57,7 @@ def particles(program: pathlib.Path) -> Task:
     entropy = float(p.true_energy(test).mean()) + log_z
 
     def kl(times: int, sets: list[str]) -> float:
+        sets = ["train.steps=1000", "train.chain_steps=5", "optimizer.ema=0.998", *sets]
         energy = p.trained(program, [f"tempering.chains={8 * times}", f"train.batch={64 * times}", *sets])
         return p.normalised(energy, test, log_z, 0).nll(test) - entropy
 

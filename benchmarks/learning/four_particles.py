@@ -37,8 +37,8 @@ DIM, ROWS, BARRIER = 8, 10_000, 4  # the barrier is the distance between the two
 OPEN, COMPACT = 2, 4  # the pairs in the inner well, in the two kinds of cluster
 PAIRS = torch.stack([torch.eye(4)[i] - torch.eye(4)[j] for i, j in itertools.combinations(range(4), 2)], 1)  # [4, 6]: takes differences
 
-# The ladder has 7 rungs that make 5 steps each, averages its weights, and has a base that confines its chains.
-PERSISTENT_CD = ["loss.kind=persistent_cd", "tempering.rungs=1", "sampler.steps=35", "optimizer.ema=0.998", "model.base=gaussian"]
+# The ladder has 7 rungs that make 2 steps each, and has a base that confines its chains.
+PERSISTENT_CD = ["loss.kind=persistent_cd", "tempering.rungs=1", "train.chain_steps=14", "model.base=gaussian"]
 SETTINGS = [
     [f"optimizer.lr={{kind: cosine, start: {rate}, end: {rate / 100:.5f}}}", *sampler, f"buffer={{size: {size}, init: {init}, reinit: {reinit}}}"]
     for rate in (0.01, 0.003, 0.001)
