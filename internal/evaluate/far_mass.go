@@ -32,7 +32,11 @@ func (e Evaluator) checkFarMass(ctx context.Context, b *backend.Backend, w model
 	spec := e.Spec()
 	_, walled := e.Config.Sampler.Bounds()
 	isSearched := e.Kind() == model.Plain && (spec.Flat != nil || spec.Mixture != nil) && spec.Domain == nil && !walled
-	if !isSearched || s.Tempering == nil || s.Tempering.Final().LogZ == nil || e.Data.N() < 2 {
+	if !isSearched || s.Tempering == nil || e.Data.N() < 2 {
+		return nil
+	}
+	round := s.Tempering.Final()
+	if round.LogZ == nil || !round.Comparable() { // Chains of too short a round have not left the reference, and its verdict says so.
 		return nil
 	}
 	wall, region := e.findFarRegion()
@@ -46,7 +50,6 @@ func (e Evaluator) checkFarMass(ctx context.Context, b *backend.Backend, w model
 	if err != nil || math.IsInf(logMass, -1) {
 		return err
 	}
-	round := s.Tempering.Final()
 	sampled := region.Share(backend.To64(s.X))
 	logNear := round.LogZ.Bridge + math.Log1p(-sampled)
 	share := 1 / (1 + math.Exp(logNear-logMass))
