@@ -11,6 +11,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
+	"github.com/kelvin-ebm/kelvin/internal/fit/subspacefit"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -41,7 +42,7 @@ func (m plainRecipe) setDomain(stored *Constants) error {
 	}
 	m.domain = domain.New(given).Rescaled(datasets.Affine{}, m.Constants().Data)
 	if asked := m.Config.Model.Subspace; asked != nil && *asked {
-		m.domain, _ = domain.Intersect(m.domain, domain.SubspaceOf(m.Data).Subspace()) // [Model.Conditioning] warns of a subspace that is not used.
+		m.domain, _ = domain.Intersect(m.domain, subspacefit.Find(m.Data).Subspace()) // [Model.Conditioning] warns of a subspace that is not used.
 	}
 	return nil
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
 	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
+	"github.com/kelvin-ebm/kelvin/internal/fit/subspacefit"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -99,7 +100,7 @@ func (c *Config) readSize(data datasets.Config, needsRange bool) (size dataSize)
 	}
 	if c.hasOwnNetwork() && d.Dim <= maxTailsDim && !d.Space.Discrete() {
 		size.radius, size.heavyTails = radiusOf(d)
-		found := domain.SubspaceOf(d)
+		found := subspacefit.Find(d)
 		size.subspace = found.Subspace()
 		size.hasExactSubspace = found.Exact != nil
 		size.isNearlyFlat = found.IsNearlyFlat()

@@ -16,8 +16,6 @@ import (
 	"strings"
 
 	"gonum.org/v1/gonum/floats"
-
-	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
 // Domain is immutable. Its numbers are in the units of the states.
@@ -141,8 +139,22 @@ func (d *Domain) Constraints() int {
 	return len(d.normals)
 }
 
+// Scaling has the fields of a datasets.Affine: a state is (x − Shift)·Scale. Both are [dim], or nil for none.
+type Scaling = struct{ Shift, Scale []float64 }
+
+// unscale returns rows [n·dim] in the units of the data.
+func unscale(rows []float64, s Scaling) []float64 {
+	out := slices.Clone(rows)
+	if s.Scale != nil {
+		for i := range out {
+			out[i] = out[i]/s.Scale[i%len(s.Scale)] + s.Shift[i%len(s.Shift)]
+		}
+	}
+	return out
+}
+
 // Rescaled returns the intervals of the domain for states with another scaling of the same rows, which have its dimension.
-func (d *Domain) Rescaled(from, to datasets.Affine) *Domain {
+func (d *Domain) Rescaled(from, to Scaling) *Domain {
 	if d == nil || len(to.Scale) != len(d.intervals) {
 		return d
 	}

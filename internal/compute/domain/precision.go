@@ -8,7 +8,6 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
-	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
 // This file tells the rounding of recorded numbers from their variation.
@@ -29,8 +28,8 @@ type precision struct {
 }
 
 // measurePrecision returns the precision of scaled rows [n·dim].
-func measurePrecision(rows []float64, dim int, scaling datasets.Affine) (p precision) {
-	recorded := scaling.Raw(subsample.Evenly(rows, dim, min(len(rows)/dim, maxFittedRows)))
+func measurePrecision(rows []float64, dim int, scaling Scaling) (p precision) {
+	recorded := unscale(subsample.Evenly(rows, dim, min(len(rows)/dim, maxFittedRows)), scaling)
 	for j := range dim {
 		scale := 1.0
 		if scaling.Scale != nil {

@@ -9,7 +9,6 @@ import (
 	"gonum.org/v1/gonum/mat"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
-	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
 // This file has the affine subspace of a domain.
@@ -51,7 +50,7 @@ func (f Found) IsNearlyFlat() bool { return f.Thin != nil || f.Broken }
 func (f Found) Subspace() *Domain { return cmp.Or(f.Exact, f.Thin) }
 
 // FindSubspace looks for a subspace in which all rows [n·dim] lie. scaling has made them from the recorded numbers.
-func FindSubspace(rows []float64, dim int, scaling datasets.Affine) (found Found) {
+func FindSubspace(rows []float64, dim int, scaling Scaling) (found Found) {
 	n := min(len(rows)/dim, maxFittedRows)
 	if dim > MaxSubspaceDim || n < max(minRows, minRowsPerDim*dim) || floats.HasNaN(rows) {
 		return found
@@ -87,7 +86,7 @@ func (a principalAxes) listRelations() (relations [][]int) {
 }
 
 // findSubspace sets all fields but Broken, for rows [n·dim] that include those of the fit.
-func (a principalAxes) findSubspace(rows []float64, scaling datasets.Affine) (found Found) {
+func (a principalAxes) findSubspace(rows []float64, scaling Scaling) (found Found) {
 	dim := len(a.origin)
 	if len(a.flat) == 0 || len(a.flat) == dim {
 		return found
@@ -146,23 +145,6 @@ func (d *Domain) fitTolerance(rows, spread []float64, recorded precision) bool {
 		d.tolerance = max(d.tolerance, margin*largest, boundAlong(normal, recorded.ofSamples))
 	}
 	return true
-}
-
-// SubspaceOf is [FindSubspace] for a dataset, of which it reads at most four million numbers. The indicators of a category always add up
-// to 1, so data with categories have none.
-func SubspaceOf(d *datasets.Dataset) Found {
-	const maxNumbers = 4 << 20
-	if d.Dim < 1 || d.Dim > MaxSubspaceDim || len(d.Categories) > 0 {
-		return Found{}
-	}
-	n := min(d.N(), maxNumbers/d.Dim)
-	rows := make([]float64, 0, n*d.Dim)
-	for k := range n {
-		if i := k * d.N() / n; d.Weights == nil || d.Weights[i] > 0 {
-			rows = append(rows, d.Row(i)...)
-		}
-	}
-	return FindSubspace(rows, d.Dim, d.Affine)
 }
 
 // maxOffset returns how far along a normal rows may be whose columns have a spread, [dim].
