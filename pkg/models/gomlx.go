@@ -21,9 +21,19 @@ type GoMLXModel struct {
 	dim    int
 	model  func(ctx *context.Context, x *Node) *Node
 	params []Param
+	// variables has the parameters in their order, and between them the frozen variables.
+	variables []goMLXVariable
+	notes     []string
 
 	mu       sync.Mutex
 	contexts map[dtypes.DType]*context.Context // variables of the parameters, by precision; only one goroutine builds at a time
+}
+
+// goMLXVariable is a variable that the model uses.
+type goMLXVariable struct {
+	name   string
+	shape  shapes.Shape    // for states in float32
+	frozen *tensors.Tensor // its value if it is not trained; else nil
 }
 
 // FromGoMLX makes an energy of a GoMLX model function: x [batch, dim] → [batch] or [batch, 1].
@@ -39,10 +49,11 @@ type GoMLXModel struct {
 // variables' initializers. These run in pure Go with a seed that depends on the experiment's, so that all backends start
 // with the same bits.
 //
-// A model must depend only on x and its parameters. Others are refused: one with variables that are not trained (the
-// statistics of a batch normalisation), random numbers (a dropout that is always on) or terms added to a loss. It is built
-// for inference, so that GoMLX's own dropout does nothing. Its derivatives are GoMLX's; layers of convolution and max
-// pooling have no second one.
+// A variable that is not trainable is a constant, with the same value for every seed. Variables may be float64.
+//
+// A model must depend only on x and its variables. Others are refused: one that updates a variable (the statistics of a batch
+// normalisation), draws random numbers (a dropout that is always on) or adds terms to a loss. It is built for inference, so that
+// GoMLX's own dropout does nothing. Its derivatives are GoMLX's, which lacks many second ones; a training exports it, and then has all.
 func FromGoMLX(dim int, model func(ctx *context.Context, x *Node) *Node) (*GoMLXModel, error) {
 	var f faults
 	f.dim(dim, 1)
@@ -61,7 +72,14 @@ func FromGoMLX(dim int, model func(ctx *context.Context, x *Node) *Node) (*GoMLX
 
 // discover builds the model once to find its variables.
 func (m *GoMLXModel) discover() (err error) {
-	ctx, g, closeAll, err := m.probe()
+	ctx, g, closeAll, err := m.probe(true)
+	if err != nil {
+		shared, _, _ := strings.Cut(err.Error(), " -- ")
+		if strings.Contains(shared, "already exists") {
+			m.notes = []string{shared + ", so two layers share it: give each its own scope with ctx.In, or use ctx.Reuse if that is intended"}
+		}
+		ctx, g, closeAll, err = m.probe(false)
+	}
 	if err != nil {
 		return err
 	}
@@ -74,28 +92,48 @@ func (m *GoMLXModel) discover() (err error) {
 		switch name := v.ScopeAndName(); {
 		case v.Name() == context.RNGStateVariableName:
 			errs = append(errs, errors.New("it draws random numbers: want an energy that is a function of the state alone"))
-		case !v.Trainable:
-			errs = append(errs, fmt.Errorf("%s is not trained (a statistic over batches?): only trainable variables are allowed", name))
-		case v.DType() != dtypes.Float32:
-			errs = append(errs, fmt.Errorf("%s is %s for states in float32, want their type", name, v.DType()))
+		case !v.Trainable && (v.ChangedInGraph(g) || strings.Contains(name, batchNormScope)):
+			errs = append(errs, fmt.Errorf("%s is a statistic over batches: want an energy that is a function of the state alone, as with a layer normalisation", name))
+		case v.Trainable && v.DType() != dtypes.Float32 && v.DType() != dtypes.Float64:
+			errs = append(errs, fmt.Errorf("%s is %s, want float32 or float64 for a variable that is trained", name, v.DType()))
 		case v.InUseByGraph(g):
-			i := len(m.params) // its index among the variables in use
-			m.params = append(m.params, Param{
-				Name: strings.TrimPrefix(name, context.ScopeSeparator), Shape: v.Shape().Clone().Dimensions,
-				Init: func(_ []int, stream *Stream) []float64 { return m.first(i, stream) },
-			})
+			errs = append(errs, m.addVariable(v))
 		}
 	}
 	return errors.Join(errs...)
 }
 
-// probe builds the model in a graph that is never run.
-func (m *GoMLXModel) probe() (ctx *context.Context, g *Graph, closeAll func(), err error) {
+// batchNormScope is that of GoMLX's batch normalisation, whose averages nothing here would update.
+const batchNormScope = "/batch_normalization/"
+
+func (m *GoMLXModel) addVariable(v *context.Variable) (err error) {
+	variable := goMLXVariable{name: strings.TrimPrefix(v.ScopeAndName(), context.ScopeSeparator), shape: v.Shape().Clone()}
+	if v.Trainable {
+		m.params = append(m.params, Param{Name: variable.name, Shape: variable.shape.Dimensions, Init: func(_ []int, stream *Stream) []float64 {
+			first, err := m.initialize(variable.name, int64(stream.Uint64()))
+			var values []float64
+			if err == nil {
+				values, err = backend.ReadFloats(first)
+			}
+			if err != nil {
+				panic(fmt.Errorf("models: gomlx: %w", err))
+			}
+			return values
+		}})
+	} else {
+		variable.frozen, err = m.initialize(variable.name, int64(1+len(m.variables)))
+	}
+	m.variables = append(m.variables, variable)
+	return err
+}
+
+// probe builds the model in a graph that is never run. With checked, GoMLX refuses a variable that is made twice.
+func (m *GoMLXModel) probe(checked bool) (ctx *context.Context, g *Graph, closeAll func(), err error) {
 	b, err := backend.Open(stdcontext.Background(), backend.Config{Kind: backend.Go, Threads: 1}, backend.Options{})
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	ctx, g = context.New().Checked(false), NewGraph(b, "probe")
+	ctx, g = context.New().Checked(checked), NewGraph(b, "probe")
 	closeAll = func() {
 		g.Finalize()
 		ctx.Finalize()
@@ -112,37 +150,32 @@ func (m *GoMLXModel) probe() (ctx *context.Context, g *Graph, closeAll func(), e
 	return ctx, g, closeAll, nil
 }
 
-// first draws the first value of parameter i.
-func (m *GoMLXModel) first(i int, stream *Stream) []float64 {
-	ctx, g, closeAll, err := m.probe()
+// initialize draws the first value of a variable.
+func (m *GoMLXModel) initialize(name string, seed int64) (*tensors.Tensor, error) {
+	ctx, g, closeAll, err := m.probe(false)
 	if err != nil {
-		panic(fmt.Errorf("models: gomlx: %w", err)) // cannot happen: it worked before
+		return nil, err
 	}
 	defer closeAll()
 	var wanted *context.Variable
-	n := 0
 	for v := range ctx.IterVariables() {
-		if !v.InUseByGraph(g) {
-			continue
-		}
-		if n == i {
+		if v.ScopeAndName() == context.ScopeSeparator+name {
 			wanted = v
-		} else if !v.HasValue() {
+		} else if v.InUseByGraph(g) && !v.HasValue() {
 			err = errors.Join(err, v.SetValue(tensors.FromShape(v.Shape()))) // so that its initializer does not run
 		}
-		n++
 	}
-	err = errors.Join(err, ctx.SetRNGStateFromSeed(int64(stream.Uint64())), ctx.InitializeVariables(g.Backend(), nil))
-	if err != nil {
-		panic(fmt.Errorf("models: gomlx: first value of %s: %w", m.params[i].Name, err))
+	if wanted == nil {
+		return nil, fmt.Errorf("%s is missing in a second call, want the same variables each time", name)
 	}
-	values := tensors.MustCopyFlatData[float32](wanted.MustValue())
-	out := make([]float64, len(values))
-	for i, v := range values {
-		out[i] = float64(v)
+	if err := errors.Join(err, ctx.SetRNGStateFromSeed(seed), ctx.InitializeVariables(g.Backend(), nil)); err != nil {
+		return nil, fmt.Errorf("first value of %s: %w", name, err)
 	}
-	return out
+	return wanted.MustValue().LocalClone()
 }
+
+// Notes has warnings about the model function, one line each. A training shows them.
+func (m *GoMLXModel) Notes() []string { return m.notes }
 
 // Dim is the number of coordinates of a state.
 func (m *GoMLXModel) Dim() int { return m.dim }
@@ -161,10 +194,21 @@ func (m *GoMLXModel) Energy(x *Node, weights []*Node) *Node {
 		ctx = context.New().Checked(false).In(x.DType().String()) // one graph may hold both precisions
 		m.contexts[x.DType()] = ctx
 	}
-	for i, p := range m.params {
-		scope, name := context.SplitScope(context.JoinScope(ctx.Scope(), p.Name))
-		v := ctx.InAbsPath(scope).VariableWithShape(name, shapes.Make(x.DType(), p.Shape...))
-		v.SetValueGraph(weights[i]) // this adds an unused parameter to the graph, see backend.Compile
+	for _, variable := range m.variables {
+		shape := variable.shape
+		if shape.DType == dtypes.Float32 {
+			shape.DType = x.DType()
+		}
+		var value *Node
+		if variable.frozen != nil {
+			value = ConstCachedTensor(x.Graph(), variable.frozen)
+		} else {
+			value = weights[0]
+			weights = weights[1:]
+		}
+		scope, name := context.SplitScope(context.JoinScope(ctx.Scope(), variable.name))
+		v := ctx.InAbsPath(scope).VariableWithShape(name, shape)
+		v.SetValueGraph(ConvertDType(value, shape.DType)) // this adds an unused parameter to the graph, see backend.Compile
 	}
 	return m.energies(ctx, x)
 }

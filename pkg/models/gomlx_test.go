@@ -149,12 +149,13 @@ func TestGoMLXRefusesState(t *testing.T) {
 		}, "model: it draws random numbers"},
 		{"statistics of the batch", func(ctx *context.Context, x *Node) *Node {
 			mean := ctx.In("norm").VariableWithShape("mean", shapes.Make(x.DType(), 1, 3)).SetTrainable(false)
+			mean.SetValueGraph(ReduceAndKeep(x, ReduceMean, 0))
 			return dense(ctx, Sub(x, mean.ValueGraph(x.Graph())), 1)
-		}, "model: /norm/mean is not trained"},
+		}, "model: /norm/mean is a statistic over batches"},
 		{"a variable of another type", func(ctx *context.Context, x *Node) *Node {
-			scale := ctx.VariableWithValue("scale", []float64{2}).ValueGraph(x.Graph())
+			scale := ctx.VariableWithValue("scale", []int32{2}).ValueGraph(x.Graph())
 			return dense(ctx, Mul(x, Reshape(ConvertDType(scale, x.DType()), 1, 1)), 1)
-		}, "model: /scale is Float64 for states in float32"},
+		}, "model: /scale is Int32, want float32 or float64"},
 		{"a term of the trainer's loss", func(ctx *context.Context, x *Node) *Node {
 			e := dense(ctx, x, 1)
 			ctx.InAbsPath("/trainer").SetGraphParam(x.Graph(), "trainer_loss", ReduceAllSum(e))

@@ -8,10 +8,15 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/graph"
 )
 
+// Arguments returns the struct in which a node keeps the arguments of its operation, for reading.
+func Arguments(n *graph.Node) reflect.Value {
+	return reflect.ValueOf(n).Elem().FieldByName("inputs").Elem().Elem()
+}
+
 // Param returns a parameter of a node, one or more ints, by the name of the backend's argument; it panics if there is none with that name.
 // GoMLX v0.26 shows only a node's type and operands, and keeps the parameters in private fields.
 func Param(n *graph.Node, name string) []int {
-	v := reflect.ValueOf(n).Elem().FieldByName("inputs").Elem().Elem().FieldByName(name)
+	v := Arguments(n).FieldByName(name)
 	switch v.Kind() {
 	case reflect.Int:
 		return []int{int(v.Int())}
@@ -27,7 +32,7 @@ func Param(n *graph.Node, name string) []int {
 
 // KernelOutputAxis returns the axis of the output channels in the kernel, the second operand, of a node of type ConvGeneral.
 func KernelOutputAxis(n *graph.Node) int {
-	return int(reflect.ValueOf(n).Elem().FieldByName("inputs").Elem().Elem().FieldByName("axes").FieldByName("KernelOutputChannels").Int())
+	return int(Arguments(n).FieldByName("axes").FieldByName("KernelOutputChannels").Int())
 }
 
 // ProductAxes returns, for a matrix product (a node of type Dot or DotGeneral), the axes of the left and the right operand that are summed

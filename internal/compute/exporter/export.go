@@ -1,0 +1,184 @@
+package exporter
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+
+	"github.com/gomlx/gomlx/backends"
+	"github.com/gomlx/gomlx/pkg/core/dtypes"
+	"github.com/gomlx/gomlx/pkg/core/graph"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/nodes"
+	"github.com/kelvin-ebm/kelvin/internal/compute/onnxwriter"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/imported"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// Export returns the ONNX file of the function, with the first weights of a seed. It has compared the values of the two, and the gradients
+// if GoMLX has them. A function that builds only in float64 is exported so. The error is a clause that says why there is no file.
+func (f *Function) Export(ctx context.Context, seed uint64) ([]byte, error) {
+	if err := checkMethods(f.Network); err != nil {
+		return nil, err
+	}
+	content, err := f.writeAndCompare(ctx, seed)
+	if err != nil && f.dtype != dtypes.Float64 && !f.builds(ctx, false) {
+		if content, failed := f.InFloat64().writeAndCompare(ctx, seed); failed == nil {
+			return content, nil
+		}
+	}
+	return content, err
+}
+
+// checkMethods returns an error if the training would use methods of a network that a file cannot have.
+func checkMethods(network models.Network) error {
+	switch network.(type) {
+	case interface{ Fixed() []imported.Param }:
+		return errors.New("it was read from a file, which model.kind and model.path can name instead")
+	case models.Discrete, models.Coupling, models.Fitted, models.GradientOnly:
+		return errors.New("a file cannot have the methods of a models.Discrete, Coupling, Fitted or GradientOnly")
+	}
+	energy, isEnergy := network.(models.Energy)
+	_, isField := network.(models.Field)
+	_, takesNoise := network.(models.NoiseConditional)
+	switch {
+	case isEnergy && models.IsCoupled(energy):
+		return errors.New("it is a models.Coupled")
+	case isEnergy && (isField || takesNoise), isField && takesNoise:
+		return errors.New("it has more than one of the methods Energy, Field and AtNoise")
+	}
+	return nil
+}
+
+func (f *Function) writeAndCompare(ctx context.Context, seed uint64) (content []byte, err error) {
+	err = onBackend(ctx, goBackend, func(b *backend.Backend) error {
+		var g onnxwriter.Graph
+		for i, batch := range onnxwriter.BatchSizes {
+			g.Inputs, g.Results[i] = f.trace(b, batch)
+		}
+		theta := models.InitParams(f.Network, seed)
+		var weights [][]float64
+		for _, p := range f.Network.Params() {
+			weights = append(weights, theta[:p.Size()])
+			g.Weights = append(g.Weights, onnxwriter.Weight{Name: p.Name, Dims: p.Shape, Values: theta[:p.Size()]})
+			theta = theta[p.Size():]
+		}
+		if content, err = onnxwriter.Write(g); err != nil {
+			return err
+		}
+		read, err := f.Import(content, nil)
+		if err != nil {
+			return err
+		}
+		return f.compareWithExport(b, read, weights)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return content, nil
+}
+
+var goBackend = backend.Config{Kind: backend.Go, Threads: 1}
+
+// onBackend opens a backend for use, and returns a panic of the user's graph functions as an error.
+func onBackend(ctx context.Context, cfg backend.Config, use func(*backend.Backend) error) (err error) {
+	b, err := backend.Open(ctx, cfg, backend.Options{NoInstall: true})
+	if err != nil {
+		return err
+	}
+	defer func() {
+		if r := recover(); r != nil {
+			err = imported.Recovered(r)
+		}
+		err = errors.Join(err, b.Close())
+	}()
+	return use(b)
+}
+
+// recordingBackend keeps the values of constants, in the order of their nodes. GoMLX keeps only those of small ones.
+type recordingBackend struct {
+	backends.Backend
+	constants []any
+}
+
+type recordingBuilder struct {
+	backends.Builder
+	backend *recordingBackend
+}
+
+func (b *recordingBackend) Builder(name string) backends.Builder {
+	return recordingBuilder{b.Backend.Builder(name), b}
+}
+
+func (b recordingBuilder) Constant(flat any, dims ...int) (backends.Op, error) {
+	values := reflect.ValueOf(flat)
+	b.backend.constants = append(b.backend.constants, reflect.AppendSlice(reflect.Zero(values.Type()), values).Interface())
+	return b.Builder.Constant(flat, dims...)
+}
+
+// trace builds the function for a batch size. It panics like a graph function.
+func (f *Function) trace(b *backend.Backend, batch int) (inputs []*onnxwriter.Node, result *onnxwriter.Node) {
+	recorder := &recordingBackend{Backend: b}
+	g := graph.NewGraph(recorder, "export")
+	defer g.Finalize()
+	converted := converter{}
+	var arguments []*graph.Node
+	for i, argument := range f.arguments(batch, batch) {
+		n := graph.Parameter(g, fmt.Sprint(i), argument.Shape)
+		converted.convert(n).Name = argument.Name
+		arguments = append(arguments, n)
+		inputs = append(inputs, converted[n])
+	}
+	out, kappa := f.call(arguments)
+	if kappa != nil {
+		panic(errors.New("a file cannot have the kappa of AtNoise"))
+	}
+	constants := recorder.constants
+	for _, n := range g.Nodes() {
+		if n.Type() == graph.NodeTypeConstant {
+			converted.convert(n).Values = constants[0]
+			constants = constants[1:]
+		}
+	}
+	return inputs[:len(f.inputs)], converted.convert(out)
+}
+
+// converter has the writer's node for each node of GoMLX.
+type converter map[*graph.Node]*onnxwriter.Node
+
+func (c converter) convert(n *graph.Node) *onnxwriter.Node {
+	switch {
+	case c[n] != nil:
+		return c[n]
+	case n.CustomGradient() != nil:
+		return c.convert(skipCustomGradient(n))
+	case n.NumOutputs() != 1:
+		panic(fmt.Errorf("it has the operation %s", n.Type()))
+	}
+	out := &onnxwriter.Node{Op: n.Type().String(), DType: n.DType().String(), Dims: n.Shape().Dimensions, Attributes: nodes.Arguments(n), Detached: n.StopGradient()}
+	for _, input := range n.Inputs() {
+		out.Inputs = append(out.Inputs, c.convert(input))
+	}
+	c[n] = out
+	return out
+}
+
+// skipCustomGradient returns a node whose ordinary derivative is the custom one of n. That exists for [models.Pass], and for the layers of
+// package models, which use derivatives.Set only to supply what GoMLX lacks. It panics at any other custom gradient.
+func skipCustomGradient(n *graph.Node) *graph.Node {
+	cotangent := graph.Neg(n)
+	if n.CustomGradient()(n, []*graph.Node{cotangent}, n.Shape())[0] != cotangent {
+		panic(errors.New("it has a custom gradient"))
+	}
+	x := n.Inputs()[0]
+	if x.Type() == graph.NodeTypeWhere {
+		condition := x.Inputs()[0].ConstantValue()
+		otherwise := x.Inputs()[2]
+		if condition != nil && condition.Value() == false && otherwise.Type() == graph.NodeTypeIdentity && otherwise.StopGradient() {
+			return otherwise.Inputs()[0]
+		}
+	}
+	return x
+}
