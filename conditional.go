@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/query"
+	"github.com/kelvin-ebm/kelvin/internal/run/request"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -32,7 +33,7 @@ func (m *Model) Given(contexts [][]float64, o ConditionalOptions) *Conditional {
 // ContextColumns returns the names of the numbers of a context, with column=value for an indicator; nil unless the model was trained with
 // columns of a table as its context.
 func (m *Model) ContextColumns() []string {
-	names, _ := ask(m, func(q *query.Model) ([]string, error) { return q.ContextColumns(), nil })
+	names, _ := ask(context.Background(), m, func(q *query.Model) ([]string, error) { return q.ContextColumns(), nil })
 	return names
 }
 
@@ -71,9 +72,9 @@ type ConditionalLogProb struct {
 }
 
 // askGiven calls question with the contexts as the model takes them.
-func askGiven[T any](c *Conditional, question func(*query.Model, *datasets.Dataset, query.Effort) (T, error)) (T, error) {
-	return ask(c.model, func(q *query.Model) (none T, _ error) {
-		flat, err := flatten(c.contexts, 0)
+func askGiven[T any](ctx context.Context, c *Conditional, question func(*query.Model, *datasets.Dataset, query.Effort) (T, error)) (T, error) {
+	return ask(ctx, c.model, func(q *query.Model) (none T, _ error) {
+		flat, err := request.Flatten(c.contexts, 0)
 		if err != nil {
 			return none, fmt.Errorf("contexts: %w", err)
 		}
@@ -92,7 +93,7 @@ func chunks[T any](all []T, size int) [][]T {
 
 // Sample draws n values of y for each context.
 func (c *Conditional) Sample(ctx context.Context, n int) (*ConditionalSamples, error) {
-	return askGiven(c, func(q *query.Model, x *datasets.Dataset, effort query.Effort) (*ConditionalSamples, error) {
+	return askGiven(ctx, c, func(q *query.Model, x *datasets.Dataset, effort query.Effort) (*ConditionalSamples, error) {
 		if effort.Seed == nil {
 			effort.Seed = c.model.nextSeed(q)
 		}
@@ -106,7 +107,7 @@ func (c *Conditional) Sample(ctx context.Context, n int) (*ConditionalSamples, e
 
 // Predict returns the most likely y, its mean and standard deviation, and its quantiles at some probabilities, such as 0.05 and 0.95.
 func (c *Conditional) Predict(ctx context.Context, levels ...float64) (*Prediction, error) {
-	return askGiven(c, func(q *query.Model, x *datasets.Dataset, effort query.Effort) (*Prediction, error) {
+	return askGiven(ctx, c, func(q *query.Model, x *datasets.Dataset, effort query.Effort) (*Prediction, error) {
 		got, err := q.Predict(ctx, x, query.PredictRequest{Effort: effort, Summary: true, Levels: levels})
 		if err != nil {
 			return nil, err
@@ -117,7 +118,7 @@ func (c *Conditional) Predict(ctx context.Context, levels ...float64) (*Predicti
 }
 
 func (c *Conditional) score(ctx context.Context, rows [][]float64, logProb bool) (*query.Scores, error) {
-	return askGiven(c, func(q *query.Model, x *datasets.Dataset, effort query.Effort) (*query.Scores, error) {
+	return askGiven(ctx, c, func(q *query.Model, x *datasets.Dataset, effort query.Effort) (*query.Scores, error) {
 		points, err := pointsOf(q, rows)
 		if err != nil {
 			return nil, err

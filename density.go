@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/query"
+	"github.com/kelvin-ebm/kelvin/internal/run/request"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -75,7 +76,7 @@ func askDensity[T any](ctx context.Context, d Density, question func(*query.Mode
 	for i, f := range d.factors[1:] {
 		further := query.Factor{Weight: f.weight}
 		if f.model != nil {
-			further.Model, err = ask(f.model, (*query.Model).Density)
+			further.Model, err = ask(ctx, f.model, (*query.Model).Density)
 		} else {
 			further.Model, err = query.OfEnergy(nil, fmt.Sprintf("energy %d", i+2), f.energy).Density()
 		}
@@ -89,7 +90,7 @@ func askDensity[T any](ctx context.Context, d Density, question func(*query.Mode
 		return answer, cmp.Or(err, ctx.Err())
 	}
 	if first.model != nil {
-		return ask(first.model, ofProduct)
+		return ask(ctx, first.model, ofProduct)
 	}
 	if d.class != "" {
 		return none, fmt.Errorf("kelvin: class %q of an energy, which has no labels: want a Model as the first factor", d.class)
@@ -123,7 +124,7 @@ func (d Density) Sample(ctx context.Context, given []float64, n int, options ...
 		}
 		r.Product = product
 		if given != nil {
-			if r.Conditions.Row, err = flatten([][]float64{given}, q.Dim()); err != nil {
+			if r.Conditions.Row, err = request.Flatten([][]float64{given}, q.Dim()); err != nil {
 				return nil, err
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/query"
 )
@@ -21,14 +22,22 @@ type RefusalError struct {
 }
 
 // Error returns one line, which names the options of this package.
-func (e *RefusalError) Error() string { return "kelvin: " + e.refusal.Spell(optionName) }
+func (e *RefusalError) Error() string {
+	if e.refusal == nil {
+		return "kelvin: " + e.Reason
+	}
+	return "kelvin: " + e.refusal.Spell(optionName)
+}
 
 // Unwrap returns the causes, with [ErrNoLogZ] for the reason no_log_z.
-func (e *RefusalError) Unwrap() []error {
-	if e.refusal.Code == query.NoLogZ {
-		return append(e.refusal.Unwrap(), ErrNoLogZ)
+func (e *RefusalError) Unwrap() (causes []error) {
+	if e.refusal != nil {
+		causes = e.refusal.Unwrap()
 	}
-	return e.refusal.Unwrap()
+	if e.Reason == string(query.NoLogZ) {
+		causes = append(causes, ErrNoLogZ)
+	}
+	return causes
 }
 
 // optionNames has this package's names of options.
@@ -71,4 +80,12 @@ func wrap(err error) error {
 		return fmt.Errorf("kelvin: %w", err)
 	}
 	return nil
+}
+
+// recoverError is deferred, and turns a panic into the error of its function. GoMLX reports mistakes in a caller's graph by panics.
+func recoverError(err *error) {
+	if r := recover(); r != nil {
+		text, _, _ := strings.Cut(fmt.Sprint(r), "\n") // The rest is a stack trace.
+		*err = fmt.Errorf("kelvin: panic: %s", text)
+	}
 }

@@ -40,7 +40,7 @@ func (m *Model) Mutants(ctx context.Context, mutants []string, o MutantOptions) 
 	if o.Measured != nil && len(o.Measured) != len(mutants) {
 		return nil, fmt.Errorf("kelvin: Measured has %d numbers, want one for each of the %d mutants", len(o.Measured), len(mutants))
 	}
-	return ask(m, func(q *query.Model) (*MutantScores, error) {
+	return ask(ctx, m, func(q *query.Model) (*MutantScores, error) {
 		got, err := q.Mutants(ctx, query.MutantsRequest{Mutants: mutants, Reference: o.Reference})
 		if err != nil {
 			return nil, err
@@ -94,7 +94,7 @@ func (m *Model) Contacts(ctx context.Context, o ContactOptions) (*ContactScores,
 			r.Distances.Rows = append(r.Distances.Rows, []string{text(0), text(1), text(2)})
 		}
 	}
-	return ask(m, func(q *query.Model) (*ContactScores, error) {
+	return ask(ctx, m, func(q *query.Model) (*ContactScores, error) {
 		got, err := q.Contacts(r)
 		if err != nil {
 			return nil, err

@@ -4,30 +4,33 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"io/fs"
 	"os"
-	"sync"
 	"sync/atomic"
 
 	"github.com/kelvin-ebm/kelvin/internal/query"
+	"github.com/kelvin-ebm/kelvin/internal/run/request"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
-// Model is a trained model on a device. Its methods may be called from several goroutines, and run one after another. A question that it
-// cannot answer gets a [*RefusalError].
+// Model is a trained model on a device. Its methods may be called from several goroutines, and run one after another; a call stops
+// waiting when its context ends. A question that it cannot answer gets a [*RefusalError].
 type Model struct {
 	evaluation atomic.Pointer[evaluation.Evaluation] // nil if its weights have none
 	scratch    string                                // temporary folder that Close removes; "" for none
 
-	mu    sync.Mutex
-	query *query.Model // keeps its compiled programs; nil after Close
+	inUse chan struct{} // a lock for which one can stop waiting; it guards the fields below
+	query *query.Model  // keeps its compiled programs; nil after Close
 	free  func() error
 	calls uint64 // of Sample without a seed
 }
 
 // Open opens the folder of a run, whoever trained it: [Train], the command line, Python, or a cluster. Of o it reads Energy, ContextEnergy,
-// Loss and Kernel, which must be those of the training. The caller closes the model.
+// Loss and Kernel, which must be those of the training. The network is needed only if it could not be exported, and an edited one is an
+// error. A folder without a run gives [fs.ErrNotExist]. The caller closes the model.
 func Open(ctx context.Context, dir string, o Options) (*Model, error) {
 	if o.Steps != 0 || o.Seed != 0 || o.Set != nil || o.Labels != nil || o.Contexts != nil || o.Resume || o.Dir != "" && o.Dir != dir {
 		return nil, errors.New("kelvin: Open with Steps, Seed, Set, Labels, Contexts, Resume or another Dir, which are for Train: leave them out")
@@ -35,14 +38,18 @@ func Open(ctx context.Context, dir string, o Options) (*Model, error) {
 	return open(ctx, dir, o)
 }
 
-func open(ctx context.Context, dir string, o Options) (*Model, error) {
-	options := runs.OpenOptions{Network: o.network(), Loss: o.Loss, Kernel: o.Kernel, WithoutRows: true}
+func open(ctx context.Context, dir string, o Options) (_ *Model, err error) {
+	defer recoverError(&err)
+	options := runs.OpenOptions{Network: request.Options(o).Network(), Loss: o.Loss, Kernel: o.Kernel, WithoutRows: true}
 	opened, err := runs.OpenRun(ctx, dir, options)
+	if errors.Is(err, runs.ErrNoRun) {
+		return nil, fmt.Errorf("kelvin: run %s: %w (%w), want the Dir of a training", dir, runs.ErrNoRun, fs.ErrNotExist)
+	}
 	if err != nil {
 		return nil, wrap(err)
 	}
 	run, free := opened.Keep()
-	m := &Model{query: query.OfRun(run, options), free: free}
+	m := &Model{query: query.OfRun(run, options), free: free, inUse: make(chan struct{}, 1)}
 	ev, err := m.query.Evaluation()
 	if _, refused := errors.AsType[*query.Error](err); err != nil && !refused {
 		return nil, errors.Join(wrap(err), free())
@@ -53,8 +60,11 @@ func open(ctx context.Context, dir string, o Options) (*Model, error) {
 
 // Close frees the device, and removes the files of a training without a Dir. A second call does nothing.
 func (m *Model) Close() error {
-	m.mu.Lock()
-	defer m.mu.Unlock()
+	if m.inUse == nil {
+		return nil
+	}
+	m.inUse <- struct{}{}
+	defer func() { <-m.inUse }()
 	if m.query == nil {
 		return nil
 	}
@@ -63,12 +73,22 @@ func (m *Model) Close() error {
 	return errors.Join(m.free(), os.RemoveAll(m.scratch))
 }
 
+var errClosed = errors.New("kelvin: the model is closed")
+
 // ask calls question while the model is open and nobody else uses it.
-func ask[T any](m *Model, question func(*query.Model) (T, error)) (none T, _ error) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
+func ask[T any](ctx context.Context, m *Model, question func(*query.Model) (T, error)) (none T, err error) {
+	if m.inUse == nil {
+		return none, errClosed
+	}
+	select {
+	case m.inUse <- struct{}{}:
+	case <-ctx.Done():
+		return none, wrap(ctx.Err())
+	}
+	defer func() { <-m.inUse }()
+	defer recoverError(&err)
 	if m.query == nil {
-		return none, errors.New("kelvin: the model is closed")
+		return none, errClosed
 	}
 	answer, err := question(m.query)
 	if err != nil {
@@ -79,7 +99,7 @@ func ask[T any](m *Model, question func(*query.Model) (T, error)) (none T, _ err
 
 // pointsOf returns rows as a model is asked about them.
 func pointsOf(q *query.Model, rows [][]float64) (*datasets.Dataset, error) {
-	x, err := flatten(rows, q.Dim())
+	x, err := request.Flatten(rows, q.Dim())
 	if err != nil {
 		return nil, err
 	}
@@ -99,7 +119,7 @@ type EvaluateOptions struct {
 
 // Evaluate measures the model on its held-out rows again, as `coordinator evaluate` does.
 func (m *Model) Evaluate(ctx context.Context, o EvaluateOptions) (*evaluation.Evaluation, error) {
-	return ask(m, func(q *query.Model) (*evaluation.Evaluation, error) {
+	return ask(ctx, m, func(q *query.Model) (*evaluation.Evaluation, error) {
 		ev, err := q.Evaluate(ctx, query.EvaluateRequest{Set: o.Set, Save: o.Save})
 		if err == nil && o.Save {
 			m.evaluation.Store(ev)
@@ -115,7 +135,7 @@ func (m *Model) Sample(ctx context.Context, n int, options ...SampleOption) (*Sa
 	if settings.known != nil {
 		return nil, errors.New("kelvin: WithPosterior is an option of the function Sample, not of a trained model")
 	}
-	return ask(m, func(q *query.Model) (*Samples, error) {
+	return ask(ctx, m, func(q *query.Model) (*Samples, error) {
 		r, err := settings.withStarts(q, settings.request(n))
 		if err != nil {
 			return nil, err
@@ -141,7 +161,7 @@ func (m *Model) nextSeed(q *query.Model) *uint64 {
 
 // score returns one result of a request for each row.
 func (m *Model) score(ctx context.Context, rows [][]float64, r query.ScoreRequest, result func(*query.Scores) []float64) ([]float64, error) {
-	return ask(m, func(q *query.Model) ([]float64, error) {
+	return ask(ctx, m, func(q *query.Model) ([]float64, error) {
 		points, err := pointsOf(q, rows)
 		if err != nil {
 			return nil, err
@@ -174,7 +194,7 @@ func (m *Model) OutlierScores(ctx context.Context, rows [][]float64) (scores []f
 
 // BrokenRules returns for each row the rules of the table that it breaks, as the evaluation's Rules lists them; nil for a row that keeps all.
 func (m *Model) BrokenRules(rows [][]float64) ([][]string, error) {
-	return ask(m, func(q *query.Model) ([][]string, error) {
+	return ask(context.Background(), m, func(q *query.Model) ([][]string, error) {
 		points, err := pointsOf(q, rows)
 		if err != nil {
 			return nil, err
@@ -188,7 +208,7 @@ func (m *Model) BrokenRules(rows [][]float64) ([][]string, error) {
 // ClassProb returns p(class | x) of each row, [rows][classes], and the names of the classes. The model must have been trained on labelled
 // rows; the first call fits a classifier to them.
 func (m *Model) ClassProb(ctx context.Context, rows [][]float64) (probabilities [][]float64, classes []string, err error) {
-	got, err := ask(m, func(q *query.Model) (*query.Classes, error) {
+	got, err := ask(ctx, m, func(q *query.Model) (*query.Classes, error) {
 		points, err := pointsOf(q, rows)
 		if err != nil {
 			return nil, err

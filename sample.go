@@ -12,7 +12,9 @@ import (
 
 	"github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/exporter"
 	"github.com/kelvin-ebm/kelvin/internal/query"
+	"github.com/kelvin-ebm/kelvin/internal/run/gonetwork"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -204,6 +206,7 @@ func (p *Posterior) apply(o *evaluation.SampleOptions, dim int) error {
 // Sample draws n states from the density exp(−E)/Z by parallel tempering, and measures log Z. It searches for the modes of the density and
 // adapts the ladder, as `coordinator sample --model` does, whose rows it gives for the same seed. Without [WithSeed] the seed is 1.
 func Sample(ctx context.Context, energy models.Energy, n int, options ...SampleOption) (_ *Samples, err error) {
+	defer recoverError(&err)
 	defer func() {
 		if err != nil {
 			err = fmt.Errorf("kelvin: %w", err)
@@ -221,6 +224,9 @@ func Sample(ctx context.Context, energy models.Energy, n int, options ...SampleO
 	}
 	keys, err := asked.sections()
 	if err != nil {
+		return nil, err
+	}
+	if energy, err = prepareEnergy(ctx, energy); err != nil {
 		return nil, err
 	}
 	o, err := sampling.Defaults(energy, n, keys["sampler"], keys["tempering"])
@@ -246,6 +252,30 @@ func Sample(ctx context.Context, energy models.Energy, n int, options ...SampleO
 		s.LogZ, s.LogZError = r.LogZ.Bridge, r.LogZ.BridgeErr
 	}
 	return s, nil
+}
+
+// prepareEnergy refuses an energy that couples rows. It returns the export of an [EnergyFunc] that GoMLX cannot differentiate in
+// float64, which the search for modes uses.
+func prepareEnergy(ctx context.Context, energy models.Energy) (models.Energy, error) {
+	switch energy.(type) {
+	case *caller.Function, *models.PythonEnergy:
+		return energy, nil
+	}
+	f, err := exporter.NewFunction(energy, false)
+	if err != nil {
+		return nil, err
+	}
+	if err := gonetwork.CheckEnergy(ctx, f); err != nil {
+		return nil, err
+	}
+	if _, isFunc := energy.(*function); isFunc && !f.InFloat64().HasGradient(ctx) {
+		for _, typed := range []*exporter.Function{f.InFloat64(), f} {
+			if content, err := typed.Export(ctx, 0); err == nil {
+				return models.EnergyFromONNX(content, models.FileOptions{})
+			}
+		}
+	}
+	return energy, nil // The sampler reports what else is wrong with it.
 }
 
 // EnergyFunc returns an energy without parameters. f builds E [batch] of states x [batch, dim] with the graph functions of GoMLX, which

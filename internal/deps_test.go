@@ -28,14 +28,15 @@ type listed struct {
 
 // layers, from the top: a package imports only packages of layers below its own.
 var layers = [][]string{
-	{"cmd/coordinator", "cmd/replica"},
+	{"cmd/coordinator", "cmd/replica", "pkg/cluster"},
+	{"internal/cluster/remote"},
 	{"test/chaos", "pkg/coordinator/server", "pkg/kube", "pkg/sweep", "internal/cluster/bench", "internal/cluster/cutsource"},
 	{"pkg/local", "pkg/reference", "examples"},
-	{"internal/cluster/runjob"},
+	{"internal/cluster/runjob", "internal/run/request"},
 	{"internal/query", "internal/run/autoconfig", "internal/ownloop"},
 	{"pkg/runs"},
 	{"pkg/training", "internal/sampling/trained", "internal/run/stored"},
-	{"internal/cluster/offers"},
+	{"internal/cluster/offers", "internal/run/gonetwork"},
 	{"pkg/evaluation"},
 	{"internal/report"},
 	{"internal/evaluate", "internal/testing/modeltest"},
@@ -43,7 +44,7 @@ var layers = [][]string{
 	{"internal/sampling/ask", "internal/sampling/contexts", "internal/sampling/subfamily", "internal/cluster/samplejob", "internal/model/subset"},
 	{"internal/sampling"},
 	{"pkg/coordinator", "internal/run/progress", "internal/run/trajectory"},
-	{"pkg/coordinator/consensus", "internal/sampling/posterior", "internal/compute/probes"},
+	{"pkg/coordinator/consensus", "internal/sampling/posterior", "internal/compute/probes", "internal/compute/exporter"},
 	{"internal/compute/tape", "pkg/coordinator/backups", "pkg/coordinator/people"},
 	{"internal/sampling/caller", "pkg/coordinator/blobs", "internal/cluster/launch", "internal/cluster/spawn"},
 	{"pkg/replica"},
@@ -55,7 +56,7 @@ var layers = [][]string{
 	{"pkg/runlog", "internal/sampling/farmass"},
 	{"pkg/engine", "internal/fit/mdnfit"},
 	{"pkg/learn", "pkg/explore", "internal/compute/terms", "internal/compute/reflow", "internal/compute/flat"},
-	{"pkg/transport", "pkg/programs", "pkg/cuts"},
+	{"pkg/transport", "pkg/programs", "pkg/cuts", "internal/fit/subspacefit"},
 	{"pkg/losses", "pkg/samplers", "pkg/checkpoint", "pkg/mixtures", "internal/fit/tablefit"},
 	{"pkg/interpolants", "pkg/integrators", "pkg/couplings", "internal/fit/conditional", "internal/fit/decoder", "internal/fit/channels", "internal/fit/scalefit", "internal/compute/mdn", "internal/compute/domain"},
 	{"pkg/models", "pkg/datasets"},
@@ -71,7 +72,7 @@ var layers = [][]string{
 	{"internal/compute/lanes", "internal/ladder/trace", "internal/ladder/reliability", "internal/compute/importance", "internal/data/residues", "internal/fit/autoregressive", "internal/fit/ridge", "internal/data/fitrows", "internal/data/dependence", "internal/data/marginals", "internal/data/columns"},
 	{"internal/data/categorical", "internal/support/atomicfile", "internal/support/garbage", "internal/support/rng", "internal/support/usertext", "internal/support/duration", "internal/testing/browser", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "internal/support/disk", "internal/support/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "internal/compute/nodes", "pkg/states", "pkg/kinds", "internal/compute/lanes/gen"},
 	{"internal/support/fault", "internal/support/activity", "internal/cluster/messages", "internal/cluster/collective", "internal/cluster/timeline", "internal/support/mapped", "internal/fit/fitonce", "internal/data/shards", "internal/support/lazyregexp", "internal/data/rowsum", "internal/data/leakage", "internal/support/notice", "internal/support/memo", "internal/support/parallel", "internal/support/radix", "internal/data/arrays", "internal/support/flagonce", "internal/support/interrupt", "internal/cluster/advertise", "internal/support/subsample", "internal/support/rowlimit", "internal/data/filecells", "internal/data/timecells", "internal/data/missingness", "internal/data/rules", "internal/data/trees", "internal/compute/gram"},
-	{"internal/support/wholefile"},
+	{"internal/support/wholefile", "internal/compute/onnxwriter"},
 	{"internal/support/hostmem"},
 }
 
@@ -83,7 +84,7 @@ var subjects = map[string][]string{
 	"internal/compute":  {"pkg"},
 	"internal/fit":      {"pkg", "internal/compute", "internal/data"},
 	"internal/sampling": {"pkg", "internal/ladder", "internal/compute", "internal/data", "internal/fit"},
-	"internal/run":      {"pkg", "internal/evaluate", "internal/data", "internal/model"},
+	"internal/run":      {"pkg", "internal/evaluate", "internal/data", "internal/model", "internal/compute/exporter", "internal/compute/onnxwriter"},
 	"internal/cluster":  {"pkg", "internal/sampling", "internal/run", "internal/model", "internal/query", "internal/evaluate", "internal/report"},
 }
 
@@ -94,8 +95,8 @@ func within(name string, folders ...string) bool {
 
 // only says which packages alone may import a third-party module (or one of its packages).
 var only = map[string][]string{
-	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/compute/spectral", "internal/compute/scales", "internal/fit/decoder", "internal/compute/mdn", "internal/fit/mdnfit", "internal/compute/tape", "internal/compute/probes", "internal/compute/terms", "internal/compute/reflow", "internal/compute/flat", "internal/compute/domain", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor", "internal/sampling/caller"},
-	"github.com/gomlx/gomlx/backends":       {"pkg/backend", "internal/compute/blocks", "internal/compute/tape"},
+	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/compute/exporter", "internal/compute/spectral", "internal/compute/scales", "internal/fit/decoder", "internal/compute/mdn", "internal/fit/mdnfit", "internal/compute/tape", "internal/compute/probes", "internal/compute/terms", "internal/compute/reflow", "internal/compute/flat", "internal/compute/domain", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor", "internal/sampling/caller"},
+	"github.com/gomlx/gomlx/backends":       {"pkg/backend", "internal/compute/blocks", "internal/compute/tape", "internal/compute/exporter"},
 	"github.com/gomlx/go-xla":               {"pkg/backend"},
 	"github.com/spf13/cobra":                {"cmd/coordinator", "cmd/replica"},
 	"github.com/goccy/go-yaml":              {"pkg/experiment", "cmd/coordinator"},
@@ -113,14 +114,14 @@ var only = map[string][]string{
 
 // readers read files of other programs: only these packages may use them.
 var readers = map[string][]string{
-	"pkg/imported":         {"pkg/models", "pkg/experiment", "internal/compute/probes", "internal/compute/terms"},
+	"pkg/imported":         {"pkg/models", "pkg/experiment", "internal/compute/probes", "internal/compute/terms", "internal/compute/exporter"},
 	"internal/data/tables": {"pkg/datasets"},
 }
 
 // cluster has the packages for training on several machines. You need not know them to change an energy, an evaluation or a metric: apart
 // from the commands, only the files of door import them.
 var (
-	cluster = []string{"pkg/coordinator", "pkg/replica", "pkg/transport", "pkg/certs", "pkg/kube", "pkg/datafiles", "internal/cluster/cutfiles", "internal/cluster/spawn", "internal/cluster/samplejob", "internal/cluster/offers", "internal/cluster/runjob"}
+	cluster = []string{"pkg/cluster", "internal/cluster/remote", "pkg/coordinator", "pkg/replica", "pkg/transport", "pkg/certs", "pkg/kube", "pkg/datafiles", "internal/cluster/cutfiles", "internal/cluster/spawn", "internal/cluster/samplejob", "internal/cluster/offers", "internal/cluster/runjob"}
 	door    = map[string][]string{
 		"pkg/training": {"replicated.go"},                                                                  // what a replica trains
 		"pkg/runs":     {"fleet.go", "evaluation_job.go", "replica_table.go", "adopt.go", "export_cut.go"}, // replicas in this process, and cuts that go to a cluster
@@ -182,6 +183,12 @@ func TestImportRules(t *testing.T) {
 			checkDoor(t, name, p)
 		}
 		for _, imp := range p.Imports {
+			if imp+"/" == module { // The root package lies directly below the top layer.
+				if here > 0 {
+					t.Errorf("%s imports the root package", name)
+				}
+				continue
+			}
 			if rest, ok := strings.CutPrefix(imp, module); ok {
 				if layerOf[rest] <= here {
 					t.Errorf("%s imports %s, which is on its own layer or above", name, rest)
@@ -228,6 +235,28 @@ func checkDoor(t *testing.T, name string, p listed) {
 		for _, imp := range parsed.Imports {
 			if rest, ok := strings.CutPrefix(strings.Trim(imp.Path.Value, `"`), module); ok && inCluster(rest) {
 				t.Errorf("%s/%s imports %s of the cluster: want the type where both can use it, or a file of the door", name, file, rest)
+			}
+		}
+	}
+}
+
+// TestIndirectImports checks what a package must not reach through other packages either.
+func TestIndirectImports(t *testing.T) {
+	testinputs.Files(t, "pkg", "internal")
+	servers := []string{"github.com/nats-io", "github.com/hashicorp", "net/http/pprof"}
+	for name, forbidden := range map[string][]string{
+		"pkg/engine":                  {module + "pkg/datasets", "github.com/parquet-go"},
+		"pkg/evaluation":              servers,
+		"pkg/coordinator/api":         servers,
+		"internal/compute/onnxwriter": {"github.com/gomlx"}, // gomlxexport has another release
+	} {
+		out, err := exec.Command("go", "list", "-deps", module+name).Output()
+		if err != nil {
+			t.Fatalf("go list: %v", err)
+		}
+		for dependency := range strings.FieldsSeq(string(out)) {
+			if within(dependency, forbidden...) {
+				t.Errorf("%s depends on %s", name, dependency)
 			}
 		}
 	}

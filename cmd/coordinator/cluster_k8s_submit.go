@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/kube"
 	"github.com/spf13/cobra"
@@ -107,12 +108,12 @@ func startBoth(ctx context.Context, c *api.Client, k *kube.Client, s *submission
 		return exp, err
 	}
 	if s.data != nil {
-		if r.Fetched, err = s.data.size(); err != nil {
+		if r.Fetched, err = s.data.Size(); err != nil {
 			return exp, err
 		}
 	}
 	if s.sampled != nil {
-		if r.Fetched, err = fetchedBytes(ctx, c, s.sampled.Name); err != nil {
+		if r.Fetched, err = remote.FetchedBytes(ctx, c, s.sampled.Name); err != nil {
 			return exp, err
 		}
 	}
@@ -174,7 +175,7 @@ has as many replicas as the experiment may have.`,
 			if err != nil {
 				return err
 			}
-			if r.Fetched, err = fetchedBytes(ctx, c, exp.Name); err != nil {
+			if r.Fetched, err = remote.FetchedBytes(ctx, c, exp.Name); err != nil {
 				return err
 			}
 			job, err := f.job(r)

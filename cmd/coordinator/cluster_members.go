@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/spawn"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 )
@@ -93,9 +94,10 @@ func newReplicaActCommand(verb, short, long, done string, do func(*api.Client, c
 
 // newReplicaCommand is for `train --spawn process`. Users start the program replica, which has more options.
 func newReplicaCommand() *cobra.Command {
+	spawn.HasCommand.Store(true)
 	o := replica.Options{BuildOffer: runjob.Replicated, Version: version()}
 	cmd := &cobra.Command{
-		Use:    "replica",
+		Use:    spawn.Command,
 		Hidden: true,
 		Args:   noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/data/shards"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -39,8 +40,8 @@ type submission struct {
 	// pool is the cluster for whose machines the experiment gets groups; nil if its replicas start later.
 	pool *clusterFlags
 
-	files map[string][]byte // content of the files that the experiment names, by digest
-	data  *dataUpload       // data to upload; nil if the replicas have them
+	files map[string][]byte  // content of the files that the experiment names, by digest
+	data  *remote.DataUpload // data to upload; nil if the replicas have them
 
 	samplingCommand string // of a sampling, for people
 	// complete sets an experiment that depends on what the coordinators have, and sampled to the training that it samples; else both are nil.
@@ -142,11 +143,11 @@ func (s *submission) take(cmd *cobra.Command, cfg *experiment.Config) (err error
 	}
 	s.counted = s.missing == nil && cfg.Data.Path != "" && (s.Dir == "" || s.anchored || cfg.Dir == s.Dir)
 	if s.counted {
-		data := &dataUpload{config: cfg, out: cmd.ErrOrStderr()}
-		if err := data.count(); err != nil {
+		data := &remote.DataUpload{Config: cfg, Out: cmd.ErrOrStderr()}
+		if err := data.Count(); err != nil {
 			return err
 		}
-		if err := printNotes(cmd, data.notes); err != nil {
+		if err := printNotes(cmd, data.Notes); err != nil {
 			return err
 		}
 		if s.Dir == "" {
@@ -244,7 +245,7 @@ func (s *submission) upload(ctx context.Context, c *api.Client) error {
 		return nil
 	}
 	if s.data != nil {
-		text, err := s.data.upload(ctx, c)
+		text, err := s.data.Upload(ctx, c)
 		if err != nil {
 			return err
 		}

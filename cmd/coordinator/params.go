@@ -1,33 +1,23 @@
 package main
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
-	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/cutsource"
-	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
-	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/data/pottsfile"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
-	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
@@ -181,7 +171,7 @@ The folder of a sampling gets its checkpoint and, once it is completed, samples.
 			if spec, ok := samplejob.Parse([]byte(exp.YAML)); ok {
 				return exportSampling(cmd, clusterSource(c, exp.Name), spec, step, out, !noReport)
 			}
-			cut, exp, err := exportRun(ctx, c, args[0], step, out)
+			cut, exp, err := remote.ExportRun(ctx, c, args[0], step, out, version(), os.Stderr)
 			if err != nil {
 				return err
 			}
@@ -203,7 +193,7 @@ The folder of a sampling gets its checkpoint and, once it is completed, samples.
 // concludeExport adds the results to the folder of a completed experiment, and prints them as `train` does. Without report it adds only a
 // stored evaluation.
 func concludeExport(cmd *cobra.Command, from cutsource.Cluster, dir string, b backendFlags, report bool) error {
-	results, err := storedResults(cmd.Context(), from)
+	results, err := remote.StoredResults(cmd.Context(), from)
 	switch {
 	case err != nil:
 		return err
@@ -222,23 +212,6 @@ func concludeExport(cmd *cobra.Command, from cutsource.Cluster, dir string, b ba
 		return err
 	}
 	return printConcluded(cmd, dir, ev, results.Notes)
-}
-
-// storedResults returns what the replicas have made at the end of a training; nil if they have not evaluated it.
-func storedResults(ctx context.Context, from cutsource.Cluster) (*runjob.Results, error) {
-	data, err := from.Attachment(ctx, last, coordinator.JobPart)
-	if data == nil || err != nil {
-		return nil, err
-	}
-	cut, err := replica.DecodeCut(data)
-	if err != nil {
-		return nil, err
-	}
-	_, result, err := samplejob.Contents(cut)
-	if len(result) == 0 || err != nil {
-		return nil, err
-	}
-	return runjob.DecodeResults(result)
 }
 
 // concludeRun writes the results of a finished training, and prints them as `train` does.
@@ -268,112 +241,4 @@ func printConcluded(cmd *cobra.Command, dir string, ev *evaluation.Evaluation, n
 		}
 	}
 	return printSummary(cmd.OutOrStdout(), &runs.Summary{Dir: dir, Steps: info.Steps, Seconds: info.Seconds, Evaluation: ev})
-}
-
-// endedAs returns what run.json says about the end of an experiment; empty for one that continues.
-func endedAs(exp api.Experiment) (ended, why string, at time.Time) {
-	switch exp.Phase {
-	case api.Completed:
-		if messages.Stopped.Begins(exp.Message) { // by train.patience
-			return runlog.Stopped, exp.Message, exp.Changed
-		}
-		return runlog.Finished, "", exp.Changed
-	case api.Failed:
-		return runlog.Failed, exp.Message, time.Time{}
-	case api.Cancelled:
-		return runlog.Interrupted, cmp.Or(exp.Message, "the experiment was cancelled"), time.Time{}
-	}
-	return "", "", time.Time{}
-}
-
-// exportRun makes the folder of a run, and returns its cut and the experiment.
-func exportRun(ctx context.Context, c *api.Client, name string, step int, dir string) (*checkpoint.Cut, api.Experiment, error) {
-	exp, err := c.Experiment(ctx, name)
-	if err != nil {
-		return nil, exp, err
-	}
-	source := clusterSource(c, name)
-	cut, err := source.Load(ctx, step)
-	if err != nil {
-		return nil, exp, err
-	}
-	platform, err := source.Attachment(ctx, cut.Step, coordinator.PlatformPart)
-	if err != nil {
-		return nil, exp, err
-	}
-	best, err := source.Attachment(ctx, cut.Step, coordinator.BestPart)
-	if err != nil {
-		return nil, exp, err
-	}
-	frames, err := source.Attachments(ctx, cut.Step, coordinator.FramesPart)
-	if err != nil {
-		return nil, exp, err
-	}
-	past, err := source.AttachmentDigests(ctx, cut.Step, coordinator.TrajectoryPart)
-	if err != nil {
-		return nil, exp, err
-	}
-	info := runlog.RunInfo{Version: version(), Backend: "unknown", Fingerprint: "unknown", Replicas: max(1, int(exp.LiveReplicas)), StepsWanted: int(exp.Steps),
-		StepsRedone: int(exp.StepsRedone), Generations: int(exp.Generation), Started: exp.Created}
-	if step == last {
-		info.Ended, info.Why, info.Finished = endedAs(exp)
-	}
-	if made, fingerprint, ok := strings.Cut(string(platform), " on "); ok {
-		info.Version, info.Fingerprint = made, fingerprint
-		info.Backend, _, _ = strings.Cut(fingerprint, ", ")
-	}
-	lines, seconds, err := metricsUpTo(ctx, c, name, cut.Step)
-	if err != nil {
-		return nil, exp, err
-	}
-	info.Seconds = seconds
-	cfg, err := source.Parse(exp)
-	if err != nil {
-		return nil, exp, err
-	}
-	cached, err := placeData(ctx, c, cfg, os.Stderr)
-	if err != nil { // the run works without them
-		if err := printf(os.Stderr, "note: without its data: %v\n", err); err != nil {
-			return nil, exp, err
-		}
-	}
-	text, err := experiment.Marshal(cfg)
-	if err != nil {
-		return nil, exp, err
-	}
-	err = runs.Export{
-		Experiment: text, Dir: exp.Dir, Info: info, Best: best, Frames: frames, Trajectory: past, Cached: cached,
-		Blob: func(digest string) ([]byte, error) { return source.Blob(ctx, digest) },
-		Cut: func(store checkpoint.Store) error {
-			_, err := store.Save(*cut)
-			return err
-		},
-		Metrics: func(w io.Writer) error {
-			for _, line := range lines {
-				if _, err := fmt.Fprintf(w, "%s\n", line); err != nil {
-					return err
-				}
-			}
-			return nil
-		},
-	}.Write(dir)
-	return cut, exp, err
-}
-
-// metricsUpTo returns the records up to a step, and the seconds of the last one.
-func metricsUpTo(ctx context.Context, c *api.Client, name string, step int) (lines []json.RawMessage, seconds float64, err error) {
-	for m, err := range c.Metrics(ctx, name, -1, false) {
-		if err != nil {
-			return nil, 0, err
-		}
-		if m.Step > uint64(step) {
-			break
-		}
-		var at struct{ Seconds float64 }
-		if err := json.Unmarshal(m.Line, &at); err != nil {
-			return nil, 0, fmt.Errorf("metrics of %s: %w", name, err)
-		}
-		lines, seconds = append(lines, m.Line), at.Seconds
-	}
-	return lines, seconds, nil
 }

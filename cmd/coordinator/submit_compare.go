@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -72,12 +73,12 @@ func (s *submission) compareWithJob(cmd *cobra.Command, cluster *clusterFlags, n
 func placeLike(ctx context.Context, c *api.Client, job, other *experiment.Config) error {
 	local := map[string]string{}
 	for _, f := range other.DataFiles() {
-		if hash, err := hashOf(ctx, f.At); err == nil {
+		if hash, err := remote.HashOf(ctx, f.At); err == nil {
 			local[hash] = f.At
 		}
 	}
 	if slices.ContainsFunc(job.DataFiles(), func(f experiment.DataFile) bool { return local[f.Hash] == "" }) {
-		_, err := placeData(ctx, c, job, io.Discard)
+		_, err := remote.PlaceData(ctx, c, job, io.Discard)
 		return err
 	}
 	return job.PlaceData(func(f experiment.DataFile) (string, error) { return filepath.Abs(local[f.Hash]) })
@@ -120,7 +121,7 @@ func otherSettings(was, now *experiment.Config) (string, error) {
 	now.KeepDefaults(was)
 	model.KeepColumnOrder(now, was)
 	if was.Train.Batch != experiment.AllRows && was.Tempering.Chains != experiment.AllRows && was.Train.Epochs == 0 {
-		if err := (&dataUpload{config: now}).count(); err != nil {
+		if err := (&remote.DataUpload{Config: now}).Count(); err != nil {
 			return "", err
 		}
 	}

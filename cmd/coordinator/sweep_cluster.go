@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -71,17 +72,17 @@ func (s *clusterSweep) known(ctx context.Context, t *sweep.Trial, sub submission
 	ours, _ := model.WithShards(t.Config, model.LayoutOf(theirs).NumShards()) // it keeps the shards that it was submitted with
 	ours.KeepDefaults(theirs)
 	if sub.counted && sub.data == nil { // Earlier versions left the counting under --dir to the replicas.
-		if err := (&dataUpload{config: theirs}).count(); err != nil {
+		if err := (&remote.DataUpload{Config: theirs}).Count(); err != nil {
 			return nil, err
 		}
 	}
 	if sub.counted {
-		if err := (&dataUpload{config: ours}).count(); err != nil {
+		if err := (&remote.DataUpload{Config: ours}).Count(); err != nil {
 			return nil, err
 		}
 	}
 	if theirs.DataStored() {
-		if err := ours.StoreData(func(f experiment.DataFile) (string, error) { return hashOf(ctx, f.At) }); err != nil {
+		if err := ours.StoreData(func(f experiment.DataFile) (string, error) { return remote.HashOf(ctx, f.At) }); err != nil {
 			return nil, err
 		}
 	}
@@ -150,7 +151,7 @@ func (s *clusterSweep) fetch(ctx context.Context, job sweep.Job) error {
 	if _, err := waitPhase(ctx, s.client, sub.Name, api.Completed, 0); err != nil {
 		return err
 	}
-	if _, _, err := exportRun(ctx, s.client, sub.Name, last, job.Dir); err != nil {
+	if _, _, err := remote.ExportRun(ctx, s.client, sub.Name, last, job.Dir, version(), os.Stderr); err != nil {
 		return errors.Join(err, os.RemoveAll(job.Dir))
 	}
 	return nil

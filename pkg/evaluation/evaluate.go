@@ -40,6 +40,8 @@ const (
 )
 
 // Scores has the energies of a file's rows, in their order; NaN if a row has none.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/evaluate.Scores
 type Scores = evaluate.Scores
 
 // ScoreRows evaluates all rows of d that are not unfit. energies evaluates rows [n·dim].
@@ -57,6 +59,8 @@ func (p *Parts) OutlierScores(ctx context.Context, b *backend.Backend, l engine.
 
 // Number is a metric of an evaluation. The terminal's table, the report, the reference, comparisons and sweeps all use the list of
 // [Evaluation.Numbers], so a new metric appears in all of them.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/evaluate.Number
 type Number = evaluate.Number
 
 // Direction says which values of a metric are better.
@@ -70,19 +74,44 @@ const (
 )
 
 // Row is a metric of one evaluation, formatted for display.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/evaluate.Row
 type Row = evaluate.Row
 
 // Evaluation compares a trained model with data that it was not trained on. A pointer is nil if the metric does not exist. For example,
 // densities are not integrated in more than two dimensions, and the distribution of data from a file is unknown.
+//
+// The fields that most programs read:
+//
+//	NLLDataUnits *float64 // mean −log p(x) over the test rows in the units of the data, in nats
+//	NLL          *float64 // the same for the scaled rows that the network gets
+//	NLLError     *float64 // the standard error of both
+//	NLLDoubt     string   // why they are not reliable; empty if they are
+//	LogZ         *float64 // that the NLL has used
+//	TrainNLL     *float64 // NLL for the training rows
+//	Overfitted   bool     // test rows are much less likely than training rows
+//	PoorFit      bool     // a baseline is clearly better, or samples are easily told from test rows
+//	Advice       []string // problems of the model, and what to change
+//	AdviceCodes  []string // a code for each, as docs/scripting.md lists them
+//
+// Its method Sentences puts all metrics into words.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/evaluate.Evaluation
 type Evaluation = evaluate.Evaluation
 
 // ContextMetrics are the results of a conditional model that concern its contexts.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/evaluate.ContextMetrics
 type ContextMetrics = evaluate.ContextMetrics
 
 // Coverage says how often held-out values lie in the central intervals of a conditional model.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/evaluate.Coverage
 type Coverage = evaluate.Coverage
 
 // UnreliableContext is a test row of a conditional model whose answers must not be used.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/evaluate.UnreliableContext
 type UnreliableContext = evaluate.UnreliableContext
 
 // Shares are numbers from 0 to 1. NaN means that there is none, for example for a pair that was never tried; it becomes null in JSON.
@@ -94,6 +123,8 @@ func (p *Parts) Trouble(ev *Evaluation, lasting []Trouble) {
 }
 
 // Estimate is the result of a baseline that was fitted to the training rows, for the same test rows as the model.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/evaluate.Estimate
 type Estimate = evaluate.Estimate
 
 // CheckPatience returns an error if train.patience waits for a likelihood that cannot be computed.

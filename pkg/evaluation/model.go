@@ -30,6 +30,8 @@ func Build(cfg *experiment.Config, network models.Network, loss losses.Loss) (*P
 }
 
 // Own has components that the caller provides, see runs.Options.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/model.Own
 type Own = model.Own
 
 // BuildWith is [Build] with the constants of another model; nil computes them from the data.
@@ -50,6 +52,8 @@ func BuildFrom(cfg *experiment.Config, o Own, facts *Facts, rows bool) (*Parts, 
 //
 // and exp(−E) its density up to a constant. A field has no energy and only uses Data. For a table with model.transform: auto, z is a
 // monotone map of each column instead, and E has the term −log |det ∂z/∂x| too: use [Parts.EnergiesAt].
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/model.Constants
 type Constants = model.Constants
 
 // Constants returns the constants of the model.
@@ -114,9 +118,13 @@ func PutWeights(path string, cut *checkpoint.Cut, n models.Network) (notes []str
 }
 
 // Samples are states of a model.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/model.Samples
 type Samples = model.Samples
 
 // DrawOptions has the number of samples to draw, and settings that differ from the experiment.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/model.DrawOptions
 type DrawOptions = model.DrawOptions
 
 // Samples draws states of the learner's model.
@@ -132,6 +140,8 @@ func (p *Parts) ChainScans(steps int) (scans int, separate bool) {
 }
 
 // PastModel has the weights of a training at an earlier step, in the flat order of the network's parameters.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/model.PastModel
 type PastModel = model.PastModel
 
 // AlongScans is the default number of measured scans along past models. If log Z needs more, there are up to AlongPatience times as many.
@@ -164,6 +174,8 @@ func BothPaths(r *tempering.Round) string {
 
 // Facts has everything that a model takes from its training data. Each checkpoint has them, so that a run works without its data, which may have
 // changed or may be missing.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/model.Facts
 type Facts = model.Facts
 
 // Facts returns the facts of the model.
@@ -294,6 +306,8 @@ func (p *Parts) Layout() engine.Layout {
 }
 
 // ModelFile is a trained model for writing to a file.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/model.ModelFile
 type ModelFile = model.ModelFile
 
 // NewModelFile returns the model of an experiment with the parameters of a checkpoint.

@@ -37,6 +37,8 @@ func (p *Parts) FigureKinds() (kinds []string) {
 const FramesFolder = report.FramesFolder
 
 // Landscape is an energy on a grid over a rectangle, with states of the target rung.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/report.Landscape
 type Landscape = report.Landscape
 
 // Landscape evaluates the energy on a grid of n×n points over the data and a margin around them. The dimension must be 2.
@@ -61,6 +63,8 @@ func DataFigure(d *datasets.Dataset) (*plots.Figure, error) {
 }
 
 // Camera draws a model in training for the live page, while one is open. It reads the learner and does not change it.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/report.Camera
 type Camera = report.Camera
 
 // CameraOf returns a camera for the leader of a training, which may not have the data.
@@ -160,6 +164,8 @@ func (p *Parts) Surface(l engine.Learner) ([]byte, error) {
 }
 
 // FrameStore collects the frames of a training in pages.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/report.FrameStore
 type FrameStore = report.FrameStore
 
 // UnpackFrames reads the frames of a page, in the order of their steps.

@@ -12,9 +12,13 @@ import (
 )
 
 // EnergyFileOptions has properties of an energy that its file may not contain.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/sampling.EnergyFileOptions
 type EnergyFileOptions = sampling.EnergyFileOptions
 
 // EnergySamples are draws from an analytic energy.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/sampling.EnergySamples
 type EnergySamples = sampling.EnergySamples
 
 // ErrNotDiagnosed is returned for a folder without a tempering.
@@ -24,38 +28,58 @@ var ErrNotDiagnosed = sampling.ErrNotDiagnosed
 var ErrSerial = sampling.ErrSerial
 
 // FileEnergy is an energy from a file, ready for sampling.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/sampling.FileEnergy
 type FileEnergy = sampling.FileEnergy
 
 // ForLogZ ends the scans as soon as log Z is probably reliable, or certainly cannot become so within the allowed number.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/sampling.ForLogZ
 type ForLogZ = sampling.ForLogZ
 
 // Grid is an array of numbers, row by row.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/sampling.Grid
 type Grid = sampling.Grid
 
 // Hamiltonian is a pairwise energy as in its file: E(x) = −h·x − Σ_{i<j} xᵢJᵢⱼxⱼ over the sites i of a state. For spins x is −1 or 1,
 // for bits 0 or 1, and for categories xᵢ is one-hot, so that h has a number for each value of a site and J one for each pair of them.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/sampling.Hamiltonian
 type Hamiltonian = sampling.Hamiltonian
 
 // Observable is a mean over the distribution of the samples, with its standard error from the jackknife over the independent chains; NaN
 // for one chain.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/sampling.Observable
 type Observable = sampling.Observable
 
 // PointEnergies has the energies of given points.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/sampling.PointEnergies
 type PointEnergies = sampling.PointEnergies
 
 // SampleOptions are the options of SampleEnergy.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/sampling.SampleOptions
 type SampleOptions = sampling.SampleOptions
 
 // TemperOptions are the options of Temper: how long the ladder adapts, when the result is good enough, and what is returned.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/sampling.TemperOptions
 type TemperOptions = sampling.TemperOptions
 
 // Tempering is the result of tempering a fixed distribution. It is the content of a run's tempering.json.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/sampling.Tempering
 type Tempering = sampling.Tempering
 
 // TemperingFile has the last tempering of a run's distribution.
 const TemperingFile = sampling.TemperingFile
 
 // Until has rules for ending the measured scans. The first rule that is met ends them; zero means no rule.
+//
+// All fields and methods: go doc github.com/kelvin-ebm/kelvin/internal/sampling.Until
 type Until = sampling.Until
 
 // AnalyticEnergy makes an analytic energy by name; dim 0 means 2 if the parameters do not fix it.

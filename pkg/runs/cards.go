@@ -48,7 +48,7 @@ func (r *run) chooseCards() (cards []string, err error) {
 		return nil, nil
 	}
 	several, why := replicas > 1 && len(all) > 1, "`coordinator train --replicas N` gives each its own"
-	if r.opts.Spawn == SpawnProcess || auto && several && r.opts.own() == (evaluation.Own{}) {
+	if r.opts.Spawn == SpawnProcess || auto && several && canSpawn() && r.opts.own() == (evaluation.Own{}) {
 		cards = make([]string, replicas)
 		for i := 0; i < replicas && err == nil; i++ {
 			cards[i], err = backend.DeviceBeside(i)

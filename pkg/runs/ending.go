@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
@@ -27,6 +28,12 @@ func apart[T any](ctx context.Context, do func() (T, error)) (T, error) {
 	}
 	done := make(chan result, 1)
 	go func() {
+		defer func() { // The caller cannot recover a panic of this goroutine, such as one in its own network.
+			if r := recover(); r != nil {
+				text, _, _ := strings.Cut(fmt.Sprint(r), "\n")
+				done <- result{err: fmt.Errorf("panic while the model was built: %s", text)}
+			}
+		}()
 		value, err := do()
 		done <- result{value, err}
 	}()

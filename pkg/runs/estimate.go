@@ -5,7 +5,6 @@ import (
 	"errors"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -15,7 +14,12 @@ import (
 func EstimateTime(ctx context.Context, cfg *experiment.Config, opts Options) (before, step time.Duration, err error) {
 	const enough = time.Second
 	began := time.Now()
-	parts, err := evaluation.BuildWith(cfg.Clone(), opts.own(), nil)
+	opts.Resume = false
+	opts.Replicas = 0
+	if cfg, err = opts.prepareNetwork(ctx, cfg); err != nil {
+		return 0, 0, err
+	}
+	parts, err := opts.buildNew(cfg.Clone(), "")
 	if err != nil {
 		return 0, 0, err
 	}

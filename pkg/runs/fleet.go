@@ -1,6 +1,7 @@
 package runs
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -29,10 +30,10 @@ import (
 // The values of Options.Spawn.
 const (
 	SpawnGoroutine = "goroutine" // replicas are goroutines in this process and share its backend, or divide Options.Backend.Devices
-	SpawnProcess   = "process"   // each replica is a new process of this program
+	SpawnProcess   = "process"   // each replica is a new process of this program, whose main must begin with cluster.RunReplica
 	SpawnNone      = "none"      // users start the program replica themselves, with Options.Listen and Options.Token
 	// SpawnAuto is SpawnGoroutine, with a GPU for each replica if there are several. It is SpawnProcess if one process cannot use them
-	// together, see [backend.JointCards], and so it is for programs that have the command replica.
+	// together, see [backend.JointCards], and the program can be a replica.
 	SpawnAuto = "auto"
 )
 
@@ -189,7 +190,7 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 		work := func() error { return replica.Main(living, o) }
 		if opts.Spawn == SpawnProcess {
 			work = func() error {
-				return spawn.Replica{URL: f.server.URL(), Token: token, ID: i, Of: own, Cards: cards, Trace: opts.Trace, Begun: f.begun.Load}.Run(living)
+				return spawn.Replica{URL: f.server.URL(), Token: token, ID: i, Of: own, Version: opts.Version, Cards: cards, Trace: opts.Trace, Begun: f.begun.Load}.Run(living)
 			}
 		}
 		f.wait.Go(func() {
@@ -272,6 +273,9 @@ func (r *run) warnOfReplica(text string) {
 	r.note(note)
 }
 
+// canSpawn reports whether new processes of this program would be replicas.
+func canSpawn() bool { return spawn.HasCommand.Load() }
+
 // open opens the backend, and the learner on it or on replicas.
 func (r *run) open(ctx context.Context) (err error) {
 	if !distributed(r.parts.Config, r.opts.Replicas) && r.opts.Spawn != SpawnNone && r.opts.Trace == "" {
@@ -282,7 +286,15 @@ func (r *run) open(ctx context.Context) (err error) {
 		return errors.New("spawn: none needs an address to listen on and a token, so that replicas can find the training")
 	}
 	if (r.opts.Spawn == SpawnProcess || r.opts.Spawn == SpawnNone) && r.opts.own() != (evaluation.Own{}) {
+		if n := r.opts.goNetwork; n != nil && n.NotExported != nil {
+			return fmt.Errorf("spawn: %s needs the network as a file, but %w: want goroutine", r.opts.Spawn, n.NotExported)
+		}
 		return errors.New("spawn: " + r.opts.Spawn + " cannot pass on a program's own components, want goroutine")
+	}
+	if r.opts.Spawn == SpawnProcess && !canSpawn() {
+		r.opts.Spawn = SpawnAuto
+		r.opts.Backend.Devices = cmp.Or(r.opts.Backend.Devices, r.opts.jointCards())
+		r.warnOfReplica("spawn: the replicas are goroutines, with the same results; for processes, call cluster.RunReplica at the start of main")
 	}
 	if r.backend, err = r.openGoodCard(ctx, nil); err != nil {
 		return err

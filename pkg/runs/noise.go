@@ -10,7 +10,6 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
@@ -40,6 +39,9 @@ func chooseNoise(ctx context.Context, p *evaluation.Parts, opts Options) (noise 
 		return 0, "", err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	if !p.Own { // An exported network is in the experiment.
+		opts.Network = nil
+	}
 	trial := p.Config.Clone()
 	if p.Data.Validation == nil {
 		if opts.Data != nil {
@@ -99,7 +101,7 @@ func (r *run) decideNoise(ctx context.Context, cfg *experiment.Config) error {
 	}
 	cfg = cfg.Clone()
 	cfg.Loss.DataNoise, r.chosen = noise, why
-	r.parts, err = evaluation.BuildWith(cfg, model.OnReplicas(r.opts.own(), r.opts.Replicas), nil)
+	r.parts, err = r.opts.buildNew(cfg, "")
 	return err
 }
 

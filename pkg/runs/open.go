@@ -10,6 +10,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/run/gonetwork"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -58,7 +59,7 @@ type OpenOptions struct {
 	Backend backend.Options
 	Params  string         // safetensors file whose weights replace the run's; "" keeps them
 	Loss    losses.Loss    // Options.Loss of the training, if it was set
-	Network models.Network // Options.Network of the training, if it was set
+	Network models.Network // Options.Network of the training, needed only if it was not exported; another one is an error
 
 	Kernel     samplers.Kernel // Options.Kernel of the training, if it was set
 	Data, Test *datasets.Dataset
@@ -82,6 +83,11 @@ func OpenRun(ctx context.Context, dir string, opts OpenOptions) (*Run, error) {
 	if opts.Kind != "" {
 		cfg.Backend.Kind = opts.Kind
 	}
+	if opts.Network != nil {
+		if opts.Network, err = gonetwork.Reopen(ctx, dir, cfg, opts.Network); err != nil {
+			return nil, err
+		}
+	}
 	f := folder{dir: dir}
 	cut, skipped, err := f.cuts().LatestGood()
 	if err != nil {
@@ -97,6 +103,9 @@ func OpenRun(ctx context.Context, dir string, opts OpenOptions) (*Run, error) {
 		return p, err
 	})
 	if err != nil {
+		return nil, err
+	}
+	if err := gonetwork.CheckBuiltIn(ctx, dir, (*model.Model)(parts)); err != nil {
 		return nil, err
 	}
 	if cut, err = cuts.GroupCut(cut, 0); err != nil {

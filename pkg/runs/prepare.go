@@ -76,8 +76,7 @@ func buildParts(ctx context.Context, cfg *experiment.Config, opts Options) (*eva
 	var notes []string
 	parts, err := apart(ctx, func() (p *evaluation.Parts, err error) {
 		if !opts.Resume {
-			m, err := model.BuildWarm(cfg, model.OnReplicas(opts.own(), opts.Replicas), opts.Params)
-			return (*evaluation.Parts)(m), err
+			return opts.buildNew(cfg, opts.Params)
 		}
 		f := folder{dir: opts.Out}
 		facts, err := f.facts()

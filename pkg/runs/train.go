@@ -31,6 +31,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/timeline"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/run/gonetwork"
 	"github.com/kelvin-ebm/kelvin/internal/run/trajectory"
 	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
@@ -64,7 +65,8 @@ type Options struct {
 	Progress io.Writer // gets the progress bar or lines; nil shows nothing
 	Show     runlog.ProgressOptions
 
-	// Network is an energy or a field that is trained instead of the model section's.
+	// Network is an energy or a field that is trained instead of the model section's. It is exported to ONNX, so that other processes can
+	// train it and the run opens without its code; a warning says if that is not possible. A resumed run refuses another network.
 	Network models.Network
 	// Loss is minimised instead of the loss section's. If it needs negatives, the section must name contrastive divergence, whose chains it
 	// gets; otherwise the section must name a loss over data.
@@ -107,6 +109,8 @@ type Options struct {
 	Each func(runlog.Record) // gets every record of the metrics, while the training waits; may be nil
 	// Stop gets every record after Each. If it returns true, the run is finished and evaluated at that step, and can be resumed. It may be nil.
 	Stop func(runlog.Record) bool
+
+	goNetwork *gonetwork.Network // Network in a new run; nil for none
 
 	afterStep func(step int) // for tests that interrupt a run
 	quietly   time.Duration  // replaces the constant quietly in tests, if not 0
@@ -158,7 +162,7 @@ type run struct {
 	compiled func()             // ends the message about waiting for the first step; may be nil
 
 	replaced   replaced      // in a resumed run
-	mismatches []runlog.Note // warnings that these are not the run's
+	mismatches []runlog.Note // warnings that these are not the run's, or about the network of a new run
 }
 
 // quietly is how long the first step may take before the user gets an explanation.
@@ -177,6 +181,9 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 	}()
 	given := cfg
 	opts = opts.withDefaults(ctx, cfg.Name)
+	if cfg, err = opts.prepareNetwork(ctx, cfg); err != nil {
+		return nil, err
+	}
 	var others replaced
 	if opts.Resume {
 		cfg, others = asResumed(cfg, opts.Out)
@@ -223,6 +230,9 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 		if err := r.decideNoise(ctx, cfg); err != nil {
 			return nil, err
 		}
+	}
+	if err := r.keepNetwork(ctx); err != nil {
+		return nil, err
 	}
 	defer r.folder.live()()
 	defer r.folder.share(opts.Page)()

@@ -12,6 +12,7 @@ import (
 	"runtime"
 	"strconv"
 	"strings"
+	"sync/atomic"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -20,10 +21,20 @@ import (
 // restarts limits how often a replica is started again, in case it fails every time.
 const restarts = 5
 
+// Command is the first argument of a replica's process, and VersionVariable has the version that it must report.
+const (
+	Command         = "replica"
+	VersionVariable = "KELVIN_SPAWNED_VERSION"
+)
+
+// HasCommand is set by a program that runs a replica when it gets [Command]. Any other program would run its own main again.
+var HasCommand atomic.Bool
+
 // Replica is one of several replicas on this machine.
 type Replica struct {
 	URL, Token string // of the coordinator's message server
 	ID, Of     int
+	Version    string // of the coordinator
 	// Cards has the value of CUDA_VISIBLE_DEVICES for each replica, "" if there is only one card; nil if they use none.
 	Cards []string
 	Trace string // file to which the replica appends its timeline; "" for none
@@ -51,13 +62,14 @@ func (r Replica) runOnce(ctx context.Context) error {
 		return err
 	}
 	var said bytes.Buffer
-	cmd := exec.CommandContext(ctx, program, "replica", "--coordinator", r.URL, "--id", strconv.Itoa(r.ID))
+	cmd := exec.CommandContext(ctx, program, Command, "--coordinator", r.URL, "--id", strconv.Itoa(r.ID))
 	if r.Trace != "" {
 		cmd.Args = append(cmd.Args, "--trace", r.Trace)
 	}
 	share := fmt.Sprintf("GOMAXPROCS=%d", max(1, runtime.GOMAXPROCS(0)/r.Of))
 	cmd.Env = append(append([]string{share}, os.Environ()...), api.TokenVariable+"="+r.Token) // if a variable has two values, the last one counts
 	cmd.Env = append(cmd.Env, backend.EnvNoInstall+"=1")                                      // this process has installed what it may
+	cmd.Env = append(cmd.Env, VersionVariable+"="+r.Version)
 	if r.Cards != nil {
 		cmd.Env = append(cmd.Env, backend.EnvAuto+"="+backend.CUDA) // if its card fails, it says why instead of using the CPU
 		if r.Cards[r.ID] != "" {

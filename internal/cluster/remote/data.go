@@ -1,4 +1,4 @@
-package main
+package remote
 
 import (
 	"cmp"
@@ -19,20 +19,20 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
-// dataUpload uploads the data of an experiment to the coordinators.
-type dataUpload struct {
-	config *experiment.Config
-	out    io.Writer // for the progress
-	// notes are those that the replicas cannot give, since count has replaced data.block_rows: auto.
-	notes []runlog.Note
+// DataUpload uploads the data of an experiment to the coordinators.
+type DataUpload struct {
+	Config *experiment.Config
+	Out    io.Writer // for the progress
+	// Notes are those that the replicas cannot give, since Count has replaced data.block_rows: auto.
+	Notes []runlog.Note
 }
 
 // dataFeature is the feature level at which coordinators started to store data files.
 const dataFeature = 5
 
-// count replaces "all rows" in the experiment by numbers, since coordinators do not read data.
-func (d *dataUpload) count() error {
-	cfg := d.config
+// Count replaces "all rows" in the experiment by numbers, since coordinators do not read data.
+func (d *DataUpload) Count() error {
+	cfg := d.Config
 	d.measureBlocks()
 	if cfg.Train.Epochs == 0 && cfg.Train.Batch != experiment.AllRows && cfg.Tempering.Chains != experiment.AllRows {
 		return nil
@@ -49,30 +49,30 @@ func (d *dataUpload) count() error {
 
 // measureBlocks replaces data.block_rows: auto, which replicas of earlier versions do not know. It leaves data that could fill this machine's
 // memory to the replicas, which also report faults of the data.
-func (d *dataUpload) measureBlocks() {
+func (d *DataUpload) measureBlocks() {
 	const maxBytes = 64 << 20
-	if !model.MeasuresBlocks(d.config) {
+	if !model.MeasuresBlocks(d.Config) {
 		return
 	}
-	if size, err := d.size(); err != nil || size > maxBytes && d.config.Data.Dataset != "npy" {
+	if size, err := d.Size(); err != nil || size > maxBytes && d.Config.Data.Dataset != "npy" {
 		return
 	}
-	if data, _, err := model.ReadRows(d.config); err == nil {
-		model.CompleteBlocks(d.config, data)
-		d.notes = model.SortedClassesNotes(data)
+	if data, _, err := model.ReadRows(d.Config); err == nil {
+		model.CompleteBlocks(d.Config, data)
+		d.Notes = model.SortedClassesNotes(data)
 	}
 }
 
-// upload sends the files that the coordinators do not have, and returns the experiment with their names there. Coordinators of earlier
+// Upload sends the files that the coordinators do not have, and returns the experiment with their names there. Coordinators of earlier
 // versions do not store data; then the replicas must have the files.
-func (d *dataUpload) upload(ctx context.Context, c *api.Client) (string, error) {
-	cfg := d.config.Clone()
+func (d *DataUpload) Upload(ctx context.Context, c *api.Client) (string, error) {
+	cfg := d.Config.Clone()
 	build, err := c.Build(ctx)
 	if err != nil {
 		return "", err
 	}
 	if build.Feature < dataFeature {
-		if err := printf(d.out, "note: the coordinators are of an earlier version and keep no data: the replicas must have %s\n", cfg.DataPath()); err != nil {
+		if _, err := fmt.Fprintf(d.Out, "note: the coordinators are of an earlier version and keep no data: the replicas must have %s\n", cfg.DataPath()); err != nil {
 			return "", err
 		}
 	} else if err := d.store(ctx, c, cfg); err != nil {
@@ -84,7 +84,7 @@ func (d *dataUpload) upload(ctx context.Context, c *api.Client) (string, error) 
 
 // store uploads the data and gives them their names on the cluster in cfg. For large arrays it also notes the checksum of the rows, which
 // saves every replica a pass over them at every start.
-func (d *dataUpload) store(ctx context.Context, c *api.Client, cfg *experiment.Config) error {
+func (d *DataUpload) store(ctx context.Context, c *api.Client, cfg *experiment.Config) error {
 	var data, test *datasets.Dataset
 	if cfg.Data.Dataset == "npy" { // other formats could fill this machine's memory
 		data, test, _ = evaluation.ReadRows(cfg) // the replicas report faults of the data
@@ -96,9 +96,9 @@ func (d *dataUpload) store(ctx context.Context, c *api.Client, cfg *experiment.C
 	return cmp.Or(data.Verify(nil), test.Verify(nil))
 }
 
-// size returns the total size of all files in bytes.
-func (d *dataUpload) size() (bytes int64, err error) {
-	for _, f := range d.config.DataFiles() {
+// Size returns the total size of all files in bytes.
+func (d *DataUpload) Size() (bytes int64, err error) {
+	for _, f := range d.Config.DataFiles() {
 		content, err := datafiles.Open(f.At, datasets.IsJunk)
 		if err != nil {
 			return 0, fmt.Errorf("%s: %w", f.Key, err)
@@ -109,8 +109,8 @@ func (d *dataUpload) size() (bytes int64, err error) {
 	return bytes, nil
 }
 
-// fetchedBytes returns the size of the data that the coordinators store for an experiment; 0 if their version stores none.
-func fetchedBytes(ctx context.Context, c *api.Client, name string) (bytes int64, err error) {
+// FetchedBytes returns the size of the data that the coordinators store for an experiment; 0 if their version stores none.
+func FetchedBytes(ctx context.Context, c *api.Client, name string) (bytes int64, err error) {
 	all, err := c.DataFiles(ctx)
 	if refused, is := errors.AsType[*api.Error](err); is && refused.Code == api.NotFound {
 		return 0, nil
@@ -124,7 +124,7 @@ func fetchedBytes(ctx context.Context, c *api.Client, name string) (bytes int64,
 }
 
 // one uploads a file or a folder and returns its hash.
-func (d *dataUpload) one(ctx context.Context, c *api.Client, f experiment.DataFile) (string, error) {
+func (d *DataUpload) one(ctx context.Context, c *api.Client, f experiment.DataFile) (string, error) {
 	content, err := datafiles.Open(f.At, datasets.IsJunk)
 	if err != nil {
 		return "", fmt.Errorf("%s: %w", f.Key, err)
@@ -134,7 +134,7 @@ func (d *dataUpload) one(ctx context.Context, c *api.Client, f experiment.DataFi
 	if err != nil {
 		return "", err
 	}
-	shown := d.out
+	shown := d.Out
 	if known, err := c.DataFile(ctx, file.Hash); file.Bytes <= file.PartBytes || err == nil && known.Whole { // it is there already
 		shown = nil
 	}
@@ -144,9 +144,9 @@ func (d *dataUpload) one(ctx context.Context, c *api.Client, f experiment.DataFi
 	return file.Hash, err
 }
 
-// placeData finds the data of a cluster's experiment on this machine. If they are unchanged at the path from which they were submitted,
+// PlaceData finds the data of a cluster's experiment on this machine. If they are unchanged at the path from which they were submitted,
 // they are used there. Otherwise they are downloaded to the user's cache, whose folder is returned, and kept there while this process runs.
-func placeData(ctx context.Context, c *api.Client, cfg *experiment.Config, out io.Writer) (cached string, err error) {
+func PlaceData(ctx context.Context, c *api.Client, cfg *experiment.Config, out io.Writer) (cached string, err error) {
 	if !cfg.DataStored() {
 		return "", nil
 	}
@@ -201,15 +201,15 @@ func (b *fetchBar) finish(err error) {
 // asSubmitted reports whether all data are unchanged at the paths from which they were submitted.
 func asSubmitted(ctx context.Context, cfg *experiment.Config) bool {
 	for _, f := range cfg.DataFiles() {
-		if hash, err := hashOf(ctx, f.At); err != nil || hash != f.Hash {
+		if hash, err := HashOf(ctx, f.At); err != nil || hash != f.Hash {
 			return false
 		}
 	}
 	return true
 }
 
-// hashOf returns the SHA-256 that identifies a file or a folder at the coordinators.
-func hashOf(ctx context.Context, path string) (string, error) {
+// HashOf returns the SHA-256 that identifies a file or a folder at the coordinators.
+func HashOf(ctx context.Context, path string) (string, error) {
 	content, err := datafiles.Open(path, datasets.IsJunk)
 	if err != nil {
 		return "", err

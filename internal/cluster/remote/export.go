@@ -1,0 +1,150 @@
+// Package remote moves a training between this machine and a cluster: it uploads the data of an experiment, and fetches its run.
+package remote
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/cluster/cutsource"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/replica"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
+)
+
+// ExportRun makes the folder of a run, and returns its cut and the experiment. version is that of this program, and out gets notes
+// and the progress of downloads.
+func ExportRun(ctx context.Context, c *api.Client, name string, step int, dir, version string, out io.Writer) (*checkpoint.Cut, api.Experiment, error) {
+	exp, err := c.Experiment(ctx, name)
+	if err != nil {
+		return nil, exp, err
+	}
+	source := cutsource.Cluster{Client: c, Experiment: name}
+	cut, err := source.Load(ctx, step)
+	if err != nil {
+		return nil, exp, err
+	}
+	platform, err := source.Attachment(ctx, cut.Step, coordinator.PlatformPart)
+	if err != nil {
+		return nil, exp, err
+	}
+	best, err := source.Attachment(ctx, cut.Step, coordinator.BestPart)
+	if err != nil {
+		return nil, exp, err
+	}
+	frames, err := source.Attachments(ctx, cut.Step, coordinator.FramesPart)
+	if err != nil {
+		return nil, exp, err
+	}
+	past, err := source.AttachmentDigests(ctx, cut.Step, coordinator.TrajectoryPart)
+	if err != nil {
+		return nil, exp, err
+	}
+	info := runlog.RunInfo{Version: version, Backend: "unknown", Fingerprint: "unknown", Replicas: max(1, int(exp.LiveReplicas)), StepsWanted: int(exp.Steps),
+		StepsRedone: int(exp.StepsRedone), Generations: int(exp.Generation), Started: exp.Created}
+	if step == cutsource.Last {
+		info.Ended, info.Why, info.Finished = endedAs(exp)
+	}
+	if made, fingerprint, ok := strings.Cut(string(platform), " on "); ok {
+		info.Version, info.Fingerprint = made, fingerprint
+		info.Backend, _, _ = strings.Cut(fingerprint, ", ")
+	}
+	lines, seconds, err := metricsUpTo(ctx, c, name, cut.Step)
+	if err != nil {
+		return nil, exp, err
+	}
+	info.Seconds = seconds
+	cfg, err := source.Parse(exp)
+	if err != nil {
+		return nil, exp, err
+	}
+	cached, err := PlaceData(ctx, c, cfg, out)
+	if err != nil { // the run works without them
+		if _, err := fmt.Fprintf(out, "note: without its data: %v\n", err); err != nil {
+			return nil, exp, err
+		}
+	}
+	text, err := experiment.Marshal(cfg)
+	if err != nil {
+		return nil, exp, err
+	}
+	err = runs.Export{
+		Experiment: text, Dir: exp.Dir, Info: info, Best: best, Frames: frames, Trajectory: past, Cached: cached,
+		Blob: func(digest string) ([]byte, error) { return source.Blob(ctx, digest) },
+		Cut: func(store checkpoint.Store) error {
+			_, err := store.Save(*cut)
+			return err
+		},
+		Metrics: func(w io.Writer) error {
+			for _, line := range lines {
+				if _, err := fmt.Fprintf(w, "%s\n", line); err != nil {
+					return err
+				}
+			}
+			return nil
+		},
+	}.Write(dir)
+	return cut, exp, err
+}
+
+// endedAs returns what run.json says about the end of an experiment; empty for one that continues.
+func endedAs(exp api.Experiment) (ended, why string, at time.Time) {
+	switch exp.Phase {
+	case api.Completed:
+		if messages.Stopped.Begins(exp.Message) { // by train.patience
+			return runlog.Stopped, exp.Message, exp.Changed
+		}
+		return runlog.Finished, "", exp.Changed
+	case api.Failed:
+		return runlog.Failed, exp.Message, time.Time{}
+	case api.Cancelled:
+		return runlog.Interrupted, cmp.Or(exp.Message, "the experiment was cancelled"), time.Time{}
+	}
+	return "", "", time.Time{}
+}
+
+// metricsUpTo returns the records up to a step, and the seconds of the last one.
+func metricsUpTo(ctx context.Context, c *api.Client, name string, step int) (lines []json.RawMessage, seconds float64, err error) {
+	for m, err := range c.Metrics(ctx, name, -1, false) {
+		if err != nil {
+			return nil, 0, err
+		}
+		if m.Step > uint64(step) {
+			break
+		}
+		var at struct{ Seconds float64 }
+		if err := json.Unmarshal(m.Line, &at); err != nil {
+			return nil, 0, fmt.Errorf("metrics of %s: %w", name, err)
+		}
+		lines, seconds = append(lines, m.Line), at.Seconds
+	}
+	return lines, seconds, nil
+}
+
+// StoredResults returns what the replicas have made at the end of a training; nil if they have not evaluated it.
+func StoredResults(ctx context.Context, from cutsource.Cluster) (*runjob.Results, error) {
+	data, err := from.Attachment(ctx, cutsource.Last, coordinator.JobPart)
+	if data == nil || err != nil {
+		return nil, err
+	}
+	cut, err := replica.DecodeCut(data)
+	if err != nil {
+		return nil, err
+	}
+	_, result, err := samplejob.Contents(cut)
+	if len(result) == 0 || err != nil {
+		return nil, err
+	}
+	return runjob.DecodeResults(result)
+}

@@ -1,0 +1,57 @@
+package runs
+
+import (
+	"context"
+
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/run/gonetwork"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+)
+
+// This file makes Options.Network a part of its run.
+
+// prepareNetwork exports the network of a new run, or compares that of a resumed one with the run's. It returns the experiment to train.
+func (o *Options) prepareNetwork(ctx context.Context, cfg *experiment.Config) (_ *experiment.Config, err error) {
+	o.goNetwork = nil
+	if o.Network == nil {
+		return cfg, nil
+	}
+	if !o.Resume {
+		own := o.own()
+		o.goNetwork, err = apart(ctx, func() (*gonetwork.Network, error) { return gonetwork.Prepare(ctx, cfg, own) })
+		return cfg, err
+	}
+	began, err := LoadExperiment(o.Out)
+	if err != nil { // run.changes reports the error
+		return cfg, nil
+	}
+	if o.Network, err = gonetwork.Reopen(ctx, o.Out, began, o.Network); err != nil || o.Network != nil {
+		return cfg, err
+	}
+	return gonetwork.WithFileOf(began, cfg), nil
+}
+
+// buildNew builds the model of a new run, for the first weights in the file params.
+func (o Options) buildNew(cfg *experiment.Config, params string) (*evaluation.Parts, error) {
+	build := model.BuildWarm
+	if o.goNetwork != nil {
+		build = o.goNetwork.Build
+	}
+	m, err := build(cfg, model.OnReplicas(o.own(), o.Replicas), params)
+	return (*evaluation.Parts)(m), err
+}
+
+// keepNetwork is called once the model is built. From then on an exported network is one from a file, which other processes can train.
+func (r *run) keepNetwork(ctx context.Context) error {
+	n := r.opts.goNetwork
+	if n == nil {
+		return gonetwork.CheckBuiltIn(ctx, r.folder.dir, (*model.Model)(r.parts))
+	}
+	if n.NotExported == nil {
+		r.opts.Network = nil
+	}
+	r.mismatches = n.Warnings()
+	r.cards = append(r.cards, r.mismatches...)
+	return n.WriteFingerprint(ctx, r.folder.dir)
+}
