@@ -14,7 +14,7 @@ STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 # Compilers and tests collect garbage less often: they take a tenth less processor time, and up to 3 GB of memory.
 build xla fused apidiff vet staticcheck test test-short test-heavy test-xla test-long race chaos: export GOGC ?= 400
 
-.PHONY: all test test-short test-heavy test-xla test-guides test-python test-packages test-long race check fmt vet staticcheck python python-lint python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images release wheels kube-test slurm-test
+.PHONY: all test test-short test-heavy test-xla test-guides test-python test-packages test-long test-gomlxexport race check fmt vet staticcheck python python-lint python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images release wheels kube-test slurm-test
 
 all: build
 
@@ -63,16 +63,20 @@ test-packages:
 
 # Longer statistical tests, with many seeds and scans. When make test skips them, they say what they add (go test -v).
 # If pip cannot install their packages, the guides with Python code are skipped.
-test-long: xla
+test-long: xla test-gomlxexport
 	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH"; KELVIN_TEST_LONG=1 $(TEST) -timeout 120m ./test/guides $(SLOWEST) ./...
 	KELVIN_TEST_LONG=1 $(MAKE) test-python
+
+# The exporter for current GoMLX is a module of its own, for which Go downloads its release 1.27.
+test-gomlxexport: build
+	cd gomlxexport && GOTOOLCHAIN=auto $(GO) test -count=1 ./...
 
 # The tag makes go-xla lock its pools, whose synchronisation the detector cannot see otherwise.
 race: xla
 	$(GO) test -race -tags race_mu -vet=off -timeout 40m ./pkg/coordinator/... ./pkg/replica ./pkg/transport ./pkg/programs ./pkg/dashboard
 
 fmt:
-	@files=$$(gofmt -l *.go benchmarks cmd examples images internal k8s pkg test); test -z "$$files" || { echo "not gofmt'd:" $$files; exit 1; }
+	@files=$$(gofmt -l *.go benchmarks cmd examples gomlxexport images internal k8s pkg test); test -z "$$files" || { echo "not gofmt'd:" $$files; exit 1; }
 
 # Without cgo some packages use other files. make release builds everything, also for other systems.
 vet:
