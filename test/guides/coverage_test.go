@@ -136,7 +136,7 @@ func testsByText(t *testing.T) map[string][]string {
 // piece of Go is part of a test or an example, or is a whole program, which TestGoGuide runs. With -v it lists who runs each command.
 func TestEverySnippetHasATest(t *testing.T) {
 	var code strings.Builder
-	for _, path := range files(t, "_test.go") {
+	for _, path := range files(t, "_test.go", "examples/go-network/main.go") {
 		code.WriteString(strings.ReplaceAll(read(t, path), "\t", ""))
 	}
 	tests, guides, snippets := testsByText(t), manual.Guides(t), 0
