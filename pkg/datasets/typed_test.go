@@ -193,7 +193,7 @@ func TestParquetIsReadByItsTypes(t *testing.T) {
 		{name: "maps by key", file: maps, keys: Config{Missing: "drop"}, want: "m.x|m.y|p.7.u|p.7.v|z [2 102 3 4 1.5]", note: "column l is left out"},
 		{name: "a key that a row lacks", file: maps, keys: Config{LeaveOut: []string{"m.x", "p.*"}}, want: "m.y|z [101 0.5 102 1.5]"},
 		{name: "the old LZ4", file: parquetBytes(t, withNulls, parquet.Compression(&oldLZ4{})), want: "error: unsupported Parquet compression LZ4,"},
-		{name: "a key without a value", file: valueless, want: "error: unsupported Parquet metadata"},
+		{name: "a key without a value", file: valueless, keys: Config{Missing: "drop"}, want: "a|b [0.5 1.5 2.5 3.5]"},
 		{name: "truncated", file: index[:len(index)-9], want: "error: truncated"},
 	})
 	if d, err := ToScore(located(t, index, Config{}), 1, "", View{}); err != nil || !slices.Equal(d.Names, []string{"7.5, 0", "7.5, 0"}) {
