@@ -41,9 +41,15 @@ func (m *Mixture) Split(rows []float64, k int, o Options, stream *rng.Stream) *M
 			own = append(own, rows[all[i*len(all)/n]*dim:][:dim]...)
 		}
 		local := Options{Shrink: o.Shrink, KeepSizes: o.KeepSizes, Iterations: 5, Sparse: true, Fewest: o.Fewest * float64(n) / float64(len(all))}
-		if into, gain := m.halves(own, local, stream); into != nil {
-			// The parameters of a second component gain about half a nat each by chance.
-			splits = append(splits, split{c, into, (gain - 0.5*float64(m.triangle()+dim)/float64(n)) * float64(len(all))})
+		into, gain := m.halves(own, local, stream)
+		// The parameters of a second component gain about half a nat each by chance.
+		gain = (gain - 0.5*float64(m.triangle()+dim)/float64(n)) * float64(len(all))
+		if withTail, gainOfTail := m.splitTail(rows, all, c, o); withTail != nil {
+			into = withTail
+			gain = max(gain, gainOfTail)
+		}
+		if into != nil {
+			splits = append(splits, split{c, into, gain})
 		}
 	}
 	slices.SortStableFunc(splits, func(a, b split) int { return cmp.Compare(b.gain, a.gain) })
@@ -57,6 +63,60 @@ func (m *Mixture) Split(rows []float64, k int, o Options, stream *rng.Stream) *M
 	out.setScales()
 	out.expectAll(rows, nil, o.Sparse)
 	return out
+}
+
+// splitTail gives the farthest members of component c a component of their own if they lie together, and returns the two with their gain
+// in nats; else nil. A heavy tail may have absorbed a rare mode, of which the sample of [Mixture.halves] has too few rows. Only fits with
+// Products try it, since the others must keep their results.
+func (m *Mixture) splitTail(rows []float64, members []int, c int, o Options) (*Mixture, float64) {
+	const (
+		deviations = 5   // of χ², beyond which a row is far
+		minShared  = 0.5 // of the squared distances of far rows that their mean explains; about 0 in a true tail
+	)
+	if !m.Products {
+		return nil, 0
+	}
+	dim := m.Dim
+	var own, squares, far []float64
+	apart := make([]float64, dim)
+	for _, i := range members {
+		own = append(own, rows[i*dim:][:dim]...)
+		squares = append(squares, m.square(c, rows[i*dim:][:dim], apart, math.Inf(1)))
+	}
+	usual := slices.Sorted(slices.Values(squares))[len(squares)/2]
+	limit := usual * (1 + float64(deviations*math.Sqrt(2/float64(dim))))
+	centre := make([]float64, dim)
+	for i, square := range squares {
+		if square > limit {
+			far = append(far, square-usual)
+			floats.Add(centre, own[i*dim:][:dim])
+		}
+	}
+	n := float64(len(far))
+	floats.Scale(1/n, centre)
+	if n < max(2, o.Fewest) || m.square(c, centre, apart, math.Inf(1)) < minShared*floats.Sum(far)/n {
+		return nil, 0
+	}
+	o.Iterations = 3
+	o.FitTails = false
+	one := m.assignRows(make([]int, len(members)), 1).Improved(own, o)
+	two := m.assignRows(assignSides(squares, limit), 2).Improved(own, o)
+	gain := float64((two.Likelihood-one.Likelihood)*float64(len(members))) - float64(m.triangle()+dim)/2
+	if len(two.Weights) < 2 || gain <= 0 {
+		return nil, 0
+	}
+	return two, gain
+}
+
+// assignSides returns 1 for each value above a threshold, and 0 for the others.
+func assignSides(values []float64, threshold float64) []int {
+	sides := make([]int, len(values))
+	for i, v := range values {
+		if v > threshold {
+			sides[i] = 1
+		}
+	}
+	return sides
 }
 
 // halves fits two components to the rows of one, and returns their gain over one in nats per row; nil if one of them stays too small. It
@@ -79,13 +139,7 @@ func (m *Mixture) halves(rows []float64, o Options, stream *rng.Stream) (best *M
 	}
 	for _, along := range [][]float64{widest(rows, one.Means[0], stream), column(bimodal), column(stream.IntN(dim))} {
 		at, _ := bestCut(along, minRows)
-		side := make([]int, n)
-		for i, v := range along {
-			if v > at {
-				side[i] = 1
-			}
-		}
-		two := m.assignRows(side, 2).Improved(rows, o)
+		two := m.assignRows(assignSides(along, at), 2).Improved(rows, o)
 		if len(two.Weights) == 2 && (best == nil || two.Likelihood > best.Likelihood) {
 			best, gain = two, two.Likelihood-one.Likelihood
 		}
