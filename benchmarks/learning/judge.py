@@ -62,16 +62,19 @@ def anneal(energy: Energy, start: Mixture, rows: Tensor, levels: int = 200, chai
 
 
 class FarSpace:
-    """The points whose standardised radius is beyond that of nearly all rows. The wall is at the radius of the farthest row."""
+    """The points whose Mahalanobis radius is beyond that of nearly all rows. The wall is at the radius of the farthest row."""
 
     def __init__(self, rows: Tensor):
         self.mean = rows.mean(0)
-        self.std = rows.std(0)
+        self.covariance = rows.double().T.cov()
+        root = torch.linalg.cholesky(self.covariance)
+        self.root = root.float()
+        self.whitening = root.inverse().float()
         self.inner = float(self.radius(rows).quantile(NEAR_SHARE))
         self.wall = float(self.radius(rows).max())
 
     def radius(self, x: Tensor) -> Tensor:
-        return ((x - self.mean) / self.std).norm(dim=1)
+        return ((x.float() - self.mean) @ self.whitening.T).norm(dim=1)
 
     def contains(self, x: Tensor) -> Tensor:
         return self.radius(x) > self.inner
@@ -85,16 +88,16 @@ class FarSpace:
         z = (radius * torch.nn.functional.normalize(torch.randn(paths, len(self.mean)), dim=1)).requires_grad_()
         optimizer = torch.optim.Adam([z], radius / 50)
         for _ in range(steps):
-            z.grad = torch.autograd.grad(energy(self.mean + self.std * z).sum(), z)[0]
+            z.grad = torch.autograd.grad(energy(self.mean + z @ self.root.T).sum(), z)[0]
             optimizer.step()
             z.data *= radius / z.data.norm(dim=1, keepdim=True)
-        x = self.mean + self.std * z.detach()
+        x = self.mean + z.detach() @ self.root.T
         return x[evaluate(energy, x).argmin()]
 
     def integrate(self, energy: Energy, start: Tensor, rounds: int = 8, draws: int = 3000, clipped: int = 60) -> float:
         """Adaptive importance sampling of this space, from a Gaussian that begins at a point."""
         centre = start.double()
-        covariance = (self.std.double() / 2).square().diag()
+        covariance = self.covariance / 4
         log_mass = -math.inf
         for _ in range(rounds):
             proposal = torch.distributions.MultivariateNormal(centre, 1.3 * covariance)

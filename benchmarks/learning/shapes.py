@@ -12,7 +12,7 @@ from numpy.typing import ArrayLike
 
 from benchmarks.learning import judge
 from benchmarks.learning.mixtures import fit_mixture
-from benchmarks.learning.tasks import DRAWS, Task, log_normal, log_sum_exp
+from benchmarks.learning.tasks import DRAWS, UNEQUAL, Task, log_normal, log_sum_exp
 
 
 class Blobs(Task):
@@ -65,6 +65,34 @@ def draw_task(seed: int) -> Blobs:
     weights = 0.01 + rng.dirichlet(np.ones(modes))
     stds = 0.15 * 5 ** rng.random(modes)
     return Blobs(means, weights, stds, bend=rng.choice([0, rng.uniform(0.5, 1.5)]), condition=rng.choice([1, 50 ** rng.random()]))
+
+
+class Stretched(Task):
+    """Four unequal modes with eight curved pairs of coordinates, under a linear map of condition number 100."""
+
+    rows = 40_000
+
+    def __init__(self, dim: int, network: str):
+        rng = np.random.default_rng(5)
+        self.dim = dim
+        self.networks = (network,)
+        self.means = rng.normal(size=(len(UNEQUAL), dim)) * 6 / math.sqrt(dim)
+        u, v = (np.linalg.qr(rng.normal(size=(dim, dim)))[0] for _ in range(2))
+        self.map = u * np.geomspace(3, 0.03, dim) @ v
+
+    def draw(self, n: int, rng: Generator) -> np.ndarray:
+        z = self.means[rng.choice(len(UNEQUAL), n, p=UNEQUAL)] + rng.normal(size=(n, self.dim))
+        z[:, 1:16:2] += 2 * np.cos(1.2 * z[:, :16:2])
+        return z @ self.map
+
+    def log_modes(self, x: np.ndarray) -> np.ndarray:
+        z = x @ np.linalg.inv(self.map)
+        z[:, 1:16:2] -= 2 * np.cos(1.2 * z[:, :16:2])
+        terms = [math.log(weight) + log_normal(z - mean, 1).sum(1) for weight, mean in zip(UNEQUAL, self.means)]
+        return np.array(terms) - np.linalg.slogdet(self.map)[1]
+
+    def log_p(self, x: np.ndarray) -> np.ndarray:
+        return log_sum_exp(self.log_modes(x))
 
 
 class RealRows(Task):
@@ -137,6 +165,8 @@ TUNING: dict[str, Task] = {
     "rare32": Blobs(draw_means(3, 32), [0.69, 0.3, 0.01], [0.5]),
     "two64": Blobs(draw_means(2, 64, 0.7), [0.75, 0.25], [0.5, 0.7]),
     "correlated12": Blobs(draw_means(3, 12), [0.6, 0.3, 0.1], [0.25, 0.4, 0.7], bend=1.5, condition=50, rows=50_000),
+    "stretched24": Stretched(24, "silu"),
+    "stretched": Stretched(128, "silu128"),
     "digits": RealRows(read_digits),
     "patches": RealRows(read_patches),
     **{f"random{seed}": draw_task(seed) for seed in range(10)},
