@@ -490,6 +490,8 @@ def energy_constants(run: str) -> dict[str, Any]:
         out.update(mean=saved["kelvin.base.mean"], std=saved["kelvin.base.std"])
     if "kelvin.base.flat" in saved:
         out.update(flat=saved["kelvin.base.flat"])
+    if "kelvin.base.ellipsoid" in saved:
+        out.update(ellipsoid=saved["kelvin.base.ellipsoid"])
     if "kelvin.domain" in saved:
         out.update(_domain_constants(saved["kelvin.domain"], len(shift)))
     if "kelvin.context.scale" in saved:
@@ -1009,15 +1011,28 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
     if "mean" in c:
         terms = ((z - c["mean"]) / c["std"]) ** 2 / 2 + xp.log(c["std"]) + math.log(2 * math.pi) / 2
         log_q = -(terms * c["is_open"] if "is_open" in c else terms).sum(1)
-    if "flat" in c:  # Kelvin's internal/compute/flat has the formula.
-        stiffness, (mean, std), radius = 2, c["flat"][:-1].reshape(2, -1), c["flat"][-1]
-        log_q = -stiffness * (xp.sqrt(xp.maximum((((z - mean) / std) ** 2).sum(1), radius**2)) - radius) ** 2
+    if "flat" in c:  # Kelvin's internal/compute/flat has the formulas.
+        stiffness = 2
+        log_q = -stiffness * _measure_excess(xp, c.get("ellipsoid", c["flat"]), z) ** 2
+    elif "ellipsoid" in c:
+        excess = _measure_excess(xp, c["ellipsoid"], z)[:, None]
+        seen = z - (z - c["ellipsoid"][: z.shape[1]]) * excess / (excess + c["ellipsoid"][-1])
     if "site_logs" in c:
         log_q = (z * c["site_logs"]).sum(1) - c["site_normaliser"]
     if "mdn_slope" in c:
         members = [{name: c[name][i] for name in c if name.startswith("mdn_")} for i in range(len(c["mdn_slope"]))]
         log_q = functools.reduce(xp.logaddexp, (_log_mixture_network(xp, m, z, contexts[0]) for m in members)) - math.log(len(members))
     return (network(seen, *contexts).reshape(z.shape[0]) - log_q) / c["temperature"] + _domain_penalty(xp, c, z)
+
+
+def _measure_excess(xp: Any, ellipsoid: Any, z: Any) -> Any:
+    """How far states z [n, dim] lie beyond an ellipsoid, [n] in standard deviations."""
+    dim = z.shape[1]
+    centred = z - ellipsoid[:dim]
+    shape = ellipsoid[dim:-1]
+    radius = ellipsoid[-1]
+    whitened = centred / shape if len(shape) == dim else centred @ shape.reshape(dim, dim).T
+    return xp.sqrt(xp.maximum((whitened**2).sum(1), radius**2)) - radius
 
 
 def _domain_penalty(xp: Any, c: dict[str, Any], z: Any) -> Any:

@@ -46,7 +46,7 @@ func (e Evaluator) advise(ev *Evaluation) {
 		add(t.Key, progress.Sentence(t.Text))
 	}
 	// Where the rows are too few, a higher rate would only reach the overfitted weights sooner.
-	if ev.RateFactor > 0 && ev.RateFactor < slowedBelow && !ev.Overfitted && (e.Config.Train.KeepLatest || !(plainRecipe{e}).expectsGap()) {
+	if ev.RateFactor > 0 && ev.RateFactor < slowedBelow && !ev.Overfitted && (ev.Kept == nil || *ev.Kept == ev.Step) {
 		add("low_rate", fmt.Sprintf("The learning rate was lowered to %.2g times optimizer.lr on average, since the chains lagged behind the model: for a higher rate use %s.",
 			ev.RateFactor, keepingUp(e.Config)))
 	}
@@ -60,7 +60,7 @@ func (e Evaluator) advise(ev *Evaluation) {
 			text += fmt.Sprintf(" (NLL %.3f, and %.3f on training rows)", *ev.inDataUnits(ev.NLL), *ev.inDataUnits(ev.TrainNLL))
 		}
 		if c := e.Config; c.Train.Patience == 0 && c.Data.Path != "" && e.Kind() == model.Plain && !e.HasImages() {
-			text += "; train.patience: 10 keeps the best weights"
+			text += "; to keep weights that do not overfit, set train.patience: 7"
 		}
 		add("overfitted", text+fmt.Sprintf("; use more rows than %d, fewer steps than %d (evaluate.every shows where the test likelihood turns), smaller layers, or %s.",
 			e.Data.N(), ev.Step, e.recipe().againstOverfitting(ev)))
@@ -68,7 +68,7 @@ func (e Evaluator) advise(ev *Evaluation) {
 	if best := ev.betterBaseline(); best != nil {
 		text := fmt.Sprintf("A %s (%s) explains the test rows better by %.3f ± %.3f nats", best.Name, best.Setting, *best.Better, *best.StdErr)
 		if !ev.Overfitted && !explained { // otherwise there is advice already
-			text += ": use " + e.moreLearning()
+			text += ": use " + e.moreLearning(ev)
 		}
 		add("behind_baseline", text+".")
 	}
@@ -103,11 +103,19 @@ func (e Evaluator) findings(ev *Evaluation) []string {
 }
 
 // moreLearning returns the settings to change for a model that is not trained enough.
-func (e Evaluator) moreLearning() string {
+func (e Evaluator) moreLearning(ev *Evaluation) string {
 	c := e.Config
 	rate, usual := c.Optimizer.LR, c.UsualRate()
 	if rate.Start > 3*usual.Start {
 		return fmt.Sprintf("a smaller optimizer.lr than %g, such as the default, which begins at %g", rate.Start, usual.Start)
+	}
+	// Validation has rejected the last weights, or has ended the training at one of its checks.
+	if c.Train.KeepLatest && ev.Kept != nil && (*ev.Kept < ev.Step || ev.Step < e.Steps && ev.Step%max(1, c.Evaluate.Every) == 0) {
+		var r remedies
+		r.when(true, "more rows than %d", e.Data.N())
+		r.when(e.Kind() == model.Plain && e.Mixture == nil && c.Model.FromFile() && model.DomainOf(e.Model) == nil, "model.base: mixture")
+		r.when(true, "another network, since further steps did not make held-out rows more likely")
+		return r.String()
 	}
 	falling := ""
 	if rate.Kind == "constant" {

@@ -161,9 +161,9 @@ func (e Evaluator) standardBaselines(ctx context.Context, train, test []float64,
 		out = append(out, task.Kernel(baseline.KernelRows))
 	}
 	switch reference := model.ReferenceMixture(e.Model); {
-	case reference != nil && e.Config.Loss.DataNoise == 0:
+	case reference != nil && e.Mixture == nil && e.Config.Loss.DataNoise == 0:
 		out = append(out, evaluateReference(reference, test))
-	case e.Mixture != nil && e.Config.Tempering.Reference == tempering.MixtureReference: // The base is the baseline.
+	case e.Mixture != nil && (e.Kind() == model.Plain || e.Config.Tempering.Reference == tempering.MixtureReference): // The base is the baseline.
 	case dim > maxSearchDim: // also beside a table's own mixture, which has few components there
 		if estimate, ok := task.Mixture(ctx); ok {
 			out = append(out, estimate)

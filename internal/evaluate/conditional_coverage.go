@@ -101,7 +101,7 @@ func (e Evaluator) miscalibration(ev *Evaluation) string {
 		return fmt.Sprintf("The intervals are too narrow: those of %.0f %% contain %.0f %% of the held-out values; use more rows, fewer steps, or %s.",
 			100*c.Level, 100*c.Covered, e.recipe().againstOverfitting(ev))
 	case c.Covered > c.Level+margin:
-		return fmt.Sprintf("The intervals are too wide: those of %.0f %% contain %.0f %% of the held-out values; use %s.", 100*c.Level, 100*c.Covered, e.moreLearning())
+		return fmt.Sprintf("The intervals are too wide: those of %.0f %% contain %.0f %% of the held-out values; use %s.", 100*c.Level, 100*c.Covered, e.moreLearning(ev))
 	}
 	return ""
 }

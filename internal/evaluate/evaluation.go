@@ -185,8 +185,9 @@ type Evaluation struct {
 
 	subfamilies *subfamily.Measurement // nil without Subfamilies
 
-	examples []Example       // of a conditional model
-	subspace *model.Subspace // in which the rows lie; nil if they have full rank
+	examples   []Example       // of a conditional model
+	statesGain bool            // Fit says what the network adds to its base
+	subspace   *model.Subspace // in which the rows lie; nil if they have full rank
 
 	conclusion, samplesConclusion tempering.Advice // the parts of Verdict and SamplesVerdict
 }

@@ -46,11 +46,12 @@ func (e Evaluator) checkFarMass(ctx context.Context, b *backend.Backend, w model
 	energy := func(ctx context.Context, x []float64) ([]float64, []float64, error) {
 		return engine.AtPointsAgain(ctx, b, compiled, whole, w.Theta, x, true)
 	}
-	logMass, err := farmass.Search(ctx, energy, wall, region, rng.New(e.Config.Seed, rng.Evaluate, farStream, 0))
+	dim := e.Data.Dim
+	logMass, err := farmass.Search(ctx, farmass.Whiten(energy, wall[:dim], wall.Factor(dim)), wall.Radius(), region, rng.New(e.Config.Seed, rng.Evaluate, farStream, 0))
 	if err != nil || math.IsInf(logMass, -1) {
 		return err
 	}
-	sampled := region.Share(backend.To64(s.X))
+	sampled := region.Share(wall.Whiten(backend.To64(s.X), dim))
 	logNear := round.LogZ.Bridge + math.Log1p(-sampled)
 	share := 1 / (1 + math.Exp(logNear-logMass))
 	if !(share >= minFarShare) || sampled >= share/2 {
@@ -62,11 +63,11 @@ func (e Evaluator) checkFarMass(ctx context.Context, b *backend.Backend, w model
 	return nil
 }
 
-// findFarRegion returns the model's wall, or without one that of its rows, and the points that are far from the rows.
-func (e Evaluator) findFarRegion() (farmass.Wall, *farmass.Region) {
+// findFarRegion returns the model's wall, or without one that of its rows, and the points that are far from the rows, in its whitened coordinates.
+func (e Evaluator) findFarRegion() (flat.Base, *farmass.Region) {
 	dim := e.Data.Dim
 	train := subset.Representative(e.Data, farTrainingRows, e.Config.Seed)
-	wall := e.Spec().Flat
+	wall := model.EllipsoidOf(e.Model)
 	if wall == nil {
 		wall = flat.Fit(e.Gaussian, 0, len(train)/dim, func(out []float64, i int) { copy(out, train[i*dim:]) })
 	}
@@ -76,8 +77,7 @@ func (e Evaluator) findFarRegion() (farmass.Wall, *farmass.Region) {
 	} else {
 		train, heldOut = alternateRows(train, dim)
 	}
-	std := wall[dim : 2*dim]
-	return farmass.Wall{Mean: wall[:dim], Std: std, Radius: wall.Radius()}, farmass.NewRegion(train, heldOut, std)
+	return wall, farmass.NewRegion(wall.Whiten(train, dim), wall.Whiten(heldOut, dim), dim)
 }
 
 // alternateRows divides rows [n·dim] into the even and the odd ones.

@@ -114,6 +114,9 @@ func (ev *Evaluation) summariseFit() {
 	} else if ev.Detection != nil {
 		parts = append(parts, fmt.Sprintf("detection AUROC %.2f (%s)", *ev.Detection, ev.idealAUROC()))
 	}
+	if ev.statesGain && ev.BaseNLL != nil && ev.Quoted() != nil {
+		parts = append(parts, fmt.Sprintf("the network adds %.2f nats to its mixture", *ev.BaseNLL-*ev.NLL))
+	}
 	ev.Fit = strings.Join(parts, "; ")
 	ev.PoorFit = ev.betterBaseline() != nil || ev.detected() != ""
 }

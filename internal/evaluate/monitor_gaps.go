@@ -51,6 +51,9 @@ func (m *Monitor) gaps(e Evaluator, l engine.Learner) ([]runlog.Value, error) {
 	if err != nil {
 		return nil, err
 	}
+	if e.Kind() == model.Plain && e.Mixture != nil { // The gap of the mixture itself never changes, and hides no wells.
+		g.gap = g.network
+	}
 	out := []runlog.Value{{Key: ValidationGapKey, Number: g.gap}, {Key: ValidationBatchesKey, List: heldOut.batchDeviations(validationBatches)}}
 	if m.sampler == nil || e.Kind() != model.Plain && e.Kind() != model.Discrete {
 		return out, nil

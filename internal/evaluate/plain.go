@@ -211,7 +211,7 @@ func (e plainRecipe) detectionInput(s *model.Samples) detectionInput {
 	return in
 }
 
-// expectsGap holds if held-out rows have chosen the weights of few rows: even the best ones fit these more closely.
+// expectsGap holds if held-out rows have chosen the weights: even the best ones may fit the training rows more closely.
 func (e plainRecipe) expectsGap() bool {
 	return e.Config.Train.Patience > 0 && e.Config.Evaluate.CheckScans > 0
 }
@@ -226,6 +226,6 @@ func (e plainRecipe) againstOverfitting(ev *Evaluation) string {
 	return fmt.Sprintf("loss.data_noise above %.2g", now)
 }
 
-func (e plainRecipe) betterSamples(*Evaluation) string { return "try " + e.moreLearning() }
+func (e plainRecipe) betterSamples(ev *Evaluation) string { return "try " + e.moreLearning(ev) }
 
 func (e plainRecipe) temperParts(context.Context, model.Snapshot, *Evaluation) error { return nil }

@@ -36,6 +36,9 @@ func (e Evaluator) recipe() recipe {
 	case model.Flow:
 		return flowRecipe{plain}
 	}
+	if e.Mixture != nil {
+		return mixtureRecipe{plain}
+	}
 	return plain
 }
 

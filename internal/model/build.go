@@ -76,9 +76,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	}
 	if isEnergyOfStates(network) {
 		cfg = cfg.ForOwnEnergy(models.NumParams(network))
-		if loss == nil && o.Kernel == nil {
-			cfg = onBaseOf(given, cfg).ForPlainEnergy(network.(models.Energy), o.Data != nil)
-		}
+		cfg = onBaseOf(given, cfg).ForPlainEnergyOn(network.(models.Energy), o.Data)
 	}
 	m := &Model{facts: facts, ownRows: o.Data != nil, ownKernel: o.Kernel != nil, fitAll: o.FitAll, fitParts: o.parts, contextMixture: o.mixture}
 	if err := m.read(cfg, o, given, rows); err != nil {
@@ -196,7 +194,14 @@ func (m *Model) buildNetwork(own models.Network, stored *Constants) error {
 	if m.Network, err = recipe.wrap(network, fit); err != nil {
 		return err
 	}
-	return m.checkNetwork()
+	if err := m.checkNetwork(); err != nil {
+		return err
+	}
+	if energy, ok := m.Network.(models.Energy); ok && m.Kind() == Plain {
+		m.probeLayersLater(energy)
+		return plainRecipe{m}.setMixtureBase(stored)
+	}
+	return nil
 }
 
 // setClasses sets the number of labels that the network takes, and checks those of the rows.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
+	"gonum.org/v1/gonum/mat"
 	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
@@ -23,6 +24,7 @@ const (
 	CodeColumnScales  = "column_scales"
 	CodeSubspace      = "subspace"
 	CodeThinDirection = "thin_direction"
+	CodeCorrelation   = "correlation"
 	CodePeriodic      = "periodic"
 )
 
@@ -75,15 +77,18 @@ func (m *Model) inspectRows(density bool) (c Conditioning) {
 	if text := describeOutliers(d, columns, n); text != "" {
 		c.Notes = append(c.Notes, runlog.Note{Code: CodeOutliers, Text: text, Warning: true})
 	}
-	if text := describeScales(d, columns); text != "" && !m.needsOwnUnits() {
+	if text := describeScales(d, columns); text != "" && !m.isWhitened() && !m.needsOwnUnits() {
 		c.Notes = append(c.Notes, runlog.Note{Code: CodeColumnScales, Text: text, Warning: true})
 	}
 	if !density || d.Dim > domain.MaxSubspaceDim || len(d.Categories) > 0 { // the indicators of a category add up to 1
 		return c
 	}
 	found := findSubspace(d, n, columns)
-	if found.Thin != nil || found.Broken {
+	if (found.Thin != nil || found.Broken) && !m.isWhitened() {
 		c.Notes = append(c.Notes, runlog.Note{Code: CodeThinDirection, Text: m.describeThinDirection(found), Warning: m.Config.Loss.DataNoise == 0})
+	}
+	if found.Exact == nil && found.Thin == nil {
+		c.Notes = append(c.Notes, m.noteCorrelation(rows)...)
 	}
 	if found.Exact != nil && m.domain.Constraints() == 0 {
 		c.Subspace = &Subspace{d.Dim - found.Exact.Constraints(), found.Exact}
@@ -96,6 +101,42 @@ func (m *Model) inspectRows(density bool) (c Conditioning) {
 		c.Notes = append(c.Notes, note)
 	}
 	return c
+}
+
+// DescribeCorrelation returns the text of the note [CodeCorrelation], if the model has one.
+func DescribeCorrelation(m *Model) (texts []string) {
+	if m.Data.N() < minInspectedRows || m.Data.Dim > domain.MaxSubspaceDim {
+		return nil
+	}
+	for _, note := range m.noteCorrelation(subset.Evenly(m.Data, quantileRows)) {
+		texts = append(texts, note.Text)
+	}
+	return texts
+}
+
+// noteCorrelation returns a note if rows [n·dim] are strongly correlated, and nothing whitens them for the network.
+func (m *Model) noteCorrelation(rows []float64) []runlog.Note {
+	const (
+		maxWidthRatio = 10
+		minRowsPerDim = 5 // Fewer rows have thin directions by chance.
+	)
+	dim := m.Data.Dim
+	n := len(rows) / dim
+	if m.Kind() != Plain || m.Config.Train.Whiten == nil || m.domain != nil || n < minRowsPerDim*dim || m.isWhitened() {
+		return nil
+	}
+	var correlations mat.SymDense
+	stat.CorrelationMatrix(&correlations, mat.NewDense(min(n, quantileRows), dim, subsample.Evenly(rows, dim, quantileRows)), nil)
+	if math.IsNaN(mat.Sum(&correlations)) { // A column is constant.
+		return nil
+	}
+	ratio := math.Sqrt(mat.Cond(&correlations, 2))
+	if ratio <= maxWidthRatio {
+		return nil
+	}
+	text := fmt.Sprintf("the columns are correlated, so that the rows are %.0f times as wide in one direction as in another, and this training does not whiten them: "+
+		"if the network learns slowly, whiten the rows first", ratio)
+	return []runlog.Note{{Code: CodeCorrelation, Text: text}}
 }
 
 // describeThinDirection names the columns that nearly determine each other, and says what the model makes of that.
@@ -121,7 +162,7 @@ func (m *Model) needsOwnUnits() bool {
 	if len(m.Config.Model.Periodic) > 0 {
 		return true
 	}
-	energy, isEnergy := m.Network.(models.Energy)
+	energy, isEnergy := flat.Unwrap(m.Network).(models.Energy)
 	isUsers := m.Own || m.Config.Model.FromFile()
 	if !isEnergy || !isUsers || m.Kind() != Plain || m.HasImages() && !areParticles(m.Data) { // Convolutions count as structured too.
 		return false

@@ -39,7 +39,12 @@ type Constants struct {
 	Data        datasets.Affine       // with an entry for each number of a state, also if z = x
 	Temperature float64               // temperature of the loss, usually 1
 
-	flat       flat.Base            // q under model.base: flat, where Base is nil
+	flat flat.Base // q under model.base: flat, where Base is nil
+	// ellipsoid holds the training rows, and has their covariance; nil for none. It replaces flat, which is only kept for earlier readers.
+	// With Mixture, the network gets its states projected onto it, and not whitened.
+	ellipsoid flat.Base
+	// refit asks a build to fit flat, ellipsoid and domain to its own rows, see [BuildWarm].
+	refit      bool
 	domain     *domain.Domain       // of z; nil for all of space. Base ignores its closed intervals
 	transform  *columns.Transform   // from the units of the data to z; nil for most models
 	covariance *spectral.Covariance // of z under tempering.covariance; else nil
@@ -57,7 +62,8 @@ const (
 	baseKey         = constantsPrefix + "base"
 	baseMean        = constantsPrefix + "base.mean"
 	baseStd         = constantsPrefix + "base.std"
-	baseFlat        = constantsPrefix + "base.flat" // see [flat.Base]
+	baseFlat        = constantsPrefix + "base.flat"      // see [flat.Base]
+	baseEllipsoid   = constantsPrefix + "base.ellipsoid" // likewise
 	baseLogs        = constantsPrefix + "base.logs"
 	baseWeights     = constantsPrefix + "base.weights" // for a mixture, like the following ones: [K]
 	baseMeans       = constantsPrefix + "base.means"   // [K, dim]
@@ -88,7 +94,7 @@ const listedFactors = 1 << 20
 // Constants returns the constants of the model.
 func (m *Model) Constants() Constants {
 	dim := m.Data.Dim
-	c := Constants{Base: m.Base, flat: m.data.Flat, domain: m.domain, Mixture: m.Mixture, transform: m.transform, covariance: m.Covariance(), channels: m.channels, Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
+	c := Constants{Base: m.Base, flat: m.data.Flat, ellipsoid: m.ellipsoid, domain: m.domain, Mixture: m.Mixture, transform: m.transform, covariance: m.Covariance(), channels: m.channels, Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
 	if q := m.chains.Spec.SiteBase; q != nil {
 		c.Sites = q.Logs
 	}
@@ -117,7 +123,7 @@ func (c Constants) tensors() []checkpoint.Tensor {
 	if c.channels != nil {
 		out = append(out, asJSON(channelsKey, c.channels))
 	}
-	out = slices.Concat(out, vector(baseFlat, c.flat), vector(domainKey, c.domain.Numbers()), vector(baseLogs, c.Sites), vector(fittedKey, c.Fitted), vector(covarianceKey, c.covariance.Numbers()))
+	out = slices.Concat(out, vector(baseFlat, c.flat), vector(baseEllipsoid, c.ellipsoid), vector(domainKey, c.domain.Numbers()), vector(baseLogs, c.Sites), vector(fittedKey, c.Fitted), vector(covarianceKey, c.covariance.Numbers()))
 	if q := scalesOf(&c); q != nil {
 		return append(out, vector(scalesKey, q.Numbers())...)
 	}
@@ -156,6 +162,8 @@ func (c Constants) formula() (base, energy string) {
 		return "none", "E(x) = f(z) - log |det dz/du|, z = channels(u), u = (x - data.shift) * data.scale"
 	case c.channels != nil:
 		return "gaussian", "E(x) = f(z) - log N(z; base.mean, base.std) - log |det dz/du|, z = channels(u), u = (x - data.shift) * data.scale"
+	case c.ellipsoid != nil:
+		return "flat", "E(x) = (f(z) + 2 max(0, r - radius)^2)" + scalingFormula + ellipsoidFormula
 	case c.flat != nil:
 		return "flat", "E(x) = (f(z) + 2 max(0, |(z - mean) / std| - radius)^2)" + scalingFormula + ", base.flat = [mean, std, radius]"
 	case c.Base != nil:
@@ -169,6 +177,9 @@ const scalesBase = "scale_mixture"
 
 // scalingFormula ends the formula of an energy whose states are scaled rows.
 const scalingFormula = " / temperature, z = (x - data.shift) * data.scale"
+
+// ellipsoidFormula defines the radius r of a state.
+const ellipsoidFormula = ", r = |A (z - mean)|, base.ellipsoid = [mean, A or the diagonal of its inverse, radius]"
 
 // metadata returns the constants as text, with lists as JSON.
 func (c Constants) metadata() map[string]string {
@@ -184,7 +195,7 @@ func (c Constants) metadata() map[string]string {
 			out[t.Name] = string(t.Data.([]byte))
 		case len(t.Shape) == 0:
 			out[t.Name] = strconv.FormatFloat(values[0], 'g', -1, 64)
-		case len(values) <= listedNumbers, (t.Name == baseFactors || t.Name == covarianceKey || slices.Contains(ofContext, t.Name)) && len(values) <= listedFactors:
+		case len(values) <= listedNumbers, t.Name == baseEllipsoid, (t.Name == baseFactors || t.Name == covarianceKey || slices.Contains(ofContext, t.Name)) && len(values) <= listedFactors:
 			text, _ := json.Marshal(values) // cannot fail, since all are finite
 			out[t.Name] = string(text)
 		}
@@ -196,7 +207,7 @@ func (c Constants) metadata() map[string]string {
 // constants are nil if the file has none, like files of other programs and of the first versions of Kelvin.
 func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (rest []checkpoint.Tensor, c *Constants, err error) {
 	found := map[string][]float64{}
-	for _, name := range slices.Concat([]string{baseMean, baseStd, baseFlat, domainKey, baseLogs, fittedKey, covarianceKey, scalesKey, dataShift, dataScale, temperatureKey, baseMeans, baseFactors}, ofMixture, ofContext) {
+	for _, name := range slices.Concat([]string{baseMean, baseStd, baseFlat, baseEllipsoid, domainKey, baseLogs, fittedKey, covarianceKey, scalesKey, dataShift, dataScale, temperatureKey, baseMeans, baseFactors}, ofMixture, ofContext) {
 		text, ok := metadata[name]
 		if !ok {
 			continue
@@ -239,7 +250,7 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 		metadata[baseKey] == "flat" && found[baseFlat] == nil {
 		return rest, nil, nil // the base was too large for the metadata
 	}
-	c = &Constants{Data: datasets.Affine{Shift: found[dataShift], Scale: found[dataScale]}, flat: found[baseFlat], Sites: found[baseLogs], Fitted: found[fittedKey], Temperature: 1}
+	c = &Constants{Data: datasets.Affine{Shift: found[dataShift], Scale: found[dataScale]}, flat: found[baseFlat], ellipsoid: found[baseEllipsoid], Sites: found[baseLogs], Fitted: found[fittedKey], Temperature: 1}
 	if found[baseMean] != nil || found[baseStd] != nil {
 		c.Base = &models.Gaussian{Mean: found[baseMean], Std: found[baseStd]}
 	}
@@ -282,8 +293,11 @@ func (c *Constants) validate() error {
 	if err := c.flat.Validate(len(c.Data.Scale)); c.flat != nil && err != nil {
 		errs = append(errs, fmt.Errorf("%s: %w", baseFlat, err))
 	}
+	if err := c.ellipsoid.Validate(len(c.Data.Scale)); c.ellipsoid != nil && err != nil {
+		errs = append(errs, fmt.Errorf("%s: %w", baseEllipsoid, err))
+	}
 	for _, t := range c.tensors() {
-		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && !slices.Contains(ofContext, t.Name) && t.Name != baseFlat && t.Name != domainKey && t.Name != fittedKey && t.Name != covarianceKey && t.Name != scalesKey && !slices.Contains(jsonKeys, t.Name) && t.Shape[0] != len(c.Data.Scale) {
+		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && !slices.Contains(ofContext, t.Name) && t.Name != baseFlat && t.Name != baseEllipsoid && t.Name != domainKey && t.Name != fittedKey && t.Name != covarianceKey && t.Name != scalesKey && !slices.Contains(jsonKeys, t.Name) && t.Shape[0] != len(c.Data.Scale) {
 			errs = append(errs, fmt.Errorf("%s: %d numbers, want %d as %s has", t.Name, t.Shape[0], len(c.Data.Scale), dataScale))
 		}
 	}
@@ -325,7 +339,7 @@ func (c Constants) Differs(from Constants) string {
 	var what []string
 	if (c.Base == nil) != (from.Base == nil) || c.Base != nil && !same(c.Base.Mean, c.Base.Std, from.Base.Mean, from.Base.Std) {
 		what = append(what, "the base")
-	} else if !c.sameTable(from) || !floats.EqualApprox(c.flat, from.flat, rounding) {
+	} else if !c.sameTable(from) || !floats.EqualApprox(c.flat, from.flat, rounding) || !floats.EqualApprox(c.ellipsoid, from.ellipsoid, rounding) {
 		what = append(what, "the base")
 	}
 	if !floats.EqualApprox(c.domain.Numbers(), from.domain.Numbers(), rounding) {

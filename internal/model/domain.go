@@ -36,7 +36,7 @@ func (m plainRecipe) setDomain(stored *Constants) error {
 	if err := m.checkRowsWithin(given, m.coordinateNames()); err != nil {
 		return fault.Keyf("model.bounds", "%w", err)
 	}
-	if stored != nil {
+	if stored != nil && !stored.refit {
 		m.domain = stored.domain
 		return nil
 	}
@@ -150,7 +150,7 @@ func (m *Model) subspaceRemedy() string {
 // them; "" if there are none. Large networks are not probed.
 func (m *Model) missingPeriods() string {
 	const maxDim, maxWork, inspectedRows = 256, 1 << 24, 2000 // maxWork limits weights times coordinates.
-	network, isEnergy := m.Network.(models.Energy)
+	network, isEnergy := flat.Unwrap(m.Network).(models.Energy)
 	d := m.Data
 	if !isEnergy || !m.Own && !m.Config.Model.FromFile() || len(m.Config.Sampler.Box) > 0 {
 		return ""

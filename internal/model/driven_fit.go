@@ -29,6 +29,8 @@ func (m *Model) FitOf(saved *Facts) (*Facts, error) {
 		return nil, ErrOtherBase
 	}
 	fit.Gaussian, fit.Sites = saved.Gaussian, slices.Clone(saved.Sites)
+	fit.Constants.ellipsoid = c.ellipsoid
+	fit.Constants.Mixture = c.Mixture
 	fit.reference = saved.reference
 	fit.Constants.flat, fit.Constants.Sites = c.flat, c.Sites
 	if c.Base != nil && fit.Constants.Base != nil {

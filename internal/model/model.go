@@ -4,9 +4,11 @@ import (
 	"fmt"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
+	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/compute/reflow"
 	"github.com/kelvin-ebm/kelvin/internal/compute/terms"
+	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
 	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
@@ -72,8 +74,10 @@ type Model struct {
 	adopted  string                               // the constants that a warm start has kept, in words; "" for none
 	sampled  bool                                 // Data are samples, see WithSampledRows
 
-	reference *models.NormalMixture // see [ReferenceMixture]
-	ownKernel bool                  // the caller brings the kernel, which moves in the units of the states
+	reference  *models.NormalMixture // see [ReferenceMixture]
+	ellipsoid  flat.Base             // see [Constants]
+	findLayers func() whiten.Layers  // of a plain energy's network; else nil
+	ownKernel  bool                  // the caller brings the kernel, which moves in the units of the states
 
 	reordered  bool   // see [IsReordered]
 	shardsNote string // see [ShardsNote]
@@ -102,7 +106,7 @@ type Model struct {
 // ModelName is the name of the model in messages.
 func (m *Model) ModelName() string {
 	if m.Own {
-		return fmt.Sprintf("%T", m.Network)
+		return fmt.Sprintf("%T", flat.Unwrap(m.Network))
 	}
 	return m.Config.Model.Kind
 }

@@ -1,6 +1,9 @@
 package model
 
-import "github.com/kelvin-ebm/kelvin/pkg/runlog"
+import (
+	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+)
 
 // NetworkNotes returns what the user is told about the network before a training, wherever that runs.
 func NetworkNotes(m *Model) (notes []runlog.Note) {
@@ -10,7 +13,7 @@ func NetworkNotes(m *Model) (notes []runlog.Note) {
 	if around := m.Around(); around != "" {
 		notes = append(notes, runlog.Note{Code: "noise_levels", Text: "model: " + around})
 	}
-	if network, ok := m.Network.(interface{ Notes() []string }); ok {
+	if network, ok := flat.Unwrap(m.Network).(interface{ Notes() []string }); ok {
 		for _, text := range network.Notes() {
 			notes = append(notes, runlog.Note{Code: "model", Text: "model: " + text, Warning: true})
 		}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"gonum.org/v1/gonum/floats"
+
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
@@ -18,7 +20,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// plainRecipe is E(x) = f(x) − log q(x) for real numbers, with a flat base q, a Gaussian one or none. The other recipes embed it.
+// plainRecipe is E(x) = f(x) − log q(x) for real numbers, with a flat base q, a mixture, a Gaussian or none. The other recipes embed it.
 type plainRecipe struct{ *Model }
 
 func (m plainRecipe) fit(*Constants) (models.Fit, error) {
@@ -92,27 +94,82 @@ func (m plainRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 		return err
 	}
 	chains.Spec.Domain = m.domain
+	if m.Kind() == Plain && m.Mixture != nil {
+		q = m.Mixture.Moments()
+	}
 	m.setBase(&chains.Spec, q, stored)
 	if err := m.setFlatBase(&chains.Spec, stored); err != nil {
 		return err
 	}
-	return m.setReference(&chains.Spec)
+	if err := m.setReference(&chains.Spec, stored); err != nil {
+		return err
+	}
+	if m.Data.ScaleNote() != "" && m.denseLayers() != nil && len(m.Config.Loss.Terms) == 0 {
+		m.dropScaleNote()
+	}
+	return nil
+}
+
+// setMixtureBase fits the mixture of model.base, or takes that of a trained model, and bounds the network that corrects it.
+func (m plainRecipe) setMixtureBase(stored *Constants) error {
+	switch {
+	case stored != nil && stored.Mixture != nil && stored.ellipsoid != nil:
+		m.Mixture = stored.Mixture
+		m.ellipsoid = stored.ellipsoid
+	case stored == nil && m.Config.Model.Base == "mixture" && m.Config.Train.Whiten != nil:
+		fitted, err := m.searchMixture(m.Data, workOfBase*models.NumParams(m.Network))
+		if err != nil {
+			return fault.Keyf("model.base", "mixture: %w; use gaussian", err)
+		}
+		m.Mixture = dropComponents(fitted, 1)
+	default:
+		return nil
+	}
+	if stored == nil || stored.refit {
+		m.fitEllipsoid(m.Mixture)
+	}
+	m.Network = flat.Projected{Network: m.Network, Onto: m.ellipsoid}
+	return nil
+}
+
+// fitEllipsoid sets the ellipsoid with the covariance of a mixture that holds the training rows, with their noise.
+func (m plainRecipe) fitEllipsoid(q *models.NormalMixture) {
+	n, read := m.readEnclosedRows()
+	noise := m.Config.Loss.DataNoise
+	stream := rng.New(m.Config.Seed, rng.Evaluate, judgedStream, 1)
+	m.ellipsoid = flat.FitWhitened(q, n, func(out []float64, k int) {
+		read(out, k)
+		if noise > 0 {
+			floats.AddScaled(out, noise, stream.Normals(len(out)))
+		}
+	})
+}
+
+// readEnclosedRows returns the number of the training rows that a wall must hold, and a function that writes row k of these, [dim].
+func (m plainRecipe) readEnclosedRows() (n int, read func(out []float64, k int)) {
+	rows := fitrows.ByWeight(m.Data.N(), m.Data.Dim, m.fitAll, m.fittedWeights())
+	augmented := subset.Augmented(m.Data)
+	return len(rows), func(out []float64, k int) { augmented(out, rows[k]) }
 }
 
 // setFlatBase fits the wall of model.base: flat, or takes that of a trained model.
 func (m plainRecipe) setFlatBase(spec *engine.Spec, stored *Constants) error {
 	switch {
-	case stored != nil:
+	case stored != nil && !stored.refit:
 		spec.Flat = stored.flat
+		m.ellipsoid = stored.ellipsoid
 	case m.Config.Model.Base == "flat" && !m.domain.Compact():
 		q, err := m.gaussian(1)
 		if err != nil {
 			return fault.Keyf("data", "%w", err)
 		}
-		rows, read := fitrows.ByWeight(m.Data.N(), m.Data.Dim, m.fitAll, m.fittedWeights()), subset.Augmented(m.Data)
-		spec.Flat = flat.Fit(flat.Without(q, m.domain), m.Config.Loss.DataNoise, len(rows), func(out []float64, k int) { read(out, rows[k]) })
+		n, read := m.readEnclosedRows()
+		spec.Flat = flat.Fit(flat.Without(q, m.domain), m.Config.Loss.DataNoise, n, read)
 	}
 	m.data.Flat = spec.Flat
+	if spec.Flat != nil && m.ellipsoid != nil {
+		spec.Flat = m.ellipsoid
+	}
 	return nil
 }
 
@@ -175,6 +232,11 @@ func (m plainRecipe) encoded() *Model { return m.withTestRowsInSubspace() }
 func (m plainRecipe) describe(to *ask.Model, _ engine.SamplerConfig) {
 	to.Spread, to.Domain = &m.Gaussian, m.domain
 	to.Reference = ReferenceMixture(m.Model)
+	if m.Kind() == Plain && m.Mixture != nil {
+		to.Mixture = m.Mixture
+		to.Network = m.Network.(models.Energy)
+		to.MixtureRows = min(m.TrainingRows(), MaxFittedRows)
+	}
 }
 
 // scalingOnly is the encoding whose states are the rows themselves.
@@ -225,6 +287,8 @@ func addedBase(m *Model) string {
 	const alone = "; with model.base: flat it is the network alone"
 	switch {
 	case !m.Config.Model.FromFile() && !m.Own:
+	case m.Kind() == Plain && m.Mixture != nil:
+		return "the energy is your network plus that of a fitted Gaussian mixture" + alone
 	case m.Kind() == Plain && m.Base != nil && !m.domain.Compact():
 		return "the energy is your network plus that of a Gaussian, which confines the chains" + alone
 	case m.Kind() == Table && m.transform == nil:
@@ -233,4 +297,12 @@ func addedBase(m *Model) string {
 		return "the energy is your network plus that of independent sites" + alone
 	}
 	return ""
+}
+
+// EllipsoidOf returns the ellipsoid around the rows of a plain energy: its wall, or that onto which its states are projected; nil for none.
+func EllipsoidOf(m *Model) flat.Base {
+	if m.ellipsoid != nil {
+		return m.ellipsoid
+	}
+	return m.chains.Spec.Flat
 }

@@ -18,7 +18,7 @@ type Kind string
 
 // The recipes. Image shapes, short-run chains and ladders of past models are options within them.
 const (
-	Plain    Kind = "plain"    // an energy of real numbers, on a Gaussian base or without one
+	Plain    Kind = "plain"    // an energy of real numbers, whose network gets the rows as they are
 	Table    Kind = "table"    // an energy that corrects a Gaussian mixture, usually of transformed columns
 	Noise    Kind = "noise"    // an energy E(x, σ), whose rungs are noise levels
 	Scales   Kind = "scales"   // an energy that corrects a scale mixture of small images with noise
@@ -50,7 +50,7 @@ func chooseKind(cfg *experiment.Config, discrete bool, own models.Network, store
 		return Plain
 	case cfg.Model.Kind == "experts":
 		return Scales
-	case stored == nil && cfg.Model.Base == "mixture" || stored != nil && stored.Mixture != nil:
+	case stored == nil && cfg.Model.Base == "mixture" && cfg.Train.Whiten == nil, stored != nil && stored.Mixture != nil && stored.ellipsoid == nil:
 		return Table
 	}
 	return Plain

@@ -5,7 +5,6 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/fit/tablefit"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
@@ -24,6 +23,8 @@ const (
 	// gaussianWeight is the weight of the Gaussian of tempering.reference_scale, and wallWeight that of all that reach the wall.
 	gaussianWeight = 0.1
 	wallWeight     = 0.1
+	// workOfBase is the factor by which a mixture may take longer if it is the base, where each component improves the model itself.
+	workOfBase = 2
 	// maxRungsFromMixture limits the ladder of a trained model, which may have ended far from its reference.
 	maxRungsFromMixture = 6
 )
@@ -33,35 +34,85 @@ func (m *Model) hasPlainMixture() bool {
 	return m.Config.Tempering.Reference == tempering.MixtureReference && m.Kind() != Conditional && m.Config.Model.Transform != "auto"
 }
 
-// ReferenceMixture returns the mixture that is the reference of a plain energy, with its defensive components; nil if it has none.
+// ReferenceMixture returns the mixture that is the reference of a plain energy, with any defensive components; nil if it has none.
 func ReferenceMixture(m *Model) *models.NormalMixture {
 	if !m.hasPlainMixture() {
 		return nil
 	}
+	if m.reference == nil && m.Kind() == Plain {
+		return m.Mixture
+	}
 	return m.reference
 }
 
-// setReference gives the chains the mixture of tempering.reference. A model whose checkpoint has none fits it to its rows.
-func (m plainRecipe) setReference(spec *engine.Spec) error {
-	if m.Kind() != Plain || !m.hasPlainMixture() {
+// fittedMixture returns the mixture of a plain energy's rows, without defensive components; nil if it has none.
+func (m *Model) fittedMixture() *models.NormalMixture {
+	if m.Mixture == nil && m.reference != nil {
+		return dropComponents(m.reference, m.reference.Defensive)
+	}
+	return m.Mixture
+}
+
+// setReference gives the chains the mixtures of tempering.reference and model.base. stored has the constants of a trained model, or is nil.
+func (m plainRecipe) setReference(spec *engine.Spec, stored *Constants) error {
+	if m.Kind() != Plain {
+		return nil
+	}
+	if m.Mixture != nil {
+		// As base and reference at once it is evaluated only once, but then it decides the units of the chains.
+		if m.hasPlainMixture() && spec.Sampler.Mass.FollowsData() && isMALAOrHMC(spec.Sampler) && !m.ownKernel {
+			spec.Mixture = m.Mixture
+			m.proposeFromReference(spec)
+			return nil
+		}
+		spec.Network = models.WithMixture(spec.Network, m.Mixture)
+		spec.Start = spec.Base
+		spec.Base = nil
+	}
+	if !m.hasPlainMixture() {
 		return nil
 	}
 	if m.reference == nil && m.facts != nil {
 		m.reference = m.facts.reference
 	}
 	if m.reference == nil {
+		if err := m.fitReference(spec, stored == nil || stored.refit); err != nil {
+			return err
+		}
+	}
+	spec.Mixture = m.reference
+	m.proposeFromReference(spec)
+	return nil
+}
+
+// fitReference sets the reference of a model whose checkpoint has none. With fitsWall, a whitened training takes the shape of its wall from it.
+func (m plainRecipe) fitReference(spec *engine.Spec, fitsWall bool) error {
+	fitted := m.Mixture
+	if fitted == nil {
 		rows := m.trainingRows()
 		if rows == nil || rows.N() == 0 {
 			return fault.Keyf("tempering.reference", "mixture is fitted to the training rows, which are missing, changed or too many to read again: put them back, or use gaussian")
 		}
-		fitted, err := m.searchMixture(rows, models.NumParams(m.Network))
+		found, err := m.searchMixture(rows, models.NumParams(m.Network))
 		if err != nil {
 			return fault.Keyf("tempering.reference", "mixture: %w; use gaussian", err)
 		}
-		m.reference = addDefensive(fitted, m.Gaussian, spec.Flat)
+		fitted = dropComponents(found, 1)
 	}
-	spec.Mixture = m.reference
-	m.proposeFromReference(spec)
+	if fitsWall && spec.Flat != nil && m.asksToWhiten() {
+		m.fitEllipsoid(fitted)
+		spec.Flat = m.ellipsoid
+	}
+	dim := m.Data.Dim
+	wide := []component{{gaussianWeight, m.Gaussian.Mean, m.Gaussian.Std, 1}}
+	if m.ellipsoid != nil {
+		wide[0] = component{gaussianWeight, m.ellipsoid[:dim], m.ellipsoid.Factor(dim), m.Config.Tempering.ReferenceScale}
+	}
+	widths := spec.Flat.Cover(dim)
+	for _, width := range widths {
+		wide = append(wide, component{wallWeight / float64(len(widths)), spec.Flat[:dim], spec.Flat.Factor(dim), width})
+	}
+	m.reference = addDefensive(fitted, wide)
 	return nil
 }
 
@@ -113,34 +164,41 @@ func limitComponents(weights, dim int) int {
 	return min(max(1, few, workRatio*network/component), maxComponents)
 }
 
-// addDefensive returns a fit of package tablefit with defensive components in place of its background: a Gaussian of the rows, and those that
-// reach the wall, which may be nil.
-func addDefensive(fitted *models.NormalMixture, gaussian models.Gaussian, wall flat.Base) *models.NormalMixture {
-	q := &models.NormalMixture{Shares: fitted.Shares, Widths: fitted.Widths}
+// dropComponents returns a mixture without its first n components. That of a search is a background for outliers, which would hide thin directions.
+func dropComponents(q *models.NormalMixture, n int) *models.NormalMixture {
+	weights := slices.Clone(q.Weights[n:])
+	floats.Scale(1/floats.Sum(weights), weights)
+	return &models.NormalMixture{Weights: em.SingleShares(weights), Means: q.Means[n:], Factors: q.Factors[n:], Shares: q.Shares, Widths: q.Widths}
+}
+
+// component is a Gaussian whose covariance has the root width·factor. The factor is lower triangular, [dim·dim], or its diagonal, [dim].
+type component struct {
+	weight       float64
+	mean, factor []float64
+	width        float64
+}
+
+// addDefensive returns a fitted mixture with defensive components before its own.
+func addDefensive(fitted *models.NormalMixture, defensive []component) *models.NormalMixture {
+	q := &models.NormalMixture{Shares: fitted.Shares, Widths: fitted.Widths, Defensive: len(defensive)}
 	usualWidth := fitted.Widths[floats.MaxIdx(fitted.Shares)]
-	add := func(weight float64, g models.Gaussian) {
+	for _, c := range defensive {
 		factor := make([]float64, len(fitted.Factors[0]))
 		stride := 1
-		if len(factor) > g.Dim() {
-			stride = g.Dim() + 1
+		if len(factor) > len(c.factor) {
+			stride = len(c.mean) + 1
 		}
-		for j, sd := range g.Std {
-			factor[j*stride] = sd / usualWidth
+		for j, v := range c.factor {
+			factor[j*stride] = v * c.width / usualWidth
 		}
-		q.Weights = append(q.Weights, weight)
-		q.Means = append(q.Means, g.Mean)
+		q.Weights = append(q.Weights, c.weight)
+		q.Means = append(q.Means, c.mean)
 		q.Factors = append(q.Factors, backend.Single(factor))
 	}
-	add(gaussianWeight, gaussian)
-	wider := wall.Cover()
-	for _, g := range wider {
-		add(wallWeight/float64(len(wider)), g)
-	}
-	q.Defensive = len(q.Weights)
-	weights := slices.Clone(fitted.Weights[1:])
+	weights := slices.Clone(fitted.Weights)
 	floats.Scale(1-floats.Sum(q.Weights), weights)
 	q.Weights = em.SingleShares(append(q.Weights, weights...))
-	q.Means = append(q.Means, fitted.Means[1:]...)
-	q.Factors = append(q.Factors, fitted.Factors[1:]...)
+	q.Means = append(q.Means, fitted.Means...)
+	q.Factors = append(q.Factors, fitted.Factors...)
 	return q
 }

@@ -64,7 +64,11 @@ func (c Constants) tableTensors() (out []checkpoint.Tensor) {
 		if len(q.Factors[0]) > numbers {
 			factorsShape = append(factorsShape, numbers)
 		}
-		mean, whitening := q.Whitening()
+		mean := make([]float64, q.Dim())
+		whitening := slices.Repeat([]float64{1}, q.Dim())
+		if c.ellipsoid == nil {
+			mean, whitening = q.Whitening()
+		}
 		whiteningShape := []int{q.Dim(), q.Dim()}[:min(2, len(whitening)/q.Dim())]
 		out = append(out,
 			checkpoint.Tensor{Name: baseMeans, Shape: []int{components, numbers}, Data: slices.Concat(q.Means...)},
@@ -90,6 +94,9 @@ func (c Constants) tableFormula() string {
 	}
 	text := "E(x) = (f(W (z - m)) - log q(z))" + states + ", m = whitening.mean, W = whitening.matrix, " +
 		"q(z) = sum over k, j of base.weights[k] base.shares[j] N(z; base.means[k], base.widths[j]^2 L L^T), L = base.factors[k]"
+	if c.ellipsoid != nil {
+		text += "; f gets mean + (z - mean) min(1, radius / r) for z" + ellipsoidFormula
+	}
 	if c.Mixture.Discrete != nil {
 		text += "; N is of the real coordinates, times the density of the others by base.discrete, which f gets rounded"
 	}

@@ -37,7 +37,8 @@ func BuildWarm(cfg *experiment.Config, o Own, params string) (*Model, error) {
 	}
 	fitted := cold.Constants()
 	stored.Temperature = fitted.Temperature // it is a setting of the loss
-	changed := stored.Differs(fitted)
+	stored.refit = cold.refitsWall(*stored)
+	changed := cold.describeChanges(*stored)
 	if changed == "" {
 		return cold, nil
 	}
@@ -47,6 +48,25 @@ func BuildWarm(cfg *experiment.Config, o Own, params string) (*Model, error) {
 	}
 	warm.adopted = changed
 	return warm, nil
+}
+
+// refitsWall reports whether a warm start fits the wall and the subspace to its own rows. The weights do not depend on these. Experiments of
+// earlier versions keep them, as they did when they began.
+func (m *Model) refitsWall(stored Constants) bool {
+	return m.Kind() == Plain && m.Config.Train.Whiten != nil && (stored.Mixture == nil || stored.ellipsoid != nil)
+}
+
+// describeChanges is [Constants.Differs] for those constants of an earlier model that a warm start should keep.
+func (m *Model) describeChanges(stored Constants) string {
+	own := m.Constants()
+	if m.refitsWall(stored) && (stored.flat == nil) == (own.flat == nil) {
+		stored.flat = own.flat
+		stored.ellipsoid = own.ellipsoid
+		if stored.domain.Rescaled(stored.Data, own.Data).SameBounds(own.domain) {
+			stored.domain = own.domain
+		}
+	}
+	return stored.Differs(own)
 }
 
 // OnBaseOfWarmStart returns the experiment with the default base of train.params, for a cluster, which stores it before a model is built.
@@ -60,6 +80,9 @@ func onBaseOf(stored *Constants, cfg *experiment.Config) *experiment.Config {
 		return cfg
 	}
 	base, _ := stored.formula()
+	if stored.Mixture != nil && stored.ellipsoid == nil { // The mixture of a table is no default of plain energies.
+		return cfg
+	}
 	return cfg.ForWarmStart(base)
 }
 
@@ -117,7 +140,7 @@ func (m *Model) canAdopt(stored Constants) bool {
 	fitted := m.Constants()
 	sameKinds := (stored.Base == nil) == (fitted.Base == nil) &&
 		(stored.flat == nil) == (fitted.flat == nil) &&
-		stored.domain.Constraints() == fitted.domain.Constraints() &&
+		(stored.domain.Constraints() == fitted.domain.Constraints() || m.refitsWall(stored)) &&
 		stored.domain.Rescaled(stored.Data, fitted.Data).SameBounds(fitted.domain) &&
 		(stored.Mixture == nil) == (fitted.Mixture == nil) &&
 		(stored.Sites == nil) == (fitted.Sites == nil) &&
@@ -171,7 +194,7 @@ func StartsElsewhere(m *Model, params string) []string {
 	if earlier.constants == nil || !m.identityWith(earlier).sameColumns() {
 		return warnings
 	}
-	if what := earlier.constants.Differs(m.Constants()); what != "" {
+	if what := m.describeChanges(*earlier.constants); what != "" {
 		warnings = append(warnings, "the training does not begin at the earlier model, since "+what+" cannot be kept: "+
 			"use the same model.base, loss and scaling of the data as its training did")
 	}

@@ -57,7 +57,7 @@ func (m *Model) coordinateAxes() map[string][]int {
 	section := m.Config.Model
 	has := func(option *int) bool { return option != nil && *option != 0 }
 	switch {
-	case m.Mixture != nil || m.Data.Context != nil:
+	case m.Mixture != nil && m.Kind() != Plain || m.Data.Context != nil:
 		return nil
 	case section.Kind == "pairwise":
 		return map[string][]int{"fields": {0}, "couplings": {0, 1}}

@@ -154,6 +154,9 @@ func FirstWeights(m *Model, params string) (theta []float32, notes []string, err
 		w, err = m.readAnyWeights(params)
 	case m.Config.Train.Params != "":
 		w, err = readKeptWeights(m.Config)
+	default:
+		theta, notes = m.repairFirstWeights()
+		return theta, notes, nil
 	}
 	if w == nil || err != nil {
 		return nil, nil, err

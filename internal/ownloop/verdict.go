@@ -183,7 +183,7 @@ func (c *Chains) LogZ(ctx context.Context, scans int) ([]LogZ, error) {
 		results, err := c.solve(ctx, c.Contexts(), contexts.Options{Scans: scans, Samples: min(samples, wallSamplesOfContext)})
 		out := make([]LogZ, len(results))
 		for i, r := range results {
-			out[i] = LogZ{r.LogZ, r.LogZError, r.Doubt, wall.CountBeyond(r.Samples), len(r.Samples) / dim}
+			out[i] = LogZ{r.LogZ, r.LogZError, r.Doubt, wall.CountBeyond(r.Samples, dim), len(r.Samples) / dim}
 		}
 		return out, err
 	}
@@ -192,7 +192,7 @@ func (c *Chains) LogZ(ctx context.Context, scans int) ([]LogZ, error) {
 		return nil, err
 	}
 	r := t.Final()
-	out := LogZ{math.NaN(), math.NaN(), r.LogZDoubt(), wall.CountBeyond(backend.To64(t.X)), len(t.X) / dim}
+	out := LogZ{math.NaN(), math.NaN(), r.LogZDoubt(), wall.CountBeyond(backend.To64(t.X), dim), len(t.X) / dim}
 	if r.LogZ != nil {
 		out.Value, out.Error = r.LogZ.Bridge, r.LogZ.BridgeErr
 	}

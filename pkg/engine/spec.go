@@ -14,6 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
+	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/explore"
@@ -89,6 +90,7 @@ type Spec struct {
 	Sampler   samplers.Config
 	Kernel    samplers.Kernel // the caller's own kernel, instead of that of Sampler, whose kind then only tells whether steps are adjusted; else nil
 	Optimizer OptimizerConfig
+	Whitening *whiten.Preconditioner // see [learn.Config]
 
 	Seed  uint64
 	Shard uint32 // number of the shard in the experiment: part of every device key
@@ -262,7 +264,7 @@ func (s Spec) learning() learn.Config {
 	if loss == nil {
 		loss = losses.ContrastiveDivergence{Penalties: losses.Penalties{Energy: s.Loss.EnergyPenalty, Gradient: s.Loss.GradientPenalty}}
 	}
-	c := learn.Config{Network: s.Network, Base: s.base(), Loss: loss, Optimizer: s.Optimizer, L1: s.Loss.L1, L2: s.Loss.L2, Seed: s.Seed}
+	c := learn.Config{Network: s.Network, Base: s.base(), Loss: loss, Optimizer: s.Optimizer, L1: s.Loss.L1, L2: s.Loss.L2, Seed: s.Seed, Whitening: s.Whitening}
 	if c.Optimizer.LR.Kind == "" { // for chains without training
 		c.Optimizer.LR = schedules.Constant(1)
 	}

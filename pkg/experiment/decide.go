@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -23,10 +24,11 @@ type facts struct {
 
 	// What a Go program brings in place of files.
 	ownNetwork bool
-	ownEnergy  ownEnergy     // zero unless that network is an energy of x alone
-	network    models.Energy // that energy, if the defaults may probe it
-	ownImages  bool          // the contexts of its rows have several axes
-	ownScales  bool          // the columns of its rows need a mass
+	ownEnergy  ownEnergy         // zero unless that network is an energy of x alone
+	network    models.Energy     // that energy, if the defaults may probe it
+	ownRows    *datasets.Dataset // its training rows, if the defaults may follow them
+	ownImages  bool              // the contexts of its rows have several axes
+	ownScales  bool              // the columns of its rows need a mass
 
 	ownLoop, keepsGaussian bool // see [Config.ForOwnLoop]
 
@@ -58,11 +60,12 @@ type layer struct {
 // layers returns those of a recipe: first come before the kinds and sizes of [Config.fillStructure], and later may follow these.
 func (r recipe) layers() (first, later []layer) {
 	conditional := layer{"default of conditional models", (*Config).fillContext}
-	later = []layer{{"default on a mixture", (*Config).fillMixture}, {"default of early stopping", (*Config).fillFewRows}}
+	later = []layer{{"default on a mixture", (*Config).fillMixture}, {"default of early stopping", (*Config).fillFrequentChecks}}
 	switch r {
 	case plainRecipe:
-		first = []layer{{"default of own networks", (*Config).fillOwnNetwork}, {"default of plain energies", (*Config).fillReference}}
-		later = append(later, layer{"default of own networks", (*Config).fillLearning})
+		const name = "default of plain energies"
+		first = []layer{{name, (*Config).fillPlainModel}}
+		later = slices.Insert(later, 0, layer{name, (*Config).fillPlainTraining})
 	case tableRecipe:
 		first = []layer{{"default of tables", (*Config).fillCorrection}}
 	case conditionalRecipe:

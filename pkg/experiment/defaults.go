@@ -253,7 +253,7 @@ func (c *Config) UsualRate() schedules.Config {
 	case c.Model.Kind == "mlp" || c.Model.Kind == "mixture":
 		start = 1e-2
 	}
-	start = c.forFewRows(start)
+	start = c.limitRate(start)
 	return schedules.Config{Kind: "cosine", Start: start, End: start / 100, Steps: schedules.WholeRun}
 }
 

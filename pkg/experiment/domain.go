@@ -6,7 +6,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 )
 
-// This file has the defaults and the rules of a plain energy whose states have bounds, periods or a subspace, and those of weighted rows.
+// This file has the rules of a plain energy whose states have bounds, periods or a subspace, and those of weighted rows.
 
 // hasBounds reports whether the states of a plain energy have bounds. Those of a conditional model belong to its transform.
 func (c *Config) hasBounds() bool { return len(c.Model.Bounds) > 0 && !c.hasContext() }
@@ -68,31 +68,4 @@ func (c *Config) validateWeights() (errs clashes) {
 	_ = errs.when(c.hasContext(), "data.row_weights: a conditional model cannot use them: resample the rows by their weights, or leave the key out") ||
 		errs.when(c.onNoise() || c.onScales(), "data.row_weights: the recipes of images cannot use them: use tempering.path: linear, or resample the rows by their weights")
 	return errs
-}
-
-// fillSubspace lets a user's energy model its rows within their subspace, or on a mixture if they are only close to one.
-// Who asks for a base other than the flat one keeps all of space.
-func (c *Config) fillSubspace() {
-	suitsBase := !c.isSet("model.base") || c.Model.Base == flatBase
-	if !suitsBase || c.domainFault() != "" || c.Loss.DataNoise != 0 || c.facts.startBase == "gaussian" || !c.hasEnergyOfStates() {
-		return
-	}
-	switch s := c.sizeOf(c.Data); {
-	case s.image != nil || c.hasOnlyClosedBounds():
-	case s.isNearlyFlat && c.takesWhitening(s): // A network cannot resolve so thin a direction of rows that are not whitened.
-		fill(c, "model.base", &c.Model.Base, "mixture")
-	case s.hasExactSubspace:
-		fill(c, "model.subspace", &c.Model.Subspace, new(true))
-	}
-}
-
-// takesWhitening reports whether a network from a file may get a mixture as its base, which whitens its input. A formula needs the rows as
-// they are, and a warm start keeps its base.
-func (c *Config) takesWhitening(s dataSize) bool {
-	if !c.Model.FromFile() || c.isSet("model.base") || c.isSet("model.subspace") || c.facts.startBase != "" || len(c.Loss.Terms) > 0 {
-		return false
-	}
-	later := *c
-	later.Tempering = c.Tempering.WithDefaults()
-	return later.mixtureFault() == "" && !c.networkIsStructured(s)
 }

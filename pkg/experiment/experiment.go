@@ -65,10 +65,10 @@ type Config struct {
 	known   knownRows
 
 	// What [Config.decide] has found.
-	recipe   recipe
-	defaults map[string]decision // nil until the experiment is resolved
-	layer    string              // the name of the layer that it applies
-	fewRows  int                 // the number of training rows if they get the defaults of few rows; else 0
+	recipe       recipe
+	defaults     map[string]decision // nil until the experiment is resolved
+	layer        string              // the name of the layer that it applies
+	limitingRows int                 // see [Config.limitRate]; 0 for no limit
 }
 
 // TrainConfig is the `train` section: how long to train, and what to save meanwhile. Exactly one of Steps and Epochs is set.
@@ -88,6 +88,11 @@ type TrainConfig struct {
 	// KeepLatest lets Patience keep the latest weights that do not overfit. It suits likelihoods whose log Z is less precise than the late
 	// gains of a training.
 	KeepLatest bool `yaml:"keep_latest,omitempty"`
+	// AllSteps lets Patience only choose the weights, and never end the training.
+	AllSteps bool `yaml:"all_steps,omitempty"`
+	// Whiten trains the dense layers that read a plain energy's states in whitened coordinates. With either value the network gets the rows
+	// as they are. It is nil for tables and in runs of earlier versions, where a mixture as the base whitens the network's input.
+	Whiten *bool `yaml:"whiten,omitempty"`
 	// ChainSteps replaces sampler.steps in the scans of the training; 0 does not. Samples and the evaluation keep sampler.steps.
 	ChainSteps int `yaml:"chain_steps,omitempty"`
 	// MaxScans is the number up to which the scans of a step rise from tempering.scans while the chains lag; 0 = they do not.

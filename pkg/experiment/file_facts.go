@@ -52,53 +52,54 @@ type dataSize struct {
 	values      int // of a site of discrete data
 	rows, dim   int
 	low, high   float64      // of the numbers; only under loss.kind: short_run
-	radius      float64      // of their flat base; only for a user's network
+	radius      float64      // of their flat base
 	heavyTails  bool         // see [flat.Base.HasHeavyTails]
 	image       []int        // channels, height, width; nil if the rows are not images
 	photographs *photographs // nil for other images
 
-	subspace         *domain.Domain // of the rows; nil if they have full rank. Only for a user's network
+	subspace         *domain.Domain // of the rows; nil if they have full rank
 	hasExactSubspace bool           // the rows leave it only by their rounding
 	isNearlyFlat     bool           // see [domain.Found.IsNearlyFlat]
-	probedRows       []float64      // a few rows [n·dim]; only for a user's network
+	probedRows       []float64      // a few rows [n·dim]
 	effectiveRows    int            // the ESS of weighted rows of real numbers; else 0
-	hasFewWeights    bool           // an energy on a domain has too few to overfit the rows
 
 	needsMaps         bool         // see [channels.Fit]
 	mappedPhotographs *photographs // replaces photographs under these maps
 }
+
+// countEffectiveRows returns the ESS of weighted rows, and else their number.
+func (s dataSize) countEffectiveRows() int { return cmp.Or(s.effectiveRows, s.rows) }
 
 // sizeOf returns the size of the rows of a data section, without the keys that follow from it.
 func (c *Config) sizeOf(data datasets.Config) dataSize {
 	if !c.readsFiles() {
 		return dataSize{}
 	}
-	if c.hasDefault("data.validation_fraction") {
-		data.ValidationFraction = nil
-	}
+	data.ValidationFraction = nil
 	question, needsRange := data, c.Loss.Kind == shortRun
 	question.BlockRows = nil // A run replaces auto by its result.
 	size := cached(c, func() dataSize { return c.readSize(data, needsRange) }, question, needsRange, c.Seed, c.hasOwnNetwork())
 	if c.hasBounds() && len(c.Model.Periodic) > 0 { // A lattice of angles is no image.
 		size.image, size.photographs = nil, nil
 	}
-	if c.hasDomain() {
-		const rowsPerWeight = 10
-		size.hasFewWeights = c.numWeights() > 0 && cmp.Or(size.effectiveRows, size.rows) >= rowsPerWeight*c.numWeights()
-	}
 	return size
 }
 
 func (c *Config) readSize(data datasets.Config, needsRange bool) (size dataSize) {
-	d, _, err := datasets.Open(data, c.Seed, c.Dir, datasets.View{Image: c.Model.Image, FitNone: !needsRange})
-	if err != nil {
-		return size
+	d := c.facts.ownRows
+	if d == nil {
+		var err error
+		if d, _, err = datasets.Open(data, c.Seed, c.Dir, datasets.View{Image: c.Model.Image, FitNone: !needsRange}); err != nil {
+			return size
+		}
 	}
+	depth, height, width, isImage := d.Picture()
+	isImage = isImage && min(height, width) >= smallestSide
 	size = dataSize{rows: d.N(), dim: d.Dim, values: d.Space.Values}
 	if needsRange && !d.Space.Discrete() {
 		size.low, size.high = rangeOf(d)
 	}
-	if c.hasOwnNetwork() && d.Dim <= maxTailsDim && !d.Space.Discrete() {
+	if (c.hasOwnNetwork() || !isImage && d.Gaps == nil && d.Context == nil) && d.N() > 0 && d.Dim <= maxTailsDim && !d.Space.Discrete() {
 		size.radius, size.heavyTails = radiusOf(d)
 		found := subspacefit.Find(d)
 		size.subspace = found.Subspace()
@@ -114,7 +115,7 @@ func (c *Config) readSize(data datasets.Config, needsRange bool) (size dataSize)
 	if d.Context != nil {
 		size.contextAxes = len(d.Context.Shape)
 	}
-	if depth, height, width, ok := d.Picture(); ok && min(height, width) >= smallestSide {
+	if isImage {
 		size.image = []int{depth, height, width}
 		if d.N() > 0 && !d.Space.Discrete() {
 			size.photographs = photographsOf(d, size.image, nil)
@@ -189,8 +190,11 @@ func (c *Config) foundCategories() []string {
 	return slices.Clone(cached(c, func() []string { return datasets.FindCategories(c.Data, c.Dir) }, c.Data))
 }
 
-// numWeights returns the number of parameters of the user's network; 0 for a built-in one, and if it is not known.
+// numWeights returns the number of parameters of the user's network, or of one that plain.go trains on real numbers; 0 for others, and if it is not known.
 func (c *Config) numWeights() int {
+	if !c.hasOwnNetwork() && c.followsPlainRecipe() && !c.discrete() && c.sizeOf(c.Data).dim > 0 {
+		return probed(c, c.sizeOf(c.Data), func(e models.Energy) (int, error) { return models.NumParams(e), nil }, "weights")
+	}
 	if c.facts.ownEnergy.ofStates || c.facts.files == nil || !c.Model.FromFile() {
 		return c.facts.ownEnergy.weights
 	}
@@ -254,11 +258,17 @@ func (c *Config) readImported() (*imported.Model, error) {
 // probed returns the answer of a probe of the user's energy for rows of a size, which runs once for a question; zero if it fails.
 func probed[T any](c *Config, s dataSize, probe func(models.Energy) (T, error), question ...any) T {
 	section := c.Model
-	section.Energy, section.Base, section.Subspace = "own", "", nil
+	section.Kind = cmp.Or(section.Kind, "mlp")
+	section.Base = ""
+	section.Subspace = nil
+	if section.FromFile() {
+		section.Energy = "own"
+	}
 	return cached(c, func() (none T) {
 		energy := c.facts.network
 		if energy == nil {
-			network, err := section.BuildFitted(c.ReadFile, s.dim, 0, models.Fit{})
+			standard := models.Gaussian{Mean: make([]float64, s.dim), Std: slices.Repeat([]float64{1}, s.dim)}
+			network, err := section.BuildFitted(c.ReadFile, s.dim, 0, models.Fit{Gaussian: &standard})
 			built, isEnergy := network.(models.Energy)
 			if err != nil || !isEnergy {
 				return none
@@ -268,6 +278,27 @@ func probed[T any](c *Config, s dataSize, probe func(models.Energy) (T, error), 
 		answer, err := probe(energy)
 		return pick(err == nil, answer, none)
 	}, section, s.dim, question)
+}
+
+// networkKind is what the recipe of plain energies knows about a network.
+type networkKind int
+
+const (
+	unknownNetwork networkKind = iota // It is outside of that recipe, or cannot be read, or its rows cannot.
+	denseNetwork
+	structuredNetwork // see [Config.networkIsStructured]
+)
+
+// classifyNetwork returns the kind of the network. All energies of discrete states that are the user's count as dense.
+func (c *Config) classifyNetwork() networkKind {
+	if !c.followsPlainRecipe() || c.conditional() || c.hasOwnNetwork() && !c.hasEnergyOfStates() {
+		return unknownNetwork
+	}
+	s := c.sizeOf(c.Data)
+	if s.dim == 0 || c.numWeights() == 0 {
+		return unknownNetwork
+	}
+	return pick(!c.discrete() && c.networkIsStructured(s), structuredNetwork, denseNetwork)
 }
 
 // networkConfines reports whether the user's energy is known to hold its chains on the flat base of the rows, see [flat.Confines].

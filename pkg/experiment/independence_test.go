@@ -8,12 +8,15 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
 // recipes has the shortest experiment of each recipe, for the files of recipeData.
 var recipes = map[string]string{
-	"plain":       "data: {dataset: npz, path: rows.npz}",
+	"plain":       "data: {dataset: npz, path: plane.npz}",
+	"own":         "data: {dataset: npz, path: plane.npz}\nmodel: {kind: onnx, path: energy.onnx}",
+	"own on few":  "data: {dataset: npz, path: plane.npz, test_fraction: 0.9}\nmodel: {kind: onnx, path: energy.onnx}",
 	"flow":        "data: {dataset: npz, path: rows.npz}\nloss: {kind: flow_matching}",
 	"table":       "data: {dataset: csv, path: numbers.csv}",
 	"words":       "data: {dataset: csv, path: words.csv}",
@@ -26,7 +29,12 @@ var recipes = map[string]string{
 // recipeData writes the files of recipes into a new working directory.
 func recipeData(t *testing.T) {
 	t.Helper()
+	network, err := os.ReadFile("../../examples/python/energy.onnx")
+	if err != nil {
+		t.Fatal(err)
+	}
 	t.Chdir(t.TempDir())
+	writeText(t, "energy.onnx", string(network))
 	const rows, side = 40, 8
 	var bits, speckles, waves []float64
 	for i := range rows * side * side {
@@ -37,6 +45,7 @@ func recipeData(t *testing.T) {
 	}
 	for name, a := range map[string]datasets.Array{
 		"rows.npz":     {Name: "x", Shape: []int{rows, 3}, Data: bits[:rows*3]},
+		"plane.npz":    {Name: "x", Shape: []int{700, 2}, Data: rng.New(1, rng.Sample, 0, 0).Normals(700 * 2)},
 		"speckles.npz": {Name: "x", Shape: []int{rows, side, side}, Data: speckles},
 		"waves.npz":    {Name: "x", Shape: []int{rows, side, side}, Data: waves},
 	} {
@@ -96,6 +105,7 @@ func changedKeys(t *testing.T, a, b *Config) (keys []string) {
 // A key changes only the defaults that are computed from its value.
 func TestAKeyChangesNoUnrelatedDefault(t *testing.T) {
 	recipeData(t)
+	scans := []string{"train.chain_steps", "train.max_scans"}
 	phases := []string{"loss.contrast_from", "optimizer.lr", "optimizer.ema", "evaluate.scans", "evaluate.measure"}
 	for name, yaml := range recipes {
 		t.Run(name, func(t *testing.T) {
@@ -110,22 +120,22 @@ func TestAKeyChangesNoUnrelatedDefault(t *testing.T) {
 				key, value string
 				computed   []string
 			}{
-				{"train.steps", "1234", pick(base.onNoise(), phases, []string{"evaluate.every"})},
-				{"train.batch", "1024", pick(name == "plain" || name == "bits", []string{"tempering.chains", "buffer.size"}, nil)},
+				{"train.steps", "1234", pick(base.onNoise(), phases, []string{"evaluate.every", "train.all_steps"})},
+				{"train.batch", "1024", pick(base.Train.KeepLatest, []string{"tempering.chains", "buffer.size"}, nil)},
 				{"train.cut_every", "3", nil},
 				{"train.log_every", "3", nil},
 				{"train.frames", "0", nil},
 				{"loss.energy_penalty", "0.02", nil},
-				{"sampler.steps", "7", nil},
+				{"sampler.steps", "7", scans},
 				{"tempering.chains", "24", []string{"buffer.size"}},
-				{"tempering.scans", "3", nil},
+				{"tempering.scans", "3", scans},
 				{"tempering.split", "2", []string{"tempering.gradient_on"}},
-				{"buffer.size", "2048", []string{"optimizer.min_drift_ess", "optimizer.drift_horizon"}},
+				{"buffer.size", "2048", append(scans, "optimizer.min_drift_ess", "optimizer.drift_horizon")},
 				{"optimizer.lr", "0.3", nil},
 				{"optimizer.ema", "0.9", nil},
 				{"optimizer.clip_norm", "5", nil},
-				{"optimizer.weight_decay", "0.001", nil},
-				{"averaging.groups", "2", []string{"averaging.every", "averaging.outer", "averaging.format", "train.correct_shares"}},
+				{"optimizer.weight_decay", "0.001", pick(value(base.Train.Whiten), []string{"optimizer.kind"}, nil)},
+				{"averaging.groups", "2", append(scans, "averaging.every", "averaging.outer", "averaging.format", "train.correct_shares")},
 				{"evaluate.samples", "64", nil},
 				{"evaluate.figures", "false", nil},
 				{"backend.kind", "go", nil},
@@ -136,7 +146,7 @@ func TestAKeyChangesNoUnrelatedDefault(t *testing.T) {
 				}
 				for _, c := range withKey(t, yaml, tc.key, tc.value) {
 					changed := slices.DeleteFunc(changedKeys(t, base, c), func(key string) bool {
-						return key == tc.key || slices.Contains(tc.computed, key) || leftToKelvin(base, tc.key, key)
+						return key == tc.key || slices.Contains(tc.computed, key)
 					})
 					if len(changed) > 0 {
 						t.Errorf("%s: %s changes %s", tc.key, tc.value, strings.Join(changed, ", "))
@@ -145,19 +155,6 @@ func TestAKeyChangesNoUnrelatedDefault(t *testing.T) {
 			}
 		})
 	}
-}
-
-// leftToKelvin reports whether a default belongs to a choice that Kelvin makes during the training, and that the given key takes from it.
-func leftToKelvin(base *Config, given, key string) bool {
-	length := []string{"train.patience", "train.keep_latest", "evaluate.every", "evaluate.check_scans", "data.validation_fraction", "optimizer.lr"}
-	chainSteps := []string{"train.chain_steps", "train.max_scans", "train.steps", "evaluate.check_scans"}
-	switch given {
-	case "train.steps":
-		return base.Train.KeepLatest && slices.Contains(length, key)
-	case "sampler.steps", "tempering.scans", "averaging.groups", "buffer.size":
-		return base.Train.ChainSteps > 0 && slices.Contains(chainSteps, key)
-	}
-	return false
 }
 
 // A key that only another recipe has selects that recipe, and a note names it.
@@ -204,7 +201,13 @@ func TestRestatingADefaultChangesNothing(t *testing.T) {
 					t.Errorf("%s: %v", key, err)
 					continue
 				}
-				changed := slices.DeleteFunc(changedKeys(t, base, c), func(other string) bool { return leftToKelvin(base, key, other) })
+				changed := changedKeys(t, base, c)
+				if key == "train.steps" && base.Train.KeepLatest { // This key records that the length is the user's.
+					if !c.Train.AllSteps {
+						t.Errorf("a given length may end early")
+					}
+					changed = slices.DeleteFunc(changed, func(key string) bool { return key == "train.all_steps" })
+				}
 				if key == "evaluate.scans" || key == "evaluate.measure" { // a length that was asked for is not cut to a budget
 					changed = slices.DeleteFunc(changed, func(key string) bool { return key == "evaluate.budget" })
 				}

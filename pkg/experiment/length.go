@@ -35,7 +35,7 @@ func (c *Config) Complete(nTrain int) {
 	if c.lacksPhases() {
 		c.Resolve()
 	}
-	c.keepChangedSteps()
+	c.followChangedSteps()
 	c.dropStaleReference()
 	c.stretch(max(1, c.TotalSteps(nTrain)))
 	if nTrain > 0 {

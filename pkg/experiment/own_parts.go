@@ -35,12 +35,23 @@ func (c *Config) ForOwnEnergy(weights int) *Config {
 // ForPlainEnergy returns the experiment for a program that trains its own energy of x alone on temperatures, with the defaults that such a
 // network from a file gets. ownRows says that the data are the program's too, so that no default can follow them. Other recipes return c.
 func (c *Config) ForPlainEnergy(network models.Energy, ownRows bool) *Config {
+	return c.forPlainEnergy(network, ownRows, nil)
+}
+
+// ForPlainEnergyOn is [Config.ForPlainEnergy] with defaults that follow the program's training rows; nil stands for those of the data section.
+// Only rows with a Validation are validated.
+func (c *Config) ForPlainEnergyOn(network models.Energy, rows *datasets.Dataset) *Config {
+	return c.forPlainEnergy(network, false, rows)
+}
+
+func (c *Config) forPlainEnergy(network models.Energy, onlyRate bool, rows *datasets.Dataset) *Config {
 	if c.recipe != plainRecipe || c.facts.text.isStored() {
 		return c
 	}
 	own, f := c.Clone(), c.facts
+	f.ownRows = rows
 	f.network, f.ownEnergy = network, ownEnergy{ofStates: true, weights: models.NumParams(network)}
-	f.files, f.onlyRate = &fileCache{}, ownRows // What was cached may be about another network.
+	f.files, f.onlyRate = &fileCache{}, onlyRate // What was cached may be about another network.
 	own.update(f)
 	return own
 }
@@ -72,13 +83,13 @@ func (c *Config) WithoutDefaultLevels() *Config {
 	return pick(plain.Validate() == nil, plain, c) // It may have keys of noise levels.
 }
 
-// ForWarmStart returns the experiment for first weights that were trained on a model.base. If that is flat, gaussian or sites, it is the
+// ForWarmStart returns the experiment for first weights that were trained on a model.base. If that is flat, mixture, gaussian or sites, it is the
 // default wherever another of these would be.
 func (c *Config) ForWarmStart(base string) *Config {
 	if base == "none" && c.discrete() { // A uniform base leaves no constants.
 		base = flatBase
 	}
-	if base != flatBase && base != "gaussian" && base != "sites" {
+	if base != flatBase && base != mixtureBase && base != "gaussian" && base != "sites" {
 		return c
 	}
 	warm, f := c.Clone(), c.facts

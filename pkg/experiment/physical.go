@@ -1,7 +1,6 @@
 package experiment
 
 import (
-	"cmp"
 	"math"
 
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
@@ -25,8 +24,6 @@ const (
 	formulaRungs, formulaChains, formulaMeasure = 10, 128, 2500
 	// Their coefficients swing with the shares of the chains in separate states, so they are averaged over many round trips.
 	formulaEMA = 0.999
-	// With so many rows for each weight, maximum likelihood overfits by at most 0.005 nats, far less than a check can measure.
-	rowsPerCoefficient = 100
 )
 
 // isPhysical reports whether a user's energy on a domain is structured, and its kernel is left to Kelvin.
@@ -43,16 +40,6 @@ func (c *Config) isPhysical() bool {
 
 // isSystem reports whether such an energy is that of many particles or angles.
 func (c *Config) isSystem() bool { return c.isPhysical() && c.sizeOf(c.Data).dim >= minSystemDim }
-
-// isWellDetermined reports whether a physical energy has too few weights to overfit. Early stopping would only cost it rows, and end it
-// before its rate has fallen.
-func (c *Config) isWellDetermined() bool {
-	if !c.isPhysical() {
-		return false
-	}
-	s := c.sizeOf(c.Data)
-	return c.numWeights() > 0 && cmp.Or(s.effectiveRows, s.rows) >= rowsPerCoefficient*c.numWeights()
-}
 
 // fillPhysical sets the chains of a physical energy.
 func (c *Config) fillPhysical() {

@@ -74,7 +74,7 @@ func mustWrite[T string | []byte](t *testing.T, write func(*Config) (T, error), 
 func wantSame(t *testing.T, what string, got, want *Config) {
 	t.Helper()
 	if differences, err := Differences([]*Config{want, got}); err != nil || len(differences) > 0 {
-		t.Errorf("%s changes %q (%v) of %q", what, differences, err, mustWrite(t, MarshalSet, want))
+		t.Errorf("a change of %q (%v), by %s in %q", differences, err, what, mustWrite(t, MarshalSet, want))
 	}
 }
 
@@ -116,7 +116,7 @@ func TestStatingDefaultsChangesNothing(t *testing.T) {
 func (c *Config) statingChooses(path string) bool {
 	return path == "evaluate.scans" || path == "evaluate.measure" || // A length that was asked for is not cut to a budget.
 		path == "evaluate.every" && c.isGiven("train.patience") || // With both keys, the user also chooses the held-out rows.
-		(path == "train.steps" || path == "sampler.steps") && c.learnsOnTemperatures() || // The training then does not choose them.
+		(path == "train.steps" || path == "train.patience") && c.hasDefault("train.all_steps") || // That key records which of the two are given.
 		c.isPotts() && slices.Contains([]string{"tempering.ladder", "tempering.path", "tempering.reference_scale"}, path) // These ask for a ladder.
 }
 

@@ -4,17 +4,11 @@ import (
 	"cmp"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
-	"github.com/kelvin-ebm/kelvin/pkg/losses"
 )
 
-// This file chooses a fitted mixture as the reference of a plain energy; docs/decisions/050-mixture-reference.md has the reasons.
+// This file says where a fitted mixture can be the reference of a plain energy, in a training and afterwards.
 
-const (
-	gaussianReference = "gaussian"
-	// usualRungs lead from one Gaussian to a model, and rungsFromMixture from a reference that is near it.
-	usualRungs       = 6
-	rungsFromMixture = 3
-)
+const gaussianReference = "gaussian"
 
 // referenceFault returns the setting with which a model without a context cannot have a mixture as its reference; "" if there is none.
 func (c *Config) referenceFault() string {
@@ -29,31 +23,6 @@ func (c *Config) referenceFault() string {
 		return "sampler.box or sampler.clamp"
 	}
 	return ""
-}
-
-// fillReference makes the mixture the reference of an energy that learns rows from a file, or of a user's network. Images keep their
-// Gaussian, and so do hard cores, in which the draws of any mixture lie.
-func (c *Config) fillReference() {
-	t := &c.Tempering
-	isTempered := c.Loss.Negatives() == losses.NegativesTempered && t.WithDefaults().Fresh() && !c.likeTorchEBM()
-	if !isTempered || c.referenceFault() != "" || c.hasDefault("tempering.betas") || c.facts.keepsGaussian {
-		return
-	}
-	if !c.hasOwnNetwork() && c.Data.Path == "" {
-		return
-	}
-	s := c.sizeOf(c.Data)
-	if s.dim == 0 || s.image != nil {
-		return
-	}
-	fill(c, "tempering.reference", &t.Reference, mixtureReference)
-	// A potential may have symmetries that no mixture has. Other placements give the rungs to replicas.
-	keepsRungs := c.facts.ownLoop || len(t.Betas) > 0 || cmp.Or(t.Placement, "ladder") != "ladder" || c.hasOwnNetwork() && c.networkIsStructured(s)
-	kind := cmp.Or(c.Sampler.Kind, "mala")
-	makesProposals := kind == "mala" || kind == "hmc" // Other kernels get the draws of the reference only by swaps.
-	if t.Reference == mixtureReference && makesProposals && !keepsRungs {
-		fill(c, "tempering.rungs", &t.Rungs, rungsFromMixture)
-	}
 }
 
 // hasFreeReference reports whether the model is a plain energy of real numbers, whose reference is no part of it.

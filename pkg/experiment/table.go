@@ -65,7 +65,7 @@ func (c *Config) correctsMixture() bool {
 	later.Loss.Kind = cmp.Or(c.Loss.Kind, temperedCD)
 	later.Model.Kind, later.Tempering.Rungs = cmp.Or(c.Model.Kind, "mlp"), cmp.Or(c.Tempering.Rungs, len(c.Tempering.Betas), 2)
 	later.Tempering = later.Tempering.WithDefaults()
-	return later.Model.Kind == "mlp" && later.mixtureFault() == "" && (c.Model.Base == "mixture" || c.Model.Base == "" && later.table())
+	return later.Model.Kind == "mlp" && c.Train.Whiten == nil && later.mixtureFault() == "" && (c.Model.Base == "mixture" || c.Model.Base == "" && later.table())
 }
 
 // fillCorrection sets the defaults of an MLP that corrects a mixture; docs/decisions/039-tables.md has the reasons. What is left to learn is
@@ -197,7 +197,7 @@ func (c *Config) CompleteTable(rows, dim int) {
 // fillMixture sets the defaults that keep a network on top of a mixture from being worse than the mixture alone. The network starts at 0,
 // some rows are held out, and the weights with the best likelihood on these are kept, which may be the first ones.
 func (c *Config) fillMixture() {
-	if c.Model.Base != "mixture" && !c.FitsContextMixture() {
+	if !c.ownUnits() {
 		return
 	}
 	if !c.Model.FromFile() && !c.hasContext() { // a file decides its own inputs and first weights
@@ -238,7 +238,7 @@ func (c *Config) validateTable() []error {
 	case m.Transform == "auto" && c.Loss.DataNoise != 0:
 		return []error{fault.Keyf("model.transform", "auto with loss.data_noise, which is in the units of the data: want transform: none, or no noise")}
 	}
-	if why := c.mixtureFault(); why != "" {
+	if why := c.mixtureFault(); why != "" && (c.ownUnits() || c.hasDomain() || !c.Loss.Chains()) {
 		return []error{fault.Keyf("model.base", "mixture cannot be combined with %s, or base: gaussian", why)}
 	}
 	return nil

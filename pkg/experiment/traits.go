@@ -78,9 +78,9 @@ func (c *Config) hasReference() bool {
 	return c.Tempering.Fresh() || c.Model.Base == "gaussian" || c.discrete() || c.FitsContextMixture()
 }
 
-// ownUnits reports whether the chains move in units that their recipe chooses: those of a mixture, or of the noise levels.
+// ownUnits reports whether the chains move in units that their recipe chooses: those of a table's mixture, or of the noise levels.
 func (c *Config) ownUnits() bool {
-	return c.Model.Base == "mixture" || c.FitsContextMixture() || c.onNoise() || c.onScales()
+	return c.Model.Base == mixtureBase && c.Train.Whiten == nil || c.FitsContextMixture() || c.onNoise() || c.onScales()
 }
 
 // likeTorchEBM reports whether the experiment asks for the behaviour of that library.
@@ -90,4 +90,10 @@ func (c *Config) likeTorchEBM() bool { return c.Loss.Compat == "torchebm" }
 func (c *Config) pairsAcrossClasses() bool {
 	pairs := c.Loss.Coupling
 	return c.conditional() && c.Loss.Paired() && pairs.WithinClasses == nil && pairs.Kind != "independent" && pairs.Kind != "reflow"
+}
+
+func (c *Config) hasGivenLength() bool { return c.isGiven("train.steps") || c.isGiven("train.epochs") }
+
+func (c *Config) makesGradientSteps() bool {
+	return c.Sampler.Kind == "mala" || c.Sampler.Kind == "dmala"
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
+	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -35,6 +36,8 @@ type Config struct {
 	L1, L2    float64 // weights of Σ|w| and ½Σw² over the couplings of the network
 	Seed      uint64
 	MaxPoints int // whose energies are evaluated in one call, unless they depend on each other; 0 is [programs.PointsAtOnce]
+	// Whitening has the coordinates of the optimizer's steps; nil for those of the parameters. Its type is not part of the API.
+	Whitening *whiten.Preconditioner
 }
 
 // Descent has the parameters and the optimizer's state, and moves them against the gradient of a loss: directly, or with the sum of the
@@ -60,7 +63,7 @@ func New(d programs.Device, c Config) *Descent {
 	fixed := c.Optimizer
 	fixed.LR, fixed.MinDriftESS, fixed.DriftHorizon = schedules.Config{}, 0, 0 // of every call
 	base := programs.NewDistribution("base", c.Base)
-	out := &Descent{Config: c, Device: d, Size: max(1, models.NumParams(c.Network)), base: base, of: d.Of(c.Network, base.Kind(), c.Loss, fixed, c.L1, c.L2)}
+	out := &Descent{Config: c, Device: d, Size: max(1, models.NumParams(c.Network)), base: base, of: d.Of(c.Network, base.Kind(), c.Loss, fixed, c.L1, c.L2, c.Whitening)}
 	out.evaluating = sync.OnceValue(out.forEnergies)
 	return out
 }
@@ -82,7 +85,7 @@ func (d *Descent) weights(lr float64, step int) []programs.Input {
 func (d *Descent) Learn(lr float64, step int, batch []programs.Input) programs.Program {
 	return programs.New("learn", d.of, slices.Concat(d.weights(lr, step), d.base.Inputs(), batch), func(n programs.Nodes) []*Node {
 		gradient, scores := d.slope(n)
-		scores[1] = programs.Vector(d.Optimizer.descended(n, d.centred(d.shrinking(n["theta"], gradient)), d.bounded(n)))
+		scores[1] = programs.Vector(d.Optimizer.descended(n, d.Whitening, d.centred(d.shrinking(n["theta"], gradient)), d.bounded(n)))
 		return []*Node{Concatenate(scores, 0)}
 	})
 }
@@ -100,7 +103,7 @@ func (d *Descent) Gradient(batch []programs.Input) programs.Program {
 func (d *Descent) Descend(lr float64, step int, gradient []float32) (theta []float32, norm float32, err error) {
 	in := append(d.weights(lr, step), programs.Brought("gradient", gradient, d.Size))
 	packed, err := d.Device.Read(programs.New("descend", d.of, in, func(n programs.Nodes) []*Node {
-		return []*Node{programs.Vector(d.Optimizer.descended(n, d.centred(d.shrinking(n["theta"], n["gradient"])), nil))}
+		return []*Node{programs.Vector(d.Optimizer.descended(n, d.Whitening, d.centred(d.shrinking(n["theta"], n["gradient"])), nil))}
 	}))
 	if err != nil {
 		return nil, 0, err
@@ -121,7 +124,7 @@ func (d *Descent) DescendBy(lr float64, step int, sum **tensors.Tensor, terms in
 		if share := n["share"]; share != nil {
 			all = ConvertDType(Mul(ConvertDType(all, dtypes.Float64), Reshape(share)), dtypes.Float32)
 		}
-		norm := d.Optimizer.descended(n, d.centred(d.shrinking(n["theta"], Slice(all, AxisRange(0, d.Size)))), nil)
+		norm := d.Optimizer.descended(n, d.Whitening, d.centred(d.shrinking(n["theta"], Slice(all, AxisRange(0, d.Size)))), nil)
 		scores := []*Node{Slice(all, AxisRange(d.Size, d.Size+1)), programs.Vector(norm)}
 		if parts := d.Size + len(scores); parts < all.Shape().Size() {
 			scores = append(scores, Slice(all, AxisRange(parts)))

@@ -6,6 +6,7 @@ import (
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
 	"github.com/kelvin-ebm/kelvin/pkg/programs"
 )
 
@@ -57,12 +58,12 @@ func (c OptimizerConfig) clip(grad *Node) (clipped, norm *Node) {
 }
 
 // update makes one optimizer step on flat vectors. Adam: Kingma and Ba 2015; AdamW: Loshchilov and Hutter 2019, decay separate from the
-// gradient; SGD with heavy-ball momentum: v ← μv + g, θ ← θ − ηv.
-func (c OptimizerConfig) update(theta, grad *Node, state []*Node, hyper *Node) (*Node, []*Node) {
+// gradient; SGD with heavy-ball momentum: v ← μv + g, θ ← θ − ηv. The gradient and the state are in the coordinates of w.
+func (c OptimizerConfig) update(theta, grad *Node, state []*Node, hyper *Node, w *whiten.Preconditioner) (*Node, []*Node) {
 	at := func(i int) *Node { return Reshape(Slice(hyper, AxisElem(i))) }
 	rate := at(0)
 	if c.WeightDecay > 0 && c.Kind != "adamw" {
-		grad = Add(grad, MulScalar(theta, c.WeightDecay))
+		grad = Add(grad, w.MapGradient(MulScalar(theta, c.WeightDecay)))
 	}
 	var step *Node
 	switch c.Moments() {
@@ -78,8 +79,13 @@ func (c OptimizerConfig) update(theta, grad *Node, state []*Node, hyper *Node) (
 	default:
 		step = grad
 	}
+	step = w.MapStep(step)
 	if c.WeightDecay > 0 && c.Kind == "adamw" {
-		step = Add(step, MulScalar(theta, c.WeightDecay))
+		decay := MulScalar(theta, c.WeightDecay)
+		if w != nil { // Such trainings have a decay by default, which must not erase the weights that the loss does not use.
+			decay = Mul(decay, Sign(state[1]))
+		}
+		step = Add(step, decay)
 	}
 	return Sub(theta, Mul(rate, step)), state
 }
@@ -92,13 +98,13 @@ func average(ema, theta, hyper *Node) *Node {
 
 // descended applies an optimizer step with a gradient [P] to the weights among the nodes of a graph, and returns the gradient's norm before
 // clipping. bound may replace the new weights; nil leaves them.
-func (c OptimizerConfig) descended(n programs.Nodes, gradient *Node, bound func(theta *Node) *Node) (norm *Node) {
+func (c OptimizerConfig) descended(n programs.Nodes, w *whiten.Preconditioner, gradient *Node, bound func(theta *Node) *Node) (norm *Node) {
 	moments := make([]*Node, c.Moments())
 	for i := range moments {
 		moments[i] = n[momentName(i)]
 	}
-	gradient, norm = c.clip(gradient)
-	n["theta"], moments = c.update(n["theta"], gradient, moments, n["hyper"])
+	gradient, norm = c.clip(w.MapGradient(gradient))
+	n["theta"], moments = c.update(n["theta"], gradient, moments, n["hyper"], w)
 	for i, m := range moments {
 		n[momentName(i)] = m
 	}

@@ -109,6 +109,9 @@ func (c Config) Takes(key string) bool {
 	return kind.Has(key)
 }
 
+// IsRegistered reports whether a program has added the kind, by [AddKind].
+func (c Config) IsRegistered() bool { return c.traits().registered }
+
 // TakesImages reports whether the kind reads a state as an image, whose shape is the key image.
 func (c Config) TakesImages() bool { return c.Takes("image") }
 
@@ -138,8 +141,13 @@ func (c Config) Validate() error {
 	if err != nil {
 		return err
 	}
-	errs := kinds.Foreign(&c, kind) // an empty list counts as set, and is an error if the list is required
-	if c.Base != "" && kind.Has("base") && !slices.Contains(Bases(), c.Base) {
+	options := c
+	if c.IsRegistered() { // These keys belong to the training, so a program need not declare them.
+		options.Base = ""
+		options.Subspace = nil
+	}
+	errs := kinds.Foreign(&options, kind) // an empty list counts as set, and is an error if the list is required
+	if c.Base != "" && (kind.Has("base") || c.IsRegistered()) && !slices.Contains(Bases(), c.Base) {
 		errs = append(errs, fmt.Errorf("base: %q, want one of %s", c.Base, strings.Join(Bases(), ", ")))
 	} else if (c.Base == "gaussian" || c.Base == "mixture" || c.Base == "auto" || c.Base == "flat") && c.IsField() {
 		errs = append(errs, fmt.Errorf("base: %s with energy: none, want none: a field has no base", c.Base))

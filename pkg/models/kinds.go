@@ -34,6 +34,8 @@ type Traits struct {
 	File        bool // it comes from a file that was written in Python
 	Noise       bool // it is a [Noisy] network
 	Context     bool // it takes a context, see [Fit]
+
+	registered bool // by [AddKind]
 }
 
 // Input describes the states and labels for which a model is made.
@@ -64,6 +66,7 @@ func AddKind(k Kind) error {
 	if k.New == nil {
 		return errors.New("kind: no New, want the constructor of a model")
 	}
+	k.Traits.registered = true
 	return allKinds().Add(k)
 }
 

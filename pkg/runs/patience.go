@@ -87,8 +87,7 @@ func keptStep(l *training.Loop) *int {
 	if !l.Judged() {
 		return nil
 	}
-	step, _ := l.Best()
-	return &step
+	return new(l.KeptStep())
 }
 
 // keptStepOf is [keptStep] for the records of a finished training.
@@ -117,7 +116,7 @@ func (r *run) loadFinalWeights() error {
 	if r.parts.Config.Train.Patience > 0 && !r.loop.Judged() {
 		r.note(runlog.Note{Code: "best_weights", Text: "train.patience: no likelihood of held-out rows was certain enough during the training: the weights of the last step are kept", Warning: true})
 	}
-	earlier := r.loop.Judged() && best != r.trainer.Step()
+	earlier := r.loop.Judged() && r.loop.KeptStep() != r.trainer.Step()
 	_, replicated := r.trainer.(*fleet)
 	if !earlier && !replicated {
 		return nil

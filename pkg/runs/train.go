@@ -352,7 +352,7 @@ func (r *run) start() (err error) {
 		return err
 	}
 	for _, note := range notes {
-		r.note(runlog.Note{Code: "params", Text: note})
+		r.note(runlog.Note{Code: model.CodeOfFirstWeights(note), Text: note})
 	}
 	for _, why := range model.StartsElsewhere((*model.Model)(r.parts), r.opts.Params) {
 		r.note(runlog.Note{Code: "params", Text: why, Warning: true})

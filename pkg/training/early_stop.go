@@ -31,11 +31,16 @@ type earlyStop struct {
 	conditional bool    // the trial is longer, and ends if the base turns out to be no mixture
 	looks       int     // evaluations after the start
 	last        int     // step of the latest
+	recorded    int     // step of the latest record, with or without an evaluation
 	harms       bool    // there, the network was significantly worse than its base
 	began       bool    // the start was evaluated
 
 	keepsLatest bool  // train.keep_latest: step and shown are those of the kept weights, see seeLatest
 	reference   check // with which seeLatest compares
+	allSteps    bool  // train.all_steps
+	onMixture   bool  // the network corrects a mixture, so that the start is a good model with a certain log Z
+	skipsStart  bool  // the loss has terms, of which the first weights have learnt nothing
+	start       check // the first one
 	onNoise     bool  // the rungs are noise levels
 }
 
@@ -46,6 +51,11 @@ const worthwhileGain = 0.05
 func newEarlyStop(cfg *experiment.Config) earlyStop {
 	p := earlyStop{patience: cfg.Train.Patience, rough: cfg.Evaluate.CheckScans > 0, keepsLatest: cfg.Train.KeepLatest,
 		onNoise: cfg.Tempering.Path == tempering.PathNoise}
+	p.allSteps = cfg.Train.AllSteps
+	if cfg.Train.Whiten != nil {
+		p.skipsStart = len(cfg.Loss.Terms) > 0
+		p.onMixture = cfg.Model.Base == "mixture" && !p.skipsStart
+	}
 	if len(cfg.Model.Rules) > 0 {
 		p.minGain = worthwhileGain
 		p.onTrial = cfg.Optimizer.WeightDecay != 0 // without it, as in up to three dimensions, a network finds edges late
@@ -59,7 +69,8 @@ func newEarlyStop(cfg *experiment.Config) earlyStop {
 // see reads a record, and reports whether it has the best likelihood so far. A difference within the error of log Z is not an improvement.
 func (p *earlyStop) see(rec runlog.Record) (better bool) {
 	p.began = p.began || rec.Step == 0
-	if p.patience == 0 {
+	p.recorded = rec.Step
+	if p.patience == 0 || p.skipsStart && rec.Step == 0 {
 		return false
 	}
 	nll, quoted := rec.Number(evaluation.NLLKey)
@@ -124,7 +135,15 @@ func harmful(rec runlog.Record) bool {
 }
 
 // over reports whether it is time to stop.
-func (p *earlyStop) over() bool { return p.patience > 0 && (p.without >= p.patience || p.futile()) }
+func (p *earlyStop) over() bool {
+	return p.patience > 0 && !p.allSteps && (p.without >= p.patience || p.futile())
+}
+
+// skipsCheck reports whether a training that makes all steps leaves out the check of a step: once its patience is used up, the steps since
+// the last gain must double between two checks.
+func (p *earlyStop) skipsCheck(step int) bool {
+	return p.allSteps && p.patience > 0 && p.without >= p.patience && step-p.last < p.last-p.lastGain()
+}
 
 // A network that corrects a mixture is given up if it has gained less than promisingGain nats after a third of its patience and
 // minTrialSteps steps. Half of that is enough if it only does harm.

@@ -31,6 +31,9 @@ func (c check) lossByChance(reference check) float64 {
 // minChange is the smallest change of a likelihood that counts, in nats, even if log Z is exact.
 const minChange = 0.002
 
+// minHarm is the loss against its start, in nats, from which a network on a mixture is not kept.
+const minHarm = 0.01
+
 // hasHiddenWells reports whether a network overfits, and new chains do not reach its rows. It has then dug wells around these which log Z
 // lacks, so that its likelihood would seem to rise for ever.
 func (c check) hasHiddenWells() bool {
@@ -45,8 +48,11 @@ func (p *earlyStop) seeLatest(now check, shown float64) (kept bool) {
 	const wrongFrom = 4 // standard errors
 	noise := max(math.Hypot(now.stdErr, p.reference.stdErr), minChange)
 	loss, widened := now.nll-p.reference.nll, now.gap-p.reference.gap
+	if !p.found {
+		p.start = now
+	}
 	switch {
-	case p.found && now.hasHiddenWells():
+	case p.found && now.hasHiddenWells(), p.onMixture && now.nll-p.start.nll > max(minHarm, 2*now.stdErr):
 		p.without++
 		return false
 	case !p.found || loss < -noise:

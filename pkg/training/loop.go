@@ -102,6 +102,15 @@ func (l *Loop) Lasting() []evaluation.Trouble { return l.watch.Lasting() }
 // the data. 0 is the start, or means that there is none, see [Loop.Judged].
 func (l *Loop) Best() (step int, logLikelihood float64) { return l.early.step, -l.early.shown }
 
+// KeptStep returns the step whose weights a training delivers if it ends at its latest record. That is the step of [Loop.Best], unless
+// train.keep_latest has kept the last check: a training that is stopped before the next one does not lose the steps since.
+func (l *Loop) KeptStep() int {
+	if p := l.early; p.keepsLatest && p.step == p.last && !p.onNoise {
+		return p.recorded
+	}
+	return l.early.step
+}
+
 // Judged reports whether there is a best step: train.patience is set, and there was a reliable likelihood.
 func (l *Loop) Judged() bool { return l.early.found }
 
@@ -130,7 +139,7 @@ func (l *Loop) Run(ctx context.Context) error {
 	var saves duration.Spacing
 	var pace timeLeft
 	pace.slowerFrom, pace.slower = l.Config.SlowerFrom()
-	pace.mayEndEarly = l.Config.Train.Patience > 0
+	pace.mayEndEarly = l.Config.Train.Patience > 0 && !l.Config.Train.AllSteps
 	var slower slowdown
 	if err := l.start(ctx); err != nil {
 		return err
@@ -273,7 +282,7 @@ func (l *Loop) record(ctx context.Context, recorder *Recorder, report engine.Rep
 // prevented one. Other faults are only reported.
 func (l *Loop) measureHeldOut(ctx context.Context, step int) (runlog.Judgement, error) {
 	due := progress.DueAt(l.Config, step, l.Steps)
-	if l.HeldOut == nil || !due.Any() {
+	if l.HeldOut == nil || !due.Any() || due.Likelihood && step < l.Steps && l.early.skipsCheck(step) {
 		return runlog.Judgement{}, nil
 	}
 	measuring := ctx

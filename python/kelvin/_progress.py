@@ -25,7 +25,7 @@ PHASES = {
     "figures": "drawing the report",
 }
 # The codes of the notes that say what the model is beside the user's network. Warnings are shown elsewhere.
-MODEL_NOTES = ("base", "noise_levels")
+MODEL_NOTES = ("base", "noise_levels", "first_weights", "correlation")
 
 
 def notebook() -> bool:

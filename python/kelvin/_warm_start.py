@@ -52,7 +52,7 @@ class Origin:
             return {}
         if "kelvin.levels.gain" in self.constants:  # the network was on noise levels, as it will be again
             return {}
-        if "kelvin.base.weights" in self.constants:
+        if "kelvin.base.weights" in self.constants and "kelvin.base.ellipsoid" not in self.constants:
             return {"base": "mixture"}
         return {} if any(name.startswith("kelvin.base.") for name in self.constants) else {"base": "none"}
 
@@ -80,7 +80,27 @@ _untrained: set[bytes] = set()
 def load(model: Any, folder: str) -> Any:
     """`_models.load` with the weights that the run uses, after which `origin_of` knows the result."""
     with _weights.in_use(folder, named=True) as files:
-        return load_files(model, files, folder)
+        loaded = load_files(model, files, folder)
+        if os.path.exists(os.path.join(files, "model.safetensors")) and (others := _name_other_parts(run_files.stored_constants(files))):
+            _program.warn(f"load_into: the network alone is not the model, which also has {others}: use run.whole_energy for its energies")
+        return loaded
+
+
+_BASES = {
+    "kelvin.base.weights": "a Gaussian mixture as its base",
+    "kelvin.base.mean": "a Gaussian as its base",
+    "kelvin.base.logs": "independent sites as its base",
+    "kelvin.base.network": "a mixture density network as its base",
+    "kelvin.levels.gain": "the Gaussian of its noise levels",
+}
+
+
+def _name_other_parts(constants: Mapping[str, np.ndarray]) -> str:
+    """What changes the energy of the rows besides the network; "" if nothing does."""
+    parts = [words for name, words in _BASES.items() if name in constants]
+    if (constants["kelvin.data.scale"] != 1).any() or constants["kelvin.data.shift"].any():
+        parts.append("a scaling of the rows")
+    return " and ".join(parts)
 
 
 def load_files(model: Any, files: str, run: str) -> Any:

@@ -76,6 +76,8 @@ def _difference(
             x = np.stack([np.interp(z[j], constants[f"map_{j}_z"], constants[f"map_{j}_x"]) for j in range(recipe.dim)], 1).reshape(shape)
         elif recipe.states == "real":
             centre = constants.get("mean", constants.get("whitening_mean", constants.get("axes_mean", 0)))
+            if "ellipsoid" in constants:
+                centre = constants["ellipsoid"][: recipe.dim]
             std = constants["noise_range"][0] if "noise_range" in constants else constants.get("std", 1)
             z = centre + std * random.normal(0, 0.5, (_CHECKED_STATES, recipe.dim))
             x = (_move_into_domain(z, constants) / constants["scale"] + constants["shift"]).reshape(shape)

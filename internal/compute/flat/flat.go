@@ -1,17 +1,19 @@
-// Package flat is model.base: flat for real numbers. It is 0 within the smallest ellipsoid along the coordinates that has the widths of the
-// training rows and holds them all, so the network alone is the model there. Beyond it, a wall keeps the integral finite:
+// Package flat is model.base: flat for real numbers. It is 0 within the smallest ellipsoid that has the shape of the training rows and holds
+// them all, so the network alone is the model there. Beyond it, a wall keeps the integral finite:
 //
-//	−log q(x) = 2 max(0, ‖(x − mean)/std‖ − radius)²
+//	−log q(x) = 2 max(0, ‖W(x − mean)‖ − radius)²
 //
-// python/kelvin/_exporter has the same formula, and stored runs depend on it.
+// W whitens the rows, or only divides by their standard deviations. python/kelvin/_exporter has the same formula, and stored runs depend on it.
 package flat
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"slices"
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -21,26 +23,38 @@ import (
 // stiffness makes the wall that of a normal distribution with half the width of the rows, so it needs no shorter steps than they do.
 const stiffness = 2
 
-// Base has the means [dim], the standard deviations [dim] and the radius, one after another. Unlike other bases it is not normalised.
+// Base has the means [dim], the shape and the radius, one after another. The shape is the standard deviations [dim], or in two dimensions
+// and more a lower triangular W [dim·dim]. Unlike other bases it is not normalised.
 type Base []float64
 
-// Fit returns the base for n rows with the moments q, to which the training adds noise with a standard deviation. read writes row i, [dim].
+// Fit returns the base along the coordinates for n rows with the moments q, to which the training adds noise with a standard deviation. read
+// writes row i, [dim].
 func Fit(q models.Gaussian, noise float64, n int, read func(out []float64, i int)) Base {
-	largest, row := 1.0, make([]float64, q.Dim())
+	b := enclose(q.Mean, q.Std, n, read)
+	floats.AddConst(2*noise, b.shape(q.Dim())) // Rows with noise reach further in their own units than bounded ones.
+	return b
+}
+
+// FitWhitened returns the base with the mean and the covariance of a mixture for n rows. read writes row i, [dim].
+func FitWhitened(q *models.NormalMixture, n int, read func(out []float64, i int)) Base {
+	mean, shape := q.Whitening()
+	if len(shape) == len(mean) {
+		for j, w := range shape {
+			shape[j] = 1 / w
+		}
+	}
+	return backend.Single(enclose(mean, shape, n, read))
+}
+
+// enclose returns the base of a shape whose radius is that of the farthest row, and at least 1.
+func enclose(mean, shape []float64, n int, read func(out []float64, i int)) Base {
+	b := Base(slices.Concat(mean, shape, []float64{1}))
+	row := make([]float64, len(mean))
 	for i := range n {
 		read(row, i)
-		square := 0.0
-		for j, v := range row {
-			z := (v - q.Mean[j]) / q.Std[j]
-			square += float64(z * z)
-		}
-		largest = max(largest, square)
+		b[len(b)-1] = max(b.Radius(), b.radiusOf(row))
 	}
-	std := slices.Clone(q.Std)
-	for j := range std {
-		std[j] += 2 * noise // Rows with noise reach further in their own units than bounded ones.
-	}
-	return slices.Concat(q.Mean, std, []float64{math.Sqrt(largest)})
+	return b
 }
 
 // Without returns moments for [Fit] with which the wall ignores the coordinates that have two bounds.
@@ -58,52 +72,91 @@ func Without(q models.Gaussian, bounds *domain.Domain) models.Gaussian {
 // Radius is that of the ellipsoid, in standard deviations.
 func (b Base) Radius() float64 { return b[len(b)-1] }
 
-// CountBeyond returns how many of the states [n·dim] lie outside of the ellipsoid; 0 for a nil base.
-func (b Base) CountBeyond(states []float64) (n int) {
-	if b == nil {
-		return 0
-	}
-	dim := len(b) / 2
-	for state := range slices.Chunk(states, dim) {
-		square := 0.0
-		for j, v := range state {
-			z := (v - b[j]) / b[dim+j]
-			square += float64(z * z)
+func (b Base) shape(dim int) []float64 { return b[dim : len(b)-1] }
+
+// Whiten returns z = W(x − mean) for states x [n·dim].
+func (b Base) Whiten(x []float64, dim int) []float64 {
+	shape := b.shape(dim)
+	z := slices.Clone(x)
+	for row := range slices.Chunk(z, dim) {
+		floats.Sub(row, b[:dim])
+		if len(shape) == dim {
+			floats.Div(row, shape)
+			continue
 		}
-		if math.Sqrt(square) > b.Radius() {
+		for i := dim - 1; i >= 0; i-- {
+			row[i] = floats.Dot(shape[i*dim:][:i+1], row[:i+1])
+		}
+	}
+	return z
+}
+
+// Factor returns W⁻¹, as a component of a [models.NormalMixture] has it: lower triangular [dim·dim], or its diagonal [dim].
+func (b Base) Factor(dim int) []float64 {
+	w := b.shape(dim)
+	if len(w) == dim {
+		return slices.Clone(w)
+	}
+	factor := make([]float64, dim*dim)
+	for i := range dim {
+		row := factor[i*dim:][:dim]
+		row[i] = 1
+		for k := range i {
+			floats.AddScaled(row, -w[i*dim+k], factor[k*dim:][:dim])
+		}
+		floats.Scale(1/w[i*dim+i], row)
+	}
+	return factor
+}
+
+// radiusOf returns ‖W(x − mean)‖ of a state [dim].
+func (b Base) radiusOf(x []float64) float64 {
+	square := 0.0
+	for _, z := range b.Whiten(x, len(x)) {
+		square += float64(z * z)
+	}
+	return math.Sqrt(square)
+}
+
+// CountBeyond returns how many of the states [n·dim] lie outside of the ellipsoid; 0 for a nil base.
+func (b Base) CountBeyond(states []float64, dim int) (n int) {
+	for state := range slices.Chunk(states, dim) {
+		if b != nil && b.radiusOf(state) > b.Radius() {
 			n++
 		}
 	}
 	return n
 }
 
-// Cover returns Gaussians whose draws fill the space between the rows and the wall: those of the first lie at the wall, and each further one
-// has half the width. A nil base has none.
-func (b Base) Cover() (gaussians []models.Gaussian) {
+// Cover returns the widths of Gaussians whose draws fill the space between the rows and the wall, as multiples of [Base.Factor]. The draws of
+// the first lie at the wall, and each further one has half the width. A nil base has none.
+func (b Base) Cover(dim int) (widths []float64) {
 	const narrowest = 1.5 // in standard deviations of the rows, whose own Gaussian covers the rest
 	if b == nil {
 		return nil
 	}
-	dim := len(b) / 2
-	for width := b.Radius() / math.Sqrt(float64(dim)); gaussians == nil || width > narrowest; width /= 2 {
-		std := slices.Clone(b[dim : 2*dim])
-		for j := range std {
-			std[j] *= width
-		}
-		gaussians = append(gaussians, models.Gaussian{Mean: b[:dim], Std: std})
+	for width := b.Radius() / math.Sqrt(float64(dim)); widths == nil || width > narrowest; width /= 2 {
+		widths = append(widths, width)
 	}
-	return gaussians
+	return widths
 }
 
 // Validate returns an error unless the numbers are those of a base in dim dimensions.
 func (b Base) Validate(dim int) error {
-	if len(b) != 2*dim+1 {
-		return fmt.Errorf("%d numbers, want %d: the means, the standard deviations and the radius", len(b), 2*dim+1)
+	if len(b) != 2*dim+1 && len(b) != dim*dim+dim+1 {
+		return fmt.Errorf("%d numbers, want %d: the means, the standard deviations and the radius; or %d with a matrix", len(b), 2*dim+1, dim*dim+dim+1)
 	}
 	if radius := b.Radius(); !(radius > 0) || math.IsInf(radius, 1) {
 		return fmt.Errorf("radius: %g, want a positive number", radius)
 	}
-	return models.Gaussian{Mean: b[:dim], Std: b[dim : 2*dim]}.Validate()
+	shape := b.shape(dim)
+	if len(shape) == dim {
+		return models.Gaussian{Mean: b[:dim], Std: shape}.Validate()
+	}
+	if sum := floats.Sum(b) + floats.Sum(b.Factor(dim)); math.IsNaN(sum) || math.IsInf(sum, 0) {
+		return errors.New("want finite numbers, and a matrix that has an inverse")
+	}
+	return nil
 }
 
 // LogDensity builds log q(x): x [batch, dim] → [batch].
@@ -122,10 +175,23 @@ func (Base) Kind() models.Density { return Base{} }
 type nodes struct{ numbers *Node }
 
 func (b nodes) LogDensity(x *Node) *Node {
+	_, outer, radius := b.measure(x)
+	return MulScalar(Square(Sub(outer, radius)), -stiffness)
+}
+
+// measure builds x − mean, [batch, dim], then the larger of the radii of x and of the ellipsoid, and that of the ellipsoid, both [batch].
+func (b nodes) measure(x *Node) (centred, outer, radius *Node) {
 	dim := x.Shape().Dim(1)
-	row := func(i int) *Node { return Reshape(Slice(b.numbers, AxisRange(i*dim, (i+1)*dim)), 1, dim) }
-	square := ReduceSum(Square(Div(Sub(x, row(0)), row(1))), -1)
-	radius := BroadcastToShape(Reshape(Slice(b.numbers, AxisElem(2*dim))), square.Shape())
-	beyond := Sub(Sqrt(Max(square, Square(radius))), radius) // The root has no slope at 0.
-	return MulScalar(Square(beyond), -stiffness)
+	last := b.numbers.Shape().Size() - 1
+	centred = Sub(x, Reshape(Slice(b.numbers, AxisRange(0, dim)), 1, dim))
+	shape := Reshape(Slice(b.numbers, AxisRange(dim, last)), last/dim-1, dim)
+	var z *Node
+	if last == 2*dim {
+		z = Div(centred, shape)
+	} else {
+		z = DotGeneral(centred, []int{1}, nil, shape, []int{1}, nil)
+	}
+	square := ReduceSum(Square(z), -1)
+	radius = BroadcastToShape(Reshape(Slice(b.numbers, AxisElem(last))), square.Shape())
+	return centred, Sqrt(Max(square, Square(radius))), radius // The root has no slope at 0.
 }

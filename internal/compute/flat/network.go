@@ -73,29 +73,27 @@ func growsEnough(factor float64, dim int, radius float64) bool {
 	case factor > 1/math.Sqrt(far): // It grows at least linearly, as an MLP does.
 		return true
 	case factor > minShare/far: // It is bounded, as under a layer norm, so no outlier may have widened the base.
-		return HasLightTails(radius, dim)
+		return hasLightTails(radius, dim)
 	}
 	return false // It saturates.
 }
 
-// HasLightTails reports whether the radius of a base is at most twice that of many normal rows.
-func HasLightTails(radius float64, dim int) bool { return radius <= 2*normalRadius(dim) }
+// hasLightTails reports whether the radius of a base is at most twice that of many normal rows.
+func hasLightTails(radius float64, dim int) bool { return radius <= 2*normalRadius(dim) }
 
 func normalRadius(dim int) float64 { return math.Sqrt(float64(dim)) + 3 }
 
-// HasHeavyTails reports whether a base is wide because of many of its n rows, and not of single outliers. read writes row i, [dim].
+// HasHeavyTails reports whether a base of [Fit] is wide because of many of its n rows, and not of single outliers. read writes row i, [dim].
 func (b Base) HasHeavyTails(n int, read func(out []float64, i int)) bool {
 	const minShare = 0.002
 	dim := len(b) / 2
-	if HasLightTails(b.Radius(), dim) {
+	if hasLightTails(b.Radius(), dim) {
 		return false
 	}
 	distant, row := 0, make([]float64, dim)
 	for i := range n {
 		read(row, i)
-		floats.Sub(row, b[:dim])
-		floats.Div(row, b[dim:2*dim])
-		if floats.Norm(row, 2) > normalRadius(dim) {
+		if b.radiusOf(row) > normalRadius(dim) {
 			distant++
 		}
 	}
@@ -154,8 +152,8 @@ func Periods(network models.Energy, rows []float64) (periods []float64, err erro
 	return periods, err
 }
 
-// IsStructured reports whether a network is a formula with a few coefficients, or applies its layers to many parts of a state, such as
-// pairs of particles. An MLP is neither. An error says that Go cannot evaluate the network.
+// IsStructured reports whether a network is a formula, or applies its layers to many parts of a state, such as pairs of particles. A formula
+// has few coefficients, or is at most quadratic in these or in the state. An MLP is neither. An error says that Go cannot evaluate the network.
 func IsStructured(network models.Energy) (is bool, err error) {
 	const narrowestLayer, minUses = 8, 4
 	weights := models.NumParams(network)
@@ -167,21 +165,105 @@ func IsStructured(network models.Energy) (is bool, err error) {
 		is = work >= minUses*weights
 		return err
 	})
-	return is, err
+	if is || err != nil {
+		return is, err
+	}
+	return isQuadratic(network)
+}
+
+// isQuadratic reports whether an energy is a polynomial of at most the second degree in its states, as that of a Gaussian is, or in its weights,
+// as that of an exponential family is. It takes third differences along random lines.
+func isQuadratic(network models.Energy) (bool, error) {
+	const (
+		lines     = 8
+		tolerance = 1e-4 // of the first differences
+	)
+	random := rng.New(0, rng.InitParams, 0, 1)
+	var points []float64
+	starts := random.Normals(lines * network.Dim())
+	direction := random.Normals(len(starts))
+	factors := []float64{1, -3, 3, -1}
+	for range factors {
+		points = append(points, starts...)
+		floats.Add(starts, direction)
+	}
+	theta := noisyWeights(network, random)
+	change := random.Normals(len(theta))
+	var alongStates, alongWeights []float64
+	for range factors {
+		energies, err := Evaluate(network, theta, points)
+		if err != nil {
+			return false, err
+		}
+		alongStates = energies
+		alongWeights = append(alongWeights, energies[:lines]...)
+		floats.AddScaled(theta, 2*weightNoise, change)
+	}
+	return slices.ContainsFunc([][]float64{alongStates, alongWeights}, func(energies []float64) bool {
+		third := make([]float64, lines)
+		for k, factor := range factors {
+			floats.AddScaled(third, factor, energies[k*lines:][:lines])
+		}
+		return floats.Norm(third, 2) < tolerance*floats.Distance(energies[:lines], energies[len(energies)-lines:], 2)
+	}), nil
 }
 
 // Steepness returns by how many nats the median energy of points [n·dim] lies above that of rows [m·dim], under the first weights of a network.
 // It is huge if the energy has hard cores, in which the points lie. An error says that Go cannot evaluate the network.
 func Steepness(network models.Energy, rows, points []float64) (nats float64, err error) {
-	err = onGo(network, models.InitParams(network, 0), func(at evaluator, _ *backend.Backend) error {
-		energies, _, err := at(slices.Concat(rows, points))
-		if err == nil {
-			n := len(rows) / network.Dim()
-			nats = median(energies[n:]) - median(energies[:n])
-		}
+	energies, err := Evaluate(network, models.InitParams(network, 0), slices.Concat(rows, points))
+	if err != nil {
+		return 0, err
+	}
+	n := len(rows) / network.Dim()
+	return median(energies[n:]) - median(energies[:n]), nil
+}
+
+// Evaluate returns the energies [n] of points [n·dim] under the weights theta. An error says that Go cannot evaluate the network.
+func Evaluate(network models.Energy, theta, points []float64) (energies []float64, err error) {
+	err = onGo(network, theta, func(at evaluator, _ *backend.Backend) error {
+		energies, _, err = at(points)
 		return err
 	})
-	return nats, err
+	return energies, err
+}
+
+// WeightProbe has the energy of a state [dim], and its gradient for the weights, [P].
+type WeightProbe struct {
+	State, Gradient []float64
+	Energy          float64
+}
+
+// ProbeWeights evaluates a network at n standard normal states, under weights theta [P] near its first ones. An error says that Go cannot
+// evaluate the network.
+func ProbeWeights(network models.Energy, n int) (theta []float64, probes []WeightProbe, err error) {
+	random := rng.New(0, rng.InitParams, 0, 1)
+	theta = noisyWeights(network, random)
+	differentiate := func(in programs.Nodes) []*graph.Node {
+		weights := models.Unpack(network, in["theta"])
+		energy := graph.ReduceAllSum(network.Energy(in["x"], weights))
+		parts := []*graph.Node{programs.Vector(energy)}
+		for _, gradient := range graph.Gradient(energy, weights...) {
+			parts = append(parts, graph.Reshape(gradient, gradient.Shape().Size()))
+		}
+		return []*graph.Node{graph.Concatenate(parts, 0)}
+	}
+	err = onGo(network, theta, func(_ evaluator, b *backend.Backend) error {
+		cache := &programs.Cache{}
+		defer cache.Close()
+		device := programs.On(b, cache)
+		for range n {
+			state := backend.Single(random.Normals(network.Dim()))
+			in := []programs.Input{programs.Brought("theta", backend.To32(theta), len(theta)), programs.Brought("x", backend.To32(state), 1, len(state))}
+			out, err := device.Read(programs.New("probe", device.Of(), in, differentiate))
+			if err != nil {
+				return err
+			}
+			probes = append(probes, WeightProbe{State: state, Energy: float64(out[0]), Gradient: backend.To64(out[1:])})
+		}
+		return nil
+	})
+	return theta, probes, err
 }
 
 func median(values []float64) float64 { return slices.Sorted(slices.Values(values))[len(values)/2] }

@@ -1,9 +1,10 @@
 // Package farmass searches a trained energy for mass that is far from all rows. No row lowers the energy there and few negatives raise it,
 // so a network may have a spurious mode that neither its training nor a ladder has seen.
 //
-//	region := farmass.NewRegion(train, heldOut, std)
-//	logMass, err := farmass.Search(ctx, energy, wall, region, stream)
+//	region := farmass.NewRegion(train, heldOut, dim)
+//	logMass, err := farmass.Search(ctx, farmass.Whiten(energy, mean, factor), radius, region, stream)
 //
+// All points are whitened, so that the wall is a sphere.
 // Descents from the wall find local minima. Chains then measure the shape of those that are far from the rows, and importance sampling
 // measures their mass. The result is a lower bound.
 package farmass
@@ -22,12 +23,6 @@ import (
 // Energy returns E [n] and ∇E [n·dim] at points [n·dim].
 type Energy func(ctx context.Context, x []float64) (energy, gradient []float64, err error)
 
-// Wall is the ellipsoid ‖(x − Mean)/Std‖ = Radius, on which the search begins.
-type Wall struct {
-	Mean, Std []float64 // [dim]
-	Radius    float64
-}
-
 const (
 	// paths is the number of descents, and of chains.
 	paths = 128
@@ -39,8 +34,8 @@ const (
 )
 
 // Search returns the logarithm of ∫ exp(−E) around the minima of the energy in a region; −Inf if it finds none. Its errors are those of energy.
-func Search(ctx context.Context, energy Energy, wall Wall, region *Region, stream *rng.Stream) (float64, error) {
-	s := search{energy: energy, wall: wall, region: region, stream: stream, dim: len(wall.Mean)}
+func Search(ctx context.Context, energy Energy, radius float64, region *Region, stream *rng.Stream) (float64, error) {
+	s := search{energy: energy, radius: radius, region: region, stream: stream, dim: region.dim}
 	ends, err := s.descend(ctx)
 	if err != nil {
 		return 0, err
@@ -52,10 +47,9 @@ func Search(ctx context.Context, energy Energy, wall Wall, region *Region, strea
 	return s.measureMass(ctx, minima)
 }
 
-// search works in the coordinates z = (x − Mean)/Std of the wall.
 type search struct {
 	energy Energy
-	wall   Wall
+	radius float64 // of the wall
 	region *Region
 	stream *rng.Stream
 	dim    int
@@ -67,18 +61,11 @@ type point struct {
 	energy      float64
 }
 
-// toState returns the state x of coordinates z.
-func (s search) toState(z []float64) []float64 {
-	x := floats.MulTo(make([]float64, s.dim), z, s.wall.Std)
-	floats.Add(x, s.wall.Mean)
-	return x
-}
-
 // evaluate sets the energies and gradients of points. Where these are not finite, the energy is +Inf and the gradient 0.
 func (s search) evaluate(ctx context.Context, points []point) error {
 	var x []float64
 	for _, p := range points {
-		x = append(x, s.toState(p.z)...)
+		x = append(x, p.z...)
 	}
 	energy, gradient, err := s.energy(ctx, x)
 	if err != nil {
@@ -88,7 +75,6 @@ func (s search) evaluate(ctx context.Context, points []point) error {
 		p := &points[i]
 		p.energy = energy[i]
 		p.gradient = gradient[i*s.dim:][:s.dim]
-		floats.Mul(p.gradient, s.wall.Std)
 		if sum := p.energy + floats.Sum(p.gradient); math.IsNaN(sum) || math.IsInf(sum, 0) {
 			p.energy = math.Inf(1)
 			clear(p.gradient)
@@ -101,7 +87,7 @@ func (s search) evaluate(ctx context.Context, points []point) error {
 // scale of the energy.
 func (s search) descend(ctx context.Context) ([]point, error) {
 	const firstStep, longestStep, longer, shorter = 0.03, 0.1, 1.2, 0.5 // The steps are shares of a coordinate at the wall.
-	unit := s.wall.Radius / math.Sqrt(float64(s.dim))
+	unit := s.radius / math.Sqrt(float64(s.dim))
 	points := make([]point, paths)
 	for i := range points {
 		points[i].z = s.stream.Normals(s.dim)
@@ -115,7 +101,7 @@ func (s search) descend(ctx context.Context) ([]point, error) {
 		isOnWall := func(i int) bool { return step == 0 || step < stepsOnWall && i%2 == 0 }
 		for i, p := range points {
 			if isOnWall(i) {
-				floats.Scale(s.wall.Radius/floats.Norm(p.z, 2), p.z)
+				floats.Scale(s.radius/floats.Norm(p.z, 2), p.z)
 			}
 		}
 		if err := s.evaluate(ctx, points); err != nil {
@@ -148,7 +134,7 @@ func (s search) chooseMinima(ends []point) (minima []point) {
 		if len(minima) == maxMinima || math.IsInf(p.energy, 1) {
 			break
 		}
-		if x := s.toState(p.z); s.region.isFarFrom(chosen, x) && s.region.Contains(x) {
+		if x := p.z; s.region.isFarFrom(chosen, x) && s.region.Contains(x) {
 			minima = append(minima, p)
 			chosen = append(chosen, x...)
 		}

@@ -36,15 +36,11 @@ func (s search) measureMass(ctx context.Context, minima []point) (float64, error
 	}
 	logWeights := slices.Repeat([]float64{math.Inf(-1)}, draws)
 	for i, p := range points {
-		if s.region.Contains(s.toState(p.z)) {
+		if s.region.Contains(p.z) {
 			logWeights[i] = -p.energy - proposal.LogProb(p.z)
 		}
 	}
-	logMass := importance.LogMean(logWeights)
-	for _, sd := range s.wall.Std {
-		logMass += math.Log(sd)
-	}
-	return logMass, nil
+	return importance.LogMean(logWeights), nil
 }
 
 // explore returns coordinates [n·dim] of MALA chains that begin at a minimum, with a step size that adapts. They only shape a proposal, so they

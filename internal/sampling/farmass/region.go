@@ -11,23 +11,20 @@ const margin = 1.5
 
 // Region has the points that are far from all rows. Distances are in standard deviations.
 type Region struct {
-	rows       []float64 // [n·dim]
-	precisions []float64 // [dim], 1/std²
-	limit      float64   // a squared distance from the nearest row
+	rows  []float64 // [n·dim]
+	dim   int
+	limit float64 // a squared distance from the nearest row
 }
 
-// NewRegion returns the region for training rows [n·dim] with the standard deviations std [dim]. At least one held-out row, [m·dim], shows
+// NewRegion returns the region for whitened training rows [n·dim]. At least one held-out row, [m·dim], shows
 // which distances are usual. It takes n·m·dim multiplications.
-func NewRegion(train, heldOut, std []float64) *Region {
+func NewRegion(train, heldOut []float64, dim int) *Region {
 	const usualShare = 0.99 // Outliers must not hide a mode.
-	r := &Region{rows: train}
-	for _, sd := range std {
-		r.precisions = append(r.precisions, 1/(sd*sd))
-	}
+	r := &Region{rows: train, dim: dim}
 	var squares []float64
-	for x := range slices.Chunk(heldOut, len(std)) {
+	for x := range slices.Chunk(heldOut, dim) {
 		nearest := math.Inf(1)
-		for row := range slices.Chunk(train, len(std)) {
+		for row := range slices.Chunk(train, dim) {
 			nearest = min(nearest, r.squaredDistance(row, x, nearest))
 		}
 		squares = append(squares, nearest)
@@ -43,7 +40,7 @@ func (r *Region) Contains(x []float64) bool { return r.isFarFrom(r.rows, x) }
 
 // Share returns the share of points [n·dim] that the region contains; 0 for none.
 func (r *Region) Share(points []float64) float64 {
-	dim := len(r.precisions)
+	dim := r.dim
 	count := 0
 	for x := range slices.Chunk(points, dim) {
 		if r.Contains(x) {
@@ -64,9 +61,9 @@ func (r *Region) isFarFrom(points, x []float64) bool {
 
 // squaredDistance returns the squared distance of two points, or a part of it that is above limit.
 func (r *Region) squaredDistance(a, b []float64, limit float64) (sum float64) {
-	for j, precision := range r.precisions {
+	for j := range a {
 		d := a[j] - b[j]
-		if sum += float64(d * d * precision); sum > limit {
+		if sum += float64(d * d); sum > limit {
 			break
 		}
 	}

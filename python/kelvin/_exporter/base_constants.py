@@ -29,6 +29,8 @@ def energy_constants(run: str) -> dict[str, Any]:
         out.update(mean=saved["kelvin.base.mean"], std=saved["kelvin.base.std"])
     if "kelvin.base.flat" in saved:
         out.update(flat=saved["kelvin.base.flat"])
+    if "kelvin.base.ellipsoid" in saved:
+        out.update(ellipsoid=saved["kelvin.base.ellipsoid"])
     if "kelvin.domain" in saved:
         out.update(_domain_constants(saved["kelvin.domain"], len(shift)))
     if "kelvin.context.scale" in saved:

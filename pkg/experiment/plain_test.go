@@ -29,13 +29,13 @@ func loadWithRows(t *testing.T, rows int, sets ...string) *experiment.Config {
 	return c
 }
 
-func TestHeldOutRowsChooseTheWeightsOfFewRows(t *testing.T) {
+func TestHeldOutRowsChooseTheWeightsAtAnySize(t *testing.T) {
 	for _, tc := range []struct {
 		rows  int
 		set   string
 		stops bool
 	}{
-		{100, "seed=1", true}, {2000, "seed=1", false}, {100, "train.steps=100", false}, {100, "train.patience=0", false},
+		{100, "seed=1", true}, {2000, "seed=1", true}, {100, "train.steps=100", true}, {100, "train.patience=0", false},
 		{100, "data.validation_fraction=0", false}, {2000, "train.patience=4", true},
 	} {
 		c := loadWithRows(t, tc.rows, tc.set)
@@ -45,8 +45,8 @@ func TestHeldOutRowsChooseTheWeightsOfFewRows(t *testing.T) {
 		}
 	}
 	few, many := loadWithRows(t, 100), loadWithRows(t, 2000)
-	if few.Optimizer.LR.Start >= many.Optimizer.LR.Start || few.Tempering.ReferenceScale >= many.Tempering.ReferenceScale {
-		t.Errorf("rate %g and base %g, want both below those of many rows", few.Optimizer.LR.Start, few.Tempering.ReferenceScale)
+	if few.Optimizer.LR.Start >= many.Optimizer.LR.Start {
+		t.Errorf("rate %g, want less than that of many rows", few.Optimizer.LR.Start)
 	}
 }
 

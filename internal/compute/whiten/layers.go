@@ -1,0 +1,220 @@
+package whiten
+
+import (
+	"math"
+	"slices"
+
+	"gonum.org/v1/gonum/floats"
+	"gonum.org/v1/gonum/stat"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// This file finds dense layers by their gradients, whichever library has written them. At a single state, the gradient for the matrix of a
+// dense layer is δuᵀ, where u is its input and δ the gradient for its bias.
+
+const (
+	noParam = -1
+	// probes is the number of states. Two determine the affine map of an input, and the others confirm it.
+	probes = 8
+	// tolerance is the relative error that rounding in float32 may explain.
+	tolerance = 1e-3
+)
+
+// Layers are the two ends of a network.
+type Layers struct {
+	First []Layer // the dense layers that read the state
+	last  int     // the last parameter to which the energy is proportional, up to a constant; or noParam
+}
+
+// Layer is a dense layer whose inputs include u = scale·x + shift, for the state x.
+type Layer struct {
+	weight, bias  int // indices of parameters; bias may be noParam
+	units, inputs int
+	transposed    bool      // the matrix is [inputs, units]
+	offset        int       // of u among the inputs
+	scale, shift  []float64 // [dim]
+}
+
+// probe has the gradient of the energy for each parameter at a state.
+type probe struct {
+	state     []float64
+	gradients [][]float64
+}
+
+// FindLayers probes a network. Frozen and normalised matrices are not found. An error says that Go cannot evaluate the network.
+func FindLayers(network models.Energy) (Layers, error) {
+	found := Layers{last: noParam}
+	theta, results, err := flat.ProbeWeights(network, probes)
+	if err != nil {
+		return found, err
+	}
+	var at []probe
+	var energies []float64
+	for _, r := range results {
+		at = append(at, probe{r.State, splitParams(network, r.Gradient)})
+		energies = append(energies, r.Energy)
+	}
+	weights := splitParams(network, theta)
+	for i, p := range network.Params() {
+		if layer, ok := findLayer(i, p.Shape, at); ok {
+			found.First = append(found.First, layer)
+		}
+		rest := slices.Clone(energies)
+		for k := range at {
+			rest[k] -= floats.Dot(weights[i], at[k].gradients[i])
+		}
+		if stat.StdDev(rest, nil) < tolerance*stat.StdDev(energies, nil) {
+			found.last = i
+		}
+	}
+	return found, nil
+}
+
+// findLayer tries a parameter as the matrix of a layer, in both orientations, with each possible bias and then without one.
+func findLayer(weight int, shape []int, at []probe) (Layer, bool) {
+	if len(shape) != 2 {
+		return Layer{}, false
+	}
+	for axis, units := range shape {
+		l := Layer{weight: weight, units: units, inputs: shape[1-axis], transposed: axis == 1}
+		if l.inputs < len(at[0].state) {
+			continue
+		}
+		for bias, gradient := range at[0].gradients {
+			l.bias = bias
+			if bias != weight && len(gradient) == units && l.fitInputs(at) {
+				return l, true
+			}
+		}
+		l.bias = noParam
+		if l.fitInputs(at) {
+			return l, true
+		}
+	}
+	return Layer{}, false
+}
+
+// fitInputs sets offset, scale and shift, and reports whether the layer explains the gradients with them.
+func (l *Layer) fitInputs(at []probe) bool {
+	var inputs [][]float64
+	for _, p := range at {
+		u := l.recoverInputs(p)
+		if u == nil {
+			return false
+		}
+		inputs = append(inputs, u)
+	}
+	dim := len(at[0].state)
+	x := make([]float64, len(at))
+	u := make([]float64, len(at))
+	for offset := 0; offset+dim <= l.inputs; offset++ {
+		var scales, shifts []float64
+		for j := range dim {
+			for k, p := range at {
+				x[k] = p.state[j]
+				u[k] = inputs[k][offset+j]
+			}
+			shift, scale := stat.LinearRegression(x, u, nil, false)
+			if !(1-stat.RSquared(x, u, nil, shift, scale) < tolerance*tolerance) {
+				break
+			}
+			if floats.EqualApprox(x, u, tolerance) { // The mean of the rows would multiply any rounding error.
+				shift = 0
+				scale = 1
+			}
+			scales = append(scales, scale)
+			shifts = append(shifts, shift)
+		}
+		if len(scales) == dim {
+			l.offset = offset
+			l.scale = scales
+			l.shift = shifts
+			return true
+		}
+	}
+	return false
+}
+
+// recoverInputs returns u [inputs] if the gradient for the matrix is δuᵀ; else nil. Without a bias, the first input must be that of the state.
+func (l Layer) recoverInputs(p probe) []float64 {
+	gradient := p.gradients[l.weight]
+	column := make([]float64, l.units)
+	readColumn := func(j int) []float64 {
+		for i := range column {
+			column[i] = gradient[l.index(i, j)]
+		}
+		return column
+	}
+	delta := floats.ScaleTo(make([]float64, l.units), 1/p.state[0], readColumn(0))
+	if l.bias != noParam {
+		delta = p.gradients[l.bias]
+	} else if len(p.state) == 1 && l.inputs > 1 { // With one coordinate, every hidden layer would pass.
+		return nil
+	}
+	square := floats.Dot(delta, delta)
+	u := make([]float64, l.inputs)
+	for j := range u {
+		u[j] = floats.Dot(readColumn(j), delta) / square
+		size := floats.Norm(column, 2)
+		floats.AddScaled(column, -u[j], delta)
+		if !(floats.Norm(column, 2) <= tolerance*size) {
+			return nil
+		}
+	}
+	return u
+}
+
+// index returns the position of a weight in the layer's matrix.
+func (l Layer) index(unit, input int) int {
+	if l.transposed {
+		return input*l.units + unit
+	}
+	return unit*l.inputs + input
+}
+
+// readRow returns the weights [dim] with which a unit reads u.
+func (l Layer) readRow(params [][]float64, unit int) []float64 {
+	row := make([]float64, len(l.scale))
+	for j := range row {
+		row[j] = params[l.weight][l.index(unit, l.offset+j)]
+	}
+	return row
+}
+
+// mapState returns u for a state [dim].
+func (l Layer) mapState(x []float64) []float64 {
+	u := floats.MulTo(make([]float64, len(x)), x, l.scale)
+	floats.Add(u, l.shift)
+	return u
+}
+
+// MeasureInputs returns the root mean square of what the first layers read at states [n·dim]; 0 without layers.
+func (ls Layers) MeasureInputs(states []float64) float64 {
+	sum := 0.0
+	for _, l := range ls.First {
+		for x := range slices.Chunk(states, len(l.scale)) {
+			u := l.mapState(x)
+			sum += floats.Dot(u, u) / float64(len(states)*len(ls.First))
+		}
+	}
+	return math.Sqrt(sum)
+}
+
+// ZeroLast makes the energy constant by clearing its last layer in theta [P]. It reports whether the network has such a layer.
+func (ls Layers) ZeroLast(network models.Network, theta []float64) bool {
+	if ls.last != noParam {
+		clear(splitParams(network, theta)[ls.last])
+	}
+	return ls.last != noParam
+}
+
+// splitParams divides a vector [P] into the parameters of a network, which share its memory.
+func splitParams(network models.Network, vector []float64) (params [][]float64) {
+	for _, p := range network.Params() {
+		params = append(params, vector[:p.Size()])
+		vector = vector[p.Size():]
+	}
+	return params
+}

@@ -1,0 +1,35 @@
+package evaluate
+
+import (
+	"context"
+
+	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+)
+
+// mixtureRecipe evaluates a plain energy on a fitted mixture. Unlike the network of a table, its network may be far from 0, so a ladder
+// measures log Z.
+type mixtureRecipe struct{ plainRecipe }
+
+func (e mixtureRecipe) describe(ev *Evaluation) {
+	tableRecipe(e).describe(ev)
+	ev.statesGain = true
+}
+
+func (e mixtureRecipe) directLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner, maxStates float64) error {
+	if ev.statesGain { // The checks of a training do not need it.
+		ev.BaseNLL = new(tableRecipe(e).nllOfBase())
+	}
+	return e.plainRecipe.directLikelihood(ctx, b, w, ev, l, maxStates)
+}
+
+func (e mixtureRecipe) builtInBaseline() (baseline.Estimate, func([]float64) float64) {
+	return tableRecipe(e).builtInBaseline()
+}
+
+func (e mixtureRecipe) networkEnergies(d *datasets.Dataset, energy weighted) weighted {
+	return tableRecipe(e).networkEnergies(d, energy)
+}
