@@ -82,9 +82,9 @@ class Case:
         figures["doubt"] = found.get("nll_doubt")
         net = self.network()
         if self.task:
-            figures |= self.task.error(kelvin_model.energy(net, str(run)), self.rows)._asdict()
-            figures |= self.measure_ladder(program, run)
             self.mixture = read_mixture(run)
+            figures |= self.task.error(kelvin_model.energy(net, str(run)), self.rows, self.mixture if found.get("base") else None)._asdict()
+            figures |= self.measure_ladder(program, run)
         self.show("Kelvin", steps=found["step"], seconds=seconds, **figures, **coefficients_of(net))
         if mixture := self.mixture:
             self.show_density("mixture", lambda x: -mixture.log_prob(x), components=len(mixture.weights))
@@ -126,7 +126,7 @@ class Case:
             if method not in methods:
                 continue
             noise = {"mixture": self.mixture} if method == "NCE" else {}
-            errors = {setting: self.task.error(train(self.network(), self.rows, seconds, *setting, **noise), self.rows) for setting in settings}
+            errors = {setting: self.task.error(train(self.network(), self.rows, seconds, *setting, **noise), self.rows, **noise) for setting in settings}
             setting, error = min(errors.items(), key=lambda result: result[1].nll)
             self.show(method, seconds=seconds, setting=setting, **error._asdict())
         if self.task.states == "real" and "flow" in methods:

@@ -12,6 +12,7 @@ from numpy.random import Generator
 from scipy.interpolate import BSpline
 from torch import Tensor, nn
 
+from benchmarks.learning.mixtures import Mixture
 from benchmarks.learning.tasks import Energy, Error, Task, log_sum_exp, mlp
 
 Solver = Callable[[Any, Tensor], Energy]  # of a network and the rows
@@ -40,7 +41,7 @@ class System(Task):
         return self.draw(self.rows, np.random.default_rng(1000))
 
     @torch.no_grad()
-    def error(self, energy: Energy, rows: Tensor | None = None) -> Error:
+    def error(self, energy: Energy, rows: Tensor | None = None, mixture: Mixture | None = None) -> Error:
         """Reweights true rows. That is a lower bound of the KL divergence, which misses mass where the truth has none."""
         excess = energy(torch.tensor(self.fresh).float()).flatten().double().numpy() + self.log_p(self.fresh)
         weights = excess.mean() - excess

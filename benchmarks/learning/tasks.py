@@ -12,7 +12,7 @@ from torch import Tensor, nn
 
 from benchmarks.learning import judge
 from benchmarks.learning.judge import Energy
-from benchmarks.learning.mixtures import fit_mixture
+from benchmarks.learning.mixtures import Mixture, fit_mixture
 
 log_sum_exp = np.logaddexp.reduce
 
@@ -117,8 +117,9 @@ class Task(abc.ABC):
         return float(abs(self.shares_of(x, weights) - self.true_shares).sum() / 2)
 
     @torch.random.fork_rng(devices=[])
-    def error(self, energy: Energy, rows: Tensor | None = None) -> Error:
-        """Measures a model, with the same random numbers for all. Its training rows, if given, say where the wall is."""
+    def error(self, energy: Energy, rows: Tensor | None = None, mixture: Mixture | None = None) -> Error:
+        """Measures a model, with the same random numbers for all. Its training rows, if given, say where the wall is. The
+        mixture that it corrects, if given, is a further proposal."""
         torch.manual_seed(0)
         test, entropy, draws, log_q = self.probes
         rows = torch.tensor(test).float() if rows is None else rows
@@ -127,8 +128,11 @@ class Task(abc.ABC):
         log_z = judge.log_mean_exp(log_weights)
         far_share = math.nan
         if self.states == "real" and math.isfinite(log_z):
+            if mixture and judge.effective_size(log_weights) < judge.MIN_ESS:
+                x = mixture.sample(DRAWS)
+                log_weights = -judge.evaluate(energy, x) - judge.evaluate(mixture.log_prob, x)
             if judge.effective_size(log_weights) < judge.MIN_ESS:
-                annealed = judge.anneal(energy, fit_mixture(rows), rows)
+                annealed = judge.anneal(energy, mixture or fit_mixture(rows), rows)
                 x, log_weights = max((x, log_weights), annealed, key=lambda sample: judge.log_mean_exp(sample[1]))
             space = judge.FarSpace(rows)
             near, far = (judge.log_mean_exp(log_weights.where(space.contains(x) == is_far, -math.inf)) for is_far in (False, True))
