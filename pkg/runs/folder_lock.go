@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/gonetwork"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -94,7 +95,7 @@ func (f folder) unstarted() bool {
 
 // clear removes those files of a killed attempt that the new one would not replace, and notes what remains.
 func (f *newFolder) clear() error {
-	if err := f.removeLedger(); err != nil {
+	if err := errors.Join(f.removeLedger(), gonetwork.RemoveFingerprint(f.dir)); err != nil {
 		return err
 	}
 	if err := os.Remove(f.path(runlog.MetricsFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -100,7 +100,7 @@ func TestEveryKindOfGoNetworkBecomesAFile(t *testing.T) {
 		network models.Network
 		sets    string
 	}{
-		"energy":                 {layerEnergy{}, chains},
+		"energy":                 {layerEnergy{}, "model.hidden=[3] model.activation=tanh" + chains},
 		"score matching":         {layerEnergy{}, "loss.kind=score_matching" + chains},
 		"bits":                   {layerEnergy{}, "data.array=bits data.states=binary" + chains},
 		"energy on noise levels": {layerEnergy{}, "tempering.path=noise tempering.rungs=3" + chains},

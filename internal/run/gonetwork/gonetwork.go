@@ -114,7 +114,7 @@ func (n *Network) attachFile(m *model.Model, own model.Own, frozen []string) err
 	section := n.function.Section()
 	section.Frozen = frozen
 	cfg := withFile(m.Config, section, n.content)
-	if err := errors.Join(cfg.Validate(), cfg.KeepModel()); err != nil {
+	if err := cmp.Or(n.findFirstFault(cfg), cfg.KeepModel()); err != nil {
 		return err
 	}
 	facts, err := m.Facts()
@@ -131,6 +131,21 @@ func (n *Network) attachFile(m *model.Model, own model.Own, frozen []string) err
 	}
 	*m.Config = *cfg
 	m.Own = false
+	return nil
+}
+
+// findFirstFault validates the experiment with the file. The ignored keys still count as stated there, although they have no value and are
+// not stored.
+func (n *Network) findFirstFault(cfg *experiment.Config) error {
+	err := cfg.Validate()
+	if err == nil {
+		return nil
+	}
+	for line := range strings.SplitSeq(err.Error(), "\n") {
+		if key, _, _ := strings.Cut(line, ":"); !slices.Contains(n.ignoredKeys, key) {
+			return errors.New(line)
+		}
+	}
 	return nil
 }
 

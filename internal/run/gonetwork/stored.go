@@ -38,6 +38,14 @@ func (n *Network) WriteFingerprint(ctx context.Context, dir string) error {
 	return atomicfile.WriteFile(filepath.Join(dir, fingerprintFile), text, 0o644)
 }
 
+// RemoveFingerprint removes what a start that was killed before its first checkpoint has left in the folder of a new run.
+func RemoveFingerprint(dir string) error {
+	if err := os.Remove(filepath.Join(dir, fingerprintFile)); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return nil
+}
+
 // readExport returns the file of a run's network if it was exported from Go; else nil.
 func readExport(stored *experiment.Config) []byte {
 	if !stored.Model.FromFile() {
