@@ -80,7 +80,8 @@ def train(
     model: keys of the section `model`, such as {"hidden": [128, 128]} or, beside a network, {"base": "none"}. Each of the two arguments
         may also be given in place of the other. {"bounds": (0, 2 * math.pi), "periodic": True} declares angles; both keys are as in `sample`.
     steps: training steps, by default 3000, and 800 for an alignment. For images they follow from the data. Without them, your own
-        network trains until validation rows stop improving, for at most 6600 steps, or 9000 on discrete data.
+        network trains until validation rows stop improving, for at most 6600 steps, or 9000 on discrete data. With them, and
+        for a formula, all steps are made, and validation rows only choose the weights. A fifth of the rows is held out for tests.
     out: the run's folder; by default a new one in runs/. A folder that contains a run is refused unless resume is true.
     labels: a class for each row, for an energy E(x, y), a field or a loss term that takes labels, and for `Run.class_prob`.
     weights: a number of at least 0 for each row, such as that of a reweighted simulation. The training and the evaluation use them.
