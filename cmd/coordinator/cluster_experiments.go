@@ -248,6 +248,10 @@ func newDesiredCommand(verb, desired, phase, short, long string) *cobra.Command 
 	cluster.add(cmd)
 	labels.add(cmd)
 	addWaitFlags(cmd, &wait, &timeout, "wait until it is "+phase)
+	var sets []string
+	if desired == api.Run {
+		cmd.Flags().StringArrayVar(&sets, "set", nil, "`key=value` with which the training continues, such as train.steps=20000; can be given several times")
+	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := checkTimeout(timeout, wait); err != nil {
 			return err
@@ -261,6 +265,10 @@ func newDesiredCommand(verb, desired, phase, short, long string) *cobra.Command 
 			}
 			asked, refused := map[string]api.Experiment{}, map[string]error{}
 			for _, name := range names { // request all of them before waiting for any
+				if len(sets) > 0 {
+					asked[name], refused[name] = resumeWith(ctx, c, name, sets, timeout)
+					continue
+				}
 				asked[name], refused[name] = c.Patch(ctx, name, api.Patch{Desired: desired}, 0)
 			}
 			outcome := together(names, func(name string) (api.Experiment, error) {
@@ -281,6 +289,25 @@ func newDesiredCommand(verb, desired, phase, short, long string) *cobra.Command 
 	return cmd
 }
 
+// resumeWith continues a training with other settings. Its earlier replicas must have left, which takes a moment after it has stopped.
+func resumeWith(ctx context.Context, c *api.Client, name string, sets []string, timeout time.Duration) (api.Experiment, error) {
+	if timeout > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeoutCause(ctx, timeout, waitError{name, "stopped", timeout})
+		defer cancel()
+	}
+	exp, err := c.Wait(ctx, name, func(e api.Experiment) bool {
+		if e.Phase == api.Paused || api.Final(e.Phase) {
+			return e.LiveReplicas == 0 || e.Phase == api.Paused && e.Desired == api.Run
+		}
+		return e.Desired != api.Pause // The coordinators then refuse it.
+	})
+	if err != nil {
+		return exp, err
+	}
+	return c.Patch(ctx, name, api.Patch{Desired: api.Run, Set: &sets}, 0)
+}
+
 func addWaitFlags(cmd *cobra.Command, wait *bool, timeout *time.Duration, use string) {
 	cmd.Flags().BoolVar(wait, "wait", false, use)
 	cmd.Flags().Var(experiment.Duration(timeout, 0), "timeout", "stop waiting after this time, with exit code 7 (default: never)")
@@ -293,7 +320,9 @@ func newPauseCommand() *cobra.Command {
 
 func newResumeCommand() *cobra.Command {
 	return newDesiredCommand("resume", api.Run, api.Running, "Continue a paused experiment",
-		"Continue a paused or held experiment from its last checkpoint, as if it had never been paused. A failed one is tried again\nfrom there, if you give its name.")
+		"Continue a paused or held experiment from its last checkpoint, as if it had never been paused. A failed one is tried again\nfrom there, if you give its name.\n\n"+
+			"With --set, a paused, failed or completed training continues with other settings, such as more train.steps or train.max_time,\n"+
+			"and is evaluated again. The same keys may change as with train --resume. Pause a running one first.")
 }
 
 func newCancelCommand() *cobra.Command {

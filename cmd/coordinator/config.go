@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/reference"
 	"github.com/spf13/cobra"
@@ -57,6 +58,7 @@ For data in place of an experiment, it checks the one that train would make for 
 		if c.Train.Epochs > 0 {
 			length = fmt.Sprintf("%d epochs", c.Train.Epochs)
 		}
+		length = progress.DescribeLength(c, length)
 		chains := ""
 		if c.Tempering.Rungs > 0 {
 			chains = fmt.Sprintf(", %d chains on %d %s", c.Tempering.Chains, c.Tempering.Rungs, plural(c.Tempering.Rungs, "rung"))

@@ -343,7 +343,11 @@ func (f *sweepFlags) estimate(ctx context.Context, plan *sweep.Plan, left []*swe
 	}
 	total := time.Duration(0)
 	for _, t := range left {
-		total += 2*before + time.Duration(t.Steps)*step // the evaluation compiles its own programs
+		seconds := float64(t.Steps) * step.Seconds()
+		if limit := t.Config.Train.MaxTime; limit > 0 {
+			seconds = min(seconds, limit)
+		}
+		total += 2*before + time.Duration(seconds*float64(time.Second)) // the evaluation compiles its own programs
 	}
 	return total / time.Duration(max(1, f.parallel)), nil
 }

@@ -31,9 +31,6 @@ type clusterSweep struct {
 // check finds problems before anything is submitted.
 func (s *clusterSweep) check(plan *sweep.Plan) error {
 	for _, t := range plan.Left(s.flags.stopEarly) {
-		if s.flags.stopEarly && t.Config.Loss.Chains() {
-			return flagErrorf("--stop-early", "replicas measure no likelihood on the way, and the loss of %s is no measure: leave out --submit, or use a loss without chains", t.Config.Loss.Kind)
-		}
 		sub, err := s.submission(t)
 		if err != nil {
 			return err

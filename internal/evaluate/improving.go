@@ -114,6 +114,8 @@ func (e Evaluator) stillImproving(ev *Evaluation) string {
 		return ""
 	case ev.Step < e.Steps:
 		longer = ""
+	case e.Config.Train.MaxTime > 0 && len(e.Config.Optimizer.Cooldown) > 0:
+		longer = fmt.Sprintf(" and --set train.max_time=%.0f", math.Ceil(longerBy*e.Config.Train.MaxTime))
 	case e.Config.Train.Epochs > 0:
 		longer = fmt.Sprintf(" and --set train.epochs=%d", longerBy*e.Config.Train.Epochs)
 	}

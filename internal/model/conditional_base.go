@@ -53,7 +53,7 @@ func (m conditionalRecipe) chooseBase(states *datasets.Dataset) error {
 // trialGain trains the default MLP on a base, and returns by how many nats it explains the validation rows better than the mixture alone.
 func (m conditionalRecipe) trialGain(states *datasets.Dataset, base string) (float64, error) {
 	text := fmt.Sprintf("seed: %d\ndata: {dataset: two_moons, context: [%s]}\nmodel: {base: %s, transform: none}\ntrain: {steps: %d}\nbackend: {kind: go, threads: 1}\n",
-		m.Config.Seed, datasets.OwnContext, base, max(1, min(m.Steps, maxTrialSteps)))
+		m.Config.Seed, datasets.OwnContext, base, max(1, min(m.Config.PlannedSteps(m.TrainingRows()), maxTrialSteps)))
 	held := states.Validation
 	return recentTrials.Of(slices.Concat(m.contextMixture.Numbers(), states.Rows, states.Context.Rows, held.Rows, held.Context.Rows), text, func() (float64, error) {
 		notice.Say("trying a network on the base " + base)

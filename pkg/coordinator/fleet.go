@@ -180,6 +180,19 @@ func (f *Fleet) Settled() bool { return len(f.queue) == 0 }
 // StopAt makes the replicas stop at these steps too, so that the Fleet is settled there. It replaces the steps of an earlier call.
 func (f *Fleet) StopAt(steps []int) { f.stops = slices.Clone(steps) }
 
+// BeginCooldown lets the replicas continue in a new generation with an optimizer.cooldown, whose last step ends the training. every and passes
+// replace those of [Config]. The Fleet must be settled, at or before the first step of span.
+func (f *Fleet) BeginCooldown(span, every []int, passes func(step int) bool) error {
+	if err := f.Save(); err != nil {
+		return err
+	}
+	f.cfg.Cooldown = span
+	f.cfg.Steps = span[1]
+	f.cfg.Every = every
+	f.cfg.Passes = passes
+	return f.mended(f.open())
+}
+
 // Step implements [engine.Learner].
 func (f *Fleet) Step() int { return f.given }
 

@@ -112,7 +112,7 @@ func (f *Fleet) open() error {
 		}
 		f.cfg.Notice(text)
 	}
-	_, err = f.all(replica.Command{Op: replica.Open, Holders: holders, Job: f.job != nil})
+	_, err = f.all(replica.Command{Op: replica.Open, Holders: holders, Job: f.job != nil, Cooldown: f.cfg.Cooldown})
 	if first { // another coordinator led the replicas before: the steps since its last cut are repeated
 		from := 0
 		if f.last != nil {

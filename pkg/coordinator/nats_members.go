@@ -63,6 +63,7 @@ type Config struct {
 	Replicas   int    // number of replicas that must be there before the start
 	Steps      int    // in all
 	Every      []int  // the replicas stop after every multiple of these steps, so that the caller can ask them
+	Cooldown   []int  // see [replica.Command.Cooldown]
 	// Passes reports whether, at such a multiple, the caller only reads the statistics of the chains and then calls ResetPairs. The replicas
 	// then keep these for it and do not stop. nil: they stop at every multiple.
 	Passes func(step int) bool

@@ -36,6 +36,9 @@ func newLearning(b *backend.Backend, c learn.Config, shared *Programs, p shardGr
 	if l.rate, err = c.Optimizer.LR.Build(); err != nil {
 		return nil, fmt.Errorf("engine: optimizer.lr: %w", err)
 	}
+	if span := c.Optimizer.Cooldown; len(span) == 2 {
+		l.rate = cooledRate{l.rate, span[0], span[1]}
+	}
 	if l.own {
 		l.programs = &Programs{}
 	}
@@ -312,4 +315,14 @@ func (l *learning) reduced(rate float64, step int, plan *collective.Step, mean b
 	}
 	l.pace.now.Factor = 1 + float64(slower[0])
 	return gradient, scores[:last], l.paced(step), nil
+}
+
+// cooledRate is a learning rate with [learn.OptimizerConfig.Cooldown]. Before that it has the bits of its schedule.
+type cooledRate struct {
+	schedules.Schedule
+	from, to int
+}
+
+func (r cooledRate) At(step int) float64 {
+	return r.Schedule.At(step) * min(1, float64(max(0, r.to-step))/float64(r.to-r.from))
 }

@@ -29,7 +29,7 @@ const oneOrSeveral = "data.context"
 var severalPaths = map[string]bool{"data.path": true, "data.test_path": true}
 
 // inSeconds has the keys whose value is a duration.
-var inSeconds = map[string]bool{"train.cut_every": true}
+var inSeconds = map[string]bool{"train.cut_every": true, "train.max_time": true}
 
 // allRows has the keys that take a whole number or the word all.
 var allRows = map[string]bool{"train.batch": true, "tempering.chains": true}

@@ -209,9 +209,9 @@ func (c *Config) fillRate() {
 	}
 }
 
-// fillSteps sets the default of train.steps, unless the length is in epochs.
+// fillSteps sets the default of train.steps, unless the length is in epochs or a time. The phases of noise levels need steps.
 func (c *Config) fillSteps(n int) {
-	if !c.isSet("train.epochs") {
+	if !c.isSet("train.epochs") && (c.Train.MaxTime == 0 || c.recipe == noiseRecipe) {
 		fill(c, "train.steps", &c.Train.Steps, n)
 	}
 }

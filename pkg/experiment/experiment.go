@@ -71,11 +71,15 @@ type Config struct {
 	limitingRows int                 // see [Config.limitRate]; 0 for no limit
 }
 
-// TrainConfig is the `train` section: how long to train, and what to save meanwhile. Exactly one of Steps and Epochs is set.
+// TrainConfig is the `train` section: how long to train, and what to save meanwhile. One of Steps and Epochs is set, unless
+// MaxTime alone ends the training.
 type TrainConfig struct {
 	Steps  int `yaml:"steps,omitempty"`  // optimizer steps
 	Epochs int `yaml:"epochs,omitempty"` // passes over the training rows
 	Batch  int `yaml:"batch"`            // training rows in a step; AllRows until the data are read
+	// MaxTime is the seconds of work after which the training ends at the latest; 0 = no limit. The run records the steps that it chooses
+	// for this as optimizer.cooldown, and with that key it no longer looks at the clock.
+	MaxTime float64 `yaml:"max_time,omitempty"`
 	// Split is the number of shards if the loss keeps no chains: the rows of a step are cut into so many equal parts. With chains it is 1,
 	// and the rows are split together with the ladders, see [tempering.Config].
 	Split    int     `yaml:"split"`

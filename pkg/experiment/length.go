@@ -1,12 +1,35 @@
 package experiment
 
-import "github.com/kelvin-ebm/kelvin/pkg/schedules"
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/pkg/schedules"
+)
 
 // This file has the length of a run, and what follows it.
 
-// TotalSteps is the number of optimizer steps of a run on nTrain training rows. A batch may contain the end of one epoch and the start of
-// the next; the last epoch is complete.
+// openSteps stands for the length of a training that only train.max_time limits. A schedule over so many steps stays near its first value.
+const openSteps = 1_000_000_000
+
+// OnlyTimed reports whether MaxTime is the only limit of the training.
+func (c TrainConfig) OnlyTimed() bool { return c.MaxTime > 0 && c.Steps == 0 && c.Epochs == 0 }
+
+// TotalSteps is the number of optimizer steps of a run on nTrain training rows: [Config.PlannedSteps], unless optimizer.cooldown ends earlier.
 func (c *Config) TotalSteps(nTrain int) int {
+	if span := c.Optimizer.Cooldown; len(span) == 2 {
+		return min(span[1], c.PlannedSteps(nTrain))
+	}
+	return c.PlannedSteps(nTrain)
+}
+
+// PlannedSteps is the length with which a run on nTrain training rows begins, and which its schedules span. A batch may contain the end of
+// one epoch and the start of the next; the last epoch is complete. It is 10⁹ if only train.max_time limits the training.
+func (c *Config) PlannedSteps(nTrain int) int {
+	if c.Train.OnlyTimed() {
+		return openSteps
+	}
 	if c.Train.Epochs == 0 {
 		return c.Train.Steps
 	}
@@ -17,12 +40,12 @@ func (c *Config) TotalSteps(nTrain int) int {
 	return (rows + c.Train.Batch - 1) / c.Train.Batch
 }
 
-// knownSteps is TotalSteps as far as the facts tell; else 0.
+// knownSteps is PlannedSteps as far as the facts tell; else 0.
 func (c *Config) knownSteps() int {
 	if c.Train.Epochs != 0 && (c.facts.rows == 0 || c.Train.Batch == 0) {
 		return 0
 	}
-	return c.TotalSteps(c.facts.rows)
+	return c.PlannedSteps(c.facts.rows)
 }
 
 // Complete sets what depends on the number of training rows: the length of schedules without their own, and the batch if it is all rows. 0
@@ -37,7 +60,8 @@ func (c *Config) Complete(nTrain int) {
 	}
 	c.followChangedSteps()
 	c.dropStaleReference()
-	c.stretch(max(1, c.TotalSteps(nTrain)))
+	c.stretch(max(1, c.PlannedSteps(nTrain)))
+	c.SetCooldown(c.Optimizer.Cooldown)
 	if nTrain > 0 {
 		c.countRows(nTrain)
 		c.completeContext(nTrain)
@@ -71,8 +95,53 @@ func (c *Config) stretch(steps int) {
 // the new one, unless the experiment sets their length.
 func (c *Config) Reopen(steps int) {
 	for path, s := range c.schedules() {
-		if _, fromFile := c.Line(path); c.origins[path] == (Origin{}) || fromFile && c.facts.text != byHand {
+		if !c.isStated(path) {
 			*s = s.Reopen(steps)
 		}
 	}
+}
+
+// SetCooldown sets optimizer.cooldown, which changes none of the steps before it. The chains of noise levels begin with it at the latest.
+func (c *Config) SetCooldown(span []int) {
+	c.Optimizer.Cooldown = span
+	if len(span) == 2 && value(c.Loss.ContrastFrom) > span[0] {
+		c.Loss.ContrastFrom = new(span[0])
+	}
+}
+
+// Continue prepares the experiment for resuming a run whose stored experiment is earlier, and which was to make so many steps. It includes
+// [Config.Reopen]. Another train.max_time drops the run's cooldown, and a first one replaces a length that the user does not state again.
+func (c *Config) Continue(earlier *Config, steps int) {
+	if c.Train.MaxTime != earlier.Train.MaxTime {
+		c.dropUnlessStated("optimizer.cooldown")
+		if earlier.Train.MaxTime == 0 && !c.onNoise() {
+			c.dropUnlessStated("train.steps")
+			c.dropUnlessStated("train.epochs")
+		}
+	}
+	c.Reopen(cmp.Or(earlier.knownSteps(), steps))
+}
+
+// isStated reports whether a flag or a file that a person wrote sets a key.
+func (c *Config) isStated(path string) bool {
+	_, fromFile := c.Line(path)
+	return c.origins[path] != (Origin{}) && (!fromFile || c.facts.text == byHand)
+}
+
+// dropUnlessStated turns a key off that only the stored experiment of a run has set.
+func (c *Config) dropUnlessStated(path string) {
+	if !c.isStated(path) {
+		c.field(path).SetZero()
+		delete(c.origins, path)
+	}
+}
+
+// validateOpenLength reports the schedules that would never reach their end. The learning rate has its cooldown instead.
+func (c *Config) validateOpenLength() (errs clashes) {
+	all := c.schedules()
+	for _, path := range slices.Sorted(maps.Keys(all)) {
+		errs.when(c.Train.OnlyTimed() && path != "optimizer.lr" && all[path].Steps == openSteps,
+			"%s: its schedule spans the run, whose steps train.max_time leaves open: give the schedule its steps, or set train.steps too", path)
+	}
+	return errs
 }

@@ -105,6 +105,7 @@ func (c *Config) Validate() error {
 	errs = append(errs, c.validateSet()...)
 	errs = append(errs, under("averaging", c.Averaging.Validate())...)
 	errs = append(errs, c.validateShards()...)
+	errs = append(errs, c.validateOpenLength()...)
 	errs = append(errs, under("optimizer", c.Optimizer.Validate())...)
 	errs = append(errs, under("train", c.Train.Validate())...)
 	errs.when(c.Train.Patience > 0 && c.Evaluate.Every == 0, "train.patience: %d waits for a better likelihood of held-out rows, want evaluate.every: the steps between two of them", c.Train.Patience)
@@ -195,11 +196,12 @@ func (c TrainConfig) Validate() error {
 	var errs clashes
 	_ = errs.when(c.Steps < 0 || c.Steps > math.MaxInt32, "steps: %d, want 1 to %d", c.Steps, math.MaxInt32) ||
 		errs.when(c.Epochs < 0 || c.Epochs > 1_000_000_000, "epochs: %d, want 1 to 1000000000", c.Epochs) ||
-		errs.when(c.Steps == 0 && c.Epochs == 0, "steps: missing or 0, want steps or epochs, such as steps: 5000") ||
+		errs.when(c.Steps == 0 && c.Epochs == 0 && c.MaxTime == 0, "steps: missing or 0, want steps or epochs, such as steps: 5000") ||
 		errs.when(c.Steps != 0 && c.Epochs != 0, "epochs: %d and steps: %d, set only one of the two", c.Epochs, c.Steps)
 	errs.when(c.Batch < 1 || c.Batch > math.MaxInt32, "batch: %d, want at least 1", c.Batch)
 	errs.when(c.Split < 1 || c.Batch > 0 && c.Batch%c.Split != 0, "split: %d, want a divisor of batch, %d", c.Split, c.Batch)
 	errs.when(!(c.CutEvery >= 0 && c.CutEvery <= 1e9), "cut_every: %g, want seconds, or 0 for no cuts on the way", c.CutEvery)
+	errs.when(!(c.MaxTime >= 0 && c.MaxTime <= 1e9), "max_time: %g, want seconds or a duration such as 2h, or 0 for no limit", c.MaxTime)
 	errs.when(c.LogEvery < 1, "log_every: %d, want at least 1", c.LogEvery)
 	errs.when(c.Patience < 0, "patience: %d, want at least 0", c.Patience)
 	errs.when(c.ChainSteps < 0 || c.ChainSteps > maxPerStep, "chain_steps: %d, want 0 to %d", c.ChainSteps, maxPerStep)

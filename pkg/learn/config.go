@@ -3,6 +3,7 @@ package learn
 import (
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -33,6 +34,9 @@ type OptimizerConfig struct {
 	MaxKL float64 `yaml:"max_kl,omitempty"`
 	// Centre takes the centred gradient of a pairwise model, which allows a larger rate; for sgd.
 	Centre bool `yaml:"centre,omitempty"`
+	// Cooldown is empty, or has two steps between which a factor on the learning rate falls in a straight line from 1 to 0. The training
+	// ends at the second.
+	Cooldown []int `yaml:"cooldown,omitempty"`
 }
 
 // OptimizerKinds lists the values of OptimizerConfig.Kind.
@@ -65,6 +69,9 @@ func (c OptimizerConfig) Validate() error {
 		if !(f.value >= 0) {
 			errs = append(errs, fmt.Errorf("%s: %g, want 0 or more", f.key, f.value))
 		}
+	}
+	if span := c.Cooldown; len(span) > 0 && (len(span) != 2 || span[0] < 0 || span[1] <= span[0] || span[1] > math.MaxInt32) {
+		errs = append(errs, fmt.Errorf("cooldown: %v, want its first step and a later last one, such as [7000, 10000]", span))
 	}
 	if c.Momentum != 0 && c.Kind != "sgd" {
 		errs = append(errs, fmt.Errorf("momentum: %g, use kind: sgd or no momentum", c.Momentum))

@@ -62,6 +62,7 @@ type Descent struct {
 func New(d programs.Device, c Config) *Descent {
 	fixed := c.Optimizer
 	fixed.LR, fixed.MinDriftESS, fixed.DriftHorizon = schedules.Config{}, 0, 0 // of every call
+	fixed.Cooldown = nil
 	base := programs.NewDistribution("base", c.Base)
 	out := &Descent{Config: c, Device: d, Size: max(1, models.NumParams(c.Network)), base: base, of: d.Of(c.Network, base.Kind(), c.Loss, fixed, c.L1, c.L2, c.Whitening)}
 	out.evaluating = sync.OnceValue(out.forEnergies)

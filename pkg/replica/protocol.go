@@ -111,6 +111,9 @@ type Command struct {
 	// Processes is for Start and Restore: the [Answer.Process] of the replicas that have one, by their ids. Without it, as from earlier
 	// versions, every replica counts as a process.
 	Processes map[string]string `cbor:",omitempty"`
+	// Cooldown is for Open: the experiment's optimizer.cooldown, which the leader may have chosen after its [Offer]. Versions that do not read
+	// it refuse train.max_time.
+	Cooldown []int `cbor:",omitempty"`
 }
 
 // Answer is the answer of a replica when a command is done.

@@ -59,6 +59,8 @@ type Experiment struct {
 	Verify func() error
 	// Facts returns what was fitted to the data, for the [Offer] of other replicas. It is nil, or returns nil, if each fits for itself.
 	Facts func() ([]byte, error)
+	// SetCooldown takes [Command.Cooldown] for the members that are made afterwards. It may be nil without train.max_time.
+	SetCooldown func(span []int)
 	// Job is what the replicas can do after the training; nil for nothing.
 	Job *Job
 	// Close frees what members share. It is called after all of them are closed; nil if they share nothing.

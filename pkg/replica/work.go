@@ -288,6 +288,9 @@ func (w *worker) execute(mesh *Mesh, cmd Command) (Answer, error) {
 			out.At = 0 // no steps of the training
 		}
 		w.inJob = cmd.Job
+		if len(cmd.Cooldown) == 2 && w.exp.SetCooldown != nil {
+			w.exp.SetCooldown(cmd.Cooldown)
+		}
 		return out, w.open(mesh)
 	case Start, Restore: // all replicas have entered the generation
 		mesh.processes = cmd.Processes

@@ -143,8 +143,22 @@ func (b *bar) Update(step int, s Status) {
 	b.mu.Lock()
 	b.pace.update(step, b.o.Now())
 	b.status, b.seen = s, true
+	hasNewTotal := s.Total > 0 && s.Total != b.pace.o.Total
+	if hasNewTotal {
+		b.pace.o.Total = s.Total
+	}
 	b.mu.Unlock() // unlock first: the bar may be waiting for the words
+	if hasNewTotal {
+		b.bar.SetTotal(int64(s.Total), false)
+	}
 	b.bar.SetCurrent(int64(step))
+}
+
+// total returns the latest number of steps.
+func (b *bar) total() int {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.pace.o.Total
 }
 
 func (b *bar) Log(line string) {
@@ -176,7 +190,7 @@ func (b *bar) Done(closing string) {
 		return
 	}
 	b.done = true
-	if b.bar.Current() >= int64(b.o.Total) {
+	if b.bar.Current() >= int64(b.total()) {
 		b.bar.EnableTriggerComplete()
 	} else {
 		b.bar.Abort(false) // keeps the line as it is

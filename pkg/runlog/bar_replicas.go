@@ -120,5 +120,5 @@ func (b *bar) Round(step int, r Round) {
 	b.mu.Lock()
 	width := b.width
 	b.mu.Unlock()
-	b.Log(r.line(step, b.o.Total, width))
+	b.Log(r.line(step, b.total(), width))
 }

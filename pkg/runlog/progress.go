@@ -1,6 +1,7 @@
 package runlog
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"math"
@@ -18,6 +19,7 @@ type Status struct {
 	Loss       float64   // NaN if there is none, for example while an energy is sampled
 	SwapAccept []float64 // one for each pair of rungs; nil without tempering. The lowest and the mean are shown
 	Note       string    // a few additional words, such as "cut 3"; may be empty
+	Total      int       // replaces [ProgressOptions.Total] for a run whose length is an estimate; 0 does not
 }
 
 // Progress shows the progress of a run. All methods may be called from several goroutines. Update may be called at every step: it is fast,
@@ -147,6 +149,8 @@ func (p *plain) Update(step int, s Status) {
 	now := p.o.Now()
 	p.pace.update(step, now)
 	p.last = s
+	p.o.Total = cmp.Or(s.Total, p.o.Total)
+	p.pace.o.Total = p.o.Total
 	passed := now.Sub(p.pace.start)
 	if p.seen && passed < p.due {
 		return

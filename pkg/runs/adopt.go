@@ -60,7 +60,7 @@ func Adopt(ctx context.Context, dataDir string) (err error) {
 	if err != nil {
 		return err
 	}
-	steps := cfg.Train.Steps
+	steps := cfg.TotalSteps(0)
 	if info, err := runlog.ReadRunInfo(f.dir); err == nil { // right after the first cut there is no run.json yet
 		steps = info.StepsWanted
 	}

@@ -59,7 +59,7 @@ func (r *run) interrupted(ctx context.Context) error {
 
 // saved tells the user that the interrupted run is saved, and where.
 func (r *run) saved() error {
-	return fmt.Errorf("%w at step %d of %d, saved in %s: continue with the same command and --resume", ErrInterrupted, r.lastCut, r.parts.Steps, r.folder.dir)
+	return fmt.Errorf("%w at %s, saved in %s: continue with the same command and --resume", ErrInterrupted, r.describeStep(r.lastCut), r.folder.dir)
 }
 
 // keepEnd records why a run ended early, and at which step.

@@ -208,13 +208,9 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 			}
 		})
 	}
-	var passes func(step int) bool
-	if opts.Each == nil && opts.Stop == nil && opts.afterStep == nil { // the training waits for these, and they may end it at their step
-		passes = progress.OnlyRecorded(p.Config, p.Steps)
-	}
 	f.Fleet, err = coordinator.New(ctx, coordinator.Config{
 		Server: f.server, Token: token, SpoolDir: opts.Out, Experiment: replica.Offer{Experiment: yaml, Dir: dir, Files: p.Config.Files, Facts: facts}, Layout: p.Layout(), Averaging: p.Config.Averaging,
-		Platform: replica.Platform(opts.Version, b.Fingerprint().String()), Replicas: replicas, Steps: p.Steps, Every: evaluation.Looks(p.Config, p.Steps), Passes: passes,
+		Platform: replica.Platform(opts.Version, b.Fingerprint().String()), Replicas: replicas, Steps: p.Steps, Every: evaluation.Looks(p.Config, p.Steps), Passes: opts.passedSteps(p),
 		Generations: generations, Notice: notice, Warns: warn, Lead: lead, Waits: waits,
 	})
 	if err != nil {
@@ -226,6 +222,14 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 		f.abandon(asked)
 	}
 	return f, nil
+}
+
+// passedSteps returns the function that tells at which records replicas need not stop; nil if they stop at all.
+func (opts Options) passedSteps(p *evaluation.Parts) func(step int) bool {
+	if opts.Each != nil || opts.Stop != nil || opts.afterStep != nil { // the training waits for these, and they may end it at their step
+		return nil
+	}
+	return progress.OnlyRecorded(p.Config, p.Steps)
 }
 
 // inProcess returns the options of n replicas in this process, which share b, or divide the devices of which it is one.

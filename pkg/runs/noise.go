@@ -49,8 +49,14 @@ func chooseNoise(ctx context.Context, p *evaluation.Parts, opts Options) (noise 
 		}
 		trial.Data.ValidationFraction = new(noiseHeldOut)
 	}
-	every := max(minStepsBetweenChecks, p.Steps/noiseLooks)
-	last := every * min(noiseLooks, max(1, p.Steps/every))
+	steps := p.Steps
+	if trial.Train.OnlyTimed() {
+		const stepsOfTimedTrial = 3000
+		steps = stepsOfTimedTrial
+	}
+	trial.Train.MaxTime = 0
+	every := max(minStepsBetweenChecks, steps/noiseLooks)
+	last := every * min(noiseLooks, max(1, steps/every))
 	trial.Reopen(p.Steps)
 	trial.Train.Epochs, trial.Train.Steps, trial.Train.Patience, trial.Train.Frames = 0, last+1, 0, 0 // the last step is never made, so that nothing is evaluated after it
 	trial.Evaluate.Every = every

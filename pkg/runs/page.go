@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -54,8 +55,9 @@ func (r *run) announce() {
 	case t.Rungs > 1:
 		chains = fmt.Sprintf("%d rungs × %d ladders, %s path", t.Rungs, t.Chains, t.Path)
 	}
-	r.show.Log(fmt.Sprintf("%s: %d training rows, %s, %d parameters, %s, %d steps → %s",
-		cfg.Name, r.parts.Data.N(), rowSize(r.parts.Data), models.NumParams(r.parts.Network), chains, r.parts.Steps, r.folder.dir))
+	length := progress.DescribeLength(cfg, fmt.Sprintf("%d steps", r.parts.Steps))
+	r.show.Log(fmt.Sprintf("%s: %d training rows, %s, %d parameters, %s, %s → %s",
+		cfg.Name, r.parts.Data.N(), rowSize(r.parts.Data), models.NumParams(r.parts.Network), chains, length, r.folder.dir))
 	for _, note := range r.parts.Data.Notes {
 		r.note(runlog.Note{Code: "data", Text: "data: " + note, Warning: true})
 	}

@@ -69,13 +69,17 @@ func (f folder) forgetBest() error {
 // noteEarlierStop says that a resumed run makes no step if early stopping has ended it. That is a warning if its settings have been changed
 // since, as for more steps.
 func (r *run) noteEarlierStop(step int) {
+	isChanged := slices.ContainsFunc(r.info.Changes, func(c runlog.Change) bool { return c.Step == step })
+	if span := r.parts.Config.Optimizer.Cooldown; isChanged && len(span) == 2 && step == span[1] {
+		text := fmt.Sprintf("nothing is trained, since the cooldown ended at step %d: to train on, use --resume and a larger train.max_time, or set it to 0 and give train.steps", step)
+		r.note(runlog.Note{Code: "stopped", Step: step, Text: text, Warning: true})
+	}
 	why := r.loop.Stopped()
 	if why == "" || step >= r.parts.Steps {
 		return
 	}
 	text := fmt.Sprintf("nothing is trained, since the run ended at step %d of %d (%s): to train on and keep the last weights, use --resume and --set train.patience=0",
 		step, r.parts.Steps, why)
-	isChanged := slices.ContainsFunc(r.info.Changes, func(c runlog.Change) bool { return c.Step == step })
 	r.note(runlog.Note{Code: "stopped", Step: step, Text: text, Warning: isChanged})
 	if isChanged {
 		r.warnings = append(r.warnings, text)

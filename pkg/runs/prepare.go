@@ -63,7 +63,7 @@ func asResumed(cfg *experiment.Config, dir string) (_ *experiment.Config, given 
 		given.data = before
 	}
 	if info, err := runlog.ReadRunInfo(dir); err == nil {
-		cfg.Reopen(info.StepsWanted)
+		cfg.Continue(began, info.StepsWanted)
 	}
 	return cfg, given
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -62,7 +63,7 @@ func (r *run) resume(cut *checkpoint.Cut, skipped []error) (err error) {
 	if text := r.metrics.Recovered().String(); text != "" {
 		r.show.Log(text)
 	}
-	r.note(runlog.Note{Code: "resumed", Step: cut.Step, Text: fmt.Sprintf("resumed at step %d of %d", cut.Step, r.parts.Steps)})
+	r.note(runlog.Note{Code: "resumed", Step: cut.Step, Text: "resumed at " + r.describeStep(cut.Step)})
 	r.info.StepsRedone += redone
 	r.redone = r.info.StepsRedone
 	r.info.Backend, r.info.ChainsOn, r.info.Fingerprint = r.backend.Kind(), r.parts.ChainsOn(r.backend), r.backend.Fingerprint().String()
@@ -81,40 +82,6 @@ func (r *run) resume(cut *checkpoint.Cut, skipped []error) (err error) {
 		return nil
 	}
 	return r.keepFrame() // only the first frame is written after its checkpoint, so a kill may have come between them
-}
-
-// fixedKeys has the keys and sections that the state in a cut depends on, with the reason why a run cannot continue with another value. All
-// other keys may change.
-var fixedKeys = map[string]string{
-	"name":                "a run keeps its name",
-	"seed":                "every draw so far depends on it",
-	"data":                "the model's scaling and the order of the rows depend on it",
-	"model":               "the weights are those of this model",
-	"loss.kind":           "the chains and their buffer are those of this loss",
-	"loss.compat":         "the chains and their buffer are those of this loss",
-	"optimizer.kind":      "its moments are those of this optimizer",
-	"sampler.kind":        "the step sizes are those of this sampler",
-	"tempering.rungs":     "`coordinator ladder set --run DIR` gives a run another ladder",
-	"tempering.betas":     "`coordinator ladder set --run DIR` gives a run another ladder",
-	"tempering.ladder":    "`coordinator ladder set --run DIR` gives a run another ladder",
-	"tempering.path":      "the energies on the ladder are of this path",
-	"tempering.chains":    "there is a state for each of them",
-	"tempering.placement": "the state holds the chains in this layout",
-	"tempering.split":     "the state holds the chains in this layout",
-	"buffer":              "the state holds the chains in this form",
-	"averaging":           "each group has a state of its own",
-	"train.split":         "the state holds the rows in this layout",
-}
-
-func whyFixed(key, was string) string {
-	section, _, _ := strings.Cut(key, ".")
-	if key == "optimizer.ema" && was == "0" {
-		return "the run has kept no average so far"
-	}
-	if why := fixedKeys[key]; why != "" {
-		return why
-	}
-	return fixedKeys[section]
 }
 
 // changes returns the settings that differ between the experiment and the run to resume. It returns an error for settings that cannot
@@ -141,6 +108,7 @@ func (r *run) changes() ([]runlog.Change, error) {
 	}
 	var out []runlog.Change
 	stretched := began.Train.Steps != cfg.Train.Steps || began.Train.Epochs != cfg.Train.Epochs
+	rows := (*model.Model)(r.parts).TrainingRows()
 	files := map[string]bool{}
 	for _, file := range cfg.DataFiles() {
 		files[file.Key] = true
@@ -151,15 +119,11 @@ func (r *run) changes() ([]runlog.Change, error) {
 			continue
 		}
 		key, c := d.Key, runlog.Change{Key: d.Key, Was: d.Values[0], Is: d.Values[1]}
-		follows := stretched && follows(r.parts, c, r.info.StepsWanted)
+		follows := stretched && follows(c, began.PlannedSteps(rows), cfg.PlannedSteps(rows))
 		if line, fromFile := cfg.Line(key); fromFile && !follows {
 			return nil, fmt.Errorf("%w, in line %d; use the same file, --set %s=… to change it, or another --out", r.differs(c), line, key)
 		}
-		why := whyFixed(key, c.Was)
-		if key == "tempering.reference_scale" && r.parts.Base != nil {
-			why = "the base of the model is as wide"
-		}
-		if why != "" {
+		if why := progress.WhyFixed(key, c.Was, r.parts.Base != nil); why != "" {
 			return nil, fmt.Errorf("%w; %s cannot change: %s; use another --out for a new run", r.differs(c), key, why)
 		}
 		out = append(out, c)
@@ -177,11 +141,11 @@ func (r *run) differs(c runlog.Change) error {
 }
 
 // follows reports whether a change is a consequence of another number of steps, as for schedules over the whole run.
-func follows(p *evaluation.Parts, c runlog.Change, steps int) bool {
+func follows(c runlog.Change, stepsBefore, steps int) bool {
 	whole := func(text string, n int) string {
 		return strings.ReplaceAll(text, fmt.Sprintf("steps: %d", n), "steps: all")
 	}
-	return whole(c.Was, steps) == whole(c.Is, p.Steps)
+	return whole(c.Was, stepsBefore) == whole(c.Is, steps)
 }
 
 // startingCut returns the cut from which a run continues: that of Options.FromCut, or the newest complete one.

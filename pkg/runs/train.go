@@ -112,8 +112,9 @@ type Options struct {
 
 	goNetwork *gonetwork.Network // Network in a new run; nil for none
 
-	afterStep func(step int) // for tests that interrupt a run
-	quietly   time.Duration  // replaces the constant quietly in tests, if not 0
+	afterStep func(step int)   // for tests that interrupt a run
+	now       func() time.Time // the clock of train.max_time in tests
+	quietly   time.Duration    // replaces the constant quietly in tests, if not 0
 }
 
 func (o Options) own() evaluation.Own {
@@ -391,13 +392,13 @@ func (r *run) begin(before []runlog.Record, spent float64) {
 		late := time.AfterFunc(cmp.Or(r.opts.quietly, quietly), func() { r.show.Log(text) })
 		r.compiled = func() { late.Stop() }
 	}
-	r.loop = &training.Loop{Config: cfg, Steps: r.parts.Steps, Learner: r.trainer, Before: before, Spent: spent, Hooks: training.Hooks{
+	r.loop = &training.Loop{Config: cfg, Steps: r.parts.Steps, Learner: r.trainer, Before: before, Spent: spent, Now: r.opts.now, Hooks: training.Hooks{
 		Made: func(report engine.Report, _ time.Duration) {
 			if r.opts.afterStep != nil {
 				r.opts.afterStep(report.Step)
 			}
 			stats := training.Swaps(evaluation.ChainsOf(cfg, r.trainer))
-			status = runlog.Status{Loss: report.Loss, SwapAccept: training.Acceptance(stats)}
+			status = runlog.Status{Loss: report.Loss, SwapAccept: training.Acceptance(stats), Total: r.loop.ExpectedSteps()}
 			if status.SwapAccept != nil {
 				status.Note = fmt.Sprintf("restarts %d", stats.Restarts)
 			}
@@ -415,7 +416,7 @@ func (r *run) begin(before []runlog.Record, spent float64) {
 				} else {
 					hostmem.Release() // memory that the compiler used
 				}
-				r.opts.Events.Phase(runlog.PhaseTrain, report.Step, r.parts.Steps)
+				r.opts.Events.Phase(runlog.PhaseTrain, report.Step, r.knownSteps())
 			}
 			if report.Step == r.parts.Steps {
 				r.parts.TrimMemory() // the workspace of steps, before the final weights are copied
@@ -448,7 +449,8 @@ func (r *run) begin(before []runlog.Record, spent float64) {
 			r.round(rec.Step, status, training.Swaps(evaluation.ChainsOf(cfg, r.trainer)))
 			return nil
 		},
-		KeepBest: r.keepBest, Frame: r.keepFrame, Cut: r.cut, CutEvery: cfg.Train.CutInterval(), Say: func(text string) { r.show.Log(text) }, Note: r.opts.Events.Note,
+		BeginCooldown: r.beginCooldown,
+		KeepBest:      r.keepBest, Frame: r.keepFrame, Cut: r.cut, CutEvery: cfg.Train.CutInterval(), Say: func(text string) { r.show.Log(text) }, Note: r.opts.Events.Note,
 	}}
 	r.loop.Begin()
 }

@@ -7,16 +7,19 @@ import (
 	"sort"
 	"sync"
 
+	runprogress "github.com/kelvin-ebm/kelvin/internal/run/progress"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 const (
-	looks     = 16   // measurements of the test likelihood in a training run that may be stopped early
-	grace     = 0.25 // share of the steps before which no training is stopped
-	minOthers = 3    // number of other runs needed for the comparison
-	nllKey    = "test_nll"
-	lossKey   = "loss"
+	looks          = 16   // measurements of the test likelihood in a training run that may be stopped early
+	grace          = 0.25 // share of the steps before which no training is stopped
+	minOthers      = 3    // number of other runs needed for the comparison
+	nllKey         = "test_nll"
+	timedLookEvery = 500 // steps between two such measurements if only the time of a run is known
+	lossKey        = "loss"
 )
 
 // race compares trainings while they run, with the median stopping rule of Golovin et al. (2017), "Google Vizier": a training is stopped if
@@ -52,11 +55,11 @@ func (r *race) add(t *Trial, rec runlog.Record) {
 		r.tracks[t] = tracks
 	}
 	for _, key := range []string{nllKey, lossKey} {
-		v, ok := rec.Number(key)
+		v, ok := t.readFigure(rec, key)
 		if !ok || math.IsNaN(v) {
 			continue
 		}
-		track, share := tracks[key], float64(rec.Step)/float64(max(1, t.Steps))
+		track, share := tracks[key], t.shareAt(rec)
 		for len(track) > 0 && track[len(track)-1].share >= share { // it was resumed from an earlier cut
 			track = track[:len(track)-1]
 		}
@@ -75,12 +78,12 @@ func (r *race) see(t *Trial, rec runlog.Record) string {
 		}
 	}
 	r.add(t, rec)
-	share := float64(rec.Step) / float64(max(1, t.Steps))
+	share := t.shareAt(rec)
 	if share < grace {
 		return ""
 	}
 	key, name := nllKey, "test NLL"
-	if _, fresh := rec.Number(nllKey); !fresh {
+	if _, fresh := t.readFigure(rec, nllKey); !fresh {
 		if t.Config.Loss.Chains() || t.Config.Evaluate.Every > 0 { // the loss of contrastive divergence does not measure the fit, or there will be a likelihood
 			return ""
 		}
@@ -107,6 +110,23 @@ func (r *race) see(t *Trial, rec runlog.Record) string {
 		return fmt.Sprintf("step %d: %s %.4g at best, and half of the others had less than %.4g by then", rec.Step, name, best, median)
 	}
 	return ""
+}
+
+// shareAt returns how much of its steps or of its time a trial has used at a record.
+func (t *Trial) shareAt(rec runlog.Record) float64 {
+	share := float64(rec.Step) / float64(max(1, t.Steps))
+	if worked, timed := rec.Number(runprogress.WorkedKey); timed && t.Config.Train.MaxTime > 0 {
+		return max(share, worked/t.Config.Train.MaxTime)
+	}
+	return share
+}
+
+// readFigure returns a number of a record. As in early stopping, the uncertain likelihoods of evaluate.check_scans count.
+func (t *Trial) readFigure(rec runlog.Record, key string) (float64, bool) {
+	if nll, doubted := rec.Number(evaluation.NLLInDoubtKey); doubted && key == nllKey && t.Config.Evaluate.CheckScans > 0 {
+		return nll, true
+	}
+	return rec.Number(key)
 }
 
 // at returns the best value of a track up to a share of the steps; false if the training has not reached it.

@@ -135,6 +135,9 @@ func (p *Plan) train(ctx context.Context, t *Trial, o Options, race *race) (stat
 	if o.StopEarly {
 		if e := &t.Config.Evaluate; e.Every == 0 && !job.Resume && !t.Config.Model.IsField() { // a resumed run keeps its settings
 			e.Every = max(1, t.Steps/looks)
+			if t.Config.Train.OnlyTimed() {
+				e.Every = timedLookEvery
+			}
 		}
 		job.Each = func(rec runlog.Record) {
 			if why := race.see(t, rec); why != "" {

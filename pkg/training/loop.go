@@ -34,8 +34,11 @@ type Loop struct {
 	Spent   float64            // the seconds that these took, if this is more than in the last record
 	// Postponed is the record that [Hooks.Postpone] got at the learner's step; nil if there is none. Run completes it first.
 	Postponed *runlog.Record
+	// Now is the clock of train.max_time, which is read once after every step; nil is time.Now.
+	Now func() time.Time
 	Hooks
 
+	clock workClock
 	rate  *progress.Rate
 	watch *evaluation.Watch
 	early earlyStop
@@ -51,6 +54,9 @@ type Hooks struct {
 	Ready func() error
 	// KeepPast is called before each step, after Ready, and also if replicas are ahead. It stores the weights of steps that are due.
 	KeepPast func() error
+	// BeginCooldown is needed for train.max_time. It must call [experiment.Config.SetCooldown] on Config, store that experiment, and let the
+	// learner continue with it; it may replace Learner for that. The learner is at the first step of span.
+	BeginCooldown func(span []int) error
 	// Made is called after every step, with the time that it took.
 	Made func(report engine.Report, took time.Duration)
 	// HeldOut evaluates the model on the held-out rows, when this is [evaluation.Due]. Its error is reported, and does not end the
@@ -119,7 +125,7 @@ func (l *Loop) Stop(why string) { l.asked = why }
 
 // Stopped says why the training ended, or is about to end, before its last step; "" if it does not.
 func (l *Loop) Stopped() string {
-	if !l.early.over() {
+	if !l.early.over() || l.Config.Train.OnlyTimed() { // That one ends with a cooldown.
 		return l.asked
 	}
 	if l.early.without < l.early.patience {
@@ -140,6 +146,8 @@ func (l *Loop) Run(ctx context.Context) error {
 	var pace timeLeft
 	pace.slowerFrom, pace.slower = l.Config.SlowerFrom()
 	pace.mayEndEarly = l.Config.Train.Patience > 0 && !l.Config.Train.AllSteps
+	pace.done = l.awaitsCooldown() // The user has given the time.
+	l.clock = newWorkClock(l.Config.Train.MaxTime, l.Before, l.Learner.Step())
 	var slower slowdown
 	if err := l.start(ctx); err != nil {
 		return err
@@ -158,6 +166,9 @@ func (l *Loop) Run(ctx context.Context) error {
 				return err
 			}
 		}
+		if err := l.beginCooldownIfDue(); err != nil {
+			return err
+		}
 		start := time.Now()
 		report, err := l.Learner.TrainStep()
 		if err != nil {
@@ -167,6 +178,9 @@ func (l *Loop) Run(ctx context.Context) error {
 			return ErrNoGradient
 		}
 		recorder.Add(report)
+		if l.Config.Train.MaxTime > 0 {
+			l.countWork(report.Step)
+		}
 		if l.Made != nil {
 			l.Made(report, time.Since(start))
 		}
@@ -264,6 +278,9 @@ func (l *Loop) record(ctx context.Context, recorder *Recorder, report engine.Rep
 	chains := progress.ChainsOf(l.Config, l.Learner)
 	made := time.Now().Add(-progress.Lag(l.Learner))
 	rec := recorder.recordAt(made, report, chains, made.Sub(l.began).Seconds())
+	if l.Config.Train.MaxTime > 0 {
+		rec.Values = append(rec.Values, runlog.Value{Key: progress.WorkedKey, Number: l.clock.worked.seconds})
+	}
 	if interrupted == nil {
 		if err := l.completeRecord(rec, heldOut); err != nil {
 			return err

@@ -41,7 +41,7 @@ func ReadOutline(yaml []byte, dir string) (*Outline, error) {
 	if err := cfg.CheckChosen(); err != nil {
 		return nil, err
 	}
-	steps := cfg.Train.Steps
+	steps := cfg.TotalSteps(0)
 	switch {
 	case cfg.Data.Path != "" && cfg.Train.Epochs > 0:
 		return nil, fmt.Errorf("train.epochs: %d of data in a file, which coordinators do not read, use train.steps", cfg.Train.Epochs)

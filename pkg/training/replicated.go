@@ -5,6 +5,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/offers"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -26,7 +27,8 @@ func Offered(p *evaluation.Parts) replica.Experiment {
 		Surface: p.Surface, Rows: p.RowsSeen(), Facts: p.SharedFacts,
 		Verify:  func() error { return p.Data.Verify(nil) },
 		Backend: p.Config.Backend, Layout: p.Layout(), Averaging: p.Config.Averaging,
-		Job: offers.Helping(p).Replica(),
+		Job:         offers.Helping(p).Replica(),
+		SetCooldown: func(span []int) { model.SetCooldown((*model.Model)(p), span) },
 		Close: func() {
 			held.Close()
 			programs.Close()

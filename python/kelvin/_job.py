@@ -122,8 +122,8 @@ class Job:
                 way_out = "job.export(folder) downloads its last checkpoint" if status.details["last_cut"] else "it has no checkpoint"
                 raise _program.KelvinError(f"job {self.name} is {status.phase}{why}; {way_out}", status.phase)
             shown({"event": "phase", "phase": "downloading"})
-            folder = self._folder()
-            if self._holds_result(folder):
+            folder = self._folder(status.step)
+            if self._holds_step(folder, status.step):
                 return Run(folder)
             run = self._download(folder, finish=True)
         if os.path.exists(run._path("evaluation.json")):
@@ -168,14 +168,21 @@ class Job:
         marker = pathlib.Path(folder, _UID_FILE)
         return marker.is_file() and marker.read_text(encoding="utf-8").strip() == self._uid
 
-    def _folder(self) -> str:
-        """The folder for the result: out, or runs/NAME, with a number if something else is there."""
-        if self._out is not None:
+    def _holds_step(self, folder: str, step: int) -> bool:
+        """Whether a folder has this job's result of a step. A job that has been extended has had an earlier result too."""
+        return self._holds_result(folder) and json.loads(pathlib.Path(folder, "run.json").read_bytes())["steps"] >= step
+
+    def _folder(self, step: int) -> str:
+        """The folder for the result of a step: out, or runs/NAME. It gets a number if an earlier result or another run is there."""
+        if self._out is not None and not self._holds_result(self._out):
             return self._out
-        folder, number = os.path.join("runs", self.name), 1
-        while not (_experiment.is_free(folder) or self._holds_result(folder)):
+        first = self._out or os.path.join("runs", self.name)
+        folder, number = first, 1
+        while not (_experiment.is_free(folder) or self._holds_step(folder, step)):
             number += 1
-            folder = os.path.join("runs", f"{self.name}-{number}")
+            folder = f"{first}-{number}"
+        if self._out not in (None, folder):
+            _program.warn(f"{self._out} has the result from before job {self.name} was extended, so that of step {step} is in {folder}")
         return folder
 
     def export(self, out: str | os.PathLike[str]) -> Run:

@@ -107,7 +107,7 @@ def test_a_job_is_resumed_and_cancelled(cluster):
         job.wait(timeout=0)
     with pytest.raises(kelvin.KelvinError, match="endless"):
         kelvin.submit(X, steps=ENDLESS, name="endless", **SMALL)
-    with pytest.raises(ValueError, match="warm_start"):
+    with pytest.raises(ValueError, match="kelvin resume endless --set train.steps=5"):
         kelvin.submit(X, steps=5, name="endless", resume=True, **SMALL)
     kelvin._program.run("pause", "endless", "--wait")
     again = kelvin.submit(X, steps=ENDLESS, name="endless", resume=True, **SMALL)

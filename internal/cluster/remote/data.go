@@ -41,9 +41,11 @@ func (d *DataUpload) Count() error {
 	if err != nil {
 		return err
 	}
-	steps := cfg.TotalSteps(data.N())
+	steps := cfg.PlannedSteps(data.N())
 	cfg.Complete(data.N())
-	cfg.Train.Steps, cfg.Train.Epochs = steps, 0
+	if cfg.Train.Epochs > 0 {
+		cfg.Train.Steps, cfg.Train.Epochs = steps, 0
+	}
 	return nil
 }
 

@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
@@ -43,6 +44,7 @@ func (c *Choice) summary() []string {
 	if cfg.Train.Epochs > 0 {
 		length = fmt.Sprintf("%d epochs", cfg.Train.Epochs)
 	}
+	length = progress.DescribeLength(cfg, length)
 	lines := []string{
 		fmt.Sprintf("%s: %s", cfg.Data.Path, c.aboutRows()),
 		fmt.Sprintf("recipe: %s, %s (%s with %s, %s)", r.name, r.model, cfg.Model.Kind, cfg.Loss.Kind, length),

@@ -1,6 +1,7 @@
 package progress
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -90,4 +91,21 @@ func ChainsOf(cfg *experiment.Config, l engine.Learner) engine.Chained {
 		return nil
 	}
 	return c
+}
+
+// WorkedKey is the key of the seconds that count towards train.max_time, in the records of a training that has it.
+const WorkedKey = "worked_seconds"
+
+// DescribeLength returns the limits of a training in words, such as "3000 steps or 2h0m0s". length names its steps or epochs.
+func DescribeLength(cfg *experiment.Config, length string) string {
+	limit := time.Duration(cfg.Train.MaxTime * float64(time.Second))
+	switch span := cfg.Optimizer.Cooldown; {
+	case len(span) == 2:
+		return fmt.Sprintf("%d steps", span[1])
+	case limit == 0:
+		return length
+	case cfg.Train.OnlyTimed():
+		return "at most " + limit.String()
+	}
+	return length + " or " + limit.String()
 }

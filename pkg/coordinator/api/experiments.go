@@ -160,6 +160,8 @@ type Patch struct {
 	Priority *int32  `json:"priority,omitempty"`
 	Note     *string `json:"note,omitempty"` // replaces the previous note; also possible after the experiment has ended
 	Tags     *Tags   `json:"tags,omitempty"` // likewise
+	// Set has overrides such as "train.steps=20000", with which a paused, completed or failed training continues. Desired must be run.
+	Set *[]string `json:"set,omitempty"`
 
 	TimeLimitSeconds *float64 `json:"time_limit_seconds,omitempty"` // 0: none
 	KeepSeconds      *float64 `json:"keep_seconds,omitempty"`       // can also be set after the end; 0: the coordinators' default

@@ -55,6 +55,9 @@ const jobLevel = 9
 // retryLevel is the first feature level at which a failed experiment can be resumed.
 const retryLevel = 10
 
+// amendLevel is the first feature level at which the settings of an experiment can change.
+const amendLevel = 11
+
 // Retries reports whether ExpSet{Run} queues a failed experiment again.
 func (s *State) Retries() bool { return s.feature >= retryLevel }
 
@@ -84,6 +87,8 @@ func Level(c Command) uint32 {
 		return peopleLevel
 	case CutAttach:
 		return jobLevel
+	case ExpAmend:
+		return amendLevel
 	}
 	return 0
 }
@@ -99,6 +104,8 @@ func (e Entry) readableFrom() uint32 {
 		return peopleLevel
 	case CutAttach:
 		return jobLevel
+	case ExpAmend:
+		return amendLevel
 	case Notify, NoticeDelete:
 		return termsLevel
 	case FilePut, FileDelete:

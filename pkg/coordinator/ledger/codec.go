@@ -62,6 +62,7 @@ const (
 	kindExpNote
 	kindHistoryPut
 	kindCutAttach
+	kindExpAmend
 )
 
 func (Noop) kind() kind           { return kindNoop }
@@ -92,6 +93,7 @@ func (CutReplace) kind() kind     { return kindCutReplace }
 func (ExpNote) kind() kind        { return kindExpNote }
 func (HistoryPut) kind() kind     { return kindHistoryPut }
 func (CutAttach) kind() kind      { return kindCutAttach }
+func (ExpAmend) kind() kind       { return kindExpAmend }
 
 // Encode returns the encoding of the entry, for [Decode]; there is only one. If the entry exceeds a limit, for example if it has more than
 // [MaxEntry] bytes, the error is ErrInvalid. Entry.At is truncated to milliseconds.
@@ -175,7 +177,7 @@ func (e *Entry) head(c *coder, k kind, flags uint64) {
 	if flags&flagBy != 0 {
 		c.name(&e.By)
 	}
-	if known := (k >= kindNoop && k <= kindSignOut) || (k >= kindExpCreate && k <= kindCutAttach); known {
+	if known := (k >= kindNoop && k <= kindSignOut) || (k >= kindExpCreate && k <= kindExpAmend); known {
 		c.want((e.Exp == ID{}) == (k < kindExpCreate), "experiment %s, want one for commands about an experiment, zero for others", e.Exp)
 	}
 }
@@ -238,6 +240,8 @@ func (c *coder) command(k kind, cmd Command) Command {
 		return body(c, cmd, (*ExpNote).fields)
 	case kindCutAttach:
 		return body(c, cmd, (*CutAttach).fields)
+	case kindExpAmend:
+		return body(c, cmd, (*ExpAmend).fields)
 	case kindHistoryPut:
 		return body(c, cmd, (*HistoryPut).fields)
 	}
@@ -424,6 +428,15 @@ func (v *ExpRespec) fields(c *coder) {
 	c.u32(&v.Shards)
 	c.shards(v.Shards)
 	c.cut(&v.Step, &v.Manifest, &v.Parts, &v.Conservation)
+}
+
+func (v *ExpAmend) fields(c *coder) {
+	c.u64(&v.Version)
+	c.u64(&v.Generation)
+	c.blob(&v.Spec, MaxSpec)
+	c.step(&v.Steps)
+	c.duration(&v.CutEvery)
+	c.text(&v.Changes)
 }
 
 func (v *CutReplace) fields(c *coder) {

@@ -43,6 +43,7 @@ func examples() []Command {
 		CutCommit{3, 400, digest(5), []Part{{"a", digest(6), 7}, {"b", digest(8), 9}}, Conservation{1, 2, 3, 4, 5, 6}, true},
 		ExpRespec{13, []byte("name: moons"), 8, 400, digest(5), []Part{{"a", digest(6), 7}}, Conservation{1, 2, 3, 4, 5, 6}},
 		CutReplace{13, 400, digest(5), []Part{{"a", digest(6), 7}}, Conservation{1, 2, 3, 4, 5, 6}},
+		ExpAmend{13, 3, []byte("name: moons"), 900, time.Minute, "train.steps"},
 		CutAttach{3, 400, Part{"job", digest(6), 7}},
 		ExpNote{"leader", "a"},
 		HistoryPut{3, 1, []Segment{{10, 20, digest(7), 8}, {21, 30, digest(9), 10}}, []byte("{}")},

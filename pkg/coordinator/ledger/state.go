@@ -220,12 +220,12 @@ func ExperimentSecret(cluster [32]byte, id ID) string {
 // nothing; Outcome.Value is then the current version. If its effect no longer exists:
 //
 //   - Register gives a new lease if the one that it gave has ended;
-//   - ExpSet with Version 0, ExpPhase, CutAttach, NodePut, TokenPut and QuotaPut replace what others have set since; NodePut,
+//   - ExpSet and ExpAmend with Version 0, ExpPhase, CutAttach, NodePut, TokenPut and QuotaPut replace what others have set since; NodePut,
 //     TokenPut and TokenCreate bring back what was deleted;
 //   - TokenUse is ErrConflict after another use, ErrNotFound without the token;
 //   - GenerationOpen, and CutCommit of a cut that is no longer kept, are ErrStale or ErrConflict;
 //   - ExpRespec is ErrConflict after a later cut; so is CutReplace, unless its Version is 0 and the experiment is paused again;
-//   - ExpCreate of an experiment that ExpRespec has changed since is ErrExists;
+//   - ExpCreate of an experiment that ExpRespec or ExpAmend has changed since is ErrExists;
 //   - ExpCreate and ExpDelete of a deleted experiment are recognised for the last 1024 of those.
 //
 // An entry that gave an error may succeed when it is applied again later.
@@ -312,6 +312,8 @@ func (s *State) apply(entry Entry) (uint64, error) {
 		err = ch.cutCommit(c)
 	case ExpRespec:
 		err = ch.respec(c)
+	case ExpAmend:
+		err = ch.amend(c)
 	case CutReplace:
 		err = ch.cutReplace(c)
 	case CutAttach:

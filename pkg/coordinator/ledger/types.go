@@ -39,7 +39,7 @@ func (d Desired) String() string { return word(uint8(d), "run", "pause", "cancel
 //	paused          ✓       ✓        ✓        ·                   ✓         ✓                     ✓
 //
 // In addition, a refused CutCommit changes each of these four phases to inconsistent, and ExpSet{Run} changes inconsistent and degraded to
-// queued, and from feature level 10 on also failed. The phases completed and cancelled never change.
+// queued, and from feature level 10 on also failed. Only ExpAmend changes the phase completed, and cancelled never changes.
 type Phase uint8
 
 // The values of Phase. Those from Completed on have ended.
@@ -214,6 +214,21 @@ type (
 		Manifest     Digest
 		Parts        []Part // at least one, sorted by name; durable on a quorum, like the manifest
 		Conservation Conservation
+	}
+
+	// ExpAmend replaces the text of an experiment by one with which its cuts can continue. It must name the same files. It needs feature
+	// level 11.
+	//
+	// With a Generation it is the decision of the leader of a running training; the error is ErrStale if that is not the current one. With 0 it
+	// is that of a user, and Version is as in ExpSet. The experiment must then be paused, completed or failed, or the error is ErrConflict. It
+	// is queued again, and loses the evaluation of its last cut. Quotas are checked.
+	ExpAmend struct {
+		Version    uint64
+		Generation uint64
+		Spec       []byte // as in ExpCreate, like Steps and CutEvery
+		Steps      uint64 // at least the step of the last cut, or the error is ErrInvalid
+		CutEvery   time.Duration
+		Changes    string // for the event
 	}
 
 	// CutAttach adds a part to the last cut, or replaces the one with that name: the state of work that follows the cut, such as an

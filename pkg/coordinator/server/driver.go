@@ -26,13 +26,14 @@ import (
 
 // site has what all drivers of a coordinator share.
 type site struct {
-	node    *consensus.Node
-	server  *transport.Server // in this process, or nil
-	url     string            // of servers elsewhere, if server is nil
-	dial    transport.Options
-	name    string // of the coordinator
-	metrics string // folder for the metrics of experiments
-	log     *slog.Logger
+	node      *consensus.Node
+	server    *transport.Server // in this process, or nil
+	url       string            // of servers elsewhere, if server is nil
+	dial      transport.Options
+	name      string // of the coordinator
+	metrics   string // folder for the metrics of experiments
+	log       *slog.Logger
+	workClock func() time.Time // of train.max_time in tests
 }
 
 // driver runs one experiment on its replicas, from the state in the ledger until the experiment or the leadership ends.
@@ -290,10 +291,11 @@ func (d *driver) open(lead context.Context) (fleet *coordinator.Fleet, err error
 		Server: d.server, URL: d.url, Dial: d.dial, Token: secret, Store: d.store, Lead: d.asked, Name: d.name,
 		Experiment: replica.Offer{Experiment: d.exp.Spec, Dir: d.exp.Dir, Files: files}, Layout: d.outline.Layout, Averaging: d.outline.Averaging,
 		Replicas: minReplicas, Steps: d.outline.Steps, Every: d.outline.Looks, CutEvery: d.exp.CutEvery, Grace: grace, Servers: d.servers,
-		Waits:   func(waiting bool) { d.alone(lead, waiting) },
-		Refuses: d.refuses,
-		Warns:   func(text string) { d.remark("trouble", text) },
-		Notice:  func(text string) { d.log.Info(text) }, Log: d.log,
+		Waits:    func(waiting bool) { d.alone(lead, waiting) },
+		Cooldown: d.outline.Config.Optimizer.Cooldown,
+		Refuses:  d.refuses,
+		Warns:    func(text string) { d.remark("trouble", text) },
+		Notice:   func(text string) { d.log.Info(text) }, Log: d.log,
 	}
 	if d.outline.sampling == nil {
 		cfg.Passes = progress.OnlyRecorded(d.outline.Config, d.outline.Steps)

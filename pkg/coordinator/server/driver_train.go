@@ -24,13 +24,14 @@ func (d *driver) train(fleet *coordinator.Fleet) (made string, err error) {
 		return "", err
 	}
 	camera, frames := d.outline.Camera(), d.frames()
-	loop := &training.Loop{Config: d.outline.Config, Steps: d.outline.Steps, Learner: fleet, Before: d.earlierRecords()}
+	loop := &training.Loop{Config: d.outline.Config, Steps: d.outline.Steps, Learner: fleet, Before: d.earlierRecords(), Now: d.workClock}
 	loop.Hooks = training.Hooks{
 		Ready: func() error {
 			d.showEvaluation(nil) // a user has gone back to an earlier cut
 			return d.answer(fleet)
 		},
-		KeepPast: past.keep,
+		KeepPast:      past.keep,
+		BeginCooldown: func(span []int) error { return d.beginCooldown(fleet, span) },
 		Made: func(report engine.Report, took time.Duration) {
 			d.note(fleet, &report, took)
 			camera.Show(d.page, fleet)

@@ -38,8 +38,26 @@ func (d *driver) pastModels(fleet *coordinator.Fleet) (*pastModels, error) {
 		return nil, err
 	}
 	p.steps = trajectory.Steps(d.outline.Steps, len(theta), limit)
+	// A training that has been extended has more early models than its present length would give it.
+	p.steps = slices.DeleteFunc(p.steps, func(step int) bool { return step < fleet.Step() })
+	p.steps = trajectory.Thin(p.steps, max(0, limit/trajectory.FileBytes(len(theta))-d.countPastModels(fleet.Step())))
 	fleet.KeepThetaAt(p.steps, len(theta))
 	return p, nil
+}
+
+// countPastModels returns the number of models from before a step that the experiment's last checkpoint has.
+func (d *driver) countPastModels(before int) (n int) {
+	exp, _ := d.experiment(d.asked)
+	if len(exp.Cuts) == 0 {
+		return 0
+	}
+	for _, part := range exp.Cuts[len(exp.Cuts)-1].Parts {
+		var step int
+		if _, err := fmt.Sscanf(part.Name, coordinator.TrajectoryPart+"%d", &step); err == nil && step < before {
+			n++
+		}
+	}
+	return n
 }
 
 // paramsBytes returns the size of the file with the parameters in the experiment's checkpoints; 0 without one.

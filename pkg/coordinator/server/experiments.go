@@ -117,6 +117,11 @@ func (c *call) creation(in api.Submit) (id ledger.ID, cmd ledger.ExpCreate, err 
 	if err != nil {
 		return id, cmd, &api.Error{Code: api.Invalid, Message: err.Error(), Next: "`coordinator config validate FILE` shows the same"}
 	}
+	if sub.timed {
+		if err := c.checkAmendLevel("train.max_time"); err != nil {
+			return id, cmd, err
+		}
+	}
 	cmd = ledger.ExpCreate{Name: sub.Name, Owner: owner, Spec: sub.YAML, Dir: in.Dir, Steps: sub.Steps, Shards: sub.Shards, Want: in.Replicas,
 		Min: max(in.MinReplicas, 1), Priority: in.Priority, CutEvery: sub.CutEvery}
 	if cmd.Labels, err = labelsOf(in.Labels); err != nil {
@@ -228,6 +233,15 @@ func (c *call) patchExperiment() (any, error) {
 	e, err := c.experimentOfPath()
 	if err != nil {
 		return nil, err
+	}
+	if in.Set != nil {
+		changed, err := c.resumeWith(e, in, version)
+		if err != nil {
+			return nil, err
+		}
+		if changed {
+			return c.getExperiment()
+		}
 	}
 	note, err := noteAsked(in, noteOf(e))
 	if err != nil {

@@ -157,4 +157,6 @@ type Submitted struct {
 	Steps    uint64
 	Shards   uint32
 	CutEvery time.Duration // 0: only at the end
+
+	timed bool // it has train.max_time
 }

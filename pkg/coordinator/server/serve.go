@@ -253,7 +253,8 @@ func check(yaml []byte, dir string) (Submitted, error) {
 	for group := range outline.Layout.Groups {
 		shards += len(outline.Layout.Shards(group))
 	}
-	return Submitted{Name: outline.Config.Name, YAML: outline.YAML, Rest: outline.Rest, Steps: uint64(outline.Steps), Shards: uint32(shards), CutEvery: outline.CutEvery}, nil
+	return Submitted{Name: outline.Config.Name, YAML: outline.YAML, Rest: outline.Rest, Steps: uint64(outline.Steps), Shards: uint32(shards), CutEvery: outline.CutEvery,
+		timed: outline.Config.Train.MaxTime > 0}, nil
 }
 
 // work implements [Work]: the scheduler assigns replicas to the drivers.

@@ -1,0 +1,121 @@
+package server
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/training"
+)
+
+// This file changes the settings of a training that has begun: for a user, and for train.max_time.
+
+// resumeWith queues an experiment again with the overrides of a request. It reports whether these have changed anything.
+func (c *call) resumeWith(e ledger.Experiment, in api.Patch, version uint64) (changed bool, err error) {
+	if in != (api.Patch{Desired: api.Run, Set: in.Set}) {
+		return false, api.Errorf(api.Invalid, "set: want it with desired: run, and with nothing else")
+	}
+	if err := c.checkAmendLevel("set"); err != nil {
+		return false, err
+	}
+	cmd, err := amendmentOf(e, *in.Set)
+	if err != nil {
+		return false, api.Errorf(api.Invalid, "%v", err)
+	}
+	if cmd.Changes == "" {
+		return false, nil
+	}
+	cmd.Version = cmp.Or(version, e.Version) // The new text follows from the one that was read.
+	_, err = c.apply(e.ID, cmd)
+	return true, c.outdated(err, e.ID, version)
+}
+
+// checkAmendLevel returns an error about a key if the settings of experiments cannot change yet.
+func (c *call) checkAmendLevel(key string) error {
+	var level uint32
+	needed := ledger.Level(ledger.ExpAmend{})
+	if err := c.view(func(st *ledger.State) { level = st.Feature() }); err != nil || level >= needed {
+		return err
+	}
+	return &api.Error{Code: api.Conflict, Message: fmt.Sprintf("%s: the cluster is at feature level %d, want %d", key, level, needed), Next: "upgrade all coordinators"}
+}
+
+// amendmentOf returns the command that gives a training some overrides. Its Changes are empty if the training has these values already.
+func amendmentOf(e ledger.Experiment, sets []string) (cmd ledger.ExpAmend, err error) {
+	if _, samples := samplejob.Parse(e.Spec); samples {
+		return cmd, fmt.Errorf("experiment %q is a sampling, whose settings cannot change: submit another one", e.Name)
+	}
+	was, err := training.ReadOutline(e.Spec, e.Dir)
+	if err != nil {
+		return cmd, err
+	}
+	cfg, err := experiment.Parse(filepath.Join(e.Dir, evaluation.ExperimentFile), e.Spec, sets)
+	if err != nil {
+		return cmd, err
+	}
+	if cfg.Name != was.Config.Name {
+		return cmd, fmt.Errorf("name: %s, and experiment %q keeps its name: leave the key out", cfg.Name, e.Name)
+	}
+	cfg.Continue(was.Config, was.Steps)
+	text, err := experiment.MarshalStored(cfg)
+	if err != nil {
+		return cmd, err
+	}
+	is, err := training.ReadOutline(text, e.Dir)
+	if err != nil {
+		return cmd, err
+	}
+	if span := is.Config.Optimizer.Cooldown; len(span) == 2 && is.Steps == was.Steps && is.Config.Train.Steps != was.Config.Train.Steps {
+		return cmd, fmt.Errorf("train.steps: %d, and the cooldown ends at step %d: give a larger train.max_time, or set it to 0", is.Config.Train.Steps, span[1])
+	}
+	cmd = ledger.ExpAmend{Spec: is.YAML, Steps: uint64(is.Steps), CutEvery: e.CutEvery}
+	if is.CutEvery != was.CutEvery {
+		cmd.CutEvery = is.CutEvery
+	}
+	cmd.Changes, err = describeChanges(was.Config, is.Config)
+	return cmd, err
+}
+
+// describeChanges lists the keys in which two experiments differ. It is an error if a checkpoint depends on one of them.
+func describeChanges(was, is *experiment.Config) (string, error) {
+	differences, err := experiment.Differences([]*experiment.Config{was, is})
+	if err != nil {
+		return "", err
+	}
+	var texts []string
+	for _, d := range differences {
+		if why := progress.WhyFixed(d.Key, d.Values[0], was.Model.Base == "gaussian"); why != "" {
+			return "", fmt.Errorf("%s cannot change from %s to %s: %s; submit a new experiment", d.Key, d.Values[0], d.Values[1], why)
+		}
+		texts = append(texts, fmt.Sprintf("%s: %s → %s", d.Key, cmp.Or(d.Values[0], "none"), cmp.Or(d.Values[1], "none")))
+	}
+	return ledger.Clip(strings.Join(texts, ", ")), nil
+}
+
+// beginCooldown commits the decision of train.max_time before any replica follows it, so that the next leader finds it.
+func (d *driver) beginCooldown(fleet *coordinator.Fleet, span []int) error {
+	cfg := d.outline.Config
+	cfg.SetCooldown(span)
+	d.outline.Steps = span[1]
+	text, err := experiment.MarshalStored(cfg)
+	if err != nil {
+		return err
+	}
+	out, err := d.node.Apply(d.asked, d.exp.ID, ledger.ExpAmend{
+		Generation: uint64(fleet.Generations()), Spec: text, Steps: uint64(span[1]), CutEvery: d.exp.CutEvery,
+		Changes: fmt.Sprintf("optimizer.cooldown: [%d, %d]", span[0], span[1]),
+	})
+	if err := errors.Join(err, out.Err); err != nil {
+		return err
+	}
+	return fleet.BeginCooldown(span, progress.Looks(cfg, span[1]), progress.OnlyRecorded(cfg, span[1]))
+}
