@@ -16,6 +16,7 @@ var shortRuns = map[string]string{
 	"learning.__main__":         "tails:tanh --steps 20 --controls 0.2 --set evaluate.measure=20",
 	"learning.own_loop":         "--dims 10 --seeds 0 --steps 20 --only-chains",
 	"learning.torchebm_article": "--seeds 0 --epochs 1",
+	"learning.scaling":          "--tasks curved --widths 8 --steps 200 --batches",
 	"speed.step":                "--sizes 16x8 --rounds 1 --potts 0",
 	"speed.exchange_weights":    "",
 	"speed.ordinary_networks":   "mlp256 --steps 1",

@@ -45,8 +45,8 @@ func withLocalResume(cmd *cobra.Command) *cobra.Command {
 	clusterOnly := flagNames(cmd.Flags())
 
 	train := newTrainCommand()
-	trainFlags := []string{"set", "replicas", "backend", "quiet", "verbose"}
-	for _, name := range trainFlags {
+	trainFlags := []string{"replicas", "backend", "quiet", "verbose"}
+	for _, name := range append([]string{"set"}, trainFlags...) {
 		cmd.Flags().AddFlag(train.Flags().Lookup(name)) // shared, so that train sees what was given
 	}
 	dir := cmd.Flags().String("run", "", "the `folder` of a run, instead of the argument DIR")

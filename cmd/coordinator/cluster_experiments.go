@@ -42,7 +42,7 @@ experiment with --run NAME. It gets one replica unless --replicas asks for more.
   coordinator submit --replicas 4 -- sample --run two-moons --samples 50000`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if submitsSampling(cmd, args) {
-				return refuseFlags(cmd, onlyForTraining, "file", "set", "dir", "params")
+				return refuseFlags(cmd, onlyForTraining, "file", "set", "dir", "params", "gpus-per-machine")
 			}
 			if len(args) > 1 || (len(args) == 1) == (file != "") {
 				return usageErrorf("want one FILE, or -f FILE: %s", cmd.UseLine())
@@ -56,6 +56,7 @@ experiment with --run NAME. It gets one replica unless --replicas asks for more.
 	s.add(cmd, "on the replicas", "check everything and submit nothing")
 	f.Uint32Var(&s.Replicas, "replicas", 0, "replicas at most; an experiment that sets no shards gets up to as many (default: one for each shard)")
 	f.StringVar(&s.params, "params", "", "safetensors `file` with the first weights, instead of train.params")
+	addCardsFlag(cmd, &s.cards, "as in the pool")
 	s.loading.addChooseKeys(cmd)
 	job := f.String(compareFlag, "", "for the Python package: print how the experiment differs from the one of this name, and submit nothing")
 	f.Lookup(compareFlag).Hidden = true
@@ -248,10 +249,6 @@ func newDesiredCommand(verb, desired, phase, short, long string) *cobra.Command 
 	cluster.add(cmd)
 	labels.add(cmd)
 	addWaitFlags(cmd, &wait, &timeout, "wait until it is "+phase)
-	var sets []string
-	if desired == api.Run {
-		cmd.Flags().StringArrayVar(&sets, "set", nil, "`key=value` with which the training continues, such as train.steps=20000; can be given several times")
-	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if err := checkTimeout(timeout, wait); err != nil {
 			return err
@@ -263,6 +260,7 @@ func newDesiredCommand(verb, desired, phase, short, long string) *cobra.Command 
 			if err != nil {
 				return err
 			}
+			sets, _ := cmd.Flags().GetStringArray("set") // Only resume has the flag, see withLocalResume.
 			asked, refused := map[string]api.Experiment{}, map[string]error{}
 			for _, name := range names { // request all of them before waiting for any
 				if len(sets) > 0 {

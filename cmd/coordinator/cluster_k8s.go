@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/run/layout"
 	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -62,8 +63,9 @@ func (f *jobFlags) add(cmd *cobra.Command) {
 	flags.StringVar(&r.Image, "image", "", "with the program replica (default: "+defaultImage(false)+", of --gpu …-cuda13)")
 	flags.Var((*gpuFlag)(r), "gpu", "one of NVIDIA's GPUs for each, or of another `resource`, such as --gpu=nvidia.com/mig-1g.10gb for a slice")
 	flags.Lookup("gpu").NoOptDefVal = "true"
-	flags.StringVar(&r.CPU, "cpu", "2", "processors of each")
-	flags.StringVar(&r.Memory, "memory", "", "memory of each (default: from the plan of the experiment, at least 4Gi)")
+	flags.IntVar(&r.GPUsPerPod, "gpus-per-pod", 1, "with --gpu: the most replicas in a pod, which exchange gradients from card to card")
+	flags.StringVar(&r.CPU, "cpu", "", "processors of each pod (default: 2 for each of its replicas)")
+	flags.StringVar(&r.Memory, "memory", "", "memory of each pod (default: from the plan of the experiment, at least 4Gi)")
 	flags.StringVar(&r.Disk, "disk", "", "ephemeral storage of each (default: 2Gi and twice the downloaded data; with --queue, only this flag requests it)")
 	flags.StringSliceVar(&r.Coordinators, "coordinator-url", nil, "`URLs` of the coordinators, from the pods (default: https://kelvin.NAMESPACE.svc:8443)")
 	flags.StringVar(&r.Secret, "secret", "kelvin-join", "with the token of the replicas and the authority to trust; see coordinator k8s token")
@@ -100,6 +102,14 @@ func defaultImage(gpu bool) string {
 	return "ghcr.io/kelvin-ebm/kelvin:" + tag + "-" + flavor
 }
 
+// cardsOfPod returns the GPUs of a pod for the choice of the layout; 0 for CPUs.
+func (f *jobFlags) cardsOfPod() int {
+	if !f.replicas.GPU {
+		return 0
+	}
+	return max(1, f.replicas.GPUsPerPod)
+}
+
 // keepToShards lowers the replicas to the shards that were chosen for them, since further pods would have no work.
 func (f *jobFlags) keepToShards(cfg *experiment.Config) {
 	f.replicas.Replicas = min(f.replicas.Replicas, model.LayoutOf(cfg).NumShards())
@@ -113,6 +123,8 @@ func (f *jobFlags) complete(name, namespace string, shards int) (kube.Replicas, 
 	if r.Replicas > shards {
 		return r, flagErrorf("--replicas", "%d, but the experiment has %d shards: give at most that many; for standbys see --standbys", r.Replicas, shards)
 	}
+	r.GPUsPerPod = min(r.GPUsPerPod, r.Replicas)
+	r.CPU = cmp.Or(r.CPU, strconv.Itoa(2*max(1, r.GPUsPerPod)))
 	r.Image = cmp.Or(r.Image, defaultImage(r.GPU))
 	if len(r.Coordinators) == 0 {
 		r.Coordinators = []string{fmt.Sprintf("https://kelvin.%s.svc:8443", namespace)}
@@ -155,8 +167,8 @@ func newKubernetesRenderCommand() *cobra.Command {
 		Use:   "render FILE",
 		Short: "Write the Job of an experiment's replicas",
 		Long: `Write the Job for the replicas of an experiment to a file, for kubectl or a repository. No connection is needed. The Job has
-an index for each replica and standby. Submit the experiment itself with ` + "`coordinator submit`" + ` and the same --replicas;
-` + "`coordinator k8s submit`" + ` does both.`,
+an index for each replica and standby. Submit the experiment itself with ` + "`coordinator submit`" + ` and the same --replicas,
+and for GPUs with --gpus-per-pod as its --gpus-per-machine; ` + "`coordinator k8s submit`" + ` does both.`,
 		Example: `  coordinator k8s render replicas.yaml --standbys 1 > job.yaml
   coordinator k8s render digits.yaml --gpu --memory 16Gi --data digits=/data -o json`,
 		Args: exactlyOneFile,
@@ -171,11 +183,11 @@ an index for each replica and standby. Submit the experiment itself with ` + "`c
 		if err != nil {
 			return err
 		}
-		cfg, chosen, err := withShards(cmd, cfg, f.replicas.Replicas)
-		if err != nil {
+		cfg, choice := layout.Apply(cmd.Context(), cfg, layout.Machines{Replicas: f.replicas.Replicas, Cards: f.cardsOfPod()})
+		if err := sayLayout(cmd, choice.Note); err != nil {
 			return err
 		}
-		if chosen {
+		if choice.Note.Text != "" {
 			f.keepToShards(cfg)
 		}
 		text, err := experiment.Marshal(cfg)
@@ -262,20 +274,21 @@ checkpoint, so no step is repeated, and the results do not change. If the comman
 				had = int(*job.Spec.Completions)
 			}
 			if standbys < 0 {
-				standbys = max(0, had-int(replicaLimit(exp)))
+				standbys = max(0, had*kube.GPUsPerPod(job)-int(replicaLimit(exp)))
 			}
-			return scale(cmd, c, k, exp, scaling{had: had, replicas: replicas, standbys: standbys})
+			return scale(cmd, c, k, exp, scaling{had: had, replicas: replicas, standbys: standbys, ofPod: kube.GPUsPerPod(job)})
 		})
 	}
 	return cmd
 }
 
-type scaling struct{ had, replicas, standbys int }
+type scaling struct{ had, replicas, standbys, ofPod int }
 
 // scale changes the limit of the experiment first when it grows, and the number of pods first when it shrinks. Then only the pods with the
 // highest indexes have to leave.
 func scale(cmd *cobra.Command, c *api.Client, k *kube.Client, exp api.Experiment, s scaling) error {
-	pods, want := s.replicas+s.standbys, uint32(s.replicas)
+	pods := int(kube.Replicas{Replicas: s.replicas, Standbys: s.standbys, GPUsPerPod: s.ofPod}.Pods())
+	want := uint32(s.replicas)
 	experiment := func(ctx context.Context) error {
 		_, err := c.Patch(ctx, exp.Name, api.Patch{Replicas: &want}, 0)
 		return err

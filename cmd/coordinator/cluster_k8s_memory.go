@@ -36,7 +36,7 @@ func (f *jobFlags) withoutPlan(cmd *cobra.Command, why error) error {
 	return printf(cmd.ErrOrStderr(), "note: each pod gets %s unless --memory is set, since there is no plan: %v\n", f.replicas.Memory, why)
 }
 
-// podMemory returns the GiB that a replica needs, also while it has shards of one that is lost.
+// podMemory returns the GiB that the replicas of a pod need, also while they have shards of one that is lost.
 func (f *jobFlags) podMemory(ctx context.Context, cfg *experiment.Config) (int, error) {
 	cfg = cfg.Clone()
 	if cfg.Backend.Kind == backend.Auto { // the pods' devices count, not this machine's
@@ -60,7 +60,7 @@ func (f *jobFlags) podMemory(ctx context.Context, cfg *experiment.Config) (int, 
 		}
 		request = max(request, memoryRequest(largestReplica(p)))
 	}
-	return request, nil
+	return request * min(replicas, max(1, f.cardsOfPod())), nil
 }
 
 // planSubmitted is planMemory for an experiment of the coordinators, whose data it does not download. An existing Job keeps its memory,

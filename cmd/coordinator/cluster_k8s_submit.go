@@ -72,6 +72,7 @@ Instead of a file, -- and a sample command submit a sampling, as for ` + "`coord
 // read reads the training or the sampling of k8s submit, and plans the memory of its pods if the coordinators need not be asked for that.
 func (f *jobFlags) read(cmd *cobra.Command, s *submission, args, sets []string) error {
 	s.Replicas = uint32(max(f.replicas.Replicas, 0))
+	s.cards = uint16(f.cardsOfPod())
 	if !submitsSampling(cmd, args) {
 		if err := s.read(cmd, args[0], sets); err != nil {
 			return err
@@ -81,7 +82,7 @@ func (f *jobFlags) read(cmd *cobra.Command, s *submission, args, sets []string) 
 		}
 		if s.choseShards {
 			f.keepToShards(s.config)
-			s.MinReplicas = min(s.MinReplicas, uint32(f.replicas.Replicas))
+			s.MinReplicas = min(s.MinReplicas, uint32(max(1, f.replicas.Replicas)))
 		}
 		return f.planMemory(cmd, s.config)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/data/shards"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/run/layout"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -37,8 +38,9 @@ type submission struct {
 	counted  bool               // the rows that the replicas will read were counted here
 
 	choseShards bool // the shards follow from Replicas
-	// pool is the cluster for whose machines the experiment gets groups; nil if its replicas start later.
-	pool *clusterFlags
+	// pool is the cluster for whose machines the experiment gets its layout; nil if its replicas start later.
+	pool  *clusterFlags
+	cards uint16 // the GPUs of a machine; 0 for those of the pool
 
 	files map[string][]byte  // content of the files that the experiment names, by digest
 	data  *remote.DataUpload // data to upload; nil if the replicas have them
@@ -81,13 +83,19 @@ func (s *submission) read(cmd *cobra.Command, file string, sets []string) error 
 	if err != nil {
 		return err
 	}
-	if cfg, s.choseShards, err = withShards(cmd, cfg, int(s.Replicas)); err != nil {
-		return err
-	}
-	if s.pool != nil {
-		if cfg, err = s.pool.onPool(cmd, cfg, int(s.Replicas)); err != nil {
+	cards := int(s.cards)
+	if cards == 0 && s.pool != nil && layout.IsOpen(cfg, int(s.Replicas)) {
+		err := s.pool.with(cmd, func(ctx context.Context, c *api.Client) (err error) {
+			cards, err = remote.AskPoolCards(ctx, c, cfg)
+			return err
+		})
+		if err != nil {
 			return err
 		}
+	}
+	cfg, note := s.chooseLayout(cmd.Context(), cfg, cards)
+	if err := sayLayout(cmd, note); err != nil {
+		return err
 	}
 	return s.take(cmd, cfg)
 }

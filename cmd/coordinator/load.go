@@ -6,7 +6,6 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/autoconfig"
 	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -146,22 +145,6 @@ func isInFolder(path, folder string) bool {
 		path, err = filepath.Rel(folder, path)
 	}
 	return err == nil && filepath.IsLocal(path)
-}
-
-// withShards returns the experiment of a new run with the shards for a number of replicas, and says which it has chosen. It is for commands
-// that give the experiment to others; runs.Train chooses by itself.
-func withShards(cmd call, cfg *experiment.Config, replicas int) (_ *experiment.Config, chosen bool, err error) {
-	cfg, note := model.WithShards(cfg, replicas)
-	return cfg, note != "", sayShards(cmd, note)
-}
-
-// sayShards prints the note about chosen shards, unless it is empty.
-func sayShards(cmd call, note string) error {
-	if note == "" {
-		return nil
-	}
-	listenerOf(cmd).feed.Note(runlog.Note{Code: "shards", Text: note})
-	return printf(cmd.ErrOrStderr(), "note: %s\n", note)
 }
 
 // sayNotes prints the notes of an experiment to standard error.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"math"
@@ -13,7 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
-	"github.com/kelvin-ebm/kelvin/internal/run/autoconfig"
+	"github.com/kelvin-ebm/kelvin/internal/run/layout"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -41,15 +42,14 @@ type planned struct {
 	TaskMemory int           `json:"task_memory"` // bytes to request for each task of run, of which the first also coordinates
 
 	Time       *plan.Time       `json:"time,omitempty"`
+	MaxTime    float64          `json:"max_time,omitempty"`  // seconds; the job's steps and gradients are then only upper bounds
 	NotTimed   string           `json:"not_timed,omitempty"` // why the timing that is the default has failed
 	Efficiency *plan.Efficiency `json:"efficiency,omitempty"`
 	Scaling    *plan.Scaling    `json:"scaling"`
 
+	cards  int // the GPUs of a machine
 	usable int // the bytes of DeviceMemory that a replica may take
 }
-
-// plannedCards is the number of GPUs in a machine that a plan assumes.
-const plannedCards = 8
 
 func newPlanCommand() *cobra.Command {
 	var replicas int
@@ -57,6 +57,7 @@ func newPlanCommand() *cobra.Command {
 	var memory, run, link, output string
 	var stepTime time.Duration
 	var timed bool
+	var cards uint16
 	var b backendFlags
 	cmd := &cobra.Command{
 		Use:   "plan FILE",
@@ -88,13 +89,14 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 	}
 	sets := addSetFlag(cmd)
 	f := cmd.Flags()
-	f.IntVar(&replicas, "replicas", 0, "replicas, for which an experiment that sets no shards gets them as in train; 0 is one for each shard")
+	f.IntVar(&replicas, "replicas", 0, "replicas, for which an experiment that sets no shards gets its layout as in submit; 0 is one for each shard")
 	f.Float64Var(&stepsPerSecond, "steps-per-second", 0, "training steps per second, for bytes per second")
 	f.StringVar(&memory, "device-memory", "", "memory of one device, such as 80GiB or 16GB: say whether it is enough")
 	f.StringVar(&run, "run", "", "the folder of a run whose "+evaluation.TemperingFile+" gives the acceptance of swaps and the rungs that the barrier asks for")
 	f.BoolVar(&timed, "time", false, "time a few steps on this machine, and predict the time of a step and of the job on the replicas")
 	f.StringVar(&link, "link-speed", "", "`speed` of each replica's link, such as 25Gbit: estimate the efficiency")
 	f.Var(experiment.Duration(&stepTime, 0), "step-time", "for --link-speed: how long each replica computes in a step, such as 100ms (default: timed on this machine)")
+	addCardsFlag(cmd, &cards, strconv.Itoa(layout.UsualCards))
 	b.add(cmd)
 	addOutputFlag(cmd, &output, "table", "table", "json")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -133,27 +135,29 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 			return err
 		}
 		onGPUs := cfg.Backend.Kind == backend.CUDA || cfg.Backend.Kind == backend.Auto && backend.HasGPU()
+		on := layout.Machines{Replicas: replicas, Speed: cmp.Or(speed, layout.UsualSpeed)}
 		if onGPUs {
-			var note string
-			cfg, note = groupedOn(cmd.Context(), cfg, autoconfig.Machines{Replicas: replicas, Cards: plannedCards, Speed: speed})
-			if err := sayShards(cmd, note); err != nil {
-				return err
-			}
+			on.Cards = cmp.Or(int(cards), layout.UsualCards)
+		} else if cards > 0 {
+			return flagErrorf("--gpus-per-machine", "%d in a plan for CPUs, add --backend xla:cuda", cards)
 		}
-		parts, err := evaluation.BuildWith(cfg, model.OnReplicas(model.Own{}, replicas), nil)
+		m, choice, err := layout.Build(cmd.Context(), on, func(d model.Division) (*model.Model, error) {
+			return model.BuildWith(cfg, model.Divided(model.Own{}, d), nil)
+		})
 		if err != nil {
 			return err
 		}
-		if err := sayShards(cmd, model.ShardsNote((*model.Model)(parts))); err != nil {
+		if err := sayLayout(cmd, choice.Note); err != nil {
 			return err
 		}
+		parts := (*evaluation.Parts)(m)
 		var measured *tempering.Round
 		if run != "" {
 			if measured, err = out.measure(run, parts); err != nil {
 				return err
 			}
 		}
-		if out.Plan, err = parts.Plan(cmd.Context(), replicas, measured); err != nil {
+		if out.Plan, err = parts.Plan(cmd.Context(), choice.Division.Replicas, measured); err != nil {
 			return err
 		}
 		if !f.Changed("time") {
@@ -177,7 +181,10 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 		if link != "" {
 			out.estimate(speed, stepTime)
 		}
-		out.scale()
+		out.scale(on)
+		if len(cfg.Optimizer.Cooldown) == 0 {
+			out.limitTime(cfg.Train.MaxTime)
+		}
 		out.Name = cfg.Name
 		out.Folder = planFolder(parts, out.Plan)
 		out.TaskMemory = taskMemory(out.Plan)
@@ -329,24 +336,6 @@ func (p *planned) render(w io.Writer) error {
 	return nil
 }
 
-// shardTable prints a row for each shard, or only their number if there are many.
-func (p *planned) shardTable(w io.Writer) {
-	const maxShards = 64
-	if len(p.Shards) > maxShards {
-		fmt.Fprintf(w, "%d shards: -o json lists them\n", len(p.Shards))
-		return
-	}
-	t := newTable(w, "shard", "group", "rungs", "ladders", "chains", "replica")
-	for _, s := range p.Shards {
-		at := strconv.Itoa(s.Replica)
-		if s.Lead {
-			at += ", leads"
-		}
-		t.AppendRow(table.Row{s.ID, s.Group, span(s.Rungs), span(s.Ladders), s.Rows, at})
-	}
-	t.Render()
-}
-
 // span formats the numbers from r[0] to r[1]−1.
 func span(r [2]int) string {
 	switch r[1] - r[0] {
@@ -356,20 +345,6 @@ func span(r [2]int) string {
 		return strconv.Itoa(r[0])
 	}
 	return fmt.Sprintf("%d to %d", r[0], r[1]-1)
-}
-
-func (p *planned) memoryTable(w io.Writer) {
-	t := newTable(w, "replica", "parameters", "optimizer", "average", "chains", "pool", "inputs", "workspace", "device", "in evaluation", "process", "sent a step", "received")
-	for _, r := range p.Replicas {
-		m := r.Memory
-		row := table.Row{r.ID}
-		for _, n := range []int{m.Parameters, m.Optimizer, m.Average, m.Chains, m.Pool, m.Inputs} {
-			row = append(row, size(float64(n)))
-		}
-		t.AppendRow(append(row, "~"+size(float64(m.Workspace)), "~"+size(float64(m.Total)), "~"+size(float64(r.Evaluation)), "~"+size(float64(r.Process)), size(r.Sent), size(r.Received)))
-	}
-	rightAligned(t, 13)
-	t.Render()
 }
 
 func (p *planned) wireTable(w io.Writer) {

@@ -29,7 +29,12 @@ func (p *planned) placeLines(w io.Writer) {
 // workLines prints the work of the training and of the evaluation.
 func (p *planned) workLines(w io.Writer) {
 	job := p.Job
-	fmt.Fprintf(w, "training: %d steps, ~%s gradients\n", job.Steps, magnitude(job.TrainingGradients*float64(p.Groups)))
+	gradients := job.TrainingGradients * float64(p.Groups)
+	if p.MaxTime > 0 {
+		fmt.Fprintf(w, "training: at most %s, ~%s gradients a step\n", roughTime(p.MaxTime), magnitude(gradients/float64(job.Steps)))
+	} else {
+		fmt.Fprintf(w, "training: %d steps, ~%s gradients\n", job.Steps, magnitude(gradients))
+	}
 	for _, s := range job.Stages {
 		fmt.Fprintf(w, "evaluation, %s: %d %s of %d chains, ~%s gradients", s.Name, s.Shards, plural(s.Shards, "shard"), s.Rows, magnitude(s.Gradients))
 		if s.MaxGradients > s.Gradients {
@@ -81,4 +86,13 @@ func twoDigits(x float64) string {
 		return fmt.Sprintf("%.0f", x)
 	}
 	return fmt.Sprintf("%.2g", x)
+}
+
+// limitTime notes the seconds of train.max_time, and lowers the predicted times of the training to them.
+func (p *planned) limitTime(seconds float64) {
+	p.MaxTime = seconds
+	if seconds > 0 && p.Time != nil {
+		p.Time.Job.Training = min(p.Time.Job.Training, seconds)
+		p.Time.SharedJob.Training = min(p.Time.SharedJob.Training, seconds)
+	}
 }

@@ -4,16 +4,23 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/layout"
 	"github.com/kelvin-ebm/kelvin/pkg/plan"
 )
 
 // scale estimates the speed-up of the replicas, from the timed steps if there are any.
-func (p *planned) scale() {
+func (p *planned) scale(on layout.Machines) {
 	var measured *plan.Work
 	if p.Time != nil {
 		measured = &p.Time.Work
 	}
 	p.Scaling = p.Plan.Scaling(measured)
+	p.cards = on.Cards
+	if s := p.Scaling; s.Step > 0 && !s.Timed { // This is the step by which the layout is chosen.
+		step := p.StepOnMachines(on.Cards, on.Speed)
+		s.Speedup *= s.Step / step
+		s.Step = step
+	}
 }
 
 // scalingLines prints the serial share, the speed-up, and the warnings about it.
@@ -29,7 +36,7 @@ func (p *planned) scalingLines(w io.Writer) {
 	if n := len(p.Replicas); s.Step > 0 {
 		fmt.Fprintf(w, "the mean step on %d %s in %s: ~%s ms", n, plural(n, "GPU"), s.Precision, twoDigits(1000*s.Step))
 		if n > 1 {
-			fmt.Fprintf(w, ", efficiency ~%s %%, with NVLink between eight", twoDigits(100*s.Speedup/float64(n)))
+			fmt.Fprintf(w, ", efficiency ~%s %%, with %d in a machine", twoDigits(100*s.Speedup/float64(n)), p.cards)
 		}
 		fmt.Fprintln(w)
 	}

@@ -20,7 +20,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/spawn"
-	"github.com/kelvin-ebm/kelvin/internal/run/autoconfig"
 	"github.com/kelvin-ebm/kelvin/internal/support/garbage"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -256,12 +255,6 @@ func (t *task) lead(ctx context.Context, cfg *experiment.Config) (*runs.Summary,
 		defer context.AfterFunc(led, func() { t.requeueBeforeKill(context.Cause(led)) })()
 		o := &t.opts
 		o.Replicas, o.Spawn, o.Listen, o.TLS, o.Token = t.place.Size*t.replicasOfEach(), runs.SpawnNone, leader.Listen, leader.TLS, leader.Token
-		if !autoconfig.HasCheckpoint(o.Out) { // else the run keeps the groups that it has
-			var note string
-			if cfg, note = groupedOn(ctx, cfg, autoconfig.Machines{Replicas: o.Replicas, Cards: t.replicasOfEach()}); note != "" {
-				t.say("note: %s", note)
-			}
-		}
 		o.Beside = func(ctx context.Context, own replica.Options) {
 			if err := t.beside(ctx, leader, own); err != nil {
 				leader.Fail(err)

@@ -364,7 +364,8 @@ func (f *sweepFlags) tell(w io.Writer, plan *sweep.Plan, o *sweep.Options) {
 		}
 		fmt.Fprintf(w, "%02d  %s%s\n", t.Number, plan.Varied(t), goesOn)
 		if t.State == sweep.Waiting && !f.submit && !f.bars { // with its own progress, the run says so itself
-			f.tellShards(w, t)
+			_, note := model.WithShards(t.Config, f.replicas)
+			f.tellLayout(w, t, note)
 		}
 	}
 	o.End = func(t *sweep.Trial, outcome *runs.Outcome) {
@@ -401,9 +402,9 @@ func (f *sweepFlags) tell(w io.Writer, plan *sweep.Plan, o *sweep.Options) {
 	}
 }
 
-// tellShards prints which shards a new trial gets for the replicas.
-func (f *sweepFlags) tellShards(w io.Writer, t *sweep.Trial) {
-	if _, note := model.WithShards(t.Config, f.replicas); note != "" && !f.quiet {
+// tellLayout prints the note about the layout of a new trial, unless it is empty.
+func (f *sweepFlags) tellLayout(w io.Writer, t *sweep.Trial, note string) {
+	if note != "" && !f.quiet {
 		fmt.Fprintf(w, "%02d  note: %s\n", t.Number, note)
 	}
 }

@@ -31,7 +31,7 @@ type clusterSweep struct {
 // check finds problems before anything is submitted.
 func (s *clusterSweep) check(plan *sweep.Plan) error {
 	for _, t := range plan.Left(s.flags.stopEarly) {
-		sub, err := s.submission(t)
+		sub, _, err := s.submission(t, 0)
 		if err != nil {
 			return err
 		}
@@ -42,14 +42,15 @@ func (s *clusterSweep) check(plan *sweep.Plan) error {
 	return nil
 }
 
-func (s *clusterSweep) submission(t *sweep.Trial) (submission, error) {
+// submission returns that of a trial for machines with so many GPUs, and the note about its layout.
+func (s *clusterSweep) submission(t *sweep.Trial, cards int) (submission, runlog.Note, error) {
 	sub := s.flags.limits
 	sub.Name, sub.Replicas = t.Config.Name, uint32(s.flags.replicas)
-	cfg, _ := model.WithShards(t.Config, s.flags.replicas) // fetch says so if the trial is new
+	cfg, note := sub.chooseLayout(s.cmd.Context(), t.Config, cards)
 	if err := sub.take(s.cmd, cfg); err != nil {
-		return sub, err
+		return sub, note, err
 	}
-	return sub, sub.checkData(s.cmd)
+	return sub, note, sub.checkData(s.cmd)
 }
 
 // known returns the experiment of a trial if an earlier sweep has submitted it, else nil. An experiment with the same name and another
@@ -126,7 +127,13 @@ func (s *clusterSweep) train(ctx context.Context, job sweep.Job) error {
 }
 
 func (s *clusterSweep) fetch(ctx context.Context, job sweep.Job) error {
-	sub, err := s.submission(job.Trial)
+	cards, err := remote.AskPoolCards(ctx, s.client, job.Trial.Config)
+	if err != nil {
+		return err
+	}
+	s.evaluating.Lock() // The choice may build the model.
+	sub, note, err := s.submission(job.Trial, cards)
+	s.evaluating.Unlock()
 	if err != nil {
 		return err
 	}
@@ -135,7 +142,7 @@ func (s *clusterSweep) fetch(ctx context.Context, job sweep.Job) error {
 		return err
 	}
 	if exp == nil {
-		s.flags.tellShards(s.cmd.ErrOrStderr(), job.Trial)
+		s.flags.tellLayout(s.cmd.ErrOrStderr(), job.Trial, note.Text)
 		if err := s.submit(ctx, sub); err != nil {
 			return err
 		}
@@ -171,6 +178,11 @@ func (s *clusterSweep) submit(ctx context.Context, sub submission) error {
 // follow passes every record of a training to the sweep, and cancels the training if the sweep ends it.
 func (s *clusterSweep) follow(ctx context.Context, job sweep.Job) error {
 	name := job.Trial.Config.Name
+	submitted, err := s.client.Experiment(ctx, name)
+	if err != nil {
+		return err
+	}
+	job.SetSteps(int(submitted.Steps))
 	following, stop := context.WithCancel(ctx)
 	var watcher sync.WaitGroup
 	defer watcher.Wait()

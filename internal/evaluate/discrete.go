@@ -35,7 +35,7 @@ func (e discreteRecipe) borrowing(l engine.Learner, evaluate func() error) error
 
 func (e discreteRecipe) cost() chainCost {
 	t := e.Config.Tempering
-	c := chainCost{sampleChains: t.Chains, logZLadders: min(t.Chains, model.MaxDiscreteLadders)}
+	c := chainCost{sampleChains: e.Config.MeasuringChains(), logZLadders: min(t.Chains, model.MaxDiscreteLadders)}
 	if t.Rungs == 1 {
 		c.sampleChains = e.IndependentChains(e.Config.Evaluate.Samples)
 	}

@@ -70,7 +70,7 @@ func (e Evaluator) bridgeLikelihood(ctx context.Context, b *backend.Backend, w m
 
 // untilReliable returns rules that allow more scans than the given ones if log Z needs them and they will probably help.
 func (e Evaluator) untilReliable(scans int) (maxScans int, stop sampling.Until) {
-	return untilReliable(scans, e.Lengths().Longest()*scans, e.Config.Tempering.Chains)
+	return untilReliable(scans, e.Lengths().Longest()*scans, e.Config.MeasuringChains())
 }
 
 func untilReliable(scans, maxScans, ladders int) (int, sampling.Until) {

@@ -157,7 +157,7 @@ func (m *Monitor) measureLadder(ctx context.Context, e Evaluator, b *backend.Bac
 	if err := m.sampler.StartFrom(w.Theta, cfg.Start); err != nil {
 		return nil, err
 	}
-	adapting, scans, stop := e.checkLengths(e.Config.Tempering.Chains)
+	adapting, scans, stop := e.checkLengths(e.Config.MeasuringChains())
 	if _, err := m.sampler.Round(ctx, engine.RoundOptions{Scans: adapting, Adapt: true}); err != nil {
 		return nil, err
 	}

@@ -28,7 +28,7 @@ func (e plainRecipe) describe(*Evaluation) {}
 func (e plainRecipe) borrowing(_ engine.Learner, evaluate func() error) error { return evaluate() }
 
 func (e plainRecipe) cost() chainCost {
-	chains := e.Config.Tempering.Chains
+	chains := e.Config.MeasuringChains()
 	return chainCost{sampleChains: chains, logZLadders: chains, quadrature: e.hasQuadrature()}
 }
 

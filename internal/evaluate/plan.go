@@ -1,6 +1,7 @@
 package evaluate
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -49,7 +50,12 @@ func (e plainRecipe) checkGradients(int) float64 {
 	if rungs < 2 {
 		rungs = model.DefaultRungs
 	}
-	return float64((c.Evaluate.Scans+c.Evaluate.Measure)*rungs*c.Tempering.Chains) * e.stepGradients()
+	scans, ofScan := c.Evaluate.Scans+c.Evaluate.Measure, e.stepGradients()
+	if c.Evaluate.CheckScans > 0 {
+		scans = 2 * c.Evaluate.CheckScans
+		ofScan = cmp.Or(float64(c.Train.ChainSteps), ofScan)
+	}
+	return float64(scans*rungs*c.MeasuringChains()) * ofScan
 }
 
 func (e tableRecipe) checkGradients(int) float64 { return energyGradients * drawsInTraining }

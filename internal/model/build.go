@@ -39,7 +39,7 @@ type Own struct {
 	read [2]*datasets.Dataset // the training and the test rows of the data section, if they have been read already
 	like *datasets.About      // of the model that a warm start begins at, whose order the columns get; else nil
 
-	replicas int            // see [OnReplicas]
+	division Division       // see [Divided]
 	parts    *fitonce.Parts // see [BuildTogether]; may be nil. A pointer keeps Own comparable.
 	mixture  *mdn.Network   // of a conditional model, if it has been fitted already; see [conditionalRecipe.trialGain]
 }

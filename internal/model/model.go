@@ -79,8 +79,8 @@ type Model struct {
 	findLayers func() whiten.Layers  // of a plain energy's network; else nil
 	ownKernel  bool                  // the caller brings the kernel, which moves in the units of the states
 
-	reordered  bool   // see [IsReordered]
-	shardsNote string // see [ShardsNote]
+	reordered bool // see [IsReordered]
+	sharding  sharding
 
 	domain      *domain.Domain // see [DomainOf]
 	periodsNote func() string  // see [Model.missingPeriods], which it calls once; nil for other recipes than that of plain energies

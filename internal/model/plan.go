@@ -17,27 +17,56 @@ import (
 // round of a ladder with as many rungs, whose swap acceptance is used. job has the work of the whole job, and may be nil. It opens no device;
 // it plans for GPUs if the experiment names them, or would find one here.
 func (m *Model) Plan(ctx context.Context, replicas int, measured *tempering.Round, job *plan.Job) (_ *plan.Plan, err error) {
-	cfg, chains := m.Config, m.chains.Spec
-	// Only shapes are needed, so use the backend that needs no plugin.
-	b, err := backend.Open(ctx, backend.Config{Kind: backend.Go, Threads: backend.DefaultConfig().Threads, Chains: cfg.Backend.Chains}, backend.Options{NoInstall: true})
+	work, err := CountWork(ctx, m)
 	if err != nil {
 		return nil, err
 	}
+	return work.Plan(m, replicas, measured, job)
+}
+
+// StateWork has the work of a model at one state, which does not depend on its division; see [plan.Experiment].
+type StateWork struct {
+	products, multiplyAdds, normalised, patches int
+	counted                                     bool // on a CPU, its steps count pairs
+}
+
+// CountWork counts the work of the network, and that of the mixture which its chains evaluate in every step. It opens no device.
+func CountWork(ctx context.Context, m *Model) (work StateWork, err error) {
+	// Only shapes are needed, so use the backend that needs no plugin.
+	b, err := backend.Open(ctx, backend.Config{Kind: backend.Go, Threads: backend.DefaultConfig().Threads, Chains: m.Config.Backend.Chains}, backend.Options{NoInstall: true})
+	if err != nil {
+		return work, err
+	}
 	defer func() { err = errors.Join(err, b.Close()) }()
+	if work.products, err = models.Products(b, m.Network); err != nil {
+		return work, err
+	}
+	if work.multiplyAdds, err = models.MultiplyAdds(b, m.Network); err != nil {
+		return work, err
+	}
+	if work.normalised, err = models.Normalised(b, m.Network); err != nil {
+		return work, err
+	}
+	if q := ReferenceMixture(m); q != nil {
+		work.products += len(q.Factors) * q.Dim()
+		work.multiplyAdds += len(q.Factors) * len(q.Factors[0])
+	}
+	work.counted = m.Config.Loss.Chains() && m.chains.PositiveStates != nil && m.chains.Spec.Counted(b)
+	if m.Config.Backend.Convolutions == backend.Patches {
+		work.patches, err = models.Patches(b, m.Network)
+	}
+	return work, err
+}
+
+// Plan is [Model.Plan] for a model with this work.
+func (work StateWork) Plan(m *Model, replicas int, measured *tempering.Round, job *plan.Job) (*plan.Plan, error) {
+	cfg, chains := m.Config, m.chains.Spec
 	e := plan.Experiment{
 		Layout: m.Layout(), Exchange: cfg.Tempering.Exchange, Scans: max(1, cfg.Tempering.Scans), Schedule: cfg.Tempering.Schedule, Window: cfg.Tempering.Window,
 		FollowsLag: cfg.Train.MaxScans > cfg.Tempering.Scans,
 		Params:     models.NumParams(m.Network), Dim: m.Data.Dim, Sites: m.Data.Space.Sites, Batch: cfg.Train.Batch, Optimizer: cfg.Optimizer, Averaging: cfg.Averaging,
 		Work: cfg.Loss.WorkWeight != nil && *cfg.Loss.WorkWeight > 0, Job: job,
-	}
-	if e.Products, err = models.Products(b, m.Network); err != nil {
-		return nil, err
-	}
-	if e.MultiplyAdds, err = models.MultiplyAdds(b, m.Network); err != nil {
-		return nil, err
-	}
-	if e.Normalised, err = models.Normalised(b, m.Network); err != nil {
-		return nil, err
+		Products: work.products, MultiplyAdds: work.multiplyAdds, Normalised: work.normalised,
 	}
 	onGPUs := cfg.Backend.Kind == backend.CUDA || cfg.Backend.Kind == backend.Auto && backend.HasGPU()
 	e.OnGo, e.OnGPU, e.Data = cfg.Backend.Kind == backend.Go, onGPUs, m.Data.Bytes()+m.Test.Bytes()
@@ -45,16 +74,14 @@ func (m *Model) Plan(ctx context.Context, replicas int, measured *tempering.Roun
 	if m.ContextDim() > 0 {
 		e.Data += m.Data.Context.Bytes() + m.Test.Context.Bytes()
 	}
-	if onGPUs && cfg.Backend.Convolutions == backend.Patches {
-		if e.Patches, err = models.Patches(b, m.Network); err != nil {
-			return nil, err
-		}
+	if onGPUs {
+		e.Patches = work.patches
 	}
 	if cfg.Loss.Chains() {
 		e.Mix, e.FromData, e.Virtual, e.Fresh = chains.Mix, chains.FromData, chains.Virtual, chains.Reference != nil || chains.SiteReference != nil
 		e.Past, e.Noise = cfg.Tempering.Path == tempering.PathTrajectory, m.Noisy() != nil
 		e.Twice, e.OnAll = cfg.Loss.GradientPenalty > 0, cfg.Tempering.GradientOn == "all"
-		if !onGPUs && m.chains.PositiveStates != nil && chains.Counted(b) {
+		if !onGPUs && work.counted {
 			e.Table, e.MultiplyAdds = potts.TableBytes(chains.Space), e.Sites*e.Dim
 		}
 		if chains.Mix || chains.Pool > chains.Chains {

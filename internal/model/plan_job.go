@@ -32,7 +32,7 @@ func SampleStage(ctx context.Context, m *Model, n int) plan.Stage {
 			stage.Rows = engine.LargestPart(t.Chains, stage.Shards)
 		}
 	case t.Rungs > 1:
-		return LadderStage(m, stage.Name, t.Rungs, t.Chains)
+		return LadderStage(m, stage.Name, t.Rungs, m.Config.MeasuringChains())
 	}
 	return stage
 }

@@ -45,6 +45,11 @@ func (m *Model) ladderConfig(w Snapshot, seed uint64, exact bool) (engine.Sample
 		cfg.Start = engine.Adapted{}
 		m.recipe().addLadder(&cfg)
 	}
+	if ladders := m.Config.Evaluate.Ladders; ladders > 0 {
+		cfg.Spec.Chains = ladders
+		cfg.Tempering.Chains = ladders
+		cfg.Tempering.Split = 1
+	}
 	cfg.Spec.Seed = seed
 	if m.Config.Buffer.Init == "data" && (cfg.Spec.Flat != nil || cfg.Spec.Domain != nil) { // Chains that start within hard cores never move.
 		if rows := m.StartingRows(); rows != nil {

@@ -188,7 +188,7 @@ func (m *Model) WithPastModels(past []PastModel) *Model {
 
 // SampleAlong draws samples along earlier models.
 func (m *Model) SampleAlong(ctx context.Context, b *backend.Backend, l engine.Learner, past []PastModel, o DrawOptions) (*Samples, error) {
-	chains := m.Config.Tempering.Chains
+	chains := m.Config.MeasuringChains()
 	to := sampling.TemperOptions{AdaptScans: o.Burn, Scans: max(o.Scans, (o.Samples+chains-1)/chains*max(1, o.Gap)), Stop: o.Stop, Samples: o.Samples, Gap: o.Gap, Each: o.Each}
 	if o.Stop == (sampling.Until{}) {
 		to.Scans, to.Patience = max(to.Scans, AlongScans), AlongPatience

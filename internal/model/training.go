@@ -88,7 +88,7 @@ func (m *Model) training() engine.TrainerConfig {
 	cfg.Spec.Whitening = m.preconditioner()
 	cfg.Spec.Past = cfg.Tempering.Path == tempering.PathTrajectory
 	cfg.Spec.Sampler.Steps = cmp.Or(m.Config.Train.ChainSteps, cfg.Spec.Sampler.Steps)
-	if m.Config.Averaging.Groups <= 1 { // A program may have added groups after the defaults were decided.
+	if m.Config.Averaging.Outer != "sync" { // A program may have set that after the defaults were decided.
 		cfg.MaxScans = m.Config.Train.MaxScans
 	}
 	return cfg

@@ -26,7 +26,7 @@ func (m *Model) continued(o evaluation.DrawOptions, r SampleRequest) (evaluation
 		if noise {
 			gap = p.UsualDraw(math.MaxInt32).Gap // few samples need not be spread for a verdict
 		}
-		if c.Gap, c.Scans, c.Beyond = r.Measured(max(1, p.Config.Tempering.Chains), gap, 0); noise {
+		if c.Gap, c.Scans, c.Beyond = r.Measured(max(1, p.Config.MeasuringChains()), gap, 0); noise {
 			c.Beyond = 0
 		}
 	}

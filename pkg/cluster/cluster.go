@@ -19,6 +19,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/gonetwork"
+	"github.com/kelvin-ebm/kelvin/internal/run/layout"
 	"github.com/kelvin-ebm/kelvin/internal/run/request"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -47,26 +48,38 @@ func Submit(ctx context.Context, client *api.Client, rows [][]float64, o kelvin.
 		return none, err
 	}
 	cfg.Name = cmp.Or(job.Name, cfg.Name)
-	cfg, notes, err := resolveExperiment(ctx, cfg, model.OnReplicas(model.Own{Network: request.Options(o).Network()}, int(job.Replicas)))
+	on := layout.Machines{Replicas: int(job.Replicas), MinReplicas: int(job.MinReplicas)}
+	if on.Cards, err = remote.AskPoolCards(ctx, client, cfg); err != nil {
+		return none, err
+	}
+	var notes []runlog.Note
+	m, choice, err := layout.Build(ctx, on, func(d model.Division) (m *model.Model, err error) {
+		m, notes, err = buildModel(ctx, cfg, model.Divided(model.Own{Network: request.Options(o).Network()}, d))
+		return m, err
+	})
 	if err != nil {
 		return none, err
+	}
+	job.Replicas = choice.LimitReplicas(job.Replicas, job.MinReplicas)
+	if choice.Note.Text != "" {
+		notes = append(notes, choice.Note)
 	}
 	progress := cmp.Or(o.Progress, io.Discard)
 	for _, note := range notes {
 		fmt.Fprintln(progress, note.Text)
 	}
 	job.Dir = scratch
-	return send(ctx, client, &remote.DataUpload{Config: cfg, Out: progress}, job)
+	return send(ctx, client, &remote.DataUpload{Config: m.Config, Out: progress}, job)
 }
 
-// resolveExperiment builds the model as a training on this machine does, and returns its experiment with the file of the network.
-func resolveExperiment(ctx context.Context, cfg *experiment.Config, own model.Own) (*experiment.Config, []runlog.Note, error) {
+// buildModel builds the model as a training on this machine does. Its experiment has the file of the network.
+func buildModel(ctx context.Context, cfg *experiment.Config, own model.Own) (*model.Model, []runlog.Note, error) {
 	if own.Network == nil {
 		m, err := model.BuildWarm(cfg, own, "")
 		if err != nil {
 			return nil, nil, err
 		}
-		return m.Config, model.NetworkNotes(m), nil
+		return m, model.NetworkNotes(m), nil
 	}
 	network, err := gonetwork.Prepare(ctx, cfg, own)
 	if err != nil {
@@ -79,7 +92,7 @@ func resolveExperiment(ctx context.Context, cfg *experiment.Config, own model.Ow
 	if network.NotExported != nil {
 		return nil, nil, fmt.Errorf("the replicas need the network as a file, but %w: change that, or use kelvin.Train", network.NotExported)
 	}
-	return m.Config, append(network.Warnings(), model.NetworkNotes(m)...), nil
+	return m, append(network.Warnings(), model.NetworkNotes(m)...), nil
 }
 
 // send submits an experiment with its files. It uploads nothing unless the coordinators would accept the job.

@@ -35,6 +35,7 @@ type facts struct {
 	chainSplit, rowSplit int  // the parts into which replicas divide the chains, or else the rows; 0 if they do not
 	wholeBatch           bool // the loss must see all rows in one shard
 	groups               chosenGroups
+	growth               Growth
 }
 
 // A recipe has the defaults of a family of models.

@@ -67,7 +67,7 @@ func (c *Config) fillStructure() {
 	c.fillLossKind()
 	fill(c, "loss.compat", &c.Loss.Compat, "none")
 	c.fillSection("loss", c.Loss.WithDefaults())
-	fill(c, "train.batch", &c.Train.Batch, usualBatch)
+	fill(c, "train.batch", &c.Train.Batch, usualBatch*max(1, c.facts.growth.Batch))
 	fill(c, "model.kind", &c.Model.Kind, pick(c.transport(), "time_mlp", "mlp"))
 	if c.Model.FromFile() {
 		fill(c, "model.energy", &c.Model.Energy, pick(c.transport(), "none", "own"))
@@ -254,6 +254,7 @@ func (c *Config) UsualRate() schedules.Config {
 		start = 1e-2
 	}
 	start = c.limitRate(start)
+	start = scaleDefault(start, c.facts.growth.Rate)
 	return schedules.Config{Kind: "cosine", Start: start, End: start / 100, Steps: schedules.WholeRun}
 }
 

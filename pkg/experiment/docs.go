@@ -113,7 +113,7 @@ func docs() map[string]keyDoc {
 
 		"train":                {text: "length of the training, and what is saved during it"},
 		"train.correct_shares": {text: "for a Potts model of an alignment: after the last step, change the fields until subfamilies between which chains do not pass have the shares of the data", follows: "data.dataset, model.kind and train.steps"},
-		"train.steps":          {text: "optimizer steps; alternative: epochs; for data in a file by default 3,000, for a tempered plain energy 6,600, or 9,000 for discrete states, for a Potts model 800, and on the path noise by the size of the data", min: 1},
+		"train.steps":          {text: "optimizer steps; alternative: epochs; for data in a file by default 3,000, for a tempered plain energy 6,600 or more, by the numbers of rows and weights, or 9,000 for discrete states, for a Potts model 800, and on the path noise by the size of the data", min: 1},
 		"train.epochs":         {text: "passes over the training rows; alternative: steps", min: 1},
 		"train.max_time":       {text: "seconds, or a duration such as 2h, after which the training ends with a cooldown of its rate; waiting, repeated steps and the final evaluation do not count. It replaces the default of train.steps, except on the path noise and for a Potts model; with steps or epochs, the first limit ends the training; 0 = no limit", min: 0},
 		"train.batch":          {text: "training rows in a step; all: every step uses all rows", min: 1},
@@ -140,7 +140,7 @@ func docs() map[string]keyDoc {
 		"averaging.every":    {text: "training steps between two averaging rounds; 1 with outer: sync", follows: "averaging.outer", min: 1},
 		"averaging.outer":    {text: "mean: mean of the parameters; nesterov: momentum on the mean change of the groups (DiLoCo); sync: mean of the gradients at every step. With more groups and fewer steps, mean and sync need a larger optimizer.lr", oneOf: averaging.Outers},
 		"averaging.lr":       {text: "nesterov: learning rate of the outer step", follows: "averaging.outer", above: 0},
-		"averaging.momentum": {text: "nesterov: momentum of the outer step", follows: "averaging.outer", min: 0, below: 1},
+		"averaging.momentum": {text: "nesterov: momentum of the outer step; by default 0.5, and 0 for a loss with chains, which cannot follow a jump of the weights", follows: "averaging.outer", min: 0, below: 1},
 		"averaging.format":   {text: "number format for sending vectors: 4, 2 or about 1 byte per element, the last with error feedback", oneOf: averaging.Formats},
 
 		"evaluate":             {text: "how the trained model is compared with the test set"},
@@ -150,6 +150,7 @@ func docs() map[string]keyDoc {
 		"evaluate.every":       {text: "training steps between two measurements of the test likelihood; 0 = none during the training", min: 0},
 		"evaluate.check_scans": {text: "scans that adapt a ladder, and as many that measure log Z, for a likelihood during the training, which train.patience then takes even if it is in doubt; 0 = scans and measure", follows: "train.patience", min: 0},
 		"evaluate.projections": {text: "directions of the sliced Wasserstein distance", min: 1},
+		"evaluate.ladders":     {text: "ladders of the checks, the evaluation and samplings; 0 = tempering.chains; by default a plain energy on a file has those of all its groups together, and at most 128", min: 0},
 		"evaluate.budget": {text: "largest work of the evaluation as a share of the training's, both in gradients: scans and measure shrink to fit, unless the evaluation takes only seconds; 0 = no limit; by default 0.5, or 0 if scans or measure is set",
 			follows: "evaluate.scans and evaluate.measure", min: 0},
 		"evaluate.figures": {text: "draw figures at the end; without them report.html has only numbers, and a run ends some seconds earlier"},

@@ -126,6 +126,8 @@ type EvaluateConfig struct {
 	// CheckScans is the number of scans in which a ladder adapts, and again of those that measure log Z, for a likelihood during the
 	// training. Early stopping then also compares likelihoods that are too uncertain to report. 0: as at the end.
 	CheckScans int `yaml:"check_scans,omitempty"`
+	// Ladders is the number of ladders in checks, evaluations and samplings; 0 = tempering.chains.
+	Ladders int `yaml:"ladders,omitempty"`
 	// Budget is the largest work of the evaluation's chains as a share of the training's, both in gradients of the energy; 0 = no limit.
 	Budget float64 `yaml:"budget,omitempty"`
 }

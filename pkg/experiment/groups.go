@@ -9,8 +9,8 @@ import (
 
 // This file divides a new run into groups that average their parameters, and has the defaults of their outer step.
 
-// The outer step of a new run. DiLoCo's 0.7 and 0.9 need many rounds: with 15 they are worse than one group alone. See "Groups" in
-// benchmarks/README.md.
+// The outer step of a new run. DiLoCo's 0.7 and 0.9 need many rounds: with 15 they are worse than one group alone. A loss with
+// chains gets no momentum, which moves the weights to where no chain has been. See "Groups" in benchmarks/README.md.
 const (
 	usualOuterRate     = 1.0
 	usualOuterMomentum = 0.5
@@ -19,7 +19,6 @@ const (
 // chosenGroups is the choice of [Config.ChooseGroups]; zero without one.
 type chosenGroups struct {
 	groups, every int
-	steps         int // that the run had with one group
 }
 
 // ChooseGroups divides a new run that has got its shards from [Config.ChooseShards] into groups that average their parameters every so
@@ -32,7 +31,7 @@ func (c *Config) ChooseGroups(groups, every int) (why string) {
 		return why
 	}
 	divided, f := c.Clone(), c.facts
-	f.groups = chosenGroups{groups, every, c.Train.Steps}
+	f.groups = chosenGroups{groups, every}
 	divided.update(f)
 	for _, path := range keysOfGroups {
 		total := int(c.field(path).Int())
@@ -40,6 +39,9 @@ func (c *Config) ChooseGroups(groups, every int) (why string) {
 			return fmt.Sprintf("%s: %d is no multiple of %d", path, total, groups)
 		}
 		divided.field(path).SetInt(int64(total / groups))
+	}
+	if c.followsPlainRecipe() && !c.isGiven("evaluate.ladders") && c.unread("evaluate.ladders") == "" { // They stay those of one model.
+		divided.Evaluate.Ladders = c.MeasuringChains()
 	}
 	s := newSplitting(c, 0, "")
 	for _, fault := range s.faultsOf(divided) {
@@ -89,13 +91,11 @@ func (c *Config) learnsInGroups() bool {
 // keysOfGroups has the keys that count for each group, so that chosen groups divide them.
 var keysOfGroups = []string{"tempering.split", "tempering.chains", "buffer.size", "train.batch"}
 
-// fillGroups sets what [Config.ChooseGroups] has chosen. The length stays, since the default for groups would be shorter.
+// fillGroups sets what [Config.ChooseGroups] has chosen.
 func (c *Config) fillGroups() {
 	if g := c.facts.groups; g.groups > 0 {
 		fill(c, "averaging.groups", &c.Averaging.Groups, g.groups)
 		fill(c, "averaging.every", &c.Averaging.Every, g.every)
-		fill(c, "averaging.outer", &c.Averaging.Outer, "nesterov")
-		c.fillSteps(g.steps)
 	}
 }
 
@@ -103,7 +103,7 @@ func (c *Config) fillGroups() {
 func (c *Config) fillOuterStep() {
 	if a := &c.Averaging; a.Outer == "nesterov" {
 		fill(c, "averaging.lr", &a.LR, usualOuterRate)
-		fill(c, "averaging.momentum", &a.Momentum, usualOuterMomentum)
+		fill(c, "averaging.momentum", &a.Momentum, pick(c.Loss.Chains(), 0, usualOuterMomentum))
 	}
 }
 

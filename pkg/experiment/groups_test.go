@@ -10,7 +10,7 @@ import (
 func TestMachinesDivideARunIntoGroups(t *testing.T) {
 	const (
 		moons  = "data: {dataset: two_moons}\ntrain: {steps: 3000}\n"
-		groups = "averaging.groups=2 averaging.every=200 averaging.outer=nesterov averaging.lr=1 averaging.momentum=0.5 tempering.split=4 "
+		groups = "averaging.groups=2 averaging.every=200 tempering.split=4 "
 	)
 	for _, tc := range []struct {
 		name, text, sets string
@@ -63,8 +63,15 @@ func TestOnlyNewRunsGetTheGentleOuterStep(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if a := c.Averaging; a.LR != 1 || a.Momentum != 0.5 {
-		t.Errorf("a new run has %+v, want a rate of 1 and a momentum of 0.5", a)
+	if a := c.Averaging; a.LR != 1 || a.Momentum != 0 {
+		t.Errorf("a new run with chains has %+v, want a rate of 1 and no momentum", a)
+	}
+	written, err := experiment.Marshal(c)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if stored, err := experiment.Parse("e.yaml", written, nil); err != nil || stored.Averaging != c.Averaging {
+		t.Errorf("stored as %s with the error %v, want the same outer step", written, err)
 	}
 	earlier := c.Clone()
 	earlier.Averaging.LR, earlier.Averaging.Momentum = 0.7, 0.9

@@ -121,7 +121,7 @@ func TestAKeyChangesNoUnrelatedDefault(t *testing.T) {
 				computed   []string
 			}{
 				{"train.steps", "1234", pick(base.onNoise(), phases, []string{"evaluate.every", "train.all_steps"})},
-				{"train.batch", "1024", pick(base.Train.KeepLatest, []string{"tempering.chains", "buffer.size"}, nil)},
+				{"train.batch", "1024", pick(base.Train.KeepLatest, []string{"evaluate.ladders", "tempering.chains", "buffer.size"}, nil)},
 				{"train.cut_every", "3", nil},
 				{"train.log_every", "3", nil},
 				{"train.frames", "0", nil},

@@ -109,9 +109,10 @@ func (c *Config) SetCooldown(span []int) {
 	}
 }
 
-// Continue prepares the experiment for resuming a run whose stored experiment is earlier, and which was to make so many steps. It includes
+// Continue prepares the experiment for resuming a run at a step. Its stored experiment is earlier, and it was to make so many steps. It includes
 // [Config.Reopen]. Another train.max_time drops the run's cooldown, and a first one replaces a length that the user does not state again.
-func (c *Config) Continue(earlier *Config, steps int) {
+// Further steps are all made, also after an early stop: the rate rises again, so the likelihood is worse before it is better.
+func (c *Config) Continue(earlier *Config, step, steps int) {
 	if c.Train.MaxTime != earlier.Train.MaxTime {
 		c.dropUnlessStated("optimizer.cooldown")
 		if earlier.Train.MaxTime == 0 && !c.onNoise() {
@@ -119,7 +120,26 @@ func (c *Config) Continue(earlier *Config, steps int) {
 			c.dropUnlessStated("train.epochs")
 		}
 	}
+	isLonger := c.Train.Steps > earlier.Train.Steps || c.Train.Epochs > earlier.Train.Epochs
+	if isLonger && c.Train.Patience > 0 && !c.isStated("train.patience") && !c.isStated("train.all_steps") {
+		c.Train.AllSteps = true
+	}
 	c.Reopen(cmp.Or(earlier.knownSteps(), steps))
+	if c.Train.Steps > earlier.Train.Steps && c.Train.ChainSteps > 0 && step > 0 {
+		c.restartRate(step)
+	}
+}
+
+// restartRate lets the reopened cosine of a plain energy fall anew from a step. A stretched one would give a run that is doubled twice only
+// half of the planned sum of rates. It falls for at least half of the run, so a few further steps do not undo the earlier decay.
+func (c *Config) restartRate(step int) {
+	const maxHold = 0.5
+	rate := &c.Optimizer.LR
+	if (rate.Kind == "cosine" || rate.Kind == "hold_cosine") && rate.Steps == schedules.WholeRun && !c.isStated("optimizer.lr") {
+		rate.Kind = "hold_cosine"
+		rate.Hold = min(maxHold, twoDigits(float64(step)/float64(c.Train.Steps)))
+		delete(c.origins, "optimizer.lr")
+	}
 }
 
 // isStated reports whether a flag or a file that a person wrote sets a key.

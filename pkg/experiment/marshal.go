@@ -49,6 +49,9 @@ func (w *writer) write(c *Config, kind textKind) ([]byte, error) {
 
 // keepsZero reports whether an optional key is written even if it is zero, since the reader would give it its default.
 func (w *writer) keepsZero(c *Config, path string) bool {
+	if path == "averaging.momentum" && c.Averaging.Outer == "nesterov" { // A stored experiment without it has 0.9.
+		return true
+	}
 	kind := c.field(path).Kind()
 	return w.only != nil || w.explained != nil && c.isGiven(path) && kind != reflect.Pointer && kind != reflect.String && kind != reflect.Struct
 }

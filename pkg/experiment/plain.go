@@ -29,7 +29,7 @@ const (
 	usualRungs       = 6
 	rungsFromMixture = 3
 
-	// A training without a given length makes at most so many steps. Up to 20,000 rows and 15,000 weights, this must not depend on sizes.
+	// A small training without a given length makes at most so many steps, see [growLength].
 	budgetOfReals = 6600
 	budgetOfSites = 9000
 	// fewChainSteps keep up with most models. Chains that lag get further scans, up to so many chain steps in a step.
@@ -194,7 +194,11 @@ func (c *Config) usualLength() int {
 	if !c.followsPlainRecipe() || c.sizeOf(c.Data).rows == 0 { // Nothing would validate a longer training on rows that are not known.
 		return usualSteps
 	}
-	return pick(c.discrete(), budgetOfSites, budgetOfReals)
+	if c.discrete() {
+		return budgetOfSites
+	}
+	steps := growLength(budgetOfReals, c.sizeOf(c.Data).countEffectiveRows(), c.numWeights())
+	return int(scaleDefault(float64(steps), c.facts.growth.Steps))
 }
 
 // fillPlainTraining sets the chain steps, the optimizer and the validation.
@@ -203,6 +207,7 @@ func (c *Config) fillPlainTraining() {
 		return
 	}
 	c.fillScans()
+	c.fillMeasuringLadders()
 	if c.Optimizer.Kind != "sgd" {
 		fill(c, "optimizer.ema", &c.Optimizer.EMA, ownNetworkEMA)
 		if c.discrete() { // At 0.5 a network may dig narrow wells around single chains, and at 0.9 it oscillates on real data.
@@ -217,7 +222,7 @@ func (c *Config) fillPlainTraining() {
 // fillScans lets the number of chain steps in a step follow the lag of the chains, where that is measured.
 func (c *Config) fillScans() {
 	unmeasured := !c.measuresDrift() || c.isSet("optimizer.min_drift_ess") && c.Optimizer.MinDriftESS == 0
-	if !c.makesGradientSteps() || c.Tempering.Scans > 1 || unmeasured || c.Averaging.Groups > 1 {
+	if !c.makesGradientSteps() || c.Tempering.Scans > 1 || unmeasured || c.Averaging.Outer == "sync" {
 		return
 	}
 	if c.ownChainSteps() == 0 {

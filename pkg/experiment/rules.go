@@ -51,9 +51,9 @@ func (c *Config) unreadKeys() (unread unreadKeys) {
 		{"optimizer.min_drift_ess", !c.measuresDrift(), "needs a ladder whose chains all move in every scan: want tempering.rungs of at least 2, buffer.reinit: 0 and no buffer.size, or leave the key out"},
 		{"optimizer.drift_horizon", c.Optimizer.MinDriftESS == 0, "not read with optimizer.min_drift_ess: 0, which never lowers the rate: set that, or leave the key out"},
 		{"train.chain_steps", !c.measuresDrift() || !c.makesGradientSteps(), "needs mala or dmala on a ladder of temperatures whose chains all move in every scan: use sampler.steps"},
-		{"train.max_scans", c.Optimizer.MinDriftESS == 0 || c.Averaging.Groups > 1, "needs optimizer.min_drift_ess above 0, and one group, since groups would wait for each other: use tempering.scans"},
 		{"train.whiten", !c.Loss.Chains() || c.discrete() || c.hasContext() || c.onNoise() || c.onScales() || c.Model.Transform == "auto", "needs a plain energy of real numbers and a loss with chains: leave the key out"},
 		{"train.keep_latest train.all_steps", c.Train.Patience == 0, "not read with train.patience: 0, which keeps the last weights: set that, or leave the key out"},
+		{"train.max_scans", c.Optimizer.MinDriftESS == 0 || c.Averaging.Outer == "sync", "needs optimizer.min_drift_ess above 0, and no averaging.outer: sync, whose groups share every step: use tempering.scans"},
 		{"optimizer.max_kl", !c.takesBound(), "needs one shard with the gradient and the samples of the model: want a loss with chains, gradient_on: cold and no averaging.outer: sync, or leave the key out"},
 		{"optimizer.centre", c.Optimizer.Kind != "sgd" || c.Model.Kind != "pairwise", "needs optimizer.kind: sgd and model.kind: pairwise: use these, or leave the key out; an rbm has model.centre"},
 		{"train.correct_shares", !c.canCorrectShares(), "needs a pairwise model of aligned sequences, a loss with chains, optimizer.ema above 0 and one group: use these, or leave the key out"},
@@ -66,6 +66,7 @@ func (c *Config) unreadKeys() (unread unreadKeys) {
 		{"tempering.betas tempering.reference tempering.schedule tempering.exchange", c.Tempering.Rungs == 1, oneRung},
 		{"tempering.adapt_every", c.Tempering.Rungs == 1 && sampler.AcceptTarget == nil, oneRung},
 		{"evaluate.measure evaluate.every evaluate.check_scans evaluate.budget", c.Model.IsField(), "not read by a vector field, which has no density: leave the key out"},
+		{"evaluate.ladders", !c.tempered() || c.onNoise() || c.hasContext() || c.ownUnits() || c.Data.Aligned(), "needs a plain energy with a ladder of temperatures: use tempering.chains"},
 		{"evaluate.scans", sampler.IsFlow() && !c.followsGradient() || sampler.Settles(), "not read by sampler.kind: " + sampler.Kind + ", which makes each sample by a separate run: leave out scans"},
 	} {
 		if rule.applies {

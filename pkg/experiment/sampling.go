@@ -89,6 +89,9 @@ func (c *Config) ForSampling(sets []string) (*Config, error) {
 		t.Rungs, t.Betas, t.Path, t.Ladder = rungs, nil, "linear", "adaptive"
 		chains = cmp.Or(chains, min(t.Chains, maxAddedLadders))
 	}
+	if chains != 0 {
+		changed.Evaluate.Ladders = 0
+	}
 	if chains != 0 && chains != c.Tempering.Chains {
 		changed.Tempering.Chains, changed.Tempering.Split, changed.Buffer.Size = chains, 1, chains
 	}

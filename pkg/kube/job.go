@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/url"
 	"path"
+	"strconv"
 	"strings"
 
 	batch "k8s.io/api/batch/v1"
@@ -28,9 +29,11 @@ type Replicas struct {
 	CPU, Memory  string   // of each, as quantities of Kubernetes: 2, 500m, 4Gi
 	GPU          bool     // one NVIDIA GPU for each
 	GPUResource  string   // its name in Kubernetes, such as that of a MIG slice, nvidia.com/mig-1g.10gb; "": nvidia.com/gpu
-	Queue        string   // LocalQueue of Kueue; "": none
-	Data         []Claim
-	Fetched      int64 // bytes of data that each fetches from the coordinators, in addition to claims
+	// GPUsPerPod is the number of replicas with GPUs that share a pod, and so copy from card to card; 0 is 1. CPU and Memory are of the pod.
+	GPUsPerPod int
+	Queue      string // LocalQueue of Kueue; "": none
+	Data       []Claim
+	Fetched    int64 // bytes of data that each fetches from the coordinators, in addition to claims
 	// Disk is the size of each pod's temporary folder, as a quantity, and its request of ephemeral storage. "": it follows from Fetched,
 	// and is not requested with a Queue, since Kueue never admits a Job that requests a resource which its ClusterQueue does not cover.
 	Disk string
@@ -107,6 +110,9 @@ func (r Replicas) Validate() error {
 	if r.Replicas < 1 {
 		wrong("replicas: %d, want at least 1", r.Replicas)
 	}
+	if r.GPUsPerPod < 0 || r.GPUsPerPod > 1 && (!r.GPU || strings.Contains(r.GPUResource, "/mig-")) {
+		wrong("GPUs per pod: %d, want 1, or more with whole GPUs", r.GPUsPerPod)
+	}
 	if r.Standbys < 0 {
 		wrong("standbys: %d, want 0 or more", r.Standbys)
 	}
@@ -156,8 +162,20 @@ func CheckName(name string) error {
 	return nil
 }
 
-// Pods is the number of pods, each with its own index.
-func (r Replicas) Pods() int32 { return int32(r.Replicas + r.Standbys) }
+// Pods is the number of pods, each with its own index. Spare GPUs of the last one are standbys too.
+func (r Replicas) Pods() int32 {
+	each := max(1, r.GPUsPerPod)
+	return int32((r.Replicas + r.Standbys + each - 1) / each)
+}
+
+// gpusAnnotation has [Replicas.GPUsPerPod], if that is above 1.
+const gpusAnnotation = "kelvin-ebm.github.io/gpus-per-pod"
+
+// GPUsPerPod returns the [Replicas.GPUsPerPod] with which a Job was made, at least 1.
+func GPUsPerPod(job *batch.Job) int {
+	n, _ := strconv.Atoi(job.Annotations[gpusAnnotation]) // It is 0 without the annotation.
+	return max(1, n)
+}
 
 // NewJob returns the Job of an experiment's replicas, with one index for each. If an index fails, the others continue.
 func NewJob(r Replicas) (*batch.Job, error) {
@@ -169,10 +187,14 @@ func NewJob(r Replicas) (*batch.Job, error) {
 	if r.Queue != "" {
 		marked[queueLabel] = r.Queue
 	}
+	var annotations map[string]string
+	if r.GPUsPerPod > 1 {
+		annotations = map[string]string{gpusAnnotation: strconv.Itoa(r.GPUsPerPod)}
+	}
 	pods, week := r.Pods(), int32(7*24*3600)
 	return &batch.Job{
 		TypeMeta:   meta.TypeMeta{APIVersion: "batch/v1", Kind: "Job"},
-		ObjectMeta: meta.ObjectMeta{Name: r.Experiment, Namespace: r.Namespace, Labels: marked},
+		ObjectMeta: meta.ObjectMeta{Name: r.Experiment, Namespace: r.Namespace, Labels: marked, Annotations: annotations},
 		Spec: batch.JobSpec{
 			CompletionMode: new(batch.IndexedCompletion),
 			// These two must be equal so that the size can be changed while the Job runs.
@@ -275,9 +297,9 @@ func (r Replicas) pod() core.PodSpec {
 		c.Resources.Requests[core.ResourceEphemeralStorage] = *r.room()
 	}
 	if r.GPU {
-		one := resource.MustParse("1")
+		gpus := resource.MustParse(strconv.Itoa(max(1, r.GPUsPerPod)))
 		name := core.ResourceName(cmp.Or(r.GPUResource, nvidiaGPU))
-		c.Resources.Requests[name], c.Resources.Limits[name] = one, one
+		c.Resources.Requests[name], c.Resources.Limits[name] = gpus, gpus
 		// Without this, a node with a broken driver would train on its CPU, and the other replicas would wait for it.
 		c.Env = append(c.Env, core.EnvVar{Name: "KELVIN_BACKEND", Value: "xla:cuda"})
 		pod.Tolerations = []core.Toleration{{Key: nvidiaGPU, Operator: core.TolerationOpExists, Effect: core.TaintEffectNoSchedule}}

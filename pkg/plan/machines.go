@@ -123,3 +123,12 @@ func (p *Plan) Grouping(cards int, speed float64) *Grouping {
 	}
 	return &Grouping{Groups: a.Layout.Groups, Every: a.Averaging.Every, Before: before, After: after}
 }
+
+// StepOnMachines returns the mean seconds of a training step on A100s, if each machine has some of them and a link with a speed in bits a
+// second. It needs a plan for GPUs from [New], with a [Job].
+func (p *Plan) StepOnMachines(cards int, speed float64) float64 {
+	placed := *p
+	placed.experiment.cards = cards
+	e := placed.experiment
+	return placed.stepOnCards(e.groupCost(nil)) + e.links(e.machines(p.holders())).Wait(speed)
+}

@@ -64,6 +64,9 @@ func (p *Plan) Scaling(measured *Work) *Scaling {
 	}
 	group := e.groupCost(measured)
 	alone := e.costOn(make([]int, len(p.Shards)), group)
+	if e.OnGPU { // One card would train one model, and not every group.
+		alone.optimizer = group.optimizer
+	}
 	s := &Scaling{Timed: measured != nil, Speedup: alone.total() / e.costOn(p.holders(), group).total()}
 	serial := group.optimizer + group.sweep + group.checks
 	if !e.sharesGradient() {

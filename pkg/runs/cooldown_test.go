@@ -25,7 +25,7 @@ func TestATimedRunIsRepeatedByItsStoredExperiment(t *testing.T) {
 	t.Parallel()
 	for _, replicas := range []int{1, 2} {
 		dir := filepath.Join(t.TempDir(), "run")
-		var clock time.Time
+		clock := time.Unix(0, 0)
 		trainUntil := func(interruption int, sets ...string) *Summary {
 			t.Helper()
 			cfg, err := experiment.Parse("timed.yaml", []byte(timedRun), sets)

@@ -19,7 +19,7 @@ func EstimateTime(ctx context.Context, cfg *experiment.Config, opts Options) (be
 	if cfg, err = opts.prepareNetwork(ctx, cfg); err != nil {
 		return 0, 0, err
 	}
-	parts, err := opts.buildNew(cfg.Clone(), "")
+	parts, err := opts.buildNew(ctx, cfg.Clone(), "")
 	if err != nil {
 		return 0, 0, err
 	}

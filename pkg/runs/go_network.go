@@ -5,7 +5,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/gonetwork"
-	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
@@ -30,16 +29,6 @@ func (o *Options) prepareNetwork(ctx context.Context, cfg *experiment.Config) (_
 		return cfg, err
 	}
 	return gonetwork.WithFileOf(began, cfg), nil
-}
-
-// buildNew builds the model of a new run, for the first weights in the file params.
-func (o Options) buildNew(cfg *experiment.Config, params string) (*evaluation.Parts, error) {
-	build := model.BuildWarm
-	if o.goNetwork != nil {
-		build = o.goNetwork.Build
-	}
-	m, err := build(cfg, model.OnReplicas(o.own(), o.Replicas), params)
-	return (*evaluation.Parts)(m), err
 }
 
 // keepNetwork is called once the model is built. From then on an exported network is one from a file, which other processes can train.

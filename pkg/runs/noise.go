@@ -107,7 +107,7 @@ func (r *run) decideNoise(ctx context.Context, cfg *experiment.Config) error {
 	}
 	cfg = cfg.Clone()
 	cfg.Loss.DataNoise, r.chosen = noise, why
-	r.parts, err = r.opts.buildNew(cfg, "")
+	r.parts, err = r.opts.buildNew(ctx, cfg, "")
 	return err
 }
 

@@ -1,6 +1,7 @@
 package runs
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -42,8 +43,8 @@ func (opts Options) withDefaults(ctx context.Context, name string) Options {
 	return opts
 }
 
-// asResumed returns the experiment with the defaults, the choices and the files that the run in dir began with.
-func asResumed(cfg *experiment.Config, dir string) (_ *experiment.Config, given replaced) {
+// asResumed returns the experiment with the defaults, the choices and the files that the run in dir began with. fromCut is that of [Options].
+func asResumed(cfg *experiment.Config, dir string, fromCut *int) (_ *experiment.Config, given replaced) {
 	began, err := LoadExperiment(dir)
 	if err != nil { // run.changes reports the error
 		return cfg, given
@@ -63,7 +64,7 @@ func asResumed(cfg *experiment.Config, dir string) (_ *experiment.Config, given 
 		given.data = before
 	}
 	if info, err := runlog.ReadRunInfo(dir); err == nil {
-		cfg.Continue(began, info.StepsWanted)
+		cfg.Continue(began, *cmp.Or(fromCut, &info.Steps), info.StepsWanted)
 	}
 	return cfg, given
 }
@@ -76,7 +77,7 @@ func buildParts(ctx context.Context, cfg *experiment.Config, opts Options) (*eva
 	var notes []string
 	parts, err := apart(ctx, func() (p *evaluation.Parts, err error) {
 		if !opts.Resume {
-			return opts.buildNew(cfg, opts.Params)
+			return opts.buildNew(ctx, cfg, opts.Params)
 		}
 		f := folder{dir: opts.Out}
 		facts, err := f.facts()

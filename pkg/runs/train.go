@@ -187,7 +187,7 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 	}
 	var others replaced
 	if opts.Resume {
-		cfg, others = asResumed(cfg, opts.Out)
+		cfg, others = asResumed(cfg, opts.Out, opts.FromCut)
 	}
 	choose := undecided(cfg) && !opts.Resume
 	if choose { // everything else is checked before the noise is chosen
@@ -344,8 +344,8 @@ func (r *run) close() (err error) {
 func (r *run) start() (err error) {
 	r.show = r.progress()
 	r.announce()
-	if text := model.ShardsNote((*model.Model)(r.parts)); text != "" {
-		r.note(runlog.Note{Code: "shards", Text: text})
+	if note := model.LayoutNote((*model.Model)(r.parts)); note.Text != "" {
+		r.note(note)
 	}
 	r.showReplicas()
 	notes, err := r.parts.Begin(r.trainer, r.opts.Params)

@@ -41,6 +41,9 @@ func (r *race) enter(t *Trial, dir string) {
 	if err != nil {
 		return // without records, the race continues without it
 	}
+	if info, err := runlog.ReadRunInfo(dir); err == nil && t.Config.Train.MaxTime == 0 { // see [Job.SetSteps]
+		t.Steps = info.StepsWanted
+	}
 	for _, rec := range records {
 		r.add(t, rec)
 	}

@@ -20,6 +20,8 @@ type Job struct {
 	Dir    string
 	Resume bool                // continue from the last cut in the folder
 	Each   func(runlog.Record) // call it with every record; it may cancel the training's context; may be nil
+	// SetSteps takes the length of the training, which a larger batch on GPUs shortens. The goroutine that calls Each may call it.
+	SetSteps func(int)
 }
 
 // Options are the options of Run.
@@ -39,6 +41,17 @@ func Here(opts runs.Options) func(context.Context, Job) error {
 	return func(ctx context.Context, job Job) error {
 		opts := opts
 		opts.Out, opts.Resume, opts.Each, opts.Events = job.Dir, job.Resume, job.Each, opts.Events.Of(job.Dir)
+		if job.Each != nil && job.SetSteps != nil {
+			readSteps := sync.OnceFunc(func() {
+				if info, err := runlog.ReadRunInfo(job.Dir); err == nil { // Else the planned steps will do.
+					job.SetSteps(info.StepsWanted)
+				}
+			})
+			opts.Each = func(rec runlog.Record) {
+				readSteps()
+				job.Each(rec)
+			}
+		}
 		_, err := runs.Train(ctx, job.Trial.Config, opts)
 		return err
 	}
@@ -124,6 +137,11 @@ func (p *Plan) run(ctx context.Context, trials []*Trial, o Options, race *race) 
 // train trains one trial, from the beginning or from its last cut, and sets its state. It only returns errors of the sweep itself.
 func (p *Plan) train(ctx context.Context, t *Trial, o Options, race *race) (state, why string, err error) {
 	job := Job{Trial: t, Dir: p.Folder(t), Resume: exists(p.Folder(t)) && stateOf(p.Folder(t)) != Waiting}
+	job.SetSteps = func(steps int) {
+		p.clock.Lock()
+		defer p.clock.Unlock()
+		t.Steps = steps
+	}
 	if !job.Resume {
 		// A training that was killed before its first cut cannot be continued.
 		if err := os.RemoveAll(job.Dir); err != nil {

@@ -82,7 +82,7 @@ def train(
     steps: training steps, by default 3000, and 800 for an alignment. For images they follow from the data. Without them, your own
         network trains until validation rows stop improving, for at most 6600 steps, or 9000 on discrete data. With them, and
         for a formula, all steps are made, and validation rows only choose the weights. A fifth of the rows is held out for tests.
-        In place of steps, train={"max_time": "2h"} gives a time, as seconds or as a duration.
+        Large jobs get more steps. In place of steps, train={"max_time": "2h"} gives a time, as seconds or as a duration.
     out: the run's folder; by default a new one in runs/. A folder that contains a run is refused unless resume is true.
     labels: a class for each row, for an energy E(x, y), a field or a loss term that takes labels, and for `Run.class_prob`.
     weights: a number of at least 0 for each row, such as that of a reweighted simulation. The training and the evaluation use them.

@@ -65,7 +65,11 @@ func amendmentOf(e ledger.Experiment, sets []string) (cmd ledger.ExpAmend, err e
 	if cfg.Name != was.Config.Name {
 		return cmd, fmt.Errorf("name: %s, and experiment %q keeps its name: leave the key out", cfg.Name, e.Name)
 	}
-	cfg.Continue(was.Config, was.Steps)
+	step := 0
+	if n := len(e.Cuts); n > 0 {
+		step = int(e.Cuts[n-1].Step)
+	}
+	cfg.Continue(was.Config, step, was.Steps)
 	text, err := experiment.MarshalStored(cfg)
 	if err != nil {
 		return cmd, err

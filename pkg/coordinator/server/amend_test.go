@@ -19,6 +19,7 @@ data: {dataset: two_moons, samples: 200, test_samples: 0}
 model: {kind: mlp, hidden: [4]}
 sampler: {steps: 1}
 tempering: {rungs: 2, chains: 8, split: 2}
+averaging: {groups: 2, every: 5}
 train: {max_time: 40, batch: 8, log_every: 1, frames: 0}
 evaluate: {samples: 16, scans: 2, measure: 0, projections: 2, figures: false}
 backend: {kind: go, threads: 1}

@@ -78,7 +78,7 @@ func (s *Server) table() []route {
 			also:  map[int]string{http.StatusNotModified: "It still has the version that If-None-Match names."},
 			about: "One experiment with its YAML. Its version is the ETag; If-None-Match is answered by 304."},
 		{method: "PATCH", path: experiment, scope: operate, where: onLeader, in: body[api.Patch](), out: body[api.Experiment](), audit: "experiment.change", do: (*call).patchExperiment,
-			about: "Changes what the experiment should do. With If-Match the answer is 412 if the version has changed. With serve --owners-only, this and every other change of an experiment is for its owner and admins."},
+			about: "Changes what the experiment should do, or with set the settings with which it continues. With If-Match the answer is 412 if the version has changed. With serve --owners-only, this and every other change of an experiment is for its owner and admins."},
 		{method: "DELETE", path: experiment, scope: operate, where: onLeader, audit: "experiment.delete", do: (*call).deleteExperiment,
 			about: "Deletes an experiment in a final phase, with its checkpoints. If-Match as with PATCH."},
 		{method: "GET", path: experiment + "/replicas", scope: read, where: byWish, out: body[api.List[api.Replica]](), do: (*call).listReplicas,

@@ -1,0 +1,76 @@
+package layout
+
+import (
+	"bytes"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+)
+
+// loadLargeJob returns a function that reads an experiment with 300,000 weights and as many rows.
+func loadLargeJob(t *testing.T) func(sets ...string) *experiment.Config {
+	const text = "data: {dataset: npz, path: rows.npz}\nmodel: {kind: mlp, hidden: [550, 550], base: flat}\ntempering: {reference: gaussian}\n"
+	random, rows := rand.New(rand.NewPCG(1, 2)), make([]float32, 2*300_000)
+	for i := range rows {
+		rows[i] = float32(random.NormFloat64())
+	}
+	var file bytes.Buffer
+	if err := datasets.WriteNPZ(&file, []datasets.Array{{Name: "x", Shape: []int{len(rows) / 2, 2}, Data: rows}}); err != nil {
+		t.Fatal(err)
+	}
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "rows.npz"), file.Bytes(), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	return func(sets ...string) *experiment.Config {
+		cfg, err := experiment.ParseLocal(filepath.Join(dir, "large.yaml"), []byte(text), sets)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return cfg
+	}
+}
+
+func TestTheLayoutFollowsTheMachines(t *testing.T) {
+	load := loadLargeJob(t)
+	pool, allocated := Machines{Replicas: 64, Cards: 8}, Machines{Replicas: 64, Cards: 8, Allocated: true}
+	const expensive = "train.batch=65536 sampler.steps=200"
+	for _, tc := range []struct {
+		name, sets            string
+		on                    Machines
+		shards, groups, batch int
+		warns                 bool
+	}{
+		{"CPUs only get shards", "", Machines{Replicas: 8}, 8, 1, 128, false},
+		{"a pool keeps the cards that would not help", "", pool, 1, 1, 512, false},
+		{"allocated cards get a warning", "", allocated, 8, 1, 512, true},
+		{"given shards stay", "tempering.split=16", pool, 16, 1, 128, false},
+		{"a given rate keeps the batch", "optimizer.lr=0.001", pool, 1, 1, 128, false},
+		{"expensive steps take all cards", expensive, Machines{Replicas: 8, Cards: 8}, 8, 1, 65536, false},
+		{"slow links give them groups", expensive, Machines{Replicas: 16, Cards: 8, Speed: 1e8}, 16, 2, 32768, false},
+	} {
+		given := load(strings.Fields(tc.sets)...)
+		cfg, choice := Apply(t.Context(), given, tc.on)
+		got := model.LayoutOf(cfg)
+		if got.NumShards() != tc.shards || got.Groups != tc.groups || cfg.Train.Batch != tc.batch || got.Chains != tc.batch || choice.Note.Warning != tc.warns {
+			t.Errorf("%s: %+v with a batch of %d and %+v", tc.name, got, cfg.Train.Batch, choice.Note)
+		}
+		hasGrown := cfg.Train.Batch > given.Train.Batch
+		if (cfg.Train.Steps < given.Train.Steps) != hasGrown || (cfg.Optimizer.LR.Start > given.Optimizer.LR.Start) != hasGrown || cfg.Optimizer.LR.Kind == "cosine" && cfg.Optimizer.LR.Steps != cfg.Train.Steps {
+			t.Errorf("%s: %d steps and the rate %+v, want them to follow the batch", tc.name, cfg.Train.Steps, cfg.Optimizer.LR)
+		}
+		if err := cfg.Validate(); err != nil || cfg.MeasuringChains() != 128 || cfg.Train.MaxScans != given.Train.MaxScans || cfg.Train.Patience == 0 {
+			t.Errorf("%s: %+v, %+v and %v, want the scans and the validation of one card", tc.name, cfg.Train, cfg.Evaluate, err)
+		}
+		given.KeepDefaults(cfg)
+		if differences, err := experiment.Differences([]*experiment.Config{given, cfg}); err != nil || len(differences) > 0 {
+			t.Errorf("%s: a resumed run differs in %v, error %v", tc.name, differences, err)
+		}
+	}
+}

@@ -1,0 +1,66 @@
+package experiment
+
+import (
+	"math"
+	"slices"
+)
+
+// This file lets the defaults of a plain energy grow with the job and with its GPUs. benchmarks/learning/scaling.py measures what that buys.
+
+// growLength returns the default steps of a network on real numbers. Those of a small job grow with the square root of the rows, and
+// with the fourth root of the weights, which makes up for [rateOfWeights]. Rows count only as far as the weights can use them, and the reverse.
+func growLength(steps, rows, weights int) int {
+	const (
+		smallRows, smallWeights      = 50_000, 15_000
+		rowsPerWeight, weightsPerRow = 1000, 10
+	)
+	ofRows := max(1, float64(min(rows, rowsPerWeight*weights))/smallRows)
+	ofWeights := max(1, float64(min(weights, weightsPerRow*rows))/smallWeights)
+	return int(twoDigits(float64(steps) * math.Sqrt(ofRows*math.Sqrt(ofWeights))))
+}
+
+// Growth has the factors on the defaults of a run with a larger batch. The zero value changes nothing.
+type Growth struct {
+	Batch       int // on train.batch, which tempering.chains follows
+	Steps, Rate float64
+}
+
+// MaxBatchFactor returns the largest [Growth.Batch] of a new run: as much as its default length has grown, so that small jobs are the same
+// on every device. It is 1 if the user has set a key that would have to follow.
+func (c *Config) MaxBatchFactor() int {
+	keys := []string{"train.batch", "train.epochs", "tempering.chains", "buffer.size", "optimizer.lr"}
+	if !c.leavesShardsOpen() || slices.ContainsFunc(keys, c.isGiven) || !c.followsPlainRecipe() || c.Optimizer.Kind == "sgd" || c.hasDomain() {
+		return 1
+	}
+	for path, s := range c.schedules() {
+		if c.isGiven(path) && s.Kind != "constant" {
+			return 1
+		}
+	}
+	return max(1, c.usualLength()/budgetOfReals)
+}
+
+// Grow gives a new run a larger batch, within [Config.MaxBatchFactor]. It must precede [Config.ChooseShards]. A given length stays.
+func (c *Config) Grow(g Growth) {
+	f := c.facts
+	f.growth = g
+	c.update(f)
+}
+
+// scaleDefault returns a default times a factor of [Growth].
+func scaleDefault(value, factor float64) float64 {
+	return pick(factor == 0, value, twoDigits(value*factor))
+}
+
+// MeasuringChains returns the number of ladders, or of chains without a ladder, with which the model is validated, evaluated and sampled.
+func (c *Config) MeasuringChains() int {
+	return pick(c.Evaluate.Ladders > 0, c.Evaluate.Ladders, c.Tempering.Chains)
+}
+
+// fillMeasuringLadders gives measurements the ladders of all groups together, up to the usual number, for which their lengths are meant.
+func (c *Config) fillMeasuringLadders() {
+	ladders := min(usualBatch, c.Tempering.Chains*max(1, c.Averaging.Groups))
+	if ladders > 0 && ladders != c.Tempering.Chains && !c.facts.ownLoop && c.unread("evaluate.ladders") == "" {
+		fill(c, "evaluate.ladders", &c.Evaluate.Ladders, ladders)
+	}
+}

@@ -1,0 +1,44 @@
+package runs
+
+import (
+	"cmp"
+	"context"
+	"os"
+
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/run/layout"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+)
+
+// buildNew builds the model of a new run with its layout. params has its first weights, and may be "".
+func (opts Options) buildNew(ctx context.Context, cfg *experiment.Config, params string) (*evaluation.Parts, error) {
+	build := model.BuildWarm
+	if opts.goNetwork != nil {
+		build = opts.goNetwork.Build
+	}
+	on := layout.Machines{Replicas: opts.Replicas, Cards: opts.countCardsOfProcess(cfg), Allocated: true}
+	m, _, err := layout.Build(ctx, on, func(d model.Division) (*model.Model, error) {
+		return build(cfg, model.Divided(opts.own(), d), params)
+	})
+	return (*evaluation.Parts)(m), err
+}
+
+// countCardsOfProcess returns the GPUs that one process of a new run drives; 0 unless each replica has one of its own.
+func (opts Options) countCardsOfProcess(cfg *experiment.Config) int {
+	kind := cfg.Backend.Kind
+	if kind == backend.Auto && backend.HasGPU() {
+		kind = cmp.Or(os.Getenv(backend.EnvAuto), backend.CUDA)
+	}
+	cards := 1
+	if opts.Backend.Devices != nil && opts.Spawn != SpawnProcess {
+		cards = opts.Backend.Devices.Count()
+	}
+	inProcesses := opts.Spawn == SpawnProcess || opts.Spawn == SpawnAuto
+	haveOwnCards := opts.Spawn == SpawnNone || opts.Replicas <= cards || inProcesses && opts.Replicas <= len(backend.Cards())
+	if kind != backend.CUDA || !haveOwnCards {
+		return 0
+	}
+	return cards
+}
