@@ -43,7 +43,6 @@ class Point(NamedTuple):
     steps: int = 0
     extended: bool = False  # It was trained to a quarter and to half of its steps first.
     max_time: float = 0
-    groups: int = 1
 
 
 Results = dict[Point, dict[str, Any]]
@@ -93,9 +92,7 @@ def measure_point(program: pathlib.Path, folder: pathlib.Path, point: Point, res
     if point.batch != USUAL_BATCH:
         usual = next(result["rate"] for other, result in results.items() if other[:2] == point[:2] and other.batch == USUAL_BATCH)
         rate = usual * math.sqrt(point.batch / USUAL_BATCH)
-        settings = [f"train.batch={point.batch // point.groups}", f"optimizer.lr={{kind: cosine, start: {rate:.2g}, end: {rate / 100:f}}}"]
-    if point.groups > 1:
-        settings += [f"averaging={{groups: {point.groups}, every: {point.steps // 20}, outer: nesterov}}"]
+        settings = [f"train.batch={point.batch}", f"optimizer.lr={{kind: cosine, start: {rate:.2g}, end: {rate / 100:f}}}"]
     lengths = [f"train.steps={point.steps // part}" for part in ([4, 2, 1] if point.extended else [1])]
     with tempfile.TemporaryDirectory() as scratch:
         run = pathlib.Path(scratch, "run")
@@ -134,7 +131,7 @@ def draw_curves(results: Results, file: pathlib.Path) -> None:
 
     figure, axes = plt.subplots(1, len(TASKS), figsize=(9, 3.6), layout="constrained")
     widths = sorted({point.width for point in results})
-    batches = sorted({point.batch for point in results if point.groups == 1})
+    batches = sorted({point.batch for point in results})
     for panel, task in zip(axes, TASKS):
         for (width, style), (colour, batch) in itertools.product(zip(widths, itertools.cycle(["o--", "s-"])), enumerate(batches)):
             if curve := collect_curve(results, task, width, batch):
@@ -154,7 +151,6 @@ def main() -> None:
     parser.add_argument("--batches", type=int, nargs="*", default=[512, 2048], help=f"beside {USUAL_BATCH}")
     parser.add_argument("--steps", type=int, nargs="*", default=[1000, 4000, 16000])
     parser.add_argument("--max-work", type=float, default=2.1e6, help="the most steps times rows of a run")
-    parser.add_argument("--groups", type=int, default=1, help="that share each larger batch, and average 20 times")
     parser.add_argument("--extended", type=int, nargs="+", default=[], metavar="STEPS", help="also runs that get these steps by two extensions")
     parser.add_argument("--max-time", type=float, nargs="+", default=[], metavar="SECONDS", help="also runs with this train.max_time")
     parser.add_argument("--results", type=pathlib.Path, default=os.devnull, help="a file of JSON lines, which is continued")
@@ -167,7 +163,7 @@ def main() -> None:
     for width, task, seed in itertools.product(args.widths, args.tasks, args.seeds):
         usual = Point(task, width, seed)
         points += [usual._replace(steps=steps) for steps in args.steps]
-        points += [usual._replace(batch=batch, steps=steps, groups=args.groups) for batch in args.batches for steps in args.steps]
+        points += [usual._replace(batch=batch, steps=steps) for batch in args.batches for steps in args.steps]
         points += [usual._replace(steps=steps, extended=True) for steps in args.extended]
         points += [usual._replace(max_time=seconds) for seconds in args.max_time]
     with tempfile.TemporaryDirectory() as folder, args.results.open("a") as log:
