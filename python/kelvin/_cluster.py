@@ -162,7 +162,9 @@ def _resumed(job: Job, connection: Connection, differences: dict[str, Any], step
     status, name = job.status, job.name
     is_shortened = "\n  cooldown:" in status.details.get("yaml", "")  # by train.max_time
     if steps is not None and steps != status.steps and not is_shortened:
-        raise ValueError(f"steps: {steps}, but job {name} has {status.steps}: to train longer, use `kelvin resume {name} --set train.steps={steps}`")
+        raise ValueError(
+            f"steps: {steps}, but job {name} has {status.steps}: to train longer, use `kelvin resume {name} --set train.steps={steps}`"
+        )
     if text := _describe(differences):
         _program.warn(f"resume: job {name} keeps what it began with, and ignores this call: {text}; to train on these, give another name")
     elif differences["order"]:
