@@ -119,11 +119,11 @@ def cosine(p, x):
     return -p.mean() * jnp.cos(x).sum(1)
 
 
-def test_a_formula_ends_at_the_maximum_likelihood_of_all_rows():
+def test_a_formula_ends_at_the_maximum_likelihood_after_all_steps():
     angles, grid = MIXED[:, :1], np.linspace(0, TURN, 1000, endpoint=False)
     keys = {"model": {"bounds": (0, TURN), "periodic": True}, "tempering": {"rungs": 2, "chains": 32}, "optimizer": {}}
     run = train(angles, cosine, steps=None, measure=20, read={"test_fraction": 0.01}, **keys)
-    assert "validation_gap" not in run.metrics
+    assert run.evaluation["step"] == run.evaluation["kept_step"] == 6600
     fitted = np.average(np.cos(grid), weights=np.exp(run.load_into(FIRST).mean() * np.cos(grid)))
     assert fitted == pytest.approx(np.cos(angles).mean(), abs=0.4 / np.sqrt(N))  # a standard error of the rows' mean
 

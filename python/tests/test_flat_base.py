@@ -35,18 +35,40 @@ def test_the_coefficients_are_those_of_the_data_whatever_constant_is_added():
     np.testing.assert_allclose(run.whole_energy((quadratic, FIRST))(jnp.asarray(far)), run.energy(far), rtol=1e-4)
 
 
-def test_few_rows_and_linear_energies_get_a_gaussian_and_warm_starts_keep_their_base():
-    few, many = train(X[:100]), train(X)
-    assert [base_of(few), base_of(many), base_of(train(X, lambda p, x: x @ p))] == ["gaussian", "flat", "gaussian"]
-    for earlier, rows in (few, X), (many, X[:100]):
-        warm = train(rows, warm_start=earlier)
-        np.testing.assert_equal(run_files.stored_constants(warm.folder), run_files.stored_constants(earlier.folder))
+def test_a_formula_is_the_model_on_few_rows_too_and_load_into_warns_of_a_base():
+    assert base_of(train(X[:100])) == "flat"
+    linear = train(X, lambda p, x: x @ p)
+    with pytest.warns(kelvin.KelvinWarning, match="the network alone is not the model.*a Gaussian as its base"):
+        linear.load_into(FIRST)
+    warm = train(X[:100], warm_start=linear)
+    np.testing.assert_equal(run_files.stored_constants(warm.folder), run_files.stored_constants(linear.folder))
 
 
-def test_without_steps_a_distant_coefficient_arrives_and_the_training_ends_by_itself():
+@pytest.mark.parametrize(("rows", "base"), [(4000, "flat"), (300, "mixture")])
+def test_a_whitened_network_starts_and_ends_in_the_units_of_the_rows(rows, base):
+    def network(p, x):
+        return jnp.logaddexp(0, x @ p["w"] + p["b"]) @ p["v"]
+
+    random = np.random.default_rng(1)
+    shapes = {"w": (2, 8), "b": (8,), "v": (8,)}
+    first = {name: random.normal(0, 0.1, shape).astype("float32") for name, shape in shapes.items()}
+    x = X[:rows] @ np.array([[3, 3], [0, 0.1]], "float32") + 5
+    keys = {"steps": 2, "optimizer": {"lr": 1e-8}, "progress": False, "backend": {"kind": "go"}}
+    keys["evaluate"] = {"samples": 16, "scans": 2, "measure": 0, "figures": False}
+    run = kelvin.train(x, (network, first), **keys)
+    assert base_of(run) == base
+    np.testing.assert_allclose(run.load_into(first)["w"], first["w"], atol=1e-5)
+    points = np.array([*x[:3], [5, 7], [40, 40]], "float32")  # The last two are beyond the ellipsoid.
+    np.testing.assert_allclose(run.whole_energy((network, first))(jnp.asarray(points)), run.energy(points), rtol=1e-3, atol=1e-3)
+    warm = kelvin.train(x[:200], (network, first), warm_start=run, **keys)
+    np.testing.assert_allclose(warm.energy(x[:3]), run.energy(x[:3]), atol=1e-3)
+    with kelvin.Chains((network, run.load_into(first)), x, backend={"kind": "go"}) as chains:
+        assert np.isfinite(chains.step(first)).all()
+
+
+def test_without_steps_a_distant_coefficient_arrives():
     run = train(X / np.float32(40**0.5), steps=None, train={"frames": 0})
     np.testing.assert_allclose(run.load_into(FIRST), 20, rtol=0.09)  # three standard errors
-    assert run.evaluation["step"] < int(run_files.setting(run.folder, "train", "steps"))
     assert "still_improving" not in run.evaluation.get("advice_codes", [])
 
 
