@@ -8,6 +8,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // mixtureRecipe evaluates a plain energy on a fitted mixture. Unlike the network of a table, its network may be far from 0, so a ladder
@@ -24,6 +25,17 @@ func (e mixtureRecipe) directLikelihood(ctx context.Context, b *backend.Backend,
 		ev.BaseNLL = new(tableRecipe(e).nllOfBase())
 	}
 	return e.plainRecipe.directLikelihood(ctx, b, w, ev, l, maxStates)
+}
+
+// monitor adds the gain of the network over its mixture.
+func (e mixtureRecipe) monitor(ctx context.Context, m *Monitor, b *backend.Backend, w model.Snapshot, l engine.Learner) ([]runlog.Value, error) {
+	values, err := e.plainRecipe.monitor(ctx, m, b, w, l)
+	logZ, measured := runlog.Record{Values: values}.Number(logZKey)
+	if err != nil || !measured {
+		return values, err
+	}
+	nll, _, err := e.nllWith(logZ, l)
+	return append(values, runlog.Value{Key: GainKey, Number: tableRecipe(e).nllOfBase() - nll}), err
 }
 
 func (e mixtureRecipe) builtInBaseline() (baseline.Estimate, func([]float64) float64) {

@@ -282,7 +282,7 @@ func (c *Config) usualBase() string {
 		return "none"
 	case c.discrete():
 		return "sites"
-	case c.table():
+	case c.table() && c.Train.Whiten == nil:
 		return "mixture"
 	case c.hasDomain() && !c.Loss.Chains():
 		return flatBase

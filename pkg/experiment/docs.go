@@ -99,7 +99,7 @@ func docs() map[string]keyDoc {
 		"optimizer.beta2":        {text: "adam, adamw: decay of the mean of its square", min: 0, below: 1},
 		"optimizer.epsilon":      {text: "adam, adamw: added to the root of that mean", above: 0},
 		"optimizer.momentum":     {text: "sgd: decay of the velocity", min: 0, below: 1},
-		"optimizer.weight_decay": {text: "adamw: decoupled from the gradient; adam, sgd: added to it; auto, for an MLP with base: mixture: 0 for up to three columns, else 0.2, less with more than 20,000 rows. Under train.whiten the default is 0.04 times the weights over the rows, at most 0.2, and 0.2 on a mixture; weights without a gradient then do not decay", follows: "optimizer.kind", min: 0},
+		"optimizer.weight_decay": {text: "adamw: decoupled from the gradient; adam, sgd: added to it; auto, for an MLP with base: mixture: 0 for up to three columns, else 0.2, less with more than 20,000 rows. Under train.whiten the default is 0.005 times the dimension times the weights over the rows, at most 0.2, and 0.2 on a mixture; weights without a gradient then do not decay", follows: "optimizer.kind", min: 0},
 		"optimizer.clip_norm":    {text: "largest norm of the gradient; 0 = no limit", min: 0},
 		"optimizer.clip_value":   {text: "largest element of the gradient; 0 = no limit", min: 0},
 		"optimizer.ema":          {text: "decay of an average of the parameters, which the evaluation uses; 0 = none; by default 0.998 for a tempered plain energy of your own or on a file, except with sgd; a physical energy on a domain may get 0.99 or 0.999", min: 0, below: 1},

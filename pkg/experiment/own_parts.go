@@ -45,13 +45,17 @@ func (c *Config) ForPlainEnergyOn(network models.Energy, rows *datasets.Dataset)
 }
 
 func (c *Config) forPlainEnergy(network models.Energy, onlyRate bool, rows *datasets.Dataset) *Config {
-	if c.recipe != plainRecipe || c.facts.text.isStored() {
+	if c.recipe != plainRecipe && (c.recipe != tableRecipe || c.facts.earlier != nil) || c.facts.text.isStored() {
 		return c
 	}
 	own, f := c.Clone(), c.facts
 	f.ownRows = rows
 	f.network, f.ownEnergy = network, ownEnergy{ofStates: true, weights: models.NumParams(network)}
 	f.files, f.onlyRate = &fileCache{}, onlyRate // What was cached may be about another network.
+	if c.recipe == tableRecipe {                 // That was chosen for the built-in MLP, which this network replaces.
+		plain := c.decidedFor(f, plainRecipe)
+		return pick(plain.Train.Whiten != nil && plain.Validate() == nil, plain, c) // It may have keys of tables.
+	}
 	own.update(f)
 	return own
 }

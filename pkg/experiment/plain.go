@@ -38,9 +38,9 @@ const (
 	maxChainStepsOfSites = 8
 	// Under a penalty λ, rows stop lowering the energy at −1/2λ nats. A network on a mixture thus digs no wells that its draws cannot reach.
 	penaltyOnMixture = 0.05
-	// The weight decay is decayPerWeight for one weight a row, and at most maxDecay.
-	decayPerWeight = 0.04
-	maxDecay       = 0.2
+	// The weight decay is decayPerDim for each dimension at one weight a row, and at most maxDecay. In few dimensions it would blur edges.
+	decayPerDim = 0.005
+	maxDecay    = 0.2
 
 	// The rate has fallen to about a third when patienceOfBudget of the checksOfBudget have passed. Small data overfit within a few
 	// passes, so there are at most passesPerCheck between two checks. With minStepsPerCheck, the patience outlasts the first plateau.
@@ -98,14 +98,16 @@ func (c *Config) fillPlainModel() {
 	}
 }
 
-// fillWeightDecay gives a dense network AdamW, with a decay that grows with its weights for each row. A mixture leaves it so little to learn
+// fillWeightDecay gives a dense network AdamW, with a decay that grows with the dimension and with its weights for each row.
+// A mixture leaves it so little to learn
 // that it gets the largest decay. Another decay without a kind is that of Adam, as for every other model.
 func (c *Config) fillWeightDecay() {
 	o := &c.Optimizer
 	decay := maxDecay
 	if c.Model.Base != mixtureBase {
-		weightsPerRow := float64(max(1, c.numWeights())) / float64(max(1, c.sizeOf(c.Data).countEffectiveRows()))
-		decay = min(maxDecay, twoDigits(decayPerWeight*weightsPerRow))
+		s := c.sizeOf(c.Data)
+		weightsPerRow := float64(max(1, c.numWeights())) / float64(max(1, s.countEffectiveRows()))
+		decay = min(maxDecay, twoDigits(decayPerDim*float64(max(1, s.dim))*weightsPerRow))
 	}
 	fill(c, "optimizer.kind", &o.Kind, pick(o.WeightDecay == 0 || o.WeightDecay == decay, "adamw", "adam"))
 	if o.Kind == "adamw" {

@@ -15,6 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -81,6 +82,7 @@ func trainAndOpen(t *testing.T, cfg *experiment.Config, network models.Energy, e
 }
 
 func TestTheConstantOfAFormulaIsItsEstimate(t *testing.T) {
+	testlength.Slow(t)
 	var first *Run
 	for _, tc := range []struct {
 		name      string
@@ -125,6 +127,7 @@ func newSmallMLP(dim int) (*models.MLP, error) {
 // The rows are a linear map of normal ones, so the true energy is known up to a constant. Half of the variance of the error is the KL
 // divergence to second order. Fitting a Gaussian costs half a nat for each of its parameters, over the number of rows.
 func TestADenseNetworkLearnsAGaussianInAnyCoordinates(t *testing.T) {
+	testlength.Slow(t)
 	const held = 1000
 	correlate := func(x []float64) { x[1] = x[0] + x[1]/200 }
 	for _, tc := range []struct {
@@ -170,6 +173,7 @@ func TestADenseNetworkLearnsAGaussianInAnyCoordinates(t *testing.T) {
 }
 
 func TestEveryRouteTrainsTheSameNetworkAlike(t *testing.T) {
+	testlength.Slow(t)
 	const dim = 3
 	network, err := newSmallMLP(dim)
 	if err != nil {
@@ -191,9 +195,11 @@ func TestEveryRouteTrainsTheSameNetworkAlike(t *testing.T) {
 			}
 			return energies
 		}
+		base := map[int]string{200: "mixture", 700: "flat"}[n]
 		want := train(nil, "model.hidden=[24]")
 		for route, got := range map[string][]float64{
 			"a Go network":      train(network),
+			"a stated base":     train(network, "model.base="+base),
 			"a registered kind": train(nil, "model.kind=small_mlp"),
 			"stated defaults":   train(nil, "model.hidden=[24]", "sampler.steps=5", "train.whiten=true", "train.patience=7"),
 		} {

@@ -117,7 +117,8 @@ func (f folder) bestParams(cfg *experiment.Config) (string, error) {
 // else the last ones.
 func (r *run) loadFinalWeights() error {
 	best, likelihood := r.loop.Best()
-	if r.parts.Config.Train.Patience > 0 && !r.loop.Judged() {
+	hadCheck := r.trainer.Step() >= min(r.parts.Steps, r.parts.Config.Evaluate.Every)
+	if r.parts.Config.Train.Patience > 0 && !r.loop.Judged() && hadCheck {
 		r.note(runlog.Note{Code: "best_weights", Text: "train.patience: no likelihood of held-out rows was certain enough during the training: the weights of the last step are kept", Warning: true})
 	}
 	earlier := r.loop.Judged() && r.loop.KeptStep() != r.trainer.Step()

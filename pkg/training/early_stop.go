@@ -97,6 +97,9 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 		gap, _ := rec.Number(evaluate.ValidationGapKey)
 		sampleGap, _ := rec.Number(evaluate.SampleGapKey)
 		batches, _ := rec.List(evaluate.ValidationBatchesKey)
+		if gain, has := rec.Number(evaluation.GainKey); has && p.onMixture && !p.found && rec.Step > 0 {
+			p.seeLatest(check{nll: nll + gain}, shown+gain) // The mixture stands for the first weights, which were not measured.
+		}
 		return p.seeLatest(check{rec.Step, nll, stdErr, gap, sampleGap, batches}, shown)
 	}
 	if !quoted || math.IsNaN(nll) || p.found && !(p.nll-nll > math.Hypot(stdErr, p.stdErr) && certain(rec)) {

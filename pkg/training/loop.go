@@ -245,6 +245,12 @@ func (l *Loop) start(ctx context.Context) error {
 	if l.Config.Train.Patience == 0 || l.HeldOut == nil || l.Learner.Step() > 0 || l.early.began {
 		return nil
 	}
+	if p := l.early; p.allSteps && p.keepsLatest { // Programs that give the length expect a loss in every record, so step 0 gets none.
+		if p.onMixture && l.KeepBest != nil {
+			return l.KeepBest()
+		}
+		return nil
+	}
 	heldOut, err := l.HeldOut(ctx)
 	if ctx.Err() != nil { // The next start repeats it, since there is no record.
 		return nil

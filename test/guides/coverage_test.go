@@ -172,7 +172,7 @@ func TestEverySnippetHasATest(t *testing.T) {
 						t.Errorf("%s: %q would not be run: add its program to manual.Typed, or mark output as text", name, line)
 					}
 				}
-			case !manual.IsShell(language) && !slices.Contains([]string{"python", "yaml", "json", "conf", "text"}, language):
+			case !manual.IsShell(language) && !slices.Contains([]string{"python", "yaml", "json", "conf", "text", "mermaid"}, language):
 				t.Errorf("%s: no test knows blocks of %s", name, language)
 			}
 		}
