@@ -42,7 +42,7 @@ func (e normals) drawRows(n int, seed uint64) *datasets.Dataset {
 // evaluateOnRows evaluates a fixed energy on the flat base of some rows. It was "trained" with a Gaussian reference, and sets may override that.
 func evaluateOnRows(t *testing.T, energy normals, train, test *datasets.Dataset, sets ...string) *Evaluation {
 	t.Helper()
-	cfg := modeltest.Parse(t, backend.Go, modeltest.Small, "model.base=flat", "tempering.reference_scale=1.1", "tempering.chains=32",
+	cfg := modeltest.Parse(t, backend.Go, modeltest.Small, "model.base=flat", "tempering.reference=gaussian", "tempering.reference_scale=1.1", "tempering.chains=32",
 		"evaluate={samples: 1000, scans: 62, measure: 300, projections: 2}")
 	m, err := model.BuildWith(cfg, model.Own{Network: trainable{energy}, Data: train, Test: test}, nil)
 	if err != nil {

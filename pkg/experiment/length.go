@@ -125,7 +125,7 @@ func (c *Config) Continue(earlier *Config, step, steps int) {
 		c.Train.AllSteps = true
 	}
 	c.Reopen(cmp.Or(earlier.knownSteps(), steps))
-	if c.Train.Steps > earlier.Train.Steps && c.Train.ChainSteps > 0 && step > 0 {
+	if c.Train.Steps > earlier.Train.Steps && c.Train.Whiten != nil && step > 0 { // Runs of earlier versions lack that key.
 		c.restartRate(step)
 	}
 }

@@ -201,7 +201,7 @@ func TestEveryRouteTrainsTheSameNetworkAlike(t *testing.T) {
 			"a Go network":      train(network),
 			"a stated base":     train(network, "model.base="+base),
 			"a registered kind": train(nil, "model.kind=small_mlp"),
-			"stated defaults":   train(nil, "model.hidden=[24]", "sampler.steps=5", "train.whiten=true", "train.patience=7"),
+			"stated defaults":   train(nil, "model.hidden=[24]", "sampler.steps=5", "train.whiten=true"),
 		} {
 			if !floats.EqualApprox(got, want, 1e-3) {
 				t.Errorf("%d rows, %s: energies %.4f, want %.4f", n, route, got[:3], want[:3])

@@ -37,6 +37,7 @@ type earlyStop struct {
 
 	keepsLatest bool  // train.keep_latest: step and shown are those of the kept weights, see seeLatest
 	reference   check // with which seeLatest compares
+	every       int   // steps between two checks
 	allSteps    bool  // train.all_steps
 	onMixture   bool  // the network corrects a mixture, so that the start is a good model with a certain log Z
 	skipsStart  bool  // the loss has terms, of which the first weights have learnt nothing
@@ -51,6 +52,7 @@ const worthwhileGain = 0.05
 func newEarlyStop(cfg *experiment.Config) earlyStop {
 	p := earlyStop{patience: cfg.Train.Patience, rough: cfg.Evaluate.CheckScans > 0, keepsLatest: cfg.Train.KeepLatest,
 		onNoise: cfg.Tempering.Path == tempering.PathNoise}
+	p.every = cfg.Evaluate.Every
 	p.allSteps = cfg.Train.AllSteps
 	if cfg.Train.Whiten != nil {
 		p.skipsStart = len(cfg.Loss.Terms) > 0
@@ -97,7 +99,8 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 		gap, _ := rec.Number(evaluate.ValidationGapKey)
 		sampleGap, _ := rec.Number(evaluate.SampleGapKey)
 		batches, _ := rec.List(evaluate.ValidationBatchesKey)
-		if gain, has := rec.Number(evaluation.GainKey); has && p.onMixture && !p.found && rec.Step > 0 {
+		gain, _ := rec.Number(evaluation.GainKey)
+		if overfitsAtOnce := !p.found && rec.Step >= p.every && gain < -minHarm && gap > -gain/2; overfitsAtOnce && p.onMixture {
 			p.seeLatest(check{nll: nll + gain}, shown+gain) // The mixture stands for the first weights, which were not measured.
 		}
 		return p.seeLatest(check{rec.Step, nll, stdErr, gap, sampleGap, batches}, shown)

@@ -109,7 +109,7 @@ def _with_longer(text: str, status: str | None, how: str) -> str:
 def _discarded(base: str | None) -> str:
     why = "the network was discarded, since no step of the training made held-out rows more likely"
     if base:
-        return f"{why}: the model is {base}; use more rows, or model.base: flat, with which the network learns the density itself"
+        return f"{why}: the model is {base}; use more rows, or model.base: gaussian, with which the network learns the density itself"
     return (
         f"{why}: the model has its first weights; use a smaller optimizer.lr, more rows, or train.patience: 0, which keeps the last weights"
     )

@@ -27,7 +27,7 @@ def train(model, x=X, labels=Y, steps=1, **keys):
     keys = {
         "read": {"test_fraction": 0, **keys.pop("read", {})},
         "optimizer": {"kind": "sgd", "lr": RATE, "clip_norm": 0},
-        "train": {"batch": len(x), "frames": 0, "log_every": 1},
+        "train": {"batch": len(x), "patience": 0, "frames": 0, "log_every": 1},
         "evaluate": {"samples": 4, "scans": 1, "measure": 0, "figures": False},
         **keys,
     }
