@@ -15,6 +15,7 @@ var variables = [][2]string{
 	{"KELVIN_GPU_ROOT", "for tests: a folder whose `dev` and `proc` describe the [GPUs](../gpu.md#what-is-known), instead of the machine's"},
 	{"KELVIN_PROGRAMS", "the folder of [compiled programs](../commands.md#compiled-programs), or `off`"},
 	{"KELVIN_ENERGY_SERVER", "set by the Python package for its program, while it evaluates an energy that cannot be exported"},
+	{"KELVIN_SPAWNED_VERSION", "set by a program for the replicas that it starts as its own processes: the version that they report"},
 	{"KELVIN_PROGRAM", "for the Python package: the path of a `coordinator` to use instead of its own"},
 	{"KELVIN_SERVER", "the URLs of the coordinators, as `--server`"},
 	{"KELVIN_TOKEN", "the token itself, instead of `--token-file`"},

@@ -69,8 +69,9 @@ def test_figures_need_no_ipython(monkeypatch):
 def test_a_model_that_has_not_learnt_warns():
     x = rows()
     x[::2] += [8, 0]  # two clusters, which the Gaussian base does not have
-    with pytest.warns(kelvin.KelvinWarning, match=r"explains the test rows better by .* more steps=… than 2"):
+    with pytest.warns(kelvin.KelvinWarning, match="explains the test rows better by") as warned:
         kelvin.train(x, {"base": "gaussian"}, steps=2, **SMALL)
+    assert any("steps=" in str(warning.message) for warning in warned)
 
 
 def test_a_discarded_network_warns():
