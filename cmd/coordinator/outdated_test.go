@@ -38,7 +38,9 @@ func massOf(t *testing.T, dir string) (float64, error) {
 func TestAnEvaluationBelongsToItsWeights(t *testing.T) {
 	testlength.Heavy(t)
 	trained := &featureRun{runKind: plainKind, inputs: t.TempDir(), dir: filepath.Join(t.TempDir(), "run")}
-	trained.train(t)
+	trained.writeInputs(t)
+	// The weights in use are then those of the checkpoint.
+	succeeds(t, "train", trained.file(), "--out", trained.dir, "-q", "--set", "train.patience=0", "--set", "optimizer.ema=0")
 	steps := trained.steps
 	for _, tc := range []struct {
 		name   string

@@ -80,7 +80,7 @@ data: {dataset: npy, path: x.npy, test_fraction: 0}
 loss: {kind: parallel_tempering_cd}
 model: {kind: mlp, base: none}
 sampler: {kind: mala, steps: 5}
-tempering: {rungs: 8, chains: 32}
+tempering: {rungs: 8, chains: 32, reference: gaussian}
 train: {steps: 1, batch: 32}
 evaluate: {samples: 320, scans: 126, measure: 400}
 backend: {kind: KIND}
@@ -152,7 +152,7 @@ data: {dataset: npy, path: x.npy, test_fraction: 0}
 loss: {kind: parallel_tempering_cd}
 model: {kind: mlp, base: none}
 sampler: {kind: mala, steps: 5}
-tempering: {rungs: 8, chains: 64}
+tempering: {rungs: 8, chains: 64, reference: gaussian}
 train: {steps: 1, batch: 32}
 evaluate: {samples: 640, scans: 126, measure: 400}
 backend: {kind: KIND}
