@@ -45,10 +45,24 @@ func (e plainRecipe) whyNoLikelihood() string {
 // maxQuadratureDim is the largest dimension in which log Z is computed on a grid.
 const maxQuadratureDim = 2
 
+// finestOnGrid is the narrowest width that such a grid resolves, in standard deviations of a column.
+const finestOnGrid = 0.02
+
 // hasQuadrature reports whether a grid can cover the states.
 func (e Evaluator) hasQuadrature() bool {
 	states := model.DomainOf(e.Model)
-	return e.Data.Dim <= maxQuadratureDim && (states == nil || states.Compact())
+	return e.Data.Dim <= maxQuadratureDim && (states == nil || states.Compact()) && !e.hasThinDiagonal()
+}
+
+// hasThinDiagonal reports whether whitened rows in the plane lie so close to a slanted line that a grid along the axes cannot resolve them.
+func (e Evaluator) hasThinDiagonal() bool {
+	const dim = 2
+	ellipsoid := model.EllipsoidOf(e.Model)
+	if e.Data.Dim != dim || ellipsoid == nil {
+		return false
+	}
+	factor := ellipsoid.Factor(dim)
+	return len(factor) == dim*dim && factor[3] < finestOnGrid*math.Abs(factor[2])
 }
 
 func (e plainRecipe) directLikelihood(_ context.Context, _ *backend.Backend, _ model.Snapshot, ev *Evaluation, l engine.Learner, _ float64) error {

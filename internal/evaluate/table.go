@@ -54,7 +54,6 @@ func (e tableRecipe) integrable() bool {
 	if e.Data.Dim > maxQuadratureDim || e.Mixture.Discrete != nil || e.Rules() != nil || e.Transform().Corrected() {
 		return false
 	}
-	const finest = 0.02 // in standard deviations of a column
 	whole, narrowest := e.Mixture.Moments().Std, math.Inf(1)
 	for _, factor := range e.Mixture.Factors {
 		for j, s := range whole {
@@ -65,7 +64,7 @@ func (e tableRecipe) integrable() bool {
 			narrowest = min(narrowest, factor[at]/s)
 		}
 	}
-	return narrowest > finest
+	return narrowest > finestOnGrid
 }
 
 func (e tableRecipe) directLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner, _ float64) error {
