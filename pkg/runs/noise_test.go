@@ -31,8 +31,10 @@ func TestNoiseIsChosen(t *testing.T) {
 		}
 	}
 	file := filepath.Join(dir, "few.yaml")
+	// The default recipe does not overfit these rows, so its average and its decay of the weights are turned off.
 	text := "data: {dataset: csv, path: train.csv, test_path: test.csv}\nmodel: {kind: mlp, base: gaussian, hidden: [64, 64]}\nloss: {data_noise: auto}\n" +
-		"train: {steps: 600, batch: 32, frames: 0, patience: 0}\noptimizer: {lr: 0.02}\nevaluate: {figures: false, samples: 100, scans: 20, measure: 0}\nbackend: {kind: go}\n"
+		"train: {steps: 600, batch: 32, frames: 0, patience: 0, whiten: false, chain_steps: 5}\noptimizer: {lr: 0.02, ema: 0}\n" +
+		"evaluate: {figures: false, samples: 100, scans: 20, measure: 0}\nbackend: {kind: go}\n"
 	if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
