@@ -122,7 +122,7 @@ func (c *Config) fillNewRun() {
 	if (c.Data.Path != "" && !c.ownUnits() || c.facts.ownScales) && c.takesDataMass() {
 		fill(c, "sampler.mass", &c.Sampler.Mass, slices.Clone(samplers.DataMass))
 	}
-	fill(c, "optimizer.ema", &o.EMA, pick(c.averagesOwnNetwork(), ownNetworkEMA, 0))
+	fill(c, "optimizer.ema", &o.EMA, c.chooseEMA())
 	followsDrift := c.Loss.Negatives() == losses.NegativesTempered && c.measuresDrift() && !c.likeTorchEBM()
 	fill(c, "optimizer.min_drift_ess", &o.MinDriftESS, pick(followsDrift, usualDriftESS, 0))
 	fill(c, "optimizer.drift_horizon", &o.DriftHorizon, pick(o.MinDriftESS > 0, usualDriftHorizon, 0.0))
@@ -288,13 +288,6 @@ func (c *Config) usualBase() string {
 		return flatBase
 	}
 	return "gaussian"
-}
-
-// averagesOwnNetwork reports whether a network from a file learns a density of real numbers with Adam and a ladder of temperatures, on a
-// flat or a Gaussian base.
-func (c *Config) averagesOwnNetwork() bool {
-	return c.Model.FromFile() && (c.Model.Base == "gaussian" || c.Model.Base == flatBase) && !c.onNoise() && c.Loss.Negatives() == losses.NegativesTempered && !c.likeTorchEBM() &&
-		c.Tempering.Path != tempering.PathTrajectory && c.Optimizer.Kind != "sgd"
 }
 
 // startRange is the default of buffer.range.

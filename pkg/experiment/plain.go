@@ -6,6 +6,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // This file is the recipe of a plain energy that learns by maximum likelihood on a ladder of temperatures. It is the same for networks of
@@ -99,8 +100,8 @@ func (c *Config) fillPlainModel() {
 }
 
 // fillWeightDecay gives a dense network AdamW, with a decay that grows with the dimension and with its weights for each row.
-// A mixture leaves it so little to learn
-// that it gets the largest decay. Another decay without a kind is that of Adam, as for every other model.
+// A mixture leaves it so little to learn that it gets the largest decay. Another decay without a kind is that of Adam,
+// as for every other model.
 func (c *Config) fillWeightDecay() {
 	o := &c.Optimizer
 	decay := maxDecay
@@ -210,15 +211,21 @@ func (c *Config) fillPlainTraining() {
 	}
 	c.fillScans()
 	c.fillMeasuringLadders()
-	if c.Optimizer.Kind != "sgd" {
-		fill(c, "optimizer.ema", &c.Optimizer.EMA, ownNetworkEMA)
-		if c.discrete() { // At 0.5 a network may dig narrow wells around single chains, and at 0.9 it oscillates on real data.
-			fill(c, "optimizer.beta1", &c.Optimizer.Beta1, 0.7)
-		}
+	fill(c, "optimizer.ema", &c.Optimizer.EMA, c.chooseEMA())
+	if c.Optimizer.Kind != "sgd" && c.discrete() { // At 0.5 a network may dig narrow wells around single chains, and at 0.9 it oscillates on real data.
+		fill(c, "optimizer.beta1", &c.Optimizer.Beta1, 0.7)
 	}
 	if s := c.sizeOf(c.Data); s.rows >= minRowsToSpare && !c.facts.ownLoop {
 		c.fillValidation(s)
 	}
+}
+
+// chooseEMA returns the default of optimizer.ema. The average steadies the weights of separate modes, so networks from files also get it
+// on the ladders of temperatures that are outside of this recipe.
+func (c *Config) chooseEMA() float64 {
+	onTemperatures := c.Loss.Negatives() == losses.NegativesTempered && !c.likeTorchEBM() && !c.onNoise() && c.Tempering.Path != tempering.PathTrajectory
+	isSimilar := onTemperatures && c.Model.FromFile() && (c.Model.Base == gaussianBase || c.Model.Base == flatBase)
+	return pick((c.followsPlainRecipe() && !c.ownUnits() || isSimilar) && c.Optimizer.Kind != "sgd", ownNetworkEMA, 0)
 }
 
 // fillScans lets the number of chain steps in a step follow the lag of the chains, where that is measured.

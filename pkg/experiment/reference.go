@@ -54,14 +54,9 @@ func (c *Config) setSamplingReference(trained *Config, asked string) error {
 	return nil
 }
 
-// hasStaleReference reports whether a program has changed a key with which the default mixture does not work.
-func (c *Config) hasStaleReference() bool {
-	return c.hasMixtureReference() && c.hasDefault("tempering.reference") && c.referenceFault() != ""
-}
-
-// dropStaleReference gives such an experiment the ladder from a Gaussian.
+// dropStaleReference gives an experiment the ladder from a Gaussian, if a program has changed a key with which the default mixture does not work.
 func (c *Config) dropStaleReference() {
-	if !c.hasStaleReference() {
+	if !c.hasMixtureReference() || !c.hasDefault("tempering.reference") || c.referenceFault() == "" {
 		return
 	}
 	c.Tempering.Reference = gaussianReference

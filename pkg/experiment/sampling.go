@@ -37,7 +37,9 @@ const (
 // tempering.rungs for a model that was trained without a ladder. A descent replaces the whole sampler of a model with chains, a
 // ladder or a domain. The result is not for training.
 func (c *Config) ForSampling(sets []string) (*Config, error) {
-	if c.trainsWithoutDescents() && choosesDescent(sets) {
+	hasRealEnergy := !c.discrete() && !c.hasContext() && !c.Model.IsField()
+	forbidsDescents := c.Loss.Chains() || c.tempered() || c.hasDomain() // These are rules of the training only.
+	if hasRealEnergy && forbidsDescents && choosesDescent(sets) {
 		return c.forDescent(sets)
 	}
 	var others []string
@@ -96,11 +98,6 @@ func (c *Config) ForSampling(sets []string) (*Config, error) {
 		changed.Tempering.Chains, changed.Tempering.Split, changed.Buffer.Size = chains, 1, chains
 	}
 	return changed, nil
-}
-
-// trainsWithoutDescents reports whether the model has an energy of real numbers, and a training whose rules forbid a descent as its sampler.
-func (c *Config) trainsWithoutDescents() bool {
-	return !c.discrete() && !c.hasContext() && !c.Model.IsField() && (c.Loss.Chains() || c.tempered() || c.hasDomain())
 }
 
 // parseSampler reads the section sampler from overrides alone, in an experiment that allows descents.

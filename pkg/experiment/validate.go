@@ -48,7 +48,7 @@ func (c *Config) Validate() error {
 		c.CompleteTable(1, 1)
 		c.CompleteStates(states.Space{}, 1)
 	}
-	if c.hasStaleReference() {
+	if c.hasMixtureReference() {
 		c = c.Clone()
 		c.dropStaleReference()
 	}
