@@ -321,7 +321,7 @@ func evaluationFacts(ev api.Evaluation, fact func(name, format string, args ...a
 	case ev.NLL != nil:
 		fact("test NLL", "%.3f nats", *ev.NLL)
 	}
-	for _, line := range [][2]string{{"no evaluation: ", ev.Error}, {"no reliable test NLL: ", ev.NLLDoubt}, {"verdict: ", ev.Verdict}, {"model: ", ev.Fit}} {
+	for _, line := range [][2]string{{"no evaluation: ", ev.Error}, {"no reliable test NLL: ", shortenDoubt(ev.NLLDoubt, ev.Verdict)}, {"verdict: ", ev.Verdict}, {"model: ", ev.Fit}} {
 		if line[1] != "" {
 			notes = append(notes, wrapped(line[0], line[1]))
 		}

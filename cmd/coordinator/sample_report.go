@@ -106,7 +106,7 @@ func (d *drawnEnergy) warnings() []string {
 	if first := d.Round.Conclusion(); d.Round.Mixes() && first.Level == "warn" {
 		out = append(out, d.Round.Findings()[0].Text)
 	}
-	return append(out, d.Round.Warnings()...)
+	return slices.Concat(out, d.Round.Warnings(), sampling.ListDetails(d.Round))
 }
 
 // figure draws the coordinates and their pairs.

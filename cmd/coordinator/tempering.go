@@ -302,6 +302,9 @@ func (t *temperingFlags) report(w io.Writer, l *temperedTarget, got *evaluation.
 		lines = append(lines, l.because)
 	}
 	lines = append(lines, verdictLines(got.Final())...)
+	for _, problem := range sampling.ListDetails(got.Final()) {
+		lines = append(lines, wrapped("also: ", problem))
+	}
 	return printf(w, "%s\n", strings.Join(append(lines, ladderLines(t.run, l.rungs, got.Final())...), "\n"))
 }
 

@@ -196,12 +196,20 @@ func commandArgs(cmd *cobra.Command, args []string) []string {
 	return out
 }
 
+// shortenDoubt returns a doubt about a likelihood, without repeating the verdict that is printed below it.
+func shortenDoubt(doubt, verdict string) string {
+	if verdict != "" && strings.HasSuffix(doubt, verdict) {
+		return "see the verdict"
+	}
+	return doubt
+}
+
 func printSummary(w io.Writer, s *runs.Summary) error {
 	ev := s.Evaluation
 	var parts []string
 	switch {
 	case ev.NLL != nil && ev.NLLDoubt != "":
-		parts = append(parts, "no reliable test NLL ("+ev.NLLDoubt+")")
+		parts = append(parts, "no reliable test NLL ("+shortenDoubt(ev.NLLDoubt, ev.Verdict)+")")
 	case ev.NLL != nil:
 		text := fmt.Sprintf("test NLL %.3f nats", *ev.NLL+ev.NLLOffset)
 		if ev.NLLBox != nil {

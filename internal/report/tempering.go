@@ -85,7 +85,7 @@ func temperingSection(t *sampling.Tempering, training []plots.TemperingRound) (p
 		err = fmt.Errorf("tempering: %w", err)
 	}
 	s.Verdict = progress.Sentence(t.Final().Verdict())
-	for _, f := range t.Warnings() {
+	for _, f := range append(t.Warnings(), sampling.ListDetails(t.Final())...) {
 		s.Notes = append(s.Notes, progress.Sentence(f))
 	}
 	return s, err

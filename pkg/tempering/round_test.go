@@ -119,6 +119,6 @@ func ExampleRound_Verdict() {
 	// Output:
 	// mixes, with 3 warnings: 212 restarts, R̂ 1.003; exploration too short, 32 % of the round trips that the swap acceptance allows; do: raise sampler.steps above 5
 	// warn exploration too short, 32 % of the round trips that the swap acceptance allows: raise sampler.steps above 5
-	// warn rungs 1–2 accept 4 %: add 2 rungs
+	// warn rungs 1–2 accept 4 %: add 2 rungs (tempering.rungs: 5)
 	// warn uneven ladder, rungs 1–2 accept 4 % and rungs 0–1 60 %: adapt it longer
 }

@@ -153,16 +153,35 @@ func (r *Round) judge(all []Advice) (status Status, reason Advice, quoted int) {
 	return StatusMixes, Advice{Problem: r.summary()}, none
 }
 
-// Warnings returns the findings that a reader must know in addition to the verdict, which has the most serious one.
+// Warnings returns the findings that a reader must know in addition to the verdict, which has the most serious one. Each remedy is named
+// once. If the round does not mix, lesser findings without a remedy of their own are left to [Round.Findings].
 func (r *Round) Warnings() (out []string) {
 	all := r.diagnose()
-	_, _, quoted := r.judge(all)
-	for i, d := range all {
-		if (d.Level == "bad" || d.Level == "warn") && i != quoted {
-			out = append(out, d.finding().Text)
+	status, reason, quoted := r.judge(all)
+	named := []string{reason.Remedy}
+	for i, a := range all {
+		if a.Level != "bad" && a.Level != "warn" || i == quoted {
+			continue
+		}
+		a.Remedy = r.omitNamed(a.Remedy, named)
+		named = append(named, a.Remedy)
+		if a.Remedy != "" || a.Level == "bad" || status == StatusMixes {
+			out = append(out, a.finding().Text)
 		}
 	}
 	return out
+}
+
+// omitNamed returns what earlier remedies leave to say of another one; "" if they contain all of it.
+func (r *Round) omitNamed(remedy string, earlier []string) string {
+	const or = " or "
+	choices := []string{remedy}
+	if other, found := strings.CutPrefix(remedy, r.longer()+or); found {
+		choices = []string{r.longer(), other}
+	}
+	return strings.Join(slices.DeleteFunc(choices, func(choice string) bool {
+		return slices.ContainsFunc(earlier, func(named string) bool { return strings.Contains(named, choice) })
+	}), or)
 }
 
 // Mixes reports whether the verdict is that the round mixes, with warnings or without.

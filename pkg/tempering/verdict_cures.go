@@ -33,7 +33,7 @@ func (r *Round) set(name, value string) string {
 	return r.key(name) + between + value
 }
 
-// longer, moreSteps, moreRungs and rungs are cures.
+// longer, moreSteps and moreRungs are remedies.
 func (r *Round) longer() string {
 	if !r.Flags {
 		return "measure longer"
@@ -48,16 +48,14 @@ func (r *Round) moreSteps() string {
 	return fmt.Sprintf("raise %s above %d", r.key("sampler.steps"), r.ChainSteps)
 }
 
-func (r *Round) moreRungs(n int) string {
-	if !r.Flags {
-		return "add " + number(n, "rung")
+// moreRungs has one number for all findings of a round, which is enough for all of its pairs.
+func (r *Round) moreRungs() string {
+	rungs := len(r.Betas) + max(1, r.missingRungs())
+	if r.hasFewRungs() {
+		rungs = SuggestRungs(r.Barrier)
 	}
-	return fmt.Sprintf("use --rungs %d", len(r.Betas)+n)
-}
-
-func (r *Round) rungs(n int) string {
 	if !r.Flags {
-		return "use about " + number(n, "rung")
+		return fmt.Sprintf("add %s (tempering.rungs: %d)", number(rungs-len(r.Betas), "rung"), rungs)
 	}
-	return fmt.Sprintf("use --rungs %d", n)
+	return fmt.Sprintf("use --rungs %d", rungs)
 }

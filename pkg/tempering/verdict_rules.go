@@ -15,7 +15,7 @@ func (r *Round) travel() []diagnosis {
 	pair, rejection := largestOf(r.Rejections)
 	switch {
 	case r.Restarts == 0 && rejection > 0.9 && r.Scans >= 2*k:
-		return []diagnosis{{"bad", fmt.Sprintf("no restart in %s, %s", scans, accepts(pair, rejection)), r.moreRungs(r.missingRungs())}}
+		return []diagnosis{{"bad", fmt.Sprintf("no restart in %s, %s", scans, accepts(pair, rejection)), r.moreRungs()}}
 	case r.Restarts == 0 && expected >= 10:
 		return []diagnosis{{"bad", fmt.Sprintf("no restart in %s, where the swap acceptance allows %.0f", scans, expected), r.moreSteps()}}
 	case !(expected >= 10):
@@ -53,7 +53,16 @@ func (r *Round) disagreement(level, name string, rhat float64) diagnosis {
 			cure = "use a ladder (--rungs 6, or tempering.rungs)"
 		}
 	}
-	return diagnosis{level, fmt.Sprintf("the %ss disagree on %s, R̂ %.3f, want below 1.01", r.noun(), name, rhat), cure}
+	problem := fmt.Sprintf("the %ss disagree on %s, R̂ %.3f, want below 1.01", r.noun(), name, rhat)
+	if apart(rhat) && r.hasFewRungs() && !r.firstOrder() { // The cause comes before its symptom.
+		return diagnosis{level, fmt.Sprintf("%s are too few for a barrier of %.1f, so %s", number(len(r.Betas), "rung"), r.Barrier, problem), r.moreRungs()}
+	}
+	return diagnosis{level, problem, cure}
+}
+
+// hasFewRungs reports whether a ladder whose rungs can be chosen has less than one pair for each unit of its barrier.
+func (r *Round) hasFewRungs() bool {
+	return len(r.Betas) > 1 && r.Path != PathTrajectory && float64(len(r.Betas)) < r.Barrier+1
 }
 
 // agreement checks how well the ladders agree about the target.
@@ -114,19 +123,19 @@ func (r *Round) pairs() (out []diagnosis) {
 	if r.BarrierLowerBound {
 		atLeast = "at least "
 	}
-	few := float64(k) < r.Barrier+1
+	few := r.hasFewRungs()
 	switch low := r.low(); {
 	case r.firstOrder():
 		out = append(out, diagnosis{"warn", fmt.Sprintf("%s at a sharp peak of the barrier, as at a first-order transition", accepts(pair, rejection)), r.smootherPath()})
 	case few:
 		out = append(out, diagnosis{"warn", fmt.Sprintf("%s for a barrier of %s%.1f, %s", number(k, "rung"), atLeast, r.Barrier, accepts(pair, rejection)),
-			r.rungs(SuggestRungs(r.Barrier))})
+			r.moreRungs()})
 	case len(low) > 3:
 		out = append(out, diagnosis{"warn", fmt.Sprintf("%d of %s accept less than 20 %%, lowest: %s", len(low), number(k-1, "pair"), pairAt(pair, rejection)),
-			r.moreRungs(r.missingRungs())})
+			r.moreRungs()})
 	default:
 		for _, i := range low {
-			out = append(out, diagnosis{"warn", accepts(i, r.Rejections[i]), r.moreRungs(missing(r.share(i)))})
+			out = append(out, diagnosis{"warn", accepts(i, r.Rejections[i]), r.moreRungs()})
 		}
 	}
 	if r.Kind == "measure" && r.Search == nil && r.Attempts >= 100 && 1-minRejection > 2*(1-rejection) {
@@ -262,7 +271,7 @@ func (r *Round) energies() []diagnosis {
 		}
 	}
 	if i, maxOff := largestOf(off); rounded(maxOff, 2) > 0.9 {
-		return []diagnosis{{"warn", fmt.Sprintf("rungs %d–%d share %s of their energies, want 10 %%", i, i+1, percent(1-maxOff)), "add a rung between them"}}
+		return []diagnosis{{"warn", fmt.Sprintf("rungs %d–%d share %s of their energies, want 10 %%", i, i+1, percent(1-maxOff)), r.moreRungs()}}
 	}
 	return nil
 }
@@ -282,7 +291,7 @@ func (r *Round) evidence() (out []diagnosis) {
 	switch forward, reverse := rounded(z.ForwardK, 2) > 0.7, rounded(z.ReverseK, 2) > 0.7; {
 	case r.Search != nil:
 	case forward && reverse:
-		out = append(out, diagnosis{"warn", fmt.Sprintf("forward and reverse log Z are unreliable, k̂ %.2f and %.2f of their weights, want 0.7 or less", z.ForwardK, z.ReverseK), "add rungs"})
+		out = append(out, diagnosis{"warn", fmt.Sprintf("forward and reverse log Z are unreliable, k̂ %.2f and %.2f of their weights, want 0.7 or less", z.ForwardK, z.ReverseK), r.moreRungs()})
 	case forward:
 		out = append(out, diagnosis{"note", fmt.Sprintf("forward log Z is unreliable, k̂ %.2f of its weights", z.ForwardK), ""})
 	case reverse:

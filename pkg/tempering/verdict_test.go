@@ -41,18 +41,18 @@ func TestVerdict(t *testing.T) {
 		{"nothing was measured on the target", func(r *Round) { r.LogZ, r.RHat, r.ESS = nil, nil, nil },
 			"not known: no R̂ of the target rung, whose numbers are constant or not finite", "ok", "4896 restarts in 16 ladders"},
 		{"a pair that hardly accepts", func(r *Round) { r.Kind, r.Rejections[3], r.Barrier = "adapt", 0.96, 2.85 },
-			"mixes, with 1 warning: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; rungs 3–4 accept 4 %; do: add 2 rungs",
-			"warn", "rungs 3–4 accept 4 %: add 2 rungs"},
+			"mixes, with 1 warning: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; rungs 3–4 accept 4 %; do: add 2 rungs (tempering.rungs: 8)",
+			"warn", "rungs 3–4 accept 4 %: add 2 rungs (tempering.rungs: 8)"},
 		{"a pair that hardly accepts, after adaptation", func(r *Round) { r.Rejections[3], r.Barrier = 0.85, 2.4 },
-			"mixes, with 2 warnings: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; rungs 3–4 accept 15 %; do: add 1 rung",
-			"warn", "rungs 3–4 accept 15 %: add 1 rung"},
+			"mixes, with 2 warnings: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; rungs 3–4 accept 15 %; do: add 1 rung (tempering.rungs: 7)",
+			"warn", "rungs 3–4 accept 15 %: add 1 rung (tempering.rungs: 7)"},
 		{"uneven acceptance after adaptation", func(r *Round) { r.Rejections[0], r.Rejections[3] = 0.1, 0.6 },
 			"mixes, with 1 warning: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; uneven ladder, rungs 3–4 accept 40 % and rungs 0–1 90 %; do: adapt it longer",
 			"warn", "uneven ladder, rungs 3–4 accept 40 % and rungs 0–1 90 %: adapt it longer"},
 		{"no restart, and a pair that blocks", func(r *Round) {
 			r.Restarts, r.TripRate, r.PredictedTripRate, r.Rejections[3], r.Barrier, r.LogZ, r.Kind = 0, 0, 1e-4, 0.999, 4.1, nil, "adapt"
-		}, "does not mix: no restart in 2000 scans of 16 ladders, rungs 3–4 accept less than 1 %; do: add 4 rungs",
-			"bad", "no restart in 2000 scans of 16 ladders, rungs 3–4 accept less than 1 %: add 4 rungs"},
+		}, "does not mix: no restart in 2000 scans of 16 ladders, rungs 3–4 accept less than 1 %; do: add 4 rungs (tempering.rungs: 10)",
+			"bad", "no restart in 2000 scans of 16 ladders, rungs 3–4 accept less than 1 %: add 4 rungs (tempering.rungs: 10)"},
 		{"no restart though every pair accepts", func(r *Round) { r.Restarts, r.TripRate = 0, 0 },
 			"does not mix: no restart in 2000 scans of 16 ladders, where the swap acceptance allows 5153; do: raise sampler.steps above 5",
 			"bad", "no restart in 2000 scans of 16 ladders, where the swap acceptance allows 5153: raise sampler.steps above 5"},
@@ -67,8 +67,8 @@ func TestVerdict(t *testing.T) {
 			"note", "3 restarts in 8 scans of 16 ladders are too few for a verdict: measure longer"},
 		{"too short, for a pair blocks", func(r *Round) {
 			r.Restarts, r.TripRate, r.PredictedTripRate, r.Rejections[3], r.Barrier, r.LogZ, r.Kind = 3, 1e-4, 1e-4, 0.999, 4.1, nil, "adapt"
-		}, "too short to say: 3 restarts in 2000 scans of 16 ladders; rungs 3–4 accept less than 1 %; do: add 4 rungs",
-			"warn", "rungs 3–4 accept less than 1 %: add 4 rungs"},
+		}, "too short to say: 3 restarts in 2000 scans of 16 ladders; rungs 3–4 accept less than 1 %; do: add 4 rungs (tempering.rungs: 10)",
+			"warn", "rungs 3–4 accept less than 1 %: add 4 rungs (tempering.rungs: 10)"},
 		{"ladders that disagree", func(r *Round) { r.RHat["projection_0"] = 1.352 },
 			"does not mix: the ladders disagree on projection_0, R̂ 1.352, want below 1.01; do: measure longer or raise sampler.steps above 5",
 			"bad", "the ladders disagree on projection_0, R̂ 1.352, want below 1.01: measure longer or raise sampler.steps above 5"},
@@ -80,11 +80,11 @@ func TestVerdict(t *testing.T) {
 			"warn", "85 effective samples of norm, want 400: measure longer"},
 		{"too few rungs", func(r *Round) {
 			r.Barrier, r.BarrierLowerBound, r.SuggestedRungs, r.Rejections = 7.2, true, 16, []float64{0.95, 0.95, 0.96, 0.95, 0.95}
-		}, "mixes, with 1 warning: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; 6 rungs for a barrier of at least 7.2, rungs 2–3 accept 4 %; do: use about 16 rungs",
-			"warn", "6 rungs for a barrier of at least 7.2, rungs 2–3 accept 4 %: use about 16 rungs"},
+		}, "mixes, with 1 warning: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; 6 rungs for a barrier of at least 7.2, rungs 2–3 accept 4 %; do: add 10 rungs (tempering.rungs: 16)",
+			"warn", "6 rungs for a barrier of at least 7.2, rungs 2–3 accept 4 %: add 10 rungs (tempering.rungs: 16)"},
 		{"many pairs that accept little", func(r *Round) { r.Barrier, r.Rejections = 4.9, []float64{0.8, 0.82, 0.83, 0.82, 0.82} },
-			"mixes, with 1 warning: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; 4 of 5 pairs accept less than 20 %, lowest: rungs 2–3 17 %; do: add 4 rungs",
-			"warn", "4 of 5 pairs accept less than 20 %, lowest: rungs 2–3 17 %: add 4 rungs"},
+			"mixes, with 1 warning: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; 4 of 5 pairs accept less than 20 %, lowest: rungs 2–3 17 %; do: add 4 rungs (tempering.rungs: 10)",
+			"warn", "4 of 5 pairs accept less than 20 %, lowest: rungs 2–3 17 %: add 4 rungs (tempering.rungs: 10)"},
 		{"far more rungs than needed", func(r *Round) { r.Barrier, r.Rejections = 0.1, []float64{0.02, 0.02, 0.02, 0.02, 0.02} },
 			"mixes: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065",
 			"note", "6 rungs for a barrier of 0.1: 2 rungs would be enough; more ladders help more"},
@@ -120,8 +120,8 @@ func TestVerdict(t *testing.T) {
 			"mixes, with 1 warning: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; 1 walker stayed on one rung for more than 60 scans",
 			"warn", "1 walker stayed on one rung for more than 60 scans"},
 		{"energies far apart", func(r *Round) { r.Overlap[1] = 0.04 },
-			"mixes, with 1 warning: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; rungs 1–2 share 4 % of their energies, want 10 %; do: add a rung between them",
-			"warn", "rungs 1–2 share 4 % of their energies, want 10 %: add a rung between them"},
+			"mixes, with 1 warning: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065; rungs 1–2 share 4 % of their energies, want 10 %; do: add 1 rung (tempering.rungs: 7)",
+			"warn", "rungs 1–2 share 4 % of their energies, want 10 %: add 1 rung (tempering.rungs: 7)"},
 		{"too few restarts for log Z", func(r *Round) { r.Restarts, r.Scans, r.TripRate = 120, 80, 0.1 },
 			"mixes, with 1 warning: 120 restarts, R̂ 1.003; log Z is not reliable after 120 restarts of 16 ladders, want 160; do: measure longer",
 			"warn", "log Z is not reliable after 120 restarts of 16 ladders, want 160: measure longer"},
@@ -132,7 +132,7 @@ func TestVerdict(t *testing.T) {
 			"mixes: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065",
 			"note", "forward log Z is unreliable, k̂ 0.75 of its weights"},
 		{"unreliable weights both ways", func(r *Round) { r.LogZ.ForwardK, r.LogZ.ReverseK = 0.71, 1.2 },
-			"mixes, with 1 warning: 4896 restarts, R̂ 1.003; forward and reverse log Z are unreliable, k̂ 0.71 and 1.20 of their weights, want 0.7 or less; do: add rungs",
+			"mixes, with 1 warning: 4896 restarts, R̂ 1.003; forward and reverse log Z are unreliable, k̂ 0.71 and 1.20 of their weights, want 0.7 or less; do: add 1 rung (tempering.rungs: 7)",
 			"warn", "forward and reverse log Z are unreliable"},
 		{"few ladders", func(r *Round) { r.Ladders = 4 },
 			"mixes: 4896 restarts, R̂ 1.003, log Z -0.4406 ± 0.0065",
@@ -349,5 +349,41 @@ func TestVerdictOfAnAnnealing(t *testing.T) {
 	r.Known = []Comparison{{"variance of x_0", 1.2, 0.05, 0.3}}
 	if got, want := r.Verdict(), "misses the known distribution: the variance of x_0 is 1.200 ± 0.050, known 0.300, 18.0 errors off; do: raise sampler.steps above 100, or use sampler.kind: mala"; got != want {
 		t.Errorf("%q, want %q", got, want)
+	}
+}
+
+func TestABadLadderNamesItsCauseFirstAndEachRemedyOnce(t *testing.T) {
+	r := healthyRound()
+	r.Barrier = 7.2
+	r.Rejections = []float64{0.85, 0.85, 0.85, 0.85, 0.85}
+	r.RHat["energy"] = 1.3
+	r.ESS["energy"] = 20
+	r.RhoV[5] = 0.9
+	r.Restarts = 12
+	r.Stuck = 3
+	r.LogZ.ForwardK = 0.9
+	r.LogZ.ReverseK = 0.9
+	if got := r.Verdict(); !strings.HasPrefix(got, "does not mix: 6 rungs are too few") || !strings.HasSuffix(got, "(tempering.rungs: 16)") {
+		t.Errorf("verdict %q, want the rungs as its cause and remedy", got)
+	}
+	if len(r.Warnings()) != 2 || len(r.Findings()) < 7 {
+		t.Errorf("warnings %q of the findings %q, want one for each further remedy", r.Warnings(), r.Findings())
+	}
+	for name, change := range map[string]func(*Round){
+		"too few rungs":      func(*Round) {},
+		"slow walkers":       func(r *Round) { r.Barrier, r.TripRate = 4, 0.001 },
+		"a round that mixes": func(r *Round) { r.RHat = healthyRound().RHat },
+	} {
+		changed := *r
+		change(&changed)
+		text := changed.Verdict() + "\n" + strings.Join(changed.Warnings(), "\n")
+		for _, remedy := range []string{"tempering.rungs", "measure longer", "sampler.steps"} {
+			if strings.Count(text, remedy) != 1 {
+				t.Errorf("%s: want %q once in\n%s", name, remedy, text)
+			}
+		}
+		if changed.Mixes() && !strings.Contains(text, "log Z is not reliable") {
+			t.Errorf("%s: want every problem of results that will be used in\n%s", name, text)
+		}
 	}
 }

@@ -86,9 +86,11 @@ def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
     # Where each discrete sample has its own chain, no length gives them an R̂: the ladder judges the mixing.
     single = evaluation.get("verdict") and evaluation.get("pairs_half") and evaluation.get("samples_status") == "too_short"
     prefixes = [""] if single else ["", "samples_"]
-    failed = {evaluation[f"{prefix}verdict"]: evaluation.get(f"{prefix}status") for prefix in prefixes if fails(evaluation, prefix)}
-    for verdict, status in failed.items():
-        warn(_with_longer(f"the evaluation is not reliable: {verdict}", status, "raise evaluate.samples and evaluate.measure"))
+    for prefix in prefixes:
+        if fails(evaluation, prefix):
+            text = f"the evaluation is not reliable: {evaluation[f'{prefix}verdict']}"
+            warn(_with_longer(text, evaluation.get(f"{prefix}status"), "raise evaluate.samples and evaluate.measure"))
+            return  # The report has both verdicts.
 
 
 def _findings_of_earlier_version(evaluation: dict[str, Any]) -> list[str]:
