@@ -1,12 +1,11 @@
-"""Draws the README's picture: four particles, learnt by parallel tempering, by persistent CD and by a Gaussian mixture.
+"""Draws the README's picture: four particles, learnt by parallel tempering and by its controls.
 
-    python3 -m benchmarks.learning.four_particles [--seeds 1 2 3 4 5] [--figure docs/images/particles.png]
-    python3 -m benchmarks.learning.four_particles --without-chains    # score matching and noise-contrastive estimation (NCE)
+    python3 -m benchmarks.learning.four_particles [--seeds 1 2 3] [--figure docs/images/particles.png]
     python3 -m benchmarks.learning.four_particles --write-data        # examples/data/particles.npy
 
 Tempering is examples/particles.yaml. Persistent CD is the same experiment on one rung, with as many gradients of the energy;
-its chains start in all modes. The methods without chains train the same network in PyTorch, for as long as the example takes.
-Validation rows choose the setting of each control, and test rows give the results; both are new draws.
+its chains start in all modes. Score matching and noise-contrastive estimation (NCE) train the same network in PyTorch, for about as long.
+Validation rows choose the setting of each control after an eighth of that length, and test rows give the results; both are new draws.
 log Z and the samples of the networks come from this script's sequential Monte Carlo (SMC), not from Kelvin.
 """
 import argparse
@@ -46,7 +45,10 @@ SETTINGS = [
     for size, init, reinit in ((128, "data", 0), (1024, "data", 0), (1024, "data", 0.05), (1024, "data", 0.5), (1024, "reference", 0.05))
 ]
 COMPONENTS = (32, 64, 128, 256)
-SECONDS, RATES, NOISE_COMPONENTS = 15, (0.1, 0.03, 0.01), (1, 128)  # of the methods without chains
+SECONDS, RATES, NOISE_COMPONENTS = 48, (0.1, 0.03, 0.01), (1, 128)  # of the methods without chains
+TUNING_SECONDS = SECONDS / 8
+TUNING_LENGTH = ["train.steps=1000", "optimizer.ema=0.996"]
+SCORE_MATCHING = "Score matching"  # It is only printed.
 
 
 def distances(x: torch.Tensor) -> torch.Tensor:
@@ -140,7 +142,7 @@ def trained(program: pathlib.Path, sets: list[str]) -> Energy:
 
 
 def training_rows() -> torch.Tensor:
-    """As many rows as Kelvin trains on."""
+    """As many rows as Kelvin trains and validates on."""
     return torch.tensor(np.load(DATA)[: ROWS * 4 // 5])
 
 
@@ -182,8 +184,8 @@ def noise_contrastive(components: int, seed: int) -> Loss:
     return loss
 
 
-def trained_without_chains(loss: Loss, rate: float, seed: int) -> Energy:
-    """The example's network on a wide Gaussian base, after SECONDS of processor time."""
+def trained_without_chains(loss: Loss, rate: float, seed: int, seconds: float) -> Energy:
+    """The example's network on a wide Gaussian base, after so many seconds of processor time."""
     torch.manual_seed(seed)
     net, width = Network(), 2 * training_rows().std()
 
@@ -191,7 +193,7 @@ def trained_without_chains(loss: Loss, rate: float, seed: int) -> Energy:
         return net(x) + (x / width).square().sum(1) / 2
 
     optimizer = torch.optim.Adam(net.parameters(), rate)
-    for left in shares_left(SECONDS):
+    for left in shares_left(seconds):
         minimise(optimizer, loss(energy), left)
     return energy
 
@@ -224,17 +226,17 @@ def draw(test: torch.Tensor, results: dict[str, list[Result]], path: str) -> Non
     """Draws, for every seed of each method, the pair distances and the share of compact clusters beside those of the data."""
     plt.rcParams.update({"font.size": 12, "axes.titlesize": 13, **{f"axes.spines.{side}": False for side in ("top", "right", "left")}})
     layout = [["data", *results], ["data", *(f"shares of {name}" for name in results)]]
-    figure, axes = plt.subplot_mosaic(layout, figsize=(11.5, 3.7), width_ratios=[0.8, 1, 1, 1], height_ratios=[6, 1], layout="constrained")
+    figure, axes = plt.subplot_mosaic(layout, figsize=(13, 3.7), width_ratios=[0.8, 1, 1, 1, 1], height_ratios=[6, 1], layout="constrained")
     draw_clusters(axes["data"], test)
     bins = np.linspace(1.5, 6.5, 70)
     max_share = max(100 * share(result.samples, COMPACT) for seeds in results.values() for result in seeds)
-    for (name, seeds), colour in zip(results.items(), ("#0072b2", "#d55e00", "#a8508a")):
+    for (name, seeds), colour in zip(results.items(), ("#0072b2", "#00805e", "#d55e00", "#a8508a")):
         histogram, shares, kl = axes[name], axes[f"shares of {name}"], [result.kl for result in seeds]
         peak = histogram.hist(distances(test).flatten(), bins, density=True, color="0.8", label="data")[0].max()
         for i, result in enumerate(seeds):
             density = np.histogram(distances(result.samples), bins, density=True)[0]
             histogram.plot((bins[1:] + bins[:-1]) / 2, density, color=colour, linewidth=1.1, label=None if i else f"{len(seeds)} seeds")
-        histogram.set_title(f"{name}\nKL divergence {min(kl):.2f} to {max(kl):.2f}", color=colour)
+        histogram.set_title(f"{name}\nKL {min(kl):.3f} to {max(kl):.3f}", color=colour)
         histogram.set(xlabel="distance of a pair", yticks=[], ylim=(0, 1.5 * peak))
         histogram.legend(frameon=False, loc="upper center", handlelength=0.9, handletextpad=0.4, fontsize=11)
         shares.axvline(100 * share(test, COMPACT), color="0.7", linewidth=5)
@@ -243,8 +245,8 @@ def draw(test: torch.Tensor, results: dict[str, list[Result]], path: str) -> Non
     figure.savefig(path, dpi=140)
 
 
-def compare(program: pathlib.Path | None, seeds: list[int]) -> tuple[torch.Tensor, dict[str, list[Result]]]:
-    """Prints all results, without a program those of the methods without chains. Returns the test rows, and each method's result for each seed."""
+def compare(program: pathlib.Path, seeds: list[int]) -> tuple[torch.Tensor, dict[str, list[Result]]]:
+    """Prints all results. Returns the test rows, and each method's result for each seed."""
     validation = true_rows(2 * ROWS, 1)[0][:3000]
     test, log_z = true_rows(5 * ROWS, 2)
     entropy = float(true_energy(test).mean()) + log_z
@@ -255,31 +257,27 @@ def compare(program: pathlib.Path | None, seeds: list[int]) -> tuple[torch.Tenso
         print(f"{name}: validation NLL {nll:.3f}", flush=True)
         return nll if math.isfinite(nll) else math.inf
 
-    def with_chains(program: pathlib.Path) -> Methods:
-        def network(sets: list[str], rows: torch.Tensor, seed: int) -> Model:
-            return normalised(trained(program, [*sets, f"seed={seed}"]), rows, log_z, seed)
+    def train_with_chains(sets: list[str], rows: torch.Tensor, seed: int) -> Model:
+        return normalised(trained(program, [*sets, f"seed={seed}"]), rows, log_z, seed)
 
-        setting = min(SETTINGS, key=lambda s: validated(" ".join(s), network([*PERSISTENT_CD, *s], validation, 0)))
-        components = min(COMPONENTS, key=lambda k: validated(f"{k} components", mixture(k, 0)))
-        return {
-            "Kelvin: parallel tempering": lambda seed: network([], test, seed),
-            "Persistent CD, tuned": lambda seed: network([*PERSISTENT_CD, *setting], test, seed),
-            f"Mixture of {components} Gaussians": lambda seed: mixture(components, seed),
-        }
+    def train_in_torch(loss: Loss, rate: float, seed: int) -> Model:
+        return normalised(trained_without_chains(loss, rate, seed, SECONDS), test, log_z, seed)
 
-    def without_chains() -> Methods:
-        def network(loss: Loss, rate: float, rows: torch.Tensor, seed: int) -> Model:
-            return normalised(trained_without_chains(loss, rate, seed), rows, log_z, seed)
+    def tune_in_torch(name: str, loss: Loss, rate: float) -> float:
+        return validated(f"{name}, rate {rate}", normalised(trained_without_chains(loss, rate, 0, TUNING_SECONDS), validation, log_z, 0))
 
-        rate = min(RATES, key=lambda r: validated(f"score matching, rate {r}", network(score_matching(), r, validation, 0)))
-        settings = itertools.product(NOISE_COMPONENTS, RATES)
-        components, nce_rate = min(settings, key=lambda s: validated(f"NCE {s}", network(noise_contrastive(s[0], 0), s[1], validation, 0)))
-        return {
-            "Score matching": lambda seed: network(score_matching(), rate, test, seed),
-            f"NCE against {components} Gaussians": lambda seed: network(noise_contrastive(components, seed), nce_rate, test, seed),
-        }
-
-    methods = with_chains(program) if program else without_chains()
+    setting = min(SETTINGS, key=lambda s: validated(" ".join(s), train_with_chains([*PERSISTENT_CD, *TUNING_LENGTH, *s], validation, 0)))
+    components = min(COMPONENTS, key=lambda k: validated(f"{k} components", mixture(k, 0)))
+    score_rate = min(RATES, key=lambda rate: tune_in_torch(SCORE_MATCHING, score_matching(), rate))
+    noises = {k: noise_contrastive(k, 0) for k in NOISE_COMPONENTS}
+    noise, nce_rate = min(itertools.product(noises, RATES), key=lambda s: tune_in_torch(f"NCE against {s[0]} Gaussians", noises[s[0]], s[1]))
+    methods: Methods = {
+        "Kelvin: parallel tempering": lambda seed: train_with_chains([], test, seed),
+        "NCE, tuned": lambda seed: train_in_torch(noise_contrastive(noise, seed), nce_rate, seed),
+        "Persistent CD, tuned": lambda seed: train_with_chains([*PERSISTENT_CD, *setting], test, seed),
+        f"Mixture of {components} Gaussians": lambda seed: mixture(components, seed),
+        SCORE_MATCHING: lambda seed: train_in_torch(score_matching(), score_rate, seed),
+    }
     results: dict[str, list[Result]] = {name: [] for name in methods}
     for (name, method), seed in itertools.product(methods.items(), seeds):
         model = method(seed)
@@ -291,9 +289,8 @@ def compare(program: pathlib.Path | None, seeds: list[int]) -> tuple[torch.Tenso
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--seeds", type=int, nargs="+", default=[1, 2, 3, 4, 5], help="of the final trainings; the controls are tuned with seed 0")
+    parser.add_argument("--seeds", type=int, nargs="+", default=[1, 2, 3], help="of the final trainings; the controls are tuned with seed 0")
     parser.add_argument("--figure", default="particles.png")
-    parser.add_argument("--without-chains", action="store_true", help="only print the results of score matching and NCE")
     parser.add_argument("--write-data", action="store_true", help="only draw the example's rows again")
     parser.add_argument("--coordinator", help="the program; by default it is built")
     args = parser.parse_args()
@@ -301,11 +298,10 @@ def main() -> None:
     if args.write_data:
         np.save(DATA, true_rows(5 * ROWS, 0)[0][:ROWS].numpy())
         return
-    if args.without_chains:
-        compare(None, args.seeds)
-        return
     with tempfile.TemporaryDirectory() as folder:
-        draw(*compare(built(folder, args.coordinator), args.seeds), args.figure)
+        test, results = compare(built(folder, args.coordinator), args.seeds)
+    del results[SCORE_MATCHING]
+    draw(test, results, args.figure)
 
 
 if __name__ == "__main__":

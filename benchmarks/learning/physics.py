@@ -158,7 +158,7 @@ class Torsions(Angles):
 
 
 class Pairs(nn.Module):
-    """The README's network: an MLP of each distance."""
+    """The network of examples/particles.yaml: an MLP of each distance."""
 
     def __init__(self, system: "Particles"):
         super().__init__()

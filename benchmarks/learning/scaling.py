@@ -137,8 +137,11 @@ def draw_curves(results: Results, file: pathlib.Path) -> None:
             if curve := collect_curve(results, task, width, batch):
                 panel.loglog(list(curve), list(curve.values()), style, color=f"C{colour}", label=f"batch {batch}, width {width}")
         panel.set(title=task, xlabel="steps of the training", ylabel="KL divergence in nats")
-        panel.yaxis.set_major_formatter("{x:g}")
-        panel.yaxis.set_minor_formatter("{x:g}")
+        panel.minorticks_off()
+        panel.set_xticks(sorted({point.steps for point in results if point.steps}))
+        panel.yaxis.set_major_locator(plt.LogLocator(subs=(1, 2, 3, 5)))
+        for axis in panel.xaxis, panel.yaxis:
+            axis.set_major_formatter("{x:g}")
     axes[0].legend(frameon=False, fontsize=8)
     figure.savefig(file, dpi=110)
 
