@@ -23,13 +23,7 @@ func TestGoNetworkGuide(t *testing.T) {
 	}
 	env = append(env, "KELVIN_BACKEND=go")
 	s := newShell(t, dir, env)
-	t.Cleanup(func() {
-		stop := exec.Command(filepath.Join(dir, "scripts", "cluster.sh"), "stop")
-		stop.Env = env
-		if out, err := stop.CombinedOutput(); err != nil {
-			t.Errorf("%v\n%s", err, out)
-		}
-	})
+	stopClusterAtEnd(t, dir, env)
 	const example = "go run ./examples/go-network"
 	for _, c := range readPage(t, "howto/go.md") {
 		if c.text = here(c.text, first); strings.Contains(c.text, example) {

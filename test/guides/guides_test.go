@@ -114,6 +114,17 @@ func checkout(t *testing.T, first int) (dir string, env []string) {
 		"NO_COLOR=1", "KELVIN_NO_INSTALL=1", "KELVIN_PORTS=" + strconv.Itoa(first)}
 }
 
+// stopClusterAtEnd ends the processes of scripts/cluster.sh, also if the test fails.
+func stopClusterAtEnd(t *testing.T, dir string, env []string) {
+	t.Cleanup(func() {
+		stop := exec.Command(filepath.Join(dir, "scripts", "cluster.sh"), "stop")
+		stop.Env = env
+		if out, err := stop.CombinedOutput(); err != nil {
+			t.Errorf("%v\n%s", err, out)
+		}
+	})
+}
+
 var localPort = regexp.MustCompile(`127\.0\.0\.1:(\d+)`)
 
 // here returns a command with this test's ports.
@@ -141,13 +152,7 @@ func TestClusterGuide(t *testing.T) {
 	first := freePorts(t)
 	dir, env := checkout(t, first)
 	s := newShell(t, dir, withPackage(t, dir, env))
-	t.Cleanup(func() {
-		stop := exec.Command(filepath.Join(dir, "scripts", "cluster.sh"), "stop")
-		stop.Env = env
-		if out, err := stop.CombinedOutput(); err != nil {
-			t.Errorf("%v\n%s", err, out)
-		}
-	})
+	stopClusterAtEnd(t, dir, env)
 	for _, c := range readPage(t, "howto/cluster.md") {
 		if strings.HasPrefix(c.text, "coordinator version -o") { // another coordinator may be the leader
 			s.do(command{text: "coordinator members lead b"})

@@ -40,6 +40,10 @@ func TestGuidesByJob(t *testing.T) {
 				}
 				output := s.do(command{c.line, text, c.want})
 				t.Logf("line %d: $ %s\n%s", c.line, text, output)
+				if text == "coordinator train examples/particles.yaml" {
+					const nearTruth = 8.95 + 4*0.045 // the entropy of the particles, and the standard error of a mean over 2,000 test rows
+					hasNLLBelow(t, filepath.Join(dir, "runs", "particles"), nearTruth)
+				}
 				if strings.Contains(text, "--labels odd") { // as good as the isolation forest of the page
 					found := regexp.MustCompile(`ROC curve (\S+):`).FindStringSubmatch(output)
 					if found == nil {

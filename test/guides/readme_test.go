@@ -29,21 +29,19 @@ func TestOneFirstCommand(t *testing.T) {
 	}
 }
 
-// The README: its first command, and its Python as one script, which prints what the page shows. Both learn the particles.
+// The README: its first command writes a report, its cluster has the digest of one process, and its Python learns the rings.
 func TestReadme(t *testing.T) {
-	long(t, "README.md as it stands")
+	long(t, "README.md, with shorter examples")
 	needPython(t)
-	dir, env := checkout(t, 0)
+	dir, env := checkout(t, freePorts(t))
 	s := newShell(t, dir, withPackage(t, dir, env))
+	stopClusterAtEnd(t, dir, env)
+	// TestGuidesByJob and TestClusterGuide train the two examples at their full lengths.
+	s.do(command{text: `sed -i -E 's/^  (steps|measure): [0-9]{4}/  \1: 200/' examples/particles.yaml examples/replicas.yaml`})
 	for _, c := range readPage(t, "../README.md") {
 		c.text = built(c.text)
-		output := s.do(c)
-		if t.Logf("line %d: $ %s\n%s", c.line, c.text, output); !strings.Contains(output, "verdict: mixes") {
-			t.Errorf("line %d: want the verdict that it mixes", c.line)
-		}
+		t.Logf("line %d: $ %s\n%s", c.line, c.text, s.do(c))
 	}
-	const nearTruth = 8.95 + 4*0.045 // the entropy of the particles, and the standard error of a mean over 2,000 test rows
-	hasNLLBelow(t, filepath.Join(dir, "runs", "particles"), nearTruth)
 	s.do(command{text: "test -s runs/particles/report.html"})
 
 	var printed []string
@@ -53,11 +51,11 @@ func TestReadme(t *testing.T) {
 		}
 	}
 	write(t, dir, "page.py", strictWarnings+strings.Join(pythonOf(t, "../README.md"), "")+`
-assert abs(run.whole_energy(net)(torch.tensor(x[:3])).detach().numpy() - run.energy(x[:3])).max() < 1e-3
-assert 8.7 < nll < 9.5, nll  # of the loop; no model lies far below the entropy
+assert abs(run.whole_energy(net)(x[:3]).detach().numpy() - run.energy(x[:3])).max() < 1e-3
+assert abs(inner - 0.2) < 0.04, inner
 `)
 	t.Log(s.do(command{text: "python3 page.py", want: printed}))
-	hasNLLBelow(t, filepath.Join(dir, "runs", "mine"), nearTruth)
+	hasNLLBelow(t, filepath.Join(dir, "runs", "rings"), ringsEntropy+0.1)
 }
 
 // The whole program of the guide to Go samples in the units of its data.
