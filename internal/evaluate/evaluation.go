@@ -189,6 +189,7 @@ type Evaluation struct {
 	statesGain bool            // Fit says what the network adds to its base
 	subspace   *model.Subspace // in which the rows lie; nil if they have full rank
 
+	logZTolerance                 float64          // of a quadrature, in nats; 0 for its default
 	conclusion, samplesConclusion tempering.Advice // the parts of Verdict and SamplesVerdict
 }
 

@@ -114,7 +114,12 @@ func (e Evaluator) nllValues(ev *Evaluation) []runlog.Value {
 
 // directOrByLadder measures log Z by quadrature or by enumeration if that is quick, and otherwise with new chains on the training's ladder.
 func (m *Monitor) directOrByLadder(ctx context.Context, e Evaluator, b *backend.Backend, w model.Snapshot, l engine.Learner) ([]runlog.Value, error) {
+	// This is below the error of a check by a ladder. The default tolerance needs millions of points for a kink or a wall.
+	const checkTolerance = 0.005
 	ev := &Evaluation{}
+	if e.Config.Train.Whiten != nil { // Runs of earlier versions lack that key, and decide as they would have.
+		ev.logZTolerance = checkTolerance
+	}
 	switch err := e.recipe().directLikelihood(ctx, b, w, ev, l, maxMonitoredStates); {
 	case errors.Is(err, diagnostics.ErrNotIntegrable): // this can happen temporarily for a network without a base
 		return nil, nil

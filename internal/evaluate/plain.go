@@ -90,7 +90,7 @@ func (e plainRecipe) quadrature(ev *Evaluation, l engine.Learner) (nll diagnosti
 	}
 	const batch = 4096 // learners accept any number of points, so small batches avoid padding
 	if states := model.DomainOf(e.Model); states != nil {
-		box := diagnostics.Quadrature{Batch: batch, Fixed: true}
+		box := diagnostics.Quadrature{Batch: batch, Tolerance: ev.logZTolerance, Fixed: true}
 		for j := range dim {
 			box.Lo, box.Hi = append(box.Lo, states.Interval(j).Lo), append(box.Hi, states.Interval(j).Hi)
 		}
@@ -98,12 +98,12 @@ func (e plainRecipe) quadrature(ev *Evaluation, l engine.Learner) (nll diagnosti
 	}
 	within := func(lo, hi float64) (diagnostics.NLL, error) {
 		ev.NLLBox = &[2]float64{lo, hi}
-		return integrate(energies, test, diagnostics.Quadrature{Batch: batch, Fixed: true, Lo: slices.Repeat([]float64{lo}, dim), Hi: slices.Repeat([]float64{hi}, dim)})
+		return integrate(energies, test, diagnostics.Quadrature{Batch: batch, Tolerance: ev.logZTolerance, Fixed: true, Lo: slices.Repeat([]float64{lo}, dim), Hi: slices.Repeat([]float64{hi}, dim)})
 	}
 	if walls, walled := e.Config.Sampler.Bounds(); walled {
 		nll, err = within(walls.Lo, walls.Hi)
 	} else {
-		nll, err = integrate(energies, test, diagnostics.Quadrature{Batch: batch})
+		nll, err = integrate(energies, test, diagnostics.Quadrature{Batch: batch, Tolerance: ev.logZTolerance})
 	}
 	if !errors.Is(err, diagnostics.ErrNotIntegrable) {
 		return nll, err
