@@ -13,7 +13,7 @@ import (
 // shortRuns has the arguments with which a script makes a whole measurement in about a minute. The other scripts need public data, further
 // packages or much time, and only parse their options.
 var shortRuns = map[string]string{
-	"learning.__main__":         "tails:tanh --steps 20 --controls 0.2 --set evaluate.measure=20",
+	"learning.__main__":         "tails:tanh --steps 20 --controls 0.2 --methods PCD NCE --set evaluate.measure=20", // The flow needs zuko.
 	"learning.own_loop":         "--dims 10 --seeds 0 --steps 20 --only-chains",
 	"learning.torchebm_article": "--seeds 0 --epochs 1",
 	"learning.scaling":          "--tasks curved --widths 8 --steps 200 --batches",
