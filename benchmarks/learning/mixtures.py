@@ -40,7 +40,7 @@ class Mixture:
 
 def read_mixture(run: pathlib.Path) -> Mixture | None:
     """The mixture that a run has fitted as its reference or its base, without defensive components; None if it has none."""
-    facts = load_file(max((run / "cuts").glob("*/facts.safetensors")))
+    facts = load_file(max((run / "cuts").glob("*/*facts.safetensors")))  # Groups have a prefix.
     prefix = "reference.kelvin.base." if "reference.defensive" in facts else "kelvin.base."
     if prefix + "weights" not in facts:
         return None
