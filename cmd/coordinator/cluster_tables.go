@@ -10,6 +10,7 @@ import (
 	"golang.org/x/mod/semver"
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
 // The tables for objects of the coordinators. They are for reading, not for programs, and may change.
@@ -222,5 +223,16 @@ func stepOf(e api.Experiment) string {
 	if e.Steps == 0 {
 		return fmt.Sprint(e.Step)
 	}
-	return fmt.Sprintf("%d of %d", e.Step, e.Steps)
+	return formatProgress(int(e.Step), int(e.Steps))
+}
+
+// openSteps is the recorded length of a training that only its time limits, until it has chosen its last step.
+var openSteps = (&experiment.Config{Train: experiment.TrainConfig{MaxTime: 1}}).PlannedSteps(0)
+
+// formatProgress returns "40 of 100", or the step alone while the length is open.
+func formatProgress(step, steps int) string {
+	if steps == openSteps {
+		return fmt.Sprint(step)
+	}
+	return fmt.Sprintf("%d of %d", step, steps)
 }

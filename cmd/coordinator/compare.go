@@ -203,7 +203,7 @@ func comparedSheet(c *runs.Comparison, file string) *sheet {
 			row = append(row, f.Text(r))
 		}
 		state, why := r.State()
-		table = append(table, append(row, fmt.Sprintf("%d of %d", max(r.Info.Steps, r.Info.Reached), r.Info.StepsWanted), state))
+		table = append(table, append(row, formatProgress(max(r.Info.Steps, r.Info.Reached), r.Info.StepsWanted), state))
 		if why != "" {
 			notes = append(notes, fmt.Sprintf("%s %s: %s", c.Names[i], state, oneLine(why)))
 		}

@@ -41,7 +41,7 @@ func (t *task) hasProgressed() bool {
 // savedWork says how far the saved run is.
 func (t *task) savedWork() string {
 	now := t.saved()
-	text := fmt.Sprintf("step %d of %d", now.Steps, now.StepsWanted)
+	text := "step " + formatProgress(now.Steps, now.StepsWanted)
 	if scans := t.savedScans(); scans > 0 {
 		text += fmt.Sprintf(", with %d scans of the evaluation,", scans)
 	}
