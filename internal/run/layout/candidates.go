@@ -15,7 +15,7 @@ import (
 // These numbers are from benchmarks/learning/scaling.py; see "Scaling" in benchmarks/README.md.
 const (
 	// criticalBatch is the batch that needs twice the least number of steps (McCandlish et al. 2018).
-	criticalBatch = 700
+	criticalBatch = 1250
 	// maxBatchFactor is the largest growth of the batch that has been measured.
 	maxBatchFactor = 16
 	// G groups learn like one with G to this power times the batch of each.
