@@ -313,16 +313,16 @@ func (q *NormalMixture) withoutDefensive() *NormalMixture {
 // inverseOf returns the inverse of a lower triangular matrix [dim·dim].
 func inverseOf(lower []float64, dim int) []float64 {
 	out := make([]float64, dim*dim)
-	for j := range dim {
-		for i := j; i < dim; i++ {
-			sum := 0.0
-			if i == j {
-				sum = 1
+	for i := range dim { // Whole rows stay in the cache, where the columns of a wide matrix would not.
+		row := out[i*dim:][:i+1]
+		row[i] = 1
+		for m, factor := range lower[i*dim:][:i] {
+			for j, v := range out[m*dim:][:m+1] {
+				row[j] -= float64(factor * v)
 			}
-			for m := j; m < i; m++ {
-				sum -= float64(lower[i*dim+m] * out[m*dim+j])
-			}
-			out[i*dim+j] = sum / lower[i*dim+i]
+		}
+		for j := range row {
+			row[j] /= lower[i*dim+i]
 		}
 	}
 	return out
