@@ -37,7 +37,7 @@ OPEN, COMPACT = 2, 4  # the pairs in the inner well, in the two kinds of cluster
 PAIRS = torch.stack([torch.eye(4)[i] - torch.eye(4)[j] for i, j in itertools.combinations(range(4), 2)], 1)  # [4, 6]: takes differences
 
 # The ladder has 7 rungs that make 2 steps each, and has a base that confines its chains.
-PERSISTENT_CD = ["loss.kind=persistent_cd", "tempering.rungs=1", "train.chain_steps=14", "model.base=gaussian"]
+PERSISTENT_CD = ["loss.kind=persistent_cd", "tempering.rungs=1", "sampler.steps=14", "model.base=gaussian"]
 SETTINGS = [
     [f"optimizer.lr={{kind: cosine, start: {rate}, end: {rate / 100:.5f}}}", *sampler, f"buffer={{size: {size}, init: {init}, reinit: {reinit}}}"]
     for rate in (0.01, 0.003, 0.001)
