@@ -135,6 +135,8 @@ func TestFaults(t *testing.T) {
 
 		{"an energy for a transport", minimal + "model: {kind: mlp}\nloss: {kind: flow_matching}\n", nil, []string{
 			"f.yaml:3:9: model.kind: mlp is an energy, and loss.kind: flow_matching learns a vector field: want one of transformer, time_mlp, field_mlp, with energy: none"}},
+		{"a field on a ladder", minimal + "model: {kind: field_mlp}\ntempering: {rungs: 4}\n", nil, []string{
+			"f.yaml:3:9: model.kind: field_mlp is a vector field, and loss.kind: parallel_tempering_cd learns an energy: use model.energy: dot, or model.kind: mlp"}},
 		{"a field for contrastive divergence", minimal + "model: {kind: field_mlp}\n", nil, []string{
 			"f.yaml:3:9: model.kind: field_mlp is a vector field, and loss.kind: parallel_tempering_cd learns an energy: use model.energy: dot, or model.kind: mlp"}},
 		{"chains that nobody keeps", minimal + "loss: {kind: score_matching}\nbuffer: {size: 200}\n", nil, []string{

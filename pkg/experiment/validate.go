@@ -145,6 +145,9 @@ func (c *Config) CheckChosen() error {
 
 // validateUnread refuses keys that the experiment does not read. In sections that are not used at all, this includes values that a program set.
 func (c *Config) validateUnread() (errs []error) {
+	if c.Model.IsField() && c.Loss.Chains() { // validateFit refuses this pair, and its remedy decides which keys are read.
+		return nil
+	}
 	v, unread := reflect.ValueOf(*c), c.unreadKeys()
 	sections, at := fields(v.Type())
 	for _, section := range sections {
