@@ -6,7 +6,10 @@ import (
 )
 
 // ownFlags are the flags of `coordinator sample` and `coordinator tempering` for single keys of an experiment.
-var ownFlags = map[string]string{"sampler.steps": "--steps", "sampler.step_size": "--step-size", "sampler.kind": "--sampler", "tempering.chains": "--chains"}
+var ownFlags = map[string]string{
+	"sampler.steps": "--steps", "sampler.step_size": "--step-size", "sampler.kind": "--sampler",
+	"tempering.chains": "--chains", "tempering.rungs": "--rungs",
+}
 
 // key names a key of an experiment in a cure, or its flag if flags have set the round.
 func (r *Round) key(name string) string {

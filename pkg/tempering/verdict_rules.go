@@ -50,7 +50,7 @@ func (r *Round) disagreement(level, name string, rhat float64) diagnosis {
 	if len(r.Betas) < 2 {
 		cure = r.longer()
 		if apart(rhat) {
-			cure = "use a ladder (--rungs 6, or tempering.rungs)"
+			cure = "use a ladder (" + r.set("tempering.rungs", "6") + ")"
 		}
 	}
 	problem := fmt.Sprintf("the %ss disagree on %s, R̂ %.3f, want below 1.01", r.noun(), name, rhat)

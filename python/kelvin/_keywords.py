@@ -80,8 +80,8 @@ def refusal(template: str, flag: str | None) -> str:
 
 def flags(text: str) -> str:
     """A message with keywords in place of flags: `--rungs 12` becomes `tempering={"rungs": 12}`. Keys stay, since errors are about them."""
-    # These pairs would give the same keyword twice.
-    text = text.replace("--lower, --upper", "--lower").replace(", or tempering.rungs)", ")")
+    # This pair would give the same keyword twice.
+    text = text.replace("--lower, --upper", "--lower")
     return _FLAGS_AND_COMMANDS.sub(_flag, text)
 
 
