@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
@@ -93,7 +94,7 @@ func resumeFolder(cmd, train *cobra.Command, dir string) error {
 	err := train.RunE(train, []string{filepath.Join(dir, experimentFile)})
 	if errors.Is(err, runs.ErrInterrupted) { // the advice of train names its own flag
 		if info, readErr := runlog.ReadRunInfo(dir); readErr == nil {
-			return fmt.Errorf("%w: step %s is saved in %s, and the same command continues", runs.ErrInterrupted, formatProgress(info.Steps, info.StepsWanted), dir)
+			return fmt.Errorf("%w: step %s is saved in %s, and the same command continues", runs.ErrInterrupted, progress.FormatSteps(info.Steps, info.StepsWanted), dir)
 		}
 	}
 	return err

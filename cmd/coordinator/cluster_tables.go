@@ -9,8 +9,8 @@ import (
 	"golang.org/x/mod/module"
 	"golang.org/x/mod/semver"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
 // The tables for objects of the coordinators. They are for reading, not for programs, and may change.
@@ -220,19 +220,5 @@ func poolSheet(list []api.PoolReplica) func() *sheet {
 
 // stepOf says how far an experiment is. A sampling has no last step.
 func stepOf(e api.Experiment) string {
-	if e.Steps == 0 {
-		return fmt.Sprint(e.Step)
-	}
-	return formatProgress(int(e.Step), int(e.Steps))
-}
-
-// openSteps is the recorded length of a training that only its time limits, until it has chosen its last step.
-var openSteps = (&experiment.Config{Train: experiment.TrainConfig{MaxTime: 1}}).PlannedSteps(0)
-
-// formatProgress returns "40 of 100", or the step alone while the length is open.
-func formatProgress(step, steps int) string {
-	if steps == openSteps {
-		return fmt.Sprint(step)
-	}
-	return fmt.Sprintf("%d of %d", step, steps)
+	return progress.FormatSteps(int(e.Step), int(e.Steps))
 }

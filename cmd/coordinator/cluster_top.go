@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
@@ -97,7 +98,7 @@ func (t *top) look(ctx context.Context, c *api.Client, now time.Time) (string, e
 		if was, seen := t.steps[e.UID]; seen && e.Step >= was {
 			perSecond := float64(e.Step-was) / now.Sub(t.at).Seconds()
 			rate = fmt.Sprintf("%.1f", perSecond)
-			if perSecond > 0 && e.Steps > 0 && int(e.Steps) != openSteps {
+			if perSecond > 0 && progress.KnownSteps(int(e.Steps)) > 0 {
 				left = time.Duration(float64(e.Steps-min(e.Step, e.Steps)) / perSecond * float64(time.Second)).Round(time.Second).String()
 			}
 		}

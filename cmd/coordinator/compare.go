@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -203,7 +204,7 @@ func comparedSheet(c *runs.Comparison, file string) *sheet {
 			row = append(row, f.Text(r))
 		}
 		state, why := r.State()
-		table = append(table, append(row, formatProgress(max(r.Info.Steps, r.Info.Reached), r.Info.StepsWanted), state))
+		table = append(table, append(row, progress.FormatSteps(max(r.Info.Steps, r.Info.Reached), r.Info.StepsWanted), state))
 		if why != "" {
 			notes = append(notes, fmt.Sprintf("%s %s: %s", c.Names[i], state, oneLine(why)))
 		}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -41,7 +42,7 @@ func (t *task) hasProgressed() bool {
 // savedWork says how far the saved run is.
 func (t *task) savedWork() string {
 	now := t.saved()
-	text := "step " + formatProgress(now.Steps, now.StepsWanted)
+	text := "step " + progress.FormatSteps(now.Steps, now.StepsWanted)
 	if scans := t.savedScans(); scans > 0 {
 		text += fmt.Sprintf(", with %d scans of the evaluation,", scans)
 	}

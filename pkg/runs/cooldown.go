@@ -1,8 +1,6 @@
 package runs
 
 import (
-	"fmt"
-
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/run/trajectory"
@@ -51,20 +49,4 @@ func (r *run) renewLearner() error {
 	r.trainer = learner
 	r.loop.Learner = learner
 	return learner.Restore(cut)
-}
-
-// knownSteps returns the length of the run for displays; 0 while only its time is known.
-func (r *run) knownSteps() int {
-	if cfg := r.parts.Config; cfg.Train.OnlyTimed() && len(cfg.Optimizer.Cooldown) == 0 {
-		return 0
-	}
-	return r.parts.Steps
-}
-
-// describeStep returns words such as "step 40 of 100".
-func (r *run) describeStep(step int) string {
-	if r.knownSteps() == 0 {
-		return fmt.Sprintf("step %d", step)
-	}
-	return fmt.Sprintf("step %d of %d", step, r.parts.Steps)
 }

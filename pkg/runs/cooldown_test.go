@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -26,6 +27,13 @@ func TestATimedRunIsRepeatedByItsStoredExperiment(t *testing.T) {
 	for _, replicas := range []int{1, 2} {
 		dir := filepath.Join(t.TempDir(), "run")
 		clock := time.Unix(0, 0)
+		page := dashboard.NewLive()
+		checkLength := func(want int) {
+			t.Helper()
+			if shown, err := page.Runs(t.Context()); err != nil || len(shown) != 1 || shown[0].Steps != want {
+				t.Errorf("%d replicas: the dashboard has %+v and %v, want a length of %d", replicas, shown, err, want)
+			}
+		}
 		trainUntil := func(interruption int, sets ...string) *Summary {
 			t.Helper()
 			cfg, err := experiment.Parse("timed.yaml", []byte(timedRun), sets)
@@ -34,7 +42,7 @@ func TestATimedRunIsRepeatedByItsStoredExperiment(t *testing.T) {
 			}
 			ctx, interrupt := context.WithCancel(t.Context())
 			defer interrupt()
-			opts := Options{Out: dir, StartOrResume: true, Replicas: replicas, now: func() time.Time { return clock }}
+			opts := Options{Out: dir, StartOrResume: true, Replicas: replicas, Page: page, now: func() time.Time { return clock }}
 			opts.afterStep = func(step int) {
 				clock = clock.Add(time.Second)
 				if step == interruption {
@@ -49,7 +57,9 @@ func TestATimedRunIsRepeatedByItsStoredExperiment(t *testing.T) {
 			return summary
 		}
 		trainUntil(15)
+		checkLength(0)
 		trainUntil(35)
+		checkLength(41)
 		timed := trainUntil(-1)
 		records, err := runlog.ReadMetrics(dir)
 		if err != nil {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -59,7 +60,7 @@ func (r *run) interrupted(ctx context.Context) error {
 
 // saved tells the user that the interrupted run is saved, and where.
 func (r *run) saved() error {
-	return fmt.Errorf("%w at %s, saved in %s: continue with the same command and --resume", ErrInterrupted, r.describeStep(r.lastCut), r.folder.dir)
+	return fmt.Errorf("%w at step %s, saved in %s: continue with the same command and --resume", ErrInterrupted, progress.FormatSteps(r.lastCut, r.parts.Steps), r.folder.dir)
 }
 
 // keepEnd records why a run ended early, and at which step.

@@ -16,6 +16,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
@@ -99,7 +100,7 @@ func (f folder) live() (stop func()) {
 const evaluating = "evaluating"
 
 func rowOf(id, dir string, info runlog.RunInfo) dashboard.Run {
-	row := dashboard.Run{ID: id, Name: filepath.Base(id), Step: max(info.Steps, info.Reached), Steps: info.StepsWanted, Started: info.Started}
+	row := dashboard.Run{ID: id, Name: filepath.Base(id), Step: max(info.Steps, info.Reached), Steps: progress.KnownSteps(info.StepsWanted), Started: info.Started}
 	if row.Phase, _ = stateOf(dir, info); row.Phase == running && info.StepsWanted > 0 && info.Steps >= info.StepsWanted {
 		row.Phase = evaluating
 	}

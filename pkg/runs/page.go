@@ -173,7 +173,7 @@ func PageID(dir string) string {
 
 // beginPage announces the run to the live page.
 func (r *run) beginPage(show runlog.Progress) runlog.Progress {
-	row := dashboard.Run{ID: PageID(r.folder.dir), Name: filepath.Base(PageID(r.folder.dir)), Phase: "running", Step: r.trainer.Step(), Steps: r.parts.Steps, Started: time.Now().UTC()}
+	row := dashboard.Run{ID: PageID(r.folder.dir), Name: filepath.Base(PageID(r.folder.dir)), Phase: "running", Step: r.trainer.Step(), Steps: progress.KnownSteps(r.parts.Steps), Started: time.Now().UTC()}
 	r.about = aboutOf(r.folder.dir, r.parts.Config, r.opts.Command)
 	r.opts.Page.Begin(row, r.about)
 	return &onlooker{Progress: show, live: r.opts.Page}
@@ -188,6 +188,7 @@ func (r *run) showRecord(rec runlog.Record) {
 	}
 	r.opts.Page.Change(func(st *dashboard.State) {
 		st.Step, st.Seconds, st.Now, st.Troubles = rec.Step, rec.Seconds, nil, troubles
+		st.Steps = progress.KnownSteps(r.parts.Steps) // train.max_time may have changed the length.
 	})
 }
 

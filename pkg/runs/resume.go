@@ -63,7 +63,7 @@ func (r *run) resume(cut *checkpoint.Cut, skipped []error) (err error) {
 	if text := r.metrics.Recovered().String(); text != "" {
 		r.show.Log(text)
 	}
-	r.note(runlog.Note{Code: "resumed", Step: cut.Step, Text: "resumed at " + r.describeStep(cut.Step)})
+	r.note(runlog.Note{Code: "resumed", Step: cut.Step, Text: "resumed at step " + progress.FormatSteps(cut.Step, r.parts.Steps)})
 	r.info.StepsRedone += redone
 	r.redone = r.info.StepsRedone
 	r.info.Backend, r.info.ChainsOn, r.info.Fingerprint = r.backend.Kind(), r.parts.ChainsOn(r.backend), r.backend.Fingerprint().String()

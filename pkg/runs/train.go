@@ -32,6 +32,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/gonetwork"
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/run/trajectory"
 	"github.com/kelvin-ebm/kelvin/internal/support/disk"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
@@ -416,7 +417,7 @@ func (r *run) begin(before []runlog.Record, spent float64) {
 				} else {
 					hostmem.Release() // memory that the compiler used
 				}
-				r.opts.Events.Phase(runlog.PhaseTrain, report.Step, r.knownSteps())
+				r.opts.Events.Phase(runlog.PhaseTrain, report.Step, progress.KnownSteps(r.parts.Steps))
 			}
 			if report.Step == r.parts.Steps {
 				r.parts.TrimMemory() // the workspace of steps, before the final weights are copied

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
@@ -168,7 +169,7 @@ func (b board) Runs(ctx context.Context) (out []dashboard.Run, err error) {
 }
 
 func rowOf(e api.Experiment) dashboard.Run {
-	return dashboard.Run{ID: e.Name, Name: e.Name, Phase: e.Phase, Step: int(e.Step), Steps: int(e.Steps), Started: e.Created}
+	return dashboard.Run{ID: e.Name, Name: e.Name, Phase: e.Phase, Step: int(e.Step), Steps: progress.KnownSteps(int(e.Steps)), Started: e.Created}
 }
 
 // Watch implements [dashboard.Source].
