@@ -115,7 +115,8 @@ func (ev *Evaluation) summariseFit() {
 		parts = append(parts, fmt.Sprintf("detection AUROC %.2f (%s)", *ev.Detection, ev.idealAUROC()))
 	}
 	if ev.statesGain && ev.BaseNLL != nil && ev.Quoted() != nil {
-		parts = append(parts, fmt.Sprintf("the network adds %.2f nats to its mixture", *ev.BaseNLL-*ev.NLL))
+		gain := strings.Replace(fmt.Sprintf("%.2f", *ev.BaseNLL-*ev.NLL), "-0.00", "0.00", 1)
+		parts = append(parts, "the network adds "+gain+" nats to its mixture")
 	}
 	ev.Fit = strings.Join(parts, "; ")
 	ev.PoorFit = ev.betterBaseline() != nil || ev.detected() != ""

@@ -247,7 +247,7 @@ func (ev *Evaluation) aboutSelection() string {
 	case ev.Kept == nil:
 		return fmt.Sprintf("The model is %s, corrected by the network.", ev.Base)
 	case ev.Base == "":
-		return fmt.Sprintf("Early stopping kept the weights of step %d.", *ev.Kept)
+		return fmt.Sprintf("Validation rows chose the weights of step %d.", *ev.Kept)
 	case *ev.Kept == 0:
 		return fmt.Sprintf("The model is %s; the network did not improve it and was discarded.", ev.Base)
 	}

@@ -45,7 +45,7 @@ func TestNumbers(t *testing.T) {
 func TestTheOpeningParagraph(t *testing.T) {
 	for want, ev := range map[string]Evaluation{
 		"The test NLL is 0.303 nats per row; on the same rows the true distribution has 0.290.":     {NLL: new(0.303), TrueNLL: new(0.29), Entropy: new(0.28)},
-		"The test NLL is 2.000 nats per row. Early stopping kept the weights of step 50.":           {NLL: new(2.0), Kept: new(50)},
+		"The test NLL is 2.000 nats per row. Validation rows chose the weights of step 50.":         {NLL: new(2.0), Kept: new(50)},
 		"The model overfits. The likelihood is not reliable: why.":                                  {NLL: new(2.0), NLLDoubt: "why", Overfitted: true},
 		"An MMD test finds weak evidence that the samples differ from held-out data (p ≈ 0.02).":    {MMD2: new(0.29), MMDNullSD: new(0.1), MMDPValue: new(0.018)},
 		"An MMD test finds that the samples differ from held-out data (5.0 σ).":                     {MMD2: new(0.5), MMDNullSD: new(0.1)},
