@@ -20,7 +20,7 @@ import (
 // keyDoc describes a key for the documentation and the JSON schema.
 type keyDoc struct {
 	text    string
-	follows string   // the keys that its default depends on
+	follows string   // what its default depends on: keys, or facts of the data and the network
 	oneOf   []string // the words that are allowed
 	min     any      // smallest number; nil for none
 	above   any      // bound that a number must exceed; nil for none
@@ -58,7 +58,7 @@ func docs() map[string]keyDoc {
 		"sampler.step_size": {text: "ε of the target rung, a number or a schedule over training steps; hotter rungs use larger steps; on the path noise in units of each rung's σ²", follows: "sampler.kind"},
 
 		"tempering":                 {text: "the ladder of inverse temperatures β, from the reference at rung 0 to the model at β = 1"},
-		"tempering.rungs":           {text: "number of rungs, including both ends; 1 = no tempering", follows: "loss.kind", min: 1},
+		"tempering.rungs":           {text: "number of rungs, including both ends; 1 = no tempering", follows: "loss.kind, tempering.reference and the recipe", min: 1},
 		"tempering.chains":          {text: "parallel ladders, each with a chain on every rung; also the number of negatives in a step", follows: "train.batch", min: 1},
 		"tempering.scans":           {text: "scans in a training step; each explores and then swaps", min: 1},
 		"tempering.ladder":          {text: "spacing of β: adaptive aims at equal rejection rates for all pairs; cubic is (j/N)³; geometric needs path: power; fixed needs betas", oneOf: tempering.Ladders},
@@ -81,7 +81,7 @@ func docs() map[string]keyDoc {
 		"tempering.gradient_on":     {text: "shards that compute the gradient of a step: cold, only the one that makes the optimizer steps; all, each for a part of the batch and of the negatives", follows: "tempering.placement and tempering.split", oneOf: tempering.Learners},
 		"tempering.virtual_swaps":   {text: "use both states of a pair as negatives, weighted by the probability of their swap: the same mean with less variance"},
 		"tempering.adapt_every":     {text: "training steps between two changes of the ladder and the step sizes", min: 1},
-		"tempering.reference_scale": {text: "width of the Gaussian base and reference, or of the first defensive component of a mixture, in standard deviations of the training data; by default 1.1 for the flat base and for the dense network of a plain energy on a file", above: 0},
+		"tempering.reference_scale": {text: "width of the Gaussian base and reference, or of the first defensive component of a mixture, in standard deviations of the training data; by default 1.1 for the flat base and for the dense network of a plain energy on a file, 1.25 for an energy of classes with few rows, 1 for one of images, and else 2", follows: "model.base, the network and the rows", above: 0},
 
 		"buffer":        {text: "the replay buffer: columns of chain states that are kept from step to step"},
 		"buffer.size":   {text: "number of columns, at least tempering.chains and a multiple of tempering.split, since each shard has an equal part; with data.context, the largest number of rows that keep a ladder at a time", follows: "tempering.chains, loss.compat and data.context", min: 1},
@@ -94,12 +94,12 @@ func docs() map[string]keyDoc {
 		"optimizer":      {text: "how gradients change the parameters"},
 		"optimizer.kind": {text: "the update rule; by default adamw for tables, and under train.whiten unless optimizer.weight_decay is changed", oneOf: learn.OptimizerKinds},
 		"optimizer.lr": {text: "learning rate: a number or a schedule over training steps; by default half a cosine over the run, to a hundredth, from 0.08 over the fourth root of the number of parameters for a tempered plain energy (less on few rows, and twice that for many particles on a domain), from 0.01 for another tempered mlp, and 0.002 otherwise. A rate that falls ends much better than a constant one",
-			follows: "loss.kind and model.kind"},
+			follows: "the loss, the model, its weights, the rows and the domain"},
 		"optimizer.beta1":        {text: "adam, adamw: decay of the mean of the gradient; by default 0.5 with chains, 0.7 for a tempered network of discrete data, else 0.9", follows: "loss.kind", min: 0, below: 1},
 		"optimizer.beta2":        {text: "adam, adamw: decay of the mean of its square", min: 0, below: 1},
 		"optimizer.epsilon":      {text: "adam, adamw: added to the root of that mean", above: 0},
 		"optimizer.momentum":     {text: "sgd: decay of the velocity", min: 0, below: 1},
-		"optimizer.weight_decay": {text: "adamw: decoupled from the gradient; adam, sgd: added to it; auto, for an MLP with base: mixture: 0 for up to three columns, else 0.2, less with more than 20,000 rows. Under train.whiten the default is 0.005 times the dimension times the weights over the rows, at most 0.2, and 0.2 on a mixture; weights without a gradient then do not decay", follows: "optimizer.kind", min: 0},
+		"optimizer.weight_decay": {text: "adamw: decoupled from the gradient; adam, sgd: added to it; auto, for an MLP with base: mixture: 0 for up to three columns, else 0.2, less with more than 20,000 rows. Under train.whiten the default is 0.005 times the dimension times the weights over the rows, at most 0.2, and 0.2 on a mixture; weights without a gradient then do not decay", follows: "optimizer.kind and the recipe", min: 0},
 		"optimizer.clip_norm":    {text: "largest norm of the gradient; 0 = no limit", min: 0},
 		"optimizer.clip_value":   {text: "largest element of the gradient; 0 = no limit", min: 0},
 		"optimizer.ema":          {text: "decay of an average of the parameters, which the evaluation uses; 0 = none; by default 0.998 for a tempered plain energy of your own or on a file, except with sgd; a physical energy on a domain may get 0.99 or 0.999", min: 0, below: 1},

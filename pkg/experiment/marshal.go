@@ -128,7 +128,7 @@ func (w *writer) line(indent, path, key string, v reflect.Value) error {
 	return nil
 }
 
-// who says who chose the value of a key. follows has the keys that its general default depends on.
+// who says who chose the value of a key. follows says what its general default depends on.
 func (c *Config) who(path, follows string) string {
 	if o, ok := c.origins[path]; ok {
 		who := []string{o.place()}

@@ -44,7 +44,7 @@ func families() ([]family, error) {
 		{"schedules.md", "Schedules", "A scalar over steps n, for the keys that take a number or a schedule: `optimizer.lr`, `sampler.step_size`, `sampler.noise_scale` and `loss.sigma` among them. " +
 			"A length that is left out is that of the run.", scheduleEntries()},
 		{"datasets.md", "Datasets", "The `data` section: a toy distribution, drawn by the seed, or a file. U is uniform in (0, 1), z standard normal, and all draws are independent.", datasetEntries()},
-		{"training.md", "Training, tempering, evaluation", "The sections that belong to no one component, and the keys of the file itself.", sections},
+		{"training.md", "Training, tempering, evaluation", "The sections that belong to no one component, and the keys of the file itself. A recipe may replace the general defaults below with ones that suit your data and network; `coordinator config explain FILE` shows the result.", sections},
 	}, nil
 }
 
