@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import itertools
+import re
 from collections.abc import Container
 from typing import Any
 
@@ -66,8 +67,8 @@ def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
     codes = evaluation.get("advice_codes") or [trouble["key"] for trouble in evaluation.get("troubles", [])]
     cause = evaluation.get("cause") or {}
     folded = [cause["code"], *cause["folded"]] if cause else []
-    if cause and "cause" not in warned:
-        warn(cause["text"])
+    if cause:
+        warn(_drop_remedy(cause["text"], evaluation["advice"][0]) if cause["code"] in warned else cause["text"])
     for text, code in itertools.zip_longest(evaluation.get("advice", []), codes, fillvalue=""):
         if text and code not in warned and code not in folded:
             warn(text)
@@ -91,6 +92,12 @@ def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
             text = f"the evaluation is not reliable: {evaluation[f'{prefix}verdict']}"
             warn(_with_longer(text, evaluation.get(f"{prefix}status"), "raise evaluate.samples and evaluate.measure"))
             return  # The report has both verdicts.
+
+
+def _drop_remedy(text: str, advice: str) -> str:
+    """Shortens the advice with which the text of a cause begins to its first clause, which names the problem."""
+    problem = re.split("[:;] ", advice, maxsplit=1)[0]
+    return text.replace(advice, problem.removesuffix(".") + ".")
 
 
 def _findings_of_earlier_version(evaluation: dict[str, Any]) -> list[str]:

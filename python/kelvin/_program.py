@@ -25,6 +25,8 @@ Event = dict[str, Any]
 _Line = bytes | Callable[[], None] | None  # of the program's output, or a task of a service; None after the last
 # Something that the program calls while it runs. It gets a function that queues tasks, and yields variables for the program.
 Service = Callable[[Callable[[Callable[[], None]], None]], contextlib.AbstractContextManager[dict[str, str]]]
+# The codes of a training in trouble. The program reports one when it begins, and again after the evaluation if it has lasted.
+_TROUBLES = ("diverged", "collapsed", "frozen_chains", "chains_astray", "dead_swaps")
 
 
 class KelvinError(RuntimeError):
@@ -149,6 +151,7 @@ def run(
         assert process.stdin and process.stdout
         threading.Thread(target=_read, args=(process.stdout, lines), daemon=True).start()
         output = []
+        said_codes = {"cause"}  # _checks.training words the cause, since it knows which remedies have been given.
         raised: BaseException | None = None  # by a task
         try:
             with _signals.deferred_termination(), _signals.forwarded(lambda: interrupt(process), cancellation) as heard:
@@ -162,7 +165,8 @@ def run(
                         output.append(line)
                     elif line.startswith(b"{"):
                         event = json.loads(line)
-                        _hand_over(event, events)
+                        _warn_of_note(event, said_codes)
+                        events(event)
                         if answer and (reply := answer(event)):
                             with contextlib.suppress(OSError):  # the program has ended, and says why
                                 os.write(process.stdin.fileno(), reply.encode() + b"\n")
@@ -200,10 +204,14 @@ def _read(stream: IO[bytes], lines: queue.SimpleQueue[_Line]) -> None:
     lines.put(None)
 
 
-def _hand_over(event: Event, events: Callable[[Event], None]) -> None:
-    if event.get("event") == "note" and event.get("level") == "warning":
-        warn(event["text"])
-    events(event)
+def _warn_of_note(event: Event, said: set[str]) -> None:
+    """Issues the warning of a note, unless its code is in said. It adds the codes that need only one warning."""
+    code = event.get("code", "")
+    if event.get("event") != "note" or event.get("level") != "warning" or code in said:
+        return
+    if code in _TROUBLES:
+        said.add(code)
+    warn(event["text"])
 
 
 class Session:

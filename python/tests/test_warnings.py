@@ -95,6 +95,29 @@ def test_a_training_warns_of_its_evaluation(program, tmp_path, evaluation, wante
     assert all(part in text for part, text in zip(wanted, texts)), texts
 
 
+STUCK = "Rungs 0–1 have not swapped: nothing new arrives; use more rungs."
+SYMPTOMS = " Probably from the same cause: an evaluation whose chains do not mix."
+
+
+@pytest.mark.parametrize(
+    "codes, has_cause, wanted",
+    [
+        (["dead_swaps", "cause"], True, [STUCK, "Rungs 0–1 have not swapped." + SYMPTOMS]),
+        (["cause"], True, [STUCK + SYMPTOMS]),  # as when a finished run is resumed
+        (["dead_swaps", "dead_swaps"], False, [STUCK]),
+    ],
+)
+def test_a_remedy_is_given_once(program, tmp_path, codes, has_cause, wanted):
+    evaluation = {"advice": [STUCK], "advice_codes": ["dead_swaps"]}
+    if has_cause:
+        evaluation["cause"] = {"code": "dead_swaps", "text": STUCK + SYMPTOMS, "folded": ["not_mixed"]}
+    (tmp_path / "run.json").write_text("{}")
+    (tmp_path / "evaluation.json").write_text(json.dumps(evaluation))
+    program.plays(train={"events": [{"event": "note", "level": "warning", "code": code, "text": STUCK} for code in codes]})
+    _, texts = warned(lambda: kelvin.train(np.zeros((2, 2)), out=tmp_path))
+    assert texts == wanted
+
+
 @pytest.mark.parametrize(
     "verdict, warns",
     [("mixes: R̂ 1.001", False), ("mixes, with 1 warning: …", True), (None, False), (APART, True)]
