@@ -4,10 +4,11 @@
 
 The loop around kelvin.Chains runs twice: on the flat base, where the network alone is measured, and on the Gaussian base, whose whole
 energy is. The controls get the processor time of the first loop, which includes its export and its compilation. The best setting of each
-for the first seed is used for the others.
+for the first seed is used for the others. A further control is the Gaussian mixture that kelvin.train has fitted as its reference.
 """
 import argparse
 import os
+import pathlib
 import tempfile
 import warnings
 from collections.abc import Callable
@@ -18,6 +19,7 @@ import torch
 from torch import nn
 
 from benchmarks.learning.controls import descend, noise_contrastive, persistent_cd, persistent_cd_with_mala
+from benchmarks.learning.mixtures import read_mixture
 from benchmarks.learning.tasks import NETWORKS, UNEQUAL, Energy, Modes
 from benchmarks.program import built, processor_time
 
@@ -44,11 +46,11 @@ def own_loop(net: nn.Module, rows: torch.Tensor, steps: int, seed: int, base: st
     return net if base == "flat" else chains.energy
 
 
-def built_in(net: nn.Module, rows: torch.Tensor, steps: int, seed: int, folder: str) -> Energy:
+def built_in(net: nn.Module, rows: torch.Tensor, steps: int, seed: int, out: pathlib.Path) -> Energy:
     keys = {"read": {"test_fraction": 0}, "train": {"frames": 0}, "evaluate": MINIMAL, "backend": BACKEND}
     with warnings.catch_warnings():
         warnings.simplefilter("ignore", kelvin.KelvinWarning)  # of so short an evaluation
-        run = kelvin.train(rows, net, steps=steps, seed=seed, out=tempfile.mkdtemp(dir=folder), progress=False, **keys)
+        run = kelvin.train(rows, net, steps=steps, seed=seed, out=out, progress=False, **keys)
     return run.whole_energy(net)
 
 
@@ -68,8 +70,12 @@ def compare(dim: int, seed: int, steps: int, controls: dict[str, list[Setting]],
     flat = measured(own_loop, steps, seed, "flat")
     line = f"{dim}-D, seed {seed}: KL of Chains {flat[0]:.3f} in {flat[1]:.0f} s, on the Gaussian base {gaussian[0]:.3f}"
     if controls:
-        trained = measured(built_in, steps, seed, folder)
-        line += f", of kelvin.train {trained[0]:.3f} in {trained[1]:.0f} s"
+        out = pathlib.Path(tempfile.mkdtemp(dir=folder))
+        trained = measured(built_in, steps, seed, out)
+        mixture = read_mixture(out)
+        assert mixture
+        alone = task.error(lambda x: -mixture.log_prob(x)).kl
+        line += f", of kelvin.train {trained[0]:.3f} in {trained[1]:.0f} s, of its mixture alone {alone:.3f}"
     best = {}
     for method, settings in controls.items():
         errors = {(train, arguments): measured(train, flat[1], *arguments)[0] for train, arguments in settings}
