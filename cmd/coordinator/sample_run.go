@@ -165,7 +165,9 @@ func (r *sampleRequest) runVerdictLines(cmd call, got *query.Samples, show runlo
 			lines = []string{wrapped("verdict: ", got.Verdict.String())}
 		}
 		if got.States.Round != nil {
-			lines = append(lines, verdictLines(got.States.Round)...)
+			round := *got.States.Round
+			round.Flags = true // Without a ladder, this command has a flag for every remedy, and it refuses the key tempering.rungs.
+			lines = append(lines, verdictLines(&round)...)
 		}
 		return lines, nil
 	}

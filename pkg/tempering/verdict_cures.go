@@ -41,7 +41,11 @@ func (r *Round) longer() string {
 	if !r.Flags {
 		return "measure longer"
 	}
-	return fmt.Sprintf("measure longer (--scans %d)", 4*r.Scans)
+	flag := "--scans"
+	if len(r.Betas) < 2 { // The rules for the end of a measurement need a ladder.
+		flag = "--min-scans"
+	}
+	return fmt.Sprintf("measure longer (%s %d)", flag, 4*r.Scans)
 }
 
 func (r *Round) moreSteps() string {

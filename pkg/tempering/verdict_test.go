@@ -238,6 +238,10 @@ func TestNoRoundMixesThat(t *testing.T) {
 			*r = Round{Betas: []float64{1}, Scans: 100, Ladders: 4, RHat: map[string]float64{"energy": 1.3}}
 		},
 			"does not mix: the chains disagree on energy, R̂ 1.300, want below 1.01; do: use a ladder (tempering.rungs: 6)"},
+		{"has one rung from flags, and chains that nearly agree", func(r *Round) {
+			*r = Round{Betas: []float64{1}, Scans: 100, Ladders: 4, Flags: true, RHat: map[string]float64{"energy": 1.02}}
+		},
+			"not yet mixed: the chains disagree on energy, R̂ 1.020, want below 1.01; do: measure longer (--min-scans 400)"},
 		{"has an R̂ that is printed as 1.010", func(r *Round) { r.RHat["norm"] = 1.0096 }, "not yet mixed: the ladders disagree on norm, R̂ 1.010, want below 1.01"},
 		{"has ladders that are still coming together, and a pair that hardly accepts", func(r *Round) { r.RHat["norm"], r.Rejections[3], r.Barrier = 1.057, 0.96, 2.85 },
 			"not yet mixed: the ladders disagree on norm, R̂ 1.057"},

@@ -16,6 +16,7 @@ _FLAGS = {
     "log-z-error": "log_z_error",
     "lower": "bounds",
     "max-calls": "max_calls",
+    "min-scans": "scans",
     "names": "names",
     "out": "out",
     "path": "tempering.path",

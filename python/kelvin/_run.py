@@ -7,6 +7,7 @@ import html
 import json
 import operator
 import os
+import re
 import secrets
 import threading
 from collections.abc import Mapping, Sequence
@@ -294,6 +295,8 @@ class Run:
             if "normalised" in found:  # only conditionals and products have it
                 found = _questions.checked(factors, out, found)
                 return self._typed(read_samples(out, found if found["normalised"] else {**found, "log_z": None}))
+            if found.get("verdict"):  # This method takes the rungs of a new ladder as a keyword, and no section `tempering`.
+                found["verdict"] = re.sub(r"a ladder \(tempering\.rungs: (\d+)\)", r"a ladder (rungs=\1)", found["verdict"])
             samples = self._typed(read_samples(out, found))
         samples._often_missing = [name for name, column in schema.items() if column.often_missing]
         if found.get("starts"):

@@ -143,6 +143,15 @@ def test_every_verdict_but_a_plain_mixes_warns(program, tmp_path, monkeypatch, v
         assert of_run[0].endswith("to measure longer, use scans=1000") and "--" not in of_run[0]
 
 
+def test_samples_without_a_ladder_advise_the_keyword_of_their_method(program, tmp_path):
+    np.savez(tmp_path / "s.npz", x=np.zeros((4, 2)))
+    (tmp_path / "run.json").write_text("{}")
+    result = {"verdict": "does not mix: the chains disagree; do: use a ladder (tempering.rungs: 6)", "status": "does_not_mix"}
+    program.plays(session={"sample": {"copy": "s.npz", "result": result}})
+    s, (text,) = warned(lambda: kelvin.open(tmp_path).sample(4))
+    assert s.verdict.endswith("use a ladder (rungs=6)") and s.verdict in text
+
+
 @pytest.mark.parametrize("status, scans", [("mixes", None), ("too_short", None), ("mixes", 90)])
 def test_the_program_chooses_the_length_and_the_status_decides(program, tmp_path, status, scans):
     np.savez(tmp_path / "s.npz", x=np.zeros((12, 2)), trajectory=np.zeros((3, 4, 2)))
