@@ -3,9 +3,9 @@
     python3 -m benchmarks.learning.four_particles [--seeds 1 2 3] [--figure docs/images/particles.png]
     python3 -m benchmarks.learning.four_particles --write-data        # examples/data/particles.npy
 
-Tempering is examples/particles.yaml. Persistent CD is the same experiment on one rung, with as many gradients of the energy;
-its chains start in all modes. Score matching and noise-contrastive estimation (NCE) train the same network in PyTorch, for about as long.
-Validation rows choose the setting of each control after an eighth of that length, and test rows give the results; both are new draws.
+Tempering is examples/particles.yaml. Persistent CD is the same experiment on one rung, with as many gradients of the energy in a step;
+its chains start in all modes. Score matching and noise-contrastive estimation (NCE) train the same network in PyTorch, for at least as long.
+Validation rows choose the setting of each control, and test rows give the results; both are new draws.
 log Z and the samples of the networks come from this script's sequential Monte Carlo (SMC), not from Kelvin.
 """
 import argparse
@@ -14,8 +14,9 @@ import math
 import pathlib
 import subprocess
 import tempfile
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from typing import TypeVar
 
 import kelvin_model
 import numpy as np
@@ -26,10 +27,12 @@ from sklearn.mixture import GaussianMixture
 
 from benchmarks import ROOT
 from benchmarks.learning.controls import BATCH, batch_of, minimise, shares_left
+from benchmarks.learning.mixtures import Mixture
 from benchmarks.program import built
 
 Energy = Callable[[torch.Tensor], torch.Tensor]
 Loss = Callable[[Energy], torch.Tensor]  # on a new batch
+Setting = TypeVar("Setting")
 
 EXPERIMENT, DATA = ROOT / "examples" / "particles.yaml", ROOT / "examples" / "data" / "particles.npy"
 DIM, ROWS, BARRIER = 8, 10_000, 4  # the barrier is the distance between the two wells of a pair
@@ -38,17 +41,23 @@ PAIRS = torch.stack([torch.eye(4)[i] - torch.eye(4)[j] for i, j in itertools.com
 
 # The ladder has 7 rungs that make 2 steps each, and has a base that confines its chains.
 PERSISTENT_CD = ["loss.kind=persistent_cd", "tempering.rungs=1", "sampler.steps=14", "model.base=gaussian"]
+# The example's length, and an eighth of it: persistent CD loses a mode in the long run.
+LENGTHS = ([], ["train.steps=1000", "optimizer.ema=0.996"])
 SETTINGS = [
-    [f"optimizer.lr={{kind: cosine, start: {rate}, end: {rate / 100:.5f}}}", *sampler, f"buffer={{size: {size}, init: {init}, reinit: {reinit}}}"]
+    [*length, f"optimizer.lr={{kind: cosine, start: {rate}, end: {rate / 100:.5f}}}", *sampler, f"buffer={{size: {size}, init: {init}, reinit: {reinit}}}"]
+    for length in LENGTHS
     for rate in (0.01, 0.003, 0.001)
     for sampler in (["sampler.kind=mala", "sampler.step_size=0.01"], ["sampler.kind=langevin", "sampler.step_size=0.002"])
     for size, init, reinit in ((128, "data", 0), (1024, "data", 0), (1024, "data", 0.05), (1024, "data", 0.5), (1024, "reference", 0.05))
 ]
 COMPONENTS = (32, 64, 128, 256)
-SECONDS, RATES, NOISE_COMPONENTS = 48, (0.1, 0.03, 0.01), (1, 128)  # of the methods without chains
-TUNING_SECONDS = SECONDS / 8
-TUNING_LENGTH = ["train.steps=1000", "optimizer.ema=0.996"]
-SCORE_MATCHING = "Score matching"  # It is only printed.
+SECONDS = 48  # of the methods without chains
+RATES = (0.1, 0.03, 0.01)
+NCE_SETTINGS = list(itertools.product((1, 128), RATES))  # the components of the noise, and the rate
+# Persistent CD and score matching get the shares right by chance, so a single seed would choose a lucky setting instead of a good one.
+TUNING_SEEDS = (0, 100, 101)
+FINALISTS = 8
+COLOURS = ("#0072b2", "#00805e", "#946800", "#d55e00", "#a8508a")
 
 
 def distances(x: torch.Tensor) -> torch.Tensor:
@@ -146,10 +155,17 @@ def training_rows() -> torch.Tensor:
     return torch.tensor(np.load(DATA)[: ROWS * 4 // 5])
 
 
-def mixture(components: int, seed: int, samples: int = ROWS) -> Model:
+def fit_gaussians(components: int, seed: int) -> Mixture:
     """Gaussians with full covariances."""
     fit = GaussianMixture(components, random_state=seed).fit(training_rows().double().numpy())
-    return Model(lambda x: torch.tensor(fit.score_samples(x.numpy())), torch.tensor(fit.sample(samples)[0]).float())
+    factors = torch.linalg.cholesky(torch.tensor(fit.covariances_))
+    return Mixture(torch.tensor(fit.weights_), torch.tensor(fit.means_), factors, shares=torch.ones(1), widths=torch.ones(1))
+
+
+def mixture(components: int, seed: int) -> Model:
+    torch.manual_seed(seed)
+    gaussians = fit_gaussians(components, seed)
+    return Model(gaussians.log_prob, gaussians.sample(ROWS))
 
 
 def score_matching() -> Loss:
@@ -167,12 +183,14 @@ def score_matching() -> Loss:
 
 def noise_contrastive(components: int, seed: int) -> Loss:
     """NCE (Gutmann and Hyvärinen 2010) against a mixture of Gaussians. The network alone is the model, and log Z is fitted to each batch."""
-    noise, size, iterations = mixture(components, seed, 20 * ROWS), 4 * BATCH, 5
-    real, fake = (torch.cat([x, noise.log_prob(x).float()[:, None]], 1) for x in (training_rows(), noise.samples))
+    size = 4 * BATCH
+    iterations = 5
+    noise = fit_gaussians(components, seed)
+    rows = training_rows()
 
     def loss(energy: Energy) -> torch.Tensor:
-        batch = torch.cat([batch_of(real, size), batch_of(fake, size)])
-        logits = -energy(batch[:, :DIM]) - batch[:, DIM]
+        batch = torch.cat([batch_of(rows, size), noise.sample(size)])  # Few draws overlap the rows, so a fixed set would be overfitted.
+        logits = -energy(batch) - noise.log_prob(batch)
         with torch.no_grad():
             log_z = logits.median()
             for _ in range(iterations):
@@ -184,8 +202,8 @@ def noise_contrastive(components: int, seed: int) -> Loss:
     return loss
 
 
-def trained_without_chains(loss: Loss, rate: float, seed: int, seconds: float) -> Energy:
-    """The example's network on a wide Gaussian base, after so many seconds of processor time."""
+def trained_without_chains(loss: Loss, rate: float, seed: int) -> Energy:
+    """The example's network on a wide Gaussian base, after SECONDS of processor time."""
     torch.manual_seed(seed)
     net, width = Network(), 2 * training_rows().std()
 
@@ -193,7 +211,7 @@ def trained_without_chains(loss: Loss, rate: float, seed: int, seconds: float) -
         return net(x) + (x / width).square().sum(1) / 2
 
     optimizer = torch.optim.Adam(net.parameters(), rate)
-    for left in shares_left(seconds):
+    for left in shares_left(SECONDS):
         minimise(optimizer, loss(energy), left)
     return energy
 
@@ -226,11 +244,11 @@ def draw(test: torch.Tensor, results: dict[str, list[Result]], path: str) -> Non
     """Draws, for every seed of each method, the pair distances and the share of compact clusters beside those of the data."""
     plt.rcParams.update({"font.size": 12, "axes.titlesize": 13, **{f"axes.spines.{side}": False for side in ("top", "right", "left")}})
     layout = [["data", *results], ["data", *(f"shares of {name}" for name in results)]]
-    figure, axes = plt.subplot_mosaic(layout, figsize=(13, 3.7), width_ratios=[0.8, 1, 1, 1, 1], height_ratios=[6, 1], layout="constrained")
+    figure, axes = plt.subplot_mosaic(layout, figsize=(13.5, 3.7), height_ratios=[6, 1], layout="constrained")
     draw_clusters(axes["data"], test)
     bins = np.linspace(1.5, 6.5, 70)
     max_share = max(100 * share(result.samples, COMPACT) for seeds in results.values() for result in seeds)
-    for (name, seeds), colour in zip(results.items(), ("#0072b2", "#00805e", "#d55e00", "#a8508a")):
+    for (name, seeds), colour in zip(results.items(), COLOURS):
         histogram, shares, kl = axes[name], axes[f"shares of {name}"], [result.kl for result in seeds]
         peak = histogram.hist(distances(test).flatten(), bins, density=True, color="0.8", label="data")[0].max()
         for i, result in enumerate(seeds):
@@ -245,6 +263,21 @@ def draw(test: torch.Tensor, results: dict[str, list[Result]], path: str) -> Non
     figure.savefig(path, dpi=140)
 
 
+def choose_setting(method: str, settings: Sequence[Setting], train: Callable[[Setting, int], Model], validation: torch.Tensor) -> Setting:
+    """Returns the setting with the lowest mean NLL of the validation rows over TUNING_SEEDS. Only the best of the first seed get the others."""
+
+    def validate(setting: Setting, seed: int) -> float:
+        nll = train(setting, seed).nll(validation)
+        print(f"{method} with {setting}, seed {seed}: validation NLL {nll:.3f}", flush=True)
+        return nll if math.isfinite(nll) else math.inf
+
+    first = [validate(setting, TUNING_SEEDS[0]) for setting in settings]
+    finalists = np.argsort(first)[:FINALISTS]
+    best = min(finalists, key=lambda i: first[i] + sum(validate(settings[i], seed) for seed in TUNING_SEEDS[1:]))
+    print(f"{method} gets {settings[best]}", flush=True)
+    return settings[best]
+
+
 def compare(program: pathlib.Path, seeds: list[int]) -> tuple[torch.Tensor, dict[str, list[Result]]]:
     """Prints all results. Returns the test rows, and each method's result for each seed."""
     validation = true_rows(2 * ROWS, 1)[0][:3000]
@@ -252,31 +285,26 @@ def compare(program: pathlib.Path, seeds: list[int]) -> tuple[torch.Tensor, dict
     entropy = float(true_energy(test).mean()) + log_z
     print(f"data: entropy {entropy:.3f}, shares {share(test, OPEN):.3f} and {share(test, COMPACT):.3f}")
 
-    def validated(name: str, model: Model) -> float:
-        nll = model.nll(validation)
-        print(f"{name}: validation NLL {nll:.3f}", flush=True)
-        return nll if math.isfinite(nll) else math.inf
-
     def train_with_chains(sets: list[str], rows: torch.Tensor, seed: int) -> Model:
         return normalised(trained(program, [*sets, f"seed={seed}"]), rows, log_z, seed)
 
-    def train_in_torch(loss: Loss, rate: float, seed: int) -> Model:
-        return normalised(trained_without_chains(loss, rate, seed, SECONDS), test, log_z, seed)
+    def train_in_torch(loss: Loss, rate: float, rows: torch.Tensor, seed: int) -> Model:
+        return normalised(trained_without_chains(loss, rate, seed), rows, log_z, seed)
 
-    def tune_in_torch(name: str, loss: Loss, rate: float) -> float:
-        return validated(f"{name}, rate {rate}", normalised(trained_without_chains(loss, rate, 0, TUNING_SECONDS), validation, log_z, 0))
+    def train_by_nce(setting: tuple[int, float], rows: torch.Tensor, seed: int) -> Model:
+        components, rate = setting
+        return train_in_torch(noise_contrastive(components, seed), rate, rows, seed)
 
-    setting = min(SETTINGS, key=lambda s: validated(" ".join(s), train_with_chains([*PERSISTENT_CD, *TUNING_LENGTH, *s], validation, 0)))
-    components = min(COMPONENTS, key=lambda k: validated(f"{k} components", mixture(k, 0)))
-    score_rate = min(RATES, key=lambda rate: tune_in_torch(SCORE_MATCHING, score_matching(), rate))
-    noises = {k: noise_contrastive(k, 0) for k in NOISE_COMPONENTS}
-    noise, nce_rate = min(itertools.product(noises, RATES), key=lambda s: tune_in_torch(f"NCE against {s[0]} Gaussians", noises[s[0]], s[1]))
+    cd_setting = choose_setting("Persistent CD", SETTINGS, lambda s, seed: train_with_chains([*PERSISTENT_CD, *s], validation, seed), validation)
+    components = choose_setting("Gaussians", COMPONENTS, mixture, validation)
+    score_rate = choose_setting("Score matching", RATES, lambda rate, seed: train_in_torch(score_matching(), rate, validation, seed), validation)
+    nce_setting = choose_setting("NCE", NCE_SETTINGS, lambda s, seed: train_by_nce(s, validation, seed), validation)
     methods: Methods = {
-        "Kelvin: parallel tempering": lambda seed: train_with_chains([], test, seed),
-        "NCE, tuned": lambda seed: train_in_torch(noise_contrastive(noise, seed), nce_rate, seed),
-        "Persistent CD, tuned": lambda seed: train_with_chains([*PERSISTENT_CD, *setting], test, seed),
-        f"Mixture of {components} Gaussians": lambda seed: mixture(components, seed),
-        SCORE_MATCHING: lambda seed: train_in_torch(score_matching(), score_rate, seed),
+        "Kelvin": lambda seed: train_with_chains([], test, seed),
+        "NCE, tuned": lambda seed: train_by_nce(nce_setting, test, seed),
+        "Score matching, tuned": lambda seed: train_in_torch(score_matching(), score_rate, test, seed),
+        "Persistent CD, tuned": lambda seed: train_with_chains([*PERSISTENT_CD, *cd_setting], test, seed),
+        f"{components} Gaussians": lambda seed: mixture(components, seed),
     }
     results: dict[str, list[Result]] = {name: [] for name in methods}
     for (name, method), seed in itertools.product(methods.items(), seeds):
@@ -289,7 +317,7 @@ def compare(program: pathlib.Path, seeds: list[int]) -> tuple[torch.Tensor, dict
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--seeds", type=int, nargs="+", default=[1, 2, 3], help="of the final trainings; the controls are tuned with seed 0")
+    parser.add_argument("--seeds", type=int, nargs="+", default=[1, 2, 3], help="of the final trainings; the controls are tuned with others")
     parser.add_argument("--figure", default="particles.png")
     parser.add_argument("--write-data", action="store_true", help="only draw the example's rows again")
     parser.add_argument("--coordinator", help="the program; by default it is built")
@@ -300,7 +328,6 @@ def main() -> None:
         return
     with tempfile.TemporaryDirectory() as folder:
         test, results = compare(built(folder, args.coordinator), args.seeds)
-    del results[SCORE_MATCHING]
     draw(test, results, args.figure)
 
 
