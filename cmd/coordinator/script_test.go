@@ -122,6 +122,7 @@ func runScripts(t *testing.T, heavy bool) {
 			env.Setenv("NO_COLOR", "1")
 			env.Setenv("GOGC", os.Getenv("GOGC")) // which `make test` sets
 			env.Setenv("XDG_CACHE_HOME", filepath.Join(env.WorkDir, "cache"))
+			env.Setenv("KELVIN_CONFIG", filepath.Join(env.WorkDir, "config.yaml")) // The user's contexts name real clusters.
 			// The plugin is in the home folder, which a script does not have.
 			if home, err := os.UserHomeDir(); err == nil {
 				env.Setenv("HOME", home)

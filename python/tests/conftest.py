@@ -13,6 +13,14 @@ gc.set_threshold(100_000)
 
 
 @pytest.fixture(scope="session", autouse=True)
+def own_contexts(tmp_path_factory):
+    """Hides the user's contexts, which name real clusters."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("KELVIN_CONFIG", str(tmp_path_factory.mktemp("contexts") / "config.yaml"))
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
 def one_onnx_registry():
     """Lets all exports share PyTorch's table of ONNX functions. It otherwise parses their sources for every export, which is more than half
     of the time of a small one. Only a custom_translation_table would change the table (export_compat in torch.onnx), and Kelvin has none."""
