@@ -62,12 +62,16 @@ func (j *LedgerStore) factsOf(c ledger.Cut) ([]byte, error) {
 	return file.Bytes(), err
 }
 
-// withBoard adds the requests of package fitonce to the handler of the subject at which replicas get the offer.
-func withBoard(others transport.Handler) transport.Handler {
+// withBoard adds the requests of package fitonce to the handler of the subject at which replicas get the offer. A fit depends
+// on the settings, so a replica that has begun with earlier ones takes no part.
+func (r *membership) withBoard(others transport.Handler) transport.Handler {
 	board := new(fitonce.Board)
 	return func(ctx context.Context, m transport.Message) (transport.Message, error) {
 		if m.Type != transport.TypeCommand {
 			return others(ctx, m)
+		}
+		if err := r.checkSettings("without a lease", m.Scan); err != nil {
+			return transport.Message{}, err
 		}
 		answer, err := board.Answer(time.Now(), m.Payload)
 		if err != nil {

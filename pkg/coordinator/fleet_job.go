@@ -57,6 +57,7 @@ func (f *Fleet) Job(shards int, input []byte, notice func(string)) (*Fleet, erro
 	cfg := Config{
 		Layout: engine.Layout{Placement: "ladder", Split: shards, Chains: shards, Rungs: 1, Groups: 1}, Averaging: averaging.Config{Groups: 1}.WithDefaults(),
 		Steps: math.MaxInt32, Every: []int{1}, Waits: f.cfg.Waits, Notice: notice, Cooldown: f.cfg.Cooldown,
+		Experiment: f.cfg.Experiment, Changed: f.cfg.Changed,
 	}
 	j := newFleet(cfg, store, f.members, f.now)
 	j.job, j.over, j.generation = &job{training: f, input: input}, f.over, f.generation

@@ -189,6 +189,11 @@ func (f *Fleet) send(cmd replica.Command, to []string, failed func()) ([]replica
 	var groups []replica.GroupAnswer
 	f.behind, f.took = 0, 0
 	if cmd.Op == replica.Open {
+		for i, a := range answers { // A lease that was taken over from another leader has not been checked at its registration here.
+			if errs[i] == nil && (a.Failed == nil || a.Settings != 0) {
+				errs[i] = f.cfg.checkSettings(to[i], a.Settings)
+			}
+		}
 		f.leads = !slices.ContainsFunc(answers, func(a replica.Answer) bool { return !a.Leads })
 		f.passing.able = !slices.ContainsFunc(answers, func(a replica.Answer) bool { return !a.Records })
 		f.thetas.able = !slices.ContainsFunc(answers, func(a replica.Answer) bool { return !a.Thetas })

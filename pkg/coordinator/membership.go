@@ -22,6 +22,8 @@ type membership struct {
 	servers func() string
 	// refuses is called for a replica that can never have a lease, with the reason.
 	refuses func(id string, why error)
+	// checkSettings is [Config.checkSettings].
+	checkSettings func(id string, built uint64) error
 
 	mu          sync.Mutex
 	registry    *registry
@@ -40,7 +42,7 @@ type generationMember struct {
 
 func newMembership(lead context.Context, who, platform string, store Store, now func() time.Time) *membership {
 	return &membership{lead: lead, servers: func() string { return "" }, refuses: func(string, error) {}, now: now, store: store, who: who, registry: newRegistry(platform, replica.Lease),
-		registering: map[string]bool{}, news: make(chan struct{}), members: map[string]*generationMember{}}
+		checkSettings: Config{}.checkSettings, registering: map[string]bool{}, news: make(chan struct{}), members: map[string]*generationMember{}}
 }
 
 // recall takes over the leases from another coordinator. Each one counts as just renewed, since the time of its last renewal is unknown.
@@ -77,7 +79,10 @@ func (r *membership) register(_ context.Context, m transport.Message) (transport
 	if err != nil {
 		return transport.Message{}, err
 	}
-	token, err := r.lease(who)
+	var token uint64
+	if err = r.checkSettings(who.Replica, m.Scan); err == nil {
+		token, err = r.lease(who)
+	}
 	if err != nil {
 		if errors.Is(err, transport.ErrVersion) {
 			r.refuses(who.Replica, err)

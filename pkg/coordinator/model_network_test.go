@@ -28,8 +28,10 @@ type network struct {
 	epoch     int // of the coordinator: an experiment of its own
 	absent    []absence
 
-	kills, hangs, leaves, restarts, falls, backs int // that may still happen
-	past                                         events
+	opened map[uint64]uint64 // the settings of the leader of each generation
+
+	kills, hangs, leaves, restarts, falls, backs, changes int // that may still happen
+	past                                                  events
 
 	shelf *shelf
 	store *openStore
@@ -59,21 +61,23 @@ type ask struct {
 }
 
 // events are how often something happened to the processes of courses.
-type events struct{ killed, hung, left, restarted, deposed, wentBack, lost, refused, givenUp int }
+type events struct{ killed, hung, left, restarted, deposed, wentBack, lost, refused, givenUp, rebuilt int }
 
 func (e *events) add(o events) {
 	e.killed, e.hung, e.left = e.killed+o.killed, e.hung+o.hung, e.left+o.left
 	e.restarted, e.deposed, e.wentBack = e.restarted+o.restarted, e.deposed+o.deposed, e.wentBack+o.wentBack
 	e.lost, e.refused, e.givenUp = e.lost+o.lost, e.refused+o.refused, e.givenUp+o.givenUp
+	e.rebuilt += o.rebuilt
 }
 
 // maxTurns is more than any course needs that does not stand still.
 const maxTurns = 30_000
 
 func newNetwork(c *course) *network {
-	n := &network{course: c, clock: time.Unix(0, 0)}
+	n := &network{course: c, clock: time.Unix(0, 0), opened: map[uint64]uint64{}}
 	if !c.calm {
 		n.kills, n.hangs, n.leaves, n.restarts, n.falls, n.backs = c.rand.IntN(3), c.rand.IntN(2), c.rand.IntN(2), c.rand.IntN(2), c.rand.IntN(3), c.rand.IntN(3)
+		n.changes = c.rand.IntN(2)
 	}
 	n.begin()
 	return n
@@ -104,6 +108,7 @@ func (n *network) elect() {
 	n.shelf = n.shelf.disks.elect()
 	n.store = &openStore{shelf: n.shelf, net: n}
 	n.membership, n.blobs, n.asks = newMembership(context.Background(), "coordinator", "", n.store, n.now), transport.NewBlobServer(), slices.DeleteFunc(n.asks, func(a *ask) bool { return a.from == nil })
+	n.checkSettings = n.course.withSettings(Config{}).checkSettings
 	leases, _ := n.store.Leases()
 	n.recall(leases)
 }
@@ -191,7 +196,7 @@ func (n *network) happen() {
 		return
 	}
 	id := ids[n.course.rand.IntN(len(ids))]
-	switch n.course.rand.IntN(6) {
+	switch n.course.rand.IntN(7) {
 	case 0:
 		if n.kills--; n.kills >= 0 {
 			n.past.killed++
@@ -228,6 +233,15 @@ func (n *network) happen() {
 		if n.backs--; n.backs >= 0 && n.shelf.disks.goBack() {
 			n.past.wentBack++
 			panic(deposed{}) // the leader is among those that were away
+		}
+	case 6:
+		if n.changes--; n.changes >= 0 {
+			n.course.changes++
+			if n.chance(1, 2) { // Otherwise the leases remain, as if they had been granted during the change.
+				clear(n.shelf.leases)
+				n.shelf.disks.write(n.shelf)
+			}
+			panic(deposed{}) // No replica has heard of the pause.
 		}
 	}
 }

@@ -18,6 +18,7 @@ type process struct {
 	id          string
 	net         *network
 	incarnation uint64
+	settings    uint64 // that it has built
 	token       uint64
 	dead        bool
 	leaves      bool
@@ -68,7 +69,15 @@ var (
 )
 
 func newProcess(n *network, id string, incarnation uint64) *process {
-	return &process{id: id, net: n, incarnation: incarnation, blobs: transport.NewBlobServer(), made: map[transport.Key]uint64{}}
+	return &process{id: id, net: n, incarnation: incarnation, settings: n.course.changes + 1, blobs: transport.NewBlobServer(), made: map[transport.Key]uint64{}}
+}
+
+// reportSettings returns what the process says that it has built.
+func (p *process) reportSettings() uint64 {
+	if p.net.course.faults.anySettings {
+		return 0
+	}
+	return p.settings
 }
 
 // stop is kill -9.
@@ -84,7 +93,7 @@ func (p *process) renew() {
 	n, token := p.net, p.token
 	send := func(t transport.Type, payload []byte, handle transport.Handler, heard func(transport.Message, error)) {
 		n.post(p.id, "", func() {
-			m, err := handle(context.Background(), transport.Message{Header: transport.Header{Type: t}, Payload: payload})
+			m, err := handle(context.Background(), transport.Message{Header: transport.Header{Type: t, Scan: p.reportSettings()}, Payload: payload})
 			n.post("", p.id, func() {
 				if !p.dead && p.token == token {
 					heard(m, err)
@@ -96,6 +105,11 @@ func (p *process) renew() {
 	case token == 0:
 		who := transport.Register{Replica: p.id, Incarnation: p.incarnation}
 		send(transport.TypeRegister, who.Append(nil), n.register, func(m transport.Message, err error) {
+			if errors.Is(err, transport.ErrStale) {
+				n.past.rebuilt++
+				n.kill(p.id)
+				n.start(p.id)
+			}
 			if err != nil {
 				return
 			}
@@ -224,6 +238,9 @@ func (p *process) begin(o *order) {
 		}
 		return
 	}
+	if want := p.net.opened[o.mesh.generation]; p.settings != want {
+		panic(violation(fmt.Sprintf("replica %s does %v with settings %d, want %d", p.id, o.cmd.Op, p.settings, want)))
+	}
 	for _, g := range p.groups {
 		t := &task{}
 		g.task = t
@@ -248,7 +265,7 @@ func (p *process) begin(o *order) {
 }
 
 func (p *process) finish(o *order) {
-	o.answer = &replica.Answer{}
+	o.answer = &replica.Answer{Settings: p.reportSettings()}
 	for i, t := range p.tasks {
 		if p.groups[i].isLead() {
 			o.answer.Groups = append(o.answer.Groups, t.answer)

@@ -186,6 +186,7 @@ func (h *openStore) Open(holders []string, from int) (uint64, error) {
 		panic(violation(fmt.Sprintf("generation %d would begin at step %d, the last cut is another", h.generation+1, from)))
 	}
 	h.generation, h.holders = h.generation+1, slices.Clone(holders)
+	h.net.opened[h.generation] = h.net.course.changes + 1
 	h.disks.write(h.shelf)
 	return h.generation, nil
 }

@@ -20,7 +20,7 @@ import (
 
 // The model runs the protocol on random courses of events: messages get lost, come twice and in any order, processes die,
 // hang, leave and come, the coordinator starts again from the last cut that it saved, and the disks of three coordinators go back to earlier
-// images. What decides is the real thing: Fleet,
+// images, and users change the settings while replicas with the earlier ones live on. What decides is the real thing: Fleet,
 // membership and registry; the gate, the blob server and the sequence of commands of a replica; ensembles; averaging rounds; the cuts and
 // their assembly. Made up are the network (see network), the loop around them in a replica (process), and the chains, which
 // are two integers each (trainee). All of it is one thread: a seed is a course of events, and ends the same way each time.
@@ -34,6 +34,7 @@ type faults struct {
 	noHash       bool // parameters are not compared
 	retried      bool // a command that comes again is executed again
 	oldVotes     bool // a coordinator whose disk went back has a vote
+	anySettings  bool // replicas do not report which settings they have built, and are taken all the same
 }
 
 // trial is what a model trains.
@@ -81,6 +82,8 @@ type course struct {
 	calm   bool // nothing goes wrong
 	net    *network
 	saved  *checkpoint.Cut
+
+	changes uint64 // of the settings
 
 	earlier bool // the replicas are of a version that moves a cut as one blob
 	streams bool // the store takes cuts file by file
@@ -152,12 +155,19 @@ func (c *course) attempt() (digest string, again bool, err error) {
 		if c.streams {
 			store = streamingStore{c.net.store}
 		}
-		digest, leads, err = c.lead(newFleet(cfg, store, c.net, c.net.now))
+		digest, leads, err = c.lead(newFleet(c.withSettings(cfg), store, c.net, c.net.now))
 	}
 	if err != nil && len(c.net.alive()) == 0 { // as after a restart: people start replicas again
 		return "", true, nil
 	}
 	return digest, false, err
+}
+
+// withSettings returns the configuration of a leader that offers the current settings.
+func (c *course) withSettings(cfg Config) Config {
+	cfg.Experiment.Settings = c.changes + 1
+	cfg.Changed = c.changes > 0 && !c.faults.anySettings
+	return cfg
 }
 
 // lead is the life of one coordinator; another says that the next one continues.
@@ -177,6 +187,9 @@ func (c *course) lead(f *Fleet) (digest string, another bool, err error) {
 
 // train is the loop of a training: the statistics are reset and a cut is saved at every stop.
 func (c *course) train(f *Fleet) (string, error) {
+	for len(c.net.alive()) == 0 && len(c.net.processes) > 0 { // as New does
+		c.net.turn()
+	}
 	if err := f.Resume(); err != nil {
 		return "", err
 	}
@@ -240,7 +253,7 @@ func calmDigests(t *testing.T) (all []trial, want []string) {
 }
 
 // TestModel tries the protocol on many courses of events: at every cut each walker is where its label says, once; nothing of
-// an old generation is used; the training ends, with the digest of the calm course.
+// an old generation is used; no step is made with earlier settings; the training ends, with the digest of the calm course.
 func TestModel(t *testing.T) {
 	testlength.Heavy(t)
 	all, want := calmDigests(t)
@@ -270,7 +283,7 @@ func TestModel(t *testing.T) {
 	t.Logf("%d courses: %+v", seeds, past)
 	minCount := int(seeds) / 100
 	if past.killed < minCount || past.hung < minCount || past.left < minCount || past.restarted < minCount || past.deposed < minCount || past.wentBack < minCount || past.lost < minCount || past.refused < minCount ||
-		past.givenUp < minCount {
+		past.givenUp < minCount || past.rebuilt < minCount {
 		t.Errorf("of some events there were fewer than %d", minCount)
 	}
 }
@@ -288,6 +301,7 @@ func TestModelCatches(t *testing.T) {
 		{"parameters not waited for nor compared", faults{staleTheta: true, noHash: true}},
 		{"a retried command executed twice", faults{retried: true}},
 		{"the vote of a disk that went back", faults{oldVotes: true}},
+		{"a replica with earlier settings", faults{anySettings: true}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			const seeds = 200

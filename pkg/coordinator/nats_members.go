@@ -56,7 +56,11 @@ type Config struct {
 	// server. 0 if there is only one server.
 	Grace time.Duration
 
-	Experiment replica.Offer
+	// Changed says that a user has changed the settings of the experiment. Replicas of earlier versions are then refused, since they do not
+	// report which settings they have built.
+	Changed bool
+
+	Experiment replica.Offer // its Settings are a hash of its text, unless they are set
 	Layout     engine.Layout
 	Averaging  averaging.Config
 	Platform   string // required platform of the replicas, see replica.Platform; "": that of the first replica
@@ -121,6 +125,9 @@ func New(ctx context.Context, cfg Config) (*Fleet, error) {
 	if cfg.Lead == nil {
 		cfg.Lead = context.Background()
 	}
+	if cfg.Experiment.Settings == 0 {
+		cfg.Experiment.Settings = hashSettings(cfg.Experiment.Experiment)
+	}
 	store := cfg.Store
 	if store == nil {
 		store = cfg.Book
@@ -156,6 +163,7 @@ func New(ctx context.Context, cfg Config) (*Fleet, error) {
 			cfg.Notice(text)
 		}
 	}
+	d.checkSettings = cfg.checkSettings
 	d.recall(leases)
 	if spools {
 		if store, err = openSpool(store, cfg.SpoolDir); err != nil {
@@ -212,7 +220,7 @@ func (d *natsMembers) serve(offer replica.Offer) error {
 		return err
 	}
 	for subject, handler := range map[string]transport.Handler{
-		d.place.Subjects.Contributions(): withBoard(d.blobs.Handle),
+		d.place.Subjects.Contributions(): d.withBoard(d.blobs.Handle),
 		d.place.Subjects.Heartbeats():    transport.Mux{transport.TypeHeartbeat: d.heartbeat}.Handle,
 		d.place.Subjects.Registrations(): transport.Mux{transport.TypeRegister: d.register, transport.TypeLeave: d.leave}.Handle,
 	} {

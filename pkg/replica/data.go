@@ -100,8 +100,14 @@ func buildInTurn(ctx context.Context, conn *transport.Conn, place Meeting, offer
 	if !offer.FitOnce {
 		return build(offer)
 	}
+	ctx, giveUp := context.WithCancelCause(ctx)
+	defer giveUp(nil)
 	turn := fitonce.Begin(ctx, func(ctx context.Context, request []byte) ([]byte, error) {
-		answer, err := conn.Request(ctx, place.Subjects.Contributions(), transport.Message{Header: transport.Header{Type: transport.TypeCommand}, Payload: request})
+		header := transport.Header{Type: transport.TypeCommand, Scan: offer.Settings}
+		answer, err := conn.Request(ctx, place.Subjects.Contributions(), transport.Message{Header: header, Payload: request})
+		if errors.Is(err, transport.ErrStale) {
+			giveUp(errChanged)
+		}
 		return answer.Payload, err
 	})
 	offer.Board = turn.Parts()
@@ -114,6 +120,9 @@ func buildInTurn(ctx context.Context, conn *transport.Conn, place Meeting, offer
 		facts, _ = exp.Facts() // without them the others fit for themselves, and the first cut reports the error
 	}
 	turn.End(facts)
+	if cause := context.Cause(ctx); err != nil && errors.Is(cause, errChanged) { // The change may correct the error.
+		err = cause
+	}
 	return exp, err
 }
 

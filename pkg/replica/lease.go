@@ -65,6 +65,9 @@ func (l *lease) ask(ctx, over context.Context, subject string, t transport.Type,
 	defer cancel()
 	defer context.AfterFunc(over, cancel)()
 	m := transport.Message{Header: transport.Header{Type: t, Generation: l.worker.gate.Generation()}, Payload: payload}
+	if t == transport.TypeRegister {
+		m.Scan = l.worker.settings
+	}
 	return l.conn.Request(ctx, subject, m)
 }
 
@@ -82,6 +85,8 @@ func (l *lease) acquire(ctx, over context.Context) error {
 		case errors.Is(err, transport.ErrMalformed) && l.register.Rows != "": // the coordinator has an earlier version
 			l.register.Rows = ""
 			continue
+		case errors.Is(err, transport.ErrStale):
+			return errChanged
 		case errors.Is(err, transport.ErrVersion):
 			return fmt.Errorf("%w: %w", ErrIncompatible, err)
 		case errors.Is(err, transport.ErrFailed):

@@ -133,6 +133,8 @@ type Answer struct {
 	Outer bool `cbor:",omitempty"`
 	// Process answers Open. It is equal for the replicas of one call of [Options.OnDevices], and "" for others.
 	Process string `cbor:",omitempty"`
+	// Settings answers Open with the [Offer.Settings] that the replica has built; 0 from earlier versions.
+	Settings uint64 `cbor:",omitempty"`
 	// Warning answers Start and Restore with what slows the training down, since nobody may read the replica's own log.
 	Warning string `cbor:",omitempty"`
 }
@@ -202,6 +204,9 @@ func failureOf(err error) *Failure {
 type Offer struct {
 	Experiment []byte // YAML
 	Dir        string // folder where its relative paths start
+	// Settings is another number whenever a user changes the experiment; 0 from earlier versions. A replica sends it in the field Scan of the
+	// header when it registers and when it shares a fit, and the coordinator refuses all but the current one.
+	Settings uint64 `cbor:",omitempty"`
 	// Files has the contents of files that the experiment names, so that only the coordinator needs the files.
 	Files map[string][]byte `cbor:",omitempty"`
 	// Data fetches a data file from the coordinators by its SHA-256 in hex, and returns a path that is valid while the replica works on it.

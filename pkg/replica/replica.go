@@ -128,6 +128,7 @@ var (
 	ErrRefused      = error(refusal{})                                               // 42, an ErrConfig
 	errNoServer     = errors.New("no message server can be reached")                 // an ErrTemporary, with its URL
 	errLeaseLost    = errors.New("the lease is lost")                                // it registers again
+	errChanged      = errors.New("the settings of the experiment have changed")      // it builds the experiment again
 	errDrained      = errors.New("the coordinator asks to leave")                    // the replica leaves as if ctx had ended
 	errStuck        = errors.New(messages.Stuck)                                     // the running step may never end
 	errBadCard      = errors.New("only a new process helps")                         // 75, with a [*backend.CardError]
@@ -173,7 +174,22 @@ func Main(ctx context.Context, o Options) error {
 	return nil
 }
 
-func run(ctx context.Context, o Options) (err error) {
+// run works for an experiment, and builds it again whenever the coordinator says that its settings have changed.
+func run(ctx context.Context, o Options) error {
+	if o.Log == nil {
+		o.Log = slog.New(slog.DiscardHandler)
+	}
+	for {
+		err := runOffer(ctx, o)
+		if !errors.Is(err, errChanged) {
+			return err
+		}
+		o.Log.Info("builds the experiment again", "why", err)
+	}
+}
+
+// runOffer builds the experiment that the coordinator offers now, and works for it.
+func runOffer(ctx context.Context, o Options) (err error) {
 	id, err := transport.ParseToken(o.ID)
 	if err != nil {
 		return fmt.Errorf("%w: id: %w", ErrConfig, err)
@@ -181,9 +197,6 @@ func run(ctx context.Context, o Options) (err error) {
 	listen, err := parseDirectListen(cmp.Or(o.DirectListen, os.Getenv(DirectListenVariable)))
 	if err != nil {
 		return fmt.Errorf("%w: --direct-listen or %s: %w", ErrConfig, DirectListenVariable, err)
-	}
-	if o.Log == nil {
-		o.Log = slog.New(slog.DiscardHandler)
 	}
 	if o.Grace == 0 {
 		o.Grace = 25 * time.Second
@@ -276,6 +289,7 @@ func run(ctx context.Context, o Options) (err error) {
 	over, leave := context.WithCancel(context.Background())
 	defer leave()
 	w := &worker{self: o.ID, place: place, conn: conn, blobs: transport.NewBlobServer(), gate: new(transport.Gate), backend: b, exp: exp, listen: listen, process: o.process, log: o.Log, status: o.Status, timeline: trace, leave: leave}
+	w.settings = offer.Settings
 	w.card, w.moved, w.port = watchCard(b, o.Backend.Device, o.Status), moved, o.process.directPort()
 	defer func() {
 		var closed bool

@@ -28,6 +28,7 @@ type worker struct {
 	card     *card  // nil unless the backend is a GPU
 	moved    string // why it is not on the card that was meant for it; "" if it is
 	exp      Experiment
+	settings uint64 // of the offer from which exp was built, see [Offer.Settings]
 	listen   directListen
 	port     *direct.Port
 	process  *process // nil: it is alone in its process
@@ -284,6 +285,7 @@ func (w *worker) execute(mesh *Mesh, cmd Command) (Answer, error) {
 	switch cmd.Op {
 	case Open:
 		out = Answer{At: int(w.step.Swap(0)), Rows: w.exp.Rows, Leads: w.exp.Job != nil && w.exp.Job.Leads, Records: true, Thetas: true, Outer: true, Process: w.processID()}
+		out.Settings = w.settings
 		if w.inJob {
 			out.At = 0 // no steps of the training
 		}
