@@ -270,6 +270,9 @@ func newDesiredCommand(verb, desired, phase, short, long string) *cobra.Command 
 				asked[name], refused[name] = c.Patch(ctx, name, api.Patch{Desired: desired}, 0)
 			}
 			outcome := together(names, func(name string) (api.Experiment, error) {
+				if refused[name] == nil && desired == api.Run && asked[name].Phase == api.Completed {
+					return asked[name], errCompleted(name)
+				}
 				if refused[name] != nil || !wait {
 					return asked[name], refused[name]
 				}
@@ -287,6 +290,12 @@ func newDesiredCommand(verb, desired, phase, short, long string) *cobra.Command 
 	return cmd
 }
 
+// errCompleted returns the error for resuming a completed experiment without a new setting, which would do nothing.
+func errCompleted(name string) error {
+	return &api.Error{Code: api.Conflict, Message: name + " is completed, and no setting changes",
+		Next: "`coordinator export " + name + "` fetches it, and a training continues with --set and more train.steps or train.max_time"}
+}
+
 // resumeWith continues a training with other settings. Its earlier replicas must have left, which takes a moment after it has stopped.
 func resumeWith(ctx context.Context, c *api.Client, name string, sets []string, timeout time.Duration) (api.Experiment, error) {
 	if timeout > 0 {
@@ -298,7 +307,7 @@ func resumeWith(ctx context.Context, c *api.Client, name string, sets []string, 
 		if e.Phase == api.Paused || api.Final(e.Phase) {
 			return e.LiveReplicas == 0 || e.Phase == api.Paused && e.Desired == api.Run
 		}
-		return e.Desired != api.Pause // The coordinators then refuse it.
+		return e.Desired == api.Run // The coordinators then refuse it.
 	})
 	if err != nil {
 		return exp, err
@@ -318,14 +327,16 @@ func newPauseCommand() *cobra.Command {
 
 func newResumeCommand() *cobra.Command {
 	return newDesiredCommand("resume", api.Run, api.Running, "Continue a paused experiment",
-		"Continue a paused or held experiment from its last checkpoint, as if it had never been paused. A failed one is tried again\nfrom there, if you give its name.\n\n"+
-			"With --set, a paused, failed or completed training continues with other settings, such as more train.steps or train.max_time,\n"+
-			"and is evaluated again. The same keys may change as with train --resume. Pause a running one first.")
+		"Continue a paused or held experiment from its last checkpoint, as if it had never been paused. A failed or cancelled one\n"+
+			"continues from there too, if you give its name. After a time limit, first raise that with `coordinator scale`.\n\n"+
+			"With --set, a training that is paused or has ended continues with other settings, such as more train.steps or train.max_time,\n"+
+			"and is evaluated again. The same keys may change as with train --resume. Pause a running one first. The result of a completed\n"+
+			"one is kept: `coordinator export --cut STEP` fetches it.")
 }
 
 func newCancelCommand() *cobra.Command {
 	return newDesiredCommand("cancel", api.Cancel, api.Cancelled, "Cancel an experiment",
-		"Cancel an experiment after a last checkpoint. It cannot be continued; `coordinator delete` deletes it.")
+		"Cancel an experiment after a last checkpoint. `coordinator resume NAME` continues it, and `coordinator delete` deletes it.")
 }
 
 func newDeleteCommand() *cobra.Command {
@@ -383,7 +394,7 @@ func newScaleCommand() *cobra.Command {
 		Short: "Change how many replicas an experiment may have, its priority, or its time",
 		Long: `Change the largest number of replicas of an experiment (0 for as many as it has shards), its priority, its time limit, or
 how long it is kept after its end. Shards move to other replicas at a new checkpoint, so no step is repeated, and the
-results do not change. You can change --keep even after the experiment has ended.`,
+results do not change. You can change --keep and --time-limit even after the experiment has ended.`,
 		Example: "  coordinator scale two-moons --replicas 8\n  coordinator scale two-moons --priority 10\n  coordinator scale two-moons --keep 90d",
 		Args:    exactlyOneName, ValidArgsFunction: cluster.complete,
 	}
@@ -417,7 +428,11 @@ results do not change. You can change --keep even after the experiment has ended
 			if err != nil {
 				return err
 			}
-			return printf(cmd.OutOrStdout(), "%s may have replicas: %s; it has %d; priority %d%s\n", exp.Name, wantedReplicas(exp), exp.LiveReplicas, exp.Priority, termsOf(exp))
+			terms := termsOf(exp)
+			if exp.Phase == api.Cancelled && p.TimeLimitSeconds != nil {
+				terms += "; it stays cancelled until `coordinator resume " + exp.Name + "`"
+			}
+			return printf(cmd.OutOrStdout(), "%s may have replicas: %s; it has %d; priority %d%s\n", exp.Name, wantedReplicas(exp), exp.LiveReplicas, exp.Priority, terms)
 		})
 	}
 	return cmd

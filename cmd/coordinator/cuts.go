@@ -1,10 +1,12 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -87,6 +89,9 @@ func cutSheet(cuts []api.Cut) func() *sheet {
 			if c.Refused {
 				note = "refused: broke the conservation laws"
 			}
+			if c.Result {
+				note = "result from before a change"
+			}
 			if c.Generation > 0 {
 				generation = fmt.Sprint(c.Generation)
 			}
@@ -157,7 +162,7 @@ func allSteps(ctx context.Context, src cutsource.Source) ([]int, error) {
 	}
 	var steps []int
 	for _, c := range cuts {
-		if !c.Refused {
+		if !c.Refused && !slices.Contains(steps, int(c.Step)) {
 			steps = append(steps, int(c.Step))
 		}
 	}
@@ -330,14 +335,17 @@ func restoreCut(ctx context.Context, w io.Writer, src cutsource.Source, step int
 	if err != nil {
 		return err
 	}
-	if dir != "" {
+	isResult := slices.ContainsFunc(there, func(c api.Cut) bool { return c.Result && int(c.Step) == cut.Step })
+	there = slices.DeleteFunc(there, func(c api.Cut) bool { return c.Result }) // They are never deleted.
+	// The ladder of a result may have been changed since.
+	if dir != "" || isResult {
 		for i := len(there) - 1; i >= 0; i-- { // the newest complete cut shows which training this is
 			present, err := src.Load(ctx, int(there[i].Step))
 			if err != nil {
 				continue
 			}
 			if err := cuts.SameTraining(cut, present); err != nil {
-				return fmt.Errorf("the checkpoint in %s is not of this training: %w", dir, err)
+				return fmt.Errorf("the checkpoint in %s is not of this training: %w", cmp.Or(dir, src.Name()), err)
 			}
 			break
 		}

@@ -105,6 +105,9 @@ func atRest(ctx context.Context, c *api.Client, name string, timeout time.Durati
 			}
 			ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), resumes)
 			defer cancel()
+			if now, unknown := c.Experiment(ctx, name); unknown == nil && now.Desired == api.Cancel { // by someone else, meanwhile
+				return
+			}
 			on, failed := c.Patch(ctx, name, api.Patch{Desired: api.Run}, 0)
 			if failed != nil {
 				err = errors.Join(err, fmt.Errorf("it stays paused: %w", failed))

@@ -139,6 +139,9 @@ func newExportCommand() *cobra.Command {
 also has the evaluation, report, figures and samples that its replicas have made. If they have made none, as those of earlier
 versions, the model is evaluated here, or a line says why it cannot be. --no-report leaves out all but a stored evaluation.json.
 
+If a completed experiment has been continued with other settings, --cut with the step at which it was completed fetches that
+result, with its evaluation and its settings. run.json lists the changes.
+
 The folder of a sampling gets its checkpoint and, once it is completed, samples.npz and for an energy a report.`,
 		Example: "  coordinator export two-moons --out runs/two-moons && coordinator evaluate --run runs/two-moons",
 		Args:    exactlyOneName, ValidArgsFunction: cluster.complete,
@@ -171,12 +174,12 @@ The folder of a sampling gets its checkpoint and, once it is completed, samples.
 			if spec, ok := samplejob.Parse([]byte(exp.YAML)); ok {
 				return exportSampling(cmd, clusterSource(c, exp.Name), spec, step, out, !noReport)
 			}
-			cut, exp, err := remote.ExportRun(ctx, c, args[0], step, out, version(), os.Stderr)
+			cut, err := remote.ExportRun(ctx, c, args[0], step, out, version(), os.Stderr)
 			if err != nil {
 				return err
 			}
-			if exp.Phase == api.Completed && step == last {
-				if err := concludeExport(cmd, clusterSource(c, exp.Name), out, b, !noReport); ctx.Err() != nil {
+			if cut.Experiment.Phase == api.Completed {
+				if err := concludeExport(cmd, clusterSource(c, exp.Name), cut, out, b, !noReport); ctx.Err() != nil {
 					return context.Cause(ctx)
 				} else if err != nil { // the run was exported anyway
 					if err := printf(cmd.ErrOrStderr(), "no report: %v\n", err); err != nil {
@@ -192,8 +195,8 @@ The folder of a sampling gets its checkpoint and, once it is completed, samples.
 
 // concludeExport adds the results to the folder of a completed experiment, and prints them as `train` does. Without report it adds only a
 // stored evaluation.
-func concludeExport(cmd *cobra.Command, from cutsource.Cluster, dir string, b backendFlags, report bool) error {
-	results, err := remote.StoredResults(cmd.Context(), from)
+func concludeExport(cmd *cobra.Command, from cutsource.Cluster, cut api.Cut, dir string, b backendFlags, report bool) error {
+	results, err := remote.StoredResults(cmd.Context(), from, cut)
 	switch {
 	case err != nil:
 		return err

@@ -108,7 +108,8 @@ func (s *clusterSweep) train(ctx context.Context, job sweep.Job) error {
 			return err
 		}
 	}
-	if err := concludeExport(s.cmd, clusterSource(s.client, job.Trial.Config.Name), job.Dir, s.flags.backend, false); err == nil {
+	source := clusterSource(s.client, job.Trial.Config.Name)
+	if cut, err := source.Describe(ctx, last); err == nil && concludeExport(s.cmd, source, cut, job.Dir, s.flags.backend, false) == nil {
 		if _, err := query.StoredEvaluation(job.Dir); err == nil { // the replicas have made it
 			return nil
 		}
@@ -146,6 +147,8 @@ func (s *clusterSweep) fetch(ctx context.Context, job sweep.Job) error {
 		if err := s.submit(ctx, sub); err != nil {
 			return err
 		}
+	} else if err := s.resume(ctx, *exp, sub); err != nil {
+		return err
 	}
 	if job.Each != nil {
 		if err := s.follow(ctx, job); err != nil {
@@ -155,10 +158,25 @@ func (s *clusterSweep) fetch(ctx context.Context, job sweep.Job) error {
 	if _, err := waitPhase(ctx, s.client, sub.Name, api.Completed, 0); err != nil {
 		return err
 	}
-	if _, _, err := remote.ExportRun(ctx, s.client, sub.Name, last, job.Dir, version(), os.Stderr); err != nil {
+	if _, err := remote.ExportRun(ctx, s.client, sub.Name, last, job.Dir, version(), os.Stderr); err != nil {
 		return errors.Join(err, os.RemoveAll(job.Dir))
 	}
 	return nil
+}
+
+// resume continues a training of an earlier sweep if it was cancelled, as by an early stop or its time limit. It gets the time limit of this
+// sweep.
+func (s *clusterSweep) resume(ctx context.Context, exp api.Experiment, sub submission) (err error) {
+	if exp.Desired == api.Cancel { // The earlier sweep has not waited for its last checkpoint.
+		if exp, err = s.client.Wait(ctx, exp.Name, func(e api.Experiment) bool { return api.Final(e.Phase) }); err != nil {
+			return err
+		}
+	}
+	if exp.Phase != api.Cancelled {
+		return nil
+	}
+	_, err = s.client.Patch(ctx, exp.Name, api.Patch{Desired: api.Run, TimeLimitSeconds: &sub.TimeLimitSeconds}, 0)
+	return err
 }
 
 // submit gives a training to the coordinators, with the sweep as a label.

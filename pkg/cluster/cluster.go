@@ -139,18 +139,19 @@ func Fetch(ctx context.Context, client *api.Client, name, dir string) (_ *kelvin
 	if job.Phase != api.Completed {
 		return nil, fmt.Errorf("experiment %s is %s (%s); `coordinator export %[1]s` fetches its last checkpoint", name, job.Phase, job.Message)
 	}
-	if _, _, err := remote.ExportRun(ctx, client, name, cutsource.Last, dir, "", io.Discard); err != nil {
+	cut, err := remote.ExportRun(ctx, client, name, cutsource.Last, dir, "", io.Discard)
+	if err != nil {
 		return nil, err
 	}
-	if err := writeResults(ctx, cutsource.Cluster{Client: client, Experiment: name}, dir); err != nil {
+	if err := writeResults(ctx, cutsource.Cluster{Client: client, Experiment: name}, cut, dir); err != nil {
 		return nil, err
 	}
 	return kelvin.Open(ctx, dir, kelvin.Options{})
 }
 
 // writeResults adds the evaluation and the report to a fetched run. It makes them here if the replicas have not.
-func writeResults(ctx context.Context, from cutsource.Cluster, dir string) error {
-	results, err := remote.StoredResults(ctx, from)
+func writeResults(ctx context.Context, from cutsource.Cluster, cut api.Cut, dir string) error {
+	results, err := remote.StoredResults(ctx, from, cut)
 	if err != nil {
 		return err
 	}

@@ -123,7 +123,7 @@ func (r *run) changes() ([]runlog.Change, error) {
 		if line, fromFile := cfg.Line(key); fromFile && !follows {
 			return nil, fmt.Errorf("%w, in line %d; use the same file, --set %s=… to change it, or another --out", r.differs(c), line, key)
 		}
-		if why := progress.WhyFixed(key, c.Was, r.parts.Base != nil); why != "" {
+		if why := progress.WhyFixed(key, began, cfg); why != "" {
 			return nil, fmt.Errorf("%w; %s cannot change: %s; use another --out for a new run", r.differs(c), key, why)
 		}
 		out = append(out, c)
@@ -180,8 +180,15 @@ func (r *run) withdrawEvaluation(step int) error {
 	return stored.Rewind(r.folder.dir, step)
 }
 
-// settleChanges removes everything after the cut, and records the settings that change there.
+// settleChanges removes everything after the cut, and records the settings that change there. A finished run is copied before they do.
 func (r *run) settleChanges(step int) error {
+	if len(r.changed) > 0 && !r.info.Finished.IsZero() {
+		dir, err := r.folder.keepResult(r.info.Steps)
+		if err != nil {
+			return fmt.Errorf("keep the result of step %d: %w", r.info.Steps, err)
+		}
+		r.note(runlog.Note{Code: "changed", Step: step, Text: fmt.Sprintf("the result of step %d is kept in %s", r.info.Steps, dir)})
+	}
 	if err := r.withdrawEvaluation(step); err != nil {
 		return err
 	}

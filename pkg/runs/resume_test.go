@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -51,6 +52,14 @@ func TestRunsGoOnDifferently(t *testing.T) {
 	info, err := runlog.ReadRunInfo(dir)
 	if err != nil || info.Steps != 8 || info.StepsWanted != 8 {
 		t.Fatalf("step %d of %d: %v, want 8 of 8", info.Steps, info.StepsWanted, err)
+	}
+	kept, err := OpenRun(t.Context(), dir+"/results/4", OpenOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer kept.Close()
+	if _, err := stored.Evaluation(kept.Dir, stored.Weights{Step: 4}); err != nil || kept.Trainer.Step() != 4 || kept.Parts.Steps != 4 {
+		t.Errorf("the earlier result is at step %d of %d: %v, want it evaluated at 4 of 4", kept.Trainer.Step(), kept.Parts.Steps, err)
 	}
 	var keys []string
 	for _, c := range info.Changes {

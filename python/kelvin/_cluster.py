@@ -55,9 +55,9 @@ def submit(
     It takes the arguments of `kelvin.train`. These differ:
 
     out: the folder into which `wait` downloads the run, new or empty; by default runs/NAME.
-    resume: if the cluster has a job of this name, return it, and continue it if it is paused. It keeps the data, the network and the
-        settings with which it began, and a KelvinWarning names those that differ. If the name is made of out, and belongs to a different
-        training with another out, a new job is submitted under a longer name.
+    resume: if the cluster has a job of this name, return it, and continue it if it is paused, failed or cancelled. It keeps the data,
+        the network and the settings with which it began, and a KelvinWarning names those that differ. If the name is made of out, and
+        belongs to a different training with another out, a new job is submitted under a longer name.
     replicas: the most that the job takes, which chooses its shards as in `kelvin.train`; by default one for each shard.
     callback: gets the metrics while you `wait`, and the training does not wait for it. If it returns True or raises StopIteration, the job
         is cancelled, and its last checkpoint is evaluated on this machine.
@@ -96,7 +96,7 @@ def submit(
         if job:
             found = json.loads(connection.run("submit", experiment.file, *flags, "--compare-with", name))
             if not (mark and folder and _is_of_another_folder(job, mark, folder, found)):
-                return _resumed(job, connection, found, experiment.steps)
+                return _resumed(job, connection, found, experiment.steps, time_limit)
             _experiment.check_free(folder)
             name = _longer_name(name, mark)
             flags += ["--name", name]
@@ -157,7 +157,7 @@ def _is_of_another_folder(job: Job, mark: str, folder: str, differences: dict[st
     return bool(differences["data"] or differences["network"] or earlier and differences["settings"])
 
 
-def _resumed(job: Job, connection: Connection, differences: dict[str, Any], steps: int | None) -> Job:
+def _resumed(job: Job, connection: Connection, differences: dict[str, Any], steps: int | None, time_limit: float | None) -> Job:
     """Continues a job, and warns of what it does not take from this call."""
     status, name = job.status, job.name
     is_shortened = "\n  cooldown:" in status.details.get("yaml", "")  # by train.max_time
@@ -169,9 +169,23 @@ def _resumed(job: Job, connection: Connection, differences: dict[str, Any], step
         _program.warn(f"resume: job {name} keeps what it began with, and ignores this call: {text}; to train on these, give another name")
     elif differences["order"]:
         _program.warn(f"resume: the columns of the data are in another order than in job {name}; arrays of its model keep the job's order")
-    if status.details["desired"] == "pause" and not status.done or status.phase == "failed":
+    if status.phase == "cancelled":
+        _resume_cancelled(name, connection, time_limit)
+    elif status.details["desired"] == "pause" and not status.done or status.phase == "failed":
         connection.run("resume", name)
     return job
+
+
+def _resume_cancelled(name: str, connection: Connection, time_limit: float | None) -> None:
+    """Continues a cancelled job, with a new time limit if there is one. If the coordinators refuse that, the job can still be exported."""
+    try:
+        if time_limit is not None:
+            connection.run("scale", name, f"--time-limit={time_limit:.3f}s")
+        connection.run("resume", name)
+    except _program.KelvinError as error:
+        if error.code != "conflict":
+            raise
+        _program.warn(f"resume: job {name} stays cancelled: {error}")
 
 
 def _describe(differences: dict[str, Any]) -> str:

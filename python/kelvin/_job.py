@@ -98,7 +98,7 @@ class Job:
         return [record for record in map(json.loads, lines) if "reason" not in record]  # events have a reason
 
     def cancel(self) -> None:
-        """Ends the job after a last checkpoint, which `export` downloads, and returns when it has ended. It cannot be continued."""
+        """Ends the job after a last checkpoint, which `export` downloads, and returns when it has ended. `resume=True` continues it."""
         if self._status().done:
             return
         try:

@@ -67,6 +67,11 @@ func (s Cluster) Load(ctx context.Context, step int) (*checkpoint.Cut, error) {
 	if err != nil {
 		return nil, err
 	}
+	return s.Read(ctx, cut)
+}
+
+// Read reads a cut that the coordinators have described, and verifies the hash of every part.
+func (s Cluster) Read(ctx context.Context, cut api.Cut) (*checkpoint.Cut, error) {
 	manifest, err := s.Blob(ctx, cut.Manifest)
 	if err != nil {
 		return nil, fmt.Errorf("checkpoint of step %d: %s: %w", cut.Step, checkpoint.Manifest, err)
@@ -77,8 +82,8 @@ func (s Cluster) Load(ctx context.Context, step int) (*checkpoint.Cut, error) {
 }
 
 // Attachment returns an additional part of a cut at the coordinators, such as [coordinator.PlatformPart]; nil if there is no such part.
-func (s Cluster) Attachment(ctx context.Context, step int, name string) ([]byte, error) {
-	found, err := s.Attachments(ctx, step, name)
+func (s Cluster) Attachment(ctx context.Context, cut api.Cut, name string) ([]byte, error) {
+	found, err := s.Attachments(ctx, cut, name)
 	if err != nil || len(found) == 0 {
 		return nil, err
 	}
@@ -86,11 +91,8 @@ func (s Cluster) Attachment(ctx context.Context, step int, name string) ([]byte,
 }
 
 // Attachments returns all such parts whose names begin with a prefix, by their names.
-func (s Cluster) Attachments(ctx context.Context, step int, prefix string) (found [][]byte, err error) {
-	digests, err := s.AttachmentDigests(ctx, step, prefix)
-	if err != nil {
-		return nil, err
-	}
+func (s Cluster) Attachments(ctx context.Context, cut api.Cut, prefix string) (found [][]byte, err error) {
+	digests := AttachmentDigests(cut, prefix)
 	for _, name := range slices.Sorted(maps.Keys(digests)) {
 		data, err := s.Blob(ctx, digests[name])
 		if err != nil {
@@ -102,22 +104,47 @@ func (s Cluster) Attachments(ctx context.Context, step int, prefix string) (foun
 }
 
 // AttachmentDigests returns the digests of these parts for [Cluster.Blob], by their names without the prefix.
-func (s Cluster) AttachmentDigests(ctx context.Context, step int, prefix string) (map[string]string, error) {
-	cut, err := s.find(ctx, step)
+func AttachmentDigests(cut api.Cut, prefix string) map[string]string {
 	digests := map[string]string{}
 	for _, p := range cut.Parts {
 		if name, ok := strings.CutPrefix(p.Name, prefix); ok {
 			digests[name] = p.Digest
 		}
 	}
-	return digests, err
+	return digests
 }
+
+// Describe returns what the coordinators know about a cut, always with its experiment. That is completed only if it has ended with this cut.
+func (s Cluster) Describe(ctx context.Context, step int) (cut api.Cut, err error) {
+	if step == Last {
+		cut, err = s.Client.LastCut(ctx, s.Experiment)
+	} else {
+		cut, err = s.Client.Cut(ctx, s.Experiment, uint64(step))
+	}
+	if refused, is := errors.AsType[*api.Error](err); is && refused.Code == api.NotFound && refused.Next == "" {
+		refused.Next = s.adviseList()
+	}
+	if err != nil || cut.Experiment != nil {
+		return cut, err
+	}
+	exp, err := s.Client.Experiment(ctx, s.Experiment) // Earlier versions only have the present one.
+	if exp.LastCut == nil || exp.LastCut.Step != cut.Step {
+		exp.Phase = api.Running
+	}
+	cut.Experiment = &exp
+	return cut, err
+}
+
+func (s Cluster) adviseList() string { return "see `coordinator cut ls " + s.Experiment + "`" }
 
 // find returns what the coordinators know about a cut, without reading it.
 func (s Cluster) find(ctx context.Context, step int) (api.Cut, error) {
 	cuts, err := s.List(ctx)
 	if err != nil {
 		return api.Cut{}, err
+	}
+	if i := slices.IndexFunc(cuts, func(c api.Cut) bool { return c.Result && int(c.Step) == step }); i >= 0 {
+		return cuts[i], nil
 	}
 	for _, c := range slices.Backward(cuts) {
 		if !c.Refused && (step == Last || int(c.Step) == step) {
@@ -128,7 +155,7 @@ func (s Cluster) find(ctx context.Context, step int) (api.Cut, error) {
 	if step == Last {
 		message = fmt.Sprintf("experiment %s: no checkpoint yet", s.Experiment)
 	}
-	return api.Cut{}, &api.Error{Code: api.NotFound, Message: message, Next: "see `coordinator cut ls " + s.Experiment + "`"}
+	return api.Cut{}, &api.Error{Code: api.NotFound, Message: message, Next: s.adviseList()}
 }
 
 // DamageError is an error about a missing or damaged blob of a cut.

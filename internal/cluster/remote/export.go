@@ -23,63 +23,67 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
-// ExportRun makes the folder of a run, and returns its cut and the experiment. version is that of this program, and out gets notes
-// and the progress of downloads.
-func ExportRun(ctx context.Context, c *api.Client, name string, step int, dir, version string, out io.Writer) (*checkpoint.Cut, api.Experiment, error) {
-	exp, err := c.Experiment(ctx, name)
-	if err != nil {
-		return nil, exp, err
-	}
+// ExportRun makes the folder of a run from a cut, with the experiment to which that belongs, and returns the cut as [cutsource.Cluster.Describe]
+// does. version is that of this program, and out gets notes and the progress of downloads.
+func ExportRun(ctx context.Context, c *api.Client, name string, step int, dir, version string, out io.Writer) (api.Cut, error) {
 	source := cutsource.Cluster{Client: c, Experiment: name}
-	cut, err := source.Load(ctx, step)
+	found, err := source.Describe(ctx, step)
 	if err != nil {
-		return nil, exp, err
+		return found, err
 	}
-	platform, err := source.Attachment(ctx, cut.Step, coordinator.PlatformPart)
+	return found, writeRun(ctx, source, found, dir, version, out)
+}
+
+// writeRun downloads a described cut and what belongs to it into a new folder.
+func writeRun(ctx context.Context, source cutsource.Cluster, found api.Cut, dir, version string, out io.Writer) error {
+	c, exp := source.Client, *found.Experiment
+	cut, err := source.Read(ctx, found)
 	if err != nil {
-		return nil, exp, err
+		return err
 	}
-	best, err := source.Attachment(ctx, cut.Step, coordinator.BestPart)
+	platform, err := source.Attachment(ctx, found, coordinator.PlatformPart)
 	if err != nil {
-		return nil, exp, err
+		return err
 	}
-	frames, err := source.Attachments(ctx, cut.Step, coordinator.FramesPart)
+	best, err := source.Attachment(ctx, found, coordinator.BestPart)
 	if err != nil {
-		return nil, exp, err
+		return err
 	}
-	past, err := source.AttachmentDigests(ctx, cut.Step, coordinator.TrajectoryPart)
+	frames, err := source.Attachments(ctx, found, coordinator.FramesPart)
 	if err != nil {
-		return nil, exp, err
+		return err
 	}
+	past := cutsource.AttachmentDigests(found, coordinator.TrajectoryPart)
 	info := runlog.RunInfo{Version: version, Backend: "unknown", Fingerprint: "unknown", Replicas: max(1, int(exp.LiveReplicas)), StepsWanted: int(exp.Steps),
 		StepsRedone: int(exp.StepsRedone), Generations: int(exp.Generation), Started: exp.Created}
-	if step == cutsource.Last {
-		info.Ended, info.Why, info.Finished = endedAs(exp)
+	info.Ended, info.Why, info.Finished = endedAs(exp)
+	for _, change := range found.Changes {
+		info.Changes = append(info.Changes, runlog.Change{Step: int(change.Step), Key: change.Key, Was: change.Was, Is: change.Is})
 	}
 	if made, fingerprint, ok := strings.Cut(string(platform), " on "); ok {
 		info.Version, info.Fingerprint = made, fingerprint
 		info.Backend, _, _ = strings.Cut(fingerprint, ", ")
 	}
-	lines, seconds, err := metricsUpTo(ctx, c, name, cut.Step)
+	lines, seconds, err := metricsUpTo(ctx, c, exp.Name, cut.Step)
 	if err != nil {
-		return nil, exp, err
+		return err
 	}
 	info.Seconds = seconds
 	cfg, err := source.Parse(exp)
 	if err != nil {
-		return nil, exp, err
+		return err
 	}
 	cached, err := PlaceData(ctx, c, cfg, out)
 	if err != nil { // the run works without them
 		if _, err := fmt.Fprintf(out, "note: without its data: %v\n", err); err != nil {
-			return nil, exp, err
+			return err
 		}
 	}
 	text, err := experiment.Marshal(cfg)
 	if err != nil {
-		return nil, exp, err
+		return err
 	}
-	err = runs.Export{
+	return runs.Export{
 		Experiment: text, Dir: exp.Dir, Info: info, Best: best, Frames: frames, Trajectory: past, Cached: cached,
 		Blob: func(digest string) ([]byte, error) { return source.Blob(ctx, digest) },
 		Cut: func(store checkpoint.Store) error {
@@ -95,7 +99,6 @@ func ExportRun(ctx context.Context, c *api.Client, name string, step int, dir, v
 			return nil
 		},
 	}.Write(dir)
-	return cut, exp, err
 }
 
 // endedAs returns what run.json says about the end of an experiment; empty for one that continues.
@@ -132,9 +135,9 @@ func metricsUpTo(ctx context.Context, c *api.Client, name string, step int) (lin
 	return lines, seconds, nil
 }
 
-// StoredResults returns what the replicas have made at the end of a training; nil if they have not evaluated it.
-func StoredResults(ctx context.Context, from cutsource.Cluster) (*runjob.Results, error) {
-	data, err := from.Attachment(ctx, cutsource.Last, coordinator.JobPart)
+// StoredResults returns what the replicas have made at the last cut of a training; nil if they have not evaluated it.
+func StoredResults(ctx context.Context, from cutsource.Cluster, last api.Cut) (*runjob.Results, error) {
+	data, err := from.Attachment(ctx, last, coordinator.JobPart)
 	if data == nil || err != nil {
 		return nil, err
 	}

@@ -160,10 +160,10 @@ type Patch struct {
 	Priority *int32  `json:"priority,omitempty"`
 	Note     *string `json:"note,omitempty"` // replaces the previous note; also possible after the experiment has ended
 	Tags     *Tags   `json:"tags,omitempty"` // likewise
-	// Set has overrides such as "train.steps=20000", with which a paused, completed or failed training continues. Desired must be run.
+	// Set has overrides such as "train.steps=20000", with which a paused, completed, cancelled or failed training continues. Desired must be run.
 	Set *[]string `json:"set,omitempty"`
 
-	TimeLimitSeconds *float64 `json:"time_limit_seconds,omitempty"` // 0: none
+	TimeLimitSeconds *float64 `json:"time_limit_seconds,omitempty"` // can also be set after the end; 0: none
 	KeepSeconds      *float64 `json:"keep_seconds,omitempty"`       // can also be set after the end; 0: the coordinators' default
 }
 
@@ -280,6 +280,22 @@ type Cut struct {
 	Conservation Conservation    `json:"conservation"`
 	Refused      bool            `json:"refused,omitempty"`  // it violated the conservation laws, and is kept for examination
 	Contents     json.RawMessage `json:"contents,omitempty"` // the manifest; only in the answer to a request for a single cut
+
+	// Result says that the experiment was completed with this cut, and has been changed since. Such a cut is kept with its evaluation. A request
+	// for its step gets it, even if the step has another cut too.
+	Result bool `json:"result,omitempty"`
+	// Experiment is the experiment to which the cut belongs, with its YAML: the present one for the last cut, otherwise as it was then. Changes
+	// are those that users had made until then, oldest first. Both are only in the answer to a request for a single cut.
+	Experiment *Experiment      `json:"experiment,omitempty"`
+	Changes    []ChangedSetting `json:"changes,omitempty"`
+}
+
+// ChangedSetting is a setting of an experiment that a user has changed.
+type ChangedSetting struct {
+	Step uint64 `json:"step"` // of the cut from which the experiment continued
+	Key  string `json:"key"`  // such as optimizer.lr
+	Was  string `json:"was"`  // the earlier value as YAML; "" if the key was not there
+	Is   string `json:"is"`   // likewise the new one
 }
 
 // Part is a file of a cut.

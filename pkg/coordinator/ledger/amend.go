@@ -34,19 +34,26 @@ func (c change) amend(cmd ExpAmend) error {
 	return nil
 }
 
-// requeue queues an experiment on which nobody works, without the evaluation of its last cut. With an error it changes nothing.
+// requeue queues an experiment on which nobody works, without the evaluation of its last cut, which its revision keeps. With an error it
+// changes nothing.
 func (c change) requeue(version uint64) error {
 	if err := c.seen(version); err != nil {
 		return err
 	}
 	isPaused := c.Phase == Paused && c.Desired == Pause
-	if !isPaused && c.Phase != Completed && c.Phase != Failed {
+	isCancelled := c.Phase == Cancelled && c.state.Revises()
+	if !isPaused && !isCancelled && c.Phase != Completed && c.Phase != Failed {
 		return fmt.Errorf("%w: experiment %q is %s and is to %s, want it paused, completed or failed", ErrConflict, c.Name, c.Phase, c.Desired)
 	}
 	if len(c.Replicas) > 0 { // They have built the earlier text.
 		return fmt.Errorf("%w: replicas have not left experiment %q yet", ErrConflict, c.Name)
 	}
+	revisions, err := c.revise()
+	if err != nil {
+		return err
+	}
 	next := *c.experiment
+	next.Revisions = revisions
 	next.Desired = Run
 	next.Phase = Queued
 	next.Message = ""

@@ -1,6 +1,11 @@
 package ledger
 
-import "testing"
+import (
+	"bytes"
+	"reflect"
+	"testing"
+	"time"
+)
 
 func TestAmend(t *testing.T) {
 	j := newJournal(t)
@@ -25,5 +30,63 @@ func TestAmend(t *testing.T) {
 	exp := j.experiment(id(1))
 	if _, evaluated := exp.References()[digest(90)]; evaluated || exp.Phase != Queued || exp.Steps != 50 || len(exp.Cuts) != 1 {
 		t.Errorf("%+v, want it queued for 50 steps, with its cut and without the evaluation", exp)
+	}
+}
+
+func TestAChangeKeepsTheResult(t *testing.T) {
+	j := newJournal(t)
+	j.do(ID{}, NodePut{Name: "n0", Feature: revisionLevel})
+	j.do(ID{}, FeatureLevel{revisionLevel})
+	j.running(id(1), "moons")
+	first := j.experiment(id(1))
+	j.do(id(1), commit(1, 20))
+	j.do(id(1), CutAttach{Generation: 1, Step: 20, Part: Part{jobPart, digest(90), 7}})
+	j.do(id(1), ExpPhase{Phase: Completed, Message: "done"})
+	for _, r := range first.Replicas {
+		j.do(id(1), LeaseEnd{Replica: r.Name, Token: r.Token})
+	}
+	result := j.experiment(id(1)).Cuts[0]
+	longer := ExpAmend{Spec: []byte("steps: 90"), Steps: 90}
+	j.do(id(1), longer)
+	j.do(id(1), longer)
+	for step := range uint64(KeptCuts + 1) {
+		j.do(id(1), commit(1, 30+step))
+	}
+
+	restored, err := Restore(j.s.Snapshot())
+	if err != nil {
+		t.Fatal(err)
+	}
+	exp, _ := restored.ByID(id(1))
+	if len(exp.Revisions) != 1 {
+		t.Fatalf("%d revisions, want 1", len(exp.Revisions))
+	}
+	r := exp.Revisions[0]
+	if !reflect.DeepEqual(r.Result, &result) || !bytes.Equal(r.Spec, first.Spec) || r.Step != 20 || r.Message != "done" {
+		t.Errorf("%+v, want the completed cut %+v with the first text", r, result)
+	}
+	for _, part := range result.Parts {
+		if _, kept := restored.References()[part.Digest]; !kept {
+			t.Errorf("part %s of the result would be collected as garbage", part.Name)
+		}
+	}
+}
+
+func TestACancelledExperimentGoesOn(t *testing.T) {
+	j := newJournal(t)
+	j.do(ID{}, NodePut{Name: "n0", Feature: revisionLevel})
+	j.do(ID{}, FeatureLevel{amendLevel})
+	j.running(id(1), "moons")
+	j.do(id(1), ExpSet{Desired: Cancel})
+	j.do(id(1), ExpPhase{Phase: Cancelled})
+	longer := ExpSet{Limit: new(time.Hour)}
+	j.refuses(ErrConflict, id(1), longer)
+	j.refuses(ErrConflict, id(1), ExpSet{Desired: Run})
+
+	j.do(ID{}, FeatureLevel{revisionLevel})
+	j.do(id(1), longer)
+	j.do(id(1), ExpSet{Desired: Run})
+	if exp := j.experiment(id(1)); exp.Phase != Queued || exp.Desired != Run || exp.Terms.Limit != time.Hour {
+		t.Errorf("%v, to %v, for %v, want it queued to run for an hour", exp.Phase, exp.Desired, exp.Terms.Limit)
 	}
 }

@@ -83,6 +83,9 @@ func (e *Experiment) check(index uint64) error {
 	case e.Generation == 0 && (len(e.Holders) > 0 || len(e.Cuts) > 0 || e.Refused != nil || e.From != Start):
 		return errors.New("holders or cuts before the first generation")
 	}
+	if err := e.checkRevisions(); err != nil {
+		return err
+	}
 	for i, r := range e.Replicas {
 		if i > 0 && e.Replicas[i-1].Name >= r.Name {
 			return fmt.Errorf("replica %s after %s", r.Name, e.Replicas[i-1].Name)

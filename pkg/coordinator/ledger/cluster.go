@@ -58,6 +58,12 @@ const retryLevel = 10
 // amendLevel is the first feature level at which the settings of an experiment can change.
 const amendLevel = 11
 
+// revisionLevel is the first feature level at which an experiment keeps its earlier settings and results, and a cancelled one can be resumed.
+const revisionLevel = 12
+
+// Revises reports whether experiments keep their [Revision] list, and whether cancelled ones can be resumed.
+func (s *State) Revises() bool { return s.feature >= revisionLevel }
+
 // Retries reports whether ExpSet{Run} queues a failed experiment again.
 func (s *State) Retries() bool { return s.feature >= retryLevel }
 

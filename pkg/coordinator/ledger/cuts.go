@@ -117,6 +117,7 @@ func (c change) cutReplace(cmd CutReplace) error {
 	}
 	c.Generation, c.Holders, c.From = c.Generation+1, nil, int64(cmd.Step)
 	c.Cuts, c.Refused, c.bytes = next.Cuts, next.Refused, next.bytes
+	c.Revisions = rewindRevisions(c.Revisions, cmd.Step)
 	kind := "restored"
 	if len(cmd.Parts) > 0 {
 		kind = "replaced"

@@ -100,7 +100,7 @@ func (c change) set(cmd ExpSet) error {
 	}
 	terms, more := c.Terms.changed(cmd)
 	next.Terms, news = terms, append(news, more...)
-	again := cmd.Desired == Run && (c.Phase == Degraded || c.Phase == Inconsistent || c.Phase == Failed && c.state.Retries())
+	again := cmd.Desired == Run && c.state.resumes(c.Phase)
 	if cmd.Desired != 0 && cmd.Desired != c.Desired || again {
 		next.Desired = cmd.Desired
 		news = append(news, messages.Desired(cmd.Desired))
@@ -114,7 +114,7 @@ func (c change) set(cmd ExpSet) error {
 	if err := c.seen(cmd.Version); err != nil {
 		return err
 	}
-	if c.Phase.Final() && !again && !cmd.onlyKeeps() {
+	if c.Phase.Final() && !again && !c.state.allowsAfterEnd(cmd) {
 		return fmt.Errorf("%w: experiment %q is %s", ErrConflict, c.Name, c.Phase)
 	}
 	if c.Desired == Cancel && next.Desired != Cancel && !again {
@@ -137,6 +137,11 @@ func (c change) set(cmd ExpSet) error {
 	c.Want, c.Priority, c.Desired, c.Phase, c.Message, c.Terms = next.Want, next.Priority, next.Desired, next.Phase, next.Message, next.Terms
 	c.record("set", "%s", messages.Changes(news))
 	return nil
+}
+
+// resumes reports whether ExpSet{Run} queues an experiment again that has ended in a phase.
+func (s *State) resumes(p Phase) bool {
+	return p == Degraded || p == Inconsistent || p == Failed && s.Retries() || p == Cancelled && s.Revises()
 }
 
 // phase changes the phase if mayBecome allows it. If only the message is different, it changes the message, unless the phase is final.
@@ -222,6 +227,10 @@ func (c change) respec(cmd ExpRespec) error {
 	if broken := cmd.Conservation.broken(); broken != "" {
 		return fmt.Errorf("%w: cut of step %d: %s", ErrInconsistent, cmd.Step, broken)
 	}
+	revisions, err := c.revise()
+	if err != nil {
+		return err
+	}
 	next := experiment{Experiment: c.Experiment}
 	next.Spec, next.Shards, next.Refused = cmd.Spec, cmd.Shards, nil
 	next.Cuts = []Cut{{
@@ -241,6 +250,7 @@ func (c change) respec(cmd ExpRespec) error {
 		return err
 	}
 	c.Spec, c.Shards, c.Cuts, c.Refused, c.bytes, c.data = next.Spec, next.Shards, next.Cuts, next.Refused, next.bytes, next.data
+	c.Revisions = revisions
 	c.record("respecified", "rungs: %d, shards: %d, from the cut of step %d", cmd.Conservation.Rungs, cmd.Shards, cmd.Step)
 	return nil
 }

@@ -14,11 +14,11 @@ import (
 // a snapshot is damaged.
 //
 // Version 2 is for states from feature level 3 on, which contain more about each experiment; version 3 for those from level 5 on, which
-// contain data files and labels; version 4 for those from level 6 on, with terms, shares and notices; and version 5 for those from level 7 on,
-// with people who were signed out. Every node that can receive a snapshot can read it.
+// contain data files and labels; version 4 for those from level 6 on, with terms, shares and notices; version 5 for those from level 7 on,
+// with people who were signed out; and version 6 for those from level 12 on, with revisions. Every node that can receive a snapshot can read it.
 const (
 	snapshotMagic    = "KLVNSTAT"
-	snapshotVersion  = 5
+	snapshotVersion  = 6
 	sectionHeadBytes = 4 + 8
 )
 
@@ -29,6 +29,7 @@ const (
 	minQuota      = 4 + 4 + 4 + 8
 	minReplica    = 5 + 8 + 8 + 4 + 4 + 8
 	minCut        = 8 + 8 + 32 + 4 + 6*8 + 8 + 8
+	minRevision   = 8 + 8 + 4 + 8 + 1
 	minEvent      = 8 + 8 + 4 + 4
 	minFile       = 32 + 8 + 8 + 1 + 4 + 8 + 8
 	minExperiment = 16 + 5 + 4 + 4 + 4 + 8 + 4 + 4 + 4 + 4 + 8 + 8 + 8 + 8 + 1 + 1 + 4 + 8 + 4 + 8 + 4 + 4 + 1 + 4
@@ -133,6 +134,9 @@ func (e *experiment) fields(c *coder) {
 	c.u64(&e.Lost)
 	c.history(&e.History)
 	c.blob(&e.Totals, MaxTotals)
+	if c.level >= revisionLevel {
+		list(c, &e.Revisions, maxRevisions, minRevision, func(v *Revision) { v.fields(c) })
+	}
 }
 
 func (r *Replica) fields(c *coder) {
@@ -195,7 +199,10 @@ func (s *State) form() uint32 {
 	if s.feature < peopleLevel {
 		return 4
 	}
-	return 5
+	if s.feature < revisionLevel {
+		return 5
+	}
+	return 6
 }
 
 // Digest returns the SHA-256 of the snapshot: two nodes with the same digest have the same state.

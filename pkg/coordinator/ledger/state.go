@@ -120,7 +120,7 @@ func (s *State) Quota(owner string) Quota {
 }
 
 // References returns the blobs that the state refers to, with their sizes in bytes: the parts of data files, the parts of all cuts,
-// including refused ones, and the histories. It also contains the manifests and the files of experiments, with the size 0, because no
+// including refused ones and results, and the histories. It also contains the manifests and the files of experiments, with the size 0, because no
 // command contains their sizes.
 func (s *State) References() map[Digest]uint64 {
 	refs := map[Digest]uint64{}
@@ -162,6 +162,11 @@ func (e *Experiment) cutReferences(refs map[Digest]uint64) {
 	if e.Refused != nil {
 		add(e.Refused)
 	}
+	for _, r := range e.Revisions {
+		if r.Result != nil {
+			add(r.Result)
+		}
+	}
 }
 
 // weigh returns the total size of the blobs of the experiment's cuts.
@@ -169,7 +174,7 @@ func (e *Experiment) weigh() (bytes uint64) {
 	refs := map[Digest]uint64{}
 	e.cutReferences(refs)
 	for _, n := range refs {
-		bytes += n // cannot overflow: four cuts of 2¹² parts of 2⁴⁰ bytes are less than 2⁵⁷
+		bytes += n // cannot overflow: 2¹¹ cuts of 2¹² parts of 2⁴⁰ bytes are 2⁶³
 	}
 	return bytes
 }

@@ -30,9 +30,10 @@ func (v Terms) changed(cmd ExpSet) (next Terms, news []string) {
 	return next, news
 }
 
-// onlyKeeps reports whether a command only changes how long an experiment is kept, which is also allowed after its end.
-func (c ExpSet) onlyKeeps() bool {
-	return c.Keep != nil && c.Limit == nil && c.Desired == 0 && c.Want == nil && c.Priority == nil
+// allowsAfterEnd reports whether a command only changes terms that can change after the end of an experiment: how long it is kept, and the
+// time limit with which it may be resumed.
+func (s *State) allowsAfterEnd(c ExpSet) bool {
+	return (c.Limit == nil || s.Revises()) && c.Desired == 0 && c.Want == nil && c.Priority == nil
 }
 
 // Ended returns when an experiment entered its final phase, according to the clock of the leader at that time; ended is false if the phase

@@ -25,7 +25,7 @@ type Desired uint8
 const (
 	Run    Desired = iota + 1
 	Pause          // take a cut, then stop the work
-	Cancel         // take a cut, then end the experiment permanently
+	Cancel         // take a cut, then end the experiment
 )
 
 func (d Desired) String() string { return word(uint8(d), "run", "pause", "cancel") }
@@ -39,7 +39,7 @@ func (d Desired) String() string { return word(uint8(d), "run", "pause", "cancel
 //	paused          ✓       ✓        ✓        ·                   ✓         ✓                     ✓
 //
 // In addition, a refused CutCommit changes each of these four phases to inconsistent, and ExpSet{Run} changes inconsistent and degraded to
-// queued, and from feature level 10 on also failed. Only ExpAmend changes the phase completed, and cancelled never changes.
+// queued, from feature level 10 on also failed, and from 12 on also cancelled. Only ExpAmend changes the phase completed.
 type Phase uint8
 
 // The values of Phase. Those from Completed on have ended.
@@ -132,9 +132,9 @@ type (
 		Terms       Terms
 	}
 	// ExpSet changes the settings of an experiment that users can change. Version is the version that the user has seen, 0 for any; if the
-	// current one is different, the error is ErrConflict, unless the state already is as requested. Cancel cannot be undone. In a final
-	// phase only Keep can be changed, and Run has an effect if the experiment can continue; other changes are ErrConflict. Quotas are
-	// checked.
+	// current one is different, the error is ErrConflict, unless the state already is as requested. Cancel cannot be undone
+	// before the experiment has ended. In a final phase only Keep can be changed, from feature level 12 on also Limit, and Run has an effect
+	// if the experiment can continue; other changes are ErrConflict. Quotas are checked.
 	ExpSet struct {
 		Version  uint64
 		Desired  Desired // 0: unchanged
@@ -144,7 +144,7 @@ type (
 		Keep     *time.Duration
 	}
 	// ExpPhase reports the phase of an experiment; the leader proposes it. [Phase] lists the allowed changes; others are ErrConflict. A
-	// final phase never changes, except that ExpSet{Run} leaves Degraded and Inconsistent. [Clip] converts any text to a valid Message.
+	// final phase never changes, except by a user's command. [Clip] converts any text to a valid Message.
 	ExpPhase struct {
 		Phase   Phase
 		Message string
@@ -221,7 +221,8 @@ type (
 	//
 	// With a Generation it is the decision of the leader of a running training; the error is ErrStale if that is not the current one. With 0 it
 	// is that of a user, and Version is as in ExpSet. The experiment must then be paused, completed or failed, or the error is ErrConflict. It
-	// is queued again, and loses the evaluation of its last cut. Quotas are checked.
+	// is queued again, and its last cut loses its evaluation. From feature level 12 on it may also be cancelled, and gets a [Revision].
+	// Quotas are checked.
 	ExpAmend struct {
 		Version    uint64
 		Generation uint64
@@ -378,6 +379,8 @@ type Experiment struct {
 	Lost    uint64    // leases that were lost, since feature level 3
 	History []Segment // sorted by step; shared with the state, must not be changed
 	Totals  []byte    // see HistoryPut; also shared
+
+	Revisions []Revision // oldest first, since feature level 12; also shared
 }
 
 // Replica is a replica with a lease.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
@@ -33,6 +34,9 @@ func (c *call) resumeWith(e ledger.Experiment, in api.Patch, version uint64) (ch
 	}
 	if cmd.Changes == "" {
 		return false, nil
+	}
+	if err := c.checkResume(e, ledger.ExpSet{}); err != nil {
+		return false, err
 	}
 	cmd.Version = cmp.Or(version, e.Version) // The new text follows from the one that was read.
 	_, err = c.apply(e.ID, cmd)
@@ -85,9 +89,24 @@ func amendmentOf(e ledger.Experiment, sets []string) (cmd ledger.ExpAmend, err e
 	if is.CutEvery != was.CutEvery {
 		cmd.CutEvery = is.CutEvery
 	}
-	cmd.Changes, err = describeChanges(was.Config, is.Config)
-	return cmd, err
+	if cmd.Changes, err = describeChanges(was.Config, is.Config); err != nil {
+		return cmd, err
+	}
+	if namesUnstoredFile(is.Config) && !namesUnstoredFile(was.Config) {
+		return cmd, fmt.Errorf("%s: experiment %q has only the files that it was submitted with: leave the path out, or submit a new experiment", cmd.Changes, e.Name)
+	}
+	return cmd, nil
 }
+
+// namesUnstoredFile reports whether an experiment needs a file besides its data that the coordinators do not have.
+func namesUnstoredFile(cfg *experiment.Config) bool {
+	cfg = cfg.Clone()
+	err := cfg.FetchModel(func(string) ([]byte, error) { return nil, nil })
+	return err != nil || cfg.ModelElsewhere()
+}
+
+// changeArrow stands between the earlier and the new value in the event of a change.
+const changeArrow = " → "
 
 // describeChanges lists the keys in which two experiments differ. It is an error if a checkpoint depends on one of them.
 func describeChanges(was, is *experiment.Config) (string, error) {
@@ -97,10 +116,12 @@ func describeChanges(was, is *experiment.Config) (string, error) {
 	}
 	var texts []string
 	for _, d := range differences {
-		if why := progress.WhyFixed(d.Key, d.Values[0], was.Model.Base == "gaussian"); why != "" {
-			return "", fmt.Errorf("%s cannot change from %s to %s: %s; submit a new experiment", d.Key, d.Values[0], d.Values[1], why)
+		from := cmp.Or(d.Values[0], "none")
+		to := cmp.Or(d.Values[1], "none")
+		if why := progress.WhyFixed(d.Key, was, is); why != "" {
+			return "", fmt.Errorf("%s cannot change from %s to %s: %s; submit a new experiment", d.Key, from, to, why)
 		}
-		texts = append(texts, fmt.Sprintf("%s: %s → %s", d.Key, cmp.Or(d.Values[0], "none"), cmp.Or(d.Values[1], "none")))
+		texts = append(texts, d.Key+": "+from+changeArrow+to)
 	}
 	return ledger.Clip(strings.Join(texts, ", ")), nil
 }
@@ -122,4 +143,16 @@ func (d *driver) beginCooldown(fleet *coordinator.Fleet, span []int) error {
 		return err
 	}
 	return fleet.BeginCooldown(span, progress.Looks(cfg, span[1]), progress.OnlyRecorded(cfg, span[1]))
+}
+
+// findLastChange returns the log index at which a user has last changed the settings or the ladder of an experiment; 0 if none has. It reads
+// the events, since earlier feature levels have no other record.
+func findLastChange(e *ledger.Experiment) uint64 {
+	for _, event := range slices.Backward(e.Events) {
+		isByUser := strings.Contains(event.Text, changeArrow) // The leader's cooldown has no earlier value.
+		if event.Kind == "respecified" || event.Kind == "changed" && isByUser {
+			return event.Index
+		}
+	}
+	return 0
 }

@@ -100,7 +100,13 @@ func labelsOf(labels api.Labels) ([]ledger.Label, error) {
 // weigh returns the size of all blobs that the cuts of an experiment name, each counted once.
 func weigh(e ledger.Experiment) (bytes uint64) {
 	seen := map[ledger.Digest]bool{}
-	for _, cut := range allCuts(e) {
+	all := slices.Clone(allCuts(e))
+	for _, r := range e.Revisions {
+		if r.Result != nil {
+			all = append(all, *r.Result)
+		}
+	}
+	for _, cut := range all {
 		for _, p := range cut.Parts {
 			if !seen[p.Digest] {
 				bytes += p.Bytes

@@ -20,6 +20,11 @@ func (c *call) listCuts() (any, error) {
 		return nil, err
 	}
 	var out []api.Cut
+	for _, i := range findResults(&e) { // first, since clients take the end of the list for the last cut
+		result := cutOf(*e.Revisions[i].Result)
+		result.Result = true
+		out = append(out, result)
+	}
 	for _, cut := range e.Cuts {
 		out = append(out, cutOf(cut))
 	}
@@ -36,10 +41,11 @@ func (c *call) getCut() (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	cut, err := c.cut(e)
+	then, isResult, err := c.rollBackToPath(e)
 	if err != nil {
 		return nil, err
 	}
+	cut := then.Cuts[len(then.Cuts)-1]
 	manifest, err := c.node.Blob(c.r.Context(), cut.Manifest)
 	if err != nil {
 		return nil, fmt.Errorf("manifest of the cut of step %d: %w", cut.Step, err)
@@ -48,7 +54,31 @@ func (c *call) getCut() (any, error) {
 	if json.Valid(manifest) {
 		out.Contents = manifest
 	}
-	return out, nil
+	out.Result = isResult
+	out.Experiment = new(c.experiment(then))
+	out.Experiment.YAML = string(then.Spec)
+	if then.Phase == ledger.Completed { // A driver may be at work on the present one.
+		facts := factsOf(then)
+		out.Experiment.Step = cut.Step
+		out.Experiment.StepsRedone = facts.Redone
+		out.Experiment.Evaluation = facts.Evaluation
+	}
+	out.Changes, err = listChanges(&then)
+	return result(out, err)
+}
+
+// rollBackToPath returns an experiment as it was when the cut that the path names was its last one, and whether that is an earlier result.
+func (c *call) rollBackToPath(e ledger.Experiment) (then ledger.Experiment, isResult bool, err error) {
+	for _, i := range findResults(&e) {
+		if c.r.PathValue("step") == fmt.Sprint(e.Revisions[i].Result.Step) {
+			return rollBack(e, i), true, nil
+		}
+	}
+	cut, err := c.cut(e)
+	if err != nil || cut.Step == e.Cuts[len(e.Cuts)-1].Step {
+		return e, false, err
+	}
+	return rollBackTo(e, cut), false, nil
 }
 
 // cut returns the cut that the path names.
@@ -58,6 +88,9 @@ func (c *call) cut(e ledger.Experiment) (ledger.Cut, error) {
 		return ledger.Cut{}, err
 	}
 	kept := ""
+	for _, i := range findResults(&e) {
+		kept += fmt.Sprintf(", %d", e.Revisions[i].Result.Step)
+	}
 	for _, cut := range e.Cuts {
 		if cut.Step == step {
 			return cut, nil

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
@@ -247,8 +248,8 @@ func (c *call) patchExperiment() (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	if set.Desired == ledger.Run && e.Phase == ledger.Failed {
-		if err := c.mayRetry(e); err != nil {
+	if set.Desired == ledger.Run && e.Phase != ledger.Completed {
+		if err := c.checkResume(e, set); err != nil {
 			return nil, err
 		}
 	}
@@ -272,14 +273,29 @@ func (c *call) patchExperiment() (any, error) {
 	return c.whole(e), nil
 }
 
-// mayRetry returns why a failed experiment cannot be resumed; nil if it can.
-func (c *call) mayRetry(e ledger.Experiment) error {
-	retries := false
-	if err := c.view(func(st *ledger.State) { retries = st.Retries() }); err != nil || retries {
+// checkResume returns why an experiment that has ended cannot go on with the terms of set; nil if it can, or if it has not ended.
+func (c *call) checkResume(e ledger.Experiment, set ledger.ExpSet) error {
+	if !e.Phase.Final() {
+		return nil
+	}
+	var retries, revises bool
+	if err := c.view(func(st *ledger.State) { retries, revises = st.Retries(), st.Revises() }); err != nil {
 		return err
 	}
-	return &api.Error{Code: api.Conflict, Message: fmt.Sprintf("experiment %q has failed, and some coordinators are too old to try it again", e.Name),
-		Next: "upgrade all of them, or `coordinator export " + e.Name + "` and resume that folder"}
+	upgrade := "upgrade all of them, or `coordinator export " + e.Name + "` and resume that folder"
+	limit := *cmp.Or(set.Limit, &e.Terms.Limit)
+	switch {
+	case e.Phase == ledger.Failed && !retries:
+		return &api.Error{Code: api.Conflict, Message: fmt.Sprintf("experiment %q has failed, and some coordinators are too old to try it again", e.Name), Next: upgrade}
+	case e.Phase == ledger.Cancelled && !revises:
+		return &api.Error{Code: api.Conflict, Message: fmt.Sprintf("experiment %q is cancelled, and some coordinators are too old to continue it", e.Name), Next: upgrade}
+	case e.Phase == ledger.Completed && !revises:
+		return &api.Error{Code: api.Conflict, Message: fmt.Sprintf("experiment %q is completed, and some coordinators are too old to keep its result", e.Name), Next: upgrade}
+	case limit > 0 && factsOf(e).Worked >= limit:
+		return &api.Error{Code: api.Conflict, Message: fmt.Sprintf("experiment %q has used its time limit of %v", e.Name, limit),
+			Next: "raise it first with `coordinator scale " + e.Name + " --time-limit DURATION`"}
+	}
+	return nil
 }
 
 func (c *call) deleteExperiment() (any, error) {

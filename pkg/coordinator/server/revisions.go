@@ -1,0 +1,96 @@
+package server
+
+import (
+	"cmp"
+	"fmt"
+	"path/filepath"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+)
+
+// This file answers what an experiment was like before users changed it: its results, its texts, and the changes.
+
+// findResults returns the indices of the revisions whose results are offered, sorted by step. Of several results of one step, that is the
+// newest with an evaluation, or else the newest.
+func findResults(e *ledger.Experiment) (found []int) {
+	isEvaluated := func(i int) bool {
+		ev := factsOf(rollBack(*e, i)).Evaluation
+		return ev != nil && ev.State == api.Completed
+	}
+	stepOf := func(i int) uint64 { return e.Revisions[i].Result.Step }
+	for i, r := range slices.Backward(e.Revisions) {
+		if r.Result == nil {
+			continue
+		}
+		at, there := slices.BinarySearchFunc(found, stepOf(i), func(other int, step uint64) int { return cmp.Compare(stepOf(other), step) })
+		if !there {
+			found = slices.Insert(found, at, i)
+		} else if !isEvaluated(found[at]) && isEvaluated(i) {
+			found[at] = i
+		}
+	}
+	return found
+}
+
+// rollBack returns an experiment as it was in its revision i. If that has a result, it is the only cut.
+func rollBack(e ledger.Experiment, i int) ledger.Experiment {
+	r := e.Revisions[i]
+	e.Revisions = e.Revisions[:i]
+	e.Spec = r.Spec
+	e.Steps = r.Steps
+	if r.Result != nil {
+		e.Desired = ledger.Run
+		e.Phase = ledger.Completed
+		e.Message = r.Message
+		e.Changed = r.Ended
+		e.Totals = r.Totals
+		e.Cuts = []ledger.Cut{*r.Result}
+	}
+	return e
+}
+
+// rollBackTo returns an experiment as it was when it made a cut that is not its last one.
+func rollBackTo(e ledger.Experiment, cut ledger.Cut) ledger.Experiment {
+	if i := slices.IndexFunc(e.Revisions, func(r ledger.Revision) bool { return r.Index > cut.Index }); i >= 0 {
+		e = rollBack(e, i)
+	}
+	e.Phase = ledger.Running
+	e.Message = ""
+	e.Cuts = []ledger.Cut{cut}
+	return e
+}
+
+// listChanges returns the settings that differ from each revision of an experiment to the next, oldest first.
+func listChanges(e *ledger.Experiment) (changes []api.ChangedSetting, err error) {
+	if len(e.Revisions) == 0 {
+		return nil, nil
+	}
+	path := filepath.Join(e.Dir, evaluation.ExperimentFile)
+	is, err := experiment.Parse(path, e.Spec, nil)
+	if err != nil {
+		return nil, fmt.Errorf("experiment %q: %w", e.Name, err)
+	}
+	for _, r := range slices.Backward(e.Revisions) {
+		was, err := experiment.Parse(path, r.Spec, nil)
+		if err != nil {
+			return nil, fmt.Errorf("experiment %q before step %d: %w", e.Name, r.Step, err)
+		}
+		if is.Train.MaxTime > 0 && !slices.Equal(is.Optimizer.Cooldown, was.Optimizer.Cooldown) {
+			is.Optimizer.Cooldown = nil // The leader has chosen it after the change.
+		}
+		differences, err := experiment.Differences([]*experiment.Config{was, is})
+		if err != nil {
+			return nil, err
+		}
+		for _, d := range slices.Backward(differences) {
+			changes = append(changes, api.ChangedSetting{Step: r.Step, Key: d.Key, Was: d.Values[0], Is: d.Values[1]})
+		}
+		is = was
+	}
+	slices.Reverse(changes)
+	return changes, nil
+}

@@ -1,0 +1,83 @@
+package runs
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
+	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+)
+
+// resultsFolder, in a run's folder, has a run's folder for each step at which the run had finished before its settings were changed.
+const resultsFolder = "results"
+
+// keepResult copies a run that has finished at a step to its resultsFolder, with that checkpoint alone, and returns the new folder. It
+// replaces an earlier copy of that step. Kept data are not copied, since the experiment of the copy refers to them.
+func (f folder) keepResult(step int) (dir string, err error) {
+	cfg, err := LoadExperiment(f.dir)
+	if err == nil {
+		err = cfg.KeepModel()
+	}
+	if err != nil {
+		return "", err
+	}
+	dir = f.path(resultsFolder, fmt.Sprint(step))
+	aside := folder{dir: f.path(resultsFolder, atomicfile.TempPrefix+"result")} // as deep as dir, for the relative paths of the experiment
+	if err := os.RemoveAll(aside.dir); err != nil {                             // remains of a crash
+		return "", err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(aside.dir)) }()
+	if err := f.copyResult(aside, step); err != nil {
+		return "", err
+	}
+	if err := aside.writeExperiment(cfg); err != nil {
+		return "", err
+	}
+	if err := os.RemoveAll(dir); err != nil {
+		return "", err
+	}
+	if err := os.Rename(aside.dir, dir); err != nil {
+		return "", err
+	}
+	return dir, atomicfile.SyncDir(f.path(resultsFolder))
+}
+
+// copyResult copies the files of a run to a new folder. Of its sub-folders it takes the checkpoint of a step and the files by step. These
+// can be large and never change, so they are hard links where the file system has them.
+func (f folder) copyResult(to folder, step int) error {
+	cut, err := filepath.Rel(f.dir, f.cutPath(step))
+	if err != nil {
+		return err
+	}
+	wanted := []string{".", cutsFolder, pastModels, bestFolder, evaluation.FramesFolder}
+	return fs.WalkDir(os.DirFS(f.dir), ".", func(name string, entry fs.DirEntry, err error) error {
+		name = filepath.FromSlash(name)
+		switch in := filepath.Dir(name); {
+		case err != nil:
+			return err
+		case entry.IsDir() && !slices.Contains(wanted, name) && !within(cut, name):
+			return fs.SkipDir
+		case entry.IsDir():
+			return os.MkdirAll(to.path(name), 0o777)
+		case !entry.Type().IsRegular(), in == cutsFolder, launch.IsFile(name), strings.HasPrefix(entry.Name(), "."):
+			return nil
+		case in != "." && os.Link(f.path(name), to.path(name)) == nil:
+			return nil
+		}
+		return atomicfile.Write(to.path(name), 0o644, func(w io.Writer) error {
+			from, err := os.Open(f.path(name))
+			if err != nil {
+				return err
+			}
+			_, err = io.Copy(w, from)
+			return errors.Join(err, from.Close())
+		})
+	})
+}
