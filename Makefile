@@ -4,7 +4,7 @@
 # make test-xla   the statistical tests of Markov chains on XLA; make test runs them on the Go backend
 # make test-guides  the commands and the Python code of the guides; installs PyTorch and JAX
 # make test-python  all tests of the Python package, with the program, PyTorch and JAX
-# make test-long  also the tests that take minutes each
+# make test-long  also the tests that take minutes each, and all of apidiff and gpu-compile
 # make gpu-compile  compiles the examples for a GPU without one, and counts launches, memory, transfers and waits
 # make race       the tests of concurrent code, with Go's race detector
 # make check      format, vet, staticcheck, import rules, compatibility of the Go API, and the tests
@@ -66,6 +66,7 @@ test-packages:
 test-long: xla test-gomlxexport
 	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH"; KELVIN_TEST_LONG=1 $(TEST) -timeout 120m ./test/guides $(SLOWEST) ./...
 	KELVIN_TEST_LONG=1 $(MAKE) test-python
+	$(MAKE) apidiff gpu-compile
 
 # The exporter for current GoMLX is a module of its own, for which Go downloads its release 1.27.
 test-gomlxexport: build
@@ -108,9 +109,10 @@ kernels:
 fused:
 	GO="$(GO)" scripts/fused.sh
 
-# Checks that programs that compile against commits 031cd84, 29f4110, 40f897bd, f2d2ffd5, 296dadf4, 49120396, 843e5c29 and 362d507d also compile against this tree.
+# Checks that programs that compile against the supported commits, which the script lists, also compile against this tree. APIDIFF=COMMIT
+# checks only that one.
 apidiff:
-	GO="$(GO)" scripts/apidiff.sh
+	GO="$(GO)" scripts/apidiff.sh $(APIDIFF)
 
 check: fmt vet staticcheck python fused apidiff test test-heavy test-xla
 
