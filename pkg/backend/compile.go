@@ -42,8 +42,9 @@ func Compile(b *Backend, name string, inputs []Input, build func(in []*graph.Nod
 	return b.interrupts.compile(func() (*Program, error) { return compile(b, name, Float32, inputs, build) })
 }
 
-// CompileForTraining is [Compile] for a program that may use tensor cores: on a GPU, its products and convolutions round their factors to
-// [Config.Precision], unless they have a side of less than 8. Everything else, and every program of [Compile], is float32.
+// CompileForTraining is [Compile] for a program that may use tensor cores: on a GPU, the products and convolutions of hidden layers round
+// their factors to [Config.Precision], unless they have a side of less than 8. The weights must be slices of a vector, the input "theta". A
+// layer is hidden if the other inputs reach it only through earlier layers. Everything else, and every program of [Compile], is float32.
 func CompileForTraining(b *Backend, name string, inputs []Input, build func(in []*graph.Node) []*graph.Node) (*Program, error) {
 	return b.interrupts.compile(func() (*Program, error) { return compile(b, name, b.cuda.Precision, inputs, build) })
 }

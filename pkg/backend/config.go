@@ -54,8 +54,8 @@ type Config struct {
 	// Chains selects the backend for Markov chains: kind go, or the same backend as for everything else. Auto selects go for the networks
 	// that it is fast at, if Kind is auto too and selects xla:cpu; see [Backend.ForChains]. "" means same.
 	Chains string `yaml:"chains" json:"chains"`
-	// Precision is that of the matrix products and convolutions of a training on a GPU, see [CompileForTraining]; "" means float32. Other
-	// backends always compute in float32.
+	// Precision is that of the hidden layers in a training on a GPU, see [CompileForTraining]; "" means float32. Other backends
+	// always compute in float32.
 	Precision string `yaml:"precision,omitempty" json:"precision,omitempty"`
 	// Convolutions says how a GPU computes convolutions; "" means xla.
 	Convolutions string `yaml:"convolutions,omitempty" json:"convolutions,omitempty"`

@@ -14,6 +14,8 @@ import (
 	"github.com/gomlx/gomlx/backends"
 	"github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/tensors"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/tensorcores"
 )
 
 // tf32Override is read by cuBLAS and cuDNN: 0 forbids TF32, whatever a program asks for.
@@ -76,10 +78,15 @@ const convolutionTolerance = 5e-2
 // loads its kernels only when a convolution needs them.
 func testConvolution(b *Backend) error {
 	const side, channels = 4, 8
-	x, w := tensors.FromScalarAndDimensions(float32(1), 1, side, side, channels), tensors.FromScalarAndDimensions(float32(1), 3, 3, channels, channels)
+	x := tensors.FromScalarAndDimensions(float32(1), side*side, 1)
+	w := tensors.FromScalarAndDimensions(float32(1), channels+3*3*channels*channels)
 	defer Release(x, w)
-	p, err := CompileForTraining(b, "self-test of convolutions", []Input{{"x", x.Shape()}, {"w", w.Shape()}}, func(n []*graph.Node) []*graph.Node {
-		return []*graph.Node{graph.ReduceAllSum(graph.Convolve(n[0], n[1]).Strides(1).PadSame().Done())}
+	p, err := CompileForTraining(b, "self-test of convolutions", []Input{{"x", x.Shape()}, {tensorcores.Weights, w.Shape()}}, func(n []*graph.Node) []*graph.Node {
+		// Only a hidden layer has the precision of the training, so another layer makes its channels.
+		first := graph.Reshape(graph.Slice(n[1], graph.AxisRange(0, channels)), 1, channels)
+		kernel := graph.Reshape(graph.Slice(n[1], graph.AxisRange(channels)), 3, 3, channels, channels)
+		image := graph.Reshape(graph.Dot(n[0], first), 1, side, side, channels)
+		return []*graph.Node{graph.ReduceAllSum(graph.Convolve(image, kernel).Strides(1).PadSame().Done())}
 	})
 	if err != nil {
 		return err

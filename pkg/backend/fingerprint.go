@@ -35,8 +35,8 @@ type Fingerprint struct {
 
 // cudaRevision is the revision of XLA on CUDA. Revision 4 joins learning and exploring from the first step on, and has other sweeps over sites.
 // Revision 5 has other formulas for the functions of imported models. Revision 6 gives grouped convolutions to cuDNN, and rounds factors
-// only in wide products of a training.
-const cudaRevision = 6
+// only in wide products of a training. Revision 7 rounds them only in hidden layers.
+const cudaRevision = 7
 
 // cpuRevision is the revision of XLA on the CPU. Revision 3 sums the gradient of a first layer's weights in another order. Revision 5 has sines
 // of its own, and revision 6 convolutions. Revision 7 has other formulas for the functions of imported models.

@@ -5,6 +5,7 @@ package aliasing
 import (
 	"bytes"
 	"strconv"
+	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 )
@@ -15,6 +16,12 @@ var marked = lazyregexp.New(marker + `(\d+): tensor<[^>]*>`)
 
 // Name returns the name for an argument that every call donates, and whose shape the output with this index has.
 func Name(name string, output int) string { return name + marker + strconv.Itoa(output) }
+
+// Unmarked returns the name that [Name] was given, and any other name as it is.
+func Unmarked(name string) string {
+	name, _, _ = strings.Cut(name, marker)
+	return name
+}
 
 // Declare adds the attribute that XLA reads to the arguments of a StableHLO text that have such a name.
 func Declare(program []byte) []byte {

@@ -22,8 +22,7 @@ const (
 
 const marker = "_with_factors_in_"
 
-// minSide is the side of a tensor core's smallest tile. Thinner products gain nothing from rounding. They stay in float32, and so do the
-// coordinates of states with few dimensions, and the last layer of an energy.
+// minSide is the side of a tensor core's smallest tile. Thinner products gain nothing from rounding, and stay in float32.
 const minSide = 8
 
 // The values that JAX writes for float32 and for tensorfloat32, and the one that GoMLX writes.
@@ -42,7 +41,7 @@ var (
 	kernelAxes = lazyregexp.New(`\]x\[([^\]]*)\]->`)
 )
 
-// Name returns the name for a program whose products may round their factors to a precision. Any other precision leaves it as it is.
+// Name returns the name for a program whose hidden layers may round their factors to a precision. Any other precision leaves it as it is.
 func Name(name, precision string) string {
 	if precision != TF32 && precision != BF16 {
 		return name
@@ -50,12 +49,19 @@ func Name(name, precision string) string {
 	return name + marker + precision
 }
 
-// Declare returns a StableHLO text in which every product states its precision: that of the program's [Name], or else float32. Sums are
+// Declare returns a StableHLO text in which every product states its precision. The products of hidden layers have that of the program's
+// [Name], and all others float32: rounding a state would move it by a share of its distance from 0, however narrow the density is. Sums are
 // float32 in all of them.
 func Declare(program []byte) []byte {
 	text := string(program)
 	if found := marked.FindStringSubmatch(text[:max(0, bytes.IndexByte(program, '{'))]); found != nil {
-		text = product.ReplaceAllStringFunc(text, func(operation string) string { return round(operation, found[1]) })
+		hidden := findHiddenProducts(text)
+		text = product.ReplaceAllStringFunc(text, func(operation string) string {
+			if result, _, _ := strings.Cut(operation, " "); !hidden[result] {
+				return operation
+			}
+			return round(operation, found[1])
+		})
 	}
 	return []byte(strings.ReplaceAll(text, unstated, exact))
 }

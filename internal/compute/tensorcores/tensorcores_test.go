@@ -8,8 +8,14 @@ import (
 
 const precisions = "precision_config = [" + unstated + ", " + unstated + "]"
 
+// hiddenFactors begins a program in which %0 are activations and %w weights. Only their origins matter, and not their shapes.
+const hiddenFactors = `func.func @main(%x: tensor<2xi32>, %theta: tensor<9xf32>) -> tensor<f32> {
+%w = "stablehlo.slice"(%theta) : (tensor<9xf32>) -> tensor<8xf32>
+%0 = "stablehlo.gather"(%w, %x) : (tensor<8xf32>, tensor<2xi32>) -> tensor<2xf32>
+`
+
 func dot(batch, contracted, left, right, result string) string {
-	return fmt.Sprintf(`%%1 = "stablehlo.dot_general"(%%0, %%arg1) {
+	return fmt.Sprintf(`%%1 = "stablehlo.dot_general"(%%0, %%w) {
       dot_dimension_numbers = #stablehlo.dot<
   lhs_batching_dimensions = [%s],
   rhs_batching_dimensions = [%[1]s],
@@ -21,7 +27,7 @@ func dot(batch, contracted, left, right, result string) string {
 }
 
 func convolution(kernel string) string {
-	return `%1 = "stablehlo.convolution"(%0, %arg1) {
+	return `%1 = "stablehlo.convolution"(%0, %w) {
       dimension_numbers = #stablehlo.conv<[b, f, 0, 1]x[o, i, 0, 1]->[b, f, 0, 1]>,
       ` + precisions + `
     } : (tensor<2x1x8x8xf32>, tensor<` + kernel + `xf32>) -> tensor<2x16x8x8xf32>`
@@ -43,7 +49,7 @@ func TestOnlyWideProductsOfATrainingAreRounded(t *testing.T) {
 		"a convolution of single taps": {convolution("16x1x1x1"), false},
 	} {
 		declared := func(precision string) string {
-			return string(Declare([]byte("module @" + Name("learn", precision) + " {\n" + c.operation + "\n}")))
+			return string(Declare([]byte("module @" + Name("learn", precision) + " {\n" + hiddenFactors + c.operation + "\n}")))
 		}
 		if text := declared("float32"); strings.Count(text, exact) != 2 || strings.Contains(text, "bf16") {
 			t.Errorf("%s in float32:\n%s", name, text)
