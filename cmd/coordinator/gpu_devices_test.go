@@ -63,7 +63,7 @@ func TestGradientsStayOnTheCards(t *testing.T) {
 	if clients := eight.logged("client"); len(clients) != 1 {
 		t.Errorf("clients %v, want one", clients)
 	}
-	if n := strings.Count(strings.Join(eight.logged("compile"), " "), "gradient_with_factors_in_tf32"); n != 1 {
+	if n := strings.Count(" "+strings.Join(eight.logged("compile"), " "), " gradient-"); n != 1 {
 		t.Errorf("the gradient was compiled %d times, want once for all cards", n)
 	}
 	if aliases := regexp.MustCompile(`module @descend.*\n.*func @main.*theta.*aliasing_output.*moment1.*aliasing_output.*moment2.*aliasing_output`); !aliases.MatchString(eight.programs) {

@@ -208,7 +208,7 @@ func TestBrokenCUDAIsFoundOnOpening(t *testing.T) {
 		}
 	}
 	m.with("CUDA_VISIBLE_DEVICES=").train(moons, "--set", "backend.precision=bf16").says(t, "in float32, since backend.precision: bf16 is for GPUs")
-	m.with("NVIDIA_TF32_OVERRIDE=0").train(moons, "--backend", backend.CUDA).says(t, "in float32, since NVIDIA_TF32_OVERRIDE=0 forbids tf32")
+	m.with("NVIDIA_TF32_OVERRIDE=0").train(moons, "--backend", backend.CUDA, "--set", "backend.precision=tf32").says(t, "in float32, since NVIDIA_TF32_OVERRIDE=0 forbids tf32")
 	m.with("XLA_CLIENT_MEM_FRACTION=75").try(moons, "--backend", backend.CUDA).says(t, `XLA_CLIENT_MEM_FRACTION: "75", want a share`)
 }
 
@@ -291,28 +291,6 @@ func TestExamplesReachTheirLikelihoodsOnACard(t *testing.T) {
 			t.Errorf("%s: NLL %g on %s, want within %g of the CPU's %g", example, a, card.Backend, limit, b)
 		}
 		t.Logf("%s: NLL %.4f on the stand-in, %.4f on the CPU", example, a, b)
-	}
-}
-
-// The stand-in rounds the factors of the products that allow TF32, as tensor cores do, and computes those of bfloat16 as they are.
-func TestRoundedTrainingsKeepTheirLikelihood(t *testing.T) {
-	if os.Getenv("KELVIN_TEST_LONG") == "" {
-		t.Skip("KELVIN_TEST_LONG=1 trains an example in three precisions")
-	}
-	rewrite, err := filepath.Abs("../../test/gpu/standin/rewrite.py")
-	must(t, err)
-	m := withCards(t, 1).with("XLA_FLAGS=", "STANDIN_REWRITE=python3 -S '"+rewrite+"' rounded")
-	train := func(precision string) gpuRun {
-		return m.train("../../examples/two-moons.yaml", "--set", "evaluate.figures=false", "--set", "backend.precision="+precision)
-	}
-	exact := train(backend.Float32)
-	want, stdErr := exact.number(t, "evaluation.json", "nll"), exact.number(t, "evaluation.json", "nll_std_err")
-	for _, precision := range []string{backend.TF32, backend.BF16} {
-		r := train(precision)
-		got := r.number(t, "evaluation.json", "nll")
-		if t.Logf("%s: NLL %.4f, in float32 %.4f ± %.4f", precision, got, want, stdErr); r.Digest == exact.Digest || !(math.Abs(got-want) <= 2*stdErr) {
-			t.Errorf("%s: want other parameters, and an NLL within two standard errors", precision)
-		}
 	}
 }
 

@@ -130,7 +130,13 @@ func (c *Config) fillNewRun() {
 	fill(c, "optimizer.max_kl", &o.MaxKL, pick(c.Tempering.Path == tempering.PathTrajectory && c.takesBound() && !c.isPotts(), usualKL, 0))
 	c.fillOuterStep()
 	c.fillBudget(usualBudget)
-	fill(c, "backend.precision", &c.Backend.Precision, backend.TF32)
+	fill(c, "backend.precision", &c.Backend.Precision, pick(c.hasImages(), backend.TF32, backend.Float32))
+}
+
+// hasImages reports whether the states are images. Only their networks are usually large enough to gain from tensor cores.
+func (c *Config) hasImages() bool {
+	mayHaveImages := c.Data.Path != "" && !c.Data.IsTable() && !c.discrete()
+	return c.Model.TakesImages() || mayHaveImages && c.sizeOf(c.Data).image != nil
 }
 
 // fillRequired sets the remaining keys that every experiment has. A stored one lacks only those that it does not read, so a new key here

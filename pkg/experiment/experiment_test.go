@@ -71,7 +71,7 @@ func TestDefaults(t *testing.T) {
 			"optimizer.clip_norm": 1.0, "optimizer.weight_decay": 0.0, "optimizer.ema": 0.0, "optimizer.min_drift_ess": 0.9, "optimizer.drift_horizon": 120.0,
 			"train":    TrainConfig{Steps: 100, Batch: 128, Split: 1, CutEvery: 10, LogEvery: 10, Frames: 40},
 			"evaluate": EvaluateConfig{Samples: 2000, Scans: 200, Measure: 500, Projections: 256, Figures: true, Budget: 0.5},
-			"backend":  backend.Config{Kind: "auto", Threads: 2, Chains: "auto", Precision: "tf32"},
+			"backend":  backend.Config{Kind: "auto", Threads: 2, Chains: "auto", Precision: "float32"},
 		}},
 		{"the power path", "tempering: {path: power}\n", map[string]any{"tempering.ladder": "adaptive", "model.base": "none", "buffer.init": "normal"}},
 		{"a given ladder", "tempering: {betas: [0, 0.01, 0.1, 0.3, 0.5, 0.8, 1]}\n", map[string]any{"tempering.rungs": 7, "tempering.ladder": "adaptive"}},
@@ -97,7 +97,7 @@ func TestDefaults(t *testing.T) {
 		{"zeros that were chosen stay", "loss: {kind: persistent_cd, energy_penalty: 0}\noptimizer: {clip_norm: 0}\ntrain: {steps: 3, cut_every: 0, frames: 0}\nsampler: {kind: langevin, noise_scale: 0}\n", map[string]any{
 			"loss.energy_penalty": 0.0, "optimizer.clip_norm": 0.0, "train.cut_every": 0.0, "train.frames": 0, "sampler.noise_scale": schedules.Constant(0)}},
 		{"a section without keys", "buffer:\n# size: 12\noptimizer: {}\n", map[string]any{"buffer.size": 128, "optimizer.kind": "adam"}},
-		{"short form", "backend: go\n", map[string]any{"backend": backend.Config{Kind: "go", Threads: 2, Chains: "auto", Precision: "tf32"}}},
+		{"short form", "backend: go\n", map[string]any{"backend": backend.Config{Kind: "go", Threads: 2, Chains: "auto", Precision: "float32"}}},
 		{"numbers of every kind", "seed: 0xff\ntrain: {steps: 1e3, cut_every: 2}\noptimizer: {epsilon: 1e-3, lr: .5}\ntempering: {chains: 1_00, scans: +2}\n", map[string]any{
 			"seed": uint64(255), "train.steps": 1000, "train.cut_every": 2.0, "optimizer.epsilon": 1e-3, "optimizer.lr": schedules.Constant(0.5), "tempering.chains": 100, "tempering.scans": 2}},
 		{"a duration", "train: {steps: 100, cut_every: 1m30s}\n", map[string]any{"train.cut_every": 90.0}},
@@ -160,7 +160,7 @@ func TestOverrides(t *testing.T) {
 		{"a list", []string{"model.hidden=[32, 16]"}, "model.hidden", []int{32, 16}},
 		{"text with an equals sign", []string{`name="a=b"`, "name=c"}, "name", "c"},
 		{"a pointer", []string{"data.noise=0"}, "data.noise", 0.0},
-		{"below a short form", []string{"backend.threads=4"}, "backend", backend.Config{Kind: "go", Threads: 4, Chains: "auto", Precision: "tf32"}},
+		{"below a short form", []string{"backend.threads=4"}, "backend", backend.Config{Kind: "go", Threads: 4, Chains: "auto", Precision: "float32"}},
 		{"a short form", []string{"backend=xla:cpu"}, "backend.kind", "xla:cpu"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
