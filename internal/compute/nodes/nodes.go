@@ -16,7 +16,11 @@ func Arguments(n *graph.Node) reflect.Value {
 // Param returns a parameter of a node, one or more ints, by the name of the backend's argument; it panics if there is none with that name.
 // GoMLX v0.26 shows only a node's type and operands, and keeps the parameters in private fields.
 func Param(n *graph.Node, name string) []int {
-	v := Arguments(n).FieldByName(name)
+	return readInts(n, Arguments(n), name)
+}
+
+func readInts(n *graph.Node, arguments reflect.Value, name string) []int {
+	v := arguments.FieldByName(name)
 	switch v.Kind() {
 	case reflect.Int:
 		return []int{int(v.Int())}
@@ -33,6 +37,24 @@ func Param(n *graph.Node, name string) []int {
 // KernelOutputAxis returns the axis of the output channels in the kernel, the second operand, of a node of type ConvGeneral.
 func KernelOutputAxis(n *graph.Node) int {
 	return int(Arguments(n).FieldByName("axes").FieldByName("KernelOutputChannels").Int())
+}
+
+// ConvolutionAxes returns the roles of the axes in a node of type ConvGeneral.
+func ConvolutionAxes(n *graph.Node) graph.ConvolveAxesConfig {
+	read := func(name string) []int { return readInts(n, Arguments(n).FieldByName("axes"), name) }
+	return graph.ConvolveAxesConfig{
+		InputBatch: read("InputBatch")[0], InputChannels: read("InputChannels")[0], InputSpatial: read("InputSpatial"),
+		KernelInputChannels: read("KernelInputChannels")[0], KernelOutputChannels: KernelOutputAxis(n), KernelSpatial: read("KernelSpatial"),
+		OutputBatch: read("OutputBatch")[0], OutputChannels: read("OutputChannels")[0], OutputSpatial: read("OutputSpatial"),
+	}
+}
+
+// Paddings returns those before and after each spatial axis in a node of type ConvGeneral; nil stands for zeros.
+func Paddings(n *graph.Node) (paddings [][2]int) {
+	for _, ends := range Arguments(n).FieldByName("paddings").Seq2() {
+		paddings = append(paddings, [2]int{int(ends.Index(0).Int()), int(ends.Index(1).Int())})
+	}
+	return paddings
 }
 
 // ProductAxes returns, for a matrix product (a node of type Dot or DotGeneral), the axes of the left and the right operand that are summed
