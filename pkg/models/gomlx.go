@@ -93,7 +93,7 @@ func (m *GoMLXModel) discover() (err error) {
 		case v.Name() == context.RNGStateVariableName:
 			errs = append(errs, errors.New("it draws random numbers: want an energy that is a function of the state alone"))
 		case !v.Trainable && (v.ChangedInGraph(g) || strings.Contains(name, batchNormScope)):
-			errs = append(errs, fmt.Errorf("%s is a statistic over batches: want an energy that is a function of the state alone, as with a layer normalisation", name))
+			errs = append(errs, refuseStatistic(v))
 		case v.Trainable && v.DType() != dtypes.Float32 && v.DType() != dtypes.Float64:
 			errs = append(errs, fmt.Errorf("%s is %s, want float32 or float64 for a variable that is trained", name, v.DType()))
 		case v.InUseByGraph(g):
@@ -105,6 +105,13 @@ func (m *GoMLXModel) discover() (err error) {
 
 // batchNormScope is that of GoMLX's batch normalisation, whose averages nothing here would update.
 const batchNormScope = "/batch_normalization/"
+
+// batchNormCount is the last variable that a batch normalisation makes, in whichever scope.
+const batchNormCount = "avg_weight"
+
+func refuseStatistic(v *context.Variable) error {
+	return fmt.Errorf("%s is a statistic over batches: want an energy that is a function of the state alone, as with a layer normalisation", v.ScopeAndName())
+}
 
 func (m *GoMLXModel) addVariable(v *context.Variable) (err error) {
 	variable := goMLXVariable{name: strings.TrimPrefix(v.ScopeAndName(), context.ScopeSeparator), shape: v.Shape().Clone()}
@@ -141,9 +148,14 @@ func (m *GoMLXModel) probe(checked bool) (ctx *context.Context, g *Graph, closeA
 	}
 	defer func() {
 		if r := recover(); r != nil {
-			closeAll()
 			text, _, _ := strings.Cut(fmt.Sprint(r), "\n") // GoMLX's panics carry a stack trace
 			err = errors.New(text)
+			for v := range ctx.IterVariables() { // The Go backend lacks the operation of a batch normalisation.
+				if !v.Trainable && v.Name() == batchNormCount {
+					err = refuseStatistic(v)
+				}
+			}
+			closeAll()
 		}
 	}()
 	m.energies(ctx, Zeros(g, shapes.Make(dtypes.Float32, 2, m.dim)))

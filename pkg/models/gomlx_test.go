@@ -11,6 +11,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 	"github.com/gomlx/gomlx/pkg/ml/context"
 	"github.com/gomlx/gomlx/pkg/ml/context/initializers"
+	"github.com/gomlx/gomlx/pkg/ml/layers/batchnorm"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -152,6 +153,9 @@ func TestGoMLXRefusesState(t *testing.T) {
 			mean.SetValueGraph(ReduceAndKeep(x, ReduceMean, 0))
 			return dense(ctx, Sub(x, mean.ValueGraph(x.Graph())), 1)
 		}, "model: /norm/mean is a statistic over batches"},
+		{"a batch normalisation", func(ctx *context.Context, x *Node) *Node {
+			return dense(ctx, batchnorm.New(ctx, x, -1).Done(), 1)
+		}, "model: /batch_normalization/avg_weight is a statistic over batches"},
 		{"a variable of another type", func(ctx *context.Context, x *Node) *Node {
 			scale := ctx.VariableWithValue("scale", []int32{2}).ValueGraph(x.Graph())
 			return dense(ctx, Mul(x, Reshape(ConvertDType(scale, x.DType()), 1, 1)), 1)
