@@ -188,3 +188,49 @@ func TestAnEnergyWithoutAGradientInGoMLXIsSampled(t *testing.T) {
 		t.Errorf("log Z %g ± %g, want 1", samples.LogZ, samples.LogZError)
 	}
 }
+
+func doubleGradient(h *graph.Node) *graph.Node {
+	return graph.IdentityWithCustomGradient(h, func(_, v *graph.Node) *graph.Node { return graph.MulScalar(v, 2) })
+}
+
+func TestAWrongGradientWithoutAFileIsAnError(t *testing.T) {
+	ctx := t.Context()
+	const want = "wrong gradient for the states"
+	wrong := perceptron(t, func(h *graph.Node) *graph.Node { return graph.Tanh(doubleGradient(h)) }, "hidden")
+	_, err := trainBriefly(ctx, t, kelvin.Options{Energy: wrong})
+	wantError(t, err, want)
+	wantError(t, err, "because it has a custom gradient")
+
+	// The fingerprint of a run has only values, in which these two networks agree.
+	clip := func(h *graph.Node) *graph.Node {
+		return graph.Tanh(graph.IdentityWithCustomGradient(h, func(_, v *graph.Node) *graph.Node { return graph.ClipScalar(v, -1, 1) }))
+	}
+	dir := filepath.Join(t.TempDir(), "run")
+	if _, err := trainBriefly(ctx, t, kelvin.Options{Energy: perceptron(t, clip, "hidden"), Dir: dir}); err != nil {
+		t.Fatal(err)
+	}
+	_, err = trainBriefly(ctx, t, kelvin.Options{Energy: wrong, Dir: dir, Resume: true, Steps: 4})
+	wantError(t, err, want)
+
+	parabola := kelvin.EnergyFunc(1, func(x *graph.Node) *graph.Node { return graph.ReduceSum(graph.Square(doubleGradient(x)), 1) })
+	_, err = kelvin.Sample(ctx, parabola, 10)
+	wantError(t, err, want)
+	if _, err := kelvin.Sample(ctx, parabola, 10, kelvin.WithPosterior(kelvin.Posterior{NoGradients: true, MaxCalls: 1000})); err != nil {
+		t.Errorf("without gradients: %v", err)
+	}
+}
+
+// The Go backend has a wrong gradient of GatherSlices.
+func TestAnEnergyWithAWrongGradientInGoMLXIsSampled(t *testing.T) {
+	energy := kelvin.EnergyFunc(3, func(x *graph.Node) *graph.Node { // x₁² + 2x₂² + x₃², with Z = √(π³/2)
+		pairs := graph.GatherSlices(x, []int{1}, graph.Const(x.Graph(), [][]int32{{0}, {1}}), []int{2}, false)
+		return graph.ReduceSum(graph.Square(pairs), 0, 2)
+	})
+	samples, err := kelvin.Sample(t.Context(), energy, 100)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if want := math.Log(math.Pow(math.Pi, 3)/2) / 2; !(math.Abs(samples.LogZ-want) < 5*samples.LogZError) {
+		t.Errorf("log Z %g ± %g, want %g", samples.LogZ, samples.LogZError, want)
+	}
+}

@@ -226,7 +226,7 @@ func Sample(ctx context.Context, energy models.Energy, n int, options ...SampleO
 	if err != nil {
 		return nil, err
 	}
-	if energy, err = prepareEnergy(ctx, energy); err != nil {
+	if energy, err = prepareEnergy(ctx, energy, asked); err != nil {
 		return nil, err
 	}
 	o, err := sampling.Defaults(energy, n, keys["sampler"], keys["tempering"])
@@ -254,9 +254,9 @@ func Sample(ctx context.Context, energy models.Energy, n int, options ...SampleO
 	return s, nil
 }
 
-// prepareEnergy refuses an energy that couples rows. It returns the export of an [EnergyFunc] that GoMLX cannot differentiate in
-// float64, which the search for modes uses.
-func prepareEnergy(ctx context.Context, energy models.Energy) (models.Energy, error) {
+// prepareEnergy refuses an energy that couples rows. It returns the export of one whose gradient is wrong, and of an [EnergyFunc] that GoMLX
+// cannot differentiate in float64, which the search for modes uses. A wrong gradient without an export is an error.
+func prepareEnergy(ctx context.Context, energy models.Energy, asked sampleSettings) (models.Energy, error) {
 	switch energy.(type) {
 	case *caller.Function, *models.PythonEnergy:
 		return energy, nil
@@ -268,12 +268,22 @@ func prepareEnergy(ctx context.Context, energy models.Energy) (models.Energy, er
 	if err := gonetwork.CheckEnergy(ctx, f); err != nil {
 		return nil, err
 	}
-	if _, isFunc := energy.(*function); isFunc && !f.InFloat64().HasGradient(ctx) {
+	seed := cmp.Or(asked.seed, 1) // of the weights, if the energy has any
+	var wrong, notExported error
+	if asked.known == nil || !asked.known.NoGradients {
+		wrong = f.CheckGradient(ctx, seed, exporter.Needs{States: true})
+	}
+	if _, isFunc := energy.(*function); wrong != nil || isFunc && !f.InFloat64().HasGradient(ctx) {
 		for _, typed := range []*exporter.Function{f.InFloat64(), f} {
-			if content, err := typed.Export(ctx, 0); err == nil {
+			var content []byte
+			if content, notExported = typed.Export(ctx, seed); notExported == nil {
 				return models.EnergyFromONNX(content, models.FileOptions{})
 			}
 		}
+	}
+	if wrong != nil {
+		return nil, fmt.Errorf("the energy has a %w, and is not exported, because %v: change that, or set Posterior.NoGradients; %s",
+			wrong, notExported, gonetwork.StopGradientAdvice)
 	}
 	return energy, nil // The sampler reports what else is wrong with it.
 }

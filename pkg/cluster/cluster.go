@@ -85,7 +85,7 @@ func buildModel(ctx context.Context, cfg *experiment.Config, own model.Own) (*mo
 	if err != nil {
 		return nil, nil, err
 	}
-	m, err := network.Build(cfg, own, "")
+	m, err := network.Build(ctx, cfg, own, "")
 	if err != nil {
 		return nil, nil, err
 	}

@@ -25,8 +25,11 @@ func (o *Options) prepareNetwork(ctx context.Context, cfg *experiment.Config) (_
 	if err != nil { // run.changes reports the error
 		return cfg, nil
 	}
-	if o.Network, err = gonetwork.Reopen(ctx, o.Out, began, o.Network); err != nil || o.Network != nil {
+	if o.Network, err = gonetwork.Reopen(ctx, o.Out, began, o.Network); err != nil {
 		return cfg, err
+	}
+	if o.Network != nil {
+		return apart(ctx, func() (*experiment.Config, error) { return cfg, gonetwork.CheckResumed(ctx, o.Out, cfg, o.Network) })
 	}
 	return gonetwork.WithFileOf(began, cfg), nil
 }

@@ -14,13 +14,13 @@ import (
 
 // buildNew builds the model of a new run with its layout. params has its first weights, and may be "".
 func (opts Options) buildNew(ctx context.Context, cfg *experiment.Config, params string) (*evaluation.Parts, error) {
-	build := model.BuildWarm
-	if opts.goNetwork != nil {
-		build = opts.goNetwork.Build
-	}
 	on := layout.Machines{Replicas: opts.Replicas, Cards: opts.countCardsOfProcess(cfg), Allocated: true}
 	m, _, err := layout.Build(ctx, on, func(d model.Division) (*model.Model, error) {
-		return build(cfg, model.Divided(opts.own(), d), params)
+		own := model.Divided(opts.own(), d)
+		if opts.goNetwork != nil {
+			return opts.goNetwork.Build(ctx, cfg, own, params)
+		}
+		return model.BuildWarm(cfg, own, params)
 	})
 	return (*evaluation.Parts)(m), err
 }

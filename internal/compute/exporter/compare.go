@@ -11,7 +11,6 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/nodes"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
@@ -70,25 +69,17 @@ type outcome struct{ results, gradients []float64 }
 
 // evaluate compiles the function once, and runs it on each list of arguments.
 func (f *Function) evaluate(b *backend.Backend, gradients bool, lists ...[][]float64) (outcomes []outcome, err error) {
-	wanted := f.arguments(probeStates, probeContexts)
-	inputs := slices.Clone(wanted)
+	inputs := f.arguments(probeStates, probeContexts)
 	for i := range inputs {
 		inputs[i].Name = fmt.Sprint("argument", i)
 		inputs[i].Shape.DType = dtypes.Float32
 	}
 	program, err := backend.Compile(b, "network", inputs, func(in []*graph.Node) []*graph.Node {
-		arguments := make([]*graph.Node, len(in))
-		for i := range in {
-			arguments[i] = graph.ConvertDType(in[i], wanted[i].Shape.DType)
-		}
-		result, _ := f.call(arguments)
+		result, _ := f.call(f.convertArguments(in))
 		if !gradients {
 			return []*graph.Node{result}
 		}
-		if slices.ContainsFunc(result.Graph().Nodes(), isGatherOfSlices) {
-			panic(errors.New("the Go backend of GoMLX v0.26 has a wrong gradient of GatherSlices"))
-		}
-		sum := graph.ReduceAllSum(graph.Mul(result, graph.Cos(graph.IotaFull(result.Graph(), result.Shape()))))
+		sum := graph.ReduceAllSum(weighResult(result))
 		return append([]*graph.Node{result}, graph.Gradient(sum, slices.Concat(in[:1], in[len(f.inputs):])...)...)
 	})
 	if err != nil {
@@ -105,8 +96,20 @@ func (f *Function) evaluate(b *backend.Backend, gradients bool, lists ...[][]flo
 	return outcomes, nil
 }
 
-func isGatherOfSlices(n *graph.Node) bool {
-	return n.Type() == graph.NodeTypeGather && len(nodes.Param(n, "collapsedSliceAxes")) == 0
+// convertArguments gives nodes the types of [Function.arguments].
+func (f *Function) convertArguments(in []*graph.Node) (converted []*graph.Node) {
+	for i, wanted := range f.arguments(probeStates, probeContexts) {
+		converted = append(converted, graph.ConvertDType(in[i], wanted.Shape.DType))
+	}
+	return converted
+}
+
+// cotangentScale keeps gradients so small that a custom gradient which clips them changes nothing.
+const cotangentScale = 0x1p-10
+
+// weighResult returns the terms of the sum that is differentiated. Unequal weights keep errors in different rows from cancelling.
+func weighResult(result *graph.Node) *graph.Node {
+	return graph.Mul(result, graph.MulScalar(graph.Cos(graph.IotaFull(result.Graph(), result.Shape())), cotangentScale))
 }
 
 func runProgram(program *backend.Program, inputs []backend.Input, values [][]float64) (outcome, error) {
@@ -115,18 +118,26 @@ func runProgram(program *backend.Program, inputs []backend.Input, values [][]flo
 		given = append(given, tensors.FromFlatDataAndDimensions(backend.To32(values[i]), input.Shape.Dimensions...))
 	}
 	defer backend.Release(given...)
-	out, err := program.Run(given...)
+	read, err := readResults(program, given)
 	if err != nil {
 		return outcome{}, err
+	}
+	return outcome{read[0], slices.Concat(read[1:]...)}, nil
+}
+
+func readResults(program *backend.Program, given []*tensors.Tensor) ([][]float64, error) {
+	out, err := program.Run(given...)
+	if err != nil {
+		return nil, err
 	}
 	defer backend.Release(out...)
 	read := make([][]float64, len(out))
 	for i := range out {
 		if read[i], err = backend.ReadFloats(out[i]); err != nil {
-			return outcome{}, err
+			return nil, err
 		}
 	}
-	return outcome{read[0], slices.Concat(read[1:]...)}, nil
+	return read, nil
 }
 
 func (f *Function) builds(ctx context.Context, gradients bool) bool {
@@ -139,10 +150,10 @@ func (f *Function) builds(ctx context.Context, gradients bool) bool {
 // HasGradient reports whether GoMLX can differentiate the function.
 func (f *Function) HasGradient(ctx context.Context) bool { return f.builds(ctx, true) }
 
-// compareWithExport evaluates both functions near the first weights, since a layer that begins at 0 hides all that comes before it.
-func (f *Function) compareWithExport(b *backend.Backend, export *Function, first [][]float64) error {
+// drawPoints returns arguments for each probe, in the numbers of float32. The weights are near the first ones but not equal to them, since a
+// layer that begins at 0 hides all that comes before it.
+func (f *Function) drawPoints(first [][]float64) (lists [][][]float64) {
 	const perturbation = 0.1
-	var lists [][][]float64
 	for _, p := range probes {
 		values := f.drawArguments(p)
 		for i, weight := range values[len(f.inputs):] {
@@ -150,8 +161,18 @@ func (f *Function) compareWithExport(b *backend.Backend, export *Function, first
 				weight[j] = first[i][j] + perturbation*weight[j]
 			}
 		}
+		for i := range values {
+			values[i] = backend.Single(values[i])
+		}
 		lists = append(lists, values)
 	}
+	return lists
+}
+
+// compareWithExport compares results and gradients near the first weights. GoMLX has some wrong gradients, so differences of the function
+// decide about those of the export where the two disagree.
+func (f *Function) compareWithExport(b *backend.Backend, export *Function, first [][]float64) error {
+	lists := f.drawPoints(first)
 	got, err := export.evaluate(b, true, lists...)
 	if err != nil {
 		return err
@@ -162,20 +183,32 @@ func (f *Function) compareWithExport(b *backend.Backend, export *Function, first
 			return err
 		}
 	}
+	disagree := false
 	for i := range want {
-		for j, slope := range want[i].gradients {
-			if !isFinite(slope) { // The file may have a derivative where GoMLX's formula fails.
-				got[i].gradients[j] = slope
-			}
-		}
 		if distance, differ := compareNumbers(want[i].results, got[i].results, exportTolerance); differ {
 			return fmt.Errorf("the results of its file differ by %.3g", distance)
 		}
-		if distance, differ := compareNumbers(want[i].gradients, got[i].gradients, exportTolerance); differ && want[i].gradients != nil {
-			return fmt.Errorf("the gradients of its file differ by %.3g", distance)
+		for j, slope := range want[i].gradients {
+			if isFinite(slope) && !isFinite(got[i].gradients[j]) {
+				return errors.New("the gradients of its file are not finite")
+			}
+		}
+		if _, differ := compareNumbers(want[i].gradients, got[i].gradients, exportTolerance); differ && want[i].gradients != nil {
+			disagree = true
 		}
 	}
-	return nil
+	if !disagree {
+		return nil
+	}
+	all := Needs{States: true, Weights: true}
+	err = f.InFloat64().compareWithDifferences(b, lists, got, all)
+	if err != nil && !errors.Is(err, ErrWrongGradient) { // It may build only in float32.
+		err = f.compareWithDifferences(b, lists, got, all)
+	}
+	if errors.Is(err, ErrWrongGradient) {
+		return fmt.Errorf("the gradients of its file differ, with a %v", err)
+	}
+	return err
 }
 
 // evaluateAnywhere computes results on the Go backend, or else in float64, or else on XLA, which has more operations.

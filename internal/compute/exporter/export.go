@@ -18,7 +18,8 @@ import (
 )
 
 // Export returns the ONNX file of the function, with the first weights of a seed. It has compared the values of the two, and the gradients
-// if GoMLX has them. A function that builds only in float64 is exported so. The error is a clause that says why there is no file.
+// if GoMLX has them; where these disagree, differences decide. A function that builds only in float64 is exported so. The error is a clause
+// that says why there is no file.
 func (f *Function) Export(ctx context.Context, seed uint64) ([]byte, error) {
 	if err := checkMethods(f.Network); err != nil {
 		return nil, err
@@ -58,12 +59,9 @@ func (f *Function) writeAndCompare(ctx context.Context, seed uint64) (content []
 		for i, batch := range onnxwriter.BatchSizes {
 			g.Inputs, g.Results[i] = f.trace(b, batch)
 		}
-		theta := models.InitParams(f.Network, seed)
-		var weights [][]float64
-		for _, p := range f.Network.Params() {
-			weights = append(weights, theta[:p.Size()])
-			g.Weights = append(g.Weights, onnxwriter.Weight{Name: p.Name, Dims: p.Shape, Values: theta[:p.Size()]})
-			theta = theta[p.Size():]
+		weights := f.splitWeights(models.InitParams(f.Network, seed))
+		for i, p := range f.Network.Params() {
+			g.Weights = append(g.Weights, onnxwriter.Weight{Name: p.Name, Dims: p.Shape, Values: weights[i]})
 		}
 		if content, err = onnxwriter.Write(g); err != nil {
 			return err
@@ -173,12 +171,8 @@ func skipCustomGradient(n *graph.Node) *graph.Node {
 		panic(errors.New("it has a custom gradient"))
 	}
 	x := n.Inputs()[0]
-	if x.Type() == graph.NodeTypeWhere {
-		condition := x.Inputs()[0].ConstantValue()
-		otherwise := x.Inputs()[2]
-		if condition != nil && condition.Value() == false && otherwise.Type() == graph.NodeTypeIdentity && otherwise.StopGradient() {
-			return otherwise.Inputs()[0]
-		}
+	if stopped := findSuppliedValue(x); stopped != nil {
+		return stopped.Inputs()[0]
 	}
 	return x
 }

@@ -76,6 +76,13 @@ var testedLayers = []struct {
 		h = layers.Convolution(c.In("a"), Reshape(h, -1, 8, 2)).Channels(3).KernelSize(2).Dilations(2).Done()
 		return layers.Convolution(c.In("b"), h).Channels(2).KernelSize(3).Strides(2).PadSame().Done()
 	}},
+	{"even-kernels", func(c *ml.Context, h *Node) *Node {
+		h = layers.Convolution(c.In("a"), Reshape(h, -1, 4, 4, 1)).Channels(3).KernelSize(4).Strides(2).PadSame().Done()
+		return layers.Convolution(c.In("b"), Tanh(h)).Channels(2).KernelSize(2).Strides(2).Done()
+	}},
+	{"index-beyond-the-table", func(c *ml.Context, h *Node) *Node {
+		return Mul(h, layers.Embedding(c, ArgMax(h, 1), h.DType(), 2, 16))
+	}},
 	{"transposed-convolution", func(c *ml.Context, h *Node) *Node {
 		kernel := c.VariableWithShape("kernel", shapes.Make(h.DType(), 3, 4, 2)).ValueGraph(h.Graph())
 		return Convolve(Reshape(h, -1, 4, 4), kernel).InputDilationPerAxis(2).PaddingPerDim([][2]int{{2, 1}}).Done()

@@ -111,6 +111,15 @@ func (f *Function) arguments(states, contexts int) (all []backend.Input) {
 	return all
 }
 
+// splitWeights divides a vector with a number for each weight among the parameters, which share its memory.
+func (f *Function) splitWeights(vector []float64) (params [][]float64) {
+	for _, p := range f.Network.Params() {
+		params = append(params, vector[:p.Size()])
+		vector = vector[p.Size():]
+	}
+	return params
+}
+
 // call builds the network on nodes in the order of [Function.arguments].
 func (f *Function) call(arguments []*graph.Node) (result, kappa *graph.Node) {
 	in := map[string]*graph.Node{}

@@ -2,7 +2,7 @@
 // from PyTorch. If there can be no file, the run keeps a fingerprint by which it recognises the network.
 //
 //	n, err := gonetwork.Prepare(ctx, cfg, own)
-//	m, err := n.Build(cfg, own, "") // m.Config names the file if n.NotExported is nil
+//	m, err := n.Build(ctx, cfg, own, "") // m.Config names the file if n.NotExported is nil
 package gonetwork
 
 import (
@@ -17,6 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/exporter"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/kinds"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -76,8 +77,8 @@ func classesOf(cfg *experiment.Config) int {
 }
 
 // Build is [model.BuildWarm] with the exported network, whose file the model's experiment then names. The defaults are those of a program's
-// own network, whether or not it is exported.
-func (n *Network) Build(cfg *experiment.Config, own model.Own, params string) (*model.Model, error) {
+// own network, whether or not it is exported. It is an error if the network must train without its file, and has a wrong gradient.
+func (n *Network) Build(ctx context.Context, cfg *experiment.Config, own model.Own, params string) (*model.Model, error) {
 	frozen := cfg.Model.Frozen
 	if n.NotExported == nil {
 		read, err := n.function.Import(n.content, frozen)
@@ -96,10 +97,26 @@ func (n *Network) Build(cfg *experiment.Config, own model.Own, params string) (*
 	}
 	own.Network = n.function.Network
 	m, err := model.BuildWarm(withoutFrozen(cfg), own, params)
-	if err == nil && len(frozen) > 0 {
+	if err != nil {
+		return nil, err
+	}
+	if len(frozen) > 0 {
 		return nil, fault.Keyf("model.frozen", "needs the network as a file, but %w: leave it out", n.NotExported)
 	}
-	return m, err
+	if err := checkGradient(ctx, m.Config, n.function); err != nil {
+		return nil, fault.Keyf("model", "the network has a %w, and is not exported, because %v: change that, so that Kelvin differentiates its file; %s",
+			err, n.NotExported, StopGradientAdvice)
+	}
+	return m, nil
+}
+
+// StopGradientAdvice ends the errors about wrong gradients.
+const StopGradientAdvice = "write a gradient that differs on purpose with StopGradient"
+
+// checkGradient checks the gradients that a training takes of a network without a file. No loss differentiates a field for its states.
+func checkGradient(ctx context.Context, cfg *experiment.Config, f *exporter.Function) error {
+	onlyXLA := (cfg.Backend.Kind == backend.CPU || cfg.Backend.Kind == backend.CUDA) && cfg.Backend.Chains != backend.Go
+	return f.CheckGradient(ctx, cfg.Seed, exporter.Needs{States: !f.IsField, Weights: true, OnlyXLA: onlyXLA})
 }
 
 // withoutFrozen removes a key that the built-in kind of the section does not take.

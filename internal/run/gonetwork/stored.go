@@ -68,6 +68,18 @@ func Reopen(ctx context.Context, dir string, stored *experiment.Config, network 
 	return nil, describeMismatch(dir, compareWithFile(ctx, content, stored, network))
 }
 
+// CheckResumed returns an error if a run that continues with a network without a file would follow a wrong gradient.
+func CheckResumed(ctx context.Context, dir string, cfg *experiment.Config, network models.Network) error {
+	f, err := exporter.NewFunction(network, classesOf(cfg) > 0)
+	if err != nil {
+		return err
+	}
+	if err := checkGradient(ctx, cfg, f); err != nil {
+		return fmt.Errorf("run %s has no file of its network, which has a %w: train in another folder; %s", dir, err, StopGradientAdvice)
+	}
+	return nil
+}
+
 func describeMismatch(dir string, how error) error {
 	if how == nil {
 		return nil
