@@ -220,17 +220,17 @@ func TestAWrongGradientWithoutAFileIsAnError(t *testing.T) {
 	}
 }
 
-// The Go backend has a wrong gradient of GatherSlices.
+// A gather clamps an index beyond its table, and GoMLX's gradient leaves it out.
 func TestAnEnergyWithAWrongGradientInGoMLXIsSampled(t *testing.T) {
-	energy := kelvin.EnergyFunc(3, func(x *graph.Node) *graph.Node { // x₁² + 2x₂² + x₃², with Z = √(π³/2)
-		pairs := graph.GatherSlices(x, []int{1}, graph.Const(x.Graph(), [][]int32{{0}, {1}}), []int{2}, false)
-		return graph.ReduceSum(graph.Square(pairs), 0, 2)
+	energy := kelvin.EnergyFunc(2, func(x *graph.Node) *graph.Node { // x₁² + x₂², with Z = π
+		columns := graph.Gather(graph.Transpose(x, 0, 1), graph.Const(x.Graph(), [][]int32{{0}, {5}}))
+		return graph.ReduceSum(graph.Square(columns), 0)
 	})
 	samples, err := kelvin.Sample(t.Context(), energy, 100)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want := math.Log(math.Pow(math.Pi, 3)/2) / 2; !(math.Abs(samples.LogZ-want) < 5*samples.LogZError) {
+	if want := math.Log(math.Pi); !(math.Abs(samples.LogZ-want) < 5*samples.LogZError) {
 		t.Errorf("log Z %g ± %g, want %g", samples.LogZ, samples.LogZError, want)
 	}
 }

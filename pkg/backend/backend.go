@@ -1,6 +1,6 @@
 // Package backend selects and opens the numeric backend and compiles graphs for it: XLA on CUDA, XLA on the CPU, or pure Go. It installs
 // XLA's plugins, pinned by hash. It also computes the derivatives of matrix products as matrix products, where GoMLX uses sums of broadcast
-// products, and corrects GoMLX's derivative of convolutions with even kernels.
+// products, and corrects GoMLX's derivatives of convolutions with even kernels and of GatherSlices.
 //
 //	b, err := backend.Open(ctx, backend.Config{Kind: backend.Auto, Threads: 2}, backend.Options{Progress: os.Stderr})
 //	if err != nil { ... }

@@ -30,11 +30,8 @@ const (
 // ErrWrongGradient says that a gradient disagrees with the differences of its function.
 var ErrWrongGradient = errors.New("wrong gradient")
 
-// Needs says which gradients of a function are used, and where.
-type Needs struct {
-	States, Weights bool
-	OnlyXLA         bool // nothing is computed by the Go backend, which has errors of its own
-}
+// Needs says which gradients of a function are used.
+type Needs struct{ States, Weights bool }
 
 // CheckGradient returns [ErrWrongGradient] if differences contradict GoMLX's gradient near the first weights of a seed. They respect
 // StopGradient. It is nil for a function that cannot be differentiated on a CPU, whose error its caller will meet with more context.
@@ -43,12 +40,8 @@ func (f *Function) CheckGradient(ctx context.Context, seed uint64, needs Needs) 
 	case models.GradientOnly, interface{ Fixed() []imported.Param }: // These have other gradients by definition, or those of a file.
 		return nil
 	}
-	configs := []backend.Config{goBackend, {Kind: backend.CPU, Threads: 1}}
-	if needs.OnlyXLA {
-		configs = configs[1:]
-	}
 	points := f.drawPoints(f.splitWeights(models.InitParams(f.Network, seed)))
-	for _, cfg := range configs {
+	for _, cfg := range []backend.Config{goBackend, {Kind: backend.CPU, Threads: 1}} { // XLA has more operations.
 		for _, typed := range []*Function{f.InFloat64(), f} {
 			err := onBackend(ctx, cfg, func(b *backend.Backend) error {
 				found, err := typed.evaluate(b, true, points...)

@@ -61,10 +61,11 @@ func TestCorrectGradientsPass(t *testing.T) {
 	}
 }
 
-func TestOfTheTestedLayersGoMLXGetsTwoWrong(t *testing.T) {
+// A gather clamps an index beyond its table, and the scatter of its gradient leaves it out.
+func TestOnlyOneTestedLayerHasAWrongGradient(t *testing.T) {
 	for _, l := range testedLayers {
 		err := around(l.f).CheckGradient(t.Context(), 1, allGradients)
-		if isWrong := l.name == "gather-slices" || l.name == "index-beyond-the-table"; (err != nil) != isWrong {
+		if isWrong := l.name == "index-beyond-the-table"; (err != nil) != isWrong {
 			t.Errorf("%s: error %v", l.name, err)
 		}
 	}

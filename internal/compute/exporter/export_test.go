@@ -96,6 +96,7 @@ var testedLayers = []struct {
 	{"gather-slices", plain(func(h *Node) *Node {
 		return Transpose(GatherSlices(h, []int{1}, Const(h.Graph(), [][]int32{{9}, {2}}), []int{3}, false), 0, 1)
 	})},
+	{"upsampling", plain(func(h *Node) *Node { return Interpolate(Reshape(h, -1, 4, 4, 1), -1, 6, 5, -1).Bilinear().Done() })},
 	{"scatter", plain(func(h *Node) *Node {
 		h = Transpose(h, 0, 1)
 		return Transpose(ScatterSum(h, Const(h.Graph(), [][]int32{{5}, {1}, {5}}), Sin(Slice(h, AxisRange(0, 3))), false, false), 0, 1)

@@ -17,7 +17,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/exporter"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/kinds"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -115,8 +114,7 @@ const StopGradientAdvice = "write a gradient that differs on purpose with StopGr
 
 // checkGradient checks the gradients that a training takes of a network without a file. No loss differentiates a field for its states.
 func checkGradient(ctx context.Context, cfg *experiment.Config, f *exporter.Function) error {
-	onlyXLA := (cfg.Backend.Kind == backend.CPU || cfg.Backend.Kind == backend.CUDA) && cfg.Backend.Chains != backend.Go
-	return f.CheckGradient(ctx, cfg.Seed, exporter.Needs{States: !f.IsField, Weights: true, OnlyXLA: onlyXLA})
+	return f.CheckGradient(ctx, cfg.Seed, exporter.Needs{States: !f.IsField, Weights: true})
 }
 
 // withoutFrozen removes a key that the built-in kind of the section does not take.
