@@ -22,6 +22,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/spawn"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
@@ -150,7 +151,7 @@ func (r *samplingReplicas) start(b *backend.Backend, sample *samplejob.Sampling,
 	if err != nil {
 		return nil, err
 	}
-	waiting, stop := context.WithTimeout(r.ctx, startPatience)
+	waiting, stop := runclock.WithTimeout(r.ctx, startPatience)
 	defer stop()
 	_ = samplejob.Await(waiting, fleet, func(ids []string) bool { return len(ids)+int(r.failed.Load()) >= r.size }) // the others join later
 	begun.Store(true)
@@ -170,7 +171,7 @@ func (r *samplingReplicas) spawn(child spawn.Replica, b *backend.Backend) error 
 	alive, kill := context.WithCancel(context.Background())
 	var children sync.WaitGroup
 	r.onClose(func() {
-		late := time.AfterFunc(replica.Heartbeat, kill) // they have been dismissed, and keep nothing
+		late := runclock.AfterFunc(replica.Heartbeat, kill) // they have been dismissed, and keep nothing
 		children.Wait()
 		late.Stop()
 		kill()

@@ -6,6 +6,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/plan"
@@ -61,12 +62,12 @@ func secondsOf(ctx context.Context, f func() error) (float64, error) {
 	if err := f(); err != nil {
 		return 0, err
 	}
-	began := time.Now()
+	began := runclock.Now()
 	for calls := 1; ; calls++ {
 		if err := errors.Join(f(), ctx.Err()); err != nil {
 			return 0, err
 		}
-		if took := time.Since(began); took >= time.Second || calls == 50 {
+		if took := runclock.Since(began); took >= time.Second || calls == 50 {
 			return took.Seconds() / float64(calls), nil
 		}
 	}

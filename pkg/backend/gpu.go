@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 )
 
 const (
@@ -57,7 +58,7 @@ func thisHost() gpuHost {
 
 // nvidiaSMI returns the output of the driver's tool. This can take several seconds if nothing keeps the driver loaded.
 func nvidiaSMI(args ...string) (string, error) {
-	ctx, stop := context.WithTimeout(context.Background(), 20*time.Second)
+	ctx, stop := runclock.WithTimeout(context.Background(), 20*time.Second)
 	defer stop()
 	out, err := exec.CommandContext(ctx, "nvidia-smi", args...).Output()
 	return string(out), err

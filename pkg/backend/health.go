@@ -12,6 +12,8 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/dtypes"
 	"github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/shapes"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 )
 
 // CardError says that one card is broken or hangs, so that the same work would succeed on another.
@@ -150,7 +152,7 @@ func within(limit time.Duration, late error, test func() error) error {
 	select {
 	case err := <-done:
 		return err
-	case <-time.After(limit):
+	case <-runclock.After(limit):
 		return late
 	}
 }

@@ -6,9 +6,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
@@ -69,7 +69,7 @@ func withBoard(others transport.Handler) transport.Handler {
 		if m.Type != transport.TypeCommand {
 			return others(ctx, m)
 		}
-		answer, err := board.Answer(time.Now(), m.Payload)
+		answer, err := board.Answer(runclock.Now(), m.Payload)
 		if err != nil {
 			return transport.Message{}, fmt.Errorf("%w: %w", transport.ErrMalformed, err)
 		}

@@ -12,9 +12,9 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/cutfiles"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
@@ -36,8 +36,8 @@ func (j *LedgerStore) begin(generation uint64, gather func() (cutfiles.Source, e
 	attachments := j.attachments()
 	go func() {
 		defer close(c.done)
-		defer func() { c.ended = time.Now() }()
-		start := time.Now()
+		defer func() { c.ended = runclock.Now() }()
+		start := runclock.Now()
 		if c.err = flush(); c.err != nil {
 			return
 		}
@@ -47,7 +47,7 @@ func (j *LedgerStore) begin(generation uint64, gather func() (cutfiles.Source, e
 		}
 		var books *checkpoint.Cut
 		if books, c.err = j.commit(generation, source, attachments); c.err == nil && j.cost != nil {
-			j.cost(*cmp.Or(whole, books), time.Since(start))
+			j.cost(*cmp.Or(whole, books), runclock.Since(start))
 		}
 	}()
 	return c

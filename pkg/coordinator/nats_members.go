@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/cutfiles"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
@@ -143,7 +144,7 @@ func New(ctx context.Context, cfg Config) (*Fleet, error) {
 	if err != nil {
 		return nil, fmt.Errorf("coordinator: %w", err)
 	}
-	d := &natsMembers{membership: newMembership(cfg.Lead, cfg.Name, cfg.Platform, store, time.Now), conn: conn, place: place, blobs: transport.NewBlobServer(), grace: cfg.Grace, times: new(punctuality)}
+	d := &natsMembers{membership: newMembership(cfg.Lead, cfg.Name, cfg.Platform, store, runclock.Now), conn: conn, place: place, blobs: transport.NewBlobServer(), grace: cfg.Grace, times: new(punctuality)}
 	d.ended, d.end = context.WithCancel(context.Background())
 	if cfg.Servers != nil {
 		d.servers = cfg.Servers
@@ -163,7 +164,7 @@ func New(ctx context.Context, cfg Config) (*Fleet, error) {
 			return nil, err
 		}
 	}
-	f := newFleet(cfg, store, d, time.Now)
+	f := newFleet(cfg, store, d, runclock.Now)
 	f.onGPUs = d.onGPUs
 	f.over = func() error { return context.Cause(cfg.Lead) }
 	if ledger, is := store.(*LedgerStore); is {
@@ -253,10 +254,10 @@ func (d *natsMembers) ask(to []string, generation uint64, cmd replica.Command, f
 	}
 	for i, id := range to {
 		wait.Go(func() {
-			start := time.Now()
+			start := runclock.Now()
 			answers[i], errs[i] = d.askOne(id, generation, payload)
 			if cmd.Op == replica.Contribute {
-				d.times.came(time.Since(start))
+				d.times.came(runclock.Since(start))
 			}
 			if errs[i] != nil || answers[i].Failed != nil {
 				stop.Do(failed)
@@ -283,13 +284,13 @@ func (d *natsMembers) askOne(id string, generation uint64, payload []byte) (repl
 		if !nobody {
 			silent = time.Time{}
 		} else if silent.IsZero() {
-			silent = time.Now()
+			silent = runclock.Now()
 		}
 		switch meaningOf(err) {
 		case refused:
 			return replica.Answer{Failed: &replica.Failure{Text: err.Error()}}, nil
 		case lost:
-			if !nobody || time.Since(silent) >= d.grace {
+			if !nobody || runclock.Since(silent) >= d.grace {
 				return replica.Answer{}, err
 			}
 		}
@@ -307,7 +308,7 @@ func (d *natsMembers) request(ctx context.Context, patience time.Duration, id st
 	if err != nil {
 		return transport.Message{}, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := runclock.WithTimeout(ctx, patience)
 	defer cancel()
 	return d.conn.Request(ctx, d.place.Subjects.Control(token), transport.Message{
 		Header: transport.Header{Type: transport.TypeCommand, Generation: generation}, Payload: payload,

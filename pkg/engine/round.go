@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -53,7 +54,7 @@ func (s *Sampler) newRound(adapts bool) *openRound {
 	if sp.noisy() != nil {
 		o.Work.Limit, o.Alternating = max(2, maxRecordedValues/4/sp.rows())&^1, true
 	}
-	return &openRound{Recorder: ladder.NewRecorder(o), adapts: adapts, began: time.Now(), accept: make([]float64, sp.Rungs)}
+	return &openRound{Recorder: ladder.NewRecorder(o), adapts: adapts, began: runclock.Now(), accept: make([]float64, sp.Rungs)}
 }
 
 // recordScan makes a scan, and adds it to the open round, which has at most last scans.
@@ -166,7 +167,7 @@ const minComparedElsewhere = 1 << 14
 
 // summarise returns the results of a round so far. outlook may be nil.
 func (s *Sampler) summarise(open *openRound, outlook *ladder.Outlook) (r *tempering.Round, err error) {
-	t, took := s.t, time.Since(open.began)
+	t, took := s.t, runclock.Since(open.began)
 	sp, cfg, stats := t.cfg.Spec, t.cfg.Tempering, t.Stats()
 	summary := ladder.Summary{Adapts: open.adapts, Path: cfg.Path, Schedule: cfg.Schedule, Explorer: sp.Sampler.Kind, ChainSteps: sp.Sampler.Steps,
 		Betas: t.adapting.ladder.Betas(), StepSizes: t.StepSizes(), Accept: open.accept, Rejections: stats.Rejections(), Attempts: stats.Attempts(),

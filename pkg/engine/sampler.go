@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
@@ -366,7 +367,7 @@ func (s *Sampler) forgetValues() {
 
 // scans makes the remaining scans of the open round.
 func (s *Sampler) scans(ctx context.Context, o RoundOptions) error {
-	t, open, began := s.t, s.open, time.Now()
+	t, open, began := s.t, s.open, runclock.Now()
 	lazy := &lazyFigures{
 		trips: func() float64 {
 			return t.predictedTripRate(t.Stats().Rejections()) * float64(max(open.Scans-2*t.cfg.Spec.Rungs, 0)*open.Ladders())
@@ -378,7 +379,7 @@ func (s *Sampler) scans(ctx context.Context, o RoundOptions) error {
 	var interrupt error // it waits for the end of a span
 	for {
 		if o.Each != nil && open.Scans > 0 {
-			if err := o.Each(Standing{open.Scans, open.TotalRestarts(), time.Since(began), lazy}); err != nil {
+			if err := o.Each(Standing{open.Scans, open.TotalRestarts(), runclock.Since(began), lazy}); err != nil {
 				return err
 			}
 		}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -70,7 +71,7 @@ func (s *Sampler) beginSpans(o RoundOptions, outlook *ladder.Outlook) error {
 		if err := own.restore(p.epoch, &st); err != nil {
 			return err
 		}
-		p.shards = append(p.shards, placedShard{shardLadders: own, updated: time.Now()})
+		p.shards = append(p.shards, placedShard{shardLadders: own, updated: runclock.Now()})
 	}
 	s.spans = p
 	return nil
@@ -157,11 +158,11 @@ func (s *Sampler) nextSpan(last int) span {
 func (s *Sampler) replayScan(last int) (r Result, statistics []float64, err error) {
 	t, p := s.t, s.spans
 	if len(p.wants) == 0 {
-		next, began := s.nextSpan(last), time.Now()
+		next, began := s.nextSpan(last), runclock.Now()
 		if p.pending, err = s.runShards(next, s.open.Scans+len(next.Wants) == last); err != nil {
 			return r, nil, err
 		}
-		p.wants, s.scanTime = next.Wants, max(1, time.Since(began)/time.Duration(len(next.Wants)))
+		p.wants, s.scanTime = next.Wants, max(1, runclock.Since(began)/time.Duration(len(next.Wants)))
 	}
 	records := make([]scanRecord, len(p.pending))
 	p.targets = nil
@@ -238,7 +239,7 @@ func (s *Sampler) runShards(next span, states bool) ([][]scanRecord, error) {
 // run makes a span of one shard, wherever the outlook places it.
 func (p *spans) run(i int, next span, states bool) (records []scanRecord, err error) {
 	shard := &p.shards[i]
-	due := next.end()-shard.t.scan >= minScansBetweenStates && time.Since(shard.updated) >= minTimeBetweenStates
+	due := next.end()-shard.t.scan >= minScansBetweenStates && runclock.Since(shard.updated) >= minTimeBetweenStates
 	states = states || due || next.Sizes != nil // pooled step sizes could not be repeated
 	work := func(ask func([]byte) ([]byte, error), verify bool) error {
 		if ask != nil && verify && len(records) < len(next.Wants) {
@@ -266,7 +267,7 @@ func (p *spans) run(i int, next span, states bool) (records []scanRecord, err er
 		err = p.outlook.Borrow(i, work)
 	}
 	if shard.t.scan == next.end() {
-		shard.updated = time.Now()
+		shard.updated = runclock.Now()
 	}
 	return records, err
 }

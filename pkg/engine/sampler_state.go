@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -127,7 +128,7 @@ func (s *Sampler) Load(data []byte) (err error) {
 // roundState returns the state of the open round.
 func (s *Sampler) roundState() *roundState {
 	open := s.open
-	r := &roundState{Elapsed: time.Since(open.began), Scans: open.Scans, NonFinite: open.nonFinite, Accept: open.accept, Sweeps: open.sweeps,
+	r := &roundState{Elapsed: runclock.Since(open.began), Scans: open.Scans, NonFinite: open.nonFinite, Accept: open.accept, Sweeps: open.sweeps,
 		V: slices.Concat(open.V.Values...), Stride: open.V.Stride, Invalid: open.Invalid, Pairs: open.Pairs(), PairStride: open.Work.Stride,
 		Series: open.Statistics.Values, Kept: open.Statistics.Stride / s.t.cfg.Spec.statisticsStride(),
 		Index: open.Walkers.Kept, IndexEvery: open.Walkers.Stride}

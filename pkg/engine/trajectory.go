@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"time"
 
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 	"gonum.org/v1/gonum/floats"
@@ -16,6 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/explore"
@@ -328,7 +328,7 @@ func (t *Trajectory) Measure(ctx context.Context, o RoundOptions) (*tempering.Ro
 		return nil, errors.New("engine: trajectory: no scans, want at least 1")
 	}
 	sp, k, n := t.cfg.Spec, len(t.x), t.cfg.Spec.Chains
-	began, thinning := time.Now(), trace.Thinning{Limit: maxComparedScans, Eager: true}
+	began, thinning := runclock.Now(), trace.Thinning{Limit: maxComparedScans, Eager: true}
 	recorder := ladder.NewRecorder(ladder.Options{Rungs: k, Ladders: n, Dim: sp.comparedDim(), Seed: sp.Seed, Energy: true, Work: thinning, Statistics: thinning})
 	explored, rejected, nonFinite := make([]float64, k-1), make([]float64, k-1), 0 // sums over the scans
 	lazy := &lazyFigures{
@@ -354,7 +354,7 @@ func (t *Trajectory) Measure(ctx context.Context, o RoundOptions) (*tempering.Ro
 		if o.Each == nil {
 			continue
 		}
-		if err := o.Each(Standing{recorder.Scans, recorder.TotalRestarts(), time.Since(began), lazy}); errors.Is(err, ErrEnough) {
+		if err := o.Each(Standing{recorder.Scans, recorder.TotalRestarts(), runclock.Since(began), lazy}); errors.Is(err, ErrEnough) {
 			break
 		} else if err != nil {
 			return nil, err
@@ -373,7 +373,7 @@ func (t *Trajectory) Measure(ctx context.Context, o RoundOptions) (*tempering.Ro
 	r.Discrete, r.TargetAccept = sp.Sampler.Discrete(), sp.Sampler.TargetAccept()
 	r.RHat, r.Old, r.NonFinite = lazy.rhats(), t.Old(), uint64(nonFinite)
 	r.Trips, r.TripRate = r.Restarts, float64(r.Restarts)/float64(n*r.Scans)
-	r.Seconds, r.Gradients = time.Since(began).Seconds(), uint64(r.Scans*len(t.rungs)*sp.pastSpec(false).Gradients())
+	r.Seconds, r.Gradients = runclock.Since(began).Seconds(), uint64(r.Scans*len(t.rungs)*sp.pastSpec(false).Gradients())
 	return r, nil
 }
 

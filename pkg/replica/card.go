@@ -10,13 +10,14 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
 const (
 	// probeEvery is the pause between two requests for a card's completion.
 	probeEvery = 2 * time.Second
-	// probeTick is the unit in which a card's silence is counted. A process that was suspended misses ticks, and so blames no card.
+	// probeTick is how often a card's silence is compared with its limit, which follows the work.
 	probeTick = time.Second
 )
 
@@ -86,7 +87,8 @@ func (c *card) run(test func() error) error {
 	go func() { done <- test() }()
 	tick := time.NewTicker(probeTick)
 	defer tick.Stop()
-	var waited, before time.Duration
+	since := runclock.Now()
+	var before time.Duration
 	for {
 		select {
 		case err := <-done:
@@ -95,10 +97,10 @@ func (c *card) run(test func() error) error {
 		}
 		limit := c.status.cardLimit()
 		if limit < before { // work of unknown length has ended
-			waited = 0
+			since = runclock.Now()
 		}
-		waited, before = waited+probeTick, limit
-		if waited > limit {
+		before = limit
+		if runclock.Since(since) > limit {
 			c.fail(true, fmt.Errorf("it has not finished its programs in %v", limit.Round(time.Second)))
 			return c.fault()
 		}
@@ -182,7 +184,7 @@ func openInTime(card string, open func() (*backend.Backend, error)) (*backend.Ba
 	select {
 	case err := <-done:
 		return b, err
-	case <-time.After(patient):
+	case <-runclock.After(patient):
 		return nil, &backend.CardError{Card: card, Hung: true, Err: fmt.Errorf("it has not finished its self-test in %v", patient)}
 	}
 }

@@ -4,7 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 )
 
 // closeTimeout is how long a replica that is about to exit waits for its running command and its card. Neither can be interrupted. It is
@@ -26,7 +27,7 @@ func (o Options) endWork(ctx context.Context, w *worker, err error) (closed bool
 				return false, bad
 			}
 			return true, err
-		case <-time.After(closeTimeout):
+		case <-runclock.After(closeTimeout):
 		}
 		if bad := w.cardError(); bad != nil {
 			return false, bad

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
@@ -61,7 +62,7 @@ func (l *lease) keep(ctx, over context.Context, grace time.Duration) error {
 
 // ask sends one request. It also ends when the training ends.
 func (l *lease) ask(ctx, over context.Context, subject string, t transport.Type, payload []byte) (transport.Message, error) {
-	ctx, cancel := context.WithTimeout(ctx, Heartbeat)
+	ctx, cancel := runclock.WithTimeout(ctx, Heartbeat)
 	defer cancel()
 	defer context.AfterFunc(over, cancel)()
 	m := transport.Message{Header: transport.Header{Type: t, Generation: l.worker.gate.Generation()}, Payload: payload}
@@ -71,7 +72,7 @@ func (l *lease) ask(ctx, over context.Context, subject string, t transport.Type,
 // acquire registers, unless ctx or the training ends before. If another process has the id, acquire waits until that lease ends. It fails
 // if the other process turns out to be alive.
 func (l *lease) acquire(ctx, over context.Context) error {
-	deadline := time.Now().Add(max(patience, l.patience))
+	deadline := runclock.Now().Add(max(patience, l.patience))
 	for {
 		answer, err := l.ask(ctx, over, l.place.Subjects.Registrations(), transport.TypeRegister, l.register.Append(nil))
 		switch {
@@ -86,7 +87,7 @@ func (l *lease) acquire(ctx, over context.Context) error {
 			return fmt.Errorf("%w: %w", ErrIncompatible, err)
 		case errors.Is(err, transport.ErrFailed):
 			return fmt.Errorf("%w: %w", ErrTaken, err)
-		case time.Now().After(deadline):
+		case runclock.Now().After(deadline):
 			return fmt.Errorf("%w: %w", ErrTemporary, err)
 		}
 		if !pause(ctx, retryPause) || over.Err() != nil {
@@ -97,7 +98,7 @@ func (l *lease) acquire(ctx, over context.Context) error {
 
 // renew sends heartbeats.
 func (l *lease) renew(ctx, over context.Context) error {
-	heard, servers, late := time.Now(), "", 0
+	heard, servers := runclock.Now(), ""
 	tick := time.NewTicker(Heartbeat)
 	defer tick.Stop()
 	for {
@@ -111,11 +112,7 @@ func (l *lease) renew(ctx, over context.Context) error {
 		if err := l.worker.cardError(); err != nil {
 			return err
 		}
-		what, ok := l.worker.status.Live()
-		if late++; ok {
-			late = 0
-		}
-		if late > 1 { // a single late answer may mean that this process was suspended
+		if what, ok := l.worker.status.Live(); !ok {
 			l.leave(ctx, over)
 			return stuckError(what)
 		}
@@ -127,7 +124,7 @@ func (l *lease) renew(ctx, over context.Context) error {
 		answer, err := l.ask(ctx, over, l.place.Subjects.Heartbeats(), transport.TypeHeartbeat, beat.Append(nil))
 		switch {
 		case err == nil:
-			heard = time.Now()
+			heard = runclock.Now()
 			ack, err := transport.DecodeHeartbeatAck(answer.Payload)
 			if err != nil {
 				return err
@@ -143,7 +140,7 @@ func (l *lease) renew(ctx, over context.Context) error {
 			}
 		case errors.Is(err, transport.ErrStale):
 			return errLeaseLost
-		case time.Since(heard) > l.patience:
+		case runclock.Since(heard) > l.patience:
 			return fmt.Errorf("%w: %w", ErrTemporary, err)
 		}
 	}
@@ -160,7 +157,7 @@ func (l *lease) leave(ctx, over context.Context) {
 
 // giveBack asks to leave until the coordinator has placed the replica's shards elsewhere.
 func (l *lease) giveBack(over context.Context, grace time.Duration) {
-	ctx, cancel := context.WithTimeout(context.Background(), grace)
+	ctx, cancel := runclock.WithTimeout(context.Background(), grace)
 	defer cancel()
 	leave := transport.Leave{Token: l.token, Draining: true}
 	for {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/timeline"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
@@ -78,13 +79,13 @@ func (w *worker) restore(m *member, a *GroupAnswer, cut *checkpoint.Cut) error {
 
 // run makes the steps of a command. It returns the parameters of [Command.Thetas], also with an error.
 func (w *worker) run(m *member, a *GroupAnswer, cmd Command) (thetas []byte, _ error) {
-	began := time.Now()
+	began := runclock.Now()
 	m.mesh.lastStep = cmd.To
 	for m.Step() < cmd.To {
-		start := time.Now()
+		start := runclock.Now()
 		report, err := m.TrainStep()
 		if w.timeline != nil {
-			w.timeline.Add(m.group, timeline.Command, "step", start, map[string]any{"step": m.Step()})
+			w.timeline.Add(m.group, timeline.Command, "step", runclock.SystemTime(start), map[string]any{"step": m.Step()})
 		}
 		if errors.As(err, new(*engine.NonFiniteError)) { // the rows of a truncated file are NaN
 			err = cmp.Or(w.verify(), err)
@@ -96,11 +97,11 @@ func (w *worker) run(m *member, a *GroupAnswer, cmd Command) (thetas []byte, _ e
 			a.Reports = append(a.Reports, report)
 		}
 		w.step.Store(uint64(m.Step()))
-		took := time.Since(start)
+		took := runclock.Since(start)
 		w.pace.Store(int64(took))
 		w.status.made(m.Step(), took)
 		if m.Step() < cmd.To && slices.Contains(cmd.Records, m.Step()) {
-			m.record(a, time.Since(began))
+			m.record(a, runclock.Since(began))
 		}
 		if slices.Contains(cmd.Thetas, m.Step()) {
 			theta, err := m.look(Theta, nil)

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/datafiles"
@@ -130,7 +131,7 @@ func (p *pool) work(ctx context.Context) error {
 			return fmt.Errorf("%w: the message servers do not belong to the coordinators: give credentials for them", ErrConfig)
 		}
 		p.Log.Info("works", "experiment", work.Experiment)
-		begin := time.Now()
+		begin := runclock.Now()
 		err = p.train(ctx, work)
 		if !errors.Is(err, errNoServer) {
 			cut = time.Time{}
@@ -163,7 +164,7 @@ func (p *pool) work(ctx context.Context) error {
 			p.refuse(work.UID, err)
 		case errors.Is(err, errStuck), errors.Is(err, ErrTaken): // other work would end the same way
 			return err
-		case !cut.IsZero() && time.Since(cut) >= p.Patience:
+		case !cut.IsZero() && runclock.Since(cut) >= p.Patience:
 			return err
 		case errors.Is(err, ErrTemporary):
 			p.Log.Warn("lost the coordinator", "experiment", work.Experiment, "error", err)
@@ -171,7 +172,7 @@ func (p *pool) work(ctx context.Context) error {
 			return err
 		}
 		// Pause, since work that ends immediately would be assigned again immediately.
-		if wait = min(2*wait, longestPause); time.Since(begin) > longestPause {
+		if wait = min(2*wait, longestPause); runclock.Since(begin) > longestPause {
 			wait = firstPause
 		}
 		if !pause(ctx, jitter(wait)) {
@@ -185,7 +186,7 @@ func (p *pool) refuse(uid string, why error) {
 	if p.refused == nil {
 		p.refused = map[string]time.Time{}
 	}
-	p.refused[uid] = time.Now()
+	p.refused[uid] = runclock.Now()
 	p.ask.Refuses = append(p.ask.Refuses, uid)
 	p.ask.Refuses = p.ask.Refuses[max(0, len(p.ask.Refuses)-maxRefused):]
 	reasons := map[string]string{uid: p.reason(why)}
@@ -229,7 +230,7 @@ func (p *pool) sayWhy(ctx context.Context, why error) {
 			}
 		}
 	}
-	ctx, cancel := context.WithTimeout(ctx, Lease)
+	ctx, cancel := runclock.WithTimeout(ctx, Lease)
 	defer cancel()
 	if err := to.Prepare(ctx, report); err != nil {
 		p.Log.Warn("the coordinators do not know why this replica ends", "error", err) // as those of an earlier version
@@ -239,7 +240,7 @@ func (p *pool) sayWhy(ctx context.Context, why error) {
 // reconsider allows experiments again that were refused a while ago, since the data may be there now. The reason is shown until the next try.
 func (p *pool) reconsider() {
 	p.ask.Refuses = slices.DeleteFunc(slices.Clone(p.ask.Refuses), func(uid string) bool {
-		if time.Since(p.refused[uid]) < refuseFor {
+		if runclock.Since(p.refused[uid]) < refuseFor {
 			return false
 		}
 		delete(p.refused, uid)
@@ -254,10 +255,10 @@ func (p *pool) next(ctx context.Context) (api.Assignment, error) {
 	if p.backends != nil {
 		p.ask.Device, p.ask.Platform = p.backends.describe(p.Version)
 	}
-	heard, wait := time.Now(), firstPause
+	heard, wait := runclock.Now(), firstPause
 	var denied time.Time // since when the token is refused; zero if it is not
 	for {
-		begin := time.Now()
+		begin := runclock.Now()
 		p.reconsider()
 		work, ok, err := p.Coordinators.Ask(ctx, p.ask)
 		switch {
@@ -266,7 +267,7 @@ func (p *pool) next(ctx context.Context) (api.Assignment, error) {
 		case err == nil && ok:
 			return work, nil
 		case err == nil:
-			heard, denied = time.Now(), time.Time{}
+			heard, denied = runclock.Now(), time.Time{}
 			if heard.Sub(begin) > time.Second { // the answer came after a wait
 				wait = firstPause
 				continue
@@ -281,18 +282,18 @@ func (p *pool) next(ctx context.Context) (api.Assignment, error) {
 			return work, fmt.Errorf("%w: ask for work: %w; coordinators that do not know the field process take one card a process: upgrade them, or set --device", ErrConfig, err)
 		case has(err, api.Invalid):
 			return work, fmt.Errorf("%w: ask for work: %w", ErrConfig, err)
-		case !denied.IsZero() && time.Since(denied) > tokenPatience && has(err, api.Unauthorized, api.Forbidden):
+		case !denied.IsZero() && runclock.Since(denied) > tokenPatience && has(err, api.Unauthorized, api.Forbidden):
 			return work, fmt.Errorf("%w: ask for work: %w", ErrRefused, err)
 		case untrusted(err): // a new process reads the file of authorities again, which may have been replaced
 			return work, fmt.Errorf("%w: ask for work: %w: give --ca FILE with the authority of the coordinators; it is read at the start", ErrTemporary, err)
-		case time.Since(heard) > p.Patience:
+		case runclock.Since(heard) > p.Patience:
 			return work, fmt.Errorf("%w for %v: ask for work: %w", ErrTemporary, p.Patience, err)
 		default:
 			p.Log.Warn("ask for work", "error", err)
 			if !has(err, api.Unauthorized, api.Forbidden) {
 				denied = time.Time{}
 			} else if denied.IsZero() { // a new token may need a moment until it is known
-				denied = time.Now()
+				denied = runclock.Now()
 			}
 		}
 		if !pause(ctx, jitter(wait)) {
@@ -362,7 +363,7 @@ func (p *pool) renewing(ctx context.Context) (_ context.Context, stop func()) {
 	done.Go(func() {
 		failing := false
 		for pause(ctx, renewEvery) {
-			attempt, giveUp := context.WithTimeout(ctx, renewEvery)
+			attempt, giveUp := runclock.WithTimeout(ctx, renewEvery)
 			err := r.Renew(attempt, p.ask.ID, p.ask.Incarnation)
 			giveUp()
 			if has(err, api.Forbidden) {

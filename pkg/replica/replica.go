@@ -27,6 +27,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/timeline"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -192,7 +193,7 @@ func run(ctx context.Context, o Options) (err error) {
 		o.Status = new(Status)
 	}
 	place := Meet(o.Token)
-	dial, cancel := context.WithTimeout(ctx, cmp.Or(o.look, o.Patience, patience))
+	dial, cancel := runclock.WithTimeout(ctx, cmp.Or(o.look, o.Patience, patience))
 	defer cancel()
 	to := o.Dial
 	to.Server, to.URL, to.Name, to.Experiment, to.NoEcho = o.Server, o.URL, o.ID, place.Experiment, true

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/collective"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/timeline"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
@@ -161,15 +162,15 @@ func (s *stopwatch) run(total *atomic.Int64) (stop func() (since time.Time, last
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.waiting++; s.waiting == 1 {
-		s.since = time.Now()
+		s.since = runclock.Now()
 	}
 	return func() (time.Time, bool) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		if s.waiting--; s.waiting == 0 {
-			total.Add(int64(time.Since(s.since)))
+			total.Add(int64(runclock.Since(s.since)))
 		}
-		return s.since, s.waiting == 0
+		return runclock.SystemTime(s.since), s.waiting == 0
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/activity"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"golang.org/x/mod/semver"
 )
@@ -81,7 +82,7 @@ func (s *Status) leased(has bool) { s.change(func() { s.registered = has }) }
 
 // begins records the start of a command.
 func (s *Status) begins(op Op) {
-	s.change(func() { s.command, s.moved, s.stepped = op, time.Now(), time.Time{} })
+	s.change(func() { s.command, s.moved, s.stepped = op, runclock.Now(), time.Time{} })
 }
 
 func (s *Status) ends() { s.change(func() { s.command = 0 }) }
@@ -90,11 +91,11 @@ func (s *Status) ends() { s.change(func() { s.command = 0 }) }
 func (s *Status) made(step int, took time.Duration) {
 	s.change(func() {
 		// Earlier steps say nothing about those of new programs, so the average begins again.
-		if _, compiled := s.compiling.State(); s.pace == 0 || time.Since(compiled) <= took {
+		if _, compiled := s.compiling.State(); s.pace == 0 || runclock.Since(compiled) <= took {
 			s.pace = max(s.pace, took)
 		}
 		s.pace += time.Duration(smoothing * float64(took-s.pace))
-		s.step, s.moved, s.stepped = step, time.Now(), time.Now()
+		s.step, s.moved, s.stepped = step, runclock.Now(), runclock.Now()
 		if !s.inJob {
 			s.trained = s.stepped
 		}
@@ -127,7 +128,7 @@ func (s *Status) owes(key engine.Key, who string) (came func()) {
 		}
 		s.pulls[&key] = who
 	})
-	return func() { s.change(func() { delete(s.pulls, &key); s.moved = time.Now() }) }
+	return func() { s.change(func() { delete(s.pulls, &key); s.moved = runclock.Now() }) }
 }
 
 // Live returns what the replica does. ok is true if steps are made in time, or if the replica compiles or waits for others. It is false
@@ -164,7 +165,7 @@ func (s *Status) Live() (what string, ok bool) {
 	} else if s.command == Run && s.stepped.After(compiled) && s.card == nil { // a GPU has its own watch, and a step goes on while it answers
 		limit = slack + paces*s.pace
 	}
-	silent := min(time.Since(s.moved), time.Since(compiled))
+	silent := min(runclock.Since(s.moved), runclock.Since(compiled))
 	if silent <= limit {
 		return what, true
 	}

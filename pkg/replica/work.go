@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/timeline"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/replica/internal/direct"
@@ -198,12 +199,12 @@ func (w *worker) begin(generation uint64, cmd Command) (*call, error) {
 			<-before.done
 		}
 		w.status.begins(cmd.Op)
-		start := time.Now()
+		start := runclock.Now()
 		answer, err := w.execute(mesh, cmd)
 		w.status.ends()
 		w.account(cmd.Op, start)
 		if cmd.Op == Run {
-			answer.Took = time.Since(start)
+			answer.Took = runclock.Since(start)
 			answer.Moved = w.counts.read()
 			answer.Moved.Stale = w.conn.Counts().Refused["generation"]
 		}
@@ -219,7 +220,7 @@ func (w *worker) begin(generation uint64, cmd Command) (*call, error) {
 
 // account records the time of a command that began at start, and the wait for it if the generation has made steps.
 func (w *worker) account(op Op, start time.Time) {
-	now, groups := time.Now(), time.Duration(len(w.groups))
+	now, groups := runclock.Now(), time.Duration(len(w.groups))
 	if op != Open && w.stepped {
 		w.counts.waited.Add(int64(groups * start.Sub(w.ended)))
 		w.counts.elapsed.Add(int64(groups * start.Sub(w.ended)))
@@ -227,7 +228,7 @@ func (w *worker) account(op Op, start time.Time) {
 	w.counts.elapsed.Add(int64(groups * now.Sub(start)))
 	w.ended, w.stepped = now, op == Run || w.stepped && op != Open
 	for _, m := range w.groups {
-		w.timeline.Add(m.group, timeline.Command, op.String(), start, nil)
+		w.timeline.Add(m.group, timeline.Command, op.String(), runclock.SystemTime(start), nil)
 	}
 	w.timeline.Flush()
 }

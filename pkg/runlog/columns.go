@@ -62,7 +62,7 @@ var columnTable = []Column{
 	{Key: "dispersion", Title: "dispersion", Only: onlyDetail, About: "Part of equilibrium matching that keeps features apart."},
 	{Key: "learning_rate", Title: "learning rate", Only: onlyDetail, About: "Of the step: `optimizer.lr`, lowered if chains cannot follow the model (`optimizer.min_drift_ess`)."},
 	{Key: "learning_rate_factor", Title: "factor of the learning rate", Only: onlyDetail, About: "`learning_rate` divided by its schedule; only while lagging chains lower it."},
-	{Key: "worked_seconds", Title: "time of work", Unit: "s", Only: onlyDetail, About: "What counts towards `train.max_time`: the time so far, without waiting and repeated steps."},
+	{Key: "worked_seconds", Title: "time of work", Unit: "s", Only: onlyDetail, About: "What counts towards `train.max_time`: the time so far, without waiting, suspensions and repeated steps."},
 	{Key: "scans", Title: "scans", Only: onlyDetail, About: "Of the step, if their number follows the lag of the chains (`train.max_scans`)."},
 	{Key: "step_size", Title: "step size", By: "rung", Only: onlyDetail, About: "Of the sampler, which adapts it."},
 	{Key: "non_finite_proposals", Title: "proposals that are not finite", Only: onlyDetail, About: "How many proposals had an energy or a place that is not finite, since the record before. They are refused."},

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"golang.org/x/term"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 )
 
 // Status is what the progress shows about a step in addition to its number.
@@ -56,7 +58,7 @@ type ProgressOptions struct {
 	Terminal bool             // a bar that is redrawn, instead of lines
 	Width    int              // columns if w itself is not a terminal; 80 by default
 	Color    bool             // with colours
-	Now      func() time.Time // time.Now by default
+	Now      func() time.Time // by default a clock that stands still while the process is suspended
 }
 
 // StepsLeft returns the work after a step, in steps that take as long as this one.
@@ -82,7 +84,7 @@ func (o ProgressOptions) forTerminal(isTerminal bool, env func(string) string) P
 // NewProgress starts a progress that writes a bar, plain lines or only log lines to w. The caller must call Done at the end.
 func NewProgress(w io.Writer, o ProgressOptions) Progress {
 	if o.Now == nil {
-		o.Now = time.Now
+		o.Now = runclock.Now
 	}
 	o.Total = max(o.Total, 1)
 	switch {

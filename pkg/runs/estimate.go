@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -13,7 +14,7 @@ import (
 // the first step. If later steps take longer, the time is their mean. It writes nothing.
 func EstimateTime(ctx context.Context, cfg *experiment.Config, opts Options) (before, step time.Duration, err error) {
 	const enough = time.Second
-	began := time.Now()
+	began := runclock.Now()
 	opts.Resume = false
 	opts.Replicas = 0
 	if cfg, err = opts.prepareNetwork(ctx, cfg); err != nil {
@@ -38,9 +39,9 @@ func EstimateTime(ctx context.Context, cfg *experiment.Config, opts Options) (be
 	if _, err := l.TrainStep(); err != nil { // the first step includes compiling
 		return 0, 0, err
 	}
-	before = time.Since(began)
-	from, since := l.Step(), time.Now()
-	for l.Step() < parts.Steps && time.Since(since) < enough {
+	before = runclock.Since(began)
+	from, since := l.Step(), runclock.Now()
+	for l.Step() < parts.Steps && runclock.Since(since) < enough {
 		if err := ctx.Err(); err != nil {
 			return 0, 0, err
 		}
@@ -50,6 +51,6 @@ func EstimateTime(ctx context.Context, cfg *experiment.Config, opts Options) (be
 	}
 	work := runlog.ProgressOptions{Total: parts.Steps}
 	work.SlowerFrom, work.Slower = parts.Config.SlowerFrom()
-	each := float64(time.Since(since)) / float64(max(1, l.Step()-from))
+	each := float64(runclock.Since(since)) / float64(max(1, l.Step()-from))
 	return before, time.Duration(each * work.StepsLeft(0) / float64(parts.Steps)), nil
 }

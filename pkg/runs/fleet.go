@@ -15,6 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/advertise"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/spawn"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -99,7 +100,7 @@ func (f *fleet) TrainStep() (engine.Report, error) {
 // take minutes.
 func (f *fleet) abandon(ctx context.Context) {
 	context.AfterFunc(ctx, func() {
-		time.AfterFunc(compiling, func() {
+		runclock.AfterFunc(compiling, func() {
 			if !f.made.Load() {
 				f.lost(backend.ErrAbandoned)
 				f.end()
@@ -108,12 +109,12 @@ func (f *fleet) abandon(ctx context.Context) {
 	})
 }
 
-// waitsUntil returns the function for coordinator.Config.Waits that waits for replicas until a lease after the end of ctx. They all lose
-// their leases, and come back, if a batch system suspends the job.
+// waitsUntil returns the function for coordinator.Config.Waits that waits for replicas until a lease after the end of ctx. A replica that
+// has lost its lease comes back as long as it runs, or is started again.
 func (f *fleet) waitsUntil(ctx context.Context) func(bool) {
 	var waiting atomic.Bool
 	giveUp := func() {
-		time.AfterFunc(replica.Lease, func() {
+		runclock.AfterFunc(replica.Lease, func() {
 			if waiting.Load() {
 				f.lost(backend.ErrAbandoned)
 			}
@@ -179,10 +180,7 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 	var left atomic.Int32
 	left.Store(int32(own))
 	var waits func(bool)
-	if opts.Spawn == SpawnProcess {
-		waits = func(bool) {} // wait for replicas that are started again, until lead ends
-	}
-	if opts.Beside != nil {
+	if own > 0 || opts.Beside != nil { // Otherwise nothing here knows whether a replica still runs.
 		waits = f.waitsUntil(asked)
 	}
 	within := replica.Options{Server: f.server, Token: token, Backend: opts.Backend, Version: opts.Version, Build: build, Trace: opts.Trace}
@@ -203,7 +201,7 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 			if err != nil {
 				failed(err)
 			}
-			if left.Add(-1) == 0 && err != nil && opts.Spawn == SpawnProcess {
+			if left.Add(-1) == 0 && err != nil {
 				f.lost(fmt.Errorf("no replica is left: %w", err))
 			}
 		})
@@ -255,7 +253,7 @@ func (f *fleet) Close() {
 
 // stop waits until the replicas have ended as requested, and kills those that do not.
 func (f *fleet) stop() {
-	late := time.AfterFunc(replica.Lease, f.end)
+	late := runclock.AfterFunc(replica.Lease, f.end)
 	if f.Fleet == nil {
 		f.end()
 	}

@@ -177,6 +177,34 @@ func TestFleetFaults(t *testing.T) {
 	}
 }
 
+// Goroutines whose leases have all ended register again, and the training waits for them.
+func TestATrainingWaitsForReplicasThatStillRun(t *testing.T) {
+	parts, err := evaluation.Build(parse(t, backend.Go, small), nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	b, err := backend.Open(t.Context(), parts.Config.Backend, backend.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer b.Close()
+	ignore := func(string) {}
+	f, err := openFleet(t.Context(), parts, b, Options{Out: t.TempDir(), Replicas: 2, Spawn: SpawnGoroutine}, nil, 0, ignore, ignore)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer f.Close()
+	if err := f.Start(); err != nil {
+		t.Fatal(err)
+	}
+	for _, id := range f.Replicas() {
+		f.Evict(id)
+	}
+	if report, err := f.TrainStep(); err != nil || report.Step != 1 {
+		t.Errorf("step %d with the error %v, want the first one", report.Step, err)
+	}
+}
+
 // Replicas that were started by hand find the training through its address and token, and give the same run.
 func TestReplicasStartedByOthers(t *testing.T) {
 	alone, err := Train(t.Context(), parse(t, backend.Go, small), options(filepath.Join(t.TempDir(), "alone")))

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -42,7 +43,7 @@ type fleetSnapshot struct {
 const freshness = time.Second
 
 func (f *fleet) snapshot(layout engine.Layout) fleetSnapshot {
-	now := fleetSnapshot{time.Now(), f.Step(), f.Generations(), f.Holders(), f.Replicas(), f.Moved()}
+	now := fleetSnapshot{runclock.Now(), f.Step(), f.Generations(), f.Holders(), f.Replicas(), f.Moved()}
 	if now.holders == nil && len(now.living) > 0 { // replicas compile before they get shards
 		for _, i := range layout.Holders(len(now.living), f.onGPUs) {
 			now.holders = append(now.holders, now.living[i])

@@ -19,6 +19,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/support/duration"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -34,7 +35,7 @@ type Loop struct {
 	Spent   float64            // the seconds that these took, if this is more than in the last record
 	// Postponed is the record that [Hooks.Postpone] got at the learner's step; nil if there is none. Run completes it first.
 	Postponed *runlog.Record
-	// Now is the clock of train.max_time, which is read once after every step; nil is time.Now.
+	// Now is the clock of train.max_time, which is read once after every step; nil is one that stands still while the process is suspended.
 	Now func() time.Time
 	Hooks
 
@@ -86,7 +87,7 @@ var ErrNoGradient = errors.New("step 1: the gradient of the loss is exactly 0, a
 
 // Begin evaluates the records of earlier steps. Run calls it if the caller has not.
 func (l *Loop) Begin() {
-	l.watch, l.early, l.began = evaluation.NewWatchOf(l.Config, l.Before), newEarlyStop(l.Config), time.Now()
+	l.watch, l.early, l.began = evaluation.NewWatchOf(l.Config, l.Before), newEarlyStop(l.Config), runclock.Now()
 	l.rate = progress.RateOf(l.Before)
 	for _, rec := range l.Before {
 		l.early.see(rec)
@@ -98,8 +99,8 @@ func (l *Loop) Begin() {
 	l.began = l.began.Add(-time.Duration(spent * float64(time.Second)))
 }
 
-// Seconds returns how long the training has taken in total, including earlier starts.
-func (l *Loop) Seconds() float64 { return time.Since(l.began).Seconds() }
+// Seconds returns how long the training has taken in total, including earlier starts, but not the time in which it was suspended.
+func (l *Loop) Seconds() float64 { return runclock.Since(l.began).Seconds() }
 
 // Lasting returns the problems in the last record.
 func (l *Loop) Lasting() []evaluation.Trouble { return l.watch.Lasting() }
@@ -141,7 +142,7 @@ func (l *Loop) Run(ctx context.Context) error {
 		l.Begin()
 	}
 	recorder := NewRecorder(l.Config)
-	lastCut := time.Now()
+	lastCut := runclock.Now()
 	var saves duration.Spacing
 	var pace timeLeft
 	pace.slowerFrom, pace.slower = l.Config.SlowerFrom()
@@ -169,7 +170,7 @@ func (l *Loop) Run(ctx context.Context) error {
 		if err := l.beginCooldownIfDue(); err != nil {
 			return err
 		}
-		start := time.Now()
+		start := runclock.Now()
 		report, err := l.Learner.TrainStep()
 		if err != nil {
 			return err
@@ -182,16 +183,16 @@ func (l *Loop) Run(ctx context.Context) error {
 			l.countWork(report.Step)
 		}
 		if l.Made != nil {
-			l.Made(report, time.Since(start))
+			l.Made(report, runclock.Since(start))
 		}
-		if line := pace.see(report.Step, l.Steps, time.Now()); line != "" {
+		if line := pace.see(report.Step, l.Steps, runclock.Now()); line != "" {
 			l.tell(line, runlog.Note{Code: "pace", Step: report.Step, Text: line})
 		}
 		if report.Step == pace.slowerFrom {
 			slower = slowdown{}
 		}
 		last := report.Step == l.Steps // it may do more than the others, see [engine.TrainerConfig.Finish]
-		if line := slower.see(report.Step, time.Now()); line != "" && !last {
+		if line := slower.see(report.Step, runclock.Now()); line != "" && !last {
 			l.tell(line, runlog.Note{Code: "slower", Step: report.Step, Text: line, Warning: true})
 		}
 		if progress.Recorded(l.Config, report.Step, l.Steps) {
@@ -202,11 +203,11 @@ func (l *Loop) Run(ctx context.Context) error {
 		if last, err = l.endStep(report.Step); err != nil {
 			return err
 		}
-		if l.Cut != nil && (last || l.CutEvery > 0 && time.Since(lastCut) >= max(l.CutEvery, saves.Least()) && progress.Settled(l.Learner)) {
+		if l.Cut != nil && (last || l.CutEvery > 0 && runclock.Since(lastCut) >= max(l.CutEvery, saves.Least()) && progress.Settled(l.Learner)) {
 			if err := l.save(&saves, last); err != nil {
 				return err
 			}
-			lastCut = time.Now()
+			lastCut = runclock.Now()
 		}
 	}
 	return nil
@@ -227,11 +228,11 @@ func (l *Loop) endStep(step int) (last bool, err error) {
 
 // save calls Cut, and says so if slow cuts begin to lengthen the interval.
 func (l *Loop) save(saves *duration.Spacing, last bool) error {
-	start, longer := time.Now(), saves.Least() > l.CutEvery
+	start, longer := runclock.Now(), saves.Least() > l.CutEvery
 	if err := l.Cut(); err != nil {
 		return err
 	}
-	took := time.Since(start)
+	took := runclock.Since(start)
 	if saves.See(took); !last && !longer && saves.Least() > l.CutEvery {
 		l.tellAt(l.Learner.Step(), "slow_checkpoint", fmt.Sprintf("the checkpoint stopped the training for %v: checkpoints are now %v apart, not train.cut_every, %v",
 			took.Round(time.Millisecond), saves.Least().Round(time.Second), l.CutEvery), false)
@@ -282,7 +283,7 @@ func (l *Loop) record(ctx context.Context, recorder *Recorder, report engine.Rep
 		return interrupted
 	}
 	chains := progress.ChainsOf(l.Config, l.Learner)
-	made := time.Now().Add(-progress.Lag(l.Learner))
+	made := runclock.Now().Add(-progress.Lag(l.Learner))
 	rec := recorder.recordAt(made, report, chains, made.Sub(l.began).Seconds())
 	if l.Config.Train.MaxTime > 0 {
 		rec.Values = append(rec.Values, runlog.Value{Key: progress.WorkedKey, Number: l.clock.worked.seconds})

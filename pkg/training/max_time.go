@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -82,7 +83,7 @@ func (l *Loop) countWork(step int) {
 	if fleet, replicated := l.Learner.(interface{ Generations() int }); replicated {
 		generation = fleet.Generations()
 	}
-	now := time.Now
+	now := runclock.Now
 	if l.Now != nil {
 		now = l.Now
 	}

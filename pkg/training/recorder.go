@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -43,7 +44,7 @@ type Recorder struct {
 
 // NewRecorder returns a recorder that begins now.
 func NewRecorder(cfg *experiment.Config) *Recorder {
-	return &Recorder{schedule: cfg.Tempering.Schedule, since: time.Now()}
+	return &Recorder{schedule: cfg.Tempering.Schedule, since: runclock.Now()}
 }
 
 // Add adds the report of a step.
@@ -65,7 +66,7 @@ func (r *Recorder) explored(chains engine.Chained) cuts.Explored {
 // Record returns the record of the step that was added last; chains is nil without chains, and seconds is the time since the training
 // began. The caller resets the statistics of the pairs.
 func (r *Recorder) Record(report engine.Report, chains engine.Chained, seconds float64) runlog.Record {
-	return r.recordAt(time.Now(), report, chains, seconds)
+	return r.recordAt(runclock.Now(), report, chains, seconds)
 }
 
 // recordAt is Record for a step that ended at the given time.

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/nats-io/nats.go"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 )
 
 // Options are the options of Dial.
@@ -124,6 +126,18 @@ func (c *Conn) ServerID() string { return c.nats.ConnectedServerId() }
 
 // Dial connects to a server. The error is ErrUnauthorized if the server refuses the credentials in o.
 func Dial(ctx context.Context, o Options) (*Conn, error) {
+	for {
+		before := runclock.Suspended()
+		c, err := connect(ctx, o)
+		// The limits that NATS sets for a handshake also run out while the process is suspended.
+		if err == nil || ctx.Err() != nil || runclock.Suspended() == before {
+			return c, err
+		}
+	}
+}
+
+// connect is one attempt of [Dial].
+func connect(ctx context.Context, o Options) (*Conn, error) {
 	if err := o.check(); err != nil {
 		return nil, fmt.Errorf("transport: dial: %w", err)
 	}

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"io"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 )
 
 // damages is how often a chunk may arrive damaged before the transfer fails.
@@ -81,9 +83,9 @@ func (c *Conn) chunk(ctx context.Context, p Pull, i uint32) (Offer, []byte, erro
 			damaged++
 		case errors.Is(err, ErrNoResponders) || errors.Is(err, ErrDisconnected):
 			if silent.IsZero() {
-				silent = time.Now()
+				silent = runclock.Now()
 			}
-			if time.Since(silent) >= p.Grace {
+			if runclock.Since(silent) >= p.Grace {
 				return Offer{}, nil, err
 			}
 			pause := time.NewTimer(min(p.Grace, reconnectWait))

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
@@ -32,7 +33,7 @@ func Abort(ctx context.Context, o Options, why error) {
 	defer remove(receipts...)
 	defer remove(path)
 	_ = os.WriteFile(path, []byte(clip(why.Error())), 0o600) // on a full disk, an empty file still tells of the failure
-	ctx, cancel := context.WithTimeout(ctx, min(lateTasks, o.Patience))
+	ctx, cancel := runclock.WithTimeout(ctx, min(lateTasks, o.Patience))
 	defer cancel()
 	notice := time.After(quietWait)
 	for len(receipts) > 0 && os.Chtimes(path, time.Time{}, time.Now()) == nil {

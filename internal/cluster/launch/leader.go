@@ -13,6 +13,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 )
 
 // Options are the options of [Lead], [Join] and [Abort].
@@ -183,7 +185,7 @@ func (l *Leader) accept() {
 // serve reads the reports of a task until its connection ends.
 func (l *Leader) serve(c *line) {
 	var h hello
-	late := time.AfterFunc(lateTasks, func() { c.Close() })
+	late := runclock.AfterFunc(lateTasks, func() { c.Close() })
 	err := c.receive(&h)
 	late.Stop()
 	if err != nil || subtle.ConstantTimeCompare([]byte(h.Token), []byte(l.Token)) != 1 || !l.admit(c, h) {
@@ -248,7 +250,7 @@ func (l *Leader) Close() {
 
 // await waits until done is true, but not longer than maxWait.
 func (l *Leader) await(maxWait time.Duration, done func(*roster) bool) {
-	late := time.After(maxWait)
+	late := runclock.After(maxWait)
 	for {
 		l.mu.Lock()
 		over := done(&l.roster)

@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 )
 
 // Member is a task that is connected to the leader.
@@ -31,7 +33,7 @@ const lookEvery = 250 * time.Millisecond
 func Join(ctx context.Context, o Options) (*Member, error) {
 	path := fileOf(o.Dir, o.Place)
 	failure := failureWatch{path: failureFile(o.Dir, o.Place), rank: o.Place.Rank}
-	notice, late := time.After(quietWait), time.After(o.Patience)
+	notice, late := runclock.After(quietWait), runclock.After(o.Patience)
 	for {
 		c, err := readCredentials(path)
 		if err == nil {

@@ -13,6 +13,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 )
 
 // dialTime is how long an address may take to answer, and a lookup of the node's own name.
@@ -53,7 +55,7 @@ func addresses(ctx context.Context, network string, p Place) (listen string, hos
 		best := preferred(own, nil)[0]
 		return best, []string{best}, nil
 	}
-	lookup, cancel := context.WithTimeout(ctx, dialTime)
+	lookup, cancel := runclock.WithTimeout(ctx, dialTime)
 	defer cancel()
 	var named []netip.Addr
 	for _, name := range []string{hostname(), p.near} {

@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 )
 
 // slurmTime is how long a command of Slurm may take.
@@ -19,7 +21,7 @@ const slurmTime = 30 * time.Second
 // slurm runs a command of Slurm, and returns the lines of its standard output. Its standard error only explains a failure: the commands
 // also complain there about slurm.conf, and then succeed.
 func slurm(ctx context.Context, program string, args ...string) ([]string, error) {
-	ctx, cancel := context.WithTimeout(ctx, slurmTime)
+	ctx, cancel := runclock.WithTimeout(ctx, slurmTime)
 	defer cancel()
 	var stdout, stderr bytes.Buffer
 	cmd := exec.CommandContext(ctx, program, args...)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 )
 
@@ -32,7 +33,7 @@ func Together(ctx context.Context, all []replica.Options, run func(context.Conte
 	}
 	limit := cmp.Or(all[0].Grace, defaultGrace) + exitTimeout
 	ending := ctx.Done()
-	var deadline <-chan time.Time
+	var deadline <-chan struct{}
 	var failed, preempted error
 	for running := len(all); running > 0; {
 		select {
@@ -46,7 +47,7 @@ func Together(ctx context.Context, all []replica.Options, run func(context.Conte
 			}
 		case <-ending:
 			ending = nil
-			deadline = time.After(limit)
+			deadline = runclock.After(limit)
 		case <-deadline:
 			return fmt.Errorf("%w; %d of %d replicas have not ended within %v", cmp.Or(failed, replica.ErrPreempted), running, len(all), limit)
 		}

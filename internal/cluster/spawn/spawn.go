@@ -14,8 +14,10 @@ import (
 	"strings"
 	"sync/atomic"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
+	"github.com/kelvin-ebm/kelvin/pkg/replica"
 )
 
 // restarts limits how often a replica is started again, in case it fails every time.
@@ -46,8 +48,16 @@ type Replica struct {
 func (r Replica) Run(ctx context.Context) error { return r.retry(ctx, r.runOnce) }
 
 func (r Replica) retry(ctx context.Context, run func(context.Context) error) (err error) {
-	for range 1 + restarts {
-		if err = run(ctx); err == nil || ctx.Err() != nil || !r.Begun() {
+	for failures := 0; failures <= restarts; {
+		before := runclock.Suspended()
+		if err = run(ctx); err == nil || ctx.Err() != nil {
+			return err
+		}
+		switch {
+		case runclock.Suspended()-before >= replica.Lease-replica.Heartbeat: // It may have given up on this process, which did not answer.
+		case r.Begun():
+			failures++
+		default:
 			return err
 		}
 	}

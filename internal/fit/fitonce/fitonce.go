@@ -23,6 +23,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 )
 
 const (
@@ -123,7 +125,7 @@ func (t *Turn) Parts() Parts {
 		if failed.Load() {
 			return nil, errors.New("the board does not answer")
 		}
-		ctx, cancel := context.WithTimeout(t.ctx, silence)
+		ctx, cancel := runclock.WithTimeout(t.ctx, silence)
 		defer cancel()
 		answer, err := t.ask(ctx, request)
 		if err != nil {
@@ -192,7 +194,7 @@ func (t *Turn) End(facts []byte) {
 
 // request sends a request until it is answered; ok is false if the board stays silent.
 func (t *Turn) request(ctx context.Context, op byte, at, total int, sent []byte) (state byte, size int, got []byte, ok bool) {
-	ctx, cancel := context.WithTimeout(ctx, silence)
+	ctx, cancel := runclock.WithTimeout(ctx, silence)
 	defer cancel()
 	request := []byte{op}
 	for _, n := range []uint64{t.who, uint64(at), uint64(total)} {
@@ -200,7 +202,7 @@ func (t *Turn) request(ctx context.Context, op byte, at, total int, sent []byte)
 	}
 	request = append(request, sent...)
 	for {
-		attempt, cancel := context.WithTimeout(ctx, silence/5)
+		attempt, cancel := runclock.WithTimeout(ctx, silence/5)
 		answer, err := t.ask(attempt, request)
 		cancel()
 		if err == nil && len(answer) >= answerBytes {

@@ -5,6 +5,8 @@ import (
 	"encoding/binary"
 	"fmt"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 )
 
 // This file lets replicas that all make the same fit share its independent parts, such as the candidates of a search. The first one that
@@ -55,7 +57,7 @@ type Parts func(request []byte) ([]byte, error)
 // LocalParts returns the parts of a new board for the goroutines of this process.
 func LocalParts() Parts {
 	board := new(Board)
-	return func(request []byte) ([]byte, error) { return board.Answer(time.Now(), request) }
+	return func(request []byte) ([]byte, error) { return board.Answer(runclock.Now(), request) }
 }
 
 // request asks about a piece of a part.

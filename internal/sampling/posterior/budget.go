@@ -5,6 +5,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -52,7 +53,7 @@ func (t *target) allowed(n int) int {
 	if t.deadline.IsZero() {
 		return n
 	}
-	left := time.Until(t.deadline).Seconds()
+	left := runclock.Until(t.deadline).Seconds()
 	switch {
 	case left <= 0 && finite(t.lowest):
 		return 0
@@ -83,7 +84,7 @@ func (r *run) checkBudget(round *tempering.Round, ended string, shortfall float6
 		return
 	}
 	limit, remedy := "the time ran out", "allow more (--time)"
-	if r.MaxCalls > 0 && (r.Time == 0 || float64(r.allGradients())/float64(r.MaxCalls) > time.Since(r.began).Seconds()/r.Time.Seconds()) {
+	if r.MaxCalls > 0 && (r.Time == 0 || float64(r.allGradients())/float64(r.MaxCalls) > runclock.Since(r.began).Seconds()/r.Time.Seconds()) {
 		limit, remedy = fmt.Sprintf("the %d calls ran out", r.MaxCalls), "allow more (--max-calls)"
 	}
 	problem := limit + " before the requested precision"

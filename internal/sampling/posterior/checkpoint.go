@@ -12,6 +12,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/fit/autoregressive"
 	"github.com/kelvin-ebm/kelvin/internal/fit/ridge"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -57,7 +58,7 @@ func (r *run) snapshot() error {
 func (r *run) flush() error {
 	data := r.unsaved
 	r.unsaved = nil
-	defer func() { r.saved = time.Now() }() // after the write, which may take longer than the interval
+	defer func() { r.saved = runclock.Now() }() // after the write, which may take longer than the interval
 	if data == nil {
 		return nil
 	}
@@ -326,7 +327,7 @@ func (c *codec) leg(l *leg) {
 }
 
 func (c *codec) openRound(w *openRound) {
-	elapsed, recorder := time.Since(w.began), w.recorder
+	elapsed, recorder := runclock.Since(w.began), w.recorder
 	var v [][]float64
 	for scan := range recorder.V.Scans() {
 		v = append(v, recorder.V.At(scan))
@@ -334,7 +335,7 @@ func (c *codec) openRound(w *openRound) {
 	c.values(&elapsed, &w.gradientsBefore, &w.arrivalsBefore, &recorder.Scans, &w.accept, &w.outside, &w.divergences)
 	c.values(&w.draws.Stride, &recorder.Walkers.Kept, &v, &recorder.V.Stride)
 	if c.reading() {
-		w.began = time.Now().Add(-elapsed)
+		w.began = runclock.Now().Add(-elapsed)
 		for i, values := range v {
 			recorder.V.Add(i*recorder.V.Stride, slices.Collect(slices.Chunk(values, recorder.Ladders())))
 		}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -114,7 +115,7 @@ func (r *run) late(share float64) bool {
 	if r.maxGradients > 0 && float64(r.allGradients()) > share*float64(r.maxGradients) {
 		return true
 	}
-	return r.err != nil || r.refused || r.Time > 0 && time.Since(r.began).Seconds() > share*r.Time.Seconds()
+	return r.err != nil || r.refused || r.Time > 0 && runclock.Since(r.began).Seconds() > share*r.Time.Seconds()
 }
 
 // lateForDescents reports whether descents must end where they are.
@@ -132,7 +133,7 @@ const costOfCoordinate = 200
 
 func newRun(ctx context.Context, energy Energy, dim int, o Options) *run {
 	const unknownCost = 1e5
-	r := &run{Options: o.withDefaults(dim), began: time.Now(), saved: time.Now(), logZ: math.Inf(-1), expectedScans: 4 * minMeasured}
+	r := &run{Options: o.withDefaults(dim), began: runclock.Now(), saved: runclock.Now(), logZ: math.Inf(-1), expectedScans: 4 * minMeasured}
 	r.byPrecision = o.ESS != 0 || o.LogZError != 0 || o.RHat == 0 && o.Restarts == 0
 	r.target = &target{ctx: ctx, energy: energy, values: o.Values, bounds: r.intervals(), lowest: math.Inf(1), threads: o.Threads, timeSliced: o.TimeSliced, onBatch: r.reportSearch}
 	r.cost = cmp.Or(o.Cost, unknownCost) + costOfCoordinate*float64(dim)
@@ -165,7 +166,7 @@ func (r *run) advance(ctx context.Context, until phase) error {
 			return cmp.Or(r.err, err)
 		}
 		r.steps++
-		due := time.Since(r.saved) > cmp.Or(r.SaveEvery, SaveInterval)
+		due := runclock.Since(r.saved) > cmp.Or(r.SaveEvery, SaveInterval)
 		if r.phase != finished && (due || was != measuring) {
 			if err := r.snapshot(); err != nil {
 				return err

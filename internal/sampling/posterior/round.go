@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
 	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -56,7 +57,7 @@ type openRound struct {
 // newRound returns a round of the fitted leg without scans.
 func (r *run) newRound(adapts bool) *openRound {
 	l := r.fitted
-	w := &openRound{run: r, adapts: adapts, began: time.Now(), accept: make([]float64, len(l.kernels))}
+	w := &openRound{run: r, adapts: adapts, began: runclock.Now(), accept: make([]float64, len(l.kernels))}
 	w.recorder = ladder.NewRecorder(ladder.Options{Rungs: len(l.kernels), Ladders: l.ladders(),
 		V: trace.Thinning{Limit: max(2, maxRecordedV/len(l.chains)), Stride: 1}, Walkers: trace.Thinning{Limit: maxIndexScans, Stride: 1}})
 	w.draws.Thinning = trace.Thinning{Limit: 2 * max(minKept, 2*max(r.Samples, int(r.ESS))/l.ladders()), Stride: 1}
@@ -251,7 +252,7 @@ func (w *openRound) round() (*tempering.Round, error) {
 	r := w.recorder.Round(summary)
 	r.Number, r.Flags, r.Divergences = len(w.rounds)+1, true, w.divergences
 	r.Trips, r.TripRate, r.Up = stats.Trips, l.ensemble.TripRate(), l.ensemble.UpFraction()
-	r.Seconds, r.Gradients = time.Since(w.began).Seconds(), w.allGradients()-w.gradientsBefore
+	r.Seconds, r.Gradients = runclock.Since(w.began).Seconds(), w.allGradients()-w.gradientsBefore
 	r.RhoV, r.SwapP50, r.SwapP99 = slices.Repeat([]float64{nan}, rungs), nan, nan
 	r.RHat, r.ESS = w.compare()
 	modes, _ := w.modes()

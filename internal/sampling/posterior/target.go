@@ -6,9 +6,10 @@ import (
 	"math"
 	"runtime"
 	"slices"
-	"time"
 
 	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 )
 
 // Energy returns E [n] and ∂E/∂x [n·dim] of rows x [n·dim]. An energy that is not finite marks a point outside of the support.
@@ -193,14 +194,14 @@ func (t *target) evaluated(ys [][]float64, gradients bool) []point {
 	}
 	for left := points; len(left) > 0 && t.err == nil; {
 		n, calls := t.nextCall(left)
-		began := time.Now()
+		began := runclock.Now()
 		if n == 0 {
 			t.refused = true
 			break
 		}
 		errs := make([]error, t.threadsFor(n))
 		inParallel(len(errs), n, func(thread, from, to int) { errs[thread] = t.evaluateToBounds(left[from:to], gradients && !t.blackBox) })
-		t.err, t.secondsPerPoint = cmp.Or(errs...), time.Since(began).Seconds()/float64(n)
+		t.err, t.secondsPerPoint = cmp.Or(errs...), runclock.Since(began).Seconds()/float64(n)
 		t.gradients += uint64(calls)
 		t.report()
 		left = left[n:]

@@ -6,6 +6,8 @@ package activity
 import (
 	"sync"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 )
 
 // Tracker follows pieces of work that may overlap. It is safe for concurrent use, and a nil Tracker records nothing.
@@ -28,10 +30,10 @@ func (t *Tracker) add(n int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.running += n
-	t.changed = time.Now()
+	t.changed = runclock.Now()
 }
 
-// State reports whether work is running, and when a piece last began or ended; that is the zero time if none has.
+// State reports whether work is running, and when a piece last began or ended, by [runclock.Now]; that is the zero time if none has.
 func (t *Tracker) State() (running bool, changed time.Time) {
 	if t == nil {
 		return false, time.Time{}

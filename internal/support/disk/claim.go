@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
@@ -89,7 +90,7 @@ func (c *Claim) write(flags, beat int) error {
 // removeDead removes a claim that does not change. It compares contents, not times, since the clocks of machines differ.
 func removeDead(ctx context.Context, path string) error {
 	first, err := wholefile.ReadText(path)
-	for late := time.Now().Add(claimLife); err == nil && time.Now().Before(late); {
+	for late := runclock.Now().Add(claimLife); err == nil && runclock.Now().Before(late); {
 		select {
 		case <-ctx.Done():
 			return ctx.Err()

@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
 )
 
@@ -159,7 +160,7 @@ type request struct {
 func (c *Client) send(ctx context.Context, r request) (*http.Response, error) {
 	var last *Error
 	round := make([]*Error, 0, len(c.endpoints)) // the last error of each endpoint
-	give := time.Now().Add(c.cfg.Patience)
+	give := runclock.Now().Add(c.cfg.Patience)
 	pause, first := firstPause, c.at.Load()
 	for try := uint32(0); ; try++ {
 		n := uint32(len(c.endpoints))
@@ -190,7 +191,7 @@ func (c *Client) send(ctx context.Context, r request) (*http.Response, error) {
 		}
 		wait := max(pause/2+rand.N(pause/2), min(err.after, longestPause))
 		pause = min(2*pause, longestPause)
-		if c.cfg.Patience > 0 && time.Now().Add(wait).After(give) {
+		if c.cfg.Patience > 0 && runclock.Now().Add(wait).After(give) {
 			return nil, last
 		}
 		select {
@@ -208,7 +209,7 @@ func (c *Client) attempt(ctx context.Context, to *url.URL, r request) (_ *http.R
 	if silence == 0 {
 		silence = c.cfg.Silence
 	}
-	dog := &watchdog{after: silence, timer: time.AfterFunc(silence, func() { cancel(fmt.Errorf("silent for %v", silence)) }), end: func() { cancel(nil) }}
+	dog := &watchdog{after: silence, timer: runclock.AfterFunc(silence, func() { cancel(fmt.Errorf("silent for %v", silence)) }), end: func() { cancel(nil) }}
 	failed := func(err error) (*http.Response, bool, *Error) {
 		dog.stop()
 		if cause := context.Cause(ctx); cause != nil && cause != context.Canceled {

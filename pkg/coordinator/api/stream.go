@@ -18,6 +18,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 )
 
 // maxLine is the largest size of a line in a stream.
@@ -337,7 +339,7 @@ func (c *Client) Restore(ctx context.Context, size int64, open func() (io.ReadCl
 // watchdog cancels an attempt that receives nothing for too long.
 type watchdog struct {
 	after time.Duration
-	timer *time.Timer
+	timer *runclock.Timer
 	end   func()
 }
 

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
@@ -434,7 +435,7 @@ type stopwatch struct {
 func (w *stopwatch) run(on bool) {
 	w.sum = w.read()
 	if w.since = (time.Time{}); on {
-		w.since = time.Now()
+		w.since = runclock.Now()
 	}
 }
 
@@ -442,7 +443,7 @@ func (w *stopwatch) read() time.Duration {
 	if w.since.IsZero() {
 		return w.sum
 	}
-	return w.sum + time.Since(w.since)
+	return w.sum + runclock.Since(w.since)
 }
 
 // shrink asks surplus replicas to leave, beginning with the last ones.

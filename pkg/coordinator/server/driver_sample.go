@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -47,12 +48,12 @@ func (d *driver) follow(fleet *coordinator.Fleet, each func(samplejob.Progress, 
 		if err := d.answer(fleet); err != nil {
 			return progress, err
 		}
-		began := time.Now()
+		began := runclock.Now()
 		report, err := fleet.TrainStep()
 		if err != nil {
 			return progress, err
 		}
-		took := time.Since(began)
+		took := runclock.Since(began)
 		answer, err := fleet.Surface()
 		if err != nil {
 			return progress, err

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
@@ -55,14 +56,14 @@ type member struct {
 	api.Ask
 	since  time.Time
 	answer chan api.Assignment // for the waiting request, which gets one assignment; nil if none waits
-	seen   time.Time           // time of the last request or lease
+	seen   time.Time           // time of the last request or lease, by [runclock.Now]
 
 	at     ledger.ID // the assigned experiment; zero for none
 	name   string    // of that experiment
-	given  time.Time
-	index  uint64 // of the log at the assignment
-	leased bool   // it has had a lease since the assignment
-	doing  string // what it does before it gets a lease
+	given  time.Time // by [runclock.Now]
+	index  uint64    // of the log at the assignment
+	leased bool      // it has had a lease since the assignment
+	doing  string    // what it does before it gets a lease
 }
 
 func newPool() *pool {
@@ -179,7 +180,7 @@ func (p *pool) leave(a api.Ask, answer chan api.Assignment, again bool) (api.Ass
 	default:
 	}
 	if m := p.members[a.ID]; m != nil && m.answer == answer {
-		m.answer, m.seen = nil, time.Now()
+		m.answer, m.seen = nil, runclock.Now()
 		if !again {
 			delete(p.members, a.ID)
 		}
@@ -198,8 +199,8 @@ func (p *pool) reply(id string, exp ledger.ID, index uint64, work api.Assignment
 		return false
 	}
 	m.answer <- work
-	m.answer, m.seen = nil, time.Now()
-	m.at, m.name, m.given, m.leased = exp, work.Experiment, time.Now(), false
+	m.answer, m.seen = nil, runclock.Now()
+	m.at, m.name, m.given, m.leased = exp, work.Experiment, runclock.Now(), false
 	m.index = index
 	if work.Done {
 		delete(p.members, id)
@@ -239,7 +240,7 @@ func (p *pool) idle(admitted []ledger.Experiment) (replicas []idleReplica, calle
 			callers[id] = caller{lease, released}
 		case has:
 			h.at = lease
-			m.leased, m.seen, m.doing = true, time.Now(), ""
+			m.leased, m.seen, m.doing = true, runclock.Now(), ""
 		case !m.leased && slices.ContainsFunc(admitted, func(e ledger.Experiment) bool { return e.ID == m.at }):
 			h.at = m.at
 			until = m.given.Add(handover)
@@ -248,13 +249,13 @@ func (p *pool) idle(admitted []ledger.Experiment) (replicas []idleReplica, calle
 			until = m.seen.Add(between)
 			m.idle()
 		}
-		if !until.IsZero() && !time.Now().Before(until) {
+		if !until.IsZero() && !runclock.Now().Before(until) {
 			p.noteLoss(m)
 			delete(p.members, id)
 			continue
 		}
 		if !until.IsZero() {
-			changesAt(until)
+			changesAt(runclock.SystemTime(until))
 		}
 		for _, f := range p.activeFaults(id) {
 			f.restrict(&h)
@@ -311,7 +312,7 @@ func (p *pool) prepares(r api.Preparing) error {
 		return api.Errorf(api.Conflict, "replica %s has no work here", r.ID)
 	}
 	if !m.leased {
-		m.given, m.doing = time.Now(), r.What
+		m.given, m.doing = runclock.Now(), r.What
 	}
 	return nil
 }

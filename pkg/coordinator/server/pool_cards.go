@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
@@ -109,7 +110,7 @@ func (p *pool) quarantine(r api.Preparing, exp ledger.ID, index uint64) (deviceF
 	fault.ofCard = fault.cause == hardwareCause
 	// The replica may have lost its lease already, and with it its place among the members.
 	if m := p.members[r.ID]; m != nil && m.Incarnation == r.Incarnation {
-		fault.assigned = m.given
+		fault.assigned = runclock.SystemTime(m.given)
 	}
 	for _, before := range p.faults[r.ID] {
 		if before.Card == r.Card && (before.ofCard || before.exp == exp) {

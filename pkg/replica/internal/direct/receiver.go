@@ -14,6 +14,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
@@ -63,7 +64,7 @@ func (r *Receiver) Run(ctx context.Context, first func(error)) {
 func (r *Receiver) session(ctx context.Context, opened func()) error {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
-	late := time.AfterFunc(patience, func() { fail(fmt.Errorf("no answer from %s within %v", r.host(), patience)) })
+	late := runclock.AfterFunc(patience, func() { fail(fmt.Errorf("no answer from %s within %v", r.host(), patience)) })
 	defer late.Stop()
 	var opening, running sync.WaitGroup
 	for lane := range r.Lanes {
