@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/layout"
 	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
@@ -200,6 +201,9 @@ and for GPUs with --gpus-per-pod as its --gpus-per-machine; ` + "`coordinator k8
 		}
 		led, err := training.ReadOutline(text, dir)
 		if err != nil {
+			return err
+		}
+		if err := remote.CheckToy(cfg); err != nil {
 			return err
 		}
 		if err := f.planMemory(cmd, cfg); err != nil {

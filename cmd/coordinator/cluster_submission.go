@@ -149,6 +149,9 @@ func (s *submission) take(cmd *cobra.Command, cfg *experiment.Config) (err error
 			return err
 		}
 	}
+	if err := remote.CheckToy(cfg); err != nil {
+		return usageError{err}
+	}
 	s.counted = s.missing == nil && cfg.Data.Path != "" && (s.Dir == "" || s.anchored || cfg.Dir == s.Dir)
 	if s.counted {
 		data := &remote.DataUpload{Config: cfg, Out: cmd.ErrOrStderr()}

@@ -99,9 +99,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	cfg = cfg.Clone()
 	m.chooseShards(cfg, o)
 	CompleteBlocks(cfg, data)
-	cfg.Complete(n)
-	cfg.CompleteTable(n, normalDim(cfg, data))
-	cfg.CompleteStates(data.Space, effectiveRows(data.Weights, n))
+	completeForRows(cfg, data, n)
 	m.Config, m.Steps = cfg, cfg.TotalSteps(n)
 	kept := sync.OnceValues(func() ([]checkpoint.Tensor, error) {
 		f, err := m.Facts()
@@ -163,6 +161,13 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 		return nil, err
 	}
 	return m, nil
+}
+
+// completeForRows gives an experiment the values that follow from the form of the data and the number n of their training rows.
+func completeForRows(cfg *experiment.Config, data *datasets.Dataset, n int) {
+	cfg.Complete(n)
+	cfg.CompleteTable(n, normalDim(cfg, data))
+	cfg.CompleteStates(data.Space, effectiveRows(data.Weights, n))
 }
 
 // buildNetwork sets Classes and Network. own is the caller's network and stored has the constants of a trained model; either may be nil.

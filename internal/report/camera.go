@@ -17,7 +17,7 @@ import (
 
 // Camera draws a model in training for the live page, while one is open. It reads the learner and does not change it.
 type Camera struct {
-	of       *experiment.Config // experiment whose model is built for the first picture; nil if it exists already
+	of       *experiment.Config // experiment whose rows are found at the first picture; nil if there is a model
 	reporter Reporter           // its Model is nil until then
 	data     *dashboard.Sample  // nil if the data are not available
 	plane    *plane             // plane of the slice that the landscape shows; nil in two dimensions, and without a landscape
@@ -77,12 +77,12 @@ func ShowWalkers(live *dashboard.Live, l engine.Learner) {
 	}
 }
 
-// cameraOf has the data only if they are drawn from a toy distribution, since only replicas have the data files. Otherwise the range of the
-// pictures comes from the chains.
+// cameraOf builds no model, which is the work of replicas. It draws the few rows that the page shows of a toy distribution. For data in
+// files, the range of the pictures comes from the chains.
 func cameraOf(cfg *experiment.Config, l engine.Learner) *Camera {
-	if cfg.Data.Path == "" && !cfg.ModelElsewhere() {
-		if p, err := model.Build(cfg, nil, nil); err == nil {
-			return NewCamera(p)
+	if cfg.Data.Path == "" {
+		if m, err := model.ToyForPictures(cfg, shownRows); err == nil {
+			return NewCamera(m)
 		}
 	}
 	held := progress.ChainsOf(cfg, l)

@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
-	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -26,13 +26,13 @@ type Outline struct {
 	CutEvery  time.Duration // between cuts; 0: only at the end
 }
 
-// maxOutlineRows is the largest number of rows that are drawn to check an experiment with toy data.
-const maxOutlineRows = 10_000_000
+// maxToyRows is the largest number of toy rows that replicas are asked to draw.
+const maxToyRows = 10_000_000
 
-func many(n *int) bool { return n != nil && *n > maxOutlineRows }
+func many(n *int) bool { return n != nil && *n > maxToyRows }
 
-// ReadOutline reads an experiment, whose relative paths start at dir on the replicas, and checks it. It does not read their files: an
-// experiment with data in files must set the number of steps.
+// ReadOutline reads an experiment, whose relative paths start at dir on the replicas, and checks it. It builds no model, so only
+// the replicas find faults that need one. Nor does it read their files: an experiment with data in files must set the number of steps.
 func ReadOutline(yaml []byte, dir string) (*Outline, error) {
 	cfg, err := experiment.Parse(filepath.Join(dir, evaluation.ExperimentFile), yaml, nil)
 	if err != nil {
@@ -52,24 +52,14 @@ func ReadOutline(yaml []byte, dir string) (*Outline, error) {
 		cfg = cfg.Clone()
 		cfg.Complete(0)
 	case many(cfg.Data.Samples) || many(cfg.Data.TestSamples):
-		return nil, fmt.Errorf("data.samples, data.test_samples: want at most %d on a cluster", maxOutlineRows)
+		return nil, fmt.Errorf("data.samples, data.test_samples: want at most %d on a cluster", maxToyRows)
 	case cfg.ModelElsewhere():
-		data, _, err := datasets.Open(cfg.Data, cfg.Seed, cfg.Dir, datasets.View{Flat: true})
-		if err != nil {
-			return nil, err
-		}
 		cfg = cfg.Clone()
-		cfg.Complete(data.N())
-		steps = cfg.TotalSteps(data.N())
+		cfg.Complete(model.ToyRows(cfg))
+		steps = cfg.TotalSteps(model.ToyRows(cfg))
 	default:
-		p, err := evaluation.Build(cfg, nil, nil)
-		if err == nil {
-			err = p.CheckPatience()
-		}
-		if err != nil {
-			return nil, err
-		}
-		cfg, steps = p.Config, p.Steps
+		cfg = model.CompleteToy(cfg)
+		steps = cfg.TotalSteps(model.ToyRows(cfg))
 	}
 	l := &Outline{Config: cfg, Layout: evaluation.LayoutOf(cfg), Averaging: cfg.Averaging, Steps: steps, Chains: cfg.Loss.Chains(),
 		Looks: evaluation.Looks(cfg, steps), CutEvery: cfg.Train.CutInterval()}
