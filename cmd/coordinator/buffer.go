@@ -5,9 +5,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
@@ -28,7 +30,7 @@ func newBufferStatsCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "stats NAME | --run DIR", Short: "Summarise the states on every rung, and the ages of the columns",
 		Long: `Summarise the states on every rung, over all coordinates and groups, and the ages of the columns: the scans since a column
-last started from the reference.`,
+last started from the reference. The states are in the model's coordinates; ` + "`coordinator buffer export`" + ` gives their units.`,
 		Example: "  coordinator buffer stats --run runs/two-moons\n  coordinator buffer stats two-moons -o json",
 	}
 	from.add(cmd, "to read")
@@ -69,7 +71,11 @@ func bufferSheet(name string, b cuts.BufferStats) *sheet {
 // aboutArrays describes the file of export and import.
 const aboutArrays = `rung0 to rungN [columns, dim] are the states, from the hottest rung to the target, and ages
 [columns] are in scans. With a ladder there are also labels [rungs, columns], the walker on each rung, and betas [rungs]. With
-several groups, the names start with group0_ and so on.`
+several groups, the names start with group0_ and so on.
+
+The states are in the model's coordinates: in the units of the data they are rung / data_scale + data_shift, both [dim]. If the
+model maps the columns of a table or the channels of images, x [columns, dim] is the target rung in the units of the data, and
+data_transform or data_channels has the map, for an import.`
 
 func newBufferExportCommand() *cobra.Command {
 	var from sourceFlags
@@ -77,7 +83,7 @@ func newBufferExportCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "export NAME | --run DIR",
 		Short:   "Write the buffer as an npz file",
-		Long:    "Write the replay buffer of a checkpoint as an npz file: " + aboutArrays,
+		Long:    "Write the replay buffer of a checkpoint as an npz file: " + aboutArrays + "\n\nA new training starts from the file with --set buffer.file=FILE.",
 		Example: "  coordinator buffer export --run runs/two-moons --out buffer.npz",
 	}
 	from.add(cmd, "to read")
@@ -98,8 +104,18 @@ func newBufferExportCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		if err := runs.WriteArrays(out, buffer.Arrays()); err != nil {
+		facts, err := model.ReadFacts(cut)
+		if err != nil {
 			return err
+		}
+		if err := runs.WriteArrays(out, model.BufferArrays(buffer, facts)); err != nil {
+			return err
+		}
+		if facts == nil {
+			note := runlog.Note{Code: "buffer", Text: "the checkpoint is of an earlier version, and does not say the units of its states", Warning: true}
+			if err := printNotes(cmd, []runlog.Note{note}); err != nil {
+				return err
+			}
 		}
 		s := buffer.Stats()
 		return printf(cmd.OutOrStdout(), "%d columns of %d rungs, step %d → %s\n", s.Groups*s.Columns, len(s.Rungs), s.Step, out)
@@ -115,8 +131,11 @@ func newBufferImportCommand() *cobra.Command {
 		Short: "Put the buffer of an npz file into the last checkpoint",
 		Long: `Replace the replay buffer of the last checkpoint by that of an npz file: ` + aboutArrays + `
 
+States in other units than the model's are converted. For your own rows in the units of the data, give data_shift = 0 and
+data_scale = 1; a file without units is taken to be in the model's coordinates.
+
 The file must have every rung, with the shape of the training and finite numbers. Ages and labels do not change if the file
-has none, and betas are ignored. Each column must contain every walker once. After an error nothing is changed. A run must
+has none; betas and x are ignored. Each column must contain every walker once. After an error nothing is changed. A run must
 not be training, and an experiment must be paused (` + "`coordinator pause NAME --wait`" + `).`,
 		Example: "  coordinator buffer import --run runs/two-moons --from buffer.npz",
 	}
@@ -147,8 +166,19 @@ not be training, and an experiment must be paused (` + "`coordinator pause NAME 
 		if err != nil {
 			return err
 		}
-		if err := buffer.SetArrays(cut, arrays); err != nil {
+		facts, err := model.ReadFacts(cut)
+		if err != nil {
+			return err
+		}
+		arrays, notes, err := model.ConvertBuffer(arrays, facts)
+		if err == nil {
+			err = buffer.SetArrays(cut, arrays)
+		}
+		if err != nil {
 			return usageErrorf("%s: %w", file, err)
+		}
+		if err := printNotes(cmd, notes); err != nil {
+			return err
 		}
 		if err := src.Replace(cmd.Context(), cut, version); err != nil {
 			return err

@@ -63,6 +63,7 @@ func (m *Model) Driven(b *backend.Backend, group int) (Driven, error) {
 	}
 	chains := m.chains // The loop has the optimizer, so the keys of the section train do not apply.
 	chains.Group = group
+	chains.FirstStates = m.firstStates()
 	d, err := engine.NewDriven(b, chains)
 	if err != nil {
 		return nil, err

@@ -19,6 +19,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // ExperimentFile, in a run's folder, is the resolved experiment.
@@ -78,6 +79,8 @@ type Model struct {
 	ellipsoid  flat.Base             // see [Constants]
 	findLayers func() whiten.Layers  // of a plain energy's network; else nil
 	ownKernel  bool                  // the caller brings the kernel, which moves in the units of the states
+
+	bufferNotes []runlog.Note // about buffer.file, for a new training
 
 	reordered bool // see [IsReordered]
 	sharding  sharding

@@ -5,7 +5,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
-// NetworkNotes returns what the user is told about the network before a training, wherever that runs.
+// NetworkNotes returns what the user is told about the network and the first states of its chains before a training, wherever that runs.
 func NetworkNotes(m *Model) (notes []runlog.Note) {
 	if base := BaseNote(m); base != "" {
 		notes = append(notes, runlog.Note{Code: "base", Text: "model: " + base})
@@ -18,5 +18,5 @@ func NetworkNotes(m *Model) (notes []runlog.Note) {
 			notes = append(notes, runlog.Note{Code: "model", Text: "model: " + text, Warning: true})
 		}
 	}
-	return notes
+	return append(notes, m.bufferNotes...)
 }

@@ -85,6 +85,7 @@ func (m *Model) buildChains(energy models.Energy, given *Constants) error {
 func (m *Model) training() engine.TrainerConfig {
 	cfg := m.chains
 	cfg.Tempering = m.Config.Tempering
+	cfg.FirstStates = m.firstStates()
 	cfg.Spec.Whitening = m.preconditioner()
 	cfg.Spec.Past = cfg.Tempering.Path == tempering.PathTrajectory
 	cfg.Spec.Sampler.Steps = cmp.Or(m.Config.Train.ChainSteps, cfg.Spec.Sampler.Steps)

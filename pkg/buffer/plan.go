@@ -109,6 +109,8 @@ type Config struct {
 	// Range is [lo, hi] of every coordinate with init: uniform.
 	Range  []float64 `yaml:"range,flow,omitempty"`
 	Warmup int       `yaml:"warmup"` // chain steps on the fresh chains before training
+	// File is an npz file of an exported buffer, whose states replace the first ones of Init; "" for none.
+	File string `yaml:"file,omitempty"`
 }
 
 // Inits are the names that Config.Init knows.

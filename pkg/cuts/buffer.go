@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/arrays"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -169,9 +170,10 @@ func (b *Buffer) Arrays() []arrays.Array {
 }
 
 // SetArrays replaces the buffer by arrays as Arrays returns them, their numbers as float64. All rungs of all groups must be there. Ages and
-// labels are optional and otherwise stay the same; betas are ignored, since the ladder belongs to the training. cut is the one that the
-// buffer was read from. If an array has a wrong shape, a number is not finite, or a column does not have each walker once, neither the
-// buffer nor cut changes.
+// labels are optional and otherwise stay the same; betas are ignored, since the ladder belongs to the training. The states must be in the
+// coordinates of the cut's model: x and the arrays whose names begin with data_, in which `coordinator buffer export` gives units, are ignored
+// too. cut is the one that the buffer was read from. If an array has a wrong shape, a number is not finite, or a column does not have each
+// walker once, neither the buffer nor cut changes.
 func (b *Buffer) SetArrays(cut *checkpoint.Cut, given []arrays.Array) error {
 	byName := map[string]arrays.Array{}
 	for _, a := range given {
@@ -232,10 +234,11 @@ func (b *Buffer) SetArrays(cut *checkpoint.Cut, given []arrays.Array) error {
 			}
 		}
 		delete(byName, b.name(i, "betas"))
+		delete(byName, b.name(i, "x"))
 		changed[i] = &g
 	}
 	for _, a := range given {
-		if _, left := byName[a.Name]; left {
+		if _, left := byName[a.Name]; left && !strings.HasPrefix(a.Name, "data_") {
 			faults = append(faults, fmt.Errorf("array %q: not one of a buffer of %d rungs of %d columns", a.Name, b.groups[0].Rungs, b.groups[0].Pool))
 		}
 	}

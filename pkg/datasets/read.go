@@ -28,9 +28,18 @@ func ReadNPZ(path string) ([]Array, error) {
 	if !info.Mode().IsRegular() {
 		return nil, fmt.Errorf("read %s: not a file, want an npz archive", path)
 	}
-	z, err := openNPZ(f, info.Size())
+	arrays, err := DecodeNPZ(f, info.Size())
 	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", path, err)
+	}
+	return arrays, nil
+}
+
+// DecodeNPZ is [ReadNPZ] for the content of a file, which has size bytes.
+func DecodeNPZ(r io.ReaderAt, size int64) ([]Array, error) {
+	z, err := openNPZ(r, size)
+	if err != nil {
+		return nil, err
 	}
 	var out []Array
 	for _, name := range z.names() {
@@ -39,7 +48,7 @@ func ReadNPZ(path string) ([]Array, error) {
 		}
 		a, err := z.read(name, turning{View: View{Flat: true}})
 		if err != nil {
-			return nil, fmt.Errorf("read %s: %w", path, err)
+			return nil, err
 		}
 		out = append(out, Array{Name: name, Shape: a.shape, Data: a.float64s()})
 	}

@@ -202,7 +202,13 @@ func (t *Trainer) descend(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	live := scatter(g.at, g.held, slices.Concat(levels...), t.Dim())
+	rows := slices.Concat(levels...)
+	if !t.cfg.Spec.matching(t.step) { // Until then the states are only for pictures of the model.
+		if err := t.placeFirstStates(rows, t.Chains()); err != nil {
+			return err
+		}
+	}
+	live := scatter(g.at, g.held, rows, t.Dim())
 	for i, s := range g.heldShards() {
 		s.Load(live[i], nil)
 	}

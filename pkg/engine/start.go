@@ -38,6 +38,9 @@ func (t *Trainer) startAt(ctx context.Context, theta []float32) error {
 		return t.startConditional(theta, rows)
 	}
 	t.fillColumns(rng.InitChains, 0, rows, columns, nil)
+	if err := t.placeFirstStates(rows, columns); err != nil {
+		return err
+	}
 	if strange, err := t.startWith(theta, rows); err != nil || !strange || sp.FromData {
 		return err
 	}
@@ -46,6 +49,39 @@ func (t *Trainer) startAt(ctx context.Context, theta []float32) error {
 	}
 	_, err := t.startWith(theta, rows)
 	return err
+}
+
+// placeFirstStates writes those of [TrainerConfig.FirstStates] into rows, [rungs·columns·dim].
+func (t *Trainer) placeFirstStates(rows []float32, columns int) error {
+	if t.cfg.FirstStates == nil {
+		return nil
+	}
+	given, err := t.cfg.FirstStates()
+	if err != nil {
+		return err
+	}
+	sp, dim := t.cfg.Spec, t.cfg.Spec.dim()
+	given = given[max(0, len(given)-sp.Rungs):]
+	for k, states := range given {
+		rung := sp.Rungs - len(given) + k
+		for column := range columns {
+			from := (sp.firstColumn() + column) % (len(states) / dim)
+			confine(&sp, rows[(rung*columns+column)*dim:][:dim], backend.To64(states[from*dim:][:dim]))
+		}
+	}
+	return nil
+}
+
+// confine writes a state, folded into the walls of the sampler and into the domain.
+func confine(sp *Spec, into []float32, state []float64) {
+	box, walled := sp.Sampler.Bounds()
+	for i, v := range state {
+		if walled {
+			v = box.Fold(v)
+		}
+		into[i] = float32(v)
+	}
+	sp.Domain.Fold(into[:len(state)])
 }
 
 // startWith makes the first scans from given states of all columns. strange reports whether they found an energy that is not finite; it is
@@ -145,10 +181,6 @@ func (t *Trainer) startDistribution() startFunc {
 			std[i] = 1
 		}
 	}
-	inside := func(v float64) float32 { return float32(v) }
-	if box, walled := sp.Sampler.Bounds(); walled {
-		inside = func(v float64) float32 { return float32(box.Fold(v)) }
-	}
 	sites := cmp.Or(sp.SiteReference, sp.SiteBase, new(models.UniformSites(sp.Space)))
 	return func(z *rng.Stream, rung int, into []float32) {
 		switch {
@@ -175,9 +207,6 @@ func (t *Trainer) startDistribution() startFunc {
 				state[i] = mean[i] + float64(std[i]*z.Normal())
 			}
 		}
-		for i, v := range state {
-			into[i] = inside(v)
-		}
-		sp.Domain.Fold(into[:dim])
+		confine(&sp, into, state)
 	}
 }

@@ -72,6 +72,9 @@ type TrainerConfig struct {
 	// NumData and ReadData replace Data if that is nil: the number of rows, and a function that writes row i to out, [dim].
 	NumData  int
 	ReadData func(out []float64, i int)
+	// FirstStates returns states that replace the first ones of the coldest rungs: for each rung [n·dim] with n ≥ 1, the target last. The
+	// columns of all groups take them in turn. It may be nil, and the chains of a conditional energy do not read it.
+	FirstStates func() ([][]float32, error)
 	// Facts returns what cuts contain about the data, see [cuts.FactsFile]; nil: nothing. Only cuts of the first group have them.
 	Facts func() ([]checkpoint.Tensor, error)
 	// Finish changes the averaged parameters in place at the end of step LastStep, counted from 1; nil for no change. Only the process with

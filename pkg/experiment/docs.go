@@ -89,6 +89,7 @@ func docs() map[string]keyDoc {
 		"buffer.point":  {text: "coordinates at which every chain starts with init: point"},
 		"buffer.range":  {text: "[lo, hi] of every coordinate with init: uniform; by default the sampler's clamp or box, else [−1, 1]"},
 		"buffer.init":   {text: "first states: reference, from the Gaussian reference; normal, from N(0, I); data, at rows of the data (on a ladder only those of the target rung; with a flat base or a domain all, and those of the evaluation too); point, all at one point; uniform, in buffer.range", follows: "tempering.path, tempering.rungs and model.base", oneOf: buffer.Inits},
+		"buffer.file":   {text: "npz file of `coordinator buffer export`, whose states the chains of a new training start at, converted to the model's units. Its rungs are taken from the target downwards, and its columns are repeated if there are too few; init gives the other rungs and later restarts. It is stored with the experiment"},
 		"buffer.warmup": {text: "chain steps before the training starts", follows: "loss.compat", min: 0},
 
 		"optimizer":      {text: "how gradients change the parameters"},
@@ -115,7 +116,7 @@ func docs() map[string]keyDoc {
 		"train.correct_shares": {text: "for a Potts model of an alignment: after the last step, change the fields until subfamilies between which chains do not pass have the shares of the data", follows: "data.dataset, model.kind and train.steps"},
 		"train.steps":          {text: "optimizer steps; alternative: epochs; for data in a file by default 3,000, for a tempered plain energy 6,600 or more, by the numbers of rows and weights, or 9,000 for discrete states, for a Potts model 800, and on the path noise by the size of the data", min: 1},
 		"train.epochs":         {text: "passes over the training rows; alternative: steps", min: 1},
-		"train.max_time":       {text: "seconds, or a duration such as 2h, after which the training ends with a cooldown of its rate; waiting, repeated steps and the final evaluation do not count. It replaces the default of train.steps, except on the path noise and for a Potts model; with steps or epochs, the first limit ends the training; 0 = no limit", min: 0},
+		"train.max_time":       {text: "seconds, or a duration such as 2h, after which the training ends with a cooldown of its rate; waiting, suspensions, repeated steps and the final evaluation do not count. It replaces the default of train.steps, except on the path noise and for a Potts model; with steps or epochs, the first limit ends the training; 0 = no limit", min: 0},
 		"train.batch":          {text: "training rows in a step; all: every step uses all rows", min: 1},
 		"train.split":          {text: "shards of a loss without chains: equal parts of the rows of a step, for up to as many replicas; a divisor of batch; --replicas chooses it for a new run that sets no shards", min: 1},
 		"train.cut_every":      {text: "seconds, or a duration such as 2m, between checkpoints, from which an interrupted run continues; 0 = only at the end and on Ctrl-C", min: 0},

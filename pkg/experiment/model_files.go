@@ -24,7 +24,7 @@ func readModel(name string) ([]byte, error) {
 	return wholefile.ReadModel(name)
 }
 
-var keptName = lazyregexp.New(`^(model|term|teacher|start|metadata)-[0-9a-f]{16}\.`)
+var keptName = lazyregexp.New(`^(model|term|teacher|start|metadata|buffer)-[0-9a-f]{16}\.`)
 
 // stored is the prefix of a path if coordinators keep the file. The SHA-256 of its content follows, in hex.
 const stored = "blob:"
@@ -85,10 +85,11 @@ const (
 	teacherKey  = "loss.coupling.teacher" // the weights for the coupling reflow
 	paramsKey   = "train.params"
 	metadataKey = "train.metadata"
+	bufferKey   = "buffer.file"
 )
 
 // namedFiles returns the files that a training needs besides its data, by their keys: those of the model, of the terms of the loss and of
-// the teacher, the first weights, and the metadata.
+// the teacher, the first weights and states, and the metadata.
 func (c *Config) namedFiles() map[string]*string {
 	files := map[string]*string{}
 	for key, name := range c.Model.Files() {
@@ -97,7 +98,7 @@ func (c *Config) namedFiles() map[string]*string {
 	for i := range c.Loss.Terms {
 		files[fmt.Sprintf("loss.terms[%d].path", i)] = &c.Loss.Terms[i].Path
 	}
-	for key, name := range map[string]*string{teacherKey: &c.Loss.Coupling.Teacher, paramsKey: &c.Train.Params, metadataKey: &c.Train.Metadata} {
+	for key, name := range map[string]*string{teacherKey: &c.Loss.Coupling.Teacher, paramsKey: &c.Train.Params, metadataKey: &c.Train.Metadata, bufferKey: &c.Buffer.File} {
 		if *name != "" {
 			files[key] = name
 		}
@@ -115,6 +116,8 @@ func (c *Config) keptAs(key string, content []byte) string {
 		form = "start-%x.safetensors"
 	case key == metadataKey:
 		form = "metadata-%x.json"
+	case key == bufferKey:
+		form = "buffer-%x.npz"
 	case key == "model.params":
 		form = "model-%x.safetensors"
 	case key == "model.path" && c.Model.Kind == "jax":

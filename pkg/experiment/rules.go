@@ -46,6 +46,7 @@ func (c *Config) unreadKeys() (unread unreadKeys) {
 		{"optimizer.beta1 optimizer.beta2 optimizer.epsilon", c.Optimizer.Kind == "sgd", "not read by optimizer.kind: sgd, use adam or adamw, or leave the key out"},
 		{"optimizer.min_drift_ess optimizer.max_kl tempering.reference_scale buffer.init buffer.point buffer.warmup", c.onNoise(),
 			"not read on the path noise, whose reference and first states follow from the noise levels, and whose swaps change the states: leave the key out"},
+		{"buffer.file", c.hasContext(), "not read with data.context, under which each ladder belongs to a row: leave the key out"},
 		{"tempering.sigma_min", !c.onNoise() && !c.onScales(), "not read on the " + c.Tempering.Path + " path: use path: noise, or leave the key out"},
 		{"tempering.sigma_max tempering.covariance tempering.no_swaps", !c.onNoise(), "not read on the " + c.Tempering.Path + " path: use path: noise, or leave the key out"},
 		{"optimizer.min_drift_ess", !c.measuresDrift(), "needs a ladder whose chains all move in every scan: want tempering.rungs of at least 2, buffer.reinit: 0 and no buffer.size, or leave the key out"},
