@@ -56,6 +56,8 @@ def prepare(
         sections["model"]["bounds"] = _bound_entries(sections["model"]["bounds"])
     if "periodic" in sections["model"]:
         sections["model"]["periodic"] = _periodic_entries(sections["model"]["periodic"])
+    if isinstance(buffer := sections.get("buffer"), Mapping) and buffer.get("file"):
+        sections["buffer"] = {**buffer, "file": os.path.abspath(buffer["file"])}  # the experiment is written to another folder
     if callable(sections.get("loss")) or isinstance(sections.get("loss"), Mapping):
         sections["loss"] = _terms.section(sections["loss"], built_in)
     if context is None and "context" in (read or {}) and not _is_label_context(read or {}, labels):

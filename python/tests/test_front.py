@@ -32,6 +32,12 @@ def experiment(program):
     return sent
 
 
+def test_the_file_of_a_buffer_is_found_from_the_working_directory(program, tmp_path):
+    run_folder(tmp_path / "runs/model-1")
+    kelvin.train(np.arange(12.0).reshape(6, 2), buffer={"file": "buffer.npz"}, out="runs/model-1")
+    assert experiment(program)["buffer"] == {"file": os.path.abspath("buffer.npz")}
+
+
 def test_an_array_is_trained_on_as_the_program_reads_it(program, tmp_path):
     run_folder(tmp_path / "runs/model-1")
     run = kelvin.train(
