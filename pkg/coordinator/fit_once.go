@@ -6,9 +6,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
+	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
@@ -73,7 +73,7 @@ func (r *membership) withBoard(others transport.Handler) transport.Handler {
 		if err := r.checkSettings("without a lease", m.Scan); err != nil {
 			return transport.Message{}, err
 		}
-		answer, err := board.Answer(time.Now(), m.Payload)
+		answer, err := board.Answer(runclock.Now(), m.Payload)
 		if err != nil {
 			return transport.Message{}, fmt.Errorf("%w: %w", transport.ErrMalformed, err)
 		}
