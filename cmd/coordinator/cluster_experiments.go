@@ -12,7 +12,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
@@ -311,6 +313,12 @@ func resumeWith(ctx context.Context, c *api.Client, name string, sets []string, 
 	})
 	if err != nil {
 		return exp, err
+	}
+	// The coordinators report what does not parse, but build no model.
+	if cfg, err := experiment.Parse(filepath.Join(exp.Dir, evaluation.ExperimentFile), []byte(exp.YAML), sets); err == nil {
+		if err := remote.CheckToy(cfg); err != nil {
+			return exp, api.Errorf(api.Invalid, "%v", err)
+		}
 	}
 	return c.Patch(ctx, name, api.Patch{Desired: api.Run, Set: &sets}, 0)
 }
