@@ -204,7 +204,8 @@ func (p *Posterior) apply(o *evaluation.SampleOptions, dim int) error {
 }
 
 // Sample draws n states from the density exp(−E)/Z by parallel tempering, and measures log Z. It searches for the modes of the density and
-// adapts the ladder, as `coordinator sample --model` does, whose rows it gives for the same seed. Without [WithSeed] the seed is 1.
+// adapts the ladder, as `coordinator sample --model` does, whose rows it gives for the same seed. Without [WithSeed] the seed is 1. An
+// energy whose gradient contradicts its differences is sampled through its export, and is an error if it has none.
 func Sample(ctx context.Context, energy models.Energy, n int, options ...SampleOption) (_ *Samples, err error) {
 	defer recoverError(&err)
 	defer func() {

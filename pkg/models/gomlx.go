@@ -53,7 +53,8 @@ type goMLXVariable struct {
 //
 // A model must depend only on x and its variables. Others are refused: one that updates a variable (the statistics of a batch
 // normalisation), draws random numbers (a dropout that is always on) or adds terms to a loss. It is built for inference, so that
-// GoMLX's own dropout does nothing. Its derivatives are GoMLX's, which lacks many second ones; a training exports it, and then has all.
+// GoMLX's own dropout does nothing. Its derivatives are GoMLX's, which lacks many second ones and has a few wrong ones; a training
+// exports it, and then has all.
 func FromGoMLX(dim int, model func(ctx *context.Context, x *Node) *Node) (*GoMLXModel, error) {
 	var f faults
 	f.dim(dim, 1)
