@@ -179,9 +179,12 @@ func (d differences) checkPoint(point, directions, gradients [][]float64, needs 
 	return nil
 }
 
+// A line returns the results of [differences] at a distance from a point.
+type line func(distance float64) ([][]float64, error)
+
 // contradict reports whether the differences along a line exclude a slope that has an error of up to noise, however the gradient is meant.
 // Numbers that are not finite exclude nothing. central is the central difference of the smaller step.
-func (d differences) contradict(slope, noise float64, centre [][]float64, along func(distance float64) ([][]float64, error)) (central float64, contradicts bool, err error) {
+func (d differences) contradict(slope, noise float64, centre [][]float64, along line) (central float64, contradicts bool, err error) {
 	quotients := make([][]float64, len(centre))
 	largeStep := math.Cbrt(d.epsilon)
 	for _, step := range []float64{largeStep, largeStep / stepRatio} {

@@ -19,6 +19,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/kinds"
+	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -112,9 +113,15 @@ func (n *Network) Build(ctx context.Context, cfg *experiment.Config, own model.O
 // StopGradientAdvice ends the errors about wrong gradients.
 const StopGradientAdvice = "write a gradient that differs on purpose with StopGradient"
 
-// checkGradient checks the gradients that a training takes of a network without a file. No loss differentiates a field for its states.
+// checkGradient checks the gradients that a training takes of a network without a file.
 func checkGradient(ctx context.Context, cfg *experiment.Config, f *exporter.Function) error {
-	return f.CheckGradient(ctx, cfg.Seed, exporter.Needs{States: !f.IsField, Weights: true})
+	return f.CheckGradient(ctx, cfg.Seed, exporter.Needs{States: !f.IsField || differentiatesField(cfg.Loss), Weights: true})
+}
+
+// differentiatesField reports whether a loss takes the derivative of a field for its states. Most only compare the field with a target.
+func differentiatesField(loss losses.Config) bool {
+	hasDivergence := loss.Kind == "score_matching" || loss.Kind == "sliced_score_matching"
+	return hasDivergence || cmp.Or(loss.EnergyType, "none") != "none"
 }
 
 // withoutFrozen removes a key that the built-in kind of the section does not take.
