@@ -53,11 +53,11 @@ var layers = [][]string{
 	{"pkg/coordinator/ledger"},
 	{"pkg/dashboard"},
 	{"pkg/plots", "pkg/experiment", "pkg/plan"},
-	{"pkg/runlog", "internal/sampling/farmass"},
+	{"pkg/runlog"},
 	{"pkg/engine", "internal/fit/mdnfit"},
 	{"pkg/learn", "pkg/explore", "internal/compute/terms", "internal/compute/reflow"},
-	{"internal/compute/whiten"},
-	{"internal/compute/flat"},
+	{"internal/compute/whiten", "internal/compute/soap", "internal/fit/regularise"},
+	{"internal/compute/flat", "internal/sampling/farmass"},
 	{"pkg/transport", "pkg/programs", "pkg/cuts", "internal/fit/subspacefit"},
 	{"pkg/losses", "pkg/samplers", "pkg/checkpoint", "pkg/mixtures", "internal/fit/tablefit"},
 	{"pkg/interpolants", "pkg/integrators", "pkg/couplings", "internal/fit/conditional", "internal/fit/decoder", "internal/fit/channels", "internal/fit/scalefit", "internal/compute/mdn", "internal/compute/domain"},
@@ -98,7 +98,7 @@ func within(name string, folders ...string) bool {
 
 // only says which packages alone may import a third-party module (or one of its packages).
 var only = map[string][]string{
-	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/compute/exporter", "internal/compute/spectral", "internal/compute/scales", "internal/fit/decoder", "internal/compute/mdn", "internal/fit/mdnfit", "internal/compute/tape", "internal/compute/probes", "internal/compute/terms", "internal/compute/reflow", "internal/compute/flat", "internal/compute/whiten", "internal/compute/domain", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor", "internal/sampling/caller"},
+	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/compute/exporter", "internal/compute/spectral", "internal/compute/scales", "internal/fit/decoder", "internal/compute/mdn", "internal/fit/mdnfit", "internal/compute/tape", "internal/compute/probes", "internal/compute/terms", "internal/compute/reflow", "internal/compute/flat", "internal/compute/whiten", "internal/compute/soap", "internal/compute/domain", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor", "internal/sampling/caller"},
 	"github.com/gomlx/gomlx/backends":       {"pkg/backend", "internal/compute/blocks", "internal/compute/tape", "internal/compute/exporter"},
 	"github.com/gomlx/go-xla":               {"pkg/backend"},
 	"github.com/spf13/cobra":                {"cmd/coordinator", "cmd/replica"},

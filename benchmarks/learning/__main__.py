@@ -4,7 +4,7 @@
 
 It prints a JSON line for each run. Kelvin's time is that of its whole process, with compilation and evaluation. The controls are persistent
 CD and noise-contrastive estimation of the same network, whose best setting counts, by the true error, and a flow. NCE corrects the
-mixture that Kelvin's run has fitted. `digits` and `magic` read their files from the folder $KELVIN_DATA. Physical systems have
+mixture that Kelvin's run has fitted. `digits` and the tables read their files from the folder $KELVIN_DATA. Physical systems have
 score matching instead, and their own network, `formula`. No time includes importing
 PyTorch or exporting the network. With --binary-sets, a task may also be one of the twenty binary sets, whose density is unknown.
 """

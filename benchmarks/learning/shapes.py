@@ -1,4 +1,4 @@
-"""The tasks of the benchmark of learning on which a ladder can fail: unequal, rare, many and correlated modes, random tasks, and real rows."""
+"""The tasks of the benchmark of learning on which a ladder can fail: unequal, rare, many and correlated modes, random tasks, outliers and real rows."""
 import functools
 import math
 import os
@@ -67,6 +67,49 @@ def draw_task(seed: int) -> Blobs:
     return Blobs(means, weights, stds, bend=rng.choice([0, rng.uniform(0.5, 1.5)]), condition=rng.choice([1, 50 ** rng.random()]))
 
 
+class Contaminated(Task):
+    """A task with one of two faults of real rows. With typos, so many numbers of the training rows have lost their decimal point, and the
+    truth stays that of the others. With tails, that share of all rows follows Student's distribution with the rows' covariance as its scale."""
+
+    networks = ("silu",)
+    freedom = 3
+
+    def __init__(self, clean: Task, typos: int = 0, tails: float = 0):
+        self.clean = clean
+        self.dim = clean.dim
+        self.rows = clean.rows
+        self.typos = typos
+        self.tails = tails
+        x = clean.draw(self.rows, np.random.default_rng(3))
+        self.mean = x.mean(0)
+        self.root = np.linalg.cholesky(np.cov(x.T))
+
+    def draw(self, n: int, rng: Generator) -> np.ndarray:
+        z = rng.normal(size=(n, self.dim)) / np.sqrt(rng.chisquare(self.freedom, (n, 1)) / self.freedom)
+        return np.where(rng.random((n, 1)) < self.tails, self.mean + z @ self.root.T, self.clean.draw(n, rng))
+
+    def split(self, test_rows: int, rng: Generator) -> list[np.ndarray]:
+        rows, test = super().split(test_rows, rng)
+        rows[rng.choice(len(rows), self.typos, replace=False), rng.integers(self.dim, size=self.typos)] *= 100
+        return [rows, test]
+
+    def log_p(self, x: np.ndarray) -> np.ndarray:
+        if not self.tails:
+            return self.clean.log_p(x)
+        squares = (np.linalg.solve(self.root, (x - self.mean).T) ** 2).sum(0)
+        power = (self.freedom + self.dim) / 2
+        peak = math.lgamma(power) - math.lgamma(self.freedom / 2) - self.dim / 2 * math.log(self.freedom * math.pi) - np.log(np.diag(self.root)).sum()
+        return np.logaddexp(math.log1p(-self.tails) + self.clean.log_p(x), math.log(self.tails) + peak - power * np.log1p(squares / self.freedom))
+
+
+def draw_contaminated(seed: int) -> Contaminated:
+    """The random task of a seed. An even seed adds 2 to 10 typos, and an odd one heavy tails in 0.2 to 2 % of the rows."""
+    rng = np.random.default_rng([8, seed])
+    if seed % 2:
+        return Contaminated(draw_task(seed), tails=0.002 * 10 ** rng.random())
+    return Contaminated(draw_task(seed), typos=int(rng.integers(2, 11)))
+
+
 class Stretched(Task):
     """Four unequal modes with eight curved pairs of coordinates, under a linear map of condition number 100."""
 
@@ -98,9 +141,8 @@ class Stretched(Task):
 class RealRows(Task):
     """Rows whose density is unknown, so that a model has an NLL and no KL divergence. read returns the training and the test rows."""
 
-    networks = ("silu128",)
-
-    def __init__(self, read: Callable[[Generator], list[np.ndarray]]):
+    def __init__(self, read: Callable[[Generator], list[np.ndarray]], network: str = "silu128"):
+        self.networks = (network,)
         self.read = functools.cache(lambda: read(np.random.default_rng(0)))
 
     def split(self, test_rows: int, rng: Generator) -> list[np.ndarray]:
@@ -154,7 +196,37 @@ def read_patches(rng: Generator) -> list[np.ndarray]:
 def read_magic(rng: Generator) -> list[np.ndarray]:
     """The ten numbers of the UCI repository's MAGIC gamma telescope, standardised."""
     x = rng.permutation(np.unique(np.loadtxt(find_file("magic04.data"), delimiter=",", usecols=range(10)), axis=0))
-    return np.split((x - x.mean(0)) / x.std(0), [len(x) * 4 // 5])
+    return split_rows((x - x.mean(0)) / x.std(0))
+
+
+def read_diamonds(rng: Generator) -> list[np.ndarray]:
+    """The seven numbers of 20,000 rows of ggplot2's diamonds, without sizes of 0, dequantised and standardised. They keep their outliers."""
+    x = np.loadtxt(find_file("diamonds.csv"), delimiter=",", skiprows=1, usecols=(0, 4, 5, 6, 7, 8, 9))
+    x = dequantise(x[(x > 0).all(1)], [0.01, 0.1, 1, 1, 0.01, 0.01, 0.01], rng)
+    x = rng.permutation(x)[:20_000]
+    return split_rows((x - x.mean(0)) / x.std(0))
+
+
+def read_housing(rng: Generator) -> list[np.ndarray]:
+    """Eight numbers of the California housing table (Pace and Barry 1997) in their own units, dequantised, without the rows at its caps."""
+    x = np.loadtxt(find_file("housing.csv"), delimiter=",", skiprows=1, usecols=(0, 1, 2, 3, 5, 6, 7, 8))
+    x = x[(x[:, [2, 7]] < x[:, [2, 7]].max(0)).all(1)]
+    return split_rows(rng.permutation(dequantise(x, [0.01, 0.01, 1, 1, 1, 1, 1e-4, 100], rng)))
+
+
+def read_thyroid(rng: Generator) -> list[np.ndarray]:
+    """The six numbers of ADBench's annthyroid with its anomalies, dequantised by the usual distance of each column's values."""
+    x = np.load(find_file("2_annthyroid.npz"))["X"]
+    return split_rows(rng.permutation(dequantise(x, [np.median(np.diff(np.unique(column))) for column in x.T], rng)))
+
+
+def dequantise(x: np.ndarray, steps: ArrayLike, rng: Generator) -> np.ndarray:
+    return x + rng.uniform(-0.5, 0.5, x.shape) * np.asarray(steps)
+
+
+def split_rows(x: np.ndarray) -> list[np.ndarray]:
+    """Four fifths for the training, and the rest for the test."""
+    return np.split(x, [len(x) * 4 // 5])
 
 
 TUNING: dict[str, Task] = {
@@ -169,8 +241,17 @@ TUNING: dict[str, Task] = {
     "stretched": Stretched(128, "silu128"),
     "digits": RealRows(read_digits),
     "patches": RealRows(read_patches),
+    "own32": Blobs(np.random.default_rng(1).normal(size=(len(UNEQUAL), 32)), UNEQUAL, [0.5], rows=8000),
+    "diamonds": RealRows(read_diamonds, "silu"),
+    "housing": RealRows(read_housing, "silu"),
     **{f"random{seed}": draw_task(seed) for seed in range(10)},
+    **{f"contaminated{seed}": draw_contaminated(seed) for seed in range(10)},
 }
 # No default may be chosen on these.
-HELD_OUT: dict[str, Task] = {"magic": RealRows(read_magic), **{f"random{seed}": draw_task(seed) for seed in range(100, 110)}}
+HELD_OUT: dict[str, Task] = {
+    "magic": RealRows(read_magic),
+    "thyroid": RealRows(read_thyroid, "silu"),
+    **{f"random{seed}": draw_task(seed) for seed in range(100, 110)},
+    **{f"contaminated{seed}": draw_contaminated(seed) for seed in range(200, 205)},
+}
 TASKS = TUNING | HELD_OUT

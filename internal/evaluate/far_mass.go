@@ -47,7 +47,8 @@ func (e Evaluator) checkFarMass(ctx context.Context, b *backend.Backend, w model
 		return engine.AtPointsAgain(ctx, b, compiled, whole, w.Theta, x, true)
 	}
 	dim := e.Data.Dim
-	logMass, err := farmass.Search(ctx, farmass.Whiten(energy, wall[:dim], wall.Factor(dim)), wall.Radius(), region, rng.New(e.Config.Seed, rng.Evaluate, farStream, 0))
+	stream := rng.New(e.Config.Seed, rng.Evaluate, farStream, 0)
+	logMass, err := farmass.Search(ctx, farmass.Whiten(energy, wall[:dim], wall.Factor(dim)), wall.Radius(), model.FindOutliers(e.Model, wall), region, stream)
 	if err != nil || math.IsInf(logMass, -1) {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
+	"github.com/kelvin-ebm/kelvin/internal/compute/soap"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/plan"
@@ -58,6 +59,20 @@ func CountWork(ctx context.Context, m *Model) (work StateWork, err error) {
 	return work, err
 }
 
+// countOptimizer returns what SOAP and the regularisation add to an optimizer, see [plan.Experiment].
+func (work StateWork) countOptimizer(m *Model) (state int, gradients float64) {
+	const passes = 2 // of a gradient: forward and backward
+	terms := m.regularisation()
+	state = terms.StateSize()
+	gradients = float64(terms.NumProbes() + terms.NumPoints())
+	if m.Config.Optimizer.Kind == "soap" {
+		r := soap.New(m.Network.Params())
+		state += 2 * r.Size() // the factors and the bases
+		gradients += float64(r.MultiplyAdds()) / float64(passes*max(1, work.multiplyAdds))
+	}
+	return state, gradients
+}
+
 // Plan is [Model.Plan] for a model with this work.
 func (work StateWork) Plan(m *Model, replicas int, measured *tempering.Round, job *plan.Job) (*plan.Plan, error) {
 	cfg, chains := m.Config, m.chains.Spec
@@ -71,6 +86,7 @@ func (work StateWork) Plan(m *Model, replicas int, measured *tempering.Round, jo
 	onGPUs := cfg.Backend.Kind == backend.CUDA || cfg.Backend.Kind == backend.Auto && backend.HasGPU()
 	e.OnGo, e.OnGPU, e.Data = cfg.Backend.Kind == backend.Go, onGPUs, m.Data.Bytes()+m.Test.Bytes()
 	e.Precision, e.Arrays = cfg.Backend.Precision, len(m.Network.Params())
+	e.OptimizerState, e.OptimizerGradients = work.countOptimizer(m)
 	if m.ContextDim() > 0 {
 		e.Data += m.Data.Context.Bytes() + m.Test.Context.Bytes()
 	}

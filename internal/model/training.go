@@ -87,6 +87,7 @@ func (m *Model) training() engine.TrainerConfig {
 	cfg.Tempering = m.Config.Tempering
 	cfg.FirstStates = m.firstStates()
 	cfg.Spec.Whitening = m.preconditioner()
+	cfg.Spec.Regularisation = m.regularisation()
 	cfg.Spec.Past = cfg.Tempering.Path == tempering.PathTrajectory
 	cfg.Spec.Sampler.Steps = cmp.Or(m.Config.Train.ChainSteps, cfg.Spec.Sampler.Steps)
 	if m.Config.Averaging.Outer != "sync" { // A program may have set that after the defaults were decided.

@@ -159,6 +159,9 @@ type teach func(shard int, run func([]programs.Input) ([]float32, error)) ([]flo
 // parameters: these themselves, or the scores if the parameters stay on the devices.
 func (l *learning) learn(rate float64, step int, all, mean bool, from teach, sent *contribution) (witness, scores []float32, err error) {
 	all = all && len(l.places) > 1
+	if err := l.prepare(step); err != nil {
+		return nil, nil, err
+	}
 	switch {
 	case all || l.sync:
 		if sent == nil {
@@ -190,6 +193,14 @@ func (l *learning) learn(rate float64, step int, all, mean bool, from teach, sen
 	default:
 		return l.receiveTheta(plan)
 	}
+}
+
+// prepare does the host's part of an optimizer step, if this process makes it.
+func (l *learning) prepare(step int) error {
+	if !l.Lead() {
+		return nil
+	}
+	return l.theta.Prepare(step)
 }
 
 // paced returns the learning rate of a step.

@@ -15,6 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
+	"github.com/kelvin-ebm/kelvin/internal/fit/regularise"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/explore"
@@ -85,12 +86,13 @@ type Spec struct {
 	// Exchange is one of Exchanges, what a swap moves; "" is state.
 	Exchange string
 
-	Loss      losses.Config
-	Objective losses.Loss // asks for negatives; nil: contrastive divergence with the penalties of Loss
-	Sampler   samplers.Config
-	Kernel    samplers.Kernel // the caller's own kernel, instead of that of Sampler, whose kind then only tells whether steps are adjusted; else nil
-	Optimizer OptimizerConfig
-	Whitening *whiten.Preconditioner // see [learn.Config]
+	Loss           losses.Config
+	Objective      losses.Loss // asks for negatives; nil: contrastive divergence with the penalties of Loss
+	Sampler        samplers.Config
+	Kernel         samplers.Kernel // the caller's own kernel, instead of that of Sampler, whose kind then only tells whether steps are adjusted; else nil
+	Optimizer      OptimizerConfig
+	Whitening      *whiten.Preconditioner // see [learn.Config]
+	Regularisation *regularise.Terms      // likewise
 
 	Seed  uint64
 	Shard uint32 // number of the shard in the experiment: part of every device key
@@ -265,6 +267,7 @@ func (s Spec) learning() learn.Config {
 		loss = losses.ContrastiveDivergence{Penalties: losses.Penalties{Energy: s.Loss.EnergyPenalty, Gradient: s.Loss.GradientPenalty}}
 	}
 	c := learn.Config{Network: s.Network, Base: s.base(), Loss: loss, Optimizer: s.Optimizer, L1: s.Loss.L1, L2: s.Loss.L2, Seed: s.Seed, Whitening: s.Whitening}
+	c.Regularisation = s.Regularisation
 	if c.Optimizer.LR.Kind == "" { // for chains without training
 		c.Optimizer.LR = schedules.Constant(1)
 	}

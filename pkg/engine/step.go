@@ -37,6 +37,9 @@ func (g *group) Train(scan uint64, step int, lr float64, positives []float32, d 
 		return Result{}, err
 	}
 	if g.trainsAlone() {
+		if err := g.prepare(step); err != nil {
+			return Result{}, err
+		}
 		return g.trainAlone(scan, step, g.theta.Learn(lr, step, g.inputs(0, step, inputs[0])), draws[0])
 	}
 	return g.trainShards(scan, step, lr, g.teacher(step, lr, inputs), sent, d.Perm, draws)

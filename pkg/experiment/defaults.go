@@ -199,7 +199,7 @@ func (c *Config) fillOptimizer() {
 	c.fillRate()
 	// Chains follow the parameters with a delay, which a small momentum takes into account.
 	fill(c, "optimizer.beta1", &o.Beta1, pick(c.Loss.Chains() && !c.likeTorchEBM(), 0.5, 0.9))
-	fill(c, "optimizer.beta2", &o.Beta2, 0.999)
+	fill(c, "optimizer.beta2", &o.Beta2, pick(o.Kind == "soap", 0.99, 0.999))
 	fill(c, "optimizer.epsilon", &o.Epsilon, 1e-8)
 	fill(c, "optimizer.momentum", &o.Momentum, 0)
 	fill(c, "optimizer.weight_decay", &o.WeightDecay, pick(o.Kind == "adamw", 0.01, 0))

@@ -59,7 +59,7 @@ func docs() map[string]keyDoc {
 
 		"tempering":                 {text: "the ladder of inverse temperatures β, from the reference at rung 0 to the model at β = 1"},
 		"tempering.rungs":           {text: "number of rungs, including both ends; 1 = no tempering", follows: "loss.kind, tempering.reference and the recipe", min: 1},
-		"tempering.chains":          {text: "parallel ladders, each with a chain on every rung; also the number of negatives in a step", follows: "train.batch", min: 1},
+		"tempering.chains":          {text: "parallel ladders, each with a chain on every rung; also the number of negatives in a step. By default as many as train.batch; for a dense network on the flat base a quarter of a batch above 512, and otherwise at most 128", follows: "train.batch", min: 1},
 		"tempering.scans":           {text: "scans in a training step; each explores and then swaps", min: 1},
 		"tempering.ladder":          {text: "spacing of β: adaptive aims at equal rejection rates for all pairs; cubic is (j/N)³; geometric needs path: power; fixed needs betas", oneOf: tempering.Ladders},
 		"tempering.betas":           {text: "β of every rung, hottest first, the last 1: a fixed ladder, or the start of an adaptive one"},
@@ -93,14 +93,14 @@ func docs() map[string]keyDoc {
 		"buffer.warmup": {text: "chain steps before the training starts", follows: "loss.compat", min: 0},
 
 		"optimizer":      {text: "how gradients change the parameters"},
-		"optimizer.kind": {text: "the update rule; by default adamw for tables, and under train.whiten unless optimizer.weight_decay is changed", oneOf: learn.OptimizerKinds},
+		"optimizer.kind": {text: "the update rule; soap is adamw in the eigenbases of each matrix of weights, along sides of up to 256. By default soap for a dense network on the flat base, and adamw for other dense networks and for tables, unless optimizer.weight_decay is changed", oneOf: learn.OptimizerKinds},
 		"optimizer.lr": {text: "learning rate: a number or a schedule over training steps; by default half a cosine over the run, to a hundredth, from 0.08 over the fourth root of the number of parameters for a tempered plain energy (less on few rows, and twice that for many particles on a domain), from 0.01 for another tempered mlp, and 0.002 otherwise. A rate that falls ends much better than a constant one",
 			follows: "the loss, the model, its weights, the rows and the domain"},
-		"optimizer.beta1":        {text: "adam, adamw: decay of the mean of the gradient; by default 0.5 with chains, 0.7 for a tempered network of discrete data, else 0.9", follows: "loss.kind", min: 0, below: 1},
-		"optimizer.beta2":        {text: "adam, adamw: decay of the mean of its square", min: 0, below: 1},
-		"optimizer.epsilon":      {text: "adam, adamw: added to the root of that mean", above: 0},
+		"optimizer.beta1":        {text: "adam, adamw, soap: decay of the mean of the gradient; by default 0.5 with chains, 0.7 for a tempered network of discrete data, else 0.9", follows: "loss.kind", min: 0, below: 1},
+		"optimizer.beta2":        {text: "adam, adamw, soap: decay of the mean of its square; by default 0.99 for soap", min: 0, below: 1},
+		"optimizer.epsilon":      {text: "adam, adamw, soap: added to the root of that mean", above: 0},
 		"optimizer.momentum":     {text: "sgd: decay of the velocity", min: 0, below: 1},
-		"optimizer.weight_decay": {text: "adamw: decoupled from the gradient; adam, sgd: added to it; auto, for an MLP with base: mixture: 0 for up to three columns, else 0.2, less with more than 20,000 rows. Under train.whiten the default is 0.005 times the dimension times the weights over the rows, at most 0.2, and 0.2 on a mixture; weights without a gradient then do not decay", follows: "optimizer.kind and the recipe", min: 0},
+		"optimizer.weight_decay": {text: "adamw, soap: decoupled from the gradient; adam, sgd: added to it; auto, for an MLP with base: mixture: 0 for up to three columns, else 0.2, less with more than 20,000 rows. Under train.whiten the default is 0 on the flat base with a mixture as the reference, and otherwise 0.005 times the dimension times the weights over the rows, at most 0.2, and 0.2 on a mixture; weights without a gradient then do not decay", follows: "optimizer.kind and the recipe", min: 0},
 		"optimizer.clip_norm":    {text: "largest norm of the gradient; 0 = no limit", min: 0},
 		"optimizer.clip_value":   {text: "largest element of the gradient; 0 = no limit", min: 0},
 		"optimizer.ema":          {text: "decay of an average of the parameters, which the evaluation uses; 0 = none; by default 0.998 for a tempered plain energy of your own or on a file, except with sgd; a physical energy on a domain may get 0.99 or 0.999", min: 0, below: 1},
@@ -114,10 +114,10 @@ func docs() map[string]keyDoc {
 
 		"train":                {text: "length of the training, and what is saved during it"},
 		"train.correct_shares": {text: "for a Potts model of an alignment: after the last step, change the fields until subfamilies between which chains do not pass have the shares of the data", follows: "data.dataset, model.kind and train.steps"},
-		"train.steps":          {text: "optimizer steps; alternative: epochs; for data in a file by default 3,000, for a tempered plain energy 6,600 or more, by the numbers of rows and weights, or 9,000 for discrete states, for a Potts model 800, and on the path noise by the size of the data", min: 1},
+		"train.steps":          {text: "optimizer steps; alternative: epochs; for data in a file by default 3,000, for a tempered plain energy 6,600 or more, or 4,400 or more for a dense network on the flat base, by the numbers of rows and weights, or 9,000 for discrete states, for a Potts model 800, and on the path noise by the size of the data", min: 1},
 		"train.epochs":         {text: "passes over the training rows; alternative: steps", min: 1},
 		"train.max_time":       {text: "seconds, or a duration such as 2h, after which the training ends with a cooldown of its rate; waiting, suspensions, repeated steps and the final evaluation do not count. It replaces the default of train.steps, except on the path noise and for a Potts model; with steps or epochs, the first limit ends the training; 0 = no limit", min: 0},
-		"train.batch":          {text: "training rows in a step; all: every step uses all rows", min: 1},
+		"train.batch":          {text: "training rows in a step; all: every step uses all rows; by default 512 for a dense network on the flat base, unless train.epochs is set", min: 1},
 		"train.split":          {text: "shards of a loss without chains: equal parts of the rows of a step, for up to as many replicas; a divisor of batch; --replicas chooses it for a new run that sets no shards", min: 1},
 		"train.cut_every":      {text: "seconds, or a duration such as 2m, between checkpoints, from which an interrupted run continues; 0 = only at the end and on Ctrl-C", min: 0},
 		"train.log_every":      {text: "steps between metric records", min: 1},
@@ -133,6 +133,9 @@ func docs() map[string]keyDoc {
 		"train.keep_latest": {text: "train.patience keeps the latest weights that do not overfit, in place of those with the best measured likelihood, whose log Z may have been too low. On noise levels it checks only the contrastive phase; on by default for plain energies, and without train.steps for few images"},
 		"train.all_steps":   {text: "train.patience only chooses the weights, and does not end the training; checks become rarer once it is used up. On by default for a plain energy whose length is given without train.patience, and for formulas and potentials"},
 		"train.whiten":      {text: "the dense layers that read the states are trained in whitened coordinates, and the wall of model.base: flat follows the covariance of the rows. The weights stay in the units of the rows. By default true for the dense network of a plain energy, and false for formulas, potentials and sgd. In a stored run without this key, model.base: mixture whitens the input of the network instead"},
+
+		"train.score_prior":   {text: "strength of the prior that pulls the gradient of the energy towards that of the mixture of the rows, strongly where they nearly agree and weakly elsewhere; 0 = none. For a dense network on the flat base by default its weights over twice the rows, at most 0.5", follows: "the weights and the rows", min: 0},
+		"train.search_points": {text: "points that descend the energy between the rows and the wall in every step; spurious minima that they find are raised; 0 = none. By default 64 for a dense network on the flat base", follows: "the network and model.base", min: 0},
 
 		"train.patience": {text: "stop after this many measurements (evaluate.every) without a better likelihood of held-out rows, and keep the best weights, which can be the initial ones; a likelihood with an unreliable log Z counts only with evaluate.check_scans; 0 = train to the end; on by default for tables and for plain energies on a file. A network with weight decay that adds less than 0.02 nats to a table's mixture is given up at the second measurement, from step 250 on, or at the first if it does harm, from step 125 on; in a conditional model from step 500 on. One that adds 0.05 nats and stays level goes on", min: 0},
 

@@ -97,6 +97,10 @@ type TrainConfig struct {
 	// Whiten trains the dense layers that read a plain energy's states in whitened coordinates. With either value the network gets the rows
 	// as they are. It is nil for tables and in runs of earlier versions, where a mixture as the base whitens the network's input.
 	Whiten *bool `yaml:"whiten,omitempty"`
+	// ScorePrior is the strength of the prior that pulls the score of a plain energy towards that of the mixture of its rows; 0 = none.
+	ScorePrior float64 `yaml:"score_prior,omitempty"`
+	// SearchPoints is the number of points that search for spurious minima between the rows and the wall of the flat base; 0 = none.
+	SearchPoints int `yaml:"search_points,omitempty"`
 	// ChainSteps replaces sampler.steps in the scans of the training; 0 does not. Samples and the evaluation keep sampler.steps.
 	ChainSteps int `yaml:"chain_steps,omitempty"`
 	// MaxScans is the number up to which the scans of a step rise from tempering.scans while the chains lag; 0 = they do not.

@@ -157,7 +157,7 @@ func TestFaults(t *testing.T) {
 		{"zero for a default", minimal + "sampler: {kind: hmc, leapfrog_steps: 0}\n", nil, []string{"f.yaml:3:22: sampler.leapfrog_steps: 0, want at least 1"}},
 		{"nothing for a word", minimal + "loss: {kind: flow_matching}\nsampler: {mode: \"\"}\n", nil, []string{"f.yaml:4:11: sampler.mode: empty, want a word, or leave the key out for its default"}},
 		{"nothing for a list", minimal + "model: {hidden: []}\n", nil, []string{"f.yaml:3:9: model.hidden: empty, want at least one number, or leave the key out for its default"}},
-		{"a key that sgd does not read", minimal + "optimizer: {kind: sgd, beta1: 0.5}\n", nil, []string{"f.yaml:3:24: optimizer.beta1: not read by optimizer.kind: sgd, use adam or adamw, or leave the key out"}},
+		{"a key that sgd does not read", minimal + "optimizer: {kind: sgd, beta1: 0.5}\n", nil, []string{"f.yaml:3:24: optimizer.beta1: not read by optimizer.kind: sgd, use adam, adamw or soap, or leave the key out"}},
 		{"a ladder that is not given", minimal + "tempering: {ladder: fixed}\n", nil, []string{"f.yaml:3:1: tempering.betas: missing, want β of every rung under ladder: fixed, or another ladder"}},
 		{"a ladder of another length", minimal + "tempering: {betas: [0, 0.5, 1], rungs: 4}\n", nil, []string{"f.yaml:3:13: tempering.betas: 3 numbers, want 4, one for each of rungs"}},
 		{"a ladder that falls", minimal + "tempering: {betas: [0, 0.5, 0.4, 1], rungs: 4}\n", nil, []string{"f.yaml:3:13: tempering.betas: β = 0.4 on rung 2, want numbers that increase from 0 or more to 1"}},

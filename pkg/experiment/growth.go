@@ -37,7 +37,7 @@ func (c *Config) MaxBatchFactor() int {
 			return 1
 		}
 	}
-	return max(1, c.usualLength()/budgetOfReals)
+	return max(1, c.usualLength()/c.chooseBudget())
 }
 
 // Grow gives a new run a larger batch, within [Config.MaxBatchFactor]. It must precede [Config.ChooseShards]. A given length stays.

@@ -33,13 +33,19 @@ const (
 	// A small training without a given length makes at most so many steps, see [growLength].
 	budgetOfReals = 6600
 	budgetOfSites = 9000
+	// Under the score prior, a step has rowsPerChain rows for each chain, and fewer steps take as long.
+	rowsPerChain    = 4
+	budgetWithPrior = 4400
+	// The prior's strength is the error of maximum likelihood in nats, half a weight for each row, and at most maxScorePrior.
+	maxScorePrior = 0.5
+	searchPoints  = 64
 	// fewChainSteps keep up with most models. Chains that lag get further scans, up to so many chain steps in a step.
 	fewChainSteps        = 2
 	maxChainStepsOfReals = 6
 	maxChainStepsOfSites = 8
 	// Under a penalty λ, rows stop lowering the energy at −1/2λ nats. A network on a mixture thus digs no wells that its draws cannot reach.
 	penaltyOnMixture = 0.05
-	// The weight decay is decayPerDim for each dimension at one weight a row, and at most maxDecay. In few dimensions it would blur edges.
+	// Without that prior, the weight decay is decayPerDim for each dimension at one weight a row, and at most maxDecay. In few dimensions it would blur edges.
 	decayPerDim = 0.005
 	maxDecay    = 0.2
 
@@ -94,21 +100,53 @@ func (c *Config) fillPlainModel() {
 	if exact && (c.hasOwnNetwork() || c.Train.Whiten != nil) && c.sizeOf(c.Data).image == nil {
 		fill(c, "loss.energy_penalty", &c.Loss.EnergyPenalty, 0)
 	}
-	if value(c.Train.Whiten) {
+	switch {
+	case c.suitsScorePrior():
+		c.fillScorePrior()
+	case value(c.Train.Whiten):
 		c.fillWeightDecay()
 	}
 }
 
-// fillWeightDecay gives a dense network AdamW, with a decay that grows with the dimension and with its weights for each row.
+// suitsScorePrior reports whether a dense network learns by maximum likelihood within the wall, from rows that have a mixture.
+func (c *Config) suitsScorePrior() bool {
+	return value(c.Train.Whiten) && c.Loss.Kind == temperedCD && c.unread("train.score_prior") == ""
+}
+
+// fillScorePrior gives a dense network the prior, the search for spurious minima, and SOAP with its larger batch. Without the first it
+// would overfit with SOAP, and without the second it would dig such minima faster. A decay without a kind is that of Adam, as for every
+// other model.
+func (c *Config) fillScorePrior() {
+	o := &c.Optimizer
+	fill(c, "train.score_prior", &c.Train.ScorePrior, min(maxScorePrior, twoDigits(c.countWeightsPerRow()/2)))
+	fill(c, "train.search_points", &c.Train.SearchPoints, searchPoints)
+	fill(c, "optimizer.kind", &o.Kind, pick(o.WeightDecay == 0, "soap", "adam"))
+	fill(c, "optimizer.weight_decay", &o.WeightDecay, 0)
+	factor := pick(c.Train.Epochs > 0, 1, rowsPerChain) // A number of epochs keeps its steps.
+	fill(c, "train.batch", &c.Train.Batch, factor*usualBatch*max(1, c.facts.growth.Batch))
+	if c.Train.Batch > 0 {
+		c.fillChains(countChainsOfBatch(c.Train.Batch))
+	}
+}
+
+// countChainsOfBatch returns the chains under the score prior: one for each row of a batch up to the usual number, then one for rowsPerChain.
+func countChainsOfBatch(batch int) int { return min(batch, max(usualBatch, batch/rowsPerChain)) }
+
+func (c *Config) countWeightsPerRow() float64 {
+	return float64(max(1, c.numWeights())) / float64(max(1, c.sizeOf(c.Data).countEffectiveRows()))
+}
+
+// chooseBudget returns the steps of a small training on real numbers.
+func (c *Config) chooseBudget() int { return pick(c.suitsScorePrior(), budgetWithPrior, budgetOfReals) }
+
+// fillWeightDecay gives any other dense network AdamW, with a decay that grows with the dimension and with its weights for each row.
 // A mixture leaves it so little to learn that it gets the largest decay. Another decay without a kind is that of Adam,
 // as for every other model.
 func (c *Config) fillWeightDecay() {
 	o := &c.Optimizer
 	decay := maxDecay
 	if c.Model.Base != mixtureBase {
-		s := c.sizeOf(c.Data)
-		weightsPerRow := float64(max(1, c.numWeights())) / float64(max(1, s.countEffectiveRows()))
-		decay = min(maxDecay, twoDigits(decayPerDim*float64(max(1, s.dim))*weightsPerRow))
+		decay = min(maxDecay, twoDigits(decayPerDim*float64(max(1, c.sizeOf(c.Data).dim))*c.countWeightsPerRow()))
 	}
 	fill(c, "optimizer.kind", &o.Kind, pick(o.WeightDecay == 0 || o.WeightDecay == decay, "adamw", "adam"))
 	if o.Kind == "adamw" {
@@ -200,7 +238,7 @@ func (c *Config) usualLength() int {
 	if c.discrete() {
 		return budgetOfSites
 	}
-	steps := growLength(budgetOfReals, c.sizeOf(c.Data).countEffectiveRows(), c.numWeights())
+	steps := growLength(c.chooseBudget(), c.sizeOf(c.Data).countEffectiveRows(), c.numWeights())
 	return int(scaleDefault(float64(steps), c.facts.growth.Steps))
 }
 
@@ -258,6 +296,9 @@ func (c *Config) fillValidation(s dataSize) {
 		c.limitingRows = s.countEffectiveRows()
 	}
 	batch := pick(c.Train.Batch > 0, c.Train.Batch, s.rows)
+	if c.suitsScorePrior() { // Its larger batch makes the gradient more precise, but the steps no longer.
+		batch = countChainsOfBatch(batch)
+	}
 	ofPasses := max(minStepsPerCheck, passesPerCheck*s.countEffectiveRows()/batch)
 	every := min(max(c.Train.Steps, c.usualLength())/checksOfBudget, (ofPasses/roundedTo+1)*roundedTo)
 	patience := patienceOfBudget

@@ -209,6 +209,8 @@ func (c TrainConfig) Validate() error {
 	errs.when(c.Patience < 0, "patience: %d, want at least 0", c.Patience)
 	errs.when(c.ChainSteps < 0 || c.ChainSteps > maxPerStep, "chain_steps: %d, want 0 to %d", c.ChainSteps, maxPerStep)
 	errs.when(c.MaxScans < 0 || c.MaxScans > maxPerStep, "max_scans: %d, want 0 to %d", c.MaxScans, maxPerStep)
+	errs.when(!(c.ScorePrior >= 0 && c.ScorePrior <= maxPerStep), "score_prior: %g, want 0 to %d", c.ScorePrior, maxPerStep)
+	errs.when(c.SearchPoints < 0 || c.SearchPoints > maxPerStep, "search_points: %d, want 0 to %d", c.SearchPoints, maxPerStep)
 	if c.TrajectoryBytes != nil {
 		errs.when(*c.TrajectoryBytes < 0, "trajectory_bytes: %d, want at least 0", *c.TrajectoryBytes)
 	}

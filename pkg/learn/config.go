@@ -12,13 +12,13 @@ import (
 
 // OptimizerConfig is the `optimizer` section of an experiment.
 type OptimizerConfig struct {
-	Kind        string           `yaml:"kind"` // adam, adamw or sgd
+	Kind        string           `yaml:"kind"` // one of OptimizerKinds
 	LR          schedules.Config `yaml:"lr"`   // learning rate; a number or a schedule over training steps
 	Beta1       float64          `yaml:"beta1"`
 	Beta2       float64          `yaml:"beta2"`
 	Epsilon     float64          `yaml:"epsilon"`
 	Momentum    float64          `yaml:"momentum"`     // sgd only
-	WeightDecay float64          `yaml:"weight_decay"` // adamw: decoupled; adam and sgd: added to the gradient
+	WeightDecay float64          `yaml:"weight_decay"` // adamw, soap: decoupled; adam and sgd: added to the gradient
 	ClipNorm    float64          `yaml:"clip_norm"`    // bound on the gradient's norm; 0 = none
 	ClipValue   float64          `yaml:"clip_value"`   // bound on each element of the gradient; 0 = none
 	EMA         float64          `yaml:"ema"`          // decay of the averaged parameters that evaluation uses; 0 = none
@@ -40,7 +40,7 @@ type OptimizerConfig struct {
 }
 
 // OptimizerKinds lists the values of OptimizerConfig.Kind.
-var OptimizerKinds = []string{"adam", "adamw", "sgd"}
+var OptimizerKinds = []string{"adam", "adamw", "sgd", "soap"}
 
 // Validate reports every fault of the section with its key.
 func (c OptimizerConfig) Validate() error {

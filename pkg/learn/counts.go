@@ -22,7 +22,7 @@ func (c Config) Counted() bool {
 	e, pairwise := c.Network.(*models.Pairwise)
 	loss, contrastive := c.Loss.(losses.ContrastiveDivergence)
 	return pairwise && e.Space().Width() > 1 && len(e.Params()) == 2 && c.Base == nil &&
-		contrastive && loss == losses.ContrastiveDivergence{} && c.Optimizer.MaxKL == 0
+		contrastive && loss == losses.ContrastiveDivergence{} && c.Optimizer.MaxKL == 0 && c.Optimizer.Kind != "soap"
 }
 
 // LearnCounts gives the result of the program of [Descent.Learn] from counted rows, up to rounding. It changes Theta in place. With

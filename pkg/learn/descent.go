@@ -17,8 +17,10 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/soap"
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
+	"github.com/kelvin-ebm/kelvin/internal/fit/regularise"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -38,6 +40,8 @@ type Config struct {
 	MaxPoints int // whose energies are evaluated in one call, unless they depend on each other; 0 is [programs.PointsAtOnce]
 	// Whitening has the coordinates of the optimizer's steps; nil for those of the parameters. Its type is not part of the API.
 	Whitening *whiten.Preconditioner
+	// Regularisation is added to the loss of an energy once in a step, see [Descent.Prepare]; nil for none. Its type is not part of the API.
+	Regularisation *regularise.Terms
 }
 
 // Descent has the parameters and the optimizer's state, and moves them against the gradient of a loss: directly, or with the sum of the
@@ -53,6 +57,11 @@ type Descent struct {
 	ema     *tensors.Tensor // nil if no average is kept
 	moments []*tensors.Tensor
 
+	rotations      *soap.Rotations // nil unless the optimizer is SOAP
+	factors, bases *tensors.Tensor // of the rotations
+	search         []float32       // the state of the regularisation, on the host
+	points         regularise.Points
+
 	borrowed bool // see Borrow
 
 	evaluating func() programs.Device // the device for energies, see forEnergies
@@ -65,6 +74,9 @@ func New(d programs.Device, c Config) *Descent {
 	fixed.Cooldown = nil
 	base := programs.NewDistribution("base", c.Base)
 	out := &Descent{Config: c, Device: d, Size: max(1, models.NumParams(c.Network)), base: base, of: d.Of(c.Network, base.Kind(), c.Loss, fixed, c.L1, c.L2, c.Whitening)}
+	if c.Optimizer.Kind == "soap" {
+		out.rotations = soap.New(c.Network.Params())
+	}
 	out.evaluating = sync.OnceValue(out.forEnergies)
 	return out
 }
@@ -78,6 +90,7 @@ func (d *Descent) weights(lr float64, step int) []programs.Input {
 	for i := range d.moments {
 		in = append(in, programs.State(momentName(i), &d.moments[i]))
 	}
+	in = append(in, d.preparedInputs()...)
 	return append(in, programs.Brought("hyper", d.Optimizer.hyper(lr, step), hyperSize))
 }
 
@@ -86,7 +99,7 @@ func (d *Descent) weights(lr float64, step int) []programs.Input {
 func (d *Descent) Learn(lr float64, step int, batch []programs.Input) programs.Program {
 	return programs.New("learn", d.of, slices.Concat(d.weights(lr, step), d.base.Inputs(), batch), func(n programs.Nodes) []*Node {
 		gradient, scores := d.slope(n)
-		scores[1] = programs.Vector(d.Optimizer.descended(n, d.Whitening, d.centred(d.shrinking(n["theta"], gradient)), d.bounded(n)))
+		scores[1] = programs.Vector(d.descended(n, gradient, d.bounded(n)))
 		return []*Node{Concatenate(scores, 0)}
 	})
 }
@@ -104,7 +117,7 @@ func (d *Descent) Gradient(batch []programs.Input) programs.Program {
 func (d *Descent) Descend(lr float64, step int, gradient []float32) (theta []float32, norm float32, err error) {
 	in := append(d.weights(lr, step), programs.Brought("gradient", gradient, d.Size))
 	packed, err := d.Device.Read(programs.New("descend", d.of, in, func(n programs.Nodes) []*Node {
-		return []*Node{programs.Vector(d.Optimizer.descended(n, d.Whitening, d.centred(d.shrinking(n["theta"], n["gradient"])), nil))}
+		return []*Node{programs.Vector(d.descended(n, n["gradient"], nil))}
 	}))
 	if err != nil {
 		return nil, 0, err
@@ -125,7 +138,7 @@ func (d *Descent) DescendBy(lr float64, step int, sum **tensors.Tensor, terms in
 		if share := n["share"]; share != nil {
 			all = ConvertDType(Mul(ConvertDType(all, dtypes.Float64), Reshape(share)), dtypes.Float32)
 		}
-		norm := d.Optimizer.descended(n, d.Whitening, d.centred(d.shrinking(n["theta"], Slice(all, AxisRange(0, d.Size)))), nil)
+		norm := d.descended(n, Slice(all, AxisRange(0, d.Size)), nil)
 		scores := []*Node{Slice(all, AxisRange(d.Size, d.Size+1)), programs.Vector(norm)}
 		if parts := d.Size + len(scores); parts < all.Shape().Size() {
 			scores = append(scores, Slice(all, AxisRange(parts)))
@@ -183,11 +196,16 @@ func (d *Descent) slope(n programs.Nodes) (gradient *Node, scores []*Node) {
 		names, scores = append(names, p.Name), append(scores, programs.Vector(p.Value))
 	}
 	d.Device.SetNames(d.of, names)
-	flat := Gradient(result.Loss, pieces[:len(d.Network.Params())]...)
+	return d.differentiate(result.Loss, pieces), scores
+}
+
+// differentiate builds the gradient [P] of a scalar for the parameters among the weights of a graph.
+func (d *Descent) differentiate(loss *Node, pieces []*Node) *Node {
+	flat := Gradient(loss, pieces[:len(d.Network.Params())]...)
 	for i, g := range flat {
 		flat[i] = Reshape(g, g.Shape().Size())
 	}
-	return Concatenate(flat, 0), scores
+	return Concatenate(flat, 0)
 }
 
 // shrinking adds the gradient of the penalties of the couplings to that of a loss, once per step, for any number of shards.

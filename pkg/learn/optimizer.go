@@ -6,14 +6,13 @@ import (
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
 	"github.com/kelvin-ebm/kelvin/pkg/programs"
 )
 
 // Moments returns how many vectors of the length of the parameters the kind keeps.
 func (c OptimizerConfig) Moments() int {
 	switch {
-	case c.Kind == "adam" || c.Kind == "adamw":
+	case c.Kind == "adam" || c.decouplesDecay():
 		return 2
 	case c.Momentum > 0:
 		return 1
@@ -21,6 +20,9 @@ func (c OptimizerConfig) Moments() int {
 		return 0
 	}
 }
+
+// decouplesDecay reports whether the weight decay is separate from the gradient.
+func (c OptimizerConfig) decouplesDecay() bool { return c.Kind == "adamw" || c.Kind == "soap" }
 
 // hyperSize is the length of the vector that hyper returns and update reads.
 const hyperSize = 4
@@ -58,13 +60,16 @@ func (c OptimizerConfig) clip(grad *Node) (clipped, norm *Node) {
 }
 
 // update makes one optimizer step on flat vectors. Adam: Kingma and Ba 2015; AdamW: Loshchilov and Hutter 2019, decay separate from the
-// gradient; SGD with heavy-ball momentum: v ← μv + g, θ ← θ − ηv. The gradient and the state are in the coordinates of w.
-func (c OptimizerConfig) update(theta, grad *Node, state []*Node, hyper *Node, w *whiten.Preconditioner) (*Node, []*Node) {
+// gradient; SGD with heavy-ball momentum: v ← μv + g, θ ← θ − ηv. The gradient is whitened, and the state is also in the bases
+// of SOAP, which are nil for other kinds.
+func (d *Descent) update(theta, grad *Node, state []*Node, hyper, bases *Node) (*Node, []*Node) {
+	c, w := d.Optimizer, d.Whitening
 	at := func(i int) *Node { return Reshape(Slice(hyper, AxisElem(i))) }
 	rate := at(0)
-	if c.WeightDecay > 0 && c.Kind != "adamw" {
+	if c.WeightDecay > 0 && !c.decouplesDecay() {
 		grad = Add(grad, w.MapGradient(MulScalar(theta, c.WeightDecay)))
 	}
+	grad = d.rotations.Rotate(grad, bases, false)
 	var step *Node
 	switch c.Moments() {
 	case 2:
@@ -79,10 +84,10 @@ func (c OptimizerConfig) update(theta, grad *Node, state []*Node, hyper *Node, w
 	default:
 		step = grad
 	}
-	step = w.MapStep(step)
-	if c.WeightDecay > 0 && c.Kind == "adamw" {
+	step = w.MapStep(d.rotations.Rotate(step, bases, true))
+	if c.WeightDecay > 0 && c.decouplesDecay() {
 		decay := MulScalar(theta, c.WeightDecay)
-		if w != nil { // Such trainings have a decay by default, which must not erase the weights that the loss does not use.
+		if w != nil { // Such trainings may have a decay by default, which must not erase the weights that the loss does not use.
 			decay = Mul(decay, Sign(state[1]))
 		}
 		step = Add(step, decay)
@@ -96,15 +101,20 @@ func average(ema, theta, hyper *Node) *Node {
 	return Add(Mul(ema, decay), Mul(theta, OneMinus(decay)))
 }
 
-// descended applies an optimizer step with a gradient [P] to the weights among the nodes of a graph, and returns the gradient's norm before
-// clipping. bound may replace the new weights; nil leaves them.
-func (c OptimizerConfig) descended(n programs.Nodes, w *whiten.Preconditioner, gradient *Node, bound func(theta *Node) *Node) (norm *Node) {
+// descended applies an optimizer step with the gradient of a loss [P] to the weights among the nodes of a graph, and returns the gradient's
+// norm with all penalties, before clipping. bound may replace the new weights; nil leaves them.
+func (d *Descent) descended(n programs.Nodes, gradient *Node, bound func(theta *Node) *Node) (norm *Node) {
+	c := d.Optimizer
+	gradient = d.centred(d.shrinking(n["theta"], d.addRegularisation(n, gradient)))
 	moments := make([]*Node, c.Moments())
 	for i := range moments {
 		moments[i] = n[momentName(i)]
 	}
-	gradient, norm = c.clip(w.MapGradient(gradient))
-	n["theta"], moments = c.update(n["theta"], gradient, moments, n["hyper"], w)
+	gradient, norm = c.clip(d.Whitening.MapGradient(gradient))
+	n["theta"], moments = d.update(n["theta"], gradient, moments, n["hyper"], n[basesName])
+	if d.rotations != nil {
+		n[factorsName] = d.rotations.Accumulate(n[factorsName], gradient)
+	}
 	for i, m := range moments {
 		n[momentName(i)] = m
 	}

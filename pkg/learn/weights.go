@@ -16,8 +16,30 @@ import (
 
 // State has everything of a descent that a cut must contain, on the host.
 type State struct {
-	Theta, EMA []float32   // [Size]; EMA is nil if the optimizer keeps no average
-	Moments    [][]float32 // optimizer state, [Size] each
+	Theta, EMA []float32 // [Size]; EMA is nil if the optimizer keeps no average
+	// Moments is the state of the optimizer: its moments, [Size] each, then the factors and the bases of SOAP, then the state of the
+	// regularisation, as far as the training has these.
+	Moments [][]float32
+}
+
+// stateVector is the name and the length of an element of [State.Moments].
+type stateVector struct {
+	name   string
+	length int
+}
+
+// listVectors describes [State.Moments].
+func (d *Descent) listVectors() (vectors []stateVector) {
+	for i := range d.Optimizer.Moments() {
+		vectors = append(vectors, stateVector{momentName(i), d.Size})
+	}
+	if n := d.rotations.Size(); n > 0 {
+		vectors = append(vectors, stateVector{factorsName, n}, stateVector{basesName, n})
+	}
+	if n := d.Regularisation.StateSize(); n > 0 {
+		vectors = append(vectors, stateVector{searchName, n})
+	}
+	return vectors
 }
 
 // Begin returns the first state of a training with the given weights.
@@ -29,8 +51,12 @@ func (d *Descent) Begin(theta []float32) State {
 	if d.Optimizer.EMA > 0 {
 		st.EMA = slices.Clone(theta)
 	}
-	for range d.Optimizer.Moments() {
-		st.Moments = append(st.Moments, make([]float32, d.Size))
+	for _, v := range d.listVectors() {
+		if v.name == basesName {
+			st.Moments = append(st.Moments, d.rotations.Identity())
+		} else {
+			st.Moments = append(st.Moments, make([]float32, v.length))
+		}
 	}
 	return st
 }
@@ -41,26 +67,37 @@ func (d *Descent) Load(st State, lead bool) error {
 	if d.Optimizer.EMA > 0 {
 		averaged = d.Size
 	}
+	vectors := d.listVectors()
 	err := CheckLength("parameters", len(st.Theta), d.Size)
 	if lead {
-		err = cmp.Or(err, CheckLength("averaged parameters", len(st.EMA), averaged), CheckLength("optimizer vectors", len(st.Moments), d.Optimizer.Moments()))
+		err = cmp.Or(err, CheckLength("averaged parameters", len(st.EMA), averaged), CheckLength("optimizer vectors", len(st.Moments), len(vectors)))
 	}
-	for i, m := range st.Moments {
-		err = cmp.Or(err, CheckLength("optimizer vector "+momentName(i), len(m), d.Size))
+	for i, m := range st.Moments[:min(len(st.Moments), len(vectors))] {
+		err = cmp.Or(err, CheckLength("optimizer vector "+vectors[i].name, len(m), vectors[i].length))
 	}
 	if err != nil {
 		return err
 	}
 	d.free()
 	d.Theta, d.ema, d.moments = d.vector(st.Theta), nil, nil
+	d.factors, d.bases, d.search = nil, nil, nil
 	if !lead {
 		return nil
 	}
 	if st.EMA != nil {
 		d.ema = d.vector(st.EMA)
 	}
-	for _, m := range st.Moments {
-		d.moments = append(d.moments, d.vector(m))
+	for i, m := range st.Moments {
+		switch vectors[i].name {
+		case factorsName:
+			d.factors = newVector(m)
+		case basesName:
+			d.bases = newVector(m)
+		case searchName:
+			d.search = slices.Clone(m)
+		default:
+			d.moments = append(d.moments, d.vector(m))
+		}
 	}
 	return nil
 }
@@ -81,13 +118,15 @@ func (d *Descent) Close() {
 
 // free frees the memory of Load.
 func (d *Descent) free() {
-	backend.Release(d.Theta, d.ema)
+	backend.Release(d.Theta, d.ema, d.factors, d.bases)
 	backend.Release(d.moments...)
 }
 
 func (d *Descent) vector(v []float32) *tensors.Tensor {
 	return tensors.FromFlatDataAndDimensions(v, d.Size)
 }
+
+func newVector(v []float32) *tensors.Tensor { return tensors.FromFlatDataAndDimensions(v, len(v)) }
 
 // SetTheta replaces the parameters.
 func (d *Descent) SetTheta(theta []float32) {
@@ -135,6 +174,12 @@ func (d *Descent) State() (st State, err error) {
 	for _, m := range d.moments {
 		st.Moments = append(st.Moments, read(m))
 	}
+	if d.factors != nil {
+		st.Moments = append(st.Moments, read(d.factors), read(d.bases))
+	}
+	if d.search != nil {
+		st.Moments = append(st.Moments, slices.Clone(d.search))
+	}
 	if err != nil {
 		return State{}, fmt.Errorf("engine: read state: %w", err)
 	}
@@ -167,8 +212,9 @@ func (d *Descent) Files(st State) map[string][]checkpoint.Tensor {
 	if st.EMA != nil {
 		files["ema"] = d.Params(st.EMA)
 	}
+	vectors := d.listVectors()
 	for i, m := range st.Moments {
-		files["optimizer"] = append(files["optimizer"], checkpoint.Tensor{Name: momentName(i), Shape: []int{len(m)}, Data: m})
+		files["optimizer"] = append(files["optimizer"], checkpoint.Tensor{Name: vectors[i].name, Shape: []int{len(m)}, Data: m})
 	}
 	return files
 }
@@ -188,8 +234,11 @@ func (d *Descent) ReadFilesFor(cut *checkpoint.Cut, lead bool) (st State, err er
 			return State{}, err
 		}
 	}
-	for i := range d.Optimizer.Moments() {
-		m, err := checkpoint.Values[float32](cut.Files["optimizer"], momentName(i), -1)
+	for _, v := range d.listVectors() {
+		m, err := checkpoint.Values[float32](cut.Files["optimizer"], v.name, -1)
+		if v.name == searchName && len(m) != v.length { // The number of points may change when a run is resumed, and they then begin anew.
+			m, err = make([]float32, v.length), nil
+		}
 		if err != nil {
 			return State{}, err
 		}

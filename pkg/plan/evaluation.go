@@ -74,7 +74,7 @@ func (e Experiment) evaluation(r Replica, holders []int) int {
 	if e.Noise { // denoising takes the gradient
 		points = e.exploring(e.Job.Points, 0)
 	}
-	trained := 4*e.Params*(1+e.Optimizer.Moments()+e.averages()) + e.chains(e.Layout.Rungs*e.Layout.Chains) + 4*e.Layout.Rungs*e.Pool*e.Dim
+	trained := 4*e.Params*(1+e.Optimizer.Moments()+e.averages()) + 4*e.OptimizerState + e.chains(e.Layout.Rungs*e.Layout.Chains) + 4*e.Layout.Rungs*e.Pool*e.Dim
 	return trained + 4*e.Params + max(largest, points)
 }
 

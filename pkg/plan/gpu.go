@@ -44,11 +44,12 @@ func (e Experiment) secondsOfGradient() float64 {
 
 // optimizerSeconds returns the time of an optimizer step. A card reads the gradient twice, and reads and writes each vector of the state.
 func (e Experiment) optimizerSeconds() float64 {
+	seconds := optimizerCost + e.OptimizerGradients*e.secondsOfGradient()
 	if !e.OnGPU {
-		return optimizerCost + parameterCost*float64(e.Params)
+		return seconds + parameterCost*float64(e.Params)
 	}
 	passes := 2 + 2*(1+e.Optimizer.Moments()+e.averages())
-	return optimizerCost + float64(passes*4*e.Params)/memoryBandwidth
+	return seconds + float64(passes*4*e.Params)/memoryBandwidth
 }
 
 // launchSeconds returns the time below which the scans and the gradient of a shard do not fall on a card, however few rows it has.

@@ -82,7 +82,7 @@ func (e Experiment) replica(id int, holders []int) Replica {
 			}
 			exploring = together(exploring, e.exploring(n, drawn))
 			if i == e.Layout.Lead() {
-				m.Optimizer += 4 * e.Params * e.Optimizer.Moments()
+				m.Optimizer += 4 * (e.Params*e.Optimizer.Moments() + e.OptimizerState)
 				m.Average += 4 * e.Params * e.averages()
 			}
 			if e.OnAll || i == e.Layout.Lead() {
@@ -90,7 +90,7 @@ func (e Experiment) replica(id int, holders []int) Replica {
 				learners++
 			}
 			if i == e.Layout.Lead() && !e.OnGPU {
-				learning += 4 * e.Params * (1 + e.Optimizer.Moments() + e.averages())
+				learning += 4 * (e.Params*(1+e.Optimizer.Moments()+e.averages()) + e.OptimizerState)
 			}
 		}
 	}

@@ -56,6 +56,10 @@ type Experiment struct {
 	Noise    bool // the rungs are noise levels; the estimates are those of the contrastive phase
 
 	Optimizer learn.OptimizerConfig
+	// OptimizerState counts the numbers that the optimizer keeps beside its moments, such as the bases of SOAP. OptimizerGradients is the
+	// work of its step beyond that of Adam, in gradients at one state: the rotations, the score prior and the search for spurious minima.
+	OptimizerState     int
+	OptimizerGradients float64
 
 	// Products is the number of values that the matrix products and convolutions of one evaluation of the network give for a
 	// state. Twice is set if the loss contains gradients with respect to the state, so that its gradient is a second
@@ -289,7 +293,7 @@ func (e Experiment) cut(holders []int) Cut {
 		places := e.Layout.Shards(g)
 		lead := holders[places[e.Layout.Lead()].ID]
 		if g == 0 || !e.synchronous() {
-			c.ToCoordinator += 4 * e.Params * vectors
+			c.ToCoordinator += 4 * (e.Params*vectors + e.OptimizerState)
 		}
 		for _, p := range places {
 			n := (p.Rows() + e.slots(p)) * e.state()

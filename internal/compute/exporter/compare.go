@@ -220,7 +220,7 @@ func (f *Function) evaluateAnywhere(ctx context.Context, lists ...[][]float64) (
 		})
 	}
 	err = try(f, goBackend)
-	if err != nil && try(f.InFloat64(), goBackend) != nil && try(f, backend.Config{Kind: backend.CPU}) != nil {
+	if err != nil && try(f.InFloat64(), goBackend) != nil && try(f, backend.Config{Kind: backend.CPU, Threads: 1}) != nil {
 		return nil, err
 	}
 	return outcomes, nil

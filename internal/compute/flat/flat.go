@@ -72,6 +72,12 @@ func Without(q models.Gaussian, bounds *domain.Domain) models.Gaussian {
 // Radius is that of the ellipsoid, in standard deviations.
 func (b Base) Radius() float64 { return b[len(b)-1] }
 
+// EnergyAt returns −log q on the sphere of a radius.
+func (b Base) EnergyAt(radius float64) float64 {
+	beyond := max(0, radius-b.Radius())
+	return stiffness * beyond * beyond
+}
+
 func (b Base) shape(dim int) []float64 { return b[dim : len(b)-1] }
 
 // Whiten returns z = W(x − mean) for states x [n·dim].

@@ -2,7 +2,7 @@
 // so a network may have a spurious mode that neither its training nor a ladder has seen.
 //
 //	region := farmass.NewRegion(train, heldOut, dim)
-//	logMass, err := farmass.Search(ctx, farmass.Whiten(energy, mean, factor), radius, region, stream)
+//	logMass, err := farmass.Search(ctx, farmass.Whiten(energy, mean, factor), radius, outliers, region, stream)
 //
 // All points are whitened, so that the wall is a sphere.
 // Descents from the wall find local minima. Chains then measure the shape of those that are far from the rows, and importance sampling
@@ -33,10 +33,11 @@ const (
 	maxMinima = 3
 )
 
-// Search returns the logarithm of ∫ exp(−E) around the minima of the energy in a region; −Inf if it finds none. Its errors are those of energy.
-func Search(ctx context.Context, energy Energy, radius float64, region *Region, stream *rng.Stream) (float64, error) {
+// Search returns the logarithm of ∫ exp(−E) around the minima of the energy in a region; −Inf if it finds none. outliers are the
+// farthest rows, see [ChooseStart]. Its errors are those of energy.
+func Search(ctx context.Context, energy Energy, radius float64, outliers [][]float64, region *Region, stream *rng.Stream) (float64, error) {
 	s := search{energy: energy, radius: radius, region: region, stream: stream, dim: region.dim}
-	ends, err := s.descend(ctx)
+	ends, err := s.descend(ctx, outliers)
 	if err != nil {
 		return 0, err
 	}
@@ -83,44 +84,29 @@ func (s search) evaluate(ctx context.Context, points []point) error {
 	return nil
 }
 
-// descend returns the ends of descents from random points of the wall. They make steps of Rprop (Riedmiller and Braun 1993), which need no
-// scale of the energy.
-func (s search) descend(ctx context.Context) ([]point, error) {
-	const firstStep, longestStep, longer, shorter = 0.03, 0.1, 1.2, 0.5 // The steps are shares of a coordinate at the wall.
-	unit := s.radius / math.Sqrt(float64(s.dim))
+// descend returns the ends of descents from points of the wall.
+func (s search) descend(ctx context.Context, outliers [][]float64) ([]point, error) {
 	points := make([]point, paths)
+	descents := make([]Descent, paths)
 	for i := range points {
-		points[i].z = s.stream.Normals(s.dim)
+		points[i].z = ChooseStart(outliers, s.dim, s.stream)
+		descents[i] = Descent{Z: points[i].z, Moves: make([]float64, s.dim)}
 	}
-	var lengths []float64
-	previous := make([]float64, paths*s.dim)
 	for step := range stepsOnWall + freeSteps {
-		if step == 0 || step == stepsOnWall {
-			lengths = slices.Repeat([]float64{firstStep * unit}, paths*s.dim)
-		}
 		isOnWall := func(i int) bool { return step == 0 || step < stepsOnWall && i%2 == 0 }
-		for i, p := range points {
+		for i, d := range descents {
 			if isOnWall(i) {
-				floats.Scale(s.radius/floats.Norm(p.z, 2), p.z)
+				d.Project(s.radius)
+			}
+			if step == stepsOnWall {
+				clear(d.Moves)
 			}
 		}
 		if err := s.evaluate(ctx, points); err != nil {
 			return nil, err
 		}
-		for i, p := range points {
-			if isOnWall(i) {
-				floats.AddScaled(p.gradient, -floats.Dot(p.gradient, p.z)/floats.Dot(p.z, p.z), p.z)
-			}
-			for j, slope := range p.gradient {
-				at := i*s.dim + j
-				if slope*previous[at] > 0 {
-					lengths[at] = min(longer*lengths[at], longestStep*unit)
-				} else {
-					lengths[at] *= shorter
-				}
-				previous[at] = slope
-				p.z[j] -= math.Copysign(lengths[at], slope)
-			}
+		for i, d := range descents {
+			d.Step(points[i].gradient, s.radius, isOnWall(i))
 		}
 	}
 	return points, s.evaluate(ctx, points)

@@ -1,0 +1,57 @@
+package regularise
+
+import "gonum.org/v1/gonum/floats"
+
+// This file has the prior. At an anchor whose component has the covariance LLᵀ, d = ‖Lᵀ(∇E + ∇log q)‖² is the squared difference of the two
+// scores, which has no unit. With D the mean of d over the rows, the loss gets
+//
+//	Prior · (log D + mean over the draws of log(D + d))
+//
+// where D is a constant in the second part. The logarithms make the pull strong where the mixture is nearly right, and weak where it is wrong.
+
+// minGap is added to D, so that the pull stays finite where the network equals the mixture.
+const minGap = 0.01
+
+// differenceStep is the half-width of the central differences, in standard deviations of the component.
+const differenceStep = 0.05
+
+// pullScores returns two terms for each anchor, whose gradient is that of the prior: the derivative of d for the parameters is that of the
+// energy's slope along the difference of the scores. Without a prior it returns each anchor once, without weight. probes begin with those of
+// the anchors.
+func (t *Terms) pullScores(chosen []anchor, probes []probe) (terms []term) {
+	if t.Prior == 0 {
+		for _, a := range chosen {
+			terms = append(terms, term{x: a.x})
+		}
+		return terms
+	}
+	gaps := make([][]float64, len(chosen))
+	meanSquare := minGap
+	for i, a := range chosen {
+		gaps[i] = make([]float64, t.dim)
+		if probes[i].isFinite() {
+			gaps[i] = a.root.multiplyTransposed(floats.SubTo(gaps[i], probes[i].gradient, a.slope))
+			floats.Scale(a.width, gaps[i])
+		}
+		if i < rowsPerStep {
+			meanSquare += floats.Dot(gaps[i], gaps[i]) / rowsPerStep
+		}
+	}
+	for i, a := range chosen {
+		length := floats.Norm(gaps[i], 2)
+		if length == 0 {
+			terms = append(terms, term{x: a.x}, term{x: a.x})
+			continue
+		}
+		perSquare := t.Prior / rowsPerStep / meanSquare // the derivative of the loss for this anchor's d
+		if i >= rowsPerStep {
+			perSquare = t.Prior / drawsPerStep / (meanSquare + float64(length*length))
+		}
+		direction := a.root.multiply(gaps[i])
+		for _, sign := range []float64{1, -1} {
+			x := floats.AddScaledTo(make([]float64, t.dim), a.x, sign*differenceStep*a.width/length, direction)
+			terms = append(terms, term{x, sign * perSquare * length / differenceStep})
+		}
+	}
+	return terms
+}

@@ -1,0 +1,49 @@
+package model
+
+import (
+	"slices"
+
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
+	"github.com/kelvin-ebm/kelvin/internal/fit/regularise"
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+)
+
+// regularisation returns the terms of train.score_prior and train.search_points; nil without them, or without rows to train on.
+func (m *Model) regularisation() *regularise.Terms {
+	q, spec := m.fittedMixture(), m.chains.Spec
+	if q == nil || !m.hasPlainMixture() || spec.Flat == nil || m.Data.N() == 0 {
+		return nil
+	}
+	return regularise.New(regularise.Config{
+		Mixture:      q,
+		Reference:    ReferenceMixture(m),
+		Wall:         spec.Flat,
+		Rows:         func(n int) []float64 { return subset.Representative(m.Data, n, m.Config.Seed) },
+		Outliers:     func() [][]float64 { return FindOutliers(m, spec.Flat) },
+		Prior:        m.Config.Train.ScorePrior,
+		SearchPoints: m.Config.Train.SearchPoints,
+		Seed:         m.Config.Seed,
+	})
+}
+
+// FindOutliers returns the training rows that are nearest to a wall, in its whitened coordinates and the farthest one first, [n][dim]. Only
+// rows lower the energy, so its valleys lead towards these. Of very large data it reads an evenly spaced part.
+func FindOutliers(m *Model, wall flat.Base) (outliers [][]float64) {
+	const maxOutliers, maxMultiplyAdds = 32, 1 << 30
+	dim := m.Data.Dim
+	row := make([]float64, dim)
+	var radii []float64 // negated, so that they ascend
+	for i := 0; i < m.Data.N(); i += 1 + m.Data.N()*len(wall)/maxMultiplyAdds {
+		m.Data.ReadRow(row, i)
+		z := wall.Whiten(row, dim)
+		radius := floats.Norm(z, 2)
+		if at, _ := slices.BinarySearch(radii, -radius); at < maxOutliers && radius > 0 {
+			n := min(len(radii)+1, maxOutliers)
+			radii = slices.Insert(radii, at, -radius)[:n]
+			outliers = slices.Insert(outliers, at, z)[:n]
+		}
+	}
+	return outliers
+}
