@@ -9,6 +9,7 @@ import (
 	"os"
 	"sync/atomic"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/run/request"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -31,14 +32,18 @@ type Model struct {
 // Open opens the folder of a run, whoever trained it: [Train], the command line, Python, or a cluster. Of o it reads Energy, ContextEnergy,
 // Loss and Kernel, which must be those of the training. The network is needed only if it could not be exported, and an edited one is an
 // error. A folder without a run gives [fs.ErrNotExist]. The caller closes the model.
+//
+// Set may have model.blend, which decides whether the model is the blend of network and mixture, and leaves the folder as it is.
 func Open(ctx context.Context, dir string, o Options) (*Model, error) {
-	if o.Steps != 0 || o.Seed != 0 || o.Set != nil || o.Labels != nil || o.Contexts != nil || o.Resume || o.Dir != "" && o.Dir != dir {
+	ofBlend, others := model.SplitBlendSets(o.Set)
+	if o.Steps != 0 || o.Seed != 0 || others != nil || o.Labels != nil || o.Contexts != nil || o.Resume || o.Dir != "" && o.Dir != dir {
 		return nil, errors.New("kelvin: Open with Steps, Seed, Set, Labels, Contexts, Resume or another Dir, which are for Train: leave them out")
 	}
-	return open(ctx, dir, o)
+	return open(ctx, dir, o, ofBlend...)
 }
 
-func open(ctx context.Context, dir string, o Options) (_ *Model, err error) {
+// open opens a run with overrides of model.blend. It does not read o.Set.
+func open(ctx context.Context, dir string, o Options, ofBlend ...string) (_ *Model, err error) {
 	defer recoverError(&err)
 	options := runs.OpenOptions{Network: request.Options(o).Network(), Loss: o.Loss, Kernel: o.Kernel, WithoutRows: true}
 	opened, err := runs.OpenRun(ctx, dir, options)
@@ -49,7 +54,11 @@ func open(ctx context.Context, dir string, o Options) (_ *Model, err error) {
 		return nil, wrap(err)
 	}
 	run, free := opened.Keep()
-	m := &Model{query: query.OfRun(run, options), free: free, inUse: make(chan struct{}, 1)}
+	asked, _, err := query.OfRun(run, options).WithBlend(ctx, ofBlend)
+	if err != nil {
+		return nil, errors.Join(wrap(err), free())
+	}
+	m := &Model{query: asked, free: free, inUse: make(chan struct{}, 1)}
 	ev, err := m.query.Evaluation()
 	if _, refused := errors.AsType[*query.Error](err); err != nil && !refused {
 		return nil, errors.Join(wrap(err), free())
@@ -112,7 +121,7 @@ func (m *Model) Evaluation() *evaluation.Evaluation { return m.evaluation.Load()
 
 // EvaluateOptions are the settings of [Model.Evaluate].
 type EvaluateOptions struct {
-	Set []string // keys of the sections sampler and evaluate, such as "evaluate.measure=2000"
+	Set []string // keys of the sections sampler and evaluate, such as "evaluate.measure=2000", and model.blend
 	// Save replaces the run's evaluation and report, so that [Model.LogProb] and [Model.Evaluation] use the result.
 	Save bool
 }
@@ -129,7 +138,7 @@ func (m *Model) Evaluate(ctx context.Context, o EvaluateOptions) (*evaluation.Ev
 }
 
 // Sample draws n rows. Each call gives new ones, unless it has the same [WithSeed]; the first gives those of `coordinator sample --run`.
-// The keys of [WithSet] are those of the sampler section, and tempering.rungs for a model that was trained without a ladder.
+// The keys of [WithSet] are those of the sampler section, model.blend, and tempering.rungs for a model that was trained without a ladder.
 func (m *Model) Sample(ctx context.Context, n int, options ...SampleOption) (*Samples, error) {
 	settings := sampleOptions(options)
 	if settings.known != nil {

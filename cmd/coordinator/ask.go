@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
@@ -119,6 +120,18 @@ func openRunSource(cmd call, dir string, b backendFlags) (*source, error) {
 	}}, nil
 }
 
+// openBlendSource is openRunSource for the model that model.blend asks for, if that key is among the overrides.
+func openBlendSource(cmd call, dir string, b backendFlags, sets []string) (*source, error) {
+	s, err := openRunSource(cmd, dir, b)
+	if err != nil {
+		return nil, err
+	}
+	if s.Model, _, err = s.WithBlend(cmd.Context(), sets); err != nil {
+		return nil, errors.Join(err, s.close())
+	}
+	return s, nil
+}
+
 // openSource opens the model that exactly one of dir and the flags names. dim is that of the points, for a model that leaves it open; else 0.
 // Keys of the sampler in --set are left to the caller.
 func openSource(cmd call, dir string, e *energyFlags, b backendFlags, dim int) (*source, error) {
@@ -129,11 +142,12 @@ func openSource(cmd call, dir string, e *energyFlags, b backendFlags, dim int) (
 	var file *sampling.FileEnergy
 	var analytic models.Energy
 	switch {
-	case dir != "" && (len(options) > 0 || e.dim != 0):
-		return nil, flagErrorf("--set, --dim", "work only with --energy and --model; a run has its own model")
 	case dir != "":
+		if delete(options, model.BlendKey); len(options) > 0 || e.dim != 0 {
+			return nil, flagErrorf("--set, --dim", "work only with --energy and --model; a run has its own model")
+		}
 		b.withoutRows = true
-		s, err := openRunSource(cmd, dir, b)
+		s, err := openBlendSource(cmd, dir, b, e.sets)
 		if err == nil {
 			warnOfPoorFit(cmd, s.Model)
 		}

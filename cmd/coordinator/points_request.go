@@ -22,7 +22,7 @@ func (r *pointsRequest) bindShared(cmd call, dimUse, readUse string) {
 	f.StringVar(&r.dir, "run", "", "the folder of a run")
 	f.StringVar(&r.energy.name, "energy", "", "`name` of an analytic energy, see coordinator sample --help")
 	f.StringVar(&r.energy.model, "model", "", modelUse)
-	f.StringArrayVar(&r.energy.sets, "set", nil, "a parameter of the analytic energy, or what a file leaves open, `key=value`; may be given several times")
+	f.StringArrayVar(&r.energy.sets, "set", nil, "a parameter of the analytic energy, what a file leaves open, or model.blend of a run, `key=value`; may be given several times")
 	f.IntVar(&r.energy.dim, "dim", 0, dimUse)
 	f.StringArrayVar(&r.readings, "read", nil, readUse+", a `key=value` of the data section; may be given several times")
 	r.product.add(cmd)

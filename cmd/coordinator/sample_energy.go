@@ -37,7 +37,7 @@ func (e *energyFlags) add(cmd call) {
 	f := cmd.Flags()
 	f.StringVar(&e.name, "energy", "", "name of an analytic energy: "+strings.Join(models.AnalyticKinds(), ", "))
 	f.StringVar(&e.model, "model", "", modelUse)
-	f.StringArrayVar(&e.sets, "set", nil, "`key=value` for the energy, such as h=3 or states=spins, or sampler.key=value for the kernel; may be given several times")
+	f.StringArrayVar(&e.sets, "set", nil, "`key=value` for the energy, such as h=3 or states=spins, sampler.key=value for the kernel, or model.blend of a run; may be given several times")
 	f.IntVar(&e.dim, "dim", 0, "dimension, if the energy does not fix it (default 2)")
 	f.StringVar(&e.sampler, "sampler", "mala", strings.Join(samplers.KernelNames(), ", ")+" (default: the run's; hmc with --model; mala with --energy; for discrete states gibbs or dmala)")
 	hideDefault(cmd, "sampler")

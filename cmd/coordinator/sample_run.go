@@ -93,7 +93,7 @@ func (r *sampleRequest) drawRun(cmd call, show runlog.ProgressOptions) (drawn dr
 	}
 	b := r.backend
 	b.withoutRows = r.figure.path == "" // a figure compares the samples with held-out rows
-	s, err := openRunSource(cmd, r.dir, b)
+	s, err := openBlendSource(cmd, r.dir, b, asked.Set)
 	if err != nil {
 		return drawn, err
 	}

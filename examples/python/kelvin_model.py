@@ -69,6 +69,13 @@ def stored_constants(run: str) -> dict[str, Any]:
         return {name: file.get_tensor(name) for name in file.keys() if name.startswith("kelvin.")}
 
 
+def lacks_blend(run: str) -> bool:
+    """Reports whether a run's model is a blend whose model.safetensors has only the network, as it does before the evaluation."""
+    if not all(os.path.exists(os.path.join(run, name)) for name in ("experiment.yaml", "model.safetensors")):
+        return False
+    return setting(run, "model", "blend") == "true" and "kelvin.blend.beta" not in stored_constants(run)
+
+
 def target_noise(run: str) -> float | None:
     """The noise level of the target rung as the network gets it: a share of the range of the states. None off the path noise."""
     if setting(run, "tempering", "path") != "noise":
@@ -475,6 +482,8 @@ def energy_constants(run: str) -> dict[str, Any]:
     """The base and the scaling of a run for with_base, as arrays of float64."""
     import numpy as np
 
+    if lacks_blend(run):
+        raise ValueError(f"{run}: it has model.blend, and no evaluation has chosen beta: use the command resume, which ends with one")
     saved = stored_constants(run)
     mapped = "kelvin.transform" in saved and "kelvin.context.scale" in saved
     if "kelvin.transform" in saved and not mapped or "kelvin.base.discrete" in saved:
@@ -505,6 +514,9 @@ def energy_constants(run: str) -> dict[str, Any]:
         out.update(site_logs=logs, site_normaliser=np.array(np.logaddexp(0, logs).sum() if state_kind(run) == "binary" else 0.0))
     if "kelvin.base.weights" in saved:
         out.update(_mixture_constants(saved), whitening_mean=saved["kelvin.whitening.mean"], whitening=saved["kelvin.whitening.matrix"])
+    if "kelvin.blend.beta" in saved:
+        out.update({f"blend_{name}": array for name, array in _mixture_constants(saved, "blend").items()})
+        out.update(blend_beta=saved["kelvin.blend.beta"])
     if "kelvin.levels.gain" in saved:
         out.update(_levels_constants(saved, [float(setting(run, "tempering", key) or "nan") for key in ("sigma_min", "sigma_max")]))
     return out
@@ -595,10 +607,10 @@ def _mixture_network_constants(numbers: Any) -> dict[str, Any]:
     return {f"mdn_{name}": part.reshape(-1, *shape) for (name, shape), part in zip(shapes.items(), parts)}
 
 
-def _mixture_constants(saved: dict[str, Any]) -> dict[str, Any]:
+def _mixture_constants(saved: dict[str, Any], part: str = "base") -> dict[str, Any]:
     import numpy as np
 
-    w, m, factors, p, s = (np.asarray(saved[f"kelvin.base.{name}"]) for name in ("weights", "means", "factors", "shares", "widths"))
+    w, m, factors, p, s = (np.asarray(saved[f"kelvin.{part}.{name}"]) for name in ("weights", "means", "factors", "shares", "widths"))
     diagonal, dim = factors.ndim == 2, m.shape[1]
     log_det = np.log(factors if diagonal else np.diagonal(factors, axis1=1, axis2=2)).sum(1)
     log_weights = (np.log(w) - log_det - dim / 2 * math.log(2 * math.pi))[:, None] + np.log(p) - dim * np.log(s)
@@ -1000,7 +1012,7 @@ def with_base(xp: Any, constants: dict[str, Any], network: Callable[..., Any], x
 
 
 def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z: Any, contexts: list[Any]) -> Any:
-    """(f(z) - log q(z)) / temperature [n]. contexts has the scaled contexts of a conditional run as its only entry."""
+    """(f(z) - log q(z)) / temperature [n], or its blend. contexts has the scaled contexts of a conditional run as its only entry."""
     if "is_angle" in c:
         z = z - c["is_angle"] * c["angle_period"] * xp.floor((z - c["angle_start"]) / c["angle_period"])
     seen, log_q = z, 0
@@ -1022,7 +1034,11 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
     if "mdn_slope" in c:
         members = [{name: c[name][i] for name in c if name.startswith("mdn_")} for i in range(len(c["mdn_slope"]))]
         log_q = functools.reduce(xp.logaddexp, (_log_mixture_network(xp, m, z, contexts[0]) for m in members)) - math.log(len(members))
-    return (network(seen, *contexts).reshape(z.shape[0]) - log_q) / c["temperature"] + _domain_penalty(xp, c, z)
+    energies = (network(seen, *contexts).reshape(z.shape[0]) - log_q) / c["temperature"]
+    if "blend_beta" in c:
+        mixture = {name.removeprefix("blend_"): array for name, array in c.items() if name.startswith("blend_")}
+        energies = c["blend_beta"] * energies - (1 - c["blend_beta"]) * _log_mixture(xp, mixture, z)
+    return energies + _domain_penalty(xp, c, z)
 
 
 def _measure_excess(xp: Any, ellipsoid: Any, z: Any) -> Any:

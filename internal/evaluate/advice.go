@@ -67,7 +67,9 @@ func (e Evaluator) advise(ev *Evaluation) {
 	}
 	if best := ev.betterBaseline(); best != nil {
 		text := fmt.Sprintf("A %s (%s) explains the test rows better by %.3f ± %.3f nats", best.Name, best.Setting, *best.Better, *best.StdErr)
-		if !ev.Overfitted && !explained { // otherwise there is advice already
+		if ev.recommendBlend() != "" {
+			text += ": use model.blend: true"
+		} else if !ev.Overfitted && !explained { // otherwise there is advice already
 			text += ": use " + e.moreLearning(ev)
 		}
 		add("behind_baseline", text+".")
@@ -98,6 +100,9 @@ func (e Evaluator) findings(ev *Evaluation) []string {
 	}
 	if ev.bestBaseline(func(b Estimate) bool { return *b.Better > minBaselineLead }) != nil {
 		codes = append(codes, "baseline_leads")
+	}
+	if ev.recommendBlend() != "" {
+		codes = append(codes, codeBlendLeads)
 	}
 	return codes
 }

@@ -105,16 +105,6 @@ func (e Evaluator) searchMixture(chart domain.Chart, test []float64, dim int) (b
 	return evaluateMixture(base.Mixture, 1, test), nil
 }
 
-// evaluateReference evaluates the fit of a reference at test [m·dim]. Its defensive components only keep a weight for gross outliers.
-func evaluateReference(reference *models.NormalMixture, test []float64) baseline.Estimate {
-	const outlierFactor = 1e-5
-	q := *reference
-	q.Weights = slices.Clone(q.Weights)
-	floats.Scale(outlierFactor, q.Weights[:q.Defensive])
-	floats.Scale(1/floats.Sum(q.Weights), q.Weights)
-	return evaluateMixture(&q, q.Defensive, test)
-}
-
 // evaluateMixture evaluates a mixture at test [m·dim]. So many of its components are for outliers, and are not counted.
 func evaluateMixture(q *models.NormalMixture, forOutliers int, test []float64) baseline.Estimate {
 	estimate := baseline.Estimate{Name: baseline.MixtureName, Setting: baseline.Components(len(q.Weights) - forOutliers)}
@@ -162,7 +152,7 @@ func (e Evaluator) standardBaselines(ctx context.Context, train, test []float64,
 	}
 	switch reference := model.ReferenceMixture(e.Model); {
 	case reference != nil && e.Mixture == nil && e.Config.Loss.DataNoise == 0:
-		out = append(out, evaluateReference(reference, test))
+		out = append(out, evaluateMixture(model.BaselineMixture(e.Model), reference.Defensive, test))
 	case e.Mixture != nil && (e.Kind() == model.Plain || e.Config.Tempering.Reference == tempering.MixtureReference): // The base is the baseline.
 	case dim > maxSearchDim: // also beside a table's own mixture, which has few components there
 		if estimate, ok := task.Mixture(ctx); ok {

@@ -16,11 +16,22 @@ import (
 // together with the metrics so far.
 func (e Evaluator) Evaluate(ctx context.Context, b *backend.Backend, l engine.Learner) (*Evaluation, error) {
 	ctx = model.WithShardRows(ctx, e.Model, b)
+	m, _, _, err := UseBlend(ctx, b, e.Model, l, nil)
+	if err != nil {
+		return nil, err
+	}
+	e = New(m)
+	var compiled engine.Programs
+	defer compiled.Close()
+	l = model.LearnerFor(m, b, l, &compiled)
 	var ev *Evaluation
-	err := e.recipe().borrowing(l, func() (err error) {
+	err = e.recipe().borrowing(l, func() (err error) {
 		ev, err = e.evaluate(ctx, b, l)
 		return err
 	})
+	if ev != nil {
+		e.describeBlendInUse(ev)
+	}
 	if changed := e.VerifyFiles(); changed != nil {
 		return nil, fmt.Errorf("evaluate: %w", changed)
 	}
@@ -87,6 +98,7 @@ func (e plainRecipe) measure(ctx context.Context, b *backend.Backend, w model.Sn
 		}
 		optional(baselines.encoded.likelihood(ctx, b, w, ev, l))
 		optional(baselines.encoded.evaluateFit(ctx, ev, l, baselines))
+		optional(e.compareBlend(ctx, b, ev, l))
 		optional(recipe.annotateLikelihood(ctx, b, w, ev))
 		optional(recipe.reviseSamples(ctx, b, w, ev))
 	}

@@ -78,6 +78,8 @@ type Evaluation struct {
 	DataFindings []progress.Trouble `json:"data_findings,omitempty"`
 	// LateGain is what the second half of the training has gained; nil if it was not measured.
 	LateGain *LateGain `json:"late_gain,omitempty"`
+	// Blend is the blend of the network with its mixture; nil unless the model is a dense network on the flat base, or is that blend.
+	Blend *Blend `json:"blend,omitempty"`
 	// RateFactor is the mean factor by which lagging chains have lowered the learning rate over the training; 0 if they never did.
 	RateFactor float64 `json:"learning_rate_factor,omitempty"`
 

@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -31,7 +32,7 @@ const (
 func (e Evaluator) checkFarMass(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, s *model.Samples) error {
 	spec := e.Spec()
 	_, walled := e.Config.Sampler.Bounds()
-	isSearched := e.Kind() == model.Plain && (spec.Flat != nil || spec.Mixture != nil) && spec.Domain == nil && !walled
+	isSearched := e.Kind() == model.Plain && (spec.Flat != nil || spec.Mixture != nil || e.Config.Model.Blend) && spec.Domain == nil && !walled
 	if !isSearched || s.Tempering == nil || e.Data.N() < 2 {
 		return nil
 	}
@@ -39,28 +40,36 @@ func (e Evaluator) checkFarMass(ctx context.Context, b *backend.Backend, w model
 	if round.LogZ == nil || !round.Comparable() { // Chains of too short a round have not left the reference, and its verdict says so.
 		return nil
 	}
+	missed, err := e.findMissedMass(ctx, b, spec.Energy(), w.Theta, backend.To64(s.X), round.LogZ.Bridge)
+	if missed == nil {
+		return err
+	}
+	round.Elsewhere = missed
+	text := fmt.Sprintf("about %.0f %% of the model's mass is far from all rows: train again without outliers, or with %s", 100*missed.Expected, confining(e.Config))
+	ev.DataFindings = append(ev.DataFindings, progress.Trouble{Key: codeFarMass, Text: text})
+	return nil
+}
+
+// findMissedMass searches an energy for mass far from the rows that its samples [n·dim] and their log Z lack; nil if it finds none.
+func (e Evaluator) findMissedMass(ctx context.Context, b *backend.Backend, whole models.Energy, theta []float32, samples []float64, logZ float64) (*tempering.Elsewhere, error) {
 	wall, region := e.findFarRegion()
 	compiled := &engine.Programs{}
 	defer compiled.Close()
-	whole := spec.Energy()
 	energy := func(ctx context.Context, x []float64) ([]float64, []float64, error) {
-		return engine.AtPointsAgain(ctx, b, compiled, whole, w.Theta, x, true)
+		return engine.AtPointsAgain(ctx, b, compiled, whole, theta, x, true)
 	}
 	dim := e.Data.Dim
 	logMass, err := farmass.Search(ctx, farmass.Whiten(energy, wall[:dim], wall.Factor(dim)), wall.Radius(), region, rng.New(e.Config.Seed, rng.Evaluate, farStream, 0))
 	if err != nil || math.IsInf(logMass, -1) {
-		return err
+		return nil, err
 	}
-	sampled := region.Share(wall.Whiten(backend.To64(s.X), dim))
-	logNear := round.LogZ.Bridge + math.Log1p(-sampled)
+	sampled := region.Share(wall.Whiten(samples, dim))
+	logNear := logZ + math.Log1p(-sampled)
 	share := 1 / (1 + math.Exp(logNear-logMass))
 	if !(share >= minFarShare) || sampled >= share/2 {
-		return nil
+		return nil, nil
 	}
-	round.Elsewhere = &tempering.Elsewhere{Places: tempering.FromWall, Expected: share, Found: sampled}
-	text := fmt.Sprintf("about %.0f %% of the model's mass is far from all rows: train again without outliers, or with %s", 100*share, confining(e.Config))
-	ev.DataFindings = append(ev.DataFindings, progress.Trouble{Key: codeFarMass, Text: text})
-	return nil
+	return &tempering.Elsewhere{Places: tempering.FromWall, Expected: share, Found: sampled}, nil
 }
 
 // findFarRegion returns the model's wall, or without one that of its rows, and the points that are far from the rows, in its whitened coordinates.

@@ -118,6 +118,9 @@ func (ev *Evaluation) summariseFit() {
 		gain := strings.Replace(fmt.Sprintf("%.2f", *ev.BaseNLL-*ev.NLL), "-0.00", "0.00", 1)
 		parts = append(parts, "the network adds "+gain+" nats to its mixture")
 	}
+	if text := ev.recommendBlend(); text != "" {
+		parts = append(parts, text)
+	}
 	ev.Fit = strings.Join(parts, "; ")
 	ev.PoorFit = ev.betterBaseline() != nil || ev.detected() != ""
 }

@@ -61,6 +61,7 @@ func (ev *Evaluation) Numbers() []Number {
 	for _, e := range ev.Estimates {
 		out = append(out, Number{Title: "NLL of a " + e.Name, Unit: "nats", Format: nats, Head: best == nil || e.Name == best.Name, Value: ev.inDataUnits(&e.NLL), Remark: e.Setting + ", same rows"})
 	}
+	out = append(out, ev.blendNumbers(nats)...)
 	var modes *float64
 	if ev.ModesHit != nil {
 		modes = new(float64(*ev.ModesHit))

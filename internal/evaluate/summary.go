@@ -82,6 +82,9 @@ func (ev *Evaluation) nextStep(dir string) string {
 	} else {
 		steps = append(steps, ev.Advice...)
 	}
+	if text := ev.recommendBlend(); text != "" {
+		steps = append(steps, progress.Sentence(text), "`"+runlog.CommandLine("coordinator", "resume", dir, "--set", "model.blend=true")+"` does that without training.")
+	}
 	if len(steps) == 0 && ev.Contexts != nil {
 		return "Look at the samples, then ask for the contexts in a file with `" + runlog.CommandLine("coordinator", "predict", "FILE", "--run", dir) + "`."
 	}

@@ -18,6 +18,9 @@ func (m *Model) Ask(name string, l engine.Learner) (*ask.Model, error) {
 	if m.Kind() == Conditional {
 		return nil, fmt.Errorf("%s: %w", name, errNeedsContexts)
 	}
+	if err := m.checkBeta(); err != nil {
+		return nil, err
+	}
 	w, err := SnapshotOf(l)
 	if err != nil {
 		return nil, err

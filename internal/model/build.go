@@ -162,6 +162,9 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	if err := m.addTeacher(); err != nil {
 		return nil, err
 	}
+	if err := m.checkBlend(); err != nil {
+		return nil, err
+	}
 	return m, nil
 }
 

@@ -37,6 +37,12 @@ func (m *Model) EnergiesAgain(ctx context.Context, b *backend.Backend, compiled 
 	if m.Field() != nil {
 		return nil, engine.ErrNoEnergy
 	}
+	if err := m.checkBeta(); err != nil {
+		return nil, err
+	}
+	if SwitchesBlend(m) { // The programs are those of the run's own energy.
+		compiled = nil
+	}
 	theta, err := l.Theta()
 	if err != nil {
 		return nil, err

@@ -76,6 +76,7 @@ type Model struct {
 
 	reference  *models.NormalMixture // see [ReferenceMixture]
 	ellipsoid  flat.Base             // see [Constants]
+	beta       *float64              // of the blend for the trained weights, see [WithBeta]; nil if it is not known
 	findLayers func() whiten.Layers  // of a plain energy's network; else nil
 	ownKernel  bool                  // the caller brings the kernel, which moves in the units of the states
 
@@ -122,6 +123,7 @@ type Snapshot struct {
 
 // SnapshotOf returns the current weights and adaptation of a learner.
 func SnapshotOf(l engine.Learner) (Snapshot, error) {
+	l = NetworkLearner(l)
 	theta, err := l.Theta()
 	if err != nil {
 		return Snapshot{}, err

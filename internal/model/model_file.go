@@ -21,8 +21,9 @@ type ModelFile struct {
 	Constants *Constants // nil if they need data that are missing
 	Why       error      // the error for these data
 
-	names      *datasets.About // of its columns, categories and classes; nil if they are not known
-	checkpoint string          // see [MarkCheckpoint]
+	names      *datasets.About     // of its columns, categories and classes; nil if they are not known
+	blend      []checkpoint.Tensor // see [Model.blendTensors]
+	checkpoint string              // see [MarkCheckpoint]
 }
 
 // checkpointKey, in the metadata of a file in the folder of an unfinished run, has the digest of the checkpoint with the same weights.
@@ -70,7 +71,7 @@ func NewModelFile(cfg *experiment.Config, cut *checkpoint.Cut) (*ModelFile, erro
 
 func (m *Model) ModelFile(params []checkpoint.Tensor) (*ModelFile, error) {
 	c := m.Constants()
-	file := &ModelFile{Model: m.ModelName(), Params: params, Constants: &c, names: namesOf(datasets.AboutOf(m.Data, nil))}
+	file := &ModelFile{Model: m.ModelName(), Params: params, Constants: &c, names: namesOf(datasets.AboutOf(m.Data, nil)), blend: m.blendTensors()}
 	if m.Own {
 		return file, nil
 	}
@@ -88,7 +89,7 @@ func (m *ModelFile) WriteWhole(path string) error {
 	if m.Constants == nil {
 		return fmt.Errorf("%s: the base and the scaling of the data are not known: %w", path, m.Why)
 	}
-	return m.write(path, m.Constants.tensors())
+	return m.write(path, slices.Concat(m.Constants.tensors(), m.blend))
 }
 
 func (m *ModelFile) write(path string, more []checkpoint.Tensor) error {
@@ -97,6 +98,9 @@ func (m *ModelFile) write(path string, more []checkpoint.Tensor) error {
 		metadata = m.Constants.metadata()
 	} else {
 		metadata[constantsPrefix+"note"] = fmt.Sprintf("the base and the scaling of the data are not in this file: %v", m.Why)
+	}
+	if m.blend != nil && more != nil {
+		metadata[constantsPrefix+"energy"] += blendFormula
 	}
 	metadata["format"], metadata["model"] = "kelvin", m.Model
 	if m.names != nil {

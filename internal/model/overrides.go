@@ -46,6 +46,10 @@ func (m *Model) With(sets []string) (*Model, error) {
 		}
 		out.chains.Spec.Kernel = m.chains.Spec.Kernel
 	}
+	if err := out.checkBlend(); err != nil {
+		return nil, err
+	}
+	out.followBlendKey()
 	return &out, nil
 }
 

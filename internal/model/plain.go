@@ -304,5 +304,5 @@ func EllipsoidOf(m *Model) flat.Base {
 	if m.ellipsoid != nil {
 		return m.ellipsoid
 	}
-	return m.chains.Spec.Flat
+	return withoutBlend(m.chains.Spec).Flat
 }

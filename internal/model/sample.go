@@ -127,6 +127,9 @@ func (m *Model) Sample(ctx context.Context, b *backend.Backend, w Snapshot, o Dr
 
 // SampleLearner is [Model.Sample] with the current weights of a learner.
 func (m *Model) SampleLearner(ctx context.Context, b *backend.Backend, l engine.Learner, o DrawOptions) (*Samples, error) {
+	if err := m.checkBeta(); err != nil {
+		return nil, err
+	}
 	w, err := SnapshotOf(l)
 	if err != nil {
 		return nil, err

@@ -51,7 +51,7 @@ func (m *Model) ladderConfig(w Snapshot, seed uint64, exact bool) (engine.Sample
 		cfg.Tempering.Split = 1
 	}
 	cfg.Spec.Seed = seed
-	if m.Config.Buffer.Init == "data" && (cfg.Spec.Flat != nil || cfg.Spec.Domain != nil) { // Chains that start within hard cores never move.
+	if m.Config.Buffer.Init == "data" && (withoutBlend(cfg.Spec).Flat != nil || cfg.Spec.Domain != nil) { // Chains that start within hard cores never move.
 		if rows := m.StartingRows(); rows != nil {
 			cfg.Init, cfg.Data = "data", backend.To64(rows)
 		}
@@ -128,9 +128,7 @@ func (m *Model) sampleLadder(ctx context.Context, b *backend.Backend, w Snapshot
 		return nil, err
 	}
 	temper := sampling.TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan, Tune: m.tunesRungs()}
-	if ReferenceMixture(m) != nil && cfg.Tempering.Ladder == "adaptive" && cfg.Spec.Rungs < maxRungsFromMixture {
-		temper = sampling.AllowMoreRungs(temper, maxRungsFromMixture)
-	}
+	temper = AllowMoreRungs(m, cfg, temper)
 	if c := o.continued; c != nil && c.Ladders.Continue(ctx, cfg, w.Theta) {
 		temper.Gap, temper.Scans, temper.Beyond = c.Gap, c.Scans, c.Beyond
 		temper = sampling.Continued(temper, c.Ladders, c.Inherits)
@@ -156,6 +154,14 @@ func (m *Model) sampleLadder(ctx context.Context, b *backend.Backend, w Snapshot
 	return out, nil
 }
 
+// AllowMoreRungs returns options with which a short adaptive ladder from a mixture may grow.
+func AllowMoreRungs(m *Model, cfg engine.SamplerConfig, o sampling.TemperOptions) sampling.TemperOptions {
+	if ReferenceMixture(m) != nil && cfg.Tempering.Ladder == "adaptive" && cfg.Spec.Rungs < maxRungsFromMixture {
+		return sampling.AllowMoreRungs(o, maxRungsFromMixture)
+	}
+	return o
+}
+
 // LogZConfig returns the configuration for measuring log Z, with an exact kernel and a reference whose Z is known. The power path has no such
 // reference, so it is replaced by a linear path with as many rungs.
 func (m *Model) LogZConfig(w Snapshot, seed uint64) (engine.SamplerConfig, error) {
@@ -174,6 +180,9 @@ func (m *Model) LogZConfig(w Snapshot, seed uint64) (engine.SamplerConfig, error
 func (m *Model) Temper(ctx context.Context, b *backend.Backend, l engine.Learner, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
 	if m.Kind() == Conditional {
 		return nil, errNeedsContexts
+	}
+	if err := m.checkBeta(); err != nil {
+		return nil, err
 	}
 	w, err := SnapshotOf(l)
 	if err != nil {

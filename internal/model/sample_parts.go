@@ -51,6 +51,9 @@ func Helper(m *Model, b *backend.Backend) sampling.Helper {
 	}
 	ladders = m.drivenHelper(b, ladders)
 	return func(setup []byte) (sampling.Worker, func(), error) {
+		if beta := sampling.BetaOfStage(setup); beta != nil && m.reference != nil {
+			return sampling.LadderHelper(b, BlendSpec(m, m.chains.Spec, *beta))(setup)
+		}
 		encoded, ok := bytes.CutPrefix(setup, []byte(partsMagic))
 		if !ok {
 			return ladders(setup)
@@ -63,8 +66,12 @@ func Helper(m *Model, b *backend.Backend) sampling.Helper {
 		if err != nil {
 			return nil, nil, err
 		}
+		sampled := m
+		if p.Beta != nil {
+			sampled = WithBeta(m, *p.Beta)
+		}
 		compiled := &engine.Programs{}
-		return sampling.PartWorker(m.drawPart(b, compiled, Snapshot{Theta: theta, Step: p.Step, adapted: p.Adapted}, p)), compiled.Close, nil
+		return sampling.PartWorker(sampled.drawPart(b, compiled, Snapshot{Theta: theta, Step: p.Step, adapted: p.Adapted}, p)), compiled.Close, nil
 	}
 }
 
@@ -84,6 +91,7 @@ type parts struct {
 	Theta   []byte
 	Step    int
 	Adapted engine.Adapted
+	Beta    *float64 `cbor:",omitempty"` // of a blend
 
 	Samples, Size int // in all, and in each part but the last
 	Seed          uint64
@@ -152,7 +160,7 @@ func (m *Model) drawPart(b *backend.Backend, compiled *engine.Programs, w Snapsh
 
 // sampleInParts draws independent samples in parts of a size, on the replicas of the job if it has any.
 func (m *Model) sampleInParts(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions, size int) (*Samples, error) {
-	p := parts{Theta: engine.Bytes(w.Theta), Step: w.Step, Adapted: w.adapted, Samples: o.Samples, Size: size, Seed: o.Seed, Quick: o.Quick,
+	p := parts{Theta: engine.Bytes(w.Theta), Step: w.Step, Adapted: w.adapted, Beta: BetaOf(m), Samples: o.Samples, Size: size, Seed: o.Seed, Quick: o.Quick,
 		Burn: o.Burn, Gap: o.Gap, Beyond: o.Beyond, Label: o.Label, Guidance: o.Guidance, Starts: engine.Bytes(o.starts)}
 	setup, err := cbor.Marshal(p)
 	if err != nil {

@@ -98,6 +98,11 @@ func (c *Conditional) Figure(title, subtitle string) (*plots.Figure, error) {
 
 // SampleConditional is [Model.Sample] by importance sampling, enumeration or a ladder of its own, even if nothing is given.
 func (m *Model) SampleConditional(ctx context.Context, r SampleRequest) (*Samples, error) {
+	m, others, err := m.WithBlend(ctx, r.Set)
+	if err != nil {
+		return nil, err
+	}
+	r.Set = others
 	o, err := conditionalOptions(r)
 	if err != nil {
 		return nil, err

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -23,6 +24,10 @@ func (m *Model) Evaluation() (*evaluation.Evaluation, error) {
 
 func (m *Model) readEvaluation() {
 	m.evaluation, m.evaluationErr = storedEvaluation(m.run.Dir, stored.Weights{Step: m.run.Trainer.Step(), File: m.opened.Params})
+	if m.evaluation != nil {
+		m.blend = m.evaluation.Blend
+	}
+	m.dropOtherEvaluation()
 }
 
 // StoredEvaluation is [Model.Evaluation] for a run that is not open. It reads no checkpoint.
@@ -82,8 +87,14 @@ func (m *Model) Evaluate(ctx context.Context, r EvaluateRequest) (ev *evaluation
 		}
 		defer func() { err = errors.Join(err, withRows.run.Close()) }()
 	}
-	changed, err := withRows.With(r.Set)
+	if model.SwitchesBlend((*model.Model)(m.run.Parts)) { // A run that is opened again has its own key.
+		r.Set = append([]string{fmt.Sprintf("%s=%t", model.BlendKey, m.isBlend())}, r.Set...)
+	}
+	changed, others, err := withRows.WithBlend(ctx, r.Set)
 	if err != nil {
+		return nil, err
+	}
+	if changed, err = changed.With(others); err != nil {
 		return nil, err
 	}
 	switch {
@@ -125,6 +136,8 @@ func (m *Model) checkSave(r EvaluateRequest, changed *Model) error {
 		return invalid(InvalidOption, "save", "stores the evaluation of the run's own weights: leave out %s", Option("params"))
 	case r.AlongPastModels:
 		return invalid(InvalidOption, "save", "stores the evaluation along the run's own ladder: leave out %s", Option("path"))
+	case model.SwitchesBlend((*model.Model)(changed.run.Parts)):
+		return invalid(InvalidOption, "save", "another model.blend gives another density than the run's: resume the run with that key, which trains nothing")
 	case box != otherBox || walled != otherWalled:
 		return invalid(InvalidOption, "save", "another sampler.box gives another density than the run's: leave it out")
 	}

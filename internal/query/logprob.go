@@ -25,6 +25,12 @@ func (m *Model) stateLogZ() (logZ float64, doubt *Error) {
 		}
 		return *m.imported.LogZ, nil
 	}
+	if blend := m.blend; m.isBlend() && m.evaluation == nil && blend != nil && blend.LogZ != nil { // It was measured beside the network.
+		if logZ = *blend.LogZ; blend.Doubt != "" {
+			return refuse(messagef("%s", blend.Doubt))
+		}
+		return logZ, nil
+	}
 	ev := m.evaluation
 	if refusal, is := errors.AsType[*Error](m.evaluationErr); is {
 		return refuse(refusal.Message)

@@ -12,6 +12,7 @@ package query
 import (
 	"io"
 
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
@@ -34,6 +35,7 @@ type Model struct {
 	opened        runs.OpenOptions
 	evaluation    *evaluation.Evaluation // of the run's weights; nil if evaluationErr says why there is none
 	evaluationErr error
+	blend         *evaluate.Blend  // of the run's weights, whether it is the model or not; nil if it is not known
 	solver        *contexts.Solver // of a conditional model; nil before the first question
 
 	imported  *ask.Model           // nil for a run
@@ -93,6 +95,7 @@ func (m *Model) Density() (*ask.Model, error) {
 }
 
 // With returns the run with other settings for sampling and evaluating it, each key=value; see [evaluation.Parts.With].
+// model.blend needs [Model.WithBlend].
 func (m *Model) With(sets []string) (*Model, error) {
 	run, changed := *m.run, *m
 	var err error

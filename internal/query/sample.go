@@ -102,6 +102,11 @@ func (m *Model) Sample(ctx context.Context, r SampleRequest) (*Samples, error) {
 	if r.Samples < 1 {
 		return nil, invalid(InvalidOption, "samples", "%d, want at least 1", r.Samples)
 	}
+	m, others, err := m.WithBlend(ctx, r.Set)
+	if err != nil {
+		return nil, err
+	}
+	r.Set = others
 	if m.run == nil || r.IsConditional(m.run.Parts.Config) {
 		return m.SampleConditional(ctx, r)
 	}

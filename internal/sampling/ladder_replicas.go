@@ -9,6 +9,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -114,6 +115,7 @@ const ladderSetupMagic = "ladder\n"
 type ladderSetup struct {
 	Network string // see networkName
 	Theta   []byte
+	Beta    *float64 `cbor:",omitempty"` // see [BetaOfStage]
 
 	Rungs, Chains    int
 	Seed             uint64
@@ -133,7 +135,29 @@ type ladderSetup struct {
 
 // networkName tells a model's own network from others that are derived from it, such as a conditional one.
 func networkName(e models.Energy) string {
-	return fmt.Sprintf("%T of %d numbers with %d parameters", e, e.Dim(), models.NumParams(e))
+	name := fmt.Sprintf("%T of %d numbers with %d parameters", e, e.Dim(), models.NumParams(e))
+	if beta := betaOf(e); beta != nil {
+		name += fmt.Sprintf(" and β = %g", *beta)
+	}
+	return name
+}
+
+// betaOf returns β of a blend; nil for other energies.
+func betaOf(e models.Energy) *float64 {
+	if blend, ok := e.(flat.Blend); ok {
+		return &blend.Beta
+	}
+	return nil
+}
+
+// BetaOfStage returns β if a setup is that of a blend's ladder; else nil. Like the weights, it is known only to the lead.
+func BetaOfStage(data []byte) *float64 {
+	var setup struct{ Beta *float64 }
+	data, ok := bytes.CutPrefix(data, []byte(ladderSetupMagic))
+	if !ok || Decode(data, &setup) != nil { // The helper reports a damaged setup.
+		return nil
+	}
+	return setup.Beta
 }
 
 // borrower returns what places the shards of a sampler with the weights theta on the replicas of the job; nil if it has none.
@@ -145,7 +169,7 @@ func borrower(ctx context.Context, cfg engine.SamplerConfig, theta []float32) (l
 	cfg = withoutRefit(cfg)
 	sp := cfg.Spec
 	setup, err := cbor.Marshal(ladderSetup{
-		Network: networkName(sp.Network), Theta: engine.Bytes(theta),
+		Network: networkName(sp.Network), Theta: engine.Bytes(theta), Beta: betaOf(sp.Network),
 		Rungs: sp.Rungs, Chains: sp.Chains, Seed: sp.Seed, Space: sp.Space, Aligned: sp.Aligned, Exchange: sp.Exchange,
 		Reference: sp.Reference, Start: sp.Start, SiteReference: sp.SiteReference, Sampler: sp.Sampler,
 		Tempering: cfg.Tempering, Adapted: cfg.Start, Init: cfg.Init, Contexts: cfg.Contexts, Shards: cfg.Shards, StepsBefore: cfg.StepsBefore,

@@ -261,6 +261,7 @@ func probed[T any](c *Config, s dataSize, probe func(models.Energy) (T, error), 
 	section.Kind = cmp.Or(section.Kind, "mlp")
 	section.Base = ""
 	section.Subspace = nil
+	section.Blend = false
 	if section.FromFile() {
 		section.Energy = "own"
 	}

@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/goccy/go-yaml"
+
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
@@ -34,9 +36,29 @@ const (
 
 // ForSampling returns the experiment of a trained model with overrides, "sampler.steps=60", of the keys that only say how it is sampled and
 // evaluated: those of sampler and evaluate, tempering.chains, the starts of chains in buffer, tempering.reference of a plain energy, and
-// tempering.rungs for a model that was trained without a ladder. A descent replaces the whole sampler of a model with chains, a
-// ladder or a domain. The result is not for training.
+// tempering.rungs for a model that was trained without a ladder. model.blend says which energy the weights have. A descent replaces the
+// whole sampler of a model with chains, a ladder or a domain. The result is not for training.
 func (c *Config) ForSampling(sets []string) (*Config, error) {
+	blend := c.Model.Blend
+	var others []string
+	for _, set := range sets {
+		switch _, value, _ := strings.Cut(set, "="); {
+		case keyOfOverride(set) != "model.blend":
+			others = append(others, set)
+		case yaml.Unmarshal([]byte(value), &blend) != nil || strings.TrimSpace(value) == "":
+			return nil, fault.Keyf("model.blend", "%q, want true or false", value)
+		}
+	}
+	changed, err := c.overrideSampling(others)
+	if err != nil {
+		return nil, err
+	}
+	changed.Model.Blend = blend
+	return changed, nil
+}
+
+// overrideSampling is [Config.ForSampling] for all keys but model.blend.
+func (c *Config) overrideSampling(sets []string) (*Config, error) {
 	hasRealEnergy := !c.discrete() && !c.hasContext() && !c.Model.IsField()
 	forbidsDescents := c.Loss.Chains() || c.tempered() || c.hasDomain() // These are rules of the training only.
 	if hasRealEnergy && forbidsDescents && choosesDescent(sets) {

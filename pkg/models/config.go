@@ -36,6 +36,7 @@ type Config struct {
 	Bounds       []string `yaml:"bounds,flow,omitempty" json:",omitempty"`   // low..high of the coordinates, or with a context of the columns of y
 	Periodic     []string `yaml:"periodic,flow,omitempty" json:",omitempty"` // coordinates whose two bounds are the same point: positions from 0, names, or * for all
 	Subspace     *bool    `yaml:"subspace,omitempty" json:",omitempty"`      // rows in a linear subspace are modelled within it
+	Blend        bool     `yaml:"blend,omitempty" json:",omitempty"`         // on the flat base: the model is the blend of the network and its mixture
 	Normalise    *bool    `yaml:"normalise,omitempty" json:",omitempty"`     // with a context: a fitted log Z(x) is added to the energy
 	Categories   string   `yaml:"categories,omitempty"`                      // mlp with transform: auto: discrete or continuous
 	Rules        []string `yaml:"rules,flow,omitempty"`                      // mlp with transform: auto: auto or none, rules that rows keep, and "not RULE"
@@ -145,6 +146,7 @@ func (c Config) Validate() error {
 	if c.IsRegistered() { // These keys belong to the training, so a program need not declare them.
 		options.Base = ""
 		options.Subspace = nil
+		options.Blend = false
 	}
 	errs := kinds.Foreign(&options, kind) // an empty list counts as set, and is an error if the list is required
 	if c.Base != "" && (kind.Has("base") || c.IsRegistered()) && !slices.Contains(Bases(), c.Base) {

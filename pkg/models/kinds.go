@@ -80,6 +80,7 @@ var (
 // Keys of the kinds that are plain energies.
 var (
 	periodicParam = KindParam{Key: "periodic", Doc: "coordinates whose two bounds are the same point, such as angles: their positions from 0, their names, or \"*\" for all", Default: "none"}
+	blendParam    = KindParam{Key: "blend", Doc: "for a dense network f on the flat base: the trained model is β·f − (1 − β)·log q, for the fitted mixture q and a β that held-out rows choose; the training stays the same, so a finished run can change it", Default: "false"}
 	subspaceParam = KindParam{Key: "subspace", Doc: "if the rows lie in a linear subspace, as centred particles do, the model is a density within it", Default: "true for your own network and for mlp on an array, unless model.base is set and not flat"}
 )
 
@@ -135,7 +136,7 @@ func builtIn() []Kind {
 			torchEBM + "the MLPEnergy of its introduction", append(perceptron(), KindParam{Key: "waves", Doc: "number of sines of the state, sin(Ωx + φ) with trained Ω and φ, as additional inputs: with them a network learns edges and narrow structure, but too many overfit few rows; auto: 64 for up to three coordinates, else none", Default: "auto with base: mixture, else 0", Value: 0},
 				KindParam{Key: "bound", Doc: "f = bound·tanh(output/bound), in nats: the network changes the density of its base by a factor of at most exp(2·bound); 0: no bound", Default: "5 with base: mixture, else 0"},
 				KindParam{Key: "squares", Doc: "number of further outputs u of the last hidden layer, for which the energy gets the term ½‖u‖²: with it a network learns narrow, curved valleys much sooner; auto: 8, but 0 on a mixture", Default: "auto with data.context, else 0"},
-				boundsParam, periodicParam, subspaceParam, normaliseParam,
+				boundsParam, periodicParam, subspaceParam, blendParam, normaliseParam,
 				KindParam{Key: "components", Doc: "with data.context: the components of a single mixture density network, by default 4 to 16 in each of up to 6 that are averaged; else for base: mixture: the largest number of its components; held-out rows choose among fewer; auto: 128, but fewer for more than 16 coordinates, and for many rows of fewer than 4; 0: at most 32, fitted to 2000 rows", Default: "auto"},
 				KindParam{Key: "transform", Doc: "for base: mixture, and for y with data.context: auto finds the steps, bounds and point masses of each column, and chooses its transform (linear, log or normal scores) on held-out rows; none: a density of the numbers as they are", Default: "auto for a table and with a mixture density network, without loss.data_noise"},
 				KindParam{Key: "categories", Doc: "for transform: auto: discrete gives each component probabilities for the values of data.categories, along a tree of their relations; continuous gives each value a normal coordinate", Default: "discrete"},

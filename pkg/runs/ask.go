@@ -6,6 +6,7 @@ import (
 	"io"
 	"path/filepath"
 
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 )
@@ -20,7 +21,7 @@ func (r *Run) Ask() (*ask.Model, error) {
 	if err != nil {
 		return nil, err
 	}
-	if ev, err := stored.Evaluation(r.Dir, r.weights()); err == nil && ev.Quoted() != nil {
+	if ev, err := stored.Evaluation(r.Dir, r.weights()); err == nil && ev.Quoted() != nil && evaluate.IsOfBlend(ev) == r.Parts.Config.Model.Blend {
 		m.LogZ = ev.LogZ
 	}
 	return m, nil

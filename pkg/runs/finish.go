@@ -121,11 +121,16 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 	if err := r.borrow(r.writeModel); err != nil {
 		return nil, err
 	}
-	parts := r.parts
+	blend, learner, _, err := evaluate.UseBlend(ctx, r.backend, (*model.Model)(r.parts), r.trainer, nil)
+	if err != nil {
+		return nil, err
+	}
+	trained := (*evaluation.Parts)(blend)
+	parts := trained
 	if past := ownRungs(r.trainer); past != nil {
 		parts = parts.Travelled(past)
 	}
-	ev, err := parts.Evaluate(ctx, r.backend, r.trainer)
+	ev, err := parts.Evaluate(ctx, r.backend, learner)
 	if err != nil {
 		return nil, err
 	}
@@ -134,7 +139,7 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 	}
 	r.addMismatches(ev)
 	ev.Kept = keptStep(r.loop)
-	r.folder.addLateGain(ctx, r.parts, r.backend, r.trainer, ev)
+	r.folder.addLateGain(ctx, trained, r.backend, learner, ev)
 	r.parts.Trouble(ev, r.loop.Lasting())
 	ev.Notes = append(ev.Notes, r.warnings...)
 	r.info.Finished, r.info.Ended, r.info.Why = time.Now().UTC(), runlog.Finished, ""
@@ -142,7 +147,7 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 		r.info.Ended, r.info.Why = runlog.Stopped, why
 	}
 	r.opts.Events.Phase(runlog.PhaseFigures, 0, 0)
-	if err := r.folder.conclude(ctx, r.parts, r.info, r.trainer, ev, stored.Weights{Step: r.trainer.Step()}); err != nil {
+	if err := r.folder.conclude(ctx, trained, r.info, learner, ev, stored.Weights{Step: r.trainer.Step()}); err != nil {
 		return nil, err
 	}
 	// run.json comes last, so that the run only counts as finished when everything else is there.
@@ -171,6 +176,11 @@ func (r *Run) Finish(ctx context.Context) (*evaluation.Evaluation, error) {
 
 // conclude writes the files of an evaluation into the folder of a run.
 func (f folder) conclude(ctx context.Context, p *evaluation.Parts, info runlog.RunInfo, l engine.Learner, ev *evaluation.Evaluation, w stored.Weights) error {
+	if evaluate.IsOfBlend(ev) && w.File == "" && !info.Finished.IsZero() {
+		if err := f.writeBlend(p, l); err != nil {
+			return err
+		}
+	}
 	if t := ev.Drawn(); t != nil {
 		if err := t.Write(f.dir); err != nil {
 			return err
@@ -203,6 +213,19 @@ func (f folder) conclude(ctx context.Context, p *evaluation.Parts, info runlog.R
 		return err
 	}
 	return stored.Write(f.dir, ev, w)
+}
+
+// writeBlend writes the whole model again once it is a blend, whose β no checkpoint has.
+func (f folder) writeBlend(p *evaluation.Parts, l engine.Learner) error {
+	params, err := l.Params()
+	if err != nil {
+		return err
+	}
+	file, err := p.ModelFile(params)
+	if err != nil {
+		return err
+	}
+	return file.WriteWhole(f.path(modelFile))
 }
 
 // keepFrame saves a picture of the landscape for the GIF, if there will be one.

@@ -141,7 +141,28 @@ func OpenRun(ctx context.Context, dir string, opts OpenOptions) (*Run, error) {
 	if err := t.Restore(cut); err != nil {
 		return nil, errors.Join(err, r.Close())
 	}
+	if err := r.useBlend(ctx); err != nil {
+		return nil, errors.Join(err, r.Close())
+	}
 	return r, nil
+}
+
+// useBlend makes the run the blend that model.blend asks for. β is that of its evaluation if that is about its weights.
+func (r *Run) useBlend(ctx context.Context) error {
+	if !r.Parts.Config.Model.Blend {
+		return nil
+	}
+	var known *evaluate.Blend
+	if ev, err := stored.Evaluation(r.Dir, r.weights()); err == nil { // Questions that need the evaluation report its faults.
+		known = ev.Blend
+	}
+	blend, learner, _, err := evaluate.UseBlend(ctx, r.Backend, (*model.Model)(r.Parts), r.Trainer, known)
+	if err != nil {
+		return fmt.Errorf("run %s: %w", r.Dir, err)
+	}
+	r.Parts = (*evaluation.Parts)(blend)
+	r.Trainer = learner
+	return nil
 }
 
 // Close frees the device.

@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -25,14 +26,14 @@ func (r *run) keepBest() error {
 	if err != nil {
 		return err
 	}
-	model, err := r.parts.ModelFile(params)
+	file, err := r.parts.ModelFile(params)
 	if err != nil {
 		return err
 	}
 	if err := os.MkdirAll(r.folder.path(bestFolder), 0o755); err != nil {
 		return err
 	}
-	return model.WriteParams(r.folder.stepFile(bestFolder, r.trainer.Step()))
+	return file.WriteParams(r.folder.stepFile(bestFolder, r.trainer.Step()))
 }
 
 // writeBest saves weights for a training that will continue in the folder. Their step is the one that is best according to the records.
@@ -69,7 +70,7 @@ func (f folder) forgetBest() error {
 // noteEarlierStop says that a resumed run makes no step if early stopping has ended it. That is a warning if its settings have been changed
 // since, as for more steps.
 func (r *run) noteEarlierStop(step int) {
-	isChanged := slices.ContainsFunc(r.info.Changes, func(c runlog.Change) bool { return c.Step == step })
+	isChanged := slices.ContainsFunc(r.info.Changes, func(c runlog.Change) bool { return c.Step == step && c.Key != model.BlendKey })
 	if span := r.parts.Config.Optimizer.Cooldown; isChanged && len(span) == 2 && step == span[1] {
 		text := fmt.Sprintf("nothing is trained, since the cooldown ended at step %d: to train on, use --resume and a larger train.max_time, or set it to 0 and give train.steps", step)
 		r.note(runlog.Note{Code: "stopped", Step: step, Text: text, Warning: true})

@@ -175,13 +175,15 @@ class Run:
     def _outdated(self) -> bool:
         return os.path.exists(self._path("evaluation.json")) and bool(self._checked_evaluation()[1])
 
-    def evaluate(self, *, save: bool = False, **keys: Any) -> dict[str, Any]:
+    def evaluate(self, *, save: bool = False, model: Mapping[str, Any] | None = None, **keys: Any) -> dict[str, Any]:
         """Measures the model on its held-out rows again, as `coordinator evaluate` does, and returns metrics like those of `evaluation`.
 
         keys: those of the section `evaluate`, such as measure=2000 for a more precise log Z.
         save: replace the run's evaluation and report, so that log_prob uses the new log Z.
+        model: {"blend": True} measures the blend of network and mixture, and leaves the run as it is.
         """
         flags = [f"--set=evaluate.{key}={json.dumps(np.asarray(value).tolist())}" for key, value in keys.items()]
+        flags += [f"--set=model.{key}={json.dumps(np.asarray(value).tolist())}" for key, value in (model or {}).items()]
         flags += ["--save"] if save else []
         found = self._overruled(json.loads(_program.run("evaluate", "--run", self.folder, *flags, "--checkpoint", "none", "-o", "json")))
         if save and (disagreement := _comparison.recorded(self.folder)):

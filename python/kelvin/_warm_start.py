@@ -91,6 +91,7 @@ _BASES = {
     "kelvin.base.mean": "a Gaussian as its base",
     "kelvin.base.logs": "independent sites as its base",
     "kelvin.base.network": "a mixture density network as its base",
+    "kelvin.blend.beta": "the Gaussian mixture of its blend",
     "kelvin.levels.gain": "the Gaussian of its noise levels",
 }
 

@@ -22,7 +22,7 @@ def in_use(folder: str, *, named: bool = False) -> Iterator[str]:
     That is the run's own folder, unless the program has to write them. named asks for files with `names`, which earlier versions left out.
     """
     current = run_files.has_current_weights(folder)
-    if current and (not named or names(folder)):
+    if current and not run_files.lacks_blend(folder) and (not named or names(folder)):
         yield folder
         return
     with _folders.Temporary(prefix="kelvin-weights-") as fresh:

@@ -23,7 +23,7 @@ func evaluate(ctx context.Context, p *evaluation.Parts, l samplejob.Leading) ([]
 	if err != nil {
 		return nil, err
 	}
-	return inRun(p, l.Backend, l.Training, ending.Best, func(run *runs.Run) (Results, error) {
+	return inRun(ctx, p, l.Backend, l.Training, ending.Best, func(run *runs.Run) (Results, error) {
 		if err := writeEnding(run, ending); err != nil {
 			return Results{}, err
 		}

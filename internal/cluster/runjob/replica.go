@@ -15,6 +15,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/offers"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
+	evaluator "github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -45,7 +47,7 @@ func Replicated(offer replica.Offer) (replica.Experiment, error) {
 
 // inRun calls work with a model as a run in an empty folder, and returns the results that work has described and left there. The weights
 // are those of best, or if that is nil those of the cut of one group.
-func inRun(p *evaluation.Parts, b *backend.Backend, cut *checkpoint.Cut, best []byte, work func(*runs.Run) (Results, error)) (_ []byte, err error) {
+func inRun(ctx context.Context, p *evaluation.Parts, b *backend.Backend, cut *checkpoint.Cut, best []byte, work func(*runs.Run) (Results, error)) (_ []byte, err error) {
 	if best != nil {
 		weights, err := replica.DecodeTensors(best)
 		if err != nil {
@@ -65,12 +67,16 @@ func inRun(p *evaluation.Parts, b *backend.Backend, cut *checkpoint.Cut, best []
 	if err := learner.Restore(cut); err != nil {
 		return nil, err
 	}
+	trained, ofTrained, _, err := evaluator.UseBlend(ctx, b, (*model.Model)(p), learner, nil)
+	if err != nil {
+		return nil, err
+	}
 	dir, err := os.MkdirTemp("", "kelvin-run-")
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	results, err := work(&runs.Run{Dir: dir, Parts: p, Backend: b, Trainer: learner})
+	results, err := work(&runs.Run{Dir: dir, Parts: (*evaluation.Parts)(trained), Backend: b, Trainer: ofTrained})
 	if err != nil {
 		return nil, errors.New(strings.ReplaceAll(err.Error(), dir, p.Config.Name))
 	}

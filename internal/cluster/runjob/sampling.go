@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"io"
 	"maps"
@@ -16,6 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/query"
+	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
@@ -101,22 +103,37 @@ func samplingOf(spec samplejob.Spec, offer replica.Offer) (replica.Experiment, e
 		if err != nil {
 			return nil, err
 		}
+		evaluated, err := storedFiles(files[t.Evaluation])
+		if err != nil {
+			return nil, fmt.Errorf("sample.trained.evaluation: %w", err)
+		}
+		trained, err := withStoredBeta(p, evaluated[stored.EvaluationFile])
+		if err != nil {
+			return nil, fmt.Errorf("sample.trained.evaluation: %w", err)
+		}
 		asked := request
 		asked.Scan = l.Scan
-		return inRun(p, l.Backend, cut, files[t.Best], func(run *runs.Run) (Results, error) {
-			return withLadders(run.Dir, files[t.Evaluation], func() (Results, error) { return sample(ctx, run, asked) })
+		return inRun(ctx, trained, l.Backend, cut, files[t.Best], func(run *runs.Run) (Results, error) {
+			return withLadders(run.Dir, evaluated[sampling.LaddersFile], func() (Results, error) { return sample(ctx, run, asked) })
 		})
 	}
 	return spec.Experiment(job, p.Config.Backend), nil
 }
 
-// withLadders calls work while a folder has the ladders of an evaluation, as that of an exported run does. cut is the last one of that
-// evaluation, or nil.
-func withLadders(dir string, cut []byte, work func() (Results, error)) (_ Results, err error) {
-	ladders, err := storedLadders(cut)
-	if err != nil {
-		return Results{}, fmt.Errorf("sample.trained.evaluation: %w", err)
+// withStoredBeta returns a model that knows the β of its blend, if the JSON of its evaluation has one. text may be nil.
+func withStoredBeta(p *evaluation.Parts, text []byte) (*evaluation.Parts, error) {
+	if text == nil {
+		return p, nil
 	}
+	var ev evaluation.Evaluation
+	if err := json.Unmarshal(text, &ev); err != nil || ev.Blend == nil {
+		return p, err
+	}
+	return (*evaluation.Parts)(model.WithBeta((*model.Model)(p), ev.Blend.Beta)), nil
+}
+
+// withLadders calls work while a folder has the ladders of an evaluation, as that of an exported run does. ladders is their file, or nil.
+func withLadders(dir string, ladders []byte, work func() (Results, error)) (_ Results, err error) {
 	if ladders == nil {
 		return work()
 	}
@@ -128,8 +145,8 @@ func withLadders(dir string, cut []byte, work func() (Results, error)) (_ Result
 	return work()
 }
 
-// storedLadders returns the file of the ladders among the results in the cut of an evaluation; nil if there is none.
-func storedLadders(encoded []byte) ([]byte, error) {
+// storedFiles returns the results in the cut of an evaluation by their names; nil if there are none.
+func storedFiles(encoded []byte) (map[string][]byte, error) {
 	if encoded == nil {
 		return nil, nil
 	}
@@ -145,7 +162,7 @@ func storedLadders(encoded []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return results.Files[sampling.LaddersFile], nil
+	return results.Files, nil
 }
 
 // buildTrained builds a trained model from its facts, without reading its rows if it can.

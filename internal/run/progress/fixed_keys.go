@@ -34,12 +34,23 @@ var fixedKeys = map[string]string{
 // WhyFixed returns why a run of the experiment was cannot continue with the value that a key has in the experiment is; "" if it can. It needs
 // no model, so that a coordinator can refuse a change before anything is touched.
 func WhyFixed(key string, was, is *experiment.Config) string {
+	if key == "model.blend" { // It changes no weight.
+		return whyNoBlend(is)
+	}
 	section, _, _ := strings.Cut(key, ".")
 	why := cmp.Or(fixedKeys[key], fixedKeys[section], whyWeightsDiffer(key, was, is))
 	if why != "" || !was.Loss.Chains() {
 		return why
 	}
 	return cmp.Or(whyChainsDiffer(key, was, is), whyChainsFail(key, is))
+}
+
+// whyNoBlend is [WhyFixed] for model.blend, as far as the experiment tells. Only its network shows whether it is a formula.
+func whyNoBlend(is *experiment.Config) string {
+	if is.Model.Blend && (is.Model.Base != "flat" || is.Tempering.Reference != tempering.MixtureReference) {
+		return "a blend needs model.base: flat and tempering.reference: mixture"
+	}
+	return ""
 }
 
 // whyWeightsDiffer is [WhyFixed] for values that need other weights, or another state of the optimizer.

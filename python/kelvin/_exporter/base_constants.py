@@ -7,13 +7,15 @@ import json
 import math
 from typing import Any
 
-from .run_files import setting, state_kind, stored_constants
+from .run_files import lacks_blend, setting, state_kind, stored_constants
 
 
 def energy_constants(run: str) -> dict[str, Any]:
     """The base and the scaling of a run for with_base, as arrays of float64."""
     import numpy as np
 
+    if lacks_blend(run):
+        raise ValueError(f"{run}: it has model.blend, and no evaluation has chosen beta: use the command resume, which ends with one")
     saved = stored_constants(run)
     mapped = "kelvin.transform" in saved and "kelvin.context.scale" in saved
     if "kelvin.transform" in saved and not mapped or "kelvin.base.discrete" in saved:
@@ -44,6 +46,9 @@ def energy_constants(run: str) -> dict[str, Any]:
         out.update(site_logs=logs, site_normaliser=np.array(np.logaddexp(0, logs).sum() if state_kind(run) == "binary" else 0.0))
     if "kelvin.base.weights" in saved:
         out.update(_mixture_constants(saved), whitening_mean=saved["kelvin.whitening.mean"], whitening=saved["kelvin.whitening.matrix"])
+    if "kelvin.blend.beta" in saved:
+        out.update({f"blend_{name}": array for name, array in _mixture_constants(saved, "blend").items()})
+        out.update(blend_beta=saved["kelvin.blend.beta"])
     if "kelvin.levels.gain" in saved:
         out.update(_levels_constants(saved, [float(setting(run, "tempering", key) or "nan") for key in ("sigma_min", "sigma_max")]))
     return out
@@ -134,10 +139,10 @@ def _mixture_network_constants(numbers: Any) -> dict[str, Any]:
     return {f"mdn_{name}": part.reshape(-1, *shape) for (name, shape), part in zip(shapes.items(), parts)}
 
 
-def _mixture_constants(saved: dict[str, Any]) -> dict[str, Any]:
+def _mixture_constants(saved: dict[str, Any], part: str = "base") -> dict[str, Any]:
     import numpy as np
 
-    w, m, factors, p, s = (np.asarray(saved[f"kelvin.base.{name}"]) for name in ("weights", "means", "factors", "shares", "widths"))
+    w, m, factors, p, s = (np.asarray(saved[f"kelvin.{part}.{name}"]) for name in ("weights", "means", "factors", "shares", "widths"))
     diagonal, dim = factors.ndim == 2, m.shape[1]
     log_det = np.log(factors if diagonal else np.diagonal(factors, axis1=1, axis2=2)).sum(1)
     log_weights = (np.log(w) - log_det - dim / 2 * math.log(2 * math.pi))[:, None] + np.log(p) - dim * np.log(s)

@@ -86,7 +86,7 @@ def with_base(xp: Any, constants: dict[str, Any], network: Callable[..., Any], x
 
 
 def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z: Any, contexts: list[Any]) -> Any:
-    """(f(z) - log q(z)) / temperature [n]. contexts has the scaled contexts of a conditional run as its only entry."""
+    """(f(z) - log q(z)) / temperature [n], or its blend. contexts has the scaled contexts of a conditional run as its only entry."""
     if "is_angle" in c:
         z = z - c["is_angle"] * c["angle_period"] * xp.floor((z - c["angle_start"]) / c["angle_period"])
     seen, log_q = z, 0
@@ -108,7 +108,11 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
     if "mdn_slope" in c:
         members = [{name: c[name][i] for name in c if name.startswith("mdn_")} for i in range(len(c["mdn_slope"]))]
         log_q = functools.reduce(xp.logaddexp, (_log_mixture_network(xp, m, z, contexts[0]) for m in members)) - math.log(len(members))
-    return (network(seen, *contexts).reshape(z.shape[0]) - log_q) / c["temperature"] + _domain_penalty(xp, c, z)
+    energies = (network(seen, *contexts).reshape(z.shape[0]) - log_q) / c["temperature"]
+    if "blend_beta" in c:
+        mixture = {name.removeprefix("blend_"): array for name, array in c.items() if name.startswith("blend_")}
+        energies = c["blend_beta"] * energies - (1 - c["blend_beta"]) * _log_mixture(xp, mixture, z)
+    return energies + _domain_penalty(xp, c, z)
 
 
 def _measure_excess(xp: Any, ellipsoid: Any, z: Any) -> Any:

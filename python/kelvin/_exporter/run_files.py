@@ -49,6 +49,13 @@ def stored_constants(run: str) -> dict[str, Any]:
         return {name: file.get_tensor(name) for name in file.keys() if name.startswith("kelvin.")}
 
 
+def lacks_blend(run: str) -> bool:
+    """Reports whether a run's model is a blend whose model.safetensors has only the network, as it does before the evaluation."""
+    if not all(os.path.exists(os.path.join(run, name)) for name in ("experiment.yaml", "model.safetensors")):
+        return False
+    return setting(run, "model", "blend") == "true" and "kelvin.blend.beta" not in stored_constants(run)
+
+
 def target_noise(run: str) -> float | None:
     """The noise level of the target rung as the network gets it: a share of the range of the states. None off the path noise."""
     if setting(run, "tempering", "path") != "noise":

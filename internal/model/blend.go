@@ -1,0 +1,221 @@
+package model
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// This file has model.blend. A model with that key is the network alone while it is trained, and becomes the blend once [WithBeta] has given
+// it the β of its weights. Package evaluate chooses β, and docs/decisions/056-blend.md has the reasons.
+
+// BlendKey is the key of an experiment that makes the blend its model.
+const BlendKey = "model.blend"
+
+// blendPrefix begins the names of a blend's tensors in a file: beta, and those that a mixture has after "base.".
+const blendPrefix = constantsPrefix + "blend."
+
+// blendFormula follows the energy of the network in the metadata of such a file.
+const blendFormula = "; the model is blend.beta E(x) - (1 - blend.beta) log q(z), " +
+	"q(z) = sum over k, j of blend.weights[k] blend.shares[j] N(z; blend.means[k], blend.widths[j]^2 L L^T), L = blend.factors[k]"
+
+// errNoBeta is the error of a question to a model that is to be a blend, and is none yet.
+var errNoBeta = fault.Keyf(BlendKey, "true, and no β has been chosen for these weights: open the folder of their run, or leave the key out")
+
+// WhyNoBlend returns why the network of a model cannot be blended with a mixture, and the way out; "" if it can.
+func WhyNoBlend(m *Model) string {
+	const leaveOut = "leave the key out"
+	c := m.Config
+	_, isWalled := c.Sampler.Bounds()
+	switch {
+	case m.Kind() == Table || m.Kind() == Plain && m.Mixture != nil:
+		return "the network corrects a mixture already: " + leaveOut + ", or train it with model.base: flat"
+	case m.Kind() != Plain:
+		return "the recipe is " + string(m.Kind()) + ", and only a plain energy of real numbers has a blend: " + leaveOut
+	case m.domain != nil || isWalled:
+		return "no mixture is fitted within bounds, periods, a subspace or sampler.box: " + leaveOut
+	case !c.Loss.Chains() || m.WhyNoDensity() != "":
+		return "the training does not fit exp(−E) by maximum likelihood: " + leaveOut + ", or use the default loss and sampler"
+	case withoutBlend(m.chains.Spec).Flat == nil:
+		return "the base is " + cmp.Or(c.Model.Base, "none") + ": " + leaveOut + ", or train with model.base: flat"
+	case m.reference == nil:
+		return "the ladder starts from no mixture: " + leaveOut + ", or use tempering.reference: mixture"
+	}
+	// A network that Go cannot evaluate counts as dense, as it does for the defaults.
+	if isStructured, _ := flat.IsStructured(m.Network.(models.Energy)); isStructured {
+		return "the energy is a formula or a potential, whose coefficients a mixture would blur: " + leaveOut
+	}
+	return ""
+}
+
+// checkBlend returns an error if the experiment asks for a blend that the model cannot have.
+func (m *Model) checkBlend() error {
+	if !m.Config.Model.Blend {
+		return nil
+	}
+	if why := WhyNoBlend(m); why != "" {
+		return fault.Keyf(BlendKey, "true, but %s", why)
+	}
+	if m.Data.N() > 0 && cmp.Or(m.Data.Validation, m.Test).N() == 0 {
+		return fault.Keyf(BlendKey, "true, but no rows are held out to choose β: use data.test_fraction or data.validation_fraction above 0")
+	}
+	return nil
+}
+
+// checkBeta returns an error if the model is to be a blend, and lacks its β.
+func (m *Model) checkBeta() error {
+	if m.Config.Model.Blend && m.beta == nil {
+		return errNoBeta
+	}
+	return nil
+}
+
+// BaselineMixture returns the mixture that was fitted as the reference of a model, which must have one. Its defensive components only keep
+// a weight for gross outliers.
+func BaselineMixture(m *Model) *models.NormalMixture {
+	const outlierFactor = 1e-5
+	q := *cmp.Or(m.reference, m.Mixture)
+	q.Weights = slices.Clone(q.Weights)
+	floats.Scale(outlierFactor, q.Weights[:q.Defensive])
+	floats.Scale(1/floats.Sum(q.Weights), q.Weights)
+	return &q
+}
+
+// BlendProposal returns the mixture whose draws measure the blends of a model: its reference, with the defensive components.
+func BlendProposal(m *Model) *models.NormalMixture { return m.reference }
+
+// BlendSpec returns chains of the model with the energy of its blend for a β. [WhyNoBlend] must have no objection.
+func BlendSpec(m *Model, spec engine.Spec, beta float64) engine.Spec {
+	spec = withoutBlend(spec)
+	spec.Network = flat.Blend{Network: spec.Network, Wall: spec.Flat, Mixture: BaselineMixture(m), Beta: beta}
+	spec.Flat = nil
+	return spec
+}
+
+// withoutBlend is the inverse of [BlendSpec]. It returns other chains as they are.
+func withoutBlend(spec engine.Spec) engine.Spec {
+	if blend, ok := spec.Network.(flat.Blend); ok {
+		spec.Network = blend.Network
+		spec.Flat = blend.Wall
+	}
+	return spec
+}
+
+// WithBeta returns a copy of the model that knows the β of its weights. It is their blend whenever it has model.blend, also after
+// [Model.With].
+func WithBeta(m *Model, beta float64) *Model {
+	out := *m
+	out.beta = &beta
+	out.followBlendKey()
+	return &out
+}
+
+// followBlendKey gives the chains the energy that model.blend asks for.
+func (m *Model) followBlendKey() {
+	m.chains.Spec = withoutBlend(m.chains.Spec)
+	if m.Config.Model.Blend && m.beta != nil {
+		m.chains.Spec = BlendSpec(m, m.chains.Spec, *m.beta)
+	}
+}
+
+// BetaOf returns β if the model is a blend; else nil.
+func BetaOf(m *Model) *float64 {
+	if !m.Config.Model.Blend {
+		return nil
+	}
+	return m.beta
+}
+
+// SwitchesBlend reports whether [Model.With] has given a model another model.blend than its run has.
+func SwitchesBlend(m *Model) bool {
+	return m.trainedWith != nil && m.trainedWith.Model.Blend != m.Config.Model.Blend
+}
+
+// SplitBlendSets separates the overrides of model.blend from the others. Each is key=value.
+func SplitBlendSets(sets []string) (ofBlend, others []string) {
+	for _, set := range sets {
+		if key, _, _ := strings.Cut(set, "="); strings.TrimSpace(key) == BlendKey {
+			ofBlend = append(ofBlend, set)
+		} else {
+			others = append(others, set)
+		}
+	}
+	return ofBlend, others
+}
+
+// WithRows returns a trained model with its rows, and reads them if it was built without.
+func WithRows(m *Model) (*Model, error) {
+	if m.Data.N() > 0 || m.Missing != nil || m.facts == nil {
+		return m, m.Missing
+	}
+	with := &Model{facts: m.facts}
+	if err := errors.Join(with.read(m.Config, Own{}, new(m.Constants()), true), with.Missing); err != nil {
+		return nil, err
+	}
+	out := *m
+	out.Data = with.Data
+	out.Test = with.Test
+	return &out, nil
+}
+
+// blendLearner is a learner whose energies are those of a blend of its network.
+type blendLearner struct {
+	engine.Learner
+	backend  *backend.Backend
+	compiled *engine.Programs
+	energy   models.Energy
+}
+
+func (l blendLearner) Energies(x []float32) ([]float64, error) {
+	theta, err := l.Theta()
+	if err != nil || len(x) == 0 {
+		return nil, err
+	}
+	energy, _, err := engine.AtPointsAgain(context.Background(), l.backend, l.compiled, l.energy, theta, backend.To64(x), false)
+	return energy, err
+}
+
+// LearnerFor returns a learner with the weights of l whose energies are those of the model, be it a blend or not. compiled keeps the
+// programs of a blend between calls, and may be nil.
+func LearnerFor(m *Model, b *backend.Backend, l engine.Learner, compiled *engine.Programs) engine.Learner {
+	l = NetworkLearner(l)
+	if BetaOf(m) == nil {
+		return l
+	}
+	return blendLearner{Learner: l, backend: b, compiled: compiled, energy: m.chains.Spec.Energy()}
+}
+
+// NetworkLearner is the inverse of [LearnerFor]: its energies are those of the network alone.
+func NetworkLearner(l engine.Learner) engine.Learner {
+	if blend, ok := l.(blendLearner); ok {
+		return blend.Learner
+	}
+	return l
+}
+
+// blendTensors returns what a file needs to make the model's network its blend; nil unless the model is one.
+func (m *Model) blendTensors() []checkpoint.Tensor {
+	beta := BetaOf(m)
+	if beta == nil {
+		return nil
+	}
+	out := []checkpoint.Tensor{{Name: blendPrefix + "beta", Shape: []int{}, Data: []float64{*beta}}}
+	for _, t := range (Constants{Mixture: BaselineMixture(m)}).tableTensors() {
+		if name, ofMixture := strings.CutPrefix(t.Name, baseKey+"."); ofMixture {
+			t.Name = blendPrefix + name
+			out = append(out, t)
+		}
+	}
+	return out
+}
