@@ -106,7 +106,7 @@ func (e Evaluator) compareBlend(ctx context.Context, b *backend.Backend, ev *Eva
 // judgeBlend sets the gain of the blend, and whether it is recommended. It gets the network's energies and the blend's −log p at the test rows.
 func (ev *Evaluation) judgeBlend(network weighted, ofBlend []float64) {
 	blend := ev.Blend
-	if blend.Doubt != "" || blend.Beta == 1 {
+	if blend.Doubt != "" {
 		return
 	}
 	if ev.Quoted() == nil { // With mass far from the rows the network has no likelihood, and the blend was searched for such mass.
@@ -126,7 +126,7 @@ func (ev *Evaluation) judgeBlend(network weighted, ofBlend []float64) {
 	blend.GainError = new(math.Hypot(stdErr, logZError))
 	// One gross outlier makes the standard error as large as the mean, however certain the gain at all other rows is.
 	usual, stdErr := gains.winsorise().mean()
-	blend.Recommended = min(gain, usual) > max(minBaselineLead, significantErrors*math.Hypot(stdErr, logZError))
+	blend.Recommended = blend.Beta < 1 && min(gain, usual) > max(minBaselineLead, significantErrors*math.Hypot(stdErr, logZError))
 }
 
 // recommendBlend returns the advice to use the blend; "" unless it is recommended.

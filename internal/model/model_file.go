@@ -75,8 +75,10 @@ func (m *Model) ModelFile(params []checkpoint.Tensor) (*ModelFile, error) {
 	if m.Own {
 		return file, nil
 	}
+	network := m.Config.Clone()
+	network.Model.Blend = false // It is no part of the network, whose file stays the same.
 	var err error
-	file.Network, err = experiment.Section(m.Config, "model")
+	file.Network, err = experiment.Section(network, "model")
 	return file, err
 }
 

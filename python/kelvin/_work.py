@@ -79,6 +79,7 @@ def train(
         for each value, in alphabetical order. model={"bounds": (lower, upper)} bounds y, as in `sample`. See `Run.predict`.
     model: keys of the section `model`, such as {"hidden": [128, 128]} or, beside a network, {"base": "none"}. Each of the two arguments
         may also be given in place of the other. {"bounds": (0, 2 * math.pi), "periodic": True} declares angles; both keys are as in `sample`.
+        {"blend": True} makes the blend of a dense network and its mixture the model; with resume=True also for a finished run.
     steps: training steps, by default 3000, and 800 for an alignment. For images they follow from the data. Without them, your own
         network trains until validation rows stop improving, for at most 6600 steps, or 9000 on discrete data. With them, and
         for a formula, all steps are made, and validation rows only choose the weights. A fifth of the rows is held out for tests.
@@ -117,11 +118,13 @@ def train(
         flags: list[object] = [*experiment.flags, *([] if _data.is_large(data) else ["--keep-data"])]
         if experiment.params and not (resume and os.path.exists(os.path.join(folder, "run.json"))):
             flags += ["--params", experiment.params]
-        elif resume:  # a run keeps the settings with which it began; only its length may change
+        elif resume:  # a run keeps the settings with which it began; only its length and its blend may change
             flags += ["--resume", *([] if experiment.steps is None else ["--set", f"train.steps={experiment.steps}"])]
             for key in "patience", "max_time":
                 if (value := (sections.get("train") or {}).get(key)) is not None:
                     flags += ["--set", f"train.{key}={value}"]
+            if (blend := experiment.sections["model"].get("blend")) is not None:
+                flags += ["--set", f"model.blend={str(blend).lower()}"]
         flags += [] if replicas is None else ["--replicas", operator.index(replicas)]
         flags += [] if callback is None else ["--callback"]
         warned: set[str] = set()
