@@ -31,6 +31,8 @@ type Blend struct {
 	LogZ         *float64 `json:"log_z"`
 	Doubt        string   `json:"nll_doubt,omitempty"` // why log Z is not reliable; else empty
 
+	// MixtureNLL is that of the mixture alone on the same rows, scaled like NLL. It is nil if the blend is in use.
+	MixtureNLL *float64 `json:"mixture_nll,omitempty"`
 	// Gain is the test NLL of the network alone minus that of the blend. It is nil if the blend is in use, or if either is not reliable.
 	Gain      *float64 `json:"gain,omitempty"`
 	GainError *float64 `json:"gain_std_err,omitempty"`
@@ -98,6 +100,8 @@ func (e Evaluator) compareBlend(ctx context.Context, b *backend.Backend, ev *Eva
 	blend.NLL = &nll
 	blend.NLLDataUnits = new(nll - model.ScalingLogDet(e.Constants()))
 	blend.NLLError = new(math.Hypot(stdErr, blend.logZError))
+	ofMixture, _ := network.with(mixture).mean()
+	blend.MixtureNLL = &ofMixture
 	ev.Blend = blend
 	ev.judgeBlend(network, nlls.values)
 	return nil

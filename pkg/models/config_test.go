@@ -232,7 +232,7 @@ func TestKindsDescribeTheCode(t *testing.T) {
 		}
 		for _, p := range k.Params {
 			// The data, the experiment or another key determine these; a 0 is not written.
-			open := []string{"dim", "base", "init_std", "weights", "logits", "image", "preset", "cond_dim", "head_dim", "head_depth", "head_num_heads", "num_classes", "bound", "components", "transform", "categories", "rules", "trees", "rake", "squares", "bounds", "periodic", "subspace", "normalise"}
+			open := []string{"dim", "base", "init_std", "weights", "logits", "image", "preset", "cond_dim", "head_dim", "head_depth", "head_num_heads", "num_classes", "bound", "components", "transform", "categories", "rules", "trees", "rake", "squares", "bounds", "periodic", "subspace", "blend", "normalise"}
 			if k.Name == "time_mlp" {
 				open = append(open, "activation")
 			}
