@@ -88,7 +88,16 @@ class Case:
         self.show("Kelvin", steps=found["step"], seconds=seconds, **figures, **coefficients_of(net))
         if mixture := self.mixture:
             self.show_density("mixture", lambda x: -mixture.log_prob(x), components=len(mixture.weights))
+            if blend := found.get("blend"):
+                self.show_blend(kelvin_model.energy(net, str(run)), mixture, blend)
         return net
+
+    def show_blend(self, energy: judge.Energy, mixture: Mixture, found: dict[str, Any]) -> None:
+        """Prints the error of the blend of a network and its mixture, with the β that Kelvin has chosen."""
+        assert self.task
+        beta = found["beta"]
+        error = self.task.error(lambda x: beta * energy(x).flatten() - (1 - beta) * mixture.log_prob(x), self.rows)
+        self.show("blend", beta=beta, own_nll=found.get("nll"), **error._asdict())
 
     def measure_ladder(self, program: pathlib.Path, run: pathlib.Path) -> dict[str, Any]:
         """The efficiency of the evaluation's ladder, and the error of the shares in the output of `sample`, beside that of exact draws."""
