@@ -56,7 +56,7 @@ var layers = [][]string{
 	{"pkg/runlog"},
 	{"pkg/engine", "internal/fit/mdnfit"},
 	{"pkg/learn", "pkg/explore", "internal/compute/terms", "internal/compute/reflow"},
-	{"internal/compute/whiten", "internal/compute/soap", "internal/fit/regularise"},
+	{"internal/compute/whiten", "internal/compute/soap", "internal/sampling/regularise"},
 	{"internal/compute/flat", "internal/sampling/farmass"},
 	{"pkg/transport", "pkg/programs", "pkg/cuts", "internal/fit/subspacefit"},
 	{"pkg/losses", "pkg/samplers", "pkg/checkpoint", "pkg/mixtures", "internal/fit/tablefit"},

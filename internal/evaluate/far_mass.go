@@ -1,9 +1,13 @@
 package evaluate
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
+	"slices"
+
+	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -87,7 +91,15 @@ func (e Evaluator) findFarRegion() (flat.Base, *farmass.Region) {
 	} else {
 		train, heldOut = alternateRows(train, dim)
 	}
-	return wall, farmass.NewRegion(wall.Whiten(train, dim), wall.Whiten(heldOut, dim), dim)
+	return wall, farmass.NewRegion(dropOutliers(wall.Whiten(train, dim), dim), wall.Whiten(heldOut, dim), dim)
+}
+
+// dropOutliers returns whitened rows [n·dim] without the farthest ones, which are too few to explain minFarShare of the mass around them.
+func dropOutliers(z []float64, dim int) []float64 {
+	const share = minFarShare / 4
+	rows := slices.Collect(slices.Chunk(z, dim))
+	slices.SortStableFunc(rows, func(a, b []float64) int { return cmp.Compare(floats.Dot(a, a), floats.Dot(b, b)) })
+	return slices.Concat(rows[:len(rows)-int(share*float64(len(rows)))]...)
 }
 
 // alternateRows divides rows [n·dim] into the even and the odd ones.

@@ -82,6 +82,17 @@ func TestAMixtureAsReferenceFindsANarrowMode(t *testing.T) {
 	}
 }
 
+// Descents from random points of the wall all end at the rows, and only one that begins at the outlier finds the narrow mode there.
+func TestMassAtAnOutlierIsFound(t *testing.T) {
+	ofRows := normals{dim: 8, weights: []float64{1}, means: []float64{0}, stds: []float64{1}}
+	train := ofRows.drawRows(2000, 1)
+	copy(train.Rows[1234*ofRows.dim:], slices.Repeat([]float64{30}, ofRows.dim))
+	energy := normals{dim: 8, weights: []float64{0.5, 0.5}, means: []float64{0, 30}, stds: []float64{1, 0.1}}
+	if ev := evaluateOnRows(t, energy, train, ofRows.drawRows(100, 2)); !slices.Contains(ev.AdviceCodes, codeFarMass) {
+		t.Errorf("%s, advice %q: want mass far from the rows", ev.Verdict, ev.Advice)
+	}
+}
+
 // An outlier widens the wall, and the energy has 90 % of its mass where no row is.
 func TestMassFarFromTheRowsIsFound(t *testing.T) {
 	ofRows := normals{dim: 8, weights: []float64{1}, means: []float64{0}, stds: []float64{1}}

@@ -6,8 +6,8 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
-	"github.com/kelvin-ebm/kelvin/internal/fit/regularise"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/regularise"
 )
 
 // regularisation returns the terms of train.score_prior and train.search_points; nil without them, or without rows to train on.

@@ -15,7 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
-	"github.com/kelvin-ebm/kelvin/internal/fit/regularise"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/regularise"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/explore"

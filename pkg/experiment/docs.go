@@ -114,7 +114,7 @@ func docs() map[string]keyDoc {
 
 		"train":                {text: "length of the training, and what is saved during it"},
 		"train.correct_shares": {text: "for a Potts model of an alignment: after the last step, change the fields until subfamilies between which chains do not pass have the shares of the data", follows: "data.dataset, model.kind and train.steps"},
-		"train.steps":          {text: "optimizer steps; alternative: epochs; for data in a file by default 3,000, for a tempered plain energy 6,600 or more, or 4,400 or more for a dense network on the flat base, by the numbers of rows and weights, or 9,000 for discrete states, for a Potts model 800, and on the path noise by the size of the data", min: 1},
+		"train.steps":          {text: "optimizer steps; alternative: epochs; for data in a file by default 3,000, for a tempered plain energy 6,600 or more, or 4,000 or more for a dense network on the flat base, by the numbers of rows and weights, or 9,000 for discrete states, for a Potts model 800, and on the path noise by the size of the data", min: 1},
 		"train.epochs":         {text: "passes over the training rows; alternative: steps", min: 1},
 		"train.max_time":       {text: "seconds, or a duration such as 2h, after which the training ends with a cooldown of its rate; waiting, suspensions, repeated steps and the final evaluation do not count. It replaces the default of train.steps, except on the path noise and for a Potts model; with steps or epochs, the first limit ends the training; 0 = no limit", min: 0},
 		"train.batch":          {text: "training rows in a step; all: every step uses all rows; by default 512 for a dense network on the flat base, unless train.epochs is set", min: 1},

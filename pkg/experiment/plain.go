@@ -35,7 +35,7 @@ const (
 	budgetOfSites = 9000
 	// Under the score prior, a step has rowsPerChain rows for each chain, and fewer steps take as long.
 	rowsPerChain    = 4
-	budgetWithPrior = 4400
+	budgetWithPrior = 4000
 	// The prior's strength is the error of maximum likelihood in nats, half a weight for each row, and at most maxScorePrior.
 	maxScorePrior = 0.5
 	searchPoints  = 64

@@ -50,6 +50,31 @@ func TestHeldOutRowsChooseTheWeightsAtAnySize(t *testing.T) {
 	}
 }
 
+func TestTheScorePriorReplacesTheDecayOnTheFlatBase(t *testing.T) {
+	for _, tc := range []struct {
+		set, kind     string
+		hasPrior      bool
+		decays        bool
+		batch, chains int
+	}{
+		{"seed=1", "soap", true, false, 512, 128},
+		{"train.batch=64", "soap", true, false, 64, 64},
+		{"train.batch=1024", "soap", true, false, 1024, 256},
+		{"train.epochs=5", "soap", true, false, 128, 128},
+		{"optimizer.kind=adamw", "adamw", true, false, 512, 128},
+		{"optimizer.weight_decay=0.001", "adam", true, true, 512, 128},
+		{"tempering.reference=gaussian", "adamw", false, true, 128, 128},
+		{"model.base=gaussian", "adamw", false, true, 128, 128},
+	} {
+		c := loadWithRows(t, 2000, "model.base=flat", tc.set)
+		o, train := c.Optimizer, c.Train
+		hasTerms := train.ScorePrior > 0 == tc.hasPrior && train.SearchPoints > 0 == tc.hasPrior
+		if o.Kind != tc.kind || o.WeightDecay > 0 != tc.decays || !hasTerms || train.Batch != tc.batch || c.Tempering.Chains != tc.chains {
+			t.Errorf("%+v: optimizer %+v, train %+v, %d chains", tc, o, train, c.Tempering.Chains)
+		}
+	}
+}
+
 func TestEarlierRunsOfFewRowsKeepTheirSettings(t *testing.T) {
 	text, err := experiment.Marshal(loadWithRows(t, 2000)) // as few rows were trained before
 	if err != nil {

@@ -20,7 +20,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/soap"
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
-	"github.com/kelvin-ebm/kelvin/internal/fit/regularise"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/regularise"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"

@@ -30,7 +30,7 @@ func (d *Descent) Prepare(step int) (err error) {
 		}
 	}
 	if d.Regularisation != nil {
-		d.points, err = d.Regularisation.Step(step, d.search, d.Probe)
+		d.points, err = d.Regularisation.Step(step, d.search, d.probe)
 	}
 	return err
 }
@@ -50,8 +50,8 @@ func (d *Descent) renewBases() (err error) {
 	return nil
 }
 
-// Probe returns the energy of the network alone [n] and its gradient [n·dim] at points [n·dim], with the parameters of the last step.
-func (d *Descent) Probe(x []float32) (energy, gradient []float32, err error) {
+// probe returns the energy of the network alone [n] and its gradient [n·dim] at points [n·dim], with the parameters of the last step.
+func (d *Descent) probe(x []float32) (energy, gradient []float32, err error) {
 	n := len(x) / d.Network.Dim()
 	in := append(programs.Theta(d.Network, programs.Kept("theta", &d.Theta)), programs.Brought("x", x, n, d.Network.Dim()))
 	both, err := d.Device.Read(programs.New("probe", d.of, in, func(n programs.Nodes) []*Node {

@@ -25,7 +25,7 @@ type drifting struct {
 
 func (d drifting) Energy(x *graph.Node, weights []*graph.Node) *graph.Node {
 	*d.built++
-	return graph.MulScalar(d.energy.Energy(x, weights), 1+float64(*d.built)/100)
+	return graph.MulScalar(d.energy.Energy(x, weights), 1+float64(*d.built)/1e5) // too little for the check of gradients
 }
 
 // If a training gives other bits the second time, it is refused before anything is written; otherwise it continues.

@@ -44,6 +44,9 @@ backend: {kind: go}
 
 func TestTheMixtureReferenceGivesTheSameBitsOnReplicasAndAfterAResume(t *testing.T) {
 	_, load := writeTwoModes(t)
+	if c := load(); c.Optimizer.Kind != "soap" || c.Train.ScorePrior == 0 || c.Train.SearchPoints == 0 {
+		t.Fatalf("optimizer %s, train %+v: want SOAP, the prior and the search, whose states must be resumed too", c.Optimizer.Kind, c.Train)
+	}
 	for _, kind := range kinds() {
 		train := func(dir string, replicas, steps int) string {
 			o := options(dir)

@@ -2,7 +2,6 @@ package server
 
 import (
 	"cmp"
-	"fmt"
 	"path/filepath"
 	"slices"
 
@@ -64,7 +63,8 @@ func rollBackTo(e ledger.Experiment, cut ledger.Cut) ledger.Experiment {
 	return e
 }
 
-// listChanges returns the settings that differ from each revision of an experiment to the next, oldest first.
+// listChanges returns the settings that differ from each revision of an experiment to the next, oldest first. It leaves out those of
+// texts that this version cannot read, which must not keep a checkpoint from being fetched.
 func listChanges(e *ledger.Experiment) (changes []api.ChangedSetting, err error) {
 	if len(e.Revisions) == 0 {
 		return nil, nil
@@ -72,12 +72,12 @@ func listChanges(e *ledger.Experiment) (changes []api.ChangedSetting, err error)
 	path := filepath.Join(e.Dir, evaluation.ExperimentFile)
 	is, err := experiment.Parse(path, e.Spec, nil)
 	if err != nil {
-		return nil, fmt.Errorf("experiment %q: %w", e.Name, err)
+		return nil, nil
 	}
 	for _, r := range slices.Backward(e.Revisions) {
 		was, err := experiment.Parse(path, r.Spec, nil)
 		if err != nil {
-			return nil, fmt.Errorf("experiment %q before step %d: %w", e.Name, r.Step, err)
+			break
 		}
 		if is.Train.MaxTime > 0 && !slices.Equal(is.Optimizer.Cooldown, was.Optimizer.Cooldown) {
 			is.Optimizer.Cooldown = nil // The leader has chosen it after the change.

@@ -45,6 +45,7 @@ TRAININGS = {
     "indexing": f"test/gpu/indexing.yaml --set data.path={shlex.quote(str(WORK / 'particles.npy'))}",
     "ONNX, HMC and slices": f"examples/python/two-moons.yaml {SHORT} --set sampler.kind=hmc --set sampler.slices=1 --set optimizer.ema=0",
     "mixture reference": f"examples/particles.yaml {WITH_LOG_Z} --set tempering.reference=mixture --set tempering.rungs=3",
+    "score prior and SOAP": f"examples/python/two-moons.yaml {SHORT} --set optimizer.kind=soap",
     "flow matching": "examples/flow-matching.yaml",
     "score matching": f"examples/score-matching.yaml {SHORT}",
     "conditional": f"{shlex.quote(str(WORK / 'conditional.yaml'))} {SHORT}",
