@@ -81,7 +81,7 @@ def train(
         may also be given in place of the other. {"bounds": (0, 2 * math.pi), "periodic": True} declares angles; both keys are as in `sample`.
         {"blend": True} makes the blend of a dense network and its mixture the model; with resume=True also for a finished run.
     steps: training steps, by default 3000, and 800 for an alignment. For images they follow from the data. Without them, your own
-        network trains until validation rows stop improving, for at most 6600 steps, or 9000 on discrete data. With them, and
+        network trains until validation rows stop improving, for at most 4000 or 6600 steps, or 9000 on discrete data. With them, and
         for a formula, all steps are made, and validation rows only choose the weights. A fifth of the rows is held out for tests.
         Large jobs get more steps. In place of steps, train={"max_time": "2h"} gives a time, as seconds or as a duration.
     out: the run's folder; by default a new one in runs/. A folder that contains a run is refused unless resume is true.
