@@ -48,12 +48,14 @@ test-xla: xla
 # Prints the folder of the environment with PyTorch and JAX.
 GUIDES = scripts/python-env.sh test/guides/requirements.txt
 
+# PAGES=OwnLoop runs only the tests whose names match.
 test-guides: xla
-	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH"; KELVIN_TEST_LONG=1 $(TEST) -timeout 80m -count=1 ./test/guides
+	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH"; KELVIN_TEST_LONG=1 $(TEST) -timeout 80m -count=1 -run '$(PAGES)' ./test/guides
 
+# The tests of a file share their trained models, so each file stays in one of the two processes.
 test-python: xla build
 	env=$$($(GUIDES)) && PATH="$$env/bin:$$PATH" TMPDIR=$$(scripts/temporary.sh) KELVIN_TEST_PROGRAM=$$PWD/bin/coordinator \
-		PYTHONPATH=python PYTHONDONTWRITEBYTECODE=1 "$$env/bin/pytest" -q -p no:cacheprovider --durations=10 python/tests
+		OMP_NUM_THREADS=1 PYTHONPATH=python PYTHONDONTWRITEBYTECODE=1 "$$env/bin/pytest" -n 2 --dist loadfile -q -p no:cacheprovider --durations=10 python/tests
 
 # Installs ahead of time what the targets with Python would install. They may run beside it, and then wait for their part.
 test-packages:
