@@ -217,6 +217,9 @@ func (s *search) final(rows []float64, values []int, copies int, t trial, partne
 	for i, m := range t.fits {
 		group.Go(func() {
 			fits[i] = m.WithValues(values).For(rows, t.fits[0].Tails).Improved(rows, o)
+			if s.plain { // Tails and covariances share their scale, so the held-out rows must measure a fit under the same tails.
+				m = m.For(s.folds[i].rest, t.fits[0].Tails).Improved(s.folds[i].rest, o)
+			}
 			held[i] = m.WithValues(s.folds[i].heldValues).Distances(s.folds[i].held, min(nearest, t.components()))
 		})
 	}
