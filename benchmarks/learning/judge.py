@@ -12,6 +12,7 @@ Energy = Callable[[Tensor], Tensor]
 
 MIN_ESS = 100  # of an importance sample that needs no annealing
 NEAR_SHARE = 0.999  # of the rows; the space beyond them is far
+OUTLIERS = 32  # the farthest rows, from whose directions descents begin too
 
 
 @torch.no_grad()
@@ -72,6 +73,7 @@ class FarSpace:
         self.whitening = root.inverse().float()
         self.inner = float(self.radius(rows).quantile(NEAR_SHARE))
         self.wall = float(self.radius(rows).max())
+        self.outliers = (rows[self.radius(rows).argsort()[-OUTLIERS:]] - self.mean) @ self.whitening.T
 
     def radius(self, x: Tensor) -> Tensor:
         return ((x.float() - self.mean) @ self.whitening.T).norm(dim=1)
@@ -85,7 +87,8 @@ class FarSpace:
 
     def descend(self, energy: Energy, radius: float, paths: int = 128, steps: int = 80) -> Tensor:
         """The lowest point that descents find on a sphere, [dim]."""
-        z = (radius * torch.nn.functional.normalize(torch.randn(paths, len(self.mean)), dim=1)).requires_grad_()
+        directions = torch.cat([torch.randn(paths, len(self.mean)), self.outliers])
+        z = (radius * torch.nn.functional.normalize(directions, dim=1)).requires_grad_()
         optimizer = torch.optim.Adam([z], radius / 50)
         for _ in range(steps):
             z.grad = torch.autograd.grad(energy(self.mean + z @ self.root.T).sum(), z)[0]

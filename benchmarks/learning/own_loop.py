@@ -1,6 +1,6 @@
 """Trains on mixtures with kelvin.train, with a loop of PyTorch around kelvin.Chains, and with persistent CD and NCE in plain PyTorch.
 
-    python3 -m benchmarks.learning.own_loop [--dims 10 32] [--seeds 0 1 2] [--steps 3000] [--only-chains]
+    python3 -m benchmarks.learning.own_loop [--dims 10 32] [--seeds 0 1 2] [--steps 3000] [--only-chains] [--tasks diamonds]
 
 The loop around kelvin.Chains runs twice: on the flat base, where the network alone is measured, and on the Gaussian base, whose whole
 energy is. The controls get the processor time of the first loop, which includes its export and its compilation. The best setting of each
@@ -18,6 +18,7 @@ import numpy as np
 import torch
 from torch import nn
 
+from benchmarks.learning import shapes
 from benchmarks.learning.controls import descend, noise_contrastive, persistent_cd, persistent_cd_with_mala
 from benchmarks.learning.mixtures import read_mixture
 from benchmarks.learning.tasks import NETWORKS, UNEQUAL, Energy, Modes
@@ -86,12 +87,22 @@ def compare(dim: int, seed: int, steps: int, controls: dict[str, list[Setting]],
     return best
 
 
+def measure_far_mass(name: str, seed: int, steps: int) -> None:
+    """Prints the error of the loop on the flat base for a task with outliers, and the share of its mass that is far from the rows."""
+    task = shapes.TASKS[name]
+    rows = torch.tensor(task.split(1, np.random.default_rng(seed))[0]).float()
+    torch.manual_seed(seed)
+    error = task.error(own_loop(NETWORKS["silu"](rows.shape[1]), rows, steps, seed, "flat"), rows)
+    print(f"{name}, seed {seed}: NLL {error.nll:.2f}, {error.far_share:.1%} of the mass far from the rows", flush=True)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--dims", type=int, nargs="+", default=[10, 32])
     parser.add_argument("--seeds", type=int, nargs="+", default=[0, 1, 2])
     parser.add_argument("--steps", type=int, default=3000)
     parser.add_argument("--only-chains", action="store_true", help="leave out kelvin.train and the controls")
+    parser.add_argument("--tasks", nargs="+", choices=shapes.TASKS, default=[], metavar="TASK", help="of benchmarks.learning, in place of the mixtures")
     parser.add_argument("--coordinator", help="the program; by default it is built")
     args = parser.parse_args()
     torch.set_num_threads(1)
@@ -99,7 +110,9 @@ def main() -> None:
         os.environ["KELVIN_PROGRAM"] = str(built(folder, args.coordinator))
         controls = {dim: {} if args.only_chains else CONTROLS for dim in args.dims}
         for seed in args.seeds:
-            for dim in args.dims:
+            for name in args.tasks:
+                measure_far_mass(name, seed, args.steps)
+            for dim in () if args.tasks else args.dims:
                 controls[dim] = compare(dim, seed, args.steps, controls[dim], folder)
 
 

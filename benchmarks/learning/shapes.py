@@ -220,6 +220,15 @@ def read_thyroid(rng: Generator) -> list[np.ndarray]:
     return split_rows(rng.permutation(dequantise(x, [np.median(np.diff(np.unique(column))) for column in x.T], rng)))
 
 
+def draw_typos(_: Generator) -> list[np.ndarray]:
+    """Five curved modes in eight dimensions. Six numbers of the training rows have lost their decimal point."""
+    rng = np.random.default_rng(11)
+    x = 1.5 * rng.normal(size=(5, 8))[rng.integers(5, size=12_000)] + 0.4 * rng.normal(size=(12_000, 8))
+    x[:, 1::2] += 0.4 * np.cos(3 * x[:, ::2])
+    x[np.arange(6), np.arange(6)] *= 100
+    return split_rows(x)
+
+
 def dequantise(x: np.ndarray, steps: ArrayLike, rng: Generator) -> np.ndarray:
     return x + rng.uniform(-0.5, 0.5, x.shape) * np.asarray(steps)
 
@@ -242,7 +251,9 @@ TUNING: dict[str, Task] = {
     "digits": RealRows(read_digits),
     "patches": RealRows(read_patches),
     "own32": Blobs(np.random.default_rng(1).normal(size=(len(UNEQUAL), 32)), UNEQUAL, [0.5], rows=8000),
+    "gaussian160": Blobs(np.zeros((1, 160)), [1], [1], condition=100),
     "diamonds": RealRows(read_diamonds, "silu"),
+    "typos": RealRows(draw_typos, "silu"),
     "housing": RealRows(read_housing, "silu"),
     **{f"random{seed}": draw_task(seed) for seed in range(10)},
     **{f"contaminated{seed}": draw_contaminated(seed) for seed in range(10)},
