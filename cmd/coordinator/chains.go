@@ -154,7 +154,7 @@ func (s *chainsSession) run() (err error) {
 	}
 	ready := s.describe(m)
 	ready.Backend, ready.Variables = b.Kind(), cardVariables()
-	ready.Warnings = slices.Concat(cfg.Notes(), model.DescribeCorrelation(m), model.StartsElsewhere(m, s.backend.params), deviceWarnings(m.Config.Backend, b, s.card >= 0))
+	ready.Warnings = slices.Concat(cfg.Notes(), model.DescribeCoordinates(m), model.StartsElsewhere(m, s.backend.params), deviceWarnings(m.Config.Backend, b, s.card >= 0))
 	if err := s.write(ready); err != nil {
 		return err
 	}

@@ -150,7 +150,12 @@ func (e Evaluator) standardBaselines(ctx context.Context, train, test []float64,
 	if dim <= diagnostics.MaxEstimateDim {
 		out = append(out, task.Kernel(baseline.KernelRows))
 	}
+	cold, err := model.FitColdMixture(e.Model)
 	switch reference := model.ReferenceMixture(e.Model); {
+	case err != nil:
+		return out, err
+	case cold != nil:
+		out = append(out, evaluateMixture(cold, 0, test))
 	case reference != nil && e.Mixture == nil && e.Config.Loss.DataNoise == 0:
 		out = append(out, evaluateMixture(model.BaselineMixture(e.Model), reference.Defensive, test))
 	case e.Mixture != nil && (e.Kind() == model.Plain || e.Config.Tempering.Reference == tempering.MixtureReference): // The base is the baseline.

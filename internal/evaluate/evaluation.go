@@ -191,8 +191,8 @@ type Evaluation struct {
 	statesGain bool            // Fit says what the network adds to its base
 	subspace   *model.Subspace // in which the rows lie; nil if they have full rank
 
-	logZTolerance                 float64          // of a quadrature, in nats; 0 for its default
-	conclusion, samplesConclusion tempering.Advice // the parts of Verdict and SamplesVerdict
+	grid                          diagnostics.Quadrature // the limits of a quadrature; zero for its defaults
+	conclusion, samplesConclusion tempering.Advice       // the parts of Verdict and SamplesVerdict
 }
 
 // setVerdict takes the verdict from the last round of a ladder.

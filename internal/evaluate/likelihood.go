@@ -35,7 +35,13 @@ func (e Evaluator) likelihood(ctx context.Context, b *backend.Backend, w model.S
 	if err := e.checkBox(); err != nil {
 		return err
 	}
-	return errors.Join(e.recipe().directLikelihood(ctx, b, w, ev, l, engine.MaxEnumerated), e.bridgeLikelihood(ctx, b, w, ev, l))
+	ofDirect := e.recipe().directLikelihood(ctx, b, w, ev, l, engine.MaxEnumerated)
+	ofLadder := e.bridgeLikelihood(ctx, b, w, ev, l)
+	if isGridError(ofDirect) && ev.NLL != nil {
+		ev.Notes = append(ev.Notes, "log Z is that of the ladder, since the quadrature has failed: "+ofDirect.Error())
+		return ofLadder
+	}
+	return errors.Join(ofDirect, ofLadder)
 }
 
 // checkBox returns an error if test rows are outside of the sampler's box, or of the model's subspace.

@@ -116,14 +116,15 @@ func (e Evaluator) nllValues(ev *Evaluation) []runlog.Value {
 func (m *Monitor) directOrByLadder(ctx context.Context, e Evaluator, b *backend.Backend, w model.Snapshot, l engine.Learner) ([]runlog.Value, error) {
 	// This is below the error of a check by a ladder. The default tolerance needs millions of points for a kink or a wall.
 	const checkTolerance = 0.005
+	const checkPoints = 1 << 20 // A ladder is faster than a finer grid.
 	ev := &Evaluation{}
 	if e.Config.Train.Whiten != nil { // Runs of earlier versions lack that key, and decide as they would have.
-		ev.logZTolerance = checkTolerance
+		ev.grid = diagnostics.Quadrature{Tolerance: checkTolerance, MaxPoints: checkPoints}
 	}
 	switch err := e.recipe().directLikelihood(ctx, b, w, ev, l, maxMonitoredStates); {
 	case errors.Is(err, diagnostics.ErrNotIntegrable): // this can happen temporarily for a network without a base
 		return nil, nil
-	case err != nil:
+	case err != nil && !isGridError(err):
 		return nil, err
 	case ev.NLL != nil:
 		return append(e.nllValues(ev), runlog.Value{Key: logZKey, Number: *ev.LogZ}), nil

@@ -2,7 +2,6 @@ package evaluate
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -45,24 +44,10 @@ func (e plainRecipe) whyNoLikelihood() string {
 // maxQuadratureDim is the largest dimension in which log Z is computed on a grid.
 const maxQuadratureDim = 2
 
-// finestOnGrid is the narrowest width that such a grid resolves, in standard deviations of a column.
-const finestOnGrid = 0.02
-
 // hasQuadrature reports whether a grid can cover the states.
 func (e Evaluator) hasQuadrature() bool {
 	states := model.DomainOf(e.Model)
-	return e.Data.Dim <= maxQuadratureDim && (states == nil || states.Compact()) && !e.hasThinDiagonal()
-}
-
-// hasThinDiagonal reports whether whitened rows in the plane lie so close to a slanted line that a grid along the axes cannot resolve them.
-func (e Evaluator) hasThinDiagonal() bool {
-	const dim = 2
-	ellipsoid := model.EllipsoidOf(e.Model)
-	if e.Data.Dim != dim || ellipsoid == nil {
-		return false
-	}
-	factor := ellipsoid.Factor(dim)
-	return len(factor) == dim*dim && factor[3] < finestOnGrid*math.Abs(factor[2])
+	return e.Data.Dim <= maxQuadratureDim && (states == nil || states.Compact())
 }
 
 func (e plainRecipe) directLikelihood(_ context.Context, _ *backend.Backend, _ model.Snapshot, ev *Evaluation, l engine.Learner, _ float64) error {
@@ -70,49 +55,19 @@ func (e plainRecipe) directLikelihood(_ context.Context, _ *backend.Backend, _ m
 		return nil
 	}
 	nll, err := e.quadrature(ev, l)
-	if err == nil && e.Test.Weights != nil {
+	if err != nil {
+		ev.NLLBox = nil
+		return gridError{err}
+	}
+	if e.Test.Weights != nil {
 		nll.NLL, nll.StdErr, err = e.nllWith(nll.LogZ, l)
-	} else if err == nil && e.Test.Blocks != nil {
+	} else if e.Test.Blocks != nil {
 		_, nll.StdErr, err = e.nllWith(nll.LogZ, l)
 	}
 	if err == nil {
 		e.setNLL(ev, "quadrature", nll.NLL, nll.LogZ, nll.StdErr)
 	}
 	return err
-}
-
-// quadrature integrates the density in one or two dimensions. If it restricts the density to a box, it records that in ev.
-func (e plainRecipe) quadrature(ev *Evaluation, l engine.Learner) (nll diagnostics.NLL, err error) {
-	dim, energies, test := e.Data.Dim, model.LearnerEnergies(l), subset.All(e.Test)
-	integrate := diagnostics.NLL2D
-	if dim == 1 {
-		integrate = diagnostics.NLL1D
-	}
-	const batch = 4096 // learners accept any number of points, so small batches avoid padding
-	if states := model.DomainOf(e.Model); states != nil {
-		box := diagnostics.Quadrature{Batch: batch, Tolerance: ev.logZTolerance, Fixed: true}
-		for j := range dim {
-			box.Lo, box.Hi = append(box.Lo, states.Interval(j).Lo), append(box.Hi, states.Interval(j).Hi)
-		}
-		return integrate(energies, test, box)
-	}
-	within := func(lo, hi float64) (diagnostics.NLL, error) {
-		ev.NLLBox = &[2]float64{lo, hi}
-		return integrate(energies, test, diagnostics.Quadrature{Batch: batch, Tolerance: ev.logZTolerance, Fixed: true, Lo: slices.Repeat([]float64{lo}, dim), Hi: slices.Repeat([]float64{hi}, dim)})
-	}
-	if walls, walled := e.Config.Sampler.Bounds(); walled {
-		nll, err = within(walls.Lo, walls.Hi)
-	} else {
-		nll, err = integrate(energies, test, diagnostics.Quadrature{Batch: batch, Tolerance: ev.logZTolerance})
-	}
-	if !errors.Is(err, diagnostics.ErrNotIntegrable) {
-		return nll, err
-	}
-	// A network without a base may be unbounded below. Then restrict the distribution to a large square, with a note.
-	ev.NLLNote = err.Error()
-	lo, hi := subset.Range(subset.Shown(e.Data, e.Data.N(), e.Config.Seed))
-	mid, half := (lo+hi)/2, 5*(hi-lo)/2
-	return within(mid-half, mid+half)
 }
 
 func (e plainRecipe) adaptLogZLadder(*engine.SamplerConfig, *sampling.TemperOptions, []float32) error {

@@ -51,6 +51,7 @@ func (e tableRecipe) cost() chainCost {
 // integrable reports whether log Z can be computed on a grid: in one or two dimensions, unless the density has discrete columns, rules, trees, or
 // peaks that are much narrower than the data.
 func (e tableRecipe) integrable() bool {
+	const finestOnGrid = 0.02 // standard deviations of a column
 	if e.Data.Dim > maxQuadratureDim || e.Mixture.Discrete != nil || e.Rules() != nil || e.Transform().Corrected() {
 		return false
 	}

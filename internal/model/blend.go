@@ -53,7 +53,7 @@ func WhyNoBlend(m *Model) string {
 		return "the ladder starts from no mixture: " + leaveOut + ", or use tempering.reference: mixture"
 	}
 	// A network that Go cannot evaluate counts as dense, as it does for the defaults.
-	if isStructured, _ := flat.IsStructured(m.Network.(models.Energy)); isStructured {
+	if isStructured, _ := flat.IsStructured(m.Network.(models.Energy), m.measureSpread()); isStructured {
 		return "the energy is a formula or a potential, whose coefficients a mixture would blur: " + leaveOut
 	}
 	return ""

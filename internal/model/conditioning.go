@@ -25,6 +25,7 @@ const (
 	CodeSubspace      = "subspace"
 	CodeThinDirection = "thin_direction"
 	CodeCorrelation   = "correlation"
+	CodeRounding      = "rounding"
 	CodePeriodic      = "periodic"
 )
 
@@ -60,7 +61,10 @@ func (m *Model) inspectRows(density bool) (c Conditioning) {
 	d := m.Data
 	fromUser := m.Config.Data.Path != "" || m.ownRows
 	n := min(d.N(), subset.MaxBlock/max(1, d.Dim))
-	if !fromUser || m.sampled || n < minInspectedRows {
+	if !fromUser || m.sampled {
+		return c
+	}
+	if c.Notes = m.noteRounding(); n < minInspectedRows {
 		return c
 	}
 	if m.periodsNote != nil && m.periodsNote() != "" {
@@ -103,12 +107,13 @@ func (m *Model) inspectRows(density bool) (c Conditioning) {
 	return c
 }
 
-// DescribeCorrelation returns the text of the note [CodeCorrelation], if the model has one.
-func DescribeCorrelation(m *Model) (texts []string) {
-	if m.Data.N() < minInspectedRows || m.Data.Dim > domain.MaxSubspaceDim {
-		return nil
+// DescribeCoordinates returns the texts of the notes [CodeRounding] and [CodeCorrelation], if the model has them.
+func DescribeCoordinates(m *Model) (texts []string) {
+	notes := m.noteRounding()
+	if m.Data.N() >= minInspectedRows && m.Data.Dim <= domain.MaxSubspaceDim {
+		notes = append(notes, m.noteCorrelation(subset.Evenly(m.Data, quantileRows))...)
 	}
-	for _, note := range m.noteCorrelation(subset.Evenly(m.Data, quantileRows)) {
+	for _, note := range notes {
 		texts = append(texts, note.Text)
 	}
 	return texts
@@ -167,7 +172,7 @@ func (m *Model) needsOwnUnits() bool {
 	if !isEnergy || !isUsers || m.Kind() != Plain || m.HasImages() && !areParticles(m.Data) { // Convolutions count as structured too.
 		return false
 	}
-	isFormula, err := flat.IsStructured(energy)
+	isFormula, err := flat.IsStructured(energy, m.measureSpread())
 	return err == nil && isFormula
 }
 

@@ -10,6 +10,9 @@ func NetworkNotes(m *Model) (notes []runlog.Note) {
 	if base := BaseNote(m); base != "" {
 		notes = append(notes, runlog.Note{Code: "base", Text: "model: " + base})
 	}
+	if scaling := m.describeStandardising(); scaling != "" {
+		notes = append(notes, runlog.Note{Code: "base", Text: "data: " + scaling})
+	}
 	if around := m.Around(); around != "" {
 		notes = append(notes, runlog.Note{Code: "noise_levels", Text: "model: " + around})
 	}

@@ -65,12 +65,19 @@ func (m plainRecipe) refuseMissing() error {
 func (m plainRecipe) noteFewValues() {
 	const inspectedRows, maxValues, minRowsPerValue, maxNames = 2000, 30, 10, 10
 	d := m.Data
-	if m.ownRows || len(d.Columns) != d.Dim || d.N() == 0 {
+	isArray := len(d.Columns) != d.Dim
+	if m.ownRows || d.N() == 0 || isArray && (m.Kind() != Plain || m.Config.Train.Whiten == nil || m.Config.Loss.DataNoise > 0) {
 		return
 	}
 	var few []string
+	names := d.Columns
+	wayOut := "name them in data.categories, or use the default model of tables"
+	if isArray {
+		names = m.coordinateNames()
+		wayOut = "add uniform noise as wide as their steps, or use the default model of tables"
+	}
 	rows := subset.Evenly(d, inspectedRows)
-	for j, name := range d.Columns {
+	for j, name := range names {
 		values := map[float64]bool{}
 		for at := j; at < len(rows) && len(values) <= maxValues; at += d.Dim {
 			values[rows[at]] = true
@@ -80,8 +87,8 @@ func (m plainRecipe) noteFewValues() {
 		}
 	}
 	if len(few) > 0 {
-		d.Notes = append(slices.Clip(d.Notes), fmt.Sprintf("columns with few different values, which this model cannot fit: %s; name them in data.categories, or use the default model of tables",
-			strings.Join(few[:min(len(few), maxNames)], ", ")))
+		d.Notes = append(slices.Clip(d.Notes), fmt.Sprintf("columns with few different values, which this model cannot fit: %s; %s",
+			strings.Join(few[:min(len(few), maxNames)], ", "), wayOut))
 	}
 }
 
@@ -117,11 +124,11 @@ func (m plainRecipe) setMixtureBase(stored *Constants) error {
 		m.Mixture = stored.Mixture
 		m.ellipsoid = stored.ellipsoid
 	case stored == nil && m.Config.Model.Base == "mixture" && m.Config.Train.Whiten != nil:
-		fitted, err := m.searchMixture(m.Data, workOfBase*models.NumParams(m.Network))
+		fitted, err := m.fitBaseMixture()
 		if err != nil {
-			return fault.Keyf("model.base", "mixture: %w; use gaussian", err)
+			return err
 		}
-		m.Mixture = dropComponents(fitted, 1)
+		m.Mixture = fitted
 	default:
 		return nil
 	}
@@ -130,6 +137,15 @@ func (m plainRecipe) setMixtureBase(stored *Constants) error {
 	}
 	m.Network = flat.Projected{Network: m.Network, Onto: m.ellipsoid}
 	return nil
+}
+
+// fitBaseMixture fits the mixture of model.base to the training rows.
+func (m *Model) fitBaseMixture() (*models.NormalMixture, error) {
+	fitted, err := m.searchMixture(m.Data, workOfBase*models.NumParams(m.Network))
+	if err != nil {
+		return nil, fault.Keyf("model.base", "mixture: %w; use gaussian", err)
+	}
+	return dropComponents(fitted, 1), nil
 }
 
 // fitEllipsoid sets the ellipsoid with the covariance of a mixture that holds the training rows, with their noise.

@@ -12,6 +12,18 @@ import (
 
 // regularisation returns the terms of train.score_prior and train.search_points; nil without them, or without rows to train on.
 func (m *Model) regularisation() *regularise.Terms {
+	return m.newTerms(m.Config.Train.ScorePrior, m.Config.Train.SearchPoints, m.Config.Seed)
+}
+
+// SearchOfLoop returns the search for spurious minima of a group of driven chains; nil unless they sample a dense network on the flat base.
+func SearchOfLoop(m *Model, group int) *regularise.Terms {
+	if WhyNoBlend(m) != "" { // A blend needs the same.
+		return nil
+	}
+	return m.newTerms(0, regularise.UsualSearchPoints, m.Config.Seed+uint64(group))
+}
+
+func (m *Model) newTerms(prior float64, searchPoints int, seed uint64) *regularise.Terms {
 	q, spec := m.fittedMixture(), m.chains.Spec
 	if q == nil || !m.hasPlainMixture() || spec.Flat == nil || m.Data.N() == 0 {
 		return nil
@@ -22,9 +34,9 @@ func (m *Model) regularisation() *regularise.Terms {
 		Wall:         spec.Flat,
 		Rows:         func(n int) []float64 { return subset.Representative(m.Data, n, m.Config.Seed) },
 		Outliers:     func() [][]float64 { return FindOutliers(m, spec.Flat) },
-		Prior:        m.Config.Train.ScorePrior,
-		SearchPoints: m.Config.Train.SearchPoints,
-		Seed:         m.Config.Seed,
+		Prior:        prior,
+		SearchPoints: searchPoints,
+		Seed:         seed,
 	})
 }
 

@@ -14,6 +14,7 @@ import (
 // set. Weights only describe an energy together with the base and the scaling that they were trained with, so the model takes these from the
 // file instead of fitting them to its own rows. It cannot if the file has none, or if the experiment asks for another kind of base or another
 // scaling, or if the columns or their categories are not the same by name. [StartsElsewhere] reports that, and [Model.Begin] the faults of the file.
+// Under train.warm_base, a base that does not suit the rows gives way to that of a cold start.
 func BuildWarm(cfg *experiment.Config, o Own, params string) (*Model, error) {
 	earlier := earlierWeights(cfg, params)
 	stored := earlier.constants
@@ -24,6 +25,11 @@ func BuildWarm(cfg *experiment.Config, o Own, params string) (*Model, error) {
 	if stored != nil && stored.covariance == nil { // the weights are those of a plain energy
 		cfg = cfg.WithoutDefaultLevels()
 	}
+	if cfg.Train.WarmBase == refitBase {
+		return build(cfg, o, nil, nil, true)
+	}
+	asCold := cfg.Clone()
+	asCold.Train.WarmBase = refitBase
 	cfg = onBaseOf(stored, cfg)
 	if stored != nil && stored.contextMixture != nil && KindOf(cfg) == Conditional {
 		cfg = likeEarlierConditional(cfg, earlier)
@@ -47,6 +53,12 @@ func BuildWarm(cfg *experiment.Config, o Own, params string) (*Model, error) {
 		return nil, err
 	}
 	warm.adopted = changed
+	if warm.Config.Train.WarmBase == autoBase {
+		if warm.isBehindNewFit(cold, params) {
+			return build(asCold, o, nil, nil, true)
+		}
+		warm.Config.Train.WarmBase = keepBase
+	}
 	return warm, nil
 }
 
@@ -69,14 +81,25 @@ func (m *Model) describeChanges(stored Constants) string {
 	return stored.Differs(own)
 }
 
-// OnBaseOfWarmStart returns the experiment with the default base of train.params, for a cluster, which stores it before a model is built.
+// OnBaseOfWarmStart returns the experiment with the default base of train.params, for a cluster, which stores it before its replicas build
+// the model. If the rows cannot be read here, these choose train.warm_base, within the same kind of base.
 func OnBaseOfWarmStart(cfg *experiment.Config) *experiment.Config {
-	return onBaseOf(earlierWeights(cfg, "").constants, cfg)
+	warm := onBaseOf(earlierWeights(cfg, "").constants, cfg)
+	if warm.Train.WarmBase != autoBase {
+		return warm
+	}
+	m, err := BuildWarm(cfg, Own{}, "")
+	if err != nil {
+		return warm
+	}
+	chosen := cfg.Clone()
+	chosen.Train.WarmBase = m.Config.Train.WarmBase
+	return onBaseOf(earlierWeights(cfg, "").constants, chosen)
 }
 
 // onBaseOf returns the experiment with the default base of stored constants, which may be nil.
 func onBaseOf(stored *Constants, cfg *experiment.Config) *experiment.Config {
-	if stored == nil {
+	if stored == nil || cfg.Train.WarmBase == refitBase {
 		return cfg
 	}
 	base, _ := stored.formula()
@@ -191,7 +214,7 @@ func StartsElsewhere(m *Model, params string) []string {
 	if params != "" {
 		warnings = append(warnings, WarnIfStale(params)...)
 	}
-	if earlier.constants == nil || !m.identityWith(earlier).sameColumns() {
+	if earlier.constants == nil || m.Config.Train.WarmBase == refitBase || !m.identityWith(earlier).sameColumns() {
 		return warnings
 	}
 	if what := m.describeChanges(*earlier.constants); what != "" {

@@ -161,6 +161,9 @@ func FirstWeights(m *Model, params string) (theta []float32, notes []string, err
 	if w == nil || err != nil {
 		return nil, nil, err
 	}
+	if m.Config.Train.WarmBase == refitBase {
+		notes = append(notes, refitNote)
+	}
 	if m.adopted != "" {
 		notes = append(notes, fmt.Sprintf("warm start: kept %s of the earlier model, instead of fitting to these rows", m.adopted))
 	}

@@ -1,10 +1,8 @@
 package model
 
 import (
-	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"sync"
 
 	"gonum.org/v1/gonum/floats"
@@ -26,20 +24,37 @@ func (m *Model) asksToWhiten() bool {
 	return asked != nil && *asked && m.Kind() == Plain
 }
 
+// readProbedRows returns the training rows [n·dim] that say where a network is probed; nil if they are missing.
+func (m *Model) readProbedRows() []float64 {
+	if m.Data.N() == 0 {
+		return nil
+	}
+	return subset.Representative(m.Data, flat.CountProbedRows(m.Data.N(), m.Data.Dim), m.Config.Seed)
+}
+
+// measureSpread returns that of the training rows, or without them that of their mixture; nil without either.
+func (m *Model) measureSpread() *flat.Spread {
+	if q := m.fittedMixture(); m.Data.N() == 0 && q != nil {
+		moments := q.Moments()
+		return &flat.Spread{Centre: moments.Mean, Width: moments.Std}
+	}
+	return flat.MeasureSpread(m.readProbedRows(), m.Data.Dim)
+}
+
 // probeLayersLater lets [Model.denseLayers] probe a network once. One that Go cannot evaluate has no known layers.
 func (m *Model) probeLayersLater(network models.Energy) {
 	m.findLayers = sync.OnceValue(func() whiten.Layers {
-		layers, _ := whiten.FindLayers(network)
+		layers, _ := whiten.FindLayers(network, m.measureSpread())
 		return layers
 	})
 }
 
 // denseLayers returns the layers that a training whitens.
-func (m *Model) denseLayers() []whiten.Layer {
+func (m *Model) denseLayers() whiten.Layers {
 	if !m.asksToWhiten() || m.findLayers == nil || m.Data.N() == 0 {
 		return nil
 	}
-	return m.findLayers().First
+	return m.findLayers()
 }
 
 // isWhitened reports whether a training makes up for the units and the correlations of the rows.
@@ -59,64 +74,54 @@ func (m *Model) describeRows() *models.NormalMixture {
 	if q := m.fittedMixture(); q != nil {
 		return q
 	}
+	return toMixture(m.fitted)
+}
+
+// toMixture returns a Gaussian as a mixture of one component.
+func toMixture(q *models.Gaussian) *models.NormalMixture {
 	one := []float64{1}
-	return &models.NormalMixture{Weights: one, Means: [][]float64{m.fitted.Mean}, Factors: [][]float64{m.fitted.Std}, Shares: one, Widths: one}
+	return &models.NormalMixture{Weights: one, Means: [][]float64{q.Mean}, Factors: [][]float64{q.Std}, Shares: one, Widths: one}
 }
 
 const (
-	// minTravel is the product of rate and steps below which a training can only fine-tune: Adam moves a weight by about the rate in a step.
-	minTravel = 1
-	// maxInputSize is the root mean square of inputs that the usual initialisers still suit. They are made for 1.
-	maxInputSize = 3
 	// negligibleNats is a change of the mean log-likelihood that does not matter.
 	negligibleNats = 0.05
-	// The number of rows and of draws that judge first weights, and the index of their random stream.
-	judgedStates = 512
+	// The number of draws that judge first weights, and the index of their random stream.
+	judgedStates = 2048
 	judgedStream = 51
 )
 
-// untrained begins the notes of [Model.repairFirstWeights].
-const untrained = "the network is untrained and "
+// repairNote is the note of [Model.repairFirstWeights].
+const repairNote = "the network is untrained and not made for the units of these rows, so its first layer is scaled to them; " +
+	"train.whiten: false keeps the first weights"
 
 // CodeOfFirstWeights returns the code of a note of [Model.Begin]. Front ends show those about changed weights more prominently.
 func CodeOfFirstWeights(note string) string {
-	if strings.HasPrefix(note, untrained) {
+	if note == repairNote || note == refitNote {
 		return "first_weights"
 	}
 	return "params"
 }
 
-// repairFirstWeights returns other first weights [P], with notes, for an untrained dense network that no training would recover from. Its
-// first layers are saturated by the units of the rows, or it spoils the mixture that it is to correct. For all other networks it returns nil.
+// repairFirstWeights returns other first weights [P], with a note, for a dense network whose first layers do not suit the units of the
+// rows. It returns nil for all others, and for one that has learnt to live with that: it explains the rows, or it has loss terms, by whose
+// measure it may be trained.
 func (m *Model) repairFirstWeights() (repaired []float32, notes []string) {
-	const wayOut = "; train.whiten: false keeps the first weights"
-	c := m.Config
-	mayBePretrained := len(c.Loss.Terms) > 0 || c.Optimizer.LR.Start*float64(m.Steps) < minTravel
-	if mayBePretrained || m.denseLayers() == nil {
+	if len(m.Config.Loss.Terms) > 0 || m.denseLayers() == nil {
 		return nil, nil
 	}
-	rows := subset.Representative(m.Data, judgedStates, c.Seed)
-	size := m.findLayers().MeasureInputs(rows)
-	if size <= maxInputSize && m.Mixture == nil {
+	rows := m.readProbedRows()
+	theta := models.InitParams(m.Network, m.Config.Seed)
+	if m.denseLayers().MeasureMismatch(m.Network, theta, rows) <= whiten.MaxMismatch {
 		return nil, nil
 	}
-	theta := models.InitParams(m.Network, c.Seed)
 	wide := *m.describeRows()
 	wide.Widths = floats.ScaleTo(slices.Clone(wide.Widths), 2, wide.Widths)
-	if m.measureGain(theta, rows, &wide) > negligibleNats { // It knows something about the rows.
+	if m.measureGain(theta, rows, &wide) > negligibleNats {
 		return nil, nil
 	}
-	if size > maxInputSize {
-		m.preconditioner().MapWeights(theta)
-		notes = append(notes, fmt.Sprintf(untrained+"its inputs have the size %.3g, so its first layer is scaled to the rows", size)+wayOut)
-	}
-	if m.Mixture != nil && m.measureGain(theta, rows, m.Mixture) < -negligibleNats && m.findLayers().ZeroLast(m.Network, theta) {
-		notes = append(notes, untrained+"it makes its mixture worse, so its last layer starts at 0"+wayOut)
-	}
-	if notes == nil {
-		return nil, nil
-	}
-	return backend.To32(theta), notes
+	m.preconditioner().MapWeights(theta)
+	return backend.To32(theta), []string{repairNote}
 }
 
 // measureGain returns by how many nats the network with the weights theta raises the mean log-likelihood of rows [n·dim] under a mixture,

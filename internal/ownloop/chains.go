@@ -45,6 +45,7 @@ type Chains struct {
 	backend *backend.Backend
 	driven  model.Driven
 	trainer *engine.Trainer // of driven
+	search  search
 
 	verified bool // the replicas have made a step, whose results were compared
 	recorder *training.Recorder
@@ -58,11 +59,15 @@ func New(m *model.Model, b *backend.Backend, o Options) (*Chains, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Chains{Options: o, model: m, backend: b, driven: d, trainer: d.Trainer(), recorder: training.NewRecorder(m.Config), began: time.Now()}, nil
+	return &Chains{Options: o, model: m, backend: b, driven: d, trainer: d.Trainer(), search: newSearch(m, o.Group),
+		recorder: training.NewRecorder(m.Config), began: time.Now()}, nil
 }
 
 // Close frees the device memory.
-func (c *Chains) Close() { c.trainer.Close() }
+func (c *Chains) Close() {
+	c.search.programs.Close()
+	c.trainer.Close()
+}
 
 // Start draws the first states. theta are the weights, in the flat order of the network's parameters. A conditional model needs a context
 // for each ladder, [chains·context].
@@ -70,6 +75,7 @@ func (c *Chains) Start(theta, contexts []float32) error {
 	if err := errors.Join(c.checkWeights(theta), c.checkContexts(contexts)); err != nil {
 		return err
 	}
+	c.search.start(theta)
 	return c.driven.Start(theta, contexts)
 }
 
@@ -81,11 +87,13 @@ func (c *Chains) SetWeights(theta []float32, from, to int) error {
 	if err := c.checkWeights(theta); err != nil {
 		return err
 	}
+	c.search.setWeights(theta, from, to)
 	return c.driven.UpdateWeights(theta, from, to)
 }
 
 // Step makes the scans of a training step, and returns the states of the target rung, [chains·dim]. The first ladders begin at starts,
-// [rungs·n·dim], and get contexts, [m·context]; both may be nil. If these are refused, the chains are as they were.
+// [rungs·n·dim], and get contexts, [m·context]; both may be nil. If these are refused, the chains are as they were. Without starts, a
+// few of the states may be spurious minima instead, see search.go.
 func (c *Chains) Step(ctx context.Context, starts, contexts []float32) ([]float32, error) {
 	if err := errors.Join(c.checkStates("starts", starts), c.checkContexts(contexts)); err != nil {
 		return nil, err
@@ -107,7 +115,10 @@ func (c *Chains) Step(ctx context.Context, starts, contexts []float32) ([]float3
 		return nil, fmt.Errorf("step %d: chain %d is %w (%v): use a lower sampler.step_size, or sampler.kind: mala, and give the chains new starts",
 			report.Step, i/c.trainer.Dim(), ErrNotFinite, negatives[i])
 	}
-	return negatives, err
+	if err != nil || starts != nil {
+		return negatives, err
+	}
+	return c.addMinima(ctx, negatives)
 }
 
 // Steps returns the number of finished steps.

@@ -46,6 +46,7 @@ func (c *Chains) Save(path string) error {
 	}
 	base := baseNumbers(c.model)
 	tensors := []checkpoint.Tensor{{Name: baseTensor, Shape: []int{len(base)}, Data: base}, {Name: recordsTensor, Shape: []int{len(records)}, Data: records}}
+	tensors = append(tensors, c.search.listTensors()...)
 	facts, err := c.model.FactsFile()
 	if err != nil {
 		return err
@@ -112,9 +113,14 @@ func (c *Chains) Load(path string) error {
 			cut.Files[file] = append(cut.Files[file], t)
 		}
 	}
+	search, err := c.search.readTensors(tensors)
+	if err != nil {
+		return err
+	}
 	if err := c.restore(cut); err != nil {
 		return err
 	}
+	c.search = search
 	c.records, c.began = records, time.Now()
 	if n := len(records); n > 0 {
 		c.began = c.began.Add(-time.Duration(records[n-1].Seconds * float64(time.Second)))

@@ -255,7 +255,7 @@ func (c *Config) UsualRate() schedules.Config {
 		return schedules.Constant(1e-3)
 	case c.Loss.Negatives() != losses.NegativesTempered && !c.hasDomain():
 	case c.numWeights() > 0:
-		start = rateOfWeights(c.numWeights()) * pick(c.isSystem(), systemRateFactor, 1.0)
+		start = rateOfWeights(c.numWeights()) * pick(c.isSystem(), systemRateFactor, c.chooseRateFactor())
 	case c.Model.Kind == "mlp" || c.Model.Kind == "mixture":
 		start = 1e-2
 	}

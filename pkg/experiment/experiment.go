@@ -112,6 +112,9 @@ type TrainConfig struct {
 	CorrectShares bool `yaml:"correct_shares,omitempty"`
 	// Params is a safetensors file with the first weights, and perhaps with the base and the scaling of their model; "" draws random ones.
 	Params string `yaml:"params,omitempty"`
+	// WarmBase says what a warm start does with the mixture or the Gaussian of the earlier model: keep, refit, or auto, which a run replaces
+	// by its choice. "" keeps it, as earlier versions did.
+	WarmBase string `yaml:"warm_base,omitempty"`
 	// Metadata is a JSON file that is stored with the experiment and in its run's folder, for other programs; "" for none.
 	Metadata string `yaml:"metadata,omitempty"`
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
+	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
 	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
 	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/internal/fit/subspacefit"
@@ -61,6 +62,8 @@ type dataSize struct {
 	hasExactSubspace bool           // the rows leave it only by their rounding
 	isNearlyFlat     bool           // see [domain.Found.IsNearlyFlat]
 	probedRows       []float64      // a few rows [n·dim]
+	spread           *flat.Spread   // of the rows; nil without probedRows
+	offset           whiten.Offset  // of these too
 	effectiveRows    int            // the ESS of weighted rows of real numbers; else 0
 
 	needsMaps         bool         // see [channels.Fit]
@@ -99,15 +102,19 @@ func (c *Config) readSize(data datasets.Config, needsRange bool) (size dataSize)
 	if needsRange && !d.Space.Discrete() {
 		size.low, size.high = rangeOf(d)
 	}
-	if (c.hasOwnNetwork() || !isImage && d.Gaps == nil && d.Context == nil) && d.N() > 0 && d.Dim <= maxTailsDim && !d.Space.Discrete() {
+	isProbed := (c.hasOwnNetwork() || !isImage && d.Gaps == nil && d.Context == nil) && d.N() > 0 && !d.Space.Discrete()
+	if isProbed && (!isImage || d.Dim <= maxTailsDim) {
+		size.probedRows = readEvenly(d, min(d.N(), probedRows))
+		rows := readEvenly(d, flat.CountProbedRows(d.N(), d.Dim))
+		size.spread = flat.MeasureSpread(rows, d.Dim)
+		size.offset = whiten.FindOffset(rows, d.Dim)
+	}
+	if isProbed && d.Dim <= maxTailsDim {
 		size.radius, size.heavyTails = radiusOf(d)
 		found := subspacefit.Find(d)
 		size.subspace = found.Subspace()
 		size.hasExactSubspace = found.Exact != nil
 		size.isNearlyFlat = found.IsNearlyFlat()
-		for _, i := range fitrows.Evenly(d.N(), min(d.N(), probedRows), d.Weights) {
-			size.probedRows = append(size.probedRows, d.Row(i)...)
-		}
 	}
 	if !d.Space.Discrete() {
 		size.effectiveRows = int(math.Round(fitrows.ESS(d.Weights)))
@@ -128,6 +135,14 @@ func (c *Config) readSize(data datasets.Config, needsRange bool) (size dataSize)
 		hostmem.Release()
 	}
 	return size
+}
+
+// readEvenly returns n evenly spaced rows, by their weights, [n·dim].
+func readEvenly(d *datasets.Dataset, n int) (rows []float64) {
+	for _, i := range fitrows.Evenly(d.N(), n, d.Weights) {
+		rows = append(rows, d.Row(i)...)
+	}
+	return rows
 }
 
 // maxTailsDim is the largest dimension in which the tails of the rows are measured.
@@ -278,7 +293,7 @@ func probed[T any](c *Config, s dataSize, probe func(models.Energy) (T, error), 
 		}
 		answer, err := probe(energy)
 		return pick(err == nil, answer, none)
-	}, section, s.dim, question)
+	}, section, s.dim, fmt.Sprint(s.offset), question) // The offset tells rows in other units apart.
 }
 
 // networkKind is what the recipe of plain energies knows about a network.
@@ -306,20 +321,28 @@ func (c *Config) classifyNetwork() networkKind {
 func (c *Config) networkConfines(s dataSize) bool {
 	subspace := pick(value(c.Model.Subspace), s.subspace, nil)
 	return probed(c, s, func(energy models.Energy) (bool, error) {
-		return flat.Confines(subspace.Within(energy), pick(s.heavyTails, 0, s.radius))
+		return flat.Confines(energy, s.spread, subspace, pick(s.heavyTails, 0, s.radius))
 	}, "confines", s.radius, subspace.Constraints())
 }
 
 // networkIsStructured reports whether the user's energy is known to be a formula, or to share its layers, see [flat.IsStructured].
 func (c *Config) networkIsStructured(s dataSize) bool {
-	return probed(c, s, flat.IsStructured, "structured")
+	return probed(c, s, func(energy models.Energy) (bool, error) { return flat.IsStructured(energy, s.spread) }, "structured")
+}
+
+// networkHasOtherUnits reports whether the first weights are known not to suit the units of the rows, see [whiten.MaxMismatch].
+func (c *Config) networkHasOtherUnits(s dataSize) bool {
+	return probed(c, s, func(energy models.Energy) (bool, error) {
+		layers, err := whiten.FindLayers(energy, s.spread)
+		return layers.MeasureMismatch(energy, models.InitParams(energy, 0), s.probedRows) > whiten.MaxMismatch, err
+	}, "mismatch")
 }
 
 // steepness returns [flat.Steepness] of the user's energy at points like those of the reference: uniform ones within the range of the rows if
 // all coordinates have bounds, and else rows whose columns are shuffled.
 func (c *Config) steepness(s dataSize) float64 {
 	rows, uniform := s.probedRows, c.hasOnlyClosedBounds()
-	if len(rows) == 0 {
+	if len(rows) == 0 || s.dim > maxTailsDim {
 		return 0
 	}
 	return probed(c, s, func(energy models.Energy) (float64, error) {

@@ -87,6 +87,9 @@ func (c *Config) WithoutDefaultLevels() *Config {
 	return pick(plain.Validate() == nil, plain, c) // It may have keys of noise levels.
 }
 
+// warmBases returns the values of train.warm_base.
+func warmBases() []string { return []string{"auto", "keep", "refit"} }
+
 // ForWarmStart returns the experiment for first weights that were trained on a model.base. If that is flat, mixture, gaussian or sites, it is the
 // default wherever another of these would be.
 func (c *Config) ForWarmStart(base string) *Config {

@@ -3,7 +3,10 @@ package experiment
 import (
 	"cmp"
 	"math"
+	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/regularise"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -38,7 +41,6 @@ const (
 	budgetWithPrior = 4000
 	// The prior's strength is the error of maximum likelihood in nats, half a weight for each row, and at most maxScorePrior.
 	maxScorePrior = 0.5
-	searchPoints  = 64
 	// fewChainSteps keep up with most models. Chains that lag get further scans, up to so many chain steps in a step.
 	fewChainSteps        = 2
 	maxChainStepsOfReals = 6
@@ -86,6 +88,7 @@ func (c *Config) fillPlainModel() {
 		return
 	}
 	if c.learnsOnTemperatures() {
+		c.fillScaling()
 		c.fillBase()
 		c.fillHardCores()
 		c.fillPhysical()
@@ -119,7 +122,7 @@ func (c *Config) suitsScorePrior() bool {
 func (c *Config) fillScorePrior() {
 	o := &c.Optimizer
 	fill(c, "train.score_prior", &c.Train.ScorePrior, min(maxScorePrior, twoDigits(c.countWeightsPerRow()/2)))
-	fill(c, "train.search_points", &c.Train.SearchPoints, searchPoints)
+	fill(c, "train.search_points", &c.Train.SearchPoints, regularise.UsualSearchPoints)
 	fill(c, "optimizer.kind", &o.Kind, pick(o.WeightDecay == 0, "soap", "adam"))
 	fill(c, "optimizer.weight_decay", &o.WeightDecay, 0)
 	factor := pick(c.Train.Epochs > 0, 1, rowsPerChain) // A number of epochs keeps its steps.
@@ -154,6 +157,21 @@ func (c *Config) fillWeightDecay() {
 	}
 }
 
+// fillScaling standardises rows that are too far from 0 for float32, if an untrained dense network reads them as they are, and no key is in
+// their units. It replaces the general default, with which the rows had to be read to find that out.
+func (c *Config) fillScaling() {
+	const key = "data.standardise"
+	if !c.hasDefault(key) || c.facts.ownRows != nil || c.facts.ownLoop || c.classifyNetwork() != denseNetwork {
+		return
+	}
+	inUnits := []string{"loss.data_noise", "loss.terms", "model.periodic", "sampler.box", "sampler.clamp", "buffer.point"}
+	usesUnits := value(c.Data.Subtract) != 0 || slices.ContainsFunc(inUnits, func(key string) bool { return !c.field(key).IsZero() })
+	if s := c.sizeOf(c.Data); !usesUnits && s.offset.Exceeds(whiten.MaxLayerOffset) && c.networkHasOtherUnits(s) {
+		c.Data.Standardise = new(true)
+		c.defaults[key] = decision{layer: c.layer}
+	}
+}
+
 // fillBase sets the subspace, the base with its width, and the whitening.
 func (c *Config) fillBase() {
 	kind := c.classifyNetwork()
@@ -166,6 +184,11 @@ func (c *Config) fillBase() {
 		if base := c.chooseBase(kind); base != "" {
 			fill(c, "model.base", &c.Model.Base, base)
 		}
+	}
+	// The rows decide whether a dense network keeps a fitted base. A stated Gaussian may be meant as a prior.
+	start := c.facts.startBase
+	if value(c.Train.Whiten) && (start == mixtureBase && c.Model.Base == start || start == gaussianBase && c.Model.Base == "") {
+		fill(c, "train.warm_base", &c.Train.WarmBase, "auto")
 	}
 	// A formula could not undo a narrow Gaussian as its base.
 	if !c.discrete() && (c.Model.Base == flatBase || kind == denseNetwork && c.Model.Base != "none") {
@@ -335,6 +358,11 @@ func (c *Config) followChangedSteps() {
 func rateOfWeights(n int) float64 {
 	const rateOfOne = 0.08
 	return twoDigits(rateOfOne / math.Sqrt(math.Sqrt(float64(n))))
+}
+
+// chooseRateFactor lets the rate of SOAP grow with the square root of its larger batch.
+func (c *Config) chooseRateFactor() float64 {
+	return pick(c.Optimizer.Kind == "soap" && c.suitsScorePrior(), math.Sqrt(rowsPerChain), 1)
 }
 
 // limitRate lowers the first learning rate in proportion to the rows. A network would otherwise pass its best weights between two checks,

@@ -56,6 +56,7 @@ func (c *Config) unreadKeys() (unread unreadKeys) {
 		{"train.score_prior train.search_points", !c.hasMixtureReference() || c.Model.Transform == "auto" || !c.Loss.Chains() || c.facts.ownLoop,
 			"needs a plain energy that Kelvin trains on a ladder with tempering.reference: mixture: use that, or leave the key out"},
 		{"train.score_prior train.search_points", c.Model.Base != flatBase, "needs the wall of model.base: flat: use that, or leave the key out"},
+		{"train.warm_base", !value(c.Train.Whiten), "needs the dense network of a plain energy, with train.whiten: leave the key out"},
 		{"train.keep_latest train.all_steps", c.Train.Patience == 0, "not read with train.patience: 0, which keeps the last weights: set that, or leave the key out"},
 		{"train.max_scans", c.Optimizer.MinDriftESS == 0 || c.Averaging.Outer == "sync", "needs optimizer.min_drift_ess above 0, and no averaging.outer: sync, whose groups share every step: use tempering.scans"},
 		{"optimizer.max_kl", !c.takesBound(), "needs one shard with the gradient and the samples of the model: want a loss with chains, gradient_on: cold and no averaging.outer: sync, or leave the key out"},

@@ -211,6 +211,7 @@ func (c TrainConfig) Validate() error {
 	errs.when(c.MaxScans < 0 || c.MaxScans > maxPerStep, "max_scans: %d, want 0 to %d", c.MaxScans, maxPerStep)
 	errs.when(!(c.ScorePrior >= 0 && c.ScorePrior <= maxPerStep), "score_prior: %g, want 0 to %d", c.ScorePrior, maxPerStep)
 	errs.when(c.SearchPoints < 0 || c.SearchPoints > maxPerStep, "search_points: %d, want 0 to %d", c.SearchPoints, maxPerStep)
+	errs.when(c.WarmBase != "" && !slices.Contains(warmBases(), c.WarmBase), "warm_base: %q, want auto, keep or refit", c.WarmBase)
 	if c.TrajectoryBytes != nil {
 		errs.when(*c.TrajectoryBytes < 0, "trajectory_bytes: %d, want at least 0", *c.TrajectoryBytes)
 	}

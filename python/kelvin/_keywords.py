@@ -63,9 +63,8 @@ _FLAGS_AND_COMMANDS = re.compile(rf"{_COMMAND}|(?<![^\s(])(?:{_SETTING}|{_FLAG})
 # "train.patience: no likelihood was certain" it has none.
 _SECTIONS = "averaging|backend|buffer|data|evaluate|loss|model|optimizer|sampler|tempering|train"
 _ENDINGS = "csv|json|mlir|npy|npz|onnx|parquet|safetensors|yaml"
-_KEY = (
-    rf"(?P<key>(?:{_SECTIONS})\.(?!(?:{_ENDINGS})\b)[a-z]\w*)(?:: (?P<value>(?:keep|drop|refuse)\b|(?:{_VALUE})(?=$|[,;.)]| and | or )))?"
-)
+_PLAIN_VALUES = "true|false|keep|drop|refuse"
+_KEY = rf"(?P<key>(?:{_SECTIONS})\.(?!(?:{_ENDINGS})\b)[a-z]\w*)(?:: (?P<value>(?:{_PLAIN_VALUES})\b|(?:{_VALUE})(?=$|[,;.)]| and | or )))?"
 _KEYS = re.compile(rf"`[^`]*`|(?<![^\s(]){_KEY}")
 _RECORD_OF_FRAME = re.compile(r"\S*\bframe\.jsonl: record (\d+)")  # the file in which a data frame goes to the program
 
@@ -89,6 +88,7 @@ def flags(text: str) -> str:
 def advice(text: str) -> str:
     """A message with keywords in place of flags and keys: `optimizer.lr` becomes `optimizer={"lr": …}`."""
     text = _RECORD_OF_FRAME.sub(lambda m: f"position {int(m[1]) - 1} of the frame", text)
+    text = text.replace("more train.steps", "more steps")
     return _KEYS.sub(lambda m: _keyword(m["key"], m["value"]) if m["key"] else m[0], flags(text))
 
 

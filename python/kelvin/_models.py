@@ -216,3 +216,25 @@ def as_trained(model: Any, folder: str | None, iterations: Sequence[Any] = ()) -
     if folder and is_jax(model):
         model = (model[0], load(model, folder))
     yield model
+
+
+def find_training_layers(model: Any) -> list[str]:
+    """The kinds of layers of a module that are in training mode, and compute something else in eval mode."""
+    if is_torch_module(model):
+        nn = sys.modules["torch"].nn
+        layers = [layer for layer in model.modules() if layer.training]
+        found = [layer for layer in layers if getattr(layer, "track_running_stats", False)]
+        found += [layer for layer in layers if isinstance(layer, nn.modules.dropout._DropoutNd) and layer.p > 0]
+        found += [layer for layer in layers if isinstance(layer, (nn.MultiheadAttention, nn.RNNBase)) and layer.dropout > 0]
+    elif jax_modules._is(model, "flax.nnx", "Module"):
+        nnx = sys.modules["flax.nnx"]
+        layers = [layer for _, layer in nnx.iter_graph(model)]
+        found = [layer for layer in layers if isinstance(layer, nnx.BatchNorm) and not layer.use_running_average]
+        found += [layer for layer in layers if isinstance(layer, nnx.Dropout) and layer.rate > 0 and not layer.deterministic]
+    elif jax_modules._is(model, "equinox", "Module"):
+        kind = sys.modules["equinox"].nn.Dropout
+        layers = sys.modules["jax"].tree.leaves(model, is_leaf=lambda node: isinstance(node, kind))
+        found = [layer for layer in layers if isinstance(layer, kind) and layer.p > 0 and not layer.inference]
+    else:
+        return []
+    return sorted({type(layer).__name__ for layer in found})

@@ -5,7 +5,6 @@ from __future__ import annotations
 import dataclasses
 import json
 import pathlib
-import sys
 from collections.abc import Mapping
 from typing import Any
 
@@ -45,7 +44,7 @@ class OwnModel:
                 raise
             self._float32 = True
             self.inputs = inputs = _find_inputs(model, True, rows, labels is not None, read, sections, contexts)
-        if layers := _switched_off(model):
+        if layers := _models.find_training_layers(model):
             _program.warn(
                 f"model: {', '.join(layers)}: Kelvin trains in eval mode, since an energy must depend on its state alone: dropout is off, "
                 "and batch norm keeps its present statistics; use layer or group norm, or put the model in eval mode to confirm"
@@ -125,25 +124,3 @@ def _find_inputs(
 def _count_classes(labels: Any) -> int:
     values = _data.array(labels)
     return int(np.nanmax(values)) + 1 if values.dtype.kind in "biuf" else len(np.unique(values))
-
-
-def _switched_off(model: Any) -> list[str]:
-    """The kinds of layers of a module that are in training mode, and compute something else in eval mode."""
-    if _models.is_torch_module(model):
-        nn = sys.modules["torch"].nn
-        layers = [layer for layer in model.modules() if layer.training]
-        found = [layer for layer in layers if getattr(layer, "track_running_stats", False)]
-        found += [layer for layer in layers if isinstance(layer, nn.modules.dropout._DropoutNd) and layer.p > 0]
-        found += [layer for layer in layers if isinstance(layer, (nn.MultiheadAttention, nn.RNNBase)) and layer.dropout > 0]
-    elif jax_modules._is(model, "flax.nnx", "Module"):
-        nnx = sys.modules["flax.nnx"]
-        layers = [layer for _, layer in nnx.iter_graph(model)]
-        found = [layer for layer in layers if isinstance(layer, nnx.BatchNorm) and not layer.use_running_average]
-        found += [layer for layer in layers if isinstance(layer, nnx.Dropout) and layer.rate > 0 and not layer.deterministic]
-    elif jax_modules._is(model, "equinox", "Module"):
-        kind = sys.modules["equinox"].nn.Dropout
-        layers = sys.modules["jax"].tree.leaves(model, is_leaf=lambda node: isinstance(node, kind))
-        found = [layer for layer in layers if isinstance(layer, kind) and layer.p > 0 and not layer.inference]
-    else:
-        return []
-    return sorted({type(layer).__name__ for layer in found})

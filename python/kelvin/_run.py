@@ -199,8 +199,8 @@ class Run:
         """Puts the trained weights into a module of PyTorch or Flax NNX and returns it; for Equinox and params of JAX it returns a copy.
 
         The result is the trained network f alone, in the mode that it had. On the flat base that is the model. There is a KelvinWarning
-        if the energy also has another base or a scaling of the data, see `whole_energy`. `kelvin.train` with the result is a warm start,
-        which keeps these.
+        if it needs eval mode, and if the energy also has another base or a scaling of the data, see `whole_energy`. `kelvin.train` with
+        the result is a warm start, which keeps these as long as they suit its rows.
         """
         return _warm_start.load(model, self.folder)
 

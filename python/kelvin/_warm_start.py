@@ -83,6 +83,8 @@ def load(model: Any, folder: str) -> Any:
         loaded = load_files(model, files, folder)
         if os.path.exists(os.path.join(files, "model.safetensors")) and (others := _name_other_parts(run_files.stored_constants(files))):
             _program.warn(f"load_into: the network alone is not the model, which also has {others}: use run.whole_energy for its energies")
+        if layers := _models.find_training_layers(loaded):
+            _program.warn(f"load_into: {', '.join(layers)}: the module computes the trained energy only in eval mode: put it in that mode")
         return loaded
 
 

@@ -430,3 +430,28 @@ def test_the_statistics_of_a_batch_norm_of_flax_are_followed():
     with chains:
         module(ROWS + 1)
         assert np.mean([chains.step() for _ in range(60)][30:]) == pytest.approx(1, abs=0.1)
+
+
+def with_well(params, x):
+    """A standard normal energy, a small MLP, and a well at x = 20 that is too narrow for the chains."""
+    distance = jnp.sqrt(1e-6 + jnp.square(x - 20).sum(1))
+    return jnp.minimum(jnp.square(x).sum(1) / 2, 10 * distance - params["depth"]) + 0.01 * jnp.sin(x @ params["w"]).sum(1)
+
+
+@pytest.mark.filterwarnings("ignore::kelvin.KelvinWarning")
+@pytest.mark.parametrize(("outlier", "rate", "is_searched"), [(25, 0.01, True), (25, 0, False), (0, 0.01, False)])
+def test_spurious_minima_become_negatives_only_in_a_training_on_outliers(outlier, rate, is_searched):
+    def at(step):
+        return {"depth": np.float32(2 + rate * step), "w": ROWS[:8].T}
+
+    rows = np.concatenate([ROWS, np.full((1, DIM), outlier, "float32")])
+    with chains_of(with_well, at(0), rows, base="flat") as chains:
+        replaced = []
+        for step in range(60):
+            negatives = np.asarray(chains.step(at(step)))
+            replaced += list(negatives[(negatives != np.asarray(chains.states())[-1]).any(1)])
+        assert bool(replaced) == is_searched and all(abs(x - 20).max() < 2 for x in replaced)
+        state = chains.state_dict()
+        went_on = [chains.step(at(step)) for step in range(60, 70)]
+        chains.load_state_dict(state)
+        np.testing.assert_array_equal([chains.step(at(step)) for step in range(60, 70)], went_on)

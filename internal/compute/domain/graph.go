@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
 
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -118,12 +119,17 @@ func singleTowards(end, other float64) float64 {
 	return float64(single)
 }
 
-// Within returns a network as a function of orthonormal coordinates of the subspace; without one, the network itself.
-func (d *Domain) Within(network models.Energy) models.Energy {
+// Within returns a network as a function of orthonormal coordinates of the subspace; without one, the network itself. The network reads
+// the distances from a point of the subspace, in units [dim].
+func (d *Domain) Within(network models.Energy, units []float64) models.Energy {
 	if d.Constraints() == 0 {
 		return network
 	}
-	return within{network, d}
+	scaled := &Domain{origin: make([]float64, len(units))}
+	for _, normal := range d.normals {
+		scaled.normals = appendOrthonormal(scaled.normals, floats.MulTo(make([]float64, len(units)), normal, units))
+	}
+	return within{network, scaled}
 }
 
 type within struct {
@@ -137,5 +143,5 @@ func (w within) Params() []models.Param { return w.network.Params() }
 func (w within) Energy(u *Node, weights []*Node) *Node {
 	dim := w.network.Dim()
 	directions := Reshape(ConstAs(u, mat.DenseCopyOf(w.domain.basis().T()).RawMatrix().Data), w.Dim(), dim)
-	return w.network.Energy(Add(Dot(u, directions), Reshape(ConstAs(u, w.domain.origin), 1, dim)), weights)
+	return w.network.Energy(Dot(u, directions), weights)
 }

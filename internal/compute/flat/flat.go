@@ -97,6 +97,36 @@ func (b Base) Whiten(x []float64, dim int) []float64 {
 	return z
 }
 
+// Unwhiten is the inverse of [Base.Whiten].
+func (b Base) Unwhiten(z []float64, dim int) []float64 {
+	shape := b.shape(dim)
+	x := slices.Clone(z)
+	for row := range slices.Chunk(x, dim) {
+		for i := range row {
+			if len(shape) == dim {
+				row[i] *= shape[i]
+			} else {
+				row[i] = (row[i] - floats.Dot(shape[i*dim:][:i], row[:i])) / shape[i*dim+i]
+			}
+		}
+		floats.Add(row, b[:dim])
+	}
+	return x
+}
+
+// LogVolume returns log |det ∂x/∂z| of [Base.Unwhiten].
+func (b Base) LogVolume(dim int) (sum float64) {
+	shape := b.shape(dim)
+	for i := range dim {
+		if len(shape) == dim {
+			sum += math.Log(shape[i])
+		} else {
+			sum -= math.Log(shape[i*dim+i])
+		}
+	}
+	return sum
+}
+
 // Factor returns W⁻¹, as a component of a [models.NormalMixture] has it: lower triangular [dim·dim], or its diagonal [dim].
 func (b Base) Factor(dim int) []float64 {
 	w := b.shape(dim)

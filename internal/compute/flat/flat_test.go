@@ -49,7 +49,7 @@ func TestWhichNetworksConfine(t *testing.T) {
 		"normalised":                  {normalised, narrow, true},
 		"normalised, with an outlier": {normalised, wide, false},
 	} {
-		if got, err := Confines(tc.f, tc.radius); err != nil || got != tc.want {
+		if got, err := Confines(tc.f, nil, nil, tc.radius); err != nil || got != tc.want {
 			t.Errorf("%s: %t, %v, want %t", name, got, err, tc.want)
 		}
 	}
@@ -71,6 +71,47 @@ func TestAnOutlierIsNoHeavyTail(t *testing.T) {
 		}
 		if Fit(models.Gaussian{Mean: []float64{0}, Std: []float64{1}}, 0, n, read).HasHeavyTails(n, read) != want {
 			t.Errorf("%d distant rows of %d: want %t", distant, n, want)
+		}
+	}
+}
+
+// wide is a formula of very many numbers.
+type wide struct{ formula }
+
+func (wide) Dim() int { return 5000 }
+
+func TestWideFormulasAreProbedAtFewPoints(t *testing.T) {
+	centred := func(x *Node) *Node { return Square(Sub(x, ReduceAndKeep(x, ReduceMean, -1))) }
+	for i, f := range []formula{Square, Neg, centred} {
+		if got, err := Confines(wide{f}, nil, nil, 4); err != nil || got != (i == 0) {
+			t.Errorf("formula %d: %t, %v, want only the first to confine", i, got, err)
+		}
+	}
+}
+
+func TestUnitsDoNotChangeTheKindOfAnEnergy(t *testing.T) {
+	smoothAbs := func(x *Node) *Node { return Sqrt(OnePlus(Square(x))) }
+	for _, tc := range []struct{ unit, origin float64 }{{1e-6, 0}, {1e6, 0}, {1, 1e4}, {100, 300}} {
+		rows := &Spread{Centre: []float64{tc.origin, tc.origin, tc.origin}, Width: []float64{tc.unit, tc.unit, tc.unit}}
+		for i, f := range []formula{smoothAbs, Tanh} {
+			scaling := func(x *Node) *Node { return f(DivScalar(AddScalar(x, -tc.origin), tc.unit)) }
+			for _, network := range []formula{f, scaling} {
+				if got, err := Confines(network, rows, nil, 4); err != nil || got != (i == 0) {
+					t.Errorf("%+v, formula %d: %t, %v, want only the first to confine", tc, i, got, err)
+				}
+			}
+		}
+		if is, err := isQuadratic(listViews(formula(Square), rows)); err != nil || !is {
+			t.Errorf("%+v: %t, %v, want a quadratic energy", tc, is, err)
+		}
+	}
+}
+
+func TestUnwhitenInvertsWhiten(t *testing.T) {
+	x := []float64{3, -4}
+	for _, b := range []Base{{1, 2, 0.5, 4, 1}, {1, 2, 2, 0, 7, 0.25, 1}} { // Both double areas.
+		if got := b.Unwhiten(b.Whiten(x, 2), 2); !floats.EqualApprox(got, x, 1e-12) || math.Abs(b.LogVolume(2)-math.Ln2) > 1e-12 {
+			t.Errorf("%v: %v with the log volume %g, want %v and log 2", b, got, b.LogVolume(2), x)
 		}
 	}
 }

@@ -18,6 +18,8 @@ import (
 
 const (
 	pointsPerDim = 8
+	// The time of a test of all directions grows with the cube of the dimension, so wider states get a few points.
+	maxFullRankDim, pointsOfWideStates = 512, 64
 	// weightNoise keeps a weight that starts at 0 from hiding the layers before it.
 	weightNoise = 0.05
 	// minShare of a gradient's norm is some times the rounding error of float32.
@@ -26,26 +28,41 @@ const (
 	far = 1e6
 )
 
-// Confines reports whether a network can hold its chains by itself on a base with a radius, which is 0 if rows fill the base. Linear, translation-invariant and tanh networks
-// cannot, and their samples would fill the base. An error says that Go cannot evaluate the network.
-func Confines(network models.Energy, radius float64) (bool, error) {
-	dim, random := network.Dim(), rng.New(0, rng.InitParams, 0, 1)
-	theta, n := noisyWeights(network, random), pointsPerDim*dim
-	points := make([]float64, 2*n*dim)
-	for i := range n * dim {
-		points[i] = random.Normal()
-		points[n*dim+i] = far * points[i]
+// Confines reports whether a network can hold its chains by itself on a base with a radius, which is 0 if rows fill the base. Linear,
+// translation-invariant and tanh networks cannot, and their samples would fill the base. The spread of the rows and their subspace may be nil.
+// An error says that Go cannot evaluate the network.
+func Confines(network models.Energy, rows *Spread, subspace *domain.Domain, radius float64) (confines bool, _ error) {
+	largest := minShare // The view in which the gradients vary most decides.
+	for _, v := range listViews(network, rows) {
+		within := subspace.Within(v, v.unit)
+		dim := within.Dim()
+		random := rng.New(0, rng.InitParams, 0, 1)
+		theta := v.drawWeights(random)
+		n := pointsPerDim * dim
+		if dim > maxFullRankDim {
+			n = pointsOfWideStates
+		}
+		points := make([]float64, 2*n*dim)
+		for i := range n * dim {
+			points[i] = random.Normal()
+			points[n*dim+i] = far * points[i]
+		}
+		all, err := gradientsAt(within, theta, points)
+		if err != nil {
+			return false, err
+		}
+		gradients := slices.Collect(slices.Chunk(all, dim))
+		if variation := measureLeastVariation(gradients[:n], v.unit[:dim]); variation > largest {
+			largest = variation
+			confines = growsEnough(medianRatio(gradients[n:], gradients[:n]), dim, radius)
+		}
 	}
-	all, err := gradientsAt(network, theta, points)
-	if err != nil {
-		return false, err
-	}
-	gradients := slices.Collect(slices.Chunk(all, dim))
-	return varyInEveryDirection(gradients[:n]) && growsEnough(medianRatio(gradients[n:], gradients[:n]), dim, radius), nil
+	return confines, nil
 }
 
-// varyInEveryDirection reports whether the differences of pairs of gradients have full rank.
-func varyInEveryDirection(gradients [][]float64) bool {
+// measureLeastVariation returns by what share of their norm pairs of gradients differ, in the direction in which they differ least. With
+// fewer pairs than coordinates, it tries the directions that they span, and the translation of all coordinates, which have units [dim].
+func measureLeastVariation(gradients [][]float64, units []float64) float64 {
 	pairs, dim := len(gradients)/2, len(gradients[0])
 	changes := mat.NewDense(pairs, dim, nil)
 	for i := range pairs {
@@ -55,7 +72,13 @@ func varyInEveryDirection(gradients [][]float64) bool {
 		}
 	}
 	var svd mat.SVD
-	return svd.Factorize(changes, mat.SVDNone) && svd.Values(nil)[dim-1] > minShare*math.Sqrt(float64(pairs))
+	if !svd.Factorize(changes, mat.SVDNone) {
+		return 0
+	}
+	translation := floats.DivTo(make([]float64, dim), slices.Repeat([]float64{1}, dim), units)
+	var translated mat.VecDense
+	translated.MulVec(changes, mat.NewVecDense(dim, translation))
+	return min(floats.Min(svd.Values(nil)), translated.Norm(2)/floats.Norm(translation, 2)) / math.Sqrt(float64(pairs))
 }
 
 // medianRatio returns that of the norms of pairs of gradients.
@@ -134,18 +157,9 @@ func onGo(network models.Energy, theta []float64, use func(evaluator, *backend.B
 	}, b)
 }
 
-// noisyWeights returns the first weights of a network, moved at random.
-func noisyWeights(network models.Energy, random *rng.Stream) []float64 {
-	theta := models.InitParams(network, 0)
-	for i := range theta {
-		theta[i] += weightNoise * random.Normal()
-	}
-	return theta
-}
-
 // Periods returns [domain.Periods] of a network at rows [n·dim]. An error says that Go cannot evaluate the network.
 func Periods(network models.Energy, rows []float64) (periods []float64, err error) {
-	err = onGo(network, noisyWeights(network, rng.New(0, rng.InitParams, 0, 1)), func(at evaluator, _ *backend.Backend) error {
+	err = onGo(network, newView(network, nil).drawWeights(rng.New(0, rng.InitParams, 0, 1)), func(at evaluator, _ *backend.Backend) error {
 		periods, err = domain.Periods(rows, network.Dim(), at)
 		return err
 	})
@@ -153,8 +167,9 @@ func Periods(network models.Energy, rows []float64) (periods []float64, err erro
 }
 
 // IsStructured reports whether a network is a formula, or applies its layers to many parts of a state, such as pairs of particles. A formula
-// has few coefficients, or is at most quadratic in these or in the state. An MLP is neither. An error says that Go cannot evaluate the network.
-func IsStructured(network models.Energy) (is bool, err error) {
+// has few coefficients, or is at most quadratic in these or in the state. An MLP is neither. The spread of the rows may be nil. An error
+// says that Go cannot evaluate the network.
+func IsStructured(network models.Energy, rows *Spread) (is bool, err error) {
 	const narrowestLayer, minUses = 8, 4
 	weights := models.NumParams(network)
 	if weights < narrowestLayer*network.Dim() {
@@ -168,45 +183,61 @@ func IsStructured(network models.Energy) (is bool, err error) {
 	if is || err != nil {
 		return is, err
 	}
-	return isQuadratic(network)
+	return isQuadratic(listViews(network, rows))
 }
 
 // isQuadratic reports whether an energy is a polynomial of at most the second degree in its states, as that of a Gaussian is, or in its weights,
-// as that of an exponential family is. It takes third differences along random lines.
-func isQuadratic(network models.Energy) (bool, error) {
-	const (
-		lines     = 8
-		tolerance = 1e-4 // of the first differences
-	)
-	random := rng.New(0, rng.InitParams, 0, 1)
-	var points []float64
-	starts := random.Normals(lines * network.Dim())
-	direction := random.Normals(len(starts))
-	factors := []float64{1, -3, 3, -1}
-	for range factors {
-		points = append(points, starts...)
-		floats.Add(starts, direction)
-	}
-	theta := noisyWeights(network, random)
-	change := random.Normals(len(theta))
-	var alongStates, alongWeights []float64
-	for range factors {
-		energies, err := Evaluate(network, theta, points)
-		if err != nil {
-			return false, err
+// as that of an exponential family is. It takes third differences along random lines. These must vanish in one view, and in all be no larger
+// than rounding explains.
+func isQuadratic(views []view) (bool, error) {
+	var inStates, inWeights thirdDifferences
+	for _, v := range views {
+		random := rng.New(0, rng.InitParams, 0, 1)
+		var points, alongWeights []float64
+		starts := random.Normals(lines * v.Dim())
+		direction := random.Normals(len(starts))
+		for range pointsOfLine {
+			points = append(points, starts...)
+			floats.Add(starts, direction)
 		}
-		alongStates = energies
-		alongWeights = append(alongWeights, energies[:lines]...)
-		floats.AddScaled(theta, 2*weightNoise, change)
-	}
-	return slices.ContainsFunc([][]float64{alongStates, alongWeights}, func(energies []float64) bool {
-		third := make([]float64, lines)
-		for k, factor := range factors {
-			floats.AddScaled(third, factor, energies[k*lines:][:lines])
+		theta := v.drawWeights(random)
+		change := random.Normals(len(theta))
+		for range pointsOfLine {
+			energies, err := Evaluate(v, theta, points)
+			if err != nil {
+				return false, err
+			}
+			inStates.add(energies, v.measureOffset())
+			alongWeights = append(alongWeights, energies[:lines]...)
+			floats.AddScaled(theta, 2*weightNoise, change)
 		}
-		return floats.Norm(third, 2) < tolerance*floats.Distance(energies[:lines], energies[len(energies)-lines:], 2)
-	}), nil
+		inWeights.add(alongWeights, v.measureOffset())
+	}
+	return inStates.areZero() || inWeights.areZero(), nil
 }
+
+const lines, pointsOfLine = 8, 4
+
+// thirdDifferences collects what some lines show.
+type thirdDifferences struct{ vanish, exceedRounding bool }
+
+// add takes the energies [pointsOfLine·lines] at evenly spaced points, whose states are offset of their units from 0.
+func (t *thirdDifferences) add(energies []float64, offset float64) {
+	const (
+		tolerance = 1e-4 // of the first differences
+		rounding  = 1e-6 // of a third difference, as a share of the size of its terms
+	)
+	differences := make([]float64, lines)
+	for k, factor := range [pointsOfLine]float64{1, -3, 3, -1} {
+		floats.AddScaled(differences, factor, energies[k*lines:][:lines])
+	}
+	third := floats.Norm(differences, 2)
+	first := floats.Distance(energies[:lines], energies[len(energies)-lines:], 2)
+	t.vanish = t.vanish || third < tolerance*first
+	t.exceedRounding = t.exceedRounding || third > tolerance*first+rounding*(floats.Norm(energies, 2)+offset*first)
+}
+
+func (t thirdDifferences) areZero() bool { return t.vanish && !t.exceedRounding }
 
 // Steepness returns by how many nats the median energy of points [n·dim] lies above that of rows [m·dim], under the first weights of a network.
 // It is huge if the energy has hard cores, in which the points lie. An error says that Go cannot evaluate the network.
@@ -228,21 +259,19 @@ func Evaluate(network models.Energy, theta, points []float64) (energies []float6
 	return energies, err
 }
 
-// WeightProbe has the energy of a state [dim], and its gradient for the weights, [P].
-type WeightProbe struct {
-	State, Gradient []float64
-	Energy          float64
-}
+// WeightProbe has a state [dim], and the gradient of its energy for the weights, [P].
+type WeightProbe struct{ State, Gradient []float64 }
 
-// ProbeWeights evaluates a network at n standard normal states, under weights theta [P] near its first ones. An error says that Go cannot
-// evaluate the network.
-func ProbeWeights(network models.Energy, n int) (theta []float64, probes []WeightProbe, err error) {
+// ProbeWeights evaluates a network at n states with the spread of the rows, or for nil at standard normal ones, under weights near its first
+// ones. An error says that Go cannot evaluate the network.
+func ProbeWeights(network models.Energy, rows *Spread, n int) (probes []WeightProbe, err error) {
 	random := rng.New(0, rng.InitParams, 0, 1)
-	theta = noisyWeights(network, random)
+	v := newView(network, rows)
+	theta := v.drawWeights(random)
 	differentiate := func(in programs.Nodes) []*graph.Node {
 		weights := models.Unpack(network, in["theta"])
 		energy := graph.ReduceAllSum(network.Energy(in["x"], weights))
-		parts := []*graph.Node{programs.Vector(energy)}
+		var parts []*graph.Node
 		for _, gradient := range graph.Gradient(energy, weights...) {
 			parts = append(parts, graph.Reshape(gradient, gradient.Shape().Size()))
 		}
@@ -253,17 +282,17 @@ func ProbeWeights(network models.Energy, n int) (theta []float64, probes []Weigh
 		defer cache.Close()
 		device := programs.On(b, cache)
 		for range n {
-			state := backend.Single(random.Normals(network.Dim()))
+			state := backend.Single(v.drawState(random))
 			in := []programs.Input{programs.Brought("theta", backend.To32(theta), len(theta)), programs.Brought("x", backend.To32(state), 1, len(state))}
 			out, err := device.Read(programs.New("probe", device.Of(), in, differentiate))
 			if err != nil {
 				return err
 			}
-			probes = append(probes, WeightProbe{State: state, Energy: float64(out[0]), Gradient: backend.To64(out[1:])})
+			probes = append(probes, WeightProbe{State: state, Gradient: backend.To64(out)})
 		}
 		return nil
 	})
-	return theta, probes, err
+	return probes, err
 }
 
 func median(values []float64) float64 { return slices.Sorted(slices.Values(values))[len(values)/2] }

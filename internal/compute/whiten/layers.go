@@ -1,7 +1,6 @@
 package whiten
 
 import (
-	"math"
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
@@ -22,11 +21,8 @@ const (
 	tolerance = 1e-3
 )
 
-// Layers are the two ends of a network.
-type Layers struct {
-	First []Layer // the dense layers that read the state
-	last  int     // the last parameter to which the energy is proportional, up to a constant; or noParam
-}
+// Layers are the dense layers that read the state.
+type Layers []Layer
 
 // Layer is a dense layer whose inputs include u = scale·x + shift, for the state x.
 type Layer struct {
@@ -43,33 +39,41 @@ type probe struct {
 	gradients [][]float64
 }
 
-// FindLayers probes a network. Frozen and normalised matrices are not found. An error says that Go cannot evaluate the network.
-func FindLayers(network models.Energy) (Layers, error) {
-	found := Layers{last: noParam}
-	theta, results, err := flat.ProbeWeights(network, probes)
-	if err != nil {
+// FindLayers probes a network for rows with a spread, which may be nil. Frozen and normalised matrices are not found. An error says that Go
+// cannot evaluate the network.
+func FindLayers(network models.Energy, rows *flat.Spread) (Layers, error) {
+	found, err := findLayersAt(network, nil)
+	if err != nil || rows == nil || found != nil && !slices.ContainsFunc(found, Layer.scalesState) {
 		return found, err
 	}
+	// Far from the rows, rounding blurs or hides a network's own scaling.
+	if atRows, err := findLayersAt(network, rows); atRows != nil || err != nil {
+		return atRows, err
+	}
+	return found, nil
+}
+
+// findLayersAt probes at the states of [flat.ProbeWeights].
+func findLayersAt(network models.Energy, rows *flat.Spread) (found Layers, _ error) {
+	results, err := flat.ProbeWeights(network, rows, probes)
+	if err != nil {
+		return nil, err
+	}
 	var at []probe
-	var energies []float64
 	for _, r := range results {
 		at = append(at, probe{r.State, splitParams(network, r.Gradient)})
-		energies = append(energies, r.Energy)
 	}
-	weights := splitParams(network, theta)
 	for i, p := range network.Params() {
 		if layer, ok := findLayer(i, p.Shape, at); ok {
-			found.First = append(found.First, layer)
-		}
-		rest := slices.Clone(energies)
-		for k := range at {
-			rest[k] -= floats.Dot(weights[i], at[k].gradients[i])
-		}
-		if stat.StdDev(rest, nil) < tolerance*stat.StdDev(energies, nil) {
-			found.last = i
+			found = append(found, layer)
 		}
 	}
 	return found, nil
+}
+
+// scalesState reports whether u differs from the state.
+func (l Layer) scalesState() bool {
+	return floats.Min(l.scale) != 1 || floats.Max(l.scale) != 1 || floats.Norm(l.shift, 1) != 0
 }
 
 // findLayer tries a parameter as the matrix of a layer, in both orientations, with each possible bias and then without one.
@@ -188,26 +192,6 @@ func (l Layer) mapState(x []float64) []float64 {
 	u := floats.MulTo(make([]float64, len(x)), x, l.scale)
 	floats.Add(u, l.shift)
 	return u
-}
-
-// MeasureInputs returns the root mean square of what the first layers read at states [n·dim]; 0 without layers.
-func (ls Layers) MeasureInputs(states []float64) float64 {
-	sum := 0.0
-	for _, l := range ls.First {
-		for x := range slices.Chunk(states, len(l.scale)) {
-			u := l.mapState(x)
-			sum += floats.Dot(u, u) / float64(len(states)*len(ls.First))
-		}
-	}
-	return math.Sqrt(sum)
-}
-
-// ZeroLast makes the energy constant by clearing its last layer in theta [P]. It reports whether the network has such a layer.
-func (ls Layers) ZeroLast(network models.Network, theta []float64) bool {
-	if ls.last != noParam {
-		clear(splitParams(network, theta)[ls.last])
-	}
-	return ls.last != noParam
 }
 
 // splitParams divides a vector [P] into the parameters of a network, which share its memory.

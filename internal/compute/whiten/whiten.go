@@ -3,8 +3,8 @@
 // parameters therefore stay in the user's units, and no energy, term or file changes. This is the first layer of Desjardins et al. (2015),
 // "Natural Neural Networks".
 //
-//	layers, err := whiten.FindLayers(network)
-//	p := whiten.New(network, layers.First, mean, matrix)
+//	layers, err := whiten.FindLayers(network, spread)
+//	p := whiten.New(network, layers, mean, matrix)
 //	step := p.MapStep(adam(p.MapGradient(gradient)))
 package whiten
 

@@ -45,14 +45,14 @@ var networks = map[string]network{
 
 func TestLayersAreFoundByTheirGradients(t *testing.T) {
 	for name, n := range networks {
-		found, err := FindLayers(n)
+		found, err := FindLayers(n, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if found.last != 0 || (len(found.First) == 1) != (name != "features") {
+		if (len(found) == 1) != (name != "features") {
 			t.Fatalf("%s: found %+v", name, found)
 		}
-		for _, l := range found.First {
+		for _, l := range found {
 			want := []float64{4, 4, 4}
 			if name == "normalised" {
 				want = []float64{1, 1, 1}
@@ -82,11 +82,11 @@ func TestThePreconditionerIsAChangeOfParameters(t *testing.T) {
 	x := [][]float32{{2, 0, 4}}
 	z := [][]float32{{2, 2, 2}}
 	for name, n := range networks {
-		found, err := FindLayers(n)
+		found, err := FindLayers(n, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		p := New(n, found.First, mean, matrix)
+		p := New(n, found, mean, matrix)
 		phi := models.InitParams(n, 1)
 		gradient := rng.New(1, rng.Sample, 0, 0).Normals(len(phi))
 		theta := slices.Clone(phi)

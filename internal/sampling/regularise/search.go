@@ -15,6 +15,9 @@ import (
 // no chain enters them. So some points descend the energy on spheres there. The chains would get too few draws of a point whose importance
 // weight is far above that of the rows, and such a point is raised in their place.
 
+// UsualSearchPoints is the default of [Config.SearchPoints].
+const UsualSearchPoints = 64
+
 const (
 	// The spheres begin at innerMargin times the radius that holds innerShare of the rows. Nearer ones would blunt curved tails.
 	innerMargin, innerShare = 1.5, 0.99

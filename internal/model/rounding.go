@@ -1,0 +1,42 @@
+package model
+
+import (
+	"fmt"
+	"math"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+)
+
+// This file tells the user about columns that are too far from 0 for float32, in which chains and networks compute.
+
+// noteRounding returns a warning if float32 rounds the states of a model that takes its rows as they are.
+func (m *Model) noteRounding() []runlog.Note {
+	if m.transform != nil || m.Data.Space.Discrete() {
+		return nil
+	}
+	offset := whiten.FindOffset(m.readProbedRows(), m.Data.Dim)
+	if !offset.Exceeds(whiten.MaxStateOffset) {
+		return nil
+	}
+	size := float32(math.Abs(offset.Centre))
+	text := fmt.Sprintf("%s, and float32 rounds it to steps of %.2g: subtract that offset from the column in float64, and let the network read the difference",
+		m.describeOffset(offset), math.Nextafter32(size, math.MaxFloat32)-size)
+	return []runlog.Note{{Code: CodeRounding, Text: text, Warning: true}}
+}
+
+// describeStandardising says why a plain energy gets standardised rows, if float32 is a reason; otherwise "".
+func (m *Model) describeStandardising() string {
+	if asked := m.Config.Data.Standardise; m.Kind() != Plain || asked == nil || !*asked {
+		return ""
+	}
+	offset := whiten.FindOffset(m.pointsOfRows(m.readProbedRows()), m.Data.Dim)
+	if !offset.Exceeds(whiten.MaxLayerOffset / 2) { // The defaults have looked at other rows.
+		return ""
+	}
+	return m.describeOffset(offset) + ", which is too little for float32, so the network gets standardised rows; data.standardise: false gives it the rows as they are"
+}
+
+func (m *Model) describeOffset(o whiten.Offset) string {
+	return fmt.Sprintf("%s lies around %.10g and varies by %.2g", columnName(m.Data, o.Column), o.Centre, o.Width)
+}
