@@ -5,8 +5,8 @@
 
 modes is an MLP on five Gaussians with eight groups, and particles the network of examples/particles.yaml with four. Data parallelism has
 the rows and chains of all groups in one. The script prints KL(truth | model) in nats, from a grid or from four_particles.py's SMC. For
-mnist, noise levels at 7 × 7 pixels with four groups, it prints the test NLL. By default the groups average as seldom as Kelvin would
-choose for the length of the run.
+mnist, noise levels at 7 × 7 pixels with four groups, it prints the test NLL. By default the groups average as seldom as 15
+rounds allow.
 """
 import argparse
 import json
@@ -22,7 +22,7 @@ from benchmarks.program import built
 
 EXAMPLES = ROOT / "examples"
 MEANS, WEIGHTS, STD = [[-3, -2], [3, -2], [0, 3], [0, -0.5], [3.5, 3]], [0.4, 0.25, 0.2, 0.1, 0.05], 0.35
-MIN_ROUNDS, INTERVALS = 15, (10, 20, 50, 100, 200, 500)  # as in pkg/plan
+MIN_ROUNDS, INTERVALS = 15, (10, 20, 50, 100, 200, 500)
 
 Task = Callable[[int, list[str]], float]  # the KL divergence with so many times the rows and chains of a group, and with further keys
 

@@ -178,10 +178,10 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 				out.Time, out.NotTimed = nil, err.Error()
 			}
 		}
+		out.scale(on)
 		if link != "" {
 			out.estimate(speed, stepTime)
 		}
-		out.scale(on)
 		if len(cfg.Optimizer.Cooldown) == 0 {
 			out.limitTime(cfg.Train.MaxTime)
 		}

@@ -29,7 +29,7 @@ func (p *planned) estimate(speed float64, computing time.Duration) {
 	if computing == 0 {
 		mean, busiest = p.Time.Shared/float64(len(p.Replicas)), p.Time.Step
 	}
-	p.Efficiency = new(p.Plan.Efficiency(speed, mean, busiest))
+	p.Efficiency = new(p.OnMachines(p.cards).Efficiency(speed, mean, busiest))
 }
 
 // linkLines prints the busiest link and the efficiency.

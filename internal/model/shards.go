@@ -9,9 +9,10 @@ import (
 
 // A Division says how a new run uses its replicas.
 type Division struct {
-	Replicas      int // for [experiment.Config.ChooseShards]
-	Growth        experiment.Growth
-	Groups, Every int // for [experiment.Config.ChooseGroups]; 0 for one model
+	Replicas int // for [experiment.Config.ChooseShards]
+	Growth   experiment.Growth
+	Groups   int  // that average their gradients, see [experiment.Config.ChooseGroups]; 0 for none
+	Delay    bool // their averaging.delay
 }
 
 // apply divides an experiment. It returns the note about the shards, and why there are no groups although d has some.
@@ -21,7 +22,8 @@ func (d Division) apply(cfg *experiment.Config, rows int, coupled string) (note,
 	}
 	note = cfg.ChooseShards(d.Replicas, rows, coupled)
 	if d.Groups > 1 {
-		whyNoGroups = cfg.ChooseGroups(d.Groups, d.Every)
+		whyNoGroups = cfg.ChooseGroups(d.Groups, 1)
+		cfg.Averaging.Delay = cfg.Averaging.Delay || d.Delay && whyNoGroups == ""
 	}
 	return note, whyNoGroups
 }

@@ -91,9 +91,7 @@ func (m *Model) training() engine.TrainerConfig {
 	cfg.Spec.Regularisation = m.regularisation()
 	cfg.Spec.Past = cfg.Tempering.Path == tempering.PathTrajectory
 	cfg.Spec.Sampler.Steps = cmp.Or(m.Config.Train.ChainSteps, cfg.Spec.Sampler.Steps)
-	if m.Config.Averaging.Outer != "sync" { // A program may have set that after the defaults were decided.
-		cfg.MaxScans = m.Config.Train.MaxScans
-	}
+	cfg.MaxScans = m.Config.Train.MaxScans
 	return cfg
 }
 
@@ -164,10 +162,12 @@ func (m *Model) Member(b *backend.Backend, group int, local []uint32, mesh engin
 	if !m.Config.Loss.Chains() {
 		cfg := m.dataConfig(b)
 		cfg.Group, cfg.Local, cfg.Mesh, cfg.Sync, cfg.Programs = group, local, mesh, sync, programs
+		cfg.Averaging = m.Config.Averaging
 		return engine.NewDataTrainer(b, cfg)
 	}
 	cfg := m.training()
 	cfg.Group, cfg.Local, cfg.Mesh, cfg.Sync, cfg.Programs = group, local, mesh, sync, programs
+	cfg.Averaging = m.Config.Averaging
 	return engine.NewTrainer(b, cfg)
 }
 

@@ -16,6 +16,10 @@ type Config struct {
 	LR       float64 `yaml:"lr,omitempty"`       // nesterov: learning rate of the outer step
 	Momentum float64 `yaml:"momentum,omitempty"` // nesterov: momentum of the outer step, in [0, 1)
 	Format   string  `yaml:"format"`             // how vectors travel: one of Formats
+	// RoundGradients applies Format under sync. Runs of earlier versions lack it, and send float32 whatever their Format.
+	RoundGradients bool `yaml:"round_gradients,omitempty"`
+	// Delay lets sync apply each gradient one step later, so that it travels while the next one is computed. It needs RoundGradients.
+	Delay bool `yaml:"delay,omitempty"`
 }
 
 // The values that Config accepts.

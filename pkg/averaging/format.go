@@ -155,6 +155,20 @@ func (e *Encoder) Encode(x []float32) Vector {
 	return v
 }
 
+// Encode writes x in one of [Formats] to data, [Size] bytes, and keeps no residual.
+func Encode(format string, data []byte, x []float32) {
+	if format != int8b256 {
+		(&Encoder{format: format}).write(Vector{data: data}, x, 0)
+		return
+	}
+	clear(data)
+	e := Encoder{format: format, residual: make([]float32, scaleBlock)}
+	for from := 0; from < len(x); from += scaleBlock {
+		clear(e.residual)
+		e.write(Vector{data: data[Size(format, from):]}, x[from:min(from+scaleBlock, len(x))], 0)
+	}
+}
+
 // empty returns a vector of zeros, which write fills.
 func (e *Encoder) empty() Vector { return Vector{e.format, e.n, make([]byte, Size(e.format, e.n))} }
 

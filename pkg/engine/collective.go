@@ -97,7 +97,7 @@ func (p *shardGroup) plan(onAll bool, size int) *collective.Step {
 		}
 	}
 	groups := []int{p.group}
-	if p.sync {
+	if p.sumsAcrossGroups() {
 		groups = subsample.Indices(p.layout.Groups)
 	}
 	step := collective.NewStep(shards, groups, onAll, size)

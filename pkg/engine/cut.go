@@ -82,6 +82,9 @@ func (t *Trainer) Cut() (checkpoint.Cut, error) {
 		meta.Pace = &p
 	}
 	files := t.theta.Files(st.weights())
+	if err := t.addDelayed(files); err != nil {
+		return checkpoint.Cut{}, err
+	}
 	add(writePast(files, st.Past)...)
 	files["chains"] = chains
 	if err := addFacts(files, t.cfg.Facts, t.cfg.Group); err != nil {
@@ -129,6 +132,9 @@ func (t *Trainer) Restore(cut *checkpoint.Cut) error {
 	chains := cut.Files["chains"]
 	weights, err := t.theta.ReadFilesFor(cut, t.group.Lead())
 	if err != nil {
+		return fail(err)
+	}
+	if err := t.restoreDelayed(cut); err != nil {
 		return fail(err)
 	}
 	st := stateOf(weights, nil, nil)

@@ -11,6 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/couplings"
@@ -63,6 +64,8 @@ type DataConfig struct {
 	Programs *Programs
 	// Sync averages the gradients of all groups of the layout at every step.
 	Sync bool
+	// Averaging says how these gradients travel; only its Format, RoundGradients and Delay are read.
+	Averaging averaging.Config
 	// Facts are those of [TrainerConfig].
 	Facts func() ([]checkpoint.Tensor, error)
 
@@ -93,6 +96,7 @@ func NewDataTrainer(b *backend.Backend, cfg DataConfig) (*DataTrainer, error) {
 		return nil, err
 	}
 	shards := newShardGroup(t.cfg.Layout, cfg.Group, cfg.Local, cfg.Mesh, cfg.Sync)
+	shards.rounded = newAllReduce(shards.sync, cfg.Averaging)
 	c := learn.Config{Network: cfg.Network, Loss: cfg.Loss, Optimizer: cfg.Optimizer, Seed: cfg.Seed}
 	if cfg.ContextBase != nil {
 		c.Base = cfg.ContextBase
@@ -445,6 +449,9 @@ func (t *DataTrainer) Cut() (checkpoint.Cut, error) {
 		return checkpoint.Cut{}, err
 	}
 	files := t.theta.Files(st)
+	if err := t.addDelayed(files); err != nil {
+		return checkpoint.Cut{}, err
+	}
 	if err := addFacts(files, t.cfg.Facts, t.cfg.Group); err != nil {
 		return checkpoint.Cut{}, err
 	}
@@ -467,6 +474,9 @@ func (t *DataTrainer) Restore(cut *checkpoint.Cut) error {
 		return fail(err)
 	}
 	if err := t.load(st); err != nil {
+		return fail(err)
+	}
+	if err := t.restoreDelayed(cut); err != nil {
 		return fail(err)
 	}
 	t.step = got.Step

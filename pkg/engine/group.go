@@ -93,6 +93,7 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 		return nil, fmt.Errorf("engine: group: a replay buffer of %d columns, want a multiple of split, %d", spec.Pool, layout.Split)
 	}
 	p := newShardGroup(layout, cfg.Group, cfg.Local, cfg.Mesh, cfg.Sync)
+	p.rounded = newAllReduce(p.sync, cfg.Averaging)
 	if !several {
 		p.places[0].ID = spec.Shard
 	}

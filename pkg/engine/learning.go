@@ -33,6 +33,9 @@ type learning struct {
 // float32 on every backend.
 func newLearning(b *backend.Backend, c learn.Config, shared *Programs, p shardGroup, batch int) (_ *learning, err error) {
 	l := &learning{shardGroup: p, programs: shared, own: shared == nil}
+	if p.delays() && c.Optimizer.MinDriftESS != 0 {
+		return nil, fmt.Errorf("engine: optimizer.min_drift_ess: %g, want 0 with averaging.delay", c.Optimizer.MinDriftESS)
+	}
 	if l.rate, err = c.Optimizer.LR.Build(); err != nil {
 		return nil, fmt.Errorf("engine: optimizer.lr: %w", err)
 	}
@@ -53,6 +56,7 @@ func newLearning(b *backend.Backend, c learn.Config, shared *Programs, p shardGr
 }
 
 func (l *learning) close() {
+	l.rounded.dropPending()
 	l.theta.Close()
 	if l.own {
 		l.programs.Close()
@@ -159,6 +163,7 @@ type teach func(shard int, run func([]programs.Input) ([]float32, error)) ([]flo
 // parameters: these themselves, or the scores if the parameters stay on the devices.
 func (l *learning) learn(rate float64, step int, all, mean bool, from teach, sent *contribution) (witness, scores []float32, err error) {
 	all = all && len(l.places) > 1
+	l.stepCalls = [2]uint64{l.stepCalls[1], l.call}
 	if err := l.prepare(step); err != nil {
 		return nil, nil, err
 	}
@@ -183,16 +188,32 @@ func (l *learning) learn(rate float64, step int, all, mean bool, from teach, sen
 	if err != nil {
 		return nil, nil, err
 	}
-	switch plan := l.plan(all, l.theta.Size); {
+	return l.shareStep(l.plan(all, l.theta.Size), scores)
+}
+
+// shareStep gives all shards the lead's parameters and scores, and the pace of the groups if that decides their scans. Its results are
+// those of [learning.learn].
+func (l *learning) shareStep(plan *collective.Step, scores []float32) (witness, _ []float32, err error) {
+	var pace []float32
+	if l.pace.maxExtra > 0 {
+		pace = l.describePace()
+	}
+	scores = slices.Concat(scores, pace)
+	switch {
 	case l.onDevices():
 		scores, err = l.shareOnDevices(plan, scores)
-		return scores, scores, err
+		witness = scores
 	case l.Lead():
 		witness, err = l.sendTheta(plan, scores)
-		return witness, scores, err
 	default:
-		return l.receiveTheta(plan)
+		witness, scores, err = l.receiveTheta(plan)
 	}
+	if err != nil {
+		return nil, nil, err
+	}
+	last := len(scores) - len(pace)
+	l.adoptPace(scores[last:])
+	return witness, scores[:last], nil
 }
 
 // prepare does the host's part of an optimizer step, if this process makes it.
@@ -206,16 +227,43 @@ func (l *learning) prepare(step int) error {
 // paced returns the learning rate of a step.
 func (l *learning) paced(step int) float64 { return l.rate.At(step) * l.pace.now.Factor }
 
-// sharesPace reports whether the groups average their gradients and also learn at their mean pace, so that they keep the same parameters.
-// The pace is sent after the scores, as a difference from 1, so that the mean is exact if no group is slower.
-func (l *learning) sharesPace() bool { return l.sync && l.pace.minShare != 0 }
+// describePace returns the numbers of the pace that groups average with their gradients, so that they keep the same parameters and make
+// the same calls; nil if they do not. The factor is a difference from 1, so that the mean is exact if no group is slower.
+func (l *learning) describePace() []float32 {
+	if !l.sync || l.pace.minShare == 0 {
+		return nil
+	}
+	return []float32{float32(l.pace.now.Factor - 1), float32(l.pace.now.ExtraScans)}[:1+b2i(l.pace.maxExtra > 0)]
+}
 
-// withPace returns a sum whose first term is the gradient of shard i, followed by its part of the pace if that is shared.
+// adoptPace is the inverse of describePace.
+func (l *learning) adoptPace(numbers []float32) {
+	if len(numbers) > 0 {
+		l.pace.now.Factor = 1 + float64(numbers[0])
+	}
+	if len(numbers) > 1 {
+		l.pace.now.ExtraScans = float64(numbers[1])
+	}
+}
+
+// renewRate returns the learning rate of a step after the groups have shared their pace, if they do.
+func (l *learning) renewRate(rate float64, step int) float64 {
+	if l.describePace() == nil {
+		return rate
+	}
+	return l.paced(step)
+}
+
+// withPace returns a sum whose first term is the gradient of shard i, followed by its part of the pace if the same reduction shares that.
 func (l *learning) withPace(sum []float32, i int) []float32 {
-	if !l.sharesPace() {
+	if !l.sumsAcrossGroups() {
 		return sum
 	}
-	return append(sum, float32(l.pace.now.Factor-1)*float32(b2i(i == l.layout.Lead())))
+	pace := l.describePace()
+	if i != l.layout.Lead() {
+		clear(pace)
+	}
+	return append(sum, pace...)
 }
 
 // contribution has the gradients of the local shards in a step, until [learning.descend] uses them.
@@ -290,10 +338,16 @@ func (l *learning) descend(rate float64, step int, all, mean bool, c *contributi
 		return l.descendOnDevices(rate, step, plan, mean, c)
 	}
 	defer c.release()
-	gradient, scores, rate, err := l.reduced(rate, step, plan, mean, c.parts)
+	gradient, scores, err := l.reduced(plan, mean, c.parts)
 	if err != nil || gradient == nil {
 		return nil, err
 	}
+	if l.rounded != nil {
+		if err := l.averageOnHost(plan, gradient); err != nil {
+			return nil, err
+		}
+	}
+	rate = l.renewRate(rate, step)
 	defer l.computes("optimizer")()
 	scores = slices.Clone(scores)
 	if own := c.arrays[l.layout.Lead()]; own != nil {
@@ -307,25 +361,29 @@ func (l *learning) descend(rate float64, step int, all, mean bool, c *contributi
 	return scores, err
 }
 
-// reduced is [shardGroup.reduce] with the scores of this group, and with the learning rate, which changes if the groups share their pace.
-func (l *learning) reduced(rate float64, step int, plan *collective.Step, mean bool, parts [][]float32) (gradient, scores []float32, _ float64, err error) {
+// reduced is [shardGroup.reduce] with the scores of this group. It takes the mean pace of the groups, if their sum has it.
+func (l *learning) reduced(plan *collective.Step, mean bool, parts [][]float32) (gradient, scores []float32, err error) {
 	gradient, tails, err := l.reduce(plan, parts, mean)
 	if err != nil || gradient == nil {
-		return nil, nil, 0, err
+		return nil, nil, err
 	}
-	scores = tails[l.group*b2i(l.sync)]
-	if !l.sharesPace() {
-		return gradient, scores, rate, nil
+	if !l.sumsAcrossGroups() {
+		return gradient, tails[0], nil
 	}
-	last, slower := len(scores)-1, make([]float32, 1)
+	scores = tails[l.group]
+	pace := l.describePace()
+	if pace == nil {
+		return gradient, scores, nil
+	}
+	last := len(scores) - len(pace)
 	for i, tail := range tails {
 		tails[i] = tail[last:]
 	}
-	if err := averaging.Mean(slower, tails, nil); err != nil {
-		return nil, nil, 0, fmt.Errorf("engine: %w", err)
+	if err := averaging.Mean(pace, tails, nil); err != nil {
+		return nil, nil, fmt.Errorf("engine: %w", err)
 	}
-	l.pace.now.Factor = 1 + float64(slower[0])
-	return gradient, scores[:last], l.paced(step), nil
+	l.adoptPace(pace)
+	return gradient, scores[:last], nil
 }
 
 // cooledRate is a learning rate with [learn.OptimizerConfig.Cooldown]. Before that it has the bits of its schedule.

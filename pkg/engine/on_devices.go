@@ -175,7 +175,7 @@ func (l *learning) descendOnDevices(rate float64, step int, plan *collective.Ste
 	if len(plan.Sources) > 1 {
 		l.scatterSums(plan, l.call, parts, false)
 		var gradient []float32
-		if gradient, scores, rate, err = l.reduced(rate, step, plan, mean, parts); err != nil || gradient == nil {
+		if gradient, scores, err = l.reduced(plan, mean, parts); err != nil || gradient == nil {
 			return nil, err
 		}
 		if sum, err = l.upload(append(gradient, scores...)); err != nil {
@@ -186,8 +186,15 @@ func (l *learning) descendOnDevices(rate float64, step int, plan *collective.Ste
 	if sum == nil {
 		return nil, nil
 	}
+	terms *= b2i(mean)
+	if l.rounded != nil {
+		if sum, err = l.averageOnDevice(plan, sum, terms); err != nil {
+			return nil, err
+		}
+		terms = 0
+	}
 	defer l.computes("optimizer")()
-	return l.theta.Device.Read(l.theta.DescendBy(rate, step, &sum, terms*b2i(mean)))
+	return l.theta.Device.Read(l.theta.DescendBy(l.renewRate(rate, step), step, &sum, terms))
 }
 
 // siblings returns the index of one shard for each replica of the group in this process, and the position of this replica among them. The

@@ -94,6 +94,9 @@ func (p *pace) discounted(share, correlation float64) float64 {
 // minPace limits how far the rate is lowered, since a share can also be small because the chains stand still.
 const minPace = 1e-4
 
+// countScans returns the scans of the present training step.
+func (t *Trainer) countScans() int { return max(1, t.cfg.Tempering.Scans) + t.pace.extraScans() }
+
 // steer adapts the pace to the first of the scans of a training step.
 func (t *Trainer) steer(r Result, scans int) {
 	if t.pace.minShare == 0 || len(t.drift.ess) == 0 {

@@ -20,6 +20,10 @@ type shardGroup struct {
 	alone  bool   // there is only one shard, and nothing is sent
 	call   uint64 // number of calls that used the mesh: the same on every process
 
+	rounded *allReduce // of the leads; nil unless sync has a format
+	// stepCalls are the calls of the last two optimizer steps, the earlier one first.
+	stepCalls [2]uint64
+
 	exchanges *collective.Step // see plan; nil before the first optimizer step
 }
 
@@ -35,6 +39,12 @@ func newShardGroup(layout Layout, group int, local []uint32, mesh Mesh, sync boo
 	}
 	return p
 }
+
+// sumsAcrossGroups reports whether one reduction in float32 adds the gradients of all shards of all groups.
+func (p *shardGroup) sumsAcrossGroups() bool { return p.sync && p.rounded == nil }
+
+// delays reports whether a step applies the gradient of the step before it.
+func (p *shardGroup) delays() bool { return p.rounded != nil && p.rounded.delays }
 
 // traced is a [Mesh] that records a timeline.
 type traced interface {
@@ -52,6 +62,9 @@ func (p *shardGroup) computes(what string) (end func()) {
 
 // release drops the blobs that the local shards posted before a call.
 func (p *shardGroup) release(call uint64) {
+	if p.delays() { // Other leads may still be in the exchange before the last.
+		call = min(call, p.stepCalls[0])
+	}
 	for i, place := range p.places {
 		if p.held[i] {
 			p.mesh.Release(place.ID, call)

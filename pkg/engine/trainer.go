@@ -10,6 +10,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -36,11 +37,12 @@ type TrainerConfig struct {
 	// GradientOn says which shards compute the gradient of a step if the group has several: "cold", only the lead, which has chains of the
 	// target rung, or "all", each a part of it. Both give the same up to rounding.
 	GradientOn string
-	// MaxScans is the number up to which the scans of a training step rise from Tempering.Scans while the chains lag; 0 for none. It must
-	// be 0 with Sync.
+	// MaxScans is the number up to which the scans of a training step rise from Tempering.Scans while the chains lag; 0 for none.
 	MaxScans int
 	// Sync averages the gradients of all groups of the layout at every step.
 	Sync bool
+	// Averaging says how these gradients travel; only its Format, RoundGradients and Delay are read.
+	Averaging averaging.Config
 	// Start is the state of an earlier adaptation; the zero value begins with the ladder of Tempering and the step sizes of Spec.Sampler.
 	Start Adapted
 	// StepsBefore is added to the step for schedules of the sampler: the number of steps with which the given weights were trained.
@@ -317,15 +319,16 @@ func (t *Trainer) TrainStep() (Report, error) {
 	}
 	draw, next := t.draw(nil)
 	draw.Weights, draw.PositiveWeights = weights, t.cfg.PositiveWeights
-	scans := max(1, t.cfg.Tempering.Scans) + t.pace.extraScans()
-	if matching || scans == 1 {
+	if matching || t.countScans() == 1 {
 		t.planEarlyGradient(t.step+1, next.Draw)
 	}
 	r, err := t.group.Train(t.scan, t.step, t.paced(t.step), t.positives, draw)
 	if err != nil {
 		return Report{}, err
 	}
-	rate := t.paced(t.step) // which other groups may have changed
+	// Other groups may have changed these two.
+	rate := t.paced(t.step)
+	scans := t.countScans()
 	t.step++
 	if fault := r.notFinite(t.step); fault != nil {
 		t.findLost(fault)

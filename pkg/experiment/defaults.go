@@ -67,7 +67,7 @@ func (c *Config) fillStructure() {
 	c.fillLossKind()
 	fill(c, "loss.compat", &c.Loss.Compat, "none")
 	c.fillSection("loss", c.Loss.WithDefaults())
-	fill(c, "train.batch", &c.Train.Batch, usualBatch*max(1, c.facts.growth.Batch))
+	c.fillBatch(usualBatch)
 	fill(c, "model.kind", &c.Model.Kind, pick(c.transport(), "time_mlp", "mlp"))
 	if c.Model.FromFile() {
 		fill(c, "model.energy", &c.Model.Energy, pick(c.transport(), "none", "own"))
@@ -218,7 +218,7 @@ func (c *Config) fillRate() {
 // fillSteps sets the default of train.steps, unless the length is in epochs or a time. The phases of noise levels need steps.
 func (c *Config) fillSteps(n int) {
 	if !c.isSet("train.epochs") && (c.Train.MaxTime == 0 || c.recipe == noiseRecipe) {
-		fill(c, "train.steps", &c.Train.Steps, n)
+		fill(c, "train.steps", &c.Train.Steps, c.shrinkLength(n))
 	}
 }
 

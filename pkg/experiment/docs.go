@@ -146,7 +146,10 @@ func docs() map[string]keyDoc {
 		"averaging.outer":    {text: "mean: mean of the parameters; nesterov: momentum on the mean change of the groups (DiLoCo); sync: mean of the gradients at every step. With more groups and fewer steps, mean and sync need a larger optimizer.lr", oneOf: averaging.Outers},
 		"averaging.lr":       {text: "nesterov: learning rate of the outer step", follows: "averaging.outer", above: 0},
 		"averaging.momentum": {text: "nesterov: momentum of the outer step; by default 0.5, and 0 for a loss with chains, which cannot follow a jump of the weights", follows: "averaging.outer", min: 0, below: 1},
-		"averaging.format":   {text: "number format for sending vectors: 4, 2 or about 1 byte per element, the last with error feedback", oneOf: averaging.Formats},
+		"averaging.format":   {text: "number format for sending vectors: 4, 2 or about 1 byte per element, the last with error feedback unless outer is sync", oneOf: averaging.Formats},
+
+		"averaging.round_gradients": {text: "sync: the sum of each group and the mean of the groups are rounded to averaging.format. By default true unless that is fp32; stored runs without this key send float32", follows: "averaging.format"},
+		"averaging.delay":           {text: "sync: each gradient is applied one step later, and travels while the next is computed; the same fit then takes more steps"},
 
 		"evaluate":             {text: "how the trained model is compared with the test set"},
 		"evaluate.samples":     {text: "model samples for MMD, sliced Wasserstein distance and mode coverage", min: 2},

@@ -89,7 +89,7 @@ func (c *Config) fillFamily() {
 		fill(c, "train.batch", &c.Train.Batch, AllRows)
 	}
 	fill(c, "train.trajectory_bytes", &c.Train.TrajectoryBytes, new(familyPastBytes))
-	c.fillChains(familyChains)
+	c.fillChains(c.growCount(familyChains))
 	renews := c.Loss.Kind == plainPCD && (c.Buffer.Init == "" || c.Buffer.Init == "data")
 	fill(c, "buffer.reinit", &c.Buffer.Reinit, pick(renews, familyReinit, 0))
 	if renews && c.Buffer.Reinit > 0 {

@@ -3,8 +3,6 @@ package experiment
 import (
 	"fmt"
 	"slices"
-
-	"github.com/kelvin-ebm/kelvin/pkg/losses"
 )
 
 // This file divides a new run into groups that average their parameters, and has the defaults of their outer step.
@@ -22,18 +20,19 @@ type chosenGroups struct {
 }
 
 // ChooseGroups divides a new run that has got its shards from [Config.ChooseShards] into groups that average their parameters every so
-// many steps. Each gets an equal part of the shards, the rows of a step, the chains and the buffer, so a step has the same
-// work as before. The experiment is then as if these keys had been set, and [Config.KeepDefaults] repeats the division for a resumed run.
+// many steps, or for 1 their gradients in bfloat16. Each gets an equal part of the shards, the rows of a step, the chains and the buffer, so
+// a step has the same work as before.
 //
-// If the experiment cannot be divided, or is of a kind that is not known to learn as well in groups, it stays as it is, and why says so.
+// The experiment is then as if these keys had been set, and [Config.KeepDefaults] repeats the division for a resumed run. If it cannot be
+// divided, it stays as it is, and why says so.
 func (c *Config) ChooseGroups(groups, every int) (why string) {
-	if why := c.whyNoGroups(); why != "" {
+	if why := c.whyNoGroups(groups); why != "" {
 		return why
 	}
 	divided, f := c.Clone(), c.facts
 	f.groups = chosenGroups{groups, every}
 	divided.update(f)
-	for _, path := range keysOfGroups {
+	for _, path := range c.listKeysOfGroups() {
 		total := int(c.field(path).Int())
 		if total%groups != 0 {
 			return fmt.Sprintf("%s: %d is no multiple of %d", path, total, groups)
@@ -55,47 +54,48 @@ func (c *Config) ChooseGroups(groups, every int) (why string) {
 
 // SetsAveraging reports whether the user has given a key of the section averaging, or the experiment is that of a run which has begun.
 func (c *Config) SetsAveraging() bool {
-	keys := []string{"averaging.groups", "averaging.every", "averaging.outer", "averaging.lr", "averaging.momentum", "averaging.format"}
+	keys := []string{"averaging.groups", "averaging.every", "averaging.outer", "averaging.lr", "averaging.momentum", "averaging.format", "averaging.delay"}
 	return c.defaults == nil || c.facts.earlier != nil || c.facts.text.isStored() || slices.ContainsFunc(keys, c.isGiven)
 }
 
-// whyNoGroups returns why Kelvin chooses no groups, whatever their number; "" if it may.
-func (c *Config) whyNoGroups() string {
+// whyNoGroups returns why Kelvin does not choose so many groups; "" if it may.
+func (c *Config) whyNoGroups(groups int) string {
 	switch {
 	case c.SetsAveraging():
 		return "the experiment sets its averaging"
-	case !c.learnsInGroups():
-		return "this kind of training is not known to learn as well in groups"
-	case c.facts.chainSplit == 0: // Given shards have the same results on any replicas.
+	case c.Optimizer.MaxKL > 0 || c.Train.CorrectShares:
+		return "optimizer.max_kl and train.correct_shares need all chains in one group"
+	case c.facts.wholeBatch && c.facts.growth.Batch < groups:
+		return "the loss needs the whole batch"
+	case c.facts.chainSplit+c.facts.rowSplit == 0: // Given shards have the same results on any replicas.
 		return "the experiment sets its own shards"
 	case c.Train.Epochs > 0:
 		return "each group would make all train.epochs: give train.steps"
 	case c.Train.Batch == AllRows || c.Tempering.Chains == AllRows:
 		return "a step has all rows"
-	case c.Tempering.Placement != "ladder":
+	case c.Loss.Chains() && c.Tempering.Placement != "ladder":
 		return "tempering.placement is " + c.Tempering.Placement
 	}
 	return ""
 }
 
-// learnsInGroups reports whether groups have matched data parallelism for this kind of training, see "Groups" in benchmarks/README.md.
-func (c *Config) learnsInGroups() bool {
-	if c.recipe != plainRecipe || c.discrete() || len(c.Loss.Terms) > 0 {
-		return false
+// listKeysOfGroups returns the keys that count for each group, so that chosen groups divide them.
+func (c *Config) listKeysOfGroups() []string {
+	if !c.Loss.Chains() {
+		return []string{"train.split", "train.batch"}
 	}
-	// Chains that neither swap nor restart stay in their modes, and the few of a group weight these worse than those of all.
-	negatives := c.Loss.Negatives()
-	return negatives == losses.NegativesTempered && c.Tempering.Rungs > 1 || negatives == losses.NegativesPersistent && c.Buffer.Reinit > 0
+	return []string{"tempering.split", "tempering.chains", "buffer.size", "train.batch"}
 }
-
-// keysOfGroups has the keys that count for each group, so that chosen groups divide them.
-var keysOfGroups = []string{"tempering.split", "tempering.chains", "buffer.size", "train.batch"}
 
 // fillGroups sets what [Config.ChooseGroups] has chosen.
 func (c *Config) fillGroups() {
 	if g := c.facts.groups; g.groups > 0 {
 		fill(c, "averaging.groups", &c.Averaging.Groups, g.groups)
 		fill(c, "averaging.every", &c.Averaging.Every, g.every)
+		if g.every == 1 {
+			fill(c, "averaging.outer", &c.Averaging.Outer, "sync")
+			fill(c, "averaging.format", &c.Averaging.Format, "bf16")
+		}
 	}
 }
 
@@ -104,6 +104,8 @@ func (c *Config) fillOuterStep() {
 	if a := &c.Averaging; a.Outer == "nesterov" {
 		fill(c, "averaging.lr", &a.LR, usualOuterRate)
 		fill(c, "averaging.momentum", &a.Momentum, pick(c.Loss.Chains(), 0, usualOuterMomentum))
+	} else if a.Outer == "sync" && (a.WithDefaults().Format != "fp32" || a.Delay) {
+		fill(c, "averaging.round_gradients", &a.RoundGradients, true)
 	}
 }
 
@@ -115,7 +117,7 @@ func (c *Config) inGroupsOf(earlier *Config) *Config {
 		return c
 	}
 	c = c.Clone()
-	for _, path := range keysOfGroups {
+	for _, path := range c.listKeysOfGroups() {
 		if each := earlier.field(path).Int(); c.isGiven(path) && c.field(path).Int() == groups*each {
 			c.field(path).SetInt(each)
 		}

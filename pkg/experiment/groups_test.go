@@ -10,7 +10,8 @@ import (
 func TestMachinesDivideARunIntoGroups(t *testing.T) {
 	const (
 		moons  = "data: {dataset: two_moons}\ntrain: {steps: 3000}\n"
-		groups = "averaging.groups=2 averaging.every=200 tempering.split=4 "
+		sync   = "averaging.groups=2 averaging.outer=sync averaging.format=bf16 "
+		groups = sync + "tempering.split=4 "
 	)
 	for _, tc := range []struct {
 		name, text, sets string
@@ -24,8 +25,8 @@ func TestMachinesDivideARunIntoGroups(t *testing.T) {
 		{name: "given shards", text: moons, sets: "tempering.split=8", why: "its own shards"},
 		{name: "given averaging", text: moons, sets: "averaging.groups=1", why: "sets its averaging"},
 		{name: "epochs", text: "data: {dataset: two_moons}\ntrain: {epochs: 3}\n", like: "tempering.split=8", why: "train.epochs"},
-		{name: "chains that stay in their modes", text: moons, sets: "loss.kind=persistent_cd buffer.reinit=0", like: "tempering.split=8", why: "not known to learn"},
-		{name: "a field", text: moons, sets: "loss.kind=flow_matching", like: "train.split=8", why: "not known to learn"},
+		{name: "chains that stay in their modes", text: moons, sets: "loss.kind=persistent_cd buffer.reinit=0", like: groups + "train.batch=64"},
+		{name: "a field", text: moons, sets: "loss.kind=flow_matching", like: sync + "train.split=4 train.batch=64"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			parse := func(sets string) *experiment.Config {
@@ -43,7 +44,7 @@ func TestMachinesDivideARunIntoGroups(t *testing.T) {
 			}
 			got, want := parse(tc.sets), parse(strings.Join(kept, " ")+" "+tc.like)
 			got.ChooseShards(8, 0, "")
-			if why := got.ChooseGroups(2, 200); !strings.Contains(why, tc.why) || (why == "") != (tc.why == "") {
+			if why := got.ChooseGroups(2, 1); !strings.Contains(why, tc.why) || (why == "") != (tc.why == "") {
 				t.Errorf("why: %q, want %q in it", why, tc.why)
 			}
 			resumed := parse(tc.sets)

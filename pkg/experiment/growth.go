@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// This file lets the defaults of a plain energy grow with the job and with its GPUs. benchmarks/learning/scaling.py measures what that buys.
+// This file lets the defaults grow with the job and with its GPUs. benchmarks/learning/scaling.py measures what that buys.
 
 // growLength returns the default steps of a network on real numbers. Those of a small job grow with the square root of the rows, and
 // with the fourth root of the weights, which makes up for [rateOfWeights]. Rows count only as far as the weights can use them, and the reverse.
@@ -25,22 +25,46 @@ type Growth struct {
 	Steps, Rate float64
 }
 
-// MaxBatchFactor returns the largest [Growth.Batch] of a new run: as much as its default length has grown, so that small jobs are the same
-// on every device. It is 1 if the user has set a key that would have to follow.
-func (c *Config) MaxBatchFactor() int {
-	keys := []string{"train.batch", "train.epochs", "tempering.chains", "buffer.size", "optimizer.lr"}
-	if !c.leavesShardsOpen() || slices.ContainsFunc(keys, c.isGiven) || !c.followsPlainRecipe() || c.Optimizer.Kind == "sgd" || c.hasDomain() {
-		return 1
+// CanGrow reports whether a new run leaves its batch and its chains to Kelvin. A given rate or schedule needs a given length too, since
+// it could not follow a shorter one.
+func (c *Config) CanGrow() bool {
+	keys := []string{"train.batch", "train.epochs", "tempering.chains"}
+	if !c.leavesShardsOpen() || slices.ContainsFunc(keys, c.isGiven) || c.Train.Batch == AllRows || c.Optimizer.Kind == "sgd" || c.likeTorchEBM() {
+		return false
 	}
+	return !c.hasGivenSchedule() || c.hasGivenLength() || c.Train.MaxTime > 0
+}
+
+func (c *Config) hasGivenSchedule() bool {
 	for path, s := range c.schedules() {
 		if c.isGiven(path) && s.Kind != "constant" {
-			return 1
+			return true
 		}
+	}
+	return c.isGiven("optimizer.lr") || c.isGiven("loss.contrast_from")
+}
+
+// MaxBatchFactor returns the largest [Growth.Batch] of a new run on one card: as much as the default length of a plain energy has grown, so
+// that small jobs are the same on every device. It is 1 if the user has set a key that would have to follow.
+func (c *Config) MaxBatchFactor() int {
+	if !c.CanGrow() || c.hasGivenSchedule() || c.isGiven("buffer.size") || !c.followsPlainRecipe() || c.hasDomain() {
+		return 1
 	}
 	return max(1, c.usualLength()/c.chooseBudget())
 }
 
-// Grow gives a new run a larger batch, within [Config.MaxBatchFactor]. It must precede [Config.ChooseShards]. A given length stays.
+// fillBatch sets the default of train.batch, which is n on one card.
+func (c *Config) fillBatch(n int) { fill(c, "train.batch", &c.Train.Batch, c.growCount(n)) }
+
+// growCount returns a default number of rows or chains in a step under the run's [Growth].
+func (c *Config) growCount(n int) int { return n * max(1, c.facts.growth.Batch) }
+
+// shrinkLength returns a default number of steps under the run's [Growth].
+func (c *Config) shrinkLength(steps int) int {
+	return int(scaleDefault(float64(steps), c.facts.growth.Steps))
+}
+
+// Grow gives a new run a larger batch, if it [Config.CanGrow]. It must precede [Config.ChooseShards]. A given length or rate stays.
 func (c *Config) Grow(g Growth) {
 	f := c.facts
 	f.growth = g

@@ -98,7 +98,7 @@ func (c *Config) fillNoise() {
 	if len(t.Betas) == 0 && barrier < 1e6 {
 		fill(c, "tempering.rungs", &t.Rungs, max(9, 2*int(math.Round(barrier))+1))
 	}
-	c.fillChains(16)
+	c.fillChains(c.growCount(16))
 	fill(c, "tempering.scans", &t.Scans, 2)
 	fill(c, "sampler.kind", &c.Sampler.Kind, "mala")
 	fill(c, "sampler.steps", &c.Sampler.Steps, 1)
@@ -190,7 +190,7 @@ func (c *Config) fillPhases() {
 
 // usualTrapezoid is the default learning rate of the path noise, without its phases.
 func (c *Config) usualTrapezoid() schedules.Config {
-	return schedules.Config{Kind: "trapezoid", Start: c.firstRate(), Gamma: pick(c.aroundGaussian(), ownRateDrop, 0.135), WarmupSteps: 100, Hold: 0.33, Steps: schedules.WholeRun}
+	return schedules.Config{Kind: "trapezoid", Start: scaleDefault(c.firstRate(), c.facts.growth.Rate), Gamma: pick(c.aroundGaussian(), ownRateDrop, 0.135), WarmupSteps: 100, Hold: 0.33, Steps: schedules.WholeRun}
 }
 
 // noiseClash returns the first kind of data, model, loss or sampler that does not go with the path; nil if there is none. Other faults mostly follow from

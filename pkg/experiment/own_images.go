@@ -42,9 +42,9 @@ func (c *Config) fillAroundGaussian(s dataSize) {
 		fill(c, "loss.work_weight", &c.Loss.WorkWeight, new(0.0)) // its gradients would drown those of the score matching
 		fill(c, "loss.contrast_weight", &c.Loss.ContrastWeight, new(ownContrastWeight))
 	}
-	fill(c, "train.batch", &c.Train.Batch, 64)
+	c.fillBatch(64)
 	fill(c, "tempering.scans", &t.Scans, 1)
-	c.fillChains(16)
+	c.fillChains(c.growCount(16))
 	c.fillSteps(min(maxOwnSteps, max(2400, s.rows/1200*1200))) // a few thousand rows overfit in a longer training
 	if s.image == nil || s.photographs != nil {
 		return

@@ -106,7 +106,7 @@ func (c *Config) fillPhotographs(s dataSize) {
 		fill(c, "model.hidden", &m.Hidden, []int{128 * scale, 128 * scale})
 		c.fillUNet(s.image, smallestStage, 32, 32, 64)
 	}
-	fill(c, "train.batch", &c.Train.Batch, 64)
+	c.fillBatch(64)
 	fill(c, "tempering.sigma_min", &t.SigmaMin, twoDigits(s.photographs.spectrum.NoiseLosing(lostVariance)))
 	fill(c, "tempering.sigma_max", &t.SigmaMax, usualSigmaMax(s.dim))
 	barrier := barrierPerSensitivity * s.photographs.spectrum.Sensitivity(t.SigmaMin, t.SigmaMax)
@@ -126,7 +126,7 @@ func (c *Config) fillPhotographs(s dataSize) {
 	if c.Optimizer.Kind == "adamw" { // without decay, the noise of the gradients lets the weights grow until the training diverges
 		fill(c, "optimizer.weight_decay", &c.Optimizer.WeightDecay, 0.05)
 	}
-	c.fillChains(8)
+	c.fillChains(c.growCount(8))
 	c.fillBudget(1) // the training runs few chains, so a share of its work would not suffice for a verdict
 	c.fillSteps(min(9000*scale, max(2700, s.rows/4500*900*scale)))
 }

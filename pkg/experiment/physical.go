@@ -49,7 +49,7 @@ func (c *Config) fillPhysical() {
 	if len(c.Tempering.Betas) == 0 {
 		fill(c, "tempering.rungs", &c.Tempering.Rungs, pick(c.isSystem(), systemRungs, formulaRungs))
 	}
-	c.fillChains(pick(c.isSystem(), systemChains, formulaChains))
+	c.fillChains(c.growCount(pick(c.isSystem(), systemChains, formulaChains)))
 	if !c.isSystem() {
 		fill(c, "evaluate.measure", &c.Evaluate.Measure, formulaMeasure)
 		fill(c, "optimizer.ema", &c.Optimizer.EMA, formulaEMA)

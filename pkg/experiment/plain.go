@@ -126,7 +126,7 @@ func (c *Config) fillScorePrior() {
 	fill(c, "optimizer.kind", &o.Kind, pick(o.WeightDecay == 0, "soap", "adam"))
 	fill(c, "optimizer.weight_decay", &o.WeightDecay, 0)
 	factor := pick(c.Train.Epochs > 0, 1, rowsPerChain) // A number of epochs keeps its steps.
-	fill(c, "train.batch", &c.Train.Batch, factor*usualBatch*max(1, c.facts.growth.Batch))
+	c.fillBatch(factor * usualBatch)
 	if c.Train.Batch > 0 {
 		c.fillChains(countChainsOfBatch(c.Train.Batch))
 	}
@@ -261,8 +261,7 @@ func (c *Config) usualLength() int {
 	if c.discrete() {
 		return budgetOfSites
 	}
-	steps := growLength(c.chooseBudget(), c.sizeOf(c.Data).countEffectiveRows(), c.numWeights())
-	return int(scaleDefault(float64(steps), c.facts.growth.Steps))
+	return growLength(c.chooseBudget(), c.sizeOf(c.Data).countEffectiveRows(), c.numWeights())
 }
 
 // fillPlainTraining sets the chain steps, the optimizer and the validation.
@@ -292,7 +291,7 @@ func (c *Config) chooseEMA() float64 {
 // fillScans lets the number of chain steps in a step follow the lag of the chains, where that is measured.
 func (c *Config) fillScans() {
 	unmeasured := !c.measuresDrift() || c.isSet("optimizer.min_drift_ess") && c.Optimizer.MinDriftESS == 0
-	if !c.makesGradientSteps() || c.Tempering.Scans > 1 || unmeasured || c.Averaging.Outer == "sync" {
+	if !c.makesGradientSteps() || c.Tempering.Scans > 1 || unmeasured {
 		return
 	}
 	if c.ownChainSteps() == 0 {
@@ -323,7 +322,7 @@ func (c *Config) fillValidation(s dataSize) {
 		batch = countChainsOfBatch(batch)
 	}
 	ofPasses := max(minStepsPerCheck, passesPerCheck*s.countEffectiveRows()/batch)
-	every := min(max(c.Train.Steps, c.usualLength())/checksOfBudget, (ofPasses/roundedTo+1)*roundedTo)
+	every := min(max(c.Train.Steps, c.shrinkLength(c.usualLength()))/checksOfBudget, (ofPasses/roundedTo+1)*roundedTo)
 	patience := patienceOfBudget
 	if asked := c.Evaluate.Every; asked > 0 { // More frequent checks must not end the training sooner.
 		patience = max(patience, patience*every/asked)

@@ -75,7 +75,7 @@ func (c *Config) fillScales() {
 	fill(c, "tempering.sigma_min", &t.SigmaMin, scalesNoise)
 	fill(c, "tempering.last_step", &t.LastStep, "draw")
 	fill(c, "loss.energy_penalty", &c.Loss.EnergyPenalty, 0.003)
-	c.fillChains(32)
+	c.fillChains(c.growCount(32))
 	if len(t.Betas) == 0 && (t.Placement == "" || t.Placement == "ladder") { // other placements give rungs to replicas
 		fill(c, "tempering.rungs", &t.Rungs, 2)
 	}

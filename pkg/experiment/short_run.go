@@ -42,7 +42,7 @@ func (c *Config) fillShortRun() {
 	}
 	fill(c, "loss.data_noise", &c.Loss.DataNoise, twoDigits(shortRunNoise*half))
 	fill(c, "loss.energy_penalty", &c.Loss.EnergyPenalty, 0.1)
-	fill(c, "train.batch", &c.Train.Batch, 32)
+	c.fillBatch(32)
 	if c.Train.Batch > 0 {
 		fill(c, "buffer.size", &c.Buffer.Size, batchesInBuffer*max(c.Train.Batch, c.Tempering.Chains))
 	}

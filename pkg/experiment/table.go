@@ -101,8 +101,8 @@ func (c *Config) fillCorrection() {
 	}
 	fill(c, "model.waves", &m.Waves, new(byTable))
 	fill(c, "loss.energy_penalty", &c.Loss.EnergyPenalty, 0.003)
-	fill(c, "train.batch", &c.Train.Batch, tableBatch)
-	c.fillChains(pick(c.Train.Batch > 0, min(c.Train.Batch, tableChains), tableChains))
+	c.fillBatch(tableBatch)
+	c.fillChains(pick(c.Train.Batch > 0, min(c.Train.Batch, c.growCount(tableChains)), tableChains))
 	if len(t.Betas) == 0 && (t.Placement == "" || t.Placement == "ladder") { // other placements give rungs to replicas
 		fill(c, "tempering.rungs", &t.Rungs, 3)
 	}

@@ -31,7 +31,7 @@ const (
 func (p *Plan) Efficiency(speed, mean, busiest float64) Efficiency {
 	out := Efficiency{Speed: speed, Computing: busiest, Waiting: p.experiment.waiting(p.holders(), speed, busiest)}
 	out.Share = mean / (busiest + out.Waiting)
-	for _, other := range p.experiment.alternatives(len(p.Replicas), speed, mean) {
+	for _, other := range p.experiment.alternatives(len(p.Replicas)) {
 		best := max(out.Share, out.BetterShare)
 		if other.rounds() && best >= goodEnough {
 			break
@@ -62,8 +62,7 @@ type alternative struct {
 }
 
 // alternatives returns other layouts for some replicas: first those that train one model, then those with more and more steps between rounds.
-// speed and computing are those of [Experiment.waiting].
-func (e Experiment) alternatives(replicas int, speed, computing float64) (out []alternative) {
+func (e Experiment) alternatives(replicas int) (out []alternative) {
 	if replicas < 2 {
 		return nil
 	}
@@ -78,7 +77,7 @@ func (e Experiment) alternatives(replicas int, speed, computing float64) (out []
 	}
 	groups := replicas
 	if cards := e.cardsOfMachine(); e.OnGPU && replicas > cards {
-		if a, ok := e.byMachines(replicas, speed, computing); ok && !e.rounds() {
+		if a, ok := e.groupByMachine(replicas); ok && !e.rounds() {
 			return append(out, a)
 		}
 		groups = replicas / cards

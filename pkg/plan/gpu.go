@@ -77,7 +77,7 @@ func (e Experiment) exchangeOnCards(holders []int) float64 {
 	}
 	switch {
 	case e.synchronous(): // the host takes the mean of the groups
-		return seconds + 2*bytes/hostBandwidth + byteCost*e.links(holders).Serial
+		return seconds + 2*float64(e.countWireBytes(e.Params))/hostBandwidth + e.countHostSeconds(holders)
 	case len(e.shards(machines).Members(0)) > 1: // a sum down and up, and the parameters down and up
 		return seconds + 4*bytes/hostBandwidth + byteCost*e.links(machines).Serial
 	}

@@ -54,12 +54,15 @@ func (l *load) relay(from, to int, bytes float64) {
 func (e Experiment) links(holders []int) Links {
 	replicas := slices.Max(holders) + 1
 	relayed, reduced, broadcast := newLoad(replicas), newLoad(replicas), newLoad(replicas)
+	ofLeads := newLoad(replicas) // All their links carry both hops, which overlap.
 	large, published := 4*e.Params >= collective.Large, map[[2]int]bool{}
 	e.transfers(e.Exchange, holders, func(t transfer) {
 		switch bytes := t.bytes + t.headers(); {
 		case large && t.kind == engine.PartBlob:
 			reduced.add(t.from, t.to, bytes)
 			reduced.stages = max(reduced.stages, int(t.blobs))
+		case large && t.kind == engine.GradientBlob:
+			ofLeads.add(t.from, t.to, bytes)
 		case large && t.kind == engine.ThetaBlob:
 			broadcast.add(t.from, t.to, bytes)
 			broadcast.stages = max(broadcast.stages, int(t.blobs))
@@ -73,12 +76,12 @@ func (e Experiment) links(holders []int) Links {
 			relayed.relay(t.from, t.to, bytes)
 		}
 	})
-	if e.synchronous() && e.Layout.PerGroup() == 1 { // all links carry both hops, which then overlap
+	if e.synchronous() && len(e.shards(holders).Members(0)) == 1 { // all links carry both hops, which then overlap
 		reduced.stages = 0
 	}
 	var out Links
 	total := newLoad(replicas)
-	for _, l := range append(e.round(holders), relayed, reduced, broadcast) {
+	for _, l := range append(e.round(holders), relayed, reduced, ofLeads, broadcast) {
 		maxBytes := max(slices.Max(l.sent), slices.Max(l.received))
 		if l.stages > 0 && replicas > 2 {
 			maxBytes *= 1 + 1/float64(l.stages)

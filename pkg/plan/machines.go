@@ -2,15 +2,15 @@ package plan
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/collective"
+	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
-// This file estimates what machines with several GPUs wait for, and decides whether each should be a group.
+// This file estimates what machines with several GPUs wait for.
 
 // The processor seconds of a round in one process, on a 2 GHz core, from the runs of benchmarks/cluster/rounds.py with 2 and 8 machines.
 // They are taken to follow each other, although several cores encrypt, and include the copies that a simulated card makes on the host.
@@ -20,15 +20,29 @@ const (
 	ownedByteCost = 2.8e-9 // for each byte of its slices: the outer step
 )
 
-// intervals has the steps between two rounds that Kelvin chooses from; benchmarks/cluster/groups.py has checked the results.
-var intervals = []int{10, 20, 50, 100, 200, 500}
-
 const (
-	// minRounds is the least number of rounds in a training whose interval Kelvin chooses.
-	minRounds = 15
-	// maxRoundShare is the share of the time that rounds may take before a longer interval is worth its risk.
-	maxRoundShare = 0.02
+	// allReduceCost is the processor seconds for each byte that a host sends in an all-reduce, and receives, by benchmarks/cluster/machines.py.
+	allReduceCost = 3.7e-9
+	// coresOfCard is the number of cores for that work that a machine is taken to have for each of its cards.
+	coresOfCard = 2
 )
+
+// countHostSeconds returns how long the hosts work on the mean of the groups' gradients. Slices are encrypted and summed side by side.
+func (e Experiment) countHostSeconds(holders []int) float64 {
+	return allReduceCost * e.links(e.machines(holders)).Serial / float64(coresOfCard*e.cardsOfMachine())
+}
+
+// countHiddenSeconds returns what averaging.delay saves of a step of so many seconds, on links with a speed in bits a second.
+func (e Experiment) countHiddenSeconds(step float64, holders []int, speed float64) float64 {
+	if !e.roundsGradients() || !e.Averaging.Delay {
+		return 0
+	}
+	exchange := e.links(holders).Wait(speed)
+	if e.OnGPU {
+		exchange = e.links(e.machines(holders)).Wait(speed) + e.countHostSeconds(holders)
+	}
+	return min(exchange, step-exchange)
+}
 
 // cardsOfMachine returns the number of GPUs that one process drives.
 func (e Experiment) cardsOfMachine() int { return cmp.Or(e.cards, usualCards) }
@@ -60,75 +74,68 @@ func (e Experiment) roundOnCards(holders []int) float64 {
 func (e Experiment) waiting(holders []int, speed, computing float64) float64 {
 	replicas := countReplicas(holders)
 	if !e.OnGPU || replicas == 1 {
-		return e.links(holders).Wait(speed)
+		wire := e.links(holders).Wait(speed)
+		return wire - e.countHiddenSeconds(computing+wire, holders, speed)
 	}
 	seconds := e.links(e.machines(holders)).Wait(speed) + e.exchangeOnCards(holders) + messageCost*e.maxMessages(holders)
 	if e.Layout.PerGroup() > 1 {
 		seconds += e.optimizerSeconds()
 	}
+	seconds -= e.countHiddenSeconds(computing+seconds, holders, speed)
 	commands := messageCost * float64(replicas) / collective.Stretch(replicas).Seconds()
 	return seconds + commands*(computing+seconds)
 }
 
-// byMachines returns the experiment with a group for each machine. Its interval is the shortest at which rounds take little time, or else
-// the longest that the length of the training allows.
-func (e Experiment) byMachines(replicas int, speed, computing float64) (a alternative, ok bool) {
+// groupByMachine returns the experiment with a group for each machine, which average their gradients in bfloat16. Small parameters get
+// none: their steps wait for kernels and messages, whatever the layout.
+func (e Experiment) groupByMachine(replicas int) (a alternative, ok bool) {
 	cards := e.cardsOfMachine()
-	if replicas <= cards || replicas%cards != 0 || e.Job != nil && e.Job.Steps < minRounds*intervals[0] {
+	if !e.OnGPU || replicas <= cards || replicas%cards != 0 || 4*e.Params < collective.Large {
 		return a, false
 	}
-	if a, ok = e.divided(replicas, replicas/cards); !ok {
-		return a, false
-	}
-	holders := engine.Spread(a.Layout.NumShards(), replicas)
-	step := func(every int) float64 {
-		a.Averaging.Outer, a.Averaging.Every = "nesterov", every
-		return computing + a.waiting(holders, speed, computing)
-	}
-	withoutRounds := step(math.MaxInt32)
-	for _, every := range intervals {
-		if e.Job != nil && every*minRounds > e.Job.Steps || step(every)*(1-maxRoundShare) <= withoutRounds {
-			break
-		}
-	}
-	a.keys = append(slices.Clip(a.keys), "averaging.outer=nesterov", fmt.Sprintf("averaging.every=%d", a.Averaging.Every))
-	return a, true
+	a, ok = e.divided(replicas, replicas/cards)
+	a.Averaging = averaging.Config{Groups: replicas / cards, Outer: "sync", Format: "bf16", RoundGradients: true}.WithDefaults()
+	a.keys = append(slices.Clip(a.keys), "averaging.outer=sync", "averaging.format=bf16")
+	return a, ok
 }
 
 // Grouping is the advice to give each machine a group with its share of the rows and chains.
 type Grouping struct {
-	Groups, Every int
-	// Before and After are the estimated [Efficiency.Share] with one model and with these groups.
+	Groups, Every int // Every is 1: they average their gradients.
+	// Before and After are the estimated [Efficiency.Share] without and with these groups.
 	Before, After float64
 }
 
-// Grouping returns groups for machines that each have some GPUs and a link with a speed in bits a second, if the exchange between the
-// machines takes more than 30 % of a step and groups avoid it; else nil. The work is counted for A100s. It needs a plan from [New], of one
-// group and with a [Job]. Small parameters get no groups: their steps wait for kernels and messages, whatever the layout.
+// Grouping returns groups for machines that each have some GPUs and a link with a speed in bits a second; nil for one machine, for small
+// parameters, and if the rows cannot be divided. The work is counted for A100s. It needs a plan from [New], of one group and with a [Job].
 func (p *Plan) Grouping(cards int, speed float64) *Grouping {
 	e, holders := p.experiment, p.holders()
-	if e.cards = cards; !e.OnGPU || e.Job == nil || e.Layout.Groups > 1 || 4*e.Params < collective.Large {
+	if e.cards = cards; e.Job == nil || e.Layout.Groups > 1 {
 		return nil
 	}
 	cost := e.costOn(holders, e.groupCost(nil))
 	computing := cost.chains + cost.gradient
-	a, ok := e.byMachines(len(p.Replicas), speed, computing)
+	a, ok := e.groupByMachine(len(p.Replicas))
 	if !ok {
 		return nil
 	}
 	before := computing / (computing + e.waiting(holders, speed, computing))
 	after := computing / (computing + a.waiting(engine.Spread(a.Layout.NumShards(), len(p.Replicas)), speed, computing))
-	if before >= goodEnough*after {
-		return nil
-	}
 	return &Grouping{Groups: a.Layout.Groups, Every: a.Averaging.Every, Before: before, After: after}
+}
+
+// OnMachines returns the plan with so many GPUs in a machine, in place of eight, for its estimates of time.
+func (p *Plan) OnMachines(cards int) *Plan {
+	placed := *p
+	placed.experiment.cards = cards
+	return &placed
 }
 
 // StepOnMachines returns the mean seconds of a training step on A100s, if each machine has some of them and a link with a speed in bits a
 // second. It needs a plan for GPUs from [New], with a [Job].
 func (p *Plan) StepOnMachines(cards int, speed float64) float64 {
-	placed := *p
-	placed.experiment.cards = cards
+	placed := p.OnMachines(cards)
 	e := placed.experiment
-	return placed.stepOnCards(e.groupCost(nil)) + e.links(e.machines(p.holders())).Wait(speed)
+	step := placed.stepOnCards(e.groupCost(nil)) + e.links(e.machines(p.holders())).Wait(speed)
+	return step - e.countHiddenSeconds(step, p.holders(), speed)
 }

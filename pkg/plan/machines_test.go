@@ -17,16 +17,16 @@ func onMachines(t *testing.T, machines, steps int) *Plan {
 	return onCards(t, e, 8*machines)
 }
 
-func TestMachinesGetGroupsIfTheirExchangeIsSlow(t *testing.T) {
+func TestMachinesGetGroups(t *testing.T) {
 	for _, machines := range []int{2, 8, 64} {
 		p := onMachines(t, machines, 100_000)
 		g := p.Grouping(8, usualSpeed)
-		if t.Logf("%d machines: %+v", machines, g); g == nil || g.Groups != machines || g.Before > 0.25 || g.After < 0.8 {
-			t.Fatalf("%d machines: %+v, want a group for each, and 80 %% instead of less than 25 %%", machines, g)
+		if t.Logf("%d machines: %+v", machines, g); g == nil || g.Groups != machines || g.Before > 0.25 || g.After < 2*g.Before {
+			t.Fatalf("%d machines: %+v, want a group for each, and twice a share of less than 25 %%", machines, g)
 		}
 		// The advice of the plan is the same layout.
 		computing := 4 * 6.4e9 * (20*8 + 24) / 55e12
-		if e := p.Efficiency(usualSpeed, computing, computing); math.Abs(e.BetterShare-g.After) > 1e-3 || !slices.Contains(e.Better, "averaging.outer=nesterov") {
+		if e := p.Efficiency(usualSpeed, computing, computing); math.Abs(e.BetterShare-g.After) > 1e-3 || !slices.Contains(e.Better, "averaging.outer=sync") {
 			t.Errorf("%d machines: %+v, want the share of %+v", machines, e, g)
 		}
 	}
@@ -36,21 +36,19 @@ func TestMachinesGetGroupsIfTheirExchangeIsSlow(t *testing.T) {
 	if g := onMachines(t, 2, 100_000).Grouping(4, usualSpeed); g == nil || g.Groups != 4 {
 		t.Errorf("machines of four cards: %+v, want four groups", g)
 	}
-	long := onMachines(t, 2, 100_000)
-	long.experiment.Job.TimedGradients *= 25 // two seconds a step, of which the exchange would take a fifth
-	if g := long.Grouping(8, usualSpeed); g != nil {
-		t.Errorf("long steps: %+v, want one model", g)
-	}
 }
 
-func TestTheIntervalLeavesFifteenRounds(t *testing.T) {
-	for steps, want := range map[int]int{149: 0, 150: 10, 1499: 50, 1500: 100, 3000: 200, 1e6: 500} {
-		every := 0
-		if g := onMachines(t, 8, steps).Grouping(8, usualSpeed); g != nil {
-			every = g.Every
-		}
-		if every != want {
-			t.Errorf("%d steps: every %d, want %d", steps, every, want)
-		}
+// Each lead sends 2(G − 1)/G copies of two bytes a weight. A delay hides that behind a longer step.
+func TestGroupsOfMachinesExchangeHalfTheBytes(t *testing.T) {
+	const machines = 8
+	a, _ := onMachines(t, machines, 1000).experiment.groupByMachine(8 * machines)
+	step := func(speed float64) float64 { return onCards(t, a.Experiment, 8*machines).StepOnMachines(8, speed) }
+	want := 16 * float64(a.Params) * 2 * (machines - 1) / machines * (1 + framing) / usualSpeed
+	if wire := step(usualSpeed) - step(math.Inf(1)); math.Abs(wire/want-1) > 0.01 {
+		t.Errorf("%.4f s on the wire, want %.4f", wire, want)
+	}
+	a.Averaging.Delay = true
+	if wire := step(usualSpeed) - step(math.Inf(1)); math.Abs(wire) > 1e-9 {
+		t.Errorf("a delayed step waits %.4f s for the wire, want 0", wire)
 	}
 }

@@ -250,7 +250,7 @@ func (e Experiment) maxMessages(holders []int) float64 {
 	handled := make([]float64, countReplicas(holders))
 	large, published := 4*e.Params >= collective.Large, map[[2]int]bool{}
 	e.transfers(e.Exchange, holders, func(t transfer) {
-		if (large || e.OnGPU) && (t.kind == engine.PartBlob || t.kind == engine.ThetaBlob) {
+		if (large || e.OnGPU) && (t.kind == engine.PartBlob || t.kind == engine.GradientBlob || t.kind == engine.ThetaBlob) {
 			return
 		}
 		handled[t.to] += t.blobs

@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/collective"
+	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
@@ -23,7 +24,8 @@ import (
 //	           lead sends one copy in slices, and the others pass on theirs
 //	gradient   a step, where all shards compute it or with averaging.outer sync: 4·(P + 5) from each replica with a gradient, in slices to their
 //	           owners, and from these once to each lead, less what stays in a replica. A replica sends one sum for each subtree of the
-//	           fixed tree over a group's shards that it holds
+//	           fixed tree over a group's shards that it holds. Under averaging.round_gradients each group sums by itself, and each of
+//	           the G leads then sends 2·(G − 1)/G copies in averaging.format
 //	headers    169 for each message pair, a chunk of at most 256 KiB; NATS adds its subjects
 //
 // Rows, and negatives where a shard holds one rung, are means: swaps are random. So is the place of a chain under exchange of
@@ -103,6 +105,13 @@ func (e Experiment) transfers(exchange string, holders []int, yield func(transfe
 		step.Reduced(e.scores(), as(engine.PartBlob))
 		step.Broadcasted(e.scores(), as(engine.ThetaBlob))
 	}
+	if e.roundsGradients() {
+		shards := e.shards(holders)
+		all := collective.NewAllReduce(shards, e.Params, e.countWireBytes)
+		shards.Transfers(all.Slices, all.Leads, all.Leads, [2]int{}, func(from, to uint32, elements, slices int) {
+			send(transfer{engine.GradientBlob, holders[from], holders[to], float64(slices), float64(all.Bytes(elements))})
+		})
+	}
 	for g := range e.Layout.Groups {
 		places := e.Layout.Shards(g)
 		lead := holders[places[e.Layout.Lead()].ID]
@@ -154,11 +163,11 @@ func (e Experiment) shards(holders []int) collective.Shards {
 	return collective.Shards{Hosts: holders, PerGroup: e.Layout.PerGroup(), Lead: e.Layout.Lead()}
 }
 
-// steps returns the exchange of an optimizer step: that of each group, or the one of all groups if they average their gradients.
+// steps returns the exchange of an optimizer step: that of each group, or the one of all groups if they add their gradients in float32.
 func (e Experiment) steps(holders []int) (steps []collective.Step) {
 	var groups []int
 	for g := range e.Layout.Groups {
-		if groups = append(groups, g); !e.synchronous() || g+1 == e.Layout.Groups {
+		if groups = append(groups, g); !e.synchronous() || e.roundsGradients() || g+1 == e.Layout.Groups {
 			steps, groups = append(steps, collective.NewStep(e.shards(holders), groups, e.OnAll, e.Params)), nil
 		}
 	}
@@ -167,6 +176,17 @@ func (e Experiment) steps(holders []int) (steps []collective.Step) {
 
 // synchronous reports whether the leads average their gradients at every step.
 func (e Experiment) synchronous() bool { return e.Averaging.Outer == "sync" && e.Layout.Groups > 1 }
+
+// roundsGradients reports whether they do so in a format, after the sum within each group.
+func (e Experiment) roundsGradients() bool { return e.synchronous() && e.Averaging.RoundGradients }
+
+// countWireBytes returns the size of so many numbers of a gradient between groups.
+func (e Experiment) countWireBytes(n int) int {
+	if !e.roundsGradients() {
+		return 4 * n
+	}
+	return averaging.Size(e.Averaging.Format, n)
+}
 
 // rounds reports whether the coordinator averages the parameters of the groups.
 func (e Experiment) rounds() bool { return e.Averaging.Travels() && !e.synchronous() }

@@ -66,11 +66,13 @@ func TestSumsOnDevicesHaveTheBitsOfTheHost(t *testing.T) {
 		sets      []string
 		processes [][]int
 	}{
-		"ladders":               {small, []string{"tempering.chains=10", "tempering.split=5"}, [][]int{{5}, {3}, {3, 2}, {1, 3}, {1, 1, 1, 1, 1}}},
-		"rungs":                 {small, []string{"tempering.placement=rung", "tempering.gradient_on=all"}, [][]int{{3}, {2, 1}}},
-		"the lead's gradient":   {small, []string{"tempering.placement=rung", "tempering.gradient_on=cold"}, [][]int{{3}, {2, 1}}},
-		"a mean of three":       {tinyField, []string{"train.batch=9", "train.split=3"}, [][]int{{3}, {1, 1, 1}}},
-		"groups with one model": {small, []string{"tempering.split=2", "averaging={groups: 2, outer: sync}"}, [][]int{{4}, {3, 1}}},
+		"ladders":                 {small, []string{"tempering.chains=10", "tempering.split=5"}, [][]int{{5}, {3}, {3, 2}, {1, 3}, {1, 1, 1, 1, 1}}},
+		"rungs":                   {small, []string{"tempering.placement=rung", "tempering.gradient_on=all"}, [][]int{{3}, {2, 1}}},
+		"the lead's gradient":     {small, []string{"tempering.placement=rung", "tempering.gradient_on=cold"}, [][]int{{3}, {2, 1}}},
+		"a mean of three":         {tinyField, []string{"train.batch=9", "train.split=3"}, [][]int{{3}, {1, 1, 1}}},
+		"groups with one model":   {small, []string{"tempering.split=2", "averaging={groups: 2, outer: sync}"}, [][]int{{4}, {3, 1}}},
+		"rounded gradients":       {small, []string{"tempering.split=2", "averaging={groups: 3, outer: sync, format: bf16}"}, [][]int{{6}, {2, 2, 2}, {3, 3}}},
+		"a delayed mean of three": {tinyField, []string{"train.batch=9", "train.split=3", "averaging={groups: 2, outer: sync, format: bf16, delay: true}"}, [][]int{{3, 3}, {2, 4}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			sets := append(c.sets, brief...)

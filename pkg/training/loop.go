@@ -175,7 +175,8 @@ func (l *Loop) Run(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if report.Step == 1 && report.GradNorm == 0 && !l.Config.Loss.Chains() { // chains may start at the data
+		hasFirstGradient := report.Step == 1 && !l.Config.Averaging.Delay || report.Step == 2 && l.Config.Averaging.Delay
+		if hasFirstGradient && report.GradNorm == 0 && !l.Config.Loss.Chains() { // chains may start at the data
 			return ErrNoGradient
 		}
 		recorder.Add(report)

@@ -9,6 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/plan"
 )
 
@@ -16,10 +17,10 @@ import (
 const (
 	// criticalBatch is the batch that needs twice the least number of steps (McCandlish et al. 2018).
 	criticalBatch = 1250
-	// maxBatchFactor is the largest growth of the batch that has been measured.
-	maxBatchFactor = 16
-	// G groups learn like one with G to this power times the batch of each.
-	groupsExponent = 0.25
+	// The batch grows by maxBatchFactor or up to maxBatch, whichever is more. Nothing larger has been measured.
+	maxBatchFactor, maxBatch = 16, 2048
+	// delayedSteps is the factor on the steps under averaging.delay.
+	delayedSteps = 1.2
 )
 
 // relativeSteps returns the steps that a batch needs for some fit, as a multiple of those of an endless batch.
@@ -50,24 +51,17 @@ func listCandidates(ctx context.Context, m *model.Model, on Machines) (all []can
 		return nil, err
 	}
 	var usualMemory int // of the usual batch on all cards
-	maxFactor := min(maxBatchFactor, model.Undivided(m).MaxBatchFactor())
+	maxFactor := e.limitGrowth()
 	for _, cards := range listCardCounts(on) {
 		for factor := 1; factor <= maxFactor; factor *= 2 {
-			one, err := e.estimate(ctx, model.Division{Replicas: cards}, factor)
+			found, err := e.estimateOnCards(ctx, cards, factor)
 			if err != nil {
 				return nil, err
 			}
 			if factor == 1 {
-				usualMemory = one.memory
+				usualMemory = found[0].memory
 			}
-			grouped, err := e.estimateGroups(ctx, one, factor)
-			if err != nil {
-				return nil, err
-			}
-			all = append(all, *one)
-			if grouped != nil && !slices.ContainsFunc(all, func(c candidate) bool { return c.timeToFit <= grouped.timeToFit }) {
-				all = append(all, *grouped)
-			}
+			all = append(all, found...)
 		}
 	}
 	return slices.DeleteFunc(all, func(c candidate) bool { return c.memory > max(safeMemory, usualMemory) }), nil
@@ -85,25 +79,56 @@ func listCardCounts(on Machines) []int {
 	return slices.Compact(counts)
 }
 
-// estimateGroups plans a candidate with a group for each machine; nil if that is not possible, or saves little.
-func (e estimator) estimateGroups(ctx context.Context, one *candidate, factor int) (*candidate, error) {
-	g := one.plan.Grouping(e.on.Cards, e.on.Speed)
-	if g == nil {
-		return nil, nil
+// limitGrowth returns the largest factor on the batch: up to the usual batch for each card that the job asks for, and at most all rows.
+// Fewer cards may have that batch too, so that none is taken only for its sake. Small networks keep theirs, and so their results.
+func (e estimator) limitGrowth() int {
+	const minWeights = 1 << 16
+	cfg := model.Undivided(e.model)
+	factor := min(maxBatchFactor, cfg.MaxBatchFactor())
+	if !cfg.CanGrow() || models.NumParams(e.model.Network) < minWeights {
+		return factor
 	}
-	return e.estimate(ctx, model.Division{Replicas: one.cards, Groups: g.Groups, Every: g.Every}, factor)
+	batch := e.model.Config.Train.Batch
+	return max(factor, min(e.on.Replicas, max(maxBatchFactor, maxBatch/batch), e.model.TrainingRows()/batch))
 }
 
-// estimate plans a division with a factor on the batch of all groups together; nil if the model cannot have its groups.
+// estimateOnCards plans some cards with a factor on the batch. Several machines get a group each, with and without a delay, or else one split.
+func (e estimator) estimateOnCards(ctx context.Context, cards, factor int) (found []candidate, err error) {
+	split, err := e.estimate(ctx, model.Division{Replicas: cards}, factor)
+	if split == nil {
+		return nil, err
+	}
+	g := split.plan.Grouping(e.on.Cards, e.on.Speed)
+	for _, delay := range []bool{false, true} {
+		if g == nil || delay && split.config.Optimizer.MinDriftESS != 0 {
+			break
+		}
+		grouped, err := e.estimate(ctx, model.Division{Replicas: split.cards, Groups: g.Groups, Delay: delay}, factor)
+		if err != nil {
+			return nil, err
+		}
+		if grouped != nil {
+			found = append(found, *grouped)
+		}
+	}
+	if found == nil {
+		found = append(found, *split)
+	}
+	return found, nil
+}
+
+// estimate plans a division with a factor on the batch of all groups together; nil if the model cannot have its groups, or its chains.
 func (e estimator) estimate(ctx context.Context, d model.Division, factor int) (*candidate, error) {
 	usual := float64(e.model.Config.Train.Batch)
-	effective := float64(factor) * math.Pow(float64(max(1, d.Groups)), groupsExponent-1)
-	steps := relativeSteps(effective*usual) / relativeSteps(usual)
+	steps := relativeSteps(float64(factor)*usual) / relativeSteps(usual)
+	if d.Delay {
+		steps *= delayedSteps
+	}
 	if factor > 1 {
-		d.Growth = experiment.Growth{Batch: factor, Steps: steps, Rate: math.Sqrt(effective)}
+		d.Growth = experiment.Growth{Batch: factor, Steps: steps, Rate: math.Sqrt(float64(factor))}
 	}
 	m := model.Redivide(e.model, d)
-	if m == nil {
+	if m == nil || factor > 1 && m.Config.Buffer.Size > 0 && m.Config.Buffer.Size < m.Config.Tempering.Chains {
 		return nil, nil
 	}
 	m.Config.Backend.Kind = backend.CUDA // This machine need not have a GPU.

@@ -25,7 +25,7 @@ func (c comparison) describe() runlog.Note {
 	}
 	text += fmt.Sprintf("; %d GPUs would learn ~%.2g times as fast as %d, since %s", c.largest.cards, c.best.timeToFit/c.largest.timeToFit, c.best.cards, c.explainLimit())
 	if !c.on.Allocated && c.chosen.cards == c.best.cards {
-		return newNote(fmt.Sprintf("%s: to take all, set %s", text, c.largest.describeSplit(c.largest.plan.Groups)))
+		return newNote(fmt.Sprintf("%s: to take all, set %s", text, c.largest.describeShards()))
 	}
 	note := newNote(fmt.Sprintf("%s: ask for %s", text, countGPUs(c.best.cards)))
 	note.Warning = true
@@ -35,8 +35,6 @@ func (c comparison) describe() runlog.Note {
 // explainLimit says why the most cards do not help.
 func (c comparison) explainLimit() string {
 	switch {
-	case c.largest.plan.Groups > 1:
-		return "groups learn less from their rows than one model"
 	case c.on.Cards == 1:
 		return "the gradients of processes with one GPU each pass the hosts"
 	case c.largest.cards > c.on.Cards:
@@ -50,9 +48,15 @@ func (c candidate) listKeys() string {
 	var keys []string
 	cfg := c.config
 	if c.division.Groups > 1 {
-		keys = append(keys, fmt.Sprintf("averaging.groups: %d, averaging.every: %d", c.division.Groups, c.division.Every))
+		keys = append(keys, fmt.Sprintf("averaging.groups: %d, averaging.outer: sync, averaging.format: bf16", c.division.Groups))
 	}
-	keys = append(keys, c.describeSplit(1), fmt.Sprintf("train.batch: %d", cfg.Train.Batch))
+	if c.division.Delay {
+		keys = append(keys, "averaging.delay: true")
+	}
+	keys = append(keys, c.describeSplit(), fmt.Sprintf("train.batch: %d", cfg.Train.Batch))
+	if c.division.Groups > 1 && cfg.Loss.Chains() {
+		keys = append(keys, fmt.Sprintf("tempering.chains: %d", cfg.Tempering.Chains))
+	}
 	if c.division.Growth.Batch > 1 {
 		keys = append(keys, fmt.Sprintf("optimizer.lr.start: %g", cfg.Optimizer.LR.Start))
 		if cfg.Train.Steps > 0 {
@@ -62,12 +66,20 @@ func (c candidate) listKeys() string {
 	return strings.Join(keys, ", ")
 }
 
-// describeSplit returns the key and the value for the shards of some groups together.
-func (c candidate) describeSplit(groups int) string {
-	if c.config.Loss.Chains() {
-		return fmt.Sprintf("tempering.split: %d", groups*c.plan.Split)
+// describeShards returns the keys with which a job takes the cards of a layout.
+func (c candidate) describeShards() string {
+	if c.division.Groups > 1 {
+		return c.listKeys()
 	}
-	return fmt.Sprintf("train.split: %d", groups*c.plan.Split)
+	return c.describeSplit()
+}
+
+// describeSplit returns the key and the value for the shards of a group.
+func (c candidate) describeSplit() string {
+	if c.config.Loss.Chains() {
+		return fmt.Sprintf("tempering.split: %d", c.plan.Split)
+	}
+	return fmt.Sprintf("train.split: %d", c.plan.Split)
 }
 
 func countGPUs(n int) string {

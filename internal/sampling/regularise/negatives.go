@@ -12,8 +12,8 @@ import (
 
 // This file has the search for a loss that takes no further terms, but raises the mean energy of its negatives.
 
-// maxReplacedShare of the negatives give way to the search. The others must keep up the training.
-const maxReplacedShare = 0.125
+// maxReplacedShare of the negatives give way to the search. Distant points have large gradients, which a loop need not clip.
+const maxReplacedShare = 1.0 / 128
 
 // HasRoom reports whether outliers have put the wall so far out that the search has space within it.
 func (t *Terms) HasRoom() bool { return t.anchors().inner < t.Wall.Radius() }

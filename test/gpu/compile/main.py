@@ -60,7 +60,8 @@ TRAININGS = {
     # Noise and rungs are the defaults for the real images.
     LAPTOP: f"examples/cifar10/laptop.yaml {SHORT} {CIFAR_FILES} --set loss.contrast_from=2 --set tempering.sigma_min=0.083 --set tempering.rungs=13",
     # Eight cards run the same programs, each for one of the shards.
-    EIGHT: f"examples/cifar10/gpus.yaml {SHORT} {CIFAR_FILES} --set loss.contrast_from=2 --set optimizer.lr=1.0e-4",
+    EIGHT: f"examples/cifar10/gpus.yaml {SHORT} {CIFAR_FILES} --set loss.contrast_from=2 --set optimizer.lr=1.0e-4"
+    " --set tempering.split=8 --set tempering.chains=16 --set train.batch=256",
 }
 # Options that `coordinator bench step` and benchmarks/speed/jax_step.py both have.
 STEPS = {"MLP step": "--batch 128 --hidden 64 --steps 10", "convolutional step": "--image 28 --batch 16 --steps 5"}

@@ -20,7 +20,7 @@ def dry(code: str) -> str:
             names.append(unused[same[0]][0])
             unused = unused[same[0] + 1:]
             continue
-        value = {"f": "0.5", "i1": "false"}.get(element if element == "i1" else element[0], "0")
+        value = {"f": "0.5", "b": "0.5", "i1": "false"}.get(element if element == "i1" else element[0], "0")
         lines.append(f"%c{i} = stablehlo.constant dense<{value}> : tensor<{element}>")
         lines.append(f"%r{i} = stablehlo.broadcast_in_dim %c{i}, dims = [] : (tensor<{element}>) -> {type_}")
         names.append(f"%r{i}")
