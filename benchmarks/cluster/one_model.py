@@ -74,7 +74,7 @@ def measure_noise(program: pathlib.Path, folder: pathlib.Path, sets: list[str]) 
 
 
 def measure_persistent(program: pathlib.Path, _folder: pathlib.Path, sets: list[str]) -> float:
-    return groups.modes(program)(1, ["loss.kind=persistent_cd", "tempering.rungs=1", *sets])
+    return groups.modes(program)(1, ["loss.kind=persistent_cd", "tempering.rungs=1", "sampler={kind: langevin, steps: 30, step_size: 0.03}", "model.base=gaussian", *sets])
 
 
 class Task(NamedTuple):
@@ -90,7 +90,7 @@ TASKS = {
     "plain": Task(functools.partial(measure_network, tasks.TASKS["curved"]), 512, 128, 600, 0.026),
     "potential": Task(functools.partial(measure_network, physics.SYSTEMS["morse"]), 128, 8, 600, 0.038),
     "noise": Task(measure_noise, 128, 8, 600, 0.003, "kind: trapezoid, warmup_steps: 30, hold: 0.33"),
-    "persistent": Task(measure_persistent, 32, 32, 1500, 0.002),
+    "persistent": Task(measure_persistent, 32, 32, 1000, 0.001),
 }
 
 

@@ -2,7 +2,7 @@
 
     python3 -m benchmarks.learning.scaling --results scaling.jsonl --figure scaling.png
 
-Each point is a whole training with its own schedule. The ladders equal the batch, and the rate grows with its square root, as on several
+Each point is a whole training with its own schedule. The ladders grow with the batch, and the rate with its square root, as on several
 GPUs. Kelvin's own evaluation is left out. The script prints a JSON line for each run, and makes no run that --results has already. It then
 prints the critical batch size that each larger batch implies (McCandlish et al. 2018, An Empirical Model of Large-Batch Training).
 """
@@ -32,7 +32,7 @@ from benchmarks.program import built, processor_time
 TASKS = {"curved": tasks.TASKS["curved"], "bent16": shapes.TASKS["bent16"]}
 ROWS = 1_000_000
 JUDGED_ROWS = 20_000
-USUAL_BATCH = 128
+USUAL_BATCH = 512
 
 
 class Point(NamedTuple):
@@ -151,9 +151,9 @@ def main() -> None:
     parser.add_argument("--tasks", nargs="+", choices=list(TASKS), default=list(TASKS))
     parser.add_argument("--widths", type=int, nargs="+", default=[32, 64], help="of the two hidden layers")
     parser.add_argument("--seeds", type=int, nargs="+", default=[0])
-    parser.add_argument("--batches", type=int, nargs="*", default=[512, 2048], help=f"beside {USUAL_BATCH}")
-    parser.add_argument("--steps", type=int, nargs="*", default=[1000, 4000, 16000])
-    parser.add_argument("--max-work", type=float, default=2.1e6, help="the most steps times rows of a run")
+    parser.add_argument("--batches", type=int, nargs="*", default=[2048, 8192], help=f"beside {USUAL_BATCH}")
+    parser.add_argument("--steps", type=int, nargs="*", default=[500, 1000, 2000, 4000])
+    parser.add_argument("--max-work", type=float, default=4.2e6, help="the most steps times rows of a run")
     parser.add_argument("--extended", type=int, nargs="+", default=[], metavar="STEPS", help="also runs that get these steps by two extensions")
     parser.add_argument("--max-time", type=float, nargs="+", default=[], metavar="SECONDS", help="also runs with this train.max_time")
     parser.add_argument("--results", type=pathlib.Path, default=os.devnull, help="a file of JSON lines, which is continued")

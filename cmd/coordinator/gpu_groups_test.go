@@ -3,6 +3,7 @@
 package main
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -53,5 +54,47 @@ func TestMachinesAverageTheirGroups(t *testing.T) {
 	again := m.with("CUDA_VISIBLE_DEVICES=0").train(moons, "--out", out, "--resume")
 	if again.Digest != first.Digest {
 		t.Errorf("resumed on one card: digest %s, want %s\n%s", again.Digest, first.Digest, again.said)
+	}
+}
+
+// Three tasks on nodes of their own have a card and a group each, and one of them is killed.
+func TestRoundedGradientsHaveOneDigestOnAnyMachines(t *testing.T) {
+	testlength.Heavy(t)
+	t.Parallel()
+	const steps = 60
+	m := withCards(t, 3).with("STANDIN_MS=gradient=30")
+	for _, delay := range []bool{false, true} {
+		moons := m.write("moons.yaml", gpuEvaluation+fmt.Sprintf(`data: {dataset: two_moons, samples: 200, test_samples: 0}
+model: {kind: mlp, hidden: [272, 272]}
+loss: {kind: persistent_cd}
+sampler: {kind: langevin, steps: 1, step_size: 0.001}
+averaging: {groups: 3, outer: sync, format: bf16, delay: %t}
+train: {steps: %d, batch: 2, cut_every: 0.2, log_every: 1, frames: 0, trajectory_bytes: 0}
+`, delay, steps))
+		want := m.train(moons, "--replicas", "3").Digest
+		out, logs := filepath.Join(t.TempDir(), "run"), t.TempDir()
+		task := func(rank string) *process {
+			env := m.with("WORLD_SIZE=3", "LOCAL_WORLD_SIZE=1", "LOCAL_RANK=0", "RANK="+rank, "CUDA_VISIBLE_DEVICES="+rank, "STANDIN_OUT="+logs).env
+			return startProgram(t, env, "run", moons, "--out", out, "--interface", "lo")
+		}
+		lead, other, killed := task("0"), task("1"), task("2")
+		lead.until(t, "some steps", func() bool {
+			records, _ := runlog.ReadMetrics(out) // none at first
+			return len(records) > steps/4
+		})
+		must(t, killed.Process.Kill())
+		output := lead.ends(t, 0)
+		info, err := runlog.ReadRunInfo(out)
+		must(t, err)
+		if info.Digest != want || !strings.Contains(output, "lost at step") {
+			t.Errorf("delay %t: digest %s, want %s after the loss of a task\n%s", delay, info.Digest, want, output)
+		}
+		other.ends(t, 0)
+		calls, err := os.ReadFile(filepath.Join(logs, "calls."+strconv.Itoa(other.Process.Pid)))
+		must(t, err)
+		const weights = 272*272 + 5*272 + 1
+		if n := strings.Count(string(calls), fmt.Sprint("\ndown ", 2*weights)); n < steps {
+			t.Errorf("delay %t: %d downloads of two bytes for a weight, want one in each step", delay, n)
+		}
 	}
 }

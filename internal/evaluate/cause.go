@@ -42,7 +42,7 @@ var symptoms = map[string]string{
 
 // causes has the codes of the problems that explain others, in the order in which they are preferred. Each explains all symptoms
 // that do not come before it.
-var causes = []string{"diverged", "collapsed", model.CodePeriodic, codeImages, model.CodeOutliers, model.CodeColumnScales, codeFarMass, "overfitted", "frozen_chains", "chains_astray", "dead_swaps", "low_rate"}
+var causes = []string{"diverged", "collapsed", model.CodePeriodic, codeImages, model.CodeRounding, model.CodeOutliers, model.CodeColumnScales, codeFarMass, "overfitted", "frozen_chains", "chains_astray", "dead_swaps", "low_rate"}
 
 // explains reports whether a problem may be the reason for another one.
 func explains(cause, other string) bool {

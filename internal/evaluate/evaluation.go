@@ -72,7 +72,7 @@ type Evaluation struct {
 	Findings []string `json:"findings,omitzero"`
 	// Cause is the advice that explains other problems of a failed training; nil if none does. Advice still has them all.
 	Cause *Cause `json:"cause,omitempty"`
-	// DataFindings has what makes the training rows hard for the model, with the keys outliers, column_scales, subspace, thin_direction,
+	// DataFindings has what makes the training rows hard for the model, with the keys rounding, outliers, column_scales, subspace, thin_direction,
 	// periodic, row_weights, leakage, dependent_rows and broken_rules. It also has what a resumed run has ignored, with other_data and
 	// other_network, and mass far from the rows, with far_mass. In Advice they follow the Troubles.
 	DataFindings []progress.Trouble `json:"data_findings,omitempty"`

@@ -359,9 +359,9 @@ func rateOfWeights(n int) float64 {
 	return twoDigits(rateOfOne / math.Sqrt(math.Sqrt(float64(n))))
 }
 
-// chooseRateFactor lets the rate of SOAP grow with the square root of its larger batch.
+// chooseRateFactor lets the rate grow with the square root of the larger batch under the score prior.
 func (c *Config) chooseRateFactor() float64 {
-	return pick(c.Optimizer.Kind == "soap" && c.suitsScorePrior(), math.Sqrt(rowsPerChain), 1)
+	return pick(c.suitsScorePrior(), math.Sqrt(rowsPerChain), 1)
 }
 
 // limitRate lowers the first learning rate in proportion to the rows. A network would otherwise pass its best weights between two checks,

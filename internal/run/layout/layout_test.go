@@ -49,11 +49,11 @@ func TestTheLayoutFollowsTheMachines(t *testing.T) {
 	}{
 		{"CPUs only get shards", "", Machines{Replicas: 8}, 8, 1, 128, false},
 		{"a pool keeps the cards that would not help", "", pool, 1, 1, 512, false},
-		{"allocated cards get a warning", "", allocated, 8, 1, 512, true},
+		{"allocated cards get a warning", "", allocated, 8, 1, 2048, true},
 		{"given shards stay", "tempering.split=16", pool, 16, 1, 128, false},
 		{"a given rate keeps the batch", "optimizer.lr=0.001", pool, 1, 1, 128, false},
 		{"expensive steps take all cards", expensive, Machines{Replicas: 8, Cards: 8}, 8, 1, 65536, false},
-		{"slow links give them groups", expensive, Machines{Replicas: 16, Cards: 8, Speed: 1e8}, 16, 2, 32768, false},
+		{"each machine is a group", expensive, Machines{Replicas: 16, Cards: 8}, 16, 2, 32768, false},
 	} {
 		given := load(strings.Fields(tc.sets)...)
 		cfg, choice := Apply(t.Context(), given, tc.on)
@@ -71,6 +71,27 @@ func TestTheLayoutFollowsTheMachines(t *testing.T) {
 		given.KeepDefaults(cfg)
 		if differences, err := experiment.Differences([]*experiment.Config{given, cfg}); err != nil || len(differences) > 0 {
 			t.Errorf("%s: a resumed run differs in %v, error %v", tc.name, differences, err)
+		}
+	}
+}
+
+func TestEveryLossGrowsOverSeveralMachines(t *testing.T) {
+	load := loadLargeJob(t)
+	for _, sets := range [][]string{
+		{"loss.kind=persistent_cd", "tempering={}", "sampler.steps=100"},
+		{"model={kind: noise_mlp, hidden: [550, 550]}", "tempering={path: noise}"},
+		{"loss.kind=denoising_score_matching", "tempering={}"},
+	} {
+		given := load(sets...)
+		cfg, choice := Apply(t.Context(), given, Machines{Replicas: 16, MinReplicas: 16, Cards: 8})
+		a := cfg.Averaging
+		hasGrown := a.Groups*cfg.Train.Batch > given.Train.Batch && cfg.Optimizer.LR.Start > given.Optimizer.LR.Start && cfg.Train.Steps < given.Train.Steps
+		if err := cfg.Validate(); err != nil || !hasGrown || a.Groups != 2 || a.Outer != "sync" || a.Format != "bf16" || !a.RoundGradients {
+			t.Errorf("%v: %+v, %v: %s", sets, a, err, choice.Note.Text)
+		}
+		given.KeepDefaults(cfg)
+		if differences, err := experiment.Differences([]*experiment.Config{given, cfg}); err != nil || len(differences) > 0 {
+			t.Errorf("%v: a resumed run differs in %v, error %v", sets, differences, err)
 		}
 	}
 }

@@ -55,6 +55,7 @@ TRAININGS = {
     "RBM": f"examples/rbm-digits.yaml {WITH_LOG_Z}",
     "Ising": f"examples/ising.yaml {SHORT}",
     "Potts": f"examples/rna/potts.yaml {SHORT}",
+    "groups in bfloat16": f"examples/two-moons.yaml {SHORT} --set 'averaging={{groups: 2, outer: sync, format: bf16}}'",
     "CIFAR size": CIFAR,
     "CIFAR size, patches": f"{CIFAR} --set backend.convolutions=patches",
     # Noise and rungs are the defaults for the real images.
