@@ -84,11 +84,12 @@ class Task(NamedTuple):
     steps: int
     rate: float
     schedule: str = "kind: cosine, end: 0.0001"
+    fixed_scans: tuple[str, ...] = ()  # A delay needs them.
 
 
 TASKS = {
-    "plain": Task(functools.partial(measure_network, tasks.TASKS["curved"]), 512, 128, 600, 0.026),
-    "potential": Task(functools.partial(measure_network, physics.SYSTEMS["morse"]), 128, 8, 600, 0.038),
+    "plain": Task(functools.partial(measure_network, tasks.TASKS["curved"]), 512, 128, 600, 0.026, fixed_scans=("optimizer.min_drift_ess=0",)),
+    "potential": Task(functools.partial(measure_network, physics.SYSTEMS["morse"]), 128, 8, 600, 0.038, fixed_scans=("optimizer.min_drift_ess=0",)),
     "noise": Task(measure_noise, 128, 8, 600, 0.003, "kind: trapezoid, warmup_steps: 30, hold: 0.33"),
     "persistent": Task(measure_persistent, 32, 32, 1000, 0.001),
 }
@@ -101,7 +102,9 @@ def list_settings(task: Task, case: str, length: float) -> list[str]:
     sets.append(f"optimizer.lr={{{task.schedule}, start: {rate}}}")
     if case in ("bf16", "delay"):
         sets.append(f"averaging={{groups: {GROUPS}, outer: sync, format: bf16}}")
-    return sets + ["averaging.delay=true"] * (case == "delay")
+    if case == "delay":
+        sets += ["averaging.delay=true", *task.fixed_scans]
+    return sets
 
 
 def main() -> None:

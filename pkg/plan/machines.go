@@ -2,6 +2,7 @@ package plan
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 
@@ -25,6 +26,9 @@ const (
 	allReduceCost = 3.7e-9
 	// coresOfCard is the number of cores for that work that a machine is taken to have for each of its cards.
 	coresOfCard = 2
+	// hiddenShare is the part of the wire's time that averaging.delay hides in benchmarks/cluster/machines.py. The messages that begin the
+	// next step share the links with the gradients.
+	hiddenShare = 2.0 / 3
 )
 
 // countHostSeconds returns how long the hosts work on the mean of the groups' gradients. Slices are encrypted and summed side by side.
@@ -37,11 +41,13 @@ func (e Experiment) countHiddenSeconds(step float64, holders []int, speed float6
 	if !e.roundsGradients() || !e.Averaging.Delay {
 		return 0
 	}
-	exchange := e.links(holders).Wait(speed)
+	wire := e.links(holders).Wait(speed)
+	host := 0.0
 	if e.OnGPU {
-		exchange = e.links(e.machines(holders)).Wait(speed) + e.countHostSeconds(holders)
+		wire = e.links(e.machines(holders)).Wait(speed)
+		host = e.countHostSeconds(holders)
 	}
-	return min(exchange, step-exchange)
+	return min(hiddenShare*wire+host, step-wire-host)
 }
 
 // cardsOfMachine returns the number of GPUs that one process drives.
@@ -93,8 +99,16 @@ func (e Experiment) groupByMachine(replicas int) (a alternative, ok bool) {
 	if !e.OnGPU || replicas <= cards || replicas%cards != 0 || 4*e.Params < collective.Large {
 		return a, false
 	}
-	a, ok = e.divided(replicas, replicas/cards)
-	a.Averaging = averaging.Config{Groups: replicas / cards, Outer: "sync", Format: "bf16", RoundGradients: true}.WithDefaults()
+	groups := replicas / cards
+	columns := e.Pool * e.Layout.Groups
+	e.Pool = 0 // Unlike groups with rounds, these have one model, and may share out its buffer.
+	a, ok = e.divided(replicas, groups)
+	if columns > 0 {
+		a.Pool = columns / groups
+		a.keys = append(slices.Clip(a.keys), fmt.Sprintf("buffer.size=%d", a.Pool))
+		ok = ok && columns%replicas == 0
+	}
+	a.Averaging = averaging.Config{Groups: groups, Outer: "sync", Format: "bf16", RoundGradients: true}.WithDefaults()
 	a.keys = append(slices.Clip(a.keys), "averaging.outer=sync", "averaging.format=bf16")
 	return a, ok
 }

@@ -38,7 +38,7 @@ func TestMachinesGetGroups(t *testing.T) {
 	}
 }
 
-// Each lead sends 2(G − 1)/G copies of two bytes a weight. A delay hides that behind a longer step.
+// Each lead sends 2(G − 1)/G copies of two bytes a weight. A delay hides most of that behind a longer step.
 func TestGroupsOfMachinesExchangeHalfTheBytes(t *testing.T) {
 	const machines = 8
 	a, _ := onMachines(t, machines, 1000).experiment.groupByMachine(8 * machines)
@@ -48,7 +48,7 @@ func TestGroupsOfMachinesExchangeHalfTheBytes(t *testing.T) {
 		t.Errorf("%.4f s on the wire, want %.4f", wire, want)
 	}
 	a.Averaging.Delay = true
-	if wire := step(usualSpeed) - step(math.Inf(1)); math.Abs(wire) > 1e-9 {
-		t.Errorf("a delayed step waits %.4f s for the wire, want 0", wire)
+	if wire := step(usualSpeed) - step(math.Inf(1)); math.Abs(wire/want-(1-hiddenShare)) > 0.01 {
+		t.Errorf("a delayed step waits %.4f s for the wire, want %.4f", wire, (1-hiddenShare)*want)
 	}
 }

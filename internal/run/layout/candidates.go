@@ -9,18 +9,21 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/plan"
 )
 
-// These numbers are from benchmarks/learning/scaling.py; see "Scaling" in benchmarks/README.md.
+// These numbers are from benchmarks/cluster/one_model.py; see "One model with a larger batch" in benchmarks/README.md.
 const (
 	// criticalBatch is the batch that needs twice the least number of steps (McCandlish et al. 2018).
-	criticalBatch = 1250
+	criticalBatch = 1000
 	// The batch grows by maxBatchFactor or up to maxBatch, whichever is more. Nothing larger has been measured.
 	maxBatchFactor, maxBatch = 16, 2048
 	// delayedSteps is the factor on the steps under averaging.delay.
-	delayedSteps = 1.2
+	delayedSteps = 1.3
+	// sameRateExponent is the power of a larger batch's factor on the steps that remains if the rate does not grow with it.
+	sameRateExponent = 0.6
 )
 
 // relativeSteps returns the steps that a batch needs for some fit, as a multiple of those of an endless batch.
@@ -121,11 +124,17 @@ func (e estimator) estimateOnCards(ctx context.Context, cards, factor int) (foun
 func (e estimator) estimate(ctx context.Context, d model.Division, factor int) (*candidate, error) {
 	usual := float64(e.model.Config.Train.Batch)
 	steps := relativeSteps(float64(factor)*usual) / relativeSteps(usual)
+	rate := math.Sqrt(float64(factor))
+	// At a higher rate, chains without a ladder would fall behind the model, however many they are.
+	if negatives := e.model.Config.Loss.Negatives(); negatives == losses.NegativesFromData || negatives == losses.NegativesPersistent {
+		rate = 1
+		steps = math.Pow(steps, sameRateExponent)
+	}
 	if d.Delay {
 		steps *= delayedSteps
 	}
 	if factor > 1 {
-		d.Growth = experiment.Growth{Batch: factor, Steps: steps, Rate: math.Sqrt(float64(factor))}
+		d.Growth = experiment.Growth{Batch: factor, Steps: steps, Rate: rate}
 	}
 	m := model.Redivide(e.model, d)
 	if m == nil || factor > 1 && m.Config.Buffer.Size > 0 && m.Config.Buffer.Size < m.Config.Tempering.Chains {

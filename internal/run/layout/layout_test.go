@@ -48,7 +48,7 @@ func TestTheLayoutFollowsTheMachines(t *testing.T) {
 		warns                 bool
 	}{
 		{"CPUs only get shards", "", Machines{Replicas: 8}, 8, 1, 128, false},
-		{"a pool keeps the cards that would not help", "", pool, 1, 1, 512, false},
+		{"a pool keeps the cards that would not help", "", pool, 1, 1, 256, false},
 		{"allocated cards get a warning", "", allocated, 8, 1, 2048, true},
 		{"given shards stay", "tempering.split=16", pool, 16, 1, 128, false},
 		{"a given rate keeps the batch", "optimizer.lr=0.001", pool, 1, 1, 128, false},
@@ -78,14 +78,17 @@ func TestTheLayoutFollowsTheMachines(t *testing.T) {
 func TestEveryLossGrowsOverSeveralMachines(t *testing.T) {
 	load := loadLargeJob(t)
 	for _, sets := range [][]string{
-		{"loss.kind=persistent_cd", "tempering={}", "sampler.steps=100"},
+		{"loss.kind=persistent_cd", "tempering={}", "sampler.steps=100", "buffer.size=10000"},
 		{"model={kind: noise_mlp, hidden: [550, 550]}", "tempering={path: noise}"},
 		{"loss.kind=denoising_score_matching", "tempering={}"},
 	} {
 		given := load(sets...)
 		cfg, choice := Apply(t.Context(), given, Machines{Replicas: 16, MinReplicas: 16, Cards: 8})
 		a := cfg.Averaging
-		hasGrown := a.Groups*cfg.Train.Batch > given.Train.Batch && cfg.Optimizer.LR.Start > given.Optimizer.LR.Start && cfg.Train.Steps < given.Train.Steps
+		hasGrown := a.Groups*cfg.Train.Batch > given.Train.Batch && cfg.Train.Steps < given.Train.Steps
+		if keepsRate := cfg.Optimizer.LR.Start == given.Optimizer.LR.Start; keepsRate != (cfg.Loss.Kind == "persistent_cd") {
+			t.Errorf("%v: the rate is %g, and was %g", sets, cfg.Optimizer.LR.Start, given.Optimizer.LR.Start)
+		}
 		if err := cfg.Validate(); err != nil || !hasGrown || a.Groups != 2 || a.Outer != "sync" || a.Format != "bf16" || !a.RoundGradients {
 			t.Errorf("%v: %+v, %v: %s", sets, a, err, choice.Note.Text)
 		}
