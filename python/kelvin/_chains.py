@@ -157,7 +157,8 @@ class Chains(ChainProgram):
     def step(self, params: Any = None, *, starts: Any = None, context: Any = None) -> Any:
         """Moves the chains under the present weights, adapts the ladder and the step sizes, and returns the negatives [chains, ...].
 
-        They are an array of the network's library on its device, without a gradient, in the form that the network takes.
+        They are an array of the network's library on its device, without a gradient, in the form that the network takes. While a dense
+        network learns rows with outliers on the flat base, up to one in 128 is a spurious minimum instead of a chain's state.
 
         params: the present params of (f, params), or the present module of Equinox. Modules of PyTorch and Flax NNX need none.
         starts: states [n, ...] from which the chains start on all rungs, or [rungs, n, ...] as `states` returns them.

@@ -11,7 +11,7 @@ from typing import Any
 import numpy as np
 
 from . import _comparison, _data, _export_errors, _gradients, _inputs, _models, _program, _side_effects, _step, _terms
-from ._exporter import jax_modules, torch_modules
+from ._exporter import torch_modules
 from ._reference import Reference
 
 

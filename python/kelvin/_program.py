@@ -205,9 +205,11 @@ def _read(stream: IO[bytes], lines: queue.SimpleQueue[_Line]) -> None:
 
 
 def _warn_of_note(event: Event, said: set[str]) -> None:
-    """Issues the warning of a note, unless its code is in said. It adds the codes that need only one warning."""
+    """Issues the warning of a note, unless its code or its text is in said. It adds those that need no further warning."""
     code = event.get("code", "")
-    if event.get("event") != "note" or event.get("level") != "warning" or code in said:
+    if code == "correlation":  # The evaluation repeats this remark of the training.
+        said.add(event["text"].removeprefix("data: "))
+    if event.get("event") != "note" or event.get("level") != "warning" or code in said or event["text"] in said:
         return
     if code in _TROUBLES:
         said.add(code)

@@ -89,8 +89,8 @@ def train(
     weights: a number of at least 0 for each row, such as that of a reweighted simulation. The training and the evaluation use them.
         0 removes a row, and a common factor changes nothing.
     read: keys of the section `data`, such as {"categories": ["*"]} to model the columns of words of a table too.
-    warm_start: a finished Run or its folder. The training begins at its model: with its weights, and with its base and its scaling, which
-        are not fitted again. That is the default for a network that `Run.load_into` has loaded; False keeps only its weights.
+    warm_start: a finished Run or its folder. The training begins at its model: with its weights, and with its base and its scaling, unless
+        these do not suit the rows. That is the default for a network that `Run.load_into` has loaded; False keeps only its weights.
     replicas: the number of workers, each with a GPU of its own if there are several. A new run gets up to as many shards, unless
         tempering={"split": …} or train={"split": …} sets them. For given shards, the results do not depend on it.
     callback: a function that gets a dict of metrics every train={"log_every": 10} steps, while the training waits. If it returns True or
