@@ -96,7 +96,7 @@ func TestTheRateSuitsTheModelsFile(t *testing.T) {
 			t.Fatal(err)
 		}
 		if tc.start == bySize {
-			tc.start = twoDigits(0.08 * math.Pow(float64(c.readEnergy().weights), -0.25)) * pick(c.Train.ScorePrior > 0, 2.0, 1)
+			tc.start = twoDigits(0.08*math.Pow(float64(c.readEnergy().weights), -0.25)) * pick(c.Train.ScorePrior > 0, 2.0, 1)
 		}
 		if lr := c.Optimizer.LR; lr.Start != tc.start {
 			t.Errorf("%s %v: the rate begins at %g, want %g", tc.model, tc.sets, lr.Start, tc.start)
