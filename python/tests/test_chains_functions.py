@@ -80,7 +80,7 @@ def test_the_check_leaves_no_trace_ignores_dropout_and_names_batch_statistics():
 
         def forward(self, x):
             random.random(), np.random.random()
-            return nn.functional.dropout(self.layers(x), 0.3, self.training).square().sum(1) + x[:, 0] ** 2
+            return nn.functional.dropout(self.layers(x), 0.03, self.training).square().sum(1) + x[:, 0] ** 2
 
     def everything():
         return [

@@ -24,6 +24,7 @@ X = (RANDOM.normal(size=(300, 3)) + 2 * LABELS[:, None]).astype("float32")
 WIDE = (X * [0.05, 1, 300] + 5).astype("float32")
 TOKENS = RANDOM.choice(4, (300, 5), p=[0.5, 0.3, 0.1, 0.1])
 FLOW = {"kind": "flow_matching"}
+KEEP = {"warm_base": "keep"}  # The warm starts below lack a class, so their mixture would be fitted again.
 BRIEF = {"progress": False, "backend": {"kind": "go"}}
 
 
@@ -32,9 +33,10 @@ def train(data, *network, steps=4, heard=None, **keys):
     brief = {"samples": 8, "figures": False} | ({} if "loss" in keys else {"scans": 1, "measure": 0})
     if "loss" not in keys:
         keys["tempering"] = {"rungs": 3, "chains": 8, **keys.get("tempering", {})}
+    keys["train"] = {"batch": 32, "log_every": 2, "frames": 0, **keys.get("train", {})}
     with warnings.catch_warnings(record=True) as caught:
         warnings.simplefilter("always")
-        run = kelvin.train(data, *network, steps=steps, evaluate=brief, train={"batch": 32, "log_every": 2, "frames": 0}, **BRIEF, **keys)
+        run = kelvin.train(data, *network, steps=steps, evaluate=brief, **BRIEF, **keys)
     texts = [str(w.message) for w in caught]
     assert not [text for text in texts if "your function" in text or "earlier model" in text]
     if heard is not None:
@@ -82,7 +84,7 @@ def test_the_whole_energy_is_that_of_the_run_and_of_a_warm_start(make, data, rea
     assert_whole_energy(run, model, data[:20])
     loaded = run.load_into(model)
     loaded = copy.deepcopy(loaded) if make is mlp else (model[0], loaded)
-    warm = train(data[LABELS > 0], loaded, steps=1, optimizer={"lr": 1e-12})
+    warm = train(data[LABELS > 0], loaded, steps=1, optimizer={"lr": 1e-12}, train=KEEP)
     np.testing.assert_allclose(warm.energy(data[:20]), run.energy(data[:20]), atol=1e-4)
 
 
@@ -91,7 +93,7 @@ def test_a_warm_start_follows_weights_that_the_module_had_already():
     run = train(X, model)
     model.load_state_dict(run.whole_energy(model).network.state_dict())
     kelvin._warm_start._loaded.clear()  # as if they came from a file
-    warm = train(X[LABELS > 0], run.load_into(model), steps=1, optimizer={"lr": 1e-12})
+    warm = train(X[LABELS > 0], run.load_into(model), steps=1, optimizer={"lr": 1e-12}, train=KEEP)
     np.testing.assert_allclose(warm.energy(X[:20]), run.energy(X[:20]), atol=1e-4)
 
 
@@ -99,10 +101,13 @@ def test_a_warm_start_can_be_named_resumed_and_declined():
     model, still = in_jax(), {"optimizer": {"lr": 1e-12}}
     run = train(X, model)
     for steps in (2, 4):
-        warm = train(X[LABELS > 0], model, steps=steps, warm_start=run, out="warm", resume=True, **still)
+        warm = train(X[LABELS > 0], model, steps=steps, warm_start=run, out="warm", resume=True, train=KEEP, **still)
         np.testing.assert_allclose(warm.energy(X[:20]), run.energy(X[:20]), atol=1e-4)
     cold = train(X[LABELS > 0], (model[0], run.load_into(model)), warm_start=False, **still)
     assert np.abs(cold.energy(X[:20]) - run.energy(X[:20])).max() > 0.5
+    for steps in (2, 4):
+        refitted = train(X[LABELS > 0], model, steps=steps, warm_start=run, out="refitted", resume=True, **still)
+        np.testing.assert_allclose(refitted.energy(X[:20]), cold.energy(X[:20]), atol=1e-4)
 
 
 def test_a_built_in_network_has_a_warm_start_and_no_whole_energy():
@@ -119,7 +124,7 @@ def test_keys_of_model_choose_the_base_of_a_network(make, base):
     run = train(X, model, model={"base": base})
     assert f"base: {base}" in pathlib.Path(run.folder, "experiment.yaml").read_text()
     assert_whole_energy(run, model, X[:20])
-    warm = train(X[LABELS > 0], model, warm_start=run, optimizer={"lr": 1e-12})
+    warm = train(X[LABELS > 0], model, warm_start=run, optimizer={"lr": 1e-12}, train=KEEP)
     np.testing.assert_allclose(warm.energy(X[:20]), run.energy(X[:20]), atol=1e-4)
 
 
