@@ -115,11 +115,12 @@ func (m *Model) buildData(loss losses.Loss) (err error) {
 		tau, normalisable := t.Temperature()
 		m.data.Temperature, m.NoLaw = tau, !normalisable
 	}
-	if cfg.Loss.Paired() && cfg.Loss.Coupling.Kind != "independent" {
-		if m.data.Coupling, err = cfg.Loss.Coupling.Build(); err != nil {
+	coupling := cfg.Loss.WithDefaults().Coupling // It is empty after loss.coupling: null.
+	if cfg.Loss.Paired() && coupling.Kind != "independent" {
+		if m.data.Coupling, err = coupling.Build(); err != nil {
 			return fault.Keyf("loss.coupling", "%w", err)
 		}
-		m.data.WithinClasses = cfg.Loss.Coupling.Classwise()
+		m.data.WithinClasses = coupling.Classwise()
 	}
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -172,7 +173,7 @@ func (r Reporter) Frame(l engine.Learner) (*Landscape, error) {
 }
 
 func (r Reporter) hasFrames() bool {
-	return r.Data.Dim == 2 && r.Field() == nil && r.Config.Train.Frames > 0
+	return r.Data.Dim == 2 && r.Field() == nil && r.Kind() != model.Conditional && r.Config.Train.Frames > 0
 }
 
 // show adds states to a frame. It ignores states that are not finite, which the training itself reports.
