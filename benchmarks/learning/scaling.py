@@ -152,7 +152,7 @@ def main() -> None:
     parser.add_argument("--widths", type=int, nargs="+", default=[32, 64], help="of the two hidden layers")
     parser.add_argument("--seeds", type=int, nargs="+", default=[0])
     parser.add_argument("--batches", type=int, nargs="*", default=[2048, 8192], help=f"beside {USUAL_BATCH}")
-    parser.add_argument("--steps", type=int, nargs="*", default=[500, 1000, 2000, 4000])
+    parser.add_argument("--steps", type=int, nargs="*", default=[500, 2000, 8000])
     parser.add_argument("--max-work", type=float, default=4.2e6, help="the most steps times rows of a run")
     parser.add_argument("--extended", type=int, nargs="+", default=[], metavar="STEPS", help="also runs that get these steps by two extensions")
     parser.add_argument("--max-time", type=float, nargs="+", default=[], metavar="SECONDS", help="also runs with this train.max_time")
