@@ -338,7 +338,7 @@ func (l *learning) descend(rate float64, step int, all, mean bool, c *contributi
 		return l.descendOnDevices(rate, step, plan, mean, c)
 	}
 	defer c.release()
-	gradient, scores, err := l.reduced(plan, mean, c.parts)
+	gradient, scores, err := l.reduceGradient(plan, mean, c.parts)
 	if err != nil || gradient == nil {
 		return nil, err
 	}
@@ -361,8 +361,8 @@ func (l *learning) descend(rate float64, step int, all, mean bool, c *contributi
 	return scores, err
 }
 
-// reduced is [shardGroup.reduce] with the scores of this group. It takes the mean pace of the groups, if their sum has it.
-func (l *learning) reduced(plan *collective.Step, mean bool, parts [][]float32) (gradient, scores []float32, err error) {
+// reduceGradient is [shardGroup.reduce] with the scores of this group. It takes the mean pace of the groups, if their sum has it.
+func (l *learning) reduceGradient(plan *collective.Step, mean bool, parts [][]float32) (gradient, scores []float32, err error) {
 	gradient, tails, err := l.reduce(plan, parts, mean)
 	if err != nil || gradient == nil {
 		return nil, nil, err

@@ -175,7 +175,7 @@ func (l *learning) descendOnDevices(rate float64, step int, plan *collective.Ste
 	if len(plan.Sources) > 1 {
 		l.scatterSums(plan, l.call, parts, false)
 		var gradient []float32
-		if gradient, scores, err = l.reduced(plan, mean, parts); err != nil || gradient == nil {
+		if gradient, scores, err = l.reduceGradient(plan, mean, parts); err != nil || gradient == nil {
 			return nil, err
 		}
 		if sum, err = l.upload(append(gradient, scores...)); err != nil {

@@ -102,10 +102,14 @@ func (e estimator) estimateOnCards(ctx context.Context, cards, factor int) (foun
 		return nil, err
 	}
 	g := split.plan.Grouping(e.on.Cards, e.on.Speed)
-	for _, delay := range []bool{false, true} {
-		if g == nil || delay && split.config.Optimizer.MinDriftESS != 0 {
-			break
-		}
+	if g == nil {
+		return []candidate{*split}, nil
+	}
+	delays := []bool{false}
+	if split.config.Optimizer.MinDriftESS == 0 { // That control cannot wait for a step.
+		delays = append(delays, true)
+	}
+	for _, delay := range delays {
 		grouped, err := e.estimate(ctx, model.Division{Replicas: split.cards, Groups: g.Groups, Delay: delay}, factor)
 		if err != nil {
 			return nil, err
