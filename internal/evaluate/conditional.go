@@ -52,23 +52,23 @@ type UnreliableContext struct {
 const mixtureNetworkName = "mixture density network"
 
 func (e conditionalRecipe) describe(ev *Evaluation) {
-	if e.CorrectsMixture() {
+	if e.model.CorrectsMixture() {
 		ev.Base = "a " + mixtureNetworkName
 	}
-	if t := e.Transform(); t != nil {
+	if t := e.model.Transform(); t != nil {
 		const listed = 8
 		var forms []string
 		for j, n := range t.Numbers {
 			ev.Transforms = append(ev.Transforms, string(n.Kind))
 			if text := n.Form.String(); text != "" && len(forms) < listed {
-				forms = append(forms, fmt.Sprintf("%s (%s)", model.NamesOr(e.Data, "y")[j], text))
+				forms = append(forms, fmt.Sprintf("%s (%s)", model.NamesOr(e.model.Data, "y")[j], text))
 			}
 		}
 		if forms != nil {
 			ev.Notes = append(ev.Notes, "answers keep these steps, bounds and point masses: "+strings.Join(forms, ", ")+"; model.bounds gives other bounds")
 		}
 	}
-	if e.IsShortRun() {
+	if e.model.IsShortRun() {
 		ev.Notes = append(ev.Notes, "the training's chains are short-run, and all answers are those of exp(−E): use the default loss and sampler to learn that density")
 	}
 }
@@ -76,52 +76,52 @@ func (e conditionalRecipe) describe(ev *Evaluation) {
 // cost leaves the lengths as they are, since [conditionalRecipe.measureRows] keeps to the budget by the number of rows.
 // The ladders of classes are shortened as those of a plain energy are.
 func (e conditionalRecipe) cost() chainCost {
-	if e.HasClassContexts() {
-		ladders := e.Classes * e.LaddersOfClass()
+	if e.model.HasClassContexts() {
+		ladders := e.model.Classes * e.model.LaddersOfClass()
 		return chainCost{sampleChains: ladders, logZLadders: ladders}
 	}
 	return chainCost{fixed: true}
 }
 
 func (e conditionalRecipe) whyNoLikelihood() string {
-	if e.Field() != nil {
+	if e.model.Field() != nil {
 		return flowRecipe(e).whyNoLikelihood()
 	}
 	return e.plainRecipe.whyNoLikelihood()
 }
 
 func (e conditionalRecipe) againstOverfitting(*Evaluation) string {
-	if e.Config.Train.Patience == 0 {
+	if e.model.Config.Train.Patience == 0 {
 		return "train.patience"
 	}
-	return more("optimizer.weight_decay", e.Config.Optimizer.WeightDecay, "")
+	return more("optimizer.weight_decay", e.model.Config.Optimizer.WeightDecay, "")
 }
 
 // measure evaluates the model on its test rows. A step that fails leaves a note, and the others continue.
 func (e conditionalRecipe) measure(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, _ engine.Learner) (*Evaluation, error) {
 	ev.NLLNote, ev.Explorer = e.whyNoLikelihood(), "for each context by itself"
-	if e.Test.N() == 0 {
+	if e.model.Test.N() == 0 {
 		ev.Notes = append(ev.Notes, "no test rows to compare with")
 		if !e.isNormalised(ev) {
 			return ev, nil
 		}
 	}
-	solver, err := e.ContextSolver(b, w)
+	solver, err := e.model.ContextSolver(b, w)
 	if err != nil {
 		ev.Notes = append(ev.Notes, err.Error())
 		return ev, nil
 	}
 	defer solver.Close()
-	if e.Test.N() == 0 {
+	if e.model.Test.N() == 0 {
 		_, err := e.measureTrainingRows(ctx, solver, ev)
 		return ev, err
 	}
-	if e.HasClassContexts() {
+	if e.model.HasClassContexts() {
 		if err := e.measureClasses(ctx, b, w, solver, ev); err != nil {
 			return nil, fmt.Errorf("evaluate: %w", err)
 		}
 	}
-	test, err := e.measureRows(ctx, solver, e.Test, e.Config.Evaluate.Samples, e.allowedEvaluations(w.Step), true)
+	test, err := e.measureRows(ctx, solver, e.model.Test, e.model.Config.Evaluate.Samples, e.allowedEvaluations(w.Step), true)
 	if err != nil {
 		return nil, fmt.Errorf("evaluate: %w", err)
 	}
@@ -132,7 +132,7 @@ func (e conditionalRecipe) measure(ctx context.Context, b *backend.Backend, w mo
 		}
 	}
 	if ev.NLLNote == "" {
-		if !e.HasClassContexts() {
+		if !e.model.HasClassContexts() {
 			test, err = e.checkMethods(ctx, solver, ev, test)
 			optional(err)
 		}
@@ -140,7 +140,7 @@ func (e conditionalRecipe) measure(ctx context.Context, b *backend.Backend, w mo
 		optional(err)
 		optional(e.measureFit(ev, test, train))
 	}
-	if e.Config.Evaluate.Figures && !e.HasClassContexts() {
+	if e.model.Config.Evaluate.Figures && !e.model.HasClassContexts() {
 		optional(e.drawExamples(ctx, solver, ev, test))
 	}
 	if ctx.Err() != nil {
@@ -148,7 +148,7 @@ func (e conditionalRecipe) measure(ctx context.Context, b *backend.Backend, w mo
 		return ev, fmt.Errorf("evaluate: %w", ctx.Err())
 	}
 	ev.summariseFit()
-	e.advise(ev)
+	e.evaluator.advise(ev)
 	return ev, nil
 }
 
@@ -163,11 +163,11 @@ type measuredRows struct {
 // allowedEvaluations returns how often the energy may be evaluated for the test rows, after so many training steps.
 func (e conditionalRecipe) allowedEvaluations(steps int) float64 {
 	const free = 3e6 // some seconds for the default MLP
-	budget := e.Config.Evaluate.Budget
+	budget := e.model.Config.Evaluate.Budget
 	if budget == 0 {
 		return math.Inf(1)
 	}
-	return max(free, budget*e.trainingGradients(steps))
+	return max(free, budget*e.evaluator.trainingGradients(steps))
 }
 
 // rowsAtOnce is the number of test rows in a part of the evaluation, which one replica answers.
@@ -177,13 +177,13 @@ const rowsAtOnce = 128
 // rows show how many that are, and replicas may take the others. With shapes, each also gets a sample and the distribution function at its row.
 func (e conditionalRecipe) measureRows(ctx context.Context, solver *contexts.Solver, d *datasets.Dataset, limit int, allowed float64, shapes bool) (m measuredRows, err error) {
 	const orderStream, seedStream = 60, 61
-	order := rng.New(e.Config.Seed, rng.Evaluate, orderStream, 0).Perm(d.N())
+	order := rng.New(e.model.Config.Seed, rng.Evaluate, orderStream, 0).Perm(d.N())
 	task := func(rows []int) contexts.Task {
 		y, x := model.RowsWithContexts(d, rows)
-		o := contexts.Options{Seed: rng.Uint64(e.Config.Seed, rng.Evaluate, seedStream, uint32(len(m.rows)), 0), Scans: e.scans(), Ladders: solver.NeedsLadders}
+		o := contexts.Options{Seed: rng.Uint64(e.model.Config.Seed, rng.Evaluate, seedStream, uint32(len(m.rows)), 0), Scans: e.scans(), Ladders: solver.NeedsLadders}
 		if shapes {
 			o.Samples = 1
-			o.Points, _ = e.StatesOfRows(y)
+			o.Points, _ = e.model.StatesOfRows(y)
 		}
 		m.rows, m.y, m.x = append(m.rows, rows...), append(m.y, y...), append(m.x, x...)
 		return contexts.Task{Contexts: x, Options: o}
@@ -205,10 +205,10 @@ func (e conditionalRecipe) measureRows(ctx context.Context, solver *contexts.Sol
 		return m, err
 	}
 	m.results = append(m.results, slices.Concat(others...)...)
-	if e.Field() != nil {
+	if e.model.Field() != nil {
 		return m, nil
 	}
-	if m.nll, _, err = solver.Energies(ctx, e.NodesOfRows(m.y), m.x, false); err != nil {
+	if m.nll, _, err = solver.Energies(ctx, e.model.NodesOfRows(m.y), m.x, false); err != nil {
 		return m, err
 	}
 	for i, r := range m.results {
@@ -219,10 +219,10 @@ func (e conditionalRecipe) measureRows(ctx context.Context, solver *contexts.Sol
 
 // scans returns the measured scans of a context's ladders: evaluate.measure if the user has set it, else 0 for the default.
 func (e conditionalRecipe) scans() int {
-	if !e.Lengths().MeasureGiven || e.Config.Evaluate.Measure == 0 {
+	if !e.model.Lengths().MeasureGiven || e.model.Config.Evaluate.Measure == 0 {
 		return 0
 	}
-	return max(contexts.MinScans, e.Config.Evaluate.Measure)
+	return max(contexts.MinScans, e.model.Config.Evaluate.Measure)
 }
 
 // weighted returns numbers of the measured rows with the weights of these in d.
@@ -248,28 +248,28 @@ func (e conditionalRecipe) describeTest(ev *Evaluation, test measuredRows) {
 			samples, sampled, c.levels = append(samples, r.Samples...), append(sampled, test.rows[i]), append(c.levels, r.CDF...)
 		}
 	}
-	c.blocks = e.Test.Blocks.Thinned(sampled)
-	c.Coverage = coverageOf(c.levels, e.Data.Dim, c.blocks)
+	c.blocks = e.model.Test.Blocks.Thinned(sampled)
+	c.Coverage = coverageOf(c.levels, e.model.Data.Dim, c.blocks)
 	ev.Contexts, ev.Samples, ev.TestRows = c, len(sampled), n
 	ev.Coverage50, ev.Coverage90 = ev.coverageNumber(0.5).Value, ev.coverageNumber(headlineLevel).Value
 	if sampled != nil {
-		ev.samples = e.SamplesOfRows(samples, sampled)
+		ev.samples = e.model.SamplesOfRows(samples, sampled)
 	}
-	for i := 0; e.HasClassContexts() && i < len(sampled); i++ {
-		ev.samples.Labels = append(ev.samples.Labels, int32(e.Test.Labels[sampled[i]]))
+	for i := 0; e.model.HasClassContexts() && i < len(sampled); i++ {
+		ev.samples.Labels = append(ev.samples.Labels, int32(e.model.Test.Labels[sampled[i]]))
 	}
-	if n < min(e.Test.N(), e.Config.Evaluate.Samples) {
-		ev.Notes = append(ev.Notes, fmt.Sprintf("measured on %d of %d test rows; for more, use evaluate.budget: 0", n, e.Test.N()))
+	if n < min(e.model.Test.N(), e.model.Config.Evaluate.Samples) {
+		ev.Notes = append(ev.Notes, fmt.Sprintf("measured on %d of %d test rows; for more, use evaluate.budget: 0", n, e.model.Test.N()))
 	}
 	if ev.NLLNote != "" {
 		return
 	}
-	nll, stdErr := test.weighted(e.Test, test.nll).mean()
+	nll, stdErr := test.weighted(e.model.Test, test.nll).mean()
 	if math.IsNaN(nll) || math.IsInf(nll, 0) {
 		ev.NLLNote = "some test rows have no finite energy or no log Z(x)"
 		return
 	}
-	e.setNLL(ev, byContext, nll, 0, stdErr)
+	e.evaluator.setNLL(ev, byContext, nll, 0, stdErr)
 	ev.LogZ, c.LogZError = nil, new(math.Sqrt(squares/float64(n)))
 	ev.NLLDoubt = test.doubt()
 }
@@ -297,9 +297,9 @@ func (e conditionalRecipe) measureFit(ev *Evaluation, test, train measuredRows) 
 	if ev.NLL == nil || len(test.rows) < 2 {
 		return nil
 	}
-	mixture := e.ContextBase()
+	mixture := e.model.ContextBase()
 	if mixture == nil {
-		if mixture, err = mdnfit.Fit(e.ContextStates(), mdnfit.Options{Seed: e.Config.Seed, Single: true, Threads: e.Config.Backend.Threads}); err != nil {
+		if mixture, err = mdnfit.Fit(e.model.ContextStates(), mdnfit.Options{Seed: e.model.Config.Seed, Single: true, Threads: e.model.Config.Backend.Threads}); err != nil {
 			return fmt.Errorf("baseline: %w", err)
 		}
 	}
@@ -307,33 +307,33 @@ func (e conditionalRecipe) measureFit(ev *Evaluation, test, train measuredRows) 
 	if n := mixture.Members(); n > 1 {
 		setting = fmt.Sprintf("the mean of %d with %s", n, setting)
 	}
-	if e.CorrectsMixture() {
+	if e.model.CorrectsMixture() {
 		setting = ownBase
 	}
-	behind, behindErr := test.weighted(e.Test, e.lossTo(mixture, test)).mean()
+	behind, behindErr := test.weighted(e.model.Test, e.lossTo(mixture, test)).mean()
 	ev.addEstimate(Estimate{Name: mixtureNetworkName, Setting: setting, NLL: *ev.NLL - behind, Better: &behind, StdErr: &behindErr})
 	if train.nll == nil {
 		return nil
 	}
-	nll, stdErr := train.weighted(e.Data, train.nll).mean()
+	nll, stdErr := train.weighted(e.model.Data, train.nll).mean()
 	if math.IsNaN(nll+stdErr) || math.IsInf(nll, 0) {
 		return nil
 	}
 	g := generalisation{gap: *ev.NLL - nll, stdErr: math.Hypot(stdErr, valueOrZero(ev.NLLError))}
 	g.network, g.networkErr = g.gap, g.stdErr
-	if e.CorrectsMixture() {
-		onTraining, trainingErr := train.weighted(e.Data, e.lossTo(mixture, train)).mean()
+	if e.model.CorrectsMixture() {
+		onTraining, trainingErr := train.weighted(e.model.Data, e.lossTo(mixture, train)).mean()
 		g.network, g.networkErr = behind-onTraining, math.Hypot(behindErr, trainingErr)
 	}
-	ev.TrainNLL, ev.Gap, ev.GapError, ev.Overfitted = &nll, &g.gap, &g.stdErr, g.overfitted(e.Data.Dim) && !e.expectsGap()
+	ev.TrainNLL, ev.Gap, ev.GapError, ev.Overfitted = &nll, &g.gap, &g.stdErr, g.overfitted(e.model.Data.Dim) && !e.expectsGap()
 	return nil
 }
 
 // lossTo returns by how many nats a mixture explains each row better than the model does.
 func (e conditionalRecipe) lossTo(mixture *mdn.Network, m measuredRows) []float64 {
-	nodes, width := e.NodesOfRows(m.y), e.ContextDim()
+	nodes, width := e.model.NodesOfRows(m.y), e.model.ContextDim()
 	var ofStates []float64
-	for i, states := range slices.Collect(slices.Chunk(nodes.States, nodes.PerRow*e.Data.Dim)) {
+	for i, states := range slices.Collect(slices.Chunk(nodes.States, nodes.PerRow*e.model.Data.Dim)) {
 		ofStates = append(ofStates, mixture.At(m.x[i*width:(i+1)*width]).LogDensities(states)...)
 	}
 	floats.Scale(-1, ofStates)
@@ -352,12 +352,12 @@ type Example struct {
 // drawExamples draws the samples for the figure of some contexts.
 func (e conditionalRecipe) drawExamples(ctx context.Context, solver *contexts.Solver, ev *Evaluation, test measuredRows) error {
 	const examples, samples = 6, 1000
-	n, dim, scaling := min(examples, len(test.rows)), e.Data.Dim, e.Constants().Data
-	results, err := solver.Solve(ctx, test.x[:n*e.ContextDim()], contexts.Options{Samples: samples, Seed: e.Config.Seed, Ladders: solver.NeedsLadders})
+	n, dim, scaling := min(examples, len(test.rows)), e.model.Data.Dim, e.model.Constants().Data
+	results, err := solver.Solve(ctx, test.x[:n*e.model.ContextDim()], contexts.Options{Samples: samples, Seed: e.model.Config.Seed, Ladders: solver.NeedsLadders})
 	for i, r := range results {
 		if !slices.ContainsFunc(r.Samples, math.IsNaN) {
 			row := test.rows[i]
-			ev.examples = append(ev.examples, Example{row + 1, describeContext(e.Test.Context, row), scaling.Raw(test.y[i*dim : (i+1)*dim]), e.PointsOfStates(r.Samples)})
+			ev.examples = append(ev.examples, Example{row + 1, describeContext(e.model.Test.Context, row), scaling.Raw(test.y[i*dim : (i+1)*dim]), e.model.PointsOfStates(r.Samples)})
 		}
 	}
 	return err

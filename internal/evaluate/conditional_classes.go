@@ -18,10 +18,10 @@ import (
 // temperClasses samples every class, and gives the solver the results.
 func (e conditionalRecipe) temperClasses(ctx context.Context, b *backend.Backend, w model.Snapshot, solver *contexts.Solver, o model.DrawOptions) ([]*model.Samples, error) {
 	const seedStream = 63
-	o.Seed = rng.Uint64(e.Config.Seed, rng.Evaluate, seedStream, 0, 0)
-	classes := make([]*model.Samples, e.Classes)
+	o.Seed = rng.Uint64(e.model.Config.Seed, rng.Evaluate, seedStream, 0, 0)
+	classes := make([]*model.Samples, e.model.Classes)
 	for label := range classes {
-		s, err := e.SampleClass(ctx, b, w, label, e.LaddersOfClass(), o)
+		s, err := e.model.SampleClass(ctx, b, w, label, e.model.LaddersOfClass(), o)
 		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return nil, fmt.Errorf("label %d: %w", label, err)
 		}
@@ -29,7 +29,7 @@ func (e conditionalRecipe) temperClasses(ctx context.Context, b *backend.Backend
 		if z := s.Round.LogZ; z != nil {
 			r.LogZ, r.LogZError = z.Bridge, z.BridgeErr
 		}
-		solver.Know(e.OneHot(label), r)
+		solver.Know(e.model.OneHot(label), r)
 		classes[label] = s
 	}
 	return classes, nil
@@ -38,27 +38,27 @@ func (e conditionalRecipe) temperClasses(ctx context.Context, b *backend.Backend
 // measureClasses runs the ladders of an evaluation, and sets the verdict of the class that mixes worst.
 func (e conditionalRecipe) measureClasses(ctx context.Context, b *backend.Backend, w model.Snapshot, solver *contexts.Solver, ev *Evaluation) error {
 	const minSamples = 256 // of a class, for the coverage of its intervals
-	settings, ladders := e.Config.Evaluate, e.LaddersOfClass()
-	o := e.DefaultDraw(max(minSamples, settings.Samples/e.Classes))
+	settings, ladders := e.model.Config.Evaluate, e.model.LaddersOfClass()
+	o := e.model.DefaultDraw(max(minSamples, settings.Samples/e.model.Classes))
 	draws := (o.Samples + ladders - 1) / ladders
 	o.Gap = max(1, min(o.Gap, settings.Measure/draws))
 	scans := max(settings.Measure, draws*o.Gap)
-	o.Scans, o.Stop = untilReliable(scans, e.Lengths().Longest()*scans, ladders)
+	o.Scans, o.Stop = untilReliable(scans, e.model.Lengths().Longest()*scans, ladders)
 	classes, err := e.temperClasses(ctx, b, w, solver, o)
 	if err != nil {
 		return err
 	}
 	worst := model.LeastMixed(classes)
 	ev.setVerdict(worst.Round)
-	ev.Verdict += fmt.Sprintf(" (label %d, the worst of %d)", worst.Labels[0], e.Classes)
+	ev.Verdict += fmt.Sprintf(" (label %d, the worst of %d)", worst.Labels[0], e.model.Classes)
 	ev.Explorer, ev.ExplorerAccept, ev.SwapAccept = "for each class by itself", worst.Accept, worst.Round.SwapAccept()
 	return nil
 }
 
 // monitorClasses returns the conditional likelihood of held-out rows during the training.
 func (e conditionalRecipe) monitorClasses(ctx context.Context, m *Monitor, b *backend.Backend, w model.Snapshot) ([]runlog.Value, error) {
-	o := model.DrawOptions{Samples: e.LaddersOfClass(), Gap: 1}
-	o.Burn, o.Scans, o.Stop = e.checkLengths(e.LaddersOfClass())
+	o := model.DrawOptions{Samples: e.model.LaddersOfClass(), Gap: 1}
+	o.Burn, o.Scans, o.Stop = e.evaluator.checkLengths(e.model.LaddersOfClass())
 	if _, err := e.temperClasses(ctx, b, w, m.solver, o); err != nil {
 		return nil, err
 	}

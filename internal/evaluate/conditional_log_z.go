@@ -45,8 +45,8 @@ func (f *FittedLogZ) Function(width int) (r mdnfit.Regression, err error) {
 
 // isNormalised reports whether the evaluation is to fit log Z(x).
 func (e conditionalRecipe) isNormalised(ev *Evaluation) bool {
-	normalise := e.Config.Model.Normalise
-	return normalise != nil && *normalise && ev.NLLNote == "" && e.Data.N() > 0
+	normalise := e.model.Config.Model.Normalise
+	return normalise != nil && *normalise && ev.NLLNote == "" && e.model.Data.N() > 0
 }
 
 // measureTrainingRows measures the likelihood of some training rows, and fits their log Z(x) if the model is normalised.
@@ -60,13 +60,13 @@ func (e conditionalRecipe) measureTrainingRows(ctx context.Context, solver *cont
 		if ev.NLL == nil {
 			return train, nil
 		}
-		return e.measureRows(ctx, solver, e.Data, rowsForNLL, allowed/2, false)
+		return e.measureRows(ctx, solver, e.model.Data, rowsForNLL, allowed/2, false)
 	}
-	if train, err = e.measureRows(ctx, solver, e.Data, rowsForFit, allowed, false); err != nil {
+	if train, err = e.measureRows(ctx, solver, e.model.Data, rowsForFit, allowed, false); err != nil {
 		return measuredRows{}, err
 	}
 	var logZ, x []float64
-	width, logDet := e.ContextDim(), model.ScalingLogDet(e.Constants())
+	width, logDet := e.model.ContextDim(), model.ScalingLogDet(e.model.Constants())
 	for i, r := range train.results {
 		if !math.IsNaN(r.LogZ) && !math.IsInf(r.LogZ, 0) {
 			logZ, x = append(logZ, r.LogZ-logDet), append(x, train.x[i*width:][:width]...)
@@ -76,7 +76,7 @@ func (e conditionalRecipe) measureTrainingRows(ctx context.Context, solver *cont
 		ev.Notes = append(ev.Notes, "the energy is not normalised, since no training context has a log Z(x)")
 		return train, nil
 	}
-	fit, err := mdnfit.Regress(logZ, x, enough, e.Config.Seed)
+	fit, err := mdnfit.Regress(logZ, x, enough, e.model.Config.Seed)
 	if err != nil {
 		return train, fmt.Errorf("the energy is not normalised, since the fit of log Z(x) failed: %w", err)
 	}

@@ -31,7 +31,7 @@ func (e conditionalRecipe) checkMethods(ctx context.Context, solver *contexts.So
 	if err := e.checkMixing(ctx, solver, ev, test); err != nil || !solver.NeedsLadders {
 		return test, err
 	}
-	again, err := e.measureRows(ctx, solver, e.Test, e.Config.Evaluate.Samples, e.allowedEvaluations(ev.Step), true)
+	again, err := e.measureRows(ctx, solver, e.model.Test, e.model.Config.Evaluate.Samples, e.allowedEvaluations(ev.Step), true)
 	if err != nil {
 		return test, err
 	}
@@ -51,15 +51,15 @@ func (e conditionalRecipe) checkMixing(ctx context.Context, solver *contexts.Sol
 		problems[i] = r.Doubt
 		if r.Method == contexts.ByLadders || r.Doubt != "" {
 			tempered++
-		} else if i < temperedContexts && e.Config.Evaluate.Measure > 0 {
+		} else if i < temperedContexts && e.model.Config.Evaluate.Measure > 0 {
 			again = append(again, i)
 		}
 	}
 	var x []float64
 	for _, i := range again {
-		x = append(x, test.x[i*e.ContextDim():(i+1)*e.ContextDim()]...)
+		x = append(x, test.x[i*e.model.ContextDim():(i+1)*e.model.ContextDim()]...)
 	}
-	o := contexts.Options{Ladders: true, Scans: e.scans(), Seed: rng.Uint64(e.Config.Seed, rng.Evaluate, seedStream, 0, 0)}
+	o := contexts.Options{Ladders: true, Scans: e.scans(), Seed: rng.Uint64(e.model.Config.Seed, rng.Evaluate, seedStream, 0, 0)}
 	solved, err := solver.SolveAll(ctx, []contexts.Task{{Contexts: x, Options: o}}) // which the checkpoint keeps
 	if err != nil {
 		return err
@@ -77,7 +77,7 @@ func (e conditionalRecipe) checkMixing(ctx context.Context, solver *contexts.Sol
 	c.Tempered = tempered + len(again)
 	for i, problem := range problems {
 		if problem != "" {
-			c.Unreliable = append(c.Unreliable, UnreliableContext{test.rows[i] + 1, describeContext(e.Test.Context, test.rows[i]), problem})
+			c.Unreliable = append(c.Unreliable, UnreliableContext{test.rows[i] + 1, describeContext(e.model.Test.Context, test.rows[i]), problem})
 		}
 	}
 	slices.SortFunc(c.Unreliable, func(a, b UnreliableContext) int { return a.Row - b.Row })

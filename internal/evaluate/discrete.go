@@ -26,7 +26,7 @@ type discreteRecipe struct{ plainRecipe }
 // borrowing gives the evaluation of a Potts model the memory of the training's tables, and lets it read the parameters without a copy.
 func (e discreteRecipe) borrowing(l engine.Learner, evaluate func() error) error {
 	t, local := l.(*engine.Trainer)
-	if !local || !e.IsFamily() {
+	if !local || !e.model.IsFamily() {
 		return evaluate()
 	}
 	t.FreeTables()
@@ -34,33 +34,33 @@ func (e discreteRecipe) borrowing(l engine.Learner, evaluate func() error) error
 }
 
 func (e discreteRecipe) cost() chainCost {
-	t := e.Config.Tempering
-	c := chainCost{sampleChains: e.Config.MeasuringChains(), logZLadders: min(t.Chains, model.MaxDiscreteLadders)}
+	t := e.model.Config.Tempering
+	c := chainCost{sampleChains: e.model.Config.MeasuringChains(), logZLadders: min(t.Chains, model.MaxDiscreteLadders)}
 	if t.Rungs == 1 {
-		c.sampleChains = e.IndependentChains(e.Config.Evaluate.Samples)
+		c.sampleChains = e.model.IndependentChains(e.model.Config.Evaluate.Samples)
 	}
 	return c
 }
 
 func (e discreteRecipe) directLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner, maxStates float64) error {
-	if engine.Enumerable(e.Spec()) > maxStates {
+	if engine.Enumerable(e.model.Spec()) > maxStates {
 		return nil
 	}
-	logZ, err := engine.LogZByEnumerationContext(ctx, b, e.Spec(), w.Theta)
+	logZ, err := engine.LogZByEnumerationContext(ctx, b, e.model.Spec(), w.Theta)
 	if err != nil {
 		return err
 	}
-	nll, stdErr, err := e.nllWith(logZ, l)
+	nll, stdErr, err := e.evaluator.nllWith(logZ, l)
 	if err != nil {
 		return err
 	}
-	e.setNLL(ev, "enumeration", nll, logZ, stdErr)
+	e.evaluator.setNLL(ev, "enumeration", nll, logZ, stdErr)
 	return nil
 }
 
 func (e discreteRecipe) adaptLogZLadder(cfg *engine.SamplerConfig, o *sampling.TemperOptions, theta []float32) error {
 	o.Scan = scanProgress("log Z")
-	if e.Config.Tempering.Rungs > 1 && !e.hasLayers() {
+	if e.model.Config.Tempering.Rungs > 1 && !e.hasLayers() {
 		return nil
 	}
 	return e.useFewLadders(cfg, o, theta)
@@ -74,10 +74,10 @@ func (e discreteRecipe) fitBaselines(context.Context, *datasets.Dataset, []float
 
 func (e discreteRecipe) builtInBaseline() (baseline.Estimate, func([]float64) float64) {
 	estimate := baseline.Estimate{Name: "model of independent sites", Setting: "frequencies of the training rows"}
-	return estimate, func(row []float64) float64 { return e.Sites().LogProb(backend.To32(row)) }
+	return estimate, func(row []float64) float64 { return e.model.Sites().LogProb(backend.To32(row)) }
 }
 
-func (e discreteRecipe) cells() int { return e.Data.Space.Sites }
+func (e discreteRecipe) cells() int { return e.model.Data.Space.Sites }
 
 func (e discreteRecipe) drawOptions(o model.DrawOptions) model.DrawOptions {
 	o.Scan = scanProgress("samples")
@@ -97,16 +97,16 @@ func scanProgress(part string) func(made, total int) {
 
 // expectsGap is true for a penalised Potts model of a family. It has hundreds of parameters for each sequence, and a gap of tens of nats at
 // the penalty that is best for held-out rows.
-func (e discreteRecipe) expectsGap() bool { return e.IsFamily() && e.Config.Loss.L2 > 0 }
+func (e discreteRecipe) expectsGap() bool { return e.model.IsFamily() && e.model.Config.Loss.L2 > 0 }
 
-func (e discreteRecipe) againstOverfitting(*Evaluation) string { return regularising(e.Config) }
+func (e discreteRecipe) againstOverfitting(*Evaluation) string { return regularising(e.model.Config) }
 
 func (e discreteRecipe) distances(ev *Evaluation) error {
-	train, sampled, err := e.PairStatistics(ev.samples)
+	train, sampled, err := e.evaluator.PairStatistics(ev.samples)
 	if err != nil {
 		return err
 	}
-	test, err := diagnostics.NewSiteRows(e.Data.Space, e.Test.States(), e.Test.Weights)
+	test, err := diagnostics.NewSiteRows(e.model.Data.Space, e.model.Test.States(), e.model.Test.Weights)
 	if err != nil {
 		return err
 	}
@@ -117,7 +117,7 @@ func (e discreteRecipe) distances(ev *Evaluation) error {
 	if ev.PairsTest, err = agreement(test, sampled); err != nil {
 		return err
 	}
-	if ev.PairsIdeal, err = e.idealPairs(train, len(ev.samples.X)/e.Data.Dim); err != nil {
+	if ev.PairsIdeal, err = e.idealPairs(train, len(ev.samples.X)/e.model.Data.Dim); err != nil {
 		return err
 	}
 	return e.beyondPairs(ev, train)
@@ -126,17 +126,17 @@ func (e discreteRecipe) distances(ev *Evaluation) error {
 // idealPairs compares the training rows with n independent draws from themselves.
 func (e discreteRecipe) idealPairs(train *diagnostics.SiteRows, n int) (*diagnostics.Agreement, error) {
 	const idealStream = 46 // under rng.Evaluate
-	rows, sites := e.Data.States(), e.Data.Space.Sites
-	sums := slices.Repeat([]float64{1}, e.Data.N())
-	copy(sums, e.Data.Weights)
+	rows, sites := e.model.Data.States(), e.model.Data.Space.Sites
+	sums := slices.Repeat([]float64{1}, e.model.Data.N())
+	copy(sums, e.model.Data.Weights)
 	floats.CumSum(sums, sums)
-	stream := rng.New(e.Config.Seed, rng.Evaluate, idealStream, 0)
+	stream := rng.New(e.model.Config.Seed, rng.Evaluate, idealStream, 0)
 	var drawn []uint8
 	for range n {
 		i, _ := slices.BinarySearch(sums, stream.Float64()*sums[len(sums)-1])
 		drawn = append(drawn, rows[i*sites:][:sites]...)
 	}
-	counted, err := diagnostics.NewSiteRows(e.Data.Space, drawn, nil)
+	counted, err := diagnostics.NewSiteRows(e.model.Data.Space, drawn, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -153,19 +153,19 @@ func agreement(data, sampled *diagnostics.SiteRows) (*diagnostics.Agreement, err
 
 // beyondPairs compares the correlations of three sites, the diversity of the samples, and the samples after half of the scans.
 func (e discreteRecipe) beyondPairs(ev *Evaluation, train *diagnostics.SiteRows) error {
-	space, rows := e.Data.Space, e.Data.States()
+	space, rows := e.model.Data.Space, e.model.Data.States()
 	samples, err := space.Compact(ev.samples.X)
 	if err != nil {
 		return err
 	}
-	three, err := diagnostics.TriplesAgreement(space, rows, e.Data.Weights, samples, e.Config.Seed)
+	three, err := diagnostics.TriplesAgreement(space, rows, e.model.Data.Weights, samples, e.model.Config.Seed)
 	if err != nil {
 		return err
 	}
 	if !math.IsNaN(three) {
 		ev.Triples = &three
 	}
-	diversity, err := diagnostics.Diversify(space, rows, e.Data.Weights, samples)
+	diversity, err := diagnostics.Diversify(space, rows, e.model.Data.Weights, samples)
 	if err != nil {
 		return err
 	}

@@ -30,8 +30,8 @@ const (
 
 // hasLayers reports whether log Z can be measured on the joint distribution of two layers, see [models.Layers].
 func (e discreteRecipe) hasLayers() bool {
-	_, rbm := e.Network.(*models.RBM)
-	return rbm && e.Spec().SiteBase == nil && e.Spec().Kernel == nil
+	_, rbm := e.model.Network.(*models.RBM)
+	return rbm && e.model.Spec().SiteBase == nil && e.model.Spec().Kernel == nil
 }
 
 // useFewLadders replaces the ladders for log Z by a few that choose their own rungs, and those of a restricted Boltzmann machine by ladders of
@@ -41,39 +41,39 @@ func (e discreteRecipe) useFewLadders(cfg *engine.SamplerConfig, o *sampling.Tem
 	cfg.Spec.Chains = min(all, fewLadders)
 	t.Chains, t.Split = cfg.Spec.Chains, 1
 	adapting := minAdaptScans
-	if e.IsFamily() {
+	if e.model.IsFamily() {
 		adapting = familyAdapting
-		*o = sampling.CheckedFromAlignment(*o, e.StartingRows)
-		if rungs := int(math.Ceil(familyRungs * math.Sqrt(float64(e.Data.Space.Sites)))); rungs > t.Rungs {
+		*o = sampling.CheckedFromAlignment(*o, e.model.StartingRows)
+		if rungs := int(math.Ceil(familyRungs * math.Sqrt(float64(e.model.Data.Space.Sites)))); rungs > t.Rungs {
 			cfg.Spec.Rungs, t.Rungs = rungs, rungs
 		}
 		cfg.Spec.Aligned = true
 		cfg.Spec.Sampler.Steps = max(cfg.Spec.Sampler.Steps, familySweeps)
 	}
-	o.Tune, o.AdaptScans = true, e.Lengths().Adapting(o.AdaptScans, adapting)
+	o.Tune, o.AdaptScans = true, e.model.Lengths().Adapting(o.AdaptScans, adapting)
 	longer := all / cfg.Spec.Chains
-	shortest, longest := min(longer, minLengthFactor), longer*e.Lengths().Longest()
-	if e.IsFamily() && e.Config.Optimizer.Centre {
+	shortest, longest := min(longer, minLengthFactor), longer*e.model.Lengths().Longest()
+	if e.model.IsFamily() && e.model.Config.Optimizer.Centre {
 		shortest, longest = min(shortest, familyMinLength), min(longest, familyMaxLength)
 	}
-	o.Scans, o.Stop = untilReliable(e.Config.Evaluate.Measure*shortest, e.Config.Evaluate.Measure*longest, cfg.Spec.Chains)
+	o.Scans, o.Stop = untilReliable(e.model.Config.Evaluate.Measure*shortest, e.model.Config.Evaluate.Measure*longest, cfg.Spec.Chains)
 	o.Stop.LogZ.Expect = true
 	if !e.hasLayers() {
 		return nil
 	}
-	rbm := e.Network.(*models.RBM)
+	rbm := e.model.Network.(*models.RBM)
 	layers := model.LayersOf(rbm, cfg.Spec.Chains)
 	*o = sampling.ByShard(*o, func(ladders int) models.Energy { return model.LayersOf(rbm, ladders) })
-	q, err := layers.Reference(*e.Sites(), theta)
+	q, err := layers.Reference(*e.model.Sites(), theta)
 	if err != nil {
 		return err
 	}
 	cfg.Spec.Network, cfg.Spec.Space, cfg.Spec.SiteReference = layers, layers.Space(), &q
-	cfg.Spec.Sampler, cfg.Start = samplers.Config{Kind: "gibbs", Steps: e.Config.Sampler.Steps}.WithDefaults(), engine.Adapted{}
+	cfg.Spec.Sampler, cfg.Start = samplers.Config{Kind: "gibbs", Steps: e.model.Config.Sampler.Steps}.WithDefaults(), engine.Adapted{}
 	cfg.Spec.Rungs, cfg.Spec.Exchange = layeredRungs, "state"
 	t.Rungs, t.Betas, t.Ladder, t.Path, t.Reference, t.Exchange, t.Schedule = layeredRungs, nil, "adaptive", "linear", "sites", "state", "deo"
 	*o = sampling.CheckedFrom(*o, func() []float32 {
-		if rows := e.StartingRows(); rows != nil {
+		if rows := e.model.StartingRows(); rows != nil {
 			return layers.States(rows, theta)
 		}
 		return nil

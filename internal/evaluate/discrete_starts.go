@@ -16,10 +16,10 @@ func (e discreteRecipe) reviseSamples(ctx context.Context, b *backend.Backend, w
 			return err
 		}
 	}
-	if !HasUnmixedSubfamilies(ev) || !e.StartsAtDataUnlessMixed() || ev.samples == nil || e.PastModels() != nil {
+	if !HasUnmixedSubfamilies(ev) || !e.model.StartsAtDataUnlessMixed() || ev.samples == nil || e.model.PastModels() != nil {
 		return nil
 	}
-	train, sampled, err := e.PairStatistics(ev.samples)
+	train, sampled, err := e.evaluator.PairStatistics(ev.samples)
 	if err != nil {
 		return err
 	}
@@ -27,7 +27,7 @@ func (e discreteRecipe) reviseSamples(ctx context.Context, b *backend.Backend, w
 	if err != nil {
 		return err
 	}
-	s, started, err := e.SampleFrom(ctx, b, w, nil, e.drawOptions(e.DefaultDraw(ev.Samples)))
+	s, started, err := e.model.SampleFrom(ctx, b, w, nil, e.drawOptions(e.model.DefaultDraw(ev.Samples)))
 	if err != nil {
 		return err
 	}

@@ -77,28 +77,28 @@ func releaseHelpers(ctx context.Context) {
 
 // measure samples the model as a whole, and measures one log Z.
 func (e plainRecipe) measure(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner) (*Evaluation, error) {
-	recipe := e.recipe()
+	recipe := e.evaluator.recipe()
 	// If a metric fails, add a note and continue with the others.
 	optional := func(err error) {
 		if err != nil && ctx.Err() == nil {
 			ev.Notes = append(ev.Notes, err.Error())
 		}
-		e.TrimMemory()
+		e.model.TrimMemory()
 	}
 	var baselines *baselineFit
 	defer func() { baselines.stop() }()
-	if e.expectsBaselines(ev) {
-		baselines = e.newBaselineFit(ev.Step)
+	if e.evaluator.expectsBaselines(ev) {
+		baselines = e.evaluator.newBaselineFit(ev.Step)
 		baselines.start(ctx)
 	}
-	optional(e.drawSamples(ctx, b, w, ev, l))
-	if e.Test.N() > 0 {
+	optional(e.evaluator.drawSamples(ctx, b, w, ev, l))
+	if e.model.Test.N() > 0 {
 		if baselines == nil {
-			baselines = e.newBaselineFit(ev.Step)
+			baselines = e.evaluator.newBaselineFit(ev.Step)
 		}
 		optional(baselines.encoded.likelihood(ctx, b, w, ev, l))
 		optional(baselines.encoded.evaluateFit(ctx, ev, l, baselines))
-		optional(e.compareBlend(ctx, b, ev, l))
+		optional(e.evaluator.compareBlend(ctx, b, ev, l))
 		optional(recipe.annotateLikelihood(ctx, b, w, ev))
 		optional(recipe.reviseSamples(ctx, b, w, ev))
 	}
@@ -111,9 +111,9 @@ func (e plainRecipe) measure(ctx context.Context, b *backend.Backend, w model.Sn
 		ev.Notes = append(ev.Notes, "interrupted: figures are missing or from few scans")
 		return ev, err
 	}
-	if e.Test.N() == 0 {
+	if e.model.Test.N() == 0 {
 		ev.Notes = append(ev.Notes, "no test rows to compare with")
-		if ev.tempering != nil && e.Missing != nil { // all other metrics of the density need rows
+		if ev.tempering != nil && e.model.Missing != nil { // all other metrics of the density need rows
 			ev.Evidence = ev.tempering.Final().LogZ
 		}
 		return ev, nil
@@ -121,19 +121,19 @@ func (e plainRecipe) measure(ctx context.Context, b *backend.Backend, w model.Sn
 	if ev.samples != nil && ev.SamplesDoubt == "" {
 		drawn := ev.samples
 		ev.samples = ev.comparedSamples()
-		ev.finishMMD = e.beginMMD(context.WithoutCancel(ctx), ev)
+		ev.finishMMD = e.evaluator.beginMMD(context.WithoutCancel(ctx), ev)
 		optional(recipe.distances(ev))
-		optional(e.classify(ev))
-		e.compareImages(ev)
-		e.detect(ev)
+		optional(e.evaluator.classify(ev))
+		e.evaluator.compareImages(ev)
+		e.evaluator.detect(ev)
 		optional(ev.finishMMD())
 		ev.finishMMD = nil
 		ev.samples = drawn
-		e.compareMarginals(ev)
+		e.evaluator.compareMarginals(ev)
 	}
-	optional(e.evaluateBuffer(ev, l))
+	optional(e.evaluator.evaluateBuffer(ev, l))
 	ev.summariseFit()
-	e.advise(ev)
+	e.evaluator.advise(ev)
 	return ev, nil
 }
 

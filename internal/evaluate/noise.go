@@ -25,10 +25,10 @@ func (e noiseRecipe) cost() chainCost {
 
 // baselineStates is [Evaluator.baselineRows] with the maps of the channels and the noise of the model.
 func (e noiseRecipe) baselineStates(clean *datasets.Dataset, steps int) (train []float64, o baseline.Options) {
-	train, o = e.baselineRows(clean, steps)
-	if o.Noise = e.Levels().SigmaMin; e.Channels() != nil { // the test rows are states
+	train, o = e.evaluator.baselineRows(clean, steps)
+	if o.Noise = e.model.Levels().SigmaMin; e.model.Channels() != nil { // the test rows are states
 		train = slices.Clone(train)
-		channels.Forward(e.Channels(), train)
+		channels.Forward(e.model.Channels(), train)
 	}
 	return train, o
 }
@@ -36,16 +36,16 @@ func (e noiseRecipe) baselineStates(clean *datasets.Dataset, steps int) (train [
 // fitBaselines adds a mixture along the axes of the covariance if there is one, and a scale mixture for small images.
 func (e noiseRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, test []float64, steps int) (out []baseline.Estimate, err error) {
 	train, o := e.baselineStates(clean, steps)
-	if axes := e.Covariance(); axes != nil {
-		estimate := baseline.New(axes.Project(train), axes.Project(test), e.Data.Dim, o).DiagonalMixture()
+	if axes := e.model.Covariance(); axes != nil {
+		estimate := baseline.New(axes.Project(train), axes.Project(test), e.model.Data.Dim, o).DiagonalMixture()
 		estimate.Setting += " along the model's axes"
 		out = append(out, estimate)
 	}
-	standard, err := e.standardBaselines(ctx, train, test, o, true)
-	if out = append(out, standard...); err != nil || ctx.Err() != nil || !e.HasImages() || e.Data.Dim > scalefit.UsualDim {
+	standard, err := e.evaluator.standardBaselines(ctx, train, test, o, true)
+	if out = append(out, standard...); err != nil || ctx.Err() != nil || !e.model.HasImages() || e.model.Data.Dim > scalefit.UsualDim {
 		return out, err
 	}
-	estimate, err := e.scaleMixture(ctx, train, test, o)
+	estimate, err := e.evaluator.scaleMixture(ctx, train, test, o)
 	if err != nil {
 		return out, err
 	}
@@ -53,7 +53,7 @@ func (e noiseRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, 
 }
 
 func (e noiseRecipe) annotateLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation) error {
-	ev.NLLNoise = e.Levels().SigmaMin
+	ev.NLLNoise = e.model.Levels().SigmaMin
 	return e.dequantisedBits(ctx, b, w.Theta, ev)
 }
 
@@ -63,12 +63,12 @@ func (e noiseRecipe) drawOptions(o model.DrawOptions) model.DrawOptions { return
 // detectionInput has the samples as they are delivered. Channels with their own maps have no common shades.
 func (e noiseRecipe) detectionInput(s *model.Samples) detectionInput {
 	in := e.plainRecipe.detectionInput(s)
-	if e.Channels() != nil {
+	if e.model.Channels() != nil {
 		in.bins = func(rows []float64, _ float64) detection.Bins { return detection.NewBins(rows, len(in.columns), 0) }
 	}
 	if noisy := model.NoisyStates(s); noisy != nil {
 		before := in
-		before.states, before.noise = noisy, e.Levels().SigmaMin
+		before.states, before.noise = noisy, e.model.Levels().SigmaMin
 		in.beforeDenoising = &before
 	}
 	return in
@@ -76,21 +76,21 @@ func (e noiseRecipe) detectionInput(s *model.Samples) detectionInput {
 
 // expectsGap is false under train.keep_latest, which does not check the phase of score matching.
 func (e noiseRecipe) expectsGap() bool {
-	return !e.Config.Train.KeepLatest && e.plainRecipe.expectsGap()
+	return !e.model.Config.Train.KeepLatest && e.plainRecipe.expectsGap()
 }
 
-func (e noiseRecipe) againstOverfitting(*Evaluation) string { return regularising(e.Config) }
+func (e noiseRecipe) againstOverfitting(*Evaluation) string { return regularising(e.model.Config) }
 
 func (e noiseRecipe) betterSamples(ev *Evaluation) string {
 	if ev.noisyDetection == nil || *ev.noisyDetection > easyAUROC {
 		return e.plainRecipe.betterSamples(ev)
 	}
-	remedy := fmt.Sprintf("a smaller tempering.sigma_min than %g", e.Config.Tempering.SigmaMin)
-	if e.Covariance() != nil && !e.DrawsLastStep() {
+	remedy := fmt.Sprintf("a smaller tempering.sigma_min than %g", e.model.Config.Tempering.SigmaMin)
+	if e.model.Covariance() != nil && !e.model.DrawsLastStep() {
 		remedy = "tempering.last_step: draw, or " + remedy
 	}
 	return fmt.Sprintf("noise of %.3g hides the detail: remove extreme values from the data, or try %s",
-		e.Levels().SigmaMin, remedy)
+		e.model.Levels().SigmaMin, remedy)
 }
 
-func (e noiseRecipe) describe(ev *Evaluation) { ev.Transforms = e.Channels().Kinds() }
+func (e noiseRecipe) describe(ev *Evaluation) { ev.Transforms = e.model.Channels().Kinds() }

@@ -20,14 +20,14 @@ import (
 // dequantisedBits records the bits per dimension of all test images with uniform noise of one step and no other (Theis et al. 2016), for a model
 // of rows with noise that has a log Z. It records nothing unless the numbers of the file are whole.
 func (e noiseRecipe) dequantisedBits(ctx context.Context, b *backend.Backend, theta []float32, ev *Evaluation) error {
-	if e.PixelRange() == nil || ev.LogZ == nil {
+	if e.model.PixelRange() == nil || ev.LogZ == nil {
 		return nil
 	}
 	const noiseStream = 2 // after those of the training and the test rows
-	energy, dim := e.Spec().Energy(), e.Data.Dim
-	steps := e.Constants().Data.Scale
-	bound := decoder.Bound{Network: e.Noisy(), Floor: e.decoderFloor()}
-	stream := rng.New(e.Config.Seed, rng.DataNoise, math.MaxUint32, noiseStream)
+	energy, dim := e.model.Spec().Energy(), e.model.Data.Dim
+	steps := e.model.Constants().Data.Scale
+	bound := decoder.Bound{Network: e.model.Noisy(), Floor: e.decoderFloor()}
+	stream := rng.New(e.model.Config.Seed, rng.DataNoise, math.MaxUint32, noiseStream)
 	var compiled [2]engine.Programs
 	defer compiled[0].Close()
 	defer compiled[1].Close()
@@ -35,21 +35,21 @@ func (e noiseRecipe) dequantisedBits(ctx context.Context, b *backend.Backend, th
 	var energies, bounds []float64
 	logDet := 0.0 // of all rows
 	block := max(1, subset.MaxBlock/(2*dim))
-	for from := 0; from < e.Test.N(); from += block {
-		rows := slices.Clone(e.Test.Block(from, min(from+block, e.Test.N())))
-		if e.Config.Data.Dequantise != "uniform" {
-			if slices.ContainsFunc(e.Test.Raw(rows), isFraction) {
+	for from := 0; from < e.model.Test.N(); from += block {
+		rows := slices.Clone(e.model.Test.Block(from, min(from+block, e.model.Test.N())))
+		if e.model.Config.Data.Dequantise != "uniform" {
+			if slices.ContainsFunc(e.model.Test.Raw(rows), isFraction) {
 				return nil
 			}
 			for i := range rows {
 				rows[i] += (stream.Float64() - 0.5) * steps[i%dim]
 			}
 		}
-		pixels.Repair(e.PixelRange(), rows)
-		logDet += channels.Forward(e.Channels(), rows)
+		pixels.Repair(e.model.PixelRange(), rows)
+		logDet += channels.Forward(e.model.Channels(), rows)
 		some, _, err := engine.AtPointsAgain(ctx, b, &compiled[0], energy, theta, rows, false)
 		energies = append(energies, some...)
-		if err == nil && e.Covariance() != nil && e.Channels() == nil { // the floor of the bound needs equal steps
+		if err == nil && e.model.Covariance() != nil && e.model.Channels() == nil { // the floor of the bound needs equal steps
 			var pairs []float64
 			for row := range slices.Chunk(rows, dim) {
 				pairs = append(append(pairs, row...), stream.Normals(dim)...)
@@ -62,7 +62,7 @@ func (e noiseRecipe) dequantisedBits(ctx context.Context, b *backend.Backend, th
 		}
 	}
 	bits := func(energies []float64) *float64 {
-		mean := e.bitsPer(stat.Mean(energies, nil) + *ev.LogZ - logDet/float64(e.Test.N()))
+		mean := e.evaluator.bitsPer(stat.Mean(energies, nil) + *ev.LogZ - logDet/float64(e.model.Test.N()))
 		if math.IsNaN(mean) || math.IsInf(mean, 0) { // also without energies
 			return nil
 		}
@@ -74,10 +74,10 @@ func (e noiseRecipe) dequantisedBits(ctx context.Context, b *backend.Backend, th
 
 // decoderFloor is the variance of the uniform noise if the training has not seen it, in the units of the states.
 func (e noiseRecipe) decoderFloor() float64 {
-	if e.Config.Data.Dequantise == "uniform" {
+	if e.model.Config.Data.Dequantise == "uniform" {
 		return 0
 	}
-	return math.Pow(slices.Max(e.Constants().Data.Scale), 2) / 12
+	return math.Pow(slices.Max(e.model.Constants().Data.Scale), 2) / 12
 }
 
 // isFraction reports whether a number is farther from a whole one than scaling it and back explains.

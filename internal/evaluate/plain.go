@@ -20,23 +20,26 @@ import (
 )
 
 // plainRecipe evaluates an energy of real numbers. The other recipes embed it.
-type plainRecipe struct{ Evaluator }
+type plainRecipe struct {
+	model     *model.Model
+	evaluator Evaluator // of that model
+}
 
 func (e plainRecipe) describe(*Evaluation) {}
 
 func (e plainRecipe) borrowing(_ engine.Learner, evaluate func() error) error { return evaluate() }
 
 func (e plainRecipe) cost() chainCost {
-	chains := e.Config.MeasuringChains()
-	return chainCost{sampleChains: chains, logZLadders: chains, quadrature: e.hasQuadrature()}
+	chains := e.model.Config.MeasuringChains()
+	return chainCost{sampleChains: chains, logZLadders: chains, quadrature: e.evaluator.hasQuadrature()}
 }
 
 func (e plainRecipe) whyNoLikelihood() string {
-	if e.NoLaw {
-		return "loss.kind: " + e.Config.Loss.Kind + " teaches an energy that is no log density"
+	if e.model.NoLaw {
+		return "loss.kind: " + e.model.Config.Loss.Kind + " teaches an energy that is no log density"
 	}
-	if e.HasShortRunLoss() && !e.Lengths().ForceLogZ {
-		return e.WhyNoDensity()
+	if e.model.HasShortRunLoss() && !e.model.Lengths().ForceLogZ {
+		return e.model.WhyNoDensity()
 	}
 	return ""
 }
@@ -51,7 +54,7 @@ func (e Evaluator) hasQuadrature() bool {
 }
 
 func (e plainRecipe) directLikelihood(_ context.Context, _ *backend.Backend, _ model.Snapshot, ev *Evaluation, l engine.Learner, _ float64) error {
-	if !e.hasQuadrature() {
+	if !e.evaluator.hasQuadrature() {
 		return nil
 	}
 	nll, err := e.quadrature(ev, l)
@@ -59,13 +62,13 @@ func (e plainRecipe) directLikelihood(_ context.Context, _ *backend.Backend, _ m
 		ev.NLLBox = nil
 		return gridError{err}
 	}
-	if e.Test.Weights != nil {
-		nll.NLL, nll.StdErr, err = e.nllWith(nll.LogZ, l)
-	} else if e.Test.Blocks != nil {
-		_, nll.StdErr, err = e.nllWith(nll.LogZ, l)
+	if e.model.Test.Weights != nil {
+		nll.NLL, nll.StdErr, err = e.evaluator.nllWith(nll.LogZ, l)
+	} else if e.model.Test.Blocks != nil {
+		_, nll.StdErr, err = e.evaluator.nllWith(nll.LogZ, l)
 	}
 	if err == nil {
-		e.setNLL(ev, "quadrature", nll.NLL, nll.LogZ, nll.StdErr)
+		e.evaluator.setNLL(ev, "quadrature", nll.NLL, nll.LogZ, nll.StdErr)
 	}
 	return err
 }
@@ -77,14 +80,14 @@ func (e plainRecipe) adaptLogZLadder(*engine.SamplerConfig, *sampling.TemperOpti
 func (e plainRecipe) hasBetterLadder() bool { return false }
 
 func (e plainRecipe) monitor(ctx context.Context, m *Monitor, b *backend.Backend, w model.Snapshot, l engine.Learner) ([]runlog.Value, error) {
-	return m.directOrByLadder(ctx, e.Evaluator, b, w, l)
+	return m.directOrByLadder(ctx, e.evaluator, b, w, l)
 }
 
 func (e plainRecipe) networkEnergies(_ *datasets.Dataset, energy weighted) weighted { return energy }
 
 func (e plainRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, test []float64, steps int) ([]baseline.Estimate, error) {
-	train, o := e.baselineRows(clean, steps)
-	return e.standardBaselines(ctx, train, test, o, true)
+	train, o := e.evaluator.baselineRows(clean, steps)
+	return e.evaluator.standardBaselines(ctx, train, test, o, true)
 }
 
 func (e plainRecipe) builtInBaseline() (baseline.Estimate, func([]float64) float64) {
@@ -96,7 +99,7 @@ func (e plainRecipe) annotateLikelihood(context.Context, *backend.Backend, model
 }
 
 func (e plainRecipe) cells() int {
-	return e.Data.Dim - len(model.IndicatorColumns(e.Data)) + len(e.Data.Categories) // a category is one cell of the file
+	return e.model.Data.Dim - len(model.IndicatorColumns(e.model.Data)) + len(e.model.Data.Categories) // a category is one cell of the file
 }
 
 func (e plainRecipe) drawOptions(o model.DrawOptions) model.DrawOptions { return o }
@@ -107,14 +110,14 @@ func (e plainRecipe) reviseSamples(context.Context, *backend.Backend, model.Snap
 
 func (e plainRecipe) distances(ev *Evaluation) error {
 	samples := backend.To64(ev.samples.X)
-	points, rows := e.embedded(samples, subset.Reader(e.Test, e.Config.Seed))
-	w, err := diagnostics.SlicedWassersteinFrom(points, rows, diagnostics.SlicedOptions{Seed: e.Config.Seed, Projections: e.Config.Evaluate.Projections})
+	points, rows := e.evaluator.embedded(samples, subset.Reader(e.model.Test, e.model.Config.Seed))
+	w, err := diagnostics.SlicedWassersteinFrom(points, rows, diagnostics.SlicedOptions{Seed: e.model.Config.Seed, Projections: e.model.Config.Evaluate.Projections})
 	if err != nil {
 		return err
 	}
 	ev.SlicedW1, ev.SlicedW2 = &w.W1, &w.W2
-	ev.Outside = new(shareOutside(samples, e.Data, e.learntNoise()))
-	distribution := e.Test.Law
+	ev.Outside = new(shareOutside(samples, e.model.Data, e.evaluator.learntNoise()))
+	distribution := e.model.Test.Law
 	if distribution == nil || len(distribution.Modes) == 0 {
 		return nil
 	}
@@ -166,12 +169,12 @@ func shareOutside(samples []float64, data *datasets.Dataset, noise float64) floa
 
 func (e plainRecipe) detectionInput(s *model.Samples) detectionInput {
 	in := detectionInput{states: s.X}
-	for _, j := range subset.Random(e.Data.Dim, nil, maxDetectionColumns, e.Config.Seed) {
+	for _, j := range subset.Random(e.model.Data.Dim, nil, maxDetectionColumns, e.model.Config.Seed) {
 		in.columns = append(in.columns, ask.Cell{At: j, Width: 1})
 	}
 	in.bins = func(rows []float64, noise float64) detection.Bins {
 		step := 0.0
-		if e.HasImages() && noise == 0 {
+		if e.model.HasImages() && noise == 0 {
 			lo, hi := subset.Range(rows)
 			step = (hi - lo) / (detectionShades - 1)
 		}
@@ -182,19 +185,21 @@ func (e plainRecipe) detectionInput(s *model.Samples) detectionInput {
 
 // expectsGap holds if held-out rows have chosen the weights: even the best ones may fit the training rows more closely.
 func (e plainRecipe) expectsGap() bool {
-	return e.Config.Train.Patience > 0 && e.Config.Evaluate.CheckScans > 0
+	return e.model.Config.Train.Patience > 0 && e.model.Config.Evaluate.CheckScans > 0
 }
 
 // againstOverfitting recommends noise for the training rows: half of the kernel width of a kernel density estimate. With the full width, a
 // model that memorises the rows would be this estimate.
 func (e plainRecipe) againstOverfitting(ev *Evaluation) string {
-	now := e.Config.Loss.DataNoise
+	now := e.model.Config.Loss.DataNoise
 	if ev.noise > now {
 		return fmt.Sprintf("loss.data_noise of %.2g", ev.noise)
 	}
 	return fmt.Sprintf("loss.data_noise above %.2g", now)
 }
 
-func (e plainRecipe) betterSamples(ev *Evaluation) string { return "try " + e.moreLearning(ev) }
+func (e plainRecipe) betterSamples(ev *Evaluation) string {
+	return "try " + e.evaluator.moreLearning(ev)
+}
 
 func (e plainRecipe) temperParts(context.Context, model.Snapshot, *Evaluation) error { return nil }

@@ -34,7 +34,7 @@ func (e mixtureRecipe) monitor(ctx context.Context, m *Monitor, b *backend.Backe
 	if err != nil || !measured {
 		return values, err
 	}
-	nll, _, err := e.nllWith(logZ, l)
+	nll, _, err := e.evaluator.nllWith(logZ, l)
 	return append(values, runlog.Value{Key: GainKey, Number: tableRecipe(e).nllOfBase() - nll}), err
 }
 

@@ -42,15 +42,15 @@ const energyGradients = 0.5
 
 // checkGradients assumes that a grid has as many points as the largest enumeration.
 func (e plainRecipe) checkGradients(int) float64 {
-	c := e.Config
-	if e.recipe().cost().quadrature {
+	c := e.model.Config
+	if e.evaluator.recipe().cost().quadrature {
 		return energyGradients * maxMonitoredStates
 	}
 	rungs := c.Tempering.Rungs
 	if rungs < 2 {
 		rungs = model.DefaultRungs
 	}
-	scans, ofScan := c.Evaluate.Scans+c.Evaluate.Measure, e.stepGradients()
+	scans, ofScan := c.Evaluate.Scans+c.Evaluate.Measure, e.evaluator.stepGradients()
 	if c.Evaluate.CheckScans > 0 {
 		scans = 2 * c.Evaluate.CheckScans
 		ofScan = cmp.Or(float64(c.Train.ChainSteps), ofScan)
@@ -69,16 +69,16 @@ func (e conditionalRecipe) checkGradients(rows int) float64 {
 }
 
 func (e plainRecipe) plannedStages(ctx context.Context) []plan.Stage {
-	c := e.Config
+	c := e.model.Config
 	var samples, logZ, maxSamples, maxLogZ int
-	if !e.recipe().cost().fixed {
-		once := e.Lengths()
+	if !e.evaluator.recipe().cost().fixed {
+		once := e.model.Lengths()
 		once.Patience = 1
-		samples, logZ = New(e.WithLengths(c.Evaluate, once)).chainScans(e.Steps)
-		maxSamples, maxLogZ = e.chainScans(e.Steps)
+		samples, logZ = New(e.model.WithLengths(c.Evaluate, once)).chainScans(e.model.Steps)
+		maxSamples, maxLogZ = e.evaluator.chainScans(e.model.Steps)
 	}
-	each := e.stepGradients()
-	drawing := model.SampleStage(ctx, e.Model, c.Evaluate.Samples)
+	each := e.evaluator.stepGradients()
+	drawing := model.SampleStage(ctx, e.model, c.Evaluate.Samples)
 	drawing.Gradients, drawing.MaxGradients = float64(samples)*each, float64(maxSamples)*each
 	if samples == 0 { // a flow or a descent for each sample
 		drawing.Gradients = float64(c.Evaluate.Samples * c.Sampler.Steps)
@@ -90,7 +90,7 @@ func (e plainRecipe) plannedStages(ctx context.Context) []plan.Stage {
 		if rungs < 2 {
 			rungs = model.DefaultRungs
 		}
-		ladder := model.LadderStage(e.Model, "log Z", rungs, e.recipe().cost().logZLadders)
+		ladder := model.LadderStage(e.model, "log Z", rungs, e.evaluator.recipe().cost().logZLadders)
 		ladder.Gradients, ladder.MaxGradients = float64(logZ)*each, float64(maxLogZ)*each
 		stages = append(stages, ladder)
 	}
@@ -99,11 +99,11 @@ func (e plainRecipe) plannedStages(ctx context.Context) []plan.Stage {
 
 // plannedStages assumes that every test row gets ladders, as far as the budget allows. Quadrature and importance sampling are usually cheaper.
 func (e conditionalRecipe) plannedStages(ctx context.Context) []plan.Stage {
-	if e.Field() != nil {
+	if e.model.Field() != nil {
 		return e.plainRecipe.plannedStages(ctx)
 	}
-	rows := min(e.Test.N(), e.Config.Evaluate.Samples)
+	rows := min(e.model.Test.N(), e.model.Config.Evaluate.Samples)
 	parts := max(1, (rows+rowsAtOnce-1)/rowsAtOnce)
-	chains, gradients := contexts.LadderWork(rows, e.Data.Dim, e.Config.Tempering.Rungs, e.stepGradients(), e.allowedEvaluations(e.Steps))
+	chains, gradients := contexts.LadderWork(rows, e.model.Data.Dim, e.model.Config.Tempering.Rungs, e.evaluator.stepGradients(), e.allowedEvaluations(e.model.Steps))
 	return []plan.Stage{{Name: "contexts", Shards: parts, Rows: chains, InTurn: true, Gradients: gradients, MaxGradients: gradients}}
 }

@@ -24,35 +24,35 @@ func isGridError(err error) bool { return errors.As(err, new(gridError)) }
 // quadrature integrates the density. If it restricts the density to a box, it records that in ev.
 func (e plainRecipe) quadrature(ev *Evaluation, l engine.Learner) (nll diagnostics.NLL, err error) {
 	const batch = 4096 // learners accept any number of points, so small batches avoid padding
-	dim := e.Data.Dim
+	dim := e.model.Data.Dim
 	energies := model.LearnerEnergies(l)
-	test := subset.All(e.Test)
+	test := subset.All(e.model.Test)
 	grid := ev.grid
 	grid.Batch = batch
 	box := grid
 	box.Fixed = true
-	if states := model.DomainOf(e.Model); states != nil {
+	if states := model.DomainOf(e.model); states != nil {
 		for j := range dim {
 			box.Lo = append(box.Lo, states.Interval(j).Lo)
 			box.Hi = append(box.Hi, states.Interval(j).Hi)
 		}
-		return e.integrate(energies, test, box)
+		return e.evaluator.integrate(energies, test, box)
 	}
 	within := func(lo, hi float64) (diagnostics.NLL, error) {
 		ev.NLLBox = &[2]float64{lo, hi}
 		box.Lo = slices.Repeat([]float64{lo}, dim)
 		box.Hi = slices.Repeat([]float64{hi}, dim)
-		return e.integrate(energies, test, box)
+		return e.evaluator.integrate(energies, test, box)
 	}
-	if walls, walled := e.Config.Sampler.Bounds(); walled {
+	if walls, walled := e.model.Config.Sampler.Bounds(); walled {
 		return within(walls.Lo, walls.Hi)
 	}
-	if nll, err = e.integrateWhitened(energies, test, grid); !errors.Is(err, diagnostics.ErrNotIntegrable) {
+	if nll, err = e.evaluator.integrateWhitened(energies, test, grid); !errors.Is(err, diagnostics.ErrNotIntegrable) {
 		return nll, err
 	}
 	// A network without a base may be unbounded below. Then restrict the distribution to a large square, with a note.
 	ev.NLLNote = err.Error()
-	lo, hi := subset.Range(subset.Shown(e.Data, e.Data.N(), e.Config.Seed))
+	lo, hi := subset.Range(subset.Shown(e.model.Data, e.model.Data.N(), e.model.Config.Seed))
 	mid, half := (lo+hi)/2, 5*(hi-lo)/2
 	return within(mid-half, mid+half)
 }

@@ -21,7 +21,7 @@ func New(m *model.Model) Evaluator { return Evaluator{m} }
 
 // recipe returns how the model's kind is evaluated.
 func (e Evaluator) recipe() recipe {
-	plain := plainRecipe{e}
+	plain := plainRecipe{e.Model, e}
 	switch e.Kind() {
 	case model.Table:
 		return tableRecipe{plain}

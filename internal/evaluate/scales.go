@@ -30,48 +30,50 @@ const imagesInTraining, imagesAtEnd = 10_000, 20_000
 
 func (e scalesRecipe) describe(ev *Evaluation) {
 	e.noiseRecipe.describe(ev)
-	ev.Base = fmt.Sprintf("a scale mixture of %v", e.Mixture.Scales)
+	ev.Base = fmt.Sprintf("a scale mixture of %v", e.model.Mixture.Scales)
 }
 
 func (e scalesRecipe) cost() chainCost { return e.plainRecipe.cost() }
 
 // logDensities returns log q of n evenly spaced rows of Data or Test, with the Jacobian of the maps of the channels.
 func (e scalesRecipe) logDensities(d *datasets.Dataset, n int) []float64 {
-	out := e.Mixture.Scales.LogDensities(backend.To32(subset.Evenly(d, n)))
+	out := e.model.Mixture.Scales.LogDensities(backend.To32(subset.Evenly(d, n)))
 	for i := range out {
-		out[i] += e.LogDet(d, i*d.N()/n)
+		out[i] += e.model.LogDet(d, i*d.N()/n)
 	}
 	return out
 }
 
 // baseNLL returns the NLL of the test rows under the mixture alone.
-func (e scalesRecipe) baseNLL() float64 { return -stat.Mean(e.logDensities(e.Test, e.Test.N()), nil) }
+func (e scalesRecipe) baseNLL() float64 {
+	return -stat.Mean(e.logDensities(e.model.Test, e.model.Test.N()), nil)
+}
 
 func (e scalesRecipe) directLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner, _ float64) error {
-	SetUnits(ev, e.Constants())
+	SetUnits(ev, e.model.Constants())
 	ev.BaseNLL = new(e.baseNLL())
-	draws := e.drawsOfMixture(imagesAtEnd)
+	draws := e.evaluator.drawsOfMixture(imagesAtEnd)
 	defer draws.programs.Close()
-	g, err := draws.gain(ctx, e.Model, b, w.Theta)
+	g, err := draws.gain(ctx, e.model, b, w.Theta)
 	if err != nil || g.doubt != "" { // the ladder measures log Z then
 		return err
 	}
-	nll, stdErr, err := e.nllWith(g.logZ, l)
+	nll, stdErr, err := e.evaluator.nllWith(g.logZ, l)
 	if err == nil {
-		e.setNLL(ev, byImportance, nll, g.logZ, math.Hypot(stdErr, g.logZErr))
+		e.evaluator.setNLL(ev, byImportance, nll, g.logZ, math.Hypot(stdErr, g.logZErr))
 	}
 	return err
 }
 
 func (e scalesRecipe) monitor(ctx context.Context, m *Monitor, b *backend.Backend, w model.Snapshot, _ engine.Learner) ([]runlog.Value, error) {
 	if m.draws == nil {
-		m.draws = e.drawsOfMixture(imagesInTraining)
+		m.draws = e.evaluator.drawsOfMixture(imagesInTraining)
 	}
-	g, err := m.draws.gain(ctx, e.Model, b, w.Theta)
+	g, err := m.draws.gain(ctx, e.model, b, w.Theta)
 	if err != nil {
 		return nil, err
 	}
-	out := e.nllValues(&Evaluation{NLL: new(e.baseNLL() - g.gain), NLLDoubt: g.doubt})
+	out := e.evaluator.nllValues(&Evaluation{NLL: new(e.baseNLL() - g.gain), NLLDoubt: g.doubt})
 	if g.doubt == "" && !math.IsNaN(g.gainErr) {
 		out = append(out, runlog.Value{Key: GainKey, Number: g.gain}, runlog.Value{Key: GainStdErrKey, Number: g.gainErr})
 	}
@@ -85,16 +87,16 @@ func (e scalesRecipe) networkEnergies(d *datasets.Dataset, energy weighted) weig
 
 // fitBaselines fits only a Gaussian, since the model's own mixture is the strongest baseline.
 func (e scalesRecipe) fitBaselines(_ context.Context, clean *datasets.Dataset, test []float64, steps int) ([]baseline.Estimate, error) {
-	out := []baseline.Estimate{{Name: scaleMixtureName, Setting: "the model without its network", LogDensity: e.Mixture.Scales.LogDensities(backend.To32(test))}}
+	out := []baseline.Estimate{{Name: scaleMixtureName, Setting: "the model without its network", LogDensity: e.model.Mixture.Scales.LogDensities(backend.To32(test))}}
 	train, o := e.baselineStates(clean, steps)
-	if estimate, ok := baseline.New(train, test, e.Data.Dim, o).Gaussian(); ok {
+	if estimate, ok := baseline.New(train, test, e.model.Data.Dim, o).Gaussian(); ok {
 		out = append(out, estimate)
 	}
 	return out, nil
 }
 
 func (e scalesRecipe) betterSamples(*Evaluation) string {
-	if !e.DrawsLastStep() {
+	if !e.model.DrawsLastStep() {
 		return "try tempering.last_step: draw"
 	}
 	return "a scale mixture has textures and shading, but no sharp shapes: try tempering.path: noise, which takes longer"

@@ -22,8 +22,8 @@ import (
 type tableRecipe struct{ plainRecipe }
 
 func (e tableRecipe) describe(ev *Evaluation) {
-	q := e.Mixture
-	k := len(q.Weights) - min(1, valueOrZero(e.Config.Model.Components)) // without the component for gross outliers
+	q := e.model.Mixture
+	k := len(q.Weights) - min(1, valueOrZero(e.model.Config.Model.Components)) // without the component for gross outliers
 	ev.Base = fmt.Sprintf("a mixture of %d normal distributions", k)
 	if k == 1 {
 		ev.Base = "a normal distribution"
@@ -31,10 +31,10 @@ func (e tableRecipe) describe(ev *Evaluation) {
 	if q.Discrete != nil {
 		ev.Base += " with a tree of the discrete columns"
 	}
-	if t := e.Transform(); t.Corrected() {
+	if t := e.model.Transform(); t.Corrected() {
 		ev.Base += fmt.Sprintf(", with %d boosted trees", len(t.Correction.Trees))
 	}
-	if t := e.Transform(); t != nil {
+	if t := e.model.Transform(); t != nil {
 		for _, n := range t.Numbers {
 			ev.Transforms = append(ev.Transforms, string(n.Kind))
 		}
@@ -52,11 +52,11 @@ func (e tableRecipe) cost() chainCost {
 // peaks that are much narrower than the data.
 func (e tableRecipe) integrable() bool {
 	const finestOnGrid = 0.02 // standard deviations of a column
-	if e.Data.Dim > maxQuadratureDim || e.Mixture.Discrete != nil || e.Rules() != nil || e.Transform().Corrected() {
+	if e.model.Data.Dim > maxQuadratureDim || e.model.Mixture.Discrete != nil || e.model.Rules() != nil || e.model.Transform().Corrected() {
 		return false
 	}
-	whole, narrowest := e.Mixture.Moments().Std, math.Inf(1)
-	for _, factor := range e.Mixture.Factors {
+	whole, narrowest := e.model.Mixture.Moments().Std, math.Inf(1)
+	for _, factor := range e.model.Mixture.Factors {
 		for j, s := range whole {
 			at := j
 			if len(factor) > len(whole) {
@@ -78,11 +78,11 @@ func (e tableRecipe) quadratureLikelihood(ev *Evaluation, l engine.Learner) erro
 		return nil
 	}
 	nll, err := e.quadrature(ev, l)
-	if err == nil && (e.Transform() != nil || e.Test.Blocks != nil || e.Test.Weights != nil) { // with the Jacobian, the weights, and an error over blocks
-		nll.NLL, nll.StdErr, err = e.nllWith(nll.LogZ, l)
+	if err == nil && (e.model.Transform() != nil || e.model.Test.Blocks != nil || e.model.Test.Weights != nil) { // with the Jacobian, the weights, and an error over blocks
+		nll.NLL, nll.StdErr, err = e.evaluator.nllWith(nll.LogZ, l)
 	}
 	if err == nil {
-		e.setNLL(ev, "quadrature", nll.NLL, nll.LogZ, nll.StdErr)
+		e.evaluator.setNLL(ev, "quadrature", nll.NLL, nll.LogZ, nll.StdErr)
 	}
 	return err
 }
@@ -90,19 +90,19 @@ func (e tableRecipe) quadratureLikelihood(ev *Evaluation, l engine.Learner) erro
 // monitor uses importance sampling from the mixture. Chains would miss the same wells as in the training.
 func (e tableRecipe) monitor(ctx context.Context, m *Monitor, b *backend.Backend, w model.Snapshot, _ engine.Learner) ([]runlog.Value, error) {
 	if m.draws == nil {
-		m.draws = e.drawsOfMixture(drawsInTraining)
+		m.draws = e.evaluator.drawsOfMixture(drawsInTraining)
 	}
-	g, err := m.draws.gain(ctx, e.Model, b, w.Theta)
+	g, err := m.draws.gain(ctx, e.model, b, w.Theta)
 	if err != nil {
 		return nil, err
 	}
 	optimism := 0.0
-	if t := e.Transform(); t != nil && t.Optimism > 0 {
+	if t := e.model.Transform(); t != nil && t.Optimism > 0 {
 		optimism = t.Optimism
-		g.gain -= optimism * max(0, m.draws.sharpening(e.Model, g.drawn))
+		g.gain -= optimism * max(0, m.draws.sharpening(e.model, g.drawn))
 	}
 	g.gain = beyondRounding(g.gain, g.gainErr)
-	out := e.nllValues(&Evaluation{NLL: new(e.nllOfBase() + optimism - g.gain), NLLDoubt: g.doubt})
+	out := e.evaluator.nllValues(&Evaluation{NLL: new(e.nllOfBase() + optimism - g.gain), NLLDoubt: g.doubt})
 	if g.doubt == "" && !math.IsNaN(g.gainErr) {
 		out = append(out, runlog.Value{Key: GainKey, Number: g.gain}, runlog.Value{Key: GainStdErrKey, Number: g.gainErr})
 	}
@@ -110,15 +110,15 @@ func (e tableRecipe) monitor(ctx context.Context, m *Monitor, b *backend.Backend
 }
 
 func (e tableRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, test []float64, steps int) ([]baseline.Estimate, error) {
-	if e.Mixture.Discrete != nil || e.Rules().Restricts() { // normal distributions cannot compete for indicators, and know no rules
+	if e.model.Mixture.Discrete != nil || e.model.Rules().Restricts() { // normal distributions cannot compete for indicators, and know no rules
 		return nil, nil
 	}
 	rows, remark := clean, ""
-	if e.Transform() != nil { // the test rows are states too
-		rows, remark = e.Data, ", on the transformed columns"
+	if e.model.Transform() != nil { // the test rows are states too
+		rows, remark = e.model.Data, ", on the transformed columns"
 	}
-	train, o := e.baselineRows(rows, steps)
-	out, err := e.standardBaselines(ctx, train, test, o, false)
+	train, o := e.evaluator.baselineRows(rows, steps)
+	out, err := e.evaluator.standardBaselines(ctx, train, test, o, false)
 	for i := range out {
 		out[i].Setting += remark
 	}
@@ -127,27 +127,27 @@ func (e tableRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, 
 
 func (e tableRecipe) builtInBaseline() (baseline.Estimate, func([]float64) float64) {
 	setting := ownBase
-	if e.Transform().Corrected() {
+	if e.model.Transform().Corrected() {
 		setting += " and its trees"
 	}
-	return baseline.Estimate{Name: baseline.MixtureName, Setting: setting}, e.Mixture.LogProb
+	return baseline.Estimate{Name: baseline.MixtureName, Setting: setting}, e.model.Mixture.LogProb
 }
 
 func (e tableRecipe) annotateLikelihood(_ context.Context, _ *backend.Backend, _ model.Snapshot, ev *Evaluation) error {
-	if ev.NLLKind == "bridge" && e.Rules().Restricts() && ev.NLLDoubt == "" {
+	if ev.NLLKind == "bridge" && e.model.Rules().Restricts() && ev.NLLDoubt == "" {
 		ev.NLLDoubt = "the ladder's log Z includes rows that break the rules, and the network is too far from its mixture for importance sampling: use model.bound: 5"
 	}
-	if ev.NLLKind == "bridge" && e.Transform().Corrected() && ev.NLLDoubt == "" {
+	if ev.NLLKind == "bridge" && e.model.Transform().Corrected() && ev.NLLDoubt == "" {
 		ev.NLLDoubt = "the ladder's log Z lacks the trees, and the network is too far from its mixture for importance sampling: use model.bound: 5, or model.trees: 0"
 	}
-	if slices.ContainsFunc(e.Test.Gaps, func(missing []bool) bool { return missing != nil }) {
+	if slices.ContainsFunc(e.model.Test.Gaps, func(missing []bool) bool { return missing != nil }) {
 		ev.Notes = append(ev.Notes, "test rows have missing values: the likelihood is that of their known cells; in pictures and distances the others are drawn from the mixture")
 	}
 	return nil
 }
 
 func (e tableRecipe) cells() int {
-	if t := e.Transform(); t != nil {
+	if t := e.model.Transform(); t != nil {
 		return len(t.Numbers) + len(t.Categories)
 	}
 	return e.plainRecipe.cells()
@@ -156,13 +156,13 @@ func (e tableRecipe) cells() int {
 // detectionInput makes the indicators of a category one column. The test rows of a small table are too few to learn its relations from,
 // so training rows help.
 func (e tableRecipe) detectionInput(s *model.Samples) detectionInput {
-	if e.Transform() == nil {
+	if e.model.Transform() == nil {
 		return e.plainRecipe.detectionInput(s)
 	}
 	in := detectionInput{states: s.X, withTrainingRows: true}
-	cells := (&ask.Model{Data: e.Data}).Cells()
+	cells := (&ask.Model{Data: e.model.Data}).Cells()
 	var isCategory []bool
-	for _, j := range subset.Random(len(cells), nil, maxDetectionColumns, e.Config.Seed) {
+	for _, j := range subset.Random(len(cells), nil, maxDetectionColumns, e.model.Config.Seed) {
 		in.columns = append(in.columns, cells[j])
 		in.names = append(in.names, cells[j].Name)
 		isCategory = append(isCategory, cells[j].Values != nil)
@@ -174,14 +174,14 @@ func (e tableRecipe) detectionInput(s *model.Samples) detectionInput {
 }
 
 func (e tableRecipe) againstOverfitting(ev *Evaluation) string {
-	if e.Transform() == nil {
+	if e.model.Transform() == nil {
 		return e.plainRecipe.againstOverfitting(ev)
 	}
-	return regularising(e.Config) // transformed columns take no noise
+	return regularising(e.model.Config) // transformed columns take no noise
 }
 
 func (e tableRecipe) betterSamples(*Evaluation) string {
-	if limit := valueOrZero(e.Config.Model.Components); limit > 0 && len(e.Mixture.Weights) > limit {
+	if limit := valueOrZero(e.model.Config.Model.Components); limit > 0 && len(e.model.Mixture.Weights) > limit {
 		return fmt.Sprintf("try more model.components than %d, or fewer columns", limit)
 	}
 	return "try more rows, or leave out columns that others determine (data.leave_out)"

@@ -132,35 +132,37 @@ func withoutNoise(z []float64, q *models.NormalMixture) []float64 {
 // importanceLikelihood adds the likelihood under the mixture alone to an evaluation, and that of the model if it has none yet and draws of the
 // mixture give a reliable log Z.
 func (e tableRecipe) importanceLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner) error {
-	SetUnits(ev, e.Constants())
-	ev.BaseNLL = new(e.nllOfBase() + e.averageTestRows(func(i int) float64 { return e.LogCorrection(e.Test, i) }))
+	SetUnits(ev, e.model.Constants())
+	ev.BaseNLL = new(e.nllOfBase() + e.evaluator.averageTestRows(func(i int) float64 { return e.model.LogCorrection(e.model.Test, i) }))
 	if ev.NLL != nil {
 		return nil
 	}
 	n := drawsAtEnd
-	if e.Transform().Corrected() || ev.isDirect() {
+	if e.model.Transform().Corrected() || ev.isDirect() {
 		n = weightedDrawsAtEnd
 	}
-	draws := e.drawsOfMixture(n)
+	draws := e.evaluator.drawsOfMixture(n)
 	defer draws.programs.Close()
-	g, err := draws.gain(ctx, e.Model, b, w.Theta)
+	g, err := draws.gain(ctx, e.model, b, w.Theta)
 	if err != nil || g.doubt != "" {
 		return err
 	}
-	if e.Transform().Corrected() { // the fit has normalised the trees with fewer draws
+	if e.model.Transform().Corrected() { // the fit has normalised the trees with fewer draws
 		trees := importance.Normalise(draws.logWeights)
 		g.logZ, g.logZErr = g.logZ+trees.LogZ, math.Hypot(g.logZErr, trees.LogZError())
 	}
-	nll, stdErr, err := e.nllWith(g.logZ, l)
+	nll, stdErr, err := e.evaluator.nllWith(g.logZ, l)
 	if err == nil {
-		e.setNLL(ev, byImportance, nll, g.logZ, math.Hypot(stdErr, g.logZErr))
+		e.evaluator.setNLL(ev, byImportance, nll, g.logZ, math.Hypot(stdErr, g.logZErr))
 	}
 	return err
 }
 
 // nllOfBase returns the NLL of the test rows under the model without its network, in nats.
 func (e tableRecipe) nllOfBase() float64 {
-	return -e.averageTestRows(func(i int) float64 { return e.Mixture.LogProb(e.Test.Row(i)) + e.LogDet(e.Test, i) })
+	return -e.evaluator.averageTestRows(func(i int) float64 {
+		return e.model.Mixture.LogProb(e.model.Test.Row(i)) + e.model.LogDet(e.model.Test, i)
+	})
 }
 
 // averageTestRows returns the weighted mean of a value of each test row.
@@ -182,7 +184,7 @@ func (e tableRecipe) networkEnergies(d *datasets.Dataset, energy weighted) weigh
 	out, row := energy.with(slices.Clone(energy.values)), make([]float64, d.Dim)
 	for i := range out.values {
 		d.ReadRow(row, i*d.N()/len(out.values))
-		out.values[i] += e.Mixture.LogProb(row) + e.LogDet(d, i*d.N()/len(out.values))
+		out.values[i] += e.model.Mixture.LogProb(row) + e.model.LogDet(d, i*d.N()/len(out.values))
 	}
 	return out
 }

@@ -12,13 +12,13 @@ import (
 
 // describeRules lists the rules, and notes those that test rows break.
 func (e tableRecipe) describeRules(ev *Evaluation) {
-	ev.Rules = e.Rules().Texts()
+	ev.Rules = e.model.Rules().Texts()
 	var broken []string
-	for i, count := range e.Breaches(e.Test) {
+	for i, count := range e.model.Breaches(e.model.Test) {
 		if count > 0 {
 			broken = append(broken, ev.Rules[i])
 			ev.Notes = append(ev.Notes, fmt.Sprintf("%d of %d test rows break the rule %s, each at a cost of %.1f nats; model.rules removes a rule",
-				count, e.Test.N(), ev.Rules[i], rules.BreachCost))
+				count, e.model.Test.N(), ev.Rules[i], rules.BreachCost))
 		}
 	}
 	if broken != nil {
@@ -30,8 +30,8 @@ func (e tableRecipe) describeRules(ev *Evaluation) {
 // asDelivered lets the classifier see the cells that files of the samples leave empty, and the differences of ordered columns, which trees
 // cannot form by themselves.
 func (e tableRecipe) asDelivered(in *detectionInput, s *model.Samples) {
-	t := e.Transform()
-	in.emptyCells, in.emptyAs = e.EmptyCells(s), map[int]float64{}
+	t := e.model.Transform()
+	in.emptyCells, in.emptyAs = e.model.EmptyCells(s), map[int]float64{}
 	for _, at := range t.ShownGaps {
 		in.emptyAs[at] = -1 // no value of a category
 	}

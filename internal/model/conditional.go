@@ -53,34 +53,34 @@ func (m conditionalRecipe) fit(stored *Constants) (models.Fit, error) {
 	if err != nil {
 		return fit, err
 	}
-	fit.Context = m.ContextDim()
+	fit.Context = m.model.ContextDim()
 	m.fitSupport(stored)
 	switch {
 	case stored != nil:
-		m.contextMixture = stored.contextMixture
+		m.model.contextMixture = stored.contextMixture
 		m.setAutoBase(stored.contextBase)
-	case m.contextMixture == nil && m.Config.FitsContextMixture():
-		states := m.ContextStates()
-		if m.contextMixture, err = mdnfit.Fit(states, m.mixtureOptions()); err != nil {
+	case m.model.contextMixture == nil && m.model.Config.FitsContextMixture():
+		states := m.model.ContextStates()
+		if m.model.contextMixture, err = mdnfit.Fit(states, m.mixtureOptions()); err != nil {
 			return fit, fault.Keyf("data", "mixture density network: %w", err)
 		}
 		if err := m.chooseBase(states); err != nil {
 			return fit, fault.Keyf("model.base", "auto: %w", err)
 		}
 	}
-	if q := m.contextMixture; q != nil && (q.Dim != m.Data.Dim || q.Context != fit.Context) {
-		return fit, fmt.Errorf("%s: for rows of %d numbers and contexts of %d, the data have %d and %d", mixtureNetworkKey, q.Dim, q.Context, m.Data.Dim, fit.Context)
+	if q := m.model.contextMixture; q != nil && (q.Dim != m.model.Data.Dim || q.Context != fit.Context) {
+		return fit, fmt.Errorf("%s: for rows of %d numbers and contexts of %d, the data have %d and %d", mixtureNetworkKey, q.Dim, q.Context, m.model.Data.Dim, fit.Context)
 	}
 	return fit, nil
 }
 
 // mixtureOptions returns the options for fitting the mixture density network.
 func (m conditionalRecipe) mixtureOptions() mdnfit.Options {
-	o := mdnfit.Options{Seed: m.Config.Seed, Threads: m.Config.Backend.Threads}
-	if m.fitParts != nil {
-		o.Parts = *m.fitParts
+	o := mdnfit.Options{Seed: m.model.Config.Seed, Threads: m.model.Config.Backend.Threads}
+	if m.model.fitParts != nil {
+		o.Parts = *m.model.fitParts
 	}
-	if n := m.Config.Model.Components; n != nil {
+	if n := m.model.Config.Model.Components; n != nil {
 		o.Components = max(0, *n)
 	}
 	return o
@@ -88,7 +88,7 @@ func (m conditionalRecipe) mixtureOptions() mdnfit.Options {
 
 // setAutoBase replaces model.base: auto by the mixture density network or the Gaussian.
 func (m conditionalRecipe) setAutoBase(mixture bool) {
-	if base := &m.Config.Model.Base; *base == experiment.AutoBase && mixture {
+	if base := &m.model.Config.Model.Base; *base == experiment.AutoBase && mixture {
 		*base = "mixture"
 	} else if *base == experiment.AutoBase {
 		*base = "gaussian"
@@ -97,16 +97,16 @@ func (m conditionalRecipe) setAutoBase(mixture bool) {
 
 // checkContexts checks that every row of every set has a context of one size, which a caller's own rows may lack.
 func (m conditionalRecipe) checkContexts() error {
-	for _, d := range []*datasets.Dataset{m.Data, m.Data.Validation, m.Test} {
+	for _, d := range []*datasets.Dataset{m.model.Data, m.model.Data.Validation, m.model.Test} {
 		if d == nil {
 			continue
 		}
-		if x := d.Context; x == nil || x.Dim < 1 || x.Dim != m.ContextDim() || x.N() != d.N() {
+		if x := d.Context; x == nil || x.Dim < 1 || x.Dim != m.model.ContextDim() || x.N() != d.N() {
 			return fault.Keyf("data.context", "%s: want a context for each of its %d rows, all of one size, in the training, validation and test rows", d.Name, d.N())
 		}
 	}
-	if m.Data.Weights != nil || m.Data.Space.Discrete() {
-		return fault.Keyf("data.context", "%s: want rows of real numbers without weights", m.Data.Name)
+	if m.model.Data.Weights != nil || m.model.Data.Space.Discrete() {
+		return fault.Keyf("data.context", "%s: want rows of real numbers without weights", m.model.Data.Name)
 	}
 	return nil
 }
@@ -117,30 +117,30 @@ func (m conditionalRecipe) wrap(network models.Network, _ models.Fit) (models.Ne
 
 // prepareRows replaces the batches by those of the replay buffer, whose shards each keep the ladders of a part of the rows.
 func (m conditionalRecipe) prepareRows() error {
-	cfg := m.Config
+	cfg := m.model.Config
 	settings := buffer.Settings{Slots: cfg.Buffer.Size, Live: cfg.Train.Batch, Parts: cfg.Tempering.Split, Seed: cfg.Seed}
-	if m.HasClassContexts() && settings.Slots == settings.Live && m.Classes <= settings.Live {
-		batches, err := newClassBatches(m.Data.Labels, m.Classes, settings)
+	if m.model.HasClassContexts() && settings.Slots == settings.Live && m.model.Classes <= settings.Live {
+		batches, err := newClassBatches(m.model.Data.Labels, m.model.Classes, settings)
 		if err != nil {
 			return err
 		}
-		m.batches = batches
-	} else if cfg.Buffer.Size > 0 && m.TrainingRows() > 0 { // also for a run that was opened without them
-		schedule, err := buffer.NewRowSchedule(m.TrainingRows(), settings)
+		m.model.batches = batches
+	} else if cfg.Buffer.Size > 0 && m.model.TrainingRows() > 0 { // also for a run that was opened without them
+		schedule, err := buffer.NewRowSchedule(m.model.TrainingRows(), settings)
 		if err != nil {
 			return err
 		}
-		m.batches = schedule
-		if m.HasClassContexts() && m.Classes > settings.Live {
-			m.Data.Notes = append(slices.Clip(m.Data.Notes), fmt.Sprintf("the %d classes cannot each keep a ladder: use a train.batch of at least as many", m.Classes))
+		m.model.batches = schedule
+		if m.model.HasClassContexts() && m.model.Classes > settings.Live {
+			m.model.Data.Notes = append(slices.Clip(m.model.Data.Notes), fmt.Sprintf("the %d classes cannot each keep a ladder: use a train.batch of at least as many", m.model.Classes))
 		}
-		if cfg.Buffer.Size < m.Data.N() {
-			m.Data.Notes = append(slices.Clip(m.Data.Notes), fmt.Sprintf("%d of the %d rows have a ladder at a time (buffer.size): each keeps it for %d batches, and the next row starts a new one",
-				cfg.Buffer.Size, m.Data.N(), buffer.Visits))
+		if cfg.Buffer.Size < m.model.Data.N() {
+			m.model.Data.Notes = append(slices.Clip(m.model.Data.Notes), fmt.Sprintf("%d of the %d rows have a ladder at a time (buffer.size): each keeps it for %d batches, and the next row starts a new one",
+				cfg.Buffer.Size, m.model.Data.N(), buffer.Visits))
 		}
 	}
-	if m.transform != nil {
-		m.dropScaleNote()
+	if m.model.transform != nil {
+		m.model.dropScaleNote()
 	}
 	return m.refuseMissing()
 }
@@ -154,20 +154,20 @@ func (m conditionalRecipe) configure(chains *engine.TrainerConfig, stored *Const
 		return err
 	}
 	spec := &chains.Spec
-	spec.Context, spec.ContextReference = m.ContextDim(), m.contextMixture
+	spec.Context, spec.ContextReference = m.model.ContextDim(), m.model.contextMixture
 	if m.baseIsContextMixture(stored) {
-		m.Base = &m.Gaussian // it only says that there is a base
-		spec.Base, spec.ContextBase, m.data.ContextBase = m.Base, m.contextMixture, m.contextMixture
-	} else if m.contextMixture != nil {
-		spec.ContextReference = m.contextMixture.Widened(referenceWideShare)
+		m.model.Base = &m.model.Gaussian // it only says that there is a base
+		spec.Base, spec.ContextBase, m.model.data.ContextBase = m.model.Base, m.model.contextMixture, m.model.contextMixture
+	} else if m.model.contextMixture != nil {
+		spec.ContextReference = m.model.contextMixture.Widened(referenceWideShare)
 	}
 	spec.Mix, spec.Weighted = !spec.FromData, false
-	chains.Contexts, chains.SameRows = m.writeContexts, false
-	if m.transform != nil {
-		m.readStates(chains)
+	chains.Contexts, chains.SameRows = m.model.writeContexts, false
+	if m.model.transform != nil {
+		m.model.readStates(chains)
 	}
-	chains.Schedule, _ = m.batches.(*buffer.RowSchedule)
-	if byClass, ok := m.batches.(*classBatches); ok {
+	chains.Schedule, _ = m.model.batches.(*buffer.RowSchedule)
+	if byClass, ok := m.model.batches.(*classBatches); ok {
 		chains.Schedule = byClass.ladders
 	}
 	return nil
@@ -178,7 +178,7 @@ func (m conditionalRecipe) baseIsContextMixture(stored *Constants) bool {
 	if stored != nil {
 		return stored.contextBase
 	}
-	return m.Config.Model.Base == "mixture"
+	return m.model.Config.Model.Base == "mixture"
 }
 
 // conditioning finds nothing: what is known of the rows without their contexts says little about a conditional model.

@@ -33,7 +33,7 @@ var recentTrials memo.Last[float64]
 // chooseBase replaces model.base: auto by the base on which a network explains the validation rows of states better. A single column keeps
 // the mixture, which can take any shape there.
 func (m conditionalRecipe) chooseBase(states *datasets.Dataset) error {
-	if m.Config.Model.Base != experiment.AutoBase || states.Dim == 1 || states.Dim > maxTrialDim || states.Validation == nil {
+	if m.model.Config.Model.Base != experiment.AutoBase || states.Dim == 1 || states.Dim > maxTrialDim || states.Validation == nil {
 		m.setAutoBase(true)
 		return nil
 	}
@@ -53,15 +53,15 @@ func (m conditionalRecipe) chooseBase(states *datasets.Dataset) error {
 // trialGain trains the default MLP on a base, and returns by how many nats it explains the validation rows better than the mixture alone.
 func (m conditionalRecipe) trialGain(states *datasets.Dataset, base string) (float64, error) {
 	text := fmt.Sprintf("seed: %d\ndata: {dataset: two_moons, context: [%s]}\nmodel: {base: %s, transform: none}\ntrain: {steps: %d}\nbackend: {kind: go, threads: 1}\n",
-		m.Config.Seed, datasets.OwnContext, base, max(1, min(m.Config.PlannedSteps(m.TrainingRows()), maxTrialSteps)))
+		m.model.Config.Seed, datasets.OwnContext, base, max(1, min(m.model.Config.PlannedSteps(m.model.TrainingRows()), maxTrialSteps)))
 	held := states.Validation
-	return recentTrials.Of(slices.Concat(m.contextMixture.Numbers(), states.Rows, states.Context.Rows, held.Rows, held.Context.Rows), text, func() (float64, error) {
+	return recentTrials.Of(slices.Concat(m.model.contextMixture.Numbers(), states.Rows, states.Context.Rows, held.Rows, held.Context.Rows), text, func() (float64, error) {
 		notice.Say("trying a network on the base " + base)
 		cfg, err := experiment.Parse("trial", []byte(text), nil)
 		if err != nil {
 			return 0, err
 		}
-		trial, err := build(cfg, Own{Data: states, mixture: m.contextMixture}, nil, nil, true)
+		trial, err := build(cfg, Own{Data: states, mixture: m.model.contextMixture}, nil, nil, true)
 		if err != nil {
 			return 0, err
 		}

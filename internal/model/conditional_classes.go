@@ -125,23 +125,23 @@ func (m conditionalRecipe) sampleClasses(ctx context.Context, b *backend.Backend
 		return nil, errors.New("trajectory: not kept for a model of classes, leave it out")
 	}
 	if o.Label != nil {
-		return m.SampleClass(ctx, b, w, *o.Label, m.Config.Tempering.Chains, o)
+		return m.model.SampleClass(ctx, b, w, *o.Label, m.model.Config.Tempering.Chains, o)
 	}
-	n, dim := o.Samples, m.Data.Dim
-	classes := make([]*Samples, min(n, m.Classes))
-	o.Samples = (n + m.Classes - 1) / m.Classes
+	n, dim := o.Samples, m.model.Data.Dim
+	classes := make([]*Samples, min(n, m.model.Classes))
+	o.Samples = (n + m.model.Classes - 1) / m.model.Classes
 	for label := range classes {
-		s, err := m.SampleClass(ctx, b, w, label, m.LaddersOfClass(), o)
+		s, err := m.model.SampleClass(ctx, b, w, label, m.model.LaddersOfClass(), o)
 		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return nil, err
 		}
-		classes[label], n = s, min(n, len(s.Labels)*m.Classes) // a rule may have ended its ladders early
+		classes[label], n = s, min(n, len(s.Labels)*m.model.Classes) // a rule may have ended its ladders early
 	}
 	worst := LeastMixed(classes)
 	out := &Samples{Tempering: worst.Tempering, Round: worst.Round, Accept: worst.Accept}
 	for i := range n {
-		label := i % m.Classes
-		out.X, out.Labels = append(out.X, classes[label].X[i/m.Classes*dim:][:dim]...), append(out.Labels, int32(label))
+		label := i % m.model.Classes
+		out.X, out.Labels = append(out.X, classes[label].X[i/m.model.Classes*dim:][:dim]...), append(out.Labels, int32(label))
 	}
 	return out, nil
 }

@@ -47,22 +47,22 @@ var errNeedsContexts = errors.New("the model is conditional, with another distri
 
 // sample draws one row for each of some test contexts, evenly spaced, so that the samples can be compared with the test rows.
 func (m conditionalRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	if m.HasClassContexts() {
+	if m.model.HasClassContexts() {
 		return m.sampleClasses(ctx, b, w, o)
 	}
-	if m.Test.N() == 0 || o.Trajectory {
+	if m.model.Test.N() == 0 || o.Trajectory {
 		return nil, errNeedsContexts
 	}
 	rows := make([]int, o.Samples)
 	for i := range rows {
-		rows[i] = i * m.Test.N() / o.Samples
+		rows[i] = i * m.model.Test.N() / o.Samples
 	}
-	solver, err := m.ContextSolver(b, w)
+	solver, err := m.model.ContextSolver(b, w)
 	if err != nil {
 		return nil, err
 	}
 	defer solver.Close()
-	_, x := RowsWithContexts(m.Test, rows)
+	_, x := RowsWithContexts(m.model.Test, rows)
 	results, err := solver.Solve(ctx, x, contexts.Options{Samples: 1, Seed: o.Seed})
 	if err != nil {
 		return nil, err
@@ -72,11 +72,11 @@ func (m conditionalRecipe) sample(ctx context.Context, b *backend.Backend, w Sna
 		states = append(states, r.Samples...)
 	}
 	s := &Samples{X: backend.To32(states), testRows: rows}
-	return s, sampling.FirstNonFinite(s.X, m.Data.Dim)
+	return s, sampling.FirstNonFinite(s.X, m.model.Data.Dim)
 }
 
 func (m conditionalRecipe) features() drawFeatures {
-	return drawFeatures{label: m.HasClassContexts(), fixedPath: true}
+	return drawFeatures{label: m.model.HasClassContexts(), fixedPath: true}
 }
 
 // SamplesOfRows returns states [n·dim] as the samples for the contexts of n test rows.
@@ -91,11 +91,11 @@ func RowsOfSamples(s *Samples) []int { return s.testRows }
 
 // arrays adds the test row of each sample.
 func (m conditionalRecipe) arrays(s *Samples) (arrays []datasets.Array, note string, err error) {
-	if arrays, note, err = m.plainRecipe.arrays(s); err != nil || len(s.testRows)*m.Data.Dim != len(s.X) || m.Test.N() == 0 || len(m.Test.Context.Shape) > 1 || s.Labels != nil {
+	if arrays, note, err = m.plainRecipe.arrays(s); err != nil || len(s.testRows)*m.model.Data.Dim != len(s.X) || m.model.Test.N() == 0 || len(m.model.Test.Context.Shape) > 1 || s.Labels != nil {
 		return arrays, note, err
 	}
-	_, x := RowsWithContexts(m.Test, s.testRows)
-	contexts := datasets.Array{Name: "context", Shape: []int{len(s.testRows), m.ContextDim()}, Data: m.Test.Context.Affine.Raw(x)}
+	_, x := RowsWithContexts(m.model.Test, s.testRows)
+	contexts := datasets.Array{Name: "context", Shape: []int{len(s.testRows), m.model.ContextDim()}, Data: m.model.Test.Context.Affine.Raw(x)}
 	return append(arrays, contexts), note + "; each sample is for the context of a test row", nil
 }
 

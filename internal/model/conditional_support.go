@@ -14,19 +14,19 @@ import (
 
 // fitSupport sets the support from the contexts of all sets, so that no row of the user's file is outside. A trained model keeps its own.
 func (m conditionalRecipe) fitSupport(stored *Constants) {
-	if m.facts != nil && stored != nil {
-		m.support = stored.support
+	if m.model.facts != nil && stored != nil {
+		m.model.support = stored.support
 		return
 	}
 	const maxRows = 100_000 // of a set
 	var rows []float64
-	for _, d := range []*datasets.Dataset{m.Data, m.Data.Validation, m.Test} {
+	for _, d := range []*datasets.Dataset{m.model.Data, m.model.Data.Validation, m.model.Test} {
 		if d != nil && d.N() > 0 {
 			rows = append(rows, d.Context.Affine.Raw(subset.Evenly(d.Context, min(maxRows, max(1, subset.MaxBlock/d.Context.Dim))))...)
 		}
 	}
-	if x := m.Data.Context; rows != nil && !m.HasClassContexts() {
-		m.support = columns.FitSupport(rows, x.Dim, len(x.Shape) > 1)
+	if x := m.model.Data.Context; rows != nil && !m.model.HasClassContexts() {
+		m.model.support = columns.FitSupport(rows, x.Dim, len(x.Shape) > 1)
 	}
 }
 

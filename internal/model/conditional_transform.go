@@ -22,36 +22,36 @@ const maxTransformedDim = 64
 
 // fitTransform sets the transform, and the Gaussian of its states.
 func (m conditionalRecipe) fitTransform(stored *Constants) (err error) {
-	section, d := m.Config.Model, m.Data
+	section, d := m.model.Config.Model, m.model.Data
 	isRecord := len(d.Shape) <= 1 && d.Dim <= maxTransformedDim
 	switch {
 	case stored != nil:
-		m.transform = stored.transform
+		m.model.transform = stored.transform
 	case section.Transform == "auto" && d.N() > 1 && (isRecord || len(section.Bounds) > 0):
 		o := mdnfit.TransformOptions{Options: m.mixtureOptions(), Ranges: columns.CalendarRanges(d.Columns, d.Times)}
-		o.Linear = m.Own || section.FromFile() || !isRecord || !m.Config.FitsContextMixture()
+		o.Linear = m.model.Own || section.FromFile() || !isRecord || !m.model.Config.FitsContextMixture()
 		if o.Bounds, err = m.givenBounds(); err != nil {
 			return fault.Keyf("model.bounds", "%w", err)
 		}
-		if m.transform, err = mdnfit.ChooseTransform(m.someRows(m.pointsOfRows), o); err != nil {
+		if m.model.transform, err = mdnfit.ChooseTransform(m.model.someRows(m.model.pointsOfRows), o); err != nil {
 			return fault.Keyf("model.transform", "%w", err)
 		}
-	case section.Transform == "" && isRecord && !m.HasClassContexts():
+	case section.Transform == "" && isRecord && !m.model.HasClassContexts():
 		m.noteRecordedValues()
 	}
-	if m.transform == nil || m.facts != nil {
+	if m.model.transform == nil || m.model.facts != nil {
 		return nil
 	}
-	q, err := models.FitGaussian(m.ContextStates().Rows, d.Dim, 1)
-	m.fitted = &q
+	q, err := models.FitGaussian(m.model.ContextStates().Rows, d.Dim, 1)
+	m.model.fitted = &q
 	return err
 }
 
 // noteRecordedValues warns of whole numbers and point masses in a model without a transform, whose density can grow without bound there.
 func (m conditionalRecipe) noteRecordedValues() {
 	const inspectedRows, coarse = 2000, 0.05 // the second in standard deviations
-	d := m.Data
-	rows, noisy := m.pointsOfRows(subset.Evenly(d, inspectedRows)), m.DequantisedColumns()
+	d := m.model.Data
+	rows, noisy := m.model.pointsOfRows(subset.Evenly(d, inspectedRows)), m.model.DequantisedColumns()
 	for j, name := range NamesOr(d, "y") {
 		values := subsample.Column(rows, d.Dim, j)
 		if f := columns.Detect(values); !noisy[j] && (f.Masses != nil || f.Step > 0 && f.Step > coarse*columns.Std(values)) {
@@ -63,14 +63,14 @@ func (m conditionalRecipe) noteRecordedValues() {
 
 // givenBounds returns the bounds of model.bounds for each column, after checking them against all rows; nil if there are none.
 func (m conditionalRecipe) givenBounds() (bounds [][2]float64, err error) {
-	intervals, err := parseIntervals(m.Config.Model.Bounds, NamesOr(m.Data, "y"), "y")
+	intervals, err := parseIntervals(m.model.Config.Model.Bounds, NamesOr(m.model.Data, "y"), "y")
 	if err != nil || intervals == nil {
 		return nil, err
 	}
 	for _, in := range intervals {
 		bounds = append(bounds, [2]float64{in.Lo, in.Hi})
 	}
-	return bounds, m.checkRowsWithin(intervals, NamesOr(m.Data, "y"))
+	return bounds, m.model.checkRowsWithin(intervals, NamesOr(m.model.Data, "y"))
 }
 
 // pointsOfRows converts rows of Data [n·dim] to the units of the file.

@@ -22,17 +22,17 @@ func (m *Model) IsFamily() bool {
 }
 
 func (m discreteRecipe) fit(*Constants) (models.Fit, error) {
-	d := m.Data
-	if m.facts != nil {
-		m.sites = &models.Sites{Space: d.Space, Logs: m.facts.Sites}
-		return models.Fit{Sites: m.sites}, nil
+	d := m.model.Data
+	if m.model.facts != nil {
+		m.model.sites = &models.Sites{Space: d.Space, Logs: m.model.facts.Sites}
+		return models.Fit{Sites: m.model.sites}, nil
 	}
 	q, err := models.FitSites(d.Space, d.States(), d.Weights)
 	if err != nil {
 		return models.Fit{}, fault.Keyf("data", "%w", err)
 	}
-	m.sites = &q
-	return models.Fit{Sites: m.sites}, nil
+	m.model.sites = &q
+	return models.Fit{Sites: m.model.sites}, nil
 }
 
 func (m discreteRecipe) prepareRows() error { return m.refuseMissing() }
@@ -40,24 +40,24 @@ func (m discreteRecipe) prepareRows() error { return m.refuseMissing() }
 func (m discreteRecipe) conditioning() Conditioning { return Conditioning{} }
 
 func (m discreteRecipe) configure(chains *engine.TrainerConfig, stored *Constants) error {
-	if !m.augments() {
+	if !m.model.augments() {
 		chains.PositiveStates = m.batchStates()
 	}
-	if m.Config.Train.CorrectShares && m.MayHaveSubfamilies() {
-		chains.Finish, chains.LastStep = m.correctShares, m.Steps
+	if m.model.Config.Train.CorrectShares && m.model.MayHaveSubfamilies() {
+		chains.Finish, chains.LastStep = m.model.correctShares, m.model.Steps
 	}
 	spec := &chains.Spec
-	spec.Space = m.Data.Space
-	if m.Config.Model.Base == "sites" {
-		spec.SiteBase = m.sites
+	spec.Space = m.model.Data.Space
+	if m.model.Config.Model.Base == "sites" {
+		spec.SiteBase = m.model.sites
 		if stored != nil && stored.Sites != nil {
-			spec.SiteBase = &models.Sites{Space: m.Data.Space, Logs: stored.Sites}
+			spec.SiteBase = &models.Sites{Space: m.model.Data.Space, Logs: stored.Sites}
 		}
 	}
-	if t := m.Config.Tempering; t.Fresh() {
-		spec.SiteReference = m.sites
+	if t := m.model.Config.Tempering; t.Fresh() {
+		spec.SiteReference = m.model.sites
 		if t.Reference == "uniform" {
-			spec.SiteReference = new(models.UniformSites(m.Data.Space))
+			spec.SiteReference = new(models.UniformSites(m.model.Data.Space))
 		}
 	}
 	return nil
@@ -65,10 +65,10 @@ func (m discreteRecipe) configure(chains *engine.TrainerConfig, stored *Constant
 
 // batchStates returns a function for the batches of discrete data, as the values of their sites.
 func (m discreteRecipe) batchStates() func(step int) []uint8 {
-	all, sites := sync.OnceValue(m.Data.States), m.Data.Space.Sites
+	all, sites := sync.OnceValue(m.model.Data.States), m.model.Data.Space.Sites
 	return func(step int) []uint8 {
-		out := make([]uint8, 0, m.Config.Train.Batch*sites)
-		for _, row := range m.batches.Indices(step) {
+		out := make([]uint8, 0, m.model.Config.Train.Batch*sites)
+		for _, row := range m.model.batches.Indices(step) {
 			out = append(out, all()[row*sites:][:sites]...)
 		}
 		return out
@@ -76,8 +76,8 @@ func (m discreteRecipe) batchStates() func(step int) []uint8 {
 }
 
 func (m discreteRecipe) storeStatistics(f *Facts) error {
-	f.Sites = m.sites.Logs
+	f.Sites = m.model.sites.Logs
 	return nil
 }
 
-func (m discreteRecipe) describe(to *ask.Model, _ engine.SamplerConfig) { to.Sites = m.sites }
+func (m discreteRecipe) describe(to *ask.Model, _ engine.SamplerConfig) { to.Sites = m.model.sites }

@@ -46,7 +46,7 @@ func (m *Model) WriteSequences(path string, s *Samples) error {
 }
 
 func (m discreteRecipe) records(s *Samples) (names []string, record func(out []string, i int) []string, err error) {
-	d, sites := m.Data, m.Data.Space.Sites
+	d, sites := m.model.Data, m.model.Data.Space.Sites
 	states, err := d.Space.Compact(s.X)
 	letters := strings.Split(d.Letters, "")
 	return ColumnNames(d.Columns, sites), func(out []string, i int) []string {
@@ -62,7 +62,7 @@ func (m discreteRecipe) records(s *Samples) (names []string, record func(out []s
 }
 
 func (m discreteRecipe) textColumns() (text []bool) {
-	d := m.Data
+	d := m.model.Data
 	for site := range d.Space.Sites {
 		text = append(text, d.Letters != "" || d.ValueNames != nil && d.ValueNames[site] != nil)
 	}
@@ -70,7 +70,7 @@ func (m discreteRecipe) textColumns() (text []bool) {
 }
 
 func (m discreteRecipe) arrays(s *Samples) (arrays []datasets.Array, note string, err error) {
-	space := m.Data.Space
+	space := m.model.Data.Space
 	states, err := space.Compact(s.X)
 	if err != nil {
 		return nil, "", err

@@ -25,19 +25,19 @@ func (m *Model) IndependentChains(n int) int {
 
 func (m discreteRecipe) features() drawFeatures {
 	f := m.plainRecipe.features()
-	f.separate = m.Config.Tempering.Rungs == 1
+	f.separate = m.model.Config.Tempering.Rungs == 1
 	return f
 }
 
 func (m discreteRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	if m.Config.Tempering.Rungs > 1 {
-		return m.sampleLadder(ctx, b, w, o)
+	if m.model.Config.Tempering.Rungs > 1 {
+		return m.model.sampleLadder(ctx, b, w, o)
 	}
-	chains := m.IndependentChains(o.Samples)
+	chains := m.model.IndependentChains(o.Samples)
 	if o.parts > 0 {
 		chains = o.Samples
 	}
-	t, err := startedAt(b, m.chainsConfig(w, o.Seed, chains), w.Theta)
+	t, err := startedAt(b, m.model.chainsConfig(w, o.Seed, chains), w.Theta)
 	if err != nil {
 		return nil, err
 	}
@@ -50,11 +50,11 @@ func (m discreteRecipe) sample(ctx context.Context, b *backend.Backend, w Snapsh
 		}
 		x, err := t.TargetChains()
 		if err == nil {
-			halfway, err = m.Data.Space.Compact(x)
+			halfway, err = m.model.Data.Space.Compact(x)
 		}
 		return err
 	}
-	out, err := m.sampleChains(ctx, t, o, chainOptions{afterScan: afterScan, mayReturn: true})
+	out, err := m.model.sampleChains(ctx, t, o, chainOptions{afterScan: afterScan, mayReturn: true})
 	out.halfway = halfway
 	if err == nil && o.Beyond > 0 && out.Round.Status() == tempering.StatusTooShort {
 		t.FreeTables()
@@ -79,8 +79,8 @@ func scanCounter(o DrawOptions, chains int) func(scans int) error {
 func HalfwayStates(s *Samples) []uint8 { return s.halfway }
 
 func (m discreteRecipe) addLadder(cfg *engine.SamplerConfig) {
-	cfg.Spec.SiteReference = m.sites
-	if m.chains.Spec.Rungs < 2 && cfg.Spec.Chains > MaxDiscreteLadders {
+	cfg.Spec.SiteReference = m.model.sites
+	if m.model.chains.Spec.Rungs < 2 && cfg.Spec.Chains > MaxDiscreteLadders {
 		cfg.Spec.Chains, cfg.Tempering.Chains = MaxDiscreteLadders, MaxDiscreteLadders
 	}
 }
@@ -96,7 +96,7 @@ const (
 // diagnoseBurnIn gives a verdict for samples that each are the end of a chain, and so have no R̂: a few chains of the same kind go on after
 // the burn-in until they agree.
 func (m discreteRecipe) diagnoseBurnIn(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*tempering.Round, error) {
-	cfg := m.chainsConfig(w, o.Seed, burnInChains)
+	cfg := m.model.chainsConfig(w, o.Seed, burnInChains)
 	cfg.Tempering.Split = 1
 	t, err := startedAt(b, cfg, w.Theta)
 	if err != nil {
@@ -121,7 +121,7 @@ func (m discreteRecipe) diagnoseBurnIn(ctx context.Context, b *backend.Backend, 
 			compared.Add(ladder.Scan{States: rows[:burnInChains*dim]})
 		}
 		if scan > 0 && scan%(2*burn) == 0 {
-			r := sampling.ChainRound(compared, m.Config.Sampler, nil)
+			r := sampling.ChainRound(compared, m.model.Config.Sampler, nil)
 			r.ESS = nil // the samples are independent, whatever these chains are
 			if r.Mixes() || scan >= maxScans {
 				r.Scans = scan

@@ -25,24 +25,24 @@ func DomainOf(m *Model) *domain.Domain { return m.domain }
 
 // setDomain takes the domain of a trained model, or makes that of the experiment, and checks the rows against its bounds.
 func (m plainRecipe) setDomain(stored *Constants) error {
-	if m.Kind() != Plain { // Other recipes embed this one, and the bounds of a conditional model belong to its transform.
+	if m.model.Kind() != Plain { // Other recipes embed this one, and the bounds of a conditional model belong to its transform.
 		return nil
 	}
-	m.periodsNote = sync.OnceValue(m.missingPeriods)
-	given, err := m.givenIntervals()
+	m.model.periodsNote = sync.OnceValue(m.model.missingPeriods)
+	given, err := m.model.givenIntervals()
 	if err != nil {
 		return err
 	}
-	if err := m.checkRowsWithin(given, m.coordinateNames()); err != nil {
+	if err := m.model.checkRowsWithin(given, m.model.coordinateNames()); err != nil {
 		return fault.Keyf("model.bounds", "%w", err)
 	}
 	if stored != nil && !stored.refit {
-		m.domain = stored.domain
+		m.model.domain = stored.domain
 		return nil
 	}
-	m.domain = domain.New(given).Rescaled(datasets.Affine{}, m.Constants().Data)
-	if asked := m.Config.Model.Subspace; asked != nil && *asked {
-		m.domain, _ = domain.Intersect(m.domain, subspacefit.Find(m.Data).Subspace()) // [Model.Conditioning] warns of a subspace that is not used.
+	m.model.domain = domain.New(given).Rescaled(datasets.Affine{}, m.model.Constants().Data)
+	if asked := m.model.Config.Model.Subspace; asked != nil && *asked {
+		m.model.domain, _ = domain.Intersect(m.model.domain, subspacefit.Find(m.model.Data).Subspace()) // [Model.Conditioning] warns of a subspace that is not used.
 	}
 	return nil
 }

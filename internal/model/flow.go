@@ -20,34 +20,34 @@ func (m *Model) Field() models.Field {
 }
 
 func (m flowRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	run, s := m.separateRuns(m.Network, w, o), m.Config.Sampler
+	run, s := m.model.separateRuns(m.model.Network, w, o), m.model.Config.Sampler
 	if s.IsFlow() {
 		run.Labels = m.labels(o)
 		run.Sampler.GuidanceScale = cmp.Or(o.Guidance, s.GuidanceScale)
-		return m.sampleSeparately(ctx, b, run, o)
+		return m.model.sampleSeparately(ctx, b, run, o)
 	}
 	// A field that is a gradient works with descents, and with chain steps that need no energy.
-	run.Network = models.NewImplicitEqM(m.Field())
+	run.Network = models.NewImplicitEqM(m.model.Field())
 	if !s.Settles() {
 		run.Burn = max(0, o.Burn-1) * s.Steps
 	}
-	return m.sampleSeparately(ctx, b, run, o)
+	return m.model.sampleSeparately(ctx, b, run, o)
 }
 
 // labels returns the label of each sample: the requested one, the experiment's, or every label in turn. It is nil for a field without labels.
 func (m flowRecipe) labels(o DrawOptions) []int32 {
-	if m.Classes == 0 {
+	if m.model.Classes == 0 {
 		return nil
 	}
-	if label := cmp.Or(o.Label, m.Config.Sampler.Label); label != nil {
+	if label := cmp.Or(o.Label, m.model.Config.Sampler.Label); label != nil {
 		return slices.Repeat([]int32{int32(*label)}, o.Samples)
 	}
 	out := make([]int32, o.Samples)
 	for i := range out {
-		out[i] = int32(i % m.Classes)
+		out[i] = int32(i % m.model.Classes)
 	}
 	return out
 }
 
 // conditioning ignores subspaces, onto which a flow can transport its noise.
-func (m flowRecipe) conditioning() Conditioning { return m.inspectRows(false) }
+func (m flowRecipe) conditioning() Conditioning { return m.model.inspectRows(false) }

@@ -45,7 +45,7 @@ func (m *Model) Levels() *models.NoiseLevels { return m.levels }
 
 // fitLevels sets the levels, the range of the pixels and the maps of the channels.
 func (m noiseRecipe) fitLevels(stored *Constants) error {
-	t := m.Config.Tempering
+	t := m.model.Config.Tempering
 	var l models.NoiseLevels
 	if stored != nil && len(stored.Fitted) == 2 {
 		l.Low, l.High = stored.Fitted[0], stored.Fitted[1]
@@ -53,18 +53,18 @@ func (m noiseRecipe) fitLevels(stored *Constants) error {
 		l.Low, l.High = m.fitRange()
 	}
 	if !(l.High > l.Low) {
-		return fault.Keyf("data", "every number of %s is %g, want data with a range for tempering.path: noise", m.Data.Name, l.Low)
+		return fault.Keyf("data", "every number of %s is %g, want data with a range for tempering.path: noise", m.model.Data.Name, l.Low)
 	}
-	if m.HasImages() {
-		m.pixelRange = &pixels.Range{Low: l.Low, High: l.High}
+	if m.model.HasImages() {
+		m.model.pixelRange = &pixels.Range{Low: l.Low, High: l.High}
 	}
 	if stored != nil && stored.channels != nil { // its levels have the range of the states
-		m.channels, m.pixelRange = stored.channels, &stored.channels.Range
+		m.model.channels, m.model.pixelRange = stored.channels, &stored.channels.Range
 	} else if stored == nil && t.Transform == "auto" {
 		m.fitChannels(&l)
 	}
 	l.SigmaMin, l.SigmaMax = t.SigmaMin*(l.High-l.Low), t.SigmaMax*(l.High-l.Low)
-	m.levels = &l
+	m.model.levels = &l
 	return nil
 }
 
@@ -73,18 +73,18 @@ func (m noiseRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 	if err := m.fitLevels(stored); err != nil {
 		return fit, err
 	}
-	t := m.Config.Tempering
-	fit.Noise = m.levels
+	t := m.model.Config.Tempering
+	fit.Noise = m.model.levels
 	switch {
 	case t.Covariance == "" || t.Covariance == "none":
 	case stored != nil && stored.covariance != nil:
 		fit.Covariance = stored.covariance
 	default:
 		if fit.Covariance, err = m.fitCovariance(); err != nil {
-			return fit, fault.Keyf("tempering.covariance", "%s for %s: %w; or use none", t.Covariance, m.Data.Name, err)
+			return fit, fault.Keyf("tempering.covariance", "%s for %s: %w; or use none", t.Covariance, m.model.Data.Name, err)
 		}
 	}
-	if !m.Own {
+	if !m.model.Own {
 		q, err := m.repairedGaussian()
 		if err != nil {
 			return fit, fault.Keyf("data", "%w", err)
@@ -96,22 +96,22 @@ func (m noiseRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 
 // fitChannels fits the maps of the channels if the images need any, and then replaces the range of the rows in l by that of the states.
 func (m noiseRecipe) fitChannels(l *models.NoiseLevels) {
-	if m.channels = channels.Fit(m.Data, m.Config.Data.Dequantise == "uniform"); m.channels == nil {
+	if m.model.channels = channels.Fit(m.model.Data, m.model.Config.Data.Dequantise == "uniform"); m.model.channels == nil {
 		return
 	}
-	m.channels.Range = *m.pixelRange
-	l.Low, l.High = subset.RangeAmong(m.Data, m.rangeRows(), func(rows []float64) []float64 {
+	m.model.channels.Range = *m.model.pixelRange
+	l.Low, l.High = subset.RangeAmong(m.model.Data, m.rangeRows(), func(rows []float64) []float64 {
 		states := slices.Clone(rows)
-		toStates(m.Model, states)
+		toStates(m.model, states)
 		return states
 	})
-	m.Data.Notes = append(slices.Clip(m.Data.Notes), fmt.Sprintf("each channel gets its own map before noise is added: %s; tempering.transform: none turns that off",
-		strings.Join(m.channels.Kinds(), ", ")))
+	m.model.Data.Notes = append(slices.Clip(m.model.Data.Notes), fmt.Sprintf("each channel gets its own map before noise is added: %s; tempering.transform: none turns that off",
+		strings.Join(m.model.channels.Kinds(), ", ")))
 }
 
 // wrap gives the caller's network its noise levels. One of the model section has them already.
 func (m noiseRecipe) wrap(network models.Network, fit models.Fit) (models.Network, error) {
-	if !m.Own {
+	if !m.model.Own {
 		return network, nil
 	}
 	if isEnergyOfStates(network) {
@@ -129,11 +129,11 @@ func (m noiseRecipe) wrap(network models.Network, fit models.Fit) (models.Networ
 }
 
 // conditioning ignores subspaces, since the rows of every rung have noise.
-func (m noiseRecipe) conditioning() Conditioning { return m.inspectRows(false) }
+func (m noiseRecipe) conditioning() Conditioning { return m.model.inspectRows(false) }
 
 func (m noiseRecipe) prepareRows() error {
-	if m.Config.Model.TakesNoise() || innerOf(m.Network) != nil {
-		m.dropScaleNote()
+	if m.model.Config.Model.TakesNoise() || innerOf(m.model.Network) != nil {
+		m.model.dropScaleNote()
 	}
 	return m.plainRecipe.prepareRows()
 }
@@ -143,15 +143,15 @@ func (m noiseRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 	if m.takesLabels() {
 		chains.PositiveLabels = m.batchLabels
 	}
-	if m.channels != nil {
-		chains.Data, chains.ReadData = nil, m.stateReader()
+	if m.model.channels != nil {
+		chains.Data, chains.ReadData = nil, m.model.stateReader()
 	}
 	q, err := m.repairedGaussian()
 	if err != nil {
 		return fault.Keyf("data", "%w", err)
 	}
 	for i, sd := range q.Std {
-		q.Std[i] = math.Hypot(sd, m.Noisy().SigmaMax)
+		q.Std[i] = math.Hypot(sd, m.model.Noisy().SigmaMax)
 	}
 	m.setBase(&chains.Spec, q, stored)
 	return nil
@@ -159,17 +159,17 @@ func (m noiseRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 
 func (m noiseRecipe) writeBatch(step, from, to int, x []float32, labels []int32) error {
 	err := m.plainRecipe.writeBatch(step, from, to, x, labels)
-	toStates(m.Model, x[from*m.Data.Dim:to*m.Data.Dim])
+	toStates(m.model, x[from*m.model.Data.Dim:to*m.model.Data.Dim])
 	return err
 }
 
 // encoded adds the noise of the target rung to the rows. Of large data it takes evenly spaced ones.
 func (m noiseRecipe) encoded() *Model {
 	const minTrainingRows = 2000
-	out := *m.Model
-	out.Data = m.noisyRows(m.Data, max(m.Test.N(), minTrainingRows), 0)
-	out.Test = m.noisyRows(m.Test, m.Test.N(), 1)
-	if m.channels != nil {
+	out := *m.model
+	out.Data = m.noisyRows(m.model.Data, max(m.model.Test.N(), minTrainingRows), 0)
+	out.Test = m.noisyRows(m.model.Test, m.model.Test.N(), 1)
+	if m.model.channels != nil {
 		out.logDets = map[*datasets.Dataset][]float64{out.Data: m.logDetsAt(out.Data), out.Test: m.logDetsAt(out.Test)}
 	}
 	return &out
@@ -177,7 +177,7 @@ func (m noiseRecipe) encoded() *Model {
 
 func (m noiseRecipe) describe(to *ask.Model, ladder engine.SamplerConfig) {
 	m.plainRecipe.describe(to, ladder)
-	to.Ladder, to.Channels = &ladder, m.channels
+	to.Ladder, to.Channels = &ladder, m.model.channels
 }
 
 // noisyRows returns at most n evenly spaced rows as states with the noise of the target rung; each stream has other noise.
@@ -185,30 +185,30 @@ func (m noiseRecipe) noisyRows(d *datasets.Dataset, n int, stream uint32) *datas
 	if d == nil || d.N() == 0 {
 		return d
 	}
-	rows, z := subset.Evenly(d, min(n, max(1, subset.MaxNumbers/d.Dim))), rng.New(m.Config.Seed, rng.DataNoise, math.MaxUint32, stream)
+	rows, z := subset.Evenly(d, min(n, max(1, subset.MaxNumbers/d.Dim))), rng.New(m.model.Config.Seed, rng.DataNoise, math.MaxUint32, stream)
 	out := &datasets.Dataset{Name: d.Name, Dim: d.Dim, Shape: d.Shape, Affine: d.Affine, Rows: slices.Clone(rows), Blocks: d.Blocks.Evenly(len(rows) / d.Dim)}
-	if m.logDets[d] == nil { // otherwise they are states already
-		toStates(m.Model, out.Rows)
+	if m.model.logDets[d] == nil { // otherwise they are states already
+		toStates(m.model, out.Rows)
 	}
 	for i, v := range out.Rows {
-		out.Rows[i] = v + m.levels.SigmaMin*z.Normal()
+		out.Rows[i] = v + m.model.levels.SigmaMin*z.Normal()
 	}
 	return out
 }
 
 // takesLabels reports whether the model is an energy with the label as an input.
 func (m noiseRecipe) takesLabels() bool {
-	_, labelled := m.Noisy().NoiseConditional.(spectral.Labelled)
-	return labelled && m.Classes > 0
+	_, labelled := m.model.Noisy().NoiseConditional.(spectral.Labelled)
+	return labelled && m.model.Classes > 0
 }
 
 // batchLabels returns the labels of batch number n. A share loss.label_dropout of them is Classes, which means none.
 func (m noiseRecipe) batchLabels(n int) (labels []int32) {
-	stream := rng.New(m.Config.Seed, rng.LabelDrop, uint64(n), 0)
-	for _, row := range m.batches.Indices(n) {
-		label := m.Data.Labels[row]
-		if stream.Float64() < m.Config.Loss.LabelDropout {
-			label = m.Classes
+	stream := rng.New(m.model.Config.Seed, rng.LabelDrop, uint64(n), 0)
+	for _, row := range m.model.batches.Indices(n) {
+		label := m.model.Data.Labels[row]
+		if stream.Float64() < m.model.Config.Loss.LabelDropout {
+			label = m.model.Classes
 		}
 		labels = append(labels, int32(label))
 	}
@@ -217,9 +217,9 @@ func (m noiseRecipe) batchLabels(n int) (labels []int32) {
 
 // rangeRows returns the indices of the training rows whose range counts.
 func (m noiseRecipe) rangeRows() []int {
-	of := subset.Stratified(m.Data)
-	if fitrows.Sampled(len(of), m.Data.Dim) { // few rows, but long ones
-		return fitrows.Of(m.Data.N(), m.Data.Dim, m.fitAll)
+	of := subset.Stratified(m.model.Data)
+	if fitrows.Sampled(len(of), m.model.Data.Dim) { // few rows, but long ones
+		return fitrows.Of(m.model.Data.N(), m.model.Data.Dim, m.model.fitAll)
 	}
 	return of
 }
@@ -229,8 +229,8 @@ func (m *Model) RepairRow(row []float64) { pixels.Repair(m.pixelRange, row) }
 
 // fitRange returns the lowest and the highest number of the training rows. For images it leaves out hot pixels, with a note.
 func (m noiseRecipe) fitRange() (low, high float64) {
-	d, of := m.Data, m.rangeRows()
-	if !m.HasImages() || len(of) == 0 {
+	d, of := m.model.Data, m.rangeRows()
+	if !m.model.HasImages() || len(of) == 0 {
 		return subset.RangeAmong(d, of, func(rows []float64) []float64 { return rows })
 	}
 	r, worst := pixels.FindRange(len(of), d.Dim, func(out []float64, i int) { d.ReadRow(out, of[i]) })
@@ -245,14 +245,14 @@ func (m noiseRecipe) fitRange() (low, high float64) {
 
 // inFile returns the numbers of the data's file, [dim], for a row that is v everywhere.
 func (m noiseRecipe) inFile(v float64) []float64 {
-	return m.Data.Raw(slices.Repeat([]float64{v}, m.Data.Dim))
+	return m.model.Data.Raw(slices.Repeat([]float64{v}, m.model.Data.Dim))
 }
 
 // repairedGaussian returns the Gaussian of the training rows, without the means and deviations that only hot pixels can cause.
 func (m noiseRecipe) repairedGaussian() (models.Gaussian, error) {
-	q, err := m.gaussian(1)
-	r := m.pixelRange
-	if err != nil || r == nil || m.channels != nil { // states have no hot pixels
+	q, err := m.model.gaussian(1)
+	r := m.model.pixelRange
+	if err != nil || r == nil || m.model.channels != nil { // states have no hot pixels
 		return q, err
 	}
 	pixels.Repair(r, q.Mean)
@@ -266,12 +266,12 @@ func (m noiseRecipe) repairedGaussian() (models.Gaussian, error) {
 
 // fitCovariance fits the covariance of the rows as the training sees them.
 func (m noiseRecipe) fitCovariance() (*spectral.Covariance, error) {
-	shape := spectral.Full(m.Data.Dim)
-	if m.Config.Tempering.Covariance == "separable" {
-		if _, _, _, ok := m.Data.Picture(); !ok {
-			return nil, fmt.Errorf("rows of %d numbers, want images, or full", m.Data.Dim)
+	shape := spectral.Full(m.model.Data.Dim)
+	if m.model.Config.Tempering.Covariance == "separable" {
+		if _, _, _, ok := m.model.Data.Picture(); !ok {
+			return nil, fmt.Errorf("rows of %d numbers, want images, or full", m.model.Data.Dim)
 		}
-		shape = m.SeparableShape()
+		shape = m.model.SeparableShape()
 	}
-	return spectral.Fit(m.Data.N(), shape, m.stateReader())
+	return spectral.Fit(m.model.Data.N(), shape, m.model.stateReader())
 }

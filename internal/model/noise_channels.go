@@ -20,10 +20,10 @@ func (m *Model) Channels() *channels.Maps { return m.channels }
 type mappedChannels struct{ scalingOnly }
 
 func (m noiseRecipe) encoding() encoding {
-	if m.channels == nil {
+	if m.model.channels == nil {
 		return m.plainRecipe.encoding()
 	}
-	return mappedChannels{scalingOnly{m.Model}}
+	return mappedChannels{scalingOnly{m.model}}
 }
 
 // toStates converts rows [n·dim] of a model on the path noise to states in place: without hot pixels, and with the maps of the channels.
@@ -43,41 +43,41 @@ func (m *Model) stateReader() func(out []float64, i int) {
 
 func (m mappedChannels) encodeRow(state []float64, d *datasets.Dataset, i int, _ *rng.Stream) float64 {
 	d.ReadRow(state, i)
-	return channels.Forward(m.channels, state)
+	return channels.Forward(m.model.channels, state)
 }
 
 func (m mappedChannels) decodeRows(states []float32) []float64 {
 	rows := backend.To64(states)
-	channels.Inverse(m.channels, rows)
+	channels.Inverse(m.model.channels, rows)
 	return rows
 }
 
 func (m mappedChannels) decodeSamples(s *Samples) {
 	for _, states := range []*[]float32{&s.X, &s.Trajectory, &s.noisy} {
 		*states = slices.Clone(*states) // the ladder keeps its own
-		channels.Inverse(m.channels, *states)
+		channels.Inverse(m.model.channels, *states)
 	}
 }
 
 func (m mappedChannels) encodePoints(x []float64) (states, logDets []float64) {
-	states = slices.Clone(m.Constants().Data.Scaled(x))
-	for row := range slices.Chunk(states, m.Data.Dim) {
-		logDets = append(logDets, channels.Forward(m.channels, row))
+	states = slices.Clone(m.model.Constants().Data.Scaled(x))
+	for row := range slices.Chunk(states, m.model.Data.Dim) {
+		logDets = append(logDets, channels.Forward(m.model.channels, row))
 	}
 	return states, logDets
 }
 
 func (m mappedChannels) pullBack(scores, x []float64) {
-	rows := m.Constants().Data.Scaled(x)
+	rows := m.model.Constants().Data.Scaled(x)
 	for j := range scores {
-		_, slope, bend := m.channels.Of(j).At(rows[j])
+		_, slope, bend := m.model.channels.Of(j).At(rows[j])
 		scores[j] = scores[j]*slope + bend
 	}
 	m.scalingOnly.pullBack(scores, x)
 }
 
 func (m mappedChannels) sampleEnergies(l engine.Learner, x []float32, _ []float64) ([]float64, error) {
-	return m.EnergiesInUnits(l, m.inUnits(x, nil))
+	return m.model.EnergiesInUnits(l, m.model.inUnits(x, nil))
 }
 
 func (mappedChannels) scalingNote() string {
@@ -88,8 +88,8 @@ func (mappedChannels) scalingNote() string {
 func (m noiseRecipe) logDetsAt(d *datasets.Dataset) (logDets []float64) {
 	for i := 0; d != nil && i < d.N(); i++ {
 		row := slices.Clone(d.Row(i))
-		channels.Inverse(m.channels, row)
-		logDets = append(logDets, channels.Forward(m.channels, row))
+		channels.Inverse(m.model.channels, row)
+		logDets = append(logDets, channels.Forward(m.model.channels, row))
 	}
 	return logDets
 }

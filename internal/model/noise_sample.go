@@ -19,9 +19,9 @@ import (
 // under tempering.last_step: draw a draw around it, with the variances that the network has learnt for its swaps. The mean lacks all
 // structure that the noise hides. stream returns the random numbers for a state. Pixels are kept within the range of the data.
 func (m noiseRecipe) denoise(ctx context.Context, b *backend.Backend, compiled *engine.Programs, theta, x []float32, stream func(i int) *rng.Stream) ([]float32, error) {
-	n, dim := m.Noisy(), m.Data.Dim
+	n, dim := m.model.Noisy(), m.model.Data.Dim
 	var energy models.Energy = n
-	points, draws := backend.To64(x), m.DrawsLastStep()
+	points, draws := backend.To64(x), m.model.DrawsLastStep()
 	if draws {
 		energy, points = decoder.Draw{Network: n}, nil
 		for i := range len(x) / dim {
@@ -32,7 +32,7 @@ func (m noiseRecipe) denoise(ctx context.Context, b *backend.Backend, compiled *
 	if err != nil {
 		return nil, err
 	}
-	image := m.HasImages()
+	image := m.model.HasImages()
 	out := make([]float32, len(x))
 	for i := range out {
 		at := i/dim*energy.Dim() + i%dim
@@ -76,7 +76,7 @@ func (m noiseRecipe) sampleDenoised(ctx context.Context, b *backend.Backend, w S
 		return nil, err
 	}
 	if o.Label != nil {
-		w.Theta = m.Noisy().NoiseConditional.(spectral.Labelled).ForLabel(w.Theta, *o.Label)
+		w.Theta = m.model.Noisy().NoiseConditional.(spectral.Labelled).ForLabel(w.Theta, *o.Label)
 	}
 	var compiled engine.Programs
 	defer compiled.Close()
@@ -88,7 +88,7 @@ func (m noiseRecipe) sampleDenoised(ctx context.Context, b *backend.Backend, w S
 		return of.denoise(context.WithoutCancel(ctx), b, &compiled, w.Theta, x, stream) // an interrupted ladder returns the samples so far
 	}
 	var done []float32
-	dim, block := m.Data.Dim, denoisedAtOnce*m.Data.Dim
+	dim, block := m.model.Data.Dim, denoisedAtOnce*m.model.Data.Dim
 	finish := func(states []float32) error {
 		for some := range slices.Chunk(states[len(done):], block) {
 			rows, err := denoise(some, func(i int) int { return len(done)/dim + i })
@@ -126,13 +126,13 @@ func (m noiseRecipe) sampleDenoised(ctx context.Context, b *backend.Backend, w S
 // noisyStates draws states of the target rung, by the ladder or by a descent.
 func (m noiseRecipe) noisyStates(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
 	if !o.Quick {
-		return m.sampleLadder(ctx, b, w, o)
+		return m.model.sampleLadder(ctx, b, w, o)
 	}
-	out, err := m.sampleInParts(ctx, b, w, o, engine.DescentRows)
+	out, err := m.model.sampleInParts(ctx, b, w, o, engine.DescentRows)
 	if err != nil {
 		return &Samples{}, err
 	}
-	return out, sampling.FirstNonFinite(out.X, m.Data.Dim)
+	return out, sampling.FirstNonFinite(out.X, m.model.Data.Dim)
 }
 
 // tunesRungs reports whether a ladder that samples the model takes its number of rungs from the barrier that it measures. With a covariance,
@@ -148,7 +148,7 @@ func (m noiseRecipe) features() drawFeatures {
 // defaultGap spaces the samples of a ladder by about as many scans as it has rungs, which is of the order of the time between two
 // restarts. Few samples are spread over enough scans for a verdict.
 func (m noiseRecipe) defaultGap(n int) int {
-	e, t := m.Config.Evaluate, m.Config.Tempering
+	e, t := m.model.Config.Evaluate, m.model.Config.Tempering
 	perLadder := (n + t.Chains - 1) / t.Chains
 	return max(min(t.Rungs, e.Scans/gapsPerBurnIn), (e.Measure+perLadder-1)/perLadder, 1)
 }

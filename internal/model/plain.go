@@ -21,13 +21,13 @@ import (
 )
 
 // plainRecipe is E(x) = f(x) − log q(x) for real numbers, with a flat base q, a mixture, a Gaussian or none. The other recipes embed it.
-type plainRecipe struct{ *Model }
+type plainRecipe struct{ model *Model }
 
 func (m plainRecipe) fit(*Constants) (models.Fit, error) {
-	if m.Own {
+	if m.model.Own {
 		return models.Fit{}, nil
 	}
-	q, err := m.gaussian(1)
+	q, err := m.model.gaussian(1)
 	if err != nil {
 		return models.Fit{}, fault.Keyf("data", "%w", err)
 	}
@@ -40,22 +40,22 @@ func (m plainRecipe) wrap(network models.Network, _ models.Fit) (models.Network,
 
 func (m plainRecipe) prepareRows() error {
 	m.noteFewValues()
-	if m.Data.ScaleNote() != "" && m.needsOwnUnits() {
-		m.dropScaleNote()
+	if m.model.Data.ScaleNote() != "" && m.model.needsOwnUnits() {
+		m.model.dropScaleNote()
 	}
-	if err := m.wrapAngles(); err != nil {
+	if err := m.model.wrapAngles(); err != nil {
 		return err
 	}
 	return m.refuseMissing()
 }
 
-func (m plainRecipe) conditioning() Conditioning { return m.inspectRows(!m.NoLaw) }
+func (m plainRecipe) conditioning() Conditioning { return m.model.inspectRows(!m.model.NoLaw) }
 
 // refuseMissing returns an error if rows have missing values, which only a transform of the columns can impute.
 func (m plainRecipe) refuseMissing() error {
-	for _, d := range []*datasets.Dataset{m.Data, m.Data.Validation, m.Test} {
+	for _, d := range []*datasets.Dataset{m.model.Data, m.model.Data.Validation, m.model.Test} {
 		if d != nil && d.Gaps != nil {
-			return fault.Keyf("data", "%s has rows with missing values, and the model has no transform of the columns to draw them with: use data.missing: drop", m.Data.Name)
+			return fault.Keyf("data", "%s has rows with missing values, and the model has no transform of the columns to draw them with: use data.missing: drop", m.model.Data.Name)
 		}
 	}
 	return nil
@@ -64,16 +64,16 @@ func (m plainRecipe) refuseMissing() error {
 // noteFewValues warns of columns with few different values, on which a smooth density can grow without bound.
 func (m plainRecipe) noteFewValues() {
 	const inspectedRows, maxValues, minRowsPerValue, maxNames = 2000, 30, 10, 10
-	d := m.Data
+	d := m.model.Data
 	isArray := len(d.Columns) != d.Dim
-	if m.ownRows || d.N() == 0 || isArray && (m.Kind() != Plain || m.Config.Train.Whiten == nil || m.Config.Loss.DataNoise > 0) {
+	if m.model.ownRows || d.N() == 0 || isArray && (m.model.Kind() != Plain || m.model.Config.Train.Whiten == nil || m.model.Config.Loss.DataNoise > 0) {
 		return
 	}
 	var few []string
 	names := d.Columns
 	wayOut := "name them in data.categories, or use the default model of tables"
 	if isArray {
-		names = m.coordinateNames()
+		names = m.model.coordinateNames()
 		wayOut = "add uniform noise as wide as their steps, or use the default model of tables"
 	}
 	rows := subset.Evenly(d, inspectedRows)
@@ -100,9 +100,9 @@ func (m plainRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 	if err := m.setDomain(stored); err != nil {
 		return err
 	}
-	chains.Spec.Domain = m.domain
-	if m.Kind() == Plain && m.Mixture != nil {
-		q = m.Mixture.Moments()
+	chains.Spec.Domain = m.model.domain
+	if m.model.Kind() == Plain && m.model.Mixture != nil {
+		q = m.model.Mixture.Moments()
 	}
 	m.setBase(&chains.Spec, q, stored)
 	if err := m.setFlatBase(&chains.Spec, stored); err != nil {
@@ -111,8 +111,8 @@ func (m plainRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 	if err := m.setReference(&chains.Spec, stored); err != nil {
 		return err
 	}
-	if m.Data.ScaleNote() != "" && m.denseLayers() != nil && len(m.Config.Loss.Terms) == 0 {
-		m.dropScaleNote()
+	if m.model.Data.ScaleNote() != "" && m.model.denseLayers() != nil && len(m.model.Config.Loss.Terms) == 0 {
+		m.model.dropScaleNote()
 	}
 	return nil
 }
@@ -121,21 +121,21 @@ func (m plainRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 func (m plainRecipe) setMixtureBase(stored *Constants) error {
 	switch {
 	case stored != nil && stored.Mixture != nil && stored.ellipsoid != nil:
-		m.Mixture = stored.Mixture
-		m.ellipsoid = stored.ellipsoid
-	case stored == nil && m.Config.Model.Base == "mixture" && m.Config.Train.Whiten != nil:
-		fitted, err := m.fitBaseMixture()
+		m.model.Mixture = stored.Mixture
+		m.model.ellipsoid = stored.ellipsoid
+	case stored == nil && m.model.Config.Model.Base == "mixture" && m.model.Config.Train.Whiten != nil:
+		fitted, err := m.model.fitBaseMixture()
 		if err != nil {
 			return err
 		}
-		m.Mixture = fitted
+		m.model.Mixture = fitted
 	default:
 		return nil
 	}
 	if stored == nil || stored.refit {
-		m.fitEllipsoid(m.Mixture)
+		m.fitEllipsoid(m.model.Mixture)
 	}
-	m.Network = flat.Projected{Network: m.Network, Onto: m.ellipsoid}
+	m.model.Network = flat.Projected{Network: m.model.Network, Onto: m.model.ellipsoid}
 	return nil
 }
 
@@ -151,9 +151,9 @@ func (m *Model) fitBaseMixture() (*models.NormalMixture, error) {
 // fitEllipsoid sets the ellipsoid with the covariance of a mixture that holds the training rows, with their noise.
 func (m plainRecipe) fitEllipsoid(q *models.NormalMixture) {
 	n, read := m.readEnclosedRows()
-	noise := m.Config.Loss.DataNoise
-	stream := rng.New(m.Config.Seed, rng.Evaluate, judgedStream, 1)
-	m.ellipsoid = flat.FitWhitened(q, n, func(out []float64, k int) {
+	noise := m.model.Config.Loss.DataNoise
+	stream := rng.New(m.model.Config.Seed, rng.Evaluate, judgedStream, 1)
+	m.model.ellipsoid = flat.FitWhitened(q, n, func(out []float64, k int) {
 		read(out, k)
 		if noise > 0 {
 			floats.AddScaled(out, noise, stream.Normals(len(out)))
@@ -163,8 +163,8 @@ func (m plainRecipe) fitEllipsoid(q *models.NormalMixture) {
 
 // readEnclosedRows returns the number of the training rows that a wall must hold, and a function that writes row k of these, [dim].
 func (m plainRecipe) readEnclosedRows() (n int, read func(out []float64, k int)) {
-	rows := fitrows.ByWeight(m.Data.N(), m.Data.Dim, m.fitAll, m.fittedWeights())
-	augmented := subset.Augmented(m.Data)
+	rows := fitrows.ByWeight(m.model.Data.N(), m.model.Data.Dim, m.model.fitAll, m.model.fittedWeights())
+	augmented := subset.Augmented(m.model.Data)
 	return len(rows), func(out []float64, k int) { augmented(out, rows[k]) }
 }
 
@@ -173,61 +173,61 @@ func (m plainRecipe) setFlatBase(spec *engine.Spec, stored *Constants) error {
 	switch {
 	case stored != nil && !stored.refit:
 		spec.Flat = stored.flat
-		m.ellipsoid = stored.ellipsoid
-	case m.Config.Model.Base == "flat" && !m.domain.Compact():
-		q, err := m.gaussian(1)
+		m.model.ellipsoid = stored.ellipsoid
+	case m.model.Config.Model.Base == "flat" && !m.model.domain.Compact():
+		q, err := m.model.gaussian(1)
 		if err != nil {
 			return fault.Keyf("data", "%w", err)
 		}
 		n, read := m.readEnclosedRows()
-		spec.Flat = flat.Fit(flat.Without(q, m.domain), m.Config.Loss.DataNoise, n, read)
+		spec.Flat = flat.Fit(flat.Without(q, m.model.domain), m.model.Config.Loss.DataNoise, n, read)
 	}
-	m.data.Flat = spec.Flat
-	if spec.Flat != nil && m.ellipsoid != nil {
-		spec.Flat = m.ellipsoid
+	m.model.data.Flat = spec.Flat
+	if spec.Flat != nil && m.model.ellipsoid != nil {
+		spec.Flat = m.model.ellipsoid
 	}
 	return nil
 }
 
 // referenceGaussian returns the Gaussian of the training rows with the width of the reference.
 func (m plainRecipe) referenceGaussian() (models.Gaussian, error) {
-	scale := m.Config.Tempering.ReferenceScale
-	q, err := m.gaussian(scale)
+	scale := m.model.Config.Tempering.ReferenceScale
+	q, err := m.model.gaussian(scale)
 	if err != nil {
 		return q, fault.Keyf("tempering.reference_scale", "%w", err)
 	}
 	for i, sd := range q.Std { // the model is trained on rows with noise
-		q.Std[i] = math.Hypot(sd, scale*m.Config.Loss.DataNoise)
+		q.Std[i] = math.Hypot(sd, scale*m.model.Config.Loss.DataNoise)
 	}
 	return q, nil
 }
 
 // setBase makes q the base and the reference, as far as the experiment has them. A trained model keeps the base that it has stored.
 func (m plainRecipe) setBase(spec *engine.Spec, q models.Gaussian, stored *Constants) {
-	hasBase := m.Config.Model.Base == "gaussian" || m.Config.Model.Base == "mixture"
-	hasBase = hasBase && innerOf(m.Network) == nil // on noise levels the Gaussian is a part of the network
+	hasBase := m.model.Config.Model.Base == "gaussian" || m.model.Config.Model.Base == "mixture"
+	hasBase = hasBase && innerOf(m.model.Network) == nil // on noise levels the Gaussian is a part of the network
 	if stored != nil {
 		if hasBase = stored.Base != nil; hasBase {
 			q = *stored.Base
 		}
 	}
-	m.Gaussian = q
+	m.model.Gaussian = q
 	if hasBase {
-		m.Base = &q
+		m.model.Base = &q
 	}
-	if m.Config.Tempering.Fresh() {
-		m.Reference = &q
+	if m.model.Config.Tempering.Fresh() {
+		m.model.Reference = &q
 	}
-	m.data.Base = m.Base
-	spec.Base, spec.Reference = m.Base, m.Reference
+	m.model.data.Base = m.model.Base
+	spec.Base, spec.Reference = m.model.Base, m.model.Reference
 }
 
 func (m plainRecipe) writeBatch(step, from, to int, x []float32, labels []int32) error {
-	d, buffer := m.Data, make([]float64, m.Data.Dim)
-	if d.Rows != nil && !m.augments() { // in memory, where a copy would take as long as the rest
-		return m.fillBatch(step, from, to, x, labels, func(row, _ int) []float64 { return d.Rows[row*d.Dim:][:d.Dim] })
+	d, buffer := m.model.Data, make([]float64, m.model.Data.Dim)
+	if d.Rows != nil && !m.model.augments() { // in memory, where a copy would take as long as the rest
+		return m.model.fillBatch(step, from, to, x, labels, func(row, _ int) []float64 { return d.Rows[row*d.Dim:][:d.Dim] })
 	}
-	return m.fillBatch(step, from, to, x, labels, func(row, position int) []float64 {
+	return m.model.fillBatch(step, from, to, x, labels, func(row, position int) []float64 {
 		d.ReadRow(buffer, row)
 		d.Augment(buffer, step, position)
 		return buffer
@@ -235,28 +235,28 @@ func (m plainRecipe) writeBatch(step, from, to int, x []float32, labels []int32)
 }
 
 func (m plainRecipe) storeStatistics(f *Facts) error {
-	q, err := m.gaussian(1)
+	q, err := m.model.gaussian(1)
 	f.Gaussian = &q
-	f.reference = m.reference
+	f.reference = m.model.reference
 	return err
 }
 
 func (m plainRecipe) encoding() encoding { return scalingOnly(m) }
 
-func (m plainRecipe) encoded() *Model { return m.withTestRowsInSubspace() }
+func (m plainRecipe) encoded() *Model { return m.model.withTestRowsInSubspace() }
 
 func (m plainRecipe) describe(to *ask.Model, _ engine.SamplerConfig) {
-	to.Spread, to.Domain = &m.Gaussian, m.domain
-	to.Reference = ReferenceMixture(m.Model)
-	if m.Kind() == Plain && m.Mixture != nil {
-		to.Mixture = m.Mixture
-		to.Network = m.Network.(models.Energy)
-		to.MixtureRows = min(m.TrainingRows(), MaxFittedRows)
+	to.Spread, to.Domain = &m.model.Gaussian, m.model.domain
+	to.Reference = ReferenceMixture(m.model)
+	if m.model.Kind() == Plain && m.model.Mixture != nil {
+		to.Mixture = m.model.Mixture
+		to.Network = m.model.Network.(models.Energy)
+		to.MixtureRows = min(m.model.TrainingRows(), MaxFittedRows)
 	}
 }
 
 // scalingOnly is the encoding whose states are the rows themselves.
-type scalingOnly struct{ *Model }
+type scalingOnly struct{ model *Model }
 
 func (scalingOnly) encodeRow(state []float64, d *datasets.Dataset, i int, _ *rng.Stream) float64 {
 	d.ReadRow(state, i)
@@ -268,16 +268,16 @@ func (scalingOnly) decodeRows(states []float32) []float64 { return backend.To64(
 func (scalingOnly) decodeSamples(*Samples) {}
 
 func (m scalingOnly) encodePoints(x []float64) (states, logDets []float64) {
-	states = m.Constants().Data.Scaled(x)
-	if m.domain.Angles() > 0 {
+	states = m.model.Constants().Data.Scaled(x)
+	if m.model.domain.Angles() > 0 {
 		states = slices.Clone(states)
-		m.domain.Wrap(states)
+		m.model.domain.Wrap(states)
 	}
 	return states, nil
 }
 
 func (m scalingOnly) pullBack(scores, _ []float64) {
-	scale := m.Constants().Data.Scale
+	scale := m.model.Constants().Data.Scale
 	for i := range scores { // z = (x − shift)·scale
 		scores[i] *= scale[i%len(scale)]
 	}

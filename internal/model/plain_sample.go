@@ -13,33 +13,33 @@ import (
 )
 
 func (m plainRecipe) features() drawFeatures {
-	conditional := m.Classes > 0 && m.Config.Sampler.IsFlow()
-	s := m.Config.Sampler
-	separate := s.IsFlow() || s.Settles() || m.IsShortRun() || m.Field() != nil
+	conditional := m.model.Classes > 0 && m.model.Config.Sampler.IsFlow()
+	s := m.model.Config.Sampler
+	separate := s.IsFlow() || s.Settles() || m.model.IsShortRun() || m.model.Field() != nil
 	return drawFeatures{label: conditional, guidance: conditional, repulsion: true, separate: separate}
 }
 
-func (m plainRecipe) defaultGap(int) int { return max(1, m.Config.Evaluate.Scans/gapsPerBurnIn) }
+func (m plainRecipe) defaultGap(int) int { return max(1, m.model.Config.Evaluate.Scans/gapsPerBurnIn) }
 
 func (m plainRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	switch s := m.Config.Sampler; {
-	case m.IsShortRun():
-		return m.sampleShortRun(ctx, b, w, o)
-	case s.IsFlow() && m.Base != nil: // along −∇E itself, whatever the temperature of the loss
-		return m.sampleSeparately(ctx, b, m.separateRuns(models.WithBase(m.Network.(models.Energy), *m.Base), w, o), o)
+	switch s := m.model.Config.Sampler; {
+	case m.model.IsShortRun():
+		return m.model.sampleShortRun(ctx, b, w, o)
+	case s.IsFlow() && m.model.Base != nil: // along −∇E itself, whatever the temperature of the loss
+		return m.model.sampleSeparately(ctx, b, m.model.separateRuns(models.WithBase(m.model.Network.(models.Energy), *m.model.Base), w, o), o)
 	case s.IsFlow():
-		return m.sampleSeparately(ctx, b, m.separateRuns(m.Network, w, o), o)
+		return m.model.sampleSeparately(ctx, b, m.model.separateRuns(m.model.Network, w, o), o)
 	case s.Settles():
-		return m.sampleSeparately(ctx, b, m.separateRuns(m.chains.Spec.Energy(), w, o), o)
-	case m.Config.Tempering.Rungs > 1:
-		return m.sampleLadder(ctx, b, w, o)
+		return m.model.sampleSeparately(ctx, b, m.model.separateRuns(m.model.chains.Spec.Energy(), w, o), o)
+	case m.model.Config.Tempering.Rungs > 1:
+		return m.model.sampleLadder(ctx, b, w, o)
 	}
-	t, err := startedAt(b, m.chainsConfig(w, o.Seed, m.chains.Spec.Chains), w.Theta)
+	t, err := startedAt(b, m.model.chainsConfig(w, o.Seed, m.model.chains.Spec.Chains), w.Theta)
 	if err != nil {
 		return nil, err
 	}
 	defer t.Close()
-	return m.sampleChains(ctx, t, o, chainOptions{})
+	return m.model.sampleChains(ctx, t, o, chainOptions{})
 }
 
 func (m plainRecipe) restrict(context.Context, *backend.Backend, Snapshot, *Samples, uint64) error {
@@ -47,19 +47,19 @@ func (m plainRecipe) restrict(context.Context, *backend.Backend, Snapshot, *Samp
 }
 
 func (m plainRecipe) addLadder(cfg *engine.SamplerConfig) {
-	cfg.Spec.Reference = new(m.Gaussian)
-	m.proposeFromReference(&cfg.Spec)
+	cfg.Spec.Reference = new(m.model.Gaussian)
+	m.model.proposeFromReference(&cfg.Spec)
 }
 
 func (m plainRecipe) startingStates(rows *datasets.Dataset) *datasets.Dataset { return rows }
 
 func (m plainRecipe) records(s *Samples) (names []string, record func(out []string, i int) []string, err error) {
-	d, header := m.Data, m.Config.Data.Header
+	d, header := m.model.Data, m.model.Config.Data.Header
 	names = datasets.FileColumns(ColumnNames(d.Columns, d.Dim), d.Categories)
 	if isNumbered(names) && (header == nil || !*header) {
 		names = nil // a header of numbers would be read as a row
 	}
-	whole, points := m.DequantisedColumns(), m.InUnits(s)
+	whole, points := m.model.DequantisedColumns(), m.model.InUnits(s)
 	return names, func(out []string, i int) []string {
 		point := slices.Clone(points[i*d.Dim : (i+1)*d.Dim])
 		for j := range point {
@@ -72,7 +72,7 @@ func (m plainRecipe) records(s *Samples) (names []string, record func(out []stri
 }
 
 func (m plainRecipe) textColumns() (text []bool) {
-	for _, c := range (&ask.Model{Data: m.Data}).Cells() {
+	for _, c := range (&ask.Model{Data: m.model.Data}).Cells() {
 		text = append(text, c.IsText())
 	}
 	return text
@@ -80,7 +80,7 @@ func (m plainRecipe) textColumns() (text []bool) {
 
 // arrays names the columns, and the category of which a column is an indicator.
 func (m plainRecipe) arrays(*Samples) (arrays []datasets.Array, note string, err error) {
-	d := m.Data
+	d := m.model.Data
 	if len(d.Columns) != d.Dim {
 		return nil, "", nil
 	}

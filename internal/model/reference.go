@@ -55,64 +55,64 @@ func (m *Model) fittedMixture() *models.NormalMixture {
 
 // setReference gives the chains the mixtures of tempering.reference and model.base. stored has the constants of a trained model, or is nil.
 func (m plainRecipe) setReference(spec *engine.Spec, stored *Constants) error {
-	if m.Kind() != Plain {
+	if m.model.Kind() != Plain {
 		return nil
 	}
-	if m.Mixture != nil {
+	if m.model.Mixture != nil {
 		// As base and reference at once it is evaluated only once, but then it decides the units of the chains.
-		if m.hasPlainMixture() && spec.Sampler.Mass.FollowsData() && isMALAOrHMC(spec.Sampler) && !m.ownKernel {
-			spec.Mixture = m.Mixture
-			m.proposeFromReference(spec)
+		if m.model.hasPlainMixture() && spec.Sampler.Mass.FollowsData() && isMALAOrHMC(spec.Sampler) && !m.model.ownKernel {
+			spec.Mixture = m.model.Mixture
+			m.model.proposeFromReference(spec)
 			return nil
 		}
-		spec.Network = models.WithMixture(spec.Network, m.Mixture)
+		spec.Network = models.WithMixture(spec.Network, m.model.Mixture)
 		spec.Start = spec.Base
 		spec.Base = nil
 	}
-	if !m.hasPlainMixture() {
+	if !m.model.hasPlainMixture() {
 		return nil
 	}
-	if m.reference == nil && m.facts != nil {
-		m.reference = m.facts.reference
+	if m.model.reference == nil && m.model.facts != nil {
+		m.model.reference = m.model.facts.reference
 	}
-	if m.reference == nil {
+	if m.model.reference == nil {
 		if err := m.fitReference(spec, stored == nil || stored.refit); err != nil {
 			return err
 		}
 	}
-	spec.Mixture = m.reference
-	m.proposeFromReference(spec)
+	spec.Mixture = m.model.reference
+	m.model.proposeFromReference(spec)
 	return nil
 }
 
 // fitReference sets the reference of a model whose checkpoint has none. With fitsWall, a whitened training takes the shape of its wall from it.
 func (m plainRecipe) fitReference(spec *engine.Spec, fitsWall bool) error {
-	fitted := m.Mixture
+	fitted := m.model.Mixture
 	if fitted == nil {
-		rows := m.trainingRows()
+		rows := m.model.trainingRows()
 		if rows == nil || rows.N() == 0 {
 			return fault.Keyf("tempering.reference", "mixture is fitted to the training rows, which are missing, changed or too many to read again: put them back, or use gaussian")
 		}
-		found, err := m.searchMixture(rows, models.NumParams(m.Network))
+		found, err := m.model.searchMixture(rows, models.NumParams(m.model.Network))
 		if err != nil {
 			return fault.Keyf("tempering.reference", "mixture: %w; use gaussian", err)
 		}
 		fitted = dropComponents(found, 1)
 	}
-	if fitsWall && spec.Flat != nil && m.asksToWhiten() {
+	if fitsWall && spec.Flat != nil && m.model.asksToWhiten() {
 		m.fitEllipsoid(fitted)
-		spec.Flat = m.ellipsoid
+		spec.Flat = m.model.ellipsoid
 	}
-	dim := m.Data.Dim
-	wide := []component{{gaussianWeight, m.Gaussian.Mean, m.Gaussian.Std, 1}}
-	if m.ellipsoid != nil {
-		wide[0] = component{gaussianWeight, m.ellipsoid[:dim], m.ellipsoid.Factor(dim), m.Config.Tempering.ReferenceScale}
+	dim := m.model.Data.Dim
+	wide := []component{{gaussianWeight, m.model.Gaussian.Mean, m.model.Gaussian.Std, 1}}
+	if m.model.ellipsoid != nil {
+		wide[0] = component{gaussianWeight, m.model.ellipsoid[:dim], m.model.ellipsoid.Factor(dim), m.model.Config.Tempering.ReferenceScale}
 	}
 	widths := spec.Flat.Cover(dim)
 	for _, width := range widths {
 		wide = append(wide, component{wallWeight / float64(len(widths)), spec.Flat[:dim], spec.Flat.Factor(dim), width})
 	}
-	m.reference = addDefensive(fitted, wide)
+	m.model.reference = addDefensive(fitted, wide)
 	return nil
 }
 

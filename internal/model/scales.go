@@ -80,31 +80,31 @@ func (m scalesRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 		return fit, err
 	}
 	if stored != nil { // a warm start keeps the mixture, whatever its noise was
-		m.Mixture = stored.Mixture
-		if q := m.Mixture.Scales; math.Abs(q.Noise/m.levels.SigmaMin-1) > 1e-9 {
-			m.Mixture, err = asNormalMixture(scales.New(m.levels.SigmaMin, q.Sets))
+		m.model.Mixture = stored.Mixture
+		if q := m.model.Mixture.Scales; math.Abs(q.Noise/m.model.levels.SigmaMin-1) > 1e-9 {
+			m.model.Mixture, err = asNormalMixture(scales.New(m.model.levels.SigmaMin, q.Sets))
 		}
 	} else {
-		m.Mixture, err = m.fitMixture()
+		m.model.Mixture, err = m.fitMixture()
 	}
 	if err != nil {
-		return fit, fault.Keyf("model.kind", "experts for %s: the scale mixture: %w", m.Data.Name, err)
+		return fit, fault.Keyf("model.kind", "experts for %s: the scale mixture: %w", m.model.Data.Name, err)
 	}
-	return models.Fit{Mixture: m.Mixture}, nil
+	return models.Fit{Mixture: m.model.Mixture}, nil
 }
 
 // fitMixture fits the scale mixture to the training rows, without those that validate the network.
 func (m scalesRecipe) fitMixture() (*models.NormalMixture, error) {
-	d := m.Data
+	d := m.model.Data
 	if d.Dim > scalefit.MaxDim {
 		return nil, fmt.Errorf("images of %d numbers, want at most %d: use data.resize, or model.kind: unet", d.Dim, scalefit.MaxDim)
 	}
-	n, read := min(d.N(), MaxFittedRows), m.stateReader()
+	n, read := min(d.N(), MaxFittedRows), m.model.stateReader()
 	rows := make([]float64, n*d.Dim)
 	for i := range n {
 		read(rows[i*d.Dim:][:d.Dim], i*d.N()/n)
 	}
-	q, err := scalefit.Fit(rows, scalefit.Options{Shape: m.SeparableShape(), Noise: m.levels.SigmaMin, Sets: *m.Config.Model.Components, Seed: m.Config.Seed,
+	q, err := scalefit.Fit(rows, scalefit.Options{Shape: m.model.SeparableShape(), Noise: m.model.levels.SigmaMin, Sets: *m.model.Config.Model.Components, Seed: m.model.Config.Seed,
 		Blocks: d.Blocks.Evenly(n)})
 	if err != nil {
 		return nil, err
@@ -125,23 +125,23 @@ func (m *Model) SeparableShape() spectral.Shape {
 }
 
 func (m scalesRecipe) prepareRows() error {
-	m.dropScaleNote()
+	m.model.dropScaleNote()
 	return m.plainRecipe.prepareRows()
 }
 
 func (m scalesRecipe) configure(chains *engine.TrainerConfig, stored *Constants) error {
-	if m.channels != nil {
-		chains.Data, chains.ReadData = nil, m.stateReader()
+	if m.model.channels != nil {
+		chains.Data, chains.ReadData = nil, m.model.stateReader()
 	}
-	q := m.Mixture.Moments()
+	q := m.model.Mixture.Moments()
 	m.setBase(&chains.Spec, q, &Constants{Base: &q})
-	chains.Spec.Mixture, chains.Spec.Loss.DataNoise = m.Mixture, m.levels.SigmaMin
+	chains.Spec.Mixture, chains.Spec.Loss.DataNoise = m.model.Mixture, m.model.levels.SigmaMin
 	return nil
 }
 
 func (m scalesRecipe) describe(to *ask.Model, ladder engine.SamplerConfig) {
 	m.plainRecipe.describe(to, ladder)
-	to.Channels, to.Mixture, to.Network, to.Levels = m.channels, m.Mixture, m.Network.(models.Energy), m.levels
+	to.Channels, to.Mixture, to.Network, to.Levels = m.model.channels, m.model.Mixture, m.model.Network.(models.Energy), m.model.levels
 }
 
 func (m scalesRecipe) features() drawFeatures { return drawFeatures{denoising: true} }
@@ -152,20 +152,20 @@ func (m scalesRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot
 
 func (m scalesRecipe) noisyStates(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
 	if !o.Quick {
-		return m.sampleLadder(ctx, b, w, o)
+		return m.model.sampleLadder(ctx, b, w, o)
 	}
 	// Each sample is chosen among its own draws of the mixture, by their importance weights.
 	const candidates, samplesAtOnce, quickStream = 32, 128, 7 << 20
 	var compiled engine.Programs
 	defer compiled.Close()
-	out, dim := &Samples{}, m.Data.Dim
+	out, dim := &Samples{}, m.model.Data.Dim
 	for first := 0; first < o.Samples; first += samplesAtOnce {
 		stream := rng.New(o.Seed, rng.Sample, uint64(first), quickStream)
 		draws := make([]float64, min(samplesAtOnce, o.Samples-first)*candidates*dim)
 		for image := range slices.Chunk(draws, dim) {
-			m.Mixture.Draw(stream.Float64, stream.Normal, image)
+			m.model.Mixture.Draw(stream.Float64, stream.Normal, image)
 		}
-		f, _, err := engine.AtPointsAgain(ctx, b, &compiled, m.Network.(models.Energy), w.Theta, draws, false)
+		f, _, err := engine.AtPointsAgain(ctx, b, &compiled, m.model.Network.(models.Energy), w.Theta, draws, false)
 		if err != nil {
 			return &Samples{}, err
 		}
@@ -181,17 +181,17 @@ func (m scalesRecipe) noisyStates(ctx context.Context, b *backend.Backend, w Sna
 // denoise takes the clean images from the mixture, and shifts them by the network's part of Tweedie's formula, −σ²∇f.
 func (m scalesRecipe) denoise(ctx context.Context, b *backend.Backend, compiled *engine.Programs, theta, x []float32, stream func(i int) *rng.Stream) ([]float32, error) {
 	images := backend.To64(x)
-	_, gradient, err := engine.AtPointsAgain(ctx, b, compiled, m.Network.(models.Energy), theta, images, true)
+	_, gradient, err := engine.AtPointsAgain(ctx, b, compiled, m.model.Network.(models.Energy), theta, images, true)
 	if err != nil {
 		return nil, err
 	}
-	if !m.DrawsLastStep() {
+	if !m.model.DrawsLastStep() {
 		stream = nil
 	}
-	m.Mixture.Scales.Denoise(images, stream)
-	floats.AddScaled(images, -m.levels.SigmaMin*m.levels.SigmaMin, gradient)
+	m.model.Mixture.Scales.Denoise(images, stream)
+	floats.AddScaled(images, -m.model.levels.SigmaMin*m.model.levels.SigmaMin, gradient)
 	for i, v := range images {
-		images[i] = min(max(v, m.levels.Low), m.levels.High)
+		images[i] = min(max(v, m.model.levels.Low), m.model.levels.High)
 	}
 	return backend.To32(images), nil
 }

@@ -37,17 +37,17 @@ func (m tableRecipe) fit(stored *Constants) (models.Fit, error) {
 		return fit, err
 	}
 	if stored != nil {
-		m.Mixture, m.transform = stored.Mixture, stored.transform
+		m.model.Mixture, m.model.transform = stored.Mixture, stored.transform
 	} else if err := m.fitMixture(); err != nil {
 		return fit, err
 	}
-	fit.Mixture = m.Mixture
+	fit.Mixture = m.model.Mixture
 	return fit, nil
 }
 
 func (m tableRecipe) wrap(network models.Network, _ models.Fit) (models.Network, error) {
 	if energy, ok := network.(models.Energy); ok {
-		return models.Whitened(energy, m.Mixture), nil
+		return models.Whitened(energy, m.model.Mixture), nil
 	}
 	return network, nil
 }
@@ -56,28 +56,28 @@ func (m tableRecipe) wrap(network models.Network, _ models.Fit) (models.Network,
 func (m tableRecipe) conditioning() Conditioning { return Conditioning{} }
 
 func (m tableRecipe) prepareRows() error {
-	m.dropScaleNote()
-	if m.transform == nil {
+	m.model.dropScaleNote()
+	if m.model.transform == nil {
 		return m.plainRecipe.prepareRows()
 	}
-	m.imputer = newImputer(m.Mixture) // also without missing values: a model that was opened without its rows may read them later
+	m.model.imputer = newImputer(m.model.Mixture) // also without missing values: a model that was opened without its rows may read them later
 	m.imputeTestRows()
 	m.noteRules()
-	if m.transform.Corrected() && m.Data.N() > 0 {
-		m.batches = m.residualBatches()
+	if m.model.transform.Corrected() && m.model.Data.N() > 0 {
+		m.model.batches = m.residualBatches()
 	}
 	return nil
 }
 
 func (m tableRecipe) configure(chains *engine.TrainerConfig, stored *Constants) error {
-	if len(m.Config.Loss.Terms) > 0 {
+	if len(m.model.Config.Loss.Terms) > 0 {
 		return fault.Keyf("loss.terms", "not with model.base: mixture, whose network gets transformed rows: use gaussian or none")
 	}
-	m.setBase(&chains.Spec, m.Mixture.Moments(), stored)
-	chains.Spec.Mixture = m.Mixture
-	m.proposeFromReference(&chains.Spec)
-	if m.transform != nil {
-		m.readStates(chains)
+	m.setBase(&chains.Spec, m.model.Mixture.Moments(), stored)
+	chains.Spec.Mixture = m.model.Mixture
+	m.model.proposeFromReference(&chains.Spec)
+	if m.model.transform != nil {
+		m.model.readStates(chains)
 	}
 	return nil
 }
@@ -91,51 +91,51 @@ func (m *Model) readStates(chains *engine.TrainerConfig) {
 }
 
 func (m tableRecipe) writeBatch(step, from, to int, x []float32, labels []int32) error {
-	if m.transform == nil {
+	if m.model.transform == nil {
 		return m.plainRecipe.writeBatch(step, from, to, x, labels)
 	}
-	state, encoding := make([]float64, m.Data.Dim), transformedColumns{m.Model}
-	noise := rng.New(m.Config.Seed, rng.Dequantise, uint64(step), batchNoise)
+	state, encoding := make([]float64, m.model.Data.Dim), transformedColumns{m.model}
+	noise := rng.New(m.model.Config.Seed, rng.Dequantise, uint64(step), batchNoise)
 	// The rows take their noise from one stream in turn, so those before from are encoded too.
-	return m.fillBatch(step, 0, to, x, labels, func(row, _ int) []float64 {
-		encoding.encodeState(state, m.Data, row, noise)
+	return m.model.fillBatch(step, 0, to, x, labels, func(row, _ int) []float64 {
+		encoding.encodeState(state, m.model.Data, row, noise)
 		return state
 	})
 }
 
 func (m tableRecipe) encoding() encoding {
-	if m.transform == nil {
+	if m.model.transform == nil {
 		return m.plainRecipe.encoding()
 	}
-	return transformedColumns{m.Model}
+	return transformedColumns{m.model}
 }
 
 func (m tableRecipe) encoded() *Model {
-	if m.transform == nil {
-		return m.Model
+	if m.model.transform == nil {
+		return m.model
 	}
-	out := *m.Model
-	data, dataLogDets := m.StatesOf(m.Data, max(m.Test.N(), MaxEncodedRows))
-	test, testLogDets := m.StatesOf(m.Test, m.Test.N())
+	out := *m.model
+	data, dataLogDets := m.model.StatesOf(m.model.Data, max(m.model.Test.N(), MaxEncodedRows))
+	test, testLogDets := m.model.StatesOf(m.model.Test, m.model.Test.N())
 	out.Data, out.Test = data, test
 	out.logDets = map[*datasets.Dataset][]float64{data: dataLogDets, test: testLogDets}
-	out.logCorrections = map[*datasets.Dataset][]float64{test: m.logCorrectionsOf(test, m.Test)}
+	out.logCorrections = map[*datasets.Dataset][]float64{test: m.model.logCorrectionsOf(test, m.model.Test)}
 	return &out
 }
 
 func (m tableRecipe) describe(to *ask.Model, ladder engine.SamplerConfig) {
 	m.plainRecipe.describe(to, ladder)
-	to.Transform, to.Mixture, to.Network = m.transform, m.Mixture, m.Network.(models.Energy)
-	to.MixtureRows = min(m.TrainingRows(), MaxFittedRows)
+	to.Transform, to.Mixture, to.Network = m.model.transform, m.model.Mixture, m.model.Network.(models.Energy)
+	to.MixtureRows = min(m.model.TrainingRows(), MaxFittedRows)
 }
 
 func (m tableRecipe) startingStates(rows *datasets.Dataset) *datasets.Dataset {
-	if m.transform == nil || rows == nil || m.logDets[rows] != nil { // the last are states already
+	if m.model.transform == nil || rows == nil || m.model.logDets[rows] != nil { // the last are states already
 		return rows
 	}
-	reader := *m.Model
-	if rows != m.Data { // read for this call: the model's imputer must not keep them alive
-		reader.imputer = newImputer(m.Mixture)
+	reader := *m.model
+	if rows != m.model.Data { // read for this call: the model's imputer must not keep them alive
+		reader.imputer = newImputer(m.model.Mixture)
 	}
 	states, _ := reader.StatesOf(rows, maxStartingRows)
 	return states
@@ -144,19 +144,19 @@ func (m tableRecipe) startingStates(rows *datasets.Dataset) *datasets.Dataset {
 // fitMixture sets Mixture and transform. With model.rules the fit has the validation rows too, and measures its optimism about them. Earlier
 // fits left them out: on rows that the mixture has seen, a network gains by overfitting further.
 func (m tableRecipe) fitMixture() (err error) {
-	section, d := m.Config.Model, m.Data
-	if m.hasPlainMixture() && section.Components == nil {
+	section, d := m.model.Config.Model, m.model.Data
+	if m.model.hasPlainMixture() && section.Components == nil {
 		return m.fitPlainMixture()
 	}
 	if section.Components == nil || *section.Components == 0 {
-		if m.Mixture, err = m.earlierMixture(); err != nil {
+		if m.model.Mixture, err = m.earlierMixture(); err != nil {
 			return fault.Keyf("model.base", "mixture: %w", err)
 		}
 		return nil
 	}
-	o := tablefit.Options{Seed: m.Config.Seed, Components: *section.Components, Transform: section.Transform == "auto", Discrete: section.Categories == "discrete"}
-	o.Plain = m.hasPlainMixture()
-	o.Repeated = m.Config.Data.Repeats != ""
+	o := tablefit.Options{Seed: m.model.Config.Seed, Components: *section.Components, Transform: section.Transform == "auto", Discrete: section.Categories == "discrete"}
+	o.Plain = m.model.hasPlainMixture()
+	o.Repeated = m.model.Config.Data.Repeats != ""
 	o.Refined = o.Transform && len(section.Rules) > 0
 	sets := []*datasets.Dataset{d}
 	if o.Validated = o.Refined && d.Validation != nil && d.Validation.N() > 0; o.Validated {
@@ -166,7 +166,7 @@ func (m tableRecipe) fitMixture() (err error) {
 		o.Trees = *section.Trees
 		o.Rake = section.Rake != nil && *section.Rake
 	}
-	fitted := m.selectFittedRows(sets, min(MaxFittedRows, max(1, subset.MaxBlock/d.Dim)))
+	fitted := m.model.selectFittedRows(sets, min(MaxFittedRows, max(1, subset.MaxBlock/d.Dim)))
 	rows := fitted.values
 	o.Gaps = fitted.gaps
 	o.Blocks = fitted.blocks
@@ -174,7 +174,7 @@ func (m tableRecipe) fitMixture() (err error) {
 	if o.Transform {
 		o.Ranges = columns.CalendarRanges(d.Columns, d.Times)
 		for row := range slices.Chunk(rows, d.Dim) {
-			m.Unscale(row)
+			m.model.Unscale(row)
 		}
 		for _, c := range d.Categories {
 			o.Categories = append(o.Categories, [2]int{c.At, len(c.Values)})
@@ -191,21 +191,21 @@ func (m tableRecipe) fitMixture() (err error) {
 	if err != nil {
 		return fault.Keyf("model.base", "mixture: %w", err)
 	}
-	m.Mixture, m.transform = base.Mixture, base.Transform
+	m.model.Mixture, m.model.transform = base.Mixture, base.Transform
 	return nil
 }
 
 // fitPlainMixture sets Mixture for a network without the key model.components, whose size then limits them.
 func (m tableRecipe) fitPlainMixture() error {
-	q, err := m.gaussian(1)
+	q, err := m.model.gaussian(1)
 	if err != nil {
 		return fault.Keyf("data", "%w", err)
 	}
-	network, err := m.Config.Model.BuildFitted(m.Config.ReadFile, m.Data.Dim, m.Classes, models.Fit{Gaussian: &q})
+	network, err := m.model.Config.Model.BuildFitted(m.model.Config.ReadFile, m.model.Data.Dim, m.model.Classes, models.Fit{Gaussian: &q})
 	if err != nil {
 		return fault.Keyf("model", "%w", err)
 	}
-	if m.Mixture, err = m.searchMixture(m.Data, models.NumParams(network)); err != nil {
+	if m.model.Mixture, err = m.model.searchMixture(m.model.Data, models.NumParams(network)); err != nil {
 		return fault.Keyf("model.base", "mixture: %w", err)
 	}
 	return nil
@@ -269,11 +269,11 @@ func normalDim(cfg *experiment.Config, d *datasets.Dataset) int {
 // earlierMixture fits the mixture of model.components: 0, to the training rows including those that validate the network.
 func (m tableRecipe) earlierMixture() (*models.NormalMixture, error) {
 	const maxRows = 20_000 // rows
-	sets := []*datasets.Dataset{m.Data}
-	if m.Data.Validation != nil {
-		sets = append(sets, m.Data.Validation)
+	sets := []*datasets.Dataset{m.model.Data}
+	if m.model.Data.Validation != nil {
+		sets = append(sets, m.model.Data.Validation)
 	}
-	fitted := m.selectFittedRows(sets, maxRows)
-	q, _, err := mixtures.Fit(fitted.values, m.Data.Dim, mixtures.Options{Seed: m.Config.Seed, Blocks: fitted.blocks})
+	fitted := m.model.selectFittedRows(sets, maxRows)
+	q, _, err := mixtures.Fit(fitted.values, m.model.Data.Dim, mixtures.Options{Seed: m.model.Config.Seed, Blocks: fitted.blocks})
 	return q, err
 }

@@ -45,15 +45,15 @@ func Directly(o DrawOptions) DrawOptions {
 func IsDirect(s *Samples) bool { return s.direct }
 
 func (m tableRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	if !o.direct || !m.IsSampledDirectly(w) {
+	if !o.direct || !m.model.IsSampledDirectly(w) {
 		return m.plainRecipe.sample(ctx, b, w, o)
 	}
 	// The draws are arranged like those of the ladders, since programs rely on the shapes of chains and trajectories.
-	dim, chains, n := m.Data.Dim, m.chains.Spec.Chains, o.Samples
+	dim, chains, n := m.model.Data.Dim, m.model.chains.Spec.Chains, o.Samples
 	if o.Trajectory {
 		n = (n + chains - 1) / chains * chains
 	}
-	base, state := tablefit.Base{Transform: m.transform, Mixture: m.Mixture}, make([]float64, dim)
+	base, state := tablefit.Base{Transform: m.model.transform, Mixture: m.model.Mixture}, make([]float64, dim)
 	states := make([]float32, 0, n*dim)
 	for i := range n {
 		if err := ctx.Err(); err != nil {

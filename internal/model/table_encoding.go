@@ -13,7 +13,7 @@ import (
 )
 
 // transformedColumns is the encoding of model.transform: auto, which maps each column of a table by a monotone function.
-type transformedColumns struct{ *Model }
+type transformedColumns struct{ model *Model }
 
 // Streams of the noise that dequantises rows, after those of package datasets.
 const (
@@ -29,57 +29,57 @@ func (m transformedColumns) encodeRow(state []float64, d *datasets.Dataset, i in
 	if point == nil {
 		return 0
 	}
-	return logDet + m.transform.RuleFactor(point) + m.transform.LogCorrection(state)
+	return logDet + m.model.transform.RuleFactor(point) + m.model.transform.LogCorrection(state)
 }
 
 // encodeState is encodeRow without the rules and the trees, which batches do not need. point is nil for a row with missing values.
 func (m transformedColumns) encodeState(state []float64, d *datasets.Dataset, i int, noise *rng.Stream) (point []float64, logDet float64) {
 	if hasMissing(d, i) {
-		c := m.completed(d, i)
+		c := m.model.completed(d, i)
 		copy(state, c.states[noise.IntN(len(c.states)/d.Dim)*d.Dim:])
 		return nil, 0
 	}
 	d.ReadRow(state, i)
-	m.Unscale(state)
+	m.model.Unscale(state)
 	pointAndNoise := append(make([]float64, 0, 2*len(state)), state...)
 	for range state {
 		pointAndNoise = append(pointAndNoise, noise.Float64())
 	}
 	point = pointAndNoise[:len(state)]
-	return point, m.transform.Forward(state, point, pointAndNoise[len(state):])
+	return point, m.model.transform.Forward(state, point, pointAndNoise[len(state):])
 }
 
 func (m transformedColumns) decodeRows(states []float32) []float64 {
-	return m.rowsOfPoints(DecodePoints(m.transform, states))
+	return m.model.rowsOfPoints(DecodePoints(m.model.transform, states))
 }
 
 func (m transformedColumns) decodeSamples(s *Samples) {
-	s.points = DecodePoints(m.transform, s.X)
-	s.X = backend.To32(m.rowsOfPoints(s.points))
+	s.points = DecodePoints(m.model.transform, s.X)
+	s.X = backend.To32(m.model.rowsOfPoints(s.points))
 	if s.Trajectory != nil {
-		s.trajectoryPoints = DecodePoints(m.transform, s.Trajectory)
-		s.Trajectory = backend.To32(m.rowsOfPoints(s.trajectoryPoints))
+		s.trajectoryPoints = DecodePoints(m.model.transform, s.Trajectory)
+		s.Trajectory = backend.To32(m.model.rowsOfPoints(s.trajectoryPoints))
 	}
 }
 
 func (m transformedColumns) encodePoints(x []float64) (states, logDets []float64) {
-	states, dim := make([]float64, len(x)), m.Data.Dim
+	states, dim := make([]float64, len(x)), m.model.Data.Dim
 	for at := 0; at+dim <= len(x); at += dim {
 		state, point := states[at:at+dim], x[at:at+dim]
-		logDet := m.transform.Forward(state, point, nil)
-		logDets = append(logDets, logDet+m.transform.RuleFactor(point)+m.transform.LogCorrection(state))
+		logDet := m.model.transform.Forward(state, point, nil)
+		logDets = append(logDets, logDet+m.model.transform.RuleFactor(point)+m.model.transform.LogCorrection(state))
 	}
 	return states, logDets
 }
 
 func (m transformedColumns) pullBack(scores, x []float64) {
-	for at, dim := 0, m.Data.Dim; at < len(scores); at += dim {
-		m.transform.Gradient(scores[at:at+dim], x[at:at+dim])
+	for at, dim := 0, m.model.Data.Dim; at < len(scores); at += dim {
+		m.model.transform.Gradient(scores[at:at+dim], x[at:at+dim])
 	}
 }
 
 func (m transformedColumns) sampleEnergies(l engine.Learner, x []float32, points []float64) ([]float64, error) {
-	return m.SampleEnergies(l, m.inUnits(x, points))
+	return m.model.SampleEnergies(l, m.model.inUnits(x, points))
 }
 
 // SampleEnergies is [Model.EnergiesInUnits] for samples [n·dim], which have values in the cells that a rule empties. No file shows these,

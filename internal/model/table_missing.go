@@ -79,15 +79,15 @@ func hasMissing(d *datasets.Dataset, i int) bool { return d.Gaps != nil && d.Gap
 
 // imputeTestRows gives the missing values of the test rows one completion, for pictures and distances.
 func (m tableRecipe) imputeTestRows() {
-	drawn := make([]float64, m.Test.Dim)
-	for i, missing := range m.Test.Gaps {
+	drawn := make([]float64, m.model.Test.Dim)
+	for i, missing := range m.model.Test.Gaps {
 		if missing == nil {
 			continue
 		}
-		m.transform.Record(drawn, m.completed(m.Test, i).states)
-		for j, v := range m.rowsOfPoints(drawn) {
+		m.model.transform.Record(drawn, m.model.completed(m.model.Test, i).states)
+		for j, v := range m.model.rowsOfPoints(drawn) {
 			if missing[j] {
-				m.Test.Row(i)[j] = v
+				m.model.Test.Row(i)[j] = v
 			}
 		}
 	}

@@ -36,18 +36,18 @@ const maxRuleRows = 20_000
 // findRules returns the rules that all rows of the file keep, with the changes of model.rules. Its test rows only refute rules, and those
 // of data.test_path, which may have been chosen for their faults, not even that.
 func (m tableRecipe) findRules() (*rules.Set, error) {
-	entries, set := m.Config.Model.Rules, &rules.Set{}
-	for _, c := range (&ask.Model{Data: m.Data}).Cells() {
+	entries, set := m.model.Config.Model.Rules, &rules.Set{}
+	for _, c := range (&ask.Model{Data: m.model.Data}).Cells() {
 		column := rules.Column{Name: c.Name, At: c.At, Values: c.Values}
 		if c.Time != nil && c.Time.Date != "" {
 			column.Unit = c.Time.Unit
 		}
 		set.Columns = append(set.Columns, column)
 	}
-	sets := []*datasets.Dataset{m.Data, m.Data.Validation}
-	limit := min(maxRuleRows, max(1, subset.MaxBlock/m.Data.Dim))
-	stride := (m.Data.N() + limit - 1) / limit
-	rows := slices.Collect(m.cellRows(set, stride, sets...))
+	sets := []*datasets.Dataset{m.model.Data, m.model.Data.Validation}
+	limit := min(maxRuleRows, max(1, subset.MaxBlock/m.model.Data.Dim))
+	stride := (m.model.Data.N() + limit - 1) / limit
+	rows := slices.Collect(m.model.cellRows(set, stride, sets...))
 	for j := range set.Columns {
 		var known []float64
 		for _, row := range rows {
@@ -61,12 +61,12 @@ func (m tableRecipe) findRules() (*rules.Set, error) {
 	}
 	if !slices.Contains(entries, rules.None) {
 		if set = rules.Find(set.Columns, rows); stride > 1 && set.Rules != nil {
-			for row := range m.cellRows(set, 1, sets...) {
+			for row := range m.model.cellRows(set, 1, sets...) {
 				set.Confirm(row)
 			}
 		}
-		if m.Config.Data.TestPath == "" && !m.ownRows {
-			for row := range m.cellRows(set, 1, m.Test) {
+		if m.model.Config.Data.TestPath == "" && !m.model.ownRows {
+			for row := range m.model.cellRows(set, 1, m.model.Test) {
 				set.Refute(row)
 			}
 		}
@@ -115,7 +115,7 @@ func (m *Model) Breaches(d *datasets.Dataset) []int {
 // noteRules lists the rules among the notes about the data, and the given ones that training rows break.
 func (m tableRecipe) noteRules() {
 	const listed = 12
-	texts, d := m.Rules().Texts(), m.Data
+	texts, d := m.model.Rules().Texts(), m.model.Data
 	if texts == nil || d.N() == 0 {
 		return
 	}
@@ -124,10 +124,10 @@ func (m tableRecipe) noteRules() {
 		note += fmt.Sprintf("; and %d more, which the report lists", len(texts)-listed)
 	}
 	d.Notes = append(slices.Clip(d.Notes), note+"; model.rules adds or removes one")
-	if !slices.ContainsFunc(m.Rules().Rules, func(r rules.Rule) bool { return r.Given }) {
+	if !slices.ContainsFunc(m.model.Rules().Rules, func(r rules.Rule) bool { return r.Given }) {
 		return
 	}
-	for i, count := range m.Breaches(d) {
+	for i, count := range m.model.Breaches(d) {
 		if count > 0 {
 			d.Notes = append(d.Notes, fmt.Sprintf("%d of %d training rows break the rule %s, which samples keep all the same", count, d.N(), texts[i]))
 		}

@@ -42,10 +42,10 @@ func (m *Model) LogCorrection(d *datasets.Dataset, i int) float64 {
 // restrict turns states of the chains into states of the model, by rejection. Those that are accepted follow its density, and so do the
 // replacements of the others. Every sample keeps its place in its chain.
 func (m tableRecipe) restrict(ctx context.Context, b *backend.Backend, w Snapshot, s *Samples, seed uint64) error {
-	if s.direct || !m.Rules().Restricts() && !m.transform.Corrected() {
+	if s.direct || !m.model.Rules().Restricts() && !m.model.transform.Corrected() {
 		return nil
 	}
-	dim, states, stream := m.Data.Dim, s.X, rng.New(seed, rng.Sample, rejectionStream, 0)
+	dim, states, stream := m.model.Data.Dim, s.X, rng.New(seed, rng.Sample, rejectionStream, 0)
 	if s.Trajectory != nil {
 		states = s.Trajectory
 	}
@@ -71,7 +71,7 @@ func (m tableRecipe) restrict(ctx context.Context, b *backend.Backend, w Snapsho
 
 // accepts reports whether a state keeps the rules, and passes a test whose probability is in proportion to the trees' factor.
 func (m tableRecipe) accepts(z []float64, stream *rng.Stream) bool {
-	t := m.transform
+	t := m.model.transform
 	return t.Keeps(z) && (!t.Corrected() || math.Log(stream.Float64()) < t.LogCorrection(z)-t.Correction.Bound())
 }
 
@@ -83,11 +83,11 @@ func (m tableRecipe) redraw(ctx context.Context, b *backend.Backend, w Snapshot,
 	}
 	var compiled engine.Programs
 	defer compiled.Close()
-	dim, stream := m.Data.Dim, rng.New(seed, rng.Sample, redrawStream, 0)
+	dim, stream := m.model.Data.Dim, rng.New(seed, rng.Sample, redrawStream, 0)
 	pool := make([]float64, block*drawsPerState*dim)
 	for some := range slices.Chunk(states, block) {
-		logWeights := m.DrawBase(stream, pool)
-		network, _, err := engine.AtPointsAgain(ctx, b, &compiled, m.Network.(models.Energy), w.Theta, pool, false)
+		logWeights := m.model.DrawBase(stream, pool)
+		network, _, err := engine.AtPointsAgain(ctx, b, &compiled, m.model.Network.(models.Energy), w.Theta, pool, false)
 		if err != nil {
 			return err
 		}
@@ -112,14 +112,14 @@ func (b lazyBatcher) Indices(step int) []int { return b().Indices(step) }
 func (m tableRecipe) residualBatches() lazyBatcher {
 	const maxLogWeight = 2 // a few rows must not fill the batches
 	return sync.OnceValue(func() *datasets.WeightedBatcher {
-		weights, state := make([]float64, m.Data.N()), make([]float64, m.Data.Dim)
+		weights, state := make([]float64, m.model.Data.N()), make([]float64, m.model.Data.Dim)
 		for i := range weights {
-			transformedColumns{m.Model}.encodeState(state, m.Data, i, rng.New(m.Config.Seed, rng.Dequantise, uint64(i), trainNoise))
-			weights[i] = float64(float32(math.Exp(min(-m.transform.LogCorrection(state), maxLogWeight))))
-			if m.Data.Weights != nil {
-				weights[i] *= m.Data.Weights[i]
+			transformedColumns{m.model}.encodeState(state, m.model.Data, i, rng.New(m.model.Config.Seed, rng.Dequantise, uint64(i), trainNoise))
+			weights[i] = float64(float32(math.Exp(min(-m.model.transform.LogCorrection(state), maxLogWeight))))
+			if m.model.Data.Weights != nil {
+				weights[i] *= m.model.Data.Weights[i]
 			}
 		}
-		return datasets.NewWeightedBatcher(weights, m.Config.Train.Batch, m.Config.Seed)
+		return datasets.NewWeightedBatcher(weights, m.model.Config.Train.Batch, m.model.Config.Seed)
 	})
 }

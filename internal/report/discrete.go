@@ -15,16 +15,16 @@ import (
 type discreteRecipe struct{ plainRecipe }
 
 func (r discreteRecipe) figureKinds() (kinds []string) {
-	if r.Data.Dim > 1 { // a single bit has no picture
+	if r.model.Data.Dim > 1 { // a single bit has no picture
 		kinds = r.plainRecipe.figureKinds()
 	}
-	if r.Data.N() > 0 && r.Data.Dim > 1 {
+	if r.model.Data.N() > 0 && r.model.Data.Dim > 1 {
 		kinds = append(kinds, "pairs")
 	}
-	if r.hasContacts() {
+	if r.reporter.hasContacts() {
 		kinds = append(kinds, "contacts")
 	}
-	if r.HasImages() && r.hiddenUnits() > 0 && r.Data.Space.Binary() {
+	if r.model.HasImages() && r.reporter.hiddenUnits() > 0 && r.model.Data.Space.Binary() {
 		kinds = append(kinds, "weights")
 	}
 	return kinds
@@ -34,7 +34,7 @@ func (r discreteRecipe) hasLandscape() bool { return false }
 
 // picture draws the plane in which the training rows differ most.
 func (r discreteRecipe) picture(rows, samples []float64, o plots.SamplesOptions) (*plots.Figure, error) {
-	plane, err := diagnostics.PrincipalPlane(subset.Evenly(r.Data, principalRows), r.Data.Dim)
+	plane, err := diagnostics.PrincipalPlane(subset.Evenly(r.model.Data, principalRows), r.model.Data.Dim)
 	if err != nil {
 		return nil, err
 	}

@@ -20,7 +20,7 @@ func (r discreteRecipe) liveRows() int { return shownStates }
 
 // liveSample converts rows [n, dim] of discrete states to lines of sites; nil if a row is not a valid state.
 func (r discreteRecipe) liveSample(rows []float64) *dashboard.Sample {
-	d := r.Data
+	d := r.model.Data
 	values, err := d.Space.Compact(backend.To32(rows[:min(len(rows), shownStates*d.Dim)]))
 	if err != nil {
 		return nil
@@ -40,25 +40,25 @@ func (r discreteRecipe) liveSample(rows []float64) *dashboard.Sample {
 // each hidden unit.
 func (r discreteRecipe) liveCharts(l engine.Learner) []dashboard.Chart {
 	switch {
-	case r.Config.Model.Kind == "pairwise" && r.Data.Space.Sites <= maxLiveSites:
-		values, name, err := r.strengths(l)
+	case r.model.Config.Model.Kind == "pairwise" && r.model.Data.Space.Sites <= maxLiveSites:
+		values, name, err := r.reporter.strengths(l)
 		if err != nil {
 			return nil // if the parameters are not available, there are no charts
 		}
 		flat := slices.Concat(values...)
-		site, _ := r.siteName()
+		site, _ := r.reporter.siteName()
 		n := len(values)
 		return []dashboard.Chart{{Title: name + " between each pair of " + site + "s; white is the strongest", Image: greys(flat, 1, n, n, 0, slices.Max(flat))}}
-	case r.hiddenUnits() > 0 && r.Data.Space.Width() == 1:
-		as, image := imagesOf(r.Data)
+	case r.reporter.hiddenUnits() > 0 && r.model.Data.Space.Width() == 1:
+		as, image := imagesOf(r.model.Data)
 		if !image {
 			return nil
 		}
-		weights, largest, err := r.hiddenWeights(l)
+		weights, largest, err := r.reporter.hiddenWeights(l)
 		if err != nil {
 			return nil
 		}
-		weights = weights[:min(len(weights), shownImages*r.Data.Dim)]
+		weights = weights[:min(len(weights), shownImages*r.model.Data.Dim)]
 		return []dashboard.Chart{{Title: "weights of the hidden units: grey is 0", Image: as.shades(weights, -largest, largest)}}
 	}
 	return nil

@@ -29,7 +29,7 @@ func (r discreteRecipe) subfamiliesFigure(ev *evaluate.Evaluation) (*plots.Figur
 			logs.Data, logs.Model = append(logs.Data, math.Log10(p.Data)), append(logs.Model, math.Log10(p.Model))
 		}
 	}
-	title, subtitle := r.title(fmt.Sprintf("%d subfamilies", len(ev.Subfamilies)), ev.Step)
+	title, subtitle := r.reporter.title(fmt.Sprintf("%d subfamilies", len(ev.Subfamilies)), ev.Step)
 	if ev.Status != tempering.StatusMixes {
 		subtitle += ", not reliable"
 	}

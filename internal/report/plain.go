@@ -16,34 +16,39 @@ import (
 )
 
 // plainRecipe draws an energy of real numbers. The other recipes embed it.
-type plainRecipe struct{ Reporter }
+type plainRecipe struct {
+	model    *model.Model
+	reporter Reporter // of that model
+}
 
 func (r plainRecipe) figureKinds() []string {
-	if r.Test.N() == 0 && r.Missing == nil { // samples are shown alone only if the data are missing
+	if r.model.Test.N() == 0 && r.model.Missing == nil { // samples are shown alone only if the data are missing
 		return nil
 	}
 	return []string{"samples"}
 }
 
 func (r plainRecipe) sections(s *model.Samples) []plots.Section {
-	if len(r.Data.Categories) == 0 {
+	if len(r.model.Data.Categories) == 0 {
 		return nil
 	}
-	return []plots.Section{r.categoriesSection(s)}
+	return []plots.Section{r.reporter.categoriesSection(s)}
 }
 
 func (r plainRecipe) picture(rows, samples []float64, o plots.SamplesOptions) (*plots.Figure, error) {
-	if r.Data.Dim == 2 && r.Data.Times == nil {
+	if r.model.Data.Dim == 2 && r.model.Data.Times == nil {
 		o.Subtitle += whereRows(rows, ", held-out data on the left")
-		o.XLabel, o.YLabel = r.axes()
+		o.XLabel, o.YLabel = r.reporter.axes()
 		return plots.SamplesAgainstData(rows, samples, o)
 	}
-	return r.pairsOfColumns(rows, samples, o.Title, o.Subtitle+whereRows(rows, ", with held-out data, which are in front above the diagonal"))
+	return r.reporter.pairsOfColumns(rows, samples, o.Title, o.Subtitle+whereRows(rows, ", with held-out data, which are in front above the diagonal"))
 }
 
 func (r plainRecipe) ownFigures(*evaluate.Evaluation) []ownFigure { return nil }
 
-func (r plainRecipe) hasLandscape() bool { return r.Data.Dim >= 2 && r.Data.Dim <= maxPlaneDim }
+func (r plainRecipe) hasLandscape() bool {
+	return r.model.Data.Dim >= 2 && r.model.Data.Dim <= maxPlaneDim
+}
 
 func (r plainRecipe) hasPointMasses() bool { return false }
 
@@ -51,12 +56,12 @@ func (r plainRecipe) rowEnergies(l engine.Learner) diagnostics.Energies {
 	return model.LearnerEnergies(l)
 }
 
-func (r plainRecipe) slice() sliceStates { return r.sliceThrough(r.Data, "") }
+func (r plainRecipe) slice() sliceStates { return r.sliceThrough(r.model.Data, "") }
 
 // sliceThrough names states that stand for the rows of Data. adjective is empty or ends with a space.
 func (r plainRecipe) sliceThrough(states *datasets.Dataset, adjective string) sliceStates {
 	name := adjective + "data"
-	if r.HasSampledRows() {
+	if r.model.HasSampledRows() {
 		name = adjective + "samples"
 	}
 	return sliceStates{Dataset: states, name: name, through: fmt.Sprintf("the %s in %d dimensions", name, states.Dim)}
@@ -68,7 +73,7 @@ func (r plainRecipe) liveRows() int { return shownRows }
 
 // liveSample returns the first columns, without the rows of chains that have diverged.
 func (r plainRecipe) liveSample(rows []float64) *dashboard.Sample {
-	d := r.Data
+	d := r.model.Data
 	columns := numbersFirst(d)[:min(d.Dim, shownColumns)]
 	s := &dashboard.Sample{Dim: len(columns)}
 	if len(d.Columns) == d.Dim {

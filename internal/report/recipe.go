@@ -18,7 +18,7 @@ func New(m *model.Model) Reporter { return Reporter{m} }
 
 // recipe returns how the model's kind is drawn. A model of rows with noise is drawn like a plain one.
 func (r Reporter) recipe() recipe {
-	plain := plainRecipe{r}
+	plain := plainRecipe{r.Model, r}
 	switch r.Kind() {
 	case model.Table:
 		return tableRecipe{plain}

@@ -24,10 +24,10 @@ func (r Reporter) SamplesFigure(samples *model.Samples, step int) (*plots.Figure
 }
 
 func (r plainRecipe) samplesFigure(samples *model.Samples, step int) (*plots.Figure, error) {
-	if r.Test.N() == 0 && r.Missing == nil {
-		return nil, fmt.Errorf("samples: no picture of %d held-out rows of shape %v, want some of real numbers or images", r.Test.N(), r.Data.Shape)
+	if r.model.Test.N() == 0 && r.model.Missing == nil {
+		return nil, fmt.Errorf("samples: no picture of %d held-out rows of shape %v, want some of real numbers or images", r.model.Test.N(), r.model.Data.Shape)
 	}
-	return New(r.WithSampledRows(samples.X)).besideData("samples", samples, step)
+	return New(r.model.WithSampledRows(samples.X)).besideData("samples", samples, step)
 }
 
 // bufferFigure draws states of the replay buffer next to held-out rows.

@@ -17,34 +17,36 @@ import (
 type tableRecipe struct{ plainRecipe }
 
 func (r tableRecipe) sections(s *model.Samples) (out []plots.Section) {
-	if r.Transform() != nil && len(s.X) > 0 {
-		out = append(out, r.realismSection(s))
+	if r.model.Transform() != nil && len(s.X) > 0 {
+		out = append(out, r.reporter.realismSection(s))
 	}
 	return append(out, r.plainRecipe.sections(s)...)
 }
 
 func (r tableRecipe) hasPointMasses() bool {
-	t := r.Transform()
+	t := r.model.Transform()
 	return t != nil && slices.ContainsFunc(t.Numbers, func(n columns.Number) bool { return len(n.Masses) > 0 })
 }
 
 func (r tableRecipe) rowEnergies(l engine.Learner) diagnostics.Energies {
-	if r.Transform() == nil {
+	if r.model.Transform() == nil {
 		return r.plainRecipe.rowEnergies(l)
 	}
-	return func(rows []float64) ([]float64, error) { return r.EnergiesInUnits(l, r.Constants().Data.Raw(rows)) }
+	return func(rows []float64) ([]float64, error) {
+		return r.model.EnergiesInUnits(l, r.model.Constants().Data.Raw(rows))
+	}
 }
 
 // slice goes through transformed rows: a plane through the rows themselves would mostly miss their steps and point masses. Between discrete
 // values there is nothing to see, so these are held fixed if two columns of numbers remain.
 func (r tableRecipe) slice() sliceStates {
-	if r.Transform() == nil {
+	if r.model.Transform() == nil {
 		return r.plainRecipe.slice()
 	}
-	states, _ := r.StatesOf(r.Data, principalRows)
+	states, _ := r.model.StatesOf(r.model.Data, principalRows)
 	out := r.sliceThrough(states, "transformed ")
-	if discrete := r.Mixture.Discrete; discrete != nil && len(discrete.Real()) >= 2 {
-		holdDiscrete(states.Rows, r.Mixture)
+	if discrete := r.model.Mixture.Discrete; discrete != nil && len(discrete.Real()) >= 2 {
+		holdDiscrete(states.Rows, r.model.Mixture)
 		out.through = "the numbers, for typical categories"
 	}
 	return out
@@ -72,8 +74,8 @@ func holdDiscrete(states []float64, q *models.NormalMixture) {
 }
 
 func (r tableRecipe) frameAxes() *frameAxes {
-	if r.Transform() == nil {
+	if r.model.Transform() == nil {
 		return nil
 	}
-	return &frameAxes{r.Transform(), r.Constants().Data}
+	return &frameAxes{r.model.Transform(), r.model.Constants().Data}
 }
