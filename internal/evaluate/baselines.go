@@ -10,7 +10,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
-	"github.com/kelvin-ebm/kelvin/internal/fit/tablefit"
+	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -95,14 +95,14 @@ func (ev *Evaluation) addEstimate(e Estimate) {
 // searchMixture fits the mixture of model.base: mixture, without a transform, and evaluates it at test [m·dim], which is in the
 // coordinates of a chart.
 func (e Evaluator) searchMixture(chart domain.Chart, test []float64, dim int) (baseline.Estimate, error) {
-	o := tablefit.Options{Seed: e.Config.Seed, Components: maxSearchComponents, Quiet: true}
+	o := mixturefit.Options{Seed: e.Config.Seed, Components: maxSearchComponents, Quiet: true}
 	o.Blocks = subset.RepresentativeBlocks(e.Data, maxSearchRows, o.Seed)
 	rows, _ := chart.Map(subset.Representative(e.Data, maxSearchRows, o.Seed))
-	base, err := tablefit.Fit(rows, dim, o)
+	mixture, _, err := mixturefit.Fit(rows, dim, o)
 	if err != nil {
 		return baseline.Estimate{}, fmt.Errorf("baseline mixture: %w", err)
 	}
-	return evaluateMixture(base.Mixture, 1, test), nil
+	return evaluateMixture(mixture, 1, test), nil
 }
 
 // evaluateMixture evaluates a mixture at test [m·dim]. So many of its components are for outliers, and are not counted.

@@ -6,7 +6,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
-	"github.com/kelvin-ebm/kelvin/internal/fit/tablefit"
+	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -129,7 +129,7 @@ func (m *Model) searchMixture(d *datasets.Dataset, weights int) (*models.NormalM
 	const minSlowDim = 32 // A fit of fewer columns takes a few seconds.
 	n := min(max(minRows, rowsPerDim*d.Dim), MaxFittedRows, max(1, subset.MaxBlock/d.Dim))
 	rows := m.selectFittedRows([]*datasets.Dataset{d}, n)
-	base, err := tablefit.Fit(rows.values, d.Dim, tablefit.Options{
+	mixture, _, err := mixturefit.Fit(rows.values, d.Dim, mixturefit.Options{
 		Seed:       m.Config.Seed,
 		Components: limitComponents(weights, d.Dim),
 		Plain:      true,
@@ -139,10 +139,7 @@ func (m *Model) searchMixture(d *datasets.Dataset, weights int) (*models.NormalM
 		Blocks:     rows.blocks,
 		Copies:     rows.copies,
 	})
-	if err != nil {
-		return nil, err
-	}
-	return base.Mixture, nil
+	return mixture, err
 }
 
 // limitComponents returns the largest number of components for a network with so many weights: every chain step evaluates all of them, and

@@ -6,6 +6,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
+	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
 	"github.com/kelvin-ebm/kelvin/internal/fit/tablefit"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
@@ -155,7 +156,6 @@ func (m tableRecipe) fitMixture() (err error) {
 		return nil
 	}
 	o := tablefit.Options{Seed: m.model.Config.Seed, Components: *section.Components, Transform: section.Transform == "auto", Discrete: section.Categories == "discrete"}
-	o.Plain = m.model.hasPlainMixture()
 	o.Repeated = m.model.Config.Data.Repeats != ""
 	o.Refined = o.Transform && len(section.Rules) > 0
 	sets := []*datasets.Dataset{d}
@@ -171,6 +171,14 @@ func (m tableRecipe) fitMixture() (err error) {
 	o.Gaps = fitted.gaps
 	o.Blocks = fitted.blocks
 	o.Copies = fitted.copies
+	if m.model.hasPlainMixture() {
+		plain := o.OfMixture()
+		plain.Plain = true
+		if m.model.Mixture, _, err = mixturefit.Fit(rows, d.Dim, plain); err != nil {
+			return fault.Keyf("model.base", "mixture: %w", err)
+		}
+		return nil
+	}
 	if o.Transform {
 		o.Ranges = columns.CalendarRanges(d.Columns, d.Times)
 		for row := range slices.Chunk(rows, d.Dim) {

@@ -9,29 +9,30 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
+	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
 )
 
 // calibrate tries for each column the map of its quantiles onto those of the mixture, and changes kinds where held-out rows prefer it.
 // Such a map follows peaks for which no components are left beside categories. It is close to the map that it replaces, so relations
 // that were linear stay so, which normal scores would bend.
-func (t *table) calibrate(s *search, folds []parts, kinds []columns.Kind, best trial) (*search, trial) {
+func (t *table) calibrate(s *mixturefit.Search, folds []mixturefit.Parts, kinds []columns.Kind, best mixturefit.Trial) (*mixturefit.Search, mixturefit.Trial) {
 	const iterations = 3
-	if t.discrete == nil || float64(len(folds)*len(folds[0].rest)*best.components())*math.Pow(float64(t.width()), 3) > choiceWork {
+	if t.discrete == nil || float64(len(folds)*len(folds[0].Rest)*best.Components())*math.Pow(float64(t.width()), 3) > choiceWork {
 		return s, best
 	}
 	t.marginals = map[int]marginal{}
 	for j, n := range t.numbers {
-		other := &search{dim: s.dim, seed: s.seed, tree: s.tree}
+		other := &mixturefit.Search{Dim: s.Dim, Seed: s.Seed, Tree: s.Tree}
 		for i := range folds {
-			t.marginals[n.At] = marginalOf(best.fits[i], j)
-			if one := t.changed(&search{dim: s.dim, folds: s.folds[i:][:1]}, folds[i:][:1], j, kinds[j], columns.Quantiles); one != nil {
-				other.folds = append(other.folds, one.folds...)
+			t.marginals[n.At] = marginalOf(best.Fits[i], j)
+			if one := t.changed(&mixturefit.Search{Dim: s.Dim, Folds: s.Folds[i:][:1]}, folds[i:][:1], j, kinds[j], columns.Quantiles); one != nil {
+				other.Folds = append(other.Folds, one.Folds...)
 			}
 		}
-		if len(other.folds) < len(folds) {
+		if len(other.Folds) < len(folds) {
 			continue
 		}
-		if got := other.continued(best, best.shrink, iterations); got.held > best.held {
+		if got := other.Continued(best, best.Shrink, iterations); got.Held > best.Held {
 			kinds[j], s, best = columns.Quantiles, other, got
 		}
 	}

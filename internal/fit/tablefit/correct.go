@@ -8,6 +8,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/fit/detection"
+	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -72,9 +73,9 @@ func (b *Base) drawnFeatures(n int, stream *rng.Stream) (features []float64) {
 // features returns those of up to n of some rows, [n·features], without the rows whose imputed or recorded cells break a rule. kept has
 // the others.
 func (t *table) features(by *columns.Transform, rows []int, n int) (features []float64, kept []int) {
-	z := make([]float64, t.dim)
+	z := make([]float64, t.Dim)
 	for _, i := range rows[:min(n, len(rows))] {
-		if by.Forward(z, t.values[i*t.dim:], nil); by.Keeps(z) {
+		if by.Forward(z, t.Values[i*t.Dim:], nil); by.Keeps(z) {
 			features = append(features, by.Features(z)...)
 			kept = append(kept, i)
 		}
@@ -85,7 +86,7 @@ func (t *table) features(by *columns.Transform, rows []int, n int) (features []f
 // maxTrees returns the largest number of boosted trees for so many columns.
 func (t *table) maxTrees(width int) int {
 	switch {
-	case len(t.rows) < minCorrectedRows:
+	case len(t.Order) < minCorrectedRows:
 		return 0
 	case t.Trees == AutoTrees && width >= minTreeColumns:
 		return usualTrees
@@ -97,7 +98,7 @@ func (t *table) maxTrees(width int) int {
 //
 // The base has seen all rows, and on these, trees would gain by overfitting further. So their number is chosen with the mixture of a fold,
 // which has not seen the held-out rows, and then as many are fitted to all rows.
-func (t *table) correct(base *Base, fold parts, ofFold *Base) (heldGain, fittedGain float64) {
+func (t *table) correct(base *Base, fold mixturefit.Parts, ofFold *Base) (heldGain, fittedGain float64) {
 	by := base.Transform
 	width := by.NumFeatures()
 	maxTrees := t.maxTrees(width)
@@ -119,8 +120,8 @@ func (t *table) correct(base *Base, fold parts, ofFold *Base) (heldGain, fittedG
 			return 0, 0
 		}
 	}
-	train := contrast(fold.rest, ofFold)
-	data, kept := t.features(by, fold.held, maxValidationRows)
+	train := contrast(fold.Rest, ofFold)
+	data, kept := t.features(by, fold.Held, maxValidationRows)
 	held := detection.Contrast{Data: data, Blocks: t.Blocks.Part(kept), Samples: ofFold.drawnFeatures(validationDraws, stream), NumValues: numValues}
 	if min(len(train.Data), 4*len(held.Data)) < minCorrectedRows/2*width { // most rows break a given rule
 		return 0, 0
@@ -129,7 +130,7 @@ func (t *table) correct(base *Base, fold parts, ofFold *Base) (heldGain, fittedG
 	if !(found.Gain > max(minTreeGain, minTreeErrors*found.StdErr)) {
 		return 0, 0
 	}
-	all := contrast(t.rows, base)
+	all := contrast(t.Order, base)
 	ensemble := detection.FitRatio(all, found.Trees, stream)
 	if ensemble == nil {
 		return 0, 0
@@ -140,20 +141,20 @@ func (t *table) correct(base *Base, fold parts, ofFold *Base) (heldGain, fittedG
 }
 
 // lastFold returns the last fold of a trial, with its base. That has not seen the fold's held-out rows.
-func (t *table) lastFold(folds []parts, kinds []columns.Kind, best trial) (parts, *Base) {
+func (t *table) lastFold(folds []mixturefit.Parts, kinds []columns.Kind, best mixturefit.Trial) (mixturefit.Parts, *Base) {
 	last := len(folds) - 1 // whose mixture the maps of columns.Quantiles follow
-	fit := *best.fits[last]
-	fit.Tails = best.tails
-	return folds[last], &Base{Transform: t.transform(folds[last].rest, kinds), Mixture: normalMixture(&fit)}
+	fit := *best.Fits[last]
+	fit.Tails = best.Tails
+	return folds[last], &Base{Transform: t.transform(folds[last].Rest, kinds), Mixture: mixturefit.NormalMixture(&fit)}
 }
 
 // optimism returns how much likelier the held-out rows of the last fold are under the mixture of a base, which has seen them, than in a trial.
-func (t *table) optimism(base *Base, held []int, best trial) float64 {
+func (t *table) optimism(base *Base, held []int, best mixturefit.Trial) float64 {
 	const maxRows = 2000
-	unseen, z, sum := best.each[len(best.each)-len(held):], make([]float64, t.dim), 0.0
+	unseen, z, sum := best.Each[len(best.Each)-len(held):], make([]float64, t.Dim), 0.0
 	held = held[:min(len(held), maxRows)]
 	for k, i := range held {
-		sum += base.Transform.Forward(z, t.values[i*t.dim:], t.noise[i*t.dim:])
+		sum += base.Transform.Forward(z, t.Values[i*t.Dim:], t.Uniforms[i*t.Dim:])
 		sum += base.Mixture.LogProb(z) - unseen[k]
 	}
 	return sum / float64(len(held))

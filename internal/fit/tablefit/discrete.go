@@ -9,6 +9,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
 )
 
 // This file finds and reads the discrete columns of a table, for [Options.Discrete].
@@ -26,9 +27,9 @@ func (t *table) findDiscrete() {
 		t.discrete = append(t.discrete, categorical.Column{At: c[0], Values: c[1]})
 	}
 	t.numbers = slices.DeleteFunc(slices.Clone(t.numbers), func(n columns.Number) bool {
-		known := t.column(n.At, t.rows)
+		known := t.column(n.At, t.Order)
 		levels, _ := distinct(known)
-		if len(levels) > min(maxLevels, len(known)/minRows) {
+		if len(levels) > min(maxLevels, len(known)/mixturefit.MinRows) {
 			return false
 		}
 		trial := t.withLevels(n, levels)
@@ -42,7 +43,7 @@ func (t *table) findDiscrete() {
 
 // withLevels returns a table in which a column of numbers is the last discrete one, with these values.
 func (t *table) withLevels(n columns.Number, levels []float64) *table {
-	n, _ = t.fitted(n, columns.Linear, t.rows)
+	n, _ = t.fitted(n, columns.Linear, t.Order)
 	n.Levels = levels
 	return t.withCoded(n)
 }
@@ -70,10 +71,10 @@ func (t *table) chooseLevels() *table {
 	if t.discrete == nil {
 		return t
 	}
-	var best trial
+	var best mixturefit.Trial
 	trials := 0
 	for _, n := range t.numbers {
-		known := t.column(n.At, t.rows)
+		known := t.column(n.At, t.Order)
 		levels, unique := distinct(known)
 		if trials == maxTrials || t.isCoded(n) || len(levels) > maxValues || float64(unique) > maxUnique*float64(len(known)) {
 			continue
@@ -90,7 +91,7 @@ func (t *table) chooseLevels() *table {
 			best = t.coarseTrial()
 		}
 		trials++
-		if got := other.coarseTrial(); got.beats(best) {
+		if got := other.coarseTrial(); got.Beats(best) {
 			t, best = other, got
 		}
 	}
@@ -109,7 +110,7 @@ func (t *table) withCorrelatedBins(of columns.Number) *table {
 		if t.isCoded(n) || !(math.Abs(t.correlation(of.At, n.At)) > minCorrelation) {
 			continue
 		}
-		if !n.Bin(t.column(n.At, t.rows)) {
+		if !n.Bin(t.column(n.At, t.Order)) {
 			return nil
 		}
 		if t = t.withCoded(n).withCorrelatedBins(n); t == nil {
@@ -121,7 +122,7 @@ func (t *table) withCorrelatedBins(of columns.Number) *table {
 
 // correlation is Pearson's, of the rows that have both columns; NaN if it is not defined.
 func (t *table) correlation(a, b int) float64 {
-	both := slices.DeleteFunc(slices.Clone(t.rows), func(i int) bool { return t.lacks(i, a) || t.lacks(i, b) })
+	both := slices.DeleteFunc(slices.Clone(t.Order), func(i int) bool { return t.lacks(i, a) || t.lacks(i, b) })
 	return stat.Correlation(t.column(a, both), t.column(b, both), nil)
 }
 
@@ -149,30 +150,30 @@ func (t *table) chooseBins() *table {
 	binned := t
 	for _, n := range t.numbers {
 		sparse := slices.ContainsFunc(n.Masses, func(m columns.Mass) bool { return m.Share >= minShare })
-		if sparse && n.Bin(t.column(n.At, t.rows)) {
+		if sparse && n.Bin(t.column(n.At, t.Order)) {
 			binned = binned.withCoded(n)
 		}
 	}
-	if len(binned.coded) == len(t.coded) || t.coarseTrial().beats(binned.coarseTrial()) {
+	if len(binned.coded) == len(t.coded) || t.coarseTrial().Beats(binned.coarseTrial()) {
 		return t
 	}
 	return binned
 }
 
 // coarseTrial fits a small mixture to one fold. Its maps have seen all rows, as those of bins have, so that the two compare fairly.
-func (t *table) coarseTrial() trial {
-	folds, kinds := t.split(choiceRows)[:1], t.uniform(columns.NormalScores)
-	s, by := t.search(folds, kinds), t.transform(t.rows, kinds)
-	f := &s.folds[0]
-	f.rest, _ = t.coordinates(by, folds[0].rest)
-	f.held, f.jacobians = t.coordinates(by, folds[0].held)
-	return s.grow(s.first(), min(t.componentLimit(), choiceComponents), func(trial) {})
+func (t *table) coarseTrial() mixturefit.Trial {
+	folds, kinds := t.Split(choiceRows)[:1], t.uniform(columns.NormalScores)
+	s, by := t.search(folds, kinds), t.transform(t.Order, kinds)
+	f := &s.Folds[0]
+	f.Rest, _ = t.coordinates(by, folds[0].Rest)
+	f.Held, f.Jacobians = t.coordinates(by, folds[0].Held)
+	return s.Grow(s.First(), min(t.ComponentLimit(), choiceComponents), func(mixturefit.Trial) {})
 }
 
 // lastExplained returns the largest share of the entropy of the last discrete column that one category explains.
 func (t *table) lastExplained() (share float64) {
 	last := len(t.discrete) - 1
-	rows := t.rows[:min(len(t.rows), choiceRows)]
+	rows := t.Order[:min(len(t.Order), choiceRows)]
 	values := t.discreteValues(rows)
 	for c := range t.Categories {
 		pair := []categorical.Column{t.discrete[c], t.discrete[last]}
@@ -192,7 +193,7 @@ func (t *table) lastExplained() (share float64) {
 // discreteValues returns the values of the discrete columns in some rows, [n·columns]; nil without such columns.
 func (t *table) discreteValues(rows []int) (values []int) {
 	for _, i := range rows {
-		row := t.values[i*t.dim:][:t.dim]
+		row := t.Values[i*t.Dim:][:t.Dim]
 		for _, c := range t.discrete[:len(t.discrete)-len(t.coded)] {
 			values = append(values, c.Value(row))
 		}
@@ -206,7 +207,7 @@ func (t *table) discreteValues(rows []int) (values []int) {
 // width is the number of coordinates that the normal distributions describe, see [categorical.Model.RealPart].
 func (t *table) width() int {
 	if t.discrete == nil {
-		return t.dim
+		return t.Dim
 	}
 	return max(1, len(t.numbers))
 }
@@ -222,12 +223,12 @@ func (t *table) place(j int) int {
 // realCoordinates is [table.coordinates] without the discrete columns.
 func (t *table) realCoordinates(by *columns.Transform, rows []int) (z, jacobians []float64) {
 	numbers := columns.Transform{Numbers: slices.DeleteFunc(slices.Clone(by.Numbers), func(n columns.Number) bool { return n.Levels != nil })}
-	z, state := make([]float64, len(rows)*t.width()), make([]float64, t.dim)
+	z, state := make([]float64, len(rows)*t.width()), make([]float64, t.Dim)
 	for k, i := range rows {
-		jacobians = append(jacobians, numbers.Forward(state, t.values[i*t.dim:], t.noise[i*t.dim:]))
+		jacobians = append(jacobians, numbers.Forward(state, t.Values[i*t.Dim:], t.Uniforms[i*t.Dim:]))
 		for j := range t.coded { // their densities within a level
 			n := &t.coded[j]
-			level, slope := n.Forward(t.values[i*t.dim+n.At], t.noise[i*t.dim:])
+			level, slope := n.Forward(t.Values[i*t.Dim+n.At], t.Uniforms[i*t.Dim:])
 			jacobians[k] += math.Log(slope) + categorical.LogNoise(level-math.Round(level))
 		}
 		for j := range t.numbers {

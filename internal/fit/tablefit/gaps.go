@@ -8,6 +8,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/missingness"
 	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
+	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
 	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
@@ -26,19 +27,19 @@ func (t *table) lacks(i, j int) bool { return t.Gaps != nil && t.Gaps[i] != nil 
 // for many rows: their gaps come from the coarse mixtures before, so little error is left.
 func (t *table) iterations() int {
 	worst := 0
-	for j := range t.dim {
+	for j := range t.Dim {
 		if !t.isEmptied(j) {
-			worst = max(worst, len(t.rows)-len(t.column(j, t.rows)))
+			worst = max(worst, len(t.Order)-len(t.column(j, t.Order)))
 		}
 	}
 	if t.hasFewGaps() {
 		return 1
 	}
-	complete := max(0.2, 1-float64(worst)/float64(len(t.rows)))
+	complete := max(0.2, 1-float64(worst)/float64(len(t.Order)))
 	iterations := min(40, int(4/(complete*complete)))
 	if t.Refined {
 		const maxRedrawn = 40_000 // rows in all iterations
-		iterations = min(iterations, max(1, maxRedrawn/len(t.rows)))
+		iterations = min(iterations, max(1, maxRedrawn/len(t.Order)))
 	}
 	return iterations
 }
@@ -47,18 +48,18 @@ func (t *table) iterations() int {
 func (t *table) redraw(by *columns.Transform, m *em.Mixture) {
 	const draws = 16 // among which one is chosen, if steps or categories make the known cells intervals
 	t.redraws++
-	mixture := conditional.New(normalMixture(m))
-	parallel.For(len(t.rows), func(k int) {
-		i := t.rows[k]
+	mixture := conditional.New(mixturefit.NormalMixture(m))
+	parallel.For(len(t.Order), func(k int) {
+		i := t.Order[k]
 		if t.Gaps[i] == nil {
 			return
 		}
-		lo, hi, _ := by.Box(t.values[i*t.dim:(i+1)*t.dim], t.Gaps[i])
+		lo, hi, _ := by.Box(t.Values[i*t.Dim:(i+1)*t.Dim], t.Gaps[i])
 		if t.Refined {
 			t.pinKnown(by, i, lo, hi)
 		}
 		z, _ := mixture.Given(conditional.Box{Lo: lo, Hi: hi}).Resampled(rng.New(t.Seed, rng.Split, gapStream+t.redraws, uint32(i)), draws, 1)
-		drawn := make([]float64, t.dim)
+		drawn := make([]float64, t.Dim)
 		by.Record(drawn, z)
 		t.fillGaps(i, drawn)
 	})
@@ -68,7 +69,7 @@ func (t *table) redraw(by *columns.Transform, m *em.Mixture) {
 func (t *table) fillGaps(i int, drawn []float64) {
 	for j, gap := range t.Gaps[i] {
 		if gap {
-			t.values[i*t.dim+j] = float64(float32(drawn[j])) // its last bits depend on the architecture
+			t.Values[i*t.Dim+j] = float64(float32(drawn[j])) // its last bits depend on the architecture
 		}
 	}
 }
@@ -78,7 +79,7 @@ func (t *table) fillGaps(i int, drawn []float64) {
 func (t *table) pinKnown(by *columns.Transform, i int, lo, hi []float64) {
 	for k := range by.Numbers {
 		if n := &by.Numbers[k]; n.Levels == nil && !t.lacks(i, n.At) {
-			lo[n.At], _ = n.Forward(t.values[i*t.dim+n.At], t.noise[i*t.dim:])
+			lo[n.At], _ = n.Forward(t.Values[i*t.Dim+n.At], t.Uniforms[i*t.Dim:])
 			hi[n.At] = lo[n.At]
 		}
 	}
@@ -87,7 +88,7 @@ func (t *table) pinKnown(by *columns.Transform, i int, lo, hi []float64) {
 // hasFewGaps reports whether a refined fit has too few gaps for their errors to matter. Cells that are empty by a rule do not count.
 func (t *table) hasFewGaps() bool {
 	const fewGaps = 0.02 // share of the rows
-	counted := make([]bool, t.dim)
+	counted := make([]bool, t.Dim)
 	for j := range counted {
 		counted[j] = !t.isEmptied(j)
 	}
@@ -106,7 +107,7 @@ func (t *table) hasFewGaps() bool {
 // imputeFinely imputes with a mixture of up to half the components. Gaps from a coarse one would blur the rows, and the search would stop
 // early. A refined fit finds that mixture with some of the rows.
 func (t *table) imputeFinely(kinds []columns.Kind) {
-	rows := len(t.rows)
+	rows := len(t.Order)
 	if t.Refined {
 		rows = choiceRows
 	}
@@ -116,15 +117,15 @@ func (t *table) imputeFinely(kinds []columns.Kind) {
 }
 
 // impute improves the values in the gaps with the mixture of a trial, and returns the mixture.
-func (t *table) impute(kinds []columns.Kind, s *search, from trial) *em.Mixture {
-	by, o := t.transform(t.rows, kinds), s.options(from.shrink)
+func (t *table) impute(kinds []columns.Kind, s *mixturefit.Search, from mixturefit.Trial) *em.Mixture {
+	by, o := t.transform(t.Order, kinds), s.Options(from.Shrink)
 	o.Iterations, o.FitTails = 3, false
-	z, _ := t.coordinates(by, t.rows)
-	m := from.fits[0].WithValues(t.discreteValues(t.rows)).For(z, from.fits[0].Tails)
+	z, _ := t.coordinates(by, t.Order)
+	m := from.Fits[0].WithValues(t.discreteValues(t.Order)).For(z, from.Fits[0].Tails)
 	for range t.iterations() {
 		t.redraw(by, m)
-		z, _ = t.coordinates(by, t.rows)
-		m = m.WithValues(t.discreteValues(t.rows)).For(z, m.Tails).Improved(z, o)
+		z, _ = t.coordinates(by, t.Order)
+		m = m.WithValues(t.discreteValues(t.Order)).For(z, m.Tails).Improved(z, o)
 	}
 	t.redraw(by, m)
 	return m
@@ -133,8 +134,8 @@ func (t *table) impute(kinds []columns.Kind, s *search, from trial) *em.Mixture 
 // imputeUpTo imputes with the best mixture of at most so many components. Held-out rows choose it, since a mixture that overfits would
 // confirm itself through the gaps.
 func (t *table) imputeUpTo(kinds []columns.Kind, components, rows int) *em.Mixture {
-	s := t.search(t.split(rows), kinds)
-	return t.impute(kinds, s, s.grow(s.first(), max(1, min(t.componentLimit(), components)), func(trial) {}))
+	s := t.search(t.Split(rows), kinds)
+	return t.impute(kinds, s, s.Grow(s.First(), max(1, min(t.ComponentLimit(), components)), func(mixturefit.Trial) {}))
 }
 
 // imputeCoarsely imputes with a small mixture of normal scores. A refined fit needs only the rows that choose the transforms for it, and
@@ -142,35 +143,35 @@ func (t *table) imputeUpTo(kinds []columns.Kind, components, rows int) *em.Mixtu
 func (t *table) imputeCoarsely(components int, last bool) {
 	some := *t
 	if t.Refined {
-		some.rows = t.rows[:min(len(t.rows), choiceRows)]
+		some.Order = t.Order[:min(len(t.Order), choiceRows)]
 	}
 	kinds := some.uniform(columns.NormalScores)
 	m := some.imputeUpTo(kinds, components, choiceRows)
-	if t.redraws = some.redraws; len(some.rows) < len(t.rows) && last {
-		t.redraw(some.transform(some.rows, kinds), m)
+	if t.redraws = some.redraws; len(some.Order) < len(t.Order) && last {
+		t.redraw(some.transform(some.Order, kinds), m)
 	}
 }
 
 // completions returns the coordinates and discrete values of several completions of all rows, one after another, and their number. A fit to all of them has
 // less of the noise of the draws (multiple imputation), which matters for small tables.
-func (t *table) completions(kinds []columns.Kind, s *search, best trial) (z []float64, values []int, copies int) {
+func (t *table) completions(kinds []columns.Kind, s *mixturefit.Search, best mixturefit.Trial) (z []float64, values []int, copies int) {
 	const enough, enoughRefined, maxCopies = 40_000, 8000, 8 // rows; copies
-	m, by := t.impute(kinds, s, best), t.transform(t.rows, kinds)
+	m, by := t.impute(kinds, s, best), t.transform(t.Order, kinds)
 	switch {
 	case t.hasFewGaps():
 		copies = 1
 	case t.Refined:
-		copies = max(1, min(maxCopies, enoughRefined/len(t.rows)))
+		copies = max(1, min(maxCopies, enoughRefined/len(t.Order)))
 	default:
-		copies = max(1, min(maxCopies, enough/len(t.rows)))
+		copies = max(1, min(maxCopies, enough/len(t.Order)))
 	}
 	for k := range copies {
 		if k > 0 {
 			t.redraw(by, m)
 		}
-		one, _ := t.coordinates(by, t.rows)
+		one, _ := t.coordinates(by, t.Order)
 		z = append(z, one...)
-		values = append(values, t.discreteValues(t.rows)...)
+		values = append(values, t.discreteValues(t.Order)...)
 	}
 	return z, values, copies
 }
@@ -181,9 +182,9 @@ func (t *table) fitMissing(by *columns.Transform) missingness.Model {
 	for _, n := range by.Numbers {
 		starts = append(starts, n.At)
 	}
-	rows := make([][]float64, min(len(t.rows), choiceRows))
+	rows := make([][]float64, min(len(t.Order), choiceRows))
 	for k := range rows {
-		rows[k] = slices.Clone(t.values[t.rows[k]*t.dim:][:t.dim])
+		rows[k] = slices.Clone(t.Values[t.Order[k]*t.Dim:][:t.Dim])
 	}
 	for _, c := range t.Categories {
 		starts = append(starts, c[0])
@@ -193,5 +194,5 @@ func (t *table) fitMissing(by *columns.Transform) missingness.Model {
 			}
 		}
 	}
-	return missingness.Fit(rows, starts, func(k, at int) bool { return t.lacks(t.rows[k], at) })
+	return missingness.Fit(rows, starts, func(k, at int) bool { return t.lacks(t.Order[k], at) })
 }

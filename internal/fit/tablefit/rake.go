@@ -52,7 +52,7 @@ func (t *table) rake(base *Base) error {
 	if !t.Rake || t.maxTrees(width) == 0 {
 		return nil
 	}
-	data, kept := t.features(by, t.rows, len(t.rows))
+	data, kept := t.features(by, t.Order, len(t.Order))
 	if len(kept) < minCorrectedRows {
 		return nil
 	}

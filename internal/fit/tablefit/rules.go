@@ -143,16 +143,16 @@ func (t *table) imputeWithinRules(b *Base) {
 		return
 	}
 	t.redraws++
-	mixture, z, drawn := conditional.New(b.Mixture), make([]float64, t.dim), make([]float64, t.dim)
-	for _, i := range t.rows[:min(len(t.rows), maxBoostedRows/4)] {
-		row := t.values[i*t.dim:][:t.dim]
+	mixture, z, drawn := conditional.New(b.Mixture), make([]float64, t.Dim), make([]float64, t.Dim)
+	for _, i := range t.Order[:min(len(t.Order), maxBoostedRows/4)] {
+		row := t.Values[i*t.Dim:][:t.Dim]
 		if by.Forward(z, row, nil); t.Gaps[i] == nil || by.Keeps(z) {
 			continue
 		}
 		lo, hi, _ := by.Box(row, t.Gaps[i])
 		t.pinKnown(by, i, lo, hi)
 		states, _ := mixture.Given(conditional.Box{Lo: lo, Hi: hi}).Resampled(rng.New(t.Seed, rng.Split, gapStream+t.redraws, uint32(i)), draws, draws)
-		for state := range slices.Chunk(states, t.dim) {
+		for state := range slices.Chunk(states, t.Dim) {
 			if by.Keeps(state) {
 				by.Record(drawn, state)
 				t.fillGaps(i, drawn)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/rules"
+	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -16,7 +17,7 @@ func TestRulesLeaveTheSharesOfComponents(t *testing.T) {
 	unit, same := []float64{1, 0, 0, 1}, columns.Map{Kind: columns.Linear, X: []float64{-50, 50}, Z: []float64{-50, 50}}
 	base := &Base{
 		Transform: &columns.Transform{Numbers: []columns.Number{{At: 0, Std: 1, Map: same}, {At: 1, Std: 1, Map: same}}},
-		Mixture: &models.NormalMixture{Weights: []float64{backgroundWeight, 0.5, 0.5 - backgroundWeight}, Means: [][]float64{{0, 0}, {0, 0}, {0, 20}},
+		Mixture: &models.NormalMixture{Weights: []float64{mixturefit.BackgroundWeight, 0.5, 0.5 - mixturefit.BackgroundWeight}, Means: [][]float64{{0, 0}, {0, 0}, {0, 20}},
 			Factors: [][]float64{unit, unit, unit}, Shares: []float64{1}, Widths: []float64{1}},
 	}
 	set := rules.Set{Columns: []rules.Column{{Name: "low", At: 0, Std: 1}, {Name: "high", At: 1, Std: 1}}}

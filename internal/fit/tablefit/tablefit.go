@@ -8,7 +8,6 @@
 package tablefit
 
 import (
-	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -17,11 +16,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/data/rules"
-	"github.com/kelvin-ebm/kelvin/internal/fit/em"
+	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
 	"github.com/kelvin-ebm/kelvin/internal/support/memo"
-	"github.com/kelvin-ebm/kelvin/internal/support/notice"
-	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -55,10 +51,6 @@ type Options struct {
 	Copies []bool
 	// Blocks has the rows that are held out together, since they depend on each other; nil for none.
 	Blocks *dependence.Blocks
-	// Plain selects the fit for a plain energy, see plain.go. It excludes Transform.
-	Plain bool
-	// Noise is the standard deviation of normal noise that a Plain fit adds to the rows.
-	Noise float64
 	// Quiet hides the progress of a slow fit.
 	Quiet bool
 }
@@ -66,46 +58,41 @@ type Options struct {
 // Base is a density of rows. Callers share it and must not change it.
 type Base struct {
 	Transform *columns.Transform    // nil without Options.Transform
-	Mixture   *models.NormalMixture // with one component more than were chosen, see backgroundWeight
+	Mixture   *models.NormalMixture // with one component more than were chosen, see [mixturefit.BackgroundWeight]
 	Held      float64               // mean log density of held-out rows, dequantised, in nats
 }
 
 // Limits of a fit.
 const (
-	widestFull = 256 // columns; with more, covariances are diagonal
 	// The transform is chosen on fewer rows and with fewer components than the mixture, since it needs several fits for each column.
 	choiceRows, choiceComponents = 6000, 13
-	choiceWork                   = 4e8     // columns are tried one by one if an iteration for each takes fewer multiplications in all
-	choiceWidth                  = 48      // with more columns, one fold decides
-	slowFit                      = 500_000 // rows times the square of their length from which a fit shows its progress
+	choiceWork                   = 4e8 // columns are tried one by one if an iteration for each takes fewer multiplications in all
+	choiceWidth                  = 48  // with more columns, one fold decides
 )
 
 var recent memo.Last[*Base]
 
 // Fit fits a base to rows [n·dim], row-major and finite.
 func Fit(rows []float64, dim int, o Options) (*Base, error) {
-	if dim < 1 || len(rows) == 0 || len(rows)%dim != 0 {
-		return nil, fmt.Errorf("%d numbers, want at least one row of %d", len(rows), dim)
-	}
-	if slices.ContainsFunc(rows, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }) {
-		return nil, errors.New("a number is not finite")
+	if err := mixturefit.CheckRows(rows, dim); err != nil {
+		return nil, err
 	}
 	return recent.Of(rows, fmt.Sprint(dim, o), func() (*Base, error) { return fit(rows, dim, o) })
 }
 
+// OfMixture returns the options that do not concern the columns.
+func (o Options) OfMixture() mixturefit.Options {
+	return mixturefit.Options{Seed: o.Seed, Components: o.Components, Repeated: o.Repeated, Copies: o.Copies, Blocks: o.Blocks, Quiet: o.Quiet}
+}
+
 func fit(rows []float64, dim int, o Options) (*Base, error) {
-	say := func(format string, args ...any) {
-		if len(rows)*dim >= slowFit && !o.Quiet {
-			notice.Say("fitting a mixture: " + fmt.Sprintf(format, args...))
-		}
+	if !o.Transform {
+		mixture, held, err := mixturefit.Fit(rows, dim, o.OfMixture())
+		return &Base{Mixture: mixture, Held: held}, err
 	}
 	t := newTable(o.withoutDerived(rows, dim), dim, o)
-	if o.Plain {
-		t.addNoise()
-	}
-	kinds := t.uniform(columns.Linear)
 	if o.Gaps != nil {
-		say("imputing the missing values")
+		t.Say("imputing the missing values")
 		sizes := []int{1, 4, choiceComponents}
 		if t.hasFewGaps() {
 			sizes = sizes[:1]
@@ -114,124 +101,54 @@ func fit(rows []float64, dim int, o Options) (*Base, error) {
 			t.imputeCoarsely(components, i == len(sizes)-1)
 		}
 	}
-	if o.Transform {
-		t = t.chooseLevels().chooseBins()
-		say("choosing the transforms of %d columns", len(t.numbers))
-		kinds = t.chooseKinds()
-	}
+	t = t.chooseLevels().chooseBins()
+	t.Say("choosing the transforms of %d columns", len(t.numbers))
+	kinds := t.chooseKinds()
 	if o.Gaps != nil {
 		t.imputeFinely(kinds)
 	}
-	folds := t.split(t.searchedRows())
+	folds := t.Split(t.CountSearched(o.Refined))
 	s := t.search(folds, kinds)
-	maxComponents := t.componentLimit()
-	say("%d training and validation rows, at most %d components", len(t.rows), maxComponents)
-	var tried []trial
-	best := s.grow(s.first(), maxComponents, func(tr trial) {
-		if s.tree != nil {
-			tried = append(tried, tr)
-		}
-		say("%d components, NLL %.3f on held-out rows", tr.components(), -tr.held)
-	})
-	partners := best.partners(tried, o.Components)
+	best, tried := t.GrowMixture(s)
+	partners := best.Partners(tried, o.Components)
 	s, best = t.calibrate(s, folds, kinds, best)
-	best = s.choosePrior(best)
-	say("chose %d components, averaging such fits to the training and validation rows", best.components())
-	transform := t.transform(t.rows, kinds)
+	best = s.ChoosePrior(best)
+	t.Say("chose %d components, averaging such fits to the training and validation rows", best.Components())
+	transform := t.transform(t.Order, kinds)
 	if o.Refined {
 		transform.Revision = columns.CellRevision
 	}
-	z, _ := t.coordinates(transform, t.rows)
-	values, copies := t.discreteValues(t.rows), 1
+	z, _ := t.coordinates(transform, t.Order)
+	values, copies := t.discreteValues(t.Order), 1
 	if o.Gaps != nil {
 		z, values, copies = t.completions(kinds, s, best)
 		if transform.Missing = t.fitMissing(transform); o.Refined {
 			t.showGaps(transform)
 		}
 	}
-	base := &Base{Transform: transform, Held: best.held, Mixture: normalMixture(s.final(z, values, copies, best, partners, o.Components))}
-	if !o.Transform {
-		base.absorb()
-	}
+	base := &Base{Transform: transform, Held: best.Held, Mixture: mixturefit.NormalMixture(s.Final(z, values, copies, best, partners, o.Components))}
 	if err := base.Mixture.Validate(); err != nil {
 		return nil, err
 	}
-	if err := base.restrict(o.Rules, o.Seed); err != nil || !o.Transform {
+	if err := base.restrict(o.Rules, o.Seed); err != nil {
 		return base, err
 	}
 	t.imputeWithinRules(base)
 	fold, ofFold := t.lastFold(folds, kinds, best)
 	heldGain, fittedGain := t.correct(base, fold, ofFold)
 	if transform.Corrected() {
-		say("%d boosted trees add %.3f nats per held-out row", len(transform.Correction.Trees), heldGain)
+		t.Say("%d boosted trees add %.3f nats per held-out row", len(transform.Correction.Trees), heldGain)
 	}
 	if o.Validated {
-		transform.Optimism = float64(float32(max(0, t.optimism(base, fold.held, best)+fittedGain-heldGain)))
+		transform.Optimism = float64(float32(max(0, t.optimism(base, fold.Held, best)+fittedGain-heldGain)))
 	}
 	return base, t.rake(base)
-}
-
-// normalMixture returns a fit with the background component, rounded to float32.
-func normalMixture(m *em.Mixture) *models.NormalMixture {
-	q := &models.NormalMixture{Means: [][]float64{make([]float64, m.Dim)}, Factors: [][]float64{background(m.Dim, m.Diagonal)},
-		Weights: em.SingleShares(append([]float64{backgroundWeight}, m.Weights...)), Shares: em.SingleShares(m.Tails.Shares), Widths: backend.Single(m.Tails.Widths)}
-	for k := range m.Weights {
-		q.Means, q.Factors = append(q.Means, backend.Single(m.Means[k])), append(q.Factors, backend.Single(m.Factors[k]))
-	}
-	if m.Discrete == nil {
-		return q
-	}
-	components := make([]int, len(q.Weights))
-	for k := range components {
-		components[k] = k - 1
-	}
-	q.Discrete = m.Discrete.Select(components).Rounded()
-	if len(q.Discrete.Real()) == 0 { // the normal distributions are only ever asked for their density at 0, which must be 1
-		q.Shares, q.Widths = []float64{1}, []float64{1}
-		q.Factors = slices.Repeat([][]float64{{1 / math.Sqrt(2*math.Pi)}}, len(q.Weights))
-	}
-	return q
-}
-
-// The first component of every mixture is wide and nearly never drawn. It keeps the energy of a gross outlier at some tens of nats, so that
-// one typo among the test rows does not decide their mean likelihood.
-const backgroundWeight, backgroundStd = 1e-6, 5
-
-// background returns the factor of that component.
-func background(dim int, diagonal bool) []float64 {
-	if diagonal {
-		return slices.Repeat([]float64{backgroundStd}, dim)
-	}
-	factor := make([]float64, dim*dim)
-	for j := range dim {
-		factor[j*dim+j] = backgroundStd
-	}
-	return factor
-}
-
-// absorb moves linear maps into the mixture.
-func (b *Base) absorb() {
-	dim := b.Mixture.Dim()
-	for j, n := range b.Transform.Numbers {
-		std := (n.X[1] - n.X[0]) / (n.Z[1] - n.Z[0])
-		for k, factor := range b.Mixture.Factors {
-			b.Mixture.Means[k][j] = n.X[0] + float64(std*(b.Mixture.Means[k][j]-n.Z[0]))
-			each := len(factor) / dim
-			for i := range each {
-				factor[j*each+i] *= std
-			}
-		}
-	}
-	b.Transform = nil
 }
 
 // table has the rows of a fit, and what is known about their columns.
 type table struct {
 	Options
-	dim     int
-	values  []float64        // [n·dim]
-	noise   []float64        // [n·dim], for the dequantisation
-	rows    []int            // those without gross outliers, in random order
+	mixturefit.Rows
 	numbers []columns.Number // without their maps
 	redraws uint64           // how often the gaps were drawn
 
@@ -242,31 +159,19 @@ type table struct {
 }
 
 func newTable(values []float64, dim int, o Options) *table {
-	if !o.Transform {
-		o.Categories = nil
-	}
 	if o.Gaps != nil { // the fit changes them
 		values = slices.Clone(values)
 	}
-	t, n := &table{Options: o, dim: dim, values: values, noise: make([]float64, len(values))}, len(values)/dim
-	stream := rng.New(o.Seed, rng.Split, 1, 0)
-	t.rows = stream.Perm(n)
-	for i := range t.noise {
-		t.noise[i] = stream.Float64()
-	}
-	originals := t.rows
-	if o.Repeated || o.Copies != nil {
-		originals, t.rows = t.withCopiesTogether()
-	}
-	gross := make([]bool, n)
+	t := &table{Options: o, Rows: mixturefit.Shuffle(values, dim, o.OfMixture())}
+	gross := make([]bool, len(t.Order))
 	for j := range dim {
 		if slices.ContainsFunc(o.Categories, func(c [2]int) bool { return j >= c[0] && j < c[0]+c[1] }) {
 			continue
 		}
-		number, column := columns.Number{At: j}, t.column(j, originals)
+		number, column := columns.Number{At: j}, t.column(j, t.Originals)
 		if c, derived := o.derived(j); derived {
 			number = columns.DerivedNumber(c)
-		} else if o.Transform {
+		} else {
 			if number.Form, number.Std = columns.Detect(column), columns.Std(column); o.Refined {
 				number.Refine(column)
 			}
@@ -281,10 +186,7 @@ func newTable(values []float64, dim int, o Options) *table {
 			gross[i] = gross[i] || (v < lo || v > hi) && !t.lacks(i, j)
 		}
 	}
-	// With many heavy-tailed columns, such rows are not exceptions.
-	if usual := slices.DeleteFunc(slices.Clone(t.rows), func(i int) bool { return gross[i] }); 20*len(usual) >= 19*n {
-		t.rows = usual
-	}
+	t.DropOutliers(gross)
 	if o.Discrete && len(o.Categories) > 0 {
 		t.findDiscrete()
 	}
@@ -296,52 +198,8 @@ func (t *table) column(j int, rows []int) []float64 {
 	out := make([]float64, 0, len(rows))
 	for k, i := range rows {
 		if !t.lacks(i, j) || len(out) == 0 && k == len(rows)-1 {
-			out = append(out, t.values[i*t.dim+j])
+			out = append(out, t.Values[i*t.Dim+j])
 		}
-	}
-	return out
-}
-
-// componentLimit returns the largest number of components.
-func (t *table) componentLimit() int { return max(1, min(t.Components, len(t.rows)/minRows)) }
-
-// searchedRows returns the number of rows on which the components are grown. The final fit has all.
-func (t *table) searchedRows() int {
-	const enough = 20_000 // for the usual limit of 128 components
-	if t.Refined || t.Plain {
-		return min(len(t.rows), max(enough, enough*t.Components/128))
-	}
-	return len(t.rows)
-}
-
-// parts are the indices of the held-out rows of a fold, and of the rest.
-type parts struct{ held, rest []int }
-
-// split divides the first n rows for a cross-validation. If a fifth of them is enough to judge by, there is only one fold.
-func (t *table) split(n int) (out []parts) {
-	rows := t.rows[:min(n, len(t.rows))]
-	shares, folds := 5, 5
-	n = len(rows)
-	switch effective := int(t.Blocks.Effective(n)); {
-	case n == 1:
-		return []parts{{rows, rows}}
-	case effective >= 4000:
-		folds = 1
-	case effective > 1000:
-		shares, folds = 4, 4-effective/1500
-	}
-	shares = min(shares, n)
-	for f := range min(folds, shares) {
-		from, to := f*n/shares, (f+1)*n/shares
-		if first, end := t.pastCopies(rows, from), t.pastCopies(rows, to); first < end && end-first < n {
-			from, to = first, end
-		}
-		held := t.Blocks.Split(rows, from, to)[from:to]
-		isHeld := make([]bool, len(t.values)/t.dim)
-		for _, i := range held {
-			isHeld[i] = true
-		}
-		out = append(out, parts{held, slices.DeleteFunc(slices.Clone(rows), func(i int) bool { return isHeld[i] })})
 	}
 	return out
 }
@@ -352,7 +210,7 @@ func (t *table) uniform(kind columns.Kind) []columns.Kind {
 	for j, n := range t.numbers {
 		if len(n.Masses) > 0 {
 			kinds[j] = columns.NormalScores
-		} else if _, ok := t.fitted(n, kind, t.rows[:min(len(t.rows), choiceRows)]); !ok {
+		} else if _, ok := t.fitted(n, kind, t.Order[:min(len(t.Order), choiceRows)]); !ok {
 			kinds[j] = columns.Linear
 		}
 	}
@@ -382,8 +240,8 @@ func (t *table) transform(rows []int, kinds []columns.Kind) *columns.Transform {
 	for _, c := range t.Categories {
 		counts := make([]int, c[1])
 		category := columns.FitCategory(c[0], counts)
-		for _, i := range t.rows { // all rows: the order of the values must be the same in every fold
-			if value := category.Value(t.values[i*t.dim:]); value >= 0 && !t.lacks(i, c[0]) {
+		for _, i := range t.Order { // all rows: the order of the values must be the same in every fold
+			if value := category.Value(t.Values[i*t.Dim:]); value >= 0 && !t.lacks(i, c[0]) {
 				counts[value]++
 			}
 		}
@@ -399,50 +257,46 @@ func (t *table) coordinates(by *columns.Transform, rows []int) (z, jacobians []f
 	if t.discrete != nil {
 		return t.realCoordinates(by, rows)
 	}
-	z = make([]float64, len(rows)*t.dim)
-	for k, i := range rows {
-		jacobians = append(jacobians, by.Forward(z[k*t.dim:(k+1)*t.dim], t.values[i*t.dim:], t.noise[i*t.dim:]))
-	}
-	return z, jacobians
+	return t.Map(by, rows)
 }
 
 // search returns a search on the folds, with maps of the given kinds.
-func (t *table) search(folds []parts, kinds []columns.Kind) *search {
-	s := &search{dim: t.width(), seed: t.Seed, plain: t.Plain}
+func (t *table) search(folds []mixturefit.Parts, kinds []columns.Kind) *mixturefit.Search {
+	s := &mixturefit.Search{Dim: t.width(), Seed: t.Seed}
 	if t.discrete != nil {
-		s.tree = categorical.NewTree(t.dim, t.discrete, t.discreteValues(t.rows))
+		s.Tree = categorical.NewTree(t.Dim, t.discrete, t.discreteValues(t.Order))
 	}
 	for _, p := range folds {
-		f := fold{heldValues: t.discreteValues(p.held), restValues: t.discreteValues(p.rest), blocks: t.Blocks.Part(p.held)}
-		by := t.transform(p.rest, kinds)
-		f.rest, _ = t.coordinates(by, p.rest)
-		f.held, f.jacobians = t.coordinates(by, p.held)
-		s.folds = append(s.folds, f)
+		f := mixturefit.Fold{HeldValues: t.discreteValues(p.Held), RestValues: t.discreteValues(p.Rest), Blocks: t.Blocks.Part(p.Held)}
+		by := t.transform(p.Rest, kinds)
+		f.Rest, _ = t.coordinates(by, p.Rest)
+		f.Held, f.Jacobians = t.coordinates(by, p.Held)
+		s.Folds = append(s.Folds, f)
 	}
 	return s
 }
 
 // changed returns the search with another kind of map for column j; nil if the kind does not suit the column.
-func (t *table) changed(s *search, folds []parts, j int, from, to columns.Kind) *search {
-	out := &search{dim: s.dim, seed: s.seed, tree: s.tree}
+func (t *table) changed(s *mixturefit.Search, folds []mixturefit.Parts, j int, from, to columns.Kind) *mixturefit.Search {
+	out := &mixturefit.Search{Dim: s.Dim, Seed: s.Seed, Tree: s.Tree}
 	for i, p := range folds {
-		was, _ := t.fitted(t.numbers[j], from, p.rest)
-		n, ok := t.fitted(t.numbers[j], to, p.rest)
+		was, _ := t.fitted(t.numbers[j], from, p.Rest)
+		n, ok := t.fitted(t.numbers[j], to, p.Rest)
 		if !ok {
 			return nil
 		}
-		f := s.folds[i]
-		f.held, f.rest, f.jacobians = slices.Clone(f.held), slices.Clone(f.rest), slices.Clone(f.jacobians)
-		for k, row := range p.rest {
-			f.rest[k*s.dim+t.place(j)], _ = n.Forward(t.values[row*t.dim+n.At], t.noise[row*t.dim:])
+		f := s.Folds[i]
+		f.Held, f.Rest, f.Jacobians = slices.Clone(f.Held), slices.Clone(f.Rest), slices.Clone(f.Jacobians)
+		for k, row := range p.Rest {
+			f.Rest[k*s.Dim+t.place(j)], _ = n.Forward(t.Values[row*t.Dim+n.At], t.Uniforms[row*t.Dim:])
 		}
-		for k, row := range p.held {
-			x, noise := t.values[row*t.dim+n.At], t.noise[row*t.dim:]
+		for k, row := range p.Held {
+			x, noise := t.Values[row*t.Dim+n.At], t.Uniforms[row*t.Dim:]
 			_, before := was.Forward(x, noise)
 			z, slope := n.Forward(x, noise)
-			f.held[k*s.dim+t.place(j)], f.jacobians[k] = z, f.jacobians[k]+math.Log(slope/before)
+			f.Held[k*s.Dim+t.place(j)], f.Jacobians[k] = z, f.Jacobians[k]+math.Log(slope/before)
 		}
-		out.folds = append(out.folds, f)
+		out.Folds = append(out.Folds, f)
 	}
 	return out
 }
@@ -451,23 +305,23 @@ func (t *table) changed(s *search, folds []parts, j int, from, to columns.Kind) 
 // only gain together, and then tries the other kinds for one column after another. In a tie a column is linear.
 func (t *table) chooseKinds() (kinds []columns.Kind) {
 	all := []columns.Kind{columns.Linear, columns.Log, columns.NormalScores}
-	folds := t.split(choiceRows)
+	folds := t.Split(choiceRows)
 	if t.width() > choiceWidth {
 		folds = folds[:1]
 	}
-	var s *search
-	var best trial
+	var s *mixturefit.Search
+	var best mixturefit.Trial
 	for _, kind := range all {
 		tried := t.uniform(kind)
 		if s != nil && slices.Equal(tried, kinds) {
 			continue
 		}
 		other := t.search(folds, tried)
-		if got := other.grow(other.first(), min(t.componentLimit(), choiceComponents), func(trial) {}); s == nil || got.beats(best) {
+		if got := other.Grow(other.First(), min(t.ComponentLimit(), choiceComponents), func(mixturefit.Trial) {}); s == nil || got.Beats(best) {
 			kinds, s, best = tried, other, got
 		}
 	}
-	if float64(len(folds)*len(folds[0].rest)*best.components()*len(kinds))*float64(t.width()*t.dim) > choiceWork {
+	if float64(len(folds)*len(folds[0].Rest)*best.Components()*len(kinds))*float64(t.width()*t.Dim) > choiceWork {
 		return kinds
 	}
 	for j, n := range t.numbers {
@@ -476,7 +330,7 @@ func (t *table) chooseKinds() (kinds []columns.Kind) {
 				continue
 			}
 			if other := t.changed(s, folds, j, kinds[j], kind); other != nil {
-				if got := other.continued(best, best.shrink, 6); got.beats(best) || kind == columns.Linear && !best.beats(got) {
+				if got := other.Continued(best, best.Shrink, 6); got.Beats(best) || kind == columns.Linear && !best.Beats(got) {
 					kinds[j], s, best = kind, other, got
 				}
 			}

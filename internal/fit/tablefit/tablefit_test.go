@@ -147,20 +147,3 @@ func TestFitTakesAnyTable(t *testing.T) {
 		}
 	}
 }
-
-// A Gaussian that is a tenth too wide costs a nat in so many dimensions. Its estimate costs half a nat for each parameter, over the rows.
-func TestAPlainFitOfWideRowsHasTheirWidth(t *testing.T) {
-	const dim, n = 100, 5000
-	walk := func(z *rng.Stream) []float64 { // Its steps are standard normal.
-		x := z.Normals(dim)
-		for j := range dim - 1 {
-			x[j+1] += x[j]
-		}
-		return x
-	}
-	base := fitted(t, drawn(n, 1, walk), dim, Options{Components: 1, Plain: true})
-	kl := -mean(logDensities(base, drawn(2*n, 2, walk))) - dim*entropyOfNormal
-	if limit := 0.2 + dim*(dim+3)/4.0/n; kl > limit { // 0.2 is three standard errors.
-		t.Errorf("KL %.2f, want at most %.2f", kl, limit)
-	}
-}

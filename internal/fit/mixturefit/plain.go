@@ -1,4 +1,4 @@
-package tablefit
+package mixturefit
 
 import (
 	"math"
@@ -11,6 +11,7 @@ import (
 // replicas of a stored job may have to repeat its fit.
 
 const (
+	widestFull = 256 // columns; with more, covariances are diagonal
 	// widestProducts replaces widestFull. Held-out rows choose how far such covariances shrink towards their diagonal.
 	widestProducts = 1024
 	// tolerancePerDim ends EM, in nats per row, coordinate and iteration.
@@ -18,34 +19,34 @@ const (
 )
 
 // isDiagonal reports whether the rows are too wide for full covariances.
-func (s *search) isDiagonal() bool {
-	return s.dim > widestProducts || s.dim > widestFull && !s.plain
+func (s *Search) isDiagonal() bool {
+	return s.Dim > widestProducts || s.Dim > widestFull && !s.plain
 }
 
 // addNoise adds Options.Noise to the rows, and spreads each value over the smallest step of its column. Components would otherwise collapse
 // onto rounded values, where no smooth energy follows them. Copies of a row stay equal.
-func (t *table) addNoise() {
+func (t *Rows) addNoise() {
 	const inspectedRows, noiseStream = 2000, 1
-	steps := make([]float64, t.dim)
+	steps := make([]float64, t.Dim)
 	for j := range steps {
-		steps[j] = smallestStep(t.column(j, t.rows[:min(len(t.rows), inspectedRows)]))
+		steps[j] = smallestStep(t.column(j, t.Order[:min(len(t.Order), inspectedRows)]))
 	}
-	stream := rng.New(t.Seed, rng.Split, 1, noiseStream)
-	noisy := make([]float64, len(t.values))
-	for i := range len(noisy) / t.dim {
-		row := noisy[i*t.dim:][:t.dim]
+	stream := rng.New(t.options.Seed, rng.Split, 1, noiseStream)
+	noisy := make([]float64, len(t.Values))
+	for i := range len(noisy) / t.Dim {
+		row := noisy[i*t.Dim:][:t.Dim]
 		if t.isCopy(i) {
-			copy(row, noisy[(i-1)*t.dim:])
+			copy(row, noisy[(i-1)*t.Dim:])
 			continue
 		}
 		for j, step := range steps {
-			row[j] = t.values[i*t.dim+j] + float64(step*(t.noise[i*t.dim+j]-0.5))
-			if t.Noise > 0 {
-				row[j] += float64(t.Noise * stream.Normal())
+			row[j] = t.Values[i*t.Dim+j] + float64(step*(t.Uniforms[i*t.Dim+j]-0.5))
+			if t.options.Noise > 0 {
+				row[j] += float64(t.options.Noise * stream.Normal())
 			}
 		}
 	}
-	t.values = noisy
+	t.Values = noisy
 }
 
 // smallestStep sorts values, and returns the smallest distance between two that differ; 0 if all are equal.
