@@ -108,7 +108,7 @@ func askDensity[T any](ctx context.Context, d Density, question func(*query.Mode
 
 // Sample draws n rows that have the numbers of given wherever these are not NaN; nil gives none. LogZ of the result is the logarithm of the
 // integral over the gaps: for one model the log likelihood of what is given. Without [WithSeed] the seed is 1. Of the other options, it takes
-// only [WithRange], [WithResidues] and the keys of [WithSet].
+// only [WithScans], [WithRange], [WithResidues] and the keys of [WithSet].
 func (d Density) Sample(ctx context.Context, given []float64, n int, options ...SampleOption) (out *Samples, err error) {
 	settings := sampleOptions(options)
 	switch {

@@ -1,11 +1,11 @@
 package kelvin
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 )
 
@@ -19,6 +19,7 @@ type RefusalError struct {
 	Reason string
 
 	refusal *query.Error
+	task    advice.Task
 }
 
 // Error returns one line, which names the options of this package.
@@ -26,7 +27,7 @@ func (e *RefusalError) Error() string {
 	if e.refusal == nil {
 		return "kelvin: " + e.Reason
 	}
-	return "kelvin: " + e.refusal.Spell(optionName)
+	return "kelvin: " + query.RestateError(callerFor(e.task), e.refusal.Error(), e.refusal)
 }
 
 // Unwrap returns the causes, with [ErrNoLogZ] for the reason no_log_z.
@@ -40,44 +41,19 @@ func (e *RefusalError) Unwrap() (causes []error) {
 	return causes
 }
 
-// optionNames has this package's names of options.
-var optionNames = map[query.Option]string{
-	query.SaveEvaluation: "Model.Evaluate with Save",
-
-	"contexts":   "Model.Given",
-	"quantiles":  "levels",
-	"scans":      "Scans",
-	"cutoff":     "Cutoff",
-	"distances":  "Distances",
-	"label":      "label",
-	"numbering":  "Numbering",
-	"quick":      "WithQuick",
-	"raw":        "WithRaw",
-	"reference":  "Reference",
-	"samples":    "n",
-	"save":       "Save",
-	"separation": "Separation",
-	"set":        "WithSet",
-	"starts":     "WithStarts or WithStartsAtData",
-	"times":      "Times",
-}
-
-// optionName spells an option; "" for one that is a method here.
-func optionName(option query.Option) string {
-	switch option {
-	case "classes", "log-prob", "odd-cells", "outliers", "run":
-		return ""
-	}
-	return cmp.Or(optionNames[option], string(option))
-}
+// callerFor returns this package as the caller of a task.
+func callerFor(task advice.Task) advice.Caller { return advice.Caller{Language: advice.Go, Task: task} }
 
 // wrap returns an error of a question as this package reports it; nil for nil.
-func wrap(err error) error {
+func wrap(err error) error { return wrapFor(advice.Ask, err) }
+
+// wrapFor is wrap for another task.
+func wrapFor(task advice.Task, err error) error {
 	if refusal, is := err.(*query.Error); is {
-		return &RefusalError{Reason: string(refusal.Code), refusal: refusal}
+		return &RefusalError{Reason: string(refusal.Code), refusal: refusal, task: task}
 	}
 	if err != nil {
-		return fmt.Errorf("kelvin: %w", err)
+		return callerFor(task).Wrap(fmt.Errorf("kelvin: %w", err))
 	}
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"math"
 	"strconv"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 )
@@ -112,7 +113,7 @@ func (m *Model) Contacts(ctx context.Context, o ContactOptions) (*ContactScores,
 
 func spelled(notes []query.Message) (texts []string) {
 	for _, note := range notes {
-		texts = append(texts, note.Spell(optionName))
+		texts = append(texts, note.Spell(callerFor(advice.Ask).Name))
 	}
 	return texts
 }

@@ -9,6 +9,8 @@ import (
 	"os"
 	"sync/atomic"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/run/request"
@@ -63,7 +65,7 @@ func open(ctx context.Context, dir string, o Options, ofBlend ...string) (_ *Mod
 	if _, refused := errors.AsType[*query.Error](err); err != nil && !refused {
 		return nil, errors.Join(wrap(err), free())
 	}
-	m.evaluation.Store(ev)
+	m.evaluation.Store(evaluate.Restate(ev, callerFor(advice.Train)))
 	return m, nil
 }
 
@@ -85,7 +87,12 @@ func (m *Model) Close() error {
 var errClosed = errors.New("kelvin: the model is closed")
 
 // ask calls question while the model is open and nobody else uses it.
-func ask[T any](ctx context.Context, m *Model, question func(*query.Model) (T, error)) (none T, err error) {
+func ask[T any](ctx context.Context, m *Model, question func(*query.Model) (T, error)) (T, error) {
+	return askFor(ctx, advice.Ask, m, question)
+}
+
+// askFor is ask for a task with settings of its own.
+func askFor[T any](ctx context.Context, task advice.Task, m *Model, question func(*query.Model) (T, error)) (none T, err error) {
 	if m.inUse == nil {
 		return none, errClosed
 	}
@@ -101,7 +108,7 @@ func ask[T any](ctx context.Context, m *Model, question func(*query.Model) (T, e
 	}
 	answer, err := question(m.query)
 	if err != nil {
-		return none, wrap(err)
+		return none, wrapFor(task, err)
 	}
 	return answer, nil
 }
@@ -121,15 +128,16 @@ func (m *Model) Evaluation() *evaluation.Evaluation { return m.evaluation.Load()
 
 // EvaluateOptions are the settings of [Model.Evaluate].
 type EvaluateOptions struct {
-	Set []string // keys of the sections sampler and evaluate, such as "evaluate.measure=2000", and model.blend
+	Set []string // keys of the sections sampler and evaluate, such as "evaluate.measure=2000", tempering.rungs, tempering.chains and model.blend
 	// Save replaces the run's evaluation and report, so that [Model.LogProb] and [Model.Evaluation] use the result.
 	Save bool
 }
 
 // Evaluate measures the model on its held-out rows again, as `coordinator evaluate` does.
 func (m *Model) Evaluate(ctx context.Context, o EvaluateOptions) (*evaluation.Evaluation, error) {
-	return ask(ctx, m, func(q *query.Model) (*evaluation.Evaluation, error) {
+	return askFor(ctx, advice.Evaluate, m, func(q *query.Model) (*evaluation.Evaluation, error) {
 		ev, err := q.Evaluate(ctx, query.EvaluateRequest{Set: o.Set, Save: o.Save})
+		ev = evaluate.Restate(ev, callerFor(advice.Evaluate))
 		if err == nil && o.Save {
 			m.evaluation.Store(ev)
 		}
@@ -138,13 +146,13 @@ func (m *Model) Evaluate(ctx context.Context, o EvaluateOptions) (*evaluation.Ev
 }
 
 // Sample draws n rows. Each call gives new ones, unless it has the same [WithSeed]; the first gives those of `coordinator sample --run`.
-// The keys of [WithSet] are those of the sampler section, model.blend, and tempering.rungs for a model that was trained without a ladder.
+// The keys of [WithSet] are those of the sampler section, model.blend, tempering.chains, and tempering.rungs unless they are noise levels.
 func (m *Model) Sample(ctx context.Context, n int, options ...SampleOption) (*Samples, error) {
 	settings := sampleOptions(options)
 	if settings.known != nil {
 		return nil, errors.New("kelvin: WithPosterior is an option of the function Sample, not of a trained model")
 	}
-	return ask(ctx, m, func(q *query.Model) (*Samples, error) {
+	return askFor(ctx, advice.SampleRun, m, func(q *query.Model) (*Samples, error) {
 		r, err := settings.withStarts(q, settings.request(n))
 		if err != nil {
 			return nil, err

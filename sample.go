@@ -12,7 +12,9 @@ import (
 
 	"github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/compute/exporter"
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/run/gonetwork"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -46,16 +48,25 @@ type Samples struct {
 func newSamples(x []float64, dim int, round *tempering.Round) *Samples {
 	s := &Samples{Rows: slices.Collect(slices.Chunk(x, dim)), LogZ: math.NaN(), LogZError: math.NaN()}
 	if round != nil {
-		s.Mixes, s.Verdict = round.Mixes(), round.Verdict()
-		s.Status, s.Advice = round.Status(), round.Advice()
+		c, verdict := callerFor(advice.SampleEnergy), round.Judge()
+		s.Mixes, s.Status = round.Mixes(), round.Status()
+		s.setVerdict(c.Render(verdict.Conclusion), ladder.WordAdvice(c, verdict.Findings...))
 	}
 	return s
 }
 
 // samplesOf converts the samples of a model whose rows have dim numbers.
 func samplesOf(s *query.Samples, dim int) *Samples {
-	return &Samples{Rows: slices.Collect(slices.Chunk(s.Rows(), dim)), Empty: s.Empty(), Mixes: s.Mixes, Verdict: s.Verdict.Spell(optionName), Status: s.Status, Advice: s.Advice,
-		LogZ: s.LogZ, LogZError: s.LogZError}
+	out := &Samples{Rows: slices.Collect(slices.Chunk(s.Rows(), dim)), Empty: s.Empty(), Mixes: s.Mixes, Status: s.Status, LogZ: s.LogZ, LogZError: s.LogZError}
+	out.setVerdict(s.Describe(callerFor(advice.SampleRun)))
+	return out
+}
+
+func (s *Samples) setVerdict(verdict string, problems []ladder.Advice) {
+	s.Verdict = verdict
+	for _, p := range problems {
+		s.Advice = append(s.Advice, p.Advice)
+	}
 }
 
 // SampleOption is a setting of [Sample], [Model.Sample] and [Density.Sample].
@@ -63,6 +74,7 @@ type SampleOption func(*sampleSettings)
 
 type sampleSettings struct {
 	seed  uint64 // 0 if not given
+	scans int    // 0 if not given
 	sets  []string
 	known *Posterior // nil if not given
 
@@ -86,7 +98,7 @@ func (s sampleSettings) withStarts(q *query.Model, r query.SampleRequest) (_ que
 
 // request returns the request for n rows of a model.
 func (s sampleSettings) request(n int) query.SampleRequest {
-	return query.SampleRequest{Length: sampling.Length{Samples: n}, Seed: given(s.seed), Set: s.sets, Raw: s.raw, Quick: s.quick,
+	return query.SampleRequest{Length: sampling.Length{Samples: n, MinScans: s.scans}, Seed: given(s.seed), Set: s.sets, Raw: s.raw, Quick: s.quick,
 		Product: query.Product{Label: s.label}, Conditions: query.Conditions{Texts: s.residues, Ranges: s.ranges}}
 }
 
@@ -112,6 +124,9 @@ func (s sampleSettings) sections() (map[string][]string, error) {
 
 // WithSeed makes the draws those of a seed, as the flag --seed does; 0 is no seed.
 func WithSeed(seed uint64) SampleOption { return func(s *sampleSettings) { s.seed = seed } }
+
+// WithScans measures at least so many scans, and spreads the samples over them. With 0 or less, they are those that the samples need.
+func WithScans(scans int) SampleOption { return func(s *sampleSettings) { s.scans = max(0, scans) } }
 
 // WithSet replaces keys of the sections sampler and tempering: "sampler.box=[-5, 5]", "tempering.rungs=12". With
 // "sampler.kind=gradient_descent" or nesterov, the rows are minima of the energy.
@@ -208,11 +223,7 @@ func (p *Posterior) apply(o *evaluation.SampleOptions, dim int) error {
 // energy whose gradient contradicts its differences is sampled through its export, and is an error if it has none.
 func Sample(ctx context.Context, energy models.Energy, n int, options ...SampleOption) (_ *Samples, err error) {
 	defer recoverError(&err)
-	defer func() {
-		if err != nil {
-			err = fmt.Errorf("kelvin: %w", err)
-		}
-	}()
+	defer func() { err = wrapFor(advice.SampleEnergy, err) }()
 	if energy == nil || energy.Dim() < 1 {
 		return nil, errors.New("no energy, want one of at least 1 coordinate, such as that of EnergyFunc")
 	}
@@ -230,7 +241,7 @@ func Sample(ctx context.Context, energy models.Energy, n int, options ...SampleO
 	if energy, err = prepareEnergy(ctx, energy, asked); err != nil {
 		return nil, err
 	}
-	o, err := sampling.Defaults(energy, n, keys["sampler"], keys["tempering"])
+	o, err := sampling.Request{Length: asked.request(n).Length, Sampler: keys["sampler"], Tempering: keys["tempering"]}.Plan(energy)
 	if err != nil {
 		return nil, err
 	}
@@ -315,7 +326,7 @@ func (e *function) Energy(x *graph.Node, _ []*graph.Node) *graph.Node { return e
 func ReadEnergy(path string) (models.Energy, error) {
 	file, err := evaluation.ReadEnergy(path, evaluation.EnergyFileOptions{})
 	if err != nil {
-		return nil, fmt.Errorf("kelvin: %w", err)
+		return nil, wrapFor(advice.SampleEnergy, err)
 	}
 	return file.Energy, nil
 }

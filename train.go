@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/compute/exporter"
 	"github.com/kelvin-ebm/kelvin/internal/run/request"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
@@ -59,7 +60,7 @@ func Train(ctx context.Context, rows [][]float64, o Options) (_ *Model, err erro
 	defer recoverError(&err)
 	dir, err := request.Options(o).Train(ctx, rows, scratch, 0)
 	if err != nil {
-		return nil, wrap(err)
+		return nil, wrapFor(advice.Train, err)
 	}
 	m, err := open(ctx, dir, o)
 	if err == nil && o.Dir == "" {

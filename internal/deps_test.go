@@ -76,7 +76,7 @@ var layers = [][]string{
 	{"internal/data/categorical", "internal/support/atomicfile", "internal/support/garbage", "internal/support/rng", "internal/support/usertext", "internal/support/duration", "internal/testing/browser", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "internal/support/disk", "internal/support/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "internal/compute/nodes", "pkg/states", "pkg/kinds", "internal/compute/lanes/gen"},
 	{"internal/support/fault", "internal/support/activity", "internal/cluster/messages", "internal/cluster/collective", "internal/cluster/timeline", "internal/support/mapped", "internal/fit/fitonce", "internal/data/shards", "internal/support/lazyregexp", "internal/data/rowsum", "internal/data/leakage", "internal/support/notice", "internal/support/memo", "internal/support/parallel", "internal/support/radix", "internal/data/arrays", "internal/support/flagonce", "internal/support/interrupt", "internal/cluster/advertise", "internal/support/subsample", "internal/support/rowlimit", "internal/data/filecells", "internal/data/timecells", "internal/data/missingness", "internal/data/rules", "internal/data/trees", "internal/compute/gram"},
 	{"internal/support/wholefile", "internal/compute/onnxwriter"},
-	{"internal/support/hostmem", "internal/support/runclock"},
+	{"internal/advice", "internal/support/hostmem", "internal/support/runclock"},
 }
 
 // subjects says what the packages in a folder of internal may import from this module, besides each other and internal/support.
@@ -197,7 +197,7 @@ func TestImportRules(t *testing.T) {
 					t.Errorf("%s imports %s, which is on its own layer or above", name, rest)
 				}
 				for subject, allowed := range subjects {
-					if within(name, subject) && !within(rest, subject, "internal/support") && !within(rest, allowed...) {
+					if within(name, subject) && !within(rest, subject, "internal/support", "internal/advice") && !within(rest, allowed...) {
 						t.Errorf("%s imports %s, which no package of %s may", name, rest, subject)
 					}
 				}

@@ -155,6 +155,9 @@ func (s *chainsSession) run() (err error) {
 	ready := s.describe(m)
 	ready.Backend, ready.Variables = b.Kind(), cardVariables()
 	ready.Warnings = slices.Concat(cfg.Notes(), model.DescribeCoordinates(m), model.StartsElsewhere(m, s.backend.params), deviceWarnings(m.Config.Backend, b, s.card >= 0))
+	for i, text := range ready.Warnings {
+		ready.Warnings[i] = callerOf(s.cmd).Restate(text)
+	}
 	if err := s.write(ready); err != nil {
 		return err
 	}
@@ -242,7 +245,7 @@ func (s *chainsSession) answer(ctx context.Context, line request) chainsAnswer {
 	if err == nil {
 		return chainsAnswer{ID: r.ID, Result: result, Warnings: s.warnings.take()}
 	}
-	one := failures(s.cmd, err)[0]
+	one := failures(s.cmd, callerOf(s.cmd), err)[0]
 	one.Text = withMemoryAdvice(one.Text)
 	if one.Exit = 0; errors.Is(err, ownloop.ErrNotFinite) {
 		one.Code = codeDiverged

@@ -211,17 +211,6 @@ func checkModel(cmd *cobra.Command, cfg *experiment.Config) error {
 	return printNotes(cmd, notes)
 }
 
-// printNotes shows notes to the user, and to a program that follows the events.
-func printNotes(cmd *cobra.Command, notes []runlog.Note) error {
-	for _, note := range notes {
-		listenerOf(cmd).feed.Note(note)
-		if err := printf(cmd.ErrOrStderr(), "note: %s\n", note.Text); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // checkData refuses an experiment whose data cannot be found, as far as this can be checked here.
 func (s *submission) checkData(cmd *cobra.Command) error {
 	if s.missing == nil || cmd.Flags().Changed("dir") {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
@@ -49,6 +50,7 @@ var errParent = errors.New("standard input was closed, and --end-with-parent end
 
 // around runs the work of a command.
 func around(cmd *cobra.Command, args []string, own func(*cobra.Command, []string) error) error {
+	cmd.SetContext(advice.WithCaller(cmd.Context(), callerOf(cmd)))
 	if isOtherReplica(cmd) { // standard input and the events belong to replica 0
 		return own(cmd, args)
 	}
@@ -204,7 +206,7 @@ func withEvents(cmd *cobra.Command, work func() error) error {
 		Errors []failure `json:"errors,omitempty"`
 	}{Run: l.run}
 	if err != nil {
-		end.Exit, end.Errors = exitCode(err), failures(cmd, err)
+		end.Exit, end.Errors = exitCode(err), failures(cmd, callerOf(cmd), err)
 		for i := range end.Errors {
 			end.Errors[i].Exit = 0
 		}

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -60,10 +61,10 @@ type contextsSummary struct {
 	Template string `json:"verdict_template"`
 }
 
-func summariseContexts(in query.Integrals, x *datasets.Dataset) contextsSummary {
+func summariseContexts(c advice.Caller, in query.Integrals, x *datasets.Dataset) contextsSummary {
 	status, verdict := in.Verdict(1)
 	_, fromZero := in.Verdict(0)
-	s := contextsSummary{Contexts: len(in.LogZ), Methods: in.Methods, Status: status, Verdict: verdict.String(), Template: fromZero.Template(),
+	s := contextsSummary{Contexts: len(in.LogZ), Methods: in.Methods, Status: status, Verdict: verdict.String(), Template: spellTemplate(c, fromZero),
 		Unreliable: []int{}, Unseen: x.UnseenNotes()}
 	for _, i := range slices.Sorted(maps.Keys(in.Unreliable)) {
 		s.Unreliable = append(s.Unreliable, i+1)

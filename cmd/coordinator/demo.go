@@ -77,7 +77,7 @@ rungs of their ladder. You can watch this on a page in the browser, and the run'
 		if err != nil {
 			return err
 		}
-		if err := printSummary(cmd.OutOrStdout(), summary); err != nil {
+		if err := printSummary(cmd, summary); err != nil {
 			return err
 		}
 		return printf(cmd.OutOrStdout(), "see it again: %s\nnext: coordinator init, for an experiment of your own\n", runlog.CommandLine("coordinator", "ui", out))

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -122,7 +123,7 @@ func (r *energiesRequest) evaluate(cmd call) (_ *energySummary, err error) {
 	if err := sayUnfit(cmd.ErrOrStderr(), r.points, got); err != nil {
 		return nil, err
 	}
-	summary := summarise(got, r.out)
+	summary := summarise(callerOf(cmd), got, r.out)
 	summary.Breaches = breachNotes(got)
 	for _, note := range summary.Breaches {
 		if err := printf(cmd.ErrOrStderr(), "%s: %s\n", r.points, oneLine(note)); err != nil {
@@ -133,7 +134,7 @@ func (r *energiesRequest) evaluate(cmd call) (_ *energySummary, err error) {
 	if x := r.asked.Contexts; x != nil {
 		summary.Unseen = x.UnseenNotes()
 		if got.Integrals != nil {
-			summary.Contexts = new(summariseContexts(*got.Integrals, x))
+			summary.Contexts = new(summariseContexts(callerOf(cmd), *got.Integrals, x))
 		}
 	}
 	return summary, r.ranking.show(got, summary)
@@ -333,10 +334,10 @@ type scoredRow struct {
 	OddCell string   `json:"odd_cell,omitempty"`
 }
 
-func summarise(p *query.Scores, out string) *energySummary {
+func summarise(c advice.Caller, p *query.Scores, out string) *energySummary {
 	s := &energySummary{Points: len(p.Energy), Dim: p.Dim, Scores: p.Score != nil, Out: out}
 	if p.LogZDoubt != nil {
-		s.LogZDoubt = p.LogZDoubt.Message.Template()
+		s.LogZDoubt = c.RestateError(spellTemplate(c, p.LogZDoubt.Message), p.LogZDoubt)
 	}
 	var energies []float64
 	var logProb float64

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,8 +11,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/query"
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/support/garbage"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -72,8 +75,8 @@ or with a longer --measure if log Z was not reliable. --stored prints the run's 
 			fault = fmt.Errorf("%w: the figures are those that were known by then", runs.ErrInterrupted)
 		}
 		defer func() { err = errors.Join(err, fault) }()
-		tellEvaluation(feed, ev)
-		return printEvaluation(cmd.OutOrStdout(), ev, output)
+		tellEvaluation(cmd, ev)
+		return printEvaluation(cmd, ev, output)
 	}
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if err := needRun(dir); err != nil {
@@ -91,16 +94,20 @@ or with a longer --measure if log Z was not reliable. --stored prints the run's 
 }
 
 // tellEvaluation writes a model's figures and notes to the events.
-func tellEvaluation(feed *runlog.Feed, ev *evaluation.Evaluation) {
+func tellEvaluation(cmd call, ev *evaluation.Evaluation) {
+	feed, caller := listenerOf(cmd).feed, callerOf(cmd)
+	ev = evaluate.Restate(ev, caller)
+	repeats := caller.Language != advice.Python // It has the warnings in the evaluation.
 	if c := ev.Cause; c != nil {
-		feed.Note(runlog.Note{Code: "cause", Step: ev.Step, Text: c.Text, Warning: true})
+		feed.Note(runlog.Note{Code: "cause", Step: ev.Step, Text: c.Text, Warning: repeats})
 	}
 	for _, t := range ev.Troubles {
 		folded := ev.Cause != nil && (t.Key == ev.Cause.Code || slices.Contains(ev.Cause.Folded, t.Key))
-		feed.Note(runlog.Note{Code: t.Key, Step: ev.Step, Text: t.Text, Warning: !folded})
+		progress.Tell(feed, caller, ev.Step, progress.FindingOf(t).WarnIf(repeats && !folded))
 	}
-	for _, text := range ev.Notes {
-		feed.Note(runlog.Note{Code: "evaluation", Step: ev.Step, Text: text, Warning: !evaluate.FoldsNote(ev, text)})
+	for i, text := range ev.Notes {
+		isNews := slices.Contains(evaluate.ShownNotes(ev), text) && !advice.Lookup(ev.Diagnosis.Notes[i].Code).Prominent
+		feed.Note(runlog.Note{Code: "evaluation", Step: ev.Step, Text: text, Warning: isNews})
 	}
 	for _, text := range ev.Advice {
 		feed.Note(runlog.Note{Code: "advice", Step: ev.Step, Text: text})
@@ -113,9 +120,11 @@ func tellEvaluation(feed *runlog.Feed, ev *evaluation.Evaluation) {
 }
 
 // printEvaluation prints an evaluation as -o says.
-func printEvaluation(w io.Writer, ev *evaluation.Evaluation, output string) error {
+func printEvaluation(cmd call, ev *evaluation.Evaluation, output string) error {
+	w := cmd.OutOrStdout()
+	ev = evaluate.Restate(ev, callerOf(cmd))
 	if output != "json" {
-		return evaluationSheet(w, ev).render(w, false)
+		return evaluationSheet(w, callerOf(cmd), ev).render(w, false)
 	}
 	text, err := ev.JSON()
 	if err != nil {
@@ -135,7 +144,7 @@ func printStoredEvaluation(cmd *cobra.Command, dir, output string) error {
 	if err != nil {
 		return err
 	}
-	return printEvaluation(cmd.OutOrStdout(), ev, output)
+	return printEvaluation(cmd, ev, output)
 }
 
 // runOptions returns how the flags open a run.
@@ -159,13 +168,13 @@ func openRun(cmd call, dir string, b backendFlags) (*runs.Run, error) {
 		garbage.Limit()
 	}
 	for _, skipped := range run.Skipped {
-		l.feed.Note(runlog.Note{Code: "damaged_cut", Text: fmt.Sprintf("skipped a damaged checkpoint: %v", skipped), Warning: true})
+		tellNote(cmd, runlog.Note{Code: "damaged_cut", Text: fmt.Sprintf("skipped a damaged checkpoint: %v", skipped), Warning: true})
 		if err := printf(cmd.ErrOrStderr(), "skipped a damaged checkpoint: %v\n", skipped); err != nil {
 			return nil, err
 		}
 	}
 	for _, note := range run.Notes {
-		l.feed.Note(runlog.Note{Code: "params", Text: note})
+		tellNote(cmd, runlog.Note{Code: "params", Text: note})
 		if err := printf(cmd.ErrOrStderr(), "%s\n", note); err != nil {
 			return nil, err
 		}
@@ -182,35 +191,37 @@ func warnOfPoorFit(cmd call, m *query.Model) {
 }
 
 // evaluationSheet has a row for each figure of a model, for the terminal w.
-func evaluationSheet(w io.Writer, ev *evaluation.Evaluation) *sheet {
+func evaluationSheet(w io.Writer, c advice.Caller, ev *evaluation.Evaluation) *sheet {
 	s := &sheet{title: fmt.Sprintf("%s, step %d, on %s", ev.Name, ev.Step, ev.Backend), header: []string{"figure", "value", "remark"}}
 	for _, r := range ev.Rows() {
 		s.row(r.Title, r.Value, r.Remark)
 	}
-	for _, note := range ev.Notes {
-		if !evaluate.FoldsNote(ev, note) {
-			s.row("note", "", short(note, 60))
-		}
+	for _, note := range evaluate.ShownNotes(ev) {
+		s.row("note", "", short(note, 60))
 	}
 	if len(ev.SwapAccept) == 0 && ev.SamplesVerdict != "" { // else it is the ladder's
 		s.notes = append(s.notes, wrapped("samples: ", ev.SamplesVerdict))
 	}
-	s.notes = append(s.notes, adviceLines(w, ev)...)
+	s.notes = append(s.notes, adviceLines(w, c, ev)...)
 	return s
 }
 
 // adviceLines returns the verdict on a model's ladder, how well the model fits, and the warnings about it. The cause of a failure comes
 // first, as does the advice to continue.
-func adviceLines(w io.Writer, ev *evaluation.Evaluation) (lines []string) {
-	advice := evaluate.ShownAdvice(ev)
+func adviceLines(w io.Writer, c advice.Caller, ev *evaluation.Evaluation) (lines []string) {
+	shown := evaluate.ShownAdvice(ev)
 	if evaluate.LeadsWithAdvice(ev) {
-		lines, advice = []string{sentence(w, "warning: ", advice[0])}, advice[1:]
+		lines, shown = []string{sentence(w, "warning: ", shown[0])}, shown[1:]
 	}
 	if t := ev.Drawn(); t != nil && evaluate.FoldsVerdict(ev) {
 		lines = append(lines, sentence(w, "verdict: ", t.Final().Status().Phrase()+", see the warning above"))
 	} else if t != nil {
-		lines = slices.Concat(lines, verdictLines(t.Final()), longerLines(t.Final(), "coordinator evaluate with --measure"))
-		if ev.Verdict != t.Final().Verdict() {
+		verdict := ev.Verdict
+		if s := ev.States(); s != nil && s.Tempering == t {
+			verdict = cmp.Or(ev.SamplesVerdict, verdict)
+		}
+		lines = append(lines, formatVerdict(c, t.Final(), verdict)...)
+		if ev.Diagnosis.Verdict.Problem != t.Final().Conclusion().Problem {
 			lines = append(lines, sentence(w, "log Z, from a ladder of its own: ", ev.Verdict))
 		}
 	}
@@ -227,7 +238,7 @@ func adviceLines(w io.Writer, ev *evaluation.Evaluation) (lines []string) {
 		}
 		lines = append(lines, sentence(w, prefix, ev.Fit))
 	}
-	for _, a := range advice {
+	for _, a := range shown {
 		lines = append(lines, sentence(w, "warning: ", a))
 	}
 	return lines

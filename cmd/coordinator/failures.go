@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -32,9 +33,10 @@ type failure struct {
 	Exit int      `json:"exit,omitempty"` // exit code of the program
 	Code api.Code `json:"code,omitempty"`
 	place
-	Text  string `json:"text"`            // what is wrong, and what would be right
-	Meant string `json:"meant,omitempty"` // the key that was probably meant
-	Next  string `json:"next,omitempty"`  // solution: a command, a flag, or when to try again
+	Text     string          `json:"text"`               // what is wrong, and what would be right
+	Meant    string          `json:"meant,omitempty"`    // the key that was probably meant
+	Next     string          `json:"next,omitempty"`     // solution: a command, a flag, or when to try again
+	Remedies []advice.Remedy `json:"remedies,omitempty"` // those in Text, as data
 
 	// For a question that a model refuses: why, and the text without its first flag, with {name} for each other one.
 	Reason   query.Code `json:"reason,omitempty"`
@@ -54,13 +56,13 @@ func placeOf(f experiment.Fault) place {
 	return place{Key: f.Path, File: f.At.File, Line: f.At.Line, Column: f.At.Col, Flag: f.At.Flag}
 }
 
-// failures splits an error into its parts, at least one.
-func failures(cmd *cobra.Command, err error) []failure {
+// failures splits an error into its parts, at least one, in the words of a caller.
+func failures(cmd *cobra.Command, c advice.Caller, err error) []failure {
 	one := failure{Exit: exitCode(err), Code: codeOf(err), Text: err.Error()}
 	if faults, is := errors.AsType[*experiment.Error](err); is {
 		all := make([]failure, len(faults.Faults))
 		for i, f := range faults.Faults {
-			all[i] = failure{Exit: one.Exit, Code: api.Invalid, place: placeOf(f), Text: f.Text, Meant: f.Meant}
+			all[i] = failure{Exit: one.Exit, Code: api.Invalid, place: placeOf(f), Text: c.RestateError(f.Text, nil), Meant: f.Meant}
 			if all[i].File == "" && all[i].Flag == "" {
 				all[i].File = faults.File
 			}
@@ -92,6 +94,9 @@ func failures(cmd *cobra.Command, err error) []failure {
 	if one.place == (place{}) {
 		one.Flag = flagOf(err)
 	}
+	one.Text = query.RestateError(c, one.Text, err)
+	one.Next = c.RestateError(one.Next, nil)
+	one.Remedies = advice.ListRemedies(advice.ListFindings(err)...)
 	return []failure{one}
 }
 
@@ -198,9 +203,10 @@ type refusal struct {
 	Message string   `json:"message"`
 	Next    string   `json:"next,omitempty"`
 	place
-	Meant  string     `json:"meant,omitempty"`
-	Reason query.Code `json:"reason,omitempty"`
-	Faults []failure  `json:"faults,omitempty"` // one by one, if there are several
+	Meant    string          `json:"meant,omitempty"`
+	Reason   query.Code      `json:"reason,omitempty"`
+	Remedies []advice.Remedy `json:"remedies,omitempty"`
+	Faults   []failure       `json:"faults,omitempty"` // one by one, if there are several
 }
 
 // printError prints the error of a command: as text, or as objects with --errors json and -o json.
@@ -208,7 +214,7 @@ func printError(w io.Writer, cmd *cobra.Command, err error) {
 	if refused, is := errors.AsType[*api.Error](err); is {
 		refused.Next = wayOut(cmd, refused)
 	}
-	all := failures(cmd, err)
+	all := failures(cmd, callerOf(cmd), err)
 	switch {
 	case flagValue(cmd, "errors") == errorsJSON:
 		for _, f := range all {
@@ -216,7 +222,7 @@ func printError(w io.Writer, cmd *cobra.Command, err error) {
 		}
 	case flagValue(cmd, "output") == "json":
 		first := all[0]
-		failed := refusal{first.Code, first.Text, first.Next, first.place, first.Meant, first.Reason, nil}
+		failed := refusal{first.Code, first.Text, first.Next, first.place, first.Meant, first.Reason, first.Remedies, nil}
 		if len(all) > 1 {
 			failed.Message = err.Error()
 			for _, f := range all {
@@ -226,7 +232,7 @@ func printError(w io.Writer, cmd *cobra.Command, err error) {
 		}
 		writeObject(w, map[string]refusal{"error": failed}, err.Error())
 	default:
-		fmt.Fprintln(w, "error:", err)
+		fmt.Fprintln(w, "error:", callerOf(cmd).RestateError(err.Error(), err))
 	}
 }
 

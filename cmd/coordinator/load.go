@@ -51,7 +51,7 @@ func (l loading) load(cmd call, path string, sets []string) (cfg *experiment.Con
 	}
 	if choice != nil {
 		for _, line := range choice.Summary {
-			listenerOf(cmd).feed.Note(runlog.Note{Code: "recipe", Text: line})
+			tellNote(cmd, runlog.Note{Code: "recipe", Text: line})
 			if err := printf(cmd.ErrOrStderr(), "%s\n", line); err != nil {
 				return nil, nil, err
 			}
@@ -150,8 +150,7 @@ func isInFolder(path, folder string) bool {
 // sayNotes prints the notes of an experiment to standard error.
 func sayNotes(cmd call, c *experiment.Config) error {
 	for _, note := range c.Notes() {
-		listenerOf(cmd).feed.Note(runlog.Note{Code: "experiment", Text: note, Warning: true})
-		if err := printf(cmd.ErrOrStderr(), "note: %s\n", note); err != nil {
+		if err := printNotes(cmd, []runlog.Note{{Code: "experiment", Text: note, Warning: true}}); err != nil {
 			return err
 		}
 	}

@@ -238,10 +238,10 @@ func printConcluded(cmd *cobra.Command, dir string, ev *evaluation.Evaluation, n
 		return err
 	}
 	for _, note := range notes {
-		listenerOf(cmd).feed.Note(runlog.Note{Code: "data", Text: "data: " + note, Warning: true})
+		tellNote(cmd, runlog.Note{Code: "data", Text: "data: " + note, Warning: true})
 		if err := printf(cmd.ErrOrStderr(), "data: %s\n", note); err != nil {
 			return err
 		}
 	}
-	return printSummary(cmd.OutOrStdout(), &runs.Summary{Dir: dir, Steps: info.Steps, Seconds: info.Seconds, Evaluation: ev})
+	return printSummary(cmd, &runs.Summary{Dir: dir, Steps: info.Steps, Seconds: info.Seconds, Evaluation: ev})
 }

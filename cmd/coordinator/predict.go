@@ -102,7 +102,7 @@ func (r *predictRequest) predict(cmd call) (_ *predictSummary, err error) {
 	if formatOf(r.out) == "npz" {
 		write = writePredictionArrays
 	}
-	return &predictSummary{summariseContexts(got.Integrals, x), r.out}, write(r.out, got, asked.Levels, s.TargetNames())
+	return &predictSummary{summariseContexts(callerOf(cmd), got.Integrals, x), r.out}, write(r.out, got, asked.Levels, s.TargetNames())
 }
 
 // summaries returns the results that have one value for each column of y, by their names; without those that the model lacks.

@@ -14,6 +14,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/jedib0t/go-pretty/v6/text"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -223,19 +224,13 @@ func outOfOrder(z *tempering.LogZ) bool {
 		z.Bridge-z.Reverse > standardErrors*math.Hypot(z.BridgeErr, z.ReverseErr)
 }
 
-// longerLines says how to measure a run longer, since its verdict names only keys of the experiment. flag takes the scans.
-func longerLines(r *tempering.Round, flag string) []string {
-	if status := r.Status(); status != tempering.StatusNotYetMixed && status != tempering.StatusTooShort {
-		return nil
-	}
-	return []string{fmt.Sprintf("to measure longer, use %s %d", flag, 4*r.Scans)}
+// verdictLines returns the verdict of a round, the comparison with known values, further warnings, and the limits of the verdict.
+func verdictLines(c advice.Caller, r *tempering.Round) []string {
+	return formatVerdict(c, r, c.Render(r.Judge().Conclusion))
 }
 
-// verdictLines returns the verdict of a round, the comparison with known values, further warnings, and the limits of the verdict.
-func verdictLines(r *tempering.Round) []string { return formatVerdict(r, r.Verdict()) }
-
 // formatVerdict is [verdictLines] with another sentence as the verdict.
-func formatVerdict(r *tempering.Round, verdict string) (lines []string) {
+func formatVerdict(c advice.Caller, r *tempering.Round, verdict string) (lines []string) {
 	sentence := func(prefix, s string) { lines = append(lines, wrapped(prefix, s)) }
 	if r.Reference == tempering.MixtureReference && r.Search == nil && r.Flags {
 		sentence("reference: ", "a mixture of normal distributions, fitted to the chains, since with a single one they hardly came from one place to another")
@@ -244,7 +239,7 @@ func formatVerdict(r *tempering.Round, verdict string) (lines []string) {
 	if c, ok := r.FarthestOff(); ok && !r.OffKnown() { // otherwise the verdict or a warning mentions it
 		sentence("known distribution: ", fmt.Sprintf("all %d numbers that are known agree; farthest off is %s, by %.1f of its errors", len(r.Known), c.Name(), math.Abs(c.Off())))
 	}
-	for _, s := range r.Warnings() {
+	for _, s := range c.RenderAll(r.Judge().Warnings) {
 		sentence("warning: ", s)
 	}
 	if r.Mixes() {

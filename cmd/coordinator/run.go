@@ -112,7 +112,7 @@ after SIGUSR1 or SIGUSR2, and after the loss of a task.`,
 		if err != nil {
 			return err
 		}
-		return printSummary(cmd.OutOrStdout(), summary)
+		return printSummary(cmd, summary)
 	}
 	return cmd
 }

@@ -23,7 +23,7 @@ func addLengthFlags(cmd *cobra.Command) {
 	f.Int("measure", 0, "scans of a ladder that measure log Z, and up to four times as many if that makes it reliable; 0: none (default: evaluate.measure)")
 	f.Int("chains", 0, "chains, or ladders, in parallel (default: tempering.chains)")
 	f.Float64("budget", 0, "largest work, as a share of the training's; 0: no limit (default: evaluate.budget, or 0 with --scans or --measure)")
-	f.StringArray("set", nil, "override a key of the sections sampler or evaluate, tempering.reference or model.blend: `a.b=c`; may be given several times")
+	f.StringArray("set", nil, "override a key of the sections sampler or evaluate, tempering.rungs, tempering.reference or model.blend: `a.b=c`; may be given several times")
 }
 
 // overrideSets returns the settings of the flags that are keys and of --set, each key=value.

@@ -54,7 +54,7 @@ func (r *sampleRequest) drawForContexts(cmd call) (drawn drawnStates, err error)
 	if err != nil {
 		return drawn, err
 	}
-	out, summary := r.outFile(), summariseContexts(got.Integrals, x)
+	out, summary := r.outFile(), summariseContexts(callerOf(cmd), got.Integrals, x)
 	if err := writeContextSamples(out, got, s.TargetNames()); err != nil {
 		return drawn, err
 	}

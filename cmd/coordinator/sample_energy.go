@@ -243,7 +243,7 @@ func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s evaluatio
 			return last, err
 		}
 		to.posterior.noteFlatPriors(got.Round)
-		drawn := &drawnEnergy{EnergySamples: got, of: of, sampler: sampler, backend: b.Kind()}
+		drawn := &drawnEnergy{EnergySamples: got, caller: callerOf(cmd), of: of, sampler: sampler, backend: b.Kind()}
 		if drawn.files, err = e.write(of.energy.Dim(), to.at(to.out, s.Beta, len(betas) > 1), got); err != nil {
 			return last, err
 		}
@@ -257,7 +257,7 @@ func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s evaluatio
 				drawn.files = append(drawn.files, figure.path)
 			}
 		}
-		last = drawnObject(len(got.Energy), strings.Join(drawn.files[:min(1, len(drawn.files))], ""), got.Tempering, got.Round, got.Verdict())
+		last = drawnObject(drawn.caller, len(got.Energy), strings.Join(drawn.files[:min(1, len(drawn.files))], ""), got.Tempering, got.Round, "")
 		feed.Tell("samples", last)
 		if got.Tempering != nil {
 			got.Tempering.Name, drawn.backend = of.name, got.Tempering.Backend

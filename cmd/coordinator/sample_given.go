@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -11,6 +12,8 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -23,7 +26,7 @@ import (
 
 // conditionalFlags are those that such a request takes, besides the flags of all commands.
 var conditionalFlags = slices.Concat([]string{"run", "model", "energy", "dim", "set", "params", "given", "missing", "times", "weight", "any-units", "label", "guidance", "samples", "seed", "out",
-	"figure", "output", "burn", "gap", "rungs", "chains", "tempering", "sampler", "steps", "step-size", "tempering-out", "verbose", "backend", "no-install", "events"}, paperFlagNames)
+	"figure", "output", "burn", "gap", "min-scans", "rungs", "chains", "tempering", "sampler", "steps", "step-size", "tempering-out", "verbose", "backend", "no-install", "events"}, paperFlagNames)
 
 // conditional reports whether the request is for a conditional distribution or a product.
 func (r *sampleRequest) conditional(cmd call) bool {
@@ -64,6 +67,13 @@ func (r *sampleRequest) ofConditional(cmd call) (asked query.SampleRequest, err 
 	for _, key := range r.ladder.keys(cmd) {
 		asked.Set = append(asked.Set, "tempering."+key)
 	}
+	r.energy.sets = slices.DeleteFunc(r.energy.sets, func(set string) bool { // The others are about the energy or the sampler.
+		isOfLadder := strings.HasPrefix(set, "tempering.")
+		if isOfLadder {
+			asked.Set = append(asked.Set, set)
+		}
+		return isOfLadder
+	})
 	for _, key := range r.energy.samplerKeys(cmd) {
 		asked.Set = append(asked.Set, "sampler."+key)
 	}
@@ -113,15 +123,17 @@ func (r *sampleRequest) drawConditional(cmd call, show runlog.ProgressOptions) (
 	if err := r.figure.save(func() (*plots.Figure, error) { return got.Figure(name, about) }); err != nil {
 		return drawn, err
 	}
-	drawn = drawnStates{Samples: len(got.Rows), Out: out, Doubt: got.LogZDoubt, Verdict: got.Verdict, Mixes: got.Reliable, Normalised: &got.Normalised}
-	drawn.Status, drawn.Advice = got.Status()
+	c := callerOf(cmd).For(cmp.Or(got.Task, advice.SampleGiven))
+	got.LogZDoubt = ladder.Restate(c, got.LogZDoubt, got.Round)
+	drawn = drawnStates{Samples: len(got.Rows), Out: out, Doubt: got.LogZDoubt, Status: samples.Status, Mixes: got.Reliable, Normalised: &got.Normalised}
+	drawn.Verdict, drawn.Advice = samples.Describe(c)
 	if got.LogZDoubt == "" {
 		drawn.LogZ = &estimate{finite(got.LogZ), finite(got.LogZError)}
 	}
-	lines := []string{wrapped("log Z ", logZOfConditional(got, r.product.asked() || r.guidance != 1)), wrapped("verdict: ", got.Verdict)}
+	lines := []string{wrapped("log Z ", logZOfConditional(got, r.product.asked() || r.guidance != 1)), wrapped("verdict: ", drawn.Verdict)}
 	if t := got.Tempering; t != nil {
-		drawn.Warnings = t.Final().Warnings()
-		lines = append([]string{lines[0]}, formatVerdict(t.Final(), got.Verdict)...)
+		drawn.Warnings = c.RenderAll(t.Final().Judge().Warnings)
+		lines = append([]string{lines[0]}, formatVerdict(c, t.Final(), drawn.Verdict)...)
 		if t.Name = name; r.temperingOut != "" {
 			err = t.Write(r.temperingOut)
 		}

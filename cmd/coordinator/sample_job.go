@@ -161,7 +161,7 @@ func (j *samplingJobFlags) open(cmd call, path string) (*sampling.Checkpoint, er
 // jobNote tells people and programs about a job. It ignores errors, since a launcher may close the output of a task that still has to save.
 func jobNote(cmd call, warning bool, format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
-	listenerOf(cmd).feed.Note(runlog.Note{Code: "sampling", Text: text, Warning: warning})
+	tellNote(cmd, runlog.Note{Code: "sampling", Text: text, Warning: warning})
 	_ = printf(cmd.ErrOrStderr(), "%s\n", text)
 }
 

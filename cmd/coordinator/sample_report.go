@@ -10,8 +10,8 @@ import (
 
 	"github.com/jedib0t/go-pretty/v6/table"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/ladder"
-	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
@@ -22,6 +22,7 @@ import (
 // drawnEnergy has the samples of an energy at one temperature, for the output.
 type drawnEnergy struct {
 	*evaluation.EnergySamples
+	caller  advice.Caller
 	of      *energyOf
 	sampler samplers.Config
 	backend string
@@ -73,7 +74,7 @@ func (d *drawnEnergy) print(w io.Writer, stop *stopFlags, verbose bool) error {
 		lines = append(lines, logZLines(d.Tempering, facts.LogZ, verbose)...)
 	}
 	if d.Round != nil {
-		lines = append(lines, formatVerdict(d.Round, d.Verdict())...)
+		lines = append(lines, verdictLines(d.caller, d.Round)...)
 	}
 	if len(d.Energy) == 0 && interrupted(d.Tempering) == nil {
 		lines = append(lines, "warning: no samples were written, since the scans ended before the first: use more --scans or a smaller --gap")
@@ -83,7 +84,7 @@ func (d *drawnEnergy) print(w io.Writer, stop *stopFlags, verbose bool) error {
 
 // answers returns the questions with which the report of a ladder's samples begins.
 func (d *drawnEnergy) answers() []plots.Row {
-	status, conclusion := d.Round.Status(), d.Round.Conclusion()
+	status, conclusion := d.Round.Status(), d.Round.Judge().Conclusion
 	short, reasons := sampling.MixingAnswer(status, conclusion)
 	next := "do not use these samples until the chains mix"
 	if status == tempering.StatusMixes {
@@ -91,22 +92,22 @@ func (d *drawnEnergy) answers() []plots.Row {
 	}
 	if status == tempering.StatusMixes && conclusion.Level == "warn" {
 		short, next = "Yes, but the samples may not be reliable.", "read the warnings below before you use the samples"
-		reasons, _, _ = strings.Cut(reasons, "; ") // the quoted warning is in the list, with its remedy
-		reasons, conclusion.Remedy = progress.Sentence(reasons), ""
+		reasons = strings.TrimSuffix(reasons, "; "+d.Round.Judge().Findings[0].Problem+".") // the quoted warning is in the list, with its remedy
+		reasons, conclusion.Remedies = advice.Sentence(reasons), nil
 	}
 	return []plots.Row{
 		{Key: "Did the chains mix?", Value: short, Note: reasons},
-		{Key: "What next?", Note: progress.Sentence(cmp.Or(conclusion.Remedy, next))},
+		{Key: "What next?", Note: advice.Sentence(cmp.Or(d.caller.RenderRemedies(conclusion), next))},
 	}
 }
 
 // warnings returns the findings for the top of a report. If the chains mix, they include the one that the verdict quotes.
 func (d *drawnEnergy) warnings() []string {
-	var out []string
-	if first := d.Round.Conclusion(); d.Round.Mixes() && first.Level == "warn" {
-		out = append(out, d.Round.Findings()[0].Text)
+	v := d.Round.Judge()
+	if d.Round.Mixes() && v.Conclusion.Level == advice.Warn {
+		v.Warnings = slices.Insert(v.Warnings, 0, v.Findings[0].With(": ", v.Conclusion.Remedies...))
 	}
-	return slices.Concat(out, d.Round.Warnings(), sampling.ListDetails(d.Round))
+	return append(d.caller.RenderAll(v.Warnings), v.Details...)
 }
 
 // figure draws the coordinates and their pairs.
@@ -147,7 +148,7 @@ func printTemperatures(w io.Writer, all []*drawnEnergy) error {
 		}
 		s.row(append(row, verdict)...)
 		if d.Round == nil || !d.Round.Mixes() || slices.ContainsFunc(d.Round.Advice(), func(a tempering.Advice) bool { return a.Level == "warn" }) {
-			s.notes = append(s.notes, wrapped(fmt.Sprintf("β %g: ", d.Beta), d.Verdict()))
+			s.notes = append(s.notes, wrapped(fmt.Sprintf("β %g: ", d.Beta), ladder.Restate(d.caller, d.Verdict(), d.Round)))
 		}
 		s.notes = append(s.notes, strings.Join(d.files, "\n"))
 	}
@@ -176,7 +177,7 @@ func writeDrawn(w io.Writer, all []*drawnEnergy) error {
 		Verdict     string              `json:"verdict"`
 		Mixes       bool                `json:"mixes"`
 		Status      tempering.Status    `json:"status,omitempty"`
-		Advice      []tempering.Advice  `json:"advice,omitempty"`
+		Advice      []ladder.Advice     `json:"advice,omitempty"`
 		Divergences uint64              `json:"divergences,omitempty"`
 		Warnings    []string            `json:"warnings"`
 		Files       []string            `json:"files"`
@@ -191,18 +192,18 @@ func writeDrawn(w io.Writer, all []*drawnEnergy) error {
 	out := make([]one, 0, len(all))
 	for _, d := range all {
 		o := one{Name: d.of.name, Beta: d.Beta, Samples: len(d.Energy), Chains: d.Chains, Explorer: d.Explorer, Backend: d.backend, Names: d.Names,
-			Mean: list(d.Mean), StdErr: list(d.StdErr), Variance: list(d.Variance), Observables: map[string]estimate{}, Verdict: d.Verdict(), Warnings: []string{}, Files: d.files}
+			Mean: list(d.Mean), StdErr: list(d.StdErr), Variance: list(d.Variance), Observables: map[string]estimate{}, Verdict: ladder.Restate(d.caller, d.Verdict(), d.Round), Warnings: []string{}, Files: d.files}
 		for _, v := range d.Observables {
 			o.Observables[v.Name] = estimate{finite(v.Value), finite(v.Err)}
 		}
 		if r := d.Round; r != nil {
 			o.Search, o.Divergences = r.Search, r.Divergences
-			o.Status, o.Advice = r.Status(), r.Advice()
-			o.Mixes, o.Warnings = r.Mixes(), append(o.Warnings, r.Warnings()...)
+			o.Status, o.Advice = r.Status(), ladder.WordAdvice(d.caller, r.Judge().Findings...)
+			o.Mixes, o.Warnings = r.Mixes(), append(o.Warnings, d.caller.RenderAll(r.Judge().Warnings)...)
 			_, effective, _, _ := r.Yield()
 			o.RHat, o.Effective = finite(ladder.MaxRHat(r.RHat)), finite(effective)
 			if d.Tempering != nil {
-				if o.LogZDoubt = r.LogZDoubt(); o.LogZDoubt == "" {
+				if o.LogZDoubt = ladder.Restate(d.caller, r.LogZDoubt(), r); o.LogZDoubt == "" {
 					o.LogZ = &estimate{finite(r.LogZ.Bridge), finite(r.LogZ.BridgeErr)}
 				}
 			}
@@ -214,16 +215,16 @@ func writeDrawn(w io.Writer, all []*drawnEnergy) error {
 
 // drawnStates is the JSON output about samples: their file and their quality.
 type drawnStates struct {
-	Samples     int                `json:"samples"`
-	Out         string             `json:"out,omitempty"` // "" without samples
-	LogZ        *estimate          `json:"log_z"`         // with a ladder; null if it is not reliable
-	Doubt       string             `json:"log_z_doubt,omitempty"`
-	Verdict     string             `json:"verdict,omitempty"` // "" if there were no chains
-	Mixes       bool               `json:"mixes"`
-	Status      tempering.Status   `json:"status,omitempty"`
-	Advice      []tempering.Advice `json:"advice,omitempty"`
-	Divergences uint64             `json:"divergences,omitempty"`
-	Scans       int                `json:"scans,omitempty"` // that were measured
+	Samples     int              `json:"samples"`
+	Out         string           `json:"out,omitempty"` // "" without samples
+	LogZ        *estimate        `json:"log_z"`         // with a ladder; null if it is not reliable
+	Doubt       string           `json:"log_z_doubt,omitempty"`
+	Verdict     string           `json:"verdict,omitempty"` // "" if there were no chains
+	Mixes       bool             `json:"mixes"`
+	Status      tempering.Status `json:"status,omitempty"`
+	Advice      []ladder.Advice  `json:"advice,omitempty"`
+	Divergences uint64           `json:"divergences,omitempty"`
+	Scans       int              `json:"scans,omitempty"` // that were measured
 	// Warnings are problems even though the chains mix.
 	Warnings []string          `json:"warnings,omitempty"`
 	Search   *tempering.Search `json:"search,omitempty"` // for modes, if there was one
@@ -250,7 +251,7 @@ func finite(v float64) *float64 {
 
 // drawnObject summarises n states in a file. t is nil without a ladder, and round is nil without chains; with verdict "", the verdict of
 // the round is used.
-func drawnObject(n int, out string, t *evaluation.Tempering, round *tempering.Round, verdict string) drawnStates {
+func drawnObject(c advice.Caller, n int, out string, t *evaluation.Tempering, round *tempering.Round, verdict string) drawnStates {
 	d := drawnStates{Samples: n, Out: out, Verdict: verdict}
 	if t != nil {
 		round = t.Final()
@@ -258,13 +259,14 @@ func drawnObject(n int, out string, t *evaluation.Tempering, round *tempering.Ro
 	if round == nil {
 		return d
 	}
-	d.Verdict, d.Mixes, d.Warnings = cmp.Or(verdict, round.Verdict()), round.Mixes(), round.Warnings()
-	d.Status, d.Advice = round.Status(), round.Advice()
+	v := round.Judge()
+	d.Verdict, d.Mixes, d.Warnings = cmp.Or(verdict, c.Render(v.Conclusion)), round.Mixes(), c.RenderAll(v.Warnings)
+	d.Status, d.Advice = round.Status(), ladder.WordAdvice(c, v.Findings...)
 	d.Search, d.Divergences, d.Scans = round.Search, round.Divergences, round.Scans
 	if t == nil {
 		return d
 	}
-	if d.Doubt = round.LogZDoubt(); d.Doubt == "" {
+	if d.Doubt = ladder.Restate(c, round.LogZDoubt(), round); d.Doubt == "" {
 		d.LogZ = &estimate{finite(round.LogZ.Bridge), finite(round.LogZ.BridgeErr)}
 	}
 	return d

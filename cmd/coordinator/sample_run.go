@@ -46,11 +46,6 @@ func (r *sampleRequest) checkWithRun(cmd call, m *query.Model, along bool) error
 	if err := r.checkQuick(cmd); err != nil {
 		return err
 	}
-	if m.HasLadder() {
-		if err := refuseFlags(cmd, "works only with --energy, --model, or a run without a ladder; `coordinator ladder set` changes that of "+r.dir, "rungs"); err != nil {
-			return err
-		}
-	}
 	if changed, err := m.With(overrideSets(cmd, samplingKeys)); err == nil { // Sample reports err
 		m = changed
 	}
@@ -120,9 +115,10 @@ func (r *sampleRequest) drawRun(cmd call, show runlog.ProgressOptions) (drawn dr
 			return drawn, err
 		}
 	}
-	drawn = drawnObject(n, out, x.Tempering, x.Round, got.Verdict.String())
+	verdict, problems := got.Describe(callerOf(cmd))
+	drawn = drawnObject(callerOf(cmd), n, out, x.Tempering, x.Round, verdict)
 	if got.Starts != "" {
-		drawn.Starts, drawn.Status, drawn.Advice = got.Starts, got.Status, got.Advice
+		drawn.Starts, drawn.Status, drawn.Advice = got.Starts, got.Status, problems
 	}
 	if model.IsDirect(x) {
 		drawn.Mixes, drawn.Status = got.Mixes, got.Status
@@ -156,25 +152,21 @@ func (r *sampleRequest) writeRunSamples(got *query.Samples) (out string, err err
 
 // runVerdictLines returns what the chains have found, and writes the file of --tempering-out.
 func (r *sampleRequest) runVerdictLines(cmd call, got *query.Samples, show runlog.ProgressOptions) (lines []string, err error) {
-	t := got.States.Tempering
+	t, c := got.States.Tempering, callerOf(cmd)
+	verdict, _ := got.Describe(c)
 	if t == nil {
 		if r.quick || got.Starts != "" {
-			lines = []string{wrapped("", got.Verdict.String())}
+			lines = []string{wrapped("", verdict)}
 		}
 		if model.IsDirect(got.States) {
-			lines = []string{wrapped("verdict: ", got.Verdict.String())}
+			lines = []string{wrapped("verdict: ", verdict)}
 		}
 		if got.States.Round != nil {
-			round := *got.States.Round
-			round.Flags = true // Without a ladder, this command has a flag for every remedy, and it refuses the key tempering.rungs.
-			lines = append(lines, verdictLines(&round)...)
+			lines = append(lines, verdictLines(c, got.States.Round)...)
 		}
 		return lines, nil
 	}
-	lines = slices.Concat(swapLines(t, &r.stop), logZLines(t, nil, !show.Brief), verdictLines(t.Final()))
-	if r.stop.any(cmd) == "" {
-		lines = append(lines, longerLines(t.Final(), "--min-scans")...)
-	}
+	lines = slices.Concat(swapLines(t, &r.stop), logZLines(t, nil, !show.Brief), verdictLines(c, t.Final()))
 	if r.temperingOut == "" {
 		return lines, nil
 	}

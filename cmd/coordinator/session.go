@@ -297,8 +297,9 @@ var operations = map[string]func() operation{
 var given = []string{"run", "model", "energy", "params", "dim", "backend", "no_install", "events", "output", "help", "invariance_test"}
 
 func (s *session) answer(ctx context.Context, r request) (a answer) {
+	caller := callerOf(s.cmd)
 	fail := func(err error) answer {
-		one := failures(s.cmd, err)[0]
+		one := failures(s.cmd, caller, err)[0]
 		one.Exit = 0
 		return answer{ID: a.ID, Error: &one}
 	}
@@ -333,6 +334,7 @@ func (s *session) answer(ctx context.Context, r request) (a answer) {
 	if err := s.decode(fields, op, asked.flags); err != nil {
 		return fail(err)
 	}
+	caller = callerOf(asked)
 	result, err := op.answer(asked)
 	if errors.Is(err, context.Canceled) && !errors.Is(err, runs.ErrInterrupted) {
 		err = errNothingKept

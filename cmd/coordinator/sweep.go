@@ -356,7 +356,7 @@ func (f *sweepFlags) estimate(ctx context.Context, plan *sweep.Plan, left []*swe
 func (f *sweepFlags) tell(w io.Writer, plan *sweep.Plan, o *sweep.Options) {
 	o.Begin = func(t *sweep.Trial) {
 		for _, note := range t.Config.Notes() {
-			fmt.Fprintf(w, "%02d  note: %s\n", t.Number, note)
+			fmt.Fprintf(w, "%02d  warning: %s\n", t.Number, note)
 		}
 		goesOn := ""
 		if t.State != sweep.Waiting {

@@ -12,6 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -252,11 +254,11 @@ so far are shown and written, and the exit code is 130.`,
 			return err
 		}
 		if output == "json" {
-			if err := writeDiagnosis(stdout, got); err != nil {
+			if err := writeDiagnosis(stdout, callerOf(cmd), got); err != nil {
 				return err
 			}
 			stdout = stderr
-		} else if err := t.report(stdout, l, got); err != nil {
+		} else if err := t.report(stdout, callerOf(cmd), l, got); err != nil {
 			return err
 		}
 		return errors.Join(t.write(stdout, got), interrupted(got))
@@ -265,7 +267,7 @@ so far are shown and written, and the exit code is 130.`,
 }
 
 // writeDiagnosis writes the results with yield, findings and verdict as JSON.
-func writeDiagnosis(w io.Writer, got *evaluation.Tempering) error {
+func writeDiagnosis(w io.Writer, c advice.Caller, got *evaluation.Tempering) error {
 	type yield struct {
 		Statistic        string  `json:"statistic"`
 		EffectiveSamples float64 `json:"effective_samples"`
@@ -276,6 +278,11 @@ func writeDiagnosis(w io.Writer, got *evaluation.Tempering) error {
 	if name, samples, perSecond, perGradient := got.Final().Yield(); !math.IsNaN(samples) {
 		minYield = &yield{name, samples, perSecond, perGradient}
 	}
+	v := got.Final().Judge()
+	var findings []tempering.Finding
+	for _, f := range v.Findings {
+		findings = append(findings, tempering.Finding{Level: f.Level, Text: c.Render(f.With(": ", f.Remedies...))})
+	}
 	text, err := json.MarshalIndent(struct {
 		*evaluation.Tempering
 		Yield    *yield              `json:"yield"`
@@ -283,8 +290,8 @@ func writeDiagnosis(w io.Writer, got *evaluation.Tempering) error {
 		Verdict  string              `json:"verdict"`
 		Unseen   string              `json:"unseen"`
 		Status   tempering.Status    `json:"status"`
-		Advice   []tempering.Advice  `json:"advice,omitempty"`
-	}{got, minYield, got.Final().Findings(), got.Final().Verdict(), tempering.Unseen, got.Final().Status(), got.Final().Advice()}, "", " ")
+		Advice   []ladder.Advice     `json:"advice,omitempty"`
+	}{got, minYield, findings, c.Render(v.Conclusion), tempering.Unseen, got.Final().Status(), ladder.WordAdvice(c, v.Findings...)}, "", " ")
 	if err != nil {
 		return fmt.Errorf("diagnosis: %w", err)
 	}
@@ -292,7 +299,7 @@ func writeDiagnosis(w io.Writer, got *evaluation.Tempering) error {
 }
 
 // report prints the last round: a table by rung, log Z and the verdict.
-func (t *temperingFlags) report(w io.Writer, l *temperedTarget, got *evaluation.Tempering) error {
+func (t *temperingFlags) report(w io.Writer, c advice.Caller, l *temperedTarget, got *evaluation.Tempering) error {
 	if err := printf(w, "%s\n", t.stop.ended(got, false)); err != nil {
 		return err
 	}
@@ -301,8 +308,8 @@ func (t *temperingFlags) report(w io.Writer, l *temperedTarget, got *evaluation.
 	if l.because != "" {
 		lines = append(lines, l.because)
 	}
-	lines = append(lines, verdictLines(got.Final())...)
-	for _, problem := range sampling.ListDetails(got.Final()) {
+	lines = append(lines, verdictLines(c, got.Final())...)
+	for _, problem := range got.Final().Judge().Details {
 		lines = append(lines, wrapped("also: ", problem))
 	}
 	return printf(w, "%s\n", strings.Join(append(lines, ladderLines(t.run, l.rungs, got.Final())...), "\n"))
@@ -352,7 +359,7 @@ the experiment, with how much they improve.
 		if err = errors.Join(err, rounds.err); err != nil {
 			return err
 		}
-		if err := t.report(w, l, after); err != nil {
+		if err := t.report(w, callerOf(cmd), l, after); err != nil {
 			return err
 		}
 		if err := printf(w, "%s\n\n%s", costOfStaying(before.Final(), after.Final()), tunedSections(after.Final(), l)); err != nil {

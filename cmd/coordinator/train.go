@@ -4,13 +4,13 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/run/autoconfig"
 	"github.com/kelvin-ebm/kelvin/internal/support/garbage"
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
@@ -161,8 +161,8 @@ overwrites a file, and takes another name if it must.`,
 		if err != nil {
 			return err
 		}
-		tellEvaluation(l.feed, summary.Evaluation)
-		return printSummary(cmd.OutOrStdout(), summary)
+		tellEvaluation(cmd, summary.Evaluation)
+		return printSummary(cmd, summary)
 	}
 	return cmd
 }
@@ -204,8 +204,10 @@ func shortenDoubt(doubt, verdict string) string {
 	return doubt
 }
 
-func printSummary(w io.Writer, s *runs.Summary) error {
-	ev := s.Evaluation
+func printSummary(cmd call, s *runs.Summary) error {
+	w, c := cmd.OutOrStdout(), callerOf(cmd)
+	c.Run = runlog.CommandLine(s.Dir)
+	ev := evaluate.Restate(s.Evaluation, c)
 	var parts []string
 	switch {
 	case ev.NLL != nil && ev.NLLDoubt != "":
@@ -246,7 +248,7 @@ func printSummary(w io.Writer, s *runs.Summary) error {
 	if ev.Drawn() == nil && ev.Verdict != "" { // it was read from its file, or has no ladder
 		lines = append(lines, wrapped("verdict: ", ev.Verdict))
 	}
-	lines = append(lines, adviceLines(w, ev)...)
+	lines = append(lines, adviceLines(w, c, ev)...)
 	lines = append(lines, "everything is in "+runlog.CommandLine(s.Dir)+"; open "+runlog.CommandLine(s.Dir+"/report.html"))
 	return printf(w, "%s\n", strings.Join(lines, "\n"))
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -30,65 +31,70 @@ const slowedBelow = 0.5
 // advise sets Advice and AdviceCodes: sentences about certain problems of the model and what to change, the most serious first. It
 // also sets Cause and Findings.
 func (e Evaluator) advise(ev *Evaluation) {
-	ev.Advice, ev.AdviceCodes, ev.Findings = nil, nil, e.findings(ev)
-	add := func(code, text string) {
-		ev.Advice, ev.AdviceCodes = append(ev.Advice, text), append(ev.AdviceCodes, code)
+	var all []advice.Finding
+	add := func(f advice.Finding) {
+		if f.Code != "" {
+			all = append(all, f)
+		}
 	}
-	defer ev.findCause()
 	isPeriodic := slices.ContainsFunc(ev.DataFindings, func(t progress.Trouble) bool { return t.Key == model.CodePeriodic })
 	if ev.failed() && !ev.Overfitted && !isPeriodic && e.imagesOnTemperatures() {
-		add(codeImages, "A ladder of temperatures does not suit these images: "+e.forImages()+".")
+		add(e.addImageRemedies(advice.Warnf(codeImages, "a ladder of temperatures does not suit these images")))
 	}
-	if text := e.stillImproving(ev); text != "" && !isPeriodic {
-		add(codeImproving, text)
+	if !isPeriodic {
+		add(e.stillImproving(ev))
 	}
 	for _, t := range slices.Concat(ev.Troubles, ev.DataFindings) {
-		add(t.Key, progress.Sentence(t.Text))
+		add(progress.FindingOf(t))
 	}
 	// Where the rows are too few, a higher rate would only reach the overfitted weights sooner.
 	if ev.RateFactor > 0 && ev.RateFactor < slowedBelow && !ev.Overfitted && (ev.Kept == nil || *ev.Kept == ev.Step) {
-		add("low_rate", fmt.Sprintf("The learning rate was lowered to %.2g times optimizer.lr on average, since the chains lagged behind the model: for a higher rate use %s.",
-			ev.RateFactor, keepingUp(e.Config)))
+		add(advice.Warnf("low_rate", "the learning rate was lowered to %.2g times optimizer.lr on average, since the chains lagged behind the model", ev.RateFactor).
+			With(": for a higher rate use ", keepingUp(e.Config)...))
 	}
-	explained := len(ev.Advice) > 0
+	explained := len(all) > 0
 	if ev.Outside != nil && *ev.Outside > 0.1 {
-		add("samples_outside", fmt.Sprintf("%.0f %% of the samples are far outside of all data: use %s.", 100**ev.Outside, confining(e.Config)))
+		add(advice.Warnf("samples_outside", "%.0f %% of the samples are far outside of all data", 100**ev.Outside).With(": use ", confining(e.Config)...))
 	}
 	if ev.Overfitted {
-		text := fmt.Sprintf("Overfitted: held-out rows are %.2f ± %.2f nats less likely than training rows", *ev.Gap, *ev.GapError)
-		if ev.TrainNLL != nil && ev.NLL != nil && ev.NLLDoubt == "" {
-			text += fmt.Sprintf(" (NLL %.3f, and %.3f on training rows)", *ev.inDataUnits(ev.NLL), *ev.inDataUnits(ev.TrainNLL))
-		}
-		if c := e.Config; c.Train.Patience == 0 && c.Data.Path != "" && e.Kind() == model.Plain && !e.HasImages() {
-			text += "; to keep weights that do not overfit, set train.patience: 7"
-		}
-		add("overfitted", text+fmt.Sprintf("; use more rows than %d, fewer steps than %d (evaluate.every shows where the test likelihood turns), smaller layers, or %s.",
-			e.Data.N(), ev.Step, e.recipe().againstOverfitting(ev)))
+		add(e.describeOverfitting(ev))
 	}
 	if best := ev.betterBaseline(); best != nil {
-		text := fmt.Sprintf("A %s (%s) explains the test rows better by %.3f ± %.3f nats", best.Name, best.Setting, *best.Better, *best.StdErr)
+		f := advice.Warnf("behind_baseline", "a %s (%s) explains the test rows better by %.3f ± %.3f nats", best.Name, best.Setting, *best.Better, *best.StdErr)
 		if ev.recommendBlend() != "" {
-			text += ": use model.blend: true"
+			f = f.With(": use ", advice.Set("model.blend", true))
 		} else if !ev.Overfitted && !explained { // otherwise there is advice already
-			text += ": use " + e.moreLearning(ev)
+			f = f.With(": use ", e.moreLearning(ev)...)
 		}
-		add("behind_baseline", text+".")
+		add(f)
 	}
-	if text := e.wrongShares(ev); text != "" {
-		add("subfamily_shares", text)
-	}
-	if text := e.miscalibration(ev); text != "" {
-		add("miscalibrated", text)
-	}
-	if text := ev.detected(); text != "" {
-		if len(ev.Advice) == 0 {
-			text += ": do not use them in place of data; " + e.recipe().betterSamples(ev)
+	add(e.wrongShares(ev))
+	add(e.miscalibration(ev))
+	if f := advice.Warnf("samples_detected", "%s", ev.detected()); f.Problem != "" {
+		if len(all) == 0 {
+			lead, better := e.recipe().betterSamples(ev)
+			f = f.With(": do not use them in place of data; "+lead, better...)
 		}
-		add("samples_detected", progress.Sentence(text))
+		add(f)
 	}
-	if text := e.wrongMarginals(ev); text != "" {
-		add("marginals", text)
+	add(e.wrongMarginals(ev))
+	ev.Findings = e.findings(ev)
+	ev.setAdvice(all)
+}
+
+func (e Evaluator) describeOverfitting(ev *Evaluation) advice.Finding {
+	f := advice.Warnf("overfitted", "overfitted: held-out rows are %.2f ± %.2f nats less likely than training rows", *ev.Gap, *ev.GapError)
+	if ev.TrainNLL != nil && ev.NLL != nil && ev.NLLDoubt == "" {
+		f.Problem += fmt.Sprintf(" (NLL %.3f, and %.3f on training rows)", *ev.inDataUnits(ev.NLL), *ev.inDataUnits(ev.TrainNLL))
 	}
+	var r remedies
+	if c := e.Config; c.Train.Patience == 0 && c.Data.Path != "" && e.Kind() == model.Plain && !e.HasImages() {
+		const checks = 20
+		r = remedies{advice.Set("train.patience", usualPatience).Say("to keep weights that do not overfit, set {}")}
+		r.when(c.Evaluate.Every == 0, advice.Set("evaluate.every", max(1, ev.Step/checks)).After(" and "))
+	}
+	others := advice.Say("use more rows than %d, fewer steps than %d (evaluate.every shows where the test likelihood turns), smaller layers", e.Data.N(), ev.Step)
+	return f.With("; ", append(r, others.After("; "), e.recipe().againstOverfitting(ev))...)
 }
 
 // findings returns [Evaluation.Findings].
@@ -98,7 +104,7 @@ func (e Evaluator) findings(ev *Evaluation) []string {
 	if e.Transform().Corrected() || e.Kind() == model.Conditional && e.CorrectsMixture() {
 		codes = append(codes, "strong_base")
 	}
-	if ev.bestBaseline(func(b Estimate) bool { return *b.Better > minBaselineLead }) != nil {
+	if ev.findLeadingBaseline() != nil {
 		codes = append(codes, "baseline_leads")
 	}
 	if ev.recommendBlend() != "" {
@@ -108,42 +114,39 @@ func (e Evaluator) findings(ev *Evaluation) []string {
 }
 
 // moreLearning returns the settings to change for a model that is not trained enough.
-func (e Evaluator) moreLearning(ev *Evaluation) string {
+func (e Evaluator) moreLearning(ev *Evaluation) remedies {
 	c := e.Config
 	rate, usual := c.Optimizer.LR, c.UsualRate()
 	if rate.Start > 3*usual.Start {
-		return fmt.Sprintf("a smaller optimizer.lr than %g, such as the default, which begins at %g", rate.Start, usual.Start)
+		return remedies{advice.Smaller("optimizer.lr", usual.Start).Say("a smaller {} than %g, such as the default, which begins at %g", rate.Start, usual.Start)}
 	}
 	// Validation has rejected the last weights, or has ended the training at one of its checks.
 	if c.Train.KeepLatest && ev.Kept != nil && (*ev.Kept < ev.Step || ev.Step < e.Steps && ev.Step%max(1, c.Evaluate.Every) == 0) {
-		var r remedies
-		r.when(true, "more rows than %d", e.Data.N())
-		r.when(e.Kind() == model.Plain && e.Mixture == nil && c.Model.FromFile() && model.DomainOf(e.Model) == nil, "model.base: mixture")
-		r.when(true, "another network, since further steps did not make held-out rows more likely")
-		return r.String()
+		r := remedies{advice.Say("more rows than %d", e.Data.N())}
+		r.when(e.Kind() == model.Plain && e.Mixture == nil && c.Model.FromFile() && model.DomainOf(e.Model) == nil, advice.Set("model.base", "mixture"))
+		return append(r, advice.Say("another network, since further steps did not make held-out rows more likely"))
 	}
-	falling := ""
-	if rate.Kind == "constant" {
-		falling = " and an optimizer.lr that falls over the run, as the default does"
+	r := remedies{advice.More("train.steps", e.Steps)}
+	if c.Train.Epochs > 0 {
+		r[0] = advice.More("train.epochs", c.Train.Epochs)
 	}
+	r.when(rate.Kind == "constant", advice.Say("an optimizer.lr that falls over the run, as the default does").After(" and "))
 	larger := "wider layers"
 	if _, coupling := e.Network.(models.Coupling); coupling {
 		larger = "a larger model"
 	}
-	text := fmt.Sprintf("more train.steps than %d%s, then %s", e.Steps, falling, larger)
-	if e.Kind() == model.Conditional { // each row of a batch has one ladder
-		text += fmt.Sprintf(" or a larger train.batch than %d", c.Train.Batch)
-	} else if c.Loss.Chains() {
-		text += fmt.Sprintf(" or more tempering.chains than %d", c.Tempering.Chains)
-	}
-	return text
+	r = append(r, advice.Say("then %s", larger).After(", "))
+	isConditional := e.Kind() == model.Conditional // Each row of a batch then has one ladder.
+	r.when(isConditional, advice.More("train.batch", c.Train.Batch).Say("a larger {} than %d", c.Train.Batch).After(" or "))
+	r.when(!isConditional && c.Loss.Chains(), advice.More("tempering.chains", c.Tempering.Chains).After(" or "))
+	return r
 }
 
 // NewWatch returns a watch of a training that continues after the given records. Its advice fits the experiment, which may be nil.
 func NewWatch(cfg *experiment.Config, before []runlog.Record) *progress.Watch {
-	return progress.NewWatch(progress.Advice{
-		Frozen:   unfreezing(cfg).String(),
-		Astray:   confining(cfg).String(),
-		Diverged: func(rate float64) string { return stabilising(cfg, rate).String() },
+	return progress.NewWatch(progress.Remedies{
+		Frozen:   unfreezing(cfg),
+		Astray:   confining(cfg),
+		Diverged: func(rate float64) []advice.Remedy { return stabilising(cfg, rate) },
 	}, before)
 }

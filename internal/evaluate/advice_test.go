@@ -1,13 +1,18 @@
 package evaluate
 
 import (
+	"cmp"
+	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -59,7 +64,7 @@ func TestAdviceLeavesOutWhatIsSet(t *testing.T) {
 		{"sampler={kind: langevin, clamp: [-1, 1]}", "sampler.step_size", "sampler.clamp"},
 		{"loss.kind=energy_matching", "sampler.duration", "optimizer.lr"},
 	} {
-		got := confining(modeltest.Parse(t, backend.Go, "data: {dataset: two_moons}\ntrain: {steps: 1}\n", tc.set)).String()
+		got := advice.Finding{Remedies: confining(modeltest.Parse(t, backend.Go, "data: {dataset: two_moons}\ntrain: {steps: 1}\n", tc.set))}.String()
 		if !strings.Contains(got, tc.want) || strings.Contains(got, tc.not) {
 			t.Errorf("%s: %q", tc.set, got)
 		}
@@ -100,6 +105,40 @@ func TestDivergenceIsNamedEarlyAndEndsTheTraining(t *testing.T) {
 		}
 		if named != tc.named || ending != tc.ending {
 			t.Errorf("%s: named at step %d and ended at %d, want %d and %d", tc.name, named, ending, tc.named, tc.ending)
+		}
+	}
+}
+
+// Each example accepts the remedies that its training could get, and they move their keys as they say.
+func TestExperimentsFollowTheirRemedies(t *testing.T) {
+	t.Parallel()
+	files, _ := filepath.Glob("../../examples/*.yaml")
+	if len(files) == 0 {
+		t.Fatal("no examples")
+	}
+	for _, file := range files {
+		cfg, err := experiment.Load(file, nil)
+		if err != nil { // It is a sweep, or needs a file that its guide makes.
+			continue
+		}
+		all := slices.Concat(confining(cfg), stabilising(cfg, cfg.Optimizer.LR.Start), remedies{regularising(cfg)})
+		if cfg.Loss.Chains() {
+			all = slices.Concat(all, unfreezing(cfg), keepingUp(cfg))
+		}
+		for _, r := range all {
+			if r.Key == "" {
+				continue
+			}
+			value := r.Value
+			if value == nil {
+				value = cmp.Or(map[string]string{"sampler.clamp": "[-3, 3]", "train.steps": "99999"}[r.Key], "0.0001")
+			}
+			set := fmt.Sprintf("%s=%v", r.Key, value)
+			if changed, err := experiment.Load(file, []string{set}); err != nil {
+				t.Errorf("%s: %v", file, err)
+			} else if changed.Equal(cfg) || len(changed.Notes()) > len(cfg.Notes()) {
+				t.Errorf("%s: %s has no effect: %q", file, set, changed.Notes())
+			}
 		}
 	}
 }

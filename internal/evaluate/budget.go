@@ -115,7 +115,7 @@ func (e Evaluator) withinBudget(ctx context.Context, steps int) (_ Evaluator, no
 		lengths.ScansGiven, lengths.MeasureGiven = true, true
 	}
 	if short.Scans < burn || short.Measure < full.Measure && e.WhyNoDensity() == "" {
-		note = fmt.Sprintf("cut to %d + %d scans; evaluate --budget 0 makes all", short.Scans, short.Measure)
+		note = fmt.Sprintf("cut to %d + %d scans; `coordinator evaluate --budget 0` makes all", short.Scans, short.Measure)
 	}
 	return New(e.WithLengths(short, lengths)), note, nil
 }

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/model"
-	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -24,80 +24,55 @@ const (
 	codeNotMixed = "not_mixed"
 )
 
-// symptoms names in a few words what may follow from another problem, by its code.
-var symptoms = map[string]string{
-	"collapsed":        "a vanished gradient",
-	"frozen_chains":    "chains that stand still",
-	"chains_astray":    "chains that have left the data",
-	"dead_swaps":       "rungs that do not swap",
-	"low_rate":         "a lowered learning rate",
-	"samples_outside":  "samples far outside of the data",
-	"behind_baseline":  "a likelihood behind that of a baseline",
-	"miscalibrated":    "miscalibrated intervals",
-	"samples_detected": "samples that are easily told from data",
-	"marginals":        "columns whose samples differ from the data",
-	codeFarMass:        "mass far from all rows",
-	codeNotMixed:       "an evaluation whose chains do not mix",
-}
-
-// causes has the codes of the problems that explain others, in the order in which they are preferred. Each explains all symptoms
-// that do not come before it.
-var causes = []string{"diverged", "collapsed", model.CodePeriodic, codeImages, model.CodeRounding, model.CodeOutliers, model.CodeColumnScales, codeFarMass, "overfitted", "frozen_chains", "chains_astray", "dead_swaps", "low_rate"}
-
-// explains reports whether a problem may be the reason for another one.
-func explains(cause, other string) bool {
-	_, isSymptom := symptoms[other]
-	return isSymptom && (!slices.Contains(causes, other) || slices.Index(causes, other) > slices.Index(causes, cause))
-}
-
 // imagesOnTemperatures reports whether the model is a plain energy of images that is trained on a ladder of temperatures.
 func (e Evaluator) imagesOnTemperatures() bool {
 	return e.Kind() == model.Plain && e.HasImages() && model.DomainOf(e.Model) == nil && e.Config.Loss.Chains() && e.Config.Tempering.Rungs > 1
 }
 
-// forImages returns the remedy for such a model.
-func (e Evaluator) forImages() string {
+// addImageRemedies gives a finding the remedies for such a model.
+func (e Evaluator) addImageRemedies(f advice.Finding) advice.Finding {
+	shortRun := advice.Set("loss.kind", "short_run").Say("{} for the short-run recipe")
 	if !e.Config.Model.FromFile() {
-		return "leave out model.kind and the keys of the ladder, for a built-in network on noise levels, or use " + shortRunSetting + " for the short-run recipe"
+		return f.With(": leave out model.kind and the keys of the ladder, for a built-in network on noise levels, or use ", shortRun)
 	}
-	return "use tempering.path: noise, which puts the network on noise levels, or " + shortRunSetting + " for the short-run recipe"
+	return f.With(": use ", advice.Set("tempering.path", "noise").Explain("which puts the network on noise levels"), shortRun)
 }
-
-// shortRunSetting selects the short-run recipe.
-const shortRunSetting = "loss.kind: short_run"
 
 // failed reports whether the training has given a poor model, as opposed to one that is only not measured precisely.
 func (ev *Evaluation) failed() bool {
 	return len(ev.Troubles) > 0 || ev.PoorFit || ev.Overfitted || ev.Status == tempering.StatusDoesNotMix
 }
 
-// findCause sets Cause if one of the problems in the advice explains others, and moves it to the front.
-func (ev *Evaluation) findCause() {
-	ev.Cause = nil
-	first := slices.IndexFunc(causes, func(code string) bool { return slices.Contains(ev.AdviceCodes, code) })
-	if first < 0 || !ev.failed() {
-		return
+// setAdvice stores the findings about a model. If one of them explains others, it becomes Cause and moves to the front.
+func (ev *Evaluation) setAdvice(all []advice.Finding) {
+	var codes []string
+	for _, f := range all {
+		codes = append(codes, f.Code)
 	}
-	c := &Cause{Code: causes[first]}
-	found := slices.Clone(ev.AdviceCodes)
 	if status := cmp.Or(ev.Status, ev.SamplesStatus); status != "" && status != tempering.StatusMixes {
-		found = append(found, codeNotMixed)
+		codes = append(codes, codeNotMixed)
 	}
+	ev.Cause, ev.Advice, ev.AdviceCodes = nil, nil, nil
+	if cause, symptoms := advice.FindCause(codes); len(symptoms) > 0 && ev.failed() {
+		at := slices.Index(codes, cause)
+		all = slices.Concat(all[at:at+1], all[:at], all[at+1:])
+		ev.Cause = &Cause{cause, describeCause(all[0].String(), symptoms), symptoms}
+	}
+	ev.Diagnosis.Advice = all
+	for i, f := range all {
+		all[i].Remedies = advice.ListRemedies(f)
+		ev.Advice = append(ev.Advice, advice.Sentence(f.String()))
+		ev.AdviceCodes = append(ev.AdviceCodes, f.Code)
+	}
+}
+
+// describeCause adds to a text what follows from it, by the codes.
+func describeCause(text string, symptoms []string) string {
 	var names []string
-	for _, code := range found {
-		if explains(c.Code, code) {
-			c.Folded, names = append(c.Folded, code), append(names, symptoms[code])
-		}
+	for _, code := range symptoms {
+		names = append(names, advice.Lookup(code).Meaning)
 	}
-	if c.Folded == nil {
-		return
-	}
-	at := slices.Index(ev.AdviceCodes, c.Code)
-	advice := ev.Advice[at]
-	ev.Advice = slices.Insert(slices.Delete(ev.Advice, at, at+1), 0, advice)
-	ev.AdviceCodes = slices.Insert(slices.Delete(ev.AdviceCodes, at, at+1), 0, c.Code)
-	c.Text = advice + " Probably from the same cause: " + strings.Join(names, "; ") + "."
-	ev.Cause = c
+	return advice.Sentence(text) + " Probably from the same cause: " + strings.Join(names, "; ") + "."
 }
 
 // folds reports whether the cause of a failure stands for the problem with a code.
@@ -127,29 +102,18 @@ func LeadsWithAdvice(ev *Evaluation) bool {
 // FoldsVerdict reports whether the remedies of the chains' verdict are left out, since their failure has another cause.
 func FoldsVerdict(ev *Evaluation) bool { return ev.folds(codeNotMixed) }
 
-// logZNote begins the notes about the ladder of log Z.
-const logZNote = "log Z: "
-
-// FoldsNote reports whether a note of an evaluation follows from the cause of a failure.
-func FoldsNote(ev *Evaluation, note string) bool {
-	return FoldsVerdict(ev) && strings.HasPrefix(note, logZNote)
-}
-
 // Announcer words the troubles of a training while it runs, so that only the first one has advice. The zero value is ready.
 type Announcer struct{ warned bool }
 
-// Say returns the text for a new trouble of a model, and whether it is a warning, as opposed to a consequence of an earlier one.
-func (a *Announcer) Say(m *model.Model, t progress.Trouble) (text string, warning bool) {
-	problem := t.Text
-	if at := strings.LastIndex(problem, "; use "); at >= 0 {
-		problem = problem[:at]
-	}
-	if a.warned && explains(codeImages, t.Key) { // of the chains, whichever showed first
-		return problem + "; probably from the same cause as the warning above", false
+// Announce returns what to say of a new trouble of a model. A consequence of an earlier one is no warning.
+func (a *Announcer) Announce(m *model.Model, f advice.Finding) advice.Finding {
+	isOfChains := advice.Explains(codeImages, f.Code)
+	if a.warned && isOfChains { // whichever showed first
+		return advice.Finding{Code: f.Code, Level: advice.Note, Problem: f.Problem + "; probably from the same cause as the warning above"}
 	}
 	a.warned = true
-	if e := New(m); e.imagesOnTemperatures() && explains(codeImages, t.Key) {
-		return problem + "; temperatures do not suit images: " + e.forImages(), true
+	if e := New(m); e.imagesOnTemperatures() && isOfChains {
+		return e.addImageRemedies(advice.Warnf(f.Code, "%s; temperatures do not suit images", f.Problem))
 	}
-	return t.Text, true
+	return f
 }

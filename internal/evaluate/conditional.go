@@ -9,6 +9,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
@@ -90,11 +91,11 @@ func (e conditionalRecipe) whyNoLikelihood() string {
 	return e.plainRecipe.whyNoLikelihood()
 }
 
-func (e conditionalRecipe) againstOverfitting(*Evaluation) string {
+func (e conditionalRecipe) againstOverfitting(*Evaluation) advice.Remedy {
 	if e.model.Config.Train.Patience == 0 {
-		return "train.patience"
+		return more("train.patience", 0, usualPatience)
 	}
-	return more("optimizer.weight_decay", e.model.Config.Optimizer.WeightDecay, "")
+	return moreDecay(e.model.Config)
 }
 
 // measure evaluates the model on its test rows. A step that fails leaves a note, and the others continue.

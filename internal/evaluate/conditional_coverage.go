@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 )
 
@@ -87,21 +88,21 @@ func (ev *Evaluation) aboutCoverage() string {
 	return fmt.Sprintf("The central %.0f %% intervals contain %.1f ± %.1f %% of the held-out values.", 100*c.Level, 100*c.Covered, 100*c.StdErr)
 }
 
-// miscalibration returns advice if the headline's intervals are certainly and clearly too narrow or too wide; else "".
-func (e Evaluator) miscalibration(ev *Evaluation) string {
+// miscalibration returns advice if the headline's intervals are certainly and clearly too narrow or too wide; else the zero value.
+func (e Evaluator) miscalibration(ev *Evaluation) (none advice.Finding) {
 	const tolerated = 0.04
 	c := ev.coverage(headlineLevel)
 	if c == nil {
-		return ""
+		return none
 	}
 	// The rows' own spread is 0 if all are covered, so the error is at least that of independent values under a calibrated model.
 	stdErr := max(c.StdErr, math.Sqrt(c.Level*(1-c.Level)/float64(ev.Contexts.Rows*e.Data.Dim)))
 	switch margin := max(tolerated, significantErrors*stdErr); {
 	case c.Covered < c.Level-margin:
-		return fmt.Sprintf("The intervals are too narrow: those of %.0f %% contain %.0f %% of the held-out values; use more rows, fewer steps, or %s.",
-			100*c.Level, 100*c.Covered, e.recipe().againstOverfitting(ev))
+		return advice.Warnf("miscalibrated", "the intervals are too narrow: those of %.0f %% contain %.0f %% of the held-out values",
+			100*c.Level, 100*c.Covered).With("; use more rows, fewer steps, or ", e.recipe().againstOverfitting(ev))
 	case c.Covered > c.Level+margin:
-		return fmt.Sprintf("The intervals are too wide: those of %.0f %% contain %.0f %% of the held-out values; use %s.", 100*c.Level, 100*c.Covered, e.moreLearning(ev))
+		return advice.Warnf("miscalibrated", "the intervals are too wide: those of %.0f %% contain %.0f %% of the held-out values", 100*c.Level, 100*c.Covered).With("; use ", e.moreLearning(ev)...)
 	}
-	return ""
+	return none
 }

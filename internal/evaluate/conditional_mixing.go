@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -82,8 +83,8 @@ func (e conditionalRecipe) checkMixing(ctx context.Context, solver *contexts.Sol
 	}
 	slices.SortFunc(c.Unreliable, func(a, b UnreliableContext) int { return a.Row - b.Row })
 	if c.Tempered > 0 {
-		ev.Status, ev.conclusion = c.verdict()
-		ev.Verdict = ev.conclusion.String()
+		ev.Status, ev.Diagnosis.Verdict = c.verdict()
+		ev.Verdict = ev.Diagnosis.Verdict.String()
 	}
 	return nil
 }
@@ -101,10 +102,10 @@ func disagreement(ladders, other contexts.Result) string {
 }
 
 // verdict judges the ladders of all contexts together, and names those that do not mix.
-func (c *ContextMetrics) verdict() (tempering.Status, tempering.Advice) {
+func (c *ContextMetrics) verdict() (tempering.Status, advice.Finding) {
 	failed := len(c.Unreliable)
 	if failed == 0 {
-		return tempering.StatusMixes, tempering.Advice{Problem: fmt.Sprintf("mixes in all %d contexts that were given ladders", c.Tempered)}
+		return tempering.StatusMixes, advice.Finding{Problem: fmt.Sprintf("mixes in all %d contexts that were given ladders", c.Tempered)}
 	}
 	rows := make([]int, failed)
 	for i, u := range c.Unreliable {
@@ -116,14 +117,12 @@ func (c *ContextMetrics) verdict() (tempering.Status, tempering.Advice) {
 		example += " (" + first.Context + ")"
 	}
 	details := fmt.Sprintf("%d of %d contexts, test %s; %s: %s", failed, c.Tempered, contexts.ListRows(rows, 0), example, first.Problem)
-	advice := tempering.Advice{Code: "contexts", Level: "warn", Problem: "mixes, with the exception of " + details,
-		Remedy: fmt.Sprintf("raise evaluate.measure to %d, and ask such contexts with as many scans", contexts.LongScans)}
+	longer := advice.Larger("evaluate.measure", contexts.LongScans).Say("raise {} to %d", contexts.LongScans).Explain("and ask such contexts with as many scans")
 	if float64(failed) <= toleratedShare*float64(c.Tempered) {
-		return tempering.StatusMixes, advice
+		return tempering.StatusMixes, advice.Warnf("contexts", "mixes, with the exception of %s", details).With("", longer)
 	}
-	advice.Level, advice.Problem = "bad", "does not mix in "+details
-	advice.Remedy += "; if that does not help, train with more tempering.rungs"
-	return tempering.StatusDoesNotMix, advice
+	moreRungs := advice.Larger("tempering.rungs", 0).Say("if that does not help, train with more {}").After("; ").OnlyIn(advice.Train)
+	return tempering.StatusDoesNotMix, advice.Finding{Code: "contexts", Level: advice.Bad, Problem: "does not mix in " + details}.With("", longer, moreRungs)
 }
 
 // describeContext returns the first values of context i, such as "rooms 3, district north"; "" for an image.

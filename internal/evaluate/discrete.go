@@ -9,6 +9,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -99,7 +100,9 @@ func scanProgress(part string) func(made, total int) {
 // the penalty that is best for held-out rows.
 func (e discreteRecipe) expectsGap() bool { return e.model.IsFamily() && e.model.Config.Loss.L2 > 0 }
 
-func (e discreteRecipe) againstOverfitting(*Evaluation) string { return regularising(e.model.Config) }
+func (e discreteRecipe) againstOverfitting(*Evaluation) advice.Remedy {
+	return regularising(e.model.Config)
+}
 
 func (e discreteRecipe) distances(ev *Evaluation) error {
 	train, sampled, err := e.evaluator.PairStatistics(ev.samples)

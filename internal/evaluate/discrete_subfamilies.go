@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -61,10 +62,10 @@ func HasUnmixedSubfamilies(ev *Evaluation) bool {
 	return ev.Subfamilies != nil || ev.Status == tempering.StatusDoesNotMix
 }
 
-// wrongShares returns the advice for a model whose subfamilies have other shares than the data's; "" if they are close.
-func (e Evaluator) wrongShares(ev *Evaluation) string {
+// wrongShares returns the advice for a model whose subfamilies have other shares than the data's; the zero value if they are close.
+func (e Evaluator) wrongShares(ev *Evaluation) (none advice.Finding) {
 	if ev.SubfamiliesTV == nil || *ev.SubfamiliesTV <= maxSharesTV {
-		return ""
+		return none
 	}
 	worst := 0
 	for k, p := range ev.Subfamilies {
@@ -73,12 +74,12 @@ func (e Evaluator) wrongShares(ev *Evaluation) string {
 		}
 	}
 	p := ev.Subfamilies[worst]
-	remedy := "sample from training rows, or train with a larger loss.l2"
+	remedy := advice.Larger("loss.l2", 2*e.Config.Loss.L2)
 	if !e.Config.Train.CorrectShares {
-		remedy = "sample from training rows, or train with train.correct_shares: true and the default buffer"
+		remedy = advice.Set("train.correct_shares", true).Say("{} and the default buffer")
 	}
-	return fmt.Sprintf("Subfamily %d has %.3g %% of the model's mass and %.3g %% of the data, and the total variation of all %d is %.2f; no chain of a training passes between them: %s.",
-		worst+1, 100*p.Model, 100*p.Data, len(ev.Subfamilies), *ev.SubfamiliesTV, remedy)
+	return advice.Warnf("subfamily_shares", "Subfamily %d has %.3g %% of the model's mass and %.3g %% of the data, and the total variation of all %d is %.2f; no chain of a training passes between them",
+		worst+1, 100*p.Model, 100*p.Data, len(ev.Subfamilies), *ev.SubfamiliesTV).With(": sample from training rows, or train with ", remedy)
 }
 
 // subfamilyRows returns names, values and remarks about the model at equilibrium; none without subfamilies.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -148,10 +149,10 @@ func (e Evaluator) describeRows(ev *Evaluation) {
 		ev.SubspaceDim = e.Data.Dim - constraints
 	}
 	for _, note := range append(found.Notes, e.Leakage()...) {
-		if note.Warning {
-			ev.DataFindings = append(ev.DataFindings, progress.Trouble{Key: note.Code, Text: note.Text})
+		if note.Level == advice.Warn {
+			ev.DataFindings = append(ev.DataFindings, progress.NewTrouble(note))
 		} else {
-			ev.Notes = append(ev.Notes, note.Text)
+			ev.addNote(note)
 		}
 	}
 }
@@ -227,7 +228,7 @@ func (e Evaluator) drawSamples(ctx context.Context, b *backend.Backend, w model.
 	}
 	if s.Round != nil {
 		ev.SamplesVerdict, ev.SamplesDoubt = s.Round.Verdict(), s.Round.SamplesDoubt()
-		ev.SamplesStatus, ev.samplesConclusion = s.Round.Status(), s.Round.Conclusion()
+		ev.SamplesStatus, ev.Diagnosis.SamplesVerdict = s.Round.Status(), e.judgeSamples(s)
 	}
 	if err == nil {
 		ev.samples = s

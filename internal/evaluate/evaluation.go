@@ -66,10 +66,12 @@ type Evaluation struct {
 	Troubles   []progress.Trouble `json:"troubles,omitempty"`         // problems at the end of the training
 	Advice     []string           `json:"advice,omitempty"`           // certain problems of the model, and what to change
 
-	// AdviceCodes has a code for each sentence of Advice, as docs/scripting.md lists them; none in evaluations of earlier versions.
+	// AdviceCodes has a code for each sentence of Advice, as docs/reference/findings.md lists them; none in evaluations of earlier versions.
 	AdviceCodes []string `json:"advice_codes,omitempty"`
-	// Findings has codes for what is no certain problem, as docs/scripting.md lists them; nil in evaluations of earlier versions.
+	// Findings has codes for what is no certain problem, as docs/reference/findings.md lists them; nil in evaluations of earlier versions.
 	Findings []string `json:"findings,omitzero"`
+	// Diagnosis has the verdicts and the advice as data; it is empty in evaluations of earlier versions.
+	Diagnosis Diagnosis `json:"diagnosis,omitzero"`
 	// Cause is the advice that explains other problems of a failed training; nil if none does. Advice still has them all.
 	Cause *Cause `json:"cause,omitempty"`
 	// DataFindings has what makes the training rows hard for the model, with the keys rounding, outliers, column_scales, subspace, thin_direction,
@@ -191,14 +193,13 @@ type Evaluation struct {
 	statesGain bool            // Fit says what the network adds to its base
 	subspace   *model.Subspace // in which the rows lie; nil if they have full rank
 
-	grid                          diagnostics.Quadrature // the limits of a quadrature; zero for its defaults
-	conclusion, samplesConclusion tempering.Advice       // the parts of Verdict and SamplesVerdict
+	grid diagnostics.Quadrature // the limits of a quadrature; zero for its defaults
 }
 
 // setVerdict takes the verdict from the last round of a ladder.
 func (ev *Evaluation) setVerdict(last *tempering.Round) {
-	ev.conclusion = last.Conclusion()
-	ev.Restarts, ev.Verdict, ev.Status = last.Restarts, ev.conclusion.String(), last.Status()
+	ev.Diagnosis.Verdict = last.Judge().Conclusion
+	ev.Restarts, ev.Verdict, ev.Status = last.Restarts, ev.Diagnosis.Verdict.String(), last.Status()
 }
 
 // setDirect gives the verdicts of a model that is sampled without chains. Their status tells programs that the results can be used.

@@ -3,12 +3,12 @@ package evaluate
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"math"
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
@@ -49,8 +49,8 @@ func (e Evaluator) checkFarMass(ctx context.Context, b *backend.Backend, w model
 		return err
 	}
 	round.Elsewhere = missed
-	text := fmt.Sprintf("about %.0f %% of the model's mass is far from all rows: train again without outliers, or with %s", 100*missed.Expected, confining(e.Config))
-	ev.DataFindings = append(ev.DataFindings, progress.Trouble{Key: codeFarMass, Text: text})
+	found := advice.Warnf(codeFarMass, "about %.0f %% of the model's mass is far from all rows", 100*missed.Expected)
+	ev.DataFindings = append(ev.DataFindings, progress.NewTrouble(found.With(": train again without outliers, or with ", confining(e.Config)...)))
 	return nil
 }
 

@@ -2,12 +2,12 @@ package evaluate
 
 import (
 	"context"
-	"fmt"
 	"math"
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -99,26 +99,26 @@ func likelihoodGain(atRows weighted, atSamples []float64) (gain, stdErr float64)
 	return mean + math.Log(ratio) - lowest, math.Hypot(meanErr, ratioErr/ratio)
 }
 
-// stillImproving returns the advice to continue the training; "" if that is not known to help.
-func (e Evaluator) stillImproving(ev *Evaluation) string {
+// stillImproving returns the advice to continue the training; the zero value if that is not known to help.
+func (e Evaluator) stillImproving(ev *Evaluation) (none advice.Finding) {
 	g, worthwhile := ev.LateGain, minLateGain
 	if ev.Step <= shortSteps {
 		worthwhile = minGainOfShort
 	}
 	if g == nil || g.Nats < max(worthwhile, 2*g.StdErr) || ev.Overfitted || len(ev.Troubles) > 0 {
-		return ""
+		return none
 	}
-	longer := fmt.Sprintf(" and --set train.steps=%d", longerBy*ev.Step)
+	longer := advice.Set("train.steps", longerBy*ev.Step).OnlyIn(advice.Resume)
 	switch {
 	case ev.Step < e.Steps && ev.Kept != nil: // Early stopping has ended it, after a longer time without a gain.
-		return ""
+		return none
 	case ev.Step < e.Steps:
-		longer = ""
+		longer = advice.Set("resume", true)
 	case e.Config.Train.MaxTime > 0 && len(e.Config.Optimizer.Cooldown) > 0:
-		longer = fmt.Sprintf(" and --set train.max_time=%.0f", math.Ceil(longerBy*e.Config.Train.MaxTime))
+		longer = advice.Set("train.max_time", math.Ceil(longerBy*e.Config.Train.MaxTime)).OnlyIn(advice.Resume)
 	case e.Config.Train.Epochs > 0:
-		longer = fmt.Sprintf(" and --set train.epochs=%d", longerBy*e.Config.Train.Epochs)
+		longer = advice.Set("train.epochs", longerBy*e.Config.Train.Epochs).OnlyIn(advice.Resume)
 	}
-	return fmt.Sprintf("The training ended while it still improved: test rows gained %.2f ± %.2f nats from step %d to %d. To continue it, train again with --resume%s.",
-		g.Nats, g.StdErr, g.Since, ev.Step, longer)
+	return advice.Warnf(codeImproving, "the training ended while it still improved: test rows gained %.2f ± %.2f nats from step %d to %d",
+		g.Nats, g.StdErr, g.Since, ev.Step).With(". To continue it, train again with ", longer)
 }

@@ -60,9 +60,9 @@ func (e Evaluator) bridgeLikelihood(ctx context.Context, b *backend.Backend, w m
 	}
 	e.setNLL(ev, "bridge", nll, last.LogZ.Bridge, stdErr)
 	ev.NLLDoubt = last.LogZDoubt()
-	for _, a := range last.Advice() {
+	for _, a := range last.Judge().Findings {
 		if a.Level == "bad" || a.Level == "warn" && slices.Contains([]string{"log_z", "known_values"}, a.Code) {
-			ev.Notes = append(ev.Notes, logZNote+a.String())
+			ev.addNote(a.Prefix("log Z: "))
 		}
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -223,8 +224,8 @@ func (m *Monitor) generalisation(e Evaluator, rows int, l engine.Learner, out *r
 		return
 	}
 	m.warned = true
-	out.Notes = append(out.Notes, fmt.Sprintf("overfitting: held-out rows are %.2f ± %.2f nats less likely than training rows; use more rows than %d, fewer steps, or %s",
-		g.gap, g.stdErr, rows, regularising(e.Config)))
+	out.Notes = append(out.Notes, advice.Warnf("overfitted", "overfitting: held-out rows are %.2f ± %.2f nats less likely than training rows",
+		g.gap, g.stdErr).With("; use ", advice.Say("more rows than %d, fewer steps", rows), regularising(e.Config)).String())
 }
 
 // CheckPatience returns an error if train.patience waits for a likelihood that cannot be computed.

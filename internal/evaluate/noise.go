@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
 	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/internal/fit/detection"
@@ -79,18 +80,18 @@ func (e noiseRecipe) expectsGap() bool {
 	return !e.model.Config.Train.KeepLatest && e.plainRecipe.expectsGap()
 }
 
-func (e noiseRecipe) againstOverfitting(*Evaluation) string { return regularising(e.model.Config) }
+func (e noiseRecipe) againstOverfitting(*Evaluation) advice.Remedy {
+	return regularising(e.model.Config)
+}
 
-func (e noiseRecipe) betterSamples(ev *Evaluation) string {
+func (e noiseRecipe) betterSamples(ev *Evaluation) (lead string, _ remedies) {
 	if ev.noisyDetection == nil || *ev.noisyDetection > easyAUROC {
 		return e.plainRecipe.betterSamples(ev)
 	}
-	remedy := fmt.Sprintf("a smaller tempering.sigma_min than %g", e.model.Config.Tempering.SigmaMin)
-	if e.model.Covariance() != nil && !e.model.DrawsLastStep() {
-		remedy = "tempering.last_step: draw, or " + remedy
-	}
-	return fmt.Sprintf("noise of %.3g hides the detail: remove extreme values from the data, or try %s",
-		e.model.Levels().SigmaMin, remedy)
+	var r remedies
+	r.when(e.model.Covariance() != nil && !e.model.DrawsLastStep(), advice.Set("tempering.last_step", "draw"))
+	lead = fmt.Sprintf("noise of %.3g hides the detail: remove extreme values from the data, or try ", e.model.Levels().SigmaMin)
+	return lead, append(r, less("tempering.sigma_min", e.model.Config.Tempering.SigmaMin))
 }
 
 func (e noiseRecipe) describe(ev *Evaluation) { ev.Transforms = e.model.Channels().Kinds() }

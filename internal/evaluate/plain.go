@@ -2,10 +2,10 @@ package evaluate
 
 import (
 	"context"
-	"fmt"
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
 	"github.com/kelvin-ebm/kelvin/internal/fit/detection"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -190,16 +190,19 @@ func (e plainRecipe) expectsGap() bool {
 
 // againstOverfitting recommends noise for the training rows: half of the kernel width of a kernel density estimate. With the full width, a
 // model that memorises the rows would be this estimate.
-func (e plainRecipe) againstOverfitting(ev *Evaluation) string {
+func (e plainRecipe) againstOverfitting(ev *Evaluation) advice.Remedy {
+	if !e.model.Config.Loss.Takes("data_noise") {
+		return moreDecay(e.model.Config)
+	}
 	now := e.model.Config.Loss.DataNoise
 	if ev.noise > now {
-		return fmt.Sprintf("loss.data_noise of %.2g", ev.noise)
+		return advice.Larger("loss.data_noise", ev.noise).Say("{} of %.2g", ev.noise)
 	}
-	return fmt.Sprintf("loss.data_noise above %.2g", now)
+	return advice.Larger("loss.data_noise", 2*now).Say("{} above %.2g", now)
 }
 
-func (e plainRecipe) betterSamples(ev *Evaluation) string {
-	return "try " + e.evaluator.moreLearning(ev)
+func (e plainRecipe) betterSamples(ev *Evaluation) (lead string, _ remedies) {
+	return "try ", e.evaluator.moreLearning(ev)
 }
 
 func (e plainRecipe) temperParts(context.Context, model.Snapshot, *Evaluation) error { return nil }

@@ -3,6 +3,7 @@ package evaluate
 import (
 	"context"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -105,7 +106,7 @@ type adviceRecipe interface {
 	// expectsGap reports whether a large generalisation gap is normal. The model then only counts as overfitted if its baseline is better.
 	expectsGap() bool
 	// againstOverfitting returns the remedy for overfitting, apart from more rows, fewer steps and smaller layers.
-	againstOverfitting(ev *Evaluation) string
+	againstOverfitting(ev *Evaluation) advice.Remedy
 	// betterSamples returns the remedy for samples that are unlike the data.
-	betterSamples(ev *Evaluation) string
+	betterSamples(ev *Evaluation) (lead string, _ remedies)
 }

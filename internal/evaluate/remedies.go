@@ -1,128 +1,136 @@
 package evaluate
 
 import (
-	"fmt"
-	"strings"
-
+	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // remedies are alternative changes to an experiment. None of them is set already, and the experiment accepts each. They follow from the
 // experiment alone, since the leader of a training has no model; a nil experiment only gets those that apply to all.
-type remedies []string
+type remedies []advice.Remedy
 
-func (r *remedies) when(applies bool, format string, args ...any) {
+func (r *remedies) when(applies bool, remedy advice.Remedy) {
 	if applies {
-		*r = append(*r, fmt.Sprintf(format, args...))
+		*r = append(*r, remedy)
 	}
 }
 
-// String returns "a, b, or c".
-func (r remedies) String() string {
-	if len(r) < 2 {
-		return strings.Join(r, "")
-	}
-	return strings.Join(r[:len(r)-1], ", ") + ", or " + r[len(r)-1]
-}
-
-// more recommends a larger value of a key that is off at 0.
-func more(key string, now float64, example string) string {
+// more recommends a larger value of a key that is off at 0. first is the value to try then, or 0 if that depends on the data.
+func more(key string, now, first float64) advice.Remedy {
 	if now == 0 {
-		return key + example
+		return advice.Larger(key, first).Say("{}")
 	}
-	return fmt.Sprintf("a larger %s than %g", key, now)
+	return advice.Larger(key, 2*now).Say("a larger {} than %g", now)
+}
+
+// less recommends a smaller value.
+func less(key string, now float64) advice.Remedy {
+	return advice.Smaller(key, now/2).Say("a smaller {} than %g", now)
+}
+
+// usualPatience is the value of train.patience that advice names.
+const usualPatience = 7
+
+func moreDecay(c *experiment.Config) advice.Remedy {
+	return more("optimizer.weight_decay", c.Optimizer.WeightDecay, 0.01)
+}
+
+func smallerSteps(c *experiment.Config) advice.Remedy {
+	return advice.Smaller("sampler.step_size", c.Sampler.StepSize.Start/3)
 }
 
 // smoothing returns the remedy for a density that is too sharp.
-func smoothing(c *experiment.Config) string {
+func smoothing(c *experiment.Config) advice.Remedy {
 	if c.Tempering.SigmaMin > 0 {
-		return more("tempering.sigma_min", c.Tempering.SigmaMin, "")
+		return more("tempering.sigma_min", c.Tempering.SigmaMin, 0)
 	}
-	if c.Model.Transform == "auto" { // which takes no noise
-		return more("optimizer.weight_decay", c.Optimizer.WeightDecay, "")
+	if c.Model.Transform == "auto" || !c.Loss.Takes("data_noise") { // Transformed columns take no noise.
+		return moreDecay(c)
 	}
-	return more("loss.data_noise", c.Loss.DataNoise, "")
+	return more("loss.data_noise", c.Loss.DataNoise, 0)
 }
 
 func realStates(c *experiment.Config) bool { return c.Data.StateKind() == "real" }
 
 // confining returns the remedies for chains or samples that leave the data.
 func confining(c *experiment.Config) remedies {
-	r := remedies{"a smaller optimizer.lr"}
-	if c == nil || !realStates(c) {
-		return r
+	if c == nil {
+		return remedies{progress.LowerRate(0)}
 	}
-	s := c.Sampler
+	r := remedies{progress.LowerRate(c.Optimizer.LR.Start)}
+	s, moreSteps := c.Sampler, advice.Larger("train.steps", 2*float64(c.Train.Steps)).Say("more {}")
 	switch {
-	case s.IsFlow():
-		r = remedies{"more train.steps"}
-		if s.Duration != nil {
-			r.when(true, "a shorter sampler.duration than %g", *s.Duration)
-		}
+	case !realStates(c):
 		return r
+	case s.IsFlow() && s.Duration != nil:
+		return remedies{moreSteps, less("sampler.duration", *s.Duration).Say("a shorter {} than %g", *s.Duration)}
+	case s.IsFlow():
+		return remedies{moreSteps}
 	case c.Tempering.Path == tempering.PathNoise:
-		return append(r, "more train.steps")
+		return append(r, moreSteps)
 	case c.Loss.Kind == "energy_matching":
-		return remedies{"sampler.kind: flow, which follows the paths that the loss trains"}
+		return remedies{advice.Set("sampler.kind", "flow").Explain("which follows the paths that the loss trains")}
 	}
-	r.when(!s.Adjusted(), "a smaller sampler.step_size")
-	r.when(s.Kind == "langevin" && len(s.Clamp)+len(s.Box) == 0, "sampler.clamp with the range of the data")
-	r.when((c.Model.Base == "none" || c.Model.Base == "flat") && !c.Model.IsField() && c.Loss.Kind != "short_run", "model.base: gaussian, which confines the model")
-	r.when(c.Model.Base == "gaussian" && c.Tempering.ReferenceScale > 1 && c.Tempering.Path != "noise", "a smaller tempering.reference_scale than %g, which makes the base narrower", c.Tempering.ReferenceScale)
+	r.when(!s.Adjusted(), smallerSteps(c))
+	r.when(s.Kind == "langevin" && len(s.Clamp)+len(s.Box) == 0, advice.Set("sampler.clamp", nil).Say("{} with the range of the data"))
+	r.when((c.Model.Base == "none" || c.Model.Base == "flat") && !c.Model.IsField() && c.Loss.Kind != "short_run", advice.Set("model.base", "gaussian").Explain("which confines the model"))
+	r.when(c.Model.Base == "gaussian" && c.Tempering.ReferenceScale > 1, less("tempering.reference_scale", c.Tempering.ReferenceScale).Explain("which makes the base narrower"))
 	return r
 }
 
 // unfreezing returns the remedies for chains whose proposals are all rejected.
-func unfreezing(c *experiment.Config) remedies {
-	r := remedies{"a smaller optimizer.lr"}
+func unfreezing(c *experiment.Config) (r remedies) {
 	if c == nil {
-		return r
+		return remedies{progress.LowerRate(0)}
 	}
 	if s := c.Sampler; s.Kind == "mala" && s.Mass == nil && c.Data.Path != "" && (c.Model.Base == "gaussian" || c.Model.Base == "flat") && c.Tempering.Path != tempering.PathNoise {
-		r = remedies{"sampler.mass: data, which gives each coordinate its own step", r[0]}
+		r = remedies{advice.Set("sampler.mass", "data").Explain("which gives each coordinate its own step")}
 	}
-	r.when(c.Sampler.StepSize.Kind != "", "a smaller sampler.step_size")
-	r.when(realStates(c), "%s, without which the density grows very narrow where the data are constant", smoothing(c))
+	r = append(r, progress.LowerRate(c.Optimizer.LR.Start))
+	r.when(c.Sampler.StepSize.Kind != "", smallerSteps(c))
+	r.when(realStates(c), smoothing(c).Explain("without which the density grows very narrow where the data are constant"))
 	return r
 }
 
 // keepingUp returns the remedies for chains that lag behind the model.
-func keepingUp(c *experiment.Config) remedies {
-	var r remedies
-	r.when(c.Optimizer.DriftHorizon == 0, "a new run with the default optimizer.drift_horizon")
-	r.when(c.Train.ChainSteps == 0, "more sampler.steps than %d", c.Sampler.Steps)
-	r.when(c.Train.ChainSteps > 0, "more train.chain_steps than %d", c.Train.ChainSteps)
-	r.when(c.Train.MaxScans == 0, "more tempering.scans than %d", c.Tempering.Scans)
-	r.when(c.Train.MaxScans > 0, "more train.max_scans than %d", c.Train.MaxScans)
-	r.when(realStates(c), "%s, which makes the density smoother", smoothing(c))
+func keepingUp(c *experiment.Config) (r remedies) {
+	r.when(c.Optimizer.DriftHorizon == 0, advice.Say("a new run with the default optimizer.drift_horizon"))
+	r.when(c.Train.ChainSteps == 0, advice.More("sampler.steps", c.Sampler.Steps))
+	r.when(c.Train.ChainSteps > 0, advice.More("train.chain_steps", c.Train.ChainSteps))
+	r.when(c.Train.MaxScans == 0, advice.More("tempering.scans", c.Tempering.Scans))
+	r.when(c.Train.MaxScans > 0, advice.More("train.max_scans", c.Train.MaxScans))
+	r.when(realStates(c), smoothing(c).Explain("which makes the density smoother"))
 	return r
 }
 
 // stabilising returns the remedies for a loss that diverges.
 func stabilising(c *experiment.Config, rate float64) remedies {
-	r := remedies{fmt.Sprintf("a smaller optimizer.lr than %.2g", rate)}
+	r := remedies{progress.LowerRate(rate).Say("a smaller {} than %.2g", rate)}
 	if c == nil {
 		return r
 	}
-	r.when(c.Optimizer.ClipNorm == 0 && c.Optimizer.ClipValue == 0, "optimizer.clip_norm: 1")
-	if c.Loss.Chains() {
-		r.when(c.Loss.Takes("energy_penalty"), "%s", more("loss.energy_penalty", c.Loss.EnergyPenalty, ", such as 0.1"))
-		r.when(true, "more sampler.steps than %d", c.Sampler.Steps)
+	r.when(c.Optimizer.ClipNorm == 0 && c.Optimizer.ClipValue == 0, advice.Set("optimizer.clip_norm", 1))
+	penalty := more("loss.energy_penalty", c.Loss.EnergyPenalty, 0.1)
+	if c.Loss.EnergyPenalty == 0 {
+		penalty = penalty.Say("{}, such as %v", penalty.Value)
 	}
-	r.when(!c.Loss.Chains() && realStates(c), "%s", smoothing(c))
+	r.when(c.Loss.Chains() && c.Loss.Takes("energy_penalty"), penalty)
+	r.when(c.Loss.Chains(), advice.More("sampler.steps", c.Sampler.Steps))
+	r.when(!c.Loss.Chains() && realStates(c), smoothing(c))
 	return r
 }
 
 // regularising returns the remedy for overfitting, apart from more rows and fewer steps.
-func regularising(c *experiment.Config) string {
+func regularising(c *experiment.Config) advice.Remedy {
 	switch {
 	case realStates(c):
 		return smoothing(c)
 	case c.Loss.L2 > 0:
-		return more("loss.l2", c.Loss.L2, "")
-	case c.Train.Patience == 0:
-		return "train.patience"
+		return more("loss.l2", c.Loss.L2, 0)
+	case c.Train.Patience == 0 && c.Evaluate.Every > 0:
+		return more("train.patience", 0, usualPatience)
 	}
-	return more("optimizer.weight_decay", c.Optimizer.WeightDecay, "")
+	return moreDecay(c)
 }

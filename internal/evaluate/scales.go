@@ -8,6 +8,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
 	"github.com/kelvin-ebm/kelvin/internal/fit/scalefit"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -95,11 +96,11 @@ func (e scalesRecipe) fitBaselines(_ context.Context, clean *datasets.Dataset, t
 	return out, nil
 }
 
-func (e scalesRecipe) betterSamples(*Evaluation) string {
+func (e scalesRecipe) betterSamples(*Evaluation) (lead string, _ remedies) {
 	if !e.model.DrawsLastStep() {
-		return "try tempering.last_step: draw"
+		return "try ", remedies{advice.Set("tempering.last_step", "draw")}
 	}
-	return "a scale mixture has textures and shading, but no sharp shapes: try tempering.path: noise, which takes longer"
+	return "a scale mixture has textures and shading, but no sharp shapes: try ", remedies{advice.Set("tempering.path", "noise").Explain("which takes longer")}
 }
 
 // scaleMixture fits that baseline to states train [n·dim], with as many sets of axes as o.Work allows, and evaluates it at test [m·dim].

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/run/progress"
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -39,12 +39,14 @@ func Answers(ev *Evaluation, dir, chosen string) []Answer {
 }
 
 // decisiveVerdict returns the verdict on the ladder of log Z, unless there is none or only the chains of the samples have failed. An
-// evaluation that was read from a file has only the whole text.
-func (ev *Evaluation) decisiveVerdict() (tempering.Status, tempering.Advice) {
+// evaluation of an earlier version has only the whole text.
+func (ev *Evaluation) decisiveVerdict() (tempering.Status, advice.Finding) {
+	status, verdict, text := ev.Status, ev.Diagnosis.Verdict, ev.Verdict
 	if ev.Verdict == "" || ev.Status == tempering.StatusMixes && ev.SamplesDoubt != "" && ev.SamplesVerdict != "" {
-		return ev.SamplesStatus, cmp.Or(ev.samplesConclusion, tempering.Advice{Problem: ev.SamplesVerdict})
+		status, verdict, text = ev.SamplesStatus, ev.Diagnosis.SamplesVerdict, ev.SamplesVerdict
 	}
-	return ev.Status, cmp.Or(ev.conclusion, tempering.Advice{Problem: ev.Verdict})
+	verdict.Problem = cmp.Or(verdict.Problem, text)
+	return status, verdict
 }
 
 // mixingAnswer has no Details for a model without chains.
@@ -58,22 +60,15 @@ func (ev *Evaluation) mixingAnswer() Answer {
 	return row
 }
 
-// improveWithScans are the codes of the problems that a longer measurement can remove.
-var improveWithScans = []string{"r_hat", "ess", "round_trips", "log_z"}
-
 // nextStep returns the remedies for the problems of the run in dir, or if there are none, how to use it.
 func (ev *Evaluation) nextStep(dir string) string {
 	var steps []string
 	status, verdict := ev.decisiveVerdict()
 	switch {
 	case FoldsVerdict(ev):
-	case verdict.Remedy != "":
-		steps = append(steps, progress.Sentence(verdict.Remedy))
-		if slices.Contains(improveWithScans, verdict.Code) && ev.Drawn() != nil {
-			const longer = 4
-			command := runlog.CommandLine("coordinator", "evaluate", "--run", dir, "--measure", fmt.Sprint(longer*ev.Drawn().Final().Scans))
-			steps = append(steps, "For a longer measurement, run `"+command+"`.")
-		}
+	case len(verdict.Remedies) > 0:
+		reader := advice.Caller{Language: advice.Command, Task: advice.Ask, Run: runlog.CommandLine(dir)}
+		steps = append(steps, advice.Sentence(reader.RenderRemedies(verdict)))
 	case verdict.Problem != "" && status != tempering.StatusMixes || ev.NLLDoubt != "":
 		steps = append(steps, "Check the chains with `"+runlog.CommandLine("coordinator", "tempering", "diagnose", "--run", dir)+"`.")
 	}
@@ -83,7 +78,7 @@ func (ev *Evaluation) nextStep(dir string) string {
 		steps = append(steps, ev.Advice...)
 	}
 	if text := ev.recommendBlend(); text != "" {
-		steps = append(steps, progress.Sentence(text), "`"+runlog.CommandLine("coordinator", "resume", dir, "--set", "model.blend=true")+"` does that without training.")
+		steps = append(steps, advice.Sentence(text), "`"+runlog.CommandLine("coordinator", "resume", dir, "--set", "model.blend=true")+"` does that without training.")
 	}
 	if len(steps) == 0 && ev.Contexts != nil {
 		return "Look at the samples, then ask for the contexts in a file with `" + runlog.CommandLine("coordinator", "predict", "FILE", "--run", dir) + "`."
@@ -99,15 +94,6 @@ func paragraph(sentences ...string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(sentences), func(s string) bool { return s == "" }), " ")
 }
 
-// troubleHeadlines name the problems of a training by their keys. The advice has the details.
-var troubleHeadlines = map[string]string{
-	"diverged":      "The training has diverged.",
-	"collapsed":     "The model has collapsed.",
-	"dead_swaps":    "Some rungs have stopped swapping.",
-	"frozen_chains": "Some chains have stopped moving.",
-	"chains_astray": "The chains have left the data.",
-}
-
 // Problems names what went wrong in the training; "" if nothing did.
 func Problems(ev *Evaluation) string {
 	var parts []string
@@ -115,7 +101,7 @@ func Problems(ev *Evaluation) string {
 		parts = append(parts, "The training ended while it still improved.")
 	}
 	for _, t := range ev.Troubles {
-		parts = append(parts, cmp.Or(troubleHeadlines[t.Key], progress.Sentence(t.Text)))
+		parts = append(parts, cmp.Or(advice.Lookup(t.Key).Headline, advice.Sentence(t.Text)))
 	}
 	if ev.PoorFit {
 		parts = append(parts, "The model fits the data poorly.")

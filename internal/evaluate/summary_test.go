@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -66,10 +67,10 @@ func TestReportAnswersFirst(t *testing.T) {
 	doubted, stuckSamples := mixed(1), mixed(1)
 	doubted.Status, doubted.Verdict, doubted.NLLDoubt = tempering.StatusDoesNotMix, stuck, stuck
 	stuckSamples.SamplesStatus, stuckSamples.SamplesVerdict, stuckSamples.SamplesDoubt = tempering.StatusDoesNotMix, stuck, stuck
-	doubted.conclusion = tempering.Advice{Problem: "does not mix: R̂ 1.5", Remedy: "add 2 rungs"}
-	stuckSamples.samplesConclusion = doubted.conclusion
+	doubted.Diagnosis.Verdict = advice.Finding{Problem: "does not mix: R̂ 1.5", Remedies: []advice.Remedy{advice.Say("add 2 rungs")}}
+	stuckSamples.Diagnosis.SamplesVerdict = doubted.Diagnosis.Verdict
 	oddName := mixed(1)
-	oddName.conclusion = tempering.Advice{Problem: `mixes: column "a; do: b"`}
+	oddName.Diagnosis.Verdict = advice.Finding{Problem: `mixes: column "a; do: b"`}
 	for _, tc := range []struct {
 		name, answers, next string
 		ev                  Evaluation

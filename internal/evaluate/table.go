@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
 	"github.com/kelvin-ebm/kelvin/internal/fit/detection"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -173,16 +174,16 @@ func (e tableRecipe) detectionInput(s *model.Samples) detectionInput {
 	return in
 }
 
-func (e tableRecipe) againstOverfitting(ev *Evaluation) string {
+func (e tableRecipe) againstOverfitting(ev *Evaluation) advice.Remedy {
 	if e.model.Transform() == nil {
 		return e.plainRecipe.againstOverfitting(ev)
 	}
 	return regularising(e.model.Config) // transformed columns take no noise
 }
 
-func (e tableRecipe) betterSamples(*Evaluation) string {
+func (e tableRecipe) betterSamples(*Evaluation) (lead string, _ remedies) {
 	if limit := valueOrZero(e.model.Config.Model.Components); limit > 0 && len(e.model.Mixture.Weights) > limit {
-		return fmt.Sprintf("try more model.components than %d, or fewer columns", limit)
+		return "try ", remedies{advice.More("model.components", limit), advice.Say("fewer columns")}
 	}
-	return "try more rows, or leave out columns that others determine (data.leave_out)"
+	return "try ", remedies{advice.Say("more rows"), advice.Set("data.leave_out", nil).Say("leave out columns that others determine")}
 }

@@ -9,6 +9,7 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/data/marginals"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -116,22 +117,22 @@ func (e Evaluator) highestCell(column string, values []float64, threshold float6
 	return fmt.Sprintf("%.6g", highest)
 }
 
-// wrongMarginals returns a sentence that names the columns of Marginals; "" if there are none.
-func (e Evaluator) wrongMarginals(ev *Evaluation) string {
+// wrongMarginals returns a sentence that names the columns of Marginals; the zero value if there are none.
+func (e Evaluator) wrongMarginals(ev *Evaluation) (none advice.Finding) {
 	const maxNamed = 4
 	var parts []string
 	for _, d := range ev.Marginals[:min(maxNamed, len(ev.Marginals))] {
 		parts = append(parts, fmt.Sprintf("%s %s in %.1f %% instead of %.1f %%", d.Column, d.Event, 100*d.Samples, 100*d.Data))
 	}
 	if parts == nil {
-		return ""
+		return none
 	}
 	if others := len(ev.Marginals) - maxNamed; others > 0 {
 		parts = append(parts, fmt.Sprintf("%d more in evaluation.json", others))
 	}
-	remedy := "take such shares from the data"
+	f := advice.Warnf("marginals", "columns of the samples differ from the training rows: %s", strings.Join(parts, ", "))
 	if rake := e.Config.Model.Rake; rake == nil || !*rake || !e.Transform().Corrected() {
-		remedy = "train a new run with model.trees: 200 and model.rake: true"
+		return f.With("; train a new run with ", advice.Set("model.trees", 200), advice.Set("model.rake", true).After(" and "))
 	}
-	return fmt.Sprintf("Columns of the samples differ from the training rows: %s; %s.", strings.Join(parts, ", "), remedy)
+	return f.With("; ", advice.Say("take such shares from the data"))
 }

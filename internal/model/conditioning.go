@@ -9,13 +9,13 @@ import (
 	"gonum.org/v1/gonum/mat"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // The codes of the notes of a [Conditioning].
@@ -44,8 +44,8 @@ const (
 
 // Conditioning is what makes the training rows hard for a model that takes them as they are.
 type Conditioning struct {
-	Notes    []runlog.Note // each with its code, and what to change; a warning unless the experiment has a remedy already
-	Subspace *Subspace     // nil if the rows have full rank, or if that does not matter to the model
+	Notes    []advice.Finding // each with its code, and what to change; a warning unless the experiment has a remedy already
+	Subspace *Subspace        // nil if the rows have full rank, or if that does not matter to the model
 }
 
 // Conditioning inspects the training rows for uneven weights, outliers, columns of very different scales, and linear constraints. Of large data it reads
@@ -68,7 +68,7 @@ func (m *Model) inspectRows(density bool) (c Conditioning) {
 		return c
 	}
 	if m.periodsNote != nil && m.periodsNote() != "" {
-		c.Notes = append(c.Notes, runlog.Note{Code: CodePeriodic, Text: m.periodsNote(), Warning: true})
+		c.Notes = append(c.Notes, advice.Warnf(CodePeriodic, "%s", m.periodsNote()))
 	}
 	if m.HasImages() && !areParticles(d) {
 		return c
@@ -79,28 +79,27 @@ func (m *Model) inspectRows(density bool) (c Conditioning) {
 		columns[j] = spreadOf(rows, d.Dim, j)
 	}
 	if text := describeOutliers(d, columns, n); text != "" {
-		c.Notes = append(c.Notes, runlog.Note{Code: CodeOutliers, Text: text, Warning: true})
+		c.Notes = append(c.Notes, advice.Warnf(CodeOutliers, "%s", text).With(": ", advice.Say("remove or clip the outliers, or take the logarithm of the column")))
 	}
 	if text := describeScales(d, columns); text != "" && !m.isWhitened() && !m.needsOwnUnits() {
-		c.Notes = append(c.Notes, runlog.Note{Code: CodeColumnScales, Text: text, Warning: true})
+		c.Notes = append(c.Notes, advice.Warnf(CodeColumnScales, "%s", text).With(": use ", advice.Set("data.standardise", true)))
 	}
 	if !density || d.Dim > domain.MaxSubspaceDim || len(d.Categories) > 0 { // the indicators of a category add up to 1
 		return c
 	}
 	found := findSubspace(d, n, columns)
 	if (found.Thin != nil || found.Broken) && !m.isWhitened() {
-		c.Notes = append(c.Notes, runlog.Note{Code: CodeThinDirection, Text: m.describeThinDirection(found), Warning: m.Config.Loss.DataNoise == 0})
+		c.Notes = append(c.Notes, m.describeThinDirection(found).WarnIf(m.Config.Loss.DataNoise == 0))
 	}
 	if found.Exact == nil && found.Thin == nil {
 		c.Notes = append(c.Notes, m.noteCorrelation(rows)...)
 	}
 	if found.Exact != nil && m.domain.Constraints() == 0 {
 		c.Subspace = &Subspace{d.Dim - found.Exact.Constraints(), found.Exact}
-		note := runlog.Note{Code: CodeSubspace, Warning: m.Config.Loss.DataNoise == 0}
-		note.Text = fmt.Sprintf("the rows span only %d of %d dimensions, so they have no density in all %[2]d: "+
+		note := advice.Warnf(CodeSubspace, "the rows span only %d of %d dimensions, so they have no density in all %[2]d: "+
 			"the likelihood is not compared with baselines, and samples are compared with the rows within that subspace", c.Subspace.Rank, d.Dim)
-		if note.Warning {
-			note.Text += "; " + m.subspaceRemedy()
+		if note = note.WarnIf(m.Config.Loss.DataNoise == 0); note.Level == advice.Warn {
+			note = m.addSubspaceRemedies(note)
 		}
 		c.Notes = append(c.Notes, note)
 	}
@@ -114,13 +113,13 @@ func DescribeCoordinates(m *Model) (texts []string) {
 		notes = append(notes, m.noteCorrelation(subset.Evenly(m.Data, quantileRows))...)
 	}
 	for _, note := range notes {
-		texts = append(texts, note.Text)
+		texts = append(texts, note.String())
 	}
 	return texts
 }
 
 // noteCorrelation returns a note if rows [n·dim] are strongly correlated, and nothing whitens them for the network.
-func (m *Model) noteCorrelation(rows []float64) []runlog.Note {
+func (m *Model) noteCorrelation(rows []float64) []advice.Finding {
 	const (
 		maxWidthRatio = 10
 		minRowsPerDim = 5 // Fewer rows have thin directions by chance.
@@ -141,25 +140,25 @@ func (m *Model) noteCorrelation(rows []float64) []runlog.Note {
 	}
 	text := fmt.Sprintf("the columns are correlated, so that the rows are %.0f times as wide in one direction as in another, and this training does not whiten them: "+
 		"if the network learns slowly, whiten the rows first", ratio)
-	return []runlog.Note{{Code: CodeCorrelation, Text: text}}
+	return []advice.Finding{{Code: CodeCorrelation, Level: advice.Note, Problem: text}}
 }
 
 // describeThinDirection names the columns that nearly determine each other, and says what the model makes of that.
-func (m *Model) describeThinDirection(found domain.Found) string {
-	names := subsample.Rows(m.coordinateNames(), 1, found.Columns)
+func (m *Model) describeThinDirection(found domain.Found) advice.Finding {
+	names := firstOf(subsample.Rows(m.coordinateNames(), 1, found.Columns), ", ")
 	if found.Broken {
-		return "all but a few rows keep a linear relation between " + firstOf(names, ", ") + ", and a network learns so thin a direction poorly: " +
-			"correct or remove the rows that break it, or leave out one of these columns"
+		return advice.Warnf(CodeThinDirection, "all but a few rows keep a linear relation between %s, and a network learns so thin a direction poorly", names).
+			With(": ", advice.Say("correct or remove the rows that break it, or leave out one of these columns"))
 	}
-	text := "a combination of " + firstOf(names, ", ") + " varies a thousand times less than these columns, but more than their rounding explains"
+	text := "a combination of " + names + " varies a thousand times less than these columns, but more than their rounding explains"
 	if m.domain.Constraints() >= found.Thin.Constraints() {
-		return text + ", and the model's subspace removes that variation: use model.subspace: false to keep it"
+		return advice.Warnf(CodeThinDirection, "%s, and the model's subspace removes that variation", text).With(": use ", advice.Set("model.subspace", false).Say("{} to keep it"))
 	}
-	text += "; a network learns so thin a direction poorly: replace one of the columns by that combination, such as their difference"
+	remedies := []advice.Remedy{advice.Say("replace one of the columns by that combination, such as their difference")}
 	if found.Exact == nil && m.Kind() == Plain && m.Config.Model.Takes("subspace") {
-		text += ", or set model.subspace: true if the variation is only noise"
+		remedies = append(remedies, advice.Set("model.subspace", true).Say("set {} if the variation is only noise"))
 	}
-	return text
+	return advice.Warnf(CodeThinDirection, "%s; a network learns so thin a direction poorly", text).With(": ", remedies...)
 }
 
 // needsOwnUnits reports whether scaling the rows would change what the energy means: it has periods, or it is the user's formula.
@@ -265,7 +264,7 @@ func describeOutliers(d *datasets.Dataset, columns []columnSpread, n int) string
 	if inflated > 1 {
 		text += fmt.Sprintf(" (%d columns have such outliers)", inflated)
 	}
-	return text + "; scaling by that deviation squeezes all other values together: remove or clip the outliers, or take the logarithm of the column"
+	return text + "; scaling by that deviation squeezes all other values together"
 }
 
 // describeScales names the widest and the narrowest column if they differ too much; else "". Constant columns are left to [findSubspace],
@@ -286,7 +285,7 @@ func describeScales(d *datasets.Dataset, columns []columnSpread) string {
 	if widest < 0 || columns[widest].std <= maxScaleRatio*columns[narrowest].std {
 		return ""
 	}
-	return fmt.Sprintf("the columns have very different scales, with standard deviations from %.2g (%s) to %.2g (%s), and a network learns the narrow ones poorly: use data.standardise: true",
+	return fmt.Sprintf("the columns have very different scales, with standard deviations from %.2g (%s) to %.2g (%s), and a network learns the narrow ones poorly",
 		columns[narrowest].std, columnName(d, narrowest), columns[widest].std, columnName(d, widest))
 }
 

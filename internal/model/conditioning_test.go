@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -84,7 +85,7 @@ func TestConditioningNamesHardRows(t *testing.T) {
 		if tc.code == "" && len(notes) == 0 {
 			continue
 		}
-		if len(notes) != 1 || notes[0].Code != tc.code || !notes[0].Warning || !strings.Contains(notes[0].Text, tc.text) {
+		if len(notes) != 1 || notes[0].Code != tc.code || notes[0].Level != advice.Warn || !strings.Contains(notes[0].String(), tc.text) {
 			t.Errorf("%s: %+v, want the code %q with %q", tc.name, notes, tc.code, tc.text)
 		}
 	}
@@ -93,7 +94,7 @@ func TestConditioningNamesHardRows(t *testing.T) {
 func TestProjectionCentresParticles(t *testing.T) {
 	t.Parallel()
 	found := conditioningOf(t, 500, 8, centre, "loss.data_noise=0.1")
-	if len(found.Notes) != 1 || found.Notes[0].Warning {
+	if len(found.Notes) != 1 || (found.Notes[0].Level == advice.Warn) {
 		t.Fatalf("%+v, want one note that is no warning, since the rows get noise", found.Notes)
 	}
 	got, want := found.Subspace.Project([]float32{1, 0, 2, 0, 3, 0, 6, 4}), []float32{-2, -1, -1, -1, 0, -1, 3, 3}

@@ -1,9 +1,9 @@
 package model
 
 import (
-	"fmt"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -52,19 +52,17 @@ func (m *Model) readWithEarlierBlocks(cfg *experiment.Config, o Own) (data, test
 }
 
 // dependenceNotes gives the effective number of rows that were split by blocks. It is a warning if the blocks are too short to be independent.
-func (m *Model) dependenceNotes() []runlog.Note {
+func (m *Model) dependenceNotes() []advice.Finding {
 	const minTimesInBlock = 2
 	b := m.Data.Blocks
 	if b == nil {
 		return nil
 	}
 	time := float64(m.Data.N()) / b.ESS
-	note := runlog.Note{Code: CodeDependentRows, Warning: float64(b.Length) < minTimesInBlock*time}
-	note.Text = fmt.Sprintf("rows depend on their neighbours, with an autocorrelation time of %.0f rows: the effective number of the %d training rows is %.0f; "+
+	note := advice.Warnf(CodeDependentRows, "rows depend on their neighbours, with an autocorrelation time of %.0f rows: the effective number of the %d training rows is %.0f; "+
 		"splits hold out blocks of %d rows (data.block_rows), and errors are over blocks", time, m.Data.N(), b.ESS, b.Length)
-	if note.Warning {
-		note.Text += "; these are not independent, so the test NLL may look too good: use a longer series, or another one as data.test_path"
+	if note = note.WarnIf(float64(b.Length) < minTimesInBlock*time); note.Level == advice.Warn {
+		note.Problem += "; these are not independent, so the test NLL may look too good: use a longer series, or another one as data.test_path"
 	}
-	note.Text += "; if the rows are no time series but sorted by class, blocks hide whole classes from the model: use data.block_rows: 1"
-	return []runlog.Note{note}
+	return []advice.Finding{note.With("; if the rows are no time series but sorted by class, blocks hide whole classes from the model: use ", advice.Set("data.block_rows", 1))}
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/fit/subspacefit"
@@ -134,16 +135,17 @@ func (m *Model) checkRowsWithin(intervals []domain.Interval, names []string) (er
 	return err
 }
 
-// subspaceRemedy returns the advice for rows in a subspace that the model does not use.
-func (m *Model) subspaceRemedy() string {
-	const others = "leave out constant columns and those that follow from others, or set loss.data_noise"
+// addSubspaceRemedies completes the finding of rows in a subspace that the model does not use.
+func (m *Model) addSubspaceRemedies(f advice.Finding) advice.Finding {
+	fewerColumns := advice.Say("leave out constant columns and those that follow from others")
+	noise := advice.Set("loss.data_noise", nil).Say("set {}")
 	if asked := m.Config.Model.Subspace; asked != nil && *asked {
-		return "model.subspace cannot use it, since it involves coordinates with bounds, or outliers lie outside of it: " + others
+		return f.With("; model.subspace cannot use it, since it involves coordinates with bounds, or outliers lie outside of it: ", fewerColumns, noise)
 	}
 	if m.Kind() != Plain || !m.Config.Model.Takes("subspace") || m.Config.Model.Base == "mixture" {
-		return others
+		return f.With("; ", fewerColumns, noise)
 	}
-	return "set model.subspace: true to model them within it, " + others
+	return f.With("; ", advice.Set("model.subspace", true).Say("set {} to model them within it"), fewerColumns, noise)
 }
 
 // missingPeriods names the coordinates along which a user's energy is periodic over the range of the rows, although model.periodic lacks

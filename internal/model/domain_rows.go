@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // This file handles the rows that are outside of a period, or of the subspace.
@@ -105,13 +105,13 @@ func (m *Model) withTestRowsInSubspace() *Model {
 }
 
 // outsideNotes returns a warning for the test rows, and one for the validation rows, if some are outside of the model's subspace.
-func (m *Model) outsideNotes() (notes []runlog.Note) {
+func (m *Model) outsideNotes() (notes []advice.Finding) {
 	check := func(kind string, d *datasets.Dataset) {
 		if _, outside := m.divideBySubspace(d); outside != nil {
 			text := fmt.Sprintf("the subspace of the training rows lacks %d of %d %s rows, first row %d of %s; their density is 0, "+
-				"and the NLL leaves them out: correct or remove such rows, or train with model.subspace: false",
+				"and the NLL leaves them out",
 				len(outside), d.N(), kind, d.RowNumber(outside[0]), d.Name)
-			notes = append(notes, runlog.Note{Code: CodeSubspace, Text: text, Warning: true})
+			notes = append(notes, advice.Warnf(CodeSubspace, "%s", text).With(": ", advice.Say("correct or remove such rows"), advice.Set("model.subspace", false).Say("train with {}")))
 		}
 	}
 	check("test", m.Test)

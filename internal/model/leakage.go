@@ -4,19 +4,19 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // CodeLeakage is the code of the note about test rows that are training rows too.
 const CodeLeakage = "leakage"
 
 // Leakage returns the notes about what test rows share with training rows; nil if they share nothing.
-func (m *Model) Leakage() []runlog.Note { return append(m.dependenceNotes(), m.copyNotes()...) }
+func (m *Model) Leakage() []advice.Finding { return append(m.dependenceNotes(), m.copyNotes()...) }
 
 // copyNotes returns a warning if test rows equal training rows, and chance does not explain that.
-func (m *Model) copyNotes() []runlog.Note {
+func (m *Model) copyNotes() []advice.Finding {
 	if m.Config.Data.Path == "" && !m.ownRows || m.sampled || m.Data.N() == 0 || m.Test.N() == 0 {
 		return nil
 	}
@@ -30,7 +30,7 @@ func (m *Model) copyNotes() []runlog.Note {
 	}
 	text := count + " test rows are training rows too, so the test NLL and the other metrics look better than they are on new rows: " +
 		"remove repeated rows from the data, or give test rows that the training lacks in data.test_path"
-	return []runlog.Note{{Code: CodeLeakage, Text: text, Warning: true}}
+	return []advice.Finding{advice.Warnf(CodeLeakage, "%s", text)}
 }
 
 // recorded returns the rows of a set and of a second one, which may be nil, as their file has them, each followed by its context. Missing

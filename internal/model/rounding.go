@@ -4,14 +4,14 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // This file tells the user about columns that are too far from 0 for float32, in which chains and networks compute.
 
 // noteRounding returns a warning if float32 rounds the states of a model that takes its rows as they are.
-func (m *Model) noteRounding() []runlog.Note {
+func (m *Model) noteRounding() []advice.Finding {
 	if m.transform != nil || m.Data.Space.Discrete() {
 		return nil
 	}
@@ -20,9 +20,9 @@ func (m *Model) noteRounding() []runlog.Note {
 		return nil
 	}
 	size := float32(math.Abs(offset.Centre))
-	text := fmt.Sprintf("%s, and float32 rounds it to steps of %.2g: subtract that offset from the column in float64, and let the network read the difference",
+	text := fmt.Sprintf("%s, and float32 rounds it to steps of %.2g",
 		m.describeOffset(offset), math.Nextafter32(size, math.MaxFloat32)-size)
-	return []runlog.Note{{Code: CodeRounding, Text: text, Warning: true}}
+	return []advice.Finding{advice.Warnf(CodeRounding, "%s", text).With(": ", advice.Say("subtract that offset from the column in float64, and let the network read the difference"))}
 }
 
 // describeStandardising says why a plain energy gets standardised rows, if float32 is a reason; otherwise "".

@@ -6,9 +6,9 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // CodeRowWeights is the code of the warning about weights that leave few effective rows.
@@ -38,7 +38,7 @@ func (m *Model) startByWeight(chains *engine.TrainerConfig) {
 }
 
 // weightNotes returns a warning if the user's weights cost most of the training rows, and leave few.
-func (m *Model) weightNotes() []runlog.Note {
+func (m *Model) weightNotes() []advice.Finding {
 	const minESS = 100 // A mean then has an error of a tenth of its column's deviation.
 	d := m.Data
 	if d.Weights == nil || m.Config.Data.RowWeights == "" && !m.ownRows {
@@ -51,5 +51,5 @@ func (m *Model) weightNotes() []runlog.Note {
 	text := fmt.Sprintf("the weights leave an effective sample size (ESS) of %.0f among %d training rows, and row %d has %.0f %% of their sum, "+
 		"so the model and its metrics are as uncertain as with so few rows: add rows where the weights are large, or clip the weights",
 		ess, d.N(), d.RowNumber(floats.MaxIdx(d.Weights)), 100/effectiveRows(d.Weights, d.N()))
-	return []runlog.Note{{Code: CodeRowWeights, Text: text, Warning: true}}
+	return []advice.Finding{advice.Warnf(CodeRowWeights, "%s", text)}
 }

@@ -80,7 +80,7 @@ func TestATestRowOutsideOfTheSubspaceIsNamedAndLeftOut(t *testing.T) {
 	m := buildOnTable(t, 100, func(_ int, u, v float64) (a, b, total float64) { return u, v, u + v }, "model.subspace=true")
 	m.Test.Row(3)[2] += 0.1
 	notes := m.Conditioning().Notes
-	if n := m.Encoded().Test.N(); n != m.Test.N()-1 || len(notes) != 1 || !strings.Contains(notes[0].Text, fmt.Sprintf("row %d ", m.Test.RowNumber(3))) {
+	if n := m.Encoded().Test.N(); n != m.Test.N()-1 || len(notes) != 1 || !strings.Contains(notes[0].String(), fmt.Sprintf("row %d ", m.Test.RowNumber(3))) {
 		t.Errorf("%d of %d test rows have a likelihood, with the notes %+v", n, m.Test.N(), notes)
 	}
 }

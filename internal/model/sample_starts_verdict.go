@@ -8,37 +8,37 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // Moved describes the runs of [StartingAt] and [SearchesModes].
 type Moved struct {
-	Remarks []string           // clauses for the verdict
-	Advice  []tempering.Advice // about runs that have failed
+	Remarks []string         // clauses for the verdict
+	Advice  []advice.Finding // about runs that have failed
 }
 
 // MovedOf returns that description of samples.
 func MovedOf(s *Samples) Moved { return s.moved }
 
-func (v *Moved) warn(code, remedy, format string, args ...any) {
-	v.Advice = append(v.Advice, tempering.Advice{Code: code, Level: "warn", Problem: fmt.Sprintf(format, args...), Remedy: remedy})
+func (v *Moved) warn(code string, remedy advice.Remedy, format string, args ...any) {
+	v.Advice = append(v.Advice, advice.Warnf(code, format, args...).With(": ", remedy))
 }
 
 // judgeRuns compares the ends of runs [n·dim] with their starts, to which it resets those that break a rule of a table. frozen is the number
 // of chains that have accepted no proposal.
 func (m *Model) judgeRuns(ctx context.Context, b *backend.Backend, run samplers.RunOptions, ends []float32, frozen int) (v Moved, err error) {
-	const smallerSteps = "use a smaller sampler.step_size"
+	smallerSteps := advice.Smaller("sampler.step_size", run.Sampler.StepSize.Start/3).Say("use a smaller {}")
 	if frozen > 0 {
-		v.warn("unmoved", smallerSteps+", or more steps", "%d of %d chains have not left their starts", frozen, run.Chains)
+		v.warn("unmoved", smallerSteps.Explain("or more steps"), "%d of %d chains have not left their starts", frozen, run.Chains)
 	}
 	if m.Kind() == Table && m.transform != nil {
 		v.Remarks = append(v.Remarks, "they follow the energy of the transformed columns, without the boosted trees")
 		if n := m.resetRuleBreakers(ends, run.Start); n > 0 {
-			v.warn("unmoved", "use fewer steps", "%d of %d runs ended at rows that break a rule, and give their starts instead", n, run.Chains)
+			v.warn("unmoved", advice.Say("use fewer steps"), "%d of %d runs ended at rows that break a rule, and give their starts instead", n, run.Chains)
 		}
 	}
 	if !isDescent(run.Sampler) || run.Sampler.Repels() {

@@ -6,10 +6,12 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -42,36 +44,29 @@ type Diagnosis struct {
 
 // Diagnose judges the chains. Unless the steps so far decide that, it measures their ladder for so many scans; 0 is evaluate.measure.
 func (c *Chains) Diagnose(ctx context.Context, scans int) (d Diagnosis, err error) {
-	sampler := c.model.Config.Sampler
+	sampler, caller := c.model.Config.Sampler, advice.CallerOf(ctx)
 	switch disturbed := c.driven.Disturbed(forgettingSteps); {
 	case float64(disturbed) > maxDisturbedShare*float64(c.trainer.Chains()):
 		d = Diagnosis{Status: StatusDisturbed, Verdict: c.describeDisturbed(disturbed)}
 	case c.trainer.Rungs() == 1:
-		d = verdictOf(tempering.StatusUnknown, "chains on one rung cannot show whether they have found all modes; do: use tempering.rungs: 6")
+		d = verdictOf(tempering.StatusUnknown, "chains on one rung cannot show whether they have found all modes; do: use %s", caller.Spell("tempering.rungs", 6))
 	case c.model.ContextDim() > 0:
 		d, err = c.diagnoseContexts(ctx, scans)
 	default:
 		var r *tempering.Round
 		if r, err = c.measure(ctx, scans); err == nil {
-			d = Diagnosis{r.Status(), r.Verdict(), r.Warnings()}
+			d = Diagnosis{r.Status(), caller.Render(r.Judge().Conclusion), caller.RenderAll(r.Judge().Warnings)}
 		}
 	}
 	if !sampler.Adjusted() {
 		d.Warnings = append(d.Warnings, fmt.Sprintf("biased: %s has no Metropolis test here, so the negatives depend on its step size", sampler.Kind))
 	}
 	for _, trouble := range evaluate.NewWatch(c.model.Config, slices.Clone(c.records)).Lasting() {
-		d.Warnings = append(d.Warnings, trouble.Text)
+		d.Warnings = append(d.Warnings, caller.Render(progress.FindingOf(trouble)))
 	}
-	d.Verdict, d.Warnings = ownAdvice.Replace(d.Verdict), append([]string{}, d.Warnings...) // a list in JSON
-	for i, text := range d.Warnings {
-		d.Warnings[i] = ownAdvice.Replace(text)
-	}
+	d.Warnings = append([]string{}, d.Warnings...) // a list in JSON
 	return d, err
 }
-
-// ownAdvice replaces the advice of a verdict that these chains cannot follow.
-var ownAdvice = strings.NewReplacer("sample along past models (--path trajectory)",
-	"use short_run=True, or kelvin.train, whose ladders can have noise levels or past models")
 
 func verdictOf(status tempering.Status, format string, args ...any) Diagnosis {
 	return Diagnosis{Status: status, Verdict: status.Phrase() + ": " + fmt.Sprintf(format, args...)}
@@ -192,7 +187,7 @@ func (c *Chains) LogZ(ctx context.Context, scans int) ([]LogZ, error) {
 		return nil, err
 	}
 	r := t.Final()
-	out := LogZ{math.NaN(), math.NaN(), r.LogZDoubt(), wall.CountBeyond(backend.To64(t.X), dim), len(t.X) / dim}
+	out := LogZ{math.NaN(), math.NaN(), ladder.Restate(advice.CallerOf(ctx), r.LogZDoubt(), r), wall.CountBeyond(backend.To64(t.X), dim), len(t.X) / dim}
 	if r.LogZ != nil {
 		out.Value, out.Error = r.LogZ.Bridge, r.LogZ.BridgeErr
 	}

@@ -148,7 +148,7 @@ func conditionalOptions(r SampleRequest) (o ask.SampleOptions, err error) {
 	for _, setting := range []struct {
 		option Option
 		given  bool
-	}{{"min-scans", r.MinScans != 0}, {"png", r.PNG != ""}, {"quick", r.Quick}, {"raw", r.Raw}, {"trajectory", r.Trajectory}, {"path", r.AlongPastModels},
+	}{{"png", r.PNG != ""}, {"quick", r.Quick}, {"raw", r.Raw}, {"trajectory", r.Trajectory}, {"path", r.AlongPastModels},
 		{"starts", r.Starts.given()}} {
 		if setting.given {
 			return o, NotInConditional(setting.option)
@@ -157,7 +157,7 @@ func conditionalOptions(r SampleRequest) (o ask.SampleOptions, err error) {
 	if r.Product.Guidance != nil && r.Product.Label == nil {
 		return o, invalid(InvalidOption, "guidance", "is the power of p(label | x), use %s with it", Option("label"))
 	}
-	o = ask.SampleOptions{Samples: r.Samples, Seed: valueOr(r.Seed, sampling.Seed), Gap: r.Gap, Each: r.Each, Scan: r.Scan}
+	o = ask.SampleOptions{Samples: r.Samples, Seed: valueOr(r.Seed, sampling.Seed), Gap: r.Gap, MinScans: r.MinScans, Each: r.Each, Scan: r.Scan}
 	if r.Burn != nil {
 		o.Burn = max(1, *r.Burn)
 	}

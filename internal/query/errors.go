@@ -1,10 +1,12 @@
 package query
 
 import (
+	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 )
 
 // Code says why a question was refused. Programs branch on codes, so a code never changes.
@@ -38,12 +40,7 @@ type Option string
 const SaveEvaluation Option = "evaluate"
 
 // Flag spells an option for the command line.
-func (o Option) Flag() string {
-	if o == SaveEvaluation {
-		return "`coordinator evaluate --save`"
-	}
-	return "--" + string(o)
-}
+func (o Option) Flag() string { return advice.Caller{}.Name(string(o)) }
 
 // Message is a line of text that may name options.
 type Message struct {
@@ -55,28 +52,26 @@ type Message struct {
 func messagef(format string, args ...any) Message { return Message{format, args} }
 
 // Spell returns the text with the names that a front end has for options.
-func (m Message) Spell(name func(Option) string) string {
+func (m Message) Spell(name func(flag string) string) string {
 	args := slices.Clone(m.args)
 	for i, arg := range args {
 		if option, is := arg.(Option); is {
-			args[i] = name(option)
+			args[i] = name(string(option))
 		}
 	}
 	return fmt.Sprintf(m.format, args...)
 }
 
 // String returns the text for the command line.
-func (m Message) String() string { return m.Spell(Option.Flag) }
+func (m Message) String() string { return m.Spell(advice.Caller{}.Name) }
 
 // MarshalText makes a message a string in JSON.
 func (m Message) MarshalText() ([]byte, error) { return []byte(m.String()), nil }
 
-var markedOption = regexp.MustCompile("\x00([a-z-]+)\x00")
-
 // Template returns the text for Python's str.format: {option} for each option, and all other braces doubled.
 func (m Message) Template() string {
-	marked := m.Spell(func(o Option) string { return "\x00" + string(o) + "\x00" })
-	return markedOption.ReplaceAllString(strings.NewReplacer("{", "{{", "}", "}}").Replace(marked), "{$1}")
+	marked := m.Spell(func(flag string) string { return "\x00<" + flag + "\x00>" })
+	return strings.NewReplacer("{", "{{", "}", "}}", "\x00<", "{", "\x00>", "}").Replace(marked)
 }
 
 // Error is the refusal of a question.
@@ -98,17 +93,27 @@ func failed(code Code, option Option, format string, args ...any) *Error {
 	return &Error{Code: code, Option: option, Message: messagef(format, args...)}
 }
 
-// Spell returns the text with the names that a front end has for options. If the option that the error is about has the name "", as one
-// that is a method there, the text does not begin with it.
-func (e *Error) Spell(name func(Option) string) string {
-	if e.Option == "" || name(e.Option) == "" {
-		return e.Message.Spell(name)
+// methods has the options that are methods in Python and Go.
+var methods = []Option{"classes", "log-prob", "odd-cells", "outliers", "run"}
+
+// spell returns the text with the names that a caller has for options. It begins with the one that it is about, unless that is a method.
+func (e *Error) spell(c advice.Caller) string {
+	if e.Option == "" || c.Language > advice.Command && slices.Contains(methods, e.Option) {
+		return e.Message.Spell(c.Name)
 	}
-	return name(e.Option) + ": " + e.Message.Spell(name)
+	return c.Name(string(e.Option)) + ": " + e.Message.Spell(c.Name)
+}
+
+// RestateError is [advice.Caller.RestateError] for an error that may wrap a refusal.
+func RestateError(c advice.Caller, text string, err error) string {
+	if refusal, is := errors.AsType[*Error](err); is {
+		text = strings.Replace(text, refusal.Error(), refusal.spell(c), 1)
+	}
+	return c.RestateError(text, err)
 }
 
 // Error returns the text for the command line.
-func (e *Error) Error() string { return e.Spell(Option.Flag) }
+func (e *Error) Error() string { return e.spell(advice.Caller{}) }
 
 // Unwrap returns the errors that the message includes.
 func (e *Error) Unwrap() (causes []error) {

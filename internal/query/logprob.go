@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -39,7 +40,7 @@ func (m *Model) stateLogZ() (logZ float64, doubt *Error) {
 	case ev == nil:
 		return refuse(messagef("%v", m.evaluationErr))
 	case ev.Quoted() == nil || ev.LogZ == nil:
-		return refuse(messagef("%s", cmp.Or(ev.NLLDoubt, ev.NLLNote, "it was not measured, which needs test rows")))
+		return refuse(messagef("%v", advice.Quote(cmp.Or(ev.NLLDoubt, ev.NLLNote, "it was not measured, which needs test rows"), ev.Diagnosis.Verdict)))
 	}
 	return logZ, nil
 }

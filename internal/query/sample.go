@@ -1,11 +1,14 @@
 package query
 
 import (
+	"cmp"
 	"context"
 	"math"
 	"slices"
 	"strconv"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/trained"
@@ -62,11 +65,25 @@ type Samples struct {
 	Mixes   bool
 	Verdict Message
 	Status  tempering.Status
-	Advice  []tempering.Advice
+	Advice  []advice.Finding
 
 	// LogZ is the logarithm of a conditional's integral in the units of the data, with its standard error: for one model the log likelihood
 	// of what was given. Both are NaN if they are not reliable, if a run among the factors has no log Z, and without conditions.
 	LogZ, LogZError float64
+}
+
+// Describe returns the verdict and the advice for a caller.
+func (s *Samples) Describe(c advice.Caller) (string, []ladder.Advice) {
+	verdict := s.Verdict.Spell(c.Name)
+	if s.Conditional != nil {
+		c = c.For(cmp.Or(s.Conditional.Task, advice.SampleGiven))
+		verdict = ladder.Restate(c, verdict, s.Conditional.Round)
+	} else if s.States.Round != nil {
+		verdict = ladder.Restate(c, verdict, s.States.Round)
+	} else {
+		verdict = c.Restate(verdict, s.Advice...)
+	}
+	return verdict, ladder.WordAdvice(c, s.Advice...)
 }
 
 // Rows returns the samples in the units of the data, [n·Dim].
@@ -175,7 +192,7 @@ func (m *Model) sampleRun(ctx context.Context, r SampleRequest, o evaluation.Dra
 func (m *Model) samplesOf(states *evaluation.Samples) *Samples {
 	s := &Samples{States: states, Run: m.run, LogZ: math.NaN(), LogZError: math.NaN()}
 	if round := states.Round; round != nil {
-		s.Mixes, s.Verdict, s.Status, s.Advice = round.Mixes(), messagef("%s", round.Verdict()), round.Status(), round.Advice()
+		s.Mixes, s.Verdict, s.Status, s.Advice = round.Mixes(), messagef("%s", round.Verdict()), round.Status(), round.Judge().Findings
 	} else if model.IsDirect(states) {
 		s.Mixes, s.Verdict, s.Status = true, messagef(model.DirectVerdict), tempering.StatusMixes
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -51,10 +52,7 @@ func (m *Model) sampleFromPoints(ctx context.Context, r SampleRequest, o evaluat
 		verdict = "the rows are the ends of descents from " + where + ", and no samples of the model"
 	}
 	moved := model.MovedOf(states)
-	clauses := append([]string{verdict}, moved.Remarks...)
-	for _, advice := range moved.Advice {
-		clauses = append(clauses, advice.Problem+": "+advice.Remedy)
-	}
+	clauses := slices.Concat([]string{verdict}, moved.Remarks, advice.Caller{}.RenderAll(moved.Advice))
 	return &Samples{States: states, Run: m.run, Starts: starts, Verdict: messagef("%s", strings.Join(clauses, "; ")), Status: tempering.StatusUnknown,
 		Advice: moved.Advice, LogZ: math.NaN(), LogZError: math.NaN()}, nil
 }

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
@@ -32,7 +32,7 @@ func (r Reporter) writeReport(dir string, figures []plots.ReportFigure, sections
 		Commands: []string{runlog.CommandLine("coordinator", "evaluate", "--run", dir, "-o", "json"), runlog.CommandLine("coordinator", "sample", "--run", dir, "--samples", "5000")},
 		Footer:   fmt.Sprintf("Kelvin %s, %s", info.Version, info.Finished.Format(time.RFC3339)),
 	}
-	for _, a := range evaluate.Answers(ev, dir, progress.Sentence(info.Chosen)) {
+	for _, a := range evaluate.Answers(ev, dir, advice.Sentence(info.Chosen)) {
 		d.Answers = append(d.Answers, plots.Row{Key: a.Question, Value: a.Short, Note: a.Details})
 	}
 	if len(info.Command) > 0 { // runs of users' own programs have no command
@@ -47,7 +47,7 @@ func (r Reporter) writeReport(dir string, figures []plots.ReportFigure, sections
 	if ev.NLLNote != "" && ev.NLLBox != nil {
 		d.Warnings = append(d.Warnings, fmt.Sprintf("The likelihood is that of the density restricted to [%.3g, %.3g]²: %s.", ev.NLLBox[0], ev.NLLBox[1], ev.NLLNote))
 	}
-	d.Warnings = append(d.Warnings, slices.DeleteFunc(slices.Clone(ev.Notes), func(note string) bool { return evaluate.FoldsNote(ev, note) })...)
+	d.Warnings = append(d.Warnings, evaluate.ShownNotes(ev)...)
 	if ev.Cause != nil { // it is the first thing to read
 		d.Verdict = strings.TrimSpace(d.Verdict + " " + ev.Advice[0])
 	}

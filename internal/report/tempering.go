@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -84,9 +84,9 @@ func temperingSection(t *sampling.Tempering, training []plots.TemperingRound) (p
 	if err != nil { // keep the other figures
 		err = fmt.Errorf("tempering: %w", err)
 	}
-	s.Verdict = progress.Sentence(t.Final().Verdict())
-	for _, f := range append(t.Warnings(), sampling.ListDetails(t.Final())...) {
-		s.Notes = append(s.Notes, progress.Sentence(f))
+	s.Verdict = advice.Sentence(t.Final().Verdict())
+	for _, f := range append(t.Warnings(), t.Final().Judge().Details...) {
+		s.Notes = append(s.Notes, advice.Sentence(f))
 	}
 	return s, err
 }

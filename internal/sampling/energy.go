@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/compute/probes"
 	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
@@ -78,20 +79,20 @@ func (o SampleOptions) Validate() error {
 	}
 	if o.Tempering.Rungs > 1 {
 		if o.Sampler.Settles() {
-			errs = append(errs, fmt.Errorf("kind: %s has no distribution to temper, use --rungs 1", o.Sampler.Kind))
+			errs = append(errs, advice.Fail(fmt.Errorf("kind: %s has no distribution to temper", o.Sampler.Kind), ", use ", oneRung))
 		}
 		if hot := o.Sampler.NoiseScale; hot.Kind != "" && !hot.IsConstant(1) {
-			errs = append(errs, errors.New("noise_scale: β is the temperature on a ladder, want 1, or --rungs 1"))
+			errs = append(errs, advice.Fail(errors.New("noise_scale: β is the temperature on a ladder, want 1"), ", or ", oneRung))
 		}
 		if o.Sampler.NoiseStd != nil {
-			errs = append(errs, errors.New("noise_std: β is the temperature on a ladder, leave it out, or use --rungs 1"))
+			errs = append(errs, advice.Fail(errors.New("noise_std: β is the temperature on a ladder, leave it out"), ", or use ", oneRung))
 		}
 		if o.Thin > 0 || o.Diagnostics {
-			errs = append(errs, errors.New("thin and diagnostics are of chains without swaps: use --rungs 1"))
+			errs = append(errs, advice.Fail(errors.New("thin and diagnostics are of chains without swaps"), ": use ", oneRung))
 		}
 	}
 	if o.Tempering.Rungs == 1 && (o.Scans != 0 || o.Stop != (Until{}) || o.Tune || o.CheckSerial != 0) {
-		errs = append(errs, errors.New("scans, stop, tune and check_serial need a ladder: give --rungs of at least 2"))
+		errs = append(errs, advice.Fail(errors.New("scans, stop, tune and check_serial need a ladder"), ": give ", severalRungs))
 	}
 	if err := o.Stop.checkLadders(o.Tempering.Chains); err != nil {
 		errs = append(errs, err)
@@ -260,7 +261,7 @@ func SampleEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 	if why := improper(plain, opts.Sampler); why != "" {
 		out.Improper = why
 		if out.Round != nil {
-			out.Round.AddCheck(tempering.Advice{Code: "improper", Level: "bad", Problem: why, Remedy: "put it in a box, such as --set sampler.box=[-5,5]"})
+			ladder.AddCheck(out.Round, advice.Finding{Code: "improper", Level: "bad", Problem: why, Remedies: []advice.Remedy{exampleBox.Say("put it in a box, such as {}")}})
 		}
 	} else if opts.pilot != nil && opts.keepsTarget() {
 		out.Improper = opts.pilot.Improper()
@@ -331,8 +332,9 @@ func (o SampleOptions) chains(ctx context.Context, b *backend.Backend, e models.
 		return nil, fmt.Errorf("%d of %d chains diverged (NaN or Inf), chain %d first, at step %d: use a smaller step size", trace.Lost, trace.Chains, trace.FirstChain, trace.FirstStep)
 	}
 	if steps := run.Burn + run.Sampler.Steps; trace.Frozen > 0 && (steps >= FewestSteps || trace.Frozen == trace.Chains) {
-		return nil, fmt.Errorf("%d of %d chains never moved in %d steps, chain %d first: no samples; use a smaller --step-size, one that adapts (--set sampler.target_accept=0.6), or starts nearer to the distribution (--reference-std)",
-			trace.Frozen, trace.Chains, steps, trace.FirstFrozen)
+		return nil, advice.Fail(fmt.Errorf("%d of %d chains never moved in %d steps, chain %d first: no samples",
+			trace.Frozen, trace.Chains, steps, trace.FirstFrozen), "; use ", advice.Smaller("sampler.step_size", o.Sampler.StepSize.Start/10),
+			advice.Set("sampler.target_accept", 0.6).Say("one that adapts"), advice.Set("reference-std", nil).Say("starts nearer to the distribution"))
 	}
 	out := &EnergySamples{Rejected: trace.NonFinite, Accept: []float64{trace.AcceptRate}}
 	if !o.Sampler.Deterministic() {
@@ -484,7 +486,8 @@ func TemperEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 func (o SampleOptions) addsSlices() bool { return o.AddSlices && o.mixture == nil }
 
 // errCoupled is returned if states without individual energies would have to be accepted or swapped one by one.
-var errCoupled = errors.New("the energy couples the chains, so that they cannot be accepted or swapped one by one: use --sampler langevin or a descent, and --rungs 1")
+var errCoupled = advice.Fail(errors.New("the energy couples the chains, so that they cannot be accepted or swapped one by one"), ": use ",
+	advice.Set("sampler.kind", "langevin").Say("{} or a descent,"), oneRung.After(" and "))
 
 // ladder returns the configuration for tempering the energy.
 func (o SampleOptions) ladder(e models.Energy) engine.SamplerConfig {
@@ -531,7 +534,7 @@ func (o *SampleOptions) fitStates(e models.Energy) error {
 	case !discrete:
 		return nil
 	case o.Tempering.Rungs == 1 || o.Tempering.Path == "power":
-		return fmt.Errorf("%v are drawn along a ladder from independent sites: use --rungs of at least 2, such as 6, and the linear path", d.Space())
+		return advice.Fail(fmt.Errorf("%v are drawn along a ladder from independent sites", d.Space()), ": use ", severalRungs.Explain("such as 6, and the linear path"))
 	case o.Tempering.Reference == "sites":
 		return errors.New("tempering.reference: sites have the frequencies of data, and an energy has none: want uniform or variational")
 	}

@@ -1,9 +1,11 @@
 package sampling
 
 import (
+	"errors"
 	"fmt"
 	"math"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -26,7 +28,7 @@ func KnownFacts(e models.Energy, s samplers.Config) (facts models.Facts, because
 // CheckNormalisable returns an error if exp(−E) has no integral, since there is then no distribution at β = 1 and no log Z.
 func CheckNormalisable(e models.Energy, s samplers.Config) error {
 	if why := improper(e, s); why != "" {
-		return fmt.Errorf("%s: use a box, such as --set sampler.box=[-5,5]", why)
+		return advice.Fail(errors.New(why), ": use a box, such as ", exampleBox)
 	}
 	return nil
 }

@@ -77,6 +77,6 @@ func (t *temperer) noteCarried(r *tempering.Round) {
 	if scans := t.saver.stored.Carried; scans > 0 {
 		r.AddCheck(tempering.Advice{Code: "earlier_version", Level: "note",
 			Problem: fmt.Sprintf("the first samples are from %d scans of an earlier version with another reference, and the verdict and log Z from the later scans", scans),
-			Remedy:  "nothing, if the model is still the same; otherwise leave out --resume"})
+			Remedy:  "nothing, if the model is still the same; otherwise sample again without resuming"})
 	}
 }

@@ -1,13 +1,12 @@
 package sampling
 
 import (
-	"strings"
-
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // MixingAnswer answers a report's question whether the chains have mixed: in a word or two, and with the verdict without its remedy.
-func MixingAnswer(status tempering.Status, conclusion tempering.Advice) (short, reasons string) {
+func MixingAnswer(status tempering.Status, conclusion advice.Finding) (short, reasons string) {
 	reasons = "Verdict: " + conclusion.Problem + "."
 	switch status {
 	case tempering.StatusMixes:
@@ -20,13 +19,9 @@ func MixingAnswer(status tempering.Status, conclusion tempering.Advice) (short, 
 	return "Not known.", reasons
 }
 
-// ListDetails returns the problems of a round that its verdict and its warnings leave out, since they need no further remedy.
-func ListDetails(r *tempering.Round) (problems []string) {
-	shown := strings.Join(append(r.Warnings(), r.Verdict()), "\n")
-	for _, a := range r.Advice() {
-		if a.Level == "warn" && !strings.Contains(shown, a.Problem) {
-			problems = append(problems, a.Problem)
-		}
-	}
-	return problems
-}
+// Remedies that several errors and findings share.
+var (
+	oneRung      = advice.Set("tempering.rungs", 1)
+	severalRungs = advice.Larger("tempering.rungs", 6).Say("{} of at least 2")
+	exampleBox   = advice.Set("sampler.box", []float64{-5, 5})
+)

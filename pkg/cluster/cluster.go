@@ -15,6 +15,7 @@ import (
 	"os"
 
 	"github.com/kelvin-ebm/kelvin"
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/cutsource"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -66,7 +67,7 @@ func Submit(ctx context.Context, client *api.Client, rows [][]float64, o kelvin.
 	}
 	progress := cmp.Or(o.Progress, io.Discard)
 	for _, note := range notes {
-		fmt.Fprintln(progress, note.Text)
+		fmt.Fprintln(progress, caller.Restate(note.Text))
 	}
 	job.Dir = scratch
 	return send(ctx, client, &remote.DataUpload{Config: m.Config, Out: progress}, job)
@@ -172,6 +173,9 @@ func wrapError(err *error) {
 		*err = fmt.Errorf("panic: %v", r)
 	}
 	if *err != nil {
-		*err = fmt.Errorf("cluster: %w", *err)
+		*err = caller.Wrap(fmt.Errorf("cluster: %w", *err))
 	}
 }
+
+// caller gets the advice of this package.
+var caller = advice.Caller{Language: advice.Go, Task: advice.Train}

@@ -36,7 +36,7 @@ const (
 
 // ForSampling returns the experiment of a trained model with overrides, "sampler.steps=60", of the keys that only say how it is sampled and
 // evaluated: those of sampler and evaluate, tempering.chains, the starts of chains in buffer, tempering.reference of a plain energy, and
-// tempering.rungs for a model that was trained without a ladder. model.blend says which energy the weights have. A descent replaces the
+// tempering.rungs unless they are noise levels. model.blend says which energy the weights have. A descent replaces the
 // whole sampler of a model with chains, a ladder or a domain. The result is not for training.
 func (c *Config) ForSampling(sets []string) (*Config, error) {
 	blend := c.Model.Blend
@@ -82,10 +82,10 @@ func (c *Config) overrideSampling(sets []string) (*Config, error) {
 			}
 		case key == "tempering.reference" && c.hasFreeReference():
 			reference = strings.Trim(value, ` "'`)
-		case key == "tempering.rungs" && c.Tempering.Rungs == 1 && !c.Model.IsField() && !c.Sampler.IsFlow() && !c.Sampler.Settles():
+		case key == "tempering.rungs" && c.Tempering.Path != "noise" && !c.Model.IsField() && !c.Sampler.IsFlow() && !c.Sampler.Settles():
 			var err error
-			if rungs, err = strconv.Atoi(strings.TrimSpace(value)); err != nil || rungs < 1 || rungs > maxAddedRungs {
-				return nil, fmt.Errorf("tempering.rungs: %s, want a whole number from 1 to %d", value, maxAddedRungs)
+			if rungs, err = strconv.Atoi(strings.TrimSpace(value)); err != nil || rungs < min(c.Tempering.Rungs, 2) || rungs > maxAddedRungs {
+				return nil, fmt.Errorf("tempering.rungs: %s, want a whole number from %d to %d", value, min(c.Tempering.Rungs, 2), maxAddedRungs)
 			}
 		case section == "sampler" || section == "evaluate" || slices.Contains([]string{"buffer.init", "buffer.range", "buffer.point"}, key):
 			others = append(others, set)
@@ -109,9 +109,15 @@ func (c *Config) overrideSampling(sets []string) (*Config, error) {
 	if err := changed.setSamplingReference(c, reference); err != nil {
 		return nil, err
 	}
-	if t := &changed.Tempering; rungs > 1 {
-		t.Rungs, t.Betas, t.Path, t.Ladder = rungs, nil, "linear", "adaptive"
-		chains = cmp.Or(chains, min(t.Chains, maxAddedLadders))
+	if t := &changed.Tempering; rungs > 1 && rungs != t.Rungs {
+		if t.Rungs == 1 {
+			t.Path = "linear"
+			chains = cmp.Or(chains, min(t.Chains, maxAddedLadders))
+		}
+		if t.Path == "power" && len(t.Betas) > 0 {
+			t.BetaMin = t.Betas[0]
+		}
+		t.Rungs, t.Betas, t.Ladder = rungs, nil, "adaptive"
 	}
 	if chains != 0 {
 		changed.Evaluate.Ladders = 0

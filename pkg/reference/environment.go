@@ -16,6 +16,7 @@ var variables = [][2]string{
 	{"KELVIN_PROGRAMS", "the folder of [compiled programs](../commands.md#compiled-programs), or `off`"},
 	{"KELVIN_ENERGY_SERVER", "set by the Python package for its program, while it evaluates an energy that cannot be exported"},
 	{"KELVIN_SPAWNED_VERSION", "set by a program for the replicas that it starts as its own processes: the version that they report"},
+	{"KELVIN_CALLER", "set by the Python package, so that the program names its keywords instead of flags"},
 	{"KELVIN_PROGRAM", "for the Python package: the path of a `coordinator` to use instead of its own"},
 	{"KELVIN_SERVER", "the URLs of the coordinators, as `--server`"},
 	{"KELVIN_TOKEN", "the token itself, instead of `--token-file`"},

@@ -21,6 +21,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -64,7 +65,7 @@ func Pages() ([]Page, error) {
 	for _, f := range all {
 		pages = append(pages, Page{f.file, f.page()})
 	}
-	pages = append(pages, Page{metricsFile, metricsPage()}, Page{environmentFile, environmentPage()})
+	pages = append(pages, Page{metricsFile, metricsPage()}, Page{findingsFile, findingsPage()}, Page{environmentFile, environmentPage()})
 	return pages, nil
 }
 
@@ -105,6 +106,7 @@ Every component by its name in an experiment's file, with its options, its formu
 		fmt.Fprintf(&b, "| [%s](%s) | %s |\n", f.title, f.file, strings.Join(links, ", "))
 	}
 	fmt.Fprintf(&b, "| [Metrics](%s) | the keys of `%s` |\n", metricsFile, runlog.MetricsFile)
+	fmt.Fprintf(&b, "| [Findings](%s) | the codes of verdicts, warnings and advice |\n", findingsFile)
 	fmt.Fprintf(&b, "| [Environment](%s) | the variables that Kelvin reads and sets |\n", environmentFile)
 	return b.String()
 }
@@ -128,6 +130,18 @@ func metricsPage() string {
 		if n.Key != "" {
 			fmt.Fprintf(&b, "| `%s` | %s | %s |\n", n.Key, n.Title, n.Better)
 		}
+	}
+	return b.String()
+}
+
+const findingsFile = "findings.md"
+
+// findingsPage lists the codes of verdicts, warnings and advice.
+func findingsPage() string {
+	var b strings.Builder
+	b.WriteString(generated + "# Findings\n\nThese are the codes of [verdicts, warnings and advice](../scripting.md#verdicts). A code never changes.\n\n| code | about | what was found |\n|---|---|---|\n")
+	for _, k := range advice.Codes {
+		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", k.Code, k.Subject, k.Meaning)
 	}
 	return b.String()
 }

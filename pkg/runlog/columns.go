@@ -3,6 +3,8 @@ package runlog
 import (
 	"cmp"
 	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 )
 
 // Column describes the values under one key of the metrics. Curves, comparisons, the live page and the reference use the rows of [Columns],
@@ -29,7 +31,7 @@ const (
 )
 
 // columnTable is in the order of display.
-var columnTable = []Column{
+var columnTable = append([]Column{
 	{Key: "loss", Title: "loss", About: "What the optimizer minimises. Under contrastive divergence it is the difference of two mean energies, which stays near 0 however good the model is."},
 	{Key: "energy_data", Title: "mean energy of the data", Unit: "nats", Panel: "mean energy", Name: "data", About: "Mean energy of the step's rows."},
 	{Key: "energy_model", Title: "mean energy of the model", Unit: "nats", Panel: "mean energy", Name: "model", Only: onlyRun, About: "Mean energy of the negatives: states of the model's own chains."},
@@ -77,11 +79,15 @@ var columnTable = []Column{
 	{Key: "energy_correlation", Title: "correlation of energies", By: "rung", Only: onlyDetail, About: "Between a chain's energy before and after the sampler's steps: near 1 the sampler explores little."},
 	{Key: "drift_ess", Title: "chains that still count", Unit: "share", By: "rung", Only: onlyDetail, About: "Effective share of a rung's chains after the parameters have moved. The nearer `energy_correlation` is to 1, the higher it must be for the chains to follow."},
 	{Key: "steps_per_second", Title: "steps a second", Only: onlyDetail, About: "Since the record before."},
-	{Key: "diverged", Title: "the training has diverged", Only: onlyDetail, About: "1 while the loss is 10,000 times as large as in the first record, or below −10⁹, with chains −10⁶. Four records in a row beyond ±10⁹ end the training."},
-	{Key: "collapsed", Title: "the model has collapsed", Only: onlyDetail, About: "1 while the gradient is gone, and no weight moves."},
-	{Key: "dead_swaps", Title: "rungs that do not swap", Only: onlyDetail, About: "1 while some pair of neighbours swaps less than once in 200 tries."},
-	{Key: "frozen_chains", Title: "chains that do not move", Only: onlyDetail, About: "1 while the chains of some rung do not move."},
-	{Key: "chains_astray", Title: "chains that have left the data", Only: onlyDetail, About: "1 while the density of the model is far higher at its chains than at all data."},
+}, listTroubles()...)
+
+// listTroubles returns a column for each problem that a training watches for.
+func listTroubles() (columns []Column) {
+	for _, code := range advice.ListCodes(advice.Training) {
+		kind := advice.Lookup(code)
+		columns = append(columns, Column{Key: code, Title: kind.Meaning, Only: onlyDetail, About: kind.Metric})
+	}
+	return columns
 }
 
 // Columns returns the keys that a training writes, in the order of display.

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/support/disk"
@@ -60,7 +61,7 @@ func (r *run) interrupted(ctx context.Context) error {
 
 // saved tells the user that the interrupted run is saved, and where.
 func (r *run) saved() error {
-	return fmt.Errorf("%w at step %s, saved in %s: continue with the same command and --resume", ErrInterrupted, progress.FormatSteps(r.lastCut, r.parts.Steps), r.folder.dir)
+	return advice.Fail(fmt.Errorf("%w at step %s, saved in %s", ErrInterrupted, progress.FormatSteps(r.lastCut, r.parts.Steps), r.folder.dir), ": continue with the same command and ", resuming)
 }
 
 // keepEnd records why a run ended early, and at which step.

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -77,7 +78,7 @@ func (f folder) forgetEvaluation() error {
 func (r *run) evaluationNote(text string, warning bool) {
 	r.noting.Lock()
 	defer r.noting.Unlock()
-	r.opts.Events.Note(runlog.Note{Code: "sampling", Text: text, Warning: warning})
+	text = progress.TellNote(r.opts.Events, r.caller, runlog.Note{Code: "sampling", Text: text, Warning: warning})
 	if r.opts.Progress != nil && (warning || !r.opts.Show.Quiet) {
 		fmt.Fprintln(r.opts.Progress, text)
 	}

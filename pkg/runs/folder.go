@@ -54,7 +54,7 @@ func (f folder) cuts() checkpoint.Store {
 func openFolder(dir string) (folder, error) {
 	f := folder{dir: dir}
 	if !f.has(evaluation.ExperimentFile) {
-		return f, fmt.Errorf("run %s: %w, give the folder of a run (--out of `coordinator train`)", dir, ErrNoRun)
+		return f, fmt.Errorf("run %s: %w, give the folder of a run (`coordinator train --out DIR`)", dir, ErrNoRun)
 	}
 	return f, nil
 }

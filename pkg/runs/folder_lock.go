@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/run/gonetwork"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/internal/support/disk"
@@ -26,7 +27,7 @@ const lockFile = "lock"
 func (f folder) lock(ctx context.Context) (*disk.Claim, error) {
 	held, err := disk.TryClaim(ctx, f.path(cutsFolder, lockFile))
 	if errors.Is(err, disk.ErrHeld) {
-		err = fmt.Errorf("run %s: %w: wait for its end, or use another --out", f.dir, err)
+		err = advice.Fail(fmt.Errorf("run %s: %w", f.dir, err), ": wait for its end, or use ", otherFolder)
 	}
 	return held, err
 }
@@ -58,7 +59,7 @@ func createFolder(ctx context.Context, dir string) (_ *newFolder, err error) {
 		return nil, errors.Join(err, f.held.Unlock())
 	}
 	if err := f.clear(); err != nil {
-		return nil, errors.Join(fmt.Errorf("output folder %s: %w, use another --out", dir, err), f.held.Unlock())
+		return nil, errors.Join(advice.Fail(fmt.Errorf("output folder %s: %w", dir, err), ", use ", otherFolder), f.held.Unlock())
 	}
 	if err := f.cuts().Prepare(); err != nil {
 		return nil, errors.Join(fmt.Errorf("output folder %s: %w", dir, err), f.discard())
@@ -77,9 +78,9 @@ func (f folder) checkUnused() error {
 	case len(entries) == 0 || f.unstarted():
 		return nil
 	case f.has(evaluation.ExperimentFile):
-		return fmt.Errorf("output folder %s: %w, use --resume to continue it, or another --out", f.dir, ErrRunExists)
+		return advice.Fail(fmt.Errorf("output folder %s: %w", f.dir, ErrRunExists), ", use ", resuming.Say("{} to continue it"), otherFolder)
 	}
-	return fmt.Errorf("output folder %s: not empty, it has %s: use an empty or a new folder as --out", f.dir, entries[0].Name())
+	return advice.Fail(fmt.Errorf("output folder %s: not empty, it has %s", f.dir, entries[0].Name()), ": use ", otherFolder.Say("an empty or a new folder as {}"))
 }
 
 // unstarted reports whether the folder is that of a run before its first checkpoint: there is nothing to continue from.
@@ -172,3 +173,9 @@ func firstMissing(dir string) (missing string) {
 		missing, dir = dir, filepath.Dir(dir)
 	}
 }
+
+// Remedies that several errors share.
+var (
+	otherFolder = advice.Set("out", nil).Say("another {}")
+	resuming    = advice.Set("resume", true)
+)

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -286,8 +287,8 @@ func TestTestRowsThatAreTrainingRowsAreReported(t *testing.T) {
 		}
 		got := ""
 		for _, note := range m.Leakage() {
-			if note.Code == model.CodeLeakage && note.Warning {
-				got = note.Text
+			if note.Code == model.CodeLeakage && note.Level == advice.Warn {
+				got = note.String()
 			}
 		}
 		if !strings.Contains(got, want) || (got == "") != (want == "") {

@@ -64,8 +64,7 @@ func (r *run) announce() {
 	m := (*model.Model)(r.parts)
 	for _, note := range append(m.Conditioning().Notes, m.Leakage()...) {
 		if note.Code != model.CodeColumnScales || r.parts.Data.ScaleNote() == "" { // that note has the same advice
-			note.Text = "data: " + note.Text
-			r.note(note)
+			r.show.Log(progress.Tell(r.opts.Events, r.caller, 0, note.Prefix("data: ")))
 		}
 	}
 	for _, note := range model.NetworkNotes(m) {
@@ -96,8 +95,7 @@ func rowSize(d *datasets.Dataset) string {
 
 // note shows a note about the run to the user and sends it to programs.
 func (r *run) note(n runlog.Note) {
-	r.show.Log(n.Text)
-	r.opts.Events.Note(n)
+	r.show.Log(progress.TellNote(r.opts.Events, r.caller, n))
 }
 
 // onlooker sends the progress of a run to the live page as well as to the terminal.

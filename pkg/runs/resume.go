@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
@@ -121,10 +122,10 @@ func (r *run) changes() ([]runlog.Change, error) {
 		key, c := d.Key, runlog.Change{Key: d.Key, Was: d.Values[0], Is: d.Values[1]}
 		follows := stretched && follows(c, began.PlannedSteps(rows), cfg.PlannedSteps(rows))
 		if line, fromFile := cfg.Line(key); fromFile && !follows {
-			return nil, fmt.Errorf("%w, in line %d; use the same file, --set %s=… to change it, or another --out", r.differs(c), line, key)
+			return nil, advice.Fail(fmt.Errorf("%w, in line %d; use the same file, --set %s=… to change it", r.differs(c), line, key), ", or ", otherFolder)
 		}
 		if why := progress.WhyFixed(key, began, cfg); why != "" {
-			return nil, fmt.Errorf("%w; %s cannot change: %s; use another --out for a new run", r.differs(c), key, why)
+			return nil, advice.Fail(fmt.Errorf("%w; %s cannot change: %s", r.differs(c), key, why), "; use ", otherFolder.Say("another {} for a new run"))
 		}
 		out = append(out, c)
 	}

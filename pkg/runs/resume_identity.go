@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/data/shards"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -52,7 +53,7 @@ func (r *run) checkIdentity(ctx context.Context) (warnings []runlog.Note, err er
 	}
 	differences, err := model.CompareExports(ctx, own, r.replaced.exports, r.parts.Data)
 	if errors.Is(err, model.ErrOtherNetwork) {
-		return nil, fmt.Errorf("resume: the experiment is not the run's: model.path has %w; use the network of %s, or another --out for a new run", err, r.folder.path(evaluation.ExperimentFile))
+		return nil, advice.Fail(fmt.Errorf("resume: the experiment is not the run's: model.path has %w; use the network of %s", err, r.folder.path(evaluation.ExperimentFile)), ", or ", otherFolder.Say("another {} for a new run"))
 	}
 	for _, d := range differences {
 		warn(codeOtherNetwork, "resume: the run in %s continues with %s that it began with, not with yours: %s; if you have changed it, use another --out", r.folder.dir, d.Part, d.How)

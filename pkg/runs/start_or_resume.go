@@ -3,6 +3,7 @@ package runs
 import (
 	"fmt"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 )
@@ -19,7 +20,7 @@ func (r *run) complete(cut *checkpoint.Cut) *Summary {
 	}
 	r.addMismatches(ev)
 	for _, n := range r.mismatches {
-		r.opts.Events.Note(n)
+		progress.TellNote(r.opts.Events, r.caller, n)
 	}
 	if r.opts.Progress != nil {
 		for _, n := range r.mismatches {

@@ -28,6 +28,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/timeline"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -155,6 +156,7 @@ type run struct {
 	notes    []string        // about the data of a resumed run
 	chosen   string          // what was chosen before the training, in a sentence
 	monitor  evaluation.Monitor
+	caller   advice.Caller // who gets the notes
 	troubles evaluate.Announcer
 	past     []int              // steps whose models are kept
 	replicas *replicaTable      // nil unless several replicas train
@@ -202,7 +204,7 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 	if err := checkParts(ctx, parts, opts); err != nil {
 		return nil, err
 	}
-	r := &run{opts: opts, parts: parts, folder: folder{dir: opts.Out}, lastCut: -1, notes: notes, replaced: others}
+	r := &run{caller: advice.CallerOf(ctx), opts: opts, parts: parts, folder: folder{dir: opts.Out}, lastCut: -1, notes: notes, replaced: others}
 	var cut *checkpoint.Cut
 	var skipped []error
 	unlock, err := r.lockFolder(ctx)
@@ -321,7 +323,7 @@ func (r *run) train(ctx context.Context) (summary *Summary, err error) {
 	r.opts.Page.Change(func(st *dashboard.State) { st.Phase = "evaluating" })
 	r.opts.Events.Phase(runlog.PhaseEvaluate, 0, 0)
 	if summary, err = r.finish(ctx); err != nil && ctx.Err() != nil {
-		return nil, fmt.Errorf("%w while the model was evaluated, its training is saved in %s: continue with the same command and --resume", ErrInterrupted, r.folder.dir)
+		return nil, advice.Fail(fmt.Errorf("%w while the model was evaluated, its training is saved in %s", ErrInterrupted, r.folder.dir), ": continue with the same command and ", resuming)
 	}
 	return summary, err
 }
@@ -432,9 +434,8 @@ func (r *run) begin(before []runlog.Record, spent float64) {
 		},
 		Record: func(rec runlog.Record, fresh []evaluation.Trouble) error {
 			for _, t := range fresh {
-				text, warning := r.troubles.Say((*model.Model)(r.parts), t)
-				r.show.Log(fmt.Sprintf("step %d: %s", rec.Step, text))
-				r.opts.Events.Note(runlog.Note{Code: t.Key, Step: rec.Step, Text: text, Warning: warning})
+				found := r.troubles.Announce((*model.Model)(r.parts), progress.FindingOf(t))
+				r.show.Log(fmt.Sprintf("step %d: %s", rec.Step, progress.Tell(r.opts.Events, r.caller, rec.Step, found)))
 			}
 			if err := r.metrics.Write(rec); err != nil {
 				return err
@@ -451,7 +452,9 @@ func (r *run) begin(before []runlog.Record, spent float64) {
 			return nil
 		},
 		BeginCooldown: r.beginCooldown,
-		KeepBest:      r.keepBest, Frame: r.keepFrame, Cut: r.cut, CutEvery: cfg.Train.CutInterval(), Say: func(text string) { r.show.Log(text) }, Note: r.opts.Events.Note,
+		KeepBest:      r.keepBest, Frame: r.keepFrame, Cut: r.cut, CutEvery: cfg.Train.CutInterval(),
+		Say:  func(text string) { r.show.Log(r.caller.Restate(text)) },
+		Note: func(n runlog.Note) { progress.TellNote(r.opts.Events, r.caller, n) },
 	}}
 	r.loop.Begin()
 }

@@ -11,6 +11,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
@@ -174,7 +175,10 @@ func TestRoundingIsAvoidedOrNamed(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		notes := append(m.Conditioning().Notes, model.NetworkNotes(m)...)
+		notes := model.NetworkNotes(m)
+		for _, f := range m.Conditioning().Notes {
+			notes = append(notes, runlog.Note{Text: f.String(), Warning: f.Level == advice.Warn})
+		}
 		at := slices.IndexFunc(notes, func(n runlog.Note) bool { return strings.Contains(n.Text, "number 2 of the rows lies around 5") })
 		if *m.Config.Data.Standardise != tc.isAvoided || at < 0 || notes[at].Warning == tc.isAvoided {
 			t.Errorf("%s: standardised: %t, with the notes %+v", name, *m.Config.Data.Standardise, notes)

@@ -6,6 +6,7 @@ import (
 
 	"gonum.org/v1/gonum/stat/distuv"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 )
 
@@ -71,25 +72,25 @@ func (r *Round) missesKnown() bool {
 
 // knownDistribution compares known values of the target with the chains. If the chains disagree with each other, this explains a
 // difference; if they agree, there is another reason.
-func (r *Round) knownDistribution() []diagnosis {
+func (r *Round) knownDistribution() []advice.Finding {
 	c, off := r.offKnown()
 	if !off {
 		return nil
 	}
 	decimals := decimalsOf(c.Err)
 	text := fmt.Sprintf("%s is %.*f ± %.*f, known %.*f, %.1f errors off", c.Name(), decimals, c.Value, decimals, c.Err, decimals, c.Known, math.Abs(c.Off()))
-	cure := "start the chains wider (--reference-std), or " + r.longer()
+	remedies := []advice.Remedy{advice.Larger("reference-std", 0).Say("start the chains wider"), r.longer()}
 	switch {
 	case r.biased():
-		cure = fmt.Sprintf("use %s, or a smaller %s", r.set("sampler.kind", "mala"), r.key("sampler.step_size"))
+		remedies = []advice.Remedy{useSetting("sampler.kind", "mala"), advice.Smaller("sampler.step_size", r.targetStepSize()/3)}
 	case r.Settles:
-		cure = r.moreSteps() + ", or use " + r.set("sampler.kind", "mala")
+		remedies = []advice.Remedy{r.moreSteps(), useSetting("sampler.kind", "mala")}
 	}
 	level := "warn"
 	if r.missesKnown() {
 		level = "bad"
 	}
-	return []diagnosis{{level, text, cure}}
+	return []advice.Finding{newFinding(level, text, remedies...)}
 }
 
 // Elsewhere describes a test in which the target chains of half of the ladders are moved to other places, such as rows of the data. If the
@@ -133,31 +134,31 @@ func (r *Round) Disagree() bool {
 }
 
 // otherStarts checks whether ladders reached the same distribution from all starts.
-func (r *Round) otherStarts() []diagnosis {
+func (r *Round) otherStarts() []advice.Finding {
 	e := r.Elsewhere
 	if e == nil || !e.Missed() {
 		return nil
 	}
-	cure := "use a reference that covers both places; `coordinator sample --model FILE` fits one if it is given none"
-	if e.Places == FromData {
-		cure = "sample along past models (--path trajectory)"
-	}
-	if e.Places == FromAlignment {
-		cure = "the family has subfamilies or fragments that the ladder does not reach: for log Z, measure longer; for samples, start the chains at training rows"
-	}
-	if r.Path == PathNoise {
-		cure = "train with more train.steps, or a larger tempering.sigma_min"
+	remedies := []advice.Remedy{advice.Say("use a reference that covers both places; Kelvin fits one to your own energy if it is given none")}
+	switch {
+	case r.Path == PathNoise:
+		remedies = []advice.Remedy{advice.Larger("train.steps", 0).Say("train with more {}"), advice.Larger("tempering.sigma_min", 0).OnlyIn(advice.Train)}
+	case e.Places == FromData:
+		remedies[0] = advice.Set("path", PathTrajectory).Say("sample along past models")
+	case e.Places == FromAlignment:
+		remedies = []advice.Remedy{r.longer().Say("the family has subfamilies or fragments that the ladder does not reach: for log Z, measure longer"),
+			advice.Say("for samples, start the chains at training rows").After("; ")}
 	}
 	if e.Places == FromWall {
-		return []diagnosis{{"bad", fmt.Sprintf("the ladder misses a part of the distribution: about %s of it is far from all rows, and %s of the samples are",
-			percent(e.Expected), percent(e.Found)), "train the model again"}}
+		return []advice.Finding{newFinding("bad", fmt.Sprintf("the ladder misses a part of the distribution: about %s of it is far from all rows, and %s of the samples are",
+			percent(e.Expected), percent(e.Found)), advice.Say("train the model again"))}
 	}
 	if !e.Apart {
-		return []diagnosis{{"bad", fmt.Sprintf("the ladder misses a part of the distribution: about %s of it should be at another minimum of the energy, and %s of the samples are",
-			percent(e.Expected), percent(e.Found)), cure}}
+		return []advice.Finding{newFinding("bad", fmt.Sprintf("the ladder misses a part of the distribution: about %s of it should be at another minimum of the energy, and %s of the samples are",
+			percent(e.Expected), percent(e.Found)), remedies...)}
 	}
-	return []diagnosis{{"bad", fmt.Sprintf("the ladder misses a part of the distribution: chains that begin at %s stay apart from the others, R̂ %.3f of %s after %s",
-		e.Places, e.RHat, e.Statistic, number(e.Scans, "scan")), cure}}
+	return []advice.Finding{newFinding("bad", fmt.Sprintf("the ladder misses a part of the distribution: chains that begin at %s stay apart from the others, R̂ %.3f of %s after %s",
+		e.Places, e.RHat, e.Statistic, number(e.Scans, "scan")), remedies...)}
 }
 
 // OtherPath is log Z of the same distribution along another path of rungs.
@@ -188,13 +189,13 @@ func (r *Round) OffTemperatures() float64 {
 const DifferentPaths = 4
 
 // bothPaths checks whether past models and temperatures found the same log Z. If only the temperatures do not mix, the difference is explained.
-func (r *Round) bothPaths() []diagnosis {
+func (r *Round) bothPaths() []advice.Finding {
 	off := r.OffTemperatures()
 	if !(off > DifferentPaths) || !r.Temperatures.Mixes {
 		return nil
 	}
-	return []diagnosis{{"bad", fmt.Sprintf("log Z is %.3f along temperatures, whose ladder seems to mix, and %.3f along past models: %.1f errors apart", r.Temperatures.LogZ, r.LogZ.Bridge, off),
-		"believe neither, and " + r.longer()}}
+	return []advice.Finding{newFinding("bad", fmt.Sprintf("log Z is %.3f along temperatures, whose ladder seems to mix, and %.3f along past models: %.1f errors apart", r.Temperatures.LogZ, r.LogZ.Bridge, off),
+		r.longer().Say("believe neither, and measure longer"))}
 }
 
 // Places where target chains can begin without being led there by the ladder.

@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"gonum.org/v1/gonum/stat/distuv"
+
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 )
 
 // PathNoise is the path of a ladder whose rungs are the data with less and less Gaussian noise, all given by one energy E(x, σ). β is a rung's
@@ -111,12 +113,12 @@ func CompareHalves(of map[string][2][]float64) (worst *Halves) {
 }
 
 // drift checks whether the halves of the round agree.
-func (r *Round) drift() []diagnosis {
+func (r *Round) drift() []advice.Finding {
 	h := r.Halves
 	if h == nil || !(h.P < driftLevel) {
 		return nil
 	}
 	decimals := decimalsOf(h.Err)
-	return []diagnosis{{"warn", fmt.Sprintf("the chains still drift: %s moves from %.*f in the first half of the scans to %.*f ± %.*f in the second",
-		h.Statistic, decimals, h.First, decimals, h.Second, decimals, h.Err), "use a longer burn-in (--burn, or evaluate.scans)"}}
+	return []advice.Finding{newFinding("warn", fmt.Sprintf("the chains still drift: %s moves from %.*f in the first half of the scans to %.*f ± %.*f in the second",
+		h.Statistic, decimals, h.First, decimals, h.Second, decimals, h.Err), advice.Larger("burn", 0).Say("use a longer burn-in"))}
 }

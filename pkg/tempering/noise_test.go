@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -20,7 +21,7 @@ func TestSigmas(t *testing.T) {
 func TestHalvesFindDrift(t *testing.T) {
 	const ladders, trials = 16, 2000
 	z := rng.New(1, rng.Dataset, 0, 0)
-	alarms := func(drift float64) (n int, last []diagnosis) {
+	alarms := func(drift float64) (n int, last []advice.Finding) {
 		for range trials {
 			of := map[string][2][]float64{}
 			for name, by := range map[string]float64{"x0": 0, "energy": drift, "log Z": 0} {
@@ -39,7 +40,7 @@ func TestHalvesFindDrift(t *testing.T) {
 	if n, _ := alarms(0); float64(n) > trials*driftLevel+4*math.Sqrt(trials*driftLevel) {
 		t.Errorf("%d false alarms in %d rounds", n, trials)
 	}
-	if n, last := alarms(2); n < trials*98/100 || !strings.Contains(last[0].what, "energy moves from") {
+	if n, last := alarms(2); n < trials*98/100 || !strings.Contains(last[0].Problem, "energy moves from") {
 		t.Errorf("%d of %d drifts found; the last: %v", n, trials, last)
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"math"
 	"reflect"
 	"strconv"
+
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 )
 
 // Round is the summary of one round of scans of a fixed distribution: one ladder, one set of parameters and step sizes. Runs store it.
@@ -76,6 +78,8 @@ type Round struct {
 	Checks []Finding `json:"checks,omitempty"`
 	// CheckCodes has the code of each of Checks, see [Round.AddCheck]; it may be shorter.
 	CheckCodes []string `json:"check_codes,omitempty"`
+	// CheckFindings has each of Checks as data; it may be shorter.
+	CheckFindings []advice.Finding `json:"check_findings,omitempty"`
 	// Divergences is the number of trajectories of the target rung whose Hamiltonian rose by more than 1000. Only rounds with Search count them.
 	Divergences uint64 `json:"divergences,omitempty"`
 	// Search says where modes were looked for, if the sampler has chosen reference, ladder and steps by itself; otherwise it is nil.

@@ -2,8 +2,8 @@ package tempering
 
 import (
 	"cmp"
-	"slices"
-	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 )
 
 // Status is the kind of a verdict. Programs branch on it; the words of [Round.Verdict] are for people, and may change.
@@ -35,7 +35,7 @@ var phrases = map[Status]string{
 
 // Advice is a problem of a round, with what helps.
 type Advice struct {
-	// Code names the check that has found the problem, such as r_hat or divergences. docs/scripting.md lists the codes.
+	// Code names the check that has found the problem, such as r_hat or divergences. docs/reference/findings.md lists the codes.
 	Code    string `json:"code"`
 	Level   string `json:"level"` // bad, warn or note, as in [Finding]
 	Problem string `json:"problem"`
@@ -52,9 +52,8 @@ func (a Advice) String() string {
 
 const remedyPrefix = "; do: "
 
-func (a Advice) withPrefix(text string) Advice {
-	a.Problem = text + a.Problem
-	return a
+func (r *Round) wordAdvice(f advice.Finding) Advice {
+	return Advice{Code: f.Code, Level: f.Level, Problem: f.Problem, Remedy: r.caller().RenderRemedies(f)}
 }
 
 // Status returns the kind of the round's verdict.
@@ -64,27 +63,40 @@ func (r *Round) Status() Status {
 }
 
 // Advice returns the problems of the round, the most serious first.
-func (r *Round) Advice() []Advice {
-	return slices.DeleteFunc(r.diagnose(), func(a Advice) bool { return a.Level == "ok" })
+func (r *Round) Advice() (all []Advice) {
+	for _, f := range r.diagnose() {
+		if f.Level != advice.OK {
+			all = append(all, r.wordAdvice(f))
+		}
+	}
+	return all
 }
 
 // AddCheck records in Checks a problem that the chains cannot see by themselves. The code improper gives the round [StatusImproper].
 func (r *Round) AddCheck(a Advice) {
 	r.CheckCodes = append(r.CheckCodes, make([]string, max(0, len(r.Checks)-len(r.CheckCodes)))...)
 	r.CheckCodes = append(r.CheckCodes, a.Code)
+	r.CheckFindings = append(r.CheckFindings, make([]advice.Finding, max(0, len(r.Checks)-len(r.CheckFindings)))...)
+	f := newFinding(a.Level, a.Problem)
+	if a.Remedy != "" {
+		f.Remedies = []advice.Remedy{{Words: a.Remedy}}
+	}
+	r.CheckFindings = append(r.CheckFindings, f)
 	r.Checks = append(r.Checks, Finding{Level: a.Level, Text: a.String()})
 }
 
-// checks is the inverse of AddCheck. Rounds that were stored without codes get the code check.
-func (r *Round) checks() []Advice {
-	var all []Advice
-	for i, f := range r.Checks {
-		a := Advice{Code: "check", Level: f.Level}
-		a.Problem, a.Remedy, _ = strings.Cut(f.Text, remedyPrefix)
-		if i < len(r.CheckCodes) {
-			a.Code = cmp.Or(r.CheckCodes[i], a.Code)
+// listChecks returns what AddCheck has recorded. Earlier versions stored only a text, and before that no code.
+func (r *Round) listChecks() (all []advice.Finding) {
+	for i, check := range r.Checks {
+		f := newFinding(check.Level, check.Text)
+		if i < len(r.CheckFindings) && r.CheckFindings[i].Problem != "" {
+			f = r.CheckFindings[i]
 		}
-		all = append(all, a)
+		f.Code = "check"
+		if i < len(r.CheckCodes) {
+			f.Code = cmp.Or(r.CheckCodes[i], f.Code)
+		}
+		all = append(all, f)
 	}
 	return all
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 )
 
@@ -65,17 +66,19 @@ func (r *Round) unmixedSubfamilies() string {
 }
 
 // diagnoseSubfamilies replaces the rules for a round with subfamilies.
-func (r *Round) diagnoseSubfamilies() []Advice {
+func (r *Round) diagnoseSubfamilies() []advice.Finding {
 	problem := r.unmixedSubfamilies()
 	if problem == "" {
 		return nil
 	}
-	return []Advice{{Code: "subfamilies", Level: "bad", Problem: problem,
-		Remedy: "for log Z, raise evaluate.measure, or train with a larger loss.l2, which flattens small modes; contacts, mutants and samples from training rows need no log Z"}}
+	return []advice.Finding{{Code: "subfamilies", Level: "bad", Problem: problem,
+		Remedies: []advice.Remedy{r.longer().Say("for log Z, measure longer"),
+			advice.Larger("loss.l2", 0).Say("train with a larger {}").Explain("which flattens small modes"),
+			advice.Say("contacts, mutants and samples from training rows need no log Z").After("; ")}}}
 }
 
 // judgeSubfamilies is judge for a round with subfamilies.
-func (r *Round) judgeSubfamilies(all []Advice) (status Status, reason Advice, quoted int) {
+func (r *Round) judgeSubfamilies(all []advice.Finding) (status Status, reason advice.Finding, quoted int) {
 	if len(all) > 0 {
 		return StatusDoesNotMix, all[0], 0
 	}
@@ -88,5 +91,5 @@ func (r *Round) judgeSubfamilies(all []Advice) (status Status, reason Advice, qu
 		decimals := decimalsOf(z.BridgeErr)
 		text += fmt.Sprintf(", log Z %.*f ± %.*f", decimals, z.Bridge, decimals, z.BridgeErr)
 	}
-	return StatusMixes, Advice{Problem: text}, -1
+	return StatusMixes, advice.Finding{Problem: text}, -1
 }

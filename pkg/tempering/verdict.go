@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 )
 
@@ -20,9 +21,6 @@ type Finding struct {
 // levels of a finding, gravest first.
 var levels = []string{"bad", "warn", "note", "ok"}
 
-// diagnosis is a finding in two parts: the observation, and what to do about it, which may be empty.
-type diagnosis struct{ level, what, cure string }
-
 // Unseen is a remark for good verdicts about what no verdict can know.
 const Unseen = "convergence checks cannot detect unvisited modes or tails"
 
@@ -32,7 +30,7 @@ const FewestForRHat = 3
 // rules are the checks for every round. Each skips values that the round does not have.
 var rules = []struct {
 	code  string // see [Advice]
-	check func(*Round) []diagnosis
+	check func(*Round) []advice.Finding
 }{
 	{"missed_mode", (*Round).otherStarts},
 	{"paths_disagree", (*Round).bothPaths},
@@ -50,17 +48,18 @@ var rules = []struct {
 	{"round_trips", (*Round).healthy},
 }
 
-func (r *Round) diagnose() []Advice {
+func (r *Round) diagnose() []advice.Finding {
 	if r.Subfamilies != nil {
 		return r.diagnoseSubfamilies()
 	}
-	all := r.checks() // first among equally serious ones: they name a cause, the chains only its symptoms
+	all := r.listChecks() // first among equally serious ones: they name a cause, the chains only its symptoms
 	for _, rule := range rules {
 		for _, d := range rule.check(r) {
-			all = append(all, Advice{Code: rule.code, Level: d.level, Problem: d.what, Remedy: d.cure})
+			d.Code = rule.code
+			all = append(all, d)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Advice) int {
+	slices.SortStableFunc(all, func(a, b advice.Finding) int {
 		return slices.Index(levels, a.Level) - slices.Index(levels, b.Level)
 	})
 	return all
@@ -70,14 +69,9 @@ func (r *Round) diagnose() []Advice {
 func (r *Round) Findings() []Finding {
 	var out []Finding
 	for _, d := range r.diagnose() {
-		out = append(out, d.finding())
+		out = append(out, Finding{d.Level, r.caller().Render(d.With(": ", d.Remedies...))})
 	}
 	return out
-}
-
-// finding returns the advice in one text.
-func (a Advice) finding() Finding {
-	return Finding{a.Level, strings.TrimSuffix(a.Problem+": "+a.Remedy, ": ")}
 }
 
 // Verdict says in one line whether the round mixes, and what to do if it does not. It says "mixes" only if R̂ is known and below 1.01
@@ -86,17 +80,20 @@ func (r *Round) Verdict() string { return r.Conclusion().String() }
 
 // Conclusion returns the verdict in its parts: Problem is its text without the remedy. Code and Level are those of the finding that it
 // quotes, and empty if it quotes none.
-func (r *Round) Conclusion() Advice {
+func (r *Round) Conclusion() Advice { return r.wordAdvice(r.Judge().Conclusion) }
+
+// Judge returns the verdict and all findings as data, with each remedy as a key and a value.
+func (r *Round) Judge() advice.Verdict {
 	all := r.diagnose()
-	status, reason, _ := r.judge(all)
+	status, reason, quoted := r.judge(all)
 	phrase := status.Phrase()
 	if n := countWarnings(all); status == StatusMixes && n > 0 {
 		phrase += ", with " + number(n, "warning")
 	}
-	return reason.withPrefix(phrase + ": ")
+	return advice.Judge(reason.Prefix(phrase+": "), all, quoted, status == StatusMixes)
 }
 
-func countWarnings(all []Advice) (n int) {
+func countWarnings(all []advice.Finding) (n int) {
 	for _, a := range all {
 		if a.Level == "warn" {
 			n++
@@ -106,18 +103,18 @@ func countWarnings(all []Advice) (n int) {
 }
 
 // judge returns the status for the results of diagnose, its reason, and the index of the result that this quotes, or −1.
-func (r *Round) judge(all []Advice) (status Status, reason Advice, quoted int) {
+func (r *Round) judge(all []advice.Finding) (status Status, reason advice.Finding, quoted int) {
 	const none = -1
 	if r.Subfamilies != nil {
 		return r.judgeSubfamilies(all)
 	}
-	var gravest Advice
+	var gravest advice.Finding
 	if len(all) > 0 {
 		gravest = all[0]
 	}
-	improper := slices.IndexFunc(all, func(a Advice) bool { return a.Code == "improper" })
-	unfinished := slices.IndexFunc(all, func(a Advice) bool { return a.Code == "unfinished_search" })
-	budget := slices.IndexFunc(all, func(a Advice) bool { return a.Code == "budget" })
+	improper := slices.IndexFunc(all, func(a advice.Finding) bool { return a.Code == "improper" })
+	unfinished := slices.IndexFunc(all, func(a advice.Finding) bool { return a.Code == "unfinished_search" })
+	budget := slices.IndexFunc(all, func(a advice.Finding) bool { return a.Code == "budget" })
 	_, rhat := largest(r.RHat, 1)
 	switch {
 	case improper >= 0:
@@ -129,60 +126,33 @@ func (r *Round) judge(all []Advice) (status Status, reason Advice, quoted int) {
 	case gravest.Level == "bad":
 		return StatusDoesNotMix, gravest, 0
 	case r.Settles:
-		return StatusUnknown, Advice{Problem: "every sample is the end of its own chain, and nothing shows whether the chain was long enough"}, none
+		return StatusUnknown, advice.Finding{Problem: "every sample is the end of its own chain, and nothing shows whether the chain was long enough"}, none
 	case r.Search != nil && r.Search.CutShort:
-		return StatusTooShort, Advice{Problem: "the time ran out during the search for modes", Remedy: "allow more (--time)"}, none
+		return StatusTooShort, newFinding("", "the time ran out during the search for modes", advice.Larger("time", 0).Say("allow more")), none
 	case r.tooShort() && countWarnings(all) > 0:
-		return StatusTooShort, gravest.withPrefix(r.length() + "; "), 0
+		return StatusTooShort, gravest.Prefix(r.length() + "; "), 0
 	case r.tooShort():
-		return StatusTooShort, Advice{Problem: r.length()}, none
+		return StatusTooShort, newFinding("", r.length(), r.longer()), none
 	case r.few():
 		problem := fmt.Sprintf("R̂ compares %ss, and there %s", r.noun(), isOrAre(r.Ladders))
-		return StatusUnknown, Advice{Problem: problem, Remedy: "use 4 or more " + r.key("tempering.chains")}, none
+		return StatusUnknown, newFinding("", problem, advice.Larger("tempering.chains", 4).Say("use 4 or more {}")), none
 	case math.IsNaN(rhat) && len(r.Betas) < 2:
-		return StatusUnknown, Advice{Problem: "one rung, and no R̂"}, none
+		return StatusUnknown, advice.Finding{Problem: "one rung, and no R̂"}, none
 	case math.IsNaN(rhat):
-		return StatusUnknown, Advice{Problem: "no R̂ of the target rung, whose numbers are constant or not finite"}, none
+		return StatusUnknown, advice.Finding{Problem: "no R̂ of the target rung, whose numbers are constant or not finite"}, none
 	case unfinished >= 0:
 		return StatusUnknown, all[unfinished], unfinished
 	case !mixed(rhat) || r.drift() != nil:
 		return StatusNotYetMixed, gravest, 0
 	case countWarnings(all) > 0:
-		return StatusMixes, gravest.withPrefix(r.summary() + "; "), 0
+		return StatusMixes, gravest.Prefix(r.summary() + "; "), 0
 	}
-	return StatusMixes, Advice{Problem: r.summary()}, none
+	return StatusMixes, advice.Finding{Problem: r.summary()}, none
 }
 
 // Warnings returns the findings that a reader must know in addition to the verdict, which has the most serious one. Each remedy is named
 // once. If the round does not mix, lesser findings without a remedy of their own are left to [Round.Findings].
-func (r *Round) Warnings() (out []string) {
-	all := r.diagnose()
-	status, reason, quoted := r.judge(all)
-	named := []string{reason.Remedy}
-	for i, a := range all {
-		if a.Level != "bad" && a.Level != "warn" || i == quoted {
-			continue
-		}
-		a.Remedy = r.omitNamed(a.Remedy, named)
-		named = append(named, a.Remedy)
-		if a.Remedy != "" || a.Level == "bad" || status == StatusMixes {
-			out = append(out, a.finding().Text)
-		}
-	}
-	return out
-}
-
-// omitNamed returns what earlier remedies leave to say of another one; "" if they contain all of it.
-func (r *Round) omitNamed(remedy string, earlier []string) string {
-	const or = " or "
-	choices := []string{remedy}
-	if other, found := strings.CutPrefix(remedy, r.longer()+or); found {
-		choices = []string{r.longer(), other}
-	}
-	return strings.Join(slices.DeleteFunc(choices, func(choice string) bool {
-		return slices.ContainsFunc(earlier, func(named string) bool { return strings.Contains(named, choice) })
-	}), or)
-}
+func (r *Round) Warnings() (out []string) { return r.caller().RenderAll(r.Judge().Warnings) }
 
 // Mixes reports whether the verdict is that the round mixes, with warnings or without.
 func (r *Round) Mixes() bool { return r.Status() == StatusMixes }

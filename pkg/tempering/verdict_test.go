@@ -301,7 +301,7 @@ func TestKnownDistribution(t *testing.T) {
 		{"as known", func(r *Round) { r.Known[0].Value = 1.02 }, "mixes: 4896 restarts"},
 		{"as far off as one in twenty such rounds is", func(r *Round) { r.Known[1].Value = 0.55 }, "mixes: 4896 restarts"},
 		{"off", func(r *Round) { r.Known[1].Value = 0.6 },
-			"misses the known distribution: the variance of x_0 is 0.600 ± 0.020, known 0.500, 5.0 errors off; do: start the chains wider (--reference-std), or measure longer"},
+			"misses the known distribution: the variance of x_0 is 0.600 ± 0.020, known 0.500, 5.0 errors off; do: start the chains wider, or measure longer"},
 		{"off by the bias of its explorer", func(r *Round) { r.Known[1].Value, r.Explorer, r.Unadjusted, r.TargetAccept = 0.6, "langevin", true, 0 },
 			"misses the known distribution: the variance of x_0 is 0.600 ± 0.020, known 0.500, 5.0 errors off; do: use sampler.kind: mala, or a smaller sampler.step_size"},
 		{"off without any error", func(r *Round) { r.Known[0].Value, r.Known[0].Err = 2, 0 }, "misses the known distribution: the mean of x_0 is 2.00"},

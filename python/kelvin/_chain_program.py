@@ -189,7 +189,7 @@ class ChainProgram:
         if x.ndim < 2 or x.shape[2:] != shape or x.shape[0] != process.rungs or not 0 < x.shape[1] <= process.chains:
             raise ValueError(
                 f"{name}: of shape {list(numbers(states).shape)}, want {[process.chains, *shape]} or "
-                f'{[process.rungs, process.chains, *shape]}; tempering={{"chains": …}} sets their number'
+                f'{[process.rungs, process.chains, *shape]}; tempering={{"chains": ...}} sets their number'
             )
         n = int(x.shape[1])
         if self._inputs.encoding == "indices":

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from . import _chain_check, _chain_settings, _chain_variables, _checks, _comparison, _data, _experiment, _keywords, _live_network, _program
+from . import _chain_check, _chain_settings, _chain_variables, _checks, _comparison, _data, _experiment, _live_network, _program
 from ._chain_calls import first_line
 from ._chain_check import Batch
 from ._chain_process import ChainProcess
@@ -248,11 +248,13 @@ class Chains(ChainProgram):
         """Writes contexts into the shared memory, and returns their number."""
         process, x = self._process, numbers(context)
         if self._settings.contexts is None:
-            raise TypeError("context: the chains were made without one: give Chains(network, data, context=…) one for each row of the data")
+            raise TypeError(
+                "context: the chains were made without one: give Chains(network, data, context=...) one for each row of the data"
+            )
         shape = self._settings.contexts.shape[1:]
         if x.ndim < 1 or (x.shape[1:] or (1,)) != (shape or (1,)) or not 0 < len(x) <= process.chains:
             raise ValueError(
-                f'context: of shape {list(x.shape)}, want {[process.chains, *shape]}; tempering={{"chains": …}} sets their number'
+                f'context: of shape {list(x.shape)}, want {[process.chains, *shape]}; tempering={{"chains": ...}} sets their number'
             )
         if self._network.form.dtype == "int64":
             self._check_classes(x.reshape(len(x), -1))
@@ -315,7 +317,6 @@ class Chains(ChainProgram):
         self._wall.add(comparison.negatives.states, self._constants.get("flat"))
         if at_wall := self._wall.describe_last_steps():
             found["warnings"].append(at_wall)
-        found.update(verdict=_keywords.advice(found["verdict"]), warnings=[_keywords.advice(text) for text in found["warnings"]])
         if _checks.fails(found):
             _program.warn("; also: ".join([f"the negatives may not be samples of the model: {found['verdict']}", *found["warnings"]]))
         else:
@@ -467,10 +468,16 @@ class Chains(ChainProgram):
             self._process.ask("run", path=os.path.abspath(folder), set=sets)
         flags = ["--out", folder, "--resume", "--keep-data", "--replicas", self._settings.replicas or 1]
         with Progress(folder, show=progress) as shown:
-            _program.run("train", os.path.join(folder, "experiment.yaml"), *flags, events=shown, variables=self._process.variables)
+            _program.run(
+                "train",
+                os.path.join(folder, "experiment.yaml"),
+                *flags,
+                events=shown,
+                variables={**self._process.variables, "KELVIN_CALLER": "python:own_loop"},
+            )
         _comparison.record(folder, disagreement)
         run = Run(folder)
-        _checks.training(run._stored_evaluation(), ())
+        _checks.training(run._checked_evaluation("own_loop")[0], ())
         return run
 
     def close(self) -> None:

@@ -2,14 +2,10 @@
 
 from __future__ import annotations
 
-import itertools
-import re
 from collections.abc import Container
 from typing import Any
 
 from ._program import warn
-
-_MORE_SCANS_MAY_HELP = ("not_yet_mixed", "too_short", "does_not_mix")
 
 
 def fails(found: dict[str, Any], prefix: str = "") -> bool:
@@ -31,26 +27,18 @@ def of_mixed(found: dict[str, Any], subject: str) -> None:
         warn("; also: ".join([f"{subject} may not be reliable: {verdict}", *others]))
 
 
-def sampling(found: dict[str, Any], longer: str = "") -> None:
-    """Warns unless the chains of `coordinator sample` have mixed without a warning.
-
-    longer says how to measure longer, if the program does not.
-    """
+def sampling(found: dict[str, Any]) -> None:
+    """Warns unless the chains of `coordinator sample` have mixed without a warning."""
     if fails(found):
-        warn(
-            _with_longer(
-                "; ".join([f"the samples are not reliable: {found['verdict']}", *found.get("warnings", [])]), found.get("status"), longer
-            )
-        )
+        warn("; ".join([f"the samples are not reliable: {found['verdict']}", *found.get("warnings", [])]))
     else:
         of_mixed(found, "the samples")
 
 
-def ladder(found: dict[str, Any], folder: str) -> None:
+def ladder(found: dict[str, Any]) -> None:
     """Warns unless the ladder of `coordinator tempering diagnose` has mixed without a warning."""
     if fails(found):
-        longer = f"run `kelvin tempering diagnose --run {folder} --scans N`"
-        warn(_with_longer(f"the ladder is not reliable: {found['verdict']}", found.get("status"), longer))
+        warn(f"the ladder is not reliable: {found['verdict']}")
     else:
         of_mixed(found, "the ladder")
 
@@ -63,62 +51,15 @@ def unseen(summary: dict[str, Any]) -> None:
 
 def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
     """Warns of what an evaluation has found. warned has the codes of the warnings during the training, which are not repeated."""
-    # The advice of earlier versions has no codes, and begins with a sentence for each trouble.
-    codes = evaluation.get("advice_codes") or [trouble["key"] for trouble in evaluation.get("troubles", [])]
-    cause = evaluation.get("cause") or {}
-    folded = [cause["code"], *cause["folded"]] if cause else []
-    if cause:
-        warn(_drop_remedy(cause["text"], evaluation["advice"][0]) if cause["code"] in warned else cause["text"])
-    for text, code in itertools.zip_longest(evaluation.get("advice", []), codes, fillvalue=""):
-        if text and code not in warned and code not in folded:
+    for warning in evaluation.get("diagnosis", {}).get("warnings", []):
+        if text := warning.get("reminder" if warning["code"] in warned else "text"):
             warn(text)
-    findings = evaluation["findings"] if "findings" in evaluation else _findings_of_earlier_version(evaluation)
-    if evaluation.get("kept_step") == 0 and "strong_base" not in findings:
-        warn(_discarded(evaluation.get("base")))
-    if "baseline_leads" in findings and not cause and "behind_baseline" not in codes:  # the advice names only a certain difference
-        best = min((e for e in evaluation["simple_estimates"] if (e["better"] or 0) > 0), key=lambda e: e["nll"])
-        warn(
-            f"the model is no better than a {best['name']} ({best['setting']}), which explains the test rows better by "
-            f"{best['better']:.3f} ± {best['std_err']:.3f} nats{', with log Z in doubt' if evaluation.get('nll_doubt') else ''}: "
-            "use that, or more train.steps, a larger network or more rows"
-        )
-    if "not_mixed" in folded:
+    if "not_mixed" in evaluation.get("cause", {}).get("folded", []):
         return
     # Where each discrete sample has its own chain, no length gives them an R̂: the ladder judges the mixing.
     single = evaluation.get("verdict") and evaluation.get("pairs_half") and evaluation.get("samples_status") == "too_short"
     prefixes = [""] if single else ["", "samples_"]
     for prefix in prefixes:
         if fails(evaluation, prefix):
-            text = f"the evaluation is not reliable: {evaluation[f'{prefix}verdict']}"
-            warn(_with_longer(text, evaluation.get(f"{prefix}status"), "raise evaluate.samples and evaluate.measure"))
+            warn(f"the evaluation is not reliable: {evaluation[f'{prefix}verdict']}")
             return  # The report has both verdicts.
-
-
-def _drop_remedy(text: str, advice: str) -> str:
-    """Shortens the advice with which the text of a cause begins to its first clause, which names the problem."""
-    problem = re.split("[:;] ", advice, maxsplit=1)[0]
-    return text.replace(advice, problem.removesuffix(".") + ".")
-
-
-def _findings_of_earlier_version(evaluation: dict[str, Any]) -> list[str]:
-    """The codes for an evaluation up to commit 843e5c29, from the words and the threshold of that version."""
-    base = evaluation.get("base") or ""
-    found = {
-        "strong_base": "boosted trees" in base or "contexts" in evaluation and "mixture" in base,
-        "baseline_leads": any((e["better"] or 0) > 0.01 for e in evaluation.get("simple_estimates", [])),
-    }
-    return [code for code, holds in found.items() if holds]
-
-
-def _with_longer(text: str, status: str | None, how: str) -> str:
-    """Adds how to measure longer to a verdict, if that may help."""
-    return f"{text}; to measure longer, {how}" if how and status in _MORE_SCANS_MAY_HELP else text
-
-
-def _discarded(base: str | None) -> str:
-    why = "the network was discarded, since no step of the training made held-out rows more likely"
-    if base:
-        return f"{why}: the model is {base}; use more rows, or model.base: gaussian, with which the network learns the density itself"
-    return (
-        f"{why}: the model has its first weights; use a smaller optimizer.lr, more rows, or train.patience: 0, which keeps the last weights"
-    )

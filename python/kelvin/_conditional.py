@@ -13,7 +13,7 @@ from typing import Any, Protocol
 
 import numpy as np
 
-from . import _checks, _comparison, _data, _folders, _frames, _keywords, _program
+from . import _checks, _comparison, _data, _folders, _frames, _program
 from ._samples import Samples
 
 
@@ -204,7 +204,7 @@ def effort(seed: int | None, scans: int | None) -> dict[str, int]:
 def _unreliable(run: Run, summary: dict[str, Any], notes: np.ndarray) -> tuple[dict[int, str], str]:
     """The rows that are not reliable, and the verdict. It warns of them."""
     rows = {int(i): str(notes[i]) for i in np.flatnonzero(notes)}
-    verdict = _keywords.refusal(summary["verdict_template"], None)
+    verdict = summary["verdict_template"]
     if disagreement := _comparison.recorded(run.folder):
         rows, verdict = dict.fromkeys(range(len(notes)), disagreement), f"not reliable: Kelvin {disagreement}"
     if rows:

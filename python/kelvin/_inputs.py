@@ -64,8 +64,8 @@ def find(model: Any, rows: np.ndarray, read: Mapping[str, Any], sections: Mappin
             return Inputs(rows, math.prod(rows.shape[1:]), label=True)
         raise TypeError(
             f"model: it takes {', '.join(required)} after x, but an energy takes x alone: use loss={{'kind': 'flow_matching'}} for a field "
-            "f(x, t) or f(x, t, y), tempering={'path': 'noise'} for an energy E(x, sigma), or context=… for a conditional energy, "
-            "and labels=… for one of x and its class"
+            "f(x, t) or f(x, t, y), tempering={'path': 'noise'} for an energy E(x, sigma), or context=... for a conditional energy, "
+            "and labels=... for one of x and its class"
         )
     if read.get("states") != "categorical" and ("states" in read or field or noise or not _are_tokens(model, rows)):
         return Inputs(rows, math.prod(rows.shape[1:]), None, noise, time, label, field)
@@ -147,7 +147,7 @@ def of_field(model: Any, needs_time: bool, labelled: bool) -> tuple[bool, bool]:
     rest = further[time:]
     if rest and rest[0].default is rest[0].empty:
         if not labelled:
-            raise TypeError(f"model: it takes {rest[0].name}, which would be a label, and the data have none: give labels=…")
+            raise TypeError(f"model: it takes {rest[0].name}, which would be a label, and the data have none: give labels=...")
         return time, True
     return time, labelled and bool(rest) and rest[0].name in _LABEL_NAMES
 
@@ -200,7 +200,7 @@ def encoding_of(model: Any, sites: tuple[int, ...], values: int) -> Encoding:
     want = "whole numbers or one-hot numbers" if "indices" in encodings else "one-hot numbers, so write an embedding as x @ table"
     raise TypeError(
         f"model: it gives no energies of categories with {values} values ({'; '.join(faults)}). It must take {want}; "
-        "if its highest values are not in the data, use read={'values': …}"
+        "if its highest values are not in the data, use read={'values': ...}"
     )
 
 

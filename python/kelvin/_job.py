@@ -127,7 +127,7 @@ class Job:
                 return Run(folder)
             run = self._download(folder, finish=True)
         if os.path.exists(run._path("evaluation.json")):
-            _checks.training(run._stored_evaluation(), ())
+            _checks.training(run._checked_evaluation()[0], ())
         else:
             _program.warn(f"{folder}: the job has no evaluation, and none could be made here: run.evaluate(save=True) says why")
         return run

@@ -31,7 +31,7 @@ def read(data: Any, seed: int = 0) -> tuple[np.ndarray, np.ndarray | None]:
 
 
 def read_once(data: Any, seed: int = 0) -> tuple[np.ndarray, np.ndarray | None, np.ndarray | None]:
-    """The rows [n, ...] of items x, (x,), (x, y) or {"x": …, "y": …}, each once; their labels [n] if they have some; and how often the
+    """The rows [n, ...] of items x, (x,), (x, y) or {"x": ..., "y": ...}, each once; their labels [n] if they have some; and how often the
     sampler draws each, [n], unless it draws all equally often."""
     rows, labels, repeats, count, size = [], [], [], 0, 0
     dataset = getattr(data, "dataset", data)

@@ -8,6 +8,7 @@ import importlib.util
 import json
 import os
 import queue
+import re
 import signal
 import subprocess
 import sys
@@ -18,15 +19,14 @@ import weakref
 from collections.abc import Callable, Iterator
 from typing import IO, Any, NoReturn
 
-from . import _keywords, _signals
+from . import _signals
 from ._cancellation import Cancellation
 
 Event = dict[str, Any]
 _Line = bytes | Callable[[], None] | None  # of the program's output, or a task of a service; None after the last
 # Something that the program calls while it runs. It gets a function that queues tasks, and yields variables for the program.
 Service = Callable[[Callable[[Callable[[], None]], None]], contextlib.AbstractContextManager[dict[str, str]]]
-# The codes of a training in trouble. The program reports one when it begins, and again after the evaluation if it has lasted.
-_TROUBLES = ("diverged", "collapsed", "frozen_chains", "chains_astray", "dead_swaps")
+_RECORD_OF_FRAME = re.compile(r"\S*\bframe\.jsonl: record (\d+)")  # the file in which a data frame goes to the program
 
 
 class KelvinError(RuntimeError):
@@ -100,7 +100,8 @@ def start(*args: object, variables: dict[str, str] | None = None, **streams: Any
     if sys.platform == "win32":
         apart = {"creationflags": subprocess.CREATE_NEW_PROCESS_GROUP}
     command = [path(), *map(str, args), "--errors", "json", "--end-with-parent"]
-    process = subprocess.Popen(command, stdin=subprocess.PIPE, env={**environment(), **(variables or {})}, **streams, **apart)
+    env = {**environment(), "KELVIN_CALLER": "python", **(variables or {})}  # Its advice then names keywords instead of flags.
+    process = subprocess.Popen(command, stdin=subprocess.PIPE, env=env, **streams, **apart)
     _started.add(process)
     return process
 
@@ -151,7 +152,6 @@ def run(
         assert process.stdin and process.stdout
         threading.Thread(target=_read, args=(process.stdout, lines), daemon=True).start()
         output = []
-        said_codes = {"cause"}  # _checks.training words the cause, since it knows which remedies have been given.
         raised: BaseException | None = None  # by a task
         try:
             with _signals.deferred_termination(), _signals.forwarded(lambda: interrupt(process), cancellation) as heard:
@@ -165,7 +165,8 @@ def run(
                         output.append(line)
                     elif line.startswith(b"{"):
                         event = json.loads(line)
-                        _warn_of_note(event, said_codes)
+                        if event.get("event") == "note" and event.get("level") == "warning":
+                            warn(event["text"])
                         events(event)
                         if answer and (reply := answer(event)):
                             with contextlib.suppress(OSError):  # the program has ended, and says why
@@ -202,18 +203,6 @@ def _read(stream: IO[bytes], lines: queue.SimpleQueue[_Line]) -> None:
         for line in stream:
             lines.put(line)
     lines.put(None)
-
-
-def _warn_of_note(event: Event, said: set[str]) -> None:
-    """Issues the warning of a note, unless its code or its text is in said. It adds those that need no further warning."""
-    code = event.get("code", "")
-    if code == "correlation":  # The evaluation repeats this remark of the training.
-        said.add(event["text"].removeprefix("data: "))
-    if event.get("event") != "note" or event.get("level") != "warning" or code in said or event["text"] in said:
-        return
-    if code in _TROUBLES:
-        said.add(code)
-    warn(event["text"])
 
 
 class Session:
@@ -271,11 +260,12 @@ def _end(process: subprocess.Popen[bytes], errors: IO[bytes]) -> None:
 
 
 def warn(text: str) -> None:
-    """Issues a warning that points to the user's line that called this package. Flags and keys in the text become keywords."""
+    """Issues a warning that points to the user's line that called this package."""
     level, frame = 1, sys._getframe()
     while frame.f_back and frame.f_globals.get("__package__") == __package__:
         level, frame = level + 1, frame.f_back
-    warnings.warn(_keywords.advice(text), KelvinWarning, stacklevel=level)
+    text = _RECORD_OF_FRAME.sub(lambda m: f"position {int(m[1]) - 1} of the frame", text)
+    warnings.warn(text, KelvinWarning, stacklevel=level)
 
 
 def failure(said: str, code: int) -> KelvinError:
@@ -297,11 +287,9 @@ def failure(said: str, code: int) -> KelvinError:
 
 
 def _sentence(fault: Event) -> str:
-    if "template" in fault:
-        return _keywords.refusal(fault["template"], fault.get("flag"))
     place = ":".join(str(fault[k]) for k in ("file", "line") if fault.get(k))
     text = fault["text"] if not place or str(fault.get("file")) in fault["text"] else f"{place}: {fault['text']}"
-    return _keywords.flags(f"{text}; {fault['next']}" if fault.get("next") else text)
+    return f"{text}; {fault['next']}" if fault.get("next") else str(text)
 
 
 def main() -> NoReturn:

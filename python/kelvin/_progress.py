@@ -24,8 +24,6 @@ PHASES = {
     "sample": "sampling",
     "figures": "drawing the report",
 }
-# The codes of the notes that say what the model is beside the user's network. Warnings are shown elsewhere.
-MODEL_NOTES = ("base", "noise_levels", "first_weights", "correlation")
 
 
 def notebook() -> bool:
@@ -69,7 +67,7 @@ class Progress:
             phase = str(event["phase"])
             self._phase, self._steps = PHASES.get(phase, phase), int(event.get("steps", self._steps))
             self._bar = event.get("bar", phase == "train")
-        elif (kind == "python_note" or kind == "note" and event.get("code") in MODEL_NOTES) and self._notes:
+        elif (kind == "python_note" or event.get("prominent")) and self._notes:
             print(f"note: {event['text']}", file=sys.stderr)
         elif kind == "metrics":
             self._metrics = event

@@ -12,7 +12,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _checks, _comparison, _data, _folders, _frames, _keywords, _models, _program
+from . import _checks, _comparison, _data, _folders, _frames, _models, _program
 from ._reference import Reference
 
 Given = Mapping[Any, Any]
@@ -75,7 +75,7 @@ def fill(
             found = dict(file)
         disagreement = factors.disagreement(found["x"])
     _checks.unseen(said)
-    unreliable = {row["row"] - 1: _keywords.advice(row["why"]) for row in said["unreliable"]}
+    unreliable = {row["row"] - 1: row["why"] for row in said["unreliable"]}
     if disagreement:
         unreliable = dict.fromkeys(range(said["rows"]), disagreement)
     if unreliable:
@@ -176,7 +176,7 @@ def checked(factors: Factors, out: str, found: dict[str, Any]) -> dict[str, Any]
     with np.load(out) as file:
         found = _comparison.overruled(found, factors.disagreement(file["x"]))
     if not found["mixes"]:
-        _program.warn(f"the samples are not reliable: {_keywords.advice(found['verdict'])}")
+        _program.warn(f"the samples are not reliable: {found['verdict']}")
     else:
         _checks.of_mixed(found, "the samples")
     return found

@@ -7,11 +7,10 @@ import html
 import json
 import operator
 import os
-import re
 import secrets
 import threading
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Any, Optional
 
 import numpy as np
 
@@ -24,7 +23,6 @@ from . import (
     _folders,
     _frames,
     _interrupted,
-    _keywords,
     _pickles,
     _program,
     _questions,
@@ -37,7 +35,7 @@ from ._exporter import run_files
 from ._figure import Figure
 from ._samples import Samples
 
-_SCANS = 1000  # twice as many as an evaluation measures
+_Section = Optional[Mapping[str, Any]]
 
 
 def open(folder: str | os.PathLike[str]) -> Run:
@@ -163,11 +161,11 @@ class Run:
         """The evaluation in the folder, whichever weights it is about."""
         return self._overruled(json.loads(self._text("evaluation.json")))
 
-    def _checked_evaluation(self) -> tuple[dict[str, Any], str]:
-        """The stored evaluation, and why it is not about the run's weights, as the program decides; "" if it is."""
+    def _checked_evaluation(self, task: str = "train") -> tuple[dict[str, Any], str]:
+        """The stored evaluation with the advice for a task, and why it is not about the run's weights; "" if it is."""
         found = self._stored_evaluation()
         try:
-            said = _program.run("evaluate", "--run", self.folder, "--stored", "-o", "json")
+            said = _program.run("evaluate", "--run", self.folder, "--stored", "-o", "json", variables={"KELVIN_CALLER": f"python:{task}"})
         except _program.KelvinError as refusal:
             return found, str(refusal) if refusal.reason == "outdated" else f"the evaluation may be about other weights: {refusal}"
         return self._overruled({**found, **json.loads(said or "{}")}), ""  # the program adds what earlier versions did not store
@@ -175,15 +173,17 @@ class Run:
     def _outdated(self) -> bool:
         return os.path.exists(self._path("evaluation.json")) and bool(self._checked_evaluation()[1])
 
-    def evaluate(self, *, save: bool = False, model: Mapping[str, Any] | None = None, **keys: Any) -> dict[str, Any]:
+    def evaluate(
+        self, *, save: bool = False, model: _Section = None, sampler: _Section = None, tempering: _Section = None, **keys: Any
+    ) -> dict[str, Any]:
         """Measures the model on its held-out rows again, as `coordinator evaluate` does, and returns metrics like those of `evaluation`.
 
         keys: those of the section `evaluate`, such as measure=2000 for a more precise log Z.
         save: replace the run's evaluation and report, so that log_prob uses the new log Z.
         model: {"blend": True} measures the blend of network and mixture, and leaves the run as it is.
+        sampler, tempering: as for `sample`.
         """
-        flags = [f"--set=evaluate.{key}={json.dumps(np.asarray(value).tolist())}" for key, value in keys.items()]
-        flags += [f"--set=model.{key}={json.dumps(np.asarray(value).tolist())}" for key, value in (model or {}).items()]
+        flags = [f"--set={key}" for key in _list_keys(evaluate=keys, model=model, sampler=sampler, tempering=tempering)]
         flags += ["--save"] if save else []
         found = self._overruled(json.loads(_program.run("evaluate", "--run", self.folder, *flags, "--checkpoint", "none", "-o", "json")))
         if save and (disagreement := _comparison.recorded(self.folder)):
@@ -234,6 +234,7 @@ class Run:
         sampler: Mapping[str, Any] | None = None,
         starts: Any = None,
         rungs: int | None = None,
+        tempering: _Section = None,
     ) -> Samples:
         """Draws n states from the model, in the units of the data. A field with labels draws them in turn.
 
@@ -260,14 +261,14 @@ class Run:
         sequences whose chains do not mix the default is "data", with a KelvinWarning. "subfamilies" runs ladders for each subfamily of a
         Potts model, which gives the model's own shares. Under the loss short_run, "reference" starts new chains instead of the buffer's.
         From rows of real numbers, a chain makes `scans` scans.
-        rungs: the rungs of a ladder, for a run that was trained without one.
+        rungs: the rungs of the ladder, unless they are noise levels. tempering: {"chains": 8} sets the number of ladders.
         """
         if context is not None:
-            if label is not None or given or times or raw or quick or sampler or replicas not in (None, 1):
+            if label is not None or given or times or raw or quick or sampler or tempering or replicas not in (None, 1):
                 raise ValueError("context: works only with seed and scans: leave the other options out")
             return _conditional.sample(self, n, context, seed, scans)
-        if (given or times) and (scans is not None or raw or quick):
-            raise ValueError("scans, raw, quick: do not work with given, times or the label of an energy: leave them out")
+        if (given or times) and (raw or quick):
+            raise ValueError("raw, quick: do not work with given, times or the label of an energy: leave them out")
         if scans is not None and scans < 1:
             raise ValueError(f"scans: {scans}, want at least 1")
         if quick and scans is not None:
@@ -284,7 +285,7 @@ class Run:
                 "quick": bool(quick),
                 "starts": None if starts is None else _family.starts_field(starts, schema, folder),
                 "rungs": None if rungs is None else operator.index(rungs),
-                "set": [f"sampler.{key}={json.dumps(np.asarray(value).tolist())}" for key, value in (sampler or {}).items()],
+                "set": _list_keys(sampler=sampler, tempering=tempering),
             }
             fields = {"samples": operator.index(n), "seed": secrets.randbits(63) if seed is None else operator.index(seed), "out": out}
             fields |= {name: value for name, value in optional.items() if value}
@@ -297,15 +298,13 @@ class Run:
             if "normalised" in found:  # only conditionals and products have it
                 found = _questions.checked(factors, out, found)
                 return self._typed(read_samples(out, found if found["normalised"] else {**found, "log_z": None}))
-            if found.get("verdict"):  # This method takes the rungs of a new ladder as a keyword, and no section `tempering`.
-                found["verdict"] = re.sub(r"a ladder \(tempering\.rungs: (\d+)\)", r"a ladder (rungs=\1)", found["verdict"])
             samples = self._typed(read_samples(out, found))
         samples._often_missing = [name for name, column in schema.items() if column.often_missing]
         if found.get("starts"):
             if found["status"] == "does_not_mix" or found.get("advice"):
-                _program.warn(_keywords.advice(found["verdict"]))
+                _program.warn(found["verdict"])
         elif not quick:
-            _checks.sampling(found, longer=f"use scans={max(4 * found.get('scans', 0), _SCANS)}")
+            _checks.sampling(found)
         return samples
 
     def _has_ladder(self) -> bool:
@@ -451,12 +450,14 @@ class Run:
     def _log_prob(self, x: Any, despite_doubt: bool = False) -> tuple[np.ndarray, str]:
         """log p(x), and why its level is not reliable, which is "" unless despite_doubt allows that."""
         found = self._score(x, "log_prob", despite_doubt=despite_doubt)[0]
-        return found["log_prob"], _keywords.refusal(found["summary"].get("log_z_doubt", ""), None)
+        return found["log_prob"], found["summary"].get("log_z_doubt", "")
 
-    def diagnose(self) -> dict[str, Any]:
-        """How well the ladder mixes, as `coordinator tempering diagnose` finds it. If it does not mix, there is a KelvinWarning."""
-        found = self._overruled(json.loads(_program.run("tempering", "diagnose", "--run", self.folder, "-o", "json")))
-        _checks.ladder(found, self.folder)
+    def diagnose(self, scans: int | None = None) -> dict[str, Any]:
+        """How well the ladder mixes, as `coordinator tempering diagnose` finds it in so many scans, by default 1000. If it does not mix,
+        there is a KelvinWarning."""
+        flags = [] if scans is None else ["--scans", operator.index(scans)]
+        found = self._overruled(json.loads(_program.run("tempering", "diagnose", "--run", self.folder, *flags, "-o", "json")))
+        _checks.ladder(found)
         return found
 
     def plot(self, kind: str = "landscape") -> Figure:
@@ -489,7 +490,15 @@ class Run:
     def _poor_fit(self) -> str:
         """Why the evaluation of the run's weights calls the fit poor; "" if it does not, or if there is none."""
         found = self._stored_evaluation() if os.path.exists(self._path("evaluation.json")) else {}
-        return str(found["fit"]) if found.get("poor_fit") and not self._outdated() else ""
+        found, outdated = self._checked_evaluation() if found.get("poor_fit") else ({}, "")
+        return "" if outdated else str(found.get("fit", ""))
+
+
+def _list_keys(**sections: _Section) -> list[str]:
+    """The keys of some sections, each as section.key=value."""
+    return [
+        f"{name}.{key}={json.dumps(np.asarray(value).tolist())}" for name, keys in sections.items() for key, value in (keys or {}).items()
+    ]
 
 
 def curves(rows: list[dict[str, Any]]) -> dict[str, np.ndarray]:
@@ -531,10 +540,10 @@ def read_samples(path: str, found: dict[str, Any], shape: tuple[int, ...] | None
         _empty=arrays.get("empty"),
         log_z=log_z.get("value"),
         log_z_error=log_z.get("std_err"),
-        verdict=_keywords.advice(verdict) if verdict else None,
+        verdict=verdict or None,
         status=found.get("status"),
-        advice=[{key: _keywords.advice(text) for key, text in advice.items()} for advice in found.get("advice", [])],
-        warnings=[_keywords.advice(text) for text in found.get("warnings", [])],
+        advice=found.get("advice", []),
+        warnings=found.get("warnings", []),
         search=found.get("search"),
         sample_stats={name.removeprefix("trajectory_"): a for name, a in arrays.items() if name.startswith("trajectory_")},
     )

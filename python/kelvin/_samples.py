@@ -51,7 +51,7 @@ class Samples(np.ndarray):
     log_z_error: float | None
     verdict: str | None
     status: str | None  # the kind of the verdict, such as "mixes"; docs/scripting.md lists them
-    advice: list[dict[str, str]] | None  # the code, level, problem and remedy of each finding
+    advice: list[dict[str, Any]] | None  # the code, level, problem and remedy of each finding, and its remedies as data
     warnings: list[str] | None  # findings besides the first one of the verdict
     search: dict[str, Any] | None  # the number of "modes", the "region" and its smallest "basin"; "calls" if they are counted
     sample_stats: dict[str, np.ndarray] | None  # [chains, draws]: energy, for a posterior acceptance_rate, step_size, n_steps, diverging

@@ -41,7 +41,7 @@ from ._run import Run, read_samples
 from ._samples import Samples
 from ._sampling import Sampling
 
-_CHAINS, _SCANS = 32, 2500  # ladders in parallel if scans are given, and the scans of which advice asks for a multiple
+_CHAINS = 32  # ladders in parallel if scans are given
 _PRIOR_DRAWS = 2000
 _FLAT_PRIORS = "_flat_priors"  # a keyword by which a model passes the names of such sites to `sample`
 
@@ -68,7 +68,7 @@ def train(
 
     data: rows [n, ...] of NumPy, PyTorch, JAX, pandas or polars, or the path of a file or a folder, a pattern or a list of shards.
         The run keeps a copy of the data, except of files with more than 1 GB. The dtypes of a frame come back in samples.
-        A Dataset or a DataLoader of PyTorch, with items x or (x, label), is read once; batches are Kelvin's own, see train={"batch": …}.
+        A Dataset or a DataLoader of PyTorch, with items x or (x, label), is read once; batches are Kelvin's own, see train={"batch": ...}.
     network: None for the recipe that suits the data, as `kelvin train FILE` chooses it; a module of PyTorch, Flax NNX or Equinox, or
         (f, params) of JAX with f(params, x) -> [n]. On images, Kelvin puts it on noise levels around the data's Gaussian;
         loss={"kind": "short_run"} is the short-run recipe. With tempering={"path": "noise"} it may take (x, sigma), with sigma [n]. For a loss
@@ -92,11 +92,11 @@ def train(
     warm_start: a finished Run or its folder. The training begins at its model: with its weights, and with its base and its scaling, unless
         these do not suit the rows. That is the default for a network that `Run.load_into` has loaded; False keeps only its weights.
     replicas: the number of workers, each with a GPU of its own if there are several. A new run gets up to as many shards, unless
-        tempering={"split": …} or train={"split": …} sets them. For given shards, the results do not depend on it.
+        tempering={"split": ...} or train={"split": ...} sets them. For given shards, the results do not depend on it.
     callback: a function that gets a dict of metrics every train={"log_every": 10} steps, while the training waits. If it returns True or
         raises StopIteration, the run is finished and evaluated at that step. Another exception saves the state and is raised.
     sections: the other sections of an experiment, with the keys of the reference: tempering={"rungs": 8}, optimizer={"lr": 1e-3}, seed=7.
-        loss may also be a function term(network, x), whose one number is added to the default loss; loss={"kind": …, "terms": [term,
+        loss may also be a function term(network, x), whose one number is added to the default loss; loss={"kind": ..., "terms": [term,
         (other, weight)]} adds several to any kind, and with the kind "custom" they are the whole loss. `kelvin.export_term` lists what a
         term may take. For a loop of your own, see `kelvin.Chains`.
 
@@ -128,6 +128,7 @@ def train(
         flags += [] if replicas is None else ["--replicas", operator.index(replicas)]
         flags += [] if callback is None else ["--callback"]
         warned: set[str] = set()
+        evaluation: dict[str, Any] = {}
         with Progress(folder, show=progress) as shown, _callback.answering(callback) as answer:
 
             def hear(event: dict[str, Any]) -> None:
@@ -135,14 +136,15 @@ def train(
                     warned.add(event.get("code", ""))
                 if experiment.schema and event.get("phase") in ("train", "evaluate"):  # the program has accepted the folder
                     _frames.save(experiment.schema, os.fspath(anchored))
+                evaluation.update(event.get("evaluation", {}))
                 shown(event)
 
             _program.run("train", experiment.file, "--out", folder, *flags, events=hear, answer=answer)
         if experiment.own:
             experiment.own.after_training(os.fspath(anchored))
     run = Run(anchored)
-    _checks.training(run._stored_evaluation(), warned)
-    _conditional.warn_of_exceptions(run._stored_evaluation())
+    _checks.training(run._overruled(evaluation), warned)
+    _conditional.warn_of_exceptions(run._overruled(evaluation))
     return run
 
 
@@ -285,8 +287,7 @@ def sample(
         samples.status = found["status"] = "wrong_energy"
         if out is not None:
             _report.overrule(os.fspath(out), disagreement)
-    too_few_scans = found.get("status") == "too_short" and not found.get("search", {}).get("cut_short")  # other verdicts name a keyword
-    _checks.sampling(found, longer=f"use scans={4 * (scans or _SCANS)}" if too_few_scans else "")
+    _checks.sampling(found)
     return samples
 
 
@@ -351,7 +352,7 @@ def _model_of(energy: Any, model_args: Any, model_kwargs: Any) -> _sites.Model:
     try:
         inspect.signature(energy).bind(*model_args, **(model_kwargs or {}))
     except TypeError as error:
-        raise TypeError(f"energy: {error}: give dim for an energy, or the data of a NumPyro model as model_args=(…)") from None
+        raise TypeError(f"energy: {error}: give dim for an energy, or the data of a NumPyro model as model_args=(...)") from None
     model = _numpyro.Model(energy, model_args, model_kwargs or {})
     with jax_x64(model.float64):
         model.check_plates()

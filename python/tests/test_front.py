@@ -241,7 +241,7 @@ def test_a_refusal_has_its_reason_and_names_keywords(program, tmp_path):
         "code": "invalid",
         "reason": "no_log_z",
         "flag": "--log-prob",
-        "text": "…",
+        "text": "r{1}: no log_prob: use run.evaluate(save=True)",
         "template": "r{{1}}: no log_prob: use {evaluate}",
     }
     program.plays(session={"log_prob": {"error": refusal}})

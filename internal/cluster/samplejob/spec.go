@@ -12,6 +12,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -155,7 +157,7 @@ func (s Spec) Replicated(files Files) (replica.Experiment, error) {
 			if err != nil {
 				return Conclusion{}, err
 			}
-			return Conclusion{Text: samples.Verdict()}, nil
+			return Conclusion{Text: ladder.Restate(advice.Caller{Language: advice.Command, Task: advice.SampleEnergy}, samples.Verdict(), samples.Round)}, nil
 		},
 	}
 	return s.Experiment(job, backend.DefaultConfig()), nil

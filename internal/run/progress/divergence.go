@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -21,7 +22,12 @@ const (
 type DivergedError struct {
 	Step int
 	Text string // since when, and what to change
+
+	finding error // that Text says
 }
+
+// Unwrap returns Text as an error that has its remedies as data; nil for none.
+func (e *DivergedError) Unwrap() error { return e.finding }
 
 func (e *DivergedError) Error() string { return fmt.Sprintf("step %d: %s", e.Step, e.Text) }
 
@@ -34,7 +40,7 @@ type divergence struct {
 }
 
 // diverged detects a loss that grows without bound. It is exponential growth, so it is certain after fewer records than other problems.
-func (w *Watch) diverged(rec *runlog.Record) (Trouble, bool) {
+func (w *Watch) diverged(rec *runlog.Record) (advice.Finding, bool) {
 	d := &w.divergence
 	loss, _ := rec.Number("loss")
 	if d.scale == 0 {
@@ -47,7 +53,7 @@ func (w *Watch) diverged(rec *runlog.Record) (Trouble, bool) {
 	grown := math.Abs(loss) > divergedGrowth*d.scale && (loss > 0 || contrastive)
 	if sunk := loss < -divergedLoss || contrastive && loss < -divergedGap; !grown && !sunk {
 		*d = divergence{scale: d.scale}
-		return Trouble{}, false
+		return advice.Finding{}, false
 	}
 	if d.records++; d.records == 1 {
 		d.since = rec.Step
@@ -56,8 +62,8 @@ func (w *Watch) diverged(rec *runlog.Record) (Trouble, bool) {
 		d.hopeless = 0
 	}
 	rate, _ := rec.Number("learning_rate")
-	return Trouble{"diverged", fmt.Sprintf("the training has diverged: its loss has been out of bounds since step %d, and is %.3g; start again with %s",
-		d.since, loss, w.advice.Diverged(rate))}, d.records >= divergedRecords
+	return advice.Warnf("diverged", "the training has diverged: its loss has been out of bounds since step %d, and is %.3g",
+		d.since, loss).With("; start again with ", w.remedies.Diverged(rate)...), d.records >= divergedRecords
 }
 
 // Hopeless returns a [*DivergedError] if the records so far show that the training cannot recover; else nil.
@@ -65,5 +71,5 @@ func (w *Watch) Hopeless() error {
 	if w.divergence.hopeless < hopelessRecords {
 		return nil
 	}
-	return &DivergedError{w.records[len(w.records)-1].Step, w.lasting[0].Text}
+	return &DivergedError{w.records[len(w.records)-1].Step, w.lasting[0].Text, advice.Quote(w.lasting[0].Text, FindingOf(w.lasting[0]))}
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -15,6 +16,19 @@ import (
 type Trouble struct {
 	Key  string `json:"key"`  // key in the metrics, where records have a 1 while the problem lasts
 	Text string `json:"text"` // description, the step at which it started, and what to change
+
+	finding *advice.Finding // that Text says; nil in one that was read from a file
+}
+
+// NewTrouble returns a finding in its stored words.
+func NewTrouble(f advice.Finding) Trouble { return Trouble{f.Code, f.String(), &f} }
+
+// FindingOf is the inverse of [NewTrouble].
+func FindingOf(t Trouble) advice.Finding {
+	if t.finding == nil {
+		return advice.Warnf(t.Key, "%s", t.Text)
+	}
+	return *t.finding
 }
 
 // Watch finds problems of a training in its records, and reports each once as soon as it is certain, so that the user can stop the training
@@ -26,7 +40,7 @@ type Watch struct {
 	said    map[string]bool
 	lasting []Trouble
 
-	advice     Advice
+	remedies   Remedies
 	divergence divergence
 }
 
@@ -37,16 +51,19 @@ const (
 	sureSteps   = 100
 )
 
-// Advice has the changes to an experiment that a warning recommends, as lists such as "a, b, or c".
-type Advice struct {
-	Frozen   string                    // for chains whose proposals are all rejected
-	Astray   string                    // for chains that have left the data
-	Diverged func(rate float64) string // for a loss that diverges at this learning rate
+// Remedies has the changes to an experiment that a warning recommends.
+type Remedies struct {
+	Frozen   []advice.Remedy                    // for chains whose proposals are all rejected
+	Astray   []advice.Remedy                    // for chains that have left the data
+	Diverged func(rate float64) []advice.Remedy // for a loss that diverges at this learning rate
 }
 
+// LowerRate returns the remedy for a learning rate that is too high; 0 if that is not known.
+func LowerRate(rate float64) advice.Remedy { return advice.Smaller("optimizer.lr", rate/3) }
+
 // NewWatch returns a watch that continues after the given records.
-func NewWatch(advice Advice, before []runlog.Record) *Watch {
-	w := &Watch{said: map[string]bool{}, advice: advice}
+func NewWatch(remedies Remedies, before []runlog.Record) *Watch {
+	w := &Watch{said: map[string]bool{}, remedies: remedies}
 	for i := range before {
 		w.See(&before[i])
 	}
@@ -66,15 +83,16 @@ func (w *Watch) See(rec *runlog.Record) (fresh []Trouble) {
 		w.largest = max(w.largest, norm)
 	}
 	w.lasting = nil
-	rules := []func(*Watch) (Trouble, bool){func(w *Watch) (Trouble, bool) { return w.diverged(rec) }}
+	rules := []func(*Watch) (advice.Finding, bool){func(w *Watch) (advice.Finding, bool) { return w.diverged(rec) }}
 	if len(w.records) >= sureRecords && rec.Step-w.records[0].Step >= sureSteps {
 		rules = append(rules, (*Watch).collapsed, (*Watch).unswapped, (*Watch).frozen, (*Watch).astray)
 	}
 	for _, rule := range rules {
-		t, is := rule(w)
+		found, is := rule(w)
 		if !is {
 			continue
 		}
+		t := NewTrouble(found)
 		w.lasting = append(w.lasting, t)
 		rec.Set(t.Key, 1)
 		if !w.said[t.Key] {
@@ -94,17 +112,9 @@ func (w *Watch) Shown() []dashboard.Trouble { return ShownTroubles(w.lasting) }
 // ShownTroubles converts problems for the live page.
 func ShownTroubles(of []Trouble) (out []dashboard.Trouble) {
 	for _, t := range of {
-		out = append(out, dashboard.Trouble{Key: t.Key, Text: Sentence(t.Text)})
+		out = append(out, dashboard.Trouble{Key: t.Key, Text: advice.Sentence(t.Text)})
 	}
 	return out
-}
-
-// Sentence capitalises a message and ends it with a full stop; "" stays "".
-func Sentence(text string) string {
-	if text == "" {
-		return ""
-	}
-	return strings.ToUpper(text[:1]) + text[1:] + "."
 }
 
 // since is the step of the first record in the window.
@@ -134,27 +144,27 @@ func (w *Watch) places(key string, is func(float64) bool) (out []int) {
 
 // collapsed detects a vanished gradient. A network that is constant everywhere, for example after too large steps that saturated all its
 // units, cannot recover.
-func (w *Watch) collapsed() (Trouble, bool) {
+func (w *Watch) collapsed() (advice.Finding, bool) {
 	// Hard cores give the first chains huge gradients, so the norm must also be below that of the noise of a batch.
 	const maxShare, maxNorm = 1e-5, 0.05
 	if !w.always("grad_norm", func(x float64) bool { return x <= min(maxShare*w.largest, maxNorm) }) {
-		return Trouble{}, false
+		return advice.Finding{}, false
 	}
 	if w.largest == 0 {
-		return Trouble{"collapsed", fmt.Sprintf("the gradient has been exactly 0 up to step %d, and no weight changes: use first weights that do not begin at such a point (--params)",
-			w.records[len(w.records)-1].Step)}, true
+		return advice.Warnf("collapsed", "the gradient has been exactly 0 up to step %d, and no weight changes",
+			w.records[len(w.records)-1].Step).With(": use ", advice.Set("params", nil).Say("first weights that do not begin at such a point")), true
 	}
 	last, _ := w.records[len(w.records)-1].Number("grad_norm")
 	rate, _ := w.records[0].Number("learning_rate")
-	return Trouble{"collapsed", fmt.Sprintf("the model has collapsed: since step %d its gradient is %.2g, where it was %.2g, and the weights no longer change; use a smaller optimizer.lr than %.2g, and start again",
-		w.since(), last, w.largest, rate)}, true
+	return advice.Warnf("collapsed", "the model has collapsed: since step %d its gradient is %.2g, where it was %.2g, and the weights no longer change",
+		w.since(), last, w.largest).With("; use ", LowerRate(rate).Say("a smaller {} than %.2g", rate).Explain("and start again")), true
 }
 
 // unswapped detects neighbouring rungs that never swap. Colder rungs then get no states from the reference.
-func (w *Watch) unswapped() (Trouble, bool) {
+func (w *Watch) unswapped() (advice.Finding, bool) {
 	pairs := w.places("swap_accept", func(a float64) bool { return a < 0.005 })
 	if len(pairs) == 0 {
-		return Trouble{}, false
+		return advice.Finding{}, false
 	}
 	names := make([]string, len(pairs))
 	for i, p := range pairs {
@@ -164,12 +174,14 @@ func (w *Watch) unswapped() (Trouble, bool) {
 	all, _ := last.List("swap_accept")
 	rungs := len(all) + 1
 	suggested, _ := last.Number("suggested_rungs")
-	return Trouble{"dead_swaps", fmt.Sprintf("rungs %s have not swapped since step %d (less than 1 in 200 tries): the model's chains get nothing new from the reference; use tempering.rungs of %d or more, or a smaller optimizer.lr",
-		strings.Join(names, ", "), w.since(), max(rungs+2*len(pairs), int(suggested)))}, true
+	wanted := max(rungs+2*len(pairs), int(suggested))
+	rate, _ := last.Number("learning_rate")
+	return advice.Warnf("dead_swaps", "rungs %s have not swapped since step %d (less than 1 in 200 tries): the model's chains get nothing new from the reference",
+		strings.Join(names, ", "), w.since()).With("; use ", advice.Larger("tempering.rungs", float64(wanted)).Say("{} of %d or more", wanted), LowerRate(rate)), true
 }
 
 // frozen detects rungs whose chains do not move, because all proposals are rejected or the step size has become tiny.
-func (w *Watch) frozen() (Trouble, bool) {
+func (w *Watch) frozen() (advice.Finding, bool) {
 	rungs := w.places("explorer_accept", func(a float64) bool { return a < 0.001 })
 	began, _ := w.first.List("step_size")
 	for k, size := range began {
@@ -179,29 +191,29 @@ func (w *Watch) frozen() (Trouble, bool) {
 		}
 	}
 	if len(rungs) == 0 {
-		return Trouble{}, false
+		return advice.Finding{}, false
 	}
 	slices.Sort(rungs)
 	names := strings.Trim(strings.ReplaceAll(fmt.Sprint(rungs), " ", ", "), "[]")
-	return Trouble{"frozen_chains", fmt.Sprintf("the chains of rung %s have stood still since step %d: their proposals are refused, however short; use %s",
-		names, w.since(), w.advice.Frozen)}, true
+	return advice.Warnf("frozen_chains", "the chains of rung %s have stood still since step %d: their proposals are refused, however short",
+		names, w.since()).With("; use ", w.remedies.Frozen...), true
 }
 
 // astray detects chains in regions that the model considers far more likely than all data: holes in its energy where there are no data.
 // Within one distribution, energies vary by about √(dim/2).
-func (w *Watch) astray() (Trouble, bool) {
+func (w *Watch) astray() (advice.Finding, bool) {
 	gap := math.Inf(1)
 	for _, r := range w.records {
 		data, ok1 := r.Number("energy_data")
 		model, ok2 := r.Number("energy_model")
 		if !ok1 || !ok2 {
-			return Trouble{}, false
+			return advice.Finding{}, false
 		}
 		gap = min(gap, data-model)
 	}
 	if gap < 100 {
-		return Trouble{}, false
+		return advice.Finding{}, false
 	}
-	return Trouble{"chains_astray", fmt.Sprintf("the chains have left the data: since step %d their energies are at least %.0f nats below those of the rows; use %s",
-		w.since(), gap, w.advice.Astray)}, true
+	return advice.Warnf("chains_astray", "the chains have left the data: since step %d their energies are at least %.0f nats below those of the rows",
+		w.since(), gap).With("; use ", w.remedies.Astray...), true
 }

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/run/autoconfig"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -139,7 +140,7 @@ func (o Options) Train(ctx context.Context, rows [][]float64, scratch string, re
 	if replicas > 1 {
 		options.Spawn = runs.SpawnProcess
 	}
-	_, err = runs.Train(ctx, cfg, options)
+	_, err = runs.Train(advice.WithCaller(ctx, advice.Caller{Language: advice.Go, Task: advice.Train}), cfg, options)
 	if errors.Is(err, runs.ErrInterrupted) && ctx.Err() != nil {
 		next := "nothing is kept without Options.Dir"
 		if o.Dir != "" {

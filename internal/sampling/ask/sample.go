@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -26,6 +27,7 @@ type SampleOptions struct {
 	// Sampler and Tempering have keys of these sections, key=value. They, Burn and Gap ask for a ladder even where importance sampling would do.
 	Sampler, Tempering []string
 	Burn, Gap          int                    // scans before the first sample, and between two of a ladder; 0 for the defaults
+	MinScans           int                    // measured scans, which ask for a ladder too
 	Each               func(*tempering.Round) // called with every round of a ladder; may be nil
 	Scan               func(made, total int)  // called after every scan; may be nil
 }
@@ -43,18 +45,19 @@ type Samples struct {
 	Tempering *sampling.Tempering // nil without a ladder
 	Chains    int                 // row i belongs to ladder i mod Chains; 0 for independent rows
 
-	round *tempering.Round // nil without chains
+	Round *tempering.Round // nil without chains
+	Task  advice.Task      // says which settings these chains take
 }
 
 // Status returns the kind of the verdict and its advice. Reliable rows that needed no chains have [tempering.StatusMixes] too.
-func (s *Samples) Status() (tempering.Status, []tempering.Advice) {
+func (s *Samples) Status() (tempering.Status, []advice.Finding) {
 	switch {
-	case s.round != nil && s.round.Mixes() == s.Reliable:
-		return s.round.Status(), s.round.Advice()
+	case s.Round != nil && s.Round.Mixes() == s.Reliable:
+		return s.Round.Status(), s.Round.Judge().Findings
 	case s.Reliable:
 		return tempering.StatusMixes, nil
 	}
-	return tempering.StatusDoesNotMix, []tempering.Advice{{Code: "conditional", Level: "bad", Problem: s.LogZDoubt}}
+	return tempering.StatusDoesNotMix, []advice.Finding{{Code: "conditional", Level: "bad", Problem: s.LogZDoubt}}
 }
 
 // doubt marks the samples and their log Z as not reliable.
@@ -81,7 +84,7 @@ func (p *Product) Sample(ctx context.Context, given []float64, o SampleOptions) 
 	if err := p.checkNormalisable(ctx, given); err != nil {
 		return nil, err
 	}
-	lead, wanted := p.lead(), len(o.Sampler)+len(o.Tempering)+o.Burn+o.Gap > 0
+	lead, wanted := p.lead(), len(o.Sampler)+len(o.Tempering)+o.Burn+o.Gap+o.MinScans > 0
 	if o.Ranges != nil && lead.Transform == nil {
 		return nil, fmt.Errorf("%s: a range needs the default model of tables, with model.transform: auto: give a single value", lead.Name)
 	}
@@ -218,7 +221,7 @@ type oneRow struct {
 
 // drawUnknown draws free coordinates [n·dim] with the defaults for an energy of which nothing is known, and sets the verdict of out.
 func (p *Product) drawUnknown(ctx context.Context, r oneRow, o SampleOptions, out *Samples) ([]float64, *tempering.Round, error) {
-	request := sampling.Request{Length: sampling.Length{Samples: o.Samples, Gap: o.Gap}, Sampler: append(p.walls(), o.Sampler...), Tempering: o.Tempering}
+	request := sampling.Request{Length: sampling.Length{Samples: o.Samples, Gap: o.Gap, MinScans: o.MinScans}, Sampler: append(p.walls(), o.Sampler...), Tempering: o.Tempering}
 	if o.Burn > 0 {
 		request.Burn = &o.Burn
 	}
@@ -232,7 +235,8 @@ func (p *Product) drawUnknown(ctx context.Context, r oneRow, o SampleOptions, ou
 		return nil, nil, err
 	}
 	out.Tempering, out.Chains, out.Verdict, out.Reliable = got.Tempering, got.Chains, got.Verdict(), got.Round != nil && got.Round.Mixes() && got.Improper == ""
-	out.round = got.Round
+	out.Round = got.Round
+	out.Task = advice.SampleGiven
 	return sampling.Values(got), got.Round, nil
 }
 
@@ -252,12 +256,14 @@ func (p *Product) drawTrained(ctx context.Context, r oneRow, o SampleOptions, ou
 		options.Gap = max(sampling.Gap, (scans+each-1)/each)
 		options.Beyond = sampling.Beyond * each * options.Gap
 	}
+	options.Gap = max(options.Gap, (o.MinScans+each-1)/each)
 	got, _, err := sampling.DrawLadder(ctx, p.backend, cfg, r.theta, o.Samples, options)
 	if err != nil {
 		return nil, nil, err
 	}
 	out.Tempering, out.Chains, out.Verdict, out.Reliable = got, ladders, got.Final().Verdict(), got.Final().Mixes()
-	out.round = got.Final()
+	out.Round = got.Final()
+	out.Task = advice.SampleFixed
 	return backend.To64(got.X), got.Final(), nil
 }
 

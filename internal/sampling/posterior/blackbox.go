@@ -5,8 +5,10 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/fit/autoregressive"
 	"github.com/kelvin-ebm/kelvin/internal/fit/ridge"
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -172,8 +174,8 @@ func (w *openRound) checkNeck(round *tempering.Round) {
 		return
 	}
 	if depth, deep := w.neckDepth(w.states(0)); deep {
-		round.AddCheck(tempering.Advice{Code: "missed_mass", Level: "warn",
-			Problem: fmt.Sprintf("the energy falls %.0f nats below all samples: they may lack the neck of a funnel", depth),
-			Remedy:  "write the model so that the scales of its parameters do not depend on each other (non-centred)"})
+		ladder.AddCheck(round, advice.Finding{Code: "missed_mass", Level: "warn",
+			Problem:  fmt.Sprintf("the energy falls %.0f nats below all samples: they may lack the neck of a funnel", depth),
+			Remedies: []advice.Remedy{{Words: "write the model so that the scales of its parameters do not depend on each other (non-centred)"}}})
 	}
 }

@@ -5,6 +5,8 @@ import (
 	"math"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -83,9 +85,9 @@ func (r *run) checkBudget(round *tempering.Round, ended string, shortfall float6
 	if !(r.refused && !r.cutShort || r.countsCalls() && (r.cutShort || (ended == "calls" || ended == "time") && !(shortfall <= 1))) {
 		return
 	}
-	limit, remedy := "the time ran out", "allow more (--time)"
+	limit, remedy := "the time ran out", advice.Larger("time", 0)
 	if r.MaxCalls > 0 && (r.Time == 0 || float64(r.allGradients())/float64(r.MaxCalls) > runclock.Since(r.began).Seconds()/r.Time.Seconds()) {
-		limit, remedy = fmt.Sprintf("the %d calls ran out", r.MaxCalls), "allow more (--max-calls)"
+		limit, remedy = fmt.Sprintf("the %d calls ran out", r.MaxCalls), advice.Larger("max-calls", 4*float64(r.MaxCalls))
 	}
 	problem := limit + " before the requested precision"
 	if _, effective, _, _ := round.Yield(); r.cutShort {
@@ -93,7 +95,7 @@ func (r *run) checkBudget(round *tempering.Round, ended string, shortfall float6
 	} else if effective > 0 && round.LogZ != nil {
 		problem += fmt.Sprintf(", at an ESS of %.0f and log Z %.2f ± %.2f", effective, round.LogZ.Bridge, round.LogZ.BridgeErr)
 	}
-	round.AddCheck(tempering.Advice{Code: "budget", Level: "warn", Problem: problem, Remedy: remedy})
+	ladder.AddCheck(round, advice.Finding{Code: "budget", Level: "warn", Problem: problem, Remedies: []advice.Remedy{remedy.Say("allow more")}})
 }
 
 // nextCall returns how many of some points the next call may have, and how many evaluations that counts as: a point at a bound takes two.

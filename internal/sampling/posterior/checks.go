@@ -8,6 +8,8 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -16,26 +18,26 @@ import (
 // newMode says that one has arrived which the reference lacks.
 func (w *openRound) check(r *tempering.Round, newMode bool) {
 	for _, a := range w.searchAdvice() {
-		r.AddCheck(a)
+		ladder.AddCheck(r, a)
 	}
 	if w.isImproper() {
 		return
 	}
 	if problem := w.missed(r, w.states(0)); problem != "" {
-		r.AddCheck(tempering.Advice{Code: "missed_mode", Level: "bad", Problem: problem, Remedy: "give starting points in every mode (--starts), or narrow the priors or the bounds"})
+		ladder.AddCheck(r, advice.Finding{Code: "missed_mode", Level: "bad", Problem: problem, Remedies: []advice.Remedy{giveStarts, narrowSearch}})
 	}
 	if newMode {
-		r.AddCheck(tempering.Advice{Code: "missed_mode", Level: "bad",
-			Problem: "a mode that the reference lacks has arrived at the end", Remedy: narrowSearch})
+		ladder.AddCheck(r, advice.Finding{Code: "missed_mode", Level: "bad",
+			Problem: "a mode that the reference lacks has arrived at the end", Remedies: []advice.Remedy{narrowSearch, giveStarts}})
 	}
 	if a := w.lostAtEdge(subsample.Evenly(w.states(0), 1, maxFitted)); a.Code != "" {
-		r.AddCheck(a)
+		ladder.AddCheck(r, a)
 	}
 	if a := w.nextToNaN(); a.Code != "" {
-		r.AddCheck(a)
+		ladder.AddCheck(r, a)
 	}
 	if w.divergences > 0 {
-		r.AddCheck(w.divergenceAdvice())
+		ladder.AddCheck(r, w.divergenceAdvice())
 	}
 	if _, effective, _, _ := r.Yield(); r.LogZ != nil && effective > 0 {
 		// A region with less mass than one effective sample may have had no visit, and then is in no estimate. Where swaps do not reach, the
@@ -51,9 +53,9 @@ func (w *openRound) check(r *tempering.Round, newMode bool) {
 		ys = append(ys, p.y)
 	}
 	if slices.ContainsFunc(w.uncheckedEnergies(ys), w.noisy) {
-		r.AddCheck(tempering.Advice{Code: "rounding", Level: "bad",
-			Problem: "the energy jumps with the last digits of float64 where the samples are",
-			Remedy:  "subtract large constants from the parameters, or write the model non-centred"})
+		ladder.AddCheck(r, advice.Finding{Code: "rounding", Level: "bad",
+			Problem:  "the energy jumps with the last digits of float64 where the samples are",
+			Remedies: []advice.Remedy{{Words: "subtract large constants from the parameters, or write the model non-centred"}}})
 	}
 }
 
@@ -62,7 +64,7 @@ const nanProbes = 64
 
 // nextToNaN says so if the energy is NaN as near to the samples as they are to each other. That counts as outside of the support, but a solver
 // may have failed there. The points are in the user's coordinates, so that they also cross a bound that the search has taken from such NaN.
-func (w *openRound) nextToNaN() tempering.Advice {
+func (w *openRound) nextToNaN() advice.Finding {
 	const minNaN = 2
 	var samples [][]float64
 	for _, p := range subsample.Evenly(w.states(0), 1, nanProbes) {
@@ -82,25 +84,30 @@ func (w *openRound) nextToNaN() tempering.Advice {
 	own.uncheckedEnergies(ys)
 	w.gradients, w.err = own.gradients, own.err
 	if len(failed) < minNaN {
-		return tempering.Advice{}
+		return advice.Finding{}
 	}
-	return tempering.Advice{Code: "nan_region", Level: "note",
+	return advice.Finding{Code: "nan_region", Level: "note",
 		Problem: fmt.Sprintf("the energy is NaN at %d of %d points next to the samples, such as %.4g, and samples and log Z leave that region out",
 			len(failed), len(ys), failed[0][:min(w.dim(), 4)]),
-		Remedy: "return +Inf if it is outside of the support, and otherwise repair the energy there"}
+		Remedies: []advice.Remedy{{Words: "return +Inf if it is outside of the support, and otherwise repair the energy there"}}}
 }
 
-const narrowSearch = "narrow the priors or the bounds, or give starting points in every mode (--starts)"
+var (
+	narrowSearch = advice.Say("narrow the priors or the bounds")
+	giveStarts   = advice.Set("starts", nil).Say("give starting points in every mode")
+)
 
 // searchAdvice returns what the search has found out about itself and the support. It holds whichever kernel follows.
-func (r *run) searchAdvice() (all []tempering.Advice) {
+func (r *run) searchAdvice() (all []advice.Finding) {
 	if r.isImproper() {
-		return []tempering.Advice{r.noIntegral}
+		return []advice.Finding{r.noIntegral}
 	}
-	warn := func(code, problem, remedy string) {
-		all = append(all, tempering.Advice{Code: code, Level: "warn", Problem: problem, Remedy: remedy})
+	warn := func(code, problem, remedy string, others ...advice.Remedy) {
+		all = append(all, advice.Finding{Code: code, Level: "warn", Problem: problem, Remedies: append([]advice.Remedy{{Words: remedy}}, others...)})
 	}
-	unfinished := func(problem, remedy string) { warn("unfinished_search", "the search is unfinished: "+problem, remedy) }
+	unfinished := func(problem, remedy string, others ...advice.Remedy) {
+		warn("unfinished_search", "the search is unfinished: "+problem, remedy, others...)
+	}
 	modes, _ := r.modes()
 	open := slices.IndexFunc(r.Groups, func(g scannedGroup) bool { return !g.Finished })
 	switch {
@@ -111,13 +118,13 @@ func (r *run) searchAdvice() (all []tempering.Advice) {
 			"narrow the priors or the bounds of these parameters")
 	case r.dwindling:
 	case r.tooManyModes && modes == 0:
-		warn("many_modes", "the minima are not isolated, and more than the search keeps", "remove symmetries such as rotations, or compare several seeds (--seed)")
+		warn("many_modes", "the minima are not isolated, and more than the search keeps", "remove symmetries such as rotations", advice.Set("seed", nil).Say("compare several seeds"))
 	case r.tooManyModes:
 		warn("many_modes", fmt.Sprintf("the search ended at %d modes while it still found more", modes),
 			"narrow the priors or the bounds, or order parameters that can be exchanged")
 	case r.unsaturated():
 		once, deep := r.singletons()
-		unfinished(fmt.Sprintf("%d of the %d deepest descents ended in a minimum that no other reached, and a deeper one may exist", once, deep), narrowSearch)
+		unfinished(fmt.Sprintf("%d of the %d deepest descents ended in a minimum that no other reached, and a deeper one may exist", once, deep), narrowSearch.Words, giveStarts)
 	}
 	if r.plateau.Code != "" {
 		all = append(all, r.plateau)
@@ -127,17 +134,17 @@ func (r *run) searchAdvice() (all []tempering.Advice) {
 
 // divergenceAdvice judges the divergent trajectories. Unlike in plain HMC a few prove no bias: some moves take the metric of another mode, and
 // swaps lead where steps do not. They are a warning if they are many, or if descents have gone far below all samples, as into a funnel.
-func (w *openRound) divergenceAdvice() tempering.Advice {
+func (w *openRound) divergenceAdvice() advice.Finding {
 	const manyShare = 0.05
 	moves := w.scans() * w.Ladders
-	a := tempering.Advice{Code: "divergences", Level: "note", Problem: fmt.Sprintf("%d of %d trajectories diverged", w.divergences, moves)}
+	a := advice.Finding{Code: "divergences", Level: "note", Problem: fmt.Sprintf("%d of %d trajectories diverged", w.divergences, moves)}
 	if depth, deep := w.neckDepth(w.states(0)); deep {
 		a.Problem += fmt.Sprintf(", and the energy falls %.0f nats below all samples: they may lack the neck of a funnel", depth)
 	} else if float64(w.divergences) < manyShare*float64(moves) {
 		return a
 	}
 	a.Level = "warn"
-	a.Remedy = "write the model so that the scales of its parameters do not depend on each other (non-centred)"
+	a.Remedies = []advice.Remedy{{Words: "write the model so that the scales of its parameters do not depend on each other (non-centred)"}}
 	return a
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -79,7 +80,7 @@ type run struct {
 	// cutShort says that the time has ended the search or the annealing.
 	cutShort bool
 	// noIntegral is the reason for Result.Improper, and plateau describes a flat region. Each is zero if it does not apply.
-	noIntegral, plateau tempering.Advice
+	noIntegral, plateau advice.Finding
 	// logZ is that of the last round, and −Inf before the first.
 	logZ float64
 

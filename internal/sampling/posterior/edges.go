@@ -7,7 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 )
 
 // This file keeps the mass that lies closer to a bound than float64 resolves. A Beta(0.1, 0.1) distribution has 1 % of it within 10⁻¹⁶ of 1.
@@ -124,7 +124,7 @@ func (t *target) withinEdges(states []point) []point {
 
 // lostAtEdge returns a warning if states crowd against a point at which only rounding ends the support: next to a bound, or where the
 // exponential of a coordinate underflows. It is the zero value if they do not.
-func (r *run) lostAtEdge(states []point) tempering.Advice {
+func (r *run) lostAtEdge(states []point) advice.Finding {
 	const (
 		nearBound                      = 10       // the logarithm of how much closer to the bound than its median or the middle a state must be
 		nearUnderflow, beyondUnderflow = 650, 760 // exp(−708) is the smallest normal float64, and exp(−746) is 0
@@ -157,9 +157,9 @@ func (r *run) lostAtEdge(states []point) tempering.Advice {
 	}
 	for i, p := range r.forChecks().uncheckedEnergies(ys) {
 		if !p.inside() {
-			return tempering.Advice{Code: "mass_at_bound", Level: "warn", Problem: "mass next to a bound may be lost: " + problems[i],
-				Remedy: "compute in float64, write the energy in the logarithm or logit of this parameter, or use a prior with less mass there"}
+			return advice.Finding{Code: "mass_at_bound", Level: "warn", Problem: "mass next to a bound may be lost: " + problems[i],
+				Remedies: []advice.Remedy{{Words: "compute in float64, write the energy in the logarithm or logit of this parameter, or use a prior with less mass there"}}}
 		}
 	}
-	return tempering.Advice{}
+	return advice.Finding{}
 }

@@ -8,6 +8,8 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
@@ -140,13 +142,13 @@ func (p *Pilot) Check(round *tempering.Round, x []float64) {
 	const remedy = "leave the kernel, the reference and the ladder to Kelvin"
 	r := p.run
 	for _, a := range r.searchAdvice() {
-		round.AddCheck(a)
+		ladder.AddCheck(round, a)
 	}
 	if r.isImproper() {
 		return
 	}
 	if r.cutShort {
-		round.AddCheck(tempering.Advice{Code: "many_modes", Level: "warn", Problem: "the search for modes ended at its limit of work", Remedy: remedy})
+		ladder.AddCheck(round, advice.Finding{Code: "many_modes", Level: "warn", Problem: "the search for modes ended at its limit of work", Remedies: []advice.Remedy{{Words: remedy}}})
 	}
 	var states []point
 	for row := range slices.Chunk(x, r.dim()) {
@@ -155,16 +157,16 @@ func (p *Pilot) Check(round *tempering.Round, x []float64) {
 	own := r.rounds[len(r.rounds)-1]
 	if len(states) > 0 && round.Status() != tempering.StatusTooShort {
 		if problem := r.missed(own, states); problem != "" {
-			round.AddCheck(tempering.Advice{Code: "missed_mode", Level: "bad", Problem: "the ladder misses a part of the distribution: " + problem, Remedy: remedy})
+			ladder.AddCheck(round, advice.Finding{Code: "missed_mode", Level: "bad", Problem: "the ladder misses a part of the distribution: " + problem, Remedies: []advice.Remedy{{Words: remedy}}})
 		}
 	}
 	if problem := lacksMass(round, own); problem != "" {
-		round.AddCheck(tempering.Advice{Code: "missed_mass", Level: "bad", Problem: problem, Remedy: remedy})
+		ladder.AddCheck(round, advice.Finding{Code: "missed_mass", Level: "bad", Problem: problem, Remedies: []advice.Remedy{{Words: remedy}}})
 	}
 	if _, deep := r.neckDepth(r.measured.states(0)); deep && own.Divergences > 0 {
 		a := r.measured.divergenceAdvice()
 		a.Problem = "in a pilot run " + a.Problem
-		round.AddCheck(a)
+		ladder.AddCheck(round, a)
 	}
 }
 

@@ -7,8 +7,8 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // This file probes the support and the tails of the target before it is sampled. It answers two questions, by evaluating the energy E
@@ -206,7 +206,7 @@ func (r *run) findBound(from []point, j int, side float64) float64 {
 // It estimates the tail exponent α, for a density that falls like distance^−α, from the energies at two very distant points of a ray. An
 // integral needs α > 1 along almost every line, which is tried on both sides of each coordinate, and α > dim along almost every ray from a
 // point, which is tried in a few random directions. These miss a flat ridge that is oblique to the axes: [run.findEndlessRidge] follows one.
-func (r *run) checkProper() tempering.Advice {
+func (r *run) checkProper() advice.Finding {
 	const (
 		divergedEnergy = -1e30 // a descent that gets below it has run away
 		nearDistance   = 1e13  // in units of the coordinate's size
@@ -217,10 +217,10 @@ func (r *run) checkProper() tempering.Advice {
 		exponentMargin = 0.001 // by which α must exceed its limit
 	)
 	p, dim := r.pointsNearMode(1)[0], r.dim()
-	improper := func(problem, remedy string) tempering.Advice {
-		return tempering.Advice{Code: "improper", Level: "bad", Problem: "the posterior is improper: " + problem, Remedy: remedy}
+	improper := func(problem, remedy string) advice.Finding {
+		return advice.Finding{Code: "improper", Level: "bad", Problem: "the posterior is improper: " + problem, Remedies: []advice.Remedy{{Words: remedy}}}
 	}
-	unboundedBelow := func(name string) tempering.Advice {
+	unboundedBelow := func(name string) advice.Finding {
 		return improper("the energy falls without end along "+name, "check its sign, which is that of minus the log density, or bound this parameter")
 	}
 	if mode := r.places[0]; mode.energy < divergedEnergy {
@@ -270,7 +270,7 @@ func (r *run) checkProper() tempering.Advice {
 		problem := fmt.Sprintf("the energy stays as low without end along a direction of %s and %s, which the data do not tell apart", r.Names[a], r.Names[b])
 		return improper(problem, "give them priors, or bounds")
 	}
-	return tempering.Advice{}
+	return advice.Finding{}
 }
 
 // Libraries clip probabilities at the smallest float, so that an energy becomes flat far above its minimum: by 708 nats times the concentration
@@ -288,9 +288,9 @@ func (r *run) notePlateau(j int, height float64) {
 	if r.plateau.Level == "warn" {
 		return
 	}
-	r.plateau = tempering.Advice{Code: "plateau", Level: "note",
-		Problem: fmt.Sprintf("far along %s the energy is flat, %.0f nats above the samples, which counts as outside of the support", r.Names[j], height),
-		Remedy:  "if no clipped probability explains it, give this parameter a prior, or bounds"}
+	r.plateau = advice.Finding{Code: "plateau", Level: "note",
+		Problem:  fmt.Sprintf("far along %s the energy is flat, %.0f nats above the samples, which counts as outside of the support", r.Names[j], height),
+		Remedies: []advice.Remedy{{Words: "if no clipped probability explains it, give this parameter a prior, or bounds"}}}
 	if height < clippedPlateau {
 		r.plateau.Level = "warn"
 	}

@@ -9,12 +9,14 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
-	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
+
+	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 )
 
 // metrics has the numbers for Prometheus. Some are counted here; the others are read from their packages at each scrape.
@@ -91,7 +93,7 @@ var (
 	trips        = describe("round_trips_total", "Round trips of walkers.", "experiment")
 	loss         = describe("loss", "Loss at the last record.", "experiment")
 	lossTrend    = describe("loss_trend", "Mean loss of the last 10 records, minus that of the 10 before.", "experiment")
-	trouble      = describe("trouble", "1 while a training shows that it has gone wrong, by what is seen: diverged, collapsed, dead_swaps, frozen_chains, chains_astray.", "experiment", "kind")
+	trouble      = describe("trouble", "1 while a training shows that it has gone wrong, by what is seen: "+strings.Join(advice.ListCodes(advice.Training), ", ")+".", "experiment", "kind")
 	certificate  = describe("certificate_expiry_timestamp_seconds", "When the certificate of this coordinator expires.")
 	replicaBusy  = describe("replica_busy_ratio", "Share of its recent time in which a replica waited neither for others nor for the coordinator.", "experiment", "replica")
 	cardFault    = describe("card_fault", "1 while the card of a replica is slow, or gets no work because it was broken or hung.", "replica", "card", "fault")
