@@ -203,6 +203,16 @@ func (m *Model) LogProb(ctx context.Context, rows [][]float64) (logP []float64, 
 	return m.score(ctx, rows, query.ScoreRequest{LogProb: true}, func(s *query.Scores) []float64 { return s.LogProb })
 }
 
+// Export writes the whole model to an ONNX file for other runtimes, as `coordinator params export` does. Its input x has any number of rows
+// in the units of the data. Its outputs are log_prob and energy, or without a reliable log Z only the energy: hasLogProb says which. A model
+// that is no plain energy of real numbers is refused, with the reason no_export.
+func (m *Model) Export(ctx context.Context, path string) (hasLogProb bool, err error) {
+	return ask(ctx, m, func(q *query.Model) (bool, error) {
+		file, err := q.Export(ctx, path)
+		return err == nil && file.LogZDoubt == nil, err
+	})
+}
+
 // OutlierScores returns how odd each row is: about −log of the share of the model's rows that are as odd. It needs the default model of
 // tables; see [evaluation.Parts.OutlierScores]. A row with NaN is scored by its known numbers.
 func (m *Model) OutlierScores(ctx context.Context, rows [][]float64) (scores []float64, err error) {

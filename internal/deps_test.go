@@ -88,7 +88,7 @@ var subjects = map[string][]string{
 	"internal/fit":      {"pkg", "internal/compute", "internal/data"},
 	"internal/sampling": {"pkg", "internal/ladder", "internal/compute", "internal/data", "internal/fit"},
 	"internal/run":      {"pkg", "internal/evaluate", "internal/data", "internal/model", "internal/compute/exporter", "internal/compute/onnxwriter"},
-	"internal/cluster":  {"pkg", "internal/sampling", "internal/run", "internal/model", "internal/query", "internal/evaluate", "internal/report"},
+	"internal/cluster":  {"pkg", "internal/ladder", "internal/sampling", "internal/run", "internal/model", "internal/query", "internal/evaluate", "internal/report"},
 }
 
 // within reports whether a package is in one of the folders.

@@ -13,7 +13,7 @@ import (
 
 // commandTasks has the task of each command, or call of a session, that takes remedies: without a run, and with one.
 var commandTasks = map[string][2]advice.Task{
-	"train": {advice.Train}, "resume": {advice.Train}, "run": {advice.Train}, "sweep": {advice.Train}, "submit": {advice.Train}, "export": {advice.Train},
+	"train": {advice.Train}, "resume": {advice.Train}, "run": {advice.Train}, "sweep": {advice.Train}, "submit": {advice.Train}, "export": {advice.Train, advice.Ask},
 	"sample": {advice.SampleEnergy, advice.SampleRun}, "diagnose": {advice.DiagnoseEnergy, advice.DiagnoseRun}, "tune": {advice.DiagnoseEnergy, advice.DiagnoseRun},
 	"evaluate": {advice.Evaluate}, chainsName: {advice.OwnLoop},
 }
@@ -21,6 +21,9 @@ var commandTasks = map[string][2]advice.Task{
 // callerOf returns who gets the advice of a command. The Python package sets KELVIN_CALLER to python, or to python:TASK for a method that
 // borrows the command of another.
 func callerOf(cmd call) advice.Caller {
+	if cmd.Flags() == nil { // It only passes on the notes of a command's replicas.
+		return advice.CallerOf(cmd.Context())
+	}
 	tasks := commandTasks[cmd.Flags().Name()]
 	c := advice.Caller{Language: advice.Command, Task: cmp.Or(tasks[0], advice.Ask), LimitsScans: cmd.Flags().Name() == "sample" && changed(cmd, "scans")}
 	if dir := flagValue(cmd, "run"); dir != "" {

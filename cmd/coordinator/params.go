@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -38,7 +39,7 @@ func newParamsExportCommand() *cobra.Command {
 	var inUse string
 	cmd := &cobra.Command{
 		Use:   "export NAME | --run DIR",
-		Short: "Write the parameters as safetensors, or for adabmDCA or plmc",
+		Short: "Write the parameters as safetensors or for plmc, or the whole model as ONNX",
 		Long: `Write the parameters of a checkpoint to a safetensors file, with their names in the model. They are averaged over the
 groups, and over steps if optimizer.ema is set. Other commands read the file with --params.
 
@@ -46,16 +47,22 @@ The energy also depends on the mean and deviation of a Gaussian base and on the 
 metadata of the file; --whole adds them as tensors whose names start with "kelvin.". For checkpoints of earlier versions
 they are computed from the experiment's data, which must be on this machine.
 
+If the name ends in .onnx, the file has the whole trained model of a run, for any ONNX runtime: scaling, network, and base or
+blend. Its input x has rows in the units of the data. Its outputs are log_prob, if log Z is reliable, and energy. This needs a
+plain energy of real numbers.
+
 A Potts model of aligned sequences is written as adabmDCA's text if the name ends in .dat, and in plmc's binary format if it
 ends in .params. --params reads both.`,
 		Example: `  coordinator params export two-moons --out two-moons.safetensors
-  coordinator params export --run runs/two-moons --cut 300 --whole --out early.safetensors`,
+  coordinator params export --run runs/two-moons --cut 300 --whole --out early.safetensors
+  coordinator params export --run runs/two-moons --out model.onnx`,
 	}
 	from.add(cmd, "to read")
 	cmd.Flags().BoolVar(&whole, "whole", false, "add the base and the scaling of the data as tensors")
-	cmd.Flags().StringVar(&out, "out", "", "the `file`: .safetensors, .dat or .params")
+	cmd.Flags().StringVar(&out, "out", "", "the `file`: .safetensors, .onnx, .dat or .params")
 	cmd.Flags().StringVar(&inUse, "in-use", "", "for the Python package: write both files of the weights with which --run answers questions into this `folder`")
 	cmd.Flags().Lookup("in-use").Hidden = true
+	addEvents(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if inUse != "" {
 			return writeWeightsInUse(cmd.Context(), from.run, inUse)
@@ -63,12 +70,15 @@ ends in .params. --params reads both.`,
 		if out == "" {
 			return flagErrorf("--out", "missing, want the safetensors file to write")
 		}
-		formats := []string{"safetensors"}
+		formats := []string{"safetensors", "onnx"}
 		if !whole {
 			formats = append(formats, pottsfile.ADABM, pottsfile.PLMC)
 		}
 		if err := checkOutput("--out", out, formats...); err != nil {
 			return err
+		}
+		if formatOf(out) == "onnx" {
+			return exportONNX(cmd, from.run, out)
 		}
 		cut, src, done, err := from.load(cmd, args)
 		if err != nil {
@@ -106,6 +116,36 @@ ends in .params. --params reads both.`,
 		return printf(cmd.OutOrStdout(), "%d tensors, step %d → %s\n", len(m.Params), cut.Step, out)
 	}
 	return cmd
+}
+
+// exportONNX writes the model with which the run in dir answers questions.
+func exportONNX(cmd *cobra.Command, dir, out string) (err error) {
+	if dir == "" {
+		return flagErrorf("--out", "%s needs the folder of a run: fetch it with `coordinator export NAME --out DIR`, and give --run DIR", out)
+	}
+	if err := refuseFlags(cmd, "does not work with an ONNX file, which has the weights that the run uses: leave it out", "cut"); err != nil {
+		return err
+	}
+	s, err := openRunSource(cmd, dir, backendFlags{kind: backend.Go, withoutRows: true})
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, s.close()) }()
+	file, err := s.Export(cmd.Context(), out)
+	if err != nil {
+		return err
+	}
+	warnOfPoorFit(cmd, s.Model)
+	if c, doubt := callerOf(cmd), file.LogZDoubt; doubt != nil {
+		text := "the file has only the energy: " + c.RestateError(doubt.Message.Spell(c.Name), doubt)
+		if err := printNotes(cmd, []runlog.Note{{Code: "log_z", Text: text, Warning: true}}); err != nil {
+			return err
+		}
+	}
+	if file.Loops {
+		fmt.Fprintln(cmd.ErrOrStderr(), "note: the file computes one row after another, since the network could not be written for whole batches")
+	}
+	return printf(cmd.OutOrStdout(), "%s of x, %s rows of the shape %v → %s\n", strings.Join(file.Outputs, " and "), file.InputType, file.Shape, out)
 }
 
 // writeWeightsInUse writes params.safetensors and model.safetensors into a folder. It opens the run as every question does, so the weights are

@@ -27,6 +27,7 @@ const (
 	NoSequences     Code = "no_sequences"      // the model was not trained on aligned sequences
 	NoCouplings     Code = "no_couplings"      // the model is not pairwise
 	NoReference     Code = "no_reference"      // no sequence numbers the residues
+	NoExport        Code = "no_export"         // the model cannot be written as an ONNX file
 	NeedsContext    Code = "needs_context"     // the model is conditional, and the question has no contexts
 	NoContext       Code = "no_context"        // the question has contexts, and the model was trained without
 	WrongContext    Code = "wrong_context"     // the contexts have another shape, other columns or another number than the model and the rows

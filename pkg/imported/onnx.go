@@ -45,6 +45,9 @@ func ReadONNX(content []byte) (*Model, error) {
 			return nil, fmt.Errorf("its input %q has the name of a parameter, and the exporter has made one of the two: use another name for the argument of forward", in.name)
 		}
 	}
+	if slices.Equal(f.graph.outputs, []string{"log_prob", "energy"}) { // Kelvin has exported a trained model.
+		f.graph.outputs = f.graph.outputs[1:]
+	}
 	if len(f.graph.outputs) != 1 {
 		return nil, fmt.Errorf("its results are %s, want one: let forward return the energy alone", strings.Join(f.graph.outputs, ", "))
 	}

@@ -63,7 +63,7 @@ func TestVerdict(t *testing.T) {
 			"does not mix: exploration too short, less than 1 % of the round trips that the swap acceptance allows; do: raise sampler.steps above 5",
 			"bad", "exploration too short, less than 1 % of the round trips that the swap acceptance allows"},
 		{"too short", func(r *Round) { r.Scans, r.Restarts, r.TripRate, r.LogZ, r.RHat, r.ESS = 8, 3, 0, nil, nil, nil },
-			"too short to say: 3 restarts in 8 scans of 16 ladders",
+			"too short to say: 3 restarts in 8 scans of 16 ladders; do: measure longer",
 			"note", "3 restarts in 8 scans of 16 ladders are too few for a verdict: measure longer"},
 		{"too short, for a pair blocks", func(r *Round) {
 			r.Restarts, r.TripRate, r.PredictedTripRate, r.Rejections[3], r.Barrier, r.LogZ, r.Kind = 3, 1e-4, 1e-4, 0.999, 4.1, nil, "adapt"
@@ -167,7 +167,7 @@ func TestVerdict(t *testing.T) {
 		{"two chains", func(r *Round) { *r = Round{Betas: []float64{1}, Scans: 100, Ladders: 2, RHat: r.RHat} },
 			"not known: R̂ compares chains, and there are 2; do: use 4 or more tempering.chains", "", ""},
 		{"a few draws of each chain", func(r *Round) { *r = Round{Betas: []float64{1}, Scans: 4, Ladders: 16, RHat: r.RHat} },
-			"too short to say: 4 scans of 16 chains", "", ""},
+			"too short to say: 4 scans of 16 chains; do: measure longer", "", ""},
 		{"one rung and nothing else", func(r *Round) { *r = Round{Betas: []float64{1}, Scans: 100, Ladders: 16} },
 			"not known: one rung, and no R̂", "", ""},
 	} {
@@ -215,7 +215,7 @@ func TestFindingsOfAnUnknownRound(t *testing.T) {
 	if got := r.Findings(); len(got) != 1 || got[0].Level != "note" {
 		t.Errorf("findings %v, want no more than that too little is known", got)
 	}
-	if got := r.Verdict(); got != "too short to say: 500 restarts in 500 scans of 8 ladders" {
+	if got := r.Verdict(); got != "too short to say: 500 restarts in 500 scans of 8 ladders; do: measure longer" {
 		t.Errorf("verdict %q", got)
 	}
 }

@@ -218,6 +218,19 @@ class Run:
         """
         return _whole_energy.build(model, self.folder, lambda: self._process().ready, self.energy)
 
+    def export(self, path: str | os.PathLike[str]) -> None:
+        """Writes the whole trained model to a file .onnx for other runtimes: scaling, network, base or blend, and log Z.
+
+        Its input x has any number of rows in the units of the data, and its outputs are log_prob and energy. Without a reliable log Z it
+        has only the energy, and there is a KelvinWarning. Other models than plain energies of real numbers are refused, with the
+        reason "no_export".
+        """
+        if not os.fspath(path).lower().endswith(".onnx"):
+            raise ValueError(f"path: {os.fspath(path)}, want a name that ends in .onnx")
+        _program.run("params", "export", "--run", self.folder, "--out", os.fspath(path), events=lambda _: None)
+        if disagreement := _comparison.recorded(self.folder):
+            _program.warn(f"the file may not be your model: Kelvin {disagreement}")
+
     def sample(
         self,
         n: int = 1000,

@@ -1,6 +1,11 @@
 package domain
 
-import "gonum.org/v1/gonum/floats"
+import (
+	"math"
+
+	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"gonum.org/v1/gonum/floats"
+)
 
 // The distances from the domain at which the penalty is one nat: beyond a bound in the units of the states, and beyond the tolerance of the
 // subspace as a share of it.
@@ -39,3 +44,30 @@ func (d *Domain) Penalty(state, score []float64) (nats float64) {
 
 // excessOver returns the signed distance of v from the interval between lo and hi.
 func excessOver(v, lo, hi float64) float64 { return v - min(max(v, lo), hi) }
+
+// BuildPenalty is [Domain.Wrap], [Domain.Penalty] and the opposite of [Domain.Contains] in a graph, for states [batch, dim]. The last two are [batch].
+func (d *Domain) BuildPenalty(x *Node) (wrapped, nats, outside *Node) {
+	ofAngles := func(of func(Interval) float64) *Node {
+		return d.each(x, func(in Interval) float64 {
+			if !in.Periodic {
+				return 0
+			}
+			return of(in)
+		})
+	}
+	turns := Floor(Mul(Sub(x, ofAngles(lowerEnd)), ofAngles(func(in Interval) float64 { return 1 / in.Width() })))
+	x = Sub(x, Mul(turns, ofAngles(Interval.Width)))
+	lo := d.each(x, func(in Interval) float64 { return in.walls().Lo })
+	hi := d.each(x, func(in Interval) float64 { return in.walls().Hi })
+	excess := Abs(Sub(x, Min(Max(x, lo), hi)))
+	size := Max(Abs(x), d.each(x, ifClosed(func(in Interval) float64 { return max(math.Abs(in.Lo), math.Abs(in.Hi)) })))
+	nats = ReduceSum(Square(DivScalar(excess, boundPenaltyWidth)), 1)
+	farthest := ReduceMax(Sub(excess, MulScalar(size, singleRounding)), 1)
+	if d.Constraints() > 0 {
+		offsets := Dot(Sub(x, ConstAs(x, [][]float64{d.origin})), Transpose(d.normalNodes(x), 0, 1))
+		excess = MaxScalar(SubScalar(Abs(offsets), d.tolerance), 0)
+		nats = Add(nats, ReduceSum(Square(DivScalar(excess, subspacePenaltyWidth*d.tolerance)), 1))
+		farthest = Max(farthest, ReduceMax(excess, 1))
+	}
+	return x, nats, GreaterThan(farthest, ZerosLike(farthest))
+}

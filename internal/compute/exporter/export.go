@@ -118,39 +118,56 @@ func (b recordingBuilder) Constant(flat any, dims ...int) (backends.Op, error) {
 
 // trace builds the function for a batch size. It panics like a graph function.
 func (f *Function) trace(b *backend.Backend, batch int) (inputs []*onnxwriter.Node, result *onnxwriter.Node) {
+	inputs, results := converter{}.trace(b, f.arguments(batch, batch), func(arguments []*graph.Node) []*graph.Node {
+		out, kappa := f.call(arguments)
+		if kappa != nil {
+			panic(errors.New("a file cannot have the kappa of AtNoise"))
+		}
+		return []*graph.Node{out}
+	})
+	return inputs[:len(f.inputs)], results[0]
+}
+
+// trace builds a graph, and converts its parameters and its results.
+func (c converter) trace(b *backend.Backend, parameters []backend.Input, build func([]*graph.Node) []*graph.Node) (inputs, results []*onnxwriter.Node) {
 	recorder := &recordingBackend{Backend: b}
 	g := graph.NewGraph(recorder, "export")
 	defer g.Finalize()
-	converted := converter{}
+	c.nodes = map[*graph.Node]*onnxwriter.Node{}
 	var arguments []*graph.Node
-	for i, argument := range f.arguments(batch, batch) {
+	for i, argument := range parameters {
 		n := graph.Parameter(g, fmt.Sprint(i), argument.Shape)
-		converted.convert(n).Name = argument.Name
+		c.convert(n).Name = argument.Name
 		arguments = append(arguments, n)
-		inputs = append(inputs, converted[n])
+		inputs = append(inputs, c.nodes[n])
 	}
-	out, kappa := f.call(arguments)
-	if kappa != nil {
-		panic(errors.New("a file cannot have the kappa of AtNoise"))
-	}
+	outputs := build(arguments)
 	constants := recorder.constants
 	for _, n := range g.Nodes() {
 		if n.Type() == graph.NodeTypeConstant {
-			converted.convert(n).Values = constants[0]
+			c.convert(n).Values = constants[0]
 			constants = constants[1:]
 		}
 	}
-	return inputs[:len(f.inputs)], converted.convert(out)
+	for _, out := range outputs {
+		results = append(results, c.convert(out))
+	}
+	return inputs, results
 }
 
 // converter has the writer's node for each node of GoMLX.
-type converter map[*graph.Node]*onnxwriter.Node
+type converter struct {
+	nodes      map[*graph.Node]*onnxwriter.Node
+	valuesOnly bool // custom gradients do not matter
+}
 
 func (c converter) convert(n *graph.Node) *onnxwriter.Node {
 	switch {
-	case c[n] != nil:
-		return c[n]
-	case n.CustomGradient() != nil:
+	case c.nodes[n] != nil:
+		return c.nodes[n]
+	case c.valuesOnly && findSuppliedValue(n) != nil:
+		return c.convert(findSuppliedValue(n))
+	case n.CustomGradient() != nil && !c.valuesOnly:
 		return c.convert(skipCustomGradient(n))
 	case n.NumOutputs() != 1:
 		panic(fmt.Errorf("it has the operation %s", n.Type()))
@@ -159,7 +176,7 @@ func (c converter) convert(n *graph.Node) *onnxwriter.Node {
 	for _, input := range n.Inputs() {
 		out.Inputs = append(out.Inputs, c.convert(input))
 	}
-	c[n] = out
+	c.nodes[n] = out
 	return out
 }
 

@@ -40,6 +40,7 @@ const (
 	attributeInt    = 3
 	attributeString = 4
 	attributeTensor = 5
+	attributeGraph  = 6
 	attributeInts   = 8
 	attributeType   = 20
 
@@ -62,7 +63,7 @@ const (
 )
 
 // attributeTypes has the AttributeType of each field with a value.
-var attributeTypes = map[int]int{attributeInt: 2, attributeString: 3, attributeTensor: 4, attributeInts: 7}
+var attributeTypes = map[int]int{attributeInt: 2, attributeString: 3, attributeTensor: 4, attributeGraph: 5, attributeInts: 7}
 
 // elementTypes has ONNX's DataType by the name in GoMLX.
 var elementTypes = map[string]int{"Float32": 1, "Uint8": 2, "Int8": 3, "Uint16": 4, "Int16": 5, "Int32": 6, "Int64": 7, "Bool": 9, "Float64": 11, "Uint32": 12}
@@ -114,12 +115,12 @@ func textAttribute(name, v string) message {
 
 func isFloat(dtype string) bool { return dtype == "Float32" || dtype == "Float64" }
 
-// elementType returns the type in the file, where all floating-point numbers have one precision.
+// elementType returns the type in the file. In one that is trained, all floating-point numbers have one precision.
 func (w *writer) elementType(dtype string) int {
 	switch {
 	case isFloat(dtype) && w.float64:
 		dtype = "Float64"
-	case isFloat(dtype):
+	case isFloat(dtype) && !w.isServed:
 		dtype = "Float32"
 	case elementTypes[dtype] == 0:
 		panic(fmt.Errorf("it has numbers of the type %s", dtype))
@@ -146,7 +147,7 @@ func (w *writer) encodeTensor(dims []int, flat any) message {
 			flat = convertSlice[float64](values)
 		}
 	case []float64:
-		if !w.float64 {
+		if !w.float64 && !w.isServed {
 			flat = convertSlice[float32](values)
 		}
 	}
@@ -171,7 +172,7 @@ func encodeHeader() message {
 	return message{}.ints(modelIRVersion, irVersion).text(modelProducer, producer)
 }
 
-func (w *writer) encodeModel(g Graph, result string) message {
+func (w *writer) encodeModel(g Graph, outputs ...Output) message {
 	graph := w.graph.text(graphName, "network")
 	for _, weight := range g.Weights {
 		role := "PARAMETER"
@@ -185,6 +186,8 @@ func (w *writer) encodeModel(g Graph, result string) message {
 	for _, input := range g.Inputs {
 		graph = graph.bytes(graphInput, w.encodeValueInfo(input.Name, input))
 	}
-	graph = graph.bytes(graphOutput, w.encodeValueInfo(result, g.Results[0]))
+	for _, out := range outputs {
+		graph = graph.bytes(graphOutput, w.encodeValueInfo(out.Name, out.Nodes[0]))
+	}
 	return encodeHeader().bytes(modelGraph, graph).bytes(modelOpset, message{}.ints(opsetNumber, opsetVersion))
 }

@@ -1,8 +1,8 @@
 // Package onnxwriter writes a graph of GoMLX as an ONNX file for any batch size. GoMLX's graphs have fixed shapes, so the caller traces its
 // function once for each of [BatchSizes], and the sizes that differ follow the batch.
 //
-// It imports only the standard library, since the module in the folder gomlxexport uses it with another release of GoMLX. The files are
-// meant for package imported: they may have its operators Expm1 and Log1p, which ONNX lacks.
+// It imports only the standard library, since the module in the folder gomlxexport uses it with another release of GoMLX. The files have
+// only standard operators.
 package onnxwriter
 
 import (
@@ -43,6 +43,16 @@ type Graph struct {
 	Inputs  []*Node // of either trace, with the states first; axis 0 of each is the batch
 	Weights []Weight
 	Results [2]*Node // for each of BatchSizes
+	// Outputs replaces Results in a file for other runtimes, which is not trained. Its numbers keep their types.
+	Outputs []Output
+	// RowByRow says that both traces of Outputs are of one row, and the file loops over its batch.
+	RowByRow bool
+}
+
+// Output is a named result.
+type Output struct {
+	Name  string
+	Nodes [2]*Node // for each of BatchSizes
 }
 
 var errBatchSize = errors.New("its operations or constants change with the size of the batch")
@@ -55,9 +65,19 @@ func Write(g Graph) (content []byte, err error) {
 			err = fmt.Errorf("%v", r)
 		}
 	}()
-	w := &writer{states: g.Inputs[0].Name, values: map[pair]string{}, constants: map[string]string{}, float64: computesInFloat64(g.Results[0])}
-	result := w.writeNode(g.Results)
-	return w.encodeModel(g, result), nil
+	w := &writer{states: g.Inputs[0].Name, values: map[pair]string{}, constants: map[string]string{}, isServed: g.Outputs != nil}
+	if !w.isServed {
+		w.float64 = computesInFloat64(g.Results[0])
+		return w.encodeModel(g, Output{w.writeNode(g.Results), g.Results}), nil
+	}
+	if g.RowByRow {
+		w.scanRows(g)
+		return w.encodeModel(g, g.Outputs...), nil
+	}
+	for _, out := range g.Outputs {
+		w.addNode(out.Name, "Identity", w.writeNode(out.Nodes))
+	}
+	return w.encodeModel(g, g.Outputs...), nil
 }
 
 // IsProducerOf reports whether [Write] made a file.

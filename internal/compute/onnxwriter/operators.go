@@ -11,7 +11,7 @@ import (
 var (
 	elementwise = map[string]string{
 		"Add": "Add", "Sub": "Sub", "Mul": "Mul", "Div": "Div", "Pow": "Pow", "Neg": "Neg", "Sign": "Sign", "Sqrt": "Sqrt",
-		"Exp": "Exp", "Expm1": "Expm1", "Log": "Log", "Log1p": "Log1p", "Logistic": "Sigmoid", "Tanh": "Tanh", "Erf": "Erf",
+		"Exp": "Exp", "Log": "Log", "Logistic": "Sigmoid", "Tanh": "Tanh", "Erf": "Erf",
 		"Sin": "Sin", "Cos": "Cos", "Ceil": "Ceil", "Floor": "Floor", "Round": "Round", "IsNaN": "IsNaN", "Where": "Where",
 		"Equal": "Equal", "GreaterThan": "Greater", "GreaterOrEqual": "GreaterOrEqual", "LessThan": "Less", "LessOrEqual": "LessOrEqual",
 		"LogicalAnd": "And", "LogicalOr": "Or", "LogicalXor": "Xor", "LogicalNot": "Not",
@@ -30,6 +30,11 @@ func (w *writer) translate(p pair) string {
 	for i := range n.Inputs {
 		in = append(in, w.writeNode(p.input(i)))
 		operands = append(operands, in[i])
+	}
+	if w.isServed {
+		if name := w.translateServed(p, in); name != "" {
+			return name
+		}
 	}
 	if operator, found := elementwise[n.Op]; found {
 		return w.op(operator, operands...)
@@ -54,6 +59,10 @@ func (w *writer) translate(p pair) string {
 		return w.combine(n.Op, in[0], in[1])
 	case "Clamp":
 		return w.combine("Min", w.combine("Max", in[1], in[0]), in[2])
+	case "Log1p": // ONNX lacks these two. Package imported recognises the formulas, and computes them without cancellation.
+		return w.op("Log", w.op("Add", in[0], w.scalar(n.DType, 1)))
+	case "Expm1":
+		return w.op("Sub", w.op("Exp", in[0]), w.scalar(n.DType, 1))
 	case "Rsqrt":
 		return w.op("Reciprocal", w.op("Sqrt", in[0]))
 	case "Rem":

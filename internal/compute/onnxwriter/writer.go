@@ -11,6 +11,7 @@ type writer struct {
 	count     int
 	states    string // the input that gives the size of the batch
 	float64   bool
+	isServed  bool // see [Graph.Outputs]
 	values    map[pair]string
 	constants map[string]string // by their encoding
 }
@@ -28,7 +29,7 @@ func (w *writer) writeNode(p pair) string {
 	if name == "" {
 		name = w.translate(p)
 	}
-	if p[0].Detached { // The reader knows PyTorch's detach by the name of its result.
+	if p[0].Detached && !w.isServed { // The reader knows PyTorch's detach by the name of its result.
 		name = w.namedOp("detach", "Identity", name)
 	}
 	w.values[p] = name
@@ -42,7 +43,10 @@ func (w *writer) op(operator string, arguments ...any) string {
 
 func (w *writer) namedOp(stem, operator string, arguments ...any) string {
 	w.count++
-	name := fmt.Sprintf("kelvin.%s_%d", stem, w.count)
+	return w.addNode(fmt.Sprintf("kelvin.%s_%d", stem, w.count), operator, arguments...)
+}
+
+func (w *writer) addNode(name, operator string, arguments ...any) string {
 	node := message{}.text(nodeOutput, name).text(nodeOp, operator)
 	for _, argument := range arguments {
 		if operand, is := argument.(string); is {
@@ -66,6 +70,9 @@ func (w *writer) constant(dims []int, flat any) string {
 }
 
 func (w *writer) scalar(dtype string, v float64) string {
+	if w.isServed && dtype != "Float64" { // Some runtimes have no float64.
+		return w.cast(w.constant(nil, []float32{float32(v)}), dtype)
+	}
 	number := w.constant(nil, []float64{v})
 	if isFloat(dtype) {
 		return number

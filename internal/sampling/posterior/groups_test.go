@@ -72,7 +72,7 @@ func TestAnUnfinishedSearchDoesNotMix(t *testing.T) {
 	r := firstScan(t, waves(dim, 1000), dim, o)
 	_, round := finalRound(t, bent, 2, Options{Samples: 100})
 	for _, a := range r.searchAdvice() {
-		round.AddCheck(a)
+		ladder.AddCheck(round, a)
 	}
 	if v := round.Verdict(); round.Status() != tempering.StatusUnknown || round.LogZDoubt() == "" || !strings.Contains(v, "together than a scan resolves") {
 		t.Errorf("%s; want that the search is unfinished", v)

@@ -1,0 +1,132 @@
+package onnxwriter
+
+import (
+	"math"
+	"reflect"
+)
+
+// translateServed adds the operators of a node in a file for other runtimes, where they differ from those that are trained; else it returns
+// "". Gradients at ties do not matter there, and no reader repairs a formula that cancels.
+func (w *writer) translateServed(p pair, in []string) string {
+	n := p[0]
+	number := func(v float64) string { return w.scalar(n.DType, v) }
+	switch n.Op {
+	case "Abs":
+		return w.op("Abs", in[0])
+	case "Max", "Min":
+		return w.op(n.Op, in[0], in[1])
+	case "Logistic": // The Sigmoid of ONNX Runtime has no relative precision in its lower tail.
+		return w.op("Reciprocal", w.op("Add", w.op("Exp", w.op("Neg", in[0])), number(1)))
+	case "Expm1":
+		return w.op("Mul", w.op("Tanh", w.op("Mul", in[0], number(0.5))), w.op("Add", w.op("Exp", in[0]), number(1)))
+	case "Log1p": // Near 0, the Padé approximant x(6 + x)/(6 + 4x) has a relative error of x³/36.
+		x := in[0]
+		near := w.op("Div", w.op("Mul", x, w.op("Add", x, number(6))), w.op("Add", w.op("Mul", x, number(4)), number(6)))
+		return w.op("Where", w.op("Less", w.op("Abs", x), number(0.03)), near, w.op("Log", w.op("Add", x, number(1))))
+	case "Where": // ONNX Runtime has none of truth values.
+		if n.DType == "Bool" {
+			return w.op("Or", w.op("And", in[0], in[1]), w.op("And", w.op("Not", in[0]), in[2]))
+		}
+	case "DotGeneral":
+		if einsumEquation(p) == "ba,ac->bc" {
+			return w.op("MatMul", in[0], in[1])
+		}
+	case "Constant":
+		if !reflect.DeepEqual(n.Values, p[1].Values) {
+			return w.extendConstant(p)
+		}
+	case "BitwiseAnd", "BitwiseOr", "BitwiseXor":
+		return w.op(n.Op, in[0], in[1])
+	case "BitwiseNot":
+		return w.op(n.Op, in[0])
+	}
+	return ""
+}
+
+// scanRows adds the outputs of a graph as a loop over its rows.
+func (w *writer) scanRows(g Graph) {
+	const row = "kelvin.row"
+	input := g.Inputs[0]
+	w.values[pair{input, input}] = row
+	describe := func(name string, n *Node) message {
+		return message{}.text(valueName, name).bytes(valueType, message{}.bytes(typeTensor, message{}.ints(typeElement, w.elementType(n.DType))))
+	}
+	body := message{}.text(graphName, "row").bytes(graphInput, describe(row, input))
+	scan := message{}.text(nodeOp, "Scan").bytes(nodeAttribute, intAttribute("num_scan_inputs", 1))
+	for _, out := range g.Outputs {
+		body = body.bytes(graphOutput, describe(w.reshape(w.writeNode(out.Nodes), nil), out.Nodes[0]))
+		scan = scan.text(nodeOutput, out.Name)
+	}
+	scan = scan.bytes(nodeAttribute, beginAttribute("body", attributeGraph).bytes(attributeGraph, append(body, w.graph...)))
+	w.graph = nil // Its nodes are in the body.
+	clear(w.constants)
+	scan = scan.text(nodeInput, w.op("Unsqueeze", input.Name, w.list(1)))
+	w.graph = w.graph.bytes(graphNode, scan)
+}
+
+// extendConstant adds a constant that package imported has computed for the rows of a batch, such as their indices. It returns "" unless its
+// numbers are affine functions of the row and of the size of the batch.
+func (w *writer) extendConstant(p pair) string {
+	values := [2][]float64{listNumbers(p[0].Values), listNumbers(p[1].Values)}
+	rows := size(BatchSizes)
+	if len(values[0]) == len(values[1]) {
+		rows = fixed(1)
+	}
+	each := len(values[0]) / rows[0]
+	if each*rows[0] != len(values[0]) || each*rows[1] != len(values[1]) {
+		return ""
+	}
+	for inner := each; inner > 0; inner-- { // A reshape may have hidden the axis of the batch.
+		if each%inner != 0 {
+			continue
+		}
+		if first, perRow, perBatch, fits := fitAffine(values, rows, inner); fits {
+			array := func(v []float64) string { return w.constant([]int{each / inner, 1, inner}, v) }
+			batch := w.cast(w.sizes(size(BatchSizes).minus(fixed(BatchSizes[0]))), "Float64")
+			sum := w.op("Sum", array(first), w.op("Mul", array(perBatch), batch), w.op("Mul", array(perRow), w.cast(w.arange(rows, 1, 3), "Float64")))
+			return w.reshape(w.cast(sum, p[0].DType), p.dims())
+		}
+	}
+	return ""
+}
+
+// fitAffine returns the first row of an array [outer, rows, inner] in the first trace, and its slopes, [outer·inner] each.
+func fitAffine(values [2][]float64, rows size, inner int) (first, perRow, perBatch []float64, fits bool) {
+	subtract := func(a, b float64) float64 {
+		if math.Float64bits(a) == math.Float64bits(b) { // They may not be finite.
+			return 0
+		}
+		return a - b
+	}
+	for j := range len(values[0]) / rows[0] {
+		at := func(trace, row int) float64 { return values[trace][(j/inner*rows[trace]+row)*inner+j%inner] }
+		first = append(first, at(0, 0))
+		perRow = append(perRow, subtract(at(0, min(1, rows[0]-1)), at(0, 0)))
+		perBatch = append(perBatch, subtract(at(1, 0), at(0, 0))/float64(BatchSizes[1]-BatchSizes[0]))
+		if perBatch[j] != math.Round(perBatch[j]) { // Two traces would fit any function of the size.
+			return nil, nil, nil, false
+		}
+		for trace, n := range rows {
+			for row := range n {
+				if subtract(at(trace, row), at(trace, 0)) != float64(row)*perRow[j] {
+					return nil, nil, nil, false
+				}
+			}
+		}
+	}
+	return first, perRow, perBatch, true
+}
+
+// listNumbers converts a flat slice of any element type.
+func listNumbers(flat any) []float64 {
+	values := reflect.ValueOf(flat)
+	numbers := make([]float64, values.Len())
+	for i, v := range values.Seq2() {
+		if v.Kind() != reflect.Bool {
+			numbers[i.Int()] = v.Convert(reflect.TypeFor[float64]()).Float()
+		} else if v.Bool() {
+			numbers[i.Int()] = 1
+		}
+	}
+	return numbers
+}

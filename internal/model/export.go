@@ -1,0 +1,44 @@
+package model
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
+	"github.com/kelvin-ebm/kelvin/internal/compute/exporter"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+)
+
+// notExported says why the models of a recipe have no ONNX file.
+var notExported = map[Kind]string{
+	Table:       "the transforms, trees and rules of a table are computed outside of its network, unless it is trained with model.transform: none",
+	Noise:       "its energy depends on a noise level",
+	Scales:      "it is a scale mixture of images with noise",
+	Discrete:    "its states are bits or categories",
+	Flow:        "it is a vector field, which has no energy",
+	Conditional: "it is conditional, and its log Z is measured for each context",
+}
+
+// DescribeDensity returns the learner's model for an export, without log Z. Unless that is a plain energy of real numbers, the error is a
+// clause that says what it is.
+func DescribeDensity(m *Model, l engine.Learner) (d exporter.Density, err error) {
+	if m.Kind() != Plain && (m.Kind() != Table || m.transform != nil) {
+		return d, errors.New(notExported[m.Kind()])
+	}
+	if err := m.checkBeta(); err != nil {
+		return d, err
+	}
+	d = exporter.Density{OfStates: m.chains.Spec.Energy(), Shape: m.Data.Shape, Domain: m.domain}
+	if len(d.Shape) == 0 {
+		d.Shape = []int{m.Data.Dim}
+	}
+	if scaling := m.Constants().Data; !scaling.Identity() {
+		d.Shift = scaling.Shift
+		d.Scale = scaling.Scale
+	}
+	if box, walled := m.Config.Sampler.Bounds(); walled {
+		d.Box = domain.New(slices.Repeat([]domain.Interval{{Lo: box.Lo, Hi: box.Hi}}, m.Data.Dim))
+	}
+	d.Weights, err = l.Theta()
+	return d, err
+}
