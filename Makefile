@@ -1,3 +1,4 @@
+# make build      the programs, in bin/
 # make test       the tests, with the XLA plugin installed first (pinned, checked by hash)
 # make test-short  the quickest of them (go test -short)
 # make test-heavy  the tests that call testlength.Heavy, which make test leaves out
@@ -14,12 +15,17 @@ STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 # Compilers and tests collect garbage less often: they take a tenth less processor time, and up to 3 GB of memory.
 build xla fused apidiff vet staticcheck test test-short test-heavy test-xla test-long race chaos: export GOGC ?= 400
 
+# All targets and pip compile alike, and so share Go's cache. Your own GOFLAGS follow, and win. A nested make has them already.
+ifeq ($(findstring -dwarf=false,$(GOFLAGS)),)
+export GOFLAGS := $(shell grep -v '^. ' scripts/goflags.txt) $(shell $(GO) env GOFLAGS)
+endif
+
 .PHONY: all test test-short test-heavy test-xla test-guides test-python test-packages test-long test-gomlxexport race check fmt vet staticcheck python python-lint python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images release wheels kube-test slurm-test
 
 all: build
 
 build:
-	$(GO) build -o bin/ ./cmd/...
+	$(GO) build -ldflags=-w -o bin/ ./cmd/...
 
 xla:
 	$(GO) run ./cmd/coordinator backend install cpu
@@ -66,7 +72,7 @@ test-packages:
 # Longer statistical tests, with many seeds and scans. When make test skips them, they say what they add (go test -v).
 # If pip cannot install their packages, the guides with Python code are skipped.
 test-long: xla test-gomlxexport
-	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH"; KELVIN_TEST_LONG=1 $(TEST) -timeout 120m ./test/guides $(SLOWEST) ./...
+	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH" KELVIN_TEST_PYTHON=$$env/bin/python; KELVIN_TEST_LONG=1 $(TEST) -timeout 120m ./test/guides $(SLOWEST) ./...
 	KELVIN_TEST_LONG=1 $(MAKE) test-python
 	$(MAKE) apidiff gpu-compile
 
@@ -111,7 +117,7 @@ kernels:
 fused:
 	GO="$(GO)" scripts/fused.sh
 
-# Checks that programs that compile against the supported commits, which the script lists, also compile against this tree. APIDIFF=COMMIT
+# Checks that programs that compile against the supported commits, which the changelog lists, also compile against this tree. APIDIFF=COMMIT
 # checks only that one.
 apidiff:
 	GO="$(GO)" scripts/apidiff.sh $(APIDIFF)
@@ -139,8 +145,7 @@ slurm-test: xla build
 	PATH="$$PWD/bin:$$PATH" $(GO) test -vet=off -count=1 -v -parallel 3 -timeout 20m -exec $$PWD/test/slurm/cluster.sh ./test/slurm
 
 # benchmarks/README.md has the table. pip installs XLA's compiler for CUDA. GPU_COMPILE=--help lists the options.
-gpu-compile: xla
-	$(GO) build -o bin/ ./cmd/coordinator
+gpu-compile: xla build
 	GO="$(GO)" TMPDIR=$$(scripts/temporary.sh) python3 -B test/gpu/compile/main.py $(GPU_COMPILE)
 
 gpu-check-build:

@@ -18,6 +18,7 @@ import json
 import os
 import platform as machine
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -110,7 +111,7 @@ def tell_terminal(text: str) -> None:
 def build_programs(to: Platform, folder: str, for_pip: bool = False) -> list[Path]:
     """Builds the programs with Go and returns their paths. If that fails, this process ends with the reason.
 
-    A program for distribution has no paths of this machine. One for pip has them, and so shares Go's cache with `go run`.
+    A program for distribution has no paths of this machine. One for pip has them, and so shares Go's cache with `make`.
     """
     go = os.environ.get("GO", "go")
     if not shutil.which(go):
@@ -121,7 +122,8 @@ def build_programs(to: Platform, folder: str, for_pip: bool = False) -> list[Pat
     # -v names each package that is compiled, and every such line turns pip's spinner.
     flags = ["-v" if for_pip else "-trimpath", "-buildvcs=false", f"-ldflags=-s -w -X {MODULE}/pkg/replica.released={released}"]
     if for_pip:
-        tell_terminal("kelvin: Go is building the programs: minutes the first time, and less after a `go run` in this checkout")
+        tell_terminal("kelvin: Go is building the programs: minutes the first time, and less after `make build` in this checkout")
+        flags += shlex.split((ROOT / "scripts/goflags.txt").read_text(), comments=True)
     env = {"GOGC": "400", **os.environ, **to.env}  # the compiler is quicker if it collects garbage less often
     packages = [f"./cmd/{name}" for name in PROGRAMS]
     if subprocess.run([go, "build", *flags, "-o", folder + os.sep, *packages], cwd=ROOT, env=env).returncode:
