@@ -87,7 +87,7 @@ var tasks = map[Task]struct {
 	DiagnoseRun:    {"scans burn path", names{"tempering diagnose --run DIR {}"}, diagnosisNames, []Task{SampleRun, Train}},
 	DiagnoseEnergy: {"sampler tempering scans burn reference-std time seed", names{"tempering diagnose --model FILE {}"}, diagnosisNames, []Task{SampleEnergy}},
 	OwnLoop:        {"sampler tempering buffer model backend scans", names{"chains FILE {}"}, nil, []Task{Train}},
-	Ask:            {"", names{"COMMAND {}"}, map[string]names{"scans": {"--scans", "scans", "Scans"}}, []Task{Evaluate, Train}},
+	Ask:            {"", names{"COMMAND {}"}, map[string]names{"scans": {"--scans", "scans", "Scans"}, "out": {"", "path", "path"}}, []Task{Evaluate, Train}},
 }
 
 var (

@@ -5,8 +5,10 @@ import (
 	"errors"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -40,9 +42,18 @@ func (m *Model) stateLogZ() (logZ float64, doubt *Error) {
 	case ev == nil:
 		return refuse(messagef("%v", m.evaluationErr))
 	case ev.Quoted() == nil || ev.LogZ == nil:
-		return refuse(messagef("%v", advice.Quote(cmp.Or(ev.NLLDoubt, ev.NLLNote, "it was not measured, which needs test rows"), ev.Diagnosis.Verdict)))
+		return refuse(messagef("%v", explainDoubt(ev)))
 	}
 	return logZ, nil
+}
+
+// explainDoubt says why an evaluation has no reliable log Z. A doubt that does not quote the verdict gets its remedies.
+func explainDoubt(ev *evaluate.Evaluation) error {
+	text := cmp.Or(ev.NLLDoubt, ev.NLLNote, "it was not measured, which needs test rows")
+	if ev.NLLDoubt == "" || strings.Contains(text, ev.Verdict) {
+		return advice.Quote(text, ev.Diagnosis.Verdict)
+	}
+	return advice.Fail(errors.New(text), "", ev.Diagnosis.Verdict.Remedies...)
 }
 
 // scaling returns the map from rows to states whose Jacobian the model's energies lack: that of data.standardise and data.divide. The energies

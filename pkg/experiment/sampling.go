@@ -90,7 +90,7 @@ func (c *Config) overrideSampling(sets []string) (*Config, error) {
 		case section == "sampler" || section == "evaluate" || slices.Contains([]string{"buffer.init", "buffer.range", "buffer.point"}, key):
 			others = append(others, set)
 		default:
-			return nil, fault.Flagf("--set "+set, "%s belongs to the training, want a key of sampler or evaluate, tempering.chains, or buffer.init, range or point", key)
+			return nil, fault.Flagf("--set "+set, "%s belongs to the training, want a key of sampler or evaluate, tempering.chains, tempering.rungs unless they are noise levels, or buffer.init, range or point", key)
 		}
 	}
 	trained := *c
