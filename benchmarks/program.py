@@ -3,6 +3,7 @@ import argparse
 import os
 import pathlib
 import resource
+import shlex
 import subprocess
 import sys
 
@@ -15,7 +16,8 @@ def built(folder: pathlib.Path | str, given: pathlib.Path | str | None = None, *
         return pathlib.Path(given).resolve()
     folder = pathlib.Path(folder).resolve()
     packages = "./cmd/..." if replica else "./cmd/coordinator"
-    subprocess.run(["go", "build", "-o", f"{folder}/", packages], check=True, cwd=ROOT)
+    settings = shlex.split((ROOT / "scripts/goflags.txt").read_text(), comments=True)  # They share Go's cache with make.
+    subprocess.run(["go", "build", *settings, "-o", f"{folder}/", packages], check=True, cwd=ROOT)
     return folder / "coordinator"
 
 

@@ -145,19 +145,22 @@ def measure_host(program: pathlib.Path, folder: pathlib.Path, exchanges: list[st
 def draw(results: list[dict[str, Any]], card_ms: int, file: pathlib.Path) -> None:
     import matplotlib.pyplot as plt
 
-    figure, panel = plt.subplots(figsize=(7.2, 3.6), layout="constrained")
+    figure, (speed, step) = plt.subplots(1, 2, figsize=(8.4, 3.8), layout="constrained")
     for colour, (exchange, group) in enumerate(itertools.groupby(results, lambda result: result["exchange"])):
         rows = list(group)
         machines = [row["machines"] for row in rows]
-        panel.plot(machines, [row["step_ms"] for row in rows], "o-", color=f"C{colour}", label=EXCHANGES[exchange])
-        panel.plot(machines, [row["plan_ms"] for row in rows], "x:", color=f"C{colour}")
-    panel.plot([], [], "x:", color="0.3", label="estimates of plan")
-    panel.plot(machines, [row["card_and_wire_ms"] for row in rows], "--", color="0.3", label="card and wire, bfloat16")
-    panel.axhline(card_ms, color="0.7", label="card alone", zorder=0)
-    panel.set(xscale="log", xlabel="simulated machines, each with its own rows", ylabel="step in ms", ylim=(0, None))
-    panel.set_xticks(machines, map(str, machines))
-    panel.minorticks_off()
-    figure.legend(frameon=False, loc="outside right center")
+        speed.plot(machines, [row["machines"] * card_ms / row["step_ms"] for row in rows], "o-", color=f"C{colour}", label=EXCHANGES[exchange])
+        step.plot(machines, [row["step_ms"] for row in rows], "o-", color=f"C{colour}")
+        step.plot(machines, [row["plan_ms"] for row in rows], "x:", color=f"C{colour}")
+    step.plot([], [], "x:", color="0.3", label="estimates of plan")
+    step.plot(machines, [row["card_and_wire_ms"] for row in rows], "--", color="0.3", label="card and wire, bfloat16")
+    step.axhline(card_ms, color="0.7", label="cards alone", zorder=0)
+    speed.plot([1, *machines], [1, *machines], color="0.7", zorder=0)
+    speed.set(ylabel="rows a second, relative to one card", ylim=(0, None), xticks=[1, *machines])
+    step.set(ylabel="step in ms", ylim=(0, None), xticks=machines)
+    for panel in speed, step:
+        panel.set_xlabel("machines, each with a simulated card")
+    figure.legend(frameon=False, loc="outside lower center", ncols=3)
     figure.savefig(file, dpi=110)
 
 
