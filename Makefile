@@ -124,11 +124,11 @@ apidiff:
 
 check: fmt vet staticcheck python fused apidiff test test-heavy test-xla
 
-# The table of docs/benchmarks.md; needs the Python packages of benchmarks/requirements.txt.
+# The first table of a step in docs/benchmarks/speed.md; needs the Python packages of benchmarks/requirements.txt.
 bench:
 	python3 -m benchmarks.speed.step
 
-# Trains on three coordinators and eight replicas while they are killed, frozen and cut off; docs/benchmarks.md has the results.
+# Trains on three coordinators and eight replicas while they are killed, frozen and cut off; docs/benchmarks/cluster.md has the results.
 # KELVIN_CHAOS_SEED repeats a run.
 chaos:
 	KELVIN_CHAOS=long TMPDIR=$$(scripts/temporary.sh) $(GO) test -vet=off -count=1 -timeout 60m -p 1 -v ./pkg/coordinator/consensus ./test/chaos
@@ -144,7 +144,7 @@ kube-test: xla
 slurm-test: xla build
 	PATH="$$PWD/bin:$$PATH" $(GO) test -vet=off -count=1 -v -parallel 3 -timeout 20m -exec $$PWD/test/slurm/cluster.sh ./test/slurm
 
-# benchmarks/README.md has the table. pip installs XLA's compiler for CUDA. GPU_COMPILE=--help lists the options.
+# docs/benchmarks/speed.md has the table. pip installs XLA's compiler for CUDA. GPU_COMPILE=--help lists the options.
 gpu-compile: xla build
 	GO="$(GO)" TMPDIR=$$(scripts/temporary.sh) python3 -B test/gpu/compile/main.py $(GPU_COMPILE)
 

@@ -1,4 +1,4 @@
-# MNIST as bits, with a restricted Boltzmann machine of 16 hidden units, whose likelihood is exact: docs/benchmarks.md.
+# MNIST as bits, with a restricted Boltzmann machine of 16 hidden units, whose likelihood is exact: docs/benchmarks/discrete.md.
 #
 #   coordinator train benchmarks/discrete/rbm-mnist.yaml --set data.path=DIR/train-images-idx3-ubyte.gz --set data.test_path=t10k-images-idx3-ubyte.gz
 name: rbm-mnist

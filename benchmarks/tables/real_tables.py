@@ -6,7 +6,7 @@
     fill       error of filled cells with a fifth hidden, coverage of their intervals, and how often a wrong cell is found: KNNImputer
     gaps       test likelihood after a training on rows with gaps: the complete rows alone, and the rows before their cells were hidden
 
-FOLDER has the files that docs/benchmarks.md lists. Times are processor seconds of one thread."""
+FOLDER has the files that docs/benchmarks/tables.md lists. Times are processor seconds of one thread."""
 import argparse
 import json
 import os

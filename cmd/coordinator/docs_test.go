@@ -50,7 +50,7 @@ func shellWords(line string) (out []string) {
 }
 
 // typed matches commands in code blocks of a page, and in the comments at the beginning of an example.
-var typed = regexp.MustCompile(`(?m)^(?:\$ |#   )?coordinator (.*)$`)
+var typed = regexp.MustCompile(`(?m)^(?:\$ |#   )?(?:bin/)?coordinator (.*)$`)
 
 // TestCommandsOfTheDocsAreThere parses each line of the documentation and of the examples that begins with `coordinator`: its command,
 // flags and number of arguments.
@@ -58,7 +58,7 @@ func TestCommandsOfTheDocsAreThere(t *testing.T) {
 	testlength.Slow(t)
 	root := filepath.Join("..", "..")
 	found := 0
-	for _, top := range []string{"README.md", "benchmarks/README.md", "docs", "examples"} {
+	for _, top := range []string{"README.md", "docs", "examples"} {
 		err := filepath.WalkDir(filepath.Join(root, top), func(path string, d fs.DirEntry, err error) error {
 			if ext := filepath.Ext(path); err != nil || d.IsDir() || ext != ".md" && ext != ".yaml" {
 				return err

@@ -34,7 +34,7 @@ func planFolder(parts *evaluation.Parts, p *plan.Plan) plannedFolder {
 
 const (
 	gibibyte = 1 << 30
-	// memoryHeadroom covers the error of the estimates, see "Memory of processes" in benchmarks/README.md.
+	// memoryHeadroom covers the error of the estimates, see "Memory of processes" in docs/benchmarks/cluster.md.
 	memoryHeadroom = 1.25
 )
 

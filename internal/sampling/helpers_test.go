@@ -30,7 +30,7 @@ func testBackend(t testing.TB, kind string) *backend.Backend {
 	}))
 	b, err := open.(func() (*backend.Backend, error))()
 	if err != nil {
-		t.Fatalf("backend %s: %v (the command `go run ./cmd/coordinator backend install cpu` installs XLA)", kind, err)
+		t.Fatalf("backend %s: %v (the command `make xla` installs XLA)", kind, err)
 	}
 	return b
 }

@@ -239,7 +239,6 @@ func (c *Config) fillChains(n int) {
 }
 
 // UsualRate is the default learning rate: half a cosine over the whole run, so that it ends with small steps.
-// docs/benchmarks.md compares it with other rates.
 func (c *Config) UsualRate() schedules.Config {
 	start := 2e-3
 	switch {

@@ -8,7 +8,7 @@ import (
 // This file divides a new run into groups that average their parameters, and has the defaults of their outer step.
 
 // The outer step of a new run. DiLoCo's 0.7 and 0.9 need many rounds: with 15 they are worse than one group alone. A loss with
-// chains gets no momentum, which moves the weights to where no chain has been. See "Groups" in benchmarks/README.md.
+// chains gets no momentum, which moves the weights to where no chain has been. See "Groups" in docs/benchmarks/cluster.md.
 const (
 	usualOuterRate     = 1.0
 	usualOuterMomentum = 0.5

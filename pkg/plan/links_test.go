@@ -69,7 +69,7 @@ func TestCheckpointsOfGroups(t *testing.T) {
 	}
 }
 
-// The reference is the peak of `coordinator serve` with 40 MB of parameters, see "Large and slow checkpoints" in benchmarks/README.md.
+// The reference is the peak of `coordinator serve` with 40 MB of parameters, see "Memory of processes" in docs/benchmarks/cluster.md.
 func TestCoordinatorHasRoomForTheParameters(t *testing.T) {
 	const measuredMB = 217 // with split ladders
 	serve := large(t, ladders(4, 1), averaging.Config{}).Coordinator.Serve

@@ -8,7 +8,7 @@ type Coordinator struct {
 }
 
 // The estimates of processes are fitted to the peak resident memory with MLPs of up to 30 million parameters and small U-Nets on CPUs, see
-// "Memory of processes" in benchmarks/README.md. Nothing was measured on a GPU. They count in copies of the parameters, including the garbage
+// "Memory of processes" in docs/benchmarks/cluster.md. Nothing was measured on a GPU. They count in copies of the parameters, including the garbage
 // that Go leaves between two collections.
 const megabyte = 1_000_000
 

@@ -7,7 +7,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/plan"
 )
 
-// The peaks are those of "Memory of processes" in benchmarks/README.md. Requests add a quarter, so an estimate may be a tenth too low.
+// The peaks are those of "Memory of processes" in docs/benchmarks/cluster.md. Requests add a quarter, so an estimate may be a tenth too low.
 func TestEstimatesForLargeMLPsAreNearMeasuredPeaks(t *testing.T) {
 	const wide, big = 10_052_065, 30_052_321
 	rungs := engine.Layout{Placement: "rung", Split: 1, Rungs: 4, Chains: 4, Groups: 1}

@@ -13,11 +13,10 @@ import (
 
 // The guides by job, each in a folder of its own: their commands as they stand, and the files that they promise.
 func TestGuidesByJob(t *testing.T) {
-	long(t, "docs/start.md, howto/anomalies.md and images.md as they stand")
+	long(t, "docs/start.md and howto/images.md as they stand")
 	for page, makes := range map[string][]string{
-		"howto/anomalies.md": {"scores.csv", "energies.png", "runs/orders/report.html"},
-		"howto/images.md":    {"runs/photos/report.html", "runs/mnist/samples.png", "runs/digits-transformer/samples.png", "threes.npz", "threes.png", "sheet.png"},
-		"start.md":           {"new.csv", "runs/particles/report.html", "orders.yaml", "runs/orders/report.html"},
+		"howto/images.md": {"runs/photos/report.html", "runs/mnist/samples.png", "runs/digits-transformer/samples.png", "threes.npz", "threes.png", "sheet.png"},
+		"start.md":        {"new.csv", "runs/particles/report.html", "orders.yaml", "runs/orders/report.html"},
 	} {
 		t.Run(strings.TrimSuffix(filepath.Base(page), ".md"), func(t *testing.T) {
 			dir, env := checkout(t, 0)
@@ -25,7 +24,7 @@ func TestGuidesByJob(t *testing.T) {
 			photos(t, filepath.Join(dir, "photos"))
 			python(t, s, dir, page)
 			for _, c := range readPage(t, page) {
-				text, _, _ := strings.Cut(built(c.text), "  #")
+				text, _, _ := strings.Cut(c.text, "  #")
 				if strings.Contains(text, "/path/to/mnist") { // which the reader downloads
 					text = strings.Replace(text, "/path/to/mnist", mnist(t), 1) + " --set train.steps=24"
 				}
@@ -40,17 +39,9 @@ func TestGuidesByJob(t *testing.T) {
 				}
 				output := s.do(command{c.line, text, c.want})
 				t.Logf("line %d: $ %s\n%s", c.line, text, output)
-				if text == "coordinator train examples/particles.yaml" {
+				if text == "bin/coordinator train examples/particles.yaml" {
 					const nearTruth = 8.95 + 4*0.045 // the entropy of the particles, and the standard error of a mean over 2,000 test rows
 					hasNLLBelow(t, filepath.Join(dir, "runs", "particles"), nearTruth)
-				}
-				if strings.Contains(text, "--labels odd") { // as good as the isolation forest of the page
-					found := regexp.MustCompile(`ROC curve (\S+):`).FindStringSubmatch(output)
-					if found == nil {
-						t.Errorf("line %d: no area under the ROC curve", c.line)
-					} else if area, err := strconv.ParseFloat(found[1], 64); err != nil || area < 0.98 {
-						t.Errorf("line %d: area under the ROC curve %s, want 0.98", c.line, found[1])
-					}
 				}
 			}
 			for _, name := range makes {
@@ -80,6 +71,14 @@ func TestAskGuide(t *testing.T) {
 		if strings.Contains(c.text, " sample ") && !strings.Contains(c.text, "--label") && !regexp.MustCompile(`verdict: (mixes|reliable|exact)`).MatchString(output) {
 			t.Errorf("line %d: want reliable samples:\n%s", c.line, output)
 		}
+		if strings.Contains(c.text, "--labels odd") { // as good as the isolation forest of the page
+			found := regexp.MustCompile(`ROC curve (\S+):`).FindStringSubmatch(output)
+			if found == nil {
+				t.Errorf("line %d: no area under the ROC curve", c.line)
+			} else if area, err := strconv.ParseFloat(found[1], 64); err != nil || area < 0.98 {
+				t.Errorf("line %d: area under the ROC curve %s, want 0.98", c.line, found[1])
+			}
+		}
 	}
 	needPython(t)
 	for _, code := range pythonOf(t, "howto/ask.md") {
@@ -89,6 +88,22 @@ func TestAskGuide(t *testing.T) {
 	if filled := read(t, filepath.Join(dir, "filled.csv")); regexp.MustCompile(`(?m)^,|,,|,$`).MatchString(filled) {
 		t.Errorf("filled.csv has an empty cell:\n%s", filled)
 	}
+}
+
+// The exported file has the run's log densities in onnxruntime.
+func TestServeGuide(t *testing.T) {
+	long(t, "docs/howto/serve.md as it stands")
+	needPython(t)
+	dir, env := checkout(t, 0)
+	s := newShell(t, dir, withPackage(t, dir, env))
+	for _, c := range readPage(t, "howto/serve.md") {
+		s.do(c)
+	}
+	write(t, dir, "page.py", strings.Join(pythonOf(t, "howto/serve.md"), "")+`
+import kelvin
+assert abs(log_prob - kelvin.open("runs/two-moons").log_prob(x)).max() < 1e-3
+`)
+	s.do(command{text: "python3 page.py"})
 }
 
 // mnist makes a folder with images in the format of MNIST.

@@ -12,14 +12,11 @@ import (
 	"github.com/kelvin-ebm/kelvin/test/internal/manual"
 )
 
-// built returns a command with the program that is built already in place of go run.
-func built(text string) string {
-	return strings.Replace(text, "go run ./cmd/coordinator", "coordinator", 1)
-}
-
-// The README, the first guide and the help begin with the same command.
+// The README, the first guide and the help begin with the same training.
 func TestOneFirstCommand(t *testing.T) {
-	first := func(page string) string { return built(manual.Bare(manual.Commands(manual.Guides(t)[page])[0].Text)) }
+	first := func(page string) string {
+		return strings.TrimPrefix(manual.Bare(runnable(manual.Guides(t)[page])[0].text), "bin/")
+	}
 	want := first(manual.Readme)
 	if got := first("start.md"); got != want {
 		t.Errorf("start.md begins with %q, want the README's %q", got, want)
@@ -39,7 +36,6 @@ func TestReadme(t *testing.T) {
 	// TestGuidesByJob and TestClusterGuide train the two examples at their full lengths.
 	s.do(command{text: `sed -i -E 's/^  (steps|measure): [0-9]{4}/  \1: 200/' examples/particles.yaml examples/replicas.yaml`})
 	for _, c := range readPage(t, "../README.md") {
-		c.text = built(c.text)
 		t.Logf("line %d: $ %s\n%s", c.line, c.text, s.do(c))
 	}
 	s.do(command{text: "test -s runs/particles/report.html"})

@@ -14,7 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/plan"
 )
 
-// These numbers are from benchmarks/cluster/one_model.py; see "One model with a larger batch" in benchmarks/README.md.
+// These numbers are from benchmarks/cluster/one_model.py; see "One model with a larger batch" in docs/benchmarks/cluster.md.
 const (
 	// criticalBatch is the batch that needs twice the least number of steps (McCandlish et al. 2018).
 	criticalBatch = 1000

@@ -66,7 +66,7 @@ func Backend(t testing.TB, kind string) *backend.Backend {
 	}
 	b, err := open()
 	if err != nil {
-		t.Fatalf("backend %s: %v (the command `go run ./cmd/coordinator backend install cpu` installs XLA)", kind, err)
+		t.Fatalf("backend %s: %v (the command `make xla` installs XLA)", kind, err)
 	}
 	return b
 }

@@ -37,17 +37,17 @@ func GoProgram(t *testing.T) string {
 }
 
 // Guides returns the texts of the README and the guides, by their paths from docs/. The decisions, the generated reference and
-// benchmarks.md are no guides: the last is a record of measurements, which take hours and need data from elsewhere.
+// the benchmarks are no guides: the last are a record of measurements, which take hours and need data from elsewhere.
 // TestCommandsOfTheDocsAreThere in cmd/coordinator parses the commands of those pages too.
 func Guides(t *testing.T) map[string]string {
 	t.Helper()
 	docs := filepath.Join(root, "docs")
 	guides := map[string]string{Readme: Read(t, filepath.Join(docs, Readme))}
 	err := fs.WalkDir(os.DirFS(docs), ".", func(name string, _ fs.DirEntry, err error) error {
-		if name == "decisions" || name == "reference" {
+		if name == "decisions" || name == "reference" || name == "benchmarks" {
 			return fs.SkipDir
 		}
-		if strings.HasSuffix(name, ".md") && name != "benchmarks.md" {
+		if strings.HasSuffix(name, ".md") {
 			guides[name] = Read(t, filepath.Join(docs, name))
 		}
 		return err
@@ -79,7 +79,7 @@ type Command struct {
 }
 
 // Typed matches the beginning of commands. In a block without $, TestEverySnippetHasATest allows no other lines.
-var Typed = regexp.MustCompile(`^([A-Z_]+=\S+ )*(coordinator|replica|scripts/\S+|make|export|echo|head|go|pip|python3|kind|kubectl|sbatch|mpirun|torchrun) `)
+var Typed = regexp.MustCompile(`^([A-Z_]+=\S+ )*((bin/)?coordinator|replica|scripts/\S+|make|export|echo|head|go|pip|python3|kind|kubectl|sbatch|mpirun|torchrun) `)
 
 // IsShell reports whether blocks in a language have commands.
 func IsShell(language string) bool {

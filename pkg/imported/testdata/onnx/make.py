@@ -54,7 +54,7 @@ case("product-uint32", [60000, 70000], [node("Cast", ["x"], ["a"], to=T.UINT32),
 case("shares-uint32", [60000, 65535], [node("Cast", ["x"], ["a"], to=T.UINT32), node("Mul", ["a", "a"], ["b"]), node("Div", ["b", "k"], ["c"]), node("Mod", ["b", "k"], ["d"]), node("Add", ["c", "d"], ["i"]), to_float],
      [sum(divmod(60000**2, 1000)), sum(divmod(65535**2, 1000))], consts={"k": np.uint32([1000])})
 case("largest-uint32", [60000, 70000], [node("Cast", ["x"], ["a"], to=T.UINT32), node("Mul", ["a", "a"], ["b"]), node("Max", ["b", "a"], ["c"]), node("Less", ["a", "c"], ["i"]), to_float], [1, 1])
-# Kelvin computes half precision in float32, where nothing overflows: docs/howto/own-network.md.
+# Kelvin computes half precision in float32, where nothing overflows: docs/networks.md.
 case("cast-float16", [70000, 0.5], [node("Cast", ["x"], ["a"], to=T.FLOAT16), node("Cast", ["a"], ["y"], to=T.FLOAT)], [70000, 0.5])
 case("large-int64", [1, 2], [node("Cast", ["x"], ["a"], to=T.INT64), node("Add", ["a", "big"], ["i"]), to_float], [0], consts={"big": np.array(10**10)}, error="10000000000")
 case("zeros-normalized", [[0, 0], [3, 4]], [node("LpNormalization", ["x"], ["y"], axis=1)], [[0, 0], [.6, .8]], opset=22)
