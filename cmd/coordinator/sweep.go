@@ -291,7 +291,8 @@ func (f *sweepFlags) localOptions(cmd *cobra.Command, file string, parallel int)
 func (f *sweepFlags) announce(cmd *cobra.Command, plan *sweep.Plan) error {
 	stderr := cmd.ErrOrStderr()
 	for _, note := range plan.Notes {
-		if err := printf(stderr, "note: %s\n", note); err != nil {
+		isOfExperiment := slices.ContainsFunc(plan.Trials, func(t *sweep.Trial) bool { return t.Config != nil && slices.Contains(t.Config.Notes(), note) })
+		if err := printNotes(cmd, []runlog.Note{{Code: "sweep", Text: note, Warning: isOfExperiment}}); err != nil {
 			return err
 		}
 	}

@@ -66,6 +66,8 @@ def test_without_log_z_there_is_only_the_energy():
     with pytest.warns(kelvin.KelvinWarning, match="only the energy.*no reliable log Z"):
         run.export("model.onnx")
     assert [out.name for out in onnx.load("model.onnx").graph.output] == ["energy"]
+    with pytest.raises(kelvin.KelvinError, match=r"^path: .*no folder"):
+        run.export("nowhere/model.onnx")
 
 
 def test_a_table_is_refused(tmp_path):
