@@ -15,7 +15,6 @@ from typing import Any, Literal
 from . import _callback, _data, _experiment, _program
 from ._connection import Connection
 from ._job import Job, metadata_flags
-from ._progress import MODEL_NOTES
 from ._run import Run
 
 _LONGEST_NAME = 63
@@ -133,7 +132,7 @@ def attach(
 
 def _print_note(event: _program.Event) -> None:
     """Shows what the model is beside the user's network, as `kelvin.train` does."""
-    if event.get("event") == "note" and event.get("code") in MODEL_NOTES:
+    if event.get("prominent"):
         print(f"note: {event['text']}", file=sys.stderr)
 
 
