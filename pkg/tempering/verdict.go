@@ -130,7 +130,7 @@ func (r *Round) judge(all []advice.Finding) (status Status, reason advice.Findin
 	case r.Search != nil && r.Search.CutShort:
 		return StatusTooShort, newFinding("", "the time ran out during the search for modes", advice.Larger("time", 0).Say("allow more")), none
 	case r.tooShort() && countWarnings(all) > 0:
-		return StatusTooShort, gravest.Prefix(r.length() + "; "), 0
+		return StatusTooShort, r.addLonger(gravest).Prefix(r.length() + "; "), 0
 	case r.tooShort():
 		return StatusTooShort, newFinding("", r.length(), r.longer()), none
 	case r.few():

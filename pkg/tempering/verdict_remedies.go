@@ -1,6 +1,10 @@
 package tempering
 
-import "github.com/kelvin-ebm/kelvin/internal/advice"
+import (
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/advice"
+)
 
 // caller returns for whom the methods of a round word their remedies.
 func (r *Round) caller() advice.Caller {
@@ -24,6 +28,15 @@ func useSetting(key, value string) advice.Remedy { return advice.Set(key, value)
 func (r *Round) longer() advice.Remedy {
 	const factor, minScans = 4, 100
 	return advice.Set("scans", max(minScans, factor*r.Scans)).Say("measure longer")
+}
+
+// addLonger lets a finding advise more scans too, if they are too few for a round trip on any ladder of this size.
+func (r *Round) addLonger(f advice.Finding) advice.Finding {
+	longer := r.longer()
+	if r.Scans <= 2*len(r.Betas) && !slices.ContainsFunc(f.Remedies, func(other advice.Remedy) bool { return other.Key == longer.Key }) {
+		f.Remedies = append(slices.Clip(f.Remedies), longer)
+	}
+	return f
 }
 
 func (r *Round) moreSteps() advice.Remedy {

@@ -246,7 +246,7 @@ func TestNoRoundMixesThat(t *testing.T) {
 		{"has ladders that are still coming together, and a pair that hardly accepts", func(r *Round) { r.RHat["norm"], r.Rejections[3], r.Barrier = 1.057, 0.96, 2.85 },
 			"not yet mixed: the ladders disagree on norm, R̂ 1.057"},
 		{"meets the same energies again and again", func(r *Round) { r.RhoV[3] = 0.96 }, "does not mix: the chains move slowly on rung 3, autocorrelation 0.96, want 0.5 or less"},
-		{"meets the same energies and is short", func(r *Round) { r.Scans, r.RhoV[3] = 12, 0.96 }, "too short to say: 4896 restarts in 12 scans of 16 ladders; the chains move slowly on rung 3"},
+		{"meets the same energies and is short", func(r *Round) { r.Scans, r.RhoV[3] = 12, 0.96 }, "too short to say: 4896 restarts in 12 scans of 16 ladders; the chains move slowly on rung 3, autocorrelation 0.96, want 0.5 or less; do: raise sampler.steps above 5, or measure longer"},
 	} {
 		r := healthyRound()
 		tc.change(r)

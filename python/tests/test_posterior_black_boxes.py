@@ -52,7 +52,7 @@ def test_a_black_box_takes_few_calls(error):
 @pytest.mark.parametrize("limit", [100, 2000, 8000])
 def test_max_calls_is_never_exceeded_and_never_mixes(limit):
     energy = Counted(normal)
-    with pytest.warns(kelvin.KelvinWarning, match=rf"the {limit} calls ran out .*\(max_calls=…\)"):
+    with pytest.warns(kelvin.KelvinWarning, match=rf"the {limit} calls ran out .*\(max_calls={4 * limit}\)"):
         samples = sample(energy, max_calls=limit, ess=10_000)
     assert energy.calls <= limit and samples.status == "too_short" and samples.log_z is None and len(samples) > 0
 
