@@ -8,6 +8,7 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
@@ -98,8 +99,9 @@ backend: {kind: KIND}
 		t.Fatal(err)
 	}
 	const want = "does not mix: the ladder misses a part of the distribution: chains that begin at rows of the data stay apart"
-	if !strings.HasPrefix(ev.SamplesVerdict, want) || !strings.Contains(ev.SamplesVerdict, "--path trajectory") {
-		t.Errorf("verdict %q, want %q and the path along past models", ev.SamplesVerdict, want)
+	shown := Restate(ev, advice.Caller{Language: advice.Command, Task: advice.Evaluate}).SamplesVerdict
+	if !strings.HasPrefix(shown, want) || !strings.Contains(shown, "--path trajectory") {
+		t.Errorf("verdict %q, want %q and the path along past models", shown, want)
 	}
 	if ev.MMD2 != nil || ev.SlicedW1 != nil || ev.Outside != nil || ev.SamplesDoubt != "verdict of its ladder: "+ev.SamplesVerdict {
 		t.Errorf("figures of samples %+v, doubt %q: want none, and why", ev, ev.SamplesDoubt)
