@@ -41,7 +41,7 @@ func TestCommandsThatInstall(t *testing.T) {
 	command(t, root(t), os.Environ(), "git", "clone", "--quiet", "--shared", ".", clone)
 	described := strings.TrimSpace(command(t, clone, os.Environ(), "git", "describe", "--tags", "--always"))
 	// With -trimpath, builds in different folders share Go's cache.
-	common := append(os.Environ(), "GOFLAGS="+os.Getenv("GOFLAGS")+" -trimpath", "GOWORK=off", "KELVIN_NO_INSTALL=1")
+	common := append(os.Environ(), "GOFLAGS="+os.Getenv("GOFLAGS")+" -trimpath -buildvcs=auto", "GOWORK=off", "KELVIN_NO_INSTALL=1")
 	for _, text := range installingCommands(t) {
 		t.Run(strings.ReplaceAll(text, "/", "_"), func(t *testing.T) {
 			dir, prefix := clone, t.TempDir()
