@@ -1,16 +1,35 @@
 package experiment
 
-import "strings"
+import (
+	"maps"
+	"strings"
+)
 
 // This file gives a run that continues the defaults that it began with.
 
 // KeepDefaults lets a run continue with the defaults that it began with. earlier is the same experiment as [Marshal] wrote it then: keys
 // that were not set take their values from there. A key that a program changed after Resolve counts as set, and a section whose kind
-// differs gets the defaults of that kind.
+// differs gets the defaults of that kind. Files of the model or the loss that only earlier names are read into Files.
 func (c *Config) KeepDefaults(earlier *Config) {
 	f := c.facts
 	f.earlier = earlier.Clone()
+	own := c.namedFiles()
 	*c = *c.inGroupsOf(earlier).decidedFor(f, unchosen)
+	for key, name := range c.namedFiles() {
+		if own[key] == nil {
+			c.copyFile(earlier, *name)
+		}
+	}
+}
+
+// copyFile puts a file of another experiment into Files, since its name is relative to the folder of that one. If it cannot be read,
+// building the model reports that.
+func (c *Config) copyFile(from *Config, name string) {
+	if content, err := from.ReadFile(name); err == nil {
+		files := map[string][]byte{name: content}
+		maps.Copy(files, c.Files)
+		c.Files = files
+	}
 }
 
 // fillFromEarlier also takes the zeros of the earlier experiment, so that no later layer turns on what the run did not have.
