@@ -120,16 +120,25 @@ func (r *run) changes() ([]runlog.Change, error) {
 			continue
 		}
 		key, c := d.Key, runlog.Change{Key: d.Key, Was: d.Values[0], Is: d.Values[1]}
-		follows := stretched && follows(c, began.PlannedSteps(rows), cfg.PlannedSteps(rows))
-		if line, fromFile := cfg.Line(key); fromFile && !follows {
-			return nil, advice.Fail(fmt.Errorf("%w, in line %d; use the same file, --set %s=… to change it", r.differs(c), line, key), ", or ", otherFolder)
-		}
 		if why := progress.WhyFixed(key, began, cfg); why != "" {
 			return nil, advice.Fail(fmt.Errorf("%w; %s cannot change: %s", r.differs(c), key, why), "; use ", otherFolder.Say("another {} for a new run"))
+		}
+		follows := stretched && follows(c, began.PlannedSteps(rows), cfg.PlannedSteps(rows))
+		if line, fromFile := cfg.Line(key); fromFile && !follows {
+			return nil, r.refuseChangeInFile(c, line)
 		}
 		out = append(out, c)
 	}
 	return out, nil
+}
+
+// refuseChangeInFile returns the error for a setting that could change, but has done so in a line of the experiment's file.
+func (r *run) refuseChangeInFile(c runlog.Change, line int) error {
+	if r.caller.Language == advice.Python { // It writes its keywords into a temporary file, and has no overrides.
+		command := fmt.Sprintf("coordinator resume %s --set %s=…", runlog.CommandLine(r.folder.dir), c.Key)
+		return advice.Fail(fmt.Errorf("%w; use the run's value, `%s` to change it", r.differs(c), command), ", or ", otherFolder)
+	}
+	return advice.Fail(fmt.Errorf("%w, in line %d; use the same file, --set %s=… to change it", r.differs(c), line, c.Key), ", or ", otherFolder)
 }
 
 // differs returns an error with both values of the setting.

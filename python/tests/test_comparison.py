@@ -168,3 +168,7 @@ def test_a_run_resumes_with_another_export_of_its_model_but_not_with_another_mod
         kelvin.train(x, Elementwise(lambda x: 1.02 * x.tanh()), steps=5, resume=True, **settings)
     with pytest.raises(kelvin.KelvinError, match="the experiment is not the run's"):
         kelvin.train(x, Elementwise(torch.cos), steps=6, resume=True, **settings)
+    with pytest.raises(kelvin.KelvinError, match="seed cannot change.*use another out="):
+        kelvin.train(x, resume=True, seed=1, **settings)
+    with pytest.raises(kelvin.KelvinError, match="`coordinator resume .* --set optimizer.lr=…` to change it"):
+        kelvin.train(x, resume=True, **{**settings, "optimizer": {"lr": 1e-2}})
