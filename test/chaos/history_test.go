@@ -55,8 +55,9 @@ func TestHistoryOutlivesLeaders(t *testing.T) {
 	}
 	redone := uint64(0)
 	for range changes {
-		last := until("a few steps after a cut", func(e api.Experiment) bool {
-			return e.Phase == api.Running && e.LastCut != nil && e.Step > e.LastCut.Step+10
+		// The next leader must then repeat a record. A busy machine has fewer steps between two cuts than between two records.
+		last := until("a record after the last cut", func(e api.Experiment) bool {
+			return e.Phase == api.Running && e.LastCut != nil && e.Step/10 > e.LastCut.Step/10
 		})
 		if last.StepsRedone < redone {
 			t.Fatalf("%d steps were redone, after %d", last.StepsRedone, redone)
