@@ -38,6 +38,7 @@ EVERY = "--set train.cut_every=0 --set evaluate.figures=false --set evaluate.sam
 CIFAR = shlex.quote(str(WORK / "cifar-size.yaml"))
 CIFAR_FILES = f"--set data.path={shlex.quote(str(WORK / 'cifar10'))}"
 LAPTOP, EIGHT, GROUPED = "U-Net for a laptop", "U-Net, eight shards on one card", "grouped convolutions, bf16"
+SYNC, SYNC_GROUPS = "groups in bfloat16", 2
 TRAININGS = {
     "two moons": f"examples/two-moons.yaml {SHORT}",
     "two moons, bf16": f"examples/two-moons.yaml {SHORT} --set backend.precision=bf16",
@@ -55,7 +56,7 @@ TRAININGS = {
     "RBM": f"examples/rbm-digits.yaml {WITH_LOG_Z}",
     "Ising": f"examples/ising.yaml {SHORT}",
     "Potts": f"examples/rna/potts.yaml {SHORT}",
-    "groups in bfloat16": f"examples/two-moons.yaml {SHORT} --set 'averaging={{groups: 2, outer: sync, format: bf16}}'",
+    SYNC: f"examples/two-moons.yaml {SHORT} --set 'averaging={{groups: {SYNC_GROUPS}, outer: sync, format: bf16}}'",
     "CIFAR size": CIFAR,
     "CIFAR size, patches": f"{CIFAR} --set backend.convolutions=patches",
     # Noise and rungs are the defaults for the real images.
@@ -174,16 +175,25 @@ def record(name: str, env: dict[str, str]) -> Recording:
     flags = " ".join(flag for flag in flags.split() if "cuda_data_dir" not in flag)
     ran = [program for what, _, program in calls if what == "execute"]
     after_training = itertools.takewhile(lambda program: not program.startswith((*LEARNING, "descend")), reversed(ran))
-    return Recording(sorted(folder.glob("*.mlir")), flags, usual_step(calls), set(after_training))
+    return Recording(sorted(folder.glob("*.mlir")), flags, usual_step(calls, SYNC_GROUPS if name == SYNC else 1), set(after_training))
 
 
-def usual_step(calls: list[tuple[str, int, str]]) -> list[tuple[str, int, str]]:
-    """Returns the step with the fewest calls in the second half of a run: others also adapt, measure or save.
+def find_step_starts(calls: list[tuple[str, int, str]], groups: int) -> list[int]:
+    """Returns the index of each step's first call.
 
-    A step reaches from one program that learns to the next; if several shards compute gradients, from one of the optimizer to the next."""
-    calls = [call for call in calls if call[0] in ("execute", "up", "down", "wait")]
+    A step reaches from one program that learns to the next; if several shards compute gradients, from one of the optimizer to the next. The
+    calls of several groups interleave in any order, except where all wait for the mean gradient: their common step begins with its upload."""
+    if groups > 1:
+        gradients = [i for i, (what, _, name) in enumerate(calls) if what == "execute" and name.startswith("gradient")]
+        return [next(i for i in range(last, len(calls)) if calls[i][0] == "up") for last in gradients[groups - 1 :: groups]]
     first = ("descend",) if any(name.startswith("descend") for _, _, name in calls) else LEARNING
-    starts = [i for i, (what, _, name) in enumerate(calls) if what == "execute" and name.startswith(first)]
+    return [i for i, (what, _, name) in enumerate(calls) if what == "execute" and name.startswith(first)]
+
+
+def usual_step(calls: list[tuple[str, int, str]], groups: int) -> list[tuple[str, int, str]]:
+    """Returns the step of all groups with the fewest calls in the second half of a run: others also adapt, measure or save."""
+    calls = [call for call in calls if call[0] in ("execute", "up", "down", "wait")]
+    starts = find_step_starts(calls, groups)
     starts = starts[len(starts) // 2 :]
     # Which steps draw a picture depends on the clock, so a tie is not decided by the position.
     return min((calls[a:b] for a, b in zip(starts, starts[1:])), key=lambda step: (len(step), sorted((what, n, name.split("-")[0]) for what, n, name in step)))
