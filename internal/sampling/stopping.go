@@ -45,11 +45,11 @@ func (z ForLogZ) met(at engine.Standing) bool {
 	case float64(at.Restarts)*float64(z.Within) < float64(z.Restarts)*float64(at.Scans):
 		return true // at this rate, there will not be enough restarts
 	}
-	const enough = 0.009
-	if z.Expect && (at.RHat()-1)*float64(at.Scans) > 4*enough*float64(z.Within) { // of chains that mix, it falls with the number of scans, but not evenly
+	bound := reliability.RHatBound(reliability.MixedRHat)
+	if z.Expect && (at.RHat()-1)*float64(at.Scans) > 4*(bound-1)*float64(z.Within) { // of chains that mix, it falls with the number of scans, but not evenly
 		return true
 	}
-	return at.Restarts >= z.Restarts && at.RHatBelow(1+enough)
+	return at.Restarts >= z.Restarts && at.RHatBelow(bound)
 }
 
 // checkLadders returns an error if there are too few ladders for R̂.
@@ -68,7 +68,7 @@ func (u Until) met(at engine.Standing) string {
 		return "restarts"
 	case u.Time > 0 && at.Elapsed >= u.Time:
 		return "time"
-	case u.RHat > 0 && rhatAt(at.Scans) && at.ExpectedTrips() >= 10 && at.RHatBelow(u.RHat):
+	case u.RHat > 0 && rhatAt(at.Scans) && at.ExpectedTrips() >= 10 && at.RHatBelow(reliability.RHatBound(u.RHat)):
 		return "rhat"
 	case u.LogZ != nil && (u.LogZ.due(at.Scans) && u.LogZ.met(at) || u.LogZ.futile(at)):
 		return "log_z"
@@ -129,7 +129,7 @@ func (t *temperer) stop(ctx context.Context, at engine.Standing) error {
 // agreesAfter estimates the scans after which the R̂ of the ladders will be below 1.01: for chains that mix, R̂² − 1 is inversely proportional
 // to the number of scans. It is 0 if the walkers do not travel, since R̂ then says nothing.
 func agreesAfter(at engine.Standing) float64 {
-	const enough = 1.0095 // is printed as 1.010
+	enough := reliability.RHatBound(reliability.MixedRHat)
 	rhat := at.RHat()
 	if at.Restarts == 0 || !(at.ExpectedTrips() >= 10) || math.IsNaN(rhat) {
 		return 0
@@ -158,13 +158,8 @@ type Precision struct {
 	ESS       float64 // smallest effective sample size of every statistic of the target chains
 }
 
-const (
-	// earlyRHat is the R̂ below which a ladder may end early. It is stricter than the verdict's 1.01, since one of many looks at a noisy
-	// statistic passes more easily than a single one.
-	earlyRHat = 1.008
-	// firstLook and lookGrowth space the looks at a round, so that they cost little: after 64 scans, and then whenever it is an eighth longer.
-	firstLook, lookGrowth = 64, 8
-)
+// firstLook and lookGrowth space the looks at a round, so that they cost little: after 64 scans, and then whenever it is an eighth longer.
+const firstLook, lookGrowth = 64, 8
 
 // UntilPrecise returns u, which must have a rule LogZ, with one that ends the scans when p is met. [Tempering.Ended] is then "precision".
 // An adaptive ladder with this rule also drops rungs that it does not need.
@@ -177,7 +172,7 @@ func UntilPrecise(u Until, p Precision) Until {
 
 // met reports whether the round so far is good enough. The zero value is never met.
 func (p Precision) met(at engine.Standing) bool {
-	if p.LogZError == 0 || at.Scans < p.After || !isLook(at.Scans, lookGrowth) || !at.RHatBelow(earlyRHat) {
+	if p.LogZError == 0 || at.Scans < p.After || !isLook(at.Scans, lookGrowth) || !at.RHatBelow(reliability.RHatBound(reliability.EarlyRHat)) {
 		return false
 	}
 	r, err := at.Round()

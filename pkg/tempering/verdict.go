@@ -297,7 +297,7 @@ func (r *Round) fewEach() bool {
 // apart says that the ladders have not reached the same distribution, mixed that they cannot be told apart.
 func apart(rhat float64) bool { return rounded(rhat, 3) > reliability.ApartRHat }
 
-func mixed(rhat float64) bool { return rounded(rhat, 3) < reliability.MixedRHat }
+func mixed(rhat float64) bool { return rhat < reliability.RHatBound(reliability.MixedRHat) }
 
 // rounded is x as it is printed, so that no finding compares digits that the reader does not see.
 func rounded(x float64, decimals int) float64 {

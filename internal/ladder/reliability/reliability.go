@@ -12,6 +12,18 @@ import "slices"
 // (Gelman and Rubin 1992).
 const MixedRHat, ApartRHat = 1.01, 1.1
 
+// EarlyRHat is the limit of rules that end ladders before the scans that they are allowed. It is stricter than MixedRHat, since one of many
+// looks at a noisy statistic passes more easily than a single one.
+const EarlyRHat = 1.0085
+
+// RHatBound returns the number that an R̂ must be below to meet a limit above 1. Verdicts and all rules for stopping compare with it, so
+// that ladders never stop at an R̂ that their verdict rejects. R̂ is printed with three decimals, and one that meets a limit is never printed
+// as that limit. A limit too close to 1 for that loses half of its distance.
+func RHatBound(limit float64) float64 {
+	const halfOfLastDecimal = 0.0005
+	return max(limit-halfOfLastDecimal, (1+limit)/2)
+}
+
 // MinESS is the smallest effective sample size for an answer: the error of a mean is then a fifth of the standard deviation.
 const MinESS = 30
 

@@ -1,6 +1,7 @@
 package reliability
 
 import (
+	"fmt"
 	"math"
 	"testing"
 )
@@ -23,5 +24,18 @@ func TestCheckNamesTheFirstShortfall(t *testing.T) {
 		if got := tc.required.Check(tc.evidence); got != tc.want {
 			t.Errorf("%+v under %+v: shortfall %d, want %d", tc.evidence, tc.required, got, tc.want)
 		}
+	}
+}
+
+func TestAnRHatMeetsALimitIfItIsPrintedBelowIt(t *testing.T) {
+	for _, limit := range []float64{MixedRHat, 1.002, 1.05} {
+		for rhat := 1.00001; rhat < 1.06; rhat += 0.0001 {
+			if meets, printed := rhat < RHatBound(limit), fmt.Sprintf("%.3f", rhat); meets != (printed < fmt.Sprintf("%.3f", limit)) {
+				t.Fatalf("R̂ %g is printed as %s, and meets the limit %g: %v", rhat, printed, limit, meets)
+			}
+		}
+	}
+	if bound := RHatBound(1.0002); !(bound > 1 && bound < 1.0002) {
+		t.Errorf("the limit 1.0002 has the bound %g, want one that chains can reach", bound)
 	}
 }

@@ -14,12 +14,16 @@ func worstOf(rhat map[string]float64) float64 {
 	return slices.Max(append(slices.Collect(maps.Values(rhat)), 0))
 }
 
+// rhatShortfall is the factor by which a round has too few scans for a limit of R̂: R̂² − 1 is inversely proportional to their number.
+func rhatShortfall(round *tempering.Round, limit float64) float64 {
+	rhat, bound := worstOf(round.RHat), reliability.RHatBound(limit)
+	return (rhat*rhat - 1) / (bound*bound - 1)
+}
+
 // shortfall is the factor by which a round has too few scans; at most 1 if they are enough.
 func (r *run) shortfall(round *tempering.Round) float64 {
-	const enoughRHat = 1.008 // leaves a margin to the verdict's 1.01
-	rhat := worstOf(round.RHat)
 	_, effective, _, _ := round.Yield()
-	factor := max((rhat*rhat-1)/(enoughRHat*enoughRHat-1), float64(reliability.LogZ.MinRestarts(round.Ladders))/float64(round.Restarts))
+	factor := max(rhatShortfall(round, reliability.EarlyRHat), float64(reliability.LogZ.MinRestarts(round.Ladders))/float64(round.Restarts))
 	if effective > 0 {
 		factor = max(factor, max(r.ESS, 400)/effective)
 	}
@@ -35,9 +39,7 @@ func (r *run) nearestRule(round *tempering.Round) (rule string, factor float64) 
 	if r.byPrecision {
 		factor = r.shortfall(round)
 	}
-	const rounding = 5e-4 // of R̂ in a verdict, which must not show the limit itself
-	rhat, limit := worstOf(round.RHat), max(r.RHat-rounding, (1+r.RHat)/2)
-	if own := (rhat*rhat - 1) / (limit*limit - 1); r.RHat > 0 && own < factor {
+	if own := rhatShortfall(round, r.RHat); r.RHat > 0 && own < factor {
 		rule, factor = "rhat", own
 	}
 	if own := float64(r.Restarts) / float64(round.Restarts); r.Restarts > 0 && own < factor {
