@@ -77,7 +77,7 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 	}
 	nll, quoted := rec.Number(evaluation.NLLKey)
 	inDoubt, doubted := rec.Number(evaluation.NLLInDoubtKey)
-	if !quoted && !doubted {
+	if _, failed := rec.Number(failedCheckKey); !quoted && !doubted && !failed {
 		return false
 	}
 	if doubted && p.rough {

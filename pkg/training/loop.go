@@ -253,13 +253,16 @@ func (l *Loop) start(ctx context.Context) error {
 		}
 		return nil
 	}
-	heldOut, err := l.HeldOut(ctx)
+	heldOut, err := l.callHeldOut(ctx, true)
 	if ctx.Err() != nil { // The next start repeats it, since there is no record.
 		return nil
 	}
 	if err != nil {
 		l.tellAt(0, "held_out", fmt.Sprintf("held-out rows: %v", err), true)
 		return nil
+	}
+	for _, note := range heldOut.Notes {
+		l.tellAt(0, "held_out", note, true)
 	}
 	return l.judge(runlog.Record{Seconds: l.Seconds(), Values: heldOut.Values}, nil)
 }
@@ -314,7 +317,7 @@ func (l *Loop) measureHeldOut(ctx context.Context, step int) (runlog.Judgement, 
 	if l.Postpone == nil {
 		measuring = context.WithoutCancel(ctx)
 	}
-	heldOut, err := l.HeldOut(measuring)
+	heldOut, err := l.callHeldOut(measuring, due.Likelihood)
 	if ctx.Err() != nil && due.Likelihood {
 		return heldOut, cmp.Or(err, measuring.Err())
 	}
