@@ -116,7 +116,8 @@ def build_programs(to: Platform, folder: str, for_pip: bool = False) -> list[Pat
     go = os.environ.get("GO", "go")
     if not shutil.which(go):
         sys.exit(
-            "kelvin: the program inside of this package is written in Go, and there is no Go here: install Go 1.26 or later from https://go.dev/dl/, or take a built wheel with `pip install kelvin-ebm`"
+            "kelvin: the program inside of this package is written in Go, and there is no Go here: install Go 1.26 or later from "
+            "https://go.dev/dl/, or build a wheel with `python3 scripts/wheels.py` on a machine that has Go"
         )
     released = git("describe", "--tags", "--always", "--dirty") or version()
     # -v names each package that is compiled, and every such line turns pip's spinner.

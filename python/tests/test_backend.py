@@ -23,3 +23,10 @@ def test_only_glibc_gets_the_plugin_of_xla(wheels, monkeypatch, libc, xla):
 def test_a_source_archive_is_refused_as_pep_517_asks(wheels, tmp_path):
     with pytest.raises(wheels.UnsupportedOperation, match="--wheel"):
         wheels.build_sdist(str(tmp_path))
+
+
+def test_without_go_no_package_of_an_index_is_advised(wheels, monkeypatch, tmp_path):
+    monkeypatch.setenv("GO", str(tmp_path / "go"))
+    with pytest.raises(SystemExit, match="install Go") as ended:
+        wheels.build_wheel(str(tmp_path))
+    assert "pip install" not in str(ended.value)  # anybody could register the name
