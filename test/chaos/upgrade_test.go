@@ -54,7 +54,7 @@ func TestCoordinatorsAreReplacedUnderATraining(t *testing.T) {
 	t.Run("40f897bd", func(t *testing.T) {
 		replacedUnder(t, "40f897bd", strings.Replace(wide, "steps: 1200", "steps: 2000", 1), strings.Replace(wide, "steps: 1200", "steps: 100", 1))
 	})
-	for _, revision := range []string{"f2d2ffd5", "296dadf4", "49120396", "843e5c29", "362d507d", "d2712127"} {
+	for _, revision := range []string{"f2d2ffd5", "296dadf4", "49120396", "843e5c29", "362d507d", "d2712127", "4ccb10c4"} {
 		t.Run(revision, func(t *testing.T) {
 			replacedUnder(t, revision, strings.Replace(ladder, "STEPS", "4000", 1), strings.Replace(ladder, "STEPS", "300", 1))
 		})
