@@ -9,6 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -46,7 +47,7 @@ func (m *Model) buildChains(energy models.Energy, given *Constants) error {
 			// Columns that are warming are not samples of the model.
 			Virtual:  cfg.Tempering.VirtualSwaps,
 			Weighted: cfg.Tempering.VirtualSwaps || cfg.Tempering.Rungs > 1 && cfg.Buffer.Reinit > 0,
-			Loss:     cfg.Loss, Sampler: cfg.Sampler.WithoutRepulsion(), Optimizer: cfg.Optimizer, Seed: cfg.Seed,
+			Loss:     cfg.Loss, Sampler: cfg.Sampler.WithoutRepulsion(), Optimizer: m.configureOptimizer(), Seed: cfg.Seed,
 		},
 		Tempering: cfg.Tempering.Temperatures(), Buffer: cfg.Buffer, Data: m.Data.Rows, NumData: m.Data.N(), ReadData: m.Data.ReadRow,
 		Layout:        LayoutOf(cfg),
@@ -95,6 +96,13 @@ func (m *Model) training() engine.TrainerConfig {
 	return cfg
 }
 
+// configureOptimizer returns the section optimizer, which for a user's network holds the weights whose gradient is stopped.
+func (m *Model) configureOptimizer() learn.OptimizerConfig {
+	o := m.Config.Optimizer
+	o.HoldsStopped = m.Own || m.Config.Model.FromFile()
+	return o
+}
+
 // buildData configures the training for a loss without chains.
 func (m *Model) buildData(loss losses.Loss) (err error) {
 	cfg := m.Config
@@ -104,7 +112,7 @@ func (m *Model) buildData(loss losses.Loss) (err error) {
 		}
 	}
 	m.data = engine.DataConfig{
-		Network: m.Network, Loss: loss, Optimizer: cfg.Optimizer, Batch: cfg.Train.Batch,
+		Network: m.Network, Loss: loss, Optimizer: m.configureOptimizer(), Batch: cfg.Train.Batch,
 		SomeRows: m.writeBatch, Contexts: m.writeContexts, Classes: m.Classes, LabelDropout: cfg.Loss.LabelDropout, DataNoise: cfg.Loss.DataNoise, Seed: cfg.Seed,
 		Layout: LayoutOf(cfg), Facts: m.factsFile,
 	}

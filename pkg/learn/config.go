@@ -37,6 +37,9 @@ type OptimizerConfig struct {
 	// Cooldown is empty, or has two steps between which a factor on the learning rate falls in a straight line from 1 to 0. The training
 	// ends at the second.
 	Cooldown []int `yaml:"cooldown,omitempty"`
+	// HoldsStopped keeps the exact values of weights that get no gradient, which weight decay, the rotations of SOAP and the rounding of the
+	// average would move. It is no key: every network of a user has it, and the built-in ones stop no gradients.
+	HoldsStopped bool `yaml:"-"`
 }
 
 // OptimizerKinds lists the values of OptimizerConfig.Kind.

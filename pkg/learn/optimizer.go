@@ -61,13 +61,13 @@ func (c OptimizerConfig) clip(grad *Node) (clipped, norm *Node) {
 
 // update makes one optimizer step on flat vectors. Adam: Kingma and Ba 2015; AdamW: Loshchilov and Hutter 2019, decay separate from the
 // gradient; SGD with heavy-ball momentum: v ← μv + g, θ ← θ − ηv. The gradient is whitened, and the state is also in the bases
-// of SOAP, which are nil for other kinds.
-func (d *Descent) update(theta, grad *Node, state []*Node, hyper, bases *Node) (*Node, []*Node) {
+// of SOAP, which are nil for other kinds. held is the result of [Descent.findHeld].
+func (d *Descent) update(theta, grad *Node, state []*Node, hyper, bases, held *Node) (*Node, []*Node) {
 	c, w := d.Optimizer, d.Whitening
 	at := func(i int) *Node { return Reshape(Slice(hyper, AxisElem(i))) }
 	rate := at(0)
 	if c.WeightDecay > 0 && !c.decouplesDecay() {
-		grad = Add(grad, w.MapGradient(MulScalar(theta, c.WeightDecay)))
+		grad = Add(grad, w.MapGradient(keep(held, ZerosLike(theta), MulScalar(theta, c.WeightDecay))))
 	}
 	grad = d.rotations.Rotate(grad, bases, false)
 	var step *Node
@@ -92,7 +92,30 @@ func (d *Descent) update(theta, grad *Node, state []*Node, hyper, bases *Node) (
 		}
 		step = Add(step, decay)
 	}
-	return Sub(theta, Mul(rate, step)), state
+	return keep(held, theta, Sub(theta, Mul(rate, step))), state
+}
+
+// findHeld builds the mask [P] of the weights that a step must not move, from the gradient [P] for the parameters and the earlier moments;
+// nil without [OptimizerConfig.HoldsStopped]. A weight that has had a gradient keeps its momentum, as in PyTorch. The rotated moments of
+// SOAP cannot tell that, so there every weight waits while its gradient is 0.
+func (d *Descent) findHeld(gradient *Node, moments []*Node) *Node {
+	if !d.Optimizer.HoldsStopped {
+		return nil
+	}
+	zeros := ZerosLike(gradient)
+	held := Equal(gradient, zeros)
+	if d.rotations == nil && len(moments) > 0 {
+		held = LogicalAnd(held, Equal(moments[len(moments)-1], zeros))
+	}
+	return held
+}
+
+// keep returns before where a mask holds, and after elsewhere and for a nil mask.
+func keep(mask, before, after *Node) *Node {
+	if mask == nil {
+		return after
+	}
+	return Where(mask, before, after)
 }
 
 // average moves the averaged parameters towards theta.
@@ -110,8 +133,9 @@ func (d *Descent) descended(n programs.Nodes, gradient *Node, bound func(theta *
 	for i := range moments {
 		moments[i] = n[momentName(i)]
 	}
+	held := d.findHeld(gradient, moments)
 	gradient, norm = c.clip(d.Whitening.MapGradient(gradient))
-	n["theta"], moments = d.update(n["theta"], gradient, moments, n["hyper"], n[basesName])
+	n["theta"], moments = d.update(n["theta"], gradient, moments, n["hyper"], n[basesName], held)
 	if d.rotations != nil {
 		n[factorsName] = d.rotations.Accumulate(n[factorsName], gradient)
 	}
@@ -122,7 +146,10 @@ func (d *Descent) descended(n programs.Nodes, gradient *Node, bound func(theta *
 		n["theta"] = bound(n["theta"])
 	}
 	if c.EMA > 0 {
-		n["ema"] = average(n["ema"], n["theta"], n["hyper"])
+		if held != nil { // The mean of two equal numbers may be rounded to a third.
+			held = LogicalAnd(held, Equal(n["ema"], n["theta"]))
+		}
+		n["ema"] = keep(held, n["ema"], average(n["ema"], n["theta"], n["hyper"]))
 	}
 	return norm
 }

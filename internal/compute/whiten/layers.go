@@ -3,6 +3,7 @@ package whiten
 import (
 	"slices"
 
+	"github.com/gomlx/gomlx/pkg/core/graph"
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
@@ -31,6 +32,7 @@ type Layer struct {
 	transposed    bool      // the matrix is [inputs, units]
 	offset        int       // of u among the inputs
 	scale, shift  []float64 // [dim]
+	stopped       []int     // the units whose weights get no gradient
 }
 
 // probe has the gradient of the energy for each parameter at a state.
@@ -55,20 +57,62 @@ func FindLayers(network models.Energy, rows *flat.Spread) (Layers, error) {
 
 // findLayersAt probes at the states of [flat.ProbeWeights].
 func findLayersAt(network models.Energy, rows *flat.Spread) (found Layers, _ error) {
-	results, err := flat.ProbeWeights(network, rows, probes)
+	at, err := probeNetwork(network, rows)
 	if err != nil {
 		return nil, err
 	}
-	var at []probe
+	for i, p := range network.Params() {
+		layer, ok := findLayer(i, p.Shape, at)
+		if !ok {
+			continue
+		}
+		if layer.findIdleUnits(at) != nil { // A ReLU that is idle at all states is active with the opposite weights.
+			opposite, err := probeNetwork(negated{network, layer}, rows)
+			if err != nil {
+				return nil, err
+			}
+			layer.stopped = layer.findIdleUnits(slices.Concat(at, opposite))
+		}
+		found = append(found, layer)
+	}
+	return found, nil
+}
+
+func probeNetwork(network models.Energy, rows *flat.Spread) (at []probe, _ error) {
+	results, err := flat.ProbeWeights(network, rows, probes)
 	for _, r := range results {
 		at = append(at, probe{r.State, splitParams(network, r.Gradient)})
 	}
-	for i, p := range network.Params() {
-		if layer, ok := findLayer(i, p.Shape, at); ok {
-			found = append(found, layer)
+	return at, err
+}
+
+// findIdleUnits returns the units whose weights for the state have no gradient in any probe.
+func (l Layer) findIdleUnits(at []probe) (idle []int) {
+	for unit := range l.units {
+		if !slices.ContainsFunc(at, func(p probe) bool { return floats.Norm(l.readRow(p.gradients, unit), 1) != 0 }) {
+			idle = append(idle, unit)
 		}
 	}
-	return found, nil
+	return idle
+}
+
+// negated is a network in which the weights and the bias of a layer have the opposite signs.
+type negated struct {
+	network models.Energy
+	layer   Layer
+}
+
+func (n negated) Dim() int               { return n.network.Dim() }
+func (n negated) Params() []models.Param { return n.network.Params() }
+
+func (n negated) Energy(x *graph.Node, weights []*graph.Node) *graph.Node {
+	weights = slices.Clone(weights)
+	for _, i := range []int{n.layer.weight, n.layer.bias} {
+		if i != noParam {
+			weights[i] = graph.Neg(weights[i])
+		}
+	}
+	return n.network.Energy(x, weights)
 }
 
 // scalesState reports whether u differs from the state.

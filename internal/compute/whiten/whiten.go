@@ -104,11 +104,15 @@ func (p *Preconditioner) MapStep(step *Node) *Node {
 	})
 }
 
-// MapWeights is [Preconditioner.MapStep] on the host, in place. The network then computes for a state what it did for the whitened state.
+// MapWeights is [Preconditioner.MapStep] on the host, in place. The network then computes for a state what it did for the whitened state,
+// except in units whose gradient is stopped, which keep their weights.
 func (p *Preconditioner) MapWeights(theta []float64) {
 	params := splitParams(p.network, theta)
 	for _, l := range p.layers {
 		for unit := range l.units {
+			if slices.Contains(l.stopped, unit) {
+				continue
+			}
 			row := l.multiply(l.readRow(params, unit))
 			for j, w := range row {
 				params[l.weight][l.index(unit, l.offset+j)] = w

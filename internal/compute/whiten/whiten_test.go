@@ -65,6 +65,23 @@ func TestLayersAreFoundByTheirGradients(t *testing.T) {
 	}
 }
 
+// The first unit is stopped, and the second is idle at all states of a probe, as a ReLU can be.
+func TestOnlyStoppedUnitsKeepTheirWeights(t *testing.T) {
+	n := network{[]int{3, 3}, func(x, w, b *Node) *Node {
+		first := ConstAs(x, [][]float32{{1, 0, 0}})
+		stop := func(p *Node) *Node { return Add(Mul(StopGradient(p), first), Mul(p, OneMinus(first))) }
+		h := Add(Dot(x, stop(w)), stop(b))
+		// The second unit is active only if its bias has the opposite of its first sign.
+		sign := Sign(ConstAs(x, models.InitParams(network{matrix: []int{3, 3}}, 0)[13]))
+		gate := GreaterThan(Add(Mul(Mul(b, sign), ConstAs(x, [][]float32{{0, -1, 0}})), ConstAs(x, [][]float32{{1, 0, 1}})), ZerosLike(b))
+		return Mul(h, ConvertDType(gate, h.DType()))
+	}}
+	found, err := FindLayers(n, nil)
+	if err != nil || len(found) != 1 || !slices.Equal(found[0].stopped, []int{0}) {
+		t.Fatalf("found %+v, %v, want a layer whose first unit is stopped", found, err)
+	}
+}
+
 // A change of parameters θ = Mφ needs that the step is mapped by M, the gradient by its transpose, and that f(x; Mφ) = f(z; φ).
 func TestThePreconditionerIsAChangeOfParameters(t *testing.T) {
 	cfg := backend.DefaultConfig()
