@@ -88,11 +88,13 @@ func (m *Model) Notes() (notes []string) {
 	return notes
 }
 
-// Freeze excludes parameters from training, so that they keep the values of the file. A name may end in *.
+// Freeze excludes parameters from training, so that they keep the values of the file. A name may end in *. A tied weight has all of
+// its names.
 func (m *Model) Freeze(names []string) error {
 	for _, name := range names {
 		prefix, pattern := strings.CutSuffix(name, "*")
-		matches := func(t *tensor) bool { return t.name == name || pattern && strings.HasPrefix(t.name, prefix) }
+		isMeant := func(own string) bool { return own == name || pattern && strings.HasPrefix(own, prefix) }
+		matches := func(t *tensor) bool { return isMeant(t.name) || slices.ContainsFunc(t.aliases, isMeant) }
 		if !slices.ContainsFunc(m.params, matches) && !slices.ContainsFunc(m.fixed, matches) {
 			return fmt.Errorf("%q: no parameter of the model, want some of %s", name, some(m.params))
 		}
@@ -302,6 +304,8 @@ type tensor struct {
 	elem  elem
 	raw   []byte
 	given []float64 // the numbers, instead of bytes
+
+	aliases []string // the other names of a tied weight
 }
 
 // check returns an error unless the number of bytes fits the shape.

@@ -36,6 +36,7 @@ func ReadONNX(content []byte) (*Model, error) {
 			return nil, fmt.Errorf("tensor %q twice", t.name)
 		}
 		known[t.name] = true
+		t.aliases = f.graph.aliases[t.name]
 	}
 	for _, in := range f.graph.inputs {
 		switch {
@@ -254,7 +255,7 @@ func strip(out *bytes.Buffer, b []byte, m *message) error {
 				switch {
 				case err != nil:
 					return err
-				case strings.HasSuffix(key, "InputSpec.kind"):
+				case strings.HasSuffix(key, "InputSpec.kind"), key == namesKey:
 					out.Write(whole)
 				case torchParameter.MatchString(value): // keep only the names of the parameters
 					var names []byte

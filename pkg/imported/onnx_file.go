@@ -30,7 +30,8 @@ type onnxGraph struct {
 	tensors []*tensor // initial values, in the order of the file
 	inputs  []input
 	outputs []string
-	roles   map[string]string // roles of the graph's inputs according to torch.onnx.export: PARAMETER, BUFFER … …
+	roles   map[string]string   // roles of the graph's inputs according to torch.onnx.export: PARAMETER, BUFFER … …
+	aliases map[string][]string // the other names of tied weights, see namesKey
 }
 
 type onnxFunction struct {
@@ -120,7 +121,7 @@ func (g *onnxGraph) parse(b []byte, f *onnxFile, depth int) error {
 	if depth > maxNested {
 		return errNested
 	}
-	g.roles = map[string]string{}
+	g.roles, g.aliases = map[string]string{}, map[string][]string{}
 	return fields(b, func(field protowire.Number, _ uint64, b []byte) error {
 		switch field {
 		case 1:
@@ -143,7 +144,7 @@ func (g *onnxGraph) parse(b []byte, f *onnxFile, depth int) error {
 				f.known[string(m[2])] = string(m[1])
 			}
 		case 11, 12, 13:
-			in, role, err := parseONNXValue(b)
+			in, role, aliases, err := parseONNXValue(b)
 			switch field {
 			case 11:
 				g.inputs = append(g.inputs, in)
@@ -153,14 +154,20 @@ func (g *onnxGraph) parse(b []byte, f *onnxFile, depth int) error {
 			if role != "" {
 				g.roles[in.name] = role
 			}
+			if aliases != nil {
+				g.aliases[in.name] = aliases
+			}
 			return err
 		}
 		return nil
 	})
 }
 
+// namesKey is the key under which Kelvin's exporter lists all names of a tied weight, one a line. The file has it under one of them.
+const namesKey = "kelvin.names"
+
 // parseONNXValue reads the type of a value. A dimension without a fixed size is −1.
-func parseONNXValue(b []byte) (in input, role string, err error) {
+func parseONNXValue(b []byte) (in input, role string, aliases []string, err error) {
 	in.dims = nil
 	err = fields(b, func(field protowire.Number, _ uint64, b []byte) error {
 		switch field {
@@ -197,11 +204,14 @@ func parseONNXValue(b []byte) (in input, role string, err error) {
 			if strings.HasSuffix(key, "graph_signature.InputSpec.kind") {
 				role = value
 			}
+			if key == namesKey {
+				aliases = strings.Split(value, "\n")
+			}
 			return err
 		}
 		return nil
 	})
-	return in, role, err
+	return in, role, aliases, err
 }
 
 func (f *onnxFile) parseFunction(b []byte) error {

@@ -120,6 +120,8 @@ def prepare(
         if own:
             inherited = origin.model_keys(sections) if origin and not own.inputs.field else {}
             experiment["model"] = {**own.before_training(), **inherited, **sections["model"]}
+            if isinstance(frozen := experiment["model"].get("frozen"), (list, tuple)):
+                experiment["model"]["frozen"] = _models.resolve_frozen(model, frozen)
         if not experiment["model"]:
             del experiment["model"]
         length = experiment["train"] = {**sections.get("train", {}), **({} if steps is None else {"steps": steps})}

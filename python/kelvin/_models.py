@@ -47,6 +47,37 @@ def unwrapped(model: Any) -> Any:
     return torch_modules.unwrapped(model) if is_torch_module(model) else model
 
 
+def is_named(name: str, pattern: str) -> bool:
+    """Reports whether an item of model.frozen means a name."""
+    return name == pattern or pattern.endswith("*") and name.startswith(pattern[:-1])
+
+
+def group_names(model: Any) -> dict[str, list[str]]:
+    """All names of a module's weights, by those that its export may use; empty for models that cannot tie weights."""
+    if is_torch_module(model):
+        return torch_modules.group_names(unwrapped(model))
+    if not jax_modules._is(model, "flax.nnx", "Module"):
+        return {}
+    nnx, jax = sys.modules["flax.nnx"], sys.modules["jax"]
+    groups = {name: [name] for name in (jax.tree_util.keystr(key) for key, _ in jax.tree.leaves_with_path(nnx.state(model)))}
+    for paths in getattr(nnx, "find_duplicates", lambda _: [])(model):  # Earlier versions of Flax lack it.
+        prefixes = ["".join(f"[{key!r}]" for key in path) for path in paths]
+        for names in groups.values():
+            rests = {name.removeprefix(prefix) for name in names for prefix in prefixes if name.startswith(prefix)}
+            names += [prefix + rest for prefix in prefixes for rest in rests if prefix + rest not in names]
+    return groups
+
+
+def resolve_frozen(model: Any, patterns: Sequence[str]) -> list[str]:
+    """model.frozen with the names that the export of a module of Flax NNX has for its shared variables. One of PyTorch has all names."""
+    groups = {} if is_torch_module(model) else group_names(model)
+    resolved = []
+    for pattern in patterns:
+        meant = [own for own, names in groups.items() if any(is_named(name, pattern) for name in names)]
+        resolved += [pattern] if all(is_named(own, pattern) for own in meant) else meant
+    return resolved
+
+
 def power_iterations(keys: dict[str, Any]) -> list[Any]:
     """The spectral norms, written by hand, that the export with these keys of the section `model` follows."""
     if keys["kind"] != "onnx":

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import dataclasses
+import functools
 import math
 from collections.abc import Mapping
 from typing import Any
 
 import numpy as np
 
-from . import _comparison, _inputs, _terms
+from . import _comparison, _inputs, _models, _terms
 
 # The arrays of a batch by their names, which internal/compute/probes/step.go lists. Unlike there, x has the type that the network takes.
 Batch = dict[str, np.ndarray]
@@ -65,9 +66,14 @@ class Step:
         return found + [Objective(f"term{i}", f"the loss term {term.item['name']}", term) for i, term in enumerate(self.terms)]
 
     def is_frozen(self, name: str) -> bool:
-        """Reports whether model.frozen excludes a parameter from the training."""
+        """Reports whether model.frozen excludes a parameter from the training, by any of its names."""
         patterns = self.sections.get("model", {}).get("frozen") or ()
-        return any(name == pattern or pattern.endswith("*") and name.startswith(pattern[:-1]) for pattern in patterns)
+        names = self._tied_names.get(name, [name]) if patterns else []
+        return any(_models.is_named(own, pattern) for own in names for pattern in patterns)
+
+    @functools.cached_property
+    def _tied_names(self) -> dict[str, list[str]]:
+        return _models.group_names(self.model)
 
     def arguments(self, batch: Mapping[str, Any]) -> list[Any]:
         """Those of the network after x."""

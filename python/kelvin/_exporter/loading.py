@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import collections
 import glob
 import os
 import warnings
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from typing import Any
 
 from .base_constants import energy_constants
@@ -13,13 +14,23 @@ from .base_formulas import levels_energy, with_base
 from .jax_modules import _is, is_jax_module
 from .run_files import has_current_weights, state_kind, target_noise
 from .spectral_norms import power_iterations_of, update_spectral_norms
-from .torch_modules import OUTSIDE, in_eval_mode, unwrapped
+from .torch_modules import OUTSIDE, in_eval_mode, tensors_of, unwrapped
 
 
 def _warn_of_earlier_weights(run: str) -> None:
     if not has_current_weights(run) and os.path.exists(os.path.join(run, "params.safetensors")):
         text = f"{run}: its training has not finished, and params.safetensors is loaded although it may have earlier weights"
         warnings.warn(f"{text}: resume the training, or use Run.load_into of the package kelvin", stacklevel=3)
+
+
+def _separate_memory(model: Any, trained: Collection[str]) -> None:
+    """Gives each trained parameter memory of its own if another tensor has the same, as after nn.Parameter(other.data). Their export has
+    two arrays, of which the other may be frozen."""
+    tensors = tensors_of(model)
+    owners = collections.Counter(tensor.data_ptr() for tensor in {id(tensor): tensor for tensor in tensors.values()}.values())
+    for name, tensor in tensors.items():
+        if name in trained and owners[tensor.data_ptr()] > 1:
+            tensor.data = tensor.data.clone()
 
 
 def load(model: Any, run: str) -> Any:
@@ -46,6 +57,7 @@ def load(model: Any, run: str) -> Any:
                     values if values.dtype.kind in "biuf" else values.astype("float32")
                 )  # bfloat16 is refused
     weights.update({name: array for name, array in trained.items() if not name.startswith(OUTSIDE + ".")})
+    _separate_memory(model, trained)
     missing, unexpected = model.load_state_dict(weights, strict=False)  # what forward does not use is not in the file, and does not change
     if unexpected or len(missing) == len(own):
         raise ValueError(f"{run} is not a run of this module: it has {unexpected}")

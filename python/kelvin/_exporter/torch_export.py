@@ -15,7 +15,7 @@ from unittest import mock
 from .spectral_norms import PowerIteration, SPECTRAL_VERSION, _find_power_iterations, _singular_vectors, _spectral_norms
 from .torch_functions import _replaced
 from .torch_gradients import _faithful_call, _trial
-from .torch_modules import borrowed, has_other_floats, in_eval_mode, preserved
+from .torch_modules import borrowed, group_names, has_other_floats, in_eval_mode, preserved, tensors_of
 
 
 def _traced(model: Any, call: Callable[..., Any], example: tuple[Any, ...]) -> Callable[..., Any]:
@@ -131,13 +131,17 @@ def export(model: Any, example: Any, path: str = "energy.onnx", *, train: bool =
         example = tuple(x.detach().cpu().clone() for x in example)
         iterations = _find_power_iterations(module, example) if train else []
         program = _exported(module, example, train, rowwise, iterations)
-        frozen = [name for name, parameter in module.named_parameters() if not parameter.requires_grad]
+        names = group_names(module)
+        frozen = [name for name, tensor in tensors_of(module).items() if isinstance(tensor, torch.nn.Parameter) and not tensor.requires_grad]
     graph = program.model.graph
     if example[0].dtype == torch.float64:
         _restore_float64(graph)
     for name in frozen:  # the exporter may remove frozen parameters: as buffers they stay
         if name in graph.initializers:
             graph.initializers[name].metadata_props["pkg.torch.export.graph_signature.InputSpec.kind"] = "BUFFER"
+    for name, array in graph.initializers.items():
+        if len(names.get(name, ())) > 1:  # model.frozen may use any of them
+            array.metadata_props["kelvin.names"] = "\n".join(names[name])
     for iteration in iterations:
         graph.append(ir.Node("", "Identity", [graph.inputs[0]], outputs=[ir.Value(name=iteration.mark)]))
     program.save(path, external_data=False)

@@ -38,6 +38,15 @@ def tensors_of(model: Any) -> dict[str, Any]:
     return {name: holder[key] for name, (holder, key) in tensor_slots(model).items()}
 
 
+def group_names(model: Any) -> dict[str, list[str]]:
+    """For each name of `tensors_of`, all names of its tensor. A tied weight has several, and an export uses one of them."""
+    tensors = tensors_of(model)
+    groups: dict[int, list[str]] = {}
+    for name, tensor in tensors.items():
+        groups.setdefault(id(tensor), []).append(name)
+    return {name: groups[id(tensor)] for name, tensor in tensors.items()}
+
+
 @contextlib.contextmanager
 def _same_attributes(model: Any) -> Iterator[None]:
     """A context after which the attributes of a module and of its parts, and the items of their lists, sets and dicts, are the objects
