@@ -5,6 +5,7 @@
 # make test-xla   the statistical tests of Markov chains on XLA; make test runs them on the Go backend
 # make test-guides  the commands and the Python code of the guides; installs PyTorch and JAX
 # make test-python  all tests of the Python package, with the program, PyTorch and JAX
+# make test-newest  the tests of the exporters with the newest Python, PyTorch, JAX, NumPyro and PyMC
 # make test-long  also the tests that take minutes each, and all of apidiff and gpu-compile
 # make gpu-compile  compiles the examples for a GPU without one, and counts launches, memory, transfers and waits
 # make race       the tests of concurrent code, with Go's race detector
@@ -20,7 +21,7 @@ ifeq ($(findstring -dwarf=false,$(GOFLAGS)),)
 export GOFLAGS := $(shell grep -v '^. ' scripts/goflags.txt) $(shell $(GO) env GOFLAGS)
 endif
 
-.PHONY: all test test-short test-heavy test-xla test-guides test-python test-packages test-long test-gomlxexport race check fmt vet staticcheck python python-lint python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images release wheels kube-test slurm-test
+.PHONY: all test test-short test-heavy test-xla test-guides test-python test-newest test-packages test-long test-gomlxexport race check fmt vet staticcheck python python-lint python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images release wheels kube-test slurm-test
 
 all: build
 
@@ -63,6 +64,14 @@ test-python: xla build
 	env=$$($(GUIDES)) && PATH="$$env/bin:$$PATH" TMPDIR=$$(scripts/temporary.sh) KELVIN_TEST_PROGRAM=$$PWD/bin/coordinator \
 		OMP_NUM_THREADS=1 PYTHONPATH=python PYTHONDONTWRITEBYTECODE=1 "$$env/bin/pytest" -n 2 --dist loadfile -q -p no:cacheprovider --durations=10 python/tests
 
+# The exporters replace private functions of these libraries, so any release can break them.
+EXPORTER_TESTS = $(addprefix python/tests/test_,$(addsuffix .py,jax slopes tails gradients methods modules module_state own_modules \
+	terms_of_modules held_weights chains_functions chains_torch posterior_models posterior_priors posterior_sites))
+
+test-newest: xla build
+	env=$$(scripts/newest-env.sh) && PATH="$$env/bin:$$PATH" TMPDIR=$$(scripts/temporary.sh) KELVIN_TEST_PROGRAM=$$PWD/bin/coordinator KELVIN_TEST_NEWEST=1 \
+		OMP_NUM_THREADS=1 PYTHONPATH=python PYTHONDONTWRITEBYTECODE=1 "$$env/bin/pytest" -n 2 --dist loadfile -q -p no:cacheprovider $(EXPORTER_TESTS)
+
 # Installs ahead of time what the targets with Python would install. They may run beside it, and then wait for their part.
 test-packages:
 	scripts/python-env.sh python/requirements-dev.txt
@@ -74,7 +83,7 @@ test-packages:
 test-long: xla test-gomlxexport
 	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH" KELVIN_TEST_PYTHON=$$env/bin/python; KELVIN_TEST_LONG=1 $(TEST) -timeout 120m ./test/guides $(SLOWEST) ./...
 	KELVIN_TEST_LONG=1 $(MAKE) test-python
-	$(MAKE) apidiff gpu-compile
+	$(MAKE) test-newest apidiff gpu-compile
 
 # The exporter for current GoMLX is a module of its own, for which Go downloads its release 1.27.
 test-gomlxexport: build

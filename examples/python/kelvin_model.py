@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import base64
 import builtins
+import collections
 import contextlib
 import functools
 import glob
@@ -203,6 +204,15 @@ def tensor_slots(model: Any) -> dict[str, tuple[dict[str, Any], str]]:
 def tensors_of(model: Any) -> dict[str, Any]:
     """The parameters, buffers and tensor attributes of a module, by their names."""
     return {name: holder[key] for name, (holder, key) in tensor_slots(model).items()}
+
+
+def group_names(model: Any) -> dict[str, list[str]]:
+    """For each name of `tensors_of`, all names of its tensor. A tied weight has several, and an export uses one of them."""
+    tensors = tensors_of(model)
+    groups: dict[int, list[str]] = {}
+    for name, tensor in tensors.items():
+        groups.setdefault(id(tensor), []).append(name)
+    return {name: groups[id(tensor)] for name, tensor in tensors.items()}
 
 
 @contextlib.contextmanager
@@ -714,7 +724,8 @@ def _replaced_in_jax() -> list[Any]:
         "digamma_p": called(lax.digamma_p, lambda x: lax.polygamma(jnp.ones_like(x), x)),
         "erfc_p": erfc,
     }
-    found += [(rules, name, types.SimpleNamespace(bind=bind)) for name, bind in binds.items()]
+    # Later versions of JAX give bind options, such as the accuracy, which Kelvin's own code for these functions does not have.
+    found += [(rules, name, types.SimpleNamespace(bind=lambda x, f=f, **_: f(x))) for name, f in binds.items()]
     found += [
         (special.xlogy, "fun", times_log(jnp.log, 0)),
         (special.xlog1py, "fun", times_log(jnp.log1p, -1)),
@@ -1355,6 +1366,16 @@ def _warn_of_earlier_weights(run: str) -> None:
         warnings.warn(f"{text}: resume the training, or use Run.load_into of the package kelvin", stacklevel=3)
 
 
+def _separate_memory(model: Any, trained: Collection[str]) -> None:
+    """Gives each trained parameter memory of its own if another tensor has the same, as after nn.Parameter(other.data). Their export has
+    two arrays, of which the other may be frozen."""
+    tensors = tensors_of(model)
+    owners = collections.Counter(tensor.data_ptr() for tensor in {id(tensor): tensor for tensor in tensors.values()}.values())
+    for name, tensor in tensors.items():
+        if name in trained and owners[tensor.data_ptr()] > 1:
+            tensor.data = tensor.data.clone()
+
+
 def load(model: Any, run: str) -> Any:
     """Puts the trained weights of a run's folder into a module of the class that was exported, and returns the module. It is the network
     alone, without the base and the scaling of the model: see energy.
@@ -1379,6 +1400,7 @@ def load(model: Any, run: str) -> Any:
                     values if values.dtype.kind in "biuf" else values.astype("float32")
                 )  # bfloat16 is refused
     weights.update({name: array for name, array in trained.items() if not name.startswith(OUTSIDE + ".")})
+    _separate_memory(model, trained)
     missing, unexpected = model.load_state_dict(weights, strict=False)  # what forward does not use is not in the file, and does not change
     if unexpected or len(missing) == len(own):
         raise ValueError(f"{run} is not a run of this module: it has {unexpected}")
@@ -1556,13 +1578,19 @@ def export(model: Any, example: Any, path: str = "energy.onnx", *, train: bool =
         example = tuple(x.detach().cpu().clone() for x in example)
         iterations = _find_power_iterations(module, example) if train else []
         program = _exported(module, example, train, rowwise, iterations)
-        frozen = [name for name, parameter in module.named_parameters() if not parameter.requires_grad]
+        names = group_names(module)
+        frozen = [
+            name for name, tensor in tensors_of(module).items() if isinstance(tensor, torch.nn.Parameter) and not tensor.requires_grad
+        ]
     graph = program.model.graph
     if example[0].dtype == torch.float64:
         _restore_float64(graph)
     for name in frozen:  # the exporter may remove frozen parameters: as buffers they stay
         if name in graph.initializers:
             graph.initializers[name].metadata_props["pkg.torch.export.graph_signature.InputSpec.kind"] = "BUFFER"
+    for name, array in graph.initializers.items():
+        if len(names.get(name, ())) > 1:  # model.frozen may use any of them
+            array.metadata_props["kelvin.names"] = "\n".join(names[name])
     for iteration in iterations:
         graph.append(ir.Node("", "Identity", [graph.inputs[0]], outputs=[ir.Value(name=iteration.mark)]))
     program.save(path, external_data=False)

@@ -18,7 +18,11 @@ type function struct {
 // functions are the elementwise functions of one argument. Piecewise ones select a branch with Where, and keep the other branch finite,
 // since the gradient multiplies it by 0.
 var functions = map[string]function{
-	"abs":   {math.Abs, func(x *Node) *Node { return Mul(x, StopGradient(Sign(x))) }}, // slope 0 at 0
+	"abs": {math.Abs, func(x *Node) *Node { return Mul(x, StopGradient(Sign(x))) }}, // slope 0 at 0
+	// JAX gives it the slope 1 at 0, on which PyTensor's softplus and sigmoid rely.
+	"abs_of_jax": {math.Abs, func(x *Node) *Node {
+		return Mul(x, StopGradient(Where(LessThan(x, ZerosLike(x)), Neg(OnesLike(x)), OnesLike(x))))
+	}},
 	"neg":   {func(v float64) float64 { return -v }, Neg},
 	"exp":   {math.Exp, Exp},
 	"expm1": {math.Expm1, func(x *Node) *Node { return withSlope(Expm1(x), x, Exp) }},

@@ -23,6 +23,9 @@ var (
 
 // hlo builds an operation with one result.
 func (b *builder) hlo(o hloOp, in []value) value {
+	if o.op == "abs" && len(in) == 1 && in[0].kind == float && in[0].node != nil {
+		return b.apply("abs_of_jax", in[0])
+	}
 	if f := hloApplied[o.op]; f != "" && len(in) == 1 {
 		return b.apply(f, in[0])
 	}

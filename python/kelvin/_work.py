@@ -223,7 +223,10 @@ def sample(
         try:
             return _sample_model(**options)
         finally:
-            gc.collect()  # dead traces hold JAX's float64 views of the user's arrays, which would break their next call in float32
+            # Cached and dead traces hold JAX's float64 views of the user's arrays, which would break their next call in float32.
+            if (jax := sys.modules.get("jax")) and not jax.config.jax_enable_x64:
+                jax.clear_caches()
+            gc.collect()
     if _pymc.is_model(energy):
         raise TypeError(f"dim: {dim!r}, but a PyMC model has its own: leave dim out")
     _check_calls(energy, gradient, pool, max_calls, replicas)

@@ -12,6 +12,27 @@ import pytest
 gc.set_threshold(100_000)
 
 
+def hide_broken_libraries():
+    """The newest releases of two libraries need not fit each other. One that cannot be imported counts as missing, so that its tests are
+    skipped with the reason in the summary. That never applies to PyTorch, JAX, NumPyro and PyMC."""
+    broken = []
+    for name in "flax.nnx", "equinox", "funsor", "arviz":
+        try:
+            importlib.import_module(name)
+        except (ImportError, AttributeError) as error:
+            sys.modules[name] = None
+            broken.append(f"{name} cannot be imported, and its tests are skipped: {error}")
+    return broken
+
+
+BROKEN = hide_broken_libraries() if os.environ.get("KELVIN_TEST_NEWEST") else []
+
+
+def pytest_terminal_summary(terminalreporter):
+    for line in BROKEN:
+        terminalreporter.write_line(line)
+
+
 @pytest.fixture(scope="session", autouse=True)
 def own_contexts(tmp_path_factory):
     """Hides the user's contexts, which name real clusters."""

@@ -63,8 +63,8 @@ class Holding(nn.Module):
         super().__init__()
         torch.manual_seed(0)
         self.first = nn.Linear(2, WIDTH)
-        self.plain = "frozen frozen_tied frozen_twin frozen_shared owner frozen_view listed first_name first_twin last_twin last_name".split()
-        self.plain += ["pattern", "tied", "twin"]
+        self.plain = "frozen frozen_tied frozen_twin frozen_shared owner frozen_view listed".split()
+        self.plain += "first_name first_twin last_twin last_name pattern tied twin".split()
         for name in [*self.plain, "detached", "no_grad", "block"]:
             self.add_module(name, nn.Linear(WIDTH, WIDTH, bias=False))
         self.frozen_twin.weight, self.twin.weight = self.frozen_tied.weight, self.tied.weight

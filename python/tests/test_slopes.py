@@ -16,6 +16,7 @@ def test_slopes_are_those_of_jax(tmp_path):
 
     at_zero = [special.ndtr, special.log_ndtr, special.erfc, jax.nn.softplus, jax.nn.log_sigmoid, jax.numpy.arcsinh]
     at_zero += [lambda x: special.xlogy(x, 0.3), lambda x: special.xlog1py(x, 0.3)]
+    at_zero += [lambda x: jax.numpy.where(x >= 0, x, 0) + jax.numpy.log1p(jax.numpy.exp(-abs(x)))]  # PyTensor's softplus
     functions = [special.gammaln, special.digamma, special.gamma, lambda x: special.betaln(x, 2.0), lambda x: jax.numpy.logaddexp(x, 2.0)]
     functions += [lambda x: stats.t.logpdf(0.3, x), lambda x: stats.nbinom.logpmf(3, x, 0.4), lambda x: stats.beta.logpdf(0.7, x, 2.0)]
     functions += [lambda x, f=f: f(x - 1) for f in at_zero]

@@ -110,7 +110,8 @@ def _replaced_in_jax() -> list[Any]:
         "digamma_p": called(lax.digamma_p, lambda x: lax.polygamma(jnp.ones_like(x), x)),
         "erfc_p": erfc,
     }
-    found += [(rules, name, types.SimpleNamespace(bind=bind)) for name, bind in binds.items()]
+    # Later versions of JAX give bind options, such as the accuracy, which Kelvin's own code for these functions does not have.
+    found += [(rules, name, types.SimpleNamespace(bind=lambda x, f=f, **_: f(x))) for name, f in binds.items()]
     found += [
         (special.xlogy, "fun", times_log(jnp.log, 0)),
         (special.xlog1py, "fun", times_log(jnp.log1p, -1)),

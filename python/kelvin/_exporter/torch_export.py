@@ -132,7 +132,9 @@ def export(model: Any, example: Any, path: str = "energy.onnx", *, train: bool =
         iterations = _find_power_iterations(module, example) if train else []
         program = _exported(module, example, train, rowwise, iterations)
         names = group_names(module)
-        frozen = [name for name, tensor in tensors_of(module).items() if isinstance(tensor, torch.nn.Parameter) and not tensor.requires_grad]
+        frozen = [
+            name for name, tensor in tensors_of(module).items() if isinstance(tensor, torch.nn.Parameter) and not tensor.requires_grad
+        ]
     graph = program.model.graph
     if example[0].dtype == torch.float64:
         _restore_float64(graph)
