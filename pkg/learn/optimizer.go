@@ -96,16 +96,16 @@ func (d *Descent) update(theta, grad *Node, state []*Node, hyper, bases, held *N
 }
 
 // findHeld builds the mask [P] of the weights that a step must not move, from the gradient [P] for the parameters and the earlier moments;
-// nil without [OptimizerConfig.HoldsStopped]. A weight that has had a gradient keeps its momentum, as in PyTorch. The rotated moments of
-// SOAP cannot tell that, so there every weight waits while its gradient is 0.
+// nil without [OptimizerConfig.HoldsStopped]. A weight that has had a gradient keeps its momentum, as in PyTorch. Rotated moments
+// cannot tell that, so a weight of a matrix that SOAP rotates waits whenever its gradient is 0.
 func (d *Descent) findHeld(gradient *Node, moments []*Node) *Node {
 	if !d.Optimizer.HoldsStopped {
 		return nil
 	}
 	zeros := ZerosLike(gradient)
 	held := Equal(gradient, zeros)
-	if d.rotations == nil && len(moments) > 0 {
-		held = LogicalAnd(held, Equal(moments[len(moments)-1], zeros))
+	if len(moments) > 0 {
+		held = LogicalAnd(held, Equal(d.rotations.ClearRotated(moments[len(moments)-1]), zeros))
 	}
 	return held
 }
@@ -118,9 +118,12 @@ func keep(mask, before, after *Node) *Node {
 	return Where(mask, before, after)
 }
 
-// average moves the averaged parameters towards theta.
-func average(ema, theta, hyper *Node) *Node {
+// average moves the averaged parameters towards theta. held is the result of [Descent.findHeld].
+func average(ema, theta, hyper, held *Node) *Node {
 	decay := Reshape(Slice(hyper, AxisElem(3)))
+	if held != nil { // The mean of two equal numbers may be rounded to a third.
+		decay = Where(LogicalAnd(held, Equal(ema, theta)), OnesLike(ema), BroadcastToShape(decay, ema.Shape()))
+	}
 	return Add(Mul(ema, decay), Mul(theta, OneMinus(decay)))
 }
 
@@ -146,10 +149,7 @@ func (d *Descent) descended(n programs.Nodes, gradient *Node, bound func(theta *
 		n["theta"] = bound(n["theta"])
 	}
 	if c.EMA > 0 {
-		if held != nil { // The mean of two equal numbers may be rounded to a third.
-			held = LogicalAnd(held, Equal(n["ema"], n["theta"]))
-		}
-		n["ema"] = keep(held, n["ema"], average(n["ema"], n["theta"], n["hyper"]))
+		n["ema"] = average(n["ema"], n["theta"], n["hyper"], held)
 	}
 	return norm
 }

@@ -93,7 +93,8 @@ def check_leave_one_out(data, y):
     arviz = pytest.importorskip("arviz")
     variance = 1 / (1 / 4 + len(y) - 1)
     exact = stats.norm.logpdf(y, variance * (y.sum() - y), math.sqrt(1 + variance)).sum()
-    assert arviz.loo(data).iloc[0] == pytest.approx(exact, abs=0.2)
+    found = arviz.loo(data)
+    assert (found.elpd if hasattr(found, "elpd") else found.elpd_loo) == pytest.approx(exact, abs=0.2)
     assert data.log_likelihood["y"].dims == ("chain", "draw", "school") and data.observed_data["y"].dims == ("school",)
     np.testing.assert_array_equal(data.observed_data["y"], y)
 

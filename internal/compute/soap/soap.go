@@ -152,6 +152,22 @@ func (r *Rotations) Rotate(vector, bases *Node, back bool) *Node {
 	return Concatenate(pieces, 0)
 }
 
+// ClearRotated builds a vector [P] with zeros in the matrices that are rotated.
+func (r *Rotations) ClearRotated(vector *Node) *Node {
+	if r == nil {
+		return vector
+	}
+	var pieces []*Node
+	for _, b := range r.blocks {
+		piece := Slice(vector, AxisRange(b.at, b.at+b.size()))
+		if b.sides[0].rotated || b.sides[1].rotated {
+			piece = ZerosLike(piece)
+		}
+		pieces = append(pieces, piece)
+	}
+	return Concatenate(pieces, 0)
+}
+
 func sliceMatrix(flat *Node, at, rows, columns int) *Node {
 	return Reshape(Slice(flat, AxisRange(at, at+rows*columns)), rows, columns)
 }
