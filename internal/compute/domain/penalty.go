@@ -55,7 +55,7 @@ func (d *Domain) BuildPenalty(x *Node) (wrapped, nats, outside *Node) {
 			return of(in)
 		})
 	}
-	turns := Floor(Mul(Sub(x, ofAngles(lowerEnd)), ofAngles(func(in Interval) float64 { return 1 / in.Width() })))
+	turns := StopGradient(Floor(Mul(Sub(x, ofAngles(lowerEnd)), ofAngles(func(in Interval) float64 { return 1 / in.Width() })))) // GoMLX has no gradient of Floor.
 	x = Sub(x, Mul(turns, ofAngles(Interval.Width)))
 	lo := d.each(x, func(in Interval) float64 { return in.walls().Lo })
 	hi := d.each(x, func(in Interval) float64 { return in.walls().Hi })
