@@ -207,8 +207,17 @@ func (m *Model) LogProb(ctx context.Context, rows [][]float64) (logP []float64, 
 // in the units of the data. Its outputs are log_prob and energy, or without a reliable log Z only the energy: hasLogProb says which. A model
 // that is no plain energy of real numbers is refused, with the reason no_export.
 func (m *Model) Export(ctx context.Context, path string) (hasLogProb bool, err error) {
+	return m.export(ctx, path, false)
+}
+
+// ExportWithGradient is [Model.Export] with the further output gradient, that of the energy for x, which has the shape of x.
+func (m *Model) ExportWithGradient(ctx context.Context, path string) (hasLogProb bool, err error) {
+	return m.export(ctx, path, true)
+}
+
+func (m *Model) export(ctx context.Context, path string, withGradient bool) (hasLogProb bool, err error) {
 	return ask(ctx, m, func(q *query.Model) (bool, error) {
-		file, err := q.Export(ctx, path)
+		file, err := q.Export(ctx, path, withGradient)
 		return err == nil && file.LogZDoubt == nil, err
 	})
 }

@@ -35,7 +35,7 @@ func newParamsCommand() *cobra.Command {
 func newParamsExportCommand() *cobra.Command {
 	var from sourceFlags
 	var out string
-	var whole bool
+	var whole, gradient bool
 	var inUse string
 	cmd := &cobra.Command{
 		Use:   "export NAME | --run DIR",
@@ -47,9 +47,9 @@ The energy also depends on the mean and deviation of a Gaussian base and on the 
 metadata of the file; --whole adds them as tensors whose names start with "kelvin.". For checkpoints of earlier versions
 they are computed from the experiment's data, which must be on this machine.
 
-If the name ends in .onnx, the file has the whole trained model of a run, for any ONNX runtime: scaling, network, and base or
-blend. Its input x has rows in the units of the data. Its outputs are log_prob, if log Z is reliable, and energy. This needs a
-plain energy of real numbers.
+If the name ends in .onnx, the file has the whole trained model of a run, for ONNX runtimes: scaling, network, and base or
+blend. Its input x has rows in the units of the data. Its outputs are log_prob, if log Z is reliable, energy, and with
+--gradient the gradient of the energy. This needs a plain energy of real numbers.
 
 A Potts model of aligned sequences is written as adabmDCA's text if the name ends in .dat, and in plmc's binary format if it
 ends in .params. --params reads both.`,
@@ -59,6 +59,7 @@ ends in .params. --params reads both.`,
 	}
 	from.add(cmd, "to read")
 	cmd.Flags().BoolVar(&whole, "whole", false, "add the base and the scaling of the data as tensors")
+	cmd.Flags().BoolVar(&gradient, "gradient", false, "give an ONNX file the gradient of the energy as a further output")
 	cmd.Flags().StringVar(&out, "out", "", "the `file`: .safetensors, .onnx, .dat or .params")
 	cmd.Flags().StringVar(&inUse, "in-use", "", "for the Python package: write both files of the weights with which --run answers questions into this `folder`")
 	cmd.Flags().Lookup("in-use").Hidden = true
@@ -78,7 +79,10 @@ ends in .params. --params reads both.`,
 			return err
 		}
 		if formatOf(out) == "onnx" {
-			return exportONNX(cmd, from.run, out)
+			return exportONNX(cmd, from.run, out, gradient)
+		}
+		if gradient {
+			return flagErrorf("--gradient", "is an output of an ONNX file, and %s has only parameters: leave it out, or give a name that ends in .onnx", out)
 		}
 		cut, src, done, err := from.load(cmd, args)
 		if err != nil {
@@ -119,7 +123,7 @@ ends in .params. --params reads both.`,
 }
 
 // exportONNX writes the model with which the run in dir answers questions.
-func exportONNX(cmd *cobra.Command, dir, out string) (err error) {
+func exportONNX(cmd *cobra.Command, dir, out string, withGradient bool) (err error) {
 	if dir == "" {
 		return flagErrorf("--out", "%s needs the folder of a run: fetch it with `coordinator export NAME --out DIR`, and give --run DIR", out)
 	}
@@ -131,7 +135,7 @@ func exportONNX(cmd *cobra.Command, dir, out string) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, s.close()) }()
-	file, err := s.Export(cmd.Context(), out)
+	file, err := s.Export(cmd.Context(), out, withGradient)
 	if err != nil {
 		return err
 	}
@@ -145,7 +149,8 @@ func exportONNX(cmd *cobra.Command, dir, out string) (err error) {
 	if file.Loops {
 		fmt.Fprintln(cmd.ErrOrStderr(), "note: the file computes one row after another, since the network could not be written for whole batches")
 	}
-	return printf(cmd.OutOrStdout(), "%s of x, %s rows of the shape %v → %s\n", strings.Join(file.Outputs, " and "), file.InputType, file.Shape, out)
+	outputs := strings.Replace(strings.Join(file.Outputs, " and "), " and ", ", ", max(0, len(file.Outputs)-2))
+	return printf(cmd.OutOrStdout(), "%s of x, %s rows of the shape %v → %s\n", outputs, file.InputType, file.Shape, out)
 }
 
 // writeWeightsInUse writes params.safetensors and model.safetensors into a folder. It opens the run as every question does, so the weights are

@@ -32,7 +32,9 @@ type Evaluation struct {
 	NLLError *float64 `json:"nll_std_err"`  // standard error over the test rows and, for a bridge, over the ladders
 	BitsPer  *float64 `json:"bits_per_dim"` // the same in bits per dimension, in the units of the data's file
 	LogZ     *float64 `json:"log_z"`        // log Z used for the NLL
-	Entropy  *float64 `json:"entropy"`      // entropy of the data's distribution, the lowest expected NLL of any model
+	// LogZError is its standard error if it is from importance sampling. That of a ladder is in Evidence.
+	LogZError *float64 `json:"log_z_std_err,omitempty"`
+	Entropy   *float64 `json:"entropy"` // entropy of the data's distribution, the lowest expected NLL of any model
 	// TrueNLL is the NLL of the test rows under the data's own distribution. It depends on the test rows, so it may be below the entropy.
 	TrueNLL *float64    `json:"true_nll"`
 	NLLBox  *[2]float64 `json:"nll_box"` // range of the square to which the density was restricted if it has no finite integral; else null

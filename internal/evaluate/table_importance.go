@@ -154,6 +154,9 @@ func (e tableRecipe) importanceLikelihood(ctx context.Context, b *backend.Backen
 	nll, stdErr, err := e.evaluator.nllWith(g.logZ, l)
 	if err == nil {
 		e.evaluator.setNLL(ev, byImportance, nll, g.logZ, math.Hypot(stdErr, g.logZErr))
+		if ev.NLLError != nil { // Then it is a number.
+			ev.LogZError = &g.logZErr
+		}
 	}
 	return err
 }

@@ -3,10 +3,14 @@ package query
 import (
 	"cmp"
 	"context"
+	"encoding/json"
+	"math"
+	"strconv"
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // Exported describes the ONNX file of a model.
@@ -19,8 +23,8 @@ type Exported struct {
 }
 
 // Export writes the whole model of a run to an ONNX file, see [exporter.Density.Export]. Other models than plain energies of real numbers get
-// [NoExport].
-func (m *Model) Export(ctx context.Context, path string) (*Exported, error) {
+// [NoExport]. withGradient adds the gradient of the energy as the last output.
+func (m *Model) Export(ctx context.Context, path string, withGradient bool) (*Exported, error) {
 	refuse := func(why error) error {
 		return failed(NoExport, "", "%s has no ONNX file, because %v: `coordinator session` serves it to other programs", m.name, why)
 	}
@@ -32,9 +36,52 @@ func (m *Model) Export(ctx context.Context, path string) (*Exported, error) {
 	if doubt == nil {
 		density.LogZ = &logZ
 	}
+	density.WithGradient = withGradient
+	if density.Metadata, err = m.describeExport(density.LogZ); err != nil {
+		return nil, err
+	}
 	content, loops, err := density.Export(ctx)
 	if err != nil {
 		return nil, cmp.Or(ctx.Err(), refuse(err))
 	}
 	return &Exported{strings.ToLower(density.InputType().String()), density.Shape, density.ListOutputs(), loops, doubt}, atomicfile.WriteFile(path, content, 0o644)
+}
+
+// describeExport returns the metadata of a run's file: what is known of the names of its columns, its log Z over rows, and its digest.
+func (m *Model) describeExport(logZ *float64) (map[string]string, error) {
+	metadata := map[string]string{}
+	if d := m.run.Parts.Data; len(d.Columns) == d.Dim {
+		var names strings.Builder
+		encoder := json.NewEncoder(&names)
+		encoder.SetEscapeHTML(false)
+		if err := encoder.Encode(d.Columns); err != nil {
+			return nil, err
+		}
+		metadata["columns"] = strings.TrimSpace(names.String())
+	}
+	if info, err := runlog.ReadRunInfo(m.run.Dir); err == nil && info.Digest != "" { // A run that was killed at once has none.
+		metadata["digest"] = info.Digest
+	}
+	if logZ == nil {
+		return metadata, nil
+	}
+	metadata["log_z"] = strconv.FormatFloat(*logZ, 'g', -1, 64)
+	if stdErr := m.logZError(); !math.IsNaN(stdErr) {
+		metadata["log_z_std_err"] = strconv.FormatFloat(stdErr, 'g', -1, 64)
+	}
+	return metadata, nil
+}
+
+// logZError returns the standard error of a run's log Z, in nats: 0 for quadrature, and NaN if the evaluation has not stored it.
+func (m *Model) logZError() float64 {
+	switch ev := m.evaluation; {
+	case ev == nil:
+		return math.NaN()
+	case ev.NLLKind == "quadrature":
+		return 0
+	case ev.NLLKind == "bridge" && ev.Evidence != nil:
+		return ev.Evidence.BridgeErr
+	default:
+		return valueOr(ev.LogZError, math.NaN())
+	}
 }

@@ -46,8 +46,9 @@ func ReadONNX(content []byte) (*Model, error) {
 			return nil, fmt.Errorf("its input %q has the name of a parameter, and the exporter has made one of the two: use another name for the argument of forward", in.name)
 		}
 	}
-	if slices.Equal(f.graph.outputs, []string{"log_prob", "energy"}) { // Kelvin has exported a trained model.
-		f.graph.outputs = f.graph.outputs[1:]
+	switch strings.Join(f.graph.outputs, ", ") {
+	case "log_prob, energy", "log_prob, energy, gradient", "energy, gradient": // Kelvin has exported a trained model.
+		f.graph.outputs = []string{"energy"}
 	}
 	if len(f.graph.outputs) != 1 {
 		return nil, fmt.Errorf("its results are %s, want one: let forward return the energy alone", strings.Join(f.graph.outputs, ", "))

@@ -1,6 +1,8 @@
 """The ONNX file of a trained model has its log_prob in onnxruntime."""
 
 import glob
+import json
+import pathlib
 
 import kelvin
 import numpy as np
@@ -25,12 +27,13 @@ def of_jax():
 
 
 def compare(run, x):
-    run.export("model.onnx")
+    run.export("model.onnx", gradient=True)
     for path in ["model.onnx", *glob.glob(f"{run.folder}/*.onnx")]:
         onnx.checker.check_model(path, full_check=True)
     session = onnxruntime.InferenceSession("model.onnx")
     for rows in x, x[:1]:
-        log_prob, energy = session.run(["log_prob", "energy"], {"x": rows})
+        log_prob, energy, gradient = session.run(None, {"x": rows})
+        np.testing.assert_allclose(gradient, want := run.energy(rows, gradient=True)[1], rtol=1e-4, atol=1e-5 * np.abs(want).max())
         np.testing.assert_allclose(log_prob, run.log_prob(rows), rtol=1e-6, atol=1e-3)  # Both have the digits of float32.
         np.testing.assert_allclose(energy, run.energy(rows), rtol=1e-6, atol=1e-3)
 
@@ -39,6 +42,40 @@ def compare(run, x):
 @pytest.mark.parametrize("network", [of_torch, of_jax])
 def test_each_base(network, model):
     compare(kelvin.train(ROWS, network(), model=model, **SMALL), np.float32([*ROWS[:20], *FAR]))
+
+
+def test_the_file_is_plain_and_describes_its_model():
+    names = ['a "b" \\', "<i>x</i> & y", "=1+1, é"]
+    run = kelvin.train(pytest.importorskip("pandas").DataFrame(ROWS, columns=names), of_torch(), **SMALL)
+    run.export("model.onnx")
+    file = onnx.load("model.onnx")
+    assert (file.ir_version, file.opset_import[0].version) == (7, 13)
+    assert [out.name for out in file.graph.output] == ["log_prob", "energy"]
+    operators = {node.op_type for node in file.graph.node}
+    assert "Gemm" in operators and not operators & {"Einsum", "Expand", "Scan"}
+    metadata = {entry.key: entry.value for entry in file.metadata_props}
+    assert json.loads(metadata["columns"]) == names and "<i>" in metadata["columns"]
+    assert metadata["digest"] == json.loads(pathlib.Path(run.folder, "run.json").read_text())["digest"]
+    assert float(metadata["log_z"]) == pytest.approx(-run.log_prob(ROWS[:1])[0] - run.energy(ROWS[:1])[0], abs=1e-5)
+    assert float(metadata["log_z_std_err"]) == run.evaluation["evidence"]["bridge_err"]
+
+
+def test_the_forces_are_those_of_pytorch():
+    class Pairs(torch.nn.Module):
+        def __init__(self):
+            super().__init__()
+            self.mlp = of_torch()
+
+        def forward(self, x):
+            return self.mlp((x - x.roll(1, 1)).norm(dim=2))
+
+    frames, network = np.float32(RANDOM.normal(size=(600, 3, 2))), Pairs()
+    run = kelvin.train(frames, network, model={"base": "gaussian"}, **SMALL)
+    run.export("model.onnx", gradient=True)
+    assert "Scan" not in {node.op_type for node in onnx.load("model.onnx").graph.node}
+    (gradient,) = onnxruntime.InferenceSession("model.onnx").run(["gradient"], {"x": frames[:7]})
+    x = torch.tensor(frames[:7], requires_grad=True)
+    np.testing.assert_allclose(gradient, torch.autograd.grad(run.whole_energy(network)(x).sum(), x)[0], rtol=1e-4, atol=1e-5)
 
 
 def test_rows_far_from_zero_stay_float64():

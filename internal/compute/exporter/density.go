@@ -24,6 +24,9 @@ type Density struct {
 	Domain       *domain.Domain // of the states; may be nil
 	Box          *domain.Domain // beyond which only the density is 0, while the energy goes on; may be nil
 	LogZ         *float64       // over rows, in nats; nil if it is not reliable
+
+	WithGradient bool              // the file has the gradient of the energy as a further output
+	Metadata     map[string]string // of the file
 }
 
 // InputType returns that of the file's rows: float32, unless that would round a scaled column by more than 6e-5.
@@ -67,49 +70,64 @@ func (d Density) build(rows *graph.Node) (energy, outside *graph.Node) {
 	return energy, outside
 }
 
-// buildOutputs returns the log density, if there is one, and the energy.
-func (d Density) buildOutputs(in []*graph.Node) []*graph.Node {
-	energy, outside := d.build(in[0])
-	if d.LogZ == nil {
-		return []*graph.Node{energy}
+// buildOutputs returns those of [Density.ListOutputs].
+func (d Density) buildOutputs(rows *graph.Node) []*graph.Node {
+	energy, outside := d.build(rows)
+	outputs := []*graph.Node{energy}
+	if d.WithGradient {
+		outputs = append(outputs, buildGradient(energy, rows))
 	}
-	logProb := graph.Neg(graph.AddScalar(energy, *d.LogZ))
+	if d.LogZ == nil {
+		return outputs
+	}
+	logProb := graph.Sub(graph.Scalar(energy.Graph(), dtypes.Float32, -*d.LogZ), energy)
 	if outside != nil {
 		logProb = graph.Where(outside, graph.Infinity(logProb.Graph(), dtypes.Float32, -1), logProb)
 	}
-	return []*graph.Node{logProb, energy}
+	return append([]*graph.Node{logProb}, outputs...)
+}
+
+// buildGradient returns the gradient of each energy [batch] for its row [batch, ...], in float32.
+func buildGradient(energy, rows *graph.Node) *graph.Node {
+	return graph.ConvertDType(graph.Gradient(graph.ReduceAllSum(energy), rows)[0], dtypes.Float32)
 }
 
 // ListOutputs returns the names of the file's results.
 func (d Density) ListOutputs() []string {
-	if d.LogZ == nil {
-		return []string{"energy"}
+	names := []string{"energy"}
+	if d.LogZ != nil {
+		names = []string{"log_prob", "energy"}
 	}
-	return []string{"log_prob", "energy"}
+	if d.WithGradient {
+		names = append(names, "gradient")
+	}
+	return names
 }
 
-// Export returns an ONNX file for other runtimes, with the input x [batch, shape...] and the outputs [batch] of [Density.ListOutputs]. Two
-// traces show how the graph follows the size of the batch. Unless a third size confirms that, the file loops over its rows, which is slower.
-// The error is a clause that says why there is no file.
+// Export returns an ONNX file for other runtimes, with the input x [batch, shape...] and the outputs of [Density.ListOutputs]: [batch], or
+// for the gradient like x. Two traces show how the graph follows the size of the batch. Unless a third size confirms that, the file loops
+// over its rows, which is slower. The error is a clause that says why there is no file.
 func (d Density) Export(ctx context.Context) (content []byte, loops bool, err error) {
 	err = onBackend(ctx, goBackend, func(b *backend.Backend) (err error) {
-		if content, err = d.write(b, onnxwriter.BatchSizes[:]...); err != nil || d.compareWithFile(b, content) != nil {
+		content, err = d.write(b, d.ListOutputs(), d.buildOutputs, onnxwriter.BatchSizes[:]...)
+		if err != nil || d.checkBatches(b, content) != nil {
 			loops = true
-			content, err = d.write(b, 1)
+			content, err = d.write(b, d.ListOutputs(), d.buildOutputs, 1)
 		}
 		return err
 	})
 	return content, loops, err
 }
 
-func (d Density) write(b *backend.Backend, batches ...int) ([]byte, error) {
-	g := onnxwriter.Graph{RowByRow: len(batches) == 1}
+// write returns a file with the named results of build, from its traces for two sizes of the batch, or for a single row.
+func (d Density) write(b *backend.Backend, names []string, build func(rows *graph.Node) []*graph.Node, batches ...int) ([]byte, error) {
+	g := onnxwriter.Graph{RowByRow: len(batches) == 1, Metadata: d.Metadata}
 	results := make([][]*onnxwriter.Node, len(batches))
 	for i, batch := range batches {
 		rows := backend.Input{Name: "x", Shape: shapes.Make(d.InputType(), append([]int{batch}, d.Shape...)...)}
-		g.Inputs, results[i] = converter{valuesOnly: true}.trace(b, []backend.Input{rows}, d.buildOutputs)
+		g.Inputs, results[i] = converter{valuesOnly: true}.trace(b, []backend.Input{rows}, func(in []*graph.Node) []*graph.Node { return build(in[0]) })
 	}
-	for k, name := range d.ListOutputs() {
+	for k, name := range names {
 		g.Outputs = append(g.Outputs, onnxwriter.Output{Name: name, Nodes: [2]*onnxwriter.Node{results[0][k], results[len(batches)-1][k]}})
 	}
 	return onnxwriter.Write(g)
@@ -126,8 +144,32 @@ func (e ofRows) Energy(x *graph.Node, _ []*graph.Node) *graph.Node {
 	return energy
 }
 
-func (d Density) compareWithFile(b *backend.Backend, content []byte) error {
-	own, err := NewFunction(ofRows{d}, false)
+// slopeOfRows is the derivative of that energy along a fixed direction. It has the operations of the gradient, and one number for each row,
+// as package imported needs to read a file.
+type slopeOfRows struct{ ofRows }
+
+func (e slopeOfRows) Energy(x *graph.Node, _ []*graph.Node) *graph.Node {
+	gradient := graph.Reshape(buildGradient(e.ofRows.Energy(x, nil), x), x.Shape().Dimensions[0], e.Dim())
+	direction := graph.Cos(graph.Iota(x.Graph(), shapes.Make(dtypes.Float32, 1, e.Dim()), 1))
+	return graph.ReduceSum(graph.Mul(gradient, direction), 1)
+}
+
+// checkBatches returns an error unless a file for whole batches has the right results at a size that was not traced.
+func (d Density) checkBatches(b *backend.Backend, content []byte) error {
+	if err := d.compareWithFile(b, ofRows{d}, content); err != nil || !d.WithGradient {
+		return err
+	}
+	slope := slopeOfRows{ofRows{d}}
+	build := func(rows *graph.Node) []*graph.Node { return []*graph.Node{slope.Energy(rows, nil)} }
+	content, err := d.write(b, []string{"slope"}, build, onnxwriter.BatchSizes[:]...)
+	if err != nil {
+		return err
+	}
+	return d.compareWithFile(b, slope, content)
+}
+
+func (d Density) compareWithFile(b *backend.Backend, e models.Energy, content []byte) error {
+	own, err := NewFunction(e, false)
 	if err != nil {
 		return err
 	}

@@ -15,8 +15,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// Every layer of Go, also as the file that is trained, and every recorded network of PyTorch and JAX is valid ONNX, and has its energies in
-// onnxruntime. python/tests/test_export.py has whole runs.
+// Every layer of Go, also as the file that is trained, and every recorded network of PyTorch and JAX is valid ONNX, and has its energies and
+// gradients in onnxruntime. python/tests/test_export.py has whole runs.
 func TestFilesRunInONNXRuntime(t *testing.T) {
 	testlength.Heavy(t)
 	python := os.Getenv("KELVIN_TEST_PYTHON")
@@ -28,7 +28,7 @@ func TestFilesRunInONNXRuntime(t *testing.T) {
 	defer b.Close()
 	dir := t.TempDir()
 	write := func(name string, e models.Energy, trained []byte) {
-		d := Density{OfStates: e, Weights: backend.To32(models.InitParams(e, 1)), Shape: []int{e.Dim()}}
+		d := Density{OfStates: e, Weights: backend.To32(models.InitParams(e, 1)), Shape: []int{e.Dim()}, WithGradient: true}
 		content, loops, err := d.Export(t.Context())
 		if err != nil || loops && trained != nil {
 			t.Errorf("%s: %v; it loops over its rows: %t", name, err, loops)
@@ -36,7 +36,8 @@ func TestFilesRunInONNXRuntime(t *testing.T) {
 		}
 		f := must(NewFunction(ofRows{d}, false))
 		x := f.drawArguments(probes[1])
-		want := must(json.Marshal([][]float64{x[0], must(f.evaluate(b, false, x))[0].results}))
+		slopes := must(must(NewFunction(slopeOfRows{ofRows{d}}, false)).evaluate(b, false, x))[0].results
+		want := must(json.Marshal([][]float64{x[0], must(f.evaluate(b, false, x))[0].results, slopes}))
 		for path, content := range map[string][]byte{filepath.Join(dir, name): content, filepath.Join(dir, name+" for training"): trained} {
 			if content != nil {
 				must(0, errors.Join(os.WriteFile(path+".onnx", content, 0o644), os.WriteFile(path+".json", want, 0o644)))

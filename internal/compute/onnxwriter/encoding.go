@@ -3,7 +3,9 @@ package onnxwriter
 import (
 	"encoding/binary"
 	"fmt"
+	"maps"
 	"reflect"
+	"slices"
 )
 
 // This file encodes the messages of onnx.proto.
@@ -12,6 +14,11 @@ const (
 	producer     = "kelvin-go"
 	irVersion    = 10
 	opsetVersion = 20
+	// lowestOpset is that of a file for other runtimes, unless an operator needs a later one. It made the axes of Squeeze an operand.
+	lowestOpset = 13
+	// The opsets since which ScatterND can add, and since which it can take extremes. The latter also has the bitwise operators, and made
+	// the axes of Pad and of all reductions an operand.
+	opsetOfScatterSum, opsetOfAxes = 16, 18
 	// roleKey is the key by which PyTorch's exporter tells parameters from buffers.
 	roleKey = "pkg.torch.export.graph_signature.InputSpec.kind"
 )
@@ -22,6 +29,7 @@ const (
 	modelProducer  = 2
 	modelGraph     = 7
 	modelOpset     = 8
+	modelMetadata  = 14
 	opsetNumber    = 2
 
 	graphNode        = 1
@@ -168,8 +176,17 @@ func (w *writer) encodeValueInfo(name string, n *Node) message {
 	return message{}.text(valueName, name).bytes(valueType, message{}.bytes(typeTensor, tensor))
 }
 
-func encodeHeader() message {
-	return message{}.ints(modelIRVersion, irVersion).text(modelProducer, producer)
+// encodeHeader has the lowest IR version that goes with the opset (docs/Versioning.md of ONNX). A trained file needs irVersion for the
+// metadata of its weights.
+func encodeHeader(opset int) message {
+	version := irVersion
+	switch {
+	case opset == lowestOpset:
+		version = 7
+	case opset <= opsetOfAxes:
+		version = 8
+	}
+	return message{}.ints(modelIRVersion, version).text(modelProducer, producer)
 }
 
 func (w *writer) encodeModel(g Graph, outputs ...Output) message {
@@ -189,5 +206,9 @@ func (w *writer) encodeModel(g Graph, outputs ...Output) message {
 	for _, out := range outputs {
 		graph = graph.bytes(graphOutput, w.encodeValueInfo(out.Name, out.Nodes[0]))
 	}
-	return encodeHeader().bytes(modelGraph, graph).bytes(modelOpset, message{}.ints(opsetNumber, opsetVersion))
+	model := encodeHeader(w.opset).bytes(modelGraph, graph).bytes(modelOpset, message{}.ints(opsetNumber, w.opset))
+	for _, key := range slices.Sorted(maps.Keys(g.Metadata)) {
+		model = model.bytes(modelMetadata, message{}.text(entryKey, key).text(entryValue, g.Metadata[key]))
+	}
+	return model
 }

@@ -47,6 +47,8 @@ type Graph struct {
 	Outputs []Output
 	// RowByRow says that both traces of Outputs are of one row, and the file loops over its batch.
 	RowByRow bool
+	// Metadata has texts about the model, by their keys.
+	Metadata map[string]string
 }
 
 // Output is a named result.
@@ -58,48 +60,51 @@ type Output struct {
 var errBatchSize = errors.New("its operations or constants change with the size of the batch")
 
 // Write returns the content of the file. If any value that depends on an input or a weight is float64, all floating-point numbers are.
-// The error names the first operation that cannot be written.
+// A file with Outputs has the lowest opset that its operators need. The error names the first operation that cannot be written.
 func Write(g Graph) (content []byte, err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			err = fmt.Errorf("%v", r)
 		}
 	}()
-	w := &writer{states: g.Inputs[0].Name, values: map[pair]string{}, constants: map[string]string{}, isServed: g.Outputs != nil}
-	if !w.isServed {
+	if g.Outputs == nil {
+		w := newWriter(g, opsetVersion)
 		w.float64 = computesInFloat64(g.Results[0])
 		return w.encodeModel(g, Output{w.writeNode(g.Results), g.Results}), nil
 	}
-	if g.RowByRow {
-		w.scanRows(g)
-		return w.encodeModel(g, g.Outputs...), nil
-	}
-	for _, out := range g.Outputs {
-		w.addNode(out.Name, "Identity", w.writeNode(out.Nodes))
+	w := newWriter(g, lowestOpset)
+	if w.writeOutputs(g); w.needed > w.opset { // Earlier operators may have another form in that opset.
+		w = newWriter(g, w.needed)
+		w.writeOutputs(g)
 	}
 	return w.encodeModel(g, g.Outputs...), nil
 }
 
-// IsProducerOf reports whether [Write] made a file.
-func IsProducerOf(content []byte) bool { return bytes.HasPrefix(content, encodeHeader()) }
+// IsProducerOf reports whether [Write] made a file for training.
+func IsProducerOf(content []byte) bool { return bytes.HasPrefix(content, encodeHeader(opsetVersion)) }
 
-func computesInFloat64(result *Node) (found bool) {
+func computesInFloat64(result *Node) bool {
 	varies := map[*Node]bool{}
-	var visit func(n *Node) bool
-	visit = func(n *Node) bool {
-		if _, seen := varies[n]; !seen {
-			varies[n] = n.Name != ""
-			for _, input := range n.Inputs {
-				if visit(input) {
-					varies[n] = true
-				}
-			}
-			found = found || varies[n] && n.DType == "Float64"
+	dependsOnInput(result, varies)
+	for n := range varies {
+		if varies[n] && n.DType == "Float64" {
+			return true
 		}
-		return varies[n]
 	}
-	visit(result)
-	return found
+	return false
+}
+
+// dependsOnInput reports whether a node is computed from an input or a weight. It notes that in varies, also for all nodes before it.
+func dependsOnInput(n *Node, varies map[*Node]bool) bool {
+	if _, seen := varies[n]; !seen {
+		varies[n] = n.Name != ""
+		for _, input := range n.Inputs {
+			if dependsOnInput(input, varies) {
+				varies[n] = true
+			}
+		}
+	}
+	return varies[n]
 }
 
 // pair is the same node in both traces.

@@ -63,6 +63,10 @@ func (w *writer) scatter(p pair, x, indices, updates string) string {
 	if !slices.Equal(indexed, axesExcept(len(indexed))) || !slices.Equal(indexed, p.ints("insertedWindowAxes")) {
 		panic(errors.New("it has a scatter along other than the leading axes"))
 	}
+	w.require(opsetOfScatterSum)
+	if p[0].Op != "ScatterSum" {
+		w.require(opsetOfAxes)
+	}
 	vectors, _ := w.indexVectors(p, indices)
 	// XLA ignores a negative index like one that is too large, while ONNX would count it from the end.
 	vectors = w.op("Where", w.op("Less", vectors, w.list(0)), w.list(math.MaxInt32), vectors)

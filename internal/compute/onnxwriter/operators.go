@@ -24,12 +24,19 @@ var (
 
 // translate adds the operators of one node.
 func (w *writer) translate(p pair) string {
-	n := p[0]
 	var in []string
-	var operands []any
-	for i := range n.Inputs {
+	for i := range p[0].Inputs {
 		in = append(in, w.writeNode(p.input(i)))
-		operands = append(operands, in[i])
+	}
+	return w.apply(p, in)
+}
+
+// apply is translate for operands that are written.
+func (w *writer) apply(p pair, in []string) string {
+	n := p[0]
+	var operands []any
+	for _, name := range in {
+		operands = append(operands, name)
 	}
 	if w.isServed {
 		if name := w.translateServed(p, in); name != "" {
@@ -138,7 +145,10 @@ func (w *writer) combine(operation, x, y string) string {
 }
 
 func (w *writer) reduce(p pair, operator, x string) string {
-	axes := w.list(p.ints("axes")...)
+	var axes any = intsAttribute("axes", p.ints("axes"))
+	if operator == "ReduceSum" || w.opset >= opsetOfAxes {
+		axes = w.list(p.ints("axes")...)
+	}
 	if p[0].DType == "Bool" {
 		return w.cast(w.op(operator, w.cast(x, "Int32"), axes, intAttribute("keepdims", 0)), "Bool")
 	}

@@ -3,7 +3,64 @@ package onnxwriter
 import (
 	"math"
 	"reflect"
+	"slices"
 )
+
+// writeOutputs adds the outputs of a file for other runtimes.
+func (w *writer) writeOutputs(g Graph) {
+	if g.RowByRow {
+		w.scanRows(g)
+		return
+	}
+	for _, out := range g.Outputs {
+		w.addNode(out.Name, "Identity", w.writeNode(out.Nodes))
+	}
+}
+
+// fuseServed adds a node together with an operand, where runtimes have one quicker kernel for both; else it returns "".
+func (w *writer) fuseServed(p pair) string {
+	if p[0].Op != "Add" && p[0].Op != "Mul" {
+		return ""
+	}
+	for i := range 2 {
+		operand, other := p.input(i), p.input(1-i)
+		_, written := w.values[operand]
+		switch {
+		case p[0].Op == "Add" && !written && isMatrixProduct(operand) && slices.Equal(operand.dims(), p.dims()):
+			return w.multiplyMatrices(operand, w.writeUnexpanded(other).name)
+		case p[0].Op == "Mul" && p[0].DType == "Float32" && operand[0].Op == "Logistic" && operand[1].Op == "Logistic" && operand.input(0) == other:
+			x := w.writeNode(other) // SiLU needs only the absolute precision that the Sigmoid of ONNX Runtime has.
+			return w.op("Mul", x, w.op("Sigmoid", x))
+		}
+	}
+	return ""
+}
+
+// isMatrixProduct reports whether a node is a product of two matrices of floating-point numbers, each of which may be transposed.
+func isMatrixProduct(p pair) bool {
+	n := p[0]
+	if n.Op != "Dot" && n.Op != "DotGeneral" || p[1].Op != n.Op || !isFloat(n.DType) || p.rank() != 2 || p.input(0).rank() != 2 || p.input(1).rank() != 2 {
+		return false
+	}
+	return n.Op == "Dot" || len(p.ints("lhsBatchAxes")) == 0 && len(p.ints("lhsContractingAxes")) == 1
+}
+
+// multiplyMatrices adds such a product as Gemm, with an addend that it broadcasts unless that is "".
+func (w *writer) multiplyMatrices(p pair, addend string) string {
+	arguments := []any{w.writeNode(p.input(0)), w.writeNode(p.input(1))}
+	if addend != "" {
+		arguments = append(arguments, addend)
+	}
+	if p[0].Op == "DotGeneral" { // An axis may count from the end.
+		if p.int("lhsContractingAxes")%2 == 0 {
+			arguments = append(arguments, intAttribute("transA", 1))
+		}
+		if p.int("rhsContractingAxes")%2 != 0 {
+			arguments = append(arguments, intAttribute("transB", 1))
+		}
+	}
+	return w.op("Gemm", arguments...)
+}
 
 // translateServed adds the operators of a node in a file for other runtimes, where they differ from those that are trained; else it returns
 // "". Gradients at ties do not matter there, and no reader repairs a formula that cancels.
@@ -27,17 +84,27 @@ func (w *writer) translateServed(p pair, in []string) string {
 		if n.DType == "Bool" {
 			return w.op("Or", w.op("And", in[0], in[1]), w.op("And", w.op("Not", in[0]), in[2]))
 		}
-	case "DotGeneral":
-		if einsumEquation(p) == "ba,ac->bc" {
-			return w.op("MatMul", in[0], in[1])
+	case "Div": // ONNX Runtime fuses 1/x with a following product, and breaks the graph if it also drops a factor of 1 there.
+		if isFloat(n.DType) && !dependsOnInput(n.Inputs[0], w.varies) {
+			return w.op("Mul", in[0], w.op("Reciprocal", in[1]))
+		}
+	case "Erf": // ONNX Runtime has none in float64.
+		if n.DType == "Float64" {
+			return w.cast(w.op("Erf", w.cast(in[0], "Float32")), n.DType)
+		}
+	case "Dot", "DotGeneral":
+		if isMatrixProduct(p) {
+			return w.multiplyMatrices(p, "")
 		}
 	case "Constant":
 		if !reflect.DeepEqual(n.Values, p[1].Values) {
 			return w.extendConstant(p)
 		}
 	case "BitwiseAnd", "BitwiseOr", "BitwiseXor":
+		w.require(opsetOfAxes)
 		return w.op(n.Op, in[0], in[1])
 	case "BitwiseNot":
+		w.require(opsetOfAxes)
 		return w.op(n.Op, in[0])
 	}
 	return ""
@@ -54,7 +121,7 @@ func (w *writer) scanRows(g Graph) {
 	body := message{}.text(graphName, "row").bytes(graphInput, describe(row, input))
 	scan := message{}.text(nodeOp, "Scan").bytes(nodeAttribute, intAttribute("num_scan_inputs", 1))
 	for _, out := range g.Outputs {
-		body = body.bytes(graphOutput, describe(w.reshape(w.writeNode(out.Nodes), nil), out.Nodes[0]))
+		body = body.bytes(graphOutput, describe(w.reshape(w.writeNode(out.Nodes), pair(out.Nodes).dims()[1:]), out.Nodes[0]))
 		scan = scan.text(nodeOutput, out.Name)
 	}
 	scan = scan.bytes(nodeAttribute, beginAttribute("body", attributeGraph).bytes(attributeGraph, append(body, w.graph...)))

@@ -37,7 +37,13 @@ func (w *writer) pad(x, fill string, dims []size, paddings []padding) string {
 		ends[rank+axis] = p.high - p.interior
 		if p.interior > 0 { // ONNX pads only at the ends, so every entry gets an axis of its own.
 			x = w.op("Unsqueeze", x, w.list(axis+1))
-			x = w.op("Pad", x, w.list(0, p.interior), fill, w.list(axis+1))
+			if w.opset >= opsetOfAxes {
+				x = w.op("Pad", x, w.list(0, p.interior), fill, w.list(axis+1))
+			} else {
+				between := make([]int, 2*(rank+1))
+				between[rank+1+axis+1] = p.interior
+				x = w.op("Pad", x, w.list(between...), fill)
+			}
 			dims[axis] = dims[axis].times(fixed(p.interior + 1))
 			x = w.reshape(x, dims)
 		}

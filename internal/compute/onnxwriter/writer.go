@@ -7,25 +7,38 @@ import (
 
 // writer collects the nodes of a file. Its methods return the name of the value that they add, and panic at what cannot be written.
 type writer struct {
-	graph     message
-	count     int
-	states    string // the input that gives the size of the batch
-	float64   bool
-	isServed  bool // see [Graph.Outputs]
-	values    map[pair]string
-	constants map[string]string // by their encoding
+	graph      message
+	count      int
+	states     string // the input that gives the size of the batch
+	float64    bool
+	isServed   bool   // see [Graph.Outputs]
+	opset      int    // in whose form the operators are written
+	needed     int    // the lowest opset that has all of them
+	batch      string // the size of the batch as a list, in a file for other runtimes; "" until it is written
+	values     map[pair]string
+	unexpanded map[pair]unexpanded
+	varies     map[*Node]bool    // see dependsOnInput
+	constants  map[string]string // by their encoding
 }
+
+func newWriter(g Graph, opset int) *writer {
+	return &writer{states: g.Inputs[0].Name, opset: opset, values: map[pair]string{}, unexpanded: map[pair]unexpanded{}, varies: map[*Node]bool{},
+		constants: map[string]string{}, isServed: g.Outputs != nil}
+}
+
+// require notes that an operator needs an opset.
+func (w *writer) require(opset int) { w.needed = max(w.needed, opset) }
 
 // writeNode adds a node and all that it depends on.
 func (w *writer) writeNode(p pair) string {
 	if name, written := w.values[p]; written {
 		return name
 	}
-	if p[0].Op != p[1].Op || p[0].Name != p[1].Name || len(p[0].Inputs) != len(p[1].Inputs) || p.rank() != len(p[1].Dims) {
-		panic(errBatchSize)
-	}
-	w.elementType(p[0].DType)
+	w.check(p)
 	name := p[0].Name
+	if name == "" && w.isServed {
+		name = w.writeServed(p)
+	}
 	if name == "" {
 		name = w.translate(p)
 	}
@@ -34,6 +47,14 @@ func (w *writer) writeNode(p pair) string {
 	}
 	w.values[p] = name
 	return name
+}
+
+// check panics unless both traces have the same node, of a type that a file can have.
+func (w *writer) check(p pair) {
+	if p[0].Op != p[1].Op || p[0].Name != p[1].Name || len(p[0].Inputs) != len(p[1].Inputs) || p.rank() != len(p[1].Dims) {
+		panic(errBatchSize)
+	}
+	w.elementType(p[0].DType)
 }
 
 // op adds an operator. Each argument is the name of an operand, or an attribute.
@@ -96,15 +117,33 @@ func (w *writer) sizes(sizes ...size) string {
 	if !slices.ContainsFunc(slopes, func(slope int) bool { return slope != 0 }) {
 		return w.list(offsets...)
 	}
-	batch := w.op("Shape", w.states, intAttribute("end", 1))
+	batch := w.batchSize()
 	return w.op("Add", w.list(offsets...), w.op("Mul", w.list(slopes...), batch))
+}
+
+// batchSize adds the size of the batch, as a list of one number.
+func (w *writer) batchSize() string {
+	if !w.isServed {
+		return w.op("Shape", w.states, intAttribute("end", 1))
+	}
+	if w.batch == "" {
+		w.batch = w.op("Gather", w.op("Shape", w.states), w.list(0))
+	}
+	return w.batch
 }
 
 func (w *writer) cast(x, dtype string) string {
 	return w.op("Cast", x, intAttribute("to", w.elementType(dtype)))
 }
 
-func (w *writer) reshape(x string, dims []size) string { return w.op("Reshape", x, w.sizes(dims...)) }
+func (w *writer) reshape(x string, dims []size) string {
+	follows := func(s size) bool { return s[0] != s[1] || s[0] < 0 }
+	if at := slices.IndexFunc(dims, follows); w.isServed && at >= 0 && !slices.ContainsFunc(dims[at+1:], follows) {
+		dims = slices.Clone(dims)
+		dims[at] = fixed(-1) // The runtime then computes no shape, which takes as long as a small layer.
+	}
+	return w.op("Reshape", x, w.sizes(dims...))
+}
 
 func (w *writer) transpose(x string, order []int) string {
 	if slices.IsSorted(order) {
