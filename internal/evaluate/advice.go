@@ -2,6 +2,7 @@ package evaluate
 
 import (
 	"fmt"
+	"math"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/advice"
@@ -10,6 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
 
 // AddTroubles adds the problems at the end of the training to an evaluation.
@@ -37,12 +39,16 @@ func (e Evaluator) advise(ev *Evaluation) {
 			all = append(all, f)
 		}
 	}
+	improving := e.stillImproving(ev)
+	if improving.Code != "" || ev.betterBaseline() != nil || ev.findLeadingBaseline() != nil {
+		add(e.describeUnusualRate(ev))
+	}
 	isPeriodic := slices.ContainsFunc(ev.DataFindings, func(t progress.Trouble) bool { return t.Key == model.CodePeriodic })
 	if ev.failed() && !ev.Overfitted && !isPeriodic && e.imagesOnTemperatures() {
 		add(e.addImageRemedies(advice.Warnf(codeImages, "a ladder of temperatures does not suit these images")))
 	}
 	if !isPeriodic {
-		add(e.stillImproving(ev))
+		add(improving)
 	}
 	for _, t := range slices.Concat(ev.Troubles, ev.DataFindings) {
 		add(progress.FindingOf(t))
@@ -113,12 +119,47 @@ func (e Evaluator) findings(ev *Evaluation) []string {
 	return codes
 }
 
+const codeRate = "learning_rate"
+
+// describeUnusualRate returns the advice for a model that has learnt too little at a rate far from the default; the zero value at a usual
+// rate.
+func (e Evaluator) describeUnusualRate(ev *Evaluation) (none advice.Finding) {
+	const farFactor = 3
+	// A stored experiment does not tell how the size of its job has changed the default. That grows with the square root of a large batch,
+	// and falls for few rows, but keeps the shape of its schedule.
+	const largestUsualBatch = 512
+	growth := math.Sqrt(max(1, float64(e.Config.Train.Batch)/largestUsualBatch))
+	rate, usual := highestRate(e.Config.Optimizer.LR), e.Config.UsualRate()
+	mayBeDefault := haveSameShape(e.Config.Optimizer.LR, usual)
+	const problem = "the learning rate of %g is far %s the default, which begins at %g, and the model has learnt too little"
+	switch {
+	case rate > farFactor*growth*usual.Start:
+		return advice.Warnf(codeRate, problem, rate, "above", usual.Start).With(": use ", advice.Smaller("optimizer.lr", usual.Start).OnlyIn(advice.Train))
+	case rate < usual.Start/farFactor && !mayBeDefault && !ev.Overfitted: // A higher rate would only overfit sooner.
+		return advice.Warnf(codeRate, problem, rate, "below", usual.Start).With(": use ", advice.Larger("optimizer.lr", usual.Start).OnlyIn(advice.Train))
+	}
+	return none
+}
+
+// haveSameShape reports whether two schedules fall by the same factors. Constants have no shape.
+func haveSameShape(a, b schedules.Config) bool {
+	const rounding = 1e-9
+	return a.Kind != "constant" && a.Gamma == b.Gamma && math.Abs(a.End/a.Start-b.End/b.Start) < rounding
+}
+
+// highestRate returns the rate from which a schedule falls, or to which it rises.
+func highestRate(rate schedules.Config) float64 {
+	if rate.Main != nil {
+		return highestRate(*rate.Main)
+	}
+	return max(rate.Start, rate.End)
+}
+
 // moreLearning returns the settings to change for a model that is not trained enough.
 func (e Evaluator) moreLearning(ev *Evaluation) remedies {
 	c := e.Config
-	rate, usual := c.Optimizer.LR, c.UsualRate()
-	if rate.Start > 3*usual.Start {
-		return remedies{advice.Smaller("optimizer.lr", usual.Start).Say("a smaller {} than %g, such as the default, which begins at %g", rate.Start, usual.Start)}
+	if f := e.describeUnusualRate(ev); f.Code != "" {
+		return f.Remedies
 	}
 	// Validation has rejected the last weights, or has ended the training at one of its checks.
 	if c.Train.KeepLatest && ev.Kept != nil && (*ev.Kept < ev.Step || ev.Step < e.Steps && ev.Step%max(1, c.Evaluate.Every) == 0) {
@@ -130,7 +171,7 @@ func (e Evaluator) moreLearning(ev *Evaluation) remedies {
 	if c.Train.Epochs > 0 {
 		r[0] = advice.More("train.epochs", c.Train.Epochs)
 	}
-	r.when(rate.Kind == "constant", advice.Say("an optimizer.lr that falls over the run, as the default does").After(" and "))
+	r.when(c.Optimizer.LR.Kind == "constant", advice.Say("an optimizer.lr that falls over the run, as the default does").After(" and "))
 	larger := "wider layers"
 	if _, coupling := e.Network.(models.Coupling); coupling {
 		larger = "a larger model"

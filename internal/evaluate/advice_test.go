@@ -142,3 +142,35 @@ func TestExperimentsFollowTheirRemedies(t *testing.T) {
 		}
 	}
 }
+
+func TestAnUnusualRateIsNamedFirst(t *testing.T) {
+	t.Parallel()
+	behind := Evaluation{Estimates: []Estimate{{Name: "Gaussian mixture", NLL: 5, Better: new(0.4), StdErr: new(0.01)}}, Blend: &Blend{Recommended: true}}
+	improving := Evaluation{Step: 30, LateGain: &LateGain{Since: 15, Nats: 0.5, StdErr: 0.01}}
+	for _, tc := range []struct {
+		rate   string
+		ev     Evaluation
+		change string // of the first remedy; "" if the rate must not be named
+	}{
+		{"0.3", behind, "lower"},
+		{"0.3", improving, "lower"},
+		{"0.0005", behind, "raise"},
+		{"0.0005", improving, "raise"},
+		{"0.0005", Evaluation{}, ""},
+		{"0.01", behind, ""},
+		{"{kind: cosine, start: 0.001, end: 0.00001}", behind, ""}, // the stored default of few rows
+	} {
+		p, err := model.Build(modeltest.Parse(t, "go", modeltest.TwoModesIn3D, "optimizer.lr="+tc.rate), nil, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		New(p).advise(&tc.ev)
+		if tc.change == "" {
+			if slices.Contains(tc.ev.AdviceCodes, codeRate) {
+				t.Errorf("rate %s: %q, want no advice on it", tc.rate, tc.ev.Advice)
+			}
+		} else if first := tc.ev.Diagnosis.Advice[0].Remedies[0]; first.Key != "optimizer.lr" || first.Change != tc.change || first.Value != 0.01 {
+			t.Errorf("rate %s: %q with %+v, want first to %s it to the default", tc.rate, tc.ev.Advice, first, tc.change)
+		}
+	}
+}

@@ -96,7 +96,7 @@ func ShownAdvice(ev *Evaluation) []string {
 
 // LeadsWithAdvice reports whether the first of [ShownAdvice] matters more than the verdict on the chains.
 func LeadsWithAdvice(ev *Evaluation) bool {
-	return ev.Cause != nil || slices.Contains(ev.AdviceCodes, codeImproving)
+	return ev.Cause != nil || slices.Contains(ev.AdviceCodes, codeImproving) || slices.Contains(ev.AdviceCodes, codeRate)
 }
 
 // FoldsVerdict reports whether the remedies of the chains' verdict are left out, since their failure has another cause.

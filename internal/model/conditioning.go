@@ -52,7 +52,7 @@ type Conditioning struct {
 // [subset.MaxBlock] numbers. It finds nothing in images, toy distributions, and the rows of a recipe that transforms them.
 func (m *Model) Conditioning() Conditioning {
 	c := m.recipe().conditioning()
-	c.Notes = slices.Concat(c.Notes, m.outsideNotes(), m.weightNotes())
+	c.Notes = slices.Concat(c.Notes, m.outsideNotes(), m.weightNotes(), m.noteSphere())
 	return c
 }
 

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"gonum.org/v1/gonum/floats"
+
 	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
@@ -78,6 +80,15 @@ func TestConditioningNamesHardRows(t *testing.T) {
 				r[3] = r[0] + r[1]
 			}
 		}, model.CodeThinDirection, "all but a few rows keep a linear relation between x[0], x[1], x[3]"},
+		{"unit length", 500, 4, func(_ int, r []float64) { floats.Scale(1/floats.Norm(r, 2), r) }, model.CodeSphere, "all rows have the length 1,"},
+		{"similar embeddings with three decimals", 60, 300, func(_ int, r []float64) {
+			floats.AddConst(2, r)
+			length := floats.Norm(r, 2)
+			for j, v := range r {
+				r[j] = math.Round(1e3*v/length) / 1e3
+			}
+		}, model.CodeSphere, "lie on a sphere"},
+		{"far from the origin", 500, 4, func(_ int, r []float64) { r[0] += 1e4 }, "", ""},
 		{"a constant column", 500, 4, func(_ int, r []float64) { r[0] = 0.1 }, model.CodeSubspace, "span only 3 of 4 dimensions"},
 		{"a rounded sum", 500, 4, func(_ int, r []float64) { r[3] = math.Round(1e3*(r[0]+r[1]+7)) / 1e3 }, model.CodeSubspace, "span only 3 of 4 dimensions"},
 	} {
