@@ -16,6 +16,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/query"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/support/garbage"
+	"github.com/kelvin-ebm/kelvin/internal/support/notice"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -67,7 +68,10 @@ or with a longer --measure if log Z was not reliable. --stored prints the run's 
 		}
 		feed := listenerOf(cmd).feed
 		feed.Phase(runlog.PhaseEvaluate, 0, 0)
-		ev, fault := s.Evaluate(cmd.Context(), query.EvaluateRequest{Set: overrideSets(cmd, lengthKeys), AlongPastModels: path != "", Save: save})
+		ctx, endProgress := evaluate.ShowProgress(cmd.Context(), feed, notice.Say)
+		defer endProgress()
+		ev, fault := s.Evaluate(ctx, query.EvaluateRequest{Set: overrideSets(cmd, lengthKeys), AlongPastModels: path != "", Save: save})
+		endProgress()
 		if ev == nil {
 			return fault
 		}

@@ -250,5 +250,6 @@ func printSummary(cmd call, s *runs.Summary) error {
 	}
 	lines = append(lines, adviceLines(w, c, ev)...)
 	lines = append(lines, "everything is in "+runlog.CommandLine(s.Dir)+"; open "+runlog.CommandLine(s.Dir+"/report.html"))
+	listenerOf(cmd).feed.Tell("summary", map[string][]string{"lines": lines})
 	return printf(w, "%s\n", strings.Join(lines, "\n"))
 }

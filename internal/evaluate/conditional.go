@@ -113,6 +113,7 @@ func (e conditionalRecipe) measure(ctx context.Context, b *backend.Backend, w mo
 		return ev, nil
 	}
 	defer solver.Close()
+	reportActivity(ctx, "log Z and samples of the contexts")
 	if e.model.Test.N() == 0 {
 		_, err := e.measureTrainingRows(ctx, solver, ev)
 		return ev, err

@@ -2,10 +2,8 @@ package evaluate
 
 import (
 	"context"
-	"fmt"
 	"math"
 	"slices"
-	"time"
 
 	"gonum.org/v1/gonum/floats"
 
@@ -13,7 +11,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/internal/support/notice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -60,7 +57,6 @@ func (e discreteRecipe) directLikelihood(ctx context.Context, b *backend.Backend
 }
 
 func (e discreteRecipe) adaptLogZLadder(cfg *engine.SamplerConfig, o *sampling.TemperOptions, theta []float32) error {
-	o.Scan = scanProgress("log Z")
 	if e.model.Config.Tempering.Rungs > 1 && !e.hasLayers() {
 		return nil
 	}
@@ -79,22 +75,6 @@ func (e discreteRecipe) builtInBaseline() (baseline.Estimate, func([]float64) fl
 }
 
 func (e discreteRecipe) cells() int { return e.model.Data.Space.Sites }
-
-func (e discreteRecipe) drawOptions(o model.DrawOptions) model.DrawOptions {
-	o.Scan = scanProgress("samples")
-	return o
-}
-
-// scanProgress returns a function that reports the scans of a part of an evaluation, after two seconds and then less and less often.
-func scanProgress(part string) func(made, total int) {
-	last, pause := time.Now(), 2*time.Second
-	return func(made, total int) {
-		if time.Since(last) >= pause {
-			notice.Say(fmt.Sprintf("evaluating: %s, scan %d of at most %d", part, made, total))
-			last, pause = time.Now(), min(2*pause, time.Minute/2)
-		}
-	}
-}
 
 // expectsGap is true for a penalised Potts model of a family. It has hundreds of parameters for each sequence, and a gap of tens of nats at
 // the penalty that is best for held-out rows.

@@ -97,7 +97,9 @@ func (e plainRecipe) measure(ctx context.Context, b *backend.Backend, w model.Sn
 		if baselines == nil {
 			baselines = e.evaluator.newBaselineFit(ev.Step)
 		}
+		reportActivity(ctx, "the likelihood")
 		optional(baselines.encoded.likelihood(ctx, b, w, ev, l))
+		reportActivity(ctx, "the baselines")
 		optional(baselines.encoded.evaluateFit(ctx, ev, l, baselines))
 		optional(e.evaluator.compareBlend(ctx, b, ev, l))
 		optional(recipe.annotateLikelihood(ctx, b, w, ev))
@@ -120,6 +122,7 @@ func (e plainRecipe) measure(ctx context.Context, b *backend.Backend, w model.Sn
 		return ev, nil
 	}
 	if ev.samples != nil && ev.SamplesDoubt == "" {
+		reportActivity(ctx, "the samples against the test rows")
 		drawn := ev.samples
 		ev.samples = ev.comparedSamples()
 		ev.finishMMD = e.evaluator.beginMMD(context.WithoutCancel(ctx), ev)
@@ -172,6 +175,7 @@ func (ev *Evaluation) comparedSamples() *model.Samples {
 func (e Evaluator) drawSamples(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner) error {
 	settings := e.Config.Evaluate
 	o := e.recipe().drawOptions(e.DefaultDraw(settings.Samples))
+	o.Scan = reportScans(ctx, "samples")
 	if burn, separate := e.ChainScans(w.Step); separate {
 		o.Burn = burn
 		from := "of a new chain"
@@ -209,6 +213,7 @@ func (e Evaluator) drawSamples(ctx context.Context, b *backend.Backend, w model.
 		return err
 	}
 	if err == nil {
+		reportActivity(ctx, "the search for mass far from the rows")
 		if failure := e.checkFarMass(ctx, b, w, ev, s); failure != nil && ctx.Err() == nil {
 			ev.Notes = append(ev.Notes, "no search for mass far from the rows: "+failure.Error())
 		}

@@ -98,6 +98,7 @@ func (e Evaluator) measureLogZ(ctx context.Context, b *backend.Backend, w model.
 		return nil, err
 	}
 	o.Stop = e.untilPrecise(o.Stop, 0, 0)
+	o.Scan = reportScans(ctx, "log Z")
 	t, err := sampling.Temper(ctx, b, cfg, w.Theta, e.Sharded(o))
 	if err != nil {
 		return nil, err

@@ -30,7 +30,8 @@ type Monitor struct {
 	ranking *contexts.Ranking
 	// encoded keeps source.Encoded() for the generalisation gap: the noise of its rows takes longer to draw than their energies to compute.
 	source, encoded *model.Model
-	warned          bool // a warning about overfitting was given
+	warned          bool     // a warning about overfitting was given
+	baseline        *float64 // see addBaseline; nil until it is measured
 }
 
 // Close releases the compiled programs.
@@ -93,6 +94,7 @@ func (m *Monitor) likelihood(ctx context.Context, e Evaluator, b *backend.Backen
 		return nil, err
 	}
 	values, err := e.recipe().monitor(ctx, m, b, w, l)
+	values = m.addBaseline(e, l, values)
 	if err != nil || !e.Config.Train.KeepLatest || e.Test.N() < 2 {
 		return values, err
 	}
@@ -220,7 +222,8 @@ func (m *Monitor) generalisation(e Evaluator, rows int, l engine.Learner, out *r
 		return
 	}
 	out.Values = append(out.Values, runlog.Value{Key: "generalisation_gap", Number: g.gap})
-	if !g.overfitted(e.Data.Dim) || m.warned || e.recipe().expectsGap() {
+	// Validation discards weights that overfit, and the evaluation judges those that it keeps.
+	if !g.overfitted(e.Data.Dim) || m.warned || e.recipe().expectsGap() || e.Config.Train.Patience > 0 {
 		return
 	}
 	m.warned = true

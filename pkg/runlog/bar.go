@@ -109,7 +109,7 @@ func (b *bar) right(s decor.Statistics) string {
 	defer b.mu.Unlock()
 	parts := []string{fmt.Sprintf("%d/%d", s.Current, s.Total)}
 	if rate := b.pace.rate(); rate > 0 {
-		parts = append(parts, formatRate(rate)+"/s")
+		parts = append(parts, formatPace(rate, "/s"))
 		if !s.Completed && !s.Aborted {
 			parts = append(parts, formatLeft(b.pace.left())+" left")
 		}

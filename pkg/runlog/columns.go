@@ -44,6 +44,7 @@ var columnTable = append([]Column{
 	{Key: "rung_steps", Title: "models on the rungs", Unit: "step", By: "rung", Only: onlyRun, About: "Training step of the model on each rung, if the ladder leads along earlier models: −1 is the reference."},
 
 	{Key: "test_nll_in_doubt", Title: "held-out NLL in doubt", Unit: "nats", Only: onlyDetail, About: "As `test_nll`, if log Z is not reliable enough to report it."},
+	{Key: "baseline_nll", Title: "held-out NLL of the baseline", Unit: "nats", Only: onlyDetail, About: "As `test_nll`, for the mixture that is the model's base or reference, or for independent sites."},
 	{Key: "failed_check", Title: "failed validation", Only: onlyDetail, About: "1 in place of the figures of a validation if one of them is not finite. Its weights are not kept."},
 	{Key: "validation_gap", Title: "validation gap", Unit: "nats", Only: onlyDetail, About: "As `generalisation_gap`, for the validation rows; only with `train.keep_latest`."},
 	{Key: "validation_batches", Title: "batches of the validation rows", Unit: "nats", By: "batch", Only: onlyDetail, About: "Mean energy of each batch of the validation rows less that of all, which gives their sampling error; only with `train.keep_latest`."},

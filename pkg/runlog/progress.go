@@ -22,6 +22,8 @@ type Status struct {
 	SwapAccept []float64 // one for each pair of rungs; nil without tempering. The lowest and the mean are shown
 	Note       string    // a few additional words, such as "cut 3"; may be empty
 	Total      int       // replaces [ProgressOptions.Total] for a run whose length is an estimate; 0 does not
+	// Validation is the latest record with a held-out NLL, which is shown in place of the loss; nil for none. Each new one gets a plain line.
+	Validation *Record
 }
 
 // Progress shows the progress of a run. All methods may be called from several goroutines. Update may be called at every step: it is fast,
@@ -52,6 +54,9 @@ type ProgressOptions struct {
 	Slower     float64
 
 	Replicas int // number of replicas; if there are several, each has a line
+
+	// Events gets the plain line as the event progress, twice a second and whatever the options below are; it may be nil.
+	Events *Feed
 
 	Quiet    bool             // show only log lines
 	Brief    bool             // with several replicas, show only lost ones, and no lines for rounds
@@ -87,13 +92,40 @@ func NewProgress(w io.Writer, o ProgressOptions) Progress {
 		o.Now = runclock.Now
 	}
 	o.Total = max(o.Total, 1)
+	var shown Progress
 	switch {
 	case o.Quiet:
-		return &quiet{w: w}
+		shown = &quiet{w: w}
 	case o.Terminal:
-		return newBar(w, o)
+		shown = newBar(w, o)
+	default:
+		shown = &plain{w: w, o: o, pace: newPace(o)}
 	}
-	return &plain{w: w, o: o, pace: newPace(o)}
+	if o.Events == nil {
+		return shown
+	}
+	return &withEvents{shown, &plain{w: io.Discard, feed: o.Events, o: o, pace: newPace(o)}}
+}
+
+// withEvents shows a progress to people, and sends its plain lines to a program.
+type withEvents struct {
+	Progress
+	events *plain
+}
+
+func (p *withEvents) Update(step int, s Status) {
+	p.Progress.Update(step, s)
+	p.events.Update(step, s)
+}
+
+func (p *withEvents) Round(step int, r Round) {
+	p.Progress.Round(step, r)
+	p.events.Round(step, r)
+}
+
+func (p *withEvents) Done(closing string) {
+	p.Progress.Done(closing)
+	p.events.Done(closing)
 }
 
 // quiet shows only log lines.
@@ -113,10 +145,12 @@ func (q *quiet) Log(line string) {
 	writeLine(q.w, line)
 }
 
-// plain shows occasional lines, for log files and pipes: at the first step, and then less and less often, see due.
+// plain shows occasional lines, for log files and pipes: at the first step, at each validation, and otherwise less and less often, see due.
 type plain struct {
 	mu       sync.Mutex // guards all below
 	w        io.Writer
+	feed     *Feed     // gets these lines, and further ones for a display that is redrawn; may be nil
+	told     time.Time // of its last event
 	o        ProgressOptions
 	pace     pace
 	seen     bool
@@ -150,34 +184,58 @@ func (p *plain) Update(step int, s Status) {
 	}
 	now := p.o.Now()
 	p.pace.update(step, now)
+	validated := s.Validation != p.last.Validation
 	p.last = s
 	p.o.Total = cmp.Or(s.Total, p.o.Total)
 	p.pace.o.Total = p.o.Total
 	passed := now.Sub(p.pace.start)
-	if p.seen && passed < p.due {
-		return
+	switch {
+	case !p.seen || passed >= p.due || validated:
+		p.seen, p.due = true, due(passed)
+		p.line(s, false)
+	case p.feed != nil && now.Sub(p.told) >= eventsEvery:
+		p.tell(p.format(s, false), false)
 	}
-	p.seen, p.due = true, due(passed)
-	p.line(s, false)
 }
 
-// line writes the last step. Work that is finished has no time left, also if it stopped early.
+// eventsEvery is the time between two events of the progress.
+const eventsEvery = time.Second / 2
+
+// tell sends a line to the feed. logged says that a log file gets it too.
+func (p *plain) tell(text string, logged bool) {
+	p.told = p.pace.now
+	p.feed.Tell("progress", struct {
+		Step  int    `json:"step"`
+		Steps int    `json:"steps"`
+		Text  string `json:"text"`
+		Log   bool   `json:"log,omitempty"`
+	}{p.pace.step, p.o.Total, text, logged})
+}
+
+// line writes the last step.
 func (p *plain) line(s Status, finished bool) {
 	p.shown = p.pace.step
+	text := p.format(s, finished)
+	writeLine(p.w, text)
+	p.tell(text, true)
+	if len(p.replicas) > 0 && !p.o.Brief {
+		writeLine(p.w, replicasLine(p.replicas))
+	}
+}
+
+// format returns the line of the last step. Work that is finished has no time left, also if it stopped early.
+func (p *plain) format(s Status, finished bool) string {
 	percent := 100 * p.pace.step / p.o.Total
 	parts := []string{fmt.Sprintf("step %d/%d", p.pace.step, p.o.Total), fmt.Sprintf("%d%%", percent)}
 	if rate := p.pace.rate(); rate > 0 {
-		parts = append(parts, formatRate(rate)+" steps/s")
+		parts = append(parts, formatPace(rate, " steps/s"))
 		if !finished && p.pace.step < p.o.Total {
 			parts = append(parts, formatLeft(p.pace.left())+" left")
 		}
 	}
 	parts = append(parts, statusParts(s)...)
 	parts = append(parts, p.round.added(!p.o.Brief)...)
-	writeLine(p.w, strings.Join(parts, "  "))
-	if len(p.replicas) > 0 && !p.o.Brief {
-		writeLine(p.w, replicasLine(p.replicas))
-	}
+	return strings.Join(parts, "  ")
 }
 
 func (p *plain) Round(_ int, r Round) {
@@ -284,6 +342,14 @@ func (p *pace) left() time.Duration {
 	return time.Duration(p.o.StepsLeft(p.step) / rate * float64(time.Second))
 }
 
+// formatPace writes steps per second with a unit, or the seconds of a step that takes longer than one.
+func formatPace(rate float64, unit string) string {
+	if rate < 1 {
+		return formatRate(1/rate) + " s/step"
+	}
+	return formatRate(rate) + unit
+}
+
 func formatRate(rate float64) string {
 	switch {
 	case rate >= 99.5:
@@ -318,8 +384,8 @@ func formatLoss(x float64) string {
 }
 
 func statusParts(s Status) []string {
-	var parts []string
-	if !math.IsNaN(s.Loss) {
+	parts := likelihoodParts(s.Validation)
+	if parts == nil && !math.IsNaN(s.Loss) { // The loss of contrastive divergence is mostly noise.
 		parts = append(parts, "loss "+formatLoss(s.Loss))
 	}
 	if len(s.SwapAccept) > 0 {
@@ -328,6 +394,21 @@ func statusParts(s Status) []string {
 	}
 	if s.Note != "" {
 		parts = append(parts, s.Note)
+	}
+	return parts
+}
+
+// likelihoodParts describes the held-out NLL of a record, which may be nil. One whose log Z is rough is marked as approximate.
+func likelihoodParts(rec *Record) (parts []string) {
+	if rec == nil {
+		return nil
+	}
+	for _, shown := range []struct{ key, format string }{
+		{"test_nll", "held-out NLL %.3f"}, {"test_nll_in_doubt", "held-out NLL ≈%.3f"}, {"baseline_nll", "baseline %.3f"},
+	} {
+		if nll, ok := rec.Number(shown.key); ok {
+			parts = append(parts, fmt.Sprintf(shown.format, nll))
+		}
 	}
 	return parts
 }

@@ -310,3 +310,28 @@ func TestThePaceFollowsAChange(t *testing.T) {
 		t.Errorf("%d marks", len(p.marks))
 	}
 }
+
+func TestAValidationGetsALineAndAnEvent(t *testing.T) {
+	var out, events bytes.Buffer
+	c := newClock()
+	p := NewProgress(&out, ProgressOptions{Total: 100, Now: c.now, Events: NewFeed(&events)})
+	check := &Record{Step: 18}
+	check.Set("test_nll_in_doubt", 2.0344)
+	check.Set("baseline_nll", 2.5)
+	for step := 1; step <= 19; step++ {
+		c.t = c.t.Add(2 * time.Second)
+		status := Status{Loss: 0.5}
+		if step >= check.Step {
+			status.Validation = check
+		}
+		p.Update(step, status)
+	}
+	const want = "step 18/100  18%  2.00 s/step  2m44s left  held-out NLL ≈2.034  baseline 2.500"
+	if !strings.HasSuffix(out.String(), want+"\n") {
+		t.Errorf("lines:\n%s\nwant as the last one %q", &out, want)
+	}
+	if got := events.String(); !strings.Contains(got, `{"event":"progress","step":18,"steps":100,"text":"`+want+`","log":true}`) ||
+		strings.Count(got, `"log":true`) != strings.Count(out.String(), "\n") || strings.Count(got, "\n") != 19 {
+		t.Errorf("events:\n%s\nwant one for each of these slow steps, and the lines marked", got)
+	}
+}

@@ -76,9 +76,13 @@ func (f folder) forgetEvaluation() error {
 
 // evaluationNote tells people and programs about the job. Any goroutine may call it, since the progress bar has ended.
 func (r *run) evaluationNote(text string, warning bool) {
+	r.sayInEvaluation(progress.TellNote(r.opts.Events, r.caller, runlog.Note{Code: "sampling", Text: text, Warning: warning}), warning)
+}
+
+// sayInEvaluation shows people a line, from any goroutine.
+func (r *run) sayInEvaluation(text string, warning bool) {
 	r.noting.Lock()
 	defer r.noting.Unlock()
-	text = progress.TellNote(r.opts.Events, r.caller, runlog.Note{Code: "sampling", Text: text, Warning: warning})
 	if r.opts.Progress != nil && (warning || !r.opts.Show.Quiet) {
 		fmt.Fprintln(r.opts.Progress, text)
 	}

@@ -115,6 +115,8 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 	}
 	ctx, end := r.beginEvaluation(ctx)
 	defer end()
+	ctx, endProgress := evaluate.ShowProgress(ctx, r.opts.Events, func(line string) { r.sayInEvaluation(line, false) })
+	defer endProgress()
 	if err := r.loadFinalWeights(); err != nil {
 		return nil, err
 	}
@@ -146,6 +148,7 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 	if why := r.loop.Stopped(); why != "" {
 		r.info.Ended, r.info.Why = runlog.Stopped, why
 	}
+	endProgress()
 	r.opts.Events.Phase(runlog.PhaseFigures, 0, 0)
 	if err := r.folder.conclude(ctx, trained, r.info, learner, ev, stored.Weights{Step: r.trainer.Step()}); err != nil {
 		return nil, err

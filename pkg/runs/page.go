@@ -23,6 +23,7 @@ func (r *run) progress() runlog.Progress {
 	o := r.opts.Show
 	o.Name, o.Total, o.Start, o.Replicas = r.parts.Config.Name, r.parts.Steps, r.trainer.Step(), r.opts.Replicas
 	o.SlowerFrom, o.Slower = r.parts.Config.SlowerFrom()
+	o.Events = r.opts.Events
 	w := r.opts.Progress
 	if w == nil {
 		w, o.Quiet = io.Discard, true

@@ -24,7 +24,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"strings"
 	"sync"
 	"time"
 
@@ -162,7 +161,7 @@ type run struct {
 	replicas *replicaTable      // nil unless several replicas train
 	about    dashboard.About    // what was last sent to the page
 	camera   *evaluation.Camera // nil until a page is open
-	noting   sync.Mutex         // see evaluationNote
+	noting   sync.Mutex         // see sayInEvaluation
 	compiled func()             // ends the message about waiting for the first step; may be nil
 
 	replaced   replaced      // in a resumed run
@@ -386,6 +385,11 @@ func (r *run) newInfo() runlog.RunInfo {
 func (r *run) begin(before []runlog.Record, spent float64) {
 	cfg := r.parts.Config
 	var status runlog.Status
+	for i := range before {
+		if evaluate.HasNLL(before[i]) {
+			status.Validation = &before[i]
+		}
+	}
 	first := r.trainer.Step() + 1
 	if kind := r.backend.Kind(); kind != backend.Go {
 		text := "compiling"
@@ -401,12 +405,9 @@ func (r *run) begin(before []runlog.Record, spent float64) {
 				r.opts.afterStep(report.Step)
 			}
 			stats := training.Swaps(evaluation.ChainsOf(cfg, r.trainer))
-			status = runlog.Status{Loss: report.Loss, SwapAccept: training.Acceptance(stats), Total: r.loop.ExpectedSteps()}
-			if status.SwapAccept != nil {
-				status.Note = fmt.Sprintf("restarts %d", stats.Restarts)
-			}
+			status = runlog.Status{Loss: report.Loss, SwapAccept: training.Acceptance(stats), Total: r.loop.ExpectedSteps(), Validation: status.Validation}
 			if report.RateFactor > 0 {
-				status.Note = strings.TrimSpace(fmt.Sprintf("lr ×%.2g  %s", report.RateFactor, status.Note))
+				status.Note = fmt.Sprintf("lr ×%.2g", report.RateFactor)
 			}
 			r.show.Update(report.Step, status)
 			evaluation.ShowWalkers(r.opts.Page, r.trainer)
@@ -442,6 +443,12 @@ func (r *run) begin(before []runlog.Record, spent float64) {
 			}
 			r.showRecord(rec)
 			r.opts.Events.Metrics(rec)
+			if evaluate.HasNLL(rec) {
+				status.Validation = &rec
+				if rec.Step >= first { // Before a step there is no pace to show.
+					r.show.Update(rec.Step, status)
+				}
+			}
 			if r.opts.Each != nil {
 				r.opts.Each(rec)
 			}

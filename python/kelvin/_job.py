@@ -140,8 +140,11 @@ class Job:
             patience = f"--patience={min(_OUTAGE, max(left, _LONGEST_POLL)):.3f}s"
             status = self._status(patience)
             doing = "evaluating" if status.evaluating else status.message or status.phase
-            shown({"event": "phase", "phase": doing, "steps": status.steps, "bar": status.phase == "running" and not status.evaluating})
-            shown({"event": "metrics", "step": status.step, "loss": status.details.get("loss")}, at_once=True)
+            text = f"step {status.step}/{status.steps}  {doing}"
+            if (loss := status.details.get("loss")) is not None:
+                text += f"  loss {loss:.4f}"
+            running = status.phase == "running" and not status.evaluating
+            shown({"event": "progress", "text": text, "step": status.step, "steps": status.steps, "bar": running})
             if self._callback and not self._stopped and self._asks_to_stop(self._callback, patience) and not status.done:
                 self._stopped = True
                 self.cancel()

@@ -1,4 +1,4 @@
-"""Shows the progress of the program: as a line in a terminal, as a panel in a notebook."""
+"""Shows the progress of the program: as a line in a terminal, as a panel in a notebook, and as occasional lines in a log file."""
 
 from __future__ import annotations
 
@@ -6,9 +6,9 @@ import base64
 import glob
 import html
 import os
+import shutil
 import struct
 import sys
-import time
 import zlib
 from types import TracebackType
 from typing import Any
@@ -32,14 +32,20 @@ def notebook() -> bool:
     return shell is not None and hasattr(shell, "kernel")
 
 
+def _columns() -> int:
+    """The longest line that the terminal does not break."""
+    return shutil.get_terminal_size().columns - 1
+
+
 class Progress:
     """Shows events as they come. The picture of the landscape comes from the run's folder, which has its frames."""
 
     def __init__(self, folder: str | None, show: bool = True, interrupted: str = "interrupted: saved"):
-        self._folder, self._phase, self._metrics, self._steps = folder, "starting", Event(), 0
+        self._folder, self._text, self._step, self._steps = folder, "starting", 0, 0
+        self._last_step = ""  # the latest line about a step, which stays when the work has ended
         self._panel: Any = None
         self._line = show and not notebook() and sys.stderr.isatty()
-        self._shown = 0.0
+        self._log = show and not notebook() and not self._line
         self._notes, self._interrupted, self._bar = show, interrupted, False
         if show and notebook():
             from IPython.display import HTML, display
@@ -52,56 +58,62 @@ class Progress:
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None) -> None:
         self._bar = False
         if kind is None:
-            self._phase = "ready"
+            end = "ready"
         elif issubclass(kind, (KeyboardInterrupt, TimeoutError)):
-            self._phase = self._interrupted
+            end = self._interrupted
         else:
-            self._phase = "failed"
+            end = "failed"
+        self._text = ": ".join(filter(None, (end, self._last_step)))
         self._show()
         if self._line:
             print(file=sys.stderr)
 
-    def __call__(self, event: Event, at_once: bool = False) -> None:
+    def __call__(self, event: Event) -> None:
         kind = event.get("event")
         if kind == "phase":
-            phase = str(event["phase"])
-            self._phase, self._steps = PHASES.get(phase, phase), int(event.get("steps", self._steps))
-            self._bar = event.get("bar", phase == "train")
-        elif (kind == "python_note" or event.get("prominent")) and self._notes:
-            print(f"note: {event['text']}", file=sys.stderr)
-        elif kind == "metrics":
-            self._metrics = event
+            self._text = PHASES.get(phase := str(event["phase"]), phase)
+        elif kind == "progress":  # worded by the program, as for its own command line
+            self._text = event["text"]
+            if "step" in event:
+                self._last_step, self._step, self._steps = self._text, event["step"], event["steps"]
+            if self._log and event.get("log"):
+                print(self._text, file=sys.stderr, flush=True)
         elif kind == "scans":
-            self._phase = f"sampling: scan {event['made']} of about {event['most']}" if event["made"] else "searching for modes"
+            self._text = f"sampling: scan {event['made']} of about {event['most']}" if event["made"] else "searching for modes"
         elif kind == "search":
-            self._phase = f"searching for modes: {event['modes']} found, {event['gradients']:,} gradients"
-        if at_once or kind in ("phase", "scans", "search") or kind == "metrics" and time.monotonic() - self._shown > 0.5:
-            self._show()
+            self._text = f"searching for modes: {event['modes']} found, {event['gradients']:,} gradients"
+        else:
+            if (kind == "python_note" or event.get("prominent")) and self._notes:
+                self._print(f"note: {event['text']}")
+            elif event.get("code") == "stopped" and self._notes:
+                self._print(f"step {event['step']}: {event['text']}")
+            return
+        self._bar = event.get("bar", "step" in event)
+        self._show()
 
-    def _text(self) -> str:
-        """The phase, and the latest values if there are any."""
-        m = self._metrics
-        found = [f"step {m['step']}" + (f" of {self._steps}" if self._steps else "")] if "step" in m else []
-        if m.get("loss") is not None:
-            found.append(f"loss {m['loss']:.3f}")
-        if m.get("learning_rate_factor"):
-            found.append(f"lr ×{m['learning_rate_factor']:.2g}")
-        if m.get("swap_accept"):
-            found.append(f"swaps {min(m['swap_accept']):.2f}")
-        if m.get("steps_per_second"):
-            found.append(f"{m['steps_per_second']:.0f} steps/s")
-        return ": ".join(filter(None, (self._phase, ", ".join(found))))
+    def conclude(self, lines: list[str]) -> None:
+        """Shows the closing lines of a command, after the progress has ended."""
+        if self._panel is not None:
+            self._show("<pre style='white-space:pre-wrap'>" + html.escape("\n".join(lines)) + "</pre>")
+        elif self._notes and lines:
+            print(*lines, sep="\n", file=sys.stderr, flush=True)
 
-    def _show(self) -> None:
-        self._shown = time.monotonic()
+    def _print(self, line: str) -> None:
+        """Prints a line that stays, in place of the one that is redrawn."""
+        print("\r" + line.ljust(_columns()) if self._line else line, file=sys.stderr, flush=True)
+
+    def _show(self, below: str = "") -> None:
         if self._line:
-            print("\r" + self._text()[:78].ljust(78), end="", file=sys.stderr, flush=True)
+            width = _columns()
+            text = self._text
+            if len(text) > width:  # the parts at the end matter least
+                text = text[: width + 2].rpartition("  ")[0] or text[:width]
+            print("\r" + text.ljust(width), end="", file=sys.stderr, flush=True)
         if self._panel is not None:
             from IPython.display import HTML
 
-            done = self._metrics.get("step", 0)
-            bar = f'<progress value="{done}" max="{self._steps}"></progress> ' if self._steps and self._bar else ""
-            self._panel.update(HTML(f"<div>{bar}{html.escape(self._text())}</div>{self._landscape()}"))
+            bar = f'<progress value="{self._step}" max="{self._steps}"></progress> ' if self._steps and self._bar else ""
+            self._panel.update(HTML(f"<div>{bar}{html.escape(self._text)}</div>{self._landscape()}{below}"))
 
     def _landscape(self) -> str:
         """The run's latest picture of a two-dimensional model, as an HTML element."""
