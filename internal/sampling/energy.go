@@ -530,7 +530,7 @@ func (o *SampleOptions) fitStates(e models.Energy) error {
 	d, discrete := e.(models.Discrete)
 	switch {
 	case !discrete && o.Sampler.Discrete():
-		return fmt.Errorf("sampler.kind: %s moves bits and categories, and this energy has real numbers: use mala", o.Sampler.Kind)
+		return fmt.Errorf("sampler.kind: %s moves bits and categories, and this energy has real numbers: use mala, or set states to binary, spins or categorical for a function of those", o.Sampler.Kind)
 	case !discrete:
 		return nil
 	case o.Tempering.Rungs == 1 || o.Tempering.Path == "power":

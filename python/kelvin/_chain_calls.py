@@ -60,7 +60,7 @@ def calls(rows: np.ndarray, contexts: np.ndarray | None, read: Mapping[str, Any]
         indices = _inputs._indices(rows)
         values = max(read.get("values") or 2, int(indices.max()) + 1)
         some = np.resize(indices[:_MAX_BATCH], (_inputs._trial_batch((*sizes, values)), *indices.shape[1:]))
-        states = [some, _inputs._encoded(some, values, "one_hot"), _inputs._encoded(some, values, "flat")]
+        states = [some, _inputs.encode(some, values, "one_hot"), _inputs.encode(some, values, "flat")]
     else:
         some = np.resize(rows[:_MAX_BATCH], (_inputs._trial_batch(sizes), *rows.shape[1:]))
         states = [some.astype("float32"), *([some.astype("int64")] if some.dtype.kind in "iu" else [])]

@@ -106,6 +106,15 @@ def of_samples(reference: Reference, samples: np.ndarray, beta: float = 1.0) -> 
     return _on_backends(reference, samples, "among or near the samples", [], beta=beta)
 
 
+def of_energies(x: np.ndarray, energy: np.ndarray, own: np.ndarray, tolerance: float) -> str:
+    """Compares Kelvin's energies [n] of samples x [n, ...] with those of the user's function, up to a tolerance in nats."""
+    differences = np.nan_to_num(np.abs(energy - own), nan=np.inf)
+    if differences[i := differences.argmax()] <= tolerance < np.inf:
+        return ""
+    point = np.array2string(x[i].ravel(), separator=", ", threshold=8, max_line_width=1000)
+    return _verdict(f"at x = {point} the energy is {energy[i]:.9g} in Kelvin and {own[i]:.9g} in your function", "a sample")
+
+
 def before_training(reference: Reference, data: np.ndarray) -> str:
     """Compares the network at and around rows [n, ...] of the data. It uses the Go backend, which compiles at once."""
     return _on_backends(reference, data, INITIAL, ["--backend", "go"])

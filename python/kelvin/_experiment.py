@@ -9,6 +9,7 @@ import itertools
 import json
 import operator
 import os
+import pathlib
 from collections.abc import Iterator, Mapping
 from typing import Any
 
@@ -231,6 +232,14 @@ def plain(value: Any) -> Any:
     if isinstance(value, os.PathLike):
         return os.fspath(value)
     raise TypeError(f"a setting of type {type(value).__name__}: want numbers, words, lists and dicts")
+
+
+def read_name(run: str | None) -> str | None:
+    """The name with which the run in a folder began, which a copy of the folder keeps; None if there is no such run."""
+    try:
+        return None if run is None else str(json.loads(pathlib.Path(run, "run.json").read_bytes())["name"])
+    except (OSError, ValueError, KeyError):  # the program starts a run, or says what is wrong with this one
+        return None
 
 
 def new_folder(parent: str, name: str) -> str:

@@ -73,7 +73,7 @@ def find(model: Any, rows: np.ndarray, read: Mapping[str, Any], sections: Mappin
     values = max(read.get("values") or 2, int(indices.max()) + 1)
     encoding = encoding_of(model, indices.shape[1:], values)
     some = indices[:: math.ceil(len(indices) / _COMPARED_ROWS)]
-    return Inputs(_encoded(some, values, encoding), some[0].size * values, encoding)
+    return Inputs(encode(some, values, encoding), some[0].size * values, encoding)
 
 
 def _required(model: Any) -> list[str]:
@@ -180,7 +180,8 @@ def _indices(rows: np.ndarray) -> np.ndarray:
     return np.column_stack([np.unique(column.astype(str), return_inverse=True)[1] for column in rows.T])
 
 
-def _encoded(indices: np.ndarray, values: int, encoding: Encoding) -> np.ndarray:
+def encode(indices: np.ndarray, values: int, encoding: Encoding) -> np.ndarray:
+    """Categories [n, ...], as whole numbers below values, in an encoding."""
     if encoding == "indices":
         return indices
     one_hot = np.asarray(indices[..., None] == np.arange(values), "float32")
@@ -193,7 +194,7 @@ def encoding_of(model: Any, sites: tuple[int, ...], values: int) -> Encoding:
     zeros = np.zeros((_trial_batch((*sites, values)), *sites), "int64")
     faults = []
     for encoding in encodings:
-        example = _encoded(zeros, values, encoding)
+        example = encode(zeros, values, encoding)
         if not (fault := _trial(model, example)):
             return encoding
         faults.append(f"{example.dtype} {list(example.shape)}: {fault}")
@@ -202,6 +203,13 @@ def encoding_of(model: Any, sites: tuple[int, ...], values: int) -> Encoding:
         f"model: it gives no energies of categories with {values} values ({'; '.join(faults)}). It must take {want}; "
         "if its highest values are not in the data, use read={'values': ...}"
     )
+
+
+def check_energies(model: Any, shape: tuple[int, ...]) -> None:
+    """Raises an error unless a network returns one number for each state of a shape, in float32."""
+    example = np.ones((_trial_batch(shape), *shape), "float32")
+    if fault := _trial(model, example):
+        raise TypeError(f"model: it gives no energies of float32 {list(example.shape)}: {fault}")
 
 
 def _trial_batch(sizes: tuple[int, ...]) -> int:

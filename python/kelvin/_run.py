@@ -5,6 +5,7 @@ from __future__ import annotations
 import builtins
 import html
 import json
+import math
 import operator
 import os
 import secrets
@@ -218,16 +219,18 @@ class Run:
         """
         return _whole_energy.build(model, self.folder, lambda: self._process().ready, self.energy)
 
-    def export(self, path: str | os.PathLike[str]) -> None:
+    def export(self, path: str | os.PathLike[str], *, gradient: bool = False) -> None:
         """Writes the whole trained model to a file .onnx for other runtimes: scaling, network, base or blend, and log Z.
 
         Its input x has any number of rows in the units of the data, and its outputs are log_prob and energy. Without a reliable log Z it
         has only the energy, and there is a KelvinWarning. Other models than plain energies of real numbers are refused, with the
-        reason "no_export".
+        reason "no_export". gradient adds the output `gradient`, that of the energy for x; forces are its negative.
         """
         if not os.fspath(path).lower().endswith(".onnx"):
             raise ValueError(f"path: {os.fspath(path)}, want a name that ends in .onnx")
-        _program.run("params", "export", "--run", self.folder, "--out", os.fspath(path), events=lambda _: None)
+        _program.run(
+            "params", "export", "--run", self.folder, "--out", os.fspath(path), *["--gradient"] * bool(gradient), events=lambda _: None
+        )
         if disagreement := _comparison.recorded(self.folder):
             _program.warn(f"the file may not be your model: Kelvin {disagreement}")
 
@@ -528,16 +531,25 @@ def curves(rows: list[dict[str, Any]]) -> dict[str, np.ndarray]:
     return found
 
 
+def _shape_states(states: np.ndarray, axes: int, shape: tuple[int, ...]) -> np.ndarray:
+    """Gives the states behind so many leading axes a shape. Those with more numbers than that are one-hot."""
+    values = math.prod(states.shape[axes:]) // math.prod(shape)
+    if values > 1:
+        return np.asarray(states.reshape(*states.shape[:axes], *shape, values).argmax(-1))
+    return states.reshape(*states.shape[:axes], *shape)
+
+
 def read_samples(path: str, found: dict[str, Any], shape: tuple[int, ...] | None = None) -> Samples:
-    """The states in a file of `coordinator sample`, with the command's remarks. shape is the shape of a state, if it is known."""
+    """The states in a file of `coordinator sample`, with the command's remarks. shape is the shape of a state, if it is known; one-hot
+    states of so many sites become whole numbers."""
     with np.load(path) as file:
         arrays = dict(file)
     if "trajectory_diverging" in arrays:
         arrays["trajectory_diverging"] = arrays["trajectory_diverging"].astype(bool)
     x, trajectory = arrays["x"], arrays.get("trajectory")
     if shape is not None:
-        x = x.reshape(-1, *shape)
-        trajectory = trajectory.reshape(*trajectory.shape[:2], *shape) if trajectory is not None else None
+        x = _shape_states(x, 1, shape)
+        trajectory = _shape_states(trajectory, 2, shape) if trajectory is not None else None
     log_z, verdict = found.get("log_z") or {}, found.get("verdict")
     if verdict and not _checks.fails(found):  # it counts its warnings, and quotes only one
         verdict = "; also: ".join([verdict, *found.get("warnings", [])])

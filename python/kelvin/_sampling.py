@@ -13,7 +13,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _black_box, _comparison, _functions, _interrupted, _models, _pools, _program, _server, _signals
+from . import _black_box, _comparison, _discrete, _functions, _interrupted, _models, _pools, _program, _server, _signals
 from ._cancellation import Cancellation
 from ._journal import Journal
 from ._reference import Reference
@@ -66,6 +66,12 @@ class Sampling:
             if not isinstance(outcome, Exception):
                 return outcome
         return self._served(function, outcome)
+
+    def of_discrete(self, energy: Any, sites: _discrete.Sites) -> tuple[Samples, str]:
+        """`of` for an energy of bits, spins or categories."""
+        network = _discrete.Network(energy, sites, self.example.shape[1:])
+        samples = self._run(network.export(self.folder))
+        return samples, network.compare(samples)
 
     def _exported(self, energy: Any) -> tuple[Samples, str] | Exception:
         """Samples an export of the energy, or returns why there is none that the program accepts."""

@@ -21,6 +21,7 @@ from . import (
     _conditional,
     _coordinates,
     _data,
+    _discrete,
     _experiment,
     _folders,
     _frames,
@@ -108,7 +109,8 @@ def train(
     """
     _callback.check(callback)
     folder = os.fspath(out) if out is not None else _experiment.new_folder("runs", "model")
-    name, resumed = os.path.basename(os.path.abspath(folder)), folder if resume else None
+    resumed = folder if resume else None
+    name = _experiment.read_name(resumed) or os.path.basename(os.path.abspath(folder))
     anchored = _folders.Anchored(folder)  # a callback may change the directory
     # The run keeps copies of the experiment's files.
     prepared = _experiment.prepare(
@@ -129,6 +131,7 @@ def train(
         flags += [] if callback is None else ["--callback"]
         warned: set[str] = set()
         evaluation: dict[str, Any] = {}
+        closing: list[str] = []
         with Progress(folder, show=progress) as shown, _callback.answering(callback) as answer:
 
             def hear(event: dict[str, Any]) -> None:
@@ -137,6 +140,8 @@ def train(
                 if experiment.schema and event.get("phase") in ("train", "evaluate"):  # the program has accepted the folder
                     _frames.save(experiment.schema, os.fspath(anchored))
                 evaluation.update(event.get("evaluation", {}))
+                if event.get("event") == "summary":
+                    closing.extend(line for line in event["lines"] if not line.startswith("warning: "))  # those become Python's
                 shown(event)
 
             _program.run("train", experiment.file, "--out", folder, *flags, events=hear, answer=answer)
@@ -145,6 +150,9 @@ def train(
     run = Run(anchored)
     _checks.training(run._overruled(evaluation), warned)
     _conditional.warn_of_exceptions(run._overruled(evaluation))
+    if disagreement := _comparison.recorded(os.fspath(anchored)):  # the program's figures are those of another function
+        closing[:-1] = [f"verdict: {disagreement}"]
+    shown.conclude(closing)
     return run
 
 
@@ -163,6 +171,8 @@ def sample(
     prior: Any = None,
     starts: Any = None,
     names: Sequence[str] | None = None,
+    states: Literal["real", "binary", "spins", "categorical"] = "real",
+    values: int | None = None,
     given: _questions.Given | None = None,
     times: Sequence[Any] = (),
     scale: float | None = None,
@@ -198,6 +208,9 @@ def sample(
         to search for modes; the energy must still contain the prior.
     starts: points [m, dim] from which modes are searched too.
     names: one for each coordinate, for the verdict, the report, to_frame() and to_arviz().
+    states: "binary" for sites with 0 or 1, "spins" for -1 or 1, or "categorical" for sites with the whole numbers below `values`, at most
+        256. The energy gets bits and spins as floats, and categories as in `train`. It must be written in PyTorch or JAX. The ladder on
+        the device samples these, and takes of the other options only time, scans, beta, seed, out, resume, replicas and the sections.
     given: known coordinates, by their positions from 0 on; the others are sampled. times: further energies, runs or model files whose
         densities multiply this one, each alone or as (model, weight). Runs and files take only seed and the sections. With other
         options, given takes names too and ranges (low, high), and the files in out have only the coordinates that are sampled.
@@ -219,6 +232,7 @@ def sample(
     """
     out = None if out is None else os.path.abspath(out)  # a simulator may change the directory
     options = dict(locals())
+    sites = _discrete.read_sites(options)
     if dim is None:
         try:
             return _sample_model(**options)
@@ -248,7 +262,8 @@ def sample(
             asked += ["--samples", n, "--seed", seed, *_ladder_flags(sections, n, None, None)]
             return read_samples(*_questions.sample(factors, asked, folder), shape)
     flat_priors = [f"--flat-prior={name}" for name in sections.pop(_FLAT_PRIORS, ())]
-    flags: list[object] = ["--samples", n, "--beta", beta, "--seed", seed, "--dim", size, *_ladder_flags(sections, n, scans, scale)]
+    flags: list[object] = ["--samples", n, "--beta", beta, "--seed", seed, *_ladder_flags(sections, n, scans, scale)]
+    flags += sites.flags if sites else ["--dim", size]
     for flag, value in (("--ess", ess), ("--log-z-error", log_z_error), ("--time", None if time is None else f"{time:.3f}s")):
         flags += [] if value is None else [flag, value]
     flags += [] if max_calls is None else ["--max-calls", int(max_calls)]
@@ -283,7 +298,7 @@ def sample(
             flags, folder, file, example, beta, shown, box, widths, max_loop_iterations, gradient, pool, _has_own_kernel(sections)
         )
         with _models.preserved(energy), _models.in_eval_mode(energy):
-            samples, disagreement = sampling.of(energy)
+            samples, disagreement = sampling.of_discrete(energy, sites) if sites else sampling.of(energy)
         found = sampling.found
     if disagreement:
         samples.verdict = found["verdict"] = disagreement

@@ -4,6 +4,7 @@ import importlib.util
 import json
 import os
 import pathlib
+import shutil
 import subprocess
 import sys
 import threading
@@ -49,6 +50,25 @@ def test_from_an_array_to_samples_and_likelihoods():
     assert np.allclose((up - down) / (2 * h), gradient[:, 0], atol=0.02)  # single precision
     again = kelvin.open("r")
     assert np.array_equal(again.energy(x[:3]), energy)
+
+
+def test_a_log_gets_each_validation_and_the_closing_lines(capsys):
+    run = kelvin.train(rows(), steps=20, out="r", **{**SMALL, "evaluate": {**SMALL["evaluate"], "every": 10}})
+    lines = capsys.readouterr().err.splitlines()
+    for step, nll, baseline in zip(run.metrics["step"], run.metrics["test_nll"], run.metrics["baseline_nll"]):
+        assert step == 0 or any(
+            f"step {step:.0f}/20" in line and f"held-out NLL {nll:.3f}  baseline {baseline:.3f}" in line for line in lines
+        )
+    assert any(line.startswith("r: test NLL") for line in lines) and lines[-1].startswith("everything is in r;")
+    kelvin.train(rows(), steps=2, progress=False, **SMALL)
+    assert capsys.readouterr().err == ""
+
+
+def test_a_copied_run_resumes():
+    kelvin.train(rows(), steps=5, out="r", **SMALL)
+    shutil.copytree("r", "copy")
+    copy, original = (kelvin.train(rows(), steps=10, out=out, resume=True, **SMALL) for out in ("copy", "r"))
+    assert copy.evaluation["step"] == 10 and np.array_equal(copy.energy(rows()), original.energy(rows()))
 
 
 def test_samples_are_new_unless_they_have_a_seed():
