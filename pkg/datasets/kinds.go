@@ -248,7 +248,7 @@ func isShare(v reflect.Value) bool { return v.Float() >= 0 && v.Float() < 1 }
 var (
 	seedParam       = Param{Key: "seed", Doc: "seed of only the data; left out, the experiment's", Want: "a whole number of at least 0"}
 	validationParam = Param{Key: "validation_fraction", Want: "a share in [0, 1)", valid: isShare,
-		Doc: "share of the rows that neither train nor test, for the decisions of train.patience; left out, 0.15 under model.base: mixture and with a mixture density network; otherwise the test rows decide, and their final figure is a little too good"}
+		Doc: "share of the rows that neither train nor test, for the decisions of train.patience; without any, the test rows decide, and their final figure is a little too good"}
 	testPathParam = Param{Key: "test_path", Want: "a file name",
 		Doc: "file with the rows of the test set, instead of test_fraction; a relative path starts at the folder of path", File: true}
 )

@@ -139,85 +139,79 @@ const findingsFile = "findings.md"
 // findingsPage lists the codes of verdicts, warnings and advice.
 func findingsPage() string {
 	var b strings.Builder
-	b.WriteString(generated + "# Findings\n\nThese are the codes of [verdicts, warnings and advice](../scripting.md#verdicts). A code never changes.\n\n| code | about | what was found |\n|---|---|---|\n")
-	for _, k := range advice.Codes {
-		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", k.Code, k.Subject, k.Meaning)
+	b.WriteString(generated + "# Findings\n\nThese are the codes of [verdicts, warnings and advice](../scripting.md#verdicts). A code never changes.\n")
+	for _, subject := range []string{advice.Training, advice.Rows, advice.Model, advice.Chains} {
+		fmt.Fprintf(&b, "\n### About %s\n\n| code | what was found |\n|---|---|\n", subject)
+		for _, code := range advice.ListCodes(subject) {
+			fmt.Fprintf(&b, "| `%s` | %s |\n", code, advice.Lookup(code).Meaning)
+		}
 	}
 	return b.String()
 }
 
 func (f family) page() string {
 	var b strings.Builder
-	b.WriteString(generated)
-	fmt.Fprintf(&b, "# %s\n\n%s\n\n| name | what it is |\n|---|---|\n", f.title, f.intro)
+	var links []string
 	for _, e := range f.entries {
-		fmt.Fprintf(&b, "| [%s](#%s) | %s |\n", e.name, e.name, cell(e.doc))
+		links = append(links, e.link())
 	}
-	shared := f.sharedOptions()
-	if len(shared) > 0 {
-		b.WriteString("\n### Shared keys\n\nEach entry names those that it has.\n")
-		optionTable(&b, shared)
-	}
-	for _, e := range f.entries {
-		e.write(&b, shared)
+	fmt.Fprintf(&b, "%s# %s\n\n%s\n\nEntries: %s.\n", generated, f.title, f.intro, strings.Join(links, ", "))
+	for i, e := range f.entries {
+		e.write(&b, f.entries[:i])
 	}
 	return b.String()
 }
 
-// sharedOptions returns the options that at least four entries have in the same words, in order of appearance. They are listed once, if that
-// saves a hundred rows; on shorter pages it is more convenient to find all keys at the entry. Of two meanings of a key, the first is shared.
-func (f family) sharedOptions() (shared []option) {
-	count, saved := map[option]int{}, 0
-	for _, e := range f.entries {
-		for _, o := range e.options {
-			count[o]++
-		}
-	}
-	for _, e := range f.entries {
-		for _, o := range e.options {
-			if count[o] >= 4 && !slices.ContainsFunc(shared, func(s option) bool { return s.key == o.key }) {
-				shared, saved = append(shared, o), saved+count[o]-1
-			}
-		}
-	}
-	if saved < 100 {
-		return nil
-	}
-	return shared
-}
+func (e entry) link() string { return fmt.Sprintf("[%s](#%s)", e.name, e.name) }
 
 func optionTable(b *strings.Builder, options []option) {
-	b.WriteString("\n| key | what it says | default |\n|---|---|---|\n")
+	b.WriteString("\n| key | meaning | default |\n|---|---|---|\n")
 	for _, o := range options {
 		fmt.Fprintf(b, "| `%s` | %s | %s |\n", o.key, cell(o.doc), value(o.def))
 	}
 }
 
-// write writes an entry. It only names those of its options that are among the shared ones.
-func (e entry) write(b *strings.Builder, shared []option) {
-	fmt.Fprintf(b, "\n## %s\n\n%s\n", e.name, e.doc)
-	if e.formula != "" {
-		block(b, "text", e.formula)
-	}
-	var own []option
-	var named []string
-	for _, o := range e.options {
-		if slices.Contains(shared, o) {
-			named = append(named, "`"+o.key+"`")
-		} else {
-			own = append(own, o)
+// writeOptions explains the options of an entry that no earlier one has in the same words, and refers to those entries for the others.
+func (e entry) writeOptions(b *strings.Builder, earlier []entry) {
+	own := slices.Clone(e.options)
+	var references []string
+	for _, other := range earlier {
+		var named []string
+		own = slices.DeleteFunc(own, func(o option) bool {
+			at := slices.IndexFunc(other.options, func(known option) bool { return known.key == o.key && known.doc == o.doc })
+			if at < 0 {
+				return false
+			}
+			name := "`" + o.key + "`"
+			if o.def != other.options[at].def {
+				name += " (here " + value(o.def) + ")"
+			}
+			named = append(named, name)
+			return true
+		})
+		if len(named) > 0 {
+			references = append(references, fmt.Sprintf("As for %s: %s.", other.link(), strings.Join(named, ", ")))
 		}
 	}
 	if len(own) > 0 {
 		optionTable(b, own)
 	}
-	if len(named) > 0 {
-		fmt.Fprintf(b, "\n[Shared keys](#shared-keys): %s.\n", strings.Join(named, ", "))
+	if len(references) > 0 {
+		fmt.Fprintf(b, "\n%s\n", strings.Join(references, " "))
 	}
+}
+
+// write writes an entry that follows others on its page.
+func (e entry) write(b *strings.Builder, earlier []entry) {
+	fmt.Fprintf(b, "\n## %s\n\n%s\n", e.name, e.doc)
+	if e.formula != "" {
+		block(b, "text", e.formula)
+	}
+	e.writeOptions(b, earlier)
 	if len(e.facts) > 0 {
-		b.WriteString("\n| fact | value |\n|---|---|\n")
+		b.WriteString("\n")
 		for _, f := range e.facts {
-			fmt.Fprintf(b, "| %s | %s |\n", f[0], cell(f[1]))
+			fmt.Fprintf(b, "- %s: %s\n", f[0], cell(f[1]))
 		}
 	}
 	if e.source != "" {
