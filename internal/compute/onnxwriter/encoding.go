@@ -176,7 +176,7 @@ func (w *writer) encodeValueInfo(name string, n *Node) message {
 	return message{}.text(valueName, name).bytes(valueType, message{}.bytes(typeTensor, tensor))
 }
 
-// encodeHeader has the lowest IR version that goes with the opset (docs/Versioning.md of ONNX). A trained file needs irVersion for the
+// encodeHeader has the lowest IR version that goes with the opset, by the table of ONNX's releases. A trained file needs irVersion for the
 // metadata of its weights.
 func encodeHeader(opset int) message {
 	version := irVersion
