@@ -41,8 +41,8 @@ def read_sites(options: Mapping[str, Any]) -> Sites | None:
     kind, values = options["states"], options["values"]
     if kind not in _KINDS:
         raise ValueError(f"states: {kind!r}, want one of {', '.join(_KINDS)}")
-    if kind == "categorical" and (values is None or not 2 <= operator.index(values) <= _MAX_VALUES):
-        raise ValueError(f"values: {values!r}, want how many values a site has, 2 to {_MAX_VALUES}")
+    if kind == "categorical" and (values is None or not 2 < operator.index(values) <= _MAX_VALUES):  # the program reads two as bits
+        raise ValueError(f'values: {values!r}, want how many values a site has, 3 to {_MAX_VALUES}; for two use states="binary"')
     if kind != "categorical" and values is not None and (kind == "real" or values != 2):
         raise ValueError(f'values: {values!r} with states={kind!r}: leave it out, or use states="categorical"')
     if kind == "real":

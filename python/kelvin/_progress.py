@@ -19,7 +19,6 @@ from ._program import Event
 
 PHASES = {
     "compile": "compiling, only the first time",
-    "train": "training",
     "evaluate": "evaluating",
     "sample": "sampling",
     "figures": "drawing the report",
@@ -70,6 +69,8 @@ class Progress:
 
     def __call__(self, event: Event) -> None:
         kind = event.get("event")
+        if kind == "phase" and event["phase"] == "train":  # the line of its first step has come already
+            return
         if kind == "phase":
             self._text = PHASES.get(phase := str(event["phase"]), phase)
         elif kind == "progress":  # worded by the program, as for its own command line

@@ -208,8 +208,8 @@ def sample(
         to search for modes; the energy must still contain the prior.
     starts: points [m, dim] from which modes are searched too.
     names: one for each coordinate, for the verdict, the report, to_frame() and to_arviz().
-    states: "binary" for sites with 0 or 1, "spins" for -1 or 1, or "categorical" for sites with the whole numbers below `values`, at most
-        256. The energy gets bits and spins as floats, and categories as in `train`. It must be written in PyTorch or JAX. The ladder on
+    states: "binary" for sites with 0 or 1, "spins" for -1 or 1, or "categorical" for sites with the whole numbers below `values`, from 3
+        to 256. The energy gets bits and spins as floats, and categories as in `train`. It must be written in PyTorch or JAX. The ladder on
         the device samples these, and takes of the other options only time, scans, beta, seed, out, resume, replicas and the sections.
     given: known coordinates, by their positions from 0 on; the others are sampled. times: further energies, runs or model files whose
         densities multiply this one, each alone or as (model, weight). Runs and files take only seed and the sections. With other

@@ -51,7 +51,8 @@ def test_categories(library):
     [
         ({"states": "bits"}, "want one of real, binary"),
         ({"states": "categorical"}, "values: None"),
-        ({"states": "categorical", "values": 257}, "2 to 256"),
+        ({"states": "categorical", "values": 257}, "3 to 256"),
+        ({"states": "categorical", "values": 2}, 'states="binary"'),
         ({"values": 3}, 'states="categorical"'),
         ({"states": "binary", "bounds": (0, 1), "periodic": [0]}, "bounds, periodic: only for real numbers"),
     ],
