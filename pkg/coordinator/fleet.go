@@ -44,8 +44,9 @@ type Fleet struct {
 	job     *job         // nil for a training
 	leads   bool         // all replicas of the generation can lead a job
 
-	processes map[string]string // of the generation, see [replica.Command.Processes]
-	slow      *slowCards        // of the generation; may be nil
+	processOf func(id string) string // see [membership.processOf]; nil: every replica is alone
+	processes map[string]string      // of the generation, see [replica.Command.Processes]
+	slow      *slowCards             // of the generation; may be nil
 
 	generation uint64
 	holders    []string          // the replica of each shard; nil before the first generation

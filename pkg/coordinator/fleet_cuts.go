@@ -44,7 +44,7 @@ func (f *Fleet) Save() error {
 		if err := f.settled(); err != nil {
 			return err
 		}
-		if f.at < f.cfg.Steps && f.members.unbalanced(f.unitHolders()) { // a replica has joined, and gets its share of the shards now
+		if f.at < f.cfg.Steps && f.unbalanced() { // a replica has joined, and gets its share of the shards now
 			return f.open()
 		}
 		return nil
@@ -78,7 +78,7 @@ func (f *Fleet) secure() error {
 	if f.taken != nil {
 		f.taken.unasked = true
 	}
-	if !f.members.unbalanced(f.unitHolders()) {
+	if !f.unbalanced() {
 		return nil
 	}
 	if err := f.settled(); err != nil { // a replica is waiting for its share

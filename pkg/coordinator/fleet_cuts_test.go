@@ -51,7 +51,6 @@ func (m *treadmill) holding() []string         { return m.alive() }
 func (m *treadmill) spare(string)              {}
 func (m *treadmill) setHolders([]string)       {}
 func (m *treadmill) leaving([]string) bool     { return false }
-func (m *treadmill) unbalanced([]string) bool  { return false }
 func (m *treadmill) tokens() map[string]uint64 { return nil }
 func (m *treadmill) require(string)            {}
 func (m *treadmill) release()                  {}

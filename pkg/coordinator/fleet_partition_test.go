@@ -35,7 +35,7 @@ func TestAReplicaThatOthersCannotReachStandsBy(t *testing.T) {
 		}
 		for _, returns := range []bool{false, true} {
 			now = now.Add(lasts / 2)
-			if f.members.unbalanced(f.holders) != returns {
+			if f.unbalanced() != returns {
 				t.Errorf("an exclusion of %v: r0 returns: %t, want %t", lasts, !returns, returns)
 			}
 		}

@@ -360,30 +360,3 @@ func (f *Fleet) placeShards() (ids []string, err error) {
 		return ids, nil
 	}
 }
-
-// units returns the unit of work of each shard, see [engine.Layout.Units].
-func (f *Fleet) units() []int { return f.cfg.Layout.Units(f.onGPUs != nil && f.onGPUs()) }
-
-// unitHolders returns the replica of each unit; nil before the first generation.
-func (f *Fleet) unitHolders() (holders []string) {
-	units := f.units()
-	for shard, id := range f.holders {
-		if units[shard] == len(holders) {
-			holders = append(holders, id)
-		}
-	}
-	return holders
-}
-
-// place returns the replica of each shard in the next generation; nil without ids.
-func (f *Fleet) place(ids []string) (holders []string) {
-	if len(ids) == 0 {
-		return nil
-	}
-	units := f.units()
-	of := placed(units[len(units)-1]+1, ids, f.unitHolders())
-	for _, unit := range units {
-		holders = append(holders, of[unit])
-	}
-	return holders
-}

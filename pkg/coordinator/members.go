@@ -23,8 +23,7 @@ type members interface {
 	setHolders(holders []string)   // makes the holders of shards the members of a new generation
 	holding() []string             // the members, in order
 	leaving(holders []string) bool // reports whether a holder wants to leave and another replica could take its shards
-	unbalanced(holders []string) bool
-	spare(id string) // ends a membership without ending the generation, and asks the replica to leave
+	spare(id string)               // ends a membership without ending the generation, and asks the replica to leave
 
 	// exclude leaves replicas out of alive for the time that it returns.
 	exclude(ids []string) time.Duration

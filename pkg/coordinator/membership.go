@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
@@ -335,9 +336,14 @@ func (r *membership) onGPUs() bool {
 	return replica.OnGPU(r.registry.platform)
 }
 
-// unbalanced reports whether more of the live replicas could hold shards than do.
-func (r *membership) unbalanced(holders []string) bool {
-	return countReplicas(holders) < min(len(holders), len(r.alive()))
+// processOf returns the name of the process that a replica shares with others; "" if it is alone, or has no lease.
+func (r *membership) processOf(id string) string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if m := r.registry.members[id]; m != nil {
+		return messages.ProcessOf(id, m.incarnation)
+	}
+	return ""
 }
 
 // member returns the context of a member; for other replicas, one that has ended.

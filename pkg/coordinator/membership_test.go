@@ -108,11 +108,11 @@ func TestAReturningReplicaGetsItsShardsBack(t *testing.T) {
 	f, start := sixShards(t)
 	fresh := f.Holders()
 	f.Evict("r1")
-	if _, err := f.placeShards(); err != nil || f.members.unbalanced(f.holders) {
+	if _, err := f.placeShards(); err != nil || f.unbalanced() {
 		t.Fatalf("holders %v, %v, want a balance of three replicas", f.holders, err)
 	}
 	start("r1")
-	if !f.members.unbalanced(f.holders) {
+	if !f.unbalanced() {
 		t.Errorf("holders %v count as balanced while r1 stands by", f.holders)
 	}
 	if _, err := f.placeShards(); err != nil || !slices.Equal(f.holders, fresh) {

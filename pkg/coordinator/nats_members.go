@@ -174,6 +174,7 @@ func New(ctx context.Context, cfg Config) (*Fleet, error) {
 	}
 	f := newFleet(cfg, store, d, runclock.Now)
 	f.onGPUs = d.onGPUs
+	f.processOf = d.processOf
 	f.over = func() error { return context.Cause(cfg.Lead) }
 	if ledger, is := store.(*LedgerStore); is {
 		cfg.Experiment, err = ledger.withFacts(cfg.Experiment)

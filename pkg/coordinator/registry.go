@@ -10,7 +10,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
 	"github.com/kelvin-ebm/kelvin/internal/data/rowsum"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
@@ -176,35 +175,6 @@ func byID(a, b string) int {
 		return cmp.Compare(na, nb)
 	}
 	return cmp.Compare(a, b)
-}
-
-// placed assigns n shards to replicas; nil without ids. Each replica gets the block of adjacent shards that it would get at the start,
-// since it adds up their gradients before it sends any. Moving a shard costs no traffic: every generation restores all from a checkpoint.
-// But if each shard had a replica of its own and there are enough standbys, these only fill the gaps, so that the others compile nothing.
-func placed(n int, ids []string, before []string) []string {
-	if len(ids) == 0 {
-		return nil
-	}
-	holders := make([]string, n)
-	if len(ids) < n || len(before) != n || countReplicas(before) < n {
-		for shard, i := range engine.Spread(n, len(ids)) {
-			holders[shard] = ids[i]
-		}
-		return holders
-	}
-	standbys := slices.DeleteFunc(slices.Clone(ids), func(id string) bool { return slices.Contains(before, id) })
-	for shard, id := range before {
-		if !slices.Contains(ids, id) {
-			id, standbys = standbys[0], standbys[1:]
-		}
-		holders[shard] = id
-	}
-	return holders
-}
-
-// countReplicas returns the number of different replicas among the holders of shards.
-func countReplicas(holders []string) int {
-	return len(slices.Compact(slices.Sorted(slices.Values(holders))))
 }
 
 // nextStop returns the step up to which all replicas may train from the step at without a new command: the next multiple of one of the
