@@ -65,7 +65,7 @@ type Fleet struct {
 	moved   map[string]replica.Moved // by replica
 	took    time.Duration            // the steps of the last command, on the slowest replica; 0 if it had none
 	pace    time.Duration            // a step
-	idle    int                      // number of generations in a row that ended without a lost replica and without a step
+	idle    int                      // number of generations in a row that ended without a lost replica and without a cut
 
 	begun        bool
 	weight       []float32 // argument of StartAt; nil: drawn with the seed
@@ -243,7 +243,7 @@ func (f *Fleet) advance() error {
 			f.cfg.Warns(warning)
 		}
 	}
-	f.at, f.idle = to, 0
+	f.at = to
 	if f.passing.facts == nil {
 		f.note(groups)
 	}

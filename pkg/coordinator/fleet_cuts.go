@@ -103,6 +103,7 @@ func (f *Fleet) settled() error {
 	now := f.now()
 	t.stopped += now.Sub(start)
 	f.last, f.taken = &t.cut, nil
+	f.idle = 0 // Steps alone are no progress, since the next generation repeats them.
 	durable := now
 	if timed, ok := t.Commitment.(interface{ endedAt() time.Time }); ok { // a long step may have been running then
 		durable = timed.endedAt()

@@ -11,6 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/cutfiles"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
@@ -132,8 +133,8 @@ func (j *LedgerStore) jobCut() (*checkpoint.Cut, error) {
 		return nil, nil
 	}
 	data, err := j.node.Blob(j.lead, parts[at].Digest)
-	if _, unknown := errors.AsType[*unreachable](orUnreachable(err)); err != nil && unknown {
-		return nil, j.deposed(err)
+	if err != nil && !errors.Is(err, blobs.ErrNotFound) {
+		return nil, j.deposed(orUnreachable(err))
 	} else if err != nil {
 		return nil, nil
 	}

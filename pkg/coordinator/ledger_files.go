@@ -167,7 +167,7 @@ func (j *LedgerStore) openFiles(index checkpoint.Index) (contents map[checkpoint
 	return opened, done, nil
 }
 
-// verified opens a blob and reads it to its end. The error is *unreachable unless no node has an undamaged copy.
+// verified opens a blob and reads it to its end. The error is a [*messages.UnreachableError] unless no node has an undamaged copy.
 func (j *LedgerStore) verified(ctx context.Context, digest ledger.Digest) (io.ReadSeekCloser, error) {
 	for {
 		content, _, err := j.node.OpenBlob(ctx, digest)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/cutfiles"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
@@ -123,7 +124,7 @@ func (j *LedgerStore) pastFiles() (Past, *checkpoint.Index, error) {
 			j.inherit(c.Parts)
 			return p, &index, nil
 		}
-		if _, unknown := errors.AsType[*unreachable](err); unknown {
+		if _, unknown := errors.AsType[*messages.UnreachableError](err); unknown {
 			return p, nil, j.deposed(fmt.Errorf("coordinator: experiment %s: cut of step %d: %w", exp.Name, c.Step, err))
 		}
 		faults = append(faults, fmt.Errorf("cut of step %d: %w", c.Step, err))
@@ -143,17 +144,12 @@ func (j *LedgerStore) Leases() (out []Lease, err error) {
 	return out, err
 }
 
-// unreachable means that a blob may be on a node that does not answer.
-type unreachable struct{ error }
-
-func (e *unreachable) Unwrap() error { return e.error }
-
-// orUnreachable returns the error of a blob as *unreachable, unless every node has answered that it has no such blob.
+// orUnreachable returns the error of a blob as [*messages.UnreachableError], unless every node has answered that it has no such blob.
 func orUnreachable(err error) error {
 	if errors.Is(err, blobs.ErrNotFound) {
 		return err
 	}
-	return &unreachable{err}
+	return &messages.UnreachableError{Err: err}
 }
 
 const (
@@ -167,7 +163,7 @@ const (
 func (j *LedgerStore) find(c ledger.Cut) (index checkpoint.Index, err error) {
 	err = j.retryWhile(func() (again bool, err error) {
 		index, err = j.check(c)
-		_, again = errors.AsType[*unreachable](err)
+		_, again = errors.AsType[*messages.UnreachableError](err)
 		return again, err
 	})
 	return index, err

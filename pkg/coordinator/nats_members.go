@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/cutfiles"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -149,7 +150,7 @@ func New(ctx context.Context, cfg Config) (*Fleet, error) {
 	}
 	conn, err := transport.Dial(ctx, dial)
 	if err != nil {
-		return nil, fmt.Errorf("coordinator: %w", err)
+		return nil, fmt.Errorf("coordinator: %w", &messages.UnreachableError{Err: err})
 	}
 	d := &natsMembers{membership: newMembership(cfg.Lead, cfg.Name, cfg.Platform, store, runclock.Now), conn: conn, place: place, blobs: transport.NewBlobServer(), grace: cfg.Grace, times: new(punctuality)}
 	d.ended, d.end = context.WithCancel(context.Background())

@@ -62,7 +62,7 @@ type Prefix string
 
 // The prefixes.
 const (
-	Held    Prefix = "held: "    // paused, since it kept losing replicas
+	Held    Prefix = "held: "    // paused, since it kept failing or losing replicas
 	Stopped Prefix = "stopped: " // completed by early stopping
 )
 

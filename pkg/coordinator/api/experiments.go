@@ -104,7 +104,7 @@ type Experiment struct {
 	Dir             string    `json:"dir,omitempty"`
 	YAML            string    `json:"yaml,omitempty"` // the resolved experiment; not in lists and watches
 
-	// Held means that the coordinators have paused it, since it kept losing its replicas without progress. Message says more.
+	// Held means that the coordinators have paused it, since it kept failing or losing replicas without progress. Message says more.
 	Held bool `json:"held,omitempty"`
 	// Restarts is the number of generations in a row that have ended without a new checkpoint; 0 unless it is waiting or running.
 	Restarts uint32 `json:"restarts_without_progress,omitempty"`

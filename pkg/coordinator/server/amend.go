@@ -149,10 +149,14 @@ func (d *driver) beginCooldown(fleet *coordinator.Fleet, span []int) error {
 // the events, since earlier feature levels have no other record.
 func findLastChange(e *ledger.Experiment) uint64 {
 	for _, event := range slices.Backward(e.Events) {
-		isByUser := strings.Contains(event.Text, changeArrow) // The leader's cooldown has no earlier value.
-		if event.Kind == "respecified" || event.Kind == "changed" && isByUser {
+		if event.Kind == "respecified" || isResumeWithChange(event) {
 			return event.Index
 		}
 	}
 	return 0
+}
+
+// isResumeWithChange reports whether an event says that a user has resumed its experiment with other settings.
+func isResumeWithChange(event ledger.Event) bool {
+	return event.Kind == "changed" && strings.Contains(event.Text, changeArrow) // The leader's cooldown has no earlier value.
 }

@@ -10,10 +10,12 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
@@ -41,8 +43,8 @@ type site struct {
 type driver struct {
 	site
 	exp     ledger.Experiment // at the start of the driver
-	tries   int               // number of failed attempts directly before this one
-	retry   bool              // this attempt failed, and the next may succeed; read it only after done is closed
+	before  failures          // of the attempts directly before this one
+	after   failures          // for the next attempt; read it only after done is closed
 	outline outline
 	store   *coordinator.LedgerStore
 	done    chan struct{}
@@ -82,9 +84,9 @@ type driver struct {
 // errAsked ends a Fleet's leadership when a user pauses or cancels its experiment.
 var errAsked = errors.New("requested by a user")
 
-// drive starts a driver after the given number of failed attempts. Its channel done is closed when it has ended.
-func drive(lead context.Context, s site, exp ledger.Experiment, tries int) *driver {
-	d := &driver{site: s, exp: exp, tries: tries, done: make(chan struct{}), page: dashboard.NewLive(), calls: make(chan chan<- struct{}), desired: exp.Desired, want: exp.Want, limit: exp.Terms.Limit, phase: exp.Phase}
+// drive starts a driver after some failed attempts. Its channel done is closed when it has ended.
+func drive(lead context.Context, s site, exp ledger.Experiment, before failures) *driver {
+	d := &driver{site: s, exp: exp, before: before, done: make(chan struct{}), page: dashboard.NewLive(), calls: make(chan chan<- struct{}), desired: exp.Desired, want: exp.Want, limit: exp.Terms.Limit, phase: exp.Phase}
 	d.base = factsOf(exp) // the counters must only grow, even before the replicas have reported theirs
 	d.facts = d.base
 	d.log = d.log.With("experiment", exp.Name)
@@ -219,14 +221,14 @@ func (d *driver) run(lead context.Context) {
 
 // rest waits before the next attempt, longer after each failure.
 func (d *driver) rest() error {
-	if d.tries == 0 {
+	if d.before.all == 0 {
 		return nil
 	}
 	d.mu.Lock()
 	d.waiting = true
 	d.mu.Unlock()
 	select {
-	case <-time.After(min(retry<<min(d.tries, 6), time.Minute)):
+	case <-time.After(min(retry<<min(d.before.all, 6), time.Minute)):
 		return nil
 	case <-d.asked.Done():
 		return context.Cause(d.asked)
@@ -234,7 +236,7 @@ func (d *driver) rest() error {
 }
 
 // conclude writes to the ledger how the work has ended. It reports whether the experiment continues: under another leader, or after a pause
-// if the reason may be temporary.
+// if the reason may be temporary and has not lasted too long.
 func (d *driver) conclude(lead context.Context, err error) (goesOn bool) {
 	nonFinite, diverged := errors.AsType[*engine.NonFiniteError](err)
 	replica, broken := errors.AsType[*coordinator.ReplicaError](err)
@@ -254,13 +256,7 @@ func (d *driver) conclude(lead context.Context, err error) (goesOn bool) {
 	case errors.Is(err, errSpec), errors.Is(err, training.ErrNoGradient), errors.As(err, new(*evaluation.DivergedError)):
 		d.say(lead, ledger.Failed, err.Error())
 	default:
-		d.retry = true
-		d.log.Warn("will try again", "error", err)
-		d.mu.Lock()
-		why := cmp.Or(d.full, "will try again: "+err.Error())
-		d.mu.Unlock()
-		d.say(lead, ledger.Waiting, why)
-		return true
+		return d.retryOrHold(lead, err)
 	}
 	return false
 }
@@ -275,8 +271,10 @@ func (d *driver) open(lead context.Context) (fleet *coordinator.Fleet, err error
 	}
 	files := map[string][]byte{}
 	for _, digest := range ledger.Files(d.exp.Spec) {
-		if files["blob:"+digest.String()], err = d.node.Blob(lead, digest); err != nil {
+		if files["blob:"+digest.String()], err = d.node.Blob(lead, digest); errors.Is(err, blobs.ErrNotFound) {
 			return nil, err
+		} else if err != nil {
+			return nil, &messages.UnreachableError{Err: err}
 		}
 	}
 	secret, err := d.secret(lead)

@@ -153,11 +153,6 @@ func (d *driver) judge(rec runlog.Record, troubles []evaluation.Trouble) {
 	}
 }
 
-// failed reports whether the driver ended without a step and for a reason that may be temporary.
-func (d *driver) failed() bool {
-	return d.ended() && d.retry && d.Facts().Steps.Count == d.base.Steps.Count
-}
-
 // Facts returns the numbers since the experiment began.
 func (d *driver) Facts() Facts {
 	d.mu.Lock()

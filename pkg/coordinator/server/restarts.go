@@ -11,7 +11,8 @@ import (
 // This file reads from the events whether an experiment makes progress, so that every coordinator knows, also after a change of the leader.
 // Progress is a checkpoint, since a restart loses the steps after the last one.
 
-// manyRestarts is the number of restarts without progress from which an experiment's message shows them. One fault can cause two.
+// manyRestarts is the number of restarts without progress from which an experiment's message shows them, and after which
+// another error holds it. One fault can cause two.
 const manyRestarts = 3
 
 // findProgress returns the log index of the last checkpoint of the training or the evaluation, except that of step 0; 0 if there is none.
@@ -44,7 +45,7 @@ func countRestarts(e *ledger.Experiment) uint32 {
 	progress := findProgress(e)
 	var begun uint32
 	for _, event := range slices.Backward(e.Events) {
-		if event.Index <= progress || event.Kind == "set" {
+		if event.Index <= progress || event.Kind == "set" || isResumeWithChange(event) {
 			break
 		}
 		if event.Kind == "generation" {

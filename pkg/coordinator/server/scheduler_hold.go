@@ -49,7 +49,7 @@ func lossOf(event ledger.Event) (replicaLoss, bool) {
 func recentLosses(e *ledger.Experiment, since uint64) (losses []replicaLoss, reason string) {
 	progress := findProgress(e)
 	for _, event := range slices.Backward(e.Events) {
-		if event.Index <= progress || event.Kind == "set" || event.Kind == messagesKind {
+		if event.Index <= progress || event.Kind == "set" || isResumeWithChange(event) || event.Kind == messagesKind {
 			break
 		}
 		if event.Kind == heldKind {
@@ -127,14 +127,14 @@ func holdMessage(e *ledger.Experiment) string {
 		switch {
 		case event.Kind == heldKind:
 			return messages.Held.With(event.Text)
-		case event.Kind == "set" && messages.HasChange(event.Text, messages.Desired(ledger.Run)):
+		case event.Kind == "set" && messages.HasChange(event.Text, messages.Desired(ledger.Run)), isResumeWithChange(event):
 			return ""
 		}
 	}
 	return ""
 }
 
-// isHeld reports whether an experiment is paused because of its losses, and no user has resumed or cancelled it.
+// isHeld reports whether an experiment is paused because of its losses or errors, and no user has resumed or cancelled it.
 func isHeld(e *ledger.Experiment) bool {
 	return e.Phase == ledger.Paused && e.Desired == ledger.Pause && messages.Held.Begins(e.Message)
 }

@@ -41,11 +41,11 @@ func newDrivers(s site) *drivers {
 func (d *drivers) start(lead context.Context, exp ledger.Experiment) Driver {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	tries := 0
-	if before := d.all[exp.ID]; before != nil && before.failed() {
-		tries = before.tries + 1
+	var before failures
+	if last := d.all[exp.ID]; last != nil && last.ended() {
+		before = last.after
 	}
-	one := drive(lead, d.site, exp, tries)
+	one := drive(lead, d.site, exp, before)
 	d.all[exp.ID] = one
 	return one
 }
