@@ -23,11 +23,11 @@ func newCutCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "checkpoint",
 		Aliases: []string{"cut", "checkpoints"},
-		Short:   "List, verify, export and restore the checkpoints of a run or an experiment; also called cut",
+		Short:   "List, verify, export, restore and delete the checkpoints of a run or an experiment; also called cut",
 		Long: `A checkpoint, also called cut, is a consistent snapshot of a training run: parameters, optimizer, every chain, the replay buffer
 and the ladder. These commands use the checkpoints of a run's folder (--run) or of an experiment in a cluster (NAME).`,
 	}
-	cmd.AddCommand(newCutListCommand(), newCutVerifyCommand(), newCutExportCommand(), newCutRestoreCommand())
+	cmd.AddCommand(newCutListCommand(), newCutVerifyCommand(), newCutExportCommand(), newCutRestoreCommand(), newCutRemoveCommand())
 	return cmd
 }
 
@@ -50,7 +50,7 @@ func newCutListCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		var list any = api.List[api.Cut]{Meta: api.Kind("CutList"), Items: cuts}
+		var list any = api.List[api.Cut]{Meta: api.Kind("CutList"), Items: mergeKept(cuts)}
 		if from.run != "" {
 			list = runCuts(cuts)
 		}
@@ -58,6 +58,24 @@ func newCutListCommand() *cobra.Command {
 	}
 	return cmd
 }
+
+// mergeKept lists a checkpoint once if it is among the last ones and also kept from before a change.
+func mergeKept(cuts []api.Cut) []api.Cut {
+	cuts = slices.Clone(cuts)
+	merged := cuts[:0]
+	for i, c := range cuts {
+		same := slices.IndexFunc(cuts[i+1:], func(later api.Cut) bool { return later.Index == c.Index && !later.Refused })
+		if isKept(c) && same >= 0 {
+			cuts[i+1+same] = c
+		} else {
+			merged = append(merged, c)
+		}
+	}
+	return merged
+}
+
+// isKept reports whether a checkpoint is kept from before a change. Earlier coordinators mark only results.
+func isKept(c api.Cut) bool { return c.Kept || c.Result }
 
 // runCut has what is known about a cut in a run's folder without reading it.
 type runCut struct {
@@ -84,13 +102,18 @@ func runCuts(cuts []api.Cut) runCutList {
 func cutSheet(cuts []api.Cut) func() *sheet {
 	return func() *sheet {
 		s := &sheet{header: []string{"step", "generation", "size", "parts", "age", "manifest", "note"}, wide: 1}
-		for _, c := range cuts {
+		for _, c := range mergeKept(cuts) {
 			note, generation := "", "–"
 			if c.Refused {
 				note = "refused: broke the conservation laws"
 			}
 			if c.Result {
 				note = "result from before a change"
+			} else if c.Kept {
+				note = "from before the latest change"
+			}
+			if note != "" {
+				s.wide = 0
 			}
 			if c.Generation > 0 {
 				generation = fmt.Sprint(c.Generation)
@@ -335,10 +358,10 @@ func restoreCut(ctx context.Context, w io.Writer, src cutsource.Source, step int
 	if err != nil {
 		return err
 	}
-	isResult := slices.ContainsFunc(there, func(c api.Cut) bool { return c.Result && int(c.Step) == cut.Step })
-	there = slices.DeleteFunc(there, func(c api.Cut) bool { return c.Result }) // They are never deleted.
-	// The ladder of a result may have been changed since.
-	if dir != "" || isResult {
+	wasKept := slices.ContainsFunc(there, func(c api.Cut) bool { return isKept(c) && int(c.Step) == cut.Step })
+	there = slices.DeleteFunc(there, isKept) // These stay.
+	// The ladder of a kept checkpoint may have been changed since.
+	if dir != "" || wasKept {
 		for i := len(there) - 1; i >= 0; i-- { // the newest complete cut shows which training this is
 			present, err := src.Load(ctx, int(there[i].Step))
 			if err != nil {
@@ -364,4 +387,32 @@ func restoreCut(ctx context.Context, w io.Writer, src cutsource.Source, step int
 		return err
 	}
 	return printf(w, "%s is at step %d; %s\n", src.Name(), cut.Step, src.HowToContinue())
+}
+
+func newCutRemoveCommand() *cobra.Command {
+	var from sourceFlags
+	cmd := &cobra.Command{
+		Use: "rm NAME --cut STEP", Aliases: []string{"delete"},
+		Short: "Delete a result or a checkpoint that an experiment keeps from before a change",
+		Long: `Delete a result or a checkpoint that an experiment keeps from before a change of its settings, so that it no longer counts
+towards the quota. ` + "`coordinator checkpoint ls`" + ` marks them. The last checkpoints stay. A run's folder has such copies in
+results/, which you can remove like any folder.`,
+		Example: "  coordinator checkpoint rm two-moons --cut 300",
+		Args:    exactlyOneName, ValidArgsFunction: from.cluster.complete,
+	}
+	cmd.Flags().StringVar(&from.cut, "cut", "", "`step` of the checkpoint to delete")
+	from.cluster.add(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		step, err := from.step()
+		if err != nil || step == last {
+			return flagErrorf("--cut", "%q, want a step that `coordinator checkpoint ls %s` marks as kept from before a change", from.cut, args[0])
+		}
+		return from.cluster.with(cmd, func(ctx context.Context, c *api.Client) error {
+			if err := c.DeleteCut(ctx, args[0], uint64(step), 0); err != nil {
+				return err
+			}
+			return printf(cmd.OutOrStdout(), "%s no longer keeps step %d from before a change\n", args[0], step)
+		})
+	}
+	return cmd
 }

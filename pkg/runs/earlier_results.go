@@ -8,17 +8,67 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
-// resultsFolder, in a run's folder, has a run's folder for each step at which the run had finished before its settings were changed.
+// resultsFolder, in a run's folder, has a run's folder for each step at which the run had finished before its settings were changed,
+// and one for the step of the latest change if it had not.
 const resultsFolder = "results"
 
-// keepResult copies a run that has finished at a step to its resultsFolder, with that checkpoint alone, and returns the new folder. It
+// keepBeforeChange copies a run whose settings change at a step. The copy of an unfinished run stays until the next change.
+func (r *run) keepBeforeChange(step int) error {
+	what, kept := "checkpoint", step
+	isFinished := !r.info.Finished.IsZero()
+	if isFinished {
+		what, kept = "result", r.info.Steps
+	}
+	finished, unfinished := r.folder.listResults()
+	dir := r.folder.path(resultsFolder, fmt.Sprint(kept))
+	if isFinished || step > 0 && !slices.Contains(finished, dir) {
+		if _, err := r.folder.keepResult(kept); err != nil {
+			return fmt.Errorf("keep the %s of step %d: %w", what, kept, err)
+		}
+		r.note(runlog.Note{Code: "changed", Step: step, Text: fmt.Sprintf("the %s of step %d is kept in %s", what, kept, dir)})
+	}
+	for _, earlier := range unfinished {
+		if earlier == dir {
+			continue
+		}
+		if err := os.RemoveAll(earlier); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// listResults returns the copies in the resultsFolder. One in which a user has trained on, or which cannot be read, counts as finished.
+func (f folder) listResults() (finished, unfinished []string) {
+	entries, _ := os.ReadDir(f.path(resultsFolder)) // Most runs have none.
+	for _, entry := range entries {
+		dir := f.path(resultsFolder, entry.Name())
+		step, err := strconv.Atoi(entry.Name())
+		if err != nil {
+			continue
+		}
+		info, err := runlog.ReadRunInfo(dir)
+		steps, _ := checkpoint.Store{Dir: filepath.Join(dir, cutsFolder)}.Steps()
+		if err == nil && info.Finished.IsZero() && slices.Equal(steps, []int{step}) {
+			unfinished = append(unfinished, dir)
+		} else {
+			finished = append(finished, dir)
+		}
+	}
+	return finished, unfinished
+}
+
+// keepResult copies a run to its resultsFolder, with the checkpoint of a step alone, and returns the new folder. It
 // replaces an earlier copy of that step. Kept data are not copied, since the experiment of the copy refers to them.
 func (f folder) keepResult(step int) (dir string, err error) {
 	cfg, err := LoadExperiment(f.dir)

@@ -190,14 +190,12 @@ func (r *run) withdrawEvaluation(step int) error {
 	return stored.Rewind(r.folder.dir, step)
 }
 
-// settleChanges removes everything after the cut, and records the settings that change there. A finished run is copied before they do.
+// settleChanges removes everything after the cut, and records the settings that change there. The run is copied before they do.
 func (r *run) settleChanges(step int) error {
-	if len(r.changed) > 0 && !r.info.Finished.IsZero() {
-		dir, err := r.folder.keepResult(r.info.Steps)
-		if err != nil {
-			return fmt.Errorf("keep the result of step %d: %w", r.info.Steps, err)
+	if len(r.changed) > 0 {
+		if err := r.keepBeforeChange(step); err != nil {
+			return err
 		}
-		r.note(runlog.Note{Code: "changed", Step: step, Text: fmt.Sprintf("the result of step %d is kept in %s", r.info.Steps, dir)})
 	}
 	if err := r.withdrawEvaluation(step); err != nil {
 		return err

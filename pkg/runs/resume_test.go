@@ -128,3 +128,32 @@ func TestRecordAfterAnInterruption(t *testing.T) {
 		}
 	}
 }
+
+func TestAnUnfinishedRunKeepsTheCheckpointOfItsLatestChange(t *testing.T) {
+	dir := t.TempDir() + "/run"
+	for i, want := range [][]string{nil, {"2"}, {"4"}} {
+		ctx, interrupt := context.WithCancel(t.Context())
+		o := Options{Out: dir, Resume: i > 0, afterStep: func(step int) {
+			if step == 2*(i+1) {
+				interrupt()
+			}
+		}}
+		_, err := Train(ctx, parse(t, "go", small, "train.steps=8", fmt.Sprintf("sampler.step_size=0.0%d", i+1)), o)
+		interrupt()
+		if !errors.Is(err, ErrInterrupted) {
+			t.Fatalf("%v, want it interrupted", err)
+		}
+		entries, _ := os.ReadDir(dir + "/results")
+		if !slices.EqualFunc(entries, want, func(e os.DirEntry, name string) bool { return e.Name() == name }) {
+			t.Fatalf("after %d changes results/ has %v, want %v", i, entries, want)
+		}
+	}
+	kept, err := OpenRun(t.Context(), dir+"/results/4", OpenOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer kept.Close()
+	if size := kept.Parts.Config.Sampler.StepSize.Start; kept.Trainer.Step() != 4 || size != 0.02 {
+		t.Errorf("the copy is at step %d with a step size of %g, want 4 and 0.02", kept.Trainer.Step(), size)
+	}
+}

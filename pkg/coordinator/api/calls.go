@@ -123,6 +123,15 @@ func (c *Client) ReplaceCut(ctx context.Context, name string, step uint64, r Rep
 	return call[Cut](ctx, c, to, r)
 }
 
+// DeleteCut deletes the cut of a step that is [Cut.Kept]. If the experiment has another version than the given one (0: any), the error is a
+// Conflict.
+func (c *Client) DeleteCut(ctx context.Context, name string, step, version uint64) error {
+	to := versioned(http.MethodDelete, name, version)
+	to.path = path("experiments", name, "cuts", strconv.FormatUint(step, 10))
+	_, err := call[struct{}](ctx, c, to, nil)
+	return err
+}
+
 // PutLadder gives a paused experiment another ladder, see [PutLadder]. If the experiment has another version than the given one (0: any),
 // the error is a Conflict. It retries until ctx ends, but never replaces the ladder twice.
 func (c *Client) PutLadder(ctx context.Context, name string, l PutLadder, version uint64) (Experiment, error) {

@@ -281,6 +281,8 @@ type Cut struct {
 	Refused      bool            `json:"refused,omitempty"`  // it violated the conservation laws, and is kept for examination
 	Contents     json.RawMessage `json:"contents,omitempty"` // the manifest; only in the answer to a request for a single cut
 
+	// Kept says that this was the last cut when a user changed the experiment. Unless it is a Result, it goes at the next change.
+	Kept bool `json:"kept,omitempty"`
 	// Result says that the experiment was completed with this cut, and has been changed since. Such a cut is kept with its evaluation. A request
 	// for its step gets it, even if the step has another cut too.
 	Result bool `json:"result,omitempty"`

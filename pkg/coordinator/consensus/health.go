@@ -217,7 +217,7 @@ func (n *Node) stepDown(ctx context.Context) error {
 }
 
 // newest is the newest level of commands that this program supports.
-const newest = 12 // see ledger.Revision
+const newest = 13 // see ledger.CutDelete
 
 // status is the information that a node gives about itself on its peer port.
 type status struct {

@@ -3,6 +3,7 @@ package ledger
 import (
 	"bytes"
 	"reflect"
+	"slices"
 	"testing"
 	"time"
 )
@@ -69,6 +70,64 @@ func TestAChangeKeepsTheResult(t *testing.T) {
 		if _, kept := restored.References()[part.Digest]; !kept {
 			t.Errorf("part %s of the result would be collected as garbage", part.Name)
 		}
+	}
+}
+
+func TestTheLatestChangeKeepsItsCutInEveryPhase(t *testing.T) {
+	j := newJournal(t)
+	j.do(ID{}, NodePut{Name: "n0", Feature: keepLevel})
+	j.do(ID{}, FeatureLevel{revisionLevel})
+	j.running(id(1), "moons")
+	for _, r := range j.experiment(id(1)).Replicas {
+		j.do(id(1), LeaseEnd{Replica: r.Name, Token: r.Token})
+	}
+	j.refuses(ErrUnsupported, id(1), CutDelete{Step: 10})
+	j.do(ID{}, FeatureLevel{keepLevel})
+	checkKept := func(want ...uint64) {
+		t.Helper()
+		restored, err := Restore(j.s.Snapshot())
+		if err != nil {
+			t.Fatal(err)
+		}
+		exp, _ := restored.ByID(id(1))
+		var steps []uint64
+		for _, r := range exp.Revisions {
+			if cut := r.Kept(); cut != nil {
+				steps = append(steps, cut.Step)
+				if _, stays := restored.References()[cut.Manifest]; !stays {
+					t.Errorf("the cut of step %d would be collected as garbage", cut.Step)
+				}
+			}
+		}
+		if !slices.Equal(steps, want) || restored.Used(exp.Owner) != j.s.Used(exp.Owner) {
+			t.Errorf("steps %v are kept, want %v; the owner uses %+v, want %+v", steps, want, j.s.Used(exp.Owner), restored.Used(exp.Owner))
+		}
+	}
+	for i, phase := range []Phase{Completed, Paused, Cancelled, Failed} {
+		step := uint64(10 * (i + 1))
+		j.do(id(1), ExpPhase{Phase: Running})
+		for before := uint64(KeptCuts); before > 0; before-- {
+			j.do(id(1), commit(1, step+1-before))
+		}
+		if phase == Paused {
+			j.do(id(1), ExpSet{Desired: Pause})
+		}
+		j.do(id(1), ExpPhase{Phase: phase})
+		j.do(id(1), ExpAmend{Spec: []byte(phase.String()), Steps: 90})
+		checkKept(slices.Compact([]uint64{10, step})...)
+	}
+	before := j.s.Used(j.experiment(id(1)).Owner).Bytes
+	j.refuses(ErrConflict, id(1), CutDelete{Version: 1, Step: 10})
+	j.do(id(1), CutDelete{Step: 10})
+	j.do(id(1), CutDelete{Version: 1, Step: 10})
+	checkKept(40)
+	if after := j.s.Used(j.experiment(id(1)).Owner).Bytes; after >= before {
+		t.Errorf("%d bytes after the deletion of a result, want less than %d", after, before)
+	}
+	j.do(id(1), CutDelete{Step: 40})
+	checkKept()
+	if n := len(j.experiment(id(1)).Cuts); n != KeptCuts {
+		t.Errorf("%d last cuts, want all %d", n, KeptCuts)
 	}
 }
 

@@ -61,6 +61,9 @@ const amendLevel = 11
 // revisionLevel is the first feature level at which an experiment keeps its earlier settings and results, and a cancelled one can be resumed.
 const revisionLevel = 12
 
+// keepLevel is the first feature level at which a change keeps the last cut in every phase, and users can delete what changes have kept.
+const keepLevel = 13
+
 // Revises reports whether experiments keep their [Revision] list, and whether cancelled ones can be resumed.
 func (s *State) Revises() bool { return s.feature >= revisionLevel }
 
@@ -95,6 +98,8 @@ func Level(c Command) uint32 {
 		return jobLevel
 	case ExpAmend:
 		return amendLevel
+	case CutDelete:
+		return keepLevel
 	}
 	return 0
 }
@@ -112,6 +117,8 @@ func (e Entry) readableFrom() uint32 {
 		return jobLevel
 	case ExpAmend:
 		return amendLevel
+	case CutDelete:
+		return keepLevel
 	case Notify, NoticeDelete:
 		return termsLevel
 	case FilePut, FileDelete:

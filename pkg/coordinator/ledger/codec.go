@@ -63,6 +63,7 @@ const (
 	kindHistoryPut
 	kindCutAttach
 	kindExpAmend
+	kindCutDelete
 )
 
 func (Noop) kind() kind           { return kindNoop }
@@ -94,6 +95,7 @@ func (ExpNote) kind() kind        { return kindExpNote }
 func (HistoryPut) kind() kind     { return kindHistoryPut }
 func (CutAttach) kind() kind      { return kindCutAttach }
 func (ExpAmend) kind() kind       { return kindExpAmend }
+func (CutDelete) kind() kind      { return kindCutDelete }
 
 // Encode returns the encoding of the entry, for [Decode]; there is only one. If the entry exceeds a limit, for example if it has more than
 // [MaxEntry] bytes, the error is ErrInvalid. Entry.At is truncated to milliseconds.
@@ -177,7 +179,7 @@ func (e *Entry) head(c *coder, k kind, flags uint64) {
 	if flags&flagBy != 0 {
 		c.name(&e.By)
 	}
-	if known := (k >= kindNoop && k <= kindSignOut) || (k >= kindExpCreate && k <= kindExpAmend); known {
+	if known := (k >= kindNoop && k <= kindSignOut) || (k >= kindExpCreate && k <= kindCutDelete); known {
 		c.want((e.Exp == ID{}) == (k < kindExpCreate), "experiment %s, want one for commands about an experiment, zero for others", e.Exp)
 	}
 }
@@ -242,6 +244,8 @@ func (c *coder) command(k kind, cmd Command) Command {
 		return body(c, cmd, (*CutAttach).fields)
 	case kindExpAmend:
 		return body(c, cmd, (*ExpAmend).fields)
+	case kindCutDelete:
+		return body(c, cmd, (*CutDelete).fields)
 	case kindHistoryPut:
 		return body(c, cmd, (*HistoryPut).fields)
 	}
@@ -455,6 +459,11 @@ func (v *CutAttach) fields(c *coder) {
 	c.u64(&v.Generation)
 	c.step(&v.Step)
 	v.Part.fields(c)
+}
+
+func (v *CutDelete) fields(c *coder) {
+	c.u64(&v.Version)
+	c.step(&v.Step)
 }
 
 func (v *ExpNote) fields(c *coder) {

@@ -45,6 +45,7 @@ func examples() []Command {
 		CutReplace{13, 400, digest(5), []Part{{"a", digest(6), 7}}, Conservation{1, 2, 3, 4, 5, 6}},
 		ExpAmend{13, 3, []byte("name: moons"), 900, time.Minute, "train.steps"},
 		CutAttach{3, 400, Part{"job", digest(6), 7}},
+		CutDelete{13, 400},
 		ExpNote{"leader", "a"},
 		HistoryPut{3, 1, []Segment{{10, 20, digest(7), 8}, {21, 30, digest(9), 10}}, []byte("{}")},
 	}

@@ -233,6 +233,7 @@ func (c change) respec(cmd ExpRespec) error {
 	}
 	next := experiment{Experiment: c.Experiment}
 	next.Spec, next.Shards, next.Refused = cmd.Spec, cmd.Shards, nil
+	next.Revisions = revisions
 	next.Cuts = []Cut{{
 		Step: cmd.Step, Generation: c.Generation, Manifest: cmd.Manifest, Parts: cmd.Parts, Conservation: cmd.Conservation,
 		Index: c.state.index, At: c.at,

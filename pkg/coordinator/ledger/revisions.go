@@ -1,9 +1,12 @@
 package ledger
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
 )
 
 // maxRevisions is how often users can change the settings of one experiment.
@@ -16,12 +19,18 @@ type Revision struct {
 	Spec  []byte // as in ExpCreate, like Steps
 	Steps uint64
 
-	// Result is the last cut, with its evaluation, if the experiment was completed; else nil. It is kept until the experiment is deleted.
+	// Result is the last cut, with its evaluation, if the experiment was completed; else nil. It is kept until a user deletes it.
 	Result  *Cut
 	Ended   time.Time // with a Result, when it was completed
 	Message string    // with a Result, that of its phase
 	Totals  []byte    // with a Result, see HistoryPut
+
+	// unfinished is the last cut if the experiment was in another phase, from feature level 13 on. Only the newest revision has one.
+	unfinished *Cut
 }
+
+// Kept returns the cut from before the change, if it is still kept: the Result, or for the latest change the last cut in any phase.
+func (v *Revision) Kept() *Cut { return cmp.Or(v.Result, v.unfinished) }
 
 // revise returns the revisions of the experiment together with its present settings, which a user is about to replace.
 func (c change) revise() ([]Revision, error) {
@@ -40,9 +49,35 @@ func (c change) revise() ([]Revision, error) {
 			r.Ended, _ = c.Ended()
 			r.Message = c.Message
 			r.Totals = c.Totals
+		} else if c.state.feature >= keepLevel {
+			r.unfinished = &last
 		}
 	}
-	return append(slices.Clip(c.Revisions), r), nil
+	revisions := slices.Clone(c.Revisions)
+	if n := len(revisions); n > 0 {
+		revisions[n-1].unfinished = nil
+	}
+	return append(revisions, r), nil
+}
+
+// cutDelete succeeds with any version if no revision keeps the step: then the entry is a repetition.
+func (c change) cutDelete(cmd CutDelete) error {
+	keepsStep := func(r Revision) bool { return r.Kept() != nil && r.Kept().Step == cmd.Step }
+	if !slices.ContainsFunc(c.Revisions, keepsStep) {
+		return nil
+	}
+	if err := c.seen(cmd.Version); err != nil {
+		return err
+	}
+	c.Revisions = slices.Clone(c.Revisions) // Readers share the list.
+	for i, r := range c.Revisions {
+		if keepsStep(r) {
+			c.Revisions[i] = Revision{Index: r.Index, Step: r.Step, Spec: r.Spec, Steps: r.Steps}
+		}
+	}
+	c.bytes = c.weigh()
+	c.record("removed", "%s", messages.Checkpoint(cmd.Step))
+	return nil
 }
 
 // rewindRevisions returns the revisions of an experiment that goes back to a step. Its present settings apply from there on.
@@ -65,6 +100,9 @@ func (v *Revision) fields(c *coder) {
 		c.text(&v.Message)
 		c.blob(&v.Totals, MaxTotals)
 	})
+	if c.level >= keepLevel && v.Result == nil {
+		optional(c, &v.unfinished, func(cut *Cut) { cut.fields(c) })
+	}
 }
 
 // checkRevisions returns an error if no sequence of entries can lead to the revisions of the experiment.
@@ -75,10 +113,10 @@ func (e *Experiment) checkRevisions() error {
 			return fmt.Errorf("revision of index %d, want %d to %d", r.Index, before+1, e.Version)
 		}
 		before = r.Index
-		if r.Result == nil {
+		if r.Kept() == nil {
 			continue
 		}
-		if err := e.dates(r.Result); err != nil {
+		if err := e.dates(r.Kept()); err != nil {
 			return err
 		}
 	}

@@ -15,10 +15,11 @@ import (
 //
 // Version 2 is for states from feature level 3 on, which contain more about each experiment; version 3 for those from level 5 on, which
 // contain data files and labels; version 4 for those from level 6 on, with terms, shares and notices; version 5 for those from level 7 on,
-// with people who were signed out; and version 6 for those from level 12 on, with revisions. Every node that can receive a snapshot can read it.
+// with people who were signed out; version 6 for those from level 12 on, with revisions; and version 7 for those from level 13 on, whose
+// revisions keep cuts in every phase. Every node that can receive a snapshot can read it.
 const (
 	snapshotMagic    = "KLVNSTAT"
-	snapshotVersion  = 6
+	snapshotVersion  = 7
 	sectionHeadBytes = 4 + 8
 )
 
@@ -202,7 +203,10 @@ func (s *State) form() uint32 {
 	if s.feature < revisionLevel {
 		return 5
 	}
-	return 6
+	if s.feature < keepLevel {
+		return 6
+	}
+	return 7
 }
 
 // Digest returns the SHA-256 of the snapshot: two nodes with the same digest have the same state.

@@ -120,7 +120,7 @@ func (s *State) Quota(owner string) Quota {
 }
 
 // References returns the blobs that the state refers to, with their sizes in bytes: the parts of data files, the parts of all cuts,
-// including refused ones and results, and the histories. It also contains the manifests and the files of experiments, with the size 0, because no
+// including refused ones and those of revisions, and the histories. It also contains the manifests and the files of experiments, with the size 0, because no
 // command contains their sizes.
 func (s *State) References() map[Digest]uint64 {
 	refs := map[Digest]uint64{}
@@ -163,8 +163,8 @@ func (e *Experiment) cutReferences(refs map[Digest]uint64) {
 		add(e.Refused)
 	}
 	for _, r := range e.Revisions {
-		if r.Result != nil {
-			add(r.Result)
+		if cut := r.Kept(); cut != nil {
+			add(cut)
 		}
 	}
 }
@@ -230,6 +230,7 @@ func ExperimentSecret(cluster [32]byte, id ID) string {
 //   - TokenUse is ErrConflict after another use, ErrNotFound without the token;
 //   - GenerationOpen, and CutCommit of a cut that is no longer kept, are ErrStale or ErrConflict;
 //   - ExpRespec is ErrConflict after a later cut; so is CutReplace, unless its Version is 0 and the experiment is paused again;
+//   - CutDelete with Version 0 deletes what a later change has kept of that step;
 //   - ExpCreate of an experiment that ExpRespec or ExpAmend has changed since is ErrExists;
 //   - ExpCreate and ExpDelete of a deleted experiment are recognised for the last 1024 of those.
 //
@@ -323,6 +324,8 @@ func (s *State) apply(entry Entry) (uint64, error) {
 		err = ch.cutReplace(c)
 	case CutAttach:
 		err = ch.cutAttach(c)
+	case CutDelete:
+		err = ch.cutDelete(c)
 	case ExpNote:
 		ch.note(c)
 	case HistoryPut:

@@ -241,6 +241,13 @@ type (
 		Part       Part
 	}
 
+	// CutDelete deletes the cuts of a step that the revisions of an experiment keep, in any phase. Without such cuts it changes nothing.
+	// Version is as in ExpSet. It needs feature level 13.
+	CutDelete struct {
+		Version uint64
+		Step    uint64
+	}
+
 	// ExpNote adds an event for users. If it is the same as the last event of its kind, nothing changes.
 	ExpNote struct{ Kind, Text string }
 

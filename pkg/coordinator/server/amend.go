@@ -25,7 +25,7 @@ func (c *call) resumeWith(e ledger.Experiment, in api.Patch, version uint64) (ch
 	if in != (api.Patch{Desired: api.Run, Set: in.Set}) {
 		return false, api.Errorf(api.Invalid, "set: want it with desired: run, and with nothing else")
 	}
-	if err := c.checkAmendLevel("set"); err != nil {
+	if err := c.checkLevel("set", ledger.ExpAmend{}); err != nil {
 		return false, err
 	}
 	cmd, err := amendmentOf(e, *in.Set)
@@ -43,10 +43,10 @@ func (c *call) resumeWith(e ledger.Experiment, in api.Patch, version uint64) (ch
 	return true, c.outdated(err, e.ID, version)
 }
 
-// checkAmendLevel returns an error about a key if the settings of experiments cannot change yet.
-func (c *call) checkAmendLevel(key string) error {
+// checkLevel returns an error about a key if some coordinators do not know a command yet.
+func (c *call) checkLevel(key string, cmd ledger.Command) error {
 	var level uint32
-	needed := ledger.Level(ledger.ExpAmend{})
+	needed := ledger.Level(cmd)
 	if err := c.view(func(st *ledger.State) { level = st.Feature() }); err != nil || level >= needed {
 		return err
 	}

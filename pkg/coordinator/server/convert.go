@@ -102,8 +102,8 @@ func weigh(e ledger.Experiment) (bytes uint64) {
 	seen := map[ledger.Digest]bool{}
 	all := slices.Clone(allCuts(e))
 	for _, r := range e.Revisions {
-		if r.Result != nil {
-			all = append(all, *r.Result)
+		if cut := r.Kept(); cut != nil {
+			all = append(all, *cut)
 		}
 	}
 	for _, cut := range all {

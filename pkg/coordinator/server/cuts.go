@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/blobs"
@@ -19,12 +20,7 @@ func (c *call) listCuts() (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	var out []api.Cut
-	for _, i := range findResults(&e) { // first, since clients take the end of the list for the last cut
-		result := cutOf(*e.Revisions[i].Result)
-		result.Result = true
-		out = append(out, result)
-	}
+	out := listKept(&e) // first, since clients take the end of the list for the last cut
 	for _, cut := range e.Cuts {
 		out = append(out, cutOf(cut))
 	}
@@ -55,6 +51,7 @@ func (c *call) getCut() (any, error) {
 		out.Contents = manifest
 	}
 	out.Result = isResult
+	out.Kept = slices.ContainsFunc(listKept(&e), func(k api.Cut) bool { return k.Index == cut.Index })
 	out.Experiment = new(c.experiment(then))
 	out.Experiment.YAML = string(then.Spec)
 	if then.Phase == ledger.Completed { // A driver may be at work on the present one.
@@ -75,7 +72,7 @@ func (c *call) rollBackToPath(e ledger.Experiment) (then ledger.Experiment, isRe
 		}
 	}
 	cut, err := c.cut(e)
-	if err != nil || cut.Step == e.Cuts[len(e.Cuts)-1].Step {
+	if err != nil || len(e.Cuts) > 0 && cut.Step == e.Cuts[len(e.Cuts)-1].Step {
 		return e, false, err
 	}
 	return rollBackTo(e, cut), false, nil
@@ -87,20 +84,63 @@ func (c *call) cut(e ledger.Experiment) (ledger.Cut, error) {
 	if err != nil {
 		return ledger.Cut{}, err
 	}
-	kept := ""
-	for _, i := range findResults(&e) {
-		kept += fmt.Sprintf(", %d", e.Revisions[i].Result.Step)
-	}
+	steps := listSteps(listKept(&e))
 	for _, cut := range e.Cuts {
 		if cut.Step == step {
 			return cut, nil
 		}
-		kept += fmt.Sprintf(", %d", cut.Step)
+		steps = append(steps, cut.Step)
 	}
-	if kept == "" {
+	if cut := findUnfinished(&e); cut != nil && cut.Step == step {
+		return *cut, nil
+	}
+	if steps == nil {
 		return ledger.Cut{}, errNoCut(e)
 	}
-	return ledger.Cut{}, api.Errorf(api.NotFound, "experiment %q has no checkpoint of step %d, it keeps those of %s", e.Name, step, kept[2:])
+	return ledger.Cut{}, api.Errorf(api.NotFound, "experiment %q has no checkpoint of step %d, it keeps those of %s", e.Name, step, joinSteps(steps))
+}
+
+func listSteps(cuts []api.Cut) (steps []uint64) {
+	for _, cut := range cuts {
+		steps = append(steps, cut.Step)
+	}
+	return steps
+}
+
+// joinSteps returns steps in order, each once, with commas between them.
+func joinSteps(steps []uint64) string {
+	var texts []string
+	for _, step := range slices.Compact(slices.Sorted(slices.Values(steps))) {
+		texts = append(texts, fmt.Sprint(step))
+	}
+	return strings.Join(texts, ", ")
+}
+
+// deleteCut deletes what changes have kept of a step. The last cuts, from which the experiment continues, stay.
+func (c *call) deleteCut() (any, error) {
+	version, err := c.ifMatch()
+	if err != nil {
+		return nil, err
+	}
+	e, err := c.experimentOfPath()
+	if err != nil {
+		return nil, err
+	}
+	step, err := c.step(e)
+	if err != nil {
+		return nil, err
+	}
+	cmd := ledger.CutDelete{Version: version, Step: step}
+	if err := c.checkLevel(fmt.Sprintf("checkpoint of step %d", step), cmd); err != nil {
+		return nil, err
+	}
+	if steps := listSteps(listKept(&e)); !slices.Contains(steps, step) {
+		return nil, api.Errorf(api.NotFound, "experiment %q keeps no checkpoint of step %d from before a change; only those can be deleted, and it has %s",
+			e.Name, step, cmp.Or(joinSteps(steps), "none"))
+	}
+	c.deed.Details = map[string]any{"step": step}
+	_, err = c.apply(e.ID, cmd)
+	return nil, c.outdated(err, e.ID, version)
 }
 
 func errNoCut(e ledger.Experiment) error {

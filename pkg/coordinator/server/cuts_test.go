@@ -63,3 +63,41 @@ func TestPutLadder(t *testing.T) {
 		t.Errorf("%+v, %v, want the new cut", cut, err)
 	}
 }
+
+func TestTheCheckpointBeforeAChangeIsKeptUntilItIsDeleted(t *testing.T) {
+	c := start(t, nil)
+	client := c.admin(t)
+	before, id := submit(t, client, "moons")
+	c.atWork(t, id)
+	c.cut(t, id, 1, 10)
+	c.apply(t, id, ledger.ExpSet{Desired: ledger.Pause})
+	c.apply(t, id, ledger.GenerationOpen{Number: 2, From: 10})
+	c.apply(t, id, ledger.ExpPhase{Phase: ledger.Paused})
+	manifest, part := c.put(t, `{"step": 10, "new": true}`), c.put(t, "other chains")
+	ladder := api.PutLadder{YAML: "shards: 1", Manifest: manifest.String(), Parts: []api.Part{{Name: "chains", Digest: part.String(), Bytes: 12}}}
+	if _, err := client.PutLadder(t.Context(), "moons", ladder, 0); err != nil {
+		t.Fatal(err)
+	}
+	if cut, err := client.Cut(t.Context(), "moons", 10); err != nil || cut.Manifest != ladder.Manifest || cut.Kept {
+		t.Errorf("%+v, %v, want the checkpoint from which it continues", cut, err)
+	}
+	c.apply(t, id, ledger.ExpSet{Desired: ledger.Run})
+	c.apply(t, id, ledger.Register{Replica: "later", Incarnation: 1})
+	c.apply(t, id, ledger.GenerationOpen{Number: 3, Holders: []string{"later"}, From: 10})
+	for step := range uint64(ledger.KeptCuts) {
+		c.cut(t, id, 3, 20+step)
+	}
+	cut, err := client.Cut(t.Context(), "moons", 10)
+	if err != nil || !cut.Kept || cut.Result || cut.Experiment.YAML != before.YAML {
+		t.Fatalf("%+v, %v, want it kept with the earlier experiment", cut, err)
+	}
+	if err := client.DeleteCut(t.Context(), "moons", 20, 0); err == nil || !strings.Contains(err.Error(), "and it has 10") {
+		t.Errorf("%v, want one of the last checkpoints to stay", err)
+	}
+	if err := client.DeleteCut(t.Context(), "moons", 10, 0); err != nil {
+		t.Fatal(err)
+	}
+	if list, err := client.Cuts(t.Context(), "moons"); err != nil || len(list.Items) != ledger.KeptCuts {
+		t.Errorf("%+v, %v, want only the last checkpoints", list, err)
+	}
+}

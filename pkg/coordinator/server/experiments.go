@@ -119,7 +119,7 @@ func (c *call) creation(in api.Submit) (id ledger.ID, cmd ledger.ExpCreate, err 
 		return id, cmd, &api.Error{Code: api.Invalid, Message: err.Error(), Next: "`coordinator config validate FILE` shows the same"}
 	}
 	if sub.timed {
-		if err := c.checkAmendLevel("train.max_time"); err != nil {
+		if err := c.checkLevel("train.max_time", ledger.ExpAmend{}); err != nil {
 			return id, cmd, err
 		}
 	}

@@ -35,6 +35,32 @@ func findResults(e *ledger.Experiment) (found []int) {
 	return found
 }
 
+// findUnfinished returns the cut that the latest change has kept of an experiment that was not completed; nil if there is none.
+func findUnfinished(e *ledger.Experiment) *ledger.Cut {
+	if n := len(e.Revisions); n > 0 && e.Revisions[n-1].Result == nil {
+		return e.Revisions[n-1].Kept()
+	}
+	return nil
+}
+
+// listKept returns the cuts that changes have kept, sorted by step. A result hides another cut of its step.
+func listKept(e *ledger.Experiment) (kept []api.Cut) {
+	for _, i := range findResults(e) {
+		result := cutOf(*e.Revisions[i].Result)
+		result.Kept = true
+		result.Result = true
+		kept = append(kept, result)
+	}
+	if cut := findUnfinished(e); cut != nil {
+		at, there := slices.BinarySearchFunc(kept, cut.Step, func(c api.Cut, step uint64) int { return cmp.Compare(c.Step, step) })
+		if !there {
+			kept = slices.Insert(kept, at, cutOf(*cut))
+			kept[at].Kept = true
+		}
+	}
+	return kept
+}
+
 // rollBack returns an experiment as it was in its revision i. If that has a result, it is the only cut.
 func rollBack(e ledger.Experiment, i int) ledger.Experiment {
 	r := e.Revisions[i]

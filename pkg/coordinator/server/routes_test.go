@@ -106,6 +106,7 @@ func TestRoutes(t *testing.T) {
 		{"a cut that is none", "GET", moons + "/cuts/first", reader, nil, nil, 422, "invalid"},
 		{"no cut yet", "GET", "/v1/experiments/two-a/cuts/last", reader, nil, nil, 404, "not_found"},
 		{"going back while it runs", "POST", moons + "/cuts/10", admin, api.ReplaceCut{}, nil, 409, "coordinator pause moons"},
+		{"deleting a cut that no change has kept", "DELETE", moons + "/cuts/10", admin, nil, nil, 404, "and it has none"},
 
 		{"a blob", "GET", "/v1/blobs/" + blob, reader, nil, nil, 200, "chains of step 20"},
 		{"a part of a blob", "GET", "/v1/blobs/" + blob, reader, nil, []string{"Range", "bytes=7-8"}, 206, "of"},
