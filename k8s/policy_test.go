@@ -132,6 +132,9 @@ func TestPodsAreRestricted(t *testing.T) {
 			if w.runs && (c.StartupProbe == nil || c.LivenessProbe == nil || c.ReadinessProbe == nil) {
 				bad("container %s is not looked after: want a probe of each kind", c.Name)
 			}
+			if c.Name == "replica" && c.ReadinessProbe != nil && c.ReadinessProbe.HTTPGet.Path != "/livez" {
+				bad("container %s is ready only with work: Kueue would evict a Job with a standby, and the rollout of an idle pool would never end", c.Name)
+			}
 			secret := regexp.MustCompile(`(?i)token|secret|password|key`)
 			for _, e := range c.Env {
 				if e.Value != "" && secret.MatchString(e.Name) {
@@ -198,8 +201,8 @@ func TestThePoolHasThePodsOfAJob(t *testing.T) {
 			!reflect.DeepEqual(got.Env[2:], want.Env) || !reflect.DeepEqual(ours.Tolerations, theirs.Tolerations) {
 			t.Errorf("%s has %+v, want the image, ports, limits, variables and tolerations of %+v", pool, ours, theirs)
 		}
-		if slices.ContainsFunc(got.Args, func(arg string) bool { return strings.HasPrefix(arg, "--experiment") }) || got.ReadinessProbe.HTTPGet.Path != "/livez" {
-			t.Errorf("%s: want replicas for any experiment, which are ready without one", pool)
+		if slices.ContainsFunc(got.Args, func(arg string) bool { return strings.HasPrefix(arg, "--experiment") }) {
+			t.Errorf("%s: want replicas for any experiment", pool)
 		}
 	}
 }

@@ -198,8 +198,8 @@ func newKubernetesStatusCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "status NAME",
 		Short: "Show the state of an experiment's Job, and why pods do not run",
-		Long: `Show the state of an experiment's Job, which of its replicas run, why the others do not, and what to do.
-` + "`coordinator describe experiment`" + ` shows the progress of the experiment.`,
+		Long: `Show the state of an experiment's Job, which of its pods run, why the others do not, and what to do.
+` + "`coordinator describe experiment`" + ` shows the progress of the experiment, and which replicas work for it.`,
 		Example: "  coordinator k8s status replicas\n  coordinator k8s status replicas -o json",
 		Args:    exactlyOneName,
 	}
@@ -223,7 +223,7 @@ func jobSheet(j *kube.Seen) func() *sheet {
 	return func() *sheet {
 		s := &sheet{
 			header: []string{"replica", "state", "why", "node", "pod"}, wide: 1,
-			notes: []string{fmt.Sprintf("job %s in %s: %s, %d of %d replicas with a lease", j.Name, j.Namespace, j.State, j.Ready, j.Pods)},
+			notes: []string{fmt.Sprintf("job %s in %s: %s, %d of %d pods are ready", j.Name, j.Namespace, j.State, j.Ready, j.Pods)},
 		}
 		for _, p := range j.Replicas {
 			name := "–"

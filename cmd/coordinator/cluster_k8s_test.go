@@ -338,7 +338,7 @@ func TestStatusOfAJob(t *testing.T) {
 	}
 	w.objects[jobPath]["status"] = map[string]any{"conditions": []any{map[string]any{"type": "Suspended", "status": "True"}}}
 	_, text, err := w.command(t, "status", "replicas")
-	if err != nil || !strings.Contains(text, "job replicas in kelvin: suspended, 0 of 6 replicas with a lease") || !strings.Contains(text, "problem: the Job is suspended\n    fix: ") {
+	if err != nil || !strings.Contains(text, "job replicas in kelvin: suspended, 0 of 6 pods are ready") || !strings.Contains(text, "problem: the Job is suspended\n    fix: ") {
 		t.Errorf("%v:\n%s", err, text)
 	}
 	if _, text, err = w.command(t, "status", "replicas", "-o", "jsonpath={.state}"); err != nil || text != "suspended\n" {

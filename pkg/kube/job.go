@@ -283,9 +283,10 @@ func (r Replicas) pod() core.PodSpec {
 		},
 		Resources: core.ResourceRequirements{Requests: size, Limits: size.DeepCopy()},
 		// Allow time for compiling before the first step. After that, /livez reports whether the replica makes progress.
-		StartupProbe:   probe("/livez", 5, 120),
-		LivenessProbe:  probe("/livez", 10, 3),
-		ReadinessProbe: probe("/readyz", 5, 1),
+		StartupProbe:  probe("/livez", 5, 120),
+		LivenessProbe: probe("/livez", 10, 3),
+		// Kueue evicts a Job unless all its pods are ready. /readyz needs a lease, which standbys and spare or broken GPUs do not have.
+		ReadinessProbe: probe("/livez", 5, 3),
 		SecurityContext: &core.SecurityContext{
 			AllowPrivilegeEscalation: new(false), ReadOnlyRootFilesystem: new(true),
 			Capabilities: &core.Capabilities{Drop: []core.Capability{"ALL"}},

@@ -19,7 +19,7 @@ type Seen struct {
 	State     string    `json:"state"`    // running, suspended, ending, complete or failed
 	Pods      int       `json:"pods"`     // wanted number of pods
 	Active    int       `json:"active"`   // existing pods
-	Ready     int       `json:"ready"`    // pods whose replicas have a lease
+	Ready     int       `json:"ready"`    // pods that have started and are healthy, with or without work
 	Done      string    `json:"done"`     // indexes that ended successfully, as 0-3,5
 	Failed    string    `json:"failed"`   // indexes that are given up
 	Attempts  int       `json:"attempts"` // pods that failed, and were or will be replaced
@@ -246,11 +246,11 @@ func judgePod(job *batch.Job, p *core.Pod, out *Pod, warned map[string]string) *
 	}
 	if status.State.Running != nil {
 		out.State = "running"
-		out.Why = "it has no lease yet"
+		out.Why = "it does not pass its probes"
 		if text := warned["Unhealthy"]; text != "" && !strings.Contains(text, "Readiness") && !strings.Contains(text, "Startup") {
 			return found("it does not get on: "+text, logs)
 		}
-		return nil // compiling, or waiting for work or coordinators, see its log
+		return nil // It is starting.
 	}
 	out.State = "starting"
 	return starting(p, status.State.Waiting, warned, found, describe)

@@ -83,6 +83,7 @@ func cards(t *testing.T, c *cluster) {
 		t.Fatal(err)
 	}
 	shows("new pods work without the broken cards", "broken: 1; for cards: 0", "get", "machines")
+	c.untilAllReady(t, name)
 	c.coordinator(t, "wait", name, "--timeout", "10m")
 	c.untilComplete(t, name, 2)
 	c.coordinator(t, "export", name, "--out", "runs/"+name)

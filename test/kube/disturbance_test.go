@@ -127,7 +127,7 @@ func (c *cluster) replica(t *testing.T, job string, index int) *core.Pod {
 	return found
 }
 
-// untilReplaced waits until another pod of a replica's index has a lease, and the training has gone on.
+// untilReplaced waits until another pod of a replica's index is ready, and the training has gone on.
 func (c *cluster) untilReplaced(t *testing.T, job string, old *core.Pod) {
 	t.Helper()
 	var index int
@@ -143,6 +143,22 @@ func (c *cluster) untilReplaced(t *testing.T, job string, old *core.Pod) {
 		return errors.New("none is ready")
 	})
 	c.goesOn(t, job)
+}
+
+// untilAllReady waits until a Job counts all its pods as ready, as Kueue demands.
+func (c *cluster) untilAllReady(t *testing.T, name string) {
+	t.Helper()
+	c.until(t, "all pods of the Job are ready", func() error {
+		text, err := c.try(t, "k8s", "status", name, "-o", "json")
+		var seen struct{ Pods, Ready int }
+		if err == nil {
+			err = json.Unmarshal([]byte(text), &seen)
+		}
+		if err == nil && (seen.Pods == 0 || seen.Ready != seen.Pods) {
+			err = fmt.Errorf("%d of %d are", seen.Ready, seen.Pods)
+		}
+		return err
+	})
 }
 
 func ready(pod *core.Pod) bool {

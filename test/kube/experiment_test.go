@@ -153,6 +153,7 @@ func whileItRuns(t *testing.T, c *cluster) {
 	c.says(t, "replicas", "the Job is suspended: the experiment is paused", "fix: coordinator resume replicas")
 	c.follow(t, "coordinator resume")
 	c.untilPods(t, map[string]int{"replicas": 7}) // six replicas and the standby
+	c.untilAllReady(t, "replicas")
 }
 
 // gpusAndQueues submits the Jobs for GPUs, which no node has here, and for Kueue, which does not run here.

@@ -83,9 +83,9 @@ spec:
           name: direct
           protocol: TCP
         readinessProbe:
-          failureThreshold: 1
+          failureThreshold: 3
           httpGet:
-            path: /readyz
+            path: /livez
             port: health
             scheme: HTTP
           periodSeconds: 5
