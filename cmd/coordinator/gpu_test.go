@@ -179,7 +179,7 @@ func TestReplicasTakeTheirOwnCards(t *testing.T) {
 	share.says(t, "0 on GPU 5, 1 on GPU 2, 2 on GPU 7", "1 wait as standbys, since rung 0 is only drawn", "has work for 2 of these GPUs; tempering.split: 3")
 
 	broken := m.with("STANDIN_FAULT=client CUDA_ERROR_OUT_OF_MEMORY", "STANDIN_CARD=1").try(moons, append(rungs, "--replicas", "2", "--spawn", "process")...)
-	if broken.says(t, "replica 1", "CUDA_ERROR_OUT_OF_MEMORY", "another process has the card"); broken.err == nil {
+	if broken.says(t, "replica 1", "CUDA_ERROR_OUT_OF_MEMORY", "another process has the card", "XLA_PYTHON_CLIENT_PREALLOCATE"); broken.err == nil {
 		t.Error("a training with a broken card succeeded")
 	}
 }

@@ -117,6 +117,9 @@ func (p *Program) RunDonating(donate []bool, in ...*tensors.Tensor) (out []*tens
 		if r := recover(); r != nil {
 			out, err = nil, fmt.Errorf("backend: run %s on %s: %w", p.name, p.backend.Kind(), firstLine(r))
 		}
+		if err != nil && p.backend.Kind() == CUDA && saysOutOfMemory(err.Error()) {
+			err = fmt.Errorf("%w; %s", err, preallocationAdvice)
+		}
 	}()
 	if len(in) != len(p.inputs) {
 		return nil, fmt.Errorf("backend: run %s: %d inputs, want %d", p.name, len(in), len(p.inputs))

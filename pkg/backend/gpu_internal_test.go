@@ -239,3 +239,11 @@ func TestOnlyWholeCardsOfOneModelAreJoint(t *testing.T) {
 		}
 	}
 }
+
+func TestADriverThatCannotBeLoadedIsNamed(t *testing.T) {
+	for maps, isNamed := range map[string]bool{"": false, "/usr/lib/libc.so.6\n": true, "/usr/lib/libcudart.so.13\n": true, "/usr/lib/libcuda.so.580.65.06\n": false} {
+		if text := explainMissingGPU(maps); strings.Contains(text, "LD_LIBRARY_PATH") != isNamed {
+			t.Errorf("with the files %q: %s", maps, text)
+		}
+	}
+}
