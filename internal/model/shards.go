@@ -17,7 +17,7 @@ type Division struct {
 
 // apply divides an experiment. It returns the note about the shards, and why there are no groups although d has some.
 func (d Division) apply(cfg *experiment.Config, rows int, coupled string) (note, whyNoGroups string) {
-	if d.Growth.Batch > 1 {
+	if d.Growth != (experiment.Growth{}) {
 		cfg.Grow(d.Growth)
 	}
 	note = cfg.ChooseShards(d.Replicas, rows, coupled)

@@ -1,5 +1,7 @@
 package experiment
 
+import "cmp"
+
 // This file has the keys of early stopping, and their defaults for the models that neither plain.go nor table.go validates.
 
 const (
@@ -19,11 +21,11 @@ func (c *Config) fillEarlyStopping(patience, every int, share float64) {
 	if own != nil { // A program that brings its rows also divides them.
 		spared = own.Validation == nil
 	}
-	fill(c, "train.patience", &c.Train.Patience, pick(spared || c.isSet("evaluate.every") && c.Evaluate.Every == 0, 0, patience))
+	fill(c, "train.patience", &c.Train.Patience, pick(spared || c.isSet("evaluate.every") && c.Evaluate.Every == 0, 0, cmp.Or(c.facts.growth.Patience, patience)))
 	if c.Train.Patience == 0 {
 		return
 	}
-	fill(c, "evaluate.every", &c.Evaluate.Every, every)
+	fill(c, "evaluate.every", &c.Evaluate.Every, cmp.Or(c.facts.growth.CheckEvery, every))
 	if own == nil && c.Data.Path != "" {
 		fill(c, "data.validation_fraction", &c.Data.ValidationFraction, new(share))
 	}

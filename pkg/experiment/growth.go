@@ -19,10 +19,12 @@ func growLength(steps, rows, weights int) int {
 	return int(twoDigits(float64(steps) * math.Sqrt(ofRows*math.Sqrt(ofWeights))))
 }
 
-// Growth has the factors on the defaults of a run with a larger batch. The zero value changes nothing.
+// Growth has the factors on the defaults of a run with a larger batch, and its validation on several GPUs. The zero value changes nothing.
 type Growth struct {
 	Batch       int // on train.batch, which tempering.chains follows
 	Steps, Rate float64
+	// CheckEvery and Patience replace the defaults of evaluate.every and train.patience, if the run has validation.
+	CheckEvery, Patience int
 }
 
 // CanGrow reports whether a new run leaves its batch and its chains to Kelvin. A given rate or schedule needs a given length too, since
