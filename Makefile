@@ -21,7 +21,7 @@ ifeq ($(findstring -dwarf=false,$(GOFLAGS)),)
 export GOFLAGS := $(shell grep -v '^. ' scripts/goflags.txt) $(shell $(GO) env GOFLAGS)
 endif
 
-.PHONY: all test test-short test-heavy test-xla test-guides test-python test-newest test-packages test-long test-gomlxexport race check fmt vet staticcheck python python-lint python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images release wheels kube-test slurm-test
+.PHONY: all test test-short test-heavy test-xla test-guides test-python test-newest test-packages test-long test-gomlxexport race check fmt vet staticcheck python python-lint python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images vulncheck release wheels kube-test slurm-test
 
 all: build
 
@@ -167,10 +167,14 @@ gpu-check:
 images:
 	GO="$(GO)" scripts/images.sh
 
+# Asks Go's database for known vulnerabilities in the programs. It needs the internet, so it is a step of a release, and not of CI.
+vulncheck:
+	GO="$(GO)" scripts/vulncheck.sh
+
 # dist/: archives of the programs by platform, checksums, and a list of what is in them.
-release:
+release: vulncheck
 	GO="$(GO)" scripts/release.sh
 
 # dist/: the Python package for each platform, with the program in it.
-wheels:
+wheels: vulncheck
 	GO="$(GO)" python3 scripts/wheels.py

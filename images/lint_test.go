@@ -178,14 +178,14 @@ func TestLintRefuses(t *testing.T) {
 // TestImagesAreBuiltByTheProgram checks the important steps of each image.
 func TestImagesAreBuiltByTheProgram(t *testing.T) {
 	text := read(t, "Containerfile")
-	for _, want := range []string{"backend install cpu --dir", "backend install cuda13 --dir", "GOFLAGS=-trimpath", "go mod verify", "CGO_ENABLED=0 go build"} {
+	for _, want := range []string{"backend install cpu --dir", "backend install cuda13 --dir", "GOFLAGS=-trimpath", "go mod verify", "CGO_ENABLED=0 go build", "LD_LIBRARY_PATH=/usr/local/nvidia/lib64"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("no %q", want)
 		}
 	}
 	version := regexp.MustCompile(`(?m)^go (\d+\.\d+)`).FindStringSubmatch(read(t, "..", "go.mod"))
-	if version == nil || !strings.Contains(text, "golang:"+version[1]+".") {
-		t.Errorf("built with another Go than go.mod's, %v", version)
+	if version == nil || !strings.Contains(text, "GO=golang:"+version[1]+"-") {
+		t.Errorf("want the newest patch of go.mod's Go, %v", version)
 	}
 	if script := read(t, "..", "scripts", "images.sh"); !strings.Contains(script, "targets=(go cpu cuda13)") {
 		t.Error("scripts/images.sh builds other images")

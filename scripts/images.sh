@@ -5,7 +5,7 @@
 #   scripts/images.sh [TARGET…]   all three by default
 #
 # KELVIN_IMAGE is their name, ghcr.io/kelvin-ebm/kelvin by default, KELVIN_TAG the first part of their tag, by default the version from git.
-# Files have the time of the commit, so that the same commit gives the same layers.
+# Files have the time of the commit, so that the same commit and the same patch of Go give the same layers.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 image=${KELVIN_IMAGE:-ghcr.io/kelvin-ebm/kelvin}
@@ -32,8 +32,8 @@ for target in "${targets[@]}"; do
 	name=$image:$tag-$target
 	echo "images: $name, with $builder"
 	case $builder in
-	docker) SOURCE_DATE_EPOCH=$epoch docker buildx build --file images/Containerfile --target "$target" --output "type=docker,name=$name,rewrite-timestamp=true" . ;;
-	podman) podman build --file images/Containerfile --target "$target" --timestamp "$epoch" --tag "$name" . ;;
-	buildah) buildah build --file images/Containerfile --target "$target" --timestamp "$epoch" --tag "$name" . ;;
+	docker) SOURCE_DATE_EPOCH=$epoch docker buildx build --pull --file images/Containerfile --target "$target" --output "type=docker,name=$name,rewrite-timestamp=true" . ;;
+	podman) podman build --pull --file images/Containerfile --target "$target" --timestamp "$epoch" --tag "$name" . ;;
+	buildah) buildah build --pull --file images/Containerfile --target "$target" --timestamp "$epoch" --tag "$name" . ;;
 	esac
 done

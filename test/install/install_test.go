@@ -152,6 +152,27 @@ func TestReleaseThatFailsLeavesNothing(t *testing.T) {
 	}
 }
 
+// Known vulnerabilities stop a release. A database that cannot be reached gives a warning.
+func TestVulnerabilitiesStopARelease(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("scripts/vulncheck.sh wants bash")
+	}
+	for _, tc := range []struct {
+		exit, says string
+		stops      bool
+	}{{"0", "", false}, {"3", "known vulnerabilities", true}, {"1", "nothing was checked", false}} {
+		stub := filepath.Join(t.TempDir(), "govulncheck")
+		if err := os.WriteFile(stub, []byte("#!/bin/sh\nexit "+tc.exit+"\n"), 0o755); err != nil {
+			t.Fatal(err)
+		}
+		cmd := exec.CommandContext(t.Context(), "scripts/vulncheck.sh")
+		cmd.Dir, cmd.Env = root(t), append(os.Environ(), "GOVULNCHECK="+stub)
+		if out, err := cmd.CombinedOutput(); (err != nil) != tc.stops || !strings.Contains(string(out), tc.says) {
+			t.Errorf("govulncheck exits with %s: %v, %s", tc.exit, err, out)
+		}
+	}
+}
+
 // Coordinators always know each other by their first ports: with other ports there would never be a leader.
 func TestClusterKeepsItsPorts(t *testing.T) {
 	if runtime.GOOS != "linux" {
