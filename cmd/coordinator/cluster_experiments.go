@@ -44,7 +44,7 @@ experiment with --run NAME. It gets one replica unless --replicas asks for more.
   coordinator submit --replicas 4 -- sample --run two-moons --samples 50000`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if submitsSampling(cmd, args) {
-				return refuseFlags(cmd, onlyForTraining, "file", "set", "dir", "params", "gpus-per-machine")
+				return refuseFlags(cmd, onlyForTraining, "file", "set", "dir", "params", "gpus-per-machine", linkSpeedName)
 			}
 			if len(args) > 1 || (len(args) == 1) == (file != "") {
 				return usageErrorf("want one FILE, or -f FILE: %s", cmd.UseLine())
@@ -59,6 +59,7 @@ experiment with --run NAME. It gets one replica unless --replicas asks for more.
 	f.Uint32Var(&s.Replicas, "replicas", 0, "replicas at most; an experiment that sets no shards gets up to as many (default: one for each shard)")
 	f.StringVar(&s.params, "params", "", "safetensors `file` with the first weights, instead of train.params")
 	addCardsFlag(cmd, &s.cards, "as in the pool")
+	s.link.add(cmd, forLayout)
 	s.loading.addChooseKeys(cmd)
 	job := f.String(compareFlag, "", "for the Python package: print how the experiment differs from the one of this name, and submit nothing")
 	f.Lookup(compareFlag).Hidden = true

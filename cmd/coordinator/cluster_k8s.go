@@ -163,13 +163,14 @@ func (f *jobFlags) job(r kube.Replicas) (kube.Object, error) {
 
 func newKubernetesRenderCommand() *cobra.Command {
 	var f jobFlags
+	var link linkSpeedFlag
 	var name, namespace, output string
 	cmd := &cobra.Command{
 		Use:   "render FILE",
 		Short: "Write the Job of an experiment's replicas",
 		Long: `Write the Job for the replicas of an experiment to a file, for kubectl or a repository. No connection is needed. The Job has
 an index for each replica and standby. Submit the experiment itself with ` + "`coordinator submit`" + ` and the same --replicas,
-and for GPUs with --gpus-per-pod as its --gpus-per-machine; ` + "`coordinator k8s submit`" + ` does both.`,
+and for GPUs with the same --link-speed and --gpus-per-pod as its --gpus-per-machine; ` + "`coordinator k8s submit`" + ` does both.`,
 		Example: `  coordinator k8s render replicas.yaml --standbys 1 > job.yaml
   coordinator k8s render digits.yaml --gpu --memory 16Gi --data digits=/data -o json`,
 		Args: exactlyOneFile,
@@ -178,13 +179,18 @@ and for GPUs with --gpus-per-pod as its --gpus-per-machine; ` + "`coordinator k8
 	cmd.Flags().StringVar(&name, "name", "", "of the experiment (default: that in the file)")
 	addNamespaceFlag(cmd, &namespace)
 	f.add(cmd)
+	link.add(cmd, forLayout)
 	addOutputFlag(cmd, &output, "yaml", "yaml", "json")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		speed, err := link.parse()
+		if err != nil {
+			return err
+		}
 		cfg, err := loading{}.readExperiment(cmd, args[0], *sets)
 		if err != nil {
 			return err
 		}
-		cfg, choice := layout.Apply(cmd.Context(), cfg, layout.Machines{Replicas: f.replicas.Replicas, Cards: f.cardsOfPod()})
+		cfg, choice := layout.Apply(cmd.Context(), cfg, layout.Machines{Replicas: f.replicas.Replicas, Cards: f.cardsOfPod(), Speed: speed})
 		if err := sayLayout(cmd, choice.Note); err != nil {
 			return err
 		}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -13,7 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/kube"
 )
 
-// minPodMemory is the smallest default of --memory in GiB: the estimates of plan leave out CUDA's libraries and large compilations.
+// minPodMemory is the smallest default of --memory in GiB: the estimates of plan leave out large compilations.
 const minPodMemory = 4
 
 // planMemory sets the memory of the pods from the experiment's plan, unless --memory gives it. If there is no plan, as for data that only
@@ -30,9 +31,10 @@ func (f *jobFlags) planMemory(cmd *cobra.Command, cfg *experiment.Config) error 
 	return nil
 }
 
-// withoutPlan gives the pods the smallest default, and says why.
+// withoutPlan gives the pods the smallest default for each of their GPUs, and says why.
 func (f *jobFlags) withoutPlan(cmd *cobra.Command, why error) error {
-	f.replicas.Memory = fmt.Sprintf("%dGi", minPodMemory)
+	cards := max(1, f.cardsOfPod())
+	f.replicas.Memory = fmt.Sprintf("%dGi", minPodMemory*min(cards, cmp.Or(max(0, f.replicas.Replicas), cards)))
 	return printf(cmd.ErrOrStderr(), "note: each pod gets %s unless --memory is set, since there is no plan: %v\n", f.replicas.Memory, why)
 }
 

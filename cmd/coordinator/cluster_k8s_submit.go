@@ -31,7 +31,7 @@ Instead of a file, -- and a sample command submit a sampling, as for ` + "`coord
   coordinator k8s submit --gpu --replicas 8 -- sample --run digits --samples 50000`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if submitsSampling(cmd, args) {
-				return refuseFlags(cmd, onlyForTraining, "set", "dir")
+				return refuseFlags(cmd, onlyForTraining, "set", "dir", linkSpeedName)
 			}
 			return exactlyOneFile(cmd, args)
 		},
@@ -40,6 +40,7 @@ Instead of a file, -- and a sample command submit a sampling, as for ` + "`coord
 	s.add(cmd, "in the pods", "check everything and start nothing")
 	k.add(cmd)
 	f.add(cmd)
+	s.link.add(cmd, forLayout)
 	cluster.add(cmd)
 	out.add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {

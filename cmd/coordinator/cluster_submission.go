@@ -41,6 +41,8 @@ type submission struct {
 	// pool is the cluster for whose machines the experiment gets its layout; nil if its replicas start later.
 	pool  *clusterFlags
 	cards uint16 // the GPUs of a machine; 0 for those of the pool
+	link  linkSpeedFlag
+	speed float64 // of link, once it is read
 
 	files map[string][]byte  // content of the files that the experiment names, by digest
 	data  *remote.DataUpload // data to upload; nil if the replicas have them
@@ -77,6 +79,10 @@ func (s *submission) addLimits(cmd *cobra.Command, where string) {
 // read checks the flags and reads the experiment.
 func (s *submission) read(cmd *cobra.Command, file string, sets []string) error {
 	if err := s.checkWait(); err != nil {
+		return err
+	}
+	var err error
+	if s.speed, err = s.link.parse(); err != nil {
 		return err
 	}
 	cfg, err := s.readWithParams(cmd, file, sets)

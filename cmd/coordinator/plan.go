@@ -39,7 +39,7 @@ type planned struct {
 	SuggestedRungs int       `json:"suggested_rungs,omitempty"`
 
 	Folder     plannedFolder `json:"folder"`
-	TaskMemory int           `json:"task_memory"` // bytes to request for each task of run, of which the first also coordinates
+	TaskMemory int           `json:"task_memory"` // bytes to request for each task of run or each of its GPUs; the first also coordinates
 
 	Time       *plan.Time       `json:"time,omitempty"`
 	MaxTime    float64          `json:"max_time,omitempty"`  // seconds; the job's steps and gradients are then only upper bounds
@@ -54,7 +54,8 @@ type planned struct {
 func newPlanCommand() *cobra.Command {
 	var replicas int
 	var stepsPerSecond float64
-	var memory, run, link, output string
+	var memory, run, output string
+	var link linkSpeedFlag
 	var stepTime time.Duration
 	var timed bool
 	var cards uint16
@@ -94,7 +95,7 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 	f.StringVar(&memory, "device-memory", "", "memory of one device, such as 80GiB or 16GB: say whether it is enough")
 	f.StringVar(&run, "run", "", "the folder of a run whose "+evaluation.TemperingFile+" gives the acceptance of swaps and the rungs that the barrier asks for")
 	f.BoolVar(&timed, "time", false, "time a few steps on this machine, and predict the time of a step and of the job on the replicas")
-	f.StringVar(&link, "link-speed", "", "`speed` of each replica's link, such as 25Gbit: estimate the efficiency")
+	link.add(cmd, "for the layout and an estimate of the efficiency; on CPUs each replica counts as a machine")
 	f.Var(experiment.Duration(&stepTime, 0), "step-time", "for --link-speed: how long each replica computes in a step, such as 100ms (default: timed on this machine)")
 	addCardsFlag(cmd, &cards, strconv.Itoa(layout.UsualCards))
 	b.add(cmd)
@@ -107,9 +108,9 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 			return flagErrorf("--steps-per-second", "%g, want a positive number", stepsPerSecond)
 		case stepTime < 0 || f.Changed("step-time") && stepTime == 0:
 			return flagErrorf("--step-time", "%v, want more than 0", stepTime)
-		case stepTime > 0 && link == "":
+		case stepTime > 0 && link.text == "":
 			return flagErrorf("--step-time", "%v without --link-speed, want both or neither", stepTime)
-		case link != "" && stepTime == 0 && f.Changed("time") && !timed:
+		case link.text != "" && stepTime == 0 && f.Changed("time") && !timed:
 			return fault.WithFlag("--link-speed", usageErrorf("--link-speed with --time=false, want --step-time"))
 		}
 		out := planned{StepsPerSecond: stepsPerSecond}
@@ -121,11 +122,9 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 			}
 			out.DeviceMemory = int(n)
 		}
-		var speed float64
-		if link != "" {
-			if speed, err = parseLinkSpeed(link); err != nil {
-				return flagErrorf("--link-speed", "%w", err)
-			}
+		speed, err := link.parse()
+		if err != nil {
+			return err
 		}
 		cfg, err := loadExperiment(cmd, args[0], *sets)
 		if err != nil {
@@ -161,9 +160,9 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 			return err
 		}
 		if !f.Changed("time") {
-			timed = stepTime == 0 && (link != "" || cfg.Tempering.Path == tempering.PathNoise) && out.fitsHere()
+			timed = stepTime == 0 && (link.text != "" || cfg.Tempering.Path == tempering.PathNoise) && out.fitsHere()
 		}
-		if link != "" && stepTime == 0 && !timed {
+		if link.text != "" && stepTime == 0 && !timed {
 			return flagErrorf("--link-speed", "the training is too large to be timed on this machine, want --step-time")
 		}
 		if timed {
@@ -172,14 +171,14 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 			case err == nil:
 			case f.Changed("time") || cmd.Context().Err() != nil:
 				return err
-			case link != "":
+			case link.text != "":
 				return fault.Flagf("--link-speed", "a step cannot be timed on this machine, give --step-time: %w", err)
 			default: // plans are often made on a machine without the device, such as a login node
 				out.Time, out.NotTimed = nil, err.Error()
 			}
 		}
 		out.scale(on)
-		if link != "" {
+		if link.text != "" {
 			out.estimate(speed, stepTime)
 		}
 		if len(cfg.Optimizer.Cooldown) == 0 {

@@ -3,24 +3,9 @@ package main
 import (
 	"fmt"
 	"io"
-	"math"
-	"strconv"
 	"strings"
 	"time"
 )
-
-// parseLinkSpeed reads a speed such as 25Gbit, and returns it in bits a second.
-func parseLinkSpeed(text string) (float64, error) {
-	lower := strings.TrimSuffix(strings.ToLower(text), "/s")
-	for unit, factor := range map[string]float64{"mbit": 1e6, "gbit": 1e9, "tbit": 1e12, "mbps": 1e6, "gbps": 1e9} {
-		if number, found := strings.CutSuffix(lower, unit); found {
-			if v, err := strconv.ParseFloat(strings.TrimSpace(number), 64); err == nil && v > 0 && !math.IsInf(v*factor, 0) {
-				return v * factor, nil
-			}
-		}
-	}
-	return 0, fmt.Errorf("%q, want bits a second with a unit, such as 25Gbit or 800Mbit", text)
-}
 
 // estimate computes the efficiency on links with a speed in bits a second. computing is the time of a step on each replica; 0 takes the
 // predicted one.

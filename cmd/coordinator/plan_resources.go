@@ -43,7 +43,7 @@ func memoryRequest(estimate int) int {
 	return int(math.Ceil(memoryHeadroom * float64(estimate) / gibibyte))
 }
 
-// taskMemory returns the bytes to request for each task of run. A single task trains without replicas.
+// taskMemory returns the bytes to request for each task of run, or for each of its GPUs. A single task trains without replicas.
 func taskMemory(p *plan.Plan) int {
 	trainer := largestReplica(p)
 	if len(p.Replicas)+p.Standbys == 1 {
@@ -69,5 +69,9 @@ func (p *planned) resourceLines(w io.Writer) {
 	f := p.Folder
 	fmt.Fprintf(w, "the run's folder: ~%s (checkpoints %s, trajectory %s, model %s), and up to %s while a checkpoint is written\n",
 		size(float64(f.Total)), size(float64(f.Checkpoints)), size(float64(f.Trajectory)), size(float64(f.Model)), size(float64(f.Peak)))
-	fmt.Fprintf(w, "to request for each task of run: %dG of memory\n", p.TaskMemory/gibibyte)
+	each := ""
+	if p.cards > 0 {
+		each = " for each of its GPUs"
+	}
+	fmt.Fprintf(w, "to request for each task of run: %dG of memory%s\n", p.TaskMemory/gibibyte, each)
 }

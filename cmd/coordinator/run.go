@@ -47,6 +47,7 @@ func newRunCommand() *cobra.Command {
 	var t task
 	var b backendFlags
 	var detail detailFlags
+	var link linkSpeedFlag
 	cmd := &cobra.Command{
 		Use:   "run FILE",
 		Short: "Train an experiment on the tasks of srun, mpirun or torchrun",
@@ -69,6 +70,7 @@ after SIGUSR1 or SIGUSR2, and after the loss of a task.`,
 	cmd.Flags().Var(experiment.Duration(&t.patience, 10*time.Minute), "patience", "how long a task may be missing, at the start or later")
 	cmd.Flags().StringVar(&t.network, "interface", "", "`name` of the network interface on which task 0 listens, such as ib0 (default: all; on one node loopback)")
 	cmd.Flags().Var(experiment.Duration(&t.saveBefore, 0), "save-before", "how long before a Slurm job's time limit the run is saved and requeued (default: 2m, at most a quarter of its time)")
+	link.add(cmd, forLayout)
 	detail.add(cmd)
 	b.add(cmd)
 	b.addParams(cmd, "the first weights of a new run")
@@ -79,6 +81,9 @@ after SIGUSR1 or SIGUSR2, and after the loss of a task.`,
 		signal.Notify(again, syscall.SIGTERM) // Slurm and a launcher inside its job may both send it: the second must not kill
 		signal.Notify(again, syscall.SIGPIPE) // a launcher may end, and close the output, before the run is saved
 		defer signal.Stop(again)
+		if t.opts.LinkSpeed, err = link.parse(); err != nil {
+			return err
+		}
 		cfg, _, err := loading{trains: true, out: t.opts.Out, resume: true}.load(cmd, args[0], *sets)
 		if err != nil {
 			return err

@@ -26,5 +26,8 @@ func (e Experiment) countedProcess(r Replica) int {
 	if e.OnGo {
 		return baseOnGo + bytes
 	}
+	if e.OnGPU {
+		bytes += gpuAllowance
+	}
 	return baseOnXLA + bytes
 }

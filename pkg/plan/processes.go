@@ -26,6 +26,10 @@ type footprint struct {
 // smallestReused is the size in bytes from which package hugepages reuses freed blocks. Smaller ones stay in the C library's arenas.
 const smallestReused = 32 << 20
 
+// gpuAllowance is the host's memory for each GPU. XLA's plugin pins 135 MB of it. The rest is a cautious guess for CUDA's context and the
+// kernels of cuBLAS and cuDNN.
+const gpuAllowance = 2500 * megabyte
+
 var (
 	onGo  = footprint{base: 50 * megabyte, device: 2, always: 12, learning: 14, reducing: 8, largeReducing: 1}
 	onXLA = footprint{base: 280 * megabyte, learningBase: 90 * megabyte, device: 1, always: 11, learning: 4, reducing: 6, freed: 16, leadFreed: 24, largeReducing: 6}
@@ -45,6 +49,7 @@ func (e Experiment) footprint() footprint {
 		f = onGo
 	case e.OnGPU:
 		f.device, f.freed, f.leadFreed = 0, 0, 0
+		f.base += gpuAllowance
 	}
 	if e.large() {
 		f.learning, f.reducing = 0, f.largeReducing

@@ -96,7 +96,8 @@ func (p *Plan) Scaling(measured *Work) *Scaling {
 // sharesGradient reports whether the shards of a group divide its gradient, or would by default if there were several.
 func (e Experiment) sharesGradient() bool { return e.OnAll || e.Layout.PerGroup() == 1 }
 
-// littleGain returns a warning if the plan's replicas are hardly faster than half as many, or twice as many hardly faster than they; else "".
+// littleGain returns a warning if the plan's replicas are hardly faster than half as many, or on CPUs twice as many hardly faster
+// than they; else "".
 func (p *Plan) littleGain(group stepCost) string {
 	e, replicas, shards := p.experiment, len(p.Replicas), len(p.Shards)
 	alone, now := e.costOn(make([]int, shards), group).total(), e.costOn(p.holders(), group)
@@ -110,6 +111,9 @@ func (p *Plan) littleGain(group stepCost) string {
 			compared = fmt.Sprintf("one, and %d already ~%.2g times", fewer, alone/seconds)
 		}
 		return fmt.Sprintf("%d replicas hardly help: they train ~%.2g times as fast as %s; %s", replicas, alone/now.total(), compared, e.wayOut(now, group, replicas))
+	}
+	if e.OnGPU { // More GPUs get another batch and other groups, which package layout compares.
+		return ""
 	}
 	if 2*replicas > shards {
 		e.OnAll = e.sharesGradient()

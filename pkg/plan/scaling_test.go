@@ -132,6 +132,7 @@ func TestScalingWarnsWithTheCause(t *testing.T) {
 		{"long steps", 4, 4, func(*plan.Experiment) {}, nil},
 		{"short steps", 2, 2, func(e *plan.Experiment) { e.MultiplyAdds = 100 }, []string{"2 replicas hardly help", "too short for its messages"}},
 		{"short steps on one replica", 1, 1, func(e *plan.Experiment) { e.MultiplyAdds = 100 }, []string{"more replicas would hardly help: 2 would"}},
+		{"no guess about more GPUs", 1, 1, func(e *plan.Experiment) { e.MultiplyAdds, e.OnGPU = 100, true }, nil},
 		{"too many", 64, 64, func(*plan.Experiment) {}, []string{"64 replicas hardly help", "already", "messages"}},
 		{"many parameters", 2, 2, func(e *plan.Experiment) { e.Params = 30e6 }, []string{"hardly help", "averaging.groups"}},
 		{"frequent checks", 2, 2, func(e *plan.Experiment) { e.Job.CheckGradients = 1e8 }, []string{"hardly help", "evaluate.every"}},

@@ -14,7 +14,7 @@ import (
 
 // buildNew builds the model of a new run with its layout. params has its first weights, and may be "".
 func (opts Options) buildNew(ctx context.Context, cfg *experiment.Config, params string) (*evaluation.Parts, error) {
-	on := layout.Machines{Replicas: opts.Replicas, Cards: opts.countCardsOfProcess(cfg), Allocated: true}
+	on := layout.Machines{Replicas: opts.Replicas, Cards: opts.countCardsOfProcess(cfg), Speed: opts.LinkSpeed, Allocated: true}
 	m, _, err := layout.Build(ctx, on, func(d model.Division) (*model.Model, error) {
 		own := model.Divided(opts.own(), d)
 		if opts.goNetwork != nil {

@@ -97,6 +97,8 @@ type Options struct {
 	// process, unless there are several groups.
 	Replicas int
 	Spawn    string // one of Spawns; "" is goroutine
+	// LinkSpeed is the bits a second of each machine's link, for the layout of a new run on several machines with GPUs; 0 is 25 Gbit/s.
+	LinkSpeed float64
 	// For SpawnNone: the address that replicas connect to, without TLS only from this machine, and the token that they need.
 	Listen, Token string
 	TLS           *tls.Config // for Listen; may be nil

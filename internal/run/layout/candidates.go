@@ -36,7 +36,9 @@ type candidate struct {
 	plan      *plan.Plan
 	cards     int
 	memory    int     // bytes on the fullest card
+	steps     int     // of the training
 	step      float64 // seconds
+	checks    float64 // the part of step that is its share of the validation
 	timeToFit float64 // seconds for the progress of a step with the usual batch
 }
 
@@ -140,8 +142,20 @@ func (e estimator) estimate(ctx context.Context, d model.Division, factor int) (
 	if factor > 1 {
 		d.Growth = experiment.Growth{Batch: factor, Steps: steps, Rate: rate}
 	}
+	c, err := e.planDivision(ctx, d)
+	if c != nil {
+		c, err = e.spaceChecks(ctx, c)
+	}
+	if c != nil {
+		c.timeToFit = c.step * steps
+	}
+	return c, err
+}
+
+// planDivision returns a candidate without its time to the same fit; nil if the model cannot have the division.
+func (e estimator) planDivision(ctx context.Context, d model.Division) (*candidate, error) {
 	m := model.Redivide(e.model, d)
-	if m == nil || factor > 1 && m.Config.Buffer.Size > 0 && m.Config.Buffer.Size < m.Config.Tempering.Chains {
+	if m == nil || d.Growth.Batch > 1 && m.Config.Buffer.Size > 0 && m.Config.Buffer.Size < m.Config.Tempering.Chains {
 		return nil, nil
 	}
 	m.Config.Backend.Kind = backend.CUDA // This machine need not have a GPU.
@@ -154,8 +168,16 @@ func (e estimator) estimate(ctx context.Context, d model.Division, factor int) (
 	if err != nil {
 		return nil, err
 	}
-	c := &candidate{division: d, config: m.Config, plan: p, cards: len(p.Replicas), step: p.StepOnMachines(e.on.Cards, e.on.Speed)}
-	c.timeToFit = c.step * steps
+	c := &candidate{division: d, config: m.Config, plan: p, cards: len(p.Replicas), steps: m.Steps, step: p.StepOnMachines(e.on.Cards, e.on.Speed)}
+	if job.CheckGradients > 0 {
+		unchecked := *job
+		unchecked.CheckGradients = 0
+		without, err := e.work.Plan(m, d.Replicas, nil, &unchecked)
+		if err != nil {
+			return nil, err
+		}
+		c.checks = c.step - without.StepOnMachines(e.on.Cards, e.on.Speed)
+	}
 	for _, r := range p.Replicas {
 		c.memory = max(c.memory, r.Memory.Total)
 	}

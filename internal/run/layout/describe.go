@@ -38,7 +38,7 @@ func (c comparison) explainLimit() string {
 	case c.on.Cards == 1:
 		return "the gradients of processes with one GPU each pass the hosts"
 	case c.largest.cards > c.on.Cards:
-		return "each step would wait for the exchange between the machines"
+		return fmt.Sprintf("each step would wait for the exchange between the machines at %g Gbit/s", c.on.Speed/1e9)
 	}
 	return "each has too little work for its kernels and messages"
 }
@@ -62,6 +62,12 @@ func (c candidate) listKeys() string {
 		if cfg.Train.Steps > 0 {
 			keys = append(keys, fmt.Sprintf("train.steps: %d", cfg.Train.Steps))
 		}
+	}
+	if c.division.Growth.CheckEvery > 0 {
+		keys = append(keys, fmt.Sprintf("evaluate.every: %d", cfg.Evaluate.Every))
+	}
+	if c.division.Growth.Patience > 0 {
+		keys = append(keys, fmt.Sprintf("train.patience: %d", cfg.Train.Patience))
 	}
 	return strings.Join(keys, ", ")
 }

@@ -15,13 +15,18 @@ import (
 
 // loadLargeJob returns a function that reads an experiment with 300,000 weights and as many rows.
 func loadLargeJob(t *testing.T) func(sets ...string) *experiment.Config {
+	return loadJob(t, 300_000, 2)
+}
+
+// loadJob is loadLargeJob for n rows of some columns.
+func loadJob(t *testing.T, n, columns int) func(sets ...string) *experiment.Config {
 	const text = "data: {dataset: npz, path: rows.npz}\nmodel: {kind: mlp, hidden: [550, 550], base: flat}\ntempering: {reference: gaussian}\n"
-	random, rows := rand.New(rand.NewPCG(1, 2)), make([]float32, 2*300_000)
+	random, rows := rand.New(rand.NewPCG(1, 2)), make([]float32, columns*n)
 	for i := range rows {
 		rows[i] = float32(random.NormFloat64())
 	}
 	var file bytes.Buffer
-	if err := datasets.WriteNPZ(&file, []datasets.Array{{Name: "x", Shape: []int{len(rows) / 2, 2}, Data: rows}}); err != nil {
+	if err := datasets.WriteNPZ(&file, []datasets.Array{{Name: "x", Shape: []int{n, columns}, Data: rows}}); err != nil {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
@@ -95,6 +100,35 @@ func TestEveryLossGrowsOverSeveralMachines(t *testing.T) {
 		given.KeepDefaults(cfg)
 		if differences, err := experiment.Differences([]*experiment.Config{given, cfg}); err != nil || len(differences) > 0 {
 			t.Errorf("%v: a resumed run differs in %v, error %v", sets, differences, err)
+		}
+	}
+}
+
+func TestChecksBecomeRarerWithTheGPUs(t *testing.T) {
+	load := loadJob(t, 20_000, 4)
+	const slowChecks = "evaluate.check_scans=100000"
+	on := Machines{Replicas: 8, MinReplicas: 8, Cards: 8}
+	for _, tc := range []struct {
+		name, sets       string
+		on               Machines
+		factor, patience int
+	}{
+		{"all steps are made", slowChecks + " train.steps=10000000", on, 8, 7},
+		{"an early stop keeps its patience in steps", slowChecks + " train.max_time=1h", on, 3, 3},
+		{"cheap checks", "train.steps=10000000 evaluate.check_scans=4 evaluate.ladders=8", on, 1, 7},
+		{"one GPU", slowChecks + " train.steps=10000000", Machines{Replicas: 1, Cards: 8}, 1, 7},
+		{"a given interval", slowChecks + " train.steps=10000000 evaluate.every=100000", on, 1, 7},
+		{"a given patience", slowChecks + " train.max_time=1h train.patience=6", on, 1, 6},
+	} {
+		given := load(append(strings.Fields(tc.sets), "train.batch=2048")...)
+		cfg, choice := Apply(t.Context(), given, tc.on)
+		if cfg.Evaluate.Every != tc.factor*given.Evaluate.Every || cfg.Train.Patience != tc.patience || cfg.Train.AllSteps != given.Train.AllSteps {
+			t.Errorf("%s: a check every %d steps with a patience of %d, want %d times %d with %d: %s",
+				tc.name, cfg.Evaluate.Every, cfg.Train.Patience, tc.factor, given.Evaluate.Every, tc.patience, choice.Note.Text)
+		}
+		given.KeepDefaults(cfg)
+		if differences, err := experiment.Differences([]*experiment.Config{given, cfg}); err != nil || len(differences) > 0 {
+			t.Errorf("%s: a resumed run differs in %v, error %v", tc.name, differences, err)
 		}
 	}
 }
