@@ -29,6 +29,7 @@ import (
 	_ "github.com/gomlx/gomlx/backends/simplego" // registers the pure-Go backend
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/blocks"
+	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
 	"github.com/kelvin-ebm/kelvin/internal/support/activity"
 )
 
@@ -75,6 +76,8 @@ type Backend struct {
 
 	convolves bool   // see Convolves
 	cuda      Config // precision and convolutions; zero for other kinds
+
+	arrays fixed.Store // of its programs
 
 	ownTurn   sync.Mutex // see turn
 	ownMarker marker     // unless it shares a client
@@ -423,8 +426,9 @@ func (b *Backend) Close() error {
 		}
 	}
 	b.ownMarker.close()
+	err := b.arrays.Release(b, nil)
 	b.interrupts.free(b.Finalize)
-	return nil
+	return err
 }
 
 // Builder implements [backends.Backend]. Its builder replaces some operations by others that the backend computes faster, or that it has at all.

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 
 	"github.com/gomlx/gomlx/backends"
@@ -13,6 +14,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
 	"github.com/kelvin-ebm/kelvin/internal/compute/tensorcores"
 	"github.com/kelvin-ebm/kelvin/internal/support/activity"
 )
@@ -29,8 +31,17 @@ type Program struct {
 	backend *Backend
 	inputs  []Input
 	graph   *graph.Graph
-	unread  []shapes.Shape // of the parameters after the inputs, which get zeros
+	further []parameter    // of the graph, after those of the inputs
+	arrays  []*fixed.Array // of these parameters, in their order
+	holders *sync.Map      // the backends that keep these arrays for it
 	ranOn   *atomic.Uint64 // a bit for each card on which it has run
+}
+
+// parameter is one that was added while a graph was built. Unless it is a fixed array or has features, nothing reads it, and it gets zeros.
+type parameter struct {
+	Input
+	isArray     bool
+	hasFeatures bool // The caller passes them after the inputs, see [fixed.Offer].
 }
 
 // Compile builds and compiles a graph. build gets one node for each input, in order, and returns the outputs. GoMLX reports shape errors by
@@ -75,22 +86,30 @@ func compile(b *Backend, name, precision string, inputs []Input, build func(in [
 	for i, in := range inputs {
 		nodes[i] = graph.Parameter(g, in.Name, in.Shape)
 	}
+	collected := fixed.Collect(g)
+	defer collected.Close()
 	outputs := build(nodes)
-	unread := unreadParameters(g, len(inputs), outputs)
+	p = &Program{name: name, backend: b, inputs: inputs, graph: g, holders: new(sync.Map), ranOn: new(atomic.Uint64)}
+	p.listFurther(collected, outputs)
 	g.Compile(outputs...)
-	return &Program{name: name, backend: b, inputs: inputs, graph: g, unread: unread, ranOn: new(atomic.Uint64)}, nil
+	return p, nil
 }
 
-// unreadParameters returns the shapes of the parameters of a graph that come after its inputs.
-func unreadParameters(g *graph.Graph, inputs int, outputs []*graph.Node) (unread []shapes.Shape) {
-	extra := map[*graph.Node]bool{}
-	for i := inputs; i < g.NumParameters(); i++ {
-		p := g.GetParameterByHandle(graph.ParameterHandle(i))
-		extra[p] = true
-		unread = append(unread, p.Shape())
+// listFurther finds the parameters of the graph that come after its inputs.
+func (p *Program) listFurther(collected *fixed.Inputs, outputs []*graph.Node) {
+	g, extra := p.graph, map[*graph.Node]bool{}
+	for i := len(p.inputs); i < g.NumParameters(); i++ {
+		n := g.GetParameterByHandle(graph.ParameterHandle(i))
+		array, hasFeatures := collected.FindArray(n), collected.HasFeatures(n)
+		p.further = append(p.further, parameter{Input{n.GetParameterName(), n.Shape()}, array != nil, hasFeatures})
+		if array != nil {
+			p.arrays = append(p.arrays, array)
+		} else if !hasFeatures {
+			extra[n] = true
+		}
 	}
 	if len(extra) == 0 {
-		return nil
+		return
 	}
 	read := slices.Clone(outputs)
 	for _, n := range g.Nodes() {
@@ -101,7 +120,6 @@ func unreadParameters(g *graph.Graph, inputs int, outputs []*graph.Node) (unread
 			panic(fmt.Errorf("parameter %s is read but is no input of the program: want a value set for it", n.GetParameterName()))
 		}
 	}
-	return unread
 }
 
 // Run executes the program. Inputs stay valid. Outputs are on the device; the caller must free them with [Release].
@@ -121,16 +139,36 @@ func (p *Program) RunDonating(donate []bool, in ...*tensors.Tensor) (out []*tens
 			err = fmt.Errorf("%w; %s", err, preallocationAdvice)
 		}
 	}()
-	if len(in) != len(p.inputs) {
-		return nil, fmt.Errorf("backend: run %s: %d inputs, want %d", p.name, len(in), len(p.inputs))
+	wanted := len(p.inputs)
+	for _, further := range p.further {
+		if further.hasFeatures {
+			wanted++
+		}
 	}
-	donate = append(slices.Clone(donate), make([]bool, len(in)+len(p.unread)-len(donate))...)
+	if len(in) != wanted {
+		return nil, fmt.Errorf("backend: run %s: %d inputs, want %d", p.name, len(in), wanted)
+	}
+	in, features := in[:len(p.inputs)], in[len(p.inputs):]
+	donate = append(slices.Clone(donate), make([]bool, len(in)+len(p.further)-len(donate))...)
 	buffers := make([]backends.Buffer, len(donate))
-	for i, shape := range p.unread {
-		zeros := tensors.FromShape(shape)
-		defer Release(zeros)
-		if buffers[len(in)+i], err = zeros.Buffer(p.backend, 0); err != nil {
-			return nil, fmt.Errorf("backend: run %s: upload zeros: %w", p.name, err)
+	arrays, err := p.acquireArrays()
+	if err != nil {
+		return nil, fmt.Errorf("backend: run %s: %w", p.name, firstLine(err))
+	}
+	for i, further := range p.further {
+		switch to := &buffers[len(in)+i]; {
+		case further.isArray:
+			*to, arrays = arrays[0], arrays[1:]
+		case further.hasFeatures:
+			*to, err = features[0].Buffer(p.backend, 0)
+			features = features[1:]
+		default:
+			zeros := tensors.FromShape(further.Shape)
+			defer Release(zeros)
+			*to, err = zeros.Buffer(p.backend, 0)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("backend: run %s: upload %s: %w", p.name, further.Name, err)
 		}
 	}
 	for i, t := range in {
@@ -147,6 +185,15 @@ func (p *Program) RunDonating(donate []bool, in ...*tensors.Tensor) (out []*tens
 		}
 	}
 	return p.adopt(p.execute(buffers, donate))
+}
+
+// acquireArrays returns the program's fixed arrays on its device.
+func (p *Program) acquireArrays() ([]backends.Buffer, error) {
+	if p.arrays == nil {
+		return nil, nil
+	}
+	p.holders.Store(p.backend, true)
+	return p.backend.arrays.Acquire(p.backend, p.graph, p.arrays)
 }
 
 // execute runs the graph on the program's device.
@@ -180,8 +227,14 @@ func (p *Program) adopt(results []*tensors.Tensor) ([]*tensors.Tensor, error) {
 	return results, nil
 }
 
-// Close frees the compiled program.
-func (p *Program) Close() { p.graph.Finalize() }
+// Close frees the compiled program, and the fixed arrays that no other program uses.
+func (p *Program) Close() {
+	p.graph.Finalize()
+	for holder := range p.holders.Range {
+		b := holder.(*Backend)
+		_ = b.arrays.Release(b, p.graph) // Nothing can be done for memory that a device does not take back.
+	}
+}
 
 // Release frees tensors at once, on the device and on the host, instead of at the next garbage collection.
 func Release(ts ...*tensors.Tensor) {

@@ -6,6 +6,8 @@ import (
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
+
 	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 )
 
@@ -49,7 +51,7 @@ func (b *builder) transpose(x value, order ...int) value {
 	if slices.IsSorted(order) {
 		return x
 	}
-	if foldable(x) {
+	if foldable(x) && !(x.kind == float && b.isInput(x.known)) { // A product reads an input in either order.
 		from, step := x.dims(), strides(x.dims())
 		dims := make([]int, len(order))
 		for i, axis := range order {
@@ -63,7 +65,11 @@ func (b *builder) transpose(x value, order ...int) value {
 			return at
 		}))
 	}
-	return b.made(TransposeAllAxes(b.on(x), order...))
+	out := TransposeAllAxes(b.on(x), order...)
+	if b.passesInputs && x.rank() == 2 && size(x.dims()) >= fixed.MinSize {
+		b.transposed[out] = b.on(x)
+	}
+	return b.made(out)
 }
 
 // expand repeats x along axes of size 1 and new ones in front, as NumPy does.

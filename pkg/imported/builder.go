@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"sync"
 
 	"github.com/gomlx/gomlx/pkg/core/dtypes"
 	. "github.com/gomlx/gomlx/pkg/core/graph"
@@ -25,10 +26,13 @@ type value struct {
 	from1  *value     // set for pivots that count from 1: the same pivots counted from 0
 	rows   *rowUpdate // set within a loop for an array that is filled row by row, without any other field
 	fill   *array     // set for an array of equal numbers that is too large for known: one of them
+
+	from      int  // in a [trace], the number of the step that has made it, counted from 1
+	isLeftOut bool // its step is not needed by the [part] that is being built; all other fields are empty
 }
 
 func (v value) ok() bool {
-	return v.node != nil || v.known != nil || v.list != nil || v.hot != nil || v.soft != nil || v.rows != nil
+	return v.node != nil || v.known != nil || v.list != nil || v.hot != nil || v.soft != nil || v.rows != nil || v.isLeftOut
 }
 
 func (v value) dims() []int {
@@ -79,6 +83,16 @@ type builder struct {
 	// can need more than a machine has.
 	built, held int
 	observe     func(operation string, out []value) // see [observer]
+
+	large        *sync.Map                // the model's [largeArray]s
+	decoded      map[*float64]*largeArray // those that are known in this graph, by their first number
+	transposed   map[*Node]*Node          // the large matrices behind their transposes
+	passesInputs bool                     // the model has large arrays, and the graph takes them as inputs
+
+	trace    *trace // nil unless the steps are recorded
+	part     *part  // nil for the whole model
+	steps    int    // so far
+	isInStep bool
 }
 
 const (
@@ -105,7 +119,7 @@ func (b *builder) count(in, out []value) {
 
 func newBuilder(x *Node) *builder {
 	return &builder{g: x.Graph(), dtype: x.DType(), sent: map[*array]*Node{}, calls: map[*Node]call{}, affines: map[*Node]affine{}, solved: newSolved(),
-		observe: func(string, []value) {}}
+		observe: func(string, []value) {}, large: new(sync.Map), decoded: map[*float64]*largeArray{}, transposed: map[*Node]*Node{}}
 }
 
 func (b *builder) typeOf(k kind) dtypes.DType {
@@ -144,6 +158,8 @@ func (b *builder) on(v value) *Node {
 	var n *Node
 	same := len(a.data) > 0 && !slices.ContainsFunc(a.data, func(w float64) bool { return w != a.data[0] })
 	switch {
+	case b.isInput(a) && !same:
+		n = b.input(a)
 	case a.kind == boolean:
 		flags := make([]bool, len(a.data))
 		for i, w := range a.data {
@@ -283,5 +299,9 @@ func (b *builder) iota(k kind, axis int, dims ...int) value {
 
 // dot sums the products of x and y over the contracted axes; the result has the axes of batch, then those of x, then those of y.
 func (b *builder) dot(x, y value, contractX, batchX, contractY, batchY []int) value {
-	return b.made(DotGeneral(b.on(b.convert(x, float)), contractX, batchX, b.on(b.convert(y, float)), contractY, batchY))
+	left, right := b.on(b.convert(x, float)), b.on(b.convert(y, float))
+	if matrix := b.transposed[right]; matrix != nil && len(contractY) == 1 && len(batchY) == 0 { // The Go backend would copy it in every call.
+		right, contractY = matrix, []int{1 - contractY[0]}
+	}
+	return b.made(DotGeneral(left, contractX, batchX, right, contractY, batchY))
 }

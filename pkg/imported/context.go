@@ -4,7 +4,10 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gomlx/gomlx/pkg/core/dtypes"
 	. "github.com/gomlx/gomlx/pkg/core/graph"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
 )
 
 // RolesWithContext is [Model.Roles] for a conditional model: its inputs are a state, for a field perhaps a time, and last a context. An
@@ -40,6 +43,9 @@ type Encoded struct {
 	weights  []*Node
 	contexts int
 	steps    []encodedStep // every operation of the model, in the order in which it was built
+
+	division *division // nil unless a program gets the features of a frozen encoder as an input
+	features *Node     // that input, [contexts, width]
 }
 
 // encodedStep has the results of an operation that depend on the context and on no other argument; nil for its other results.
@@ -49,10 +55,16 @@ type encodedStep struct {
 }
 
 // Encode builds the part of a conditional model that depends only on the context, such as an encoder of images. in has the arguments of
-// [Model.Build] with one row for each context, the contexts last; the values of the others do not matter.
+// [Model.Build] with one row for each context, the contexts last; the values of the others do not matter. In Kelvin's own programs, an
+// encoder with large fixed arrays and no trained ones is not built at all: its results are an input.
 func (m *Model) Encode(in []Argument, weights []*Node) *Encoded {
 	e := &Encoded{model: m, weights: weights, contexts: in[0].Node.Shape().Dimensions[0]}
-	m.build(in, weights, func(operation string, out []value, of dependence) {
+	if contexts := in[len(in)-1].Node; fixed.IsOffered(contexts) && in[0].Node.DType() == dtypes.Float32 && !m.Float64() {
+		if e.division = m.findDivision(in); e.division != nil {
+			e.features = e.division.encoder.In(contexts)
+		}
+	}
+	e.build(in, func(n *Node) *Node { return n }, func(operation string, out []value, of dependence) {
 		step := encodedStep{operation, make([]*Node, len(out))}
 		for i, v := range out {
 			if of.contextAlone(v) {
@@ -71,7 +83,7 @@ func (m *Model) Encode(in []Argument, weights []*Node) *Encoded {
 // replaced by the repeated result of [Model.Encode], and compilers drop the operations that are no longer needed.
 func (e *Encoded) Build(in []Argument, tile func(*Node) *Node) *Node {
 	rows, steps := in[0].Node.Shape().Dimensions[0], e.steps
-	return e.model.build(in, e.weights, func(operation string, out []value, of dependence) {
+	return e.build(in, tile, func(operation string, out []value, of dependence) {
 		if len(steps) == 0 || steps[0].operation != operation || len(steps[0].results) != len(out) {
 			steps = nil // the model takes another branch for this batch size
 			return
@@ -84,6 +96,22 @@ func (e *Encoded) Build(in []Argument, tile func(*Node) *Node) *Node {
 		}
 		steps = steps[1:]
 	})
+}
+
+// build builds the head if there is one, and else the whole model.
+func (e *Encoded) build(in []Argument, tile func(*Node) *Node, observe observer) *Node {
+	if e.division != nil {
+		if result := e.tryHead(in, tile(e.features), observe); result != nil {
+			return result
+		}
+	}
+	return e.model.build(in, e.weights, observe, nil)
+}
+
+// tryHead returns nil if the model takes another branch for this batch size. The whole model then reports any other error again.
+func (e *Encoded) tryHead(in []Argument, features *Node, observe observer) *Node {
+	defer func() { _ = recover() }()
+	return e.model.build(in, e.weights, observe, e.division.makeHead(features))
 }
 
 // repeats reports whether two results of an operation differ only in their first axis, which has the rows of each one's batch.

@@ -15,6 +15,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 
 	"github.com/gomlx/gomlx/pkg/core/dtypes"
@@ -33,9 +34,13 @@ type Model struct {
 	untold bool // the file does not distinguish parameters from buffers, and none was frozen
 	// nameless has single numbers that the older exporter computed in advance, perhaps from a parameter.
 	nameless []*tensor
-	run      func(b *builder, in []value, weights map[string]value) []value
+	compute  func(b *builder, in []value, weights map[string]value) []value
 	columns  atomic.Int64 // of the largest matrix that was factorised
 	single   atomic.Bool  // one was factorised in float32
+
+	large    sync.Map // see [builder.readLarge]
+	dividing sync.Once
+	division *division // see [Model.findDivision]
 }
 
 // Columns is the size of the largest matrix that the model factorises, 0 for none. It is only known after Build.
@@ -219,10 +224,10 @@ type Argument struct {
 // the order and shapes of Params. Like graph functions, it panics on errors, and names the operation.
 //
 // A model whose inputs are float64 in the file is computed in float64, for any type of the states.
-func (m *Model) Build(in []Argument, weights []*Node) *Node { return m.build(in, weights, nil) }
+func (m *Model) Build(in []Argument, weights []*Node) *Node { return m.build(in, weights, nil, nil) }
 
-// build is Build with an observer of a conditional model's operations, which may be nil.
-func (m *Model) build(in []Argument, weights []*Node, observe observer) *Node {
+// build is Build with an observer of a conditional model's operations, and for its head alone. Both may be nil.
+func (m *Model) build(in []Argument, weights []*Node, observe observer, head *part) *Node {
 	dtype := in[0].Node.DType()
 	if m.Float64() && dtype != dtypes.Float64 {
 		in, weights = slices.Clone(in), slices.Clone(weights)
@@ -235,11 +240,35 @@ func (m *Model) build(in []Argument, weights []*Node, observe observer) *Node {
 			weights[i] = ConvertDType(w, dtypes.Float64)
 		}
 	}
-	b := newBuilder(in[0].Node)
-	if observe != nil {
-		of := newDependence(in, weights)
-		b.observe = func(operation string, out []value) { observe(operation, out, of) }
+	var b *builder
+	out := m.run(in, weights, func(made *builder) {
+		b, made.part = made, head
+		if observe != nil {
+			of := newDependence(in, weights)
+			if head != nil {
+				for _, features := range head.given {
+					of[features] = onContext
+				}
+			}
+			b.observe = func(operation string, out []value) { observe(operation, out, of) }
+		}
+	})
+	if head == nil {
+		m.columns.Store(int64(b.solved.columns))
+		m.single.Store(b.solved.single)
 	}
+	result := b.on(b.convert(out, float))
+	if result.DType() != dtype {
+		result = ConvertDType(result, dtype)
+	}
+	return result
+}
+
+// run builds the operations of the file with a builder that prepare has set up, and returns their result.
+func (m *Model) run(in []Argument, weights []*Node, prepare func(*builder)) value {
+	b := newBuilder(in[0].Node)
+	b.large = &m.large
+	prepare(b)
 	batch := in[0].Node.Shape().Dimensions[0]
 	args := make([]value, len(in))
 	for i, a := range in {
@@ -261,16 +290,9 @@ func (m *Model) build(in []Argument, weights []*Node, observe observer) *Node {
 		named[t.name] = b.made(weights[i])
 	}
 	for _, t := range m.fixed {
-		named[t.name] = t.value()
+		named[t.name] = b.step(t, nil, func() []value { return []value{b.read(t)} })[0]
 	}
-	out := m.run(b, args, named)
-	m.columns.Store(int64(b.solved.columns))
-	m.single.Store(b.solved.single)
-	result := b.on(b.convert(out[0], float))
-	if result.DType() != dtype {
-		result = ConvertDType(result, dtype)
-	}
-	return result
+	return m.compute(b, args, named)[0]
 }
 
 // Recovered converts the panic of a graph function into an error.

@@ -86,7 +86,7 @@ func ReadONNX(content []byte) (*Model, error) {
 	if err := f.optimized(m.params, m.fixed); err != nil {
 		return nil, err
 	}
-	m.run = func(b *builder, in []value, weights map[string]value) []value {
+	m.compute = func(b *builder, in []value, weights map[string]value) []value {
 		s := &onnxScope{b: b, file: f, opset: f.opset, values: weights}
 		for i, v := range in {
 			s.values[m.inputs[i].name] = v
@@ -236,6 +236,7 @@ var stripped = func() *message {
 }()
 
 func strip(out *bytes.Buffer, b []byte, m *message) error {
+	out.Grow(len(b)) // A buffer that doubles would copy the weights several times.
 	for len(b) > 0 {
 		field, kind, n := protowire.ConsumeField(b)
 		if n < 0 {

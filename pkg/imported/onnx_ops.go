@@ -197,7 +197,7 @@ func (c *onnxCall) constant() value {
 		switch name {
 		case "value":
 			if a.t != nil {
-				return a.t.value()
+				return c.b.read(a.t)
 			}
 		case "value_float":
 			return num(a.f)

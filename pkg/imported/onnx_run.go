@@ -45,6 +45,7 @@ func (s *onnxScope) run(nodes []*onnxNode, outputs []string) []value {
 		}
 		out[i] = v
 	}
+	s.b.noteUses(out)
 	return out
 }
 
@@ -88,7 +89,21 @@ func (s *onnxScope) build(n *onnxNode) {
 		}
 		c.in[i] = v
 	}
-	var out []value
+	out := s.b.step(n, c.in, c.compute)
+	for i, name := range n.out {
+		if name == "" {
+			continue
+		}
+		if i >= len(out) {
+			panic(fmt.Errorf("its result %d is not known here", i+1))
+		}
+		s.values[name] = out[i]
+	}
+}
+
+// compute builds the results of the operation.
+func (c *onnxCall) compute() (out []value) {
+	n, s := c.onnxNode, c.scope
 	if f := s.file.functions[[2]string{n.domain, n.op}]; f != nil {
 		out = c.call(f)
 	} else if op := onnxOps[n.op]; op != nil && (isONNX(n.domain) || n.domain == "com.microsoft" && n.op == "Gelu") {
@@ -106,15 +121,7 @@ func (s *onnxScope) build(n *onnxNode) {
 	c.typed(out)
 	s.b.count(c.in, out)
 	s.b.observe(n.op, out)
-	for i, name := range n.out {
-		if name == "" {
-			continue
-		}
-		if i >= len(out) {
-			panic(fmt.Errorf("its result %d is not known here", i+1))
-		}
-		s.values[name] = out[i]
-	}
+	return out
 }
 
 // onnxMeaningless has attributes that can be ignored: how something is computed, what happens in training, descriptions of results that an
@@ -224,7 +231,7 @@ func (c *onnxCall) call(f *onnxFunction) []value {
 func (c *onnxCall) branch(g *onnxGraph) []value {
 	inner := &onnxScope{b: c.b, file: c.scope.file, opset: c.scope.opset, values: map[string]value{}, outer: c.scope, depth: c.scope.depth + 1}
 	for _, t := range g.tensors {
-		inner.values[t.name] = t.value()
+		inner.values[t.name] = c.b.read(t)
 	}
 	return inner.run(g.nodes, g.outputs)
 }

@@ -66,7 +66,7 @@ func ReadStableHLO(content []byte, first []Array) (*Model, error) {
 	if len(values) > 0 {
 		return nil, fmt.Errorf("the file of weights has %s, which the model does not", slices.Sorted(maps.Keys(values))[0])
 	}
-	m.run = func(b *builder, in []value, weights map[string]value) []value {
+	m.compute = func(b *builder, in []value, weights map[string]value) []value {
 		args := make([]value, len(order))
 		for i, name := range order {
 			if name != nil {
@@ -123,6 +123,7 @@ func (s *hloScope) run(name string, f *hloFunc, in []value, values map[string]va
 			panic(fmt.Errorf("the function %s gives %s, which no operation makes", name, r))
 		}
 	}
+	s.b.noteUses(out)
 	return out
 }
 
@@ -226,10 +227,35 @@ func (s *hloScope) build(o hloOp, values map[string]value) {
 			panic(fmt.Errorf("its operand %s is made by no operation before it", name))
 		}
 	}
+	var out []value
+	if (o.op == "call" || o.op == "func.call") && !hloNamed.MatchString(findCallee(o.text)) {
+		out = s.compute(o, in, values) // Its operations are steps of their own, since it may have both an encoder and a head.
+	} else {
+		out = s.b.step([2]string{o.op, o.out}, in, func() []value { return s.compute(o, in, values) })
+	}
+	name, _, several := strings.Cut(o.out, ":")
+	for i, v := range out {
+		if several {
+			values[fmt.Sprintf("%s#%d", name, i)] = v
+		} else {
+			values[name] = v
+		}
+	}
+}
+
+// findCallee returns the first name of a function in a text; "" if it has none.
+func findCallee(text string) string {
+	if found := hloCallee.FindStringSubmatch(text); found != nil {
+		return found[1]
+	}
+	return ""
+}
+
+// compute builds the results of an operation.
+func (s *hloScope) compute(o hloOp, in []value, values map[string]value) (out []value) {
 	if strings.Contains(o.text, "complex<") {
 		panic(errors.New("complex numbers, want real ones: a Fourier transform is a product with cosines and one with sines"))
 	}
-	var out []value
 	if o.op == "composite" && strings.HasPrefix(strings.TrimSpace(o.text), `"chlo.top_k"`) {
 		o.op = "chlo.top_k" // its decomposition sorts all numbers
 	}
@@ -253,12 +279,12 @@ func (s *hloScope) build(o hloOp, values map[string]value) {
 		if o.op == "composite" {
 			_, text, _ = strings.Cut(text, "decomposition = ")
 		}
-		callee := hloCallee.FindStringSubmatch(text)
-		if callee == nil {
+		callee := findCallee(text)
+		if callee == "" {
 			panic(errors.New("no function"))
 		}
-		if out = s.b.hloByName(callee[1], in); out == nil {
-			out = s.call(callee[1], in)
+		if out = s.b.hloByName(callee, in); out == nil {
+			out = s.call(callee, in)
 		}
 	case "optimization_barrier":
 		out = in
@@ -283,12 +309,5 @@ func (s *hloScope) build(o hloOp, values map[string]value) {
 	}
 	s.b.count(in, out)
 	s.b.observe(o.op, out)
-	name, _, several := strings.Cut(o.out, ":")
-	for i, v := range out {
-		if several {
-			values[fmt.Sprintf("%s#%d", name, i)] = v
-		} else {
-			values[name] = v
-		}
-	}
+	return out
 }

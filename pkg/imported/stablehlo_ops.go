@@ -6,8 +6,10 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"unsafe"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
+	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 )
 
@@ -56,6 +58,9 @@ func (b *builder) hlo(o hloOp, in []value) value {
 	}
 	switch o.op {
 	case "constant":
+		if len(o.text) >= fixed.MinSize && size(o.typ.dims) >= fixed.MinSize { // A short text repeats one number.
+			return b.readLarge(unsafe.StringData(o.text), func() *tensor { return &tensor{dims: o.typ.dims, elem: o.typ.elem, given: o.dense().data} })
+		}
 		return constant(o.dense())
 	case "and", "or", "xor":
 		if in[0].kind == integer {

@@ -13,6 +13,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 	"github.com/gomlx/gomlx/pkg/ml/context"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
@@ -34,6 +35,7 @@ type goMLXVariable struct {
 	name   string
 	shape  shapes.Shape    // for states in float32
 	frozen *tensors.Tensor // its value if it is not trained; else nil
+	input  *fixed.Array    // that value if it is large and of float32; else nil
 }
 
 // FromGoMLX makes an energy of a GoMLX model function: x [batch, dim] → [batch] or [batch, 1].
@@ -130,6 +132,12 @@ func (m *GoMLXModel) addVariable(v *context.Variable) (err error) {
 		}})
 	} else {
 		variable.frozen, err = m.initialize(variable.name, int64(1+len(m.variables)))
+		if err == nil && variable.shape.DType == dtypes.Float32 && variable.shape.Size() >= fixed.MinSize {
+			var values []float32
+			if values, err = backend.Read[float32](variable.frozen); err == nil {
+				variable.input = fixed.New(variable.shape, func() any { return values })
+			}
+		}
 	}
 	m.variables = append(m.variables, variable)
 	return err
@@ -213,9 +221,12 @@ func (m *GoMLXModel) Energy(x *Node, weights []*Node) *Node {
 			shape.DType = x.DType()
 		}
 		var value *Node
-		if variable.frozen != nil {
+		switch {
+		case variable.input != nil && fixed.IsCollected(x.Graph()):
+			value = variable.input.In(x.Graph())
+		case variable.frozen != nil:
 			value = ConstCachedTensor(x.Graph(), variable.frozen)
-		} else {
+		default:
 			value = weights[0]
 			weights = weights[1:]
 		}

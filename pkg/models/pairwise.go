@@ -9,6 +9,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/dtypes"
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/shapes"
+	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
 	"github.com/kelvin-ebm/kelvin/internal/compute/nodes"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/kinds"
@@ -312,6 +313,19 @@ func MultiplyAdds(b *backend.Backend, f Network) (int, error) {
 	})
 }
 
+// FixedBytes returns the memory that the large arrays of a network that are not trained take on each device.
+func FixedBytes(b *backend.Backend, f Network) (int, error) {
+	if _, ok := f.(*Pairwise); ok {
+		return 0, nil
+	}
+	return valuesOfBatch(b, f, 1, true, func(n *Node) int {
+		if n.Type() == NodeTypeParameter && fixed.IsArrayName(n.GetParameterName()) {
+			return n.DType().Size()
+		}
+		return 0
+	})
+}
+
 // Patches is like [Products] for the copies of pixels that convolutions make on a backend without [backend.Backend.NativeConvolutions].
 func Patches(b *backend.Backend, f Network) (int, error) {
 	return valuesOf(b, f, func(n *Node) bool { return n.Type() == NodeTypeConcatenate && n.Rank() >= 4 && len(n.Inputs()) > 2 })
@@ -358,15 +372,16 @@ func valuesOf(b *backend.Backend, f Network, counts func(*Node) bool) (int, erro
 
 // weightedValuesOf counts each value of a node as often as weight says.
 func weightedValuesOf(b *backend.Backend, f Network, weight func(*Node) int) (int, error) {
-	one, err := valuesOfBatch(b, f, 1, weight)
+	one, err := valuesOfBatch(b, f, 1, false, weight)
 	if err != nil {
 		return 0, err
 	}
-	two, err := valuesOfBatch(b, f, 2, weight)
+	two, err := valuesOfBatch(b, f, 2, false, weight)
 	return two - one, err // computations that only involve the weights cancel
 }
 
-func valuesOfBatch(b *backend.Backend, f Network, batch int, weight func(*Node) int) (n int, err error) {
+// valuesOfBatch counts those of one evaluation. Only withEncoder does that include a frozen encoder, which a training runs apart.
+func valuesOfBatch(b *backend.Backend, f Network, batch int, withEncoder bool, weight func(*Node) int) (n int, err error) {
 	in := []backend.Input{
 		{Name: "theta", Shape: shapes.Make(dtypes.Float32, max(1, NumParams(f)))},
 		{Name: "x", Shape: shapes.Make(dtypes.Float32, batch, f.Dim())},
@@ -375,7 +390,10 @@ func valuesOfBatch(b *backend.Backend, f Network, batch int, weight func(*Node) 
 	program, err := backend.Compile(b, "products", in, func(in []*Node) []*Node {
 		weights := Unpack(f, in[0])
 		if width := ContextDim(f); width > 0 { // one context for the batch
-			weights = append(weights, Zeros(in[0].Graph(), shapes.Make(dtypes.Float32, 1, width)))
+			context := Zeros(in[0].Graph(), shapes.Make(dtypes.Float32, 1, width))
+			if weights = append(weights, context); !withEncoder {
+				fixed.Offer(context, "context")
+			}
 		}
 		var out *Node
 		switch f := f.(type) {

@@ -10,6 +10,7 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/imported"
 )
@@ -142,6 +143,7 @@ func (p *python) probe(batch, classes int) (dims []int, err error) {
 		return nil, err
 	}
 	g := NewGraph(b, "probe")
+	defer fixed.Collect(g).Close()
 	defer func() {
 		if r := recover(); r != nil {
 			err = imported.Recovered(r)

@@ -1,6 +1,7 @@
 package programs
 
 import (
+	"cmp"
 	"reflect"
 	"slices"
 	"strconv"
@@ -10,6 +11,7 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/aliasing"
+	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
@@ -36,6 +38,8 @@ type source struct {
 type slot struct {
 	mu      sync.Mutex // held while it is compiled
 	program atomic.Pointer[backend.Program]
+	// encodings has the features that it takes after its inputs. They are set before the program.
+	encodings []fixed.Encoding
 }
 
 // Of returns the Source for graphs on this backend that depend only on the given objects. Objects are compared by [reflect.DeepEqual];
@@ -65,7 +69,7 @@ func (p Program) key() string {
 }
 
 // compiled returns the compiled form of a program, and compiles it if necessary. Different programs can be compiled at the same time.
-func (d Device) compiled(what Program) (*backend.Program, error) {
+func (d Device) compiled(what Program) (*backend.Program, []fixed.Encoding, error) {
 	c, b := d.cache, d.Backend
 	key, compile := what.key(), backend.Compile
 	if d.trains {
@@ -82,21 +86,27 @@ func (d Device) compiled(what Program) (*backend.Program, error) {
 	}
 	c.mu.Unlock()
 	if p := s.program.Load(); p != nil {
-		return p.On(b), nil
+		return p.On(b), s.encodings, nil
 	}
 	defer b.Compilations().Begin()() // Another card of the process may be the one that compiles.
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if p := s.program.Load(); p != nil {
-		return p.On(b), nil
+		return p.On(b), s.encodings, nil
 	}
 	inputs, build := what.inputs(), what.build
 	if sendsTogether(b) {
 		inputs, build = what.unpacking(b)
 	}
-	p, err := compile(b, what.Name, inputs, build)
+	p, err := compile(b, what.Name, inputs, func(in []*Node) []*Node {
+		out := build(in)
+		if len(in) > 0 {
+			s.encodings = fixed.ListEncodings(in[0].Graph())
+		}
+		return out
+	})
 	s.program.Store(p)
-	return p, err
+	return p, s.encodings, err
 }
 
 // minAliased is the number of elements from which a second array for a state pushes others out of the processor's cache.
@@ -131,6 +141,9 @@ func (p Program) build(inputs []*Node) (out []*Node) {
 	n := Nodes{}
 	for i, in := range p.In {
 		n[in.name] = inputs[i]
+		if in.mayBeEncoded() {
+			fixed.Offer(inputs[i], in.name)
+		}
 	}
 	rest := p.Graph(n)
 	for _, in := range p.In {
@@ -143,21 +156,28 @@ func (p Program) build(inputs []*Node) (out []*Node) {
 
 // ForChains returns the device for chain steps such as those of a program: this one or another, see [backend.Backend.ForChains].
 func (d Device) ForChains(step Program) Device {
-	return On(d.Backend.ForChains(step.inputs(), step.build), d.cache).Training(d.trains)
+	return d.moveTo(d.Backend.ForChains(step.inputs(), step.build)).Training(d.trains)
 }
 
 // ForLoss returns the device for a loss of rows whose energies a program gives: this one or another, see [backend.Backend.ForLoss].
 func (d Device) ForLoss(energies Program) (Device, error) {
 	b, err := d.Backend.ForLoss(energies.inputs(), energies.build)
-	d.Backend = b
-	return d, err
+	return d.moveTo(b), err
+}
+
+// moveTo returns the device with another backend. Encoders stay on the first, so that its features serve all.
+func (d Device) moveTo(b *backend.Backend) Device {
+	if b != d.Backend { // Callers compare devices to see whether they must copy arrays.
+		d.encodesOn, d.Backend = cmp.Or(d.encodesOn, d.Backend), b
+	}
+	return d
 }
 
 // Ahead compiles programs in parallel, while the caller continues. The next run of a program waits for it. If compiling failed, that run
 // compiles again and returns the error.
 func (d Device) Ahead(programs ...Program) {
 	for _, what := range programs {
-		d.cache.early.Go(func() { _, _ = d.compiled(what) })
+		d.cache.early.Go(func() { _, _, _ = d.compiled(what) })
 	}
 }
 

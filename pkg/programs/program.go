@@ -144,6 +144,8 @@ type Device struct {
 	Backend *backend.Backend
 	cache   *Cache
 	trains  bool // see Training
+
+	encodesOn *backend.Backend // runs frozen encoders; nil for Backend
 }
 
 // On returns the device for a backend, with a cache for its programs.
@@ -158,7 +160,7 @@ func (d Device) Training(on bool) Device {
 
 // Run runs a program and returns its results on the device.
 func (d Device) Run(p Program) ([]*tensors.Tensor, error) {
-	compiled, err := d.compiled(p)
+	compiled, encodings, err := d.compiled(p)
 	if err != nil {
 		return nil, err
 	}
@@ -184,6 +186,13 @@ func (d Device) Run(p Program) ([]*tensors.Tensor, error) {
 			return nil, err
 		}
 		ours = append(ours, args[i])
+	}
+	for _, e := range encodings {
+		features, err := d.encode(e, p.In)
+		if err != nil {
+			return nil, err
+		}
+		args, ours = append(args, features), append(ours, features)
 	}
 	out, err := compiled.RunDonating(donated, args...)
 	if err != nil {

@@ -24,7 +24,7 @@ func TestProgramsCompileOnceForAll(t *testing.T) {
 		return []*Node{Identity(n["x"])}
 	}}
 	failure = errors.New("no memory")
-	if _, err := On(b, programs).compiled(same); !errors.Is(err, failure) {
+	if _, _, err := On(b, programs).compiled(same); !errors.Is(err, failure) {
 		t.Fatalf("error %v, want %v", err, failure)
 	}
 	failure, compiled = nil, 0
@@ -34,7 +34,7 @@ func TestProgramsCompileOnceForAll(t *testing.T) {
 		for i := range got {
 			wait.Go(func() {
 				var err error
-				if got[i], err = On(b, programs).compiled(same); err != nil {
+				if got[i], _, err = On(b, programs).compiled(same); err != nil {
 					t.Error(err)
 				}
 			})
@@ -124,9 +124,9 @@ func TestOnlyCompilationsAreTracked(t *testing.T) {
 		seen, _ = b.Compilations().State()
 		return []*Node{Identity(n["x"])}
 	}}
-	_, first := device.compiled(identity)
+	_, _, first := device.compiled(identity)
 	_, ended := b.Compilations().State()
-	_, second := device.compiled(identity)
+	_, _, second := device.compiled(identity)
 	if err := errors.Join(first, second); err != nil {
 		t.Fatal(err)
 	}

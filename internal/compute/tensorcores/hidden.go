@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/aliasing"
+	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
 )
 
 // This file follows the values of a program from its arguments, to find the products of hidden layers. It looks at no sizes of states and
@@ -136,6 +137,9 @@ func readArguments(program string) (values map[string]value, vectorType string) 
 	for _, found := range argument.FindAllStringSubmatch(signature, -1) {
 		name := found[1]
 		values[name] = value{varies: true, exposure: exposed, origins: []string{name}}
+		if fixed.IsArrayName(strings.TrimPrefix(name, "%")) { // It counts as the constant that a smaller array is.
+			values[name] = value{origins: []string{name}}
+		}
 		if aliasing.Unmarked(name) == "%"+Weights {
 			values[name] = value{learned: true, isVector: true}
 			vectorType = found[2]

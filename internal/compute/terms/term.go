@@ -24,6 +24,7 @@ import (
 	"github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/shapes"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/imported"
@@ -172,6 +173,7 @@ func (t *Term) probe(network models.Network, contextDim, batch int) (err error) 
 		return err
 	}
 	g := graph.NewGraph(b, "probe")
+	defer fixed.Collect(g).Close()
 	defer func() {
 		if r := recover(); r != nil {
 			err = imported.Recovered(r)
