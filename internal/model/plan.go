@@ -28,6 +28,7 @@ func (m *Model) Plan(ctx context.Context, replicas int, measured *tempering.Roun
 // StateWork has the work of a model at one state, which does not depend on its division; see [plan.Experiment].
 type StateWork struct {
 	products, multiplyAdds, normalised, patches int
+	fixed                                       int  // bytes
 	counted                                     bool // on a CPU, its steps count pairs
 }
 
@@ -46,6 +47,9 @@ func CountWork(ctx context.Context, m *Model) (work StateWork, err error) {
 		return work, err
 	}
 	if work.normalised, err = models.Normalised(b, m.Network); err != nil {
+		return work, err
+	}
+	if work.fixed, err = models.FixedBytes(b, m.Network); err != nil {
 		return work, err
 	}
 	if q := ReferenceMixture(m); q != nil {
@@ -81,7 +85,7 @@ func (work StateWork) Plan(m *Model, replicas int, measured *tempering.Round, jo
 		FollowsLag: cfg.Train.MaxScans > cfg.Tempering.Scans,
 		Params:     models.NumParams(m.Network), Dim: m.Data.Dim, Sites: m.Data.Space.Sites, Batch: cfg.Train.Batch, Optimizer: cfg.Optimizer, Averaging: cfg.Averaging,
 		Work: cfg.Loss.WorkWeight != nil && *cfg.Loss.WorkWeight > 0, Job: job,
-		Products: work.products, MultiplyAdds: work.multiplyAdds, Normalised: work.normalised,
+		Products: work.products, MultiplyAdds: work.multiplyAdds, Normalised: work.normalised, Fixed: work.fixed,
 	}
 	onGPUs := cfg.Backend.Kind == backend.CUDA || cfg.Backend.Kind == backend.Auto && backend.HasGPU()
 	e.OnGo, e.OnGPU, e.Data = cfg.Backend.Kind == backend.Go, onGPUs, m.Data.Bytes()+m.Test.Bytes()

@@ -68,14 +68,14 @@ func (e Experiment) evaluation(r Replica, holders []int) int {
 		largest = max(largest, e.chains(stored*s.Rows)+working*e.exploring(s.Rows, 0))
 	}
 	if !leads {
-		return 4*e.Params + largest
+		return 4*e.Params + e.Fixed + largest
 	}
 	points := 4 * e.Job.Points * (e.Products + e.Dim)
 	if e.Noise { // denoising takes the gradient
 		points = e.exploring(e.Job.Points, 0)
 	}
 	trained := 4*e.Params*(1+e.Optimizer.Moments()+e.averages()) + 4*e.OptimizerState + e.chains(e.Layout.Rungs*e.Layout.Chains) + 4*e.Layout.Rungs*e.Pool*e.Dim
-	return trained + 4*e.Params + max(largest, points)
+	return trained + 4*e.Params + e.Fixed + max(largest, points)
 }
 
 // busiestGradients returns the gradients of the replica with the most shards of an evaluation, see [Stage].

@@ -8,7 +8,7 @@ import (
 
 // Memory are the bytes on a replica's device. Workspace is an estimate, the rest is counted:
 //
-//	parameters  4·P for each group of which the replica holds shards
+//	parameters  4·P for each group of which the replica holds shards, and once the large arrays that are not trained
 //	optimizer   4·P for each vector of the optimizer's state, with the lead
 //	average     4·P where optimizer.ema keeps an average, with the lead
 //	chains      4·n·(D + 2): states, β and step size of n rows; on noise levels 4·n·(7D + 4): state and candidate, each with E, ∇E and κ, and the offer
@@ -100,6 +100,9 @@ func (e Experiment) replica(id int, holders []int) Replica {
 	m.Workspace = max(exploring, learning)
 	if e.Table > 0 {
 		*m = e.countedMemory(out)
+	}
+	if out.Shards != nil {
+		m.Parameters += e.Fixed
 	}
 	m.Total = m.Parameters + m.Optimizer + m.Average + m.Chains + m.Pool + m.Inputs + m.Workspace
 	out.Evaluation = e.evaluation(out, holders)

@@ -43,6 +43,7 @@ type Experiment struct {
 	Accept []float64
 
 	Params int // P
+	Fixed  int // bytes of the large arrays that are not trained, which each device has once
 	Dim    int // D
 	Sites  int // sites of discrete states, which take a byte each in messages and cuts; 0 for real numbers
 	Batch  int // data rows in a step of a group

@@ -70,12 +70,13 @@ func (e Experiment) leads(r Replica) (n int) {
 // resident returns the bytes that the data and the [Memory] of a replica take in its process.
 func (e Experiment) resident(r Replica) int {
 	m, times := r.Memory, e.footprint().device
+	onHost := e.Data + e.Fixed // The process keeps the file of the model.
 	if !e.large() {
-		return e.Data + times*max(m.Total, r.Evaluation)
+		return onHost + times*max(m.Total, r.Evaluation)
 	}
 	state := m.Parameters + m.Optimizer + m.Average
 	newState := e.leads(r)*4*e.Params + m.Optimizer + m.Average
-	return e.Data + state + times*(max(m.Total, r.Evaluation)-state-newState)
+	return onHost + state + times*(max(m.Total, r.Evaluation)-state-newState)
 }
 
 // alone estimates [Plan.Alone] from a replica that holds all shards.
