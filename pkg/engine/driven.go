@@ -118,6 +118,10 @@ func (d *driven) TargetEnergies(ctx context.Context) ([]float64, error) {
 		return nil, err
 	}
 	if t.cfg.Spec.Context == 0 {
+		// A loop asks again and again, and the usual chunk would pad its few chains to thousands of rows.
+		usual := t.theta.MaxPoints
+		defer func() { t.theta.MaxPoints = usual }()
+		t.theta.MaxPoints = t.cfg.Spec.Chains
 		return t.Energies(x)
 	}
 	theta, err := t.Weights()

@@ -283,17 +283,24 @@ func probed[T any](c *Config, s dataSize, probe func(models.Energy) (T, error), 
 	return cached(c, func() (none T) {
 		energy := c.facts.network
 		if energy == nil {
-			standard := models.Gaussian{Mean: make([]float64, s.dim), Std: slices.Repeat([]float64{1}, s.dim)}
-			network, err := section.BuildFitted(c.ReadFile, s.dim, 0, models.Fit{Gaussian: &standard})
-			built, isEnergy := network.(models.Energy)
-			if err != nil || !isEnergy {
-				return none
-			}
-			energy = built
+			energy = cached(c, func() models.Energy { return c.buildProbed(section, s.dim) }, section, s.dim) // All probes share it.
+		}
+		if energy == nil {
+			return none
 		}
 		answer, err := probe(energy)
 		return pick(err == nil, answer, none)
 	}, section, s.dim, fmt.Sprint(s.offset), question) // The offset tells rows in other units apart.
+}
+
+// buildProbed returns the energy of a section for states of dim numbers; nil if it has none.
+func (c *Config) buildProbed(section models.Config, dim int) models.Energy {
+	standard := models.Gaussian{Mean: make([]float64, dim), Std: slices.Repeat([]float64{1}, dim)}
+	network, err := section.BuildFitted(c.ReadFile, dim, 0, models.Fit{Gaussian: &standard})
+	if energy, isEnergy := network.(models.Energy); isEnergy && err == nil {
+		return energy
+	}
+	return nil
 }
 
 // networkKind is what the recipe of plain energies knows about a network.

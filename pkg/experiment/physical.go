@@ -74,7 +74,7 @@ func (c *Config) fillHardCores() {
 		spacing = 1.4
 	)
 	s := c.sizeOf(c.Data)
-	if !c.hasDomain() && c.Model.Base != flatBase || !c.hasEnergyOfStates() || s.dim == 0 || !c.networkIsStructured(s) {
+	if !c.hasDomain() && c.Model.Base != flatBase || !c.hasEnergyOfStates() || len(s.probedRows) == 0 || !c.networkIsStructured(s) {
 		return
 	}
 	steepness := min(c.steepness(s), maxSteepness)

@@ -25,6 +25,7 @@ INITIAL, TRAINED = "with the initial weights", "with the trained weights"
 _ADVICE = "look for Python state, random numbers, custom gradients or operations across the batch in it; without these, report a bug"
 _POINTS = 32  # of each kind
 _SCANNED_NUMBERS = 1 << 15  # of the states among which Kelvin looks for extreme and non-finite energies
+_SCANNED_BYTES = 1 << 31  # those states times the size of the export, since a pretrained network takes long for each
 _WIDENINGS = (2, 4)  # of states around their mean, as on hotter rungs
 _NEGLIGIBLE = 50  # nats above the samples, plus one for each coordinate
 _BACKEND_RTOL = 1e-4  # sums of many terms in float32
@@ -168,6 +169,8 @@ def _on_backends(reference: Reference, states: np.ndarray, where: str, flags: li
     states = scanned(states)
     if reference.contexts is not None:  # which may be images
         states = states[spaced(len(states), max(_POINTS, _SCANNED_NUMBERS // reference.contexts[0].size))]
+    size = sum(os.path.getsize(reference.keys[key]) for key in ("path", "params") if key in reference.keys)
+    states = states[spaced(len(states), max(_POINTS, _SCANNED_BYTES // size))]
     n = len(states)
     if n == 0:
         return ""

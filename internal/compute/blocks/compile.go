@@ -84,8 +84,8 @@ func (c *compiler) moveBytes(out, in ref, from []int32, bytes int, fill ref) {
 	for i, at := range from {
 		if last := len(pieces) - 1; last >= 0 && at >= 0 && int(at) == pieces[last].from+pieces[last].n {
 			pieces[last].n++
-		} else {
-			pieces = append(pieces, piece{i, int(at), 1})
+		} else if pieces = append(pieces, piece{i, int(at), 1}); len(pieces)*4 > len(from) {
+			break // They are too short.
 		}
 	}
 	if len(pieces)*4 <= len(from) && !slices.Contains(from, -1) {
