@@ -1,16 +1,25 @@
 package guides_test
 
 import (
+	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
+
+var forDownloads = regexp.MustCompile(`(?i)^(HF_\w+|SSL_CERT_\w+|REQUESTS_CA_BUNDLE|\w+_PROXY)=`)
 
 // The first model of the page is that of the examples, and has the density of its generator. The others find their known answers too.
 func TestConditionalGuide(t *testing.T) {
 	long(t, "docs/howto/conditional.md as it stands")
 	needPython(t)
 	dir, env := checkout(t, 0)
+	for _, variable := range os.Environ() { // The page downloads a model.
+		if forDownloads.MatchString(variable) {
+			env = append(env, variable)
+		}
+	}
 	s := newShell(t, dir, withPackage(t, dir, env))
 	const page = "howto/conditional.md"
 	code := pythonOf(t, page)
@@ -28,6 +37,10 @@ assert run.evaluation["status"] == "mixes" and abs(run.evaluation["contexts"]["c
 
 assert abs(np.median(abs(draws)) - position[0, 0] / 4) < 0.08 and abs((draws > 0).mean() - 0.5) < 0.15, (np.median(abs(draws)), (draws > 0).mean())
 assert abs(values.detach().numpy() - bars.energy(signed[:5], context=images[:5])).max() < 1e-3
+
+exact = np.log(2 * np.pi * np.e * 0.1**2)
+print("policy:", policy.evaluation["nll_data_units"], exact, north.mean(0))
+assert policy.evaluation["nll_data_units"] < exact + 0.3 and np.median(north[:, 1]) > 0.7
 
 location, log_scale = np.meshgrid(np.linspace(-2, 2, 81), np.linspace(-1, 1, 81))
 z = (seen[:, :, None] - location) / np.exp(log_scale)
