@@ -124,8 +124,11 @@ func firstExperiment(t *testing.T, c *cluster) {
 	var score struct {
 		NLL float64 `json:"nll"`
 	}
-	text := c.coordinator(t, "evaluate", "--run", "runs/replicas", "-o", "json")
-	if err := json.Unmarshal([]byte(text), &score); err != nil || score.NLL == 0 || score.NLL > 0.36 {
+	text, err := c.command(t.Context(), "evaluate", "--run", "runs/replicas", "-o", "json").Output() // A slow one also writes its progress.
+	if err == nil {
+		err = json.Unmarshal(text, &score)
+	}
+	if err != nil || score.NLL == 0 || score.NLL > 0.36 {
 		t.Errorf("evaluate: %v: NLL %v, want 0.36 nats at most\n%s", err, score.NLL, text)
 	}
 	r := read(t, c.path("work", "runs", "replicas"))
