@@ -9,6 +9,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
 	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 	"github.com/kelvin-ebm/kelvin/internal/compute/scales"
 	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
@@ -286,7 +287,7 @@ func (q *NormalMixture) shape(whole bool) (a, inverse []float64) {
 	}
 	var chol mat.Cholesky
 	if !chol.Factorize(sum) { // only possible by rounding, since each term is positive definite
-		return slices.Clone(q.Factors[0]), inverseOf(q.Factors[0], dim)
+		return slices.Clone(q.Factors[0]), dense.InvertLower(q.Factors[0], dim)
 	}
 	var lower mat.TriDense
 	chol.LTo(&lower)
@@ -296,7 +297,7 @@ func (q *NormalMixture) shape(whole bool) (a, inverse []float64) {
 			a[i*dim+j] = lower.At(i, j)
 		}
 	}
-	return a, inverseOf(a, dim)
+	return a, dense.InvertLower(a, dim)
 }
 
 // withoutDefensive returns the mixture of the fitted components.
@@ -308,24 +309,6 @@ func (q *NormalMixture) withoutDefensive() *NormalMixture {
 	weights := slices.Clone(q.Weights[n:])
 	floats.Scale(1/floats.Sum(weights), weights)
 	return &NormalMixture{Weights: weights, Means: q.Means[n:], Factors: q.Factors[n:], Shares: q.Shares, Widths: q.Widths}
-}
-
-// inverseOf returns the inverse of a lower triangular matrix [dim·dim].
-func inverseOf(lower []float64, dim int) []float64 {
-	out := make([]float64, dim*dim)
-	for i := range dim { // Whole rows stay in the cache, where the columns of a wide matrix would not.
-		row := out[i*dim:][:i+1]
-		row[i] = 1
-		for m, factor := range lower[i*dim:][:i] {
-			for j, v := range out[m*dim:][:m+1] {
-				row[j] -= float64(factor * v)
-			}
-		}
-		for j := range row {
-			row[j] /= lower[i*dim+i]
-		}
-	}
-	return out
 }
 
 // Kind returns a mixture with the same number of components and widths, without their values, see [Packed].
@@ -369,7 +352,7 @@ func (q *NormalMixture) Packed() []float32 {
 				offsets = append(offsets, apart[i]/s)
 			}
 		} else {
-			inverse := inverseOf(q.Factors[k], dim)
+			inverse := dense.InvertLower(q.Factors[k], dim)
 			for i := range dim {
 				offsets = append(offsets, floats.Dot(inverse[i*dim:(i+1)*dim], apart))
 			}

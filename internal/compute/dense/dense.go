@@ -104,6 +104,30 @@ func Transposed(matrix []float64, columns int) []float64 {
 	return out
 }
 
+// InvertLower returns the inverse of a lower triangular matrix [dim·dim], or of a diagonal one [dim], in float64.
+func InvertLower(lower []float64, dim int) []float64 {
+	out := make([]float64, len(lower))
+	if len(lower) == dim {
+		for i, v := range lower {
+			out[i] = 1 / v
+		}
+		return out
+	}
+	for i := range dim { // Whole rows stay in the cache, where the columns of a wide matrix would not.
+		row := out[i*dim:][:i+1]
+		row[i] = 1
+		for m, factor := range lower[i*dim:][:i] {
+			for j, v := range out[m*dim:][:m+1] {
+				row[j] -= float64(factor * v)
+			}
+		}
+		for j := range row {
+			row[j] /= lower[i*dim+i]
+		}
+	}
+	return out
+}
+
 // aligned returns n zeros that begin at a multiple of 64 bytes.
 func aligned(n int) []float32 {
 	all := make([]float32, n+lanes.Lanes)

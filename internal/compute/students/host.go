@@ -1,0 +1,191 @@
+package students
+
+import (
+	"math"
+	"slices"
+
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
+	"github.com/kelvin-ebm/kelvin/internal/compute/tdist"
+	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+)
+
+// This file evaluates and samples a mixture on the host, by matrix products in float32.
+
+const (
+	// blockRows are multiplied at once, so that the result stays in the cache.
+	blockRows = 384
+	// A term that is so many nats below the largest one is lost in the rounding of the products.
+	negligibleNats = 16
+)
+
+// A linearMap writes the images of rows [n·rank] into out, [n·rank].
+type linearMap func(out, rows []float32)
+
+// newMap returns the product with a lower triangular matrix [rank·rank], or with a diagonal one [rank].
+func newMap(matrix []float64, rank int) linearMap {
+	if len(matrix) > rank {
+		return dense.NewFactor(dense.Transposed(matrix, rank), rank, rank).Product
+	}
+	return func(out, rows []float32) {
+		for i, v := range rows {
+			out[i] = v * float32(matrix[i%rank])
+		}
+	}
+}
+
+// get returns the maps of all components, whose matrices a function gives.
+func (l *linearMaps) get(q *Mixture, matrix func(k int) []float64) []linearMap {
+	l.once.Do(func() {
+		l.maps = make([]linearMap, q.Components())
+		parallel.For(len(l.maps), func(k int) { l.maps[k] = newMap(matrix(k), len(q.Columns)) })
+	})
+	return l.maps
+}
+
+// whitening returns Wₖ, [rank·rank] or its diagonal.
+func (q *Mixture) whitening(k int) []float64 {
+	rank := len(q.Columns)
+	if q.isDiagonal() {
+		return backend.To64(q.Whitenings[k*rank:][:rank])
+	}
+	matrix := make([]float64, rank*rank)
+	for i := range rank {
+		copy(matrix[i*rank:], backend.To64(q.row(k, i)))
+	}
+	return matrix
+}
+
+// root returns the inverse of Wₖ, in the same form.
+func (q *Mixture) root(k int) []float64 { return dense.InvertLower(q.whitening(k), len(q.Columns)) }
+
+// offsets returns Wₖ(mₖ − centre) of all components, [K·rank].
+func (q *Mixture) offsets() (offsets []float32) {
+	apart := make([]float64, len(q.Columns))
+	for k := range q.Components() {
+		floats.SubTo(apart, q.mean(k), q.centre)
+		for i := range apart {
+			row := q.row(k, i)
+			sum := 0.0
+			for j, v := range apart[i+1-len(row) : i+1] {
+				sum += float64(float64(row[j]) * v)
+			}
+			offsets = append(offsets, float32(sum))
+		}
+	}
+	return offsets
+}
+
+// LogDensities returns log q at states [n·Dim], [n].
+func (q *Mixture) LogDensities(states []float64) []float64 {
+	rank, components := len(q.Columns), q.Components()
+	whiteners, offsets := q.whiteners.get(q, q.whitening), q.offsets()
+	out := make([]float64, len(states)/q.Dim)
+	parallel.For((len(out)+blockRows-1)/blockRows, func(block int) {
+		logs := out[block*blockRows : min(len(out), (block+1)*blockRows)]
+		centred, whitened := make([]float32, len(logs)*rank), make([]float32, len(logs)*rank)
+		for i := range logs {
+			state := states[(block*blockRows+i)*q.Dim:]
+			for j, column := range q.Columns {
+				centred[i*rank+j] = float32(state[column] - q.centre[j])
+			}
+		}
+		squares, bounds := make([]float64, len(logs)*components), make([]float64, components)
+		for k, whiten := range whiteners {
+			whiten(whitened, centred)
+			for i := range logs {
+				squares[i*components+k] = squaredDistance(whitened[i*rank:][:rank], offsets[k*rank:][:rank])
+			}
+		}
+		for i := range logs {
+			logs[i] = q.sumTerms(squares[i*components:][:components], bounds)
+		}
+	})
+	return out
+}
+
+// squaredDistance returns ‖a − b‖², in four sums that need not wait for each other.
+func squaredDistance(a, b []float32) float64 {
+	var s0, s1, s2, s3 float32
+	for ; len(a) >= 4 && len(b) >= 4; a, b = a[4:], b[4:] {
+		d0, d1, d2, d3 := a[0]-b[0], a[1]-b[1], a[2]-b[2], a[3]-b[3]
+		s0, s1, s2, s3 = s0+float32(d0*d0), s1+float32(d1*d1), s2+float32(d2*d2), s3+float32(d3*d3)
+	}
+	for j, v := range a {
+		s0 += float32((v - b[j]) * (v - b[j]))
+	}
+	return float64(s0 + s1 + s2 + s3)
+}
+
+// sumTerms returns log q of a state with the squared distances [K]. bounds is memory for K numbers, with which it skips most logarithms.
+func (q *Mixture) sumTerms(squares, bounds []float64) float64 {
+	rank := len(q.Columns)
+	for k, square := range squares {
+		bounds[k] = q.peaks[k] - tdist.BoundDecay(square, q.Degrees[k], rank)
+	}
+	term := func(k int) float64 { return q.peaks[k] - tdist.LogDecay(squares[k], q.Degrees[k], rank) }
+	top, sum := term(floats.MaxIdx(bounds)), 0.0
+	for k, bound := range bounds {
+		if bound < top-negligibleNats {
+			continue
+		}
+		if above := term(k) - top; above > 0 {
+			top, sum = top+above, float64(sum*math.Exp(-above))+1
+		} else {
+			sum += math.Exp(above)
+		}
+	}
+	return top + math.Log(sum)
+}
+
+// Draw returns the coordinates of n independent draws, [n·rank], in the order of their components. logOwn has the term of each draw's own
+// component, [n], which is a lower bound of its log density and takes no time.
+func (q *Mixture) Draw(stream *rng.Stream, n int) (draws, logOwn []float64) {
+	rank := len(q.Columns)
+	counts := make([]int, q.Components())
+	for _, k := range importance.Multinomial(stream, q.shares(), n) {
+		counts[k]++
+	}
+	draws = make([]float64, 0, n*rank)
+	for k, colour := range q.colourers.get(q, q.root) {
+		if counts[k] == 0 {
+			continue
+		}
+		standard := make([]float32, counts[k]*rank)
+		origin := make([]float32, rank)
+		for z := range slices.Chunk(standard, rank) {
+			spread := math.Sqrt(q.Degrees[k] / (2 * drawGamma(stream, q.Degrees[k]/2)))
+			for j := range z {
+				z[j] = float32(spread * stream.Normal())
+			}
+			logOwn = append(logOwn, q.peaks[k]-tdist.LogDecay(squaredDistance(z, origin), q.Degrees[k], rank))
+		}
+		apart, mean := make([]float32, len(standard)), q.mean(k)
+		colour(apart, standard)
+		for row := range slices.Chunk(apart, rank) {
+			for j, v := range row {
+				draws = append(draws, mean[j]+float64(v))
+			}
+		}
+	}
+	return draws, logOwn
+}
+
+// drawGamma draws from the gamma distribution with the scale 1 (Marsaglia and Tsang 2000).
+func drawGamma(stream *rng.Stream, shape float64) float64 {
+	if shape < 1 {
+		return drawGamma(stream, shape+1) * math.Pow(1-stream.Float64(), 1/shape)
+	}
+	d := shape - 1.0/3
+	for {
+		z := stream.Normal()
+		v := 1 + z/math.Sqrt(9*d)
+		if v = v * v * v; v > 0 && math.Log(stream.Float64()) < z*z/2+float64(d*(1-v+math.Log(v))) {
+			return d * v
+		}
+	}
+}
