@@ -9,8 +9,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
-// MixtureName is the name of an estimate that is a Gaussian mixture.
-const MixtureName = "Gaussian mixture"
+// The names of estimates that are mixtures.
+const MixtureName, StudentsName = "Gaussian mixture", "Student mixture"
 
 // Components formats the size of a mixture.
 func Components(k int) string {

@@ -40,13 +40,16 @@ type Mixture struct {
 	scales  []float64   // log density of each component at its mean, including its weight
 	shares  [][]share   // for each row
 	sums    moments
+
+	students *studentTails // replace Tails; nil for most mixtures
 }
 
 // share is the responsibility of a component for a row.
 type share struct {
-	of   int32
-	mass float64
-	pull float64 // the mass, each part divided by the square of its width: the weight of the row in the mean and the covariance
+	of     int32
+	square float32 // the squared distance of the row; only under Student tails
+	mass   float64
+	pull   float64 // the mass, each part divided by the square of its width: the weight of the row in the mean and the covariance
 }
 
 // Options are the settings of [Mixture.Improved].
@@ -109,6 +112,13 @@ func (m *Mixture) For(rows []float64, tails Tails) *Mixture {
 	out := *m
 	out.Tails = tails
 	out.expectAll(rows, nil, true)
+	return &out
+}
+
+// WithoutRows returns the mixture without its responsibilities, which take memory for every row.
+func (m *Mixture) WithoutRows() *Mixture {
+	out := *m
+	out.shares = nil
 	return &out
 }
 
@@ -203,6 +213,7 @@ func (m *Mixture) maximised(rows []float64, o Options) *Mixture {
 	}
 	floats.Scale(1/floats.Sum(out.Weights), out.Weights)
 	out.setScales()
+	out.students = m.students.selectComponents(kept, counts, pulls, o.Shrink)
 	if m.Discrete != nil {
 		out.Discrete, out.values = m.maximisedDiscrete(kept, o.DiscretePrior), m.values
 	}

@@ -45,6 +45,9 @@ func (m *Mixture) expectAll(rows []float64, earlier [][]share, sparse bool) {
 		if squares != nil {
 			e.known = squares[i*len(m.Weights):]
 		}
+		if earlier != nil {
+			e.earlier = earlier[i]
+		}
 		scales := m.scalesAt(i, e.buffer)
 		if c := likeliest(earlier, i); c < len(scales) {
 			e.try(c, scales[c], row)
@@ -75,7 +78,7 @@ func likeliest(shares [][]share, i int) int {
 // expectAmong is a sparse [Mixture.expectAll] in which a row only gets the components that it has in among.
 func (m *Mixture) expectAmong(rows []float64, among [][]share) {
 	m.expect(rows, sparseCutoff, func(e *expectation, i int, row []float64) {
-		e.listed = e.listed[:0]
+		e.listed, e.earlier = e.listed[:0], among[i]
 		for _, s := range among[i] {
 			e.listed = append(e.listed, int(s.of))
 		}
@@ -106,6 +109,9 @@ func (m *Mixture) expect(rows []float64, cutoff float64, tryAll func(e *expectat
 		floats.Add(m.sums.mass[:], e.sums.mass[:])
 		floats.Add(m.sums.squares[:], e.sums.squares[:])
 	}
+	if m.students != nil {
+		m.students = m.students.fit(m.shares, m.Dim)
+	}
 }
 
 // expectation is the E step of one goroutine.
@@ -120,6 +126,7 @@ type expectation struct {
 	components     []int
 	squares, terms []float64
 	known          []float32 // its squared distances from all components; nil if they are computed as needed
+	earlier        []share   // its responsibilities in the M step before; nil if it had no part in that
 	floor          float64   // a term below it counts as 0
 
 	sums    moments
@@ -137,6 +144,9 @@ func (m *Mixture) newExpectation(cutoff float64) *expectation {
 		e.precisions, e.reaches = append(e.precisions, 1/(s*s)), append(e.reaches, 2*s*s)
 	}
 	e.peak = floats.Max(e.logs)
+	if m.students != nil {
+		e.peak = math.Inf(1)
+	}
 	return e
 }
 
@@ -148,6 +158,10 @@ func (e *expectation) forget() {
 // try adds component c, whose log density at its mean is scale, to the current row, unless all its terms are below the floor.
 func (e *expectation) try(c int, scale float64, row []float64) {
 	const margin = 1e-9 // relative, for the rounding of the limit
+	if e.of.students != nil {
+		e.tryStudent(c, scale, row)
+		return
+	}
 	limit := 0.0
 	for w, reach := range e.reaches {
 		if l := (scale + e.logs[w] - e.floor) * reach; l > limit {
@@ -182,7 +196,7 @@ func (e *expectation) finishRow(left int) []share {
 	}
 	widths := len(e.precisions)
 	for at, c := range e.components {
-		s := share{of: int32(c)}
+		s := share{of: int32(c), square: float32(e.squares[at])}
 		for w, mass := range e.terms[at*widths : (at+1)*widths] {
 			s.mass, s.pull = s.mass+mass, s.pull+float64(mass*e.precisions[w])
 			e.sums.mass[w] += mass

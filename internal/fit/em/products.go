@@ -122,3 +122,15 @@ func addLowerTriangle(sum, matrix []float64, dim int) {
 		}
 	}
 }
+
+// packInverse returns L⁻¹ as a mixture has it, for a lower triangular L [dim·dim] or its diagonal.
+func packInverse(factor []float64, dim int) (packed []float64) {
+	inverse := dense.InvertLower(factor, dim)
+	if len(inverse) == dim {
+		return inverse
+	}
+	for i := range dim {
+		packed = append(packed, inverse[i*dim:][:i+1]...)
+	}
+	return packed
+}

@@ -3,7 +3,8 @@
 //	mixture, held, err := mixturefit.Fit(rows, dim, mixturefit.Options{Seed: 7, Components: 64, Plain: true})
 //
 // Held-out rows choose the number of components, their shrinkage and their tails. Rows with a gross outlier are left out. The result depends
-// only on the rows and the options. Package tablefit runs the same [Search] on transformed columns.
+// only on the rows and the options. Package tablefit runs the same [Search] on transformed columns, and [FitStudents] continues the search
+// for a larger mixture, which no chain has to evaluate.
 package mixturefit
 
 import (
@@ -48,18 +49,8 @@ func Fit(rows []float64, dim int, o Options) (_ *models.NormalMixture, likelihoo
 }
 
 func fit(t Rows) (result, error) {
-	gross := make([]bool, len(t.Order))
-	for j := range t.Dim {
-		lo, hi := columns.Outliers(t.column(j, t.Originals))
-		for i := range gross {
-			gross[i] = gross[i] || t.Values[i*t.Dim+j] < lo || t.Values[i*t.Dim+j] > hi
-		}
-	}
-	t.DropOutliers(gross)
+	t.prepare()
 	s := &Search{Dim: t.Dim, Seed: t.options.Seed, plain: t.options.Plain}
-	if s.plain {
-		t.addNoise()
-	}
 	for _, p := range t.Split(t.CountSearched(s.plain)) {
 		f := Fold{Blocks: t.options.Blocks.Part(p.Held)}
 		by := t.standardise(p.Rest)
@@ -74,6 +65,21 @@ func fit(t Rows) (result, error) {
 	mixture := NormalMixture(s.Final(z, nil, 1, best, nil, t.options.Components))
 	absorbMaps(mixture, by)
 	return result{mixture, best.Held}, mixture.Validate()
+}
+
+// prepare leaves out the rows with a gross outlier, and gives those of a plain energy their noise.
+func (t *Rows) prepare() {
+	gross := make([]bool, len(t.Order))
+	for j := range t.Dim {
+		lo, hi := columns.Outliers(t.column(j, t.Originals))
+		for i := range gross {
+			gross[i] = gross[i] || t.Values[i*t.Dim+j] < lo || t.Values[i*t.Dim+j] > hi
+		}
+	}
+	t.DropOutliers(gross)
+	if t.options.Plain {
+		t.addNoise()
+	}
 }
 
 // standardise fits a linear map of each column to some rows.

@@ -131,16 +131,21 @@ func (s *Search) Continued(from Trial, shrink, iterations int) Trial {
 
 // shrunk changes the shrinkage of a trial while that helps.
 func (s *Search) shrunk(t Trial) Trial {
+	return climbShrinkages(t, t.Shrink, func(t Trial) float64 { return t.Held }, func(from Trial, shrink int) Trial { return s.Continued(from, shrink, 4) })
+}
+
+// climbShrinkages moves a trial from an index of shrinkages upwards while its held-out likelihood rises, or else downwards.
+func climbShrinkages[T any](t T, from int, held func(T) float64, retry func(from T, shrink int) T) T {
 	for _, step := range []int{1, -1} {
-		from := t.Shrink
-		for at := t.Shrink + step; at >= 0 && at < len(shrinkages); at += step {
-			next := s.Continued(t, at, 4)
-			if !(next.Held > t.Held) {
+		at := from + step
+		for ; at >= 0 && at < len(shrinkages); at += step {
+			next := retry(t, at)
+			if !(held(next) > held(t)) {
 				break
 			}
 			t = next
 		}
-		if t.Shrink != from {
+		if at != from+step {
 			break
 		}
 	}

@@ -1,0 +1,71 @@
+package mixturefit
+
+import (
+	"math"
+	"slices"
+	"testing"
+
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/students"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+)
+
+// newHeavyTails returns k well separated components with 4 degrees of freedom, whose columns have very different units.
+func newHeavyTails(k, dim int) *students.Mixture {
+	p, z := students.Parameters{Dim: dim}, rng.New(1, rng.Sample, 0, 0)
+	for j := range dim {
+		p.Columns = append(p.Columns, j)
+	}
+	for range k {
+		p.LogWeights, p.Degrees = append(p.LogWeights, -math.Log(float64(k))), append(p.Degrees, 4)
+		for j := range dim {
+			unit := math.Pow(10, float64(j%5-2))
+			p.Means, p.Whitenings = append(p.Means, unit*(100+5*z.Normal())), append(p.Whitenings, float32((1+z.Float64())/unit))
+		}
+	}
+	return students.New(p)
+}
+
+// A fit costs half a nat for each parameter, over the rows.
+func TestStudentFitsFindHeavyTails(t *testing.T) {
+	const dim, n = 6, 4000
+	for _, k := range []int{1, 5} {
+		truth := newHeavyTails(k, dim)
+		rows, _ := truth.Draw(rng.New(2, rng.Sample, 0, 0), n)
+		test, _ := truth.Draw(rng.New(3, rng.Sample, 0, 0), 5*n)
+		small, _, err := Fit(rows, dim, Options{Components: 1, Plain: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		fit := map[bool]func() (*students.Mixture, error){
+			true:  func() (*students.Mixture, error) { return FitStudent(rows, dim, small, Options{Plain: true}) },
+			false: func() (*students.Mixture, error) { return FitStudents(rows, dim, small, Options{Plain: true}) },
+		}[k == 1]
+		q, err := fit()
+		if err != nil {
+			t.Fatal(err)
+		}
+		kl := (floats.Sum(truth.LogDensities(test)) - floats.Sum(q.LogDensities(test))) / (5 * n)
+		if limit := 0.05 + float64(k*dim*(dim+3))/2/n; math.Abs(kl) > limit || math.Abs(q.LogMass()) > 1e-5 || q.Components() > countStudents(n, dim)+1 {
+			t.Errorf("%d components: KL %.3f with %d components and the log mass %g, want at most %.3f", k, kl, q.Components(), q.LogMass(), limit)
+		}
+	}
+}
+
+func TestCopiesAndOutliersLeaveTheLargeMixtureFinite(t *testing.T) {
+	const dim = 3
+	rows := slices.Repeat(rng.New(1, rng.Sample, 0, 0).Normals(30*dim), 10)
+	rows[0] = 1e8
+	small, _, err := Fit(rows, dim, Options{Plain: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	q, err := FitStudents(rows, dim, small, Options{Plain: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := students.Parse(q.Numbers(), dim); err != nil || math.IsInf(floats.Sum(q.LogDensities(rows)), 0) {
+		t.Errorf("%v, want a mixture with a density at all rows", err)
+	}
+}
