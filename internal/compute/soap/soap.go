@@ -17,6 +17,7 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"gonum.org/v1/gonum/mat"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -192,7 +193,13 @@ func IsDue(steps int) bool {
 // Renew replaces the bases [Size] by the eigenvectors of the factors [Size], and moves Adam's two moments [P] to the new axes, all in place.
 // The second moment takes the old axes to be uncorrelated.
 func (r *Rotations) Renew(factors, bases, first, second []float32) {
-	for _, b := range r.blocks {
+	allCosines := make([]*mat.Dense, 2*len(r.blocks))
+	parallel.For(len(allCosines), func(i int) { // The device waits for these.
+		if s := r.blocks[i/2].sides[i%2]; s.rotated {
+			allCosines[i] = s.renewBasis(factors, bases)
+		}
+	})
+	for i, b := range r.blocks {
 		read := func(v []float32) *mat.Dense {
 			return mat.NewDense(b.sides[0].length, b.sides[1].length, backend.To64(v[b.at:][:b.size()]))
 		}
@@ -204,7 +211,7 @@ func (r *Rotations) Renew(factors, bases, first, second []float32) {
 			if !s.rotated {
 				continue
 			}
-			cosines := s.renewBasis(factors, bases)
+			cosines := allCosines[2*i+axis]
 			mean = multiplyAlong(mean, cosines, axis)
 			cosines.MulElem(cosines, cosines)
 			square = multiplyAlong(square, cosines, axis)
