@@ -62,7 +62,7 @@ var layers = [][]string{
 	{"pkg/losses", "pkg/samplers", "pkg/checkpoint", "pkg/mixtures", "internal/fit/tablefit"},
 	{"pkg/interpolants", "pkg/integrators", "pkg/couplings", "internal/fit/conditional", "internal/fit/mixturefit", "internal/fit/decoder", "internal/fit/channels", "internal/fit/scalefit", "internal/compute/mdn", "internal/compute/domain"},
 	{"pkg/models", "pkg/datasets"},
-	{"pkg/imported", "internal/testing/gputest"},
+	{"pkg/imported", "internal/testing/gputest", "internal/compute/students"},
 	{"internal/compute/derivatives", "internal/compute/spectral", "internal/compute/scales", "internal/data/pixels"},
 	{"pkg/backend", "pkg/taylor"},
 	{"internal/ladder"},
@@ -75,7 +75,7 @@ var layers = [][]string{
 	{"internal/compute/lanes", "internal/ladder/trace", "internal/ladder/reliability", "internal/compute/importance", "internal/data/residues", "internal/fit/autoregressive", "internal/fit/ridge", "internal/data/fitrows", "internal/data/dependence", "internal/data/marginals", "internal/data/columns"},
 	{"internal/data/categorical", "internal/support/atomicfile", "internal/support/garbage", "internal/support/rng", "internal/support/usertext", "internal/support/duration", "internal/testing/browser", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "internal/support/disk", "internal/support/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "internal/compute/nodes", "pkg/states", "pkg/kinds", "internal/compute/lanes/gen"},
 	{"internal/support/fault", "internal/support/activity", "internal/cluster/messages", "internal/cluster/collective", "internal/cluster/timeline", "internal/support/mapped", "internal/fit/fitonce", "internal/data/shards", "internal/support/lazyregexp", "internal/data/rowsum", "internal/data/leakage", "internal/support/notice", "internal/support/memo", "internal/support/parallel", "internal/support/radix", "internal/data/arrays", "internal/support/flagonce", "internal/support/interrupt", "internal/cluster/advertise", "internal/support/subsample", "internal/support/rowlimit", "internal/data/filecells", "internal/data/timecells", "internal/data/missingness", "internal/data/rules", "internal/data/trees", "internal/compute/gram"},
-	{"internal/support/wholefile", "internal/compute/onnxwriter"},
+	{"internal/support/wholefile", "internal/compute/onnxwriter", "internal/compute/tdist", "internal/run/denserecipe"},
 	{"internal/advice", "internal/support/hostmem", "internal/support/runclock"},
 }
 
@@ -98,7 +98,7 @@ func within(name string, folders ...string) bool {
 
 // only says which packages alone may import a third-party module (or one of its packages).
 var only = map[string][]string{
-	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/compute/fixed", "internal/compute/exporter", "internal/compute/spectral", "internal/compute/scales", "internal/fit/decoder", "internal/compute/mdn", "internal/fit/mdnfit", "internal/compute/tape", "internal/compute/probes", "internal/compute/terms", "internal/compute/reflow", "internal/compute/flat", "internal/compute/whiten", "internal/compute/soap", "internal/compute/domain", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor", "internal/sampling/caller"},
+	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/compute/fixed", "internal/compute/students", "internal/compute/exporter", "internal/compute/spectral", "internal/compute/scales", "internal/fit/decoder", "internal/compute/mdn", "internal/fit/mdnfit", "internal/compute/tape", "internal/compute/probes", "internal/compute/terms", "internal/compute/reflow", "internal/compute/flat", "internal/compute/whiten", "internal/compute/soap", "internal/compute/domain", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor", "internal/sampling/caller"},
 	"github.com/gomlx/gomlx/backends":       {"pkg/backend", "internal/compute/fixed", "internal/compute/blocks", "internal/compute/tape", "internal/compute/exporter"},
 	"github.com/gomlx/go-xla":               {"pkg/backend"},
 	"github.com/spf13/cobra":                {"cmd/coordinator", "cmd/replica"},

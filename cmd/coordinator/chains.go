@@ -110,11 +110,11 @@ func (s *chainsSession) run() (err error) {
 	if err := s.backend.override(cfg); err != nil {
 		return err
 	}
+	cfg = cfg.ForWarmStart("gaussian") // A loop may have trained its network on that base already.
+	cfg = cfg.ForOwnLoop(cfg.Model.Base == "flat")
 	if cfg.Model.Blend {
 		return usageErrorf("model.blend: true, but the chains of a loop sample the network that it trains: leave the key out")
 	}
-	cfg = cfg.ForWarmStart("gaussian") // A loop may have trained its network on that base already.
-	cfg = cfg.ForOwnLoop(cfg.Model.Base == "flat")
 	m, err := model.BuildWarm(cfg, model.Own{}, s.backend.params)
 	if err == nil && s.state != "" {
 		m, err = ownloop.ModelFor(m, s.state)

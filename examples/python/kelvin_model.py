@@ -512,7 +512,7 @@ def energy_constants(run: str) -> dict[str, Any]:
     if "kelvin.base.ellipsoid" in saved:
         out.update(ellipsoid=saved["kelvin.base.ellipsoid"])
     if "kelvin.domain" in saved:
-        out.update(_domain_constants(saved["kelvin.domain"], len(shift)))
+        out.update(_domain_constants(saved["kelvin.domain"], len(shift), int(saved.get("kelvin.symmetries", [0])[0])))
     if "kelvin.context.scale" in saved:
         shift = saved["kelvin.context.shift"]
         rounded = shift.astype("float32").astype("float64")
@@ -524,9 +524,12 @@ def energy_constants(run: str) -> dict[str, Any]:
         out.update(site_logs=logs, site_normaliser=np.array(np.logaddexp(0, logs).sum() if state_kind(run) == "binary" else 0.0))
     if "kelvin.base.weights" in saved:
         out.update(_mixture_constants(saved), whitening_mean=saved["kelvin.whitening.mean"], whitening=saved["kelvin.whitening.matrix"])
+    if "kelvin.base.student" in saved:
+        out.update({f"student_{name}": array for name, array in _student_constants(saved["kelvin.base.student"], len(shift)).items()})
     if "kelvin.blend.beta" in saved:
-        out.update({f"blend_{name}": array for name, array in _mixture_constants(saved, "blend").items()})
-        out.update(blend_beta=saved["kelvin.blend.beta"])
+        large = saved.get("kelvin.blend.student")  # Blends of earlier versions have a Gaussian mixture.
+        mixture = _mixture_constants(saved, "blend") if large is None else _student_constants(large, len(shift))
+        out.update({f"blend_{name}": array for name, array in mixture.items()}, blend_beta=saved["kelvin.blend.beta"])
     if "kelvin.levels.gain" in saved:
         out.update(_levels_constants(saved, [float(setting(run, "tempering", key) or "nan") for key in ("sigma_min", "sigma_max")]))
     return out
@@ -543,9 +546,9 @@ def log_z_constants(fitted: dict[str, Any] | None) -> dict[str, Any]:
     return out
 
 
-def _domain_constants(numbers: Any, dim: int) -> dict[str, Any]:
-    """The arrays that wrap angles, mark the coordinates of a Gaussian base, and describe the bounds and the subspace. Kelvin's
-    internal/compute/domain has the layout."""
+def _domain_constants(numbers: Any, dim: int, ignored: int) -> dict[str, Any]:
+    """The arrays that wrap angles, mark the coordinates of a Gaussian base, and describe the bounds and the subspace, whose first normals
+    the network ignores. Kelvin's internal/compute/domain has the layout."""
     import numpy as np
 
     lower, upper, periodic = numbers[: 3 * dim].reshape(3, dim)
@@ -557,7 +560,9 @@ def _domain_constants(numbers: Any, dim: int) -> dict[str, Any]:
     out["upper_bound"] = np.where(angles | (upper == no_bound), np.inf, upper)
     if len(numbers) > 3 * dim:
         vectors = numbers[3 * dim : -1].reshape(-1, dim)
-        out.update(subspace_origin=vectors[0], subspace_normals=vectors[1:], subspace_tolerance=numbers[-1:])
+        out.update(subspace_origin=vectors[0], subspace_normals=vectors[1 + ignored :], subspace_tolerance=numbers[-1:])
+        if ignored:
+            out.update(ignored_normals=vectors[1 : 1 + ignored])
     return out
 
 
@@ -615,6 +620,30 @@ def _mixture_network_constants(numbers: Any) -> dict[str, Any]:
         raise ValueError(f"kelvin.base.network: {len(numbers)} numbers, want {5 + ends[-1]}: use the kelvin_model.py of the run's version")
     parts = np.split(numbers.reshape(-1, 5 + ends[-1])[:, 5:], ends, 1)
     return {f"mdn_{name}": part.reshape(-1, *shape) for (name, shape), part in zip(shapes.items(), parts)}
+
+
+def _student_constants(numbers: Any, dim: int) -> dict[str, Any]:
+    """The arrays of a Student mixture for states of dim numbers, from its stored vector. Kelvin's internal/compute/students has the layout."""
+    import numpy as np
+
+    count, rank = map(int, numbers[:2])
+    ends = np.cumsum([rank, count, count, count * rank])
+    columns, log_weights, degrees, means, packed = np.split(np.asarray(numbers[2:], "float64"), ends)
+    columns, means = columns.astype(int), means.reshape(count, rank)
+    rows, within = (np.arange(rank),) * 2 if len(packed) == count * rank else np.tril_indices(rank)
+    whitening = np.zeros((count, rank, dim))
+    whitening[:, rows, columns[within]] = packed.reshape(count, -1)
+    centre = np.zeros(dim)
+    centre[columns] = (np.exp(log_weights - np.logaddexp.reduce(log_weights)) @ means).astype("float32")
+    log_gamma = np.vectorize(math.lgamma)
+    log_peaks = log_weights + log_gamma((degrees + rank) / 2) - log_gamma(degrees / 2) - rank / 2 * np.log(degrees * math.pi)
+    return {
+        "centre": centre,
+        "whitening": whitening.reshape(count * rank, dim),
+        "offsets": np.einsum("kij,kj->ki", whitening[:, :, columns], means - centre[columns]),
+        "log_peaks": log_peaks + np.log(whitening[:, np.arange(rank), columns]).sum(1),
+        "degrees": degrees,
+    }
 
 
 def _mixture_constants(saved: dict[str, Any], part: str = "base") -> dict[str, Any]:
@@ -1026,6 +1055,9 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
     """(f(z) - log q(z)) / temperature [n], or its blend. contexts has the scaled contexts of a conditional run as its only entry."""
     if "is_angle" in c:
         z = z - c["is_angle"] * c["angle_period"] * xp.floor((z - c["angle_start"]) / c["angle_period"])
+    if "ignored_normals" in c:  # Tensor cores would round a matrix product.
+        offsets = ((z - c["subspace_origin"])[:, None] * c["ignored_normals"]).sum(2)
+        z = z - (offsets[:, :, None] * c["ignored_normals"]).sum(1)
     seen, log_q = z, 0
     if "whitening" in c:
         seen = z - c["whitening_mean"]
@@ -1040,6 +1072,8 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
     elif "ellipsoid" in c:
         excess = _measure_excess(xp, c["ellipsoid"], z)[:, None]
         seen = z - (z - c["ellipsoid"][: z.shape[1]]) * excess / (excess + c["ellipsoid"][-1])
+    if "student_degrees" in c:
+        log_q = log_q + _log_students(xp, _select_prefixed(c, "student_"), z)
     if "site_logs" in c:
         log_q = (z * c["site_logs"]).sum(1) - c["site_normaliser"]
     if "mdn_slope" in c:
@@ -1047,9 +1081,23 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
         log_q = functools.reduce(xp.logaddexp, (_log_mixture_network(xp, m, z, contexts[0]) for m in members)) - math.log(len(members))
     energies = (network(seen, *contexts).reshape(z.shape[0]) - log_q) / c["temperature"]
     if "blend_beta" in c:
-        mixture = {name.removeprefix("blend_"): array for name, array in c.items() if name.startswith("blend_")}
-        energies = c["blend_beta"] * energies - (1 - c["blend_beta"]) * _log_mixture(xp, mixture, z)
+        mixture = _select_prefixed(c, "blend_")
+        log_q = (_log_students if "degrees" in mixture else _log_mixture)(xp, mixture, z)
+        energies = c["blend_beta"] * energies - (1 - c["blend_beta"]) * log_q
     return energies + _domain_penalty(xp, c, z)
+
+
+def _select_prefixed(c: dict[str, Any], prefix: str) -> dict[str, Any]:
+    return {name.removeprefix(prefix): array for name, array in c.items() if name.startswith(prefix)}
+
+
+def _log_students(xp: Any, c: dict[str, Any], z: Any) -> Any:
+    """log q(z) [n] of a Student mixture. Kelvin's internal/compute/students has the formula."""
+    count, rank = c["offsets"].shape
+    white = ((z - c["centre"]) @ c["whitening"].T).reshape(-1, count, rank) - c["offsets"]
+    terms = c["log_peaks"] - (c["degrees"] + rank) / 2 * xp.log1p((white * white).sum(2) / c["degrees"])
+    largest = xp.amax(terms, 1)
+    return largest + xp.log(xp.exp(terms - largest[:, None]).sum(1))
 
 
 def _measure_excess(xp: Any, ellipsoid: Any, z: Any) -> Any:

@@ -163,9 +163,7 @@ func (e Evaluator) moreLearning(ev *Evaluation) remedies {
 	}
 	// Validation has rejected the last weights, or has ended the training at one of its checks.
 	if c.Train.KeepLatest && ev.Kept != nil && (*ev.Kept < ev.Step || ev.Step < e.Steps && ev.Step%max(1, c.Evaluate.Every) == 0) {
-		r := remedies{advice.Say("more rows than %d", e.Data.N())}
-		r.when(e.Kind() == model.Plain && e.Mixture == nil && c.Model.FromFile() && model.DomainOf(e.Model) == nil, advice.Set("model.base", "mixture"))
-		return append(r, advice.Say("another network, since further steps did not make held-out rows more likely"))
+		return remedies{advice.Say("more rows than %d", e.Data.N()), advice.Say("another network, since further steps did not make held-out rows more likely")}
 	}
 	r := remedies{advice.More("train.steps", e.Steps)}
 	if c.Train.Epochs > 0 {

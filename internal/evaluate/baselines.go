@@ -116,7 +116,7 @@ func evaluateMixture(q *models.NormalMixture, forOutliers int, test []float64) b
 
 // Estimate is the result of a baseline that was fitted to the training rows, for the same test rows as the model.
 type Estimate struct {
-	Name    string   `json:"name"`    // "kernel density estimate", "Gaussian mixture", "scale mixture", "Gaussian" or "model of independent sites"
+	Name    string   `json:"name"`    // "kernel density estimate", "Gaussian mixture", "Student mixture", "scale mixture", "Gaussian" or "model of independent sites"
 	Setting string   `json:"setting"` // selected settings, in words
 	NLL     float64  `json:"nll"`     // mean −log p(x) over the test rows, in nats
 	Better  *float64 `json:"better"`  // how much better than the model it is, in nats per row; negative if it is worse; null without an NLL of the model
@@ -133,10 +133,24 @@ func (e Evaluator) baselineRows(d *datasets.Dataset, steps int) (train []float64
 	return subset.Representative(d, n, o.Seed), o
 }
 
-// standardBaselines fits a kernel density estimate, a Gaussian mixture and a Gaussian to train [n·dim], and evaluates them at test [m·dim].
-// The mixture is the reference if that is one. Otherwise, in few dimensions, it is that of the default model of tables, and is only fitted
-// with search. On a domain they are fitted in a [domain.Chart], so that they lose no mass beyond it.
-func (e Evaluator) standardBaselines(ctx context.Context, train, test []float64, o baseline.Options, search bool) (out []baseline.Estimate, err error) {
+// standardBaselines fits a kernel density estimate, mixtures and a Gaussian to train [n·dim], and evaluates them at test [m·dim]. A plain
+// energy with a fitted mixture gets the large one, and its reference as the Gaussian mixture. Otherwise, in few dimensions, that is the
+// one of the default model of tables, and is only fitted with search. On a domain all but the large one are fitted in a [domain.Chart], so
+// that they lose no mass beyond it.
+func (e Evaluator) standardBaselines(ctx context.Context, train, test []float64, o baseline.Options, search bool) ([]baseline.Estimate, error) {
+	large, err := model.FitBaseline(e.Model)
+	if err != nil {
+		return nil, err
+	}
+	out, err := e.fitInChart(ctx, train, test, o, search)
+	if large != nil { // One of its components is for outliers.
+		out = append(out, baseline.Estimate{Name: baseline.StudentsName, Setting: baseline.Components(large.Components() - 1), LogDensity: large.LogDensities(test)})
+	}
+	return out, err
+}
+
+// fitInChart is [Evaluator.standardBaselines] without the large mixture.
+func (e Evaluator) fitInChart(ctx context.Context, train, test []float64, o baseline.Options, search bool) (out []baseline.Estimate, err error) {
 	states := model.DomainOf(e.Model)
 	chart, dim := states.ChartFor(train), e.Data.Dim-states.Constraints()
 	train, _ = chart.Map(train)
@@ -150,14 +164,9 @@ func (e Evaluator) standardBaselines(ctx context.Context, train, test []float64,
 	if dim <= diagnostics.MaxEstimateDim {
 		out = append(out, task.Kernel(baseline.KernelRows))
 	}
-	cold, err := model.FitColdMixture(e.Model)
 	switch reference := model.ReferenceMixture(e.Model); {
-	case err != nil:
-		return out, err
-	case cold != nil:
-		out = append(out, evaluateMixture(cold, 0, test))
-	case reference != nil && e.Mixture == nil && e.Config.Loss.DataNoise == 0:
-		out = append(out, evaluateMixture(model.BaselineMixture(e.Model), reference.Defensive, test))
+	case reference != nil && e.Mixture == nil && e.Config.Loss.DataNoise == 0 && states == nil:
+		out = append(out, evaluateMixture(model.SmallBaseline(e.Model), reference.Defensive, test))
 	case e.Mixture != nil && (e.Kind() == model.Plain || e.Config.Tempering.Reference == tempering.MixtureReference): // The base is the baseline.
 	case dim > maxSearchDim: // also beside a table's own mixture, which has few components there
 		if estimate, ok := task.Mixture(ctx); ok {

@@ -61,7 +61,7 @@ func UseBlend(ctx context.Context, b *backend.Backend, m *model.Model, l engine.
 		}
 		m = model.WithBeta(m, known.Beta)
 	}
-	return m, model.LearnerFor(m, b, l, nil), known, nil
+	return m, model.LearnerFor(m, l), known, nil
 }
 
 // describeBlendInUse repeats the likelihood of a model that is a blend in [Evaluation.Blend].
@@ -85,14 +85,18 @@ func (e Evaluator) compareBlend(ctx context.Context, b *backend.Backend, ev *Eva
 	if err != nil {
 		return err
 	}
+	if blend.Doubt != "" {
+		byLadder, err := e.reweighSamples(ev, l, blend.Beta)
+		if err != nil {
+			return err
+		}
+		blend = cmp.Or(byLadder, blend)
+	}
 	network, mixture, err := e.readBothEnergies(l, e.Test, e.Test.N())
 	if err != nil {
 		return err
 	}
-	nlls := network.with(make([]float64, len(mixture)))
-	for i, ofMixture := range mixture {
-		nlls.values[i] = blend.Beta*network.values[i] + (1-blend.Beta)*ofMixture + *blend.LogZ
-	}
+	nlls := blend.measureRows(network, mixture)
 	nll, stdErr := nlls.mean()
 	if math.IsNaN(stdErr) {
 		return errors.New("1 test row, want at least 2")

@@ -12,8 +12,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/model"
-	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -25,18 +24,13 @@ import (
 const (
 	// betaSteps is the number of steps from β = 0 to 1. The likelihood is flat at its maximum, so finer ones gain nothing.
 	betaSteps = 100
-	// blendDraws is the number of draws of the reference, and the most held-out rows that choose.
+	// blendDraws is the number of draws of the mixture, and the most held-out rows that choose.
 	blendDraws = 20_000
-	// minBlendESS gives log Z a standard error of 0.05 nats. Below it, a ladder draws from the blend itself, at most maxBlendLadders times.
-	minBlendESS     = 400
-	maxBlendLadders = 2
-	// blendStream is the index of the random streams.
-	blendStream = 56
 )
 
 // blendSample has draws that measure blends by importance sampling.
 type blendSample struct {
-	x       []float64 // [n·dim]
+	x       []float32 // [n·dim]
 	v       []float64 // V, [n]
 	logBase []float64 // log q minus the normalised log density of the draws, [n]
 	stdErr  float64   // of that normalisation
@@ -55,9 +49,18 @@ func (s *blendSample) fitBeta(meanV float64, maxSteps int) (steps int) {
 	})
 }
 
+// describe returns the blend with a β, and its log Z by these draws.
+func (s *blendSample) describe(beta float64) *Blend {
+	weights := s.weigh(beta)
+	blend := &Blend{Beta: beta, LogZ: &weights.LogZ, Doubt: s.doubt, logZError: math.Hypot(weights.LogZError(), s.stdErr)}
+	if weights.ESS < model.MinBlendESS {
+		blend.Doubt = fmt.Sprintf("the draws for log Z have an ESS of %.0f, want %d: evaluate with model.blend: true", weights.ESS, model.MinBlendESS)
+	}
+	return blend
+}
+
 // chooseBlend returns the blend that makes the validation rows likeliest, with its log Z. l has the energies of the network alone.
 func (e Evaluator) chooseBlend(ctx context.Context, b *backend.Backend, l engine.Learner) (*Blend, error) {
-	ctx = sampling.WithJob(ctx, sampling.Job{}) // β must not depend on the replicas, and needs no checkpoint.
 	w, err := model.SnapshotOf(l)
 	if err != nil {
 		return nil, err
@@ -69,44 +72,28 @@ func (e Evaluator) chooseBlend(ctx context.Context, b *backend.Backend, l engine
 	if err != nil {
 		return nil, err
 	}
-	floats.Sub(atRows.values, mixture)
-	meanV, _ := atRows.winsorise().mean()
-	ofReference, err := e.drawReference(l)
+	meanV := averageV(atRows, mixture)
+	sample, err := weighDraws(l, model.DrawMixtureOfBlend(e.Model, blendDraws))
 	if err != nil {
 		return nil, err
 	}
-	sample := ofReference
-	maxSteps := betaSteps
-	steps := sample.fitBeta(meanV, maxSteps)
-	for ladders := 0; ; {
-		beta := float64(steps) / betaSteps
-		weights := sample.weigh(beta)
-		isMissing, err := e.missesFarMass(ctx, b, w, beta, sample, weights)
-		switch {
-		case err != nil:
-			return nil, err
-		case isMissing: // The mass of a spurious minimum falls exponentially with β.
-			sample = ofReference
-			maxSteps = steps / 2
-			steps = sample.fitBeta(meanV, maxSteps)
-		case weights.ESS >= minBlendESS || ladders == maxBlendLadders:
-			blend := &Blend{Beta: beta, LogZ: &weights.LogZ, Doubt: sample.doubt, logZError: math.Hypot(weights.LogZError(), sample.stdErr)}
-			if weights.ESS < minBlendESS {
-				blend.Doubt = fmt.Sprintf("the draws for log Z have an ESS of %.0f, want %d: evaluate with model.blend: true", weights.ESS, minBlendESS)
-			}
-			return blend, nil
-		default:
-			ladders++
-			if sample, err = e.drawBlend(ctx, b, w, l, beta); err != nil {
-				return nil, err
-			}
-			better := sample.fitBeta(meanV, maxSteps)
-			canMeasure := ladders < maxBlendLadders || sample.weigh(float64(better)/betaSteps).ESS >= minBlendESS
-			if sample.doubt == "" && canMeasure {
-				steps = better
-			}
-		}
+	if len(sample.v) == 0 { // The mixture is then of no use.
+		return &Blend{Beta: 1, LogZ: new(0.0), Doubt: "no draw of the mixture lies within the bounds"}, nil
 	}
+	for maxSteps := betaSteps; ; {
+		steps := sample.fitBeta(meanV, maxSteps)
+		blend := sample.describe(float64(steps) / betaSteps)
+		if isMissing, err := e.missesFarMass(ctx, b, w, blend.Beta, sample); err != nil || !isMissing {
+			return blend, err
+		}
+		maxSteps = steps / 2 // The mass of a spurious minimum falls exponentially with β.
+	}
+}
+
+// averageV returns the mean of V over rows with the energies of the network and those of the mixture.
+func averageV(network weighted, mixture []float64) float64 {
+	mean, _ := network.with(floats.SubTo(make([]float64, len(mixture)), network.values, mixture)).winsorise().mean()
+	return mean
 }
 
 // readBothEnergies returns the energies of at most n evenly spaced rows under the network of l, and −log q of the mixture.
@@ -114,15 +101,17 @@ func (e Evaluator) readBothEnergies(l engine.Learner, d *datasets.Dataset, n int
 	if network, err = e.rowEnergies(l, d, n); err != nil {
 		return network, nil, err
 	}
-	q := model.BaselineMixture(e.Model)
-	row := make([]float64, d.Dim)
-	mixture = make([]float64, len(network.values))
-	for i := range mixture {
-		at := i * d.N() / len(mixture)
-		d.ReadRow(row, at)
-		mixture[i] = -q.LogProb(row)
-		if sum := network.values[i] + mixture[i]; math.IsNaN(sum) || math.IsInf(sum, 0) {
-			return network, nil, fmt.Errorf("%s: row %d has the energy %g, and %g under the mixture", d.Name, d.RowNumber(at), network.values[i], mixture[i])
+	n = len(network.values)
+	var rows []float64
+	for i := range n {
+		if rows = append(rows, d.Row(i*d.N()/n)...); len(rows) >= subset.MaxBlock || i == n-1 {
+			mixture, rows = append(mixture, model.MixtureOfBlend(e.Model).LogDensities(rows)...), rows[:0]
+		}
+	}
+	floats.Scale(-1, mixture)
+	for i, ofMixture := range mixture {
+		if sum := network.values[i] + ofMixture; math.IsNaN(sum) || math.IsInf(sum, 0) {
+			return network, nil, fmt.Errorf("%s: row %d has the energy %g, and %g under the mixture", d.Name, d.RowNumber(i*d.N()/n), network.values[i], ofMixture)
 		}
 	}
 	return network, mixture, nil
@@ -139,90 +128,58 @@ func (w weighted) winsorise() weighted {
 	return w.with(values)
 }
 
-// newBlendSample evaluates states x [n·dim], which float32 must hold exactly. Its logBase is only log q so far.
-func (e Evaluator) newBlendSample(l engine.Learner, x []float64) (*blendSample, error) {
-	energies, err := model.LearnerEnergies(l)(x)
-	if err != nil {
-		return nil, err
-	}
-	q := model.BaselineMixture(e.Model)
-	s := &blendSample{x: x, v: energies, logBase: make([]float64, len(energies))}
-	for i, energy := range energies {
-		if math.IsNaN(energy) || math.IsInf(energy, 0) {
-			return nil, fmt.Errorf("the network has the energy %g at draw %d", energy, i)
-		}
-		s.logBase[i] = q.LogProb(x[i*e.Data.Dim:][:e.Data.Dim])
-	}
-	floats.Add(s.v, s.logBase)
-	return s, nil
+// weighDraws returns draws of the mixture with V under the network of l.
+func weighDraws(l engine.Learner, draws *model.BlendDraws) (*blendSample, error) {
+	v, err := measureV(l, draws.X, draws.LogQ)
+	return &blendSample{x: draws.X, v: v, logBase: slices.Repeat([]float64{draws.LogFactor}, len(v))}, err
 }
 
-// drawReference returns draws of the reference, whose defensive components reach the wall.
-func (e Evaluator) drawReference(l engine.Learner) (*blendSample, error) {
-	dim := e.Data.Dim
-	proposal := model.BlendProposal(e.Model)
-	stream := rng.New(e.Config.Seed, rng.Evaluate, blendStream, 0)
-	x := make([]float64, blendDraws*dim)
-	for draw := range slices.Chunk(x, dim) {
-		proposal.Draw(stream.Float64, stream.Normal, draw)
+// measureV returns V at states x [n·dim] with log q [n], under the network of l.
+func measureV(l engine.Learner, x []float32, logQ []float64) ([]float64, error) {
+	if len(x) == 0 {
+		return nil, nil
 	}
-	s, err := e.newBlendSample(l, backend.Single(x))
+	energies, err := l.Energies(x)
 	if err != nil {
 		return nil, err
 	}
-	for i := range s.logBase {
-		s.logBase[i] -= proposal.LogProb(s.x[i*dim:][:dim])
+	if i := slices.IndexFunc(energies, func(energy float64) bool { return math.IsNaN(energy) || math.IsInf(energy, 0) }); i >= 0 {
+		return nil, fmt.Errorf("the network has the energy %g at draw %d", energies[i], i)
 	}
-	return s, nil
+	floats.Add(energies, logQ)
+	return energies, nil
 }
 
-// drawBlend returns draws of the blend with a β, from a ladder that measures its log Z.
-func (e Evaluator) drawBlend(ctx context.Context, b *backend.Backend, w model.Snapshot, l engine.Learner, beta float64) (*blendSample, error) {
-	cfg, err := e.LogZConfig(w, rng.Uint64(e.Config.Seed, rng.Evaluate, blendStream, 1, 0))
+// reweighSamples returns the blend with a β by the samples and the log Z of the evaluation of the network alone, which is the blend with
+// β = 1; nil if it has none. They measure the blends that are too far from the mixture for its draws.
+func (e Evaluator) reweighSamples(ev *Evaluation, l engine.Learner, beta float64) (*Blend, error) {
+	if ev.samples == nil || ev.Quoted() == nil || ev.SamplesDoubt != "" {
+		return nil, nil
+	}
+	x := ev.samples.X
+	v, err := measureV(l, x, model.MixtureOfBlend(e.Model).LogDensities(backend.To64(x)))
 	if err != nil {
 		return nil, err
 	}
-	cfg.Spec = model.BlendSpec(e.Model, cfg.Spec, beta)
-	settings := e.Config.Evaluate
-	draws := (maxGainRows + cfg.Spec.Chains - 1) / cfg.Spec.Chains
-	o := sampling.TemperOptions{AdaptScans: settings.Scans, Samples: maxGainRows, Gap: max(1, settings.Measure/draws)}
-	o.Scans, o.Stop = e.untilReliable(draws * o.Gap)
-	t, err := sampling.Temper(ctx, b, cfg, w.Theta, model.AllowMoreRungs(e.Model, cfg, e.Sharded(o)))
-	if err != nil {
-		return nil, err
+	s := &blendSample{x: x, v: v, logBase: slices.Clone(v)}
+	floats.AddConst(*ev.LogZ, s.logBase)
+	if ev.NLLKind == "bridge" && ev.Evidence.BridgeErr > 0 {
+		s.stdErr = ev.Evidence.BridgeErr
 	}
-	if err := ctx.Err(); err != nil {
-		return nil, err
-	}
-	round := t.Final()
-	if round.LogZ == nil {
-		return nil, fmt.Errorf("the ladder gave no log Z: %s", round.LogZFault)
-	}
-	s, err := e.newBlendSample(l, backend.To64(t.X))
-	if err != nil {
-		return nil, err
-	}
-	for i, v := range s.v {
-		s.logBase[i] = beta*v + round.LogZ.Bridge
-	}
-	s.doubt = round.LogZDoubt()
-	if round.LogZ.BridgeErr > 0 {
-		s.stdErr = round.LogZ.BridgeErr
-	}
-	return s, nil
+	return s.describe(beta), nil
 }
 
 // missesFarMass reports whether the blend with a β has mass far from the rows that the weighted draws lack.
-func (e Evaluator) missesFarMass(ctx context.Context, b *backend.Backend, w model.Snapshot, beta float64, s *blendSample, weights importance.Weights) (bool, error) {
+func (e Evaluator) missesFarMass(ctx context.Context, b *backend.Backend, w model.Snapshot, beta float64, s *blendSample) (bool, error) {
 	const resampled = 1000
 	if beta == 0 || e.Data.N() < 2 {
 		return false, nil
 	}
-	dim := e.Data.Dim
-	var states []float64
+	dim, weights := e.Data.Dim, s.weigh(beta)
+	var states []float32
 	for _, i := range importance.Systematic(weights.Shares, resampled, 0.5) {
 		states = append(states, s.x[i*dim:][:dim]...)
 	}
-	missed, err := e.findMissedMass(ctx, b, model.BlendSpec(e.Model, e.Spec(), beta).Energy(), w.Theta, states, weights.LogZ)
+	missed, err := e.findMissedMass(ctx, b, model.BlendSpec(e.Model, e.Spec(), beta).Energy(), w.Theta, backend.To64(states), weights.LogZ)
 	return missed != nil, err
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
-	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -124,20 +123,23 @@ func TestTheBlendHasNoMassInASpuriousMinimum(t *testing.T) {
 	blend, _, e, _ := chooseForWaves(t, w, func(train *datasets.Dataset) { train.Rows[0] = 20 }) // The outlier moves the wall beyond the well.
 	bottom := []float64{wellAt, wellAt, math.Sin(2 * wellAt), math.Sin(2 * wellAt)}
 	ofNetwork := wellAt*wellAt + 2*math.Log(2*math.Pi*waveWidth) - w.depth
-	logDensity := -blend.Beta*ofNetwork + (1-blend.Beta)*model.BaselineMixture(e.Model).LogProb(bottom) - *blend.LogZ
+	logDensity := -blend.Beta*ofNetwork + (1-blend.Beta)*model.MixtureOfBlend(e.Model).LogDensities(bottom)[0] - *blend.LogZ
 	if blend.Beta == 0 || logDensity > 0 { // The well is narrower than a unit cube.
 		t.Errorf("β = %g gives the well a log density of %g, want a blend without mass there", blend.Beta, logDensity)
 	}
 }
 
-func TestALadderMeasuresABlendThatIsFarFromTheMixture(t *testing.T) {
-	testlength.Slow(t)
-	blend, behind, e, l := chooseForWaves(t, waves{pairs: 8}, func(*datasets.Dataset) {})
-	if blend.Beta < 0.8 || math.Abs(behind) > 0.02+3*blend.logZError {
-		t.Errorf("β = %g is %g nats behind the true energy, want it level", blend.Beta, behind)
+// The samples and the log Z of the network alone measure a blend that draws of the mixture cannot.
+func TestSamplesOfTheNetworkMeasureABlendThatIsFarFromTheMixture(t *testing.T) {
+	w := waves{pairs: 2}
+	blend, _, e, l := chooseForWaves(t, w, func(*datasets.Dataset) {})
+	ev := &Evaluation{NLL: new(0.0), LogZ: new(0.0), samples: &model.Samples{X: backend.To32(w.draw(20_000, 3).Rows)}}
+	again, err := e.reweighSamples(ev, l, blend.Beta)
+	if err != nil || again.Doubt != "" {
+		t.Fatalf("%+v, %v", again, err)
 	}
-	if s, err := e.drawReference(l); err != nil || s.weigh(blend.Beta).ESS >= minBlendESS {
-		t.Errorf("%v: want a task for which draws of the reference do not suffice", err)
+	if math.Abs(*again.LogZ-*blend.LogZ) > 4*math.Hypot(again.logZError, blend.logZError) {
+		t.Errorf("β = %g: log Z %g, and %g by draws of the mixture", blend.Beta, *again.LogZ, *blend.LogZ)
 	}
 }
 

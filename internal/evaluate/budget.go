@@ -94,7 +94,8 @@ func (e Evaluator) withinBudget(ctx context.Context, steps int) (_ Evaluator, no
 	if full.Budget == 0 || e.recipe().cost().fixed {
 		return e, "", nil
 	}
-	allowed := full.Budget * e.trainingGradients(steps)
+	slowdown := model.EstimateBlendSlowdown(e.Model)
+	allowed := full.Budget * e.trainingGradients(steps) / slowdown
 	if e.evaluationGradients(steps) <= allowed {
 		return e, "", nil
 	}
@@ -102,7 +103,7 @@ func (e Evaluator) withinBudget(ctx context.Context, steps int) (_ Evaluator, no
 	if err != nil {
 		return e, "", fmt.Errorf("evaluate.budget: %w", err)
 	}
-	allowed = max(allowed, freeProducts/each)
+	allowed = max(allowed, freeProducts/each/slowdown)
 	short, lengths := full, e.Lengths()
 	fits := func() bool { return New(e.WithLengths(short, lengths)).evaluationGradients(steps) <= allowed }
 	for !fits() && lengths.Longest() > 1 {

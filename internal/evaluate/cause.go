@@ -26,7 +26,7 @@ const (
 
 // imagesOnTemperatures reports whether the model is a plain energy of images that is trained on a ladder of temperatures.
 func (e Evaluator) imagesOnTemperatures() bool {
-	return e.Kind() == model.Plain && e.HasImages() && model.DomainOf(e.Model) == nil && e.Config.Loss.Chains() && e.Config.Tempering.Rungs > 1
+	return e.Kind() == model.Plain && e.HasImages() && !model.HasParticles(e.Model) && model.DomainOf(e.Model) == nil && e.Config.Loss.Chains() && e.Config.Tempering.Rungs > 1
 }
 
 // addImageRemedies gives a finding the remedies for such a model.

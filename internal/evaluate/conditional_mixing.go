@@ -26,7 +26,7 @@ const (
 // the rows again with ladders alone, and returns them.
 func (e conditionalRecipe) checkMethods(ctx context.Context, solver *contexts.Solver, ev *Evaluation, test measuredRows) (measuredRows, error) {
 	if solver.IsMixture {
-		ev.setDirect()
+		ev.setDirect(model.DirectVerdict)
 		return test, nil
 	}
 	if err := e.checkMixing(ctx, solver, ev, test); err != nil || !solver.NeedsLadders {

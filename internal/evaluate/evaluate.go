@@ -22,9 +22,7 @@ func (e Evaluator) Evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 		return nil, err
 	}
 	e = New(m)
-	var compiled engine.Programs
-	defer compiled.Close()
-	l = model.LearnerFor(m, b, l, &compiled)
+	l = model.LearnerFor(m, l)
 	var ev *Evaluation
 	err = e.recipe().borrowing(l, func() (err error) {
 		ev, err = e.evaluate(ctx, b, l)
@@ -49,10 +47,11 @@ func (e Evaluator) evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 	}
 	cfg := e.Config
 	ev := &Evaluation{Name: cfg.Name, Step: l.Step(), Backend: b.Kind(), TestRows: e.Test.N(), Samples: cfg.Evaluate.Samples, Explorer: sampling.Explorer(cfg.Sampler)}
-	for _, note := range []string{e.RowsNote(), shortened} {
-		if note != "" {
-			ev.Notes = append(ev.Notes, note)
-		}
+	if note := e.RowsNote(); note != "" {
+		ev.Notes = append(ev.Notes, note)
+	}
+	if ev.shortened = shortened; model.BetaOf(e.Model) == nil { // A blend may need no chains.
+		ev.noteShortened()
 	}
 	e = e.withEarlyStop(ctx, l)
 	recipe := e.recipe()
@@ -65,6 +64,14 @@ func (e Evaluator) evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 	}
 	defer releaseHelpers(ctx)
 	return recipe.measure(ctx, b, w, ev, l)
+}
+
+// noteShortened says once that the budget has shortened the chains, if it has.
+func (ev *Evaluation) noteShortened() {
+	if ev.shortened != "" {
+		ev.Notes = append(ev.Notes, ev.shortened)
+	}
+	ev.shortened = ""
 }
 
 // releaseHelpers lets the other replicas go after the last scan. A lead without further cores keeps one for the MMD and the figures.
@@ -209,14 +216,18 @@ func (e Evaluator) drawSamples(ctx context.Context, b *backend.Backend, w model.
 		draw = func() (*model.Samples, error) { return e.SampleAlong(ctx, b, l, e.PastModels(), o) }
 	}
 	s, err := draw()
+	if err == nil && model.WeighedOf(s) != nil && e.findsFarMass(ctx, b, w, ev, s) { // A ladder may reach that mass, and gives the verdict.
+		o = model.ByChains(o)
+		s, err = draw()
+	}
 	if s == nil {
 		return err
 	}
-	if err == nil {
-		reportActivity(ctx, "the search for mass far from the rows")
-		if failure := e.checkFarMass(ctx, b, w, ev, s); failure != nil && ctx.Err() == nil {
-			ev.Notes = append(ev.Notes, "no search for mass far from the rows: "+failure.Error())
-		}
+	if !model.IsDirect(s) {
+		ev.noteShortened()
+	}
+	if err == nil && s.Tempering != nil {
+		e.findsFarMass(ctx, b, w, ev, s)
 	}
 	ev.ExplorerAccept = s.Accept
 	if s.Tempering != nil {
@@ -229,7 +240,7 @@ func (e Evaluator) drawSamples(ctx context.Context, b *backend.Backend, w model.
 		}
 	}
 	if model.IsDirect(s) {
-		ev.setDirect()
+		ev.setDirect(model.DescribeDirect(s))
 	}
 	if s.Round != nil {
 		ev.SamplesVerdict, ev.SamplesDoubt = s.Round.Verdict(), s.Round.SamplesDoubt()

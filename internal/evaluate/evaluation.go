@@ -193,6 +193,7 @@ type Evaluation struct {
 
 	examples   []Example       // of a conditional model
 	statesGain bool            // Fit says what the network adds to its base
+	shortened  string          // see [Evaluation.noteShortened]
 	subspace   *model.Subspace // in which the rows lie; nil if they have full rank
 
 	grid diagnostics.Quadrature // the limits of a quadrature; zero for its defaults
@@ -205,13 +206,16 @@ func (ev *Evaluation) setVerdict(last *tempering.Round) {
 }
 
 // setDirect gives the verdicts of a model that is sampled without chains. Their status tells programs that the results can be used.
-func (ev *Evaluation) setDirect() {
-	ev.Verdict, ev.SamplesVerdict, ev.Explorer = model.DirectVerdict, model.DirectVerdict, "none"
+func (ev *Evaluation) setDirect(verdict string) {
+	ev.Verdict, ev.SamplesVerdict, ev.Explorer = verdict, verdict, noExplorer
 	ev.Status, ev.SamplesStatus = tempering.StatusMixes, tempering.StatusMixes
 }
 
 // isDirect reports whether the model was sampled without chains.
-func (ev *Evaluation) isDirect() bool { return ev.Verdict == model.DirectVerdict }
+func (ev *Evaluation) isDirect() bool { return ev.Explorer == noExplorer }
+
+// noExplorer is the [Evaluation.Explorer] of such a model.
+const noExplorer = "none"
 
 // States returns the samples of the evaluation; nil if there were none, and if the evaluation was read from a file.
 func (ev *Evaluation) States() *model.Samples { return ev.samples }

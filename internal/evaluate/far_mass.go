@@ -31,27 +31,49 @@ const (
 	farStream                       = 47
 )
 
-// checkFarMass searches a plain energy for mass between the rows and the wall. If the samples lack that mass, it adds a finding to the
-// evaluation and changes the verdict of their ladder. Mass that they have is in log Z, and shows as a poor fit.
-func (e Evaluator) checkFarMass(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, s *model.Samples) error {
+// findsFarMass searches a plain energy for mass between the rows and the wall, and reports whether the samples lack that mass. Those of a
+// ladder then give the evaluation a finding, and change its verdict. Mass that they have is in log Z, and shows as a poor fit.
+//
+// A formula or a potential on a domain is not searched: its symmetries put most of its mass far from all rows.
+func (e Evaluator) findsFarMass(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, s *model.Samples) bool {
 	spec := e.Spec()
-	_, walled := e.Config.Sampler.Bounds()
-	isSearched := e.Kind() == model.Plain && (spec.Flat != nil || spec.Mixture != nil || e.Config.Model.Blend) && spec.Domain == nil && !walled
-	if !isSearched || s.Tempering == nil || e.Data.N() < 2 {
-		return nil
+	isSearched := spec.Restricted != nil || e.Config.Model.Blend || (spec.Flat != nil || spec.Mixture != nil) && model.BoundsOf(e.Model) == nil
+	if e.Kind() != model.Plain || !isSearched || e.Data.N() < 2 {
+		return false
 	}
-	round := s.Tempering.Final()
-	if round.LogZ == nil || !round.Comparable() { // Chains of too short a round have not left the reference, and its verdict says so.
-		return nil
+	var logZ float64
+	if weighed := model.WeighedOf(s); weighed != nil {
+		logZ = weighed.LogZ
+	} else if round := s.Tempering.Final(); round.LogZ != nil && round.Comparable() {
+		logZ = round.LogZ.Bridge
+	} else { // Chains of too short a round have not left the reference, and its verdict says so.
+		return false
 	}
-	missed, err := e.findMissedMass(ctx, b, spec.Energy(), w.Theta, backend.To64(s.X), round.LogZ.Bridge)
+	reportActivity(ctx, "the search for mass far from the rows")
+	missed, err := e.findMissedMass(ctx, b, spec.Energy(), w.Theta, backend.To64(s.X), logZ)
+	if err != nil && ctx.Err() == nil {
+		ev.Notes = append(ev.Notes, "no search for mass far from the rows: "+err.Error())
+	}
+	if missed != nil && s.Tempering != nil {
+		s.Tempering.Final().Elsewhere = missed
+		found := advice.Warnf(codeFarMass, "about %.0f %% of the model's mass is far from all rows", 100*missed.Expected)
+		ev.DataFindings = append(ev.DataFindings, progress.NewTrouble(found.With(": train again without outliers, or with ", confining(e.Config)...)))
+	}
+	return missed != nil
+}
+
+// MeasureMassBeyondWall returns the share of the mass of a network alone that its wall cuts off, or that its chains miss; 0 if it finds none.
+// The samples [n·dim] and log Z are those with the wall. The search ends at a second wall, since the network alone may fall for ever.
+func MeasureMassBeyondWall(ctx context.Context, b *backend.Backend, m *model.Model, theta, samples []float32, logZ float64) (float64, error) {
+	const widening = 2
+	spec := m.Spec()
+	spec.Flat = slices.Clone(spec.Flat)
+	spec.Flat[len(spec.Flat)-1] *= widening
+	missed, err := New(m).findMissedMass(ctx, b, spec.Energy(), theta, backend.To64(samples), logZ)
 	if missed == nil {
-		return err
+		return 0, err
 	}
-	round.Elsewhere = missed
-	found := advice.Warnf(codeFarMass, "about %.0f %% of the model's mass is far from all rows", 100*missed.Expected)
-	ev.DataFindings = append(ev.DataFindings, progress.NewTrouble(found.With(": train again without outliers, or with ", confining(e.Config)...)))
-	return nil
+	return missed.Expected, nil
 }
 
 // findMissedMass searches an energy for mass far from the rows that its samples [n·dim] and their log Z lack; nil if it finds none.
@@ -59,16 +81,28 @@ func (e Evaluator) findMissedMass(ctx context.Context, b *backend.Backend, whole
 	wall, region := e.findFarRegion()
 	compiled := &engine.Programs{}
 	defer compiled.Close()
-	energy := func(ctx context.Context, x []float64) ([]float64, []float64, error) {
-		return engine.AtPointsAgain(ctx, b, compiled, whole, theta, x, true)
+	in, bounds := model.CoordinatesOf(e.Model), model.BoundsOf(e.Model)
+	energy := func(ctx context.Context, coordinates []float64) ([]float64, []float64, error) {
+		x := in.Embed(coordinates)
+		energies, gradients, err := engine.AtPointsAgain(ctx, b, compiled, whole, theta, x, true)
+		if err != nil {
+			return nil, nil, err
+		}
+		for i := 0; bounds.HasBounds() && i < len(energies); i++ {
+			score := make([]float64, e.Data.Dim)
+			energies[i] += bounds.Penalty(x[i*len(score):][:len(score)], score)
+			floats.Sub(gradients[i*len(score):][:len(score)], score)
+		}
+		floats.AddConst(-in.LogVolume(), energies)
+		return energies, in.PullBack(gradients), nil
 	}
-	dim := e.Data.Dim
+	dim := e.Data.Dim - in.Constraints()
 	stream := rng.New(e.Config.Seed, rng.Evaluate, farStream, 0)
 	logMass, err := farmass.Search(ctx, farmass.Whiten(energy, wall[:dim], wall.Factor(dim)), wall.Radius(), model.FindOutliers(e.Model, wall), region, stream)
 	if err != nil || math.IsInf(logMass, -1) {
 		return nil, err
 	}
-	sampled := region.Share(wall.Whiten(samples, dim))
+	sampled := region.Share(wall.Whiten(in.Select(samples), dim))
 	logNear := logZ + math.Log1p(-sampled)
 	share := 1 / (1 + math.Exp(logNear-logMass))
 	if !(share >= minFarShare) || sampled >= share/2 {
@@ -78,8 +112,9 @@ func (e Evaluator) findMissedMass(ctx context.Context, b *backend.Backend, whole
 }
 
 // findFarRegion returns the model's wall, or without one that of its rows, and the points that are far from the rows, in its whitened coordinates.
+// In a subspace, both describe the coordinates of that.
 func (e Evaluator) findFarRegion() (flat.Base, *farmass.Region) {
-	dim := e.Data.Dim
+	dim, in := e.Data.Dim, model.CoordinatesOf(e.Model)
 	train := subset.Representative(e.Data, farTrainingRows, e.Config.Seed)
 	wall := model.EllipsoidOf(e.Model)
 	if wall == nil {
@@ -91,7 +126,8 @@ func (e Evaluator) findFarRegion() (flat.Base, *farmass.Region) {
 	} else {
 		train, heldOut = alternateRows(train, dim)
 	}
-	return wall, farmass.NewRegion(dropOutliers(wall.Whiten(train, dim), dim), wall.Whiten(heldOut, dim), dim)
+	wall, dim = wall.Reduce(in, dim), dim-in.Constraints()
+	return wall, farmass.NewRegion(dropOutliers(wall.Whiten(in.Select(train), dim), dim), wall.Whiten(in.Select(heldOut), dim), dim)
 }
 
 // dropOutliers returns whitened rows [n·dim] without the farthest ones, which are too few to explain minFarShare of the mass around them.

@@ -1,6 +1,7 @@
 package evaluate
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -36,6 +37,7 @@ func (e Evaluator) likelihood(ctx context.Context, b *backend.Backend, w model.S
 		return err
 	}
 	ofDirect := e.recipe().directLikelihood(ctx, b, w, ev, l, engine.MaxEnumerated)
+	ofDirect = cmp.Or(e.addBlendLikelihood(ev, l), ofDirect)
 	ofLadder := e.bridgeLikelihood(ctx, b, w, ev, l)
 	if isGridError(ofDirect) && ev.NLL != nil {
 		ev.Notes = append(ev.Notes, "log Z is that of the ladder, since the quadrature has failed: "+ofDirect.Error())

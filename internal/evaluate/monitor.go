@@ -24,10 +24,11 @@ import (
 // Monitor regularly compares a model in training with the test rows. It has its own random streams, so that it does not change the results
 // of the training.
 type Monitor struct {
-	sampler *engine.Sampler
-	draws   *mixtureDraws
-	solver  *contexts.Solver // of a conditional model
-	ranking *contexts.Ranking
+	sampler    *engine.Sampler
+	draws      *mixtureDraws
+	blendDraws *model.BlendDraws // see [Monitor.checkBlend]
+	solver     *contexts.Solver  // of a conditional model
+	ranking    *contexts.Ranking
 	// encoded keeps source.Encoded() for the generalisation gap: the noise of its rows takes longer to draw than their energies to compute.
 	source, encoded *model.Model
 	warned          bool     // a warning about overfitting was given
@@ -89,6 +90,11 @@ func (m *Monitor) likelihood(ctx context.Context, e Evaluator, b *backend.Backen
 	if err := e.checkBox(); err != nil {
 		return nil, err
 	}
+	if model.HasStudentBase(e.Model) && model.WhyNoBlend(e.Model) == "" { // The key is not asked, since it changes no weight.
+		if values, err := m.checkBlend(e, l); values != nil || err != nil {
+			return values, err
+		}
+	}
 	w, err := model.SnapshotOf(l)
 	if err != nil {
 		return nil, err
@@ -121,7 +127,7 @@ func (m *Monitor) directOrByLadder(ctx context.Context, e Evaluator, b *backend.
 	const checkTolerance = 0.005
 	const checkPoints = 1 << 20 // A ladder is faster than a finer grid.
 	ev := &Evaluation{}
-	if e.Config.Train.Whiten != nil { // Runs of earlier versions lack that key, and decide as they would have.
+	if e.Config.CheckRecipe().IsPlain {
 		ev.grid = diagnostics.Quadrature{Tolerance: checkTolerance, MaxPoints: checkPoints}
 	}
 	switch err := e.recipe().directLikelihood(ctx, b, w, ev, l, maxMonitoredStates); {

@@ -5,6 +5,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+	"slices"
 )
 
 // remedies are alternative changes to an experiment. None of them is set already, and the experiment accepts each. They follow from the
@@ -85,7 +86,7 @@ func unfreezing(c *experiment.Config) (r remedies) {
 	if c == nil {
 		return remedies{progress.LowerRate(0)}
 	}
-	if s := c.Sampler; s.Kind == "mala" && s.Mass == nil && c.Data.Path != "" && (c.Model.Base == "gaussian" || c.Model.Base == "flat") && c.Tempering.Path != tempering.PathNoise {
+	if s := c.Sampler; s.Kind == "mala" && s.Mass == nil && c.Data.Path != "" && slices.Contains([]string{"gaussian", "flat", "student"}, c.Model.Base) && c.Tempering.Path != tempering.PathNoise {
 		r = remedies{advice.Set("sampler.mass", "data").Explain("which gives each coordinate its own step")}
 	}
 	r = append(r, progress.LowerRate(c.Optimizer.LR.Start))

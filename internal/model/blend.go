@@ -2,7 +2,6 @@ package model
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"slices"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
+	"github.com/kelvin-ebm/kelvin/internal/run/denserecipe"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -23,12 +23,18 @@ import (
 // BlendKey is the key of an experiment that makes the blend its model.
 const BlendKey = "model.blend"
 
-// blendPrefix begins the names of a blend's tensors in a file: beta, and those that a mixture has after "base.".
+// blendPrefix begins the names of a blend's tensors in a file: beta and student. One of an earlier version has, in place of the latter, those
+// that a mixture has after "base.".
 const blendPrefix = constantsPrefix + "blend."
 
-// blendFormula follows the energy of the network in the metadata of such a file.
-const blendFormula = "; the model is blend.beta E(x) - (1 - blend.beta) log q(z), " +
-	"q(z) = sum over k, j of blend.weights[k] blend.shares[j] N(z; blend.means[k], blend.widths[j]^2 L L^T), L = blend.factors[k]"
+// describeBlend returns what follows the energy of the network in the metadata of a file with the tensors of a blend.
+func describeBlend(tensors []checkpoint.Tensor) string {
+	const formula = "; the model is blend.beta E(x) - (1 - blend.beta) log q(z), "
+	if tensors[1].Name == blendPrefix+studentBase {
+		return formula + "where q is blend.student" + studentsFormula
+	}
+	return formula + "q(z) = sum over k, j of blend.weights[k] blend.shares[j] N(z; blend.means[k], blend.widths[j]^2 L L^T), L = blend.factors[k]"
+}
 
 // errNoBeta is the error of a question to a model that is to be a blend, and is none yet.
 var errNoBeta = fault.Keyf(BlendKey, "true, and no β has been chosen for these weights: open the folder of their run, or leave the key out")
@@ -36,21 +42,20 @@ var errNoBeta = fault.Keyf(BlendKey, "true, and no β has been chosen for these 
 // WhyNoBlend returns why the network of a model cannot be blended with a mixture, and the way out; "" if it can.
 func WhyNoBlend(m *Model) string {
 	const leaveOut = "leave the key out"
-	c := m.Config
-	_, isWalled := c.Sampler.Bounds()
-	switch {
+	trained := cmp.Or(m.trainedWith, m.Config) // The settings of a question do not change the model.
+	switch status := trained.CheckRecipe(); {
 	case m.Kind() == Table || m.Kind() == Plain && m.Mixture != nil:
 		return "the network corrects a mixture already: " + leaveOut + ", or train it with model.base: flat"
 	case m.Kind() != Plain:
 		return "the recipe is " + string(m.Kind()) + ", and only a plain energy of real numbers has a blend: " + leaveOut
-	case m.domain != nil || isWalled:
-		return "no mixture is fitted within bounds, periods, a subspace or sampler.box: " + leaveOut
-	case !c.Loss.Chains() || m.WhyNoDensity() != "":
+	case status.Level < denserecipe.Wall && (m.reference == nil || trained == m.Config), withoutBlend(m.chains.Spec).Flat == nil:
+		return "it does not work with " + cmp.Or(status.Obstacle, "a model without a wall") + ": " + leaveOut + ", or train with model.base: flat and tempering.reference: mixture"
+	case m.reference == nil || m.domain.Constraints() > 0 && m.facts != nil && m.facts.large == nil:
+		return "the run has fitted no mixture for it: " + leaveOut
+	case m.WhyNoDensity() != "":
 		return "the training does not fit exp(−E) by maximum likelihood: " + leaveOut + ", or use the default loss and sampler"
-	case withoutBlend(m.chains.Spec).Flat == nil:
-		return "the base is " + cmp.Or(c.Model.Base, "none") + ": " + leaveOut + ", or train with model.base: flat"
-	case m.reference == nil:
-		return "the ladder starts from no mixture: " + leaveOut + ", or use tempering.reference: mixture"
+	case m.student != nil:
+		return ""
 	}
 	// A network that Go cannot evaluate counts as dense, as it does for the defaults.
 	if isStructured, _ := flat.IsStructured(m.Network.(models.Energy), m.measureSpread()); isStructured {
@@ -81,9 +86,9 @@ func (m *Model) checkBeta() error {
 	return nil
 }
 
-// BaselineMixture returns the mixture that was fitted as the reference of a model, which must have one. Its defensive components only keep
+// SmallBaseline returns the mixture that was fitted as the reference of a model, which must have one. Its defensive components only keep
 // a weight for gross outliers.
-func BaselineMixture(m *Model) *models.NormalMixture {
+func SmallBaseline(m *Model) *models.NormalMixture {
 	const outlierFactor = 1e-5
 	q := *cmp.Or(m.reference, m.Mixture)
 	q.Weights = slices.Clone(q.Weights)
@@ -92,13 +97,10 @@ func BaselineMixture(m *Model) *models.NormalMixture {
 	return &q
 }
 
-// BlendProposal returns the mixture whose draws measure the blends of a model: its reference, with the defensive components.
-func BlendProposal(m *Model) *models.NormalMixture { return m.reference }
-
 // BlendSpec returns chains of the model with the energy of its blend for a β. [WhyNoBlend] must have no objection.
 func BlendSpec(m *Model, spec engine.Spec, beta float64) engine.Spec {
 	spec = withoutBlend(spec)
-	spec.Network = flat.Blend{Network: spec.Network, Wall: spec.Flat, Mixture: BaselineMixture(m), Beta: beta}
+	spec.Network = flat.Blend{Network: spec.Network, Wall: spec.Flat, Mixture: MixtureOfBlend(m), Beta: beta}
 	spec.Flat = nil
 	return spec
 }
@@ -137,6 +139,16 @@ func BetaOf(m *Model) *float64 {
 	return m.beta
 }
 
+// EstimateBlendSlowdown returns how many times as long as in the training a chain step of the model takes: 1 unless it is a blend, whose
+// chains evaluate the large mixture too.
+func EstimateBlendSlowdown(m *Model) float64 {
+	if BetaOf(m) == nil || m.largeMixture() == nil {
+		return 1
+	}
+	square := len(m.reference.Factors[0])
+	return 1 + float64(m.largeMixture().Components()*square)/float64(models.NumParams(m.Network)+len(m.reference.Weights)*square)
+}
+
 // SwitchesBlend reports whether [Model.With] has given a model another model.blend than its run has.
 func SwitchesBlend(m *Model) bool {
 	return m.trainedWith != nil && m.trainedWith.Model.Blend != m.Config.Model.Blend
@@ -172,28 +184,30 @@ func WithRows(m *Model) (*Model, error) {
 // blendLearner is a learner whose energies are those of a blend of its network.
 type blendLearner struct {
 	engine.Learner
-	backend  *backend.Backend
-	compiled *engine.Programs
-	energy   models.Energy
+	mixture BlendMixture
+	beta    float64
 }
 
 func (l blendLearner) Energies(x []float32) ([]float64, error) {
-	theta, err := l.Theta()
-	if err != nil || len(x) == 0 {
+	if len(x) == 0 {
+		return nil, nil
+	}
+	energies, err := l.Learner.Energies(x)
+	if err != nil {
 		return nil, err
 	}
-	energy, _, err := engine.AtPointsAgain(context.Background(), l.backend, l.compiled, l.energy, theta, backend.To64(x), false)
-	return energy, err
+	floats.Scale(l.beta, energies)
+	floats.AddScaled(energies, l.beta-1, l.mixture.LogDensities(backend.To64(x)))
+	return energies, nil
 }
 
-// LearnerFor returns a learner with the weights of l whose energies are those of the model, be it a blend or not. compiled keeps the
-// programs of a blend between calls, and may be nil.
-func LearnerFor(m *Model, b *backend.Backend, l engine.Learner, compiled *engine.Programs) engine.Learner {
+// LearnerFor returns a learner with the weights of l whose energies are those of the model, be it a blend or not.
+func LearnerFor(m *Model, l engine.Learner) engine.Learner {
 	l = NetworkLearner(l)
 	if BetaOf(m) == nil {
 		return l
 	}
-	return blendLearner{Learner: l, backend: b, compiled: compiled, energy: m.chains.Spec.Energy()}
+	return blendLearner{Learner: l, mixture: MixtureOfBlend(m), beta: *m.beta}
 }
 
 // NetworkLearner is the inverse of [LearnerFor]: its energies are those of the network alone.
@@ -211,7 +225,10 @@ func (m *Model) blendTensors() []checkpoint.Tensor {
 		return nil
 	}
 	out := []checkpoint.Tensor{{Name: blendPrefix + "beta", Shape: []int{}, Data: []float64{*beta}}}
-	for _, t := range (Constants{Mixture: BaselineMixture(m)}).tableTensors() {
+	if numbers := m.largeMixture().Numbers(); numbers != nil {
+		return append(out, checkpoint.Tensor{Name: blendPrefix + studentBase, Shape: []int{len(numbers)}, Data: numbers})
+	}
+	for _, t := range (Constants{Mixture: SmallBaseline(m)}).tableTensors() {
 		if name, ofMixture := strings.CutPrefix(t.Name, baseKey+"."); ofMixture {
 			t.Name = blendPrefix + name
 			out = append(out, t)

@@ -70,7 +70,7 @@ func (m *Model) inspectRows(density bool) (c Conditioning) {
 	if m.periodsNote != nil && m.periodsNote() != "" {
 		c.Notes = append(c.Notes, advice.Warnf(CodePeriodic, "%s", m.periodsNote()))
 	}
-	if m.HasImages() && !areParticles(d) {
+	if m.HasImages() && !HasParticles(m) {
 		return c
 	}
 	rows := subset.Shown(d, n, m.Config.Seed)
@@ -126,7 +126,7 @@ func (m *Model) noteCorrelation(rows []float64) []advice.Finding {
 	)
 	dim := m.Data.Dim
 	n := len(rows) / dim
-	if m.Kind() != Plain || m.Config.Train.Whiten == nil || m.domain != nil || n < minRowsPerDim*dim || m.isWhitened() {
+	if m.Kind() != Plain || !m.Config.CheckRecipe().IsPlain || m.domain != nil || n < minRowsPerDim*dim || m.isWhitened() {
 		return nil
 	}
 	var correlations mat.SymDense
@@ -168,17 +168,17 @@ func (m *Model) needsOwnUnits() bool {
 	}
 	energy, isEnergy := flat.Unwrap(m.Network).(models.Energy)
 	isUsers := m.Own || m.Config.Model.FromFile()
-	if !isEnergy || !isUsers || m.Kind() != Plain || m.HasImages() && !areParticles(m.Data) { // Convolutions count as structured too.
+	if !isEnergy || !isUsers || m.Kind() != Plain || m.HasImages() && !HasParticles(m) { // Convolutions count as structured too.
 		return false
 	}
 	isFormula, err := flat.IsStructured(energy, m.measureSpread())
 	return err == nil && isFormula
 }
 
-// areParticles reports whether a row is a list of points, [particles, 2] or [particles, 3]. Other code takes any matrix for an image.
-func areParticles(d *datasets.Dataset) bool {
+// HasParticles reports whether a row is a list of points, [particles, 2] or [particles, 3]. Other code takes any matrix for an image.
+func HasParticles(m *Model) bool {
 	const maxSpaceDim = 3
-	return len(d.Shape) == 2 && d.Shape[1] <= maxSpaceDim
+	return len(m.Data.Shape) == 2 && m.Data.Shape[1] <= maxSpaceDim
 }
 
 // columnSpread describes a column in the scaling of the model.

@@ -14,6 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
+	"github.com/kelvin-ebm/kelvin/internal/compute/students"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -43,6 +44,7 @@ type Constants struct {
 	// ellipsoid holds the training rows, and has their covariance; nil for none. It replaces flat, which is only kept for earlier readers.
 	// With Mixture, the network gets its states projected onto it, and not whitened.
 	ellipsoid flat.Base
+	student   *students.Mixture // a factor on that q under model.base: student; else nil
 	// refit asks a build to fit flat, ellipsoid and domain to its own rows, see [BuildWarm].
 	refit      bool
 	domain     *domain.Domain       // of z; nil for all of space. Base ignores its closed intervals
@@ -64,6 +66,7 @@ const (
 	baseStd         = constantsPrefix + "base.std"
 	baseFlat        = constantsPrefix + "base.flat"      // see [flat.Base]
 	baseEllipsoid   = constantsPrefix + "base.ellipsoid" // likewise
+	baseStudent     = constantsPrefix + "base.student"   // see [students.Mixture.Numbers]
 	baseLogs        = constantsPrefix + "base.logs"
 	baseWeights     = constantsPrefix + "base.weights" // for a mixture, like the following ones: [K]
 	baseMeans       = constantsPrefix + "base.means"   // [K, dim]
@@ -78,6 +81,7 @@ const (
 	discreteKey     = constantsPrefix + "base.discrete"    // JSON, like the transform
 	channelsKey     = constantsPrefix + "channels"         // JSON, like the transform
 	domainKey       = constantsPrefix + "domain"           // see [domain.Domain.Numbers]
+	symmetriesKey   = constantsPrefix + "symmetries"       // see [domain.Domain.Symmetries]
 	fittedKey       = constantsPrefix + "fitted"
 	covarianceKey   = constantsPrefix + "covariance" // see [spectral.Covariance.Numbers]
 	dataShift       = constantsPrefix + "data.shift"
@@ -94,7 +98,7 @@ const listedFactors = 1 << 20
 // Constants returns the constants of the model.
 func (m *Model) Constants() Constants {
 	dim := m.Data.Dim
-	c := Constants{Base: m.Base, flat: m.data.Flat, ellipsoid: m.ellipsoid, domain: m.domain, Mixture: m.Mixture, transform: m.transform, covariance: m.Covariance(), channels: m.channels, Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
+	c := Constants{Base: m.Base, flat: m.data.Flat, ellipsoid: m.ellipsoid, student: m.student, domain: m.domain, Mixture: m.Mixture, transform: m.transform, covariance: m.Covariance(), channels: m.channels, Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
 	if q := m.chains.Spec.SiteBase; q != nil {
 		c.Sites = q.Logs
 	}
@@ -123,7 +127,10 @@ func (c Constants) tensors() []checkpoint.Tensor {
 	if c.channels != nil {
 		out = append(out, asJSON(channelsKey, c.channels))
 	}
-	out = slices.Concat(out, vector(baseFlat, c.flat), vector(baseEllipsoid, c.ellipsoid), vector(domainKey, c.domain.Numbers()), vector(baseLogs, c.Sites), vector(fittedKey, c.Fitted), vector(covarianceKey, c.covariance.Numbers()))
+	out = slices.Concat(out, vector(baseFlat, c.flat), vector(baseEllipsoid, c.ellipsoid), vector(domainKey, c.domain.Numbers()), vector(symmetriesKey, c.domain.Symmetries()), vector(baseLogs, c.Sites), vector(fittedKey, c.Fitted), vector(covarianceKey, c.covariance.Numbers()))
+	if c.student != nil {
+		out = append(out, vector(baseStudent, backend.To64(c.student.Numbers()))...)
+	}
 	if q := scalesOf(&c); q != nil {
 		return append(out, vector(scalesKey, q.Numbers())...)
 	}
@@ -162,6 +169,10 @@ func (c Constants) formula() (base, energy string) {
 		return "none", "E(x) = f(z) - log |det dz/du|, z = channels(u), u = (x - data.shift) * data.scale"
 	case c.channels != nil:
 		return "gaussian", "E(x) = f(z) - log N(z; base.mean, base.std) - log |det dz/du|, z = channels(u), u = (x - data.shift) * data.scale"
+	case c.student != nil:
+		c.student = nil
+		_, alone := c.formula()
+		return studentBase, alone + "; f(z) is the network less log t(z), where t is base.student" + studentsFormula
 	case c.ellipsoid != nil:
 		return "flat", "E(x) = (f(z) + 2 max(0, r - radius)^2)" + scalingFormula + ellipsoidFormula
 	case c.flat != nil:
@@ -177,6 +188,10 @@ const scalesBase = "scale_mixture"
 
 // scalingFormula ends the formula of an energy whose states are scaled rows.
 const scalingFormula = " / temperature, z = (x - data.shift) * data.scale"
+
+// studentsFormula defines a Student mixture by its numbers.
+const studentsFormula = " = [K, rank, columns, log weights, degrees of freedom, means, the lower triangles or the diagonals of W]: " +
+	"the sum over k of weight[k] det W[k] Student(W[k] (z[columns] - mean[k]); degrees[k])"
 
 // ellipsoidFormula defines the radius r of a state.
 const ellipsoidFormula = ", r = |A (z - mean)|, base.ellipsoid = [mean, A or the diagonal of its inverse, radius]"
@@ -195,7 +210,7 @@ func (c Constants) metadata() map[string]string {
 			out[t.Name] = string(t.Data.([]byte))
 		case len(t.Shape) == 0:
 			out[t.Name] = strconv.FormatFloat(values[0], 'g', -1, 64)
-		case len(values) <= listedNumbers, t.Name == baseEllipsoid, (t.Name == baseFactors || t.Name == covarianceKey || slices.Contains(ofContext, t.Name)) && len(values) <= listedFactors:
+		case len(values) <= listedNumbers, t.Name == baseEllipsoid, t.Name == baseStudent, (t.Name == baseFactors || t.Name == covarianceKey || slices.Contains(ofContext, t.Name)) && len(values) <= listedFactors:
 			text, _ := json.Marshal(values) // cannot fail, since all are finite
 			out[t.Name] = string(text)
 		}
@@ -207,7 +222,7 @@ func (c Constants) metadata() map[string]string {
 // constants are nil if the file has none, like files of other programs and of the first versions of Kelvin.
 func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (rest []checkpoint.Tensor, c *Constants, err error) {
 	found := map[string][]float64{}
-	for _, name := range slices.Concat([]string{baseMean, baseStd, baseFlat, baseEllipsoid, domainKey, baseLogs, fittedKey, covarianceKey, scalesKey, dataShift, dataScale, temperatureKey, baseMeans, baseFactors}, ofMixture, ofContext) {
+	for _, name := range slices.Concat([]string{baseMean, baseStd, baseFlat, baseEllipsoid, baseStudent, domainKey, symmetriesKey, baseLogs, fittedKey, covarianceKey, scalesKey, dataShift, dataScale, temperatureKey, baseMeans, baseFactors}, ofMixture, ofContext) {
 		text, ok := metadata[name]
 		if !ok {
 			continue
@@ -247,7 +262,7 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 		return rest, nil, nil // Kelvin always writes both
 	}
 	if metadata[baseWeights] != "" && (found[baseFactors] == nil || found[baseMeans] == nil) || metadata[baseKey] == scalesBase && found[scalesKey] == nil ||
-		metadata[baseKey] == "flat" && found[baseFlat] == nil {
+		(metadata[baseKey] == flatBase || metadata[baseKey] == studentBase) && found[baseFlat] == nil {
 		return rest, nil, nil // the base was too large for the metadata
 	}
 	c = &Constants{Data: datasets.Affine{Shift: found[dataShift], Scale: found[dataScale]}, flat: found[baseFlat], ellipsoid: found[baseEllipsoid], Sites: found[baseLogs], Fitted: found[fittedKey], Temperature: 1}
@@ -263,8 +278,14 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 	if err := c.takeContext(found, texts[supportKey]); err != nil {
 		return nil, nil, err
 	}
+	if c.student, err = students.Parse(backend.To32(found[baseStudent]), len(c.Data.Scale)); err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", baseStudent, err)
+	}
 	if c.domain, err = domain.Parse(found[domainKey], len(c.Data.Scale)); err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", domainKey, err)
+	}
+	if c.domain, err = c.domain.WithSymmetries(found[symmetriesKey]); err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", symmetriesKey, err)
 	}
 	if numbers := found[covarianceKey]; numbers != nil {
 		if c.covariance, err = spectral.Parse(numbers, len(c.Data.Scale)); err != nil {
@@ -297,7 +318,7 @@ func (c *Constants) validate() error {
 		errs = append(errs, fmt.Errorf("%s: %w", baseEllipsoid, err))
 	}
 	for _, t := range c.tensors() {
-		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && !slices.Contains(ofContext, t.Name) && t.Name != baseFlat && t.Name != baseEllipsoid && t.Name != domainKey && t.Name != fittedKey && t.Name != covarianceKey && t.Name != scalesKey && !slices.Contains(jsonKeys, t.Name) && t.Shape[0] != len(c.Data.Scale) {
+		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && !slices.Contains(ofContext, t.Name) && t.Name != baseFlat && t.Name != baseEllipsoid && t.Name != baseStudent && t.Name != domainKey && t.Name != symmetriesKey && t.Name != fittedKey && t.Name != covarianceKey && t.Name != scalesKey && !slices.Contains(jsonKeys, t.Name) && t.Shape[0] != len(c.Data.Scale) {
 			errs = append(errs, fmt.Errorf("%s: %d numbers, want %d as %s has", t.Name, t.Shape[0], len(c.Data.Scale), dataScale))
 		}
 	}
@@ -339,7 +360,8 @@ func (c Constants) Differs(from Constants) string {
 	var what []string
 	if (c.Base == nil) != (from.Base == nil) || c.Base != nil && !same(c.Base.Mean, c.Base.Std, from.Base.Mean, from.Base.Std) {
 		what = append(what, "the base")
-	} else if !c.sameTable(from) || !floats.EqualApprox(c.flat, from.flat, rounding) || !floats.EqualApprox(c.ellipsoid, from.ellipsoid, rounding) {
+	} else if !c.sameTable(from) || !floats.EqualApprox(c.flat, from.flat, rounding) || !floats.EqualApprox(c.ellipsoid, from.ellipsoid, rounding) ||
+		!slices.Equal(c.student.Numbers(), from.student.Numbers()) {
 		what = append(what, "the base")
 	}
 	if !floats.EqualApprox(c.domain.Numbers(), from.domain.Numbers(), rounding) {

@@ -24,6 +24,19 @@ import (
 // DomainOf returns the domain of a model's states; nil for all of space.
 func DomainOf(m *Model) *domain.Domain { return m.domain }
 
+// CoordinatesOf returns those of a model's subspace.
+func CoordinatesOf(m *Model) domain.Coordinates { return m.coordinates }
+
+// BoundsOf returns the domain of a model's states, or that of sampler.box; nil for all of space.
+func BoundsOf(m *Model) *domain.Domain { return m.bounds() }
+
+func (m *Model) bounds() *domain.Domain {
+	if box, walled := m.Config.Sampler.Bounds(); walled {
+		return domain.NewBox(box.Lo, box.Hi, m.Data.Dim)
+	}
+	return m.domain
+}
+
 // setDomain takes the domain of a trained model, or makes that of the experiment, and checks the rows against its bounds.
 func (m plainRecipe) setDomain(stored *Constants) error {
 	if m.model.Kind() != Plain { // Other recipes embed this one, and the bounds of a conditional model belong to its transform.
@@ -37,15 +50,34 @@ func (m plainRecipe) setDomain(stored *Constants) error {
 	if err := m.model.checkRowsWithin(given, m.model.coordinateNames()); err != nil {
 		return fault.Keyf("model.bounds", "%w", err)
 	}
-	if stored != nil && !stored.refit {
+	switch asked := m.model.Config.Model.Subspace; {
+	case stored != nil && !stored.refit:
 		m.model.domain = stored.domain
+		m.model.projectRows(stored.domain)
+	case asked != nil && *asked:
+		bounds := domain.New(given).Rescaled(datasets.Affine{}, m.model.Constants().Data)
+		var ofPotential *domain.Domain
+		if bounds == nil {
+			ofPotential = m.model.findIgnored()
+		}
+		m.model.projectRows(ofPotential)
+		m.model.domain, _ = domain.Intersect(bounds, ofPotential.AddConstraints(subspacefit.Find(m.model.Data).Subspace())) // [Model.Conditioning] warns of a subspace that is not used.
+	default:
+		m.model.domain = domain.New(given).Rescaled(datasets.Affine{}, m.model.Constants().Data)
+	}
+	q, err := m.model.gaussian(1)
+	m.model.coordinates = m.model.domain.Coordinates(q.Std)
+	return err
+}
+
+// findIgnored returns the subspace across the translations that a user's energy ignores; nil for none.
+func (m *Model) findIgnored() *domain.Domain {
+	network, isEnergy := flat.Unwrap(m.Network).(models.Energy)
+	if !isEnergy || !m.Own && !m.Config.Model.FromFile() || m.Data.N() == 0 {
 		return nil
 	}
-	m.model.domain = domain.New(given).Rescaled(datasets.Affine{}, m.model.Constants().Data)
-	if asked := m.model.Config.Model.Subspace; asked != nil && *asked {
-		m.model.domain, _ = domain.Intersect(m.model.domain, subspacefit.Find(m.model.Data).Subspace()) // [Model.Conditioning] warns of a subspace that is not used.
-	}
-	return nil
+	found, _ := flat.FindIgnored(network, subset.Evenly(m.Data, min(m.Data.N(), flat.RowsOfIgnored))) // The training reports what the network cannot do.
+	return found
 }
 
 // coordinateNames returns the names of the columns, or else x[0], x[1], … by the positions of model.periodic.

@@ -28,17 +28,31 @@ func (m *Model) wrapAngles() error {
 	if found.outside == 0 {
 		return nil
 	}
-	m.Data = m.Data.Transformed(bounds.Wrap)
-	m.Test = m.Test.Transformed(bounds.Wrap)
-	if m.Data.Validation != nil {
-		m.Data.Validation = m.Data.Validation.Transformed(bounds.Wrap)
-	}
+	m.wrapRows(bounds)
 	if j := found.column; float64(found.outside) > maxSilentShare*float64(found.angles) || found.periods > 1 {
 		m.Data.Notes = append(slices.Clip(m.Data.Notes), fmt.Sprintf("%d of %d periodic values were wrapped into their bounds, "+
 			"such as %s = %g of row %d into %g to %g: check that model.bounds are one period in the unit of the rows",
 			found.outside, found.angles, m.coordinateNames()[j], found.value, found.row, given[j].Lo, given[j].Hi))
 	}
 	return nil
+}
+
+// wrapRows applies [domain.Domain.Wrap] to the rows of all sets.
+func (m *Model) wrapRows(states *domain.Domain) {
+	m.Data = m.Data.Transformed(states.Wrap)
+	m.Test = m.Test.Transformed(states.Wrap)
+	if m.Data.Validation != nil {
+		m.Data.Validation = m.Data.Validation.Transformed(states.Wrap)
+	}
+}
+
+// projectRows centres the particles of all rows, if a domain is that of a potential.
+func (m *Model) projectRows(states *domain.Domain) {
+	if states.Ignored() > 0 && m.Data.N() > 0 {
+		m.dropScaleNote() // The drift of the particles may have caused it.
+		m.wrapRows(states)
+		m.fitted = nil // Its moments were those of the rows as they came.
+	}
 }
 
 // unwrapped counts the angles outside of their bounds, and describes the most distant one.

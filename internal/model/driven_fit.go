@@ -25,12 +25,12 @@ func (m *Model) FitOf(saved *Facts) (*Facts, error) {
 	}
 	fit, c := *own, saved.Constants
 	sameStates := saved.Data.Dim == own.Data.Dim && len(saved.Sites) == len(own.Sites)
-	if !sameStates || len(c.flat) != len(own.Constants.flat) || len(c.Sites) != len(own.Constants.Sites) {
+	if !sameStates || !haveSameWalls(c, own.Constants) || (c.student == nil) != (own.Constants.student == nil) || len(c.Sites) != len(own.Constants.Sites) {
 		return nil, ErrOtherBase
 	}
 	fit.Gaussian, fit.Sites = saved.Gaussian, slices.Clone(saved.Sites)
 	fit.Constants.ellipsoid = c.ellipsoid
-	fit.Constants.Mixture = c.Mixture
+	fit.Constants.Mixture, fit.Constants.student = c.Mixture, c.student
 	fit.reference = saved.reference
 	fit.Constants.flat, fit.Constants.Sites = c.flat, c.Sites
 	if c.Base != nil && fit.Constants.Base != nil {

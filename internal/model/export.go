@@ -2,7 +2,6 @@ package model
 
 import (
 	"errors"
-	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/compute/exporter"
@@ -37,7 +36,7 @@ func DescribeDensity(m *Model, l engine.Learner) (d exporter.Density, err error)
 		d.Scale = scaling.Scale
 	}
 	if box, walled := m.Config.Sampler.Bounds(); walled {
-		d.Box = domain.New(slices.Repeat([]domain.Interval{{Lo: box.Lo, Hi: box.Hi}}, m.Data.Dim))
+		d.Box = domain.NewBox(box.Lo, box.Hi, m.Data.Dim)
 	}
 	d.Weights, err = l.Theta()
 	return d, err

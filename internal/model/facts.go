@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/students"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -21,6 +22,7 @@ type Facts struct {
 	Data      datasets.About
 
 	reference *models.NormalMixture // see [ReferenceMixture]; nil for none
+	large     *students.Mixture     // see [Model.largeMixture]; nil for none
 }
 
 // Names of the tensors in a checkpoint's facts, in addition to those of the constants.
@@ -32,6 +34,7 @@ const (
 	// factsReference precedes the names that a mixture has as a base, and factsDefensive.
 	factsReference = "reference."
 	factsDefensive = "defensive"
+	factsLarge     = "large_mixture" // see [students.Mixture.Numbers]
 )
 
 // Facts returns the facts of the model.
@@ -72,6 +75,9 @@ func (f *Facts) tensors() ([]checkpoint.Tensor, error) {
 		add(factsReference+baseShares, q.Shares)
 		add(factsReference+baseWidths, q.Widths)
 		add(factsReference+factsDefensive, []float64{float64(q.Defensive)})
+	}
+	if numbers := f.large.Numbers(); numbers != nil {
+		out = append(out, checkpoint.Tensor{Name: factsLarge, Shape: []int{len(numbers)}, Data: numbers})
 	}
 	return out, nil
 }
@@ -129,8 +135,17 @@ func DecodeFacts(tensors []checkpoint.Tensor) (*Facts, error) {
 		return fail(err)
 	}
 	f.Gaussian = &q
-	if f.reference, err = decodeReference(rest, f.Data.Dim); err != nil {
+	if f.reference, err = decodeReference(rest, f.Data.Dim-constants.domain.Constraints()); err != nil {
 		return fail(fmt.Errorf("reference: %w", err))
+	}
+	if slices.ContainsFunc(rest, func(t checkpoint.Tensor) bool { return t.Name == factsLarge }) {
+		numbers, err := checkpoint.Values[float32](rest, factsLarge, -1)
+		if err == nil {
+			f.large, err = students.Parse(numbers, f.Data.Dim)
+		}
+		if err != nil {
+			return fail(fmt.Errorf("%s: %w", factsLarge, err))
+		}
 	}
 	return f, nil
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/compute/reflow"
+	"github.com/kelvin-ebm/kelvin/internal/compute/students"
 	"github.com/kelvin-ebm/kelvin/internal/compute/terms"
 	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
@@ -75,19 +76,22 @@ type Model struct {
 	adopted  string                               // the constants that a warm start has kept, in words; "" for none
 	sampled  bool                                 // Data are samples, see WithSampledRows
 
-	reference  *models.NormalMixture // see [ReferenceMixture]
-	ellipsoid  flat.Base             // see [Constants]
-	beta       *float64              // of the blend for the trained weights, see [WithBeta]; nil if it is not known
-	findLayers func() whiten.Layers  // of a plain energy's network; else nil
-	ownKernel  bool                  // the caller brings the kernel, which moves in the units of the states
+	reference  *models.NormalMixture    // see [ReferenceMixture]
+	ellipsoid  flat.Base                // see [Constants]
+	student    *students.Mixture        // likewise
+	large      func() *students.Mixture // see [Model.largeMixture]
+	beta       *float64                 // of the blend for the trained weights, see [WithBeta]; nil if it is not known
+	findLayers func() whiten.Layers     // of a plain energy's network; else nil
+	ownKernel  bool                     // the caller brings the kernel, which moves in the units of the states
 
 	bufferNotes []runlog.Note // about buffer.file, for a new training
 
 	reordered bool // see [IsReordered]
 	sharding  sharding
 
-	domain      *domain.Domain // see [DomainOf]
-	periodsNote func() string  // see [Model.missingPeriods], which it calls once; nil for other recipes than that of plain energies
+	domain      *domain.Domain     // see [DomainOf]
+	coordinates domain.Coordinates // of its subspace, which the reference describes
+	periodsNote func() string      // see [Model.missingPeriods], which it calls once; nil for other recipes than that of plain energies
 
 	fixed   terms.Fixed     // of the network before the recipe wraps it
 	teacher *reflow.Teacher // of the coupling reflow; else nil

@@ -102,7 +102,7 @@ func (m *ModelFile) write(path string, more []checkpoint.Tensor) error {
 		metadata[constantsPrefix+"note"] = fmt.Sprintf("the base and the scaling of the data are not in this file: %v", m.Why)
 	}
 	if m.blend != nil && more != nil {
-		metadata[constantsPrefix+"energy"] += blendFormula
+		metadata[constantsPrefix+"energy"] += describeBlend(m.blend)
 	}
 	metadata["format"], metadata["model"] = "kelvin", m.Model
 	if m.names != nil {

@@ -20,7 +20,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// plainRecipe is E(x) = f(x) − log q(x) for real numbers, with a flat base q, a mixture, a Gaussian or none. The other recipes embed it.
+// plainRecipe is E(x) = f(x) − log q(x) for real numbers, with a flat base q, a Student distribution, a mixture, a Gaussian or none. The other recipes embed it.
 type plainRecipe struct{ model *Model }
 
 func (m plainRecipe) fit(*Constants) (models.Fit, error) {
@@ -66,7 +66,7 @@ func (m plainRecipe) noteFewValues() {
 	const inspectedRows, maxValues, minRowsPerValue, maxNames = 2000, 30, 10, 10
 	d := m.model.Data
 	isArray := len(d.Columns) != d.Dim
-	if m.model.ownRows || d.N() == 0 || isArray && (m.model.Kind() != Plain || m.model.Config.Train.Whiten == nil || m.model.Config.Loss.DataNoise > 0) {
+	if m.model.ownRows || d.N() == 0 || isArray && (m.model.Kind() != Plain || !m.model.Config.CheckRecipe().IsPlain || m.model.Config.Loss.DataNoise > 0) {
 		return
 	}
 	var few []string
@@ -93,11 +93,11 @@ func (m plainRecipe) noteFewValues() {
 }
 
 func (m plainRecipe) configure(chains *engine.TrainerConfig, stored *Constants) error {
-	q, err := m.referenceGaussian()
-	if err != nil {
+	if err := m.setDomain(stored); err != nil { // It may move the rows.
 		return err
 	}
-	if err := m.setDomain(stored); err != nil {
+	q, err := m.referenceGaussian()
+	if err != nil {
 		return err
 	}
 	chains.Spec.Domain = m.model.domain
@@ -111,54 +111,27 @@ func (m plainRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 	if err := m.setReference(&chains.Spec, stored); err != nil {
 		return err
 	}
+	if err := m.setStudentBase(&chains.Spec, stored); err != nil {
+		return err
+	}
 	if m.model.Data.ScaleNote() != "" && m.model.denseLayers() != nil && len(m.model.Config.Loss.Terms) == 0 {
 		m.model.dropScaleNote()
 	}
 	return nil
 }
 
-// setMixtureBase fits the mixture of model.base, or takes that of a trained model, and bounds the network that corrects it.
-func (m plainRecipe) setMixtureBase(stored *Constants) error {
-	switch {
-	case stored != nil && stored.Mixture != nil && stored.ellipsoid != nil:
-		m.model.Mixture = stored.Mixture
-		m.model.ellipsoid = stored.ellipsoid
-	case stored == nil && m.model.Config.Model.Base == "mixture" && m.model.Config.Train.Whiten != nil:
-		fitted, err := m.model.fitBaseMixture()
-		if err != nil {
-			return err
-		}
-		m.model.Mixture = fitted
-	default:
-		return nil
-	}
-	if stored == nil || stored.refit {
-		m.fitEllipsoid(m.model.Mixture)
-	}
-	m.model.Network = flat.Projected{Network: m.model.Network, Onto: m.model.ellipsoid}
-	return nil
-}
-
-// fitBaseMixture fits the mixture of model.base to the training rows.
-func (m *Model) fitBaseMixture() (*models.NormalMixture, error) {
-	fitted, err := m.searchMixture(m.Data, workOfBase*models.NumParams(m.Network))
-	if err != nil {
-		return nil, fault.Keyf("model.base", "mixture: %w; use gaussian", err)
-	}
-	return dropComponents(fitted, 1), nil
-}
-
-// fitEllipsoid sets the ellipsoid with the covariance of a mixture that holds the training rows, with their noise.
+// fitEllipsoid sets the ellipsoid with the covariance of a mixture of the coordinates that holds the training rows, with their noise.
 func (m plainRecipe) fitEllipsoid(q *models.NormalMixture) {
 	n, read := m.readEnclosedRows()
-	noise := m.model.Config.Loss.DataNoise
+	noise, in := m.model.Config.Loss.DataNoise, m.model.coordinates
 	stream := rng.New(m.model.Config.Seed, rng.Evaluate, judgedStream, 1)
+	row := make([]float64, m.model.Data.Dim)
 	m.model.ellipsoid = flat.FitWhitened(q, n, func(out []float64, k int) {
-		read(out, k)
-		if noise > 0 {
+		read(row, k)
+		if copy(out, in.Select(row)); noise > 0 {
 			floats.AddScaled(out, noise, stream.Normals(len(out)))
 		}
-	})
+	}).Expand(in, q.Dim())
 }
 
 // readEnclosedRows returns the number of the training rows that a wall must hold, and a function that writes row k of these, [dim].
@@ -168,19 +141,24 @@ func (m plainRecipe) readEnclosedRows() (n int, read func(out []float64, k int))
 	return len(rows), func(out []float64, k int) { augmented(out, rows[k]) }
 }
 
-// setFlatBase fits the wall of model.base: flat, or takes that of a trained model.
+// setFlatBase fits the wall of model.base: flat or student, or takes that of a trained model. It ignores coordinates with two bounds, unless
+// the ladder starts from a mixture, whose defensive components must reach the wall however far these bounds are.
 func (m plainRecipe) setFlatBase(spec *engine.Spec, stored *Constants) error {
-	switch {
+	bounds := m.model.domain
+	if m.model.hasPlainMixture() {
+		bounds = nil
+	}
+	switch base := m.model.Config.Model.Base; {
 	case stored != nil && !stored.refit:
 		spec.Flat = stored.flat
 		m.model.ellipsoid = stored.ellipsoid
-	case m.model.Config.Model.Base == "flat" && !m.model.domain.Compact():
+	case (base == flatBase || base == studentBase) && !bounds.Compact():
 		q, err := m.model.gaussian(1)
 		if err != nil {
 			return fault.Keyf("data", "%w", err)
 		}
 		n, read := m.readEnclosedRows()
-		spec.Flat = flat.Fit(flat.Without(q, m.model.domain), m.model.Config.Loss.DataNoise, n, read)
+		spec.Flat = flat.Fit(flat.Without(q, bounds), m.model.Config.Loss.DataNoise, n, read)
 	}
 	m.model.data.Flat = spec.Flat
 	if spec.Flat != nil && m.model.ellipsoid != nil {
@@ -215,7 +193,7 @@ func (m plainRecipe) setBase(spec *engine.Spec, q models.Gaussian, stored *Const
 	if hasBase {
 		m.model.Base = &q
 	}
-	if m.model.Config.Tempering.Fresh() {
+	if m.model.Config.Tempering.Fresh() || m.model.Kind() == Plain && m.model.hasPlainMixture() {
 		m.model.Reference = &q
 	}
 	m.model.data.Base = m.model.Base
@@ -237,7 +215,7 @@ func (m plainRecipe) writeBatch(step, from, to int, x []float32, labels []int32)
 func (m plainRecipe) storeStatistics(f *Facts) error {
 	q, err := m.model.gaussian(1)
 	f.Gaussian = &q
-	f.reference = m.model.reference
+	f.reference, f.large = m.model.reference, m.model.largeMixture()
 	return err
 }
 
@@ -247,7 +225,9 @@ func (m plainRecipe) encoded() *Model { return m.model.withTestRowsInSubspace() 
 
 func (m plainRecipe) describe(to *ask.Model, _ engine.SamplerConfig) {
 	to.Spread, to.Domain = &m.model.Gaussian, m.model.domain
-	to.Reference = ReferenceMixture(m.model)
+	if m.model.domain.Constraints() == 0 { // Otherwise it describes only some of the cells.
+		to.Reference = ReferenceMixture(m.model)
+	}
 	if m.model.Kind() == Plain && m.model.Mixture != nil {
 		to.Mixture = m.model.Mixture
 		to.Network = m.model.Network.(models.Energy)
@@ -269,7 +249,7 @@ func (scalingOnly) decodeSamples(*Samples) {}
 
 func (m scalingOnly) encodePoints(x []float64) (states, logDets []float64) {
 	states = m.model.Constants().Data.Scaled(x)
-	if m.model.domain.Angles() > 0 {
+	if m.model.domain.Angles()+m.model.domain.Ignored() > 0 {
 		states = slices.Clone(states)
 		m.model.domain.Wrap(states)
 	}
@@ -296,6 +276,9 @@ func BaseNote(m *Model) string {
 		return note
 	}
 	within := fmt.Sprintf("the rows span %d of %d dimensions, and the model is a density within that subspace", m.Data.Dim-constraints, m.Data.Dim)
+	if m.domain.Ignored() > 0 {
+		within = "the network ignores translations, so every row is centred; " + within
+	}
 	return strings.TrimSuffix(within+"; "+note, "; ")
 }
 
@@ -303,6 +286,10 @@ func addedBase(m *Model) string {
 	const alone = "; with model.base: flat it is the network alone"
 	switch {
 	case !m.Config.Model.FromFile() && !m.Own:
+	case m.student != nil && m.Config.Model.Blend:
+		return "the model is the blend of a fitted mixture with your network and the energy of one Student distribution" + alone
+	case m.student != nil:
+		return "the energy is your network plus that of a Student distribution, which confines the chains" + alone
 	case m.Kind() == Plain && m.Mixture != nil:
 		return "the energy is your network plus that of a fitted Gaussian mixture" + alone
 	case m.Kind() == Plain && m.Base != nil && !m.domain.Compact():

@@ -22,6 +22,11 @@ func (m plainRecipe) features() drawFeatures {
 func (m plainRecipe) defaultGap(int) int { return max(1, m.model.Config.Evaluate.Scans/gapsPerBurnIn) }
 
 func (m plainRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	if o.direct && BetaOf(m.model) != nil {
+		if s, err := m.model.sampleBlend(ctx, b, w, o); s != nil || err != nil {
+			return s, err
+		}
+	}
 	switch s := m.model.Config.Sampler; {
 	case m.model.IsShortRun():
 		return m.model.sampleShortRun(ctx, b, w, o)

@@ -2,6 +2,7 @@ package model
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -48,6 +49,8 @@ func (m *Model) plannedParts(e plan.Experiment) (parts []plan.Part) {
 	chains := cfg.Loss.Chains()
 	chainsOnGPU := e.OnGPU && cfg.Backend.Chains != backend.Go
 	add(m.Mixture != nil, "fitting the mixture", false)
+	components, _ := m.planLargeMixture()
+	add(components > 0, fmt.Sprintf("fitting the large mixture of up to %d components", components), false)
 	add(m.Covariance() != nil, "fitting the covariance", false)
 	add(true, "batches", false)
 	add(cfg.Loss.Paired(), "couplings", false)

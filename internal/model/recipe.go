@@ -50,7 +50,7 @@ func chooseKind(cfg *experiment.Config, discrete bool, own models.Network, store
 		return Plain
 	case cfg.Model.Kind == "experts":
 		return Scales
-	case stored == nil && cfg.Model.Base == "mixture" && cfg.Train.Whiten == nil, stored != nil && stored.Mixture != nil && stored.ellipsoid == nil:
+	case stored == nil && cfg.Model.Base == "mixture" && !cfg.CheckRecipe().IsPlain, stored != nil && stored.Mixture != nil && stored.ellipsoid == nil:
 		return Table
 	}
 	return Plain

@@ -17,14 +17,12 @@ import (
 )
 
 // This file has tempering.reference: mixture for a plain energy. A Gaussian mixture is fitted to the training rows, and wide defensive
-// components are added (Hesterberg 1995). It is rung 0 of the ladder and no part of the model.
+// components are added (Hesterberg 1995). It is rung 0 of the ladder and no part of the model. In a subspace it describes the coordinates.
 
 const (
 	// gaussianWeight is the weight of the Gaussian of tempering.reference_scale, and wallWeight that of all that reach the wall.
 	gaussianWeight = 0.1
 	wallWeight     = 0.1
-	// workOfBase is the factor by which a mixture may take longer if it is the base, where each component improves the model itself.
-	workOfBase = 2
 	// maxRungsFromMixture limits the ladder of a trained model, which may have ended far from its reference.
 	maxRungsFromMixture = 6
 )
@@ -81,6 +79,9 @@ func (m plainRecipe) setReference(spec *engine.Spec, stored *Constants) error {
 		}
 	}
 	spec.Mixture = m.model.reference
+	if bounds := m.model.bounds(); bounds != nil {
+		spec.Restricted = bounds.RestrictMixture(m.model.reference, m.model.coordinates, m.model.Gaussian)
+	}
 	m.model.proposeFromReference(spec)
 	return nil
 }
@@ -103,14 +104,15 @@ func (m plainRecipe) fitReference(spec *engine.Spec, fitsWall bool) error {
 		m.fitEllipsoid(fitted)
 		spec.Flat = m.model.ellipsoid
 	}
-	dim := m.model.Data.Dim
-	wide := []component{{gaussianWeight, m.model.Gaussian.Mean, m.model.Gaussian.Std, 1}}
-	if m.model.ellipsoid != nil {
-		wide[0] = component{gaussianWeight, m.model.ellipsoid[:dim], m.model.ellipsoid.Factor(dim), m.model.Config.Tempering.ReferenceScale}
+	in, dim := m.model.coordinates, fitted.Dim()
+	wide := []component{{gaussianWeight, in.Select(m.model.Gaussian.Mean), in.Select(m.model.Gaussian.Std), 1}}
+	if ellipsoid := m.model.ellipsoid.Reduce(in, m.model.Data.Dim); ellipsoid != nil {
+		wide[0] = component{gaussianWeight, ellipsoid[:dim], ellipsoid.Factor(dim), m.model.Config.Tempering.ReferenceScale}
 	}
-	widths := spec.Flat.Cover(dim)
+	wall := spec.Flat.Reduce(in, m.model.Data.Dim)
+	widths := wall.Cover(dim)
 	for _, width := range widths {
-		wide = append(wide, component{wallWeight / float64(len(widths)), spec.Flat[:dim], spec.Flat.Factor(dim), width})
+		wide = append(wide, component{wallWeight / float64(len(widths)), wall[:dim], wall.Factor(dim), width})
 	}
 	m.model.reference = addDefensive(fitted, wide)
 	return nil
@@ -126,20 +128,26 @@ func (m *Model) proposeFromReference(spec *engine.Spec) {
 // searchMixture fits a mixture to a sample of the rows, as a training sees them, for a network with so many weights.
 func (m *Model) searchMixture(d *datasets.Dataset, weights int) (*models.NormalMixture, error) {
 	const rowsPerDim, minRows = 800, 10_000
-	const minSlowDim = 32 // A fit of fewer columns takes a few seconds.
-	n := min(max(minRows, rowsPerDim*d.Dim), MaxFittedRows, max(1, subset.MaxBlock/d.Dim))
-	rows := m.selectFittedRows([]*datasets.Dataset{d}, n)
-	mixture, _, err := mixturefit.Fit(rows.values, d.Dim, mixturefit.Options{
-		Seed:       m.Config.Seed,
-		Components: limitComponents(weights, d.Dim),
-		Plain:      true,
-		Quiet:      d.Dim < minSlowDim,
-		Noise:      m.Config.Loss.DataNoise,
-		Repeated:   m.Config.Data.Repeats != "",
-		Blocks:     rows.blocks,
-		Copies:     rows.copies,
-	})
+	rank := d.Dim - m.coordinates.Constraints()
+	rows, o := m.selectMixtureRows(d, min(max(minRows, rowsPerDim*rank), MaxFittedRows, max(1, subset.MaxBlock/rank)))
+	o.Components = limitComponents(weights, rank)
+	mixture, _, err := mixturefit.Fit(rows, rank, o)
 	return mixture, err
+}
+
+// selectMixtureRows returns the coordinates of at most n rows, [n·rank], and the options of a fit to them.
+func (m *Model) selectMixtureRows(d *datasets.Dataset, n int) ([]float64, mixturefit.Options) {
+	const minSlowDim = 32 // A fit of fewer columns takes a few seconds.
+	rows := m.selectFittedRows([]*datasets.Dataset{d}, n)
+	return m.coordinates.Select(rows.values), mixturefit.Options{
+		Seed:     m.Config.Seed,
+		Plain:    true,
+		Quiet:    d.Dim < minSlowDim,
+		Noise:    m.Config.Loss.DataNoise,
+		Repeated: m.Config.Data.Repeats != "",
+		Blocks:   rows.blocks,
+		Copies:   rows.copies,
+	}
 }
 
 // limitComponents returns the largest number of components for a network with so many weights: every chain step evaluates all of them, and

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/run/denserecipe"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/regularise"
 )
 
@@ -24,24 +25,26 @@ func SearchOfLoop(m *Model, group int) *regularise.Terms {
 }
 
 func (m *Model) newTerms(prior float64, searchPoints int, seed uint64) *regularise.Terms {
-	q, spec := m.fittedMixture(), m.chains.Spec
-	if q == nil || !m.hasPlainMixture() || spec.Flat == nil || m.Data.N() == 0 {
+	q, in, wall := m.fittedMixture(), m.coordinates, withoutBlend(m.chains.Spec).Flat
+	if m.Config.CheckRecipe().Level < denserecipe.Wall || q == nil || wall == nil || m.Data.N() == 0 { // A trained model may lack these.
 		return nil
 	}
+	wall = wall.Reduce(in, m.Data.Dim)
 	return regularise.New(regularise.Config{
+		Coordinates:  in,
 		Mixture:      q,
 		Reference:    ReferenceMixture(m),
-		Wall:         spec.Flat,
-		Rows:         func(n int) []float64 { return subset.Representative(m.Data, n, m.Config.Seed) },
-		Outliers:     func() [][]float64 { return FindOutliers(m, spec.Flat) },
+		Wall:         wall,
+		Rows:         func(n int) []float64 { return in.Select(subset.Representative(m.Data, n, m.Config.Seed)) },
+		Outliers:     func() [][]float64 { return FindOutliers(m, wall) },
 		Prior:        prior,
 		SearchPoints: searchPoints,
 		Seed:         seed,
 	})
 }
 
-// FindOutliers returns the training rows that are nearest to a wall, in its whitened coordinates and the farthest one first, [n][dim]. Only
-// rows lower the energy, so its valleys lead towards these. Of very large data it reads an evenly spaced part.
+// FindOutliers returns the training rows that are nearest to a wall around their coordinates, whitened by it and the farthest one first,
+// [n][rank]. Only rows lower the energy, so its valleys lead towards these. Of very large data it reads an evenly spaced part.
 func FindOutliers(m *Model, wall flat.Base) (outliers [][]float64) {
 	const maxOutliers, maxMultiplyAdds = 32, 1 << 30
 	dim := m.Data.Dim
@@ -49,7 +52,7 @@ func FindOutliers(m *Model, wall flat.Base) (outliers [][]float64) {
 	var radii []float64 // negated, so that they ascend
 	for i := 0; i < m.Data.N(); i += 1 + m.Data.N()*len(wall)/maxMultiplyAdds {
 		m.Data.ReadRow(row, i)
-		z := wall.Whiten(row, dim)
+		z := wall.Whiten(m.coordinates.Select(row), dim-m.coordinates.Constraints())
 		radius := floats.Norm(z, 2)
 		if at, _ := slices.BinarySearch(radii, -radius); at < maxOutliers && radius > 0 {
 			n := min(len(radii)+1, maxOutliers)

@@ -34,9 +34,10 @@ type Samples struct {
 	// Without it, only cells that a rule empties and columns that many rows lack are left so, and only by a model with model.rules.
 	Missing bool
 
-	complete bool  // see [Completed]
-	direct   bool  // see [IsDirect]
-	moved    Moved // see [MovedOf]
+	complete bool     // see [Completed]
+	direct   bool     // see [IsDirect]
+	moved    Moved    // see [MovedOf]
+	weighed  *Weighed // see [WeighedOf]
 
 	testRows []int     // of a conditional model: the row whose context each sample has
 	noisy    []float32 // X before it was denoised; nil unless it was

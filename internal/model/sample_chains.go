@@ -91,7 +91,7 @@ func (m *Model) sampleChains(ctx context.Context, t *engine.Trainer, o DrawOptio
 			return err
 		}
 		if compared.Scans < maxComparedScans {
-			compared.Add(ladder.Scan{States: domain.Embed(m.domain, rows)})
+			compared.Add(ladder.Scan{States: domain.Compared(m.domain, rows)})
 		}
 		return nil
 	}

@@ -35,24 +35,51 @@ func (m *Model) IsSampledDirectly(w Snapshot) bool {
 	return m.Kind() == Table && m.transform.HasCells() && w.Step > 0 && m.hasZeroNetwork(w)
 }
 
-// Directly returns options with which a model is sampled without chains, and so without a round, if [Model.IsSampledDirectly].
+// Directly returns options with which a model is sampled without chains, and so without a round, if [Model.IsSampledDirectly], or if it is
+// a blend for which importance sampling suffices.
 func Directly(o DrawOptions) DrawOptions {
 	o.direct = true
+	return o
+}
+
+// ByChains is the inverse of [Directly].
+func ByChains(o DrawOptions) DrawOptions {
+	o.direct = false
 	return o
 }
 
 // IsDirect reports whether samples were drawn without chains because of [Directly].
 func IsDirect(s *Samples) bool { return s.direct }
 
+// DescribeDirect returns the verdict on such samples.
+func DescribeDirect(s *Samples) string {
+	if s.weighed != nil {
+		return s.weighed.Verdict()
+	}
+	return DirectVerdict
+}
+
+// countDirect returns the number of such draws. They are arranged like those of the ladders, since programs rely on the shapes of chains
+// and trajectories.
+func (m *Model) countDirect(o DrawOptions) int {
+	if chains := m.chains.Spec.Chains; o.Trajectory {
+		return (o.Samples + chains - 1) / chains * chains
+	}
+	return o.Samples
+}
+
+// arrangeDirect returns so many draws as samples.
+func (m *Model) arrangeDirect(states []float32, o DrawOptions) *Samples {
+	s := &Samples{X: states[:o.Samples*m.Data.Dim], direct: true}
+	s.keepChains(o, states, m.chains.Spec.Chains, m.Data.Dim)
+	return s
+}
+
 func (m tableRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
 	if !o.direct || !m.model.IsSampledDirectly(w) {
 		return m.plainRecipe.sample(ctx, b, w, o)
 	}
-	// The draws are arranged like those of the ladders, since programs rely on the shapes of chains and trajectories.
-	dim, chains, n := m.model.Data.Dim, m.model.chains.Spec.Chains, o.Samples
-	if o.Trajectory {
-		n = (n + chains - 1) / chains * chains
-	}
+	dim, n := m.model.Data.Dim, m.model.countDirect(o)
 	base, state := tablefit.Base{Transform: m.model.transform, Mixture: m.model.Mixture}, make([]float64, dim)
 	states := make([]float32, 0, n*dim)
 	for i := range n {
@@ -62,7 +89,5 @@ func (m tableRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot,
 		base.DrawCorrected(rng.New(o.Seed, rng.Sample, uint64(i), directStream), state)
 		states = append(states, backend.To32(state)...)
 	}
-	s := &Samples{X: states[:o.Samples*dim], direct: true}
-	s.keepChains(o, states, chains, dim)
-	return s, nil
+	return m.model.arrangeDirect(states, o), nil
 }

@@ -84,6 +84,7 @@ func (m *Model) buildChains(energy models.Energy, given *Constants) error {
 
 // training returns the configuration of the chains in the training itself, where the rungs may be earlier models.
 func (m *Model) training() engine.TrainerConfig {
+	m.largeMixture() // The first checkpoint needs it, and its fit must not count as a slow step.
 	cfg := m.chains
 	cfg.Spec = withoutBlend(cfg.Spec)
 	cfg.Tempering = m.Config.Tempering

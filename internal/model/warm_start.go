@@ -65,13 +65,18 @@ func BuildWarm(cfg *experiment.Config, o Own, params string) (*Model, error) {
 // refitsWall reports whether a warm start fits the wall and the subspace to its own rows. The weights do not depend on these. Experiments of
 // earlier versions keep them, as they did when they began.
 func (m *Model) refitsWall(stored Constants) bool {
-	return m.Kind() == Plain && m.Config.Train.Whiten != nil && (stored.Mixture == nil || stored.ellipsoid != nil)
+	return m.Kind() == Plain && m.Config.CheckRecipe().IsPlain && (stored.Mixture == nil || stored.ellipsoid != nil)
+}
+
+// haveSameWalls reports whether two models both have a wall or both none. Within two bounds on every coordinate, the wall is optional.
+func haveSameWalls(a, b Constants) bool {
+	return (a.flat == nil) == (b.flat == nil) || a.domain.Compact() && b.domain.Compact()
 }
 
 // describeChanges is [Constants.Differs] for those constants of an earlier model that a warm start should keep.
 func (m *Model) describeChanges(stored Constants) string {
 	own := m.Constants()
-	if m.refitsWall(stored) && (stored.flat == nil) == (own.flat == nil) {
+	if m.refitsWall(stored) && haveSameWalls(stored, own) {
 		stored.flat = own.flat
 		stored.ellipsoid = own.ellipsoid
 		if stored.domain.Rescaled(stored.Data, own.Data).SameBounds(own.domain) {
@@ -162,7 +167,8 @@ func SameWarmStart(a, b *experiment.Config) bool {
 func (m *Model) canAdopt(stored Constants) bool {
 	fitted := m.Constants()
 	sameKinds := (stored.Base == nil) == (fitted.Base == nil) &&
-		(stored.flat == nil) == (fitted.flat == nil) &&
+		haveSameWalls(stored, fitted) &&
+		(stored.student == nil) == (fitted.student == nil) &&
 		(stored.domain.Constraints() == fitted.domain.Constraints() || m.refitsWall(stored)) &&
 		stored.domain.Rescaled(stored.Data, fitted.Data).SameBounds(fitted.domain) &&
 		(stored.Mixture == nil) == (fitted.Mixture == nil) &&

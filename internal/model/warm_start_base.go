@@ -5,8 +5,10 @@ import (
 	"math"
 	"slices"
 
+	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -26,46 +28,44 @@ const (
 const refitNote = "warm start: the network keeps its weights, but its base is chosen and fitted as for a cold start, to suit these rows; " +
 	"to begin at the earlier model, use train.warm_base: keep"
 
-// isBehindNewFit reports whether the mixture of a cold start explains the held-out rows clearly better than the model at which a warm start
-// begins. params has its weights, as for [Model.Begin]. On a domain, which has no mixture, it compares the two Gaussians.
+// isBehindNewFit reports whether the base of a cold start explains the held-out rows clearly better than the model at which a warm start
+// begins. params has its weights, as for [Model.Begin]. It compares two Student distributions as they are, and so two Gaussians on a domain.
 func (m *Model) isBehindNewFit(cold *Model, params string) bool {
 	const significantErrors = 2
 	first, _, err := FirstWeights(m, params)
-	if err != nil || m.Base == nil { // Begin reports the error.
+	if err != nil || m.Base == nil && m.student == nil { // Begin reports the error.
 		return false
 	}
-	base := cmp.Or(m.Mixture, toMixture(m.Base))
-	rows, ofBase := m.scoreHeldOutRows(base)
-	_, leads := cold.scoreHeldOutRows(cmp.Or(cold.fittedMixture(), toMixture(cold.Base)))
-	for i, logDensity := range ofBase {
-		leads[i] -= logDensity
+	if m.student != nil && !slices.Equal(m.student.Columns, cold.student.Columns) {
+		return true
 	}
+	var base, ofCold BlendMixture = m.student, cold.student
+	isCorrection := m.student == nil && cold.domain == nil && cold.fittedMixture() != nil
+	if m.student == nil {
+		base, ofCold = newSmallMixture(cmp.Or(m.Mixture, toMixture(m.Base))), newSmallMixture(toMixture(cold.Base))
+	}
+	if isCorrection {
+		ofCold = newSmallMixture(cold.fittedMixture())
+	}
+	rows, ofBase := m.scoreHeldOutRows(base)
+	_, leads := cold.scoreHeldOutRows(ofCold)
+	floats.Sub(leads, ofBase)
 	lead, std := stat.MeanStdDev(leads, nil)
-	if cold.fittedMixture() != nil {
+	if isCorrection {
 		theta := backend.To64(first)
 		if first == nil {
 			theta = models.InitParams(m.Network, m.Config.Seed)
 		}
-		lead -= m.measureGain(theta, rows, base)
+		lead -= m.measureGain(theta, rows, cmp.Or(m.Mixture, toMixture(m.Base)), domain.Coordinates{})
 	}
 	return lead > max(negligibleNats, significantErrors*std/math.Sqrt(float64(len(leads))))
 }
 
-// scoreHeldOutRows returns validation rows [n·dim], or training rows if there are none, with their log density under a mixture in the units
-// of the data, [n].
-func (m *Model) scoreHeldOutRows(q *models.NormalMixture) (rows, logDensities []float64) {
+// scoreHeldOutRows returns validation rows [n·dim], or training rows if there are none, with their normalised log density under a mixture
+// in the units of the data, [n].
+func (m *Model) scoreHeldOutRows(q BlendMixture) (rows, logDensities []float64) {
 	rows = subset.Representative(cmp.Or(m.Data.Validation, m.Data), judgedStates, m.Config.Seed)
-	logDet := ScalingLogDet(m.Constants())
-	for row := range slices.Chunk(rows, m.Data.Dim) {
-		logDensities = append(logDensities, q.LogProb(row)+logDet)
-	}
+	logDensities = q.LogDensities(rows)
+	floats.AddConst(ScalingLogDet(m.Constants())-q.LogMass(), logDensities)
 	return rows, logDensities
-}
-
-// FitColdMixture returns the mixture that a cold start would have as its base; nil unless a warm start has kept that of other rows.
-func FitColdMixture(m *Model) (*models.NormalMixture, error) {
-	if m.Kind() != Plain || m.Mixture == nil || m.Config.Train.WarmBase != keepBase {
-		return nil, nil
-	}
-	return m.fitBaseMixture()
 }

@@ -8,6 +8,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
@@ -32,11 +33,10 @@ func (m *Model) readProbedRows() []float64 {
 	return subset.Representative(m.Data, flat.CountProbedRows(m.Data.N(), m.Data.Dim), m.Config.Seed)
 }
 
-// measureSpread returns that of the training rows, or without them that of their mixture; nil without either.
+// measureSpread returns that of the training rows, or without them that of their stored Gaussian; nil without either.
 func (m *Model) measureSpread() *flat.Spread {
-	if q := m.fittedMixture(); m.Data.N() == 0 && q != nil {
-		moments := q.Moments()
-		return &flat.Spread{Centre: moments.Mean, Width: moments.Std}
+	if m.Data.N() == 0 && m.fittedMixture() != nil && m.fitted != nil {
+		return &flat.Spread{Centre: m.fitted.Mean, Width: m.fitted.Std}
 	}
 	return flat.MeasureSpread(m.readProbedRows(), m.Data.Dim)
 }
@@ -65,16 +65,18 @@ func (m *Model) preconditioner() *whiten.Preconditioner {
 	if !m.asksToWhiten() || m.Data.N() == 0 {
 		return nil
 	}
-	mean, matrix := m.describeRows().Whitening()
+	q, in := m.describeRows()
+	mean, matrix := q.Whitening()
+	mean, matrix = backend.Single(in.Embed(mean)), in.Expand(matrix, 1/flat.IgnoredWidth)
 	return whiten.New(m.Network, m.denseLayers(), mean, matrix)
 }
 
-// describeRows returns the fitted mixture, or else the diagonal Gaussian of the rows.
-func (m *Model) describeRows() *models.NormalMixture {
+// describeRows returns the fitted mixture with its coordinates, or else the diagonal Gaussian of all columns.
+func (m *Model) describeRows() (*models.NormalMixture, domain.Coordinates) {
 	if q := m.fittedMixture(); q != nil {
-		return q
+		return q, m.coordinates
 	}
-	return toMixture(m.fitted)
+	return toMixture(m.fitted), domain.Coordinates{}
 }
 
 // toMixture returns a Gaussian as a mixture of one component.
@@ -115,23 +117,22 @@ func (m *Model) repairFirstWeights() (repaired []float32, notes []string) {
 	if m.denseLayers().MeasureMismatch(m.Network, theta, rows) <= whiten.MaxMismatch {
 		return nil, nil
 	}
-	wide := *m.describeRows()
+	q, in := m.describeRows()
+	wide := *q
 	wide.Widths = floats.ScaleTo(slices.Clone(wide.Widths), 2, wide.Widths)
-	if m.measureGain(theta, rows, &wide) > negligibleNats {
+	if m.measureGain(theta, rows, &wide, in) > negligibleNats {
 		return nil, nil
 	}
 	m.preconditioner().MapWeights(theta)
 	return backend.To32(theta), []string{repairNote}
 }
 
-// measureGain returns by how many nats the network with the weights theta raises the mean log-likelihood of rows [n·dim] under a mixture,
-// by importance sampling; NaN if Go cannot evaluate it.
-func (m *Model) measureGain(theta, rows []float64, q *models.NormalMixture) float64 {
+// measureGain returns by how many nats the network with the weights theta raises the mean log-likelihood of rows [n·dim] under a mixture
+// of some coordinates, by importance sampling; NaN if Go cannot evaluate it.
+func (m *Model) measureGain(theta, rows []float64, q *models.NormalMixture, in domain.Coordinates) float64 {
 	stream := rng.New(m.Config.Seed, rng.Evaluate, judgedStream, 0)
-	draws := make([]float64, judgedStates*m.Data.Dim)
-	for draw := range slices.Chunk(draws, m.Data.Dim) {
-		q.Draw(stream.Float64, stream.Normal, draw)
-	}
+	draws, _ := newSmallMixture(q).Draw(stream, judgedStates)
+	draws = in.Embed(draws)
 	logs, err := flat.Evaluate(m.Network.(models.Energy), theta, slices.Concat(draws, rows))
 	if err != nil {
 		return math.NaN()

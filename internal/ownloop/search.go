@@ -11,7 +11,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
 // This file gives a loop the training's search for spurious minima. The loss is the user's, so what the search finds becomes negatives.
@@ -71,7 +70,7 @@ func (c *Chains) addMinima(ctx context.Context, negatives []float32) ([]float32,
 	}
 	negatives = slices.Clone(negatives)
 	return negatives, s.terms.ReplaceNegatives(negatives, c.Steps(), s.points, func(x []float32) ([]float32, []float32, error) {
-		energy, gradient, err := engine.AtPointsAgain(ctx, c.backend, s.programs, c.model.Network.(models.Energy), s.theta, backend.To64(x), true)
+		energy, gradient, err := engine.AtPointsAgain(ctx, c.backend, s.programs, c.model.Spec().Network, s.theta, backend.To64(x), true)
 		return backend.To32(energy), backend.To32(gradient), err
 	})
 }

@@ -56,6 +56,7 @@ func (c *Chains) Diagnose(ctx context.Context, scans int) (d Diagnosis, err erro
 		var r *tempering.Round
 		if r, err = c.measure(ctx, scans); err == nil {
 			d = Diagnosis{r.Status(), caller.Render(r.Judge().Conclusion), caller.RenderAll(r.Judge().Warnings)}
+			err = c.warnOfMassBeyondWall(ctx, r, &d)
 		}
 	}
 	if !sampler.Adjusted() {
@@ -66,6 +67,22 @@ func (c *Chains) Diagnose(ctx context.Context, scans int) (d Diagnosis, err erro
 	}
 	d.Warnings = append([]string{}, d.Warnings...) // a list in JSON
 	return d, err
+}
+
+// warnOfMassBeyondWall adds a warning if a dense network would mislead a user who scores states with it alone.
+func (c *Chains) warnOfMassBeyondWall(ctx context.Context, r *tempering.Round, d *Diagnosis) error {
+	if c.search.terms == nil || r.LogZ == nil || !r.Comparable() {
+		return nil
+	}
+	samples, err := c.trainer.TargetChains()
+	if err != nil {
+		return err
+	}
+	share, err := evaluate.MeasureMassBeyondWall(ctx, c.backend, c.model, c.search.theta, samples, r.LogZ.Bridge)
+	if share > 0 {
+		d.Warnings = append(d.Warnings, fmt.Sprintf("about %.0f %% of the mass of the network alone lies far from the rows, where no chain trains it; do: score states with the energy of the chains, whose wall cuts off what lies beyond it", 100*share))
+	}
+	return err
 }
 
 func verdictOf(status tempering.Status, format string, args ...any) Diagnosis {

@@ -194,7 +194,7 @@ func (m *Model) samplesOf(states *evaluation.Samples) *Samples {
 	if round := states.Round; round != nil {
 		s.Mixes, s.Verdict, s.Status, s.Advice = round.Mixes(), messagef("%s", round.Verdict()), round.Status(), round.Judge().Findings
 	} else if model.IsDirect(states) {
-		s.Mixes, s.Verdict, s.Status = true, messagef(model.DirectVerdict), tempering.StatusMixes
+		s.Mixes, s.Verdict, s.Status = true, messagef("%s", model.DescribeDirect(states)), tempering.StatusMixes
 	}
 	return s
 }

@@ -149,6 +149,9 @@ func (t *Trainer) StepSizes() []float64 { return t.rungStepSizes(t.epsAt(t.step,
 func (t *Trainer) logMass() float64 { return t.cfg.Spec.logMass(t.adapting.reference) }
 
 func (s Spec) logMass(q models.Gaussian) float64 {
+	if s.Restricted != nil { // It is normalised there.
+		return 0
+	}
 	if box, walled := s.Sampler.Bounds(); walled {
 		return box.LogMass(q)
 	}

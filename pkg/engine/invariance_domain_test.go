@@ -166,3 +166,55 @@ func TestScansKeepTheDistributionsOnADomain(t *testing.T) {
 		})
 	}
 }
+
+// A mixture that is restricted to a domain must be normalised there, and its draws must have its density, or log Z would be wrong. Much of
+// this one lies beyond the bounds.
+func TestALadderFromARestrictedMixtureFindsLogZ(t *testing.T) {
+	line, bounded := factor{at: 0, within: domain.Free(), line: true}, factor{at: 2, within: domain.Interval{Lo: -1, Hi: 4}}
+	const ladders, scans = 2000, 30
+	betas := []float64{0, 0.15, 0.5, 1}
+	testutil.Chains(t, func(t *testing.T, b *backend.Backend) {
+		states, fallback := domainOf([]factor{line, bounded})
+		in := states.Coordinates([]float64{1, 2, 1})
+		q := &models.NormalMixture{Weights: []float64{0.5, 0.5}, Means: [][]float64{{-1, -1}, {1, 3}}, Factors: [][]float64{{1, 0, 0.3, 1}, {1, 0, 0, 1.5}},
+			Widths: []float64{1}, Shares: []float64{1}}
+		s, err := NewSampler(b, SamplerConfig{
+			Spec: Spec{Network: ripples{3}, Reference: &fallback, Restricted: states.RestrictMixture(q, in, fallback), Domain: states, Rungs: len(betas), Chains: ladders, Seed: 1,
+				Sampler: samplers.Config{Kind: "mala", Steps: 4, StepSize: schedules.Constant(0.05), AcceptTarget: new(0.0)}.WithDefaults()},
+			Tempering: tempering.Config{Rungs: len(betas), Chains: ladders, Ladder: "fixed", Betas: betas}.WithDefaults()})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer s.Close()
+		if err := s.StartAt(nil, Adapted{}, slices.Repeat([]float32{0, 1, 3}, len(betas)*ladders)); err != nil {
+			t.Fatal(err)
+		}
+		var round *tempering.Round
+		for range 2 { // The first is the burn-in.
+			if round, err = s.Round(t.Context(), RoundOptions{Scans: scans}); err != nil {
+				t.Fatal(err)
+			}
+		}
+		rows, err := s.Chains()
+		if err != nil {
+			t.Fatal(err)
+		}
+		logZ := 0.0
+		for _, f := range []factor{line, bounded} {
+			var values []float64
+			for row := range slices.Chunk(backend.To64(rows[len(rows)-3*ladders:]), 3) {
+				if values = append(values, row[f.at]); states.Outside(row) >= 0 || !states.InSubspace(row) {
+					t.Fatalf("the state %v is outside of the domain", row)
+				}
+			}
+			edges, cdf, own := f.table(fallback, 1)
+			logZ += own
+			if _, p := diagnostics.KolmogorovSmirnov(values, func(v float64) float64 { return interpolate(edges, cdf, v) }); p < invarianceLevel/4 {
+				t.Errorf("coordinate %d: p = %.2g", f.at, p)
+			}
+		}
+		if math.Abs(round.LogZ.Bridge-logZ) > 0.03 {
+			t.Errorf("log Z %.3f, want %.3f", round.LogZ.Bridge, logZ)
+		}
+	})
+}

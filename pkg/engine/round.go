@@ -82,7 +82,7 @@ func (s *Sampler) recordScan(last int) (err error) {
 			s.fitted.add(scan.States, t.Dim())
 		}
 		scan.Energy = t.targetEnergies(scan.States, r.V)
-		scan.States = domain.Embed(t.cfg.Spec.Domain, scan.States)
+		scan.States = domain.Compared(t.cfg.Spec.Domain, scan.States)
 	}
 	open.Add(scan)
 	for k, a := range r.Accept {
@@ -115,6 +115,9 @@ func (t *Trainer) logReferences(rows []float32) (out []float64) {
 	if sp := t.cfg.Spec; sp.Reference != nil && sp.Mixture != nil && sp.Mixture.Scales != nil { // row by row, this would take longer than the scan
 		return sp.Mixture.Scales.LogDensities(rows)
 	}
+	if sp := t.cfg.Spec; sp.Reference != nil && sp.Restricted != nil {
+		return sp.Restricted.LogDensities(rows)
+	}
 	if sp := t.cfg.Spec; sp.Reference != nil && sp.Domain != nil {
 		return domain.Gaussian{Q: t.adapting.reference, On: sp.Domain}.LogDensities(rows)
 	}
@@ -139,6 +142,8 @@ func (s Spec) logReference(gaussian models.Gaussian, x []float32) float64 {
 	case s.noisy() != nil:
 	case s.SiteReference != nil:
 		return s.SiteReference.LogProb(x)
+	case s.Reference != nil && s.Restricted != nil:
+		return s.Restricted.LogDensities(x)[0]
 	case s.Reference != nil && s.Mixture != nil:
 		return s.Mixture.LogProb(backend.To64(x))
 	case s.Reference != nil && s.Domain != nil:

@@ -263,7 +263,7 @@ func (l *shardLadders) scan(want wanted) (scanRecord, error) {
 // statistics returns what a recorder keeps of the target states [L·dim] after a scan that has found v, [L·statistics].
 func (l *shardLadders) statistics(states []float32, v []float64) (out []float64) {
 	for ladder, energy := range l.t.targetEnergies(states, v) {
-		state := domain.Embed(l.t.cfg.Spec.Domain, states[ladder*l.t.Dim():][:l.t.Dim()])
+		state := domain.Compared(l.t.cfg.Spec.Domain, states[ladder*l.t.Dim():][:l.t.Dim()])
 		out = append(append(out, energy), l.compared.Of(state)...)
 	}
 	return out

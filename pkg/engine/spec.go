@@ -43,6 +43,9 @@ type Spec struct {
 	// components are nearly spherical. One with defensive components replaces only Reference, and sets the coordinates only under
 	// [samplers.DataMass].
 	Mixture *models.NormalMixture
+	// Restricted is that reference within the Domain or the sampler's box, where Mixture describes its coordinates; else nil. Its type is
+	// not part of the API.
+	Restricted *domain.Mixture
 
 	// Context is the number of values in the context of a ladder if Network is a [models.Contextual] one; else 0. ContextBase and
 	// ContextReference, mixtures that depend on the context, then replace Base and Reference where both are set.
@@ -130,7 +133,7 @@ func (s Spec) validate() error {
 	if s.Space.Discrete() && s.Network != nil && (s.Space.Dim() != s.Network.Dim() || s.Base != nil || s.Reference != nil) {
 		errs = append(errs, fmt.Errorf("states of %v, network of dimension %d: want one dimension, and sites as base and reference", s.Space, s.Network.Dim()))
 	}
-	if _, walled := s.Sampler.Bounds(); s.Mixture != nil && (s.Variational || walled || s.Space.Discrete() || s.Mixture.Dim() != s.dim()) {
+	if _, walled := s.Sampler.Bounds(); s.Mixture != nil && (s.Variational || s.Space.Discrete() || s.Restricted == nil && (walled || s.Mixture.Dim() != s.dim())) {
 		errs = append(errs, errors.New("a mixture as base and reference: want states of its dimension, all of space, and a reference that stays"))
 	}
 	if _, fielded := s.Network.(models.Fielded); s.SiteBase != nil && s.Sampler.Conditional() && s.Kernel == nil && s.Network != nil && !fielded {
@@ -172,7 +175,7 @@ func (s Spec) validateDomain() error {
 	switch {
 	case s.Domain == nil:
 		return nil
-	case s.Space.Discrete() || s.Mixture != nil || s.Context > 0 || s.noisy() != nil:
+	case s.Space.Discrete() || s.Mixture != nil && s.Restricted == nil || s.Context > 0 || s.noisy() != nil:
 		return errors.New("a domain of the states: want a plain energy of real numbers, without a mixture or a context")
 	case !domain.Suits(s.Sampler.Kind) || s.Sampler.Mass.Adapts() || len(s.Sampler.Box)+len(s.Sampler.Clamp) > 0:
 		return fault.Keyf("sampler.kind", "%s on a domain of the states, want mala, hmc or langevin, without box, clamp and mass: adapt", s.Sampler.Kind)
@@ -180,7 +183,7 @@ func (s Spec) validateDomain() error {
 	return nil
 }
 
-// comparedDim is the dimension of a state in the statistics of R̂, see [domain.Embed].
+// comparedDim is the dimension of a state in the statistics of R̂, see [domain.Compared].
 func (s Spec) comparedDim() int { return s.dim() + s.Domain.Angles() }
 
 // misfit says why a loss from the caller cannot learn from the chains; "" if it can.
@@ -227,6 +230,8 @@ func (s Spec) reference() models.Density {
 	switch {
 	case s.SiteReference != nil:
 		return s.SiteReference
+	case s.Reference != nil && s.Restricted != nil:
+		return s.Restricted
 	case s.Reference != nil && s.Mixture != nil:
 		return s.Mixture
 	case s.Reference != nil && s.ContextReference != nil:
@@ -323,10 +328,10 @@ func (s Spec) exploring(rungs [2]int, ladders, pool int) explore.Spec {
 	if s.pooled() {
 		e.Pool = pool
 	}
-	if !e.Alone {
+	if !e.Alone || s.Sampler.Independent > 0 {
 		e.Reference = s.reference()
 	}
-	if e.Reference != nil && (rungs[0] == 0 || e.AnyRung) {
+	if e.Reference != nil && !e.Alone && (rungs[0] == 0 || e.AnyRung) {
 		e.Drawn = ladders
 	}
 	return e

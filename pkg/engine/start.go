@@ -200,6 +200,8 @@ func (t *Trainer) startDistribution() startFunc {
 			for i := range state {
 				state[i] = lo + float64((hi-lo)*z.Float64())
 			}
+		case sp.Restricted != nil && init != "normal" && !t.ring():
+			copy(state, sp.Restricted.Draw(z))
 		case sp.Mixture != nil && init != "normal" && !t.ring():
 			sp.Mixture.Draw(z.Float64, z.Normal, state)
 		default:

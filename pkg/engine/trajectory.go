@@ -344,7 +344,7 @@ func (t *Trajectory) Measure(ctx context.Context, o RoundOptions) (*tempering.Ro
 		if err != nil {
 			return nil, err
 		}
-		s.States = domain.Embed(sp.Domain, s.States)
+		s.States = domain.Compared(sp.Domain, s.States)
 		recorder.Add(s.Scan)
 		nonFinite += s.nonFinite
 		for i := range k - 1 {

@@ -129,7 +129,11 @@ type DrawOptions = model.DrawOptions
 
 // Samples draws states of the learner's model.
 func (p *Parts) Samples(ctx context.Context, b *backend.Backend, l engine.Learner, o DrawOptions) (*Samples, error) {
-	return p.model().SampleLearner(ctx, b, l, o)
+	m, err := p.chooseModel(ctx, b, l)
+	if err != nil {
+		return nil, err
+	}
+	return m.SampleLearner(ctx, b, l, o)
 }
 
 // ChainScans returns the scans that new chains make before the first sample, for the model after a number of training steps. This is
@@ -258,6 +262,12 @@ type Parts model.Model
 // model returns the same value with its internal type.
 func (p *Parts) model() *model.Model { return (*model.Model)(p) }
 
+// chooseModel returns the model of a learner's weights. That of a run knows the β of its blend; for any other learner it is chosen now.
+func (p *Parts) chooseModel(ctx context.Context, b *backend.Backend, l engine.Learner) (*model.Model, error) {
+	m, _, _, err := evaluate.UseBlend(ctx, b, p.model(), l, nil)
+	return m, err
+}
+
 // asParts converts the result of a function that builds a model.
 func asParts(m *model.Model, err error) (*Parts, error) { return (*Parts)(m), err }
 
@@ -339,7 +349,11 @@ func (p *Parts) InUnits(s *Samples) []float64 {
 // Temper adapts a ladder to the learner's model and measures it, see [Temper]. Seed 0 derives one from the experiment's that differs from
 // the training.
 func (p *Parts) Temper(ctx context.Context, b *backend.Backend, l engine.Learner, seed uint64, o TemperOptions) (*Tempering, error) {
-	return p.model().Temper(ctx, b, l, seed, o)
+	m, err := p.chooseModel(ctx, b, l)
+	if err != nil {
+		return nil, err
+	}
+	return m.Temper(ctx, b, l, seed, o)
 }
 
 // WriteSamples writes samples to a file, see [Samples]: by the ending of its name as csv or parquet, as fasta for aligned sequences, or else as npz.
@@ -369,12 +383,20 @@ func EnergiesOf(ctx context.Context, b *backend.Backend, e models.Energy, x []fl
 // EnergiesAt evaluates the energy of the learner's model at points x [n·dim] in the units of the data. The error is
 // [engine.ErrNoEnergy] for a model that is a vector field.
 func (p *Parts) EnergiesAt(ctx context.Context, b *backend.Backend, l engine.Learner, x []float64, scores bool) (*PointEnergies, error) {
-	return p.model().EnergiesAt(ctx, b, l, x, scores)
+	m, err := p.chooseModel(ctx, b, l)
+	if err != nil {
+		return nil, err
+	}
+	return m.EnergiesAt(ctx, b, l, x, scores)
 }
 
 // EnergiesAgain is [Parts.EnergiesAt] for repeated calls: compiled keeps the programs, and must only be used with this learner.
 func (p *Parts) EnergiesAgain(ctx context.Context, b *backend.Backend, compiled *engine.Programs, l engine.Learner, x []float64, scores bool) (*PointEnergies, error) {
-	return p.model().EnergiesAgain(ctx, b, compiled, l, x, scores)
+	m, err := p.chooseModel(ctx, b, l)
+	if err != nil {
+		return nil, err
+	}
+	return m.EnergiesAgain(ctx, b, compiled, l, x, scores)
 }
 
 // WithKeptStep returns the parts for the weights that early stopping kept at a step, which figures then name in their titles. With nil

@@ -42,16 +42,16 @@ func TestConditionalDefaults(t *testing.T) {
 
 func TestWhatAContextExcludes(t *testing.T) {
 	for sets, want := range map[string]string{
-		"tempering.chains=64":                                            "every row of a batch has its own ladder",
-		"tempering.virtual_swaps=true":                                   "each row has one negative",
-		"tempering.reference=variational":                                "one distribution for all contexts",
-		"tempering.path=trajectory":                                      "want linear or power",
-		"model.kind=conv":                                                "conv takes no context",
-		"buffer.init=data":                                               "whatever its context",
-		"loss.kind=flow_matching loss.coupling=ot":                       "tie the noise to the context",
-		"model.base=mixture tempering.reference=gaussian":                "want mixture",
-		"data.context=[] model.base=auto":                                "auto needs data.context",
-		"data.context=[] tempering.reference=mixture sampler.box=[-1,1]": "mixture does not work with sampler.box",
+		"tempering.chains=64":                             "every row of a batch has its own ladder",
+		"tempering.virtual_swaps=true":                    "each row has one negative",
+		"tempering.reference=variational":                 "one distribution for all contexts",
+		"tempering.path=trajectory":                       "want linear or power",
+		"model.kind=conv":                                 "conv takes no context",
+		"buffer.init=data":                                "whatever its context",
+		"loss.kind=flow_matching loss.coupling=ot":        "tie the noise to the context",
+		"model.base=mixture tempering.reference=gaussian": "want mixture",
+		"data.context=[] model.base=auto":                 "auto needs data.context",
+		"data.context=[] tempering.reference=mixture sampler.kind=langevin sampler.clamp=[-1,1]": "mixture does not work with sampler.clamp",
 	} {
 		if _, err := Parse("homes.yaml", []byte(conditionalText), strings.Fields(sets)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: error %v, want %q", sets, err, want)

@@ -104,7 +104,7 @@ func (c *Config) fillLadder() {
 func (c *Config) fillBuffer() {
 	b, torch := &c.Buffer, c.likeTorchEBM()
 	fill(c, "buffer.size", &b.Size, pick(torch, max(10_000, c.Tempering.Chains), c.Tempering.Chains))
-	fill(c, "buffer.reinit", &b.Reinit, pick(c.Loss.Negatives() == losses.NegativesPersistent, 0.05, 0))
+	fill(c, "buffer.reinit", &b.Reinit, pick(c.Loss.Negatives() == losses.NegativesPersistent && !c.hasTunedChains(), 0.05, 0))
 	fill(c, "buffer.init", &b.Init, pick(c.hasReference() && !torch, "reference", "normal"))
 	if b.Init == "uniform" {
 		fill(c, "buffer.range", &b.Range, c.startRange())
@@ -123,7 +123,7 @@ func (c *Config) fillNewRun() {
 		fill(c, "sampler.mass", &c.Sampler.Mass, slices.Clone(samplers.DataMass))
 	}
 	fill(c, "optimizer.ema", &o.EMA, c.chooseEMA())
-	followsDrift := c.Loss.Negatives() == losses.NegativesTempered && c.measuresDrift() && !c.likeTorchEBM()
+	followsDrift := c.hasTunedChains() && c.measuresDrift() && !c.likeTorchEBM()
 	fill(c, "optimizer.min_drift_ess", &o.MinDriftESS, pick(followsDrift, usualDriftESS, 0))
 	fill(c, "optimizer.drift_horizon", &o.DriftHorizon, pick(o.MinDriftESS > 0, usualDriftHorizon, 0.0))
 	// The bound needs the energies of all rows, with which a Potts model would learn by programs in place of counts.
@@ -230,6 +230,9 @@ func (c *Config) fillBudget(share float64) {
 
 // fillChains sets the default of tempering.chains: n, rounded up to a multiple of tempering.split, or as many as a smaller buffer holds.
 func (c *Config) fillChains(n int) {
+	if c.countTermsOfNegatives() > 0 { // Such a term needs one for each row, which is the general default.
+		return
+	}
 	split := max(1, c.Tempering.Split)
 	n = (n + split - 1) / split * split
 	if c.Buffer.Size > 0 {
@@ -252,9 +255,9 @@ func (c *Config) UsualRate() schedules.Config {
 		return c.familyRates()
 	case c.likeTorchEBM() || c.Optimizer.Kind == "sgd":
 		return schedules.Constant(1e-3)
-	case c.Loss.Negatives() != losses.NegativesTempered && !c.hasDomain():
+	case !c.hasTunedChains() && !c.hasDomain():
 	case c.numWeights() > 0:
-		start = rateOfWeights(c.numWeights()) * pick(c.isSystem(), systemRateFactor, c.chooseRateFactor())
+		start = rateOfWeights(c.numWeights()) * pick(c.classifyPhysical() == manyBodies, systemRateFactor, c.chooseRateFactor())
 	case c.Model.Kind == "mlp" || c.Model.Kind == "mixture":
 		start = 1e-2
 	}
@@ -287,7 +290,7 @@ func (c *Config) usualBase() string {
 		return "none"
 	case c.discrete():
 		return "sites"
-	case c.table() && c.Train.Whiten == nil:
+	case c.table() && !c.CheckRecipe().IsPlain:
 		return "mixture"
 	case c.hasDomain() && !c.Loss.Chains():
 		return flatBase

@@ -140,7 +140,12 @@ type EvaluateConfig struct {
 }
 
 // Notes tells the user what was left out or assumed when the experiment was read, one line each. Nil if there is nothing to tell.
-func (c *Config) Notes() []string { return slices.Clone(c.notes) }
+func (c *Config) Notes() []string {
+	if lost := c.describeLostRecipe(); lost != "" { // It follows the network, which a program may bring later.
+		return append(slices.Clone(c.notes), lost)
+	}
+	return slices.Clone(c.notes)
+}
 
 // note adds a line to the notes, once.
 func (c *Config) note(text string) {

@@ -10,12 +10,14 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
+	"github.com/kelvin-ebm/kelvin/internal/compute/terms"
 	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
 	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
 	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/internal/fit/subspacefit"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/imported"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -60,7 +62,6 @@ type dataSize struct {
 
 	subspace         *domain.Domain // of the rows; nil if they have full rank
 	hasExactSubspace bool           // the rows leave it only by their rounding
-	isNearlyFlat     bool           // see [domain.Found.IsNearlyFlat]
 	probedRows       []float64      // a few rows [n·dim]
 	spread           *flat.Spread   // of the rows; nil without probedRows
 	offset           whiten.Offset  // of these too
@@ -69,6 +70,9 @@ type dataSize struct {
 	needsMaps         bool         // see [channels.Fit]
 	mappedPhotographs *photographs // replaces photographs under these maps
 }
+
+// isOfPotential reports whether the rows were centred for a network that ignores translations.
+func (s dataSize) isOfPotential() bool { return s.subspace.Ignored() > 0 }
 
 // countEffectiveRows returns the ESS of weighted rows, and else their number.
 func (s dataSize) countEffectiveRows() int { return cmp.Or(s.effectiveRows, s.rows) }
@@ -81,20 +85,27 @@ func (c *Config) sizeOf(data datasets.Config) dataSize {
 	data.ValidationFraction = nil
 	question, needsRange := data, c.Loss.Kind == shortRun
 	question.BlockRows = nil // A run replaces auto by its result.
-	size := cached(c, func() dataSize { return c.readSize(data, needsRange) }, question, needsRange, c.Seed, c.hasOwnNetwork())
+	size := cached(c, func() dataSize { return c.readSize(data, needsRange, nil) }, question, needsRange, c.Seed, c.hasOwnNetwork())
+	if ofPotential := c.findIgnored(size); ofPotential != nil {
+		size = cached(c, func() dataSize { return c.readSize(data, needsRange, ofPotential) }, question, needsRange, c.Seed, ofPotential.Numbers())
+	}
 	if c.hasBounds() && len(c.Model.Periodic) > 0 { // A lattice of angles is no image.
 		size.image, size.photographs = nil, nil
 	}
 	return size
 }
 
-func (c *Config) readSize(data datasets.Config, needsRange bool) (size dataSize) {
+// readSize reads the rows, and centres them if it gets the subspace of a potential.
+func (c *Config) readSize(data datasets.Config, needsRange bool, ofPotential *domain.Domain) (size dataSize) {
 	d := c.facts.ownRows
 	if d == nil {
 		var err error
 		if d, _, err = datasets.Open(data, c.Seed, c.Dir, datasets.View{Image: c.Model.Image, FitNone: !needsRange}); err != nil {
 			return size
 		}
+	}
+	if ofPotential != nil {
+		d = d.Transformed(ofPotential.Wrap)
 	}
 	depth, height, width, isImage := d.Picture()
 	isImage = isImage && min(height, width) >= smallestSide
@@ -114,8 +125,9 @@ func (c *Config) readSize(data datasets.Config, needsRange bool) (size dataSize)
 		found := subspacefit.Find(d)
 		size.subspace = found.Subspace()
 		size.hasExactSubspace = found.Exact != nil
-		size.isNearlyFlat = found.IsNearlyFlat()
 	}
+	size.subspace = ofPotential.AddConstraints(size.subspace)
+	size.hasExactSubspace = size.hasExactSubspace || ofPotential != nil
 	if !d.Space.Discrete() {
 		size.effectiveRows = int(math.Round(fitrows.ESS(d.Weights)))
 	}
@@ -330,6 +342,32 @@ func (c *Config) networkConfines(s dataSize) bool {
 	return probed(c, s, func(energy models.Energy) (bool, error) {
 		return flat.Confines(energy, s.spread, subspace, pick(s.heavyTails, 0, s.radius))
 	}, "confines", s.radius, subspace.Constraints())
+}
+
+// findIgnored returns the subspace across the translations that the user's energy is known to ignore; nil for none. No mixture has the
+// symmetries of such a potential, whatever its layers are.
+func (c *Config) findIgnored(s dataSize) *domain.Domain {
+	if !c.hasOwnNetwork() || s.probedRows == nil || s.image != nil || s.contextAxes > 0 || c.hasBounds() || !c.hasEnergyOfStates() {
+		return nil
+	}
+	return probed(c, s, func(energy models.Energy) (*domain.Domain, error) {
+		return flat.FindIgnored(energy, subsample.Evenly(s.probedRows, s.dim, min(len(s.probedRows)/s.dim, flat.RowsOfIgnored)))
+	}, "ignored")
+}
+
+// countTermsOfNegatives returns how many of the loss terms are known to take the negatives.
+func (c *Config) countTermsOfNegatives() (n int) {
+	for _, term := range c.Loss.Terms {
+		takesThem := c.readsFiles() && probed(c, c.sizeOf(c.Data), func(energy models.Energy) (bool, error) {
+			content, err := c.ReadFile(term.Path)
+			if err != nil {
+				return false, err
+			}
+			return terms.TakesNegatives(content, energy)
+		}, "negatives", term.Path)
+		n += pick(takesThem, 1, 0)
+	}
+	return n
 }
 
 // networkIsStructured reports whether the user's energy is known to be a formula, or to share its layers, see [flat.IsStructured].

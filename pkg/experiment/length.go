@@ -59,7 +59,7 @@ func (c *Config) Complete(nTrain int) {
 		c.Resolve()
 	}
 	c.followChangedSteps()
-	c.dropStaleReference()
+	c.dropStaleDefaults()
 	c.stretch(max(1, c.PlannedSteps(nTrain)))
 	c.SetCooldown(c.Optimizer.Cooldown)
 	if nTrain > 0 {
@@ -125,7 +125,7 @@ func (c *Config) Continue(earlier *Config, step, steps int) {
 		c.Train.AllSteps = true
 	}
 	c.Reopen(cmp.Or(earlier.knownSteps(), steps))
-	if c.Train.Steps > earlier.Train.Steps && c.Train.Whiten != nil && step > 0 { // Runs of earlier versions lack that key.
+	if c.Train.Steps > earlier.Train.Steps && c.CheckRecipe().IsPlain && step > 0 {
 		c.restartRate(step)
 	}
 }

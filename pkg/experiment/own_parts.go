@@ -54,7 +54,7 @@ func (c *Config) forPlainEnergy(network models.Energy, onlyRate bool, rows *data
 	f.files, f.onlyRate = &fileCache{}, onlyRate // What was cached may be about another network.
 	if c.recipe == tableRecipe {                 // That was chosen for the built-in MLP, which this network replaces.
 		plain := c.decidedFor(f, plainRecipe)
-		return pick(plain.Train.Whiten != nil && plain.Validate() == nil, plain, c) // It may have keys of tables.
+		return pick(plain.CheckRecipe().IsPlain && plain.Validate() == nil, plain, c) // It may have keys of tables.
 	}
 	own.update(f)
 	return own
@@ -90,13 +90,13 @@ func (c *Config) WithoutDefaultLevels() *Config {
 // warmBases returns the values of train.warm_base.
 func warmBases() []string { return []string{"auto", "keep", "refit"} }
 
-// ForWarmStart returns the experiment for first weights that were trained on a model.base. If that is flat, mixture, gaussian or sites, it is the
-// default wherever another of these would be.
+// ForWarmStart returns the experiment for first weights that were trained on a model.base. If that is flat, student, mixture, gaussian or sites, it
+// is the default wherever another of these would be.
 func (c *Config) ForWarmStart(base string) *Config {
 	if base == "none" && c.discrete() { // A uniform base leaves no constants.
 		base = flatBase
 	}
-	if base != flatBase && base != mixtureBase && base != "gaussian" && base != "sites" {
+	if base != flatBase && base != studentBase && base != mixtureBase && base != "gaussian" && base != "sites" {
 		return c
 	}
 	warm, f := c.Clone(), c.facts

@@ -20,37 +20,59 @@ const (
 	// The positions of equal particles mix long after their energy, so the evaluation needs more scans than the training.
 	systemSamples, systemBudget = 1000, 2
 
+	// The stiff bonds of a molecule need long trajectories, and its barrier from any Gaussian grows with their number.
+	moleculeLeapfrogSteps, moleculeWalkers = 20, 192
+	moleculeRungsPerDim                    = 0.8
+
 	// Smaller ones are cheap, and get a longer ladder and a longer measurement than other networks.
 	formulaRungs, formulaChains, formulaMeasure = 10, 128, 2500
 	// Their coefficients swing with the shares of the chains in separate states, so they are averaged over many round trips.
 	formulaEMA = 0.999
 )
 
-// isPhysical reports whether a user's energy on a domain is structured, and its kernel is left to Kelvin.
-func (c *Config) isPhysical() bool {
+// classifyPhysical returns the kind of a user's energy on a domain.
+func (c *Config) classifyPhysical() physicalKind {
 	if !c.hasDomain() || c.Loss.Negatives() != losses.NegativesTempered || !c.hasEnergyOfStates() {
-		return false
+		return notPhysical
 	}
 	if c.isGiven("sampler.kind") && c.Sampler.Kind != "hmc" || c.isGiven("sampler.steps") || c.isGiven("sampler.step_size") || c.isGiven("train.chain_steps") {
-		return false
+		return notPhysical
 	}
 	s := c.sizeOf(c.Data)
-	return s.dim > 0 && c.networkIsStructured(s)
+	if s.dim > 0 && c.networkIsStructured(s) {
+		return pick(s.dim >= minSystemDim, manyBodies, smallSystem)
+	}
+	return pick(s.isOfPotential(), molecule, notPhysical)
 }
 
-// isSystem reports whether such an energy is that of many particles or angles.
-func (c *Config) isSystem() bool { return c.isPhysical() && c.sizeOf(c.Data).dim >= minSystemDim }
+// physicalKind selects the chains of a physical energy.
+type physicalKind int
+
+const (
+	notPhysical physicalKind = iota // or one whose kernel is given
+	smallSystem
+	manyBodies // particles or angles
+	molecule   // a dense network of distances and angles
+)
 
 // fillPhysical sets the chains of a physical energy.
 func (c *Config) fillPhysical() {
-	if !c.isPhysical() {
+	kind, rungs, chains := c.classifyPhysical(), systemRungs, systemChains
+	switch kind {
+	case notPhysical:
 		return
+	case smallSystem:
+		rungs, chains = formulaRungs, formulaChains
+	case molecule:
+		rungs = max(rungs, int(moleculeRungsPerDim*float64(c.sizeOf(c.Data).dim)))
+		chains = max(chains, moleculeWalkers/rungs)
+		fill(c, "sampler.leapfrog_steps", &c.Sampler.LeapfrogSteps, moleculeLeapfrogSteps)
 	}
 	if len(c.Tempering.Betas) == 0 {
-		fill(c, "tempering.rungs", &c.Tempering.Rungs, pick(c.isSystem(), systemRungs, formulaRungs))
+		fill(c, "tempering.rungs", &c.Tempering.Rungs, rungs)
 	}
-	c.fillChains(c.growCount(pick(c.isSystem(), systemChains, formulaChains)))
-	if !c.isSystem() {
+	c.fillChains(c.growCount(chains))
+	if kind == smallSystem {
 		fill(c, "evaluate.measure", &c.Evaluate.Measure, formulaMeasure)
 		fill(c, "optimizer.ema", &c.Optimizer.EMA, formulaEMA)
 		return

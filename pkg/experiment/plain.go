@@ -6,22 +6,23 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
-	"github.com/kelvin-ebm/kelvin/internal/sampling/regularise"
+	"github.com/kelvin-ebm/kelvin/internal/run/denserecipe"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // This file is the recipe of a plain energy that learns by maximum likelihood on a ladder of temperatures. It is the same for networks of
-// PyTorch, JAX and Go, and for the built-in MLP and registered kinds on a file. physical.go only adds the chains of energies on a domain.
+// PyTorch, JAX and Go, and for the built-in MLP and registered kinds on a file. dense.go adds what dense networks get, and physical.go the chains of other energies on a domain.
 // docs/decisions/051-plain-recipe.md has the reasons, and benchmarks/learning measures the numbers.
 
 const (
 	flatBase     = "flat"
+	studentBase  = "student"
 	mixtureBase  = "mixture"
 	gaussianBase = "gaussian"
 
-	// On the flat base a dense network must learn the spread of the rows too. It does in so many dimensions, or one-hot numbers of discrete
+	// A dense network that is the model by itself must learn the spread of the rows too. It does in so many dimensions, or one-hot numbers of discrete
 	// states, unless its rows are few: at most fewRows, or rowsPerDim for each.
 	maxFlatDim   = 32
 	maxFlatSites = 128
@@ -36,20 +37,10 @@ const (
 	// A small training without a given length makes at most so many steps, see [growLength].
 	budgetOfReals = 6600
 	budgetOfSites = 9000
-	// Under the score prior, a step has rowsPerChain rows for each chain, and fewer steps take as long.
-	rowsPerChain    = 4
-	budgetWithPrior = 4000
-	// The prior's strength is the error of maximum likelihood in nats, half a weight for each row, and at most maxScorePrior.
-	maxScorePrior = 0.5
 	// fewChainSteps keep up with most models. Chains that lag get further scans, up to so many chain steps in a step.
 	fewChainSteps        = 2
 	maxChainStepsOfReals = 6
 	maxChainStepsOfSites = 8
-	// Under a penalty λ, rows stop lowering the energy at −1/2λ nats. A network on a mixture thus digs no wells that its draws cannot reach.
-	penaltyOnMixture = 0.05
-	// Without that prior, the weight decay is decayPerDim for each dimension at one weight a row, and at most maxDecay. In few dimensions it would blur edges.
-	decayPerDim = 0.005
-	maxDecay    = 0.2
 
 	// The rate has fallen to about a third when patienceOfBudget of the checksOfBudget have passed. Small data overfit within a few
 	// passes, so there are at most passesPerCheck between two checks. With minStepsPerCheck, the patience outlasts the first plateau.
@@ -66,10 +57,17 @@ const (
 // hasOwnNetwork reports whether the network is from a file, or a Go program's energy of x alone.
 func (c *Config) hasOwnNetwork() bool { return c.Model.FromFile() || c.facts.network != nil }
 
-// learnsOnTemperatures reports whether the loss takes its negatives from a ladder of temperatures that starts at a reference.
+// hasTunedChains reports whether the chains of the loss persist without fresh starts, and follow the model as those of a ladder do. Under
+// persistent CD they do so if a mixture makes proposals to them.
+func (c *Config) hasTunedChains() bool {
+	return c.Loss.Negatives() == losses.NegativesTempered || c.Loss.Kind == plainPCD && c.Tempering.Reference == mixtureReference
+}
+
+// learnsOnTemperatures reports whether the loss takes its negatives from a ladder of temperatures that starts at a reference, or from a
+// single rung to which a mixture makes proposals.
 func (c *Config) learnsOnTemperatures() bool {
 	t := c.Tempering.WithDefaults()
-	return c.Loss.Negatives() == losses.NegativesTempered && t.Fresh() && t.Path == "linear" && !c.likeTorchEBM()
+	return c.hasTunedChains() && (t.Fresh() || t.Reference == mixtureReference) && t.Path == "linear" && !c.likeTorchEBM()
 }
 
 // followsPlainRecipe reports whether a new run gets this recipe. Images and alignments do not, since a short ladder cannot measure their log Z.
@@ -87,6 +85,10 @@ func (c *Config) fillPlainModel() {
 	if !c.hasBuffer() || c.likeTorchEBM() {
 		return
 	}
+	c.fillOneRung()
+	if chains := c.Tempering.Chains; chains > 0 && c.countTermsOfNegatives() > 0 {
+		fill(c, "train.batch", &c.Train.Batch, chains)
+	}
 	if c.learnsOnTemperatures() {
 		c.fillScaling()
 		c.fillBase()
@@ -94,66 +96,34 @@ func (c *Config) fillPlainModel() {
 		c.fillPhysical()
 		c.fillReference()
 	}
-	if c.Model.Base == mixtureBase && value(c.Train.Whiten) {
-		fill(c, "loss.energy_penalty", &c.Loss.EnergyPenalty, penaltyOnMixture)
+	switch {
+	case c.CheckRecipe().Level == denserecipe.Whole && !c.facts.ownLoop:
+		c.fillDense()
+	case value(c.Train.Whiten):
+		c.fillWeightDecay()
 	}
 	// The penalty grows with the square of a system's size, and a physical energy has no bias to absorb it. Chains without an accept test
 	// and those of images keep it, since they may not follow the energy.
 	exact := samplers.Config{Kind: c.Sampler.Kind, Test: c.Sampler.Test}.WithDefaults().Adjusted()
-	if exact && (c.hasOwnNetwork() || c.Train.Whiten != nil) && c.sizeOf(c.Data).image == nil {
+	if exact && (c.hasOwnNetwork() || c.CheckRecipe().IsPlain) && c.sizeOf(c.Data).image == nil {
 		fill(c, "loss.energy_penalty", &c.Loss.EnergyPenalty, 0)
 	}
-	switch {
-	case c.suitsScorePrior():
-		c.fillScorePrior()
-	case value(c.Train.Whiten):
-		c.fillWeightDecay()
+}
+
+// fillOneRung keeps the mixture for a dense network with tempering.rungs: 1 or persistent CD, and with it the recipe. The run then lacks only
+// the hotter rungs and the swaps. Other kernels than MALA and HMC make no proposals from the mixture.
+func (c *Config) fillOneRung() {
+	kind, isPCD := cmp.Or(c.Sampler.Kind, "mala"), c.Loss.Kind == plainPCD
+	if c.Tempering.Rungs != 1 && !isPCD || kind != "mala" && kind != "hmc" || c.facts.ownLoop || c.Model.Base == "none" || c.Data.IsTable() && !c.hasOwnNetwork() {
+		return
 	}
-}
-
-// suitsScorePrior reports whether a dense network learns by maximum likelihood within the wall, from rows that have a mixture.
-func (c *Config) suitsScorePrior() bool {
-	return value(c.Train.Whiten) && c.Loss.Kind == temperedCD && c.unread("train.score_prior") == ""
-}
-
-// fillScorePrior gives a dense network the prior, the search for spurious minima, and SOAP with its larger batch. Without the first it
-// would overfit with SOAP, and without the second it would dig such minima faster. A decay without a kind is that of Adam, as for every
-// other model.
-func (c *Config) fillScorePrior() {
-	o := &c.Optimizer
-	fill(c, "train.score_prior", &c.Train.ScorePrior, min(maxScorePrior, twoDigits(c.countWeightsPerRow()/2)))
-	fill(c, "train.search_points", &c.Train.SearchPoints, regularise.UsualSearchPoints)
-	fill(c, "optimizer.kind", &o.Kind, pick(o.WeightDecay == 0, "soap", "adam"))
-	fill(c, "optimizer.weight_decay", &o.WeightDecay, 0)
-	factor := pick(c.Train.Epochs > 0, 1, rowsPerChain) // A number of epochs keeps its steps.
-	c.fillBatch(factor * usualBatch)
-	if c.Train.Batch > 0 {
-		c.fillChains(countChainsOfBatch(c.Train.Batch))
-	}
-}
-
-// countChainsOfBatch returns the chains under the score prior: one for each row of a batch up to the usual number, then one for rowsPerChain.
-func countChainsOfBatch(batch int) int { return min(batch, max(usualBatch, batch/rowsPerChain)) }
-
-func (c *Config) countWeightsPerRow() float64 {
-	return float64(max(1, c.numWeights())) / float64(max(1, c.sizeOf(c.Data).countEffectiveRows()))
-}
-
-// chooseBudget returns the steps of a small training on real numbers.
-func (c *Config) chooseBudget() int { return pick(c.suitsScorePrior(), budgetWithPrior, budgetOfReals) }
-
-// fillWeightDecay gives any other dense network AdamW, with a decay that grows with the dimension and with its weights for each row.
-// A mixture leaves it so little to learn that it gets the largest decay. Another decay without a kind is that of Adam,
-// as for every other model.
-func (c *Config) fillWeightDecay() {
-	o := &c.Optimizer
-	decay := maxDecay
-	if c.Model.Base != mixtureBase {
-		decay = min(maxDecay, twoDigits(decayPerDim*float64(max(1, c.sizeOf(c.Data).dim))*c.countWeightsPerRow()))
-	}
-	fill(c, "optimizer.kind", &o.Kind, pick(o.WeightDecay == 0 || o.WeightDecay == decay, "adamw", "adam"))
-	if o.Kind == "adamw" {
-		fill(c, "optimizer.weight_decay", &o.WeightDecay, decay)
+	longer := *c
+	longer.Tempering.Rungs, longer.Loss.Kind = rungsFromMixture, pick(isPCD, temperedCD, c.Loss.Kind)
+	if c.CheckRecipe().Level > denserecipe.None && longer.classifyNetwork() == denseNetwork && !c.sizeOf(c.Data).isOfPotential() {
+		fill(c, "tempering.rungs", &c.Tempering.Rungs, 1)
+		fill(c, "tempering.reference", &c.Tempering.Reference, mixtureReference)
+		// Without a ladder the step size would be fixed, and the number of steps cannot follow the lag.
+		fill(c, "sampler.target_accept", &c.Sampler.AcceptTarget, new(samplers.Config{Kind: kind}.WithDefaults().TargetAccept()))
 	}
 }
 
@@ -176,18 +146,24 @@ func (c *Config) fillScaling() {
 func (c *Config) fillBase() {
 	kind := c.classifyNetwork()
 	if kind != unknownNetwork && !c.discrete() {
-		c.fillSubspace(kind)
+		c.fillSubspace()
 		// SGD is left as it is, since its rate is in the units of the weights.
 		fill(c, "train.whiten", &c.Train.Whiten, new(kind == denseNetwork && !c.facts.ownLoop && c.Optimizer.Kind != "sgd"))
+	}
+	if kind == denseNetwork { // Its base follows the reference.
+		c.fillReference()
 	}
 	if !c.isSet("model.base") {
 		if base := c.chooseBase(kind); base != "" {
 			fill(c, "model.base", &c.Model.Base, base)
 		}
 	}
+	if c.Model.Base == studentBase && c.chooseBaseOfBlend() == studentBase && kind == denseNetwork {
+		fill(c, "model.blend", &c.Model.Blend, true)
+	}
 	// The rows decide whether a dense network keeps a fitted base. A stated Gaussian may be meant as a prior.
 	start := c.facts.startBase
-	if value(c.Train.Whiten) && (start == mixtureBase && c.Model.Base == start || start == gaussianBase && c.Model.Base == "") {
+	if value(c.Train.Whiten) && ((start == mixtureBase || start == studentBase) && c.Model.Base == start || start == gaussianBase && c.Model.Base == "") {
 		fill(c, "train.warm_base", &c.Train.WarmBase, "auto")
 	}
 	// A formula could not undo a narrow Gaussian as its base.
@@ -196,22 +172,23 @@ func (c *Config) fillBase() {
 	}
 }
 
-// fillSubspace models rows within their subspace. Who asks for a base other than the flat one keeps all of space. So does a dense network on
-// rows with further thin directions, since only a mixture whitens these.
-func (c *Config) fillSubspace(kind networkKind) {
-	base := cmp.Or(c.Model.Base, c.facts.startBase)
-	keepsSpace := base != "" && base != flatBase || c.domainFault() != "" || c.Loss.DataNoise != 0 || c.hasOnlyClosedBounds()
-	if s := c.sizeOf(c.Data); !keepsSpace && s.hasExactSubspace && (!s.isNearlyFlat || kind != denseNetwork || c.hasBounds()) {
+// fillSubspace models rows within their subspace. Who asks for a base without a wall keeps all of space.
+func (c *Config) fillSubspace() {
+	base := cmp.Or(c.Model.Base, c.facts.startBase, flatBase)
+	keepsSpace := base != flatBase && base != studentBase || c.domainFault() != "" || c.Loss.DataNoise != 0 || c.hasOnlyClosedBounds()
+	if !keepsSpace && c.sizeOf(c.Data).hasExactSubspace {
 		fill(c, "model.subspace", &c.Model.Subspace, new(true))
 	}
 }
 
-// chooseBase returns the flat base or the mixture; "" leaves the choice to [Config.usualBase].
+// chooseBase returns the default of model.base; "" leaves the choice to [Config.usualBase].
 func (c *Config) chooseBase(kind networkKind) string {
 	switch start := c.facts.startBase; {
 	case c.hasOnlyClosedBounds(): // Nothing is left to confine.
 		return flatBase
 	case start == mixtureBase && kind != unknownNetwork && !c.hasDomain():
+		return start
+	case start == studentBase && kind != unknownNetwork && len(c.Model.Periodic) == 0:
 		return start
 	case start == flatBase && (c.hasOwnNetwork() || !c.discrete()): // Built-in models of bits have their own fields.
 		return start
@@ -223,24 +200,27 @@ func (c *Config) chooseBase(kind networkKind) string {
 	switch {
 	case c.discrete():
 		return pick(learnsSpread, flatBase, "")
-	case kind == structuredNetwork: // A mixture would take the place of its coefficients, which a wide Gaussian only biases.
+	case kind == structuredNetwork || s.isOfPotential() && c.hasDomain(): // A mixture would take the place of its coefficients, which a wide Gaussian only biases.
 		return pick(c.hasBounds() || c.networkConfines(s), flatBase, "")
 	case learnsSpread && c.networkConfines(s):
 		return flatBase
 	}
-	return pick(c.hasDomain(), "", mixtureBase) // No mixture is fitted on a domain.
+	return c.chooseBaseOfBlend()
 }
 
 func (s dataSize) hasFewRows() bool { return s.countEffectiveRows() <= max(fewRows, rowsPerDim*s.dim) }
 
 // fillReference makes the mixture the reference of an energy that learns rows from a file, or of a user's network. Images keep their
-// Gaussian, and so do hard cores, in which the draws of any mixture lie. docs/decisions/050-mixture-reference.md has the reasons.
+// Gaussian, and so do hard cores, in which the draws of any mixture lie, and formulas and potentials on a domain. docs/decisions/050-mixture-reference.md has the reasons.
 func (c *Config) fillReference() {
 	t := &c.Tempering
-	if c.referenceFault() != "" || c.hasDefault("tempering.betas") || c.facts.keepsGaussian || !c.hasOwnNetwork() && c.Data.Path == "" {
+	if c.CheckRecipe().Level == denserecipe.None || c.hasDefault("tempering.betas") || c.facts.keepsGaussian || !c.hasOwnNetwork() && c.Data.Path == "" {
 		return
 	}
 	if s := c.sizeOf(c.Data); s.dim == 0 || s.image != nil {
+		return
+	}
+	if isConfined := c.hasDomain() || len(c.Sampler.Box) > 0; isConfined && (c.classifyNetwork() != denseNetwork || c.sizeOf(c.Data).isOfPotential()) {
 		return
 	}
 	fill(c, "tempering.reference", &t.Reference, mixtureReference)
@@ -260,6 +240,10 @@ func (c *Config) usualLength() int {
 	}
 	if c.discrete() {
 		return budgetOfSites
+	}
+	// With more weights than rows, a network under the prior memorises them sooner than the checks notice.
+	if perRow := c.countWeightsPerRow(); c.CheckRecipe().Level == denserecipe.Whole && perRow > 1 {
+		return int(twoDigits(budgetWithPrior / min(perRow, maxShortening)))
 	}
 	return growLength(c.chooseBudget(), c.sizeOf(c.Data).countEffectiveRows(), c.numWeights())
 }
@@ -318,7 +302,7 @@ func (c *Config) fillValidation(s dataSize) {
 		c.limitingRows = s.countEffectiveRows()
 	}
 	batch := pick(c.Train.Batch > 0, c.Train.Batch, s.rows)
-	if c.suitsScorePrior() { // Its larger batch makes the gradient more precise, but the steps no longer.
+	if c.CheckRecipe().Level == denserecipe.Whole { // Its larger batch makes the gradient more precise, but the steps no longer.
 		batch = countChainsOfBatch(batch)
 	}
 	ofPasses := max(minStepsPerCheck, passesPerCheck*s.countEffectiveRows()/batch)
@@ -357,11 +341,6 @@ func (c *Config) followChangedSteps() {
 func rateOfWeights(n int) float64 {
 	const rateOfOne = 0.08
 	return twoDigits(rateOfOne / math.Sqrt(math.Sqrt(float64(n))))
-}
-
-// chooseRateFactor lets the rate grow with the square root of the larger batch under the score prior.
-func (c *Config) chooseRateFactor() float64 {
-	return pick(c.suitsScorePrior(), math.Sqrt(rowsPerChain), 1)
 }
 
 // limitRate lowers the first learning rate in proportion to the rows. A network would otherwise pass its best weights between two checks,

@@ -1,29 +1,13 @@
 package experiment
 
 import (
-	"cmp"
-
+	"github.com/kelvin-ebm/kelvin/internal/run/denserecipe"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 )
 
 // This file says where a fitted mixture can be the reference of a plain energy, in a training and afterwards.
 
 const gaussianReference = "gaussian"
-
-// referenceFault returns the setting with which a model without a context cannot have a mixture as its reference; "" if there is none.
-func (c *Config) referenceFault() string {
-	switch path := cmp.Or(c.Tempering.Path, "linear"); {
-	case c.discrete():
-		return "data.states: " + c.Data.StateKind()
-	case path != "linear":
-		return "tempering.path: " + path
-	case c.hasDomain():
-		return "model.bounds, periodic or subspace"
-	case len(c.Sampler.Box) > 0 || len(c.Sampler.Clamp) > 0:
-		return "sampler.box or sampler.clamp"
-	}
-	return ""
-}
 
 // hasFreeReference reports whether the model is a plain energy of real numbers, whose reference is no part of it.
 func (c *Config) hasFreeReference() bool {
@@ -37,15 +21,15 @@ func (c *Config) hasMixtureReference() bool {
 // setSamplingReference sets the reference with which a trained model is sampled: the one that was asked for, or for "" that of the training.
 // A sampler that excludes its mixture gets a ladder from the Gaussian.
 func (c *Config) setSamplingReference(trained *Config, asked string) error {
-	t := &c.Tempering
+	t, status := &c.Tempering, c.CheckRecipe()
 	switch {
 	case asked != "" && asked != mixtureReference && asked != gaussianReference:
 		return fault.Keyf("tempering.reference", "%s, want mixture or gaussian for a trained model", asked)
-	case asked == mixtureReference && c.referenceFault() != "":
-		return fault.Keyf("tempering.reference", "mixture does not work with %s: leave it out", c.referenceFault())
+	case asked == mixtureReference && status.Level == denserecipe.None:
+		return fault.Keyf("tempering.reference", "mixture does not work with %s: leave it out", status.Obstacle)
 	case asked != "":
 		t.Reference = asked
-	case trained.hasMixtureReference() && c.referenceFault() == "":
+	case trained.hasMixtureReference() && status.Level > denserecipe.None:
 		t.Reference = mixtureReference
 	}
 	if trained.hasMixtureReference() && t.Reference == gaussianReference && c.tempered() && len(t.Betas) == 0 {
@@ -54,9 +38,13 @@ func (c *Config) setSamplingReference(trained *Config, asked string) error {
 	return nil
 }
 
-// dropStaleReference gives an experiment the ladder from a Gaussian, if a program has changed a key with which the default mixture does not work.
-func (c *Config) dropStaleReference() {
-	if !c.hasMixtureReference() || !c.hasDefault("tempering.reference") || c.referenceFault() == "" {
+// dropStaleDefaults gives up the default blend and the default mixture, if a program has changed a key with which they do not work.
+func (c *Config) dropStaleDefaults() {
+	level := c.CheckRecipe().Level
+	if c.Model.Blend && c.hasDefault("model.blend") && (level < denserecipe.Wall || c.chooseBaseOfBlend() != studentBase) {
+		c.Model.Blend = false
+	}
+	if !c.hasMixtureReference() || !c.hasDefault("tempering.reference") || level > denserecipe.None {
 		return
 	}
 	c.Tempering.Reference = gaussianReference

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/denserecipe"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -34,7 +35,7 @@ func (u unreadKeys) why(path string) string {
 }
 
 func (c *Config) unreadKeys() (unread unreadKeys) {
-	loss, sampler := "loss.kind: "+c.Loss.Kind, c.Sampler
+	loss, sampler, recipe := "loss.kind: "+c.Loss.Kind, c.Sampler, c.CheckRecipe()
 	for _, rule := range []struct {
 		keys    string
 		applies bool
@@ -53,9 +54,8 @@ func (c *Config) unreadKeys() (unread unreadKeys) {
 		{"optimizer.drift_horizon", c.Optimizer.MinDriftESS == 0, "not read with optimizer.min_drift_ess: 0, which never lowers the rate: set that, or leave the key out"},
 		{"train.chain_steps", !c.measuresDrift() || !c.makesGradientSteps(), "needs mala or dmala on a ladder of temperatures whose chains all move in every scan: use sampler.steps"},
 		{"train.whiten", !c.Loss.Chains() || c.discrete() || c.hasContext() || c.onNoise() || c.onScales() || c.Model.Transform == "auto", "needs a plain energy of real numbers and a loss with chains: leave the key out"},
-		{"train.score_prior train.search_points", !c.hasMixtureReference() || c.Model.Transform == "auto" || !c.Loss.Chains() || c.facts.ownLoop,
-			"needs a plain energy that Kelvin trains on a ladder with tempering.reference: mixture: use that, or leave the key out"},
-		{"train.score_prior train.search_points", c.Model.Base != flatBase, "needs the wall of model.base: flat: use that, or leave the key out"},
+		{"train.score_prior train.search_points", recipe.Level < denserecipe.Wall || c.facts.ownLoop,
+			"needs a plain energy that Kelvin trains with tempering.reference: mixture and the wall of model.base: flat or student: use these, or leave the key out"},
 		{"train.warm_base", !value(c.Train.Whiten), "needs the dense network of a plain energy, with train.whiten: leave the key out"},
 		{"train.keep_latest train.all_steps", c.Train.Patience == 0, "not read with train.patience: 0, which keeps the last weights: set that, or leave the key out"},
 		{"train.max_scans", c.Optimizer.MinDriftESS == 0, "needs optimizer.min_drift_ess above 0: use tempering.scans"},
@@ -71,7 +71,8 @@ func (c *Config) unreadKeys() (unread unreadKeys) {
 		{"train.split", c.Loss.Chains(), "not read by " + loss + ", whose chains are cut into shards with their rows: use tempering.split, or leave the key out"},
 		{"train.trajectory_bytes", !c.Loss.Chains() || c.onNoise(), "not read without chains or on the path noise, where no earlier models are kept: leave the key out"},
 		{"tempering.gradient_on", c.Tempering.Shards() < 2, "not read with one shard per group, set tempering.split to at least 2 or placement: rung, or leave the key out"},
-		{"tempering.betas tempering.reference tempering.schedule tempering.exchange", c.Tempering.Rungs == 1, oneRung},
+		{"tempering.betas tempering.schedule tempering.exchange", c.Tempering.Rungs == 1, oneRung},
+		{"tempering.reference", c.Tempering.Rungs == 1 && (recipe.Level < denserecipe.Mixture || !recipe.IsPlain), oneRung},
 		{"tempering.adapt_every", c.Tempering.Rungs == 1 && sampler.AcceptTarget == nil, oneRung},
 		{"evaluate.measure evaluate.every evaluate.check_scans evaluate.budget", c.Model.IsField(), "not read by a vector field, which has no density: leave the key out"},
 		{"evaluate.ladders", !c.tempered() || c.onNoise() || c.hasContext() || c.ownUnits() || c.Data.Aligned(), "needs a plain energy with a ladder of temperatures: use tempering.chains"},

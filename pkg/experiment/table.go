@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/denserecipe"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -65,7 +66,7 @@ func (c *Config) correctsMixture() bool {
 	later.Loss.Kind = cmp.Or(c.Loss.Kind, temperedCD)
 	later.Model.Kind, later.Tempering.Rungs = cmp.Or(c.Model.Kind, "mlp"), cmp.Or(c.Tempering.Rungs, len(c.Tempering.Betas), 2)
 	later.Tempering = later.Tempering.WithDefaults()
-	return later.Model.Kind == "mlp" && c.Train.Whiten == nil && later.mixtureFault() == "" && (c.Model.Base == "mixture" || c.Model.Base == "" && later.table())
+	return later.Model.Kind == "mlp" && !c.CheckRecipe().IsPlain && later.mixtureFault() == "" && (c.Model.Base == "mixture" || c.Model.Base == "" && later.table())
 }
 
 // fillCorrection sets the defaults of an MLP that corrects a mixture; docs/decisions/039-tables.md has the reasons. What is left to learn is
@@ -77,7 +78,7 @@ func (c *Config) fillCorrection() {
 	fill(c, "model.transform", &m.Transform, pick(c.Data.IsTable() && c.Loss.DataNoise == 0 && value(m.Components) != 0, "auto", "none"))
 	if m.Transform == "auto" {
 		fill(c, "model.rules", &m.Rules, []string{"auto"})
-	} else if !c.Data.IsTable() && c.Data.Path != "" && c.referenceFault() == "" {
+	} else if !c.Data.IsTable() && c.Data.Path != "" && c.CheckRecipe().Level > denserecipe.None && !c.hasDomain() && len(c.Sampler.Box) == 0 {
 		fill(c, "tempering.reference", &t.Reference, mixtureReference)
 	}
 	if m.Transform == "auto" && len(m.Rules) > 0 {

@@ -50,7 +50,7 @@ func (c *Config) Validate() error {
 	}
 	if c.hasMixtureReference() {
 		c = c.Clone()
-		c.dropStaleReference()
+		c.dropStaleDefaults()
 	}
 	if err := c.noiseClash(); err != nil {
 		if c.Model.TakesNoise() { // keys of another network must be known, so that an override can leave them out
@@ -96,6 +96,7 @@ func (c *Config) Validate() error {
 		errs = append(errs, c.validateLadder()...)
 	}
 	errs = append(errs, c.validateTable()...)
+	errs = append(errs, c.validateStudent()...)
 	errs = append(errs, c.validateNoise()...)
 	errs = append(errs, c.validateContext()...)
 	errs = append(errs, c.validateDomain()...)

@@ -17,6 +17,9 @@ func (s Spec) drawCount(rows int) int {
 	if q, ok := s.Reference.(*models.NormalMixture); ok {
 		return samplers.NormalCount(rows, s.dim()) + q.Uniforms()*rows
 	}
+	if q, ok := s.Reference.(*domain.Mixture); ok {
+		return 2*samplers.NormalCount(rows, s.dim()) + q.Q.Uniforms()*rows
+	}
 	if _, ok := s.Reference.(*mdn.Network); ok {
 		return samplers.NormalCount(rows, s.dim()) + rows
 	}
@@ -31,6 +34,9 @@ func (s Spec) draw(source *samplers.Source, rows int, reference models.Density) 
 	}
 	if q, ok := reference.(*models.NormalMixtureNodes); ok {
 		return q.FromNormal(source.Normal(rows, s.dim()), source.Uniform(rows, s.Reference.(*models.NormalMixture).Uniforms()))
+	}
+	if q, ok := reference.(domain.MixtureNodes); ok {
+		return q.FromNormal(source.Normal(rows, s.dim()), source.Normal(rows, s.dim()), source.Uniform(rows, s.Reference.(*domain.Mixture).Q.Uniforms()))
 	}
 	if q, ok := reference.(*mdn.Nodes); ok {
 		return q.FromNormal(source.Normal(rows, s.dim()), source.Uniform(rows))
@@ -52,6 +58,9 @@ func (s Spec) round(base, reference models.Density) (to, from func(x *Node) *Nod
 	if q, ok := s.Reference.(*models.NormalMixture); ok && q.Defensive > 0 && !s.Sampler.Mass.FollowsData() {
 		return nil, nil // The user's step sizes and masses are in the units of the states.
 	}
+	if q, ok := s.roundsOnDomain(reference); ok {
+		return q.Round, q.Unround
+	}
 	for _, q := range []models.Density{reference, base} {
 		switch q := q.(type) {
 		case *models.NormalMixtureNodes:
@@ -63,9 +72,19 @@ func (s Spec) round(base, reference models.Density) (to, from func(x *Node) *Nod
 	return nil, nil
 }
 
-// path builds the annealing path of the network with its weights, within the sampler's box. On a domain it is that of the folded states.
+// roundsOnDomain returns the reference if it is a mixture on a domain or in a box, and the chains move in its coordinates.
+func (s Spec) roundsOnDomain(reference models.Density) (domain.MixtureNodes, bool) {
+	q, ok := reference.(domain.MixtureNodes)
+	return q, ok && s.Sampler.Mass.FollowsData()
+}
+
+// path builds the annealing path of the network with its weights, within the sampler's box. On a domain it is that of the folded states,
+// unless the chains move in the coordinates of a mixture.
 func (s Spec) path(network models.Fn, base, reference models.Density) samplers.Path {
 	free := s.unconfined(network, base, reference)
+	if q, ok := s.roundsOnDomain(reference); ok {
+		return samplers.Path{LogRef: free.LogRef, V: func(x *Node) *Node { return q.Bar(x, free.V(x)) }}
+	}
 	if s.Domain == nil {
 		return s.Sampler.Confine(free)
 	}

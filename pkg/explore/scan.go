@@ -236,10 +236,14 @@ func (c *Chains) explored(n programs.Nodes, steps int) []*Node {
 		} else {
 			taken = append(taken, ReduceMean(Reshape(accepted, (rows-still)/c.spec.Chains, c.spec.Chains), -1))
 		}
-		if c.spec.Domain != nil {
+		states := from(end.X)
+		if q, ok := c.spec.roundsOnDomain(c.reference.In(n)); ok {
+			states = q.Settle(states)
+		} else if c.spec.Domain != nil {
 			end.X, end.Grad = c.spec.Domain.Settle(end.X, end.Grad)
+			states = end.X
 		}
-		xs, vs, v0s = append(xs, from(end.X)), append(vs, end.V), append(v0s, start.V)
+		xs, vs, v0s = append(xs, states), append(vs, end.V), append(v0s, start.V)
 		lost = ReduceAllSum(nonFinite)
 		remember(n, end)
 	}

@@ -102,7 +102,9 @@ type Config struct {
 }
 
 // Bases are the names that Config.Base knows.
-func Bases() []string { return []string{"none", "gaussian", "mixture", "sites", "auto", "flat"} }
+func Bases() []string {
+	return []string{"none", "gaussian", "mixture", "sites", "auto", "flat", "student"}
+}
 
 // Takes reports whether the kind reads a key.
 func (c Config) Takes(key string) bool {
@@ -151,7 +153,7 @@ func (c Config) Validate() error {
 	errs := kinds.Foreign(&options, kind) // an empty list counts as set, and is an error if the list is required
 	if c.Base != "" && (kind.Has("base") || c.IsRegistered()) && !slices.Contains(Bases(), c.Base) {
 		errs = append(errs, fmt.Errorf("base: %q, want one of %s", c.Base, strings.Join(Bases(), ", ")))
-	} else if (c.Base == "gaussian" || c.Base == "mixture" || c.Base == "auto" || c.Base == "flat") && c.IsField() {
+	} else if (c.Base == "gaussian" || c.Base == "mixture" || c.Base == "auto" || c.Base == "flat" || c.Base == "student") && c.IsField() {
 		errs = append(errs, fmt.Errorf("base: %s with energy: none, want none: a field has no base", c.Base))
 	}
 	dim, err := c.pickDim(0, 1)

@@ -80,8 +80,8 @@ var (
 // Keys of the kinds that are plain energies.
 var (
 	periodicParam = KindParam{Key: "periodic", Doc: "coordinates whose two bounds are the same point, such as angles: their positions from 0, their names, or \"*\" for all", Default: "none"}
-	blendParam    = KindParam{Key: "blend", Doc: "for a dense network f on the flat base: the trained model is β·f − (1 − β)·log q, for the fitted mixture q and a β that held-out rows choose; the training stays the same, so a finished run can change it", Default: "false"}
-	subspaceParam = KindParam{Key: "subspace", Doc: "if the rows lie in a linear subspace, as centred particles do, the model is a density within it", Default: "true for your own network and for mlp on an array, unless model.base is set and not flat"}
+	blendParam    = KindParam{Key: "blend", Doc: "for a dense network on the base flat or student, with the energy E: the trained model is β·E − (1 − β)·log q, for the large mixture q and a β that held-out rows choose; the training stays the same, so a finished run can change it", Default: "true with base: student, else false"}
+	subspaceParam = KindParam{Key: "subspace", Doc: "if the rows lie in a linear subspace, as centred particles do, the model is a density within it", Default: "true for your own network and for mlp on an array, unless model.base is set and neither flat nor student"}
 )
 
 // builtIn are the kinds of this package.
@@ -104,7 +104,7 @@ func builtIn() []Kind {
 		return len(c.Means[0])
 	}
 	dim := KindParam{Key: "dim", Doc: "number of coordinates", Default: "that of the data"}
-	base := KindParam{Key: "base", Doc: "flat: E = f where the rows are, with a wall beyond them, and for all discrete states; gaussian: E = f − log q with q fitted to the data; mixture: the same with several normal distributions, their number, shapes and tails chosen with held-out rows; sites: the same for discrete states, with independent sites; none: E = f. With data.context, mixture is a mixture density network, and with auto, short trainings on both choose between it and gaussian by the validation rows", Default: "with data.context auto, or gaussian for images; on a linear path mixture for mlp on a table, flat or mixture for your own network and for mlp on an array, gaussian for other real numbers, sites for discrete states; gaussian on the path noise for a file with an energy of x alone, which then corrects that Gaussian at every level; else none; none for pairwise and rbm"}
+	base := KindParam{Key: "base", Doc: "flat: E = f where the rows are, with a wall beyond them, and for all discrete states; student: the same, plus the energy of one Student distribution of the rows; gaussian: E = f − log q with q fitted to the data; mixture: the same with several normal distributions, their number, shapes and tails chosen with held-out rows; sites: the same for discrete states, with independent sites; none: E = f. With data.context, mixture is a mixture density network, and with auto, short trainings on both choose between it and gaussian by the validation rows", Default: "with data.context auto, or gaussian for images; on a linear path mixture for mlp on a table, flat or student for your own network and for mlp on an array, gaussian for other real numbers, sites for discrete states; gaussian on the path noise for a file with an energy of x alone, which then corrects that Gaussian at every level; else none; none for pairwise and rbm"}
 	image := KindParam{Key: "image", Doc: "channels, height and width of a state, which holds them row by row", Default: "[1, s, s] where dim = s²"}
 	activation := "one of " + strings.Join(Activations(), ", ")
 	perceptron := func() []KindParam {

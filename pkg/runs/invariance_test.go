@@ -137,6 +137,10 @@ func TestADenseNetworkLearnsAGaussianInAnyCoordinates(t *testing.T) {
 		base      string
 	}{
 		{"as they are", 2000, 3, nil, "flat"},
+		{"a constant column", 2000, 4, func(x []float64) { x[3] = 7 }, "flat"},
+		{"a sum", 2000, 4, func(x []float64) { x[3] = x[0] + x[1] }, "flat"},
+		{"a loose bound", 2000, 3, nil, "flat"},
+		{"a sum in few rows", 400, 4, func(x []float64) { x[3] = x[0] + x[1] }, "student"},
 		{"sorted", 2000, 3, nil, "flat"},
 		{"correlated", 2000, 3, correlate, "flat"},
 		{"large units", 2000, 3, func(x []float64) { floats.Scale(1e3, x) }, "flat"},
@@ -144,12 +148,15 @@ func TestADenseNetworkLearnsAGaussianInAnyCoordinates(t *testing.T) {
 		{"unequal units", 2000, 3, func(x []float64) { x[0] *= 1e-4 }, "flat"},
 		{"an offset", 2000, 3, func(x []float64) { floats.AddConst(100, x) }, "flat"},
 		{"just enough rows", 630, 3, correlate, "flat"},
-		{"few rows", 620, 3, correlate, "mixture"},
-		{"many columns", 5000, 33, func(x []float64) { floats.Scale(50, x) }, "mixture"},
+		{"few rows", 620, 3, correlate, "student"},
+		{"many columns", 5000, 33, func(x []float64) { floats.Scale(50, x) }, "student"},
 	} {
 		rows := rng.New(1, rng.Sample, 0, 0).Normals((tc.rows + held) * tc.dim)
 		var truth []float64
 		for row := range slices.Chunk(rows, tc.dim) {
+			if tc.dim == 4 { // The last column follows from the others.
+				row[3] = 0
+			}
 			truth = append(truth, floats.Dot(row, row)/2)
 			if tc.change != nil {
 				tc.change(row)
@@ -159,7 +166,11 @@ func TestADenseNetworkLearnsAGaussianInAnyCoordinates(t *testing.T) {
 		if tc.name == "sorted" {
 			train = slices.Concat(slices.SortedFunc(slices.Chunk(train, tc.dim), slices.Compare)...)
 		}
-		run := trainAndOpen(t, loadOnRows(t, train, tc.dim, "model.hidden=[24]"), nil, nil)
+		sets := []string{"model.hidden=[24]"}
+		if tc.name == "a loose bound" {
+			sets = append(sets, `model.bounds=["-20.."]`)
+		}
+		run := trainAndOpen(t, loadOnRows(t, train, tc.dim, sets...), nil, nil)
 		energies, err := run.Trainer.Energies(backend.To32(rows[:held*tc.dim]))
 		if err != nil {
 			t.Fatal(err)
@@ -195,7 +206,7 @@ func TestEveryRouteTrainsTheSameNetworkAlike(t *testing.T) {
 			}
 			return energies
 		}
-		base := map[int]string{200: "mixture", 700: "flat"}[n]
+		base := map[int]string{200: "student", 700: "flat"}[n]
 		want := train(nil, "model.hidden=[24]")
 		for route, got := range map[string][]float64{
 			"a Go network":      train(network),
@@ -225,7 +236,7 @@ func TestAGivenLengthIsMadeButOverfittedWeightsAreNotDelivered(t *testing.T) {
 
 func TestTheMixtureAsBaseGivesTheSameBitsOnReplicasAndTakesOtherSamplers(t *testing.T) {
 	rows := rng.New(1, rng.Sample, 0, 0).Normals(200 * 3)
-	cfg := loadOnRows(t, rows, 3, "train.steps=6", "train.batch=12", "tempering.split=3", "model.hidden=[24]")
+	cfg := loadOnRows(t, rows, 3, "train.steps=6", "train.batch=12", "tempering.split=3", "model.hidden=[24]", "model.base=mixture", "train.whiten=true")
 	var digests []string
 	for _, replicas := range []int{0, 3} {
 		o := options(t.TempDir())

@@ -47,12 +47,16 @@ func TestTheMixtureReferenceGivesTheSameBitsOnReplicasAndAfterAResume(t *testing
 	if c := load(); c.Optimizer.Kind != "soap" || c.Train.ScorePrior == 0 || c.Train.SearchPoints == 0 {
 		t.Fatalf("optimizer %s, train %+v: want SOAP, the prior and the search, whose states must be resumed too", c.Optimizer.Kind, c.Train)
 	}
-	for _, kind := range kinds() {
+	for i, kind := range append(kinds(), "go") {
+		sets := []string{"tempering.split=3", "tempering.reference=mixture", "sampler.steps=1", "backend.kind=" + kind}
+		if i == len(kinds()) {
+			sets = append(sets, "model.base=student", "model.hidden=[24]", `model.bounds=["-4.."]`)
+		}
 		train := func(dir string, replicas, steps int) string {
 			o := options(dir)
 			o.Replicas = replicas
 			o.StartOrResume = true
-			s, err := Train(t.Context(), load("tempering.split=3", "tempering.reference=mixture", "sampler.steps=1", "backend.kind="+kind, fmt.Sprint("train.steps=", steps)), o)
+			s, err := Train(t.Context(), load(append(sets, fmt.Sprint("train.steps=", steps))...), o)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -62,7 +66,7 @@ func TestTheMixtureReferenceGivesTheSameBitsOnReplicasAndAfterAResume(t *testing
 		dir := t.TempDir()
 		train(dir, 3, 3)
 		if got := train(dir, 0, 6); got != want {
-			t.Errorf("%s: digest %.12s after three replicas and a resume, want %.12s", kind, got, want)
+			t.Errorf("%s: digest %.12s after three replicas and a resume, want %.12s", sets, got, want)
 		}
 	}
 }
@@ -91,19 +95,19 @@ func TestARunKeepsItsMixtureReferenceWithoutItsRows(t *testing.T) {
 	if want := fitted.Spec().Mixture; want == nil || !reflect.DeepEqual(stored.Spec().Mixture, want) {
 		t.Errorf("reference %+v, want the fitted mixture %+v", stored.Spec().Mixture, want)
 	}
-	boxed, err := stored.With([]string{"sampler.box=[-20, 20]"})
+	clamped, err := stored.With([]string{"sampler={kind: langevin, clamp: [-20, 20]}"})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if spec := boxed.Spec(); spec.Mixture != nil || spec.Rungs != 6 {
-		t.Errorf("%d rungs from %+v in a box, want 6 from the Gaussian", spec.Rungs, spec.Mixture)
+	if spec := clamped.Spec(); spec.Mixture != nil || spec.Rungs != 6 {
+		t.Errorf("%d rungs from %+v with a clamp, want 6 from the Gaussian", spec.Rungs, spec.Mixture)
 	}
 }
 
 func TestWhichLaddersStartFromAMixture(t *testing.T) {
 	_, load := writeTwoModes(t)
 	changed := load()
-	changed.Sampler.Box = []float64{-20, 20}
+	changed.Model.Bounds, changed.Model.Periodic = []string{"-20..20"}, []string{"*"}
 	for _, tc := range []struct {
 		name string
 		cfg  *experiment.Config
@@ -115,8 +119,8 @@ func TestWhichLaddersStartFromAMixture(t *testing.T) {
 		{"the user's loop", load().ForOwnLoop(true), "mixture 6"},
 		{"a loop with an earlier state", load().ForOwnLoop(true).ForOwnLoop(false), "gaussian 6"},
 		{"a given Gaussian", load("tempering.reference=gaussian"), "gaussian 6"},
-		{"a box", load("sampler.box=[-20, 20]"), "gaussian 6"},
-		{"a box that a program sets later", changed, "gaussian 6"},
+		{"a box", load("sampler.box=[-20, 20]"), "mixture 3"},
+		{"periods that a program sets later", changed, "gaussian 6"},
 	} {
 		if err := tc.cfg.Validate(); err != nil {
 			t.Errorf("%s: %v", tc.name, err)

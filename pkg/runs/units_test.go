@@ -55,13 +55,26 @@ func (c coordinates) drawRows(n int, seed uint64) (rows, energies []float64) {
 // measureKL returns the KL divergence of a run from such rows, to second order.
 func (c coordinates) measureKL(t *testing.T, run *Run) float64 {
 	t.Helper()
+	return stat.Variance(c.measureErrors(t, run), nil) / 2
+}
+
+// reweighKL returns that divergence with log Z by reweighting the rows, which also holds for the wrong tails of a mixture.
+func (c coordinates) reweighKL(t *testing.T, run *Run) float64 {
+	t.Helper()
+	logWeights := c.measureErrors(t, run)
+	floats.Scale(-1, logWeights)
+	return floats.LogSumExp(logWeights) - math.Log(float64(len(logWeights))) - stat.Mean(logWeights, nil)
+}
+
+// measureErrors returns the energies of a run less the true ones at such rows.
+func (c coordinates) measureErrors(t *testing.T, run *Run) []float64 {
+	t.Helper()
 	rows, truth := c.drawRows(2000, 99)
 	energies, err := (*model.Model)(run.Parts).EnergiesInUnits(run.Trainer, rows)
 	if err != nil {
 		t.Fatal(err)
 	}
-	floats.Sub(energies, truth)
-	return stat.Variance(energies, nil) / 2
+	return floats.SubTo(energies, energies, truth)
 }
 
 // isLevel reports whether a KL divergence exceeds another by at most 0.05 nats, or a fifth.
@@ -208,7 +221,7 @@ func TestTrainedWeightsAreNotRepaired(t *testing.T) {
 	}
 }
 
-func TestAWarmStartKeepsItsMixtureOnlyIfThatSuitsTheRows(t *testing.T) {
+func TestAWarmStartKeepsItsBaseOnlyIfThatSuitsTheRows(t *testing.T) {
 	testlength.Slow(t)
 	const dim = 2
 	train := func(c coordinates, n int, earlier *Run, sets ...string) *Run {
@@ -218,18 +231,27 @@ func TestAWarmStartKeepsItsMixtureOnlyIfThatSuitsTheRows(t *testing.T) {
 	same := newCoordinates(dim, 1, 0)
 	narrow := newCoordinates(dim, 0.2, 3)
 	pilot := train(same, 400, nil)
-	if got := train(same, 300, pilot, "train.steps=1").Parts; got.Config.Train.WarmBase != "keep" || !slices.Equal(got.Mixture.Means[0], pilot.Parts.Mixture.Means[0]) {
-		t.Errorf("on like rows, train.warm_base is %q, want the earlier mixture", got.Config.Train.WarmBase)
+	for _, earlier := range []*Run{pilot, train(same, 400, nil, "model.base=mixture", "train.whiten=true", "train.steps=20")} {
+		warm := train(same, 300, earlier, "train.steps=1", "optimizer.lr=1e-9", "model.blend=false")
+		if got := warm.Parts.Config; got.Train.WarmBase != "keep" || got.Model.Base != earlier.Parts.Config.Model.Base {
+			t.Errorf("on like rows, train.warm_base is %q on the base %s, want the earlier one", got.Train.WarmBase, got.Model.Base)
+		}
+		row := []float32{0.5, -0.2}
+		got, first := warm.Trainer.Energies(row)
+		want, second := model.NetworkLearner(earlier.Trainer).Energies(row)
+		if first != nil || second != nil || !floats.EqualApprox(got, want, 1e-4) {
+			t.Errorf("a warm start begins with the energy %v, want %v (%v, %v)", got, want, first, second)
+		}
 	}
 	for _, n := range []int{300, 1500} {
 		cold, warm := train(narrow, n, nil), train(narrow, n, pilot)
-		if kl, want := narrow.measureKL(t, warm), narrow.measureKL(t, cold); describeRecipe(t, warm) != describeRecipe(t, cold) || !isLevel(kl, want) {
+		if kl, want := narrow.reweighKL(t, warm), narrow.reweighKL(t, cold); describeRecipe(t, warm) != describeRecipe(t, cold) || !isLevel(kl, want) {
 			t.Errorf("%d narrow rows: KL %.3f with %swant %.3f with %s", n, kl, describeRecipe(t, warm), want, describeRecipe(t, cold))
 		}
 	}
 
 	rows, _ := narrow.drawRows(300, 1)
-	cfg := loadOnRows(t, rows, dim, "model.hidden=[24]", "train.steps=1", "train.params="+pilot.Dir+"/model.safetensors")
+	cfg := loadOnRows(t, rows, dim, "model.hidden=[24]", "train.steps=1", "model.blend=false", "train.params="+pilot.Dir+"/model.safetensors")
 	if got := model.OnBaseOfWarmStart(cfg).Train.WarmBase; got != "refit" {
 		t.Errorf("a cluster gets train.warm_base: %q, want refit", got)
 	}
@@ -239,7 +261,7 @@ func TestAWarmStartKeepsItsMixtureOnlyIfThatSuitsTheRows(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, e := range s.Evaluation.Estimates {
-		if e.Name == "Gaussian mixture" && *e.Better > 1 { // Two columns that are five times too wide cost over two nats.
+		if e.Name == "Student mixture" && *e.Better > 1 { // Two columns that are five times too wide cost over two nats.
 			return
 		}
 	}

@@ -54,7 +54,7 @@ func newEarlyStop(cfg *experiment.Config) earlyStop {
 		onNoise: cfg.Tempering.Path == tempering.PathNoise}
 	p.every = cfg.Evaluate.Every
 	p.allSteps = cfg.Train.AllSteps
-	if cfg.Train.Whiten != nil {
+	if cfg.CheckRecipe().IsPlain {
 		p.skipsStart = len(cfg.Loss.Terms) > 0
 		p.onMixture = cfg.Model.Base == "mixture" && !p.skipsStart
 	}

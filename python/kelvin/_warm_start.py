@@ -93,7 +93,8 @@ _BASES = {
     "kelvin.base.mean": "a Gaussian as its base",
     "kelvin.base.logs": "independent sites as its base",
     "kelvin.base.network": "a mixture density network as its base",
-    "kelvin.blend.beta": "the Gaussian mixture of its blend",
+    "kelvin.base.student": "a Student distribution as its base",
+    "kelvin.blend.beta": "the mixture of its blend",
     "kelvin.levels.gain": "the Gaussian of its noise levels",
 }
 

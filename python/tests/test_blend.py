@@ -27,13 +27,13 @@ def test_a_finished_run_becomes_its_blend(tmp_path):
 
     run = kelvin.train(x, (network, first), model={"blend": True}, resume=True, **keys)
     np.testing.assert_equal(run.weights, weights)
-    q = {name.removeprefix("kelvin.blend."): array for name, array in run_files.stored_constants(run.folder).items()}
+    numbers = run_files.stored_constants(run.folder)["kelvin.blend.student"].astype(float)
+    count = int(numbers[0])
+    log_weights, degrees, means, triangles = np.split(numbers[4:], [count, 2 * count, 4 * count])
     density = np.zeros(len(points))
-    for weight, mean, factor in zip(q["weights"], q["means"], q["factors"]):
-        for share, width in zip(q["shares"], q["widths"]):
-            root = width * (factor if factor.ndim == 2 else np.diag(factor))
-            squares = (np.linalg.solve(root, (points - mean).T) ** 2).sum(0)
-            density += weight * share * np.exp(-squares / 2) / (2 * np.pi * np.linalg.det(root))
+    for log_weight, df, mean, (a, b, c) in zip(log_weights, degrees, means.reshape(-1, 2), triangles.reshape(-1, 3)):
+        squares = (((points - mean) @ np.array([[a, b], [0, c]])) ** 2).sum(1)
+        density += np.exp(log_weight) * a * c / (2 * np.pi) * (1 + squares / df) ** (-df / 2 - 1)
     want = beta * of_network - (1 - beta) * np.log(density)
     np.testing.assert_allclose(run.energy(points), want, rtol=1e-4, atol=1e-4)
     np.testing.assert_allclose(run.whole_energy((network, first))(jnp.asarray(points)), want, rtol=1e-4, atol=1e-4)
@@ -42,3 +42,19 @@ def test_a_finished_run_becomes_its_blend(tmp_path):
         run.load_into(first)
     with pytest.raises(kelvin.KelvinError, match="the chains of a loop sample the network"):
         kelvin.Chains((network, first), x, model={"blend": True})
+
+
+def test_few_rows_with_a_derived_column_get_a_normalised_blend():
+    random = np.random.default_rng(2)
+    first = {name: random.normal(0, 0.5, shape).astype("float32") for name, shape in {"w": (3, 32), "b": (32,), "v": (32,)}.items()}
+    embed = np.array([[1, 0, 1], [0, 1, 1]], "float32")
+    x = random.uniform(-1, 1, (400, 2)).astype("float32") @ embed
+    run = kelvin.train(x, (network, first), steps=200, progress=False, backend={"kind": "go"}, evaluate={"samples": 200, "figures": False})
+    assert run.evaluation["blend"]["in_use"] and run.evaluation["verdict"].startswith("mixes: importance sampling")
+    side, cell = np.linspace(-4, 4, 161, retstep=True)
+    grid = np.stack(np.meshgrid(side, side), 2).reshape(-1, 2).astype("float32") @ embed
+    assert np.exp(run.log_prob(grid)).sum() * cell**2 * np.sqrt(3) == pytest.approx(1, abs=0.05)
+    np.testing.assert_allclose(run.whole_energy((network, first))(jnp.asarray(x[:5])), run.energy(x[:5]), rtol=1e-4, atol=1e-4)
+    samples = run.sample(500)
+    np.testing.assert_allclose(samples[:, 0] + samples[:, 1], samples[:, 2], atol=1e-5)
+    assert samples[:, 0].std() == pytest.approx(3**-0.5, abs=0.1)

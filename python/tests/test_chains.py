@@ -252,6 +252,22 @@ def test_log_z_names_a_wall_that_holds_a_few_percent_of_the_model():
             chains.log_z(4 * energy[1])
 
 
+@pytest.mark.parametrize("slope", [0, -20])
+def test_a_dense_network_that_falls_beyond_the_wall_is_named(slope):
+    angles = np.linspace(0, 2 * np.pi, 16, endpoint=False)
+    cone = {"w": np.stack([np.cos(angles), np.sin(angles)]), "b": np.full(16, -1.0), "v": np.ones(16)}
+    cone["b"][0], cone["v"][0] = -7, slope  # The wall is at about 4.
+    params = {name: array.astype("float32") for name, array in cone.items()}
+    energy = (lambda p, x: jnp.logaddexp(0, 2 * (x @ p["w"] + p["b"])) @ p["v"] / 2, params)
+    rows = np.random.default_rng(0).normal(size=(2000, 2)).astype("float32")
+    with kelvin.Chains(energy, rows, base="flat", backend={"kind": "go"}) as chains:
+        chains.step(params)
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")
+            found = chains.diagnose()["warnings"]
+    assert any("mass of the network alone" in text for text in found) == (slope < 0)
+
+
 def test_one_context_at_the_wall_is_named():
     rows, negatives = np.zeros((1000, 1)), np.zeros((128, 1))
     negatives[7] = 5

@@ -138,3 +138,25 @@ def test_replicas_learn_the_weights_of_one():
     ladders = {"rungs": 3, "chains": 8, "split": 2}
     runs = [train(MIXED, mixed, 20, 0, model=DOMAIN, tempering=ladders, replicas=n) for n in (1, 2)]
     np.testing.assert_array_equal(*(run.load_into(FIRST) for run in runs))
+
+
+def test_frames_of_a_potential_are_centred_wherever_they_are_scored(tmp_path):
+    onnxruntime = pytest.importorskip("onnxruntime")
+
+    def potential(p, x):
+        distances = jnp.sqrt(jnp.square(x - jnp.roll(x, 1, 1)).sum(2))
+        return jnp.logaddexp(0, distances @ p["w"]) @ p["v"] + jnp.square(distances).sum(1)
+
+    random = np.random.default_rng(0)
+    first = {"w": random.normal(size=(3, 32)).astype("float32"), "v": np.zeros(32, "float32")}
+    frames = (random.normal(size=(300, 3, 3)) + random.normal(0, 50, (300, 1, 3))).astype("float32")
+    keys = {"steps": 4, "progress": False, "backend": {"kind": "go"}, "evaluate": {"samples": 16, "scans": 2, "measure": 0, "figures": False}}
+    run = kelvin.train(frames, (potential, first), **keys)
+    assert run.evaluation["subspace_dim"] == 6 and np.abs(run.sample(8, burn=2).mean(1)).max() < 1e-4
+    want, slope = run.energy(frames[:5] - frames[:5].mean(1, keepdims=True), gradient=True)
+    np.testing.assert_allclose(run.energy(frames[:5]), want, atol=1e-3)
+    np.testing.assert_allclose(run.whole_energy((potential, first))(jnp.asarray(frames[:5])), want, atol=1e-3)
+    run.export(tmp_path / "model.onnx", gradient=True)
+    energy, gradient = onnxruntime.InferenceSession(tmp_path / "model.onnx").run(["energy", "gradient"], {"x": frames[:5]})
+    np.testing.assert_allclose(energy, want, atol=1e-3)
+    np.testing.assert_allclose(gradient, slope.reshape(gradient.shape), atol=1e-3)

@@ -44,7 +44,7 @@ def test_a_formula_is_the_model_on_few_rows_too_and_load_into_warns_of_a_base():
     np.testing.assert_equal(run_files.stored_constants(warm.folder), run_files.stored_constants(linear.folder))
 
 
-@pytest.mark.parametrize(("rows", "base"), [(4000, "flat"), (300, "mixture")])
+@pytest.mark.parametrize(("rows", "base"), [(4000, "flat"), (300, "student")])
 def test_a_whitened_network_starts_and_ends_in_the_units_of_the_rows(rows, base):
     def network(p, x):
         return jnp.logaddexp(0, x @ p["w"] + p["b"]) @ p["v"]

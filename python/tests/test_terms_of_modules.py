@@ -7,6 +7,7 @@ import warnings
 import kelvin
 import numpy as np
 import pytest
+from kelvin._exporter import run_files
 
 torch = pytest.importorskip("torch")
 nnx = pytest.importorskip("flax.nnx")
@@ -179,3 +180,19 @@ def test_what_is_no_term_is_refused(model, loss, message):
     with pytest.raises(TypeError, match=message):
         train(model, loss=loss, out="refused")
     assert not os.path.exists("refused")
+
+
+def test_a_term_with_every_argument_trains_with_the_defaults_of_a_dense_network():
+    def term(p, x, labels, negatives, key):
+        return (jnp.square(energy(p, x) - energy(p, negatives)) * labels * jax.random.uniform(key, labels.shape)).mean()
+
+    def energy(p, x):
+        return jnp.logaddexp(0, x @ p["w"]) @ p["v"]
+
+    random = np.random.default_rng(3)
+    first = {"w": random.normal(size=(3, 16)).astype("float32"), "v": random.normal(size=16).astype("float32")}
+    x = random.normal(size=(800, 3))
+    quick = {"steps": 2, "progress": False, "backend": {"kind": "go"}, "evaluate": {"samples": 4, "scans": 1, "measure": 0, "figures": False}}
+    for keys in {}, {"tempering": {"chains": 32}}, {"train": {"batch": 256}}:
+        run = kelvin.train(x, (energy, first), labels=np.arange(800) % 2, loss={"terms": [term]}, **quick, **keys)
+        assert run_files.setting(run.folder, "optimizer", "kind") == "soap"

@@ -25,6 +25,8 @@ type Domain struct {
 	origin    []float64   // [dim], a point of the subspace; nil without one
 	normals   [][]float64 // [dim − rank][dim], orthonormal, and 0 in coordinates with a bound
 	tolerance float64     // distance along a normal up to which a row counts as within the subspace
+
+	ignored, rotated int // see [Domain.Symmetries]
 }
 
 // Suits reports whether the steps of a kind of sampler commute with the maps of a domain, if its mass is diagonal.
@@ -102,6 +104,11 @@ func New(intervals []Interval) *Domain {
 		return nil
 	}
 	return &Domain{intervals: slices.Clone(intervals)}
+}
+
+// NewBox returns the domain in which all coordinates of a dimension lie between the same two ends.
+func NewBox(lo, hi float64, dim int) *Domain {
+	return New(slices.Repeat([]Interval{{Lo: lo, Hi: hi}}, dim))
 }
 
 // Interval returns that of coordinate j.
@@ -192,18 +199,22 @@ func (d *Domain) Outside(state []float64) int {
 	return -1
 }
 
-// Contains reports whether a state [dim] has a density, after its angles are wrapped. NaN is a missing value.
+// Contains reports whether a state [dim] has a density after [Domain.Wrap]. NaN is a missing value.
 func (d *Domain) Contains(state []float64) bool {
 	wrapped := slices.Clone(state)
 	d.Wrap(wrapped)
-	return d.Outside(wrapped) < 0 && d.InSubspace(state)
+	return d.Outside(wrapped) < 0 && d.InSubspace(wrapped)
 }
 
-// Wrap moves the periodic coordinates of states [n·dim] into their intervals.
+// Wrap moves the periodic coordinates of states [n·dim] into their intervals, and the particles of a potential to its centre.
 func (d *Domain) Wrap(states []float64) {
-	for i := 0; d != nil && i < len(states); i++ {
-		states[i] = d.intervals[i%len(d.intervals)].Wrap(states[i])
+	if d == nil {
+		return
 	}
+	for i, v := range states {
+		states[i] = d.intervals[i%len(d.intervals)].Wrap(v)
+	}
+	d.projectIgnored(states)
 }
 
 // Fold is [Domain.Folded] on the host. It changes states [n·dim] in place.

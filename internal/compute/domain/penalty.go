@@ -32,7 +32,10 @@ func (d *Domain) Penalty(state, score []float64) (nats float64) {
 		}
 	}
 	width := subspacePenaltyWidth * d.tolerance
-	for _, normal := range d.normals {
+	for i := 0; score != nil && i < d.ignored; i++ { // The state has been projected.
+		floats.AddScaled(score, -floats.Dot(score, d.normals[i]), d.normals[i])
+	}
+	for _, normal := range d.normals[d.ignored:] {
 		excess := excessOver(d.offset(normal, state), -d.tolerance, d.tolerance) / width
 		nats += excess * excess
 		if score != nil {
@@ -56,15 +59,15 @@ func (d *Domain) BuildPenalty(x *Node) (wrapped, nats, outside *Node) {
 		})
 	}
 	turns := StopGradient(Floor(Mul(Sub(x, ofAngles(lowerEnd)), ofAngles(func(in Interval) float64 { return 1 / in.Width() })))) // GoMLX has no gradient of Floor.
-	x = Sub(x, Mul(turns, ofAngles(Interval.Width)))
+	x = d.buildProjection(Sub(x, Mul(turns, ofAngles(Interval.Width))))
 	lo := d.each(x, func(in Interval) float64 { return in.walls().Lo })
 	hi := d.each(x, func(in Interval) float64 { return in.walls().Hi })
 	excess := Abs(Sub(x, Min(Max(x, lo), hi)))
 	size := Max(Abs(x), d.each(x, ifClosed(func(in Interval) float64 { return max(math.Abs(in.Lo), math.Abs(in.Hi)) })))
 	nats = ReduceSum(Square(DivScalar(excess, boundPenaltyWidth)), 1)
 	farthest := ReduceMax(Sub(excess, MulScalar(size, singleRounding)), 1)
-	if d.Constraints() > 0 {
-		offsets := Dot(Sub(x, ConstAs(x, [][]float64{d.origin})), Transpose(d.normalNodes(x), 0, 1))
+	if d.Constraints() > d.ignored {
+		offsets := Dot(Sub(x, ConstAs(x, [][]float64{d.origin})), Transpose(ConstAs(x, d.normals[d.ignored:]), 0, 1))
 		excess = MaxScalar(SubScalar(Abs(offsets), d.tolerance), 0)
 		nats = Add(nats, ReduceSum(Square(DivScalar(excess, subspacePenaltyWidth*d.tolerance)), 1))
 		farthest = Max(farthest, ReduceMax(excess, 1))

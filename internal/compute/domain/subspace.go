@@ -43,9 +43,6 @@ type Found struct {
 	Columns []int
 }
 
-// IsNearlyFlat reports whether the rows are close to a subspace in which they do not lie.
-func (f Found) IsNearlyFlat() bool { return f.Thin != nil || f.Broken }
-
 // Subspace returns the one that model.subspace: true stands for; nil for none.
 func (f Found) Subspace() *Domain { return cmp.Or(f.Exact, f.Thin) }
 

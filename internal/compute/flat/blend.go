@@ -11,7 +11,7 @@ import (
 type Blend struct {
 	Network models.Energy
 	Wall    Base
-	Mixture *models.NormalMixture
+	Mixture models.Density
 	Beta    float64 // from 0, the mixture, to 1, the network
 }
 

@@ -57,13 +57,42 @@ func enclose(mean, shape []float64, n int, read func(out []float64, i int)) Base
 	return b
 }
 
+// IgnoredWidth is the standard deviation, relative to any other width, of a column that is to be ignored. The square of its inverse does
+// not underflow in float32.
+const IgnoredWidth = 1e12
+
+// Expand returns the base for whole states of one for the coordinates of a subspace. It ignores the other columns.
+func (b Base) Expand(in domain.Coordinates, rank int) Base {
+	shape, filler := b.shape(rank), 1/IgnoredWidth
+	switch {
+	case in.Constraints() == 0:
+		return b
+	case rank == 1:
+		shape = []float64{1 / shape[0]}
+	case len(shape) == rank:
+		filler = IgnoredWidth
+	}
+	return backend.Single(slices.Concat(in.Embed(b[:rank]), in.Expand(shape, filler), b[len(b)-1:]))
+}
+
+// Reduce is the inverse of [Base.Expand], for states of a dimension.
+func (b Base) Reduce(in domain.Coordinates, dim int) Base {
+	if b == nil || in.Constraints() == 0 {
+		return b
+	}
+	shape := in.Reduce(b.shape(dim))
+	if len(shape) == 1 && len(b.shape(dim)) > dim {
+		shape[0] = 1 / shape[0]
+	}
+	return slices.Concat(in.Select(b[:dim]), shape, b[len(b)-1:])
+}
+
 // Without returns moments for [Fit] with which the wall ignores the coordinates that have two bounds.
 func Without(q models.Gaussian, bounds *domain.Domain) models.Gaussian {
-	const widths = 1e12 // Its square does not underflow in float32.
 	q.Std = slices.Clone(q.Std)
 	for j := range q.Std {
 		if in := bounds.Interval(j); in.Closed() {
-			q.Std[j] = widths * in.Width()
+			q.Std[j] = IgnoredWidth * in.Width()
 		}
 	}
 	return q

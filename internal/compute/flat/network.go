@@ -157,6 +157,19 @@ func onGo(network models.Energy, theta []float64, use func(evaluator, *backend.B
 	}, b)
 }
 
+// RowsOfIgnored are enough for [FindIgnored].
+const RowsOfIgnored = 32
+
+// FindIgnored returns [domain.FindIgnored] of a network at rows [n·dim], under weights near its first ones, since a layer may start at 0. An
+// error says that Go cannot evaluate the network.
+func FindIgnored(network models.Energy, rows []float64) (*domain.Domain, error) {
+	gradients, err := gradientsAt(network, newView(network, nil).drawWeights(rng.New(0, rng.InitParams, 0, 1)), rows)
+	if err != nil {
+		return nil, err
+	}
+	return domain.FindIgnored(rows, gradients, network.Dim()), nil
+}
+
 // Periods returns [domain.Periods] of a network at rows [n·dim]. An error says that Go cannot evaluate the network.
 func Periods(network models.Energy, rows []float64) (periods []float64, err error) {
 	err = onGo(network, newView(network, nil).drawWeights(rng.New(0, rng.InitParams, 0, 1)), func(at evaluator, _ *backend.Backend) error {

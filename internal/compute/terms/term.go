@@ -87,6 +87,12 @@ func Read(content []byte, network models.Network, fixed Fixed, classes, contextD
 	return t, t.probe(network, contextDim, batch)
 }
 
+// TakesNegatives reports whether the negatives are an input of the file of a term for a network. The error is one of [Read].
+func TakesNegatives(content []byte, network models.Network) (bool, error) {
+	m, _, err := parse(content, network, FixedOf(network))
+	return err == nil && slices.Contains(m.Inputs(), inputNegatives), err
+}
+
 // ReadsLabels reports whether the labels are an input of the term.
 func (t *Term) ReadsLabels() bool { return slices.Contains(t.inputs, inputLabels) }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/denserecipe"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -47,8 +48,8 @@ func WhyFixed(key string, was, is *experiment.Config) string {
 
 // whyNoBlend is [WhyFixed] for model.blend, as far as the experiment tells. Only its network shows whether it is a formula.
 func whyNoBlend(is *experiment.Config) string {
-	if is.Model.Blend && (is.Model.Base != "flat" || is.Tempering.Reference != tempering.MixtureReference) {
-		return "a blend needs model.base: flat and tempering.reference: mixture"
+	if status := is.CheckRecipe(); is.Model.Blend && status.Level < denserecipe.Wall {
+		return "a blend does not work with " + status.Obstacle
 	}
 	return ""
 }
@@ -99,7 +100,7 @@ func whyChainsFail(key string, is *experiment.Config) string {
 	hasMixture := is.Model.Base == "mixture" || is.Tempering.Reference == "mixture"
 	switch {
 	case (key == "sampler.box" || key == "sampler.clamp") && isWalled && hasMixture:
-		return "the mixture of the run covers all of space"
+		return "the mixture of the run was fitted without it"
 	case key == "sampler.independent" && (!is.Tempering.Fresh() || is.Tempering.Path == tempering.PathTrajectory):
 		return "its proposals need a linear path of at least 2 rungs"
 	case key == "sampler.slices" && is.Tempering.Exchange == "label":

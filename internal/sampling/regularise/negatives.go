@@ -28,14 +28,15 @@ func (t *Terms) ReplaceNegatives(negatives []float32, step int, state []float32,
 	shares := backend.To64(points.Weights[t.numAnchors():])
 	total := -floats.Sum(shares)
 	stream := rng.New(t.Seed, rng.Regularise, uint64(step)+1, 1)
-	n := len(negatives) / t.dim
+	dim := len(points.X) / len(points.Weights)
+	n := len(negatives) / dim
 	replaced := int(math.Floor(float64(min(total, maxReplacedShare)*float64(n)) + stream.Float64()))
 	if replaced == 0 {
 		return nil
 	}
 	floats.Scale(-1/total, shares)
 	for k, i := range importance.Systematic(shares, replaced, stream.Float64()) {
-		copy(negatives[(n-1-k)*t.dim:], points.X[(t.numAnchors()+i)*t.dim:][:t.dim])
+		copy(negatives[(n-1-k)*dim:], points.X[(t.numAnchors()+i)*dim:][:dim])
 	}
 	return nil
 }

@@ -17,6 +17,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -25,6 +26,9 @@ import (
 
 // Config describes the terms of a network f of real numbers.
 type Config struct {
+	// Coordinates are those of the other fields, if the states lie in a subspace. The network and the [Points] have whole states.
+	Coordinates domain.Coordinates
+
 	Mixture   *models.NormalMixture // fitted to the rows
 	Reference *models.NormalMixture // of the ladder: the mixture with any defensive components
 	Wall      flat.Base             // the base of the energy
@@ -152,16 +156,16 @@ func (t *Terms) Step(step int, state []float32, network Network) (Points, error)
 	for i := range ofRows {
 		ofRows[i].weight -= total / float64(len(ofRows))
 	}
-	return packTerms(append(terms, raised...), chosen[0].x), nil
+	return t.packTerms(append(terms, raised...), chosen[0].x), nil
 }
 
 // evaluate calls the network at points [n·dim].
 func (t *Terms) evaluate(x []float64, network Network) ([]probe, error) {
-	energy, gradient, err := network(backend.To32(x))
+	energy, gradient, err := network(backend.To32(t.Coordinates.Embed(x)))
 	if err != nil {
 		return nil, err
 	}
-	slopes := backend.To64(gradient)
+	slopes := t.Coordinates.PullBack(backend.To64(gradient))
 	probes := make([]probe, len(energy))
 	for i := range probes {
 		probes[i] = probe{x: x[i*t.dim:][:t.dim], gradient: slopes[i*t.dim:][:t.dim], energy: float64(energy[i])}
@@ -170,16 +174,16 @@ func (t *Terms) evaluate(x []float64, network Network) ([]probe, error) {
 }
 
 // packTerms replaces the points without weight by a row, since a gradient that is not finite would survive a factor of 0.
-func packTerms(terms []term, row []float64) Points {
+func (t *Terms) packTerms(terms []term, row []float64) Points {
 	p := Points{X: slices.Grow([]float32(nil), len(terms)*len(row))}
-	for _, t := range terms {
-		if t.weight == 0 {
-			t.x = row
+	for _, one := range terms {
+		if one.weight == 0 {
+			one.x = row
 		}
-		for _, v := range t.x {
+		for _, v := range t.Coordinates.Embed(one.x) {
 			p.X = append(p.X, float32(v))
 		}
-		p.Weights = append(p.Weights, float32(t.weight))
+		p.Weights = append(p.Weights, float32(one.weight))
 	}
 	return p
 }

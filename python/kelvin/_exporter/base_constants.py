@@ -34,7 +34,7 @@ def energy_constants(run: str) -> dict[str, Any]:
     if "kelvin.base.ellipsoid" in saved:
         out.update(ellipsoid=saved["kelvin.base.ellipsoid"])
     if "kelvin.domain" in saved:
-        out.update(_domain_constants(saved["kelvin.domain"], len(shift)))
+        out.update(_domain_constants(saved["kelvin.domain"], len(shift), int(saved.get("kelvin.symmetries", [0])[0])))
     if "kelvin.context.scale" in saved:
         shift = saved["kelvin.context.shift"]
         rounded = shift.astype("float32").astype("float64")
@@ -46,9 +46,12 @@ def energy_constants(run: str) -> dict[str, Any]:
         out.update(site_logs=logs, site_normaliser=np.array(np.logaddexp(0, logs).sum() if state_kind(run) == "binary" else 0.0))
     if "kelvin.base.weights" in saved:
         out.update(_mixture_constants(saved), whitening_mean=saved["kelvin.whitening.mean"], whitening=saved["kelvin.whitening.matrix"])
+    if "kelvin.base.student" in saved:
+        out.update({f"student_{name}": array for name, array in _student_constants(saved["kelvin.base.student"], len(shift)).items()})
     if "kelvin.blend.beta" in saved:
-        out.update({f"blend_{name}": array for name, array in _mixture_constants(saved, "blend").items()})
-        out.update(blend_beta=saved["kelvin.blend.beta"])
+        large = saved.get("kelvin.blend.student")  # Blends of earlier versions have a Gaussian mixture.
+        mixture = _mixture_constants(saved, "blend") if large is None else _student_constants(large, len(shift))
+        out.update({f"blend_{name}": array for name, array in mixture.items()}, blend_beta=saved["kelvin.blend.beta"])
     if "kelvin.levels.gain" in saved:
         out.update(_levels_constants(saved, [float(setting(run, "tempering", key) or "nan") for key in ("sigma_min", "sigma_max")]))
     return out
@@ -65,9 +68,9 @@ def log_z_constants(fitted: dict[str, Any] | None) -> dict[str, Any]:
     return out
 
 
-def _domain_constants(numbers: Any, dim: int) -> dict[str, Any]:
-    """The arrays that wrap angles, mark the coordinates of a Gaussian base, and describe the bounds and the subspace. Kelvin's
-    internal/compute/domain has the layout."""
+def _domain_constants(numbers: Any, dim: int, ignored: int) -> dict[str, Any]:
+    """The arrays that wrap angles, mark the coordinates of a Gaussian base, and describe the bounds and the subspace, whose first normals
+    the network ignores. Kelvin's internal/compute/domain has the layout."""
     import numpy as np
 
     lower, upper, periodic = numbers[: 3 * dim].reshape(3, dim)
@@ -79,7 +82,9 @@ def _domain_constants(numbers: Any, dim: int) -> dict[str, Any]:
     out["upper_bound"] = np.where(angles | (upper == no_bound), np.inf, upper)
     if len(numbers) > 3 * dim:
         vectors = numbers[3 * dim : -1].reshape(-1, dim)
-        out.update(subspace_origin=vectors[0], subspace_normals=vectors[1:], subspace_tolerance=numbers[-1:])
+        out.update(subspace_origin=vectors[0], subspace_normals=vectors[1 + ignored :], subspace_tolerance=numbers[-1:])
+        if ignored:
+            out.update(ignored_normals=vectors[1 : 1 + ignored])
     return out
 
 
@@ -137,6 +142,30 @@ def _mixture_network_constants(numbers: Any) -> dict[str, Any]:
         raise ValueError(f"kelvin.base.network: {len(numbers)} numbers, want {5 + ends[-1]}: use the kelvin_model.py of the run's version")
     parts = np.split(numbers.reshape(-1, 5 + ends[-1])[:, 5:], ends, 1)
     return {f"mdn_{name}": part.reshape(-1, *shape) for (name, shape), part in zip(shapes.items(), parts)}
+
+
+def _student_constants(numbers: Any, dim: int) -> dict[str, Any]:
+    """The arrays of a Student mixture for states of dim numbers, from its stored vector. Kelvin's internal/compute/students has the layout."""
+    import numpy as np
+
+    count, rank = map(int, numbers[:2])
+    ends = np.cumsum([rank, count, count, count * rank])
+    columns, log_weights, degrees, means, packed = np.split(np.asarray(numbers[2:], "float64"), ends)
+    columns, means = columns.astype(int), means.reshape(count, rank)
+    rows, within = (np.arange(rank),) * 2 if len(packed) == count * rank else np.tril_indices(rank)
+    whitening = np.zeros((count, rank, dim))
+    whitening[:, rows, columns[within]] = packed.reshape(count, -1)
+    centre = np.zeros(dim)
+    centre[columns] = (np.exp(log_weights - np.logaddexp.reduce(log_weights)) @ means).astype("float32")
+    log_gamma = np.vectorize(math.lgamma)
+    log_peaks = log_weights + log_gamma((degrees + rank) / 2) - log_gamma(degrees / 2) - rank / 2 * np.log(degrees * math.pi)
+    return {
+        "centre": centre,
+        "whitening": whitening.reshape(count * rank, dim),
+        "offsets": np.einsum("kij,kj->ki", whitening[:, :, columns], means - centre[columns]),
+        "log_peaks": log_peaks + np.log(whitening[:, np.arange(rank), columns]).sum(1),
+        "degrees": degrees,
+    }
 
 
 def _mixture_constants(saved: dict[str, Any], part: str = "base") -> dict[str, Any]:

@@ -89,6 +89,9 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
     """(f(z) - log q(z)) / temperature [n], or its blend. contexts has the scaled contexts of a conditional run as its only entry."""
     if "is_angle" in c:
         z = z - c["is_angle"] * c["angle_period"] * xp.floor((z - c["angle_start"]) / c["angle_period"])
+    if "ignored_normals" in c:  # Tensor cores would round a matrix product.
+        offsets = ((z - c["subspace_origin"])[:, None] * c["ignored_normals"]).sum(2)
+        z = z - (offsets[:, :, None] * c["ignored_normals"]).sum(1)
     seen, log_q = z, 0
     if "whitening" in c:
         seen = z - c["whitening_mean"]
@@ -103,6 +106,8 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
     elif "ellipsoid" in c:
         excess = _measure_excess(xp, c["ellipsoid"], z)[:, None]
         seen = z - (z - c["ellipsoid"][: z.shape[1]]) * excess / (excess + c["ellipsoid"][-1])
+    if "student_degrees" in c:
+        log_q = log_q + _log_students(xp, _select_prefixed(c, "student_"), z)
     if "site_logs" in c:
         log_q = (z * c["site_logs"]).sum(1) - c["site_normaliser"]
     if "mdn_slope" in c:
@@ -110,9 +115,23 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
         log_q = functools.reduce(xp.logaddexp, (_log_mixture_network(xp, m, z, contexts[0]) for m in members)) - math.log(len(members))
     energies = (network(seen, *contexts).reshape(z.shape[0]) - log_q) / c["temperature"]
     if "blend_beta" in c:
-        mixture = {name.removeprefix("blend_"): array for name, array in c.items() if name.startswith("blend_")}
-        energies = c["blend_beta"] * energies - (1 - c["blend_beta"]) * _log_mixture(xp, mixture, z)
+        mixture = _select_prefixed(c, "blend_")
+        log_q = (_log_students if "degrees" in mixture else _log_mixture)(xp, mixture, z)
+        energies = c["blend_beta"] * energies - (1 - c["blend_beta"]) * log_q
     return energies + _domain_penalty(xp, c, z)
+
+
+def _select_prefixed(c: dict[str, Any], prefix: str) -> dict[str, Any]:
+    return {name.removeprefix(prefix): array for name, array in c.items() if name.startswith(prefix)}
+
+
+def _log_students(xp: Any, c: dict[str, Any], z: Any) -> Any:
+    """log q(z) [n] of a Student mixture. Kelvin's internal/compute/students has the formula."""
+    count, rank = c["offsets"].shape
+    white = ((z - c["centre"]) @ c["whitening"].T).reshape(-1, count, rank) - c["offsets"]
+    terms = c["log_peaks"] - (c["degrees"] + rank) / 2 * xp.log1p((white * white).sum(2) / c["degrees"])
+    largest = xp.amax(terms, 1)
+    return largest + xp.log(xp.exp(terms - largest[:, None]).sum(1))
 
 
 def _measure_excess(xp: Any, ellipsoid: Any, z: Any) -> Any:

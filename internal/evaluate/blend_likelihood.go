@@ -1,0 +1,61 @@
+package evaluate
+
+import (
+	"math"
+
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+)
+
+// This file measures the likelihood of a blend by importance sampling from its mixture, in an evaluation and in the checks of a training.
+
+// addBlendLikelihood sets the NLL of a blend whose samples importance sampling has drawn, unless it has one.
+func (e Evaluator) addBlendLikelihood(ev *Evaluation, l engine.Learner) error {
+	if ev.NLL != nil || ev.samples == nil || model.WeighedOf(ev.samples) == nil {
+		return nil
+	}
+	weighed := model.WeighedOf(ev.samples)
+	nll, stdErr, err := e.nllWith(weighed.LogZ, l)
+	if err == nil {
+		e.setNLL(ev, byImportance, nll, weighed.LogZ, math.Hypot(stdErr, weighed.LogZError))
+	}
+	return err
+}
+
+// checkBlend returns the likelihood of the evaluator's test rows under the best blend of the learner's network, as values of a record; nil
+// if no draw lies within the bounds. All checks have the same draws, so their differences are far more precise than log Z, and no ladder
+// is needed.
+func (m *Monitor) checkBlend(e Evaluator, l engine.Learner) ([]runlog.Value, error) {
+	if m.blendDraws == nil {
+		m.blendDraws = model.DrawMixtureOfBlend(e.Model, blendDraws)
+	}
+	sample, err := weighDraws(l, m.blendDraws)
+	if err != nil || len(sample.v) == 0 {
+		return nil, err
+	}
+	network, mixture, err := e.readBothEnergies(l, e.Test, blendDraws)
+	if err != nil {
+		return nil, err
+	}
+	blend := sample.describe(float64(sample.fitBeta(averageV(network, mixture), betaSteps)) / betaSteps)
+	nlls, gains := blend.measureRows(network, mixture), network.with(mixture)
+	for i, nll := range nlls.values {
+		gains.values[i] -= nll
+	}
+	nll, _ := nlls.mean()
+	values := append(e.nllValues(&Evaluation{NLL: &nll, NLLDoubt: blend.Doubt}), runlog.Value{Key: logZKey, Number: *blend.LogZ})
+	if gain, stdErr := gains.mean(); !math.IsNaN(stdErr) {
+		values = append(values, runlog.Value{Key: GainKey, Number: beyondRounding(gain, stdErr)}, runlog.Value{Key: GainStdErrKey, Number: stdErr})
+	}
+	return values, nil
+}
+
+// measureRows returns −log p of rows under the blend, from the energies of the network and those of the mixture.
+func (blend *Blend) measureRows(network weighted, mixture []float64) weighted {
+	nlls := network.with(make([]float64, len(mixture)))
+	for i, ofMixture := range mixture {
+		nlls.values[i] = blend.Beta*network.values[i] + (1-blend.Beta)*ofMixture + *blend.LogZ
+	}
+	return nlls
+}

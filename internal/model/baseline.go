@@ -1,0 +1,147 @@
+package model
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"sync"
+
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
+	"github.com/kelvin-ebm/kelvin/internal/compute/students"
+	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
+	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// This file has the two Student mixtures of a plain energy. The large one is its baseline and a part of its blend. The other has one
+// component, whose energy is added to the network under model.base: student. docs/decisions/056-blend.md has the reasons.
+
+const (
+	flatBase    = "flat"
+	studentBase = "student"
+)
+
+// HasStudentBase reports whether a model has model.base: student.
+func HasStudentBase(m *Model) bool { return m.student != nil }
+
+// setLargeMixture takes the large mixture of a trained model. A new one that may become a blend fits it when it is first needed.
+func (m *Model) setLargeMixture() {
+	if m.facts != nil {
+		m.large = func() *students.Mixture { return m.facts.large }
+		return
+	}
+	m.large = sync.OnceValue(func() *students.Mixture {
+		if cmp.Or(m.Data.Validation, m.Test).N() == 0 || WhyNoBlend(m) != "" {
+			return nil
+		}
+		large, _ := m.fitLargeMixture(m.Config.Loss.DataNoise) // The fit of the reference has reported the faults of the rows.
+		return large
+	})
+}
+
+// largeMixture returns that of the blend; nil for a model that cannot have one, and for one of an earlier version.
+func (m *Model) largeMixture() *students.Mixture {
+	if m.large == nil {
+		return nil
+	}
+	return m.large()
+}
+
+// FitBaseline returns the large mixture of the training rows without noise, normalised within the model's domain. It is nil unless the model
+// is a plain energy with a fitted mixture, and it is only fitted if the model has not stored it.
+func FitBaseline(m *Model) (*students.Mixture, error) {
+	if m.Kind() != Plain || m.fittedMixture() == nil {
+		return nil, nil
+	}
+	if large := m.largeMixture(); large != nil && m.Config.Loss.DataNoise == 0 {
+		return large, nil
+	}
+	return m.fitLargeMixture(0)
+}
+
+// planLargeMixture returns the most components that the large mixture of a new training has, and the most bytes that its fit takes on the
+// host; 0 if it gets none.
+func (m *Model) planLargeMixture() (components, bytes int) {
+	if m.Kind() != Plain || m.fittedMixture() == nil {
+		return 0, 0
+	}
+	rank := m.Data.Dim - m.coordinates.Constraints()
+	return mixturefit.PlanStudents(min(m.TrainingRows(), countLargeRows(rank)), rank)
+}
+
+// countLargeRows limits the rows of that fit, whose time grows with their number and with the square of their length.
+func countLargeRows(rank int) int {
+	const maxRows, maxNumbers = 100_000, 1 << 23
+	return max(1, min(maxRows, maxNumbers/rank))
+}
+
+// fitLargeMixture fits it to the training rows with normal noise of a standard deviation.
+func (m *Model) fitLargeMixture(noise float64) (*students.Mixture, error) {
+	small := m.fittedMixture()
+	if m.Mixture != nil && m.Config.Train.WarmBase == keepBase { // That one describes other rows.
+		var err error
+		if small, err = m.fitBaseMixture(); err != nil {
+			return nil, err
+		}
+	}
+	rows, o := m.selectMixtureRows(m.Data, countLargeRows(small.Dim()))
+	o.Noise = noise
+	large, err := mixturefit.FitStudents(rows, small.Dim(), small, o)
+	if err != nil {
+		return nil, fmt.Errorf("the large mixture: %w", err)
+	}
+	large = m.ofStates(large)
+	inside := 1.0
+	if m.bounds().HasBounds() {
+		states, _ := m.drawInside(large, rng.New(m.Config.Seed, rng.Evaluate, blendStream, 0), domain.CountedDraws)
+		inside = float64(max(1, len(states)/m.Data.Dim)) / domain.CountedDraws
+	}
+	return large.Scale(-math.Log(inside) - m.coordinates.LogVolume()), nil
+}
+
+// ofStates returns a mixture of the model's coordinates as one of its states.
+func (m *Model) ofStates(q *students.Mixture) *students.Mixture {
+	p := q.Parameters
+	p.Dim, p.Columns = m.Data.Dim, m.coordinates.Columns(m.Data.Dim)
+	return students.New(p)
+}
+
+// setStudentBase adds the energy of one Student distribution to the network of the chains, if the model has that base. stored has the
+// constants of a trained model, or is nil.
+func (m plainRecipe) setStudentBase(spec *engine.Spec, stored *Constants) (err error) {
+	switch {
+	case stored != nil:
+		m.model.student = stored.student
+	case m.model.Config.Model.Base == studentBase:
+		if m.model.student, err = m.model.fitStudent(); err != nil {
+			return fault.Keyf("model.base", "student: %w; use flat", err)
+		}
+	}
+	if m.model.student != nil {
+		spec.Network = models.WithDensity(spec.Network, m.model.student)
+	}
+	return nil
+}
+
+// fitStudent returns the Student distribution of the training rows, with a factor that makes its energy about 0 at these. An energy penalty
+// would otherwise see its normalisation.
+func (m *Model) fitStudent() (_ *students.Mixture, err error) {
+	const maxRows = 20_000
+	small := m.fittedMixture()
+	if small == nil {
+		if small, err = m.searchMixture(m.Data, models.NumParams(m.Network)); err != nil {
+			return nil, err
+		}
+	}
+	rows, o := m.selectMixtureRows(m.Data, min(maxRows, countLargeRows(small.Dim())))
+	q, err := mixturefit.FitStudent(rows, small.Dim(), small, o)
+	if err != nil {
+		return nil, err
+	}
+	logs := q.LogDensities(rows)
+	return m.ofStates(q).Scale(-floats.Sum(logs) / float64(len(logs))), nil
+}

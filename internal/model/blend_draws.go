@@ -1,0 +1,187 @@
+package model
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// This file samples and measures a blend by importance sampling from its mixture q. With V = E + log q for the energy E of the network, a
+// draw has the weight exp(−βV). A ladder would evaluate every component of q in every step.
+
+const (
+	// MinBlendESS gives log Z a standard error of 0.05 nats.
+	MinBlendESS = 400
+	// maxExcess of a blend's mass may lie in draws that are too heavy to be taken only once. The samples lack that much.
+	maxExcess = 0.03
+	// A ladder is faster than maxDrawsPerSample, and more reliable than maxDrawsPerESS, which minJudgedDraws show.
+	maxDrawsPerSample, maxDrawsPerESS, minJudgedDraws = 2000, 5000, 200_000
+	// A block has so many draws, or so many numbers.
+	blockDraws, blockNumbers = 10_000, 1 << 22
+	// blendStream is the index of the random streams.
+	blendStream = 56
+)
+
+// BlendMixture is the density q of a blend, normalised within the model's domain.
+type BlendMixture interface {
+	models.Density
+	// LogDensities returns log q at states [n·dim], [n].
+	LogDensities(states []float64) []float64
+	// Draw returns the coordinates of n draws, which may lie beyond a bound, and a lower bound of log q at each.
+	Draw(stream *rng.Stream, n int) (draws, lowerLogs []float64)
+	// LogMass returns the logarithm of the integral over all values of the coordinates.
+	LogMass() float64
+}
+
+// MixtureOfBlend returns q of a model to which [WhyNoBlend] has no objection.
+func MixtureOfBlend(m *Model) BlendMixture {
+	if large := m.largeMixture(); large != nil {
+		return large
+	}
+	return newSmallMixture(SmallBaseline(m))
+}
+
+// smallMixture is q of a blend of an earlier version, which had no large mixture.
+type smallMixture struct {
+	models.Density
+	q *models.NormalMixture
+}
+
+func newSmallMixture(q *models.NormalMixture) smallMixture { return smallMixture{q, q} }
+
+func (s smallMixture) LogMass() float64 { return 0 }
+
+func (s smallMixture) LogDensities(states []float64) (logs []float64) {
+	for state := range slices.Chunk(states, s.q.Dim()) {
+		logs = append(logs, s.q.LogProb(state))
+	}
+	return logs
+}
+
+func (s smallMixture) Draw(stream *rng.Stream, n int) (draws, logs []float64) {
+	draws = make([]float64, n*s.q.Dim())
+	for draw := range slices.Chunk(draws, s.q.Dim()) {
+		s.q.Draw(stream.Float64, stream.Normal, draw)
+	}
+	return draws, s.LogDensities(draws)
+}
+
+// drawInside returns those of n draws of a mixture that lie within the model's bounds, as states that float32 holds exactly, and the lower
+// bounds of their log q.
+func (m *Model) drawInside(q BlendMixture, stream *rng.Stream, n int) (states, lowerLogs []float64) {
+	draws, logs := q.Draw(stream, n)
+	draws = backend.Single(m.coordinates.Embed(draws))
+	dim, bounds := m.Data.Dim, m.bounds()
+	if !bounds.HasBounds() {
+		return draws, logs
+	}
+	for i, lower := range logs {
+		if state := draws[i*dim:][:dim]; bounds.Outside(state) < 0 {
+			states, lowerLogs = append(states, state...), append(lowerLogs, lower)
+		}
+	}
+	return states, lowerLogs
+}
+
+// BlendDraws has those of some draws of a blend's mixture that lie within the model's bounds.
+type BlendDraws struct {
+	X    []float32 // [n·dim]
+	LogQ []float64 // [n]
+	// LogFactor is log q less the normalised log density of these draws: 0 but for the error of q's normalisation.
+	LogFactor float64
+}
+
+// DrawMixtureOfBlend makes n draws, which are the same in every call.
+func DrawMixtureOfBlend(m *Model, n int) *BlendDraws {
+	q := MixtureOfBlend(m)
+	states, _ := m.drawInside(q, rng.New(m.Config.Seed, rng.Evaluate, blendStream, 1), n)
+	d := &BlendDraws{X: backend.To32(states), LogQ: q.LogDensities(states)}
+	d.LogFactor = math.Log(float64(len(d.LogQ))/float64(n)) + m.measureLogMass(q)
+	return d
+}
+
+// measureLogMass returns the logarithm of the integral of a mixture over the subspace, without any bounds.
+func (m *Model) measureLogMass(q BlendMixture) float64 {
+	return q.LogMass() + m.coordinates.LogVolume()
+}
+
+// Weighed is what importance sampling has measured besides its samples.
+type Weighed struct {
+	LogZ, LogZError float64 // in nats
+	ESS             float64
+	Draws           int
+}
+
+// Verdict returns that on such samples.
+func (w Weighed) Verdict() string {
+	return fmt.Sprintf("mixes: importance sampling from the mixture needs no chains; ESS %.0f of %d draws, log Z %.4f ± %.4f", w.ESS, w.Draws, w.LogZ, w.LogZError)
+}
+
+// WeighedOf returns that of the samples of a blend; nil unless importance sampling has drawn them.
+func WeighedOf(s *Samples) *Weighed { return s.weighed }
+
+// resampleBlend returns n samples of a blend, [n·dim]; nil if the weights are too uneven.
+//
+// Most of the time would go into log q of draws without weight. Its lower bound gives an upper one of the weight, by which light draws
+// are thinned out first, and the others get their weight (Russian roulette).
+func (m *Model) resampleBlend(ctx context.Context, b *backend.Backend, w Snapshot, n int, seed uint64) ([]float32, *Weighed, error) {
+	const addedVariance = 0.25 // of log Z, by the thinning
+	var compiled engine.Programs
+	defer compiled.Close()
+	q, network, dim, beta := MixtureOfBlend(m), withoutBlend(m.chains.Spec).Energy(), m.Data.Dim, *m.beta
+	block, stream := max(1, min(blockDraws, blockNumbers/dim)), rng.New(seed, rng.Sample, 0, directStream)
+	sample := importance.NewPrioritySample[[]float32](n)
+	drawn, logLight := 0, math.Inf(-1)
+	for sample.Excess() > maxExcess || sample.ESS() < MinBlendESS {
+		if drawn >= minJudgedDraws && (drawn > maxDrawsPerSample*max(n, MinBlendESS) || float64(drawn) > maxDrawsPerESS*sample.ESS()) {
+			return nil, nil, nil
+		}
+		states, lowerLogs := m.drawInside(q, stream, block)
+		if drawn += block; len(states) == 0 {
+			continue
+		}
+		energies, _, err := engine.AtPointsAgain(ctx, b, &compiled, network, w.Theta, states, false)
+		if err = cmp.Or(err, ctx.Err()); err != nil {
+			return nil, nil, err
+		}
+		var kept, logWeights []float64
+		for i, energy := range energies {
+			if math.IsNaN(energy) || math.IsInf(energy, 0) {
+				return nil, nil, nil // Chains report such an energy if they meet it.
+			}
+			if logChance := min(0, -beta*(energy+lowerLogs[i])-logLight); math.Log(stream.Float64()) < logChance {
+				kept, logWeights = append(kept, states[i*dim:][:dim]...), append(logWeights, -beta*energy-logChance)
+			}
+		}
+		for i, logQ := range q.LogDensities(kept) {
+			sample.Add(backend.To32(kept[i*dim:][:dim]), logWeights[i]-beta*logQ, stream.Float64())
+		}
+		// Neither the samples nor log Z notice a draw that is this light.
+		logLight = sample.LogSum() + math.Log(addedVariance/max(sample.ESS(), float64(n)))
+	}
+	chosen, states := sample.Items(), make([]float32, 0, n*dim)
+	for _, i := range stream.Perm(n) {
+		states = append(states, chosen[i]...)
+	}
+	logZ := sample.LogSum() - math.Log(float64(drawn)) + m.measureLogMass(q)
+	return states, &Weighed{logZ, math.Sqrt(max(0, 1/sample.ESS()-1/float64(drawn))), sample.ESS(), drawn}, nil
+}
+
+// sampleBlend returns samples of a blend without chains; nil if importance sampling does not suffice.
+func (m *Model) sampleBlend(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	states, weighed, err := m.resampleBlend(ctx, b, w, m.countDirect(o), o.Seed)
+	if weighed == nil {
+		return nil, err
+	}
+	s := m.arrangeDirect(states, o)
+	s.weighed = weighed
+	return s, nil
+}
