@@ -2,9 +2,10 @@
 
     python3 -m benchmarks.learning [TASK[:NETWORK] ...] [--seeds 0 1 2] [--steps 0 720] [--controls 20]
 
-It prints a JSON line for each run. Kelvin's time is that of its whole process, with compilation and evaluation. The controls are persistent
+It prints a JSON line for each run, and for the two mixtures that it has fitted. Where Kelvin withholds its likelihood, the judge's is only
+printed as nll_at_least or kl_at_least. Kelvin's time is that of its whole process, with compilation and evaluation. The controls are persistent
 CD and noise-contrastive estimation of the same network, whose best setting counts, by the true error, and a flow. NCE corrects the
-mixture that Kelvin's run has fitted. `digits` and the tables read their files from the folder $KELVIN_DATA. Physical systems have
+mixture that Kelvin's run has fitted. `digits`, the tables and the tasks of wide.py read their files from the folder $KELVIN_DATA. Physical systems have
 score matching instead, and their own network, `formula`. No time includes importing
 PyTorch or exporting the network. With --binary-sets, a task may also be one of the twenty binary sets, whose density is unknown.
 """
@@ -23,14 +24,14 @@ import numpy as np
 import torch
 from torch import nn
 
-from benchmarks.learning import judge, shapes, tasks
+from benchmarks.learning import judge, shapes, tasks, wide
 from benchmarks.learning.controls import CONTROLS, train_flow
-from benchmarks.learning.mixtures import Mixture, read_mixture
+from benchmarks.learning.mixtures import Mixture, read_large_mixture, read_mixture
 from benchmarks.learning.physics import SYSTEMS, Coefficients, Pairs, Particles, System
 from benchmarks.learning.tasks import NETWORKS, TUNING
 from benchmarks.program import built, processor_seconds
 
-TASKS = tasks.TASKS | shapes.TASKS | SYSTEMS
+TASKS = tasks.TASKS | shapes.TASKS | wide.TASKS | SYSTEMS
 TEST_ROWS = 5000
 SAMPLES = 4000
 METHODS = ["PCD", "NCE", "flow"]
@@ -46,12 +47,13 @@ class Case:
         else:
             parts = [np.loadtxt(binary_sets / f"{task}.{part}.data", delimiter=",") for part in ("train", "test")]
         self.rows, self.test = (torch.tensor(part).float() for part in parts)
+        self.embed = self.task.embed if self.task else lambda x: x
         self.mixture: Mixture | None = None
 
     def network(self) -> nn.Module:
         torch.manual_seed(self.seed)
         if self.build:
-            return self.build(self.rows.shape[1])
+            return self.build(self.embed(self.rows[:1]).shape[1])
         assert self.task
         return self.task.formula()
 
@@ -62,10 +64,10 @@ class Case:
 
     def run_kelvin(self, program: pathlib.Path, folder: pathlib.Path, settings: list[str]) -> nn.Module:
         """Returns the trained network."""
-        np.save(folder / "train.npy", self.rows.numpy())
-        np.save(folder / "test.npy", self.test.numpy())
+        np.save(folder / "train.npy", self.embed(self.rows).numpy())
+        np.save(folder / "test.npy", self.embed(self.test).numpy())
         with contextlib.redirect_stdout(sys.stderr):
-            kelvin_model.export(self.network(), self.rows[:2], str(folder / "energy.onnx"))
+            kelvin_model.export(self.network(), self.embed(self.rows[:2]), str(folder / "energy.onnx"))
         experiment = {
             "seed": self.seed,
             "data": {"dataset": "npy", "path": "train.npy", "test_path": "test.npy", "states": self.task.states if self.task else "binary"},
@@ -78,26 +80,31 @@ class Case:
         file.write_text(json.dumps(experiment))
         seconds = processor_seconds([program, "train", file, "--out", run, "--quiet", *(f"--set={setting}" for setting in settings)])
         found = json.loads((run / "evaluation.json").read_text())
-        figures = {"own_nll": found.get("nll"), "own_log_z": found.get("log_z"), "status": found.get("status"), "advice": found.get("advice_codes")}
-        figures["doubt"] = found.get("nll_doubt")
-        net = self.network()
+        is_withheld = bool(found.get("nll_doubt")) or found.get("nll") is None
+        figures = {"status": found.get("status"), "advice": found.get("advice_codes")}
+        figures |= {"doubt": found.get("nll_doubt")} if is_withheld else {"own_nll": found["nll"], "own_log_z": found["log_z"]}
+        net, blend, large = self.network(), found.get("blend") or {}, None
         if self.task:
-            self.mixture = read_mixture(run)
-            figures |= self.task.error(kelvin_model.energy(net, str(run)), self.rows, self.mixture if found.get("base") else None)._asdict()
-            figures |= self.measure_ladder(program, run)
+            self.mixture, large = read_mixture(run), read_large_mixture(run)
+            whole = kelvin_model.energy(net, str(run))
+            part = large if blend.get("in_use") else self.mixture if found.get("base") else None
+            error = self.task.error(lambda x: whole(self.embed(x)), self.rows, part)._asdict()
+            figures |= {f"{key}_at_least" if is_withheld and key in ("kl", "nll") else key: value for key, value in error.items()}
+            figures |= self.measure_ladder(program, run) | ({"beta": blend["beta"]} if blend.get("in_use") else {})
         self.show("Kelvin", steps=found["step"], seconds=seconds, **figures, **coefficients_of(net))
-        if mixture := self.mixture:
-            self.show_density("mixture", lambda x: -mixture.log_prob(x), components=len(mixture.weights))
-            if blend := found.get("blend"):
-                self.show_blend(kelvin_model.energy(net, str(run)), mixture, blend)
+        for name, mixture in (("mixture", self.mixture), ("large mixture", large)):
+            if mixture:
+                self.show_density(name, lambda x, q=mixture: -q.log_prob(x), components=len(mixture.weights))  # type: ignore[misc]
+        if large and blend and not blend["in_use"]:
+            self.show_blend(lambda x: whole(self.embed(x)), large, blend)
         return net
 
     def show_blend(self, energy: judge.Energy, mixture: Mixture, found: dict[str, Any]) -> None:
-        """Prints the error of the blend of a network and its mixture, with the β that Kelvin has chosen."""
+        """Prints the error of the blend of a network and its large mixture, with the β that Kelvin has chosen."""
         assert self.task
         beta = found["beta"]
-        error = self.task.error(lambda x: beta * energy(x).flatten() - (1 - beta) * mixture.log_prob(x), self.rows)
-        self.show("blend", beta=beta, own_nll=found.get("nll"), **error._asdict())
+        error = self.task.error(lambda x: beta * energy(x).flatten() - (1 - beta) * mixture.log_prob(x), self.rows, mixture)
+        self.show("blend", beta=beta, own_nll=None if found.get("nll_doubt") else found.get("nll"), **error._asdict())
 
     def measure_ladder(self, program: pathlib.Path, run: pathlib.Path) -> dict[str, Any]:
         """The efficiency of the evaluation's ladder, and the error of the shares in the output of `sample`, beside that of exact draws."""

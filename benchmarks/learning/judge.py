@@ -67,8 +67,8 @@ class FarSpace:
 
     def __init__(self, rows: Tensor):
         self.mean = rows.mean(0)
-        self.covariance = rows.double().T.cov()
-        root = torch.linalg.cholesky(self.covariance)
+        root = torch.linalg.cholesky(rows.double().T.cov())
+        self.log_det = float(root.diagonal().log().sum())
         self.root = root.float()
         self.whitening = root.inverse().float()
         self.inner = float(self.radius(rows).quantile(NEAR_SHARE))
@@ -98,18 +98,19 @@ class FarSpace:
         return x[evaluate(energy, x).argmin()]
 
     def integrate(self, energy: Energy, start: Tensor, rounds: int = 8, draws: int = 3000, clipped: int = 60) -> float:
-        """Adaptive importance sampling of this space, from a Gaussian that begins at a point."""
-        centre = start.double()
-        covariance = self.covariance / 4
+        """Adaptive importance sampling of this space, from a Gaussian in whitened coordinates that begins at a point."""
+        centre = ((start - self.mean) @ self.whitening.T).double()
+        covariance = torch.eye(len(centre)).double() / 4
         log_mass = -math.inf
         for _ in range(rounds):
             proposal = torch.distributions.MultivariateNormal(centre, 1.3 * covariance)
-            x = proposal.sample((draws,))
-            log_weights = torch.where(self.contains(x), -evaluate(energy, x) - proposal.log_prob(x), -math.inf)
+            z = proposal.sample((draws,))
+            x = self.mean + z.float() @ self.root.T
+            log_weights = torch.where(self.contains(x), self.log_det - evaluate(energy, x) - proposal.log_prob(z), -math.inf)
             log_mass = log_mean_exp(log_weights)
             weights = log_weights.clamp(max=log_weights.topk(clipped).values[-1]).softmax(0)
             if not weights.isfinite().all():
                 break
-            centre = weights @ x
-            covariance = 0.7 * x.T.cov(aweights=weights) + 0.3 * covariance
+            centre = weights @ z
+            covariance = 0.7 * z.T.cov(aweights=weights) + 0.3 * covariance
         return log_mass

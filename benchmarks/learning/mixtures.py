@@ -1,4 +1,4 @@
-"""Gaussian mixtures with heavy tails in PyTorch: the one that a run of Kelvin has fitted, for NCE, and an independent fit, for the judge."""
+"""Mixtures with heavy tails in PyTorch: the two that a run of Kelvin has fitted, as controls and for NCE, and an independent fit, for the judge."""
 import math
 import pathlib
 
@@ -38,9 +38,46 @@ class Mixture:
         return torch.cat([mean + part @ factor.T for mean, factor, part in zip(self.means, self.factors, z.split(counts))])
 
 
+class Students(Mixture):
+    """Σ weights[k] Student(means[k], L Lᵀ, degrees[k]). Its normal terms only give the distances."""
+
+    def __init__(self, weights: Tensor, means: Tensor, factors: Tensor, degrees: Tensor):
+        super().__init__(weights, means, factors, torch.ones(1), torch.ones(1))
+        self.degrees = degrees.double()
+        half = self.degrees / 2
+        self.log_peaks = self.log_peaks[:, 0] + torch.lgamma(half + self.dim / 2) - torch.lgamma(half) - self.dim / 2 * half.log()
+
+    def log_terms(self, x: Tensor) -> Tensor:
+        squares = torch.nn.functional.linear(x, self.whitening, self.offset).view(len(x), -1, self.dim).square().sum(2)
+        return (self.log_peaks - (self.degrees + self.dim) / 2 * (squares / self.degrees).log1p()).float()[..., None]
+
+    def sample(self, n: int) -> Tensor:
+        counts = torch.multinomial(self.weights, n, True).bincount(minlength=len(self.weights))
+        half = self.degrees.repeat_interleave(counts) / 2
+        z = torch.randn(n, self.dim) * torch.distributions.Gamma(half, half).sample().rsqrt().float()[:, None]
+        return torch.cat([mean + part @ factor.T for mean, factor, part in zip(self.means, self.factors, z.split(counts.tolist()))])
+
+
+def read_facts(run: pathlib.Path) -> dict[str, Tensor]:
+    return load_file(max((run / "cuts").glob("*/*facts.safetensors")))  # Groups have a prefix.
+
+
+def read_large_mixture(run: pathlib.Path) -> Students | None:
+    """The large mixture of a run, of the columns that describe its subspace and without its bounds; None if it has none."""
+    numbers = read_facts(run).get("large_mixture")
+    if numbers is None:
+        return None
+    count, rank = map(int, numbers[:2])
+    _, log_weights, degrees, means, packed = numbers[2:].double().split([rank, count, count, count * rank, count * rank * (rank + 1) // 2])
+    whitening = torch.zeros(count, rank, rank).double()
+    rows, columns = torch.tril_indices(rank, rank)
+    whitening[:, rows, columns] = packed.view(count, -1)
+    return Students(log_weights.softmax(0), means.view(count, rank), whitening.inverse().tril(), degrees)
+
+
 def read_mixture(run: pathlib.Path) -> Mixture | None:
     """The mixture that a run has fitted as its reference or its base, without defensive components; None if it has none."""
-    facts = load_file(max((run / "cuts").glob("*/*facts.safetensors")))  # Groups have a prefix.
+    facts = read_facts(run)
     prefix = "reference.kelvin.base." if "reference.defensive" in facts else "kelvin.base."
     if prefix + "weights" not in facts:
         return None
@@ -53,6 +90,7 @@ def read_mixture(run: pathlib.Path) -> Mixture | None:
 def fit_mixture(rows: Tensor, components: int = 12, rounds: int = 8) -> Mixture:
     """Hard EM from random rows, with fixed heavy tails."""
     dim = rows.shape[1]
+    components = max(1, min(components, len(rows) // (6 * dim)))
     widths = torch.logspace(-0.6, 0.6, 13)
     shares = (-4 * widths.log().abs()).softmax(0)
     floor = 1e-6 * rows.double().var(0).diag()

@@ -160,6 +160,18 @@ class RealRows(Task):
         return x.numpy(), judge.evaluate(mixture.log_prob, x).numpy()
 
 
+class Derived(RealRows):
+    """A table with two further columns, one of zeros and the sum of the first two, and a lower bound on its last own column that no row
+    touches. It is judged in its own columns, and Kelvin's NLL is higher by the logarithm of the volume, ½ log 3."""
+
+    def __init__(self, read: Callable[[Generator], list[np.ndarray]], columns: int):
+        super().__init__(read, "silu")
+        self.model = {"bounds": [".."] * (columns - 1) + ["-30.."] + [".."] * 2}
+
+    def embed(self, x: torch.Tensor) -> torch.Tensor:
+        return torch.cat([x, torch.zeros_like(x[:, :1]), x[:, :1] + x[:, 1:2]], 1)
+
+
 REAL_ROWS, REAL_TEST_ROWS = 40_000, 5000
 
 
@@ -220,6 +232,18 @@ def read_thyroid(rng: Generator) -> list[np.ndarray]:
     return split_rows(rng.permutation(dequantise(x, [np.median(np.diff(np.unique(column))) for column in x.T], rng)))
 
 
+def read_satellite(rng: Generator) -> list[np.ndarray]:
+    """The 36 spectral values of the Landsat patches in ADBench's satellite, dequantised."""
+    return split_rows(rng.permutation(dequantise(np.load(find_file("30_satellite.npz"))["X"], 1, rng)))
+
+
+def read_tumours(rng: Generator) -> list[np.ndarray]:
+    """The 30 measurements of scikit-learn's 569 breast tumours, in their own units."""
+    from sklearn.datasets import load_breast_cancer
+
+    return split_rows(rng.permutation(load_breast_cancer().data))
+
+
 def draw_typos(_: Generator) -> list[np.ndarray]:
     """Five curved modes in eight dimensions. Six numbers of the training rows have lost their decimal point."""
     rng = np.random.default_rng(11)
@@ -255,6 +279,9 @@ TUNING: dict[str, Task] = {
     "diamonds": RealRows(read_diamonds, "silu"),
     "typos": RealRows(draw_typos, "silu"),
     "housing": RealRows(read_housing, "silu"),
+    "derived": Derived(read_diamonds, 7),
+    "few4": Blobs(draw_means(3, 4), [0.5, 0.3, 0.2], [0.2, 0.35, 0.6], bend=1.5, rows=400),
+    "few16": Blobs(draw_means(3, 16), [0.5, 0.3, 0.2], [0.2, 0.35, 0.6], bend=1.5, rows=1200),
     **{f"random{seed}": draw_task(seed) for seed in range(10)},
     **{f"contaminated{seed}": draw_contaminated(seed) for seed in range(10)},
 }
@@ -262,6 +289,8 @@ TUNING: dict[str, Task] = {
 HELD_OUT: dict[str, Task] = {
     "magic": RealRows(read_magic),
     "thyroid": RealRows(read_thyroid, "silu"),
+    "satellite": RealRows(read_satellite),
+    "tumours": RealRows(read_tumours, "silu"),
     **{f"random{seed}": draw_task(seed) for seed in range(100, 110)},
     **{f"contaminated{seed}": draw_contaminated(seed) for seed in range(200, 205)},
 }

@@ -98,6 +98,10 @@ class Task(abc.ABC):
         """The training and the test rows."""
         return [self.draw(n, rng) for n in (self.rows, test_rows)]
 
+    def embed(self, x: Tensor) -> Tensor:
+        """The rows that Kelvin gets for those of the task."""
+        return x
+
     def log_modes(self, x: np.ndarray) -> np.ndarray:
         """The weighted log density of each mode, up to a constant, [modes, n]."""
         return np.zeros((1, len(x)))
@@ -119,7 +123,7 @@ class Task(abc.ABC):
     @torch.random.fork_rng(devices=[])
     def error(self, energy: Energy, rows: Tensor | None = None, mixture: Mixture | None = None) -> Error:
         """Measures a model, with the same random numbers for all. Its training rows, if given, say where the wall is. The
-        mixture that it corrects, if given, is a further proposal."""
+        mixture that is a part of it, if given, is a further proposal."""
         torch.manual_seed(0)
         test, entropy, draws, log_q = self.probes
         rows = torch.tensor(test).float() if rows is None else rows
@@ -128,9 +132,10 @@ class Task(abc.ABC):
         log_z = judge.log_mean_exp(log_weights)
         far_share = math.nan
         if self.states == "real" and math.isfinite(log_z):
-            if mixture and judge.effective_size(log_weights) < judge.MIN_ESS:
-                x = mixture.sample(DRAWS)
-                log_weights = -judge.evaluate(energy, x) - judge.evaluate(mixture.log_prob, x)
+            if mixture:
+                drawn = mixture.sample(DRAWS)
+                of_mixture = drawn, -judge.evaluate(energy, drawn) - judge.evaluate(mixture.log_prob, drawn)
+                x, log_weights = max((x, log_weights), of_mixture, key=lambda sample: judge.effective_size(sample[1]))
             if judge.effective_size(log_weights) < judge.MIN_ESS:
                 annealed = judge.anneal(energy, mixture or fit_mixture(rows), rows)
                 x, log_weights = max((x, log_weights), annealed, key=lambda sample: judge.log_mean_exp(sample[1]))
