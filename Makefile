@@ -1,4 +1,5 @@
 # make build      the programs, in bin/
+# make example    builds them, and trains examples/particles.yaml
 # make test       the tests, with the XLA plugin installed first (pinned, checked by hash)
 # make test-short  the quickest of them (go test -short)
 # make test-heavy  the tests that call testlength.Heavy, which make test leaves out
@@ -21,12 +22,15 @@ ifeq ($(findstring -dwarf=false,$(GOFLAGS)),)
 export GOFLAGS := $(shell grep -v '^. ' scripts/goflags.txt) $(shell $(GO) env GOFLAGS)
 endif
 
-.PHONY: all test test-short test-heavy test-xla test-guides test-python test-newest test-packages test-long test-gomlxexport race check fmt vet staticcheck python python-lint python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images vulncheck release wheels kube-test slurm-test
+.PHONY: all example test test-short test-heavy test-xla test-guides test-python test-newest test-packages test-long test-gomlxexport race check fmt vet staticcheck python python-lint python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images vulncheck release wheels kube-test slurm-test
 
 all: build
 
 build:
 	$(GO) build -ldflags=-w -o bin/ ./cmd/...
+
+example: build
+	bin/coordinator train examples/particles.yaml
 
 xla:
 	$(GO) run ./cmd/coordinator backend install cpu

@@ -35,7 +35,12 @@ func TestReadme(t *testing.T) {
 	stopClusterAtEnd(t, dir, env)
 	// TestGuidesByJob and TestClusterGuide train the two examples at their full lengths.
 	s.do(command{text: `sed -i -E 's/^  (steps|measure): [0-9]{4}/  \1: 200/' examples/particles.yaml examples/replicas.yaml`})
+	makefile, err := filepath.Abs(filepath.Join("..", "..", "Makefile"))
+	if err != nil {
+		t.Fatal(err)
+	}
 	for _, c := range readPage(t, "../README.md") {
+		c.text = strings.Replace(c.text, "make example", "make -f '"+makefile+"' -o build example", 1) // The checkout has the programs.
 		t.Logf("line %d: $ %s\n%s", c.line, c.text, s.do(c))
 	}
 	s.do(command{text: "test -s runs/particles/report.html"})
