@@ -44,7 +44,10 @@ func (f *Fleet) placeUnits(ids []string, on processes) []string {
 	if on.countSpanning(even, groups) == 0 {
 		return even
 	}
-	if packed := on.packGroups(groups, n/groups, before); on.countSpanning(packed, groups) < on.countSpanning(even, groups) {
+	packed := on.packGroups(groups, n/groups, before)
+	// A job without groups is laid out to span its machines, so it gives up no replica for that.
+	mayPack := groups > 1 || countReplicas(packed) == countReplicas(even)
+	if mayPack && on.countSpanning(packed, groups) < on.countSpanning(even, groups) {
 		return packed
 	}
 	return even

@@ -52,10 +52,20 @@ func TestGroupsStayInOneProcess(t *testing.T) {
 	}
 }
 
+func TestAJobWithoutGroupsKeepsItsReplicasAtWork(t *testing.T) {
+	for ids, want := range map[string]string{"b0 b1 a0": "b0 b0 b1 a0", "c0 c1 c2 c3 b0 b1 a0": "c0 c1 c2 c3"} {
+		f := newPlacedFleet(1, 4)
+		f.holders, f.members = strings.Fields("a0 a1 b0 b1"), liveReplicas{ids: strings.Fields(ids)}
+		if f.holders = f.place(strings.Fields(ids)); strings.Join(f.holders, " ") != want || f.unbalanced() {
+			t.Errorf("replicas %s hold %v, want %s and a balance", ids, f.holders, want)
+		}
+	}
+}
+
 // Whatever joins or leaves, the load is the least possible, as many groups are whole as that allows, and no further generation follows.
 func TestPlacementIsBestAndStable(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		groups, size := rapid.IntRange(1, 8).Draw(t, "groups"), rapid.IntRange(1, 8).Draw(t, "size")
+		groups, size := rapid.IntRange(2, 8).Draw(t, "groups"), rapid.IntRange(1, 8).Draw(t, "size")
 		f := newPlacedFleet(groups, size)
 		for range 3 {
 			cards := append(rapid.SliceOfN(rapid.IntRange(0, 8), 0, 8).Draw(t, "GPUs"), 2)
