@@ -21,7 +21,7 @@ import (
 const maxSpaceDim = 3
 
 // FindIgnored returns the subspace across the translations that an energy ignores; nil if there are none. gradients are those of the energy
-// at rows, both [n·dim]. A state may list particles of two or three coordinates, or their coordinates axis by axis. The direction in which all
+// at translations of rows, both [n·dim]. A state may list particles of two or three coordinates, or their coordinates axis by axis. The direction in which all
 // numbers grow alike only counts if the rows are centred along it, since a layer norm ignores it too.
 func FindIgnored(rows, gradients []float64, dim int) *Domain {
 	d := &Domain{intervals: slices.Repeat([]Interval{Free()}, dim), origin: make([]float64, dim)}

@@ -163,7 +163,11 @@ const RowsOfIgnored = 32
 // FindIgnored returns [domain.FindIgnored] of a network at rows [n·dim], under weights near its first ones, since a layer may start at 0. An
 // error says that Go cannot evaluate the network.
 func FindIgnored(network models.Energy, rows []float64) (*domain.Domain, error) {
-	gradients, err := gradientsAt(network, newView(network, nil).drawWeights(rng.New(0, rng.InitParams, 0, 1)), rows)
+	random, moved := rng.New(0, rng.InitParams, 0, 1), slices.Clone(rows)
+	for row := range slices.Chunk(moved, network.Dim()) { // At centred rows, a bowl around their centre has no slope across them either.
+		floats.AddConst(random.Normal()*(floats.Max(row)-floats.Min(row)), row)
+	}
+	gradients, err := gradientsAt(network, newView(network, nil).drawWeights(random), moved)
 	if err != nil {
 		return nil, err
 	}
