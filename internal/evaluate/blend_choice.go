@@ -180,6 +180,6 @@ func (e Evaluator) missesFarMass(ctx context.Context, b *backend.Backend, w mode
 	for _, i := range importance.Systematic(weights.Shares, resampled, 0.5) {
 		states = append(states, s.x[i*dim:][:dim]...)
 	}
-	missed, err := e.findMissedMass(ctx, b, model.BlendSpec(e.Model, e.Spec(), beta).Energy(), w.Theta, backend.To64(states), weights.LogZ)
+	missed, err := e.findMissedMass(ctx, b, model.BlendSpec(e.Model, e.Spec(), beta).Energy(), w.Theta, backend.To64(states), weights.LogZ, 1)
 	return missed != nil, err
 }

@@ -19,6 +19,7 @@ func (e Evaluator) addBlendLikelihood(ev *Evaluation, l engine.Learner) error {
 	nll, stdErr, err := e.nllWith(weighed.LogZ, l)
 	if err == nil {
 		e.setNLL(ev, byImportance, nll, weighed.LogZ, math.Hypot(stdErr, weighed.LogZError))
+		ev.LogZError = &weighed.LogZError
 	}
 	return err
 }

@@ -50,7 +50,7 @@ func (e Evaluator) findsFarMass(ctx context.Context, b *backend.Backend, w model
 		return false
 	}
 	reportActivity(ctx, "the search for mass far from the rows")
-	missed, err := e.findMissedMass(ctx, b, spec.Energy(), w.Theta, backend.To64(s.X), logZ)
+	missed, err := e.findMissedMass(ctx, b, spec.Energy(), w.Theta, backend.To64(s.X), logZ, 1)
 	if err != nil && ctx.Err() == nil {
 		ev.Notes = append(ev.Notes, "no search for mass far from the rows: "+err.Error())
 	}
@@ -69,15 +69,16 @@ func MeasureMassBeyondWall(ctx context.Context, b *backend.Backend, m *model.Mod
 	spec := m.Spec()
 	spec.Flat = slices.Clone(spec.Flat)
 	spec.Flat[len(spec.Flat)-1] *= widening
-	missed, err := New(m).findMissedMass(ctx, b, spec.Energy(), theta, backend.To64(samples), logZ)
+	missed, err := New(m).findMissedMass(ctx, b, spec.Energy(), theta, backend.To64(samples), logZ, widening)
 	if missed == nil {
 		return 0, err
 	}
 	return missed.Expected, nil
 }
 
-// findMissedMass searches an energy for mass far from the rows that its samples [n·dim] and their log Z lack; nil if it finds none.
-func (e Evaluator) findMissedMass(ctx context.Context, b *backend.Backend, whole models.Energy, theta []float32, samples []float64, logZ float64) (*tempering.Elsewhere, error) {
+// findMissedMass searches an energy for mass far from the rows that its samples [n·dim] and their log Z lack; nil if it finds none. The
+// search begins at the radius of the wall times widening.
+func (e Evaluator) findMissedMass(ctx context.Context, b *backend.Backend, whole models.Energy, theta []float32, samples []float64, logZ, widening float64) (*tempering.Elsewhere, error) {
 	wall, region := e.findFarRegion()
 	compiled := &engine.Programs{}
 	defer compiled.Close()
@@ -98,7 +99,7 @@ func (e Evaluator) findMissedMass(ctx context.Context, b *backend.Backend, whole
 	}
 	dim := e.Data.Dim - in.Constraints()
 	stream := rng.New(e.Config.Seed, rng.Evaluate, farStream, 0)
-	logMass, err := farmass.Search(ctx, farmass.Whiten(energy, wall[:dim], wall.Factor(dim)), wall.Radius(), model.FindOutliers(e.Model, wall), region, stream)
+	logMass, err := farmass.Search(ctx, farmass.Whiten(energy, wall[:dim], wall.Factor(dim)), widening*wall.Radius(), model.FindOutliers(e.Model, wall), region, stream)
 	if err != nil || math.IsInf(logMass, -1) {
 		return nil, err
 	}

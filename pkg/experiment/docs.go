@@ -134,7 +134,7 @@ func docs() map[string]keyDoc {
 		"train.all_steps":   {text: "train.patience only chooses the weights, and does not end the training; checks become rarer once it is used up"},
 		"train.whiten":      {text: "the dense layers that read the states are trained in whitened coordinates, and the wall of model.base: flat follows the covariance of the rows. The weights stay in the units of the rows. In a stored run without this key, model.base: mixture whitens the input of the network instead"},
 
-		"train.warm_base":     {text: "what the warm start of a dense network does with the earlier model's mixture or Gaussian. keep: the training begins at that model; refit: base and scaling are those of a cold start; auto: refit if a mixture of the new rows is clearly better than that model. The run stores its choice", follows: "the earlier model", oneOf: warmBases()},
+		"train.warm_base":     {text: "what the warm start of a dense network does with the earlier model's base. keep: the training begins at that network and base, while a blend gets the mixture of the new rows; refit: base and scaling are those of a cold start; auto: refit if a mixture of the new rows is clearly better than that model. The run stores its choice", follows: "the earlier model", oneOf: warmBases()},
 		"train.score_prior":   {text: "strength of the prior that pulls the gradient of the energy towards that of the mixture of the rows, strongly where they nearly agree and weakly elsewhere; 0 = none", follows: "the weights and the rows", min: 0},
 		"train.search_points": {text: "points that descend the energy between the rows and the wall in every step; spurious minima that they find are raised; 0 = none", follows: "the network and model.base", min: 0},
 
