@@ -57,7 +57,7 @@ def test_the_file_is_plain_and_describes_its_model():
     assert json.loads(metadata["columns"]) == names and "<i>" in metadata["columns"]
     assert metadata["digest"] == json.loads(pathlib.Path(run.folder, "run.json").read_text())["digest"]
     assert float(metadata["log_z"]) == pytest.approx(-run.log_prob(ROWS[:1])[0] - run.energy(ROWS[:1])[0], abs=1e-5)
-    assert float(metadata["log_z_std_err"]) == run.evaluation["evidence"]["bridge_err"]
+    assert float(metadata["log_z_std_err"]) == run.evaluation["log_z_std_err"]
 
 
 def test_the_forces_are_those_of_pytorch():
@@ -99,7 +99,7 @@ def test_the_density_ends_where_the_model_does(rows, keys):
 
 
 def test_without_log_z_there_is_only_the_energy():
-    run = kelvin.train(ROWS, of_jax(), **{**SMALL, "evaluate": {"samples": 20, "measure": 0, "figures": False}})
+    run = kelvin.train(ROWS, of_jax(), model={"base": "mixture"}, **{**SMALL, "evaluate": {"samples": 20, "measure": 0, "figures": False}})
     with pytest.warns(kelvin.KelvinWarning, match="only the energy.*no reliable log Z"):
         run.export("model.onnx")
     assert [out.name for out in onnx.load("model.onnx").graph.output] == ["energy"]

@@ -53,7 +53,7 @@ def test_a_whitened_network_starts_and_ends_in_the_units_of_the_rows(rows, base)
     shapes = {"w": (2, 8), "b": (8,), "v": (8,)}
     first = {name: random.normal(0, 0.1, shape).astype("float32") for name, shape in shapes.items()}
     x = X[:rows] @ np.array([[3, 3], [0, 0.04]], "float32") + 5
-    keys = {"steps": 2, "optimizer": {"lr": 1e-8}, "progress": False, "backend": {"kind": "go"}}
+    keys = {"steps": 2, "optimizer": {"lr": 1e-8}, "model": {"blend": False}, "progress": False, "backend": {"kind": "go"}}
     keys["evaluate"] = {"samples": 16, "scans": 2, "measure": 0, "figures": False}
     run = kelvin.train(x, (network, first), **keys)
     assert base_of(run) == base

@@ -29,7 +29,7 @@ def train(network, x=X, **keys):
         "read": {"test_fraction": 0},
         "backend": {"kind": "go", "threads": 1},
         "optimizer": {"kind": "sgd", "lr": 1.0, "clip_norm": 0},
-        "train": {"batch": len(x), "frames": 0},
+        "train": {"batch": len(x), "frames": 0, "patience": 0},
         "evaluate": {"samples": 4, "scans": 1, "measure": 0, "figures": False},
         **keys,
     }

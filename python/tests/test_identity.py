@@ -68,11 +68,12 @@ def test_resuming_with_other_rows_labels_or_contexts_is_a_warning():
 
 
 def test_a_new_module_of_the_same_architecture_resumes():
-    keys = {"out": "module", "resume": True, "optimizer": {"lr": 1e-3}}
+    alone = {"optimizer": {"lr": 1e-3}, "model": {"blend": False}}  # The blend of an untrained network would be its mixture.
+    keys = {"out": "module", "resume": True, **alone}
     train(X, mlp(0), **keys)
     with without_warnings("resume:", "your function"):
         run = train(X, mlp(1), steps=4, **keys)
-    np.testing.assert_equal(run.weights, train(X, mlp(0), steps=4, optimizer={"lr": 1e-3}).weights)
+    np.testing.assert_equal(run.weights, train(X, mlp(0), steps=4, **alone).weights)
     with pytest.raises(kelvin.KelvinError, match=r"parameter 0.weight has the shape \[4 3\] instead of \[8 3\]"):
         train(X, mlp(0, width=4), steps=5, **keys)
     with without_warnings("does not compute"):

@@ -25,6 +25,8 @@ WIDE = (X * [0.05, 1, 300] + 5).astype("float32")
 TOKENS = RANDOM.choice(4, (300, 5), p=[0.5, 0.3, 0.1, 0.1])
 FLOW = {"kind": "flow_matching"}
 KEEP = {"warm_base": "keep"}  # The warm starts below lack a class, so their mixture would be fitted again.
+ALONE = {"blend": False}  # A warm start keeps the network and its base, but not the mixture of a blend.
+INNER = np.flatnonzero(LABELS == 1)[:10]  # These rows lie within the wall, which every run fits to its own rows.
 BRIEF = {"progress": False, "backend": {"kind": "go"}}
 
 
@@ -80,34 +82,34 @@ def assert_whole_energy(run, model, x):
 @pytest.mark.parametrize("data, read", [(X, {}), (WIDE, {"standardise": True})], ids=["raw", "standardised"])
 def test_the_whole_energy_is_that_of_the_run_and_of_a_warm_start(make, data, read):
     model = make()
-    run = train(data, model, read=read)
+    run = train(data, model, read=read, model=ALONE)
     assert_whole_energy(run, model, data[:20])
     loaded = run.load_into(model)
     loaded = copy.deepcopy(loaded) if make is mlp else (model[0], loaded)
-    warm = train(data[LABELS > 0], loaded, steps=1, optimizer={"lr": 1e-12}, train=KEEP)
-    np.testing.assert_allclose(warm.energy(data[:20]), run.energy(data[:20]), atol=1e-4)
+    warm = train(data[LABELS > 0], loaded, steps=1, optimizer={"lr": 1e-12}, train=KEEP, model=ALONE)
+    np.testing.assert_allclose(warm.energy(data[INNER]), run.energy(data[INNER]), atol=1e-4)
 
 
 def test_a_warm_start_follows_weights_that_the_module_had_already():
     model = mlp()
-    run = train(X, model)
+    run = train(X, model, model=ALONE)
     model.load_state_dict(run.whole_energy(model).network.state_dict())
     kelvin._warm_start._loaded.clear()  # as if they came from a file
-    warm = train(X[LABELS > 0], run.load_into(model), steps=1, optimizer={"lr": 1e-12}, train=KEEP)
-    np.testing.assert_allclose(warm.energy(X[:20]), run.energy(X[:20]), atol=1e-4)
+    warm = train(X[LABELS > 0], run.load_into(model), steps=1, optimizer={"lr": 1e-12}, train=KEEP, model=ALONE)
+    np.testing.assert_allclose(warm.energy(X[INNER]), run.energy(X[INNER]), atol=1e-4)
 
 
 def test_a_warm_start_can_be_named_resumed_and_declined():
-    model, still = in_jax(), {"optimizer": {"lr": 1e-12}}
-    run = train(X, model)
+    model, still = in_jax(), {"optimizer": {"lr": 1e-12}, "model": ALONE}
+    run = train(X, model, model=ALONE)
     for steps in (2, 4):
         warm = train(X[LABELS > 0], model, steps=steps, warm_start=run, out="warm", resume=True, train=KEEP, **still)
-        np.testing.assert_allclose(warm.energy(X[:20]), run.energy(X[:20]), atol=1e-4)
+        np.testing.assert_allclose(warm.energy(X[INNER]), run.energy(X[INNER]), atol=1e-4)
     cold = train(X[LABELS > 0], (model[0], run.load_into(model)), warm_start=False, **still)
-    assert np.abs(cold.energy(X[:20]) - run.energy(X[:20])).max() > 0.5
+    assert np.abs(cold.energy(X[INNER]) - run.energy(X[INNER])).max() > 0.5
     for steps in (2, 4):
         refitted = train(X[LABELS > 0], model, steps=steps, warm_start=run, out="refitted", resume=True, **still)
-        np.testing.assert_allclose(refitted.energy(X[:20]), cold.energy(X[:20]), atol=1e-4)
+        np.testing.assert_allclose(refitted.energy(X[INNER]), cold.energy(X[INNER]), atol=1e-4)
 
 
 def test_a_built_in_network_has_a_warm_start_and_no_whole_energy():

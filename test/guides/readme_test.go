@@ -12,13 +12,17 @@ import (
 	"github.com/kelvin-ebm/kelvin/test/internal/manual"
 )
 
+// firstTraining is what make example runs after it has built the programs. test/install runs that target itself.
+const firstTraining = "coordinator train examples/particles.yaml"
+
 // The README, the first guide and the help begin with the same training.
 func TestOneFirstCommand(t *testing.T) {
-	first := func(page string) string {
-		return strings.TrimPrefix(manual.Bare(runnable(manual.Guides(t)[page])[0].text), "bin/")
+	const want = firstTraining
+	pages := manual.Guides(t)
+	if got := manual.Bare(manual.Commands(pages[manual.Readme])[0].Text); got != "make example" || !strings.Contains(read(t, "../../Makefile"), "example: build\n\tbin/"+want+"\n") {
+		t.Errorf("the README begins with %q, want a target that runs %q", got, want)
 	}
-	want := first(manual.Readme)
-	if got := first("start.md"); got != want {
+	if got := manual.Bare(runnable(pages["start.md"])[0].text); got != "bin/"+want {
 		t.Errorf("start.md begins with %q, want the README's %q", got, want)
 	}
 	if help := read(t, "../../cmd/coordinator/testdata/script/help.txtar"); !strings.Contains(help, "To start: `"+want+"`") {
@@ -35,12 +39,8 @@ func TestReadme(t *testing.T) {
 	stopClusterAtEnd(t, dir, env)
 	// TestGuidesByJob and TestClusterGuide train the two examples at their full lengths.
 	s.do(command{text: `sed -i -E 's/^  (steps|measure): [0-9]{4}/  \1: 200/' examples/particles.yaml examples/replicas.yaml`})
-	makefile, err := filepath.Abs(filepath.Join("..", "..", "Makefile"))
-	if err != nil {
-		t.Fatal(err)
-	}
+	s.do(command{text: "bin/" + firstTraining})
 	for _, c := range readPage(t, "../README.md") {
-		c.text = strings.Replace(c.text, "make example", "make -f '"+makefile+"' -o build example", 1) // The checkout has the programs.
 		t.Logf("line %d: $ %s\n%s", c.line, c.text, s.do(c))
 	}
 	s.do(command{text: "test -s runs/particles/report.html"})

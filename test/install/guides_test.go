@@ -83,6 +83,8 @@ func TestCommandsThatInstall(t *testing.T) {
 				run(`python3 -c 'import kelvin, numpy
 run = kelvin.train(numpy.random.default_rng(0).normal(500, 1, (200, 2)), steps=4)
 assert abs(numpy.mean(run.sample(100)) - 500) < 1'`)
+			case text == "make example":
+				run("test -s runs/particles/report.html")
 			case text == "make build":
 				run("bin/coordinator version --client && bin/replica --help")
 			default:
