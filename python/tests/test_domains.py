@@ -150,7 +150,12 @@ def test_frames_of_a_potential_are_centred_wherever_they_are_scored(tmp_path):
     random = np.random.default_rng(0)
     first = {"w": random.normal(size=(3, 32)).astype("float32"), "v": np.zeros(32, "float32")}
     frames = (random.normal(size=(300, 3, 3)) + random.normal(0, 50, (300, 1, 3))).astype("float32")
-    keys = {"steps": 4, "progress": False, "backend": {"kind": "go"}, "evaluate": {"samples": 16, "scans": 2, "measure": 0, "figures": False}}
+    keys = {
+        "steps": 4,
+        "progress": False,
+        "backend": {"kind": "go"},
+        "evaluate": {"samples": 16, "scans": 2, "measure": 0, "figures": False},
+    }
     run = kelvin.train(frames, (potential, first), **keys)
     assert run.evaluation["subspace_dim"] == 6 and np.abs(run.sample(8).mean(1)).max() < 1e-4
     want, slope = run.energy(frames[:5] - frames[:5].mean(1, keepdims=True), gradient=True)

@@ -38,7 +38,9 @@ def compare(run, x):
         np.testing.assert_allclose(energy, run.energy(rows), rtol=1e-6, atol=1e-3)
 
 
-@pytest.mark.parametrize("model", [{"base": "flat"}, {"base": "gaussian"}, {"base": "mixture"}, {"base": "flat", "blend": True}, {"base": "student"}], ids=str)
+@pytest.mark.parametrize(
+    "model", [{"base": "flat"}, {"base": "gaussian"}, {"base": "mixture"}, {"base": "flat", "blend": True}, {"base": "student"}], ids=str
+)
 @pytest.mark.parametrize("network", [of_torch, of_jax])
 def test_each_base(network, model):
     compare(kelvin.train(ROWS, network(), model=model, **SMALL), np.float32([*ROWS[:20], *FAR]))

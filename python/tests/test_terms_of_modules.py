@@ -192,7 +192,12 @@ def test_a_term_with_every_argument_trains_with_the_defaults_of_a_dense_network(
     random = np.random.default_rng(3)
     first = {"w": random.normal(size=(3, 16)).astype("float32"), "v": random.normal(size=16).astype("float32")}
     x = random.normal(size=(800, 3))
-    quick = {"steps": 2, "progress": False, "backend": {"kind": "go"}, "evaluate": {"samples": 4, "scans": 1, "measure": 0, "figures": False}}
+    quick = {
+        "steps": 2,
+        "progress": False,
+        "backend": {"kind": "go"},
+        "evaluate": {"samples": 4, "scans": 1, "measure": 0, "figures": False},
+    }
     for keys in {}, {"tempering": {"chains": 32}}, {"train": {"batch": 256}}:
         run = kelvin.train(x, (energy, first), labels=np.arange(800) % 2, loss={"terms": [term]}, **quick, **keys)
         assert run_files.setting(run.folder, "optimizer", "kind") == "soap"
