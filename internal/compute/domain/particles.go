@@ -80,18 +80,18 @@ func measureSpread(rows []float64, dim int) float64 {
 	return math.Sqrt(sum / float64(dim))
 }
 
-// vanishes reports whether gradients [n·dim] are orthogonal to a direction for each, [dim], up to the rounding of float32. It is false if all
-// gradients are 0 or not finite.
+// vanishes reports whether gradients [n·dim] are orthogonal to a direction for each, [dim], because the terms of their products cancel up to
+// the rounding of float32. Terms that are merely small may be those of columns in large units. It is false if all terms are 0 or not finite.
 func vanishes(gradients []float64, dim int, direction func(i int) []float64) bool {
-	const maxShare = 1e-3 // of what a random direction has
+	const maxShare = 1e-3 // of the norm of the terms
 	judged := 0
 	for i := range len(gradients) / dim {
-		gradient, along := gradients[i*dim:][:dim], direction(i)
-		size := floats.Norm(gradient, 2) * floats.Norm(along, 2) / math.Sqrt(float64(dim))
+		terms := floats.MulTo(make([]float64, dim), gradients[i*dim:][:dim], direction(i))
+		size := floats.Norm(terms, 2)
 		if !(size > 0) || math.IsInf(size, 1) {
 			continue
 		}
-		if judged++; math.Abs(floats.Dot(gradient, along)) > maxShare*size {
+		if judged++; math.Abs(floats.Sum(terms)) > maxShare*size {
 			return false
 		}
 	}

@@ -32,9 +32,11 @@ func TestTheGradientsShowWhatAnEnergyIgnores(t *testing.T) {
 	rows, round := drawSprings([3]float64{1, 1, 1})
 	_, alongAxes := drawSprings([3]float64{1, 1, 2})
 	inField, normalised, firstIgnored := slices.Clone(round), slices.Clone(rows), slices.Clone(rows)
+	largeUnits := slices.Clone(rows)
 	for i := range rows {
 		if i%3 == 2 {
 			inField[i] += 0.01
+			largeUnits[i] /= 1e9
 		}
 		normalised[i] -= floats.Sum(rows[i-i%12:][:12]) / 12
 		if i%12 == 0 {
@@ -43,7 +45,7 @@ func TestTheGradientsShowWhatAnEnergyIgnores(t *testing.T) {
 	}
 	for name, tc := range map[string]struct{ gradients, want []float64 }{
 		"round springs": {round, []float64{3, 3}}, "springs along the axes": {alongAxes, []float64{3, 0}}, "in a field": {inField, []float64{2, 0}},
-		"a layer norm": {normalised, nil}, "an ignored column": {firstIgnored, nil}, "a constant": {make([]float64, len(rows)), nil},
+		"an axis in large units": {largeUnits, nil}, "a layer norm": {normalised, nil}, "an ignored column": {firstIgnored, nil}, "a constant": {make([]float64, len(rows)), nil},
 	} {
 		if got := FindIgnored(rows, tc.gradients, 12).Symmetries(); !slices.Equal(got, tc.want) {
 			t.Errorf("%s: symmetries %v, want %v", name, got, tc.want)
