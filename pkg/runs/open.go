@@ -156,7 +156,18 @@ func (r *Run) useBlend(ctx context.Context) error {
 	if ev, err := stored.Evaluation(r.Dir, r.weights()); err == nil { // Questions that need the evaluation report its faults.
 		known = ev.Blend
 	}
-	blend, learner, _, err := evaluate.UseBlend(ctx, r.Backend, (*model.Model)(r.Parts), r.Trainer, known)
+	m := (*model.Model)(r.Parts)
+	if known == nil && model.HasStudentBase(m) { // Its blend is a default, which must not refuse a run that has lost its rows.
+		if _, err := model.WithRows(m); err != nil {
+			known = &evaluate.Blend{Beta: 1}
+			if ev, err := stored.Evaluation(r.Dir, stored.Weights{Step: r.Trainer.Step()}); err == nil && ev.Blend != nil {
+				known = ev.Blend
+			}
+			r.Notes = append(r.Notes, fmt.Sprintf("β of the blend cannot be chosen for these weights without the held-out rows, so it is %g; "+
+				"put the data back, or use model.blend: false for the network alone", known.Beta))
+		}
+	}
+	blend, learner, _, err := evaluate.UseBlend(ctx, r.Backend, m, r.Trainer, known)
 	if err != nil {
 		return fmt.Errorf("run %s: %w", r.Dir, err)
 	}
