@@ -176,9 +176,7 @@ func (d *Domain) projectIgnored(states []float64) {
 	for _, normal := range d.normals[:d.ignored] {
 		for state := range slices.Chunk(states, len(normal)) {
 			if offset := d.offset(normal, state); !math.IsNaN(offset) {
-				for j, share := range normal {
-					state[j] -= float64(offset * share)
-				}
+				subtractAlong(state, normal, offset)
 			}
 		}
 	}

@@ -221,10 +221,14 @@ func (d *Domain) SameSubspace(other *Domain) bool {
 // project moves a state [dim] to the nearest point of the subspace.
 func (d *Domain) project(state []float64) {
 	for _, normal := range d.normals {
-		offset := d.offset(normal, state)
-		for j, share := range normal {
-			state[j] -= float64(offset * share)
-		}
+		subtractAlong(state, normal, d.offset(normal, state))
+	}
+}
+
+// subtractAlong moves a state [dim] against a normal by an offset. No product is fused with its sum, so all machines get the same bits.
+func subtractAlong(state, normal []float64, offset float64) {
+	for j, share := range normal {
+		state[j] -= float64(offset * share)
 	}
 }
 

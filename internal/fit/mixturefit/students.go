@@ -6,12 +6,14 @@ import (
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
+	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/students"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/support/memo"
 	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -52,7 +54,7 @@ func FitStudent(rows []float64, dim int, small *models.NormalMixture, o Options)
 	}
 	s := newStudentSearch(rows, dim, small, o)
 	s.maxComponents = 1
-	return s.finish([]studentTrial{s.chooseShrinkage(s.tryClusters(1, s.standardised, len(shrinkages)/2))}), nil
+	return s.finish([]studentTrial{s.chooseShrinkage(s.tryClusters(1, s.standardise, len(shrinkages)/2))}), nil
 }
 
 // PlanStudents returns the most components of the large mixture of so many rows of a dimension, and an estimate of the bytes that its fit
@@ -95,18 +97,9 @@ func newStudentSearch(rows []float64, dim int, small *models.NormalMixture, o Op
 	s.maxComponents = countStudents(len(s.Order), dim)
 	s.parts = s.Split(s.CountSearched(true))
 	for _, p := range s.parts {
-		s.folds = append(s.folds, Fold{Rest: s.whiten(s.selectRows(p.Rest)), Held: s.whiten(s.selectRows(p.Held))})
+		s.folds = append(s.folds, Fold{Rest: s.whiten(subsample.Rows(s.Values, s.Dim, p.Rest)), Held: s.whiten(subsample.Rows(s.Values, s.Dim, p.Held))})
 	}
 	return s
-}
-
-// selectRows returns the values of some rows, [n·dim].
-func (t *Rows) selectRows(rows []int) []float64 {
-	values := make([]float64, 0, len(rows)*t.Dim)
-	for _, i := range rows {
-		values = append(values, t.Values[i*t.Dim:][:t.Dim]...)
-	}
-	return values
 }
 
 // studentTrial has a fit for each fold.
@@ -128,11 +121,9 @@ func (s *studentSearch) try(shrink, iterations int, start func(fold int) *em.Mix
 		each[i] = toStudents([]*em.Mixture{t.fits[i]}, []float64{1}).LogDensities(s.folds[i].Held)
 	})
 	t.each = slices.Concat(each...)
-	t.held = meanOf(t.each)
+	t.held = stat.Mean(t.each, nil)
 	return t
 }
-
-func meanOf(values []float64) float64 { return floats.Sum(values) / float64(len(values)) }
 
 func (s *studentSearch) chooseOptions(shrink, iterations int) em.Options {
 	o := (&Search{Dim: s.Dim, Folds: s.folds, plain: true}).Options(shrink)
@@ -143,16 +134,16 @@ func (s *studentSearch) chooseOptions(shrink, iterations int) em.Options {
 // A view changes rows [n·dim] in place to the coordinates in which k-means clusters them.
 type view func(rows []float64)
 
-// standardised is the view that does not depend on the units of the columns.
-func (s *studentSearch) standardised(rows []float64) {
+// standardise is the view that does not depend on the units of the columns.
+func (s *studentSearch) standardise(rows []float64) {
 	for row := range slices.Chunk(rows, s.Dim) {
 		floats.Sub(row, s.centre)
 		floats.Div(row, s.std)
 	}
 }
 
-// directions is the view of rows whose columns have one unit and whose lengths vary, such as patches of images and embeddings.
-func (s *studentSearch) directions(rows []float64) {
+// scaleToUnitLength is the view of rows whose columns have one unit and whose lengths vary, such as patches of images and embeddings.
+func (s *studentSearch) scaleToUnitLength(rows []float64) {
 	for row := range slices.Chunk(rows, s.Dim) {
 		floats.Sub(row, s.centre)
 		if length := floats.Norm(row, 2); length > 0 {
@@ -166,7 +157,7 @@ func (s *studentSearch) tryClusters(k int, in view, shrink int) studentTrial {
 	const firstStream = 16 // Those of [Search] come before it.
 	s.starts++
 	return s.try(shrink, firstIterations, func(i int) *em.Mixture {
-		rows := s.selectRows(s.parts[i].Rest)
+		rows := subsample.Rows(s.Values, s.Dim, s.parts[i].Rest)
 		in(rows)
 		return em.KMeans(rows, s.Dim, k, s.isDiagonal(), rng.New(s.options.Seed, rng.Split, firstStream+uint64(i), s.starts)).WithStudents(s.folds[i].Rest)
 	})
@@ -188,11 +179,11 @@ func (s *studentSearch) searchFits(small *models.NormalMixture) []studentTrial {
 	}))}
 
 	// The best start of k-means is then repeated, since an average removes much of the variance of its local maxima.
-	k, in := min(countPerFit(len(s.Order), s.Dim), s.maxComponents/2), view(s.standardised)
+	k, in := min(countPerFit(len(s.Order), s.Dim), s.maxComponents/2), view(s.standardise)
 	best := s.tryClusters(k, in, usual)
-	other := s.tryClusters(k, s.directions, usual)
+	other := s.tryClusters(k, s.scaleToUnitLength, usual)
 	if other.held > best.held {
-		best, other, in = other, best, s.directions
+		best, other, in = other, best, s.scaleToUnitLength
 	}
 	if _, held := weighTrials(append(trials, best)); held < trials[0].held+minGain { // The rows have no further clusters.
 		return trials
@@ -256,7 +247,7 @@ func weighTrials(trials []studentTrial) (weights []float64, held float64) {
 	for i := range tops {
 		tops[i] += math.Log(floats.Dot(weights, relative[i*len(trials):][:len(trials)]))
 	}
-	return weights, meanOf(tops)
+	return weights, stat.Mean(tops, nil)
 }
 
 // dropTrials leaves out the trials of little weight, and those for which there is no room.
@@ -281,7 +272,7 @@ func (s *studentSearch) finish(trials []studentTrial) *students.Mixture {
 		components += t.components()
 	}
 	perTrial := max(1, min(len(s.folds), maxFits/len(trials), s.maxComponents/components))
-	rows := s.whiten(s.selectRows(s.Order))
+	rows := s.whiten(subsample.Rows(s.Values, s.Dim, s.Order))
 	var fits []*em.Mixture
 	var shares []float64
 	for at, t := range trials {
@@ -328,7 +319,7 @@ func (s *studentSearch) chooseWidening(trials []studentTrial, weights []float64)
 		for i, f := range s.folds {
 			each = append(each, students.New(w.apply(averages[i])).LogDensities(f.Held)...)
 		}
-		return meanOf(each)
+		return stat.Mean(each, nil)
 	}
 	best := widening{1, 1}
 	held := measure(best)
