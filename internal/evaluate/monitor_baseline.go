@@ -38,7 +38,7 @@ func (m *Monitor) addBaseline(e Evaluator, l engine.Learner, values []runlog.Val
 	return append(values, runlog.Value{Key: baselineKey, Number: *m.baseline})
 }
 
-// measureFittedBaseline returns the NLL of the test rows under independent sites, or under the mixture that is the ladder's reference; nil
+// measureFittedBaseline returns the NLL of the test rows under independent sites, or under the mixture of the blend; nil
 // if the model has neither.
 func (e Evaluator) measureFittedBaseline(l engine.Learner) *float64 {
 	if e.Kind() == model.Discrete {

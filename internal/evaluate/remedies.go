@@ -1,11 +1,12 @@
 package evaluate
 
 import (
+	"slices"
+
 	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
-	"slices"
 )
 
 // remedies are alternative changes to an experiment. None of them is set already, and the experiment accepts each. They follow from the

@@ -47,8 +47,8 @@ func (l *linearMaps) get(q *Mixture, matrix func(k int) []float64) []linearMap {
 	return l.maps
 }
 
-// whitening returns Wₖ, [rank·rank] or its diagonal.
-func (q *Mixture) whitening(k int) []float64 {
+// unpackWhitening returns Wₖ, [rank·rank] or its diagonal.
+func (q *Mixture) unpackWhitening(k int) []float64 {
 	rank := len(q.Columns)
 	if q.isDiagonal() {
 		return backend.To64(q.Whitenings[k*rank:][:rank])
@@ -60,8 +60,10 @@ func (q *Mixture) whitening(k int) []float64 {
 	return matrix
 }
 
-// root returns the inverse of Wₖ, in the same form.
-func (q *Mixture) root(k int) []float64 { return dense.InvertLower(q.whitening(k), len(q.Columns)) }
+// invertWhitening returns the inverse of Wₖ, in the same form.
+func (q *Mixture) invertWhitening(k int) []float64 {
+	return dense.InvertLower(q.unpackWhitening(k), len(q.Columns))
+}
 
 // offsets returns Wₖ(mₖ − centre) of all components, [K·rank].
 func (q *Mixture) offsets() (offsets []float32) {
@@ -83,7 +85,7 @@ func (q *Mixture) offsets() (offsets []float32) {
 // LogDensities returns log q at states [n·Dim], [n].
 func (q *Mixture) LogDensities(states []float64) []float64 {
 	rank, components := len(q.Columns), q.Components()
-	whiteners, offsets := q.whiteners.get(q, q.whitening), q.offsets()
+	whiteners, offsets := q.whiteners.get(q, q.unpackWhitening), q.offsets()
 	out := make([]float64, len(states)/q.Dim)
 	parallel.For((len(out)+blockRows-1)/blockRows, func(block int) {
 		logs := out[block*blockRows : min(len(out), (block+1)*blockRows)]
@@ -151,7 +153,7 @@ func (q *Mixture) Draw(stream *rng.Stream, n int) (draws, logOwn []float64) {
 		counts[k]++
 	}
 	draws = make([]float64, 0, n*rank)
-	for k, colour := range q.colourers.get(q, q.root) {
+	for k, colour := range q.colourers.get(q, q.invertWhitening) {
 		if counts[k] == 0 {
 			continue
 		}

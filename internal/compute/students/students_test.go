@@ -31,9 +31,9 @@ func newExamples() map[string]*Mixture {
 // invertPrecision returns the scale matrix of a component.
 func invertPrecision(t *testing.T, q *Mixture, k int) *mat.SymDense {
 	t.Helper()
-	var w mat.Matrix = mat.NewDiagDense(2, q.whitening(k)[:2])
+	var w mat.Matrix = mat.NewDiagDense(2, q.unpackWhitening(k)[:2])
 	if !q.isDiagonal() {
-		w = mat.NewDense(2, 2, q.whitening(k))
+		w = mat.NewDense(2, 2, q.unpackWhitening(k))
 	}
 	var precision, scale mat.Dense
 	precision.Mul(w.T(), w)
