@@ -61,6 +61,7 @@ var layers = [][]string{
 	{"pkg/transport", "pkg/programs", "pkg/cuts", "internal/fit/subspacefit"},
 	{"pkg/losses", "pkg/samplers", "pkg/checkpoint", "pkg/mixtures", "internal/fit/tablefit"},
 	{"pkg/interpolants", "pkg/integrators", "pkg/couplings", "internal/fit/conditional", "internal/fit/mixturefit", "internal/fit/decoder", "internal/fit/channels", "internal/fit/scalefit", "internal/compute/mdn", "internal/compute/domain"},
+	{"internal/compute/normals"},
 	{"pkg/models", "pkg/datasets"},
 	{"pkg/imported", "internal/testing/gputest", "internal/compute/students"},
 	{"internal/compute/derivatives", "internal/compute/spectral", "internal/compute/scales", "internal/data/pixels"},

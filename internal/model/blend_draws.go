@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
+	"github.com/kelvin-ebm/kelvin/internal/compute/normals"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -52,19 +53,17 @@ func MixtureOfBlend(m *Model) BlendMixture {
 // smallMixture is q of a blend of an earlier version, which had no large mixture.
 type smallMixture struct {
 	models.Density
-	q *models.NormalMixture
+	q    *models.NormalMixture
+	logs normals.LogDensities
 }
 
-func newSmallMixture(q *models.NormalMixture) smallMixture { return smallMixture{q, q} }
+func newSmallMixture(q *models.NormalMixture) smallMixture {
+	return smallMixture{q, q, normals.Prepare(q)}
+}
 
 func (s smallMixture) LogMass() float64 { return 0 }
 
-func (s smallMixture) LogDensities(states []float64) (logs []float64) {
-	for state := range slices.Chunk(states, s.q.Dim()) {
-		logs = append(logs, s.q.LogProb(state))
-	}
-	return logs
-}
+func (s smallMixture) LogDensities(states []float64) []float64 { return s.logs(states) }
 
 func (s smallMixture) Draw(stream *rng.Stream, n int) (draws, logs []float64) {
 	draws = make([]float64, n*s.q.Dim())

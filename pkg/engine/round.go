@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
+	"github.com/kelvin-ebm/kelvin/internal/compute/normals"
 	"github.com/kelvin-ebm/kelvin/internal/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
@@ -117,6 +118,12 @@ func (t *Trainer) logReferences(rows []float32) (out []float64) {
 	}
 	if sp := t.cfg.Spec; sp.Reference != nil && sp.Restricted != nil {
 		return sp.Restricted.LogDensities(rows)
+	}
+	if sp := t.cfg.Spec; sp.Reference != nil && sp.Mixture != nil && sp.Mixture.Defensive > 0 && sp.Domain == nil && sp.ContextReference == nil {
+		if t.mixtureLogs == nil {
+			t.mixtureLogs = normals.Prepare(sp.Mixture)
+		}
+		return t.mixtureLogs(backend.To64(rows))
 	}
 	if sp := t.cfg.Spec; sp.Reference != nil && sp.Domain != nil {
 		return domain.Gaussian{Q: t.adapting.reference, On: sp.Domain}.LogDensities(rows)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/normals"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -100,6 +101,8 @@ type Trainer struct {
 	moves    correlations // correlations of V before and after exploration
 	explored cuts.Explored
 	drift    driftMeter
+
+	mixtureLogs normals.LogDensities // of the reference; nil until it is needed
 
 	stepSize, noise schedules.Schedule
 	tablesAt        tables // the tables on the device
@@ -221,6 +224,10 @@ func (t *Trainer) replaced(theta []float32, err error) error {
 	}
 	return err
 }
+
+// CompileAhead starts to compile the programs of the next step in the background, so that the caller can do other work meanwhile. The
+// trainer must have been started.
+func (t *Trainer) CompileAhead() { t.group.ahead(t.step) }
 
 // Close frees the device memory, and waits for the batch in preparation.
 func (t *Trainer) Close() {

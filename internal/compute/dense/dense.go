@@ -52,7 +52,6 @@ func (f *Factor) product(out, a []float32, n, rowStride, innerStride int) {
 	panels := grow(&memory.panels, room*f.inner)
 	result := grow(&memory.result, room*f.width)
 	bias := grow(&memory.bias, room)
-	pointer := func(v []float32) unsafe.Pointer { return unsafe.Pointer(&v[0]) }
 	ops := make([]lanes.Op, 1)
 	for first := 0; first < n; first += rowsAtOnce {
 		rows := min(rowsAtOnce, n-first)
@@ -71,7 +70,11 @@ func (f *Factor) product(out, a []float32, n, rowStride, innerStride int) {
 }
 
 // scratch is the memory of a product, which takes as long to allocate as a small product to compute. bias stays zero.
-type scratch struct{ panels, result, bias []float32 }
+type scratch struct {
+	panels, result, bias []float32
+	rows, squares        []float32 // of [Mahalanobis]
+	ops                  []lanes.Op
+}
 
 var scratches = sync.Pool{New: func() any { return new(scratch) }}
 
@@ -96,10 +99,12 @@ func Gram(vectors []float32, n int) []float64 {
 }
 
 // Transposed returns the transpose of a matrix with the given number of columns.
-func Transposed(matrix []float64, columns int) []float64 {
-	out, rows := make([]float64, len(matrix)), len(matrix)/columns
-	for at, v := range matrix {
-		out[at%columns*rows+at/columns] = v
+func Transposed[T float32 | float64](matrix []T, columns int) []T {
+	out, rows := make([]T, len(matrix)), len(matrix)/columns
+	for i := range rows {
+		for j, v := range matrix[i*columns:][:columns] {
+			out[j*rows+i] = v
+		}
 	}
 	return out
 }

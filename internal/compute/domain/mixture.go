@@ -7,6 +7,7 @@ import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/normals"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -23,6 +24,7 @@ type Mixture struct {
 	Coordinates Coordinates
 	fallback    Gaussian
 	logFallback float64 // of the factor on its density
+	logsOfQ     normals.LogDensities
 }
 
 // CountedDraws measure the share of a mixture that lies within bounds, to 0.002 or better.
@@ -30,7 +32,7 @@ const CountedDraws = 1 << 16
 
 // RestrictMixture returns a mixture of some coordinates on the domain, whose draws beyond a bound are replaced by those of a Gaussian.
 func (d *Domain) RestrictMixture(q *models.NormalMixture, in Coordinates, fallback models.Gaussian) *Mixture {
-	m := &Mixture{Q: q, Coordinates: in, fallback: Gaussian{fallback, d}}
+	m := &Mixture{Q: q, Coordinates: in, fallback: Gaussian{fallback, d}, logsOfQ: normals.Prepare(q)}
 	if !d.HasBounds() {
 		return m
 	}
@@ -53,9 +55,8 @@ func (m *Mixture) Draw(stream *rng.Stream) []float64 {
 
 // LogDensities returns log q at states [n·dim] of the domain, [n].
 func (m *Mixture) LogDensities(states []float32) (out []float64) {
-	for u := range slices.Chunk(m.Coordinates.Select(backend.To64(states)), m.Q.Dim()) {
-		out = append(out, m.Q.LogProb(u)-m.Coordinates.logVolume)
-	}
+	out = m.logsOfQ(m.Coordinates.Select(backend.To64(states)))
+	floats.AddConst(-m.Coordinates.logVolume, out)
 	if m.fallback.On.HasBounds() {
 		for i, ofFallback := range m.fallback.LogDensities(states) {
 			out[i] = floats.LogSumExp([]float64{out[i], ofFallback + m.logFallback})

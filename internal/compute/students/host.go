@@ -17,7 +17,7 @@ import (
 // This file evaluates and samples a mixture on the host, by matrix products in float32.
 
 const (
-	// blockRows are multiplied at once, so that the result stays in the cache.
+	// blockRows are the work of one goroutine at a time.
 	blockRows = 384
 	// A term that is so many nats below the largest one is lost in the rounding of the products.
 	negligibleNats = 16
@@ -38,13 +38,16 @@ func newMap(matrix []float64, rank int) linearMap {
 	}
 }
 
-// get returns the maps of all components, whose matrices a function gives.
-func (l *linearMaps) get(q *Mixture, matrix func(k int) []float64) []linearMap {
-	l.once.Do(func() {
-		l.maps = make([]linearMap, q.Components())
-		parallel.For(len(l.maps), func(k int) { l.maps[k] = newMap(matrix(k), len(q.Columns)) })
-	})
-	return l.maps
+// prepareColourers returns the inverse of each Wₖ.
+func (q *Mixture) prepareColourers() []linearMap {
+	rank, maps := len(q.Columns), make([]linearMap, q.Components())
+	parallel.For(len(maps), func(k int) { maps[k] = newMap(dense.InvertLower(q.unpackWhitening(k), rank), rank) })
+	return maps
+}
+
+func (q *Mixture) prepareDistances() *dense.Mahalanobis {
+	size := len(q.Whitenings) / q.Components()
+	return dense.NewMahalanobis(q.centre, slices.Collect(slices.Chunk(q.Means, len(q.Columns))), func(k int) []float32 { return q.Whitenings[k*size:][:size] })
 }
 
 // unpackWhitening returns Wₖ, [rank·rank] or its diagonal.
@@ -58,11 +61,6 @@ func (q *Mixture) unpackWhitening(k int) []float64 {
 		copy(matrix[i*rank:], backend.To64(q.row(k, i)))
 	}
 	return matrix
-}
-
-// invertWhitening returns the inverse of Wₖ, in the same form.
-func (q *Mixture) invertWhitening(k int) []float64 {
-	return dense.InvertLower(q.unpackWhitening(k), len(q.Columns))
 }
 
 // offsets returns Wₖ(mₖ − centre) of all components, [K·rank].
@@ -85,24 +83,17 @@ func (q *Mixture) offsets() (offsets []float32) {
 // LogDensities returns log q at states [n·Dim], [n].
 func (q *Mixture) LogDensities(states []float64) []float64 {
 	rank, components := len(q.Columns), q.Components()
-	whiteners, offsets := q.whiteners.get(q, q.unpackWhitening), q.offsets()
 	out := make([]float64, len(states)/q.Dim)
 	parallel.For((len(out)+blockRows-1)/blockRows, func(block int) {
 		logs := out[block*blockRows : min(len(out), (block+1)*blockRows)]
-		centred, whitened := make([]float32, len(logs)*rank), make([]float32, len(logs)*rank)
-		for i := range logs {
-			state := states[(block*blockRows+i)*q.Dim:]
-			for j, column := range q.Columns {
-				centred[i*rank+j] = float32(state[column] - q.centre[j])
+		rows := make([]float64, 0, len(logs)*rank)
+		for state := range slices.Chunk(states[block*blockRows*q.Dim:][:len(logs)*q.Dim], q.Dim) {
+			for _, column := range q.Columns {
+				rows = append(rows, state[column])
 			}
 		}
-		squares, bounds := make([]float64, len(logs)*components), make([]float64, components)
-		for k, whiten := range whiteners {
-			whiten(whitened, centred)
-			for i := range logs {
-				squares[i*components+k] = squaredDistance(whitened[i*rank:][:rank], offsets[k*rank:][:rank])
-			}
-		}
+		squares, bounds := make([]float32, len(logs)*components), make([]float64, components)
+		q.distances().Squares(squares, rows)
 		for i := range logs {
 			logs[i] = q.sumTerms(squares[i*components:][:components], bounds)
 		}
@@ -110,26 +101,13 @@ func (q *Mixture) LogDensities(states []float64) []float64 {
 	return out
 }
 
-// squaredDistance returns ‖a − b‖², in four sums that need not wait for each other.
-func squaredDistance(a, b []float32) float64 {
-	var s0, s1, s2, s3 float32
-	for ; len(a) >= 4 && len(b) >= 4; a, b = a[4:], b[4:] {
-		d0, d1, d2, d3 := a[0]-b[0], a[1]-b[1], a[2]-b[2], a[3]-b[3]
-		s0, s1, s2, s3 = s0+float32(d0*d0), s1+float32(d1*d1), s2+float32(d2*d2), s3+float32(d3*d3)
-	}
-	for j, v := range a {
-		s0 += float32((v - b[j]) * (v - b[j]))
-	}
-	return float64(s0 + s1 + s2 + s3)
-}
-
 // sumTerms returns log q of a state with the squared distances [K]. bounds is memory for K numbers, with which it skips most logarithms.
-func (q *Mixture) sumTerms(squares, bounds []float64) float64 {
+func (q *Mixture) sumTerms(squares []float32, bounds []float64) float64 {
 	rank := len(q.Columns)
 	for k, square := range squares {
-		bounds[k] = q.peaks[k] - tdist.BoundDecay(square, q.Degrees[k], rank)
+		bounds[k] = q.peaks[k] - q.bounds[k].At(square)
 	}
-	term := func(k int) float64 { return q.peaks[k] - tdist.LogDecay(squares[k], q.Degrees[k], rank) }
+	term := func(k int) float64 { return q.peaks[k] - tdist.LogDecay(float64(squares[k]), q.Degrees[k], rank) }
 	top, sum := term(floats.MaxIdx(bounds)), 0.0
 	for k, bound := range bounds {
 		if bound < top-negligibleNats {
@@ -153,18 +131,19 @@ func (q *Mixture) Draw(stream *rng.Stream, n int) (draws, logOwn []float64) {
 		counts[k]++
 	}
 	draws = make([]float64, 0, n*rank)
-	for k, colour := range q.colourers.get(q, q.invertWhitening) {
+	for k, colour := range q.colourers() {
 		if counts[k] == 0 {
 			continue
 		}
 		standard := make([]float32, counts[k]*rank)
-		origin := make([]float32, rank)
 		for z := range slices.Chunk(standard, rank) {
 			spread := math.Sqrt(q.Degrees[k] / (2 * drawGamma(stream, q.Degrees[k]/2)))
+			square := 0.0
 			for j := range z {
 				z[j] = float32(spread * stream.Normal())
+				square += float64(z[j] * z[j])
 			}
-			logOwn = append(logOwn, q.peaks[k]-tdist.LogDecay(squaredDistance(z, origin), q.Degrees[k], rank))
+			logOwn = append(logOwn, q.peaks[k]-tdist.LogDecay(square, q.Degrees[k], rank))
 		}
 		apart, mean := make([]float32, len(standard)), q.mean(k)
 		colour(apart, standard)

@@ -20,6 +20,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
 	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
 	"github.com/kelvin-ebm/kelvin/internal/compute/tdist"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -41,16 +42,12 @@ type Mixture struct {
 	Parameters
 	centre []float64 // the mean of the means, [rank]; differences of large numbers would lose their digits in float32
 	peaks  []float64 // the log density of each component at its mean, [K]
+	bounds []tdist.DecayBound
 
 	// These take long to compute, and few uses need all of them.
-	whiteners, colourers linearMaps
-	input                func() *fixed.Array
-}
-
-// linearMaps has a map for each component, which is computed once.
-type linearMaps struct {
-	once sync.Once
-	maps []linearMap
+	distances func() *dense.Mahalanobis
+	colourers func() []linearMap
+	input     func() *fixed.Array
 }
 
 // New returns the mixture with the parameters rounded to float32, since their other digits depend on the architecture.
@@ -65,9 +62,10 @@ func New(p Parameters) *Mixture {
 			row := q.row(k, i)
 			peak += math.Log(float64(row[len(row)-1]))
 		}
-		q.peaks = append(q.peaks, peak)
+		q.peaks, q.bounds = append(q.peaks, peak), append(q.bounds, tdist.NewDecayBound(p.Degrees[k], 1, rank))
 	}
 	q.centre, q.input = backend.Single(q.centre), sync.OnceValue(q.newInput)
+	q.distances, q.colourers = sync.OnceValue(q.prepareDistances), sync.OnceValue(q.prepareColourers)
 	return q
 }
 
@@ -79,8 +77,9 @@ func (p Parameters) LogMass() float64 { return floats.LogSumExp(p.LogWeights) }
 
 // shares returns the weights with the sum 1, [K].
 func (p Parameters) shares() (shares []float64) {
+	logMass := p.LogMass()
 	for _, logWeight := range p.LogWeights {
-		shares = append(shares, math.Exp(logWeight-p.LogMass()))
+		shares = append(shares, math.Exp(logWeight-logMass))
 	}
 	return shares
 }

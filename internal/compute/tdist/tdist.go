@@ -17,8 +17,17 @@ func LogDecay(square, degrees float64, dim int) float64 {
 	return float64((degrees + float64(dim)) / 2 * math.Log(1+square/degrees))
 }
 
-// BoundDecay returns a lower bound of [LogDecay] in a fraction of its time. The bits of a number are the chord of its binary logarithm.
-func BoundDecay(square, degrees float64, dim int) float64 {
-	const one, perOctave = 1023 << 52, 1 << 52
-	return float64((degrees + float64(dim)) / 2 * math.Ln2 / perOctave * float64(int64(math.Float64bits(1+square/degrees))-one))
+// DecayBound gives a lower bound of [LogDecay] in a fraction of its time. The bits of a number are the chord of its binary logarithm.
+type DecayBound struct{ perSquare, perBit float64 }
+
+// NewDecayBound returns that of a distribution whose scale matrix is a variance times the identity.
+func NewDecayBound(degrees, variance float64, dim int) DecayBound {
+	const perOctave = 1 << 52
+	return DecayBound{1 / (degrees * variance), (degrees + float64(dim)) / 2 * math.Ln2 / perOctave}
+}
+
+// At returns the bound at a squared distance from 0.
+func (b DecayBound) At(square float32) float64 {
+	const one = 1023 << 52
+	return float64(b.perBit * float64(int64(math.Float64bits(1+float64(float64(square)*b.perSquare)))-one))
 }

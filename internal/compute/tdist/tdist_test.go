@@ -14,8 +14,8 @@ func TestOneDegreeOfFreedomIsCauchy(t *testing.T) {
 // The chord of a binary logarithm is at most 0.0861 below it.
 func TestTheBoundIsJustBelowTheDecay(t *testing.T) {
 	const degrees, dim = 5, 3
-	for square := 1e-9; square < 1e30; square *= 1.37 {
-		if gap := LogDecay(square, degrees, dim) - BoundDecay(square, degrees, dim); gap < -1e-12 || gap > 0.0861*math.Ln2*(degrees+dim)/2 {
+	for square := float32(1e-9); square < 1e30; square *= 1.37 {
+		if gap := LogDecay(float64(square), degrees, dim) - NewDecayBound(degrees, 1, dim).At(square); gap < -1e-12 || gap > 0.0861*math.Ln2*(degrees+dim)/2 {
 			t.Errorf("at %g the bound is %g below the decay", square, gap)
 		}
 	}

@@ -26,7 +26,7 @@ const Narrowest = 1e-3
 type Mixture struct {
 	Dim        int
 	Diagonal   bool
-	Products   bool        // wide rows are multiplied as matrices in float32, which is several times as fast and gives other last digits
+	Products   bool        // rows are multiplied as matrices in float32, which is several times as fast and gives other last digits
 	Weights    []float64   // [K]
 	Means      [][]float64 // [K][Dim]
 	Factors    [][]float64 // L of the covariances LLᵀ, [K][Dim·Dim], or [K][Dim] if these are diagonal
@@ -80,7 +80,7 @@ const (
 // Improved continues EM from the responsibilities of m, which must be for as many rows. The rows themselves may have changed.
 func (m *Mixture) Improved(rows []float64, o Options) *Mixture {
 	now, every, before := m, 1, math.Inf(-1)
-	if o.Sparse && len(m.Weights) > 2*refresh {
+	if o.Sparse && len(m.Weights) > 2*refresh && !m.usesProducts() { // Products measure all components as fast as loops do a few.
 		every = refresh
 	}
 	if o.Iterations == 0 {
@@ -234,7 +234,7 @@ func (m *Mixture) relativeSize(covariance, common []float64) (ratio float64) {
 
 // spreads returns the weighted sums of (x − mean)(x − mean)ᵀ of all components, [K·triangle].
 func (m *Mixture) spreads(rows, means []float64) []float64 {
-	if m.usesProducts() {
+	if m.usesProducts() && m.Dim >= vectors {
 		return m.spreadsByProducts(rows, means)
 	}
 	dim, size := m.Dim, m.triangle()

@@ -53,6 +53,10 @@ func (m *Mixture) expectAll(rows []float64, earlier [][]share, sparse bool) {
 			e.try(c, scales[c], row)
 			e.forget() // it keeps its place in the sums
 		}
+		if m.students != nil && squares != nil {
+			e.tryStudents(scales, row)
+			return
+		}
 		for c, scale := range scales {
 			if scale+e.peak >= e.floor {
 				e.try(c, scale, row)

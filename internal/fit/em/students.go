@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
 	"github.com/kelvin-ebm/kelvin/internal/compute/tdist"
 )
 
@@ -25,6 +26,7 @@ type studentTail struct {
 	degrees  int // an index of degreeGrid
 	variance float64
 	logPeak  float64 // the log density at the mean, less that of the normal distribution with LLᵀ
+	bound    tdist.DecayBound
 
 	// Of the M step: the index that the component had before, the divisor of its covariance, and the sum of its rows' pulls.
 	origin         int32
@@ -33,7 +35,7 @@ type studentTail struct {
 
 func newStudentTail(degrees int, variance float64, dim int) studentTail {
 	logPeak := tdist.LogPeak(degreeGrid[degrees], dim) + float64(float64(dim)/2*math.Log(2*math.Pi/variance))
-	return studentTail{degrees: degrees, variance: variance, logPeak: logPeak}
+	return studentTail{degrees: degrees, variance: variance, logPeak: logPeak, bound: tdist.NewDecayBound(degreeGrid[degrees], variance, dim)}
 }
 
 // pull returns the weight of a row at a squared distance in the mean and the covariance.
@@ -52,7 +54,7 @@ func NewStudents(rows, weights []float64, means, factors [][]float64) *Mixture {
 	dim := len(means[0])
 	m := &Mixture{Dim: dim, Diagonal: len(factors[0]) == dim, Products: true, Weights: weights, Means: means, Factors: factors}
 	for _, factor := range factors {
-		m.inverse = append(m.inverse, packInverse(factor, dim))
+		m.inverse = append(m.inverse, dense.PackLower(dense.InvertLower(factor, dim), dim))
 	}
 	m.setScales()
 	m.students = new(studentTails(slices.Repeat([]studentTail{newStudentTail(usualDegrees, 1, dim)}, len(weights))))
@@ -98,11 +100,21 @@ func (s *studentTails) selectComponents(kept []int, counts, pulls []float64, shr
 	return &out
 }
 
+// tryStudents calls tryStudent for the components that a bound does not rule out for the current row, whose distances must be known.
+func (e *expectation) tryStudents(scales, row []float64) {
+	tails, known := *e.of.students, e.known[:len(scales)]
+	for c, scale := range scales {
+		if t := &tails[c]; scale+t.logPeak-t.bound.At(known[c]) >= e.floor {
+			e.tryStudent(c, scale, row)
+		}
+	}
+}
+
 // tryStudent is [expectation.try] under Student tails.
 func (e *expectation) tryStudent(c int, scale float64, row []float64) {
 	const maxLeverage = 0.99 // It is below 1 but for rounding.
 	m := e.of
-	t := (*m.students)[c]
+	t := &(*m.students)[c]
 	var square float64
 	if e.known != nil {
 		square = float64(e.known[c])
@@ -117,9 +129,6 @@ func (e *expectation) tryStudent(c int, scale float64, row []float64) {
 			scale -= math.Log(rest) / 2
 		}
 	}
-	if scale+t.logPeak-tdist.BoundDecay(square/t.variance, degreeGrid[t.degrees], m.Dim) < e.floor {
-		return
-	}
 	term := scale + t.logDensity(square, m.Dim)
 	if term < e.floor {
 		return
@@ -130,22 +139,16 @@ func (e *expectation) tryStudent(c int, scale float64, row []float64) {
 
 // fit returns the likeliest tails near s for the distances of an E step, and sets the pulls of its shares.
 func (s *studentTails) fit(shares [][]share, dim int) *studentTails {
-	const reach, maxMembers = 2, 1000 // of degreeGrid; and the rows of a component that are enough
-	members := make([][]share, len(*s))
-	for _, ofRow := range shares {
-		for _, one := range ofRow {
-			if len(members[one.of]) < maxMembers || len(*s) == 1 { // The rows are in random order.
-				members[one.of] = append(members[one.of], one)
-			}
-		}
-	}
+	const reach = 1 // of degreeGrid
+	members := collectMembers(shares, len(*s))
 	out := slices.Clone(*s)
 	for c, was := range *s {
 		best := math.Inf(-1)
 		for degrees := max(0, was.degrees-reach); degrees < min(len(degreeGrid), was.degrees+reach+1); degrees++ {
 			t, likelihood := fitVariance(members[c], degrees, was.variance, dim)
 			if likelihood > best {
-				best, out[c].degrees, out[c].variance, out[c].logPeak = likelihood, t.degrees, t.variance, t.logPeak
+				t.origin, t.divisor, t.pulls = was.origin, was.divisor, was.pulls
+				best, out[c] = likelihood, t
 			}
 		}
 	}
@@ -157,10 +160,32 @@ func (s *studentTails) fit(shares [][]share, dim int) *studentTails {
 	return &out
 }
 
+// collectMembers returns enough shares of each of k components to fit its tail. Most shares are light, and a systematic sample stands for these.
+func collectMembers(shares [][]share, k int) [][]share {
+	const maxMembers, lightMass = 1000, 0.5
+	members, light := make([][]share, k), make([]float64, k)
+	for _, ofRow := range shares {
+		for _, one := range ofRow {
+			if len(members[one.of]) >= maxMembers && k > 1 { // The rows are in random order.
+				continue
+			}
+			if one.mass < lightMass {
+				if light[one.of] += one.mass; light[one.of] < lightMass {
+					continue
+				}
+				light[one.of] -= lightMass
+				one.mass = lightMass
+			}
+			members[one.of] = append(members[one.of], one)
+		}
+	}
+	return members
+}
+
 // fitVariance returns the likeliest tail with some degrees of freedom for the rows of a component, and their log likelihood. It iterates
 // from a variance, with the divisor of Kent, Tyler and Vardi (1994), which converges in few steps.
 func fitVariance(members []share, degrees int, variance float64, dim int) (t studentTail, likelihood float64) {
-	const iterations, minVariance = 4, narrowestTail * narrowestTail
+	const iterations, minVariance = 3, narrowestTail * narrowestTail
 	t = studentTail{degrees: degrees, variance: variance}
 	for range iterations {
 		squares, pulls := float64(dim)*t.variance, 1.0 // A component may have no rows.

@@ -26,10 +26,10 @@ const (
 	// The average has at most maxFits fits, maxStudents components, and maxNumbers numbers in their matrices. These bound the memory, and
 	// with the iterations of EM the time.
 	maxFits, maxStudents, maxNumbers = 8, 256, 1 << 22
-	// The iterations of EM for a new fit, for another shrinkage, and on all rows.
+	// The iterations of EM for a new fit, for another shrinkage, and on all rows if the search had hardly any of them.
 	firstIterations, shrinkIterations, finalIterations = 8, 3, 12
 	// minGain is worth another fit, in nats per row. A fit with less than minShare of the weight is left out.
-	minGain, minShare = 0.003, 0.03
+	minGain, minShare = 0.015, 0.03
 )
 
 var recentStudents memo.Last[*students.Mixture]
@@ -273,11 +273,12 @@ func (s *studentSearch) finish(trials []studentTrial) *students.Mixture {
 	}
 	perTrial := max(1, min(len(s.folds), maxFits/len(trials), s.maxComponents/components))
 	rows := s.whiten(subsample.Rows(s.Values, s.Dim, s.Order))
+	iterations := max(1, finalIterations*(len(rows)-len(s.folds[0].Rest))/len(rows))
 	var fits []*em.Mixture
 	var shares []float64
 	for at, t := range trials {
 		for _, fit := range t.fits[:perTrial] {
-			fits = append(fits, fit.For(rows, em.Normal()).Improved(rows, s.chooseOptions(t.shrink, finalIterations)).WithoutRows())
+			fits = append(fits, fit.For(rows, em.Normal()).Improved(rows, s.chooseOptions(t.shrink, iterations)).WithoutRows())
 			shares = append(shares, weights[at]/float64(perTrial))
 		}
 	}

@@ -41,13 +41,12 @@ func (t *Terms) describeAnchors() (all anchors) {
 	n := max(rowsPerStep, min(maxAnchors, maxNumbers/t.dim))
 	rows := backend.Single(t.Rows(n))
 	for x := range slices.Chunk(rows, t.dim) {
-		a := t.describeAnchor(x)
-		if t.SearchPoints > 0 {
-			a.logReference = t.Reference.LogProb(x)
-		}
-		all.rows = append(all.rows, a)
+		all.rows = append(all.rows, t.describeAnchor(x))
 	}
 	if t.SearchPoints > 0 {
+		for i, logReference := range t.logReferences(rows) {
+			all.rows[i].logReference = logReference
+		}
 		all.inner = t.findInnerRadius(rows)
 		all.outliers = t.Outliers()
 	}

@@ -19,6 +19,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
+	"github.com/kelvin-ebm/kelvin/internal/compute/normals"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -54,9 +55,9 @@ type Terms struct {
 	dim     int
 	anchors func() anchors
 
-	// For the search: the root of the wall's covariance, and the defensive components of the reference with their weights.
-	wallRoot  triangle
-	defensive *models.NormalMixture
+	// For the search: the root of the wall's covariance, and the density of the reference.
+	wallRoot      triangle
+	logReferences normals.LogDensities
 }
 
 // New returns the terms; nil if the Config has neither.
@@ -66,10 +67,8 @@ func New(c Config) *Terms {
 	}
 	t := &Terms{Config: c, dim: c.Mixture.Dim()}
 	t.anchors = sync.OnceValue(t.describeAnchors)
-	if q := c.Reference; c.SearchPoints > 0 {
-		n := q.Defensive
-		t.wallRoot = c.Wall.Factor(t.dim)
-		t.defensive = &models.NormalMixture{Weights: q.Weights[:n], Means: q.Means[:n], Factors: q.Factors[:n], Shares: q.Shares, Widths: q.Widths}
+	if c.SearchPoints > 0 {
+		t.wallRoot, t.logReferences = c.Wall.Factor(t.dim), normals.Prepare(c.Reference)
 	}
 	return t
 }

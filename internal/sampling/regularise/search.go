@@ -1,7 +1,6 @@
 package regularise
 
 import (
-	"math"
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
@@ -90,6 +89,14 @@ func findUsualLogWeight(rows []anchor, probes []probe) float64 {
 
 // raiseMinima returns a term for each searcher at its probe, and moves the searchers on. usual is the log weight of the rows.
 func (t *Terms) raiseMinima(searchers []searcher, probes []probe, usual float64) (terms []term) {
+	if len(probes) == 0 {
+		return nil
+	}
+	x := make([]float64, 0, len(probes)*t.dim)
+	for _, p := range probes {
+		x = append(x, p.x...)
+	}
+	logReferences := t.logReferences(x)
 	for i, p := range probes {
 		s := &searchers[i]
 		if !p.isFinite() {
@@ -97,18 +104,12 @@ func (t *Terms) raiseMinima(searchers []searcher, probes []probe, usual float64)
 			terms = append(terms, term{x: p.x})
 			continue
 		}
-		s.excess = t.measureExcess(-p.energy-t.Wall.EnergyAt(s.radius)-usual-tolerance, p.x)
+		s.excess = 0
+		if excess := -p.energy - t.Wall.EnergyAt(s.radius) - logReferences[i] - usual - tolerance; excess > 0 {
+			s.excess = min(excess, maxExcess)
+		}
 		terms = append(terms, term{p.x, -raiseWeight * s.excess / float64(len(probes))})
 		s.Step(t.wallRoot.multiplyTransposed(p.gradient), s.radius, true)
 	}
 	return terms
-}
-
-// measureExcess returns level − log Reference at a point [dim], within 0 and maxExcess. The defensive components alone bound that from
-// above, which spares the others at most points.
-func (t *Terms) measureExcess(level float64, x []float64) float64 {
-	if !(level > t.defensive.LogProb(x)) {
-		return 0
-	}
-	return math.Min(maxExcess, math.Max(0, level-t.Reference.LogProb(x)))
 }
