@@ -64,7 +64,7 @@ func CountWork(ctx context.Context, m *Model) (work StateWork, err error) {
 }
 
 // countOptimizer returns what SOAP and the regularisation add to an optimizer, see [plan.Experiment].
-func (work StateWork) countOptimizer(m *Model) (state int, gradients float64) {
+func (work StateWork) countOptimizer(m *Model) (state int, gradients, onHost float64) {
 	const passes = 2 // of a gradient: forward and backward
 	terms := m.regularisation()
 	state = terms.StateSize()
@@ -73,8 +73,9 @@ func (work StateWork) countOptimizer(m *Model) (state int, gradients float64) {
 		r := soap.New(m.Network.Params())
 		state += 2 * r.Size() // the factors and the bases
 		gradients += float64(r.MultiplyAdds()) / float64(passes*max(1, work.multiplyAdds))
+		onHost = r.CountRenewalWork(m.Steps) / float64(max(1, m.Steps))
 	}
-	return state, gradients
+	return state, gradients, onHost
 }
 
 // Plan is [Model.Plan] for a model with this work.
@@ -90,7 +91,7 @@ func (work StateWork) Plan(m *Model, replicas int, measured *tempering.Round, jo
 	onGPUs := cfg.Backend.Kind == backend.CUDA || cfg.Backend.Kind == backend.Auto && backend.HasGPU()
 	e.OnGo, e.OnGPU, e.Data = cfg.Backend.Kind == backend.Go, onGPUs, m.Data.Bytes()+m.Test.Bytes()
 	e.Precision, e.Arrays = cfg.Backend.Precision, len(m.Network.Params())
-	e.OptimizerState, e.OptimizerGradients = work.countOptimizer(m)
+	e.OptimizerState, e.OptimizerGradients, e.HostMultiplyAdds = work.countOptimizer(m)
 	_, ofLargeMixture := m.planLargeMixture()
 	e.Data += ofLargeMixture
 	if m.ContextDim() > 0 {

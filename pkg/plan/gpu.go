@@ -14,6 +14,7 @@ const (
 	linkBandwidth   = 200e9 // between two cards of a machine
 	hostBandwidth   = 12e9  // between a card and the host
 	launchCost      = 5e-6
+	hostSpeed       = 30e9 // multiply-adds of one core in a matrix product, as measured on the EPYC
 	// launchesOfArray is the number of kernels in a gradient, for each array of the parameters. `make gpu-compile` counts 3 to 4 for MLPs.
 	launchesOfArray = 3.5
 	// learningPasses is how many gradients for the state take as many kernels as one for the parameters.
@@ -44,7 +45,7 @@ func (e Experiment) secondsOfGradient() float64 {
 
 // optimizerSeconds returns the time of an optimizer step. A card reads the gradient twice, and reads and writes each vector of the state.
 func (e Experiment) optimizerSeconds() float64 {
-	seconds := optimizerCost + e.OptimizerGradients*e.secondsOfGradient()
+	seconds := optimizerCost + e.OptimizerGradients*e.secondsOfGradient() + e.HostMultiplyAdds/hostSpeed
 	if !e.OnGPU {
 		return seconds + parameterCost*float64(e.Params)
 	}

@@ -61,6 +61,8 @@ type Experiment struct {
 	// work of its step beyond that of Adam, in gradients at one state: the rotations, the score prior and the search for spurious minima.
 	OptimizerState     int
 	OptimizerGradients float64
+	// HostMultiplyAdds is the mean work of a step for which the device waits: the renewal of SOAP's bases.
+	HostMultiplyAdds float64
 
 	// Products is the number of values that the matrix products and convolutions of one evaluation of the network give for a
 	// state. Twice is set if the loss contains gradients with respect to the state, so that its gradient is a second

@@ -11,14 +11,10 @@
 package soap
 
 import (
-	"math"
 	"math/bits"
 
 	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"gonum.org/v1/gonum/mat"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -28,8 +24,10 @@ const (
 	maxSide = 256
 	// factorDecay makes the factors a sum over about a hundred steps.
 	factorDecay = 0.99
-	// maxInterval is the largest number of steps between two eigendecompositions.
+	// maxInterval is the largest number of steps between two renewals of the bases.
 	maxInterval = 128
+	// renewalsPerDoubling of the steps are made until then.
+	renewalsPerDoubling = 4
 )
 
 // Rotations has the places of a network's matrices in the flat vectors. A nil one rotates nothing.
@@ -182,69 +180,9 @@ func contract(a *Node, axisOfA int, b *Node, axisOfB int) *Node {
 // IsDue reports whether the bases are renewed after so many steps. They change fastest at first, so the interval grows with the steps. It
 // depends on nothing else, which gives a resumed training the same bits.
 func IsDue(steps int) bool {
-	const renewalsPerDoubling = 4
 	if steps == 0 {
 		return false
 	}
 	interval := 1 << (bits.Len(uint(steps)) - 1) / renewalsPerDoubling
 	return steps%min(max(2, interval), maxInterval) == 0
-}
-
-// Renew replaces the bases [Size] by the eigenvectors of the factors [Size], and moves Adam's two moments [P] to the new axes, all in place.
-// The second moment takes the old axes to be uncorrelated.
-func (r *Rotations) Renew(factors, bases, first, second []float32) {
-	allCosines := make([]*mat.Dense, 2*len(r.blocks))
-	parallel.For(len(allCosines), func(i int) { // The device waits for these.
-		if s := r.blocks[i/2].sides[i%2]; s.rotated {
-			allCosines[i] = s.renewBasis(factors, bases)
-		}
-	})
-	for i, b := range r.blocks {
-		read := func(v []float32) *mat.Dense {
-			return mat.NewDense(b.sides[0].length, b.sides[1].length, backend.To64(v[b.at:][:b.size()]))
-		}
-		if !b.sides[0].rotated && !b.sides[1].rotated {
-			continue
-		}
-		mean, square := read(first), read(second)
-		for axis, s := range b.sides {
-			if !s.rotated {
-				continue
-			}
-			cosines := allCosines[2*i+axis]
-			mean = multiplyAlong(mean, cosines, axis)
-			cosines.MulElem(cosines, cosines)
-			square = multiplyAlong(square, cosines, axis)
-		}
-		copy(first[b.at:], backend.To32(mean.RawMatrix().Data))
-		copy(second[b.at:], backend.To32(square.RawMatrix().Data))
-	}
-}
-
-// renewBasis returns the cosines between the new axes, by row, and the old ones. If the factor is not finite, the basis stays.
-func (s side) renewBasis(factors, bases []float32) *mat.Dense {
-	n := s.length
-	old := mat.NewDense(n, n, backend.To64(bases[s.at:][:n*n]))
-	vectors := mat.DenseCopyOf(old)
-	factor := mat.NewSymDense(n, backend.To64(factors[s.at:][:n*n]))
-	if trace := factor.Trace(); trace > 0 && trace < math.Inf(1) {
-		if eigen := new(mat.EigenSym); eigen.Factorize(factor, true) {
-			eigen.VectorsTo(vectors)
-		}
-	}
-	copy(bases[s.at:], backend.To32(vectors.RawMatrix().Data))
-	cosines := new(mat.Dense)
-	cosines.Mul(vectors.T(), old)
-	return cosines
-}
-
-// multiplyAlong returns a matrix with a map applied to each of its columns (axis 0) or rows (axis 1).
-func multiplyAlong(matrix, by *mat.Dense, axis int) *mat.Dense {
-	out := new(mat.Dense)
-	if axis == 0 {
-		out.Mul(by, matrix)
-	} else {
-		out.Mul(matrix, by.T())
-	}
-	return out
 }

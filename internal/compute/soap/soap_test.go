@@ -37,7 +37,9 @@ func TestAGradientOfRankOneBecomesOneNumber(t *testing.T) {
 	}
 	factors := run("factors", make([]float32, r.Size()), func(g, factors *Node) *Node { return r.Accumulate(factors, g) })
 	bases, first, second := r.Identity(), slices.Clone(gradient), slices.Repeat([]float32{2}, len(gradient))
-	r.Renew(factors, bases, first, second)
+	for range 2 { // Each iteration leaves the shift of the error.
+		r.Renew(factors, bases, first, second)
+	}
 	rotated := run("rotate", bases, func(g, bases *Node) *Node { return r.Rotate(g, bases, false) })
 	back := run("back", bases, func(g, bases *Node) *Node { return r.Rotate(r.Rotate(g, bases, false), bases, true) })
 
@@ -46,13 +48,33 @@ func TestAGradientOfRankOneBecomesOneNumber(t *testing.T) {
 		sizes[i] = math.Abs(v)
 	}
 	for name, pair := range map[string][2][]float64{
-		"rotated gradient": {sizes, {7, 8, 0, 0, 0, 0, 0, 15}},
+		"rotated gradient": {sizes, {7, 8, 15, 0, 0, 0, 0, 0}},
 		"rotated back":     {backend.To64(back), backend.To64(gradient)},
 		"first moment":     {backend.To64(first), backend.To64(rotated)},
 		"second moment":    {backend.To64(second), slices.Repeat([]float64{2}, len(gradient))},
 	} {
 		if !floats.EqualApprox(pair[0], pair[1], 1e-4) {
 			t.Errorf("%s: %v, want %v", name, pair[0], pair[1])
+		}
+	}
+}
+
+// The second differences of a chain of n points have the sines as their eigenvectors. Their inverse has the entries below.
+func TestRenewalsConvergeToTheEigenvectors(t *testing.T) {
+	const n, renewals = 7, 200
+	r, factors := New([]models.Param{{Shape: []int{1, n}}}), make([]float32, n*n)
+	for at := range factors {
+		i, j := at/n+1, at%n+1
+		factors[at] = float32(min(i, j) * (n + 1 - max(i, j)))
+	}
+	bases := r.Identity()
+	for range renewals {
+		r.Renew(factors, bases, make([]float32, n), make([]float32, n))
+	}
+	for at, got := range bases {
+		want := math.Sqrt(2.0/(n+1)) * math.Sin(float64((at/n+1)*(at%n+1))*math.Pi/(n+1))
+		if math.Abs(math.Abs(float64(got))-math.Abs(want)) > 1e-4 {
+			t.Fatalf("number %d of axis %d is %g, want ±%g", at/n, at%n, got, want)
 		}
 	}
 }
