@@ -32,7 +32,7 @@ func (o *opener) openChains(b *Backend, cfg Config) error {
 
 // ForChains returns the backend for Markov chains: b itself, or one of kind go if the configuration asks for it. build builds the graph of
 // a chain step from inputs of these shapes. With auto, kind go is used unless XLA saves more time in a typical training than it needs
-// to compile, as for many chains of a network with attention. The choice only depends on the graph, so a repeated or extended training gets
+// to compile, as for operations without a kernel in Go. The choice only depends on the graph, so a repeated or extended training gets
 // the same bits.
 func (b *Backend) ForChains(inputs []Input, build func(in []*graph.Node) []*graph.Node) *Backend {
 	if b.chains == nil {

@@ -6,6 +6,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gomlx/gomlx/pkg/core/dtypes"
+	"github.com/gomlx/gomlx/pkg/core/graph"
+	ml "github.com/gomlx/gomlx/pkg/ml/context"
+	"github.com/gomlx/gomlx/pkg/ml/layers"
+
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -83,29 +88,35 @@ func TestWhereChainsCompute(t *testing.T) {
 		t.Skipf("auto is %s here", auto.Kind())
 	}
 	spec := groupTraining(t, Layout{Placement: "ladder", Split: 1, Rungs: 3, Chains: 8, Groups: 1}, "state", nil).Spec
-	for _, tc := range []struct {
-		model       models.Config
-		dim, chains int
-		want        string
-	}{
-		{models.Config{Kind: "mlp", Hidden: []int{16, 16}}, 2, 8, backend.Go},
-		{models.Config{Kind: "conv", Channels: []int{4, 8}}, 64, 8, backend.Go},
-		{models.Config{Kind: "transformer", Energy: "mean"}, 64, 256, backend.CPU},
-		{models.Config{Kind: "transformer", Energy: "mean"}, 64, 2, backend.Go},                       // not worth compiling
-		{models.Config{Kind: "transformer", Energy: "mean", EmbedDim: new(16)}, 64, 2048, backend.Go}, // mostly elementwise work
-	} {
-		network, err := tc.model.WithDefaults().Build(tc.dim)
+	build := func(network models.Energy, err error) models.Energy {
 		if err != nil {
 			t.Fatal(err)
 		}
+		return network
+	}
+	inFloat64 := build(models.FromGoMLX(64, func(c *ml.Context, x *graph.Node) *graph.Node { // for which the Go backend has no kernels
+		x = graph.ConvertDType(layers.DenseWithBias(c, x, 256), dtypes.Float64)
+		return graph.ConvertDType(graph.ReduceSum(graph.Sin(x), 1), dtypes.Float32)
+	}))
+	for _, tc := range []struct {
+		name    string
+		network models.Energy
+		chains  int
+		want    string
+	}{
+		{"an MLP", build(models.Config{Kind: "mlp", Hidden: []int{16, 16}}.WithDefaults().Build(2)), 8, backend.Go},
+		{"a CNN", build(models.Config{Kind: "conv", Channels: []int{4, 8}}.WithDefaults().Build(64)), 8, backend.Go},
+		{"a transformer", build(models.Config{Kind: "transformer", Energy: "mean"}.WithDefaults().Build(64)), 256, backend.Go},
+		{"float64", inFloat64, 256, backend.CPU},
+	} {
 		spec := spec
-		spec.Network, spec.Base, spec.Reference, spec.Rungs = network, nil, nil, 1
+		spec.Network, spec.Base, spec.Reference, spec.Rungs = tc.network, nil, nil, 1
 		spec.Chains = tc.chains
 		if got := spec.ChainsOn(auto); got != tc.want {
-			t.Errorf("%s: chains on %s, want %s", tc.model.Kind, got, tc.want)
+			t.Errorf("%s: chains on %s, want %s", tc.name, got, tc.want)
 		}
 		if got := spec.ChainsOn(testutil.Backend(t, backend.CPU)); got != backend.CPU {
-			t.Errorf("%s on xla:cpu as asked for: chains on %s", tc.model.Kind, got)
+			t.Errorf("%s on xla:cpu as asked for: chains on %s", tc.name, got)
 		}
 	}
 }

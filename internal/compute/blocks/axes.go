@@ -11,13 +11,19 @@ import (
 type axes struct {
 	first  []int // for each node, the number of its first axis
 	parent []int
-	// leads holds the axes that repeat another axis: a reshape merged several axes into one, and the other axis was the first of them. The
-	// number is the count of entries for each entry of the other axis.
+	// leads holds the axes that repeat another axis: a reshape merged several axes into one, and the other axis was among them.
 	leads    map[int][]lead
 	repeated map[int][]lead // the inverse, by joined axes
 }
 
-type lead struct{ of, times int }
+// lead names an axis with a repetition.
+type lead struct {
+	of int
+	repetition
+}
+
+// repetition says that a merged axis has so many entries for each entry of one of its parts, and that the parts before that one have outer entries.
+type repetition struct{ times, outer int }
 
 func axesOf(nodes []*node) *axes {
 	a := &axes{leads: map[int][]lead{}}
@@ -41,7 +47,7 @@ func (a *axes) joinLeads() (joined bool) {
 	first := map[lead]int{} // by the merged axis
 	for merged := range a.parent {
 		for _, l := range a.leads[merged] {
-			key := lead{a.find(merged), l.times}
+			key := lead{a.find(merged), l.repetition}
 			if other, known := first[key]; !known {
 				first[key] = l.of
 			} else if a.find(other) != a.find(l.of) {
@@ -161,8 +167,8 @@ func (n *node) keeps(axis int) bool {
 	return false
 }
 
-// reshape joins the axes that a reshape keeps. If it merges several axes into one, or splits one into several, reshape records this for the
-// first of them.
+// reshape joins the axes that a reshape keeps. If it merges several axes into one, or splits one into several, reshape records this for each
+// of them. PyTorch's attention puts the tokens before the batch.
 func (a *axes) reshape(n, m *node) {
 	x, y := n.shape.Dimensions, m.shape.Dimensions
 	for i, j := 0, 0; i < len(x) && j < len(y); {
@@ -190,35 +196,49 @@ func (a *axes) reshape(n, m *node) {
 		case p == q:
 			a.same(n, fromI, m, fromJ)
 		case p%q == 0:
-			a.leads[here] = append(a.leads[here], lead{there, p / q})
+			a.leads[here] = append(a.leads[here], lead{there, repetition{p / q, 1}})
 		case q%p == 0:
-			a.leads[there] = append(a.leads[there], lead{here, q / p})
+			a.leads[there] = append(a.leads[there], lead{here, repetition{q / p, 1}})
+		}
+		if i == fromI+1 {
+			a.addLaterParts(here, there, y[fromJ:j])
+		} else if j == fromJ+1 {
+			a.addLaterParts(there, here, x[fromI:i])
+		}
+	}
+}
+
+// addLaterParts records the parts of a merged axis after the first one. They have some dimensions, and their axes are numbered from first on.
+func (a *axes) addLaterParts(merged, first int, dims []int) {
+	for k := 1; k < len(dims); k++ {
+		if dims[k] > 1 {
+			a.leads[merged] = append(a.leads[merged], lead{first + k, repetition{size(dims) / dims[k], size(dims[:k])}})
 		}
 	}
 }
 
 // family is the set of axes over the same rows. Each of them has a whole number of entries for each row.
 type family struct {
-	rows  int
-	times map[int]int // by the joined axes
+	rows int
+	axes map[int]repetition // by the joined axes
 }
 
 // familyOf returns the family of the rows of an axis.
 func (a *axes) familyOf(root, rows int) family {
 	if a.repeated == nil {
 		a.repeated = map[int][]lead{}
-		for axis, leads := range a.leads {
-			for _, l := range leads {
+		for axis := range a.parent {
+			for _, l := range a.leads[axis] {
 				of := a.find(l.of)
-				a.repeated[of] = append(a.repeated[of], lead{a.find(axis), l.times})
+				a.repeated[of] = append(a.repeated[of], lead{a.find(axis), l.repetition})
 			}
 		}
 	}
-	f := family{rows, map[int]int{root: 1}}
+	f := family{rows, map[int]repetition{root: {1, 1}}}
 	for queue := []int{root}; len(queue) > 0; queue = queue[1:] {
 		for _, r := range a.repeated[queue[0]] {
-			if f.times[r.of] == 0 {
-				f.times[r.of] = f.times[queue[0]] * r.times
+			if part := f.axes[queue[0]]; f.axes[r.of].times == 0 {
+				f.axes[r.of] = repetition{part.times * r.times, part.outer * r.outer}
 				queue = append(queue, r.of)
 			}
 		}
@@ -231,7 +251,7 @@ func (a *axes) familyOf(root, rows int) family {
 func (a *axes) rowAxis(n *node, f family) (axis, times int) {
 	axis = -1
 	for i, d := range n.shape.Dimensions {
-		t := f.times[a.find(a.first[n.id]+i)]
+		t := f.axes[a.find(a.first[n.id]+i)].times
 		if t == 0 || d != t*f.rows {
 			continue
 		}
@@ -241,4 +261,9 @@ func (a *axes) rowAxis(n *node, f family) (axis, times int) {
 		axis, times = i, t
 	}
 	return axis, times
+}
+
+// countBefore returns the entries of a node's array that vary more slowly than the rows of a family, which are on an axis.
+func (a *axes) countBefore(n *node, f family, axis int) int {
+	return size(n.shape.Dimensions[:axis]) * f.axes[a.find(a.first[n.id]+axis)].outer
 }

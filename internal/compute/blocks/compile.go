@@ -214,7 +214,7 @@ func (c *compiler) fusedLoop(s fusedLoop) {
 			e.add(instr{kernel: lanes.Store, out: c.result(n), a: v.ref, op: e.transfer(n, dims, row)})
 		}
 	}
-	task.ops, task.cleared = withEpilogues(e.block), e.cleared
+	task.ops, task.cleared = withoutMoves(withEpilogues(e.block)), e.cleared
 	task.folds(e.folded, c.owner.threads == 1)
 	c.tasks = append(c.tasks, taskOf(task))
 	for _, f := range e.after {

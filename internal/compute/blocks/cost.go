@@ -7,7 +7,6 @@ type cost struct {
 	operations   int
 	work         float64
 	products     float64
-	pairs        float64 // products of two arrays of each row, as in attention
 	convolutions float64 // products that read 3×3 neighbours in place
 	moved        float64 // paddings and concatenations of rows
 	fallen       float64 // operations on GoMLX's Go backend
@@ -18,13 +17,13 @@ const (
 	typicalCalls     = 30_000 // 3,000 training steps of 10 chain steps
 	compileTime      = 50e6   // nanoseconds for each operation of a chain step, in all programs of the chains
 	quickCompilation = 20e9   // nanoseconds
-	attentionGain    = 0.4    // what XLA saves in networks with attention or patches, as a share of their work
+	patchesGain      = 0.4    // what XLA saves in networks that pad and concatenate much, as a share of their work
 	fallenSlowdown   = 20
 	fallenOverhead   = 5000 // nanoseconds for each operation
 )
 
 // Slow reports whether XLA would run the graphs so far in less time over a typical training, its compilation included. XLA gains on
-// operations that have no kernel here, and on wide networks with attention or copied patches; it loses on 3×3 convolutions.
+// operations that have no kernel here, and on patches that are concatenated; it loses on attention and on 3×3 convolutions.
 func (b *Backend) Slow() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -34,10 +33,8 @@ func (b *Backend) Slow() bool {
 		return true
 	}
 	gain := c.fallen - c.convolutions
-	network := c.products > c.work/5
-	attention := c.pairs > c.products/50 && c.products > c.work/2 // in a narrow network, the work between the products is faster here
-	if network && (attention || c.moved > c.products/8) {
-		gain += attentionGain * (c.work - c.convolutions)
+	if c.products > c.work/5 && c.moved > c.products/8 {
+		gain += patchesGain * (c.work - c.convolutions)
 	}
 	return gain*typicalCalls > compilation
 }
@@ -64,9 +61,6 @@ func (b *Backend) weigh(p *plan) {
 		switch n.op {
 		case backends.OpTypeDotGeneral:
 			c.products += w
-			if len(n.attributes.(productAttributes).batch[0]) > 0 {
-				c.pairs += w
-			}
 			if n.in[0].op == opNeighbours {
 				c.convolutions += w
 			}

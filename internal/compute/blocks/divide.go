@@ -2,7 +2,6 @@ package blocks
 
 import (
 	"slices"
-	"unsafe"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
@@ -57,6 +56,12 @@ func (i *instr) grain() grain {
 			g = grain{entries: y, out: z * feature, a: x * feature, beyond: (n*lanes.Panel - z) * feature}
 		}
 		g.d, g.e = g.out/feature*int(i.op.FB), g.out/feature*int(i.op.FC)
+		if i.op.VA == lanes.Gathered { // A part with one entry keeps its operand whole too.
+			g.a, g.d = 0, 0
+			if y > 1 {
+				g.d = 4 * x
+			}
+		}
 		return g
 	case lanes.Convolve:
 		return grain{entries: int(i.op.VB), out: int(i.op.VA) * z * feature, first: int(i.op.FB), beyond: (n*lanes.Panel - z) * feature}
@@ -201,7 +206,7 @@ func (i *instr) spans() (reads, writes []span) {
 		use(i.c, g.c, 0, &reads)
 	}
 	if i.kernel == lanes.Move { // only the features that it moves
-		from := unsafe.Slice((*int32)(unsafe.Add(i.c.base, i.c.off)), i.op.N)
+		from := i.sources()
 		each := int(i.op.M) * vector
 		reads = append(reads, span{i.a.space, i.a.at + i.a.off + max(0, int(slices.Min(from)))*each, i.a.at + i.a.off + (int(slices.Max(from))+1)*each})
 		return reads, writes

@@ -112,7 +112,7 @@ func (e *emitter) operand(n *node) value {
 }
 
 func (e *emitter) transfer(n *node, dims []int, row int) lanes.Op {
-	lead := size(dims[:row])
+	lead := e.plan.axes.countBefore(n, e.family, row)
 	return lanes.Op{N: int64(size(dims) / lead), M: int64(e.vectors), X: int64(e.family.rows), Y: int64(lead)}
 }
 

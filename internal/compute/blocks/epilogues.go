@@ -10,12 +10,7 @@ import (
 // withEpilogues returns the operations of a block in which a product includes the multiplication, addition or both that alone reads it. Its
 // results then need not be written and read again. x·1 + y and x·y − 0 have the bits of x + y and x·y, so one epilogue serves all three.
 func withEpilogues(ops []instr) (all []instr) {
-	uses := map[*place]int{}
-	for _, i := range ops {
-		for _, r := range i.refs() {
-			uses[r.place]++
-		}
-	}
+	uses := countUses(ops)
 	products, included := map[*place]instr{}, map[*place]bool{}
 	for _, i := range ops {
 		if i.kernel == lanes.Product && uses[i.out.place] == 2 {

@@ -3,7 +3,9 @@ package blocks
 import (
 	"slices"
 
+	"github.com/gomlx/gomlx/backends"
 	"github.com/gomlx/gomlx/pkg/core/dtypes"
+	"github.com/gomlx/gomlx/pkg/core/shapes"
 )
 
 // maxFewProducts is the largest number of multiplications for [compiler.fewProducts]; they take 0.1 ms.
@@ -76,4 +78,40 @@ func (c *compiler) rowsAdded(n *node) {
 		}
 		return nil
 	}, x, which, rows, out)
+}
+
+// gatherTerms returns a ScatterSum into zeros at constant places as the sums of gathered terms, in the same order; nil if it is another one,
+// or if a few places get most terms. That is the gradient of choosing particles or edges, which then stays within a fused loop.
+func (s *simplifier) gatherTerms(n *node) *node {
+	const maxPadding = 4 // times the terms and their places
+	places, updates := constants(n.in[1]), n.in[2]
+	if start, isEven := evenly(n.in[0]); !addsRows(n) || len(places) == 0 || !isEven || start != 0 {
+		return nil
+	}
+	targets, rest := n.shape.Dimensions[0], n.shape.Dimensions[1:]
+	terms, longest := make([][]int32, targets), 1
+	for i, place := range places {
+		if place >= 0 && place < targets {
+			terms[place] = append(terms[place], int32(i))
+			longest = max(longest, len(terms[place]))
+		}
+	}
+	if targets*longest > maxPadding*(len(places)+targets) {
+		return nil
+	}
+	var indices []int32
+	for _, of := range terms { // The padding has the index after the last term.
+		indices = append(append(indices, of...), slices.Repeat([]int32{int32(len(places))}, longest-len(of))...)
+	}
+	withRest := func(dims ...int) []int { return append(dims, rest...) }
+	updates = s.reshaped(updates, shapes.Make(dtypes.Float32, withRest(len(places))...))
+	padding := append([]backends.PadAxis{{End: 1}}, make([]backends.PadAxis, len(rest))...)
+	padded := s.made(backends.OpTypePad, dtypes.Float32, withRest(len(places)+1), padding, updates, s.constant([]float32{0}))
+	at := gatherAttributes{indexAxis: 2, collapsed: []int{0}, starts: []int{0}, sizes: withRest(1)}
+	for axis := range rest {
+		at.offsets = append(at.offsets, 2+axis)
+	}
+	chosen := s.made(backends.OpTypeConstant, dtypes.Int32, []int{targets, longest, 1}, indices)
+	gathered := s.made(backends.OpTypeGather, dtypes.Float32, withRest(targets, longest), at, padded, chosen)
+	return s.rewrite(&node{op: backends.OpTypeReduceSum, in: []*node{gathered}, shape: n.shape, attributes: []int{1}})
 }

@@ -126,3 +126,29 @@ func TestNumbersBecomeIntegers(t *testing.T) {
 		}
 	}
 }
+
+// Whole numbers have exact sums. A particle may be in no pair, or in several.
+func TestTheGradientOfChosenParticlesStaysInOneFusedLoop(t *testing.T) {
+	const rows, particles = 40, 5
+	chosen, loops := []int32{3, 0, 3, 1, 3, 0, 4}, 0
+	b := watched{New(inner(t), plainBuilder, 1), func(p *program) {
+		for _, task := range p.tasks {
+			if task.blocks != nil {
+				loops++
+			}
+		}
+	}}
+	x := array{make([]float32, rows*particles*2), []int{rows, particles, 2}}
+	for i := range x.values {
+		x.values[i] = float32(i%11 - 5)
+	}
+	got := evaluate(b, []array{x}, func(in []*Node) []*Node {
+		y := Gather(Transpose(in[0], 0, 1), Reshape(Const(in[0].Graph(), chosen), -1, 1))
+		return []*Node{MulScalar(Gradient(ReduceAllSum(Square(y)), in[0])[0], 0.5)}
+	})[0]
+	for i, v := range x.values {
+		if want := v * []float32{2, 1, 0, 3, 1}[i/2%particles]; got[i] != want || loops != 1 {
+			t.Fatalf("number %d is %g in %d fused loops, want %g in 1", i, got[i], loops, want)
+		}
+	}
+}

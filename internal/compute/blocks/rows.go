@@ -70,7 +70,7 @@ func (a *axes) stands(n *node, f family) standing {
 	x := n.in[0].shape
 	switch n.op {
 	case backends.OpTypeReshape:
-		return has(at[0] >= 0 && size(x.Dimensions[:at[0]]) == size(n.shape.Dimensions[:max(row, 0)]))
+		return has(at[0] >= 0 && row >= 0 && a.countBefore(n.in[0], f, at[0]) == a.countBefore(n, f, row))
 	case backends.OpTypeTranspose:
 		return has(at[0] >= 0 && n.attributes.([]int)[max(row, 0)] == at[0])
 	case backends.OpTypeBroadcastInDim:

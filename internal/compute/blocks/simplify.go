@@ -106,6 +106,10 @@ func (s *simplifier) rewrite(n *node) *node {
 		return s.extreme(n)
 	case backends.OpTypeDotGeneral:
 		return s.apart(n)
+	case backends.OpTypeScatterSum:
+		if sum := s.gatherTerms(n); sum != nil {
+			return sum
+		}
 	case backends.OpTypeWhere:
 		// Derivatives that are set by hand come with a choice that is known, and would tie each result to a sum over all rows.
 		if truth, known := n.in[0].attributes.([]bool); known && len(truth) == 1 && n.in[0].op == backends.OpTypeConstant {

@@ -54,6 +54,28 @@ func attention(in []*Node) []*Node {
 	return append(Gradient(ReduceAllSum(Mul(y, y)), in...), y)
 }
 
+// tokensFirst is attention as PyTorch exports it, with the tokens before the rows, after a product with overlapping patches of the tokens.
+func tokensFirst(in []*Node) []*Node {
+	x, w := in[0], in[1]
+	d := x.Shape().Dimensions
+	rows, tokens, width := d[0], d[1], d[2]
+	patches := make([][]int32, 2*tokens)
+	for i := range patches {
+		patches[i] = []int32{int32((i + 1) / 2 % tokens)}
+	}
+	gathered := Transpose(Gather(Transpose(x, 0, 1), Const(x.Graph(), patches)), 0, 1)
+	y := DotGeneral(Reshape(gathered, rows, tokens, 2*width), []int{2}, nil, w, []int{0}, nil)
+	y = Tanh(Reshape(Dot(Reshape(Transpose(y, 0, 1), tokens*rows, width), in[2]), tokens, rows, width))
+	heads := Transpose(Reshape(y, tokens, rows*2, width/2), 0, 1)
+	scores := Tanh(DotGeneral(heads, []int{2}, []int{0}, heads, []int{2}, []int{0}))
+	energy := ReduceSum(Reshape(scores, rows, 2*tokens*tokens), 1)
+	return []*Node{energy, Gradient(ReduceAllSum(energy), w)[0], y}
+}
+
+func drawTokens(r *rand.Rand, rows int) []array {
+	return []array{random(r, 1, rows, 9, 40), random(r, 0.1, 80, 40), random(r, 0.1, 40, 40)}
+}
+
 // fewRows are graphs with enough work for several threads in one block of rows.
 var fewRows = map[string]struct {
 	build func(in []*Node) []*Node
@@ -64,6 +86,7 @@ var fewRows = map[string]struct {
 	"convolutions": {images, func(r *rand.Rand, rows int) []array {
 		return []array{random(r, 1, rows, 7, 6, 3), random(r, 0.3, 27, 16), random(r, 1, 16), random(r, 0.3, 9*16, 5)}
 	}},
+	"tokens first": {tokensFirst, drawTokens},
 	"attention": {attention, func(r *rand.Rand, rows int) []array {
 		return []array{random(r, 1, rows, 9, 20), random(r, 0.3, 20, 22), random(r, 0.3, 20, 22), random(r, 0.3, 20, 22)}
 	}},

@@ -42,7 +42,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00e8ef05187de2c4; BYTE $0x00 // vbroadcastss .LCPI1_0(%rip), %ymm0
+	QUAD $0x00f8ef05187de2c4; BYTE $0x00 // vbroadcastss .LCPI1_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB1_2:
 	LONG $0x4c57fcc5; WORD $0x2032 // vxorps 32(%rdx,%rsi), %ymm0, %ymm1
@@ -68,7 +68,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00e90f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI2_0(%rip), %ymm0
+	QUAD $0x00f90f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI2_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB2_2:
 	LONG $0x4c54fcc5; WORD $0x2032 // vandps 32(%rdx,%rsi), %ymm0, %ymm1
@@ -119,7 +119,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00e74b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI4_0(%rip), %ymm0
+	QUAD $0x00f74b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI4_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB4_2:
 	LONG $0x0c51fcc5; BYTE $0x32 // vsqrtps (%rdx,%rsi), %ymm1
@@ -147,37 +147,37 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00e72f1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_3(%rip), %ymm3
-	QUAD $0x00e7da3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_7(%rip), %ymm7
-	QUAD $0x00e78905187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_8(%rip), %ymm8
-	QUAD $0x00e6f80d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_9(%rip), %ymm9
-	QUAD $0x00e77315187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_10(%rip), %ymm10
-	QUAD $0x00e71a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_11(%rip), %ymm11
-	QUAD $0x00e71d25587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_12(%rip), %ymm12
-	QUAD $0x00e6a82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_13(%rip), %ymm13
-	QUAD $0x00e69f35587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_13(%rip), %ymm14
+	QUAD $0x00f72f1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_3(%rip), %ymm3
+	QUAD $0x00f7da3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_7(%rip), %ymm7
+	QUAD $0x00f78905187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_8(%rip), %ymm8
+	QUAD $0x00f6f80d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_9(%rip), %ymm9
+	QUAD $0x00f77315187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_10(%rip), %ymm10
+	QUAD $0x00f71a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_11(%rip), %ymm11
+	QUAD $0x00f71d25587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_12(%rip), %ymm12
+	QUAD $0x00f6a82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI5_13(%rip), %ymm13
+	QUAD $0x00f69f35587d62c4; BYTE $0x00 // vpbroadcastd .LCPI5_13(%rip), %ymm14
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB5_2:
-	QUAD $0x00e78f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_0(%rip), %ymm0
+	QUAD $0x00f78f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_0(%rip), %ymm0
 	LONG $0x4c5ffcc5; WORD $0x2032 // vmaxps 32(%rdx,%rsi), %ymm0, %ymm1
 	LONG $0x045ffcc5; BYTE $0x32 // vmaxps (%rdx,%rsi), %ymm0, %ymm0
-	QUAD $0x00e73715187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_1(%rip), %ymm2
+	QUAD $0x00f73715187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_1(%rip), %ymm2
 	LONG $0xc05decc5 // vminps %ymm0, %ymm2, %ymm0
 	LONG $0xc95decc5 // vminps %ymm1, %ymm2, %ymm1
-	QUAD $0x00e75215187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_2(%rip), %ymm2
+	QUAD $0x00f75215187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_2(%rip), %ymm2
 	LONG $0xfa287cc5 // vmovaps %ymm2, %ymm15
 	LONG $0xaa7562c4; BYTE $0xfb // vfmsub213ps %ymm3, %ymm1, %ymm15
 	LONG $0xaa7de2c4; BYTE $0xd3 // vfmsub213ps %ymm3, %ymm0, %ymm2
 	LONG $0xe358ecc5 // vaddps %ymm3, %ymm2, %ymm4
 	LONG $0xeb5884c5 // vaddps %ymm3, %ymm15, %ymm5
-	QUAD $0x00e77b35187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_4(%rip), %ymm6
+	QUAD $0x00f77b35187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_4(%rip), %ymm6
 	LONG $0xb855e2c4; BYTE $0xce // vfmadd231ps %ymm6, %ymm5, %ymm1
 	LONG $0xb85de2c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm4, %ymm0
-	QUAD $0x00e65435187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_5(%rip), %ymm6
+	QUAD $0x00f65435187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_5(%rip), %ymm6
 	LONG $0xb84de2c4; BYTE $0xc4 // vfmadd231ps %ymm4, %ymm6, %ymm0
 	LONG $0xb84de2c4; BYTE $0xcd // vfmadd231ps %ymm5, %ymm6, %ymm1
 	LONG $0xe728fcc5 // vmovaps %ymm7, %ymm4
-	QUAD $0x00e6b135187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_6(%rip), %ymm6
+	QUAD $0x00f6b135187de2c4; BYTE $0x00 // vbroadcastss .LCPI5_6(%rip), %ymm6
 	LONG $0xa875e2c4; BYTE $0xe6 // vfmadd213ps %ymm6, %ymm1, %ymm4
 	LONG $0xef28fcc5 // vmovaps %ymm7, %ymm5
 	LONG $0xa87de2c4; BYTE $0xee // vfmadd213ps %ymm6, %ymm0, %ymm5
@@ -236,50 +236,50 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00e51c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm0
+	QUAD $0x00f51c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00e57a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_15(%rip), %ymm0
+	QUAD $0x00f57a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_15(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
 	// .LBB6_2:
 	LONG $0x24287cc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm12
 	LONG $0x4c287cc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm9
-	QUAD $0x00e51c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_0(%rip), %ymm2
+	QUAD $0x00f51c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_0(%rip), %ymm2
 	LONG $0x5f6cc1c4; BYTE $0xcc // vmaxps %ymm12, %ymm2, %ymm1
 	LONG $0x5f6cc1c4; BYTE $0xd1 // vmaxps %ymm9, %ymm2, %ymm2
 	LONG $0x4c297cc5; WORD $0x6024 // vmovaps %ymm9, 96(%rsp)
-	QUAD $0x00e5c71d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm11
+	QUAD $0x00f5c71d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm11
 	LONG $0xf25da4c5 // vminps %ymm2, %ymm11, %ymm6
 	LONG $0xe15da4c5 // vminps %ymm1, %ymm11, %ymm4
-	QUAD $0x00e5b215187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_2(%rip), %ymm10
+	QUAD $0x00f5b215187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_2(%rip), %ymm10
 	LONG $0x287c41c4; BYTE $0xea // vmovaps %ymm10, %ymm13
-	QUAD $0x00e4fc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_3(%rip), %ymm0
+	QUAD $0x00f4fc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_3(%rip), %ymm0
 	LONG $0xaa5d62c4; BYTE $0xe8 // vfmsub213ps %ymm0, %ymm4, %ymm13
 	LONG $0xd2297cc5 // vmovaps %ymm10, %ymm2
 	LONG $0xaa4de2c4; BYTE $0xd0 // vfmsub213ps %ymm0, %ymm6, %ymm2
 	LONG $0xc858ecc5 // vaddps %ymm0, %ymm2, %ymm1
 	LONG $0xe85894c5 // vaddps %ymm0, %ymm13, %ymm5
-	QUAD $0x00e5cd3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_4(%rip), %ymm15
+	QUAD $0x00f5cd3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_4(%rip), %ymm15
 	LONG $0xb855c2c4; BYTE $0xe7 // vfmadd231ps %ymm15, %ymm5, %ymm4
 	LONG $0xb875c2c4; BYTE $0xf7 // vfmadd231ps %ymm15, %ymm1, %ymm6
-	QUAD $0x00e4a61d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_5(%rip), %ymm3
+	QUAD $0x00f4a61d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_5(%rip), %ymm3
 	LONG $0xb865e2c4; BYTE $0xf1 // vfmadd231ps %ymm1, %ymm3, %ymm6
 	LONG $0xb865e2c4; BYTE $0xe5 // vfmadd231ps %ymm5, %ymm3, %ymm4
-	QUAD $0x00e56b05187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm8
+	QUAD $0x00f56b05187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm8
 	LONG $0xc7297cc5 // vmovaps %ymm8, %ymm7
-	QUAD $0x00e4fa1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
+	QUAD $0x00f4fa1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
-	QUAD $0x00e5031d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm11
+	QUAD $0x00f5031d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm11
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
-	QUAD $0x00e4681d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm11
+	QUAD $0x00f4681d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm11
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
-	QUAD $0x00e4d91d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm11
+	QUAD $0x00f4d91d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm11
 	LONG $0xa84d42c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm6, %ymm8
 	LONG $0xa85dc2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm4, %ymm7
-	QUAD $0x00e47635187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_11(%rip), %ymm14
+	QUAD $0x00f47635187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_11(%rip), %ymm14
 	LONG $0xa85dc2c4; BYTE $0xfe // vfmadd213ps %ymm14, %ymm4, %ymm7
 	LONG $0xa84d42c4; BYTE $0xc6 // vfmadd213ps %ymm14, %ymm6, %ymm8
 	LONG $0xec59dcc5 // vmulps %ymm4, %ymm4, %ymm5
@@ -287,10 +287,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa83de2c4; BYTE $0xce // vfmadd213ps %ymm6, %ymm8, %ymm1
 	LONG $0x4c29fcc5; WORD $0x4024 // vmovaps %ymm1, 64(%rsp)
 	LONG $0xa845e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm7, %ymm5
-	QUAD $0x00e4f335187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_13(%rip), %ymm6
+	QUAD $0x00f4f335187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_13(%rip), %ymm6
 	LONG $0x5f4cc1c4; BYTE $0xe4 // vmaxps %ymm12, %ymm6, %ymm4
 	LONG $0x5f4cc1c4; BYTE $0xf1 // vmaxps %ymm9, %ymm6, %ymm6
-	QUAD $0x00e49c05187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_14(%rip), %ymm8
+	QUAD $0x00f49c05187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_14(%rip), %ymm8
 	LONG $0xfe5dbcc5 // vminps %ymm6, %ymm8, %ymm7
 	LONG $0xcc5d3cc5 // vminps %ymm4, %ymm8, %ymm9
 	LONG $0xd6297cc5 // vmovaps %ymm10, %ymm6
@@ -303,15 +303,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb83dc2c4; BYTE $0xff // vfmadd231ps %ymm15, %ymm8, %ymm7
 	LONG $0xb865c2c4; BYTE $0xf8 // vfmadd231ps %ymm8, %ymm3, %ymm7
 	LONG $0xb86542c4; BYTE $0xca // vfmadd231ps %ymm10, %ymm3, %ymm9
-	QUAD $0x00e4951d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm3
+	QUAD $0x00f4951d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_7(%rip), %ymm3
 	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
-	QUAD $0x00e4241d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
+	QUAD $0x00f4241d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_6(%rip), %ymm11
 	LONG $0xa84542c4; BYTE $0xd3 // vfmadd213ps %ymm11, %ymm7, %ymm10
-	QUAD $0x00e4323d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm15
+	QUAD $0x00f4323d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_8(%rip), %ymm15
 	LONG $0xa84542c4; BYTE $0xd7 // vfmadd213ps %ymm15, %ymm7, %ymm10
-	QUAD $0x00e39c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm1
+	QUAD $0x00f39c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_9(%rip), %ymm1
 	LONG $0xa84562c4; BYTE $0xd1 // vfmadd213ps %ymm1, %ymm7, %ymm10
-	QUAD $0x00e41205187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm0
+	QUAD $0x00f41205187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_10(%rip), %ymm0
 	LONG $0xa84562c4; BYTE $0xd0 // vfmadd213ps %ymm0, %ymm7, %ymm10
 	LONG $0xa84542c4; BYTE $0xd6 // vfmadd213ps %ymm14, %ymm7, %ymm10
 	LONG $0xc75944c5 // vmulps %ymm7, %ymm7, %ymm8
@@ -327,13 +327,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x7245c1c4; WORD $0x17f5 // vpslld $23, %ymm13, %ymm7
 	LONG $0x346f7dc5; BYTE $0x24 // vmovdqa (%rsp), %ymm14
 	LONG $0xfffe8dc5 // vpaddd %ymm7, %ymm14, %ymm7
-	QUAD $0x00e3442d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_16(%rip), %ymm13
+	QUAD $0x00f3442d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_16(%rip), %ymm13
 	LONG $0xcf5814c5 // vaddps %ymm7, %ymm13, %ymm9
 	LONG $0xb84562c4; BYTE $0xcd // vfmadd231ps %ymm5, %ymm7, %ymm9
 	LONG $0x5c6ffdc5; WORD $0x2024 // vmovdqa 32(%rsp), %ymm3
 	LONG $0xebfecdc5 // vpaddd %ymm3, %ymm6, %ymm5
 	LONG $0xe572d5c5; BYTE $0x01 // vpsrad $1, %ymm5, %ymm5
-	QUAD $0x00e2ef1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm11
+	QUAD $0x00f2ef1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI6_12(%rip), %ymm11
 	LONG $0x582cc1c4; BYTE $0xfb // vaddps %ymm11, %ymm10, %ymm7
 	LONG $0xf572adc5; BYTE $0x17 // vpslld $23, %ymm5, %ymm10
 	LONG $0xfe2d41c4; BYTE $0xd6 // vpaddd %ymm14, %ymm10, %ymm10
@@ -342,7 +342,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
 	LONG $0xedfe8dc5 // vpaddd %ymm5, %ymm14, %ymm5
 	LONG $0xed59c4c5 // vmulps %ymm5, %ymm7, %ymm5
-	QUAD $0x00e3b63d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm7
+	QUAD $0x00f3b63d187de2c4; BYTE $0x00 // vbroadcastss .LCPI6_1(%rip), %ymm7
 	LONG $0xc244c1c4; WORD $0x05c4 // vcmpnltps %ymm12, %ymm7, %ymm0
 	LONG $0x4a55c3c4; WORD $0x00c1 // vblendvps %ymm0, %ymm9, %ymm5, %ymm0
 	LONG $0xf272edc5; BYTE $0x17 // vpslld $23, %ymm2, %ymm2
@@ -384,19 +384,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc0ec8148; WORD $0x0000; BYTE $0x00 // subq $192, %rsp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0x00e22205187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm0
+	QUAD $0x00f22205187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm0
 	QUAD $0x000080248429fcc5; BYTE $0x00 // vmovaps %ymm0, 128(%rsp)
-	QUAD $0x00e29c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_1(%rip), %ymm0
+	QUAD $0x00f29c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_1(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x6024 // vmovaps %ymm0, 96(%rsp)
-	QUAD $0x00e23d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_20(%rip), %ymm2
+	QUAD $0x00f23d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_20(%rip), %ymm2
 	LONG $0x5429fcc5; WORD $0x2024 // vmovaps %ymm2, 32(%rsp)
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00e1cc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_2(%rip), %ymm0
+	QUAD $0x00f1cc05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_2(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00e1c235587de2c4; BYTE $0x00 // vpbroadcastd .LCPI7_3(%rip), %ymm6
-	QUAD $0x00e1e505587d62c4; BYTE $0x00 // vpbroadcastd .LCPI7_4(%rip), %ymm8
-	QUAD $0x00e1f00d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_5(%rip), %ymm9
-	QUAD $0x00e1eb15187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_6(%rip), %ymm10
+	QUAD $0x00f1c235587de2c4; BYTE $0x00 // vpbroadcastd .LCPI7_3(%rip), %ymm6
+	QUAD $0x00f1e505587d62c4; BYTE $0x00 // vpbroadcastd .LCPI7_4(%rip), %ymm8
+	QUAD $0x00f1f00d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_5(%rip), %ymm9
+	QUAD $0x00f1eb15187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_6(%rip), %ymm10
 	LONG $0x000156e9; BYTE $0x00 // jmp .LBB7_2
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB7_4:
@@ -413,35 +413,35 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd2febdc5 // vpaddd %ymm2, %ymm8, %ymm2
 	LONG $0xea5834c5 // vaddps %ymm2, %ymm9, %ymm13
 	LONG $0xf35834c5 // vaddps %ymm3, %ymm9, %ymm14
-	QUAD $0x00e26c1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm3
+	QUAD $0x00f26c1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm3
 	LONG $0xd328fcc5 // vmovaps %ymm3, %ymm2
 	LONG $0xa80dc2c4; BYTE $0xd2 // vfmadd213ps %ymm10, %ymm14, %ymm2
 	LONG $0xa815c2c4; BYTE $0xda // vfmadd213ps %ymm10, %ymm13, %ymm3
-	QUAD $0x00e14125187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm4
+	QUAD $0x00f14125187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm4
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
-	QUAD $0x00e18225187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm4
+	QUAD $0x00f18225187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm4
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
-	QUAD $0x00e15f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm4
+	QUAD $0x00f15f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm4
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
-	QUAD $0x00e1c825187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm4
+	QUAD $0x00f1c825187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm4
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
-	QUAD $0x00e17525187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm4
+	QUAD $0x00f17525187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm4
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
-	QUAD $0x00e0ee25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm4
+	QUAD $0x00f0ee25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm4
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
-	QUAD $0x00e21325187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm4
+	QUAD $0x00f21325187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm4
 	LONG $0xa815e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm13, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0x5914c1c4; BYTE $0xe5 // vmulps %ymm13, %ymm13, %ymm4
-	QUAD $0x00e1233d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm15
+	QUAD $0x00f1233d187d62c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm15
 	LONG $0x5924c1c4; BYTE $0xef // vmulps %ymm15, %ymm11, %ymm5
-	QUAD $0x00e12d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm0
+	QUAD $0x00f12d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm0
 	LONG $0xb87de2c4; BYTE $0xec // vfmadd231ps %ymm4, %ymm0, %ymm5
 	LONG $0xe45994c5 // vmulps %ymm4, %ymm13, %ymm4
 	LONG $0xb865e2c4; BYTE $0xec // vfmadd231ps %ymm4, %ymm3, %ymm5
@@ -452,7 +452,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb86de2c4; BYTE $0xe3 // vfmadd231ps %ymm3, %ymm2, %ymm4
 	LONG $0xdd5894c5 // vaddps %ymm5, %ymm13, %ymm3
 	LONG $0xd4588cc5 // vaddps %ymm4, %ymm14, %ymm2
-	QUAD $0x00e18a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm0
+	QUAD $0x00f18a05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm0
 	LONG $0xb87dc2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm0, %ymm2
 	LONG $0xb87dc2c4; BYTE $0xdb // vfmadd231ps %ymm11, %ymm0, %ymm3
 	// .LBB7_5:
@@ -475,10 +475,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd3ebedc5 // vpor %ymm3, %ymm2, %ymm2
 	LONG $0x0e7de2c4; BYTE $0xd2 // vtestps %ymm2, %ymm2
 	LONG $0xfe75840f; WORD $0xffff // je .LBB7_4
-	QUAD $0x00e1241d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_18(%rip), %ymm3
+	QUAD $0x00f1241d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_18(%rip), %ymm3
 	LONG $0xd3c294c5; BYTE $0x01 // vcmpltps %ymm3, %ymm13, %ymm2
 	LONG $0xdbc29cc5; BYTE $0x01 // vcmpltps %ymm3, %ymm12, %ymm3
-	QUAD $0x00e02125187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_19(%rip), %ymm4
+	QUAD $0x00f02125187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_19(%rip), %ymm4
 	LONG $0xec5994c5 // vmulps %ymm4, %ymm13, %ymm5
 	LONG $0xdc591cc5 // vmulps %ymm4, %ymm12, %ymm11
 	LONG $0x4a1d43c4; WORD $0x30db // vblendvps %ymm3, %ymm11, %ymm12, %ymm11
@@ -502,29 +502,29 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd2febdc5 // vpaddd %ymm2, %ymm8, %ymm2
 	LONG $0xfa5834c5 // vaddps %ymm2, %ymm9, %ymm15
 	LONG $0xd358b4c5 // vaddps %ymm3, %ymm9, %ymm2
-	QUAD $0x00e0922d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm5
+	QUAD $0x00f0922d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_7(%rip), %ymm5
 	LONG $0xdd28fcc5 // vmovaps %ymm5, %ymm3
 	LONG $0xa86dc2c4; BYTE $0xda // vfmadd213ps %ymm10, %ymm2, %ymm3
 	LONG $0xa805c2c4; BYTE $0xea // vfmadd213ps %ymm10, %ymm15, %ymm5
-	QUAD $0x00df6725187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm4
+	QUAD $0x00ef6725187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_8(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
-	QUAD $0x00dfa825187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm4
+	QUAD $0x00efa825187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_9(%rip), %ymm4
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
-	QUAD $0x00df8525187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm4
+	QUAD $0x00ef8525187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_10(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
-	QUAD $0x00dfee25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm4
+	QUAD $0x00efee25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_11(%rip), %ymm4
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
-	QUAD $0x00df9b25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm4
+	QUAD $0x00ef9b25187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_12(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
-	QUAD $0x00df1425187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm4
+	QUAD $0x00ef1425187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_13(%rip), %ymm4
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
-	QUAD $0x00e03925187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm4
+	QUAD $0x00f03925187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_14(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm15, %ymm5
 	LONG $0xa86de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm2, %ymm3
 	LONG $0x5904c1c4; BYTE $0xe7 // vmulps %ymm15, %ymm15, %ymm4
@@ -532,9 +532,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xde6f7dc5 // vmovdqa %ymm6, %ymm11
 	LONG $0x287c41c4; BYTE $0xc2 // vmovaps %ymm10, %ymm8
 	LONG $0x287c41c4; BYTE $0xd1 // vmovaps %ymm9, %ymm10
-	QUAD $0x00df3605187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm0
+	QUAD $0x00ef3605187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_15(%rip), %ymm0
 	LONG $0xc85944c5 // vmulps %ymm0, %ymm7, %ymm9
-	QUAD $0x00df4135187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm6
+	QUAD $0x00ef4135187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_16(%rip), %ymm6
 	LONG $0xb84d62c4; BYTE $0xcc // vfmadd231ps %ymm4, %ymm6, %ymm9
 	LONG $0xe45984c5 // vmulps %ymm4, %ymm15, %ymm4
 	LONG $0xb85562c4; BYTE $0xcc // vfmadd231ps %ymm4, %ymm5, %ymm9
@@ -550,9 +550,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xde7f7dc5 // vmovdqa %ymm11, %ymm6
 	LONG $0x6f7d41c4; BYTE $0xc6 // vmovdqa %ymm14, %ymm8
 	LONG $0xd558ecc5 // vaddps %ymm5, %ymm2, %ymm2
-	QUAD $0x00df8605187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm0
+	QUAD $0x00ef8605187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_17(%rip), %ymm0
 	LONG $0xb87de2c4; BYTE $0xdf // vfmadd231ps %ymm7, %ymm0, %ymm3
-	QUAD $0x00df102d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_21(%rip), %ymm5
+	QUAD $0x00ef102d187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_21(%rip), %ymm5
 	LONG $0xe5c29cc5; BYTE $0x04 // vcmpneqps %ymm5, %ymm12, %ymm4
 	LONG $0x4a55e3c4; WORD $0x40db // vblendvps %ymm4, %ymm3, %ymm5, %ymm3
 	LONG $0xb87de2c4; BYTE $0xd1 // vfmadd231ps %ymm1, %ymm0, %ymm2
@@ -560,12 +560,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4a55e3c4; WORD $0x40d2 // vblendvps %ymm4, %ymm2, %ymm5, %ymm2
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xe5c294c5; BYTE $0x04 // vcmpneqps %ymm5, %ymm13, %ymm4
-	QUAD $0x00de4f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm0
+	QUAD $0x00ee4f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_0(%rip), %ymm0
 	LONG $0x4a7de3c4; WORD $0x40e2 // vblendvps %ymm4, %ymm2, %ymm0, %ymm4
 	LONG $0xd5c29cc5; BYTE $0x04 // vcmpneqps %ymm5, %ymm12, %ymm2
 	LONG $0x4a7de3c4; WORD $0x20d3 // vblendvps %ymm2, %ymm3, %ymm0, %ymm2
 	LONG $0xc254c1c4; WORD $0x02dc // vcmpleps %ymm12, %ymm5, %ymm3
-	QUAD $0x00df5b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_22(%rip), %ymm0
+	QUAD $0x00ef5b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI7_22(%rip), %ymm0
 	LONG $0x4a7de3c4; WORD $0x30d2 // vblendvps %ymm3, %ymm2, %ymm0, %ymm2
 	LONG $0xc254c1c4; WORD $0x02dd // vcmpleps %ymm13, %ymm5, %ymm3
 	LONG $0x4a7de3c4; WORD $0x30dc // vblendvps %ymm3, %ymm4, %ymm0, %ymm3
@@ -589,28 +589,28 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa0ec8148; WORD $0x0000; BYTE $0x00 // subq $160, %rsp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0x00de0e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_3(%rip), %ymm0
+	QUAD $0x00ee0e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_3(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x6024 // vmovaps %ymm0, 96(%rsp)
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
-	QUAD $0x00dd9905187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_4(%rip), %ymm0
+	QUAD $0x00ed9905187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_4(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x00dd8e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_5(%rip), %ymm0
+	QUAD $0x00ed8e05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_5(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00ddab05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_6(%rip), %ymm0
+	QUAD $0x00edab05187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_6(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00ddb13d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_7(%rip), %ymm7
+	QUAD $0x00edb13d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_7(%rip), %ymm7
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB8_2:
 	LONG $0x34287cc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm14
 	LONG $0x4428fcc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm0
-	QUAD $0x00dd5c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_0(%rip), %ymm2
+	QUAD $0x00ed5c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_0(%rip), %ymm2
 	LONG $0xca58fcc5 // vaddps %ymm2, %ymm0, %ymm1
 	LONG $0xfa580cc5 // vaddps %ymm2, %ymm14, %ymm15
-	QUAD $0x00de631d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_1(%rip), %ymm3
+	QUAD $0x00ee631d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_1(%rip), %ymm3
 	LONG $0xd3c284c5; BYTE $0x01 // vcmpltps %ymm3, %ymm15, %ymm2
 	LONG $0xdbc2f4c5; BYTE $0x01 // vcmpltps %ymm3, %ymm1, %ymm3
-	QUAD $0x00dd602d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_2(%rip), %ymm5
+	QUAD $0x00ed602d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_2(%rip), %ymm5
 	LONG $0xcd5974c5 // vmulps %ymm5, %ymm1, %ymm9
 	LONG $0x4a7543c4; WORD $0x30c9 // vblendvps %ymm3, %ymm9, %ymm1, %ymm9
 	LONG $0xdd5904c5 // vmulps %ymm5, %ymm15, %ymm11
@@ -635,37 +635,37 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xddfee5c5 // vpaddd %ymm5, %ymm3, %ymm3
 	LONG $0xe75864c5 // vaddps %ymm7, %ymm3, %ymm12
 	LONG $0xcf5834c5 // vaddps %ymm7, %ymm9, %ymm9
-	QUAD $0x00ddca35187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_9(%rip), %ymm6
+	QUAD $0x00edca35187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_9(%rip), %ymm6
 	LONG $0xee287cc5 // vmovaps %ymm6, %ymm13
-	QUAD $0x00dce92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_8(%rip), %ymm5
+	QUAD $0x00ece92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_8(%rip), %ymm5
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0xde28fcc5 // vmovaps %ymm6, %ymm3
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
-	QUAD $0x00dc922d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_10(%rip), %ymm5
+	QUAD $0x00ec922d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_10(%rip), %ymm5
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
-	QUAD $0x00dcd32d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_11(%rip), %ymm5
+	QUAD $0x00ecd32d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_11(%rip), %ymm5
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
-	QUAD $0x00dcb02d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_12(%rip), %ymm5
+	QUAD $0x00ecb02d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_12(%rip), %ymm5
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
-	QUAD $0x00dd192d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_13(%rip), %ymm5
+	QUAD $0x00ed192d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_13(%rip), %ymm5
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
-	QUAD $0x00dcc62d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_14(%rip), %ymm5
+	QUAD $0x00ecc62d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_14(%rip), %ymm5
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
-	QUAD $0x00dc3f2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_15(%rip), %ymm5
+	QUAD $0x00ec3f2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_15(%rip), %ymm5
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
-	QUAD $0x00dd642d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_16(%rip), %ymm5
+	QUAD $0x00ed642d187de2c4; BYTE $0x00 // vbroadcastss .LCPI8_16(%rip), %ymm5
 	LONG $0xa81de2c4; BYTE $0xdd // vfmadd213ps %ymm5, %ymm12, %ymm3
 	LONG $0xa83562c4; BYTE $0xed // vfmadd213ps %ymm5, %ymm9, %ymm13
 	LONG $0x591cc1c4; BYTE $0xec // vmulps %ymm12, %ymm12, %ymm5
-	QUAD $0x00dc7405187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_17(%rip), %ymm8
+	QUAD $0x00ec7405187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_17(%rip), %ymm8
 	LONG $0x5924c1c4; BYTE $0xf0 // vmulps %ymm8, %ymm11, %ymm6
-	QUAD $0x00dc7e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_18(%rip), %ymm10
+	QUAD $0x00ec7e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_18(%rip), %ymm10
 	LONG $0xb82de2c4; BYTE $0xf5 // vfmadd231ps %ymm5, %ymm10, %ymm6
 	LONG $0xed599cc5 // vmulps %ymm5, %ymm12, %ymm5
 	LONG $0xb865e2c4; BYTE $0xf5 // vfmadd231ps %ymm5, %ymm3, %ymm6
@@ -675,16 +675,16 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed59b4c5 // vmulps %ymm5, %ymm9, %ymm5
 	LONG $0xb815e2c4; BYTE $0xdd // vfmadd231ps %ymm5, %ymm13, %ymm3
 	LONG $0xee589cc5 // vaddps %ymm6, %ymm12, %ymm5
-	QUAD $0x00dce005187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_19(%rip), %ymm8
+	QUAD $0x00ece005187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_19(%rip), %ymm8
 	LONG $0xb83dc2c4; BYTE $0xeb // vfmadd231ps %ymm11, %ymm8, %ymm5
-	QUAD $0x00dc6a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_20(%rip), %ymm10
+	QUAD $0x00ec6a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_20(%rip), %ymm10
 	LONG $0xf1c2acc5; BYTE $0x04 // vcmpneqps %ymm1, %ymm10, %ymm6
 	LONG $0x4a2de3c4; WORD $0x60ed // vblendvps %ymm6, %ymm5, %ymm10, %ymm5
 	LONG $0xf4c2f4c5; BYTE $0x04 // vcmpneqps %ymm4, %ymm1, %ymm6
-	QUAD $0x00dbbd1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_21(%rip), %ymm11
+	QUAD $0x00ebbd1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_21(%rip), %ymm11
 	LONG $0x4a25e3c4; WORD $0x60ed // vblendvps %ymm6, %ymm5, %ymm11, %ymm5
 	LONG $0xf1c2dcc5; BYTE $0x02 // vcmpleps %ymm1, %ymm4, %ymm6
-	QUAD $0x00dcd525187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_22(%rip), %ymm12
+	QUAD $0x00ecd525187d62c4; BYTE $0x00 // vbroadcastss .LCPI8_22(%rip), %ymm12
 	LONG $0x4a1de3c4; WORD $0x60ed // vblendvps %ymm6, %ymm5, %ymm12, %ymm5
 	LONG $0xf758f4c5 // vaddps %ymm7, %ymm1, %ymm6
 	LONG $0xc65cfcc5 // vsubps %ymm6, %ymm0, %ymm0
@@ -730,9 +730,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00db8805187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_16(%rip), %ymm0
+	QUAD $0x00eb8805187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_16(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00db5105587de2c4; BYTE $0x00 // vpbroadcastd .LCPI9_17(%rip), %ymm0
+	QUAD $0x00eb5105587de2c4; BYTE $0x00 // vpbroadcastd .LCPI9_17(%rip), %ymm0
 	LONG $0x047ffdc5; BYTE $0x24 // vmovdqa %ymm0, (%rsp)
 	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
 	// .LBB9_2:
@@ -740,7 +740,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0c5afcc5; BYTE $0x32 // vcvtps2pd (%rdx,%rsi), %ymm1
 	LONG $0x545afcc5; WORD $0x3032 // vcvtps2pd 48(%rdx,%rsi), %ymm2
 	LONG $0x6c5a7cc5; WORD $0x2032 // vcvtps2pd 32(%rdx,%rsi), %ymm13
-	QUAD $0x00dc181d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_0(%rip), %ymm3
+	QUAD $0x00ec181d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_0(%rip), %ymm3
 	LONG $0xd35915c5 // vmulpd %ymm3, %ymm13, %ymm10
 	LONG $0xe3596dc5 // vmulpd %ymm3, %ymm2, %ymm12
 	LONG $0xdb5975c5 // vmulpd %ymm3, %ymm1, %ymm11
@@ -749,12 +749,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097d43c4; WORD $0x08db // vroundpd $8, %ymm11, %ymm11
 	LONG $0x097d43c4; WORD $0x08e4 // vroundpd $8, %ymm12, %ymm12
 	LONG $0x097d43c4; WORD $0x08d2 // vroundpd $8, %ymm10, %ymm10
-	QUAD $0x00dbbf1d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_1(%rip), %ymm3
+	QUAD $0x00ebbf1d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_1(%rip), %ymm3
 	LONG $0xb8ad62c4; BYTE $0xeb // vfmadd231pd %ymm3, %ymm10, %ymm13
 	LONG $0xb89de2c4; BYTE $0xd3 // vfmadd231pd %ymm3, %ymm12, %ymm2
 	LONG $0xb8a5e2c4; BYTE $0xcb // vfmadd231pd %ymm3, %ymm11, %ymm1
 	LONG $0xb8b5e2c4; BYTE $0xc3 // vfmadd231pd %ymm3, %ymm9, %ymm0
-	QUAD $0x00db921d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_2(%rip), %ymm3
+	QUAD $0x00eb921d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_2(%rip), %ymm3
 	LONG $0xb8b5e2c4; BYTE $0xc3 // vfmadd231pd %ymm3, %ymm9, %ymm0
 	LONG $0xb8a5e2c4; BYTE $0xcb // vfmadd231pd %ymm3, %ymm11, %ymm1
 	LONG $0xb89de2c4; BYTE $0xd3 // vfmadd231pd %ymm3, %ymm12, %ymm2
@@ -765,7 +765,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x180d43c4; WORD $0x01f7 // vinsertf128 $1, %xmm15, %ymm14, %ymm14
 	LONG $0xf85a7dc5 // vcvtpd2ps %ymm0, %xmm15
 	LONG $0x1865c3c4; WORD $0x01df // vinsertf128 $1, %xmm15, %ymm3, %ymm3
-	QUAD $0x00db802d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_3(%rip), %ymm5
+	QUAD $0x00eb802d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_3(%rip), %ymm5
 	LONG $0xd5c2edc5; BYTE $0x05 // vcmpnltpd %ymm5, %ymm2, %ymm2
 	LONG $0xedc215c5; BYTE $0x05 // vcmpnltpd %ymm5, %ymm13, %ymm13
 	LONG $0xd26b95c5 // vpackssdw %ymm2, %ymm13, %ymm2
@@ -774,33 +774,33 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xcdc2f5c5; BYTE $0x05 // vcmpnltpd %ymm5, %ymm1, %ymm1
 	LONG $0xc06bf5c5 // vpackssdw %ymm0, %ymm1, %ymm0
 	LONG $0x00fde3c4; WORD $0xd8c0 // vpermq $216, %ymm0, %ymm0
-	QUAD $0x00da0b2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_4(%rip), %ymm5
+	QUAD $0x00ea0b2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_4(%rip), %ymm5
 	LONG $0x4a55e3c4; WORD $0x00cb // vblendvps %ymm0, %ymm3, %ymm5, %ymm1
 	LONG $0x4a55c3c4; WORD $0x20c6 // vblendvps %ymm2, %ymm14, %ymm5, %ymm0
-	QUAD $0x00d9c235187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_5(%rip), %ymm6
+	QUAD $0x00e9c235187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_5(%rip), %ymm6
 	LONG $0xc05dccc5 // vminps %ymm0, %ymm6, %ymm0
 	LONG $0xc95dccc5 // vminps %ymm1, %ymm6, %ymm1
 	LONG $0x4c29fcc5; WORD $0x4024 // vmovaps %ymm1, 64(%rsp)
 	LONG $0xf15974c5 // vmulps %ymm1, %ymm1, %ymm14
 	LONG $0xf8597cc5 // vmulps %ymm0, %ymm0, %ymm15
-	QUAD $0x00d9bb1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_10(%rip), %ymm3
+	QUAD $0x00e9bb1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_10(%rip), %ymm3
 	LONG $0xcb28fcc5 // vmovaps %ymm3, %ymm1
-	QUAD $0x00da8215187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_9(%rip), %ymm2
+	QUAD $0x00ea8215187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_9(%rip), %ymm2
 	LONG $0xa805e2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm15, %ymm1
 	LONG $0xa80de2c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm14, %ymm3
-	QUAD $0x00d9db15187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_11(%rip), %ymm2
+	QUAD $0x00e9db15187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_11(%rip), %ymm2
 	LONG $0xa80de2c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm14, %ymm3
 	LONG $0xa805e2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm15, %ymm1
 	LONG $0xd15984c5 // vmulps %ymm1, %ymm15, %ymm2
 	LONG $0xcb598cc5 // vmulps %ymm3, %ymm14, %ymm1
-	QUAD $0x00da9805187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_13(%rip), %ymm8
+	QUAD $0x00ea9805187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_13(%rip), %ymm8
 	LONG $0xc3297cc5 // vmovaps %ymm8, %ymm3
-	QUAD $0x00da5b3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_12(%rip), %ymm7
+	QUAD $0x00ea5b3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_12(%rip), %ymm7
 	LONG $0xa805e2c4; BYTE $0xdf // vfmadd213ps %ymm7, %ymm15, %ymm3
-	QUAD $0x00da6d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_14(%rip), %ymm4
+	QUAD $0x00ea6d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI9_14(%rip), %ymm4
 	LONG $0xa805e2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm15, %ymm3
 	LONG $0x5904c1c4; BYTE $0xef // vmulps %ymm15, %ymm15, %ymm5
-	QUAD $0x00d9b62d187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_15(%rip), %ymm13
+	QUAD $0x00e9b62d187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_15(%rip), %ymm13
 	LONG $0xa81562c4; BYTE $0xfe // vfmadd213ps %ymm6, %ymm13, %ymm15
 	LONG $0xb86562c4; BYTE $0xfd // vfmadd231ps %ymm5, %ymm3, %ymm15
 	LONG $0xa80d62c4; BYTE $0xc7 // vfmadd213ps %ymm7, %ymm14, %ymm8
@@ -808,10 +808,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x590cc1c4; BYTE $0xee // vmulps %ymm14, %ymm14, %ymm5
 	LONG $0xa81562c4; BYTE $0xf6 // vfmadd213ps %ymm6, %ymm13, %ymm14
 	LONG $0xb83d62c4; BYTE $0xf5 // vfmadd231ps %ymm5, %ymm8, %ymm14
-	QUAD $0x00da7e35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_6(%rip), %ymm6
+	QUAD $0x00ea7e35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_6(%rip), %ymm6
 	LONG $0xde599dc5 // vmulpd %ymm6, %ymm12, %ymm3
 	LONG $0x097de3c4; WORD $0x09db // vroundpd $9, %ymm3, %ymm3
-	QUAD $0x00da633d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_7(%rip), %ymm7
+	QUAD $0x00ea633d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI9_7(%rip), %ymm7
 	LONG $0xdf59e5c5 // vmulpd %ymm7, %ymm3, %ymm3
 	LONG $0xdb589dc5 // vaddpd %ymm3, %ymm12, %ymm3
 	LONG $0xee59adc5 // vmulpd %ymm6, %ymm10, %ymm5
@@ -821,7 +821,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed5afdc5 // vcvtpd2ps %ymm5, %xmm5
 	LONG $0xdb5afdc5 // vcvtpd2ps %ymm3, %xmm3
 	LONG $0x1855e3c4; WORD $0x01db // vinsertf128 $1, %xmm3, %ymm5, %ymm3
-	QUAD $0x00d9e615187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_8(%rip), %ymm10
+	QUAD $0x00e9e615187d62c4; BYTE $0x00 // vbroadcastss .LCPI9_8(%rip), %ymm10
 	LONG $0xdb58acc5 // vaddps %ymm3, %ymm10, %ymm3
 	LONG $0xa87de2c4; BYTE $0xd0 // vfmadd213ps %ymm0, %ymm0, %ymm2
 	LONG $0x6428fcc5; WORD $0x2024 // vmovaps 32(%rsp), %ymm4
@@ -876,19 +876,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00d89805187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_16(%rip), %ymm0
+	QUAD $0x00e89805187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_16(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x00d83d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_17(%rip), %ymm0
+	QUAD $0x00e83d05187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_17(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00d85205587de2c4; BYTE $0x00 // vpbroadcastd .LCPI10_18(%rip), %ymm0
+	QUAD $0x00e85205587de2c4; BYTE $0x00 // vpbroadcastd .LCPI10_18(%rip), %ymm0
 	LONG $0x047ffdc5; BYTE $0x24 // vmovdqa %ymm0, (%rsp)
-	QUAD $0x00d7b00d187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_5(%rip), %ymm9
+	QUAD $0x00e7b00d187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_5(%rip), %ymm9
 	// .LBB10_2:
 	LONG $0x745a7cc5; WORD $0x1032 // vcvtps2pd 16(%rdx,%rsi), %ymm14
 	LONG $0x3c5a7cc5; BYTE $0x32 // vcvtps2pd (%rdx,%rsi), %ymm15
 	LONG $0x445afcc5; WORD $0x3032 // vcvtps2pd 48(%rdx,%rsi), %ymm0
 	LONG $0x4c5afcc5; WORD $0x2032 // vcvtps2pd 32(%rdx,%rsi), %ymm1
-	QUAD $0x00d9181d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_0(%rip), %ymm3
+	QUAD $0x00e9181d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_0(%rip), %ymm3
 	LONG $0xd359f5c5 // vmulpd %ymm3, %ymm1, %ymm2
 	LONG $0xd3597dc5 // vmulpd %ymm3, %ymm0, %ymm10
 	LONG $0xdb5905c5 // vmulpd %ymm3, %ymm15, %ymm11
@@ -897,40 +897,40 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097d43c4; WORD $0x08db // vroundpd $8, %ymm11, %ymm11
 	LONG $0x097d43c4; WORD $0x08ea // vroundpd $8, %ymm10, %ymm13
 	LONG $0x097d63c4; WORD $0x08d2 // vroundpd $8, %ymm2, %ymm10
-	QUAD $0x00d8bf15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_1(%rip), %ymm2
+	QUAD $0x00e8bf15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_1(%rip), %ymm2
 	LONG $0xb8ade2c4; BYTE $0xca // vfmadd231pd %ymm2, %ymm10, %ymm1
 	LONG $0xb895e2c4; BYTE $0xc2 // vfmadd231pd %ymm2, %ymm13, %ymm0
 	LONG $0xb8a562c4; BYTE $0xfa // vfmadd231pd %ymm2, %ymm11, %ymm15
 	LONG $0xb89d62c4; BYTE $0xf2 // vfmadd231pd %ymm2, %ymm12, %ymm14
-	QUAD $0x00d89235197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_2(%rip), %ymm6
+	QUAD $0x00e89235197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_2(%rip), %ymm6
 	LONG $0xb8a562c4; BYTE $0xfe // vfmadd231pd %ymm6, %ymm11, %ymm15
 	LONG $0xb8ade2c4; BYTE $0xce // vfmadd231pd %ymm6, %ymm10, %ymm1
 	LONG $0xd15afdc5 // vcvtpd2ps %ymm1, %xmm2
 	LONG $0xb895e2c4; BYTE $0xc6 // vfmadd231pd %ymm6, %ymm13, %ymm0
 	LONG $0xd85afdc5 // vcvtpd2ps %ymm0, %xmm3
 	LONG $0x186de3c4; WORD $0x01d3 // vinsertf128 $1, %xmm3, %ymm2, %ymm2
-	QUAD $0x00d8943d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_3(%rip), %ymm7
+	QUAD $0x00e8943d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_3(%rip), %ymm7
 	LONG $0xc7c2fdc5; BYTE $0x05 // vcmpnltpd %ymm7, %ymm0, %ymm0
 	LONG $0xcfc2f5c5; BYTE $0x05 // vcmpnltpd %ymm7, %ymm1, %ymm1
 	LONG $0xc06bf5c5 // vpackssdw %ymm0, %ymm1, %ymm0
 	LONG $0x00fde3c4; WORD $0xd8c0 // vpermq $216, %ymm0, %ymm0
-	QUAD $0x00d73305187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm8
+	QUAD $0x00e73305187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm8
 	LONG $0x4a3de3c4; WORD $0x00c2 // vblendvps %ymm0, %ymm2, %ymm8, %ymm0
 	LONG $0xc85db4c5 // vminps %ymm0, %ymm9, %ymm1
 	LONG $0xc159f4c5 // vmulps %ymm1, %ymm1, %ymm0
-	QUAD $0x00d70015187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm2
-	QUAD $0x00d7cb05187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm8
+	QUAD $0x00e70015187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm2
+	QUAD $0x00e7cb05187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm8
 	LONG $0xa87dc2c4; BYTE $0xd0 // vfmadd213ps %ymm8, %ymm0, %ymm2
-	QUAD $0x00d72925187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm4
+	QUAD $0x00e72925187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm4
 	LONG $0xa87de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm0, %ymm2
 	LONG $0xd259fcc5 // vmulps %ymm2, %ymm0, %ymm2
-	QUAD $0x00d7ef1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm3
-	QUAD $0x00d7b605187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm8
+	QUAD $0x00e7ef1d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm3
+	QUAD $0x00e7b605187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm8
 	LONG $0xa87dc2c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm0, %ymm3
-	QUAD $0x00d7c805187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_14(%rip), %ymm8
+	QUAD $0x00e7c805187d62c4; BYTE $0x00 // vbroadcastss .LCPI10_14(%rip), %ymm8
 	LONG $0xa87dc2c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm0, %ymm3
 	LONG $0xe859fcc5 // vmulps %ymm0, %ymm0, %ymm5
-	QUAD $0x00d71225187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_15(%rip), %ymm4
+	QUAD $0x00e71225187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_15(%rip), %ymm4
 	LONG $0xa85dc2c4; BYTE $0xc1 // vfmadd213ps %ymm9, %ymm4, %ymm0
 	LONG $0xb865e2c4; BYTE $0xc5 // vfmadd231ps %ymm5, %ymm3, %ymm0
 	LONG $0x5a7dc1c4; BYTE $0xdf // vcvtpd2ps %ymm15, %xmm3
@@ -941,13 +941,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf7c205c5; BYTE $0x05 // vcmpnltpd %ymm7, %ymm15, %ymm14
 	LONG $0xed6b8dc5 // vpackssdw %ymm5, %ymm14, %ymm5
 	LONG $0x00fde3c4; WORD $0xd8ed // vpermq $216, %ymm5, %ymm5
-	QUAD $0x00d68e35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm6
+	QUAD $0x00e68e35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_4(%rip), %ymm6
 	LONG $0x4a4de3c4; WORD $0x50db // vblendvps %ymm5, %ymm3, %ymm6, %ymm3
 	LONG $0xf35d34c5 // vminps %ymm3, %ymm9, %ymm14
-	QUAD $0x00d7b735197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_6(%rip), %ymm6
+	QUAD $0x00e7b735197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_6(%rip), %ymm6
 	LONG $0xde5995c5 // vmulpd %ymm6, %ymm13, %ymm3
 	LONG $0x097de3c4; WORD $0x09db // vroundpd $9, %ymm3, %ymm3
-	QUAD $0x00d79c3d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_7(%rip), %ymm7
+	QUAD $0x00e79c3d197de2c4; BYTE $0x00 // vbroadcastsd .LCPI10_7(%rip), %ymm7
 	LONG $0xdf59e5c5 // vmulpd %ymm7, %ymm3, %ymm3
 	LONG $0xdb5895c5 // vaddpd %ymm3, %ymm13, %ymm3
 	LONG $0xee59adc5 // vmulpd %ymm6, %ymm10, %ymm5
@@ -968,12 +968,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed5afdc5 // vcvtpd2ps %ymm5, %xmm5
 	LONG $0xdb5afdc5 // vcvtpd2ps %ymm3, %xmm3
 	LONG $0x1855e3c4; WORD $0x01db // vinsertf128 $1, %xmm3, %ymm5, %ymm3
-	QUAD $0x00d6ea35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_8(%rip), %ymm6
+	QUAD $0x00e6ea35187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_8(%rip), %ymm6
 	LONG $0xde58e4c5 // vaddps %ymm6, %ymm3, %ymm3
-	QUAD $0x00d5d92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm5
-	QUAD $0x00d6a43d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm7
+	QUAD $0x00e5d92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_10(%rip), %ymm5
+	QUAD $0x00e6a43d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_9(%rip), %ymm7
 	LONG $0xa82de2c4; BYTE $0xef // vfmadd213ps %ymm7, %ymm10, %ymm5
-	QUAD $0x00d6023d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm7
+	QUAD $0x00e6023d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_11(%rip), %ymm7
 	LONG $0xa82de2c4; BYTE $0xef // vfmadd213ps %ymm7, %ymm10, %ymm5
 	LONG $0xed59acc5 // vmulps %ymm5, %ymm10, %ymm5
 	LONG $0xa875e2c4; BYTE $0xd1 // vfmadd213ps %ymm1, %ymm1, %ymm2
@@ -981,8 +981,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xcf54e4c5 // vandps %ymm7, %ymm3, %ymm1
 	LONG $0xcf76f5c5 // vpcmpeqd %ymm7, %ymm1, %ymm1
 	LONG $0x4a7de3c4; WORD $0x10c2 // vblendvps %ymm1, %ymm2, %ymm0, %ymm0
-	QUAD $0x00d6af0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm1
-	QUAD $0x00d67615187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm2
+	QUAD $0x00e6af0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_13(%rip), %ymm1
+	QUAD $0x00e67615187de2c4; BYTE $0x00 // vbroadcastss .LCPI10_12(%rip), %ymm2
 	LONG $0xa82de2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm10, %ymm1
 	LONG $0xa82dc2c4; BYTE $0xc8 // vfmadd213ps %ymm8, %ymm10, %ymm1
 	LONG $0x592cc1c4; BYTE $0xd2 // vmulps %ymm10, %ymm10, %ymm2
@@ -1028,45 +1028,45 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00d5d305187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_0(%rip), %ymm0
-	QUAD $0x00d4b60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_13(%rip), %ymm1
+	QUAD $0x00e5d305187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_0(%rip), %ymm0
+	QUAD $0x00e4b60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_13(%rip), %ymm1
 	LONG $0x0c29fcc5; BYTE $0x24 // vmovaps %ymm1, (%rsp)
-	QUAD $0x00d53c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_16(%rip), %ymm1
-	QUAD $0x00d55335187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_9(%rip), %ymm14
-	QUAD $0x00d4c23d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_10(%rip), %ymm15
-	QUAD $0x00d4ed2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_12(%rip), %ymm13
+	QUAD $0x00e53c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_16(%rip), %ymm1
+	QUAD $0x00e55335187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_9(%rip), %ymm14
+	QUAD $0x00e4c23d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_10(%rip), %ymm15
+	QUAD $0x00e4ed2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_12(%rip), %ymm13
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB11_2:
 	LONG $0x1c28fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm3
 	LONG $0x5428fcc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm2
 	LONG $0xe854ecc5 // vandps %ymm0, %ymm2, %ymm5
 	LONG $0xf054e4c5 // vandps %ymm0, %ymm3, %ymm6
-	QUAD $0x00d46c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_1(%rip), %ymm7
+	QUAD $0x00e46c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_1(%rip), %ymm7
 	LONG $0xf759ccc5 // vmulps %ymm7, %ymm6, %ymm6
 	LONG $0xef59d4c5 // vmulps %ymm7, %ymm5, %ymm5
-	QUAD $0x00d4833d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_2(%rip), %ymm7
+	QUAD $0x00e4833d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_2(%rip), %ymm7
 	LONG $0xcd5f44c5 // vmaxps %ymm5, %ymm7, %ymm9
 	LONG $0xfe5fc4c5 // vmaxps %ymm6, %ymm7, %ymm7
-	QUAD $0x00d5322d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_3(%rip), %ymm5
+	QUAD $0x00e5322d187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_3(%rip), %ymm5
 	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
-	QUAD $0x00d47d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_4(%rip), %ymm4
+	QUAD $0x00e47d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_4(%rip), %ymm4
 	LONG $0xaa45e2c4; BYTE $0xf4 // vfmsub213ps %ymm4, %ymm7, %ymm6
 	LONG $0xaa35e2c4; BYTE $0xec // vfmsub213ps %ymm4, %ymm9, %ymm5
 	LONG $0xc45854c5 // vaddps %ymm4, %ymm5, %ymm8
 	LONG $0xd4584cc5 // vaddps %ymm4, %ymm6, %ymm10
-	QUAD $0x00d5521d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_5(%rip), %ymm11
+	QUAD $0x00e5521d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_5(%rip), %ymm11
 	LONG $0xb82dc2c4; BYTE $0xfb // vfmadd231ps %ymm11, %ymm10, %ymm7
 	LONG $0xb83d42c4; BYTE $0xcb // vfmadd231ps %ymm11, %ymm8, %ymm9
-	QUAD $0x00d42b1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_6(%rip), %ymm11
+	QUAD $0x00e42b1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_6(%rip), %ymm11
 	LONG $0xb82542c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm11, %ymm9
 	LONG $0xb825c2c4; BYTE $0xfa // vfmadd231ps %ymm10, %ymm11, %ymm7
-	QUAD $0x00d4f025187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_8(%rip), %ymm12
+	QUAD $0x00e4f025187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_8(%rip), %ymm12
 	LONG $0x287c41c4; BYTE $0xc4 // vmovaps %ymm12, %ymm8
-	QUAD $0x00d47e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_7(%rip), %ymm11
+	QUAD $0x00e47e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_7(%rip), %ymm11
 	LONG $0xa83542c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc6 // vfmadd213ps %ymm14, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc7 // vfmadd213ps %ymm15, %ymm9, %ymm8
-	QUAD $0x00d47e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_11(%rip), %ymm4
+	QUAD $0x00e47e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_11(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xc4 // vfmadd213ps %ymm4, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc5 // vfmadd213ps %ymm13, %ymm9, %ymm8
 	LONG $0x593441c4; BYTE $0xd1 // vmulps %ymm9, %ymm9, %ymm10
@@ -1081,7 +1081,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf672cdc5; BYTE $0x17 // vpslld $23, %ymm6, %ymm6
 	LONG $0x246ffdc5; BYTE $0x24 // vmovdqa (%rsp), %ymm4
 	LONG $0xf4fecdc5 // vpaddd %ymm4, %ymm6, %ymm6
-	QUAD $0x00d3b505187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_14(%rip), %ymm8
+	QUAD $0x00e3b505187d62c4; BYTE $0x00 // vbroadcastss .LCPI11_14(%rip), %ymm8
 	LONG $0xfe58bcc5 // vaddps %ymm6, %ymm8, %ymm7
 	LONG $0xb84dc2c4; BYTE $0xf9 // vfmadd231ps %ymm9, %ymm6, %ymm7
 	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
@@ -1089,7 +1089,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf558bcc5 // vaddps %ymm5, %ymm8, %ymm6
 	LONG $0xb855c2c4; BYTE $0xf2 // vfmadd231ps %ymm10, %ymm5, %ymm6
 	LONG $0xe854ccc5 // vandps %ymm0, %ymm6, %ymm5
-	QUAD $0x00d3c925187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_15(%rip), %ymm4
+	QUAD $0x00e3c925187de2c4; BYTE $0x00 // vbroadcastss .LCPI11_15(%rip), %ymm4
 	LONG $0xf458ccc5 // vaddps %ymm4, %ymm6, %ymm6
 	LONG $0xee5ed4c5 // vdivps %ymm6, %ymm5, %ymm5
 	LONG $0xf054c4c5 // vandps %ymm0, %ymm7, %ymm6
@@ -1123,11 +1123,11 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00d3f005187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_0(%rip), %ymm0
+	QUAD $0x00e3f005187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_0(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00d36105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_19(%rip), %ymm0
+	QUAD $0x00e36105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_19(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00d3733d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_28(%rip), %ymm15
+	QUAD $0x00e3733d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_28(%rip), %ymm15
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB12_2:
 	LONG $0x2c28fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm5
@@ -1137,108 +1137,108 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc054d4c5 // vandps %ymm0, %ymm5, %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
 	LONG $0xd6594cc5 // vmulps %ymm6, %ymm6, %ymm10
-	QUAD $0x00d3440d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm9
-	QUAD $0x00d2772d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm13
+	QUAD $0x00e3440d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm9
+	QUAD $0x00e2772d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm13
 	LONG $0xa82d42c4; BYTE $0xcd // vfmadd213ps %ymm13, %ymm10, %ymm9
-	QUAD $0x00d2ed0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm1
+	QUAD $0x00e2ed0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm1
 	LONG $0xa82d62c4; BYTE $0xc9 // vfmadd213ps %ymm1, %ymm10, %ymm9
-	QUAD $0x00d26f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm0
+	QUAD $0x00e26f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x00d2d505187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm0
+	QUAD $0x00e2d505187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x00d2ab05187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm8
+	QUAD $0x00e2ab05187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm8
 	LONG $0xa82d42c4; BYTE $0xc8 // vfmadd213ps %ymm8, %ymm10, %ymm9
-	QUAD $0x00d25105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm0
+	QUAD $0x00e25105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x00d30b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm0
+	QUAD $0x00e30b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm10, %ymm9
-	QUAD $0x00d2bd05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm0
+	QUAD $0x00e2bd05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm0
 	LONG $0xd75d7cc5 // vminps %ymm7, %ymm0, %ymm10
-	QUAD $0x00d35025187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
-	QUAD $0x00d2430d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm1
+	QUAD $0x00e35025187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
+	QUAD $0x00e2430d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm1
 	LONG $0xa82d62c4; BYTE $0xe1 // vfmadd213ps %ymm1, %ymm10, %ymm12
-	QUAD $0x00d2d105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
+	QUAD $0x00e2d105187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00d31b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
+	QUAD $0x00e31b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00d2fd05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
+	QUAD $0x00e2fd05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00d2c305187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
+	QUAD $0x00e2c305187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00d2e505187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
+	QUAD $0x00e2e505187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
-	QUAD $0x00d23705187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
+	QUAD $0x00e23705187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
 	LONG $0xa82d62c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm10, %ymm12
 	LONG $0x1c28fcc5; BYTE $0x24 // vmovaps (%rsp), %ymm3
 	LONG $0xd3572cc5 // vxorps %ymm3, %ymm10, %ymm10
 	LONG $0x591c41c4; BYTE $0xd2 // vmulps %ymm10, %ymm12, %ymm10
-	QUAD $0x00d2630d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm1
+	QUAD $0x00e2630d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm1
 	LONG $0x5f7441c4; BYTE $0xd2 // vmaxps %ymm10, %ymm1, %ymm10
-	QUAD $0x00d26d0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm1
+	QUAD $0x00e26d0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm1
 	LONG $0x5d7441c4; BYTE $0xe2 // vminps %ymm10, %ymm1, %ymm12
-	QUAD $0x00d26715187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
-	QUAD $0x00d1b615187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_23(%rip), %ymm2
+	QUAD $0x00e26715187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
+	QUAD $0x00e1b615187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_23(%rip), %ymm2
 	LONG $0xaa1d62c4; BYTE $0xd2 // vfmsub213ps %ymm2, %ymm12, %ymm10
 	LONG $0xda582cc5 // vaddps %ymm2, %ymm10, %ymm11
-	QUAD $0x00d29405187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm8
+	QUAD $0x00e29405187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm8
 	LONG $0xb82542c4; BYTE $0xe0 // vfmadd231ps %ymm8, %ymm11, %ymm12
-	QUAD $0x00d1720d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm1
+	QUAD $0x00e1720d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm1
 	LONG $0xb87542c4; BYTE $0xe3 // vfmadd231ps %ymm11, %ymm1, %ymm12
-	QUAD $0x00d23c1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm11
-	QUAD $0x00d1cf25187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm4
+	QUAD $0x00e23c1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm11
+	QUAD $0x00e1cf25187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm4
 	LONG $0xa81d62c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm11
 	LONG $0xa81d42c4; BYTE $0xdf // vfmadd213ps %ymm15, %ymm12, %ymm11
-	QUAD $0x00d1502d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_29(%rip), %ymm13
+	QUAD $0x00e1502d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_29(%rip), %ymm13
 	LONG $0xa81d42c4; BYTE $0xdd // vfmadd213ps %ymm13, %ymm12, %ymm11
-	QUAD $0x00d1c605187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_30(%rip), %ymm8
+	QUAD $0x00e1c605187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_30(%rip), %ymm8
 	LONG $0xa81d42c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm12, %ymm11
-	QUAD $0x00d16825187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_31(%rip), %ymm4
+	QUAD $0x00e16825187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_31(%rip), %ymm4
 	LONG $0xa81d62c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm11
 	LONG $0x591c41c4; BYTE $0xf4 // vmulps %ymm12, %ymm12, %ymm14
 	LONG $0xa82542c4; BYTE $0xf4 // vfmadd213ps %ymm12, %ymm11, %ymm14
 	LONG $0x4c28fcc5; WORD $0x4024 // vmovaps 64(%rsp), %ymm1
-	QUAD $0x00d18e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm11
+	QUAD $0x00e18e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_9(%rip), %ymm11
 	LONG $0xd95d24c5 // vminps %ymm1, %ymm11, %ymm11
-	QUAD $0x00d22125187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
-	QUAD $0x00d11405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm0
+	QUAD $0x00e22125187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_11(%rip), %ymm12
+	QUAD $0x00e11405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_10(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00d1a205187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
+	QUAD $0x00e1a205187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_12(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00d1ec05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
+	QUAD $0x00e1ec05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_13(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00d1ce05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
+	QUAD $0x00e1ce05187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_14(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00d19405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
+	QUAD $0x00e19405187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_15(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00d1b605187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
+	QUAD $0x00e1b605187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_16(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
-	QUAD $0x00d10805187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
+	QUAD $0x00e10805187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_17(%rip), %ymm0
 	LONG $0xa82562c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm11, %ymm12
 	LONG $0xdb5724c5 // vxorps %ymm3, %ymm11, %ymm11
 	LONG $0x591c41c4; BYTE $0xdb // vmulps %ymm11, %ymm12, %ymm11
-	QUAD $0x00d06905187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_18(%rip), %ymm0
+	QUAD $0x00e06905187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_18(%rip), %ymm0
 	LONG $0xe0580cc5 // vaddps %ymm0, %ymm14, %ymm12
 	LONG $0x722dc1c4; WORD $0x17f2 // vpslld $23, %ymm10, %ymm10
 	LONG $0xfe2d41c4; BYTE $0xd4 // vpaddd %ymm12, %ymm10, %ymm10
 	LONG $0x984d62c4; BYTE $0xce // vfmadd132ps %ymm6, %ymm6, %ymm9
 	LONG $0xf8c2c4c5; BYTE $0x05 // vcmpnltps %ymm0, %ymm7, %ymm7
-	QUAD $0x00d11725187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm12
+	QUAD $0x00e11725187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_20(%rip), %ymm12
 	LONG $0x5f1c41c4; BYTE $0xdb // vmaxps %ymm11, %ymm12, %ymm11
-	QUAD $0x00d12125187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm12
+	QUAD $0x00e12125187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_21(%rip), %ymm12
 	LONG $0x5d1c41c4; BYTE $0xdb // vminps %ymm11, %ymm12, %ymm11
 	LONG $0x5c7c41c4; BYTE $0xd2 // vsubps %ymm10, %ymm0, %ymm10
 	LONG $0xf354ccc5 // vandps %ymm3, %ymm6, %ymm6
 	LONG $0xf656acc5 // vorps %ymm6, %ymm10, %ymm6
-	QUAD $0x00d10e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
+	QUAD $0x00e10e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_22(%rip), %ymm10
 	LONG $0xaa2562c4; BYTE $0xd2 // vfmsub213ps %ymm2, %ymm11, %ymm10
 	LONG $0x4a35e3c4; WORD $0x70f6 // vblendvps %ymm7, %ymm6, %ymm9, %ymm6
 	LONG $0xfa58acc5 // vaddps %ymm2, %ymm10, %ymm7
-	QUAD $0x00d13e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm2
+	QUAD $0x00e13e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_24(%rip), %ymm2
 	LONG $0xb84562c4; BYTE $0xda // vfmadd231ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00d01c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm2
+	QUAD $0x00e01c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_25(%rip), %ymm2
 	LONG $0xb86d62c4; BYTE $0xdf // vfmadd231ps %ymm7, %ymm2, %ymm11
-	QUAD $0x00d0e63d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm7
-	QUAD $0x00d07915187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm2
+	QUAD $0x00e0e63d187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_27(%rip), %ymm7
+	QUAD $0x00e07915187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_26(%rip), %ymm2
 	LONG $0xa825e2c4; BYTE $0xfa // vfmadd213ps %ymm2, %ymm11, %ymm7
 	LONG $0xa825c2c4; BYTE $0xff // vfmadd213ps %ymm15, %ymm11, %ymm7
 	LONG $0xa825c2c4; BYTE $0xfd // vfmadd213ps %ymm13, %ymm11, %ymm7
@@ -1247,20 +1247,20 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x592441c4; BYTE $0xcb // vmulps %ymm11, %ymm11, %ymm9
 	LONG $0xa84542c4; BYTE $0xcb // vfmadd213ps %ymm11, %ymm7, %ymm9
 	LONG $0xfd59d4c5 // vmulps %ymm5, %ymm5, %ymm7
-	QUAD $0x00d0711d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm11
-	QUAD $0x00cfa415187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm2
+	QUAD $0x00e0711d187d62c4; BYTE $0x00 // vbroadcastss .LCPI12_2(%rip), %ymm11
+	QUAD $0x00dfa415187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_1(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00d01a15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm2
+	QUAD $0x00e01a15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_3(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00cf9c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm2
+	QUAD $0x00df9c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_4(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00d00215187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm2
+	QUAD $0x00e00215187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_5(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00cfd815187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm2
+	QUAD $0x00dfd815187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_6(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00cf7e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm2
+	QUAD $0x00df7e15187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_7(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
-	QUAD $0x00d03815187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm2
+	QUAD $0x00e03815187de2c4; BYTE $0x00 // vbroadcastss .LCPI12_8(%rip), %ymm2
 	LONG $0xa84562c4; BYTE $0xda // vfmadd213ps %ymm2, %ymm7, %ymm11
 	LONG $0xf858b4c5 // vaddps %ymm0, %ymm9, %ymm7
 	LONG $0x7235c1c4; WORD $0x17f2 // vpslld $23, %ymm10, %ymm9
@@ -1293,48 +1293,48 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00cf6b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_0(%rip), %ymm0
-	QUAD $0x00cf162d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_5(%rip), %ymm5
-	QUAD $0x00cfc10d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_9(%rip), %ymm9
-	QUAD $0x00cee81d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_11(%rip), %ymm11
-	QUAD $0x00cf6325187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_12(%rip), %ymm12
-	QUAD $0x00cf0a2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_13(%rip), %ymm13
-	QUAD $0x00cf0d35587d62c4; BYTE $0x00 // vpbroadcastd .LCPI13_14(%rip), %ymm14
-	QUAD $0x00ce983d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_15(%rip), %ymm15
-	QUAD $0x00ce8f0d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI13_15(%rip), %ymm1
+	QUAD $0x00df6b05187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_0(%rip), %ymm0
+	QUAD $0x00df162d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_5(%rip), %ymm5
+	QUAD $0x00dfc10d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_9(%rip), %ymm9
+	QUAD $0x00dee81d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_11(%rip), %ymm11
+	QUAD $0x00df6325187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_12(%rip), %ymm12
+	QUAD $0x00df0a2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_13(%rip), %ymm13
+	QUAD $0x00df0d35587d62c4; BYTE $0x00 // vpbroadcastd .LCPI13_14(%rip), %ymm14
+	QUAD $0x00de983d187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_15(%rip), %ymm15
+	QUAD $0x00de8f0d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI13_15(%rip), %ymm1
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB13_2:
 	LONG $0x1428fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm2
 	LONG $0x5c28fcc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm3
 	LONG $0xe057ecc5 // vxorps %ymm0, %ymm2, %ymm4
 	LONG $0xf057e4c5 // vxorps %ymm0, %ymm3, %ymm6
-	QUAD $0x00cf2c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_1(%rip), %ymm7
+	QUAD $0x00df2c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_1(%rip), %ymm7
 	LONG $0xd2c2c4c5; BYTE $0x05 // vcmpnltps %ymm2, %ymm7, %ymm2
 	LONG $0xdbc2c4c5; BYTE $0x05 // vcmpnltps %ymm3, %ymm7, %ymm3
-	QUAD $0x00cf593d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_2(%rip), %ymm7
+	QUAD $0x00df593d187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_2(%rip), %ymm7
 	LONG $0x4a45e3c4; WORD $0x30de // vblendvps %ymm3, %ymm6, %ymm7, %ymm3
 	LONG $0x4a45e3c4; WORD $0x20d4 // vblendvps %ymm2, %ymm4, %ymm7, %ymm2
-	QUAD $0x00cf0025187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_3(%rip), %ymm4
+	QUAD $0x00df0025187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_3(%rip), %ymm4
 	LONG $0xf25ddcc5 // vminps %ymm2, %ymm4, %ymm6
 	LONG $0xdb5ddcc5 // vminps %ymm3, %ymm4, %ymm3
-	QUAD $0x00cf1b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_4(%rip), %ymm2
+	QUAD $0x00df1b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI13_4(%rip), %ymm2
 	LONG $0xe228fcc5 // vmovaps %ymm2, %ymm4
 	LONG $0xaa65e2c4; BYTE $0xe5 // vfmsub213ps %ymm5, %ymm3, %ymm4
 	LONG $0xaa4de2c4; BYTE $0xd5 // vfmsub213ps %ymm5, %ymm6, %ymm2
 	LONG $0xfd58ecc5 // vaddps %ymm5, %ymm2, %ymm7
 	LONG $0xc5585cc5 // vaddps %ymm5, %ymm4, %ymm8
-	QUAD $0x00cf4415187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_6(%rip), %ymm10
+	QUAD $0x00df4415187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_6(%rip), %ymm10
 	LONG $0xb83dc2c4; BYTE $0xda // vfmadd231ps %ymm10, %ymm8, %ymm3
 	LONG $0xb845c2c4; BYTE $0xf2 // vfmadd231ps %ymm10, %ymm7, %ymm6
-	QUAD $0x00ce1d15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_7(%rip), %ymm10
+	QUAD $0x00de1d15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_7(%rip), %ymm10
 	LONG $0xb82de2c4; BYTE $0xf7 // vfmadd231ps %ymm7, %ymm10, %ymm6
 	LONG $0xb82dc2c4; BYTE $0xd8 // vfmadd231ps %ymm8, %ymm10, %ymm3
 	LONG $0xcf297cc5 // vmovaps %ymm9, %ymm7
-	QUAD $0x00ce7a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_8(%rip), %ymm10
+	QUAD $0x00de7a15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_8(%rip), %ymm10
 	LONG $0xa865c2c4; BYTE $0xfa // vfmadd213ps %ymm10, %ymm3, %ymm7
 	LONG $0x287c41c4; BYTE $0xc1 // vmovaps %ymm9, %ymm8
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
-	QUAD $0x00ce7e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_10(%rip), %ymm10
+	QUAD $0x00de7e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI13_10(%rip), %ymm10
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
 	LONG $0xa865c2c4; BYTE $0xfa // vfmadd213ps %ymm10, %ymm3, %ymm7
 	LONG $0xa865c2c4; BYTE $0xfb // vfmadd213ps %ymm11, %ymm3, %ymm7
@@ -1393,8 +1393,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	QUAD $0x00cd6b0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_0(%rip), %ymm1
-	QUAD $0x00ccce15187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_1(%rip), %ymm2
+	QUAD $0x00dd6b0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_0(%rip), %ymm1
+	QUAD $0x00dcce15187de2c4; BYTE $0x00 // vbroadcastss .LCPI14_1(%rip), %ymm2
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB14_2:
 	LONG $0x1c28fcc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm3
@@ -1557,7 +1557,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x00caab05187de2c4; BYTE $0x00 // vbroadcastss .LCPI20_0(%rip), %ymm0
+	QUAD $0x00daab05187de2c4; BYTE $0x00 // vbroadcastss .LCPI20_0(%rip), %ymm0
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB20_2:
 	LONG $0x4c54fcc5; WORD $0x2032 // vandps 32(%rdx,%rsi), %ymm0, %ymm1
@@ -3285,7 +3285,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x586c81c4; WORD $0x0e14 // vaddps (%r14,%r9), %ymm2, %ymm2
 	LONG $0xfffaa5e9; BYTE $0xff // jmp .LBB38_40
 	// .LBB38_32:
-	QUAD $0x00b23605187d62c4; BYTE $0x00 // vbroadcastss .LCPI38_0(%rip), %ymm8
+	QUAD $0x00c23605187d62c4; BYTE $0x00 // vbroadcastss .LCPI38_0(%rip), %ymm8
 	LONG $0xc957bcc5 // vxorps %ymm1, %ymm8, %ymm1
 	LONG $0xc057bcc5 // vxorps %ymm0, %ymm8, %ymm0
 	LONG $0xe457bcc5 // vxorps %ymm4, %ymm8, %ymm4
@@ -3365,20 +3365,20 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	LONG $0x007c8d4b; BYTE $0xff // leaq -1(%r8,%r8), %rdi
-	QUAD $0x00b10805187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_0(%rip), %ymm0
+	QUAD $0x00c10805187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_0(%rip), %ymm0
 	LONG $0x225dfcc5 // vminps (%rdx), %ymm0, %ymm4
-	QUAD $0x00b0ab0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_1(%rip), %ymm1
-	QUAD $0x00b16215187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_2(%rip), %ymm2
-	QUAD $0x00b1091d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_3(%rip), %ymm3
+	QUAD $0x00c0ab0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_1(%rip), %ymm1
+	QUAD $0x00c16215187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_2(%rip), %ymm2
+	QUAD $0x00c1091d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_3(%rip), %ymm3
 	LONG $0xe45ff4c5 // vmaxps %ymm4, %ymm1, %ymm4
 	LONG $0xfb28fcc5 // vmovaps %ymm3, %ymm7
 	LONG $0xa85de2c4; BYTE $0xfa // vfmadd213ps %ymm2, %ymm4, %ymm7
 	LONG $0xc75c6cc5 // vsubps %ymm7, %ymm2, %ymm8
 	LONG $0xb86562c4; BYTE $0xc4 // vfmadd231ps %ymm4, %ymm3, %ymm8
 	LONG $0x593c41c4; BYTE $0xc8 // vmulps %ymm8, %ymm8, %ymm9
-	QUAD $0x00b06d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_4(%rip), %ymm4
-	QUAD $0x00b1582d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_5(%rip), %ymm5
-	QUAD $0x00b13335187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_6(%rip), %ymm6
+	QUAD $0x00c06d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_4(%rip), %ymm4
+	QUAD $0x00c1582d187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_5(%rip), %ymm5
+	QUAD $0x00c13335187de2c4; BYTE $0x00 // vbroadcastss .LCPI39_6(%rip), %ymm6
 	LONG $0xd45834c5 // vaddps %ymm4, %ymm9, %ymm10
 	LONG $0xa84d62c4; BYTE $0xcd // vfmadd213ps %ymm5, %ymm6, %ymm9
 	LONG $0x287c41c4; BYTE $0xda // vmovaps %ymm10, %ymm11
@@ -3416,7 +3416,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf748; BYTE $0xd8 // negq %rax
 	LONG $0x0003b841; WORD $0x0000 // movl $3, %r8d
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	QUAD $0x00af510d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_7(%rip), %ymm9
+	QUAD $0x00bf510d187d62c4; BYTE $0x00 // vbroadcastss .LCPI39_7(%rip), %ymm9
 	BYTE $0x90 // nothing, up to a multiple of 16
 	// .LBB39_2:
 	LONG $0x287c21c4; WORD $0x0a2c // vmovaps (%rdx,%r9), %ymm13
@@ -3472,20 +3472,20 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	LONG $0x007c8d4b; BYTE $0xff // leaq -1(%r8,%r8), %rdi
-	QUAD $0x00af6005187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_0(%rip), %ymm0
+	QUAD $0x00bf6005187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_0(%rip), %ymm0
 	LONG $0x225dfcc5 // vminps (%rdx), %ymm0, %ymm4
-	QUAD $0x00aefb0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_1(%rip), %ymm1
-	QUAD $0x00af7215187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_2(%rip), %ymm2
-	QUAD $0x00af191d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_3(%rip), %ymm3
+	QUAD $0x00befb0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_1(%rip), %ymm1
+	QUAD $0x00bf7215187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_2(%rip), %ymm2
+	QUAD $0x00bf191d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_3(%rip), %ymm3
 	LONG $0xe45ff4c5 // vmaxps %ymm4, %ymm1, %ymm4
 	LONG $0xfb28fcc5 // vmovaps %ymm3, %ymm7
 	LONG $0xa85de2c4; BYTE $0xfa // vfmadd213ps %ymm2, %ymm4, %ymm7
 	LONG $0xc75c6cc5 // vsubps %ymm7, %ymm2, %ymm8
 	LONG $0xb86562c4; BYTE $0xc4 // vfmadd231ps %ymm4, %ymm3, %ymm8
 	LONG $0x593c41c4; BYTE $0xc8 // vmulps %ymm8, %ymm8, %ymm9
-	QUAD $0x00ae7d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_4(%rip), %ymm4
-	QUAD $0x00af682d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_5(%rip), %ymm5
-	QUAD $0x00af4335187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_6(%rip), %ymm6
+	QUAD $0x00be7d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_4(%rip), %ymm4
+	QUAD $0x00bf682d187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_5(%rip), %ymm5
+	QUAD $0x00bf4335187de2c4; BYTE $0x00 // vbroadcastss .LCPI40_6(%rip), %ymm6
 	LONG $0xd45834c5 // vaddps %ymm4, %ymm9, %ymm10
 	LONG $0xa84d62c4; BYTE $0xcd // vfmadd213ps %ymm5, %ymm6, %ymm9
 	LONG $0x287c41c4; BYTE $0xda // vmovaps %ymm10, %ymm11
@@ -3523,7 +3523,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf748; BYTE $0xd8 // negq %rax
 	LONG $0x0003b841; WORD $0x0000 // movl $3, %r8d
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	QUAD $0x00ad610d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_7(%rip), %ymm9
+	QUAD $0x00bd610d187d62c4; BYTE $0x00 // vbroadcastss .LCPI40_7(%rip), %ymm9
 	BYTE $0x90 // nothing, up to a multiple of 16
 	// .LBB40_2:
 	LONG $0x287c21c4; WORD $0x0a2c // vmovaps (%rdx,%r9), %ymm13
@@ -3580,44 +3580,44 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x00ad8f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_0(%rip), %ymm0
-	QUAD $0x00ac720d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_13(%rip), %ymm1
+	QUAD $0x00bd8f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_0(%rip), %ymm0
+	QUAD $0x00bc720d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_13(%rip), %ymm1
 	LONG $0x0c29fcc5; BYTE $0x24 // vmovaps %ymm1, (%rsp)
-	QUAD $0x00acf80d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_16(%rip), %ymm1
-	QUAD $0x00ad0f3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_9(%rip), %ymm15
-	QUAD $0x00ad0235187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_11(%rip), %ymm14
-	QUAD $0x00aca92d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_12(%rip), %ymm13
+	QUAD $0x00bcf80d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_16(%rip), %ymm1
+	QUAD $0x00bd0f3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_9(%rip), %ymm15
+	QUAD $0x00bd0235187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_11(%rip), %ymm14
+	QUAD $0x00bca92d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_12(%rip), %ymm13
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB41_2:
 	LONG $0x1428fcc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm2
 	LONG $0x5c28fcc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm3
 	LONG $0xe854ecc5 // vandps %ymm0, %ymm2, %ymm5
 	LONG $0xf054e4c5 // vandps %ymm0, %ymm3, %ymm6
-	QUAD $0x00ac2c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_1(%rip), %ymm7
+	QUAD $0x00bc2c3d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_1(%rip), %ymm7
 	LONG $0xf759ccc5 // vmulps %ymm7, %ymm6, %ymm6
 	LONG $0xef59d4c5 // vmulps %ymm7, %ymm5, %ymm5
-	QUAD $0x00ac433d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_2(%rip), %ymm7
+	QUAD $0x00bc433d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_2(%rip), %ymm7
 	LONG $0xcd5f44c5 // vmaxps %ymm5, %ymm7, %ymm9
 	LONG $0xfe5fc4c5 // vmaxps %ymm6, %ymm7, %ymm7
-	QUAD $0x00acf22d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_3(%rip), %ymm5
+	QUAD $0x00bcf22d187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_3(%rip), %ymm5
 	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
-	QUAD $0x00ac3d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_4(%rip), %ymm4
+	QUAD $0x00bc3d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_4(%rip), %ymm4
 	LONG $0xaa45e2c4; BYTE $0xf4 // vfmsub213ps %ymm4, %ymm7, %ymm6
 	LONG $0xaa35e2c4; BYTE $0xec // vfmsub213ps %ymm4, %ymm9, %ymm5
 	LONG $0xc45854c5 // vaddps %ymm4, %ymm5, %ymm8
 	LONG $0xd4584cc5 // vaddps %ymm4, %ymm6, %ymm10
-	QUAD $0x00ad121d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_5(%rip), %ymm11
+	QUAD $0x00bd121d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_5(%rip), %ymm11
 	LONG $0xb82dc2c4; BYTE $0xfb // vfmadd231ps %ymm11, %ymm10, %ymm7
 	LONG $0xb83d42c4; BYTE $0xcb // vfmadd231ps %ymm11, %ymm8, %ymm9
-	QUAD $0x00abeb1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_6(%rip), %ymm11
+	QUAD $0x00bbeb1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_6(%rip), %ymm11
 	LONG $0xb82542c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm11, %ymm9
 	LONG $0xb825c2c4; BYTE $0xfa // vfmadd231ps %ymm10, %ymm11, %ymm7
-	QUAD $0x00acb025187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_8(%rip), %ymm12
+	QUAD $0x00bcb025187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_8(%rip), %ymm12
 	LONG $0x287c41c4; BYTE $0xc4 // vmovaps %ymm12, %ymm8
-	QUAD $0x00ac3e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_7(%rip), %ymm11
+	QUAD $0x00bc3e1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_7(%rip), %ymm11
 	LONG $0xa83542c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc7 // vfmadd213ps %ymm15, %ymm9, %ymm8
-	QUAD $0x00abbf25187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_10(%rip), %ymm4
+	QUAD $0x00bbbf25187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_10(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xc4 // vfmadd213ps %ymm4, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc6 // vfmadd213ps %ymm14, %ymm9, %ymm8
 	LONG $0xa83542c4; BYTE $0xc5 // vfmadd213ps %ymm13, %ymm9, %ymm8
@@ -3633,7 +3633,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf672cdc5; BYTE $0x17 // vpslld $23, %ymm6, %ymm6
 	LONG $0x246ffdc5; BYTE $0x24 // vmovdqa (%rsp), %ymm4
 	LONG $0xf4fecdc5 // vpaddd %ymm4, %ymm6, %ymm6
-	QUAD $0x00ab7505187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_14(%rip), %ymm8
+	QUAD $0x00bb7505187d62c4; BYTE $0x00 // vbroadcastss .LCPI41_14(%rip), %ymm8
 	LONG $0xfe58bcc5 // vaddps %ymm6, %ymm8, %ymm7
 	LONG $0xb84dc2c4; BYTE $0xf9 // vfmadd231ps %ymm9, %ymm6, %ymm7
 	LONG $0xf572d5c5; BYTE $0x17 // vpslld $23, %ymm5, %ymm5
@@ -3641,7 +3641,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf558bcc5 // vaddps %ymm5, %ymm8, %ymm6
 	LONG $0xb855c2c4; BYTE $0xf2 // vfmadd231ps %ymm10, %ymm5, %ymm6
 	LONG $0xe854ccc5 // vandps %ymm0, %ymm6, %ymm5
-	QUAD $0x00ab8925187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_15(%rip), %ymm4
+	QUAD $0x00bb8925187de2c4; BYTE $0x00 // vbroadcastss .LCPI41_15(%rip), %ymm4
 	LONG $0xf458ccc5 // vaddps %ymm4, %ymm6, %ymm6
 	LONG $0xee5ed4c5 // vdivps %ymm6, %ymm5, %ymm5
 	LONG $0xf054c4c5 // vandps %ymm0, %ymm7, %ymm6
@@ -3679,17 +3679,17 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x00ab4705587de2c4; BYTE $0x00 // vpbroadcastd .LCPI42_16(%rip), %ymm0
+	QUAD $0x00bb4705587de2c4; BYTE $0x00 // vpbroadcastd .LCPI42_16(%rip), %ymm0
 	LONG $0x047ffdc5; BYTE $0x24 // vmovdqa %ymm0, (%rsp)
-	QUAD $0x00ab111d587d62c4; BYTE $0x00 // vpbroadcastd .LCPI42_17(%rip), %ymm11
-	QUAD $0x00aae415587d62c4; BYTE $0x00 // vpbroadcastd .LCPI42_18(%rip), %ymm10
+	QUAD $0x00bb111d587d62c4; BYTE $0x00 // vpbroadcastd .LCPI42_17(%rip), %ymm11
+	QUAD $0x00bae415587d62c4; BYTE $0x00 // vpbroadcastd .LCPI42_18(%rip), %ymm10
 	LONG $0x00401f0f // nothing, up to a multiple of 16
 	// .LBB42_2:
 	LONG $0x445afcc5; WORD $0x103a // vcvtps2pd 16(%rdx,%rdi), %ymm0
 	LONG $0x245a7cc5; BYTE $0x3a // vcvtps2pd (%rdx,%rdi), %ymm12
 	LONG $0x4c5afcc5; WORD $0x303a // vcvtps2pd 48(%rdx,%rdi), %ymm1
 	LONG $0x745a7cc5; WORD $0x203a // vcvtps2pd 32(%rdx,%rdi), %ymm14
-	QUAD $0x00abd815197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_0(%rip), %ymm2
+	QUAD $0x00bbd815197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_0(%rip), %ymm2
 	LONG $0xca590dc5 // vmulpd %ymm2, %ymm14, %ymm9
 	LONG $0xc25975c5 // vmulpd %ymm2, %ymm1, %ymm8
 	LONG $0xfa591dc5 // vmulpd %ymm2, %ymm12, %ymm15
@@ -3698,12 +3698,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097d43c4; WORD $0x08ff // vroundpd $8, %ymm15, %ymm15
 	LONG $0x097d43c4; WORD $0x08c0 // vroundpd $8, %ymm8, %ymm8
 	LONG $0x097d43c4; WORD $0x08c9 // vroundpd $8, %ymm9, %ymm9
-	QUAD $0x00ab7f15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_1(%rip), %ymm2
+	QUAD $0x00bb7f15197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_1(%rip), %ymm2
 	LONG $0xb8b562c4; BYTE $0xf2 // vfmadd231pd %ymm2, %ymm9, %ymm14
 	LONG $0xb8bde2c4; BYTE $0xca // vfmadd231pd %ymm2, %ymm8, %ymm1
 	LONG $0xb88562c4; BYTE $0xe2 // vfmadd231pd %ymm2, %ymm15, %ymm12
 	LONG $0xb895e2c4; BYTE $0xc2 // vfmadd231pd %ymm2, %ymm13, %ymm0
-	QUAD $0x00ab5215197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_2(%rip), %ymm2
+	QUAD $0x00bb5215197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_2(%rip), %ymm2
 	LONG $0xb895e2c4; BYTE $0xc2 // vfmadd231pd %ymm2, %ymm13, %ymm0
 	LONG $0xb88562c4; BYTE $0xe2 // vfmadd231pd %ymm2, %ymm15, %ymm12
 	LONG $0xb8bde2c4; BYTE $0xca // vfmadd231pd %ymm2, %ymm8, %ymm1
@@ -3714,7 +3714,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf05afdc5 // vcvtpd2ps %ymm0, %xmm6
 	LONG $0x186de3c4; WORD $0x01d3 // vinsertf128 $1, %xmm3, %ymm2, %ymm2
 	LONG $0x1855e3c4; WORD $0x01de // vinsertf128 $1, %xmm6, %ymm5, %ymm3
-	QUAD $0x00ab3f35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_3(%rip), %ymm6
+	QUAD $0x00bb3f35197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_3(%rip), %ymm6
 	LONG $0xcec2f5c5; BYTE $0x05 // vcmpnltpd %ymm6, %ymm1, %ymm1
 	LONG $0xeec28dc5; BYTE $0x05 // vcmpnltpd %ymm6, %ymm14, %ymm5
 	LONG $0xc96bd5c5 // vpackssdw %ymm1, %ymm5, %ymm1
@@ -3723,15 +3723,15 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xeec29dc5; BYTE $0x05 // vcmpnltpd %ymm6, %ymm12, %ymm5
 	LONG $0xc06bd5c5 // vpackssdw %ymm0, %ymm5, %ymm0
 	LONG $0x00fde3c4; WORD $0xd8c0 // vpermq $216, %ymm0, %ymm0
-	QUAD $0x00a9ca2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_4(%rip), %ymm5
+	QUAD $0x00b9ca2d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_4(%rip), %ymm5
 	LONG $0x4a55e3c4; WORD $0x00db // vblendvps %ymm0, %ymm3, %ymm5, %ymm3
 	LONG $0x4a55e3c4; WORD $0x10c2 // vblendvps %ymm1, %ymm2, %ymm5, %ymm0
-	QUAD $0x00a9813d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_5(%rip), %ymm7
+	QUAD $0x00b9813d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_5(%rip), %ymm7
 	LONG $0xc05dc4c5 // vminps %ymm0, %ymm7, %ymm0
 	LONG $0xcb5dc4c5 // vminps %ymm3, %ymm7, %ymm1
 	LONG $0xe15974c5 // vmulps %ymm1, %ymm1, %ymm12
 	LONG $0xf0597cc5 // vmulps %ymm0, %ymm0, %ymm14
-	QUAD $0x00aad835197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_6(%rip), %ymm6
+	QUAD $0x00bad835197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_6(%rip), %ymm6
 	LONG $0xd659b5c5 // vmulpd %ymm6, %ymm9, %ymm2
 	LONG $0xde59bdc5 // vmulpd %ymm6, %ymm8, %ymm3
 	LONG $0xee5985c5 // vmulpd %ymm6, %ymm15, %ymm5
@@ -3740,7 +3740,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x097de3c4; WORD $0x09ed // vroundpd $9, %ymm5, %ymm5
 	LONG $0x097de3c4; WORD $0x09db // vroundpd $9, %ymm3, %ymm3
 	LONG $0x097de3c4; WORD $0x09d2 // vroundpd $9, %ymm2, %ymm2
-	QUAD $0x00aa9f25197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_7(%rip), %ymm4
+	QUAD $0x00ba9f25197de2c4; BYTE $0x00 // vbroadcastsd .LCPI42_7(%rip), %ymm4
 	LONG $0xd459edc5 // vmulpd %ymm4, %ymm2, %ymm2
 	LONG $0xdc59e5c5 // vmulpd %ymm4, %ymm3, %ymm3
 	LONG $0xec59d5c5 // vmulpd %ymm4, %ymm5, %ymm5
@@ -3755,34 +3755,34 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x186de3c4; WORD $0x01d3 // vinsertf128 $1, %xmm3, %ymm2, %ymm2
 	LONG $0xde5afdc5 // vcvtpd2ps %ymm6, %xmm3
 	LONG $0x1855e3c4; WORD $0x01db // vinsertf128 $1, %xmm3, %ymm5, %ymm3
-	QUAD $0x00aa0e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_8(%rip), %ymm4
+	QUAD $0x00ba0e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_8(%rip), %ymm4
 	LONG $0xc45864c5 // vaddps %ymm4, %ymm3, %ymm8
 	LONG $0xcc586cc5 // vaddps %ymm4, %ymm2, %ymm9
-	QUAD $0x00a8f92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_10(%rip), %ymm5
+	QUAD $0x00b8f92d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_10(%rip), %ymm5
 	LONG $0xd528fcc5 // vmovaps %ymm5, %ymm2
-	QUAD $0x00a9c025187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_9(%rip), %ymm4
+	QUAD $0x00b9c025187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_9(%rip), %ymm4
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xdd28fcc5 // vmovaps %ymm5, %ymm3
 	LONG $0xa81de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm3
-	QUAD $0x00a91525187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_11(%rip), %ymm4
+	QUAD $0x00b91525187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_11(%rip), %ymm4
 	LONG $0xa81de2c4; BYTE $0xdc // vfmadd213ps %ymm4, %ymm12, %ymm3
 	LONG $0xa80de2c4; BYTE $0xd4 // vfmadd213ps %ymm4, %ymm14, %ymm2
 	LONG $0xfa590cc5 // vmulps %ymm2, %ymm14, %ymm15
 	LONG $0xeb591cc5 // vmulps %ymm3, %ymm12, %ymm13
 	LONG $0xa87562c4; BYTE $0xe9 // vfmadd213ps %ymm1, %ymm1, %ymm13
 	LONG $0xa87d62c4; BYTE $0xf8 // vfmadd213ps %ymm0, %ymm0, %ymm15
-	QUAD $0x00a9c81d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_13(%rip), %ymm3
+	QUAD $0x00b9c81d187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_13(%rip), %ymm3
 	LONG $0xc328fcc5 // vmovaps %ymm3, %ymm0
-	QUAD $0x00a98b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_12(%rip), %ymm2
+	QUAD $0x00b98b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_12(%rip), %ymm2
 	LONG $0xa81de2c4; BYTE $0xc2 // vfmadd213ps %ymm2, %ymm12, %ymm0
 	LONG $0xcb28fcc5 // vmovaps %ymm3, %ymm1
 	LONG $0xa80de2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm14, %ymm1
-	QUAD $0x00a99415187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_14(%rip), %ymm2
+	QUAD $0x00b99415187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_14(%rip), %ymm2
 	LONG $0xa80de2c4; BYTE $0xca // vfmadd213ps %ymm2, %ymm14, %ymm1
 	LONG $0xa81de2c4; BYTE $0xc2 // vfmadd213ps %ymm2, %ymm12, %ymm0
 	LONG $0x590cc1c4; BYTE $0xd6 // vmulps %ymm14, %ymm14, %ymm2
 	LONG $0x591cc1c4; BYTE $0xdc // vmulps %ymm12, %ymm12, %ymm3
-	QUAD $0x00a8d325187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_15(%rip), %ymm4
+	QUAD $0x00b8d325187de2c4; BYTE $0x00 // vbroadcastss .LCPI42_15(%rip), %ymm4
 	LONG $0xa85d62c4; BYTE $0xf7 // vfmadd213ps %ymm7, %ymm4, %ymm14
 	LONG $0xb87562c4; BYTE $0xf2 // vfmadd231ps %ymm2, %ymm1, %ymm14
 	LONG $0xa85d62c4; BYTE $0xe7 // vfmadd213ps %ymm7, %ymm4, %ymm12
@@ -3846,79 +3846,79 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
-	QUAD $0x00a7de05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_1(%rip), %ymm0
+	QUAD $0x00b7de05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_1(%rip), %ymm0
 	QUAD $0x000080248429fcc5; BYTE $0x00 // vmovaps %ymm0, 128(%rsp)
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x00a78605187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_19(%rip), %ymm0
+	QUAD $0x00b78605187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_19(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x6024 // vmovaps %ymm0, 96(%rsp)
-	QUAD $0x00a71705187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_20(%rip), %ymm0
+	QUAD $0x00b71705187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_20(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x00a70c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_21(%rip), %ymm0
+	QUAD $0x00b70c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_21(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00a72905187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_22(%rip), %ymm0
+	QUAD $0x00b72905187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_22(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
 	LONG $0x00401f0f // nothing, up to a multiple of 16
 	// .LBB43_2:
 	LONG $0x2c28fcc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm5
 	LONG $0x4428fcc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm0
-	QUAD $0x00a8001d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_0(%rip), %ymm3
+	QUAD $0x00b8001d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_0(%rip), %ymm3
 	LONG $0xcb54fcc5 // vandps %ymm3, %ymm0, %ymm1
 	LONG $0xdb54d4c5 // vandps %ymm3, %ymm5, %ymm3
 	QUAD $0x00008024a428fcc5; BYTE $0x00 // vmovaps 128(%rsp), %ymm4
 	LONG $0xf456d4c5 // vorps %ymm4, %ymm5, %ymm6
 	LONG $0xfc56fcc5 // vorps %ymm4, %ymm0, %ymm7
-	QUAD $0x00a79e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_2(%rip), %ymm4
+	QUAD $0x00b79e25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_2(%rip), %ymm4
 	LONG $0xdbc2dcc5; BYTE $0x05 // vcmpnltps %ymm3, %ymm4, %ymm3
 	LONG $0xc9c2dcc5; BYTE $0x05 // vcmpnltps %ymm1, %ymm4, %ymm1
-	QUAD $0x00a78725187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_3(%rip), %ymm4
+	QUAD $0x00b78725187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_3(%rip), %ymm4
 	LONG $0x4a5de3c4; WORD $0x10cf // vblendvps %ymm1, %ymm7, %ymm4, %ymm1
 	LONG $0x4a5de3c4; WORD $0x30de // vblendvps %ymm3, %ymm6, %ymm4, %ymm3
-	QUAD $0x00a78a35187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_4(%rip), %ymm6
+	QUAD $0x00b78a35187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_4(%rip), %ymm6
 	LONG $0xfb5dccc5 // vminps %ymm3, %ymm6, %ymm7
 	LONG $0xf15dccc5 // vminps %ymm1, %ymm6, %ymm6
-	QUAD $0x00a7811d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_5(%rip), %ymm3
+	QUAD $0x00b7811d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_5(%rip), %ymm3
 	LONG $0xcb28fcc5 // vmovaps %ymm3, %ymm1
-	QUAD $0x00a6cc0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_6(%rip), %ymm9
+	QUAD $0x00b6cc0d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_6(%rip), %ymm9
 	LONG $0xaa4dc2c4; BYTE $0xc9 // vfmsub213ps %ymm9, %ymm6, %ymm1
 	LONG $0xaa45c2c4; BYTE $0xd9 // vfmsub213ps %ymm9, %ymm7, %ymm3
 	LONG $0xc35834c5 // vaddps %ymm3, %ymm9, %ymm8
 	LONG $0xc95834c5 // vaddps %ymm1, %ymm9, %ymm9
-	QUAD $0x00a7a13d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_7(%rip), %ymm15
+	QUAD $0x00b7a13d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_7(%rip), %ymm15
 	LONG $0xb835c2c4; BYTE $0xf7 // vfmadd231ps %ymm15, %ymm9, %ymm6
 	LONG $0xb83dc2c4; BYTE $0xff // vfmadd231ps %ymm15, %ymm8, %ymm7
-	QUAD $0x00a6ba3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_8(%rip), %ymm15
+	QUAD $0x00b6ba3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_8(%rip), %ymm15
 	LONG $0xbc05c2c4; BYTE $0xf8 // vfnmadd231ps %ymm8, %ymm15, %ymm7
 	LONG $0xbc05c2c4; BYTE $0xf1 // vfnmadd231ps %ymm9, %ymm15, %ymm6
-	QUAD $0x00a73f1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_10(%rip), %ymm11
+	QUAD $0x00b73f1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_10(%rip), %ymm11
 	LONG $0x287c41c4; BYTE $0xc3 // vmovaps %ymm11, %ymm8
-	QUAD $0x00a6cd15187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_9(%rip), %ymm10
+	QUAD $0x00b6cd15187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_9(%rip), %ymm10
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
 	LONG $0x287c41c4; BYTE $0xcb // vmovaps %ymm11, %ymm9
 	LONG $0xa84542c4; BYTE $0xca // vfmadd213ps %ymm10, %ymm7, %ymm9
-	QUAD $0x00a6d115187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_11(%rip), %ymm10
+	QUAD $0x00b6d115187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_11(%rip), %ymm10
 	LONG $0xa84542c4; BYTE $0xca // vfmadd213ps %ymm10, %ymm7, %ymm9
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
-	QUAD $0x00a63615187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_12(%rip), %ymm10
+	QUAD $0x00b63615187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_12(%rip), %ymm10
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
 	LONG $0xa84542c4; BYTE $0xca // vfmadd213ps %ymm10, %ymm7, %ymm9
-	QUAD $0x00a6a715187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_13(%rip), %ymm10
+	QUAD $0x00b6a715187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_13(%rip), %ymm10
 	LONG $0xa84542c4; BYTE $0xca // vfmadd213ps %ymm10, %ymm7, %ymm9
 	LONG $0xa84d42c4; BYTE $0xc2 // vfmadd213ps %ymm10, %ymm6, %ymm8
-	QUAD $0x00a66015187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_14(%rip), %ymm2
+	QUAD $0x00b66015187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_14(%rip), %ymm2
 	LONG $0xaa4d62c4; BYTE $0xc2 // vfmsub213ps %ymm2, %ymm6, %ymm8
 	LONG $0xaa4562c4; BYTE $0xca // vfmsub213ps %ymm2, %ymm7, %ymm9
 	LONG $0xde594cc5 // vmulps %ymm6, %ymm6, %ymm11
 	LONG $0xe75944c5 // vmulps %ymm7, %ymm7, %ymm12
 	LONG $0xa83562c4; BYTE $0xe7 // vfmadd213ps %ymm7, %ymm9, %ymm12
 	LONG $0xa83d62c4; BYTE $0xde // vfmadd213ps %ymm6, %ymm8, %ymm11
-	QUAD $0x00a5bf15187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_15(%rip), %ymm2
+	QUAD $0x00b5bf15187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_15(%rip), %ymm2
 	LONG $0xf258a4c5 // vaddps %ymm2, %ymm11, %ymm6
 	LONG $0xfa589cc5 // vaddps %ymm2, %ymm12, %ymm7
 	LONG $0xf172f5c5; BYTE $0x17 // vpslld $23, %ymm1, %ymm1
 	LONG $0xcefef5c5 // vpaddd %ymm6, %ymm1, %ymm1
 	LONG $0xf372e5c5; BYTE $0x17 // vpslld $23, %ymm3, %ymm3
 	LONG $0xdffee5c5 // vpaddd %ymm7, %ymm3, %ymm3
-	QUAD $0x00a6483d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_16(%rip), %ymm7
+	QUAD $0x00b6483d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_16(%rip), %ymm7
 	QUAD $0x0000a0248429fcc5; BYTE $0x00 // vmovaps %ymm0, 160(%rsp)
 	LONG $0xf0c2c4c5; BYTE $0x05 // vcmpnltps %ymm0, %ymm7, %ymm6
 	LONG $0xfdc2c4c5; BYTE $0x05 // vcmpnltps %ymm5, %ymm7, %ymm7
@@ -3930,10 +3930,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xdb54ccc5 // vandps %ymm3, %ymm6, %ymm3
 	LONG $0xf258e4c5 // vaddps %ymm2, %ymm3, %ymm6
 	LONG $0xfa5884c5 // vaddps %ymm2, %ymm15, %ymm7
-	QUAD $0x00a67625187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_17(%rip), %ymm4
+	QUAD $0x00b67625187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_17(%rip), %ymm4
 	LONG $0xc4c244c5; BYTE $0x01 // vcmpltps %ymm4, %ymm7, %ymm8
 	LONG $0xccc24cc5; BYTE $0x01 // vcmpltps %ymm4, %ymm6, %ymm9
-	QUAD $0x00a57325187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_18(%rip), %ymm4
+	QUAD $0x00b57325187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_18(%rip), %ymm4
 	LONG $0xdc5944c5 // vmulps %ymm4, %ymm7, %ymm11
 	LONG $0xe4594cc5 // vmulps %ymm4, %ymm6, %ymm12
 	LONG $0x4a4d43c4; WORD $0x90e4 // vblendvps %ymm9, %ymm12, %ymm6, %ymm12
@@ -3956,39 +3956,39 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x246ffdc5; BYTE $0x24 // vmovdqa (%rsp), %ymm4
 	LONG $0xdcfe25c5 // vpaddd %ymm4, %ymm11, %ymm11
 	LONG $0xccfe35c5 // vpaddd %ymm4, %ymm9, %ymm9
-	QUAD $0x00a50b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_23(%rip), %ymm2
+	QUAD $0x00b50b15187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_23(%rip), %ymm2
 	LONG $0xca5834c5 // vaddps %ymm2, %ymm9, %ymm9
 	LONG $0xda5824c5 // vaddps %ymm2, %ymm11, %ymm11
-	QUAD $0x00a5d22d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_25(%rip), %ymm13
+	QUAD $0x00b5d22d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_25(%rip), %ymm13
 	LONG $0x287c41c4; BYTE $0xe5 // vmovaps %ymm13, %ymm12
-	QUAD $0x00a4f025187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_24(%rip), %ymm4
+	QUAD $0x00b4f025187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_24(%rip), %ymm4
 	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
-	QUAD $0x00a49d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_26(%rip), %ymm4
+	QUAD $0x00b49d25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_26(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
 	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
-	QUAD $0x00a4de25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_27(%rip), %ymm4
+	QUAD $0x00b4de25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_27(%rip), %ymm4
 	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
-	QUAD $0x00a4bb25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_28(%rip), %ymm4
+	QUAD $0x00b4bb25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_28(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
 	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
-	QUAD $0x00a52425187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_29(%rip), %ymm4
+	QUAD $0x00b52425187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_29(%rip), %ymm4
 	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
-	QUAD $0x00a4d125187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_30(%rip), %ymm4
+	QUAD $0x00b4d125187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_30(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
 	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
-	QUAD $0x00a44a25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_31(%rip), %ymm4
+	QUAD $0x00b44a25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_31(%rip), %ymm4
 	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
-	QUAD $0x00a56f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_32(%rip), %ymm4
+	QUAD $0x00b56f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_32(%rip), %ymm4
 	LONG $0xa83562c4; BYTE $0xec // vfmadd213ps %ymm4, %ymm9, %ymm13
 	LONG $0xa82562c4; BYTE $0xe4 // vfmadd213ps %ymm4, %ymm11, %ymm12
 	LONG $0x593441c4; BYTE $0xd1 // vmulps %ymm9, %ymm9, %ymm10
-	QUAD $0x00a47f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_8(%rip), %ymm0
+	QUAD $0x00b47f05187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_8(%rip), %ymm0
 	LONG $0xe059bcc5 // vmulps %ymm0, %ymm8, %ymm4
-	QUAD $0x00a48a0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_14(%rip), %ymm1
+	QUAD $0x00b48a0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_14(%rip), %ymm1
 	LONG $0xb875c2c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm1, %ymm4
 	LONG $0x593441c4; BYTE $0xd2 // vmulps %ymm10, %ymm9, %ymm10
 	LONG $0xb815c2c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm13, %ymm4
@@ -3999,10 +3999,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb81d42c4; BYTE $0xea // vfmadd231ps %ymm10, %ymm12, %ymm13
 	LONG $0xe458b4c5 // vaddps %ymm4, %ymm9, %ymm4
 	LONG $0x582441c4; BYTE $0xcd // vaddps %ymm13, %ymm11, %ymm9
-	QUAD $0x00a50d15187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_7(%rip), %ymm10
+	QUAD $0x00b50d15187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_7(%rip), %ymm10
 	LONG $0xbc2d42c4; BYTE $0xce // vfnmadd231ps %ymm14, %ymm10, %ymm9
 	LONG $0xbc2dc2c4; BYTE $0xe0 // vfnmadd231ps %ymm8, %ymm10, %ymm4
-	QUAD $0x00a46a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_33(%rip), %ymm11
+	QUAD $0x00b46a1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_33(%rip), %ymm11
 	LONG $0xc7c224c5; BYTE $0x04 // vcmpneqps %ymm7, %ymm11, %ymm8
 	LONG $0xd6c224c5; BYTE $0x04 // vcmpneqps %ymm6, %ymm11, %ymm10
 	LONG $0x4a25e3c4; WORD $0xa0e4 // vblendvps %ymm10, %ymm4, %ymm11, %ymm4
@@ -4010,12 +4010,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x572041c4; BYTE $0xdb // vxorps %xmm11, %xmm11, %xmm11
 	LONG $0xcec224c5; BYTE $0x04 // vcmpneqps %ymm6, %ymm11, %ymm9
 	LONG $0xd7c224c5; BYTE $0x04 // vcmpneqps %ymm7, %ymm11, %ymm10
-	QUAD $0x00a3a825187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_34(%rip), %ymm12
+	QUAD $0x00b3a825187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_34(%rip), %ymm12
 	LONG $0x4a1d43c4; WORD $0xa0c0 // vblendvps %ymm10, %ymm8, %ymm12, %ymm8
 	LONG $0x4a1de3c4; WORD $0x90e4 // vblendvps %ymm9, %ymm4, %ymm12, %ymm4
 	LONG $0xcfc224c5; BYTE $0x02 // vcmpleps %ymm7, %ymm11, %ymm9
 	LONG $0xd6c224c5; BYTE $0x02 // vcmpleps %ymm6, %ymm11, %ymm10
-	QUAD $0x00a4b525187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_35(%rip), %ymm12
+	QUAD $0x00b4b525187d62c4; BYTE $0x00 // vbroadcastss .LCPI43_35(%rip), %ymm12
 	LONG $0x4a1de3c4; WORD $0xa0e4 // vblendvps %ymm10, %ymm4, %ymm12, %ymm4
 	LONG $0x4a1d43c4; WORD $0x90c0 // vblendvps %ymm9, %ymm8, %ymm12, %ymm8
 	LONG $0xca584cc5 // vaddps %ymm2, %ymm6, %ymm9
@@ -4030,7 +4030,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc23441c4; WORD $0x03d3 // vcmpunordps %ymm11, %ymm9, %ymm10
 	LONG $0x583441c4; BYTE $0xc8 // vaddps %ymm8, %ymm9, %ymm9
 	LONG $0x4a3543c4; WORD $0xa0c0 // vblendvps %ymm10, %ymm8, %ymm9, %ymm8
-	QUAD $0x00a32505187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_15(%rip), %ymm0
+	QUAD $0x00b32505187de2c4; BYTE $0x00 // vbroadcastss .LCPI43_15(%rip), %ymm0
 	LONG $0xff5efcc5 // vdivps %ymm7, %ymm0, %ymm7
 	QUAD $0x0000a0249428fcc5; BYTE $0x00 // vmovaps 160(%rsp), %ymm2
 	LONG $0xcac224c5; BYTE $0x05 // vcmpnltps %ymm2, %ymm11, %ymm9
@@ -4073,24 +4073,24 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0x00a37c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_3(%rip), %ymm0
+	QUAD $0x00b37c05187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_3(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x4024 // vmovaps %ymm0, 64(%rsp)
-	QUAD $0x00a25905187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_1(%rip), %ymm0
+	QUAD $0x00b25905187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_1(%rip), %ymm0
 	LONG $0x4429fcc5; WORD $0x2024 // vmovaps %ymm0, 32(%rsp)
-	QUAD $0x00a2de05187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_18(%rip), %ymm0
+	QUAD $0x00b2de05187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_18(%rip), %ymm0
 	LONG $0x0429fcc5; BYTE $0x24 // vmovaps %ymm0, (%rsp)
-	QUAD $0x00a23c35187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_1(%rip), %ymm14
-	QUAD $0x00a25f1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_13(%rip), %ymm11
+	QUAD $0x00b23c35187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_1(%rip), %ymm14
+	QUAD $0x00b25f1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_13(%rip), %ymm11
 	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB44_2:
 	LONG $0x24287cc5; BYTE $0x3a // vmovaps (%rdx,%rdi), %ymm12
 	LONG $0x6c287cc5; WORD $0x203a // vmovaps 32(%rdx,%rdi), %ymm13
 	LONG $0x591c41c4; BYTE $0xd4 // vmulps %ymm12, %ymm12, %ymm10
 	LONG $0x591441c4; BYTE $0xcd // vmulps %ymm13, %ymm13, %ymm9
-	QUAD $0x00a2ea35187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_0(%rip), %ymm6
+	QUAD $0x00b2ea35187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_0(%rip), %ymm6
 	LONG $0xc65994c5 // vmulps %ymm6, %ymm13, %ymm0
 	LONG $0xe6599cc5 // vmulps %ymm6, %ymm12, %ymm4
-	QUAD $0x00a28d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_2(%rip), %ymm2
+	QUAD $0x00b28d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_2(%rip), %ymm2
 	LONG $0xea28fcc5 // vmovaps %ymm2, %ymm5
 	LONG $0xa835c2c4; BYTE $0xee // vfmadd213ps %ymm14, %ymm9, %ymm5
 	LONG $0xcd59fcc5 // vmulps %ymm5, %ymm0, %ymm1
@@ -4102,39 +4102,39 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x5c28fcc5; WORD $0x4024 // vmovaps 64(%rsp), %ymm3
 	LONG $0xc354f4c5 // vandps %ymm3, %ymm1, %ymm0
 	LONG $0xe354ecc5 // vandps %ymm3, %ymm2, %ymm4
-	QUAD $0x00a1c915187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_4(%rip), %ymm2
+	QUAD $0x00b1c915187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_4(%rip), %ymm2
 	LONG $0xe259dcc5 // vmulps %ymm2, %ymm4, %ymm4
 	LONG $0xc259fcc5 // vmulps %ymm2, %ymm0, %ymm0
-	QUAD $0x00a1e015187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_5(%rip), %ymm2
+	QUAD $0x00b1e015187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_5(%rip), %ymm2
 	LONG $0xc05fecc5 // vmaxps %ymm0, %ymm2, %ymm0
 	LONG $0xc45f6cc5 // vmaxps %ymm4, %ymm2, %ymm8
-	QUAD $0x00a28f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_6(%rip), %ymm4
+	QUAD $0x00b28f25187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_6(%rip), %ymm4
 	LONG $0xec28fcc5 // vmovaps %ymm4, %ymm5
-	QUAD $0x00a1da15187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_7(%rip), %ymm2
+	QUAD $0x00b1da15187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_7(%rip), %ymm2
 	LONG $0xaa3de2c4; BYTE $0xea // vfmsub213ps %ymm2, %ymm8, %ymm5
 	LONG $0xaa7de2c4; BYTE $0xe2 // vfmsub213ps %ymm2, %ymm0, %ymm4
 	LONG $0xfa58dcc5 // vaddps %ymm2, %ymm4, %ymm7
 	LONG $0xd258d4c5 // vaddps %ymm2, %ymm5, %ymm2
-	QUAD $0x00a2af3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_8(%rip), %ymm15
+	QUAD $0x00b2af3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_8(%rip), %ymm15
 	LONG $0xb86d42c4; BYTE $0xc7 // vfmadd231ps %ymm15, %ymm2, %ymm8
 	LONG $0xb845c2c4; BYTE $0xc7 // vfmadd231ps %ymm15, %ymm7, %ymm0
-	QUAD $0x00a1883d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_9(%rip), %ymm15
+	QUAD $0x00b1883d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_9(%rip), %ymm15
 	LONG $0xb805e2c4; BYTE $0xc7 // vfmadd231ps %ymm7, %ymm15, %ymm0
 	LONG $0xb80562c4; BYTE $0xc2 // vfmadd231ps %ymm2, %ymm15, %ymm8
-	QUAD $0x00a24d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_11(%rip), %ymm2
-	QUAD $0x00a1e03d187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_10(%rip), %ymm7
+	QUAD $0x00b24d15187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_11(%rip), %ymm2
+	QUAD $0x00b1e03d187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_10(%rip), %ymm7
 	LONG $0xa87de2c4; BYTE $0xd7 // vfmadd213ps %ymm7, %ymm0, %ymm2
-	QUAD $0x00a1ee3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_12(%rip), %ymm15
+	QUAD $0x00b1ee3d187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_12(%rip), %ymm15
 	LONG $0xa87dc2c4; BYTE $0xd7 // vfmadd213ps %ymm15, %ymm0, %ymm2
 	LONG $0xa87dc2c4; BYTE $0xd3 // vfmadd213ps %ymm11, %ymm0, %ymm2
-	QUAD $0x00a1d735187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_14(%rip), %ymm6
+	QUAD $0x00b1d735187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_14(%rip), %ymm6
 	LONG $0xa87de2c4; BYTE $0xd6 // vfmadd213ps %ymm6, %ymm0, %ymm2
-	QUAD $0x00a1790d187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_15(%rip), %ymm1
+	QUAD $0x00b1790d187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_15(%rip), %ymm1
 	LONG $0xa87de2c4; BYTE $0xd1 // vfmadd213ps %ymm1, %ymm0, %ymm2
 	LONG $0xf859fcc5 // vmulps %ymm0, %ymm0, %ymm7
 	LONG $0xa86de2c4; BYTE $0xf8 // vfmadd213ps %ymm0, %ymm2, %ymm7
-	QUAD $0x00a1fe05187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_11(%rip), %ymm0
-	QUAD $0x00a19115187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_10(%rip), %ymm2
+	QUAD $0x00b1fe05187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_11(%rip), %ymm0
+	QUAD $0x00b19115187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_10(%rip), %ymm2
 	LONG $0xa83de2c4; BYTE $0xc2 // vfmadd213ps %ymm2, %ymm8, %ymm0
 	LONG $0xa83dc2c4; BYTE $0xc7 // vfmadd213ps %ymm15, %ymm8, %ymm0
 	LONG $0xa83dc2c4; BYTE $0xc3 // vfmadd213ps %ymm11, %ymm8, %ymm0
@@ -4145,7 +4145,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf572fdc5; BYTE $0x17 // vpslld $23, %ymm5, %ymm0
 	LONG $0x746ffdc5; WORD $0x2024 // vmovdqa 32(%rsp), %ymm6
 	LONG $0xc6fefdc5 // vpaddd %ymm6, %ymm0, %ymm0
-	QUAD $0x00a0f205187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_16(%rip), %ymm8
+	QUAD $0x00b0f205187d62c4; BYTE $0x00 // vbroadcastss .LCPI44_16(%rip), %ymm8
 	LONG $0xe858bcc5 // vaddps %ymm0, %ymm8, %ymm5
 	LONG $0xb87de2c4; BYTE $0xea // vfmadd231ps %ymm2, %ymm0, %ymm5
 	LONG $0xf472fdc5; BYTE $0x17 // vpslld $23, %ymm4, %ymm0
@@ -4153,7 +4153,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd058bcc5 // vaddps %ymm0, %ymm8, %ymm2
 	LONG $0xb87de2c4; BYTE $0xd7 // vfmadd231ps %ymm7, %ymm0, %ymm2
 	LONG $0xc354ecc5 // vandps %ymm3, %ymm2, %ymm0
-	QUAD $0x00a10625187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_17(%rip), %ymm4
+	QUAD $0x00b10625187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_17(%rip), %ymm4
 	LONG $0xd458ecc5 // vaddps %ymm4, %ymm2, %ymm2
 	LONG $0xc25efcc5 // vdivps %ymm2, %ymm0, %ymm0
 	LONG $0xd354d4c5 // vandps %ymm3, %ymm5, %ymm2
@@ -4167,9 +4167,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xe1599cc5 // vmulps %ymm1, %ymm12, %ymm4
 	LONG $0xe95994c5 // vmulps %ymm1, %ymm13, %ymm5
 	LONG $0xfa588cc5 // vaddps %ymm2, %ymm14, %ymm7
-	QUAD $0x00a12935187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_0(%rip), %ymm6
+	QUAD $0x00b12935187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_0(%rip), %ymm6
 	LONG $0xc6595cc5 // vmulps %ymm6, %ymm4, %ymm8
-	QUAD $0x00a0d41d187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_19(%rip), %ymm3
+	QUAD $0x00b0d41d187de2c4; BYTE $0x00 // vbroadcastss .LCPI44_19(%rip), %ymm3
 	LONG $0xa86542c4; BYTE $0xd6 // vfmadd213ps %ymm14, %ymm3, %ymm10
 	LONG $0x593c41c4; BYTE $0xc2 // vmulps %ymm10, %ymm8, %ymm8
 	LONG $0xac6dc2c4; BYTE $0xd6 // vfnmadd213ps %ymm14, %ymm2, %ymm2
@@ -4207,254 +4207,1609 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
 	LONG $0x38ec8148; WORD $0x0001; BYTE $0x00 // subq $312, %rsp
-	LONG $0x003c7f83 // cmpl $0, 60(%rdi)
-	LONG $0x385f8b44 // movl 56(%rdi), %r11d
+	LONG $0x386f8b44 // movl 56(%rdi), %r13d
+	WORD $0x478b; BYTE $0x3c // movl 60(%rdi), %eax
+	WORD $0xc085 // testl %eax, %eax
 	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
-	WORD $0x1c74 // je .LBB45_54
-	WORD $0x8545; BYTE $0xdb // testl %r11d, %r11d
-	WORD $0x3a7e // jle .LBB45_2
+	WORD $0x2174 // je .LBB45_98
+	WORD $0xf883; BYTE $0x02 // cmpl $2, %eax
+	WORD $0x3f75 // jne .LBB45_45
+	WORD $0x8545; BYTE $0xed // testl %r13d, %r13d
+	WORD $0x5d7e // jle .LBB45_3
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0xf0af0f48 // imulq %rax, %rsi
-	WORD $0x2949; BYTE $0xf3 // subq %rsi, %r11
-	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
-	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	LONG $0xd84d0f4c // cmovgeq %rax, %r11
-	WORD $0x2aeb // jmp .LBB45_4
-	// .LBB45_54:
-	WORD $0x8545; BYTE $0xdb // testl %r11d, %r11d
-	LONG $0x0f8d8e0f; WORD $0x0000 // jle .LBB45_55
+	WORD $0x2949; BYTE $0xf5 // subq %rsi, %r13
+	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	LONG $0xe84d0f4c // cmovgeq %rax, %r13
+	WORD $0x4deb // jmp .LBB45_5
+	// .LBB45_98:
+	WORD $0x8545; BYTE $0xed // testl %r13d, %r13d
+	LONG $0x0aae8e0f; WORD $0x0000 // jle .LBB45_99
 	LONG $0x30478b48 // movq 48(%rdi), %rax
 	LONG $0xf0af0f48 // imulq %rax, %rsi
-	WORD $0x2949; BYTE $0xf3 // subq %rsi, %r11
-	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
+	WORD $0x2949; BYTE $0xf5 // subq %rsi, %r13
+	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
 	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	LONG $0xd84d0f4c // cmovgeq %rax, %r11
-	LONG $0x000f7ae9; BYTE $0x00 // jmp .LBB45_57
-	// .LBB45_2:
-	LONG $0x305f8b4c // movq 48(%rdi), %r11
-	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
-	// .LBB45_4:
+	LONG $0xe84d0f4c // cmovgeq %rax, %r13
+	LONG $0x000a9be9; BYTE $0x00 // jmp .LBB45_101
+	// .LBB45_45:
+	WORD $0x8545; BYTE $0xed // testl %r13d, %r13d
+	LONG $0x189f8e0f; WORD $0x0000 // jle .LBB45_46
+	LONG $0x30478b48 // movq 48(%rdi), %rax
+	LONG $0xf0af0f48 // imulq %rax, %rsi
+	WORD $0x2949; BYTE $0xf5 // subq %rsi, %r13
+	WORD $0x3949; BYTE $0xc5 // cmpq %rax, %r13
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	LONG $0xe84d0f4c // cmovgeq %rax, %r13
+	LONG $0x00188ce9; BYTE $0x00 // jmp .LBB45_48
+	// .LBB45_3:
+	LONG $0x306f8b4c // movq 48(%rdi), %r13
+	WORD $0x894c; BYTE $0xee // movq %r13, %rsi
+	// .LBB45_5:
+	LONG $0x60478b48 // movq 96(%rdi), %rax
+	LONG $0x284f8b48 // movq 40(%rdi), %rcx
+	LONG $0xff418d4c // leaq -1(%rcx), %r8
+	QUAD $0xfffffffe4d148d48 // leaq -2(,%rcx,2), %rdx
+	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
+	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
+	WORD $0x2949; BYTE $0xd1 // subq %rdx, %r9
+	LONG $0x588d894c; WORD $0xffff; BYTE $0xff // movq %r9, -168(%rbp)
+	LONG $0x05f98349 // cmpq $5, %r9
+	LONG $0xc14d0f4c // cmovgeq %rcx, %r8
+	LONG $0x3085894c; WORD $0xffff; BYTE $0xff // movq %r8, -208(%rbp)
+	LONG $0x584f8b48 // movq 88(%rdi), %rcx
+	LONG $0x208d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -224(%rbp)
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0x27dd8e0f; WORD $0x0000 // jle .LBB45_149
+	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
+	LONG $0x10518b48 // movq 16(%rcx), %rdx
+	LONG $0x60958948; WORD $0xffff; BYTE $0xff // movq %rdx, -160(%rbp)
+	LONG $0x18518b48 // movq 24(%rcx), %rdx
+	LONG $0x40958948; WORD $0xffff; BYTE $0xff // movq %rdx, -192(%rbp)
+	LONG $0x20598b4c // movq 32(%rcx), %r11
+	LONG $0x08498b48 // movq 8(%rcx), %rcx
+	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
+	LONG $0x30958b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rdx
+	QUAD $0x00000000d50c8d48 // leaq (,%rdx,8), %rcx
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	LONG $0x688d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -152(%rbp)
+	LONG $0x120c8d48 // leaq (%rdx,%rdx), %rcx
+	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
+	LONG $0x38958948; WORD $0xffff; BYTE $0xff // movq %rdx, -200(%rbp)
+	LONG $0xf0af0f48 // imulq %rax, %rsi
+	LONG $0x49048d48 // leaq (%rcx,%rcx,2), %rax
+	WORD $0xff48; BYTE $0xc0 // incq %rax
+	LONG $0x48858948; WORD $0xffff; BYTE $0xff // movq %rax, -184(%rbp)
+	LONG $0x49448d48; BYTE $0x02 // leaq 2(%rcx,%rcx,2), %rax
+	LONG $0xa0458948 // movq %rax, -96(%rbp)
+	LONG $0x49048d48 // leaq (%rcx,%rcx,2), %rax
+	LONG $0x03c08348 // addq $3, %rax
+	LONG $0x00858948; WORD $0xffff; BYTE $0xff // movq %rax, -256(%rbp)
+	QUAD $0x00ffffff7085c748; WORD $0x0000; BYTE $0x00 // movq $0, -144(%rbp)
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x78b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -136(%rbp)
+	QUAD $0x000000009045c748 // movq $0, -112(%rbp)
+	LONG $0x806d894c // movq %r13, -128(%rbp)
+	WORD $0x39eb // jmp .LBB45_7
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_44:
+	LONG $0x904d8b48 // movq -112(%rbp), %rcx
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	LONG $0xc0458b48 // movq -64(%rbp), %rax
+	LONG $0x78850348; WORD $0xffff; BYTE $0xff // addq -136(%rbp), %rax
+	LONG $0xc0458948 // movq %rax, -64(%rbp)
+	QUAD $0x04ffffff70858348 // addq $4, -144(%rbp)
+	LONG $0x904d8948 // movq %rcx, -112(%rbp)
+	LONG $0x208d3b48; WORD $0xffff; BYTE $0xff // cmpq -224(%rbp), %rcx
+	LONG $0x2707840f; WORD $0x0000 // je .LBB45_149
+	// .LBB45_7:
+	QUAD $0x00ffffff30bd8348 // cmpq $0, -208(%rbp)
+	LONG $0x04c38e0f; WORD $0x0000 // jle .LBB45_18
+	QUAD $0x00ffffff2885c748; WORD $0x0000; BYTE $0x00 // movq $0, -216(%rbp)
+	WORD $0x24eb // jmp .LBB45_9
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_17:
+	LONG $0x288d8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rcx
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	LONG $0x288d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -216(%rbp)
+	LONG $0x308d3b48; WORD $0xffff; BYTE $0xff // cmpq -208(%rbp), %rcx
+	LONG $0x0492840f; WORD $0x0000 // je .LBB45_18
+	// .LBB45_9:
+	WORD $0x854d; BYTE $0xed // testq %r13, %r13
+	WORD $0xdd7e // jle .LBB45_17
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x30428b48 // movq 48(%rdx), %rax
+	LONG $0x507a8b48 // movq 80(%rdx), %rdi
+	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
+	QUAD $0x00000000f50c8d48 // leaq (,%rsi,8), %rcx
+	LONG $0x49248d4c // leaq (%rcx,%rcx,2), %r12
+	WORD $0x894c; BYTE $0xe1 // movq %r12, %rcx
+	LONG $0xcfaf0f48 // imulq %rdi, %rcx
+	LONG $0x408d0348; WORD $0xffff; BYTE $0xff // addq -192(%rbp), %rcx
+	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
+	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
+	LONG $0x4daf0f48; BYTE $0x90 // imulq -112(%rbp), %rcx
+	LONG $0x02e1c148 // shlq $2, %rcx
+	LONG $0x684a0348 // addq 104(%rdx), %rcx
+	LONG $0xa84d8948 // movq %rcx, -88(%rbp)
+	LONG $0x360c8d48 // leaq (%rsi,%rsi), %rcx
+	LONG $0x49348d48 // leaq (%rcx,%rcx,2), %rsi
+	LONG $0xf0af0f48 // imulq %rax, %rsi
+	LONG $0x49048d4c // leaq (%rcx,%rcx,2), %r8
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	LONG $0xc0af0f4c // imulq %rax, %r8
+	LONG $0x490c8d4c // leaq (%rcx,%rcx,2), %r9
+	LONG $0x02c18349 // addq $2, %r9
+	LONG $0xc8af0f4c // imulq %rax, %r9
+	LONG $0x49148d4c // leaq (%rcx,%rcx,2), %r10
+	LONG $0x03c28349 // addq $3, %r10
+	LONG $0xd0af0f4c // imulq %rax, %r10
+	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
+	LONG $0x04c28348 // addq $4, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x49348d4c // leaq (%rcx,%rcx,2), %r14
+	LONG $0x05c68349 // addq $5, %r14
+	LONG $0xf0af0f4c // imulq %rax, %r14
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x98758948 // movq %rsi, -104(%rbp)
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0xb045894c // movq %r8, -80(%rbp)
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0xb84d894c // movq %r9, -72(%rbp)
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x8855894c // movq %r10, -120(%rbp)
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x06e6c149 // shlq $6, %r14
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	WORD $0x6ceb // jmp .LBB45_11
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB45_16:
+	LONG $0xc0450348 // addq -64(%rbp), %rax
+	LONG $0x984d8b48 // movq -104(%rbp), %rcx
+	LONG $0x2429fcc5; BYTE $0x01 // vmovaps %ymm4, (%rcx,%rax)
+	LONG $0x5c297cc5; WORD $0x2001 // vmovaps %ymm11, 32(%rcx,%rax)
+	LONG $0xb04d8b48 // movq -80(%rbp), %rcx
+	LONG $0x1c29fcc5; BYTE $0x01 // vmovaps %ymm3, (%rcx,%rax)
+	LONG $0x54297cc5; WORD $0x2001 // vmovaps %ymm10, 32(%rcx,%rax)
+	LONG $0xb84d8b48 // movq -72(%rbp), %rcx
+	LONG $0x1429fcc5; BYTE $0x01 // vmovaps %ymm2, (%rcx,%rax)
+	LONG $0x4c297cc5; WORD $0x2001 // vmovaps %ymm9, 32(%rcx,%rax)
+	LONG $0x884d8b48 // movq -120(%rbp), %rcx
+	LONG $0x0c29fcc5; BYTE $0x01 // vmovaps %ymm1, (%rcx,%rax)
+	LONG $0x44297cc5; WORD $0x2001 // vmovaps %ymm8, 32(%rcx,%rax)
+	LONG $0x0429fcc5; BYTE $0x02 // vmovaps %ymm0, (%rdx,%rax)
+	LONG $0x7c29fcc5; WORD $0x2002 // vmovaps %ymm7, 32(%rdx,%rax)
+	LONG $0x297cc1c4; WORD $0x062c // vmovaps %ymm5, (%r14,%rax)
+	LONG $0x297cc1c4; WORD $0x0674; BYTE $0x20 // vmovaps %ymm6, 32(%r14,%rax)
+	WORD $0xff49; BYTE $0xc1 // incq %r9
+	LONG $0x806d8b4c // movq -128(%rbp), %r13
+	WORD $0x394d; BYTE $0xe9 // cmpq %r13, %r9
+	LONG $0xfeb8840f; WORD $0xffff // je .LBB45_17
+	// .LBB45_11:
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x187d82c4; WORD $0x2324 // vbroadcastss (%r11,%r12), %ymm4
+	LONG $0x187d82c4; WORD $0x235c; BYTE $0x04 // vbroadcastss 4(%r11,%r12), %ymm3
+	LONG $0x187d82c4; WORD $0x2354; BYTE $0x08 // vbroadcastss 8(%r11,%r12), %ymm2
+	LONG $0x187d82c4; WORD $0x234c; BYTE $0x0c // vbroadcastss 12(%r11,%r12), %ymm1
+	LONG $0x187d82c4; WORD $0x2344; BYTE $0x10 // vbroadcastss 16(%r11,%r12), %ymm0
+	LONG $0x608d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rcx
+	LONG $0x011c8d48 // leaq (%rcx,%rax), %rbx
+	LONG $0x187d82c4; WORD $0x236c; BYTE $0x14 // vbroadcastss 20(%r11,%r12), %ymm5
+	LONG $0x04ff8348 // cmpq $4, %rdi
+	WORD $0x377d // jge .LBB45_26
+	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
+	LONG $0xf828fcc5 // vmovaps %ymm0, %ymm7
+	LONG $0xc1287cc5 // vmovaps %ymm1, %ymm8
+	LONG $0xca287cc5 // vmovaps %ymm2, %ymm9
+	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
+	LONG $0xdc287cc5 // vmovaps %ymm4, %ymm11
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
+	LONG $0xc8458b4c // movq -56(%rbp), %r8
+	LONG $0x00024de9; BYTE $0x00 // jmp .LBB45_13
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_26:
+	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
+	LONG $0x30718b48 // movq 48(%rcx), %rsi
+	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
+	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
+	LONG $0xf828fcc5 // vmovaps %ymm0, %ymm7
+	LONG $0xc1287cc5 // vmovaps %ymm1, %ymm8
+	LONG $0xca287cc5 // vmovaps %ymm2, %ymm9
+	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
+	LONG $0xdc287cc5 // vmovaps %ymm4, %ymm11
+	LONG $0xc8458b4c // movq -56(%rbp), %r8
+	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_27:
+	QUAD $0x0000080088180f41 // prefetcht0 2048(%r8)
+	WORD $0x634c; BYTE $0x11 // movslq (%rcx), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x287c21c4; WORD $0x1324 // vmovaps (%rbx,%r10), %ymm12
+	LONG $0x287c21c4; WORD $0x136c; BYTE $0x20 // vmovaps 32(%rbx,%r10), %ymm13
+	LONG $0x187d42c4; BYTE $0x30 // vbroadcastss (%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm14, %ymm4
+	LONG $0xb81542c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm13, %ymm11
+	LONG $0x187d42c4; WORD $0x0470 // vbroadcastss 4(%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm14, %ymm3
+	LONG $0xb81542c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm13, %ymm10
+	LONG $0x187d42c4; WORD $0x0870 // vbroadcastss 8(%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm2
+	LONG $0xb81542c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm13, %ymm9
+	LONG $0x187d42c4; WORD $0x0c70 // vbroadcastss 12(%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm14, %ymm1
+	LONG $0xb81542c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm13, %ymm8
+	LONG $0x187d42c4; WORD $0x1070 // vbroadcastss 16(%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm14, %ymm0
+	LONG $0xb815c2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm13, %ymm7
+	LONG $0x187d42c4; WORD $0x1470 // vbroadcastss 20(%r8), %ymm14
+	QUAD $0x0000084088180f41 // prefetcht0 2112(%r8)
+	LONG $0xb80dc2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm14, %ymm5
+	LONG $0xb80dc2c4; BYTE $0xf5 // vfmadd231ps %ymm13, %ymm14, %ymm6
+	LONG $0x0451634c // movslq 4(%rcx), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x287c21c4; WORD $0x1324 // vmovaps (%rbx,%r10), %ymm12
+	LONG $0x287c21c4; WORD $0x136c; BYTE $0x20 // vmovaps 32(%rbx,%r10), %ymm13
+	LONG $0x187d42c4; WORD $0x1870 // vbroadcastss 24(%r8), %ymm14
+	LONG $0xb80d42c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm11
+	LONG $0xb81dc2c4; BYTE $0xe6 // vfmadd231ps %ymm14, %ymm12, %ymm4
+	LONG $0x187d42c4; WORD $0x1c70 // vbroadcastss 28(%r8), %ymm14
+	LONG $0xb80d42c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm14, %ymm10
+	LONG $0xb81dc2c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm3
+	LONG $0x187d42c4; WORD $0x2070 // vbroadcastss 32(%r8), %ymm14
+	LONG $0xb80d42c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm14, %ymm9
+	LONG $0xb81dc2c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm2
+	LONG $0x187d42c4; WORD $0x2470 // vbroadcastss 36(%r8), %ymm14
+	LONG $0xb80d42c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm14, %ymm8
+	LONG $0xb81dc2c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm1
+	LONG $0x187d42c4; WORD $0x2870 // vbroadcastss 40(%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xfd // vfmadd231ps %ymm13, %ymm14, %ymm7
+	LONG $0xb81dc2c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm0
+	LONG $0x187d42c4; WORD $0x2c70 // vbroadcastss 44(%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xf5 // vfmadd231ps %ymm13, %ymm14, %ymm6
+	LONG $0xb80dc2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm14, %ymm5
+	LONG $0x0851634c // movslq 8(%rcx), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x287c21c4; WORD $0x1324 // vmovaps (%rbx,%r10), %ymm12
+	LONG $0x287c21c4; WORD $0x136c; BYTE $0x20 // vmovaps 32(%rbx,%r10), %ymm13
+	LONG $0x187d42c4; WORD $0x3070 // vbroadcastss 48(%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm14, %ymm4
+	LONG $0xb81542c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm13, %ymm11
+	LONG $0x187d42c4; WORD $0x3470 // vbroadcastss 52(%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm14, %ymm3
+	LONG $0xb81542c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm13, %ymm10
+	LONG $0x187d42c4; WORD $0x3870 // vbroadcastss 56(%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm2
+	LONG $0xb81542c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm13, %ymm9
+	LONG $0x187d42c4; WORD $0x3c70 // vbroadcastss 60(%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm14, %ymm1
+	LONG $0xb81542c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm13, %ymm8
+	LONG $0x187d42c4; WORD $0x4070 // vbroadcastss 64(%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm14, %ymm0
+	LONG $0xb815c2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm13, %ymm7
+	LONG $0x187d42c4; WORD $0x4470 // vbroadcastss 68(%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm14, %ymm5
+	LONG $0xb80dc2c4; BYTE $0xf5 // vfmadd231ps %ymm13, %ymm14, %ymm6
+	LONG $0x0c51634c // movslq 12(%rcx), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x287c21c4; WORD $0x1324 // vmovaps (%rbx,%r10), %ymm12
+	LONG $0x287c21c4; WORD $0x136c; BYTE $0x20 // vmovaps 32(%rbx,%r10), %ymm13
+	LONG $0x187d42c4; WORD $0x4870 // vbroadcastss 72(%r8), %ymm14
+	LONG $0xb80d42c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm11
+	LONG $0xb81dc2c4; BYTE $0xe6 // vfmadd231ps %ymm14, %ymm12, %ymm4
+	LONG $0x187d42c4; WORD $0x4c70 // vbroadcastss 76(%r8), %ymm14
+	LONG $0xb80d42c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm14, %ymm10
+	LONG $0xb81dc2c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm3
+	LONG $0x187d42c4; WORD $0x5070 // vbroadcastss 80(%r8), %ymm14
+	LONG $0xb80d42c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm14, %ymm9
+	LONG $0xb81dc2c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm2
+	LONG $0x187d42c4; WORD $0x5470 // vbroadcastss 84(%r8), %ymm14
+	LONG $0xb80d42c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm14, %ymm8
+	LONG $0xb81dc2c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm1
+	LONG $0x187d42c4; WORD $0x5870 // vbroadcastss 88(%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xfd // vfmadd231ps %ymm13, %ymm14, %ymm7
+	LONG $0xb81dc2c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm0
+	LONG $0x187d42c4; WORD $0x5c70 // vbroadcastss 92(%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xf5 // vfmadd231ps %ymm13, %ymm14, %ymm6
+	LONG $0xb80dc2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm14, %ymm5
+	LONG $0x10c18348 // addq $16, %rcx
+	LONG $0x60c08349 // addq $96, %r8
+	LONG $0x04558d4d // leaq 4(%r13), %r10
+	LONG $0x08c58349 // addq $8, %r13
+	WORD $0x3949; BYTE $0xfd // cmpq %rdi, %r13
+	WORD $0x894d; BYTE $0xd5 // movq %r10, %r13
+	LONG $0xfdf28e0f; WORD $0xffff // jle .LBB45_27
+	// .LBB45_13:
+	WORD $0x8948; BYTE $0xfe // movq %rdi, %rsi
+	WORD $0x294c; BYTE $0xd6 // subq %r10, %rsi
+	LONG $0xfcd68e0f; WORD $0xffff // jle .LBB45_16
+	LONG $0xd0558b4c // movq -48(%rbp), %r10
+	LONG $0x306a8b4d // movq 48(%r10), %r13
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_15:
+	LONG $0x913c634e // movslq (%rcx,%r10,4), %r15
+	LONG $0xfdaf0f4d // imulq %r13, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x287c21c4; WORD $0x3b24 // vmovaps (%rbx,%r15), %ymm12
+	LONG $0x287c21c4; WORD $0x3b6c; BYTE $0x20 // vmovaps 32(%rbx,%r15), %ymm13
+	LONG $0x187d42c4; BYTE $0x30 // vbroadcastss (%r8), %ymm14
+	LONG $0xb80d42c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm11
+	LONG $0xb81dc2c4; BYTE $0xe6 // vfmadd231ps %ymm14, %ymm12, %ymm4
+	LONG $0x187d42c4; WORD $0x0470 // vbroadcastss 4(%r8), %ymm14
+	LONG $0xb80d42c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm14, %ymm10
+	LONG $0xb81dc2c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm3
+	LONG $0x187d42c4; WORD $0x0870 // vbroadcastss 8(%r8), %ymm14
+	LONG $0xb80d42c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm14, %ymm9
+	LONG $0xb81dc2c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm2
+	LONG $0x187d42c4; WORD $0x0c70 // vbroadcastss 12(%r8), %ymm14
+	LONG $0xb80d42c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm14, %ymm8
+	LONG $0xb81dc2c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm1
+	LONG $0x187d42c4; WORD $0x1070 // vbroadcastss 16(%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xfd // vfmadd231ps %ymm13, %ymm14, %ymm7
+	LONG $0xb81dc2c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm0
+	LONG $0x187d42c4; WORD $0x1470 // vbroadcastss 20(%r8), %ymm14
+	LONG $0xb80dc2c4; BYTE $0xf5 // vfmadd231ps %ymm13, %ymm14, %ymm6
+	LONG $0xb80dc2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm14, %ymm5
+	LONG $0x18c08349 // addq $24, %r8
+	WORD $0xff49; BYTE $0xc2 // incq %r10
+	WORD $0x394c; BYTE $0xd6 // cmpq %r10, %rsi
+	LONG $0xff78850f; WORD $0xffff // jne .LBB45_15
+	LONG $0xfffc33e9; BYTE $0xff // jmp .LBB45_16
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_18:
+	QUAD $0x04ffffff58bd8348 // cmpq $4, -168(%rbp)
+	LONG $0xfaf28f0f; WORD $0xffff // jg .LBB45_44
+	QUAD $0x02ffffff58bd8348 // cmpq $2, -168(%rbp)
+	LONG $0x01b48e0f; WORD $0x0000 // jle .LBB45_20
+	WORD $0x854d; BYTE $0xed // testq %r13, %r13
+	LONG $0xfadb8e0f; WORD $0xffff // jle .LBB45_44
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x30428b48 // movq 48(%rdx), %rax
+	LONG $0x504a8b48 // movq 80(%rdx), %rcx
+	LONG $0x68b58b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rsi
+	LONG $0xf1af0f48 // imulq %rcx, %rsi
+	LONG $0x40b50348; WORD $0xffff; BYTE $0xff // addq -192(%rbp), %rsi
+	LONG $0xc8758948 // movq %rsi, -56(%rbp)
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	QUAD $0xffffff38b5af0f48 // imulq -200(%rbp), %rsi
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	QUAD $0xffffff48bdaf0f48 // imulq -184(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
+	LONG $0x45af0f4c; BYTE $0xa0 // imulq -96(%rbp), %r8
+	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
+	QUAD $0xffffff008daf0f4c // imulq -256(%rbp), %r9
+	WORD $0x8949; BYTE $0xca // movq %rcx, %r10
+	QUAD $0xffffff7095af0f4c // imulq -144(%rbp), %r10
+	LONG $0x6852034c // addq 104(%rdx), %r10
+	LONG $0x0001bf41; WORD $0x0000 // movl $1, %r15d
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x06e1c149 // shlq $6, %r9
+	WORD $0xdb31 // xorl %ebx, %ebx
+	WORD $0x63eb // jmp .LBB45_30
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_31:
+	LONG $0xe328fcc5 // vmovaps %ymm3, %ymm4
+	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
+	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
+	LONG $0xfa28fcc5 // vmovaps %ymm2, %ymm7
+	// .LBB45_32:
+	LONG $0xc075034c // addq -64(%rbp), %r14
+	LONG $0x297ca1c4; WORD $0x3614 // vmovaps %ymm2, (%rsi,%r14)
+	LONG $0x297ca1c4; WORD $0x367c; BYTE $0x20 // vmovaps %ymm7, 32(%rsi,%r14)
+	LONG $0x297ca1c4; WORD $0x370c // vmovaps %ymm1, (%rdi,%r14)
+	LONG $0x297ca1c4; WORD $0x3774; BYTE $0x20 // vmovaps %ymm6, 32(%rdi,%r14)
+	LONG $0x297c81c4; WORD $0x3004 // vmovaps %ymm0, (%r8,%r14)
+	LONG $0x297c81c4; WORD $0x306c; BYTE $0x20 // vmovaps %ymm5, 32(%r8,%r14)
+	LONG $0x297c81c4; WORD $0x311c // vmovaps %ymm3, (%r9,%r14)
+	LONG $0x297c81c4; WORD $0x3164; BYTE $0x20 // vmovaps %ymm4, 32(%r9,%r14)
+	LONG $0x017b8d4c // leaq 1(%rbx), %r15
+	LONG $0x80558b48 // movq -128(%rbp), %rdx
+	WORD $0x8949; BYTE $0xd5 // movq %rdx, %r13
+	WORD $0x3948; BYTE $0xd3 // cmpq %rdx, %rbx
+	LONG $0xfa04840f; WORD $0xffff // je .LBB45_44
+	// .LBB45_30:
+	WORD $0x8949; BYTE $0xde // movq %rbx, %r14
+	WORD $0x894c; BYTE $0xfb // movq %r15, %rbx
+	LONG $0x68958b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdx
+	LONG $0x187dc2c4; WORD $0x1314 // vbroadcastss (%r11,%rdx), %ymm2
+	LONG $0x187dc2c4; WORD $0x134c; BYTE $0x04 // vbroadcastss 4(%r11,%rdx), %ymm1
+	LONG $0x187dc2c4; WORD $0x1344; BYTE $0x08 // vbroadcastss 8(%r11,%rdx), %ymm0
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x187dc2c4; WORD $0x135c; BYTE $0x0c // vbroadcastss 12(%r11,%rdx), %ymm3
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0xff6f8e0f; WORD $0xffff // jle .LBB45_31
+	LONG $0x60958b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdx
+	LONG $0x323c8d4e // leaq (%rdx,%r14), %r15
+	LONG $0xe328fcc5 // vmovaps %ymm3, %ymm4
+	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
+	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
+	LONG $0xfa28fcc5 // vmovaps %ymm2, %ymm7
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_34:
+	LONG $0xa214634b // movslq (%r10,%r12,4), %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x287c41c4; WORD $0x1704 // vmovaps (%r15,%rdx), %ymm8
+	LONG $0x287c41c4; WORD $0x174c; BYTE $0x20 // vmovaps 32(%r15,%rdx), %ymm9
+	LONG $0x187d42c4; WORD $0x0055 // vbroadcastss (%r13), %ymm10
+	LONG $0xb82dc2c4; BYTE $0xf9 // vfmadd231ps %ymm9, %ymm10, %ymm7
+	LONG $0xb83dc2c4; BYTE $0xd2 // vfmadd231ps %ymm10, %ymm8, %ymm2
+	LONG $0x187d42c4; WORD $0x0455 // vbroadcastss 4(%r13), %ymm10
+	LONG $0xb82dc2c4; BYTE $0xf1 // vfmadd231ps %ymm9, %ymm10, %ymm6
+	LONG $0xb83dc2c4; BYTE $0xca // vfmadd231ps %ymm10, %ymm8, %ymm1
+	LONG $0x187d42c4; WORD $0x0855 // vbroadcastss 8(%r13), %ymm10
+	LONG $0xb82dc2c4; BYTE $0xe9 // vfmadd231ps %ymm9, %ymm10, %ymm5
+	LONG $0xb83dc2c4; BYTE $0xc2 // vfmadd231ps %ymm10, %ymm8, %ymm0
+	LONG $0x187d42c4; WORD $0x0c55 // vbroadcastss 12(%r13), %ymm10
+	LONG $0xb82dc2c4; BYTE $0xe1 // vfmadd231ps %ymm9, %ymm10, %ymm4
+	LONG $0xb82dc2c4; BYTE $0xd8 // vfmadd231ps %ymm8, %ymm10, %ymm3
+	LONG $0x18c58349 // addq $24, %r13
+	WORD $0xff49; BYTE $0xc4 // incq %r12
+	WORD $0x394c; BYTE $0xe1 // cmpq %r12, %rcx
+	WORD $0x9b75 // jne .LBB45_34
+	LONG $0xfffee6e9; BYTE $0xff // jmp .LBB45_32
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_20:
+	LONG $0x02fd8349 // cmpq $2, %r13
+	LONG $0x011f8d0f; WORD $0x0000 // jge .LBB45_35
+	WORD $0x894d; BYTE $0xea // movq %r13, %r10
+	WORD $0xc031 // xorl %eax, %eax
+	// .LBB45_22:
+	WORD $0x394c; BYTE $0xd0 // cmpq %r10, %rax
+	LONG $0xf9188d0f; WORD $0xffff // jge .LBB45_44
+	WORD $0x8948; BYTE $0xc3 // movq %rax, %rbx
+	LONG $0x01cb8348 // orq $1, %rbx
+	LONG $0xd0558b4c // movq -48(%rbp), %r10
+	LONG $0x304a8b49 // movq 48(%r10), %rcx
+	LONG $0x50528b49 // movq 80(%r10), %rdx
+	LONG $0x68b58b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0x40b50348; WORD $0xffff; BYTE $0xff // addq -192(%rbp), %rsi
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	QUAD $0xffffff38bdaf0f48 // imulq -200(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	QUAD $0xffffff4885af0f4c // imulq -184(%rbp), %r8
+	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
+	QUAD $0xffffff708daf0f4c // imulq -144(%rbp), %r9
+	LONG $0x684a034d // addq 104(%r10), %r9
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x06e0c149 // shlq $6, %r8
+	WORD $0x37eb // jmp .LBB45_24
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB45_25:
+	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	// .LBB45_43:
+	LONG $0xc055034c // addq -64(%rbp), %r10
+	LONG $0x297ca1c4; WORD $0x1704 // vmovaps %ymm0, (%rdi,%r10)
+	LONG $0x297ca1c4; WORD $0x175c; BYTE $0x20 // vmovaps %ymm3, 32(%rdi,%r10)
+	LONG $0x297c81c4; WORD $0x100c // vmovaps %ymm1, (%r8,%r10)
+	LONG $0x297c81c4; WORD $0x1054; BYTE $0x20 // vmovaps %ymm2, 32(%r8,%r10)
+	LONG $0x01588d48 // leaq 1(%rax), %rbx
+	WORD $0x394c; BYTE $0xe8 // cmpq %r13, %rax
+	LONG $0xf88d840f; WORD $0xffff // je .LBB45_44
+	// .LBB45_24:
+	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
+	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
+	LONG $0x689d8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rbx
+	LONG $0x187dc2c4; WORD $0x1b04 // vbroadcastss (%r11,%rbx), %ymm0
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x187dc2c4; WORD $0x1b4c; BYTE $0x04 // vbroadcastss 4(%r11,%rbx), %ymm1
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	WORD $0xaa7e // jle .LBB45_25
+	LONG $0x609d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rbx
+	WORD $0x014c; BYTE $0xd3 // addq %r10, %rbx
+	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB45_42:
+	LONG $0xb124634f // movslq (%r9,%r14,4), %r12
+	LONG $0xe1af0f4c // imulq %rcx, %r12
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x287ca1c4; WORD $0x2324 // vmovaps (%rbx,%r12), %ymm4
+	LONG $0x287ca1c4; WORD $0x236c; BYTE $0x20 // vmovaps 32(%rbx,%r12), %ymm5
+	LONG $0x187dc2c4; BYTE $0x37 // vbroadcastss (%r15), %ymm6
+	LONG $0xb84de2c4; BYTE $0xdd // vfmadd231ps %ymm5, %ymm6, %ymm3
+	LONG $0xb85de2c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm4, %ymm0
+	LONG $0x187dc2c4; WORD $0x0477 // vbroadcastss 4(%r15), %ymm6
+	LONG $0xb84de2c4; BYTE $0xd5 // vfmadd231ps %ymm5, %ymm6, %ymm2
+	LONG $0xb84de2c4; BYTE $0xcc // vfmadd231ps %ymm4, %ymm6, %ymm1
+	LONG $0x18c78349 // addq $24, %r15
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	WORD $0x394c; BYTE $0xf2 // cmpq %r14, %rdx
+	WORD $0xbc75 // jne .LBB45_42
+	LONG $0xffff4fe9; BYTE $0xff // jmp .LBB45_43
+	// .LBB45_35:
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x30488b48 // movq 48(%rax), %rcx
+	LONG $0x50508b48 // movq 80(%rax), %rdx
+	LONG $0x68b58b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0x40b50348; WORD $0xffff; BYTE $0xff // addq -192(%rbp), %rsi
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	QUAD $0xffffff38bdaf0f48 // imulq -200(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	QUAD $0xffffff4885af0f4c // imulq -184(%rbp), %r8
+	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
+	QUAD $0xffffff708daf0f4c // imulq -144(%rbp), %r9
+	LONG $0x6848034c // addq 104(%rax), %r9
+	LONG $0x000002bb; BYTE $0x00 // movl $2, %ebx
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x06e0c149 // shlq $6, %r8
+	WORD $0xc031 // xorl %eax, %eax
+	WORD $0x65eb // jmp .LBB45_36
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_37:
+	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	LONG $0xe028fcc5 // vmovaps %ymm0, %ymm4
+	LONG $0xe928fcc5 // vmovaps %ymm1, %ymm5
+	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
+	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
+	// .LBB45_38:
+	LONG $0xc055034c // addq -64(%rbp), %r10
+	LONG $0x297ca1c4; WORD $0x1734 // vmovaps %ymm6, (%rdi,%r10)
+	LONG $0x297ca1c4; WORD $0x177c; BYTE $0x20 // vmovaps %ymm7, 32(%rdi,%r10)
+	LONG $0x297ca1c4; WORD $0x174c; BYTE $0x40 // vmovaps %ymm1, 64(%rdi,%r10)
+	LONG $0x297ca1c4; WORD $0x176c; BYTE $0x60 // vmovaps %ymm5, 96(%rdi,%r10)
+	LONG $0x297c81c4; WORD $0x101c // vmovaps %ymm3, (%r8,%r10)
+	LONG $0x297c81c4; WORD $0x1064; BYTE $0x20 // vmovaps %ymm4, 32(%r8,%r10)
+	LONG $0x297c81c4; WORD $0x1044; BYTE $0x40 // vmovaps %ymm0, 64(%r8,%r10)
+	LONG $0x297c81c4; WORD $0x1054; BYTE $0x60 // vmovaps %ymm2, 96(%r8,%r10)
+	LONG $0x02588d48 // leaq 2(%rax), %rbx
+	WORD $0x894d; BYTE $0xea // movq %r13, %r10
+	WORD $0x394c; BYTE $0xeb // cmpq %r13, %rbx
+	LONG $0xfe2d8f0f; WORD $0xffff // jg .LBB45_22
+	// .LBB45_36:
+	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
+	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
+	LONG $0x689d8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rbx
+	LONG $0x187dc2c4; WORD $0x1b0c // vbroadcastss (%r11,%rbx), %ymm1
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x187dc2c4; WORD $0x1b44; BYTE $0x04 // vbroadcastss 4(%r11,%rbx), %ymm0
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	LONG $0xff778e0f; WORD $0xffff // jle .LBB45_37
+	LONG $0x609d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rbx
+	WORD $0x014c; BYTE $0xd3 // addq %r10, %rbx
+	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	LONG $0xe028fcc5 // vmovaps %ymm0, %ymm4
+	LONG $0xe928fcc5 // vmovaps %ymm1, %ymm5
+	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
+	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_40:
+	LONG $0xb124634f // movslq (%r9,%r14,4), %r12
+	LONG $0xe1af0f4c // imulq %rcx, %r12
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x187d42c4; BYTE $0x07 // vbroadcastss (%r15), %ymm8
+	LONG $0x287c21c4; WORD $0x230c // vmovaps (%rbx,%r12), %ymm9
+	LONG $0x287c21c4; WORD $0x2354; BYTE $0x20 // vmovaps 32(%rbx,%r12), %ymm10
+	LONG $0x287c21c4; WORD $0x235c; BYTE $0x40 // vmovaps 64(%rbx,%r12), %ymm11
+	LONG $0x287c21c4; WORD $0x2364; BYTE $0x60 // vmovaps 96(%rbx,%r12), %ymm12
+	LONG $0xb83dc2c4; BYTE $0xfa // vfmadd231ps %ymm10, %ymm8, %ymm7
+	LONG $0xb83dc2c4; BYTE $0xf1 // vfmadd231ps %ymm9, %ymm8, %ymm6
+	LONG $0xb83dc2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm8, %ymm5
+	LONG $0x187d42c4; WORD $0x046f // vbroadcastss 4(%r15), %ymm13
+	LONG $0xb825c2c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm11, %ymm1
+	LONG $0xb815c2c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm13, %ymm4
+	LONG $0xb815c2c4; BYTE $0xd9 // vfmadd231ps %ymm9, %ymm13, %ymm3
+	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
+	LONG $0xb815c2c4; BYTE $0xc3 // vfmadd231ps %ymm11, %ymm13, %ymm0
+	LONG $0x18c78349 // addq $24, %r15
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	WORD $0x394c; BYTE $0xf2 // cmpq %r14, %rdx
+	WORD $0x9a75 // jne .LBB45_40
+	LONG $0xfffeede9; BYTE $0xff // jmp .LBB45_38
+	// .LBB45_99:
+	LONG $0x306f8b4c // movq 48(%rdi), %r13
+	WORD $0x894c; BYTE $0xea // movq %r13, %rdx
+	// .LBB45_101:
 	LONG $0x60778b48 // movq 96(%rdi), %rsi
 	LONG $0x28478b48 // movq 40(%rdi), %rax
 	LONG $0xff408d4c // leaq -1(%rax), %r8
 	QUAD $0xfffffffe450c8d48 // leaq -2(,%rax,2), %rcx
 	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	LONG $0x60b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -160(%rbp)
+	LONG $0xa0758948 // movq %rsi, -96(%rbp)
 	WORD $0x2948; BYTE $0xce // subq %rcx, %rsi
 	LONG $0x38b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -200(%rbp)
 	LONG $0x05fe8348 // cmpq $5, %rsi
 	LONG $0xc04d0f4c // cmovgeq %rax, %r8
-	LONG $0x2885894c; WORD $0xffff; BYTE $0xff // movq %r8, -216(%rbp)
+	LONG $0x4085894c; WORD $0xffff; BYTE $0xff // movq %r8, -192(%rbp)
 	LONG $0x58478b48 // movq 88(%rdi), %rax
-	LONG $0xe0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -288(%rbp)
+	LONG $0x00858948; WORD $0xffff; BYTE $0xff // movq %rax, -256(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x1d848e0f; WORD $0x0000 // jle .LBB45_106
-	LONG $0x18778b48 // movq 24(%rdi), %rsi
-	LONG $0x20478b48 // movq 32(%rdi), %rax
-	LONG $0x88458948 // movq %rax, -120(%rbp)
-	LONG $0x08478b48 // movq 8(%rdi), %rax
-	LONG $0xb0458948 // movq %rax, -80(%rbp)
-	LONG $0x10478b4c // movq 16(%rdi), %r8
-	LONG $0x288d8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rcx
-	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
-	LONG $0x400c8d4c // leaq (%rax,%rax,2), %r9
-	LONG $0x804d894c // movq %r9, -128(%rbp)
-	WORD $0x0148; BYTE $0xc9 // addq %rcx, %rcx
-	LONG $0x490c8d4c // leaq (%rcx,%rcx,2), %r9
-	LONG $0xe88d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -280(%rbp)
-	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
-	QUAD $0xffffff608daf0f4c // imulq -160(%rbp), %r9
-	LONG $0x49148d4c // leaq (%rcx,%rcx,2), %r10
-	WORD $0xff49; BYTE $0xc2 // incq %r10
-	LONG $0xf095894c; WORD $0xfffe; BYTE $0xff // movq %r10, -272(%rbp)
-	LONG $0x49548d4c; BYTE $0x02 // leaq 2(%rcx,%rcx,2), %r10
-	LONG $0xb095894c; WORD $0xfffe; BYTE $0xff // movq %r10, -336(%rbp)
-	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	LONG $0x03c18348 // addq $3, %rcx
-	LONG $0xb88d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -328(%rbp)
-	LONG $0x57af0f48; BYTE $0x50 // imulq 80(%rdi), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0xa0958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -352(%rbp)
-	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
-	LONG $0x04c18348 // addq $4, %rcx
-	LONG $0xf88d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -264(%rbp)
-	LONG $0x404c8d48; BYTE $0x0c // leaq 12(%rax,%rax,2), %rcx
-	LONG $0xc08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -320(%rbp)
+	LONG $0x1d6b8e0f; WORD $0x0000 // jle .LBB45_149
+	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
+	LONG $0x18418b48 // movq 24(%rcx), %rax
+	LONG $0x20858948; WORD $0xffff; BYTE $0xff // movq %rax, -224(%rbp)
+	LONG $0x20598b4c // movq 32(%rcx), %r11
+	LONG $0x08418b48 // movq 8(%rcx), %rax
+	LONG $0xc0458948 // movq %rax, -64(%rbp)
+	LONG $0x10798b48 // movq 16(%rcx), %rdi
+	LONG $0x40b58b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rsi
+	QUAD $0x00000000f5048d48 // leaq (,%rsi,8), %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x08c08348 // addq $8, %rax
-	LONG $0xc8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -312(%rbp)
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0xa88d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -344(%rbp)
-	LONG $0x30b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -208(%rbp)
-	LONG $0x40468d48 // leaq 64(%rsi), %rax
-	LONG $0xd8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -296(%rbp)
-	LONG $0x9845894c // movq %r8, -104(%rbp)
-	LONG $0x40408d49 // leaq 64(%r8), %rax
-	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
-	QUAD $0x00ffffff7085c748; WORD $0x0000; BYTE $0x00 // movq $0, -144(%rbp)
-	LONG $0xb85d894c // movq %r11, -72(%rbp)
-	WORD $0x47eb // jmp .LBB45_6
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB45_53:
-	LONG $0x70958b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0xa0858b48; WORD $0xfffe; BYTE $0xff // movq -352(%rbp), %rax
-	LONG $0x98450148 // addq %rax, -104(%rbp)
-	LONG $0xa88d8b48; WORD $0xfffe; BYTE $0xff // movq -344(%rbp), %rcx
-	LONG $0xb04d0148 // addq %rcx, -80(%rbp)
-	LONG $0x40850148; WORD $0xffff; BYTE $0xff // addq %rax, -192(%rbp)
-	LONG $0x70958948; WORD $0xffff; BYTE $0xff // movq %rdx, -144(%rbp)
-	LONG $0xe0953b48; WORD $0xfffe; BYTE $0xff // cmpq -288(%rbp), %rdx
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0xb85d8b4c // movq -72(%rbp), %r11
-	LONG $0x1c55840f; WORD $0x0000 // je .LBB45_106
-	// .LBB45_6:
-	QUAD $0x00ffffff28bd8348 // cmpq $0, -216(%rbp)
-	LONG $0x066f8e0f; WORD $0x0000 // jle .LBB45_15
-	LONG $0x70858b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rax
-	QUAD $0xffffff6085af0f48 // imulq -160(%rbp), %rax
 	LONG $0x58858948; WORD $0xffff; BYTE $0xff // movq %rax, -168(%rbp)
-	LONG $0x000018b8; BYTE $0x00 // movl $24, %eax
-	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
+	LONG $0x36048d48 // leaq (%rsi,%rsi), %rax
+	LONG $0x40348d48 // leaq (%rax,%rax,2), %rsi
+	LONG $0x50b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -176(%rbp)
+	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
+	LONG $0x75af0f48; BYTE $0xa0 // imulq -96(%rbp), %rsi
+	LONG $0x40048d4c // leaq (%rax,%rax,2), %r8
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	LONG $0x1085894c; WORD $0xffff; BYTE $0xff // movq %r8, -240(%rbp)
+	LONG $0x40448d4c; BYTE $0x02 // leaq 2(%rax,%rax,2), %r8
+	LONG $0xf885894c; WORD $0xfffe; BYTE $0xff // movq %r8, -264(%rbp)
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0x03c08348 // addq $3, %rax
+	LONG $0x18858948; WORD $0xffff; BYTE $0xff // movq %rax, -232(%rbp)
+	LONG $0x51af0f48; BYTE $0x50 // imulq 80(%rcx), %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x08958948; WORD $0xffff; BYTE $0xff // movq %rdx, -248(%rbp)
+	LONG $0x907d8948 // movq %rdi, -112(%rbp)
+	LONG $0x40478d48 // leaq 64(%rdi), %rax
+	LONG $0x48858948; WORD $0xffff; BYTE $0xff // movq %rax, -184(%rbp)
+	QUAD $0x00ffffff7885c748; WORD $0x0000; BYTE $0x00 // movq $0, -136(%rbp)
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0xd8b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -296(%rbp)
+	LONG $0x806d894c // movq %r13, -128(%rbp)
+	WORD $0x3ceb // jmp .LBB45_103
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB45_148:
+	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0x08858b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rax
+	LONG $0x90450148 // addq %rax, -112(%rbp)
+	LONG $0xd88d8b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rcx
+	LONG $0xc04d0148 // addq %rcx, -64(%rbp)
+	LONG $0x48850148; WORD $0xffff; BYTE $0xff // addq %rax, -184(%rbp)
+	LONG $0x78958948; WORD $0xffff; BYTE $0xff // movq %rdx, -136(%rbp)
+	LONG $0x00953b48; WORD $0xffff; BYTE $0xff // cmpq -256(%rbp), %rdx
+	LONG $0x1c7b840f; WORD $0x0000 // je .LBB45_149
+	// .LBB45_103:
+	QUAD $0x00ffffff40bd8348 // cmpq $0, -192(%rbp)
+	LONG $0x05978e0f; WORD $0x0000 // jle .LBB45_116
+	LONG $0x78858b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rax
+	LONG $0x45af0f48; BYTE $0xa0 // imulq -96(%rbp), %rax
+	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
 	QUAD $0x00ffffff6885c748; WORD $0x0000; BYTE $0x00 // movq $0, -152(%rbp)
-	WORD $0x26eb // jmp .LBB45_8
-	// .LBB45_14:
+	WORD $0x25eb // jmp .LBB45_105
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_115:
 	LONG $0x688d8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rcx
 	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	QUAD $0x18ffffff78858348 // addq $24, -136(%rbp)
 	LONG $0x688d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -152(%rbp)
-	LONG $0x288d3b48; WORD $0xffff; BYTE $0xff // cmpq -216(%rbp), %rcx
-	LONG $0x061a840f; WORD $0x0000 // je .LBB45_15
-	// .LBB45_8:
-	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	WORD $0xd57e // jle .LBB45_14
-	LONG $0x30478b48 // movq 48(%rdi), %rax
-	LONG $0x504f8b4c // movq 80(%rdi), %r9
-	LONG $0x68958b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdx
+	LONG $0x408d3b48; WORD $0xffff; BYTE $0xff // cmpq -192(%rbp), %rcx
+	LONG $0x0552840f; WORD $0x0000 // je .LBB45_116
+	// .LBB45_105:
+	WORD $0x854d; BYTE $0xed // testq %r13, %r13
+	WORD $0xdd7e // jle .LBB45_115
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x30428b48 // movq 48(%rdx), %rax
+	LONG $0x50428b4c // movq 80(%rdx), %r8
+	LONG $0x68b58b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rsi
+	QUAD $0x00000000f50c8d48 // leaq (,%rsi,8), %rcx
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	LONG $0xf8af0f49 // imulq %r8, %rdi
+	LONG $0x20bd0348; WORD $0xffff; BYTE $0xff // addq -224(%rbp), %rdi
+	LONG $0xc87d8948 // movq %rdi, -56(%rbp)
+	LONG $0x68528b48 // movq 104(%rdx), %rdx
+	LONG $0xa8558948 // movq %rdx, -88(%rbp)
+	LONG $0x36148d48 // leaq (%rsi,%rsi), %rdx
+	LONG $0x52348d48 // leaq (%rdx,%rdx,2), %rsi
+	LONG $0x523c8d48 // leaq (%rdx,%rdx,2), %rdi
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
+	LONG $0xf8af0f48 // imulq %rax, %rdi
+	LONG $0x520c8d4c // leaq (%rdx,%rdx,2), %r9
+	LONG $0x02c18349 // addq $2, %r9
+	LONG $0xc8af0f4c // imulq %rax, %r9
+	LONG $0x52148d4c // leaq (%rdx,%rdx,2), %r10
+	LONG $0x03c28349 // addq $3, %r10
+	LONG $0xd0af0f4c // imulq %rax, %r10
+	LONG $0x521c8d48 // leaq (%rdx,%rdx,2), %rbx
+	LONG $0x04c38348 // addq $4, %rbx
+	LONG $0xd8af0f48 // imulq %rax, %rbx
+	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
+	LONG $0x05c28348 // addq $5, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0xc6af0f48 // imulq %rsi, %rax
+	LONG $0x70b50348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rsi
+	LONG $0x30b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -208(%rbp)
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x28858948; WORD $0xffff; BYTE $0xff // movq %rax, -216(%rbp)
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x987d8948 // movq %rdi, -104(%rbp)
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0xb04d894c // movq %r9, -80(%rbp)
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0xb855894c // movq %r10, -72(%rbp)
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0x885d8948 // movq %rbx, -120(%rbp)
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x60958948; WORD $0xffff; BYTE $0xff // movq %rdx, -160(%rbp)
+	LONG $0x90558b48 // movq -112(%rbp), %rdx
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	WORD $0x78eb // jmp .LBB45_107
+	// .LBB45_114:
+	LONG $0xc05d0348 // addq -64(%rbp), %rbx
+	LONG $0x28858b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rax
+	LONG $0x2429fcc5; BYTE $0x18 // vmovaps %ymm4, (%rax,%rbx)
+	LONG $0x5c297cc5; WORD $0x2018 // vmovaps %ymm11, 32(%rax,%rbx)
+	LONG $0x98458b48 // movq -104(%rbp), %rax
+	LONG $0x1c29fcc5; BYTE $0x18 // vmovaps %ymm3, (%rax,%rbx)
+	LONG $0x54297cc5; WORD $0x2018 // vmovaps %ymm10, 32(%rax,%rbx)
+	LONG $0xb0458b48 // movq -80(%rbp), %rax
+	LONG $0x1429fcc5; BYTE $0x18 // vmovaps %ymm2, (%rax,%rbx)
+	LONG $0x4c297cc5; WORD $0x2018 // vmovaps %ymm9, 32(%rax,%rbx)
+	LONG $0xb8458b48 // movq -72(%rbp), %rax
+	LONG $0x0c29fcc5; BYTE $0x18 // vmovaps %ymm1, (%rax,%rbx)
+	LONG $0x44297cc5; WORD $0x2018 // vmovaps %ymm8, 32(%rax,%rbx)
+	LONG $0x88458b48 // movq -120(%rbp), %rax
+	LONG $0x0429fcc5; BYTE $0x18 // vmovaps %ymm0, (%rax,%rbx)
+	LONG $0x7c29fcc5; WORD $0x2018 // vmovaps %ymm7, 32(%rax,%rbx)
+	LONG $0x60858b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rax
+	LONG $0x2c29fcc5; BYTE $0x18 // vmovaps %ymm5, (%rax,%rbx)
+	LONG $0x7429fcc5; WORD $0x2018 // vmovaps %ymm6, 32(%rax,%rbx)
+	WORD $0xff49; BYTE $0xc4 // incq %r12
+	LONG $0x40c28348 // addq $64, %rdx
+	LONG $0x806d8b4c // movq -128(%rbp), %r13
+	WORD $0x394d; BYTE $0xec // cmpq %r13, %r12
+	LONG $0xfe98840f; WORD $0xffff // je .LBB45_115
+	// .LBB45_107:
+	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
+	LONG $0x187dc2c4; WORD $0x0b24 // vbroadcastss (%r11,%rcx), %ymm4
+	LONG $0x187dc2c4; WORD $0x0b5c; BYTE $0x04 // vbroadcastss 4(%r11,%rcx), %ymm3
+	LONG $0x187dc2c4; WORD $0x0b54; BYTE $0x08 // vbroadcastss 8(%r11,%rcx), %ymm2
+	LONG $0x187dc2c4; WORD $0x0b4c; BYTE $0x0c // vbroadcastss 12(%r11,%rcx), %ymm1
+	LONG $0x187dc2c4; WORD $0x0b44; BYTE $0x10 // vbroadcastss 16(%r11,%rcx), %ymm0
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0x187dc2c4; WORD $0x0b6c; BYTE $0x14 // vbroadcastss 20(%r11,%rcx), %ymm5
+	LONG $0x04f88349 // cmpq $4, %r8
+	WORD $0x327d // jge .LBB45_124
+	LONG $0x90458b48 // movq -112(%rbp), %rax
+	LONG $0x183c8d48 // leaq (%rax,%rbx), %rdi
+	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
+	LONG $0xf828fcc5 // vmovaps %ymm0, %ymm7
+	LONG $0xc1287cc5 // vmovaps %ymm1, %ymm8
+	LONG $0xca287cc5 // vmovaps %ymm2, %ymm9
+	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
+	LONG $0xdc287cc5 // vmovaps %ymm4, %ymm11
+	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x00021ee9; BYTE $0x00 // jmp .LBB45_109
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_124:
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x30508b4c // movq 48(%rax), %r10
+	WORD $0x894c; BYTE $0xd6 // movq %r10, %rsi
+	LONG $0x08e6c148 // shlq $8, %rsi
+	WORD $0x894d; BYTE $0xd1 // movq %r10, %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x493c8d4f // leaq (%r9,%r9,2), %r15
+	LONG $0x07e2c149 // shlq $7, %r10
+	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
+	LONG $0xf828fcc5 // vmovaps %ymm0, %ymm7
+	LONG $0xc1287cc5 // vmovaps %ymm1, %ymm8
+	LONG $0xca287cc5 // vmovaps %ymm2, %ymm9
+	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
+	LONG $0xdc287cc5 // vmovaps %ymm4, %ymm11
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	// .LBB45_125:
+	LONG $0x0088180f; WORD $0x0008; BYTE $0x00 // prefetcht0 2048(%rax)
+	LONG $0x4088180f; WORD $0x0008; BYTE $0x00 // prefetcht0 2112(%rax)
+	LONG $0x187d62c4; BYTE $0x20 // vbroadcastss (%rax), %ymm12
+	LONG $0x2f287cc5 // vmovaps (%rdi), %ymm13
+	LONG $0x77287cc5; BYTE $0x20 // vmovaps 32(%rdi), %ymm14
+	LONG $0xb81dc2c4; BYTE $0xe5 // vfmadd231ps %ymm13, %ymm12, %ymm4
+	LONG $0xb80d42c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm14, %ymm11
+	LONG $0x187d62c4; WORD $0x0460 // vbroadcastss 4(%rax), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm12, %ymm3
+	LONG $0xb80d42c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm10
+	LONG $0x187d62c4; WORD $0x0860 // vbroadcastss 8(%rax), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm12, %ymm2
+	LONG $0xb80d42c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm14, %ymm9
+	LONG $0x187d62c4; WORD $0x0c60 // vbroadcastss 12(%rax), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm12, %ymm1
+	LONG $0xb80d42c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm14, %ymm8
+	LONG $0x187d62c4; WORD $0x1060 // vbroadcastss 16(%rax), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm0
+	LONG $0xb80dc2c4; BYTE $0xfc // vfmadd231ps %ymm12, %ymm14, %ymm7
+	LONG $0x187d62c4; WORD $0x1460 // vbroadcastss 20(%rax), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
+	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
+	LONG $0x187d62c4; WORD $0x1860 // vbroadcastss 24(%rax), %ymm12
+	LONG $0x287c21c4; WORD $0x0f2c // vmovaps (%rdi,%r9), %ymm13
+	LONG $0x287c21c4; WORD $0x0f74; BYTE $0x20 // vmovaps 32(%rdi,%r9), %ymm14
+	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
+	LONG $0xb815c2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm13, %ymm4
+	LONG $0x187d62c4; WORD $0x1c60 // vbroadcastss 28(%rax), %ymm12
+	LONG $0xb81d42c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm10
+	LONG $0xb815c2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm13, %ymm3
+	LONG $0x187d62c4; WORD $0x2060 // vbroadcastss 32(%rax), %ymm12
+	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
+	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
+	LONG $0x187d62c4; WORD $0x2460 // vbroadcastss 36(%rax), %ymm12
+	LONG $0xb81d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm8
+	LONG $0xb815c2c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm13, %ymm1
+	LONG $0x187d62c4; WORD $0x2860 // vbroadcastss 40(%rax), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
+	LONG $0xb815c2c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm0
+	LONG $0x187d62c4; WORD $0x2c60 // vbroadcastss 44(%rax), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
+	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
+	LONG $0x187d62c4; WORD $0x3060 // vbroadcastss 48(%rax), %ymm12
+	LONG $0x287c21c4; WORD $0x172c // vmovaps (%rdi,%r10), %ymm13
+	LONG $0x287c21c4; WORD $0x1774; BYTE $0x20 // vmovaps 32(%rdi,%r10), %ymm14
+	LONG $0xb81dc2c4; BYTE $0xe5 // vfmadd231ps %ymm13, %ymm12, %ymm4
+	LONG $0xb80d42c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm14, %ymm11
+	LONG $0x187d62c4; WORD $0x3460 // vbroadcastss 52(%rax), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm12, %ymm3
+	LONG $0xb80d42c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm10
+	LONG $0x187d62c4; WORD $0x3860 // vbroadcastss 56(%rax), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm12, %ymm2
+	LONG $0xb80d42c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm14, %ymm9
+	LONG $0x187d62c4; WORD $0x3c60 // vbroadcastss 60(%rax), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm12, %ymm1
+	LONG $0xb80d42c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm14, %ymm8
+	LONG $0x187d62c4; WORD $0x4060 // vbroadcastss 64(%rax), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm0
+	LONG $0xb80dc2c4; BYTE $0xfc // vfmadd231ps %ymm12, %ymm14, %ymm7
+	LONG $0x187d62c4; WORD $0x4460 // vbroadcastss 68(%rax), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
+	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
+	LONG $0x187d62c4; WORD $0x4860 // vbroadcastss 72(%rax), %ymm12
+	LONG $0x287c21c4; WORD $0x3f2c // vmovaps (%rdi,%r15), %ymm13
+	LONG $0x287c21c4; WORD $0x3f74; BYTE $0x20 // vmovaps 32(%rdi,%r15), %ymm14
+	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
+	LONG $0xb815c2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm13, %ymm4
+	LONG $0x187d62c4; WORD $0x4c60 // vbroadcastss 76(%rax), %ymm12
+	LONG $0xb81d42c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm10
+	LONG $0xb815c2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm13, %ymm3
+	LONG $0x187d62c4; WORD $0x5060 // vbroadcastss 80(%rax), %ymm12
+	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
+	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
+	LONG $0x187d62c4; WORD $0x5460 // vbroadcastss 84(%rax), %ymm12
+	LONG $0xb81d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm8
+	LONG $0xb815c2c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm13, %ymm1
+	LONG $0x187d62c4; WORD $0x5860 // vbroadcastss 88(%rax), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
+	LONG $0xb815c2c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm0
+	LONG $0x187d62c4; WORD $0x5c60 // vbroadcastss 92(%rax), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
+	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
+	LONG $0x60c08348 // addq $96, %rax
+	LONG $0x046e8d4d // leaq 4(%r14), %r13
+	LONG $0x08c68349 // addq $8, %r14
+	WORD $0x0148; BYTE $0xf7 // addq %rsi, %rdi
+	WORD $0x394d; BYTE $0xc6 // cmpq %r8, %r14
+	WORD $0x894d; BYTE $0xee // movq %r13, %r14
+	LONG $0xfe288e0f; WORD $0xffff // jle .LBB45_125
+	// .LBB45_109:
+	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
+	WORD $0x294c; BYTE $0xee // subq %r13, %rsi
+	LONG $0x00808e0f; WORD $0x0000 // jle .LBB45_112
+	LONG $0xd04d8b4c // movq -48(%rbp), %r9
+	LONG $0x30498b4d // movq 48(%r9), %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	// .LBB45_111:
+	LONG $0x187d62c4; BYTE $0x20 // vbroadcastss (%rax), %ymm12
+	LONG $0x2f287cc5 // vmovaps (%rdi), %ymm13
+	LONG $0x77287cc5; BYTE $0x20 // vmovaps 32(%rdi), %ymm14
+	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
+	LONG $0xb815c2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm13, %ymm4
+	LONG $0x187d62c4; WORD $0x0460 // vbroadcastss 4(%rax), %ymm12
+	LONG $0xb81d42c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm10
+	LONG $0xb815c2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm13, %ymm3
+	LONG $0x187d62c4; WORD $0x0860 // vbroadcastss 8(%rax), %ymm12
+	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
+	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
+	LONG $0x187d62c4; WORD $0x0c60 // vbroadcastss 12(%rax), %ymm12
+	LONG $0xb81d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm8
+	LONG $0xb815c2c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm13, %ymm1
+	LONG $0x187d62c4; WORD $0x1060 // vbroadcastss 16(%rax), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
+	LONG $0xb815c2c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm0
+	LONG $0x187d62c4; WORD $0x1460 // vbroadcastss 20(%rax), %ymm12
+	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
+	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
+	LONG $0x18c08348 // addq $24, %rax
+	WORD $0x014c; BYTE $0xcf // addq %r9, %rdi
+	WORD $0xff48; BYTE $0xce // decq %rsi
+	WORD $0x8c75 // jne .LBB45_111
+	// .LBB45_112:
+	LONG $0xa8758b48 // movq -88(%rbp), %rsi
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	LONG $0xfc6f840f; WORD $0xffff // je .LBB45_114
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x40476348 // movslq 64(%rdi), %rax
+	LONG $0x30bd8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r15
+	WORD $0x894d; BYTE $0xfa // movq %r15, %r10
+	LONG $0xd0af0f4c // imulq %rax, %r10
+	WORD $0x0149; BYTE $0xf2 // addq %rsi, %r10
+	LONG $0x4477634c // movslq 68(%rdi), %r14
+	LONG $0xf4af0f4d // imulq %r12, %r14
+	LONG $0x48776348 // movslq 72(%rdi), %rsi
+	LONG $0xfeaf0f4c // imulq %rsi, %r15
+	LONG $0x707f034c // addq 112(%rdi), %r15
+	LONG $0x320c8d4f // leaq (%r10,%r14), %r9
+	LONG $0x4c6f634c // movslq 76(%rdi), %r13
+	LONG $0xecaf0f4d // imulq %r12, %r13
+	LONG $0x2f3c8d4b // leaq (%r15,%r13), %rdi
+	LONG $0x287c01c4; WORD $0x1624 // vmovaps (%r14,%r10), %ymm12
+	LONG $0x287c01c4; WORD $0x166c; BYTE $0x20 // vmovaps 32(%r14,%r10), %ymm13
+	LONG $0xa81502c4; WORD $0x3d5c; BYTE $0x20 // vfmadd213ps 32(%r13,%r15), %ymm13, %ymm11
+	LONG $0xa81d82c4; WORD $0x3d64; BYTE $0x00 // vfmadd213ps (%r13,%r15), %ymm12, %ymm4
+	LONG $0x287c21c4; WORD $0x0824 // vmovaps (%rax,%r9), %ymm12
+	LONG $0x287c21c4; WORD $0x086c; BYTE $0x20 // vmovaps 32(%rax,%r9), %ymm13
+	LONG $0xa81562c4; WORD $0x3e54; BYTE $0x20 // vfmadd213ps 32(%rsi,%rdi), %ymm13, %ymm10
+	LONG $0xa81de2c4; WORD $0x3e1c // vfmadd213ps (%rsi,%rdi), %ymm12, %ymm3
+	LONG $0x287c41c4; WORD $0x4124 // vmovaps (%r9,%rax,2), %ymm12
+	LONG $0x287c41c4; WORD $0x416c; BYTE $0x20 // vmovaps 32(%r9,%rax,2), %ymm13
+	LONG $0xa81562c4; WORD $0x774c; BYTE $0x20 // vfmadd213ps 32(%rdi,%rsi,2), %ymm13, %ymm9
+	LONG $0xa81de2c4; WORD $0x7714 // vfmadd213ps (%rdi,%rsi,2), %ymm12, %ymm2
+	LONG $0x40148d4c // leaq (%rax,%rax,2), %r10
+	LONG $0x287c01c4; WORD $0x1124 // vmovaps (%r9,%r10), %ymm12
+	LONG $0x287c01c4; WORD $0x116c; BYTE $0x20 // vmovaps 32(%r9,%r10), %ymm13
+	LONG $0x76148d4c // leaq (%rsi,%rsi,2), %r10
+	LONG $0xa81522c4; WORD $0x1744; BYTE $0x20 // vfmadd213ps 32(%rdi,%r10), %ymm13, %ymm8
+	LONG $0xa81da2c4; WORD $0x170c // vfmadd213ps (%rdi,%r10), %ymm12, %ymm1
+	LONG $0x287c41c4; WORD $0x8124 // vmovaps (%r9,%rax,4), %ymm12
+	LONG $0x287c41c4; WORD $0x816c; BYTE $0x20 // vmovaps 32(%r9,%rax,4), %ymm13
+	LONG $0xa815e2c4; WORD $0xb77c; BYTE $0x20 // vfmadd213ps 32(%rdi,%rsi,4), %ymm13, %ymm7
+	LONG $0xa81de2c4; WORD $0xb704 // vfmadd213ps (%rdi,%rsi,4), %ymm12, %ymm0
+	LONG $0x80048d48 // leaq (%rax,%rax,4), %rax
+	LONG $0x287c41c4; WORD $0x0124 // vmovaps (%r9,%rax), %ymm12
+	LONG $0x287c41c4; WORD $0x016c; BYTE $0x20 // vmovaps 32(%r9,%rax), %ymm13
+	LONG $0xb6048d48 // leaq (%rsi,%rsi,4), %rax
+	LONG $0xa815e2c4; WORD $0x0774; BYTE $0x20 // vfmadd213ps 32(%rdi,%rax), %ymm13, %ymm6
+	LONG $0xa81de2c4; WORD $0x072c // vfmadd213ps (%rdi,%rax), %ymm12, %ymm5
+	LONG $0xfffb80e9; BYTE $0xff // jmp .LBB45_114
+	// .LBB45_116:
+	QUAD $0x04ffffff38bd8348 // cmpq $4, -200(%rbp)
+	LONG $0xfa128f0f; WORD $0xffff // jg .LBB45_148
+	QUAD $0x02ffffff38bd8348 // cmpq $2, -200(%rbp)
+	LONG $0x02b48e0f; WORD $0x0000 // jle .LBB45_118
+	WORD $0x854d; BYTE $0xed // testq %r13, %r13
+	LONG $0xf9fb8e0f; WORD $0xffff // jle .LBB45_148
+	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
+	LONG $0x30418b48 // movq 48(%rcx), %rax
+	LONG $0x50598b48 // movq 80(%rcx), %rbx
+	LONG $0x58958b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdx
+	LONG $0xd3af0f48 // imulq %rbx, %rdx
+	LONG $0x20950348; WORD $0xffff; BYTE $0xff // addq -224(%rbp), %rdx
+	LONG $0x88558948 // movq %rdx, -120(%rbp)
+	LONG $0x68618b4c // movq 104(%rcx), %r12
+	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
+	LONG $0x55af0f48; BYTE $0xa0 // imulq -96(%rbp), %rdx
+	LONG $0x508d8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rcx
+	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
+	LONG $0x60958948; WORD $0xffff; BYTE $0xff // movq %rdx, -160(%rbp)
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	QUAD $0xffffff10bdaf0f48 // imulq -240(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
+	QUAD $0xfffffef88daf0f4c // imulq -264(%rbp), %r9
+	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
+	QUAD $0xffffff1895af0f4c // imulq -232(%rbp), %r10
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x000001b9; BYTE $0x00 // movl $1, %ecx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0xa8558948 // movq %rdx, -88(%rbp)
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x987d8948 // movq %rdi, -104(%rbp)
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0xb04d894c // movq %r9, -80(%rbp)
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0xb855894c // movq %r10, -72(%rbp)
+	LONG $0x90758b4c // movq -112(%rbp), %r14
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	WORD $0x72eb // jmp .LBB45_128
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_134:
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0xc07d034c // addq -64(%rbp), %r15
+	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
+	LONG $0x297ca1c4; WORD $0x3914 // vmovaps %ymm2, (%rcx,%r15)
+	LONG $0x297ca1c4; WORD $0x397c; BYTE $0x20 // vmovaps %ymm7, 32(%rcx,%r15)
+	LONG $0x984d8b48 // movq -104(%rbp), %rcx
+	LONG $0x297ca1c4; WORD $0x390c // vmovaps %ymm1, (%rcx,%r15)
+	LONG $0x297ca1c4; WORD $0x3974; BYTE $0x20 // vmovaps %ymm6, 32(%rcx,%r15)
+	LONG $0xb04d8b48 // movq -80(%rbp), %rcx
+	LONG $0x297ca1c4; WORD $0x3904 // vmovaps %ymm0, (%rcx,%r15)
+	LONG $0x297ca1c4; WORD $0x396c; BYTE $0x20 // vmovaps %ymm5, 32(%rcx,%r15)
+	LONG $0xb84d8b48 // movq -72(%rbp), %rcx
+	LONG $0x297ca1c4; WORD $0x391c // vmovaps %ymm3, (%rcx,%r15)
+	LONG $0x297ca1c4; WORD $0x3964; BYTE $0x20 // vmovaps %ymm4, 32(%rcx,%r15)
+	LONG $0x01498d49 // leaq 1(%r9), %rcx
+	LONG $0x40c68349 // addq $64, %r14
+	WORD $0x894d; BYTE $0xcf // movq %r9, %r15
+	LONG $0x806d8b4c // movq -128(%rbp), %r13
+	WORD $0x394d; BYTE $0xe9 // cmpq %r13, %r9
+	LONG $0xf8ec840f; WORD $0xffff // je .LBB45_148
+	// .LBB45_128:
+	LONG $0x58958b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdx
+	LONG $0x187dc2c4; WORD $0x1314 // vbroadcastss (%r11,%rdx), %ymm2
+	LONG $0x187dc2c4; WORD $0x134c; BYTE $0x04 // vbroadcastss 4(%r11,%rdx), %ymm1
+	LONG $0x187dc2c4; WORD $0x1344; BYTE $0x08 // vbroadcastss 8(%r11,%rdx), %ymm0
+	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
+	LONG $0x187dc2c4; WORD $0x135c; BYTE $0x0c // vbroadcastss 12(%r11,%rdx), %ymm3
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	LONG $0x008e8e0f; WORD $0x0000 // jle .LBB45_129
+	WORD $0x894d; BYTE $0xf5 // movq %r14, %r13
+	WORD $0x8948; BYTE $0xd9 // movq %rbx, %rcx
+	LONG $0xe328fcc5 // vmovaps %ymm3, %ymm4
+	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
+	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
+	LONG $0xfa28fcc5 // vmovaps %ymm2, %ymm7
+	LONG $0x887d8b48 // movq -120(%rbp), %rdi
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB45_131:
+	LONG $0x287c41c4; WORD $0x0045 // vmovaps (%r13), %ymm8
+	LONG $0x287c41c4; WORD $0x204d // vmovaps 32(%r13), %ymm9
+	LONG $0x187d62c4; BYTE $0x17 // vbroadcastss (%rdi), %ymm10
+	LONG $0xb82dc2c4; BYTE $0xf9 // vfmadd231ps %ymm9, %ymm10, %ymm7
+	LONG $0xb83dc2c4; BYTE $0xd2 // vfmadd231ps %ymm10, %ymm8, %ymm2
+	LONG $0x187d62c4; WORD $0x0457 // vbroadcastss 4(%rdi), %ymm10
+	LONG $0xb82dc2c4; BYTE $0xf1 // vfmadd231ps %ymm9, %ymm10, %ymm6
+	LONG $0xb83dc2c4; BYTE $0xca // vfmadd231ps %ymm10, %ymm8, %ymm1
+	LONG $0x187d62c4; WORD $0x0857 // vbroadcastss 8(%rdi), %ymm10
+	LONG $0xb82dc2c4; BYTE $0xe9 // vfmadd231ps %ymm9, %ymm10, %ymm5
+	LONG $0xb83dc2c4; BYTE $0xc2 // vfmadd231ps %ymm10, %ymm8, %ymm0
+	LONG $0x187d62c4; WORD $0x0c57 // vbroadcastss 12(%rdi), %ymm10
+	LONG $0xb82dc2c4; BYTE $0xe1 // vfmadd231ps %ymm9, %ymm10, %ymm4
+	LONG $0xb82dc2c4; BYTE $0xd8 // vfmadd231ps %ymm8, %ymm10, %ymm3
+	LONG $0x18c78348 // addq $24, %rdi
+	WORD $0x0149; BYTE $0xc5 // addq %rax, %r13
+	WORD $0xff48; BYTE $0xc9 // decq %rcx
+	WORD $0xa975 // jne .LBB45_131
+	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
+	WORD $0x2d75 // jne .LBB45_133
+	LONG $0xfffeefe9; BYTE $0xff // jmp .LBB45_134
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_129:
+	LONG $0xe328fcc5 // vmovaps %ymm3, %ymm4
+	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
+	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
+	LONG $0xfa28fcc5 // vmovaps %ymm2, %ymm7
+	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
+	LONG $0xfec7840f; WORD $0xffff // je .LBB45_134
+	// .LBB45_133:
+	LONG $0xc84d894c // movq %r9, -56(%rbp)
+	LONG $0xd04d8b4c // movq -48(%rbp), %r9
+	LONG $0x40496349 // movslq 64(%r9), %rcx
+	LONG $0x60958b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r10
+	WORD $0x894c; BYTE $0xd6 // movq %r10, %rsi
+	LONG $0xf1af0f48 // imulq %rcx, %rsi
+	WORD $0x014c; BYTE $0xe6 // addq %r12, %rsi
+	LONG $0x44516349 // movslq 68(%r9), %rdx
+	LONG $0xd7af0f49 // imulq %r15, %rdx
+	LONG $0x163c8d48 // leaq (%rsi,%rdx), %rdi
+	LONG $0x4869634d // movslq 72(%r9), %r13
+	WORD $0x894d; BYTE $0xd0 // movq %r10, %r8
+	LONG $0xc5af0f4d // imulq %r13, %r8
+	LONG $0x7041034d // addq 112(%r9), %r8
+	LONG $0x4c49634d // movslq 76(%r9), %r9
+	LONG $0xcfaf0f4d // imulq %r15, %r9
+	LONG $0x08148d4f // leaq (%r8,%r9), %r10
+	LONG $0x04287cc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm8
+	LONG $0x4c287cc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm9
+	LONG $0xa83582c4; WORD $0x017c; BYTE $0x20 // vfmadd213ps 32(%r9,%r8), %ymm9, %ymm7
+	LONG $0xa83d82c4; WORD $0x0114 // vfmadd213ps (%r9,%r8), %ymm8, %ymm2
+	LONG $0xc84d8b4c // movq -56(%rbp), %r9
+	LONG $0x04287cc5; BYTE $0x39 // vmovaps (%rcx,%rdi), %ymm8
+	LONG $0x4c287cc5; WORD $0x2039 // vmovaps 32(%rcx,%rdi), %ymm9
+	LONG $0xa83582c4; WORD $0x1574; BYTE $0x20 // vfmadd213ps 32(%r13,%r10), %ymm9, %ymm6
+	LONG $0xa83d82c4; WORD $0x154c; BYTE $0x00 // vfmadd213ps (%r13,%r10), %ymm8, %ymm1
+	LONG $0x04287cc5; BYTE $0x4f // vmovaps (%rdi,%rcx,2), %ymm8
+	LONG $0x4c287cc5; WORD $0x204f // vmovaps 32(%rdi,%rcx,2), %ymm9
+	LONG $0xa83582c4; WORD $0x6a6c; BYTE $0x20 // vfmadd213ps 32(%r10,%r13,2), %ymm9, %ymm5
+	LONG $0xa83d82c4; WORD $0x6a04 // vfmadd213ps (%r10,%r13,2), %ymm8, %ymm0
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	LONG $0x04287cc5; BYTE $0x0f // vmovaps (%rdi,%rcx), %ymm8
+	LONG $0x4c287cc5; WORD $0x200f // vmovaps 32(%rdi,%rcx), %ymm9
+	QUAD $0x000000006d0c8d4a // leaq (,%r13,2), %rcx
+	WORD $0x014c; BYTE $0xe9 // addq %r13, %rcx
+	LONG $0xa835c2c4; WORD $0x0a64; BYTE $0x20 // vfmadd213ps 32(%r10,%rcx), %ymm9, %ymm4
+	LONG $0xa83dc2c4; WORD $0x0a1c // vfmadd213ps (%r10,%rcx), %ymm8, %ymm3
+	LONG $0xfffe0ae9; BYTE $0xff // jmp .LBB45_134
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_118:
+	LONG $0x02fd8349 // cmpq $2, %r13
+	LONG $0x01df8d0f; WORD $0x0000 // jge .LBB45_135
+	WORD $0xdb31 // xorl %ebx, %ebx
+	// .LBB45_120:
+	WORD $0x394c; BYTE $0xeb // cmpq %r13, %rbx
+	LONG $0xf73b8d0f; WORD $0xffff // jge .LBB45_148
+	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
+	LONG $0x01cf8349 // orq $1, %r15
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x30488b48 // movq 48(%rax), %rcx
+	LONG $0x50708b48 // movq 80(%rax), %rsi
+	LONG $0x58958b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdx
+	LONG $0xd6af0f48 // imulq %rsi, %rdx
+	LONG $0x20950348; WORD $0xffff; BYTE $0xff // addq -224(%rbp), %rdx
+	LONG $0x98558948 // movq %rdx, -104(%rbp)
+	LONG $0x68508b4c // movq 104(%rax), %r10
+	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
+	LONG $0x55af0f48; BYTE $0xa0 // imulq -96(%rbp), %rdx
+	LONG $0x50858b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rax
+	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
+	LONG $0xb8558948 // movq %rdx, -72(%rbp)
+	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	QUAD $0xffffff1085af0f4c // imulq -240(%rbp), %r8
+	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x90450348 // addq -112(%rbp), %rax
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0xc8558948 // movq %rdx, -56(%rbp)
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0xa845894c // movq %r8, -88(%rbp)
+	LONG $0xb0758948 // movq %rsi, -80(%rbp)
+	WORD $0x4beb // jmp .LBB45_122
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_147:
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0xc05d0348 // addq -64(%rbp), %rbx
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	LONG $0x0429fcc5; BYTE $0x1a // vmovaps %ymm0, (%rdx,%rbx)
+	LONG $0x5c29fcc5; WORD $0x201a // vmovaps %ymm3, 32(%rdx,%rbx)
+	LONG $0xa8558b48 // movq -88(%rbp), %rdx
+	LONG $0x0c29fcc5; BYTE $0x1a // vmovaps %ymm1, (%rdx,%rbx)
+	LONG $0x5429fcc5; WORD $0x201a // vmovaps %ymm2, 32(%rdx,%rbx)
+	LONG $0x017e8d4d // leaq 1(%r14), %r15
+	LONG $0x40c08348 // addq $64, %rax
+	WORD $0x894c; BYTE $0xf3 // movq %r14, %rbx
+	LONG $0x806d8b4c // movq -128(%rbp), %r13
+	WORD $0x394d; BYTE $0xee // cmpq %r13, %r14
+	LONG $0xf672840f; WORD $0xffff // je .LBB45_148
+	// .LBB45_122:
+	LONG $0x58958b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdx
+	LONG $0x187dc2c4; WORD $0x1304 // vbroadcastss (%r11,%rdx), %ymm0
+	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
+	LONG $0x187dc2c4; WORD $0x134c; BYTE $0x04 // vbroadcastss 4(%r11,%rdx), %ymm1
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	WORD $0x667e // jle .LBB45_123
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
+	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	LONG $0x986d8b4c // movq -104(%rbp), %r13
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB45_144:
+	LONG $0x287cc1c4; BYTE $0x27 // vmovaps (%r15), %ymm4
+	LONG $0x287cc1c4; WORD $0x206f // vmovaps 32(%r15), %ymm5
+	LONG $0x187dc2c4; WORD $0x0075 // vbroadcastss (%r13), %ymm6
+	LONG $0xb84de2c4; BYTE $0xdd // vfmadd231ps %ymm5, %ymm6, %ymm3
+	LONG $0xb85de2c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm4, %ymm0
+	LONG $0x187dc2c4; WORD $0x0475 // vbroadcastss 4(%r13), %ymm6
+	LONG $0xb84de2c4; BYTE $0xd5 // vfmadd231ps %ymm5, %ymm6, %ymm2
+	LONG $0xb84de2c4; BYTE $0xcc // vfmadd231ps %ymm4, %ymm6, %ymm1
+	LONG $0x18c58349 // addq $24, %r13
+	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
+	WORD $0xff49; BYTE $0xcc // decq %r12
+	WORD $0xc975 // jne .LBB45_144
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x2575 // jne .LBB45_146
+	LONG $0xffff4fe9; BYTE $0xff // jmp .LBB45_147
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_123:
+	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xff2f840f; WORD $0xffff // je .LBB45_147
+	// .LBB45_146:
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x407a634c // movslq 64(%rdx), %r15
+	LONG $0xb8458b4c // movq -72(%rbp), %r8
+	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
+	LONG $0xe7af0f4d // imulq %r15, %r12
+	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
+	LONG $0x446a634c // movslq 68(%rdx), %r13
+	LONG $0xebaf0f4c // imulq %rbx, %r13
+	LONG $0x48726348 // movslq 72(%rdx), %rsi
+	LONG $0xc6af0f4c // imulq %rsi, %r8
+	LONG $0x7042034c // addq 112(%rdx), %r8
+	LONG $0x2c3c8d4b // leaq (%r12,%r13), %rdi
+	LONG $0x4c526348 // movslq 76(%rdx), %rdx
+	LONG $0xd3af0f48 // imulq %rbx, %rdx
+	LONG $0x100c8d4d // leaq (%r8,%rdx), %r9
+	LONG $0x287c81c4; WORD $0x2564; BYTE $0x00 // vmovaps (%r13,%r12), %ymm4
+	LONG $0x287c81c4; WORD $0x256c; BYTE $0x20 // vmovaps 32(%r13,%r12), %ymm5
+	LONG $0xa855a2c4; WORD $0x025c; BYTE $0x20 // vfmadd213ps 32(%rdx,%r8), %ymm5, %ymm3
+	LONG $0xa85da2c4; WORD $0x0204 // vfmadd213ps (%rdx,%r8), %ymm4, %ymm0
+	LONG $0x287cc1c4; WORD $0x3f24 // vmovaps (%r15,%rdi), %ymm4
+	LONG $0x287cc1c4; WORD $0x3f6c; BYTE $0x20 // vmovaps 32(%r15,%rdi), %ymm5
+	LONG $0xa855a2c4; WORD $0x0e54; BYTE $0x20 // vfmadd213ps 32(%rsi,%r9), %ymm5, %ymm2
+	LONG $0xa85da2c4; WORD $0x0e0c // vfmadd213ps (%rsi,%r9), %ymm4, %ymm1
+	LONG $0xb0758b48 // movq -80(%rbp), %rsi
+	LONG $0xfffeb7e9; BYTE $0xff // jmp .LBB45_147
+	// .LBB45_135:
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x30488b48 // movq 48(%rax), %rcx
+	LONG $0x50788b48 // movq 80(%rax), %rdi
+	LONG $0x58958b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdx
+	LONG $0xd7af0f48 // imulq %rdi, %rdx
+	LONG $0x20950348; WORD $0xffff; BYTE $0xff // addq -224(%rbp), %rdx
+	LONG $0x98558948 // movq %rdx, -104(%rbp)
+	LONG $0x68508b4c // movq 104(%rax), %r10
+	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
+	LONG $0x55af0f48; BYTE $0xa0 // imulq -96(%rbp), %rdx
+	LONG $0x50858b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rax
+	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
+	LONG $0xb8558948 // movq %rdx, -72(%rbp)
+	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	QUAD $0xffffff1085af0f48 // imulq -240(%rbp), %rax
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x000002be; BYTE $0x00 // movl $2, %esi
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0xc8558948 // movq %rdx, -56(%rbp)
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xa8458948 // movq %rax, -88(%rbp)
+	LONG $0x488d8b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r9
+	WORD $0xc031 // xorl %eax, %eax
+	LONG $0xb055894c // movq %r10, -80(%rbp)
+	WORD $0x63eb // jmp .LBB45_136
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_142:
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xc0450348 // addq -64(%rbp), %rax
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	LONG $0x3429fcc5; BYTE $0x02 // vmovaps %ymm6, (%rdx,%rax)
+	LONG $0x7c29fcc5; WORD $0x2002 // vmovaps %ymm7, 32(%rdx,%rax)
+	LONG $0x4c29fcc5; WORD $0x4002 // vmovaps %ymm1, 64(%rdx,%rax)
+	LONG $0x6c29fcc5; WORD $0x6002 // vmovaps %ymm5, 96(%rdx,%rax)
+	LONG $0xa8558b48 // movq -88(%rbp), %rdx
+	LONG $0x1c29fcc5; BYTE $0x02 // vmovaps %ymm3, (%rdx,%rax)
+	LONG $0x6429fcc5; WORD $0x2002 // vmovaps %ymm4, 32(%rdx,%rax)
+	LONG $0x4429fcc5; WORD $0x4002 // vmovaps %ymm0, 64(%rdx,%rax)
+	LONG $0x5429fcc5; WORD $0x6002 // vmovaps %ymm2, 96(%rdx,%rax)
+	LONG $0x02738d48 // leaq 2(%rbx), %rsi
+	LONG $0x80e98349 // subq $-128, %r9
+	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
+	LONG $0x806d8b4c // movq -128(%rbp), %r13
+	WORD $0x394c; BYTE $0xee // cmpq %r13, %rsi
+	LONG $0xfd468f0f; WORD $0xffff // jg .LBB45_120
+	// .LBB45_136:
+	LONG $0x58958b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdx
+	LONG $0x187dc2c4; WORD $0x130c // vbroadcastss (%r11,%rdx), %ymm1
+	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
+	LONG $0x187dc2c4; WORD $0x1344; BYTE $0x04 // vbroadcastss 4(%r11,%rdx), %ymm0
+	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
+	LONG $0x009a8e0f; WORD $0x0000 // jle .LBB45_137
+	WORD $0x894d; BYTE $0xcf // movq %r9, %r15
+	WORD $0x8949; BYTE $0xfc // movq %rdi, %r12
+	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	LONG $0xe028fcc5 // vmovaps %ymm0, %ymm4
+	LONG $0xe928fcc5 // vmovaps %ymm1, %ymm5
+	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
+	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
+	LONG $0x986d8b4c // movq -104(%rbp), %r13
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB45_139:
+	LONG $0x187d42c4; WORD $0x0045 // vbroadcastss (%r13), %ymm8
+	LONG $0x287c41c4; WORD $0xc04f // vmovaps -64(%r15), %ymm9
+	LONG $0x287c41c4; WORD $0xe057 // vmovaps -32(%r15), %ymm10
+	LONG $0x287c41c4; BYTE $0x1f // vmovaps (%r15), %ymm11
+	LONG $0x287c41c4; WORD $0x2067 // vmovaps 32(%r15), %ymm12
+	LONG $0xb83dc2c4; BYTE $0xfa // vfmadd231ps %ymm10, %ymm8, %ymm7
+	LONG $0xb83dc2c4; BYTE $0xf1 // vfmadd231ps %ymm9, %ymm8, %ymm6
+	LONG $0xb83dc2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm8, %ymm5
+	LONG $0x187d42c4; WORD $0x046d // vbroadcastss 4(%r13), %ymm13
+	LONG $0xb825c2c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm11, %ymm1
+	LONG $0xb815c2c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm13, %ymm4
+	LONG $0xb815c2c4; BYTE $0xd9 // vfmadd231ps %ymm9, %ymm13, %ymm3
+	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
+	LONG $0xb815c2c4; BYTE $0xc3 // vfmadd231ps %ymm11, %ymm13, %ymm0
+	LONG $0x18c58349 // addq $24, %r13
+	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
+	WORD $0xff49; BYTE $0xcc // decq %r12
+	WORD $0xa975 // jne .LBB45_139
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0x3575 // jne .LBB45_141
+	LONG $0xfffeffe9; BYTE $0xff // jmp .LBB45_142
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_137:
+	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
+	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
+	LONG $0xe028fcc5 // vmovaps %ymm0, %ymm4
+	LONG $0xe928fcc5 // vmovaps %ymm1, %ymm5
+	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
+	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xfecf840f; WORD $0xffff // je .LBB45_142
+	// .LBB45_141:
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	LONG $0x4066634c // movslq 64(%rsi), %r12
+	LONG $0xb8558b48 // movq -72(%rbp), %rdx
+	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
+	LONG $0xc4af0f4d // imulq %r12, %r8
+	WORD $0x014d; BYTE $0xd0 // addq %r10, %r8
+	LONG $0x447e634c // movslq 68(%rsi), %r15
+	WORD $0x8949; BYTE $0xfa // movq %rdi, %r10
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	LONG $0x486e634c // movslq 72(%rsi), %r13
+	LONG $0xd5af0f49 // imulq %r13, %rdx
+	LONG $0x70560348 // addq 112(%rsi), %rdx
+	LONG $0xffaf0f49 // imulq %r15, %rdi
+	LONG $0x4c766348 // movslq 76(%rsi), %rsi
+	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
+	LONG $0xf6af0f4c // imulq %rsi, %r14
+	LONG $0x287c21c4; WORD $0x0704 // vmovaps (%rdi,%r8), %ymm8
+	LONG $0x287c21c4; WORD $0x074c; BYTE $0x20 // vmovaps 32(%rdi,%r8), %ymm9
+	LONG $0xa835c2c4; WORD $0x167c; BYTE $0x20 // vfmadd213ps 32(%r14,%rdx), %ymm9, %ymm7
+	WORD $0x014c; BYTE $0xc7 // addq %r8, %rdi
+	LONG $0xa83dc2c4; WORD $0x1634 // vfmadd213ps (%r14,%rdx), %ymm8, %ymm6
+	LONG $0x32148d4a // leaq (%rdx,%r14), %rdx
+	LONG $0x287c41c4; WORD $0x3f04 // vmovaps (%r15,%rdi), %ymm8
+	LONG $0x287c41c4; WORD $0x3f4c; BYTE $0x20 // vmovaps 32(%r15,%rdi), %ymm9
+	LONG $0xa835e2c4; WORD $0x166c; BYTE $0x20 // vfmadd213ps 32(%rsi,%rdx), %ymm9, %ymm5
+	LONG $0xa83de2c4; WORD $0x160c // vfmadd213ps (%rsi,%rdx), %ymm8, %ymm1
+	LONG $0x287c41c4; WORD $0x3c04 // vmovaps (%r12,%rdi), %ymm8
+	LONG $0x287c41c4; WORD $0x3c4c; BYTE $0x20 // vmovaps 32(%r12,%rdi), %ymm9
+	LONG $0x273c8d4a // leaq (%rdi,%r12), %rdi
+	LONG $0xa835c2c4; WORD $0x1564; BYTE $0x20 // vfmadd213ps 32(%r13,%rdx), %ymm9, %ymm4
+	LONG $0x287c41c4; WORD $0x3f0c // vmovaps (%r15,%rdi), %ymm9
+	LONG $0x287c41c4; WORD $0x3f54; BYTE $0x20 // vmovaps 32(%r15,%rdi), %ymm10
+	WORD $0x894c; BYTE $0xd7 // movq %r10, %rdi
+	LONG $0xb0558b4c // movq -80(%rbp), %r10
+	LONG $0xa83dc2c4; WORD $0x155c; BYTE $0x00 // vfmadd213ps (%r13,%rdx), %ymm8, %ymm3
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xa82de2c4; WORD $0x1654; BYTE $0x20 // vfmadd213ps 32(%rsi,%rdx), %ymm10, %ymm2
+	LONG $0xa835e2c4; WORD $0x1604 // vfmadd213ps (%rsi,%rdx), %ymm9, %ymm0
+	LONG $0xfffe11e9; BYTE $0xff // jmp .LBB45_142
+	// .LBB45_46:
+	LONG $0x306f8b4c // movq 48(%rdi), %r13
+	WORD $0x894c; BYTE $0xee // movq %r13, %rsi
+	// .LBB45_48:
+	LONG $0x60578b48 // movq 96(%rdi), %rdx
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	LONG $0xff408d4c // leaq -1(%rax), %r8
+	QUAD $0xfffffffe450c8d48 // leaq -2(,%rax,2), %rcx
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	LONG $0x18958948; WORD $0xffff; BYTE $0xff // movq %rdx, -232(%rbp)
+	WORD $0x2948; BYTE $0xca // subq %rcx, %rdx
+	LONG $0x10958948; WORD $0xffff; BYTE $0xff // movq %rdx, -240(%rbp)
+	LONG $0x05fa8348 // cmpq $5, %rdx
+	LONG $0xc04d0f4c // cmovgeq %rax, %r8
+	LONG $0x4885894c; WORD $0xffff; BYTE $0xff // movq %r8, -184(%rbp)
+	LONG $0x58478b48 // movq 88(%rdi), %rax
+	LONG $0xa0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -352(%rbp)
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x0f548e0f; WORD $0x0000 // jle .LBB45_149
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x187a8b48 // movq 24(%rdx), %rdi
+	LONG $0x20428b48 // movq 32(%rdx), %rax
+	LONG $0x98458948 // movq %rax, -104(%rbp)
+	LONG $0x08428b48 // movq 8(%rdx), %rax
+	LONG $0xa8458948 // movq %rax, -88(%rbp)
+	LONG $0x10428b4c // movq 16(%rdx), %r8
+	LONG $0x488d8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rcx
+	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
+	LONG $0x400c8d4c // leaq (%rax,%rax,2), %r9
+	LONG $0xa04d894c // movq %r9, -96(%rbp)
+	WORD $0x0148; BYTE $0xc9 // addq %rcx, %rcx
+	LONG $0x490c8d4c // leaq (%rcx,%rcx,2), %r9
+	LONG $0xe08d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -288(%rbp)
+	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
+	QUAD $0xffffff188daf0f4c // imulq -232(%rbp), %r9
+	LONG $0x49148d4c // leaq (%rcx,%rcx,2), %r10
+	WORD $0xff49; BYTE $0xc2 // incq %r10
+	LONG $0xe895894c; WORD $0xfffe; BYTE $0xff // movq %r10, -280(%rbp)
+	LONG $0x49548d4c; BYTE $0x02 // leaq 2(%rcx,%rcx,2), %r10
+	LONG $0xb895894c; WORD $0xfffe; BYTE $0xff // movq %r10, -328(%rbp)
+	WORD $0x894d; BYTE $0xea // movq %r13, %r10
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	LONG $0x03c18348 // addq $3, %rcx
+	LONG $0xc08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -320(%rbp)
+	LONG $0x72af0f48; BYTE $0x50 // imulq 80(%rdx), %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0xa8b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -344(%rbp)
+	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
+	LONG $0x04c18348 // addq $4, %rcx
+	LONG $0xf08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -272(%rbp)
+	LONG $0x404c8d48; BYTE $0x0c // leaq 12(%rax,%rax,2), %rcx
+	LONG $0xc88d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -312(%rbp)
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0x08c08348 // addq $8, %rax
+	LONG $0xd0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -304(%rbp)
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0xb08d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -336(%rbp)
+	LONG $0x08bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -248(%rbp)
+	LONG $0x40478d48 // leaq 64(%rdi), %rax
+	LONG $0xd8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -296(%rbp)
+	LONG $0x7085894c; WORD $0xffff; BYTE $0xff // movq %r8, -144(%rbp)
+	LONG $0x40408d49 // leaq 64(%r8), %rax
+	LONG $0xf8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -264(%rbp)
+	QUAD $0x00ffffff5085c748; WORD $0x0000; BYTE $0x00 // movq $0, -176(%rbp)
+	LONG $0x806d894c // movq %r13, -128(%rbp)
+	WORD $0x4aeb // jmp .LBB45_50
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB45_97:
+	LONG $0x50958b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0xa8858b48; WORD $0xfffe; BYTE $0xff // movq -344(%rbp), %rax
+	LONG $0x70850148; WORD $0xffff; BYTE $0xff // addq %rax, -144(%rbp)
+	LONG $0xb08d8b48; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %rcx
+	LONG $0xa84d0148 // addq %rcx, -88(%rbp)
+	LONG $0xf8850148; WORD $0xfffe; BYTE $0xff // addq %rax, -264(%rbp)
+	LONG $0x50958948; WORD $0xffff; BYTE $0xff // movq %rdx, -176(%rbp)
+	LONG $0xa0953b48; WORD $0xfffe; BYTE $0xff // cmpq -352(%rbp), %rdx
+	LONG $0x0e18840f; WORD $0x0000 // je .LBB45_149
+	// .LBB45_50:
+	QUAD $0x00ffffff48bd8348 // cmpq $0, -184(%rbp)
+	LONG $0xd0658b4c // movq -48(%rbp), %r12
+	LONG $0x06708e0f; WORD $0x0000 // jle .LBB45_59
+	LONG $0x50858b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rax
+	QUAD $0xffffff1885af0f48 // imulq -232(%rbp), %rax
+	LONG $0x00858948; WORD $0xffff; BYTE $0xff // movq %rax, -256(%rbp)
+	LONG $0x000018b8; BYTE $0x00 // movl $24, %eax
+	LONG $0x38858948; WORD $0xffff; BYTE $0xff // movq %rax, -200(%rbp)
+	QUAD $0x00ffffff7885c748; WORD $0x0000; BYTE $0x00 // movq $0, -136(%rbp)
+	WORD $0x27eb // jmp .LBB45_52
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB45_58:
+	LONG $0x788d8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rcx
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	QUAD $0x18ffffff38858348 // addq $24, -200(%rbp)
+	LONG $0x788d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -136(%rbp)
+	LONG $0x488d3b48; WORD $0xffff; BYTE $0xff // cmpq -184(%rbp), %rcx
+	LONG $0x061a840f; WORD $0x0000 // je .LBB45_59
+	// .LBB45_52:
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	WORD $0xd57e // jle .LBB45_58
+	LONG $0x24448b49; BYTE $0x30 // movq 48(%r12), %rax
+	LONG $0x244c8b4d; BYTE $0x50 // movq 80(%r12), %r9
+	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
 	QUAD $0x00000000d50c8d48 // leaq (,%rdx,8), %rcx
 	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
+	LONG $0xb04d8948 // movq %rcx, -80(%rbp)
 	LONG $0xc9af0f49 // imulq %r9, %rcx
-	LONG $0x308d0348; WORD $0xffff; BYTE $0xff // addq -208(%rbp), %rcx
-	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
-	LONG $0x68778b4c // movq 104(%rdi), %r14
+	LONG $0x088d0348; WORD $0xffff; BYTE $0xff // addq -248(%rbp), %rcx
+	LONG $0xb84d8948 // movq %rcx, -72(%rbp)
+	LONG $0x247c8b4d; BYTE $0x68 // movq 104(%r12), %r15
 	LONG $0x120c8d48 // leaq (%rdx,%rdx), %rcx
 	LONG $0x49348d48 // leaq (%rcx,%rcx,2), %rsi
 	QUAD $0x000000008d148d4a // leaq (,%r9,4), %rdx
+	LONG $0x493c8d48 // leaq (%rcx,%rcx,2), %rdi
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
+	LONG $0xf8af0f48 // imulq %rax, %rdi
 	LONG $0x49048d4c // leaq (%rcx,%rcx,2), %r8
-	WORD $0xff49; BYTE $0xc0 // incq %r8
+	LONG $0x02c08349 // addq $2, %r8
 	LONG $0xc0af0f4c // imulq %rax, %r8
 	LONG $0x49148d4c // leaq (%rcx,%rcx,2), %r10
-	LONG $0x02c28349 // addq $2, %r10
+	LONG $0x03c28349 // addq $3, %r10
 	LONG $0xd0af0f4c // imulq %rax, %r10
 	LONG $0x491c8d4c // leaq (%rcx,%rcx,2), %r11
-	LONG $0x03c38349 // addq $3, %r11
+	LONG $0x04c38349 // addq $4, %r11
 	LONG $0xd8af0f4c // imulq %rax, %r11
-	LONG $0x491c8d48 // leaq (%rcx,%rcx,2), %rbx
-	LONG $0x04c38348 // addq $4, %rbx
-	LONG $0xd8af0f48 // imulq %rax, %rbx
 	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
 	LONG $0x05c18348 // addq $5, %rcx
 	LONG $0xc8af0f48 // imulq %rax, %rcx
 	LONG $0xc6af0f48 // imulq %rsi, %rax
-	LONG $0x58b50348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rsi
-	LONG $0x20b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -224(%rbp)
+	LONG $0x00b50348; WORD $0xffff; BYTE $0xff // addq -256(%rbp), %rsi
+	LONG $0x58b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -168(%rbp)
 	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
-	QUAD $0xffffff78b5af0f48 // imulq -136(%rbp), %rsi
+	QUAD $0xffffff38b5af0f48 // imulq -200(%rbp), %rsi
 	LONG $0xd8b50348; WORD $0xfffe; BYTE $0xff // addq -296(%rbp), %rsi
-	LONG $0xd0b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -304(%rbp)
+	LONG $0x20b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -224(%rbp)
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x18858948; WORD $0xffff; BYTE $0xff // movq %rax, -232(%rbp)
+	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x60bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -160(%rbp)
 	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x4885894c; WORD $0xffff; BYTE $0xff // movq %r8, -184(%rbp)
+	LONG $0x2885894c; WORD $0xffff; BYTE $0xff // movq %r8, -216(%rbp)
 	LONG $0x06e2c149 // shlq $6, %r10
-	LONG $0x0095894c; WORD $0xffff; BYTE $0xff // movq %r10, -256(%rbp)
+	LONG $0x3095894c; WORD $0xffff; BYTE $0xff // movq %r10, -208(%rbp)
 	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x089d894c; WORD $0xffff; BYTE $0xff // movq %r11, -248(%rbp)
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x109d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -240(%rbp)
+	LONG $0x905d894c // movq %r11, -112(%rbp)
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x508d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -176(%rbp)
-	LONG $0x986d8b4c // movq -104(%rbp), %r13
-	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	LONG $0x9075894c // movq %r14, -112(%rbp)
-	LONG $0x00017ce9; BYTE $0x00 // jmp .LBB45_10
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_29:
-	LONG $0x40476348 // movslq 64(%rdi), %rax
-	LONG $0x209d8b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rbx
+	LONG $0x688d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -152(%rbp)
+	LONG $0x70bd8b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rdi
+	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
+	LONG $0x887d894c // movq %r15, -120(%rbp)
+	LONG $0x00017be9; BYTE $0x00 // jmp .LBB45_54
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB45_73:
+	LONG $0x24446349; BYTE $0x40 // movslq 64(%r12), %rax
+	LONG $0x589d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rbx
 	WORD $0x8949; BYTE $0xda // movq %rbx, %r10
 	LONG $0xd0af0f4c // imulq %rax, %r10
-	WORD $0x014d; BYTE $0xf2 // addq %r14, %r10
-	LONG $0x445f634c // movslq 68(%rdi), %r11
-	LONG $0xa0658b4c // movq -96(%rbp), %r12
-	LONG $0xdcaf0f4d // imulq %r12, %r11
-	LONG $0x484f6348 // movslq 72(%rdi), %rcx
+	WORD $0x014d; BYTE $0xfa // addq %r15, %r10
+	LONG $0x245c634d; BYTE $0x44 // movslq 68(%r12), %r11
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	LONG $0xddaf0f4d // imulq %r13, %r11
+	LONG $0x244c6349; BYTE $0x48 // movslq 72(%r12), %rcx
 	LONG $0xd9af0f48 // imulq %rcx, %rbx
-	LONG $0x705f0348 // addq 112(%rdi), %rbx
+	LONG $0x245c0349; BYTE $0x70 // addq 112(%r12), %rbx
 	LONG $0x1a048d4f // leaq (%r10,%r11), %r8
-	LONG $0x4c77634c // movslq 76(%rdi), %r14
-	LONG $0xf4af0f4d // imulq %r12, %r14
-	LONG $0x333c8d4e // leaq (%rbx,%r14), %r15
+	LONG $0x2474634d; BYTE $0x4c // movslq 76(%r12), %r14
+	LONG $0xf5af0f4d // imulq %r13, %r14
+	LONG $0x333c8d4a // leaq (%rbx,%r14), %rdi
 	LONG $0x287c01c4; WORD $0x1324 // vmovaps (%r11,%r10), %ymm12
 	LONG $0x287c01c4; WORD $0x136c; BYTE $0x20 // vmovaps 32(%r11,%r10), %ymm13
 	LONG $0xa81542c4; WORD $0x1e5c; BYTE $0x20 // vfmadd213ps 32(%r14,%rbx), %ymm13, %ymm11
 	LONG $0xa81dc2c4; WORD $0x1e24 // vfmadd213ps (%r14,%rbx), %ymm12, %ymm4
 	LONG $0x287c21c4; WORD $0x0024 // vmovaps (%rax,%r8), %ymm12
 	LONG $0x287c21c4; WORD $0x006c; BYTE $0x20 // vmovaps 32(%rax,%r8), %ymm13
-	LONG $0xa81522c4; WORD $0x3954; BYTE $0x20 // vfmadd213ps 32(%rcx,%r15), %ymm13, %ymm10
-	LONG $0xa81da2c4; WORD $0x391c // vfmadd213ps (%rcx,%r15), %ymm12, %ymm3
+	LONG $0xa81562c4; WORD $0x3954; BYTE $0x20 // vfmadd213ps 32(%rcx,%rdi), %ymm13, %ymm10
+	LONG $0xa81de2c4; WORD $0x391c // vfmadd213ps (%rcx,%rdi), %ymm12, %ymm3
 	LONG $0x287c41c4; WORD $0x4024 // vmovaps (%r8,%rax,2), %ymm12
 	LONG $0x287c41c4; WORD $0x406c; BYTE $0x20 // vmovaps 32(%r8,%rax,2), %ymm13
-	LONG $0xa81542c4; WORD $0x4f4c; BYTE $0x20 // vfmadd213ps 32(%r15,%rcx,2), %ymm13, %ymm9
-	LONG $0xa81dc2c4; WORD $0x4f14 // vfmadd213ps (%r15,%rcx,2), %ymm12, %ymm2
+	LONG $0xa81562c4; WORD $0x4f4c; BYTE $0x20 // vfmadd213ps 32(%rdi,%rcx,2), %ymm13, %ymm9
+	LONG $0xa81de2c4; WORD $0x4f14 // vfmadd213ps (%rdi,%rcx,2), %ymm12, %ymm2
 	LONG $0x40148d4c // leaq (%rax,%rax,2), %r10
 	LONG $0x287c01c4; WORD $0x1024 // vmovaps (%r8,%r10), %ymm12
 	LONG $0x287c01c4; WORD $0x106c; BYTE $0x20 // vmovaps 32(%r8,%r10), %ymm13
 	LONG $0x49148d4c // leaq (%rcx,%rcx,2), %r10
-	LONG $0xa81502c4; WORD $0x1744; BYTE $0x20 // vfmadd213ps 32(%r15,%r10), %ymm13, %ymm8
-	LONG $0xa81d82c4; WORD $0x170c // vfmadd213ps (%r15,%r10), %ymm12, %ymm1
+	LONG $0xa81522c4; WORD $0x1744; BYTE $0x20 // vfmadd213ps 32(%rdi,%r10), %ymm13, %ymm8
+	LONG $0xa81da2c4; WORD $0x170c // vfmadd213ps (%rdi,%r10), %ymm12, %ymm1
 	LONG $0x287c41c4; WORD $0x8024 // vmovaps (%r8,%rax,4), %ymm12
 	LONG $0x287c41c4; WORD $0x806c; BYTE $0x20 // vmovaps 32(%r8,%rax,4), %ymm13
-	LONG $0xa815c2c4; WORD $0x8f7c; BYTE $0x20 // vfmadd213ps 32(%r15,%rcx,4), %ymm13, %ymm7
-	LONG $0xa81dc2c4; WORD $0x8f04 // vfmadd213ps (%r15,%rcx,4), %ymm12, %ymm0
+	LONG $0xa815e2c4; WORD $0x8f7c; BYTE $0x20 // vfmadd213ps 32(%rdi,%rcx,4), %ymm13, %ymm7
+	LONG $0xa81de2c4; WORD $0x8f04 // vfmadd213ps (%rdi,%rcx,4), %ymm12, %ymm0
 	LONG $0x80048d48 // leaq (%rax,%rax,4), %rax
 	LONG $0x287c41c4; WORD $0x0024 // vmovaps (%r8,%rax), %ymm12
 	LONG $0x287c41c4; WORD $0x006c; BYTE $0x20 // vmovaps 32(%r8,%rax), %ymm13
 	LONG $0x89048d48 // leaq (%rcx,%rcx,4), %rax
-	LONG $0xa815c2c4; WORD $0x0774; BYTE $0x20 // vfmadd213ps 32(%r15,%rax), %ymm13, %ymm6
-	LONG $0xa81dc2c4; WORD $0x072c // vfmadd213ps (%r15,%rax), %ymm12, %ymm5
-	LONG $0xa86d8b4c // movq -88(%rbp), %r13
-	// .LBB45_30:
-	LONG $0xb0750348 // addq -80(%rbp), %rsi
-	LONG $0x18858b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rax
+	LONG $0xa815e2c4; WORD $0x0774; BYTE $0x20 // vfmadd213ps 32(%rdi,%rax), %ymm13, %ymm6
+	LONG $0xa81de2c4; WORD $0x072c // vfmadd213ps (%rdi,%rax), %ymm12, %ymm5
+	LONG $0x80558b4c // movq -128(%rbp), %r10
+	// .LBB45_74:
+	LONG $0xa8750348 // addq -88(%rbp), %rsi
+	LONG $0x40858b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rax
 	LONG $0x2429fcc5; BYTE $0x30 // vmovaps %ymm4, (%rax,%rsi)
 	LONG $0x5c297cc5; WORD $0x2030 // vmovaps %ymm11, 32(%rax,%rsi)
-	LONG $0x48858b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rax
+	LONG $0x60858b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rax
 	LONG $0x1c29fcc5; BYTE $0x30 // vmovaps %ymm3, (%rax,%rsi)
 	LONG $0x54297cc5; WORD $0x2030 // vmovaps %ymm10, 32(%rax,%rsi)
-	LONG $0x00858b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rax
+	LONG $0x28858b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rax
 	LONG $0x1429fcc5; BYTE $0x30 // vmovaps %ymm2, (%rax,%rsi)
 	LONG $0x4c297cc5; WORD $0x2030 // vmovaps %ymm9, 32(%rax,%rsi)
-	LONG $0x08858b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rax
+	LONG $0x30858b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rax
 	LONG $0x0c29fcc5; BYTE $0x30 // vmovaps %ymm1, (%rax,%rsi)
 	LONG $0x44297cc5; WORD $0x2030 // vmovaps %ymm8, 32(%rax,%rsi)
-	LONG $0x10858b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rax
+	LONG $0x90458b48 // movq -112(%rbp), %rax
 	LONG $0x0429fcc5; BYTE $0x30 // vmovaps %ymm0, (%rax,%rsi)
 	LONG $0x7c29fcc5; WORD $0x2030 // vmovaps %ymm7, 32(%rax,%rsi)
-	LONG $0x50858b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rax
+	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
 	LONG $0x2c29fcc5; BYTE $0x30 // vmovaps %ymm5, (%rax,%rsi)
 	LONG $0x7429fcc5; WORD $0x2030 // vmovaps %ymm6, 32(%rax,%rsi)
-	WORD $0xff49; BYTE $0xc4 // incq %r12
-	LONG $0x40c58349 // addq $64, %r13
-	LONG $0xb85d8b4c // movq -72(%rbp), %r11
-	WORD $0x394d; BYTE $0xdc // cmpq %r11, %r12
-	LONG $0xfd5f840f; WORD $0xffff // je .LBB45_14
-	// .LBB45_10:
-	LONG $0xa065894c // movq %r12, -96(%rbp)
-	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
-	LONG $0x88458b48 // movq -120(%rbp), %rax
-	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
+	WORD $0xff49; BYTE $0xc5 // incq %r13
+	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
+	LONG $0x40c78348 // addq $64, %rdi
+	WORD $0x394d; BYTE $0xd5 // cmpq %r10, %r13
+	LONG $0xfd5d840f; WORD $0xffff // je .LBB45_58
+	// .LBB45_54:
+	LONG $0xc86d894c // movq %r13, -56(%rbp)
+	WORD $0x894c; BYTE $0xee // movq %r13, %rsi
+	LONG $0x98458b48 // movq -104(%rbp), %rax
+	LONG $0xb04d8b48 // movq -80(%rbp), %rcx
 	LONG $0x187de2c4; WORD $0x0824 // vbroadcastss (%rax,%rcx), %ymm4
 	LONG $0x187de2c4; WORD $0x085c; BYTE $0x04 // vbroadcastss 4(%rax,%rcx), %ymm3
 	LONG $0x187de2c4; WORD $0x0854; BYTE $0x08 // vbroadcastss 8(%rax,%rcx), %ymm2
@@ -4463,9 +5818,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e6c148 // shlq $6, %rsi
 	LONG $0x187de2c4; WORD $0x086c; BYTE $0x14 // vbroadcastss 20(%rax,%rcx), %ymm5
 	LONG $0x04f98349 // cmpq $4, %r9
-	LONG $0xa86d894c // movq %r13, -88(%rbp)
-	WORD $0x397d // jge .LBB45_23
-	LONG $0x98458b48 // movq -104(%rbp), %rax
+	LONG $0xc07d8948 // movq %rdi, -64(%rbp)
+	WORD $0x377d // jge .LBB45_67
+	LONG $0x70858b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rax
 	LONG $0x302c8d4c // leaq (%rax,%rsi), %r13
 	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
 	LONG $0xf828fcc5 // vmovaps %ymm0, %ymm7
@@ -4474,18 +5829,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
 	LONG $0xdc287cc5 // vmovaps %ymm4, %ymm11
 	WORD $0xff31 // xorl %edi, %edi
-	LONG $0xc87d8b4c // movq -56(%rbp), %r15
-	LONG $0x000247e9; BYTE $0x00 // jmp .LBB45_12
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_23:
-	LONG $0x30778b4c // movq 48(%rdi), %r14
+	LONG $0xb87d8b4c // movq -72(%rbp), %r15
+	LONG $0x000252e9; BYTE $0x00 // jmp .LBB45_56
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_67:
+	LONG $0x24748b4d; BYTE $0x30 // movq 48(%r12), %r14
 	WORD $0x894d; BYTE $0xf0 // movq %r14, %r8
 	LONG $0x08e0c149 // shlq $8, %r8
-	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
+	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x491c8d48 // leaq (%rcx,%rcx,2), %rbx
 	LONG $0x07e6c149 // shlq $7, %r14
-	LONG $0xd09d8b48; WORD $0xfffe; BYTE $0xff // movq -304(%rbp), %rbx
+	WORD $0x8949; BYTE $0xfd // movq %rdi, %r13
+	LONG $0x20858b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rax
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
 	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
 	LONG $0xf828fcc5 // vmovaps %ymm0, %ymm7
@@ -4493,9 +5849,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xca287cc5 // vmovaps %ymm2, %ymm9
 	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
 	LONG $0xdc287cc5 // vmovaps %ymm4, %ymm11
-	LONG $0xc87d8b4c // movq -56(%rbp), %r15
-	// .LBB45_24:
-	LONG $0xc04b180f // prefetcht0 -64(%rbx)
+	LONG $0xb87d8b4c // movq -72(%rbp), %r15
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB45_68:
+	LONG $0xc048180f // prefetcht0 -64(%rax)
 	LONG $0x187d42c4; BYTE $0x37 // vbroadcastss (%r15), %ymm14
 	LONG $0x287c41c4; WORD $0x006d // vmovaps (%r13), %ymm13
 	LONG $0x287c41c4; WORD $0x2065 // vmovaps 32(%r13), %ymm12
@@ -4521,8 +5878,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb80dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm14, %ymm5
 	LONG $0xb80dc2c4; BYTE $0xf4 // vfmadd231ps %ymm12, %ymm14, %ymm6
 	LONG $0x187d42c4; WORD $0x0467 // vbroadcastss 4(%r15), %ymm12
-	LONG $0x287c41c4; WORD $0x056c; BYTE $0x00 // vmovaps (%r13,%rax), %ymm13
-	LONG $0x287c41c4; WORD $0x0574; BYTE $0x20 // vmovaps 32(%r13,%rax), %ymm14
+	LONG $0x287c41c4; WORD $0x0d6c; BYTE $0x00 // vmovaps (%r13,%rcx), %ymm13
+	LONG $0x287c41c4; WORD $0x0d74; BYTE $0x20 // vmovaps 32(%r13,%rcx), %ymm14
 	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
 	LONG $0xb815c2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm13, %ymm4
 	LONG $0x187d02c4; WORD $0x8f64; BYTE $0x04 // vbroadcastss 4(%r15,%r9,4), %ymm12
@@ -4558,12 +5915,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xb81dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm0
 	LONG $0xb80dc2c4; BYTE $0xfc // vfmadd231ps %ymm12, %ymm14, %ymm7
 	LONG $0x187d22c4; WORD $0xcf64; BYTE $0x08 // vbroadcastss 8(%rdi,%r9,8), %ymm12
-	WORD $0x180f; BYTE $0x0b // prefetcht0 (%rbx)
+	WORD $0x180f; BYTE $0x08 // prefetcht0 (%rax)
 	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
 	LONG $0x187d42c4; WORD $0x0c6f // vbroadcastss 12(%r15), %ymm13
 	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
-	LONG $0x287c41c4; WORD $0x0d64; BYTE $0x00 // vmovaps (%r13,%rcx), %ymm12
-	LONG $0x287c41c4; WORD $0x0d74; BYTE $0x20 // vmovaps 32(%r13,%rcx), %ymm14
+	LONG $0x287c41c4; WORD $0x1d64; BYTE $0x00 // vmovaps (%r13,%rbx), %ymm12
+	LONG $0x287c41c4; WORD $0x1d74; BYTE $0x20 // vmovaps 32(%r13,%rbx), %ymm14
 	LONG $0xb81542c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm13, %ymm11
 	LONG $0xb81dc2c4; BYTE $0xe5 // vfmadd231ps %ymm13, %ymm12, %ymm4
 	LONG $0x187d02c4; WORD $0x8f6c; BYTE $0x0c // vbroadcastss 12(%r15,%r9,4), %ymm13
@@ -4584,24 +5941,23 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10c78349 // addq $16, %r15
 	LONG $0x047b8d49 // leaq 4(%r11), %rdi
 	LONG $0x08c38349 // addq $8, %r11
-	LONG $0x60c38348 // addq $96, %rbx
+	LONG $0x60c08348 // addq $96, %rax
 	WORD $0x014d; BYTE $0xc5 // addq %r8, %r13
 	WORD $0x394d; BYTE $0xcb // cmpq %r9, %r11
 	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
-	LONG $0xfe078e0f; WORD $0xffff // jle .LBB45_24
-	// .LBB45_12:
+	LONG $0xfe078e0f; WORD $0xffff // jle .LBB45_68
+	// .LBB45_56:
 	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
 	WORD $0x2948; BYTE $0xf8 // subq %rdi, %rax
-	LONG $0x00bb8e0f; WORD $0x0000 // jle .LBB45_13
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x304f8b48 // movq 48(%rdi), %rcx
+	LONG $0x00ab8e0f; WORD $0x0000 // jle .LBB45_57
+	LONG $0xd0658b4c // movq -48(%rbp), %r12
+	LONG $0x244c8b49; BYTE $0x30 // movq 48(%r12), %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	LONG $0x90758b4c // movq -112(%rbp), %r14
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB45_26:
-	LONG $0x187d02c4; WORD $0x9734 // vbroadcastss (%r15,%r10,4), %ymm14
-	LONG $0x97048d4f // leaq (%r15,%r10,4), %r8
+	WORD $0xff31 // xorl %edi, %edi
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB45_70:
+	LONG $0x187d42c4; WORD $0xbf34 // vbroadcastss (%r15,%rdi,4), %ymm14
+	LONG $0xbf048d4d // leaq (%r15,%rdi,4), %r8
 	LONG $0x287c41c4; WORD $0x0065 // vmovaps (%r13), %ymm12
 	LONG $0x287c41c4; WORD $0x206d // vmovaps 32(%r13), %ymm13
 	LONG $0xb80d42c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm14, %ymm11
@@ -4625,115 +5981,115 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x187d22c4; WORD $0x0234 // vbroadcastss (%rdx,%r8), %ymm14
 	LONG $0xb80dc2c4; BYTE $0xf5 // vfmadd231ps %ymm13, %ymm14, %ymm6
 	LONG $0xb80dc2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm14, %ymm5
-	WORD $0xff49; BYTE $0xc2 // incq %r10
+	WORD $0xff48; BYTE $0xc7 // incq %rdi
 	WORD $0x0149; BYTE $0xcd // addq %rcx, %r13
-	WORD $0x394c; BYTE $0xd0 // cmpq %r10, %rax
-	LONG $0xff75850f; WORD $0xffff // jne .LBB45_26
-	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	LONG $0xfb1c850f; WORD $0xffff // jne .LBB45_29
-	WORD $0x1beb // jmp .LBB45_28
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_13:
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x90758b4c // movq -112(%rbp), %r14
-	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	LONG $0xfaff850f; WORD $0xffff // jne .LBB45_29
-	// .LBB45_28:
-	LONG $0xa86d8b4c // movq -88(%rbp), %r13
-	LONG $0xa0658b4c // movq -96(%rbp), %r12
-	LONG $0xfffbdfe9; BYTE $0xff // jmp .LBB45_30
+	WORD $0x3948; BYTE $0xf8 // cmpq %rdi, %rax
+	LONG $0xff75850f; WORD $0xffff // jne .LBB45_70
+	WORD $0x07eb // jmp .LBB45_71
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_57:
+	LONG $0xd0658b4c // movq -48(%rbp), %r12
+	// .LBB45_71:
+	LONG $0x887d8b4c // movq -120(%rbp), %r15
+	WORD $0x854d; BYTE $0xff // testq %r15, %r15
+	LONG $0xfaff850f; WORD $0xffff // jne .LBB45_73
+	LONG $0x80558b4c // movq -128(%rbp), %r10
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	LONG $0xfffbe4e9; BYTE $0xff // jmp .LBB45_74
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB45_15:
-	QUAD $0x04ffffff38bd8348 // cmpq $4, -200(%rbp)
-	LONG $0xf9328f0f; WORD $0xffff // jg .LBB45_53
-	QUAD $0x02ffffff38bd8348 // cmpq $2, -200(%rbp)
-	LONG $0x02f48e0f; WORD $0x0000 // jle .LBB45_17
-	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
-	LONG $0xf9198e0f; WORD $0xffff // jle .LBB45_53
+	// .LBB45_59:
+	QUAD $0x04ffffff10bd8348 // cmpq $4, -240(%rbp)
+	LONG $0xf9328f0f; WORD $0xffff // jg .LBB45_97
+	QUAD $0x02ffffff10bd8348 // cmpq $2, -240(%rbp)
+	LONG $0x03048e0f; WORD $0x0000 // jle .LBB45_61
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0xf91b8e0f; WORD $0xffff // jle .LBB45_97
 	LONG $0xd0458b48 // movq -48(%rbp), %rax
 	LONG $0x30788b48 // movq 48(%rax), %rdi
 	LONG $0x50488b48 // movq 80(%rax), %rcx
-	LONG $0x80558b48 // movq -128(%rbp), %rdx
+	LONG $0xa0558b48 // movq -96(%rbp), %rdx
 	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x30b58b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rsi
+	LONG $0x08b58b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rsi
 	WORD $0x0148; BYTE $0xf2 // addq %rsi, %rdx
 	LONG $0x68488b4c // movq 104(%rax), %r9
-	LONG $0x70858b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r8
-	QUAD $0xffffff6085af0f4c // imulq -160(%rbp), %r8
-	LONG $0xe8858b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rax
+	LONG $0x50858b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r8
+	QUAD $0xffffff1885af0f4c // imulq -232(%rbp), %r8
+	LONG $0xe0858b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rax
 	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
-	LONG $0x1085894c; WORD $0xffff; BYTE $0xff // movq %r8, -240(%rbp)
+	LONG $0x9045894c // movq %r8, -112(%rbp)
 	WORD $0x8949; BYTE $0xfa // movq %rdi, %r10
 	LONG $0xd0af0f4c // imulq %rax, %r10
 	WORD $0x8948; BYTE $0xf8 // movq %rdi, %rax
-	QUAD $0xfffffef085af0f48 // imulq -272(%rbp), %rax
+	QUAD $0xfffffee885af0f48 // imulq -280(%rbp), %rax
 	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
-	QUAD $0xfffffeb09daf0f4c // imulq -336(%rbp), %r11
+	QUAD $0xfffffeb89daf0f4c // imulq -328(%rbp), %r11
 	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
-	QUAD $0xfffffeb89daf0f48 // imulq -328(%rbp), %rbx
+	QUAD $0xfffffec09daf0f48 // imulq -320(%rbp), %rbx
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xc0b58b4c; WORD $0xfffe; BYTE $0xff // movq -320(%rbp), %r14
+	LONG $0xc8b58b4c; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %r14
 	LONG $0xf1af0f4c // imulq %rcx, %r14
 	WORD $0x0149; BYTE $0xf6 // addq %rsi, %r14
-	LONG $0xc8bd8b4c; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %r15
+	LONG $0xd0bd8b4c; WORD $0xfffe; BYTE $0xff // movq -304(%rbp), %r15
 	LONG $0xf9af0f4c // imulq %rcx, %r15
 	WORD $0x0149; BYTE $0xf7 // addq %rsi, %r15
-	LONG $0xf8a58b4c; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %r12
+	LONG $0xf0a58b4c; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %r12
 	LONG $0xe1af0f4c // imulq %rcx, %r12
 	WORD $0x0149; BYTE $0xf4 // addq %rsi, %r12
 	LONG $0x0001b841; WORD $0x0000 // movl $1, %r8d
 	LONG $0x06e2c149 // shlq $6, %r10
-	LONG $0xc055894c // movq %r10, -64(%rbp)
+	LONG $0xb055894c // movq %r10, -80(%rbp)
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	LONG $0xb8458948 // movq %rax, -72(%rbp)
 	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x905d894c // movq %r11, -112(%rbp)
+	LONG $0x885d894c // movq %r11, -120(%rbp)
 	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x489d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -184(%rbp)
-	LONG $0x98558b4c // movq -104(%rbp), %r10
+	LONG $0x609d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -160(%rbp)
+	LONG $0x709d8b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rbx
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	LONG $0x00bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -256(%rbp)
-	LONG $0x088d894c; WORD $0xffff; BYTE $0xff // movq %r9, -248(%rbp)
-	WORD $0x65eb // jmp .LBB45_33
-	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB45_39:
+	LONG $0x28bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -216(%rbp)
+	LONG $0x308d894c; WORD $0xffff; BYTE $0xff // movq %r9, -208(%rbp)
+	WORD $0x6eeb // jmp .LBB45_77
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_83:
 	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0xb05d034c // addq -80(%rbp), %r11
-	LONG $0xc0458b48 // movq -64(%rbp), %rax
+	LONG $0xa85d034c // addq -88(%rbp), %r11
+	LONG $0xb0458b48 // movq -80(%rbp), %rax
 	LONG $0x297ca1c4; WORD $0x1814 // vmovaps %ymm2, (%rax,%r11)
 	LONG $0x297ca1c4; WORD $0x187c; BYTE $0x20 // vmovaps %ymm7, 32(%rax,%r11)
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	LONG $0x297ca1c4; WORD $0x180c // vmovaps %ymm1, (%rax,%r11)
 	LONG $0x297ca1c4; WORD $0x1874; BYTE $0x20 // vmovaps %ymm6, 32(%rax,%r11)
-	LONG $0x90458b48 // movq -112(%rbp), %rax
+	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x297ca1c4; WORD $0x1804 // vmovaps %ymm0, (%rax,%r11)
 	LONG $0x297ca1c4; WORD $0x186c; BYTE $0x20 // vmovaps %ymm5, 32(%rax,%r11)
-	LONG $0x48858b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rax
+	LONG $0x60858b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rax
 	LONG $0x297ca1c4; WORD $0x181c // vmovaps %ymm3, (%rax,%r11)
 	LONG $0x297ca1c4; WORD $0x1864; BYTE $0x20 // vmovaps %ymm4, 32(%rax,%r11)
-	LONG $0x01438d4c // leaq 1(%rbx), %r8
-	LONG $0x40c28349 // addq $64, %r10
-	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
-	LONG $0xb85d3b48 // cmpq -72(%rbp), %rbx
-	LONG $0xf7dc840f; WORD $0xffff // je .LBB45_53
-	// .LBB45_33:
-	LONG $0x88458b48 // movq -120(%rbp), %rax
-	LONG $0x80758b48 // movq -128(%rbp), %rsi
+	LONG $0xc0458b48 // movq -64(%rbp), %rax
+	LONG $0x01408d4c // leaq 1(%rax), %r8
+	LONG $0x40c38348 // addq $64, %rbx
+	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
+	LONG $0x80558b4c // movq -128(%rbp), %r10
+	WORD $0x394c; BYTE $0xd0 // cmpq %r10, %rax
+	LONG $0xf7d5840f; WORD $0xffff // je .LBB45_97
+	// .LBB45_77:
+	LONG $0x98458b48 // movq -104(%rbp), %rax
+	LONG $0xa0758b48 // movq -96(%rbp), %rsi
 	LONG $0x187de2c4; WORD $0x3014 // vbroadcastss (%rax,%rsi), %ymm2
 	LONG $0x187de2c4; WORD $0x304c; BYTE $0x04 // vbroadcastss 4(%rax,%rsi), %ymm1
 	LONG $0x187de2c4; WORD $0x3044; BYTE $0x08 // vbroadcastss 8(%rax,%rsi), %ymm0
-	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
+	LONG $0xc045894c // movq %r8, -64(%rbp)
 	LONG $0x187de2c4; WORD $0x305c; BYTE $0x0c // vbroadcastss 12(%rax,%rsi), %ymm3
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	LONG $0x008d8e0f; WORD $0x0000 // jle .LBB45_34
-	WORD $0x894d; BYTE $0xd5 // movq %r10, %r13
+	LONG $0x00958e0f; WORD $0x0000 // jle .LBB45_78
+	WORD $0x8949; BYTE $0xdd // movq %rbx, %r13
 	LONG $0xe328fcc5 // vmovaps %ymm3, %ymm4
 	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
 	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
 	LONG $0xfa28fcc5 // vmovaps %ymm2, %ymm7
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_36:
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_80:
 	LONG $0x287c41c4; WORD $0x0045 // vmovaps (%r13), %ymm8
 	LONG $0x287c41c4; WORD $0x204d // vmovaps 32(%r13), %ymm9
 	LONG $0x187d22c4; WORD $0x8214 // vbroadcastss (%rdx,%r8,4), %ymm10
@@ -4751,27 +6107,26 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	WORD $0x0149; BYTE $0xfd // addq %rdi, %r13
 	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
-	WORD $0xa975 // jne .LBB45_36
+	WORD $0xa975 // jne .LBB45_80
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	WORD $0x2d75 // jne .LBB45_38
-	LONG $0xfffeefe9; BYTE $0xff // jmp .LBB45_39
+	WORD $0x2d75 // jne .LBB45_82
+	LONG $0xfffedfe9; BYTE $0xff // jmp .LBB45_83
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_34:
+	// .LBB45_78:
 	LONG $0xe328fcc5 // vmovaps %ymm3, %ymm4
 	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
 	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
 	LONG $0xfa28fcc5 // vmovaps %ymm2, %ymm7
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfec7840f; WORD $0xffff // je .LBB45_39
-	// .LBB45_38:
+	LONG $0xfeb7840f; WORD $0xffff // je .LBB45_83
+	// .LBB45_82:
 	LONG $0xd0458b48 // movq -48(%rbp), %rax
 	LONG $0x4040634c // movslq 64(%rax), %r8
-	LONG $0x10b58b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rsi
-	LONG $0xa855894c // movq %r10, -88(%rbp)
+	LONG $0x90758b48 // movq -112(%rbp), %rsi
 	WORD $0x8949; BYTE $0xf2 // movq %rsi, %r10
 	LONG $0xd0af0f4d // imulq %r8, %r10
 	WORD $0x014d; BYTE $0xca // addq %r9, %r10
-	LONG $0xa05d8948 // movq %rbx, -96(%rbp)
+	LONG $0xc85d8948 // movq %rbx, -56(%rbp)
 	LONG $0x44586348 // movslq 68(%rax), %rbx
 	LONG $0xdbaf0f49 // imulq %r11, %rbx
 	LONG $0x1a2c8d4d // leaq (%r10,%rbx), %r13
@@ -4784,11 +6139,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x37048d48 // leaq (%rdi,%rsi), %rax
 	LONG $0x287c21c4; WORD $0x1304 // vmovaps (%rbx,%r10), %ymm8
 	LONG $0x287c21c4; WORD $0x134c; BYTE $0x20 // vmovaps 32(%rbx,%r10), %ymm9
-	LONG $0xa05d8b48 // movq -96(%rbp), %rbx
-	LONG $0xa8558b4c // movq -88(%rbp), %r10
+	LONG $0xc85d8b48 // movq -56(%rbp), %rbx
 	LONG $0xa835e2c4; WORD $0x3e7c; BYTE $0x20 // vfmadd213ps 32(%rsi,%rdi), %ymm9, %ymm7
 	LONG $0xa83de2c4; WORD $0x3e14 // vfmadd213ps (%rsi,%rdi), %ymm8, %ymm2
-	LONG $0x00bd8b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rdi
+	LONG $0x28bd8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdi
 	LONG $0x287c01c4; WORD $0x2804 // vmovaps (%r8,%r13), %ymm8
 	LONG $0x287c01c4; WORD $0x284c; BYTE $0x20 // vmovaps 32(%r8,%r13), %ymm9
 	LONG $0xa835c2c4; WORD $0x0174; BYTE $0x20 // vfmadd213ps 32(%r9,%rax), %ymm9, %ymm6
@@ -4801,80 +6155,79 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x287c41c4; WORD $0x3544; BYTE $0x00 // vmovaps (%r13,%rsi), %ymm8
 	LONG $0x287c41c4; WORD $0x354c; BYTE $0x20 // vmovaps 32(%r13,%rsi), %ymm9
 	LONG $0x49348d4b // leaq (%r9,%r9,2), %rsi
-	LONG $0x088d8b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r9
+	LONG $0x308d8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r9
 	LONG $0xa835e2c4; WORD $0x3064; BYTE $0x20 // vfmadd213ps 32(%rax,%rsi), %ymm9, %ymm4
 	LONG $0xa83de2c4; WORD $0x301c // vfmadd213ps (%rax,%rsi), %ymm8, %ymm3
-	LONG $0xfffdf2e9; BYTE $0xff // jmp .LBB45_39
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB45_17:
-	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
-	LONG $0x02ff8348 // cmpq $2, %rdi
-	LONG $0x01e38d0f; WORD $0x0000 // jge .LBB45_40
+	LONG $0xfffdede9; BYTE $0xff // jmp .LBB45_83
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_61:
+	LONG $0x02fa8349 // cmpq $2, %r10
+	LONG $0x01ee8d0f; WORD $0x0000 // jge .LBB45_84
 	WORD $0xc031 // xorl %eax, %eax
-	// .LBB45_19:
-	WORD $0x3948; BYTE $0xf8 // cmpq %rdi, %rax
-	LONG $0xf6178d0f; WORD $0xffff // jge .LBB45_53
+	// .LBB45_63:
+	WORD $0x394c; BYTE $0xd0 // cmpq %r10, %rax
+	LONG $0xf60b8d0f; WORD $0xffff // jge .LBB45_97
 	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
 	LONG $0x01cf8349 // orq $1, %r15
 	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
 	LONG $0x304f8b48 // movq 48(%rdi), %rcx
 	LONG $0x50578b48 // movq 80(%rdi), %rdx
-	LONG $0x80758b48 // movq -128(%rbp), %rsi
+	LONG $0xa0758b48 // movq -96(%rbp), %rsi
 	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x30858b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r8
+	LONG $0x08858b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r8
 	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
 	LONG $0x684f8b4c // movq 104(%rdi), %r9
-	LONG $0x70958b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r10
-	QUAD $0xffffff6095af0f4c // imulq -160(%rbp), %r10
-	LONG $0xe8bd8b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rdi
-	WORD $0x0149; BYTE $0xfa // addq %rdi, %r10
-	LONG $0x9055894c // movq %r10, -112(%rbp)
-	WORD $0x8949; BYTE $0xca // movq %rcx, %r10
-	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x509d8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r11
+	QUAD $0xffffff189daf0f4c // imulq -232(%rbp), %r11
+	LONG $0xe0bd8b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rdi
+	WORD $0x0149; BYTE $0xfb // addq %rdi, %r11
+	LONG $0x885d894c // movq %r11, -120(%rbp)
+	WORD $0x8949; BYTE $0xce // movq %rcx, %r14
+	LONG $0xf7af0f4c // imulq %rdi, %r14
 	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
-	QUAD $0xfffffef0bdaf0f48 // imulq -272(%rbp), %rdi
+	QUAD $0xfffffee8bdaf0f48 // imulq -280(%rbp), %rdi
 	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
 	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x985d034c // addq -104(%rbp), %r11
+	LONG $0x709d034c; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %r11
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0xf89d8b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rbx
+	LONG $0xf09d8b48; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %rbx
 	LONG $0xdaaf0f48 // imulq %rdx, %rbx
 	WORD $0x014c; BYTE $0xc3 // addq %r8, %rbx
-	LONG $0x06e2c149 // shlq $6, %r10
-	LONG $0xa055894c // movq %r10, -96(%rbp)
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0xc875894c // movq %r14, -56(%rbp)
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xc07d8948 // movq %rdi, -64(%rbp)
-	LONG $0xc84d894c // movq %r9, -56(%rbp)
-	WORD $0x47eb // jmp .LBB45_21
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB45_52:
+	LONG $0xb07d8948 // movq %rdi, -80(%rbp)
+	LONG $0xb84d894c // movq %r9, -72(%rbp)
+	WORD $0x47eb // jmp .LBB45_65
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_96:
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xb0450348 // addq -80(%rbp), %rax
-	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	LONG $0xa8450348 // addq -88(%rbp), %rax
+	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
 	LONG $0x0429fcc5; BYTE $0x07 // vmovaps %ymm0, (%rdi,%rax)
 	LONG $0x5c29fcc5; WORD $0x2007 // vmovaps %ymm3, 32(%rdi,%rax)
-	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
+	LONG $0xb07d8b48 // movq -80(%rbp), %rdi
 	LONG $0x0c29fcc5; BYTE $0x07 // vmovaps %ymm1, (%rdi,%rax)
 	LONG $0x5429fcc5; WORD $0x2007 // vmovaps %ymm2, 32(%rdi,%rax)
-	LONG $0x017a8d4d // leaq 1(%r10), %r15
+	LONG $0x017e8d4d // leaq 1(%r14), %r15
 	LONG $0x40c38349 // addq $64, %r11
-	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
-	LONG $0xb8553b4c // cmpq -72(%rbp), %r10
-	LONG $0xf545840f; WORD $0xffff // je .LBB45_53
-	// .LBB45_21:
-	LONG $0x887d8b48 // movq -120(%rbp), %rdi
-	LONG $0x80458b4c // movq -128(%rbp), %r8
+	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
+	WORD $0x394d; BYTE $0xd6 // cmpq %r10, %r14
+	LONG $0xf536840f; WORD $0xffff // je .LBB45_97
+	// .LBB45_65:
+	LONG $0x987d8b48 // movq -104(%rbp), %rdi
+	LONG $0xa0458b4c // movq -96(%rbp), %r8
 	LONG $0x187da2c4; WORD $0x0704 // vbroadcastss (%rdi,%r8), %ymm0
-	WORD $0x894d; BYTE $0xfa // movq %r15, %r10
+	WORD $0x894d; BYTE $0xfe // movq %r15, %r14
 	LONG $0x187da2c4; WORD $0x074c; BYTE $0x04 // vbroadcastss 4(%rdi,%r8), %ymm1
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x587e // jle .LBB45_22
+	WORD $0x597e // jle .LBB45_66
 	WORD $0x894d; BYTE $0xdf // movq %r11, %r15
 	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
 	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_49:
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_93:
 	LONG $0x287cc1c4; BYTE $0x27 // vmovaps (%r15), %ymm4
 	LONG $0x287cc1c4; WORD $0x206f // vmovaps 32(%r15), %ymm5
 	LONG $0x187da2c4; WORD $0xa634 // vbroadcastss (%rsi,%r12,4), %ymm6
@@ -4886,20 +6239,19 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc4 // incq %r12
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
-	WORD $0xca75 // jne .LBB45_49
+	WORD $0xca75 // jne .LBB45_93
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	WORD $0x1675 // jne .LBB45_51
-	LONG $0xffff50e9; BYTE $0xff // jmp .LBB45_52
-	// .LBB45_22:
+	WORD $0x1675 // jne .LBB45_95
+	LONG $0xffff50e9; BYTE $0xff // jmp .LBB45_96
+	// .LBB45_66:
 	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
 	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
 	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xff3f840f; WORD $0xffff // je .LBB45_52
-	// .LBB45_51:
-	LONG $0xa855894c // movq %r10, -88(%rbp)
+	LONG $0xff3f840f; WORD $0xffff // je .LBB45_96
+	// .LBB45_95:
 	LONG $0xd0558b4c // movq -48(%rbp), %r10
 	LONG $0x407a634d // movslq 64(%r10), %r15
-	LONG $0x907d8b48 // movq -112(%rbp), %rdi
+	LONG $0x887d8b48 // movq -120(%rbp), %rdi
 	WORD $0x8949; BYTE $0xfc // movq %rdi, %r12
 	LONG $0xe7af0f4d // imulq %r15, %r12
 	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
@@ -4911,78 +6263,80 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x2c0c8d4f // leaq (%r12,%r13), %r9
 	LONG $0x4c52634d // movslq 76(%r10), %r10
 	LONG $0xd0af0f4c // imulq %rax, %r10
+	LONG $0xc075894c // movq %r14, -64(%rbp)
 	LONG $0x17348d4e // leaq (%rdi,%r10), %r14
 	LONG $0x287c81c4; WORD $0x2564; BYTE $0x00 // vmovaps (%r13,%r12), %ymm4
 	LONG $0x287c81c4; WORD $0x256c; BYTE $0x20 // vmovaps 32(%r13,%r12), %ymm5
+	LONG $0x80658b4c // movq -128(%rbp), %r12
 	LONG $0xa855c2c4; WORD $0x3a5c; BYTE $0x20 // vfmadd213ps 32(%r10,%rdi), %ymm5, %ymm3
 	LONG $0xa85dc2c4; WORD $0x3a04 // vfmadd213ps (%r10,%rdi), %ymm4, %ymm0
-	LONG $0xa8558b4c // movq -88(%rbp), %r10
+	WORD $0x894d; BYTE $0xe2 // movq %r12, %r10
 	LONG $0x287c81c4; WORD $0x0f24 // vmovaps (%r15,%r9), %ymm4
 	LONG $0x287c81c4; WORD $0x0f6c; BYTE $0x20 // vmovaps 32(%r15,%r9), %ymm5
-	LONG $0xc84d8b4c // movq -56(%rbp), %r9
+	LONG $0xb84d8b4c // movq -72(%rbp), %r9
 	LONG $0xa85582c4; WORD $0x3054; BYTE $0x20 // vfmadd213ps 32(%r8,%r14), %ymm5, %ymm2
 	LONG $0xa85d82c4; WORD $0x300c // vfmadd213ps (%r8,%r14), %ymm4, %ymm1
-	LONG $0xfffebfe9; BYTE $0xff // jmp .LBB45_52
-	// .LBB45_40:
+	LONG $0xc0758b4c // movq -64(%rbp), %r14
+	LONG $0xfffeb8e9; BYTE $0xff // jmp .LBB45_96
+	// .LBB45_84:
 	LONG $0xd0458b48 // movq -48(%rbp), %rax
 	LONG $0x30488b48 // movq 48(%rax), %rcx
 	LONG $0x50508b48 // movq 80(%rax), %rdx
-	LONG $0x80758b48 // movq -128(%rbp), %rsi
+	LONG $0xa0758b48 // movq -96(%rbp), %rsi
 	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x30bd8b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rdi
+	LONG $0x08bd8b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rdi
 	WORD $0x0148; BYTE $0xfe // addq %rdi, %rsi
-	LONG $0x68508b4c // movq 104(%rax), %r10
-	LONG $0x70858b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r8
-	QUAD $0xffffff6085af0f4c // imulq -160(%rbp), %r8
-	LONG $0xe8858b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rax
+	LONG $0x68708b4c // movq 104(%rax), %r14
+	LONG $0x50858b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r8
+	QUAD $0xffffff1885af0f4c // imulq -232(%rbp), %r8
+	LONG $0xe0858b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rax
 	WORD $0x0149; BYTE $0xc0 // addq %rax, %r8
-	LONG $0x9045894c // movq %r8, -112(%rbp)
+	LONG $0x8845894c // movq %r8, -120(%rbp)
 	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
 	LONG $0xc8af0f4c // imulq %rax, %r9
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	QUAD $0xfffffef085af0f48 // imulq -272(%rbp), %rax
+	QUAD $0xfffffee885af0f48 // imulq -280(%rbp), %rax
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0xf89d8b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rbx
+	LONG $0xf09d8b48; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %rbx
 	LONG $0xdaaf0f48 // imulq %rdx, %rbx
 	WORD $0x0148; BYTE $0xfb // addq %rdi, %rbx
 	LONG $0x0002b841; WORD $0x0000 // movl $2, %r8d
 	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0xa04d894c // movq %r9, -96(%rbp)
+	LONG $0xc84d894c // movq %r9, -56(%rbp)
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xc0458948 // movq %rax, -64(%rbp)
-	LONG $0x40b58b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r14
+	LONG $0xb0458948 // movq %rax, -80(%rbp)
+	LONG $0xf8ad8b4c; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %r13
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	LONG $0xc855894c // movq %r10, -56(%rbp)
-	WORD $0x64eb // jmp .LBB45_41
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_47:
+	LONG $0xb875894c // movq %r14, -72(%rbp)
+	WORD $0x69eb // jmp .LBB45_85
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_91:
 	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0xb07d034c // addq -80(%rbp), %r15
-	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	LONG $0xa87d034c // addq -88(%rbp), %r15
+	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
 	LONG $0x297ca1c4; WORD $0x3f34 // vmovaps %ymm6, (%rdi,%r15)
 	LONG $0x297ca1c4; WORD $0x3f7c; BYTE $0x20 // vmovaps %ymm7, 32(%rdi,%r15)
 	LONG $0x297ca1c4; WORD $0x3f4c; BYTE $0x40 // vmovaps %ymm1, 64(%rdi,%r15)
 	LONG $0x297ca1c4; WORD $0x3f6c; BYTE $0x60 // vmovaps %ymm5, 96(%rdi,%r15)
-	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
+	LONG $0xb07d8b48 // movq -80(%rbp), %rdi
 	LONG $0x297ca1c4; WORD $0x3f1c // vmovaps %ymm3, (%rdi,%r15)
 	LONG $0x297ca1c4; WORD $0x3f64; BYTE $0x20 // vmovaps %ymm4, 32(%rdi,%r15)
 	LONG $0x297ca1c4; WORD $0x3f44; BYTE $0x40 // vmovaps %ymm0, 64(%rdi,%r15)
 	LONG $0x297ca1c4; WORD $0x3f54; BYTE $0x60 // vmovaps %ymm2, 96(%rdi,%r15)
 	LONG $0x02408d4c // leaq 2(%rax), %r8
-	LONG $0x80ee8349 // subq $-128, %r14
+	LONG $0x80ed8349 // subq $-128, %r13
 	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
-	WORD $0x3949; BYTE $0xf8 // cmpq %rdi, %r8
-	LONG $0xfd328f0f; WORD $0xffff // jg .LBB45_19
-	// .LBB45_41:
-	LONG $0x887d8b48 // movq -120(%rbp), %rdi
-	LONG $0x804d8b4c // movq -128(%rbp), %r9
+	WORD $0x394d; BYTE $0xd0 // cmpq %r10, %r8
+	LONG $0xfd228f0f; WORD $0xffff // jg .LBB45_63
+	// .LBB45_85:
+	LONG $0x987d8b48 // movq -104(%rbp), %rdi
+	LONG $0xa04d8b4c // movq -96(%rbp), %r9
 	LONG $0x187da2c4; WORD $0x0f0c // vbroadcastss (%rdi,%r9), %ymm1
 	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
 	LONG $0x187da2c4; WORD $0x0f44; BYTE $0x04 // vbroadcastss 4(%rdi,%r9), %ymm0
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	LONG $0x00818e0f; WORD $0x0000 // jle .LBB45_42
-	WORD $0x894d; BYTE $0xf3 // movq %r14, %r11
+	LONG $0x00858e0f; WORD $0x0000 // jle .LBB45_86
+	WORD $0x894d; BYTE $0xeb // movq %r13, %r11
 	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
 	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
 	LONG $0xe028fcc5 // vmovaps %ymm0, %ymm4
@@ -4990,8 +6344,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
 	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_44:
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_88:
 	LONG $0x187d22c4; WORD $0xa604 // vbroadcastss (%rsi,%r12,4), %ymm8
 	LONG $0x287c41c4; WORD $0xc04b // vmovaps -64(%r11), %ymm9
 	LONG $0x287c41c4; WORD $0xe053 // vmovaps -32(%r11), %ymm10
@@ -5009,31 +6363,30 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xff49; BYTE $0xc4 // incq %r12
 	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
 	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
-	WORD $0xaa75 // jne .LBB45_44
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x2675 // jne .LBB45_46
-	LONG $0xffff00e9; BYTE $0xff // jmp .LBB45_47
-	// .LBB45_42:
+	WORD $0xaa75 // jne .LBB45_88
+	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
+	WORD $0x2675 // jne .LBB45_90
+	LONG $0xffff00e9; BYTE $0xff // jmp .LBB45_91
+	// .LBB45_86:
 	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
 	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
 	LONG $0xe028fcc5 // vmovaps %ymm0, %ymm4
 	LONG $0xe928fcc5 // vmovaps %ymm1, %ymm5
 	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
 	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfedf840f; WORD $0xffff // je .LBB45_47
-	// .LBB45_46:
+	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
+	LONG $0xfedf840f; WORD $0xffff // je .LBB45_91
+	// .LBB45_90:
 	LONG $0xd0458b4c // movq -48(%rbp), %r8
 	LONG $0x4060634d // movslq 64(%r8), %r12
-	LONG $0xa875894c // movq %r14, -88(%rbp)
-	LONG $0x90758b4c // movq -112(%rbp), %r14
-	WORD $0x894c; BYTE $0xf7 // movq %r14, %rdi
+	LONG $0x88558b4c // movq -120(%rbp), %r10
+	WORD $0x894c; BYTE $0xd7 // movq %r10, %rdi
 	LONG $0xfcaf0f49 // imulq %r12, %rdi
-	WORD $0x014c; BYTE $0xd7 // addq %r10, %rdi
+	WORD $0x014c; BYTE $0xf7 // addq %r14, %rdi
 	LONG $0x4458634d // movslq 68(%r8), %r11
 	WORD $0x894d; BYTE $0xf9 // movq %r15, %r9
+	LONG $0xc06d894c // movq %r13, -64(%rbp)
 	LONG $0x4868634d // movslq 72(%r8), %r13
-	WORD $0x894d; BYTE $0xf2 // movq %r14, %r10
 	LONG $0xd5af0f4d // imulq %r13, %r10
 	LONG $0x7050034d // addq 112(%r8), %r10
 	LONG $0xcbaf0f4d // imulq %r11, %r9
@@ -5046,796 +6399,25 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014c; BYTE $0xcf // addq %r9, %rdi
 	LONG $0xa83d82c4; WORD $0x1634 // vfmadd213ps (%r14,%r10), %ymm8, %ymm6
 	LONG $0x320c8d4f // leaq (%r10,%r14), %r9
-	LONG $0xa8758b4c // movq -88(%rbp), %r14
-	LONG $0xc8558b4c // movq -56(%rbp), %r10
+	LONG $0xb8758b4c // movq -72(%rbp), %r14
 	LONG $0x287c41c4; WORD $0x3b04 // vmovaps (%r11,%rdi), %ymm8
 	LONG $0x287c41c4; WORD $0x3b4c; BYTE $0x20 // vmovaps 32(%r11,%rdi), %ymm9
 	LONG $0xa83582c4; WORD $0x086c; BYTE $0x20 // vfmadd213ps 32(%r8,%r9), %ymm9, %ymm5
 	LONG $0xa83d82c4; WORD $0x080c // vfmadd213ps (%r8,%r9), %ymm8, %ymm1
 	LONG $0x287c41c4; WORD $0x3c04 // vmovaps (%r12,%rdi), %ymm8
 	LONG $0x287c41c4; WORD $0x3c4c; BYTE $0x20 // vmovaps 32(%r12,%rdi), %ymm9
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
+	LONG $0x273c8d4a // leaq (%rdi,%r12), %rdi
 	LONG $0xa83582c4; WORD $0x0d64; BYTE $0x20 // vfmadd213ps 32(%r13,%r9), %ymm9, %ymm4
 	LONG $0x287c41c4; WORD $0x3b0c // vmovaps (%r11,%rdi), %ymm9
 	LONG $0x287c41c4; WORD $0x3b54; BYTE $0x20 // vmovaps 32(%r11,%rdi), %ymm10
 	LONG $0xa83d82c4; WORD $0x0d5c; BYTE $0x00 // vfmadd213ps (%r13,%r9), %ymm8, %ymm3
 	LONG $0x293c8d4b // leaq (%r9,%r13), %rdi
+	LONG $0xc06d8b4c // movq -64(%rbp), %r13
+	LONG $0x80558b4c // movq -128(%rbp), %r10
 	LONG $0xa82dc2c4; WORD $0x3854; BYTE $0x20 // vfmadd213ps 32(%r8,%rdi), %ymm10, %ymm2
 	LONG $0xa835c2c4; WORD $0x3804 // vfmadd213ps (%r8,%rdi), %ymm9, %ymm0
-	LONG $0xfffe1ce9; BYTE $0xff // jmp .LBB45_47
-	// .LBB45_55:
-	LONG $0x305f8b4c // movq 48(%rdi), %r11
-	WORD $0x894c; BYTE $0xda // movq %r11, %rdx
-	// .LBB45_57:
-	LONG $0x60778b48 // movq 96(%rdi), %rsi
-	LONG $0x28478b48 // movq 40(%rdi), %rax
-	LONG $0xff408d4c // leaq -1(%rax), %r8
-	QUAD $0xfffffffe450c8d48 // leaq -2(,%rax,2), %rcx
-	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	LONG $0x58b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -168(%rbp)
-	WORD $0x2948; BYTE $0xce // subq %rcx, %rsi
-	LONG $0x28b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -216(%rbp)
-	LONG $0x05fe8348 // cmpq $5, %rsi
-	LONG $0xc04d0f4c // cmovgeq %rax, %r8
-	LONG $0x2085894c; WORD $0xffff; BYTE $0xff // movq %r8, -224(%rbp)
-	LONG $0x58478b48 // movq 88(%rdi), %rax
-	LONG $0x30858948; WORD $0xffff; BYTE $0xff // movq %rax, -208(%rbp)
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x0e118e0f; WORD $0x0000 // jle .LBB45_106
-	LONG $0x18478b48 // movq 24(%rdi), %rax
-	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
-	LONG $0x20478b48 // movq 32(%rdi), %rax
-	LONG $0xa0458948 // movq %rax, -96(%rbp)
-	LONG $0x08478b48 // movq 8(%rdi), %rax
-	LONG $0xa8458948 // movq %rax, -88(%rbp)
-	LONG $0x10778b48 // movq 16(%rdi), %rsi
-	LONG $0x208d8b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rcx
-	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x98458948 // movq %rax, -104(%rbp)
-	LONG $0x09048d48 // leaq (%rcx,%rcx), %rax
-	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
-	LONG $0x388d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -200(%rbp)
-	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
-	QUAD $0xffffff588daf0f48 // imulq -168(%rbp), %rcx
-	LONG $0x40048d4c // leaq (%rax,%rax,2), %r8
-	WORD $0xff49; BYTE $0xc0 // incq %r8
-	LONG $0x4085894c; WORD $0xffff; BYTE $0xff // movq %r8, -192(%rbp)
-	LONG $0x40448d4c; BYTE $0x02 // leaq 2(%rax,%rax,2), %r8
-	LONG $0x6085894c; WORD $0xffff; BYTE $0xff // movq %r8, -160(%rbp)
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x03c08348 // addq $3, %rax
-	LONG $0xe0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -288(%rbp)
-	LONG $0x57af0f48; BYTE $0x50 // imulq 80(%rdi), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0xd8958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -296(%rbp)
-	LONG $0x50b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -176(%rbp)
-	LONG $0x40468d48 // leaq 64(%rsi), %rax
-	LONG $0x80458948 // movq %rax, -128(%rbp)
-	QUAD $0x00ffffff7885c748; WORD $0x0000; BYTE $0x00 // movq $0, -136(%rbp)
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x708d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -144(%rbp)
-	WORD $0x48eb // jmp .LBB45_59
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_105:
-	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0xd8858b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rax
-	LONG $0x50850148; WORD $0xffff; BYTE $0xff // addq %rax, -176(%rbp)
-	LONG $0x708d8b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rcx
-	LONG $0xa84d0148 // addq %rcx, -88(%rbp)
-	LONG $0x80450148 // addq %rax, -128(%rbp)
-	LONG $0x78958948; WORD $0xffff; BYTE $0xff // movq %rdx, -136(%rbp)
-	LONG $0x30953b48; WORD $0xffff; BYTE $0xff // cmpq -208(%rbp), %rdx
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x0d19840f; WORD $0x0000 // je .LBB45_106
-	// .LBB45_59:
-	QUAD $0x00ffffff20bd8348 // cmpq $0, -224(%rbp)
-	LONG $0x05e38e0f; WORD $0x0000 // jle .LBB45_71
-	LONG $0x78858b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rax
-	QUAD $0xffffff5885af0f48 // imulq -168(%rbp), %rax
-	LONG $0xd0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -304(%rbp)
-	QUAD $0x00ffffff1885c748; WORD $0x0000; BYTE $0x00 // movq $0, -232(%rbp)
-	WORD $0x1eeb // jmp .LBB45_61
-	// .LBB45_70:
-	LONG $0x188d8b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rcx
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0x188d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -232(%rbp)
-	LONG $0x208d3b48; WORD $0xffff; BYTE $0xff // cmpq -224(%rbp), %rcx
-	LONG $0x05a2840f; WORD $0x0000 // je .LBB45_71
-	// .LBB45_61:
-	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	WORD $0xdd7e // jle .LBB45_70
-	LONG $0x304f8b48 // movq 48(%rdi), %rcx
-	LONG $0x50478b48 // movq 80(%rdi), %rax
-	LONG $0x18b58b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rsi
-	QUAD $0x00000000f5148d48 // leaq (,%rsi,8), %rdx
-	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
-	LONG $0xb8558948 // movq %rdx, -72(%rbp)
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	LONG $0x68950348; WORD $0xffff; BYTE $0xff // addq -152(%rbp), %rdx
-	LONG $0xb0558948 // movq %rdx, -80(%rbp)
-	LONG $0x68478b4c // movq 104(%rdi), %r8
-	LONG $0x36148d48 // leaq (%rsi,%rsi), %rdx
-	LONG $0x52348d48 // leaq (%rdx,%rdx,2), %rsi
-	LONG $0x520c8d4c // leaq (%rdx,%rdx,2), %r9
-	WORD $0xff49; BYTE $0xc1 // incq %r9
-	LONG $0xc9af0f4c // imulq %rcx, %r9
-	LONG $0x52148d4c // leaq (%rdx,%rdx,2), %r10
-	LONG $0x02c28349 // addq $2, %r10
-	LONG $0xd1af0f4c // imulq %rcx, %r10
-	LONG $0x521c8d48 // leaq (%rdx,%rdx,2), %rbx
-	LONG $0x03c38348 // addq $3, %rbx
-	LONG $0xd9af0f48 // imulq %rcx, %rbx
-	LONG $0x52348d4c // leaq (%rdx,%rdx,2), %r14
-	LONG $0x04c68349 // addq $4, %r14
-	LONG $0xf1af0f4c // imulq %rcx, %r14
-	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
-	LONG $0x05c28348 // addq $5, %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0xceaf0f48 // imulq %rsi, %rcx
-	LONG $0xd0b50348; WORD $0xfffe; BYTE $0xff // addq -304(%rbp), %rsi
-	LONG $0x10b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -240(%rbp)
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x088d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -248(%rbp)
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0xc04d894c // movq %r9, -64(%rbp)
-	LONG $0x06e2c149 // shlq $6, %r10
-	LONG $0xc855894c // movq %r10, -56(%rbp)
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x905d8948 // movq %rbx, -112(%rbp)
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x48b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -184(%rbp)
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x00958948; WORD $0xffff; BYTE $0xff // movq %rdx, -256(%rbp)
-	LONG $0x50958b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdx
-	WORD $0xc931 // xorl %ecx, %ecx
-	LONG $0x8845894c // movq %r8, -120(%rbp)
-	LONG $0x000172e9; BYTE $0x00 // jmp .LBB45_63
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_81:
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x40776348 // movslq 64(%rdi), %rsi
-	LONG $0x10a58b4c; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %r12
-	WORD $0x894d; BYTE $0xe6 // movq %r12, %r14
-	LONG $0xf6af0f4c // imulq %rsi, %r14
-	WORD $0x014d; BYTE $0xc6 // addq %r8, %r14
-	LONG $0x447f634c // movslq 68(%rdi), %r15
-	LONG $0xf9af0f4c // imulq %rcx, %r15
-	WORD $0x894d; BYTE $0xd8 // movq %r11, %r8
-	LONG $0x485f634c // movslq 72(%rdi), %r11
-	LONG $0xe3af0f4d // imulq %r11, %r12
-	LONG $0x7067034c // addq 112(%rdi), %r12
-	LONG $0x3e148d4f // leaq (%r14,%r15), %r10
-	LONG $0x4c6f634c // movslq 76(%rdi), %r13
-	LONG $0xe9af0f4c // imulq %rcx, %r13
-	LONG $0x2c0c8d4f // leaq (%r12,%r13), %r9
-	LONG $0x287c01c4; WORD $0x3724 // vmovaps (%r15,%r14), %ymm12
-	LONG $0x287c01c4; WORD $0x376c; BYTE $0x20 // vmovaps 32(%r15,%r14), %ymm13
-	LONG $0xa81502c4; WORD $0x255c; BYTE $0x20 // vfmadd213ps 32(%r13,%r12), %ymm13, %ymm11
-	LONG $0xa81d82c4; WORD $0x2564; BYTE $0x00 // vfmadd213ps (%r13,%r12), %ymm12, %ymm4
-	LONG $0x287c21c4; WORD $0x1624 // vmovaps (%rsi,%r10), %ymm12
-	LONG $0x287c21c4; WORD $0x166c; BYTE $0x20 // vmovaps 32(%rsi,%r10), %ymm13
-	LONG $0xa81502c4; WORD $0x0b54; BYTE $0x20 // vfmadd213ps 32(%r11,%r9), %ymm13, %ymm10
-	LONG $0xa81d82c4; WORD $0x0b1c // vfmadd213ps (%r11,%r9), %ymm12, %ymm3
-	LONG $0x287c41c4; WORD $0x7224 // vmovaps (%r10,%rsi,2), %ymm12
-	LONG $0x287c41c4; WORD $0x726c; BYTE $0x20 // vmovaps 32(%r10,%rsi,2), %ymm13
-	LONG $0xa81502c4; WORD $0x594c; BYTE $0x20 // vfmadd213ps 32(%r9,%r11,2), %ymm13, %ymm9
-	LONG $0xa81d82c4; WORD $0x5914 // vfmadd213ps (%r9,%r11,2), %ymm12, %ymm2
-	LONG $0x76348d4c // leaq (%rsi,%rsi,2), %r14
-	LONG $0x287c01c4; WORD $0x3224 // vmovaps (%r10,%r14), %ymm12
-	LONG $0x287c01c4; WORD $0x326c; BYTE $0x20 // vmovaps 32(%r10,%r14), %ymm13
-	LONG $0x5b348d4f // leaq (%r11,%r11,2), %r14
-	LONG $0xa81502c4; WORD $0x3144; BYTE $0x20 // vfmadd213ps 32(%r9,%r14), %ymm13, %ymm8
-	LONG $0xa81d82c4; WORD $0x310c // vfmadd213ps (%r9,%r14), %ymm12, %ymm1
-	LONG $0x287c41c4; WORD $0xb224 // vmovaps (%r10,%rsi,4), %ymm12
-	LONG $0x287c41c4; WORD $0xb26c; BYTE $0x20 // vmovaps 32(%r10,%rsi,4), %ymm13
-	LONG $0xa81582c4; WORD $0x997c; BYTE $0x20 // vfmadd213ps 32(%r9,%r11,4), %ymm13, %ymm7
-	LONG $0xa81d82c4; WORD $0x9904 // vfmadd213ps (%r9,%r11,4), %ymm12, %ymm0
-	LONG $0xb6348d48 // leaq (%rsi,%rsi,4), %rsi
-	LONG $0x287c41c4; WORD $0x3224 // vmovaps (%r10,%rsi), %ymm12
-	LONG $0x287c41c4; WORD $0x326c; BYTE $0x20 // vmovaps 32(%r10,%rsi), %ymm13
-	LONG $0x9b348d4b // leaq (%r11,%r11,4), %rsi
-	WORD $0x894d; BYTE $0xc3 // movq %r8, %r11
-	LONG $0xa815c2c4; WORD $0x3174; BYTE $0x20 // vfmadd213ps 32(%r9,%rsi), %ymm13, %ymm6
-	LONG $0xa81dc2c4; WORD $0x312c // vfmadd213ps (%r9,%rsi), %ymm12, %ymm5
-	// .LBB45_82:
-	LONG $0xa85d0348 // addq -88(%rbp), %rbx
-	LONG $0x08b58b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rsi
-	LONG $0x2429fcc5; BYTE $0x1e // vmovaps %ymm4, (%rsi,%rbx)
-	LONG $0x5c297cc5; WORD $0x201e // vmovaps %ymm11, 32(%rsi,%rbx)
-	LONG $0xc0758b48 // movq -64(%rbp), %rsi
-	LONG $0x1c29fcc5; BYTE $0x1e // vmovaps %ymm3, (%rsi,%rbx)
-	LONG $0x54297cc5; WORD $0x201e // vmovaps %ymm10, 32(%rsi,%rbx)
-	LONG $0xc8758b48 // movq -56(%rbp), %rsi
-	LONG $0x1429fcc5; BYTE $0x1e // vmovaps %ymm2, (%rsi,%rbx)
-	LONG $0x4c297cc5; WORD $0x201e // vmovaps %ymm9, 32(%rsi,%rbx)
-	LONG $0x90758b48 // movq -112(%rbp), %rsi
-	LONG $0x0c29fcc5; BYTE $0x1e // vmovaps %ymm1, (%rsi,%rbx)
-	LONG $0x44297cc5; WORD $0x201e // vmovaps %ymm8, 32(%rsi,%rbx)
-	LONG $0x48b58b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rsi
-	LONG $0x0429fcc5; BYTE $0x1e // vmovaps %ymm0, (%rsi,%rbx)
-	LONG $0x7c29fcc5; WORD $0x201e // vmovaps %ymm7, 32(%rsi,%rbx)
-	LONG $0x00b58b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rsi
-	LONG $0x2c29fcc5; BYTE $0x1e // vmovaps %ymm5, (%rsi,%rbx)
-	LONG $0x7429fcc5; WORD $0x201e // vmovaps %ymm6, 32(%rsi,%rbx)
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0x40c28348 // addq $64, %rdx
-	WORD $0x394c; BYTE $0xd9 // cmpq %r11, %rcx
-	LONG $0xfd99840f; WORD $0xffff // je .LBB45_70
-	// .LBB45_63:
-	WORD $0x8948; BYTE $0xcb // movq %rcx, %rbx
-	LONG $0xa0758b48 // movq -96(%rbp), %rsi
-	LONG $0xb8458b4c // movq -72(%rbp), %r8
-	LONG $0x187da2c4; WORD $0x0624 // vbroadcastss (%rsi,%r8), %ymm4
-	LONG $0x187da2c4; WORD $0x065c; BYTE $0x04 // vbroadcastss 4(%rsi,%r8), %ymm3
-	LONG $0x187da2c4; WORD $0x0654; BYTE $0x08 // vbroadcastss 8(%rsi,%r8), %ymm2
-	LONG $0x187da2c4; WORD $0x064c; BYTE $0x0c // vbroadcastss 12(%rsi,%r8), %ymm1
-	LONG $0x187da2c4; WORD $0x0644; BYTE $0x10 // vbroadcastss 16(%rsi,%r8), %ymm0
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x187da2c4; WORD $0x066c; BYTE $0x14 // vbroadcastss 20(%rsi,%r8), %ymm5
-	LONG $0x04f88348 // cmpq $4, %rax
-	WORD $0x3b7d // jge .LBB45_79
-	LONG $0x50b58b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rsi
-	LONG $0x1e3c8d48 // leaq (%rsi,%rbx), %rdi
-	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
-	LONG $0xf828fcc5 // vmovaps %ymm0, %ymm7
-	LONG $0xc1287cc5 // vmovaps %ymm1, %ymm8
-	LONG $0xca287cc5 // vmovaps %ymm2, %ymm9
-	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
-	LONG $0xdc287cc5 // vmovaps %ymm4, %ymm11
-	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
-	LONG $0xb0658b4c // movq -80(%rbp), %r12
-	LONG $0x000240e9; BYTE $0x00 // jmp .LBB45_65
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB45_79:
-	LONG $0x30578b4c // movq 48(%rdi), %r10
-	WORD $0x894c; BYTE $0xd6 // movq %r10, %rsi
-	LONG $0x08e6c148 // shlq $8, %rsi
-	WORD $0x894d; BYTE $0xd1 // movq %r10, %r9
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0x493c8d4f // leaq (%r9,%r9,2), %r15
-	LONG $0x07e2c149 // shlq $7, %r10
-	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
-	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	LONG $0xf528fcc5 // vmovaps %ymm5, %ymm6
-	LONG $0xf828fcc5 // vmovaps %ymm0, %ymm7
-	LONG $0xc1287cc5 // vmovaps %ymm1, %ymm8
-	LONG $0xca287cc5 // vmovaps %ymm2, %ymm9
-	LONG $0xd3287cc5 // vmovaps %ymm3, %ymm10
-	LONG $0xdc287cc5 // vmovaps %ymm4, %ymm11
-	LONG $0xb0658b4c // movq -80(%rbp), %r12
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB45_80:
-	QUAD $0x000800248c180f41; BYTE $0x00 // prefetcht0 2048(%r12)
-	QUAD $0x000840248c180f41; BYTE $0x00 // prefetcht0 2112(%r12)
-	LONG $0x187d42c4; WORD $0x2424 // vbroadcastss (%r12), %ymm12
-	LONG $0x2f287cc5 // vmovaps (%rdi), %ymm13
-	LONG $0x77287cc5; BYTE $0x20 // vmovaps 32(%rdi), %ymm14
-	LONG $0xb81dc2c4; BYTE $0xe5 // vfmadd231ps %ymm13, %ymm12, %ymm4
-	LONG $0xb80d42c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm14, %ymm11
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x04 // vbroadcastss 4(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm12, %ymm3
-	LONG $0xb80d42c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm10
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x08 // vbroadcastss 8(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm12, %ymm2
-	LONG $0xb80d42c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm14, %ymm9
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x0c // vbroadcastss 12(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm12, %ymm1
-	LONG $0xb80d42c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm14, %ymm8
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x10 // vbroadcastss 16(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm0
-	LONG $0xb80dc2c4; BYTE $0xfc // vfmadd231ps %ymm12, %ymm14, %ymm7
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x14 // vbroadcastss 20(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
-	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x18 // vbroadcastss 24(%r12), %ymm12
-	LONG $0x287c21c4; WORD $0x0f2c // vmovaps (%rdi,%r9), %ymm13
-	LONG $0x287c21c4; WORD $0x0f74; BYTE $0x20 // vmovaps 32(%rdi,%r9), %ymm14
-	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
-	LONG $0xb815c2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm13, %ymm4
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x1c // vbroadcastss 28(%r12), %ymm12
-	LONG $0xb81d42c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm10
-	LONG $0xb815c2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm13, %ymm3
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x20 // vbroadcastss 32(%r12), %ymm12
-	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
-	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x24 // vbroadcastss 36(%r12), %ymm12
-	LONG $0xb81d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm8
-	LONG $0xb815c2c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm13, %ymm1
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x28 // vbroadcastss 40(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
-	LONG $0xb815c2c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm0
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x2c // vbroadcastss 44(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
-	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x30 // vbroadcastss 48(%r12), %ymm12
-	LONG $0x287c21c4; WORD $0x172c // vmovaps (%rdi,%r10), %ymm13
-	LONG $0x287c21c4; WORD $0x1774; BYTE $0x20 // vmovaps 32(%rdi,%r10), %ymm14
-	LONG $0xb81dc2c4; BYTE $0xe5 // vfmadd231ps %ymm13, %ymm12, %ymm4
-	LONG $0xb80d42c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm14, %ymm11
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x34 // vbroadcastss 52(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xdd // vfmadd231ps %ymm13, %ymm12, %ymm3
-	LONG $0xb80d42c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm14, %ymm10
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x38 // vbroadcastss 56(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xd5 // vfmadd231ps %ymm13, %ymm12, %ymm2
-	LONG $0xb80d42c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm14, %ymm9
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x3c // vbroadcastss 60(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xcd // vfmadd231ps %ymm13, %ymm12, %ymm1
-	LONG $0xb80d42c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm14, %ymm8
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x40 // vbroadcastss 64(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xc5 // vfmadd231ps %ymm13, %ymm12, %ymm0
-	LONG $0xb80dc2c4; BYTE $0xfc // vfmadd231ps %ymm12, %ymm14, %ymm7
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x44 // vbroadcastss 68(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
-	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x48 // vbroadcastss 72(%r12), %ymm12
-	LONG $0x287c21c4; WORD $0x3f2c // vmovaps (%rdi,%r15), %ymm13
-	LONG $0x287c21c4; WORD $0x3f74; BYTE $0x20 // vmovaps 32(%rdi,%r15), %ymm14
-	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
-	LONG $0xb815c2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm13, %ymm4
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x4c // vbroadcastss 76(%r12), %ymm12
-	LONG $0xb81d42c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm10
-	LONG $0xb815c2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm13, %ymm3
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x50 // vbroadcastss 80(%r12), %ymm12
-	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
-	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x54 // vbroadcastss 84(%r12), %ymm12
-	LONG $0xb81d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm8
-	LONG $0xb815c2c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm13, %ymm1
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x58 // vbroadcastss 88(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
-	LONG $0xb815c2c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm0
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x5c // vbroadcastss 92(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
-	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
-	LONG $0x60c48349 // addq $96, %r12
-	LONG $0x046e8d4d // leaq 4(%r14), %r13
-	LONG $0x08c68349 // addq $8, %r14
-	WORD $0x0148; BYTE $0xf7 // addq %rsi, %rdi
-	WORD $0x3949; BYTE $0xc6 // cmpq %rax, %r14
-	WORD $0x894d; BYTE $0xee // movq %r13, %r14
-	LONG $0xfe0c8e0f; WORD $0xffff // jle .LBB45_80
-	// .LBB45_65:
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	WORD $0x294c; BYTE $0xee // subq %r13, %rsi
-	LONG $0x88458b4c // movq -120(%rbp), %r8
-	LONG $0x00868e0f; WORD $0x0000 // jle .LBB45_68
-	LONG $0xd04d8b4c // movq -48(%rbp), %r9
-	LONG $0x30498b4d // movq 48(%r9), %r9
-	LONG $0x06e1c149 // shlq $6, %r9
-	// .LBB45_67:
-	LONG $0x187d42c4; WORD $0x2424 // vbroadcastss (%r12), %ymm12
-	LONG $0x2f287cc5 // vmovaps (%rdi), %ymm13
-	LONG $0x77287cc5; BYTE $0x20 // vmovaps 32(%rdi), %ymm14
-	LONG $0xb81d42c4; BYTE $0xde // vfmadd231ps %ymm14, %ymm12, %ymm11
-	LONG $0xb815c2c4; BYTE $0xe4 // vfmadd231ps %ymm12, %ymm13, %ymm4
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x04 // vbroadcastss 4(%r12), %ymm12
-	LONG $0xb81d42c4; BYTE $0xd6 // vfmadd231ps %ymm14, %ymm12, %ymm10
-	LONG $0xb815c2c4; BYTE $0xdc // vfmadd231ps %ymm12, %ymm13, %ymm3
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x08 // vbroadcastss 8(%r12), %ymm12
-	LONG $0xb81d42c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm12, %ymm9
-	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x0c // vbroadcastss 12(%r12), %ymm12
-	LONG $0xb81d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm12, %ymm8
-	LONG $0xb815c2c4; BYTE $0xcc // vfmadd231ps %ymm12, %ymm13, %ymm1
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x10 // vbroadcastss 16(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xfe // vfmadd231ps %ymm14, %ymm12, %ymm7
-	LONG $0xb815c2c4; BYTE $0xc4 // vfmadd231ps %ymm12, %ymm13, %ymm0
-	LONG $0x187d42c4; WORD $0x2464; BYTE $0x14 // vbroadcastss 20(%r12), %ymm12
-	LONG $0xb81dc2c4; BYTE $0xf6 // vfmadd231ps %ymm14, %ymm12, %ymm6
-	LONG $0xb81dc2c4; BYTE $0xed // vfmadd231ps %ymm13, %ymm12, %ymm5
-	LONG $0x18c48349 // addq $24, %r12
-	WORD $0x014c; BYTE $0xcf // addq %r9, %rdi
-	WORD $0xff48; BYTE $0xce // decq %rsi
-	WORD $0x8675 // jne .LBB45_67
-	// .LBB45_68:
-	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	LONG $0xfb4d850f; WORD $0xffff // jne .LBB45_81
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0xfffc34e9; BYTE $0xff // jmp .LBB45_82
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB45_71:
-	QUAD $0x04ffffff28bd8348 // cmpq $4, -216(%rbp)
-	LONG $0xf9c28f0f; WORD $0xffff // jg .LBB45_105
-	QUAD $0x02ffffff28bd8348 // cmpq $2, -216(%rbp)
-	LONG $0x02b48e0f; WORD $0x0000 // jle .LBB45_73
-	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	LONG $0xf9ab8e0f; WORD $0xffff // jle .LBB45_105
-	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
-	LONG $0x30418b48 // movq 48(%rcx), %rax
-	LONG $0x50598b48 // movq 80(%rcx), %rbx
-	LONG $0x98558b48 // movq -104(%rbp), %rdx
-	LONG $0xd3af0f48 // imulq %rbx, %rdx
-	LONG $0x68950348; WORD $0xffff; BYTE $0xff // addq -152(%rbp), %rdx
-	LONG $0x90558948 // movq %rdx, -112(%rbp)
-	LONG $0x68518b4c // movq 104(%rcx), %r10
-	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
-	QUAD $0xffffff5895af0f48 // imulq -168(%rbp), %rdx
-	LONG $0x388d8b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rcx
-	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
-	LONG $0x48958948; WORD $0xffff; BYTE $0xff // movq %rdx, -184(%rbp)
-	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	QUAD $0xffffff40b5af0f48 // imulq -192(%rbp), %rsi
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	QUAD $0xffffff60bdaf0f48 // imulq -160(%rbp), %rdi
-	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
-	QUAD $0xfffffee08daf0f4c // imulq -288(%rbp), %r9
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x000001b9; BYTE $0x00 // movl $1, %ecx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0xb0558948 // movq %rdx, -80(%rbp)
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x88758948 // movq %rsi, -120(%rbp)
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xc07d8948 // movq %rdi, -64(%rbp)
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0xc84d894c // movq %r9, -56(%rbp)
-	LONG $0x50b58b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r14
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	WORD $0x6beb // jmp .LBB45_85
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_91:
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0xa87d034c // addq -88(%rbp), %r15
-	LONG $0xb04d8b48 // movq -80(%rbp), %rcx
-	LONG $0x297ca1c4; WORD $0x3914 // vmovaps %ymm2, (%rcx,%r15)
-	LONG $0x297ca1c4; WORD $0x397c; BYTE $0x20 // vmovaps %ymm7, 32(%rcx,%r15)
-	LONG $0x884d8b48 // movq -120(%rbp), %rcx
-	LONG $0x297ca1c4; WORD $0x390c // vmovaps %ymm1, (%rcx,%r15)
-	LONG $0x297ca1c4; WORD $0x3974; BYTE $0x20 // vmovaps %ymm6, 32(%rcx,%r15)
-	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
-	LONG $0x297ca1c4; WORD $0x3904 // vmovaps %ymm0, (%rcx,%r15)
-	LONG $0x297ca1c4; WORD $0x396c; BYTE $0x20 // vmovaps %ymm5, 32(%rcx,%r15)
-	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
-	LONG $0x297ca1c4; WORD $0x391c // vmovaps %ymm3, (%rcx,%r15)
-	LONG $0x297ca1c4; WORD $0x3964; BYTE $0x20 // vmovaps %ymm4, 32(%rcx,%r15)
-	LONG $0x01498d49 // leaq 1(%r9), %rcx
-	LONG $0x40c68349 // addq $64, %r14
-	WORD $0x894d; BYTE $0xcf // movq %r9, %r15
-	WORD $0x394d; BYTE $0xd9 // cmpq %r11, %r9
-	LONG $0xf8a0840f; WORD $0xffff // je .LBB45_105
-	// .LBB45_85:
-	LONG $0xa0558b48 // movq -96(%rbp), %rdx
-	LONG $0x98758b48 // movq -104(%rbp), %rsi
-	LONG $0x187de2c4; WORD $0x3214 // vbroadcastss (%rdx,%rsi), %ymm2
-	LONG $0x187de2c4; WORD $0x324c; BYTE $0x04 // vbroadcastss 4(%rdx,%rsi), %ymm1
-	LONG $0x187de2c4; WORD $0x3244; BYTE $0x08 // vbroadcastss 8(%rdx,%rsi), %ymm0
-	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
-	LONG $0x187de2c4; WORD $0x325c; BYTE $0x0c // vbroadcastss 12(%rdx,%rsi), %ymm3
-	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	LONG $0x00918e0f; WORD $0x0000 // jle .LBB45_86
-	WORD $0x894d; BYTE $0xf5 // movq %r14, %r13
-	WORD $0x8948; BYTE $0xd9 // movq %rbx, %rcx
-	LONG $0xe328fcc5 // vmovaps %ymm3, %ymm4
-	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
-	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
-	LONG $0xfa28fcc5 // vmovaps %ymm2, %ymm7
-	LONG $0x907d8b48 // movq -112(%rbp), %rdi
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_88:
-	LONG $0x287c41c4; WORD $0x0045 // vmovaps (%r13), %ymm8
-	LONG $0x287c41c4; WORD $0x204d // vmovaps 32(%r13), %ymm9
-	LONG $0x187d62c4; BYTE $0x17 // vbroadcastss (%rdi), %ymm10
-	LONG $0xb82dc2c4; BYTE $0xf9 // vfmadd231ps %ymm9, %ymm10, %ymm7
-	LONG $0xb83dc2c4; BYTE $0xd2 // vfmadd231ps %ymm10, %ymm8, %ymm2
-	LONG $0x187d62c4; WORD $0x0457 // vbroadcastss 4(%rdi), %ymm10
-	LONG $0xb82dc2c4; BYTE $0xf1 // vfmadd231ps %ymm9, %ymm10, %ymm6
-	LONG $0xb83dc2c4; BYTE $0xca // vfmadd231ps %ymm10, %ymm8, %ymm1
-	LONG $0x187d62c4; WORD $0x0857 // vbroadcastss 8(%rdi), %ymm10
-	LONG $0xb82dc2c4; BYTE $0xe9 // vfmadd231ps %ymm9, %ymm10, %ymm5
-	LONG $0xb83dc2c4; BYTE $0xc2 // vfmadd231ps %ymm10, %ymm8, %ymm0
-	LONG $0x187d62c4; WORD $0x0c57 // vbroadcastss 12(%rdi), %ymm10
-	LONG $0xb82dc2c4; BYTE $0xe1 // vfmadd231ps %ymm9, %ymm10, %ymm4
-	LONG $0xb82dc2c4; BYTE $0xd8 // vfmadd231ps %ymm8, %ymm10, %ymm3
-	LONG $0x18c78348 // addq $24, %rdi
-	WORD $0x0149; BYTE $0xc5 // addq %rax, %r13
-	WORD $0xff48; BYTE $0xc9 // decq %rcx
-	WORD $0xa975 // jne .LBB45_88
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x2d75 // jne .LBB45_90
-	LONG $0xfffeefe9; BYTE $0xff // jmp .LBB45_91
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_86:
-	LONG $0xe328fcc5 // vmovaps %ymm3, %ymm4
-	LONG $0xe828fcc5 // vmovaps %ymm0, %ymm5
-	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
-	LONG $0xfa28fcc5 // vmovaps %ymm2, %ymm7
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfec7840f; WORD $0xffff // je .LBB45_91
-	// .LBB45_90:
-	LONG $0xb84d894c // movq %r9, -72(%rbp)
-	LONG $0xd04d8b4c // movq -48(%rbp), %r9
-	LONG $0x40496349 // movslq 64(%r9), %rcx
-	LONG $0x48a58b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r12
-	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
-	LONG $0xf1af0f48 // imulq %rcx, %rsi
-	WORD $0x014c; BYTE $0xd6 // addq %r10, %rsi
-	LONG $0x44516349 // movslq 68(%r9), %rdx
-	LONG $0xd7af0f49 // imulq %r15, %rdx
-	LONG $0x163c8d48 // leaq (%rsi,%rdx), %rdi
-	LONG $0x4869634d // movslq 72(%r9), %r13
-	WORD $0x894d; BYTE $0xe0 // movq %r12, %r8
-	LONG $0xc5af0f4d // imulq %r13, %r8
-	LONG $0x7041034d // addq 112(%r9), %r8
-	LONG $0x4c49634d // movslq 76(%r9), %r9
-	LONG $0xcfaf0f4d // imulq %r15, %r9
-	WORD $0x894d; BYTE $0xd4 // movq %r10, %r12
-	LONG $0x08148d4f // leaq (%r8,%r9), %r10
-	LONG $0x04287cc5; BYTE $0x32 // vmovaps (%rdx,%rsi), %ymm8
-	LONG $0x4c287cc5; WORD $0x2032 // vmovaps 32(%rdx,%rsi), %ymm9
-	LONG $0xa83582c4; WORD $0x017c; BYTE $0x20 // vfmadd213ps 32(%r9,%r8), %ymm9, %ymm7
-	LONG $0xa83d82c4; WORD $0x0114 // vfmadd213ps (%r9,%r8), %ymm8, %ymm2
-	LONG $0xb84d8b4c // movq -72(%rbp), %r9
-	LONG $0x04287cc5; BYTE $0x39 // vmovaps (%rcx,%rdi), %ymm8
-	LONG $0x4c287cc5; WORD $0x2039 // vmovaps 32(%rcx,%rdi), %ymm9
-	LONG $0xa83582c4; WORD $0x1574; BYTE $0x20 // vfmadd213ps 32(%r13,%r10), %ymm9, %ymm6
-	LONG $0xa83d82c4; WORD $0x154c; BYTE $0x00 // vfmadd213ps (%r13,%r10), %ymm8, %ymm1
-	LONG $0x04287cc5; BYTE $0x4f // vmovaps (%rdi,%rcx,2), %ymm8
-	LONG $0x4c287cc5; WORD $0x204f // vmovaps 32(%rdi,%rcx,2), %ymm9
-	LONG $0xa83582c4; WORD $0x6a6c; BYTE $0x20 // vfmadd213ps 32(%r10,%r13,2), %ymm9, %ymm5
-	LONG $0xa83d82c4; WORD $0x6a04 // vfmadd213ps (%r10,%r13,2), %ymm8, %ymm0
-	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	LONG $0x04287cc5; BYTE $0x0f // vmovaps (%rdi,%rcx), %ymm8
-	LONG $0x4c287cc5; WORD $0x200f // vmovaps 32(%rdi,%rcx), %ymm9
-	LONG $0x6d4c8d4b; BYTE $0x00 // leaq (%r13,%r13,2), %rcx
-	LONG $0xa835c2c4; WORD $0x0a64; BYTE $0x20 // vfmadd213ps 32(%r10,%rcx), %ymm9, %ymm4
-	LONG $0xa83dc2c4; WORD $0x0a1c // vfmadd213ps (%r10,%rcx), %ymm8, %ymm3
-	WORD $0x894d; BYTE $0xe2 // movq %r12, %r10
-	LONG $0xfffe0ae9; BYTE $0xff // jmp .LBB45_91
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_73:
-	LONG $0x02fb8349 // cmpq $2, %r11
-	LONG $0x01e68d0f; WORD $0x0000 // jge .LBB45_92
-	WORD $0xdb31 // xorl %ebx, %ebx
-	// .LBB45_75:
-	WORD $0x394c; BYTE $0xdb // cmpq %r11, %rbx
-	LONG $0xf6eb8d0f; WORD $0xffff // jge .LBB45_105
-	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
-	LONG $0x01cf8349 // orq $1, %r15
-	LONG $0xd0458b48 // movq -48(%rbp), %rax
-	LONG $0x30488b48 // movq 48(%rax), %rcx
-	LONG $0x50508b4c // movq 80(%rax), %r10
-	LONG $0x98558b48 // movq -104(%rbp), %rdx
-	LONG $0xd2af0f49 // imulq %r10, %rdx
-	LONG $0x68950348; WORD $0xffff; BYTE $0xff // addq -152(%rbp), %rdx
-	LONG $0xc0558948 // movq %rdx, -64(%rbp)
-	LONG $0x68708b4c // movq 104(%rax), %r14
-	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
-	QUAD $0xffffff5895af0f48 // imulq -168(%rbp), %rdx
-	LONG $0x38858b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rax
-	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
-	LONG $0xc8558948 // movq %rdx, -56(%rbp)
-	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	WORD $0x8948; BYTE $0xce // movq %rcx, %rsi
-	QUAD $0xffffff40b5af0f48 // imulq -192(%rbp), %rsi
-	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x50850348; WORD $0xffff; BYTE $0xff // addq -176(%rbp), %rax
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0xb0558948 // movq %rdx, -80(%rbp)
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x88758948 // movq %rsi, -120(%rbp)
-	WORD $0x48eb // jmp .LBB45_77
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_104:
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0xa85d0348 // addq -88(%rbp), %rbx
-	LONG $0xb0558b48 // movq -80(%rbp), %rdx
-	LONG $0x0429fcc5; BYTE $0x1a // vmovaps %ymm0, (%rdx,%rbx)
-	LONG $0x5c29fcc5; WORD $0x201a // vmovaps %ymm3, 32(%rdx,%rbx)
-	LONG $0x88558b48 // movq -120(%rbp), %rdx
-	LONG $0x0c29fcc5; BYTE $0x1a // vmovaps %ymm1, (%rdx,%rbx)
-	LONG $0x5429fcc5; WORD $0x201a // vmovaps %ymm2, 32(%rdx,%rbx)
-	LONG $0x01798d4d // leaq 1(%r9), %r15
-	LONG $0x40c08348 // addq $64, %rax
-	WORD $0x894c; BYTE $0xcb // movq %r9, %rbx
-	WORD $0x394d; BYTE $0xd9 // cmpq %r11, %r9
-	LONG $0xf626840f; WORD $0xffff // je .LBB45_105
-	// .LBB45_77:
-	LONG $0xa0558b48 // movq -96(%rbp), %rdx
-	LONG $0x98758b48 // movq -104(%rbp), %rsi
-	LONG $0x187de2c4; WORD $0x3204 // vbroadcastss (%rdx,%rsi), %ymm0
-	WORD $0x894d; BYTE $0xf9 // movq %r15, %r9
-	LONG $0x187de2c4; WORD $0x324c; BYTE $0x04 // vbroadcastss 4(%rdx,%rsi), %ymm1
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x697e // jle .LBB45_78
-	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	WORD $0x894d; BYTE $0xd4 // movq %r10, %r12
-	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
-	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
-	LONG $0xc06d8b4c // movq -64(%rbp), %r13
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_101:
-	LONG $0x287cc1c4; BYTE $0x27 // vmovaps (%r15), %ymm4
-	LONG $0x287cc1c4; WORD $0x206f // vmovaps 32(%r15), %ymm5
-	LONG $0x187dc2c4; WORD $0x0075 // vbroadcastss (%r13), %ymm6
-	LONG $0xb84de2c4; BYTE $0xdd // vfmadd231ps %ymm5, %ymm6, %ymm3
-	LONG $0xb85de2c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm4, %ymm0
-	LONG $0x187dc2c4; WORD $0x0475 // vbroadcastss 4(%r13), %ymm6
-	LONG $0xb84de2c4; BYTE $0xd5 // vfmadd231ps %ymm5, %ymm6, %ymm2
-	LONG $0xb84de2c4; BYTE $0xcc // vfmadd231ps %ymm4, %ymm6, %ymm1
-	LONG $0x18c58349 // addq $24, %r13
-	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
-	WORD $0xff49; BYTE $0xcc // decq %r12
-	WORD $0xc975 // jne .LBB45_101
-	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	WORD $0x2575 // jne .LBB45_103
-	LONG $0xffff4fe9; BYTE $0xff // jmp .LBB45_104
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_78:
-	LONG $0xd128fcc5 // vmovaps %ymm1, %ymm2
-	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
-	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	LONG $0xff2f840f; WORD $0xffff // je .LBB45_104
-	// .LBB45_103:
-	LONG $0xd0558b48 // movq -48(%rbp), %rdx
-	LONG $0x407a634c // movslq 64(%rdx), %r15
-	LONG $0xb84d894c // movq %r9, -72(%rbp)
-	LONG $0xc84d8b4c // movq -56(%rbp), %r9
-	WORD $0x894d; BYTE $0xcc // movq %r9, %r12
-	LONG $0xe7af0f4d // imulq %r15, %r12
-	WORD $0x014d; BYTE $0xf4 // addq %r14, %r12
-	LONG $0x446a634c // movslq 68(%rdx), %r13
-	LONG $0xebaf0f4c // imulq %rbx, %r13
-	LONG $0x48726348 // movslq 72(%rdx), %rsi
-	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
-	LONG $0xc6af0f4c // imulq %rsi, %r8
-	LONG $0x7042034c // addq 112(%rdx), %r8
-	LONG $0x2c3c8d4b // leaq (%r12,%r13), %rdi
-	LONG $0x4c526348 // movslq 76(%rdx), %rdx
-	LONG $0xd3af0f48 // imulq %rbx, %rdx
-	LONG $0x100c8d4d // leaq (%r8,%rdx), %r9
-	LONG $0x287c81c4; WORD $0x2564; BYTE $0x00 // vmovaps (%r13,%r12), %ymm4
-	LONG $0x287c81c4; WORD $0x256c; BYTE $0x20 // vmovaps 32(%r13,%r12), %ymm5
-	LONG $0xa855a2c4; WORD $0x025c; BYTE $0x20 // vfmadd213ps 32(%rdx,%r8), %ymm5, %ymm3
-	LONG $0xa85da2c4; WORD $0x0204 // vfmadd213ps (%rdx,%r8), %ymm4, %ymm0
-	LONG $0x287cc1c4; WORD $0x3f24 // vmovaps (%r15,%rdi), %ymm4
-	LONG $0x287cc1c4; WORD $0x3f6c; BYTE $0x20 // vmovaps 32(%r15,%rdi), %ymm5
-	LONG $0xa855a2c4; WORD $0x0e54; BYTE $0x20 // vfmadd213ps 32(%rsi,%r9), %ymm5, %ymm2
-	LONG $0xa85da2c4; WORD $0x0e0c // vfmadd213ps (%rsi,%r9), %ymm4, %ymm1
-	LONG $0xb84d8b4c // movq -72(%rbp), %r9
-	LONG $0xfffeb0e9; BYTE $0xff // jmp .LBB45_104
-	// .LBB45_92:
-	LONG $0xd0458b48 // movq -48(%rbp), %rax
-	LONG $0x30488b48 // movq 48(%rax), %rcx
-	LONG $0x50408b4c // movq 80(%rax), %r8
-	LONG $0x98558b48 // movq -104(%rbp), %rdx
-	LONG $0xd0af0f49 // imulq %r8, %rdx
-	LONG $0x68950348; WORD $0xffff; BYTE $0xff // addq -152(%rbp), %rdx
-	LONG $0x88558948 // movq %rdx, -120(%rbp)
-	LONG $0x68488b4c // movq 104(%rax), %r9
-	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
-	QUAD $0xffffff5895af0f48 // imulq -168(%rbp), %rdx
-	LONG $0x38858b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rax
-	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
-	LONG $0xc8558948 // movq %rdx, -56(%rbp)
-	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	QUAD $0xffffff4085af0f48 // imulq -192(%rbp), %rax
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x000002be; BYTE $0x00 // movl $2, %esi
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0xb8558948 // movq %rdx, -72(%rbp)
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xb0458948 // movq %rax, -80(%rbp)
-	LONG $0x80558b4c // movq -128(%rbp), %r10
-	WORD $0xc031 // xorl %eax, %eax
-	LONG $0xc045894c // movq %r8, -64(%rbp)
-	WORD $0x5beb // jmp .LBB45_93
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_99:
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xa8450348 // addq -88(%rbp), %rax
-	LONG $0xb8558b48 // movq -72(%rbp), %rdx
-	LONG $0x3429fcc5; BYTE $0x02 // vmovaps %ymm6, (%rdx,%rax)
-	LONG $0x7c29fcc5; WORD $0x2002 // vmovaps %ymm7, 32(%rdx,%rax)
-	LONG $0x4c29fcc5; WORD $0x4002 // vmovaps %ymm1, 64(%rdx,%rax)
-	LONG $0x6c29fcc5; WORD $0x6002 // vmovaps %ymm5, 96(%rdx,%rax)
-	LONG $0xb0558b48 // movq -80(%rbp), %rdx
-	LONG $0x1c29fcc5; BYTE $0x02 // vmovaps %ymm3, (%rdx,%rax)
-	LONG $0x6429fcc5; WORD $0x2002 // vmovaps %ymm4, 32(%rdx,%rax)
-	LONG $0x4429fcc5; WORD $0x4002 // vmovaps %ymm0, 64(%rdx,%rax)
-	LONG $0x5429fcc5; WORD $0x6002 // vmovaps %ymm2, 96(%rdx,%rax)
-	LONG $0x02738d48 // leaq 2(%rbx), %rsi
-	LONG $0x80ea8349 // subq $-128, %r10
-	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
-	WORD $0x394c; BYTE $0xde // cmpq %r11, %rsi
-	LONG $0xfd4a8f0f; WORD $0xffff // jg .LBB45_75
-	// .LBB45_93:
-	LONG $0xa0558b48 // movq -96(%rbp), %rdx
-	LONG $0x987d8b48 // movq -104(%rbp), %rdi
-	LONG $0x187de2c4; WORD $0x3a0c // vbroadcastss (%rdx,%rdi), %ymm1
-	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
-	LONG $0x187de2c4; WORD $0x3a44; BYTE $0x04 // vbroadcastss 4(%rdx,%rdi), %ymm0
-	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	LONG $0x009d8e0f; WORD $0x0000 // jle .LBB45_94
-	WORD $0x894d; BYTE $0xd7 // movq %r10, %r15
-	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
-	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
-	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
-	LONG $0xe028fcc5 // vmovaps %ymm0, %ymm4
-	LONG $0xe928fcc5 // vmovaps %ymm1, %ymm5
-	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
-	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
-	LONG $0x886d8b4c // movq -120(%rbp), %r13
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_96:
-	LONG $0x187d42c4; WORD $0x0045 // vbroadcastss (%r13), %ymm8
-	LONG $0x287c41c4; WORD $0xc04f // vmovaps -64(%r15), %ymm9
-	LONG $0x287c41c4; WORD $0xe057 // vmovaps -32(%r15), %ymm10
-	LONG $0x287c41c4; BYTE $0x1f // vmovaps (%r15), %ymm11
-	LONG $0x287c41c4; WORD $0x2067 // vmovaps 32(%r15), %ymm12
-	LONG $0xb83dc2c4; BYTE $0xfa // vfmadd231ps %ymm10, %ymm8, %ymm7
-	LONG $0xb83dc2c4; BYTE $0xf1 // vfmadd231ps %ymm9, %ymm8, %ymm6
-	LONG $0xb83dc2c4; BYTE $0xec // vfmadd231ps %ymm12, %ymm8, %ymm5
-	LONG $0x187d42c4; WORD $0x046d // vbroadcastss 4(%r13), %ymm13
-	LONG $0xb825c2c4; BYTE $0xc8 // vfmadd231ps %ymm8, %ymm11, %ymm1
-	LONG $0xb815c2c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm13, %ymm4
-	LONG $0xb815c2c4; BYTE $0xd9 // vfmadd231ps %ymm9, %ymm13, %ymm3
-	LONG $0xb815c2c4; BYTE $0xd4 // vfmadd231ps %ymm12, %ymm13, %ymm2
-	LONG $0xb815c2c4; BYTE $0xc3 // vfmadd231ps %ymm11, %ymm13, %ymm0
-	LONG $0x18c58349 // addq $24, %r13
-	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
-	WORD $0xff49; BYTE $0xcc // decq %r12
-	WORD $0xa975 // jne .LBB45_96
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	WORD $0x3575 // jne .LBB45_98
-	LONG $0xfffeffe9; BYTE $0xff // jmp .LBB45_99
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_94:
-	LONG $0xd028fcc5 // vmovaps %ymm0, %ymm2
-	LONG $0xd828fcc5 // vmovaps %ymm0, %ymm3
-	LONG $0xe028fcc5 // vmovaps %ymm0, %ymm4
-	LONG $0xe928fcc5 // vmovaps %ymm1, %ymm5
-	LONG $0xf128fcc5 // vmovaps %ymm1, %ymm6
-	LONG $0xf928fcc5 // vmovaps %ymm1, %ymm7
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfecf840f; WORD $0xffff // je .LBB45_99
-	// .LBB45_98:
-	LONG $0xd0758b48 // movq -48(%rbp), %rsi
-	LONG $0x4066634c // movslq 64(%rsi), %r12
-	LONG $0xc8558b48 // movq -56(%rbp), %rdx
-	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
-	LONG $0xc4af0f4d // imulq %r12, %r8
-	WORD $0x014d; BYTE $0xc8 // addq %r9, %r8
-	LONG $0x447e634c // movslq 68(%rsi), %r15
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	LONG $0x486e634c // movslq 72(%rsi), %r13
-	LONG $0xd5af0f49 // imulq %r13, %rdx
-	LONG $0x70560348 // addq 112(%rsi), %rdx
-	LONG $0xffaf0f49 // imulq %r15, %rdi
-	LONG $0x4c766348 // movslq 76(%rsi), %rsi
-	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
-	LONG $0xf6af0f4c // imulq %rsi, %r14
-	LONG $0x287c21c4; WORD $0x0704 // vmovaps (%rdi,%r8), %ymm8
-	LONG $0x287c21c4; WORD $0x074c; BYTE $0x20 // vmovaps 32(%rdi,%r8), %ymm9
-	LONG $0xa835c2c4; WORD $0x167c; BYTE $0x20 // vfmadd213ps 32(%r14,%rdx), %ymm9, %ymm7
-	WORD $0x014c; BYTE $0xc7 // addq %r8, %rdi
-	LONG $0xc0458b4c // movq -64(%rbp), %r8
-	LONG $0xa83dc2c4; WORD $0x1634 // vfmadd213ps (%r14,%rdx), %ymm8, %ymm6
-	LONG $0x32148d4a // leaq (%rdx,%r14), %rdx
-	LONG $0x287c41c4; WORD $0x3f04 // vmovaps (%r15,%rdi), %ymm8
-	LONG $0x287c41c4; WORD $0x3f4c; BYTE $0x20 // vmovaps 32(%r15,%rdi), %ymm9
-	LONG $0xa835e2c4; WORD $0x166c; BYTE $0x20 // vfmadd213ps 32(%rsi,%rdx), %ymm9, %ymm5
-	LONG $0xa83de2c4; WORD $0x160c // vfmadd213ps (%rsi,%rdx), %ymm8, %ymm1
-	LONG $0x287c41c4; WORD $0x3c04 // vmovaps (%r12,%rdi), %ymm8
-	LONG $0x287c41c4; WORD $0x3c4c; BYTE $0x20 // vmovaps 32(%r12,%rdi), %ymm9
-	WORD $0x014c; BYTE $0xe7 // addq %r12, %rdi
-	LONG $0xa835c2c4; WORD $0x1564; BYTE $0x20 // vfmadd213ps 32(%r13,%rdx), %ymm9, %ymm4
-	LONG $0x287c41c4; WORD $0x3f0c // vmovaps (%r15,%rdi), %ymm9
-	LONG $0x287c41c4; WORD $0x3f54; BYTE $0x20 // vmovaps 32(%r15,%rdi), %ymm10
-	LONG $0xa83dc2c4; WORD $0x155c; BYTE $0x00 // vfmadd213ps (%r13,%rdx), %ymm8, %ymm3
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0xa82de2c4; WORD $0x1654; BYTE $0x20 // vfmadd213ps 32(%rsi,%rdx), %ymm10, %ymm2
-	LONG $0xa835e2c4; WORD $0x1604 // vfmadd213ps (%rsi,%rdx), %ymm9, %ymm0
-	LONG $0xfffe18e9; BYTE $0xff // jmp .LBB45_99
-	// .LBB45_106:
+	LONG $0xfffe1ae9; BYTE $0xff // jmp .LBB45_91
+	// .LBB45_149:
 	LONG $0x38c48148; WORD $0x0001; BYTE $0x00 // addq $312, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -5845,7 +6427,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// pack:
 	BYTE $0x55 // pushq %rbp
@@ -8259,8 +8841,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x2041; BYTE $0xda // andb %bl, %r10b
 	LONG $0x06e1c148 // shlq $6, %rcx
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	QUAD $0x00005c0a0566f5c5 // vpcmpgtd .LCPI56_0(%rip), %ymm1, %ymm0
-	QUAD $0x00005c220d66f5c5 // vpcmpgtd .LCPI56_1(%rip), %ymm1, %ymm1
+	QUAD $0x0000618a0566f5c5 // vpcmpgtd .LCPI56_0(%rip), %ymm1, %ymm0
+	QUAD $0x000061a20d66f5c5 // vpcmpgtd .LCPI56_1(%rip), %ymm1, %ymm1
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	LONG $0x06e3c148 // shlq $6, %rbx
 	WORD $0x28eb // jmp .LBB56_2
@@ -8953,88 +9535,190 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0x10ec8348 // subq $16, %rsp
+	LONG $0x78ec8348 // subq $120, %rsp
 	LONG $0x28478b48 // movq 40(%rdi), %rax
-	LONG $0xc8458948 // movq %rax, -56(%rbp)
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x01038e0f; WORD $0x0000 // jle .LBB59_5
-	LONG $0x08778b48 // movq 8(%rdi), %rsi
-	LONG $0x604f8b48 // movq 96(%rdi), %rcx
-	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	WORD $0x27eb // jmp .LBB59_2
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB59_3:
-	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
-	// .LBB59_4:
-	LONG $0xd0558b48 // movq -48(%rbp), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	LONG $0xd0558948 // movq %rdx, -48(%rbp)
-	LONG $0xc8553b48 // cmpq -56(%rbp), %rdx
-	LONG $0x00ca840f; WORD $0x0000 // je .LBB59_5
+	LONG $0x98458948 // movq %rax, -104(%rbp)
+	LONG $0x02f88348 // cmpq $2, %rax
+	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
+	LONG $0x02be8d0f; WORD $0x0000 // jge .LBB59_11
+	WORD $0xc931 // xorl %ecx, %ecx
 	// .LBB59_2:
+	LONG $0x984d3b48 // cmpq -104(%rbp), %rcx
+	LONG $0x02a08d0f; WORD $0x0000 // jge .LBB59_45
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	LONG $0x01c88348 // orq $1, %rax
+	LONG $0x60778b4c // movq 96(%rdi), %r14
+	LONG $0x78b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -136(%rbp)
+	WORD $0x1feb // jmp .LBB59_4
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_44:
+	LONG $0x904d8b48 // movq -112(%rbp), %rcx
+	LONG $0x01418d48 // leaq 1(%rcx), %rax
+	LONG $0x984d3b48 // cmpq -104(%rbp), %rcx
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x026d840f; WORD $0x0000 // je .LBB59_45
+	// .LBB59_4:
+	LONG $0x90458948 // movq %rax, -112(%rbp)
+	LONG $0x02fe8349 // cmpq $2, %r14
+	LONG $0xb04d8948 // movq %rcx, -80(%rbp)
+	LONG $0x00e88d0f; WORD $0x0000 // jge .LBB59_32
+	WORD $0xf631 // xorl %esi, %esi
+	// .LBB59_6:
+	WORD $0x394c; BYTE $0xf6 // cmpq %r14, %rsi
+	LONG $0xb07d8b4c // movq -80(%rbp), %r15
+	WORD $0xcd7d // jge .LBB59_44
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x30488b48 // movq 48(%rax), %rcx
 	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0xe07e // jle .LBB59_3
-	LONG $0x30478b4c // movq 48(%rdi), %r8
-	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	WORD $0x15eb // jmp .LBB59_7
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_8:
-	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
-	// .LBB59_9:
-	WORD $0xff49; BYTE $0xc1 // incq %r9
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	WORD $0x3949; BYTE $0xc9 // cmpq %rcx, %r9
-	WORD $0xc574 // je .LBB59_4
-	// .LBB59_7:
-	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	WORD $0xed7e // jle .LBB59_8
-	LONG $0x3857634c // movslq 56(%rdi), %r10
-	LONG $0x55af0f4c; BYTE $0xd0 // imulq -48(%rbp), %r10
-	LONG $0x1057034c // addq 16(%rdi), %r10
-	LONG $0x405f634c // movslq 64(%rdi), %r11
-	LONG $0xd9af0f4d // imulq %r9, %r11
-	LONG $0x185f034c // addq 24(%rdi), %r11
-	LONG $0x50578b48 // movq 80(%rdi), %rdx
-	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x2beb // jmp .LBB59_11
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_12:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	// .LBB59_13:
-	LONG $0x40468d48 // leaq 64(%rsi), %rax
-	LONG $0x0629fcc5 // vmovaps %ymm0, (%rsi)
-	LONG $0x4e29fcc5; BYTE $0x20 // vmovaps %ymm1, 32(%rsi)
-	WORD $0xff49; BYTE $0xc6 // incq %r14
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	WORD $0x394d; BYTE $0xc6 // cmpq %r8, %r14
-	WORD $0xa374 // je .LBB59_9
-	// .LBB59_11:
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0xdb7e // jle .LBB59_12
-	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
+	WORD $0xc07e // jle .LBB59_44
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x38506348 // movslq 56(%rax), %rdx
+	LONG $0xd7af0f49 // imulq %r15, %rdx
+	LONG $0x10500348 // addq 16(%rax), %rdx
+	LONG $0x4040634c // movslq 64(%rax), %r8
+	LONG $0xc6af0f4c // imulq %rsi, %r8
+	LONG $0x1840034c // addq 24(%rax), %r8
+	LONG $0x50788b48 // movq 80(%rax), %rdi
+	LONG $0xfeaf0f4d // imulq %r14, %r15
+	WORD $0x0149; BYTE $0xf7 // addq %rsi, %r15
+	LONG $0xf9af0f4c // imulq %rcx, %r15
 	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x3b248d4f // leaq (%r11,%r15), %r12
-	WORD $0x014d; BYTE $0xd7 // addq %r10, %r15
-	LONG $0x3c6f634c // movslq 60(%rdi), %r13
-	LONG $0x44476348 // movslq 68(%rdi), %rax
+	LONG $0x0878034c // addq 8(%rax), %r15
+	WORD $0xc031 // xorl %eax, %eax
+	WORD $0x31eb // jmp .LBB59_9
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_10:
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB59_15:
-	LONG $0x287cc1c4; BYTE $0x17 // vmovaps (%r15), %ymm2
-	LONG $0x287cc1c4; WORD $0x205f // vmovaps 32(%r15), %ymm3
-	LONG $0xb865c2c4; WORD $0x244c; BYTE $0x20 // vfmadd231ps 32(%r12), %ymm3, %ymm1
-	LONG $0xb86dc2c4; WORD $0x2404 // vfmadd231ps (%r12), %ymm2, %ymm0
-	WORD $0x014d; BYTE $0xef // addq %r13, %r15
-	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
+	// .LBB59_43:
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x297cc1c4; WORD $0x374c; BYTE $0x20 // vmovaps %ymm1, 32(%r15,%rsi)
+	LONG $0x297cc1c4; WORD $0x3704 // vmovaps %ymm0, (%r15,%rsi)
+	WORD $0xff48; BYTE $0xc0 // incq %rax
+	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
+	LONG $0xff58840f; WORD $0xffff // je .LBB59_44
+	// .LBB59_9:
+	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
+	WORD $0xd37e // jle .LBB59_10
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x300c8d4d // leaq (%r8,%rsi), %r9
+	WORD $0x0148; BYTE $0xd6 // addq %rdx, %rsi
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	LONG $0x3c53634d // movslq 60(%r11), %r10
+	LONG $0x445b634d // movslq 68(%r11), %r11
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB59_42:
+	LONG $0x1628fcc5 // vmovaps (%rsi), %ymm2
+	LONG $0x5e28fcc5; BYTE $0x20 // vmovaps 32(%rsi), %ymm3
+	LONG $0xb865c2c4; WORD $0x2049 // vfmadd231ps 32(%r9), %ymm3, %ymm1
+	LONG $0xb86dc2c4; BYTE $0x01 // vfmadd231ps (%r9), %ymm2, %ymm0
+	WORD $0x014c; BYTE $0xd6 // addq %r10, %rsi
+	WORD $0x014d; BYTE $0xd9 // addq %r11, %r9
 	WORD $0xff48; BYTE $0xcb // decq %rbx
-	WORD $0xdd75 // jne .LBB59_15
-	WORD $0x93eb // jmp .LBB59_13
-	// .LBB59_5:
-	LONG $0x10c48348 // addq $16, %rsp
+	WORD $0xe175 // jne .LBB59_42
+	WORD $0x87eb // jmp .LBB59_43
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_32:
+	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
+	LONG $0x304f8b48 // movq 48(%rdi), %rcx
+	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0xb8458948 // movq %rax, -72(%rbp)
+	LONG $0x000002b8; BYTE $0x00 // movl $2, %eax
+	LONG $0x000001ba; BYTE $0x00 // movl $1, %edx
+	LONG $0xa0558948 // movq %rdx, -96(%rbp)
+	QUAD $0x00000000a845c748 // movq $0, -88(%rbp)
+	WORD $0x28eb // jmp .LBB59_34
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB59_33:
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
+	LONG $0x02468d48 // leaq 2(%rsi), %rax
+	LONG $0xa8458348; BYTE $0x02 // addq $2, -88(%rbp)
+	LONG $0xa0458348; BYTE $0x02 // addq $2, -96(%rbp)
+	LONG $0x78b58b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r14
+	WORD $0x394c; BYTE $0xf0 // cmpq %r14, %rax
+	LONG $0xfec88f0f; WORD $0xffff // jg .LBB59_6
+	// .LBB59_34:
+	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0xd57e // jle .LBB59_33
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x385a634c // movslq 56(%rdx), %r11
+	LONG $0x5daf0f4c; BYTE $0xb0 // imulq -80(%rbp), %r11
+	LONG $0x105a034c // addq 16(%rdx), %r11
+	LONG $0x085a8b48 // movq 8(%rdx), %rbx
+	LONG $0x18428b48 // movq 24(%rdx), %rax
+	LONG $0x4072634c // movslq 64(%rdx), %r14
+	LONG $0x50528b48 // movq 80(%rdx), %rdx
+	LONG $0xb8758b48 // movq -72(%rbp), %rsi
+	LONG $0xa8558b4c // movq -88(%rbp), %r10
+	LONG $0x16248d4e // leaq (%rsi,%r10), %r12
+	LONG $0xe1af0f4c // imulq %rcx, %r12
+	LONG $0x162c8d4e // leaq (%rsi,%r10), %r13
+	WORD $0xff49; BYTE $0xc5 // incq %r13
+	LONG $0xe9af0f4c // imulq %rcx, %r13
+	LONG $0xd6af0f4d // imulq %r14, %r10
+	WORD $0x0149; BYTE $0xc2 // addq %rax, %r10
+	LONG $0x75af0f4c; BYTE $0xa0 // imulq -96(%rbp), %r14
+	WORD $0x0149; BYTE $0xc6 // addq %rax, %r14
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x06e5c149 // shlq $6, %r13
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x56eb // jmp .LBB59_36
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_37:
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	// .LBB59_38:
+	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	WORD $0x0148; BYTE $0xd8 // addq %rbx, %rax
+	LONG $0x297cc1c4; WORD $0x0414 // vmovaps %ymm2, (%r12,%rax)
+	LONG $0x297cc1c4; WORD $0x045c; BYTE $0x20 // vmovaps %ymm3, 32(%r12,%rax)
+	LONG $0x297cc1c4; WORD $0x0544; BYTE $0x00 // vmovaps %ymm0, (%r13,%rax)
+	LONG $0x297cc1c4; WORD $0x054c; BYTE $0x20 // vmovaps %ymm1, 32(%r13,%rax)
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	LONG $0x40c28349 // addq $64, %r10
+	LONG $0x40c68349 // addq $64, %r14
+	WORD $0x3949; BYTE $0xc8 // cmpq %rcx, %r8
+	LONG $0xff27840f; WORD $0xffff // je .LBB59_33
+	// .LBB59_36:
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	WORD $0xb27e // jle .LBB59_37
+	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x3c706348 // movslq 60(%rax), %rsi
+	LONG $0x44406348 // movslq 68(%rax), %rax
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	WORD $0x8949; BYTE $0xd7 // movq %rdx, %r15
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB59_40:
+	LONG $0x2728fcc5 // vmovaps (%rdi), %ymm4
+	LONG $0x6f28fcc5; BYTE $0x20 // vmovaps 32(%rdi), %ymm5
+	LONG $0xb85582c4; WORD $0x0a5c; BYTE $0x20 // vfmadd231ps 32(%r10,%r9), %ymm5, %ymm3
+	LONG $0xb85d82c4; WORD $0x0a14 // vfmadd231ps (%r10,%r9), %ymm4, %ymm2
+	LONG $0xb85582c4; WORD $0x0e4c; BYTE $0x20 // vfmadd231ps 32(%r14,%r9), %ymm5, %ymm1
+	LONG $0xb85d82c4; WORD $0x0e04 // vfmadd231ps (%r14,%r9), %ymm4, %ymm0
+	WORD $0x0148; BYTE $0xf7 // addq %rsi, %rdi
+	WORD $0x0149; BYTE $0xc1 // addq %rax, %r9
+	WORD $0xff49; BYTE $0xcf // decq %r15
+	WORD $0xd275 // jne .LBB59_40
+	LONG $0xffff5de9; BYTE $0xff // jmp .LBB59_38
+	// .LBB59_45:
+	LONG $0x78c48348 // addq $120, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -9043,7 +9727,249 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_11:
+	LONG $0x60578b48 // movq 96(%rdi), %rdx
+	LONG $0x000002b8; BYTE $0x00 // movl $2, %eax
+	LONG $0x000001b9; BYTE $0x00 // movl $1, %ecx
+	LONG $0x884d8948 // movq %rcx, -120(%rbp)
+	QUAD $0x00000000c045c748 // movq $0, -64(%rbp)
+	LONG $0x80558948 // movq %rdx, -128(%rbp)
+	WORD $0x2feb // jmp .LBB59_12
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_31:
+	LONG $0x904d8b48 // movq -112(%rbp), %rcx
+	LONG $0x02418d48 // leaq 2(%rcx), %rax
+	LONG $0xc0458348; BYTE $0x02 // addq $2, -64(%rbp)
+	LONG $0x88458348; BYTE $0x02 // addq $2, -120(%rbp)
+	LONG $0x98453b48 // cmpq -104(%rbp), %rax
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x80558b48 // movq -128(%rbp), %rdx
+	LONG $0xfcf58f0f; WORD $0xffff // jg .LBB59_2
+	// .LBB59_12:
+	LONG $0x02fa8348 // cmpq $2, %rdx
+	LONG $0x90458948 // movq %rax, -112(%rbp)
+	LONG $0x013e8d0f; WORD $0x0000 // jge .LBB59_19
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	// .LBB59_14:
+	WORD $0x3949; BYTE $0xd6 // cmpq %rdx, %r14
+	WORD $0xc67d // jge .LBB59_31
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x30408b48 // movq 48(%rax), %rax
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0xb97e // jle .LBB59_31
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	LONG $0x08488b49 // movq 8(%r8), %rcx
+	LONG $0x10788b49 // movq 16(%r8), %rdi
+	LONG $0x38506349 // movslq 56(%r8), %rdx
+	LONG $0x40706349 // movslq 64(%r8), %rsi
+	LONG $0xf6af0f49 // imulq %r14, %rsi
+	LONG $0x18700349 // addq 24(%r8), %rsi
+	LONG $0x50408b4d // movq 80(%r8), %r8
+	LONG $0xc05d8b48 // movq -64(%rbp), %rbx
+	WORD $0x8949; BYTE $0xd9 // movq %rbx, %r9
+	LONG $0x805d8b4c // movq -128(%rbp), %r11
+	LONG $0xcbaf0f4d // imulq %r11, %r9
+	WORD $0x014d; BYTE $0xf1 // addq %r14, %r9
+	LONG $0xc8af0f4c // imulq %rax, %r9
+	WORD $0x8949; BYTE $0xda // movq %rbx, %r10
+	LONG $0x01ca8349 // orq $1, %r10
+	LONG $0xd3af0f4d // imulq %r11, %r10
+	WORD $0x014d; BYTE $0xf2 // addq %r14, %r10
+	LONG $0xd0af0f4c // imulq %rax, %r10
+	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
+	LONG $0xdaaf0f4c // imulq %rdx, %r11
+	WORD $0x0149; BYTE $0xfb // addq %rdi, %r11
+	LONG $0x55af0f48; BYTE $0x88 // imulq -120(%rbp), %rdx
+	WORD $0x0148; BYTE $0xfa // addq %rdi, %rdx
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x06e2c149 // shlq $6, %r10
+	WORD $0xdb31 // xorl %ebx, %ebx
+	WORD $0x4beb // jmp .LBB59_17
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_18:
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	// .LBB59_30:
+	WORD $0x8948; BYTE $0xdf // movq %rbx, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	WORD $0x0148; BYTE $0xcf // addq %rcx, %rdi
+	LONG $0x297cc1c4; WORD $0x3914 // vmovaps %ymm2, (%r9,%rdi)
+	LONG $0x297cc1c4; WORD $0x395c; BYTE $0x20 // vmovaps %ymm3, 32(%r9,%rdi)
+	LONG $0x297cc1c4; WORD $0x3a04 // vmovaps %ymm0, (%r10,%rdi)
+	LONG $0x297cc1c4; WORD $0x3a4c; BYTE $0x20 // vmovaps %ymm1, 32(%r10,%rdi)
+	WORD $0xff48; BYTE $0xc3 // incq %rbx
+	LONG $0x40c38349 // addq $64, %r11
+	LONG $0x40c28348 // addq $64, %rdx
+	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
+	LONG $0xff08840f; WORD $0xffff // je .LBB59_31
+	// .LBB59_17:
+	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
+	WORD $0xb37e // jle .LBB59_18
+	WORD $0x8948; BYTE $0xdf // movq %rbx, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	WORD $0x0148; BYTE $0xf7 // addq %rsi, %rdi
+	LONG $0xd07d8b4c // movq -48(%rbp), %r15
+	LONG $0x3c77634d // movslq 60(%r15), %r14
+	LONG $0x447f634d // movslq 68(%r15), %r15
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_29:
+	LONG $0x2728fcc5 // vmovaps (%rdi), %ymm4
+	LONG $0x6f28fcc5; BYTE $0x20 // vmovaps 32(%rdi), %ymm5
+	LONG $0xb85582c4; WORD $0x235c; BYTE $0x20 // vfmadd231ps 32(%r11,%r12), %ymm5, %ymm3
+	LONG $0xb85d82c4; WORD $0x2314 // vfmadd231ps (%r11,%r12), %ymm4, %ymm2
+	LONG $0xb855a2c4; WORD $0x224c; BYTE $0x20 // vfmadd231ps 32(%rdx,%r12), %ymm5, %ymm1
+	LONG $0xb85da2c4; WORD $0x2204 // vfmadd231ps (%rdx,%r12), %ymm4, %ymm0
+	WORD $0x014c; BYTE $0xff // addq %r15, %rdi
+	WORD $0x014d; BYTE $0xf4 // addq %r14, %r12
+	WORD $0xff49; BYTE $0xcd // decq %r13
+	WORD $0xd275 // jne .LBB59_29
+	LONG $0xffff5de9; BYTE $0xff // jmp .LBB59_30
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_19:
+	LONG $0x30478b48 // movq 48(%rdi), %rax
+	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	LONG $0xc0458b48 // movq -64(%rbp), %rax
+	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
+	LONG $0xcaaf0f48 // imulq %rdx, %rcx
+	LONG $0x608d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -160(%rbp)
+	LONG $0x01c88348 // orq $1, %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
+	LONG $0x000002b8; BYTE $0x00 // movl $2, %eax
+	LONG $0x000001b9; BYTE $0x00 // movl $1, %ecx
+	LONG $0xb84d8948 // movq %rcx, -72(%rbp)
+	QUAD $0x00ffffff7085c748; WORD $0x0000; BYTE $0x00 // movq $0, -144(%rbp)
+	WORD $0x2eeb // jmp .LBB59_21
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB59_20:
+	LONG $0xb0758b4c // movq -80(%rbp), %r14
+	LONG $0x02468d49 // leaq 2(%r14), %rax
+	QUAD $0x02ffffff70858348 // addq $2, -144(%rbp)
+	LONG $0xb8458348; BYTE $0x02 // addq $2, -72(%rbp)
+	LONG $0x80558b48 // movq -128(%rbp), %rdx
+	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
+	LONG $0xfe538f0f; WORD $0xffff // jg .LBB59_14
+	// .LBB59_21:
+	LONG $0xb0458948 // movq %rax, -80(%rbp)
+	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
+	WORD $0xd37e // jle .LBB59_20
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x08428b48 // movq 8(%rdx), %rax
+	LONG $0xa0458948 // movq %rax, -96(%rbp)
+	LONG $0x104a8b48 // movq 16(%rdx), %rcx
+	LONG $0x386a634c // movslq 56(%rdx), %r13
+	LONG $0x187a8b48 // movq 24(%rdx), %rdi
+	LONG $0x40426348 // movslq 64(%rdx), %rax
+	LONG $0x505a8b48 // movq 80(%rdx), %rbx
+	LONG $0x60958b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdx
+	LONG $0x70bd8b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r15
+	LONG $0x17348d49 // leaq (%r15,%rdx), %rsi
+	LONG $0xc84d8b4c // movq -56(%rbp), %r9
+	LONG $0xf1af0f49 // imulq %r9, %rsi
+	LONG $0x68958b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r10
+	LONG $0x17048d4f // leaq (%r15,%r10), %r8
+	LONG $0xc1af0f4d // imulq %r9, %r8
+	WORD $0x014c; BYTE $0xfa // addq %r15, %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0x171c8d4f // leaq (%r15,%r10), %r11
+	WORD $0xff49; BYTE $0xc3 // incq %r11
+	LONG $0xd9af0f4d // imulq %r9, %r11
+	LONG $0xf8af0f4c // imulq %rax, %r15
+	WORD $0x0149; BYTE $0xff // addq %rdi, %r15
+	LONG $0x45af0f48; BYTE $0xb8 // imulq -72(%rbp), %rax
+	WORD $0x0148; BYTE $0xf8 // addq %rdi, %rax
+	LONG $0xc04d8b4c // movq -64(%rbp), %r9
+	LONG $0xcdaf0f4d // imulq %r13, %r9
+	WORD $0x0149; BYTE $0xc9 // addq %rcx, %r9
+	LONG $0x6daf0f4c; BYTE $0x88 // imulq -120(%rbp), %r13
+	WORD $0x0149; BYTE $0xcd // addq %rcx, %r13
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x78b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -136(%rbp)
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x06e3c149 // shlq $6, %r11
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	LONG $0xa85d8948 // movq %rbx, -88(%rbp)
+	LONG $0x000083e9; BYTE $0x00 // jmp .LBB59_23
+	// .LBB59_24:
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
+	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
+	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
+	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
+	// .LBB59_25:
+	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0xa04d0348 // addq -96(%rbp), %rcx
+	LONG $0x78b58b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rsi
+	LONG $0x3429fcc5; BYTE $0x0e // vmovaps %ymm6, (%rsi,%rcx)
+	LONG $0x7c29fcc5; WORD $0x200e // vmovaps %ymm7, 32(%rsi,%rcx)
+	LONG $0x297cc1c4; WORD $0x0824 // vmovaps %ymm4, (%r8,%rcx)
+	LONG $0x297cc1c4; WORD $0x086c; BYTE $0x20 // vmovaps %ymm5, 32(%r8,%rcx)
+	LONG $0x1429fcc5; BYTE $0x0a // vmovaps %ymm2, (%rdx,%rcx)
+	LONG $0x5c29fcc5; WORD $0x200a // vmovaps %ymm3, 32(%rdx,%rcx)
+	LONG $0x297cc1c4; WORD $0x0b04 // vmovaps %ymm0, (%r11,%rcx)
+	LONG $0x297cc1c4; WORD $0x0b4c; BYTE $0x20 // vmovaps %ymm1, 32(%r11,%rcx)
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	LONG $0x40c78349 // addq $64, %r15
+	LONG $0x40c08348 // addq $64, %rax
+	LONG $0x40c18349 // addq $64, %r9
+	LONG $0x40c58349 // addq $64, %r13
+	LONG $0xc8753b4c // cmpq -56(%rbp), %r14
+	LONG $0xa85d8b48 // movq -88(%rbp), %rbx
+	LONG $0xfead840f; WORD $0xffff // je .LBB59_20
+	// .LBB59_23:
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	LONG $0xff748e0f; WORD $0xffff // jle .LBB59_24
+	WORD $0x8948; BYTE $0xde // movq %rbx, %rsi
+	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
+	LONG $0x3c596348 // movslq 60(%rcx), %rbx
+	LONG $0x4451634c // movslq 68(%rcx), %r10
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0xff31 // xorl %edi, %edi
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
+	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
+	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
+	LONG $0xff57c0c5 // vxorps %xmm7, %xmm7, %xmm7
+	// .LBB59_27:
+	LONG $0x287c41c4; WORD $0x3904 // vmovaps (%r9,%rdi), %ymm8
+	LONG $0x287c41c4; WORD $0x394c; BYTE $0x20 // vmovaps 32(%r9,%rdi), %ymm9
+	LONG $0x287c01c4; WORD $0x2714 // vmovaps (%r15,%r12), %ymm10
+	LONG $0x287c01c4; WORD $0x275c; BYTE $0x20 // vmovaps 32(%r15,%r12), %ymm11
+	LONG $0xb835c2c4; BYTE $0xfb // vfmadd231ps %ymm11, %ymm9, %ymm7
+	LONG $0xb83dc2c4; BYTE $0xf2 // vfmadd231ps %ymm10, %ymm8, %ymm6
+	LONG $0x287c41c4; WORD $0x3d64; BYTE $0x00 // vmovaps (%r13,%rdi), %ymm12
+	LONG $0x287c41c4; WORD $0x3d6c; BYTE $0x20 // vmovaps 32(%r13,%rdi), %ymm13
+	LONG $0xb815c2c4; BYTE $0xeb // vfmadd231ps %ymm11, %ymm13, %ymm5
+	LONG $0xb81dc2c4; BYTE $0xe2 // vfmadd231ps %ymm10, %ymm12, %ymm4
+	LONG $0x287c21c4; WORD $0x2014 // vmovaps (%rax,%r12), %ymm10
+	LONG $0x287c21c4; WORD $0x205c; BYTE $0x20 // vmovaps 32(%rax,%r12), %ymm11
+	LONG $0xb825c2c4; BYTE $0xd9 // vfmadd231ps %ymm9, %ymm11, %ymm3
+	LONG $0xb82dc2c4; BYTE $0xd0 // vfmadd231ps %ymm8, %ymm10, %ymm2
+	LONG $0xb815c2c4; BYTE $0xcb // vfmadd231ps %ymm11, %ymm13, %ymm1
+	LONG $0xb81dc2c4; BYTE $0xc2 // vfmadd231ps %ymm10, %ymm12, %ymm0
+	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
+	WORD $0x0148; BYTE $0xdf // addq %rbx, %rdi
+	WORD $0xff48; BYTE $0xce // decq %rsi
+	WORD $0x9875 // jne .LBB59_27
+	LONG $0xfffef3e9; BYTE $0xff // jmp .LBB59_25
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// convolve:
 	BYTE $0x55 // pushq %rbp
@@ -10426,10 +11352,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x009d8e0f; WORD $0x0000 // jle .LBB62_7
 	LONG $0x587de2c4; WORD $0x5047 // vpbroadcastd 80(%rdi), %ymm0
 	LONG $0x587de2c4; WORD $0x584f // vpbroadcastd 88(%rdi), %ymm1
-	QUAD $0x0033fb15587de2c4; BYTE $0x00 // vpbroadcastd .LCPI62_0(%rip), %ymm2
-	QUAD $0x0032ea1d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI62_1(%rip), %ymm3
-	QUAD $0x0033a125187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_2(%rip), %ymm4
-	QUAD $0x0032a02d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_3(%rip), %ymm5
+	QUAD $0x0033eb15587de2c4; BYTE $0x00 // vpbroadcastd .LCPI62_0(%rip), %ymm2
+	QUAD $0x0032da1d587de2c4; BYTE $0x00 // vpbroadcastd .LCPI62_1(%rip), %ymm3
+	QUAD $0x00339125187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_2(%rip), %ymm4
+	QUAD $0x0032902d187de2c4; BYTE $0x00 // vbroadcastss .LCPI62_3(%rip), %ymm5
 	LONG $0x00401f0f // nothing, up to a multiple of 16
 	// .LBB62_6:
 	LONG $0x316ffdc5 // vmovdqa (%rcx), %ymm6
@@ -10495,8 +11421,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x607f8b48 // movq 96(%rdi), %rdi
 	LONG $0x247c8948; BYTE $0x28 // movq %rdi, 40(%rsp)
 	LONG $0xc0ba8d4d; WORD $0x0000; BYTE $0x00 // leaq 192(%r10), %r15
-	QUAD $0x0032f51d597d62c4; BYTE $0x00 // vpbroadcastq .LCPI63_0(%rip), %ymm11
-	QUAD $0x00331425597d62c4; BYTE $0x00 // vpbroadcastq .LCPI63_1(%rip), %ymm12
+	QUAD $0x0032e51d597d62c4; BYTE $0x00 // vpbroadcastq .LCPI63_0(%rip), %ymm11
+	QUAD $0x00330425597d62c4; BYTE $0x00 // vpbroadcastq .LCPI63_1(%rip), %ymm12
 	LONG $0xfcb08d48; WORD $0xb291; BYTE $0x04 // leaq 78811644(%rax), %rsi
 	LONG $0x246c8b4c; BYTE $0x20 // movq 32(%rsp), %r13
 	LONG $0x2474894c; BYTE $0x58 // movq %r14, 88(%rsp)
@@ -10513,12 +11439,12 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x2428fcc5; BYTE $0x02 // vmovaps (%rdx,%rax), %ymm4
 	QUAD $0x00008024bc29fcc5; BYTE $0x00 // vmovaps %ymm7, 128(%rsp)
 	LONG $0x7c28fcc5; WORD $0x2002 // vmovaps 32(%rdx,%rax), %ymm7
-	QUAD $0x0032470d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_5(%rip), %ymm1
+	QUAD $0x0032370d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_5(%rip), %ymm1
 	LONG $0xd154c4c5 // vandps %ymm1, %ymm7, %ymm2
 	LONG $0xc954dcc5 // vandps %ymm1, %ymm4, %ymm1
 	LONG $0xc95d14c5 // vminps %ymm1, %ymm13, %ymm9
 	LONG $0xc25d14c5 // vminps %ymm2, %ymm13, %ymm8
-	QUAD $0x00320a15187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_7(%rip), %ymm2
+	QUAD $0x0031fa15187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_7(%rip), %ymm2
 	LONG $0xda28fcc5 // vmovaps %ymm2, %ymm3
 	LONG $0xaa3dc2c4; BYTE $0xdf // vfmsub213ps %ymm15, %ymm8, %ymm3
 	LONG $0xaa35c2c4; BYTE $0xd7 // vfmsub213ps %ymm15, %ymm9, %ymm2
@@ -10526,22 +11452,22 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf35884c5 // vaddps %ymm3, %ymm15, %ymm6
 	LONG $0xb84d42c4; BYTE $0xc6 // vfmadd231ps %ymm14, %ymm6, %ymm8
 	LONG $0xb87542c4; BYTE $0xce // vfmadd231ps %ymm14, %ymm1, %ymm9
-	QUAD $0x00311505187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_10(%rip), %ymm0
+	QUAD $0x00310505187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_10(%rip), %ymm0
 	LONG $0xb87d62c4; BYTE $0xc9 // vfmadd231ps %ymm1, %ymm0, %ymm9
 	LONG $0xb87d62c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm0, %ymm8
 	LONG $0x6f7d41c4; BYTE $0xe3 // vmovdqa %ymm11, %ymm12
 	LONG $0xdd287cc5 // vmovaps %ymm5, %ymm11
-	QUAD $0x0031d12d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_12(%rip), %ymm5
+	QUAD $0x0031c12d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_12(%rip), %ymm5
 	LONG $0xcd28fcc5 // vmovaps %ymm5, %ymm1
-	QUAD $0x00316005187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_11(%rip), %ymm0
+	QUAD $0x00315005187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_11(%rip), %ymm0
 	LONG $0xa835e2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm9, %ymm1
-	QUAD $0x00316e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_13(%rip), %ymm10
+	QUAD $0x00315e15187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_13(%rip), %ymm10
 	LONG $0xa835c2c4; BYTE $0xca // vfmadd213ps %ymm10, %ymm9, %ymm1
-	QUAD $0x0030d82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_14(%rip), %ymm13
+	QUAD $0x0030c82d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_14(%rip), %ymm13
 	LONG $0xa835c2c4; BYTE $0xcd // vfmadd213ps %ymm13, %ymm9, %ymm1
-	QUAD $0x00314e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_15(%rip), %ymm14
+	QUAD $0x00313e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_15(%rip), %ymm14
 	LONG $0xa835c2c4; BYTE $0xce // vfmadd213ps %ymm14, %ymm9, %ymm1
-	QUAD $0x0030f03d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_16(%rip), %ymm15
+	QUAD $0x0030e03d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_16(%rip), %ymm15
 	LONG $0xa835c2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm9, %ymm1
 	LONG $0x5934c1c4; BYTE $0xf1 // vmulps %ymm9, %ymm9, %ymm6
 	LONG $0xa875c2c4; BYTE $0xf1 // vfmadd213ps %ymm9, %ymm1, %ymm6
@@ -10553,7 +11479,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa83dc2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm8, %ymm1
 	LONG $0x593c41c4; BYTE $0xc8 // vmulps %ymm8, %ymm8, %ymm9
 	LONG $0xa87542c4; BYTE $0xc8 // vfmadd213ps %ymm8, %ymm1, %ymm9
-	QUAD $0x0030512d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm5
+	QUAD $0x0030412d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm5
 	LONG $0xcd58b4c5 // vaddps %ymm5, %ymm9, %ymm1
 	LONG $0xf372e5c5; BYTE $0x17 // vpslld $23, %ymm3, %ymm3
 	LONG $0xc9fee5c5 // vpaddd %ymm1, %ymm3, %ymm1
@@ -10847,8 +11773,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd072fdc5; BYTE $0x01 // vpsrld $1, %ymm0, %ymm0
 	LONG $0xf85bfcc5 // vcvtdq2ps %ymm0, %ymm7
 	LONG $0xe95bfcc5 // vcvtdq2ps %ymm1, %ymm5
-	QUAD $0x002ad60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_2(%rip), %ymm1
-	QUAD $0x002ba115187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_3(%rip), %ymm2
+	QUAD $0x002ac60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_2(%rip), %ymm1
+	QUAD $0x002b9115187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_3(%rip), %ymm2
 	LONG $0xa86de2c4; BYTE $0xe9 // vfmadd213ps %ymm1, %ymm2, %ymm5
 	LONG $0xa86de2c4; BYTE $0xf9 // vfmadd213ps %ymm1, %ymm2, %ymm7
 	LONG $0x244c8b48; BYTE $0x60 // movq 96(%rsp), %rcx
@@ -10858,13 +11784,13 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xc839 // cmpl %ecx, %eax
 	LONG $0x012c8d0f; WORD $0x0000 // jge .LBB63_10
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	QUAD $0x002b0415187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_4(%rip), %ymm10
+	QUAD $0x002af415187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_4(%rip), %ymm10
 	LONG $0x287c41c4; BYTE $0xca // vmovaps %ymm10, %ymm9
 	LONG $0x24748b4c; BYTE $0x58 // movq 88(%rsp), %r14
 	LONG $0x1c6f7dc5; BYTE $0x24 // vmovdqa (%rsp), %ymm11
-	QUAD $0x002b602d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_6(%rip), %ymm13
-	QUAD $0x002ab73d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_8(%rip), %ymm15
-	QUAD $0x002b9e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_9(%rip), %ymm14
+	QUAD $0x002b502d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_6(%rip), %ymm13
+	QUAD $0x002aa73d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_8(%rip), %ymm15
+	QUAD $0x002b8e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_9(%rip), %ymm14
 	LONG $0x24648b4c; BYTE $0x50 // movq 80(%rsp), %r12
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x76eb // jmp .LBB63_8
@@ -10920,9 +11846,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x247c8348; WORD $0x0028 // cmpq $0, 40(%rsp)
 	LONG $0x1c6f7dc5; BYTE $0x24 // vmovdqa (%rsp), %ymm11
 	QUAD $0x0000a024a46f7dc5; BYTE $0x00 // vmovdqa 160(%rsp), %ymm12
-	QUAD $0x002a3b2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_6(%rip), %ymm13
-	QUAD $0x0029923d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_8(%rip), %ymm15
-	QUAD $0x002a7935187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_9(%rip), %ymm14
+	QUAD $0x002a2b2d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_6(%rip), %ymm13
+	QUAD $0x0029823d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_8(%rip), %ymm15
+	QUAD $0x002a6935187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_9(%rip), %ymm14
 	LONG $0xf7e7850f; WORD $0xffff // jne .LBB63_15
 	LONG $0xfff955e9; BYTE $0xff // jmp .LBB63_24
 	// .LBB63_16:
@@ -10942,38 +11868,38 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x287cc1c4; WORD $0x2050 // vmovaps 32(%r8), %ymm2
 	LONG $0x5c6cc1c4; BYTE $0xd2 // vsubps %ymm10, %ymm2, %ymm2
 	LONG $0x5c74c1c4; BYTE $0xc9 // vsubps %ymm9, %ymm1, %ymm1
-	QUAD $0x0029b21d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_18(%rip), %ymm3
+	QUAD $0x0029a21d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_18(%rip), %ymm3
 	LONG $0xc95fe4c5 // vmaxps %ymm1, %ymm3, %ymm1
 	LONG $0xd25fe4c5 // vmaxps %ymm2, %ymm3, %ymm2
 	LONG $0xda5d14c5 // vminps %ymm2, %ymm13, %ymm11
 	LONG $0xc15d14c5 // vminps %ymm1, %ymm13, %ymm8
-	QUAD $0x0029b915187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_7(%rip), %ymm2
+	QUAD $0x0029a915187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_7(%rip), %ymm2
 	LONG $0xda28fcc5 // vmovaps %ymm2, %ymm3
 	LONG $0xaa3dc2c4; BYTE $0xde // vfmsub213ps %ymm14, %ymm8, %ymm3
 	LONG $0xaa25c2c4; BYTE $0xd6 // vfmsub213ps %ymm14, %ymm11, %ymm2
 	LONG $0xca588cc5 // vaddps %ymm2, %ymm14, %ymm1
 	LONG $0xf3588cc5 // vaddps %ymm3, %ymm14, %ymm6
-	QUAD $0x0029e205187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_9(%rip), %ymm0
+	QUAD $0x0029d205187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_9(%rip), %ymm0
 	LONG $0xb84d62c4; BYTE $0xc0 // vfmadd231ps %ymm0, %ymm6, %ymm8
 	LONG $0xb87562c4; BYTE $0xd8 // vfmadd231ps %ymm0, %ymm1, %ymm11
-	QUAD $0x0028bb05187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_10(%rip), %ymm0
+	QUAD $0x0028ab05187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_10(%rip), %ymm0
 	LONG $0xb87d62c4; BYTE $0xd9 // vfmadd231ps %ymm1, %ymm0, %ymm11
 	LONG $0xb87d62c4; BYTE $0xc6 // vfmadd231ps %ymm6, %ymm0, %ymm8
-	QUAD $0x0029800d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_12(%rip), %ymm1
-	QUAD $0x00291305187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_11(%rip), %ymm0
+	QUAD $0x0029700d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_12(%rip), %ymm1
+	QUAD $0x00290305187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_11(%rip), %ymm0
 	LONG $0xa825e2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm11, %ymm1
-	QUAD $0x0029213d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_13(%rip), %ymm15
+	QUAD $0x0029113d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_13(%rip), %ymm15
 	LONG $0xa825c2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm11, %ymm1
-	QUAD $0x00288b25187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_14(%rip), %ymm12
+	QUAD $0x00287b25187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_14(%rip), %ymm12
 	LONG $0xa825c2c4; BYTE $0xcc // vfmadd213ps %ymm12, %ymm11, %ymm1
-	QUAD $0x0029012d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_15(%rip), %ymm5
+	QUAD $0x0028f12d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_15(%rip), %ymm5
 	LONG $0xa825e2c4; BYTE $0xcd // vfmadd213ps %ymm5, %ymm11, %ymm1
-	QUAD $0x0028a305187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_16(%rip), %ymm0
+	QUAD $0x00289305187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_16(%rip), %ymm0
 	LONG $0xa825e2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm11, %ymm1
 	LONG $0x5924c1c4; BYTE $0xf3 // vmulps %ymm11, %ymm11, %ymm6
 	LONG $0xa875c2c4; BYTE $0xf3 // vfmadd213ps %ymm11, %ymm1, %ymm6
-	QUAD $0x0029270d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_12(%rip), %ymm1
-	QUAD $0x0028ba1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_11(%rip), %ymm11
+	QUAD $0x0029170d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_12(%rip), %ymm1
+	QUAD $0x0028aa1d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_11(%rip), %ymm11
 	LONG $0xa83dc2c4; BYTE $0xcb // vfmadd213ps %ymm11, %ymm8, %ymm1
 	LONG $0xa83dc2c4; BYTE $0xcf // vfmadd213ps %ymm15, %ymm8, %ymm1
 	LONG $0xa83dc2c4; BYTE $0xcc // vfmadd213ps %ymm12, %ymm8, %ymm1
@@ -10981,7 +11907,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa83de2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm8, %ymm1
 	LONG $0x593c41c4; BYTE $0xd8 // vmulps %ymm8, %ymm8, %ymm11
 	LONG $0xa87542c4; BYTE $0xd8 // vfmadd213ps %ymm8, %ymm1, %ymm11
-	QUAD $0x0027f605187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm8
+	QUAD $0x0027e605187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm8
 	LONG $0x5824c1c4; BYTE $0xc8 // vaddps %ymm8, %ymm11, %ymm1
 	LONG $0xf372e5c5; BYTE $0x17 // vpslld $23, %ymm3, %ymm3
 	LONG $0xc9fee5c5 // vpaddd %ymm1, %ymm3, %ymm1
@@ -11005,7 +11931,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
 	LONG $0x573841c4; BYTE $0xc0 // vxorps %xmm8, %xmm8, %xmm8
-	QUAD $0x00277e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm14
+	QUAD $0x00276e35187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm14
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB63_19:
 	LONG $0x287cc1c4; BYTE $0x08 // vmovaps (%r8), %ymm1
@@ -11028,10 +11954,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd155ecc5 // vandnps %ymm1, %ymm2, %ymm2
 	LONG $0xdb5624c5 // vorps %ymm3, %ymm11, %ymm11
 	LONG $0xd2562cc5 // vorps %ymm2, %ymm10, %ymm10
-	QUAD $0x00277c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_19(%rip), %ymm1
+	QUAD $0x00276c0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_19(%rip), %ymm1
 	LONG $0xf1549cc5 // vandps %ymm1, %ymm12, %ymm6
 	LONG $0xe15414c5 // vandps %ymm1, %ymm13, %ymm12
-	QUAD $0x0026fb0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm1
+	QUAD $0x0026eb0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI63_17(%rip), %ymm1
 	LONG $0xd154ecc5 // vandps %ymm1, %ymm2, %ymm2
 	LONG $0xd656ecc5 // vorps %ymm6, %ymm2, %ymm2
 	LONG $0xd954e4c5 // vandps %ymm1, %ymm3, %ymm3
@@ -11048,7 +11974,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x54eb // jmp .LBB63_21
 	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB63_23:
-	QUAD $0x0027170d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_19(%rip), %ymm9
+	QUAD $0x0027070d187d62c4; BYTE $0x00 // vbroadcastss .LCPI63_19(%rip), %ymm9
 	LONG $0xc3c234c5; BYTE $0x00 // vcmpeqps %ymm3, %ymm9, %ymm8
 	LONG $0xf656bcc5 // vorps %ymm6, %ymm8, %ymm6
 	LONG $0xc1c234c5; BYTE $0x00 // vcmpeqps %ymm1, %ymm9, %ymm8
@@ -11937,7 +12863,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x597de2c4; BYTE $0xc9 // vpbroadcastq %xmm1, %ymm1
 	LONG $0xdbeff5c5 // vpxor %ymm3, %ymm1, %ymm3
 	LONG $0xc0eff5c5 // vpxor %ymm0, %ymm1, %ymm0
-	QUAD $0x0018fe0d597de2c4; BYTE $0x00 // vpbroadcastq .LCPI66_0(%rip), %ymm1
+	QUAD $0x0018ee0d597de2c4; BYTE $0x00 // vpbroadcastq .LCPI66_0(%rip), %ymm1
 	LONG $0xc1f4fdc5 // vpmuludq %ymm1, %ymm0, %ymm0
 	LONG $0xd9f4e5c5 // vpmuludq %ymm1, %ymm3, %ymm3
 	LONG $0xd373cdc5; BYTE $0x20 // vpsrlq $32, %ymm3, %ymm6
@@ -11945,7 +12871,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x597de2c4; BYTE $0xd2 // vpbroadcastq %xmm2, %ymm2
 	LONG $0xffefedc5 // vpxor %ymm7, %ymm2, %ymm7
 	LONG $0xf6efedc5 // vpxor %ymm6, %ymm2, %ymm6
-	QUAD $0x0018fe15597de2c4; BYTE $0x00 // vpbroadcastq .LCPI66_1(%rip), %ymm2
+	QUAD $0x0018ee15597de2c4; BYTE $0x00 // vpbroadcastq .LCPI66_1(%rip), %ymm2
 	LONG $0xf2f4cdc5 // vpmuludq %ymm2, %ymm6, %ymm6
 	LONG $0xfaf4c5c5 // vpmuludq %ymm2, %ymm7, %ymm7
 	LONG $0xd773a5c5; BYTE $0x20 // vpsrlq $32, %ymm7, %ymm11
@@ -12128,8 +13054,8 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xd072fdc5; BYTE $0x01 // vpsrld $1, %ymm0, %ymm0
 	LONG $0xe05bfcc5 // vcvtdq2ps %ymm0, %ymm4
 	LONG $0xca5bfcc5 // vcvtdq2ps %ymm2, %ymm1
-	QUAD $0x00140805187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_2(%rip), %ymm0
-	QUAD $0x0014d31d187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_3(%rip), %ymm3
+	QUAD $0x0013f805187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_2(%rip), %ymm0
+	QUAD $0x0014c31d187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_3(%rip), %ymm3
 	LONG $0xa865e2c4; BYTE $0xc8 // vfmadd213ps %ymm0, %ymm3, %ymm1
 	QUAD $0x0000a0248c29fcc5; BYTE $0x00 // vmovaps %ymm1, 160(%rsp)
 	LONG $0xa865e2c4; BYTE $0xe0 // vfmadd213ps %ymm0, %ymm3, %ymm4
@@ -12140,10 +13066,10 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x7e28fcc5; BYTE $0x60 // vmovaps 96(%rsi), %ymm7
 	LONG $0x24448b48; BYTE $0x08 // movq 8(%rsp), %rax
 	WORD $0xc931 // xorl %ecx, %ecx
-	QUAD $0x00142825187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_4(%rip), %ymm4
+	QUAD $0x00141825187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_4(%rip), %ymm4
 	LONG $0xdc28fcc5 // vmovaps %ymm4, %ymm3
-	QUAD $0x00148f15187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_6(%rip), %ymm2
-	QUAD $0x0013e625187d62c4; BYTE $0x00 // vbroadcastss .LCPI66_8(%rip), %ymm12
+	QUAD $0x00147f15187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_6(%rip), %ymm2
+	QUAD $0x0013d625187d62c4; BYTE $0x00 // vbroadcastss .LCPI66_8(%rip), %ymm12
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB66_13:
 	LONG $0x187d62c4; WORD $0x8a04 // vbroadcastss (%rdx,%rcx,4), %ymm8
@@ -12169,38 +13095,38 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x7028fcc5; BYTE $0x20 // vmovaps 32(%rax), %ymm6
 	LONG $0xc35cfcc5 // vsubps %ymm3, %ymm0, %ymm0
 	LONG $0xf45cccc5 // vsubps %ymm4, %ymm6, %ymm6
-	QUAD $0x0013f60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_5(%rip), %ymm1
+	QUAD $0x0013e60d187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_5(%rip), %ymm1
 	LONG $0xf65ff4c5 // vmaxps %ymm6, %ymm1, %ymm6
 	LONG $0xc05ff4c5 // vmaxps %ymm0, %ymm1, %ymm0
 	LONG $0xc85d6cc5 // vminps %ymm0, %ymm2, %ymm9
 	LONG $0xfe5decc5 // vminps %ymm6, %ymm2, %ymm7
-	QUAD $0x0013fd35187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_7(%rip), %ymm6
+	QUAD $0x0013ed35187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_7(%rip), %ymm6
 	LONG $0xc628fcc5 // vmovaps %ymm6, %ymm0
 	LONG $0xaa45c2c4; BYTE $0xc4 // vfmsub213ps %ymm12, %ymm7, %ymm0
 	LONG $0xaa35c2c4; BYTE $0xf4 // vfmsub213ps %ymm12, %ymm9, %ymm6
 	LONG $0xd6581cc5 // vaddps %ymm6, %ymm12, %ymm10
 	LONG $0xd8581cc5 // vaddps %ymm0, %ymm12, %ymm11
-	QUAD $0x00142615187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_9(%rip), %ymm2
+	QUAD $0x00141615187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_9(%rip), %ymm2
 	LONG $0xb825e2c4; BYTE $0xfa // vfmadd231ps %ymm2, %ymm11, %ymm7
 	LONG $0xb82d62c4; BYTE $0xca // vfmadd231ps %ymm2, %ymm10, %ymm9
-	QUAD $0x0012ff15187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_10(%rip), %ymm2
+	QUAD $0x0012ef15187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_10(%rip), %ymm2
 	LONG $0xb86d42c4; BYTE $0xca // vfmadd231ps %ymm10, %ymm2, %ymm9
 	LONG $0xb86dc2c4; BYTE $0xfb // vfmadd231ps %ymm11, %ymm2, %ymm7
-	QUAD $0x0013c43d187d62c4; BYTE $0x00 // vbroadcastss .LCPI66_12(%rip), %ymm15
+	QUAD $0x0013b43d187d62c4; BYTE $0x00 // vbroadcastss .LCPI66_12(%rip), %ymm15
 	LONG $0x287c41c4; BYTE $0xd7 // vmovaps %ymm15, %ymm10
-	QUAD $0x00135215187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_11(%rip), %ymm2
+	QUAD $0x00134215187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_11(%rip), %ymm2
 	LONG $0xa83562c4; BYTE $0xd2 // vfmadd213ps %ymm2, %ymm9, %ymm10
-	QUAD $0x00136015187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_13(%rip), %ymm2
+	QUAD $0x00135015187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_13(%rip), %ymm2
 	LONG $0xa83562c4; BYTE $0xd2 // vfmadd213ps %ymm2, %ymm9, %ymm10
-	QUAD $0x0012ca35187d62c4; BYTE $0x00 // vbroadcastss .LCPI66_14(%rip), %ymm14
+	QUAD $0x0012ba35187d62c4; BYTE $0x00 // vbroadcastss .LCPI66_14(%rip), %ymm14
 	LONG $0xa83542c4; BYTE $0xd6 // vfmadd213ps %ymm14, %ymm9, %ymm10
-	QUAD $0x0013402d187d62c4; BYTE $0x00 // vbroadcastss .LCPI66_15(%rip), %ymm13
+	QUAD $0x0013302d187d62c4; BYTE $0x00 // vbroadcastss .LCPI66_15(%rip), %ymm13
 	LONG $0xa83542c4; BYTE $0xd5 // vfmadd213ps %ymm13, %ymm9, %ymm10
-	QUAD $0x0012e20d187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_16(%rip), %ymm1
+	QUAD $0x0012d20d187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_16(%rip), %ymm1
 	LONG $0xa83562c4; BYTE $0xd1 // vfmadd213ps %ymm1, %ymm9, %ymm10
 	LONG $0x593441c4; BYTE $0xd9 // vmulps %ymm9, %ymm9, %ymm11
 	LONG $0xa82d42c4; BYTE $0xd9 // vfmadd213ps %ymm9, %ymm10, %ymm11
-	QUAD $0x00130215187d62c4; BYTE $0x00 // vbroadcastss .LCPI66_11(%rip), %ymm10
+	QUAD $0x0012f215187d62c4; BYTE $0x00 // vbroadcastss .LCPI66_11(%rip), %ymm10
 	LONG $0xa84542c4; BYTE $0xfa // vfmadd213ps %ymm10, %ymm7, %ymm15
 	LONG $0xa84562c4; BYTE $0xfa // vfmadd213ps %ymm2, %ymm7, %ymm15
 	LONG $0xa84542c4; BYTE $0xfe // vfmadd213ps %ymm14, %ymm7, %ymm15
@@ -12208,9 +13134,9 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xa84562c4; BYTE $0xf9 // vfmadd213ps %ymm1, %ymm7, %ymm15
 	LONG $0xd75944c5 // vmulps %ymm7, %ymm7, %ymm10
 	LONG $0xa80562c4; BYTE $0xd7 // vfmadd213ps %ymm7, %ymm15, %ymm10
-	QUAD $0x00123f0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_17(%rip), %ymm1
+	QUAD $0x00122f0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI66_17(%rip), %ymm1
 	LONG $0xf958acc5 // vaddps %ymm1, %ymm10, %ymm7
-	QUAD $0x00131a15587de2c4; BYTE $0x00 // vpbroadcastd .LCPI66_6(%rip), %ymm2
+	QUAD $0x00130a15587de2c4; BYTE $0x00 // vpbroadcastd .LCPI66_6(%rip), %ymm2
 	LONG $0xf072fdc5; BYTE $0x17 // vpslld $23, %ymm0, %ymm0
 	LONG $0xc7fefdc5 // vpaddd %ymm7, %ymm0, %ymm0
 	LONG $0xe858d4c5 // vaddps %ymm0, %ymm5, %ymm5
@@ -12331,7 +13257,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x187de2c4; BYTE $0xcb // vbroadcastss %xmm3, %ymm1
 	QUAD $0x000080248c29fcc5; BYTE $0x00 // vmovaps %ymm1, 128(%rsp)
 	LONG $0xc058eac5 // vaddss %xmm0, %xmm2, %xmm0
-	QUAD $0x0010ac15187de2c4; BYTE $0x00 // vbroadcastss .LCPI67_0(%rip), %ymm2
+	QUAD $0x00109c15187de2c4; BYTE $0x00 // vbroadcastss .LCPI67_0(%rip), %ymm2
 	LONG $0x187de2c4; BYTE $0xc8 // vbroadcastss %xmm0, %ymm1
 	LONG $0xf257f4c5 // vxorps %ymm2, %ymm1, %ymm6
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
@@ -12651,7 +13577,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc058eac5 // vaddss %xmm0, %xmm2, %xmm0
 	LONG $0x187de2c4; BYTE $0xc0 // vbroadcastss %xmm0, %ymm0
 	LONG $0x5d7cc1c4; BYTE $0xcb // vminps %ymm11, %ymm0, %ymm1
-	QUAD $0x000bd515187de2c4; BYTE $0x00 // vbroadcastss .LCPI67_0(%rip), %ymm2
+	QUAD $0x000bc515187de2c4; BYTE $0x00 // vbroadcastss .LCPI67_0(%rip), %ymm2
 	LONG $0xc257fcc5 // vxorps %ymm2, %ymm0, %ymm0
 	LONG $0xc15ffcc5 // vmaxps %ymm1, %ymm0, %ymm0
 	LONG $0x5924c1c4; BYTE $0xcb // vmulps %ymm11, %ymm11, %ymm1
@@ -12882,7 +13808,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	LONG $0x0258fac5 // vaddss (%rdx), %xmm0, %xmm0
 	LONG $0x187de2c4; BYTE $0xc0 // vbroadcastss %xmm0, %ymm0
-	QUAD $0x00089d0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI68_0(%rip), %ymm1
+	QUAD $0x00088d0d187de2c4; BYTE $0x00 // vbroadcastss .LCPI68_0(%rip), %ymm1
 	LONG $0xc957fcc5 // vxorps %ymm1, %ymm0, %ymm1
 	LONG $0x187de2c4; WORD $0x0452 // vbroadcastss 4(%rdx), %ymm2
 	LONG $0x187de2c4; WORD $0x085a // vbroadcastss 8(%rdx), %ymm3
@@ -12995,7 +13921,7 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x1258eac5 // vaddss (%rdx), %xmm2, %xmm2
 	LONG $0x187de2c4; BYTE $0xd2 // vbroadcastss %xmm2, %ymm2
 	LONG $0xc95decc5 // vminps %ymm1, %ymm2, %ymm1
-	QUAD $0x0006d41d187de2c4; BYTE $0x00 // vbroadcastss .LCPI68_0(%rip), %ymm3
+	QUAD $0x0006c41d187de2c4; BYTE $0x00 // vbroadcastss .LCPI68_0(%rip), %ymm3
 	LONG $0xd357ecc5 // vxorps %ymm3, %ymm2, %ymm2
 	LONG $0xc95fecc5 // vmaxps %ymm1, %ymm2, %ymm1
 	LONG $0x187de2c4; WORD $0x0452 // vbroadcastss 4(%rdx), %ymm2
@@ -13438,8 +14364,6 @@ TEXT ·avx2(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xffff54e9; BYTE $0xff // jmp .LBB68_128
 
 	// Constants.
-	QUAD $0xcccccccccccccccc
-	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc

@@ -40,7 +40,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x0d3a0518487df262; WORD $0x0001 // vbroadcastss .LCPI1_0(%rip), %zmm0
+	QUAD $0x363a0518487df262; WORD $0x0001 // vbroadcastss .LCPI1_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB1_2:
 	LONG $0x487cf162; WORD $0x0c57; BYTE $0x32 // vxorps (%rdx,%rsi), %zmm0, %zmm1
@@ -64,7 +64,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x0d660518487df262; WORD $0x0001 // vbroadcastss .LCPI2_0(%rip), %zmm0
+	QUAD $0x36660518487df262; WORD $0x0001 // vbroadcastss .LCPI2_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB2_2:
 	LONG $0x487cf162; WORD $0x0c54; BYTE $0x32 // vandps (%rdx,%rsi), %zmm0, %zmm1
@@ -111,7 +111,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x0bce0518487df262; WORD $0x0001 // vbroadcastss .LCPI4_0(%rip), %zmm0
+	QUAD $0x34ce0518487df262; WORD $0x0001 // vbroadcastss .LCPI4_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB4_2:
 	LONG $0x487cf162; WORD $0x0c51; BYTE $0x32 // vsqrtps (%rdx,%rsi), %zmm1
@@ -136,21 +136,21 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x0c660518487df262; WORD $0x0001 // vbroadcastss .LCPI5_0(%rip), %zmm0
-	QUAD $0x0c1c0d18487df262; WORD $0x0001 // vbroadcastss .LCPI5_1(%rip), %zmm1
-	QUAD $0x0b9a1518487df262; WORD $0x0001 // vbroadcastss .LCPI5_2(%rip), %zmm2
-	QUAD $0x0c341d18487df262; WORD $0x0001 // vbroadcastss .LCPI5_3(%rip), %zmm3
-	QUAD $0x0c6e2518487df262; WORD $0x0001 // vbroadcastss .LCPI5_4(%rip), %zmm4
-	QUAD $0x0b5c2d18487df262; WORD $0x0001 // vbroadcastss .LCPI5_5(%rip), %zmm5
-	QUAD $0x0c223518487df262; WORD $0x0001 // vbroadcastss .LCPI5_6(%rip), %zmm6
-	QUAD $0x0bb43d18487df262; WORD $0x0001 // vbroadcastss .LCPI5_7(%rip), %zmm7
-	QUAD $0x0bc60518487d7262; WORD $0x0001 // vbroadcastss .LCPI5_8(%rip), %zmm8
-	QUAD $0x0b3c0d18487d7262; WORD $0x0001 // vbroadcastss .LCPI5_9(%rip), %zmm9
-	QUAD $0x0bae1518487d7262; WORD $0x0001 // vbroadcastss .LCPI5_10(%rip), %zmm10
-	QUAD $0x0b541d18487d7262; WORD $0x0001 // vbroadcastss .LCPI5_11(%rip), %zmm11
-	QUAD $0x0b562558487d7262; WORD $0x0001 // vpbroadcastd .LCPI5_12(%rip), %zmm12
-	QUAD $0x0ae82d18487d7262; WORD $0x0001 // vbroadcastss .LCPI5_13(%rip), %zmm13
-	QUAD $0x0ade3558487d7262; WORD $0x0001 // vpbroadcastd .LCPI5_13(%rip), %zmm14
+	QUAD $0x35660518487df262; WORD $0x0001 // vbroadcastss .LCPI5_0(%rip), %zmm0
+	QUAD $0x351c0d18487df262; WORD $0x0001 // vbroadcastss .LCPI5_1(%rip), %zmm1
+	QUAD $0x349a1518487df262; WORD $0x0001 // vbroadcastss .LCPI5_2(%rip), %zmm2
+	QUAD $0x35341d18487df262; WORD $0x0001 // vbroadcastss .LCPI5_3(%rip), %zmm3
+	QUAD $0x356e2518487df262; WORD $0x0001 // vbroadcastss .LCPI5_4(%rip), %zmm4
+	QUAD $0x345c2d18487df262; WORD $0x0001 // vbroadcastss .LCPI5_5(%rip), %zmm5
+	QUAD $0x35223518487df262; WORD $0x0001 // vbroadcastss .LCPI5_6(%rip), %zmm6
+	QUAD $0x34b43d18487df262; WORD $0x0001 // vbroadcastss .LCPI5_7(%rip), %zmm7
+	QUAD $0x34c60518487d7262; WORD $0x0001 // vbroadcastss .LCPI5_8(%rip), %zmm8
+	QUAD $0x343c0d18487d7262; WORD $0x0001 // vbroadcastss .LCPI5_9(%rip), %zmm9
+	QUAD $0x34ae1518487d7262; WORD $0x0001 // vbroadcastss .LCPI5_10(%rip), %zmm10
+	QUAD $0x34541d18487d7262; WORD $0x0001 // vbroadcastss .LCPI5_11(%rip), %zmm11
+	QUAD $0x34562558487d7262; WORD $0x0001 // vpbroadcastd .LCPI5_12(%rip), %zmm12
+	QUAD $0x33e82d18487d7262; WORD $0x0001 // vbroadcastss .LCPI5_13(%rip), %zmm13
+	QUAD $0x33de3558487d7262; WORD $0x0001 // vpbroadcastd .LCPI5_13(%rip), %zmm14
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB5_2:
 	LONG $0x487c7162; WORD $0x3c5f; BYTE $0x32 // vmaxps (%rdx,%rsi), %zmm0, %zmm15
@@ -198,24 +198,24 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x0a1a0518487df262; WORD $0x0001 // vbroadcastss .LCPI6_0(%rip), %zmm0
-	QUAD $0x0acc0d18487df262; WORD $0x0001 // vbroadcastss .LCPI6_1(%rip), %zmm1
-	QUAD $0x0abe1518487df262; WORD $0x0001 // vbroadcastss .LCPI6_2(%rip), %zmm2
-	QUAD $0x0a101d18487df262; WORD $0x0001 // vbroadcastss .LCPI6_3(%rip), %zmm3
-	QUAD $0x0aee2518487df262; WORD $0x0001 // vbroadcastss .LCPI6_4(%rip), %zmm4
-	QUAD $0x09dc2d18487df262; WORD $0x0001 // vbroadcastss .LCPI6_5(%rip), %zmm5
-	QUAD $0x0a3e3518487df262; WORD $0x0001 // vbroadcastss .LCPI6_6(%rip), %zmm6
-	QUAD $0x0a983d18487df262; WORD $0x0001 // vbroadcastss .LCPI6_7(%rip), %zmm7
-	QUAD $0x0a460518487d7262; WORD $0x0001 // vbroadcastss .LCPI6_8(%rip), %zmm8
-	QUAD $0x09bc0d18487d7262; WORD $0x0001 // vbroadcastss .LCPI6_9(%rip), %zmm9
-	QUAD $0x0a2e1518487d7262; WORD $0x0001 // vbroadcastss .LCPI6_10(%rip), %zmm10
-	QUAD $0x09d41d18487d7262; WORD $0x0001 // vbroadcastss .LCPI6_11(%rip), %zmm11
-	QUAD $0x09722558487d7262; WORD $0x0001 // vpbroadcastd .LCPI6_12(%rip), %zmm12
-	QUAD $0x0a642d18487d7262; WORD $0x0001 // vbroadcastss .LCPI6_13(%rip), %zmm13
-	QUAD $0x0a1a3518487d7262; WORD $0x0001 // vbroadcastss .LCPI6_14(%rip), %zmm14
-	QUAD $0x09b83d58487d7262; WORD $0x0001 // vpbroadcastd .LCPI6_15(%rip), %zmm15
-	QUAD $0x094a0518487de262; WORD $0x0001 // vbroadcastss .LCPI6_12(%rip), %zmm16
-	QUAD $0x09740d18487de262; WORD $0x0001 // vbroadcastss .LCPI6_16(%rip), %zmm17
+	QUAD $0x331a0518487df262; WORD $0x0001 // vbroadcastss .LCPI6_0(%rip), %zmm0
+	QUAD $0x33cc0d18487df262; WORD $0x0001 // vbroadcastss .LCPI6_1(%rip), %zmm1
+	QUAD $0x33be1518487df262; WORD $0x0001 // vbroadcastss .LCPI6_2(%rip), %zmm2
+	QUAD $0x33101d18487df262; WORD $0x0001 // vbroadcastss .LCPI6_3(%rip), %zmm3
+	QUAD $0x33ee2518487df262; WORD $0x0001 // vbroadcastss .LCPI6_4(%rip), %zmm4
+	QUAD $0x32dc2d18487df262; WORD $0x0001 // vbroadcastss .LCPI6_5(%rip), %zmm5
+	QUAD $0x333e3518487df262; WORD $0x0001 // vbroadcastss .LCPI6_6(%rip), %zmm6
+	QUAD $0x33983d18487df262; WORD $0x0001 // vbroadcastss .LCPI6_7(%rip), %zmm7
+	QUAD $0x33460518487d7262; WORD $0x0001 // vbroadcastss .LCPI6_8(%rip), %zmm8
+	QUAD $0x32bc0d18487d7262; WORD $0x0001 // vbroadcastss .LCPI6_9(%rip), %zmm9
+	QUAD $0x332e1518487d7262; WORD $0x0001 // vbroadcastss .LCPI6_10(%rip), %zmm10
+	QUAD $0x32d41d18487d7262; WORD $0x0001 // vbroadcastss .LCPI6_11(%rip), %zmm11
+	QUAD $0x32722558487d7262; WORD $0x0001 // vpbroadcastd .LCPI6_12(%rip), %zmm12
+	QUAD $0x33642d18487d7262; WORD $0x0001 // vbroadcastss .LCPI6_13(%rip), %zmm13
+	QUAD $0x331a3518487d7262; WORD $0x0001 // vbroadcastss .LCPI6_14(%rip), %zmm14
+	QUAD $0x32b83d58487d7262; WORD $0x0001 // vpbroadcastd .LCPI6_15(%rip), %zmm15
+	QUAD $0x324a0518487de262; WORD $0x0001 // vbroadcastss .LCPI6_12(%rip), %zmm16
+	QUAD $0x32740d18487de262; WORD $0x0001 // vbroadcastss .LCPI6_16(%rip), %zmm17
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB6_2:
 	LONG $0x487ce162; WORD $0x1428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm18
@@ -284,32 +284,32 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0x07e00558487df262; WORD $0x0001 // vpbroadcastd .LCPI7_0(%rip), %zmm0
-	QUAD $0x085a0d58487df262; WORD $0x0001 // vpbroadcastd .LCPI7_1(%rip), %zmm1
-	QUAD $0x08441558487df262; WORD $0x0001 // vpbroadcastd .LCPI7_2(%rip), %zmm2
+	QUAD $0x30e00558487df262; WORD $0x0001 // vpbroadcastd .LCPI7_0(%rip), %zmm0
+	QUAD $0x315a0d58487df262; WORD $0x0001 // vpbroadcastd .LCPI7_1(%rip), %zmm1
+	QUAD $0x31441558487df262; WORD $0x0001 // vpbroadcastd .LCPI7_2(%rip), %zmm2
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x07d42518487df262; WORD $0x0001 // vbroadcastss .LCPI7_20(%rip), %zmm4
+	QUAD $0x30d42518487df262; WORD $0x0001 // vbroadcastss .LCPI7_20(%rip), %zmm4
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	QUAD $0x078a3558487df262; WORD $0x0001 // vpbroadcastd .LCPI7_3(%rip), %zmm6
-	QUAD $0x078c3d18487df262; WORD $0x0001 // vbroadcastss .LCPI7_21(%rip), %zmm7
-	QUAD $0x077a0558487d7262; WORD $0x0001 // vpbroadcastd .LCPI7_4(%rip), %zmm8
-	QUAD $0x07a00d58487d7262; WORD $0x0001 // vpbroadcastd .LCPI7_5(%rip), %zmm9
-	QUAD $0x07aa1518487d7262; WORD $0x0001 // vbroadcastss .LCPI7_6(%rip), %zmm10
-	QUAD $0x086c1d18487d7262; WORD $0x0001 // vbroadcastss .LCPI7_7(%rip), %zmm11
-	QUAD $0x079a2518487d7262; WORD $0x0001 // vbroadcastss .LCPI7_8(%rip), %zmm12
-	QUAD $0x074c2d18487d7262; WORD $0x0001 // vbroadcastss .LCPI7_9(%rip), %zmm13
-	QUAD $0x07963518487d7262; WORD $0x0001 // vbroadcastss .LCPI7_10(%rip), %zmm14
-	QUAD $0x07803d18487d7262; WORD $0x0001 // vbroadcastss .LCPI7_11(%rip), %zmm15
-	QUAD $0x07ea0518487de262; WORD $0x0001 // vbroadcastss .LCPI7_12(%rip), %zmm16
-	QUAD $0x07a00d18487de262; WORD $0x0001 // vbroadcastss .LCPI7_13(%rip), %zmm17
-	QUAD $0x072a1518487de262; WORD $0x0001 // vbroadcastss .LCPI7_14(%rip), %zmm18
-	QUAD $0x084c1d18487de262; WORD $0x0001 // vbroadcastss .LCPI7_15(%rip), %zmm19
-	QUAD $0x076e2518487de262; WORD $0x0001 // vbroadcastss .LCPI7_16(%rip), %zmm20
-	QUAD $0x077c2d18487de262; WORD $0x0001 // vbroadcastss .LCPI7_17(%rip), %zmm21
-	QUAD $0x08023518487de262; WORD $0x0001 // vbroadcastss .LCPI7_18(%rip), %zmm22
-	QUAD $0x07943d18487de262; WORD $0x0001 // vbroadcastss .LCPI7_22(%rip), %zmm23
-	QUAD $0x06fe0518487d6262; WORD $0x0001 // vbroadcastss .LCPI7_0(%rip), %zmm24
-	QUAD $0x08140d18487d6262; WORD $0x0001 // vbroadcastss .LCPI7_23(%rip), %zmm25
+	QUAD $0x308a3558487df262; WORD $0x0001 // vpbroadcastd .LCPI7_3(%rip), %zmm6
+	QUAD $0x308c3d18487df262; WORD $0x0001 // vbroadcastss .LCPI7_21(%rip), %zmm7
+	QUAD $0x307a0558487d7262; WORD $0x0001 // vpbroadcastd .LCPI7_4(%rip), %zmm8
+	QUAD $0x30a00d58487d7262; WORD $0x0001 // vpbroadcastd .LCPI7_5(%rip), %zmm9
+	QUAD $0x30aa1518487d7262; WORD $0x0001 // vbroadcastss .LCPI7_6(%rip), %zmm10
+	QUAD $0x316c1d18487d7262; WORD $0x0001 // vbroadcastss .LCPI7_7(%rip), %zmm11
+	QUAD $0x309a2518487d7262; WORD $0x0001 // vbroadcastss .LCPI7_8(%rip), %zmm12
+	QUAD $0x304c2d18487d7262; WORD $0x0001 // vbroadcastss .LCPI7_9(%rip), %zmm13
+	QUAD $0x30963518487d7262; WORD $0x0001 // vbroadcastss .LCPI7_10(%rip), %zmm14
+	QUAD $0x30803d18487d7262; WORD $0x0001 // vbroadcastss .LCPI7_11(%rip), %zmm15
+	QUAD $0x30ea0518487de262; WORD $0x0001 // vbroadcastss .LCPI7_12(%rip), %zmm16
+	QUAD $0x30a00d18487de262; WORD $0x0001 // vbroadcastss .LCPI7_13(%rip), %zmm17
+	QUAD $0x302a1518487de262; WORD $0x0001 // vbroadcastss .LCPI7_14(%rip), %zmm18
+	QUAD $0x314c1d18487de262; WORD $0x0001 // vbroadcastss .LCPI7_15(%rip), %zmm19
+	QUAD $0x306e2518487de262; WORD $0x0001 // vbroadcastss .LCPI7_16(%rip), %zmm20
+	QUAD $0x307c2d18487de262; WORD $0x0001 // vbroadcastss .LCPI7_17(%rip), %zmm21
+	QUAD $0x31023518487de262; WORD $0x0001 // vbroadcastss .LCPI7_18(%rip), %zmm22
+	QUAD $0x30943d18487de262; WORD $0x0001 // vbroadcastss .LCPI7_22(%rip), %zmm23
+	QUAD $0x2ffe0518487d6262; WORD $0x0001 // vbroadcastss .LCPI7_0(%rip), %zmm24
+	QUAD $0x31140d18487d6262; WORD $0x0001 // vbroadcastss .LCPI7_23(%rip), %zmm25
 	LONG $0x0000a0e9; BYTE $0x00 // jmp .LBB7_2
 	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB7_4:
@@ -348,7 +348,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4025f262; WORD $0xc227 // vptestmd %zmm2, %zmm27, %k0
 	LONG $0xc098f8c5 // kortestw %k0, %k0
 	LONG $0xff3e840f; WORD $0xffff // je .LBB7_4
-	QUAD $0x07130dc2502cf162; WORD $0x0001; BYTE $0x01 // vcmpltps .LCPI7_19(%rip){1to16}, %zmm26, %k1
+	QUAD $0x30130dc2502cf162; WORD $0x0001; BYTE $0x01 // vcmpltps .LCPI7_19(%rip){1to16}, %zmm26, %k1
 	LONG $0x487c0162; WORD $0xda28 // vmovaps %zmm26, %zmm27
 	LONG $0x412c6162; WORD $0xdc59 // vmulps %zmm4, %zmm26, %zmm27 {%k1}
 	LONG $0x40256162; WORD $0xdefe // vpaddd %zmm6, %zmm27, %zmm27
@@ -397,31 +397,31 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xe5 // movq %rsp, %rbp
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
-	QUAD $0x050c0518487df262; WORD $0x0001 // vbroadcastss .LCPI8_0(%rip), %zmm0
-	QUAD $0x060e0d18487df262; WORD $0x0001 // vbroadcastss .LCPI8_1(%rip), %zmm1
+	QUAD $0x2e0c0518487df262; WORD $0x0001 // vbroadcastss .LCPI8_0(%rip), %zmm0
+	QUAD $0x2f0e0d18487df262; WORD $0x0001 // vbroadcastss .LCPI8_1(%rip), %zmm1
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x051e1518487df262; WORD $0x0001 // vbroadcastss .LCPI8_2(%rip), %zmm2
+	QUAD $0x2e1e1518487df262; WORD $0x0001 // vbroadcastss .LCPI8_2(%rip), %zmm2
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
-	QUAD $0x04d42558487df262; WORD $0x0001 // vpbroadcastd .LCPI8_3(%rip), %zmm4
-	QUAD $0x04d62d18487df262; WORD $0x0001 // vbroadcastss .LCPI8_4(%rip), %zmm5
-	QUAD $0x04c43558487df262; WORD $0x0001 // vpbroadcastd .LCPI8_5(%rip), %zmm6
-	QUAD $0x04ea3d58487df262; WORD $0x0001 // vpbroadcastd .LCPI8_6(%rip), %zmm7
-	QUAD $0x04f40518487d7262; WORD $0x0001 // vbroadcastss .LCPI8_7(%rip), %zmm8
-	QUAD $0x05b60d18487d7262; WORD $0x0001 // vbroadcastss .LCPI8_8(%rip), %zmm9
-	QUAD $0x04e41518487d7262; WORD $0x0001 // vbroadcastss .LCPI8_9(%rip), %zmm10
-	QUAD $0x04961d18487d7262; WORD $0x0001 // vbroadcastss .LCPI8_10(%rip), %zmm11
-	QUAD $0x04e02518487d7262; WORD $0x0001 // vbroadcastss .LCPI8_11(%rip), %zmm12
-	QUAD $0x04ca2d18487d7262; WORD $0x0001 // vbroadcastss .LCPI8_12(%rip), %zmm13
-	QUAD $0x05343518487d7262; WORD $0x0001 // vbroadcastss .LCPI8_13(%rip), %zmm14
-	QUAD $0x04ea3d18487d7262; WORD $0x0001 // vbroadcastss .LCPI8_14(%rip), %zmm15
-	QUAD $0x04740518487de262; WORD $0x0001 // vbroadcastss .LCPI8_15(%rip), %zmm16
-	QUAD $0x05960d18487de262; WORD $0x0001 // vbroadcastss .LCPI8_16(%rip), %zmm17
-	QUAD $0x04b81518487de262; WORD $0x0001 // vbroadcastss .LCPI8_17(%rip), %zmm18
-	QUAD $0x04c61d18487de262; WORD $0x0001 // vbroadcastss .LCPI8_18(%rip), %zmm19
-	QUAD $0x054c2518487de262; WORD $0x0001 // vbroadcastss .LCPI8_19(%rip), %zmm20
-	QUAD $0x04de2d18487de262; WORD $0x0001 // vbroadcastss .LCPI8_20(%rip), %zmm21
-	QUAD $0x04483518487de262; WORD $0x0001 // vbroadcastss .LCPI8_21(%rip), %zmm22
-	QUAD $0x055e3d18487de262; WORD $0x0001 // vbroadcastss .LCPI8_22(%rip), %zmm23
+	QUAD $0x2dd42558487df262; WORD $0x0001 // vpbroadcastd .LCPI8_3(%rip), %zmm4
+	QUAD $0x2dd62d18487df262; WORD $0x0001 // vbroadcastss .LCPI8_4(%rip), %zmm5
+	QUAD $0x2dc43558487df262; WORD $0x0001 // vpbroadcastd .LCPI8_5(%rip), %zmm6
+	QUAD $0x2dea3d58487df262; WORD $0x0001 // vpbroadcastd .LCPI8_6(%rip), %zmm7
+	QUAD $0x2df40518487d7262; WORD $0x0001 // vbroadcastss .LCPI8_7(%rip), %zmm8
+	QUAD $0x2eb60d18487d7262; WORD $0x0001 // vbroadcastss .LCPI8_8(%rip), %zmm9
+	QUAD $0x2de41518487d7262; WORD $0x0001 // vbroadcastss .LCPI8_9(%rip), %zmm10
+	QUAD $0x2d961d18487d7262; WORD $0x0001 // vbroadcastss .LCPI8_10(%rip), %zmm11
+	QUAD $0x2de02518487d7262; WORD $0x0001 // vbroadcastss .LCPI8_11(%rip), %zmm12
+	QUAD $0x2dca2d18487d7262; WORD $0x0001 // vbroadcastss .LCPI8_12(%rip), %zmm13
+	QUAD $0x2e343518487d7262; WORD $0x0001 // vbroadcastss .LCPI8_13(%rip), %zmm14
+	QUAD $0x2dea3d18487d7262; WORD $0x0001 // vbroadcastss .LCPI8_14(%rip), %zmm15
+	QUAD $0x2d740518487de262; WORD $0x0001 // vbroadcastss .LCPI8_15(%rip), %zmm16
+	QUAD $0x2e960d18487de262; WORD $0x0001 // vbroadcastss .LCPI8_16(%rip), %zmm17
+	QUAD $0x2db81518487de262; WORD $0x0001 // vbroadcastss .LCPI8_17(%rip), %zmm18
+	QUAD $0x2dc61d18487de262; WORD $0x0001 // vbroadcastss .LCPI8_18(%rip), %zmm19
+	QUAD $0x2e4c2518487de262; WORD $0x0001 // vbroadcastss .LCPI8_19(%rip), %zmm20
+	QUAD $0x2dde2d18487de262; WORD $0x0001 // vbroadcastss .LCPI8_20(%rip), %zmm21
+	QUAD $0x2d483518487de262; WORD $0x0001 // vbroadcastss .LCPI8_21(%rip), %zmm22
+	QUAD $0x2e5e3d18487de262; WORD $0x0001 // vbroadcastss .LCPI8_22(%rip), %zmm23
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB8_2:
 	LONG $0x487c6162; WORD $0x0428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm24
@@ -483,24 +483,24 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x047e051948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_0(%rip), %zmm0
-	QUAD $0x04340d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_1(%rip), %zmm1
-	QUAD $0x041a151948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_2(%rip), %zmm2
-	QUAD $0x04481d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_3(%rip), %zmm3
-	QUAD $0x02f62518487df262; WORD $0x0001 // vbroadcastss .LCPI9_4(%rip), %zmm4
-	QUAD $0x02b82d18487df262; WORD $0x0001 // vbroadcastss .LCPI9_5(%rip), %zmm5
-	QUAD $0x0422351948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_6(%rip), %zmm6
-	QUAD $0x04003d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_7(%rip), %zmm7
-	QUAD $0x03aa0518487d7262; WORD $0x0001 // vbroadcastss .LCPI9_8(%rip), %zmm8
-	QUAD $0x02a80d18487d7262; WORD $0x0001 // vbroadcastss .LCPI9_9(%rip), %zmm9
-	QUAD $0x036a1518487d7262; WORD $0x0001 // vbroadcastss .LCPI9_10(%rip), %zmm10
-	QUAD $0x02cc1d18487d7262; WORD $0x0001 // vbroadcastss .LCPI9_11(%rip), %zmm11
-	QUAD $0x03962518487d7262; WORD $0x0001 // vbroadcastss .LCPI9_12(%rip), %zmm12
-	QUAD $0x03602d18487d7262; WORD $0x0001 // vbroadcastss .LCPI9_13(%rip), %zmm13
-	QUAD $0x03723518487d7262; WORD $0x0001 // vbroadcastss .LCPI9_14(%rip), %zmm14
-	QUAD $0x02c83d18487d7262; WORD $0x0001 // vbroadcastss .LCPI9_15(%rip), %zmm15
-	QUAD $0x02fe0558487de262; WORD $0x0001 // vpbroadcastd .LCPI9_16(%rip), %zmm16
-	QUAD $0x02cc0d58487de262; WORD $0x0001 // vpbroadcastd .LCPI9_17(%rip), %zmm17
+	QUAD $0x2d7e051948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_0(%rip), %zmm0
+	QUAD $0x2d340d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_1(%rip), %zmm1
+	QUAD $0x2d1a151948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_2(%rip), %zmm2
+	QUAD $0x2d481d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_3(%rip), %zmm3
+	QUAD $0x2bf62518487df262; WORD $0x0001 // vbroadcastss .LCPI9_4(%rip), %zmm4
+	QUAD $0x2bb82d18487df262; WORD $0x0001 // vbroadcastss .LCPI9_5(%rip), %zmm5
+	QUAD $0x2d22351948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_6(%rip), %zmm6
+	QUAD $0x2d003d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI9_7(%rip), %zmm7
+	QUAD $0x2caa0518487d7262; WORD $0x0001 // vbroadcastss .LCPI9_8(%rip), %zmm8
+	QUAD $0x2ba80d18487d7262; WORD $0x0001 // vbroadcastss .LCPI9_9(%rip), %zmm9
+	QUAD $0x2c6a1518487d7262; WORD $0x0001 // vbroadcastss .LCPI9_10(%rip), %zmm10
+	QUAD $0x2bcc1d18487d7262; WORD $0x0001 // vbroadcastss .LCPI9_11(%rip), %zmm11
+	QUAD $0x2c962518487d7262; WORD $0x0001 // vbroadcastss .LCPI9_12(%rip), %zmm12
+	QUAD $0x2c602d18487d7262; WORD $0x0001 // vbroadcastss .LCPI9_13(%rip), %zmm13
+	QUAD $0x2c723518487d7262; WORD $0x0001 // vbroadcastss .LCPI9_14(%rip), %zmm14
+	QUAD $0x2bc83d18487d7262; WORD $0x0001 // vbroadcastss .LCPI9_15(%rip), %zmm15
+	QUAD $0x2bfe0558487de262; WORD $0x0001 // vpbroadcastd .LCPI9_16(%rip), %zmm16
+	QUAD $0x2bcc0d58487de262; WORD $0x0001 // vpbroadcastd .LCPI9_17(%rip), %zmm17
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB9_2:
 	QUAD $0x0132545a487ce162 // vcvtps2pd 32(%rdx,%rsi), %zmm18
@@ -569,25 +569,25 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0x025e051948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_0(%rip), %zmm0
-	QUAD $0x02140d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_1(%rip), %zmm1
-	QUAD $0x01fa151948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_2(%rip), %zmm2
-	QUAD $0x02281d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_3(%rip), %zmm3
-	QUAD $0x00d62518487df262; WORD $0x0001 // vbroadcastss .LCPI10_4(%rip), %zmm4
-	QUAD $0x00982d18487df262; WORD $0x0001 // vbroadcastss .LCPI10_5(%rip), %zmm5
-	QUAD $0x0202351948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_6(%rip), %zmm6
-	QUAD $0x01e03d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_7(%rip), %zmm7
-	QUAD $0x018a0518487d7262; WORD $0x0001 // vbroadcastss .LCPI10_8(%rip), %zmm8
-	QUAD $0x00880d18487d7262; WORD $0x0001 // vbroadcastss .LCPI10_9(%rip), %zmm9
-	QUAD $0x014a1518487d7262; WORD $0x0001 // vbroadcastss .LCPI10_10(%rip), %zmm10
-	QUAD $0x00ac1d18487d7262; WORD $0x0001 // vbroadcastss .LCPI10_11(%rip), %zmm11
-	QUAD $0x01762518487d7262; WORD $0x0001 // vbroadcastss .LCPI10_12(%rip), %zmm12
-	QUAD $0x01402d18487d7262; WORD $0x0001 // vbroadcastss .LCPI10_13(%rip), %zmm13
-	QUAD $0x01523518487d7262; WORD $0x0001 // vbroadcastss .LCPI10_14(%rip), %zmm14
-	QUAD $0x00a83d18487d7262; WORD $0x0001 // vbroadcastss .LCPI10_15(%rip), %zmm15
-	QUAD $0x00de0558487de262; WORD $0x0001 // vpbroadcastd .LCPI10_16(%rip), %zmm16
-	QUAD $0x00880d58487de262; WORD $0x0001 // vpbroadcastd .LCPI10_17(%rip), %zmm17
-	QUAD $0x00a21558487de262; WORD $0x0001 // vpbroadcastd .LCPI10_18(%rip), %zmm18
+	QUAD $0x2b5e051948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_0(%rip), %zmm0
+	QUAD $0x2b140d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_1(%rip), %zmm1
+	QUAD $0x2afa151948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_2(%rip), %zmm2
+	QUAD $0x2b281d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_3(%rip), %zmm3
+	QUAD $0x29d62518487df262; WORD $0x0001 // vbroadcastss .LCPI10_4(%rip), %zmm4
+	QUAD $0x29982d18487df262; WORD $0x0001 // vbroadcastss .LCPI10_5(%rip), %zmm5
+	QUAD $0x2b02351948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_6(%rip), %zmm6
+	QUAD $0x2ae03d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI10_7(%rip), %zmm7
+	QUAD $0x2a8a0518487d7262; WORD $0x0001 // vbroadcastss .LCPI10_8(%rip), %zmm8
+	QUAD $0x29880d18487d7262; WORD $0x0001 // vbroadcastss .LCPI10_9(%rip), %zmm9
+	QUAD $0x2a4a1518487d7262; WORD $0x0001 // vbroadcastss .LCPI10_10(%rip), %zmm10
+	QUAD $0x29ac1d18487d7262; WORD $0x0001 // vbroadcastss .LCPI10_11(%rip), %zmm11
+	QUAD $0x2a762518487d7262; WORD $0x0001 // vbroadcastss .LCPI10_12(%rip), %zmm12
+	QUAD $0x2a402d18487d7262; WORD $0x0001 // vbroadcastss .LCPI10_13(%rip), %zmm13
+	QUAD $0x2a523518487d7262; WORD $0x0001 // vbroadcastss .LCPI10_14(%rip), %zmm14
+	QUAD $0x29a83d18487d7262; WORD $0x0001 // vbroadcastss .LCPI10_15(%rip), %zmm15
+	QUAD $0x29de0558487de262; WORD $0x0001 // vpbroadcastd .LCPI10_16(%rip), %zmm16
+	QUAD $0x29880d58487de262; WORD $0x0001 // vpbroadcastd .LCPI10_17(%rip), %zmm17
+	QUAD $0x29a21558487de262; WORD $0x0001 // vpbroadcastd .LCPI10_18(%rip), %zmm18
 	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB10_2:
 	QUAD $0x01325c5a487ce162 // vcvtps2pd 32(%rdx,%rsi), %zmm19
@@ -657,23 +657,23 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xffb20518487df262; WORD $0x0000 // vbroadcastss .LCPI11_0(%rip), %zmm0
-	QUAD $0xfea80d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_1(%rip), %zmm1
-	QUAD $0xfec61518487df262; WORD $0x0000 // vbroadcastss .LCPI11_2(%rip), %zmm2
-	QUAD $0xfed01d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_3(%rip), %zmm3
-	QUAD $0xff6a2518487df262; WORD $0x0000 // vbroadcastss .LCPI11_4(%rip), %zmm4
-	QUAD $0xffa42d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_5(%rip), %zmm5
-	QUAD $0xfe923518487df262; WORD $0x0000 // vbroadcastss .LCPI11_6(%rip), %zmm6
-	QUAD $0xff583d18487df262; WORD $0x0000 // vbroadcastss .LCPI11_7(%rip), %zmm7
-	QUAD $0xfeea0518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_8(%rip), %zmm8
-	QUAD $0xfefc0d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_9(%rip), %zmm9
-	QUAD $0xfe721518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_10(%rip), %zmm10
-	QUAD $0xfee41d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_11(%rip), %zmm11
-	QUAD $0xfe8a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_12(%rip), %zmm12
-	QUAD $0xfe282d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI11_13(%rip), %zmm13
-	QUAD $0xfe523518487d7262; WORD $0x0000 // vbroadcastss .LCPI11_14(%rip), %zmm14
-	QUAD $0xfe7c3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI11_15(%rip), %zmm15
-	QUAD $0xfe960558487de262; WORD $0x0000 // vpbroadcastd .LCPI11_16(%rip), %zmm16
+	QUAD $0x28b20518487df262; WORD $0x0001 // vbroadcastss .LCPI11_0(%rip), %zmm0
+	QUAD $0x27a80d18487df262; WORD $0x0001 // vbroadcastss .LCPI11_1(%rip), %zmm1
+	QUAD $0x27c61518487df262; WORD $0x0001 // vbroadcastss .LCPI11_2(%rip), %zmm2
+	QUAD $0x27d01d18487df262; WORD $0x0001 // vbroadcastss .LCPI11_3(%rip), %zmm3
+	QUAD $0x286a2518487df262; WORD $0x0001 // vbroadcastss .LCPI11_4(%rip), %zmm4
+	QUAD $0x28a42d18487df262; WORD $0x0001 // vbroadcastss .LCPI11_5(%rip), %zmm5
+	QUAD $0x27923518487df262; WORD $0x0001 // vbroadcastss .LCPI11_6(%rip), %zmm6
+	QUAD $0x28583d18487df262; WORD $0x0001 // vbroadcastss .LCPI11_7(%rip), %zmm7
+	QUAD $0x27ea0518487d7262; WORD $0x0001 // vbroadcastss .LCPI11_8(%rip), %zmm8
+	QUAD $0x27fc0d18487d7262; WORD $0x0001 // vbroadcastss .LCPI11_9(%rip), %zmm9
+	QUAD $0x27721518487d7262; WORD $0x0001 // vbroadcastss .LCPI11_10(%rip), %zmm10
+	QUAD $0x27e41d18487d7262; WORD $0x0001 // vbroadcastss .LCPI11_11(%rip), %zmm11
+	QUAD $0x278a2518487d7262; WORD $0x0001 // vbroadcastss .LCPI11_12(%rip), %zmm12
+	QUAD $0x27282d58487d7262; WORD $0x0001 // vpbroadcastd .LCPI11_13(%rip), %zmm13
+	QUAD $0x27523518487d7262; WORD $0x0001 // vbroadcastss .LCPI11_14(%rip), %zmm14
+	QUAD $0x277c3d18487d7262; WORD $0x0001 // vbroadcastss .LCPI11_15(%rip), %zmm15
+	QUAD $0x27960558487de262; WORD $0x0001 // vpbroadcastd .LCPI11_16(%rip), %zmm16
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB11_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm17
@@ -721,36 +721,36 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xfd7a3518487df262; WORD $0x0000 // vbroadcastss .LCPI12_6(%rip), %zmm6
-	QUAD $0xfd2c3d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_7(%rip), %zmm7
-	QUAD $0xfde20518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_8(%rip), %zmm8
-	QUAD $0xfd980d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_9(%rip), %zmm9
-	QUAD $0xfe2a1d18487df262; WORD $0x0000 // vbroadcastss .LCPI12_10(%rip), %zmm3
-	QUAD $0xfd281d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_11(%rip), %zmm11
-	QUAD $0xfdb22518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_12(%rip), %zmm12
-	QUAD $0xfdfc2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_13(%rip), %zmm13
-	QUAD $0xfde23518487d7262; WORD $0x0000 // vbroadcastss .LCPI12_14(%rip), %zmm14
-	QUAD $0xfdb03d18487d7262; WORD $0x0000 // vbroadcastss .LCPI12_15(%rip), %zmm15
-	QUAD $0xfdd20518487de262; WORD $0x0000 // vbroadcastss .LCPI12_16(%rip), %zmm16
-	QUAD $0xfd2c0d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_17(%rip), %zmm17
-	QUAD $0xfca21518487de262; WORD $0x0000 // vbroadcastss .LCPI12_18(%rip), %zmm18
-	QUAD $0xfd241d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_19(%rip), %zmm19
-	QUAD $0xfd562518487de262; WORD $0x0000 // vbroadcastss .LCPI12_20(%rip), %zmm20
-	QUAD $0xfd642d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_21(%rip), %zmm21
-	QUAD $0xfcbe3518487de262; WORD $0x0000 // vbroadcastss .LCPI12_22(%rip), %zmm22
-	QUAD $0xfd583d18487de262; WORD $0x0000 // vbroadcastss .LCPI12_23(%rip), %zmm23
-	QUAD $0xfd920518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_24(%rip), %zmm24
-	QUAD $0xfc800d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_25(%rip), %zmm25
-	QUAD $0xfd461518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_26(%rip), %zmm26
-	QUAD $0xfcd81d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_27(%rip), %zmm27
-	QUAD $0xfcea2518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_28(%rip), %zmm28
-	QUAD $0xfc602d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_29(%rip), %zmm29
-	QUAD $0xfcd23518487d6262; WORD $0x0000 // vbroadcastss .LCPI12_30(%rip), %zmm30
-	QUAD $0xfc783d18487d6262; WORD $0x0000 // vbroadcastss .LCPI12_31(%rip), %zmm31
+	QUAD $0x267a3518487df262; WORD $0x0001 // vbroadcastss .LCPI12_6(%rip), %zmm6
+	QUAD $0x262c3d18487df262; WORD $0x0001 // vbroadcastss .LCPI12_7(%rip), %zmm7
+	QUAD $0x26e20518487d7262; WORD $0x0001 // vbroadcastss .LCPI12_8(%rip), %zmm8
+	QUAD $0x26980d18487d7262; WORD $0x0001 // vbroadcastss .LCPI12_9(%rip), %zmm9
+	QUAD $0x272a1d18487df262; WORD $0x0001 // vbroadcastss .LCPI12_10(%rip), %zmm3
+	QUAD $0x26281d18487d7262; WORD $0x0001 // vbroadcastss .LCPI12_11(%rip), %zmm11
+	QUAD $0x26b22518487d7262; WORD $0x0001 // vbroadcastss .LCPI12_12(%rip), %zmm12
+	QUAD $0x26fc2d18487d7262; WORD $0x0001 // vbroadcastss .LCPI12_13(%rip), %zmm13
+	QUAD $0x26e23518487d7262; WORD $0x0001 // vbroadcastss .LCPI12_14(%rip), %zmm14
+	QUAD $0x26b03d18487d7262; WORD $0x0001 // vbroadcastss .LCPI12_15(%rip), %zmm15
+	QUAD $0x26d20518487de262; WORD $0x0001 // vbroadcastss .LCPI12_16(%rip), %zmm16
+	QUAD $0x262c0d18487de262; WORD $0x0001 // vbroadcastss .LCPI12_17(%rip), %zmm17
+	QUAD $0x25a21518487de262; WORD $0x0001 // vbroadcastss .LCPI12_18(%rip), %zmm18
+	QUAD $0x26241d18487de262; WORD $0x0001 // vbroadcastss .LCPI12_19(%rip), %zmm19
+	QUAD $0x26562518487de262; WORD $0x0001 // vbroadcastss .LCPI12_20(%rip), %zmm20
+	QUAD $0x26642d18487de262; WORD $0x0001 // vbroadcastss .LCPI12_21(%rip), %zmm21
+	QUAD $0x25be3518487de262; WORD $0x0001 // vbroadcastss .LCPI12_22(%rip), %zmm22
+	QUAD $0x26583d18487de262; WORD $0x0001 // vbroadcastss .LCPI12_23(%rip), %zmm23
+	QUAD $0x26920518487d6262; WORD $0x0001 // vbroadcastss .LCPI12_24(%rip), %zmm24
+	QUAD $0x25800d18487d6262; WORD $0x0001 // vbroadcastss .LCPI12_25(%rip), %zmm25
+	QUAD $0x26461518487d6262; WORD $0x0001 // vbroadcastss .LCPI12_26(%rip), %zmm26
+	QUAD $0x25d81d18487d6262; WORD $0x0001 // vbroadcastss .LCPI12_27(%rip), %zmm27
+	QUAD $0x25ea2518487d6262; WORD $0x0001 // vbroadcastss .LCPI12_28(%rip), %zmm28
+	QUAD $0x25602d18487d6262; WORD $0x0001 // vbroadcastss .LCPI12_29(%rip), %zmm29
+	QUAD $0x25d23518487d6262; WORD $0x0001 // vbroadcastss .LCPI12_30(%rip), %zmm30
+	QUAD $0x25783d18487d6262; WORD $0x0001 // vbroadcastss .LCPI12_31(%rip), %zmm31
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB12_2:
 	LONG $0x487cf162; WORD $0x0428; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm0
-	QUAD $0xfd0b1554587cf162; WORD $0x0000 // vandps .LCPI12_0(%rip){1to16}, %zmm0, %zmm2
+	QUAD $0x260b1554587cf162; WORD $0x0001 // vandps .LCPI12_0(%rip){1to16}, %zmm0, %zmm2
 	LONG $0x4834f162; WORD $0xca5d // vminps %zmm2, %zmm9, %zmm1
 	LONG $0x487c7162; WORD $0xd328 // vmovaps %zmm3, %zmm10
 	LONG $0x48755262; WORD $0xd3a8 // vfmadd213ps %zmm11, %zmm1, %zmm10
@@ -778,11 +778,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4874f162; WORD $0xe959 // vmulps %zmm1, %zmm1, %zmm5
 	LONG $0x485df262; WORD $0xe9a8 // vfmadd213ps %zmm1, %zmm4, %zmm5
 	LONG $0x487cf162; WORD $0xc859 // vmulps %zmm0, %zmm0, %zmm1
-	QUAD $0xfc0f2518487df262; WORD $0x0000 // vbroadcastss .LCPI12_1(%rip), %zmm4
-	QUAD $0xfb4925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_2(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xfbbb25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_3(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xfb4925a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_4(%rip){1to16}, %zmm1, %zmm4
-	QUAD $0xfbab25a85875f262; WORD $0x0000 // vfmadd213ps .LCPI12_5(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0x250f2518487df262; WORD $0x0001 // vbroadcastss .LCPI12_1(%rip), %zmm4
+	QUAD $0x244925a85875f262; WORD $0x0001 // vfmadd213ps .LCPI12_2(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0x24bb25a85875f262; WORD $0x0001 // vfmadd213ps .LCPI12_3(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0x244925a85875f262; WORD $0x0001 // vfmadd213ps .LCPI12_4(%rip){1to16}, %zmm1, %zmm4
+	QUAD $0x24ab25a85875f262; WORD $0x0001 // vfmadd213ps .LCPI12_5(%rip){1to16}, %zmm1, %zmm4
 	LONG $0x4875f262; WORD $0xe6a8 // vfmadd213ps %zmm6, %zmm1, %zmm4
 	LONG $0x4875f262; WORD $0xe7a8 // vfmadd213ps %zmm7, %zmm1, %zmm4
 	LONG $0x4875d262; WORD $0xe0a8 // vfmadd213ps %zmm8, %zmm1, %zmm4
@@ -814,23 +814,23 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xfb5a0518487df262; WORD $0x0000 // vbroadcastss .LCPI13_0(%rip), %zmm0
-	QUAD $0xfb8c0d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_1(%rip), %zmm1
-	QUAD $0xfb121518487df262; WORD $0x0000 // vbroadcastss .LCPI13_2(%rip), %zmm2
-	QUAD $0xfb381d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_3(%rip), %zmm3
-	QUAD $0xfab62518487df262; WORD $0x0000 // vbroadcastss .LCPI13_4(%rip), %zmm4
-	QUAD $0xfb502d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_5(%rip), %zmm5
-	QUAD $0xfb8a3518487df262; WORD $0x0000 // vbroadcastss .LCPI13_6(%rip), %zmm6
-	QUAD $0xfa783d18487df262; WORD $0x0000 // vbroadcastss .LCPI13_7(%rip), %zmm7
-	QUAD $0xfb3e0518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_8(%rip), %zmm8
-	QUAD $0xfad00d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_9(%rip), %zmm9
-	QUAD $0xfae21518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_10(%rip), %zmm10
-	QUAD $0xfa581d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_11(%rip), %zmm11
-	QUAD $0xfaca2518487d7262; WORD $0x0000 // vbroadcastss .LCPI13_12(%rip), %zmm12
-	QUAD $0xfa702d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_13(%rip), %zmm13
-	QUAD $0xfa723558487d7262; WORD $0x0000 // vpbroadcastd .LCPI13_14(%rip), %zmm14
-	QUAD $0xfa043d18487d7262; WORD $0x0000 // vbroadcastss .LCPI13_15(%rip), %zmm15
-	QUAD $0xf9fa0558487de262; WORD $0x0000 // vpbroadcastd .LCPI13_15(%rip), %zmm16
+	QUAD $0x245a0518487df262; WORD $0x0001 // vbroadcastss .LCPI13_0(%rip), %zmm0
+	QUAD $0x248c0d18487df262; WORD $0x0001 // vbroadcastss .LCPI13_1(%rip), %zmm1
+	QUAD $0x24121518487df262; WORD $0x0001 // vbroadcastss .LCPI13_2(%rip), %zmm2
+	QUAD $0x24381d18487df262; WORD $0x0001 // vbroadcastss .LCPI13_3(%rip), %zmm3
+	QUAD $0x23b62518487df262; WORD $0x0001 // vbroadcastss .LCPI13_4(%rip), %zmm4
+	QUAD $0x24502d18487df262; WORD $0x0001 // vbroadcastss .LCPI13_5(%rip), %zmm5
+	QUAD $0x248a3518487df262; WORD $0x0001 // vbroadcastss .LCPI13_6(%rip), %zmm6
+	QUAD $0x23783d18487df262; WORD $0x0001 // vbroadcastss .LCPI13_7(%rip), %zmm7
+	QUAD $0x243e0518487d7262; WORD $0x0001 // vbroadcastss .LCPI13_8(%rip), %zmm8
+	QUAD $0x23d00d18487d7262; WORD $0x0001 // vbroadcastss .LCPI13_9(%rip), %zmm9
+	QUAD $0x23e21518487d7262; WORD $0x0001 // vbroadcastss .LCPI13_10(%rip), %zmm10
+	QUAD $0x23581d18487d7262; WORD $0x0001 // vbroadcastss .LCPI13_11(%rip), %zmm11
+	QUAD $0x23ca2518487d7262; WORD $0x0001 // vbroadcastss .LCPI13_12(%rip), %zmm12
+	QUAD $0x23702d18487d7262; WORD $0x0001 // vbroadcastss .LCPI13_13(%rip), %zmm13
+	QUAD $0x23723558487d7262; WORD $0x0001 // vpbroadcastd .LCPI13_14(%rip), %zmm14
+	QUAD $0x23043d18487d7262; WORD $0x0001 // vbroadcastss .LCPI13_15(%rip), %zmm15
+	QUAD $0x22fa0558487de262; WORD $0x0001 // vpbroadcastd .LCPI13_15(%rip), %zmm16
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB13_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm17
@@ -884,8 +884,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	QUAD $0xf9760d18487df262; WORD $0x0000 // vbroadcastss .LCPI14_0(%rip), %zmm1
-	QUAD $0xf8e01518487df262; WORD $0x0000 // vbroadcastss .LCPI14_1(%rip), %zmm2
+	QUAD $0x22760d18487df262; WORD $0x0001 // vbroadcastss .LCPI14_0(%rip), %zmm1
+	QUAD $0x21e01518487df262; WORD $0x0001 // vbroadcastss .LCPI14_1(%rip), %zmm2
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB14_2:
 	LONG $0x487cf162; WORD $0x1c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm3
@@ -1031,7 +1031,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	WORD $0xf631 // xorl %esi, %esi
-	QUAD $0xf71e0518487df262; WORD $0x0000 // vbroadcastss .LCPI20_0(%rip), %zmm0
+	QUAD $0x201e0518487df262; WORD $0x0001 // vbroadcastss .LCPI20_0(%rip), %zmm0
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB20_2:
 	LONG $0x487cf162; WORD $0x0c54; BYTE $0x32 // vandps (%rdx,%rsi), %zmm0, %zmm1
@@ -2305,7 +2305,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x77af0f48; BYTE $0x58 // imulq 88(%rdi), %rsi
 	WORD $0x0149; BYTE $0xc8 // addq %rcx, %r8
 	WORD $0x0148; BYTE $0xf0 // addq %rsi, %rax
-	QUAD $0xe7040518487df262; WORD $0x0000 // vbroadcastss .LCPI38_0(%rip), %zmm0
+	QUAD $0x10040518487df262; WORD $0x0001 // vbroadcastss .LCPI38_0(%rip), %zmm0
 	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
 	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
@@ -2625,20 +2625,20 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	LONG $0xff788d48 // leaq -1(%rax), %rdi
-	QUAD $0xe1780518487df262; WORD $0x0000 // vbroadcastss .LCPI39_0(%rip), %zmm0
+	QUAD $0x0a780518487df262; WORD $0x0001 // vbroadcastss .LCPI39_0(%rip), %zmm0
 	LONG $0x487cf162; WORD $0x225d // vminps (%rdx), %zmm0, %zmm4
-	QUAD $0xe1180d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_1(%rip), %zmm1
-	QUAD $0xe1ca1518487df262; WORD $0x0000 // vbroadcastss .LCPI39_2(%rip), %zmm2
-	QUAD $0xe1741d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_3(%rip), %zmm3
+	QUAD $0x0a180d18487df262; WORD $0x0001 // vbroadcastss .LCPI39_1(%rip), %zmm1
+	QUAD $0x0aca1518487df262; WORD $0x0001 // vbroadcastss .LCPI39_2(%rip), %zmm2
+	QUAD $0x0a741d18487df262; WORD $0x0001 // vbroadcastss .LCPI39_3(%rip), %zmm3
 	LONG $0x4874f162; WORD $0xe45f // vmaxps %zmm4, %zmm1, %zmm4
 	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
 	LONG $0x485df262; WORD $0xfaa8 // vfmadd213ps %zmm2, %zmm4, %zmm7
 	LONG $0x486c7162; WORD $0xc75c // vsubps %zmm7, %zmm2, %zmm8
 	LONG $0x48657262; WORD $0xc4b8 // vfmadd231ps %zmm4, %zmm3, %zmm8
 	LONG $0x483c5162; WORD $0xc859 // vmulps %zmm8, %zmm8, %zmm9
-	QUAD $0xe0ce2518487df262; WORD $0x0000 // vbroadcastss .LCPI39_4(%rip), %zmm4
-	QUAD $0xe1b42d18487df262; WORD $0x0000 // vbroadcastss .LCPI39_5(%rip), %zmm5
-	QUAD $0xe18e3518487df262; WORD $0x0000 // vbroadcastss .LCPI39_6(%rip), %zmm6
+	QUAD $0x09ce2518487df262; WORD $0x0001 // vbroadcastss .LCPI39_4(%rip), %zmm4
+	QUAD $0x0ab42d18487df262; WORD $0x0001 // vbroadcastss .LCPI39_5(%rip), %zmm5
+	QUAD $0x0a8e3518487df262; WORD $0x0001 // vbroadcastss .LCPI39_6(%rip), %zmm6
 	LONG $0x48347162; WORD $0xd458 // vaddps %zmm4, %zmm9, %zmm10
 	LONG $0x484d7262; WORD $0xcda8 // vfmadd213ps %zmm5, %zmm6, %zmm9
 	LONG $0x487c5162; WORD $0xda28 // vmovaps %zmm10, %zmm11
@@ -2680,7 +2680,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf748; BYTE $0xd8 // negq %rax
 	LONG $0x0003b841; WORD $0x0000 // movl $3, %r8d
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	QUAD $0xdf801518487d7262; WORD $0x0000 // vbroadcastss .LCPI39_7(%rip), %zmm10
+	QUAD $0x08801518487d7262; WORD $0x0001 // vbroadcastss .LCPI39_7(%rip), %zmm10
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB39_2:
 	LONG $0x487c3162; WORD $0x2c28; BYTE $0x0a // vmovaps (%rdx,%r9), %zmm13
@@ -2736,20 +2736,20 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	LONG $0xff788d48 // leaq -1(%rax), %rdi
-	QUAD $0xdf600518487df262; WORD $0x0000 // vbroadcastss .LCPI40_0(%rip), %zmm0
+	QUAD $0x08600518487df262; WORD $0x0001 // vbroadcastss .LCPI40_0(%rip), %zmm0
 	LONG $0x487cf162; WORD $0x225d // vminps (%rdx), %zmm0, %zmm4
-	QUAD $0xdef80d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_1(%rip), %zmm1
-	QUAD $0xdf6a1518487df262; WORD $0x0000 // vbroadcastss .LCPI40_2(%rip), %zmm2
-	QUAD $0xdf141d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_3(%rip), %zmm3
+	QUAD $0x07f80d18487df262; WORD $0x0001 // vbroadcastss .LCPI40_1(%rip), %zmm1
+	QUAD $0x086a1518487df262; WORD $0x0001 // vbroadcastss .LCPI40_2(%rip), %zmm2
+	QUAD $0x08141d18487df262; WORD $0x0001 // vbroadcastss .LCPI40_3(%rip), %zmm3
 	LONG $0x4874f162; WORD $0xe45f // vmaxps %zmm4, %zmm1, %zmm4
 	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
 	LONG $0x485df262; WORD $0xfaa8 // vfmadd213ps %zmm2, %zmm4, %zmm7
 	LONG $0x486c7162; WORD $0xc75c // vsubps %zmm7, %zmm2, %zmm8
 	LONG $0x48657262; WORD $0xc4b8 // vfmadd231ps %zmm4, %zmm3, %zmm8
 	LONG $0x483c5162; WORD $0xc859 // vmulps %zmm8, %zmm8, %zmm9
-	QUAD $0xde6e2518487df262; WORD $0x0000 // vbroadcastss .LCPI40_4(%rip), %zmm4
-	QUAD $0xdf542d18487df262; WORD $0x0000 // vbroadcastss .LCPI40_5(%rip), %zmm5
-	QUAD $0xdf2e3518487df262; WORD $0x0000 // vbroadcastss .LCPI40_6(%rip), %zmm6
+	QUAD $0x076e2518487df262; WORD $0x0001 // vbroadcastss .LCPI40_4(%rip), %zmm4
+	QUAD $0x08542d18487df262; WORD $0x0001 // vbroadcastss .LCPI40_5(%rip), %zmm5
+	QUAD $0x082e3518487df262; WORD $0x0001 // vbroadcastss .LCPI40_6(%rip), %zmm6
 	LONG $0x48347162; WORD $0xd458 // vaddps %zmm4, %zmm9, %zmm10
 	LONG $0x484d7262; WORD $0xcda8 // vfmadd213ps %zmm5, %zmm6, %zmm9
 	LONG $0x487c5162; WORD $0xda28 // vmovaps %zmm10, %zmm11
@@ -2791,7 +2791,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf748; BYTE $0xd8 // negq %rax
 	LONG $0x0003b841; WORD $0x0000 // movl $3, %r8d
 	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	QUAD $0xdd201518487d7262; WORD $0x0000 // vbroadcastss .LCPI40_7(%rip), %zmm10
+	QUAD $0x06201518487d7262; WORD $0x0001 // vbroadcastss .LCPI40_7(%rip), %zmm10
 	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
 	// .LBB40_2:
 	LONG $0x487c3162; WORD $0x2c28; BYTE $0x0a // vmovaps (%rdx,%r9), %zmm13
@@ -2847,23 +2847,23 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0xdd1e0518487df262; WORD $0x0000 // vbroadcastss .LCPI41_0(%rip), %zmm0
-	QUAD $0xdc140d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_1(%rip), %zmm1
-	QUAD $0xdc321518487df262; WORD $0x0000 // vbroadcastss .LCPI41_2(%rip), %zmm2
-	QUAD $0xdc3c1d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_3(%rip), %zmm3
-	QUAD $0xdcd62518487df262; WORD $0x0000 // vbroadcastss .LCPI41_4(%rip), %zmm4
-	QUAD $0xdd102d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_5(%rip), %zmm5
-	QUAD $0xdbfe3518487df262; WORD $0x0000 // vbroadcastss .LCPI41_6(%rip), %zmm6
-	QUAD $0xdcc43d18487df262; WORD $0x0000 // vbroadcastss .LCPI41_7(%rip), %zmm7
-	QUAD $0xdc560518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_8(%rip), %zmm8
-	QUAD $0xdc680d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_9(%rip), %zmm9
-	QUAD $0xdbde1518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_10(%rip), %zmm10
-	QUAD $0xdc501d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_11(%rip), %zmm11
-	QUAD $0xdbf62518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_12(%rip), %zmm12
-	QUAD $0xdb942d58487d7262; WORD $0x0000 // vpbroadcastd .LCPI41_13(%rip), %zmm13
-	QUAD $0xdbbe3518487d7262; WORD $0x0000 // vbroadcastss .LCPI41_14(%rip), %zmm14
-	QUAD $0xdbe83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI41_15(%rip), %zmm15
-	QUAD $0xdc020558487de262; WORD $0x0000 // vpbroadcastd .LCPI41_16(%rip), %zmm16
+	QUAD $0x061e0518487df262; WORD $0x0001 // vbroadcastss .LCPI41_0(%rip), %zmm0
+	QUAD $0x05140d18487df262; WORD $0x0001 // vbroadcastss .LCPI41_1(%rip), %zmm1
+	QUAD $0x05321518487df262; WORD $0x0001 // vbroadcastss .LCPI41_2(%rip), %zmm2
+	QUAD $0x053c1d18487df262; WORD $0x0001 // vbroadcastss .LCPI41_3(%rip), %zmm3
+	QUAD $0x05d62518487df262; WORD $0x0001 // vbroadcastss .LCPI41_4(%rip), %zmm4
+	QUAD $0x06102d18487df262; WORD $0x0001 // vbroadcastss .LCPI41_5(%rip), %zmm5
+	QUAD $0x04fe3518487df262; WORD $0x0001 // vbroadcastss .LCPI41_6(%rip), %zmm6
+	QUAD $0x05c43d18487df262; WORD $0x0001 // vbroadcastss .LCPI41_7(%rip), %zmm7
+	QUAD $0x05560518487d7262; WORD $0x0001 // vbroadcastss .LCPI41_8(%rip), %zmm8
+	QUAD $0x05680d18487d7262; WORD $0x0001 // vbroadcastss .LCPI41_9(%rip), %zmm9
+	QUAD $0x04de1518487d7262; WORD $0x0001 // vbroadcastss .LCPI41_10(%rip), %zmm10
+	QUAD $0x05501d18487d7262; WORD $0x0001 // vbroadcastss .LCPI41_11(%rip), %zmm11
+	QUAD $0x04f62518487d7262; WORD $0x0001 // vbroadcastss .LCPI41_12(%rip), %zmm12
+	QUAD $0x04942d58487d7262; WORD $0x0001 // vpbroadcastd .LCPI41_13(%rip), %zmm13
+	QUAD $0x04be3518487d7262; WORD $0x0001 // vbroadcastss .LCPI41_14(%rip), %zmm14
+	QUAD $0x04e83d18487d7262; WORD $0x0001 // vbroadcastss .LCPI41_15(%rip), %zmm15
+	QUAD $0x05020558487de262; WORD $0x0001 // vpbroadcastd .LCPI41_16(%rip), %zmm16
 	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB41_2:
 	LONG $0x487ce162; WORD $0x0c28; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm17
@@ -2914,27 +2914,27 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0xdc1a051948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_0(%rip), %zmm0
-	QUAD $0xdbd00d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_1(%rip), %zmm1
-	QUAD $0xdbb6151948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_2(%rip), %zmm2
-	QUAD $0xdbe41d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_3(%rip), %zmm3
-	QUAD $0xda922518487df262; WORD $0x0000 // vbroadcastss .LCPI42_4(%rip), %zmm4
-	QUAD $0xda542d18487df262; WORD $0x0000 // vbroadcastss .LCPI42_5(%rip), %zmm5
-	QUAD $0xdbbe351948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_6(%rip), %zmm6
-	QUAD $0xdb9c3d1948fdf262; WORD $0x0000 // vbroadcastsd .LCPI42_7(%rip), %zmm7
-	QUAD $0xdb460518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_8(%rip), %zmm8
-	QUAD $0xda440d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_9(%rip), %zmm9
-	QUAD $0xdb061518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_10(%rip), %zmm10
-	QUAD $0xda681d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_11(%rip), %zmm11
-	QUAD $0xdb322518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_12(%rip), %zmm12
-	QUAD $0xdafc2d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_13(%rip), %zmm13
-	QUAD $0xdb0e3518487d7262; WORD $0x0000 // vbroadcastss .LCPI42_14(%rip), %zmm14
-	QUAD $0xda643d18487d7262; WORD $0x0000 // vbroadcastss .LCPI42_15(%rip), %zmm15
-	QUAD $0xda9a0518487de262; WORD $0x0000 // vbroadcastss .LCPI42_16(%rip), %zmm16
+	QUAD $0x051a051948fdf262; WORD $0x0001 // vbroadcastsd .LCPI42_0(%rip), %zmm0
+	QUAD $0x04d00d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI42_1(%rip), %zmm1
+	QUAD $0x04b6151948fdf262; WORD $0x0001 // vbroadcastsd .LCPI42_2(%rip), %zmm2
+	QUAD $0x04e41d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI42_3(%rip), %zmm3
+	QUAD $0x03922518487df262; WORD $0x0001 // vbroadcastss .LCPI42_4(%rip), %zmm4
+	QUAD $0x03542d18487df262; WORD $0x0001 // vbroadcastss .LCPI42_5(%rip), %zmm5
+	QUAD $0x04be351948fdf262; WORD $0x0001 // vbroadcastsd .LCPI42_6(%rip), %zmm6
+	QUAD $0x049c3d1948fdf262; WORD $0x0001 // vbroadcastsd .LCPI42_7(%rip), %zmm7
+	QUAD $0x04460518487d7262; WORD $0x0001 // vbroadcastss .LCPI42_8(%rip), %zmm8
+	QUAD $0x03440d18487d7262; WORD $0x0001 // vbroadcastss .LCPI42_9(%rip), %zmm9
+	QUAD $0x04061518487d7262; WORD $0x0001 // vbroadcastss .LCPI42_10(%rip), %zmm10
+	QUAD $0x03681d18487d7262; WORD $0x0001 // vbroadcastss .LCPI42_11(%rip), %zmm11
+	QUAD $0x04322518487d7262; WORD $0x0001 // vbroadcastss .LCPI42_12(%rip), %zmm12
+	QUAD $0x03fc2d18487d7262; WORD $0x0001 // vbroadcastss .LCPI42_13(%rip), %zmm13
+	QUAD $0x040e3518487d7262; WORD $0x0001 // vbroadcastss .LCPI42_14(%rip), %zmm14
+	QUAD $0x03643d18487d7262; WORD $0x0001 // vbroadcastss .LCPI42_15(%rip), %zmm15
+	QUAD $0x039a0518487de262; WORD $0x0001 // vbroadcastss .LCPI42_16(%rip), %zmm16
 	LONG $0x0075a162; WORD $0xc9ef // vpxord %xmm17, %xmm17, %xmm17
 	LONG $0x406da362; WORD $0xd225; BYTE $0xff // vpternlogd $255, %zmm18, %zmm18, %zmm18
-	QUAD $0xda5b1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI42_17(%rip), %zmm19
-	QUAD $0xda2d2558487de262; WORD $0x0000 // vpbroadcastd .LCPI42_18(%rip), %zmm20
+	QUAD $0x035b1d58487de262; WORD $0x0001 // vpbroadcastd .LCPI42_17(%rip), %zmm19
+	QUAD $0x032d2558487de262; WORD $0x0001 // vpbroadcastd .LCPI42_18(%rip), %zmm20
 	BYTE $0x90 // nothing, up to a multiple of 16
 	// .LBB42_2:
 	QUAD $0x013a6c5a487ce162 // vcvtps2pd 32(%rdx,%rdi), %zmm21
@@ -3011,49 +3011,49 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x084f8b48 // movq 8(%rdi), %rcx
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
-	QUAD $0xd8f01518487df262; WORD $0x0000 // vbroadcastss .LCPI43_2(%rip), %zmm2
-	QUAD $0xd8622d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_5(%rip), %zmm5
-	QUAD $0xd9403d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_7(%rip), %zmm7
-	QUAD $0xd8660518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_8(%rip), %zmm8
-	QUAD $0xd8743518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_14(%rip), %zmm14
-	QUAD $0xd7f63d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_15(%rip), %zmm15
+	QUAD $0x01f01518487df262; WORD $0x0001 // vbroadcastss .LCPI43_2(%rip), %zmm2
+	QUAD $0x01622d18487df262; WORD $0x0001 // vbroadcastss .LCPI43_5(%rip), %zmm5
+	QUAD $0x02403d18487df262; WORD $0x0001 // vbroadcastss .LCPI43_7(%rip), %zmm7
+	QUAD $0x01660518487d7262; WORD $0x0001 // vbroadcastss .LCPI43_8(%rip), %zmm8
+	QUAD $0x01743518487d7262; WORD $0x0001 // vbroadcastss .LCPI43_14(%rip), %zmm14
+	QUAD $0x00f63d18487d7262; WORD $0x0001 // vbroadcastss .LCPI43_15(%rip), %zmm15
 	WORD $0xff31 // xorl %edi, %edi
 	LONG $0x0074a162; WORD $0xc957 // vxorps %xmm17, %xmm17, %xmm17
-	QUAD $0xd7d02558487de262; WORD $0x0000 // vpbroadcastd .LCPI43_19(%rip), %zmm20
-	QUAD $0xd7d22d18487de262; WORD $0x0000 // vbroadcastss .LCPI43_20(%rip), %zmm21
-	QUAD $0xd7c03558487de262; WORD $0x0000 // vpbroadcastd .LCPI43_21(%rip), %zmm22
-	QUAD $0xd7e63d58487de262; WORD $0x0000 // vpbroadcastd .LCPI43_22(%rip), %zmm23
-	QUAD $0xd7f00518487d6262; WORD $0x0000 // vbroadcastss .LCPI43_23(%rip), %zmm24
-	QUAD $0xd8b20518487de262; WORD $0x0000 // vbroadcastss .LCPI43_24(%rip), %zmm16
-	QUAD $0xd7e01518487d6262; WORD $0x0000 // vbroadcastss .LCPI43_25(%rip), %zmm26
-	QUAD $0xd7921d18487d6262; WORD $0x0000 // vbroadcastss .LCPI43_26(%rip), %zmm27
-	QUAD $0xd7dc2518487d6262; WORD $0x0000 // vbroadcastss .LCPI43_27(%rip), %zmm28
-	QUAD $0xd7c62d18487d6262; WORD $0x0000 // vbroadcastss .LCPI43_28(%rip), %zmm29
-	QUAD $0xd8303518487d6262; WORD $0x0000 // vbroadcastss .LCPI43_29(%rip), %zmm30
-	QUAD $0xd7e63d18487d6262; WORD $0x0000 // vbroadcastss .LCPI43_30(%rip), %zmm31
-	QUAD $0xd7700518487df262; WORD $0x0000 // vbroadcastss .LCPI43_31(%rip), %zmm0
-	QUAD $0xd8920d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_32(%rip), %zmm1
-	QUAD $0xd7f81d18487df262; WORD $0x0000 // vbroadcastss .LCPI43_33(%rip), %zmm3
-	QUAD $0xd7622518487df262; WORD $0x0000 // vbroadcastss .LCPI43_34(%rip), %zmm4
-	QUAD $0xd8783518487df262; WORD $0x0000 // vbroadcastss .LCPI43_35(%rip), %zmm6
+	QUAD $0x00d02558487de262; WORD $0x0001 // vpbroadcastd .LCPI43_19(%rip), %zmm20
+	QUAD $0x00d22d18487de262; WORD $0x0001 // vbroadcastss .LCPI43_20(%rip), %zmm21
+	QUAD $0x00c03558487de262; WORD $0x0001 // vpbroadcastd .LCPI43_21(%rip), %zmm22
+	QUAD $0x00e63d58487de262; WORD $0x0001 // vpbroadcastd .LCPI43_22(%rip), %zmm23
+	QUAD $0x00f00518487d6262; WORD $0x0001 // vbroadcastss .LCPI43_23(%rip), %zmm24
+	QUAD $0x01b20518487de262; WORD $0x0001 // vbroadcastss .LCPI43_24(%rip), %zmm16
+	QUAD $0x00e01518487d6262; WORD $0x0001 // vbroadcastss .LCPI43_25(%rip), %zmm26
+	QUAD $0x00921d18487d6262; WORD $0x0001 // vbroadcastss .LCPI43_26(%rip), %zmm27
+	QUAD $0x00dc2518487d6262; WORD $0x0001 // vbroadcastss .LCPI43_27(%rip), %zmm28
+	QUAD $0x00c62d18487d6262; WORD $0x0001 // vbroadcastss .LCPI43_28(%rip), %zmm29
+	QUAD $0x01303518487d6262; WORD $0x0001 // vbroadcastss .LCPI43_29(%rip), %zmm30
+	QUAD $0x00e63d18487d6262; WORD $0x0001 // vbroadcastss .LCPI43_30(%rip), %zmm31
+	QUAD $0x00700518487df262; WORD $0x0001 // vbroadcastss .LCPI43_31(%rip), %zmm0
+	QUAD $0x01920d18487df262; WORD $0x0001 // vbroadcastss .LCPI43_32(%rip), %zmm1
+	QUAD $0x00f81d18487df262; WORD $0x0001 // vbroadcastss .LCPI43_33(%rip), %zmm3
+	QUAD $0x00622518487df262; WORD $0x0001 // vbroadcastss .LCPI43_34(%rip), %zmm4
+	QUAD $0x01783518487df262; WORD $0x0001 // vbroadcastss .LCPI43_35(%rip), %zmm6
 	// .LBB43_2:
 	LONG $0x487c7162; WORD $0x1428; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm10
-	QUAD $0xd83b0d54582c7162; WORD $0x0000 // vandps .LCPI43_0(%rip){1to16}, %zmm10, %zmm9
-	QUAD $0xd7f40dc25834f162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI43_1(%rip){1to16}, %zmm9, %k1
+	QUAD $0x013b0d54582c7162; WORD $0x0001 // vandps .LCPI43_0(%rip){1to16}, %zmm10, %zmm9
+	QUAD $0x00f40dc25834f162; WORD $0x0001; BYTE $0x0a // vcmpngtps .LCPI43_1(%rip){1to16}, %zmm9, %k1
 	LONG $0x487c7162; WORD $0xca28 // vmovaps %zmm2, %zmm9
-	QUAD $0xd7a40d56592c7162; WORD $0x0000 // vorps .LCPI43_3(%rip){1to16}, %zmm10, %zmm9 {%k1}
-	QUAD $0xd7ee1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI43_4(%rip), %zmm11
+	QUAD $0x00a40d56592c7162; WORD $0x0001 // vorps .LCPI43_3(%rip){1to16}, %zmm10, %zmm9 {%k1}
+	QUAD $0x00ee1d18487d7262; WORD $0x0001 // vbroadcastss .LCPI43_4(%rip), %zmm11
 	LONG $0x48245162; WORD $0xc95d // vminps %zmm9, %zmm11, %zmm9
 	LONG $0x487c7162; WORD $0xdd28 // vmovaps %zmm5, %zmm11
-	QUAD $0xd7e01dba58357262; WORD $0x0000 // vfmsub231ps .LCPI43_6(%rip){1to16}, %zmm9, %zmm11
+	QUAD $0x00e01dba58357262; WORD $0x0001 // vfmsub231ps .LCPI43_6(%rip){1to16}, %zmm9, %zmm11
 	LONG $0x48247162; WORD $0xe558 // vaddps %zmm5, %zmm11, %zmm12
 	LONG $0x481d7262; WORD $0xcfb8 // vfmadd231ps %zmm7, %zmm12, %zmm9
 	LONG $0x483d5262; WORD $0xccbc // vfnmadd231ps %zmm12, %zmm8, %zmm9
-	QUAD $0xd7d02518487d7262; WORD $0x0000 // vbroadcastss .LCPI43_9(%rip), %zmm12
-	QUAD $0xd76225a858357262; WORD $0x0000 // vfmadd213ps .LCPI43_10(%rip){1to16}, %zmm9, %zmm12
-	QUAD $0xd77425a858357262; WORD $0x0000 // vfmadd213ps .LCPI43_11(%rip){1to16}, %zmm9, %zmm12
-	QUAD $0xd6ea25a858357262; WORD $0x0000 // vfmadd213ps .LCPI43_12(%rip){1to16}, %zmm9, %zmm12
-	QUAD $0xd75c25a858357262; WORD $0x0000 // vfmadd213ps .LCPI43_13(%rip){1to16}, %zmm9, %zmm12
+	QUAD $0x00d02518487d7262; WORD $0x0001 // vbroadcastss .LCPI43_9(%rip), %zmm12
+	QUAD $0x006225a858357262; WORD $0x0001 // vfmadd213ps .LCPI43_10(%rip){1to16}, %zmm9, %zmm12
+	QUAD $0x007425a858357262; WORD $0x0001 // vfmadd213ps .LCPI43_11(%rip){1to16}, %zmm9, %zmm12
+	QUAD $0xffea25a858357262; WORD $0x0000 // vfmadd213ps .LCPI43_12(%rip){1to16}, %zmm9, %zmm12
+	QUAD $0x005c25a858357262; WORD $0x0001 // vfmadd213ps .LCPI43_13(%rip){1to16}, %zmm9, %zmm12
 	LONG $0x48355262; WORD $0xe6aa // vfmsub213ps %zmm14, %zmm9, %zmm12
 	LONG $0x48345162; WORD $0xe959 // vmulps %zmm9, %zmm9, %zmm13
 	LONG $0x481d5262; WORD $0xe9a8 // vfmadd213ps %zmm9, %zmm12, %zmm13
@@ -3061,12 +3061,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x4825d162; WORD $0xf372; BYTE $0x17 // vpslld $23, %zmm11, %zmm11
 	LONG $0x48255162; WORD $0xc9fe // vpaddd %zmm9, %zmm11, %zmm9
 	LONG $0x482cf162; WORD $0xcac2; BYTE $0x05 // vcmpnltps %zmm2, %zmm10, %k1
-	QUAD $0xd7210dc2592cf162; WORD $0x0000; BYTE $0x0a // vcmpngtps .LCPI43_16(%rip){1to16}, %zmm10, %k1 {%k1}
+	QUAD $0x00210dc2592cf162; WORD $0x0001; BYTE $0x0a // vcmpngtps .LCPI43_16(%rip){1to16}, %zmm10, %k1 {%k1}
 	LONG $0xc97c5162; WORD $0xc928 // vmovaps %zmm9, %zmm9 {%k1} {z}
 	LONG $0x48345162; WORD $0xdf58 // vaddps %zmm15, %zmm9, %zmm11
-	QUAD $0xd7720dc25824f162; WORD $0x0000; BYTE $0x01 // vcmpltps .LCPI43_17(%rip){1to16}, %zmm11, %k1
+	QUAD $0x00720dc25824f162; WORD $0x0001; BYTE $0x01 // vcmpltps .LCPI43_17(%rip){1to16}, %zmm11, %k1
 	LONG $0x487c5162; WORD $0xe328 // vmovaps %zmm11, %zmm12
-	QUAD $0xd67e255959247162; WORD $0x0000 // vmulps .LCPI43_18(%rip){1to16}, %zmm11, %zmm12 {%k1}
+	QUAD $0xff7e255959247162; WORD $0x0000 // vmulps .LCPI43_18(%rip){1to16}, %zmm11, %zmm12 {%k1}
 	LONG $0x481d3162; WORD $0xe4fe // vpaddd %zmm20, %zmm12, %zmm12
 	LONG $0x4815d162; WORD $0xe472; BYTE $0x17 // vpsrad $23, %zmm12, %zmm13
 	LONG $0x487c5162; WORD $0xed5b // vcvtdq2ps %zmm13, %zmm13
@@ -3130,27 +3130,27 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10578b48 // movq 16(%rdi), %rdx
 	LONG $0x20778b48 // movq 32(%rdi), %rsi
 	WORD $0xff31 // xorl %edi, %edi
-	QUAD $0xd5d60518487df262; WORD $0x0000 // vbroadcastss .LCPI44_0(%rip), %zmm0
-	QUAD $0xd4fc0d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_1(%rip), %zmm1
-	QUAD $0xd5761518487df262; WORD $0x0000 // vbroadcastss .LCPI44_2(%rip), %zmm2
-	QUAD $0xd5f01d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_3(%rip), %zmm3
-	QUAD $0xd4e62518487df262; WORD $0x0000 // vbroadcastss .LCPI44_4(%rip), %zmm4
-	QUAD $0xd5042d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_5(%rip), %zmm5
-	QUAD $0xd50e3518487df262; WORD $0x0000 // vbroadcastss .LCPI44_6(%rip), %zmm6
-	QUAD $0xd5a83d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_7(%rip), %zmm7
-	QUAD $0xd5e20518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_8(%rip), %zmm8
-	QUAD $0xd4d00d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_9(%rip), %zmm9
-	QUAD $0xd5961518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_10(%rip), %zmm10
-	QUAD $0xd5281d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_11(%rip), %zmm11
-	QUAD $0xd53a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_12(%rip), %zmm12
-	QUAD $0xd4b02d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_13(%rip), %zmm13
-	QUAD $0xd5223518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_14(%rip), %zmm14
-	QUAD $0xd4c83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_15(%rip), %zmm15
-	QUAD $0xd4660558487de262; WORD $0x0000 // vpbroadcastd .LCPI44_1(%rip), %zmm16
-	QUAD $0xd4900d18487de262; WORD $0x0000 // vbroadcastss .LCPI44_16(%rip), %zmm17
-	QUAD $0xd4ba1518487de262; WORD $0x0000 // vbroadcastss .LCPI44_17(%rip), %zmm18
-	QUAD $0xd4d41d58487de262; WORD $0x0000 // vpbroadcastd .LCPI44_18(%rip), %zmm19
-	QUAD $0xd4c62518487de262; WORD $0x0000 // vbroadcastss .LCPI44_19(%rip), %zmm20
+	QUAD $0xfed60518487df262; WORD $0x0000 // vbroadcastss .LCPI44_0(%rip), %zmm0
+	QUAD $0xfdfc0d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_1(%rip), %zmm1
+	QUAD $0xfe761518487df262; WORD $0x0000 // vbroadcastss .LCPI44_2(%rip), %zmm2
+	QUAD $0xfef01d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_3(%rip), %zmm3
+	QUAD $0xfde62518487df262; WORD $0x0000 // vbroadcastss .LCPI44_4(%rip), %zmm4
+	QUAD $0xfe042d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_5(%rip), %zmm5
+	QUAD $0xfe0e3518487df262; WORD $0x0000 // vbroadcastss .LCPI44_6(%rip), %zmm6
+	QUAD $0xfea83d18487df262; WORD $0x0000 // vbroadcastss .LCPI44_7(%rip), %zmm7
+	QUAD $0xfee20518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_8(%rip), %zmm8
+	QUAD $0xfdd00d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_9(%rip), %zmm9
+	QUAD $0xfe961518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_10(%rip), %zmm10
+	QUAD $0xfe281d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_11(%rip), %zmm11
+	QUAD $0xfe3a2518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_12(%rip), %zmm12
+	QUAD $0xfdb02d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_13(%rip), %zmm13
+	QUAD $0xfe223518487d7262; WORD $0x0000 // vbroadcastss .LCPI44_14(%rip), %zmm14
+	QUAD $0xfdc83d18487d7262; WORD $0x0000 // vbroadcastss .LCPI44_15(%rip), %zmm15
+	QUAD $0xfd660558487de262; WORD $0x0000 // vpbroadcastd .LCPI44_1(%rip), %zmm16
+	QUAD $0xfd900d18487de262; WORD $0x0000 // vbroadcastss .LCPI44_16(%rip), %zmm17
+	QUAD $0xfdba1518487de262; WORD $0x0000 // vbroadcastss .LCPI44_17(%rip), %zmm18
+	QUAD $0xfdd41d58487de262; WORD $0x0000 // vpbroadcastd .LCPI44_18(%rip), %zmm19
+	QUAD $0xfdc62518487de262; WORD $0x0000 // vbroadcastss .LCPI44_19(%rip), %zmm20
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB44_2:
 	LONG $0x487ce162; WORD $0x2c28; BYTE $0x3a // vmovaps (%rdx,%rdi), %zmm21
@@ -3212,886 +3212,2027 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
 	LONG $0x38ec8148; WORD $0x0001; BYTE $0x00 // subq $312, %rsp
-	WORD $0x8949; BYTE $0xfd // movq %rdi, %r13
-	LONG $0x003c7f83 // cmpl $0, 60(%rdi)
-	WORD $0x478b; BYTE $0x38 // movl 56(%rdi), %eax
+	LONG $0x38478b44 // movl 56(%rdi), %r8d
+	WORD $0x478b; BYTE $0x3c // movl 60(%rdi), %eax
+	WORD $0xc085 // testl %eax, %eax
 	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
-	WORD $0x1b74 // je .LBB45_52
-	WORD $0xc085 // testl %eax, %eax
-	WORD $0x397e // jle .LBB45_2
-	LONG $0x304d8b49 // movq 48(%r13), %rcx
-	LONG $0xf1af0f48 // imulq %rcx, %rsi
-	WORD $0x2948; BYTE $0xf0 // subq %rsi, %rax
-	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
-	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
-	LONG $0xc14d0f48 // cmovgeq %rcx, %rax
-	WORD $0x29eb // jmp .LBB45_4
-	// .LBB45_52:
-	WORD $0xc085 // testl %eax, %eax
-	LONG $0x0c5e8e0f; WORD $0x0000 // jle .LBB45_53
-	LONG $0x304d8b49 // movq 48(%r13), %rcx
-	LONG $0xf1af0f48 // imulq %rcx, %rsi
-	WORD $0x2948; BYTE $0xf0 // subq %rsi, %rax
-	WORD $0x3948; BYTE $0xc8 // cmpq %rcx, %rax
-	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
-	LONG $0xc14d0f48 // cmovgeq %rcx, %rax
-	LONG $0x000c4be9; BYTE $0x00 // jmp .LBB45_55
-	// .LBB45_2:
-	LONG $0x30458b49 // movq 48(%r13), %rax
+	WORD $0x2174 // je .LBB45_174
+	WORD $0xf883; BYTE $0x02 // cmpl $2, %eax
+	WORD $0x3f75 // jne .LBB45_123
+	WORD $0x8545; BYTE $0xc0 // testl %r8d, %r8d
+	WORD $0x5d7e // jle .LBB45_3
+	LONG $0x30478b48 // movq 48(%rdi), %rax
+	LONG $0xf0af0f48 // imulq %rax, %rsi
+	WORD $0x2949; BYTE $0xf0 // subq %rsi, %r8
+	WORD $0x3949; BYTE $0xc0 // cmpq %rax, %r8
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	LONG $0xc04d0f4c // cmovgeq %rax, %r8
+	WORD $0x4deb // jmp .LBB45_5
+	// .LBB45_174:
+	WORD $0x8545; BYTE $0xc0 // testl %r8d, %r8d
+	LONG $0x23a48e0f; WORD $0x0000 // jle .LBB45_175
+	LONG $0x30478b48 // movq 48(%rdi), %rax
+	LONG $0xf0af0f48 // imulq %rax, %rsi
+	WORD $0x2949; BYTE $0xf0 // subq %rsi, %r8
+	WORD $0x3949; BYTE $0xc0 // cmpq %rax, %r8
 	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	// .LBB45_4:
-	LONG $0xb0458948 // movq %rax, -80(%rbp)
-	LONG $0x60758b49 // movq 96(%r13), %rsi
-	LONG $0x28458b49 // movq 40(%r13), %rax
-	LONG $0xff788d48 // leaq -1(%rax), %rdi
-	QUAD $0xfffffffe450c8d48 // leaq -2(,%rax,2), %rcx
-	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	LONG $0x18b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -232(%rbp)
-	WORD $0x2948; BYTE $0xce // subq %rcx, %rsi
-	LONG $0xd0b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -304(%rbp)
-	LONG $0x05fe8348 // cmpq $5, %rsi
-	LONG $0xf84d0f48 // cmovgeq %rax, %rdi
-	LONG $0xf8bd8948; WORD $0xfffe; BYTE $0xff // movq %rdi, -264(%rbp)
-	LONG $0x58458b49 // movq 88(%r13), %rax
-	LONG $0x30858948; WORD $0xffff; BYTE $0xff // movq %rax, -208(%rbp)
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x3fe68e0f; WORD $0x0000 // jle .LBB45_28
-	LONG $0x18758b49 // movq 24(%r13), %rsi
-	LONG $0x20458b49 // movq 32(%r13), %rax
-	LONG $0xb8458948 // movq %rax, -72(%rbp)
-	LONG $0x08458b49 // movq 8(%r13), %rax
-	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
-	LONG $0x107d8b49 // movq 16(%r13), %rdi
-	LONG $0xf88d8b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rcx
-	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
-	LONG $0x40048d4c // leaq (%rax,%rax,2), %r8
-	LONG $0x2885894c; WORD $0xffff; BYTE $0xff // movq %r8, -216(%rbp)
-	WORD $0x0148; BYTE $0xc9 // addq %rcx, %rcx
-	LONG $0x49048d4c // leaq (%rcx,%rcx,2), %r8
-	LONG $0x2085894c; WORD $0xffff; BYTE $0xff // movq %r8, -224(%rbp)
-	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
-	QUAD $0xffffff1885af0f4c // imulq -232(%rbp), %r8
-	LONG $0x490c8d4c // leaq (%rcx,%rcx,2), %r9
-	WORD $0xff49; BYTE $0xc1 // incq %r9
-	LONG $0xc08d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -320(%rbp)
-	LONG $0x494c8d4c; BYTE $0x02 // leaq 2(%rcx,%rcx,2), %r9
-	LONG $0xa08d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -352(%rbp)
-	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	LONG $0x03c18348 // addq $3, %rcx
-	LONG $0xa88d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -344(%rbp)
-	LONG $0x55af0f49; BYTE $0x50 // imulq 80(%r13), %rdx
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x38958948; WORD $0xffff; BYTE $0xff // movq %rdx, -200(%rbp)
-	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
-	LONG $0x04c18348 // addq $4, %rcx
-	LONG $0xc88d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -312(%rbp)
-	LONG $0x404c8d48; BYTE $0x0c // leaq 12(%rax,%rax,2), %rcx
-	LONG $0xb08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -336(%rbp)
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x08c08348 // addq $8, %rax
-	LONG $0xb8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -328(%rbp)
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x0885894c; WORD $0xffff; BYTE $0xff // movq %r8, -248(%rbp)
-	LONG $0x68b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -152(%rbp)
-	LONG $0x40468d48 // leaq 64(%rsi), %rax
-	LONG $0x00858948; WORD $0xffff; BYTE $0xff // movq %rax, -256(%rbp)
-	LONG $0x10bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -240(%rbp)
-	LONG $0x40478d48 // leaq 64(%rdi), %rax
-	LONG $0xd8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -296(%rbp)
-	QUAD $0x00ffffff4885c748; WORD $0x0000; BYTE $0x00 // movq $0, -184(%rbp)
-	WORD $0x4ceb // jmp .LBB45_6
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_27:
-	LONG $0x48958b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0x38858b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rax
-	LONG $0x10850148; WORD $0xffff; BYTE $0xff // addq %rax, -240(%rbp)
-	LONG $0x088d8b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rcx
-	LONG $0x708d0148; WORD $0xffff; BYTE $0xff // addq %rcx, -144(%rbp)
-	LONG $0xd8850148; WORD $0xfffe; BYTE $0xff // addq %rax, -296(%rbp)
-	LONG $0x48958948; WORD $0xffff; BYTE $0xff // movq %rdx, -184(%rbp)
-	LONG $0x30953b48; WORD $0xffff; BYTE $0xff // cmpq -208(%rbp), %rdx
-	LONG $0x3ead840f; WORD $0x0000 // je .LBB45_28
-	// .LBB45_6:
-	QUAD $0x00fffffef8bd8348 // cmpq $0, -264(%rbp)
-	LONG $0x04918e0f; WORD $0x0000 // jle .LBB45_15
-	LONG $0x48858b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rax
-	QUAD $0xffffff1885af0f48 // imulq -232(%rbp), %rax
-	LONG $0x58858948; WORD $0xffff; BYTE $0xff // movq %rax, -168(%rbp)
-	LONG $0x000018b8; BYTE $0x00 // movl $24, %eax
-	LONG $0xf0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -272(%rbp)
-	QUAD $0x00ffffff6085c748; WORD $0x0000; BYTE $0x00 // movq $0, -160(%rbp)
-	WORD $0x28eb // jmp .LBB45_8
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB45_14:
-	LONG $0x608d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rcx
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	QUAD $0x18fffffef0858348 // addq $24, -272(%rbp)
-	LONG $0x608d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -160(%rbp)
-	LONG $0xf88d3b48; WORD $0xfffe; BYTE $0xff // cmpq -264(%rbp), %rcx
-	LONG $0x043a840f; WORD $0x0000 // je .LBB45_15
-	// .LBB45_8:
-	LONG $0xb07d8348; BYTE $0x00 // cmpq $0, -80(%rbp)
-	WORD $0xd37e // jle .LBB45_14
-	LONG $0x304d8b49 // movq 48(%r13), %rcx
-	LONG $0x50458b49 // movq 80(%r13), %rax
-	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
-	QUAD $0x00000000f5148d48 // leaq (,%rsi,8), %rdx
+	LONG $0xc04d0f4c // cmovgeq %rax, %r8
+	LONG $0x002391e9; BYTE $0x00 // jmp .LBB45_177
+	// .LBB45_123:
+	WORD $0x8545; BYTE $0xc0 // testl %r8d, %r8d
+	LONG $0x57e88e0f; WORD $0x0000 // jle .LBB45_124
+	LONG $0x30478b48 // movq 48(%rdi), %rax
+	LONG $0xf0af0f48 // imulq %rax, %rsi
+	WORD $0x2949; BYTE $0xf0 // subq %rsi, %r8
+	WORD $0x3949; BYTE $0xc0 // cmpq %rax, %r8
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	LONG $0xc04d0f4c // cmovgeq %rax, %r8
+	LONG $0x0057d5e9; BYTE $0x00 // jmp .LBB45_126
+	// .LBB45_3:
+	LONG $0x30478b4c // movq 48(%rdi), %r8
+	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
+	// .LBB45_5:
+	LONG $0x60478b48 // movq 96(%rdi), %rax
+	LONG $0x284f8b48 // movq 40(%rdi), %rcx
+	LONG $0xff498d4c // leaq -1(%rcx), %r9
+	QUAD $0xfffffffe4d148d48 // leaq -2(,%rcx,2), %rdx
 	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
-	LONG $0xc0558948 // movq %rdx, -64(%rbp)
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	LONG $0x68950348; WORD $0xffff; BYTE $0xff // addq -152(%rbp), %rdx
+	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
+	WORD $0x2949; BYTE $0xd2 // subq %rdx, %r10
+	LONG $0x0095894c; WORD $0xffff; BYTE $0xff // movq %r10, -256(%rbp)
+	LONG $0x05fa8349 // cmpq $5, %r10
+	LONG $0xc94d0f4c // cmovgeq %rcx, %r9
+	LONG $0xb84d894c // movq %r9, -72(%rbp)
+	LONG $0x584f8b48 // movq 88(%rdi), %rcx
+	LONG $0xe88d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -280(%rbp)
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0x63f28e0f; WORD $0x0000 // jle .LBB45_247
+	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
+	LONG $0x10518b48 // movq 16(%rcx), %rdx
 	LONG $0xc8558948 // movq %rdx, -56(%rbp)
-	LONG $0x68758b4d // movq 104(%r13), %r14
-	LONG $0x36148d48 // leaq (%rsi,%rsi), %rdx
-	LONG $0x523c8d48 // leaq (%rdx,%rdx,2), %rdi
-	QUAD $0x0000000085348d48 // leaq (,%rax,4), %rsi
-	LONG $0x52048d4c // leaq (%rdx,%rdx,2), %r8
-	WORD $0xff49; BYTE $0xc0 // incq %r8
-	LONG $0xc1af0f4c // imulq %rcx, %r8
-	LONG $0x520c8d4c // leaq (%rdx,%rdx,2), %r9
+	LONG $0x18798b48 // movq 24(%rcx), %rdi
+	LONG $0x20598b4c // movq 32(%rcx), %r11
+	LONG $0x08498b48 // movq 8(%rcx), %rcx
+	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
+	LONG $0xb8558b48 // movq -72(%rbp), %rdx
+	QUAD $0x00000000d50c8d48 // leaq (,%rdx,8), %rcx
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	LONG $0x608d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -160(%rbp)
+	LONG $0x120c8d48 // leaq (%rdx,%rdx), %rcx
+	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
+	LONG $0x68958948; WORD $0xffff; BYTE $0xff // movq %rdx, -152(%rbp)
+	LONG $0xf0af0f48 // imulq %rax, %rsi
+	LONG $0x49048d48 // leaq (%rcx,%rcx,2), %rax
+	WORD $0xff48; BYTE $0xc0 // incq %rax
+	LONG $0x80458948 // movq %rax, -128(%rbp)
+	LONG $0x49448d48; BYTE $0x02 // leaq 2(%rcx,%rcx,2), %rax
+	LONG $0x20858948; WORD $0xffff; BYTE $0xff // movq %rax, -224(%rbp)
+	LONG $0x49448d48; BYTE $0x03 // leaq 3(%rcx,%rcx,2), %rax
+	LONG $0x38858948; WORD $0xffff; BYTE $0xff // movq %rax, -200(%rbp)
+	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
+	LONG $0x14478d48 // leaq 20(%rdi), %rax
+	LONG $0x50858948; WORD $0xffff; BYTE $0xff // movq %rax, -176(%rbp)
+	QUAD $0x000000008845c748 // movq $0, -120(%rbp)
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x30b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -208(%rbp)
+	QUAD $0x00ffffff2885c748; WORD $0x0000; BYTE $0x00 // movq $0, -216(%rbp)
+	LONG $0xb045894c // movq %r8, -80(%rbp)
+	WORD $0x44eb // jmp .LBB45_7
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_119:
+	LONG $0x288d8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rcx
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	LONG $0xc0458b48 // movq -64(%rbp), %rax
+	LONG $0x30850348; WORD $0xffff; BYTE $0xff // addq -208(%rbp), %rax
+	LONG $0xc0458948 // movq %rax, -64(%rbp)
+	LONG $0x88458348; BYTE $0x04 // addq $4, -120(%rbp)
+	LONG $0x288d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -216(%rbp)
+	LONG $0xe88d3b48; WORD $0xfffe; BYTE $0xff // cmpq -280(%rbp), %rcx
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	LONG $0x6312840f; WORD $0x0000 // je .LBB45_247
+	// .LBB45_7:
+	LONG $0x04f88349 // cmpq $4, %r8
+	LONG $0x11708d0f; WORD $0x0000 // jge .LBB45_11
+	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
+	// .LBB45_10:
+	WORD $0x894c; BYTE $0xe8 // movq %r13, %rax
+	LONG $0x02c88348 // orq $2, %rax
+	WORD $0x13eb // jmp .LBB45_20
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB45_19:
+	LONG $0x48ad8b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r13
+	LONG $0x02458d49 // leaq 2(%r13), %rax
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	// .LBB45_20:
+	WORD $0x394c; BYTE $0xc0 // cmpq %r8, %rax
+	LONG $0x06988f0f; WORD $0x0000 // jg .LBB45_21
+	LONG $0xb87d8348; BYTE $0x02 // cmpq $2, -72(%rbp)
+	LONG $0x48858948; WORD $0xffff; BYTE $0xff // movq %rax, -184(%rbp)
+	LONG $0x02668d0f; WORD $0x0000 // jge .LBB45_61
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	// .LBB45_57:
+	LONG $0xb8553b4c // cmpq -72(%rbp), %r10
+	WORD $0xcd7d // jge .LBB45_19
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	LONG $0x30408b49 // movq 48(%r8), %rax
+	LONG $0x50488b49 // movq 80(%r8), %rcx
+	QUAD $0x00000000cd148d48 // leaq (,%rcx,8), %rdx
+	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
+	LONG $0x06e5c149 // shlq $6, %r13
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
+	WORD $0x014c; BYTE $0xee // addq %r13, %rsi
+	LONG $0xc06d034c // addq -64(%rbp), %r13
+	LONG $0x887d8b48 // movq -120(%rbp), %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	LONG $0x68780349 // addq 104(%r8), %rdi
+	LONG $0x0000f5e9; BYTE $0x00 // jmp .LBB45_59
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_60:
+	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
+	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
+	LONG $0x487c7162; WORD $0xc228 // vmovaps %zmm2, %zmm8
+	LONG $0x487c7162; WORD $0xcc28 // vmovaps %zmm4, %zmm9
+	LONG $0x487c7162; WORD $0xd528 // vmovaps %zmm5, %zmm10
+	LONG $0x487c7162; WORD $0xdf28 // vmovaps %zmm7, %zmm11
+	// .LBB45_69:
+	LONG $0x12048d4f // leaq (%r10,%r10), %r8
+	LONG $0x400c8d4f // leaq (%r8,%r8,2), %r9
+	LONG $0xc8af0f4c // imulq %rax, %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	QUAD $0x000d5c29487c1162 // vmovaps %zmm11, (%r13,%r9)
+	QUAD $0x010d7c29487c9162 // vmovaps %zmm7, 64(%r13,%r9)
+	LONG $0x400c8d4f // leaq (%r8,%r8,2), %r9
+	WORD $0xff49; BYTE $0xc1 // incq %r9
+	LONG $0xc8af0f4c // imulq %rax, %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	QUAD $0x000d5429487c1162 // vmovaps %zmm10, (%r13,%r9)
+	QUAD $0x010d6c29487c9162 // vmovaps %zmm5, 64(%r13,%r9)
+	LONG $0x400c8d4f // leaq (%r8,%r8,2), %r9
 	LONG $0x02c18349 // addq $2, %r9
-	LONG $0xc9af0f4c // imulq %rcx, %r9
-	LONG $0x52148d4c // leaq (%rdx,%rdx,2), %r10
-	LONG $0x03c28349 // addq $3, %r10
-	LONG $0xd1af0f4c // imulq %rcx, %r10
-	LONG $0x521c8d4c // leaq (%rdx,%rdx,2), %r11
-	LONG $0x04c38349 // addq $4, %r11
-	LONG $0xd9af0f4c // imulq %rcx, %r11
+	LONG $0xc8af0f4c // imulq %rax, %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	QUAD $0x000d4c29487c1162 // vmovaps %zmm9, (%r13,%r9)
+	QUAD $0x010d6429487c9162 // vmovaps %zmm4, 64(%r13,%r9)
+	LONG $0x400c8d4f // leaq (%r8,%r8,2), %r9
+	LONG $0x03c18349 // addq $3, %r9
+	LONG $0xc8af0f4c // imulq %rax, %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	QUAD $0x000d4429487c1162 // vmovaps %zmm8, (%r13,%r9)
+	QUAD $0x010d5429487c9162 // vmovaps %zmm2, 64(%r13,%r9)
+	LONG $0x400c8d4f // leaq (%r8,%r8,2), %r9
+	LONG $0x04c18349 // addq $4, %r9
+	LONG $0xc8af0f4c // imulq %rax, %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	QUAD $0x000d7429487c9162 // vmovaps %zmm6, (%r13,%r9)
+	QUAD $0x010d4c29487c9162 // vmovaps %zmm1, 64(%r13,%r9)
+	LONG $0x40048d4f // leaq (%r8,%r8,2), %r8
+	LONG $0x05c08349 // addq $5, %r8
+	LONG $0xc0af0f4c // imulq %rax, %r8
+	LONG $0x06e0c149 // shlq $6, %r8
+	QUAD $0x00055c29487c9162 // vmovaps %zmm3, (%r13,%r8)
+	QUAD $0x01054429487c9162 // vmovaps %zmm0, 64(%r13,%r8)
+	WORD $0xff49; BYTE $0xc2 // incq %r10
+	LONG $0xb8553b4c // cmpq -72(%rbp), %r10
+	LONG $0xfea0840f; WORD $0xffff // je .LBB45_19
+	// .LBB45_59:
+	LONG $0x52048d4f // leaq (%r10,%r10,2), %r8
+	LONG $0x487d9262; WORD $0x3c18; BYTE $0xc3 // vbroadcastss (%r11,%r8,8), %zmm7
+	QUAD $0x01c36c18487d9262 // vbroadcastss 4(%r11,%r8,8), %zmm5
+	QUAD $0x02c36418487d9262 // vbroadcastss 8(%r11,%r8,8), %zmm4
+	QUAD $0x03c35418487d9262 // vbroadcastss 12(%r11,%r8,8), %zmm2
+	QUAD $0x04c34c18487d9262 // vbroadcastss 16(%r11,%r8,8), %zmm1
+	QUAD $0x05c34418487d9262 // vbroadcastss 20(%r11,%r8,8), %zmm0
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0xfed48e0f; WORD $0xffff // jle .LBB45_60
+	WORD $0x894d; BYTE $0xd0 // movq %r10, %r8
+	LONG $0xc2af0f4c // imulq %rdx, %r8
+	LONG $0xa045034c // addq -96(%rbp), %r8
+	LONG $0xd04d8b4c // movq -48(%rbp), %r9
+	LONG $0x30498b4d // movq 48(%r9), %r9
+	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
+	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
+	LONG $0x487c7162; WORD $0xc228 // vmovaps %zmm2, %zmm8
+	LONG $0x487c7162; WORD $0xcc28 // vmovaps %zmm4, %zmm9
+	LONG $0x487c7162; WORD $0xd528 // vmovaps %zmm5, %zmm10
+	LONG $0x487c7162; WORD $0xdf28 // vmovaps %zmm7, %zmm11
+	WORD $0xdb31 // xorl %ebx, %ebx
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_68:
+	LONG $0x9f34634c // movslq (%rdi,%rbx,4), %r14
+	LONG $0xf1af0f4d // imulq %r9, %r14
+	LONG $0x487d5262; WORD $0x2018 // vbroadcastss (%r8), %zmm12
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487c3162; WORD $0x2c28; BYTE $0x36 // vmovaps (%rsi,%r14), %zmm13
+	QUAD $0x01367428487c3162 // vmovaps 64(%rsi,%r14), %zmm14
+	LONG $0x481d5262; WORD $0xddb8 // vfmadd231ps %zmm13, %zmm12, %zmm11
+	LONG $0x480dd262; WORD $0xfcb8 // vfmadd231ps %zmm12, %zmm14, %zmm7
+	LONG $0x487d5262; WORD $0x6018; BYTE $0x01 // vbroadcastss 4(%r8), %zmm12
+	LONG $0x481d5262; WORD $0xd5b8 // vfmadd231ps %zmm13, %zmm12, %zmm10
+	LONG $0x480dd262; WORD $0xecb8 // vfmadd231ps %zmm12, %zmm14, %zmm5
+	LONG $0x487d5262; WORD $0x6018; BYTE $0x02 // vbroadcastss 8(%r8), %zmm12
+	LONG $0x481d5262; WORD $0xcdb8 // vfmadd231ps %zmm13, %zmm12, %zmm9
+	LONG $0x480dd262; WORD $0xe4b8 // vfmadd231ps %zmm12, %zmm14, %zmm4
+	LONG $0x487d5262; WORD $0x6018; BYTE $0x03 // vbroadcastss 12(%r8), %zmm12
+	LONG $0x481d5262; WORD $0xc5b8 // vfmadd231ps %zmm13, %zmm12, %zmm8
+	LONG $0x480dd262; WORD $0xd4b8 // vfmadd231ps %zmm12, %zmm14, %zmm2
+	LONG $0x487d5262; WORD $0x6018; BYTE $0x04 // vbroadcastss 16(%r8), %zmm12
+	LONG $0x481dd262; WORD $0xf5b8 // vfmadd231ps %zmm13, %zmm12, %zmm6
+	LONG $0x480dd262; WORD $0xccb8 // vfmadd231ps %zmm12, %zmm14, %zmm1
+	LONG $0x487d5262; WORD $0x6018; BYTE $0x05 // vbroadcastss 20(%r8), %zmm12
+	LONG $0x481dd262; WORD $0xddb8 // vfmadd231ps %zmm13, %zmm12, %zmm3
+	LONG $0x481dd262; WORD $0xc6b8 // vfmadd231ps %zmm14, %zmm12, %zmm0
+	LONG $0x18c08349 // addq $24, %r8
+	WORD $0xff48; BYTE $0xc3 // incq %rbx
+	WORD $0x3948; BYTE $0xd9 // cmpq %rbx, %rcx
+	LONG $0xff64850f; WORD $0xffff // jne .LBB45_68
+	LONG $0xfffe13e9; BYTE $0xff // jmp .LBB45_69
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_61:
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x304a8b48 // movq 48(%rdx), %rcx
+	LONG $0x50728b48 // movq 80(%rdx), %rsi
+	QUAD $0x00000000f5048d48 // leaq (,%rsi,8), %rax
+	LONG $0x40048d4c // leaq (%rax,%rax,2), %r8
+	WORD $0x894d; BYTE $0xee // movq %r13, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x303c8d4e // leaq (%rax,%r14), %r15
+	LONG $0xc075034c // addq -64(%rbp), %r14
+	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
+	LONG $0x04e0c148 // shlq $4, %rax
+	LONG $0x88658b4c // movq -120(%rbp), %r12
+	LONG $0xe6af0f4c // imulq %rsi, %r12
+	LONG $0x6862034c // addq 104(%rdx), %r12
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0xa8458948 // movq %rax, -88(%rbp)
+	LONG $0x000002ba; BYTE $0x00 // movl $2, %edx
+	LONG $0x508d8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r9
+	WORD $0xc031 // xorl %eax, %eax
+	LONG $0x0001dae9; BYTE $0x00 // jmp .LBB45_62
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_63:
+	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
+	LONG $0x487cf162; WORD $0xe928 // vmovaps %zmm1, %zmm5
+	LONG $0x487c7162; WORD $0xc228 // vmovaps %zmm2, %zmm8
+	LONG $0x487c7162; WORD $0xdc28 // vmovaps %zmm4, %zmm11
+	LONG $0x487c7162; WORD $0xf628 // vmovaps %zmm6, %zmm14
+	LONG $0x487ce162; WORD $0xcf28 // vmovaps %zmm7, %zmm17
+	LONG $0x487cc162; WORD $0xd128 // vmovaps %zmm9, %zmm18
+	LONG $0x487cc162; WORD $0xda28 // vmovaps %zmm10, %zmm19
+	LONG $0x487cc162; WORD $0xe428 // vmovaps %zmm12, %zmm20
+	LONG $0x487cc162; WORD $0xed28 // vmovaps %zmm13, %zmm21
+	LONG $0x487cc162; WORD $0xf728 // vmovaps %zmm15, %zmm22
+	LONG $0x487ca162; WORD $0xf828 // vmovaps %zmm16, %zmm23
+	// .LBB45_64:
+	WORD $0x0148; BYTE $0xc0 // addq %rax, %rax
+	LONG $0x40148d48 // leaq (%rax,%rax,2), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cc162; WORD $0x3c29; BYTE $0x16 // vmovaps %zmm23, (%r14,%rdx)
+	QUAD $0x01164429487cc162 // vmovaps %zmm16, 64(%r14,%rdx)
+	LONG $0x40148d48 // leaq (%rax,%rax,2), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cc162; WORD $0x3429; BYTE $0x16 // vmovaps %zmm22, (%r14,%rdx)
+	QUAD $0x01167c29487c5162 // vmovaps %zmm15, 64(%r14,%rdx)
+	LONG $0x40148d48 // leaq (%rax,%rax,2), %rdx
+	LONG $0x02c28348 // addq $2, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cc162; WORD $0x2c29; BYTE $0x16 // vmovaps %zmm21, (%r14,%rdx)
+	QUAD $0x01166c29487c5162 // vmovaps %zmm13, 64(%r14,%rdx)
+	LONG $0x40148d48 // leaq (%rax,%rax,2), %rdx
+	LONG $0x03c28348 // addq $3, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cc162; WORD $0x2429; BYTE $0x16 // vmovaps %zmm20, (%r14,%rdx)
+	QUAD $0x01166429487c5162 // vmovaps %zmm12, 64(%r14,%rdx)
+	LONG $0x40148d48 // leaq (%rax,%rax,2), %rdx
+	LONG $0x04c28348 // addq $4, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cc162; WORD $0x1c29; BYTE $0x16 // vmovaps %zmm19, (%r14,%rdx)
+	QUAD $0x01165429487c5162 // vmovaps %zmm10, 64(%r14,%rdx)
+	LONG $0x40148d48 // leaq (%rax,%rax,2), %rdx
+	LONG $0x05c28348 // addq $5, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cc162; WORD $0x1429; BYTE $0x16 // vmovaps %zmm18, (%r14,%rdx)
+	QUAD $0x01164c29487c5162 // vmovaps %zmm9, 64(%r14,%rdx)
+	LONG $0x40148d48 // leaq (%rax,%rax,2), %rdx
+	LONG $0x06c28348 // addq $6, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cc162; WORD $0x0c29; BYTE $0x16 // vmovaps %zmm17, (%r14,%rdx)
+	QUAD $0x01167c29487cd162 // vmovaps %zmm7, 64(%r14,%rdx)
+	LONG $0x40148d48 // leaq (%rax,%rax,2), %rdx
+	LONG $0x07c28348 // addq $7, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c5162; WORD $0x3429; BYTE $0x16 // vmovaps %zmm14, (%r14,%rdx)
+	QUAD $0x01167429487cd162 // vmovaps %zmm6, 64(%r14,%rdx)
+	LONG $0x40148d48 // leaq (%rax,%rax,2), %rdx
+	LONG $0x08c28348 // addq $8, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c5162; WORD $0x1c29; BYTE $0x16 // vmovaps %zmm11, (%r14,%rdx)
+	QUAD $0x01166429487cd162 // vmovaps %zmm4, 64(%r14,%rdx)
+	LONG $0x40148d48 // leaq (%rax,%rax,2), %rdx
+	LONG $0x09c28348 // addq $9, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c5162; WORD $0x0429; BYTE $0x16 // vmovaps %zmm8, (%r14,%rdx)
+	QUAD $0x01165429487cd162 // vmovaps %zmm2, 64(%r14,%rdx)
+	LONG $0x40148d48 // leaq (%rax,%rax,2), %rdx
+	LONG $0x0ac28348 // addq $10, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cd162; WORD $0x2c29; BYTE $0x16 // vmovaps %zmm5, (%r14,%rdx)
+	QUAD $0x01164c29487cd162 // vmovaps %zmm1, 64(%r14,%rdx)
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0x0bc08348 // addq $11, %rax
+	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487cd162; WORD $0x1c29; BYTE $0x06 // vmovaps %zmm3, (%r14,%rax)
+	QUAD $0x01064429487cd162 // vmovaps %zmm0, 64(%r14,%rax)
+	LONG $0x02528d49 // leaq 2(%r10), %rdx
+	LONG $0x904d8b4c // movq -112(%rbp), %r9
+	LONG $0xa84d034c // addq -88(%rbp), %r9
+	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
+	LONG $0xb8553b48 // cmpq -72(%rbp), %rdx
+	LONG $0xfb6a8f0f; WORD $0xffff // jg .LBB45_57
+	// .LBB45_62:
+	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
+	LONG $0x487dc262; WORD $0x0418; BYTE $0xfb // vbroadcastss (%r11,%rdi,8), %zmm16
+	QUAD $0x01fb7c18487d5262 // vbroadcastss 4(%r11,%rdi,8), %zmm15
+	QUAD $0x02fb6c18487d5262 // vbroadcastss 8(%r11,%rdi,8), %zmm13
+	QUAD $0x03fb6418487d5262 // vbroadcastss 12(%r11,%rdi,8), %zmm12
+	QUAD $0x04fb5418487d5262 // vbroadcastss 16(%r11,%rdi,8), %zmm10
+	QUAD $0x05fb4c18487d5262 // vbroadcastss 20(%r11,%rdi,8), %zmm9
+	QUAD $0x06fb7c18487dd262 // vbroadcastss 24(%r11,%rdi,8), %zmm7
+	QUAD $0x07fb7418487dd262 // vbroadcastss 28(%r11,%rdi,8), %zmm6
+	QUAD $0x08fb6418487dd262 // vbroadcastss 32(%r11,%rdi,8), %zmm4
+	QUAD $0x09fb5418487dd262 // vbroadcastss 36(%r11,%rdi,8), %zmm2
+	QUAD $0x0afb4c18487dd262 // vbroadcastss 40(%r11,%rdi,8), %zmm1
+	WORD $0x8949; BYTE $0xd2 // movq %rdx, %r10
+	QUAD $0x0bfb4418487dd262 // vbroadcastss 44(%r11,%rdi,8), %zmm0
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	LONG $0x904d894c // movq %r9, -112(%rbp)
+	LONG $0xfdba8e0f; WORD $0xffff // jle .LBB45_63
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x30528b48 // movq 48(%rdx), %rdx
+	WORD $0x894c; BYTE $0xcf // movq %r9, %rdi
+	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
+	LONG $0x487cf162; WORD $0xe928 // vmovaps %zmm1, %zmm5
+	LONG $0x487c7162; WORD $0xc228 // vmovaps %zmm2, %zmm8
+	LONG $0x487c7162; WORD $0xdc28 // vmovaps %zmm4, %zmm11
+	LONG $0x487c7162; WORD $0xf628 // vmovaps %zmm6, %zmm14
+	LONG $0x487ce162; WORD $0xcf28 // vmovaps %zmm7, %zmm17
+	LONG $0x487cc162; WORD $0xd128 // vmovaps %zmm9, %zmm18
+	LONG $0x487cc162; WORD $0xda28 // vmovaps %zmm10, %zmm19
+	LONG $0x487cc162; WORD $0xe428 // vmovaps %zmm12, %zmm20
+	LONG $0x487cc162; WORD $0xed28 // vmovaps %zmm13, %zmm21
+	LONG $0x487cc162; WORD $0xf728 // vmovaps %zmm15, %zmm22
+	LONG $0x487ca162; WORD $0xf828 // vmovaps %zmm16, %zmm23
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB45_66:
+	LONG $0x8c1c634b // movslq (%r12,%r9,4), %rbx
+	LONG $0xdaaf0f48 // imulq %rdx, %rbx
+	LONG $0x487d6262; WORD $0x4718; BYTE $0xfb // vbroadcastss -20(%rdi), %zmm24
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0x487c4162; WORD $0x0c28; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm25
+	QUAD $0x011f5428487c4162 // vmovaps 64(%r15,%rbx), %zmm26
+	LONG $0x403d8262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm23
+	LONG $0x402d8262; WORD $0xc0b8 // vfmadd231ps %zmm24, %zmm26, %zmm16
+	LONG $0x487d6262; WORD $0x4718; BYTE $0xfc // vbroadcastss -16(%rdi), %zmm24
+	LONG $0x403d8262; WORD $0xf1b8 // vfmadd231ps %zmm25, %zmm24, %zmm22
+	LONG $0x402d1262; WORD $0xf8b8 // vfmadd231ps %zmm24, %zmm26, %zmm15
+	LONG $0x487d6262; WORD $0x4718; BYTE $0xfd // vbroadcastss -12(%rdi), %zmm24
+	LONG $0x403d8262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm21
+	LONG $0x402d1262; WORD $0xe8b8 // vfmadd231ps %zmm24, %zmm26, %zmm13
+	LONG $0x487d6262; WORD $0x4718; BYTE $0xfe // vbroadcastss -8(%rdi), %zmm24
+	LONG $0x403d8262; WORD $0xe1b8 // vfmadd231ps %zmm25, %zmm24, %zmm20
+	LONG $0x402d1262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm26, %zmm12
+	LONG $0x487d6262; WORD $0x4718; BYTE $0xff // vbroadcastss -4(%rdi), %zmm24
+	LONG $0x403d8262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm19
+	LONG $0x402d1262; WORD $0xd0b8 // vfmadd231ps %zmm24, %zmm26, %zmm10
+	LONG $0x487d6262; WORD $0x0718 // vbroadcastss (%rdi), %zmm24
+	LONG $0x403d8262; WORD $0xd1b8 // vfmadd231ps %zmm25, %zmm24, %zmm18
+	LONG $0x402d1262; WORD $0xc8b8 // vfmadd231ps %zmm24, %zmm26, %zmm9
+	QUAD $0xfb074418487d2262 // vbroadcastss -20(%rdi,%r8), %zmm24
+	LONG $0x403d8262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm17
+	LONG $0x402d9262; WORD $0xf8b8 // vfmadd231ps %zmm24, %zmm26, %zmm7
+	QUAD $0xfc074418487d2262 // vbroadcastss -16(%rdi,%r8), %zmm24
+	LONG $0x403d1262; WORD $0xf1b8 // vfmadd231ps %zmm25, %zmm24, %zmm14
+	LONG $0x402d9262; WORD $0xf0b8 // vfmadd231ps %zmm24, %zmm26, %zmm6
+	QUAD $0xfd074418487d2262 // vbroadcastss -12(%rdi,%r8), %zmm24
+	LONG $0x403d1262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm11
+	LONG $0x402d9262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm26, %zmm4
+	QUAD $0xfe074418487d2262 // vbroadcastss -8(%rdi,%r8), %zmm24
+	LONG $0x403d1262; WORD $0xc1b8 // vfmadd231ps %zmm25, %zmm24, %zmm8
+	LONG $0x402d9262; WORD $0xd0b8 // vfmadd231ps %zmm24, %zmm26, %zmm2
+	QUAD $0xff074418487d2262 // vbroadcastss -4(%rdi,%r8), %zmm24
+	LONG $0x403d9262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm24, %zmm5
+	LONG $0x402d9262; WORD $0xc8b8 // vfmadd231ps %zmm24, %zmm26, %zmm1
+	LONG $0x487d2262; WORD $0x0418; BYTE $0x07 // vbroadcastss (%rdi,%r8), %zmm24
+	LONG $0x403d9262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm3
+	LONG $0x403d9262; WORD $0xc2b8 // vfmadd231ps %zmm26, %zmm24, %zmm0
+	WORD $0xff49; BYTE $0xc1 // incq %r9
+	LONG $0x18c78348 // addq $24, %rdi
+	WORD $0x394c; BYTE $0xce // cmpq %r9, %rsi
+	LONG $0xfeed850f; WORD $0xffff // jne .LBB45_66
+	LONG $0xfffc90e9; BYTE $0xff // jmp .LBB45_64
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB45_21:
+	WORD $0x394d; BYTE $0xc5 // cmpq %r8, %r13
+	WORD $0x327c // jl .LBB45_22
+	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
+	LONG $0x0e7e8f0f; WORD $0x0000 // jg .LBB45_37
+	LONG $0x0011fbe9; BYTE $0x00 // jmp .LBB45_47
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_34:
+	LONG $0x48ad8b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r13
+	WORD $0xff49; BYTE $0xc5 // incq %r13
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	WORD $0x394d; BYTE $0xc5 // cmpq %r8, %r13
+	LONG $0x0e49840f; WORD $0x0000 // je .LBB45_35
+	// .LBB45_22:
+	LONG $0xb87d8348; BYTE $0x04 // cmpq $4, -72(%rbp)
+	LONG $0x48ad894c; WORD $0xffff; BYTE $0xff // movq %r13, -184(%rbp)
+	LONG $0x03078d0f; WORD $0x0000 // jge .LBB45_70
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	// .LBB45_24:
+	WORD $0x894d; BYTE $0xe6 // movq %r12, %r14
+	LONG $0x02ce8349 // orq $2, %r14
+	LONG $0xb8753b4c // cmpq -72(%rbp), %r14
+	LONG $0x07b38e0f; WORD $0x0000 // jle .LBB45_75
+	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
+	// .LBB45_26:
+	LONG $0xb8453b48 // cmpq -72(%rbp), %rax
+	WORD $0xba7d // jge .LBB45_34
+	LONG $0xd0558b4c // movq -48(%rbp), %r10
+	LONG $0x304a8b49 // movq 48(%r10), %rcx
+	LONG $0x50728b49 // movq 80(%r10), %rsi
+	QUAD $0x00000000f5148d48 // leaq (,%rsi,8), %rdx
+	LONG $0x523c8d48 // leaq (%rdx,%rdx,2), %rdi
+	LONG $0x48858b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r8
+	LONG $0x06e0c149 // shlq $6, %r8
+	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
+	QUAD $0xffffff288daf0f4c // imulq -216(%rbp), %r9
+	LONG $0x02e1c149 // shlq $2, %r9
+	LONG $0x684a034d // addq 104(%r10), %r9
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	LONG $0x02148d4e // leaq (%rdx,%r8), %r10
+	LONG $0xc045034c // addq -64(%rbp), %r8
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0xfce28348 // andq $-4, %rdx
+	LONG $0x90558948 // movq %rdx, -112(%rbp)
+	LONG $0x00009ee9; BYTE $0x00 // jmp .LBB45_28
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB45_33:
+	LONG $0x00148d48 // leaq (%rax,%rax), %rdx
+	LONG $0x52348d4c // leaq (%rdx,%rdx,2), %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487c9162; WORD $0x2c29; BYTE $0x30 // vmovaps %zmm5, (%r8,%r14)
+	LONG $0x52348d4c // leaq (%rdx,%rdx,2), %r14
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487c9162; WORD $0x2429; BYTE $0x30 // vmovaps %zmm4, (%r8,%r14)
+	LONG $0x52348d4c // leaq (%rdx,%rdx,2), %r14
+	LONG $0x02c68349 // addq $2, %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487c9162; WORD $0x1c29; BYTE $0x30 // vmovaps %zmm3, (%r8,%r14)
+	LONG $0x52348d4c // leaq (%rdx,%rdx,2), %r14
+	LONG $0x03c68349 // addq $3, %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487c9162; WORD $0x1429; BYTE $0x30 // vmovaps %zmm2, (%r8,%r14)
+	LONG $0x52348d4c // leaq (%rdx,%rdx,2), %r14
+	LONG $0x04c68349 // addq $4, %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487c9162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm1, (%r8,%r14)
 	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
 	LONG $0x05c28348 // addq $5, %rdx
 	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0xcfaf0f48 // imulq %rdi, %rcx
-	LONG $0x58bd0348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rdi
-	LONG $0x50bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -176(%rbp)
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	QUAD $0xfffffef0bdaf0f48 // imulq -272(%rbp), %rdi
-	LONG $0x00bd0348; WORD $0xffff; BYTE $0xff // addq -256(%rbp), %rdi
-	LONG $0xe8bd8948; WORD $0xfffe; BYTE $0xff // movq %rdi, -280(%rbp)
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0xe08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -288(%rbp)
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0xa845894c // movq %r8, -88(%rbp)
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0x984d894c // movq %r9, -104(%rbp)
-	LONG $0x06e2c149 // shlq $6, %r10
-	LONG $0x8855894c // movq %r10, -120(%rbp)
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x789d894c; WORD $0xffff; BYTE $0xff // movq %r11, -136(%rbp)
 	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x40958948; WORD $0xffff; BYTE $0xff // movq %rdx, -192(%rbp)
-	LONG $0x10a58b4c; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %r12
-	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	LONG $0x8075894c // movq %r14, -128(%rbp)
-	WORD $0x69eb // jmp .LBB45_10
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB45_35:
-	LONG $0x90658b4c // movq -112(%rbp), %r12
-	LONG $0x70bd0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rdi
-	LONG $0xe08d8b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rcx
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x39 // vmovaps %zmm4, (%rcx,%rdi)
-	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x39 // vmovaps %zmm3, (%rcx,%rdi)
-	LONG $0x984d8b48 // movq -104(%rbp), %rcx
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x39 // vmovaps %zmm2, (%rcx,%rdi)
-	LONG $0x884d8b48 // movq -120(%rbp), %rcx
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x39 // vmovaps %zmm1, (%rcx,%rdi)
-	LONG $0x788d8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rcx
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x39 // vmovaps %zmm0, (%rcx,%rdi)
-	LONG $0x408d8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rcx
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x39 // vmovaps %zmm5, (%rcx,%rdi)
-	WORD $0xff49; BYTE $0xc7 // incq %r15
-	LONG $0x40c48349 // addq $64, %r12
-	LONG $0xb07d3b4c // cmpq -80(%rbp), %r15
-	LONG $0xfe79840f; WORD $0xffff // je .LBB45_14
-	// .LBB45_10:
-	LONG $0xa07d894c // movq %r15, -96(%rbp)
-	WORD $0x894c; BYTE $0xff // movq %r15, %rdi
-	LONG $0xb84d8b48 // movq -72(%rbp), %rcx
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	LONG $0x487df262; WORD $0x2418; BYTE $0x11 // vbroadcastss (%rcx,%rdx), %zmm4
-	QUAD $0x01115c18487df262 // vbroadcastss 4(%rcx,%rdx), %zmm3
-	QUAD $0x02115418487df262 // vbroadcastss 8(%rcx,%rdx), %zmm2
-	QUAD $0x03114c18487df262 // vbroadcastss 12(%rcx,%rdx), %zmm1
-	QUAD $0x04114418487df262 // vbroadcastss 16(%rcx,%rdx), %zmm0
-	LONG $0x06e7c148 // shlq $6, %rdi
-	QUAD $0x05116c18487df262 // vbroadcastss 20(%rcx,%rdx), %zmm5
-	LONG $0x04f88348 // cmpq $4, %rax
-	LONG $0x9065894c // movq %r12, -112(%rbp)
-	WORD $0x1d7d // jge .LBB45_29
-	LONG $0x108d8b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rcx
-	LONG $0x39248d4c // leaq (%rcx,%rdi), %r12
-	LONG $0xc8758b4c // movq -56(%rbp), %r14
-	WORD $0xd231 // xorl %edx, %edx
-	LONG $0x00013ee9; BYTE $0x00 // jmp .LBB45_12
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_29:
-	LONG $0x306d8b4d // movq 48(%r13), %r13
-	WORD $0x894d; BYTE $0xe8 // movq %r13, %r8
-	LONG $0x08e0c149 // shlq $8, %r8
-	WORD $0x894c; BYTE $0xeb // movq %r13, %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x5b0c8d4c // leaq (%rbx,%rbx,2), %r9
-	LONG $0x07e5c149 // shlq $7, %r13
-	LONG $0xe88d8b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rcx
-	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	LONG $0xc8758b4c // movq -56(%rbp), %r14
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB45_30:
-	LONG $0x487cd162; WORD $0x3428; BYTE $0x24 // vmovaps (%r12), %zmm6
-	LONG $0x584dd262; WORD $0x26b8 // vfmadd231ps (%r14){1to16}, %zmm6, %zmm4
-	LONG $0x36148d49 // leaq (%r14,%rsi), %rdx
-	LONG $0x584dd262; WORD $0x1cb8; BYTE $0x86 // vfmadd231ps (%r14,%rax,4){1to16}, %zmm6, %zmm3
-	WORD $0x0148; BYTE $0xf2 // addq %rsi, %rdx
-	LONG $0x584dd262; WORD $0x14b8; BYTE $0xc6 // vfmadd231ps (%r14,%rax,8){1to16}, %zmm6, %zmm2
-	LONG $0x323c8d4c // leaq (%rdx,%rsi), %r15
-	LONG $0x584df262; WORD $0x0cb8; BYTE $0x82 // vfmadd231ps (%rdx,%rax,4){1to16}, %zmm6, %zmm1
-	LONG $0x584df262; WORD $0x04b8; BYTE $0xc2 // vfmadd231ps (%rdx,%rax,8){1to16}, %zmm6, %zmm0
-	LONG $0x37148d4d // leaq (%r15,%rsi), %r10
-	LONG $0x584dd262; WORD $0x2cb8; BYTE $0x82 // vfmadd231ps (%r10,%rax,4){1to16}, %zmm6, %zmm5
-	LONG $0x487cd162; WORD $0x3428; BYTE $0x1c // vmovaps (%r12,%rbx), %zmm6
-	LONG $0x584dd262; WORD $0x66b8; BYTE $0x01 // vfmadd231ps 4(%r14){1to16}, %zmm6, %zmm4
-	QUAD $0x01865cb8584dd262 // vfmadd231ps 4(%r14,%rax,4){1to16}, %zmm6, %zmm3
-	QUAD $0x01c654b8584dd262 // vfmadd231ps 4(%r14,%rax,8){1to16}, %zmm6, %zmm2
-	QUAD $0x01824cb8584df262 // vfmadd231ps 4(%rdx,%rax,4){1to16}, %zmm6, %zmm1
-	QUAD $0x01c244b8584df262 // vfmadd231ps 4(%rdx,%rax,8){1to16}, %zmm6, %zmm0
-	QUAD $0x01c76cb8584dd262 // vfmadd231ps 4(%r15,%rax,8){1to16}, %zmm6, %zmm5
-	LONG $0x487c9162; WORD $0x3428; BYTE $0x2c // vmovaps (%r12,%r13), %zmm6
-	LONG $0x584dd262; WORD $0x66b8; BYTE $0x02 // vfmadd231ps 8(%r14){1to16}, %zmm6, %zmm4
-	QUAD $0x02865cb8584dd262 // vfmadd231ps 8(%r14,%rax,4){1to16}, %zmm6, %zmm3
-	QUAD $0x02c654b8584dd262 // vfmadd231ps 8(%r14,%rax,8){1to16}, %zmm6, %zmm2
-	QUAD $0x02824cb8584df262 // vfmadd231ps 8(%rdx,%rax,4){1to16}, %zmm6, %zmm1
-	QUAD $0x02c244b8584df262 // vfmadd231ps 8(%rdx,%rax,8){1to16}, %zmm6, %zmm0
-	LONG $0xc049180f // prefetcht0 -64(%rcx)
-	QUAD $0x02c76cb8584dd262 // vfmadd231ps 8(%r15,%rax,8){1to16}, %zmm6, %zmm5
-	LONG $0x487c9162; WORD $0x3428; BYTE $0x0c // vmovaps (%r12,%r9), %zmm6
-	LONG $0x584dd262; WORD $0x66b8; BYTE $0x03 // vfmadd231ps 12(%r14){1to16}, %zmm6, %zmm4
-	QUAD $0x03865cb8584dd262 // vfmadd231ps 12(%r14,%rax,4){1to16}, %zmm6, %zmm3
-	QUAD $0x03c654b8584dd262 // vfmadd231ps 12(%r14,%rax,8){1to16}, %zmm6, %zmm2
-	QUAD $0x03824cb8584df262 // vfmadd231ps 12(%rdx,%rax,4){1to16}, %zmm6, %zmm1
-	QUAD $0x03c244b8584df262 // vfmadd231ps 12(%rdx,%rax,8){1to16}, %zmm6, %zmm0
-	QUAD $0x03c76cb8584dd262 // vfmadd231ps 12(%r15,%rax,8){1to16}, %zmm6, %zmm5
-	WORD $0x180f; BYTE $0x09 // prefetcht0 (%rcx)
-	LONG $0x10c68349 // addq $16, %r14
-	LONG $0x04538d49 // leaq 4(%r11), %rdx
-	LONG $0x08c38349 // addq $8, %r11
-	LONG $0x60c18348 // addq $96, %rcx
-	WORD $0x014d; BYTE $0xc4 // addq %r8, %r12
-	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
-	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
-	LONG $0xfef98e0f; WORD $0xffff // jle .LBB45_30
-	// .LBB45_12:
-	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	WORD $0x2948; BYTE $0xd1 // subq %rdx, %rcx
-	WORD $0x717e // jle .LBB45_13
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0x30458b4d // movq 48(%r13), %r8
-	LONG $0x06e0c149 // shlq $6, %r8
-	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	LONG $0xa07d8b4c // movq -96(%rbp), %r15
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_32:
-	LONG $0x8e148d4b // leaq (%r14,%r9,4), %rdx
-	LONG $0x487cd162; WORD $0x3428; BYTE $0x24 // vmovaps (%r12), %zmm6
-	LONG $0x584d9262; WORD $0x24b8; BYTE $0x8e // vfmadd231ps (%r14,%r9,4){1to16}, %zmm6, %zmm4
-	LONG $0x584df262; WORD $0x1cb8; BYTE $0x16 // vfmadd231ps (%rsi,%rdx){1to16}, %zmm6, %zmm3
-	WORD $0x0148; BYTE $0xf2 // addq %rsi, %rdx
-	LONG $0x584df262; WORD $0x14b8; BYTE $0x16 // vfmadd231ps (%rsi,%rdx){1to16}, %zmm6, %zmm2
-	WORD $0x0148; BYTE $0xf2 // addq %rsi, %rdx
-	LONG $0x584df262; WORD $0x0cb8; BYTE $0x16 // vfmadd231ps (%rsi,%rdx){1to16}, %zmm6, %zmm1
-	WORD $0x0148; BYTE $0xf2 // addq %rsi, %rdx
-	LONG $0x584df262; WORD $0x04b8; BYTE $0x16 // vfmadd231ps (%rsi,%rdx){1to16}, %zmm6, %zmm0
-	WORD $0x0148; BYTE $0xf2 // addq %rsi, %rdx
-	LONG $0x584df262; WORD $0x2cb8; BYTE $0x16 // vfmadd231ps (%rsi,%rdx){1to16}, %zmm6, %zmm5
-	WORD $0xff49; BYTE $0xc1 // incq %r9
-	WORD $0x014d; BYTE $0xc4 // addq %r8, %r12
-	WORD $0x394c; BYTE $0xc9 // cmpq %r9, %rcx
-	WORD $0xb475 // jne .LBB45_32
-	WORD $0x0aeb // jmp .LBB45_33
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB45_13:
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xa07d8b4c // movq -96(%rbp), %r15
-	// .LBB45_33:
-	LONG $0x80758b4c // movq -128(%rbp), %r14
-	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	LONG $0xfd6b840f; WORD $0xffff // je .LBB45_35
-	LONG $0x404d6349 // movslq 64(%r13), %rcx
-	LONG $0x509d8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r11
-	WORD $0x894d; BYTE $0xd9 // movq %r11, %r9
-	LONG $0xc9af0f4c // imulq %rcx, %r9
-	WORD $0x014d; BYTE $0xf1 // addq %r14, %r9
-	LONG $0x4455634d // movslq 68(%r13), %r10
-	LONG $0xd7af0f4d // imulq %r15, %r10
-	LONG $0x11148d4b // leaq (%r9,%r10), %rdx
-	LONG $0x4845634d // movslq 72(%r13), %r8
-	LONG $0xd8af0f4d // imulq %r8, %r11
-	LONG $0x705d034d // addq 112(%r13), %r11
-	LONG $0x4c5d6349 // movslq 76(%r13), %rbx
-	LONG $0xdfaf0f49 // imulq %r15, %rbx
-	LONG $0x487c9162; WORD $0x3428; BYTE $0x0a // vmovaps (%r10,%r9), %zmm6
-	LONG $0x484db262; WORD $0x24a8; BYTE $0x1b // vfmadd213ps (%rbx,%r11), %zmm6, %zmm4
-	LONG $0x1b0c8d4d // leaq (%r11,%rbx), %r9
-	LONG $0x487cf162; WORD $0x3428; BYTE $0x11 // vmovaps (%rcx,%rdx), %zmm6
-	LONG $0x484d9262; WORD $0x1ca8; BYTE $0x08 // vfmadd213ps (%r8,%r9), %zmm6, %zmm3
-	LONG $0x487cf162; WORD $0x3428; BYTE $0x4a // vmovaps (%rdx,%rcx,2), %zmm6
-	LONG $0x484d9262; WORD $0x14a8; BYTE $0x41 // vfmadd213ps (%r9,%r8,2), %zmm6, %zmm2
-	LONG $0x49148d4c // leaq (%rcx,%rcx,2), %r10
-	LONG $0x487cb162; WORD $0x3428; BYTE $0x12 // vmovaps (%rdx,%r10), %zmm6
-	LONG $0x40148d4f // leaq (%r8,%r8,2), %r10
-	LONG $0x484d9262; WORD $0x0ca8; BYTE $0x11 // vfmadd213ps (%r9,%r10), %zmm6, %zmm1
-	LONG $0x487cf162; WORD $0x3428; BYTE $0x8a // vmovaps (%rdx,%rcx,4), %zmm6
-	LONG $0x484d9262; WORD $0x04a8; BYTE $0x81 // vfmadd213ps (%r9,%r8,4), %zmm6, %zmm0
-	LONG $0x890c8d48 // leaq (%rcx,%rcx,4), %rcx
-	LONG $0x487cf162; WORD $0x3428; BYTE $0x0a // vmovaps (%rdx,%rcx), %zmm6
-	LONG $0x800c8d4b // leaq (%r8,%r8,4), %rcx
-	LONG $0x484dd262; WORD $0x2ca8; BYTE $0x09 // vfmadd213ps (%r9,%rcx), %zmm6, %zmm5
-	LONG $0xfffcc9e9; BYTE $0xff // jmp .LBB45_35
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_15:
-	QUAD $0x04fffffed0bd8348 // cmpq $4, -304(%rbp)
-	LONG $0xfb128f0f; WORD $0xffff // jg .LBB45_27
-	QUAD $0x02fffffed0bd8348 // cmpq $2, -304(%rbp)
-	LONG $0x02448e0f; WORD $0x0000 // jle .LBB45_17
-	LONG $0xb07d8348; BYTE $0x00 // cmpq $0, -80(%rbp)
-	LONG $0xfaf98e0f; WORD $0xffff // jle .LBB45_27
-	LONG $0x30458b49 // movq 48(%r13), %rax
-	LONG $0x504d8b49 // movq 80(%r13), %rcx
-	LONG $0x28958b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
-	LONG $0x68b58b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rsi
-	WORD $0x0148; BYTE $0xf2 // addq %rsi, %rdx
-	LONG $0x685d8b49 // movq 104(%r13), %rbx
-	LONG $0x48858b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r8
-	QUAD $0xffffff1885af0f4c // imulq -232(%rbp), %r8
-	LONG $0x20bd8b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rdi
-	WORD $0x0149; BYTE $0xf8 // addq %rdi, %r8
-	LONG $0x7885894c; WORD $0xffff; BYTE $0xff // movq %r8, -136(%rbp)
-	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
-	LONG $0xc7af0f4c // imulq %rdi, %r8
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	QUAD $0xfffffec0bdaf0f48 // imulq -320(%rbp), %rdi
-	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
-	QUAD $0xfffffea08daf0f4c // imulq -352(%rbp), %r9
-	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	QUAD $0xfffffea89daf0f4c // imulq -344(%rbp), %r11
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xb0b58b4c; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %r14
-	LONG $0xf1af0f4c // imulq %rcx, %r14
-	WORD $0x0149; BYTE $0xf6 // addq %rsi, %r14
-	LONG $0xb8bd8b4c; WORD $0xfffe; BYTE $0xff // movq -328(%rbp), %r15
-	LONG $0xf9af0f4c // imulq %rcx, %r15
-	WORD $0x0149; BYTE $0xf7 // addq %rsi, %r15
-	LONG $0xc8a58b4c; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %r12
-	LONG $0xe1af0f4c // imulq %rcx, %r12
-	WORD $0x0149; BYTE $0xf4 // addq %rsi, %r12
-	LONG $0x0001ba41; WORD $0x0000 // movl $1, %r10d
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0xc845894c // movq %r8, -56(%rbp)
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x807d8948 // movq %rdi, -128(%rbp)
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0xa84d894c // movq %r9, -88(%rbp)
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x985d894c // movq %r11, -104(%rbp)
-	LONG $0x108d8b4c; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %r9
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	LONG $0x885d8948 // movq %rbx, -120(%rbp)
-	WORD $0x5ceb // jmp .LBB45_38
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB45_43:
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x7085034c; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %r8
-	LONG $0xc8758b48 // movq -56(%rbp), %rsi
-	LONG $0x487cb162; WORD $0x1429; BYTE $0x06 // vmovaps %zmm2, (%rsi,%r8)
-	LONG $0x80758b48 // movq -128(%rbp), %rsi
-	LONG $0x487cb162; WORD $0x0c29; BYTE $0x06 // vmovaps %zmm1, (%rsi,%r8)
-	LONG $0xa8758b48 // movq -88(%rbp), %rsi
-	LONG $0x487cb162; WORD $0x0429; BYTE $0x06 // vmovaps %zmm0, (%rsi,%r8)
-	LONG $0x98758b48 // movq -104(%rbp), %rsi
-	LONG $0x487cb162; WORD $0x1c29; BYTE $0x06 // vmovaps %zmm3, (%rsi,%r8)
-	LONG $0x90758b48 // movq -112(%rbp), %rsi
-	LONG $0x01568d4c // leaq 1(%rsi), %r10
-	LONG $0x40c18349 // addq $64, %r9
-	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
-	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
-	LONG $0xf9d0840f; WORD $0xffff // je .LBB45_27
-	// .LBB45_38:
-	LONG $0xb8758b48 // movq -72(%rbp), %rsi
-	LONG $0x28bd8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdi
-	LONG $0x487df262; WORD $0x1418; BYTE $0x3e // vbroadcastss (%rsi,%rdi), %zmm2
-	QUAD $0x013e4c18487df262 // vbroadcastss 4(%rsi,%rdi), %zmm1
-	QUAD $0x023e4418487df262 // vbroadcastss 8(%rsi,%rdi), %zmm0
-	LONG $0x9055894c // movq %r10, -112(%rbp)
-	QUAD $0x033e5c18487df262 // vbroadcastss 12(%rsi,%rdi), %zmm3
-	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
-	WORD $0x3a7e // jle .LBB45_41
-	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
-	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_40:
-	LONG $0x487cd162; WORD $0x2328 // vmovaps (%r11), %zmm4
-	LONG $0x585db262; WORD $0x14b8; BYTE $0x92 // vfmadd231ps (%rdx,%r10,4){1to16}, %zmm4, %zmm2
-	LONG $0x585d9262; WORD $0x0cb8; BYTE $0x94 // vfmadd231ps (%r12,%r10,4){1to16}, %zmm4, %zmm1
-	LONG $0x585d9262; WORD $0x04b8; BYTE $0x97 // vfmadd231ps (%r15,%r10,4){1to16}, %zmm4, %zmm0
-	LONG $0x585d9262; WORD $0x1cb8; BYTE $0x96 // vfmadd231ps (%r14,%r10,4){1to16}, %zmm4, %zmm3
-	WORD $0xff49; BYTE $0xc2 // incq %r10
-	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
-	WORD $0x394c; BYTE $0xd1 // cmpq %r10, %rcx
-	WORD $0xd375 // jne .LBB45_40
-	// .LBB45_41:
-	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	LONG $0xff3a840f; WORD $0xffff // je .LBB45_43
-	LONG $0x4055634d // movslq 64(%r13), %r10
-	LONG $0xa04d894c // movq %r9, -96(%rbp)
-	LONG $0x788d8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r9
-	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
-	LONG $0xdaaf0f4d // imulq %r10, %r11
-	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
-	LONG $0x445d6349 // movslq 68(%r13), %rbx
-	LONG $0xd8af0f49 // imulq %r8, %rbx
-	LONG $0x1b348d49 // leaq (%r11,%rbx), %rsi
-	LONG $0xc0758948 // movq %rsi, -64(%rbp)
-	LONG $0x48756349 // movslq 72(%r13), %rsi
-	LONG $0xceaf0f4c // imulq %rsi, %r9
-	LONG $0x704d034d // addq 112(%r13), %r9
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0x4c6d634d // movslq 76(%r13), %r13
-	LONG $0xe8af0f4d // imulq %r8, %r13
-	LONG $0x487cb162; WORD $0x2428; BYTE $0x1b // vmovaps (%rbx,%r11), %zmm4
-	QUAD $0x000d54a8485d9262 // vfmadd213ps (%r13,%r9), %zmm4, %zmm2
-	WORD $0x014d; BYTE $0xe9 // addq %r13, %r9
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
-	LONG $0x487cd162; WORD $0x2428; BYTE $0x3a // vmovaps (%r10,%rdi), %zmm4
-	LONG $0x485db262; WORD $0x0ca8; BYTE $0x0e // vfmadd213ps (%rsi,%r9), %zmm4, %zmm1
-	LONG $0x487cb162; WORD $0x2428; BYTE $0x57 // vmovaps (%rdi,%r10,2), %zmm4
-	LONG $0x485dd262; WORD $0x04a8; BYTE $0x71 // vfmadd213ps (%r9,%rsi,2), %zmm4, %zmm0
-	LONG $0x52148d4f // leaq (%r10,%r10,2), %r10
-	LONG $0x487cb162; WORD $0x2428; BYTE $0x17 // vmovaps (%rdi,%r10), %zmm4
-	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
-	LONG $0x485dd262; WORD $0x1ca8; BYTE $0x31 // vfmadd213ps (%r9,%rsi), %zmm4, %zmm3
-	LONG $0xa04d8b4c // movq -96(%rbp), %r9
-	LONG $0x885d8b48 // movq -120(%rbp), %rbx
-	LONG $0xfffea0e9; BYTE $0xff // jmp .LBB45_43
-	// .LBB45_17:
-	LONG $0xb07d8348; BYTE $0x02 // cmpq $2, -80(%rbp)
-	LONG $0x019c8d0f; WORD $0x0000 // jge .LBB45_44
-	WORD $0xc031 // xorl %eax, %eax
-	// .LBB45_19:
-	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
-	LONG $0xf8a98d0f; WORD $0xffff // jge .LBB45_27
-	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	LONG $0x01cf8349 // orq $1, %r15
-	LONG $0x304d8b49 // movq 48(%r13), %rcx
-	LONG $0x50558b49 // movq 80(%r13), %rdx
-	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x68bd8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdi
-	WORD $0x0148; BYTE $0xfe // addq %rdi, %rsi
-	LONG $0x684d8b4d // movq 104(%r13), %r9
-	LONG $0x48958b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r10
-	QUAD $0xffffff1895af0f4c // imulq -232(%rbp), %r10
-	LONG $0x20858b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r8
-	WORD $0x014d; BYTE $0xc2 // addq %r8, %r10
-	LONG $0xc855894c // movq %r10, -56(%rbp)
-	WORD $0x8949; BYTE $0xca // movq %rcx, %r10
-	LONG $0xd0af0f4d // imulq %r8, %r10
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
-	QUAD $0xfffffec085af0f4c // imulq -320(%rbp), %r8
-	WORD $0x8948; BYTE $0xc3 // movq %rax, %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x109d0348; WORD $0xffff; BYTE $0xff // addq -240(%rbp), %rbx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0xc8b58b4c; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %r14
-	LONG $0xf2af0f4c // imulq %rdx, %r14
-	WORD $0x0149; BYTE $0xfe // addq %rdi, %r14
-	LONG $0x06e2c149 // shlq $6, %r10
-	LONG $0x9055894c // movq %r10, -112(%rbp)
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0xa045894c // movq %r8, -96(%rbp)
-	LONG $0xc04d894c // movq %r9, -64(%rbp)
-	WORD $0x42eb // jmp .LBB45_21
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB45_26:
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x70850348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rax
-	LONG $0x907d8b48 // movq -112(%rbp), %rdi
-	LONG $0x487cf162; WORD $0x0429; BYTE $0x07 // vmovaps %zmm0, (%rdi,%rax)
-	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x07 // vmovaps %zmm1, (%rdi,%rax)
-	LONG $0x017b8d4d // leaq 1(%r11), %r15
-	LONG $0x40c38348 // addq $64, %rbx
-	WORD $0x894c; BYTE $0xd8 // movq %r11, %rax
-	LONG $0xb05d3b4c // cmpq -80(%rbp), %r11
-	LONG $0xf7da840f; WORD $0xffff // je .LBB45_27
-	// .LBB45_21:
-	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
-	LONG $0x28858b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r8
-	LONG $0x487db262; WORD $0x0418; BYTE $0x07 // vbroadcastss (%rdi,%r8), %zmm0
-	WORD $0x894d; BYTE $0xfb // movq %r15, %r11
-	QUAD $0x01074c18487db262 // vbroadcastss 4(%rdi,%r8), %zmm1
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x277e // jle .LBB45_24
-	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
+	LONG $0x487cd162; WORD $0x0429; BYTE $0x10 // vmovaps %zmm0, (%r8,%rdx)
+	WORD $0xff48; BYTE $0xc0 // incq %rax
+	LONG $0xb8453b48 // cmpq -72(%rbp), %rax
+	LONG $0xfeca840f; WORD $0xffff // je .LBB45_34
+	// .LBB45_28:
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0xd7af0f48 // imulq %rdi, %rdx
+	LONG $0x40348d4c // leaq (%rax,%rax,2), %r14
+	LONG $0x487d9262; WORD $0x2c18; BYTE $0xf3 // vbroadcastss (%r11,%r14,8), %zmm5
+	QUAD $0x01f36418487d9262 // vbroadcastss 4(%r11,%r14,8), %zmm4
+	QUAD $0x02f35c18487d9262 // vbroadcastss 8(%r11,%r14,8), %zmm3
+	QUAD $0x03f35418487d9262 // vbroadcastss 12(%r11,%r14,8), %zmm2
+	QUAD $0x04f34c18487d9262 // vbroadcastss 16(%r11,%r14,8), %zmm1
+	LONG $0xa0550348 // addq -96(%rbp), %rdx
+	QUAD $0x05f34418487d9262 // vbroadcastss 20(%r11,%r14,8), %zmm0
+	LONG $0x04fe8348 // cmpq $4, %rsi
+	WORD $0x167d // jge .LBB45_80
+	WORD $0x894d; BYTE $0xce // movq %r9, %r14
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB45_23:
-	LONG $0x487cd162; WORD $0x1728 // vmovaps (%r15), %zmm2
-	LONG $0x586db262; WORD $0x04b8; BYTE $0xa6 // vfmadd231ps (%rsi,%r12,4){1to16}, %zmm2, %zmm0
-	LONG $0x586d9262; WORD $0x0cb8; BYTE $0xa6 // vfmadd231ps (%r14,%r12,4){1to16}, %zmm2, %zmm1
-	WORD $0xff49; BYTE $0xc4 // incq %r12
-	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
-	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
-	WORD $0xe175 // jne .LBB45_23
-	// .LBB45_24:
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xff78840f; WORD $0xffff // je .LBB45_26
-	LONG $0x407d634d // movslq 64(%r13), %r15
-	LONG $0xc8458b4c // movq -56(%rbp), %r8
-	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
-	LONG $0xe7af0f4d // imulq %r15, %r12
-	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x446f634c // movslq 68(%rdi), %r13
-	LONG $0xe8af0f4c // imulq %rax, %r13
-	LONG $0x2c0c8d4f // leaq (%r12,%r13), %r9
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x4857634c // movslq 72(%rdi), %r10
-	LONG $0xc2af0f4d // imulq %r10, %r8
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x7047034c // addq 112(%rdi), %r8
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x4c7f6348 // movslq 76(%rdi), %rdi
-	LONG $0xf8af0f48 // imulq %rax, %rdi
-	QUAD $0x00255428487c9162 // vmovaps (%r13,%r12), %zmm2
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0x486db262; WORD $0x04a8; BYTE $0x07 // vfmadd213ps (%rdi,%r8), %zmm2, %zmm0
-	WORD $0x014c; BYTE $0xc7 // addq %r8, %rdi
-	LONG $0x487c9162; WORD $0x1428; BYTE $0x0f // vmovaps (%r15,%r9), %zmm2
-	LONG $0xc04d8b4c // movq -64(%rbp), %r9
-	LONG $0x486dd262; WORD $0x0ca8; BYTE $0x3a // vfmadd213ps (%r10,%rdi), %zmm2, %zmm1
-	LONG $0xffff09e9; BYTE $0xff // jmp .LBB45_26
-	// .LBB45_44:
-	LONG $0x304d8b49 // movq 48(%r13), %rcx
-	LONG $0x50558b49 // movq 80(%r13), %rdx
-	LONG $0x28b58b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rsi
-	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
-	WORD $0x0148; BYTE $0xc6 // addq %rax, %rsi
-	LONG $0x684d8b4d // movq 104(%r13), %r9
-	LONG $0x48858b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r8
-	QUAD $0xffffff1885af0f4c // imulq -232(%rbp), %r8
-	LONG $0x20bd8b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rdi
-	WORD $0x0149; BYTE $0xf8 // addq %rdi, %r8
-	LONG $0x8045894c // movq %r8, -128(%rbp)
-	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
-	LONG $0xc7af0f4c // imulq %rdi, %r8
-	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
-	QUAD $0xfffffec0bdaf0f48 // imulq -320(%rbp), %rdi
+	LONG $0x000144e9; BYTE $0x00 // jmp .LBB45_30
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_80:
+	LONG $0xd05d8b48 // movq -48(%rbp), %rbx
+	LONG $0x307b8b4c // movq 48(%rbx), %r15
+	LONG $0x0004bc41; WORD $0x0000 // movl $4, %r12d
+	WORD $0x894d; BYTE $0xce // movq %r9, %r14
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_81:
+	LONG $0x008a180f; WORD $0x0008; BYTE $0x00 // prefetcht0 2048(%rdx)
+	LONG $0x408a180f; WORD $0x0008; BYTE $0x00 // prefetcht0 2112(%rdx)
+	WORD $0x634d; BYTE $0x2e // movslq (%r14), %r13
+	LONG $0xefaf0f4d // imulq %r15, %r13
+	LONG $0x06e5c149 // shlq $6, %r13
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x2a // vmovaps (%r10,%r13), %zmm6
+	LONG $0x584df262; WORD $0x2ab8 // vfmadd231ps (%rdx){1to16}, %zmm6, %zmm5
+	LONG $0x584df262; WORD $0x62b8; BYTE $0x01 // vfmadd231ps 4(%rdx){1to16}, %zmm6, %zmm4
+	LONG $0x584df262; WORD $0x5ab8; BYTE $0x02 // vfmadd231ps 8(%rdx){1to16}, %zmm6, %zmm3
+	LONG $0x584df262; WORD $0x52b8; BYTE $0x03 // vfmadd231ps 12(%rdx){1to16}, %zmm6, %zmm2
+	LONG $0x584df262; WORD $0x4ab8; BYTE $0x04 // vfmadd231ps 16(%rdx){1to16}, %zmm6, %zmm1
+	LONG $0x584df262; WORD $0x42b8; BYTE $0x05 // vfmadd231ps 20(%rdx){1to16}, %zmm6, %zmm0
+	LONG $0x046e634d // movslq 4(%r14), %r13
+	LONG $0xefaf0f4d // imulq %r15, %r13
+	LONG $0x06e5c149 // shlq $6, %r13
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x2a // vmovaps (%r10,%r13), %zmm6
+	LONG $0x584df262; WORD $0x6ab8; BYTE $0x06 // vfmadd231ps 24(%rdx){1to16}, %zmm6, %zmm5
+	LONG $0x584df262; WORD $0x62b8; BYTE $0x07 // vfmadd231ps 28(%rdx){1to16}, %zmm6, %zmm4
+	LONG $0x584df262; WORD $0x5ab8; BYTE $0x08 // vfmadd231ps 32(%rdx){1to16}, %zmm6, %zmm3
+	LONG $0x584df262; WORD $0x52b8; BYTE $0x09 // vfmadd231ps 36(%rdx){1to16}, %zmm6, %zmm2
+	LONG $0x584df262; WORD $0x4ab8; BYTE $0x0a // vfmadd231ps 40(%rdx){1to16}, %zmm6, %zmm1
+	LONG $0x584df262; WORD $0x42b8; BYTE $0x0b // vfmadd231ps 44(%rdx){1to16}, %zmm6, %zmm0
+	LONG $0x086e634d // movslq 8(%r14), %r13
+	LONG $0xefaf0f4d // imulq %r15, %r13
+	LONG $0x06e5c149 // shlq $6, %r13
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x2a // vmovaps (%r10,%r13), %zmm6
+	LONG $0x584df262; WORD $0x6ab8; BYTE $0x0c // vfmadd231ps 48(%rdx){1to16}, %zmm6, %zmm5
+	LONG $0x584df262; WORD $0x62b8; BYTE $0x0d // vfmadd231ps 52(%rdx){1to16}, %zmm6, %zmm4
+	LONG $0x584df262; WORD $0x5ab8; BYTE $0x0e // vfmadd231ps 56(%rdx){1to16}, %zmm6, %zmm3
+	LONG $0x584df262; WORD $0x52b8; BYTE $0x0f // vfmadd231ps 60(%rdx){1to16}, %zmm6, %zmm2
+	LONG $0x584df262; WORD $0x4ab8; BYTE $0x10 // vfmadd231ps 64(%rdx){1to16}, %zmm6, %zmm1
+	LONG $0x584df262; WORD $0x42b8; BYTE $0x11 // vfmadd231ps 68(%rdx){1to16}, %zmm6, %zmm0
+	LONG $0x0c6e634d // movslq 12(%r14), %r13
+	LONG $0xefaf0f4d // imulq %r15, %r13
+	LONG $0x06e5c149 // shlq $6, %r13
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x2a // vmovaps (%r10,%r13), %zmm6
+	LONG $0x584df262; WORD $0x6ab8; BYTE $0x12 // vfmadd231ps 72(%rdx){1to16}, %zmm6, %zmm5
+	LONG $0x584df262; WORD $0x62b8; BYTE $0x13 // vfmadd231ps 76(%rdx){1to16}, %zmm6, %zmm4
+	LONG $0x584df262; WORD $0x5ab8; BYTE $0x14 // vfmadd231ps 80(%rdx){1to16}, %zmm6, %zmm3
+	LONG $0x584df262; WORD $0x52b8; BYTE $0x15 // vfmadd231ps 84(%rdx){1to16}, %zmm6, %zmm2
+	LONG $0x584df262; WORD $0x4ab8; BYTE $0x16 // vfmadd231ps 88(%rdx){1to16}, %zmm6, %zmm1
+	LONG $0x584df262; WORD $0x42b8; BYTE $0x17 // vfmadd231ps 92(%rdx){1to16}, %zmm6, %zmm0
+	LONG $0x10c68349 // addq $16, %r14
+	LONG $0x60c28348 // addq $96, %rdx
+	LONG $0x04c48349 // addq $4, %r12
+	WORD $0x3949; BYTE $0xf4 // cmpq %rsi, %r12
+	LONG $0xfeeb8e0f; WORD $0xffff // jle .LBB45_81
+	LONG $0x90658b4c // movq -112(%rbp), %r12
+	// .LBB45_30:
+	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
+	WORD $0x294d; BYTE $0xe7 // subq %r12, %r15
+	LONG $0xfdcb8e0f; WORD $0xffff // jle .LBB45_33
+	LONG $0xd05d8b48 // movq -48(%rbp), %rbx
+	LONG $0x30638b4c // movq 48(%rbx), %r12
+	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
+	// .LBB45_32:
+	LONG $0xae1c634b // movslq (%r14,%r13,4), %rbx
+	LONG $0xdcaf0f49 // imulq %r12, %rbx
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x1a // vmovaps (%r10,%rbx), %zmm6
+	LONG $0x584df262; WORD $0x2ab8 // vfmadd231ps (%rdx){1to16}, %zmm6, %zmm5
+	LONG $0x584df262; WORD $0x62b8; BYTE $0x01 // vfmadd231ps 4(%rdx){1to16}, %zmm6, %zmm4
+	LONG $0x584df262; WORD $0x5ab8; BYTE $0x02 // vfmadd231ps 8(%rdx){1to16}, %zmm6, %zmm3
+	LONG $0x584df262; WORD $0x52b8; BYTE $0x03 // vfmadd231ps 12(%rdx){1to16}, %zmm6, %zmm2
+	LONG $0x584df262; WORD $0x4ab8; BYTE $0x04 // vfmadd231ps 16(%rdx){1to16}, %zmm6, %zmm1
+	LONG $0x584df262; WORD $0x42b8; BYTE $0x05 // vfmadd231ps 20(%rdx){1to16}, %zmm6, %zmm0
+	LONG $0x18c28348 // addq $24, %rdx
+	WORD $0xff49; BYTE $0xc5 // incq %r13
+	WORD $0x394d; BYTE $0xef // cmpq %r13, %r15
+	WORD $0xb875 // jne .LBB45_32
+	LONG $0xfffd73e9; BYTE $0xff // jmp .LBB45_33
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_70:
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x30428b48 // movq 48(%rdx), %rax
+	LONG $0x50728b48 // movq 80(%rdx), %rsi
+	QUAD $0x00000000f50c8d48 // leaq (,%rsi,8), %rcx
+	LONG $0x49048d4c // leaq (%rcx,%rcx,2), %r8
+	WORD $0x894c; BYTE $0xe9 // movq %r13, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0xc89d8b48; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %rbx
-	LONG $0xdaaf0f48 // imulq %rdx, %rbx
-	WORD $0x0148; BYTE $0xc3 // addq %rax, %rbx
-	LONG $0x0002bb41; WORD $0x0000 // movl $2, %r11d
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0xa045894c // movq %r8, -96(%rbp)
+	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
+	LONG $0x0f3c8d4c // leaq (%rdi,%rcx), %r15
+	LONG $0xc04d0348 // addq -64(%rbp), %rcx
+	LONG $0x88758b4c // movq -120(%rbp), %r14
+	LONG $0xf6af0f4c // imulq %rsi, %r14
+	LONG $0x6872034c // addq 104(%rdx), %r14
+	LONG $0x000004ba; BYTE $0x00 // movl $4, %edx
+	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
+	LONG $0x000291e9; BYTE $0x00 // jmp .LBB45_71
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB45_74:
+	WORD $0x014d; BYTE $0xed // addq %r13, %r13
+	QUAD $0x000000006d148d4a // leaq (,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x3c29; BYTE $0x11 // vmovaps %zmm23, (%rcx,%rdx)
+	QUAD $0x000000016d148d4a // leaq 1(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x3429; BYTE $0x11 // vmovaps %zmm22, (%rcx,%rdx)
+	QUAD $0x000000026d148d4a // leaq 2(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x2c29; BYTE $0x11 // vmovaps %zmm21, (%rcx,%rdx)
+	QUAD $0x000000036d148d4a // leaq 3(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x2429; BYTE $0x11 // vmovaps %zmm20, (%rcx,%rdx)
+	QUAD $0x000000046d148d4a // leaq 4(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x1c29; BYTE $0x11 // vmovaps %zmm19, (%rcx,%rdx)
+	QUAD $0x000000056d148d4a // leaq 5(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x1429; BYTE $0x11 // vmovaps %zmm18, (%rcx,%rdx)
+	QUAD $0x000000066d148d4a // leaq 6(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x0c29; BYTE $0x11 // vmovaps %zmm17, (%rcx,%rdx)
+	QUAD $0x000000076d148d4a // leaq 7(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x0429; BYTE $0x11 // vmovaps %zmm16, (%rcx,%rdx)
+	QUAD $0x000000086d148d4a // leaq 8(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x11 // vmovaps %zmm15, (%rcx,%rdx)
+	QUAD $0x000000096d148d4a // leaq 9(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x3429; BYTE $0x11 // vmovaps %zmm14, (%rcx,%rdx)
+	QUAD $0x0000000a6d148d4a // leaq 10(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x2c29; BYTE $0x11 // vmovaps %zmm13, (%rcx,%rdx)
+	QUAD $0x0000000b6d148d4a // leaq 11(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x2429; BYTE $0x11 // vmovaps %zmm12, (%rcx,%rdx)
+	QUAD $0x0000000c6d148d4a // leaq 12(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x11 // vmovaps %zmm11, (%rcx,%rdx)
+	QUAD $0x0000000d6d148d4a // leaq 13(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x11 // vmovaps %zmm10, (%rcx,%rdx)
+	QUAD $0x0000000e6d148d4a // leaq 14(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x11 // vmovaps %zmm9, (%rcx,%rdx)
+	QUAD $0x0000000f6d148d4a // leaq 15(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x0429; BYTE $0x11 // vmovaps %zmm8, (%rcx,%rdx)
+	QUAD $0x000000106d148d4a // leaq 16(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x11 // vmovaps %zmm7, (%rcx,%rdx)
+	QUAD $0x000000116d148d4a // leaq 17(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x11 // vmovaps %zmm6, (%rcx,%rdx)
+	QUAD $0x000000126d148d4a // leaq 18(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x11 // vmovaps %zmm5, (%rcx,%rdx)
+	QUAD $0x000000136d148d4a // leaq 19(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x11 // vmovaps %zmm4, (%rcx,%rdx)
+	QUAD $0x000000146d148d4a // leaq 20(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x11 // vmovaps %zmm3, (%rcx,%rdx)
+	QUAD $0x000000156d148d4a // leaq 21(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x11 // vmovaps %zmm2, (%rcx,%rdx)
+	QUAD $0x000000166d148d4a // leaq 22(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x11 // vmovaps %zmm1, (%rcx,%rdx)
+	QUAD $0x000000176d148d4a // leaq 23(,%r13,2), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x11 // vmovaps %zmm0, (%rcx,%rdx)
+	LONG $0x24548d49; BYTE $0x04 // leaq 4(%r12), %rdx
+	WORD $0x894d; BYTE $0xe5 // movq %r12, %r13
+	LONG $0xb8553b48 // cmpq -72(%rbp), %rdx
+	LONG $0xfa278f0f; WORD $0xffff // jg .LBB45_24
+	// .LBB45_71:
+	QUAD $0x000000006d3c8d4a // leaq (,%r13,2), %rdi
+	WORD $0x014c; BYTE $0xef // addq %r13, %rdi
+	LONG $0x487dc262; WORD $0x3c18; BYTE $0xfb // vbroadcastss (%r11,%rdi,8), %zmm23
+	QUAD $0x01fb7418487dc262 // vbroadcastss 4(%r11,%rdi,8), %zmm22
+	QUAD $0x02fb6c18487dc262 // vbroadcastss 8(%r11,%rdi,8), %zmm21
+	QUAD $0x03fb6418487dc262 // vbroadcastss 12(%r11,%rdi,8), %zmm20
+	QUAD $0x04fb5c18487dc262 // vbroadcastss 16(%r11,%rdi,8), %zmm19
+	QUAD $0x05fb5418487dc262 // vbroadcastss 20(%r11,%rdi,8), %zmm18
+	QUAD $0x06fb4c18487dc262 // vbroadcastss 24(%r11,%rdi,8), %zmm17
+	QUAD $0x07fb4418487dc262 // vbroadcastss 28(%r11,%rdi,8), %zmm16
+	QUAD $0x08fb7c18487d5262 // vbroadcastss 32(%r11,%rdi,8), %zmm15
+	QUAD $0x09fb7418487d5262 // vbroadcastss 36(%r11,%rdi,8), %zmm14
+	QUAD $0x0afb6c18487d5262 // vbroadcastss 40(%r11,%rdi,8), %zmm13
+	QUAD $0x0bfb6418487d5262 // vbroadcastss 44(%r11,%rdi,8), %zmm12
+	QUAD $0x0cfb5c18487d5262 // vbroadcastss 48(%r11,%rdi,8), %zmm11
+	QUAD $0x0dfb5418487d5262 // vbroadcastss 52(%r11,%rdi,8), %zmm10
+	QUAD $0x0efb4c18487d5262 // vbroadcastss 56(%r11,%rdi,8), %zmm9
+	QUAD $0x0ffb4418487d5262 // vbroadcastss 60(%r11,%rdi,8), %zmm8
+	QUAD $0x10fb7c18487dd262 // vbroadcastss 64(%r11,%rdi,8), %zmm7
+	QUAD $0x11fb7418487dd262 // vbroadcastss 68(%r11,%rdi,8), %zmm6
+	QUAD $0x12fb6c18487dd262 // vbroadcastss 72(%r11,%rdi,8), %zmm5
+	QUAD $0x13fb6418487dd262 // vbroadcastss 76(%r11,%rdi,8), %zmm4
+	QUAD $0x14fb5c18487dd262 // vbroadcastss 80(%r11,%rdi,8), %zmm3
+	QUAD $0x15fb5418487dd262 // vbroadcastss 84(%r11,%rdi,8), %zmm2
+	QUAD $0x16fb4c18487dd262 // vbroadcastss 88(%r11,%rdi,8), %zmm1
+	WORD $0x8949; BYTE $0xd4 // movq %rdx, %r12
+	QUAD $0x17fb4418487dd262 // vbroadcastss 92(%r11,%rdi,8), %zmm0
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	LONG $0xfca58e0f; WORD $0xffff // jle .LBB45_74
+	WORD $0x894c; BYTE $0xea // movq %r13, %rdx
+	LONG $0xd0af0f49 // imulq %r8, %rdx
+	LONG $0xa0550348 // addq -96(%rbp), %rdx
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x307f8b48 // movq 48(%rdi), %rdi
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_73:
+	LONG $0x8e14634f // movslq (%r14,%r9,4), %r10
+	LONG $0xd7af0f4c // imulq %rdi, %r10
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x487c0162; WORD $0x0428; BYTE $0x17 // vmovaps (%r15,%r10), %zmm24
+	LONG $0x503de262; WORD $0x3ab8 // vfmadd231ps (%rdx){1to16}, %zmm24, %zmm23
+	LONG $0x503de262; WORD $0x72b8; BYTE $0x01 // vfmadd231ps 4(%rdx){1to16}, %zmm24, %zmm22
+	LONG $0x503de262; WORD $0x6ab8; BYTE $0x02 // vfmadd231ps 8(%rdx){1to16}, %zmm24, %zmm21
+	LONG $0x503de262; WORD $0x62b8; BYTE $0x03 // vfmadd231ps 12(%rdx){1to16}, %zmm24, %zmm20
+	LONG $0x503de262; WORD $0x5ab8; BYTE $0x04 // vfmadd231ps 16(%rdx){1to16}, %zmm24, %zmm19
+	LONG $0x503de262; WORD $0x52b8; BYTE $0x05 // vfmadd231ps 20(%rdx){1to16}, %zmm24, %zmm18
+	LONG $0x503da262; WORD $0x0cb8; BYTE $0x02 // vfmadd231ps (%rdx,%r8){1to16}, %zmm24, %zmm17
+	QUAD $0x010244b8503da262 // vfmadd231ps 4(%rdx,%r8){1to16}, %zmm24, %zmm16
+	QUAD $0x02027cb8503d3262 // vfmadd231ps 8(%rdx,%r8){1to16}, %zmm24, %zmm15
+	QUAD $0x030274b8503d3262 // vfmadd231ps 12(%rdx,%r8){1to16}, %zmm24, %zmm14
+	QUAD $0x04026cb8503d3262 // vfmadd231ps 16(%rdx,%r8){1to16}, %zmm24, %zmm13
+	LONG $0x02148d4e // leaq (%rdx,%r8), %r10
+	QUAD $0x050264b8503d3262 // vfmadd231ps 20(%rdx,%r8){1to16}, %zmm24, %zmm12
+	LONG $0x021c8d4b // leaq (%r10,%r8), %rbx
+	LONG $0x503d1262; WORD $0x1cb8; BYTE $0x10 // vfmadd231ps (%r8,%r10){1to16}, %zmm24, %zmm11
+	QUAD $0x011054b8503d1262 // vfmadd231ps 4(%r8,%r10){1to16}, %zmm24, %zmm10
+	QUAD $0x02104cb8503d1262 // vfmadd231ps 8(%r8,%r10){1to16}, %zmm24, %zmm9
+	QUAD $0x031044b8503d1262 // vfmadd231ps 12(%r8,%r10){1to16}, %zmm24, %zmm8
+	QUAD $0x04107cb8503d9262 // vfmadd231ps 16(%r8,%r10){1to16}, %zmm24, %zmm7
+	QUAD $0x051074b8503d9262 // vfmadd231ps 20(%r8,%r10){1to16}, %zmm24, %zmm6
+	LONG $0x503dd262; WORD $0x2cb8; BYTE $0x18 // vfmadd231ps (%r8,%rbx){1to16}, %zmm24, %zmm5
+	QUAD $0x011864b8503dd262 // vfmadd231ps 4(%r8,%rbx){1to16}, %zmm24, %zmm4
+	QUAD $0x02185cb8503dd262 // vfmadd231ps 8(%r8,%rbx){1to16}, %zmm24, %zmm3
+	QUAD $0x031854b8503dd262 // vfmadd231ps 12(%r8,%rbx){1to16}, %zmm24, %zmm2
+	QUAD $0x04184cb8503dd262 // vfmadd231ps 16(%r8,%rbx){1to16}, %zmm24, %zmm1
+	QUAD $0x051844b8503dd262 // vfmadd231ps 20(%r8,%rbx){1to16}, %zmm24, %zmm0
+	LONG $0x18c28348 // addq $24, %rdx
+	WORD $0xff49; BYTE $0xc1 // incq %r9
+	WORD $0x394c; BYTE $0xce // cmpq %r9, %rsi
+	LONG $0xff1f850f; WORD $0xffff // jne .LBB45_73
+	LONG $0xfffb9ae9; BYTE $0xff // jmp .LBB45_74
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_75:
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x30488b48 // movq 48(%rax), %rcx
+	LONG $0x50708b48 // movq 80(%rax), %rsi
+	LONG $0x48bd8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xc07d8948 // movq %rdi, -64(%rbp)
-	LONG $0xd8958b4c; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %r10
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	LONG $0x3a048d4c // leaq (%rdx,%rdi), %r8
+	LONG $0xc07d0348 // addq -64(%rbp), %rdi
+	LONG $0x884d8b4c // movq -120(%rbp), %r9
+	LONG $0xceaf0f4c // imulq %rsi, %r9
+	LONG $0x6848034c // addq 104(%rax), %r9
+	QUAD $0x00000000e5048d4a // leaq (,%r12,8), %rax
+	LONG $0x40148d4c // leaq (%rax,%rax,2), %r10
+	LONG $0xd6af0f4c // imulq %rsi, %r10
+	LONG $0x50bd8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r15
+	WORD $0x014d; BYTE $0xfa // addq %r15, %r10
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0x04e2c148 // shlq $4, %rdx
+	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
+	LONG $0x401c8d48 // leaq (%rax,%rax,2), %rbx
+	LONG $0x18c38348 // addq $24, %rbx
+	LONG $0xdeaf0f48 // imulq %rsi, %rbx
+	WORD $0x014c; BYTE $0xfb // addq %r15, %rbx
+	LONG $0x000131e9; BYTE $0x00 // jmp .LBB45_76
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB45_79:
+	WORD $0x014d; BYTE $0xe4 // addq %r12, %r12
+	LONG $0x64348d4f // leaq (%r12,%r12,2), %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487c3162; WORD $0x1c29; BYTE $0x37 // vmovaps %zmm11, (%rdi,%r14)
+	LONG $0x64348d4f // leaq (%r12,%r12,2), %r14
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487c3162; WORD $0x1429; BYTE $0x37 // vmovaps %zmm10, (%rdi,%r14)
+	LONG $0x64348d4f // leaq (%r12,%r12,2), %r14
+	LONG $0x02c68349 // addq $2, %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487c3162; WORD $0x0c29; BYTE $0x37 // vmovaps %zmm9, (%rdi,%r14)
+	LONG $0x64348d4f // leaq (%r12,%r12,2), %r14
+	LONG $0x03c68349 // addq $3, %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487c3162; WORD $0x0429; BYTE $0x37 // vmovaps %zmm8, (%rdi,%r14)
+	LONG $0x64348d4f // leaq (%r12,%r12,2), %r14
+	LONG $0x04c68349 // addq $4, %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487cb162; WORD $0x3c29; BYTE $0x37 // vmovaps %zmm7, (%rdi,%r14)
+	LONG $0x64348d4f // leaq (%r12,%r12,2), %r14
+	LONG $0x05c68349 // addq $5, %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487cb162; WORD $0x3429; BYTE $0x37 // vmovaps %zmm6, (%rdi,%r14)
+	LONG $0x64348d4f // leaq (%r12,%r12,2), %r14
+	LONG $0x06c68349 // addq $6, %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487cb162; WORD $0x2c29; BYTE $0x37 // vmovaps %zmm5, (%rdi,%r14)
+	LONG $0x64348d4f // leaq (%r12,%r12,2), %r14
+	LONG $0x07c68349 // addq $7, %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487cb162; WORD $0x2429; BYTE $0x37 // vmovaps %zmm4, (%rdi,%r14)
+	LONG $0x64348d4f // leaq (%r12,%r12,2), %r14
+	LONG $0x08c68349 // addq $8, %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487cb162; WORD $0x1c29; BYTE $0x37 // vmovaps %zmm3, (%rdi,%r14)
+	LONG $0x64348d4f // leaq (%r12,%r12,2), %r14
+	LONG $0x09c68349 // addq $9, %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487cb162; WORD $0x1429; BYTE $0x37 // vmovaps %zmm2, (%rdi,%r14)
+	LONG $0x64348d4f // leaq (%r12,%r12,2), %r14
+	LONG $0x0ac68349 // addq $10, %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487cb162; WORD $0x0c29; BYTE $0x37 // vmovaps %zmm1, (%rdi,%r14)
+	LONG $0x64348d4f // leaq (%r12,%r12,2), %r14
+	LONG $0x0bc68349 // addq $11, %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x487cb162; WORD $0x0429; BYTE $0x37 // vmovaps %zmm0, (%rdi,%r14)
+	LONG $0x02708d4c // leaq 2(%rax), %r14
+	WORD $0x0149; BYTE $0xd2 // addq %rdx, %r10
+	WORD $0x0148; BYTE $0xd3 // addq %rdx, %rbx
+	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
+	LONG $0xb8753b4c // cmpq -72(%rbp), %r14
+	LONG $0xf6b78f0f; WORD $0xffff // jg .LBB45_26
+	// .LBB45_76:
+	LONG $0x643c8d4f // leaq (%r12,%r12,2), %r15
+	LONG $0x487d1262; WORD $0x1c18; BYTE $0xfb // vbroadcastss (%r11,%r15,8), %zmm11
+	QUAD $0x01fb5418487d1262 // vbroadcastss 4(%r11,%r15,8), %zmm10
+	QUAD $0x02fb4c18487d1262 // vbroadcastss 8(%r11,%r15,8), %zmm9
+	QUAD $0x03fb4418487d1262 // vbroadcastss 12(%r11,%r15,8), %zmm8
+	QUAD $0x04fb7c18487d9262 // vbroadcastss 16(%r11,%r15,8), %zmm7
+	QUAD $0x05fb7418487d9262 // vbroadcastss 20(%r11,%r15,8), %zmm6
+	QUAD $0x06fb6c18487d9262 // vbroadcastss 24(%r11,%r15,8), %zmm5
+	QUAD $0x07fb6418487d9262 // vbroadcastss 28(%r11,%r15,8), %zmm4
+	QUAD $0x08fb5c18487d9262 // vbroadcastss 32(%r11,%r15,8), %zmm3
+	QUAD $0x09fb5418487d9262 // vbroadcastss 36(%r11,%r15,8), %zmm2
+	QUAD $0x0afb4c18487d9262 // vbroadcastss 40(%r11,%r15,8), %zmm1
+	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
+	QUAD $0x0bfb4418487d9262 // vbroadcastss 44(%r11,%r15,8), %zmm0
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	LONG $0xfe688e0f; WORD $0xffff // jle .LBB45_79
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
 	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
-	LONG $0xc84d894c // movq %r9, -56(%rbp)
-	WORD $0x47eb // jmp .LBB45_45
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB45_78:
+	LONG $0xb92c634f // movslq (%r9,%r15,4), %r13
+	LONG $0xe9af0f4c // imulq %rcx, %r13
+	LONG $0x06e5c149 // shlq $6, %r13
+	LONG $0x487c1162; WORD $0x2428; BYTE $0x28 // vmovaps (%r8,%r13), %zmm12
+	QUAD $0xfb325cb8581d1262 // vfmadd231ps -20(%r10,%r14){1to16}, %zmm12, %zmm11
+	QUAD $0xfc3254b8581d1262 // vfmadd231ps -16(%r10,%r14){1to16}, %zmm12, %zmm10
+	QUAD $0xfd324cb8581d1262 // vfmadd231ps -12(%r10,%r14){1to16}, %zmm12, %zmm9
+	QUAD $0xfe3244b8581d1262 // vfmadd231ps -8(%r10,%r14){1to16}, %zmm12, %zmm8
+	QUAD $0xff327cb8581d9262 // vfmadd231ps -4(%r10,%r14){1to16}, %zmm12, %zmm7
+	LONG $0x581d9262; WORD $0x34b8; BYTE $0x32 // vfmadd231ps (%r10,%r14){1to16}, %zmm12, %zmm6
+	QUAD $0xfb336cb8581db262 // vfmadd231ps -20(%rbx,%r14){1to16}, %zmm12, %zmm5
+	QUAD $0xfc3364b8581db262 // vfmadd231ps -16(%rbx,%r14){1to16}, %zmm12, %zmm4
+	QUAD $0xfd335cb8581db262 // vfmadd231ps -12(%rbx,%r14){1to16}, %zmm12, %zmm3
+	QUAD $0xfe3354b8581db262 // vfmadd231ps -8(%rbx,%r14){1to16}, %zmm12, %zmm2
+	QUAD $0xff334cb8581db262 // vfmadd231ps -4(%rbx,%r14){1to16}, %zmm12, %zmm1
+	LONG $0x581db262; WORD $0x04b8; BYTE $0x33 // vfmadd231ps (%rbx,%r14){1to16}, %zmm12, %zmm0
+	WORD $0xff49; BYTE $0xc7 // incq %r15
+	LONG $0x18c68349 // addq $24, %r14
+	WORD $0x394c; BYTE $0xfe // cmpq %r15, %rsi
+	WORD $0x8375 // jne .LBB45_78
+	LONG $0xfffddee9; BYTE $0xff // jmp .LBB45_79
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_11:
+	LONG $0x000004b9; BYTE $0x00 // movl $4, %ecx
+	WORD $0x3145; BYTE $0xed // xorl %r13d, %r13d
+	WORD $0x17eb // jmp .LBB45_12
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_9:
+	LONG $0x044d8d49 // leaq 4(%r13), %rcx
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
+	LONG $0xee728f0f; WORD $0xffff // jg .LBB45_10
+	// .LBB45_12:
+	WORD $0x894c; BYTE $0xe8 // movq %r13, %rax
+	WORD $0x8949; BYTE $0xcd // movq %rcx, %r13
+	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
+	WORD $0xe27e // jle .LBB45_9
+	LONG $0xd0558b4c // movq -48(%rbp), %r10
+	LONG $0x304a8b49 // movq 48(%r10), %rcx
+	LONG $0x50728b49 // movq 80(%r10), %rsi
+	QUAD $0x00000000f5148d48 // leaq (,%rsi,8), %rdx
+	LONG $0x523c8d48 // leaq (%rdx,%rdx,2), %rdi
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	LONG $0x02048d4c // leaq (%rdx,%rax), %r8
+	LONG $0xc0450348 // addq -64(%rbp), %rax
+	LONG $0x884d8b4c // movq -120(%rbp), %r9
+	LONG $0xceaf0f4c // imulq %rsi, %r9
+	LONG $0x684a034d // addq 104(%r10), %r9
+	LONG $0x000001ba; BYTE $0x00 // movl $1, %edx
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	LONG $0x000196e9; BYTE $0x00 // jmp .LBB45_14
 	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB45_51:
-	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x70bd034c; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %r15
-	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
-	LONG $0x487cb162; WORD $0x1c29; BYTE $0x3f // vmovaps %zmm3, (%rdi,%r15)
-	QUAD $0x013f4c29487cb162 // vmovaps %zmm1, 64(%rdi,%r15)
-	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
-	LONG $0x487cb162; WORD $0x1429; BYTE $0x3f // vmovaps %zmm2, (%rdi,%r15)
-	QUAD $0x013f4429487cb162 // vmovaps %zmm0, 64(%rdi,%r15)
-	LONG $0x02588d4c // leaq 2(%rax), %r11
-	LONG $0x80ea8349 // subq $-128, %r10
-	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
-	LONG $0xb05d3b4c // cmpq -80(%rbp), %r11
-	LONG $0xfd978f0f; WORD $0xffff // jg .LBB45_19
+	// .LBB45_15:
+	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe828 // vmovaps %zmm0, %zmm5
+	LONG $0x487c7162; WORD $0xc128 // vmovaps %zmm1, %zmm8
+	LONG $0x487c7162; WORD $0xc928 // vmovaps %zmm1, %zmm9
+	LONG $0x487c7162; WORD $0xd128 // vmovaps %zmm1, %zmm10
+	LONG $0x487c7162; WORD $0xe328 // vmovaps %zmm3, %zmm12
+	LONG $0x487c7162; WORD $0xeb28 // vmovaps %zmm3, %zmm13
+	LONG $0x487c7162; WORD $0xf328 // vmovaps %zmm3, %zmm14
+	LONG $0x487c7162; WORD $0xfe28 // vmovaps %zmm6, %zmm15
+	LONG $0x487ce162; WORD $0xc628 // vmovaps %zmm6, %zmm16
+	LONG $0x487ce162; WORD $0xce28 // vmovaps %zmm6, %zmm17
+	LONG $0x487ce162; WORD $0xd728 // vmovaps %zmm7, %zmm18
+	LONG $0x487ce162; WORD $0xdf28 // vmovaps %zmm7, %zmm19
+	LONG $0x487ce162; WORD $0xe728 // vmovaps %zmm7, %zmm20
+	LONG $0x487cc162; WORD $0xeb28 // vmovaps %zmm11, %zmm21
+	LONG $0x487cc162; WORD $0xf328 // vmovaps %zmm11, %zmm22
+	LONG $0x487cc162; WORD $0xfb28 // vmovaps %zmm11, %zmm23
+	// .LBB45_16:
+	WORD $0x014d; BYTE $0xd2 // addq %r10, %r10
+	LONG $0x52148d4b // leaq (%r10,%r10,2), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x3c29; BYTE $0x10 // vmovaps %zmm23, (%rax,%rdx)
+	QUAD $0x01107429487ce162 // vmovaps %zmm22, 64(%rax,%rdx)
+	QUAD $0x02106c29487ce162 // vmovaps %zmm21, 128(%rax,%rdx)
+	QUAD $0x03105c29487c7162 // vmovaps %zmm11, 192(%rax,%rdx)
+	LONG $0x52148d4b // leaq (%r10,%r10,2), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x2429; BYTE $0x10 // vmovaps %zmm20, (%rax,%rdx)
+	QUAD $0x01105c29487ce162 // vmovaps %zmm19, 64(%rax,%rdx)
+	QUAD $0x02105429487ce162 // vmovaps %zmm18, 128(%rax,%rdx)
+	QUAD $0x03107c29487cf162 // vmovaps %zmm7, 192(%rax,%rdx)
+	LONG $0x52148d4b // leaq (%r10,%r10,2), %rdx
+	LONG $0x02c28348 // addq $2, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487ce162; WORD $0x0c29; BYTE $0x10 // vmovaps %zmm17, (%rax,%rdx)
+	QUAD $0x01104429487ce162 // vmovaps %zmm16, 64(%rax,%rdx)
+	QUAD $0x02107c29487c7162 // vmovaps %zmm15, 128(%rax,%rdx)
+	QUAD $0x03107429487cf162 // vmovaps %zmm6, 192(%rax,%rdx)
+	LONG $0x52148d4b // leaq (%r10,%r10,2), %rdx
+	LONG $0x03c28348 // addq $3, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x3429; BYTE $0x10 // vmovaps %zmm14, (%rax,%rdx)
+	QUAD $0x01106c29487c7162 // vmovaps %zmm13, 64(%rax,%rdx)
+	QUAD $0x02106429487c7162 // vmovaps %zmm12, 128(%rax,%rdx)
+	QUAD $0x03105c29487cf162 // vmovaps %zmm3, 192(%rax,%rdx)
+	LONG $0x52148d4b // leaq (%r10,%r10,2), %rdx
+	LONG $0x04c28348 // addq $4, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x10 // vmovaps %zmm10, (%rax,%rdx)
+	QUAD $0x01104c29487c7162 // vmovaps %zmm9, 64(%rax,%rdx)
+	QUAD $0x02104429487c7162 // vmovaps %zmm8, 128(%rax,%rdx)
+	QUAD $0x03104c29487cf162 // vmovaps %zmm1, 192(%rax,%rdx)
+	LONG $0x52148d4b // leaq (%r10,%r10,2), %rdx
+	LONG $0x05c28348 // addq $5, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x10 // vmovaps %zmm5, (%rax,%rdx)
+	QUAD $0x01106429487cf162 // vmovaps %zmm4, 64(%rax,%rdx)
+	QUAD $0x02105429487cf162 // vmovaps %zmm2, 128(%rax,%rdx)
+	QUAD $0x03104429487cf162 // vmovaps %zmm0, 192(%rax,%rdx)
+	LONG $0x01538d48 // leaq 1(%rbx), %rdx
+	WORD $0x8949; BYTE $0xda // movq %rbx, %r10
+	LONG $0xb85d3b48 // cmpq -72(%rbp), %rbx
+	LONG $0xfe0b840f; WORD $0xffff // je .LBB45_9
+	// .LBB45_14:
+	LONG $0x52348d4f // leaq (%r10,%r10,2), %r14
+	LONG $0x487d1262; WORD $0x1c18; BYTE $0xf3 // vbroadcastss (%r11,%r14,8), %zmm11
+	QUAD $0x01f37c18487d9262 // vbroadcastss 4(%r11,%r14,8), %zmm7
+	QUAD $0x02f37418487d9262 // vbroadcastss 8(%r11,%r14,8), %zmm6
+	QUAD $0x03f35c18487d9262 // vbroadcastss 12(%r11,%r14,8), %zmm3
+	QUAD $0x04f34c18487d9262 // vbroadcastss 16(%r11,%r14,8), %zmm1
+	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
+	QUAD $0x05f34418487d9262 // vbroadcastss 20(%r11,%r14,8), %zmm0
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	LONG $0xfe2c8e0f; WORD $0xffff // jle .LBB45_15
+	WORD $0x894c; BYTE $0xd2 // movq %r10, %rdx
+	LONG $0xd7af0f48 // imulq %rdi, %rdx
+	LONG $0xa0550348 // addq -96(%rbp), %rdx
+	LONG $0xd0758b4c // movq -48(%rbp), %r14
+	LONG $0x30768b4d // movq 48(%r14), %r14
+	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe828 // vmovaps %zmm0, %zmm5
+	LONG $0x487c7162; WORD $0xc128 // vmovaps %zmm1, %zmm8
+	LONG $0x487c7162; WORD $0xc928 // vmovaps %zmm1, %zmm9
+	LONG $0x487c7162; WORD $0xd128 // vmovaps %zmm1, %zmm10
+	LONG $0x487c7162; WORD $0xe328 // vmovaps %zmm3, %zmm12
+	LONG $0x487c7162; WORD $0xeb28 // vmovaps %zmm3, %zmm13
+	LONG $0x487c7162; WORD $0xf328 // vmovaps %zmm3, %zmm14
+	LONG $0x487c7162; WORD $0xfe28 // vmovaps %zmm6, %zmm15
+	LONG $0x487ce162; WORD $0xc628 // vmovaps %zmm6, %zmm16
+	LONG $0x487ce162; WORD $0xce28 // vmovaps %zmm6, %zmm17
+	LONG $0x487ce162; WORD $0xd728 // vmovaps %zmm7, %zmm18
+	LONG $0x487ce162; WORD $0xdf28 // vmovaps %zmm7, %zmm19
+	LONG $0x487ce162; WORD $0xe728 // vmovaps %zmm7, %zmm20
+	LONG $0x487cc162; WORD $0xeb28 // vmovaps %zmm11, %zmm21
+	LONG $0x487cc162; WORD $0xf328 // vmovaps %zmm11, %zmm22
+	LONG $0x487cc162; WORD $0xfb28 // vmovaps %zmm11, %zmm23
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_18:
+	LONG $0xb924634f // movslq (%r9,%r15,4), %r12
+	LONG $0xe6af0f4d // imulq %r14, %r12
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x487d6262; WORD $0x0218 // vbroadcastss (%rdx), %zmm24
+	LONG $0x487c0162; WORD $0x0c28; BYTE $0x20 // vmovaps (%r8,%r12), %zmm25
+	QUAD $0x01205428487c0162 // vmovaps 64(%r8,%r12), %zmm26
+	QUAD $0x02205c28487c0162 // vmovaps 128(%r8,%r12), %zmm27
+	QUAD $0x03206428487c0162 // vmovaps 192(%r8,%r12), %zmm28
+	LONG $0x403d8262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm23
+	LONG $0x403d8262; WORD $0xf2b8 // vfmadd231ps %zmm26, %zmm24, %zmm22
+	LONG $0x403d8262; WORD $0xebb8 // vfmadd231ps %zmm27, %zmm24, %zmm21
+	LONG $0x487d6262; WORD $0x6a18; BYTE $0x01 // vbroadcastss 4(%rdx), %zmm29
+	LONG $0x401d1262; WORD $0xd8b8 // vfmadd231ps %zmm24, %zmm28, %zmm11
+	LONG $0x40158262; WORD $0xe1b8 // vfmadd231ps %zmm25, %zmm29, %zmm20
+	LONG $0x40158262; WORD $0xdab8 // vfmadd231ps %zmm26, %zmm29, %zmm19
+	LONG $0x40158262; WORD $0xd3b8 // vfmadd231ps %zmm27, %zmm29, %zmm18
+	LONG $0x401d9262; WORD $0xfdb8 // vfmadd231ps %zmm29, %zmm28, %zmm7
+	LONG $0x487d6262; WORD $0x4218; BYTE $0x02 // vbroadcastss 8(%rdx), %zmm24
+	LONG $0x403d8262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm17
+	LONG $0x403d8262; WORD $0xc2b8 // vfmadd231ps %zmm26, %zmm24, %zmm16
+	LONG $0x403d1262; WORD $0xfbb8 // vfmadd231ps %zmm27, %zmm24, %zmm15
+	LONG $0x487d6262; WORD $0x6a18; BYTE $0x03 // vbroadcastss 12(%rdx), %zmm29
+	LONG $0x401d9262; WORD $0xf0b8 // vfmadd231ps %zmm24, %zmm28, %zmm6
+	LONG $0x40151262; WORD $0xf1b8 // vfmadd231ps %zmm25, %zmm29, %zmm14
+	LONG $0x40151262; WORD $0xeab8 // vfmadd231ps %zmm26, %zmm29, %zmm13
+	LONG $0x40151262; WORD $0xe3b8 // vfmadd231ps %zmm27, %zmm29, %zmm12
+	LONG $0x401d9262; WORD $0xddb8 // vfmadd231ps %zmm29, %zmm28, %zmm3
+	LONG $0x487d6262; WORD $0x4218; BYTE $0x04 // vbroadcastss 16(%rdx), %zmm24
+	LONG $0x403d1262; WORD $0xd1b8 // vfmadd231ps %zmm25, %zmm24, %zmm10
+	LONG $0x403d1262; WORD $0xcab8 // vfmadd231ps %zmm26, %zmm24, %zmm9
+	LONG $0x403d1262; WORD $0xc3b8 // vfmadd231ps %zmm27, %zmm24, %zmm8
+	LONG $0x487d6262; WORD $0x6a18; BYTE $0x05 // vbroadcastss 20(%rdx), %zmm29
+	LONG $0x401d9262; WORD $0xc8b8 // vfmadd231ps %zmm24, %zmm28, %zmm1
+	LONG $0x40159262; WORD $0xe9b8 // vfmadd231ps %zmm25, %zmm29, %zmm5
+	LONG $0x40159262; WORD $0xe2b8 // vfmadd231ps %zmm26, %zmm29, %zmm4
+	LONG $0x40159262; WORD $0xd3b8 // vfmadd231ps %zmm27, %zmm29, %zmm2
+	LONG $0x40159262; WORD $0xc4b8 // vfmadd231ps %zmm28, %zmm29, %zmm0
+	LONG $0x18c28348 // addq $24, %rdx
+	WORD $0xff49; BYTE $0xc7 // incq %r15
+	WORD $0x394c; BYTE $0xfe // cmpq %r15, %rsi
+	LONG $0xff0c850f; WORD $0xffff // jne .LBB45_18
+	LONG $0xfffd13e9; BYTE $0xff // jmp .LBB45_16
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_35:
+	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
+	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
+	LONG $0x03828e0f; WORD $0x0000 // jle .LBB45_47
+	// .LBB45_37:
+	QUAD $0x00ffffff1885c748; WORD $0x0000; BYTE $0x00 // movq $0, -232(%rbp)
+	LONG $0x48ad894c; WORD $0xffff; BYTE $0xff // movq %r13, -184(%rbp)
+	WORD $0x30eb // jmp .LBB45_38
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_46:
+	LONG $0x188d8b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rcx
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	LONG $0x188d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -232(%rbp)
+	LONG $0xb84d3b48 // cmpq -72(%rbp), %rcx
+	LONG $0x48ad8b4c; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %r13
+	LONG $0x033e840f; WORD $0x0000 // je .LBB45_47
+	// .LBB45_38:
+	WORD $0x394d; BYTE $0xc5 // cmpq %r8, %r13
+	WORD $0xd97d // jge .LBB45_46
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x30478b48 // movq 48(%rdi), %rax
+	LONG $0x504f8b48 // movq 80(%rdi), %rcx
+	LONG $0x18858b4c; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %r8
+	QUAD $0x00000000c5148d4a // leaq (,%r8,8), %rdx
+	LONG $0x52348d48 // leaq (%rdx,%rdx,2), %rsi
+	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0xa0550348 // addq -96(%rbp), %rdx
+	LONG $0x90558948 // movq %rdx, -112(%rbp)
+	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
+	QUAD $0xffffff2895af0f48 // imulq -216(%rbp), %rdx
+	LONG $0x02e2c148 // shlq $2, %rdx
+	LONG $0x68570348 // addq 104(%rdi), %rdx
+	LONG $0xa8558948 // movq %rdx, -88(%rbp)
+	LONG $0x00148d4b // leaq (%r8,%r8), %rdx
+	LONG $0x523c8d48 // leaq (%rdx,%rdx,2), %rdi
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	LONG $0xfce08349 // andq $-4, %r8
+	LONG $0x4085894c; WORD $0xffff; BYTE $0xff // movq %r8, -192(%rbp)
+	LONG $0xf8af0f48 // imulq %rax, %rdi
+	LONG $0x52048d4c // leaq (%rdx,%rdx,2), %r8
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	LONG $0xc0af0f4c // imulq %rax, %r8
+	LONG $0x520c8d4c // leaq (%rdx,%rdx,2), %r9
+	LONG $0x02c18349 // addq $2, %r9
+	LONG $0xc8af0f4c // imulq %rax, %r9
+	LONG $0x52148d4c // leaq (%rdx,%rdx,2), %r10
+	LONG $0x03c28349 // addq $3, %r10
+	LONG $0xd0af0f4c // imulq %rax, %r10
+	LONG $0x52248d4c // leaq (%rdx,%rdx,2), %r12
+	LONG $0x04c48349 // addq $4, %r12
+	LONG $0xe0af0f4c // imulq %rax, %r12
+	LONG $0x522c8d4c // leaq (%rdx,%rdx,2), %r13
+	LONG $0x05c58349 // addq $5, %r13
+	LONG $0xe8af0f4c // imulq %rax, %r13
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x987d8948 // movq %rdi, -104(%rbp)
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x5885894c; WORD $0xffff; BYTE $0xff // movq %r8, -168(%rbp)
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x708d894c; WORD $0xffff; BYTE $0xff // movq %r9, -144(%rbp)
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x7895894c; WORD $0xffff; BYTE $0xff // movq %r10, -136(%rbp)
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x06e5c149 // shlq $6, %r13
+	LONG $0x48958b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rdx
+	WORD $0x5deb // jmp .LBB45_40
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB45_45:
-	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
-	LONG $0x28858b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r8
-	LONG $0x487db262; WORD $0x0c18; BYTE $0x07 // vbroadcastss (%rdi,%r8), %zmm1
-	WORD $0x894c; BYTE $0xd8 // movq %r11, %rax
-	QUAD $0x01074418487db262 // vbroadcastss 4(%rdi,%r8), %zmm0
+	LONG $0xc0450348 // addq -64(%rbp), %rax
+	LONG $0x987d8b48 // movq -104(%rbp), %rdi
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x07 // vmovaps %zmm4, (%rdi,%rax)
+	LONG $0x58bd8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdi
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x07 // vmovaps %zmm3, (%rdi,%rax)
+	LONG $0x70bd8b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rdi
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x07 // vmovaps %zmm2, (%rdi,%rax)
+	LONG $0x78bd8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdi
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x07 // vmovaps %zmm1, (%rdi,%rax)
+	LONG $0x487cd162; WORD $0x0429; BYTE $0x04 // vmovaps %zmm0, (%r12,%rax)
+	QUAD $0x00056c29487cd162 // vmovaps %zmm5, (%r13,%rax)
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	WORD $0x394c; BYTE $0xc2 // cmpq %r8, %rdx
+	LONG $0xfea8840f; WORD $0xffff // je .LBB45_46
+	// .LBB45_40:
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x487dd262; WORD $0x2418; BYTE $0x33 // vbroadcastss (%r11,%rsi), %zmm4
+	QUAD $0x01335c18487dd262 // vbroadcastss 4(%r11,%rsi), %zmm3
+	QUAD $0x02335418487dd262 // vbroadcastss 8(%r11,%rsi), %zmm2
+	QUAD $0x03334c18487dd262 // vbroadcastss 12(%r11,%rsi), %zmm1
+	QUAD $0x04334418487dd262 // vbroadcastss 16(%r11,%rsi), %zmm0
+	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
+	LONG $0x07148d4c // leaq (%rdi,%rax), %r10
+	QUAD $0x05336c18487dd262 // vbroadcastss 20(%r11,%rsi), %zmm5
+	LONG $0x04f98348 // cmpq $4, %rcx
+	WORD $0x147d // jge .LBB45_83
+	LONG $0x904d8b4c // movq -112(%rbp), %r9
+	LONG $0xa8458b4c // movq -88(%rbp), %r8
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	LONG $0x000142e9; BYTE $0x00 // jmp .LBB45_42
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB45_83:
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x305f8b48 // movq 48(%rdi), %rbx
+	LONG $0x0004be41; WORD $0x0000 // movl $4, %r14d
+	LONG $0xa8458b4c // movq -88(%rbp), %r8
+	LONG $0x904d8b4c // movq -112(%rbp), %r9
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_84:
+	QUAD $0x0000080089180f41 // prefetcht0 2048(%r9)
+	QUAD $0x0000084089180f41 // prefetcht0 2112(%r9)
+	WORD $0x634d; BYTE $0x38 // movslq (%r8), %r15
+	LONG $0xfbaf0f4c // imulq %rbx, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x3a // vmovaps (%r10,%r15), %zmm6
+	LONG $0x584dd262; WORD $0x21b8 // vfmadd231ps (%r9){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x59b8; BYTE $0x01 // vfmadd231ps 4(%r9){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x51b8; BYTE $0x02 // vfmadd231ps 8(%r9){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x49b8; BYTE $0x03 // vfmadd231ps 12(%r9){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x41b8; BYTE $0x04 // vfmadd231ps 16(%r9){1to16}, %zmm6, %zmm0
+	LONG $0x584dd262; WORD $0x69b8; BYTE $0x05 // vfmadd231ps 20(%r9){1to16}, %zmm6, %zmm5
+	LONG $0x0478634d // movslq 4(%r8), %r15
+	LONG $0xfbaf0f4c // imulq %rbx, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x3a // vmovaps (%r10,%r15), %zmm6
+	LONG $0x584dd262; WORD $0x61b8; BYTE $0x06 // vfmadd231ps 24(%r9){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x59b8; BYTE $0x07 // vfmadd231ps 28(%r9){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x51b8; BYTE $0x08 // vfmadd231ps 32(%r9){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x49b8; BYTE $0x09 // vfmadd231ps 36(%r9){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x41b8; BYTE $0x0a // vfmadd231ps 40(%r9){1to16}, %zmm6, %zmm0
+	LONG $0x584dd262; WORD $0x69b8; BYTE $0x0b // vfmadd231ps 44(%r9){1to16}, %zmm6, %zmm5
+	LONG $0x0878634d // movslq 8(%r8), %r15
+	LONG $0xfbaf0f4c // imulq %rbx, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x3a // vmovaps (%r10,%r15), %zmm6
+	LONG $0x584dd262; WORD $0x61b8; BYTE $0x0c // vfmadd231ps 48(%r9){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x59b8; BYTE $0x0d // vfmadd231ps 52(%r9){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x51b8; BYTE $0x0e // vfmadd231ps 56(%r9){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x49b8; BYTE $0x0f // vfmadd231ps 60(%r9){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x41b8; BYTE $0x10 // vfmadd231ps 64(%r9){1to16}, %zmm6, %zmm0
+	LONG $0x584dd262; WORD $0x69b8; BYTE $0x11 // vfmadd231ps 68(%r9){1to16}, %zmm6, %zmm5
+	LONG $0x0c78634d // movslq 12(%r8), %r15
+	LONG $0xfbaf0f4c // imulq %rbx, %r15
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x3a // vmovaps (%r10,%r15), %zmm6
+	LONG $0x584dd262; WORD $0x61b8; BYTE $0x12 // vfmadd231ps 72(%r9){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x59b8; BYTE $0x13 // vfmadd231ps 76(%r9){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x51b8; BYTE $0x14 // vfmadd231ps 80(%r9){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x49b8; BYTE $0x15 // vfmadd231ps 84(%r9){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x41b8; BYTE $0x16 // vfmadd231ps 88(%r9){1to16}, %zmm6, %zmm0
+	LONG $0x584dd262; WORD $0x69b8; BYTE $0x17 // vfmadd231ps 92(%r9){1to16}, %zmm6, %zmm5
+	LONG $0x10c08349 // addq $16, %r8
+	LONG $0x60c18349 // addq $96, %r9
+	LONG $0x04c68349 // addq $4, %r14
+	WORD $0x3949; BYTE $0xce // cmpq %rcx, %r14
+	LONG $0xfee98e0f; WORD $0xffff // jle .LBB45_84
+	LONG $0x40b58b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r14
+	// .LBB45_42:
+	WORD $0x8948; BYTE $0xcb // movq %rcx, %rbx
+	WORD $0x294c; BYTE $0xf3 // subq %r14, %rbx
+	LONG $0xfe068e0f; WORD $0xffff // jle .LBB45_45
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x30778b4c // movq 48(%rdi), %r14
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_44:
+	LONG $0xb83c634b // movslq (%r8,%r15,4), %rdi
+	LONG $0xfeaf0f49 // imulq %r14, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x3a // vmovaps (%r10,%rdi), %zmm6
+	LONG $0x584dd262; WORD $0x21b8 // vfmadd231ps (%r9){1to16}, %zmm6, %zmm4
+	LONG $0x584dd262; WORD $0x59b8; BYTE $0x01 // vfmadd231ps 4(%r9){1to16}, %zmm6, %zmm3
+	LONG $0x584dd262; WORD $0x51b8; BYTE $0x02 // vfmadd231ps 8(%r9){1to16}, %zmm6, %zmm2
+	LONG $0x584dd262; WORD $0x49b8; BYTE $0x03 // vfmadd231ps 12(%r9){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x41b8; BYTE $0x04 // vfmadd231ps 16(%r9){1to16}, %zmm6, %zmm0
+	LONG $0x584dd262; WORD $0x69b8; BYTE $0x05 // vfmadd231ps 20(%r9){1to16}, %zmm6, %zmm5
+	LONG $0x18c18349 // addq $24, %r9
+	WORD $0xff49; BYTE $0xc7 // incq %r15
+	WORD $0x394c; BYTE $0xfb // cmpq %r15, %rbx
+	WORD $0xb875 // jne .LBB45_44
+	LONG $0xfffda3e9; BYTE $0xff // jmp .LBB45_45
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_47:
+	QUAD $0x04ffffff00bd8348 // cmpq $4, -256(%rbp)
+	LONG $0xe6e28f0f; WORD $0xffff // jg .LBB45_119
+	QUAD $0x02ffffff00bd8348 // cmpq $2, -256(%rbp)
+	LONG $0x01448e0f; WORD $0x0000 // jle .LBB45_49
+	LONG $0xb07d8348; BYTE $0x04 // cmpq $4, -80(%rbp)
+	LONG $0x02278d0f; WORD $0x0000 // jge .LBB45_92
+	WORD $0xc031 // xorl %eax, %eax
+	// .LBB45_88:
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	LONG $0x02cf8349 // orq $2, %r15
+	LONG $0xb07d3b4c // cmpq -80(%rbp), %r15
+	LONG $0x04b28e0f; WORD $0x0000 // jle .LBB45_89
+	// .LBB45_98:
+	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
+	LONG $0xe6ac8d0f; WORD $0xffff // jge .LBB45_119
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	LONG $0x304e8b48 // movq 48(%rsi), %rcx
+	LONG $0x50568b48 // movq 80(%rsi), %rdx
+	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
+	LONG $0xfaaf0f48 // imulq %rdx, %rdi
+	LONG $0xa07d0348 // addq -96(%rbp), %rdi
+	LONG $0x907d8948 // movq %rdi, -112(%rbp)
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	QUAD $0xffffff68bdaf0f48 // imulq -152(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	LONG $0x45af0f4c; BYTE $0x80 // imulq -128(%rbp), %r8
+	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
+	QUAD $0xffffff208daf0f4c // imulq -224(%rbp), %r9
+	WORD $0x8949; BYTE $0xca // movq %rcx, %r10
+	QUAD $0xffffff3895af0f4c // imulq -200(%rbp), %r10
+	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
+	LONG $0x5daf0f48; BYTE $0x88 // imulq -120(%rbp), %rbx
+	LONG $0x685e0348 // addq 104(%rsi), %rbx
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x06e2c149 // shlq $6, %r10
+	WORD $0x33eb // jmp .LBB45_100
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_103:
+	WORD $0xff48; BYTE $0xc0 // incq %rax
+	LONG $0xc075034c // addq -64(%rbp), %r14
+	LONG $0x487cb162; WORD $0x1429; BYTE $0x37 // vmovaps %zmm2, (%rdi,%r14)
+	LONG $0x487c9162; WORD $0x0c29; BYTE $0x30 // vmovaps %zmm1, (%r8,%r14)
+	LONG $0x487c9162; WORD $0x0429; BYTE $0x31 // vmovaps %zmm0, (%r9,%r14)
+	LONG $0x487c9162; WORD $0x1c29; BYTE $0x32 // vmovaps %zmm3, (%r10,%r14)
+	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
+	LONG $0xe613840f; WORD $0xffff // je .LBB45_119
+	// .LBB45_100:
+	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
+	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
+	LONG $0x487dd262; WORD $0x1418; BYTE $0x33 // vbroadcastss (%r11,%rsi), %zmm2
+	QUAD $0x01334c18487dd262 // vbroadcastss 4(%r11,%rsi), %zmm1
+	QUAD $0x02334418487dd262 // vbroadcastss 8(%r11,%rsi), %zmm0
+	LONG $0x06e6c149 // shlq $6, %r14
+	QUAD $0x03335c18487dd262 // vbroadcastss 12(%r11,%rsi), %zmm3
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x687e // jle .LBB45_46
-	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
+	WORD $0xa17e // jle .LBB45_103
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
+	LONG $0x363c8d4e // leaq (%rsi,%r14), %r15
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	LONG $0x906d8b4c // movq -112(%rbp), %r13
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB45_102:
+	LONG $0xa334634a // movslq (%rbx,%r12,4), %rsi
+	LONG $0xf1af0f48 // imulq %rcx, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x487cd162; WORD $0x2428; BYTE $0x37 // vmovaps (%r15,%rsi), %zmm4
+	LONG $0x585dd262; WORD $0x55b8; BYTE $0x00 // vfmadd231ps (%r13){1to16}, %zmm4, %zmm2
+	LONG $0x585dd262; WORD $0x4db8; BYTE $0x01 // vfmadd231ps 4(%r13){1to16}, %zmm4, %zmm1
+	LONG $0x585dd262; WORD $0x45b8; BYTE $0x02 // vfmadd231ps 8(%r13){1to16}, %zmm4, %zmm0
+	LONG $0x585dd262; WORD $0x5db8; BYTE $0x03 // vfmadd231ps 12(%r13){1to16}, %zmm4, %zmm3
+	LONG $0x18c58349 // addq $24, %r13
+	WORD $0xff49; BYTE $0xc4 // incq %r12
+	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
+	WORD $0xc575 // jne .LBB45_102
+	LONG $0xffff50e9; BYTE $0xff // jmp .LBB45_103
+	// .LBB45_49:
+	LONG $0xb07d8348; BYTE $0x04 // cmpq $4, -80(%rbp)
+	LONG $0x053d8d0f; WORD $0x0000 // jge .LBB45_107
+	WORD $0xc031 // xorl %eax, %eax
+	// .LBB45_51:
+	WORD $0x8948; BYTE $0xc3 // movq %rax, %rbx
+	LONG $0x02cb8348 // orq $2, %rbx
+	LONG $0xb05d3b48 // cmpq -80(%rbp), %rbx
+	LONG $0x06cb8e0f; WORD $0x0000 // jle .LBB45_52
+	// .LBB45_113:
+	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
+	LONG $0xe5688d0f; WORD $0xffff // jge .LBB45_119
+	LONG $0xd0558b4c // movq -48(%rbp), %r10
+	LONG $0x304a8b49 // movq 48(%r10), %rcx
+	LONG $0x50528b49 // movq 80(%r10), %rdx
+	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0xa0750348 // addq -96(%rbp), %rsi
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	QUAD $0xffffff68bdaf0f48 // imulq -152(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	LONG $0x45af0f4c; BYTE $0x80 // imulq -128(%rbp), %r8
+	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
+	LONG $0x4daf0f4c; BYTE $0x88 // imulq -120(%rbp), %r9
+	LONG $0x684a034d // addq 104(%r10), %r9
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x06e0c149 // shlq $6, %r8
+	WORD $0x23eb // jmp .LBB45_115
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB45_118:
+	WORD $0xff48; BYTE $0xc0 // incq %rax
+	LONG $0xc055034c // addq -64(%rbp), %r10
+	LONG $0x487cb162; WORD $0x0429; BYTE $0x17 // vmovaps %zmm0, (%rdi,%r10)
+	LONG $0x487c9162; WORD $0x0c29; BYTE $0x10 // vmovaps %zmm1, (%r8,%r10)
+	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
+	LONG $0xe501840f; WORD $0xffff // je .LBB45_119
+	// .LBB45_115:
+	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
+	LONG $0x609d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rbx
+	LONG $0x487dd262; WORD $0x0418; BYTE $0x1b // vbroadcastss (%r11,%rbx), %zmm0
+	LONG $0x06e2c149 // shlq $6, %r10
+	QUAD $0x011b4c18487dd262 // vbroadcastss 4(%r11,%rbx), %zmm1
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	WORD $0xbf7e // jle .LBB45_118
+	LONG $0xc85d8b48 // movq -56(%rbp), %rbx
+	WORD $0x014c; BYTE $0xd3 // addq %r10, %rbx
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB45_117:
+	LONG $0xb124634f // movslq (%r9,%r14,4), %r12
+	LONG $0xe1af0f4c // imulq %rcx, %r12
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x487cb162; WORD $0x1428; BYTE $0x23 // vmovaps (%rbx,%r12), %zmm2
+	LONG $0x586dd262; WORD $0x07b8 // vfmadd231ps (%r15){1to16}, %zmm2, %zmm0
+	LONG $0x586dd262; WORD $0x4fb8; BYTE $0x01 // vfmadd231ps 4(%r15){1to16}, %zmm2, %zmm1
+	LONG $0x18c78349 // addq $24, %r15
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	WORD $0x394c; BYTE $0xf2 // cmpq %r14, %rdx
+	WORD $0xd475 // jne .LBB45_117
+	WORD $0x82eb // jmp .LBB45_118
+	// .LBB45_92:
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x30488b48 // movq 48(%rax), %rcx
+	LONG $0x50508b48 // movq 80(%rax), %rdx
+	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0xa0750348 // addq -96(%rbp), %rsi
+	LONG $0x90758948 // movq %rsi, -112(%rbp)
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	QUAD $0xffffff68bdaf0f48 // imulq -152(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	LONG $0x45af0f4c; BYTE $0x80 // imulq -128(%rbp), %r8
+	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
+	QUAD $0xffffff208daf0f4c // imulq -224(%rbp), %r9
+	QUAD $0xffffff388daf0f48 // imulq -200(%rbp), %rcx
+	WORD $0x8949; BYTE $0xd2 // movq %rdx, %r10
+	LONG $0x55af0f4c; BYTE $0x88 // imulq -120(%rbp), %r10
+	LONG $0x6850034c // addq 104(%rax), %r10
+	LONG $0x0004be41; WORD $0x0000 // movl $4, %r14d
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x06e1c148 // shlq $6, %rcx
+	WORD $0xc031 // xorl %eax, %eax
+	LONG $0x0000dae9; BYTE $0x00 // jmp .LBB45_93
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB45_94:
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe828 // vmovaps %zmm0, %zmm5
+	LONG $0x487cf162; WORD $0xf028 // vmovaps %zmm0, %zmm6
+	LONG $0x487cf162; WORD $0xf928 // vmovaps %zmm1, %zmm7
+	LONG $0x487c7162; WORD $0xc128 // vmovaps %zmm1, %zmm8
+	LONG $0x487c7162; WORD $0xc928 // vmovaps %zmm1, %zmm9
+	LONG $0x487c7162; WORD $0xd228 // vmovaps %zmm2, %zmm10
+	LONG $0x487c7162; WORD $0xda28 // vmovaps %zmm2, %zmm11
+	LONG $0x487c7162; WORD $0xe228 // vmovaps %zmm2, %zmm12
+	LONG $0x487c7162; WORD $0xeb28 // vmovaps %zmm3, %zmm13
+	LONG $0x487c7162; WORD $0xf328 // vmovaps %zmm3, %zmm14
+	LONG $0x487c7162; WORD $0xfb28 // vmovaps %zmm3, %zmm15
+	// .LBB45_95:
+	LONG $0xc05d0348 // addq -64(%rbp), %rbx
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x1f // vmovaps %zmm15, (%rdi,%rbx)
+	QUAD $0x011f7429487c7162 // vmovaps %zmm14, 64(%rdi,%rbx)
+	QUAD $0x021f6c29487c7162 // vmovaps %zmm13, 128(%rdi,%rbx)
+	QUAD $0x031f5c29487cf162 // vmovaps %zmm3, 192(%rdi,%rbx)
+	LONG $0x487c5162; WORD $0x2429; BYTE $0x18 // vmovaps %zmm12, (%r8,%rbx)
+	QUAD $0x01185c29487c5162 // vmovaps %zmm11, 64(%r8,%rbx)
+	QUAD $0x02185429487c5162 // vmovaps %zmm10, 128(%r8,%rbx)
+	QUAD $0x03185429487cd162 // vmovaps %zmm2, 192(%r8,%rbx)
+	LONG $0x487c5162; WORD $0x0c29; BYTE $0x19 // vmovaps %zmm9, (%r9,%rbx)
+	QUAD $0x01194429487c5162 // vmovaps %zmm8, 64(%r9,%rbx)
+	QUAD $0x02197c29487cd162 // vmovaps %zmm7, 128(%r9,%rbx)
+	QUAD $0x03194c29487cd162 // vmovaps %zmm1, 192(%r9,%rbx)
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x19 // vmovaps %zmm6, (%rcx,%rbx)
+	QUAD $0x01196c29487cf162 // vmovaps %zmm5, 64(%rcx,%rbx)
+	QUAD $0x02196429487cf162 // vmovaps %zmm4, 128(%rcx,%rbx)
+	QUAD $0x03194429487cf162 // vmovaps %zmm0, 192(%rcx,%rbx)
+	LONG $0x04708d4c // leaq 4(%rax), %r14
+	LONG $0xb0753b4c // cmpq -80(%rbp), %r14
+	LONG $0xfc938f0f; WORD $0xffff // jg .LBB45_88
+	// .LBB45_93:
+	WORD $0x8948; BYTE $0xc3 // movq %rax, %rbx
+	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
+	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
+	LONG $0x487dd262; WORD $0x1c18; BYTE $0x33 // vbroadcastss (%r11,%rsi), %zmm3
+	QUAD $0x01335418487dd262 // vbroadcastss 4(%r11,%rsi), %zmm2
+	QUAD $0x02334c18487dd262 // vbroadcastss 8(%r11,%rsi), %zmm1
+	LONG $0x06e3c148 // shlq $6, %rbx
+	QUAD $0x03334418487dd262 // vbroadcastss 12(%r11,%rsi), %zmm0
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	LONG $0xfef18e0f; WORD $0xffff // jle .LBB45_94
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
+	LONG $0x1e348d4c // leaq (%rsi,%rbx), %r14
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	LONG $0x307e8b4c // movq 48(%rsi), %r15
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe828 // vmovaps %zmm0, %zmm5
+	LONG $0x487cf162; WORD $0xf028 // vmovaps %zmm0, %zmm6
+	LONG $0x487cf162; WORD $0xf928 // vmovaps %zmm1, %zmm7
+	LONG $0x487c7162; WORD $0xc128 // vmovaps %zmm1, %zmm8
+	LONG $0x487c7162; WORD $0xc928 // vmovaps %zmm1, %zmm9
+	LONG $0x487c7162; WORD $0xd228 // vmovaps %zmm2, %zmm10
+	LONG $0x487c7162; WORD $0xda28 // vmovaps %zmm2, %zmm11
+	LONG $0x487c7162; WORD $0xe228 // vmovaps %zmm2, %zmm12
+	LONG $0x487c7162; WORD $0xeb28 // vmovaps %zmm3, %zmm13
+	LONG $0x487c7162; WORD $0xf328 // vmovaps %zmm3, %zmm14
+	LONG $0x487c7162; WORD $0xfb28 // vmovaps %zmm3, %zmm15
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	LONG $0x906d8b4c // movq -112(%rbp), %r13
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB45_97:
+	LONG $0xa234634b // movslq (%r10,%r12,4), %rsi
+	LONG $0xf7af0f49 // imulq %r15, %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x487dc262; WORD $0x4518; BYTE $0x00 // vbroadcastss (%r13), %zmm16
+	LONG $0x487cc162; WORD $0x0c28; BYTE $0x36 // vmovaps (%r14,%rsi), %zmm17
+	QUAD $0x01365428487cc162 // vmovaps 64(%r14,%rsi), %zmm18
+	QUAD $0x02365c28487cc162 // vmovaps 128(%r14,%rsi), %zmm19
+	QUAD $0x03366428487cc162 // vmovaps 192(%r14,%rsi), %zmm20
+	LONG $0x407d3262; WORD $0xf9b8 // vfmadd231ps %zmm17, %zmm16, %zmm15
+	LONG $0x407d3262; WORD $0xf2b8 // vfmadd231ps %zmm18, %zmm16, %zmm14
+	LONG $0x407d3262; WORD $0xebb8 // vfmadd231ps %zmm19, %zmm16, %zmm13
+	LONG $0x487dc262; WORD $0x6d18; BYTE $0x01 // vbroadcastss 4(%r13), %zmm21
+	LONG $0x405db262; WORD $0xd8b8 // vfmadd231ps %zmm16, %zmm20, %zmm3
+	LONG $0x40553262; WORD $0xe1b8 // vfmadd231ps %zmm17, %zmm21, %zmm12
+	LONG $0x40553262; WORD $0xdab8 // vfmadd231ps %zmm18, %zmm21, %zmm11
+	LONG $0x40553262; WORD $0xd3b8 // vfmadd231ps %zmm19, %zmm21, %zmm10
+	LONG $0x405db262; WORD $0xd5b8 // vfmadd231ps %zmm21, %zmm20, %zmm2
+	LONG $0x487dc262; WORD $0x4518; BYTE $0x02 // vbroadcastss 8(%r13), %zmm16
+	LONG $0x407d3262; WORD $0xc9b8 // vfmadd231ps %zmm17, %zmm16, %zmm9
+	LONG $0x407d3262; WORD $0xc2b8 // vfmadd231ps %zmm18, %zmm16, %zmm8
+	LONG $0x407db262; WORD $0xfbb8 // vfmadd231ps %zmm19, %zmm16, %zmm7
+	LONG $0x487dc262; WORD $0x6d18; BYTE $0x03 // vbroadcastss 12(%r13), %zmm21
+	LONG $0x405db262; WORD $0xc8b8 // vfmadd231ps %zmm16, %zmm20, %zmm1
+	LONG $0x4055b262; WORD $0xf1b8 // vfmadd231ps %zmm17, %zmm21, %zmm6
+	LONG $0x4055b262; WORD $0xeab8 // vfmadd231ps %zmm18, %zmm21, %zmm5
+	LONG $0x4055b262; WORD $0xe3b8 // vfmadd231ps %zmm19, %zmm21, %zmm4
+	LONG $0x4055b262; WORD $0xc4b8 // vfmadd231ps %zmm20, %zmm21, %zmm0
+	LONG $0x18c58349 // addq $24, %r13
+	WORD $0xff49; BYTE $0xc4 // incq %r12
+	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
+	LONG $0xff49850f; WORD $0xffff // jne .LBB45_97
+	LONG $0xfffe1ce9; BYTE $0xff // jmp .LBB45_95
+	// .LBB45_89:
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	LONG $0x304e8b48 // movq 48(%rsi), %rcx
+	LONG $0x50568b48 // movq 80(%rsi), %rdx
+	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
+	LONG $0xfaaf0f48 // imulq %rdx, %rdi
+	LONG $0xa07d0348 // addq -96(%rbp), %rdi
+	LONG $0x907d8948 // movq %rdi, -112(%rbp)
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	QUAD $0xffffff68bdaf0f48 // imulq -152(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	LONG $0x45af0f4c; BYTE $0x80 // imulq -128(%rbp), %r8
+	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
+	QUAD $0xffffff208daf0f4c // imulq -224(%rbp), %r9
+	WORD $0x8949; BYTE $0xca // movq %rcx, %r10
+	QUAD $0xffffff3895af0f4c // imulq -200(%rbp), %r10
+	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
+	LONG $0x5daf0f48; BYTE $0x88 // imulq -120(%rbp), %rbx
+	LONG $0x685e0348 // addq 104(%rsi), %rbx
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x06e2c149 // shlq $6, %r10
+	WORD $0x74eb // jmp .LBB45_90
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_91:
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe928 // vmovaps %zmm1, %zmm5
+	LONG $0x487cf162; WORD $0xf228 // vmovaps %zmm2, %zmm6
+	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
+	// .LBB45_106:
+	LONG $0xc075034c // addq -64(%rbp), %r14
+	LONG $0x487cb162; WORD $0x3c29; BYTE $0x37 // vmovaps %zmm7, (%rdi,%r14)
+	QUAD $0x01375c29487cb162 // vmovaps %zmm3, 64(%rdi,%r14)
+	LONG $0x487c9162; WORD $0x3429; BYTE $0x30 // vmovaps %zmm6, (%r8,%r14)
+	QUAD $0x01305429487c9162 // vmovaps %zmm2, 64(%r8,%r14)
+	LONG $0x487c9162; WORD $0x2c29; BYTE $0x31 // vmovaps %zmm5, (%r9,%r14)
+	QUAD $0x01314c29487c9162 // vmovaps %zmm1, 64(%r9,%r14)
+	LONG $0x487c9162; WORD $0x2429; BYTE $0x32 // vmovaps %zmm4, (%r10,%r14)
+	QUAD $0x01324429487c9162 // vmovaps %zmm0, 64(%r10,%r14)
+	LONG $0x02788d4c // leaq 2(%rax), %r15
+	LONG $0xb07d3b4c // cmpq -80(%rbp), %r15
+	LONG $0xfa748f0f; WORD $0xffff // jg .LBB45_98
+	// .LBB45_90:
+	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
+	WORD $0x894c; BYTE $0xf8 // movq %r15, %rax
+	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
+	LONG $0x487dd262; WORD $0x1c18; BYTE $0x33 // vbroadcastss (%r11,%rsi), %zmm3
+	QUAD $0x01335418487dd262 // vbroadcastss 4(%r11,%rsi), %zmm2
+	QUAD $0x02334c18487dd262 // vbroadcastss 8(%r11,%rsi), %zmm1
+	LONG $0x06e6c149 // shlq $6, %r14
+	QUAD $0x03334418487dd262 // vbroadcastss 12(%r11,%rsi), %zmm0
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	LONG $0xff618e0f; WORD $0xffff // jle .LBB45_91
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
+	LONG $0x363c8d4e // leaq (%rsi,%r14), %r15
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe928 // vmovaps %zmm1, %zmm5
+	LONG $0x487cf162; WORD $0xf228 // vmovaps %zmm2, %zmm6
+	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	LONG $0x906d8b4c // movq -112(%rbp), %r13
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_105:
+	LONG $0xa334634a // movslq (%rbx,%r12,4), %rsi
+	LONG $0xf1af0f48 // imulq %rcx, %rsi
+	LONG $0x487d5262; WORD $0x4518; BYTE $0x00 // vbroadcastss (%r13), %zmm8
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x487c5162; WORD $0x0c28; BYTE $0x37 // vmovaps (%r15,%rsi), %zmm9
+	QUAD $0x01375428487c5162 // vmovaps 64(%r15,%rsi), %zmm10
+	LONG $0x483dd262; WORD $0xf9b8 // vfmadd231ps %zmm9, %zmm8, %zmm7
+	LONG $0x482dd262; WORD $0xd8b8 // vfmadd231ps %zmm8, %zmm10, %zmm3
+	LONG $0x487d5262; WORD $0x4518; BYTE $0x01 // vbroadcastss 4(%r13), %zmm8
+	LONG $0x483dd262; WORD $0xf1b8 // vfmadd231ps %zmm9, %zmm8, %zmm6
+	LONG $0x482dd262; WORD $0xd0b8 // vfmadd231ps %zmm8, %zmm10, %zmm2
+	LONG $0x487d5262; WORD $0x4518; BYTE $0x02 // vbroadcastss 8(%r13), %zmm8
+	LONG $0x483dd262; WORD $0xe9b8 // vfmadd231ps %zmm9, %zmm8, %zmm5
+	LONG $0x482dd262; WORD $0xc8b8 // vfmadd231ps %zmm8, %zmm10, %zmm1
+	LONG $0x487d5262; WORD $0x4518; BYTE $0x03 // vbroadcastss 12(%r13), %zmm8
+	LONG $0x483dd262; WORD $0xe1b8 // vfmadd231ps %zmm9, %zmm8, %zmm4
+	LONG $0x483dd262; WORD $0xc2b8 // vfmadd231ps %zmm10, %zmm8, %zmm0
+	LONG $0x18c58349 // addq $24, %r13
+	WORD $0xff49; BYTE $0xc4 // incq %r12
+	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
+	WORD $0x8d75 // jne .LBB45_105
+	LONG $0xfffed0e9; BYTE $0xff // jmp .LBB45_106
+	// .LBB45_107:
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x30488b48 // movq 48(%rax), %rcx
+	LONG $0x50508b48 // movq 80(%rax), %rdx
+	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0xa0750348 // addq -96(%rbp), %rsi
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	QUAD $0xffffff68bdaf0f48 // imulq -152(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	LONG $0x45af0f4c; BYTE $0x80 // imulq -128(%rbp), %r8
+	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
+	LONG $0x4daf0f4c; BYTE $0x88 // imulq -120(%rbp), %r9
+	LONG $0x6848034c // addq 104(%rax), %r9
+	LONG $0x000004bb; BYTE $0x00 // movl $4, %ebx
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x06e0c149 // shlq $6, %r8
+	WORD $0xc031 // xorl %eax, %eax
+	LONG $0x00007ee9; BYTE $0x00 // jmp .LBB45_108
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_109:
+	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
+	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe928 // vmovaps %zmm1, %zmm5
+	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
+	LONG $0x487cf162; WORD $0xf928 // vmovaps %zmm1, %zmm7
+	// .LBB45_110:
+	LONG $0xc055034c // addq -64(%rbp), %r10
+	LONG $0x487cb162; WORD $0x3c29; BYTE $0x17 // vmovaps %zmm7, (%rdi,%r10)
+	QUAD $0x01177429487cb162 // vmovaps %zmm6, 64(%rdi,%r10)
+	QUAD $0x02176c29487cb162 // vmovaps %zmm5, 128(%rdi,%r10)
+	QUAD $0x03174c29487cb162 // vmovaps %zmm1, 192(%rdi,%r10)
+	LONG $0x487c9162; WORD $0x2429; BYTE $0x10 // vmovaps %zmm4, (%r8,%r10)
+	QUAD $0x01105c29487c9162 // vmovaps %zmm3, 64(%r8,%r10)
+	QUAD $0x02105429487c9162 // vmovaps %zmm2, 128(%r8,%r10)
+	QUAD $0x03104429487c9162 // vmovaps %zmm0, 192(%r8,%r10)
+	LONG $0x04588d48 // leaq 4(%rax), %rbx
+	LONG $0xb05d3b48 // cmpq -80(%rbp), %rbx
+	LONG $0xf9f98f0f; WORD $0xffff // jg .LBB45_51
+	// .LBB45_108:
+	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
+	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
+	LONG $0x609d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rbx
+	LONG $0x487dd262; WORD $0x0c18; BYTE $0x1b // vbroadcastss (%r11,%rbx), %zmm1
+	LONG $0x06e2c149 // shlq $6, %r10
+	QUAD $0x011b4418487dd262 // vbroadcastss 4(%r11,%rbx), %zmm0
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	LONG $0xff638e0f; WORD $0xffff // jle .LBB45_109
+	LONG $0xc85d8b48 // movq -56(%rbp), %rbx
+	WORD $0x014c; BYTE $0xd3 // addq %r10, %rbx
+	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
+	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe928 // vmovaps %zmm1, %zmm5
+	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
+	LONG $0x487cf162; WORD $0xf928 // vmovaps %zmm1, %zmm7
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB45_112:
+	LONG $0xb124634f // movslq (%r9,%r14,4), %r12
+	LONG $0xe1af0f4c // imulq %rcx, %r12
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x487d5262; WORD $0x0718 // vbroadcastss (%r15), %zmm8
+	LONG $0x487c3162; WORD $0x0c28; BYTE $0x23 // vmovaps (%rbx,%r12), %zmm9
+	QUAD $0x01235428487c3162 // vmovaps 64(%rbx,%r12), %zmm10
+	QUAD $0x02235c28487c3162 // vmovaps 128(%rbx,%r12), %zmm11
+	QUAD $0x03236428487c3162 // vmovaps 192(%rbx,%r12), %zmm12
+	LONG $0x483dd262; WORD $0xf9b8 // vfmadd231ps %zmm9, %zmm8, %zmm7
+	LONG $0x483dd262; WORD $0xf2b8 // vfmadd231ps %zmm10, %zmm8, %zmm6
+	LONG $0x483dd262; WORD $0xebb8 // vfmadd231ps %zmm11, %zmm8, %zmm5
+	LONG $0x487d5262; WORD $0x6f18; BYTE $0x01 // vbroadcastss 4(%r15), %zmm13
+	LONG $0x481dd262; WORD $0xc8b8 // vfmadd231ps %zmm8, %zmm12, %zmm1
+	LONG $0x4815d262; WORD $0xe1b8 // vfmadd231ps %zmm9, %zmm13, %zmm4
+	LONG $0x4815d262; WORD $0xdab8 // vfmadd231ps %zmm10, %zmm13, %zmm3
+	LONG $0x4815d262; WORD $0xd3b8 // vfmadd231ps %zmm11, %zmm13, %zmm2
+	LONG $0x4815d262; WORD $0xc4b8 // vfmadd231ps %zmm12, %zmm13, %zmm0
+	LONG $0x18c78349 // addq $24, %r15
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	WORD $0x394c; BYTE $0xf2 // cmpq %r14, %rdx
+	WORD $0x8c75 // jne .LBB45_112
+	LONG $0xfffedbe9; BYTE $0xff // jmp .LBB45_110
+	// .LBB45_52:
+	LONG $0xd0558b4c // movq -48(%rbp), %r10
+	LONG $0x304a8b49 // movq 48(%r10), %rcx
+	LONG $0x50528b49 // movq 80(%r10), %rdx
+	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0xa0750348 // addq -96(%rbp), %rsi
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	QUAD $0xffffff68bdaf0f48 // imulq -152(%rbp), %rdi
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	LONG $0x45af0f4c; BYTE $0x80 // imulq -128(%rbp), %r8
+	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
+	LONG $0x4daf0f4c; BYTE $0x88 // imulq -120(%rbp), %r9
+	LONG $0x684a034d // addq 104(%r10), %r9
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x06e0c149 // shlq $6, %r8
+	WORD $0x3feb // jmp .LBB45_53
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_54:
 	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
 	LONG $0x487cf162; WORD $0xd928 // vmovaps %zmm1, %zmm3
-	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	// .LBB45_122:
+	LONG $0xc055034c // addq -64(%rbp), %r10
+	LONG $0x487cb162; WORD $0x1c29; BYTE $0x17 // vmovaps %zmm3, (%rdi,%r10)
+	QUAD $0x01174c29487cb162 // vmovaps %zmm1, 64(%rdi,%r10)
+	LONG $0x487c9162; WORD $0x1429; BYTE $0x10 // vmovaps %zmm2, (%r8,%r10)
+	QUAD $0x01104429487c9162 // vmovaps %zmm0, 64(%r8,%r10)
+	LONG $0x02588d48 // leaq 2(%rax), %rbx
+	LONG $0xb05d3b48 // cmpq -80(%rbp), %rbx
+	LONG $0xf8b28f0f; WORD $0xffff // jg .LBB45_113
+	// .LBB45_53:
+	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
+	WORD $0x8948; BYTE $0xd8 // movq %rbx, %rax
+	LONG $0x609d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rbx
+	LONG $0x487dd262; WORD $0x0c18; BYTE $0x1b // vbroadcastss (%r11,%rbx), %zmm1
+	LONG $0x06e2c149 // shlq $6, %r10
+	QUAD $0x011b4418487dd262 // vbroadcastss 4(%r11,%rbx), %zmm0
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	WORD $0x9f7e // jle .LBB45_54
+	LONG $0xc85d8b48 // movq -56(%rbp), %rbx
+	WORD $0x014c; BYTE $0xd3 // addq %r10, %rbx
+	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
+	LONG $0x487cf162; WORD $0xd928 // vmovaps %zmm1, %zmm3
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	WORD $0x8949; BYTE $0xf7 // movq %rsi, %r15
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_48:
-	LONG $0x487db262; WORD $0x2418; BYTE $0xa6 // vbroadcastss (%rsi,%r12,4), %zmm4
-	LONG $0x487cd162; WORD $0x6b28; BYTE $0xff // vmovaps -64(%r11), %zmm5
-	LONG $0x487cd162; WORD $0x3328 // vmovaps (%r11), %zmm6
+	// .LBB45_121:
+	LONG $0xb124634f // movslq (%r9,%r14,4), %r12
+	LONG $0xe1af0f4c // imulq %rcx, %r12
+	LONG $0x487dd262; WORD $0x2718 // vbroadcastss (%r15), %zmm4
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x487cb162; WORD $0x2c28; BYTE $0x23 // vmovaps (%rbx,%r12), %zmm5
+	QUAD $0x01237428487cb162 // vmovaps 64(%rbx,%r12), %zmm6
 	LONG $0x485df262; WORD $0xddb8 // vfmadd231ps %zmm5, %zmm4, %zmm3
 	LONG $0x484df262; WORD $0xccb8 // vfmadd231ps %zmm4, %zmm6, %zmm1
-	LONG $0x487db262; WORD $0x2418; BYTE $0xa3 // vbroadcastss (%rbx,%r12,4), %zmm4
+	LONG $0x487dd262; WORD $0x6718; BYTE $0x01 // vbroadcastss 4(%r15), %zmm4
 	LONG $0x485df262; WORD $0xd5b8 // vfmadd231ps %zmm5, %zmm4, %zmm2
 	LONG $0x485df262; WORD $0xc6b8 // vfmadd231ps %zmm6, %zmm4, %zmm0
-	WORD $0xff49; BYTE $0xc4 // incq %r12
-	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
-	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
-	WORD $0xc275 // jne .LBB45_48
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	WORD $0x2275 // jne .LBB45_50
-	LONG $0xffff38e9; BYTE $0xff // jmp .LBB45_51
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB45_46:
-	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
-	LONG $0x487cf162; WORD $0xd928 // vmovaps %zmm1, %zmm3
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xff1b840f; WORD $0xffff // je .LBB45_51
-	// .LBB45_50:
-	LONG $0x405d634d // movslq 64(%r13), %r11
-	LONG $0x9055894c // movq %r10, -112(%rbp)
-	LONG $0x80558b4c // movq -128(%rbp), %r10
-	WORD $0x894d; BYTE $0xd5 // movq %r10, %r13
-	LONG $0xebaf0f4d // imulq %r11, %r13
-	WORD $0x014d; BYTE $0xcd // addq %r9, %r13
-	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
-	LONG $0x4467634c // movslq 68(%rdi), %r12
-	WORD $0x894d; BYTE $0xf8 // movq %r15, %r8
-	LONG $0xc4af0f4d // imulq %r12, %r8
-	LONG $0x283c8d4b // leaq (%r8,%r13), %rdi
-	LONG $0xd04d8b4c // movq -48(%rbp), %r9
-	LONG $0x4849634d // movslq 72(%r9), %r9
-	LONG $0xd1af0f4d // imulq %r9, %r10
-	LONG $0xd0758b4c // movq -48(%rbp), %r14
-	LONG $0x7056034d // addq 112(%r14), %r10
-	LONG $0x487c9162; WORD $0x2428; BYTE $0x28 // vmovaps (%r8,%r13), %zmm4
-	LONG $0xd0458b4c // movq -48(%rbp), %r8
-	LONG $0x4c40634d // movslq 76(%r8), %r8
-	WORD $0x894d; BYTE $0xfd // movq %r15, %r13
-	LONG $0xe8af0f4d // imulq %r8, %r13
-	QUAD $0x00155ca8485d9262 // vfmadd213ps (%r13,%r10), %zmm4, %zmm3
-	WORD $0x014d; BYTE $0xea // addq %r13, %r10
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0x487cd162; WORD $0x2428; BYTE $0x3c // vmovaps (%r12,%rdi), %zmm4
-	LONG $0x487cd162; WORD $0x2c28; BYTE $0x3b // vmovaps (%r11,%rdi), %zmm5
-	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
-	LONG $0x485d9262; WORD $0x0ca8; BYTE $0x10 // vfmadd213ps (%r8,%r10), %zmm4, %zmm1
-	LONG $0x48559262; WORD $0x14a8; BYTE $0x11 // vfmadd213ps (%r9,%r10), %zmm5, %zmm2
-	LONG $0x487cd162; WORD $0x2428; BYTE $0x3c // vmovaps (%r12,%rdi), %zmm4
-	LONG $0x0a3c8d4b // leaq (%r10,%r9), %rdi
-	LONG $0x90558b4c // movq -112(%rbp), %r10
-	LONG $0xc84d8b4c // movq -56(%rbp), %r9
-	LONG $0x485dd262; WORD $0x04a8; BYTE $0x38 // vfmadd213ps (%r8,%rdi), %zmm4, %zmm0
-	LONG $0xfffe7be9; BYTE $0xff // jmp .LBB45_51
-	// .LBB45_53:
-	LONG $0x30458b49 // movq 48(%r13), %rax
-	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	// .LBB45_55:
-	LONG $0xb0458948 // movq %rax, -80(%rbp)
-	LONG $0x60758b49 // movq 96(%r13), %rsi
-	LONG $0x28458b49 // movq 40(%r13), %rax
-	LONG $0xff788d48 // leaq -1(%rax), %rdi
+	LONG $0x18c78349 // addq $24, %r15
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	WORD $0x394c; BYTE $0xf2 // cmpq %r14, %rdx
+	WORD $0xb475 // jne .LBB45_121
+	LONG $0xffff3be9; BYTE $0xff // jmp .LBB45_122
+	// .LBB45_175:
+	LONG $0x30478b4c // movq 48(%rdi), %r8
+	WORD $0x894c; BYTE $0xc2 // movq %r8, %rdx
+	// .LBB45_177:
+	LONG $0x60778b48 // movq 96(%rdi), %rsi
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	LONG $0xff488d4c // leaq -1(%rax), %r9
 	QUAD $0xfffffffe450c8d48 // leaq -2(,%rax,2), %rcx
 	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
-	LONG $0x68b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -152(%rbp)
+	LONG $0x80758948 // movq %rsi, -128(%rbp)
 	WORD $0x2948; BYTE $0xce // subq %rcx, %rsi
-	LONG $0x48b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -184(%rbp)
+	LONG $0x38b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -200(%rbp)
 	LONG $0x05fe8348 // cmpq $5, %rsi
-	LONG $0xf84d0f48 // cmovgeq %rax, %rdi
-	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
-	LONG $0x58458b49 // movq 88(%r13), %rax
+	LONG $0xc84d0f4c // cmovgeq %rax, %r9
+	LONG $0xa04d894c // movq %r9, -96(%rbp)
+	LONG $0x58478b48 // movq 88(%rdi), %rax
 	LONG $0xd0858948; WORD $0xfffe; BYTE $0xff // movq %rax, -304(%rbp)
 	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x33a58e0f; WORD $0x0000 // jle .LBB45_28
-	LONG $0x18758b49 // movq 24(%r13), %rsi
-	LONG $0x20458b49 // movq 32(%r13), %rax
-	LONG $0x90458948 // movq %rax, -112(%rbp)
-	LONG $0x08458b49 // movq 8(%r13), %rax
-	LONG $0x80458948 // movq %rax, -128(%rbp)
-	LONG $0x107d8b49 // movq 16(%r13), %rdi
-	LONG $0xa04d8b48 // movq -96(%rbp), %rcx
-	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
+	LONG $0x408a8e0f; WORD $0x0000 // jle .LBB45_247
+	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
+	LONG $0x18798b48 // movq 24(%rcx), %rdi
+	LONG $0x20418b48 // movq 32(%rcx), %rax
+	LONG $0xb8458948 // movq %rax, -72(%rbp)
+	LONG $0x08418b48 // movq 8(%rcx), %rax
+	LONG $0x58858948; WORD $0xffff; BYTE $0xff // movq %rax, -168(%rbp)
+	LONG $0x10498b4c // movq 16(%rcx), %r9
+	LONG $0xa0758b48 // movq -96(%rbp), %rsi
+	QUAD $0x00000000f5048d48 // leaq (,%rsi,8), %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x60858948; WORD $0xffff; BYTE $0xff // movq %rax, -160(%rbp)
-	LONG $0x09048d48 // leaq (%rcx,%rcx), %rax
-	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
-	LONG $0x308d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -208(%rbp)
-	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
-	QUAD $0xffffff6885af0f4c // imulq -152(%rbp), %r8
-	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
-	WORD $0xff48; BYTE $0xc1 // incq %rcx
-	LONG $0x388d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -200(%rbp)
-	LONG $0x404c8d48; BYTE $0x02 // leaq 2(%rax,%rax,2), %rcx
-	LONG $0x088d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -248(%rbp)
-	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x03c08348 // addq $3, %rax
-	LONG $0x20858948; WORD $0xffff; BYTE $0xff // movq %rax, -224(%rbp)
-	LONG $0xc0878d48; WORD $0x0000; BYTE $0x00 // leaq 192(%rdi), %rax
-	LONG $0x55af0f49; BYTE $0x50 // imulq 80(%r13), %rdx
+	LONG $0x50858948; WORD $0xffff; BYTE $0xff // movq %rax, -176(%rbp)
+	LONG $0x36048d48 // leaq (%rsi,%rsi), %rax
+	LONG $0x40348d48 // leaq (%rax,%rax,2), %rsi
+	LONG $0x08b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -248(%rbp)
+	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
+	LONG $0x75af0f48; BYTE $0x80 // imulq -128(%rbp), %rsi
+	LONG $0x40148d4c // leaq (%rax,%rax,2), %r10
+	WORD $0xff49; BYTE $0xc2 // incq %r10
+	LONG $0x1095894c; WORD $0xffff; BYTE $0xff // movq %r10, -240(%rbp)
+	LONG $0x40548d4c; BYTE $0x02 // leaq 2(%rax,%rax,2), %r10
+	LONG $0xe095894c; WORD $0xfffe; BYTE $0xff // movq %r10, -288(%rbp)
+	LONG $0x40448d48; BYTE $0x03 // leaq 3(%rax,%rax,2), %rax
+	LONG $0xf8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -264(%rbp)
+	LONG $0x884d894c // movq %r9, -120(%rbp)
+	LONG $0xc0c18149; WORD $0x0000; BYTE $0x00 // addq $192, %r9
+	LONG $0x51af0f48; BYTE $0x50 // imulq 80(%rcx), %rdx
 	LONG $0x06e2c148 // shlq $6, %rdx
 	LONG $0xd8958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -296(%rbp)
-	LONG $0x70b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -144(%rbp)
-	LONG $0x144e8d48 // leaq 20(%rsi), %rcx
-	LONG $0xf08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -272(%rbp)
-	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
-	QUAD $0x00ffffff5885c748; WORD $0x0000; BYTE $0x00 // movq $0, -168(%rbp)
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0x1885894c; WORD $0xffff; BYTE $0xff // movq %r8, -232(%rbp)
-	WORD $0x52eb // jmp .LBB45_57
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_154:
-	LONG $0x58b58b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	LONG $0xd8858b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rax
-	LONG $0x508d8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rcx
-	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
-	LONG $0x18958b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rdx
-	LONG $0x80550148 // addq %rdx, -128(%rbp)
-	LONG $0x00958b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rdx
-	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
-	LONG $0x58b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -168(%rbp)
-	LONG $0xd0b53b48; WORD $0xfffe; BYTE $0xff // cmpq -304(%rbp), %rsi
-	LONG $0x329a840f; WORD $0x0000 // je .LBB45_28
-	// .LBB45_57:
-	LONG $0x508d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -176(%rbp)
-	LONG $0xb07d8348; BYTE $0x04 // cmpq $4, -80(%rbp)
-	LONG $0x00958948; WORD $0xffff; BYTE $0xff // movq %rdx, -256(%rbp)
-	LONG $0x0e438d0f; WORD $0x0000 // jge .LBB45_68
-	WORD $0xd231 // xorl %edx, %edx
-	// .LBB45_60:
-	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
-	LONG $0x02c88348 // orq $2, %rax
-	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
-	LONG $0x14308e0f; WORD $0x0000 // jle .LBB45_61
-	// .LBB45_80:
-	LONG $0xb0458b48 // movq -80(%rbp), %rax
-	WORD $0x3948; BYTE $0xc2 // cmpq %rax, %rdx
-	LONG $0x1e768d0f; WORD $0x0000 // jge .LBB45_98
-	LONG $0x58858b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rax
-	QUAD $0xffffff6885af0f48 // imulq -152(%rbp), %rax
-	LONG $0xb8458948 // movq %rax, -72(%rbp)
-	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x50850348; WORD $0xffff; BYTE $0xff // addq -176(%rbp), %rax
-	LONG $0xc8458948 // movq %rax, -56(%rbp)
-	WORD $0x25eb // jmp .LBB45_82
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB45_96:
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
+	LONG $0x907d8948 // movq %rdi, -112(%rbp)
+	LONG $0x14478d48 // leaq 20(%rdi), %rax
+	LONG $0x00858948; WORD $0xffff; BYTE $0xff // movq %rax, -256(%rbp)
+	QUAD $0x00ffffff6885c748; WORD $0x0000; BYTE $0x00 // movq $0, -152(%rbp)
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0xf0b58948; WORD $0xfffe; BYTE $0xff // movq %rsi, -272(%rbp)
+	LONG $0xb045894c // movq %r8, -80(%rbp)
+	WORD $0x4aeb // jmp .LBB45_179
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_246:
+	LONG $0x68958b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdx
 	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0xc8458348; BYTE $0x40 // addq $64, -56(%rbp)
-	LONG $0xb0458b48 // movq -80(%rbp), %rax
-	WORD $0x3948; BYTE $0xc2 // cmpq %rax, %rdx
-	LONG $0x1e27840f; WORD $0x0000 // je .LBB45_97
-	// .LBB45_82:
+	LONG $0xd8858b48; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %rax
+	LONG $0x88450148 // addq %rax, -120(%rbp)
+	LONG $0xf08d8b48; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %rcx
+	LONG $0x588d0148; WORD $0xffff; BYTE $0xff // addq %rcx, -168(%rbp)
+	LONG $0x208d8b4c; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %r9
+	WORD $0x0149; BYTE $0xc1 // addq %rax, %r9
+	LONG $0x68958948; WORD $0xffff; BYTE $0xff // movq %rdx, -152(%rbp)
+	LONG $0xd0953b48; WORD $0xfffe; BYTE $0xff // cmpq -304(%rbp), %rdx
+	LONG $0x3f87840f; WORD $0x0000 // je .LBB45_247
+	// .LBB45_179:
+	LONG $0x04f88349 // cmpq $4, %r8
+	LONG $0x208d894c; WORD $0xffff; BYTE $0xff // movq %r9, -224(%rbp)
+	LONG $0x0e6e8d0f; WORD $0x0000 // jge .LBB45_190
+	WORD $0xc931 // xorl %ecx, %ecx
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	// .LBB45_182:
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	LONG $0x02c88348 // orq $2, %rax
+	WORD $0x394c; BYTE $0xc0 // cmpq %r8, %rax
+	LONG $0x14688e0f; WORD $0x0000 // jle .LBB45_183
+	// .LBB45_201:
+	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
+	LONG $0x1ee28d0f; WORD $0x0000 // jge .LBB45_219
+	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
+	LONG $0x45af0f48; BYTE $0x80 // imulq -128(%rbp), %rax
+	LONG $0xa8458948 // movq %rax, -88(%rbp)
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x88450348 // addq -120(%rbp), %rax
+	LONG $0x98458948 // movq %rax, -104(%rbp)
+	WORD $0x27eb // jmp .LBB45_203
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_217:
+	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	LONG $0x98458348; BYTE $0x40 // addq $64, -104(%rbp)
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
+	LONG $0x1e97840f; WORD $0x0000 // je .LBB45_218
+	// .LBB45_203:
 	LONG $0xa07d8348; BYTE $0x04 // cmpq $4, -96(%rbp)
-	LONG $0xc0558948 // movq %rdx, -64(%rbp)
-	LONG $0x03988d0f; WORD $0x0000 // jge .LBB45_122
-	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	// .LBB45_84:
-	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
+	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
+	LONG $0x03988d0f; WORD $0x0000 // jge .LBB45_261
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	// .LBB45_205:
+	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
 	LONG $0x02c88348 // orq $2, %rax
 	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
-	LONG $0x0a048e0f; WORD $0x0000 // jle .LBB45_129
-	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
-	// .LBB45_86:
+	LONG $0x0a148e0f; WORD $0x0000 // jle .LBB45_268
+	WORD $0x894d; BYTE $0xcc // movq %r9, %r12
+	// .LBB45_207:
 	LONG $0xa0653b4c // cmpq -96(%rbp), %r12
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	WORD $0xb77d // jge .LBB45_96
-	LONG $0x30458b49 // movq 48(%r13), %rax
-	LONG $0x98458948 // movq %rax, -104(%rbp)
-	LONG $0x50558b49 // movq 80(%r13), %rdx
-	QUAD $0x00000000d5048d48 // leaq (,%rdx,8), %rax
+	WORD $0xbb7d // jge .LBB45_217
+	LONG $0x304b8b49 // movq 48(%r11), %rcx
+	LONG $0x50438b4d // movq 80(%r11), %r8
+	QUAD $0x00000000c5048d4a // leaq (,%r8,8), %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0xa8458948 // movq %rax, -88(%rbp)
+	LONG $0xc8458948 // movq %rax, -56(%rbp)
 	LONG $0xc04d8b4c // movq -64(%rbp), %r9
 	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0x50858b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rax
+	LONG $0x88458b48 // movq -120(%rbp), %rax
 	WORD $0x014c; BYTE $0xc8 // addq %r9, %rax
-	LONG $0x88458948 // movq %rax, -120(%rbp)
-	LONG $0x68758b4d // movq 104(%r13), %r14
-	LONG $0x804d034c // addq -128(%rbp), %r9
-	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
+	LONG $0x685b8b49 // movq 104(%r11), %rbx
+	LONG $0x588d034c; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %r9
+	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
 	LONG $0xfce08348 // andq $-4, %rax
 	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
-	LONG $0x00008fe9; BYTE $0x00 // jmp .LBB45_88
-	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_95:
-	LONG $0x984d8b48 // movq -104(%rbp), %rcx
-	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
-	LONG $0xf8af0f48 // imulq %rax, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x487cd162; WORD $0x2c29; BYTE $0x39 // vmovaps %zmm5, (%r9,%rdi)
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	LONG $0x01cf8348 // orq $1, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x39 // vmovaps %zmm4, (%r9,%rdi)
-	LONG $0x02788d48 // leaq 2(%rax), %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x487cd162; WORD $0x1c29; BYTE $0x39 // vmovaps %zmm3, (%r9,%rdi)
-	LONG $0x03788d48 // leaq 3(%rax), %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x39 // vmovaps %zmm2, (%r9,%rdi)
-	LONG $0x04788d48 // leaq 4(%rax), %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x39 // vmovaps %zmm1, (%r9,%rdi)
+	LONG $0x000090e9; BYTE $0x00 // jmp .LBB45_209
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_216:
+	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cd162; WORD $0x2c29; BYTE $0x11 // vmovaps %zmm5, (%r9,%rdx)
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
+	LONG $0x01ca8348 // orq $1, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cd162; WORD $0x2429; BYTE $0x11 // vmovaps %zmm4, (%r9,%rdx)
+	LONG $0x02508d48 // leaq 2(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cd162; WORD $0x1c29; BYTE $0x11 // vmovaps %zmm3, (%r9,%rdx)
+	LONG $0x03508d48 // leaq 3(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cd162; WORD $0x1429; BYTE $0x11 // vmovaps %zmm2, (%r9,%rdx)
+	LONG $0x04508d48 // leaq 4(%rax), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x06e2c148 // shlq $6, %rdx
+	LONG $0x487cd162; WORD $0x0c29; BYTE $0x11 // vmovaps %zmm1, (%r9,%rdx)
 	LONG $0x05c08348 // addq $5, %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0x487cd162; WORD $0x0429; BYTE $0x01 // vmovaps %zmm0, (%r9,%rax)
 	WORD $0xff49; BYTE $0xc4 // incq %r12
 	LONG $0xa0653b4c // cmpq -96(%rbp), %r12
-	LONG $0xfedb840f; WORD $0xffff // je .LBB45_96
-	// .LBB45_88:
+	LONG $0xfedf840f; WORD $0xffff // je .LBB45_217
+	// .LBB45_209:
 	WORD $0x894c; BYTE $0xe7 // movq %r12, %rdi
-	LONG $0x7daf0f48; BYTE $0xa8 // imulq -88(%rbp), %rdi
+	LONG $0x7daf0f48; BYTE $0xc8 // imulq -56(%rbp), %rdi
 	LONG $0x64048d4b // leaq (%r12,%r12,2), %rax
-	LONG $0x90458b4c // movq -112(%rbp), %r8
-	LONG $0x487dd262; WORD $0x2c18; BYTE $0xc0 // vbroadcastss (%r8,%rax,8), %zmm5
-	QUAD $0x01c06418487dd262 // vbroadcastss 4(%r8,%rax,8), %zmm4
-	QUAD $0x02c05c18487dd262 // vbroadcastss 8(%r8,%rax,8), %zmm3
-	QUAD $0x03c05418487dd262 // vbroadcastss 12(%r8,%rax,8), %zmm2
-	QUAD $0x04c04c18487dd262 // vbroadcastss 16(%r8,%rax,8), %zmm1
-	LONG $0x70bd0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rdi
-	QUAD $0x05c04418487dd262 // vbroadcastss 20(%r8,%rax,8), %zmm0
-	LONG $0x04fa8348 // cmpq $4, %rdx
-	WORD $0x0f7d // jge .LBB45_136
-	LONG $0x88558b4c // movq -120(%rbp), %r10
-	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	LONG $0x000125e9; BYTE $0x00 // jmp .LBB45_90
-	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_136:
-	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
-	LONG $0x30458b49 // movq 48(%r13), %rax
+	LONG $0xb8558b48 // movq -72(%rbp), %rdx
+	LONG $0x487df262; WORD $0x2c18; BYTE $0xc2 // vbroadcastss (%rdx,%rax,8), %zmm5
+	QUAD $0x01c26418487df262 // vbroadcastss 4(%rdx,%rax,8), %zmm4
+	QUAD $0x02c25c18487df262 // vbroadcastss 8(%rdx,%rax,8), %zmm3
+	QUAD $0x03c25418487df262 // vbroadcastss 12(%rdx,%rax,8), %zmm2
+	QUAD $0x04c24c18487df262 // vbroadcastss 16(%rdx,%rax,8), %zmm1
+	LONG $0x907d0348 // addq -112(%rbp), %rdi
+	QUAD $0x05c24418487df262 // vbroadcastss 20(%rdx,%rax,8), %zmm0
+	LONG $0x04f88349 // cmpq $4, %r8
+	WORD $0x167d // jge .LBB45_275
+	LONG $0x70b58b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r14
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	LONG $0x000125e9; BYTE $0x00 // jmp .LBB45_211
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_275:
+	WORD $0x894c; BYTE $0xe2 // movq %r12, %rdx
+	LONG $0x30438b49 // movq 48(%r11), %rax
 	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
 	LONG $0x08e4c149 // shlq $8, %r12
 	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
 	LONG $0x06e5c149 // shlq $6, %r13
-	QUAD $0x000000006d1c8d4a // leaq (,%r13,2), %rbx
-	WORD $0x014c; BYTE $0xeb // addq %r13, %rbx
+	QUAD $0x000000006d148d4e // leaq (,%r13,2), %r10
+	WORD $0x014d; BYTE $0xea // addq %r13, %r10
 	LONG $0x07e0c148 // shlq $7, %rax
 	LONG $0x0004bf41; WORD $0x0000 // movl $4, %r15d
-	LONG $0xc8558b4c // movq -56(%rbp), %r10
+	LONG $0x98758b4c // movq -104(%rbp), %r14
 	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB45_137:
-	LONG $0x487cd162; WORD $0x3228 // vmovaps (%r10), %zmm6
+	// .LBB45_276:
+	LONG $0x487cd162; WORD $0x3628 // vmovaps (%r14), %zmm6
 	LONG $0x584df262; WORD $0x2fb8 // vfmadd231ps (%rdi){1to16}, %zmm6, %zmm5
 	LONG $0x584df262; WORD $0x67b8; BYTE $0x01 // vfmadd231ps 4(%rdi){1to16}, %zmm6, %zmm4
 	LONG $0x584df262; WORD $0x5fb8; BYTE $0x02 // vfmadd231ps 8(%rdi){1to16}, %zmm6, %zmm3
 	LONG $0x584df262; WORD $0x57b8; BYTE $0x03 // vfmadd231ps 12(%rdi){1to16}, %zmm6, %zmm2
 	LONG $0x584df262; WORD $0x4fb8; BYTE $0x04 // vfmadd231ps 16(%rdi){1to16}, %zmm6, %zmm1
 	LONG $0x584df262; WORD $0x47b8; BYTE $0x05 // vfmadd231ps 20(%rdi){1to16}, %zmm6, %zmm0
-	LONG $0x487c9162; WORD $0x3428; BYTE $0x2a // vmovaps (%r10,%r13), %zmm6
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x2e // vmovaps (%r14,%r13), %zmm6
 	LONG $0x584df262; WORD $0x6fb8; BYTE $0x06 // vfmadd231ps 24(%rdi){1to16}, %zmm6, %zmm5
 	LONG $0x584df262; WORD $0x67b8; BYTE $0x07 // vfmadd231ps 28(%rdi){1to16}, %zmm6, %zmm4
 	LONG $0x584df262; WORD $0x5fb8; BYTE $0x08 // vfmadd231ps 32(%rdi){1to16}, %zmm6, %zmm3
@@ -4099,7 +5240,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x584df262; WORD $0x4fb8; BYTE $0x0a // vfmadd231ps 40(%rdi){1to16}, %zmm6, %zmm1
 	LONG $0x584df262; WORD $0x47b8; BYTE $0x0b // vfmadd231ps 44(%rdi){1to16}, %zmm6, %zmm0
 	LONG $0x008f180f; WORD $0x0008; BYTE $0x00 // prefetcht0 2048(%rdi)
-	LONG $0x487cd162; WORD $0x3428; BYTE $0x02 // vmovaps (%r10,%rax), %zmm6
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x06 // vmovaps (%r14,%rax), %zmm6
 	LONG $0x584df262; WORD $0x6fb8; BYTE $0x0c // vfmadd231ps 48(%rdi){1to16}, %zmm6, %zmm5
 	LONG $0x584df262; WORD $0x67b8; BYTE $0x0d // vfmadd231ps 52(%rdi){1to16}, %zmm6, %zmm4
 	LONG $0x584df262; WORD $0x5fb8; BYTE $0x0e // vfmadd231ps 56(%rdi){1to16}, %zmm6, %zmm3
@@ -4107,7 +5248,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x584df262; WORD $0x4fb8; BYTE $0x10 // vfmadd231ps 64(%rdi){1to16}, %zmm6, %zmm1
 	LONG $0x408f180f; WORD $0x0008; BYTE $0x00 // prefetcht0 2112(%rdi)
 	LONG $0x584df262; WORD $0x47b8; BYTE $0x11 // vfmadd231ps 68(%rdi){1to16}, %zmm6, %zmm0
-	LONG $0x487cd162; WORD $0x3428; BYTE $0x1a // vmovaps (%r10,%rbx), %zmm6
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x16 // vmovaps (%r14,%r10), %zmm6
 	LONG $0x584df262; WORD $0x6fb8; BYTE $0x12 // vfmadd231ps 72(%rdi){1to16}, %zmm6, %zmm5
 	LONG $0x584df262; WORD $0x67b8; BYTE $0x13 // vfmadd231ps 76(%rdi){1to16}, %zmm6, %zmm4
 	LONG $0x584df262; WORD $0x5fb8; BYTE $0x14 // vfmadd231ps 80(%rdi){1to16}, %zmm6, %zmm3
@@ -4116,21 +5257,20 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x584df262; WORD $0x47b8; BYTE $0x17 // vfmadd231ps 92(%rdi){1to16}, %zmm6, %zmm0
 	LONG $0x60c78348 // addq $96, %rdi
 	LONG $0x04c78349 // addq $4, %r15
-	WORD $0x014d; BYTE $0xe2 // addq %r12, %r10
-	WORD $0x3949; BYTE $0xd7 // cmpq %rdx, %r15
-	LONG $0xff1c8e0f; WORD $0xffff // jle .LBB45_137
-	LONG $0x789d8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r11
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
-	// .LBB45_90:
-	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
-	WORD $0x294c; BYTE $0xd8 // subq %r11, %rax
-	WORD $0x517e // jle .LBB45_93
-	LONG $0x305d8b49 // movq 48(%r13), %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_92:
-	LONG $0x487cd162; WORD $0x3228 // vmovaps (%r10), %zmm6
+	WORD $0x014d; BYTE $0xe6 // addq %r12, %r14
+	WORD $0x394d; BYTE $0xc7 // cmpq %r8, %r15
+	LONG $0xff1c8e0f; WORD $0xffff // jle .LBB45_276
+	LONG $0x78958b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r10
+	WORD $0x8949; BYTE $0xd4 // movq %rdx, %r12
+	// .LBB45_211:
+	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
+	WORD $0x294c; BYTE $0xd0 // subq %r10, %rax
+	WORD $0x457e // jle .LBB45_214
+	LONG $0x30538b4d // movq 48(%r11), %r10
+	LONG $0x06e2c149 // shlq $6, %r10
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB45_213:
+	LONG $0x487cd162; WORD $0x3628 // vmovaps (%r14), %zmm6
 	LONG $0x584df262; WORD $0x2fb8 // vfmadd231ps (%rdi){1to16}, %zmm6, %zmm5
 	LONG $0x584df262; WORD $0x67b8; BYTE $0x01 // vfmadd231ps 4(%rdi){1to16}, %zmm6, %zmm4
 	LONG $0x584df262; WORD $0x5fb8; BYTE $0x02 // vfmadd231ps 8(%rdi){1to16}, %zmm6, %zmm3
@@ -4138,179 +5278,183 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x584df262; WORD $0x4fb8; BYTE $0x04 // vfmadd231ps 16(%rdi){1to16}, %zmm6, %zmm1
 	LONG $0x584df262; WORD $0x47b8; BYTE $0x05 // vfmadd231ps 20(%rdi){1to16}, %zmm6, %zmm0
 	LONG $0x18c78348 // addq $24, %rdi
-	WORD $0x0149; BYTE $0xda // addq %rbx, %r10
+	WORD $0x014d; BYTE $0xd6 // addq %r10, %r14
 	WORD $0xff48; BYTE $0xc8 // decq %rax
-	WORD $0xc575 // jne .LBB45_92
-	// .LBB45_93:
+	WORD $0xc575 // jne .LBB45_213
+	// .LBB45_214:
 	LONG $0x24048d4b // leaq (%r12,%r12), %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	LONG $0xfd94840f; WORD $0xffff // je .LBB45_95
-	LONG $0xb8758b48 // movq -72(%rbp), %rsi
-	LONG $0x30048d4c // leaq (%rax,%rsi), %r8
-	LONG $0x407d6349 // movslq 64(%r13), %rdi
-	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
-	LONG $0xdfaf0f48 // imulq %rdi, %rbx
-	WORD $0x014c; BYTE $0xf3 // addq %r14, %rbx
-	LONG $0x447d634d // movslq 68(%r13), %r15
-	LONG $0xc0758b48 // movq -64(%rbp), %rsi
-	LONG $0xfeaf0f4c // imulq %rsi, %r15
-	LONG $0x3b148d4e // leaq (%rbx,%r15), %r10
-	LONG $0x485d634d // movslq 72(%r13), %r11
-	LONG $0xc3af0f4d // imulq %r11, %r8
-	LONG $0x7045034d // addq 112(%r13), %r8
-	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
-	WORD $0x894d; BYTE $0xe6 // movq %r12, %r14
-	LONG $0x4c65634d // movslq 76(%r13), %r12
-	LONG $0xe6af0f4c // imulq %rsi, %r12
-	LONG $0x487cd162; WORD $0x3428; BYTE $0x1f // vmovaps (%r15,%rbx), %zmm6
-	LONG $0x484d9262; WORD $0x2ca8; BYTE $0x04 // vfmadd213ps (%r12,%r8), %zmm6, %zmm5
-	WORD $0x014d; BYTE $0xe0 // addq %r12, %r8
-	WORD $0x894d; BYTE $0xf4 // movq %r14, %r12
-	WORD $0x8949; BYTE $0xce // movq %rcx, %r14
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	LONG $0xfda4840f; WORD $0xffff // je .LBB45_216
+	LONG $0xa8558b48 // movq -88(%rbp), %rdx
+	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
+	LONG $0x407b6349 // movslq 64(%r11), %rdi
+	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
+	LONG $0xf7af0f4c // imulq %rdi, %r14
+	WORD $0x0149; BYTE $0xde // addq %rbx, %r14
+	LONG $0x447b634d // movslq 68(%r11), %r15
+	LONG $0xc06d8b4c // movq -64(%rbp), %r13
+	LONG $0xfdaf0f4d // imulq %r13, %r15
+	LONG $0x3e148d4f // leaq (%r14,%r15), %r10
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	LONG $0x485b634d // movslq 72(%r11), %r11
+	LONG $0xd3af0f49 // imulq %r11, %rdx
+	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
+	LONG $0xd0658b4c // movq -48(%rbp), %r12
+	LONG $0x24540349; BYTE $0x70 // addq 112(%r12), %rdx
+	LONG $0xd0658b4c // movq -48(%rbp), %r12
+	LONG $0x2464634d; BYTE $0x4c // movslq 76(%r12), %r12
+	LONG $0xe5af0f4d // imulq %r13, %r12
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x37 // vmovaps (%r15,%r14), %zmm6
+	LONG $0x484dd262; WORD $0x2ca8; BYTE $0x14 // vfmadd213ps (%r12,%rdx), %zmm6, %zmm5
+	WORD $0x014c; BYTE $0xe2 // addq %r12, %rdx
+	WORD $0x8949; BYTE $0xf4 // movq %rsi, %r12
 	LONG $0x487cb162; WORD $0x3428; BYTE $0x17 // vmovaps (%rdi,%r10), %zmm6
-	LONG $0x484d9262; WORD $0x24a8; BYTE $0x03 // vfmadd213ps (%r11,%r8), %zmm6, %zmm4
+	LONG $0x484dd262; WORD $0x24a8; BYTE $0x13 // vfmadd213ps (%r11,%rdx), %zmm6, %zmm4
 	LONG $0x487cd162; WORD $0x3428; BYTE $0x7a // vmovaps (%r10,%rdi,2), %zmm6
-	LONG $0x484d9262; WORD $0x1ca8; BYTE $0x58 // vfmadd213ps (%r8,%r11,2), %zmm6, %zmm3
-	LONG $0x7f1c8d48 // leaq (%rdi,%rdi,2), %rbx
-	LONG $0x487cd162; WORD $0x3428; BYTE $0x1a // vmovaps (%r10,%rbx), %zmm6
-	LONG $0x5b1c8d4b // leaq (%r11,%r11,2), %rbx
-	LONG $0x484dd262; WORD $0x14a8; BYTE $0x18 // vfmadd213ps (%r8,%rbx), %zmm6, %zmm2
+	LONG $0x484db262; WORD $0x1ca8; BYTE $0x5a // vfmadd213ps (%rdx,%r11,2), %zmm6, %zmm3
+	LONG $0x7f348d4c // leaq (%rdi,%rdi,2), %r14
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x32 // vmovaps (%r10,%r14), %zmm6
+	LONG $0x5b348d4f // leaq (%r11,%r11,2), %r14
+	LONG $0x484db262; WORD $0x14a8; BYTE $0x32 // vfmadd213ps (%rdx,%r14), %zmm6, %zmm2
 	LONG $0x487cd162; WORD $0x3428; BYTE $0xba // vmovaps (%r10,%rdi,4), %zmm6
-	LONG $0x484d9262; WORD $0x0ca8; BYTE $0x98 // vfmadd213ps (%r8,%r11,4), %zmm6, %zmm1
+	LONG $0x484db262; WORD $0x0ca8; BYTE $0x9a // vfmadd213ps (%rdx,%r11,4), %zmm6, %zmm1
 	LONG $0xbf3c8d48 // leaq (%rdi,%rdi,4), %rdi
 	LONG $0x487cd162; WORD $0x3428; BYTE $0x3a // vmovaps (%r10,%rdi), %zmm6
 	LONG $0x9b3c8d4b // leaq (%r11,%r11,4), %rdi
-	LONG $0x484dd262; WORD $0x04a8; BYTE $0x38 // vfmadd213ps (%r8,%rdi), %zmm6, %zmm0
-	LONG $0xfffce2e9; BYTE $0xff // jmp .LBB45_95
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB45_122:
-	LONG $0x30458b49 // movq 48(%r13), %rax
-	LONG $0x98458948 // movq %rax, -104(%rbp)
-	LONG $0x505d8b49 // movq 80(%r13), %rbx
-	QUAD $0x00000000dd048d48 // leaq (,%rbx,8), %rax
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	LONG $0x484df262; WORD $0x04a8; BYTE $0x3a // vfmadd213ps (%rdx,%rdi), %zmm6, %zmm0
+	LONG $0xfffce7e9; BYTE $0xff // jmp .LBB45_216
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_261:
+	LONG $0x30438b49 // movq 48(%r11), %rax
+	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
+	LONG $0x50538b49 // movq 80(%r11), %rdx
+	QUAD $0x00000000d5048d48 // leaq (,%rdx,8), %rax
 	LONG $0x403c8d4c // leaq (%rax,%rax,2), %r15
-	LONG $0x68658b4d // movq 104(%r13), %r12
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x80550348 // addq -128(%rbp), %rdx
+	LONG $0x685b8b49 // movq 104(%r11), %rbx
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x5885034c; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %r8
 	LONG $0x000004b8; BYTE $0x00 // movl $4, %eax
 	WORD $0xf631 // xorl %esi, %esi
-	LONG $0x885d8948 // movq %rbx, -120(%rbp)
-	LONG $0x78a5894c; WORD $0xffff; BYTE $0xff // movq %r12, -136(%rbp)
-	LONG $0x0001f6e9; BYTE $0x00 // jmp .LBB45_123
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_128:
-	LONG $0x984d8b48 // movq -104(%rbp), %rcx
+	LONG $0x78958948; WORD $0xffff; BYTE $0xff // movq %rdx, -136(%rbp)
+	LONG $0x409d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -192(%rbp)
+	LONG $0x000201e9; BYTE $0x00 // jmp .LBB45_262
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_267:
+	LONG $0x708d8b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rcx
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	LONG $0xc1af0f49 // imulq %r9, %rax
+	LONG $0xc2af0f49 // imulq %r10, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487ce162; WORD $0x3c29; BYTE $0x02 // vmovaps %zmm23, (%rdx,%rax)
-	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x487cc162; WORD $0x3c29; BYTE $0x00 // vmovaps %zmm23, (%r8,%rax)
+	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
 	LONG $0x01c88348 // orq $1, %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487ce162; WORD $0x3429; BYTE $0x02 // vmovaps %zmm22, (%rdx,%rax)
-	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x487cc162; WORD $0x3429; BYTE $0x00 // vmovaps %zmm22, (%r8,%rax)
+	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
 	LONG $0x02c88348 // orq $2, %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487ce162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm21, (%rdx,%rax)
-	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x487cc162; WORD $0x2c29; BYTE $0x00 // vmovaps %zmm21, (%r8,%rax)
+	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
 	LONG $0x03c88348 // orq $3, %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487ce162; WORD $0x2429; BYTE $0x02 // vmovaps %zmm20, (%rdx,%rax)
-	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x487cc162; WORD $0x2429; BYTE $0x00 // vmovaps %zmm20, (%r8,%rax)
+	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
 	LONG $0x04c88348 // orq $4, %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487ce162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm19, (%rdx,%rax)
-	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x487cc162; WORD $0x1c29; BYTE $0x00 // vmovaps %zmm19, (%r8,%rax)
+	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
 	LONG $0x05c88348 // orq $5, %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487ce162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm18, (%rdx,%rax)
-	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x487cc162; WORD $0x1429; BYTE $0x00 // vmovaps %zmm18, (%r8,%rax)
+	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
 	LONG $0x06c88348 // orq $6, %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487ce162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm17, (%rdx,%rax)
-	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x487cc162; WORD $0x0c29; BYTE $0x00 // vmovaps %zmm17, (%r8,%rax)
+	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
 	LONG $0x07c88348 // orq $7, %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487ce162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm16, (%rdx,%rax)
-	LONG $0x08418d49 // leaq 8(%r9), %rax
+	LONG $0x487cc162; WORD $0x0429; BYTE $0x00 // vmovaps %zmm16, (%r8,%rax)
+	LONG $0x08428d49 // leaq 8(%r10), %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487c7162; WORD $0x3c29; BYTE $0x02 // vmovaps %zmm15, (%rdx,%rax)
-	LONG $0x09418d49 // leaq 9(%r9), %rax
+	LONG $0x487c5162; WORD $0x3c29; BYTE $0x00 // vmovaps %zmm15, (%r8,%rax)
+	LONG $0x09428d49 // leaq 9(%r10), %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487c7162; WORD $0x3429; BYTE $0x02 // vmovaps %zmm14, (%rdx,%rax)
-	LONG $0x0a418d49 // leaq 10(%r9), %rax
+	LONG $0x487c5162; WORD $0x3429; BYTE $0x00 // vmovaps %zmm14, (%r8,%rax)
+	LONG $0x0a428d49 // leaq 10(%r10), %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487c7162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm13, (%rdx,%rax)
-	LONG $0x0b418d49 // leaq 11(%r9), %rax
+	LONG $0x487c5162; WORD $0x2c29; BYTE $0x00 // vmovaps %zmm13, (%r8,%rax)
+	LONG $0x0b428d49 // leaq 11(%r10), %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487c7162; WORD $0x2429; BYTE $0x02 // vmovaps %zmm12, (%rdx,%rax)
-	LONG $0x0c418d49 // leaq 12(%r9), %rax
+	LONG $0x487c5162; WORD $0x2429; BYTE $0x00 // vmovaps %zmm12, (%r8,%rax)
+	LONG $0x0c428d49 // leaq 12(%r10), %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm11, (%rdx,%rax)
-	LONG $0x0d418d49 // leaq 13(%r9), %rax
+	LONG $0x487c5162; WORD $0x1c29; BYTE $0x00 // vmovaps %zmm11, (%r8,%rax)
+	LONG $0x0d428d49 // leaq 13(%r10), %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487c7162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm10, (%rdx,%rax)
-	LONG $0x0e418d49 // leaq 14(%r9), %rax
+	LONG $0x487c5162; WORD $0x1429; BYTE $0x00 // vmovaps %zmm10, (%r8,%rax)
+	LONG $0x0e428d49 // leaq 14(%r10), %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm9, (%rdx,%rax)
-	LONG $0x0f418d49 // leaq 15(%r9), %rax
+	LONG $0x487c5162; WORD $0x0c29; BYTE $0x00 // vmovaps %zmm9, (%r8,%rax)
+	LONG $0x0f428d49 // leaq 15(%r10), %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487c7162; WORD $0x0429; BYTE $0x02 // vmovaps %zmm8, (%rdx,%rax)
-	LONG $0x10418d49 // leaq 16(%r9), %rax
+	LONG $0x487c5162; WORD $0x0429; BYTE $0x00 // vmovaps %zmm8, (%r8,%rax)
+	LONG $0x10428d49 // leaq 16(%r10), %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cf162; WORD $0x3c29; BYTE $0x02 // vmovaps %zmm7, (%rdx,%rax)
-	LONG $0x11418d49 // leaq 17(%r9), %rax
+	LONG $0x487cd162; WORD $0x3c29; BYTE $0x00 // vmovaps %zmm7, (%r8,%rax)
+	LONG $0x11428d49 // leaq 17(%r10), %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x02 // vmovaps %zmm6, (%rdx,%rax)
-	LONG $0x12418d49 // leaq 18(%r9), %rax
+	LONG $0x487cd162; WORD $0x3429; BYTE $0x00 // vmovaps %zmm6, (%r8,%rax)
+	LONG $0x12428d49 // leaq 18(%r10), %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cf162; WORD $0x2c29; BYTE $0x02 // vmovaps %zmm5, (%rdx,%rax)
-	LONG $0x13418d49 // leaq 19(%r9), %rax
+	LONG $0x487cd162; WORD $0x2c29; BYTE $0x00 // vmovaps %zmm5, (%r8,%rax)
+	LONG $0x13428d49 // leaq 19(%r10), %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cf162; WORD $0x2429; BYTE $0x02 // vmovaps %zmm4, (%rdx,%rax)
-	LONG $0x14418d49 // leaq 20(%r9), %rax
+	LONG $0x487cd162; WORD $0x2429; BYTE $0x00 // vmovaps %zmm4, (%r8,%rax)
+	LONG $0x14428d49 // leaq 20(%r10), %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x02 // vmovaps %zmm3, (%rdx,%rax)
-	LONG $0x15418d49 // leaq 21(%r9), %rax
+	LONG $0x487cd162; WORD $0x1c29; BYTE $0x00 // vmovaps %zmm3, (%r8,%rax)
+	LONG $0x15428d49 // leaq 21(%r10), %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cf162; WORD $0x1429; BYTE $0x02 // vmovaps %zmm2, (%rdx,%rax)
-	LONG $0x16418d49 // leaq 22(%r9), %rax
+	LONG $0x487cd162; WORD $0x1429; BYTE $0x00 // vmovaps %zmm2, (%r8,%rax)
+	LONG $0x16428d49 // leaq 22(%r10), %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cf162; WORD $0x0c29; BYTE $0x02 // vmovaps %zmm1, (%rdx,%rax)
-	LONG $0x17c18349 // addq $23, %r9
-	LONG $0xc9af0f4c // imulq %rcx, %r9
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0x487cb162; WORD $0x0429; BYTE $0x0a // vmovaps %zmm0, (%rdx,%r9)
-	LONG $0x04408d49 // leaq 4(%r8), %rax
-	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
+	LONG $0x487cd162; WORD $0x0c29; BYTE $0x00 // vmovaps %zmm1, (%r8,%rax)
+	LONG $0x17c28349 // addq $23, %r10
+	LONG $0xd1af0f4c // imulq %rcx, %r10
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x487c9162; WORD $0x0429; BYTE $0x10 // vmovaps %zmm0, (%r8,%r10)
+	LONG $0xc84d8b4c // movq -56(%rbp), %r9
+	LONG $0x04418d49 // leaq 4(%r9), %rax
+	WORD $0x894c; BYTE $0xce // movq %r9, %rsi
 	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
-	LONG $0xfa3a8f0f; WORD $0xffff // jg .LBB45_84
-	// .LBB45_123:
+	LONG $0xfa238f0f; WORD $0xffff // jg .LBB45_205
+	// .LBB45_262:
 	LONG $0x763c8d48 // leaq (%rsi,%rsi,2), %rdi
-	LONG $0x904d8b48 // movq -112(%rbp), %rcx
+	LONG $0xb84d8b48 // movq -72(%rbp), %rcx
 	LONG $0x487de262; WORD $0x3c18; BYTE $0xf9 // vbroadcastss (%rcx,%rdi,8), %zmm23
 	QUAD $0x01f97418487de262 // vbroadcastss 4(%rcx,%rdi,8), %zmm22
 	QUAD $0x02f96c18487de262 // vbroadcastss 8(%rcx,%rdi,8), %zmm21
@@ -4334,20 +5478,20 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x14f95c18487df262 // vbroadcastss 80(%rcx,%rdi,8), %zmm3
 	QUAD $0x15f95418487df262 // vbroadcastss 84(%rcx,%rdi,8), %zmm2
 	QUAD $0x16f94c18487df262 // vbroadcastss 88(%rcx,%rdi,8), %zmm1
-	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
+	LONG $0xc8458948 // movq %rax, -56(%rbp)
 	QUAD $0x17f94418487df262 // vbroadcastss 92(%rcx,%rdi,8), %zmm0
-	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	LONG $0x01008e0f; WORD $0x0000 // jle .LBB45_126
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	LONG $0x00f88e0f; WORD $0x0000 // jle .LBB45_265
 	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
 	LONG $0xffaf0f49 // imulq %r15, %rdi
-	LONG $0x70bd0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rdi
-	LONG $0x304d8b4d // movq 48(%r13), %r9
-	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0xc8558b4c // movq -56(%rbp), %r10
-	WORD $0x8949; BYTE $0xde // movq %rbx, %r14
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_125:
-	LONG $0x487c4162; WORD $0x0228 // vmovaps (%r10), %zmm24
+	LONG $0x907d0348 // addq -112(%rbp), %rdi
+	LONG $0x30538b4d // movq 48(%r11), %r10
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x98758b4c // movq -104(%rbp), %r14
+	WORD $0x8949; BYTE $0xd4 // movq %rdx, %r12
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_264:
+	LONG $0x487c4162; WORD $0x0628 // vmovaps (%r14), %zmm24
 	LONG $0x503de262; WORD $0x3fb8 // vfmadd231ps (%rdi){1to16}, %zmm24, %zmm23
 	LONG $0x503de262; WORD $0x77b8; BYTE $0x01 // vfmadd231ps 4(%rdi){1to16}, %zmm24, %zmm22
 	LONG $0x503de262; WORD $0x6fb8; BYTE $0x02 // vfmadd231ps 8(%rdi){1to16}, %zmm24, %zmm21
@@ -4361,253 +5505,252 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x043f6cb8503d3262 // vfmadd231ps 16(%rdi,%r15){1to16}, %zmm24, %zmm13
 	LONG $0x3f048d4a // leaq (%rdi,%r15), %rax
 	QUAD $0x053f64b8503d3262 // vfmadd231ps 20(%rdi,%r15){1to16}, %zmm24, %zmm12
-	LONG $0x381c8d4e // leaq (%rax,%r15), %r11
+	LONG $0x380c8d4e // leaq (%rax,%r15), %r9
 	LONG $0x503d5262; WORD $0x1cb8; BYTE $0x07 // vfmadd231ps (%r15,%rax){1to16}, %zmm24, %zmm11
 	QUAD $0x010754b8503d5262 // vfmadd231ps 4(%r15,%rax){1to16}, %zmm24, %zmm10
 	QUAD $0x02074cb8503d5262 // vfmadd231ps 8(%r15,%rax){1to16}, %zmm24, %zmm9
 	QUAD $0x030744b8503d5262 // vfmadd231ps 12(%r15,%rax){1to16}, %zmm24, %zmm8
 	QUAD $0x04077cb8503dd262 // vfmadd231ps 16(%r15,%rax){1to16}, %zmm24, %zmm7
 	QUAD $0x050774b8503dd262 // vfmadd231ps 20(%r15,%rax){1to16}, %zmm24, %zmm6
-	LONG $0x503d9262; WORD $0x2cb8; BYTE $0x1f // vfmadd231ps (%r15,%r11){1to16}, %zmm24, %zmm5
-	QUAD $0x011f64b8503d9262 // vfmadd231ps 4(%r15,%r11){1to16}, %zmm24, %zmm4
-	QUAD $0x021f5cb8503d9262 // vfmadd231ps 8(%r15,%r11){1to16}, %zmm24, %zmm3
-	QUAD $0x031f54b8503d9262 // vfmadd231ps 12(%r15,%r11){1to16}, %zmm24, %zmm2
-	QUAD $0x041f4cb8503d9262 // vfmadd231ps 16(%r15,%r11){1to16}, %zmm24, %zmm1
-	QUAD $0x051f44b8503d9262 // vfmadd231ps 20(%r15,%r11){1to16}, %zmm24, %zmm0
+	LONG $0x503d9262; WORD $0x2cb8; BYTE $0x0f // vfmadd231ps (%r15,%r9){1to16}, %zmm24, %zmm5
+	QUAD $0x010f64b8503d9262 // vfmadd231ps 4(%r15,%r9){1to16}, %zmm24, %zmm4
+	QUAD $0x020f5cb8503d9262 // vfmadd231ps 8(%r15,%r9){1to16}, %zmm24, %zmm3
+	QUAD $0x030f54b8503d9262 // vfmadd231ps 12(%r15,%r9){1to16}, %zmm24, %zmm2
+	QUAD $0x040f4cb8503d9262 // vfmadd231ps 16(%r15,%r9){1to16}, %zmm24, %zmm1
+	QUAD $0x050f44b8503d9262 // vfmadd231ps 20(%r15,%r9){1to16}, %zmm24, %zmm0
 	LONG $0x18c78348 // addq $24, %rdi
-	WORD $0x014d; BYTE $0xca // addq %r9, %r10
-	WORD $0xff49; BYTE $0xce // decq %r14
-	LONG $0xff2c850f; WORD $0xffff // jne .LBB45_125
-	// .LBB45_126:
+	WORD $0x014d; BYTE $0xd6 // addq %r10, %r14
+	WORD $0xff49; BYTE $0xcc // decq %r12
+	LONG $0xff2c850f; WORD $0xffff // jne .LBB45_264
+	// .LBB45_265:
 	WORD $0x0148; BYTE $0xf6 // addq %rsi, %rsi
-	LONG $0x760c8d4c // leaq (%rsi,%rsi,2), %r9
-	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
-	LONG $0xfc2c840f; WORD $0xffff // je .LBB45_128
-	LONG $0xb8458b48 // movq -72(%rbp), %rax
-	WORD $0x014c; BYTE $0xc8 // addq %r9, %rax
-	LONG $0xa845894c // movq %r8, -88(%rbp)
-	LONG $0x4045634d // movslq 64(%r13), %r8
-	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	LONG $0xd8af0f4d // imulq %r8, %r11
-	WORD $0x014d; BYTE $0xe3 // addq %r12, %r11
-	LONG $0x445d6349 // movslq 68(%r13), %rbx
+	LONG $0x76148d4c // leaq (%rsi,%rsi,2), %r10
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	LONG $0xfc2c840f; WORD $0xffff // je .LBB45_267
+	LONG $0xa8458b48 // movq -88(%rbp), %rax
+	WORD $0x014c; BYTE $0xd0 // addq %r10, %rax
+	LONG $0x40536349 // movslq 64(%r11), %rdx
+	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
+	LONG $0xcaaf0f4c // imulq %rdx, %r9
+	WORD $0x0149; BYTE $0xd9 // addq %rbx, %r9
+	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
+	LONG $0x4459634c // movslq 68(%rcx), %r11
 	LONG $0xc0758b48 // movq -64(%rbp), %rsi
-	LONG $0xdeaf0f48 // imulq %rsi, %rbx
+	LONG $0xdeaf0f4c // imulq %rsi, %r11
 	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
 	LONG $0x4869634c // movslq 72(%rcx), %r13
 	LONG $0xc5af0f49 // imulq %r13, %rax
 	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
 	LONG $0x70410348 // addq 112(%rcx), %rax
-	LONG $0x1b348d4d // leaq (%r11,%rbx), %r14
+	LONG $0x19248d4f // leaq (%r9,%r11), %r12
 	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
-	LONG $0x4c61634c // movslq 76(%rcx), %r12
-	LONG $0xe6af0f4c // imulq %rsi, %r12
-	LONG $0x20148d4e // leaq (%rax,%r12), %r10
-	LONG $0x487c2162; WORD $0x0428; BYTE $0x1b // vmovaps (%rbx,%r11), %zmm24
-	LONG $0x403dc262; WORD $0x3ca8; BYTE $0x04 // vfmadd213ps (%r12,%rax), %zmm24, %zmm23
-	LONG $0x40248d4f // leaq (%r8,%r8,2), %r12
+	LONG $0x4c596348 // movslq 76(%rcx), %rbx
+	LONG $0xdeaf0f48 // imulq %rsi, %rbx
+	LONG $0x18348d4c // leaq (%rax,%rbx), %r14
+	LONG $0x487c0162; WORD $0x0428; BYTE $0x0b // vmovaps (%r11,%r9), %zmm24
+	LONG $0x403de262; WORD $0x3ca8; BYTE $0x03 // vfmadd213ps (%rbx,%rax), %zmm24, %zmm23
+	LONG $0x52048d48 // leaq (%rdx,%rdx,2), %rax
 	LONG $0x6d4c8d4b; BYTE $0x00 // leaq (%r13,%r13,2), %rcx
-	LONG $0x801c8d4b // leaq (%r8,%r8,4), %rbx
-	QUAD $0x00000000ad048d4a // leaq (,%r13,4), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0xc61c8d4f // leaq (%r14,%r8,8), %r11
-	WORD $0x294d; BYTE $0xc3 // subq %r8, %r11
+	LONG $0x921c8d48 // leaq (%rdx,%rdx,4), %rbx
+	QUAD $0x00000000ad0c8d4e // leaq (,%r13,4), %r9
+	WORD $0x014d; BYTE $0xe9 // addq %r13, %r9
+	LONG $0xd41c8d4d // leaq (%r12,%rdx,8), %r11
+	WORD $0x2949; BYTE $0xd3 // subq %rdx, %r11
 	LONG $0x487c4162; WORD $0x0328 // vmovaps (%r11), %zmm24
-	LONG $0xea1c8d4f // leaq (%r10,%r13,8), %r11
+	LONG $0xee1c8d4f // leaq (%r14,%r13,8), %r11
 	WORD $0x294d; BYTE $0xeb // subq %r13, %r11
 	LONG $0x403dc262; WORD $0x03a8 // vfmadd213ps (%r11), %zmm24, %zmm16
-	LONG $0x581c8d4d // leaq (%r8,%rbx,2), %r11
-	LONG $0x487c0162; WORD $0x0428; BYTE $0x1e // vmovaps (%r14,%r11), %zmm24
-	QUAD $0x00000000451c8d4c // leaq (,%rax,2), %r11
+	LONG $0x5a1c8d4c // leaq (%rdx,%rbx,2), %r11
+	LONG $0x487c0162; WORD $0x0428; BYTE $0x1c // vmovaps (%r12,%r11), %zmm24
+	QUAD $0x000000004d1c8d4e // leaq (,%r9,2), %r11
 	WORD $0x014d; BYTE $0xeb // addq %r13, %r11
-	LONG $0x403d1262; WORD $0x24a8; BYTE $0x1a // vfmadd213ps (%r10,%r11), %zmm24, %zmm12
-	LONG $0xa01c8d4f // leaq (%r8,%r12,4), %r11
-	LONG $0x487c0162; WORD $0x0428; BYTE $0x1e // vmovaps (%r14,%r11), %zmm24
+	LONG $0x403d1262; WORD $0x24a8; BYTE $0x1e // vfmadd213ps (%r14,%r11), %zmm24, %zmm12
+	LONG $0x821c8d4c // leaq (%rdx,%rax,4), %r11
+	LONG $0x487c0162; WORD $0x0428; BYTE $0x1c // vmovaps (%r12,%r11), %zmm24
 	LONG $0x8d5c8d4d; BYTE $0x00 // leaq (%r13,%rcx,4), %r11
-	LONG $0x403d1262; WORD $0x14a8; BYTE $0x1a // vfmadd213ps (%r10,%r11), %zmm24, %zmm10
-	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
+	LONG $0x403d1262; WORD $0x14a8; BYTE $0x1e // vfmadd213ps (%r14,%r11), %zmm24, %zmm10
+	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
 	LONG $0x04e1c148 // shlq $4, %rcx
 	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
-	WORD $0x294c; BYTE $0xc7 // subq %r8, %rdi
-	WORD $0x294c; BYTE $0xc7 // subq %r8, %rdi
-	LONG $0x487c4162; WORD $0x0428; BYTE $0x3e // vmovaps (%r14,%rdi), %zmm24
+	WORD $0x2948; BYTE $0xd7 // subq %rdx, %rdi
+	WORD $0x2948; BYTE $0xd7 // subq %rdx, %rdi
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x3c // vmovaps (%r12,%rdi), %zmm24
 	WORD $0x894c; BYTE $0xee // movq %r13, %rsi
 	LONG $0x04e6c148 // shlq $4, %rsi
 	WORD $0x8949; BYTE $0xf3 // movq %rsi, %r11
 	WORD $0x294d; BYTE $0xeb // subq %r13, %r11
 	WORD $0x294d; BYTE $0xeb // subq %r13, %r11
-	LONG $0x403d1262; WORD $0x0ca8; BYTE $0x1a // vfmadd213ps (%r10,%r11), %zmm24, %zmm9
+	LONG $0x403d1262; WORD $0x0ca8; BYTE $0x1e // vfmadd213ps (%r14,%r11), %zmm24, %zmm9
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
 	LONG $0x5b3c8d48 // leaq (%rbx,%rbx,2), %rdi
-	LONG $0x487c4162; WORD $0x0428; BYTE $0x3e // vmovaps (%r14,%rdi), %zmm24
-	LONG $0x403c8d48 // leaq (%rax,%rax,2), %rdi
-	LONG $0x403d5262; WORD $0x04a8; BYTE $0x3a // vfmadd213ps (%r10,%rdi), %zmm24, %zmm8
-	LONG $0x487c2162; WORD $0x0428; BYTE $0x31 // vmovaps (%rcx,%r14), %zmm24
-	LONG $0x403db262; WORD $0x3ca8; BYTE $0x16 // vfmadd213ps (%rsi,%r10), %zmm24, %zmm7
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x487c4162; WORD $0x0428; BYTE $0x0e // vmovaps (%r14,%rcx), %zmm24
-	LONG $0xc00c8d4b // leaq (%r8,%r8,8), %rcx
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x3c // vmovaps (%r12,%rdi), %zmm24
+	LONG $0x493c8d4b // leaq (%r9,%r9,2), %rdi
+	LONG $0x403d5262; WORD $0x04a8; BYTE $0x3e // vfmadd213ps (%r14,%rdi), %zmm24, %zmm8
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x21 // vmovaps (%rcx,%r12), %zmm24
+	LONG $0x403db262; WORD $0x3ca8; BYTE $0x36 // vfmadd213ps (%rsi,%r14), %zmm24, %zmm7
+	WORD $0x0148; BYTE $0xd1 // addq %rdx, %rcx
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x0c // vmovaps (%r12,%rcx), %zmm24
+	LONG $0xd20c8d48 // leaq (%rdx,%rdx,8), %rcx
 	WORD $0x014c; BYTE $0xee // addq %r13, %rsi
-	LONG $0x403dd262; WORD $0x34a8; BYTE $0x32 // vfmadd213ps (%r10,%rsi), %zmm24, %zmm6
-	LONG $0x487c4162; WORD $0x0428; BYTE $0x0e // vmovaps (%r14,%rcx), %zmm24
+	LONG $0x403dd262; WORD $0x34a8; BYTE $0x36 // vfmadd213ps (%r14,%rsi), %zmm24, %zmm6
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x0c // vmovaps (%r12,%rcx), %zmm24
 	QUAD $0x00000000ed348d4a // leaq (,%r13,8), %rsi
 	WORD $0x014c; BYTE $0xee // addq %r13, %rsi
-	LONG $0x403d5262; WORD $0x34a8; BYTE $0x32 // vfmadd213ps (%r10,%rsi), %zmm24, %zmm14
-	LONG $0x487c4162; WORD $0x0428; BYTE $0x4e // vmovaps (%r14,%rcx,2), %zmm24
-	LONG $0x403dd262; WORD $0x2ca8; BYTE $0x72 // vfmadd213ps (%r10,%rsi,2), %zmm24, %zmm5
-	LONG $0x480c8d49 // leaq (%r8,%rcx,2), %rcx
-	LONG $0x487c4162; WORD $0x0428; BYTE $0x0e // vmovaps (%r14,%rcx), %zmm24
+	LONG $0x403d5262; WORD $0x34a8; BYTE $0x36 // vfmadd213ps (%r14,%rsi), %zmm24, %zmm14
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x4c // vmovaps (%r12,%rcx,2), %zmm24
+	LONG $0x403dd262; WORD $0x2ca8; BYTE $0x76 // vfmadd213ps (%r14,%rsi,2), %zmm24, %zmm5
+	LONG $0x4a0c8d48 // leaq (%rdx,%rcx,2), %rcx
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x0c // vmovaps (%r12,%rcx), %zmm24
 	LONG $0x754c8d49; BYTE $0x00 // leaq (%r13,%rsi,2), %rcx
-	LONG $0x403dd262; WORD $0x24a8; BYTE $0x0a // vfmadd213ps (%r10,%rcx), %zmm24, %zmm4
-	LONG $0x487c4162; WORD $0x0428; BYTE $0x1e // vmovaps (%r14,%rbx), %zmm24
-	LONG $0x403dc262; WORD $0x14a8; BYTE $0x02 // vfmadd213ps (%r10,%rax), %zmm24, %zmm18
-	LONG $0x487c4162; WORD $0x0428; BYTE $0x5e // vmovaps (%r14,%rbx,2), %zmm24
-	LONG $0x403d5262; WORD $0x2ca8; BYTE $0x42 // vfmadd213ps (%r10,%rax,2), %zmm24, %zmm13
-	LONG $0x487c4162; WORD $0x0428; BYTE $0x9e // vmovaps (%r14,%rbx,4), %zmm24
-	LONG $0x403dd262; WORD $0x1ca8; BYTE $0x82 // vfmadd213ps (%r10,%rax,4), %zmm24, %zmm3
-	LONG $0x980c8d49 // leaq (%r8,%rbx,4), %rcx
-	LONG $0x885d8b48 // movq -120(%rbp), %rbx
-	LONG $0x487c4162; WORD $0x0428; BYTE $0x0e // vmovaps (%r14,%rcx), %zmm24
-	QUAD $0x0000000085048d48 // leaq (,%rax,4), %rax
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0x403dd262; WORD $0x14a8; BYTE $0x02 // vfmadd213ps (%r10,%rax), %zmm24, %zmm2
-	WORD $0x014c; BYTE $0xc1 // addq %r8, %rcx
-	LONG $0x487c4162; WORD $0x0428; BYTE $0x0e // vmovaps (%r14,%rcx), %zmm24
-	WORD $0x014c; BYTE $0xe8 // addq %r13, %rax
-	LONG $0x403dd262; WORD $0x0ca8; BYTE $0x02 // vfmadd213ps (%r10,%rax), %zmm24, %zmm1
-	LONG $0x487c0162; WORD $0x0428; BYTE $0x30 // vmovaps (%r8,%r14), %zmm24
-	LONG $0x487c0162; WORD $0x0c28; BYTE $0x46 // vmovaps (%r14,%r8,2), %zmm25
-	LONG $0x487c0162; WORD $0x1428; BYTE $0x26 // vmovaps (%r14,%r12), %zmm26
-	LONG $0x487c0162; WORD $0x1c28; BYTE $0x86 // vmovaps (%r14,%r8,4), %zmm27
-	LONG $0x487c0162; WORD $0x2428; BYTE $0x66 // vmovaps (%r14,%r12,2), %zmm28
-	LONG $0x487c0162; WORD $0x2c28; BYTE $0xc6 // vmovaps (%r14,%r8,8), %zmm29
-	LONG $0x487c0162; WORD $0x3428; BYTE $0xa6 // vmovaps (%r14,%r12,4), %zmm30
-	LONG $0xe6048d4b // leaq (%r14,%r12,8), %rax
-	LONG $0x78a58b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r12
-	WORD $0x294c; BYTE $0xc0 // subq %r8, %rax
-	LONG $0xa8458b4c // movq -88(%rbp), %r8
+	LONG $0x403dd262; WORD $0x24a8; BYTE $0x0e // vfmadd213ps (%r14,%rcx), %zmm24, %zmm4
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x1c // vmovaps (%r12,%rbx), %zmm24
+	LONG $0x403d8262; WORD $0x14a8; BYTE $0x0e // vfmadd213ps (%r14,%r9), %zmm24, %zmm18
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x5c // vmovaps (%r12,%rbx,2), %zmm24
+	LONG $0x403d1262; WORD $0x2ca8; BYTE $0x4e // vfmadd213ps (%r14,%r9,2), %zmm24, %zmm13
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x9c // vmovaps (%r12,%rbx,4), %zmm24
+	LONG $0x403d9262; WORD $0x1ca8; BYTE $0x8e // vfmadd213ps (%r14,%r9,4), %zmm24, %zmm3
+	LONG $0x9a0c8d48 // leaq (%rdx,%rbx,4), %rcx
+	LONG $0x409d8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rbx
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x0c // vmovaps (%r12,%rcx), %zmm24
+	QUAD $0x000000008d348d4a // leaq (,%r9,4), %rsi
+	WORD $0x014c; BYTE $0xee // addq %r13, %rsi
+	LONG $0x403dd262; WORD $0x14a8; BYTE $0x36 // vfmadd213ps (%r14,%rsi), %zmm24, %zmm2
+	WORD $0x0148; BYTE $0xd1 // addq %rdx, %rcx
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x0c // vmovaps (%r12,%rcx), %zmm24
+	WORD $0x014c; BYTE $0xee // addq %r13, %rsi
+	LONG $0x403dd262; WORD $0x0ca8; BYTE $0x36 // vfmadd213ps (%r14,%rsi), %zmm24, %zmm1
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x22 // vmovaps (%rdx,%r12), %zmm24
+	LONG $0x487c4162; WORD $0x0c28; BYTE $0x54 // vmovaps (%r12,%rdx,2), %zmm25
+	LONG $0x487c4162; WORD $0x1428; BYTE $0x04 // vmovaps (%r12,%rax), %zmm26
+	LONG $0x487c4162; WORD $0x1c28; BYTE $0x94 // vmovaps (%r12,%rdx,4), %zmm27
+	LONG $0x487c4162; WORD $0x2428; BYTE $0x44 // vmovaps (%r12,%rax,2), %zmm28
+	LONG $0x487c4162; WORD $0x2c28; BYTE $0xd4 // vmovaps (%r12,%rdx,8), %zmm29
+	LONG $0x487c4162; WORD $0x3428; BYTE $0x84 // vmovaps (%r12,%rax,4), %zmm30
+	LONG $0xc4048d49 // leaq (%r12,%rax,8), %rax
+	WORD $0x2948; BYTE $0xd0 // subq %rdx, %rax
+	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
 	LONG $0x487c6162; WORD $0x3828 // vmovaps (%rax), %zmm31
-	QUAD $0x001574a8403d8262 // vfmadd213ps (%r13,%r10), %zmm24, %zmm22
-	LONG $0x40358262; WORD $0x2ca8; BYTE $0x6a // vfmadd213ps (%r10,%r13,2), %zmm25, %zmm21
+	QUAD $0x003574a8403d8262 // vfmadd213ps (%r13,%r14), %zmm24, %zmm22
+	LONG $0x40358262; WORD $0x2ca8; BYTE $0x6e // vfmadd213ps (%r14,%r13,2), %zmm25, %zmm21
 	LONG $0x6d448d4b; BYTE $0x00 // leaq (%r13,%r13,2), %rax
-	LONG $0x402dc262; WORD $0x24a8; BYTE $0x02 // vfmadd213ps (%r10,%rax), %zmm26, %zmm20
-	LONG $0x40258262; WORD $0x1ca8; BYTE $0xaa // vfmadd213ps (%r10,%r13,4), %zmm27, %zmm19
-	LONG $0x401dc262; WORD $0x0ca8; BYTE $0x42 // vfmadd213ps (%r10,%rax,2), %zmm28, %zmm17
-	LONG $0x40151262; WORD $0x3ca8; BYTE $0xea // vfmadd213ps (%r10,%r13,8), %zmm29, %zmm15
-	LONG $0x400d5262; WORD $0x1ca8; BYTE $0x82 // vfmadd213ps (%r10,%rax,4), %zmm30, %zmm11
-	LONG $0xc2048d49 // leaq (%r10,%rax,8), %rax
+	LONG $0x402dc262; WORD $0x24a8; BYTE $0x06 // vfmadd213ps (%r14,%rax), %zmm26, %zmm20
+	LONG $0x40258262; WORD $0x1ca8; BYTE $0xae // vfmadd213ps (%r14,%r13,4), %zmm27, %zmm19
+	LONG $0x401dc262; WORD $0x0ca8; BYTE $0x46 // vfmadd213ps (%r14,%rax,2), %zmm28, %zmm17
+	LONG $0x40151262; WORD $0x3ca8; BYTE $0xee // vfmadd213ps (%r14,%r13,8), %zmm29, %zmm15
+	LONG $0x400d5262; WORD $0x1ca8; BYTE $0x86 // vfmadd213ps (%r14,%rax,4), %zmm30, %zmm11
+	LONG $0xc6048d49 // leaq (%r14,%rax,8), %rax
 	WORD $0x294c; BYTE $0xe8 // subq %r13, %rax
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
 	LONG $0x4005f262; WORD $0x00a8 // vfmadd213ps (%rax), %zmm31, %zmm0
-	LONG $0xfff9cee9; BYTE $0xff // jmp .LBB45_128
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_129:
-	LONG $0x307d8b4d // movq 48(%r13), %r15
-	LONG $0x504d8b4d // movq 80(%r13), %r9
-	LONG $0x68558b49 // movq 104(%r13), %rdx
-	LONG $0xc0758b4c // movq -64(%rbp), %r14
-	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x8075034c // addq -128(%rbp), %r14
-	LONG $0x987d894c // movq %r15, -104(%rbp)
+	LONG $0xfff9cfe9; BYTE $0xff // jmp .LBB45_267
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_268:
+	LONG $0x307b8b4d // movq 48(%r11), %r15
+	LONG $0x50438b4d // movq 80(%r11), %r8
+	LONG $0x685b8b49 // movq 104(%r11), %rbx
+	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x588d0348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rcx
+	LONG $0x788d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -136(%rbp)
+	LONG $0x70bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -144(%rbp)
 	LONG $0x06e7c149 // shlq $6, %r15
-	QUAD $0x00000000c5348d4a // leaq (,%r8,8), %rsi
-	LONG $0x762c8d4c // leaq (%rsi,%rsi,2), %r13
-	LONG $0xe9af0f4d // imulq %r9, %r13
-	LONG $0xf08d8b48; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %rcx
+	QUAD $0x00000000cd148d4a // leaq (,%r9,8), %rdx
+	LONG $0x522c8d4c // leaq (%rdx,%rdx,2), %r13
+	LONG $0xe8af0f4d // imulq %r8, %r13
+	LONG $0x008d8b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rcx
 	WORD $0x0149; BYTE $0xcd // addq %rcx, %r13
-	WORD $0x894c; BYTE $0xcf // movq %r9, %rdi
-	LONG $0x04e7c148 // shlq $4, %rdi
-	LONG $0x7f3c8d48 // leaq (%rdi,%rdi,2), %rdi
-	LONG $0x78bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -136(%rbp)
+	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
+	LONG $0x04e6c148 // shlq $4, %rsi
 	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
+	LONG $0x40b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -192(%rbp)
+	LONG $0x52348d48 // leaq (%rdx,%rdx,2), %rsi
 	LONG $0x18c68348 // addq $24, %rsi
-	LONG $0xf1af0f49 // imulq %r9, %rsi
+	LONG $0xf0af0f49 // imulq %r8, %rsi
 	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
-	LONG $0x88558948 // movq %rdx, -120(%rbp)
-	LONG $0x408d894c; WORD $0xffff; BYTE $0xff // movq %r9, -192(%rbp)
-	LONG $0x000112e9; BYTE $0x00 // jmp .LBB45_130
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_135:
-	LONG $0x98558b48 // movq -104(%rbp), %rdx
+	LONG $0x489d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -184(%rbp)
+	LONG $0x00011fe9; BYTE $0x00 // jmp .LBB45_269
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB45_274:
+	LONG $0x70958b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rdx
 	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
 	LONG $0xc1af0f48 // imulq %rcx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487c5162; WORD $0x1c29; BYTE $0x06 // vmovaps %zmm11, (%r14,%rax)
+	LONG $0x78bd8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdi
+	LONG $0x487c7162; WORD $0x1c29; BYTE $0x07 // vmovaps %zmm11, (%rdi,%rax)
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
 	LONG $0x01c88348 // orq $1, %rax
 	LONG $0xc2af0f48 // imulq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487c5162; WORD $0x1429; BYTE $0x06 // vmovaps %zmm10, (%r14,%rax)
+	LONG $0x487c7162; WORD $0x1429; BYTE $0x07 // vmovaps %zmm10, (%rdi,%rax)
 	LONG $0x02418d48 // leaq 2(%rcx), %rax
 	LONG $0xc2af0f48 // imulq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487c5162; WORD $0x0c29; BYTE $0x06 // vmovaps %zmm9, (%r14,%rax)
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x07 // vmovaps %zmm9, (%rdi,%rax)
 	LONG $0x03418d48 // leaq 3(%rcx), %rax
 	LONG $0xc2af0f48 // imulq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487c5162; WORD $0x0429; BYTE $0x06 // vmovaps %zmm8, (%r14,%rax)
+	LONG $0x487c7162; WORD $0x0429; BYTE $0x07 // vmovaps %zmm8, (%rdi,%rax)
 	LONG $0x04418d48 // leaq 4(%rcx), %rax
 	LONG $0xc2af0f48 // imulq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x3c29; BYTE $0x06 // vmovaps %zmm7, (%r14,%rax)
+	LONG $0x487cf162; WORD $0x3c29; BYTE $0x07 // vmovaps %zmm7, (%rdi,%rax)
 	LONG $0x05418d48 // leaq 5(%rcx), %rax
 	LONG $0xc2af0f48 // imulq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x3429; BYTE $0x06 // vmovaps %zmm6, (%r14,%rax)
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x07 // vmovaps %zmm6, (%rdi,%rax)
 	LONG $0x06418d48 // leaq 6(%rcx), %rax
 	LONG $0xc2af0f48 // imulq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x2c29; BYTE $0x06 // vmovaps %zmm5, (%r14,%rax)
+	LONG $0x487cf162; WORD $0x2c29; BYTE $0x07 // vmovaps %zmm5, (%rdi,%rax)
 	LONG $0x07418d48 // leaq 7(%rcx), %rax
 	LONG $0xc2af0f48 // imulq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x2429; BYTE $0x06 // vmovaps %zmm4, (%r14,%rax)
+	LONG $0x487cf162; WORD $0x2429; BYTE $0x07 // vmovaps %zmm4, (%rdi,%rax)
 	LONG $0x08418d48 // leaq 8(%rcx), %rax
 	LONG $0xc2af0f48 // imulq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x1c29; BYTE $0x06 // vmovaps %zmm3, (%r14,%rax)
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x07 // vmovaps %zmm3, (%rdi,%rax)
 	LONG $0x09418d48 // leaq 9(%rcx), %rax
 	LONG $0xc2af0f48 // imulq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x06 // vmovaps %zmm2, (%r14,%rax)
+	LONG $0x487cf162; WORD $0x1429; BYTE $0x07 // vmovaps %zmm2, (%rdi,%rax)
 	LONG $0x0a418d48 // leaq 10(%rcx), %rax
 	LONG $0xc2af0f48 // imulq %rdx, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x06 // vmovaps %zmm1, (%r14,%rax)
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x07 // vmovaps %zmm1, (%rdi,%rax)
 	LONG $0x0bc18348 // addq $11, %rcx
 	LONG $0xcaaf0f48 // imulq %rdx, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x0e // vmovaps %zmm0, (%r14,%rcx)
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x0f // vmovaps %zmm0, (%rdi,%rcx)
 	LONG $0x24448d49; BYTE $0x02 // leaq 2(%r12), %rax
-	LONG $0x788d8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rcx
+	LONG $0x408d8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rcx
 	WORD $0x0149; BYTE $0xcd // addq %rcx, %r13
 	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
-	WORD $0x894d; BYTE $0xe0 // movq %r12, %r8
+	WORD $0x894d; BYTE $0xe1 // movq %r12, %r9
 	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
-	LONG $0x88558b48 // movq -120(%rbp), %rdx
-	LONG $0xf4828f0f; WORD $0xffff // jg .LBB45_86
-	// .LBB45_130:
-	LONG $0x400c8d4b // leaq (%r8,%r8,2), %rcx
-	LONG $0x907d8b48 // movq -112(%rbp), %rdi
-	LONG $0x487d7262; WORD $0x1c18; BYTE $0xcf // vbroadcastss (%rdi,%rcx,8), %zmm11
-	QUAD $0x01cf5418487d7262 // vbroadcastss 4(%rdi,%rcx,8), %zmm10
-	QUAD $0x02cf4c18487d7262 // vbroadcastss 8(%rdi,%rcx,8), %zmm9
-	QUAD $0x03cf4418487d7262 // vbroadcastss 12(%rdi,%rcx,8), %zmm8
-	QUAD $0x04cf7c18487df262 // vbroadcastss 16(%rdi,%rcx,8), %zmm7
-	QUAD $0x05cf7418487df262 // vbroadcastss 20(%rdi,%rcx,8), %zmm6
-	QUAD $0x06cf6c18487df262 // vbroadcastss 24(%rdi,%rcx,8), %zmm5
-	QUAD $0x07cf6418487df262 // vbroadcastss 28(%rdi,%rcx,8), %zmm4
-	QUAD $0x08cf5c18487df262 // vbroadcastss 32(%rdi,%rcx,8), %zmm3
-	QUAD $0x09cf5418487df262 // vbroadcastss 36(%rdi,%rcx,8), %zmm2
-	QUAD $0x0acf4c18487df262 // vbroadcastss 40(%rdi,%rcx,8), %zmm1
+	LONG $0xf45c8f0f; WORD $0xffff // jg .LBB45_207
+	// .LBB45_269:
+	LONG $0x490c8d4b // leaq (%r9,%r9,2), %rcx
+	LONG $0xb8558b48 // movq -72(%rbp), %rdx
+	LONG $0x487d7262; WORD $0x1c18; BYTE $0xca // vbroadcastss (%rdx,%rcx,8), %zmm11
+	QUAD $0x01ca5418487d7262 // vbroadcastss 4(%rdx,%rcx,8), %zmm10
+	QUAD $0x02ca4c18487d7262 // vbroadcastss 8(%rdx,%rcx,8), %zmm9
+	QUAD $0x03ca4418487d7262 // vbroadcastss 12(%rdx,%rcx,8), %zmm8
+	QUAD $0x04ca7c18487df262 // vbroadcastss 16(%rdx,%rcx,8), %zmm7
+	QUAD $0x05ca7418487df262 // vbroadcastss 20(%rdx,%rcx,8), %zmm6
+	QUAD $0x06ca6c18487df262 // vbroadcastss 24(%rdx,%rcx,8), %zmm5
+	QUAD $0x07ca6418487df262 // vbroadcastss 28(%rdx,%rcx,8), %zmm4
+	QUAD $0x08ca5c18487df262 // vbroadcastss 32(%rdx,%rcx,8), %zmm3
+	QUAD $0x09ca5418487df262 // vbroadcastss 36(%rdx,%rcx,8), %zmm2
+	QUAD $0x0aca4c18487df262 // vbroadcastss 40(%rdx,%rcx,8), %zmm1
 	WORD $0x8949; BYTE $0xc4 // movq %rax, %r12
-	QUAD $0x0bcf4418487df262 // vbroadcastss 44(%rdi,%rcx,8), %zmm0
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0x00818e0f; WORD $0x0000 // jle .LBB45_133
+	QUAD $0x0bca4418487df262 // vbroadcastss 44(%rdx,%rcx,8), %zmm0
+	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
+	LONG $0x007b8e0f; WORD $0x0000 // jle .LBB45_272
 	WORD $0xc031 // xorl %eax, %eax
-	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
-	WORD $0x894d; BYTE $0xca // movq %r9, %r10
-	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_132:
+	LONG $0x987d8b48 // movq -104(%rbp), %rdi
+	WORD $0x894d; BYTE $0xc6 // movq %r8, %r14
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB45_271:
 	LONG $0x487c7162; WORD $0x2728 // vmovaps (%rdi), %zmm12
 	QUAD $0xfb055cb8581d5262 // vfmadd231ps -20(%r13,%rax){1to16}, %zmm12, %zmm11
 	QUAD $0xfc0554b8581d5262 // vfmadd231ps -16(%r13,%rax){1to16}, %zmm12, %zmm10
@@ -4623,196 +5766,114 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x581df262; WORD $0x04b8; BYTE $0x06 // vfmadd231ps (%rsi,%rax){1to16}, %zmm12, %zmm0
 	WORD $0x014c; BYTE $0xff // addq %r15, %rdi
 	LONG $0x18c08348 // addq $24, %rax
-	WORD $0xff49; BYTE $0xca // decq %r10
-	WORD $0x8f75 // jne .LBB45_132
-	// .LBB45_133:
-	WORD $0x014d; BYTE $0xc0 // addq %r8, %r8
-	LONG $0x400c8d4b // leaq (%r8,%r8,2), %rcx
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	LONG $0xfdef840f; WORD $0xffff // je .LBB45_135
-	LONG $0xb8458b48 // movq -72(%rbp), %rax
-	LONG $0x011c8d4c // leaq (%rcx,%rax), %r11
-	LONG $0xd0458b4c // movq -48(%rbp), %r8
-	LONG $0x40406349 // movslq 64(%r8), %rax
-	WORD $0x894c; BYTE $0xdb // movq %r11, %rbx
-	LONG $0xd8af0f48 // imulq %rax, %rbx
-	WORD $0x0148; BYTE $0xd3 // addq %rdx, %rbx
-	LONG $0x4448634d // movslq 68(%r8), %r9
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	LONG $0xcaaf0f4c // imulq %rdx, %r9
-	LONG $0x0b3c8d4a // leaq (%rbx,%r9), %rdi
-	LONG $0x4850634d // movslq 72(%r8), %r10
-	LONG $0xdaaf0f4d // imulq %r10, %r11
-	LONG $0x7058034d // addq 112(%r8), %r11
-	LONG $0xa865894c // movq %r12, -88(%rbp)
-	LONG $0x4c60634d // movslq 76(%r8), %r12
-	LONG $0xe2af0f4c // imulq %rdx, %r12
-	LONG $0x487c5162; WORD $0x2428; BYTE $0x19 // vmovaps (%r9,%rbx), %zmm12
-	LONG $0x481d1262; WORD $0x1ca8; BYTE $0x1c // vfmadd213ps (%r12,%r11), %zmm12, %zmm11
-	LONG $0x231c8d4b // leaq (%r11,%r12), %rbx
+	WORD $0xff49; BYTE $0xce // decq %r14
+	WORD $0x8f75 // jne .LBB45_271
+	// .LBB45_272:
+	WORD $0x014d; BYTE $0xc9 // addq %r9, %r9
+	LONG $0x490c8d4b // leaq (%r9,%r9,2), %rcx
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	LONG $0xfdef840f; WORD $0xffff // je .LBB45_274
+	LONG $0xa8458b48 // movq -88(%rbp), %rax
+	LONG $0x01148d4c // leaq (%rcx,%rax), %r10
+	LONG $0x40436349 // movslq 64(%r11), %rax
+	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
+	LONG $0xd8af0f4c // imulq %rax, %r11
+	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x444a634c // movslq 68(%rdx), %r9
+	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
+	LONG $0xc0458b4c // movq -64(%rbp), %r8
+	LONG $0xc8af0f4d // imulq %r8, %r9
+	LONG $0x0b3c8d4b // leaq (%r11,%r9), %rdi
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x4872634c // movslq 72(%rdx), %r14
+	LONG $0xd6af0f4d // imulq %r14, %r10
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x7052034c // addq 112(%rdx), %r10
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0xc865894c // movq %r12, -56(%rbp)
+	LONG $0x4c62634c // movslq 76(%rdx), %r12
+	LONG $0xe0af0f4d // imulq %r8, %r12
+	WORD $0x8949; BYTE $0xd8 // movq %rbx, %r8
+	LONG $0x489d8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rbx
+	LONG $0x487c1162; WORD $0x2428; BYTE $0x19 // vmovaps (%r9,%r11), %zmm12
+	LONG $0x481d1262; WORD $0x1ca8; BYTE $0x14 // vfmadd213ps (%r12,%r10), %zmm12, %zmm11
+	WORD $0x014d; BYTE $0xe2 // addq %r12, %r10
 	LONG $0x487c7162; WORD $0x2428; BYTE $0x38 // vmovaps (%rax,%rdi), %zmm12
-	LONG $0x481d5262; WORD $0x14a8; BYTE $0x1a // vfmadd213ps (%r10,%rbx), %zmm12, %zmm10
+	LONG $0x481d1262; WORD $0x14a8; BYTE $0x16 // vfmadd213ps (%r14,%r10), %zmm12, %zmm10
 	LONG $0x487c7162; WORD $0x2428; BYTE $0x47 // vmovaps (%rdi,%rax,2), %zmm12
-	LONG $0x481d3262; WORD $0x0ca8; BYTE $0x53 // vfmadd213ps (%rbx,%r10,2), %zmm12, %zmm9
+	LONG $0x481d1262; WORD $0x0ca8; BYTE $0x72 // vfmadd213ps (%r10,%r14,2), %zmm12, %zmm9
 	LONG $0x400c8d4c // leaq (%rax,%rax,2), %r9
 	LONG $0x487c3162; WORD $0x2428; BYTE $0x0f // vmovaps (%rdi,%r9), %zmm12
-	LONG $0x521c8d4f // leaq (%r10,%r10,2), %r11
-	LONG $0x481d3262; WORD $0x04a8; BYTE $0x1b // vfmadd213ps (%rbx,%r11), %zmm12, %zmm8
+	LONG $0x761c8d4f // leaq (%r14,%r14,2), %r11
+	LONG $0x481d1262; WORD $0x04a8; BYTE $0x1a // vfmadd213ps (%r10,%r11), %zmm12, %zmm8
 	LONG $0x487c7162; WORD $0x2428; BYTE $0x87 // vmovaps (%rdi,%rax,4), %zmm12
-	LONG $0x481db262; WORD $0x3ca8; BYTE $0x93 // vfmadd213ps (%rbx,%r10,4), %zmm12, %zmm7
+	LONG $0x481d9262; WORD $0x3ca8; BYTE $0xb2 // vfmadd213ps (%r10,%r14,4), %zmm12, %zmm7
 	LONG $0x80248d4c // leaq (%rax,%rax,4), %r12
 	LONG $0x487c3162; WORD $0x2428; BYTE $0x27 // vmovaps (%rdi,%r12), %zmm12
-	LONG $0x92048d4f // leaq (%r10,%r10,4), %r8
-	LONG $0x481db262; WORD $0x34a8; BYTE $0x03 // vfmadd213ps (%rbx,%r8), %zmm12, %zmm6
+	LONG $0xb6148d4b // leaq (%r14,%r14,4), %rdx
+	LONG $0x481dd262; WORD $0x34a8; BYTE $0x12 // vfmadd213ps (%r10,%rdx), %zmm12, %zmm6
 	LONG $0x487c3162; WORD $0x2428; BYTE $0x4f // vmovaps (%rdi,%r9,2), %zmm12
-	LONG $0x481db262; WORD $0x2ca8; BYTE $0x5b // vfmadd213ps (%rbx,%r11,2), %zmm12, %zmm5
+	LONG $0x481d9262; WORD $0x2ca8; BYTE $0x5a // vfmadd213ps (%r10,%r11,2), %zmm12, %zmm5
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
 	LONG $0xc70c8d4c // leaq (%rdi,%rax,8), %r9
 	WORD $0x2949; BYTE $0xc1 // subq %rax, %r9
 	LONG $0x487c5162; WORD $0x2128 // vmovaps (%r9), %zmm12
-	LONG $0xd30c8d4e // leaq (%rbx,%r10,8), %r9
-	WORD $0x294d; BYTE $0xd1 // subq %r10, %r9
+	LONG $0xf20c8d4f // leaq (%r10,%r14,8), %r9
+	WORD $0x294d; BYTE $0xf1 // subq %r14, %r9
 	LONG $0x481dd262; WORD $0x21a8 // vfmadd213ps (%r9), %zmm12, %zmm4
 	LONG $0x487c7162; WORD $0x2428; BYTE $0xc7 // vmovaps (%rdi,%rax,8), %zmm12
-	LONG $0x481db262; WORD $0x1ca8; BYTE $0xd3 // vfmadd213ps (%rbx,%r10,8), %zmm12, %zmm3
+	LONG $0x481d9262; WORD $0x1ca8; BYTE $0xf2 // vfmadd213ps (%r10,%r14,8), %zmm12, %zmm3
 	LONG $0xc00c8d4c // leaq (%rax,%rax,8), %r9
 	LONG $0x487c3162; WORD $0x2428; BYTE $0x0f // vmovaps (%rdi,%r9), %zmm12
-	LONG $0xd20c8d4f // leaq (%r10,%r10,8), %r9
-	LONG $0x481db262; WORD $0x14a8; BYTE $0x0b // vfmadd213ps (%rbx,%r9), %zmm12, %zmm2
-	LONG $0x408d8b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r9
+	LONG $0xf60c8d4f // leaq (%r14,%r14,8), %r9
+	LONG $0x481d9262; WORD $0x14a8; BYTE $0x0a // vfmadd213ps (%r10,%r9), %zmm12, %zmm2
 	LONG $0x487c3162; WORD $0x2428; BYTE $0x67 // vmovaps (%rdi,%r12,2), %zmm12
-	LONG $0x481db262; WORD $0x0ca8; BYTE $0x43 // vfmadd213ps (%rbx,%r8,2), %zmm12, %zmm1
+	LONG $0x481dd262; WORD $0x0ca8; BYTE $0x52 // vfmadd213ps (%r10,%rdx,2), %zmm12, %zmm1
 	LONG $0x60048d4a // leaq (%rax,%r12,2), %rax
-	LONG $0xa8658b4c // movq -88(%rbp), %r12
+	LONG $0xc8658b4c // movq -56(%rbp), %r12
 	LONG $0x487c7162; WORD $0x2428; BYTE $0x07 // vmovaps (%rdi,%rax), %zmm12
-	LONG $0x42048d4b // leaq (%r10,%r8,2), %rax
-	LONG $0x481df262; WORD $0x04a8; BYTE $0x03 // vfmadd213ps (%rbx,%rax), %zmm12, %zmm0
-	LONG $0xfffcc5e9; BYTE $0xff // jmp .LBB45_135
-	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_68:
-	LONG $0x58858b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rax
-	QUAD $0xffffff6885af0f48 // imulq -152(%rbp), %rax
+	LONG $0x56048d49 // leaq (%r14,%rdx,2), %rax
+	LONG $0x481dd262; WORD $0x04a8; BYTE $0x02 // vfmadd213ps (%r10,%rax), %zmm12, %zmm0
+	LONG $0xfffcb0e9; BYTE $0xff // jmp .LBB45_274
+	// .LBB45_190:
+	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
+	LONG $0x45af0f48; BYTE $0x80 // imulq -128(%rbp), %rax
 	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
 	LONG $0x000004b8; BYTE $0x00 // movl $4, %eax
-	LONG $0xa8558948 // movq %rdx, -88(%rbp)
-	WORD $0xd231 // xorl %edx, %edx
-	WORD $0x27eb // jmp .LBB45_69
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_59:
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	LONG $0x04428d48 // leaq 4(%rdx), %rax
-	QUAD $0x00000100a8458148 // addq $256, -88(%rbp)
-	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
-	LONG $0xf1758f0f; WORD $0xffff // jg .LBB45_60
-	// .LBB45_69:
-	LONG $0xc8558948 // movq %rdx, -56(%rbp)
+	LONG $0x984d894c // movq %r9, -104(%rbp)
+	WORD $0xc931 // xorl %ecx, %ecx
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	WORD $0x29eb // jmp .LBB45_191
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB45_181:
+	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
+	LONG $0x04418d48 // leaq 4(%rcx), %rax
+	QUAD $0x0000010098458148 // addq $256, -104(%rbp)
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	WORD $0x394c; BYTE $0xc0 // cmpq %r8, %rax
+	LONG $0xf14b8f0f; WORD $0xffff // jg .LBB45_182
+	// .LBB45_191:
+	LONG $0xa84d8948 // movq %rcx, -88(%rbp)
 	LONG $0xc0458948 // movq %rax, -64(%rbp)
 	LONG $0xa07d8348; BYTE $0x00 // cmpq $0, -96(%rbp)
-	WORD $0xd77e // jle .LBB45_59
-	LONG $0x30458b49 // movq 48(%r13), %rax
-	LONG $0xb8458948 // movq %rax, -72(%rbp)
-	LONG $0x504d8b4d // movq 80(%r13), %r9
-	QUAD $0x00000000cd048d4a // leaq (,%r9,8), %rax
+	WORD $0xd47e // jle .LBB45_181
+	LONG $0x30438b4d // movq 48(%r11), %r8
+	LONG $0x50638b4d // movq 80(%r11), %r12
+	QUAD $0x00000000e5048d4a // leaq (,%r12,8), %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x88458948 // movq %rax, -120(%rbp)
-	LONG $0x68758b4d // movq 104(%r13), %r14
-	LONG $0xc87d8b4c // movq -56(%rbp), %r15
+	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
+	LONG $0x685b8b49 // movq 104(%r11), %rbx
+	LONG $0xa87d8b4c // movq -88(%rbp), %r15
 	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x807d034c // addq -128(%rbp), %r15
+	LONG $0x58bd034c; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %r15
 	LONG $0x000001b8; BYTE $0x00 // movl $1, %eax
 	WORD $0xf631 // xorl %esi, %esi
-	LONG $0x984d894c // movq %r9, -104(%rbp)
-	LONG $0x78b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -136(%rbp)
-	LONG $0x000313e9; BYTE $0x00 // jmp .LBB45_71
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB45_77:
-	LONG $0x40858b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rax
-	LONG $0x06148d48 // leaq (%rsi,%rax), %rdx
-	LONG $0xd0658b4c // movq -48(%rbp), %r12
-	LONG $0x245c6349; BYTE $0x40 // movslq 64(%r12), %rbx
-	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
-	LONG $0xdbaf0f4c // imulq %rbx, %r11
-	WORD $0x014d; BYTE $0xf3 // addq %r14, %r11
-	LONG $0x244c6349; BYTE $0x44 // movslq 68(%r12), %rcx
-	LONG $0xc84d8b4c // movq -56(%rbp), %r9
-	WORD $0x894d; BYTE $0xce // movq %r9, %r14
-	LONG $0xf1af0f4c // imulq %rcx, %r14
-	LONG $0x33048d4b // leaq (%r11,%r14), %rax
-	LONG $0x2454634d; BYTE $0x48 // movslq 72(%r12), %r10
-	LONG $0xd2af0f49 // imulq %r10, %rdx
-	LONG $0x24540349; BYTE $0x70 // addq 112(%r12), %rdx
-	LONG $0x247c6349; BYTE $0x4c // movslq 76(%r12), %rdi
-	LONG $0xcfaf0f4c // imulq %rdi, %r9
-	LONG $0x0a2c8d4e // leaq (%rdx,%r9), %r13
-	LONG $0x487c0162; WORD $0x0428; BYTE $0x1e // vmovaps (%r14,%r11), %zmm24
-	LONG $0x403dc262; WORD $0x3ca8; BYTE $0x11 // vfmadd213ps (%r9,%rdx), %zmm24, %zmm23
-	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
-	LONG $0x180c8d4c // leaq (%rax,%rbx), %r9
-	LONG $0x155c8d4f; BYTE $0x00 // leaq (%r13,%r10), %r11
-	LONG $0x487c2162; WORD $0x0428; BYTE $0x09 // vmovaps (%rcx,%r9), %zmm24
-	LONG $0x403da262; WORD $0x1ca8; BYTE $0x1f // vfmadd213ps (%rdi,%r11), %zmm24, %zmm19
-	LONG $0x7f348d4c // leaq (%rdi,%rdi,2), %r14
-	LONG $0x487c4162; WORD $0x0428; BYTE $0x49 // vmovaps (%r9,%rcx,2), %zmm24
-	LONG $0x403dc262; WORD $0x14a8; BYTE $0x7b // vfmadd213ps (%r11,%rdi,2), %zmm24, %zmm18
-	LONG $0x487c4162; WORD $0x0428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm24
-	LONG $0x403d9262; WORD $0x3ca8; BYTE $0x33 // vfmadd213ps (%r11,%r14), %zmm24, %zmm7
-	LONG $0x580c8d4c // leaq (%rax,%rbx,2), %r9
-	LONG $0x555c8d4f; BYTE $0x00 // leaq (%r13,%r10,2), %r11
-	LONG $0x487c2162; WORD $0x0428; BYTE $0x09 // vmovaps (%rcx,%r9), %zmm24
-	LONG $0x403da262; WORD $0x04a8; BYTE $0x1f // vfmadd213ps (%rdi,%r11), %zmm24, %zmm16
-	LONG $0x487c4162; WORD $0x0428; BYTE $0x49 // vmovaps (%r9,%rcx,2), %zmm24
-	LONG $0x403d5262; WORD $0x3ca8; BYTE $0x7b // vfmadd213ps (%r11,%rdi,2), %zmm24, %zmm15
-	LONG $0x487c4162; WORD $0x0428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm24
-	LONG $0x403d9262; WORD $0x34a8; BYTE $0x33 // vfmadd213ps (%r11,%r14), %zmm24, %zmm6
-	LONG $0x5b0c8d4c // leaq (%rbx,%rbx,2), %r9
-	LONG $0x081c8d4e // leaq (%rax,%r9), %r11
-	LONG $0x487c2162; WORD $0x0428; BYTE $0x08 // vmovaps (%rax,%r9), %zmm24
-	LONG $0x520c8d4f // leaq (%r10,%r10,2), %r9
-	QUAD $0x000d74a8403d1262 // vfmadd213ps (%r13,%r9), %zmm24, %zmm14
-	LONG $0x487c2162; WORD $0x0428; BYTE $0x19 // vmovaps (%rcx,%r11), %zmm24
-	LONG $0x487c4162; WORD $0x0c28; BYTE $0x4b // vmovaps (%r11,%rcx,2), %zmm25
-	LONG $0x487c4162; WORD $0x1428; BYTE $0x13 // vmovaps (%r11,%rdx), %zmm26
-	LONG $0x0d4c8d4f; BYTE $0x00 // leaq (%r13,%r9), %r9
-	LONG $0x403d3262; WORD $0x2ca8; BYTE $0x0f // vfmadd213ps (%rdi,%r9), %zmm24, %zmm13
-	LONG $0x40355262; WORD $0x24a8; BYTE $0x79 // vfmadd213ps (%r9,%rdi,2), %zmm25, %zmm12
-	LONG $0x402d9262; WORD $0x14a8; BYTE $0x31 // vfmadd213ps (%r9,%r14), %zmm26, %zmm2
-	LONG $0x980c8d4c // leaq (%rax,%rbx,4), %r9
-	LONG $0x487c2162; WORD $0x0428; BYTE $0x09 // vmovaps (%rcx,%r9), %zmm24
-	LONG $0x487c4162; WORD $0x0c28; BYTE $0x49 // vmovaps (%r9,%rcx,2), %zmm25
-	LONG $0x487c4162; WORD $0x1428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm26
-	LONG $0x954c8d4f; BYTE $0x00 // leaq (%r13,%r10,4), %r9
-	LONG $0x403d3262; WORD $0x0ca8; BYTE $0x0f // vfmadd213ps (%rdi,%r9), %zmm24, %zmm9
-	LONG $0x40355262; WORD $0x04a8; BYTE $0x79 // vfmadd213ps (%r9,%rdi,2), %zmm25, %zmm8
-	LONG $0x402d9262; WORD $0x0ca8; BYTE $0x31 // vfmadd213ps (%r9,%r14), %zmm26, %zmm1
-	LONG $0x487c6162; WORD $0x0428; BYTE $0x01 // vmovaps (%rcx,%rax), %zmm24
-	LONG $0x403da262; WORD $0x34a8; BYTE $0x2f // vfmadd213ps (%rdi,%r13), %zmm24, %zmm22
-	LONG $0x487c6162; WORD $0x0428; BYTE $0x48 // vmovaps (%rax,%rcx,2), %zmm24
-	QUAD $0x007d6ca8403dc262 // vfmadd213ps (%r13,%rdi,2), %zmm24, %zmm21
-	LONG $0x487c6162; WORD $0x0428; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm24
-	QUAD $0x003554a8403d1262 // vfmadd213ps (%r13,%r14), %zmm24, %zmm10
-	LONG $0x487c6162; WORD $0x0428; BYTE $0x03 // vmovaps (%rbx,%rax), %zmm24
-	LONG $0x403d8262; WORD $0x24a8; BYTE $0x2a // vfmadd213ps (%r10,%r13), %zmm24, %zmm20
-	LONG $0x487c6162; WORD $0x0428; BYTE $0x58 // vmovaps (%rax,%rbx,2), %zmm24
-	QUAD $0x00554ca8403d8262 // vfmadd213ps (%r13,%r10,2), %zmm24, %zmm17
-	LONG $0x487c6162; WORD $0x0428; BYTE $0x98 // vmovaps (%rax,%rbx,4), %zmm24
-	LONG $0x9b0c8d4c // leaq (%rbx,%rbx,4), %r9
-	LONG $0x487c2162; WORD $0x0c28; BYTE $0x08 // vmovaps (%rax,%r9), %zmm25
-	LONG $0x08048d4a // leaq (%rax,%r9), %rax
-	LONG $0x984d8b4c // movq -104(%rbp), %r9
-	QUAD $0x00955ca8403d1262 // vfmadd213ps (%r13,%r10,4), %zmm24, %zmm11
-	LONG $0x487c6162; WORD $0x0428; BYTE $0x01 // vmovaps (%rcx,%rax), %zmm24
-	LONG $0x487c6162; WORD $0x1428; BYTE $0x48 // vmovaps (%rax,%rcx,2), %zmm26
-	LONG $0x920c8d4b // leaq (%r10,%r10,4), %rcx
-	QUAD $0x000d6ca84035d262 // vfmadd213ps (%r13,%rcx), %zmm25, %zmm5
-	LONG $0x487c6162; WORD $0x0c28; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm25
-	LONG $0x0d448d49; BYTE $0x00 // leaq (%r13,%rcx), %rax
-	WORD $0x894d; BYTE $0xe5 // movq %r12, %r13
-	LONG $0x403df262; WORD $0x24a8; BYTE $0x07 // vfmadd213ps (%rdi,%rax), %zmm24, %zmm4
-	LONG $0x402df262; WORD $0x1ca8; BYTE $0x78 // vfmadd213ps (%rax,%rdi,2), %zmm26, %zmm3
-	LONG $0x4035b262; WORD $0x04a8; BYTE $0x30 // vfmadd213ps (%rax,%r14), %zmm25, %zmm0
-	LONG $0x78b58b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r14
-	// .LBB45_78:
-	LONG $0xb84d8b48 // movq -72(%rbp), %rcx
-	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	LONG $0x789d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -136(%rbp)
+	LONG $0x000118e9; BYTE $0x00 // jmp .LBB45_193
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_199:
+	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
 	LONG $0xc6af0f48 // imulq %rsi, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0x487cc162; WORD $0x3c29; BYTE $0x07 // vmovaps %zmm23, (%r15,%rax)
@@ -4821,63 +5882,63 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x03075429487c5162 // vmovaps %zmm10, 192(%r15,%rax)
 	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
 	LONG $0x01c88348 // orq $1, %rax
-	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0xc0af0f49 // imulq %r8, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0x487cc162; WORD $0x2429; BYTE $0x07 // vmovaps %zmm20, (%r15,%rax)
 	QUAD $0x01075c29487cc162 // vmovaps %zmm19, 64(%r15,%rax)
 	QUAD $0x02075429487cc162 // vmovaps %zmm18, 128(%r15,%rax)
 	QUAD $0x03077c29487cd162 // vmovaps %zmm7, 192(%r15,%rax)
 	LONG $0x02468d48 // leaq 2(%rsi), %rax
-	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0xc0af0f49 // imulq %r8, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0x487cc162; WORD $0x0c29; BYTE $0x07 // vmovaps %zmm17, (%r15,%rax)
 	QUAD $0x01074429487cc162 // vmovaps %zmm16, 64(%r15,%rax)
 	QUAD $0x02077c29487c5162 // vmovaps %zmm15, 128(%r15,%rax)
 	QUAD $0x03077429487cd162 // vmovaps %zmm6, 192(%r15,%rax)
 	LONG $0x03468d48 // leaq 3(%rsi), %rax
-	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0xc0af0f49 // imulq %r8, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0x487c5162; WORD $0x3429; BYTE $0x07 // vmovaps %zmm14, (%r15,%rax)
 	QUAD $0x01076c29487c5162 // vmovaps %zmm13, 64(%r15,%rax)
 	QUAD $0x02076429487c5162 // vmovaps %zmm12, 128(%r15,%rax)
 	QUAD $0x03075429487cd162 // vmovaps %zmm2, 192(%r15,%rax)
 	LONG $0x04468d48 // leaq 4(%rsi), %rax
-	LONG $0xc1af0f48 // imulq %rcx, %rax
+	LONG $0xc0af0f49 // imulq %r8, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0x487c5162; WORD $0x1c29; BYTE $0x07 // vmovaps %zmm11, (%r15,%rax)
 	QUAD $0x01074c29487c5162 // vmovaps %zmm9, 64(%r15,%rax)
 	QUAD $0x02074429487c5162 // vmovaps %zmm8, 128(%r15,%rax)
 	QUAD $0x03074c29487cd162 // vmovaps %zmm1, 192(%r15,%rax)
 	LONG $0x05c68348 // addq $5, %rsi
-	LONG $0xf1af0f48 // imulq %rcx, %rsi
+	LONG $0xf0af0f49 // imulq %r8, %rsi
 	LONG $0x06e6c148 // shlq $6, %rsi
 	LONG $0x487cd162; WORD $0x2c29; BYTE $0x37 // vmovaps %zmm5, (%r15,%rsi)
 	QUAD $0x01376429487cd162 // vmovaps %zmm4, 64(%r15,%rsi)
 	QUAD $0x02375c29487cd162 // vmovaps %zmm3, 128(%r15,%rsi)
 	QUAD $0x03374429487cd162 // vmovaps %zmm0, 192(%r15,%rsi)
-	LONG $0x01408d49 // leaq 1(%r8), %rax
-	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
-	LONG $0xa0453b4c // cmpq -96(%rbp), %r8
-	LONG $0xfc81840f; WORD $0xffff // je .LBB45_59
-	// .LBB45_71:
+	LONG $0x01428d49 // leaq 1(%r10), %rax
+	WORD $0x894c; BYTE $0xd6 // movq %r10, %rsi
+	LONG $0xa0553b4c // cmpq -96(%rbp), %r10
+	LONG $0xfe7b840f; WORD $0xffff // je .LBB45_181
+	// .LBB45_193:
 	LONG $0x760c8d48 // leaq (%rsi,%rsi,2), %rcx
-	LONG $0x90558b48 // movq -112(%rbp), %rdx
+	LONG $0xb8558b48 // movq -72(%rbp), %rdx
 	LONG $0x487d7262; WORD $0x1418; BYTE $0xca // vbroadcastss (%rdx,%rcx,8), %zmm10
 	QUAD $0x01ca7c18487df262 // vbroadcastss 4(%rdx,%rcx,8), %zmm7
 	QUAD $0x02ca7418487df262 // vbroadcastss 8(%rdx,%rcx,8), %zmm6
 	QUAD $0x03ca5418487df262 // vbroadcastss 12(%rdx,%rcx,8), %zmm2
 	QUAD $0x04ca4c18487df262 // vbroadcastss 16(%rdx,%rcx,8), %zmm1
-	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
+	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
 	QUAD $0x05ca4418487df262 // vbroadcastss 20(%rdx,%rcx,8), %zmm0
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0x017e8e0f; WORD $0x0000 // jle .LBB45_72
+	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
+	LONG $0x01888e0f; WORD $0x0000 // jle .LBB45_194
 	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
-	LONG $0x7daf0f48; BYTE $0x88 // imulq -120(%rbp), %rdi
-	LONG $0x70bd0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rdi
-	LONG $0x30558b4d // movq 48(%r13), %r10
-	LONG $0x06e2c149 // shlq $6, %r10
-	WORD $0x894d; BYTE $0xcd // movq %r9, %r13
-	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
+	QUAD $0xffffff70bdaf0f48 // imulq -144(%rbp), %rdi
+	LONG $0x907d0348 // addq -112(%rbp), %rdi
+	LONG $0x30738b4d // movq 48(%r11), %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	WORD $0x894d; BYTE $0xe5 // movq %r12, %r13
+	LONG $0x984d8b48 // movq -104(%rbp), %rcx
 	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
 	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
 	LONG $0x487cf162; WORD $0xe828 // vmovaps %zmm0, %zmm5
@@ -4896,8 +5957,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cc162; WORD $0xea28 // vmovaps %zmm10, %zmm21
 	LONG $0x487cc162; WORD $0xf228 // vmovaps %zmm10, %zmm22
 	LONG $0x487cc162; WORD $0xfa28 // vmovaps %zmm10, %zmm23
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB45_74:
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_196:
 	LONG $0x487d6262; WORD $0x0718 // vbroadcastss (%rdi), %zmm24
 	LONG $0x487c6162; WORD $0x4928; BYTE $0xfd // vmovaps -192(%rcx), %zmm25
 	LONG $0x487c6162; WORD $0x5128; BYTE $0xfe // vmovaps -128(%rcx), %zmm26
@@ -4933,12 +5994,12 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x40159262; WORD $0xdbb8 // vfmadd231ps %zmm27, %zmm29, %zmm3
 	LONG $0x40159262; WORD $0xc4b8 // vfmadd231ps %zmm28, %zmm29, %zmm0
 	LONG $0x18c78348 // addq $24, %rdi
-	WORD $0x014c; BYTE $0xd1 // addq %r10, %rcx
+	WORD $0x014c; BYTE $0xf1 // addq %r14, %rcx
 	WORD $0xff49; BYTE $0xcd // decq %r13
-	LONG $0xff1c850f; WORD $0xffff // jne .LBB45_74
-	WORD $0x76eb // jmp .LBB45_75
+	LONG $0xff1c850f; WORD $0xffff // jne .LBB45_196
+	WORD $0x76eb // jmp .LBB45_197
 	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_72:
+	// .LBB45_194:
 	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
 	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
 	LONG $0x487cf162; WORD $0xe828 // vmovaps %zmm0, %zmm5
@@ -4957,102 +6018,193 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cc162; WORD $0xea28 // vmovaps %zmm10, %zmm21
 	LONG $0x487cc162; WORD $0xf228 // vmovaps %zmm10, %zmm22
 	LONG $0x487cc162; WORD $0xfa28 // vmovaps %zmm10, %zmm23
-	// .LBB45_75:
+	// .LBB45_197:
 	WORD $0x0148; BYTE $0xf6 // addq %rsi, %rsi
 	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
-	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
-	LONG $0xfab4850f; WORD $0xffff // jne .LBB45_77
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xfffca1e9; BYTE $0xff // jmp .LBB45_78
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_61:
-	LONG $0x588d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rcx
-	QUAD $0xffffff688daf0f48 // imulq -152(%rbp), %rcx
-	LONG $0x984d8948 // movq %rcx, -104(%rbp)
-	WORD $0x8949; BYTE $0xd4 // movq %rdx, %r12
-	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x50a5034c; WORD $0xffff; BYTE $0xff // addq -176(%rbp), %r12
-	WORD $0x23eb // jmp .LBB45_62
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	LONG $0xfca4840f; WORD $0xffff // je .LBB45_199
+	LONG $0x40858b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rax
+	LONG $0x06148d48 // leaq (%rsi,%rax), %rdx
+	LONG $0xc855894c // movq %r10, -56(%rbp)
+	LONG $0x4053634d // movslq 64(%r11), %r10
+	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
+	LONG $0xdaaf0f4d // imulq %r10, %r11
+	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x44486348 // movslq 68(%rax), %rcx
+	LONG $0xa84d8b4c // movq -88(%rbp), %r9
+	WORD $0x894c; BYTE $0xcb // movq %r9, %rbx
+	LONG $0xd9af0f48 // imulq %rcx, %rbx
+	LONG $0x1b048d49 // leaq (%r11,%rbx), %rax
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x4877634c // movslq 72(%rdi), %r14
+	LONG $0xd6af0f49 // imulq %r14, %rdx
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x70570348 // addq 112(%rdi), %rdx
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x4c7f6348 // movslq 76(%rdi), %rdi
+	LONG $0xcfaf0f4c // imulq %rdi, %r9
+	LONG $0x0a2c8d4e // leaq (%rdx,%r9), %r13
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x1b // vmovaps (%rbx,%r11), %zmm24
+	LONG $0x403dc262; WORD $0x3ca8; BYTE $0x11 // vfmadd213ps (%r9,%rdx), %zmm24, %zmm23
+	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
+	LONG $0x100c8d4e // leaq (%rax,%r10), %r9
+	LONG $0x355c8d4f; BYTE $0x00 // leaq (%r13,%r14), %r11
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x09 // vmovaps (%rcx,%r9), %zmm24
+	LONG $0x403da262; WORD $0x1ca8; BYTE $0x1f // vfmadd213ps (%rdi,%r11), %zmm24, %zmm19
+	LONG $0x7f1c8d48 // leaq (%rdi,%rdi,2), %rbx
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x49 // vmovaps (%r9,%rcx,2), %zmm24
+	LONG $0x403dc262; WORD $0x14a8; BYTE $0x7b // vfmadd213ps (%r11,%rdi,2), %zmm24, %zmm18
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm24
+	LONG $0x403dd262; WORD $0x3ca8; BYTE $0x1b // vfmadd213ps (%r11,%rbx), %zmm24, %zmm7
+	LONG $0x500c8d4e // leaq (%rax,%r10,2), %r9
+	LONG $0x755c8d4f; BYTE $0x00 // leaq (%r13,%r14,2), %r11
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x09 // vmovaps (%rcx,%r9), %zmm24
+	LONG $0x403da262; WORD $0x04a8; BYTE $0x1f // vfmadd213ps (%rdi,%r11), %zmm24, %zmm16
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x49 // vmovaps (%r9,%rcx,2), %zmm24
+	LONG $0x403d5262; WORD $0x3ca8; BYTE $0x7b // vfmadd213ps (%r11,%rdi,2), %zmm24, %zmm15
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm24
+	LONG $0x403dd262; WORD $0x34a8; BYTE $0x1b // vfmadd213ps (%r11,%rbx), %zmm24, %zmm6
+	LONG $0x520c8d4f // leaq (%r10,%r10,2), %r9
+	LONG $0x081c8d4e // leaq (%rax,%r9), %r11
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x08 // vmovaps (%rax,%r9), %zmm24
+	LONG $0x760c8d4f // leaq (%r14,%r14,2), %r9
+	QUAD $0x000d74a8403d1262 // vfmadd213ps (%r13,%r9), %zmm24, %zmm14
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x19 // vmovaps (%rcx,%r11), %zmm24
+	LONG $0x487c4162; WORD $0x0c28; BYTE $0x4b // vmovaps (%r11,%rcx,2), %zmm25
+	LONG $0x487c4162; WORD $0x1428; BYTE $0x13 // vmovaps (%r11,%rdx), %zmm26
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	LONG $0x0d4c8d4f; BYTE $0x00 // leaq (%r13,%r9), %r9
+	LONG $0x403d3262; WORD $0x2ca8; BYTE $0x0f // vfmadd213ps (%rdi,%r9), %zmm24, %zmm13
+	LONG $0x40355262; WORD $0x24a8; BYTE $0x79 // vfmadd213ps (%r9,%rdi,2), %zmm25, %zmm12
+	LONG $0x402dd262; WORD $0x14a8; BYTE $0x19 // vfmadd213ps (%r9,%rbx), %zmm26, %zmm2
+	LONG $0x900c8d4e // leaq (%rax,%r10,4), %r9
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x09 // vmovaps (%rcx,%r9), %zmm24
+	LONG $0x487c4162; WORD $0x0c28; BYTE $0x49 // vmovaps (%r9,%rcx,2), %zmm25
+	LONG $0x487c4162; WORD $0x1428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm26
+	LONG $0xb54c8d4f; BYTE $0x00 // leaq (%r13,%r14,4), %r9
+	LONG $0x403d3262; WORD $0x0ca8; BYTE $0x0f // vfmadd213ps (%rdi,%r9), %zmm24, %zmm9
+	LONG $0x40355262; WORD $0x04a8; BYTE $0x79 // vfmadd213ps (%r9,%rdi,2), %zmm25, %zmm8
+	LONG $0x402dd262; WORD $0x0ca8; BYTE $0x19 // vfmadd213ps (%r9,%rbx), %zmm26, %zmm1
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x01 // vmovaps (%rcx,%rax), %zmm24
+	LONG $0x403da262; WORD $0x34a8; BYTE $0x2f // vfmadd213ps (%rdi,%r13), %zmm24, %zmm22
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x48 // vmovaps (%rax,%rcx,2), %zmm24
+	QUAD $0x007d6ca8403dc262 // vfmadd213ps (%r13,%rdi,2), %zmm24, %zmm21
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm24
+	QUAD $0x001d54a8403d5262 // vfmadd213ps (%r13,%rbx), %zmm24, %zmm10
+	LONG $0x487c4162; WORD $0x0428; BYTE $0x02 // vmovaps (%r10,%rax), %zmm24
+	LONG $0x403d8262; WORD $0x24a8; BYTE $0x2e // vfmadd213ps (%r14,%r13), %zmm24, %zmm20
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x50 // vmovaps (%rax,%r10,2), %zmm24
+	QUAD $0x00754ca8403d8262 // vfmadd213ps (%r13,%r14,2), %zmm24, %zmm17
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x90 // vmovaps (%rax,%r10,4), %zmm24
+	LONG $0x920c8d4f // leaq (%r10,%r10,4), %r9
+	LONG $0xc8558b4c // movq -56(%rbp), %r10
+	LONG $0x487c2162; WORD $0x0c28; BYTE $0x08 // vmovaps (%rax,%r9), %zmm25
+	LONG $0x08048d4a // leaq (%rax,%r9), %rax
+	QUAD $0x00b55ca8403d1262 // vfmadd213ps (%r13,%r14,4), %zmm24, %zmm11
+	LONG $0x487c6162; WORD $0x0428; BYTE $0x01 // vmovaps (%rcx,%rax), %zmm24
+	LONG $0x487c6162; WORD $0x1428; BYTE $0x48 // vmovaps (%rax,%rcx,2), %zmm26
+	LONG $0xb60c8d4b // leaq (%r14,%r14,4), %rcx
+	QUAD $0x000d6ca84035d262 // vfmadd213ps (%r13,%rcx), %zmm25, %zmm5
+	LONG $0x487c6162; WORD $0x0c28; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm25
+	LONG $0x0d448d49; BYTE $0x00 // leaq (%r13,%rcx), %rax
+	LONG $0x403df262; WORD $0x24a8; BYTE $0x07 // vfmadd213ps (%rdi,%rax), %zmm24, %zmm4
+	LONG $0x402df262; WORD $0x1ca8; BYTE $0x78 // vfmadd213ps (%rax,%rdi,2), %zmm26, %zmm3
+	LONG $0x4035f262; WORD $0x04a8; BYTE $0x18 // vfmadd213ps (%rax,%rbx), %zmm25, %zmm0
+	LONG $0x789d8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rbx
+	LONG $0xfffa9de9; BYTE $0xff // jmp .LBB45_199
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_79:
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	LONG $0x02428d48 // leaq 2(%rdx), %rax
+	// .LBB45_183:
+	LONG $0x68958b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdx
+	LONG $0x55af0f48; BYTE $0x80 // imulq -128(%rbp), %rdx
+	LONG $0x98558948 // movq %rdx, -104(%rbp)
+	WORD $0x8949; BYTE $0xcc // movq %rcx, %r12
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x8865034c // addq -120(%rbp), %r12
+	WORD $0x1ceb // jmp .LBB45_184
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_200:
+	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
+	LONG $0x02418d48 // leaq 2(%rcx), %rax
 	LONG $0x80ec8349 // subq $-128, %r12
-	LONG $0xb0453b48 // cmpq -80(%rbp), %rax
-	LONG $0xeb8a8f0f; WORD $0xffff // jg .LBB45_80
-	// .LBB45_62:
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	WORD $0x394c; BYTE $0xc0 // cmpq %r8, %rax
+	LONG $0xeb5f8f0f; WORD $0xffff // jg .LBB45_201
+	// .LBB45_184:
 	LONG $0xc0458948 // movq %rax, -64(%rbp)
 	LONG $0xa07d8348; BYTE $0x02 // cmpq $2, -96(%rbp)
-	LONG $0xa8558948 // movq %rdx, -88(%rbp)
-	LONG $0x03b78d0f; WORD $0x0000 // jge .LBB45_109
+	LONG $0xa84d8948 // movq %rcx, -88(%rbp)
+	LONG $0x03c48d0f; WORD $0x0000 // jge .LBB45_248
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
-	// .LBB45_64:
+	// .LBB45_186:
 	LONG $0xa0453b4c // cmpq -96(%rbp), %r8
-	WORD $0xce7d // jge .LBB45_79
-	LONG $0x304d8b49 // movq 48(%r13), %rcx
-	LONG $0x50458b49 // movq 80(%r13), %rax
-	QUAD $0x00000000c5148d48 // leaq (,%rax,8), %rdx
-	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
-	LONG $0x88558948 // movq %rdx, -120(%rbp)
-	LONG $0x68758b49 // movq 104(%r13), %rsi
-	LONG $0xa85d8b48 // movq -88(%rbp), %rbx
-	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x805d0348 // addq -128(%rbp), %rbx
+	WORD $0xcb7d // jge .LBB45_200
+	LONG $0x30438b49 // movq 48(%r11), %rax
 	LONG $0xc8458948 // movq %rax, -56(%rbp)
-	LONG $0x0000bee9; BYTE $0x00 // jmp .LBB45_66
+	LONG $0x504b8b49 // movq 80(%r11), %rcx
+	QUAD $0x00000000cd148d48 // leaq (,%rcx,8), %rdx
+	LONG $0x52048d48 // leaq (%rdx,%rdx,2), %rax
+	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
+	LONG $0x687b8b4d // movq 104(%r11), %r15
+	LONG $0xa84d8b4c // movq -88(%rbp), %r9
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x588d034c; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %r9
+	LONG $0x78bd894c; WORD $0xffff; BYTE $0xff // movq %r15, -136(%rbp)
+	LONG $0x0000c2e9; BYTE $0x00 // jmp .LBB45_188
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_121:
-	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
+	// .LBB45_260:
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
 	LONG $0xd7af0f48 // imulq %rdi, %rdx
 	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x1c29; BYTE $0x13 // vmovaps %zmm11, (%rbx,%rdx)
-	QUAD $0x01137c29487cf162 // vmovaps %zmm7, 64(%rbx,%rdx)
+	LONG $0x487c5162; WORD $0x1c29; BYTE $0x11 // vmovaps %zmm11, (%r9,%rdx)
+	QUAD $0x01117c29487cd162 // vmovaps %zmm7, 64(%r9,%rdx)
 	WORD $0x8948; BYTE $0xfa // movq %rdi, %rdx
 	LONG $0x01ca8348 // orq $1, %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
 	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x1429; BYTE $0x13 // vmovaps %zmm10, (%rbx,%rdx)
-	QUAD $0x01136c29487cf162 // vmovaps %zmm5, 64(%rbx,%rdx)
+	LONG $0x487c5162; WORD $0x1429; BYTE $0x11 // vmovaps %zmm10, (%r9,%rdx)
+	QUAD $0x01116c29487cd162 // vmovaps %zmm5, 64(%r9,%rdx)
 	LONG $0x02578d48 // leaq 2(%rdi), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
 	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x13 // vmovaps %zmm9, (%rbx,%rdx)
-	QUAD $0x01136429487cf162 // vmovaps %zmm4, 64(%rbx,%rdx)
+	LONG $0x487c5162; WORD $0x0c29; BYTE $0x11 // vmovaps %zmm9, (%r9,%rdx)
+	QUAD $0x01116429487cd162 // vmovaps %zmm4, 64(%r9,%rdx)
 	LONG $0x03578d48 // leaq 3(%rdi), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
 	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487c7162; WORD $0x0429; BYTE $0x13 // vmovaps %zmm8, (%rbx,%rdx)
-	QUAD $0x01135429487cf162 // vmovaps %zmm2, 64(%rbx,%rdx)
+	LONG $0x487c5162; WORD $0x0429; BYTE $0x11 // vmovaps %zmm8, (%r9,%rdx)
+	QUAD $0x01115429487cd162 // vmovaps %zmm2, 64(%r9,%rdx)
 	LONG $0x04578d48 // leaq 4(%rdi), %rdx
-	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0xd0af0f48 // imulq %rax, %rdx
 	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x13 // vmovaps %zmm6, (%rbx,%rdx)
-	QUAD $0x01134c29487cf162 // vmovaps %zmm1, 64(%rbx,%rdx)
+	LONG $0x487cd162; WORD $0x3429; BYTE $0x11 // vmovaps %zmm6, (%r9,%rdx)
+	QUAD $0x01114c29487cd162 // vmovaps %zmm1, 64(%r9,%rdx)
 	LONG $0x05c78348 // addq $5, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	LONG $0xf8af0f48 // imulq %rax, %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0x487cf162; WORD $0x1c29; BYTE $0x3b // vmovaps %zmm3, (%rbx,%rdi)
-	QUAD $0x013b4429487cf162 // vmovaps %zmm0, 64(%rbx,%rdi)
+	LONG $0x487cd162; WORD $0x1c29; BYTE $0x39 // vmovaps %zmm3, (%r9,%rdi)
+	QUAD $0x01394429487cd162 // vmovaps %zmm0, 64(%r9,%rdi)
 	WORD $0xff49; BYTE $0xc0 // incq %r8
 	LONG $0xa0453b4c // cmpq -96(%rbp), %r8
-	LONG $0xfedf840f; WORD $0xffff // je .LBB45_79
-	// .LBB45_66:
-	LONG $0x403c8d4b // leaq (%r8,%r8,2), %rdi
-	LONG $0x90558b48 // movq -112(%rbp), %rdx
-	LONG $0x487df262; WORD $0x3c18; BYTE $0xfa // vbroadcastss (%rdx,%rdi,8), %zmm7
-	QUAD $0x01fa6c18487df262 // vbroadcastss 4(%rdx,%rdi,8), %zmm5
-	QUAD $0x02fa6418487df262 // vbroadcastss 8(%rdx,%rdi,8), %zmm4
-	QUAD $0x03fa5418487df262 // vbroadcastss 12(%rdx,%rdi,8), %zmm2
-	QUAD $0x04fa4c18487df262 // vbroadcastss 16(%rdx,%rdi,8), %zmm1
-	QUAD $0x05fa4418487df262 // vbroadcastss 20(%rdx,%rdi,8), %zmm0
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00ef8e0f; WORD $0x0000 // jle .LBB45_67
+	LONG $0xfecb840f; WORD $0xffff // je .LBB45_200
+	// .LBB45_188:
+	LONG $0x40148d4b // leaq (%r8,%r8,2), %rdx
+	LONG $0xb8758b48 // movq -72(%rbp), %rsi
+	LONG $0x487df262; WORD $0x3c18; BYTE $0xd6 // vbroadcastss (%rsi,%rdx,8), %zmm7
+	QUAD $0x01d66c18487df262 // vbroadcastss 4(%rsi,%rdx,8), %zmm5
+	QUAD $0x02d66418487df262 // vbroadcastss 8(%rsi,%rdx,8), %zmm4
+	QUAD $0x03d65418487df262 // vbroadcastss 12(%rsi,%rdx,8), %zmm2
+	QUAD $0x04d64c18487df262 // vbroadcastss 16(%rsi,%rdx,8), %zmm1
+	QUAD $0x05d64418487df262 // vbroadcastss 20(%rsi,%rdx,8), %zmm0
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	LONG $0x00eb8e0f; WORD $0x0000 // jle .LBB45_189
 	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
-	LONG $0x7daf0f48; BYTE $0x88 // imulq -120(%rbp), %rdi
-	LONG $0x70bd0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rdi
-	LONG $0x304d8b4d // movq 48(%r13), %r9
-	LONG $0x06e1c149 // shlq $6, %r9
-	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
+	QUAD $0xffffff70bdaf0f48 // imulq -144(%rbp), %rdi
+	LONG $0x907d0348 // addq -112(%rbp), %rdi
+	LONG $0x30538b4d // movq 48(%r11), %r10
+	LONG $0x06e2c149 // shlq $6, %r10
+	WORD $0x8948; BYTE $0xcb // movq %rcx, %rbx
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
 	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
 	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
@@ -5060,8 +6212,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487c7162; WORD $0xcc28 // vmovaps %zmm4, %zmm9
 	LONG $0x487c7162; WORD $0xd528 // vmovaps %zmm5, %zmm10
 	LONG $0x487c7162; WORD $0xdf28 // vmovaps %zmm7, %zmm11
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_118:
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_257:
 	LONG $0x487d7262; WORD $0x2718 // vbroadcastss (%rdi), %zmm12
 	LONG $0x487c1162; WORD $0x2c28; BYTE $0x34 // vmovaps (%r12,%r14), %zmm13
 	QUAD $0x01347428487c1162 // vmovaps 64(%r12,%r14), %zmm14
@@ -5083,113 +6235,113 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x481dd262; WORD $0xddb8 // vfmadd231ps %zmm13, %zmm12, %zmm3
 	LONG $0x481dd262; WORD $0xc6b8 // vfmadd231ps %zmm14, %zmm12, %zmm0
 	LONG $0x18c78348 // addq $24, %rdi
-	WORD $0x014d; BYTE $0xce // addq %r9, %r14
-	WORD $0xff49; BYTE $0xca // decq %r10
-	LONG $0xff70850f; WORD $0xffff // jne .LBB45_118
-	WORD $0x32eb // jmp .LBB45_119
+	WORD $0x014d; BYTE $0xd6 // addq %r10, %r14
+	WORD $0xff48; BYTE $0xcb // decq %rbx
+	LONG $0xff70850f; WORD $0xffff // jne .LBB45_257
+	WORD $0x32eb // jmp .LBB45_258
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_67:
+	// .LBB45_189:
 	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
 	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
 	LONG $0x487c7162; WORD $0xc228 // vmovaps %zmm2, %zmm8
 	LONG $0x487c7162; WORD $0xcc28 // vmovaps %zmm4, %zmm9
 	LONG $0x487c7162; WORD $0xd528 // vmovaps %zmm5, %zmm10
 	LONG $0x487c7162; WORD $0xdf28 // vmovaps %zmm7, %zmm11
-	// .LBB45_119:
-	LONG $0x003c8d4b // leaq (%r8,%r8), %rdi
-	LONG $0x7f3c8d48 // leaq (%rdi,%rdi,2), %rdi
-	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0xfdeb840f; WORD $0xffff // je .LBB45_121
+	// .LBB45_258:
+	LONG $0x00148d4b // leaq (%r8,%r8), %rdx
+	LONG $0x523c8d48 // leaq (%rdx,%rdx,2), %rdi
+	WORD $0x854d; BYTE $0xff // testq %r15, %r15
+	LONG $0xfdeb840f; WORD $0xffff // je .LBB45_260
 	LONG $0x98558b48 // movq -104(%rbp), %rdx
-	LONG $0xb845894c // movq %r8, -72(%rbp)
-	LONG $0x17048d4c // leaq (%rdi,%rdx), %r8
-	LONG $0x4055634d // movslq 64(%r13), %r10
-	WORD $0x894d; BYTE $0xc3 // movq %r8, %r11
-	LONG $0xdaaf0f4d // imulq %r10, %r11
-	WORD $0x0149; BYTE $0xf3 // addq %rsi, %r11
-	LONG $0x444d634d // movslq 68(%r13), %r9
-	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
-	LONG $0xa8758b48 // movq -88(%rbp), %rsi
-	WORD $0x8949; BYTE $0xf5 // movq %rsi, %r13
-	LONG $0xe9af0f4d // imulq %r9, %r13
-	LONG $0xd0558b48 // movq -48(%rbp), %rdx
-	LONG $0x487a634c // movslq 72(%rdx), %r15
-	LONG $0xc7af0f4d // imulq %r15, %r8
-	LONG $0xd0558b48 // movq -48(%rbp), %rdx
-	LONG $0x7042034c // addq 112(%rdx), %r8
-	LONG $0xd0558b48 // movq -48(%rbp), %rdx
-	LONG $0x4c72634c // movslq 76(%rdx), %r14
-	WORD $0x8948; BYTE $0xf2 // movq %rsi, %rdx
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	LONG $0xd6af0f49 // imulq %r14, %rdx
+	WORD $0x0148; BYTE $0xfa // addq %rdi, %rdx
+	LONG $0x405b6349 // movslq 64(%r11), %rbx
+	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
+	LONG $0xdbaf0f4c // imulq %rbx, %r11
+	WORD $0x014d; BYTE $0xfb // addq %r15, %r11
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	LONG $0x4456634c // movslq 68(%rsi), %r10
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
+	LONG $0xa8458b4c // movq -88(%rbp), %r8
+	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
+	LONG $0xeaaf0f4d // imulq %r10, %r13
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	LONG $0x487e634c // movslq 72(%rsi), %r15
+	LONG $0xd7af0f49 // imulq %r15, %rdx
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	LONG $0x70560348 // addq 112(%rsi), %rdx
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	LONG $0x4c76634c // movslq 76(%rsi), %r14
+	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
+	WORD $0x8949; BYTE $0xc8 // movq %rcx, %r8
+	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
+	LONG $0xf6af0f49 // imulq %r14, %rsi
 	QUAD $0x001d6428487c1162 // vmovaps (%r13,%r11), %zmm12
-	LONG $0x481d3262; WORD $0x1ca8; BYTE $0x02 // vfmadd213ps (%rdx,%r8), %zmm12, %zmm11
+	LONG $0x481d7262; WORD $0x1ca8; BYTE $0x16 // vfmadd213ps (%rsi,%rdx), %zmm12, %zmm11
 	WORD $0x014d; BYTE $0xdd // addq %r11, %r13
-	LONG $0x10048d4d // leaq (%r8,%rdx), %r8
-	LONG $0x15548d4b; BYTE $0x00 // leaq (%r13,%r10), %rdx
-	LONG $0x487c5162; WORD $0x2428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm12
-	LONG $0x38148d4b // leaq (%r8,%r15), %rdx
-	LONG $0x481dd262; WORD $0x2ca8; BYTE $0x16 // vfmadd213ps (%r14,%rdx), %zmm12, %zmm5
-	LONG $0x55548d4b; BYTE $0x00 // leaq (%r13,%r10,2), %rdx
-	LONG $0x487c5162; WORD $0x2428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm12
-	LONG $0x78148d4b // leaq (%r8,%r15,2), %rdx
-	LONG $0x481dd262; WORD $0x24a8; BYTE $0x16 // vfmadd213ps (%r14,%rdx), %zmm12, %zmm4
-	LONG $0x52148d4b // leaq (%r10,%r10,2), %rdx
-	QUAD $0x00156428487c5162 // vmovaps (%r13,%rdx), %zmm12
-	LONG $0x15548d49; BYTE $0x00 // leaq (%r13,%rdx), %rdx
-	LONG $0x487c5162; WORD $0x2c28; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm13
-	LONG $0x7f148d4b // leaq (%r15,%r15,2), %rdx
-	LONG $0x481d5262; WORD $0x04a8; BYTE $0x10 // vfmadd213ps (%r8,%rdx), %zmm12, %zmm8
-	LONG $0x10148d49 // leaq (%r8,%rdx), %rdx
-	LONG $0x4815d262; WORD $0x14a8; BYTE $0x16 // vfmadd213ps (%r14,%rdx), %zmm13, %zmm2
-	LONG $0x95548d4b; BYTE $0x00 // leaq (%r13,%r10,4), %rdx
-	LONG $0x487c5162; WORD $0x2428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm12
-	LONG $0xb8148d4b // leaq (%r8,%r15,4), %rdx
-	LONG $0x481dd262; WORD $0x0ca8; BYTE $0x16 // vfmadd213ps (%r14,%rdx), %zmm12, %zmm1
-	LONG $0x487c1162; WORD $0x2428; BYTE $0x29 // vmovaps (%r9,%r13), %zmm12
-	LONG $0x481d9262; WORD $0x3ca8; BYTE $0x06 // vfmadd213ps (%r14,%r8), %zmm12, %zmm7
+	LONG $0x32148d48 // leaq (%rdx,%rsi), %rdx
+	LONG $0x1d748d49; BYTE $0x00 // leaq (%r13,%rbx), %rsi
+	LONG $0x487c5162; WORD $0x2428; BYTE $0x32 // vmovaps (%r10,%rsi), %zmm12
+	LONG $0x3a348d4a // leaq (%rdx,%r15), %rsi
+	LONG $0x481dd262; WORD $0x2ca8; BYTE $0x36 // vfmadd213ps (%r14,%rsi), %zmm12, %zmm5
+	LONG $0x5d748d49; BYTE $0x00 // leaq (%r13,%rbx,2), %rsi
+	LONG $0x487c5162; WORD $0x2428; BYTE $0x32 // vmovaps (%r10,%rsi), %zmm12
+	LONG $0x7a348d4a // leaq (%rdx,%r15,2), %rsi
+	LONG $0x481dd262; WORD $0x24a8; BYTE $0x36 // vfmadd213ps (%r14,%rsi), %zmm12, %zmm4
+	LONG $0x5b348d48 // leaq (%rbx,%rbx,2), %rsi
+	QUAD $0x00356428487c5162 // vmovaps (%r13,%rsi), %zmm12
+	LONG $0x35748d49; BYTE $0x00 // leaq (%r13,%rsi), %rsi
+	LONG $0x487c5162; WORD $0x2c28; BYTE $0x32 // vmovaps (%r10,%rsi), %zmm13
+	LONG $0x7f348d4b // leaq (%r15,%r15,2), %rsi
+	LONG $0x481d7262; WORD $0x04a8; BYTE $0x32 // vfmadd213ps (%rdx,%rsi), %zmm12, %zmm8
+	LONG $0x32348d48 // leaq (%rdx,%rsi), %rsi
+	LONG $0x4815d262; WORD $0x14a8; BYTE $0x36 // vfmadd213ps (%r14,%rsi), %zmm13, %zmm2
+	LONG $0x9d748d49; BYTE $0x00 // leaq (%r13,%rbx,4), %rsi
+	LONG $0x487c5162; WORD $0x2428; BYTE $0x32 // vmovaps (%r10,%rsi), %zmm12
+	LONG $0xba348d4a // leaq (%rdx,%r15,4), %rsi
+	LONG $0x481dd262; WORD $0x0ca8; BYTE $0x36 // vfmadd213ps (%r14,%rsi), %zmm12, %zmm1
 	LONG $0x487c1162; WORD $0x2428; BYTE $0x2a // vmovaps (%r10,%r13), %zmm12
-	LONG $0x481d1262; WORD $0x14a8; BYTE $0x07 // vfmadd213ps (%r15,%r8), %zmm12, %zmm10
-	QUAD $0x00556428487c1162 // vmovaps (%r13,%r10,2), %zmm12
-	LONG $0x481d1262; WORD $0x0ca8; BYTE $0x78 // vfmadd213ps (%r8,%r15,2), %zmm12, %zmm9
-	QUAD $0x00956428487c1162 // vmovaps (%r13,%r10,4), %zmm12
-	LONG $0x481d9262; WORD $0x34a8; BYTE $0xb8 // vfmadd213ps (%r8,%r15,4), %zmm12, %zmm6
-	LONG $0x92148d4b // leaq (%r10,%r10,4), %rdx
-	QUAD $0x00156428487c5162 // vmovaps (%r13,%rdx), %zmm12
-	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xbf148d4f // leaq (%r15,%r15,4), %r10
-	LONG $0x481d9262; WORD $0x1ca8; BYTE $0x10 // vfmadd213ps (%r8,%r10), %zmm12, %zmm3
-	LONG $0x487c5162; WORD $0x2428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm12
-	LONG $0x10148d4b // leaq (%r8,%r10), %rdx
-	LONG $0xb8458b4c // movq -72(%rbp), %r8
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x481dd262; WORD $0x3ca8; BYTE $0x16 // vfmadd213ps (%r14,%rdx), %zmm12, %zmm7
+	LONG $0x487c3162; WORD $0x2428; BYTE $0x2b // vmovaps (%rbx,%r13), %zmm12
+	LONG $0x481d5262; WORD $0x14a8; BYTE $0x17 // vfmadd213ps (%r15,%rdx), %zmm12, %zmm10
+	QUAD $0x005d6428487c5162 // vmovaps (%r13,%rbx,2), %zmm12
+	LONG $0x481d3262; WORD $0x0ca8; BYTE $0x7a // vfmadd213ps (%rdx,%r15,2), %zmm12, %zmm9
+	QUAD $0x009d6428487c5162 // vmovaps (%r13,%rbx,4), %zmm12
+	LONG $0x481db262; WORD $0x34a8; BYTE $0xba // vfmadd213ps (%rdx,%r15,4), %zmm12, %zmm6
+	LONG $0x9b348d48 // leaq (%rbx,%rbx,4), %rsi
+	QUAD $0x00356428487c5162 // vmovaps (%r13,%rsi), %zmm12
+	WORD $0x014c; BYTE $0xee // addq %r13, %rsi
+	LONG $0xbf1c8d4f // leaq (%r15,%r15,4), %r11
+	LONG $0x78bd8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r15
+	LONG $0x481db262; WORD $0x1ca8; BYTE $0x1a // vfmadd213ps (%rdx,%r11), %zmm12, %zmm3
+	LONG $0x487c5162; WORD $0x2428; BYTE $0x32 // vmovaps (%r10,%rsi), %zmm12
+	WORD $0x014c; BYTE $0xda // addq %r11, %rdx
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
 	LONG $0x481dd262; WORD $0x04a8; BYTE $0x16 // vfmadd213ps (%r14,%rdx), %zmm12, %zmm0
-	LONG $0xfffc99e9; BYTE $0xff // jmp .LBB45_121
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_109:
-	LONG $0x30458b49 // movq 48(%r13), %rax
-	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
-	LONG $0x504d8b4d // movq 80(%r13), %r9
-	QUAD $0x00000000cd048d4a // leaq (,%r9,8), %rax
-	LONG $0x403c8d4c // leaq (%rax,%rax,2), %r15
-	LONG $0x68458b49 // movq 104(%r13), %rax
+	LONG $0xfffc96e9; BYTE $0xff // jmp .LBB45_260
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_248:
+	LONG $0x30438b49 // movq 48(%r11), %rax
+	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
+	LONG $0x50538b4d // movq 80(%r11), %r10
+	QUAD $0x00000000d5048d4a // leaq (,%r10,8), %rax
+	LONG $0x401c8d48 // leaq (%rax,%rax,2), %rbx
+	LONG $0x68438b49 // movq 104(%r11), %rax
 	LONG $0xc8458948 // movq %rax, -56(%rbp)
-	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x804d0348 // addq -128(%rbp), %rcx
-	WORD $0x894c; BYTE $0xc8 // movq %r9, %rax
+	LONG $0x588d0348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rcx
+	WORD $0x894c; BYTE $0xd0 // movq %r10, %rax
 	LONG $0x04e0c148 // shlq $4, %rax
 	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
-	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
+	LONG $0x48858948; WORD $0xffff; BYTE $0xff // movq %rax, -184(%rbp)
 	LONG $0x000002b8; BYTE $0x00 // movl $2, %eax
-	LONG $0xf0b58b4c; WORD $0xfffe; BYTE $0xff // movq -272(%rbp), %r14
+	LONG $0x00ad8b4c; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %r13
 	WORD $0xf631 // xorl %esi, %esi
-	LONG $0xe08d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -288(%rbp)
-	LONG $0x000171e9; BYTE $0x00 // jmp .LBB45_110
+	LONG $0x1895894c; WORD $0xffff; BYTE $0xff // movq %r10, -232(%rbp)
+	LONG $0x000171e9; BYTE $0x00 // jmp .LBB45_249
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_116:
-	LONG $0x78958b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdx
+	// .LBB45_255:
+	LONG $0x40958b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rdx
 	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
 	LONG $0xc6af0f48 // imulq %rsi, %rax
 	LONG $0x06e0c148 // shlq $6, %rax
@@ -5254,13 +6406,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x1c29; BYTE $0x31 // vmovaps %zmm3, (%rcx,%rsi)
 	QUAD $0x01314429487cf162 // vmovaps %zmm0, 64(%rcx,%rsi)
 	LONG $0x02408d49 // leaq 2(%r8), %rax
-	LONG $0x40b5034c; WORD $0xffff; BYTE $0xff // addq -192(%rbp), %r14
+	LONG $0x48ad034c; WORD $0xffff; BYTE $0xff // addq -184(%rbp), %r13
 	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
 	LONG $0xa0453b48 // cmpq -96(%rbp), %rax
-	LONG $0xfa818f0f; WORD $0xffff // jg .LBB45_64
-	// .LBB45_110:
+	LONG $0xfa748f0f; WORD $0xffff // jg .LBB45_186
+	// .LBB45_249:
 	LONG $0x76148d48 // leaq (%rsi,%rsi,2), %rdx
-	LONG $0x907d8b48 // movq -112(%rbp), %rdi
+	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
 	LONG $0x487de262; WORD $0x0418; BYTE $0xd7 // vbroadcastss (%rdi,%rdx,8), %zmm16
 	QUAD $0x01d77c18487d7262 // vbroadcastss 4(%rdi,%rdx,8), %zmm15
 	QUAD $0x02d76c18487d7262 // vbroadcastss 8(%rdi,%rdx,8), %zmm13
@@ -5274,13 +6426,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x0ad74c18487df262 // vbroadcastss 40(%rdi,%rdx,8), %zmm1
 	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
 	QUAD $0x0bd74418487df262 // vbroadcastss 44(%rdi,%rdx,8), %zmm0
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0x01728e0f; WORD $0x0000 // jle .LBB45_111
-	LONG $0x307d8b49 // movq 48(%r13), %rdi
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0x01728e0f; WORD $0x0000 // jle .LBB45_250
+	LONG $0x307b8b49 // movq 48(%r11), %rdi
 	LONG $0x06e7c148 // shlq $6, %rdi
-	WORD $0x894d; BYTE $0xe2 // movq %r12, %r10
-	WORD $0x894c; BYTE $0xcb // movq %r9, %rbx
-	WORD $0x894c; BYTE $0xf0 // movq %r14, %rax
+	WORD $0x894d; BYTE $0xe6 // movq %r12, %r14
+	WORD $0x894d; BYTE $0xd1 // movq %r10, %r9
+	WORD $0x894c; BYTE $0xe8 // movq %r13, %rax
 	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
 	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
 	LONG $0x487c7162; WORD $0xca28 // vmovaps %zmm2, %zmm9
@@ -5294,10 +6446,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cc162; WORD $0xf728 // vmovaps %zmm15, %zmm22
 	LONG $0x487ca162; WORD $0xf828 // vmovaps %zmm16, %zmm23
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_113:
+	// .LBB45_252:
 	LONG $0x487d6262; WORD $0x4018; BYTE $0xfb // vbroadcastss -20(%rax), %zmm24
-	LONG $0x487c4162; WORD $0x0a28 // vmovaps (%r10), %zmm25
-	LONG $0x487c4162; WORD $0x5228; BYTE $0x01 // vmovaps 64(%r10), %zmm26
+	LONG $0x487c4162; WORD $0x0e28 // vmovaps (%r14), %zmm25
+	LONG $0x487c4162; WORD $0x5628; BYTE $0x01 // vmovaps 64(%r14), %zmm26
 	LONG $0x403d8262; WORD $0xf9b8 // vfmadd231ps %zmm25, %zmm24, %zmm23
 	LONG $0x402d8262; WORD $0xc0b8 // vfmadd231ps %zmm24, %zmm26, %zmm16
 	LONG $0x487d6262; WORD $0x4018; BYTE $0xfc // vbroadcastss -16(%rax), %zmm24
@@ -5315,31 +6467,31 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487d6262; WORD $0x0018 // vbroadcastss (%rax), %zmm24
 	LONG $0x403d8262; WORD $0xd1b8 // vfmadd231ps %zmm25, %zmm24, %zmm18
 	LONG $0x402d1262; WORD $0xc0b8 // vfmadd231ps %zmm24, %zmm26, %zmm8
-	QUAD $0xfb384418487d2262 // vbroadcastss -20(%rax,%r15), %zmm24
+	QUAD $0xfb184418487d6262 // vbroadcastss -20(%rax,%rbx), %zmm24
 	LONG $0x403d8262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm17
 	LONG $0x402d9262; WORD $0xf8b8 // vfmadd231ps %zmm24, %zmm26, %zmm7
-	QUAD $0xfc384418487d2262 // vbroadcastss -16(%rax,%r15), %zmm24
+	QUAD $0xfc184418487d6262 // vbroadcastss -16(%rax,%rbx), %zmm24
 	LONG $0x403d1262; WORD $0xf1b8 // vfmadd231ps %zmm25, %zmm24, %zmm14
 	LONG $0x402d9262; WORD $0xe8b8 // vfmadd231ps %zmm24, %zmm26, %zmm5
-	QUAD $0xfd384418487d2262 // vbroadcastss -12(%rax,%r15), %zmm24
+	QUAD $0xfd184418487d6262 // vbroadcastss -12(%rax,%rbx), %zmm24
 	LONG $0x403d1262; WORD $0xe1b8 // vfmadd231ps %zmm25, %zmm24, %zmm12
 	LONG $0x402d9262; WORD $0xe0b8 // vfmadd231ps %zmm24, %zmm26, %zmm4
-	QUAD $0xfe384418487d2262 // vbroadcastss -8(%rax,%r15), %zmm24
+	QUAD $0xfe184418487d6262 // vbroadcastss -8(%rax,%rbx), %zmm24
 	LONG $0x403d1262; WORD $0xc9b8 // vfmadd231ps %zmm25, %zmm24, %zmm9
 	LONG $0x402d9262; WORD $0xd0b8 // vfmadd231ps %zmm24, %zmm26, %zmm2
-	QUAD $0xff384418487d2262 // vbroadcastss -4(%rax,%r15), %zmm24
+	QUAD $0xff184418487d6262 // vbroadcastss -4(%rax,%rbx), %zmm24
 	LONG $0x403d9262; WORD $0xf1b8 // vfmadd231ps %zmm25, %zmm24, %zmm6
 	LONG $0x402d9262; WORD $0xc8b8 // vfmadd231ps %zmm24, %zmm26, %zmm1
-	LONG $0x487d2262; WORD $0x0418; BYTE $0x38 // vbroadcastss (%rax,%r15), %zmm24
+	LONG $0x487d6262; WORD $0x0418; BYTE $0x18 // vbroadcastss (%rax,%rbx), %zmm24
 	LONG $0x403d9262; WORD $0xd9b8 // vfmadd231ps %zmm25, %zmm24, %zmm3
 	LONG $0x403d9262; WORD $0xc2b8 // vfmadd231ps %zmm26, %zmm24, %zmm0
 	LONG $0x18c08348 // addq $24, %rax
-	WORD $0x0149; BYTE $0xfa // addq %rdi, %r10
-	WORD $0xff48; BYTE $0xcb // decq %rbx
-	LONG $0xfefb850f; WORD $0xffff // jne .LBB45_113
-	WORD $0x51eb // jmp .LBB45_114
+	WORD $0x0149; BYTE $0xfe // addq %rdi, %r14
+	WORD $0xff49; BYTE $0xc9 // decq %r9
+	LONG $0xfefb850f; WORD $0xffff // jne .LBB45_252
+	WORD $0x51eb // jmp .LBB45_253
 	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_111:
+	// .LBB45_250:
 	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
 	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
 	LONG $0x487c7162; WORD $0xca28 // vmovaps %zmm2, %zmm9
@@ -5352,246 +6504,218 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cc162; WORD $0xed28 // vmovaps %zmm13, %zmm21
 	LONG $0x487cc162; WORD $0xf728 // vmovaps %zmm15, %zmm22
 	LONG $0x487ca162; WORD $0xf828 // vmovaps %zmm16, %zmm23
-	// .LBB45_114:
+	// .LBB45_253:
 	WORD $0x0148; BYTE $0xf6 // addq %rsi, %rsi
 	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
 	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
-	LONG $0xfc56840f; WORD $0xffff // je .LBB45_116
+	LONG $0xfc56840f; WORD $0xffff // je .LBB45_255
 	LONG $0x98458b48 // movq -104(%rbp), %rax
 	LONG $0x06148d48 // leaq (%rsi,%rax), %rdx
-	LONG $0x407d6349 // movslq 64(%r13), %rdi
-	LONG $0xb845894c // movq %r8, -72(%rbp)
+	LONG $0x407b6349 // movslq 64(%r11), %rdi
+	LONG $0x7085894c; WORD $0xffff; BYTE $0xff // movq %r8, -144(%rbp)
 	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
 	LONG $0xc7af0f4c // imulq %rdi, %r8
 	LONG $0xc845034c // addq -56(%rbp), %r8
-	LONG $0x44456349 // movslq 68(%r13), %rax
-	LONG $0x8875894c // movq %r14, -120(%rbp)
-	LONG $0xa8758b4c // movq -88(%rbp), %r14
-	WORD $0x894d; BYTE $0xf3 // movq %r14, %r11
+	LONG $0x44436349 // movslq 68(%r11), %rax
+	LONG $0xa87d8b4c // movq -88(%rbp), %r15
+	WORD $0x894d; BYTE $0xfb // movq %r15, %r11
 	LONG $0xd8af0f4c // imulq %rax, %r11
-	LONG $0x180c8d4f // leaq (%r8,%r11), %r9
-	LONG $0x4855634d // movslq 72(%r13), %r10
-	LONG $0xd2af0f49 // imulq %r10, %rdx
-	LONG $0x70550349 // addq 112(%r13), %rdx
-	LONG $0x4c5d6349 // movslq 76(%r13), %rbx
-	WORD $0x894d; BYTE $0xf5 // movq %r14, %r13
-	LONG $0xebaf0f4c // imulq %rbx, %r13
-	LONG $0x2a348d4e // leaq (%rdx,%r13), %r14
+	LONG $0x78ad894c; WORD $0xffff; BYTE $0xff // movq %r13, -136(%rbp)
+	LONG $0x182c8d4f // leaq (%r8,%r11), %r13
+	LONG $0xd04d8b4c // movq -48(%rbp), %r9
+	LONG $0x4849634d // movslq 72(%r9), %r9
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0xd0558b4c // movq -48(%rbp), %r10
+	LONG $0x70520349 // addq 112(%r10), %rdx
+	LONG $0xd0558b4c // movq -48(%rbp), %r10
+	LONG $0x4c72634d // movslq 76(%r10), %r14
+	LONG $0xfeaf0f4d // imulq %r14, %r15
+	LONG $0x3a148d4e // leaq (%rdx,%r15), %r10
 	LONG $0x487c0162; WORD $0x0428; BYTE $0x03 // vmovaps (%r11,%r8), %zmm24
-	QUAD $0x00157ca8403dc262 // vfmadd213ps (%r13,%rdx), %zmm24, %zmm23
-	LONG $0x39148d49 // leaq (%r9,%rdi), %rdx
-	LONG $0x16048d4f // leaq (%r14,%r10), %r8
+	LONG $0x403dc262; WORD $0x3ca8; BYTE $0x17 // vfmadd213ps (%r15,%rdx), %zmm24, %zmm23
+	LONG $0x2f148d4a // leaq (%rdi,%r13), %rdx
+	LONG $0x0a048d4f // leaq (%r10,%r9), %r8
 	LONG $0x487c6162; WORD $0x0428; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm24
-	LONG $0x403d3262; WORD $0x3ca8; BYTE $0x03 // vfmadd213ps (%rbx,%r8), %zmm24, %zmm15
-	LONG $0x79148d49 // leaq (%r9,%rdi,2), %rdx
-	LONG $0x56048d4f // leaq (%r14,%r10,2), %r8
+	LONG $0x403d1262; WORD $0x3ca8; BYTE $0x06 // vfmadd213ps (%r14,%r8), %zmm24, %zmm15
+	LONG $0x7d548d49; BYTE $0x00 // leaq (%r13,%rdi,2), %rdx
+	LONG $0x4a048d4f // leaq (%r10,%r9,2), %r8
 	LONG $0x487c6162; WORD $0x0428; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm24
-	LONG $0x403d3262; WORD $0x2ca8; BYTE $0x03 // vfmadd213ps (%rbx,%r8), %zmm24, %zmm13
+	LONG $0x403d1262; WORD $0x2ca8; BYTE $0x06 // vfmadd213ps (%r14,%r8), %zmm24, %zmm13
 	LONG $0x7f048d4c // leaq (%rdi,%rdi,2), %r8
-	LONG $0x01148d4b // leaq (%r9,%r8), %rdx
-	LONG $0x521c8d4f // leaq (%r10,%r10,2), %r11
-	LONG $0x1e2c8d4f // leaq (%r14,%r11), %r13
+	LONG $0x05548d4b; BYTE $0x00 // leaq (%r13,%r8), %rdx
+	LONG $0x491c8d4f // leaq (%r9,%r9,2), %r11
+	LONG $0x1a3c8d4f // leaq (%r10,%r11), %r15
 	LONG $0x487c6162; WORD $0x0428; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm24
-	LONG $0x403d3262; WORD $0x1ca8; BYTE $0x2b // vfmadd213ps (%rbx,%r13), %zmm24, %zmm11
-	LONG $0xb9148d49 // leaq (%r9,%rdi,4), %rdx
-	LONG $0x962c8d4f // leaq (%r14,%r10,4), %r13
+	LONG $0x403d1262; WORD $0x1ca8; BYTE $0x3e // vfmadd213ps (%r14,%r15), %zmm24, %zmm11
+	LONG $0xbd548d49; BYTE $0x00 // leaq (%r13,%rdi,4), %rdx
+	LONG $0x8a3c8d4f // leaq (%r10,%r9,4), %r15
 	LONG $0x487c6162; WORD $0x0428; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm24
-	LONG $0x403d3262; WORD $0x14a8; BYTE $0x2b // vfmadd213ps (%rbx,%r13), %zmm24, %zmm10
+	LONG $0x403d1262; WORD $0x14a8; BYTE $0x3e // vfmadd213ps (%r14,%r15), %zmm24, %zmm10
 	LONG $0xbf148d48 // leaq (%rdi,%rdi,4), %rdx
-	LONG $0x112c8d4d // leaq (%r9,%rdx), %r13
-	LONG $0x92148d4b // leaq (%r10,%r10,4), %rdx
-	LONG $0x487c2162; WORD $0x0428; BYTE $0x28 // vmovaps (%rax,%r13), %zmm24
-	LONG $0x162c8d4d // leaq (%r14,%rdx), %r13
-	LONG $0x403d3262; WORD $0x04a8; BYTE $0x2b // vfmadd213ps (%rbx,%r13), %zmm24, %zmm8
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0x487c0162; WORD $0x0428; BYTE $0x01 // vmovaps (%r9,%r8), %zmm24
-	LONG $0x403d8262; WORD $0x24a8; BYTE $0x1e // vfmadd213ps (%r14,%r11), %zmm24, %zmm20
-	LONG $0x487c0162; WORD $0x0428; BYTE $0x41 // vmovaps (%r9,%r8,2), %zmm24
-	LONG $0x41148d4b // leaq (%r9,%r8,2), %rdx
-	LONG $0x403d8262; WORD $0x0ca8; BYTE $0x5e // vfmadd213ps (%r14,%r11,2), %zmm24, %zmm17
-	LONG $0x487c6162; WORD $0x0428; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm24
-	LONG $0x5e148d4b // leaq (%r14,%r11,2), %rdx
-	LONG $0x403df262; WORD $0x3ca8; BYTE $0x13 // vfmadd213ps (%rbx,%rdx), %zmm24, %zmm7
-	LONG $0xff148d48 // leaq (%rdi,%rdi,8), %rdx
-	LONG $0x487c4162; WORD $0x0428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm24
-	LONG $0x11148d49 // leaq (%r9,%rdx), %rdx
-	LONG $0x487c6162; WORD $0x0c28; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm25
-	LONG $0xd2148d4b // leaq (%r10,%r10,8), %rdx
-	LONG $0x403d5262; WORD $0x0ca8; BYTE $0x16 // vfmadd213ps (%r14,%rdx), %zmm24, %zmm9
-	LONG $0x16148d49 // leaq (%r14,%rdx), %rdx
-	LONG $0x4035f262; WORD $0x14a8; BYTE $0x13 // vfmadd213ps (%rbx,%rdx), %zmm25, %zmm2
-	LONG $0xbf048d4c // leaq (%rdi,%rdi,4), %r8
-	LONG $0x41148d4b // leaq (%r9,%r8,2), %rdx
-	LONG $0x487c6162; WORD $0x0428; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm24
-	LONG $0x921c8d4f // leaq (%r10,%r10,4), %r11
-	LONG $0x5e148d4b // leaq (%r14,%r11,2), %rdx
-	LONG $0x403df262; WORD $0x0ca8; BYTE $0x13 // vfmadd213ps (%rbx,%rdx), %zmm24, %zmm1
-	LONG $0x487c0162; WORD $0x0428; BYTE $0x01 // vmovaps (%r9,%r8), %zmm24
-	LONG $0x403d8262; WORD $0x14a8; BYTE $0x1e // vfmadd213ps (%r14,%r11), %zmm24, %zmm18
-	LONG $0x487c0162; WORD $0x0428; BYTE $0x41 // vmovaps (%r9,%r8,2), %zmm24
-	LONG $0x403d9262; WORD $0x34a8; BYTE $0x5e // vfmadd213ps (%r14,%r11,2), %zmm24, %zmm6
-	LONG $0x47148d4a // leaq (%rdi,%r8,2), %rdx
-	LONG $0x487c4162; WORD $0x0428; BYTE $0x11 // vmovaps (%r9,%rdx), %zmm24
-	LONG $0x11148d49 // leaq (%r9,%rdx), %rdx
+	LONG $0x157c8d4d; BYTE $0x00 // leaq (%r13,%rdx), %r15
+	LONG $0x89148d4b // leaq (%r9,%r9,4), %rdx
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x38 // vmovaps (%rax,%r15), %zmm24
+	LONG $0x123c8d4d // leaq (%r10,%rdx), %r15
+	LONG $0x403d1262; WORD $0x04a8; BYTE $0x3e // vfmadd213ps (%r14,%r15), %zmm24, %zmm8
+	QUAD $0x00054428487c0162 // vmovaps (%r13,%r8), %zmm24
+	LONG $0x403d8262; WORD $0x24a8; BYTE $0x1a // vfmadd213ps (%r10,%r11), %zmm24, %zmm20
+	QUAD $0x00454428487c0162 // vmovaps (%r13,%r8,2), %zmm24
+	LONG $0x45448d4f; BYTE $0x00 // leaq (%r13,%r8,2), %r8
+	LONG $0x403d8262; WORD $0x0ca8; BYTE $0x5a // vfmadd213ps (%r10,%r11,2), %zmm24, %zmm17
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x00 // vmovaps (%rax,%r8), %zmm24
 	LONG $0x5a048d4f // leaq (%r10,%r11,2), %r8
-	LONG $0x403d9262; WORD $0x1ca8; BYTE $0x06 // vfmadd213ps (%r14,%r8), %zmm24, %zmm3
+	LONG $0xd07d8b4c // movq -48(%rbp), %r15
+	LONG $0x403d9262; WORD $0x3ca8; BYTE $0x06 // vfmadd213ps (%r14,%r8), %zmm24, %zmm7
+	LONG $0xff048d4c // leaq (%rdi,%rdi,8), %r8
+	QUAD $0x00054428487c0162 // vmovaps (%r13,%r8), %zmm24
+	LONG $0x05448d4f; BYTE $0x00 // leaq (%r13,%r8), %r8
+	LONG $0x487c2162; WORD $0x0c28; BYTE $0x00 // vmovaps (%rax,%r8), %zmm25
+	LONG $0xc9048d4f // leaq (%r9,%r9,8), %r8
+	LONG $0x403d1262; WORD $0x0ca8; BYTE $0x02 // vfmadd213ps (%r10,%r8), %zmm24, %zmm9
+	LONG $0x02048d4f // leaq (%r10,%r8), %r8
+	LONG $0x40359262; WORD $0x14a8; BYTE $0x06 // vfmadd213ps (%r14,%r8), %zmm25, %zmm2
+	LONG $0xbf148d48 // leaq (%rdi,%rdi,4), %rdx
+	LONG $0x55448d4d; BYTE $0x00 // leaq (%r13,%rdx,2), %r8
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x00 // vmovaps (%rax,%r8), %zmm24
+	LONG $0x891c8d4f // leaq (%r9,%r9,4), %r11
+	LONG $0x5a048d4f // leaq (%r10,%r11,2), %r8
+	LONG $0x403d9262; WORD $0x0ca8; BYTE $0x06 // vfmadd213ps (%r14,%r8), %zmm24, %zmm1
+	QUAD $0x00154428487c4162 // vmovaps (%r13,%rdx), %zmm24
+	LONG $0x403d8262; WORD $0x14a8; BYTE $0x1a // vfmadd213ps (%r10,%r11), %zmm24, %zmm18
+	QUAD $0x00554428487c4162 // vmovaps (%r13,%rdx,2), %zmm24
+	LONG $0x403d9262; WORD $0x34a8; BYTE $0x5a // vfmadd213ps (%r10,%r11,2), %zmm24, %zmm6
+	LONG $0x57148d48 // leaq (%rdi,%rdx,2), %rdx
+	QUAD $0x00154428487c4162 // vmovaps (%r13,%rdx), %zmm24
+	LONG $0x15548d49; BYTE $0x00 // leaq (%r13,%rdx), %rdx
+	LONG $0x59048d4f // leaq (%r9,%r11,2), %r8
+	WORD $0x894d; BYTE $0xfb // movq %r15, %r11
+	LONG $0x403d9262; WORD $0x1ca8; BYTE $0x02 // vfmadd213ps (%r10,%r8), %zmm24, %zmm3
 	LONG $0x487c6162; WORD $0x0428; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm24
-	LONG $0x06148d4b // leaq (%r14,%r8), %rdx
-	LONG $0xb8458b4c // movq -72(%rbp), %r8
-	LONG $0x403df262; WORD $0x04a8; BYTE $0x13 // vfmadd213ps (%rbx,%rdx), %zmm24, %zmm0
-	LONG $0x487c2162; WORD $0x0428; BYTE $0x08 // vmovaps (%rax,%r9), %zmm24
-	LONG $0x487c2162; WORD $0x0c28; BYTE $0x0f // vmovaps (%rdi,%r9), %zmm25
-	LONG $0x487c4162; WORD $0x1428; BYTE $0x79 // vmovaps (%r9,%rdi,2), %zmm26
-	LONG $0x487c4162; WORD $0x1c28; BYTE $0xb9 // vmovaps (%r9,%rdi,4), %zmm27
-	LONG $0x487c4162; WORD $0x2428; BYTE $0xf9 // vmovaps (%r9,%rdi,8), %zmm28
-	LONG $0xf9148d49 // leaq (%r9,%rdi,8), %rdx
-	LONG $0xe08d8b4c; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %r9
+	LONG $0x02148d4b // leaq (%r10,%r8), %rdx
+	LONG $0x70858b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r8
+	LONG $0x403dd262; WORD $0x04a8; BYTE $0x16 // vfmadd213ps (%r14,%rdx), %zmm24, %zmm0
+	LONG $0x487c2162; WORD $0x0428; BYTE $0x28 // vmovaps (%rax,%r13), %zmm24
+	LONG $0x487c2162; WORD $0x0c28; BYTE $0x2f // vmovaps (%rdi,%r13), %zmm25
+	QUAD $0x007d5428487c4162 // vmovaps (%r13,%rdi,2), %zmm26
+	QUAD $0x00bd5c28487c4162 // vmovaps (%r13,%rdi,4), %zmm27
+	QUAD $0x00fd6428487c4162 // vmovaps (%r13,%rdi,8), %zmm28
+	QUAD $0x00000000fd148d48 // leaq (,%rdi,8), %rdx
+	WORD $0x014c; BYTE $0xea // addq %r13, %rdx
+	LONG $0x78ad8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r13
 	LONG $0x487c6162; WORD $0x2c28; BYTE $0x10 // vmovaps (%rax,%rdx), %zmm29
 	WORD $0x2948; BYTE $0xfa // subq %rdi, %rdx
-	LONG $0x403da262; WORD $0x04a8; BYTE $0x33 // vfmadd213ps (%rbx,%r14), %zmm24, %zmm16
-	LONG $0x40358262; WORD $0x34a8; BYTE $0x32 // vfmadd213ps (%r10,%r14), %zmm25, %zmm22
-	LONG $0x402d8262; WORD $0x2ca8; BYTE $0x56 // vfmadd213ps (%r14,%r10,2), %zmm26, %zmm21
-	LONG $0x40258262; WORD $0x1ca8; BYTE $0x96 // vfmadd213ps (%r14,%r10,4), %zmm27, %zmm19
-	LONG $0x401d1262; WORD $0x24a8; BYTE $0xd6 // vfmadd213ps (%r14,%r10,8), %zmm28, %zmm12
-	LONG $0xd63c8d4b // leaq (%r14,%r10,8), %rdi
-	LONG $0x88758b4c // movq -120(%rbp), %r14
-	LONG $0x4015f262; WORD $0x24a8; BYTE $0x3b // vfmadd213ps (%rbx,%rdi), %zmm29, %zmm4
-	WORD $0x294c; BYTE $0xd7 // subq %r10, %rdi
+	LONG $0x403d8262; WORD $0x04a8; BYTE $0x16 // vfmadd213ps (%r14,%r10), %zmm24, %zmm16
+	LONG $0x40358262; WORD $0x34a8; BYTE $0x11 // vfmadd213ps (%r9,%r10), %zmm25, %zmm22
+	LONG $0x402d8262; WORD $0x2ca8; BYTE $0x4a // vfmadd213ps (%r10,%r9,2), %zmm26, %zmm21
+	LONG $0x40258262; WORD $0x1ca8; BYTE $0x8a // vfmadd213ps (%r10,%r9,4), %zmm27, %zmm19
+	LONG $0x401d1262; WORD $0x24a8; BYTE $0xca // vfmadd213ps (%r10,%r9,8), %zmm28, %zmm12
+	LONG $0xca3c8d4b // leaq (%r10,%r9,8), %rdi
+	LONG $0x18958b4c; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %r10
+	LONG $0x4015d262; WORD $0x24a8; BYTE $0x3e // vfmadd213ps (%r14,%rdi), %zmm29, %zmm4
+	WORD $0x294c; BYTE $0xcf // subq %r9, %rdi
 	LONG $0x487c6162; WORD $0x0428; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm24
-	LONG $0x403df262; WORD $0x2ca8; BYTE $0x1f // vfmadd213ps (%rdi,%rbx), %zmm24, %zmm5
+	LONG $0x403db262; WORD $0x2ca8; BYTE $0x37 // vfmadd213ps (%rdi,%r14), %zmm24, %zmm5
 	LONG $0x487c6162; WORD $0x0228 // vmovaps (%rdx), %zmm24
 	LONG $0x403d7262; WORD $0x37a8 // vfmadd213ps (%rdi), %zmm24, %zmm14
-	LONG $0xfffa24e9; BYTE $0xff // jmp .LBB45_116
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB45_97:
-	WORD $0x8948; BYTE $0xc2 // movq %rax, %rdx
-	// .LBB45_98:
+	LONG $0xfff9f5e9; BYTE $0xff // jmp .LBB45_255
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_218:
+	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
+	// .LBB45_219:
 	LONG $0xa07d8348; BYTE $0x00 // cmpq $0, -96(%rbp)
-	LONG $0x04328e0f; WORD $0x0000 // jle .LBB45_140
-	LONG $0x588d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rcx
-	QUAD $0xffffff688daf0f48 // imulq -152(%rbp), %rcx
-	LONG $0xf88d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -264(%rbp)
-	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
-	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x508d0348; WORD $0xffff; BYTE $0xff // addq -176(%rbp), %rcx
+	LONG $0x04428e0f; WORD $0x0000 // jle .LBB45_232
+	LONG $0x68858b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rax
+	LONG $0x45af0f48; BYTE $0x80 // imulq -128(%rbp), %rax
+	LONG $0xe8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -280(%rbp)
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x88450348 // addq -120(%rbp), %rax
+	LONG $0x30858948; WORD $0xffff; BYTE $0xff // movq %rax, -208(%rbp)
+	QUAD $0x00ffffff2885c748; WORD $0x0000; BYTE $0x00 // movq $0, -216(%rbp)
+	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
+	WORD $0x2feb // jmp .LBB45_221
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB45_231:
+	LONG $0x288d8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rcx
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
 	LONG $0x288d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -216(%rbp)
-	QUAD $0x00fffffee885c748; WORD $0x0000; BYTE $0x00 // movq $0, -280(%rbp)
-	LONG $0xc0558948 // movq %rdx, -64(%rbp)
-	WORD $0x25eb // jmp .LBB45_100
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_139:
-	LONG $0xe8958b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rdx
-	WORD $0xff48; BYTE $0xc2 // incq %rdx
-	LONG $0xe8958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -280(%rbp)
-	LONG $0xa0553b48 // cmpq -96(%rbp), %rdx
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	LONG $0x03d1840f; WORD $0x0000 // je .LBB45_140
-	// .LBB45_100:
-	WORD $0x3948; BYTE $0xc2 // cmpq %rax, %rdx
-	WORD $0xdc7d // jge .LBB45_139
-	LONG $0x30458b49 // movq 48(%r13), %rax
-	LONG $0x50458b4d // movq 80(%r13), %r8
-	LONG $0xe8958b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rdx
+	LONG $0xa04d3b48 // cmpq -96(%rbp), %rcx
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
+	LONG $0x03dd840f; WORD $0x0000 // je .LBB45_232
+	// .LBB45_221:
+	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
+	WORD $0xd87d // jge .LBB45_231
+	LONG $0x30438b49 // movq 48(%r11), %rax
+	LONG $0x50438b4d // movq 80(%r11), %r8
+	LONG $0x28958b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rdx
 	QUAD $0x00000000d50c8d48 // leaq (,%rdx,8), %rcx
 	LONG $0x490c8d4c // leaq (%rcx,%rcx,2), %r9
 	WORD $0x894c; BYTE $0xc9 // movq %r9, %rcx
 	LONG $0xc8af0f49 // imulq %r8, %rcx
-	LONG $0x708d0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rcx
-	LONG $0xb84d8948 // movq %rcx, -72(%rbp)
-	LONG $0x68758b49 // movq 104(%r13), %rsi
+	LONG $0x904d0348 // addq -112(%rbp), %rcx
+	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
+	LONG $0x68738b49 // movq 104(%r11), %rsi
 	LONG $0x120c8d48 // leaq (%rdx,%rdx), %rcx
 	LONG $0x49148d48 // leaq (%rcx,%rcx,2), %rdx
 	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
 	LONG $0xfce78348 // andq $-4, %rdi
-	LONG $0x10bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -240(%rbp)
+	LONG $0x60bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -160(%rbp)
 	LONG $0x493c8d48 // leaq (%rcx,%rcx,2), %rdi
 	WORD $0xff48; BYTE $0xc7 // incq %rdi
 	LONG $0xf8af0f48 // imulq %rax, %rdi
 	LONG $0x49148d4c // leaq (%rcx,%rcx,2), %r10
 	LONG $0x02c28349 // addq $2, %r10
 	LONG $0xd0af0f4c // imulq %rax, %r10
-	LONG $0x491c8d4c // leaq (%rcx,%rcx,2), %r11
-	LONG $0x03c38349 // addq $3, %r11
-	LONG $0xd8af0f4c // imulq %rax, %r11
 	LONG $0x491c8d48 // leaq (%rcx,%rcx,2), %rbx
-	LONG $0x04c38348 // addq $4, %rbx
+	LONG $0x03c38348 // addq $3, %rbx
 	LONG $0xd8af0f48 // imulq %rax, %rbx
+	LONG $0x49348d4c // leaq (%rcx,%rcx,2), %r14
+	LONG $0x04c68349 // addq $4, %r14
+	LONG $0xf0af0f4c // imulq %rax, %r14
 	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
 	LONG $0x05c18348 // addq $5, %rcx
 	LONG $0xc8af0f48 // imulq %rax, %rcx
 	LONG $0xc2af0f48 // imulq %rdx, %rax
-	LONG $0xf8950348; WORD $0xfffe; BYTE $0xff // addq -264(%rbp), %rdx
-	LONG $0xe0958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -288(%rbp)
+	LONG $0xe8950348; WORD $0xfffe; BYTE $0xff // addq -280(%rbp), %rdx
+	LONG $0x18958948; WORD $0xffff; BYTE $0xff // movq %rdx, -232(%rbp)
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x40858948; WORD $0xffff; BYTE $0xff // movq %rax, -192(%rbp)
+	LONG $0x48858948; WORD $0xffff; BYTE $0xff // movq %rax, -184(%rbp)
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xc87d8948 // movq %rdi, -56(%rbp)
+	LONG $0xa87d8948 // movq %rdi, -88(%rbp)
 	LONG $0x06e2c149 // shlq $6, %r10
-	LONG $0xa855894c // movq %r10, -88(%rbp)
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0x985d894c // movq %r11, -104(%rbp)
+	LONG $0x9855894c // movq %r10, -104(%rbp)
 	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x885d8948 // movq %rbx, -120(%rbp)
+	LONG $0x709d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -144(%rbp)
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x78b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -136(%rbp)
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x788d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -136(%rbp)
-	LONG $0x28a58b4c; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %r12
-	LONG $0xc05d8b48 // movq -64(%rbp), %rbx
-	LONG $0x000103e9; BYTE $0x00 // jmp .LBB45_102
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB45_158:
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0x40456349 // movslq 64(%r13), %rax
-	LONG $0xe09d8b4c; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %r11
-	WORD $0x894c; BYTE $0xdf // movq %r11, %rdi
-	LONG $0xf8af0f48 // imulq %rax, %rdi
-	WORD $0x0148; BYTE $0xf7 // addq %rsi, %rdi
-	LONG $0x4455634d // movslq 68(%r13), %r10
-	LONG $0xd3af0f4c // imulq %rbx, %r10
-	LONG $0x170c8d4a // leaq (%rdi,%r10), %rcx
-	LONG $0x48556349 // movslq 72(%r13), %rdx
-	LONG $0xdaaf0f4c // imulq %rdx, %r11
-	LONG $0x705d034d // addq 112(%r13), %r11
-	LONG $0x4c75634d // movslq 76(%r13), %r14
-	LONG $0xf3af0f4c // imulq %rbx, %r14
-	LONG $0x487cd162; WORD $0x3428; BYTE $0x3a // vmovaps (%r10,%rdi), %zmm6
-	LONG $0x484d9262; WORD $0x24a8; BYTE $0x1e // vfmadd213ps (%r14,%r11), %zmm6, %zmm4
-	LONG $0x333c8d4b // leaq (%r11,%r14), %rdi
-	LONG $0x487cf162; WORD $0x3428; BYTE $0x08 // vmovaps (%rax,%rcx), %zmm6
-	LONG $0x484df262; WORD $0x1ca8; BYTE $0x3a // vfmadd213ps (%rdx,%rdi), %zmm6, %zmm3
-	LONG $0x487cf162; WORD $0x3428; BYTE $0x41 // vmovaps (%rcx,%rax,2), %zmm6
-	LONG $0x484df262; WORD $0x14a8; BYTE $0x57 // vfmadd213ps (%rdi,%rdx,2), %zmm6, %zmm2
-	LONG $0x40148d4c // leaq (%rax,%rax,2), %r10
-	LONG $0x487cb162; WORD $0x3428; BYTE $0x11 // vmovaps (%rcx,%r10), %zmm6
-	LONG $0x52148d4c // leaq (%rdx,%rdx,2), %r10
-	LONG $0x484db262; WORD $0x0ca8; BYTE $0x17 // vfmadd213ps (%rdi,%r10), %zmm6, %zmm1
-	LONG $0x487cf162; WORD $0x3428; BYTE $0x81 // vmovaps (%rcx,%rax,4), %zmm6
-	LONG $0x484df262; WORD $0x04a8; BYTE $0x97 // vfmadd213ps (%rdi,%rdx,4), %zmm6, %zmm0
-	LONG $0x80048d48 // leaq (%rax,%rax,4), %rax
-	LONG $0x487cf162; WORD $0x3428; BYTE $0x01 // vmovaps (%rcx,%rax), %zmm6
-	LONG $0x92048d48 // leaq (%rdx,%rdx,4), %rax
-	LONG $0x484df262; WORD $0x2ca8; BYTE $0x07 // vfmadd213ps (%rdi,%rax), %zmm6, %zmm5
-	// .LBB45_159:
-	LONG $0x807d034c // addq -128(%rbp), %r15
-	LONG $0x40858b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rax
+	LONG $0x408d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -192(%rbp)
+	LONG $0x30a58b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r12
+	LONG $0xc0558b4c // movq -64(%rbp), %r10
+	WORD $0x74eb // jmp .LBB45_223
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_230:
+	LONG $0x58bd034c; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %r15
+	LONG $0x48858b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rax
 	LONG $0x487cb162; WORD $0x2429; BYTE $0x38 // vmovaps %zmm4, (%rax,%r15)
-	LONG $0xc8458b48 // movq -56(%rbp), %rax
-	LONG $0x487cb162; WORD $0x1c29; BYTE $0x38 // vmovaps %zmm3, (%rax,%r15)
 	LONG $0xa8458b48 // movq -88(%rbp), %rax
-	LONG $0x487cb162; WORD $0x1429; BYTE $0x38 // vmovaps %zmm2, (%rax,%r15)
+	LONG $0x487cb162; WORD $0x1c29; BYTE $0x38 // vmovaps %zmm3, (%rax,%r15)
 	LONG $0x98458b48 // movq -104(%rbp), %rax
+	LONG $0x487cb162; WORD $0x1429; BYTE $0x38 // vmovaps %zmm2, (%rax,%r15)
+	LONG $0x70858b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rax
 	LONG $0x487cb162; WORD $0x0c29; BYTE $0x38 // vmovaps %zmm1, (%rax,%r15)
-	LONG $0x88458b48 // movq -120(%rbp), %rax
-	LONG $0x487cb162; WORD $0x0429; BYTE $0x38 // vmovaps %zmm0, (%rax,%r15)
 	LONG $0x78858b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rax
+	LONG $0x487cb162; WORD $0x0429; BYTE $0x38 // vmovaps %zmm0, (%rax,%r15)
+	LONG $0x40858b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rax
 	LONG $0x487cb162; WORD $0x2c29; BYTE $0x38 // vmovaps %zmm5, (%rax,%r15)
-	WORD $0xff48; BYTE $0xc3 // incq %rbx
+	WORD $0xff49; BYTE $0xc2 // incq %r10
 	LONG $0x40c48349 // addq $64, %r12
-	LONG $0xb0458b48 // movq -80(%rbp), %rax
-	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
-	LONG $0xfdff840f; WORD $0xffff // je .LBB45_139
-	// .LBB45_102:
-	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
-	LONG $0x90458b48 // movq -112(%rbp), %rax
+	LONG $0xb0553b4c // cmpq -80(%rbp), %r10
+	LONG $0xfe8a840f; WORD $0xffff // je .LBB45_231
+	// .LBB45_223:
+	WORD $0x894d; BYTE $0xd7 // movq %r10, %r15
+	LONG $0xb8458b48 // movq -72(%rbp), %rax
 	LONG $0x487db262; WORD $0x2418; BYTE $0x08 // vbroadcastss (%rax,%r9), %zmm4
 	QUAD $0x01085c18487db262 // vbroadcastss 4(%rax,%r9), %zmm3
 	QUAD $0x02085418487db262 // vbroadcastss 8(%rax,%r9), %zmm2
@@ -5600,26 +6724,26 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e7c149 // shlq $6, %r15
 	QUAD $0x05086c18487db262 // vbroadcastss 20(%rax,%r9), %zmm5
 	LONG $0x04f88349 // cmpq $4, %r8
-	WORD $0x1f7d // jge .LBB45_155
-	LONG $0x50858b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rax
+	WORD $0x1a7d // jge .LBB45_278
+	LONG $0x88458b48 // movq -120(%rbp), %rax
 	LONG $0x38148d4a // leaq (%rax,%r15), %rdx
-	LONG $0xb86d8b4c // movq -72(%rbp), %r13
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
 	WORD $0xc931 // xorl %ecx, %ecx
-	LONG $0x000127e9; BYTE $0x00 // jmp .LBB45_104
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_155:
-	LONG $0x30458b49 // movq 48(%r13), %rax
+	LONG $0x000125e9; BYTE $0x00 // jmp .LBB45_225
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_278:
+	LONG $0x30438b49 // movq 48(%r11), %rax
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
 	LONG $0x08e1c148 // shlq $8, %rcx
-	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
-	LONG $0x06e2c149 // shlq $6, %r10
-	LONG $0x523c8d4b // leaq (%r10,%r10,2), %rdi
+	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x763c8d4b // leaq (%r14,%r14,2), %rdi
 	LONG $0x07e0c148 // shlq $7, %rax
-	LONG $0x0004be41; WORD $0x0000 // movl $4, %r14d
+	LONG $0x000004bb; BYTE $0x00 // movl $4, %ebx
 	WORD $0x894c; BYTE $0xe2 // movq %r12, %rdx
-	LONG $0xb86d8b4c // movq -72(%rbp), %r13
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_156:
+	LONG $0xc86d8b4c // movq -56(%rbp), %r13
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_279:
 	LONG $0x487cf162; WORD $0x3228 // vmovaps (%rdx), %zmm6
 	LONG $0x584dd262; WORD $0x65b8; BYTE $0x00 // vfmadd231ps (%r13){1to16}, %zmm6, %zmm4
 	LONG $0x584dd262; WORD $0x5db8; BYTE $0x01 // vfmadd231ps 4(%r13){1to16}, %zmm6, %zmm3
@@ -5627,7 +6751,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x584dd262; WORD $0x4db8; BYTE $0x03 // vfmadd231ps 12(%r13){1to16}, %zmm6, %zmm1
 	LONG $0x584dd262; WORD $0x45b8; BYTE $0x04 // vfmadd231ps 16(%r13){1to16}, %zmm6, %zmm0
 	LONG $0x584dd262; WORD $0x6db8; BYTE $0x05 // vfmadd231ps 20(%r13){1to16}, %zmm6, %zmm5
-	LONG $0x487cb162; WORD $0x3428; BYTE $0x12 // vmovaps (%rdx,%r10), %zmm6
+	LONG $0x487cb162; WORD $0x3428; BYTE $0x32 // vmovaps (%rdx,%r14), %zmm6
 	LONG $0x584dd262; WORD $0x65b8; BYTE $0x06 // vfmadd231ps 24(%r13){1to16}, %zmm6, %zmm4
 	LONG $0x584dd262; WORD $0x5db8; BYTE $0x07 // vfmadd231ps 28(%r13){1to16}, %zmm6, %zmm3
 	LONG $0x584dd262; WORD $0x55b8; BYTE $0x08 // vfmadd231ps 32(%r13){1to16}, %zmm6, %zmm2
@@ -5651,20 +6775,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x584dd262; WORD $0x45b8; BYTE $0x16 // vfmadd231ps 88(%r13){1to16}, %zmm6, %zmm0
 	LONG $0x584dd262; WORD $0x6db8; BYTE $0x17 // vfmadd231ps 92(%r13){1to16}, %zmm6, %zmm5
 	LONG $0x60c58349 // addq $96, %r13
-	LONG $0x04c68349 // addq $4, %r14
+	LONG $0x04c38348 // addq $4, %rbx
 	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
-	WORD $0x394d; BYTE $0xc6 // cmpq %r8, %r14
-	LONG $0xff198e0f; WORD $0xffff // jle .LBB45_156
-	LONG $0x108d8b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rcx
-	// .LBB45_104:
+	WORD $0x394c; BYTE $0xc3 // cmpq %r8, %rbx
+	LONG $0xff198e0f; WORD $0xffff // jle .LBB45_279
+	LONG $0x608d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rcx
+	// .LBB45_225:
 	WORD $0x894c; BYTE $0xc0 // movq %r8, %rax
 	WORD $0x2948; BYTE $0xc8 // subq %rcx, %rax
-	WORD $0x567e // jle .LBB45_107
-	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
-	LONG $0x30498b48 // movq 48(%rcx), %rcx
+	WORD $0x467e // jle .LBB45_228
+	LONG $0x304b8b49 // movq 48(%r11), %rcx
 	LONG $0x06e1c148 // shlq $6, %rcx
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_106:
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB45_227:
 	LONG $0x487cf162; WORD $0x3228 // vmovaps (%rdx), %zmm6
 	LONG $0x584dd262; WORD $0x65b8; BYTE $0x00 // vfmadd231ps (%r13){1to16}, %zmm6, %zmm4
 	LONG $0x584dd262; WORD $0x5db8; BYTE $0x01 // vfmadd231ps 4(%r13){1to16}, %zmm6, %zmm3
@@ -5675,120 +6798,124 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c58349 // addq $24, %r13
 	WORD $0x0148; BYTE $0xca // addq %rcx, %rdx
 	WORD $0xff48; BYTE $0xc8 // decq %rax
-	WORD $0xc475 // jne .LBB45_106
-	// .LBB45_107:
+	WORD $0xc475 // jne .LBB45_227
+	// .LBB45_228:
 	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	LONG $0xfd1b850f; WORD $0xffff // jne .LBB45_158
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xfffdb3e9; BYTE $0xff // jmp .LBB45_159
-	WORD $0x9066 // nothing, up to a multiple of 16
-	// .LBB45_140:
-	QUAD $0x04ffffff48bd8348 // cmpq $4, -184(%rbp)
-	LONG $0xdcc28f0f; WORD $0xffff // jg .LBB45_154
-	QUAD $0x02ffffff48bd8348 // cmpq $2, -184(%rbp)
-	LONG $0x02148e0f; WORD $0x0000 // jle .LBB45_142
-	LONG $0xb07d8348; BYTE $0x04 // cmpq $4, -80(%rbp)
-	LONG $0x03978d0f; WORD $0x0000 // jge .LBB45_171
+	LONG $0xfdcb840f; WORD $0xffff // je .LBB45_230
+	LONG $0x40436349 // movslq 64(%r11), %rax
+	LONG $0x189d8b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rbx
+	WORD $0x8948; BYTE $0xdf // movq %rbx, %rdi
+	LONG $0xf8af0f48 // imulq %rax, %rdi
+	WORD $0x0148; BYTE $0xf7 // addq %rsi, %rdi
+	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
+	LONG $0x4459634c // movslq 68(%rcx), %r11
+	LONG $0xdaaf0f4d // imulq %r10, %r11
+	LONG $0x1f0c8d4a // leaq (%rdi,%r11), %rcx
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x48526348 // movslq 72(%rdx), %rdx
+	LONG $0xdaaf0f48 // imulq %rdx, %rbx
+	LONG $0xd0758b4c // movq -48(%rbp), %r14
+	LONG $0x705e0349 // addq 112(%r14), %rbx
+	LONG $0xd0758b4c // movq -48(%rbp), %r14
+	LONG $0x4c76634d // movslq 76(%r14), %r14
+	LONG $0xf2af0f4d // imulq %r10, %r14
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x3b // vmovaps (%r11,%rdi), %zmm6
+	LONG $0x484dd262; WORD $0x24a8; BYTE $0x1e // vfmadd213ps (%r14,%rbx), %zmm6, %zmm4
+	LONG $0x333c8d4a // leaq (%rbx,%r14), %rdi
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x08 // vmovaps (%rax,%rcx), %zmm6
+	LONG $0x484df262; WORD $0x1ca8; BYTE $0x3a // vfmadd213ps (%rdx,%rdi), %zmm6, %zmm3
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x41 // vmovaps (%rcx,%rax,2), %zmm6
+	LONG $0x484df262; WORD $0x14a8; BYTE $0x57 // vfmadd213ps (%rdi,%rdx,2), %zmm6, %zmm2
+	LONG $0x401c8d4c // leaq (%rax,%rax,2), %r11
+	LONG $0x487cb162; WORD $0x3428; BYTE $0x19 // vmovaps (%rcx,%r11), %zmm6
+	LONG $0x521c8d4c // leaq (%rdx,%rdx,2), %r11
+	LONG $0x484db262; WORD $0x0ca8; BYTE $0x1f // vfmadd213ps (%rdi,%r11), %zmm6, %zmm1
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x81 // vmovaps (%rcx,%rax,4), %zmm6
+	LONG $0x484df262; WORD $0x04a8; BYTE $0x97 // vfmadd213ps (%rdi,%rdx,4), %zmm6, %zmm0
+	LONG $0x80048d48 // leaq (%rax,%rax,4), %rax
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x01 // vmovaps (%rcx,%rax), %zmm6
+	LONG $0x92048d48 // leaq (%rdx,%rdx,4), %rax
+	LONG $0x484df262; WORD $0x2ca8; BYTE $0x07 // vfmadd213ps (%rdi,%rax), %zmm6, %zmm5
+	LONG $0xfffd15e9; BYTE $0xff // jmp .LBB45_230
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_232:
+	QUAD $0x04ffffff38bd8348 // cmpq $4, -200(%rbp)
+	LONG $0xdc528f0f; WORD $0xffff // jg .LBB45_246
+	QUAD $0x02ffffff38bd8348 // cmpq $2, -200(%rbp)
+	LONG $0x02048e0f; WORD $0x0000 // jle .LBB45_234
+	LONG $0x04f88349 // cmpq $4, %r8
+	LONG $0x037c8d0f; WORD $0x0000 // jge .LBB45_293
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	// .LBB45_162:
+	// .LBB45_283:
 	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
 	LONG $0x02ce8348 // orq $2, %rsi
-	LONG $0xb0458b48 // movq -80(%rbp), %rax
-	WORD $0x3948; BYTE $0xc6 // cmpq %rax, %rsi
-	LONG $0x07cc8e0f; WORD $0x0000 // jle .LBB45_180
+	WORD $0x394c; BYTE $0xc6 // cmpq %r8, %rsi
+	LONG $0x07c88e0f; WORD $0x0000 // jle .LBB45_301
 	WORD $0x894c; BYTE $0xe1 // movq %r12, %rcx
-	// .LBB45_164:
-	WORD $0x3948; BYTE $0xc1 // cmpq %rax, %rcx
-	LONG $0xdc868d0f; WORD $0xffff // jge .LBB45_154
-	LONG $0x30458b49 // movq 48(%r13), %rax
-	LONG $0x50558b49 // movq 80(%r13), %rdx
-	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
+	// .LBB45_285:
+	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
+	LONG $0xdc1b8d0f; WORD $0xffff // jge .LBB45_246
+	LONG $0x30438b49 // movq 48(%r11), %rax
+	LONG $0x50538b49 // movq 80(%r11), %rdx
+	LONG $0x50b58b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rsi
 	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x70b50348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rsi
+	LONG $0x90750348 // addq -112(%rbp), %rsi
 	LONG $0x98758948 // movq %rsi, -104(%rbp)
-	LONG $0x687d8b49 // movq 104(%r13), %rdi
-	LONG $0x58958b4c; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %r10
-	QUAD $0xffffff6895af0f4c // imulq -152(%rbp), %r10
-	LONG $0x30b58b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rsi
+	LONG $0x687b8b49 // movq 104(%r11), %rdi
+	LONG $0x68958b4c; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %r10
+	LONG $0x55af0f4c; BYTE $0x80 // imulq -128(%rbp), %r10
+	LONG $0x08b58b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rsi
 	WORD $0x0149; BYTE $0xf2 // addq %rsi, %r10
-	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
-	LONG $0xc6af0f4c // imulq %rsi, %r8
-	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
-	QUAD $0xffffff38b5af0f48 // imulq -200(%rbp), %rsi
 	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
-	QUAD $0xffffff088daf0f4c // imulq -248(%rbp), %r9
-	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
-	QUAD $0xffffff209daf0f4c // imulq -224(%rbp), %r11
+	LONG $0xceaf0f4c // imulq %rsi, %r9
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	QUAD $0xffffff10b5af0f48 // imulq -240(%rbp), %rsi
+	WORD $0x8948; BYTE $0xc3 // movq %rax, %rbx
+	QUAD $0xfffffee09daf0f48 // imulq -288(%rbp), %rbx
+	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
+	QUAD $0xfffffef8b5af0f4c // imulq -264(%rbp), %r14
 	WORD $0x8949; BYTE $0xcf // movq %rcx, %r15
 	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x50bd034c; WORD $0xffff; BYTE $0xff // addq -176(%rbp), %r15
+	LONG $0x887d034c // addq -120(%rbp), %r15
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0xb845894c // movq %r8, -72(%rbp)
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0xc0758948 // movq %rsi, -64(%rbp)
 	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0xc84d894c // movq %r9, -56(%rbp)
-	LONG $0x06e3c149 // shlq $6, %r11
-	LONG $0xa85d894c // movq %r11, -88(%rbp)
-	LONG $0x0000cde9; BYTE $0x00 // jmp .LBB45_166
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB45_189:
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0x40756349 // movslq 64(%r13), %rsi
-	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
-	LONG $0xdeaf0f4c // imulq %rsi, %r11
-	WORD $0x0149; BYTE $0xfb // addq %rdi, %r11
-	LONG $0x4465634d // movslq 68(%r13), %r12
-	LONG $0xe1af0f4c // imulq %rcx, %r12
-	LONG $0x23348d4f // leaq (%r11,%r12), %r14
-	LONG $0x484d634d // movslq 72(%r13), %r9
-	WORD $0x894d; BYTE $0xd0 // movq %r10, %r8
-	LONG $0xc1af0f4d // imulq %r9, %r8
-	LONG $0x7045034d // addq 112(%r13), %r8
-	LONG $0x4c5d6349 // movslq 76(%r13), %rbx
-	LONG $0xd9af0f48 // imulq %rcx, %rbx
-	LONG $0x487c9162; WORD $0x2428; BYTE $0x1c // vmovaps (%r12,%r11), %zmm4
-	LONG $0x485db262; WORD $0x1ca8; BYTE $0x03 // vfmadd213ps (%rbx,%r8), %zmm4, %zmm3
-	WORD $0x0149; BYTE $0xd8 // addq %rbx, %r8
-	LONG $0x487cb162; WORD $0x2428; BYTE $0x36 // vmovaps (%rsi,%r14), %zmm4
-	LONG $0x485d9262; WORD $0x14a8; BYTE $0x01 // vfmadd213ps (%r9,%r8), %zmm4, %zmm2
-	LONG $0x487cd162; WORD $0x2428; BYTE $0x76 // vmovaps (%r14,%rsi,2), %zmm4
-	LONG $0x485d9262; WORD $0x0ca8; BYTE $0x48 // vfmadd213ps (%r8,%r9,2), %zmm4, %zmm1
-	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
-	LONG $0x487cd162; WORD $0x2428; BYTE $0x36 // vmovaps (%r14,%rsi), %zmm4
-	LONG $0x49348d4b // leaq (%r9,%r9,2), %rsi
-	LONG $0x485dd262; WORD $0x04a8; BYTE $0x30 // vfmadd213ps (%r8,%rsi), %zmm4, %zmm0
-	// .LBB45_190:
+	LONG $0xc04d894c // movq %r9, -64(%rbp)
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0xc8758948 // movq %rsi, -56(%rbp)
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0xa85d8948 // movq %rbx, -88(%rbp)
+	LONG $0x06e6c149 // shlq $6, %r14
+	WORD $0x48eb // jmp .LBB45_287
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB45_292:
 	LONG $0x01718d48 // leaq 1(%rcx), %rsi
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x804d0348 // addq -128(%rbp), %rcx
-	LONG $0xb8458b4c // movq -72(%rbp), %r8
-	LONG $0x487cd162; WORD $0x1c29; BYTE $0x08 // vmovaps %zmm3, (%r8,%rcx)
-	LONG $0xc0458b4c // movq -64(%rbp), %r8
-	LONG $0x487cd162; WORD $0x1429; BYTE $0x08 // vmovaps %zmm2, (%r8,%rcx)
-	LONG $0xc8458b4c // movq -56(%rbp), %r8
-	LONG $0x487cd162; WORD $0x0c29; BYTE $0x08 // vmovaps %zmm1, (%r8,%rcx)
-	LONG $0xa8458b4c // movq -88(%rbp), %r8
-	LONG $0x487cd162; WORD $0x0429; BYTE $0x08 // vmovaps %zmm0, (%r8,%rcx)
+	LONG $0x588d0348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rcx
+	LONG $0xc04d8b4c // movq -64(%rbp), %r9
+	LONG $0x487cd162; WORD $0x1c29; BYTE $0x09 // vmovaps %zmm3, (%r9,%rcx)
+	LONG $0xc84d8b4c // movq -56(%rbp), %r9
+	LONG $0x487cd162; WORD $0x1429; BYTE $0x09 // vmovaps %zmm2, (%r9,%rcx)
+	LONG $0xa84d8b4c // movq -88(%rbp), %r9
+	LONG $0x487cd162; WORD $0x0c29; BYTE $0x09 // vmovaps %zmm1, (%r9,%rcx)
+	LONG $0x487cd162; WORD $0x0429; BYTE $0x0e // vmovaps %zmm0, (%r14,%rcx)
 	LONG $0x40c78349 // addq $64, %r15
 	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
-	LONG $0xdb1f840f; WORD $0xffff // je .LBB45_154
-	// .LBB45_166:
-	LONG $0x90758b48 // movq -112(%rbp), %rsi
-	LONG $0x60858b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r8
-	LONG $0x487db262; WORD $0x1c18; BYTE $0x06 // vbroadcastss (%rsi,%r8), %zmm3
-	QUAD $0x01065418487db262 // vbroadcastss 4(%rsi,%r8), %zmm2
-	QUAD $0x02064c18487db262 // vbroadcastss 8(%rsi,%r8), %zmm1
-	QUAD $0x03064418487db262 // vbroadcastss 12(%rsi,%r8), %zmm0
+	WORD $0x394c; BYTE $0xc6 // cmpq %r8, %rsi
+	LONG $0xdb49840f; WORD $0xffff // je .LBB45_246
+	// .LBB45_287:
+	LONG $0xb8758b48 // movq -72(%rbp), %rsi
+	LONG $0x508d8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r9
+	LONG $0x487db262; WORD $0x1c18; BYTE $0x0e // vbroadcastss (%rsi,%r9), %zmm3
+	QUAD $0x010e5418487db262 // vbroadcastss 4(%rsi,%r9), %zmm2
+	QUAD $0x020e4c18487db262 // vbroadcastss 8(%rsi,%r9), %zmm1
+	QUAD $0x030e4418487db262 // vbroadcastss 12(%rsi,%r9), %zmm0
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x3e7e // jle .LBB45_169
+	WORD $0x387e // jle .LBB45_290
 	WORD $0x894d; BYTE $0xfc // movq %r15, %r12
 	WORD $0x8949; BYTE $0xd5 // movq %rdx, %r13
 	LONG $0x98758b48 // movq -104(%rbp), %rsi
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_168:
+	// .LBB45_289:
 	LONG $0x487cd162; WORD $0x2428; BYTE $0x24 // vmovaps (%r12), %zmm4
 	LONG $0x585df262; WORD $0x1eb8 // vfmadd231ps (%rsi){1to16}, %zmm4, %zmm3
 	LONG $0x585df262; WORD $0x56b8; BYTE $0x01 // vfmadd231ps 4(%rsi){1to16}, %zmm4, %zmm2
@@ -5797,96 +6924,126 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c68348 // addq $24, %rsi
 	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
 	WORD $0xff49; BYTE $0xcd // decq %r13
-	WORD $0xd275 // jne .LBB45_168
-	// .LBB45_169:
+	WORD $0xd275 // jne .LBB45_289
+	// .LBB45_290:
 	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	LONG $0xfec9850f; WORD $0xffff // jne .LBB45_189
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xffff38e9; BYTE $0xff // jmp .LBB45_190
-	// .LBB45_142:
-	LONG $0xb07d8348; BYTE $0x04 // cmpq $4, -80(%rbp)
-	LONG $0x08cf8d0f; WORD $0x0000 // jge .LBB45_191
+	LONG $0xff49840f; WORD $0xffff // je .LBB45_292
+	LONG $0x40736349 // movslq 64(%r11), %rsi
+	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
+	LONG $0xdeaf0f4c // imulq %rsi, %r11
+	WORD $0x0149; BYTE $0xfb // addq %rdi, %r11
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	LONG $0x4460634d // movslq 68(%r8), %r12
+	LONG $0xe1af0f4c // imulq %rcx, %r12
+	LONG $0x232c8d4f // leaq (%r11,%r12), %r13
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	LONG $0x4848634d // movslq 72(%r8), %r9
+	WORD $0x894d; BYTE $0xd0 // movq %r10, %r8
+	LONG $0xc1af0f4d // imulq %r9, %r8
+	LONG $0xd05d8b48 // movq -48(%rbp), %rbx
+	LONG $0x7043034c // addq 112(%rbx), %r8
+	LONG $0xd05d8b48 // movq -48(%rbp), %rbx
+	LONG $0x4c5b6348 // movslq 76(%rbx), %rbx
+	LONG $0xd9af0f48 // imulq %rcx, %rbx
+	LONG $0x487c9162; WORD $0x2428; BYTE $0x1c // vmovaps (%r12,%r11), %zmm4
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	LONG $0x485db262; WORD $0x1ca8; BYTE $0x03 // vfmadd213ps (%rbx,%r8), %zmm4, %zmm3
+	WORD $0x0149; BYTE $0xd8 // addq %rbx, %r8
+	LONG $0x487cb162; WORD $0x2428; BYTE $0x2e // vmovaps (%rsi,%r13), %zmm4
+	LONG $0x485d9262; WORD $0x14a8; BYTE $0x01 // vfmadd213ps (%r9,%r8), %zmm4, %zmm2
+	QUAD $0x00756428487cd162 // vmovaps (%r13,%rsi,2), %zmm4
+	LONG $0x485d9262; WORD $0x0ca8; BYTE $0x48 // vfmadd213ps (%r8,%r9,2), %zmm4, %zmm1
+	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
+	QUAD $0x00356428487cd162 // vmovaps (%r13,%rsi), %zmm4
+	LONG $0x49348d4b // leaq (%r9,%r9,2), %rsi
+	LONG $0x485dd262; WORD $0x04a8; BYTE $0x30 // vfmadd213ps (%r8,%rsi), %zmm4, %zmm0
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	LONG $0xfffeb6e9; BYTE $0xff // jmp .LBB45_292
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_234:
+	LONG $0x04f88349 // cmpq $4, %r8
+	LONG $0x08ca8d0f; WORD $0x0000 // jge .LBB45_309
 	WORD $0xc031 // xorl %eax, %eax
-	// .LBB45_144:
+	// .LBB45_236:
 	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
 	LONG $0x02cf8349 // orq $2, %r15
-	LONG $0xb07d3b4c // cmpq -80(%rbp), %r15
-	LONG $0x0b688e0f; WORD $0x0000 // jle .LBB45_200
+	WORD $0x394d; BYTE $0xc7 // cmpq %r8, %r15
+	LONG $0x0b6e8e0f; WORD $0x0000 // jle .LBB45_317
 	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
-	// .LBB45_146:
-	LONG $0xb04d3b48 // cmpq -80(%rbp), %rcx
-	LONG $0xda758d0f; WORD $0xffff // jge .LBB45_154
-	LONG $0x30458b49 // movq 48(%r13), %rax
-	LONG $0x50558b49 // movq 80(%r13), %rdx
-	LONG $0x60b58b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rsi
+	// .LBB45_238:
+	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
+	LONG $0xda188d0f; WORD $0xffff // jge .LBB45_246
+	LONG $0x30438b49 // movq 48(%r11), %rax
+	LONG $0x50538b49 // movq 80(%r11), %rdx
+	LONG $0x50b58b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rsi
 	LONG $0xf2af0f48 // imulq %rdx, %rsi
-	LONG $0x70b50348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rsi
-	LONG $0xc0758948 // movq %rsi, -64(%rbp)
-	LONG $0x687d8b49 // movq 104(%r13), %rdi
-	LONG $0x58b58b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rsi
-	QUAD $0xffffff68b5af0f48 // imulq -152(%rbp), %rsi
-	LONG $0x30858b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r8
+	LONG $0x90750348 // addq -112(%rbp), %rsi
+	LONG $0xc8758948 // movq %rsi, -56(%rbp)
+	LONG $0x687b8b49 // movq 104(%r11), %rdi
+	LONG $0x68b58b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rsi
+	LONG $0x75af0f48; BYTE $0x80 // imulq -128(%rbp), %rsi
+	LONG $0x08858b4c; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %r8
 	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
 	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
 	LONG $0xc8af0f4d // imulq %r8, %r9
 	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
-	QUAD $0xffffff3895af0f4c // imulq -200(%rbp), %r10
+	QUAD $0xffffff1095af0f4c // imulq -240(%rbp), %r10
 	WORD $0x8948; BYTE $0xcb // movq %rcx, %rbx
 	LONG $0x06e3c148 // shlq $6, %rbx
-	LONG $0x509d0348; WORD $0xffff; BYTE $0xff // addq -176(%rbp), %rbx
+	LONG $0x885d0348 // addq -120(%rbp), %rbx
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0xb84d894c // movq %r9, -72(%rbp)
+	LONG $0xc04d894c // movq %r9, -64(%rbp)
 	LONG $0x06e2c149 // shlq $6, %r10
-	WORD $0x37eb // jmp .LBB45_148
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB45_153:
+	WORD $0x3ceb // jmp .LBB45_240
+	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB45_245:
 	LONG $0x01418d4c // leaq 1(%rcx), %r8
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0x804d0348 // addq -128(%rbp), %rcx
-	LONG $0xb84d8b4c // movq -72(%rbp), %r9
+	LONG $0x588d0348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rcx
+	LONG $0xc04d8b4c // movq -64(%rbp), %r9
 	LONG $0x487cd162; WORD $0x0c29; BYTE $0x09 // vmovaps %zmm1, (%r9,%rcx)
 	LONG $0x487cd162; WORD $0x0429; BYTE $0x0a // vmovaps %zmm0, (%r10,%rcx)
 	LONG $0x40c38348 // addq $64, %rbx
 	WORD $0x894c; BYTE $0xc1 // movq %r8, %rcx
-	LONG $0xb0453b4c // cmpq -80(%rbp), %r8
-	LONG $0xd9d1840f; WORD $0xffff // je .LBB45_154
-	// .LBB45_148:
-	LONG $0x90458b4c // movq -112(%rbp), %r8
-	LONG $0x608d8b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r9
+	LONG $0xb04d8b4c // movq -80(%rbp), %r9
+	WORD $0x394d; BYTE $0xc8 // cmpq %r9, %r8
+	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
+	LONG $0xd978840f; WORD $0xffff // je .LBB45_246
+	// .LBB45_240:
+	LONG $0xb8458b4c // movq -72(%rbp), %r8
+	LONG $0x508d8b4c; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %r9
 	LONG $0x487d9262; WORD $0x0c18; BYTE $0x08 // vbroadcastss (%r8,%r9), %zmm1
 	QUAD $0x01084418487d9262 // vbroadcastss 4(%r8,%r9), %zmm0
 	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0x317e // jle .LBB45_151
+	WORD $0x387e // jle .LBB45_243
 	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
 	WORD $0x8949; BYTE $0xd6 // movq %rdx, %r14
-	LONG $0xc07d8b4c // movq -64(%rbp), %r15
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB45_150:
+	LONG $0xc87d8b4c // movq -56(%rbp), %r15
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_242:
 	LONG $0x487cd162; WORD $0x1328 // vmovaps (%r11), %zmm2
 	LONG $0x586dd262; WORD $0x0fb8 // vfmadd231ps (%r15){1to16}, %zmm2, %zmm1
 	LONG $0x586dd262; WORD $0x47b8; BYTE $0x01 // vfmadd231ps 4(%r15){1to16}, %zmm2, %zmm0
 	LONG $0x18c78349 // addq $24, %r15
 	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
 	WORD $0xff49; BYTE $0xce // decq %r14
-	WORD $0xe175 // jne .LBB45_150
-	// .LBB45_151:
+	WORD $0xe175 // jne .LBB45_242
+	// .LBB45_243:
 	WORD $0x8548; BYTE $0xff // testq %rdi, %rdi
-	LONG $0xff78840f; WORD $0xffff // je .LBB45_153
-	LONG $0x405d634d // movslq 64(%r13), %r11
+	LONG $0xff68840f; WORD $0xffff // je .LBB45_245
+	LONG $0xd04d8b4c // movq -48(%rbp), %r9
+	LONG $0x4059634d // movslq 64(%r9), %r11
 	WORD $0x8949; BYTE $0xf6 // movq %rsi, %r14
 	LONG $0xf3af0f4d // imulq %r11, %r14
 	WORD $0x0149; BYTE $0xfe // addq %rdi, %r14
-	LONG $0x447d634d // movslq 68(%r13), %r15
+	LONG $0x4479634d // movslq 68(%r9), %r15
 	LONG $0xf9af0f4c // imulq %rcx, %r15
 	LONG $0x3e248d4f // leaq (%r14,%r15), %r12
-	LONG $0xd0458b4c // movq -48(%rbp), %r8
-	LONG $0x4868634d // movslq 72(%r8), %r13
+	LONG $0x4869634d // movslq 72(%r9), %r13
 	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
 	LONG $0xc5af0f4d // imulq %r13, %r8
-	LONG $0xd04d8b4c // movq -48(%rbp), %r9
 	LONG $0x7041034d // addq 112(%r9), %r8
-	LONG $0xd04d8b4c // movq -48(%rbp), %r9
 	LONG $0x4c49634d // movslq 76(%r9), %r9
 	LONG $0xc9af0f4c // imulq %rcx, %r9
 	LONG $0x487c9162; WORD $0x1428; BYTE $0x37 // vmovaps (%r15,%r14), %zmm2
@@ -5894,57 +7051,161 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x014d; BYTE $0xc8 // addq %r9, %r8
 	LONG $0x487c9162; WORD $0x1428; BYTE $0x23 // vmovaps (%r11,%r12), %zmm2
 	QUAD $0x000544a8486d9262 // vfmadd213ps (%r13,%r8), %zmm2, %zmm0
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xffff12e9; BYTE $0xff // jmp .LBB45_153
-	// .LBB45_171:
-	LONG $0x30558b49 // movq 48(%r13), %rdx
-	LONG $0x507d8b4d // movq 80(%r13), %r15
-	LONG $0x60858b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rax
-	LONG $0xc7af0f49 // imulq %r15, %rax
-	LONG $0x70850348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rax
-	LONG $0x98458948 // movq %rax, -104(%rbp)
-	LONG $0x684d8b4d // movq 104(%r13), %r9
-	LONG $0x588d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rcx
-	QUAD $0xffffff688daf0f48 // imulq -152(%rbp), %rcx
-	LONG $0x30858b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rax
+	LONG $0xffff0ee9; BYTE $0xff // jmp .LBB45_245
+	// .LBB45_293:
+	LONG $0x30538b49 // movq 48(%r11), %rdx
+	LONG $0x50738b4d // movq 80(%r11), %r14
+	LONG $0x50858b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rax
+	LONG $0xc6af0f49 // imulq %r14, %rax
+	LONG $0x90450348 // addq -112(%rbp), %rax
+	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
+	LONG $0x687b8b4d // movq 104(%r11), %r15
+	LONG $0x688d8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rcx
+	LONG $0x4daf0f48; BYTE $0x80 // imulq -128(%rbp), %rcx
+	LONG $0x08858b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rax
 	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
 	LONG $0x788d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -136(%rbp)
 	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
 	LONG $0xf0af0f48 // imulq %rax, %rsi
 	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
-	QUAD $0xffffff3885af0f48 // imulq -200(%rbp), %rax
+	QUAD $0xffffff1085af0f48 // imulq -240(%rbp), %rax
 	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
-	QUAD $0xffffff08bdaf0f48 // imulq -248(%rbp), %rdi
-	QUAD $0xffffff2095af0f48 // imulq -224(%rbp), %rdx
+	QUAD $0xfffffee0bdaf0f48 // imulq -288(%rbp), %rdi
+	QUAD $0xfffffef895af0f48 // imulq -264(%rbp), %rdx
 	LONG $0x000004b9; BYTE $0x00 // movl $4, %ecx
 	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0xc0758948 // movq %rsi, -64(%rbp)
+	LONG $0xc8758948 // movq %rsi, -56(%rbp)
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	LONG $0xa8458948 // movq %rax, -88(%rbp)
 	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xa87d8948 // movq %rdi, -88(%rbp)
+	LONG $0x987d8948 // movq %rdi, -104(%rbp)
 	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0xb8558948 // movq %rdx, -72(%rbp)
-	LONG $0x00858b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rax
+	LONG $0xc0558948 // movq %rdx, -64(%rbp)
+	LONG $0x20858b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rax
 	WORD $0xf631 // xorl %esi, %esi
-	LONG $0x884d894c // movq %r9, -120(%rbp)
-	LONG $0x000203e9; BYTE $0x00 // jmp .LBB45_172
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB45_178:
-	LONG $0xd0758b4c // movq -48(%rbp), %r14
-	LONG $0x406e634d // movslq 64(%r14), %r13
-	LONG $0x789d8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r11
-	WORD $0x894c; BYTE $0xd9 // movq %r11, %rcx
+	LONG $0x0000b5e9; BYTE $0x00 // jmp .LBB45_294
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_300:
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x58b50348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rsi
+	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
+	LONG $0x487c7162; WORD $0x3c29; BYTE $0x31 // vmovaps %zmm15, (%rcx,%rsi)
+	QUAD $0x01317429487c7162 // vmovaps %zmm14, 64(%rcx,%rsi)
+	QUAD $0x02316c29487c7162 // vmovaps %zmm13, 128(%rcx,%rsi)
+	QUAD $0x03315c29487cf162 // vmovaps %zmm3, 192(%rcx,%rsi)
+	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
+	LONG $0x487c7162; WORD $0x2429; BYTE $0x31 // vmovaps %zmm12, (%rcx,%rsi)
+	QUAD $0x01315c29487c7162 // vmovaps %zmm11, 64(%rcx,%rsi)
+	QUAD $0x02315429487c7162 // vmovaps %zmm10, 128(%rcx,%rsi)
+	QUAD $0x03315429487cf162 // vmovaps %zmm2, 192(%rcx,%rsi)
+	LONG $0x984d8b48 // movq -104(%rbp), %rcx
+	LONG $0x487c7162; WORD $0x0c29; BYTE $0x31 // vmovaps %zmm9, (%rcx,%rsi)
+	QUAD $0x01314429487c7162 // vmovaps %zmm8, 64(%rcx,%rsi)
+	QUAD $0x02317c29487cf162 // vmovaps %zmm7, 128(%rcx,%rsi)
+	QUAD $0x03314c29487cf162 // vmovaps %zmm1, 192(%rcx,%rsi)
+	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
+	LONG $0x487cf162; WORD $0x3429; BYTE $0x31 // vmovaps %zmm6, (%rcx,%rsi)
+	QUAD $0x01316c29487cf162 // vmovaps %zmm5, 64(%rcx,%rsi)
+	QUAD $0x02316429487cf162 // vmovaps %zmm4, 128(%rcx,%rsi)
+	QUAD $0x03314429487cf162 // vmovaps %zmm0, 192(%rcx,%rsi)
+	LONG $0x244c8d49; BYTE $0x04 // leaq 4(%r12), %rcx
+	LONG $0x01000548; WORD $0x0000 // addq $256, %rax
+	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
+	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
+	LONG $0xfb3b8f0f; WORD $0xffff // jg .LBB45_283
+	// .LBB45_294:
+	LONG $0xb8558b48 // movq -72(%rbp), %rdx
+	LONG $0x50bd8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdi
+	LONG $0x487df262; WORD $0x1c18; BYTE $0x3a // vbroadcastss (%rdx,%rdi), %zmm3
+	QUAD $0x013a5418487df262 // vbroadcastss 4(%rdx,%rdi), %zmm2
+	QUAD $0x023a4c18487df262 // vbroadcastss 8(%rdx,%rdi), %zmm1
+	WORD $0x8949; BYTE $0xcc // movq %rcx, %r12
+	QUAD $0x033a4418487df262 // vbroadcastss 12(%rdx,%rdi), %zmm0
+	WORD $0x854d; BYTE $0xf6 // testq %r14, %r14
+	LONG $0x012c8e0f; WORD $0x0000 // jle .LBB45_295
+	LONG $0x307b8b49 // movq 48(%r11), %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
+	WORD $0x894c; BYTE $0xf2 // movq %r14, %rdx
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe828 // vmovaps %zmm0, %zmm5
+	LONG $0x487cf162; WORD $0xf028 // vmovaps %zmm0, %zmm6
+	LONG $0x487cf162; WORD $0xf928 // vmovaps %zmm1, %zmm7
+	LONG $0x487c7162; WORD $0xc128 // vmovaps %zmm1, %zmm8
+	LONG $0x487c7162; WORD $0xc928 // vmovaps %zmm1, %zmm9
+	LONG $0x487c7162; WORD $0xd228 // vmovaps %zmm2, %zmm10
+	LONG $0x487c7162; WORD $0xda28 // vmovaps %zmm2, %zmm11
+	LONG $0x487c7162; WORD $0xe228 // vmovaps %zmm2, %zmm12
+	LONG $0x487c7162; WORD $0xeb28 // vmovaps %zmm3, %zmm13
+	LONG $0x487c7162; WORD $0xf328 // vmovaps %zmm3, %zmm14
+	LONG $0x487c7162; WORD $0xfb28 // vmovaps %zmm3, %zmm15
+	LONG $0x70958b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r10
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_297:
+	LONG $0x487dc262; WORD $0x0218 // vbroadcastss (%r10), %zmm16
+	LONG $0x487cc162; WORD $0x4d28; BYTE $0xfd // vmovaps -192(%r13), %zmm17
+	LONG $0x487cc162; WORD $0x5528; BYTE $0xfe // vmovaps -128(%r13), %zmm18
+	LONG $0x487cc162; WORD $0x5d28; BYTE $0xff // vmovaps -64(%r13), %zmm19
+	LONG $0x487cc162; WORD $0x6528; BYTE $0x00 // vmovaps (%r13), %zmm20
+	LONG $0x407d3262; WORD $0xf9b8 // vfmadd231ps %zmm17, %zmm16, %zmm15
+	LONG $0x407d3262; WORD $0xf2b8 // vfmadd231ps %zmm18, %zmm16, %zmm14
+	LONG $0x407d3262; WORD $0xebb8 // vfmadd231ps %zmm19, %zmm16, %zmm13
+	LONG $0x487dc262; WORD $0x6a18; BYTE $0x01 // vbroadcastss 4(%r10), %zmm21
+	LONG $0x405db262; WORD $0xd8b8 // vfmadd231ps %zmm16, %zmm20, %zmm3
+	LONG $0x40553262; WORD $0xe1b8 // vfmadd231ps %zmm17, %zmm21, %zmm12
+	LONG $0x40553262; WORD $0xdab8 // vfmadd231ps %zmm18, %zmm21, %zmm11
+	LONG $0x40553262; WORD $0xd3b8 // vfmadd231ps %zmm19, %zmm21, %zmm10
+	LONG $0x405db262; WORD $0xd5b8 // vfmadd231ps %zmm21, %zmm20, %zmm2
+	LONG $0x487dc262; WORD $0x4218; BYTE $0x02 // vbroadcastss 8(%r10), %zmm16
+	LONG $0x407d3262; WORD $0xc9b8 // vfmadd231ps %zmm17, %zmm16, %zmm9
+	LONG $0x407d3262; WORD $0xc2b8 // vfmadd231ps %zmm18, %zmm16, %zmm8
+	LONG $0x407db262; WORD $0xfbb8 // vfmadd231ps %zmm19, %zmm16, %zmm7
+	LONG $0x487dc262; WORD $0x6a18; BYTE $0x03 // vbroadcastss 12(%r10), %zmm21
+	LONG $0x405db262; WORD $0xc8b8 // vfmadd231ps %zmm16, %zmm20, %zmm1
+	LONG $0x4055b262; WORD $0xf1b8 // vfmadd231ps %zmm17, %zmm21, %zmm6
+	LONG $0x4055b262; WORD $0xeab8 // vfmadd231ps %zmm18, %zmm21, %zmm5
+	LONG $0x4055b262; WORD $0xe3b8 // vfmadd231ps %zmm19, %zmm21, %zmm4
+	LONG $0x4055b262; WORD $0xc4b8 // vfmadd231ps %zmm20, %zmm21, %zmm0
+	LONG $0x18c28349 // addq $24, %r10
+	WORD $0x0149; BYTE $0xfd // addq %rdi, %r13
+	WORD $0xff48; BYTE $0xca // decq %rdx
+	LONG $0xff59850f; WORD $0xffff // jne .LBB45_297
+	WORD $0x854d; BYTE $0xff // testq %r15, %r15
+	WORD $0x6575 // jne .LBB45_299
+	LONG $0xfffdffe9; BYTE $0xff // jmp .LBB45_300
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_295:
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe828 // vmovaps %zmm0, %zmm5
+	LONG $0x487cf162; WORD $0xf028 // vmovaps %zmm0, %zmm6
+	LONG $0x487cf162; WORD $0xf928 // vmovaps %zmm1, %zmm7
+	LONG $0x487c7162; WORD $0xc128 // vmovaps %zmm1, %zmm8
+	LONG $0x487c7162; WORD $0xc928 // vmovaps %zmm1, %zmm9
+	LONG $0x487c7162; WORD $0xd228 // vmovaps %zmm2, %zmm10
+	LONG $0x487c7162; WORD $0xda28 // vmovaps %zmm2, %zmm11
+	LONG $0x487c7162; WORD $0xe228 // vmovaps %zmm2, %zmm12
+	LONG $0x487c7162; WORD $0xeb28 // vmovaps %zmm3, %zmm13
+	LONG $0x487c7162; WORD $0xf328 // vmovaps %zmm3, %zmm14
+	LONG $0x487c7162; WORD $0xfb28 // vmovaps %zmm3, %zmm15
+	WORD $0x854d; BYTE $0xff // testq %r15, %r15
+	LONG $0xfd9f840f; WORD $0xffff // je .LBB45_300
+	// .LBB45_299:
+	LONG $0x406b634d // movslq 64(%r11), %r13
+	LONG $0x78bd8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rdi
+	WORD $0x8948; BYTE $0xf9 // movq %rdi, %rcx
 	LONG $0xcdaf0f49 // imulq %r13, %rcx
-	WORD $0x014c; BYTE $0xc9 // addq %r9, %rcx
-	LONG $0x44566349 // movslq 68(%r14), %rdx
+	WORD $0x014c; BYTE $0xf9 // addq %r15, %rcx
+	LONG $0x44536349 // movslq 68(%r11), %rdx
 	WORD $0x8949; BYTE $0xf1 // movq %rsi, %r9
 	LONG $0xcaaf0f4c // imulq %rdx, %r9
 	LONG $0x09048d4e // leaq (%rcx,%r9), %r8
-	LONG $0x4856634d // movslq 72(%r14), %r10
+	LONG $0x4853634d // movslq 72(%r11), %r10
+	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
 	LONG $0xdaaf0f4d // imulq %r10, %r11
-	LONG $0x705e034d // addq 112(%r14), %r11
-	LONG $0x4c7e6349 // movslq 76(%r14), %rdi
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x705f034c // addq 112(%rdi), %r11
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x4c7f6348 // movslq 76(%rdi), %rdi
 	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
 	LONG $0xdfaf0f48 // imulq %rdi, %rbx
 	LONG $0x487cc162; WORD $0x0428; BYTE $0x09 // vmovaps (%r9,%rcx), %zmm16
@@ -5978,183 +7239,148 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x407d1262; WORD $0x24a8; BYTE $0x0a // vfmadd213ps (%r10,%r9), %zmm16, %zmm12
 	LONG $0x487c8162; WORD $0x0428; BYTE $0x68 // vmovaps (%r8,%r13,2), %zmm16
 	LONG $0x6d5c8d4f; BYTE $0x00 // leaq (%r13,%r13,2), %r11
-	WORD $0x894d; BYTE $0xf5 // movq %r14, %r13
 	LONG $0x487c8162; WORD $0x0c28; BYTE $0x18 // vmovaps (%r8,%r11), %zmm17
 	LONG $0x18048d4f // leaq (%r8,%r11), %r8
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
 	LONG $0x407d1262; WORD $0x0ca8; BYTE $0x51 // vfmadd213ps (%r9,%r10,2), %zmm16, %zmm9
 	LONG $0x487ca162; WORD $0x0428; BYTE $0x02 // vmovaps (%rdx,%r8), %zmm16
 	LONG $0x487cc162; WORD $0x1428; BYTE $0x50 // vmovaps (%r8,%rdx,2), %zmm18
 	LONG $0x52148d4b // leaq (%r10,%r10,2), %rdx
 	LONG $0x4075d262; WORD $0x34a8; BYTE $0x11 // vfmadd213ps (%r9,%rdx), %zmm17, %zmm6
 	LONG $0x487cc162; WORD $0x0c28; BYTE $0x18 // vmovaps (%r8,%rbx), %zmm17
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
 	WORD $0x014c; BYTE $0xca // addq %r9, %rdx
-	LONG $0x884d8b4c // movq -120(%rbp), %r9
 	LONG $0x407df262; WORD $0x2ca8; BYTE $0x17 // vfmadd213ps (%rdi,%rdx), %zmm16, %zmm5
 	LONG $0x406df262; WORD $0x24a8; BYTE $0x7a // vfmadd213ps (%rdx,%rdi,2), %zmm18, %zmm4
 	LONG $0x4075f262; WORD $0x04a8; BYTE $0x0a // vfmadd213ps (%rdx,%rcx), %zmm17, %zmm0
-	// .LBB45_179:
-	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0x80750348 // addq -128(%rbp), %rsi
-	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
-	LONG $0x487c7162; WORD $0x3c29; BYTE $0x31 // vmovaps %zmm15, (%rcx,%rsi)
-	QUAD $0x01317429487c7162 // vmovaps %zmm14, 64(%rcx,%rsi)
-	QUAD $0x02316c29487c7162 // vmovaps %zmm13, 128(%rcx,%rsi)
-	QUAD $0x03315c29487cf162 // vmovaps %zmm3, 192(%rcx,%rsi)
-	LONG $0xc84d8b48 // movq -56(%rbp), %rcx
-	LONG $0x487c7162; WORD $0x2429; BYTE $0x31 // vmovaps %zmm12, (%rcx,%rsi)
-	QUAD $0x01315c29487c7162 // vmovaps %zmm11, 64(%rcx,%rsi)
-	QUAD $0x02315429487c7162 // vmovaps %zmm10, 128(%rcx,%rsi)
-	QUAD $0x03315429487cf162 // vmovaps %zmm2, 192(%rcx,%rsi)
-	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
-	LONG $0x487c7162; WORD $0x0c29; BYTE $0x31 // vmovaps %zmm9, (%rcx,%rsi)
-	QUAD $0x01314429487c7162 // vmovaps %zmm8, 64(%rcx,%rsi)
-	QUAD $0x02317c29487cf162 // vmovaps %zmm7, 128(%rcx,%rsi)
-	QUAD $0x03314c29487cf162 // vmovaps %zmm1, 192(%rcx,%rsi)
-	LONG $0xb84d8b48 // movq -72(%rbp), %rcx
-	LONG $0x487cf162; WORD $0x3429; BYTE $0x31 // vmovaps %zmm6, (%rcx,%rsi)
-	QUAD $0x01316c29487cf162 // vmovaps %zmm5, 64(%rcx,%rsi)
-	QUAD $0x02316429487cf162 // vmovaps %zmm4, 128(%rcx,%rsi)
-	QUAD $0x03314429487cf162 // vmovaps %zmm0, 192(%rcx,%rsi)
-	LONG $0x244c8d49; BYTE $0x04 // leaq 4(%r12), %rcx
-	LONG $0x01000548; WORD $0x0000 // addq $256, %rax
-	WORD $0x894c; BYTE $0xe6 // movq %r12, %rsi
-	LONG $0xb04d3b48 // cmpq -80(%rbp), %rcx
-	LONG $0xf9cb8f0f; WORD $0xffff // jg .LBB45_162
-	// .LBB45_172:
-	LONG $0x90558b48 // movq -112(%rbp), %rdx
-	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
-	LONG $0x487df262; WORD $0x1c18; BYTE $0x3a // vbroadcastss (%rdx,%rdi), %zmm3
-	QUAD $0x013a5418487df262 // vbroadcastss 4(%rdx,%rdi), %zmm2
-	QUAD $0x023a4c18487df262 // vbroadcastss 8(%rdx,%rdi), %zmm1
-	WORD $0x8949; BYTE $0xcc // movq %rcx, %r12
-	QUAD $0x033a4418487df262 // vbroadcastss 12(%rdx,%rdi), %zmm0
-	WORD $0x854d; BYTE $0xff // testq %r15, %r15
-	LONG $0x011b8e0f; WORD $0x0000 // jle .LBB45_173
-	LONG $0x307d8b49 // movq 48(%r13), %rdi
-	LONG $0x06e7c148 // shlq $6, %rdi
-	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
-	WORD $0x894c; BYTE $0xfa // movq %r15, %rdx
-	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
-	LONG $0x487cf162; WORD $0xe828 // vmovaps %zmm0, %zmm5
-	LONG $0x487cf162; WORD $0xf028 // vmovaps %zmm0, %zmm6
-	LONG $0x487cf162; WORD $0xf928 // vmovaps %zmm1, %zmm7
-	LONG $0x487c7162; WORD $0xc128 // vmovaps %zmm1, %zmm8
-	LONG $0x487c7162; WORD $0xc928 // vmovaps %zmm1, %zmm9
-	LONG $0x487c7162; WORD $0xd228 // vmovaps %zmm2, %zmm10
-	LONG $0x487c7162; WORD $0xda28 // vmovaps %zmm2, %zmm11
-	LONG $0x487c7162; WORD $0xe228 // vmovaps %zmm2, %zmm12
-	LONG $0x487c7162; WORD $0xeb28 // vmovaps %zmm3, %zmm13
-	LONG $0x487c7162; WORD $0xf328 // vmovaps %zmm3, %zmm14
-	LONG $0x487c7162; WORD $0xfb28 // vmovaps %zmm3, %zmm15
-	LONG $0x98558b4c // movq -104(%rbp), %r10
-	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB45_175:
-	LONG $0x487dc262; WORD $0x0218 // vbroadcastss (%r10), %zmm16
-	LONG $0x487cc162; WORD $0x4d28; BYTE $0xfd // vmovaps -192(%r13), %zmm17
-	LONG $0x487cc162; WORD $0x5528; BYTE $0xfe // vmovaps -128(%r13), %zmm18
-	LONG $0x487cc162; WORD $0x5d28; BYTE $0xff // vmovaps -64(%r13), %zmm19
-	LONG $0x487cc162; WORD $0x6528; BYTE $0x00 // vmovaps (%r13), %zmm20
-	LONG $0x407d3262; WORD $0xf9b8 // vfmadd231ps %zmm17, %zmm16, %zmm15
-	LONG $0x407d3262; WORD $0xf2b8 // vfmadd231ps %zmm18, %zmm16, %zmm14
-	LONG $0x407d3262; WORD $0xebb8 // vfmadd231ps %zmm19, %zmm16, %zmm13
-	LONG $0x487dc262; WORD $0x6a18; BYTE $0x01 // vbroadcastss 4(%r10), %zmm21
-	LONG $0x405db262; WORD $0xd8b8 // vfmadd231ps %zmm16, %zmm20, %zmm3
-	LONG $0x40553262; WORD $0xe1b8 // vfmadd231ps %zmm17, %zmm21, %zmm12
-	LONG $0x40553262; WORD $0xdab8 // vfmadd231ps %zmm18, %zmm21, %zmm11
-	LONG $0x40553262; WORD $0xd3b8 // vfmadd231ps %zmm19, %zmm21, %zmm10
-	LONG $0x405db262; WORD $0xd5b8 // vfmadd231ps %zmm21, %zmm20, %zmm2
-	LONG $0x487dc262; WORD $0x4218; BYTE $0x02 // vbroadcastss 8(%r10), %zmm16
-	LONG $0x407d3262; WORD $0xc9b8 // vfmadd231ps %zmm17, %zmm16, %zmm9
-	LONG $0x407d3262; WORD $0xc2b8 // vfmadd231ps %zmm18, %zmm16, %zmm8
-	LONG $0x407db262; WORD $0xfbb8 // vfmadd231ps %zmm19, %zmm16, %zmm7
-	LONG $0x487dc262; WORD $0x6a18; BYTE $0x03 // vbroadcastss 12(%r10), %zmm21
-	LONG $0x405db262; WORD $0xc8b8 // vfmadd231ps %zmm16, %zmm20, %zmm1
-	LONG $0x4055b262; WORD $0xf1b8 // vfmadd231ps %zmm17, %zmm21, %zmm6
-	LONG $0x4055b262; WORD $0xeab8 // vfmadd231ps %zmm18, %zmm21, %zmm5
-	LONG $0x4055b262; WORD $0xe3b8 // vfmadd231ps %zmm19, %zmm21, %zmm4
-	LONG $0x4055b262; WORD $0xc4b8 // vfmadd231ps %zmm20, %zmm21, %zmm0
-	LONG $0x18c28349 // addq $24, %r10
-	WORD $0x0149; BYTE $0xfd // addq %rdi, %r13
-	WORD $0xff48; BYTE $0xca // decq %rdx
-	LONG $0xff59850f; WORD $0xffff // jne .LBB45_175
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfcc0850f; WORD $0xffff // jne .LBB45_178
-	WORD $0x5feb // jmp .LBB45_177
-	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_173:
-	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
-	LONG $0x487cf162; WORD $0xe828 // vmovaps %zmm0, %zmm5
-	LONG $0x487cf162; WORD $0xf028 // vmovaps %zmm0, %zmm6
-	LONG $0x487cf162; WORD $0xf928 // vmovaps %zmm1, %zmm7
-	LONG $0x487c7162; WORD $0xc128 // vmovaps %zmm1, %zmm8
-	LONG $0x487c7162; WORD $0xc928 // vmovaps %zmm1, %zmm9
-	LONG $0x487c7162; WORD $0xd228 // vmovaps %zmm2, %zmm10
-	LONG $0x487c7162; WORD $0xda28 // vmovaps %zmm2, %zmm11
-	LONG $0x487c7162; WORD $0xe228 // vmovaps %zmm2, %zmm12
-	LONG $0x487c7162; WORD $0xeb28 // vmovaps %zmm3, %zmm13
-	LONG $0x487c7162; WORD $0xf328 // vmovaps %zmm3, %zmm14
-	LONG $0x487c7162; WORD $0xfb28 // vmovaps %zmm3, %zmm15
-	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
-	LONG $0xfc5f850f; WORD $0xffff // jne .LBB45_178
-	// .LBB45_177:
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xfffda9e9; BYTE $0xff // jmp .LBB45_179
-	// .LBB45_180:
-	LONG $0x30558b49 // movq 48(%r13), %rdx
-	LONG $0x507d8b4d // movq 80(%r13), %r15
-	LONG $0x608d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rcx
-	LONG $0xcfaf0f49 // imulq %r15, %rcx
-	LONG $0x708d0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rcx
-	LONG $0x984d8948 // movq %rcx, -104(%rbp)
-	LONG $0x685d8b4d // movq 104(%r13), %r11
-	LONG $0x58bd8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdi
-	QUAD $0xffffff68bdaf0f48 // imulq -152(%rbp), %rdi
-	LONG $0x308d8b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rcx
-	WORD $0x0148; BYTE $0xcf // addq %rcx, %rdi
-	LONG $0x78bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -136(%rbp)
-	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
-	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	LONG $0xfffc3fe9; BYTE $0xff // jmp .LBB45_300
+	// .LBB45_301:
+	LONG $0x30538b49 // movq 48(%r11), %rdx
+	LONG $0x50538b4d // movq 80(%r11), %r10
+	LONG $0x50858b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rax
+	LONG $0xc2af0f49 // imulq %r10, %rax
+	LONG $0x90450348 // addq -112(%rbp), %rax
+	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
+	LONG $0x687b8b4d // movq 104(%r11), %r15
+	LONG $0x688d8b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rcx
+	LONG $0x4daf0f48; BYTE $0x80 // imulq -128(%rbp), %rcx
+	LONG $0x08858b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rax
+	WORD $0x0148; BYTE $0xc1 // addq %rax, %rcx
+	LONG $0x788d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -136(%rbp)
 	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
-	QUAD $0xffffff388daf0f48 // imulq -200(%rbp), %rcx
-	WORD $0x8949; BYTE $0xd0 // movq %rdx, %r8
-	QUAD $0xffffff0885af0f4c // imulq -248(%rbp), %r8
+	LONG $0xc8af0f48 // imulq %rax, %rcx
+	WORD $0x8948; BYTE $0xd0 // movq %rdx, %rax
+	QUAD $0xffffff1085af0f48 // imulq -240(%rbp), %rax
+	WORD $0x8948; BYTE $0xd7 // movq %rdx, %rdi
+	QUAD $0xfffffee0bdaf0f48 // imulq -288(%rbp), %rdi
 	WORD $0x8949; BYTE $0xd1 // movq %rdx, %r9
-	QUAD $0xffffff208daf0f4c // imulq -224(%rbp), %r9
+	QUAD $0xfffffef88daf0f4c // imulq -264(%rbp), %r9
 	WORD $0x894c; BYTE $0xe3 // movq %r12, %rbx
 	LONG $0x06e3c148 // shlq $6, %rbx
 	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0x06e7c148 // shlq $6, %rdi
-	LONG $0xb87d8948 // movq %rdi, -72(%rbp)
 	LONG $0x06e1c148 // shlq $6, %rcx
 	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
-	LONG $0x06e0c149 // shlq $6, %r8
-	LONG $0xc845894c // movq %r8, -56(%rbp)
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xc8458948 // movq %rax, -56(%rbp)
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0xa87d8948 // movq %rdi, -88(%rbp)
 	LONG $0x06e1c149 // shlq $6, %r9
-	LONG $0xa84d894c // movq %r9, -88(%rbp)
-	LONG $0x885d894c // movq %r11, -120(%rbp)
-	LONG $0x000153e9; BYTE $0x00 // jmp .LBB45_181
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB45_187:
-	LONG $0xd0758b4c // movq -48(%rbp), %r14
-	LONG $0x404e634d // movslq 64(%r14), %r9
-	LONG $0x78858b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rax
-	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	LONG $0x984d894c // movq %r9, -104(%rbp)
+	WORD $0x76eb // jmp .LBB45_302
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_308:
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x58a5034c; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %r12
+	LONG $0xc0458b48 // movq -64(%rbp), %rax
+	LONG $0x487cb162; WORD $0x3c29; BYTE $0x20 // vmovaps %zmm7, (%rax,%r12)
+	QUAD $0x01205c29487cb162 // vmovaps %zmm3, 64(%rax,%r12)
+	LONG $0xc8458b48 // movq -56(%rbp), %rax
+	LONG $0x487cb162; WORD $0x3429; BYTE $0x20 // vmovaps %zmm6, (%rax,%r12)
+	QUAD $0x01205429487cb162 // vmovaps %zmm2, 64(%rax,%r12)
+	LONG $0xa8458b48 // movq -88(%rbp), %rax
+	LONG $0x487cb162; WORD $0x2c29; BYTE $0x20 // vmovaps %zmm5, (%rax,%r12)
+	QUAD $0x01204c29487cb162 // vmovaps %zmm1, 64(%rax,%r12)
+	LONG $0x98458b48 // movq -104(%rbp), %rax
+	LONG $0x487cb162; WORD $0x2429; BYTE $0x20 // vmovaps %zmm4, (%rax,%r12)
+	QUAD $0x01204429487cb162 // vmovaps %zmm0, 64(%rax,%r12)
+	LONG $0x02718d48 // leaq 2(%rcx), %rsi
+	LONG $0x80eb8348 // subq $-128, %rbx
+	WORD $0x8949; BYTE $0xcc // movq %rcx, %r12
+	WORD $0x394c; BYTE $0xc6 // cmpq %r8, %rsi
+	LONG $0xf7318f0f; WORD $0xffff // jg .LBB45_285
+	// .LBB45_302:
+	LONG $0xb8458b48 // movq -72(%rbp), %rax
+	LONG $0x50bd8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdi
+	LONG $0x487df262; WORD $0x1c18; BYTE $0x38 // vbroadcastss (%rax,%rdi), %zmm3
+	QUAD $0x01385418487df262 // vbroadcastss 4(%rax,%rdi), %zmm2
+	QUAD $0x02384c18487df262 // vbroadcastss 8(%rax,%rdi), %zmm1
+	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
+	QUAD $0x03384418487df262 // vbroadcastss 12(%rax,%rdi), %zmm0
+	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
+	LONG $0x009f8e0f; WORD $0x0000 // jle .LBB45_303
+	WORD $0x8949; BYTE $0xdd // movq %rbx, %r13
+	WORD $0x894c; BYTE $0xd6 // movq %r10, %rsi
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe928 // vmovaps %zmm1, %zmm5
+	LONG $0x487cf162; WORD $0xf228 // vmovaps %zmm2, %zmm6
+	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
+	LONG $0x708d8b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r9
+	LONG $0x88458b48 // movq -120(%rbp), %rax
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_305:
+	LONG $0x487d5262; WORD $0x0118 // vbroadcastss (%r9), %zmm8
+	LONG $0x487c3162; WORD $0x0c28; BYTE $0x28 // vmovaps (%rax,%r13), %zmm9
+	QUAD $0x01285428487c3162 // vmovaps 64(%rax,%r13), %zmm10
+	LONG $0x483dd262; WORD $0xf9b8 // vfmadd231ps %zmm9, %zmm8, %zmm7
+	LONG $0x482dd262; WORD $0xd8b8 // vfmadd231ps %zmm8, %zmm10, %zmm3
+	LONG $0x487d5262; WORD $0x4118; BYTE $0x01 // vbroadcastss 4(%r9), %zmm8
+	LONG $0x483dd262; WORD $0xf1b8 // vfmadd231ps %zmm9, %zmm8, %zmm6
+	LONG $0x482dd262; WORD $0xd0b8 // vfmadd231ps %zmm8, %zmm10, %zmm2
+	LONG $0x487d5262; WORD $0x4118; BYTE $0x02 // vbroadcastss 8(%r9), %zmm8
+	LONG $0x483dd262; WORD $0xe9b8 // vfmadd231ps %zmm9, %zmm8, %zmm5
+	LONG $0x482dd262; WORD $0xc8b8 // vfmadd231ps %zmm8, %zmm10, %zmm1
+	LONG $0x487d5262; WORD $0x4118; BYTE $0x03 // vbroadcastss 12(%r9), %zmm8
+	LONG $0x483dd262; WORD $0xe1b8 // vfmadd231ps %zmm9, %zmm8, %zmm4
+	LONG $0x483dd262; WORD $0xc2b8 // vfmadd231ps %zmm10, %zmm8, %zmm0
+	LONG $0x18c18349 // addq $24, %r9
+	WORD $0x0149; BYTE $0xd5 // addq %rdx, %r13
+	WORD $0xff48; BYTE $0xce // decq %rsi
+	WORD $0x9a75 // jne .LBB45_305
+	WORD $0x854d; BYTE $0xff // testq %r15, %r15
+	WORD $0x2675 // jne .LBB45_307
+	LONG $0xfffec0e9; BYTE $0xff // jmp .LBB45_308
+	// .LBB45_303:
+	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
+	LONG $0x487cf162; WORD $0xe928 // vmovaps %zmm1, %zmm5
+	LONG $0x487cf162; WORD $0xf228 // vmovaps %zmm2, %zmm6
+	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
+	WORD $0x854d; BYTE $0xff // testq %r15, %r15
+	LONG $0xfe9f840f; WORD $0xffff // je .LBB45_308
+	// .LBB45_307:
+	LONG $0x404b634d // movslq 64(%r11), %r9
+	LONG $0x78ad8b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r13
+	WORD $0x894c; BYTE $0xef // movq %r13, %rdi
 	LONG $0xf9af0f49 // imulq %r9, %rdi
-	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
-	LONG $0x44766349 // movslq 68(%r14), %rsi
+	WORD $0x014c; BYTE $0xff // addq %r15, %rdi
+	LONG $0x44736349 // movslq 68(%r11), %rsi
 	WORD $0x894d; BYTE $0xe3 // movq %r12, %r11
 	LONG $0xdeaf0f4c // imulq %rsi, %r11
-	LONG $0x4846634d // movslq 72(%r14), %r8
-	WORD $0x8949; BYTE $0xc2 // movq %rax, %r10
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x4840634c // movslq 72(%rax), %r8
+	WORD $0x894d; BYTE $0xd6 // movq %r10, %r14
+	WORD $0x894d; BYTE $0xea // movq %r13, %r10
 	LONG $0xd0af0f4d // imulq %r8, %r10
-	LONG $0x7056034d // addq 112(%r14), %r10
-	LONG $0x4c6e634d // movslq 76(%r14), %r13
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x7050034c // addq 112(%rax), %r10
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x4c68634c // movslq 76(%rax), %r13
 	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
 	LONG $0xc5af0f49 // imulq %r13, %rax
 	LONG $0x487c5162; WORD $0x0428; BYTE $0x3b // vmovaps (%r11,%rdi), %zmm8
 	LONG $0x483db262; WORD $0x3ca8; BYTE $0x10 // vfmadd213ps (%rax,%r10), %zmm8, %zmm7
 	WORD $0x0149; BYTE $0xfb // addq %rdi, %r11
 	LONG $0x023c8d49 // leaq (%r10,%rax), %rdi
+	WORD $0x894d; BYTE $0xf2 // movq %r14, %r10
 	LONG $0x0b048d4b // leaq (%r11,%r9), %rax
 	LONG $0x487c7162; WORD $0x0428; BYTE $0x06 // vmovaps (%rsi,%rax), %zmm8
 	LONG $0x07048d4a // leaq (%rdi,%r8), %rax
@@ -6172,190 +7398,77 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x49048d4b // leaq (%r9,%r9,2), %rax
 	LONG $0x487c5162; WORD $0x0428; BYTE $0x03 // vmovaps (%r11,%rax), %zmm8
 	WORD $0x014c; BYTE $0xd8 // addq %r11, %rax
-	LONG $0x885d8b4c // movq -120(%rbp), %r11
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
 	LONG $0x40048d4f // leaq (%r8,%r8,2), %r8
 	LONG $0x483db262; WORD $0x24a8; BYTE $0x07 // vfmadd213ps (%rdi,%r8), %zmm8, %zmm4
 	LONG $0x487c7162; WORD $0x0428; BYTE $0x06 // vmovaps (%rsi,%rax), %zmm8
 	LONG $0x07048d4a // leaq (%rdi,%r8), %rax
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
 	QUAD $0x000544a8483dd262 // vfmadd213ps (%r13,%rax), %zmm8, %zmm0
-	LONG $0xb0458b48 // movq -80(%rbp), %rax
-	WORD $0x894d; BYTE $0xf5 // movq %r14, %r13
-	// .LBB45_188:
-	LONG $0x06e4c149 // shlq $6, %r12
-	LONG $0x8065034c // addq -128(%rbp), %r12
-	LONG $0xb8758b48 // movq -72(%rbp), %rsi
-	LONG $0x487cb162; WORD $0x3c29; BYTE $0x26 // vmovaps %zmm7, (%rsi,%r12)
-	QUAD $0x01265c29487cb162 // vmovaps %zmm3, 64(%rsi,%r12)
-	LONG $0xc0758b48 // movq -64(%rbp), %rsi
-	LONG $0x487cb162; WORD $0x3429; BYTE $0x26 // vmovaps %zmm6, (%rsi,%r12)
-	QUAD $0x01265429487cb162 // vmovaps %zmm2, 64(%rsi,%r12)
-	LONG $0xc8758b48 // movq -56(%rbp), %rsi
-	LONG $0x487cb162; WORD $0x2c29; BYTE $0x26 // vmovaps %zmm5, (%rsi,%r12)
-	QUAD $0x01264c29487cb162 // vmovaps %zmm1, 64(%rsi,%r12)
-	LONG $0xa8758b48 // movq -88(%rbp), %rsi
-	LONG $0x487cb162; WORD $0x2429; BYTE $0x26 // vmovaps %zmm4, (%rsi,%r12)
-	QUAD $0x01264429487cb162 // vmovaps %zmm0, 64(%rsi,%r12)
-	LONG $0x02718d48 // leaq 2(%rcx), %rsi
-	LONG $0x80eb8348 // subq $-128, %rbx
-	WORD $0x8949; BYTE $0xcc // movq %rcx, %r12
-	WORD $0x3948; BYTE $0xc6 // cmpq %rax, %rsi
-	LONG $0xf6468f0f; WORD $0xffff // jg .LBB45_164
-	// .LBB45_181:
-	LONG $0x907d8b48 // movq -112(%rbp), %rdi
-	LONG $0x60858b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r8
-	LONG $0x487db262; WORD $0x1c18; BYTE $0x07 // vbroadcastss (%rdi,%r8), %zmm3
-	QUAD $0x01075418487db262 // vbroadcastss 4(%rdi,%r8), %zmm2
-	QUAD $0x02074c18487db262 // vbroadcastss 8(%rdi,%r8), %zmm1
-	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
-	QUAD $0x03074418487db262 // vbroadcastss 12(%rdi,%r8), %zmm0
-	WORD $0x854d; BYTE $0xff // testq %r15, %r15
-	LONG $0x00af8e0f; WORD $0x0000 // jle .LBB45_182
-	WORD $0x8949; BYTE $0xdd // movq %rbx, %r13
-	WORD $0x894c; BYTE $0xfe // movq %r15, %rsi
-	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
-	LONG $0x487cf162; WORD $0xe928 // vmovaps %zmm1, %zmm5
-	LONG $0x487cf162; WORD $0xf228 // vmovaps %zmm2, %zmm6
-	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
-	LONG $0x984d8b4c // movq -104(%rbp), %r9
-	LONG $0x50bd8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdi
-	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
-	// .LBB45_184:
-	LONG $0x487d5262; WORD $0x0118 // vbroadcastss (%r9), %zmm8
-	LONG $0x487c3162; WORD $0x0c28; BYTE $0x2f // vmovaps (%rdi,%r13), %zmm9
-	QUAD $0x012f5428487c3162 // vmovaps 64(%rdi,%r13), %zmm10
-	LONG $0x483dd262; WORD $0xf9b8 // vfmadd231ps %zmm9, %zmm8, %zmm7
-	LONG $0x482dd262; WORD $0xd8b8 // vfmadd231ps %zmm8, %zmm10, %zmm3
-	LONG $0x487d5262; WORD $0x4118; BYTE $0x01 // vbroadcastss 4(%r9), %zmm8
-	LONG $0x483dd262; WORD $0xf1b8 // vfmadd231ps %zmm9, %zmm8, %zmm6
-	LONG $0x482dd262; WORD $0xd0b8 // vfmadd231ps %zmm8, %zmm10, %zmm2
-	LONG $0x487d5262; WORD $0x4118; BYTE $0x02 // vbroadcastss 8(%r9), %zmm8
-	LONG $0x483dd262; WORD $0xe9b8 // vfmadd231ps %zmm9, %zmm8, %zmm5
-	LONG $0x482dd262; WORD $0xc8b8 // vfmadd231ps %zmm8, %zmm10, %zmm1
-	LONG $0x487d5262; WORD $0x4118; BYTE $0x03 // vbroadcastss 12(%r9), %zmm8
-	LONG $0x483dd262; WORD $0xe1b8 // vfmadd231ps %zmm9, %zmm8, %zmm4
-	LONG $0x483dd262; WORD $0xc2b8 // vfmadd231ps %zmm10, %zmm8, %zmm0
-	LONG $0x18c18349 // addq $24, %r9
-	WORD $0x0149; BYTE $0xd5 // addq %rdx, %r13
-	WORD $0xff48; BYTE $0xce // decq %rsi
-	WORD $0x9a75 // jne .LBB45_184
-	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	LONG $0xfde1850f; WORD $0xffff // jne .LBB45_187
-	WORD $0x30eb // jmp .LBB45_186
-	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_182:
-	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
-	LONG $0x487cf162; WORD $0xe928 // vmovaps %zmm1, %zmm5
-	LONG $0x487cf162; WORD $0xf228 // vmovaps %zmm2, %zmm6
-	LONG $0x487cf162; WORD $0xfb28 // vmovaps %zmm3, %zmm7
-	WORD $0x854d; BYTE $0xdb // testq %r11, %r11
-	LONG $0xfdaf850f; WORD $0xffff // jne .LBB45_187
-	// .LBB45_186:
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xfffe89e9; BYTE $0xff // jmp .LBB45_188
-	// .LBB45_191:
-	LONG $0x304d8b49 // movq 48(%r13), %rcx
-	LONG $0x50458b4d // movq 80(%r13), %r8
-	LONG $0x60858b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rax
-	LONG $0xc0af0f49 // imulq %r8, %rax
-	LONG $0x70850348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rax
+	LONG $0xfffdace9; BYTE $0xff // jmp .LBB45_308
+	// .LBB45_309:
+	LONG $0x304b8b49 // movq 48(%r11), %rcx
+	LONG $0x50638b4d // movq 80(%r11), %r12
+	LONG $0x50858b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rax
+	LONG $0xc4af0f49 // imulq %r12, %rax
+	LONG $0x90450348 // addq -112(%rbp), %rax
+	LONG $0xa8458948 // movq %rax, -88(%rbp)
+	LONG $0x68438b49 // movq 104(%r11), %rax
 	LONG $0xc8458948 // movq %rax, -56(%rbp)
-	LONG $0x68558b4d // movq 104(%r13), %r10
-	LONG $0x58958b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rdx
-	QUAD $0xffffff6895af0f48 // imulq -152(%rbp), %rdx
-	LONG $0x30858b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rax
+	LONG $0x68958b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdx
+	LONG $0x55af0f48; BYTE $0x80 // imulq -128(%rbp), %rdx
+	LONG $0x08858b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rax
 	WORD $0x0148; BYTE $0xc2 // addq %rax, %rdx
-	LONG $0xa8558948 // movq %rdx, -88(%rbp)
-	WORD $0x8948; BYTE $0xca // movq %rcx, %rdx
-	LONG $0xd0af0f48 // imulq %rax, %rdx
-	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	QUAD $0xffffff3885af0f48 // imulq -200(%rbp), %rax
+	LONG $0x98558948 // movq %rdx, -104(%rbp)
+	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
+	LONG $0xc8af0f4c // imulq %rax, %r9
+	WORD $0x8949; BYTE $0xca // movq %rcx, %r10
+	QUAD $0xffffff1095af0f4c // imulq -240(%rbp), %r10
 	LONG $0x06e1c148 // shlq $6, %rcx
 	LONG $0x000004be; BYTE $0x00 // movl $4, %esi
-	LONG $0x06e2c148 // shlq $6, %rdx
-	LONG $0xb8558948 // movq %rdx, -72(%rbp)
-	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0xc0458948 // movq %rax, -64(%rbp)
-	LONG $0x009d8b48; WORD $0xffff; BYTE $0xff // movq -256(%rbp), %rbx
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x209d8b48; WORD $0xffff; BYTE $0xff // movq -224(%rbp), %rbx
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	LONG $0x000138e9; BYTE $0x00 // jmp .LBB45_192
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_198:
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0x40556349 // movslq 64(%r13), %rdx
-	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
-	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
-	LONG $0xdaaf0f4c // imulq %rdx, %r11
-	WORD $0x014d; BYTE $0xd3 // addq %r10, %r11
-	LONG $0x4465634d // movslq 68(%r13), %r12
-	WORD $0x894d; BYTE $0xc1 // movq %r8, %r9
-	WORD $0x894d; BYTE $0xf0 // movq %r14, %r8
-	LONG $0xc4af0f4d // imulq %r12, %r8
-	LONG $0x03348d4b // leaq (%r11,%r8), %rsi
-	LONG $0x487d634d // movslq 72(%r13), %r15
-	LONG $0xffaf0f49 // imulq %r15, %rdi
-	LONG $0x707d0349 // addq 112(%r13), %rdi
-	LONG $0x487c1162; WORD $0x0428; BYTE $0x18 // vmovaps (%r8,%r11), %zmm8
-	LONG $0x4c5d634d // movslq 76(%r13), %r11
-	WORD $0x894d; BYTE $0xf0 // movq %r14, %r8
-	LONG $0xc3af0f4d // imulq %r11, %r8
-	LONG $0x483dd262; WORD $0x3ca8; BYTE $0x38 // vfmadd213ps (%r8,%rdi), %zmm8, %zmm7
-	WORD $0x014c; BYTE $0xc7 // addq %r8, %rdi
-	LONG $0x487c5162; WORD $0x0428; BYTE $0x34 // vmovaps (%r12,%rsi), %zmm8
-	LONG $0x483dd262; WORD $0x34a8; BYTE $0x3b // vfmadd213ps (%r11,%rdi), %zmm8, %zmm6
-	LONG $0x487c3162; WORD $0x0428; BYTE $0x66 // vmovaps (%rsi,%r12,2), %zmm8
-	LONG $0x483db262; WORD $0x2ca8; BYTE $0x5f // vfmadd213ps (%rdi,%r11,2), %zmm8, %zmm5
-	LONG $0x64048d4f // leaq (%r12,%r12,2), %r8
-	LONG $0x487c3162; WORD $0x0428; BYTE $0x06 // vmovaps (%rsi,%r8), %zmm8
-	LONG $0x487c7162; WORD $0x0c28; BYTE $0x32 // vmovaps (%rdx,%rsi), %zmm9
-	LONG $0x16348d48 // leaq (%rsi,%rdx), %rsi
-	LONG $0x487c5162; WORD $0x1428; BYTE $0x34 // vmovaps (%r12,%rsi), %zmm10
-	LONG $0x487c3162; WORD $0x1c28; BYTE $0x66 // vmovaps (%rsi,%r12,2), %zmm11
-	LONG $0x5b248d4f // leaq (%r11,%r11,2), %r12
-	LONG $0x483db262; WORD $0x0ca8; BYTE $0x27 // vfmadd213ps (%rdi,%r12), %zmm8, %zmm1
-	LONG $0x4835d262; WORD $0x24a8; BYTE $0x3f // vfmadd213ps (%r15,%rdi), %zmm9, %zmm4
-	LONG $0x487c3162; WORD $0x0428; BYTE $0x06 // vmovaps (%rsi,%r8), %zmm8
-	WORD $0x894d; BYTE $0xc8 // movq %r9, %r8
-	LONG $0x3f348d4a // leaq (%rdi,%r15), %rsi
-	LONG $0x482dd262; WORD $0x1ca8; BYTE $0x33 // vfmadd213ps (%r11,%rsi), %zmm10, %zmm3
-	LONG $0x4825b262; WORD $0x14a8; BYTE $0x5e // vfmadd213ps (%rsi,%r11,2), %zmm11, %zmm2
-	LONG $0x483db262; WORD $0x04a8; BYTE $0x26 // vfmadd213ps (%rsi,%r12), %zmm8, %zmm0
-	// .LBB45_199:
+	LONG $0xc065894c // movq %r12, -64(%rbp)
+	WORD $0x70eb // jmp .LBB45_310
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB45_316:
+	LONG $0xc0658b4c // movq -64(%rbp), %r12
 	LONG $0x06e6c149 // shlq $6, %r14
-	LONG $0x8075034c // addq -128(%rbp), %r14
-	LONG $0xb8558b48 // movq -72(%rbp), %rdx
-	LONG $0x487cb162; WORD $0x3c29; BYTE $0x32 // vmovaps %zmm7, (%rdx,%r14)
-	QUAD $0x01327429487cb162 // vmovaps %zmm6, 64(%rdx,%r14)
-	QUAD $0x02326c29487cb162 // vmovaps %zmm5, 128(%rdx,%r14)
-	QUAD $0x03324c29487cb162 // vmovaps %zmm1, 192(%rdx,%r14)
-	LONG $0xc0558b48 // movq -64(%rbp), %rdx
-	LONG $0x487cb162; WORD $0x2429; BYTE $0x32 // vmovaps %zmm4, (%rdx,%r14)
-	QUAD $0x01325c29487cb162 // vmovaps %zmm3, 64(%rdx,%r14)
-	QUAD $0x02325429487cb162 // vmovaps %zmm2, 128(%rdx,%r14)
-	QUAD $0x03324429487cb162 // vmovaps %zmm0, 192(%rdx,%r14)
+	LONG $0x58b5034c; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %r14
+	LONG $0x487c9162; WORD $0x3c29; BYTE $0x31 // vmovaps %zmm7, (%r9,%r14)
+	QUAD $0x01317429487c9162 // vmovaps %zmm6, 64(%r9,%r14)
+	QUAD $0x02316c29487c9162 // vmovaps %zmm5, 128(%r9,%r14)
+	QUAD $0x03314c29487c9162 // vmovaps %zmm1, 192(%r9,%r14)
+	LONG $0x487c9162; WORD $0x2429; BYTE $0x32 // vmovaps %zmm4, (%r10,%r14)
+	QUAD $0x01325c29487c9162 // vmovaps %zmm3, 64(%r10,%r14)
+	QUAD $0x02325429487c9162 // vmovaps %zmm2, 128(%r10,%r14)
+	QUAD $0x03324429487c9162 // vmovaps %zmm0, 192(%r10,%r14)
 	LONG $0x04708d48 // leaq 4(%rax), %rsi
 	LONG $0x00c38148; WORD $0x0001; BYTE $0x00 // addq $256, %rbx
 	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
-	LONG $0xb0753b48 // cmpq -80(%rbp), %rsi
-	LONG $0xf5828f0f; WORD $0xffff // jg .LBB45_144
-	// .LBB45_192:
-	LONG $0x90558b48 // movq -112(%rbp), %rdx
-	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
+	WORD $0x394c; BYTE $0xc6 // cmpq %r8, %rsi
+	LONG $0xf6588f0f; WORD $0xffff // jg .LBB45_236
+	// .LBB45_310:
+	LONG $0xb8558b48 // movq -72(%rbp), %rdx
+	LONG $0x50bd8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdi
 	LONG $0x487df262; WORD $0x0c18; BYTE $0x3a // vbroadcastss (%rdx,%rdi), %zmm1
 	WORD $0x8948; BYTE $0xf0 // movq %rsi, %rax
 	QUAD $0x013a4418487df262 // vbroadcastss 4(%rdx,%rdi), %zmm0
-	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	LONG $0x009f8e0f; WORD $0x0000 // jle .LBB45_193
+	WORD $0x854d; BYTE $0xe4 // testq %r12, %r12
+	LONG $0x00a68e0f; WORD $0x0000 // jle .LBB45_311
 	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
-	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
 	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
 	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
 	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
 	LONG $0x487cf162; WORD $0xe928 // vmovaps %zmm1, %zmm5
 	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
 	LONG $0x487cf162; WORD $0xf928 // vmovaps %zmm1, %zmm7
-	LONG $0xc86d8b4c // movq -56(%rbp), %r13
-	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB45_195:
+	LONG $0xa86d8b4c // movq -88(%rbp), %r13
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_313:
 	LONG $0x487d5262; WORD $0x4518; BYTE $0x00 // vbroadcastss (%r13), %zmm8
 	LONG $0x487c5162; WORD $0x4f28; BYTE $0xfd // vmovaps -192(%r15), %zmm9
 	LONG $0x487c5162; WORD $0x5728; BYTE $0xfe // vmovaps -128(%r15), %zmm10
@@ -6373,107 +7486,121 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c58349 // addq $24, %r13
 	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
 	WORD $0xff49; BYTE $0xcc // decq %r12
-	WORD $0x9b75 // jne .LBB45_195
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfe12850f; WORD $0xffff // jne .LBB45_198
-	WORD $0x2deb // jmp .LBB45_197
-	// .LBB45_193:
+	WORD $0x9b75 // jne .LBB45_313
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	WORD $0x3775 // jne .LBB45_315
+	LONG $0xfffed1e9; BYTE $0xff // jmp .LBB45_316
+	BYTE $0x90 // nothing, up to a multiple of 16
+	// .LBB45_311:
 	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
 	LONG $0x487cf162; WORD $0xd828 // vmovaps %zmm0, %zmm3
 	LONG $0x487cf162; WORD $0xe028 // vmovaps %zmm0, %zmm4
 	LONG $0x487cf162; WORD $0xe928 // vmovaps %zmm1, %zmm5
 	LONG $0x487cf162; WORD $0xf128 // vmovaps %zmm1, %zmm6
 	LONG $0x487cf162; WORD $0xf928 // vmovaps %zmm1, %zmm7
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	LONG $0xfde3850f; WORD $0xffff // jne .LBB45_198
-	// .LBB45_197:
-	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xfffe9fe9; BYTE $0xff // jmp .LBB45_199
-	// .LBB45_200:
-	LONG $0x30558b49 // movq 48(%r13), %rdx
-	LONG $0x50558b4d // movq 80(%r13), %r10
-	LONG $0x608d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rcx
-	LONG $0xcaaf0f49 // imulq %r10, %rcx
-	LONG $0x708d0348; WORD $0xffff; BYTE $0xff // addq -144(%rbp), %rcx
-	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
-	LONG $0x685d8b49 // movq 104(%r13), %rbx
-	LONG $0x58b58b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rsi
-	QUAD $0xffffff68b5af0f48 // imulq -152(%rbp), %rsi
-	LONG $0x308d8b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rcx
+	LONG $0xc8558b48 // movq -56(%rbp), %rdx
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	LONG $0xfe9f840f; WORD $0xffff // je .LBB45_316
+	// .LBB45_315:
+	LONG $0x406b634d // movslq 64(%r11), %r13
+	LONG $0x987d8b48 // movq -104(%rbp), %rdi
+	WORD $0x8949; BYTE $0xfb // movq %rdi, %r11
+	LONG $0xddaf0f4d // imulq %r13, %r11
+	WORD $0x0149; BYTE $0xd3 // addq %rdx, %r11
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x4462634c // movslq 68(%rdx), %r12
+	WORD $0x894d; BYTE $0xf0 // movq %r14, %r8
+	LONG $0xc4af0f4d // imulq %r12, %r8
+	LONG $0x03348d4b // leaq (%r11,%r8), %rsi
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x487a634c // movslq 72(%rdx), %r15
+	LONG $0xffaf0f49 // imulq %r15, %rdi
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x707a0348 // addq 112(%rdx), %rdi
+	LONG $0x487c1162; WORD $0x0428; BYTE $0x18 // vmovaps (%r8,%r11), %zmm8
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x4c5a634c // movslq 76(%rdx), %r11
+	WORD $0x894d; BYTE $0xf0 // movq %r14, %r8
+	LONG $0xc3af0f4d // imulq %r11, %r8
+	LONG $0x483dd262; WORD $0x3ca8; BYTE $0x38 // vfmadd213ps (%r8,%rdi), %zmm8, %zmm7
+	WORD $0x014c; BYTE $0xc7 // addq %r8, %rdi
+	LONG $0x487c5162; WORD $0x0428; BYTE $0x34 // vmovaps (%r12,%rsi), %zmm8
+	LONG $0x483dd262; WORD $0x34a8; BYTE $0x3b // vfmadd213ps (%r11,%rdi), %zmm8, %zmm6
+	LONG $0x487c3162; WORD $0x0428; BYTE $0x66 // vmovaps (%rsi,%r12,2), %zmm8
+	LONG $0x483db262; WORD $0x2ca8; BYTE $0x5f // vfmadd213ps (%rdi,%r11,2), %zmm8, %zmm5
+	LONG $0x64048d4f // leaq (%r12,%r12,2), %r8
+	LONG $0x487c3162; WORD $0x0428; BYTE $0x06 // vmovaps (%rsi,%r8), %zmm8
+	QUAD $0x00354c28487c5162 // vmovaps (%r13,%rsi), %zmm9
+	LONG $0x2e348d4a // leaq (%rsi,%r13), %rsi
+	LONG $0x487c5162; WORD $0x1428; BYTE $0x34 // vmovaps (%r12,%rsi), %zmm10
+	LONG $0x487c3162; WORD $0x1c28; BYTE $0x66 // vmovaps (%rsi,%r12,2), %zmm11
+	LONG $0x5b248d4f // leaq (%r11,%r11,2), %r12
+	LONG $0x483db262; WORD $0x0ca8; BYTE $0x27 // vfmadd213ps (%rdi,%r12), %zmm8, %zmm1
+	LONG $0x4835d262; WORD $0x24a8; BYTE $0x3f // vfmadd213ps (%r15,%rdi), %zmm9, %zmm4
+	LONG $0x487c3162; WORD $0x0428; BYTE $0x06 // vmovaps (%rsi,%r8), %zmm8
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	LONG $0x3f348d4a // leaq (%rdi,%r15), %rsi
+	LONG $0x482dd262; WORD $0x1ca8; BYTE $0x33 // vfmadd213ps (%r11,%rsi), %zmm10, %zmm3
+	LONG $0x4825b262; WORD $0x14a8; BYTE $0x5e // vfmadd213ps (%rsi,%r11,2), %zmm11, %zmm2
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	LONG $0x483db262; WORD $0x04a8; BYTE $0x26 // vfmadd213ps (%rsi,%r12), %zmm8, %zmm0
+	LONG $0xfffdc6e9; BYTE $0xff // jmp .LBB45_316
+	// .LBB45_317:
+	LONG $0x30538b49 // movq 48(%r11), %rdx
+	LONG $0x504b8b4d // movq 80(%r11), %r9
+	LONG $0x508d8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rcx
+	LONG $0xc9af0f49 // imulq %r9, %rcx
+	LONG $0x904d0348 // addq -112(%rbp), %rcx
+	LONG $0xa84d8948 // movq %rcx, -88(%rbp)
+	LONG $0x685b8b49 // movq 104(%r11), %rbx
+	LONG $0x68b58b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rsi
+	LONG $0x75af0f48; BYTE $0x80 // imulq -128(%rbp), %rsi
+	LONG $0x088d8b48; WORD $0xffff; BYTE $0xff // movq -248(%rbp), %rcx
 	WORD $0x0148; BYTE $0xce // addq %rcx, %rsi
-	LONG $0xa8758948 // movq %rsi, -88(%rbp)
+	LONG $0x98758948 // movq %rsi, -104(%rbp)
 	WORD $0x8948; BYTE $0xd6 // movq %rdx, %rsi
 	LONG $0xf1af0f48 // imulq %rcx, %rsi
 	WORD $0x8948; BYTE $0xd1 // movq %rdx, %rcx
-	QUAD $0xffffff388daf0f48 // imulq -200(%rbp), %rcx
+	QUAD $0xffffff108daf0f48 // imulq -240(%rbp), %rcx
 	WORD $0x8949; BYTE $0xc6 // movq %rax, %r14
 	LONG $0x06e6c149 // shlq $6, %r14
 	LONG $0x06e2c148 // shlq $6, %rdx
 	LONG $0x06e6c148 // shlq $6, %rsi
-	LONG $0xb8758948 // movq %rsi, -72(%rbp)
+	LONG $0xc0758948 // movq %rsi, -64(%rbp)
 	LONG $0x06e1c148 // shlq $6, %rcx
-	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
-	LONG $0x0000cfe9; BYTE $0x00 // jmp .LBB45_201
-	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_207:
-	LONG $0xd0758b48 // movq -48(%rbp), %rsi
-	LONG $0x405e634c // movslq 64(%rsi), %r11
-	LONG $0xa8458b4c // movq -88(%rbp), %r8
-	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
-	LONG $0xe3af0f4d // imulq %r11, %r12
-	WORD $0x0149; BYTE $0xdc // addq %rbx, %r12
-	LONG $0x447e634c // movslq 68(%rsi), %r15
-	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
-	LONG $0xefaf0f4d // imulq %r15, %r13
-	LONG $0x2c3c8d4b // leaq (%r12,%r13), %rdi
-	LONG $0x484e634c // movslq 72(%rsi), %r9
-	LONG $0xc1af0f4d // imulq %r9, %r8
-	LONG $0x7046034c // addq 112(%rsi), %r8
-	QUAD $0x00256428487c9162 // vmovaps (%r13,%r12), %zmm4
-	LONG $0x4c66634c // movslq 76(%rsi), %r12
-	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
-	LONG $0xecaf0f4d // imulq %r12, %r13
-	QUAD $0x00055ca8485d9262 // vfmadd213ps (%r13,%r8), %zmm4, %zmm3
-	WORD $0x014d; BYTE $0xe8 // addq %r13, %r8
-	WORD $0x8949; BYTE $0xf5 // movq %rsi, %r13
-	LONG $0x487cd162; WORD $0x2428; BYTE $0x3f // vmovaps (%r15,%rdi), %zmm4
-	LONG $0x487cd162; WORD $0x2c28; BYTE $0x3b // vmovaps (%r11,%rdi), %zmm5
-	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
-	LONG $0x485d9262; WORD $0x0ca8; BYTE $0x04 // vfmadd213ps (%r12,%r8), %zmm4, %zmm1
-	LONG $0x48559262; WORD $0x14a8; BYTE $0x01 // vfmadd213ps (%r9,%r8), %zmm5, %zmm2
-	LONG $0x487cd162; WORD $0x2428; BYTE $0x3f // vmovaps (%r15,%rdi), %zmm4
-	LONG $0x083c8d4b // leaq (%r8,%r9), %rdi
-	LONG $0x485dd262; WORD $0x04a8; BYTE $0x3c // vfmadd213ps (%r12,%rdi), %zmm4, %zmm0
-	// .LBB45_208:
+	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
+	WORD $0x53eb // jmp .LBB45_318
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_324:
 	LONG $0x06e0c148 // shlq $6, %rax
-	LONG $0x80450348 // addq -128(%rbp), %rax
-	LONG $0xb8758b48 // movq -72(%rbp), %rsi
+	LONG $0x58850348; WORD $0xffff; BYTE $0xff // addq -168(%rbp), %rax
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x1c29; BYTE $0x06 // vmovaps %zmm3, (%rsi,%rax)
 	QUAD $0x01064c29487cf162 // vmovaps %zmm1, 64(%rsi,%rax)
-	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
 	LONG $0x487cf162; WORD $0x1429; BYTE $0x06 // vmovaps %zmm2, (%rsi,%rax)
 	QUAD $0x01064429487cf162 // vmovaps %zmm0, 64(%rsi,%rax)
 	LONG $0x02798d4c // leaq 2(%rcx), %r15
 	LONG $0x80ee8349 // subq $-128, %r14
 	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
-	LONG $0xb07d3b4c // cmpq -80(%rbp), %r15
-	LONG $0xf35b8f0f; WORD $0xffff // jg .LBB45_146
-	// .LBB45_201:
-	LONG $0x90758b48 // movq -112(%rbp), %rsi
-	LONG $0x60bd8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rdi
+	WORD $0x394d; BYTE $0xc7 // cmpq %r8, %r15
+	LONG $0xf3da8f0f; WORD $0xffff // jg .LBB45_238
+	// .LBB45_318:
+	LONG $0xb8758b48 // movq -72(%rbp), %rsi
+	LONG $0x50bd8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rdi
 	LONG $0x487df262; WORD $0x0c18; BYTE $0x3e // vbroadcastss (%rsi,%rdi), %zmm1
 	WORD $0x894c; BYTE $0xf9 // movq %r15, %rcx
 	QUAD $0x013e4418487df262 // vbroadcastss 4(%rsi,%rdi), %zmm0
-	WORD $0x854d; BYTE $0xd2 // testq %r10, %r10
-	WORD $0x787e // jle .LBB45_202
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	WORD $0x797e // jle .LBB45_319
 	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
-	WORD $0x894d; BYTE $0xd4 // movq %r10, %r12
+	WORD $0x894d; BYTE $0xcc // movq %r9, %r12
 	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
 	LONG $0x487cf162; WORD $0xd928 // vmovaps %zmm1, %zmm3
-	LONG $0xc86d8b4c // movq -56(%rbp), %r13
-	LONG $0x50b58b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rsi
-	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB45_204:
+	LONG $0xa86d8b4c // movq -88(%rbp), %r13
+	LONG $0x88758b48 // movq -120(%rbp), %rsi
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_321:
 	LONG $0x487dd262; WORD $0x6518; BYTE $0x00 // vbroadcastss (%r13), %zmm4
 	LONG $0x487cb162; WORD $0x2c28; BYTE $0x3e // vmovaps (%rsi,%r15), %zmm5
 	QUAD $0x013e7428487cb162 // vmovaps 64(%rsi,%r15), %zmm6
@@ -6485,20 +7612,712 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x18c58349 // addq $24, %r13
 	WORD $0x0149; BYTE $0xd7 // addq %rdx, %r15
 	WORD $0xff49; BYTE $0xcc // decq %r12
-	WORD $0xbf75 // jne .LBB45_204
+	WORD $0xbf75 // jne .LBB45_321
 	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	LONG $0xfea6850f; WORD $0xffff // jne .LBB45_207
-	WORD $0x19eb // jmp .LBB45_206
-	LONG $0x00401f0f // nothing, up to a multiple of 16
-	// .LBB45_202:
+	WORD $0x1f75 // jne .LBB45_323
+	LONG $0xffff25e9; BYTE $0xff // jmp .LBB45_324
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_319:
 	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
 	LONG $0x487cf162; WORD $0xd928 // vmovaps %zmm1, %zmm3
 	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
-	LONG $0xfe8b850f; WORD $0xffff // jne .LBB45_207
-	// .LBB45_206:
+	LONG $0xff0b840f; WORD $0xffff // je .LBB45_324
+	// .LBB45_323:
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	LONG $0x405e634c // movslq 64(%rsi), %r11
+	LONG $0x98458b4c // movq -104(%rbp), %r8
+	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
+	LONG $0xe3af0f4d // imulq %r11, %r12
+	WORD $0x0149; BYTE $0xdc // addq %rbx, %r12
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	LONG $0x447e634c // movslq 68(%rsi), %r15
+	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
+	LONG $0xefaf0f4d // imulq %r15, %r13
+	LONG $0x2c3c8d4b // leaq (%r12,%r13), %rdi
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	WORD $0x894d; BYTE $0xca // movq %r9, %r10
+	LONG $0x484e634c // movslq 72(%rsi), %r9
+	LONG $0xc1af0f4d // imulq %r9, %r8
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	LONG $0x7046034c // addq 112(%rsi), %r8
+	QUAD $0x00256428487c9162 // vmovaps (%r13,%r12), %zmm4
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	LONG $0x4c66634c // movslq 76(%rsi), %r12
+	WORD $0x8949; BYTE $0xc5 // movq %rax, %r13
+	LONG $0xecaf0f4d // imulq %r12, %r13
+	QUAD $0x00055ca8485d9262 // vfmadd213ps (%r13,%r8), %zmm4, %zmm3
+	WORD $0x014d; BYTE $0xe8 // addq %r13, %r8
+	LONG $0x487cd162; WORD $0x2428; BYTE $0x3f // vmovaps (%r15,%rdi), %zmm4
+	LONG $0x487cd162; WORD $0x2c28; BYTE $0x3b // vmovaps (%r11,%rdi), %zmm5
+	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	LONG $0x485d9262; WORD $0x0ca8; BYTE $0x04 // vfmadd213ps (%r12,%r8), %zmm4, %zmm1
+	LONG $0x48559262; WORD $0x14a8; BYTE $0x01 // vfmadd213ps (%r9,%r8), %zmm5, %zmm2
+	LONG $0x487cd162; WORD $0x2428; BYTE $0x3f // vmovaps (%r15,%rdi), %zmm4
+	LONG $0x083c8d4b // leaq (%r8,%r9), %rdi
+	WORD $0x894d; BYTE $0xd1 // movq %r10, %r9
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	LONG $0x485dd262; WORD $0x04a8; BYTE $0x3c // vfmadd213ps (%r12,%rdi), %zmm4, %zmm0
+	LONG $0xfffe68e9; BYTE $0xff // jmp .LBB45_324
+	// .LBB45_124:
+	LONG $0x30478b4c // movq 48(%rdi), %r8
+	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
+	// .LBB45_126:
+	LONG $0x60578b48 // movq 96(%rdi), %rdx
+	LONG $0x28478b48 // movq 40(%rdi), %rax
+	LONG $0xff488d4c // leaq -1(%rax), %r9
+	QUAD $0xfffffffe450c8d48 // leaq -2(,%rax,2), %rcx
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	LONG $0xf0958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -272(%rbp)
+	WORD $0x2948; BYTE $0xca // subq %rcx, %rdx
+	LONG $0xd0958948; WORD $0xfffe; BYTE $0xff // movq %rdx, -304(%rbp)
+	LONG $0x05fa8348 // cmpq $5, %rdx
+	LONG $0xc84d0f4c // cmovgeq %rax, %r9
+	LONG $0xe88d894c; WORD $0xfffe; BYTE $0xff // movq %r9, -280(%rbp)
+	LONG $0x58478b48 // movq 88(%rdi), %rax
+	LONG $0x08858948; WORD $0xffff; BYTE $0xff // movq %rax, -248(%rbp)
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	LONG $0x0c1d8e0f; WORD $0x0000 // jle .LBB45_247
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x187a8b48 // movq 24(%rdx), %rdi
+	LONG $0x20428b48 // movq 32(%rdx), %rax
+	LONG $0xc0458948 // movq %rax, -64(%rbp)
+	LONG $0x08428b48 // movq 8(%rdx), %rax
+	LONG $0x90458948 // movq %rax, -112(%rbp)
+	LONG $0x104a8b4c // movq 16(%rdx), %r9
+	LONG $0xe88d8b48; WORD $0xfffe; BYTE $0xff // movq -280(%rbp), %rcx
+	QUAD $0x00000000cd048d48 // leaq (,%rcx,8), %rax
+	LONG $0x40148d4c // leaq (%rax,%rax,2), %r10
+	LONG $0x3095894c; WORD $0xffff; BYTE $0xff // movq %r10, -208(%rbp)
+	WORD $0x0148; BYTE $0xc9 // addq %rcx, %rcx
+	LONG $0x49148d4c // leaq (%rcx,%rcx,2), %r10
+	LONG $0xf895894c; WORD $0xfffe; BYTE $0xff // movq %r10, -264(%rbp)
+	WORD $0x8949; BYTE $0xf2 // movq %rsi, %r10
+	QUAD $0xfffffef095af0f4c // imulq -272(%rbp), %r10
+	LONG $0x491c8d4c // leaq (%rcx,%rcx,2), %r11
+	WORD $0xff49; BYTE $0xc3 // incq %r11
+	LONG $0xc09d894c; WORD $0xfffe; BYTE $0xff // movq %r11, -320(%rbp)
+	LONG $0x495c8d4c; BYTE $0x02 // leaq 2(%rcx,%rcx,2), %r11
+	LONG $0xa09d894c; WORD $0xfffe; BYTE $0xff // movq %r11, -352(%rbp)
+	LONG $0x490c8d48 // leaq (%rcx,%rcx,2), %rcx
+	LONG $0x03c18348 // addq $3, %rcx
+	LONG $0xa88d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -344(%rbp)
+	LONG $0x72af0f48; BYTE $0x50 // imulq 80(%rdx), %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x10b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -240(%rbp)
+	LONG $0x400c8d48 // leaq (%rax,%rax,2), %rcx
+	LONG $0x04c18348 // addq $4, %rcx
+	LONG $0xc88d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -312(%rbp)
+	LONG $0x404c8d48; BYTE $0x0c // leaq 12(%rax,%rax,2), %rcx
+	LONG $0xb08d8948; WORD $0xfffe; BYTE $0xff // movq %rcx, -336(%rbp)
+	LONG $0x40048d48 // leaq (%rax,%rax,2), %rax
+	LONG $0x08c08348 // addq $8, %rax
+	LONG $0xb8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -328(%rbp)
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0xe095894c; WORD $0xfffe; BYTE $0xff // movq %r10, -288(%rbp)
+	LONG $0x807d8948 // movq %rdi, -128(%rbp)
+	LONG $0x40478d48 // leaq 64(%rdi), %rax
+	LONG $0x20858948; WORD $0xffff; BYTE $0xff // movq %rax, -224(%rbp)
+	LONG $0x608d894c; WORD $0xffff; BYTE $0xff // movq %r9, -160(%rbp)
+	LONG $0x40418d49 // leaq 64(%r9), %rax
+	LONG $0xd8858948; WORD $0xfffe; BYTE $0xff // movq %rax, -296(%rbp)
+	QUAD $0x00ffffff3885c748; WORD $0x0000; BYTE $0x00 // movq $0, -200(%rbp)
+	LONG $0xb045894c // movq %r8, -80(%rbp)
+	WORD $0x48eb // jmp .LBB45_128
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_149:
+	LONG $0x38958b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0x10858b48; WORD $0xffff; BYTE $0xff // movq -240(%rbp), %rax
+	LONG $0x60850148; WORD $0xffff; BYTE $0xff // addq %rax, -160(%rbp)
+	LONG $0xe08d8b48; WORD $0xfffe; BYTE $0xff // movq -288(%rbp), %rcx
+	LONG $0x904d0148 // addq %rcx, -112(%rbp)
+	LONG $0xd8850148; WORD $0xfffe; BYTE $0xff // addq %rax, -296(%rbp)
+	LONG $0x38958948; WORD $0xffff; BYTE $0xff // movq %rdx, -200(%rbp)
+	LONG $0x08953b48; WORD $0xffff; BYTE $0xff // cmpq -248(%rbp), %rdx
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	LONG $0x0ae6840f; WORD $0x0000 // je .LBB45_247
+	// .LBB45_128:
+	QUAD $0x00fffffee8bd8348 // cmpq $0, -280(%rbp)
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	LONG $0x04cc8e0f; WORD $0x0000 // jle .LBB45_137
+	LONG $0x38858b48; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %rax
+	QUAD $0xfffffef085af0f48 // imulq -272(%rbp), %rax
+	LONG $0x68858948; WORD $0xffff; BYTE $0xff // movq %rax, -152(%rbp)
+	LONG $0x000018b8; BYTE $0x00 // movl $24, %eax
+	LONG $0x00858948; WORD $0xffff; BYTE $0xff // movq %rax, -256(%rbp)
+	QUAD $0x00ffffff5085c748; WORD $0x0000; BYTE $0x00 // movq $0, -176(%rbp)
+	WORD $0x33eb // jmp .LBB45_130
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_136:
+	LONG $0x508d8b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rcx
+	WORD $0xff48; BYTE $0xc1 // incq %rcx
+	QUAD $0x18ffffff00858348 // addq $24, -256(%rbp)
+	LONG $0x508d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -176(%rbp)
+	LONG $0xe88d3b48; WORD $0xfffe; BYTE $0xff // cmpq -280(%rbp), %rcx
+	LONG $0x046a840f; WORD $0x0000 // je .LBB45_137
+	// .LBB45_130:
+	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
+	WORD $0xd57e // jle .LBB45_136
+	LONG $0x304b8b49 // movq 48(%r11), %rcx
+	LONG $0x50438b49 // movq 80(%r11), %rax
+	LONG $0x50b58b48; WORD $0xffff; BYTE $0xff // movq -176(%rbp), %rsi
+	QUAD $0x00000000f5148d48 // leaq (,%rsi,8), %rdx
+	LONG $0x52148d48 // leaq (%rdx,%rdx,2), %rdx
+	LONG $0xc8558948 // movq %rdx, -56(%rbp)
+	LONG $0xd0af0f48 // imulq %rax, %rdx
+	LONG $0x80550348 // addq -128(%rbp), %rdx
+	LONG $0xa8558948 // movq %rdx, -88(%rbp)
+	LONG $0x685b8b49 // movq 104(%r11), %rbx
+	WORD $0x0148; BYTE $0xf6 // addq %rsi, %rsi
+	LONG $0x763c8d48 // leaq (%rsi,%rsi,2), %rdi
+	QUAD $0x0000000085148d48 // leaq (,%rax,4), %rdx
+	LONG $0x76048d4c // leaq (%rsi,%rsi,2), %r8
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	LONG $0xc1af0f4c // imulq %rcx, %r8
+	LONG $0x760c8d4c // leaq (%rsi,%rsi,2), %r9
+	LONG $0x02c18349 // addq $2, %r9
+	LONG $0xc9af0f4c // imulq %rcx, %r9
+	LONG $0x76148d4c // leaq (%rsi,%rsi,2), %r10
+	LONG $0x03c28349 // addq $3, %r10
+	LONG $0xd1af0f4c // imulq %rcx, %r10
+	LONG $0x76348d4c // leaq (%rsi,%rsi,2), %r14
+	LONG $0x04c68349 // addq $4, %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
+	LONG $0x05c68348 // addq $5, %rsi
+	LONG $0xf1af0f48 // imulq %rcx, %rsi
+	LONG $0xcfaf0f48 // imulq %rdi, %rcx
+	LONG $0x68bd0348; WORD $0xffff; BYTE $0xff // addq -152(%rbp), %rdi
+	LONG $0x887d8948 // movq %rdi, -120(%rbp)
+	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
+	QUAD $0xffffff00bdaf0f48 // imulq -256(%rbp), %rdi
+	LONG $0x20bd0348; WORD $0xffff; BYTE $0xff // addq -224(%rbp), %rdi
+	LONG $0x28bd8948; WORD $0xffff; BYTE $0xff // movq %rdi, -216(%rbp)
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0x188d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -232(%rbp)
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x5885894c; WORD $0xffff; BYTE $0xff // movq %r8, -168(%rbp)
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x708d894c; WORD $0xffff; BYTE $0xff // movq %r9, -144(%rbp)
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0x7895894c; WORD $0xffff; BYTE $0xff // movq %r10, -136(%rbp)
+	LONG $0x06e6c149 // shlq $6, %r14
+	LONG $0x40b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -192(%rbp)
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x48b58948; WORD $0xffff; BYTE $0xff // movq %rsi, -184(%rbp)
+	LONG $0x60a58b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r12
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	LONG $0x985d8948 // movq %rbx, -104(%rbp)
+	LONG $0x000125e9; BYTE $0x00 // jmp .LBB45_132
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_156:
+	LONG $0x404b6349 // movslq 64(%r11), %rcx
+	LONG $0x88558b4c // movq -120(%rbp), %r10
+	WORD $0x894c; BYTE $0xd7 // movq %r10, %rdi
+	LONG $0xf9af0f48 // imulq %rcx, %rdi
+	WORD $0x0148; BYTE $0xdf // addq %rbx, %rdi
+	LONG $0x444b634d // movslq 68(%r11), %r9
+	LONG $0xa0758b4c // movq -96(%rbp), %r14
+	LONG $0xceaf0f4d // imulq %r14, %r9
+	LONG $0x0f348d4a // leaq (%rdi,%r9), %rsi
+	LONG $0x4843634d // movslq 72(%r11), %r8
+	LONG $0xd0af0f4d // imulq %r8, %r10
+	LONG $0x7053034d // addq 112(%r11), %r10
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	LONG $0x4c5b634d // movslq 76(%r11), %r11
+	LONG $0xdeaf0f4d // imulq %r14, %r11
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x39 // vmovaps (%r9,%rdi), %zmm6
+	LONG $0x484d9262; WORD $0x24a8; BYTE $0x13 // vfmadd213ps (%r11,%r10), %zmm6, %zmm4
+	LONG $0x1a3c8d4b // leaq (%r10,%r11), %rdi
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x31 // vmovaps (%rcx,%rsi), %zmm6
+	LONG $0x484dd262; WORD $0x1ca8; BYTE $0x38 // vfmadd213ps (%r8,%rdi), %zmm6, %zmm3
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x4e // vmovaps (%rsi,%rcx,2), %zmm6
+	LONG $0x484db262; WORD $0x14a8; BYTE $0x47 // vfmadd213ps (%rdi,%r8,2), %zmm6, %zmm2
+	LONG $0x490c8d4c // leaq (%rcx,%rcx,2), %r9
+	LONG $0x487cb162; WORD $0x3428; BYTE $0x0e // vmovaps (%rsi,%r9), %zmm6
+	LONG $0x400c8d4f // leaq (%r8,%r8,2), %r9
+	LONG $0x484db262; WORD $0x0ca8; BYTE $0x0f // vfmadd213ps (%rdi,%r9), %zmm6, %zmm1
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x8e // vmovaps (%rsi,%rcx,4), %zmm6
+	LONG $0x484db262; WORD $0x04a8; BYTE $0x87 // vfmadd213ps (%rdi,%r8,4), %zmm6, %zmm0
+	LONG $0x890c8d48 // leaq (%rcx,%rcx,4), %rcx
+	LONG $0x487cf162; WORD $0x3428; BYTE $0x0e // vmovaps (%rsi,%rcx), %zmm6
+	LONG $0x800c8d4b // leaq (%r8,%r8,4), %rcx
+	LONG $0x484df262; WORD $0x2ca8; BYTE $0x0f // vfmadd213ps (%rdi,%rcx), %zmm6, %zmm5
+	LONG $0xb8658b4c // movq -72(%rbp), %r12
+	// .LBB45_157:
+	LONG $0x906d034c // addq -112(%rbp), %r13
+	LONG $0x188d8b48; WORD $0xffff; BYTE $0xff // movq -232(%rbp), %rcx
+	LONG $0x487cb162; WORD $0x2429; BYTE $0x29 // vmovaps %zmm4, (%rcx,%r13)
+	LONG $0x588d8b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rcx
+	LONG $0x487cb162; WORD $0x1c29; BYTE $0x29 // vmovaps %zmm3, (%rcx,%r13)
+	LONG $0x708d8b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rcx
+	LONG $0x487cb162; WORD $0x1429; BYTE $0x29 // vmovaps %zmm2, (%rcx,%r13)
+	LONG $0x788d8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rcx
+	LONG $0x487cb162; WORD $0x0c29; BYTE $0x29 // vmovaps %zmm1, (%rcx,%r13)
+	LONG $0x408d8b48; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %rcx
+	LONG $0x487cb162; WORD $0x0429; BYTE $0x29 // vmovaps %zmm0, (%rcx,%r13)
+	LONG $0x488d8b48; WORD $0xffff; BYTE $0xff // movq -184(%rbp), %rcx
+	LONG $0x487cb162; WORD $0x2c29; BYTE $0x29 // vmovaps %zmm5, (%rcx,%r13)
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	LONG $0x40c48349 // addq $64, %r12
+	LONG $0xb0458b4c // movq -80(%rbp), %r8
+	WORD $0x394d; BYTE $0xc6 // cmpq %r8, %r14
+	LONG $0xfdba840f; WORD $0xffff // je .LBB45_136
+	// .LBB45_132:
+	LONG $0xa075894c // movq %r14, -96(%rbp)
+	WORD $0x894d; BYTE $0xf5 // movq %r14, %r13
+	LONG $0xc04d8b48 // movq -64(%rbp), %rcx
+	LONG $0xc8758b48 // movq -56(%rbp), %rsi
+	LONG $0x487df262; WORD $0x2418; BYTE $0x31 // vbroadcastss (%rcx,%rsi), %zmm4
+	QUAD $0x01315c18487df262 // vbroadcastss 4(%rcx,%rsi), %zmm3
+	QUAD $0x02315418487df262 // vbroadcastss 8(%rcx,%rsi), %zmm2
+	QUAD $0x03314c18487df262 // vbroadcastss 12(%rcx,%rsi), %zmm1
+	QUAD $0x04314418487df262 // vbroadcastss 16(%rcx,%rsi), %zmm0
+	LONG $0x06e5c149 // shlq $6, %r13
+	QUAD $0x05316c18487df262 // vbroadcastss 20(%rcx,%rsi), %zmm5
+	LONG $0x04f88348 // cmpq $4, %rax
+	LONG $0xb865894c // movq %r12, -72(%rbp)
+	WORD $0x1e7d // jge .LBB45_150
+	LONG $0x608d8b48; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %rcx
+	LONG $0x29248d4e // leaq (%rcx,%r13), %r12
+	LONG $0xa8758b4c // movq -88(%rbp), %r14
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	LONG $0x00013ee9; BYTE $0x00 // jmp .LBB45_134
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_150:
+	LONG $0x30438b4d // movq 48(%r11), %r8
+	WORD $0x894c; BYTE $0xc6 // movq %r8, %rsi
+	LONG $0x08e6c148 // shlq $8, %rsi
+	WORD $0x894c; BYTE $0xc3 // movq %r8, %rbx
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0x5b148d4c // leaq (%rbx,%rbx,2), %r10
+	LONG $0x07e0c149 // shlq $7, %r8
+	LONG $0x288d8b48; WORD $0xffff; BYTE $0xff // movq -216(%rbp), %rcx
+	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
+	LONG $0xa8758b4c // movq -88(%rbp), %r14
+	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
+	// .LBB45_151:
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x24 // vmovaps (%r12), %zmm6
+	LONG $0x584dd262; WORD $0x26b8 // vfmadd231ps (%r14){1to16}, %zmm6, %zmm4
+	LONG $0x160c8d4d // leaq (%r14,%rdx), %r9
+	LONG $0x584dd262; WORD $0x1cb8; BYTE $0x86 // vfmadd231ps (%r14,%rax,4){1to16}, %zmm6, %zmm3
+	WORD $0x0149; BYTE $0xd1 // addq %rdx, %r9
+	LONG $0x584dd262; WORD $0x14b8; BYTE $0xc6 // vfmadd231ps (%r14,%rax,8){1to16}, %zmm6, %zmm2
+	LONG $0x113c8d4d // leaq (%r9,%rdx), %r15
+	LONG $0x584dd262; WORD $0x0cb8; BYTE $0x81 // vfmadd231ps (%r9,%rax,4){1to16}, %zmm6, %zmm1
+	LONG $0x584dd262; WORD $0x04b8; BYTE $0xc1 // vfmadd231ps (%r9,%rax,8){1to16}, %zmm6, %zmm0
+	LONG $0x173c8d49 // leaq (%r15,%rdx), %rdi
+	LONG $0x584df262; WORD $0x2cb8; BYTE $0x87 // vfmadd231ps (%rdi,%rax,4){1to16}, %zmm6, %zmm5
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x1c // vmovaps (%r12,%rbx), %zmm6
+	LONG $0x584dd262; WORD $0x66b8; BYTE $0x01 // vfmadd231ps 4(%r14){1to16}, %zmm6, %zmm4
+	QUAD $0x01865cb8584dd262 // vfmadd231ps 4(%r14,%rax,4){1to16}, %zmm6, %zmm3
+	QUAD $0x01c654b8584dd262 // vfmadd231ps 4(%r14,%rax,8){1to16}, %zmm6, %zmm2
+	QUAD $0x01814cb8584dd262 // vfmadd231ps 4(%r9,%rax,4){1to16}, %zmm6, %zmm1
+	QUAD $0x01c144b8584dd262 // vfmadd231ps 4(%r9,%rax,8){1to16}, %zmm6, %zmm0
+	QUAD $0x01c76cb8584dd262 // vfmadd231ps 4(%r15,%rax,8){1to16}, %zmm6, %zmm5
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x04 // vmovaps (%r12,%r8), %zmm6
+	LONG $0x584dd262; WORD $0x66b8; BYTE $0x02 // vfmadd231ps 8(%r14){1to16}, %zmm6, %zmm4
+	QUAD $0x02865cb8584dd262 // vfmadd231ps 8(%r14,%rax,4){1to16}, %zmm6, %zmm3
+	QUAD $0x02c654b8584dd262 // vfmadd231ps 8(%r14,%rax,8){1to16}, %zmm6, %zmm2
+	QUAD $0x02814cb8584dd262 // vfmadd231ps 8(%r9,%rax,4){1to16}, %zmm6, %zmm1
+	QUAD $0x02c144b8584dd262 // vfmadd231ps 8(%r9,%rax,8){1to16}, %zmm6, %zmm0
+	LONG $0xc049180f // prefetcht0 -64(%rcx)
+	QUAD $0x02c76cb8584dd262 // vfmadd231ps 8(%r15,%rax,8){1to16}, %zmm6, %zmm5
+	LONG $0x487c9162; WORD $0x3428; BYTE $0x14 // vmovaps (%r12,%r10), %zmm6
+	LONG $0x584dd262; WORD $0x66b8; BYTE $0x03 // vfmadd231ps 12(%r14){1to16}, %zmm6, %zmm4
+	QUAD $0x03865cb8584dd262 // vfmadd231ps 12(%r14,%rax,4){1to16}, %zmm6, %zmm3
+	QUAD $0x03c654b8584dd262 // vfmadd231ps 12(%r14,%rax,8){1to16}, %zmm6, %zmm2
+	QUAD $0x03814cb8584dd262 // vfmadd231ps 12(%r9,%rax,4){1to16}, %zmm6, %zmm1
+	QUAD $0x03c144b8584dd262 // vfmadd231ps 12(%r9,%rax,8){1to16}, %zmm6, %zmm0
+	QUAD $0x03c76cb8584dd262 // vfmadd231ps 12(%r15,%rax,8){1to16}, %zmm6, %zmm5
+	WORD $0x180f; BYTE $0x09 // prefetcht0 (%rcx)
+	LONG $0x10c68349 // addq $16, %r14
+	LONG $0x044b8d4d // leaq 4(%r11), %r9
+	LONG $0x08c38349 // addq $8, %r11
+	LONG $0x60c18348 // addq $96, %rcx
+	WORD $0x0149; BYTE $0xf4 // addq %rsi, %r12
+	WORD $0x3949; BYTE $0xc3 // cmpq %rax, %r11
+	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
+	LONG $0xfef98e0f; WORD $0xffff // jle .LBB45_151
+	// .LBB45_134:
+	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
+	WORD $0x294c; BYTE $0xc9 // subq %r9, %rcx
+	LONG $0x985d8b48 // movq -104(%rbp), %rbx
+	WORD $0x7d7e // jle .LBB45_135
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	LONG $0x30738b49 // movq 48(%r11), %rsi
+	LONG $0x06e6c148 // shlq $6, %rsi
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_153:
+	LONG $0x863c8d4b // leaq (%r14,%r8,4), %rdi
+	LONG $0x487cd162; WORD $0x3428; BYTE $0x24 // vmovaps (%r12), %zmm6
+	LONG $0x584d9262; WORD $0x24b8; BYTE $0x86 // vfmadd231ps (%r14,%r8,4){1to16}, %zmm6, %zmm4
+	LONG $0x584df262; WORD $0x1cb8; BYTE $0x3a // vfmadd231ps (%rdx,%rdi){1to16}, %zmm6, %zmm3
+	WORD $0x0148; BYTE $0xd7 // addq %rdx, %rdi
+	LONG $0x584df262; WORD $0x14b8; BYTE $0x3a // vfmadd231ps (%rdx,%rdi){1to16}, %zmm6, %zmm2
+	WORD $0x0148; BYTE $0xd7 // addq %rdx, %rdi
+	LONG $0x584df262; WORD $0x0cb8; BYTE $0x3a // vfmadd231ps (%rdx,%rdi){1to16}, %zmm6, %zmm1
+	WORD $0x0148; BYTE $0xd7 // addq %rdx, %rdi
+	LONG $0x584df262; WORD $0x04b8; BYTE $0x3a // vfmadd231ps (%rdx,%rdi){1to16}, %zmm6, %zmm0
+	WORD $0x0148; BYTE $0xd7 // addq %rdx, %rdi
+	LONG $0x584df262; WORD $0x2cb8; BYTE $0x3a // vfmadd231ps (%rdx,%rdi){1to16}, %zmm6, %zmm5
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	WORD $0x0149; BYTE $0xf4 // addq %rsi, %r12
+	WORD $0x394c; BYTE $0xc1 // cmpq %r8, %rcx
+	WORD $0xb475 // jne .LBB45_153
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	LONG $0xfccb850f; WORD $0xffff // jne .LBB45_156
+	WORD $0x16eb // jmp .LBB45_155
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_135:
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	LONG $0xfcb3850f; WORD $0xffff // jne .LBB45_156
+	// .LBB45_155:
+	LONG $0xb8658b4c // movq -72(%rbp), %r12
+	LONG $0xa0758b4c // movq -96(%rbp), %r14
+	LONG $0xfffd50e9; BYTE $0xff // jmp .LBB45_157
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_137:
+	QUAD $0x04fffffed0bd8348 // cmpq $4, -304(%rbp)
+	LONG $0xfad28f0f; WORD $0xffff // jg .LBB45_149
+	QUAD $0x02fffffed0bd8348 // cmpq $2, -304(%rbp)
+	LONG $0x02548e0f; WORD $0x0000 // jle .LBB45_139
+	LONG $0xb07d8348; BYTE $0x00 // cmpq $0, -80(%rbp)
+	LONG $0xfab98e0f; WORD $0xffff // jle .LBB45_149
+	LONG $0xd0758b48 // movq -48(%rbp), %rsi
+	LONG $0x30468b48 // movq 48(%rsi), %rax
+	LONG $0x504e8b48 // movq 80(%rsi), %rcx
+	LONG $0x30958b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0x807d8b48 // movq -128(%rbp), %rdi
+	WORD $0x0148; BYTE $0xfa // addq %rdi, %rdx
+	LONG $0x685e8b48 // movq 104(%rsi), %rbx
+	LONG $0x38858b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r8
+	QUAD $0xfffffef085af0f4c // imulq -272(%rbp), %r8
+	LONG $0xf8b58b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rsi
+	WORD $0x0149; BYTE $0xf0 // addq %rsi, %r8
+	LONG $0x4085894c; WORD $0xffff; BYTE $0xff // movq %r8, -192(%rbp)
+	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
+	LONG $0xc6af0f4c // imulq %rsi, %r8
+	WORD $0x8948; BYTE $0xc6 // movq %rax, %rsi
+	QUAD $0xfffffec0b5af0f48 // imulq -320(%rbp), %rsi
+	WORD $0x8949; BYTE $0xc1 // movq %rax, %r9
+	QUAD $0xfffffea08daf0f4c // imulq -352(%rbp), %r9
+	WORD $0x8949; BYTE $0xc3 // movq %rax, %r11
+	QUAD $0xfffffea89daf0f4c // imulq -344(%rbp), %r11
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xb0b58b4c; WORD $0xfffe; BYTE $0xff // movq -336(%rbp), %r14
+	LONG $0xf1af0f4c // imulq %rcx, %r14
+	WORD $0x0149; BYTE $0xfe // addq %rdi, %r14
+	LONG $0xb8bd8b4c; WORD $0xfffe; BYTE $0xff // movq -328(%rbp), %r15
+	LONG $0xf9af0f4c // imulq %rcx, %r15
+	WORD $0x0149; BYTE $0xff // addq %rdi, %r15
+	LONG $0xc8a58b4c; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %r12
+	LONG $0xe1af0f4c // imulq %rcx, %r12
+	WORD $0x0149; BYTE $0xfc // addq %rdi, %r12
+	LONG $0x0001ba41; WORD $0x0000 // movl $1, %r10d
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0xa845894c // movq %r8, -88(%rbp)
+	LONG $0x06e6c148 // shlq $6, %rsi
+	LONG $0x98758948 // movq %rsi, -104(%rbp)
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x588d894c; WORD $0xffff; BYTE $0xff // movq %r9, -168(%rbp)
+	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0x709d894c; WORD $0xffff; BYTE $0xff // movq %r11, -144(%rbp)
+	LONG $0x608d8b4c; WORD $0xffff; BYTE $0xff // movq -160(%rbp), %r9
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	LONG $0x789d8948; WORD $0xffff; BYTE $0xff // movq %rbx, -136(%rbp)
+	WORD $0x51eb // jmp .LBB45_160
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB45_165:
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0x9045034c // addq -112(%rbp), %r8
+	LONG $0xa8758b48 // movq -88(%rbp), %rsi
+	LONG $0x487cb162; WORD $0x1429; BYTE $0x06 // vmovaps %zmm2, (%rsi,%r8)
+	LONG $0x98758b48 // movq -104(%rbp), %rsi
+	LONG $0x487cb162; WORD $0x0c29; BYTE $0x06 // vmovaps %zmm1, (%rsi,%r8)
+	LONG $0x58b58b48; WORD $0xffff; BYTE $0xff // movq -168(%rbp), %rsi
+	LONG $0x487cb162; WORD $0x0429; BYTE $0x06 // vmovaps %zmm0, (%rsi,%r8)
+	LONG $0x70b58b48; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %rsi
+	LONG $0x487cb162; WORD $0x1c29; BYTE $0x06 // vmovaps %zmm3, (%rsi,%r8)
+	LONG $0x01558d4d // leaq 1(%r13), %r10
+	LONG $0x40c18349 // addq $64, %r9
+	WORD $0x894d; BYTE $0xe8 // movq %r13, %r8
+	LONG $0xb06d3b4c // cmpq -80(%rbp), %r13
+	LONG $0xf991840f; WORD $0xffff // je .LBB45_149
+	// .LBB45_160:
+	LONG $0xc0758b48 // movq -64(%rbp), %rsi
+	LONG $0x30bd8b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rdi
+	LONG $0x487df262; WORD $0x1418; BYTE $0x3e // vbroadcastss (%rsi,%rdi), %zmm2
+	QUAD $0x013e4c18487df262 // vbroadcastss 4(%rsi,%rdi), %zmm1
+	QUAD $0x023e4418487df262 // vbroadcastss 8(%rsi,%rdi), %zmm0
+	WORD $0x894d; BYTE $0xd5 // movq %r10, %r13
+	QUAD $0x033e5c18487df262 // vbroadcastss 12(%rsi,%rdi), %zmm3
+	WORD $0x8548; BYTE $0xc9 // testq %rcx, %rcx
+	WORD $0x3c7e // jle .LBB45_163
+	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
+	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_162:
+	LONG $0x487cd162; WORD $0x2328 // vmovaps (%r11), %zmm4
+	LONG $0x585db262; WORD $0x14b8; BYTE $0x92 // vfmadd231ps (%rdx,%r10,4){1to16}, %zmm4, %zmm2
+	LONG $0x585d9262; WORD $0x0cb8; BYTE $0x94 // vfmadd231ps (%r12,%r10,4){1to16}, %zmm4, %zmm1
+	LONG $0x585d9262; WORD $0x04b8; BYTE $0x97 // vfmadd231ps (%r15,%r10,4){1to16}, %zmm4, %zmm0
+	LONG $0x585d9262; WORD $0x1cb8; BYTE $0x96 // vfmadd231ps (%r14,%r10,4){1to16}, %zmm4, %zmm3
+	WORD $0xff49; BYTE $0xc2 // incq %r10
+	WORD $0x0149; BYTE $0xc3 // addq %rax, %r11
+	WORD $0x394c; BYTE $0xd1 // cmpq %r10, %rcx
+	WORD $0xd375 // jne .LBB45_162
+	// .LBB45_163:
+	WORD $0x8548; BYTE $0xdb // testq %rbx, %rbx
+	LONG $0xff3a840f; WORD $0xffff // je .LBB45_165
+	LONG $0xa06d894c // movq %r13, -96(%rbp)
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
-	LONG $0xffff05e9; BYTE $0xff // jmp .LBB45_208
-	// .LBB45_28:
+	LONG $0x4055634d // movslq 64(%r13), %r10
+	LONG $0xb84d894c // movq %r9, -72(%rbp)
+	LONG $0x408d8b4c; WORD $0xffff; BYTE $0xff // movq -192(%rbp), %r9
+	WORD $0x894d; BYTE $0xcb // movq %r9, %r11
+	LONG $0xdaaf0f4d // imulq %r10, %r11
+	WORD $0x0149; BYTE $0xdb // addq %rbx, %r11
+	LONG $0x445d6349 // movslq 68(%r13), %rbx
+	LONG $0xd8af0f49 // imulq %r8, %rbx
+	LONG $0x1b348d49 // leaq (%r11,%rbx), %rsi
+	LONG $0xc8758948 // movq %rsi, -56(%rbp)
+	LONG $0x48756349 // movslq 72(%r13), %rsi
+	LONG $0xceaf0f4c // imulq %rsi, %r9
+	LONG $0x704d034d // addq 112(%r13), %r9
+	LONG $0x4c6d634d // movslq 76(%r13), %r13
+	LONG $0xe8af0f4d // imulq %r8, %r13
+	LONG $0x487cb162; WORD $0x2428; BYTE $0x1b // vmovaps (%rbx,%r11), %zmm4
+	QUAD $0x000d54a8485d9262 // vfmadd213ps (%r13,%r9), %zmm4, %zmm2
+	WORD $0x014d; BYTE $0xe9 // addq %r13, %r9
+	LONG $0xa06d8b4c // movq -96(%rbp), %r13
+	LONG $0xc87d8b48 // movq -56(%rbp), %rdi
+	LONG $0x487cd162; WORD $0x2428; BYTE $0x3a // vmovaps (%r10,%rdi), %zmm4
+	LONG $0x485db262; WORD $0x0ca8; BYTE $0x0e // vfmadd213ps (%rsi,%r9), %zmm4, %zmm1
+	LONG $0x487cb162; WORD $0x2428; BYTE $0x57 // vmovaps (%rdi,%r10,2), %zmm4
+	LONG $0x485dd262; WORD $0x04a8; BYTE $0x71 // vfmadd213ps (%r9,%rsi,2), %zmm4, %zmm0
+	LONG $0x52148d4f // leaq (%r10,%r10,2), %r10
+	LONG $0x487cb162; WORD $0x2428; BYTE $0x17 // vmovaps (%rdi,%r10), %zmm4
+	LONG $0x76348d48 // leaq (%rsi,%rsi,2), %rsi
+	LONG $0x485dd262; WORD $0x1ca8; BYTE $0x31 // vfmadd213ps (%r9,%rsi), %zmm4, %zmm3
+	LONG $0xb84d8b4c // movq -72(%rbp), %r9
+	LONG $0x789d8b48; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %rbx
+	LONG $0xfffe99e9; BYTE $0xff // jmp .LBB45_165
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_139:
+	LONG $0xb07d8b48 // movq -80(%rbp), %rdi
+	LONG $0x02ff8348 // cmpq $2, %rdi
+	LONG $0x01898d0f; WORD $0x0000 // jge .LBB45_166
+	WORD $0xc031 // xorl %eax, %eax
+	// .LBB45_141:
+	WORD $0x3948; BYTE $0xf8 // cmpq %rdi, %rax
+	LONG $0xf8578d0f; WORD $0xffff // jge .LBB45_149
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	LONG $0x01cf8349 // orq $1, %r15
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x304f8b48 // movq 48(%rdi), %rcx
+	LONG $0x50578b48 // movq 80(%rdi), %rdx
+	LONG $0x30b58b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0x80458b4c // movq -128(%rbp), %r8
+	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
+	LONG $0x684f8b4c // movq 104(%rdi), %r9
+	LONG $0x38958b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r10
+	QUAD $0xfffffef095af0f4c // imulq -272(%rbp), %r10
+	LONG $0xf8bd8b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rdi
+	WORD $0x0149; BYTE $0xfa // addq %rdi, %r10
+	LONG $0xa855894c // movq %r10, -88(%rbp)
+	WORD $0x8949; BYTE $0xca // movq %rcx, %r10
+	LONG $0xd7af0f4c // imulq %rdi, %r10
+	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
+	QUAD $0xfffffec0bdaf0f48 // imulq -320(%rbp), %rdi
+	WORD $0x8948; BYTE $0xc3 // movq %rax, %rbx
+	LONG $0x06e3c148 // shlq $6, %rbx
+	LONG $0x609d0348; WORD $0xffff; BYTE $0xff // addq -160(%rbp), %rbx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0xc8b58b4c; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %r14
+	LONG $0xf2af0f4c // imulq %rdx, %r14
+	WORD $0x014d; BYTE $0xc6 // addq %r8, %r14
+	LONG $0x06e2c149 // shlq $6, %r10
+	LONG $0xb855894c // movq %r10, -72(%rbp)
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0xa07d8948 // movq %rdi, -96(%rbp)
+	LONG $0xc84d894c // movq %r9, -56(%rbp)
+	WORD $0x3ceb // jmp .LBB45_143
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_148:
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0x90450348 // addq -112(%rbp), %rax
+	LONG $0xb87d8b48 // movq -72(%rbp), %rdi
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x07 // vmovaps %zmm0, (%rdi,%rax)
+	LONG $0xa07d8b48 // movq -96(%rbp), %rdi
+	LONG $0x487cf162; WORD $0x0c29; BYTE $0x07 // vmovaps %zmm1, (%rdi,%rax)
+	LONG $0x017b8d4d // leaq 1(%r11), %r15
+	LONG $0x40c38348 // addq $64, %rbx
+	WORD $0x894c; BYTE $0xd8 // movq %r11, %rax
+	LONG $0xb05d3b4c // cmpq -80(%rbp), %r11
+	LONG $0xf78d840f; WORD $0xffff // je .LBB45_149
+	// .LBB45_143:
+	LONG $0xc07d8b48 // movq -64(%rbp), %rdi
+	LONG $0x30858b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r8
+	LONG $0x487db262; WORD $0x0418; BYTE $0x07 // vbroadcastss (%rdi,%r8), %zmm0
+	WORD $0x894d; BYTE $0xfb // movq %r15, %r11
+	QUAD $0x01074c18487db262 // vbroadcastss 4(%rdi,%r8), %zmm1
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	WORD $0x2a7e // jle .LBB45_146
+	WORD $0x8949; BYTE $0xdf // movq %rbx, %r15
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB45_145:
+	LONG $0x487cd162; WORD $0x1728 // vmovaps (%r15), %zmm2
+	LONG $0x586db262; WORD $0x04b8; BYTE $0xa6 // vfmadd231ps (%rsi,%r12,4){1to16}, %zmm2, %zmm0
+	LONG $0x586d9262; WORD $0x0cb8; BYTE $0xa6 // vfmadd231ps (%r14,%r12,4){1to16}, %zmm2, %zmm1
+	WORD $0xff49; BYTE $0xc4 // incq %r12
+	WORD $0x0149; BYTE $0xcf // addq %rcx, %r15
+	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
+	WORD $0xe175 // jne .LBB45_145
+	// .LBB45_146:
+	WORD $0x854d; BYTE $0xc9 // testq %r9, %r9
+	LONG $0xff78840f; WORD $0xffff // je .LBB45_148
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x407f634c // movslq 64(%rdi), %r15
+	LONG $0xa8458b4c // movq -88(%rbp), %r8
+	WORD $0x894d; BYTE $0xc4 // movq %r8, %r12
+	LONG $0xe7af0f4d // imulq %r15, %r12
+	WORD $0x014d; BYTE $0xcc // addq %r9, %r12
+	LONG $0x446f634c // movslq 68(%rdi), %r13
+	LONG $0xe8af0f4c // imulq %rax, %r13
+	LONG $0x2c0c8d4f // leaq (%r12,%r13), %r9
+	LONG $0x4857634c // movslq 72(%rdi), %r10
+	LONG $0xc2af0f4d // imulq %r10, %r8
+	LONG $0x7047034c // addq 112(%rdi), %r8
+	LONG $0x4c7f6348 // movslq 76(%rdi), %rdi
+	LONG $0xf8af0f48 // imulq %rax, %rdi
+	QUAD $0x00255428487c9162 // vmovaps (%r13,%r12), %zmm2
+	LONG $0x486db262; WORD $0x04a8; BYTE $0x07 // vfmadd213ps (%rdi,%r8), %zmm2, %zmm0
+	WORD $0x014c; BYTE $0xc7 // addq %r8, %rdi
+	LONG $0x487c9162; WORD $0x1428; BYTE $0x0f // vmovaps (%r15,%r9), %zmm2
+	LONG $0xc84d8b4c // movq -56(%rbp), %r9
+	LONG $0x486dd262; WORD $0x0ca8; BYTE $0x3a // vfmadd213ps (%r10,%rdi), %zmm2, %zmm1
+	LONG $0xffff19e9; BYTE $0xff // jmp .LBB45_148
+	// .LBB45_166:
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x30488b48 // movq 48(%rax), %rcx
+	LONG $0x50508b48 // movq 80(%rax), %rdx
+	LONG $0x30b58b48; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %rsi
+	LONG $0xf2af0f48 // imulq %rdx, %rsi
+	LONG $0x80458b4c // movq -128(%rbp), %r8
+	WORD $0x014c; BYTE $0xc6 // addq %r8, %rsi
+	LONG $0x68408b48 // movq 104(%rax), %rax
+	LONG $0xb8458948 // movq %rax, -72(%rbp)
+	LONG $0x388d8b4c; WORD $0xffff; BYTE $0xff // movq -200(%rbp), %r9
+	QUAD $0xfffffef08daf0f4c // imulq -272(%rbp), %r9
+	LONG $0xf8858b48; WORD $0xfffe; BYTE $0xff // movq -264(%rbp), %rax
+	WORD $0x0149; BYTE $0xc1 // addq %rax, %r9
+	LONG $0x984d894c // movq %r9, -104(%rbp)
+	WORD $0x8949; BYTE $0xc9 // movq %rcx, %r9
+	LONG $0xc8af0f4c // imulq %rax, %r9
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	QUAD $0xfffffec085af0f48 // imulq -320(%rbp), %rax
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0xc89d8b48; WORD $0xfffe; BYTE $0xff // movq -312(%rbp), %rbx
+	LONG $0xdaaf0f48 // imulq %rdx, %rbx
+	WORD $0x014c; BYTE $0xc3 // addq %r8, %rbx
+	LONG $0x0002bb41; WORD $0x0000 // movl $2, %r11d
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0xc84d894c // movq %r9, -56(%rbp)
+	LONG $0x06e0c148 // shlq $6, %rax
+	LONG $0xa8458948 // movq %rax, -88(%rbp)
+	LONG $0xd8958b4c; WORD $0xfffe; BYTE $0xff // movq -296(%rbp), %r10
+	WORD $0x3145; BYTE $0xff // xorl %r15d, %r15d
+	WORD $0x42eb // jmp .LBB45_167
+	// .LBB45_173:
+	LONG $0x06e7c149 // shlq $6, %r15
+	LONG $0x907d034c // addq -112(%rbp), %r15
+	LONG $0xc8458b4c // movq -56(%rbp), %r8
+	LONG $0x487c9162; WORD $0x1c29; BYTE $0x38 // vmovaps %zmm3, (%r8,%r15)
+	QUAD $0x01384c29487c9162 // vmovaps %zmm1, 64(%r8,%r15)
+	LONG $0xa8458b4c // movq -88(%rbp), %r8
+	LONG $0x487c9162; WORD $0x1429; BYTE $0x38 // vmovaps %zmm2, (%r8,%r15)
+	QUAD $0x01384429487c9162 // vmovaps %zmm0, 64(%r8,%r15)
+	LONG $0x02588d4c // leaq 2(%rax), %r11
+	LONG $0x80ea8349 // subq $-128, %r10
+	WORD $0x8949; BYTE $0xc7 // movq %rax, %r15
+	WORD $0x3949; BYTE $0xfb // cmpq %rdi, %r11
+	LONG $0xfdae8f0f; WORD $0xffff // jg .LBB45_141
+	// .LBB45_167:
+	LONG $0xc0458b4c // movq -64(%rbp), %r8
+	LONG $0x308d8b4c; WORD $0xffff; BYTE $0xff // movq -208(%rbp), %r9
+	LONG $0x487d9262; WORD $0x0c18; BYTE $0x08 // vbroadcastss (%r8,%r9), %zmm1
+	WORD $0x894c; BYTE $0xd8 // movq %r11, %rax
+	QUAD $0x01084418487d9262 // vbroadcastss 4(%r8,%r9), %zmm0
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	WORD $0x6c7e // jle .LBB45_168
+	WORD $0x894d; BYTE $0xd3 // movq %r10, %r11
+	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
+	LONG $0x487cf162; WORD $0xd928 // vmovaps %zmm1, %zmm3
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	QUAD $0x000000841f0f2e66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_170:
+	LONG $0x487db262; WORD $0x2418; BYTE $0xa6 // vbroadcastss (%rsi,%r12,4), %zmm4
+	LONG $0x487cd162; WORD $0x6b28; BYTE $0xff // vmovaps -64(%r11), %zmm5
+	LONG $0x487cd162; WORD $0x3328 // vmovaps (%r11), %zmm6
+	LONG $0x485df262; WORD $0xddb8 // vfmadd231ps %zmm5, %zmm4, %zmm3
+	LONG $0x484df262; WORD $0xccb8 // vfmadd231ps %zmm4, %zmm6, %zmm1
+	LONG $0x487db262; WORD $0x2418; BYTE $0xa3 // vbroadcastss (%rbx,%r12,4), %zmm4
+	LONG $0x485df262; WORD $0xd5b8 // vfmadd231ps %zmm5, %zmm4, %zmm2
+	LONG $0x485df262; WORD $0xc6b8 // vfmadd231ps %zmm6, %zmm4, %zmm0
+	WORD $0xff49; BYTE $0xc4 // incq %r12
+	WORD $0x0149; BYTE $0xcb // addq %rcx, %r11
+	WORD $0x394c; BYTE $0xe2 // cmpq %r12, %rdx
+	WORD $0xc275 // jne .LBB45_170
+	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
+	WORD $0x2275 // jne .LBB45_172
+	LONG $0xffff36e9; BYTE $0xff // jmp .LBB45_173
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB45_168:
+	LONG $0x487cf162; WORD $0xd028 // vmovaps %zmm0, %zmm2
+	LONG $0x487cf162; WORD $0xd928 // vmovaps %zmm1, %zmm3
+	LONG $0xb87d8348; BYTE $0x00 // cmpq $0, -72(%rbp)
+	LONG $0xff19840f; WORD $0xffff // je .LBB45_173
+	// .LBB45_172:
+	LONG $0xd0758b4c // movq -48(%rbp), %r14
+	LONG $0x405e634d // movslq 64(%r14), %r11
+	LONG $0xa055894c // movq %r10, -96(%rbp)
+	LONG $0x98558b4c // movq -104(%rbp), %r10
+	WORD $0x894d; BYTE $0xd5 // movq %r10, %r13
+	LONG $0xebaf0f4d // imulq %r11, %r13
+	LONG $0xb86d034c // addq -72(%rbp), %r13
+	LONG $0x4466634d // movslq 68(%r14), %r12
+	WORD $0x894d; BYTE $0xf8 // movq %r15, %r8
+	LONG $0xc4af0f4d // imulq %r12, %r8
+	LONG $0x283c8d4b // leaq (%r8,%r13), %rdi
+	LONG $0x484e634d // movslq 72(%r14), %r9
+	LONG $0xd1af0f4d // imulq %r9, %r10
+	LONG $0x7056034d // addq 112(%r14), %r10
+	LONG $0x487c9162; WORD $0x2428; BYTE $0x28 // vmovaps (%r8,%r13), %zmm4
+	LONG $0x4c46634d // movslq 76(%r14), %r8
+	WORD $0x894d; BYTE $0xfd // movq %r15, %r13
+	LONG $0xe8af0f4d // imulq %r8, %r13
+	QUAD $0x00155ca8485d9262 // vfmadd213ps (%r13,%r10), %zmm4, %zmm3
+	WORD $0x014d; BYTE $0xea // addq %r13, %r10
+	LONG $0x487cd162; WORD $0x2428; BYTE $0x3c // vmovaps (%r12,%rdi), %zmm4
+	LONG $0x487cd162; WORD $0x2c28; BYTE $0x3b // vmovaps (%r11,%rdi), %zmm5
+	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
+	LONG $0x485d9262; WORD $0x0ca8; BYTE $0x10 // vfmadd213ps (%r8,%r10), %zmm4, %zmm1
+	LONG $0x48559262; WORD $0x14a8; BYTE $0x11 // vfmadd213ps (%r9,%r10), %zmm5, %zmm2
+	LONG $0x487cd162; WORD $0x2428; BYTE $0x3c // vmovaps (%r12,%rdi), %zmm4
+	LONG $0x0a3c8d4b // leaq (%r10,%r9), %rdi
+	LONG $0xa0558b4c // movq -96(%rbp), %r10
+	LONG $0x485dd262; WORD $0x04a8; BYTE $0x38 // vfmadd213ps (%r8,%rdi), %zmm4, %zmm0
+	LONG $0xb07d8b48 // movq -80(%rbp), %rdi
+	LONG $0xfffe88e9; BYTE $0xff // jmp .LBB45_173
+	// .LBB45_247:
 	LONG $0x38c48148; WORD $0x0001; BYTE $0x00 // addq $312, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
@@ -6508,7 +8327,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// pack:
 	BYTE $0x55 // pushq %rbp
@@ -7384,11 +9203,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894c; BYTE $0xe0 // movq %r12, %rax
 	LONG $0xfce08348 // andq $-4, %rax
 	LONG $0x08858948; WORD $0xffff; BYTE $0xff // movq %rax, -248(%rbp)
-	QUAD $0x0000875f0d6ffdc5 // vmovdqa .LCPI48_3(%rip), %ymm1
-	QUAD $0x00857615597de2c4; BYTE $0x00 // vpbroadcastq .LCPI48_4(%rip), %ymm2
-	QUAD $0x858c1d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_0(%rip), %zmm3
-	QUAD $0x85c2256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_1(%rip), %zmm4
-	QUAD $0x85682d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI48_2(%rip), %zmm5
+	QUAD $0x00008c3f0d6ffdc5 // vmovdqa .LCPI48_3(%rip), %ymm1
+	QUAD $0x008a5615597de2c4; BYTE $0x00 // vpbroadcastq .LCPI48_4(%rip), %ymm2
+	QUAD $0x8a6c1d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_0(%rip), %zmm3
+	QUAD $0x8aa2256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI48_1(%rip), %zmm4
+	QUAD $0x8a482d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI48_2(%rip), %zmm5
 	QUAD $0x00000000bd0c8d4c // leaq (,%rdi,4), %r9
 	LONG $0x04048d4b // leaq (%r12,%r8), %rax
 	LONG $0x90858948; WORD $0xfffe; BYTE $0xff // movq %rax, -368(%rbp)
@@ -8018,11 +9837,11 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x894d; BYTE $0xf1 // movq %r14, %r9
 	LONG $0xfce18349 // andq $-4, %r9
 	LONG $0x388d894c; WORD $0xffff; BYTE $0xff // movq %r9, -200(%rbp)
-	QUAD $0x00007d140d6ffdc5 // vmovdqa .LCPI49_3(%rip), %ymm1
-	QUAD $0x007b2b15597de2c4; BYTE $0x00 // vpbroadcastq .LCPI49_4(%rip), %ymm2
-	QUAD $0x7bc11d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI49_0(%rip), %zmm3
-	QUAD $0x7bf7256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI49_1(%rip), %zmm4
-	QUAD $0x7b1d2d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI49_2(%rip), %zmm5
+	QUAD $0x000081f40d6ffdc5 // vmovdqa .LCPI49_3(%rip), %ymm1
+	QUAD $0x00800b15597de2c4; BYTE $0x00 // vpbroadcastq .LCPI49_4(%rip), %ymm2
+	QUAD $0x80a11d6f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI49_0(%rip), %zmm3
+	QUAD $0x80d7256f48fdf162; WORD $0x0000 // vmovdqa64 .LCPI49_1(%rip), %zmm4
+	QUAD $0x7ffd2d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI49_2(%rip), %zmm5
 	QUAD $0x000000009d248d4c // leaq (,%rbx,4), %r12
 	QUAD $0x00000000a045c748 // movq $0, -96(%rbp)
 	LONG $0x708d8b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r9
@@ -8891,7 +10710,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x2041; BYTE $0xda // andb %bl, %r10b
 	LONG $0x06e1c148 // shlq $6, %rcx
 	WORD $0x3145; BYTE $0xdb // xorl %r11d, %r11d
-	QUAD $0x6feb0d66487df162; WORD $0x0000 // vpcmpgtd .LCPI56_0(%rip), %zmm0, %k1
+	QUAD $0x74cb0d66487df162; WORD $0x0000 // vpcmpgtd .LCPI56_0(%rip), %zmm0, %k1
 	WORD $0x8948; BYTE $0xd3 // movq %rdx, %rbx
 	LONG $0x06e3c148 // shlq $6, %rbx
 	WORD $0x1beb // jmp .LBB56_2
@@ -8975,7 +10794,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8949; BYTE $0xf0 // movq %rsi, %r8
 	LONG $0x06e0c149 // shlq $6, %r8
 	WORD $0x014c; BYTE $0xc2 // addq %r8, %rdx
-	QUAD $0x00006f910528fcc5 // vmovaps .LCPI57_1(%rip), %ymm0
+	QUAD $0x000074710528fcc5 // vmovaps .LCPI57_1(%rip), %ymm0
 	BYTE $0x90 // nothing, up to a multiple of 16
 	// .LBB57_8:
 	LONG $0xc846fdc5 // kxnorb %k0, %k0, %k1
@@ -9054,7 +10873,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e1c149 // shlq $6, %r9
 	LONG $0x0a3c8d4a // leaq (%rdx,%r9), %rdi
 	WORD $0x3145; BYTE $0xd2 // xorl %r10d, %r10d
-	QUAD $0x6db80528487cf162; WORD $0x0000 // vmovaps .LCPI57_0(%rip), %zmm0
+	QUAD $0x72980528487cf162; WORD $0x0000 // vmovaps .LCPI57_0(%rip), %zmm0
 	WORD $0x8949; BYTE $0xd3 // movq %rdx, %r11
 	LONG $0x00441f0f; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB57_10:
@@ -9933,76 +11752,175 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x5541 // pushq %r13
 	WORD $0x5441 // pushq %r12
 	BYTE $0x53 // pushq %rbx
-	LONG $0x10ec8348 // subq $16, %rsp
+	LONG $0x70ec8348 // subq $112, %rsp
 	LONG $0x28478b48 // movq 40(%rdi), %rax
-	LONG $0xc8458948 // movq %rax, -56(%rbp)
-	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
-	LONG $0x00d88e0f; WORD $0x0000 // jle .LBB59_11
-	LONG $0x084f8b48 // movq 8(%rdi), %rcx
-	LONG $0x60578b48 // movq 96(%rdi), %rdx
-	QUAD $0x00000000d045c748 // movq $0, -48(%rbp)
-	WORD $0x21eb // jmp .LBB59_2
-	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
-	// .LBB59_10:
-	LONG $0xd0758b48 // movq -48(%rbp), %rsi
-	WORD $0xff48; BYTE $0xc6 // incq %rsi
-	LONG $0xd0758948 // movq %rsi, -48(%rbp)
-	LONG $0xc8753b48 // cmpq -56(%rbp), %rsi
-	LONG $0x00a5840f; WORD $0x0000 // je .LBB59_11
+	LONG $0x98458948 // movq %rax, -104(%rbp)
+	LONG $0x02f88348 // cmpq $2, %rax
+	LONG $0xd07d8948 // movq %rdi, -48(%rbp)
+	LONG $0x026c8d0f; WORD $0x0000 // jge .LBB59_11
+	WORD $0xc931 // xorl %ecx, %ecx
 	// .LBB59_2:
-	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
-	WORD $0xe67e // jle .LBB59_10
-	LONG $0x30478b4c // movq 48(%rdi), %r8
-	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
-	WORD $0x15eb // jmp .LBB59_4
-	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
-	// .LBB59_9:
-	WORD $0xff49; BYTE $0xc1 // incq %r9
-	WORD $0x3949; BYTE $0xd1 // cmpq %rdx, %r9
-	WORD $0xc874 // je .LBB59_10
+	LONG $0x984d3b48 // cmpq -104(%rbp), %rcx
+	LONG $0x024e8d0f; WORD $0x0000 // jge .LBB59_45
+	WORD $0x8948; BYTE $0xc8 // movq %rcx, %rax
+	LONG $0x01c88348 // orq $1, %rax
+	LONG $0x60778b4c // movq 96(%rdi), %r14
+	LONG $0x78b5894c; WORD $0xffff; BYTE $0xff // movq %r14, -136(%rbp)
+	WORD $0x1feb // jmp .LBB59_4
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_44:
+	LONG $0x904d8b48 // movq -112(%rbp), %rcx
+	LONG $0x01418d48 // leaq 1(%rcx), %rax
+	LONG $0x984d3b48 // cmpq -104(%rbp), %rcx
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x021b840f; WORD $0x0000 // je .LBB59_45
 	// .LBB59_4:
-	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
-	WORD $0xf37e // jle .LBB59_9
-	LONG $0x3857634c // movslq 56(%rdi), %r10
-	LONG $0x55af0f4c; BYTE $0xd0 // imulq -48(%rbp), %r10
-	LONG $0x1057034c // addq 16(%rdi), %r10
-	LONG $0x405f634c // movslq 64(%rdi), %r11
-	LONG $0xd9af0f4d // imulq %r9, %r11
-	LONG $0x185f034c // addq 24(%rdi), %r11
-	LONG $0x50778b48 // movq 80(%rdi), %rsi
-	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
-	WORD $0x17eb // jmp .LBB59_6
-	BYTE $0x90 // nothing, up to a multiple of 16
-	// .LBB59_7:
-	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
-	// .LBB59_8:
-	LONG $0x487cf162; WORD $0x0129 // vmovaps %zmm0, (%rcx)
-	LONG $0x40c18348 // addq $64, %rcx
-	WORD $0xff49; BYTE $0xc6 // incq %r14
-	WORD $0x394d; BYTE $0xc6 // cmpq %r8, %r14
-	WORD $0xba74 // je .LBB59_9
+	LONG $0x90458948 // movq %rax, -112(%rbp)
+	LONG $0x02fe8349 // cmpq $2, %r14
+	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
+	LONG $0x00c88d0f; WORD $0x0000 // jge .LBB59_32
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
 	// .LBB59_6:
-	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
-	WORD $0xe57e // jle .LBB59_7
-	WORD $0x894d; BYTE $0xf7 // movq %r14, %r15
+	WORD $0x394d; BYTE $0xf0 // cmpq %r14, %r8
+	LONG $0xc87d8b4c // movq -56(%rbp), %r15
+	WORD $0xcc7d // jge .LBB59_44
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x30408b48 // movq 48(%rax), %rax
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0xbf7e // jle .LBB59_44
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x384f6348 // movslq 56(%rdi), %rcx
+	LONG $0xcfaf0f49 // imulq %r15, %rcx
+	LONG $0x104f0348 // addq 16(%rdi), %rcx
+	LONG $0x40576348 // movslq 64(%rdi), %rdx
+	LONG $0xd0af0f49 // imulq %r8, %rdx
+	LONG $0x18570348 // addq 24(%rdi), %rdx
+	LONG $0x50778b48 // movq 80(%rdi), %rsi
+	LONG $0xfeaf0f4d // imulq %r14, %r15
+	WORD $0x014d; BYTE $0xc7 // addq %r8, %r15
+	LONG $0xf8af0f4c // imulq %rax, %r15
 	LONG $0x06e7c149 // shlq $6, %r15
-	LONG $0x3b248d4f // leaq (%r11,%r15), %r12
-	WORD $0x014d; BYTE $0xd7 // addq %r10, %r15
-	LONG $0x3c6f634c // movslq 60(%rdi), %r13
-	LONG $0x44476348 // movslq 68(%rdi), %rax
+	LONG $0x087f034c // addq 8(%rdi), %r15
+	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
+	WORD $0x25eb // jmp .LBB59_9
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_10:
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	// .LBB59_43:
+	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x487cd162; WORD $0x0429; BYTE $0x3f // vmovaps %zmm0, (%r15,%rdi)
+	WORD $0xff49; BYTE $0xc0 // incq %r8
+	WORD $0x3949; BYTE $0xc0 // cmpq %rax, %r8
+	LONG $0xff62840f; WORD $0xffff // je .LBB59_44
+	// .LBB59_9:
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	WORD $0xdd7e // jle .LBB59_10
+	WORD $0x894c; BYTE $0xc7 // movq %r8, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	LONG $0x3a0c8d4c // leaq (%rdx,%rdi), %r9
+	WORD $0x0148; BYTE $0xcf // addq %rcx, %rdi
+	LONG $0xd05d8b4c // movq -48(%rbp), %r11
+	LONG $0x3c53634d // movslq 60(%r11), %r10
+	LONG $0x445b634d // movslq 68(%r11), %r11
 	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
 	WORD $0x8948; BYTE $0xf3 // movq %rsi, %rbx
-	QUAD $0x0000000000841f0f // nothing, up to a multiple of 16
-	// .LBB59_13:
-	LONG $0x487cd162; WORD $0x0f28 // vmovaps (%r15), %zmm1
-	LONG $0x4875d262; WORD $0x04b8; BYTE $0x24 // vfmadd231ps (%r12), %zmm1, %zmm0
-	WORD $0x014d; BYTE $0xef // addq %r13, %r15
-	WORD $0x0149; BYTE $0xc4 // addq %rax, %r12
+	QUAD $0x00841f0f2e666666; LONG $0x00000000 // nothing, up to a multiple of 16
+	// .LBB59_42:
+	LONG $0x487cf162; WORD $0x0f28 // vmovaps (%rdi), %zmm1
+	LONG $0x4875d262; WORD $0x01b8 // vfmadd231ps (%r9), %zmm1, %zmm0
+	WORD $0x014c; BYTE $0xd7 // addq %r10, %rdi
+	WORD $0x014d; BYTE $0xd9 // addq %r11, %r9
 	WORD $0xff48; BYTE $0xcb // decq %rbx
-	WORD $0xe875 // jne .LBB59_13
-	WORD $0xaaeb // jmp .LBB59_8
-	// .LBB59_11:
-	LONG $0x10c48348 // addq $16, %rsp
+	WORD $0xe975 // jne .LBB59_42
+	WORD $0x9beb // jmp .LBB59_43
+	LONG $0x00801f0f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_32:
+	LONG $0x30478b48 // movq 48(%rdi), %rax
+	WORD $0x894c; BYTE $0xf2 // movq %r14, %rdx
+	LONG $0xd1af0f48 // imulq %rcx, %rdx
+	LONG $0xb0558948 // movq %rdx, -80(%rbp)
+	LONG $0x000002b9; BYTE $0x00 // movl $2, %ecx
+	LONG $0x000001ba; BYTE $0x00 // movl $1, %edx
+	LONG $0xa0558948 // movq %rdx, -96(%rbp)
+	QUAD $0x00000000a845c748 // movq $0, -88(%rbp)
+	WORD $0x2beb // jmp .LBB59_34
+	QUAD $0x00000000841f0f66; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_33:
+	LONG $0xc0458b4c // movq -64(%rbp), %r8
+	LONG $0x02488d49 // leaq 2(%r8), %rcx
+	LONG $0xa8458348; BYTE $0x02 // addq $2, -88(%rbp)
+	LONG $0xa0458348; BYTE $0x02 // addq $2, -96(%rbp)
+	LONG $0x78b58b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r14
+	WORD $0x394c; BYTE $0xf1 // cmpq %r14, %rcx
+	LONG $0xfee98f0f; WORD $0xffff // jg .LBB59_6
+	// .LBB59_34:
+	LONG $0xc04d8948 // movq %rcx, -64(%rbp)
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0xd57e // jle .LBB59_33
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x385a634c // movslq 56(%rdx), %r11
+	LONG $0x5daf0f4c; BYTE $0xc8 // imulq -56(%rbp), %r11
+	LONG $0x105a034c // addq 16(%rdx), %r11
+	LONG $0x085a8b48 // movq 8(%rdx), %rbx
+	LONG $0x184a8b48 // movq 24(%rdx), %rcx
+	LONG $0x4072634c // movslq 64(%rdx), %r14
+	LONG $0x50528b48 // movq 80(%rdx), %rdx
+	LONG $0xb0758b48 // movq -80(%rbp), %rsi
+	LONG $0xa8558b4c // movq -88(%rbp), %r10
+	LONG $0x16248d4e // leaq (%rsi,%r10), %r12
+	LONG $0xe0af0f4c // imulq %rax, %r12
+	LONG $0x162c8d4e // leaq (%rsi,%r10), %r13
+	WORD $0xff49; BYTE $0xc5 // incq %r13
+	LONG $0xe8af0f4c // imulq %rax, %r13
+	LONG $0xd6af0f4d // imulq %r14, %r10
+	WORD $0x0149; BYTE $0xca // addq %rcx, %r10
+	LONG $0x75af0f4c; BYTE $0xa0 // imulq -96(%rbp), %r14
+	WORD $0x0149; BYTE $0xce // addq %rcx, %r14
+	LONG $0x06e4c149 // shlq $6, %r12
+	LONG $0x06e5c149 // shlq $6, %r13
+	WORD $0xf631 // xorl %esi, %esi
+	WORD $0x43eb // jmp .LBB59_36
+	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB59_37:
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	// .LBB59_38:
+	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	WORD $0x0148; BYTE $0xd9 // addq %rbx, %rcx
+	LONG $0x487cd162; WORD $0x0c29; BYTE $0x0c // vmovaps %zmm1, (%r12,%rcx)
+	QUAD $0x000d4429487cd162 // vmovaps %zmm0, (%r13,%rcx)
+	WORD $0xff48; BYTE $0xc6 // incq %rsi
+	LONG $0x40c28349 // addq $64, %r10
+	LONG $0x40c68349 // addq $64, %r14
+	WORD $0x3948; BYTE $0xc6 // cmpq %rax, %rsi
+	LONG $0xff3b840f; WORD $0xffff // je .LBB59_33
+	// .LBB59_36:
+	WORD $0x8548; BYTE $0xd2 // testq %rdx, %rdx
+	WORD $0xc67e // jle .LBB59_37
+	WORD $0x8948; BYTE $0xf7 // movq %rsi, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	WORD $0x014c; BYTE $0xdf // addq %r11, %rdi
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	LONG $0x3c486349 // movslq 60(%r8), %rcx
+	LONG $0x4440634d // movslq 68(%r8), %r8
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x3145; BYTE $0xc9 // xorl %r9d, %r9d
+	WORD $0x8949; BYTE $0xd7 // movq %rdx, %r15
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	WORD $0x9066 // nothing, up to a multiple of 16
+	// .LBB59_40:
+	LONG $0x487cf162; WORD $0x1728 // vmovaps (%rdi), %zmm2
+	LONG $0x486d9262; WORD $0x0cb8; BYTE $0x0a // vfmadd231ps (%r10,%r9), %zmm2, %zmm1
+	LONG $0x486d9262; WORD $0x04b8; BYTE $0x0e // vfmadd231ps (%r14,%r9), %zmm2, %zmm0
+	WORD $0x0148; BYTE $0xcf // addq %rcx, %rdi
+	WORD $0x014d; BYTE $0xc1 // addq %r8, %r9
+	WORD $0xff49; BYTE $0xcf // decq %r15
+	WORD $0xe175 // jne .LBB59_40
+	WORD $0x87eb // jmp .LBB59_38
+	// .LBB59_45:
+	LONG $0x70c48348 // addq $112, %rsp
 	BYTE $0x5b // popq %rbx
 	WORD $0x5c41 // popq %r12
 	WORD $0x5d41 // popq %r13
@@ -10011,7 +11929,221 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	BYTE $0x5d // popq %rbp
 	WORD $0xf8c5; BYTE $0x77 // vzeroupper
 	BYTE $0xc3 // retq
-	LONG $0x00401f0f // nothing, up to a multiple of 16
+	// .LBB59_11:
+	LONG $0x60578b48 // movq 96(%rdi), %rdx
+	LONG $0x000002b8; BYTE $0x00 // movl $2, %eax
+	LONG $0x000001b9; BYTE $0x00 // movl $1, %ecx
+	LONG $0x884d8948 // movq %rcx, -120(%rbp)
+	QUAD $0x00000000b845c748 // movq $0, -72(%rbp)
+	LONG $0x80558948 // movq %rdx, -128(%rbp)
+	WORD $0x31eb // jmp .LBB59_12
+	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_31:
+	LONG $0x904d8b48 // movq -112(%rbp), %rcx
+	LONG $0x02418d48 // leaq 2(%rcx), %rax
+	LONG $0xb8458348; BYTE $0x02 // addq $2, -72(%rbp)
+	LONG $0x88458348; BYTE $0x02 // addq $2, -120(%rbp)
+	LONG $0x98453b48 // cmpq -104(%rbp), %rax
+	LONG $0xd07d8b48 // movq -48(%rbp), %rdi
+	LONG $0x80558b48 // movq -128(%rbp), %rdx
+	LONG $0xfd458f0f; WORD $0xffff // jg .LBB59_2
+	// .LBB59_12:
+	LONG $0x02fa8348 // cmpq $2, %rdx
+	LONG $0x90458948 // movq %rax, -112(%rbp)
+	LONG $0x010e8d0f; WORD $0x0000 // jge .LBB59_19
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	// .LBB59_14:
+	WORD $0x3949; BYTE $0xd6 // cmpq %rdx, %r14
+	WORD $0xc67d // jge .LBB59_31
+	LONG $0xd0458b48 // movq -48(%rbp), %rax
+	LONG $0x30408b48 // movq 48(%rax), %rax
+	WORD $0x8548; BYTE $0xc0 // testq %rax, %rax
+	WORD $0xb97e // jle .LBB59_31
+	LONG $0xd0458b4c // movq -48(%rbp), %r8
+	LONG $0x08488b49 // movq 8(%r8), %rcx
+	LONG $0x10788b49 // movq 16(%r8), %rdi
+	LONG $0x38506349 // movslq 56(%r8), %rdx
+	LONG $0x40706349 // movslq 64(%r8), %rsi
+	LONG $0xf6af0f49 // imulq %r14, %rsi
+	LONG $0x18700349 // addq 24(%r8), %rsi
+	LONG $0x50408b4d // movq 80(%r8), %r8
+	LONG $0xb85d8b48 // movq -72(%rbp), %rbx
+	WORD $0x8949; BYTE $0xd9 // movq %rbx, %r9
+	LONG $0x805d8b4c // movq -128(%rbp), %r11
+	LONG $0xcbaf0f4d // imulq %r11, %r9
+	WORD $0x014d; BYTE $0xf1 // addq %r14, %r9
+	LONG $0xc8af0f4c // imulq %rax, %r9
+	WORD $0x8949; BYTE $0xda // movq %rbx, %r10
+	LONG $0x01ca8349 // orq $1, %r10
+	LONG $0xd3af0f4d // imulq %r11, %r10
+	WORD $0x014d; BYTE $0xf2 // addq %r14, %r10
+	LONG $0xd0af0f4c // imulq %rax, %r10
+	WORD $0x8949; BYTE $0xdb // movq %rbx, %r11
+	LONG $0xdaaf0f4c // imulq %rdx, %r11
+	WORD $0x0149; BYTE $0xfb // addq %rdi, %r11
+	LONG $0x55af0f48; BYTE $0x88 // imulq -120(%rbp), %rdx
+	WORD $0x0148; BYTE $0xfa // addq %rdi, %rdx
+	LONG $0x06e1c149 // shlq $6, %r9
+	LONG $0x06e2c149 // shlq $6, %r10
+	WORD $0xdb31 // xorl %ebx, %ebx
+	WORD $0x37eb // jmp .LBB59_17
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_18:
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	// .LBB59_30:
+	WORD $0x8948; BYTE $0xdf // movq %rbx, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	WORD $0x0148; BYTE $0xcf // addq %rcx, %rdi
+	LONG $0x487cd162; WORD $0x0c29; BYTE $0x39 // vmovaps %zmm1, (%r9,%rdi)
+	LONG $0x487cd162; WORD $0x0429; BYTE $0x3a // vmovaps %zmm0, (%r10,%rdi)
+	WORD $0xff48; BYTE $0xc3 // incq %rbx
+	LONG $0x40c38349 // addq $64, %r11
+	LONG $0x40c28348 // addq $64, %rdx
+	WORD $0x3948; BYTE $0xc3 // cmpq %rax, %rbx
+	LONG $0xff1c840f; WORD $0xffff // je .LBB59_31
+	// .LBB59_17:
+	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
+	WORD $0xc77e // jle .LBB59_18
+	WORD $0x8948; BYTE $0xdf // movq %rbx, %rdi
+	LONG $0x06e7c148 // shlq $6, %rdi
+	WORD $0x0148; BYTE $0xf7 // addq %rsi, %rdi
+	LONG $0xd07d8b4c // movq -48(%rbp), %r15
+	LONG $0x3c77634d // movslq 60(%r15), %r14
+	LONG $0x447f634d // movslq 68(%r15), %r15
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	WORD $0x894d; BYTE $0xc5 // movq %r8, %r13
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	WORD $0x1f0f; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_29:
+	LONG $0x487cf162; WORD $0x1728 // vmovaps (%rdi), %zmm2
+	LONG $0x486d9262; WORD $0x0cb8; BYTE $0x23 // vfmadd231ps (%r11,%r12), %zmm2, %zmm1
+	LONG $0x486db262; WORD $0x04b8; BYTE $0x22 // vfmadd231ps (%rdx,%r12), %zmm2, %zmm0
+	WORD $0x014c; BYTE $0xff // addq %r15, %rdi
+	WORD $0x014d; BYTE $0xf4 // addq %r14, %r12
+	WORD $0xff49; BYTE $0xcd // decq %r13
+	WORD $0xe175 // jne .LBB59_29
+	WORD $0x87eb // jmp .LBB59_30
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_19:
+	LONG $0x30478b48 // movq 48(%rdi), %rax
+	LONG $0xc0458948 // movq %rax, -64(%rbp)
+	LONG $0xb8458b48 // movq -72(%rbp), %rax
+	WORD $0x8948; BYTE $0xc1 // movq %rax, %rcx
+	LONG $0xcaaf0f48 // imulq %rdx, %rcx
+	LONG $0x688d8948; WORD $0xffff; BYTE $0xff // movq %rcx, -152(%rbp)
+	LONG $0x01c88348 // orq $1, %rax
+	LONG $0xc2af0f48 // imulq %rdx, %rax
+	LONG $0x70858948; WORD $0xffff; BYTE $0xff // movq %rax, -144(%rbp)
+	LONG $0x000002b8; BYTE $0x00 // movl $2, %eax
+	LONG $0x000001b9; BYTE $0x00 // movl $1, %ecx
+	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
+	QUAD $0x00000000b045c748 // movq $0, -80(%rbp)
+	WORD $0x31eb // jmp .LBB59_21
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_20:
+	LONG $0x78b58b4c; WORD $0xffff; BYTE $0xff // movq -136(%rbp), %r14
+	LONG $0x02468d49 // leaq 2(%r14), %rax
+	LONG $0xb0458348; BYTE $0x02 // addq $2, -80(%rbp)
+	LONG $0xc8458348; BYTE $0x02 // addq $2, -56(%rbp)
+	LONG $0x80558b48 // movq -128(%rbp), %rdx
+	WORD $0x3948; BYTE $0xd0 // cmpq %rdx, %rax
+	LONG $0xfe838f0f; WORD $0xffff // jg .LBB59_14
+	// .LBB59_21:
+	LONG $0x78858948; WORD $0xffff; BYTE $0xff // movq %rax, -136(%rbp)
+	LONG $0xc07d8348; BYTE $0x00 // cmpq $0, -64(%rbp)
+	WORD $0xd07e // jle .LBB59_20
+	LONG $0xd0558b48 // movq -48(%rbp), %rdx
+	LONG $0x08428b48 // movq 8(%rdx), %rax
+	LONG $0xa0458948 // movq %rax, -96(%rbp)
+	LONG $0x104a8b48 // movq 16(%rdx), %rcx
+	LONG $0x386a634c // movslq 56(%rdx), %r13
+	LONG $0x187a8b48 // movq 24(%rdx), %rdi
+	LONG $0x40426348 // movslq 64(%rdx), %rax
+	LONG $0x50728b48 // movq 80(%rdx), %rsi
+	LONG $0x68958b48; WORD $0xffff; BYTE $0xff // movq -152(%rbp), %rdx
+	LONG $0xb07d8b4c // movq -80(%rbp), %r15
+	LONG $0x17048d4d // leaq (%r15,%rdx), %r8
+	LONG $0xc04d8b4c // movq -64(%rbp), %r9
+	LONG $0xc1af0f4d // imulq %r9, %r8
+	LONG $0x70958b4c; WORD $0xffff; BYTE $0xff // movq -144(%rbp), %r10
+	LONG $0x171c8d4b // leaq (%r15,%r10), %rbx
+	LONG $0xd9af0f49 // imulq %r9, %rbx
+	LONG $0x171c8d4d // leaq (%r15,%rdx), %r11
+	WORD $0xff49; BYTE $0xc3 // incq %r11
+	LONG $0xd9af0f4d // imulq %r9, %r11
+	LONG $0x17148d4b // leaq (%r15,%r10), %rdx
+	WORD $0xff48; BYTE $0xc2 // incq %rdx
+	LONG $0xd1af0f49 // imulq %r9, %rdx
+	LONG $0xf8af0f4c // imulq %rax, %r15
+	WORD $0x0149; BYTE $0xff // addq %rdi, %r15
+	LONG $0x45af0f48; BYTE $0xc8 // imulq -56(%rbp), %rax
+	WORD $0x0148; BYTE $0xf8 // addq %rdi, %rax
+	LONG $0xb84d8b4c // movq -72(%rbp), %r9
+	LONG $0xcdaf0f4d // imulq %r13, %r9
+	WORD $0x0149; BYTE $0xc9 // addq %rcx, %r9
+	LONG $0x6daf0f4c; BYTE $0x88 // imulq -120(%rbp), %r13
+	WORD $0x0149; BYTE $0xcd // addq %rcx, %r13
+	LONG $0x06e0c149 // shlq $6, %r8
+	LONG $0xa845894c // movq %r8, -88(%rbp)
+	LONG $0x06e3c148 // shlq $6, %rbx
+	WORD $0x8949; BYTE $0xd8 // movq %rbx, %r8
+	LONG $0x06e3c149 // shlq $6, %r11
+	LONG $0x06e2c148 // shlq $6, %rdx
+	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
+	WORD $0x5eeb // jmp .LBB59_23
+	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
+	// .LBB59_24:
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	// .LBB59_25:
+	WORD $0x894c; BYTE $0xf1 // movq %r14, %rcx
+	LONG $0x06e1c148 // shlq $6, %rcx
+	LONG $0xa04d0348 // addq -96(%rbp), %rcx
+	LONG $0xa87d8b48 // movq -88(%rbp), %rdi
+	LONG $0x487cf162; WORD $0x1c29; BYTE $0x0f // vmovaps %zmm3, (%rdi,%rcx)
+	LONG $0x487cd162; WORD $0x1429; BYTE $0x08 // vmovaps %zmm2, (%r8,%rcx)
+	LONG $0x487cd162; WORD $0x0c29; BYTE $0x0b // vmovaps %zmm1, (%r11,%rcx)
+	LONG $0x487cf162; WORD $0x0429; BYTE $0x0a // vmovaps %zmm0, (%rdx,%rcx)
+	WORD $0xff49; BYTE $0xc6 // incq %r14
+	LONG $0x40c78349 // addq $64, %r15
+	LONG $0x40c08348 // addq $64, %rax
+	LONG $0x40c18349 // addq $64, %r9
+	LONG $0x40c58349 // addq $64, %r13
+	LONG $0xc0753b4c // cmpq -64(%rbp), %r14
+	LONG $0xfed8840f; WORD $0xffff // je .LBB59_20
+	// .LBB59_23:
+	WORD $0x8548; BYTE $0xf6 // testq %rsi, %rsi
+	WORD $0xa37e // jle .LBB59_24
+	LONG $0xd04d8b48 // movq -48(%rbp), %rcx
+	LONG $0x3c596348 // movslq 60(%rcx), %rbx
+	LONG $0x4451634c // movslq 68(%rcx), %r10
+	LONG $0xc057f8c5 // vxorps %xmm0, %xmm0, %xmm0
+	WORD $0xff31 // xorl %edi, %edi
+	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
+	WORD $0x8948; BYTE $0xf1 // movq %rsi, %rcx
+	LONG $0xc957f0c5 // vxorps %xmm1, %xmm1, %xmm1
+	LONG $0xd257e8c5 // vxorps %xmm2, %xmm2, %xmm2
+	LONG $0xdb57e0c5 // vxorps %xmm3, %xmm3, %xmm3
+	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
+	// .LBB59_27:
+	LONG $0x487cd162; WORD $0x2428; BYTE $0x39 // vmovaps (%r9,%rdi), %zmm4
+	LONG $0x487c9162; WORD $0x2c28; BYTE $0x27 // vmovaps (%r15,%r12), %zmm5
+	LONG $0x485df262; WORD $0xddb8 // vfmadd231ps %zmm5, %zmm4, %zmm3
+	QUAD $0x003d7428487cd162 // vmovaps (%r13,%rdi), %zmm6
+	LONG $0x484df262; WORD $0xd5b8 // vfmadd231ps %zmm5, %zmm6, %zmm2
+	LONG $0x487cb162; WORD $0x2c28; BYTE $0x20 // vmovaps (%rax,%r12), %zmm5
+	LONG $0x4855f262; WORD $0xccb8 // vfmadd231ps %zmm4, %zmm5, %zmm1
+	LONG $0x484df262; WORD $0xc5b8 // vfmadd231ps %zmm5, %zmm6, %zmm0
+	WORD $0x014d; BYTE $0xd4 // addq %r10, %r12
+	WORD $0x0148; BYTE $0xdf // addq %rbx, %rdi
+	WORD $0xff48; BYTE $0xc9 // decq %rcx
+	WORD $0xc075 // jne .LBB59_27
+	LONG $0xffff3be9; BYTE $0xff // jmp .LBB59_25
+	QUAD $0x0000841f0f2e6666; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 
 	// convolve:
 	BYTE $0x55 // pushq %rbp
@@ -12472,8 +14604,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0xed051fc65da4be49; WORD $0x2360 // movabsq $2549297995355413924, %r14
 	QUAD $0xdf649fccf645bf49; WORD $0x4385 // movabsq $4865540595714422341, %r15
 	WORD $0x3145; BYTE $0xe4 // xorl %r12d, %r12d
-	QUAD $0x002d9f055979e2c4; BYTE $0x00 // vpbroadcastq .LCPI62_0(%rip), %xmm0
-	QUAD $0x002d9e0d5979e2c4; BYTE $0x00 // vpbroadcastq .LCPI62_1(%rip), %xmm1
+	QUAD $0x002d8f055979e2c4; BYTE $0x00 // vpbroadcastq .LCPI62_0(%rip), %xmm0
+	QUAD $0x002d8e0d5979e2c4; BYTE $0x00 // vpbroadcastq .LCPI62_1(%rip), %xmm1
 	QUAD $0x1f0f2e6666666666; LONG $0x00000084; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB62_2:
 	LONG $0xf6fb42c4; BYTE $0xef // mulxq %r15, %rax, %r13
@@ -12517,7 +14649,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4c7e // jle .LBB62_7
 	LONG $0x487df262; WORD $0x4758; BYTE $0x14 // vpbroadcastd 80(%rdi), %zmm0
 	LONG $0x487df262; WORD $0x4f58; BYTE $0x16 // vpbroadcastd 88(%rdi), %zmm1
-	QUAD $0x2b7d1518487df262; WORD $0x0000 // vbroadcastss .LCPI62_2(%rip), %zmm2
+	QUAD $0x2b6d1518487df262; WORD $0x0000 // vbroadcastss .LCPI62_2(%rip), %zmm2
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB62_6:
 	LONG $0x487ff162; WORD $0x197a // vcvtudq2ps (%rcx), %zmm3
@@ -12566,19 +14698,19 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x604f8b48 // movq 96(%rdi), %rcx
 	LONG $0xc84d8948 // movq %rcx, -56(%rbp)
 	LONG $0xc0a28d4d; WORD $0x0000; BYTE $0x00 // leaq 192(%r10), %r12
-	QUAD $0x2c06055948fdf262; WORD $0x0000 // vpbroadcastq .LCPI63_0(%rip), %zmm0
-	QUAD $0x2c340d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI63_1(%rip), %zmm1
+	QUAD $0x2bf6055948fdf262; WORD $0x0000 // vpbroadcastq .LCPI63_0(%rip), %zmm0
+	QUAD $0x2c240d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI63_1(%rip), %zmm1
 	LONG $0xfcb18d4d; WORD $0xb291; BYTE $0x04 // leaq 78811644(%r9), %r14
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
-	QUAD $0x2b631d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_18(%rip), %zmm11
-	QUAD $0x2b712d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_6(%rip), %zmm13
-	QUAD $0x2acb0518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_7(%rip), %zmm8
-	QUAD $0x2b653518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_8(%rip), %zmm14
-	QUAD $0x2b9f3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_9(%rip), %zmm15
-	QUAD $0x2a8d0518487de262; WORD $0x0000 // vbroadcastss .LCPI63_10(%rip), %zmm16
-	QUAD $0x2aef0d18487de262; WORD $0x0000 // vbroadcastss .LCPI63_12(%rip), %zmm17
-	QUAD $0x2b012518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_13(%rip), %zmm12
-	QUAD $0x2a4b1518487de262; WORD $0x0000 // vbroadcastss .LCPI63_17(%rip), %zmm18
+	QUAD $0x2b531d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_18(%rip), %zmm11
+	QUAD $0x2b612d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_6(%rip), %zmm13
+	QUAD $0x2abb0518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_7(%rip), %zmm8
+	QUAD $0x2b553518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_8(%rip), %zmm14
+	QUAD $0x2b8f3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_9(%rip), %zmm15
+	QUAD $0x2a7d0518487de262; WORD $0x0000 // vbroadcastss .LCPI63_10(%rip), %zmm16
+	QUAD $0x2adf0d18487de262; WORD $0x0000 // vbroadcastss .LCPI63_12(%rip), %zmm17
+	QUAD $0x2af12518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_13(%rip), %zmm12
+	QUAD $0x2a3b1518487de262; WORD $0x0000 // vbroadcastss .LCPI63_17(%rip), %zmm18
 	LONG $0x404da362; WORD $0xf625; BYTE $0xff // vpternlogd $255, %zmm22, %zmm22, %zmm22
 	LONG $0xd06d8b4c // movq -48(%rbp), %r13
 	LONG $0xb07d894c // movq %r15, -80(%rbp)
@@ -12592,7 +14724,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x06e0c148 // shlq $6, %rax
 	LONG $0x487cf162; WORD $0x1428; BYTE $0x02 // vmovaps (%rdx,%rax), %zmm2
 	LONG $0x4854f162; WORD $0xc2c2; BYTE $0x01 // vcmpltps %zmm2, %zmm5, %k0
-	QUAD $0x2b0f1554586cf162; WORD $0x0000 // vandps .LCPI63_5(%rip){1to16}, %zmm2, %zmm2
+	QUAD $0x2aff1554586cf162; WORD $0x0000 // vandps .LCPI63_5(%rip){1to16}, %zmm2, %zmm2
 	LONG $0x4814f162; WORD $0xd25d // vminps %zmm2, %zmm13, %zmm2
 	LONG $0x487cd162; WORD $0xd828 // vmovaps %zmm8, %zmm3
 	LONG $0x486dd262; WORD $0xdeba // vfmsub231ps %zmm14, %zmm2, %zmm3
@@ -12771,8 +14903,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xe0c1; BYTE $0x06 // shll $6, %eax
 	QUAD $0x01041472486dd162 // vpsrld $1, (%r12,%rax), %zmm2
 	LONG $0x487c6162; WORD $0xc25b // vcvtdq2ps %zmm2, %zmm24
-	QUAD $0x26371518487df262; WORD $0x0000 // vbroadcastss .LCPI63_3(%rip), %zmm2
-	QUAD $0x26f90598586d6262; WORD $0x0000 // vfmadd132ps .LCPI63_2(%rip){1to16}, %zmm2, %zmm24
+	QUAD $0x26271518487df262; WORD $0x0000 // vbroadcastss .LCPI63_3(%rip), %zmm2
+	QUAD $0x26e90598586d6262; WORD $0x0000 // vfmadd132ps .LCPI63_2(%rip){1to16}, %zmm2, %zmm24
 	LONG $0xa84d8b48 // movq -88(%rbp), %rcx
 	LONG $0xb86d8b4c // movq -72(%rbp), %r13
 	LONG $0xa904634a // movslq (%rcx,%r13,4), %rax
@@ -12780,13 +14912,13 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xc839 // cmpl %ecx, %eax
 	LONG $0x01048d0f; WORD $0x0000 // jge .LBB63_24
 	WORD $0x8948; BYTE $0xc7 // movq %rax, %rdi
-	QUAD $0x26670d18487d6262; WORD $0x0000 // vbroadcastss .LCPI63_4(%rip), %zmm25
+	QUAD $0x26570d18487d6262; WORD $0x0000 // vbroadcastss .LCPI63_4(%rip), %zmm25
 	LONG $0xb07d8b4c // movq -80(%rbp), %r15
-	QUAD $0x26e10d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_11(%rip), %zmm9
-	QUAD $0x260f1518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_14(%rip), %zmm10
-	QUAD $0x26811d18487de262; WORD $0x0000 // vbroadcastss .LCPI63_15(%rip), %zmm19
-	QUAD $0x26272518487de262; WORD $0x0000 // vbroadcastss .LCPI63_16(%rip), %zmm20
-	QUAD $0x262d2d58487de262; WORD $0x0000 // vpbroadcastd .LCPI63_19(%rip), %zmm21
+	QUAD $0x26d10d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_11(%rip), %zmm9
+	QUAD $0x25ff1518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_14(%rip), %zmm10
+	QUAD $0x26711d18487de262; WORD $0x0000 // vbroadcastss .LCPI63_15(%rip), %zmm19
+	QUAD $0x26172518487de262; WORD $0x0000 // vbroadcastss .LCPI63_16(%rip), %zmm20
+	QUAD $0x261d2d58487de262; WORD $0x0000 // vpbroadcastd .LCPI63_19(%rip), %zmm21
 	WORD $0x53eb // jmp .LBB63_8
 	QUAD $0x0f2e666666666666; LONG $0x0000841f; WORD $0x0000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB63_11:
@@ -12826,10 +14958,10 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	QUAD $0x841f0f2e66666666; LONG $0x00000000; BYTE $0x00 // nothing, up to a multiple of 16
 	// .LBB63_24:
 	LONG $0xc87d8348; BYTE $0x00 // cmpq $0, -56(%rbp)
-	QUAD $0x25e90d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_11(%rip), %zmm9
-	QUAD $0x25171518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_14(%rip), %zmm10
-	QUAD $0x25891d18487de262; WORD $0x0000 // vbroadcastss .LCPI63_15(%rip), %zmm19
-	QUAD $0x252f2518487de262; WORD $0x0000 // vbroadcastss .LCPI63_16(%rip), %zmm20
+	QUAD $0x25d90d18487d7262; WORD $0x0000 // vbroadcastss .LCPI63_11(%rip), %zmm9
+	QUAD $0x25071518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_14(%rip), %zmm10
+	QUAD $0x25791d18487de262; WORD $0x0000 // vbroadcastss .LCPI63_15(%rip), %zmm19
+	QUAD $0x251f2518487de262; WORD $0x0000 // vbroadcastss .LCPI63_16(%rip), %zmm20
 	LONG $0xfaae850f; WORD $0xffff // jne .LBB63_13
 	LONG $0xfffb50e9; BYTE $0xff // jmp .LBB63_22
 	// .LBB63_14:
@@ -12872,8 +15004,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8948; BYTE $0xcf // movq %rcx, %rdi
 	WORD $0x8949; BYTE $0xc0 // movq %rax, %r8
 	LONG $0xf657c8c5 // vxorps %xmm6, %xmm6, %xmm6
-	QUAD $0x24001518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_17(%rip), %zmm10
-	QUAD $0x245e1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI63_19(%rip), %zmm19
+	QUAD $0x23f01518487d7262; WORD $0x0000 // vbroadcastss .LCPI63_17(%rip), %zmm10
+	QUAD $0x244e1d58487de262; WORD $0x0000 // vpbroadcastd .LCPI63_19(%rip), %zmm19
 	WORD $0x9066 // nothing, up to a multiple of 16
 	// .LBB63_17:
 	LONG $0x487cd162; WORD $0x3828 // vmovaps (%r8), %zmm7
@@ -13607,22 +15739,22 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xf8af0f48 // imulq %rax, %rdi
 	WORD $0x8948; BYTE $0xfb // movq %rdi, %rbx
 	LONG $0x20ebc148 // shrq $32, %rbx
-	QUAD $0x19020d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI66_0(%rip), %zmm1
-	QUAD $0x1930155948fdf262; WORD $0x0000 // vpbroadcastq .LCPI66_1(%rip), %zmm2
+	QUAD $0x18f20d5948fdf262; WORD $0x0000 // vpbroadcastq .LCPI66_0(%rip), %zmm1
+	QUAD $0x1920155948fdf262; WORD $0x0000 // vpbroadcastq .LCPI66_1(%rip), %zmm2
 	LONG $0x24748948; BYTE $0x78 // movq %rsi, 120(%rsp)
 	WORD $0xe6c1; BYTE $0x06 // shll $6, %esi
 	LONG $0x24748948; BYTE $0x60 // movq %rsi, 96(%rsp)
-	QUAD $0x17d90518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_7(%rip), %zmm8
-	QUAD $0x18730d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_8(%rip), %zmm9
-	QUAD $0x18ad1518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_9(%rip), %zmm10
-	QUAD $0x179b1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_10(%rip), %zmm11
-	QUAD $0x18612518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_11(%rip), %zmm12
-	QUAD $0x17f32d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_12(%rip), %zmm13
-	QUAD $0x18053518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_13(%rip), %zmm14
-	QUAD $0x177b3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_14(%rip), %zmm15
-	QUAD $0x17ed0518487de262; WORD $0x0000 // vbroadcastss .LCPI66_15(%rip), %zmm16
-	QUAD $0x17930d18487de262; WORD $0x0000 // vbroadcastss .LCPI66_16(%rip), %zmm17
-	QUAD $0x17311518487de262; WORD $0x0000 // vbroadcastss .LCPI66_17(%rip), %zmm18
+	QUAD $0x17c90518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_7(%rip), %zmm8
+	QUAD $0x18630d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_8(%rip), %zmm9
+	QUAD $0x189d1518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_9(%rip), %zmm10
+	QUAD $0x178b1d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_10(%rip), %zmm11
+	QUAD $0x18512518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_11(%rip), %zmm12
+	QUAD $0x17e32d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_12(%rip), %zmm13
+	QUAD $0x17f53518487d7262; WORD $0x0000 // vbroadcastss .LCPI66_13(%rip), %zmm14
+	QUAD $0x176b3d18487d7262; WORD $0x0000 // vbroadcastss .LCPI66_14(%rip), %zmm15
+	QUAD $0x17dd0518487de262; WORD $0x0000 // vbroadcastss .LCPI66_15(%rip), %zmm16
+	QUAD $0x17830d18487de262; WORD $0x0000 // vbroadcastss .LCPI66_16(%rip), %zmm17
+	QUAD $0x17211518487de262; WORD $0x0000 // vbroadcastss .LCPI66_17(%rip), %zmm18
 	LONG $0xff408d49 // leaq -1(%r8), %rax
 	LONG $0x24448948; BYTE $0x50 // movq %rax, 80(%rsp)
 	QUAD $0x000000302444c748; BYTE $0x00 // movq $0, 48(%rsp)
@@ -13859,8 +15991,8 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x244c8b48; BYTE $0x38 // movq 56(%rsp), %rcx
 	QUAD $0x03015472487df162; BYTE $0x01 // vpsrld $1, 192(%rcx,%rax), %zmm0
 	LONG $0x487ce162; WORD $0xe05b // vcvtdq2ps %zmm0, %zmm20
-	QUAD $0x12030518487df262; WORD $0x0000 // vbroadcastss .LCPI66_3(%rip), %zmm0
-	QUAD $0x12c52598587de262; WORD $0x0000 // vfmadd132ps .LCPI66_2(%rip){1to16}, %zmm0, %zmm20
+	QUAD $0x11f30518487df262; WORD $0x0000 // vbroadcastss .LCPI66_3(%rip), %zmm0
+	QUAD $0x12b52598587de262; WORD $0x0000 // vfmadd132ps .LCPI66_2(%rip){1to16}, %zmm0, %zmm20
 	LONG $0x00e5a162; WORD $0xdb57 // vxorpd %xmm19, %xmm19, %xmm19
 	LONG $0x24448b4c; BYTE $0x70 // movq 112(%rsp), %r8
 	WORD $0x854d; BYTE $0xc0 // testq %r8, %r8
@@ -13871,9 +16003,9 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x487cf162; WORD $0x6828; BYTE $0x01 // vmovaps 64(%rax), %zmm5
 	LONG $0x24448b48; BYTE $0x40 // movq 64(%rsp), %rax
 	WORD $0xc931 // xorl %ecx, %ecx
-	QUAD $0x121a0518487df262; WORD $0x0000 // vbroadcastss .LCPI66_4(%rip), %zmm0
-	QUAD $0x126c2d18487de262; WORD $0x0000 // vbroadcastss .LCPI66_5(%rip), %zmm21
-	QUAD $0x127a3518487de262; WORD $0x0000 // vbroadcastss .LCPI66_6(%rip), %zmm22
+	QUAD $0x120a0518487df262; WORD $0x0000 // vbroadcastss .LCPI66_4(%rip), %zmm0
+	QUAD $0x125c2d18487de262; WORD $0x0000 // vbroadcastss .LCPI66_5(%rip), %zmm21
+	QUAD $0x126a3518487de262; WORD $0x0000 // vbroadcastss .LCPI66_6(%rip), %zmm22
 	LONG $0x441f0f66; WORD $0x0000 // nothing, up to a multiple of 16
 	// .LBB66_12:
 	LONG $0x5854f162; WORD $0x2459; BYTE $0x8a // vmulps (%rdx,%rcx,4){1to16}, %zmm5, %zmm4
@@ -14001,7 +16133,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x187d62c4; BYTE $0xfe // vbroadcastss %xmm6, %ymm15
 	LONG $0xc058f2c5 // vaddss %xmm0, %xmm1, %xmm0
 	LONG $0x287de262; WORD $0xc018 // vbroadcastss %xmm0, %ymm16
-	QUAD $0x0fde0d57307ce162; WORD $0x0000 // vxorps .LCPI67_0(%rip){1to8}, %ymm16, %ymm17
+	QUAD $0x0fce0d57307ce162; WORD $0x0000 // vxorps .LCPI67_0(%rip){1to8}, %ymm16, %ymm17
 	WORD $0x3145; BYTE $0xf6 // xorl %r14d, %r14d
 	LONG $0xed57d0c5 // vxorps %xmm5, %xmm5, %xmm5
 	LONG $0xe457d8c5 // vxorps %xmm4, %xmm4, %xmm4
@@ -14077,7 +16209,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x6e7941c4; WORD $0x910c // vmovd (%r9,%rdx,4), %xmm9
 	LONG $0x7e7a41c4; BYTE $0xc9 // vmovq %xmm9, %xmm9
 	LONG $0x107b41c4; WORD $0x9154; BYTE $0x04 // vmovsd 4(%r9,%rdx,4), %xmm10
-	QUAD $0x0000110335287cc5 // vmovaps .LCPI67_1(%rip), %ymm14
+	QUAD $0x000010f335287cc5 // vmovaps .LCPI67_1(%rip), %ymm14
 	LONG $0x280d5262; WORD $0xca7f // vpermt2ps %ymm10, %ymm14, %ymm9
 	LONG $0x6e7941c4; WORD $0x9314 // vmovd (%r11,%rdx,4), %xmm10
 	LONG $0x7e7a41c4; BYTE $0xd2 // vmovq %xmm10, %xmm10
@@ -14331,7 +16463,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xce58f2c5 // vaddss %xmm6, %xmm1, %xmm1
 	LONG $0x187de2c4; BYTE $0xc9 // vbroadcastss %xmm1, %ymm1
 	LONG $0x5d74c1c4; BYTE $0xf3 // vminps %ymm11, %ymm1, %ymm6
-	QUAD $0x0afc0d573874f162; WORD $0x0000 // vxorps .LCPI67_0(%rip){1to8}, %ymm1, %ymm1
+	QUAD $0x0aec0d573874f162; WORD $0x0000 // vxorps .LCPI67_0(%rip){1to8}, %ymm1, %ymm1
 	LONG $0xce5ff4c5 // vmaxps %ymm6, %ymm1, %ymm1
 	LONG $0x5924c1c4; BYTE $0xf3 // vmulps %ymm11, %ymm11, %ymm6
 	LONG $0xde58e4c5 // vaddps %ymm6, %ymm3, %ymm3
@@ -14525,7 +16657,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x0258fac5 // vaddss (%rdx), %xmm0, %xmm0
 	LONG $0x10478b4c // movq 16(%rdi), %r8
 	LONG $0x187de2c4; BYTE $0xc0 // vbroadcastss %xmm0, %ymm0
-	QUAD $0x08580d57387cf162; WORD $0x0000 // vxorps .LCPI68_0(%rip){1to8}, %ymm0, %ymm1
+	QUAD $0x08480d57387cf162; WORD $0x0000 // vxorps .LCPI68_0(%rip){1to8}, %ymm0, %ymm1
 	LONG $0x187de2c4; WORD $0x0452 // vbroadcastss 4(%rdx), %ymm2
 	LONG $0x187de2c4; WORD $0x085a // vbroadcastss 8(%rdx), %ymm3
 	LONG $0x684f8b4c // movq 104(%rdi), %r9
@@ -14606,7 +16738,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x10778b48 // movq 16(%rdi), %rsi
 	LONG $0x1410fac5; BYTE $0x8e // vmovss (%rsi,%rcx,4), %xmm2
 	LONG $0x5c10fbc5; WORD $0x048e // vmovsd 4(%rsi,%rcx,4), %xmm3
-	QUAD $0x000009960d28fcc5 // vmovaps .LCPI68_1(%rip), %ymm1
+	QUAD $0x000009860d28fcc5 // vmovaps .LCPI68_1(%rip), %ymm1
 	LONG $0x286df262; WORD $0xcb77 // vpermi2ps %ymm3, %ymm2, %ymm1
 	WORD $0x01b3 // movb $1, %bl
 	WORD $0x3145; BYTE $0xc0 // xorl %r8d, %r8d
@@ -14630,7 +16762,7 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0x1258eac5 // vaddss (%rdx), %xmm2, %xmm2
 	LONG $0x187de2c4; BYTE $0xd2 // vbroadcastss %xmm2, %ymm2
 	LONG $0xc95decc5 // vminps %ymm1, %ymm2, %ymm1
-	QUAD $0x06af1557386cf162; WORD $0x0000 // vxorps .LCPI68_0(%rip){1to8}, %ymm2, %ymm2
+	QUAD $0x069f1557386cf162; WORD $0x0000 // vxorps .LCPI68_0(%rip){1to8}, %ymm2, %ymm2
 	LONG $0xc95fecc5 // vmaxps %ymm1, %ymm2, %ymm1
 	LONG $0x3874f162; WORD $0x4a59; BYTE $0x01 // vmulps 4(%rdx){1to8}, %ymm1, %ymm1
 	LONG $0x387cf162; WORD $0x5259; BYTE $0x02 // vmulps 8(%rdx){1to8}, %ymm0, %ymm2
@@ -15062,8 +17194,6 @@ TEXT ·avx512(SB), NOSPLIT|NOFRAME, $0-0
 	LONG $0xffff54e9; BYTE $0xff // jmp .LBB68_128
 
 	// Constants.
-	QUAD $0xcccccccccccccccc
-	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc
 	QUAD $0xcccccccccccccccc

@@ -22,6 +22,9 @@ const (
 	Panel = 6
 )
 
+// Gathered is the VA of a [Product] that reads its features by their numbers.
+const Gathered = 2
+
 // Op is a kernel with its operands. Each [Kernel] says which fields it reads. Machine code reads them too: see Op in source/kernels.c.
 type Op struct {
 	code                   uintptr
@@ -94,6 +97,8 @@ const (
 	//
 	// If VA is 1, B is a matrix [Z][X] as it is, with an even Z. If there is a D, Out is (C + W·A)·D + E, the last two operations rounded once, with the
 	// strides FB and VB of D, and FC and VC of E. One feature after the last may be read.
+	//
+	// If VA is Gathered, D has the number of each of the Y·X features in A, as int32, and nothing follows the product.
 	Product
 	// Pack makes the panels of N outputs and X inputs of a matrix A with the strides Y from output to output and Z from input to input, in numbers.
 	Pack

@@ -153,6 +153,12 @@ func TestProductsGiveTheBitsOfPlainGo(t *testing.T) {
 					t.Errorf("%+v: results differ between packed and unpacked weights", tc)
 				}
 			}
+			gathered, features := o, make([]int32, tc.times*tc.inputs)
+			for i := range features {
+				features[i] = r.Int32N(int32(len(features)))
+			}
+			gathered.D, gathered.VA = pointer(features), Gathered
+			compare(t, Product, gathered, 0, results)
 			o.D, o.E = pointer(aligned(r, len(out))), pointer(aligned(r, len(out)))
 			whole := [2]int32{int32(tc.vectors) * 64, 64}
 			for _, by := range [][2]int32{{0, 0}, {0, 64}, {64, 0}, whole} {
@@ -240,7 +246,7 @@ func TestKernelsThatMoveRowsGiveTheBitsOfPlainGo(t *testing.T) {
 
 func TestReductionsAndPairsGiveTheBitsOfPlainGo(t *testing.T) {
 	r := rand.New(rand.NewPCG(9, 10))
-	const n, x, y, m = 3, 5, 4, 2
+	const n, x, y, m = 3, 5, 5, 2 // Pairs has tiles of 2 × 2, and their rests.
 	a, b := aligned(r, n*x*y*m*Lanes), aligned(r, x*y*m*Lanes)
 	for k := range reductions {
 		out := aligned(r, n*y*m*Lanes)

@@ -6383,26 +6383,1594 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xa91a57f6 // stp x22, x21, [sp, #416]
 	WORD $0xa91b4ff4 // stp x20, x19, [sp, #432]
 	WORD $0x2947200a // ldp w10, w8, [x0, #56]
+	WORD $0x34000148 // cbz w8, .LBB45_4
+	WORD $0x7100091f // cmp w8, #2
+	WORD $0x540001e1 // b.ne .LBB45_6
 	WORD $0x7100015f // cmp w10, #0
-	WORD $0x34000108 // cbz w8, .LBB45_3
-	WORD $0x540001ad // b.le .LBB45_5
+	WORD $0x540002ad // b.le .LBB45_8
+	WORD $0xf9401809 // ldr x9, [x0, #48]
+	WORD $0x9b01a928 // msub x8, x9, x1, x10
+	WORD $0xeb09011f // cmp x8, x9
+	WORD $0x9a89b108 // csel x8, x8, x9, lt
+	WORD $0x14000012 // b .LBB45_9
+	// .LBB45_4:
+	WORD $0x7100015f // cmp w10, #0
+	WORD $0x54004d4d // b.le .LBB45_49
+	WORD $0xf9401809 // ldr x9, [x0, #48]
+	WORD $0x9b01a928 // msub x8, x9, x1, x10
+	WORD $0xeb09011f // cmp x8, x9
+	WORD $0x9a89b108 // csel x8, x8, x9, lt
+	WORD $0x14000267 // b .LBB45_50
+	// .LBB45_6:
+	WORD $0x7100015f // cmp w10, #0
+	WORD $0x5400bc0d // b.le .LBB45_98
 	WORD $0xf9401808 // ldr x8, [x0, #48]
 	WORD $0x9b01a909 // msub x9, x8, x1, x10
 	WORD $0xeb08013f // cmp x9, x8
 	WORD $0x9a88b129 // csel x9, x9, x8, lt
 	WORD $0xf900b7e9 // str x9, [sp, #360]
-	WORD $0x14000009 // b .LBB45_6
-	// .LBB45_3:
-	WORD $0x54007ded // b.le .LBB45_55
+	WORD $0x140005dc // b .LBB45_99
+	// .LBB45_8:
 	WORD $0xf9401809 // ldr x9, [x0, #48]
-	WORD $0x9b01a928 // msub x8, x9, x1, x10
-	WORD $0xeb09011f // cmp x8, x9
-	WORD $0x9a89b108 // csel x8, x8, x9, lt
-	WORD $0x140003ec // b .LBB45_56
-	// .LBB45_5:
+	WORD $0xaa0903e8 // mov x8, x9
+	// .LBB45_9:
+	WORD $0xf940140b // ldr x11, [x0, #40]
+	WORD $0x928000aa // mov x10, #-6
+	WORD $0xa945b40e // ldp x14, x13, [x0, #88]
+	WORD $0xd100056c // sub x12, x11, #1
+	WORD $0x9b0a358a // madd x10, x12, x10, x13
+	WORD $0xf90083ee // str x14, [sp, #256]
+	WORD $0xf100115f // cmp x10, #4
+	WORD $0xf9008bea // str x10, [sp, #272]
+	WORD $0x9a8cc16b // csel x11, x11, x12, gt
+	WORD $0xf10005df // cmp x14, #1
+	WORD $0x5401374b // b.lt .LBB45_148
+	WORD $0x9b0d7d29 // mul x9, x9, x13
+	WORD $0x8b0b0571 // add x17, x11, x11, lsl #1
+	WORD $0x5280002a // mov w10, #1
+	WORD $0xa941bc0e // ldp x14, x15, [x0, #24]
+	WORD $0xaa1f03ec // mov x12, xzr
+	WORD $0xb37ffa2a // bfi x10, x17, #1, #63
+	WORD $0xd37df230 // lsl x16, x17, #3
+	WORD $0xa9408803 // ldp x3, x2, [x0, #8]
+	WORD $0xf900b7ea // str x10, [sp, #360]
+	WORD $0x8b1001e4 // add x4, x15, x16
+	WORD $0xf9007be9 // str x9, [sp, #240]
+	WORD $0xd37ffa29 // lsl x9, x17, #1
+	WORD $0x9100092a // add x10, x9, #2
+	WORD $0xa90da7ea // stp x10, x9, [sp, #216]
+	WORD $0x91000d29 // add x9, x9, #3
+	WORD $0xf9006be9 // str x9, [sp, #208]
+	WORD $0x14000007 // b .LBB45_12
+	// .LBB45_11:
+	WORD $0xf9407be9 // ldr x9, [sp, #240]
+	WORD $0x9100058c // add x12, x12, #1
+	WORD $0x8b091863 // add x3, x3, x9, lsl #6
+	WORD $0xf94083e9 // ldr x9, [sp, #256]
+	WORD $0xeb09019f // cmp x12, x9
+	WORD $0x54013460 // b.eq .LBB45_148
+	// .LBB45_12:
+	WORD $0xf100057f // cmp x11, #1
+	WORD $0x5400248b // b.lt .LBB45_25
+	WORD $0xaa1f03e7 // mov x7, xzr
+	WORD $0x14000004 // b .LBB45_15
+	// .LBB45_14:
+	WORD $0x910004e7 // add x7, x7, #1
+	WORD $0xeb0b00ff // cmp x7, x11
+	WORD $0x540023e0 // b.eq .LBB45_25
+	// .LBB45_15:
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x54ffff8b // b.lt .LBB45_14
+	WORD $0x8b0704e9 // add x9, x7, x7, lsl #1
+	WORD $0xf9401805 // ldr x5, [x0, #48]
+	WORD $0x52800035 // mov w21, #1
+	WORD $0xf9402814 // ldr x20, [x0, #80]
+	WORD $0xaa1f03f3 // mov x19, xzr
+	WORD $0xd37ff926 // lsl x6, x9, #1
+	WORD $0xd37df12d // lsl x13, x9, #3
+	WORD $0xb37ff935 // bfi x21, x9, #1, #63
+	WORD $0x9b0c7e81 // mul x1, x20, x12
+	WORD $0x910008c9 // add x9, x6, #2
+	WORD $0x8b0d01fe // add x30, x15, x13
+	WORD $0x9b097cb8 // mul x24, x5, x9
+	WORD $0x91000cc9 // add x9, x6, #3
+	WORD $0x9b097cb9 // mul x25, x5, x9
+	WORD $0x910010c9 // add x9, x6, #4
+	WORD $0x9b097cba // mul x26, x5, x9
+	WORD $0x910014c9 // add x9, x6, #5
+	WORD $0x9b1439aa // madd x10, x13, x20, x14
+	WORD $0x9b067cb6 // mul x22, x5, x6
+	WORD $0x9b157cb7 // mul x23, x5, x21
+	WORD $0x9b097cbb // mul x27, x5, x9
+	WORD $0xf9403409 // ldr x9, [x0, #104]
+	WORD $0x8b010926 // add x6, x9, x1, lsl #2
+	WORD $0x14000017 // b .LBB45_18
+	// .LBB45_17:
+	WORD $0x8b131869 // add x9, x3, x19, lsl #6
+	WORD $0x91000673 // add x19, x19, #1
+	WORD $0xeb08027f // cmp x19, x8
+	WORD $0x8b16192d // add x13, x9, x22, lsl #6
+	WORD $0x8b171931 // add x17, x9, x23, lsl #6
+	WORD $0xad007db0 // stp q16, q31, [x13]
+	WORD $0xad0179bd // stp q29, q30, [x13, #32]
+	WORD $0x8b18192d // add x13, x9, x24, lsl #6
+	WORD $0xad006e25 // stp q5, q27, [x17]
+	WORD $0xad01723a // stp q26, q28, [x17, #32]
+	WORD $0x8b191931 // add x17, x9, x25, lsl #6
+	WORD $0xad0061a2 // stp q2, q24, [x13]
+	WORD $0xad0165b7 // stp q23, q25, [x13, #32]
+	WORD $0x8b1a192d // add x13, x9, x26, lsl #6
+	WORD $0x8b1b1929 // add x9, x9, x27, lsl #6
+	WORD $0xad005623 // stp q3, q21, [x17]
+	WORD $0xad015a34 // stp q20, q22, [x17, #32]
+	WORD $0xad0049a1 // stp q1, q18, [x13]
+	WORD $0xad014db1 // stp q17, q19, [x13, #32]
+	WORD $0xad001120 // stp q0, q4, [x9]
+	WORD $0xad011d26 // stp q6, q7, [x9, #32]
+	WORD $0x54fff9c0 // b.eq .LBB45_14
+	// .LBB45_18:
+	WORD $0xaa1e03e9 // mov x9, x30
+	WORD $0x910023cd // add x13, x30, #8
+	WORD $0x910053c1 // add x1, x30, #20
+	WORD $0x4ddfc930 // ld1r { v16.4s }, [x9], #4
+	WORD $0x4d40c925 // ld1r { v5.4s }, [x9]
+	WORD $0x4d40c9a2 // ld1r { v2.4s }, [x13]
+	WORD $0x910033c9 // add x9, x30, #12
+	WORD $0x910043cd // add x13, x30, #16
+	WORD $0x4d40c923 // ld1r { v3.4s }, [x9]
+	WORD $0x4d40c9a1 // ld1r { v1.4s }, [x13]
+	WORD $0x4d40c820 // ld1r { v0.4s }, [x1]
+	WORD $0x8b131845 // add x5, x2, x19, lsl #6
+	WORD $0xf100129f // cmp x20, #4
+	WORD $0x5400032a // b.ge .LBB45_20
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0x4ea01c06 // mov v6.16b, v0.16b
+	WORD $0xaa1f03e9 // mov x9, xzr
+	WORD $0x4ea01c07 // mov v7.16b, v0.16b
+	WORD $0x4ea11c32 // mov v18.16b, v1.16b
+	WORD $0xaa0603fd // mov x29, x6
+	WORD $0x4ea11c31 // mov v17.16b, v1.16b
+	WORD $0x4ea11c33 // mov v19.16b, v1.16b
+	WORD $0xaa0a03f1 // mov x17, x10
+	WORD $0x4ea31c75 // mov v21.16b, v3.16b
+	WORD $0x4ea31c74 // mov v20.16b, v3.16b
+	WORD $0x4ea31c76 // mov v22.16b, v3.16b
+	WORD $0x4ea21c58 // mov v24.16b, v2.16b
+	WORD $0x4ea21c57 // mov v23.16b, v2.16b
+	WORD $0x4ea21c59 // mov v25.16b, v2.16b
+	WORD $0x4ea51cbb // mov v27.16b, v5.16b
+	WORD $0x4ea51cba // mov v26.16b, v5.16b
+	WORD $0x4ea51cbc // mov v28.16b, v5.16b
+	WORD $0x4eb01e1f // mov v31.16b, v16.16b
+	WORD $0x4eb01e1d // mov v29.16b, v16.16b
+	WORD $0x4eb01e1e // mov v30.16b, v16.16b
+	WORD $0xeb09028d // subs x13, x20, x9
+	WORD $0x54fff8cd // b.le .LBB45_17
+	WORD $0x140000a2 // b .LBB45_23
+	// .LBB45_20:
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0x4ea01c06 // mov v6.16b, v0.16b
+	WORD $0xf9401801 // ldr x1, [x0, #48]
+	WORD $0x4ea01c07 // mov v7.16b, v0.16b
+	WORD $0x4ea11c32 // mov v18.16b, v1.16b
+	WORD $0x5280008d // mov w13, #4
+	WORD $0x4ea11c31 // mov v17.16b, v1.16b
+	WORD $0x4ea11c33 // mov v19.16b, v1.16b
+	WORD $0xaa0a03f1 // mov x17, x10
+	WORD $0x4ea31c75 // mov v21.16b, v3.16b
+	WORD $0x4ea31c74 // mov v20.16b, v3.16b
+	WORD $0xaa0603fd // mov x29, x6
+	WORD $0x4ea31c76 // mov v22.16b, v3.16b
+	WORD $0x4ea21c58 // mov v24.16b, v2.16b
+	WORD $0x4ea21c57 // mov v23.16b, v2.16b
+	WORD $0x4ea21c59 // mov v25.16b, v2.16b
+	WORD $0x4ea51cbb // mov v27.16b, v5.16b
+	WORD $0x4ea51cba // mov v26.16b, v5.16b
+	WORD $0x4ea51cbc // mov v28.16b, v5.16b
+	WORD $0x4eb01e1f // mov v31.16b, v16.16b
+	WORD $0x4eb01e1d // mov v29.16b, v16.16b
+	WORD $0x4eb01e1e // mov v30.16b, v16.16b
+	// .LBB45_21:
+	WORD $0xf9840220 // prfm pldl1keep, [x17, #2048]
+	WORD $0xf9842220 // prfm pldl1keep, [x17, #2112]
+	WORD $0xaa1103f5 // mov x21, x17
+	WORD $0xb98003a9 // ldrsw x9, [x29]
+	WORD $0x910011ad // add x13, x13, #4
+	WORD $0xeb1401bf // cmp x13, x20
+	WORD $0x9b097c29 // mul x9, x1, x9
+	WORD $0x8b0918a9 // add x9, x5, x9, lsl #6
+	WORD $0xad412129 // ldp q9, q8, [x9, #32]
+	WORD $0xad40292b // ldp q11, q10, [x9]
+	WORD $0x4ddfcaac // ld1r { v12.4s }, [x21], #4
+	WORD $0xbd4002ad // ldr s13, [x21]
+	WORD $0x6940d7a9 // ldpsw x9, x21, [x29, #4]
+	WORD $0x4f8d1165 // fmla v5.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d115b // fmla v27.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d113a // fmla v26.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d111c // fmla v28.4s, v8.4s, v13.s[0]
+	WORD $0x9b097c29 // mul x9, x1, x9
+	WORD $0x2d41362e // ldp s14, s13, [x17, #8]
+	WORD $0x4e2ccd3d // fmla v29.4s, v9.4s, v12.4s
+	WORD $0x4e2ccd1e // fmla v30.4s, v8.4s, v12.4s
+	WORD $0x4e2ccd70 // fmla v16.4s, v11.4s, v12.4s
+	WORD $0x4e2ccd5f // fmla v31.4s, v10.4s, v12.4s
+	WORD $0x4f8e1162 // fmla v2.4s, v11.4s, v14.s[0]
+	WORD $0x4f8e1158 // fmla v24.4s, v10.4s, v14.s[0]
+	WORD $0x4f8e1137 // fmla v23.4s, v9.4s, v14.s[0]
+	WORD $0x4f8e1119 // fmla v25.4s, v8.4s, v14.s[0]
+	WORD $0x4f8d1163 // fmla v3.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1155 // fmla v21.4s, v10.4s, v13.s[0]
+	WORD $0x8b0918a9 // add x9, x5, x9, lsl #6
+	WORD $0x4f8d1134 // fmla v20.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1116 // fmla v22.4s, v8.4s, v13.s[0]
+	WORD $0x2d42362e // ldp s14, s13, [x17, #16]
+	WORD $0x4f8e1161 // fmla v1.4s, v11.4s, v14.s[0]
+	WORD $0x4f8e1152 // fmla v18.4s, v10.4s, v14.s[0]
+	WORD $0x4f8e1131 // fmla v17.4s, v9.4s, v14.s[0]
+	WORD $0x4f8e1113 // fmla v19.4s, v8.4s, v14.s[0]
+	WORD $0x4f8d1160 // fmla v0.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1144 // fmla v4.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1126 // fmla v6.4s, v9.4s, v13.s[0]
+	WORD $0xad412929 // ldp q9, q10, [x9, #32]
+	WORD $0xad402d2c // ldp q12, q11, [x9]
+	WORD $0x4f8d1107 // fmla v7.4s, v8.4s, v13.s[0]
+	WORD $0x2d43222e // ldp s14, s8, [x17, #24]
+	WORD $0x9b157c29 // mul x9, x1, x21
+	WORD $0x4f8e115e // fmla v30.4s, v10.4s, v14.s[0]
+	WORD $0x4f8e113d // fmla v29.4s, v9.4s, v14.s[0]
+	WORD $0x4f8e117f // fmla v31.4s, v11.4s, v14.s[0]
+	WORD $0x4f8e1190 // fmla v16.4s, v12.4s, v14.s[0]
+	WORD $0x2d443a2d // ldp s13, s14, [x17, #32]
+	WORD $0x4f88115c // fmla v28.4s, v10.4s, v8.s[0]
+	WORD $0x4f88113a // fmla v26.4s, v9.4s, v8.s[0]
+	WORD $0x4f88117b // fmla v27.4s, v11.4s, v8.s[0]
+	WORD $0x8b0918a9 // add x9, x5, x9, lsl #6
+	WORD $0x4f881185 // fmla v5.4s, v12.4s, v8.s[0]
+	WORD $0x4f8d1159 // fmla v25.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1137 // fmla v23.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1178 // fmla v24.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1182 // fmla v2.4s, v12.4s, v13.s[0]
+	WORD $0x2d453628 // ldp s8, s13, [x17, #40]
+	WORD $0x4f8e1156 // fmla v22.4s, v10.4s, v14.s[0]
+	WORD $0x4f8e1134 // fmla v20.4s, v9.4s, v14.s[0]
+	WORD $0x4f8e1175 // fmla v21.4s, v11.4s, v14.s[0]
+	WORD $0x4f8e1183 // fmla v3.4s, v12.4s, v14.s[0]
+	WORD $0x4f881153 // fmla v19.4s, v10.4s, v8.s[0]
+	WORD $0x4f881131 // fmla v17.4s, v9.4s, v8.s[0]
+	WORD $0x4f881172 // fmla v18.4s, v11.4s, v8.s[0]
+	WORD $0x4f881181 // fmla v1.4s, v12.4s, v8.s[0]
+	WORD $0x4f8d1147 // fmla v7.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1126 // fmla v6.4s, v9.4s, v13.s[0]
+	WORD $0xad40252a // ldp q10, q9, [x9]
+	WORD $0x4f8d1164 // fmla v4.4s, v11.4s, v13.s[0]
+	WORD $0xad41212b // ldp q11, q8, [x9, #32]
+	WORD $0x4f8d1180 // fmla v0.4s, v12.4s, v13.s[0]
+	WORD $0x2d46322e // ldp s14, s12, [x17, #48]
+	WORD $0xb9800fa9 // ldrsw x9, [x29, #12]
+	WORD $0x910043bd // add x29, x29, #16
+	WORD $0x9b097c29 // mul x9, x1, x9
+	WORD $0x4f8c1145 // fmla v5.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c113b // fmla v27.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c117a // fmla v26.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c111c // fmla v28.4s, v8.4s, v12.s[0]
+	WORD $0x2d47322d // ldp s13, s12, [x17, #56]
+	WORD $0x4f8e1150 // fmla v16.4s, v10.4s, v14.s[0]
+	WORD $0x4f8e113f // fmla v31.4s, v9.4s, v14.s[0]
+	WORD $0x4f8e117d // fmla v29.4s, v11.4s, v14.s[0]
+	WORD $0x8b0918a9 // add x9, x5, x9, lsl #6
+	WORD $0x4f8e111e // fmla v30.4s, v8.4s, v14.s[0]
+	WORD $0x4f8d1142 // fmla v2.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1138 // fmla v24.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1177 // fmla v23.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1119 // fmla v25.4s, v8.4s, v13.s[0]
+	WORD $0x4f8c1143 // fmla v3.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1135 // fmla v21.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1174 // fmla v20.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1116 // fmla v22.4s, v8.4s, v12.s[0]
+	WORD $0x2d48322d // ldp s13, s12, [x17, #64]
+	WORD $0x4f8d1141 // fmla v1.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1132 // fmla v18.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1171 // fmla v17.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1113 // fmla v19.4s, v8.4s, v13.s[0]
+	WORD $0x4f8c1140 // fmla v0.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1124 // fmla v4.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1166 // fmla v6.4s, v11.4s, v12.s[0]
+	WORD $0xad412d29 // ldp q9, q11, [x9, #32]
+	WORD $0x4f8c1107 // fmla v7.4s, v8.4s, v12.s[0]
+	WORD $0xad402928 // ldp q8, q10, [x9]
+	WORD $0x2d49322d // ldp s13, s12, [x17, #72]
+	WORD $0x4f8d117e // fmla v30.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d113d // fmla v29.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d115f // fmla v31.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1110 // fmla v16.4s, v8.4s, v13.s[0]
+	WORD $0x4f8c117c // fmla v28.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c113a // fmla v26.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c115b // fmla v27.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1105 // fmla v5.4s, v8.4s, v12.s[0]
+	WORD $0x2d4a322d // ldp s13, s12, [x17, #80]
+	WORD $0x4f8d1179 // fmla v25.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1137 // fmla v23.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1158 // fmla v24.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1102 // fmla v2.4s, v8.4s, v13.s[0]
+	WORD $0x4f8c1176 // fmla v22.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1134 // fmla v20.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1155 // fmla v21.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1103 // fmla v3.4s, v8.4s, v12.s[0]
+	WORD $0x2d4b322d // ldp s13, s12, [x17, #88]
+	WORD $0x91018231 // add x17, x17, #96
+	WORD $0x4f8d1173 // fmla v19.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1131 // fmla v17.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1152 // fmla v18.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1101 // fmla v1.4s, v8.4s, v13.s[0]
+	WORD $0x4f8c1167 // fmla v7.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1126 // fmla v6.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1144 // fmla v4.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1100 // fmla v0.4s, v8.4s, v12.s[0]
+	WORD $0x54ffef2d // b.le .LBB45_21
+	WORD $0x927ef689 // and x9, x20, #0xfffffffffffffffc
+	WORD $0xeb09028d // subs x13, x20, x9
+	WORD $0x54ffe48d // b.le .LBB45_17
+	// .LBB45_23:
+	WORD $0xf9401801 // ldr x1, [x0, #48]
+	// .LBB45_24:
+	WORD $0xb88047a9 // ldrsw x9, [x29], #4
+	WORD $0xf10005ad // subs x13, x13, #1
+	WORD $0x9b097c29 // mul x9, x1, x9
+	WORD $0x8b0918a9 // add x9, x5, x9, lsl #6
+	WORD $0xad402528 // ldp q8, q9, [x9]
+	WORD $0xad41312a // ldp q10, q12, [x9, #32]
+	WORD $0xaa1103e9 // mov x9, x17
+	WORD $0x4ddfc92b // ld1r { v11.4s }, [x9], #4
+	WORD $0xbd40012d // ldr s13, [x9]
+	WORD $0x4f8d119c // fmla v28.4s, v12.4s, v13.s[0]
+	WORD $0x4f8d115a // fmla v26.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d113b // fmla v27.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1105 // fmla v5.4s, v8.4s, v13.s[0]
+	WORD $0x2d41362e // ldp s14, s13, [x17, #8]
+	WORD $0x4e2bcd9e // fmla v30.4s, v12.4s, v11.4s
+	WORD $0x4e2bcd5d // fmla v29.4s, v10.4s, v11.4s
+	WORD $0x4e2bcd3f // fmla v31.4s, v9.4s, v11.4s
+	WORD $0x4e2bcd10 // fmla v16.4s, v8.4s, v11.4s
+	WORD $0x4f8e1199 // fmla v25.4s, v12.4s, v14.s[0]
+	WORD $0x4f8e1157 // fmla v23.4s, v10.4s, v14.s[0]
+	WORD $0x4f8e1138 // fmla v24.4s, v9.4s, v14.s[0]
+	WORD $0x4f8e1102 // fmla v2.4s, v8.4s, v14.s[0]
+	WORD $0x4f8d1196 // fmla v22.4s, v12.4s, v13.s[0]
+	WORD $0x4f8d1154 // fmla v20.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1135 // fmla v21.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1103 // fmla v3.4s, v8.4s, v13.s[0]
+	WORD $0x2d42362e // ldp s14, s13, [x17, #16]
+	WORD $0x91006231 // add x17, x17, #24
+	WORD $0x4f8e1193 // fmla v19.4s, v12.4s, v14.s[0]
+	WORD $0x4f8e1151 // fmla v17.4s, v10.4s, v14.s[0]
+	WORD $0x4f8e1132 // fmla v18.4s, v9.4s, v14.s[0]
+	WORD $0x4f8e1101 // fmla v1.4s, v8.4s, v14.s[0]
+	WORD $0x4f8d1187 // fmla v7.4s, v12.4s, v13.s[0]
+	WORD $0x4f8d1146 // fmla v6.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1124 // fmla v4.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1100 // fmla v0.4s, v8.4s, v13.s[0]
+	WORD $0x54fffb81 // b.ne .LBB45_24
+	WORD $0x17fffefd // b .LBB45_17
+	// .LBB45_25:
+	WORD $0xf9408be9 // ldr x9, [sp, #272]
+	WORD $0xf100113f // cmp x9, #4
+	WORD $0x54ffda6c // b.gt .LBB45_11
+	WORD $0xf9408be9 // ldr x9, [sp, #272]
+	WORD $0xf100093f // cmp x9, #2
+	WORD $0x54000d0d // b.le .LBB45_34
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x54ffd9cb // b.lt .LBB45_11
+	WORD $0xf9401801 // ldr x1, [x0, #48]
+	WORD $0xf94073ea // ldr x10, [sp, #224]
+	WORD $0xaa1f03f5 // mov x21, xzr
+	WORD $0xf940280d // ldr x13, [x0, #80]
+	WORD $0x9b0a7c25 // mul x5, x1, x10
+	WORD $0xf940b7ea // ldr x10, [sp, #360]
+	WORD $0x9b0a7c26 // mul x6, x1, x10
+	WORD $0xf9406fea // ldr x10, [sp, #216]
+	WORD $0x9b0c7da9 // mul x9, x13, x12
+	WORD $0x9b0a7c27 // mul x7, x1, x10
+	WORD $0xf9406bea // ldr x10, [sp, #208]
+	WORD $0x9b0d3a11 // madd x17, x16, x13, x14
+	WORD $0x9b0a7c33 // mul x19, x1, x10
+	WORD $0xf940340a // ldr x10, [x0, #104]
+	WORD $0x8b090954 // add x20, x10, x9, lsl #2
+	WORD $0x52800029 // mov w9, #1
+	WORD $0x1400001e // b .LBB45_31
+	// .LBB45_29:
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0x4ea01c05 // mov v5.16b, v0.16b
+	WORD $0x4ea21c50 // mov v16.16b, v2.16b
+	WORD $0x4ea21c47 // mov v7.16b, v2.16b
+	WORD $0x4ea21c51 // mov v17.16b, v2.16b
+	WORD $0x4ea31c73 // mov v19.16b, v3.16b
+	WORD $0x4ea31c72 // mov v18.16b, v3.16b
+	WORD $0x4ea31c74 // mov v20.16b, v3.16b
+	WORD $0x4ea61cd7 // mov v23.16b, v6.16b
+	WORD $0x4ea61cd5 // mov v21.16b, v6.16b
+	WORD $0x4ea61cd6 // mov v22.16b, v6.16b
+	// .LBB45_30:
+	WORD $0x8b151869 // add x9, x3, x21, lsl #6
+	WORD $0xeb0802df // cmp x22, x8
+	WORD $0x8b05192a // add x10, x9, x5, lsl #6
+	WORD $0x8b061935 // add x21, x9, x6, lsl #6
+	WORD $0x8b131937 // add x23, x9, x19, lsl #6
+	WORD $0xad005d46 // stp q6, q23, [x10]
+	WORD $0xad015955 // stp q21, q22, [x10, #32]
+	WORD $0x8b07192a // add x10, x9, x7, lsl #6
+	WORD $0x910006c9 // add x9, x22, #1
+	WORD $0xad004ea3 // stp q3, q19, [x21]
+	WORD $0xad0152b2 // stp q18, q20, [x21, #32]
+	WORD $0xaa1603f5 // mov x21, x22
+	WORD $0xad004142 // stp q2, q16, [x10]
+	WORD $0xad014547 // stp q7, q17, [x10, #32]
+	WORD $0xad0006e0 // stp q0, q1, [x23]
+	WORD $0xad0116e4 // stp q4, q5, [x23, #32]
+	WORD $0x54ffd400 // b.eq .LBB45_11
+	// .LBB45_31:
+	WORD $0x8b1001ea // add x10, x15, x16
+	WORD $0x91002096 // add x22, x4, #8
+	WORD $0x91003097 // add x23, x4, #12
+	WORD $0x4ddfc946 // ld1r { v6.4s }, [x10], #4
+	WORD $0x4d40c943 // ld1r { v3.4s }, [x10]
+	WORD $0x4d40cac2 // ld1r { v2.4s }, [x22]
+	WORD $0x4d40cae0 // ld1r { v0.4s }, [x23]
+	WORD $0xf10005bf // cmp x13, #1
+	WORD $0xaa0903f6 // mov x22, x9
+	WORD $0x54fffb4b // b.lt .LBB45_29
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0x8b151857 // add x23, x2, x21, lsl #6
+	WORD $0x4ea01c05 // mov v5.16b, v0.16b
+	WORD $0x4ea21c50 // mov v16.16b, v2.16b
+	WORD $0xaa0d03f8 // mov x24, x13
+	WORD $0x4ea21c47 // mov v7.16b, v2.16b
+	WORD $0x4ea21c51 // mov v17.16b, v2.16b
+	WORD $0xaa1403f9 // mov x25, x20
+	WORD $0x4ea31c73 // mov v19.16b, v3.16b
+	WORD $0x4ea31c72 // mov v18.16b, v3.16b
+	WORD $0xaa1103fa // mov x26, x17
+	WORD $0x4ea31c74 // mov v20.16b, v3.16b
+	WORD $0x4ea61cd7 // mov v23.16b, v6.16b
+	WORD $0x4ea61cd5 // mov v21.16b, v6.16b
+	WORD $0x4ea61cd6 // mov v22.16b, v6.16b
+	// .LBB45_33:
+	WORD $0xb8804729 // ldrsw x9, [x25], #4
+	WORD $0xf1000718 // subs x24, x24, #1
+	WORD $0x9b097c29 // mul x9, x1, x9
+	WORD $0x8b091ae9 // add x9, x23, x9, lsl #6
+	WORD $0xad406538 // ldp q24, q25, [x9]
+	WORD $0xad416d3a // ldp q26, q27, [x9, #32]
+	WORD $0xaa1a03e9 // mov x9, x26
+	WORD $0x4ddfc93c // ld1r { v28.4s }, [x9], #4
+	WORD $0xbd40013d // ldr s29, [x9]
+	WORD $0x4f9d1374 // fmla v20.4s, v27.4s, v29.s[0]
+	WORD $0x4f9d1352 // fmla v18.4s, v26.4s, v29.s[0]
+	WORD $0x4f9d1333 // fmla v19.4s, v25.4s, v29.s[0]
+	WORD $0x4f9d1303 // fmla v3.4s, v24.4s, v29.s[0]
+	WORD $0x2d41775e // ldp s30, s29, [x26, #8]
+	WORD $0x4e3ccf76 // fmla v22.4s, v27.4s, v28.4s
+	WORD $0x4e3ccf55 // fmla v21.4s, v26.4s, v28.4s
+	WORD $0x4e3ccf37 // fmla v23.4s, v25.4s, v28.4s
+	WORD $0x9100635a // add x26, x26, #24
+	WORD $0x4e3ccf06 // fmla v6.4s, v24.4s, v28.4s
+	WORD $0x4f9e1371 // fmla v17.4s, v27.4s, v30.s[0]
+	WORD $0x4f9e1347 // fmla v7.4s, v26.4s, v30.s[0]
+	WORD $0x4f9e1330 // fmla v16.4s, v25.4s, v30.s[0]
+	WORD $0x4f9e1302 // fmla v2.4s, v24.4s, v30.s[0]
+	WORD $0x4f9d1365 // fmla v5.4s, v27.4s, v29.s[0]
+	WORD $0x4f9d1344 // fmla v4.4s, v26.4s, v29.s[0]
+	WORD $0x4f9d1321 // fmla v1.4s, v25.4s, v29.s[0]
+	WORD $0x4f9d1300 // fmla v0.4s, v24.4s, v29.s[0]
+	WORD $0x54fffca1 // b.ne .LBB45_33
+	WORD $0x17ffffb9 // b .LBB45_30
+	// .LBB45_34:
+	WORD $0xf100091f // cmp x8, #2
+	WORD $0x540008aa // b.ge .LBB45_43
+	WORD $0xaa1f03ed // mov x13, xzr
+	// .LBB45_36:
+	WORD $0xeb0801bf // cmp x13, x8
+	WORD $0x54ffcc8a // b.ge .LBB45_11
+	WORD $0xf9402811 // ldr x17, [x0, #80]
+	WORD $0xf9401805 // ldr x5, [x0, #48]
+	WORD $0xf94073ea // ldr x10, [sp, #224]
+	WORD $0x9b0c7e29 // mul x9, x17, x12
+	WORD $0x9b0a7ca6 // mul x6, x5, x10
+	WORD $0xf940b7ea // ldr x10, [sp, #360]
+	WORD $0x9b113a01 // madd x1, x16, x17, x14
+	WORD $0x9b0a7ca7 // mul x7, x5, x10
+	WORD $0xf940340a // ldr x10, [x0, #104]
+	WORD $0x8b090953 // add x19, x10, x9, lsl #2
+	WORD $0xb24001a9 // orr x9, x13, #0x1
+	WORD $0x14000012 // b .LBB45_40
+	// .LBB45_38:
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c03 // mov v3.16b, v0.16b
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0x4ea21c47 // mov v7.16b, v2.16b
+	WORD $0x4ea21c45 // mov v5.16b, v2.16b
+	WORD $0x4ea21c46 // mov v6.16b, v2.16b
+	// .LBB45_39:
+	WORD $0x8b0d1869 // add x9, x3, x13, lsl #6
+	WORD $0xeb08029f // cmp x20, x8
+	WORD $0xaa1403ed // mov x13, x20
+	WORD $0x8b06192a // add x10, x9, x6, lsl #6
+	WORD $0x8b071935 // add x21, x9, x7, lsl #6
+	WORD $0x91000689 // add x9, x20, #1
+	WORD $0xad001d42 // stp q2, q7, [x10]
+	WORD $0xad011945 // stp q5, q6, [x10, #32]
+	WORD $0xad0006a0 // stp q0, q1, [x21]
+	WORD $0xad0112a3 // stp q3, q4, [x21, #32]
+	WORD $0x54ffc8e0 // b.eq .LBB45_11
+	// .LBB45_40:
+	WORD $0x8b1001ea // add x10, x15, x16
+	WORD $0xf100063f // cmp x17, #1
+	WORD $0xaa0903f4 // mov x20, x9
+	WORD $0x4ddfc942 // ld1r { v2.4s }, [x10], #4
+	WORD $0x4d40c940 // ld1r { v0.4s }, [x10]
+	WORD $0x54fffd4b // b.lt .LBB45_38
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c03 // mov v3.16b, v0.16b
+	WORD $0x8b0d1855 // add x21, x2, x13, lsl #6
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0x4ea21c47 // mov v7.16b, v2.16b
+	WORD $0xaa1103f6 // mov x22, x17
+	WORD $0x4ea21c45 // mov v5.16b, v2.16b
+	WORD $0x4ea21c46 // mov v6.16b, v2.16b
+	WORD $0xaa1303f7 // mov x23, x19
+	WORD $0xaa0103f8 // mov x24, x1
+	// .LBB45_42:
+	WORD $0xb88046e9 // ldrsw x9, [x23], #4
+	WORD $0xaa1803ea // mov x10, x24
+	WORD $0xf10006d6 // subs x22, x22, #1
+	WORD $0x91006318 // add x24, x24, #24
+	WORD $0x9b097ca9 // mul x9, x5, x9
+	WORD $0x8b091aa9 // add x9, x21, x9, lsl #6
+	WORD $0xad404530 // ldp q16, q17, [x9]
+	WORD $0xad414d32 // ldp q18, q19, [x9, #32]
+	WORD $0x4ddfc954 // ld1r { v20.4s }, [x10], #4
+	WORD $0xbd400155 // ldr s21, [x10]
+	WORD $0x4f951264 // fmla v4.4s, v19.4s, v21.s[0]
+	WORD $0x4f951243 // fmla v3.4s, v18.4s, v21.s[0]
+	WORD $0x4e34ce66 // fmla v6.4s, v19.4s, v20.4s
+	WORD $0x4e34ce45 // fmla v5.4s, v18.4s, v20.4s
+	WORD $0x4e34ce27 // fmla v7.4s, v17.4s, v20.4s
+	WORD $0x4e34ce02 // fmla v2.4s, v16.4s, v20.4s
+	WORD $0x4f951221 // fmla v1.4s, v17.4s, v21.s[0]
+	WORD $0x4f951200 // fmla v0.4s, v16.4s, v21.s[0]
+	WORD $0x54fffdc1 // b.ne .LBB45_42
+	WORD $0x17ffffd2 // b .LBB45_39
+	// .LBB45_43:
+	WORD $0xf9402811 // ldr x17, [x0, #80]
+	WORD $0xf9401805 // ldr x5, [x0, #48]
+	WORD $0xaa1f03f4 // mov x20, xzr
+	WORD $0xf94073ea // ldr x10, [sp, #224]
+	WORD $0x9b0c7e29 // mul x9, x17, x12
+	WORD $0x9b0a7ca6 // mul x6, x5, x10
+	WORD $0xf940b7ea // ldr x10, [sp, #360]
+	WORD $0x9b113a01 // madd x1, x16, x17, x14
+	WORD $0x9b0a7ca7 // mul x7, x5, x10
+	WORD $0xf940340a // ldr x10, [x0, #104]
+	WORD $0x8b090953 // add x19, x10, x9, lsl #2
+	WORD $0x52800049 // mov w9, #2
+	WORD $0x1400001e // b .LBB45_46
+	// .LBB45_44:
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c03 // mov v3.16b, v0.16b
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0x4ea01c05 // mov v5.16b, v0.16b
+	WORD $0x4ea01c06 // mov v6.16b, v0.16b
+	WORD $0x4ea01c07 // mov v7.16b, v0.16b
+	WORD $0x4ea01c10 // mov v16.16b, v0.16b
+	WORD $0x4ea21c53 // mov v19.16b, v2.16b
+	WORD $0x4ea21c51 // mov v17.16b, v2.16b
+	WORD $0x4ea21c52 // mov v18.16b, v2.16b
+	WORD $0x4ea21c54 // mov v20.16b, v2.16b
+	WORD $0x4ea21c55 // mov v21.16b, v2.16b
+	WORD $0x4ea21c56 // mov v22.16b, v2.16b
+	WORD $0x4ea21c57 // mov v23.16b, v2.16b
+	// .LBB45_45:
+	WORD $0x8b141869 // add x9, x3, x20, lsl #6
+	WORD $0x8b06192a // add x10, x9, x6, lsl #6
+	WORD $0x8b071934 // add x20, x9, x7, lsl #6
+	WORD $0x910009a9 // add x9, x13, #2
+	WORD $0xeb08013f // cmp x9, x8
+	WORD $0xad005554 // stp q20, q21, [x10]
+	WORD $0xad015d56 // stp q22, q23, [x10, #32]
+	WORD $0xad024d42 // stp q2, q19, [x10, #64]
+	WORD $0xad034951 // stp q17, q18, [x10, #96]
+	WORD $0xad001a85 // stp q5, q6, [x20]
+	WORD $0xad014287 // stp q7, q16, [x20, #32]
+	WORD $0xad020680 // stp q0, q1, [x20, #64]
+	WORD $0xad031283 // stp q3, q4, [x20, #96]
+	WORD $0xaa0d03f4 // mov x20, x13
+	WORD $0x54fff28c // b.gt .LBB45_36
+	// .LBB45_46:
+	WORD $0x8b1001ea // add x10, x15, x16
+	WORD $0xf100063f // cmp x17, #1
+	WORD $0xaa0903ed // mov x13, x9
+	WORD $0x4ddfc942 // ld1r { v2.4s }, [x10], #4
+	WORD $0x4d40c940 // ld1r { v0.4s }, [x10]
+	WORD $0x54fffbcb // b.lt .LBB45_44
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c03 // mov v3.16b, v0.16b
+	WORD $0x8b141855 // add x21, x2, x20, lsl #6
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0x4ea01c05 // mov v5.16b, v0.16b
+	WORD $0xaa1103f6 // mov x22, x17
+	WORD $0x4ea01c06 // mov v6.16b, v0.16b
+	WORD $0x4ea01c07 // mov v7.16b, v0.16b
+	WORD $0xaa1303f7 // mov x23, x19
+	WORD $0x4ea01c10 // mov v16.16b, v0.16b
+	WORD $0x4ea21c53 // mov v19.16b, v2.16b
+	WORD $0xaa0103f8 // mov x24, x1
+	WORD $0x4ea21c51 // mov v17.16b, v2.16b
+	WORD $0x4ea21c52 // mov v18.16b, v2.16b
+	WORD $0x4ea21c54 // mov v20.16b, v2.16b
+	WORD $0x4ea21c55 // mov v21.16b, v2.16b
+	WORD $0x4ea21c56 // mov v22.16b, v2.16b
+	WORD $0x4ea21c57 // mov v23.16b, v2.16b
+	// .LBB45_48:
+	WORD $0xb88046e9 // ldrsw x9, [x23], #4
+	WORD $0xaa1803ea // mov x10, x24
+	WORD $0x4ddfc958 // ld1r { v24.4s }, [x10], #4
+	WORD $0xbd400149 // ldr s9, [x10]
+	WORD $0x9b097ca9 // mul x9, x5, x9
+	WORD $0xf10006d6 // subs x22, x22, #1
+	WORD $0x91006318 // add x24, x24, #24
+	WORD $0x8b091aa9 // add x9, x21, x9, lsl #6
+	WORD $0xad416939 // ldp q25, q26, [x9, #32]
+	WORD $0xad40713b // ldp q27, q28, [x9]
+	WORD $0xad43793d // ldp q29, q30, [x9, #96]
+	WORD $0xad42213f // ldp q31, q8, [x9, #64]
+	WORD $0x4e38cf57 // fmla v23.4s, v26.4s, v24.4s
+	WORD $0x4e38cf36 // fmla v22.4s, v25.4s, v24.4s
+	WORD $0x4e38cf95 // fmla v21.4s, v28.4s, v24.4s
+	WORD $0x4e38cf74 // fmla v20.4s, v27.4s, v24.4s
+	WORD $0x4e38cfd2 // fmla v18.4s, v30.4s, v24.4s
+	WORD $0x4e38cfb1 // fmla v17.4s, v29.4s, v24.4s
+	WORD $0x4e38cd13 // fmla v19.4s, v8.4s, v24.4s
+	WORD $0x4e38cfe2 // fmla v2.4s, v31.4s, v24.4s
+	WORD $0x4f891350 // fmla v16.4s, v26.4s, v9.s[0]
+	WORD $0x4f891327 // fmla v7.4s, v25.4s, v9.s[0]
+	WORD $0x4f891386 // fmla v6.4s, v28.4s, v9.s[0]
+	WORD $0x4f891365 // fmla v5.4s, v27.4s, v9.s[0]
+	WORD $0x4f8913c4 // fmla v4.4s, v30.4s, v9.s[0]
+	WORD $0x4f8913a3 // fmla v3.4s, v29.4s, v9.s[0]
+	WORD $0x4f891101 // fmla v1.4s, v8.4s, v9.s[0]
+	WORD $0x4f8913e0 // fmla v0.4s, v31.4s, v9.s[0]
+	WORD $0x54fffc81 // b.ne .LBB45_48
+	WORD $0x17ffffbc // b .LBB45_45
+	// .LBB45_49:
+	WORD $0xf9401809 // ldr x9, [x0, #48]
+	WORD $0xaa0903e8 // mov x8, x9
+	// .LBB45_50:
+	WORD $0xf940140a // ldr x10, [x0, #40]
+	WORD $0x928000ac // mov x12, #-6
+	WORD $0xa945b40e // ldp x14, x13, [x0, #88]
+	WORD $0xd100054b // sub x11, x10, #1
+	WORD $0x9b0c356c // madd x12, x11, x12, x13
+	WORD $0xf90067ee // str x14, [sp, #200]
+	WORD $0xf100119f // cmp x12, #4
+	WORD $0xa90d33ed // stp x13, x12, [sp, #208]
+	WORD $0x9a8bc14c // csel x12, x10, x11, gt
+	WORD $0xf10005df // cmp x14, #1
+	WORD $0x5400ebcb // b.lt .LBB45_148
+	WORD $0xf940280a // ldr x10, [x0, #80]
+	WORD $0xf9406bed // ldr x13, [sp, #208]
+	WORD $0x8b0c058b // add x11, x12, x12, lsl #1
+	WORD $0x5280002e // mov w14, #1
+	WORD $0xf90073ff // str xzr, [sp, #224]
+	WORD $0x9b0a7d2a // mul x10, x9, x10
+	WORD $0xd37df17a // lsl x26, x11, #3
+	WORD $0xb37ff96e // bfi x14, x11, #1, #63
+	WORD $0x9b0d7d29 // mul x9, x9, x13
+	WORD $0xd37ff96d // lsl x13, x11, #1
+	WORD $0xd37ae54a // lsl x10, x10, #6
+	WORD $0xf90063e9 // str x9, [sp, #192]
+	WORD $0xa941c009 // ldp x9, x16, [x0, #24]
+	WORD $0xa90a2bed // stp x13, x10, [sp, #160]
+	WORD $0x910009aa // add x10, x13, #2
+	WORD $0xa9093bea // stp x10, x14, [sp, #144]
+	WORD $0x91000daa // add x10, x13, #3
+	WORD $0xf9007be9 // str x9, [sp, #240]
+	WORD $0xa940a401 // ldp x1, x9, [x0, #8]
+	WORD $0x8b1a021b // add x27, x16, x26
+	WORD $0xf90047ea // str x10, [sp, #136]
+	WORD $0xa90b6bfb // stp x27, x26, [sp, #176]
+	WORD $0x9101013d // add x29, x9, #64
+	WORD $0x1400000c // b .LBB45_53
+	// .LBB45_52:
+	WORD $0xf94063ea // ldr x10, [sp, #192]
+	WORD $0xf94073eb // ldr x11, [sp, #224]
+	WORD $0x8b0a1821 // add x1, x1, x10, lsl #6
+	WORD $0xf94067ea // ldr x10, [sp, #200]
+	WORD $0x9100056b // add x11, x11, #1
+	WORD $0xf90073eb // str x11, [sp, #224]
+	WORD $0xeb0a017f // cmp x11, x10
+	WORD $0xf94057ea // ldr x10, [sp, #168]
+	WORD $0x8b0a0129 // add x9, x9, x10
+	WORD $0x8b0a03bd // add x29, x29, x10
+	WORD $0x5400e760 // b.eq .LBB45_148
+	// .LBB45_53:
+	WORD $0xf100059f // cmp x12, #1
+	WORD $0xf900b7fd // str x29, [sp, #360]
+	WORD $0x5400312b // b.lt .LBB45_68
+	WORD $0xf9406bea // ldr x10, [sp, #208]
+	WORD $0xf94073eb // ldr x11, [sp, #224]
+	WORD $0xaa1f03f6 // mov x22, xzr
+	WORD $0x9b0a7d75 // mul x21, x11, x10
+	WORD $0x14000004 // b .LBB45_56
+	// .LBB45_55:
+	WORD $0x910006d6 // add x22, x22, #1
+	WORD $0xeb0c02df // cmp x22, x12
+	WORD $0x54003020 // b.eq .LBB45_68
+	// .LBB45_56:
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x54ffff8b // b.lt .LBB45_55
+	WORD $0x8b1606ca // add x10, x22, x22, lsl #1
+	WORD $0xf940180e // ldr x14, [x0, #48]
+	WORD $0x52800022 // mov w2, #1
+	WORD $0xf9402818 // ldr x24, [x0, #80]
+	WORD $0xf9407beb // ldr x11, [sp, #240]
+	WORD $0xf9403404 // ldr x4, [x0, #104]
+	WORD $0xd37ff94f // lsl x15, x10, #1
+	WORD $0xd37df14d // lsl x13, x10, #3
+	WORD $0xb37ff942 // bfi x2, x10, #1, #63
+	WORD $0xaa1f03f7 // mov x23, xzr
+	WORD $0x910009ea // add x10, x15, #2
+	WORD $0x9b182db1 // madd x17, x13, x24, x11
+	WORD $0x8b0d0203 // add x3, x16, x13
+	WORD $0x9b0a7ddd // mul x29, x14, x10
+	WORD $0x91000dea // add x10, x15, #3
+	WORD $0x9b0a7dde // mul x30, x14, x10
+	WORD $0x910011ea // add x10, x15, #4
+	WORD $0x9b0a7dc7 // mul x7, x14, x10
+	WORD $0x910015ea // add x10, x15, #5
+	WORD $0x9b0f7dda // mul x26, x14, x15
+	WORD $0x9b027ddb // mul x27, x14, x2
+	WORD $0x9b0a7dd3 // mul x19, x14, x10
+	WORD $0x8b1501ee // add x14, x15, x21
+	WORD $0xaa0903ea // mov x10, x9
+	WORD $0x14000018 // b .LBB45_59
+	// .LBB45_58:
+	WORD $0x8b17182b // add x11, x1, x23, lsl #6
+	WORD $0x910006f7 // add x23, x23, #1
+	WORD $0x9101014a // add x10, x10, #64
+	WORD $0xeb0802ff // cmp x23, x8
+	WORD $0x8b1a196d // add x13, x11, x26, lsl #6
+	WORD $0x8b1b196f // add x15, x11, x27, lsl #6
+	WORD $0xad0075b6 // stp q22, q29, [x13]
+	WORD $0xad017dbe // stp q30, q31, [x13, #32]
+	WORD $0x8b1d196d // add x13, x11, x29, lsl #6
+	WORD $0xad0069f5 // stp q21, q26, [x15]
+	WORD $0xad0171fb // stp q27, q28, [x15, #32]
+	WORD $0x8b1e196f // add x15, x11, x30, lsl #6
+	WORD $0xad005db3 // stp q19, q23, [x13]
+	WORD $0xad0165b8 // stp q24, q25, [x13, #32]
+	WORD $0x8b07196d // add x13, x11, x7, lsl #6
+	WORD $0x8b13196b // add x11, x11, x19, lsl #6
+	WORD $0xad0041e7 // stp q7, q16, [x15]
+	WORD $0xad0151f1 // stp q17, q20, [x15, #32]
+	WORD $0xad0049a3 // stp q3, q18, [x13]
+	WORD $0xad0119a4 // stp q4, q6, [x13, #32]
+	WORD $0xad000560 // stp q0, q1, [x11]
+	WORD $0xad010965 // stp q5, q2, [x11, #32]
+	WORD $0x54fff980 // b.eq .LBB45_55
+	// .LBB45_59:
+	WORD $0xaa0303ed // mov x13, x3
+	WORD $0x9100206f // add x15, x3, #8
+	WORD $0x91005062 // add x2, x3, #20
+	WORD $0x4ddfc9b6 // ld1r { v22.4s }, [x13], #4
+	WORD $0x4d40c9b5 // ld1r { v21.4s }, [x13]
+	WORD $0x4d40c9f3 // ld1r { v19.4s }, [x15]
+	WORD $0x9100306d // add x13, x3, #12
+	WORD $0x9100406f // add x15, x3, #16
+	WORD $0x4d40c9a7 // ld1r { v7.4s }, [x13]
+	WORD $0x4d40c9e3 // ld1r { v3.4s }, [x15]
+	WORD $0x4d40c840 // ld1r { v0.4s }, [x2]
+	WORD $0xf100131f // cmp x24, #4
+	WORD $0x5400032a // b.ge .LBB45_61
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c05 // mov v5.16b, v0.16b
+	WORD $0x8b171922 // add x2, x9, x23, lsl #6
+	WORD $0x4ea01c02 // mov v2.16b, v0.16b
+	WORD $0x4ea31c72 // mov v18.16b, v3.16b
+	WORD $0xaa1f03ed // mov x13, xzr
+	WORD $0x4ea31c64 // mov v4.16b, v3.16b
+	WORD $0x4ea31c66 // mov v6.16b, v3.16b
+	WORD $0xaa1103eb // mov x11, x17
+	WORD $0x4ea71cf0 // mov v16.16b, v7.16b
+	WORD $0x4ea71cf1 // mov v17.16b, v7.16b
+	WORD $0x4ea71cf4 // mov v20.16b, v7.16b
+	WORD $0x4eb31e77 // mov v23.16b, v19.16b
+	WORD $0x4eb31e78 // mov v24.16b, v19.16b
+	WORD $0x4eb31e79 // mov v25.16b, v19.16b
+	WORD $0x4eb51eba // mov v26.16b, v21.16b
+	WORD $0x4eb51ebb // mov v27.16b, v21.16b
+	WORD $0x4eb51ebc // mov v28.16b, v21.16b
+	WORD $0x4eb61edd // mov v29.16b, v22.16b
+	WORD $0x4eb61ede // mov v30.16b, v22.16b
+	WORD $0x4eb61edf // mov v31.16b, v22.16b
+	WORD $0xeb0d030d // subs x13, x24, x13
+	WORD $0x540013ec // b.gt .LBB45_64
+	WORD $0x140000c3 // b .LBB45_66
+	// .LBB45_61:
+	WORD $0xf9401806 // ldr x6, [x0, #48]
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c05 // mov v5.16b, v0.16b
+	WORD $0x4ea01c02 // mov v2.16b, v0.16b
+	WORD $0x4ea31c72 // mov v18.16b, v3.16b
+	WORD $0xaa0a03e2 // mov x2, x10
+	WORD $0x8b0604cd // add x13, x6, x6, lsl #1
+	WORD $0x4ea31c64 // mov v4.16b, v3.16b
+	WORD $0x4ea31c66 // mov v6.16b, v3.16b
+	WORD $0x4ea71cf0 // mov v16.16b, v7.16b
+	WORD $0x4ea71cf1 // mov v17.16b, v7.16b
+	WORD $0xd378dcc5 // lsl x5, x6, #8
+	WORD $0x4ea71cf4 // mov v20.16b, v7.16b
+	WORD $0x4eb31e77 // mov v23.16b, v19.16b
+	WORD $0xd379e0d4 // lsl x20, x6, #7
+	WORD $0x4eb31e78 // mov v24.16b, v19.16b
+	WORD $0x4eb31e79 // mov v25.16b, v19.16b
+	WORD $0xd37ae5ad // lsl x13, x13, #6
+	WORD $0x4eb51eba // mov v26.16b, v21.16b
+	WORD $0x4eb51ebb // mov v27.16b, v21.16b
+	WORD $0x5280008f // mov w15, #4
+	WORD $0x4eb51ebc // mov v28.16b, v21.16b
+	WORD $0x4eb61edd // mov v29.16b, v22.16b
+	WORD $0xaa1103eb // mov x11, x17
+	WORD $0x4eb61ede // mov v30.16b, v22.16b
+	WORD $0x4eb61edf // mov v31.16b, v22.16b
+	// .LBB45_62:
+	WORD $0xaa0b03f9 // mov x25, x11
+	WORD $0xf9840160 // prfm pldl1keep, [x11, #2048]
+	WORD $0xf9842160 // prfm pldl1keep, [x11, #2112]
+	WORD $0x4ddfcb2b // ld1r { v11.4s }, [x25], #4
+	WORD $0xbd40032c // ldr s12, [x25]
+	WORD $0xad40244d // ldp q13, q9, [x2]
+	WORD $0x8b061859 // add x25, x2, x6, lsl #6
+	WORD $0xad41204a // ldp q10, q8, [x2, #32]
+	WORD $0x910011ef // add x15, x15, #4
+	WORD $0xeb1801ff // cmp x15, x24
+	WORD $0x4f8c11b5 // fmla v21.4s, v13.4s, v12.s[0]
+	WORD $0x4e2bcdb6 // fmla v22.4s, v13.4s, v11.4s
+	WORD $0x4e2bcd3d // fmla v29.4s, v9.4s, v11.4s
+	WORD $0x4e2bcd5e // fmla v30.4s, v10.4s, v11.4s
+	WORD $0x4e2bcd1f // fmla v31.4s, v8.4s, v11.4s
+	WORD $0x4f8c113a // fmla v26.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c115b // fmla v27.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c111c // fmla v28.4s, v8.4s, v12.s[0]
+	WORD $0x2d41316b // ldp s11, s12, [x11, #8]
+	WORD $0x4f8b11b3 // fmla v19.4s, v13.4s, v11.s[0]
+	WORD $0x4f8b1137 // fmla v23.4s, v9.4s, v11.s[0]
+	WORD $0x4f8b1158 // fmla v24.4s, v10.4s, v11.s[0]
+	WORD $0x4f8b1119 // fmla v25.4s, v8.4s, v11.s[0]
+	WORD $0x4f8c11a7 // fmla v7.4s, v13.4s, v12.s[0]
+	WORD $0x4f8c1130 // fmla v16.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1151 // fmla v17.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1114 // fmla v20.4s, v8.4s, v12.s[0]
+	WORD $0x2d42316b // ldp s11, s12, [x11, #16]
+	WORD $0x4f8b11a3 // fmla v3.4s, v13.4s, v11.s[0]
+	WORD $0x4f8b1132 // fmla v18.4s, v9.4s, v11.s[0]
+	WORD $0x4f8b1144 // fmla v4.4s, v10.4s, v11.s[0]
+	WORD $0x4f8b1106 // fmla v6.4s, v8.4s, v11.s[0]
+	WORD $0x4f8c11a0 // fmla v0.4s, v13.4s, v12.s[0]
+	WORD $0x4f8c1121 // fmla v1.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1145 // fmla v5.4s, v10.4s, v12.s[0]
+	WORD $0xad412f2a // ldp q10, q11, [x25, #32]
+	WORD $0x4f8c1102 // fmla v2.4s, v8.4s, v12.s[0]
+	WORD $0xad402728 // ldp q8, q9, [x25]
+	WORD $0x2d43316d // ldp s13, s12, [x11, #24]
+	WORD $0x8b140059 // add x25, x2, x20
+	WORD $0x4f8d117f // fmla v31.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d115e // fmla v30.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d113d // fmla v29.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1116 // fmla v22.4s, v8.4s, v13.s[0]
+	WORD $0x4f8c117c // fmla v28.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c115b // fmla v27.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c113a // fmla v26.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1115 // fmla v21.4s, v8.4s, v12.s[0]
+	WORD $0x2d44316d // ldp s13, s12, [x11, #32]
+	WORD $0x4f8d1179 // fmla v25.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1158 // fmla v24.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1137 // fmla v23.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1113 // fmla v19.4s, v8.4s, v13.s[0]
+	WORD $0x2d45396d // ldp s13, s14, [x11, #40]
+	WORD $0x4f8c1174 // fmla v20.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1151 // fmla v17.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1130 // fmla v16.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1107 // fmla v7.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1166 // fmla v6.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1144 // fmla v4.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1132 // fmla v18.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1103 // fmla v3.4s, v8.4s, v13.s[0]
+	WORD $0x4f8e1162 // fmla v2.4s, v11.4s, v14.s[0]
+	WORD $0x4f8e1145 // fmla v5.4s, v10.4s, v14.s[0]
+	WORD $0xad402b2c // ldp q12, q10, [x25]
+	WORD $0x4f8e1121 // fmla v1.4s, v9.4s, v14.s[0]
+	WORD $0xad41272b // ldp q11, q9, [x25, #32]
+	WORD $0x4f8e1100 // fmla v0.4s, v8.4s, v14.s[0]
+	WORD $0x2d46216d // ldp s13, s8, [x11, #48]
+	WORD $0x8b0d0059 // add x25, x2, x13
+	WORD $0x8b050042 // add x2, x2, x5
+	WORD $0x4f8d1196 // fmla v22.4s, v12.4s, v13.s[0]
+	WORD $0x4f8d115d // fmla v29.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d117e // fmla v30.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d113f // fmla v31.4s, v9.4s, v13.s[0]
+	WORD $0x4f881195 // fmla v21.4s, v12.4s, v8.s[0]
+	WORD $0x4f88115a // fmla v26.4s, v10.4s, v8.s[0]
+	WORD $0x4f88117b // fmla v27.4s, v11.4s, v8.s[0]
+	WORD $0x4f88113c // fmla v28.4s, v9.4s, v8.s[0]
+	WORD $0x2d47216d // ldp s13, s8, [x11, #56]
+	WORD $0x4f8d1193 // fmla v19.4s, v12.4s, v13.s[0]
+	WORD $0x4f8d1157 // fmla v23.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1178 // fmla v24.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1139 // fmla v25.4s, v9.4s, v13.s[0]
+	WORD $0x4f881187 // fmla v7.4s, v12.4s, v8.s[0]
+	WORD $0x4f881150 // fmla v16.4s, v10.4s, v8.s[0]
+	WORD $0x4f881171 // fmla v17.4s, v11.4s, v8.s[0]
+	WORD $0x4f881134 // fmla v20.4s, v9.4s, v8.s[0]
+	WORD $0x2d48216d // ldp s13, s8, [x11, #64]
+	WORD $0x4f8d1183 // fmla v3.4s, v12.4s, v13.s[0]
+	WORD $0x4f8d1152 // fmla v18.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1164 // fmla v4.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1126 // fmla v6.4s, v9.4s, v13.s[0]
+	WORD $0x4f881180 // fmla v0.4s, v12.4s, v8.s[0]
+	WORD $0x4f881141 // fmla v1.4s, v10.4s, v8.s[0]
+	WORD $0x4f881165 // fmla v5.4s, v11.4s, v8.s[0]
+	WORD $0x2d49356c // ldp s12, s13, [x11, #72]
+	WORD $0xad412f2a // ldp q10, q11, [x25, #32]
+	WORD $0x4f881122 // fmla v2.4s, v9.4s, v8.s[0]
+	WORD $0xad402728 // ldp q8, q9, [x25]
+	WORD $0x4f8c117f // fmla v31.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c115e // fmla v30.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c113d // fmla v29.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1116 // fmla v22.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d117c // fmla v28.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d115b // fmla v27.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d113a // fmla v26.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1115 // fmla v21.4s, v8.4s, v13.s[0]
+	WORD $0x2d4a356c // ldp s12, s13, [x11, #80]
+	WORD $0x4f8c1179 // fmla v25.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1158 // fmla v24.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1137 // fmla v23.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1113 // fmla v19.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1174 // fmla v20.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1151 // fmla v17.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1130 // fmla v16.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1107 // fmla v7.4s, v8.4s, v13.s[0]
+	WORD $0x2d4b356c // ldp s12, s13, [x11, #88]
+	WORD $0x9101816b // add x11, x11, #96
+	WORD $0x4f8c1166 // fmla v6.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1144 // fmla v4.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1132 // fmla v18.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1103 // fmla v3.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1162 // fmla v2.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1145 // fmla v5.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1121 // fmla v1.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1100 // fmla v0.4s, v8.4s, v13.s[0]
+	WORD $0x54fff02d // b.le .LBB45_62
+	WORD $0x927ef70d // and x13, x24, #0xfffffffffffffffc
+	WORD $0xeb0d030d // subs x13, x24, x13
+	WORD $0x540004cd // b.le .LBB45_66
+	// .LBB45_64:
+	WORD $0xf940180f // ldr x15, [x0, #48]
+	WORD $0xd37ae5ef // lsl x15, x15, #6
+	// .LBB45_65:
+	WORD $0xaa0b03e5 // mov x5, x11
+	WORD $0xf10005ad // subs x13, x13, #1
+	WORD $0x4ddfc8ac // ld1r { v12.4s }, [x5], #4
+	WORD $0xbd4000ad // ldr s13, [x5]
+	WORD $0xad402849 // ldp q9, q10, [x2]
+	WORD $0xad41204b // ldp q11, q8, [x2, #32]
+	WORD $0x8b0f0042 // add x2, x2, x15
+	WORD $0x4e2ccd5d // fmla v29.4s, v10.4s, v12.4s
+	WORD $0x4e2ccd36 // fmla v22.4s, v9.4s, v12.4s
+	WORD $0x4e2ccd7e // fmla v30.4s, v11.4s, v12.4s
+	WORD $0x4e2ccd1f // fmla v31.4s, v8.4s, v12.4s
+	WORD $0x4f8d111c // fmla v28.4s, v8.4s, v13.s[0]
+	WORD $0x4f8d117b // fmla v27.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d115a // fmla v26.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1135 // fmla v21.4s, v9.4s, v13.s[0]
+	WORD $0x2d41356c // ldp s12, s13, [x11, #8]
+	WORD $0x4f8c1178 // fmla v24.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1157 // fmla v23.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1133 // fmla v19.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1119 // fmla v25.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1171 // fmla v17.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1150 // fmla v16.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1127 // fmla v7.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1114 // fmla v20.4s, v8.4s, v13.s[0]
+	WORD $0x2d42356c // ldp s12, s13, [x11, #16]
+	WORD $0x9100616b // add x11, x11, #24
+	WORD $0x4f8c1164 // fmla v4.4s, v11.4s, v12.s[0]
+	WORD $0x4f8c1152 // fmla v18.4s, v10.4s, v12.s[0]
+	WORD $0x4f8c1123 // fmla v3.4s, v9.4s, v12.s[0]
+	WORD $0x4f8c1106 // fmla v6.4s, v8.4s, v12.s[0]
+	WORD $0x4f8d1165 // fmla v5.4s, v11.4s, v13.s[0]
+	WORD $0x4f8d1141 // fmla v1.4s, v10.4s, v13.s[0]
+	WORD $0x4f8d1120 // fmla v0.4s, v9.4s, v13.s[0]
+	WORD $0x4f8d1102 // fmla v2.4s, v8.4s, v13.s[0]
+	WORD $0x54fffbc1 // b.ne .LBB45_65
+	// .LBB45_66:
+	WORD $0xb4ffe044 // cbz x4, .LBB45_58
+	WORD $0x69482c02 // ldpsw x2, x11, [x0, #64]
+	WORD $0x6949180f // ldpsw x15, x6, [x0, #72]
+	WORD $0xf9403805 // ldr x5, [x0, #112]
+	WORD $0x9b0211cd // madd x13, x14, x2, x4
+	WORD $0x9b0f15d4 // madd x20, x14, x15, x5
+	WORD $0x9b0b36e5 // madd x5, x23, x11, x13
+	WORD $0xd37ff84b // lsl x11, x2, #1
+	WORD $0x9b0652ed // madd x13, x23, x6, x20
+	WORD $0xd37ff9e6 // lsl x6, x15, #1
+	WORD $0xad413cae // ldp q14, q15, [x5, #32]
+	WORD $0x8b0200b4 // add x20, x5, x2
+	WORD $0xad4034ac // ldp q12, q13, [x5]
+	WORD $0xad4125a8 // ldp q8, q9, [x13, #32]
+	WORD $0x8b0f01b9 // add x25, x13, x15
+	WORD $0xad402daa // ldp q10, q11, [x13]
+	WORD $0x4e3fcde9 // fmla v9.4s, v15.4s, v31.4s
+	WORD $0x4e3ecdc8 // fmla v8.4s, v14.4s, v30.4s
+	WORD $0xad407e8f // ldp q15, q31, [x20]
+	WORD $0x4e3dcdab // fmla v11.4s, v13.4s, v29.4s
+	WORD $0xad417a8e // ldp q14, q30, [x20, #32]
+	WORD $0x4e36cd8a // fmla v10.4s, v12.4s, v22.4s
+	WORD $0x8b0b00b4 // add x20, x5, x11
+	WORD $0x8b02016b // add x11, x11, x2
+	WORD $0xad0827e8 // stp q8, q9, [sp, #256]
+	WORD $0xad413729 // ldp q9, q13, [x25, #32]
+	WORD $0xad403328 // ldp q8, q12, [x25]
+	WORD $0x8b0601b9 // add x25, x13, x6
+	WORD $0x4e3ccfcd // fmla v13.4s, v30.4s, v28.4s
+	WORD $0x4e3bcdc9 // fmla v9.4s, v14.4s, v27.4s
+	WORD $0xad41733d // ldp q29, q28, [x25, #32]
+	WORD $0x4e3acfec // fmla v12.4s, v31.4s, v26.4s
+	WORD $0xad406f3a // ldp q26, q27, [x25]
+	WORD $0xd37ef459 // lsl x25, x2, #2
+	WORD $0xad415a9e // ldp q30, q22, [x20, #32]
+	WORD $0x4e35cde8 // fmla v8.4s, v15.4s, v21.4s
+	WORD $0xad407e8e // ldp q14, q31, [x20]
+	WORD $0x8b0f00d4 // add x20, x6, x15
+	WORD $0x8b0b00a6 // add x6, x5, x11
+	WORD $0x8b02032b // add x11, x25, x2
+	WORD $0x8b1401b4 // add x20, x13, x20
+	WORD $0x8b1900a2 // add x2, x5, x25
+	WORD $0x8b0b00ab // add x11, x5, x11
+	WORD $0xd37ef5e5 // lsl x5, x15, #2
+	WORD $0x4e39cedc // fmla v28.4s, v22.4s, v25.4s
+	WORD $0x3dc00cd6 // ldr q22, [x6, #48]
+	WORD $0x3dc00e95 // ldr q21, [x20, #48]
+	WORD $0x8b0f00af // add x15, x5, x15
+	WORD $0x8b0501a5 // add x5, x13, x5
+	WORD $0x4e38cfdd // fmla v29.4s, v30.4s, v24.4s
+	WORD $0x4e37cffb // fmla v27.4s, v31.4s, v23.4s
+	WORD $0x4e33cdda // fmla v26.4s, v14.4s, v19.4s
+	WORD $0x8b0f01ad // add x13, x13, x15
+	WORD $0xad407cd7 // ldp q23, q31, [x6]
+	WORD $0x4e34ced5 // fmla v21.4s, v22.4s, v20.4s
+	WORD $0xad403a98 // ldp q24, q14, [x20]
+	WORD $0xad405854 // ldp q20, q22, [x2]
+	WORD $0xad4078b9 // ldp q25, q30, [x5]
+	WORD $0x4e27cef8 // fmla v24.4s, v23.4s, v7.4s
+	WORD $0x3dc00db7 // ldr q23, [x13, #48]
+	WORD $0x4e30cfee // fmla v14.4s, v31.4s, v16.4s
+	WORD $0x4e32cede // fmla v30.4s, v22.4s, v18.4s
+	WORD $0x4e23ce99 // fmla v25.4s, v20.4s, v3.4s
+	WORD $0x3dc00d74 // ldr q20, [x11, #48]
+	WORD $0xad40c967 // ldp q7, q18, [x11, #16]
+	WORD $0xad408db6 // ldp q22, q3, [x13, #16]
+	WORD $0x4e22ce97 // fmla v23.4s, v20.4s, v2.4s
+	WORD $0x3dc00a94 // ldr q20, [x20, #32]
+	WORD $0x4eae1dd0 // mov v16.16b, v14.16b
+	WORD $0x4e25ce43 // fmla v3.4s, v18.4s, v5.4s
+	WORD $0x3dc00165 // ldr q5, [x11]
+	WORD $0x3dc001b2 // ldr q18, [x13]
+	WORD $0x4e21ccf6 // fmla v22.4s, v7.4s, v1.4s
+	WORD $0xad410453 // ldp q19, q1, [x2, #32]
+	WORD $0xad411caf // ldp q15, q7, [x5, #32]
+	WORD $0x4e20ccb2 // fmla v18.4s, v5.4s, v0.4s
+	WORD $0x3dc008c0 // ldr q0, [x6, #32]
+	WORD $0x4eb71ee2 // mov v2.16b, v23.16b
+	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
+	WORD $0x4ea31c65 // mov v5.16b, v3.16b
+	WORD $0x4eb91f23 // mov v3.16b, v25.16b
+	WORD $0x4ebc1f99 // mov v25.16b, v28.16b
+	WORD $0x4e26cc27 // fmla v7.4s, v1.4s, v6.4s
+	WORD $0x4e24ce6f // fmla v15.4s, v19.4s, v4.4s
+	WORD $0x4eb61ec1 // mov v1.16b, v22.16b
+	WORD $0x4e31cc14 // fmla v20.4s, v0.4s, v17.4s
+	WORD $0x4eb21e40 // mov v0.16b, v18.16b
+	WORD $0x4ebe1fd2 // mov v18.16b, v30.16b
+	WORD $0x4eba1f53 // mov v19.16b, v26.16b
+	WORD $0x4eac1d9a // mov v26.16b, v12.16b
+	WORD $0x4ea91d3b // mov v27.16b, v9.16b
+	WORD $0x4ead1dbc // mov v28.16b, v13.16b
+	WORD $0x4eaa1d56 // mov v22.16b, v10.16b
+	WORD $0x4eaf1de4 // mov v4.16b, v15.16b
+	WORD $0x4ea71ce6 // mov v6.16b, v7.16b
+	WORD $0x4eb81f07 // mov v7.16b, v24.16b
+	WORD $0x4eb41e91 // mov v17.16b, v20.16b
+	WORD $0x4eb51eb4 // mov v20.16b, v21.16b
+	WORD $0x4ebd1fb8 // mov v24.16b, v29.16b
+	WORD $0x4ea81d15 // mov v21.16b, v8.16b
+	WORD $0x4eab1d7d // mov v29.16b, v11.16b
+	WORD $0xad487ffe // ldp q30, q31, [sp, #256]
+	WORD $0x17fffe9c // b .LBB45_58
+	// .LBB45_68:
+	WORD $0xf9406fea // ldr x10, [sp, #216]
+	WORD $0xa94b6bfb // ldp x27, x26, [sp, #176]
+	WORD $0xf940b7fd // ldr x29, [sp, #360]
+	WORD $0xf100115f // cmp x10, #4
+	WORD $0x54ffcccc // b.gt .LBB45_52
+	WORD $0xf9406fea // ldr x10, [sp, #216]
+	WORD $0xf100095f // cmp x10, #2
+	WORD $0x540015ed // b.le .LBB45_79
+	WORD $0xf100051f // cmp x8, #1
+	WORD $0x54ffcc2b // b.lt .LBB45_52
+	WORD $0xf9406bed // ldr x13, [sp, #208]
+	WORD $0xf94073ee // ldr x14, [sp, #224]
+	WORD $0xaa1f03ef // mov x15, xzr
+	WORD $0xf94053f1 // ldr x17, [sp, #160]
+	WORD $0xf940280a // ldr x10, [x0, #80]
+	WORD $0x52800034 // mov w20, #1
+	WORD $0x9b0d45ce // madd x14, x14, x13, x17
+	WORD $0xf940180d // ldr x13, [x0, #48]
+	WORD $0xf9407beb // ldr x11, [sp, #240]
+	WORD $0xf9403406 // ldr x6, [x0, #104]
+	WORD $0x9b117da2 // mul x2, x13, x17
+	WORD $0xf9404ff1 // ldr x17, [sp, #152]
+	WORD $0xd37ae5a7 // lsl x7, x13, #6
+	WORD $0x9b117da3 // mul x3, x13, x17
+	WORD $0xf9404bf1 // ldr x17, [sp, #144]
+	WORD $0x9b117da4 // mul x4, x13, x17
+	WORD $0xf94047f1 // ldr x17, [sp, #136]
+	WORD $0x9b0a2f4b // madd x11, x26, x10, x11
+	WORD $0x9b117da5 // mul x5, x13, x17
+	WORD $0xaa0903ed // mov x13, x9
+	WORD $0x14000013 // b .LBB45_73
+	// .LBB45_72:
+	WORD $0x8b0f182f // add x15, x1, x15, lsl #6
+	WORD $0xeb08027f // cmp x19, x8
+	WORD $0x910101ad // add x13, x13, #64
+	WORD $0x8b0219f1 // add x17, x15, x2, lsl #6
+	WORD $0x8b0319f4 // add x20, x15, x3, lsl #6
+	WORD $0x8b0519f5 // add x21, x15, x5, lsl #6
+	WORD $0xad005633 // stp q19, q21, [x17]
+	WORD $0xad015e36 // stp q22, q23, [x17, #32]
+	WORD $0x8b0419f1 // add x17, x15, x4, lsl #6
+	WORD $0xaa1303ef // mov x15, x19
+	WORD $0xad005283 // stp q3, q20, [x20]
+	WORD $0xad014687 // stp q7, q17, [x20, #32]
+	WORD $0x91000674 // add x20, x19, #1
+	WORD $0xad004222 // stp q2, q16, [x17]
+	WORD $0xad011632 // stp q18, q5, [x17, #32]
+	WORD $0xad0006a0 // stp q0, q1, [x21]
+	WORD $0xad011aa4 // stp q4, q6, [x21, #32]
+	WORD $0x54ffc740 // b.eq .LBB45_52
+	// .LBB45_73:
+	WORD $0x8b1a0211 // add x17, x16, x26
+	WORD $0x91002373 // add x19, x27, #8
+	WORD $0x91003375 // add x21, x27, #12
+	WORD $0x4ddfca33 // ld1r { v19.4s }, [x17], #4
+	WORD $0x4d40ca23 // ld1r { v3.4s }, [x17]
+	WORD $0x4d40ca62 // ld1r { v2.4s }, [x19]
+	WORD $0x4d40caa0 // ld1r { v0.4s }, [x21]
+	WORD $0xf100055f // cmp x10, #1
+	WORD $0xaa1403f3 // mov x19, x20
+	WORD $0x5400058b // b.lt .LBB45_77
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0xaa0d03f4 // mov x20, x13
+	WORD $0x4ea01c06 // mov v6.16b, v0.16b
+	WORD $0x4ea21c50 // mov v16.16b, v2.16b
+	WORD $0xaa0a03f5 // mov x21, x10
+	WORD $0x4ea21c52 // mov v18.16b, v2.16b
+	WORD $0x4ea21c45 // mov v5.16b, v2.16b
+	WORD $0xaa0b03f6 // mov x22, x11
+	WORD $0x4ea31c74 // mov v20.16b, v3.16b
+	WORD $0x4ea31c67 // mov v7.16b, v3.16b
+	WORD $0x4ea31c71 // mov v17.16b, v3.16b
+	WORD $0x4eb31e75 // mov v21.16b, v19.16b
+	WORD $0x4eb31e76 // mov v22.16b, v19.16b
+	WORD $0x4eb31e77 // mov v23.16b, v19.16b
+	// .LBB45_75:
+	WORD $0xaa1603f1 // mov x17, x22
+	WORD $0xad416299 // ldp q25, q24, [x20, #32]
+	WORD $0xad406e9a // ldp q26, q27, [x20]
+	WORD $0xf10006b5 // subs x21, x21, #1
+	WORD $0x4ddfca3c // ld1r { v28.4s }, [x17], #4
+	WORD $0xbd40023d // ldr s29, [x17]
+	WORD $0x8b070294 // add x20, x20, x7
+	WORD $0x4f9d1311 // fmla v17.4s, v24.4s, v29.s[0]
+	WORD $0x4f9d1327 // fmla v7.4s, v25.4s, v29.s[0]
+	WORD $0x4e3ccf75 // fmla v21.4s, v27.4s, v28.4s
+	WORD $0x4e3ccf53 // fmla v19.4s, v26.4s, v28.4s
+	WORD $0x4e3ccf36 // fmla v22.4s, v25.4s, v28.4s
+	WORD $0x4e3ccf17 // fmla v23.4s, v24.4s, v28.4s
+	WORD $0x4f9d1374 // fmla v20.4s, v27.4s, v29.s[0]
+	WORD $0x4f9d1343 // fmla v3.4s, v26.4s, v29.s[0]
+	WORD $0x2d4176dc // ldp s28, s29, [x22, #8]
+	WORD $0x910062d6 // add x22, x22, #24
+	WORD $0x4f9c1332 // fmla v18.4s, v25.4s, v28.s[0]
+	WORD $0x4f9c1370 // fmla v16.4s, v27.4s, v28.s[0]
+	WORD $0x4f9c1342 // fmla v2.4s, v26.4s, v28.s[0]
+	WORD $0x4f9c1305 // fmla v5.4s, v24.4s, v28.s[0]
+	WORD $0x4f9d1324 // fmla v4.4s, v25.4s, v29.s[0]
+	WORD $0x4f9d1361 // fmla v1.4s, v27.4s, v29.s[0]
+	WORD $0x4f9d1340 // fmla v0.4s, v26.4s, v29.s[0]
+	WORD $0x4f9d1306 // fmla v6.4s, v24.4s, v29.s[0]
+	WORD $0x54fffce1 // b.ne .LBB45_75
+	WORD $0xb50001e6 // cbnz x6, .LBB45_78
+	WORD $0x17ffffba // b .LBB45_72
+	// .LBB45_77:
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0x4ea01c06 // mov v6.16b, v0.16b
+	WORD $0x4ea21c50 // mov v16.16b, v2.16b
+	WORD $0x4ea21c52 // mov v18.16b, v2.16b
+	WORD $0x4ea21c45 // mov v5.16b, v2.16b
+	WORD $0x4ea31c74 // mov v20.16b, v3.16b
+	WORD $0x4ea31c67 // mov v7.16b, v3.16b
+	WORD $0x4ea31c71 // mov v17.16b, v3.16b
+	WORD $0x4eb31e75 // mov v21.16b, v19.16b
+	WORD $0x4eb31e76 // mov v22.16b, v19.16b
+	WORD $0x4eb31e77 // mov v23.16b, v19.16b
+	WORD $0xb4fff5a6 // cbz x6, .LBB45_72
+	// .LBB45_78:
+	WORD $0x69484415 // ldpsw x21, x17, [x0, #64]
+	WORD $0x69496014 // ldpsw x20, x24, [x0, #72]
+	WORD $0xf9403817 // ldr x23, [x0, #112]
+	WORD $0x9b1519d6 // madd x22, x14, x21, x6
+	WORD $0x9b145dd7 // madd x23, x14, x20, x23
+	WORD $0x9b1159f6 // madd x22, x15, x17, x22
+	WORD $0xd37ffab1 // lsl x17, x21, #1
+	WORD $0x9b185df7 // madd x23, x15, x24, x23
+	WORD $0xd37ffa98 // lsl x24, x20, #1
+	WORD $0x8b150239 // add x25, x17, x21
+	WORD $0xad4076dc // ldp q28, q29, [x22]
+	WORD $0x8b1502d5 // add x21, x22, x21
+	WORD $0xad417ede // ldp q30, q31, [x22, #32]
+	WORD $0x8b1102d1 // add x17, x22, x17
+	WORD $0xad4066f8 // ldp q24, q25, [x23]
+	WORD $0x8b1902d6 // add x22, x22, x25
+	WORD $0xad416efa // ldp q26, q27, [x23, #32]
+	WORD $0x8b140319 // add x25, x24, x20
+	WORD $0x8b1402f4 // add x20, x23, x20
+	WORD $0x8b1802f8 // add x24, x23, x24
+	WORD $0xad4026a8 // ldp q8, q9, [x21]
+	WORD $0x4e35cfb9 // fmla v25.4s, v29.4s, v21.4s
+	WORD $0xad402e8a // ldp q10, q11, [x20]
+	WORD $0x4e36cfda // fmla v26.4s, v30.4s, v22.4s
+	WORD $0xad417a36 // ldp q22, q30, [x17, #32]
+	WORD $0x4e37cffb // fmla v27.4s, v31.4s, v23.4s
+	WORD $0xad40f715 // ldp q21, q29, [x24, #16]
+	WORD $0x4e33cf98 // fmla v24.4s, v28.4s, v19.4s
+	WORD $0xad407e37 // ldp q23, q31, [x17]
+	WORD $0x8b1902f1 // add x17, x23, x25
+	WORD $0x4e34cd2b // fmla v11.4s, v9.4s, v20.4s
+	WORD $0x3dc00f13 // ldr q19, [x24, #48]
+	WORD $0x4e23cd0a // fmla v10.4s, v8.4s, v3.4s
+	WORD $0x4e32cedd // fmla v29.4s, v22.4s, v18.4s
+	WORD $0xad4152d2 // ldp q18, q20, [x22, #32]
+	WORD $0xad417236 // ldp q22, q28, [x17, #32]
+	WORD $0x4e30cff5 // fmla v21.4s, v31.4s, v16.4s
+	WORD $0xad4026df // ldp q31, q9, [x22]
+	WORD $0x4e25cfd3 // fmla v19.4s, v30.4s, v5.4s
+	WORD $0x4eaa1d43 // mov v3.16b, v10.16b
+	WORD $0x4e26ce9c // fmla v28.4s, v20.4s, v6.4s
+	WORD $0xad401a30 // ldp q16, q6, [x17]
+	WORD $0x3dc00314 // ldr q20, [x24]
+	WORD $0x4e24ce56 // fmla v22.4s, v18.4s, v4.4s
+	WORD $0x4ebd1fb2 // mov v18.16b, v29.16b
+	WORD $0x4eb31e65 // mov v5.16b, v19.16b
+	WORD $0x4eb81f13 // mov v19.16b, v24.16b
+	WORD $0x4e20cff0 // fmla v16.4s, v31.4s, v0.4s
+	WORD $0x4e21cd26 // fmla v6.4s, v9.4s, v1.4s
+	WORD $0xad4106a0 // ldp q0, q1, [x21, #32]
+	WORD $0x4e22cef4 // fmla v20.4s, v23.4s, v2.4s
+	WORD $0xad417e97 // ldp q23, q31, [x20, #32]
+	WORD $0x4eb61ec4 // mov v4.16b, v22.16b
+	WORD $0x4eba1f56 // mov v22.16b, v26.16b
+	WORD $0x4e31cc3f // fmla v31.4s, v1.4s, v17.4s
+	WORD $0x4e27cc17 // fmla v23.4s, v0.4s, v7.4s
+	WORD $0x4eb01e00 // mov v0.16b, v16.16b
+	WORD $0x4ea61cc1 // mov v1.16b, v6.16b
+	WORD $0x4ebc1f86 // mov v6.16b, v28.16b
+	WORD $0x4eb41e82 // mov v2.16b, v20.16b
+	WORD $0x4eb51eb0 // mov v16.16b, v21.16b
+	WORD $0x4eab1d74 // mov v20.16b, v11.16b
+	WORD $0x4eb91f35 // mov v21.16b, v25.16b
+	WORD $0x4eb71ee7 // mov v7.16b, v23.16b
+	WORD $0x4ebf1ff1 // mov v17.16b, v31.16b
+	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
+	WORD $0x17ffff6a // b .LBB45_72
+	// .LBB45_79:
+	WORD $0xf9406bea // ldr x10, [sp, #208]
+	WORD $0xf94073eb // ldr x11, [sp, #224]
+	WORD $0xf100091f // cmp x8, #2
+	WORD $0xf94053ef // ldr x15, [sp, #160]
+	WORD $0x9b0a3d6a // madd x10, x11, x10, x15
+	WORD $0x54000d0a // b.ge .LBB45_90
+	WORD $0xaa1f03eb // mov x11, xzr
+	// .LBB45_81:
+	WORD $0xeb08017f // cmp x11, x8
+	WORD $0x54ffb58a // b.ge .LBB45_52
+	WORD $0xa949bfe2 // ldp x2, x15, [sp, #152]
+	WORD $0xd37ae564 // lsl x4, x11, #6
+	WORD $0xf940280d // ldr x13, [x0, #80]
+	WORD $0xf9401811 // ldr x17, [x0, #48]
+	WORD $0xb2400167 // orr x7, x11, #0x1
+	WORD $0xf9407bee // ldr x14, [sp, #240]
+	WORD $0xf9403403 // ldr x3, [x0, #104]
+	WORD $0x9b0d3b4e // madd x14, x26, x13, x14
+	WORD $0xd37ae625 // lsl x5, x17, #6
+	WORD $0x9b0f7e2f // mul x15, x17, x15
+	WORD $0x9b027e22 // mul x2, x17, x2
+	WORD $0x1400000d // b .LBB45_84
+	// .LBB45_83:
+	WORD $0x8b0b182b // add x11, x1, x11, lsl #6
+	WORD $0x910004c7 // add x7, x6, #1
+	WORD $0xeb0800df // cmp x6, x8
+	WORD $0x91010084 // add x4, x4, #64
+	WORD $0x8b0f1971 // add x17, x11, x15, lsl #6
+	WORD $0x8b021973 // add x19, x11, x2, lsl #6
+	WORD $0xaa0603eb // mov x11, x6
+	WORD $0xad001622 // stp q2, q5, [x17]
+	WORD $0xad011e26 // stp q6, q7, [x17, #32]
+	WORD $0xad000261 // stp q1, q0, [x19]
+	WORD $0xad011263 // stp q3, q4, [x19, #32]
+	WORD $0x54ffb280 // b.eq .LBB45_52
+	// .LBB45_84:
+	WORD $0x8b1a0211 // add x17, x16, x26
+	WORD $0xf10005bf // cmp x13, #1
+	WORD $0xaa0703e6 // mov x6, x7
+	WORD $0x4ddfca22 // ld1r { v2.4s }, [x17], #4
+	WORD $0x4d40ca21 // ld1r { v1.4s }, [x17]
+	WORD $0x540003cb // b.lt .LBB45_88
+	WORD $0x4ea11c20 // mov v0.16b, v1.16b
+	WORD $0x4ea11c23 // mov v3.16b, v1.16b
+	WORD $0xaa0403e7 // mov x7, x4
+	WORD $0x4ea11c24 // mov v4.16b, v1.16b
+	WORD $0x4ea21c45 // mov v5.16b, v2.16b
+	WORD $0xaa0d03f3 // mov x19, x13
+	WORD $0x4ea21c46 // mov v6.16b, v2.16b
+	WORD $0x4ea21c47 // mov v7.16b, v2.16b
+	WORD $0xaa0e03f4 // mov x20, x14
+	// .LBB45_86:
+	WORD $0x8b070131 // add x17, x9, x7
+	WORD $0xf1000673 // subs x19, x19, #1
+	WORD $0x8b0500e7 // add x7, x7, x5
+	WORD $0xad404630 // ldp q16, q17, [x17]
+	WORD $0xad414a33 // ldp q19, q18, [x17, #32]
+	WORD $0x91006291 // add x17, x20, #24
+	WORD $0x4ddfca94 // ld1r { v20.4s }, [x20], #4
+	WORD $0xbd400295 // ldr s21, [x20]
+	WORD $0xaa1103f4 // mov x20, x17
+	WORD $0x4f951263 // fmla v3.4s, v19.4s, v21.s[0]
+	WORD $0x4f951244 // fmla v4.4s, v18.4s, v21.s[0]
+	WORD $0x4e34ce66 // fmla v6.4s, v19.4s, v20.4s
+	WORD $0x4e34ce25 // fmla v5.4s, v17.4s, v20.4s
+	WORD $0x4e34ce02 // fmla v2.4s, v16.4s, v20.4s
+	WORD $0x4e34ce47 // fmla v7.4s, v18.4s, v20.4s
+	WORD $0x4f951220 // fmla v0.4s, v17.4s, v21.s[0]
+	WORD $0x4f951201 // fmla v1.4s, v16.4s, v21.s[0]
+	WORD $0x54fffde1 // b.ne .LBB45_86
+	WORD $0xb5000123 // cbnz x3, .LBB45_89
+	WORD $0x17ffffd2 // b .LBB45_83
+	// .LBB45_88:
+	WORD $0x4ea11c20 // mov v0.16b, v1.16b
+	WORD $0x4ea11c23 // mov v3.16b, v1.16b
+	WORD $0x4ea11c24 // mov v4.16b, v1.16b
+	WORD $0x4ea21c45 // mov v5.16b, v2.16b
+	WORD $0x4ea21c46 // mov v6.16b, v2.16b
+	WORD $0x4ea21c47 // mov v7.16b, v2.16b
+	WORD $0xb4fff963 // cbz x3, .LBB45_83
+	// .LBB45_89:
+	WORD $0x69481c11 // ldpsw x17, x7, [x0, #64]
+	WORD $0x69495813 // ldpsw x19, x22, [x0, #72]
+	WORD $0xf9403815 // ldr x21, [x0, #112]
+	WORD $0x9b110d54 // madd x20, x10, x17, x3
+	WORD $0x9b135555 // madd x21, x10, x19, x21
+	WORD $0x9b075167 // madd x7, x11, x7, x20
+	WORD $0x9b165574 // madd x20, x11, x22, x21
+	WORD $0xad4044f0 // ldp q16, q17, [x7]
+	WORD $0x8b1100f1 // add x17, x7, x17
+	WORD $0xad414cf2 // ldp q18, q19, [x7, #32]
+	WORD $0xad405694 // ldp q20, q21, [x20]
+	WORD $0x8b130287 // add x7, x20, x19
+	WORD $0xad415a9c // ldp q28, q22, [x20, #32]
+	WORD $0xad416237 // ldp q23, q24, [x17, #32]
+	WORD $0xad416cfa // ldp q26, q27, [x7, #32]
+	WORD $0x4e22ce14 // fmla v20.4s, v16.4s, v2.4s
+	WORD $0x4e27ce76 // fmla v22.4s, v19.4s, v7.4s
+	WORD $0xad404e27 // ldp q7, q19, [x17]
+	WORD $0xad4040f9 // ldp q25, q16, [x7]
+	WORD $0x4e26ce5c // fmla v28.4s, v18.4s, v6.4s
+	WORD $0x4e24cf1b // fmla v27.4s, v24.4s, v4.4s
+	WORD $0x4e23cefa // fmla v26.4s, v23.4s, v3.4s
+	WORD $0x4e25ce35 // fmla v21.4s, v17.4s, v5.4s
+	WORD $0x4eb41e82 // mov v2.16b, v20.16b
+	WORD $0x4e21ccf9 // fmla v25.4s, v7.4s, v1.4s
+	WORD $0x4e20ce70 // fmla v16.4s, v19.4s, v0.4s
+	WORD $0x4eb61ec7 // mov v7.16b, v22.16b
+	WORD $0x4ebc1f86 // mov v6.16b, v28.16b
+	WORD $0x4eba1f43 // mov v3.16b, v26.16b
+	WORD $0x4ebb1f64 // mov v4.16b, v27.16b
+	WORD $0x4eb51ea5 // mov v5.16b, v21.16b
+	WORD $0x4eb91f21 // mov v1.16b, v25.16b
+	WORD $0x4eb01e00 // mov v0.16b, v16.16b
+	WORD $0x17ffffa9 // b .LBB45_83
+	// .LBB45_90:
+	WORD $0xf940280d // ldr x13, [x0, #80]
+	WORD $0xf940180b // ldr x11, [x0, #48]
+	WORD $0xaa1f03e6 // mov x6, xzr
+	WORD $0xf9404ff1 // ldr x17, [sp, #152]
+	WORD $0xf9407bee // ldr x14, [sp, #240]
+	WORD $0xaa1d03e5 // mov x5, x29
+	WORD $0x9b0d3b4e // madd x14, x26, x13, x14
+	WORD $0xf9403403 // ldr x3, [x0, #104]
+	WORD $0xd37ae564 // lsl x4, x11, #6
+	WORD $0x52800047 // mov w7, #2
+	WORD $0x9b0f7d6f // mul x15, x11, x15
+	WORD $0x9b117d62 // mul x2, x11, x17
+	WORD $0x14000011 // b .LBB45_92
+	// .LBB45_91:
+	WORD $0x8b061831 // add x17, x1, x6, lsl #6
+	WORD $0x91000967 // add x7, x11, #2
+	WORD $0x910200a5 // add x5, x5, #128
+	WORD $0xeb0800ff // cmp x7, x8
+	WORD $0x8b0f1a26 // add x6, x17, x15, lsl #6
+	WORD $0x8b021a31 // add x17, x17, x2, lsl #6
+	WORD $0xad0054d4 // stp q20, q21, [x6]
+	WORD $0xad015cd6 // stp q22, q23, [x6, #32]
+	WORD $0xad024cc2 // stp q2, q19, [x6, #64]
+	WORD $0xad0344c7 // stp q7, q17, [x6, #96]
+	WORD $0xaa0b03e6 // mov x6, x11
+	WORD $0xad004224 // stp q4, q16, [x17]
+	WORD $0xad011a32 // stp q18, q6, [x17, #32]
+	WORD $0xad020620 // stp q0, q1, [x17, #64]
+	WORD $0xad031623 // stp q3, q5, [x17, #96]
+	WORD $0x54ffefcc // b.gt .LBB45_81
+	// .LBB45_92:
+	WORD $0x8b1a020b // add x11, x16, x26
+	WORD $0xf10005bf // cmp x13, #1
+	WORD $0x4ddfc962 // ld1r { v2.4s }, [x11], #4
+	WORD $0x4d40c960 // ld1r { v0.4s }, [x11]
+	WORD $0xaa0703eb // mov x11, x7
+	WORD $0x540005eb // b.lt .LBB45_96
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c03 // mov v3.16b, v0.16b
+	WORD $0xaa0503e7 // mov x7, x5
+	WORD $0x4ea01c05 // mov v5.16b, v0.16b
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0xaa0d03f3 // mov x19, x13
+	WORD $0x4ea01c10 // mov v16.16b, v0.16b
+	WORD $0x4ea01c12 // mov v18.16b, v0.16b
+	WORD $0xaa0e03f4 // mov x20, x14
+	WORD $0x4ea01c06 // mov v6.16b, v0.16b
+	WORD $0x4ea21c53 // mov v19.16b, v2.16b
+	WORD $0x4ea21c47 // mov v7.16b, v2.16b
+	WORD $0x4ea21c51 // mov v17.16b, v2.16b
+	WORD $0x4ea21c54 // mov v20.16b, v2.16b
+	WORD $0x4ea21c55 // mov v21.16b, v2.16b
+	WORD $0x4ea21c56 // mov v22.16b, v2.16b
+	WORD $0x4ea21c57 // mov v23.16b, v2.16b
+	// .LBB45_94:
+	WORD $0xaa1403f1 // mov x17, x20
+	WORD $0xf1000673 // subs x19, x19, #1
+	WORD $0x91006294 // add x20, x20, #24
+	WORD $0x4ddfca38 // ld1r { v24.4s }, [x17], #4
+	WORD $0xbd400229 // ldr s9, [x17]
+	WORD $0xad7e68f9 // ldp q25, q26, [x7, #-64]
+	WORD $0xad7f6cfc // ldp q28, q27, [x7, #-32]
+	WORD $0xad4078fd // ldp q29, q30, [x7]
+	WORD $0xad417ce8 // ldp q8, q31, [x7, #32]
+	WORD $0x4e38cf55 // fmla v21.4s, v26.4s, v24.4s
+	WORD $0x4e38cf34 // fmla v20.4s, v25.4s, v24.4s
+	WORD $0x4e38cf96 // fmla v22.4s, v28.4s, v24.4s
+	WORD $0x8b0400e7 // add x7, x7, x4
+	WORD $0x4e38cf77 // fmla v23.4s, v27.4s, v24.4s
+	WORD $0x4e38cfd3 // fmla v19.4s, v30.4s, v24.4s
+	WORD $0x4e38cfa2 // fmla v2.4s, v29.4s, v24.4s
+	WORD $0x4e38cd07 // fmla v7.4s, v8.4s, v24.4s
+	WORD $0x4e38cff1 // fmla v17.4s, v31.4s, v24.4s
+	WORD $0x4f891366 // fmla v6.4s, v27.4s, v9.s[0]
+	WORD $0x4f891392 // fmla v18.4s, v28.4s, v9.s[0]
+	WORD $0x4f891350 // fmla v16.4s, v26.4s, v9.s[0]
+	WORD $0x4f891324 // fmla v4.4s, v25.4s, v9.s[0]
+	WORD $0x4f8913e5 // fmla v5.4s, v31.4s, v9.s[0]
+	WORD $0x4f891103 // fmla v3.4s, v8.4s, v9.s[0]
+	WORD $0x4f8913c1 // fmla v1.4s, v30.4s, v9.s[0]
+	WORD $0x4f8913a0 // fmla v0.4s, v29.4s, v9.s[0]
+	WORD $0x54fffcc1 // b.ne .LBB45_94
+	WORD $0xb5000223 // cbnz x3, .LBB45_97
+	WORD $0x17ffffbd // b .LBB45_91
+	// .LBB45_96:
+	WORD $0x4ea01c01 // mov v1.16b, v0.16b
+	WORD $0x4ea01c03 // mov v3.16b, v0.16b
+	WORD $0x4ea01c05 // mov v5.16b, v0.16b
+	WORD $0x4ea01c04 // mov v4.16b, v0.16b
+	WORD $0x4ea01c10 // mov v16.16b, v0.16b
+	WORD $0x4ea01c12 // mov v18.16b, v0.16b
+	WORD $0x4ea01c06 // mov v6.16b, v0.16b
+	WORD $0x4ea21c53 // mov v19.16b, v2.16b
+	WORD $0x4ea21c47 // mov v7.16b, v2.16b
+	WORD $0x4ea21c51 // mov v17.16b, v2.16b
+	WORD $0x4ea21c54 // mov v20.16b, v2.16b
+	WORD $0x4ea21c55 // mov v21.16b, v2.16b
+	WORD $0x4ea21c56 // mov v22.16b, v2.16b
+	WORD $0x4ea21c57 // mov v23.16b, v2.16b
+	WORD $0xb4fff5c3 // cbz x3, .LBB45_91
+	// .LBB45_97:
+	WORD $0x69484c11 // ldpsw x17, x19, [x0, #64]
+	WORD $0x69495016 // ldpsw x22, x20, [x0, #72]
+	WORD $0xf9403815 // ldr x21, [x0, #112]
+	WORD $0x9b110d47 // madd x7, x10, x17, x3
+	WORD $0x9b165555 // madd x21, x10, x22, x21
+	WORD $0x9b131cd7 // madd x23, x6, x19, x7
+	WORD $0x9b1454d8 // madd x24, x6, x20, x21
+	WORD $0xad407efe // ldp q30, q31, [x23]
+	WORD $0x8b1302e7 // add x7, x23, x19
+	WORD $0xad4126e8 // ldp q8, q9, [x23, #32]
+	WORD $0x8b1102f1 // add x17, x23, x17
+	WORD $0xad406718 // ldp q24, q25, [x24]
+	WORD $0x8b140315 // add x21, x24, x20
+	WORD $0xad416f1a // ldp q26, q27, [x24, #32]
+	WORD $0x8b160316 // add x22, x24, x22
+	WORD $0xad402cea // ldp q10, q11, [x7]
+	WORD $0xad4076bc // ldp q28, q29, [x21]
+	WORD $0x4e35cff9 // fmla v25.4s, v31.4s, v21.4s
+	WORD $0x4e36cd1a // fmla v26.4s, v8.4s, v22.4s
+	WORD $0xad412236 // ldp q22, q8, [x17, #32]
+	WORD $0x4e34cfd8 // fmla v24.4s, v30.4s, v20.4s
+	WORD $0xad40d2d5 // ldp q21, q20, [x22, #16]
+	WORD $0x4e37cd3b // fmla v27.4s, v9.4s, v23.4s
+	WORD $0xad402637 // ldp q23, q9, [x17]
+	WORD $0x8b130231 // add x17, x17, x19
+	WORD $0x8b1402d3 // add x19, x22, x20
+	WORD $0x4e33cd7d // fmla v29.4s, v11.4s, v19.4s
+	WORD $0xad417e33 // ldp q19, q31, [x17, #32]
+	WORD $0x4e32ced4 // fmla v20.4s, v22.4s, v18.4s
+	WORD $0xad415a72 // ldp q18, q22, [x19, #32]
+	WORD $0x4e30cd35 // fmla v21.4s, v9.4s, v16.4s
+	WORD $0xad402e29 // ldp q9, q11, [x17]
+	WORD $0x3dc00ede // ldr q30, [x22, #48]
+	WORD $0x4e22cd5c // fmla v28.4s, v10.4s, v2.4s
+	WORD $0x4e25cff6 // fmla v22.4s, v31.4s, v5.4s
+	WORD $0xad401670 // ldp q16, q5, [x19]
+	WORD $0x3dc002df // ldr q31, [x22]
+	WORD $0x4e23ce72 // fmla v18.4s, v19.4s, v3.4s
+	WORD $0x4e26cd1e // fmla v30.4s, v8.4s, v6.4s
+	WORD $0x4ebd1fb3 // mov v19.16b, v29.16b
+	WORD $0x4e20cd30 // fmla v16.4s, v9.4s, v0.4s
+	WORD $0x4e21cd65 // fmla v5.4s, v11.4s, v1.4s
+	WORD $0x4ebc1f82 // mov v2.16b, v28.16b
+	WORD $0xad4104e0 // ldp q0, q1, [x7, #32]
+	WORD $0x4e24ceff // fmla v31.4s, v23.4s, v4.4s
+	WORD $0xad4126b7 // ldp q23, q9, [x21, #32]
+	WORD $0x4eb21e43 // mov v3.16b, v18.16b
+	WORD $0x4eb41e92 // mov v18.16b, v20.16b
+	WORD $0x4ebe1fc6 // mov v6.16b, v30.16b
+	WORD $0x4eb81f14 // mov v20.16b, v24.16b
+	WORD $0x4e31cc29 // fmla v9.4s, v1.4s, v17.4s
+	WORD $0x4e27cc17 // fmla v23.4s, v0.4s, v7.4s
+	WORD $0x4eb01e00 // mov v0.16b, v16.16b
+	WORD $0x4ea51ca1 // mov v1.16b, v5.16b
+	WORD $0x4eb61ec5 // mov v5.16b, v22.16b
+	WORD $0x4ebf1fe4 // mov v4.16b, v31.16b
+	WORD $0x4eb51eb0 // mov v16.16b, v21.16b
+	WORD $0x4eb91f35 // mov v21.16b, v25.16b
+	WORD $0x4eba1f56 // mov v22.16b, v26.16b
+	WORD $0x4eb71ee7 // mov v7.16b, v23.16b
+	WORD $0x4ea91d31 // mov v17.16b, v9.16b
+	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
+	WORD $0x17ffff6f // b .LBB45_91
+	// .LBB45_98:
 	WORD $0xf9401808 // ldr x8, [x0, #48]
 	WORD $0xf900b7e8 // str x8, [sp, #360]
-	// .LBB45_6:
+	// .LBB45_99:
 	WORD $0xf9401409 // ldr x9, [x0, #40]
 	WORD $0x928000ab // mov x11, #-6
 	WORD $0xa945b00d // ldp x13, x12, [x0, #88]
@@ -6414,7 +7982,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9a8ac129 // csel x9, x9, x10, gt
 	WORD $0xf10005bf // cmp x13, #1
 	WORD $0xf90057e9 // str x9, [sp, #168]
-	WORD $0x5400eb6b // b.lt .LBB45_104
+	WORD $0x54007c0b // b.lt .LBB45_148
 	WORD $0xf9402809 // ldr x9, [x0, #80]
 	WORD $0xf9403beb // ldr x11, [sp, #112]
 	WORD $0xf94057ea // ldr x10, [sp, #168]
@@ -6448,8 +8016,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9001be8 // str x8, [sp, #48]
 	WORD $0x91002308 // add x8, x24, #8
 	WORD $0xa90127e8 // stp x8, x9, [sp, #16]
-	WORD $0x1400000e // b .LBB45_9
-	// .LBB45_8:
+	WORD $0x1400000e // b .LBB45_102
+	// .LBB45_101:
 	WORD $0xf9402fe8 // ldr x8, [sp, #88]
 	WORD $0xf9406fea // ldr x10, [sp, #216]
 	WORD $0xf94047e9 // ldr x9, [sp, #136]
@@ -6462,21 +8030,21 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9006fea // str x10, [sp, #216]
 	WORD $0x8b080339 // add x25, x25, x8
 	WORD $0x8b08037b // add x27, x27, x8
-	WORD $0x5400e580 // b.eq .LBB45_104
-	// .LBB45_9:
+	WORD $0x54007620 // b.eq .LBB45_148
+	// .LBB45_102:
 	WORD $0xf94057e8 // ldr x8, [sp, #168]
 	WORD $0xf90043fb // str x27, [sp, #128]
 	WORD $0xf9006bf9 // str x25, [sp, #208]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54003a6b // b.lt .LBB45_25
+	WORD $0x54003a6b // b.lt .LBB45_118
 	WORD $0xf9403be8 // ldr x8, [sp, #112]
 	WORD $0xf94047e9 // ldr x9, [sp, #136]
 	WORD $0x9b087d28 // mul x8, x9, x8
 	WORD $0xf90053e8 // str x8, [sp, #160]
 	WORD $0x52800308 // mov w8, #24
 	WORD $0xa90bffe8 // stp x8, xzr, [sp, #184]
-	WORD $0x14000009 // b .LBB45_12
-	// .LBB45_11:
+	WORD $0x14000009 // b .LBB45_105
+	// .LBB45_104:
 	WORD $0xf94063e9 // ldr x9, [sp, #192]
 	WORD $0xf94057e8 // ldr x8, [sp, #168]
 	WORD $0x91000529 // add x9, x9, #1
@@ -6484,11 +8052,11 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf9405fe8 // ldr x8, [sp, #184]
 	WORD $0x91006108 // add x8, x8, #24
 	WORD $0xa90ba7e8 // stp x8, x9, [sp, #184]
-	WORD $0x54003880 // b.eq .LBB45_25
-	// .LBB45_12:
+	WORD $0x54003880 // b.eq .LBB45_118
+	// .LBB45_105:
 	WORD $0xf940b7e8 // ldr x8, [sp, #360]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54fffecb // b.lt .LBB45_11
+	WORD $0x54fffecb // b.lt .LBB45_104
 	WORD $0xf94063e8 // ldr x8, [sp, #192]
 	WORD $0xf940281e // ldr x30, [x0, #80]
 	WORD $0xaa1f03fd // mov x29, xzr
@@ -6521,8 +8089,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x8b0b010b // add x11, x8, x11
 	WORD $0xf94053e8 // ldr x8, [sp, #160]
 	WORD $0x8b080194 // add x20, x12, x8
-	WORD $0x1400001a // b .LBB45_15
-	// .LBB45_14:
+	WORD $0x1400001a // b .LBB45_108
+	// .LBB45_107:
 	WORD $0xf9406fe8 // ldr x8, [sp, #216]
 	WORD $0xf940b7ec // ldr x12, [sp, #360]
 	WORD $0x910100a5 // add x5, x5, #64
@@ -6547,8 +8115,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad014990 // stp q16, q18, [x12, #32]
 	WORD $0xad001502 // stp q2, q5, [x8]
 	WORD $0xad011911 // stp q17, q6, [x8, #32]
-	WORD $0x54fff780 // b.eq .LBB45_11
-	// .LBB45_15:
+	WORD $0x54fff780 // b.eq .LBB45_104
+	// .LBB45_108:
 	WORD $0xaa0b03e8 // mov x8, x11
 	WORD $0x9100216c // add x12, x11, #8
 	WORD $0x9100516d // add x13, x11, #20
@@ -6561,7 +8129,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4d40c987 // ld1r { v7.4s }, [x12]
 	WORD $0x4d40c9a2 // ld1r { v2.4s }, [x13]
 	WORD $0xf10013df // cmp x30, #4
-	WORD $0x5400030a // b.ge .LBB45_17
+	WORD $0x5400030a // b.ge .LBB45_110
 	WORD $0xf9406be8 // ldr x8, [sp, #208]
 	WORD $0x4ea21c45 // mov v5.16b, v2.16b
 	WORD $0x4ea21c51 // mov v17.16b, v2.16b
@@ -6584,8 +8152,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb71eff // mov v31.16b, v23.16b
 	WORD $0x4eb71eef // mov v15.16b, v23.16b
 	WORD $0x4eb71efe // mov v30.16b, v23.16b
-	WORD $0x140000c5 // b .LBB45_19
-	// .LBB45_17:
+	WORD $0x140000c5 // b .LBB45_112
+	// .LBB45_110:
 	WORD $0xf9401810 // ldr x16, [x0, #48]
 	WORD $0x4ea21c45 // mov v5.16b, v2.16b
 	WORD $0x4ea21c51 // mov v17.16b, v2.16b
@@ -6613,7 +8181,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb71eef // mov v15.16b, v23.16b
 	WORD $0x4eb71efe // mov v30.16b, v23.16b
 	WORD $0xaa1503e6 // mov x6, x21
-	// .LBB45_18:
+	// .LBB45_111:
 	WORD $0xaa0603e8 // mov x8, x6
 	WORD $0xf89c0020 // prfum pldl1keep, [x1, #-64]
 	WORD $0xf9800020 // prfm pldl1keep, [x1]
@@ -6782,14 +8350,14 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f801145 // fmla v5.4s, v10.4s, v0.s[0]
 	WORD $0x4f801102 // fmla v2.4s, v8.4s, v0.s[0]
 	WORD $0x910011ad // add x13, x13, #4
-	WORD $0x54ffeb0d // b.le .LBB45_18
-	// .LBB45_19:
+	WORD $0x54ffeb0d // b.le .LBB45_111
+	// .LBB45_112:
 	WORD $0xeb0d03cc // subs x12, x30, x13
-	WORD $0x5400054d // b.le .LBB45_23
+	WORD $0x5400054d // b.le .LBB45_116
 	WORD $0xf9401808 // ldr x8, [x0, #48]
 	WORD $0x4ebe1fcc // mov v12.16b, v30.16b
 	WORD $0xd37ae50d // lsl x13, x8, #6
-	// .LBB45_21:
+	// .LBB45_114:
 	WORD $0x8b0900c8 // add x8, x6, x9
 	WORD $0x4ddfc8c0 // ld1r { v0.4s }, [x6], #4
 	WORD $0xad402488 // ldp q8, q9, [x4]
@@ -6825,13 +8393,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4f811151 // fmla v17.4s, v10.4s, v1.s[0]
 	WORD $0x4f811125 // fmla v5.4s, v9.4s, v1.s[0]
 	WORD $0x4f811102 // fmla v2.4s, v8.4s, v1.s[0]
-	WORD $0x54fffba1 // b.ne .LBB45_21
-	WORD $0xb500008a // cbnz x10, .LBB45_24
-	WORD $0x17fffed5 // b .LBB45_14
-	// .LBB45_23:
+	WORD $0x54fffba1 // b.ne .LBB45_114
+	WORD $0xb500008a // cbnz x10, .LBB45_117
+	WORD $0x17fffed5 // b .LBB45_107
+	// .LBB45_116:
 	WORD $0x4ebe1fcc // mov v12.16b, v30.16b
-	WORD $0xb4ffda6a // cbz x10, .LBB45_14
-	// .LBB45_24:
+	WORD $0xb4ffda6a // cbz x10, .LBB45_107
+	// .LBB45_117:
 	WORD $0x6948200f // ldpsw x15, x8, [x0, #64]
 	WORD $0x6949400d // ldpsw x13, x16, [x0, #72]
 	WORD $0xf940380e // ldr x14, [x0, #112]
@@ -6944,20 +8512,20 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eab1d6e // mov v14.16b, v11.16b
 	WORD $0xad477ff7 // ldp q23, q31, [sp, #224]
 	WORD $0xad4833ef // ldp q15, q12, [sp, #256]
-	WORD $0x17fffe62 // b .LBB45_14
-	// .LBB45_25:
+	WORD $0x17fffe62 // b .LBB45_107
+	// .LBB45_118:
 	WORD $0xa947efe8 // ldp x8, x27, [sp, #120]
 	WORD $0xf94033f8 // ldr x24, [sp, #96]
 	WORD $0xf9406bf9 // ldr x25, [sp, #208]
 	WORD $0xf9402bfa // ldr x26, [sp, #80]
 	WORD $0xf100111f // cmp x8, #4
-	WORD $0x54ffc2ec // b.gt .LBB45_8
+	WORD $0x54ffc2ec // b.gt .LBB45_101
 	WORD $0xf9403fe8 // ldr x8, [sp, #120]
 	WORD $0xf100091f // cmp x8, #2
-	WORD $0x5400170d // b.le .LBB45_36
+	WORD $0x5400170d // b.le .LBB45_129
 	WORD $0xf940b7e8 // ldr x8, [sp, #360]
 	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54ffc22b // b.lt .LBB45_8
+	WORD $0x54ffc22b // b.lt .LBB45_101
 	WORD $0xf9403be8 // ldr x8, [sp, #112]
 	WORD $0xf94047eb // ldr x11, [sp, #136]
 	WORD $0xaa1f03e6 // mov x6, xzr
@@ -6981,8 +8549,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x9b090631 // madd x17, x17, x9, x1
 	WORD $0x9b090441 // madd x1, x2, x9, x1
 	WORD $0xf9403402 // ldr x2, [x0, #104]
-	WORD $0x14000015 // b .LBB45_30
-	// .LBB45_29:
+	WORD $0x14000015 // b .LBB45_123
+	// .LBB45_122:
 	WORD $0xf9406fe8 // ldr x8, [sp, #216]
 	WORD $0x910100a5 // add x5, x5, #64
 	WORD $0x8b061908 // add x8, x8, x6, lsl #6
@@ -7002,8 +8570,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xad000660 // stp q0, q1, [x19]
 	WORD $0xeb0300ff // cmp x7, x3
 	WORD $0xad011a64 // stp q4, q6, [x19, #32]
-	WORD $0x54ffbca0 // b.eq .LBB45_8
-	// .LBB45_30:
+	WORD $0x54ffbca0 // b.eq .LBB45_101
+	// .LBB45_123:
 	WORD $0xf9405be3 // ldr x3, [sp, #176]
 	WORD $0x91002347 // add x7, x26, #8
 	WORD $0x91003353 // add x19, x26, #12
@@ -7014,7 +8582,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4d40c8e2 // ld1r { v2.4s }, [x7]
 	WORD $0x4d40ca60 // ld1r { v0.4s }, [x19]
 	WORD $0xaa0803e7 // mov x7, x8
-	WORD $0x540005cb // b.lt .LBB45_34
+	WORD $0x540005cb // b.lt .LBB45_127
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c04 // mov v4.16b, v0.16b
 	WORD $0xaa0103e3 // mov x3, x1
@@ -7033,7 +8601,7 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb21e56 // mov v22.16b, v18.16b
 	WORD $0x4eb21e57 // mov v23.16b, v18.16b
 	WORD $0xaa0a03e8 // mov x8, x10
-	// .LBB45_32:
+	// .LBB45_125:
 	WORD $0xad4162b9 // ldp q25, q24, [x21, #32]
 	WORD $0xf10006d6 // subs x22, x22, #1
 	WORD $0xad406eba // ldp q26, q27, [x21]
@@ -7058,10 +8626,10 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e3dcf40 // fmla v0.4s, v26.4s, v29.4s
 	WORD $0x4e3dcf24 // fmla v4.4s, v25.4s, v29.4s
 	WORD $0x4e3dcf06 // fmla v6.4s, v24.4s, v29.4s
-	WORD $0x54fffd01 // b.ne .LBB45_32
-	WORD $0xb50001e2 // cbnz x2, .LBB45_35
-	WORD $0x17ffffb5 // b .LBB45_29
-	// .LBB45_34:
+	WORD $0x54fffd01 // b.ne .LBB45_125
+	WORD $0xb50001e2 // cbnz x2, .LBB45_128
+	WORD $0x17ffffb5 // b .LBB45_122
+	// .LBB45_127:
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c04 // mov v4.16b, v0.16b
 	WORD $0x4ea01c06 // mov v6.16b, v0.16b
@@ -7074,8 +8642,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb21e55 // mov v21.16b, v18.16b
 	WORD $0x4eb21e56 // mov v22.16b, v18.16b
 	WORD $0x4eb21e57 // mov v23.16b, v18.16b
-	WORD $0xb4fff502 // cbz x2, .LBB45_29
-	// .LBB45_35:
+	WORD $0xb4fff502 // cbz x2, .LBB45_122
+	// .LBB45_128:
 	WORD $0x69484c03 // ldpsw x3, x19, [x0, #64]
 	WORD $0x69495808 // ldpsw x8, x22, [x0, #72]
 	WORD $0xf9403815 // ldr x21, [x0, #112]
@@ -7142,57 +8710,56 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb71ee7 // mov v7.16b, v23.16b
 	WORD $0x4ebf1ff1 // mov v17.16b, v31.16b
 	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
-	WORD $0x17ffff65 // b .LBB45_29
-	// .LBB45_36:
-	WORD $0xf9403be8 // ldr x8, [sp, #112]
-	WORD $0xf94047e9 // ldr x9, [sp, #136]
-	WORD $0xf94023ed // ldr x13, [sp, #64]
-	WORD $0x9b083529 // madd x9, x9, x8, x13
+	WORD $0x17ffff65 // b .LBB45_122
+	// .LBB45_129:
 	WORD $0xf940b7e8 // ldr x8, [sp, #360]
 	WORD $0xf100091f // cmp x8, #2
-	WORD $0x54000daa // b.ge .LBB45_47
-	WORD $0xaa1f03ea // mov x10, xzr
-	// .LBB45_38:
+	WORD $0x54000e0a // b.ge .LBB45_140
+	WORD $0xaa1f03e9 // mov x9, xzr
+	// .LBB45_131:
 	WORD $0xf940b7e8 // ldr x8, [sp, #360]
-	WORD $0xeb08015f // cmp x10, x8
-	WORD $0x54ffaa4a // b.ge .LBB45_8
+	WORD $0xeb08013f // cmp x9, x8
+	WORD $0x54ffaaca // b.ge .LBB45_101
+	WORD $0xf9403be8 // ldr x8, [sp, #112]
+	WORD $0xf94047ec // ldr x12, [sp, #136]
+	WORD $0xd37ae531 // lsl x17, x9, #6
 	WORD $0xa943b7ee // ldp x14, x13, [sp, #56]
-	WORD $0xd37ae551 // lsl x17, x10, #6
-	WORD $0xf940280b // ldr x11, [x0, #80]
+	WORD $0xf940280a // ldr x10, [x0, #80]
+	WORD $0x9b08358c // madd x12, x12, x8, x13
 	WORD $0xf9401808 // ldr x8, [x0, #48]
 	WORD $0xf9401bf0 // ldr x16, [sp, #48]
 	WORD $0xf9404fef // ldr x15, [sp, #152]
-	WORD $0x9b0b3f0c // madd x12, x24, x11, x15
+	WORD $0x9b0a3f0b // madd x11, x24, x10, x15
 	WORD $0xd37ae501 // lsl x1, x8, #6
 	WORD $0x9b0d7d0d // mul x13, x8, x13
 	WORD $0x9b0e7d0e // mul x14, x8, x14
-	WORD $0xb2400148 // orr x8, x10, #0x1
-	WORD $0x9b0b3e0f // madd x15, x16, x11, x15
+	WORD $0xb2400128 // orr x8, x9, #0x1
+	WORD $0x9b0a3e0f // madd x15, x16, x10, x15
 	WORD $0xf9403410 // ldr x16, [x0, #104]
-	WORD $0x1400000f // b .LBB45_41
-	// .LBB45_40:
+	WORD $0x1400000f // b .LBB45_134
+	// .LBB45_133:
 	WORD $0xf9406fe8 // ldr x8, [sp, #216]
 	WORD $0x91010231 // add x17, x17, #64
-	WORD $0x8b0a1908 // add x8, x8, x10, lsl #6
-	WORD $0x8b0d190a // add x10, x8, x13, lsl #6
+	WORD $0x8b091908 // add x8, x8, x9, lsl #6
+	WORD $0x8b0d1909 // add x9, x8, x13, lsl #6
 	WORD $0x8b0e1903 // add x3, x8, x14, lsl #6
 	WORD $0x91000448 // add x8, x2, #1
-	WORD $0xad001542 // stp q2, q5, [x10]
-	WORD $0xad011d46 // stp q6, q7, [x10, #32]
-	WORD $0xf940b7ea // ldr x10, [sp, #360]
+	WORD $0xad001522 // stp q2, q5, [x9]
+	WORD $0xad011d26 // stp q6, q7, [x9, #32]
+	WORD $0xf940b7e9 // ldr x9, [sp, #360]
 	WORD $0xad000460 // stp q0, q1, [x3]
-	WORD $0xeb0a005f // cmp x2, x10
-	WORD $0xaa0203ea // mov x10, x2
+	WORD $0xeb09005f // cmp x2, x9
+	WORD $0xaa0203e9 // mov x9, x2
 	WORD $0xad011063 // stp q3, q4, [x3, #32]
-	WORD $0x54ffa6c0 // b.eq .LBB45_8
-	// .LBB45_41:
+	WORD $0x54ffa6e0 // b.eq .LBB45_101
+	// .LBB45_134:
 	WORD $0xf9405be2 // ldr x2, [sp, #176]
-	WORD $0xf100057f // cmp x11, #1
+	WORD $0xf100055f // cmp x10, #1
 	WORD $0x8b180042 // add x2, x2, x24
 	WORD $0x4ddfc842 // ld1r { v2.4s }, [x2], #4
 	WORD $0x4d40c840 // ld1r { v0.4s }, [x2]
 	WORD $0xaa0803e2 // mov x2, x8
-	WORD $0x540003ab // b.lt .LBB45_45
+	WORD $0x540003ab // b.lt .LBB45_138
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c03 // mov v3.16b, v0.16b
 	WORD $0xaa0f03e8 // mov x8, x15
@@ -7201,9 +8768,9 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xaa1103e3 // mov x3, x17
 	WORD $0x4ea21c46 // mov v6.16b, v2.16b
 	WORD $0x4ea21c47 // mov v7.16b, v2.16b
-	WORD $0xaa0b03e4 // mov x4, x11
-	WORD $0xaa0c03e5 // mov x5, x12
-	// .LBB45_43:
+	WORD $0xaa0a03e4 // mov x4, x10
+	WORD $0xaa0b03e5 // mov x5, x11
+	// .LBB45_136:
 	WORD $0x8b030326 // add x6, x25, x3
 	WORD $0xf1000484 // subs x4, x4, #1
 	WORD $0x8b010063 // add x3, x3, x1
@@ -7219,25 +8786,25 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e35ce21 // fmla v1.4s, v17.4s, v21.4s
 	WORD $0x4e35ce00 // fmla v0.4s, v16.4s, v21.4s
 	WORD $0x4e35ce44 // fmla v4.4s, v18.4s, v21.4s
-	WORD $0x54fffe21 // b.ne .LBB45_43
-	WORD $0xb5000130 // cbnz x16, .LBB45_46
-	WORD $0x17ffffd0 // b .LBB45_40
-	// .LBB45_45:
+	WORD $0x54fffe21 // b.ne .LBB45_136
+	WORD $0xb5000130 // cbnz x16, .LBB45_139
+	WORD $0x17ffffd0 // b .LBB45_133
+	// .LBB45_138:
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c03 // mov v3.16b, v0.16b
 	WORD $0x4ea01c04 // mov v4.16b, v0.16b
 	WORD $0x4ea21c45 // mov v5.16b, v2.16b
 	WORD $0x4ea21c46 // mov v6.16b, v2.16b
 	WORD $0x4ea21c47 // mov v7.16b, v2.16b
-	WORD $0xb4fff930 // cbz x16, .LBB45_40
-	// .LBB45_46:
+	WORD $0xb4fff930 // cbz x16, .LBB45_133
+	// .LBB45_139:
 	WORD $0x69480c08 // ldpsw x8, x3, [x0, #64]
 	WORD $0x69491c04 // ldpsw x4, x7, [x0, #72]
 	WORD $0xf9403806 // ldr x6, [x0, #112]
-	WORD $0x9b084125 // madd x5, x9, x8, x16
-	WORD $0x9b041926 // madd x6, x9, x4, x6
-	WORD $0x9b031543 // madd x3, x10, x3, x5
-	WORD $0x9b071945 // madd x5, x10, x7, x6
+	WORD $0x9b084185 // madd x5, x12, x8, x16
+	WORD $0x9b041986 // madd x6, x12, x4, x6
+	WORD $0x9b031523 // madd x3, x9, x3, x5
+	WORD $0x9b071925 // madd x5, x9, x7, x6
 	WORD $0xad404470 // ldp q16, q17, [x3]
 	WORD $0x8b080068 // add x8, x3, x8
 	WORD $0xad414c72 // ldp q18, q19, [x3, #32]
@@ -7264,29 +8831,34 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb51ea5 // mov v5.16b, v21.16b
 	WORD $0x4eb91f20 // mov v0.16b, v25.16b
 	WORD $0x4eb01e01 // mov v1.16b, v16.16b
-	WORD $0x17ffffa7 // b .LBB45_40
-	// .LBB45_47:
-	WORD $0xa9433bef // ldp x15, x14, [sp, #48]
+	WORD $0x17ffffa7 // b .LBB45_133
+	// .LBB45_140:
+	WORD $0xf9403be8 // ldr x8, [sp, #112]
+	WORD $0xf94047e9 // ldr x9, [sp, #136]
 	WORD $0xaa1f03e2 // mov x2, xzr
-	WORD $0xf940280b // ldr x11, [x0, #80]
-	WORD $0xf9401808 // ldr x8, [x0, #48]
+	WORD $0xf94023ed // ldr x13, [sp, #64]
+	WORD $0xf940280a // ldr x10, [x0, #80]
 	WORD $0xaa1b03e1 // mov x1, x27
-	WORD $0xf9404fea // ldr x10, [sp, #152]
+	WORD $0x9b08352c // madd x12, x9, x8, x13
+	WORD $0xf9401808 // ldr x8, [x0, #48]
+	WORD $0xf9401fe9 // ldr x9, [sp, #56]
+	WORD $0xf9404fef // ldr x15, [sp, #152]
 	WORD $0xf9403410 // ldr x16, [x0, #104]
-	WORD $0x9b0b2b0c // madd x12, x24, x11, x10
+	WORD $0x9b097d0e // mul x14, x8, x9
+	WORD $0xf9401be9 // ldr x9, [sp, #48]
 	WORD $0xd37ae511 // lsl x17, x8, #6
+	WORD $0x9b0a3f0b // madd x11, x24, x10, x15
 	WORD $0x9b0d7d0d // mul x13, x8, x13
-	WORD $0x9b0e7d0e // mul x14, x8, x14
 	WORD $0x52800048 // mov w8, #2
-	WORD $0x9b0b29ef // madd x15, x15, x11, x10
-	WORD $0x14000013 // b .LBB45_49
-	// .LBB45_48:
+	WORD $0x9b0a3d2f // madd x15, x9, x10, x15
+	WORD $0x14000013 // b .LBB45_142
+	// .LBB45_141:
 	WORD $0xf9406fe8 // ldr x8, [sp, #216]
 	WORD $0x91020021 // add x1, x1, #128
 	WORD $0x8b021908 // add x8, x8, x2, lsl #6
 	WORD $0x8b0d1902 // add x2, x8, x13, lsl #6
 	WORD $0x8b0e1903 // add x3, x8, x14, lsl #6
-	WORD $0x91000948 // add x8, x10, #2
+	WORD $0x91000928 // add x8, x9, #2
 	WORD $0xad005454 // stp q20, q21, [x2]
 	WORD $0xad015c56 // stp q22, q23, [x2, #32]
 	WORD $0xad024c42 // stp q2, q19, [x2, #64]
@@ -7294,19 +8866,19 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xf940b7e2 // ldr x2, [sp, #360]
 	WORD $0xad004064 // stp q4, q16, [x3]
 	WORD $0xeb02011f // cmp x8, x2
-	WORD $0xaa0a03e2 // mov x2, x10
+	WORD $0xaa0903e2 // mov x2, x9
 	WORD $0xad011872 // stp q18, q6, [x3, #32]
 	WORD $0xad020460 // stp q0, q1, [x3, #64]
 	WORD $0xad031463 // stp q3, q5, [x3, #96]
-	WORD $0x54ffeecc // b.gt .LBB45_38
-	// .LBB45_49:
-	WORD $0xf9405bea // ldr x10, [sp, #176]
-	WORD $0xf100057f // cmp x11, #1
-	WORD $0x8b18014a // add x10, x10, x24
-	WORD $0x4ddfc942 // ld1r { v2.4s }, [x10], #4
-	WORD $0x4d40c940 // ld1r { v0.4s }, [x10]
-	WORD $0xaa0803ea // mov x10, x8
-	WORD $0x540005cb // b.lt .LBB45_53
+	WORD $0x54ffedcc // b.gt .LBB45_131
+	// .LBB45_142:
+	WORD $0xf9405be9 // ldr x9, [sp, #176]
+	WORD $0xf100055f // cmp x10, #1
+	WORD $0x8b180129 // add x9, x9, x24
+	WORD $0x4ddfc922 // ld1r { v2.4s }, [x9], #4
+	WORD $0x4d40c920 // ld1r { v0.4s }, [x9]
+	WORD $0xaa0803e9 // mov x9, x8
+	WORD $0x540005cb // b.lt .LBB45_146
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c03 // mov v3.16b, v0.16b
 	WORD $0xaa0f03e3 // mov x3, x15
@@ -7315,17 +8887,17 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xaa0103e4 // mov x4, x1
 	WORD $0x4ea01c10 // mov v16.16b, v0.16b
 	WORD $0x4ea01c12 // mov v18.16b, v0.16b
-	WORD $0xaa0b03e5 // mov x5, x11
+	WORD $0xaa0a03e5 // mov x5, x10
 	WORD $0x4ea01c06 // mov v6.16b, v0.16b
 	WORD $0x4ea21c53 // mov v19.16b, v2.16b
-	WORD $0xaa0c03e8 // mov x8, x12
+	WORD $0xaa0b03e8 // mov x8, x11
 	WORD $0x4ea21c47 // mov v7.16b, v2.16b
 	WORD $0x4ea21c51 // mov v17.16b, v2.16b
 	WORD $0x4ea21c54 // mov v20.16b, v2.16b
 	WORD $0x4ea21c55 // mov v21.16b, v2.16b
 	WORD $0x4ea21c56 // mov v22.16b, v2.16b
 	WORD $0x4ea21c57 // mov v23.16b, v2.16b
-	// .LBB45_51:
+	// .LBB45_144:
 	WORD $0x4ddfc918 // ld1r { v24.4s }, [x8], #4
 	WORD $0xf10004a5 // subs x5, x5, #1
 	WORD $0xad7e6899 // ldp q25, q26, [x4, #-64]
@@ -7350,10 +8922,10 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4e29cfa0 // fmla v0.4s, v29.4s, v9.4s
 	WORD $0x4e29cd03 // fmla v3.4s, v8.4s, v9.4s
 	WORD $0x4e29cfe5 // fmla v5.4s, v31.4s, v9.4s
-	WORD $0x54fffd01 // b.ne .LBB45_51
-	WORD $0xb5000230 // cbnz x16, .LBB45_54
-	WORD $0x17ffffbb // b .LBB45_48
-	// .LBB45_53:
+	WORD $0x54fffd01 // b.ne .LBB45_144
+	WORD $0xb5000230 // cbnz x16, .LBB45_147
+	WORD $0x17ffffbb // b .LBB45_141
+	// .LBB45_146:
 	WORD $0x4ea01c01 // mov v1.16b, v0.16b
 	WORD $0x4ea01c03 // mov v3.16b, v0.16b
 	WORD $0x4ea01c05 // mov v5.16b, v0.16b
@@ -7368,13 +8940,13 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4ea21c55 // mov v21.16b, v2.16b
 	WORD $0x4ea21c56 // mov v22.16b, v2.16b
 	WORD $0x4ea21c57 // mov v23.16b, v2.16b
-	WORD $0xb4fff590 // cbz x16, .LBB45_48
-	// .LBB45_54:
+	WORD $0xb4fff590 // cbz x16, .LBB45_141
+	// .LBB45_147:
 	WORD $0x69480c05 // ldpsw x5, x3, [x0, #64]
 	WORD $0x69491006 // ldpsw x6, x4, [x0, #72]
 	WORD $0xf9403807 // ldr x7, [x0, #112]
-	WORD $0x9b054128 // madd x8, x9, x5, x16
-	WORD $0x9b061d27 // madd x7, x9, x6, x7
+	WORD $0x9b054188 // madd x8, x12, x5, x16
+	WORD $0x9b061d87 // madd x7, x12, x6, x7
 	WORD $0x9b032053 // madd x19, x2, x3, x8
 	WORD $0x9b041c47 // madd x7, x2, x4, x7
 	WORD $0xad407e7e // ldp q30, q31, [x19]
@@ -7432,935 +9004,8 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x4eb71ee7 // mov v7.16b, v23.16b
 	WORD $0x4ea91d31 // mov v17.16b, v9.16b
 	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
-	WORD $0x17ffff6d // b .LBB45_48
-	// .LBB45_55:
-	WORD $0xf9401809 // ldr x9, [x0, #48]
-	WORD $0xaa0903e8 // mov x8, x9
-	// .LBB45_56:
-	WORD $0xf940140a // ldr x10, [x0, #40]
-	WORD $0x928000ac // mov x12, #-6
-	WORD $0xa945b40e // ldp x14, x13, [x0, #88]
-	WORD $0xd100054b // sub x11, x10, #1
-	WORD $0x9b0c356c // madd x12, x11, x12, x13
-	WORD $0xf90067ee // str x14, [sp, #200]
-	WORD $0xf100119f // cmp x12, #4
-	WORD $0xa90d33ed // stp x13, x12, [sp, #208]
-	WORD $0x9a8bc14c // csel x12, x10, x11, gt
-	WORD $0xf10005df // cmp x14, #1
-	WORD $0x54006e6b // b.lt .LBB45_104
-	WORD $0xf940280a // ldr x10, [x0, #80]
-	WORD $0xf9406bed // ldr x13, [sp, #208]
-	WORD $0x8b0c058b // add x11, x12, x12, lsl #1
-	WORD $0x5280002e // mov w14, #1
-	WORD $0xf90073ff // str xzr, [sp, #224]
-	WORD $0x9b0a7d2a // mul x10, x9, x10
-	WORD $0xd37df17a // lsl x26, x11, #3
-	WORD $0xb37ff96e // bfi x14, x11, #1, #63
-	WORD $0x9b0d7d29 // mul x9, x9, x13
-	WORD $0xd37ff96d // lsl x13, x11, #1
-	WORD $0xd37ae54a // lsl x10, x10, #6
-	WORD $0xf90063e9 // str x9, [sp, #192]
-	WORD $0xa941c009 // ldp x9, x16, [x0, #24]
-	WORD $0xa90a2bed // stp x13, x10, [sp, #160]
-	WORD $0x910009aa // add x10, x13, #2
-	WORD $0xa9093bea // stp x10, x14, [sp, #144]
-	WORD $0x91000daa // add x10, x13, #3
-	WORD $0xf9007be9 // str x9, [sp, #240]
-	WORD $0xa940a401 // ldp x1, x9, [x0, #8]
-	WORD $0x8b1a021b // add x27, x16, x26
-	WORD $0xf90047ea // str x10, [sp, #136]
-	WORD $0xa90b6bfb // stp x27, x26, [sp, #176]
-	WORD $0x9101013d // add x29, x9, #64
-	WORD $0x1400000c // b .LBB45_59
-	// .LBB45_58:
-	WORD $0xf94063ea // ldr x10, [sp, #192]
-	WORD $0xf94073eb // ldr x11, [sp, #224]
-	WORD $0x8b0a1821 // add x1, x1, x10, lsl #6
-	WORD $0xf94067ea // ldr x10, [sp, #200]
-	WORD $0x9100056b // add x11, x11, #1
-	WORD $0xf90073eb // str x11, [sp, #224]
-	WORD $0xeb0a017f // cmp x11, x10
-	WORD $0xf94057ea // ldr x10, [sp, #168]
-	WORD $0x8b0a0129 // add x9, x9, x10
-	WORD $0x8b0a03bd // add x29, x29, x10
-	WORD $0x54006a00 // b.eq .LBB45_104
-	// .LBB45_59:
-	WORD $0xf100059f // cmp x12, #1
-	WORD $0xf900b7fd // str x29, [sp, #360]
-	WORD $0x5400312b // b.lt .LBB45_74
-	WORD $0xf9406bea // ldr x10, [sp, #208]
-	WORD $0xf94073eb // ldr x11, [sp, #224]
-	WORD $0xaa1f03f6 // mov x22, xzr
-	WORD $0x9b0a7d75 // mul x21, x11, x10
-	WORD $0x14000004 // b .LBB45_62
-	// .LBB45_61:
-	WORD $0x910006d6 // add x22, x22, #1
-	WORD $0xeb0c02df // cmp x22, x12
-	WORD $0x54003020 // b.eq .LBB45_74
-	// .LBB45_62:
-	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54ffff8b // b.lt .LBB45_61
-	WORD $0x8b1606ca // add x10, x22, x22, lsl #1
-	WORD $0xf940180e // ldr x14, [x0, #48]
-	WORD $0x52800022 // mov w2, #1
-	WORD $0xf9402818 // ldr x24, [x0, #80]
-	WORD $0xf9407beb // ldr x11, [sp, #240]
-	WORD $0xf9403404 // ldr x4, [x0, #104]
-	WORD $0xd37ff94f // lsl x15, x10, #1
-	WORD $0xd37df14d // lsl x13, x10, #3
-	WORD $0xb37ff942 // bfi x2, x10, #1, #63
-	WORD $0xaa1f03f7 // mov x23, xzr
-	WORD $0x910009ea // add x10, x15, #2
-	WORD $0x9b182db1 // madd x17, x13, x24, x11
-	WORD $0x8b0d0203 // add x3, x16, x13
-	WORD $0x9b0a7ddd // mul x29, x14, x10
-	WORD $0x91000dea // add x10, x15, #3
-	WORD $0x9b0a7dde // mul x30, x14, x10
-	WORD $0x910011ea // add x10, x15, #4
-	WORD $0x9b0a7dc7 // mul x7, x14, x10
-	WORD $0x910015ea // add x10, x15, #5
-	WORD $0x9b0f7dda // mul x26, x14, x15
-	WORD $0x9b027ddb // mul x27, x14, x2
-	WORD $0x9b0a7dd3 // mul x19, x14, x10
-	WORD $0x8b1501ee // add x14, x15, x21
-	WORD $0xaa0903ea // mov x10, x9
-	WORD $0x14000018 // b .LBB45_65
-	// .LBB45_64:
-	WORD $0x8b17182b // add x11, x1, x23, lsl #6
-	WORD $0x910006f7 // add x23, x23, #1
-	WORD $0x9101014a // add x10, x10, #64
-	WORD $0xeb0802ff // cmp x23, x8
-	WORD $0x8b1a196d // add x13, x11, x26, lsl #6
-	WORD $0x8b1b196f // add x15, x11, x27, lsl #6
-	WORD $0xad0075b6 // stp q22, q29, [x13]
-	WORD $0xad017dbe // stp q30, q31, [x13, #32]
-	WORD $0x8b1d196d // add x13, x11, x29, lsl #6
-	WORD $0xad0069f5 // stp q21, q26, [x15]
-	WORD $0xad0171fb // stp q27, q28, [x15, #32]
-	WORD $0x8b1e196f // add x15, x11, x30, lsl #6
-	WORD $0xad005db3 // stp q19, q23, [x13]
-	WORD $0xad0165b8 // stp q24, q25, [x13, #32]
-	WORD $0x8b07196d // add x13, x11, x7, lsl #6
-	WORD $0x8b13196b // add x11, x11, x19, lsl #6
-	WORD $0xad0041e7 // stp q7, q16, [x15]
-	WORD $0xad0151f1 // stp q17, q20, [x15, #32]
-	WORD $0xad0049a3 // stp q3, q18, [x13]
-	WORD $0xad0119a4 // stp q4, q6, [x13, #32]
-	WORD $0xad000560 // stp q0, q1, [x11]
-	WORD $0xad010965 // stp q5, q2, [x11, #32]
-	WORD $0x54fff980 // b.eq .LBB45_61
-	// .LBB45_65:
-	WORD $0xaa0303ed // mov x13, x3
-	WORD $0x9100206f // add x15, x3, #8
-	WORD $0x91005062 // add x2, x3, #20
-	WORD $0x4ddfc9b6 // ld1r { v22.4s }, [x13], #4
-	WORD $0x4d40c9b5 // ld1r { v21.4s }, [x13]
-	WORD $0x4d40c9f3 // ld1r { v19.4s }, [x15]
-	WORD $0x9100306d // add x13, x3, #12
-	WORD $0x9100406f // add x15, x3, #16
-	WORD $0x4d40c9a7 // ld1r { v7.4s }, [x13]
-	WORD $0x4d40c9e3 // ld1r { v3.4s }, [x15]
-	WORD $0x4d40c840 // ld1r { v0.4s }, [x2]
-	WORD $0xf100131f // cmp x24, #4
-	WORD $0x5400032a // b.ge .LBB45_67
-	WORD $0x4ea01c01 // mov v1.16b, v0.16b
-	WORD $0x4ea01c05 // mov v5.16b, v0.16b
-	WORD $0x8b171922 // add x2, x9, x23, lsl #6
-	WORD $0x4ea01c02 // mov v2.16b, v0.16b
-	WORD $0x4ea31c72 // mov v18.16b, v3.16b
-	WORD $0xaa1f03ed // mov x13, xzr
-	WORD $0x4ea31c64 // mov v4.16b, v3.16b
-	WORD $0x4ea31c66 // mov v6.16b, v3.16b
-	WORD $0xaa1103eb // mov x11, x17
-	WORD $0x4ea71cf0 // mov v16.16b, v7.16b
-	WORD $0x4ea71cf1 // mov v17.16b, v7.16b
-	WORD $0x4ea71cf4 // mov v20.16b, v7.16b
-	WORD $0x4eb31e77 // mov v23.16b, v19.16b
-	WORD $0x4eb31e78 // mov v24.16b, v19.16b
-	WORD $0x4eb31e79 // mov v25.16b, v19.16b
-	WORD $0x4eb51eba // mov v26.16b, v21.16b
-	WORD $0x4eb51ebb // mov v27.16b, v21.16b
-	WORD $0x4eb51ebc // mov v28.16b, v21.16b
-	WORD $0x4eb61edd // mov v29.16b, v22.16b
-	WORD $0x4eb61ede // mov v30.16b, v22.16b
-	WORD $0x4eb61edf // mov v31.16b, v22.16b
-	WORD $0xeb0d030d // subs x13, x24, x13
-	WORD $0x540013ec // b.gt .LBB45_70
-	WORD $0x140000c3 // b .LBB45_72
-	// .LBB45_67:
-	WORD $0xf9401806 // ldr x6, [x0, #48]
-	WORD $0x4ea01c01 // mov v1.16b, v0.16b
-	WORD $0x4ea01c05 // mov v5.16b, v0.16b
-	WORD $0x4ea01c02 // mov v2.16b, v0.16b
-	WORD $0x4ea31c72 // mov v18.16b, v3.16b
-	WORD $0xaa0a03e2 // mov x2, x10
-	WORD $0x8b0604cd // add x13, x6, x6, lsl #1
-	WORD $0x4ea31c64 // mov v4.16b, v3.16b
-	WORD $0x4ea31c66 // mov v6.16b, v3.16b
-	WORD $0x4ea71cf0 // mov v16.16b, v7.16b
-	WORD $0x4ea71cf1 // mov v17.16b, v7.16b
-	WORD $0xd378dcc5 // lsl x5, x6, #8
-	WORD $0x4ea71cf4 // mov v20.16b, v7.16b
-	WORD $0x4eb31e77 // mov v23.16b, v19.16b
-	WORD $0xd379e0d4 // lsl x20, x6, #7
-	WORD $0x4eb31e78 // mov v24.16b, v19.16b
-	WORD $0x4eb31e79 // mov v25.16b, v19.16b
-	WORD $0xd37ae5ad // lsl x13, x13, #6
-	WORD $0x4eb51eba // mov v26.16b, v21.16b
-	WORD $0x4eb51ebb // mov v27.16b, v21.16b
-	WORD $0x5280008f // mov w15, #4
-	WORD $0x4eb51ebc // mov v28.16b, v21.16b
-	WORD $0x4eb61edd // mov v29.16b, v22.16b
-	WORD $0xaa1103eb // mov x11, x17
-	WORD $0x4eb61ede // mov v30.16b, v22.16b
-	WORD $0x4eb61edf // mov v31.16b, v22.16b
-	// .LBB45_68:
-	WORD $0xaa0b03f9 // mov x25, x11
-	WORD $0xf9840160 // prfm pldl1keep, [x11, #2048]
-	WORD $0xf9842160 // prfm pldl1keep, [x11, #2112]
-	WORD $0x4ddfcb2b // ld1r { v11.4s }, [x25], #4
-	WORD $0xbd40032c // ldr s12, [x25]
-	WORD $0xad40244d // ldp q13, q9, [x2]
-	WORD $0x8b061859 // add x25, x2, x6, lsl #6
-	WORD $0xad41204a // ldp q10, q8, [x2, #32]
-	WORD $0x910011ef // add x15, x15, #4
-	WORD $0xeb1801ff // cmp x15, x24
-	WORD $0x4f8c11b5 // fmla v21.4s, v13.4s, v12.s[0]
-	WORD $0x4e2bcdb6 // fmla v22.4s, v13.4s, v11.4s
-	WORD $0x4e2bcd3d // fmla v29.4s, v9.4s, v11.4s
-	WORD $0x4e2bcd5e // fmla v30.4s, v10.4s, v11.4s
-	WORD $0x4e2bcd1f // fmla v31.4s, v8.4s, v11.4s
-	WORD $0x4f8c113a // fmla v26.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c115b // fmla v27.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c111c // fmla v28.4s, v8.4s, v12.s[0]
-	WORD $0x2d41316b // ldp s11, s12, [x11, #8]
-	WORD $0x4f8b11b3 // fmla v19.4s, v13.4s, v11.s[0]
-	WORD $0x4f8b1137 // fmla v23.4s, v9.4s, v11.s[0]
-	WORD $0x4f8b1158 // fmla v24.4s, v10.4s, v11.s[0]
-	WORD $0x4f8b1119 // fmla v25.4s, v8.4s, v11.s[0]
-	WORD $0x4f8c11a7 // fmla v7.4s, v13.4s, v12.s[0]
-	WORD $0x4f8c1130 // fmla v16.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1151 // fmla v17.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1114 // fmla v20.4s, v8.4s, v12.s[0]
-	WORD $0x2d42316b // ldp s11, s12, [x11, #16]
-	WORD $0x4f8b11a3 // fmla v3.4s, v13.4s, v11.s[0]
-	WORD $0x4f8b1132 // fmla v18.4s, v9.4s, v11.s[0]
-	WORD $0x4f8b1144 // fmla v4.4s, v10.4s, v11.s[0]
-	WORD $0x4f8b1106 // fmla v6.4s, v8.4s, v11.s[0]
-	WORD $0x4f8c11a0 // fmla v0.4s, v13.4s, v12.s[0]
-	WORD $0x4f8c1121 // fmla v1.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1145 // fmla v5.4s, v10.4s, v12.s[0]
-	WORD $0xad412f2a // ldp q10, q11, [x25, #32]
-	WORD $0x4f8c1102 // fmla v2.4s, v8.4s, v12.s[0]
-	WORD $0xad402728 // ldp q8, q9, [x25]
-	WORD $0x2d43316d // ldp s13, s12, [x11, #24]
-	WORD $0x8b140059 // add x25, x2, x20
-	WORD $0x4f8d117f // fmla v31.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d115e // fmla v30.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d113d // fmla v29.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1116 // fmla v22.4s, v8.4s, v13.s[0]
-	WORD $0x4f8c117c // fmla v28.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c115b // fmla v27.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c113a // fmla v26.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1115 // fmla v21.4s, v8.4s, v12.s[0]
-	WORD $0x2d44316d // ldp s13, s12, [x11, #32]
-	WORD $0x4f8d1179 // fmla v25.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1158 // fmla v24.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1137 // fmla v23.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1113 // fmla v19.4s, v8.4s, v13.s[0]
-	WORD $0x2d45396d // ldp s13, s14, [x11, #40]
-	WORD $0x4f8c1174 // fmla v20.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1151 // fmla v17.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1130 // fmla v16.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1107 // fmla v7.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1166 // fmla v6.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1144 // fmla v4.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1132 // fmla v18.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1103 // fmla v3.4s, v8.4s, v13.s[0]
-	WORD $0x4f8e1162 // fmla v2.4s, v11.4s, v14.s[0]
-	WORD $0x4f8e1145 // fmla v5.4s, v10.4s, v14.s[0]
-	WORD $0xad402b2c // ldp q12, q10, [x25]
-	WORD $0x4f8e1121 // fmla v1.4s, v9.4s, v14.s[0]
-	WORD $0xad41272b // ldp q11, q9, [x25, #32]
-	WORD $0x4f8e1100 // fmla v0.4s, v8.4s, v14.s[0]
-	WORD $0x2d46216d // ldp s13, s8, [x11, #48]
-	WORD $0x8b0d0059 // add x25, x2, x13
-	WORD $0x8b050042 // add x2, x2, x5
-	WORD $0x4f8d1196 // fmla v22.4s, v12.4s, v13.s[0]
-	WORD $0x4f8d115d // fmla v29.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d117e // fmla v30.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d113f // fmla v31.4s, v9.4s, v13.s[0]
-	WORD $0x4f881195 // fmla v21.4s, v12.4s, v8.s[0]
-	WORD $0x4f88115a // fmla v26.4s, v10.4s, v8.s[0]
-	WORD $0x4f88117b // fmla v27.4s, v11.4s, v8.s[0]
-	WORD $0x4f88113c // fmla v28.4s, v9.4s, v8.s[0]
-	WORD $0x2d47216d // ldp s13, s8, [x11, #56]
-	WORD $0x4f8d1193 // fmla v19.4s, v12.4s, v13.s[0]
-	WORD $0x4f8d1157 // fmla v23.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1178 // fmla v24.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1139 // fmla v25.4s, v9.4s, v13.s[0]
-	WORD $0x4f881187 // fmla v7.4s, v12.4s, v8.s[0]
-	WORD $0x4f881150 // fmla v16.4s, v10.4s, v8.s[0]
-	WORD $0x4f881171 // fmla v17.4s, v11.4s, v8.s[0]
-	WORD $0x4f881134 // fmla v20.4s, v9.4s, v8.s[0]
-	WORD $0x2d48216d // ldp s13, s8, [x11, #64]
-	WORD $0x4f8d1183 // fmla v3.4s, v12.4s, v13.s[0]
-	WORD $0x4f8d1152 // fmla v18.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1164 // fmla v4.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1126 // fmla v6.4s, v9.4s, v13.s[0]
-	WORD $0x4f881180 // fmla v0.4s, v12.4s, v8.s[0]
-	WORD $0x4f881141 // fmla v1.4s, v10.4s, v8.s[0]
-	WORD $0x4f881165 // fmla v5.4s, v11.4s, v8.s[0]
-	WORD $0x2d49356c // ldp s12, s13, [x11, #72]
-	WORD $0xad412f2a // ldp q10, q11, [x25, #32]
-	WORD $0x4f881122 // fmla v2.4s, v9.4s, v8.s[0]
-	WORD $0xad402728 // ldp q8, q9, [x25]
-	WORD $0x4f8c117f // fmla v31.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c115e // fmla v30.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c113d // fmla v29.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1116 // fmla v22.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d117c // fmla v28.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d115b // fmla v27.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d113a // fmla v26.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1115 // fmla v21.4s, v8.4s, v13.s[0]
-	WORD $0x2d4a356c // ldp s12, s13, [x11, #80]
-	WORD $0x4f8c1179 // fmla v25.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1158 // fmla v24.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1137 // fmla v23.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1113 // fmla v19.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1174 // fmla v20.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1151 // fmla v17.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1130 // fmla v16.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1107 // fmla v7.4s, v8.4s, v13.s[0]
-	WORD $0x2d4b356c // ldp s12, s13, [x11, #88]
-	WORD $0x9101816b // add x11, x11, #96
-	WORD $0x4f8c1166 // fmla v6.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1144 // fmla v4.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1132 // fmla v18.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1103 // fmla v3.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1162 // fmla v2.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1145 // fmla v5.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1121 // fmla v1.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1100 // fmla v0.4s, v8.4s, v13.s[0]
-	WORD $0x54fff02d // b.le .LBB45_68
-	WORD $0x927ef70d // and x13, x24, #0xfffffffffffffffc
-	WORD $0xeb0d030d // subs x13, x24, x13
-	WORD $0x540004cd // b.le .LBB45_72
-	// .LBB45_70:
-	WORD $0xf940180f // ldr x15, [x0, #48]
-	WORD $0xd37ae5ef // lsl x15, x15, #6
-	// .LBB45_71:
-	WORD $0xaa0b03e5 // mov x5, x11
-	WORD $0xf10005ad // subs x13, x13, #1
-	WORD $0x4ddfc8ac // ld1r { v12.4s }, [x5], #4
-	WORD $0xbd4000ad // ldr s13, [x5]
-	WORD $0xad402849 // ldp q9, q10, [x2]
-	WORD $0xad41204b // ldp q11, q8, [x2, #32]
-	WORD $0x8b0f0042 // add x2, x2, x15
-	WORD $0x4e2ccd5d // fmla v29.4s, v10.4s, v12.4s
-	WORD $0x4e2ccd36 // fmla v22.4s, v9.4s, v12.4s
-	WORD $0x4e2ccd7e // fmla v30.4s, v11.4s, v12.4s
-	WORD $0x4e2ccd1f // fmla v31.4s, v8.4s, v12.4s
-	WORD $0x4f8d111c // fmla v28.4s, v8.4s, v13.s[0]
-	WORD $0x4f8d117b // fmla v27.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d115a // fmla v26.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1135 // fmla v21.4s, v9.4s, v13.s[0]
-	WORD $0x2d41356c // ldp s12, s13, [x11, #8]
-	WORD $0x4f8c1178 // fmla v24.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1157 // fmla v23.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1133 // fmla v19.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1119 // fmla v25.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1171 // fmla v17.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1150 // fmla v16.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1127 // fmla v7.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1114 // fmla v20.4s, v8.4s, v13.s[0]
-	WORD $0x2d42356c // ldp s12, s13, [x11, #16]
-	WORD $0x9100616b // add x11, x11, #24
-	WORD $0x4f8c1164 // fmla v4.4s, v11.4s, v12.s[0]
-	WORD $0x4f8c1152 // fmla v18.4s, v10.4s, v12.s[0]
-	WORD $0x4f8c1123 // fmla v3.4s, v9.4s, v12.s[0]
-	WORD $0x4f8c1106 // fmla v6.4s, v8.4s, v12.s[0]
-	WORD $0x4f8d1165 // fmla v5.4s, v11.4s, v13.s[0]
-	WORD $0x4f8d1141 // fmla v1.4s, v10.4s, v13.s[0]
-	WORD $0x4f8d1120 // fmla v0.4s, v9.4s, v13.s[0]
-	WORD $0x4f8d1102 // fmla v2.4s, v8.4s, v13.s[0]
-	WORD $0x54fffbc1 // b.ne .LBB45_71
-	// .LBB45_72:
-	WORD $0xb4ffe044 // cbz x4, .LBB45_64
-	WORD $0x69482c02 // ldpsw x2, x11, [x0, #64]
-	WORD $0x6949180f // ldpsw x15, x6, [x0, #72]
-	WORD $0xf9403805 // ldr x5, [x0, #112]
-	WORD $0x9b0211cd // madd x13, x14, x2, x4
-	WORD $0x9b0f15d4 // madd x20, x14, x15, x5
-	WORD $0x9b0b36e5 // madd x5, x23, x11, x13
-	WORD $0xd37ff84b // lsl x11, x2, #1
-	WORD $0x9b0652ed // madd x13, x23, x6, x20
-	WORD $0xd37ff9e6 // lsl x6, x15, #1
-	WORD $0xad413cae // ldp q14, q15, [x5, #32]
-	WORD $0x8b0200b4 // add x20, x5, x2
-	WORD $0xad4034ac // ldp q12, q13, [x5]
-	WORD $0xad4125a8 // ldp q8, q9, [x13, #32]
-	WORD $0x8b0f01b9 // add x25, x13, x15
-	WORD $0xad402daa // ldp q10, q11, [x13]
-	WORD $0x4e3fcde9 // fmla v9.4s, v15.4s, v31.4s
-	WORD $0x4e3ecdc8 // fmla v8.4s, v14.4s, v30.4s
-	WORD $0xad407e8f // ldp q15, q31, [x20]
-	WORD $0x4e3dcdab // fmla v11.4s, v13.4s, v29.4s
-	WORD $0xad417a8e // ldp q14, q30, [x20, #32]
-	WORD $0x4e36cd8a // fmla v10.4s, v12.4s, v22.4s
-	WORD $0x8b0b00b4 // add x20, x5, x11
-	WORD $0x8b02016b // add x11, x11, x2
-	WORD $0xad0827e8 // stp q8, q9, [sp, #256]
-	WORD $0xad413729 // ldp q9, q13, [x25, #32]
-	WORD $0xad403328 // ldp q8, q12, [x25]
-	WORD $0x8b0601b9 // add x25, x13, x6
-	WORD $0x4e3ccfcd // fmla v13.4s, v30.4s, v28.4s
-	WORD $0x4e3bcdc9 // fmla v9.4s, v14.4s, v27.4s
-	WORD $0xad41733d // ldp q29, q28, [x25, #32]
-	WORD $0x4e3acfec // fmla v12.4s, v31.4s, v26.4s
-	WORD $0xad406f3a // ldp q26, q27, [x25]
-	WORD $0xd37ef459 // lsl x25, x2, #2
-	WORD $0xad415a9e // ldp q30, q22, [x20, #32]
-	WORD $0x4e35cde8 // fmla v8.4s, v15.4s, v21.4s
-	WORD $0xad407e8e // ldp q14, q31, [x20]
-	WORD $0x8b0f00d4 // add x20, x6, x15
-	WORD $0x8b0b00a6 // add x6, x5, x11
-	WORD $0x8b02032b // add x11, x25, x2
-	WORD $0x8b1401b4 // add x20, x13, x20
-	WORD $0x8b1900a2 // add x2, x5, x25
-	WORD $0x8b0b00ab // add x11, x5, x11
-	WORD $0xd37ef5e5 // lsl x5, x15, #2
-	WORD $0x4e39cedc // fmla v28.4s, v22.4s, v25.4s
-	WORD $0x3dc00cd6 // ldr q22, [x6, #48]
-	WORD $0x3dc00e95 // ldr q21, [x20, #48]
-	WORD $0x8b0f00af // add x15, x5, x15
-	WORD $0x8b0501a5 // add x5, x13, x5
-	WORD $0x4e38cfdd // fmla v29.4s, v30.4s, v24.4s
-	WORD $0x4e37cffb // fmla v27.4s, v31.4s, v23.4s
-	WORD $0x4e33cdda // fmla v26.4s, v14.4s, v19.4s
-	WORD $0x8b0f01ad // add x13, x13, x15
-	WORD $0xad407cd7 // ldp q23, q31, [x6]
-	WORD $0x4e34ced5 // fmla v21.4s, v22.4s, v20.4s
-	WORD $0xad403a98 // ldp q24, q14, [x20]
-	WORD $0xad405854 // ldp q20, q22, [x2]
-	WORD $0xad4078b9 // ldp q25, q30, [x5]
-	WORD $0x4e27cef8 // fmla v24.4s, v23.4s, v7.4s
-	WORD $0x3dc00db7 // ldr q23, [x13, #48]
-	WORD $0x4e30cfee // fmla v14.4s, v31.4s, v16.4s
-	WORD $0x4e32cede // fmla v30.4s, v22.4s, v18.4s
-	WORD $0x4e23ce99 // fmla v25.4s, v20.4s, v3.4s
-	WORD $0x3dc00d74 // ldr q20, [x11, #48]
-	WORD $0xad40c967 // ldp q7, q18, [x11, #16]
-	WORD $0xad408db6 // ldp q22, q3, [x13, #16]
-	WORD $0x4e22ce97 // fmla v23.4s, v20.4s, v2.4s
-	WORD $0x3dc00a94 // ldr q20, [x20, #32]
-	WORD $0x4eae1dd0 // mov v16.16b, v14.16b
-	WORD $0x4e25ce43 // fmla v3.4s, v18.4s, v5.4s
-	WORD $0x3dc00165 // ldr q5, [x11]
-	WORD $0x3dc001b2 // ldr q18, [x13]
-	WORD $0x4e21ccf6 // fmla v22.4s, v7.4s, v1.4s
-	WORD $0xad410453 // ldp q19, q1, [x2, #32]
-	WORD $0xad411caf // ldp q15, q7, [x5, #32]
-	WORD $0x4e20ccb2 // fmla v18.4s, v5.4s, v0.4s
-	WORD $0x3dc008c0 // ldr q0, [x6, #32]
-	WORD $0x4eb71ee2 // mov v2.16b, v23.16b
-	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
-	WORD $0x4ea31c65 // mov v5.16b, v3.16b
-	WORD $0x4eb91f23 // mov v3.16b, v25.16b
-	WORD $0x4ebc1f99 // mov v25.16b, v28.16b
-	WORD $0x4e26cc27 // fmla v7.4s, v1.4s, v6.4s
-	WORD $0x4e24ce6f // fmla v15.4s, v19.4s, v4.4s
-	WORD $0x4eb61ec1 // mov v1.16b, v22.16b
-	WORD $0x4e31cc14 // fmla v20.4s, v0.4s, v17.4s
-	WORD $0x4eb21e40 // mov v0.16b, v18.16b
-	WORD $0x4ebe1fd2 // mov v18.16b, v30.16b
-	WORD $0x4eba1f53 // mov v19.16b, v26.16b
-	WORD $0x4eac1d9a // mov v26.16b, v12.16b
-	WORD $0x4ea91d3b // mov v27.16b, v9.16b
-	WORD $0x4ead1dbc // mov v28.16b, v13.16b
-	WORD $0x4eaa1d56 // mov v22.16b, v10.16b
-	WORD $0x4eaf1de4 // mov v4.16b, v15.16b
-	WORD $0x4ea71ce6 // mov v6.16b, v7.16b
-	WORD $0x4eb81f07 // mov v7.16b, v24.16b
-	WORD $0x4eb41e91 // mov v17.16b, v20.16b
-	WORD $0x4eb51eb4 // mov v20.16b, v21.16b
-	WORD $0x4ebd1fb8 // mov v24.16b, v29.16b
-	WORD $0x4ea81d15 // mov v21.16b, v8.16b
-	WORD $0x4eab1d7d // mov v29.16b, v11.16b
-	WORD $0xad487ffe // ldp q30, q31, [sp, #256]
-	WORD $0x17fffe9c // b .LBB45_64
-	// .LBB45_74:
-	WORD $0xf9406fea // ldr x10, [sp, #216]
-	WORD $0xa94b6bfb // ldp x27, x26, [sp, #176]
-	WORD $0xf940b7fd // ldr x29, [sp, #360]
-	WORD $0xf100115f // cmp x10, #4
-	WORD $0x54ffcccc // b.gt .LBB45_58
-	WORD $0xf9406fea // ldr x10, [sp, #216]
-	WORD $0xf100095f // cmp x10, #2
-	WORD $0x540015ed // b.le .LBB45_85
-	WORD $0xf100051f // cmp x8, #1
-	WORD $0x54ffcc2b // b.lt .LBB45_58
-	WORD $0xf9406bed // ldr x13, [sp, #208]
-	WORD $0xf94073ee // ldr x14, [sp, #224]
-	WORD $0xaa1f03ef // mov x15, xzr
-	WORD $0xf94053f1 // ldr x17, [sp, #160]
-	WORD $0xf940280a // ldr x10, [x0, #80]
-	WORD $0x52800034 // mov w20, #1
-	WORD $0x9b0d45ce // madd x14, x14, x13, x17
-	WORD $0xf940180d // ldr x13, [x0, #48]
-	WORD $0xf9407beb // ldr x11, [sp, #240]
-	WORD $0xf9403406 // ldr x6, [x0, #104]
-	WORD $0x9b117da2 // mul x2, x13, x17
-	WORD $0xf9404ff1 // ldr x17, [sp, #152]
-	WORD $0xd37ae5a7 // lsl x7, x13, #6
-	WORD $0x9b117da3 // mul x3, x13, x17
-	WORD $0xf9404bf1 // ldr x17, [sp, #144]
-	WORD $0x9b117da4 // mul x4, x13, x17
-	WORD $0xf94047f1 // ldr x17, [sp, #136]
-	WORD $0x9b0a2f4b // madd x11, x26, x10, x11
-	WORD $0x9b117da5 // mul x5, x13, x17
-	WORD $0xaa0903ed // mov x13, x9
-	WORD $0x14000013 // b .LBB45_79
-	// .LBB45_78:
-	WORD $0x8b0f182f // add x15, x1, x15, lsl #6
-	WORD $0xeb08027f // cmp x19, x8
-	WORD $0x910101ad // add x13, x13, #64
-	WORD $0x8b0219f1 // add x17, x15, x2, lsl #6
-	WORD $0x8b0319f4 // add x20, x15, x3, lsl #6
-	WORD $0x8b0519f5 // add x21, x15, x5, lsl #6
-	WORD $0xad005633 // stp q19, q21, [x17]
-	WORD $0xad015e36 // stp q22, q23, [x17, #32]
-	WORD $0x8b0419f1 // add x17, x15, x4, lsl #6
-	WORD $0xaa1303ef // mov x15, x19
-	WORD $0xad005283 // stp q3, q20, [x20]
-	WORD $0xad014687 // stp q7, q17, [x20, #32]
-	WORD $0x91000674 // add x20, x19, #1
-	WORD $0xad004222 // stp q2, q16, [x17]
-	WORD $0xad011632 // stp q18, q5, [x17, #32]
-	WORD $0xad0006a0 // stp q0, q1, [x21]
-	WORD $0xad011aa4 // stp q4, q6, [x21, #32]
-	WORD $0x54ffc740 // b.eq .LBB45_58
-	// .LBB45_79:
-	WORD $0x8b1a0211 // add x17, x16, x26
-	WORD $0x91002373 // add x19, x27, #8
-	WORD $0x91003375 // add x21, x27, #12
-	WORD $0x4ddfca33 // ld1r { v19.4s }, [x17], #4
-	WORD $0x4d40ca23 // ld1r { v3.4s }, [x17]
-	WORD $0x4d40ca62 // ld1r { v2.4s }, [x19]
-	WORD $0x4d40caa0 // ld1r { v0.4s }, [x21]
-	WORD $0xf100055f // cmp x10, #1
-	WORD $0xaa1403f3 // mov x19, x20
-	WORD $0x5400058b // b.lt .LBB45_83
-	WORD $0x4ea01c01 // mov v1.16b, v0.16b
-	WORD $0x4ea01c04 // mov v4.16b, v0.16b
-	WORD $0xaa0d03f4 // mov x20, x13
-	WORD $0x4ea01c06 // mov v6.16b, v0.16b
-	WORD $0x4ea21c50 // mov v16.16b, v2.16b
-	WORD $0xaa0a03f5 // mov x21, x10
-	WORD $0x4ea21c52 // mov v18.16b, v2.16b
-	WORD $0x4ea21c45 // mov v5.16b, v2.16b
-	WORD $0xaa0b03f6 // mov x22, x11
-	WORD $0x4ea31c74 // mov v20.16b, v3.16b
-	WORD $0x4ea31c67 // mov v7.16b, v3.16b
-	WORD $0x4ea31c71 // mov v17.16b, v3.16b
-	WORD $0x4eb31e75 // mov v21.16b, v19.16b
-	WORD $0x4eb31e76 // mov v22.16b, v19.16b
-	WORD $0x4eb31e77 // mov v23.16b, v19.16b
-	// .LBB45_81:
-	WORD $0xaa1603f1 // mov x17, x22
-	WORD $0xad416299 // ldp q25, q24, [x20, #32]
-	WORD $0xad406e9a // ldp q26, q27, [x20]
-	WORD $0xf10006b5 // subs x21, x21, #1
-	WORD $0x4ddfca3c // ld1r { v28.4s }, [x17], #4
-	WORD $0xbd40023d // ldr s29, [x17]
-	WORD $0x8b070294 // add x20, x20, x7
-	WORD $0x4f9d1311 // fmla v17.4s, v24.4s, v29.s[0]
-	WORD $0x4f9d1327 // fmla v7.4s, v25.4s, v29.s[0]
-	WORD $0x4e3ccf75 // fmla v21.4s, v27.4s, v28.4s
-	WORD $0x4e3ccf53 // fmla v19.4s, v26.4s, v28.4s
-	WORD $0x4e3ccf36 // fmla v22.4s, v25.4s, v28.4s
-	WORD $0x4e3ccf17 // fmla v23.4s, v24.4s, v28.4s
-	WORD $0x4f9d1374 // fmla v20.4s, v27.4s, v29.s[0]
-	WORD $0x4f9d1343 // fmla v3.4s, v26.4s, v29.s[0]
-	WORD $0x2d4176dc // ldp s28, s29, [x22, #8]
-	WORD $0x910062d6 // add x22, x22, #24
-	WORD $0x4f9c1332 // fmla v18.4s, v25.4s, v28.s[0]
-	WORD $0x4f9c1370 // fmla v16.4s, v27.4s, v28.s[0]
-	WORD $0x4f9c1342 // fmla v2.4s, v26.4s, v28.s[0]
-	WORD $0x4f9c1305 // fmla v5.4s, v24.4s, v28.s[0]
-	WORD $0x4f9d1324 // fmla v4.4s, v25.4s, v29.s[0]
-	WORD $0x4f9d1361 // fmla v1.4s, v27.4s, v29.s[0]
-	WORD $0x4f9d1340 // fmla v0.4s, v26.4s, v29.s[0]
-	WORD $0x4f9d1306 // fmla v6.4s, v24.4s, v29.s[0]
-	WORD $0x54fffce1 // b.ne .LBB45_81
-	WORD $0xb50001e6 // cbnz x6, .LBB45_84
-	WORD $0x17ffffba // b .LBB45_78
-	// .LBB45_83:
-	WORD $0x4ea01c01 // mov v1.16b, v0.16b
-	WORD $0x4ea01c04 // mov v4.16b, v0.16b
-	WORD $0x4ea01c06 // mov v6.16b, v0.16b
-	WORD $0x4ea21c50 // mov v16.16b, v2.16b
-	WORD $0x4ea21c52 // mov v18.16b, v2.16b
-	WORD $0x4ea21c45 // mov v5.16b, v2.16b
-	WORD $0x4ea31c74 // mov v20.16b, v3.16b
-	WORD $0x4ea31c67 // mov v7.16b, v3.16b
-	WORD $0x4ea31c71 // mov v17.16b, v3.16b
-	WORD $0x4eb31e75 // mov v21.16b, v19.16b
-	WORD $0x4eb31e76 // mov v22.16b, v19.16b
-	WORD $0x4eb31e77 // mov v23.16b, v19.16b
-	WORD $0xb4fff5a6 // cbz x6, .LBB45_78
-	// .LBB45_84:
-	WORD $0x69484415 // ldpsw x21, x17, [x0, #64]
-	WORD $0x69496014 // ldpsw x20, x24, [x0, #72]
-	WORD $0xf9403817 // ldr x23, [x0, #112]
-	WORD $0x9b1519d6 // madd x22, x14, x21, x6
-	WORD $0x9b145dd7 // madd x23, x14, x20, x23
-	WORD $0x9b1159f6 // madd x22, x15, x17, x22
-	WORD $0xd37ffab1 // lsl x17, x21, #1
-	WORD $0x9b185df7 // madd x23, x15, x24, x23
-	WORD $0xd37ffa98 // lsl x24, x20, #1
-	WORD $0x8b150239 // add x25, x17, x21
-	WORD $0xad4076dc // ldp q28, q29, [x22]
-	WORD $0x8b1502d5 // add x21, x22, x21
-	WORD $0xad417ede // ldp q30, q31, [x22, #32]
-	WORD $0x8b1102d1 // add x17, x22, x17
-	WORD $0xad4066f8 // ldp q24, q25, [x23]
-	WORD $0x8b1902d6 // add x22, x22, x25
-	WORD $0xad416efa // ldp q26, q27, [x23, #32]
-	WORD $0x8b140319 // add x25, x24, x20
-	WORD $0x8b1402f4 // add x20, x23, x20
-	WORD $0x8b1802f8 // add x24, x23, x24
-	WORD $0xad4026a8 // ldp q8, q9, [x21]
-	WORD $0x4e35cfb9 // fmla v25.4s, v29.4s, v21.4s
-	WORD $0xad402e8a // ldp q10, q11, [x20]
-	WORD $0x4e36cfda // fmla v26.4s, v30.4s, v22.4s
-	WORD $0xad417a36 // ldp q22, q30, [x17, #32]
-	WORD $0x4e37cffb // fmla v27.4s, v31.4s, v23.4s
-	WORD $0xad40f715 // ldp q21, q29, [x24, #16]
-	WORD $0x4e33cf98 // fmla v24.4s, v28.4s, v19.4s
-	WORD $0xad407e37 // ldp q23, q31, [x17]
-	WORD $0x8b1902f1 // add x17, x23, x25
-	WORD $0x4e34cd2b // fmla v11.4s, v9.4s, v20.4s
-	WORD $0x3dc00f13 // ldr q19, [x24, #48]
-	WORD $0x4e23cd0a // fmla v10.4s, v8.4s, v3.4s
-	WORD $0x4e32cedd // fmla v29.4s, v22.4s, v18.4s
-	WORD $0xad4152d2 // ldp q18, q20, [x22, #32]
-	WORD $0xad417236 // ldp q22, q28, [x17, #32]
-	WORD $0x4e30cff5 // fmla v21.4s, v31.4s, v16.4s
-	WORD $0xad4026df // ldp q31, q9, [x22]
-	WORD $0x4e25cfd3 // fmla v19.4s, v30.4s, v5.4s
-	WORD $0x4eaa1d43 // mov v3.16b, v10.16b
-	WORD $0x4e26ce9c // fmla v28.4s, v20.4s, v6.4s
-	WORD $0xad401a30 // ldp q16, q6, [x17]
-	WORD $0x3dc00314 // ldr q20, [x24]
-	WORD $0x4e24ce56 // fmla v22.4s, v18.4s, v4.4s
-	WORD $0x4ebd1fb2 // mov v18.16b, v29.16b
-	WORD $0x4eb31e65 // mov v5.16b, v19.16b
-	WORD $0x4eb81f13 // mov v19.16b, v24.16b
-	WORD $0x4e20cff0 // fmla v16.4s, v31.4s, v0.4s
-	WORD $0x4e21cd26 // fmla v6.4s, v9.4s, v1.4s
-	WORD $0xad4106a0 // ldp q0, q1, [x21, #32]
-	WORD $0x4e22cef4 // fmla v20.4s, v23.4s, v2.4s
-	WORD $0xad417e97 // ldp q23, q31, [x20, #32]
-	WORD $0x4eb61ec4 // mov v4.16b, v22.16b
-	WORD $0x4eba1f56 // mov v22.16b, v26.16b
-	WORD $0x4e31cc3f // fmla v31.4s, v1.4s, v17.4s
-	WORD $0x4e27cc17 // fmla v23.4s, v0.4s, v7.4s
-	WORD $0x4eb01e00 // mov v0.16b, v16.16b
-	WORD $0x4ea61cc1 // mov v1.16b, v6.16b
-	WORD $0x4ebc1f86 // mov v6.16b, v28.16b
-	WORD $0x4eb41e82 // mov v2.16b, v20.16b
-	WORD $0x4eb51eb0 // mov v16.16b, v21.16b
-	WORD $0x4eab1d74 // mov v20.16b, v11.16b
-	WORD $0x4eb91f35 // mov v21.16b, v25.16b
-	WORD $0x4eb71ee7 // mov v7.16b, v23.16b
-	WORD $0x4ebf1ff1 // mov v17.16b, v31.16b
-	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
-	WORD $0x17ffff6a // b .LBB45_78
-	// .LBB45_85:
-	WORD $0xf100091f // cmp x8, #2
-	WORD $0x54000d6a // b.ge .LBB45_96
-	WORD $0xaa1f03ea // mov x10, xzr
-	// .LBB45_87:
-	WORD $0xeb08015f // cmp x10, x8
-	WORD $0x54ffb60a // b.ge .LBB45_58
-	WORD $0xa9498fe2 // ldp x2, x3, [sp, #152]
-	WORD $0xd37ae544 // lsl x4, x10, #6
-	WORD $0xf940280b // ldr x11, [x0, #80]
-	WORD $0xf9406bee // ldr x14, [sp, #208]
-	WORD $0xb2400147 // orr x7, x10, #0x1
-	WORD $0xf94073ef // ldr x15, [sp, #224]
-	WORD $0xf9401811 // ldr x17, [x0, #48]
-	WORD $0xf9407bed // ldr x13, [sp, #240]
-	WORD $0x9b0b374d // madd x13, x26, x11, x13
-	WORD $0xd37ae625 // lsl x5, x17, #6
-	WORD $0x9b0e0dee // madd x14, x15, x14, x3
-	WORD $0x9b037e2f // mul x15, x17, x3
-	WORD $0xf9403403 // ldr x3, [x0, #104]
-	WORD $0x9b027e22 // mul x2, x17, x2
-	WORD $0x1400000d // b .LBB45_90
-	// .LBB45_89:
-	WORD $0x8b0a182a // add x10, x1, x10, lsl #6
-	WORD $0x910004c7 // add x7, x6, #1
-	WORD $0xeb0800df // cmp x6, x8
-	WORD $0x91010084 // add x4, x4, #64
-	WORD $0x8b0f1951 // add x17, x10, x15, lsl #6
-	WORD $0x8b021953 // add x19, x10, x2, lsl #6
-	WORD $0xaa0603ea // mov x10, x6
-	WORD $0xad001622 // stp q2, q5, [x17]
-	WORD $0xad011e26 // stp q6, q7, [x17, #32]
-	WORD $0xad000261 // stp q1, q0, [x19]
-	WORD $0xad011263 // stp q3, q4, [x19, #32]
-	WORD $0x54ffb2a0 // b.eq .LBB45_58
-	// .LBB45_90:
-	WORD $0x8b1a0211 // add x17, x16, x26
-	WORD $0xf100057f // cmp x11, #1
-	WORD $0xaa0703e6 // mov x6, x7
-	WORD $0x4ddfca22 // ld1r { v2.4s }, [x17], #4
-	WORD $0x4d40ca21 // ld1r { v1.4s }, [x17]
-	WORD $0x540003cb // b.lt .LBB45_94
-	WORD $0x4ea11c20 // mov v0.16b, v1.16b
-	WORD $0x4ea11c23 // mov v3.16b, v1.16b
-	WORD $0xaa0403e7 // mov x7, x4
-	WORD $0x4ea11c24 // mov v4.16b, v1.16b
-	WORD $0x4ea21c45 // mov v5.16b, v2.16b
-	WORD $0xaa0b03f3 // mov x19, x11
-	WORD $0x4ea21c46 // mov v6.16b, v2.16b
-	WORD $0x4ea21c47 // mov v7.16b, v2.16b
-	WORD $0xaa0d03f4 // mov x20, x13
-	// .LBB45_92:
-	WORD $0x8b070131 // add x17, x9, x7
-	WORD $0xf1000673 // subs x19, x19, #1
-	WORD $0x8b0500e7 // add x7, x7, x5
-	WORD $0xad404630 // ldp q16, q17, [x17]
-	WORD $0xad414a33 // ldp q19, q18, [x17, #32]
-	WORD $0x91006291 // add x17, x20, #24
-	WORD $0x4ddfca94 // ld1r { v20.4s }, [x20], #4
-	WORD $0xbd400295 // ldr s21, [x20]
-	WORD $0xaa1103f4 // mov x20, x17
-	WORD $0x4f951263 // fmla v3.4s, v19.4s, v21.s[0]
-	WORD $0x4f951244 // fmla v4.4s, v18.4s, v21.s[0]
-	WORD $0x4e34ce66 // fmla v6.4s, v19.4s, v20.4s
-	WORD $0x4e34ce25 // fmla v5.4s, v17.4s, v20.4s
-	WORD $0x4e34ce02 // fmla v2.4s, v16.4s, v20.4s
-	WORD $0x4e34ce47 // fmla v7.4s, v18.4s, v20.4s
-	WORD $0x4f951220 // fmla v0.4s, v17.4s, v21.s[0]
-	WORD $0x4f951201 // fmla v1.4s, v16.4s, v21.s[0]
-	WORD $0x54fffde1 // b.ne .LBB45_92
-	WORD $0xb5000123 // cbnz x3, .LBB45_95
-	WORD $0x17ffffd2 // b .LBB45_89
-	// .LBB45_94:
-	WORD $0x4ea11c20 // mov v0.16b, v1.16b
-	WORD $0x4ea11c23 // mov v3.16b, v1.16b
-	WORD $0x4ea11c24 // mov v4.16b, v1.16b
-	WORD $0x4ea21c45 // mov v5.16b, v2.16b
-	WORD $0x4ea21c46 // mov v6.16b, v2.16b
-	WORD $0x4ea21c47 // mov v7.16b, v2.16b
-	WORD $0xb4fff963 // cbz x3, .LBB45_89
-	// .LBB45_95:
-	WORD $0x69481c11 // ldpsw x17, x7, [x0, #64]
-	WORD $0x69495813 // ldpsw x19, x22, [x0, #72]
-	WORD $0xf9403815 // ldr x21, [x0, #112]
-	WORD $0x9b110dd4 // madd x20, x14, x17, x3
-	WORD $0x9b1355d5 // madd x21, x14, x19, x21
-	WORD $0x9b075147 // madd x7, x10, x7, x20
-	WORD $0x9b165554 // madd x20, x10, x22, x21
-	WORD $0xad4044f0 // ldp q16, q17, [x7]
-	WORD $0x8b1100f1 // add x17, x7, x17
-	WORD $0xad414cf2 // ldp q18, q19, [x7, #32]
-	WORD $0xad405694 // ldp q20, q21, [x20]
-	WORD $0x8b130287 // add x7, x20, x19
-	WORD $0xad415a9c // ldp q28, q22, [x20, #32]
-	WORD $0xad416237 // ldp q23, q24, [x17, #32]
-	WORD $0xad416cfa // ldp q26, q27, [x7, #32]
-	WORD $0x4e22ce14 // fmla v20.4s, v16.4s, v2.4s
-	WORD $0x4e27ce76 // fmla v22.4s, v19.4s, v7.4s
-	WORD $0xad404e27 // ldp q7, q19, [x17]
-	WORD $0xad4040f9 // ldp q25, q16, [x7]
-	WORD $0x4e26ce5c // fmla v28.4s, v18.4s, v6.4s
-	WORD $0x4e24cf1b // fmla v27.4s, v24.4s, v4.4s
-	WORD $0x4e23cefa // fmla v26.4s, v23.4s, v3.4s
-	WORD $0x4e25ce35 // fmla v21.4s, v17.4s, v5.4s
-	WORD $0x4eb41e82 // mov v2.16b, v20.16b
-	WORD $0x4e21ccf9 // fmla v25.4s, v7.4s, v1.4s
-	WORD $0x4e20ce70 // fmla v16.4s, v19.4s, v0.4s
-	WORD $0x4eb61ec7 // mov v7.16b, v22.16b
-	WORD $0x4ebc1f86 // mov v6.16b, v28.16b
-	WORD $0x4eba1f43 // mov v3.16b, v26.16b
-	WORD $0x4ebb1f64 // mov v4.16b, v27.16b
-	WORD $0x4eb51ea5 // mov v5.16b, v21.16b
-	WORD $0x4eb91f21 // mov v1.16b, v25.16b
-	WORD $0x4eb01e00 // mov v0.16b, v16.16b
-	WORD $0x17ffffa9 // b .LBB45_89
-	// .LBB45_96:
-	WORD $0xf940280b // ldr x11, [x0, #80]
-	WORD $0xf9407bea // ldr x10, [sp, #240]
-	WORD $0xaa1f03e6 // mov x6, xzr
-	WORD $0xf94073ee // ldr x14, [sp, #224]
-	WORD $0xa949bff1 // ldp x17, x15, [sp, #152]
-	WORD $0x9b0b2b4d // madd x13, x26, x11, x10
-	WORD $0xf9406bea // ldr x10, [sp, #208]
-	WORD $0xaa1d03e5 // mov x5, x29
-	WORD $0xf9403403 // ldr x3, [x0, #104]
-	WORD $0x52800047 // mov w7, #2
-	WORD $0x9b0a3dce // madd x14, x14, x10, x15
-	WORD $0xf940180a // ldr x10, [x0, #48]
-	WORD $0x9b0f7d4f // mul x15, x10, x15
-	WORD $0xd37ae544 // lsl x4, x10, #6
-	WORD $0x9b117d42 // mul x2, x10, x17
-	WORD $0x14000011 // b .LBB45_98
-	// .LBB45_97:
-	WORD $0x8b061831 // add x17, x1, x6, lsl #6
-	WORD $0x91000947 // add x7, x10, #2
-	WORD $0x910200a5 // add x5, x5, #128
-	WORD $0xeb0800ff // cmp x7, x8
-	WORD $0x8b0f1a26 // add x6, x17, x15, lsl #6
-	WORD $0x8b021a31 // add x17, x17, x2, lsl #6
-	WORD $0xad0054d4 // stp q20, q21, [x6]
-	WORD $0xad015cd6 // stp q22, q23, [x6, #32]
-	WORD $0xad024cc2 // stp q2, q19, [x6, #64]
-	WORD $0xad0344c7 // stp q7, q17, [x6, #96]
-	WORD $0xaa0a03e6 // mov x6, x10
-	WORD $0xad004224 // stp q4, q16, [x17]
-	WORD $0xad011a32 // stp q18, q6, [x17, #32]
-	WORD $0xad020620 // stp q0, q1, [x17, #64]
-	WORD $0xad031623 // stp q3, q5, [x17, #96]
-	WORD $0x54ffef0c // b.gt .LBB45_87
-	// .LBB45_98:
-	WORD $0x8b1a020a // add x10, x16, x26
-	WORD $0xf100057f // cmp x11, #1
-	WORD $0x4ddfc942 // ld1r { v2.4s }, [x10], #4
-	WORD $0x4d40c940 // ld1r { v0.4s }, [x10]
-	WORD $0xaa0703ea // mov x10, x7
-	WORD $0x540005eb // b.lt .LBB45_102
-	WORD $0x4ea01c01 // mov v1.16b, v0.16b
-	WORD $0x4ea01c03 // mov v3.16b, v0.16b
-	WORD $0xaa0503e7 // mov x7, x5
-	WORD $0x4ea01c05 // mov v5.16b, v0.16b
-	WORD $0x4ea01c04 // mov v4.16b, v0.16b
-	WORD $0xaa0b03f3 // mov x19, x11
-	WORD $0x4ea01c10 // mov v16.16b, v0.16b
-	WORD $0x4ea01c12 // mov v18.16b, v0.16b
-	WORD $0xaa0d03f4 // mov x20, x13
-	WORD $0x4ea01c06 // mov v6.16b, v0.16b
-	WORD $0x4ea21c53 // mov v19.16b, v2.16b
-	WORD $0x4ea21c47 // mov v7.16b, v2.16b
-	WORD $0x4ea21c51 // mov v17.16b, v2.16b
-	WORD $0x4ea21c54 // mov v20.16b, v2.16b
-	WORD $0x4ea21c55 // mov v21.16b, v2.16b
-	WORD $0x4ea21c56 // mov v22.16b, v2.16b
-	WORD $0x4ea21c57 // mov v23.16b, v2.16b
-	// .LBB45_100:
-	WORD $0xaa1403f1 // mov x17, x20
-	WORD $0xf1000673 // subs x19, x19, #1
-	WORD $0x91006294 // add x20, x20, #24
-	WORD $0x4ddfca38 // ld1r { v24.4s }, [x17], #4
-	WORD $0xbd400229 // ldr s9, [x17]
-	WORD $0xad7e68f9 // ldp q25, q26, [x7, #-64]
-	WORD $0xad7f6cfc // ldp q28, q27, [x7, #-32]
-	WORD $0xad4078fd // ldp q29, q30, [x7]
-	WORD $0xad417ce8 // ldp q8, q31, [x7, #32]
-	WORD $0x4e38cf55 // fmla v21.4s, v26.4s, v24.4s
-	WORD $0x4e38cf34 // fmla v20.4s, v25.4s, v24.4s
-	WORD $0x4e38cf96 // fmla v22.4s, v28.4s, v24.4s
-	WORD $0x8b0400e7 // add x7, x7, x4
-	WORD $0x4e38cf77 // fmla v23.4s, v27.4s, v24.4s
-	WORD $0x4e38cfd3 // fmla v19.4s, v30.4s, v24.4s
-	WORD $0x4e38cfa2 // fmla v2.4s, v29.4s, v24.4s
-	WORD $0x4e38cd07 // fmla v7.4s, v8.4s, v24.4s
-	WORD $0x4e38cff1 // fmla v17.4s, v31.4s, v24.4s
-	WORD $0x4f891366 // fmla v6.4s, v27.4s, v9.s[0]
-	WORD $0x4f891392 // fmla v18.4s, v28.4s, v9.s[0]
-	WORD $0x4f891350 // fmla v16.4s, v26.4s, v9.s[0]
-	WORD $0x4f891324 // fmla v4.4s, v25.4s, v9.s[0]
-	WORD $0x4f8913e5 // fmla v5.4s, v31.4s, v9.s[0]
-	WORD $0x4f891103 // fmla v3.4s, v8.4s, v9.s[0]
-	WORD $0x4f8913c1 // fmla v1.4s, v30.4s, v9.s[0]
-	WORD $0x4f8913a0 // fmla v0.4s, v29.4s, v9.s[0]
-	WORD $0x54fffcc1 // b.ne .LBB45_100
-	WORD $0xb5000223 // cbnz x3, .LBB45_103
-	WORD $0x17ffffbd // b .LBB45_97
-	// .LBB45_102:
-	WORD $0x4ea01c01 // mov v1.16b, v0.16b
-	WORD $0x4ea01c03 // mov v3.16b, v0.16b
-	WORD $0x4ea01c05 // mov v5.16b, v0.16b
-	WORD $0x4ea01c04 // mov v4.16b, v0.16b
-	WORD $0x4ea01c10 // mov v16.16b, v0.16b
-	WORD $0x4ea01c12 // mov v18.16b, v0.16b
-	WORD $0x4ea01c06 // mov v6.16b, v0.16b
-	WORD $0x4ea21c53 // mov v19.16b, v2.16b
-	WORD $0x4ea21c47 // mov v7.16b, v2.16b
-	WORD $0x4ea21c51 // mov v17.16b, v2.16b
-	WORD $0x4ea21c54 // mov v20.16b, v2.16b
-	WORD $0x4ea21c55 // mov v21.16b, v2.16b
-	WORD $0x4ea21c56 // mov v22.16b, v2.16b
-	WORD $0x4ea21c57 // mov v23.16b, v2.16b
-	WORD $0xb4fff5c3 // cbz x3, .LBB45_97
-	// .LBB45_103:
-	WORD $0x69484c11 // ldpsw x17, x19, [x0, #64]
-	WORD $0x69495016 // ldpsw x22, x20, [x0, #72]
-	WORD $0xf9403815 // ldr x21, [x0, #112]
-	WORD $0x9b110dc7 // madd x7, x14, x17, x3
-	WORD $0x9b1655d5 // madd x21, x14, x22, x21
-	WORD $0x9b131cd7 // madd x23, x6, x19, x7
-	WORD $0x9b1454d8 // madd x24, x6, x20, x21
-	WORD $0xad407efe // ldp q30, q31, [x23]
-	WORD $0x8b1302e7 // add x7, x23, x19
-	WORD $0xad4126e8 // ldp q8, q9, [x23, #32]
-	WORD $0x8b1102f1 // add x17, x23, x17
-	WORD $0xad406718 // ldp q24, q25, [x24]
-	WORD $0x8b140315 // add x21, x24, x20
-	WORD $0xad416f1a // ldp q26, q27, [x24, #32]
-	WORD $0x8b160316 // add x22, x24, x22
-	WORD $0xad402cea // ldp q10, q11, [x7]
-	WORD $0xad4076bc // ldp q28, q29, [x21]
-	WORD $0x4e35cff9 // fmla v25.4s, v31.4s, v21.4s
-	WORD $0x4e36cd1a // fmla v26.4s, v8.4s, v22.4s
-	WORD $0xad412236 // ldp q22, q8, [x17, #32]
-	WORD $0x4e34cfd8 // fmla v24.4s, v30.4s, v20.4s
-	WORD $0xad40d2d5 // ldp q21, q20, [x22, #16]
-	WORD $0x4e37cd3b // fmla v27.4s, v9.4s, v23.4s
-	WORD $0xad402637 // ldp q23, q9, [x17]
-	WORD $0x8b130231 // add x17, x17, x19
-	WORD $0x8b1402d3 // add x19, x22, x20
-	WORD $0x4e33cd7d // fmla v29.4s, v11.4s, v19.4s
-	WORD $0xad417e33 // ldp q19, q31, [x17, #32]
-	WORD $0x4e32ced4 // fmla v20.4s, v22.4s, v18.4s
-	WORD $0xad415a72 // ldp q18, q22, [x19, #32]
-	WORD $0x4e30cd35 // fmla v21.4s, v9.4s, v16.4s
-	WORD $0xad402e29 // ldp q9, q11, [x17]
-	WORD $0x3dc00ede // ldr q30, [x22, #48]
-	WORD $0x4e22cd5c // fmla v28.4s, v10.4s, v2.4s
-	WORD $0x4e25cff6 // fmla v22.4s, v31.4s, v5.4s
-	WORD $0xad401670 // ldp q16, q5, [x19]
-	WORD $0x3dc002df // ldr q31, [x22]
-	WORD $0x4e23ce72 // fmla v18.4s, v19.4s, v3.4s
-	WORD $0x4e26cd1e // fmla v30.4s, v8.4s, v6.4s
-	WORD $0x4ebd1fb3 // mov v19.16b, v29.16b
-	WORD $0x4e20cd30 // fmla v16.4s, v9.4s, v0.4s
-	WORD $0x4e21cd65 // fmla v5.4s, v11.4s, v1.4s
-	WORD $0x4ebc1f82 // mov v2.16b, v28.16b
-	WORD $0xad4104e0 // ldp q0, q1, [x7, #32]
-	WORD $0x4e24ceff // fmla v31.4s, v23.4s, v4.4s
-	WORD $0xad4126b7 // ldp q23, q9, [x21, #32]
-	WORD $0x4eb21e43 // mov v3.16b, v18.16b
-	WORD $0x4eb41e92 // mov v18.16b, v20.16b
-	WORD $0x4ebe1fc6 // mov v6.16b, v30.16b
-	WORD $0x4eb81f14 // mov v20.16b, v24.16b
-	WORD $0x4e31cc29 // fmla v9.4s, v1.4s, v17.4s
-	WORD $0x4e27cc17 // fmla v23.4s, v0.4s, v7.4s
-	WORD $0x4eb01e00 // mov v0.16b, v16.16b
-	WORD $0x4ea51ca1 // mov v1.16b, v5.16b
-	WORD $0x4eb61ec5 // mov v5.16b, v22.16b
-	WORD $0x4ebf1fe4 // mov v4.16b, v31.16b
-	WORD $0x4eb51eb0 // mov v16.16b, v21.16b
-	WORD $0x4eb91f35 // mov v21.16b, v25.16b
-	WORD $0x4eba1f56 // mov v22.16b, v26.16b
-	WORD $0x4eb71ee7 // mov v7.16b, v23.16b
-	WORD $0x4ea91d31 // mov v17.16b, v9.16b
-	WORD $0x4ebb1f77 // mov v23.16b, v27.16b
-	WORD $0x17ffff6f // b .LBB45_97
-	// .LBB45_104:
+	WORD $0x17ffff6d // b .LBB45_141
+	// .LBB45_148:
 	WORD $0xa95b4ff4 // ldp x20, x19, [sp, #432]
 	WORD $0xf940b3fd // ldr x29, [sp, #352]
 	WORD $0xa95a57f6 // ldp x22, x21, [sp, #416]
@@ -9973,15 +10618,15 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0x540008ab // b.lt .LBB56_10
 	WORD $0xd37ced30 // lsl x16, x9, #4
 	WORD $0xeb0e017f // cmp x11, x14
-	WORD $0x10024bcc // adr x12, .LCPI56_0
-	WORD $0x10024cad // adr x13, .LCPI56_1
+	WORD $0x100274cc // adr x12, .LCPI56_0
+	WORD $0x100275ad // adr x13, .LCPI56_1
 	WORD $0x3dc00180 // ldr q0, [x12]
-	WORD $0x10024bec // adr x12, .LCPI56_3
+	WORD $0x100274ec // adr x12, .LCPI56_3
 	WORD $0x4b1001eb // sub w11, w15, w16
 	WORD $0x3dc001a1 // ldr q1, [x13]
 	WORD $0x3dc00184 // ldr q4, [x12]
 	WORD $0x4e040d63 // dup v3.4s, w11
-	WORD $0x10024c4b // adr x11, .LCPI56_2
+	WORD $0x1002754b // adr x11, .LCPI56_2
 	WORD $0xf940300d // ldr x13, [x0, #96]
 	WORD $0x3dc00162 // ldr q2, [x11]
 	WORD $0xa940b00b // ldp x11, x12, [x0, #8]
@@ -10364,81 +11009,428 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 	WORD $0xd65f03c0 // ret
 
 	// pairs:
-	WORD $0xf9401408 // ldr x8, [x0, #40]
-	WORD $0xf100051f // cmp x8, #1
-	WORD $0x540007cb // b.lt .LBB59_14
-	WORD $0xf940040b // ldr x11, [x0, #8]
-	WORD $0xf9403009 // ldr x9, [x0, #96]
-	WORD $0xaa1f03ea // mov x10, xzr
-	WORD $0x14000006 // b .LBB59_4
+	WORD $0xd10243ff // sub sp, sp, #144
+	WORD $0xfd000bec // str d12, [sp, #16]
+	WORD $0x6d01abeb // stp d11, d10, [sp, #24]
+	WORD $0x6d02a3e9 // stp d9, d8, [sp, #40]
+	WORD $0xf9001ffd // str x29, [sp, #56]
+	WORD $0xa9046ffe // stp x30, x27, [sp, #64]
+	WORD $0xa90567fa // stp x26, x25, [sp, #80]
+	WORD $0xa9065ff8 // stp x24, x23, [sp, #96]
+	WORD $0xa90757f6 // stp x22, x21, [sp, #112]
+	WORD $0xa9084ff4 // stp x20, x19, [sp, #128]
+	WORD $0xf9401418 // ldr x24, [x0, #40]
+	WORD $0xf1000b1f // cmp x24, #2
+	WORD $0x540013ca // b.ge .LBB59_24
+	WORD $0xaa1f03e9 // mov x9, xzr
 	// .LBB59_2:
-	WORD $0xaa0b03e1 // mov x1, x11
-	// .LBB59_3:
-	WORD $0x9100054a // add x10, x10, #1
-	WORD $0xaa0103eb // mov x11, x1
-	WORD $0xeb08015f // cmp x10, x8
-	WORD $0x540006a0 // b.eq .LBB59_14
+	WORD $0xeb18013f // cmp x9, x24
+	WORD $0x5400120a // b.ge .LBB59_23
+	WORD $0xf940300a // ldr x10, [x0, #96]
+	WORD $0xb240012c // orr x12, x9, #0x1
+	WORD $0x14000004 // b .LBB59_5
 	// .LBB59_4:
-	WORD $0xf100053f // cmp x9, #1
-	WORD $0x54ffff4b // b.lt .LBB59_2
-	WORD $0xf940180c // ldr x12, [x0, #48]
-	WORD $0xaa1f03ed // mov x13, xzr
-	WORD $0x14000006 // b .LBB59_8
-	// .LBB59_6:
-	WORD $0xaa0b03e1 // mov x1, x11
+	WORD $0xeb18013f // cmp x9, x24
+	WORD $0x9100052c // add x12, x9, #1
+	WORD $0x54001140 // b.eq .LBB59_23
+	// .LBB59_5:
+	WORD $0xf100095f // cmp x10, #2
+	WORD $0xaa0903eb // mov x11, x9
+	WORD $0xaa0c03e9 // mov x9, x12
+	WORD $0x5400064a // b.ge .LBB59_14
+	WORD $0xaa1f03ec // mov x12, xzr
 	// .LBB59_7:
-	WORD $0x910005ad // add x13, x13, #1
-	WORD $0xaa0103eb // mov x11, x1
-	WORD $0xeb0901bf // cmp x13, x9
-	WORD $0x54fffe60 // b.eq .LBB59_3
-	// .LBB59_8:
-	WORD $0xf100059f // cmp x12, #1
-	WORD $0x54ffff4b // b.lt .LBB59_6
+	WORD $0xeb0a019f // cmp x12, x10
+	WORD $0x54fffeea // b.ge .LBB59_4
+	WORD $0xf940180d // ldr x13, [x0, #48]
+	WORD $0xf10005bf // cmp x13, #1
+	WORD $0x54fffe8b // b.lt .LBB59_4
+	WORD $0x9b0b3148 // madd x8, x10, x11, x12
 	WORD $0xb980380e // ldrsw x14, [x0, #56]
-	WORD $0xb9804011 // ldrsw x17, [x0, #64]
-	WORD $0xa941400f // ldp x15, x16, [x0, #16]
-	WORD $0x9b0e3d4e // madd x14, x10, x14, x15
-	WORD $0x9b1141af // madd x15, x13, x17, x16
-	WORD $0xf9402810 // ldr x16, [x0, #80]
-	WORD $0xaa1f03f1 // mov x17, xzr
-	WORD $0x14000008 // b .LBB59_11
+	WORD $0xa940bc10 // ldp x16, x15, [x0, #8]
+	WORD $0x9b0e3d6b // madd x11, x11, x14, x15
+	WORD $0xb980400e // ldrsw x14, [x0, #64]
+	WORD $0xf9400c0f // ldr x15, [x0, #24]
+	WORD $0x9b0e3d8c // madd x12, x12, x14, x15
+	WORD $0xf940280e // ldr x14, [x0, #80]
+	WORD $0x9b087da8 // mul x8, x13, x8
+	WORD $0x8b081a0f // add x15, x16, x8, lsl #6
+	WORD $0xaa1f03f0 // mov x16, xzr
+	WORD $0x14000007 // b .LBB59_11
 	// .LBB59_10:
-	WORD $0x91000631 // add x17, x17, #1
-	WORD $0x91010161 // add x1, x11, #64
-	WORD $0xad000d60 // stp q0, q3, [x11]
-	WORD $0xeb0c023f // cmp x17, x12
-	WORD $0xad010961 // stp q1, q2, [x11, #32]
-	WORD $0xaa0103eb // mov x11, x1
-	WORD $0x54fffd80 // b.eq .LBB59_7
+	WORD $0x8b1019e8 // add x8, x15, x16, lsl #6
+	WORD $0x91000610 // add x16, x16, #1
+	WORD $0xeb0d021f // cmp x16, x13
+	WORD $0xad000500 // stp q0, q1, [x8]
+	WORD $0xad010d02 // stp q2, q3, [x8, #32]
+	WORD $0x54fffc40 // b.eq .LBB59_4
 	// .LBB59_11:
 	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0xf10005df // cmp x14, #1
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
 	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
-	WORD $0xf100061f // cmp x16, #1
+	WORD $0x54fffeab // b.lt .LBB59_10
+	WORD $0xd37ae608 // lsl x8, x16, #6
+	WORD $0xb9803c11 // ldrsw x17, [x0, #60]
+	WORD $0xb9804401 // ldrsw x1, [x0, #68]
+	WORD $0xaa0e03e4 // mov x4, x14
+	WORD $0x8b080182 // add x2, x12, x8
+	WORD $0x8b080163 // add x3, x11, x8
+	// .LBB59_13:
+	WORD $0xad401464 // ldp q4, q5, [x3]
+	WORD $0xf1000484 // subs x4, x4, #1
+	WORD $0xad401c46 // ldp q6, q7, [x2]
+	WORD $0xad414071 // ldp q17, q16, [x3, #32]
+	WORD $0x8b110063 // add x3, x3, x17
+	WORD $0xad414853 // ldp q19, q18, [x2, #32]
+	WORD $0x8b010042 // add x2, x2, x1
+	WORD $0x4e25cce1 // fmla v1.4s, v7.4s, v5.4s
+	WORD $0x4e24ccc0 // fmla v0.4s, v6.4s, v4.4s
+	WORD $0x4e31ce62 // fmla v2.4s, v19.4s, v17.4s
+	WORD $0x4e30ce43 // fmla v3.4s, v18.4s, v16.4s
+	WORD $0x54fffea1 // b.ne .LBB59_13
+	WORD $0x17ffffe2 // b .LBB59_10
+	// .LBB59_14:
+	WORD $0xf940180f // ldr x15, [x0, #48]
+	WORD $0xaa1f03ed // mov x13, xzr
+	WORD $0x9b0b7d4e // mul x14, x10, x11
+	WORD $0x52800030 // mov w16, #1
+	WORD $0x52800051 // mov w17, #2
+	WORD $0x14000006 // b .LBB59_16
+	// .LBB59_15:
+	WORD $0x91000991 // add x17, x12, #2
+	WORD $0x910009ad // add x13, x13, #2
+	WORD $0x91000a10 // add x16, x16, #2
+	WORD $0xeb0a023f // cmp x17, x10
+	WORD $0x54fff8cc // b.gt .LBB59_7
+	// .LBB59_16:
+	WORD $0xf10005ff // cmp x15, #1
+	WORD $0xaa1103ec // mov x12, x17
+	WORD $0x54ffff2b // b.lt .LBB59_15
+	WORD $0xb9803808 // ldrsw x8, [x0, #56]
+	WORD $0xa9408801 // ldp x1, x2, [x0, #8]
+	WORD $0xb9804005 // ldrsw x5, [x0, #64]
+	WORD $0xaa1f03f1 // mov x17, xzr
+	WORD $0xf9402806 // ldr x6, [x0, #80]
+	WORD $0x9b080962 // madd x2, x11, x8, x2
+	WORD $0x8b0d01c8 // add x8, x14, x13
+	WORD $0x9b0f7d03 // mul x3, x8, x15
+	WORD $0xf9400c08 // ldr x8, [x0, #24]
+	WORD $0x9b0521a4 // madd x4, x13, x5, x8
+	WORD $0x9b052205 // madd x5, x16, x5, x8
+	WORD $0x8b0301e7 // add x7, x15, x3
+	WORD $0x14000015 // b .LBB59_20
+	// .LBB59_18:
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	// .LBB59_19:
+	WORD $0x8b111828 // add x8, x1, x17, lsl #6
+	WORD $0x91000631 // add x17, x17, #1
+	WORD $0x91010084 // add x4, x4, #64
+	WORD $0xeb0f023f // cmp x17, x15
+	WORD $0x910100a5 // add x5, x5, #64
+	WORD $0x8b031913 // add x19, x8, x3, lsl #6
+	WORD $0x8b071908 // add x8, x8, x7, lsl #6
+	WORD $0xad001e64 // stp q4, q7, [x19]
+	WORD $0xad011a65 // stp q5, q6, [x19, #32]
+	WORD $0xad000101 // stp q1, q0, [x8]
+	WORD $0xad010d02 // stp q2, q3, [x8, #32]
+	WORD $0x54fffb00 // b.eq .LBB59_15
+	// .LBB59_20:
+	WORD $0xf10004df // cmp x6, #1
+	WORD $0x54fffd6b // b.lt .LBB59_18
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x8b111854 // add x20, x2, x17, lsl #6
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0xb9803c15 // ldrsw x21, [x0, #60]
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0xb9804416 // ldrsw x22, [x0, #68]
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0xaa1f03f3 // mov x19, xzr
+	WORD $0xaa0603f7 // mov x23, x6
+	// .LBB59_22:
+	WORD $0x8b130088 // add x8, x4, x19
+	WORD $0xad414291 // ldp q17, q16, [x20, #32]
+	WORD $0xad40cd12 // ldp q18, q19, [x8, #16]
+	WORD $0xf10006f7 // subs x23, x23, #1
+	WORD $0xad405295 // ldp q21, q20, [x20]
+	WORD $0x8b150294 // add x20, x20, x21
+	WORD $0x3dc00d16 // ldr q22, [x8, #48]
+	WORD $0x3dc00117 // ldr q23, [x8]
+	WORD $0x8b1300a8 // add x8, x5, x19
+	WORD $0x4e31ce65 // fmla v5.4s, v19.4s, v17.4s
+	WORD $0xad406119 // ldp q25, q24, [x8]
+	WORD $0x4e34ce47 // fmla v7.4s, v18.4s, v20.4s
+	WORD $0xad414913 // ldp q19, q18, [x8, #32]
+	WORD $0x4e35cee4 // fmla v4.4s, v23.4s, v21.4s
+	WORD $0x4e30cec6 // fmla v6.4s, v22.4s, v16.4s
+	WORD $0x8b160273 // add x19, x19, x22
+	WORD $0x4e34cf00 // fmla v0.4s, v24.4s, v20.4s
+	WORD $0x4e35cf21 // fmla v1.4s, v25.4s, v21.4s
+	WORD $0x4e31ce62 // fmla v2.4s, v19.4s, v17.4s
+	WORD $0x4e30ce43 // fmla v3.4s, v18.4s, v16.4s
+	WORD $0x54fffd81 // b.ne .LBB59_22
+	WORD $0x17ffffd0 // b .LBB59_19
+	// .LBB59_23:
+	WORD $0xa9484ff4 // ldp x20, x19, [sp, #128]
+	WORD $0xf9401ffd // ldr x29, [sp, #56]
+	WORD $0xa94757f6 // ldp x22, x21, [sp, #112]
+	WORD $0xfd400bec // ldr d12, [sp, #16]
+	WORD $0xa9465ff8 // ldp x24, x23, [sp, #96]
+	WORD $0xa94567fa // ldp x26, x25, [sp, #80]
+	WORD $0xa9446ffe // ldp x30, x27, [sp, #64]
+	WORD $0x6d42a3e9 // ldp d9, d8, [sp, #40]
+	WORD $0x6d41abeb // ldp d11, d10, [sp, #24]
+	WORD $0x910243ff // add sp, sp, #144
+	WORD $0xd65f03c0 // ret
+	// .LBB59_24:
+	WORD $0xf940300b // ldr x11, [x0, #96]
+	WORD $0xaa1f03ea // mov x10, xzr
+	WORD $0x5280004d // mov w13, #2
+	WORD $0x5280002c // mov w12, #1
+	WORD $0xf90007f8 // str x24, [sp, #8]
+	WORD $0x14000006 // b .LBB59_26
+	// .LBB59_25:
+	WORD $0x9100092d // add x13, x9, #2
+	WORD $0x9100094a // add x10, x10, #2
+	WORD $0x9100098c // add x12, x12, #2
+	WORD $0xeb1801bf // cmp x13, x24
+	WORD $0x54ffeb4c // b.gt .LBB59_2
+	// .LBB59_26:
+	WORD $0xf100097f // cmp x11, #2
+	WORD $0xaa0d03e9 // mov x9, x13
+	WORD $0x54000a0a // b.ge .LBB59_36
+	WORD $0xaa1f03ed // mov x13, xzr
+	// .LBB59_28:
+	WORD $0xf94007f8 // ldr x24, [sp, #8]
+	WORD $0xeb0b01bf // cmp x13, x11
+	WORD $0x54fffeaa // b.ge .LBB59_25
+	WORD $0xf940180e // ldr x14, [x0, #48]
+	WORD $0xf10005df // cmp x14, #1
+	WORD $0x54fffe4b // b.lt .LBB59_25
+	WORD $0x9b0b3548 // madd x8, x10, x11, x13
+	WORD $0xb240014f // orr x15, x10, #0x1
+	WORD $0xb9804010 // ldrsw x16, [x0, #64]
+	WORD $0xf9402803 // ldr x3, [x0, #80]
+	WORD $0xaa1f03e4 // mov x4, xzr
+	WORD $0x9b0b35f1 // madd x17, x15, x11, x13
+	WORD $0xa9413c02 // ldp x2, x15, [x0, #16]
+	WORD $0x9b103dad // madd x13, x13, x16, x15
+	WORD $0x9b0e7d0f // mul x15, x8, x14
+	WORD $0xb9803808 // ldrsw x8, [x0, #56]
+	WORD $0x9b0e7e30 // mul x16, x17, x14
+	WORD $0xf9400411 // ldr x17, [x0, #8]
+	WORD $0x9b080941 // madd x1, x10, x8, x2
+	WORD $0x9b080982 // madd x2, x12, x8, x2
+	WORD $0x14000015 // b .LBB59_33
+	// .LBB59_31:
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	// .LBB59_32:
+	WORD $0x8b041a28 // add x8, x17, x4, lsl #6
+	WORD $0x91000484 // add x4, x4, #1
+	WORD $0x91010021 // add x1, x1, #64
+	WORD $0xeb0e009f // cmp x4, x14
+	WORD $0x91010042 // add x2, x2, #64
+	WORD $0x8b0f1905 // add x5, x8, x15, lsl #6
+	WORD $0x8b101908 // add x8, x8, x16, lsl #6
+	WORD $0xad001ca4 // stp q4, q7, [x5]
+	WORD $0xad0118a5 // stp q5, q6, [x5, #32]
+	WORD $0xad000101 // stp q1, q0, [x8]
+	WORD $0xad010d02 // stp q2, q3, [x8, #32]
+	WORD $0x54fff9e0 // b.eq .LBB59_25
+	// .LBB59_33:
+	WORD $0xf100047f // cmp x3, #1
+	WORD $0x54fffd6b // b.lt .LBB59_31
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x8b0419a6 // add x6, x13, x4, lsl #6
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0xb9803c07 // ldrsw x7, [x0, #60]
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0xb9804413 // ldrsw x19, [x0, #68]
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0xaa1f03e5 // mov x5, xzr
+	WORD $0xaa0303f4 // mov x20, x3
+	// .LBB59_35:
+	WORD $0x8b050028 // add x8, x1, x5
+	WORD $0xad4140d1 // ldp q17, q16, [x6, #32]
+	WORD $0xad40cd12 // ldp q18, q19, [x8, #16]
+	WORD $0xf1000694 // subs x20, x20, #1
+	WORD $0xad4050d5 // ldp q21, q20, [x6]
+	WORD $0x8b1300c6 // add x6, x6, x19
+	WORD $0x3dc00d16 // ldr q22, [x8, #48]
+	WORD $0x3dc00117 // ldr q23, [x8]
+	WORD $0x8b050048 // add x8, x2, x5
+	WORD $0x4e33ce25 // fmla v5.4s, v17.4s, v19.4s
+	WORD $0xad406119 // ldp q25, q24, [x8]
+	WORD $0x4e32ce87 // fmla v7.4s, v20.4s, v18.4s
+	WORD $0xad414913 // ldp q19, q18, [x8, #32]
+	WORD $0x4e37cea4 // fmla v4.4s, v21.4s, v23.4s
+	WORD $0x4e36ce06 // fmla v6.4s, v16.4s, v22.4s
+	WORD $0x8b0700a5 // add x5, x5, x7
+	WORD $0x4e38ce80 // fmla v0.4s, v20.4s, v24.4s
+	WORD $0x4e39cea1 // fmla v1.4s, v21.4s, v25.4s
+	WORD $0x4e33ce22 // fmla v2.4s, v17.4s, v19.4s
+	WORD $0x4e32ce03 // fmla v3.4s, v16.4s, v18.4s
+	WORD $0x54fffd81 // b.ne .LBB59_35
+	WORD $0x17ffffd0 // b .LBB59_32
+	// .LBB59_36:
+	WORD $0xb240014d // orr x13, x10, #0x1
+	WORD $0xf9401811 // ldr x17, [x0, #48]
+	WORD $0xaa1f03ee // mov x14, xzr
+	WORD $0x9b0b7d4f // mul x15, x10, x11
+	WORD $0x52800021 // mov w1, #1
+	WORD $0x52800042 // mov w2, #2
+	WORD $0x9b0b7db0 // mul x16, x13, x11
+	WORD $0x14000006 // b .LBB59_38
+	// .LBB59_37:
+	WORD $0x910009a2 // add x2, x13, #2
+	WORD $0x910009ce // add x14, x14, #2
+	WORD $0x91000821 // add x1, x1, #2
+	WORD $0xeb0b005f // cmp x2, x11
+	WORD $0x54fff4cc // b.gt .LBB59_28
+	// .LBB59_38:
+	WORD $0xf100063f // cmp x17, #1
+	WORD $0xaa0203ed // mov x13, x2
+	WORD $0x54ffff2b // b.lt .LBB59_37
+	WORD $0xb24001c5 // orr x5, x14, #0x1
+	WORD $0xb9804007 // ldrsw x7, [x0, #64]
+	WORD $0xb9803815 // ldrsw x21, [x0, #56]
+	WORD $0x8b0f01c2 // add x2, x14, x15
+	WORD $0x8b1001c3 // add x3, x14, x16
+	WORD $0x8b0f00a4 // add x4, x5, x15
+	WORD $0x8b1000a5 // add x5, x5, x16
+	WORD $0xa9414c16 // ldp x22, x19, [x0, #16]
+	WORD $0x9b117c42 // mul x2, x2, x17
+	WORD $0xaa1f03f7 // mov x23, xzr
+	WORD $0x9b117c63 // mul x3, x3, x17
+	WORD $0x9b117c84 // mul x4, x4, x17
+	WORD $0x9b117ca5 // mul x5, x5, x17
+	WORD $0x9b074dc6 // madd x6, x14, x7, x19
+	WORD $0x9b074c27 // madd x7, x1, x7, x19
+	WORD $0xf9400413 // ldr x19, [x0, #8]
+	WORD $0x9b155954 // madd x20, x10, x21, x22
+	WORD $0x9b155995 // madd x21, x12, x21, x22
+	WORD $0xf9402816 // ldr x22, [x0, #80]
+	WORD $0x14000025 // b .LBB59_42
+	// .LBB59_40:
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
 	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
 	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
-	WORD $0x54fffe8b // b.lt .LBB59_10
-	WORD $0xd37ae624 // lsl x4, x17, #6
-	WORD $0xb9803c01 // ldrsw x1, [x0, #60]
-	WORD $0xb9804402 // ldrsw x2, [x0, #68]
-	WORD $0xaa1003e5 // mov x5, x16
-	WORD $0x8b0401e3 // add x3, x15, x4
-	WORD $0x8b0401c4 // add x4, x14, x4
-	// .LBB59_13:
-	WORD $0xad401484 // ldp q4, q5, [x4]
-	WORD $0xf10004a5 // subs x5, x5, #1
-	WORD $0xad401c66 // ldp q6, q7, [x3]
-	WORD $0xad414091 // ldp q17, q16, [x4, #32]
-	WORD $0x8b010084 // add x4, x4, x1
-	WORD $0xad414873 // ldp q19, q18, [x3, #32]
-	WORD $0x8b020063 // add x3, x3, x2
-	WORD $0x4e25cce3 // fmla v3.4s, v7.4s, v5.4s
-	WORD $0x4e24ccc0 // fmla v0.4s, v6.4s, v4.4s
-	WORD $0x4e31ce61 // fmla v1.4s, v19.4s, v17.4s
-	WORD $0x4e30ce42 // fmla v2.4s, v18.4s, v16.4s
-	WORD $0x54fffea1 // b.ne .LBB59_13
-	WORD $0x17ffffe1 // b .LBB59_10
-	// .LBB59_14:
-	WORD $0xd65f03c0 // ret
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	// .LBB59_41:
+	WORD $0x8b171a78 // add x24, x19, x23, lsl #6
+	WORD $0x910006f7 // add x23, x23, #1
+	WORD $0x910100c6 // add x6, x6, #64
+	WORD $0x910100e7 // add x7, x7, #64
+	WORD $0xeb1102ff // cmp x23, x17
+	WORD $0x91010294 // add x20, x20, #64
+	WORD $0x8b021b19 // add x25, x24, x2, lsl #6
+	WORD $0x8b031b1a // add x26, x24, x3, lsl #6
+	WORD $0x910102b5 // add x21, x21, #64
+	WORD $0xad005f34 // stp q20, q23, [x25]
+	WORD $0xad015b35 // stp q21, q22, [x25, #32]
+	WORD $0x8b041b19 // add x25, x24, x4, lsl #6
+	WORD $0x8b051b18 // add x24, x24, x5, lsl #6
+	WORD $0xad004b51 // stp q17, q18, [x26]
+	WORD $0xad014f50 // stp q16, q19, [x26, #32]
+	WORD $0xad001b25 // stp q5, q6, [x25]
+	WORD $0xad011f24 // stp q4, q7, [x25, #32]
+	WORD $0xad000700 // stp q0, q1, [x24]
+	WORD $0xad010f02 // stp q2, q3, [x24, #32]
+	WORD $0x54fff820 // b.eq .LBB59_37
+	// .LBB59_42:
+	WORD $0xf10006df // cmp x22, #1
+	WORD $0x54fffb6b // b.lt .LBB59_40
+	WORD $0x6f00e400 // movi v0.2d, #0000000000000000
+	WORD $0x6f00e401 // movi v1.2d, #0000000000000000
+	WORD $0xb9803c1a // ldrsw x26, [x0, #60]
+	WORD $0x6f00e402 // movi v2.2d, #0000000000000000
+	WORD $0x6f00e403 // movi v3.2d, #0000000000000000
+	WORD $0xb980441b // ldrsw x27, [x0, #68]
+	WORD $0x6f00e405 // movi v5.2d, #0000000000000000
+	WORD $0x6f00e406 // movi v6.2d, #0000000000000000
+	WORD $0xaa1f03f8 // mov x24, xzr
+	WORD $0x6f00e404 // movi v4.2d, #0000000000000000
+	WORD $0x6f00e407 // movi v7.2d, #0000000000000000
+	WORD $0xaa1f03f9 // mov x25, xzr
+	WORD $0x6f00e411 // movi v17.2d, #0000000000000000
+	WORD $0x6f00e412 // movi v18.2d, #0000000000000000
+	WORD $0xaa1603fd // mov x29, x22
+	WORD $0x6f00e410 // movi v16.2d, #0000000000000000
+	WORD $0x6f00e413 // movi v19.2d, #0000000000000000
+	WORD $0x6f00e414 // movi v20.2d, #0000000000000000
+	WORD $0x6f00e417 // movi v23.2d, #0000000000000000
+	WORD $0x6f00e415 // movi v21.2d, #0000000000000000
+	WORD $0x6f00e416 // movi v22.2d, #0000000000000000
+	// .LBB59_44:
+	WORD $0x8b18029e // add x30, x20, x24
+	WORD $0x8b1900c8 // add x8, x6, x25
+	WORD $0xf10007bd // subs x29, x29, #1
+	WORD $0xad4163d9 // ldp q25, q24, [x30, #32]
+	WORD $0xad4077dc // ldp q28, q29, [x30]
+	WORD $0x8b1802be // add x30, x21, x24
+	WORD $0xad41691b // ldp q27, q26, [x8, #32]
+	WORD $0x3dc003c9 // ldr q9, [x30]
+	WORD $0xad40791f // ldp q31, q30, [x8]
+	WORD $0x8b1900e8 // add x8, x7, x25
+	WORD $0xad40a3ca // ldp q10, q8, [x30, #16]
+	WORD $0x3dc00fcb // ldr q11, [x30, #48]
+	WORD $0x4e39cf75 // fmla v21.4s, v27.4s, v25.4s
+	WORD $0x4e38cf56 // fmla v22.4s, v26.4s, v24.4s
+	WORD $0x8b1b0339 // add x25, x25, x27
+	WORD $0x4e3dcfd7 // fmla v23.4s, v30.4s, v29.4s
+	WORD $0x4e3ccff4 // fmla v20.4s, v31.4s, v28.4s
+	WORD $0x8b1a0318 // add x24, x24, x26
+	WORD $0x4e28cf70 // fmla v16.4s, v27.4s, v8.4s
+	WORD $0x4e2acfd2 // fmla v18.4s, v30.4s, v10.4s
+	WORD $0x4e29cff1 // fmla v17.4s, v31.4s, v9.4s
+	WORD $0xad416d1e // ldp q30, q27, [x8, #32]
+	WORD $0xad407d0c // ldp q12, q31, [x8]
+	WORD $0x4e2bcf53 // fmla v19.4s, v26.4s, v11.4s
+	WORD $0x4e39cfc4 // fmla v4.4s, v30.4s, v25.4s
+	WORD $0x4e38cf67 // fmla v7.4s, v27.4s, v24.4s
+	WORD $0x4e3dcfe6 // fmla v6.4s, v31.4s, v29.4s
+	WORD $0x4e3ccd85 // fmla v5.4s, v12.4s, v28.4s
+	WORD $0x4e28cfc2 // fmla v2.4s, v30.4s, v8.4s
+	WORD $0x4e2acfe1 // fmla v1.4s, v31.4s, v10.4s
+	WORD $0x4e29cd80 // fmla v0.4s, v12.4s, v9.4s
+	WORD $0x4e2bcf63 // fmla v3.4s, v27.4s, v11.4s
+	WORD $0x54fffc01 // b.ne .LBB59_44
+	WORD $0x17ffffb4 // b .LBB59_41
 
 	// convolve:
 	WORD $0xb9804408 // ldrsw x8, [x0, #68]
@@ -15042,12 +16034,12 @@ TEXT ·neon(SB), NOSPLIT|NOFRAME, $0-0
 
 	// Constants.
 	WORD $0x00000000; WORD $0x00000000
-	WORD $0x00000000; WORD $0x00000008
-	WORD $0x00000009; WORD $0x0000000a
-	WORD $0x0000000b; WORD $0x0000000c
-	WORD $0x0000000d; WORD $0x0000000e
-	WORD $0x0000000f; WORD $0x00000004
-	WORD $0x00000005; WORD $0x00000006
-	WORD $0x00000007; WORD $0x00000000
-	WORD $0x00000001; WORD $0x00000002
-	WORD $0x00000003
+	WORD $0x00000000; WORD $0x00000000
+	WORD $0x00000008; WORD $0x00000009
+	WORD $0x0000000a; WORD $0x0000000b
+	WORD $0x0000000c; WORD $0x0000000d
+	WORD $0x0000000e; WORD $0x0000000f
+	WORD $0x00000004; WORD $0x00000005
+	WORD $0x00000006; WORD $0x00000007
+	WORD $0x00000000; WORD $0x00000001
+	WORD $0x00000002; WORD $0x00000003

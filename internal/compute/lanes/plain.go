@@ -366,14 +366,18 @@ func (o *Op) product(rows int64) {
 		return *(*float32)(unsafe.Add(p, f*int64(feature)+r/Lanes*int64(vector)+r%Lanes*4))
 	}
 	for t := range o.Y {
-		a, y := numbers(unsafe.Add(o.A, t*o.X*rows*4), o.X*rows), numbers(unsafe.Add(o.Out, t*o.Z*rows*4), o.Z*rows)
+		y := numbers(unsafe.Add(o.Out, t*o.Z*rows*4), o.Z*rows)
 		for i := range o.Z {
 			for r := range rows {
 				s := bias[i]
 				for k := range o.X {
-					s = fma(w[i/Panel*o.X*Panel+i%Panel*byOutput+k*byInput], a[k*rows+r], s)
+					feature := t*o.X + k
+					if o.VA == Gathered {
+						feature = int64(*(*int32)(unsafe.Add(o.D, 4*feature)))
+					}
+					s = fma(w[i/Panel*o.X*Panel+i%Panel*byOutput+k*byInput], *(*float32)(unsafe.Add(o.A, (feature*rows+r)*4)), s)
 				}
-				if o.D != nil {
+				if o.D != nil && o.VA != Gathered {
 					s = fma(s, at(o.D, o.FB, o.VB, t*o.Z+i, r), at(o.E, o.FC, o.VC, t*o.Z+i, r))
 				}
 				y[i*rows+r] = s

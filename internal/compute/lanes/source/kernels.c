@@ -10,7 +10,7 @@ typedef int32_t I __attribute__((vector_size(64)));
 typedef double D __attribute__((vector_size(128)));
 typedef float W __attribute__((vector_size(32), aligned(4))); // 8 lanes, for turning arrays
 
-enum { LANES = 16, PANEL = 6 }; // PANEL outputs of a product are made at once; AVX-512 takes several panels
+enum { LANES = 16, PANEL = 6, GATHERED = 2 }; // PANEL outputs of a product are made at once; AVX-512 takes several panels
 
 // Op is lanes.Op in Go. Strides are in bytes. Kernels take it as restrict: otherwise its fields would be read again after each result that is stored.
 typedef struct {
@@ -306,8 +306,9 @@ ACTIVATION(gelu, V z = x * x; V u = tanhv(ALL(0x1.988454p-1f) * x * fma(ALL(0x1.
 // out [y][z features] = bias c + W·a, a [y][x features]: weights b in n panels [x][PANEL], as pack makes them, or with va as a matrix [z][x]. If there are
 // factors d, the results are multiplied by them and added to e, with the strides of b and c. A tile is some outputs, from panel p on, of some vectors, from
 // v on: as many sums as there are registers, since each waits for its last term. AVX-512 reads a number into all lanes half as fast as it multiplies, so
-// that several vectors should share it.
+// that several vectors should share it. If va is GATHERED, d has the numbers of the features in a instead.
 #define TERM(outputs, vectors) { \
+		if (gathered) in = a + v + *feature++ * o->m; \
 		EACH (int i = 0; i < (outputs) * (vectors); i++) \
 			sum[i] = fma(ALL(w[packed ? i / (vectors) / PANEL * o->x * PANEL + i / (vectors) % PANEL : i / (vectors) * o->x]), in[i % (vectors)], sum[i]); \
 		w += packed ? PANEL : 1, in += o->m; \
@@ -316,6 +317,7 @@ ACTIVATION(gelu, V z = x * x; V u = tanhv(ALL(0x1.988454p-1f) * x * fma(ALL(0x1.
 		V sum[(outputs) * (vectors)]; \
 		const float *w = weights + p * o->x * PANEL, *next = w + o->x * PANEL; \
 		const V *in = a + v; \
+		const int32_t *feature = (const int32_t *)o->d + t * o->x; \
 		EACH (int i = 0; i < (outputs) * (vectors); i++) sum[i] = ALL(bias[p * PANEL + i / (vectors)]); \
 		int64_t k = 0; \
 		if ((outputs) * (vectors) == PANEL) \
@@ -324,7 +326,7 @@ ACTIVATION(gelu, V z = x * x; V u = tanhv(ALL(0x1.988454p-1f) * x * fma(ALL(0x1.
 				EACH (int u = 0; u < 4; u++) TERM(outputs, vectors) \
 			} \
 		for (; k < o->x; k++) TERM(outputs, vectors) \
-		if (o->d) { \
+		if (!gathered && o->d) { \
 			const char *by = (const char *)o->d + (t * o->z + p * PANEL) * o->fb + v * o->vb, *to = (const char *)o->e + (t * o->z + p * PANEL) * o->fc + v * o->vc; \
 			EACH (int64_t i = 0; i < (outputs) * (vectors); i++) \
 				sum[i] = fma(sum[i], *(const V *)(by + i / (vectors) * o->fb + i % (vectors) * o->vb), *(const V *)(to + i / (vectors) * o->fc + i % (vectors) * o->vc)); \
@@ -345,13 +347,13 @@ ACTIVATION(gelu, V z = x * x; V u = tanhv(ALL(0x1.988454p-1f) * x * fma(ALL(0x1.
 #else
 #define WIDE(...)
 #endif
-INLINE void products(const Op *restrict o, int64_t block, int packed) {
+INLINE void products(const Op *restrict o, int64_t block, int packed, int gathered) {
 	int64_t used = o->fa > 0 && o->fa - block * o->m < o->m ? o->fa - block * o->m : o->m; // vectors with rows
 	const V *a = o->a;
 	const float *weights = o->b, *bias = o->c;
 	V *y = o->out;
 	int64_t last = o->z - (o->n - 1) * PANEL, whole = last > 4 ? o->n : o->n - 1; // outputs of the last panel, and panels that are all made
-	for (int64_t t = 0; t < o->y; t++, a += o->x * o->m, y += o->z * o->m) {
+	for (int64_t t = 0; t < o->y; t++, a += gathered ? 0 : o->x * o->m, y += o->z * o->m) {
 		int64_t v = 0, p = whole;
 		WIDE(if (packed) { PANELS(1, 4) PANELS(2, 2) PANELS(4, 1) })
 		for (int64_t from = v, p = 0; p < whole; p++) // weights come from far away, and are used for all vectors at once
@@ -369,8 +371,9 @@ INLINE void products(const Op *restrict o, int64_t block, int packed) {
 	}
 }
 void product(const Op *restrict o, int64_t block) {
-	if (o->va) products(o, block, 0);
-	else products(o, block, 1);
+	if (o->va == GATHERED) products(o, block, 1, 1);
+	else if (o->va) products(o, block, 0, 0);
+	else products(o, block, 1, 0);
 }
 
 INLINE void turn8(float *to, int64_t by, const float *from, int64_t step) {
@@ -584,16 +587,25 @@ void across(const Op *restrict o, int64_t block) {
 }
 
 // out [n][z] = Σ over x of a·b, each row with its own: a from n to n and from x to x by fa, va, b from z to z and from x to x by fb, vb, in bytes.
+// A single sum would wait for each of its terms, so there are tiles of them.
+#define PAIRS(rows, columns) \
+	for (int64_t v = 0; v < o->m; v++) { \
+		const char *a = (const char *)((const V *)o->a + v) + i * o->fa, *b = (const char *)((const V *)o->b + v) + j * o->fb; \
+		V s[(rows) * (columns)]; \
+		EACH (int p = 0; p < (rows) * (columns); p++) s[p] = ALL(0); \
+		for (int64_t k = 0; k < o->x; k++, a += o->va, b += o->vb) \
+			EACH (int p = 0; p < (rows) * (columns); p++) s[p] = fma(*(const V *)(a + p % (rows) * o->fa), *(const V *)(b + p / (rows) * o->fb), s[p]); \
+		EACH (int p = 0; p < (rows) * (columns); p++) ((V *)o->out)[((i + p % (rows)) * o->z + j + p / (rows)) * o->m + v] = s[p]; \
+	}
+#define ROWS_OF_PAIRS(rows) \
+	for (int64_t j; i + rows <= o->n; i += rows) { \
+		for (j = 0; j + 2 <= o->z; j += 2) PAIRS(rows, 2) \
+		if (j < o->z) PAIRS(rows, 1) \
+	}
 void pairs(const Op *restrict o) {
-	V *y = o->out;
-	for (int64_t i = 0; i < o->n; i++)
-		for (int64_t j = 0; j < o->z; j++)
-			for (int64_t v = 0; v < o->m; v++) {
-				const char *a = (const char *)((const V *)o->a + v) + i * o->fa, *b = (const char *)((const V *)o->b + v) + j * o->fb;
-				V s = ALL(0);
-				for (int64_t k = 0; k < o->x; k++, a += o->va, b += o->vb) s = fma(*(const V *)a, *(const V *)b, s);
-				*y++ = s;
-			}
+	int64_t i = 0;
+	ROWS_OF_PAIRS(2)
+	ROWS_OF_PAIRS(1)
 }
 
 // Convolutions with 3×3 taps over images [fa rows][va pixels][x channels][m], zero beyond the edges. An op makes the vb rows of pixels from fb on.
