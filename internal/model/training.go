@@ -84,7 +84,6 @@ func (m *Model) buildChains(energy models.Energy, given *Constants) error {
 
 // training returns the configuration of the chains in the training itself, where the rungs may be earlier models.
 func (m *Model) training() engine.TrainerConfig {
-	m.largeMixture() // The first checkpoint needs it, and its fit must not count as a slow step.
 	cfg := m.chains
 	cfg.Spec = withoutBlend(cfg.Spec)
 	cfg.Tempering = m.Config.Tempering
@@ -175,6 +174,7 @@ func (m *Model) Member(b *backend.Backend, group int, local []uint32, mesh engin
 		cfg.Averaging = m.Config.Averaging
 		return engine.NewDataTrainer(b, cfg)
 	}
+	m.largeMixture() // The first checkpoint needs it, and its fit must not count as a slow step of a replica.
 	cfg := m.training()
 	cfg.Group, cfg.Local, cfg.Mesh, cfg.Sync, cfg.Programs = group, local, mesh, sync, programs
 	cfg.Averaging = m.Config.Averaging

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/gomlx/gomlx/pkg/core/dtypes"
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 	"github.com/gomlx/gomlx/pkg/core/tensors"
 
@@ -64,15 +65,21 @@ func AtPointsAgain(ctx context.Context, b *backend.Backend, compiled *Programs, 
 func atPoints[T float32 | float64](ctx context.Context, b *backend.Backend, compiled *Programs, e models.Energy, theta []T, x []float64, size int, gradients bool) (energy, gradient []float64, err error) {
 	weights := tensors.FromFlatDataAndDimensions(theta, len(theta))
 	defer backend.Release(weights)
-	d := programs.On(b, compiled)
-	return programs.AtPoints[T](ctx, d, d.Of(gradients), []programs.Input{programs.Kept("theta", &weights)}, x, size, e.Dim(), func(n programs.Nodes, x *Node) []*Node {
+	build := func(n programs.Nodes, x *Node) []*Node {
 		energyOf := models.At(e, models.Unpack(e, n["theta"]))
 		if !gradients {
 			return []*Node{energyOf(x)}
 		}
 		energy, gradient := models.EnergyAndGrad(energyOf, x)
 		return []*Node{energy, gradient}
-	})
+	}
+	d := programs.On(b, compiled)
+	if weights.DType() == dtypes.Float32 { // A network is evaluated where its chains would be, which on a CPU spares the compilation.
+		const judgedPoints = 64
+		in := []programs.Input{programs.Shaped("theta", dtypes.Float32, len(theta)), programs.Shaped("x", dtypes.Float32, judgedPoints, e.Dim())}
+		d = d.ForChains(programs.New("energies", d.Of(gradients), in, func(n programs.Nodes) []*Node { return build(n, n["x"]) }))
+	}
+	return programs.AtPoints[T](ctx, d, d.Of(gradients), []programs.Input{programs.Kept("theta", &weights)}, x, size, e.Dim(), build)
 }
 
 // thetaTensor returns the weights of a model as an input of programs, which cannot be empty: without weights it has one unused number.

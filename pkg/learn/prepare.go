@@ -53,8 +53,16 @@ func (d *Descent) renewBases() (err error) {
 // probe returns the energy of the network alone [n] and its gradient [n·dim] at points [n·dim], with the parameters of the last step.
 func (d *Descent) probe(x []float32) (energy, gradient []float32, err error) {
 	n := len(x) / d.Network.Dim()
-	in := append(programs.Theta(d.Network, programs.Kept("theta", &d.Theta)), programs.Brought("x", x, n, d.Network.Dim()))
-	both, err := d.Device.Read(programs.New("probe", d.of, in, func(n programs.Nodes) []*Node {
+	device, theta := d.Device, programs.Kept("theta", &d.Theta)
+	if ofChains := d.evaluating(); ofChains.Backend != device.Backend { // That one compiles nothing.
+		weights, err := d.ReadTheta()
+		if err != nil {
+			return nil, nil, err
+		}
+		device, theta = ofChains, programs.Brought("theta", weights, d.Size)
+	}
+	in := append(programs.Theta(d.Network, theta), programs.Brought("x", x, n, d.Network.Dim()))
+	both, err := device.Read(programs.New("probe", d.of, in, func(n programs.Nodes) []*Node {
 		energy, gradient := models.EnergyAndGrad(models.At(d.Network.(models.Energy), n.Weights(d.Network)), n["x"])
 		return []*Node{Concatenate([]*Node{energy, Reshape(gradient, gradient.Shape().Size())}, 0)}
 	}))

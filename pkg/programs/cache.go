@@ -23,6 +23,8 @@ type Cache struct {
 	slots   map[string]*slot    // by the key of a program
 	names   map[Source][]string // names of the results of a source's graphs, if they are known
 	early   sync.WaitGroup      // compilations in the background
+	// onChains says by the key of a program whether [Device.ForChains] moves it to the backend for chains.
+	onChains sync.Map
 }
 
 // Source identifies the objects from which graphs are made. In a cache, equal objects have the same Source, and different objects have
@@ -156,7 +158,17 @@ func (p Program) build(inputs []*Node) (out []*Node) {
 
 // ForChains returns the device for chain steps such as those of a program: this one or another, see [backend.Backend.ForChains].
 func (d Device) ForChains(step Program) Device {
-	return d.moveTo(d.Backend.ForChains(step.inputs(), step.build)).Training(d.trains)
+	// The choice takes as long as a compilation for Go, so it is kept if the program has a source.
+	key := step.key()
+	isOnChains, isKnown := d.cache.onChains.Load(key)
+	if !isKnown || step.Of == "" {
+		isOnChains = d.Backend.ForChains(step.inputs(), step.build) != d.Backend
+		d.cache.onChains.Store(key, isOnChains)
+	}
+	if isOnChains.(bool) {
+		return d.moveTo(d.Backend.Chains())
+	}
+	return d
 }
 
 // ForLoss returns the device for a loss of rows whose energies a program gives: this one or another, see [backend.Backend.ForLoss].

@@ -356,6 +356,9 @@ func (r *run) start() (err error) {
 	if err != nil {
 		return err
 	}
+	if trainer, ok := r.trainer.(*engine.Trainer); ok { // The first checkpoint fits the large mixture meanwhile.
+		trainer.CompileAhead()
+	}
 	for _, note := range notes {
 		r.note(runlog.Note{Code: model.CodeOfFirstWeights(note), Text: note})
 	}
