@@ -53,7 +53,7 @@ func (f linkSpeedFlag) parse() (float64, error) {
 func (s *submission) chooseLayout(ctx context.Context, cfg *experiment.Config, cards int) (*experiment.Config, runlog.Note) {
 	cfg, choice := layout.Apply(ctx, cfg, layout.Machines{Replicas: int(s.Replicas), MinReplicas: int(s.MinReplicas), Cards: cards, Speed: s.speed})
 	s.Replicas = choice.LimitReplicas(s.Replicas, s.MinReplicas)
-	s.choseShards = choice.Note.Text != ""
+	s.choseShards = choice.Note.Text != "" && choice.Note.Code != layout.RungsCode
 	return cfg, choice.Note
 }
 

@@ -38,6 +38,8 @@ type Own struct {
 
 	read [2]*datasets.Dataset // the training and the test rows of the data section, if they have been read already
 	like *datasets.About      // of the model that a warm start begins at, whose order the columns get; else nil
+	// params is the file of the first weights, see [BuildWarm].
+	params string
 
 	division Division       // see [Divided]
 	parts    *fitonce.Parts // see [BuildTogether]; may be nil. A pointer keeps Own comparable.
@@ -78,7 +80,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 		cfg = cfg.ForOwnEnergy(models.NumParams(network))
 		cfg = onBaseOf(given, cfg).ForPlainEnergyOn(network.(models.Energy), o.Data)
 	}
-	m := &Model{facts: facts, ownRows: o.Data != nil, ownKernel: o.Kernel != nil, fitAll: o.FitAll, fitParts: o.parts, contextMixture: o.mixture}
+	m := &Model{facts: facts, ownRows: o.Data != nil, ownKernel: o.Kernel != nil, fitAll: o.FitAll, fitParts: o.parts, contextMixture: o.mixture, firstParams: o.params}
 	if err := m.read(cfg, o, given, rows); err != nil {
 		return nil, err
 	}

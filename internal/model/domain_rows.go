@@ -6,6 +6,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
+	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -52,6 +53,11 @@ func (m *Model) projectRows(states *domain.Domain) {
 		m.dropScaleNote() // The drift of the particles may have caused it.
 		m.wrapRows(states)
 		m.fitted = nil // Its moments were those of the rows as they came.
+		for _, d := range []*datasets.Dataset{m.Data, m.Data.Validation, m.Test} {
+			if d != nil { // So was its autocorrelation.
+				d.Blocks = d.Blocks.Remeasured(dependence.Rows{N: d.N(), Dim: d.Dim, Read: func(out []float64, i int) { copy(out, d.Row(i)) }})
+			}
+		}
 	}
 }
 

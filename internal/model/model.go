@@ -32,6 +32,8 @@ const CutsFolder = "cuts"
 // Model has the components of an experiment, before any device is opened. Its exported fields are those of evaluation.Parts, where every
 // one is a promise: give it methods instead of new ones.
 type Model struct {
+	firstParams string // the file of a new training's first weights, if it is not train.params
+
 	Config     *experiment.Config // with all defaults filled in
 	Data, Test *datasets.Dataset
 	Network    models.Network   // a models.Energy, f of E = f − log Base, or a models.Field

@@ -10,6 +10,7 @@ import (
 // A Division says how a new run uses its replicas.
 type Division struct {
 	Replicas int // for [experiment.Config.ChooseShards]
+	Rungs    int // see [MeasureRungs]; 0 for the default
 	Growth   experiment.Growth
 	Groups   int  // that average their gradients, see [experiment.Config.ChooseGroups]; 0 for none
 	Delay    bool // their averaging.delay
@@ -17,6 +18,7 @@ type Division struct {
 
 // apply divides an experiment. It returns the note about the shards, and why there are no groups although d has some.
 func (d Division) apply(cfg *experiment.Config, rows int, coupled string) (note, whyNoGroups string) {
+	cfg.ChooseRungs(d.Rungs)
 	if d.Growth != (experiment.Growth{}) {
 		cfg.Grow(d.Growth)
 	}
@@ -60,6 +62,7 @@ func Undivided(m *Model) *experiment.Config { return m.sharding.undivided }
 
 // chooseShards divides the experiment of a model whose rows have been read.
 func (m *Model) chooseShards(cfg *experiment.Config, o Own) {
+	cfg.ChooseRungs(o.division.Rungs) // All divisions have these.
 	s := sharding{undivided: cfg.Clone()}
 	if l, ok := o.Loss.(losses.Coupled); ok && l.Coupled() != "" {
 		s.coupled = "loss." + l.Coupled()

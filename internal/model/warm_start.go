@@ -17,6 +17,7 @@ import (
 // Under train.warm_base, a base that does not suit the rows gives way to that of a cold start.
 func BuildWarm(cfg *experiment.Config, o Own, params string) (*Model, error) {
 	earlier := earlierWeights(cfg, params)
+	o.params = params
 	stored := earlier.constants
 	o.like = earlier.names
 	if KindOf(cfg) == Scales {

@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/compute/terms"
 	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
+	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
 	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/internal/fit/subspacefit"
@@ -65,6 +66,7 @@ type dataSize struct {
 	probedRows       []float64      // a few rows [n·dim]
 	spread           *flat.Spread   // of the rows; nil without probedRows
 	offset           whiten.Offset  // of these too
+	centredBlockRows int            // the data.block_rows of a potential's centred frames, if the file's own would be held out in blocks; else 0
 	effectiveRows    int            // the ESS of weighted rows of real numbers; else 0
 
 	needsMaps         bool         // see [channels.Fit]
@@ -104,12 +106,16 @@ func (c *Config) readSize(data datasets.Config, needsRange bool, ofPotential *do
 			return size
 		}
 	}
+	centredBlockRows := 0
 	if ofPotential != nil {
+		if d.Blocks != nil && c.facts.ownRows == nil {
+			centredBlockRows = c.measureCentredBlocks(data, d.Affine, ofPotential)
+		}
 		d = d.Transformed(ofPotential.Wrap)
 	}
 	depth, height, width, isImage := d.Picture()
 	isImage = isImage && min(height, width) >= smallestSide
-	size = dataSize{rows: d.N(), dim: d.Dim, values: d.Space.Values}
+	size = dataSize{rows: d.N(), dim: d.Dim, values: d.Space.Values, centredBlockRows: centredBlockRows}
 	if needsRange && !d.Space.Discrete() {
 		size.low, size.high = rangeOf(d)
 	}
@@ -147,6 +153,20 @@ func (c *Config) readSize(data datasets.Config, needsRange bool, ofPotential *do
 		hostmem.Release()
 	}
 	return size
+}
+
+// measureCentredBlocks returns the length of blocks for the centred frames of a file, 1 if they are independent, and 0 if it cannot be read.
+// The subspace is that of the rows under a scaling.
+func (c *Config) measureCentredBlocks(data datasets.Config, scaling datasets.Affine, ofPotential *domain.Domain) int {
+	all, err := datasets.Whole(data, c.Seed, c.Dir)
+	if err != nil {
+		return 0
+	}
+	found := dependence.Measure(dependence.Rows{N: all.N(), Dim: all.Dim, Read: func(out []float64, i int) {
+		copy(out, scaling.Scaled(all.Row(i)))
+		ofPotential.Wrap(out)
+	}})
+	return max(1, found.Choose(dependence.Auto))
 }
 
 // readEvenly returns n evenly spaced rows, by their weights, [n·dim].

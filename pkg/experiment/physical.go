@@ -18,11 +18,10 @@ const (
 	// The steep core of a pair potential needs large weights, which the usual rate does not reach in so few steps.
 	systemRateFactor = 2
 	// The positions of equal particles mix long after their energy, so the evaluation needs more scans than the training.
-	systemSamples, systemBudget = 1000, 2
+	systemSamples, systemBudget = 1000, 4
 
-	// The stiff bonds of a molecule need long trajectories, and its barrier from any Gaussian grows with their number.
+	// The stiff bonds of a molecule need long trajectories. The more rungs its barrier takes, the fewer ladders it gets.
 	moleculeLeapfrogSteps, moleculeWalkers = 20, 192
-	moleculeRungsPerDim                    = 0.8
 
 	// Smaller ones are cheap, and get a longer ladder and a longer measurement than other networks.
 	formulaRungs, formulaChains, formulaMeasure = 10, 128, 2500
@@ -64,8 +63,7 @@ func (c *Config) fillPhysical() {
 	case smallSystem:
 		rungs, chains = formulaRungs, formulaChains
 	case molecule:
-		rungs = max(rungs, int(moleculeRungsPerDim*float64(c.sizeOf(c.Data).dim)))
-		chains = max(chains, moleculeWalkers/rungs)
+		chains = max(chains, moleculeWalkers/max(rungs, c.Tempering.Rungs))
 		fill(c, "sampler.leapfrog_steps", &c.Sampler.LeapfrogSteps, moleculeLeapfrogSteps)
 	}
 	if len(c.Tempering.Betas) == 0 {
@@ -83,6 +81,39 @@ func (c *Config) fillPhysical() {
 	fill(c, "optimizer.ema", &c.Optimizer.EMA, systemEMA)
 	fill(c, "evaluate.samples", &c.Evaluate.Samples, systemSamples)
 	c.fillBudget(systemBudget)
+}
+
+// LeavesRungsOpen reports whether the measured barrier may choose the rungs of a new run. That needs a plain energy on an adaptive ladder
+// that the user has left alone, and that does not start from a mixture, whose proposals reach the model on every rung.
+func (c *Config) LeavesRungsOpen() bool {
+	t := c.Tempering
+	isOpen := c.hasDefault("tempering.rungs") && !c.isGiven("tempering.betas") && c.facts.earlier == nil && !c.facts.text.isStored() && !c.facts.ownLoop
+	return isOpen && c.CheckRecipe().IsPlain && c.tempered() && t.Reference != mixtureReference && t.Ladder == "adaptive" && t.Placement == "ladder"
+}
+
+// ChooseRungs gives a new run that [Config.LeavesRungsOpen] so many rungs, and the defaults that follow from them. 0 changes nothing. It must
+// precede [Config.Grow] and [Config.ChooseShards].
+func (c *Config) ChooseRungs(rungs int) {
+	if f := c.facts; rungs > 0 && c.LeavesRungsOpen() {
+		f.rungs = rungs
+		c.update(f)
+	}
+}
+
+func (c *Config) fillMeasuredRungs() {
+	if c.facts.rungs > 0 {
+		fill(c, "tempering.rungs", &c.Tempering.Rungs, c.facts.rungs)
+	}
+}
+
+// fillBlocksOfPotential lets the centred frames decide whether rows are held out in blocks. The drift of a molecule is no dependence of what its
+// energy sees. It replaces the general default, with which the rows had to be read to find the potential.
+func (c *Config) fillBlocksOfPotential() {
+	const key = "data.block_rows"
+	if s := c.sizeOf(c.Data); c.hasDefault(key) && s.isOfPotential() && s.centredBlockRows > 0 {
+		c.Data.BlockRows = new(s.centredBlockRows)
+		c.defaults[key] = decision{layer: c.layer}
+	}
 }
 
 // fillHardCores suits the ladder to an energy that is huge at the draws of the reference. Chains could not leave these, so they start at the

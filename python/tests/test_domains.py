@@ -1,5 +1,8 @@
 """Angles, bounds, subspaces and weighted rows of an own energy, against known densities."""
 
+import pathlib
+import re
+
 import kelvin
 import numpy as np
 import pytest
@@ -165,3 +168,28 @@ def test_frames_of_a_potential_are_centred_wherever_they_are_scored(tmp_path):
     energy, gradient = onnxruntime.InferenceSession(tmp_path / "model.onnx").run(["energy", "gradient"], {"x": frames[:5]})
     np.testing.assert_allclose(energy, want, atol=1e-3)
     np.testing.assert_allclose(gradient, slope.reshape(gradient.shape), atol=1e-3)
+
+
+def test_the_barrier_of_stiff_bonds_chooses_the_rungs_and_a_drift_makes_no_blocks(tmp_path):
+    def springs(p, x):
+        return (5000 * p.mean() * (jnp.sqrt(jnp.square(x[:, 1:] - x[:, :-1]).sum(2)) - 1) ** 2).sum(1)
+
+    random = np.random.default_rng(0)
+    bonds = random.normal(size=(600, 7, 3))
+    bonds *= random.normal(1, 0.01, (600, 7, 1)) / np.linalg.norm(bonds, axis=2, keepdims=True)
+    frames = np.pad(bonds.cumsum(1), ((0, 0), (1, 0), (0, 0))) + random.normal(size=(600, 1, 3)).cumsum(0)
+    brief = {"samples": 16, "scans": 2, "measure": 0, "figures": False, "every": 0}
+    keys = {"steps": 600, "progress": False, "backend": {"kind": "go"}, "evaluate": brief, "train": {"frames": 0}}
+
+    def fit(name, rungs=(), **more):
+        ladder = {"chains": 6, "split": 3, **dict(rungs)}
+        return kelvin.train(frames, (springs, FIRST), out=tmp_path / name, tempering=ladder, **keys | more)
+
+    def stored(run, key):
+        return int(re.search(rf"^  {key}: (\d+)", pathlib.Path(run.folder, "experiment.yaml").read_text(), re.M)[1])
+
+    alone, shared = fit("alone"), fit("shared", replicas=3)
+    assert stored(alone, "rungs") > 15 and stored(alone, "block_rows") == 1
+    assert stored(fit("given", {"rungs": 5}), "rungs") == 5
+    np.testing.assert_array_equal(alone.load_into(FIRST), shared.load_into(FIRST))
+    assert stored(fit("alone", resume=True, steps=610), "rungs") == stored(shared, "rungs")

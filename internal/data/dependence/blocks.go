@@ -147,6 +147,35 @@ func (b *Blocks) Inflation(values, weights []float64) float64 {
 	return math.Sqrt(max(1, overBlocks/overRows*float64(len(sums))/float64(len(sums)-3)))
 }
 
+// Remeasured returns the blocks with the ESS of their rows, in any order, after a change that may have removed a slow drift. It never lowers
+// the ESS: blocks cannot show a dependence beyond their length, and the earlier one stays if they are not far longer than the new time.
+func (b *Blocks) Remeasured(rows Rows) *Blocks {
+	const minTimesInBlock = 3
+	if b == nil {
+		return nil
+	}
+	var chosen []int
+	columns, row := make([][]float64, min(rows.Dim, maxColumns)), make([]float64, rows.Dim)
+	for i, block := range b.Of {
+		if block%(1+rows.N/maxRows) != 0 {
+			continue
+		}
+		rows.Read(row, i)
+		chosen = append(chosen, i)
+		for j := range columns {
+			columns[j] = append(columns[j], row[j*rows.Dim/len(columns)])
+		}
+	}
+	part, time := b.Thinned(chosen), 1.0
+	for _, values := range columns {
+		time = max(time, math.Pow(part.Inflation(values, nil), 2))
+	}
+	if minTimesInBlock*time > float64(b.Length) {
+		return b
+	}
+	return &Blocks{Of: b.Of, Length: b.Length, ESS: max(b.ESS, float64(rows.N)/time)}
+}
+
 // String has the whole content, for the keys of cached fits.
 func (b *Blocks) String() string {
 	if b == nil {

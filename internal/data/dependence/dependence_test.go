@@ -177,3 +177,16 @@ func TestErrorsOverBlocksAreCalibrated(t *testing.T) {
 		t.Errorf("the variance is %.2f, want 1 ± 0.1", squares)
 	}
 }
+
+func TestBlocksAreMeasuredAgainWithoutADrift(t *testing.T) {
+	const n, length, timeOfDrift = 30_000, 50, 3000
+	z := rng.New(1, rng.Dataset, 0, 0)
+	for time, want := range map[float64]float64{5: n / 5, 100: n / timeOfDrift} {
+		next := autoregressive(z, time)
+		rows := made(n, func(int) []float64 { return []float64{z.Normal(), next()} })
+		got := Divide(n, length, timeOfDrift).Remeasured(Rows{N: n, Dim: 2, Read: func(out []float64, i int) { copy(out, rows[i]) }})
+		if math.Abs(got.ESS/want-1) > 0.25 { // three standard errors of 300 blocks
+			t.Errorf("time %g: ESS %.0f, want %.0f", time, got.ESS, want)
+		}
+	}
+}

@@ -1,4 +1,4 @@
-// Package layout chooses the GPUs, the batch, the shards and the groups of a new training, for all commands. It compares the estimated times
+// Package layout chooses the rungs, the GPUs, the batch, the shards and the groups of a new training, for all commands. It compares the estimated times
 // to the same fit: the step of package plan, times the steps that the batch needs. docs/decisions/052-time-and-cards.md has the reasons.
 //
 //	choice, err := layout.Choose(ctx, m, layout.Machines{Replicas: 64, Cards: 8})
@@ -19,6 +19,8 @@ import (
 )
 
 const (
+	// RungsCode is that of a note which only says how many rungs were chosen.
+	RungsCode = "rungs"
 	// UsualCards and UsualSpeed describe a machine of which nothing is known: its GPUs, and its link in bits a second.
 	UsualCards = 8
 	UsualSpeed = 25e9
@@ -100,8 +102,15 @@ func Build(ctx context.Context, on Machines, build func(model.Division) (*model.
 	if err != nil {
 		return nil, Choice{}, err
 	}
+	var ofRungs string
+	if asked.Rungs, ofRungs, err = model.MeasureRungs(ctx, m); err == nil && asked.Rungs > 0 {
+		m, err = build(asked)
+	}
+	if err != nil {
+		return nil, Choice{}, err
+	}
 	choice, err := Choose(ctx, m, on)
-	if err == nil && choice.Division != asked {
+	if choice = choice.withRungs(asked.Rungs, ofRungs); err == nil && choice.Division != asked {
 		m, err = build(choice.Division)
 	}
 	if err == nil {
@@ -110,9 +119,39 @@ func Build(ctx context.Context, on Machines, build func(model.Division) (*model.
 	return m, choice, err
 }
 
-// Apply returns a copy of an experiment with its layout, for commands that give it to others. It builds the model only for a choice among
-// GPUs. If that fails, as when only the replicas have the data, the job gets a shard for each replica, and a warning.
+// Apply returns a copy of an experiment with its layout, for commands that give it to others. It builds the model only to measure its
+// rungs, and for a choice among GPUs. If that fails, as when only the replicas have the data, the job gets a shard for each replica, and a warning.
 func Apply(ctx context.Context, cfg *experiment.Config, on Machines) (*experiment.Config, Choice) {
+	rungs, ofRungs := 0, ""
+	if cfg.LeavesRungsOpen() {
+		m, err := model.BuildWarm(cfg, model.OnReplicas(model.Own{}, on.Replicas), "")
+		if err == nil {
+			rungs, ofRungs, err = model.MeasureRungs(ctx, m)
+		}
+		if err != nil {
+			ofRungs = fmt.Sprintf("the ladder keeps %d rungs, since the job cannot be tried here: %v", cfg.Tempering.Rungs, err)
+		}
+		cfg = cfg.Clone()
+		cfg.ChooseRungs(rungs)
+	}
+	cfg, choice := divide(ctx, cfg, on)
+	return cfg, choice.withRungs(rungs, ofRungs)
+}
+
+// withRungs returns the choice with the results of [model.MeasureRungs].
+func (c Choice) withRungs(rungs int, note string) Choice {
+	switch c.Division.Rungs = rungs; {
+	case note == "":
+	case c.Note.Text == "":
+		c.Note = runlog.Note{Code: RungsCode, Text: note}
+	default:
+		c.Note.Text = note + "; " + c.Note.Text
+	}
+	return c
+}
+
+// divide is [Apply] for an experiment that has its rungs.
+func divide(ctx context.Context, cfg *experiment.Config, on Machines) (*experiment.Config, Choice) {
 	sharded, note := model.WithShards(cfg, on.Replicas)
 	usual := Choice{model.Division{Replicas: on.Replicas}, newNote(note)}
 	if on.Cards == 0 || !IsOpen(cfg, on.Replicas) {
