@@ -46,8 +46,12 @@ func (e Evaluator) evaluationGradients(steps int) float64 {
 func (e Evaluator) chainScans(steps int) (scans, forLogZ int) {
 	c, cost, lengths := e.Config, e.recipe().cost(), e.Lengths()
 	settings, chains, rungs := c.Evaluate, cost.sampleChains, c.Tempering.Rungs
-	drawing := (settings.Samples + chains - 1) / chains * e.DefaultDraw(settings.Samples).Gap
-	ladderScans := settings.Scans + lengths.Longest()*max(settings.Measure, drawing)
+	drawing := (settings.Samples + chains - 1) / chains * e.chooseGap(e.DefaultDraw(settings.Samples).Gap)
+	measured := lengths.Longest() * max(settings.Measure, drawing)
+	if c.CheckRecipe().IsPlain { // Ladders from other starts may take as long again to agree.
+		measured *= 2
+	}
+	ladderScans := settings.Scans + measured
 	logZ := settings.Measure > 0 && !cost.quadrature && (e.WhyNoDensity() == "" || lengths.ForceLogZ) && !e.NoLaw
 	switch burn, separate := e.ChainScans(steps); {
 	case c.Sampler.IsFlow() || c.Sampler.Settles(): // one run for each sample, which cannot be shorter
@@ -56,7 +60,7 @@ func (e Evaluator) chainScans(steps int) (scans, forLogZ int) {
 	case rungs == 1:
 		scans = chains * (settings.Scans + drawing)
 	default:
-		scans = rungs * chains * ladderScans
+		scans = model.LimitRungs(e.Model) * chains * ladderScans
 		logZ = logZ && (!c.Sampler.Adjusted() || c.Tempering.Path == "power" || e.recipe().hasBetterLadder())
 	}
 	if past := e.PastModels(); past != nil { // after the ladder of temperatures, that of the past models
@@ -66,6 +70,17 @@ func (e Evaluator) chainScans(steps int) (scans, forLogZ int) {
 		forLogZ = max(rungs, model.DefaultRungs) * cost.logZLadders * (settings.Scans + lengths.Longest()*settings.Measure)
 	}
 	return scans, forLogZ
+}
+
+// chooseGap returns the scans between two samples of a ladder in an evaluation. Proposals from a mixture renew a chain within a few scans,
+// so its samples need no more of these than log Z does.
+func (e Evaluator) chooseGap(usual int) int {
+	c := e.Config
+	if model.ReferenceMixture(e.Model) == nil || c.Tempering.Rungs == 1 || c.Evaluate.Measure == 0 {
+		return usual
+	}
+	draws := (c.Evaluate.Samples + c.MeasuringChains() - 1) / c.MeasuringChains()
+	return max(1, min(usual, c.Evaluate.Measure/draws))
 }
 
 // multiplications estimates the multiplications in one evaluation of the network: each weight is used as often as the values of the products

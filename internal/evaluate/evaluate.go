@@ -193,6 +193,7 @@ func (e Evaluator) drawSamples(ctx context.Context, b *backend.Backend, w model.
 	}
 	if e.Config.Tempering.Rungs > 1 {
 		draws := (settings.Samples + e.Config.MeasuringChains() - 1) / e.Config.MeasuringChains()
+		o.Gap = e.chooseGap(o.Gap)
 		o.Scans, o.Stop = e.untilReliable(max(settings.Measure, draws*o.Gap))
 		if e.hasQuadrature() || settings.Measure == 0 || !e.Config.Sampler.Adjusted() || e.Config.Tempering.Path == "power" {
 			o.Stop.LogZ.Restarts = 0 // no likelihood is needed, so it is enough that the ladders agree

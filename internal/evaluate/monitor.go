@@ -8,6 +8,7 @@ import (
 	"math"
 
 	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -17,6 +18,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -55,6 +57,7 @@ func (m *Monitor) Measure(ctx context.Context, of *model.Model, b *backend.Backe
 		if out.Values, err = m.likelihood(ctx, New(of).onValidationRows(), b, l); err != nil {
 			err = fmt.Errorf("no likelihood of them: %w", err)
 		}
+		out.Values = addConvergence(of.Config, out.Values)
 	}
 	if due.Gap {
 		if m.source != of {
@@ -63,6 +66,19 @@ func (m *Monitor) Measure(ctx context.Context, of *model.Model, b *backend.Backe
 		m.generalisation(New(m.encoded), of.Data.N(), l, &out)
 	}
 	return out, err
+}
+
+// addConvergence adds [CheckConvergedKey] to the values of a check. It is as short as the ladders of a context, and is judged like these.
+func addConvergence(c *experiment.Config, values []runlog.Value) []runlog.Value {
+	rec := runlog.Record{Values: values}
+	if !HasNLL(rec) || !c.CheckRecipe().IsPlain {
+		return values
+	}
+	converged := 1.0
+	if restarts, byLadder := rec.Number(logZRestartsKey); byLadder && !reliability.Context.HasRestarts(uint64(restarts), c.MeasuringChains()) {
+		converged = 0
+	}
+	return append(values, runlog.Value{Key: CheckConvergedKey, Number: converged})
 }
 
 // Keys of the likelihood of held-out rows in the records of a training, as their mean −log p in nats. Likelihoods that [Evaluation.Quoted]
@@ -74,6 +90,10 @@ const (
 	GainKey       = "gain"
 	GainStdErrKey = "gain_std_err"
 )
+
+// CheckConvergedKey is 0 in the check of a plain energy whose ladders had too few restarts to find all of its mass, and else 1. Runs whose
+// first check lacks it are of an earlier version.
+const CheckConvergedKey = "check_converged"
 
 // Keys of log Z in the records of a training.
 const (

@@ -162,6 +162,14 @@ func AllowMoreRungs(m *Model, cfg engine.SamplerConfig, o sampling.TemperOptions
 	return o
 }
 
+// LimitRungs returns the rungs up to which the experiment's ladder may grow in an evaluation, see [AllowMoreRungs].
+func LimitRungs(m *Model) int {
+	if t := m.Config.Tempering; ReferenceMixture(m) != nil && t.Ladder == "adaptive" {
+		return max(t.Rungs, maxRungsFromMixture)
+	}
+	return m.Config.Tempering.Rungs
+}
+
 // LogZConfig returns the configuration for measuring log Z, with an exact kernel and a reference whose Z is known. The power path has no such
 // reference, so it is replaced by a linear path with as many rungs.
 func (m *Model) LogZConfig(w Snapshot, seed uint64) (engine.SamplerConfig, error) {

@@ -16,9 +16,9 @@ import (
 const (
 	// Under the score prior, a step has rowsPerChain rows for each chain, and fewer steps take as long.
 	rowsPerChain    = 4
-	budgetWithPrior = 4000
-	// The budget of a network with more weights than rows is shorter by their ratio, and at most by maxShortening.
-	maxShortening = 4
+	budgetWithPrior = 3600
+	// The budget of a network with more weights than rows is shorter by their ratio, down to shortestBudget.
+	shortestBudget = 1000
 	// The prior's strength is the error of maximum likelihood in nats, half a weight for each row, and at most maxScorePrior.
 	maxScorePrior = 0.5
 )

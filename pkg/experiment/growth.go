@@ -3,6 +3,8 @@ package experiment
 import (
 	"math"
 	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/run/denserecipe"
 )
 
 // This file lets the defaults grow with the job and with its GPUs. benchmarks/learning/scaling.py measures what that buys.
@@ -84,8 +86,11 @@ func (c *Config) MeasuringChains() int {
 }
 
 // fillMeasuringLadders gives measurements the ladders of all groups together, up to the usual number, for which their lengths are meant.
+// From a mixture a quarter of them is enough: R̂ needs a length whatever their number, and log Z is still more precise than the test rows.
 func (c *Config) fillMeasuringLadders() {
-	ladders := min(usualBatch, c.Tempering.Chains*max(1, c.Averaging.Groups))
+	const laddersFromMixture = 32
+	usual := pick(c.CheckRecipe().Level >= denserecipe.Mixture, laddersFromMixture, usualBatch)
+	ladders := min(usual, c.Tempering.Chains*max(1, c.Averaging.Groups))
 	if ladders > 0 && ladders != c.Tempering.Chains && !c.facts.ownLoop && c.unread("evaluate.ladders") == "" {
 		fill(c, "evaluate.ladders", &c.Evaluate.Ladders, ladders)
 	}

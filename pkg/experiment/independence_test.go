@@ -127,7 +127,7 @@ func TestAKeyChangesNoUnrelatedDefault(t *testing.T) {
 				{"train.frames", "0", nil},
 				{"loss.energy_penalty", "0.02", nil},
 				{"sampler.steps", "7", scans},
-				{"tempering.chains", "24", []string{"buffer.size"}},
+				{"tempering.chains", "24", []string{"buffer.size", "evaluate.ladders"}},
 				{"tempering.scans", "3", scans},
 				{"tempering.split", "2", []string{"tempering.gradient_on"}},
 				{"buffer.size", "2048", append(scans, "optimizer.min_drift_ess", "optimizer.drift_horizon")},

@@ -50,6 +50,8 @@ const (
 	passesPerCheck   = 8
 	// checkScans are made to adapt the ladder of a check, and again to measure its log Z.
 	checkScans = 32
+	// plainBudget bounds an evaluation in which all ladders take as long as they may. Most end far sooner.
+	plainBudget = 1
 	// maxValidationRows measure a likelihood more precisely than a check does its log Z.
 	maxValidationRows = 3000
 )
@@ -95,6 +97,10 @@ func (c *Config) fillPlainModel() {
 		c.fillHardCores()
 		c.fillPhysical()
 		c.fillReference()
+		c.fillBlocksOfPotential()
+	}
+	if c.CheckRecipe().IsPlain {
+		c.fillBudget(plainBudget)
 	}
 	switch {
 	case c.CheckRecipe().Level == denserecipe.Whole && !c.facts.ownLoop:
@@ -243,7 +249,7 @@ func (c *Config) usualLength() int {
 	}
 	// With more weights than rows, a network under the prior memorises them sooner than the checks notice.
 	if perRow := c.countWeightsPerRow(); c.CheckRecipe().Level == denserecipe.Whole && perRow > 1 {
-		return int(twoDigits(budgetWithPrior / min(perRow, maxShortening)))
+		return max(shortestBudget, int(twoDigits(budgetWithPrior/perRow)))
 	}
 	return growLength(c.chooseBudget(), c.sizeOf(c.Data).countEffectiveRows(), c.numWeights())
 }

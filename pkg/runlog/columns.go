@@ -54,6 +54,7 @@ var columnTable = append([]Column{
 	{Key: "gain_std_err", Title: "standard error of the gain", Unit: "nats", Only: onlyDetail, About: "Over the rows."},
 	{Key: "log_z", Title: "log Z", Unit: "nats", Only: onlyDetail, About: "Logarithm of the model's normalising constant."},
 	{Key: "log_z_std_err", Title: "standard error of log Z", Unit: "nats", Only: onlyDetail, About: "Of the ladder or of the mixture's draws that gave it."},
+	{Key: "check_converged", Title: "check converged", Only: onlyDetail, About: "0 if the ladders of a check had fewer than two restarts each. Its likelihood may then be too good, so a wider `validation_gap` counts against its weights."},
 	{Key: "log_z_restarts", Title: "restarts for log Z", Only: onlyDetail, About: "How many walkers came from the reference to the model while log Z was measured. If they are few, modes may be missing."},
 	{Key: "energy_penalty", Title: "energy penalty", Only: onlyDetail, About: "Part of the loss that keeps energies near 0."},
 	{Key: "flow_loss", Title: "loss of the flow", Only: onlyDetail, About: "Part of energy matching: how well the gradient of the energy carries noise to the data."},

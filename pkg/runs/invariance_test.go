@@ -224,7 +224,8 @@ func TestEveryRouteTrainsTheSameNetworkAlike(t *testing.T) {
 func TestAGivenLengthIsMadeButOverfittedWeightsAreNotDelivered(t *testing.T) {
 	const dim = 6
 	rows := rng.New(1, rng.Sample, 0, 0).Normals(80 * dim)
-	cfg := loadOnRows(t, rows, dim, "train.steps=600", "optimizer={lr: 0.02, weight_decay: 0}", "model.hidden=[32, 32]", "tempering.chains=32")
+	cfg := loadOnRows(t, rows, dim, "train.steps=600", "optimizer={lr: 0.02, weight_decay: 0}", "model.hidden=[32, 32]", "tempering.chains=32",
+		"model.base=flat", "train.score_prior=0") // The prior and the blend would keep it from overfitting.
 	s, err := Train(t.Context(), cfg, options(t.TempDir()))
 	if err != nil {
 		t.Fatal(err)

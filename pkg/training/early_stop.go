@@ -43,6 +43,9 @@ type earlyStop struct {
 	skipsStart  bool  // the loss has terms, of which the first weights have learnt nothing
 	start       check // the first one
 	onNoise     bool  // the rungs are noise levels
+
+	countsRefusals bool // all checks have [evaluate.CheckConvergedKey], so that a run of an earlier version keeps its length
+	refusals       int  // checks in a row whose weights were not kept
 }
 
 // worthwhileGain is what a network must add to its mixture, in nats, for the training to wait for a lower learning rate.
@@ -103,7 +106,13 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 		if overfitsAtOnce := !p.found && rec.Step >= p.every && gain < -minHarm && gap > -gain/2; overfitsAtOnce && p.onMixture {
 			p.seeLatest(check{nll: nll + gain}, shown+gain) // The mixture stands for the first weights, which were not measured.
 		}
-		return p.seeLatest(check{rec.Step, nll, stdErr, gap, sampleGap, batches}, shown)
+		converged, isKnown := rec.Number(evaluate.CheckConvergedKey)
+		p.countsRefusals = isKnown && (p.countsRefusals || !p.found)
+		better = p.seeLatest(check{rec.Step, nll, stdErr, gap, sampleGap, batches, p.countsRefusals && converged == 0}, shown)
+		if p.refusals++; better {
+			p.refusals = 0
+		}
+		return better
 	}
 	if !quoted || math.IsNaN(nll) || p.found && !(p.nll-nll > math.Hypot(stdErr, p.stdErr) && certain(rec)) {
 		if p.found && !(quoted && p.level(rec, nll)) {
@@ -142,7 +151,14 @@ func harmful(rec runlog.Record) bool {
 
 // over reports whether it is time to stop.
 func (p *earlyStop) over() bool {
-	return p.patience > 0 && !p.allSteps && (p.without >= p.patience || p.futile())
+	return p.patience > 0 && !p.allSteps && (p.without >= p.patience || p.isRefusing() || p.futile())
+}
+
+// isRefusing reports whether validation has stopped accepting weights. A network that overfits does not recover, so that takes less than
+// half of the patience.
+func (p *earlyStop) isRefusing() bool {
+	const minRefusals = 3
+	return p.countsRefusals && p.refusals >= max(minRefusals, p.patience/2)
 }
 
 // skipsCheck reports whether a training that makes all steps leaves out the check of a step: once its patience is used up, the steps since

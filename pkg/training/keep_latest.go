@@ -10,6 +10,7 @@ type check struct {
 	nll, stdErr    float64
 	gap, sampleGap float64   // see [evaluate.ValidationGapKey]
 	batches        []float64 // see [evaluate.ValidationBatchesKey]; nil in records of earlier versions
+	isUnconverged  bool      // see [evaluate.CheckConvergedKey]
 }
 
 // lossByChance returns by how many nats the choice of the validation rows may make a check worse than the reference: twice the standard
@@ -48,6 +49,9 @@ func (p *earlyStop) seeLatest(now check, shown float64) (kept bool) {
 	const wrongFrom = 4 // standard errors
 	noise := max(math.Hypot(now.stdErr, p.reference.stdErr), minChange)
 	loss, widened := now.nll-p.reference.nll, now.gap-p.reference.gap
+	if now.isUnconverged { // Its log Z may lack the wells around the training rows, whose depth is the gap.
+		loss += max(0, widened)
+	}
 	if !p.found {
 		p.start = now
 	}

@@ -69,3 +69,38 @@ func TestALossWithinTheSamplingErrorIsNoOverfitting(t *testing.T) {
 		}
 	}
 }
+
+func TestUnconvergedChecksDoNotChooseAndRefusalsEndARun(t *testing.T) {
+	const isEarlier = -1
+	seeming := [9]float64{9, 5, 4.9, 4.8, 4.7, 4.6, 4.5, 4.4, 4.3}
+	worse := [9]float64{9, 5, 5.5, 6, 6.5, 7, 7.5, 8, 8.5}
+	for _, tc := range []struct {
+		name                string
+		nlls                [9]float64
+		widening, converged float64
+		kept, last          int
+	}{
+		{"converged gains count although the gap widens", seeming, 0.3, 1, 8, 8},
+		{"unconverged ones do not", seeming, 0.3, 0, 1, 4},
+		{"they do without a gap", seeming, 0, 0, 8, 8},
+		{"three refusals end a run", worse, 0.5, 1, 1, 4},
+		{"a run of an earlier version keeps its length", worse, 0.5, isEarlier, 1, 8},
+	} {
+		var cfg experiment.Config
+		cfg.Train.Patience, cfg.Train.KeepLatest, cfg.Evaluate.CheckScans = 7, true, 10
+		early := newEarlyStop(&cfg)
+		for step := 0; step < len(tc.nlls) && !early.over(); step++ {
+			rec := runlog.Record{Step: step}
+			rec.Set(evaluation.NLLInDoubtKey, tc.nlls[step])
+			rec.Set("log_z_std_err", 0.02)
+			rec.Set(evaluate.ValidationGapKey, tc.widening*float64(step))
+			if tc.converged != isEarlier || step > 0 { // An earlier run is resumed after its first check.
+				rec.Set(evaluate.CheckConvergedKey, max(tc.converged, -tc.converged))
+			}
+			early.see(rec)
+		}
+		if early.step != tc.kept || early.last != tc.last {
+			t.Errorf("%s: kept step %d of %d, want %d of %d", tc.name, early.step, early.last, tc.kept, tc.last)
+		}
+	}
+}

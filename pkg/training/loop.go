@@ -129,6 +129,9 @@ func (l *Loop) Stopped() string {
 	if !l.early.over() || l.Config.Train.OnlyTimed() { // That one ends with a cooldown.
 		return l.asked
 	}
+	if l.early.isRefusing() {
+		return messages.Stopped.With(fmt.Sprintf("%d checks in a row have refused their weights, so those of step %d are kept", l.early.refusals, l.early.step))
+	}
 	if l.early.without < l.early.patience {
 		return messages.Stopped.With(fmt.Sprintf("the network adds less than %g nats to the likelihood of held-out rows", promisingGain))
 	}
@@ -236,7 +239,7 @@ func (l *Loop) save(saves *duration.Spacing, last bool) error {
 	took := runclock.Since(start)
 	if saves.See(took); !last && !longer && saves.Least() > l.CutEvery {
 		l.tellAt(l.Learner.Step(), "slow_checkpoint", fmt.Sprintf("the checkpoint stopped the training for %v: checkpoints are now %v apart, not train.cut_every, %v",
-			took.Round(time.Millisecond), saves.Least().Round(time.Second), l.CutEvery), false)
+			took.Round(time.Millisecond), saves.Least().Round(time.Millisecond), l.CutEvery), false)
 	}
 	return nil
 }
