@@ -97,3 +97,16 @@ def test_each_rank_has_its_own_chains_of_tokens(monkeypatch, tmp_path):
         torch.distributed.destroy_process_group()
     assert (negatives[0] == negatives[1]).float().mean() == pytest.approx(0.2**2 + 0.3**2 + 0.5**2, abs=0.03)  # as by chance
     np.testing.assert_allclose(net.module.table.weight.grad[:, 0] / 5, [0.2, 0.3, 0.5], atol=0.03)
+
+
+def test_the_run_of_a_loop_is_compared_with_the_large_mixture(tmp_path):
+    safetensors_numpy = pytest.importorskip("safetensors.numpy")
+    torch.manual_seed(0)
+    rows = torch.distributions.StudentT(3.0).sample((1500, 1)) * torch.randn(1500, 3)
+    net = torch.nn.Sequential(torch.nn.Linear(3, 32), torch.nn.SiLU(), torch.nn.Linear(32, 32), torch.nn.SiLU(), torch.nn.Linear(32, 1))
+    with warnings.catch_warnings(), kelvin.Chains(net, rows[:1200], base="flat", backend={"kind": "go"}) as chains:
+        warnings.simplefilter("ignore")  # the network is not trained
+        chains.step()
+        run = chains.to_run(tmp_path / "run", test=rows[1200:], evaluate={"figures": False}, progress=False)
+    assert run.evaluation["blend"]["mixture_nll"] < run.evaluation["nll"]
+    assert "large_mixture" in safetensors_numpy.load_file(max((tmp_path / "run/cuts").glob("*/facts.safetensors")))

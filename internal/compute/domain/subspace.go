@@ -15,7 +15,7 @@ import (
 
 const (
 	// MaxSubspaceDim is the largest dimension in which a subspace is looked for. It limits the time of the eigendecomposition.
-	MaxSubspaceDim = 256
+	MaxSubspaceDim = 512
 
 	// A direction is flat if the correlation matrix has an eigenvalue below flatVariance: the rows are a thousand times thinner there than
 	// their columns. A row may be flatDeviations of that thickness away.
