@@ -1,11 +1,13 @@
 """The program that the benchmarks run."""
 import argparse
+import json
 import os
 import pathlib
 import resource
 import shlex
 import subprocess
 import sys
+import time
 
 from benchmarks import ROOT
 
@@ -32,6 +34,26 @@ def processor_seconds(command: list[str | pathlib.Path]) -> float:
     before = processor_time()
     subprocess.run(command, check=True, stdout=sys.stderr, env=os.environ | {"GOMAXPROCS": "1"})
     return processor_time() - before
+
+
+def read_clock(pid: int) -> float:
+    """The processor seconds of all threads of a process, by its clock of clock_getcpuclockid(3). It needs Linux."""
+    return time.clock_gettime((~pid << 3) | 2)
+
+
+def time_phases(command: list[str | pathlib.Path]) -> dict[str, float]:
+    """Runs a training on one core without kept programs, and returns the processor seconds of each phase of its events. `start` precedes them,
+    and reads the rows and fits the reference. Other systems than Linux only tell the sum."""
+    before, began = processor_time(), {"start": 0.0}
+    environment = os.environ | {"GOMAXPROCS": "1", "KELVIN_PROGRAMS": "off"}
+    with subprocess.Popen([*command, "--events", "-"], stdout=subprocess.PIPE, text=True, env=environment) as child:
+        for event in map(json.loads, child.stdout or []):
+            if event["event"] == "phase" and sys.platform == "linux":
+                began.setdefault(event["phase"], read_clock(child.pid))
+    if child.returncode:
+        raise subprocess.CalledProcessError(child.returncode, command)
+    ends = [*list(began.values())[1:], processor_time() - before]
+    return {phase: round(end - start, 2) for (phase, start), end in zip(began.items(), ends)}
 
 
 def add_shares(parser: argparse.ArgumentParser) -> None:

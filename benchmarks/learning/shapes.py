@@ -172,6 +172,22 @@ class Derived(RealRows):
         return torch.cat([x, torch.zeros_like(x[:, :1]), x[:, :1] + x[:, 1:2]], 1)
 
 
+class Spanned(RealRows):
+    """Real rows in those of their columns that span Kelvin's subspace. The others are linear functions of these, by least squares.
+    Kelvin's NLL is higher by log_volume."""
+
+    def __init__(self, task: RealRows, columns: list[int]):
+        super().__init__(lambda _: [part[:, columns] for part in task.read()])
+        x = torch.tensor(task.read()[0]).double()
+        self.columns, self.mean, scale = columns, x.mean(0), x.std(0).clamp(min=torch.finfo(x.dtype).tiny)
+        z = (x - self.mean) / scale
+        self.map = torch.linalg.lstsq(z[:, columns], z).solution * scale / scale[columns, None]
+        self.log_volume = float(torch.linalg.qr(self.map.T).R.diagonal().abs().log().sum())
+
+    def embed(self, x: torch.Tensor) -> torch.Tensor:
+        return (x - self.mean[self.columns]) @ self.map + self.mean
+
+
 REAL_ROWS, REAL_TEST_ROWS = 40_000, 5000
 
 

@@ -33,6 +33,31 @@ class Residual(nn.Module):
         return self.last(h)
 
 
+class Convolutions(nn.Module):
+    """A small CNN along the coordinates."""
+
+    def __init__(self, _dim: int, channels: int = 16):
+        super().__init__()
+        self.layers = nn.Sequential(nn.Conv1d(1, channels, 3, padding=1), nn.SiLU(), nn.Conv1d(channels, channels, 3, padding=1), nn.SiLU())
+        self.last = nn.Linear(channels, 1)
+
+    def forward(self, x: Tensor) -> Tensor:
+        return self.last(self.layers(x[:, None]).sum(2))
+
+
+class Attention(nn.Module):
+    """A small transformer whose tokens are pairs of coordinates."""
+
+    def __init__(self, dim: int, width: int = 16):
+        super().__init__()
+        self.embed, self.last = nn.Linear(2, width), nn.Linear(width, 1)
+        self.position = nn.Parameter(0.1 * torch.randn(dim // 2, width))
+        self.layer = nn.TransformerEncoderLayer(width, 2, 2 * width, 0.0, "gelu", batch_first=True, norm_first=True)
+
+    def forward(self, x: Tensor) -> Tensor:
+        return self.last(self.layer(self.embed(x.unflatten(1, (-1, 2))) + self.position).sum(1))
+
+
 def mlp(activation: type[nn.Module], hidden: list[int], dim: int) -> nn.Module:
     layers = [layer for a, b in zip([dim, *hidden], hidden) for layer in (nn.Linear(a, b), activation())]
     return nn.Sequential(*layers, nn.Linear(hidden[-1], 1))
@@ -40,8 +65,12 @@ def mlp(activation: type[nn.Module], hidden: list[int], dim: int) -> nn.Module:
 
 NETWORKS: dict[str, Callable[[int], nn.Module]] = {
     "residual": Residual,
+    "cnn": Convolutions,
+    "transformer": Attention,
+    "silu32": functools.partial(mlp, nn.SiLU, [32] * 2),
     "silu": functools.partial(mlp, nn.SiLU, [64] * 2),
     "silu128": functools.partial(mlp, nn.SiLU, [128] * 2),
+    "silu256": functools.partial(mlp, nn.SiLU, [256] * 2),
     "relu": functools.partial(mlp, nn.ReLU, [64] * 2),
     "tanh": functools.partial(mlp, nn.Tanh, [32] * 2),
     "elu64": functools.partial(mlp, nn.ELU, [64] * 3),
@@ -56,6 +85,7 @@ class Error(NamedTuple):
     ess: float  # of the importance sample; if it is small, the figures are lower bounds
     far_share: float = math.nan  # of the model's mass, beyond 99.9 % of the rows
     share_error: float = math.nan  # see Task.share_error
+    rare_error: float = math.nan  # of a molecule, in kT
 
 
 class Task(abc.ABC):
@@ -156,7 +186,9 @@ def log_normal(x: np.ndarray, std: np.ndarray | float) -> np.ndarray:
 class Modes(Task):
     """Unequal normal modes, bent in pairs of coordinates and rotated."""
 
-    def __init__(self, dim: int, weights: list[float], std: list[float], bend: float = 0, apart: float = 1, seed: int = 3, rotated: bool = True):
+    def __init__(self, dim: int, weights: list[float], std: list[float], bend: float = 0, apart: float = 1, seed: int = 3, rotated: bool = True,
+                 rows: int = Task.rows):
+        self.rows = rows
         rng = np.random.default_rng(seed)
         self.dim, self.weights, self.std, self.bend = dim, weights, np.resize(std, dim), bend
         self.means = apart * rng.normal(size=(len(weights), dim))
@@ -209,7 +241,10 @@ class Funnel(Task):
 class Series(Task):
     """A nonlinear autoregression: each coordinate is normal around the tanh of the one before."""
 
-    dim, std = 64, 0.7
+    std = 0.7
+
+    def __init__(self, dim: int = 64):
+        self.dim = dim
 
     def draw(self, n: int, rng: Generator) -> np.ndarray:
         x = self.std * rng.normal(size=(n, self.dim))
@@ -219,6 +254,23 @@ class Series(Task):
 
     def log_p(self, x: np.ndarray) -> np.ndarray:
         return log_normal(x[:, 0], self.std) + log_normal(x[:, 1:] - np.tanh(x[:, :-1]), self.std).sum(1)
+
+
+class Rings(Task):
+    """The README's two rings, of which the inner one has a fifth of the rows."""
+
+    dim, rows, networks = 2, 10_000, ("silu32",)
+    radii, weights, std = np.array([1, 2]), np.array([0.2, 0.8]), 0.1
+
+    def draw(self, n: int, rng: Generator) -> np.ndarray:
+        return polar(rng.normal(rng.choice(self.radii, n, p=self.weights), self.std), rng.uniform(0, 2 * np.pi, n))
+
+    def log_p(self, x: np.ndarray) -> np.ndarray:
+        return log_sum_exp(self.log_modes(x))
+
+    def log_modes(self, x: np.ndarray) -> np.ndarray:
+        radius = np.linalg.norm(x, axis=1)
+        return np.log(self.weights)[:, None] + log_normal(radius - self.radii[:, None], self.std) - np.log(2 * np.pi * radius)
 
 
 class Ising(Task):
@@ -328,4 +380,11 @@ HELD_OUT: dict[str, Task] = {
     "swissroll": Gray(swissroll, 6222.632),
     "checkerboard": Gray(checkerboard, 5461.865),
 }
-TASKS = TUNING | HELD_OUT
+# These are for the time of whole runs.
+TIMED: dict[str, Task] = {
+    "rings": Rings(),
+    "curved20": Modes(20, [0.6, 0.3, 0.1], [0.9, 0.25], bend=1, apart=0.5, rows=15_000),
+    "series16": Series(16),
+    "pairs8": Modes(8, [0.7, 0.3], [0.9, 0.25], bend=1, apart=0.5, rotated=False, rows=10_000),
+}
+TASKS = TUNING | HELD_OUT | TIMED

@@ -52,11 +52,6 @@ def write_experiment(folder: pathlib.Path, net: torch.nn.Module, rows: np.ndarra
     return folder / "experiment.yaml"
 
 
-def seconds_of(pid: int) -> float:
-    """The processor time of all threads of a process, by its clock of clock_getcpuclockid(3)."""
-    return time.clock_gettime((~pid << 3) | 2)
-
-
 def kelvin_steps(coordinator: pathlib.Path, experiment: pathlib.Path, steps: int, between: Callable[[], float]) -> tuple[float, list[float], str]:
     """Returns the seconds up to the end of the first step, the ratio of each later step to what between returns, and the chains' backend."""
     with tempfile.TemporaryDirectory() as out:
@@ -68,7 +63,7 @@ def kelvin_steps(coordinator: pathlib.Path, experiment: pathlib.Path, steps: int
                 for line in child.stdout:
                     if json.loads(line)["event"] != "metrics":
                         continue
-                    ends.append(seconds_of(child.pid))
+                    ends.append(program.read_clock(child.pid))
                     others.append(between())
                     if len(ends) > steps:
                         chains_on = json.loads(pathlib.Path(out, "run", "run.json").read_text()).get("chains_on", "same")
