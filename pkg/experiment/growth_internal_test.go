@@ -16,3 +16,24 @@ func TestTheLengthGrowsWithRowsAndWeights(t *testing.T) {
 		}
 	}
 }
+
+// The budget of 3,600 steps holds up to 1.25 weights for each of the 560 training rows, and falls with the square root of further ones.
+func TestMoreWeightsForTheSameRowsGetFewerSteps(t *testing.T) {
+	recipeData(t)
+	for _, tc := range []struct {
+		hidden string
+		want   int
+	}{
+		{"[23, 23]", 3600}, // 645 weights
+		{"[50, 51]", 1800}, // 2,803
+		{"[256, 256]", 1000},
+	} {
+		cfg, err := ParseLocal("e.yaml", []byte(recipes["plain"]), []string{"data.table=false", "model.hidden=" + tc.hidden})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if cfg.Train.Steps != tc.want {
+			t.Errorf("layers %s: %d steps, want %d", tc.hidden, cfg.Train.Steps, tc.want)
+		}
+	}
+}

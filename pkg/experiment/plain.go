@@ -247,11 +247,13 @@ func (c *Config) usualLength() int {
 	if c.discrete() {
 		return budgetOfSites
 	}
+	rows, weights := c.sizeOf(c.Data).countEffectiveRows(), c.numWeights()
 	// With more weights than rows, a network under the prior memorises them sooner than the checks notice.
-	if perRow := c.countWeightsPerRow(); c.CheckRecipe().Level == denserecipe.Whole && perRow > 1 {
-		return max(shortestBudget, int(twoDigits(budgetWithPrior/perRow)))
+	if excess := c.countWeightsPerRow() / usefulWeightsPerRow; c.CheckRecipe().Level == denserecipe.Whole && excess > 1 {
+		longest := growLength(budgetWithPrior, rows, int(usefulWeightsPerRow*float64(rows)))
+		return max(shortestBudget, int(twoDigits(float64(longest)/math.Sqrt(excess))))
 	}
-	return growLength(c.chooseBudget(), c.sizeOf(c.Data).countEffectiveRows(), c.numWeights())
+	return growLength(c.chooseBudget(), rows, weights)
 }
 
 // fillPlainTraining sets the chain steps, the optimizer and the validation.
