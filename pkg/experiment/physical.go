@@ -22,6 +22,8 @@ const (
 
 	// The stiff bonds of a molecule need long trajectories. The more rungs its barrier takes, the fewer ladders it gets.
 	moleculeLeapfrogSteps, moleculeWalkers = 20, 192
+	// The shares of its states swing with those of so few ladders, so its weights are averaged over several round trips.
+	moleculeEMA = 0.998
 
 	// Smaller ones are cheap, and get a longer ladder and a longer measurement than other networks.
 	formulaRungs, formulaChains, formulaMeasure = 10, 128, 2500
@@ -78,7 +80,7 @@ func (c *Config) fillPhysical() {
 	fill(c, "sampler.kind", &c.Sampler.Kind, "hmc")
 	fill(c, "sampler.steps", &c.Sampler.Steps, 1)
 	c.fillSteps(systemSteps)
-	fill(c, "optimizer.ema", &c.Optimizer.EMA, systemEMA)
+	fill(c, "optimizer.ema", &c.Optimizer.EMA, pick(kind == molecule, moleculeEMA, systemEMA))
 	fill(c, "evaluate.samples", &c.Evaluate.Samples, systemSamples)
 	c.fillBudget(systemBudget)
 }
