@@ -35,10 +35,12 @@ const minChange = 0.002
 // minHarm is the loss against its start, in nats, from which a network on a mixture is not kept.
 const minHarm = 0.01
 
+// harmlessGap is a generalisation gap, in nats, that good models have too.
+const harmlessGap = 1
+
 // hasHiddenWells reports whether a network overfits, and new chains do not reach its rows. It has then dug wells around these which log Z
 // lacks, so that its likelihood would seem to rise for ever.
 func (c check) hasHiddenWells() bool {
-	const harmlessGap = 1
 	return c.gap > harmlessGap && c.sampleGap > harmlessGap
 }
 
@@ -49,8 +51,10 @@ func (p *earlyStop) seeLatest(now check, shown float64) (kept bool) {
 	const wrongFrom = 4 // standard errors
 	noise := max(math.Hypot(now.stdErr, p.reference.stdErr), minChange)
 	loss, widened := now.nll-p.reference.nll, now.gap-p.reference.gap
+	isGain := loss < -noise
 	if now.isUnconverged { // Its log Z may lack the wells around the training rows, whose depth is the gap.
-		loss += max(0, widened)
+		isGain = loss+max(0, widened) < -noise
+		loss += max(0, widened-harmlessGap)
 	}
 	if !p.found {
 		p.start = now
@@ -59,7 +63,7 @@ func (p *earlyStop) seeLatest(now check, shown float64) (kept bool) {
 	case p.found && now.hasHiddenWells(), p.onMixture && now.nll-p.start.nll > max(minHarm, 2*now.stdErr):
 		p.without++
 		return false
-	case !p.found || loss < -noise:
+	case !p.found || isGain:
 		p.reference, p.without = now, 0
 	case p.onNoise && loss <= 2*noise: // The last steps correct the shares of the modes, which the likelihood hardly shows.
 		p.without = 0
@@ -70,7 +74,7 @@ func (p *earlyStop) seeLatest(now check, shown float64) (kept bool) {
 		}
 	case loss > wrongFrom*noise: // The log Z of the reference was wrong.
 		p.reference, p.without = now, 0
-	default:
+	case !now.isUnconverged: // Such a check cannot show a plateau either.
 		p.without++
 	}
 	p.found, p.step, p.shown = true, now.step, shown

@@ -73,6 +73,7 @@ func TestALossWithinTheSamplingErrorIsNoOverfitting(t *testing.T) {
 func TestUnconvergedChecksDoNotChooseAndRefusalsEndARun(t *testing.T) {
 	const isEarlier = -1
 	seeming := [9]float64{9, 5, 4.9, 4.8, 4.7, 4.6, 4.5, 4.4, 4.3}
+	level := [9]float64{5, 5, 5, 5, 5, 5, 5, 5, 5}
 	worse := [9]float64{9, 5, 5.5, 6, 6.5, 7, 7.5, 8, 8.5}
 	for _, tc := range []struct {
 		name                string
@@ -80,9 +81,11 @@ func TestUnconvergedChecksDoNotChooseAndRefusalsEndARun(t *testing.T) {
 		widening, converged float64
 		kept, last          int
 	}{
-		{"converged gains count although the gap widens", seeming, 0.3, 1, 8, 8},
-		{"unconverged ones do not", seeming, 0.3, 0, 1, 4},
-		{"they do without a gap", seeming, 0, 0, 8, 8},
+		{"converged gains count although the gap widens", seeming, 0.7, 1, 8, 8},
+		{"unconverged ones do not, once it has widened by a nat", seeming, 0.7, 0, 2, 5},
+		{"a harmless gap refuses no weights", seeming, 0.12, 0, 8, 8},
+		{"a plateau ends a run", level, 0, 1, 7, 7},
+		{"not if the checks are unconverged", level, 0, 0, 8, 8},
 		{"three refusals end a run", worse, 0.5, 1, 1, 4},
 		{"a run of an earlier version keeps its length", worse, 0.5, isEarlier, 1, 8},
 	} {
