@@ -16,9 +16,9 @@ import (
 const (
 	// Under the score prior, a step has rowsPerChain rows for each chain, and fewer steps take as long.
 	rowsPerChain    = 4
-	budgetWithPrior = 3600
+	budgetWithPrior = 3800
 	// Beyond usefulWeightsPerRow, the budget falls with the square root of the weights, down to shortestBudget.
-	usefulWeightsPerRow, shortestBudget = 1.25, 1000
+	usefulWeightsPerRow, shortestBudget = 1.15, 1000
 	// The prior's strength is the error of maximum likelihood in nats, half a weight for each row, and at most maxScorePrior.
 	maxScorePrior = 0.5
 )

@@ -17,15 +17,15 @@ func TestTheLengthGrowsWithRowsAndWeights(t *testing.T) {
 	}
 }
 
-// The budget of 3,600 steps holds up to 1.25 weights for each of the 560 training rows, and falls with the square root of further ones.
+// The budget of 3,800 steps holds up to 1.15 weights for each of the 560 training rows, and falls with the square root of further ones.
 func TestMoreWeightsForTheSameRowsGetFewerSteps(t *testing.T) {
 	recipeData(t)
 	for _, tc := range []struct {
 		hidden string
 		want   int
 	}{
-		{"[23, 23]", 3600}, // 645 weights
-		{"[50, 51]", 1800}, // 2,803
+		{"[22, 22]", 3800}, // 595 weights
+		{"[48, 49]", 1900}, // 2,595
 		{"[256, 256]", 1000},
 	} {
 		cfg, err := ParseLocal("e.yaml", []byte(recipes["plain"]), []string{"data.table=false", "model.hidden=" + tc.hidden})
