@@ -101,7 +101,8 @@ def test_the_density_ends_where_the_model_does(rows, keys):
 
 
 def test_without_log_z_there_is_only_the_energy():
-    run = kelvin.train(ROWS, of_jax(), model={"base": "mixture"}, **{**SMALL, "evaluate": {"samples": 4, "ladders": 1, "measure": 0, "figures": False}})
+    brief = {"samples": 4, "ladders": 1, "measure": 0, "figures": False}
+    run = kelvin.train(ROWS, of_jax(), model={"base": "mixture"}, **{**SMALL, "evaluate": brief})
     with pytest.warns(kelvin.KelvinWarning, match="only the energy.*no reliable log Z"):
         run.export("model.onnx")
     assert [out.name for out in onnx.load("model.onnx").graph.output] == ["energy"]

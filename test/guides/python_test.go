@@ -18,7 +18,7 @@ var block = manual.Block
 // pythonFault says why the python3 on the path cannot run the guides; nil if it can.
 var pythonFault = sync.OnceValue(func() error {
 	return exec.Command("python3", "-c", `from importlib.util import find_spec
-assert all(map(find_spec, "arviz jax matplotlib onnx onnxscript safetensors sklearn torch".split()))`).Run()
+assert all(map(find_spec, "arviz jax matplotlib onnx onnxscript openmm safetensors sklearn torch".split()))`).Run()
 })
 
 // needPython skips a test without the packages of requirements.txt.
