@@ -48,10 +48,10 @@ func (c *Config) fillImageValidation() {
 		return
 	}
 	rows, contrast := c.sizeOf(c.Data).rows, c.Train.Steps-value(c.Loss.ContrastFrom)
-	if rows < minRows || c.Train.Steps*c.Train.Batch < minPasses*rows || contrast < checks*stepsPerScan {
+	if rows < minRows || c.Train.Steps*c.Train.Batch < minPasses*rows || contrast <= 0 {
 		return
 	}
-	c.fillEarlyStopping(patience, contrast/checks, min(maxShare, twoDigits(validationRows/float64(rows))))
+	c.fillEarlyStopping(patience, max(1, contrast/checks), min(maxShare, twoDigits(validationRows/float64(rows))))
 	if c.Train.Patience > 0 {
 		fill(c, "train.keep_latest", &c.Train.KeepLatest, true)
 		fill(c, "evaluate.check_scans", &c.Evaluate.CheckScans, max(usualCheckScans, contrast/stepsPerScan))

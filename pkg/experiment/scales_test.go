@@ -2,6 +2,7 @@ package experiment
 
 import (
 	"encoding/binary"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -89,5 +90,17 @@ func TestScaleMixturesLeaveEarlierExperimentsAlone(t *testing.T) {
 func TestOneAxisAboveTheNoiseGetsNoCorrection(t *testing.T) {
 	if c := loaded(t, smoothImages(t, 400), "tempering.path=noise"); value(c.Model.Correction) {
 		t.Errorf("a correction with the noise %g", c.Tempering.SigmaMin)
+	}
+}
+
+func TestImagesAreValidatedInAnyContrastivePhase(t *testing.T) {
+	file := smoothImages(t, 400)
+	onNoise := []string{"tempering.path=noise", "tempering.covariance=none"}
+	steps := loaded(t, file, onNoise...).Train.Steps
+	for contrast, every := range map[int]int{1000: 200, 100: 20, 3: 1, 0: 0} {
+		c := loaded(t, file, append(onNoise, fmt.Sprint("loss.contrast_from=", steps-contrast))...)
+		if c.Evaluate.Every != every || c.Train.Patience > 0 != (every > 0) {
+			t.Errorf("%d contrastive steps: evaluate.every %d and train.patience %d, want a check every %d steps", contrast, c.Evaluate.Every, c.Train.Patience, every)
+		}
 	}
 }
