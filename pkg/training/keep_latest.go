@@ -1,6 +1,9 @@
 package training
 
-import "math"
+import (
+	"math"
+	"slices"
+)
 
 // This file has the rule of train.keep_latest.
 
@@ -40,8 +43,20 @@ const harmlessGap = 1
 
 // hasHiddenWells reports whether a network overfits, and new chains do not reach its rows. It has then dug wells around these which log Z
 // lacks, so that its likelihood would seem to rise for ever.
-func (c check) hasHiddenWells() bool {
-	return c.gap > harmlessGap && c.sampleGap > harmlessGap
+func (p *earlyStop) hasHiddenWells(c check) bool {
+	gap := c.gap
+	if p.countsRefusals { // Earlier versions decided by the mean, and their runs keep the same weights when they resume.
+		gap = min(gap, c.findMedianGap())
+	}
+	return gap > harmlessGap && c.sampleGap > harmlessGap
+}
+
+// findMedianGap returns the gap of the median batch of the validation rows, in nats. One gross outlier can raise the mean by hundreds.
+func (c check) findMedianGap() float64 {
+	if len(c.batches) == 0 {
+		return c.gap
+	}
+	return c.gap + slices.Sorted(slices.Values(c.batches))[len(c.batches)/2]
 }
 
 // seeLatest reports whether the weights of a check are kept: unless they overfit. A short ladder may miss a mode, and its likelihood is
@@ -60,7 +75,7 @@ func (p *earlyStop) seeLatest(now check, shown float64) (kept bool) {
 		p.start = now
 	}
 	switch {
-	case p.found && now.hasHiddenWells(), p.onMixture && now.nll-p.start.nll > max(minHarm, 2*now.stdErr):
+	case p.found && p.hasHiddenWells(now), p.onMixture && now.nll-p.start.nll > max(minHarm, 2*now.stdErr):
 		p.without++
 		return false
 	case !p.found || isGain:

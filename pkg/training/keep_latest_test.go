@@ -107,3 +107,25 @@ func TestUnconvergedChecksDoNotChooseAndRefusalsEndARun(t *testing.T) {
 		}
 	}
 }
+
+func TestAValidationOutlierIsNoSignOfHiddenWells(t *testing.T) {
+	const ofOutlier = 160 // nats of the mean
+	withOutlier := []float64{-ofOutlier, -ofOutlier, 3 * ofOutlier, -ofOutlier}
+	for _, tc := range []struct {
+		name      string
+		ofOthers  float64 // the gap of all other rows
+		isEarlier bool
+		kept      bool
+	}{
+		{"only the outlier has a gap", 0.1, false, true},
+		{"the other rows have one too", 3, false, false},
+		{"a run of an earlier version keeps its choice", 0.1, true, false},
+	} {
+		early := earlyStop{countsRefusals: !tc.isEarlier}
+		early.seeLatest(check{nll: ofOutlier + 20, gap: ofOutlier, batches: withOutlier}, 0)
+		now := check{step: 1, nll: ofOutlier - 4, gap: ofOutlier + tc.ofOthers, sampleGap: 2.5, batches: withOutlier}
+		if kept := early.seeLatest(now, now.nll); kept != tc.kept {
+			t.Errorf("%s: kept is %t, want %t", tc.name, kept, tc.kept)
+		}
+	}
+}
