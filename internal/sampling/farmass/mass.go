@@ -40,7 +40,14 @@ func (s search) measureMass(ctx context.Context, minima []point) (float64, error
 			logWeights[i] = -p.energy - proposal.LogProb(p.z)
 		}
 	}
-	return importance.LogMean(logWeights), nil
+	return confirmLogMean(logWeights), nil
+}
+
+// confirmLogMean returns the logarithm of the smaller mean of the two halves of the weights. The proposal does not fit the tails of the rows,
+// so one draw there can outweigh all others. By Markov's inequality, both halves exceed c times the truth with a probability of at most 1/c².
+func confirmLogMean(logWeights []float64) float64 {
+	half := len(logWeights) / 2
+	return min(importance.LogMean(logWeights[:half]), importance.LogMean(logWeights[half:]))
 }
 
 // explore returns coordinates [n·dim] of MALA chains that begin at a minimum, with a step size that adapts. They only shape a proposal, so they
