@@ -3,6 +3,8 @@ package evaluate
 import (
 	"math"
 
+	"gonum.org/v1/gonum/floats"
+
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -26,7 +28,7 @@ func (e Evaluator) addBlendLikelihood(ev *Evaluation, l engine.Learner) error {
 
 // checkBlend returns the likelihood of the evaluator's test rows under the best blend of the learner's network, as values of a record; nil
 // if no draw lies within the bounds. All checks have the same draws, so their differences are far more precise than log Z, and no ladder
-// is needed.
+// is needed. The gains over the mixture are winsorised as they are for β: one row beyond the wall would otherwise favour the first weights.
 func (m *Monitor) checkBlend(e Evaluator, l engine.Learner) ([]runlog.Value, error) {
 	if m.blendDraws == nil {
 		m.blendDraws = model.DrawMixtureOfBlend(e.Model, blendDraws)
@@ -40,13 +42,11 @@ func (m *Monitor) checkBlend(e Evaluator, l engine.Learner) ([]runlog.Value, err
 		return nil, err
 	}
 	blend := sample.describe(float64(sample.fitBeta(averageV(network, mixture), betaSteps)) / betaSteps)
-	nlls, gains := blend.measureRows(network, mixture), network.with(mixture)
-	for i, nll := range nlls.values {
-		gains.values[i] -= nll
-	}
-	nll, _ := nlls.mean()
-	values := append(e.nllValues(&Evaluation{NLL: &nll, NLLDoubt: blend.Doubt}), runlog.Value{Key: logZKey, Number: *blend.LogZ})
-	if gain, stdErr := gains.mean(); !math.IsNaN(stdErr) {
+	ofMixture, _ := network.with(mixture).mean()
+	gains := network.with(floats.SubTo(make([]float64, len(mixture)), mixture, blend.measureRows(network, mixture).values))
+	gain, stdErr := gains.winsorise().mean()
+	values := append(e.nllValues(&Evaluation{NLL: new(ofMixture - gain), NLLDoubt: blend.Doubt}), runlog.Value{Key: logZKey, Number: *blend.LogZ})
+	if !math.IsNaN(stdErr) {
 		values = append(values, runlog.Value{Key: GainKey, Number: beyondRounding(gain, stdErr)}, runlog.Value{Key: GainStdErrKey, Number: stdErr})
 	}
 	return values, nil
