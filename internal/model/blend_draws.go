@@ -23,8 +23,10 @@ const (
 	MinBlendESS = 400
 	// maxExcess of a blend's mass may lie in draws that are too heavy to be taken only once. The samples lack that much.
 	maxExcess = 0.03
-	// A ladder is faster than maxDrawsPerSample, and more reliable than maxDrawsPerESS, which minJudgedDraws show.
-	maxDrawsPerSample, maxDrawsPerESS, minJudgedDraws = 2000, 5000, 200_000
+	// After maxDrawsPerSample the heavy draws are repeated instead: the ladders of such blends rarely mix.
+	maxDrawsPerSample = 2000
+	// A ladder is more reliable than maxDrawsPerESS, which minJudgedDraws show. One heavy draw can divide the ESS by ten for a while.
+	maxDrawsPerESS, minJudgedDraws = 20_000, 200_000
 	// A block has so many draws, or so many numbers.
 	blockDraws, blockNumbers = 10_000, 1 << 22
 	// blendStream is the index of the random streams.
@@ -117,11 +119,16 @@ type Weighed struct {
 	LogZ, LogZError float64 // in nats
 	ESS             float64
 	Draws           int
+	Repeated        int // samples that equal another one
 }
 
 // Verdict returns that on such samples.
 func (w Weighed) Verdict() string {
-	return fmt.Sprintf("mixes: importance sampling from the mixture needs no chains; ESS %.0f of %d draws, log Z %.4f ± %.4f", w.ESS, w.Draws, w.LogZ, w.LogZError)
+	verdict := fmt.Sprintf("mixes: importance sampling from the mixture needs no chains; ESS %.0f of %d draws, log Z %.4f ± %.4f", w.ESS, w.Draws, w.LogZ, w.LogZError)
+	if w.Repeated > 0 {
+		verdict += fmt.Sprintf("; %d samples repeat heavy draws", w.Repeated)
+	}
+	return verdict
 }
 
 // WeighedOf returns that of the samples of a blend; nil unless importance sampling has drawn them.
@@ -139,8 +146,8 @@ func (m *Model) resampleBlend(ctx context.Context, b *backend.Backend, w Snapsho
 	block, stream := max(1, min(blockDraws, blockNumbers/dim)), rng.New(seed, rng.Sample, 0, directStream)
 	sample := importance.NewPrioritySample[[]float32](n)
 	drawn, logLight := 0, math.Inf(-1)
-	for sample.Excess() > maxExcess || sample.ESS() < MinBlendESS {
-		if drawn >= minJudgedDraws && (drawn > maxDrawsPerSample*max(n, MinBlendESS) || float64(drawn) > maxDrawsPerESS*sample.ESS()) {
+	for sample.Excess() > maxExcess && drawn < maxDrawsPerSample*max(n, MinBlendESS) || sample.ESS() < MinBlendESS {
+		if drawn >= minJudgedDraws && float64(drawn) > maxDrawsPerESS*sample.ESS() {
 			return nil, nil, nil
 		}
 		states, lowerLogs := m.drawInside(q, stream, block)
@@ -166,12 +173,15 @@ func (m *Model) resampleBlend(ctx context.Context, b *backend.Backend, w Snapsho
 		// Neither the samples nor log Z notice a draw that is this light.
 		logLight = sample.LogSum() + math.Log(addedVariance/max(sample.ESS(), float64(n)))
 	}
-	chosen, states := sample.Items(), make([]float32, 0, n*dim)
+	chosen, states, repeated := sample.Items(), make([]float32, 0, n*dim), 0
+	if sample.Excess() > maxExcess {
+		chosen, repeated = sample.Resample(stream.Float64())
+	}
 	for _, i := range stream.Perm(n) {
 		states = append(states, chosen[i]...)
 	}
 	logZ := sample.LogSum() - math.Log(float64(drawn)) + m.measureLogMass(q)
-	return states, &Weighed{logZ, math.Sqrt(max(0, 1/sample.ESS()-1/float64(drawn))), sample.ESS(), drawn}, nil
+	return states, &Weighed{logZ, math.Sqrt(max(0, 1/sample.ESS()-1/float64(drawn))), sample.ESS(), drawn, repeated}, nil
 }
 
 // sampleBlend returns samples of a blend without chains; nil if importance sampling does not suffice.

@@ -69,3 +69,22 @@ func (s *PrioritySample[T]) Items() (items []T) {
 	}
 	return items
 }
+
+// Resample returns n items that lack no weight, by systematic resampling of the sample with a uniform draw u in [0, 1), and how many of them
+// repeat a heavy item. It needs at least one item.
+func (s *PrioritySample[T]) Resample(u float64) (items []T, repeated int) {
+	s.prune()
+	logThreshold := math.Inf(-1)
+	if len(s.best) > s.n {
+		logThreshold = s.best[s.n].logPriority
+	}
+	logWeights := make([]float64, min(s.n, len(s.best)))
+	for i := range logWeights {
+		logWeights[i] = max(s.best[i].logWeight, logThreshold) // A light item also stands for those that were not taken.
+	}
+	chosen := Systematic(Normalise(logWeights).Shares, s.n, u)
+	for _, i := range chosen {
+		items = append(items, s.best[i].item)
+	}
+	return items, s.n - len(slices.Compact(chosen))
+}

@@ -3,6 +3,7 @@ package importance
 import (
 	"math"
 	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"gonum.org/v1/gonum/stat"
@@ -25,5 +26,27 @@ func TestAPrioritySampleFollowsItsWeights(t *testing.T) {
 	}
 	if logMean := s.LogSum() + 1000 - math.Log(draws); math.Abs(logMean-0.5) > 0.012 || math.Abs(s.ESS()/draws*math.E-1) > 0.1 {
 		t.Errorf("the weights have the log mean %g and an ESS of %g", logMean, s.ESS())
+	}
+}
+
+// One of 100,000 draws has a quarter of all weight, and the others are equal.
+func TestResamplingRepeatsAHeavyItem(t *testing.T) {
+	const draws, n = 100_000, 1000
+	random, s := rand.New(rand.NewPCG(1, 2)), NewPrioritySample[int](n)
+	s.Add(0, math.Log((draws-1)/3.0), random.Float64())
+	for i := 1; i < draws; i++ {
+		s.Add(i, 0, random.Float64())
+	}
+	items, repeated := s.Resample(random.Float64())
+	heavy := len(items) - len(slices.DeleteFunc(slices.Clone(items), func(i int) bool { return i == 0 }))
+	if len(items) != n || math.Abs(float64(heavy)-n/4) > 24 || repeated != heavy-1 { // The threshold has a relative error of 1/√n.
+		t.Errorf("%d of %d items are the heavy one, and %d repeat another, want a quarter of %d", heavy, len(items), repeated, n)
+	}
+
+	few := NewPrioritySample[int](4)
+	few.Add(7, math.Log(3), 0.5)
+	few.Add(8, 0, 0.5)
+	if items, repeated := few.Resample(0.5); !slices.Equal(items, []int{7, 7, 7, 8}) || repeated != 2 {
+		t.Errorf("two items with the weights 3 and 1 give %v with %d repeats", items, repeated)
 	}
 }
