@@ -367,12 +367,12 @@ func TestFMARoundsOnce(t *testing.T) {
 	}
 }
 
-// No processor reaches 100 multiplications in a nanosecond.
+// Two units of AVX-512 at 6 GHz make 192 multiplications in a nanosecond, so no core comes near 1,000.
 func TestPeak(t *testing.T) {
 	for _, s := range processor() {
 		rate := s.Peak()
 		t.Logf("%s: %.3g multiplications a second", s.Name, rate)
-		if !(rate > 1e7 && rate < 1e11) {
+		if !(rate > 1e7 && rate < 1e12) {
 			t.Errorf("%s: %g multiplications a second", s.Name, rate)
 		}
 	}
