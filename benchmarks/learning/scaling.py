@@ -68,7 +68,8 @@ def write_experiment(folder: pathlib.Path, task: str, width: int, seed: int) -> 
     network = str(file.with_suffix(".onnx"))
     with contextlib.redirect_stdout(sys.stderr):
         kelvin_model.export(build_network(task, width, seed), write_rows(folder, task)[:2], network)
-    sections = {"data": {"dataset": "npy", "path": f"{task}.npy"}, "model": {"kind": "onnx", "path": network}}
+    # A network that is narrower than its rows would get a blend, whose β only the evaluation chooses.
+    sections = {"data": {"dataset": "npy", "path": f"{task}.npy"}, "model": {"kind": "onnx", "path": network, "base": "flat"}}
     file.write_text(json.dumps({"seed": seed, **sections, "train": {"frames": 0}, "backend": {"threads": 1}}))
     return file
 
