@@ -128,6 +128,21 @@ func (a *authority) closed(why server.ClosedState) (n int) {
 	return n
 }
 
+// countSignedIn counts the open connections that have sent their credentials. A client reads these only after it has connected.
+func (a *authority) countSignedIn() (n int) {
+	a.t.Helper()
+	all, err := a.server.Connz(&server.ConnzOptions{})
+	if err != nil {
+		a.t.Fatal(err)
+	}
+	for _, c := range all.Conns {
+		if c.Lang != "" { // It arrives in the same message.
+			n++
+		}
+	}
+	return n
+}
+
 // dropAll ends all connections and returns their number; they then start again with the current credentials.
 func (a *authority) dropAll() int {
 	a.t.Helper()
@@ -196,7 +211,7 @@ func TestCredentialsAreRenewed(t *testing.T) {
 		clients := a.dropAll()
 		switch when {
 		case "before":
-			until("all are back", func() bool { return a.server.NumClients() == clients })
+			until("all are back", func() bool { return a.countSignedIn() == clients })
 			a.renew(time.Now().Add(time.Hour))
 		case "at":
 			until("the first is shut out", func() bool { return a.closed(server.AuthenticationExpired) > expired })
