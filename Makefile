@@ -85,7 +85,7 @@ test-packages:
 # Longer statistical tests, with many seeds and scans. When make test skips them, they say what they add (go test -v).
 # If pip cannot install their packages, the guides with Python code are skipped.
 test-long: xla test-gomlxexport
-	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH" KELVIN_TEST_PYTHON=$$env/bin/python; KELVIN_TEST_LONG=1 $(TEST) -timeout 120m ./test/guides $(SLOWEST) ./...
+	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH" KELVIN_TEST_PYTHON=$$env/bin/python; KELVIN_TEST_LONG=1 $(TEST) -timeout 120m ./test/chaos ./test/guides ./test/install $(SLOWEST) ./...
 	KELVIN_TEST_LONG=1 $(MAKE) test-python
 	$(MAKE) test-newest apidiff gpu-compile
 
