@@ -15,6 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // With q = N(0, 1) and f = 2x², the blend is normal with the precision 1 + 3β, and V = 3x²/2 − log √(2π).
@@ -115,6 +116,23 @@ func TestAnOutlierDoesNotDecideBeta(t *testing.T) {
 	spoilt, _, _, _ := chooseForWaves(t, waves{pairs: 2}, func(train *datasets.Dataset) { train.Validation.Rows[2] = 1000 })
 	if math.Abs(spoilt.Beta-clean.Beta) > 0.05 {
 		t.Errorf("β = %g with an outlier, and %g without", spoilt.Beta, clean.Beta)
+	}
+}
+
+func TestAnOutlierDoesNotDecideTheGainOfACheck(t *testing.T) {
+	measureGain := func(change func(*datasets.Dataset)) float64 {
+		_, _, e, l := chooseForWaves(t, waves{pairs: 2}, change)
+		values, err := new(Monitor).checkBlend(e.onValidationRows(), l)
+		gain, found := runlog.Record{Values: values}.Number(GainKey)
+		if err != nil || !found {
+			t.Fatalf("%v, %v", values, err)
+		}
+		return gain
+	}
+	clean := measureGain(func(*datasets.Dataset) {})
+	spoilt := measureGain(func(train *datasets.Dataset) { train.Validation.Rows[2] = 1000 })
+	if !(clean > 0) || math.Abs(spoilt-clean) > 0.01 {
+		t.Errorf("the true energy gains %g nats with an outlier, and %g without, want the same gain", spoilt, clean)
 	}
 }
 
