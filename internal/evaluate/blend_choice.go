@@ -72,7 +72,7 @@ func (e Evaluator) chooseBlend(ctx context.Context, b *backend.Backend, l engine
 	if err != nil {
 		return nil, err
 	}
-	meanV := averageV(atRows, mixture)
+	meanV, _ := averageV(atRows, mixture)
 	sample, err := weighDraws(l, model.DrawMixtureOfBlend(e.Model, blendDraws))
 	if err != nil {
 		return nil, err
@@ -90,10 +90,9 @@ func (e Evaluator) chooseBlend(ctx context.Context, b *backend.Backend, l engine
 	}
 }
 
-// averageV returns the mean of V over rows with the energies of the network and those of the mixture.
-func averageV(network weighted, mixture []float64) float64 {
-	mean, _ := network.with(floats.SubTo(make([]float64, len(mixture)), network.values, mixture)).winsorise().mean()
-	return mean
+// averageV returns the winsorised mean of V over rows with the energies of the network and those of the mixture, and its standard error.
+func averageV(network weighted, mixture []float64) (mean, stdErr float64) {
+	return network.with(floats.SubTo(make([]float64, len(mixture)), network.values, mixture)).winsorise().mean()
 }
 
 // readBothEnergies returns the energies of at most n evenly spaced rows under the network of l, and −log q of the mixture.

@@ -3,8 +3,6 @@ package evaluate
 import (
 	"math"
 
-	"gonum.org/v1/gonum/floats"
-
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -41,10 +39,10 @@ func (m *Monitor) checkBlend(e Evaluator, l engine.Learner) ([]runlog.Value, err
 	if err != nil {
 		return nil, err
 	}
-	blend := sample.describe(float64(sample.fitBeta(averageV(network, mixture), betaSteps)) / betaSteps)
+	meanV, stdErrOfV := averageV(network, mixture)
+	blend := sample.describe(float64(sample.fitBeta(meanV, betaSteps)) / betaSteps)
 	ofMixture, _ := network.with(mixture).mean()
-	gains := network.with(floats.SubTo(make([]float64, len(mixture)), mixture, blend.measureRows(network, mixture).values))
-	gain, stdErr := gains.winsorise().mean()
+	gain, stdErr := -float64(blend.Beta*meanV)-*blend.LogZ, blend.Beta*stdErrOfV // log p − log q = −βV − log Z
 	values := append(e.nllValues(&Evaluation{NLL: new(ofMixture - gain), NLLDoubt: blend.Doubt}), runlog.Value{Key: logZKey, Number: *blend.LogZ})
 	if !math.IsNaN(stdErr) {
 		values = append(values, runlog.Value{Key: GainKey, Number: beyondRounding(gain, stdErr)}, runlog.Value{Key: GainStdErrKey, Number: stdErr})
