@@ -113,14 +113,20 @@ func (a *authority) write(name string) {
 	}
 }
 
-// closed counts the connections that the server has closed for a reason.
-func (a *authority) closed(why server.ClosedState) (n int) {
+// listConnections returns the server's open or closed connections.
+func (a *authority) listConnections(state server.ConnState) []*server.ConnInfo {
 	a.t.Helper()
-	all, err := a.server.Connz(&server.ConnzOptions{State: server.ConnClosed, Limit: 100_000})
+	all, err := a.server.Connz(&server.ConnzOptions{State: state, Limit: 100_000})
 	if err != nil {
 		a.t.Fatal(err)
 	}
-	for _, c := range all.Conns {
+	return all.Conns
+}
+
+// closed counts the connections that the server has closed for a reason.
+func (a *authority) closed(why server.ClosedState) (n int) {
+	a.t.Helper()
+	for _, c := range a.listConnections(server.ConnClosed) {
 		if c.Reason == why.String() {
 			n++
 		}
@@ -131,11 +137,7 @@ func (a *authority) closed(why server.ClosedState) (n int) {
 // countSignedIn counts the open connections that have sent their credentials. A client reads these only after it has connected.
 func (a *authority) countSignedIn() (n int) {
 	a.t.Helper()
-	all, err := a.server.Connz(&server.ConnzOptions{})
-	if err != nil {
-		a.t.Fatal(err)
-	}
-	for _, c := range all.Conns {
+	for _, c := range a.listConnections(server.ConnOpen) {
 		if c.Lang != "" { // It arrives in the same message.
 			n++
 		}
@@ -146,16 +148,13 @@ func (a *authority) countSignedIn() (n int) {
 // dropAll ends all connections and returns their number; they then start again with the current credentials.
 func (a *authority) dropAll() int {
 	a.t.Helper()
-	all, err := a.server.Connz(&server.ConnzOptions{})
-	if err != nil {
-		a.t.Fatal(err)
-	}
-	for _, c := range all.Conns {
+	open := a.listConnections(server.ConnOpen)
+	for _, c := range open {
 		if err := a.server.DisconnectClientByID(c.Cid); err != nil {
 			a.t.Fatal(err)
 		}
 	}
-	return len(all.Conns)
+	return len(open)
 }
 
 // The credentials for a separate NATS expire three times during a training, and are renewed before, at and after that time: each time the
