@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/advertise"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/spawn"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
@@ -216,6 +217,7 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 		return nil, err
 	}
 	f.begun.Store(true)
+	launch.Begin(ctx)
 	if opts.Spawn == SpawnProcess || opts.Beside != nil {
 		f.abandon(asked)
 	}

@@ -101,7 +101,21 @@ func Lead(ctx context.Context, o Options) (_ *Leader, _ context.Context, err err
 	l.ctx, l.end = context.WithCancelCause(ctx)
 	l.closed, l.close = context.WithCancel(context.Background())
 	l.serving.Go(l.accept)
-	return l, l.ctx, nil
+	return l, context.WithValue(l.ctx, leaderKey{}, l), nil
+}
+
+type leaderKey struct{}
+
+// Begin records that the work has the tasks that it has waited for. From now on, a task that ends may come back, and no longer ends the
+// launch at once. It does nothing unless ctx derives from that of [Lead].
+//
+// The reports of the tasks cannot tell this: they come once in a beat, in which a training makes many steps.
+func Begin(ctx context.Context) {
+	if l, is := ctx.Value(leaderKey{}).(*Leader); is {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		l.roster.begun = true
+	}
 }
 
 // Start tells all tasks to begin their work. From now on they count as missing while they are not ready. Call it once.

@@ -66,6 +66,26 @@ func TestFailureOfATaskReachesTheLeader(t *testing.T) {
 	}
 }
 
+// A task can take part in the work, and be killed, before it has reported that it is ready.
+func TestALostTaskEndsTheLaunchOnlyBeforeTheWorkBegins(t *testing.T) {
+	for _, begun := range []bool{false, true} {
+		l, led := lead(t, t.TempDir(), "1")
+		defer stop(l)
+		m, err := l.own.join(t.Context(), 1)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if begun {
+			Begin(led)
+		}
+		m.line.Close()
+		<-l.news
+		if why := context.Cause(led); (why == nil) != begun || !l.LostTask() {
+			t.Errorf("begun %t: the launch ends with %v, and has lost a task: %t", begun, why, l.LostTask())
+		}
+	}
+}
+
 func TestOnlyEarlierCredentialsAreRemoved(t *testing.T) {
 	dir := t.TempDir()
 	l, _ := lead(t, dir, "1")

@@ -12,7 +12,7 @@ import (
 // time during which a whole job is suspended does not count.
 type roster struct {
 	tasks   []task // by rank
-	begun   bool   // all tasks have been ready at the same time
+	begun   bool   // see [Begin]
 	awaited int    // see newlyAwaited
 }
 
@@ -66,7 +66,6 @@ func (r *roster) report(rank int, said report) error {
 	t := &r.tasks[rank]
 	if t.last, t.silent = said, 0; said.Ready {
 		t.absent = 0
-		r.begun = r.begun || !slices.ContainsFunc(r.tasks, func(t task) bool { return !t.last.Ready })
 	}
 	switch {
 	case said.Warned:

@@ -44,6 +44,7 @@ func TestMissingTasksAreNamedWithWhatTheyDo(t *testing.T) {
 
 func TestLostTaskMayComeBack(t *testing.T) {
 	r, all := connected(t, 2, 2), map[int]report{0: {Ready: true}, 1: {Ready: true}}
+	r.begun = true
 	if _, err := untilMissing(r, all); err != nil {
 		t.Fatal(err)
 	}
