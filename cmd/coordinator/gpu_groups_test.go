@@ -62,7 +62,7 @@ func TestRoundedGradientsHaveOneDigestOnAnyMachines(t *testing.T) {
 	testlength.Heavy(t)
 	t.Parallel()
 	const steps = 60
-	m := withCards(t, 3).with("STANDIN_MS=gradient=30")
+	m := withCards(t, 3).with("STANDIN_MS=gradient=30,loaded=10") // programs from the cache are called loaded
 	for _, delay := range []bool{false, true} {
 		moons := m.write("moons.yaml", gpuEvaluation+fmt.Sprintf(`data: {dataset: two_moons, samples: 200, test_samples: 0}
 model: {kind: mlp, hidden: [272, 272]}
