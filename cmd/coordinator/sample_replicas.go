@@ -77,7 +77,6 @@ type samplingReplicas struct {
 	ctx    context.Context // of the job; under a launcher it also ends at a signal to any task, and before the time limit
 	notes  call            // for other goroutines, since the command's context will change
 	leader *launch.Leader  // nil for child processes
-	led    context.Context // of the leader, which also ends if a task fails; without a leader it is ctx
 
 	failed  atomic.Int32 // replicas that will not come
 	cleanup []func()
@@ -99,7 +98,7 @@ func (j *samplingJobFlags) lead(cmd call, dir string) (*samplingReplicas, error)
 	if err != nil {
 		return nil, usageError{err}
 	}
-	r := &samplingReplicas{size: j.replicas, ctx: cmd.Context(), led: cmd.Context(), notes: sessionCall{ctx: cmd.Context(), notes: cmd.ErrOrStderr()}}
+	r := &samplingReplicas{size: j.replicas, ctx: cmd.Context(), notes: sessionCall{ctx: cmd.Context(), notes: cmd.ErrOrStderr()}}
 	switch {
 	case place.Size == j.replicas && place.Size > 1:
 		err = r.gather(j.launchOptions(r.notes, dir, place))
@@ -156,7 +155,9 @@ func (r *samplingReplicas) start(b *backend.Backend, sample *samplejob.Sampling,
 	defer stop()
 	_ = samplejob.Await(waiting, fleet, func(ids []string) bool { return len(ids)+int(r.failed.Load()) >= r.size }) // the others join later
 	begun.Store(true)
-	launch.Begin(r.led)
+	if r.leader != nil {
+		r.leader.Begin()
+	}
 	local.Lead(r.ctx, fleet)
 	return local.Replicas(), r.ctx.Err()
 }
@@ -212,7 +213,7 @@ func (r *samplingReplicas) gather(l launch.Options) error {
 	}
 	r.onClose(leader.Close)
 	job, cancel := context.WithCancel(ctx)
-	r.ctx, r.leader, r.led = job, leader, led
+	r.ctx, r.leader = job, leader
 	r.onClose(cancel)
 	context.AfterFunc(led, func() {
 		r.failed.Add(int32(r.size)) // it does not say how many

@@ -217,7 +217,9 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 		return nil, err
 	}
 	f.begun.Store(true)
-	launch.Begin(ctx)
+	if leader := launch.FromContext(ctx); leader != nil {
+		leader.Begin()
+	}
 	if opts.Spawn == SpawnProcess || opts.Beside != nil {
 		f.abandon(asked)
 	}

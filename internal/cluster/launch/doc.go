@@ -12,7 +12,7 @@
 //	leader, ctx, err := launch.Lead(ctx, options)
 //	defer leader.Close()
 //	leader.Start(launch.Start{Port: port}) // ctx ends if a task fails, stays missing or gets a signal
-//	launch.Begin(ctx)                      // once all tasks take part in the work
+//	leader.Begin()                         // once all tasks take part in the work
 //
 // These connections only carry lines of JSON about the tasks themselves. The package knows nothing about trainings.
 package launch

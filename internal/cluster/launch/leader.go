@@ -106,16 +106,10 @@ func Lead(ctx context.Context, o Options) (_ *Leader, _ context.Context, err err
 
 type leaderKey struct{}
 
-// Begin records that the work has the tasks that it has waited for. From now on, a task that ends may come back, and no longer ends the
-// launch at once. It does nothing unless ctx derives from that of [Lead].
-//
-// The reports of the tasks cannot tell this: they come once in a beat, in which a training makes many steps.
-func Begin(ctx context.Context) {
-	if l, is := ctx.Value(leaderKey{}).(*Leader); is {
-		l.mu.Lock()
-		defer l.mu.Unlock()
-		l.roster.begun = true
-	}
+// FromContext returns the leader from whose context ctx derives, or nil.
+func FromContext(ctx context.Context) *Leader {
+	l, _ := ctx.Value(leaderKey{}).(*Leader)
+	return l
 }
 
 // Start tells all tasks to begin their work. From now on they count as missing while they are not ready. Call it once.
@@ -140,6 +134,14 @@ func (l *Leader) Start(s Start) {
 			}
 		}
 	})
+}
+
+// Begin records that the work no longer waits for tasks. From now on, a task that ends may come back, and does not end the launch at once.
+// The reports of the tasks cannot tell this moment: they come once in a beat, in which a training makes many steps.
+func (l *Leader) Begin() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.roster.begun = true
 }
 
 // Join connects the leader's own process as task 0.

@@ -76,7 +76,7 @@ func TestALostTaskEndsTheLaunchOnlyBeforeTheWorkBegins(t *testing.T) {
 			t.Fatal(err)
 		}
 		if begun {
-			Begin(led)
+			FromContext(led).Begin()
 		}
 		m.line.Close()
 		<-l.news

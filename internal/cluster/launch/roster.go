@@ -12,7 +12,7 @@ import (
 // time during which a whole job is suspended does not count.
 type roster struct {
 	tasks   []task // by rank
-	begun   bool   // see [Begin]
+	begun   bool   // see [Leader.Begin]
 	awaited int    // see newlyAwaited
 }
 
