@@ -185,10 +185,11 @@ func (s *studentSearch) searchFits(small *models.NormalMixture) []studentTrial {
 	if other.held > best.held {
 		best, other, in = other, best, s.scaleToUnitLength
 	}
+	// Many small components can overfit at the usual shrinkage and still gain at their own, so it is chosen before they are judged.
+	best = s.chooseShrinkage(best)
 	if _, held := weighTrials(append(trials, best)); held < trials[0].held+minGain { // The rows have no further clusters.
 		return trials
 	}
-	best = s.chooseShrinkage(best)
 	trials = append(trials, best, other)
 	for gain := math.Inf(1); gain > minGain && k > 1; {
 		_, before := weighTrials(trials)

@@ -53,6 +53,40 @@ func TestStudentFitsFindHeavyTails(t *testing.T) {
 	}
 }
 
+// drawBentRows returns n rows [n·dim] of a standard normal distribution in which the second and the fourth column are shifted by a cosine
+// of the column before them. A shift keeps the entropy.
+func drawBentRows(seed uint64, n, dim int) []float64 {
+	rows := rng.New(seed, rng.Sample, 0, 0).Normals(n * dim)
+	for row := range slices.Chunk(rows, dim) {
+		row[1] += 2 * math.Cos(1.2*row[0])
+		row[3] += 2 * math.Cos(1.2*row[2])
+	}
+	return rows
+}
+
+// In many columns, the clusters along a curve pay only with a strong shrinkage.
+func TestTheLargeMixtureFollowsCurvesAmongManyColumns(t *testing.T) {
+	const dim, n = 32, 4000
+	test := drawBentRows(100, n, dim)
+	// The shift is uncorrelated with its column and has the variance 2(1 − exp(−1.44))², so one Gaussian has this KL divergence.
+	ofGaussian := math.Log1p(2 * math.Pow(1-math.Exp(-1.44), 2))
+	entropy := dim * math.Log(2*math.Pi*math.E) / 2
+	for seed := range uint64(3) {
+		rows := drawBentRows(seed, n, dim)
+		small, _, err := Fit(rows, dim, Options{Components: 1, Plain: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		q, err := FitStudents(rows, dim, small, Options{Plain: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if kl := -floats.Sum(q.LogDensities(test))/n - entropy; kl > ofGaussian {
+			t.Errorf("seed %d: KL %.3f with %d components, want less than the %.3f of the best Gaussian", seed, kl, q.Components(), ofGaussian)
+		}
+	}
+}
+
 func TestCopiesAndOutliersLeaveTheLargeMixtureFinite(t *testing.T) {
 	const dim = 3
 	rows := slices.Repeat(rng.New(1, rng.Sample, 0, 0).Normals(30*dim), 10)
