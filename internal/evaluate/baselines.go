@@ -133,8 +133,8 @@ func (e Evaluator) baselineRows(d *datasets.Dataset, steps int) (train []float64
 	return subset.Representative(d, n, o.Seed), o
 }
 
-// standardBaselines fits a kernel density estimate, mixtures and a Gaussian to train [n·dim], and evaluates them at test [m·dim]. A plain
-// energy with a fitted mixture gets the large one, and its reference as the Gaussian mixture. Otherwise, in few dimensions, that is the
+// standardBaselines fits a kernel density estimate, mixtures and a Gaussian to train [n·dim], and evaluates them at test [m·dim]. The large
+// mixture is that of [model.FitBaseline]. The Gaussian mixture of a plain energy is its reference. Without one, in few dimensions, it is the
 // one of the default model of tables, and is only fitted with search. On a domain all but the large one are fitted in a [domain.Chart], so
 // that they lose no mass beyond it.
 func (e Evaluator) standardBaselines(ctx context.Context, train, test []float64, o baseline.Options, search bool) ([]baseline.Estimate, error) {

@@ -11,6 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/compute/students"
 	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
+	"github.com/kelvin-ebm/kelvin/internal/run/denserecipe"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -51,10 +52,21 @@ func (m *Model) largeMixture() *students.Mixture {
 	return m.large()
 }
 
-// FitBaseline returns the large mixture of the training rows without noise, normalised within the model's domain. It is nil unless the model
-// is a plain energy with a fitted mixture, and it is only fitted if the model has not stored it.
+// hasLargeBaseline reports whether the model is compared with the large mixture. That does not depend on whether its chains use a mixture:
+// a weaker baseline would hide what it costs to do without one, as the default base of a program's own loop does. Images have baselines of
+// their own, and toy distributions their true density.
+func (m *Model) hasLargeBaseline() bool {
+	if m.Kind() != Plain {
+		return false
+	}
+	_, _, _, isImage := m.Data.Image()
+	return m.fittedMixture() != nil || m.Config.CheckRecipe().Level >= denserecipe.MixtureAllowed && !isImage && m.Data.Law == nil
+}
+
+// FitBaseline returns the large mixture of the training rows without noise, normalised within the model's domain; nil if the model is not
+// compared with it. It is only fitted if the model has not stored it.
 func FitBaseline(m *Model) (*students.Mixture, error) {
-	if m.Kind() != Plain || m.fittedMixture() == nil {
+	if !m.hasLargeBaseline() {
 		return nil, nil
 	}
 	if large := m.largeMixture(); large != nil && m.Config.Loss.DataNoise == 0 {
@@ -66,7 +78,7 @@ func FitBaseline(m *Model) (*students.Mixture, error) {
 // planLargeMixture returns the most components that the large mixture of a new training has, and the most bytes that its fit takes on the
 // host; 0 if it gets none.
 func (m *Model) planLargeMixture() (components, bytes int) {
-	if m.Kind() != Plain || m.fittedMixture() == nil {
+	if !m.hasLargeBaseline() {
 		return 0, 0
 	}
 	rank := m.Data.Dim - m.coordinates.Constraints()
@@ -79,14 +91,22 @@ func countLargeRows(rank int) int {
 	return max(1, min(maxRows, maxNumbers/rank))
 }
 
+// findSmallMixture returns the mixture of the training rows at which a fit with Student tails begins. It fits one if the model has none.
+func (m *Model) findSmallMixture() (*models.NormalMixture, error) {
+	if m.Mixture != nil && m.Config.Train.WarmBase == keepBase { // That one describes other rows.
+		return m.fitBaseMixture()
+	}
+	if small := m.fittedMixture(); small != nil {
+		return small, nil
+	}
+	return m.searchMixture(m.Data, models.NumParams(m.Network))
+}
+
 // fitLargeMixture fits it to the training rows with normal noise of a standard deviation.
 func (m *Model) fitLargeMixture(noise float64) (*students.Mixture, error) {
-	small := m.fittedMixture()
-	if m.Mixture != nil && m.Config.Train.WarmBase == keepBase { // That one describes other rows.
-		var err error
-		if small, err = m.fitBaseMixture(); err != nil {
-			return nil, err
-		}
+	small, err := m.findSmallMixture()
+	if err != nil {
+		return nil, fmt.Errorf("the large mixture: %w", err)
 	}
 	rows, o := m.selectMixtureRows(m.Data, countLargeRows(small.Dim()))
 	o.Noise = noise
@@ -129,13 +149,11 @@ func (m plainRecipe) setStudentBase(spec *engine.Spec, stored *Constants) (err e
 
 // fitStudent returns the Student distribution of the training rows, with a factor that makes its energy about 0 at these. An energy penalty
 // would otherwise see its normalisation.
-func (m *Model) fitStudent() (_ *students.Mixture, err error) {
+func (m *Model) fitStudent() (*students.Mixture, error) {
 	const maxRows = 20_000
-	small := m.fittedMixture()
-	if small == nil {
-		if small, err = m.searchMixture(m.Data, models.NumParams(m.Network)); err != nil {
-			return nil, err
-		}
+	small, err := m.findSmallMixture()
+	if err != nil {
+		return nil, err
 	}
 	rows, o := m.selectMixtureRows(m.Data, min(maxRows, countLargeRows(small.Dim())))
 	q, err := mixturefit.FitStudent(rows, small.Dim(), small, o)

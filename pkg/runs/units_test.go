@@ -267,3 +267,23 @@ func TestAWarmStartKeepsItsBaseOnlyIfThatSuitsTheRows(t *testing.T) {
 	}
 	t.Errorf("baselines %+v, want a mixture of the new rows far ahead", s.Evaluation.Estimates)
 }
+
+func TestAModelWithoutAMixtureIsComparedWithTheLargeOne(t *testing.T) {
+	testlength.Slow(t)
+	const dim = 2
+	rows, _ := newCoordinates(dim, 1, 0).drawRows(2000, 1)
+	lossOfGaussian := math.Log(0.96/0.64) / 2 // The bend raises the variance of the second column from 0.64 to 0.96.
+	for _, sets := range [][]string{{"model.base=none", "loss.kind=persistent_cd"}, {"tempering.reference=gaussian", "sampler.box=[-9,9]"}} {
+		s, err := Train(t.Context(), loadOnRows(t, rows, dim, append(sets, "model.hidden=[24]", "train.steps=5")...), options(t.TempDir()))
+		if err != nil {
+			t.Fatal(err)
+		}
+		nll := map[string]float64{}
+		for _, e := range s.Evaluation.Estimates {
+			nll[e.Name] = e.NLL
+		}
+		if large, has := nll["Student mixture"]; !has || large > nll["Gaussian"]-lossOfGaussian/2 {
+			t.Errorf("%v: baselines %v, want a Student mixture that follows the bend", sets, nll)
+		}
+	}
+}
