@@ -196,7 +196,7 @@ func exportSampling(cmd call, from cutsource.Cluster, spec samplejob.Spec, step 
 	if len(state) == 0 && len(result) == 0 {
 		return fmt.Errorf("experiment %s: nothing is saved yet at step %d; see `coordinator describe experiment %[1]s`", from.Name(), cut.Step)
 	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return err
 	}
 	out := filepath.Join(dir, "samples.npz")

@@ -41,12 +41,12 @@ func exportPotts(cfg *experiment.Config, cut *checkpoint.Cut, params []checkpoin
 	}
 	m := pottsfile.Model{Sites: data.Space.Sites, Letters: data.Letters, Fields: theta[:data.Dim], Couplings: theta[data.Dim:]}
 	if !plmc {
-		return atomicfile.Write(path, 0o644, m.WriteADABM)
+		return atomicfile.Write(path, 0o666, m.WriteADABM)
 	}
 	if parts.Missing != nil || parts.Changed != "" {
 		return fault.Flagf("--out", "plmc's format has the frequencies of the training rows, and .dat needs none: %s", parts.RowsNote())
 	}
 	training := pottsfile.Training{Rows: data.States(), Weights: data.Weights, Identity: cmp.Or(*cfg.Data.Reweight, 1), L2: parts.Config.Loss.L2,
 		Steps: cut.Step, Reference: data.Layout.Reference}
-	return atomicfile.Write(path, 0o644, func(w io.Writer) error { return m.WritePLMC(w, training) })
+	return atomicfile.Write(path, 0o666, func(w io.Writer) error { return m.WritePLMC(w, training) })
 }

@@ -119,12 +119,12 @@ func initData(cmd call, path string, sets []string, dir string, force bool) ([]s
 	if err != nil {
 		return nil, err
 	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return nil, err
 	}
 	file := filepath.Join(dir, choice.Config.Name+".yaml")
 	if force {
-		return []string{file}, atomicfile.WriteFile(file, text, 0o644)
+		return []string{file}, atomicfile.WriteFile(file, text, 0o666)
 	}
 	if err = writeNew(file, text); errors.Is(err, fs.ErrExist) {
 		err = fmt.Errorf("%s: %w with other content, use --force to overwrite it, or --dir for another folder", file, fs.ErrExist)
@@ -155,7 +155,7 @@ func leaveExperiment(w io.Writer, choice *autoconfig.Choice) error {
 
 // writeNew writes a file unless it exists. If it does and has other content, the error wraps fs.ErrExist.
 func writeNew(path string, text []byte) error {
-	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
 	if errors.Is(err, fs.ErrExist) {
 		if old, failed := wholefile.ReadText(path); failed == nil && bytes.Equal(old, text) {
 			return nil

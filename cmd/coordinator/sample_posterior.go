@@ -175,7 +175,7 @@ func rowsIn(cmd call, path string, dim int) ([]float64, error) {
 
 // writeReport writes the page about samples of a ladder into a folder, with the rounds for `coordinator plot`, and returns the page's path.
 func (d *drawnEnergy) writeReport(dir string) (string, error) {
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return "", err
 	}
 	if err := d.Tempering.Write(dir); err != nil {

@@ -106,7 +106,7 @@ func (s *Scores) Write(path string) error {
 	if model.HasEnding(path, ".csv") {
 		fill = s.writeTable
 	}
-	return atomicfile.Write(path, 0o644, fill)
+	return atomicfile.Write(path, 0o666, fill)
 }
 
 func (s *Scores) writeTable(w io.Writer) error {

@@ -30,7 +30,7 @@ func (m *Model) WriteSequences(path string, s *Samples) error {
 	if err != nil {
 		return err
 	}
-	return atomicfile.Write(path, 0o644, func(w io.Writer) error {
+	return atomicfile.Write(path, 0o666, func(w io.Writer) error {
 		out := bufio.NewWriter(w)
 		for i, v := range states {
 			if i%space.Sites == 0 {

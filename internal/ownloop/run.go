@@ -38,7 +38,7 @@ func writeExperiment(cfg *experiment.Config, dir string) error {
 	if err != nil {
 		return err
 	}
-	return atomicfile.WriteFile(filepath.Join(dir, model.ExperimentFile), text, 0o644)
+	return atomicfile.WriteFile(filepath.Join(dir, model.ExperimentFile), text, 0o666)
 }
 
 // WriteRun writes into a new or empty folder what a training has when it is interrupted after its last step: resuming it evaluates the
@@ -55,11 +55,11 @@ func (c *Chains) WriteRun(cfg *experiment.Config, dir, version string) error {
 		return err
 	}
 	store := checkpoint.Store{Dir: filepath.Join(dir, model.CutsFolder)}
-	if err := os.MkdirAll(store.Dir, 0o755); err != nil {
+	if err := os.MkdirAll(store.Dir, 0o777); err != nil {
 		return err
 	}
 	for name, content := range m.Config.Files {
-		if err := atomicfile.WriteFile(filepath.Join(dir, name), content, 0o644); err != nil {
+		if err := atomicfile.WriteFile(filepath.Join(dir, name), content, 0o666); err != nil {
 			return err
 		}
 	}

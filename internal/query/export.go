@@ -44,7 +44,7 @@ func (m *Model) Export(ctx context.Context, path string, withGradient bool) (*Ex
 	if err != nil {
 		return nil, cmp.Or(ctx.Err(), refuse(err))
 	}
-	return &Exported{strings.ToLower(density.InputType().String()), density.Shape, density.ListOutputs(), loops, doubt}, atomicfile.WriteFile(path, content, 0o644)
+	return &Exported{strings.ToLower(density.InputType().String()), density.Shape, density.ListOutputs(), loops, doubt}, atomicfile.WriteFile(path, content, 0o666)
 }
 
 // describeExport returns the metadata of a run's file: what is known of the names of its columns, its log Z over rows, and its digest.

@@ -82,7 +82,7 @@ func frame(rows []float64) (x0, x1, y0, y1 float64) {
 
 // Save writes the landscape among the frames of a run's folder.
 func (l *Landscape) Save(dir string) error {
-	if err := os.MkdirAll(filepath.Join(dir, FramesFolder), 0o755); err != nil {
+	if err := os.MkdirAll(filepath.Join(dir, FramesFolder), 0o777); err != nil {
 		return fmt.Errorf("frame of step %d: %w", l.Step, err)
 	}
 	tensors, box, err := l.tensors("")

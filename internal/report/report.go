@@ -30,7 +30,7 @@ func Write(ctx context.Context, dir string, info runlog.RunInfo, m *model.Model,
 	r := New(m)
 	if r.hasContacts() {
 		if table, err := r.contactsTable(l); err == nil {
-			if err := atomicfile.WriteFile(filepath.Join(dir, contactsFile), table, 0o644); err != nil {
+			if err := atomicfile.WriteFile(filepath.Join(dir, contactsFile), table, 0o666); err != nil {
 				return err
 			}
 		}
@@ -132,7 +132,7 @@ func (r Reporter) saveFigures(dir string, figures []plots.ReportFigure, ev *eval
 				if f.Figure != nil {
 					unsaved[i] = f.Figure.Save(path)
 				} else if f.File, err = FormingGIF(dir, r.Config.Name); f.File != nil {
-					unsaved[i] = atomicfile.WriteFile(path, f.File, 0o644)
+					unsaved[i] = atomicfile.WriteFile(path, f.File, 0o666)
 				}
 				return err
 			})

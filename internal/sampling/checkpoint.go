@@ -95,9 +95,9 @@ func (c *Checkpoint) write() error {
 		c.written = true
 		return nil
 	}
-	err := os.MkdirAll(filepath.Dir(c.Path), 0o755)
+	err := os.MkdirAll(filepath.Dir(c.Path), 0o777)
 	if err == nil {
-		err = atomicfile.Write(c.Path, 0o644, c.archive)
+		err = atomicfile.Write(c.Path, 0o666, c.archive)
 	}
 	c.written = c.written || err == nil
 	if err != nil && c.Optional != nil {

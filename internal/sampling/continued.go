@@ -89,7 +89,7 @@ func WriteLadders(dir string, t *Tempering) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
-	return atomicfile.WriteFile(path, content, 0o644)
+	return atomicfile.WriteFile(path, content, 0o666)
 }
 
 // ReadLadders returns the ladders in a folder; nil if it has none.

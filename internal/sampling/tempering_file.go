@@ -22,10 +22,10 @@ func (t *Tempering) Write(dir string) error {
 	if err != nil {
 		return fmt.Errorf("tempering: %w", err)
 	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return fmt.Errorf("tempering: %w", err)
 	}
-	return atomicfile.WriteFile(filepath.Join(dir, TemperingFile), append(text, '\n'), 0o644)
+	return atomicfile.WriteFile(filepath.Join(dir, TemperingFile), append(text, '\n'), 0o666)
 }
 
 // ErrNotDiagnosed is returned for a folder without a tempering.

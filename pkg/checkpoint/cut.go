@@ -52,15 +52,15 @@ func (s Store) path(step int) string { return filepath.Join(s.Dir, fmt.Sprintf("
 
 func (s Store) create(path string, fill func(io.Writer) error) error {
 	if s.write != nil {
-		return s.write(path, 0o644, fill)
+		return s.write(path, 0o666, fill)
 	}
-	return atomicfile.Write(path, 0o644, fill)
+	return atomicfile.Write(path, 0o666, fill)
 }
 
 // Prepare makes the folder, removes incomplete files that a crash left, and checks that files can be written. Call it before training, so
 // that no work is lost because of an unwritable folder.
 func (s Store) Prepare() error {
-	if err := os.MkdirAll(s.Dir, 0o755); err != nil {
+	if err := os.MkdirAll(s.Dir, 0o777); err != nil {
 		return fmt.Errorf("checkpoint: folder for cuts: %w", err)
 	}
 	if err := s.clean(); err != nil {
@@ -110,7 +110,7 @@ func (s Store) Save(cut Cut) (digest string, err error) {
 	if cut.Step < 0 {
 		return fail(errors.New("want a step of 0 or more"))
 	}
-	if err := os.MkdirAll(s.Dir, 0o755); err != nil {
+	if err := os.MkdirAll(s.Dir, 0o777); err != nil {
 		return fail(err)
 	}
 	if err := s.clean(); err != nil {
@@ -164,7 +164,7 @@ func (s Store) Adopt(text []byte, place func(file string, sha256 [sha256.Size]by
 		return "", fmt.Errorf("checkpoint: adopt: %w", err)
 	}
 	fail := func(err error) (string, error) { return "", fmt.Errorf("checkpoint: adopt step %d: %w", m.Step, err) }
-	if err := os.MkdirAll(s.Dir, 0o755); err != nil {
+	if err := os.MkdirAll(s.Dir, 0o777); err != nil {
 		return fail(err)
 	}
 	if err := s.clean(); err != nil {
@@ -191,7 +191,7 @@ func (s Store) Adopt(text []byte, place func(file string, sha256 [sha256.Size]by
 // fill writes the folder of a step under another name, renames it when it is complete, and removes cuts beyond Keep.
 func (s Store) fill(step int, into func(temp string) (manifest, error)) (m manifest, err error) {
 	temp := filepath.Join(s.Dir, fmt.Sprintf("%s%08d", atomicfile.TempPrefix, step))
-	if err := os.Mkdir(temp, 0o755); err != nil {
+	if err := os.Mkdir(temp, 0o777); err != nil {
 		return m, err
 	}
 	defer func() {

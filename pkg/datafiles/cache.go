@@ -53,7 +53,7 @@ func (c *Cache) Get(ctx context.Context, from FileSource, hash, name string) (pa
 	if sum, err := hex.DecodeString(hash); err != nil || len(sum) != 32 || hash != strings.ToLower(hash) {
 		return "", nil, fmt.Errorf("data %q: want a SHA-256 in hex", hash)
 	}
-	if err := os.MkdirAll(c.Dir, 0o755); err != nil {
+	if err := os.MkdirAll(c.Dir, 0o700); err != nil { // it has the tables of the cluster's users
 		return "", nil, fmt.Errorf("folder for data: %w", err)
 	}
 	if path, release, err = c.get(ctx, from, hash, name); err != nil {

@@ -283,7 +283,7 @@ func (f *Figure) Save(path string) error {
 	if err != nil {
 		return err
 	}
-	if err := atomicfile.WriteFile(path, data, 0o644); err != nil {
+	if err := atomicfile.WriteFile(path, data, 0o666); err != nil {
 		return fmt.Errorf("plots: %w", err)
 	}
 	return nil

@@ -85,7 +85,7 @@ func Report(path string, d ReportData) error {
 	if err := WriteReport(&out, d); err != nil {
 		return err
 	}
-	if err := atomicfile.WriteFile(path, out.Bytes(), 0o644); err != nil {
+	if err := atomicfile.WriteFile(path, out.Bytes(), 0o666); err != nil {
 		return fmt.Errorf("plots: %w", err)
 	}
 	return nil

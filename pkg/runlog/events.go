@@ -66,7 +66,7 @@ func createEvents(dir string, step int, now func() time.Time) (*eventWriter, err
 	}
 	var f *os.File
 	for {
-		f, err = os.OpenFile(filepath.Join(dir, fmt.Sprintf("%s%010d.kelvin", eventsPrefix, stamp)), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+		f, err = os.OpenFile(filepath.Join(dir, fmt.Sprintf("%s%010d.kelvin", eventsPrefix, stamp)), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
 		if err == nil {
 			break
 		}

@@ -174,7 +174,7 @@ func open(dir string, resume bool, step int, now func() time.Time) (*Writer, err
 	if !resume {
 		flags |= os.O_EXCL
 	}
-	f, err := os.OpenFile(path, flags, 0o644)
+	f, err := os.OpenFile(path, flags, 0o666)
 	if err != nil {
 		return nil, fmt.Errorf("runlog: %w", err)
 	}

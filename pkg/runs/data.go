@@ -5,12 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/shards"
+	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
@@ -197,7 +199,8 @@ func (f folder) keepData(cfg *experiment.Config, wanted func(path string) bool) 
 	return nil
 }
 
-// copyData copies a file or a whole folder, and follows links. The files of a pattern or a list become a folder.
+// copyData copies a file or a whole folder, and follows links. The files of a pattern or a list become a folder. A copy is no more
+// open to others than its original.
 func copyData(from, to string) (err error) {
 	if shards.Scattered(from) {
 		files, err := shards.Files(from, datasets.IsJunk)
@@ -215,7 +218,7 @@ func copyData(from, to string) (err error) {
 		if err != nil {
 			return err
 		}
-		if err := os.MkdirAll(to, 0o755); err != nil {
+		if err := errors.Join(os.MkdirAll(filepath.Dir(to), 0o777), os.MkdirAll(to, info.Mode().Perm()|0o700)); err != nil {
 			return err
 		}
 		for _, e := range entries {
@@ -225,7 +228,7 @@ func copyData(from, to string) (err error) {
 		}
 		return nil
 	}
-	if err := os.MkdirAll(filepath.Dir(to), 0o755); err != nil {
+	if err := os.MkdirAll(filepath.Dir(to), 0o777); err != nil {
 		return err
 	}
 	in, err := os.Open(from)
@@ -233,10 +236,15 @@ func copyData(from, to string) (err error) {
 		return err
 	}
 	defer in.Close()
-	out, err := os.Create(to)
+	if err := os.Remove(to); err != nil && !errors.Is(err, fs.ErrNotExist) { // it would keep its mode
+		return err
+	}
+	out, err := os.OpenFile(to, os.O_WRONLY|os.O_CREATE|os.O_EXCL, info.Mode().Perm()&0o666)
 	if err != nil {
 		return err
 	}
-	_, err = io.Copy(out, in)
+	if err = atomicfile.KeepGroup(out, info); err == nil {
+		_, err = io.Copy(out, in)
+	}
 	return errors.Join(err, out.Close())
 }

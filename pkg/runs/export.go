@@ -76,7 +76,7 @@ func (e Export) Write(dir string) (err error) {
 	if err != nil {
 		return fmt.Errorf("export: %w", err)
 	}
-	if err := atomicfile.Write(f.path(runlog.MetricsFile), 0o644, func(w io.Writer) error {
+	if err := atomicfile.Write(f.path(runlog.MetricsFile), 0o666, func(w io.Writer) error {
 		if e.Metrics == nil {
 			return nil
 		}
@@ -132,7 +132,7 @@ func (f folder) writePast(name string, content []byte) error {
 	if err := os.MkdirAll(f.path(pastModels), 0o777); err != nil {
 		return err
 	}
-	return atomicfile.WriteFile(f.path(pastModels, filepath.Base(name)), content, 0o644)
+	return atomicfile.WriteFile(f.path(pastModels, filepath.Base(name)), content, 0o666)
 }
 
 // writeCutFiles writes the files that depend on a run's last cut: run.json and the model. The model gets the given parameters; if they are

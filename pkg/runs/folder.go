@@ -112,11 +112,11 @@ func (f folder) writeExperiment(cfg *experiment.Config) error {
 		return err
 	}
 	for name, content := range cfg.Files {
-		if err := atomicfile.WriteFile(f.path(name), content, 0o644); err != nil {
+		if err := atomicfile.WriteFile(f.path(name), content, 0o666); err != nil {
 			return err
 		}
 	}
-	return atomicfile.WriteFile(f.path(evaluation.ExperimentFile), text, 0o644)
+	return atomicfile.WriteFile(f.path(evaluation.ExperimentFile), text, 0o666)
 }
 
 // LoadExperiment reads the resolved experiment of a run.

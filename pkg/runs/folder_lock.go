@@ -47,7 +47,7 @@ func createFolder(ctx context.Context, dir string) (_ *newFolder, err error) {
 	if err := f.checkUnused(); err != nil {
 		return nil, err
 	}
-	if err := os.MkdirAll(f.path(cutsFolder), 0o755); err != nil {
+	if err := os.MkdirAll(f.path(cutsFolder), 0o777); err != nil {
 		f.removeEmpty()
 		return nil, fmt.Errorf("output folder: %w", err)
 	}

@@ -54,7 +54,7 @@ func WriteNote(dir string, n dashboard.Note) error {
 	if err != nil {
 		return err
 	}
-	return atomicfile.WriteFile(path, append(text, '\n'), 0o644)
+	return atomicfile.WriteFile(path, append(text, '\n'), 0o666)
 }
 
 // SetNote implements [dashboard.Notebook].

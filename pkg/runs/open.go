@@ -249,7 +249,7 @@ func (r *Run) WriteSamples(path string, s *evaluation.Samples) error {
 
 // WriteArrays writes an npz file. After an error there is no new file.
 func WriteArrays(path string, arrays []datasets.Array) error {
-	return atomicfile.Write(path, 0o644, func(w io.Writer) error { return datasets.WriteNPZ(w, arrays) })
+	return atomicfile.Write(path, 0o666, func(w io.Writer) error { return datasets.WriteNPZ(w, arrays) })
 }
 
 // Figure draws the landscape or samples of the run.
@@ -301,7 +301,7 @@ func SaveFigure(fig *plots.Figure, path, format string) error {
 }
 
 // WriteFile writes a file. After an error there is no new file.
-func WriteFile(path string, data []byte) error { return atomicfile.WriteFile(path, data, 0o644) }
+func WriteFile(path string, data []byte) error { return atomicfile.WriteFile(path, data, 0o666) }
 
 // CheckPoints returns an error if rows cannot be points for the run's model because the number of columns or their names differ.
 func (r *Run) CheckPoints(d *datasets.Dataset) error {

@@ -30,7 +30,7 @@ func (r *run) keepBest() error {
 	if err != nil {
 		return err
 	}
-	if err := os.MkdirAll(r.folder.path(bestFolder), 0o755); err != nil {
+	if err := os.MkdirAll(r.folder.path(bestFolder), 0o777); err != nil {
 		return err
 	}
 	return file.WriteParams(r.folder.stepFile(bestFolder, r.trainer.Step()))
@@ -44,7 +44,7 @@ func (f folder) writeBest(cfg *experiment.Config, params []checkpoint.Tensor) er
 	}
 	loop := training.Loop{Config: cfg, Before: records}
 	loop.Begin()
-	if err := os.MkdirAll(f.path(bestFolder), 0o755); err != nil {
+	if err := os.MkdirAll(f.path(bestFolder), 0o777); err != nil {
 		return err
 	}
 	best, _ := loop.Best()

@@ -132,7 +132,7 @@ func orNone(value string) string {
 
 // enter locks the sweep's folder, since two sweeps there would take each other's trainings for failed ones. leave unlocks it and must be called.
 func (p *Plan) enter() (leave func() error, err error) {
-	if err := os.MkdirAll(p.dir, 0o755); err != nil {
+	if err := os.MkdirAll(p.dir, 0o777); err != nil {
 		return nil, err
 	}
 	lock := filepath.Join(p.dir, lockFile)

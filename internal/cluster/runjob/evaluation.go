@@ -59,14 +59,14 @@ func writeEnding(run *runs.Run, e samplejob.Ending) error {
 	}
 	if e.Halfway != nil {
 		folder := filepath.Join(run.Dir, trajectory.Folder)
-		if err := os.Mkdir(folder, 0o755); err != nil {
+		if err := os.Mkdir(folder, 0o777); err != nil {
 			return err
 		}
-		if err := os.WriteFile(filepath.Join(folder, trajectory.FileName(e.HalfwayStep)), e.Halfway, 0o644); err != nil {
+		if err := os.WriteFile(filepath.Join(folder, trajectory.FileName(e.HalfwayStep)), e.Halfway, 0o666); err != nil {
 			return err
 		}
 	}
-	return os.WriteFile(filepath.Join(run.Dir, runlog.MetricsFile), e.Metrics, 0o644)
+	return os.WriteFile(filepath.Join(run.Dir, runlog.MetricsFile), e.Metrics, 0o666)
 }
 
 // maxSentences keeps a summary well below [ledger.MaxTotals].

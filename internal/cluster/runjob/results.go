@@ -75,7 +75,7 @@ func (r *Results) Write(dir string) error {
 		if name == reportFile {
 			content = bytes.ReplaceAll(content, inReport(r.Folder), inReport(dir))
 		}
-		if err := atomicfile.WriteFile(filepath.Join(dir, filepath.Base(name)), content, 0o644); err != nil {
+		if err := atomicfile.WriteFile(filepath.Join(dir, filepath.Base(name)), content, 0o666); err != nil {
 			return err
 		}
 	}

@@ -138,7 +138,7 @@ func withLadders(dir string, ladders []byte, work func() (Results, error)) (_ Re
 		return work()
 	}
 	path := filepath.Join(dir, sampling.LaddersFile)
-	if err := os.WriteFile(path, ladders, 0o644); err != nil {
+	if err := os.WriteFile(path, ladders, 0o666); err != nil {
 		return Results{}, err
 	}
 	defer func() { err = cmp.Or(err, os.Remove(path)) }()

@@ -129,7 +129,7 @@ func Write(dir string, ev *evaluation.Evaluation, w Weights) error {
 			return err
 		}
 	}
-	if err := atomicfile.WriteFile(filepath.Join(dir, EvaluationFile), text, 0o644); err != nil || w.File != "" {
+	if err := atomicfile.WriteFile(filepath.Join(dir, EvaluationFile), text, 0o666); err != nil || w.File != "" {
 		return err
 	}
 	if err := os.Remove(filepath.Join(dir, OutdatedFile)); !errors.Is(err, fs.ErrNotExist) {
@@ -156,5 +156,5 @@ func Rewind(dir string, step int) error {
 }
 
 func mark(dir, reason string) error {
-	return atomicfile.WriteFile(filepath.Join(dir, OutdatedFile), []byte(reason+"\n"), 0o644)
+	return atomicfile.WriteFile(filepath.Join(dir, OutdatedFile), []byte(reason+"\n"), 0o666)
 }

@@ -1,14 +1,15 @@
 // Package atomicfile writes files that are either complete or do not exist, even if the process is killed: the content is written to a
 // temporary file in the same folder, flushed to the disk, and renamed in one step.
 //
-//	err := atomicfile.WriteFile("run/run.json", data, 0o644)
-//	err = atomicfile.Write("run/samples.npz", 0o644, func(w io.Writer) error {
+//	err := atomicfile.WriteFile("run/run.json", data, 0o666)
+//	err = atomicfile.Write("run/samples.npz", 0o666, func(w io.Writer) error {
 //		_, err := io.Copy(w, samples)
 //		return err
 //	})
 package atomicfile
 
 import (
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
@@ -24,6 +25,8 @@ import (
 const TempPrefix = ".tmp-"
 
 // WriteFile writes data to path. After an error the old file is still at path, and no temporary file is left.
+//
+// The mode is perm without the bits of the umask, and without those that a replaced file lacks.
 func WriteFile(path string, data []byte, perm fs.FileMode) error {
 	return Write(path, perm, func(w io.Writer) error {
 		_, err := w.Write(data)
@@ -33,11 +36,20 @@ func WriteFile(path string, data []byte, perm fs.FileMode) error {
 
 // Write writes what fill writes to path, as WriteFile does; an error of fill leaves path as it was. w is not buffered.
 func Write(path string, perm fs.FileMode, fill func(w io.Writer) error) (err error) {
-	if info, err := os.Stat(path); err == nil && info.IsDir() {
+	old, err := os.Stat(path)
+	switch {
+	case err != nil:
+		old = nil
+	case old.IsDir():
 		return fmt.Errorf("write %s: is a folder, want a file", path)
+	case !old.Mode().IsRegular():
+		return fmt.Errorf("write %s: is a device or a pipe, want a file", path)
+	default:
+		perm &= old.Mode().Perm()
 	}
 	dir := filepath.Dir(path)
-	f, err := os.CreateTemp(dir, TempPrefix+"*")
+	// Unlike os.CreateTemp and Chmod, this lets the system apply the umask.
+	f, err := os.OpenFile(filepath.Join(dir, TempPrefix+rand.Text()), os.O_WRONLY|os.O_CREATE|os.O_EXCL, perm)
 	if err != nil {
 		return fmt.Errorf("write %s: %w", path, cause(err))
 	}
@@ -51,10 +63,12 @@ func Write(path string, perm fs.FileMode, fill func(w io.Writer) error) (err err
 			}
 		}
 	}()
-	if err := fill(f); err != nil {
-		return err
+	if old != nil {
+		if err := KeepGroup(f, old); err != nil {
+			return err
+		}
 	}
-	if err := f.Chmod(perm); err != nil {
+	if err := fill(f); err != nil {
 		return err
 	}
 	if err := f.Sync(); err != nil {

@@ -29,7 +29,7 @@ func TestWriteFileReplacesInOneStep(t *testing.T) {
 	dir := t.TempDir()
 	path := filepath.Join(dir, "run.json")
 	for _, content := range []string{"first", "", "a longer second one"} {
-		if err := WriteFile(path, []byte(content), 0o640); err != nil {
+		if err := WriteFile(path, []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		got, err := os.ReadFile(path)
@@ -38,8 +38,8 @@ func TestWriteFileReplacesInOneStep(t *testing.T) {
 		}
 	}
 	info, err := os.Stat(path)
-	if err != nil || info.Mode().Perm() != 0o640 {
-		t.Errorf("mode %v (%v), want 0640", info.Mode(), err)
+	if err != nil || info.Mode().Perm() != 0o600 {
+		t.Errorf("mode %v (%v), want 0600", info.Mode(), err)
 	}
 	if got := names(t, dir); len(got) != 1 {
 		t.Errorf("folder holds %q, want the file alone", got)
