@@ -5,9 +5,49 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 	"strings"
 	"testing"
 )
+
+func TestEveryCodeSaysWhetherTheResultIsWrong(t *testing.T) {
+	for _, k := range Codes {
+		if !slices.Contains(Results, k.Result) || k.Result.Describe() == "" {
+			t.Errorf("%s has the Result %q, want one of %q", k.Code, k.Result, Results)
+		}
+	}
+}
+
+func TestOnlyWrongResultsAreRefused(t *testing.T) {
+	for _, k := range Codes {
+		f := Warnf(k.Code, "a problem")
+		if err := Refuse(nil, f); errors.Is(err, ErrWrongResult) != (k.Result == Wrong) {
+			t.Errorf("%s, whose result is %s: %v", k.Code, k.Result, err)
+		}
+		if err := errors.Join(Refuse([]string{k.Code}, f), Refuse(nil, f.WarnIf(false))); err != nil {
+			t.Errorf("%s is accepted, or only a note: %v", k.Code, err)
+		}
+	}
+}
+
+func TestARefusalNamesItsKey(t *testing.T) {
+	err := Refuse(nil, Warnf("rounding", "too coarse").With(": ", Say("subtract 5")))
+	for caller, want := range map[Caller]string{
+		{}:                                      "accept: rounding",
+		{Language: Command, Task: Train}:        "accept: rounding",
+		{Language: Command, Task: Resume}:       "--set accept=rounding",
+		{Language: Command, Task: SampleEnergy}: "--accept rounding",
+		{Language: Python, Task: Train}:         `accept="rounding"`,
+		{Language: Python, Task: OwnLoop}:       `accept="rounding"`,
+		{Language: Python, Task: SampleEnergy}:  `accept="rounding"`,
+		{Language: Go, Task: Train}:             `Set: []string{"accept=rounding"}`,
+		{Language: Go, Task: SampleEnergy}:      `kelvin.WithSet("accept=rounding")`,
+	} {
+		if got := caller.Wrap(err).Error(); got != "too coarse: subtract 5; or take the wrong result with "+want {
+			t.Errorf("%+v: %s, want %s", caller, got, want)
+		}
+	}
+}
 
 func TestEachCallerGetsWhatItTakes(t *testing.T) {
 	rungs := Warnf("rungs", "few").With(": ", Set("tempering.rungs", 8).Say("add 6 rungs"))

@@ -74,24 +74,24 @@ var tasks = map[Task]struct {
 	own    map[string]names // in place of those in options
 	others []Task           // that may take what this one lacks
 }{
-	Train: {trainingSections + " out params resume", names{"train FILE {}", "kelvin.train(..., {})", "kelvin.Train with {}"}, trainingNames, []Task{Evaluate}},
-	Resume: {"train.steps train.epochs train.max_time train.patience model.blend data.path resume",
+	Train: {trainingSections + " accept out params resume", names{"train FILE {}", "kelvin.train(..., {})", "kelvin.Train with {}"}, trainingNames, []Task{Evaluate}},
+	Resume: {"train.steps train.epochs train.max_time train.patience model.blend data.path accept resume",
 		names{"resume DIR {}", "kelvin.train(..., resume=True, {})", "kelvin.Train with Options.Resume and {}"}, trainingNames, nil},
 	Evaluate: {"sampler evaluate tempering.rungs tempering.chains scans burn path", names{"evaluate --run DIR --save {}", "run.evaluate(save=True, {})", "Model.Evaluate with Save and {}"},
 		map[string]names{"scans": {"--measure", "measure", "evaluate.measure"}, "burn": {"--scans", "scans", "evaluate.scans"}, "tempering.chains": {"--chains"}}, []Task{Train}},
 	SampleRun: {"sampler tempering.rungs tempering.chains scans burn path", names{"sample --run DIR {}", "run.sample({})", "Model.Sample with {}"},
 		map[string]names{"tempering.rungs": {"--rungs", "rungs"}, "starts": {"--starts", "starts", "WithStarts or WithStartsAtData"}}, []Task{Evaluate, Train}},
-	SampleEnergy:   {"sampler tempering scans burn reference-std time max-calls starts seed", names{"sample --model FILE {}", "kelvin.sample(..., {})", "kelvin.Sample with {}"}, nil, nil},
+	SampleEnergy:   {"sampler tempering scans burn reference-std time max-calls starts seed accept", names{"sample --model FILE {}", "kelvin.sample(..., {})", "kelvin.Sample with {}"}, nil, nil},
 	SampleGiven:    {"sampler tempering scans burn seed", names{"sample --run DIR --given COLUMN=VALUE {}"}, nil, []Task{Train}},
 	SampleFixed:    {"scans burn seed", names{"sample --run DIR --given COLUMN=VALUE {}"}, nil, []Task{Train}},
 	DiagnoseRun:    {"scans burn path", names{"tempering diagnose --run DIR {}"}, diagnosisNames, []Task{SampleRun, Train}},
 	DiagnoseEnergy: {"sampler tempering scans burn reference-std time seed", names{"tempering diagnose --model FILE {}"}, diagnosisNames, []Task{SampleEnergy}},
-	OwnLoop:        {"sampler tempering buffer model backend scans", names{"chains FILE {}"}, nil, []Task{Train}},
+	OwnLoop:        {"sampler tempering buffer model backend scans accept", names{"chains FILE {}"}, map[string]names{AcceptKey: {AcceptKey}}, []Task{Train}},
 	Ask:            {"", names{"COMMAND {}"}, map[string]names{"scans": {"--scans", "scans", "Scans"}, "out": {"", "path", "path"}}, []Task{Evaluate, Train}},
 }
 
 var (
-	trainingNames  = map[string]names{"train.steps": {"", "steps"}, "seed": {"--seed", "seed", "Options.Seed"}, "params": {"--params", "warm_start", "train.params"}}
+	trainingNames  = map[string]names{"train.steps": {"", "steps"}, "seed": {"--seed", "seed", "Options.Seed"}, "params": {"--params", "warm_start", "train.params"}, AcceptKey: {AcceptKey}}
 	diagnosisNames = map[string]names{"scans": {"--scans", "scans"}, "burn": {"--adapt-scans"}}
 )
 
@@ -108,7 +108,7 @@ var flagKeys = map[string]string{"steps": "sampler.steps", "step-size": "sampler
 // options has the settings that are no keys, by their flag. That is also their name on the command line, unless they have another there.
 var options = map[string]names{
 	"scans": {"--min-scans", "scans", "WithScans"}, "min-scans": {"", "scans", "WithScans"}, "samples": {"", "n", "n"}, "seed": {"", "seed", "WithSeed"},
-	"set": {"", "a section", "WithSet"}, "replicas": {"", "replicas", "replicas"}, "backend": {"", "backend.kind", "backend.kind"},
+	"set": {"", "a section", "WithSet"}, "replicas": {"", "replicas", "replicas"}, "backend": {"", "backend.kind", "backend.kind"}, AcceptKey: {"--accept", AcceptKey, AcceptKey},
 	"run": {"", "a trained model", "a trained model"}, "energy": {"", "a built-in energy", "a built-in energy"}, "model": {"", "your own energy", "your own energy"},
 	// trainings
 	"out": {"", "out=...", "Options.Dir"}, "resume": {"", "resume=True", "Options.Resume"},

@@ -14,7 +14,7 @@ import (
 func isKey(name string) bool {
 	section, key, _ := strings.Cut(name, ".")
 	isFile := slices.Contains(strings.Fields("csv json jsonl mlir npy npz onnx parquet safetensors tsv txt yaml"), key)
-	return key != "" && !isFile && slices.Contains(strings.Fields(trainingSections), section)
+	return name == AcceptKey || key != "" && !isFile && slices.Contains(strings.Fields(trainingSections), section)
 }
 
 // findName returns the caller's name for a key or an option; "" if its language lacks that option.

@@ -22,8 +22,8 @@ var keyForm = regexp.MustCompile(`^([a-z0-9_]+(?:\[[0-9]+\])?(?:\.[a-z0-9_]+(?:\
 // asWritten has the keys whose text may be a number without quotes, since columns without names are called 1, 2 and so on.
 var asWritten = map[string]bool{"data.columns": true, "data.categories": true, "data.leave_out": true, "data.missing_values": true, "data.dequantise_columns": true, "data.labels": true, "data.context": true, "model.periodic": true}
 
-// oneOrSeveral is the key whose list may be written as its single name.
-const oneOrSeveral = "data.context"
+// oneOrSeveral has the keys whose list may be written as its single name.
+var oneOrSeveral = map[string]bool{"data.context": true, "accept": true}
 
 // severalPaths has the keys that take a path or a list of paths. A list becomes one text, see [shards.List].
 var severalPaths = map[string]bool{"data.path": true, "data.test_path": true}
@@ -221,7 +221,7 @@ func (d *decoder) value(n *node, v reflect.Value, path string, at Origin) {
 		if at.Flag != "" {
 			n = n.listed(t.Elem().Kind())
 		}
-		if path == oneOrSeveral && (n.kind == plainNode || n.kind == quotedNode) {
+		if oneOrSeveral[path] && (n.kind == plainNode || n.kind == quotedNode) {
 			n = &node{kind: listNode, at: n.at, items: []*node{n}}
 		}
 		if n.kind != listNode {

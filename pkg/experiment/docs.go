@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
@@ -31,8 +32,9 @@ type keyDoc struct {
 // docs describes every key of Config outside `data` and `model`, whose packages describe their own.
 func docs() map[string]keyDoc {
 	return map[string]keyDoc{
-		"name": {text: "name of the run and of its folder", follows: "the file's name"},
-		"seed": {text: "seed of all random numbers: the same seed gives exactly the same results on the same backend", min: 0},
+		"name":   {text: "name of the run and of its folder", follows: "the file's name"},
+		"seed":   {text: "seed of all random numbers: the same seed gives exactly the same results on the same backend", min: 0},
+		"accept": {text: "codes of findings that mean a wrong result, for which the work is not to stop: " + strings.Join(advice.ListWrongCodes(), ", ")},
 
 		"data":         {text: "the data to learn; each dataset has its own keys"},
 		"data.dataset": {text: "a toy distribution, or the format of a file; left out, it is detected from the content of data.path", oneOf: namesOf("data")},

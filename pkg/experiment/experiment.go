@@ -42,6 +42,7 @@ import (
 type Config struct {
 	Name      string                `yaml:"name"`
 	Seed      uint64                `yaml:"seed"`
+	Accept    []string              `yaml:"accept,omitempty"` // codes of findings whose wrong result does not stop the work
 	Data      datasets.Config       `yaml:"data"`
 	Model     models.Config         `yaml:"model"`
 	Loss      losses.Config         `yaml:"loss"`

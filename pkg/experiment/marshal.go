@@ -62,7 +62,7 @@ func (w *writer) config(c *Config) error {
 	for _, key := range keys {
 		f := v.Field(index[key])
 		if f.Kind() != reflect.Struct {
-			if !w.wants(key) {
+			if !w.wants(key) || omitted(v.Type().Field(index[key]), f) && !w.keepsZero(c, key) {
 				continue
 			}
 			if err := w.line("", key, key, f); err != nil {

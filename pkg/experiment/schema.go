@@ -103,6 +103,8 @@ func Schema() ([]byte, error) {
 	}
 	names, _ := data.Properties.Get("context")
 	data.Properties.Set("context", &jsonschema.Schema{Description: names.Description, AnyOf: []*jsonschema.Schema{{Type: "string"}, {Type: "number"}, names}})
+	codes, _ := root.Properties.Get("accept")
+	root.Properties.Set("accept", &jsonschema.Schema{Description: codes.Description, AnyOf: []*jsonschema.Schema{{Type: "string"}, codes}})
 	booleans(root)
 	for section := root.Properties.Oldest(); section != nil; section = section.Next() {
 		if section.Key != "data" && section.Key != "train" { // these two have keys without a default

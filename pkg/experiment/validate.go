@@ -10,6 +10,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
@@ -63,6 +64,9 @@ func (c *Config) Validate() error {
 	}
 	var errs clashes
 	errs.when(!nameForm.MatchString(c.Name), "name: %q, want at most 100 letters, digits, dots, dashes and underscores: it names the run's folder", c.Name)
+	if err := advice.CheckAccepted(c.Accept); err != nil {
+		errs = append(errs, fmt.Errorf("accept: %w", err))
+	}
 	if c.Data.Dataset == "" {
 		errs.when(true, "data.dataset: missing, want one of %s", strings.Join(namesOf("data"), ", "))
 	} else {

@@ -140,10 +140,15 @@ const findingsFile = "findings.md"
 func findingsPage() string {
 	var b strings.Builder
 	b.WriteString(generated + "# Findings\n\nThese are the codes of [verdicts, warnings and advice](../scripting.md#verdicts). A code never changes.\n")
+	b.WriteString("\n| result | what a finding means for it |\n|---|---|\n")
+	for _, result := range advice.Results {
+		fmt.Fprintf(&b, "| %s | %s |\n", result, result.Describe())
+	}
 	for _, subject := range []string{advice.Training, advice.Rows, advice.Model, advice.Chains} {
-		fmt.Fprintf(&b, "\n### About %s\n\n| code | what was found |\n|---|---|\n", subject)
+		fmt.Fprintf(&b, "\n### About %s\n\n| code | what was found | result |\n|---|---|---|\n", subject)
 		for _, code := range advice.ListCodes(subject) {
-			fmt.Fprintf(&b, "| `%s` | %s |\n", code, advice.Lookup(code).Meaning)
+			kind := advice.Lookup(code)
+			fmt.Fprintf(&b, "| `%s` | %s | %s |\n", code, kind.Meaning, kind.Result)
 		}
 	}
 	return b.String()

@@ -178,7 +178,7 @@ func (r *run) startingCut() (cut *checkpoint.Cut, skipped []error, err error) {
 
 // trainingSections have the keys that leave the density of given weights as it is, apart from optimizer.ema, which decides
 // whether the model has the averaged weights.
-var trainingSections = []string{"train", "optimizer", "evaluate", "backend"}
+var trainingSections = []string{"accept", "train", "optimizer", "evaluate", "backend"}
 
 // withdrawEvaluation marks the run's evaluation as outdated if continuing from a step may give its step another model.
 func (r *run) withdrawEvaluation(step int) error {
