@@ -32,7 +32,7 @@ def experiment(batch: int, langevin_steps: int) -> dict[str, Any]:
     """For a folder with energy.onnx and rows.npz. There are as many chains as a batch has rows."""
     return {
         "data": {"dataset": "npz", "path": "rows.npz"},
-        "model": {"kind": "onnx", "path": "energy.onnx", "base": "none"},
+        "model": {"kind": "onnx", "path": "energy.onnx", "frozen": [], "base": "none"},
         "loss": {"kind": "persistent_cd"},
         "sampler": {"kind": "langevin", "steps": langevin_steps, "step_size": STEP_SIZE},
         "tempering": {"rungs": 1, "chains": batch},

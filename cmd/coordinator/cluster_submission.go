@@ -140,6 +140,9 @@ func (s *submission) take(cmd *cobra.Command, cfg *experiment.Config) (err error
 	if err := s.takeLimits(); err != nil {
 		return err
 	}
+	if err := model.CheckFrozenIsStated(cfg); err != nil {
+		return err
+	}
 	s.missing, s.anchored = missingData(cfg), datasets.IsAnchored(cfg.Data.Path)
 	if s.missing == nil && s.Dir != "" {
 		s.missing = missingSideFile(cfg)

@@ -76,6 +76,9 @@ func Submit(ctx context.Context, client *api.Client, rows [][]float64, o kelvin.
 // buildModel builds the model as a training on this machine does. Its experiment has the file of the network.
 func buildModel(ctx context.Context, cfg *experiment.Config, own model.Own) (*model.Model, []runlog.Note, error) {
 	if own.Network == nil {
+		if err := model.CheckFrozenIsStated(cfg); err != nil {
+			return nil, nil, err
+		}
 		m, err := model.BuildWarm(cfg, own, "")
 		if err != nil {
 			return nil, nil, err

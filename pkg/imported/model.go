@@ -31,7 +31,6 @@ type Model struct {
 	params []*tensor // the trained arrays, with their initial values
 	fixed  []*tensor // the other arrays: buffers and frozen parameters
 	inputs []input
-	untold bool // the file does not distinguish parameters from buffers, and none was frozen
 	// nameless has single numbers that the older exporter computed in advance, perhaps from a parameter.
 	nameless []*tensor
 	compute  func(b *builder, in []value, weights map[string]value) []value
@@ -78,9 +77,6 @@ func (m *Model) Fixed() []Param { return listed(m.fixed) }
 
 // Notes tells what was changed or assumed when the file was read, one line each; nil if there is nothing.
 func (m *Model) Notes() (notes []string) {
-	if m.untold && len(m.params) > 0 {
-		notes = append(notes, fmt.Sprintf("its file does not distinguish buffers from parameters, so all are trained: %s; list buffers in model.frozen", some(m.params)))
-	}
 	if len(m.nameless) > 0 {
 		notes = append(notes, fmt.Sprintf("its file has numbers that were computed beforehand and are not trained: %s; use do_constant_folding=False and training=TrainingMode.PRESERVE in the older exporter if they depend on a parameter", some(m.nameless)))
 	}
@@ -109,7 +105,6 @@ func (m *Model) Freeze(names []string) error {
 			}
 		}
 		m.params = slices.DeleteFunc(slices.Clone(m.params), matches)
-		m.untold = false
 	}
 	return nil
 }

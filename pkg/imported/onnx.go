@@ -29,7 +29,7 @@ func ReadONNX(content []byte) (*Model, error) {
 	if err := f.readable(); err != nil {
 		return nil, err
 	}
-	m := &Model{Format: "onnx", untold: len(f.graph.roles) == 0}
+	m := &Model{Format: "onnx"}
 	known := map[string]bool{}
 	for _, t := range f.graph.tensors {
 		if known[t.name] {

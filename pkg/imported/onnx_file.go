@@ -1,6 +1,7 @@
 package imported
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"math"
@@ -19,7 +20,7 @@ import (
 type onnxFile struct {
 	graph     onnxGraph
 	opset     int
-	producer  string
+	byKelvin  bool                        // see [ByKelvin]
 	functions map[[2]string]*onnxFunction // by domain and name
 	declared  []string                    // parameters of the module according to the signature of its graph
 	known     map[string]string           // for these, the role that comments of operations mention: parameter, buffer or constant; empty in a stripped file
@@ -79,13 +80,15 @@ func parseONNX(b []byte) (*onnxFile, error) {
 	err := fields(b, func(field protowire.Number, _ uint64, b []byte) (err error) {
 		switch field {
 		case 2:
-			f.producer = string(b)
+			f.byKelvin = f.byKelvin || string(b) == goProducer
 		case 7:
 			graph = true
 			err = f.graph.parse(b, f, 0)
 		case 8:
 			opsets = true
 			err = opset(b, &f.opset)
+		case 14:
+			f.byKelvin = f.byKelvin || bytes.Contains(b, []byte(exporterKey))
 		case 25:
 			err = f.parseFunction(b)
 		}

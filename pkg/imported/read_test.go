@@ -107,18 +107,19 @@ func TestWeightsOfAnotherPrecisionAreNoted(t *testing.T) {
 	}
 }
 
-// With a file of the older exporter, buffers may be trained: if some are frozen, the user knows about them.
-func TestBuffersThatNobodyTellsAreNoted(t *testing.T) {
-	for name, want := range map[string]bool{"CNNOld": true, "CNN": false} {
-		m, err := ReadONNX(content(t, "python/"+name+".onnx"))
-		if err != nil {
-			t.Fatal(err)
+func TestKelvinsExportersAreKnownByAMarkThatStripRemoves(t *testing.T) {
+	for name, mark := range map[string][]byte{
+		"python/MLP.onnx": field(14, append(field(1, []byte(exporterKey)), field(2, []byte("python"))...)),
+		"jax/MLP.mlir":    []byte(exporterComment + "\n"),
+	} {
+		plain := content(t, name)
+		marked := append(bytes.Clone(plain), mark...)
+		if ByKelvin(plain) || !ByKelvin(marked) {
+			t.Errorf("%s: by Kelvin %t, and with the mark %t", name, ByKelvin(plain), ByKelvin(marked))
 		}
-		if got := strings.Join(m.Notes(), "\n"); strings.Contains(got, "list buffers in model.frozen") != want {
-			t.Errorf("%s: %q", name, got)
-		}
-		if err := m.Freeze([]string{m.Params()[0].Name}); err != nil || m.Notes() != nil {
-			t.Errorf("%s: %v, or still notes: %q", name, err, m.Notes())
+		want, _ := Strip(plain)
+		if got, err := Strip(marked); err != nil || !bytes.Equal(got, want) {
+			t.Errorf("%s: the mark changes the stripped file: %v", name, err)
 		}
 	}
 }

@@ -80,11 +80,11 @@ func ReadStableHLO(content []byte, first []Array) (*Model, error) {
 	return m, nil
 }
 
-// stripHLO removes the Python files and lines that operations come from.
+// stripHLO removes the Python files and lines that operations come from, and the mark of the exporter.
 func stripHLO(content []byte) []byte {
 	var out bytes.Buffer
 	for line := range bytes.Lines(content) {
-		if !bytes.HasPrefix(line, []byte("#loc")) {
+		if !bytes.HasPrefix(line, []byte("#loc")) && !bytes.HasPrefix(line, []byte(exporterComment)) {
 			out.Write(line)
 		}
 	}

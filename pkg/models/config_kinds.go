@@ -276,7 +276,7 @@ func fromFile(dim, base, classes KindParam, more ...KindParam) []KindParam {
 		dim, base,
 		{Key: "path", Doc: "the file, from the folder of the experiment; a run keeps a copy"},
 	}, append(more,
-		KindParam{Key: "frozen", Doc: "parameters that keep their values from the file, by name; encoder.* means all that begin with encoder.", Default: "none"},
+		KindParam{Key: "frozen", Doc: "parameters that keep their values from the file, by name; encoder.* means all that begin with encoder. A file from another exporter than Kelvin's needs this key, with [] for none", Default: "none"},
 		classes, transformParam, boundsParam, periodicParam, subspaceParam, blendParam, normaliseParam,
 		KindParam{Key: "energy", Doc: "own: the file gives the energy; none: it gives a field; dot (or mean), l2: a field f, from which the energy x·f(x, 0) or −½|f(x, 0)|² is computed", Default: "none if the loss learns a field, else own"},
 	)...)

@@ -214,9 +214,9 @@ func builtIn() []Kind {
 		{"field_mlp", "A multilayer perceptron on state and time: a field.", "Wₙ φ(… φ(W₁[x, t] + b₁) …) + bₙ",
 			"Kelvin", append(perceptron(), energy, transformParam, boundsParam), Traits{New: Config.makeFieldMLP, Field: true, Context: true}},
 		{"onnx", "An energy, or a field, that was written in PyTorch and exported to one file.", "that of the file",
-			"torch.onnx.export", fromFile(dim, base, classes), Traits{New: Config.makeFromFile, File: true, Context: true}},
+			"kelvin_model.export", fromFile(dim, base, classes), Traits{New: Config.makeFromFile, File: true, Context: true}},
 		{"jax", "An energy f(params, x), or a field, that was written in JAX and exported to one file, and its first weights in another.", "that of the file",
-			"jax.export", fromFile(dim, base, classes, required("params", "the first weights, a safetensors file under the names of jax.tree_util.keystr")), Traits{New: Config.makeFromFile, File: true, Context: true}},
+			"kelvin_model.export_jax", fromFile(dim, base, classes, required("params", "the first weights, a safetensors file under the names of jax.tree_util.keystr")), Traits{New: Config.makeFromFile, File: true, Context: true}},
 		{"gaussian", "A Gaussian with any covariance.", "½ (x − mean)ᵀ cov⁻¹ (x − mean)", torchEBM + "GaussianModel", []KindParam{
 			dim, required("mean", "mean, one number a coordinate"), required("cov", "covariance, symmetric and positive definite"),
 		}, within(analytic(func(c Config, _ int) (Network, error) { return networkOr(NewGaussianEnergy(c.Mean, c.Cov)) }), func(c Config) int { return len(c.Mean) })},

@@ -99,12 +99,12 @@ model:
 	"model onnx": `
 model:
   kind: onnx
-  path: energy.onnx            # torch.onnx.export(energy, (x,), "energy.onnx", dynamic_shapes=[{0: "batch"}], optimize=False)
+  path: energy.onnx            # kelvin_model.export(energy, x)
 `,
 	"model jax": `
 model:
   kind: jax
-  path: energy.mlir            # jax.export.export(jax.jit(energy))(params, x).mlir_module()
+  path: energy.mlir            # kelvin_model.export_jax(energy, params, x) writes both files
   params: first.safetensors    # the leaves of params, under the names of jax.tree_util.keystr
 `,
 	"model mixture": `

@@ -120,7 +120,7 @@ func families(dir, cifar string) []family {
 			"exact_ot":            aField("loss.coupling=exact_ot"),
 			"sinkhorn":            aField("loss.coupling={kind: sinkhorn, reg: 0.1, iterations: 20}"),
 			"unbalanced_sinkhorn": aField("loss.coupling={kind: unbalanced_sinkhorn, reg_marginal: 2}"),
-			"reflow": aField("model={kind: jax, path: "+recorded+"/Field.mlir, params: "+recorded+"/Field.safetensors}",
+			"reflow": aField("model={kind: jax, path: "+recorded+"/Field.mlir, params: "+recorded+"/Field.safetensors, frozen: []}",
 				"loss.coupling={kind: reflow, steps: 2, teacher: "+recorded+"/Field.safetensors}"),
 			"greedy": aField("loss.coupling=greedy"),
 		}},
@@ -164,7 +164,7 @@ func families(dir, cifar string) []family {
 			"unet":     anEnergy(noise(images, "model={kind: unet, channels: [2, 2], hidden: [4]}")...),
 			"conv":     anEnergy(images, "model={kind: conv, channels: [2, 2]}"),
 			"onnx":     anEnergy(chains, "model={kind: onnx, path: "+testutil.Root()+"/examples/python/energy.onnx}"),
-			"jax":      anEnergy(chains, "model={kind: jax, path: "+recorded+"/MLP.mlir, params: "+recorded+"/MLP.safetensors}"),
+			"jax":      anEnergy(chains, "model={kind: jax, path: "+recorded+"/MLP.mlir, params: "+recorded+"/MLP.safetensors, frozen: []}"),
 			"pairwise": anEnergy(bits, "model={kind: pairwise}", "loss.kind=parallel_tempering_cd", "tempering.rungs=3", "sampler={kind: gibbs, steps: 2}"),
 			"rbm": {
 				{name: " of bits", text: tinyEnergy, sets: []string{bits, rbm, "loss.kind=parallel_tempering_cd", "tempering.rungs=3", "sampler={kind: gibbs, steps: 2}"}},

@@ -137,3 +137,44 @@ backend: {kind: KIND}
 		})
 	}
 }
+
+func TestAFileOfAnotherExporterNeedsItsFrozenWeightsOnlyInANewRun(t *testing.T) {
+	recorded := filepath.Join(testutil.Root(), "pkg", "models", "testdata")
+	for name, keys := range map[string]string{
+		"torch.onnx.export": "kind: onnx, path: " + recorded + "/python/MLP.onnx",
+		"jax.export":        "kind: jax, path: " + recorded + "/jax/MLP.mlir, params: " + recorded + "/jax/MLP.safetensors",
+	} {
+		t.Run(name, func(t *testing.T) {
+			text := `
+data: {dataset: two_moons, samples: 32, test_samples: 0}
+model: {` + keys + `}
+loss: {kind: denoising_score_matching, sigma: 0.1}
+optimizer: {lr: 0.001}
+train: {steps: 1, batch: 8, frames: 0}
+evaluate: {samples: 4, scans: 1, measure: 0, figures: false}
+backend: {kind: KIND}
+`
+			opts := options(filepath.Join(t.TempDir(), "run"))
+			_, err := Train(t.Context(), parse(t, "go", text), opts)
+			if err == nil || !strings.Contains(err.Error(), "model.frozen: []") {
+				t.Fatalf("%v, want a refusal with the way out", err)
+			}
+			if _, err := Train(t.Context(), parse(t, "go", text, "model.frozen=[]"), opts); err != nil {
+				t.Fatal(err)
+			}
+			opts.Resume = true
+			for _, sets := range [][]string{{"train.steps=2"}, {"train.steps=3", "model.frozen=[]"}} {
+				if _, err := Train(t.Context(), parse(t, "go", text, sets...), opts); err != nil {
+					t.Errorf("resume with %q: %v", sets, err)
+				}
+			}
+			stored, err := LoadExperiment(opts.Out)
+			if err == nil {
+				_, err = Train(t.Context(), stored, options(filepath.Join(t.TempDir(), "again")))
+			}
+			if err != nil {
+				t.Errorf("a new run of the stored experiment: %v", err)
+			}
+		})
+	}
+}

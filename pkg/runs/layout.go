@@ -14,6 +14,11 @@ import (
 
 // buildNew builds the model of a new run with its layout. params has its first weights, and may be "".
 func (opts Options) buildNew(ctx context.Context, cfg *experiment.Config, params string) (*evaluation.Parts, error) {
+	if opts.Network == nil {
+		if err := model.CheckFrozenIsStated(cfg); err != nil {
+			return nil, err
+		}
+	}
 	on := layout.Machines{Replicas: opts.Replicas, Cards: opts.countCardsOfProcess(cfg), Speed: opts.LinkSpeed, Allocated: true}
 	m, _, err := layout.Build(ctx, on, func(d model.Division) (*model.Model, error) {
 		own := model.Divided(opts.own(), d)

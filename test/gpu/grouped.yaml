@@ -1,7 +1,7 @@
 # Grouped convolutions, with their second derivatives for the gradient penalty. grouped.py writes the network.
 name: grouped
 data: {dataset: npz, path: ../../examples/data/digits.npz, array: images, divide: 16}
-model: {kind: onnx, path: grouped.onnx}
+model: {kind: onnx, path: grouped.onnx, frozen: []}
 loss: {kind: persistent_cd, gradient_penalty: 0.1}
 sampler: {kind: langevin, steps: 1, step_size: 0.001}
 tempering: {chains: 8}

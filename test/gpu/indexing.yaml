@@ -1,7 +1,7 @@
 # Pairs of particles, message passing and reflected padding. indexing.py writes the network, and compile/main.py the data.
 name: indexing
 data: {dataset: npy, path: particles.npy}
-model: {kind: onnx, path: indexing.onnx}
+model: {kind: onnx, path: indexing.onnx, frozen: []}
 loss: {kind: persistent_cd}
 sampler: {kind: langevin, steps: 1, step_size: 0.001}
 tempering: {chains: 8}

@@ -174,6 +174,6 @@ def export_jax(f: Callable[..., Any], params: Any, example: Any, path: str = "en
             stack.callback(jax.clear_caches)
             text = exported()
     with open(path, "w", encoding="utf-8") as out:
-        out.write(text)
+        out.write(text.rstrip("\n") + "\n// kelvin.exporter\n")  # A file of another exporter must come with model.frozen.
     leaves, _ = jax.tree_util.tree_flatten_with_path(params)
     save_file({jax.tree_util.keystr(key): np.array(leaf, order="C") for key, leaf in leaves}, weights)

@@ -146,6 +146,7 @@ def export(model: Any, example: Any, path: str = "energy.onnx", *, train: bool =
             array.metadata_props["kelvin.names"] = "\n".join(names[name])
     for iteration in iterations:
         graph.append(ir.Node("", "Identity", [graph.inputs[0]], outputs=[ir.Value(name=iteration.mark)]))
+    program.model.metadata_props["kelvin.exporter"] = "python"  # A file of another exporter must come with model.frozen.
     program.save(path, external_data=False)
 
 
