@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import numpy as np
 
-from . import _program
+from . import _findings
 from ._reference import Reference, Values
 
 # Differences below these need no explanation.
@@ -35,7 +35,7 @@ def disagreement(reference: Reference, kelvin: Values, *, rtol: float, far: np.n
     own, returned = reference.at(kelvin.x)
     if not returned.any():
         if np.isfinite(kelvin.energy).any():
-            _program.warn(f"Kelvin's energies were not compared with your function, which raised {reference.error!r}")
+            _findings.warn("not_compared", f"Kelvin's energies were not compared with your function, which raised {reference.error!r}")
         return ""
     lowest = np.minimum(_or_inf(kelvin.energy), _or_inf(own.energy))
     far = far | (lowest > ceiling)

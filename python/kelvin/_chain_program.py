@@ -13,7 +13,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _chain_calls, _data, _experiment, _export_errors, _folders, _live_network, _models, _program
+from . import _chain_calls, _data, _experiment, _export_errors, _findings, _folders, _live_network, _models, _program
 from ._chain_process import ChainProcess
 from ._chain_settings import Settings
 from ._exporter import base_constants, run_files
@@ -37,7 +37,7 @@ class ChainProgram:
         with live.for_export() as model:
             keys = sections.pop("model")
             prepared = _experiment.prepare(
-                given.rows, model, keys, None, None, given.read, None, sections, context=self._contexts, name="chains"
+                given.rows, model, keys, None, None, given.read, None, sections, context=self._contexts, name="chains", own_loop=True
             )
             experiment = files.enter_context(prepared)
         assert experiment.own
@@ -78,11 +78,18 @@ class ChainProgram:
             process.contexts[...] = np.resize(self._contexts[: process.chains], process.contexts.shape)
         process.ask("start", weights=True, contexts=0 if self._contexts is None else process.chains)
         if state and not process.ask("load", path=state):
-            raise ValueError("state: its base does not suit these chains: give them the settings of those that were saved")
-        if kind in ("cpu", "cuda") or "kind" in self._settings.sections["backend"]:
-            return process.warnings
-        text = f"the chains run on {process.backend}, since Kelvin has no backend for the network's device {kind}"
-        return [*process.warnings, f'{text}; to confirm that, pass backend={{"kind": "{process.backend}"}}']
+            raise ValueError(
+                "state: its base does not suit these chains: give them the settings of those that were saved; a ladder of an earlier "
+                'version that named no base had base="gaussian"'
+            )
+        return process.warnings
+
+    def _warn_of_device(self) -> None:
+        """Warns if the chains cannot run on the device of the network."""
+        kind, backend = self._device[0], self._process.backend
+        if kind not in ("cpu", "cuda") and "kind" not in self._settings.sections["backend"]:
+            text = f"the chains run on {backend}, since Kelvin has no backend for the network's device {kind}"
+            _findings.warn("other_device", f'{text}; to confirm that, pass backend={{"kind": "{backend}"}}')
 
     @property
     def _process(self) -> ChainProcess:
@@ -150,6 +157,7 @@ class ChainProgram:
             for text in self._start(self._save()):
                 if text not in said:
                     _program.warn(text)
+            self._warn_of_device()
 
     def _export_again(self) -> None:
         """Continues with a new export of the energy. After an error the chains have the earlier one."""

@@ -11,8 +11,9 @@ from typing import Any
 
 import numpy as np
 
-from . import _data, _loaders, _program
+from . import _data, _findings, _loaders
 
+_KEYS = ("seed", "accept")
 _SECTIONS = ("tempering", "sampler", "buffer", "model", "backend")
 _CHAINS = 128  # as in a training
 _BASE_WIDTH = 2  # in standard deviations of the rows, as in a training
@@ -46,9 +47,11 @@ def of(
 ) -> Settings:
     """Checks the arguments, and adds the defaults."""
     for name, keys in sections.items():
-        if name != "seed" and name not in _SECTIONS:
-            raise TypeError(f"{name}: no argument of Chains, whose loop has the loss and the optimizer: want seed, {', '.join(_SECTIONS)}")
-        if name != "seed" and not isinstance(keys, Mapping):
+        if name not in _KEYS + _SECTIONS:
+            raise TypeError(
+                f"{name}: no argument of Chains, whose loop has the loss and the optimizer: want {', '.join(_KEYS + _SECTIONS)}"
+            )
+        if name in _SECTIONS and not isinstance(keys, Mapping):
             raise TypeError(f"{name}: a {type(keys).__name__}, want a dict with the keys of that section")
     rows, contexts = rows_of(data, read), None if context is None else _data.array(context)
     if contexts is not None and (contexts.shape[:1] != rows.shape[:1] or contexts.dtype.kind not in "biuf"):
@@ -97,8 +100,11 @@ def _set_short_run(sections: dict[str, dict[str, Any]], rows: np.ndarray) -> lis
 def _set_base(sections: dict[str, dict[str, Any]], base: str | None, discrete: bool) -> None:
     """Turns the argument base into the key model.base."""
     model, sampler = sections["model"], sections["sampler"]
-    if base is None:
+    if base is None and "base" in model:
         return
+    if base is None:  # The loop's loss takes exp(-network) for the model. Only a ladder from a reference needs the wall.
+        tempering = sections["tempering"]
+        base = "flat" if tempering.get("rungs") != 1 and tempering.get("path", "linear") == "linear" else "none"
     if base not in _BASES:
         raise ValueError(f"base: {base!r}, want 'flat' to sample exp(-energy), or one of {', '.join(map(repr, _BASES[1:]))}")
     if model.get("base", base) != base:
@@ -124,9 +130,9 @@ def _complete(sections: dict[str, dict[str, Any]], replicas: int | None, conditi
         if buffer.keys() & {"size", "reinit"}:
             raise ValueError("buffer: its states would lose their contexts: keep both in your loop, and give them as starts= and context=")
         # The contexts of later steps need not resemble these, so nothing is fitted to them unless the user asks for it.
-        if model.setdefault("base", "gaussian" if has_ladder else "none") in _BASES and has_reference:
+        if model["base"] in _BASES and has_reference:
             tempering.setdefault("reference", "gaussian")
-    elif has_reference and model.get("base") != "none":
+    elif has_reference and model["base"] != "none":
         # A training narrows it for few rows and many steps, which are unknown here. On a flat base, a narrow one misses spurious modes.
         tempering.setdefault("reference_scale", _BASE_WIDTH)
     if not has_ladder and not short_run and buffer.setdefault("reinit", 0) == 0 and not conditional:
@@ -155,7 +161,9 @@ def _divide(tempering: dict[str, Any], chains: int, stored: int, replicas: int) 
         return
     split = tempering.setdefault("split", max(n for n in range(1, _SHARDS + 1) if math.gcd(chains, stored) % n == 0))
     if split < replicas:
-        _program.warn(f"replicas: {replicas}, but only {split} of them have a shard: use a divisor of the chains as tempering.split")
+        _findings.warn(
+            "idle_replicas", f"replicas: {replicas}, but only {split} of them have a shard: use a divisor of the chains as tempering.split"
+        )
 
 
 def write_test(test: Any, context: Any, conditional: bool, folder: str) -> str:

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from . import _chain_check, _chain_settings, _chain_variables, _checks, _comparison, _data, _experiment, _live_network, _program
+from . import _chain_check, _chain_settings, _chain_variables, _checks, _comparison, _data, _experiment, _findings, _live_network, _program
 from ._chain_calls import first_line
 from ._chain_check import Batch
 from ._chain_process import ChainProcess
@@ -39,7 +39,7 @@ class _Comparison(NamedTuple):
 class Chains(ChainProgram):
     """Persistent chains on a ladder of temperatures, which follow an energy while your own loop trains it.
 
-        chains = kelvin.Chains(net, rows, base="flat")
+        chains = kelvin.Chains(net, rows)
         for batch in loader:
             negatives = chains.step()
             loss = net(batch).mean() - net(negatives).mean()
@@ -49,10 +49,10 @@ class Chains(ChainProgram):
         DistributedDataParallel each rank gets other chains; give all of them the same data, so that their bases agree.
     data: rows [n, ...] as the network gets them, or a Dataset or a DataLoader of PyTorch. They set the base and the scales of the steps,
         and are the training rows of `to_run`. For a latent prior they are draws of its base.
-    base: with "flat" the chains sample p(x) ∝ exp(-network(x)). A wall beyond the rows keeps real states from escaping, unless the
-        sampler has bounds or is Langevin's on one rung; "none" never has one. With "gaussian", or "sites" for bits and categories, they
-        sample exp(-network(x)) q(x) for a fixed q around the rows, which drops out of such a loss; `energy` includes it. Without the
-        argument a ladder has that q, and there is a warning.
+    base: by default the chains sample p(x) ∝ exp(-network(x)). With "flat", the default of a ladder, a wall beyond the rows keeps real states
+        from escaping, unless the sampler has bounds or is Langevin's on one rung; "none", the default of one rung and of the path power,
+        never has one. With "gaussian", or "sites" for bits and categories, they sample exp(-network(x)) q(x) for a fixed q around the
+        rows, which drops out of such a loss; the model is then `energy`, and not the network alone.
     short_run: True gives the short Langevin chains from a replay buffer with which energies of images are usually trained, in place of the
         ladder. Their negatives are no samples of the model, and your loss should penalise squared energies, as the recipe's does with the
         weight 0.1. The keys of `sampler` and `buffer` change it.
@@ -62,6 +62,7 @@ class Chains(ChainProgram):
     replicas: the number of processes that share the chains. The negatives are the same for every number, and differ from those without one.
     sections: `tempering`, `sampler`, `buffer`, `model` and `backend` with the keys of their reference, and `seed`. A step returns
         tempering={"chains": 128} negatives. tempering={"rungs": 1} gives plain chains. The default of backend.precision is float32.
+        accept takes the reason of a KelvinError about a wrong result, or a list of them, and turns it into a warning.
 
     A separate program computes the chains, on the network's GPU or on that of the rank. It ends with `close`, at the end of a with
     statement, when this object is collected, or with Python. After a KeyboardInterrupt the chains can go on. One thread may use them at a
@@ -83,8 +84,10 @@ class Chains(ChainProgram):
         super().__init__(_chain_settings.of(data, context, base, short_run, read or {}, sections, replicas))
         self._dormant: dict[str, Any] | None = None  # the energy and the state of a copy that has not been used yet
         try:
-            for text in [*self._open(network), *self._advice(base, sections)]:
+            for text in self._open(network):
                 _program.warn(text)
+            self._warn_of_device()
+            self._check_choices(sections)
         except BaseException:
             self.close()
             raise
@@ -102,31 +105,21 @@ class Chains(ChainProgram):
         self._schedule.watch(self._network.variables())
         return warnings
 
-    def _advice(self, base: str | None, sections: Mapping[str, Any]) -> list[str]:
-        """The warnings about defaults that the user may not expect."""
-        advice, real = [], self._kind == "real"
-        if base is None and "base" not in sections.get("model", {}) and self._constants.keys() & {"mean", "site_logs"}:
-            q, name = ("a Gaussian around the rows", "gaussian") if real else ("the frequencies of the rows' sites", "sites")
-            advice.append(
-                f'base: not given, so the chains sample exp(-energy) times {q}, and your network alone is not the model: pass base="flat" '
-                f'to sample exp(-energy), or base="{name}" to keep this model, whose whole energy is chains.energy'
-            )
-        if (
-            real
-            and "rungs" not in sections.get("tempering", {})
-            and self._process.rungs > 1
-            and _chain_settings.are_images(self._settings.rows)
-        ):
-            advice.append(
+    def _check_choices(self, sections: Mapping[str, Any]) -> None:
+        """Refuses defaults and modes with which the negatives would not be those of the user's model."""
+        has_default_ladder = "rungs" not in sections.get("tempering", {}) and self._process.rungs > 1
+        if self._kind == "real" and has_default_ladder and _chain_settings.are_images(self._settings.rows):
+            raise ValueError(
                 "data: they seem to be images, on which this ladder rarely mixes and gives noise: pass short_run=True for the usual short "
                 'Langevin chains, or use kelvin.train, whose ladder has noise levels; tempering={"rungs": 6} keeps this one'
             )
         if isinstance(self._network, _live_network.Jax) and self._network.uses_batch_statistics:
-            advice.append(
+            _findings.refuse(
+                "wrong_energy",
                 "network: its batch norm is in training mode, and the chains use the running statistics, since an energy must depend on "
-                "its state alone: use layer or group norm, or put it in eval mode"
+                "its state alone: use layer or group norm, or put it in eval mode",
+                sections,
             )
-        return advice
 
     @property
     def _process(self) -> ChainProcess:
@@ -168,8 +161,9 @@ class Chains(ChainProgram):
         New starts and contexts break the equilibrium until the ladder has renewed the states, see `diagnose`.
 
         Every 50 steps, and more often at first, it checks the chains against your function. If that has changed, as by a new temperature,
-        it is exported again. There is a KelvinWarning if it cannot be followed, if it computes something else in training mode, if its
-        sign seems wrong, and if the chains escape. The check changes neither buffers nor random streams.
+        it is exported again. It raises KelvinError with the reason "wrong_energy" if the function cannot be followed or computes something
+        else in training mode, and with "wrong_sign" if your updates raise the energy of the rows. There is a KelvinWarning if the chains
+        escape. The check changes neither buffers nor random streams.
 
         It raises KelvinError with the code "diverged" for weights that are not finite, and ValueError if their shapes have changed. The
         chains are then as they were.
@@ -222,13 +216,17 @@ class Chains(ChainProgram):
         return self._network.xp.concatenate(parts)[:n]
 
     def register_scheduler(self, name: str, scheduler: Any) -> None:
-        """The method by which TorchEBM's Energy Matching sets the temperature of its sampler. It warns that the chains keep theirs."""
+        """The method by which TorchEBM's Energy Matching sets the temperature of its sampler. The chains keep theirs, so it raises
+        KelvinError unless they accept "fixed_temperature"."""
         self._wake()
-        self._warn_once(
-            "scheduler",
-            f"the loss schedules the {name} of its sampler, and the chains do not follow that: they sample exp(-energy), so give them "
-            "lambda x: model(x) / epsilon_max",
-        )
+        if "scheduler" not in self._said:
+            _findings.refuse(
+                "fixed_temperature",
+                f"the loss schedules the {name} of its sampler, and the chains do not follow that: they sample exp(-energy), so give them "
+                "lambda x: model(x) / epsilon_max, or use kelvin.train with the loss energy_matching",
+                self._settings.sections,
+            )
+            self._said.add("scheduler")
 
     def states(self) -> Any:
         """A copy of the states on all rungs, [rungs, chains, ...], from the hottest rung on. The last rung has the last negatives."""
@@ -318,13 +316,15 @@ class Chains(ChainProgram):
         if at_wall := self._wall.describe_last_steps():
             found["warnings"].append(at_wall)
         if _checks.fails(found):
-            _program.warn("; also: ".join([f"the negatives may not be samples of the model: {found['verdict']}", *found["warnings"]]))
+            _findings.warn(
+                "not_mixed", "; also: ".join([f"the negatives may not be samples of the model: {found['verdict']}", *found["warnings"]])
+            )
         else:
             _checks.of_mixed(found, "the negatives")
         return found
 
     def _check(self) -> None:
-        """Follows the energy, and warns of what is wrong with the negatives of the last step."""
+        """Follows the energy, and says what is wrong with the negatives of the last step."""
         if "unchecked" in self._said:
             self._schedule.checked(in_doubt=False)
             return
@@ -333,23 +333,25 @@ class Chains(ChainProgram):
         except (_program.KelvinError, Warning):
             raise
         except Exception as error:
-            self._warn_once("unchecked", f"the chains are no longer checked against your function, whose call fails: {first_line(error)}")
+            self._said.add("unchecked")
+            _findings.warn("not_compared", f"the chains are no longer checked against your function, whose call fails: {first_line(error)}")
             return
-        found = {"mode": f"Kelvin {_disagreement(comparison._replace(of_export=0))}" if comparison.of_mode else ""}
-        found["sign"] = self._sign.observe(comparison.negatives, comparison.energies, comparison.others)
+        step, sections = f"step {self._schedule.step}", self._settings.sections
+        if comparison.of_mode and "mode" not in self._said:
+            _findings.refuse("wrong_energy", f"{step}: Kelvin {_disagreement(comparison._replace(of_export=0))}", sections)
+            self._said.add("mode")
+        if (sign := self._sign.observe(comparison.negatives, comparison.energies, comparison.others)) and "sign" not in self._said:
+            _findings.refuse("wrong_sign", f"{step}: {sign}", sections)
+            self._said.add("sign")
+        escape = ""
         if self._escape:
             wall = self._constants.get("flat")
             self._wall.add(comparison.negatives.states, wall)  # A step that returns only some chains adds nothing.
-            found["escape"] = self._wall.observe(self._schedule.step) or self._escape.observe(comparison.negatives.states, wall)
+            escape = self._wall.observe(self._schedule.step) or self._escape.observe(comparison.negatives.states, wall)
         self._schedule.checked(in_doubt=self._sign.in_doubt and "sign" not in self._said)
-        for topic, text in found.items():
-            if text:
-                self._warn_once(topic, f"step {self._schedule.step}: {text}")
-
-    def _warn_once(self, topic: str, text: str) -> None:
-        if topic not in self._said:
-            self._said.add(topic)
-            _program.warn(text)
+        if escape and "escape" not in self._said:
+            self._said.add("escape")
+            _findings.warn("chains_astray", f"{step}: {escape}")
 
     def _compare(self, others: Sequence[Batch] = ()) -> _Comparison:
         """Evaluates the user's function at the negatives and at other states. The present weights must be in the shared memory."""
@@ -384,10 +386,12 @@ class Chains(ChainProgram):
             comparison, cause = self._compare(self._sign.batches() if others else ()), "a new export does not cure that"
         step = f"step {self._schedule.step}"
         if comparison.of_export:
-            self._warn_once("stale", f"{step}: Kelvin {_disagreement(comparison)}; {cause}")
-        elif self._exports > _QUIET_EXPORTS:
-            self._warn_once(
-                "exports",
+            _findings.refuse("wrong_energy", f"{step}: Kelvin {_disagreement(comparison)}; {cause}", self._settings.sections)
+            self._said.add("stale")
+        elif self._exports > _QUIET_EXPORTS and "exports" not in self._said:
+            self._said.add("exports")
+            _findings.warn(
+                "late_export",
                 f"{step}: the energy keeps changing in other things than its weights, which the chains follow up to "
                 f"{_chain_check.INTERVAL} steps late, and each time by a slow export: {_KEEP_IN_ARRAYS}",
             )
@@ -406,9 +410,9 @@ class Chains(ChainProgram):
         value, error = np.array([one["numbers"] for one in found], float).T
         if doubts := [one["doubt"] for one in found if one["doubt"]]:
             share = "" if self._contexts is None else f" for {len(doubts)} of {len(found)} contexts"
-            _program.warn(f"log Z is not reliable{share}: {doubts[0]}")
+            _findings.warn("log_z", f"log Z is not reliable{share}: {doubts[0]}")
         if at_wall := self._wall.describe(np.array([one["beyond_wall"] for one in found]), max(one["samples"] for one in found)):
-            _program.warn(f"log Z includes the wall: {at_wall}")
+            _findings.warn("log_z", f"log Z includes the wall: {at_wall}")
         return (float(value[0]), float(error[0])) if self._contexts is None else (value, error)
 
     def state_dict(self) -> dict[str, Any]:
@@ -460,7 +464,8 @@ class Chains(ChainProgram):
             keys["data.test_path"] = _chain_settings.write_test(test, test_context, self._contexts is not None, temporary)
         sets = [f"{key}={json.dumps(value, default=_experiment.plain)}" for key, value in keys.items()]
         self._with_weights(params)
-        disagreement = _disagreement(self._followed())
+        if disagreement := _disagreement(self._followed()):
+            _findings.refuse("wrong_energy", f"Kelvin {disagreement}", self._settings.sections)
         with contextlib.ExitStack() as stack:
             if inputs := self._network.inputs:  # a run would take them for trained weights
                 self._restart([])

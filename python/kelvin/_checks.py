@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Container
 from typing import Any
 
-from ._program import warn
+from . import _findings, _program
 
 
 def fails(found: dict[str, Any], prefix: str = "") -> bool:
@@ -24,13 +24,13 @@ def of_mixed(found: dict[str, Any], subject: str) -> None:
     else:  # earlier versions have stored only the words
         doubted = verdict.startswith("mixes, with")
     if others or doubted:
-        warn("; also: ".join([f"{subject} may not be reliable: {verdict}", *others]))
+        _findings.warn("not_mixed", "; also: ".join([f"{subject} may not be reliable: {verdict}", *others]))
 
 
 def sampling(found: dict[str, Any]) -> None:
     """Warns unless the chains of `coordinator sample` have mixed without a warning."""
     if fails(found):
-        warn("; ".join([f"the samples are not reliable: {found['verdict']}", *found.get("warnings", [])]))
+        _findings.warn("not_mixed", "; ".join([f"the samples are not reliable: {found['verdict']}", *found.get("warnings", [])]))
     else:
         of_mixed(found, "the samples")
 
@@ -38,7 +38,7 @@ def sampling(found: dict[str, Any]) -> None:
 def ladder(found: dict[str, Any]) -> None:
     """Warns unless the ladder of `coordinator tempering diagnose` has mixed without a warning."""
     if fails(found):
-        warn(f"the ladder is not reliable: {found['verdict']}")
+        _findings.warn("not_mixed", f"the ladder is not reliable: {found['verdict']}")
     else:
         of_mixed(found, "the ladder")
 
@@ -46,14 +46,14 @@ def ladder(found: dict[str, Any]) -> None:
 def unseen(summary: dict[str, Any]) -> None:
     """Warns of categories that no training row has, in the rows of `coordinator energies` or `fill`."""
     for note in summary.get("unseen", []):
-        warn(note)
+        _program.warn(note)
 
 
 def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
     """Warns of what an evaluation has found. warned has the codes of the warnings during the training, which are not repeated."""
     for warning in evaluation.get("diagnosis", {}).get("warnings", []):
         if text := warning.get("reminder" if warning["code"] in warned else "text"):
-            warn(text)
+            _program.warn(text)
     if "not_mixed" in evaluation.get("cause", {}).get("folded", []):
         return
     # Where each discrete sample has its own chain, no length gives them an R̂: the ladder judges the mixing.
@@ -61,5 +61,5 @@ def training(evaluation: dict[str, Any], warned: Container[str]) -> None:
     prefixes = [""] if single else ["", "samples_"]
     for prefix in prefixes:
         if fails(evaluation, prefix):
-            warn(f"the evaluation is not reliable: {evaluation[f'{prefix}verdict']}")
+            _findings.warn("not_mixed", f"the evaluation is not reliable: {evaluation[f'{prefix}verdict']}")
             return  # The report has both verdicts.

@@ -14,7 +14,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _agreement, _folders, _program, _report, _sites
+from . import _agreement, _findings, _folders, _program, _report, _sites
 from ._reference import Reference, Values
 from ._samples import Samples
 
@@ -70,7 +70,9 @@ def of_sites(model: _sites.Model, samples: Samples) -> str:
     except _sites.OtherSitesError as error:
         return f"{VERDICT}: {error}; do: report a bug"
     except Exception as error:  # these samplers refuse some models that have a density
-        _program.warn(f"Kelvin's energies were not compared with those of {model.reference}: {type(error).__name__}: {error}")
+        _findings.warn(
+            "not_compared", f"Kelvin's energies were not compared with those of {model.reference}: {type(error).__name__}: {error}"
+        )
         return ""
     rtol = _TAPE_RTOL["float64"] if model.float64 and x.dtype == "float64" else _BACKEND_RTOL
     differs = ~(np.abs(energy - own) <= _SITES_ATOL + rtol * np.abs(energy))
@@ -182,7 +184,7 @@ def _on_backends(reference: Reference, states: np.ndarray, where: str, flags: li
     try:
         engines = evaluate(reference.keys, reference.with_contexts(x).astype("float32"), [*flags, *reference.flags])
     except _program.KelvinError as error:
-        _program.warn(f"Kelvin's energies were not compared with your function: {error}")
+        _findings.warn("not_compared", f"Kelvin's energies were not compared with your function: {error}")
         return ""
     for engine, values in engines.items():
         broken = np.flatnonzero(~np.isfinite(values.energy) | ~np.isfinite(values.gradient).all(1))

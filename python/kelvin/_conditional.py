@@ -13,7 +13,7 @@ from typing import Any, Protocol
 
 import numpy as np
 
-from . import _checks, _comparison, _data, _folders, _frames, _program
+from . import _checks, _comparison, _data, _findings, _folders, _frames, _program
 from ._samples import Samples
 
 
@@ -208,7 +208,7 @@ def _unreliable(run: Run, summary: dict[str, Any], notes: np.ndarray) -> tuple[d
     if disagreement := _comparison.recorded(run.folder):
         rows, verdict = dict.fromkeys(range(len(notes)), disagreement), f"not reliable: Kelvin {disagreement}"
     if rows:
-        _program.warn(f"the answers are {verdict}")
+        _findings.warn("not_mixed", f"the answers are {verdict}")
     return rows, verdict
 
 
@@ -269,4 +269,4 @@ def log_prob(run: Run, found: dict[str, Any]) -> LogProb:
 def warn_of_exceptions(evaluation: dict[str, Any]) -> None:
     """Warns of the few contexts that do not mix, in the evaluation of a model that mixes on the whole."""
     if evaluation.get("status") == "mixes" and evaluation.get("contexts", {}).get("unreliable"):
-        _program.warn(f"the model {evaluation['verdict']}")
+        _findings.warn("not_mixed", f"the model {evaluation['verdict']}")

@@ -13,7 +13,7 @@ from sklearn.base import BaseEstimator, DensityMixin
 from sklearn.utils import check_random_state
 from sklearn.utils.validation import check_is_fitted
 
-from . import _data, _frames, _program
+from . import _data, _findings, _frames
 from ._work import train
 
 try:
@@ -70,7 +70,7 @@ class EnergyDensity(DensityMixin, BaseEstimator):
         check_is_fitted(self)
         log_prob, doubt = self.run_._log_prob(self._validated(X, reset=False), despite_doubt=True)
         if doubt:
-            _program.warn(f"the level of score_samples is not reliable: {doubt}")
+            _findings.warn("log_z", f"the level of score_samples is not reliable: {doubt}")
         return np.asarray(log_prob, "float64")
 
     def score(self, X: Any, y: Any = None) -> float:

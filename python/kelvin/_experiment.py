@@ -13,7 +13,7 @@ import pathlib
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from . import _context_data, _data, _folders, _frames, _inputs, _loaders, _models, _program, _row_weights, _terms, _warm_start, _weights
+from . import _context_data, _data, _findings, _folders, _frames, _inputs, _loaders, _models, _row_weights, _terms, _warm_start, _weights
 from ._exporter import run_files
 from ._own_model import OwnModel
 from ._run import Run
@@ -47,9 +47,10 @@ def prepare(
     weights: Any = None,
     name: str,
     resumed: str | None = None,
+    own_loop: bool = False,
 ) -> Iterator[Experiment]:
     """Writes the experiment for the arguments of `train`; its files exist until the context ends. resumed is the folder of a run that
-    continues, whose schema is kept."""
+    continues, whose schema is kept. own_loop says that the user's library computes the gradients for the weights."""
     sections = dict(sections)
     model, sections["model"] = _network_and_keys(model, network)
     built_in = model is None
@@ -81,7 +82,7 @@ def prepare(
         earlier = None if earlier_run is None else stack.enter_context(_weights.in_use(earlier_run, named=True))
         if "loss" in sections:
             sections["loss"] = _with_teacher_in_use(sections["loss"], stack)
-        experiment = {"name": name, **sections}
+        experiment = {"name": name, **_findings.for_program(sections)}
         read, own, origin = dict(read or {}), None, None if earlier is None else _warm_start.Origin.read(earlier, earlier_run)
         schema: _frames.Schema = {}
         contexts = None
@@ -120,7 +121,7 @@ def prepare(
             experiment["data"] = {**_data.keys(data, labels, inputs, as_table=as_table, repeats=repeats, weights=weights), **read}
         if own:
             inherited = origin.model_keys(sections) if origin and not own.inputs.field else {}
-            experiment["model"] = {**own.before_training(), **inherited, **sections["model"]}
+            experiment["model"] = {**own.before_training(own_loop), **inherited, **sections["model"]}
             if isinstance(frozen := experiment["model"].get("frozen"), (list, tuple)):
                 experiment["model"]["frozen"] = _models.resolve_frozen(model, frozen)
         if not experiment["model"]:
@@ -177,8 +178,7 @@ def _read_loader(loader: Any, labels: Any, context: Any, seed: int, resumed: str
         return rows, classes if labels is None else labels, context, None
     rows, classes, repeats = _loaders.read_once(loader, seed)
     if repeats is not None and (_data.is_frame(context) or hasattr(context, "to_frame")):
-        _program.warn("data: the sampler's weights are not used, since the context is a data frame: give the context as an array")
-        repeats = None
+        raise TypeError("context: a data frame, beside which the weights of the loader's sampler would be lost: give it as an array")
     if repeats is not None:
         labels, context = _loaders.once_each(labels, repeats), _loaders.once_each(context, repeats)
     return rows, classes if labels is None else labels, context, repeats

@@ -12,7 +12,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _data, _folders, _frames, _program
+from . import _data, _findings, _folders, _frames, _program
 
 _NAMED_STARTS = ("data", "reference", "subfamilies")
 
@@ -60,7 +60,7 @@ def mutants(run: str, table: Any, **options: Any) -> Mutants:
     names, (score, independent, note) = columns[said["mutant_column"] - 1], columns[-3:]
     if missing := said["mutants"] - said["scored"]:
         first = next(i for i, why in enumerate(note) if why)
-        _program.warn(f"{missing} of {said['mutants']} mutants have no score; {names[first]}: {note[first]}")
+        _findings.warn("no_score", f"{missing} of {said['mutants']} mutants have no score; {names[first]}: {note[first]}")
     spearman = {row.pop("measured"): row for row in said["spearman"]}
     return Mutants(names, np.array(score, float), np.array(independent, float), note, spearman, said["reference"], said["notes"])
 

@@ -21,7 +21,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _program, _times
+from . import _findings, _program, _times
 
 RUN_FILE = "frame.json"  # in a run's folder, with the fields of each Column
 
@@ -171,7 +171,7 @@ def training_keys(frame: Any, schema: Schema, read: dict[str, Any], folder: str,
     keys = {**read, "dataset": dataset, "path": write(frame, schema, folder, dataset)}
     empty = [name for name in taken if schema[name].kind == "empty"]
     if empty and not read.get("columns"):
-        _program.warn(f"data: columns without any value are left out: {', '.join(empty)}")
+        _findings.warn("empty_columns", f"data: columns without any value are left out: {', '.join(empty)}")
         keys["leave_out"] = [*_names(read.get("leave_out")), *empty]
     if read.get("states", "real") != "real" or read.get("categories") == []:
         return keys

@@ -12,7 +12,7 @@ from unittest import mock
 
 import numpy as np
 
-from . import _black_box, _models, _pools, _program
+from . import _black_box, _models, _pools
 from ._reference import jax_x64, torch_context
 
 MAX_LOOP_ITERATIONS = 1000
@@ -168,14 +168,14 @@ class Evaluator:
             )
 
     def _check_gradient(self, x: np.ndarray) -> None:
-        """Warns if a function's own gradient is not that of its energy at both of two states. The search for modes relies on it."""
+        """Refuses a function whose own gradient is not that of its energy at both of two states. The search for modes relies on it."""
         step = _SLOPE_STEP * self._scale * np.random.default_rng(0).normal(size=x.shape)
         (above, slope_above), (below, slope_below) = self(x + step), self(x - step)
         rise, promised = above - below, ((slope_above + slope_below) * step).sum(1)
         if (np.abs(rise - promised) > _SLOPE_RTOL * np.maximum(np.abs(rise), np.abs(promised))).all():
-            _program.warn(
+            raise ValueError(
                 f"gradient: near {x[0].tolist()} it promises that the energy rises by {promised[0]:.3g}, and it rises by {rise[0]:.3g}: "
-                "return the gradient of the energy, which is minus that of the log density"
+                "return the gradient of the energy, which is minus that of the log density, or sample the energy alone with gradient=False"
             )
 
     def _in_numpy(self, function: _black_box.Plain, pool: Any) -> Evaluate:

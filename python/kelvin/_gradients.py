@@ -13,7 +13,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _causes, _comparison, _folders, _models, _program
+from . import _causes, _comparison, _findings, _folders, _models, _program
 from ._autodiff import Jax, Result, Torch, Weights
 from ._exporter import jax_modules
 from ._step import NETWORK, SCORE, Batch, Objective, Step
@@ -80,19 +80,20 @@ def _compare(library: Torch | Jax, weights: Weights, batch: Batch, keys: dict[st
     try:
         of_kelvin = _in_kelvin(library.step, weights, batch, keys, terms, backend)
     except _program.KelvinError as error:
-        _program.warn(f"Kelvin's gradients for the weights were not compared with your function: {error}")
+        _findings.warn("not_compared", f"Kelvin's gradients for the weights were not compared with your function: {error}")
         return ""
     for objective in library.step.objectives:
         try:
             own = library.evaluate(objective, weights, batch)
         except Exception as error:
             if objective.name != SCORE:  # PyTorch lacks the second derivatives of some operations
-                _program.warn(f"Kelvin's gradients for {objective.title} were not compared with your function, which raised {error!r}")
+                _findings.warn(
+                    "not_compared", f"Kelvin's gradients for {objective.title} were not compared with your function, which raised {error!r}"
+                )
             continue
         if not own.gradients and objective.name != SCORE and where == _comparison.INITIAL:
-            _program.warn(
-                f"{objective.title} gives no parameter a gradient, so it trains none: look for torch.no_grad() and detach() in it"
-            )
+            text = f"{objective.title} gives no parameter a gradient, so it trains none: look for torch.no_grad() and detach() in it"
+            _findings.refuse("no_gradient", text, library.step.sections)
         kelvin = _tied(of_kelvin[objective.name], weights)
         if differing := _differing(library, objective, weights, batch, own, kelvin):
             cause = _causes.likely(library, objective, weights, batch, set(differing) - {_VALUE}, _VALUE in differing)

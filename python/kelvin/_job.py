@@ -14,7 +14,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _callback, _checks, _comparison, _experiment, _frames, _program
+from . import _callback, _checks, _comparison, _experiment, _findings, _frames, _program
 from ._connection import Connection
 from ._own_model import OwnModel
 from ._progress import Progress
@@ -129,7 +129,9 @@ class Job:
         if os.path.exists(run._path("evaluation.json")):
             _checks.training(run._checked_evaluation()[0], ())
         else:
-            _program.warn(f"{folder}: the job has no evaluation, and none could be made here: run.evaluate(save=True) says why")
+            _findings.warn(
+                "no_evaluation", f"{folder}: the job has no evaluation, and none could be made here: run.evaluate(save=True) says why"
+            )
         return run
 
     def _follow(self, timeout: float, shown: Progress) -> Status:
@@ -185,7 +187,10 @@ class Job:
             number += 1
             folder = f"{first}-{number}"
         if self._out not in (None, folder):
-            _program.warn(f"{self._out} has the result from before job {self.name} was extended, so that of step {step} is in {folder}")
+            _findings.warn(
+                "other_folder",
+                f"{self._out} has the result from before job {self.name} was extended, so that of step {step} is in {folder}",
+            )
         return folder
 
     def export(self, out: str | os.PathLike[str]) -> Run:

@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from . import _program
+from . import _findings
 from ._server import Evaluate
 
 _MAX_BYTES = 256 << 20  # of the entries; the oldest are dropped first
@@ -80,7 +80,9 @@ class Journal:
         except FileNotFoundError:
             return
         except (OSError, ValueError, KeyError, IndexError, EOFError, MemoryError, zipfile.BadZipFile) as error:
-            _program.warn(f"{self._path}: it cannot be read ({error}), so the calls since the last checkpoint are made again")
+            _findings.warn(
+                "lost_journal", f"{self._path}: it cannot be read ({error}), so the calls since the last checkpoint are made again"
+            )
             return
         witnesses = [entry.witness for entry in stored.values() if len(entry.witness) == self._dim + 1 and np.isfinite(entry.witness[-1])]
         if not witnesses:

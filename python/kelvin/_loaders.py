@@ -9,7 +9,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _data, _program, _samplers
+from . import _data, _findings, _samplers
 
 _BATCH = 256  # items that are collated at once
 # Limits for a dataset without a length, which may never end.
@@ -114,5 +114,7 @@ def _classes(targets: np.ndarray) -> np.ndarray | None:
     """The targets of the items as labels [n]; None, with a warning, if they are no classes."""
     if targets.size == len(targets) and (targets.dtype.kind != "f" or (targets == targets.round()).all()):
         return targets.ravel().astype("int64") if targets.dtype.kind in "bf" else targets.ravel()
-    _program.warn(f"data: y of the items (x, y) is not used, since it is no class but {targets.dtype} {list(targets.shape[1:])}")
+    _findings.warn(
+        "unused_labels", f"data: y of the items (x, y) is not used, since it is no class but {targets.dtype} {list(targets.shape[1:])}"
+    )
     return None

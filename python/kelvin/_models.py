@@ -230,8 +230,8 @@ def _export_jax(f: Any, params: Any, inputs: tuple[np.ndarray, ...], folder: str
 def load(model: Any, folder: str) -> Any:
     """The trained weights of a run: in the given module of PyTorch or Flax NNX, in a new one of Equinox, or as params of JAX."""
     if is_torch_module(model):
-        return loading.load(model, folder)
-    return loading.load_jax(model[1] if is_jax(model) else model, folder)
+        return loading.load_weights(model, folder)
+    return loading.load_jax_weights(model[1] if is_jax(model) else model, folder)
 
 
 @contextlib.contextmanager

@@ -10,7 +10,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _comparison, _data, _export_errors, _gradients, _inputs, _models, _program, _side_effects, _step, _terms
+from . import _comparison, _data, _export_errors, _findings, _gradients, _inputs, _models, _side_effects, _step, _terms
 from ._exporter import torch_modules
 from ._reference import Reference
 
@@ -45,9 +45,10 @@ class OwnModel:
             self._float32 = True
             self.inputs = inputs = _find_inputs(model, True, rows, labels is not None, read, sections, contexts)
         if layers := _models.find_training_layers(model):
-            _program.warn(
+            _findings.warn(
+                "eval_mode",
                 f"model: {', '.join(layers)}: Kelvin trains in eval mode, since an energy must depend on its state alone: dropout is off, "
-                "and batch norm keeps its present statistics; use layer or group norm, or put the model in eval mode to confirm"
+                "and batch norm keeps its present statistics; use layer or group norm, or put the model in eval mode to confirm",
             )
         second = inputs.noise or inputs.time
         self._loss = sections.get("loss") or {}
@@ -67,22 +68,25 @@ class OwnModel:
         self.disagreement = ""  # found before the training
         self._side_effect = ""  # that disagreement, if the calls of the module change it
 
-    def before_training(self) -> dict[str, Any]:
-        """Compares the initial network, and returns the keys of the section `model`."""
+    def before_training(self, own_loop: bool) -> dict[str, Any]:
+        """Compares the initial network, and returns the keys of the section `model`. It raises KelvinError for a difference that is not
+        accepted. The user's own loop updates the weights and the buffers itself, so for that only the function of the states matters."""
         keys, states = self._reference.keys, self.inputs.states
         iterations = _models.power_iterations(keys)
         with _models.borrowed(self._step.model, self._float32) as network:
-            self._side_effect = _side_effects.check(self._step, network, iterations)
-            self.disagreement = self._side_effect or _gradients.before_training(self._step, network, keys, iterations)
+            if not own_loop:
+                self._side_effect = _side_effects.check(self._step, network, iterations)
+                self.disagreement = self._side_effect or _gradients.before_training(self._step, network, keys, iterations)
             if not self.disagreement and self.inputs.comparable:
                 with _models.as_trained(network, None, iterations) as energy:
                     self.disagreement = _comparison.before_training(dataclasses.replace(self._reference, energy=energy), states)
         if self.disagreement:
-            _program.warn(f"Kelvin {self.disagreement}")
+            _findings.refuse("wrong_energy", f"Kelvin {self.disagreement}", self._step.sections)
         return {**keys, **({"num_classes": self._classes} if self._classes else {})}
 
     def after_training(self, folder: str) -> None:
-        """Compares the trained network, which is what `Run.load_into` returns, and stores the outcome in the run's folder."""
+        """Compares the trained network, which is what `Run.load_into` returns, and stores the outcome in the run's folder. It raises
+        KelvinError for a difference that only the trained weights show, unless that is accepted."""
         keys, states = _comparison.stored_keys(self._reference.keys, folder), self.inputs.states
         if self.inputs.encoding != "indices":
             states = _comparison.trained_states(states, folder)
@@ -92,6 +96,8 @@ class OwnModel:
             if not verdict and self.inputs.comparable:
                 verdict = _comparison.after_training(dataclasses.replace(self._reference, energy=energy, keys=keys), states, folder)
         _comparison.record(folder, verdict or self.disagreement)
+        if verdict and not self.disagreement:
+            _findings.refuse("wrong_energy", f"{folder}: the trained model {verdict}", self._step.sections)
 
 
 def _has_other_floats(model: Any) -> bool:

@@ -12,7 +12,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _checks, _comparison, _data, _folders, _frames, _models, _program
+from . import _checks, _comparison, _data, _findings, _folders, _frames, _models, _program
 from ._reference import Reference
 
 Given = Mapping[Any, Any]
@@ -80,7 +80,9 @@ def fill(
         unreliable = dict.fromkeys(range(said["rows"]), disagreement)
     if unreliable:
         first = min(unreliable)
-        _program.warn(f"the answers for {len(unreliable)} of {said['rows']} rows are not reliable; row {first}: {unreliable[first]}")
+        _findings.warn(
+            "not_mixed", f"the answers for {len(unreliable)} of {said['rows']} rows are not reliable; row {first}: {unreliable[first]}"
+        )
     names = found["columns"].tolist() if "columns" in found else None
     rows = _filled_frame(x, found, names if is_by_name(x, schema) else None, schema) if hasattr(x, "iloc") else found["x"]
     return Filled(rows, found["filled"] > 0, found.get("lower"), found.get("upper"), found.get("draws"), found["ess"], unreliable, names)
@@ -114,9 +116,13 @@ def _filled_frame(frame: Any, found: dict[str, np.ndarray], names: list[str] | N
 
 
 class Factors:
-    """A model and further factors, with the flags that name them. Energies are exported into the folder, for rows of the shape."""
+    """A model and further factors, with the flags that name them. Energies are exported into the folder, for rows of the shape.
+    sections are those of a call that takes accept."""
 
-    def __init__(self, model: Any, times: Sequence[Any], shape: tuple[int, ...] | None, folder: str):
+    def __init__(
+        self, model: Any, times: Sequence[Any], shape: tuple[int, ...] | None, folder: str, sections: Mapping[str, Any] | None = None
+    ):
+        self._sections = sections
         self._exported: list[Reference] = []
         self._stored: list[str] = []
         path = self._path(model, shape, os.path.join(folder, "first"))
@@ -144,9 +150,13 @@ class Factors:
         return str(keys["path"])
 
     def disagreement(self, states: np.ndarray) -> str:
-        """The verdict of the first factor that differs from the user's function at states [n, ...], or did in its training; else ""."""
-        verdicts = [*map(_comparison.recorded, self._stored), *(_comparison.of_samples(factor, states) for factor in self._exported)]
-        return next(filter(None, verdicts), "")
+        """The verdict of the first factor that differs from the user's function at states [n, ...], or did in its training; else "".
+        For a function it raises KelvinError, unless that is accepted."""
+        for factor in self._exported:
+            if verdict := _comparison.of_samples(factor, states):
+                _findings.refuse("wrong_energy", f"Kelvin {verdict}", self._sections)
+                return verdict
+        return next(filter(None, map(_comparison.recorded, self._stored)), "")
 
 
 def given_texts(given: Given | None, schema: _frames.Schema | None = None) -> list[str]:
@@ -176,7 +186,7 @@ def checked(factors: Factors, out: str, found: dict[str, Any]) -> dict[str, Any]
     with np.load(out) as file:
         found = _comparison.overruled(found, factors.disagreement(file["x"]))
     if not found["mixes"]:
-        _program.warn(f"the samples are not reliable: {found['verdict']}")
+        _findings.warn("not_mixed", f"the samples are not reliable: {found['verdict']}")
     else:
         _checks.of_mixed(found, "the samples")
     return found

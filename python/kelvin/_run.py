@@ -21,6 +21,7 @@ from . import (
     _conditional,
     _data,
     _family,
+    _findings,
     _folders,
     _frames,
     _interrupted,
@@ -37,6 +38,7 @@ from ._figure import Figure
 from ._samples import Samples
 
 _Section = Optional[Mapping[str, Any]]
+_UNCHECKED = "the evaluation may be about other weights"
 
 
 def open(folder: str | os.PathLike[str]) -> Run:
@@ -46,7 +48,7 @@ def open(folder: str | os.PathLike[str]) -> Run:
     """
     run = Run(folder)
     if fit := run._poor_fit():
-        _program.warn(f"{run.folder}: the model fits its data poorly: {fit}")
+        _findings.warn("poor_fit", f"{run.folder}: the model fits its data poorly: {fit}")
     return run
 
 
@@ -151,11 +153,13 @@ class Run:
         """Likelihood, distances, log Z and remarks about them, with the names of `coordinator evaluate -o json`.
 
         "nll_data_units" is the test NLL in the units of the data, like log_prob; "nll" is that of the rows as `standardise` has scaled them.
-        There is a KelvinWarning if they are about earlier weights, as after a training that was continued and interrupted.
+        Figures of earlier weights, as after a training that was continued and interrupted, are refused with the reason "outdated".
         """
-        found, outdated = self._checked_evaluation()
-        if outdated:
-            _program.warn(f"{self.folder}: {outdated}")
+        found, doubt = self._checked_evaluation()
+        if doubt.startswith(_UNCHECKED):
+            _findings.warn("unchecked_evaluation", f"{self.folder}: {doubt}")
+        elif doubt:
+            raise _program.KelvinError(f"{self.folder}: {doubt}", "invalid", 2, [{"text": doubt, "reason": "outdated"}])
         return found
 
     def _stored_evaluation(self) -> dict[str, Any]:
@@ -168,7 +172,7 @@ class Run:
         try:
             said = _program.run("evaluate", "--run", self.folder, "--stored", "-o", "json", variables={"KELVIN_CALLER": f"python:{task}"})
         except _program.KelvinError as refusal:
-            return found, str(refusal) if refusal.reason == "outdated" else f"the evaluation may be about other weights: {refusal}"
+            return found, str(refusal) if refusal.reason == "outdated" else f"{_UNCHECKED}: {refusal}"
         return self._overruled({**found, **json.loads(said or "{}")}), ""  # the program adds what earlier versions did not store
 
     def _outdated(self) -> bool:
@@ -196,14 +200,15 @@ class Run:
         """The trained parameters by their names: those that `energy` and `sample` use, also after a training was interrupted."""
         return _weights.read(self.folder)
 
-    def load_into(self, model: Any) -> Any:
+    def load_into(self, model: Any, *, network_alone: bool = False) -> Any:
         """Puts the trained weights into a module of PyTorch or Flax NNX and returns it; for Equinox and params of JAX it returns a copy.
 
-        The result is the trained network f alone, in the mode that it had. On the flat base that is the model. There is a KelvinWarning
-        if it needs eval mode, and if the energy also has another base or a scaling of the data, see `whole_energy`. `kelvin.train` with
-        the result is a warm start, which keeps these as long as they suit its rows.
+        A module is then in eval mode, in which it was trained. On the flat base it computes the model's energy where the rows are.
+        If the energy also has another base, a blend or a scaling of the data, the network alone is not the model. That raises ValueError
+        before anything changes, unless network_alone is true; `whole_energy` has the model. `kelvin.train` with the result is a warm
+        start, which keeps these parts as long as they suit its rows.
         """
-        return _warm_start.load(model, self.folder)
+        return _warm_start.load(model, self.folder, network_alone)
 
     def whole_energy(self, model: Any) -> Any:
         """The function `energy` in PyTorch or JAX: E(x) [n] of states x [n, ...] in the units of the data, with base and scaling.
@@ -214,8 +219,8 @@ class Run:
         For a conditional model it is E(y, context), with contexts [n, ...] of numbers in the units of the data; see `context_columns`.
         With the fitted log Z(x) of model.normalise that is about -log p(y | x), and can serve as a likelihood.
 
-        It raises ValueError for a built-in network and for a vector field. There is a KelvinWarning if the result differs from `energy`,
-        as for a model with another activation.
+        It raises ValueError for a built-in network, for a vector field, and if the result would differ from `energy`, as for a model with
+        another activation.
         """
         return _whole_energy.build(model, self.folder, lambda: self._process().ready, self.energy)
 
@@ -232,7 +237,7 @@ class Run:
             "params", "export", "--run", self.folder, "--out", os.fspath(path), *["--gradient"] * bool(gradient), events=lambda _: None
         )
         if disagreement := _comparison.recorded(self.folder):
-            _program.warn(f"the file may not be your model: Kelvin {disagreement}")
+            _findings.warn("recorded_difference", f"the file may not be your model: Kelvin {disagreement}")
 
     def sample(
         self,
@@ -318,7 +323,7 @@ class Run:
         samples._often_missing = [name for name, column in schema.items() if column.often_missing]
         if found.get("starts"):
             if found["status"] == "does_not_mix" or found.get("advice"):
-                _program.warn(found["verdict"])
+                _findings.warn("not_mixed", found["verdict"])
         elif not quick:
             _checks.sampling(found)
         return samples
@@ -437,19 +442,22 @@ class Run:
             summary = self._ask(call, points=points, out=out, **fields)
             _checks.unseen(summary)
             if warns and summary.get("breaches"):
-                _program.warn("; ".join(summary["breaches"]))
+                _findings.warn("broken_rules", "; ".join(summary["breaches"]))
             with np.load(out) as found:
                 return dict(found, summary=summary), rows.shape if points.endswith(".npy") else None
 
     def _matches_by_name(self, frame: Any) -> bool:
-        """Reports whether a frame has all named columns of the model. If it has other names, it warns that they are taken by position."""
+        """Reports whether a frame has all named columns of the model. It raises ValueError if it has other names."""
         names = self._process().ready.get("columns", [])
         if all(name.isdigit() for name in names) or not all(isinstance(label, str) for label in frame.columns):
             return False
         has = {_frames.word(label).casefold() for label in frame.columns}
         if lacking := [name for name in names if name.casefold() not in has]:
-            _program.warn(f"x: it has no column {', '.join(lacking)}, so its columns are taken by position, as {', '.join(names)}")
-        return not lacking
+            raise ValueError(
+                f"x: it has no column {', '.join(lacking)}, want {', '.join(names)}: rename its columns, or give x.to_numpy() to take them "
+                "by position"
+            )
+        return True
 
     def log_prob(self, x: Any, *, context: Any = None, scans: int | None = None, seed: int | None = None) -> np.ndarray:
         """log p(x) of rows x [n, ...], in nats and in the units of the data; for a row with NaN, that of its known values.
@@ -460,6 +468,8 @@ class Run:
         For a conditional model it is log p(y | x), with context as for `energy`. log Z(x) is then measured for each different context, with
         scans and seed as in `predict`, and the result is a LogProb: an array with log_z and log_z_error of each row.
         """
+        if disagreement := _comparison.recorded(self.folder):
+            _findings.warn("recorded_difference", f"log_prob may not be that of your model: Kelvin {disagreement}")
         found = self._score(x, "log_prob", context, warns=True, **_conditional.effort(seed, scans))[0]
         return _conditional.log_prob(self, found) if "log_z" in found else np.asarray(found["log_prob"])
 

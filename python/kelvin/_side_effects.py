@@ -8,7 +8,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _comparison, _models, _program
+from . import _comparison, _findings, _models
 from ._autodiff import Torch, Weights
 from ._exporter import spectral_norms, torch_modules
 from ._step import SCORE, Batch, Objective, Step
@@ -30,7 +30,8 @@ class _Outcome:
 
 def check(step: Step, module: Any, iterations: Sequence[Any]) -> str:
     """The verdict if the network or a term changes a borrowed module, and its next values depend on that; else "", with a warning of other
-    changes that last. It ignores the spectral norms that Kelvin follows, and tensors that each call writes without reading them."""
+    changes that last. It refuses calls that overwrite a parameter. It ignores the spectral norms that Kelvin follows, and other tensors that
+    each call writes without reading them."""
     if not _models.is_torch_module(module) or (batch := step.batch(step.inputs.states)) is None:
         return ""
     library = Torch(step, module, iterations)
@@ -54,13 +55,16 @@ def check(step: Step, module: Any, iterations: Sequence[Any]) -> str:
                 "Kelvin keeps the present values; do: compute it from the weights and the inputs alone, or change it between trainings"
             )
         if tensors := [name for name in lasting if hasattr(once.after[name], "shape")]:
-            _program.warn(
-                f"each call of {objective.title} changes {_listed(tensors)}; Kelvin trains with the present values, and keeps them"
+            _findings.warn(
+                "changing_buffer",
+                f"each call of {objective.title} changes {_listed(tensors)}; Kelvin trains with the present values, and keeps them",
             )
         if parameters := [name for name in written if name in weights]:
-            _program.warn(
+            _findings.refuse(
+                "overwritten_parameter",
                 f"{objective.title} overwrites the parameter {_listed(parameters)}; Kelvin repeats that in each call, but its optimizer "
-                "continues from the values before it; to mask or bound a weight exactly, use torch.nn.utils.parametrize"
+                "continues from the values before it; to mask or bound a weight exactly, use torch.nn.utils.parametrize",
+                step.sections,
             )
     return ""
 

@@ -15,7 +15,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _data, _folders, _models, _program, _term_random
+from . import _data, _findings, _folders, _models, _term_random
 from ._exporter import jax_export, jax_modules, spectral_norms, torch_export
 
 _KEY = "key"  # the argument from which a term of JAX draws random numbers
@@ -319,7 +319,8 @@ def stored_paths(folder: str) -> dict[str, str]:
 
 def warn_of_unused_labels() -> None:
     """Says that a module is trained without its labels, and how it can learn from them."""
-    _program.warn(
+    _findings.warn(
+        "unused_labels",
         "labels: no part of the loss reads them, so your network does not learn them (run.class_prob fits a separate classifier); "
-        "to train on them, add a term such as `loss=lambda model, x, labels: F.cross_entropy(model.logits(x), labels)`"
+        "to train on them, add a term such as `loss=lambda model, x, labels: F.cross_entropy(model.logits(x), labels)`",
     )

@@ -10,8 +10,8 @@ from typing import Any
 
 import numpy as np
 
-from . import _data, _frames, _models, _program, _weights
-from ._exporter import jax_modules, run_files
+from . import _data, _findings, _frames, _models, _weights
+from ._exporter import jax_modules, loading, run_files
 
 
 @dataclasses.dataclass(frozen=True)
@@ -63,8 +63,9 @@ def in_earlier_units(schema: _frames.Schema, origin: Origin | None) -> _frames.S
         column = schema.get(name)
         if column and column.kind == earlier.kind and (column.unit, column.local) != (earlier.unit, earlier.local):
             if column.unit < earlier.unit:
-                _program.warn(
-                    f"warm start: column {name} has times in steps of {column.unit} s; it keeps the earlier model's steps of {earlier.unit} s"
+                _findings.warn(
+                    "coarse_times",
+                    f"warm start: column {name} has times in steps of {column.unit} s; it keeps the earlier model's steps of {earlier.unit} s",
                 )
             schema[name] = dataclasses.replace(column, unit=earlier.unit, local=earlier.local)
     return schema
@@ -77,40 +78,22 @@ _loaded: dict[bytes, Origin] = {}
 _untrained: set[bytes] = set()
 
 
-def load(model: Any, folder: str) -> Any:
-    """`_models.load` with the weights that the run uses, after which `origin_of` knows the result."""
+def load(model: Any, folder: str, network_alone: bool) -> Any:
+    """See `Run.load_into`. Afterwards `origin_of` knows the result."""
     with _weights.in_use(folder, named=True) as files:
-        loaded = load_files(model, files, folder)
-        if os.path.exists(os.path.join(files, "model.safetensors")) and (others := _name_other_parts(run_files.stored_constants(files))):
-            _program.warn(f"load_into: the network alone is not the model, which also has {others}: use run.whole_energy for its energies")
-        if layers := _models.find_training_layers(loaded):
-            _program.warn(f"load_into: {', '.join(layers)}: the module computes the trained energy only in eval mode: put it in that mode")
-        return loaded
-
-
-_BASES = {
-    "kelvin.base.weights": "a Gaussian mixture as its base",
-    "kelvin.base.mean": "a Gaussian as its base",
-    "kelvin.base.logs": "independent sites as its base",
-    "kelvin.base.network": "a mixture density network as its base",
-    "kelvin.base.student": "a Student distribution as its base",
-    "kelvin.blend.beta": "the mixture of its blend",
-    "kelvin.levels.gain": "the Gaussian of its noise levels",
-}
-
-
-def _name_other_parts(constants: Mapping[str, np.ndarray]) -> str:
-    """What changes the energy of the rows besides the network; "" if nothing does."""
-    parts = [words for name, words in _BASES.items() if name in constants]
-    if (constants["kelvin.data.scale"] != 1).any() or constants["kelvin.data.shift"].any():
-        parts.append("a scaling of the rows")
-    return " and ".join(parts)
+        if not network_alone and (others := loading.name_other_parts(files)):
+            is_field = run_files.setting(files, "model", "energy") == "none"
+            raise ValueError(
+                f"load_into: the network alone is not the model, which also has {others}: use "
+                f"{'run.sample()' if is_field else 'run.whole_energy(net)'} for the model, or load_into(net, network_alone=True) for its weights"
+            )
+        return loading.set_eval_mode(load_files(model, files, folder))
 
 
 def load_files(model: Any, files: str, run: str) -> Any:
     """`load` from the folder of `_weights.in_use` for a run."""
     before = _digest(model)
-    warn_of_other_parameters(model, files, run)
+    check_parameters(model, files, run)
     loaded = _models.load(model, files)
     after = _digest(loaded)
     # If training has changed nothing, a new module of the same seed has these weights too. Equal digests alone do not show that, since
@@ -121,8 +104,8 @@ def load_files(model: Any, files: str, run: str) -> Any:
     return loaded
 
 
-def warn_of_other_parameters(model: Any, files: str, run: str) -> None:
-    """Warns if the weights of a run do not fit a tree or a module of JAX, which takes any. PyTorch's modules refuse them."""
+def check_parameters(model: Any, files: str, run: str) -> None:
+    """Raises ValueError if the weights of a run do not fit a tree or a module of JAX, which takes any. PyTorch's modules refuse them."""
     if _models.is_torch_module(model):
         return
     import jax
@@ -134,9 +117,9 @@ def warn_of_other_parameters(model: Any, files: str, run: str) -> None:
     with safe_open(os.path.join(files, "params.safetensors"), "numpy") as file:
         trained = {name: tuple(file.get_slice(name).get_shape()) for name in file.keys()}
     if lacking := [name for name in trained if name not in own]:
-        _program.warn(f"model: it is not the network of {run}: it lacks {', '.join(lacking[:6])}, whose trained weights are left out")
-    elif other := [name for name, shape in trained.items() if own[name] != shape]:
-        _program.warn(f"model: it is not the network of {run}: {', '.join(other[:6])} has another shape, and gets that of the run")
+        raise ValueError(f"model: it is not the network of {run}: it lacks {', '.join(lacking[:6])}: give the one that was trained")
+    if other := [name for name, shape in trained.items() if own[name] != shape]:
+        raise ValueError(f"model: it is not the network of {run}: {', '.join(other[:6])} has another shape: give the one that was trained")
 
 
 def origin_of(model: Any) -> Origin | None:

@@ -11,7 +11,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _data, _inputs, _models, _program, _warm_start, _weights
+from . import _data, _findings, _inputs, _models, _program, _warm_start, _weights
 from ._energy_recipe import Recipe  # pickles of earlier versions look for it here
 from ._exporter import base_constants, jax_modules, run_files, torch_modules
 
@@ -31,7 +31,9 @@ def build(model: Any, folder: str, ready: Callable[[], _program.Event], energy: 
         raise TypeError(f"model: a {type(model).__name__}, want {want} that {folder} was trained with")
     kind = run_files.setting(folder, "model", "energy")
     if kind == "none":
-        raise ValueError(f"{folder}: its model is a vector field, which has no energy: use run.load_into(model) or run.sample()")
+        raise ValueError(
+            f"{folder}: its model is a vector field, which has no energy: use run.load_into(model, network_alone=True) or run.sample()"
+        )
     field_energy = kind if kind in _inputs.FIELD_ENERGIES else None
     time = field_energy is not None and _inputs.of_field(model, needs_time=False, labelled=False)[0]
     with _weights.in_use(folder, named=is_torch) as files:
@@ -40,8 +42,9 @@ def build(model: Any, folder: str, ready: Callable[[], _program.Event], energy: 
         if context is not None:
             constants |= base_constants.log_z_constants(ready()["context"].get("fitted_log_z"))
             if "log_z" not in constants and run_files.setting(folder, "model", "normalise") == "true":
-                _program.warn(
-                    f"{folder}: the energy lacks log Z(x), since no evaluation of its weights has fitted it: use run.evaluate(save=True)"
+                _findings.warn(
+                    "no_fitted_log_z",
+                    f"{folder}: the energy lacks log Z(x), since no evaluation of its weights has fitted it: use run.evaluate(save=True)",
                 )
         labels = context is not None and ready()["context"].get("classes", False) and _inputs.takes_class(model, tuple(ready()["shape"]))
         recipe = Recipe(
@@ -54,12 +57,12 @@ def build(model: Any, folder: str, ready: Callable[[], _program.Event], energy: 
             whole: Any = (WholeEnergy if context is None else ConditionalEnergy)(network, constants, recipe)
         else:
             function, params = model if _models.is_jax(model) else jax_modules.split_module(model)
-            _warm_start.warn_of_other_parameters((function, params), files, folder)
+            _warm_start.check_parameters((function, params), files, folder)
             whole = _in_jax((function, _models.load(copy.deepcopy(params), files)), constants, recipe)
     if difference := _difference(whole, constants, recipe, ready, energy):
-        _program.warn(
+        raise ValueError(
             f"model: it does not compute the network of {folder}: with the run's weights, its whole energy differs from run.energy by "
-            f"up to {difference:.3g}; the result is the energy of your model: give the one that was trained"
+            f"up to {difference:.3g}: give the one that was trained, or use run.energy"
         )
     return whole
 

@@ -23,6 +23,7 @@ from . import (
     _data,
     _discrete,
     _experiment,
+    _findings,
     _folders,
     _frames,
     _functions,
@@ -105,7 +106,8 @@ def train(
 
     There is a KelvinWarning if the chains do not mix, if the model is no better than a simple estimate, or if the network was discarded.
     Your own model and its terms are compared with what Kelvin computes, before and after training: their values, and their gradients for
-    the weights. A disagreement becomes the verdict, and a warning.
+    the weights. A difference raises KelvinError with the reason "wrong_energy", before the first step if the initial weights show it. So do
+    calls that overwrite a parameter or train none, each with its reason. accept="wrong_energy", or a list of reasons, trains all the same.
     """
     _callback.check(callback)
     folder = os.fspath(out) if out is not None else _experiment.new_folder("runs", "model")
@@ -226,7 +228,8 @@ def sample(
         other than rungs and chains select the ladder on the device, which computes in float32 and takes no bounds, prior or starts.
 
     The result is an array with energy, log_z and a verdict in words, see Samples. Unless the verdict is "mixes" without a warning,
-    there is a KelvinWarning. If Kelvin's energies or gradients are not those of your function, the verdict names the point and both values.
+    there is a KelvinWarning. If Kelvin's energies or gradients are not those of your function, a KelvinError names the point and both values;
+    accept="wrong_energy" returns the samples with that verdict.
 
     After an interrupt, the KeyboardInterrupt has the attribute `samples`: those so far, or None before the first.
     """
@@ -257,7 +260,7 @@ def sample(
         if beta != 1 or replicas or len(periodic) or any(option is not None for option in others):
             return _sample_conditioned(shape, options)
         with _folders.Temporary() as folder, _interrupted.with_samples(lambda: None):
-            factors = _questions.Factors(energy, times, shape, folder)
+            factors = _questions.Factors(energy, times, shape, folder, sections)
             asked: list[object] = [f"--given={text}" for text in _questions.given_texts(given)]
             asked += ["--samples", n, "--seed", seed, *_ladder_flags(sections, n, None, None)]
             return read_samples(*_questions.sample(factors, asked, folder), shape)
@@ -305,7 +308,9 @@ def sample(
         samples.status = found["status"] = "wrong_energy"
         if out is not None:
             _report.overrule(os.fspath(out), disagreement)
-    _checks.sampling(found)
+        _findings.refuse("wrong_energy", f"Kelvin {disagreement}", sections)
+    else:
+        _checks.sampling(found)
     return samples
 
 
@@ -407,7 +412,7 @@ def _sample_model(energy: Any, model_args: Any, model_kwargs: Any, sections: dic
             rows.verdict, rows.status = disagreement, "wrong_energy"
             if options["out"] is not None:
                 _report.overrule(os.fspath(options["out"]), disagreement)
-            _checks.sampling({"verdict": rows.verdict, "status": rows.status})
+            _findings.refuse("wrong_energy", f"Kelvin {disagreement}", sections)
         samples = model.constrained(rows, options["seed"])
     if options["out"] is not None:
         np.savez(os.path.join(options["out"], "sites.npz"), **dict[str, Any](samples.to_dict()))
@@ -421,6 +426,7 @@ def _has_own_kernel(sections: dict[str, Any]) -> bool:
 
 
 def _ladder_flags(sections: dict[str, Any], n: int, scans: int | None, scale: float | None) -> list[object]:
+    sections = _findings.for_program(sections)
     if unknown := set(sections) - {"tempering", "sampler"}:
         raise TypeError(f"{', '.join(sorted(unknown))}: no section of sampling, want tempering or sampler")
     tempering, sampler = dict(sections.get("tempering", {})), dict(sections.get("sampler", {}))

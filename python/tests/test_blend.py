@@ -38,7 +38,7 @@ def test_a_finished_run_becomes_its_blend(tmp_path):
     np.testing.assert_allclose(run.energy(points), want, rtol=1e-4, atol=1e-4)
     np.testing.assert_allclose(run.whole_energy((network, first))(jnp.asarray(points)), want, rtol=1e-4, atol=1e-4)
     np.testing.assert_allclose(run.log_prob(points), -want - run.evaluation["log_z"], rtol=1e-4, atol=1e-4)
-    with pytest.warns(kelvin.KelvinWarning, match="the network alone is not the model.*its blend"):
+    with pytest.raises(ValueError, match="the network alone is not the model.*its blend"):
         run.load_into(first)
     with pytest.raises(kelvin.KelvinError, match="the chains of a loop sample the network"):
         kelvin.Chains((network, first), x, model={"blend": True})

@@ -225,12 +225,38 @@ def test_flat_chains_start_from_a_mixture_unless_their_saved_state_had_a_gaussia
         np.testing.assert_array_equal(steps(second, range(5, 15)), steps(first, range(5, 15)))
 
 
-def test_a_call_without_a_base_keeps_the_gaussian_and_names_both_choices():
-    with pytest.warns(kelvin.KelvinWarning, match='base="flat".*base="gaussian"') as heard:
-        unnamed = chains_of(base=None)
-    with unnamed, chains_of(base="gaussian") as named:
-        np.testing.assert_array_equal(steps(unnamed, range(12)), steps(named, range(12)))
-    assert len(heard) == 1
+@pytest.mark.parametrize(
+    "keys",
+    [
+        {},
+        {"tempering": {"chains": 16, "rungs": 1}},
+        {"tempering": {**SMALL, "path": "power"}},
+        {"short_run": True, "tempering": {"chains": 16}},
+        {"sampler": {"kind": "langevin", "clamp": [-3, 3]}},
+        {"model": {"bounds": (-6, 6)}},
+        {"model": {"bounds": (-6, 6), "periodic": True}},
+        {"rows": ROWS > 0, "read": {"states": "binary"}},
+        {"rows": ROWS > 0, "read": {"states": "binary"}, "tempering": {"chains": 16, "rungs": 1}},
+        {"context": 0 * ROWS},
+        {"context": 0 * ROWS, "tempering": {**SMALL, "path": "power"}},
+    ],
+    ids=lambda keys: "-".join(keys),
+)
+def test_without_a_base_the_network_alone_is_the_model(keys):
+    contexts = [keys["context"][:50]] if "context" in keys else []
+    f = (lambda params, x, context: gaussian(params, x - context)) if contexts else gaussian
+    rows = np.float32(keys.get("rows", ROWS)[:50])
+    with chains_of(f, base=None, **keys) as chains:
+        assert np.isfinite(chains.step(PARAMS)).all()
+        np.testing.assert_allclose(chains.energy(rows, *contexts), gaussian(PARAMS, rows), atol=1e-4)
+
+
+def test_a_ladder_without_a_base_has_the_flat_one_and_names_the_base_of_an_earlier_state():
+    with chains_of(base=None) as unnamed, chains_of(base="flat") as flat, chains_of(base="gaussian") as earlier:
+        np.testing.assert_array_equal(steps(unnamed, range(12)), steps(flat, range(12)))
+        with pytest.raises(ValueError, match='base="gaussian"'):
+            unnamed.load_state_dict(earlier.state_dict())
+        np.testing.assert_array_equal(steps(unnamed, range(12, 15)), steps(flat, range(12, 15)))
 
 
 def test_on_a_flat_base_the_energy_is_the_model_and_a_wall_that_matters_is_named():
@@ -302,9 +328,9 @@ def test_a_function_is_followed_through_its_variables():
         kelvin.Chains(gaussian, ROWS)
 
 
-def test_images_get_the_advice_at_once():
+def test_images_on_the_default_ladder_are_refused():
     images, keys = ROWS.reshape(-1, 1, 2, 2), {"f": lambda params, x: gaussian(params, x.reshape(-1, DIM)), "base": "flat"}
-    with pytest.warns(kelvin.KelvinWarning, match="images.*short_run=True"):
+    with pytest.raises(ValueError, match="images.*short_run=True"):
         chains_of(rows=images, tempering={"chains": 16}, **keys).close()
     with chains_of(rows=images, tempering={"chains": 16}, short_run=True, **keys) as chains:
         assert chains.states().shape == (1, 16, 1, 2, 2) and np.abs(chains.step(PARAMS)).max() <= np.abs(ROWS).max()
@@ -441,8 +467,10 @@ def test_the_statistics_of_a_batch_norm_of_flax_are_followed():
             return 2 * jnp.square(self.norm(x)).sum(1)
 
     module = Normed()
+    with pytest.raises(kelvin.KelvinError, match="batch norm is in training mode"):
+        kelvin.Chains(module, 2 * ROWS, backend={"kind": "go"})
     with pytest.warns(kelvin.KelvinWarning, match="batch norm is in training mode"):
-        chains = kelvin.Chains(module, 2 * ROWS, base="flat", backend={"kind": "go"})
+        chains = kelvin.Chains(module, 2 * ROWS, accept="wrong_energy", backend={"kind": "go"})
     with chains:
         module(ROWS + 1)
         assert np.mean([chains.step() for _ in range(60)][30:]) == pytest.approx(1, abs=0.1)

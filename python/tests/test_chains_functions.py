@@ -1,5 +1,6 @@
 """kelvin.Chains samples the function of PyTorch that it is given, or says that it does not."""
 
+import contextlib
 import copy
 import io
 import random
@@ -68,8 +69,10 @@ def test_a_new_temperature_and_a_hook_are_followed_and_steady_changes_are_named(
         with pytest.warns(kelvin.KelvinWarning, match="keeps changing"):
             has_moments(chains, 2, 1)
         net.first.register_forward_hook(lambda module, x, y: 2 * y if y.max() > -100 else y)
-        with pytest.warns(kelvin.KelvinWarning, match="differs from your function.*a new export fails.*branches on the values"):
+        with pytest.raises(kelvin.KelvinError, match="differs from your function.*a new export fails.*branches on the values"):
             has_moments(chains, 2, 1)
+        with pytest.raises(kelvin.KelvinError, match="differs from your function"):  # A loop that goes on gets no negatives either.
+            chains.step()
 
 
 def test_the_check_leaves_no_trace_ignores_dropout_and_names_batch_statistics():
@@ -99,24 +102,23 @@ def test_the_check_leaves_no_trace_ignores_dropout_and_names_batch_statistics():
             chains.step()
         pending.backward()
         net.train()
-        with pytest.warns(kelvin.KelvinWarning, match="in training mode its energies.*batch norm"):
+        with pytest.raises(kelvin.KelvinError, match="in training mode its energies.*batch norm"):
             for _ in range(50):
                 chains.step()
         assert all(np.array_equal(now, then) for now, then in zip(everything(), before))
 
 
 @pytest.mark.parametrize("sign", [1, -1], ids=["wrong", "right"])
-def test_a_wrong_sign_is_named_within_100_steps(sign, recwarn):
+def test_a_wrong_sign_stops_the_loop_within_100_steps(sign):
     torch.manual_seed(0)
     f, rows = nn.Sequential(nn.Linear(2, 32), nn.SiLU(), nn.Linear(32, 1)), torch.randn(1000, 2)
     optimizer = torch.optim.Adam(f.parameters())
-    with kelvin.Chains(lambda x: sign * f(x), rows, **KEYS) as chains:
+    stopped = pytest.raises(kelvin.KelvinError, match='wrong sign.*accept="wrong_sign"') if sign == 1 else contextlib.nullcontext()
+    with kelvin.Chains(lambda x: sign * f(x), rows, **KEYS) as chains, stopped:
         for batch in rows[torch.randint(1000, (100, 64))]:
             optimizer.zero_grad()
             (f(chains.step()).mean() - f(batch).mean()).backward()  # f is the log density
             optimizer.step()
-    said = [str(warning.message) for warning in recwarn if warning.category is kelvin.KelvinWarning]
-    assert ["wrong sign" in text for text in said] == [True] * (sign == 1)
 
 
 @pytest.mark.parametrize(("share", "named"), [(0.25, True), (0.02, False), (-0.25, False)])
@@ -148,8 +150,21 @@ def test_classes_reach_an_optional_argument_also_from_a_loss_of_torchebm():
         loss = losses.ContrastiveDivergence(net, chains, persistent=True, buffer_size=200)
         negatives = [loss(ROWS[:100], model_kwargs={"y": 0 * ones})[1] for _ in range(30)][-1]
         assert negatives.shape == (100, 1) and negatives.mean() == pytest.approx(-3, abs=0.4)
-        with pytest.warns(kelvin.KelvinWarning, match="do not follow"):
+        with pytest.raises(kelvin.KelvinError, match='do not follow.*accept="fixed_temperature"'):
             chains.register_scheduler("noise_scale", None)
+
+
+def test_a_loop_may_have_gradients_for_its_weights_that_no_export_keeps():
+    class Clipped(torch.autograd.Function):
+        forward = staticmethod(lambda _, w: w.clone())
+        backward = staticmethod(lambda _, g: g.clamp(-1e-3, 1e-3))
+
+    class ClippedWell(Well):
+        def forward(self, x):
+            return (x - Clipped.apply(self.centre)).square().sum(1) / 2
+
+    with kelvin.Chains(ClippedWell(), ROWS, **KEYS) as chains:
+        has_moments(chains, 0, 1)
 
 
 class Holder(nn.Module):

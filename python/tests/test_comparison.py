@@ -61,7 +61,7 @@ def test_a_sigmoid_without_its_tail_is_caught(exports, tmp_path):
 
     exports(spoilt)
     with pytest.warns(kelvin.KelvinWarning, match=rf"{DIFFERS}: at x = \[\S+, \S+\] the energy is \S+ in Kelvin and \S+ in your function"):
-        samples = kelvin.sample(regression, 2, out=tmp_path, progress=False)
+        samples = kelvin.sample(regression, 2, accept="wrong_energy", out=tmp_path, progress=False)
     assert samples.verdict.startswith(DIFFERS)
     report = (tmp_path / "report.html").read_text()
     assert DIFFERS in report and not re.search("(>|: )mixes", report.lower())
@@ -73,8 +73,10 @@ ON_DEVICE = {"sampler": {"kind": "mala"}, "tempering": {"rungs": 3}, "scans": 50
 @pytest.mark.parametrize("options", [{}, ON_DEVICE, {"given": {1: 0.5}}])
 def test_a_false_wall_is_caught_although_all_samples_agree(exports, options):
     exports(lambda x: torch.where(x[:, 0] > 1.5, torch.inf, gaussian(x)))
+    with pytest.raises(kelvin.KelvinError, match='the energy is inf in Kelvin.*accept="wrong_energy"'):
+        kelvin.sample(gaussian, 2, progress=False, **options)
     with pytest.warns(kelvin.KelvinWarning, match="the energy is inf in Kelvin"):
-        assert kelvin.sample(gaussian, 2, progress=False, **options).verdict.startswith(DIFFERS)
+        assert kelvin.sample(gaussian, 2, accept="wrong_energy", progress=False, **options).verdict.startswith(DIFFERS)
 
 
 def test_an_energy_that_is_nowhere_finite_names_the_disagreement(exports):
@@ -87,12 +89,12 @@ def test_a_custom_gradient_of_jax_is_caught():
     jax = pytest.importorskip("jax")
     doubled = jax.custom_jvp(lambda x: x)
     doubled.defjvps(lambda t, *_: 2 * t)
-    with pytest.warns(kelvin.KelvinWarning, match="the gradient for coordinate"):
+    with pytest.raises(kelvin.KelvinError, match="the gradient for coordinate"):
         kelvin.sample((lambda _, x: gaussian(doubled(x)), {}), 2, progress=False)
 
 
 def test_an_energy_that_depends_on_the_batch_is_caught():
-    with pytest.warns(kelvin.KelvinWarning, match=DIFFERS):
+    with pytest.raises(kelvin.KelvinError, match=DIFFERS):
         kelvin.sample(lambda x: gaussian(x) + gaussian(x - x.mean(0)), 2, progress=False)
 
 
@@ -138,13 +140,31 @@ def test_the_score_matching_loss_in_a_tail_is_that_of_pytorch(f, at, backend):
 def test_a_run_remembers_a_disagreement(exports, tmp_path):
     exports(Elementwise(lambda x: x.tanh() + 0.1))
     with pytest.warns(kelvin.KelvinWarning) as caught:
-        kelvin.train(np.random.default_rng(0).normal(size=(500, 2)), Elementwise(torch.tanh), steps=20, out=tmp_path / "r", progress=False)
+        x = np.random.default_rng(0).normal(size=(500, 2))
+        kelvin.train(x, Elementwise(torch.tanh), steps=20, accept="wrong_energy", out=tmp_path / "r", progress=False)
         run = kelvin.open(tmp_path / "r")
         verdicts = [run.evaluation["verdict"], run.sample(100).verdict, run.sample(100, given={0: 1}).verdict]
     assert "with the initial weights" in next(str(w.message) for w in caught if w.category is kelvin.KelvinWarning)
     assert all(verdict.startswith(DIFFERS) and "with the trained weights" in verdict for verdict in verdicts)
     report = (tmp_path / "r" / "report.html").read_text()
     assert DIFFERS in report and not re.search("(>|: )mixes", report.lower())
+
+
+def test_a_difference_that_only_the_trained_weights_show_is_an_error_and_stays_with_the_run(exports, tmp_path):
+    class Shifted(Elementwise):
+        def forward(self, x):
+            return super().forward(x) + 100 * (self.scale - 1).square().sum().detach()
+
+    exports(Shifted(torch.square))
+    x, keys = np.random.default_rng(0).normal(size=(200, 2)), {"backend": {"kind": "go"}, "evaluate": BRIEF, "progress": False}
+    with pytest.raises(kelvin.KelvinError, match=f"the trained model {DIFFERS}.*with the trained weights"):
+        kelvin.train(x, Elementwise(torch.square), steps=20, optimizer={"lr": 0.05, "ema": 0}, out=tmp_path / "r", **keys)
+    assert kelvin.open(tmp_path / "r").evaluation["verdict"].startswith(DIFFERS)
+
+
+def test_a_function_whose_own_gradient_has_the_wrong_sign_is_refused():
+    with pytest.raises(ValueError, match="it promises that the energy rises by.*gradient=False"):
+        kelvin.sample(lambda x: (gaussian(x), -x), 2, gradient=True, progress=False)
 
 
 def test_a_beta_density_has_its_slope_where_a_concentration_is_one():

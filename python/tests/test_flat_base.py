@@ -3,7 +3,7 @@
 import kelvin
 import numpy as np
 import pytest
-from kelvin._exporter import run_files
+from kelvin._exporter import loading, run_files
 
 jnp = pytest.importorskip("jax.numpy")
 pytestmark = [pytest.mark.usefixtures("real_program"), pytest.mark.filterwarnings("ignore::kelvin.KelvinWarning")]
@@ -35,11 +35,14 @@ def test_the_coefficients_are_those_of_the_data_whatever_constant_is_added():
     np.testing.assert_allclose(run.whole_energy((quadratic, FIRST))(jnp.asarray(far)), run.energy(far), rtol=1e-4)
 
 
-def test_a_formula_is_the_model_on_few_rows_too_and_load_into_warns_of_a_base():
+def test_a_formula_is_the_model_on_few_rows_too_and_load_into_refuses_another_base():
     assert base_of(train(X[:100])) == "flat"
     linear = train(X, lambda p, x: x @ p)
-    with pytest.warns(kelvin.KelvinWarning, match="the network alone is not the model.*a Gaussian as its base"):
+    with pytest.raises(ValueError, match="the network alone is not the model.*a Gaussian as its base.*whole_energy.*network_alone=True"):
         linear.load_into(FIRST)
+    with pytest.raises(ValueError, match="the network alone is not the model"):
+        loading.load_jax(FIRST, linear.folder)
+    np.testing.assert_array_equal(linear.load_into(FIRST, network_alone=True), loading.load_jax(FIRST, linear.folder, network_alone=True))
     warm = train(X[:100], warm_start=linear)
     np.testing.assert_equal(run_files.stored_constants(warm.folder), run_files.stored_constants(linear.folder))
 
@@ -57,12 +60,12 @@ def test_a_whitened_network_starts_and_ends_in_the_units_of_the_rows(rows, base)
     keys["evaluate"] = {"samples": 16, "scans": 2, "measure": 0, "figures": False}
     run = kelvin.train(x, (network, first), **keys)
     assert base_of(run) == base
-    np.testing.assert_allclose(run.load_into(first)["w"], first["w"], atol=1e-5)
+    np.testing.assert_allclose(run.load_into(first, network_alone=True)["w"], first["w"], atol=1e-5)
     points = np.array([*x[:3], [5, 7], [40, 40]], "float32")  # The last two are beyond the ellipsoid.
     np.testing.assert_allclose(run.whole_energy((network, first))(jnp.asarray(points)), run.energy(points), rtol=1e-3, atol=1e-3)
     warm = kelvin.train(x[:200], (network, first), warm_start=run, **keys)
     np.testing.assert_allclose(warm.energy(x[:3]), run.energy(x[:3]), atol=1e-3)
-    with kelvin.Chains((network, run.load_into(first)), x, backend={"kind": "go"}) as chains:
+    with kelvin.Chains((network, run.load_into(first, network_alone=True)), x, backend={"kind": "go"}) as chains:
         assert np.isfinite(chains.step(first)).all()
 
 

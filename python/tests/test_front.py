@@ -257,8 +257,9 @@ def test_an_evaluation_of_earlier_weights_is_not_shown_as_the_runs(program, tmp_
     (folder / "report.html").write_text("mixes")
     run = kelvin.open(folder)
     assert repr(run).endswith("r', not evaluated)") and "mixes" not in run._repr_html_()
-    with pytest.warns(kelvin.KelvinWarning, match="of step 100"):
-        assert run.evaluation["nll"] == 0.32
+    with pytest.raises(kelvin.KelvinError, match="of step 100") as refusal:
+        run.evaluation
+    assert refusal.value.reason == "outdated"
 
 
 def test_a_session_says_what_is_wrong_and_ends_with_its_run(program, tmp_path):

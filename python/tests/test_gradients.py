@@ -252,17 +252,16 @@ def wrong_tanh(monkeypatch):
 @pytest.mark.parametrize("kind", KINDS)
 def test_a_wrong_derivative_of_one_operation_is_caught(kind, wrong_tanh):
     make, keys, parameter = KINDS[kind]
-    run, said = train(make(lambda x: torch.tanh(x)), **keys)
+    run, said = train(make(lambda x: torch.tanh(x)), accept="wrong_energy", **keys)
     assert re.search(rf"{DIFFERS}: the gradient of the network for the parameter {parameter} .*initial weights.*Tanh", said[0])
     assert run.evaluation["verdict"].startswith(DIFFERS)
 
 
-def test_a_wrong_derivative_in_a_term_is_reported_before_the_first_step(wrong_tanh):
+def test_a_wrong_derivative_in_a_term_is_refused_before_the_first_step(wrong_tanh):
     def penalty(model, x):
         return torch.tanh(model.first(x)).square().mean()
 
-    with warnings.catch_warnings(), pytest.raises(kelvin.KelvinWarning, match="the loss term penalty for the parameter first"):
-        warnings.simplefilter("error", kelvin.KelvinWarning)
+    with pytest.raises(kelvin.KelvinError, match="the loss term penalty for the parameter first"):
         kelvin.train(X, Around(F.silu), loss=penalty, out="never", progress=False)
     assert not os.path.exists("never")
 
@@ -273,7 +272,8 @@ def test_a_wrong_second_derivative_is_caught_for_score_matching(monkeypatch):
 
     export = _models.export
     monkeypatch.setattr(_models, "export", lambda _, *args: export(Around(without_curvature), *args))
-    assert "the gradient of the network's score for the parameter first" in train(Around(), loss={"kind": "score_matching"})[1][0]
+    with pytest.raises(kelvin.KelvinError, match="the gradient of the network's score for the parameter first"):
+        train(Around(), loss={"kind": "score_matching"})
 
 
 def hooked(x):
@@ -283,15 +283,18 @@ def hooked(x):
 
 
 @pytest.mark.parametrize("between, cause", [(clip_gradient, "the backward of the autograd.Function Custom"), (hooked, "a gradient hook")])
-def test_what_an_export_cannot_keep_is_named(between, cause):
-    said = train(Around(between))[1]
-    assert "for the parameter first" in said[0] and f"the likely cause is {cause}" in said[0]
+def test_what_an_export_cannot_keep_is_refused_and_named(between, cause):
+    with pytest.raises(kelvin.KelvinError, match=f'for the parameter first.*the likely cause is {cause}.*accept="wrong_energy"') as refusal:
+        train(Around(between), out="never")
+    assert refusal.value.reason == "wrong_energy" and not os.path.exists("never")
 
 
-def test_a_network_without_gradients_gets_a_warning():
+def test_a_network_without_gradients_is_refused_unless_accepted():
     net = Around()
     net.forward = torch.no_grad()(net.forward)
-    run, said = train(net)
+    with pytest.raises(kelvin.KelvinError, match='the network gives no parameter a gradient.*accept="no_gradient"'):
+        train(net)
+    run, said = train(net, accept=["no_gradient"])
     assert said == ["the network gives no parameter a gradient, so it trains none: look for torch.no_grad() and detach() in it"]
     np.testing.assert_array_equal(run.weights["last.weight"], net.last.weight.detach())
 
@@ -315,6 +318,9 @@ def test_a_custom_rule_of_jax_is_named_and_an_imported_stop_gradient_is_kept(mon
     reversal.defvjp(lambda x: (x, None), lambda _, g: (-g,))
     params = {"w": np.float32([1, 2, 3]), "gain": np.float32(2)}
     model = (lambda params, x: jax.nn.relu(x @ params["w"]) * globals()["stop"](params["gain"]), params)
-    run, said = train(model, loss=lambda params, x: reversal(x @ params["w"]).mean() ** 2)
+    keys = {"loss": lambda params, x: reversal(x @ params["w"]).mean() ** 2}
+    with pytest.raises(kelvin.KelvinError, match="the custom_vjp rule of reversal"):
+        train(model, **keys)
+    run, said = train(model, accept="wrong_energy", **keys)
     assert re.search(r"the loss term lambda for the parameter \['w'\] .* cosine of -1.000 .*the custom_vjp rule of reversal", said[0])
-    assert run.load_into(model)["gain"] == 2
+    assert run.load_into(model, network_alone=True)["gain"] == 2

@@ -97,7 +97,7 @@ def test_a_training_moves_no_weight_that_is_held(training):
     keys = {"optimizer": optimizer, "train": {"whiten": whiten, "frames": 0, "patience": 0}, "model": {"frozen": LISTED}}
     with warnings.catch_warnings(record=True) as caught:
         warnings.simplefilter("always")
-        kelvin.train(rows, net, steps=12, backend=BACKEND, **keys, **BRIEF).load_into(net)
+        kelvin.train(rows, net, steps=12, backend=BACKEND, **keys, **BRIEF).load_into(net, network_alone=True)
     assert not any("your function" in str(warning.message) for warning in caught)
     is_scaled = net.first.weight[HALF:].norm() < before["first.weight"][HALF:].norm() / 10
     assert is_scaled == ("other units" in training)
@@ -122,7 +122,7 @@ def test_chains_follow_the_trained_weights_and_their_run_has_the_held_ones():
         with warnings.catch_warnings():
             warnings.simplefilter("ignore")  # The model does not fit these rows.
             run = chains.to_run("run", **BRIEF)
-            loaded = run.load_into(Holding())
+            loaded = run.load_into(Holding(), network_alone=True)
     assert run.evaluation["status"] != "wrong_energy"
     assert find_moved(HELD, before, loaded) == []
     assert find_moved(TRAINED, before, loaded) == list(TRAINED)
@@ -147,6 +147,6 @@ def test_a_shared_variable_of_flax_is_frozen_by_any_name_and_a_stopped_block_sta
     with warnings.catch_warnings():
         warnings.simplefilter("ignore")
         keys = {"model": {"frozen": ["['b']*"], "base": "gaussian"}, "optimizer": {"kind": "soap"}}
-        kelvin.train(ROWS, net, steps=12, backend=BACKEND, **keys, **BRIEF).load_into(net)
+        kelvin.train(ROWS, net, steps=12, backend=BACKEND, **keys, **BRIEF).load_into(net, network_alone=True)
     np.testing.assert_array_equal(net.a.kernel[...], first.a.kernel[...])
     np.testing.assert_array_equal(net.c.kernel[...] == first.c.kernel[...], np.eye(2))

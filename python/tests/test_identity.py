@@ -76,9 +76,8 @@ def test_a_new_module_of_the_same_architecture_resumes():
     np.testing.assert_equal(run.weights, train(X, mlp(0), steps=4, **alone).weights)
     with pytest.raises(kelvin.KelvinError, match=r"parameter 0.weight has the shape \[4 3\] instead of \[8 3\]"):
         train(X, mlp(0, width=4), steps=5, **keys)
-    with without_warnings("does not compute"):
-        run.whole_energy(mlp(2))
-    with pytest.warns(kelvin.KelvinWarning, match="does not compute the network"):
+    run.whole_energy(mlp(2))
+    with pytest.raises(ValueError, match="does not compute the network"):
         run.whole_energy(mlp(2, "Sigmoid"))
 
 
@@ -97,7 +96,7 @@ def test_a_field_with_labels_resumes_with_new_weights_and_not_with_new_code():
         train(X, field(1), steps=3, **keys)
     with pytest.warns(kelvin.KelvinWarning, match="not with yours: the results differ"):  # although both begin at 0
         train(X, field(0, scale=2.0), steps=4, **keys)
-    with pytest.warns(kelvin.KelvinWarning, match=r"it lacks \['last'\]"):
+    with pytest.raises(ValueError, match=r"it lacks \['last'\]"):
         run.load_into({"classes": np.zeros((3, 3), "float32")})
 
 
@@ -110,10 +109,10 @@ def test_weights_are_those_of_the_checkpoint_after_an_interrupted_continuation()
     run = kelvin.open("interrupted")
     assert np.abs(run.weights["0.weight"] - earlier["0.weight"]).max() > 0.1
     np.testing.assert_allclose(run.whole_energy(net)(torch.tensor(X)).detach(), run.energy(X), atol=1e-4)
-    np.testing.assert_array_equal(run.load_into(mlp(1))[0].weight.detach(), run.weights["0.weight"])
+    np.testing.assert_array_equal(run.load_into(mlp(1), network_alone=True)[0].weight.detach(), run.weights["0.weight"])
     np.testing.assert_allclose(train(X, net, warm_start=run, optimizer={"lr": 1e-12}).energy(X), run.energy(X), atol=1e-4)
-    with pytest.warns(UserWarning, match="may have earlier weights"):
-        loading.load(mlp(1), run.folder)
+    with pytest.raises(ValueError, match="may have earlier weights"):
+        loading.load(mlp(1), run.folder, network_alone=True)
 
 
 def customers(prices, n=300):
@@ -159,8 +158,8 @@ def test_a_frame_is_scored_by_the_names_of_its_columns(source):
     run = train("abc.csv", SMALL) if source == "file" else train(frame, SMALL, labels=LABELS)
     want = run.energy(frame.to_numpy())
     np.testing.assert_allclose(run.energy(frame[["c", "a", "b"]]), want, atol=1e-5)
-    with pytest.warns(kelvin.KelvinWarning, match="no column b, so its columns are taken by position"):
-        np.testing.assert_array_equal(run.energy(frame.rename(columns={"b": "d"})), want)
+    with pytest.raises(ValueError, match=r"no column b, want a, b, c: .*x.to_numpy\(\)"):
+        run.energy(frame.rename(columns={"b": "d"}))
 
 
 def test_a_weighted_loader_is_split_before_it_draws():

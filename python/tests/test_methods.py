@@ -146,7 +146,7 @@ def trained(y, net, context, term, steps):
             y, net, context=context, loss={"kind": "custom", "terms": [term]}, steps=steps, evaluate=brief, progress=False, **keys
         )
     assert "differs from your function" not in run.evaluation["verdict"]
-    run.load_into(net)
+    run.load_into(net, network_alone=True)
 
 
 def slope(energy, y):

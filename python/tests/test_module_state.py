@@ -99,7 +99,7 @@ def test_a_wrapped_module_is_trained(name):
     assert not said
     assert_whole_energy(run, net)
     before = copy.deepcopy(net.state_dict())
-    assert run.load_into(net) is net
+    assert run.load_into(net, network_alone=True) is net
     assert any(not torch.equal(values, before[key]) for key, values in net.state_dict().items())
 
 
@@ -167,7 +167,7 @@ def test_spectral_norms_written_by_hand_bind():
     run, said = train(net, steps=100, optimizer={"lr": 0.03})
     assert not said
     assert_whole_energy(run, net)
-    for layer in run.load_into(net).eval()[::2]:
+    for layer in run.load_into(net, network_alone=True)[::2]:
         matrix = layer(torch.eye(layer.in_features)) - layer.bias
         assert torch.linalg.matrix_norm(matrix, 2).item() == pytest.approx(1, abs=1e-3)
 
@@ -197,8 +197,11 @@ class Centred(nn.Linear):
         return super().forward(centred)
 
 
-def test_a_buffer_on_which_the_energy_depends_is_named_and_replaces_the_verdict():
-    run, said = train(nn.Sequential(Centred(3, 4), nn.Tanh(), nn.Linear(4, 1)))
+def test_a_buffer_on_which_the_energy_depends_is_refused_unless_accepted():
+    net = nn.Sequential(Centred(3, 4), nn.Tanh(), nn.Linear(4, 1))
+    with unchanged(net), pytest.raises(kelvin.KelvinError, match='each call of the network changes 0.mean.*accept="wrong_energy"'):
+        train(net)
+    run, said = train(net, accept="wrong_energy")
     assert "differs from your function: each call of the network changes 0.mean" in said[0]
     assert run.evaluation["verdict"].startswith("differs from your function: each call of the network changes 0.mean")
 
@@ -208,14 +211,16 @@ def test_another_buffer_that_changes_is_named():
     assert said == ["each call of the network changes 0.mean; Kelvin trains with the present values, and keeps them"]
 
 
-def test_a_mask_that_is_written_into_a_weight_holds():
+def test_a_mask_that_is_written_into_a_weight_is_refused_and_holds_if_accepted():
     class Masked(nn.Linear):
         def forward(self, x):
             self.weight.data *= torch.ones_like(self.weight).tril()
             return super().forward(x)
 
     net = mlp(Masked)
-    run, said = train(net, optimizer={"lr": 0.1})
+    with pytest.raises(kelvin.KelvinError, match='parametrize; or take the wrong result with accept="overwritten_parameter"'):
+        train(net)
+    run, said = train(net, optimizer={"lr": 0.1}, accept="overwritten_parameter")
     assert len(said) == 1 and said[0].startswith("the network overwrites the parameter 0.weight, 2.weight, 4.weight")
     assert_whole_energy(run, net)
 

@@ -82,7 +82,6 @@ def test_only_the_parameters_of_an_nnx_module_are_trained(split):
         assert not net.dropout.deterministic
     assert np.array_equal(net.first.kernel[...], first)
     assert run.load_into(net) is net
-    net.eval()
     np.testing.assert_allclose(net(POINTS, SIGMA), run.energy(POINTS), atol=1e-4)
     assert not np.array_equal(net.first.kernel[...], first)
     assert (net.norm.mean[...] == 0).all() and (net.norm.var[...] == 1).all()
@@ -108,7 +107,7 @@ def test_an_equinox_module_of_one_state_is_trained(as_params):
     trained = run.load_into(net)
     np.testing.assert_allclose(f(trained, POINTS, SIGMA), run.energy(POINTS), atol=1e-4)
     assert not np.array_equal(trained.mlp.layers[0].weight, net.mlp.layers[0].weight)
-    assert np.array_equal(trained.frequencies, net.frequencies) and trained.dropout.p == 0.5
+    assert np.array_equal(trained.frequencies, net.frequencies) and trained.dropout.p == 0.5 and trained.dropout.inference
 
 
 def test_batch_statistics_of_linen_are_not_trained():

@@ -69,7 +69,7 @@ def test_gaps_are_filled(run):
 
 def test_a_warm_start_keeps_the_added_weights(run):
     x = bars(100, 1, 8, 8)
-    again = kelvin.train(x[:60], run.load_into(network()), steps=1, optimizer={"lr": 1e-12}, out="warm", **LEVELS)
+    again = kelvin.train(x[:60], run.load_into(network(), network_alone=True), steps=1, optimizer={"lr": 1e-12}, out="warm", **LEVELS)
     np.testing.assert_allclose(again.energy(x[:5]), run.energy(x[:5]), rtol=1e-5)
 
 

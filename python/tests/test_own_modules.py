@@ -84,7 +84,7 @@ def test_the_whole_energy_is_that_of_the_run_and_of_a_warm_start(make, data, rea
     model = make()
     run = train(data, model, read=read, model=ALONE)
     assert_whole_energy(run, model, data[:20])
-    loaded = run.load_into(model)
+    loaded = run.load_into(model, network_alone=True)
     loaded = copy.deepcopy(loaded) if make is mlp else (model[0], loaded)
     warm = train(data[LABELS > 0], loaded, steps=1, optimizer={"lr": 1e-12}, train=KEEP, model=ALONE)
     np.testing.assert_allclose(warm.energy(data[INNER]), run.energy(data[INNER]), atol=1e-4)
@@ -95,7 +95,7 @@ def test_a_warm_start_follows_weights_that_the_module_had_already():
     run = train(X, model, model=ALONE)
     model.load_state_dict(run.whole_energy(model).network.state_dict())
     kelvin._warm_start._loaded.clear()  # as if they came from a file
-    warm = train(X[LABELS > 0], run.load_into(model), steps=1, optimizer={"lr": 1e-12}, train=KEEP, model=ALONE)
+    warm = train(X[LABELS > 0], run.load_into(model, network_alone=True), steps=1, optimizer={"lr": 1e-12}, train=KEEP, model=ALONE)
     np.testing.assert_allclose(warm.energy(X[INNER]), run.energy(X[INNER]), atol=1e-4)
 
 
@@ -105,7 +105,7 @@ def test_a_warm_start_can_be_named_resumed_and_declined():
     for steps in (2, 4):
         warm = train(X[LABELS > 0], model, steps=steps, warm_start=run, out="warm", resume=True, train=KEEP, **still)
         np.testing.assert_allclose(warm.energy(X[INNER]), run.energy(X[INNER]), atol=1e-4)
-    cold = train(X[LABELS > 0], (model[0], run.load_into(model)), warm_start=False, **still)
+    cold = train(X[LABELS > 0], (model[0], run.load_into(model, network_alone=True)), warm_start=False, **still)
     assert np.abs(cold.energy(X[INNER]) - run.energy(X[INNER])).max() > 0.5
     for steps in (2, 4):
         refitted = train(X[LABELS > 0], model, steps=steps, warm_start=run, out="refitted", resume=True, **still)
@@ -231,7 +231,7 @@ def test_loaders_give_their_rows_in_order():
     assert info(train(DataLoader(X, shuffle=True), in_jax()))["digest"] == info(train(X, in_jax()))["digest"]
 
 
-def test_a_module_keeps_its_mode_and_hears_of_layers_that_are_off():
+def test_a_module_keeps_its_mode_in_a_training_and_is_loaded_in_eval_mode():
     net, heard = nn.Sequential(nn.Linear(3, 8), nn.BatchNorm1d(8), nn.SiLU(), nn.Dropout(0.2), nn.Linear(8, 1)), []
     net[0].eval()
     modes, state = [layer.training for layer in net.modules()], copy.deepcopy(net.state_dict())
@@ -240,7 +240,9 @@ def test_a_module_keeps_its_mode_and_hears_of_layers_that_are_off():
     whole = pickle.loads(pickle.dumps(assert_whole_energy(run, net, X[:20]))).train().float()
     np.testing.assert_allclose(whole(torch.tensor(X[:20])).detach(), run.energy(X[:20]), atol=1e-4)
     torch.testing.assert_close(net.state_dict(), state, rtol=0, atol=0)
-    assert [layer.training for layer in run.load_into(net).modules()] == modes
+    assert [layer.training for layer in net.modules()] == modes
+    points = torch.tensor(X[:20])
+    torch.testing.assert_close(run.load_into(net, network_alone=True)(points), whole.eval().network(points))
 
 
 @pytest.mark.parametrize("replicas", [None, 2])

@@ -105,8 +105,8 @@ def test_a_loop_that_is_stopped_among_the_samples_is_a_disagreement():
     def energy(x):
         return x[0] ** 2 / 2 + 0 * jax.lax.while_loop(lambda v: v > 0, lambda v: v - 0.1, x[0])
 
-    with pytest.warns(kelvin.KelvinWarning, match="max_loop_iterations=1000"):
-        assert kelvin.sample(energy, 1, max_loop_iterations=10, progress=False).verdict.startswith("differs")
+    with pytest.raises(kelvin.KelvinError, match="differs.*max_loop_iterations=1000"):
+        kelvin.sample(energy, 1, max_loop_iterations=10, progress=False)
     assert kelvin.sample(energy, 1, bounds=(0, 0.5), max_loop_iterations=10, progress=False).verdict.startswith("mixes")
 
 
@@ -222,5 +222,5 @@ def test_a_fault_in_the_energy_of_a_numpyro_model_is_a_disagreement(monkeypatch,
     else:  # all steps share one value
         monkeypatch.setattr(_numpyro.Model, "_trace_at", lambda self, number: {"z": {**trace_at(self, number)["z"], "value": number}})
     with pytest.warns(kelvin.KelvinWarning, match=re.escape(said)):
-        samples = kelvin.sample(random_walk, model_args=(np.arange(3.0),), scale=1.0, out=tmp_path, progress=False)
+        samples = kelvin.sample(random_walk, model_args=(np.arange(3.0),), scale=1.0, accept="wrong_energy", out=tmp_path, progress=False)
     assert samples.status == "wrong_energy" and "differs from your function" in (tmp_path / "report.html").read_text()

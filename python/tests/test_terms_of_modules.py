@@ -74,7 +74,7 @@ def test_terms_have_the_values_and_the_gradient_of_pytorch():
     assert run.metrics["term_classification"][0] == pytest.approx(values[0].item(), rel=1e-4)
     assert run.metrics["term_slope_penalty"][0] == pytest.approx(values[1].item(), rel=1e-4)
     assert_head_follows(run, net, values[0] + 3 * values[1])
-    np.testing.assert_array_equal(run.load_into(net).classes.weight.detach(), run.weights["classes.weight"])
+    np.testing.assert_array_equal(run.load_into(net, network_alone=True).classes.weight.detach(), run.weights["classes.weight"])
 
 
 def test_a_term_gets_tokens_as_the_module_does():
@@ -130,7 +130,7 @@ def test_a_term_in_jax_has_the_known_gradient(make, logits, matrix):
     residuals = jax.nn.softmax(logits(first, X)) - np.eye(4)[Y]
     want = matrix(first) - RATE * X.T @ residuals / len(X)
     run = train(model, loss=lambda model, x, labels: cross_entropy(logits(model, x), labels))
-    np.testing.assert_allclose(matrix(run.load_into(model)), want, atol=1e-5)
+    np.testing.assert_allclose(matrix(run.load_into(model, network_alone=True)), want, atol=1e-5)
 
 
 def test_a_run_with_a_term_resumes_on_replicas_with_the_same_bits():
