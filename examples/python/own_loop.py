@@ -21,7 +21,7 @@ def main(epochs=100, out="runs/own-loop", **evaluate):
     optimizer = torch.optim.Adam(net.parameters(), lr=1e-2, betas=(0.5, 0.999))
     schedule = torch.optim.lr_scheduler.CosineAnnealingLR(optimizer, epochs)
 
-    with kelvin.Chains(net, rows, base="flat") as chains:
+    with kelvin.Chains(net, rows) as chains:
         for epoch in range(epochs):
             for batch in loader:
                 data, model = net(batch), net(chains.step())

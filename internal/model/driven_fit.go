@@ -12,7 +12,8 @@ import (
 // because a data set draws new augmentations.
 
 // ErrOtherBase is the error for saved chains whose base cannot replace that of a model.
-var ErrOtherBase = errors.New("its chains had another base, or states of another size: give these chains the same base and settings")
+var ErrOtherBase = errors.New("its chains had another base, or states of another size: give these chains the same base and settings; " +
+	`a ladder of an earlier version that named no base had base="gaussian"`)
 
 // FactsFile returns the model's facts as tensors, which [DecodeFacts] reads.
 func (m *Model) FactsFile() ([]checkpoint.Tensor, error) { return m.factsFile() }

@@ -78,10 +78,7 @@ class ChainProgram:
             process.contexts[...] = np.resize(self._contexts[: process.chains], process.contexts.shape)
         process.ask("start", weights=True, contexts=0 if self._contexts is None else process.chains)
         if state and not process.ask("load", path=state):
-            raise ValueError(
-                "state: its base does not suit these chains: give them the settings of those that were saved; a ladder of an earlier "
-                'version that named no base had base="gaussian"'
-            )
+            raise ValueError("state: its base does not suit these chains: give them the settings of those that were saved")
         return process.warnings
 
     def _warn_of_device(self) -> None:

@@ -254,7 +254,7 @@ def test_without_a_base_the_network_alone_is_the_model(keys):
 def test_a_ladder_without_a_base_has_the_flat_one_and_names_the_base_of_an_earlier_state():
     with chains_of(base=None) as unnamed, chains_of(base="flat") as flat, chains_of(base="gaussian") as earlier:
         np.testing.assert_array_equal(steps(unnamed, range(12)), steps(flat, range(12)))
-        with pytest.raises(ValueError, match='base="gaussian"'):
+        with pytest.raises(kelvin.KelvinError, match='base="gaussian"'):
             unnamed.load_state_dict(earlier.state_dict())
         np.testing.assert_array_equal(steps(unnamed, range(12, 15)), steps(flat, range(12, 15)))
 
