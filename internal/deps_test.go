@@ -35,7 +35,7 @@ var layers = [][]string{
 	{"internal/cluster/runjob", "internal/run/request"},
 	{"internal/query", "internal/run/autoconfig", "internal/ownloop"},
 	{"pkg/runs"},
-	{"pkg/training", "internal/run/layout", "internal/sampling/trained", "internal/run/stored"},
+	{"pkg/training", "internal/run/layout", "internal/sampling/trained", "internal/run/stored", "internal/run/inputs"},
 	{"internal/cluster/offers", "internal/run/gonetwork"},
 	{"pkg/evaluation"},
 	{"internal/report"},
@@ -77,7 +77,7 @@ var layers = [][]string{
 	{"internal/data/categorical", "internal/support/atomicfile", "internal/support/garbage", "internal/support/rng", "internal/support/usertext", "internal/support/duration", "internal/testing/browser", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "internal/support/disk", "internal/support/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "internal/compute/nodes", "pkg/states", "pkg/kinds", "internal/compute/lanes/gen"},
 	{"internal/support/fault", "internal/support/activity", "internal/cluster/messages", "internal/cluster/collective", "internal/cluster/timeline", "internal/support/mapped", "internal/fit/fitonce", "internal/data/shards", "internal/support/lazyregexp", "internal/data/rowsum", "internal/data/leakage", "internal/support/notice", "internal/support/memo", "internal/support/parallel", "internal/support/radix", "internal/data/arrays", "internal/support/flagonce", "internal/support/interrupt", "internal/cluster/advertise", "internal/support/subsample", "internal/support/rowlimit", "internal/data/filecells", "internal/data/timecells", "internal/data/missingness", "internal/data/rules", "internal/data/trees", "internal/compute/gram"},
 	{"internal/support/wholefile", "internal/compute/onnxwriter", "internal/compute/tdist", "internal/run/denserecipe"},
-	{"internal/advice", "internal/support/hostmem", "internal/support/runclock"},
+	{"internal/advice", "internal/support/hostmem", "internal/support/runclock", "internal/support/terminal"},
 }
 
 // subjects says what the packages in a folder of internal may import from this module, besides each other and internal/support.

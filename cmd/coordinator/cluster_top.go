@@ -11,6 +11,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
+	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
@@ -37,8 +38,8 @@ func newTopCommand() *cobra.Command {
 		if times < 0 {
 			return flagErrorf("--times", "%d, want 0 or more", times)
 		}
-		clear := ""
-		if f, ok := cmd.OutOrStdout().(*os.File); ok && term.IsTerminal(int(f.Fd())) {
+		clear, screen := "", terminal.Unguard(cmd.OutOrStdout())
+		if f, ok := screen.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
 			clear = "\x1b[H\x1b[2J"
 		}
 		return cluster.withUntilInterrupt(cmd, func(ctx context.Context, c *api.Client) error {
@@ -50,7 +51,7 @@ func newTopCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				if err := printf(cmd.OutOrStdout(), "%s%s", clear, text); err != nil || look == times {
+				if err := printf(screen, "%s%s", clear, terminal.Printable(text)); err != nil || look == times {
 					return err
 				}
 				select {

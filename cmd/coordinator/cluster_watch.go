@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -131,12 +132,12 @@ events and the last 10 records. -o wide shows everything that was measured, and 
 		if tail < -1 {
 			return flagErrorf("--tail", "%d, want a number of lines, or -1 for all", tail)
 		}
-		file, isFile := cmd.OutOrStdout().(*os.File)
-		terminal := isFile && term.IsTerminal(int(file.Fd()))
-		if terminal && follow && from < 0 && !cmd.Flags().Changed("tail") {
+		file, isFile := terminal.Unguard(cmd.OutOrStdout()).(*os.File)
+		isTerminal := isFile && term.IsTerminal(int(file.Fd()))
+		if isTerminal && follow && from < 0 && !cmd.Flags().Changed("tail") {
 			tail = 10
 		}
-		l := logPrinter{w: cmd.OutOrStdout(), raw: output == "json", short: terminal && output == "lines", tail: tail}
+		l := logPrinter{w: cmd.OutOrStdout(), raw: output == "json", short: isTerminal && output == "lines", tail: tail}
 		with := cluster.with
 		if follow {
 			with = cluster.withUntilInterrupt

@@ -16,6 +16,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/flagonce"
 	"github.com/kelvin-ebm/kelvin/internal/support/interrupt"
+	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 	_ "github.com/kelvin-ebm/kelvin/pkg/backend/hugepages"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -27,6 +28,8 @@ func run(args []string) int {
 	defer stop()
 	root := newRootCommand()
 	root.SetArgs(args)
+	root.SetOut(terminal.Guard(os.Stdout))
+	root.SetErr(terminal.Guard(os.Stderr))
 	datasets.Tell(func(line string) { _ = printf(root.ErrOrStderr(), "%s\n", line) })
 	cmd, err := checkCommand(root, args)
 	if err == nil {

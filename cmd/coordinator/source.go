@@ -9,6 +9,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/cutsource"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
+	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
@@ -75,9 +76,10 @@ func (f *sourceFlags) open(args []string) (_ cutsource.Source, close func(), _ e
 
 // clusterSource returns the checkpoints of an experiment in a cluster. Missing data only cause a note, since the weights do not need them.
 func clusterSource(c *api.Client, name string) cutsource.Cluster {
+	stderr := terminal.Guard(os.Stderr)
 	return cutsource.Cluster{Client: c, Experiment: name, PlaceData: func(ctx context.Context, cfg *experiment.Config) error {
-		if _, err := remote.PlaceData(ctx, c, cfg, os.Stderr); err != nil {
-			return printf(os.Stderr, "note: without its data: %v\n", err)
+		if _, err := remote.PlaceData(ctx, c, cfg, stderr); err != nil {
+			return printf(stderr, "note: without its data: %v\n", err)
 		}
 		return nil
 	}}

@@ -18,6 +18,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/autoconfig"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -279,8 +280,8 @@ func (f *sweepFlags) localOptions(cmd *cobra.Command, file string, parallel int)
 	for _, s := range f.sets {
 		opts.Command = append(opts.Command, "--set", s)
 	}
-	if terminal, ok := stderr.(*os.File); ok && !f.quiet && parallel == 1 {
-		if show := (runlog.ProgressOptions{}).ForTerminal(terminal); show.Terminal {
+	if file, ok := terminal.Unguard(stderr).(*os.File); ok && !f.quiet && parallel == 1 {
+		if show := (runlog.ProgressOptions{}).ForTerminal(file); show.Terminal {
 			opts.Progress, opts.Show, f.bars = stderr, show, true
 		}
 	}

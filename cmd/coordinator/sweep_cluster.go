@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/query"
+	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -158,7 +159,7 @@ func (s *clusterSweep) fetch(ctx context.Context, job sweep.Job) error {
 	if _, err := waitPhase(ctx, s.client, sub.Name, api.Completed, 0); err != nil {
 		return err
 	}
-	if _, err := remote.ExportRun(ctx, s.client, sub.Name, last, job.Dir, version(), os.Stderr); err != nil {
+	if _, err := remote.ExportRun(ctx, s.client, sub.Name, last, job.Dir, version(), terminal.Guard(os.Stderr)); err != nil {
 		return errors.Join(err, os.RemoveAll(job.Dir))
 	}
 	return nil

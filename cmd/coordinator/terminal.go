@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -20,7 +21,7 @@ import (
 
 // terminalWidth returns the number of columns if w is a terminal; 0 if it is not, or if the width is not known.
 func terminalWidth(w io.Writer) int {
-	f, ok := w.(*os.File)
+	f, ok := terminal.Unguard(w).(*os.File)
 	if !ok {
 		return 0
 	}
@@ -49,7 +50,7 @@ func (d detailFlags) show(w io.Writer) (runlog.ProgressOptions, error) {
 		return runlog.ProgressOptions{}, flagErrorf("--quiet, --verbose", "want one of the two")
 	}
 	o := runlog.ProgressOptions{Quiet: d.quiet, Brief: !d.verbose}
-	if f, ok := w.(*os.File); ok && !d.quiet {
+	if f, ok := terminal.Unguard(w).(*os.File); ok && !d.quiet {
 		o = o.ForTerminal(f)
 	}
 	return o, nil

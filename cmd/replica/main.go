@@ -23,6 +23,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/flagonce"
 	"github.com/kelvin-ebm/kelvin/internal/support/garbage"
 	"github.com/kelvin-ebm/kelvin/internal/support/interrupt"
+	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	_ "github.com/kelvin-ebm/kelvin/pkg/backend/hugepages"
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
@@ -41,6 +42,7 @@ func run(args []string) int {
 	defer stop()
 	cmd := newCommand()
 	cmd.SetArgs(args)
+	cmd.SetErr(terminal.Guard(os.Stderr))
 	err := cmd.ExecuteContext(ctx)
 	if err != nil {
 		fmt.Fprintln(cmd.ErrOrStderr(), "error:", err)

@@ -10,6 +10,8 @@ import (
 	"github.com/vbauerster/mpb/v8"
 	"github.com/vbauerster/mpb/v8/decor"
 	"golang.org/x/term"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 )
 
 // Colour sequences of the bar, readable on dark and light backgrounds. The words have no colour, because mpb would count the sequences as
@@ -47,7 +49,8 @@ func newBar(w io.Writer, o ProgressOptions) *bar {
 	if o.Width <= 0 {
 		o.Width = 80
 	}
-	out, width, height := sized(w, o)
+	out, width, height := sized(terminal.Unguard(w), o)
+	o.Name = terminal.Printable(o.Name)
 	b := &bar{w: w, o: o, pace: newPace(o), width: width}
 	b.progress = mpb.New(mpb.WithOutput(out), mpb.WithWidth(o.Width), mpb.ForceTTY(), mpb.WithAutoRefresh())
 	style := mpb.BarStyle().Lbound("").Rbound("").Filler("━").Tip("╸").Padding("─").
@@ -164,7 +167,7 @@ func (b *bar) total() int {
 func (b *bar) Log(line string) {
 	b.gate.RLock()
 	defer b.gate.RUnlock()
-	line = strings.TrimSuffix(line, "\n")
+	line = terminal.Printable(strings.TrimSuffix(line, "\n"))
 	b.mu.Lock()
 	width := b.width
 	b.mu.Unlock()

@@ -9,6 +9,8 @@ import (
 
 	"github.com/vbauerster/mpb/v8"
 	"github.com/vbauerster/mpb/v8/decor"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 )
 
 const (
@@ -62,7 +64,7 @@ func (b *bar) replicaRows(n, width int) []string {
 	}
 	var lines []string
 	for _, r := range shown {
-		line := fit(fmt.Sprintf("%*s", id, r.ID), width)
+		line := fit(fmt.Sprintf("%*s", id, terminal.Printable(r.ID)), width)
 		space := width - columns(line)
 		add := func(text string, columns int) {
 			if space >= columns+2 {

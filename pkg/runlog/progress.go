@@ -14,6 +14,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
+	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 )
 
 // Status is what the progress shows about a step in addition to its number.
@@ -424,5 +425,5 @@ func minAndMean(accept []float64) (minAccept, mean float64) {
 
 // writeLine writes with one call, so that lines of several writers do not mix. It ignores errors, since a closed terminal should not end a run.
 func writeLine(w io.Writer, line string) {
-	_, _ = io.WriteString(w, strings.TrimSuffix(line, "\n")+"\n")
+	_, _ = io.WriteString(terminal.Guard(w), strings.TrimSuffix(line, "\n")+"\n")
 }

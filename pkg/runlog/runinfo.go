@@ -15,6 +15,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/lmittmann/tint"
 	"golang.org/x/term"
@@ -231,9 +232,9 @@ func LogFlags(w io.Writer, format, level string) (o LogOptions, err error) {
 	if format != "auto" && format != "text" && format != "json" {
 		return o, fault.Flagf("--log", "%q, want text, json or auto", format)
 	}
-	file, isFile := w.(*os.File)
-	terminal := isFile && term.IsTerminal(int(file.Fd()))
-	return LogOptions{Level: minLevel, JSON: format == "json" || format == "auto" && !terminal, Color: terminal && os.Getenv("NO_COLOR") == ""}, nil
+	file, isFile := terminal.Unguard(w).(*os.File)
+	isTerminal := isFile && term.IsTerminal(int(file.Fd()))
+	return LogOptions{Level: minLevel, JSON: format == "json" || format == "auto" && !isTerminal, Color: isTerminal && os.Getenv("NO_COLOR") == ""}, nil
 }
 
 // NewHandler returns a handler whose lines go to w.
@@ -243,7 +244,16 @@ func NewHandler(w io.Writer, o LogOptions) slog.Handler {
 	if o.JSON {
 		return slog.NewJSONHandler(w, &slog.HandlerOptions{Level: o.Level})
 	}
-	return tint.NewTextHandler(w, &tint.Options{Level: o.Level, TimeFormat: time.DateTime, NoColor: !o.Color})
+	return tint.NewTextHandler(terminal.Unguard(w), &tint.Options{Level: o.Level, TimeFormat: time.DateTime, NoColor: !o.Color, ReplaceAttr: makePrintable})
+}
+
+// makePrintable spells the control characters of a message or a value, which tint would pass on.
+func makePrintable(_ []string, a slog.Attr) slog.Attr {
+	text := a.Value.String()
+	if printable := terminal.Printable(text); printable != text {
+		a.Value = slog.StringValue(printable)
+	}
+	return a
 }
 
 // Recent keeps the last lines that were written to it. It is safe for concurrent use.

@@ -133,7 +133,7 @@ def attach(
 def _print_note(event: _program.Event) -> None:
     """Shows what the model is beside the user's network, as `kelvin.train` does."""
     if event.get("prominent"):
-        print(f"note: {event['text']}", file=sys.stderr)
+        print(_program.make_printable(f"note: {event['text']}"), file=sys.stderr)
 
 
 def _find(name: str, connection: Connection, folder: str | None, callback: _callback.Callback | None, progress: bool) -> Job | None:

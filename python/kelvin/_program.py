@@ -27,13 +27,19 @@ _Line = bytes | Callable[[], None] | None  # of the program's output, or a task 
 # Something that the program calls while it runs. It gets a function that queues tasks, and yields variables for the program.
 Service = Callable[[Callable[[Callable[[], None]], None]], contextlib.AbstractContextManager[dict[str, str]]]
 _RECORD_OF_FRAME = re.compile(r"\S*\bframe\.jsonl: record (\d+)")  # the file in which a data frame goes to the program
+_CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f]")
+
+
+def make_printable(text: str) -> str:
+    """Spells control characters other than line feeds and tabs as the program does, since a terminal would take them for commands."""
+    return _CONTROL.sub(lambda found: f"\\u{ord(found[0]):04x}", text)
 
 
 class KelvinError(RuntimeError):
     """An error of the program, with its own message."""
 
     def __init__(self, message: str, code: str = "internal", exit: int = 1, faults: list[Event] | None = None):
-        super().__init__(message)
+        super().__init__(make_printable(message))
         self.code = code  # one word: invalid, diverged, not_found, …
         self.exit = exit  # the program's exit code
         self.faults = faults or []  # everything that is wrong, each with text and, if they exist, key, file, line, column and meant
@@ -265,7 +271,7 @@ def warn(text: str) -> None:
     while frame.f_back and frame.f_globals.get("__package__") == __package__:
         level, frame = level + 1, frame.f_back
     text = _RECORD_OF_FRAME.sub(lambda m: f"position {int(m[1]) - 1} of the frame", text)
-    warnings.warn(text, KelvinWarning, stacklevel=level)
+    warnings.warn(make_printable(text), KelvinWarning, stacklevel=level)
 
 
 def failure(said: str, code: int) -> KelvinError:

@@ -15,7 +15,7 @@ from typing import Any
 
 import numpy as np
 
-from ._program import Event
+from ._program import Event, make_printable
 
 PHASES = {
     "compile": "compiling, only the first time",
@@ -74,7 +74,7 @@ class Progress:
         if kind == "phase":
             self._text = PHASES.get(phase := str(event["phase"]), phase)
         elif kind == "progress":  # worded by the program, as for its own command line
-            self._text = event["text"]
+            self._text = make_printable(event["text"])
             if "step" in event:
                 self._last_step, self._step, self._steps = self._text, event["step"], event["steps"]
             if self._log and event.get("log"):
@@ -97,10 +97,11 @@ class Progress:
         if self._panel is not None:
             self._show("<pre style='white-space:pre-wrap'>" + html.escape("\n".join(lines)) + "</pre>")
         elif self._notes and lines:
-            print(*lines, sep="\n", file=sys.stderr, flush=True)
+            print(make_printable("\n".join(lines)), file=sys.stderr, flush=True)
 
     def _print(self, line: str) -> None:
         """Prints a line that stays, in place of the one that is redrawn."""
+        line = make_printable(line)
         print("\r" + line.ljust(_columns()) if self._line else line, file=sys.stderr, flush=True)
 
     def _show(self, below: str = "") -> None:

@@ -15,6 +15,8 @@ import (
 	"github.com/vbauerster/mpb/v8"
 	"github.com/vbauerster/mpb/v8/decor"
 	"golang.org/x/term"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 )
 
 // Bar shows the progress of a transfer: as a bar on a terminal, elsewhere as a line at the start, one at the end, and some in between if it
@@ -37,13 +39,13 @@ const tellEvery = 30 * time.Second
 
 // NewBar begins to show a transfer of total bytes. If out is nil, nothing is shown.
 func NewBar(out io.Writer, label string, total int64) *Bar {
-	now := time.Now()
+	now, label := time.Now(), terminal.Printable(label)
 	b := &Bar{out: out, label: label, total: total, start: now, told: now}
 	if out == nil {
 		return b
 	}
-	if f, ok := out.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
-		b.all = mpb.New(mpb.WithOutput(out), mpb.WithWidth(40))
+	if f, ok := terminal.Unguard(out).(*os.File); ok && term.IsTerminal(int(f.Fd())) {
+		b.all = mpb.New(mpb.WithOutput(f), mpb.WithWidth(40))
 		b.one = b.all.New(total, mpb.BarStyle().Lbound("").Filler("━").Tip("━").Padding("─").Rbound(""),
 			mpb.PrependDecorators(decor.Name(label+" ")),
 			mpb.AppendDecorators(decor.CountersKibiByte(" % .1f of % .1f "), decor.AverageSpeed(decor.SizeB1024(0), "% .1f "), decor.AverageETA(decor.ET_STYLE_GO)))
