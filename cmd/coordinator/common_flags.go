@@ -51,6 +51,9 @@ var errParent = errors.New("standard input was closed, and --end-with-parent end
 // around runs the work of a command.
 func around(cmd *cobra.Command, args []string, own func(*cobra.Command, []string) error) error {
 	cmd.SetContext(advice.WithCaller(cmd.Context(), callerOf(cmd)))
+	if err := checkCommandOutputs(cmd, args); err != nil {
+		return err
+	}
 	if isOtherReplica(cmd) { // standard input and the events belong to replica 0
 		return own(cmd, args)
 	}

@@ -335,6 +335,10 @@ func (s *session) answer(ctx context.Context, r request) (a answer) {
 		return fail(err)
 	}
 	caller = callerOf(asked)
+	points, _ := fields["points"].(string)
+	if err := checkOutputs(name, asked.flags, []string{points}); err != nil {
+		return fail(err)
+	}
 	result, err := op.answer(asked)
 	if errors.Is(err, context.Canceled) && !errors.Is(err, runs.ErrInterrupted) {
 		err = errNothingKept

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/run/inputs"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -23,8 +24,11 @@ type Exported struct {
 }
 
 // Export writes the whole model of a run to an ONNX file, see [exporter.Density.Export]. Other models than plain energies of real numbers get
-// [NoExport]. withGradient adds the gradient of the energy as the last output.
+// [NoExport], and a file of the run is refused. withGradient adds the gradient of the energy as the last output.
 func (m *Model) Export(ctx context.Context, path string, withGradient bool) (*Exported, error) {
+	if err := inputs.CheckOutputOfRun(m.run.Dir, path); err != nil {
+		return nil, err
+	}
 	refuse := func(why error) error {
 		return failed(NoExport, "", "%s has no ONNX file, because %v: `coordinator session` serves it to other programs", m.name, why)
 	}

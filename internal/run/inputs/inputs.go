@@ -1,0 +1,196 @@
+// Package inputs knows the files on which a command or a run depends, and refuses to write over them.
+//
+//	var read inputs.Set
+//	read.AddRun("runs/people")
+//	read.AddData("gaps.csv")
+//	err := read.CheckOutput("people.csv")
+//
+// Files are compared by [os.SameFile], so links and other spellings of a path count. What does not exist or cannot be read is left to the
+// code that needs it.
+package inputs
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/data/shards"
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/imported"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+)
+
+// ofRun has patterns for the entries of a run's folder that no command could make again. Samples, figures and reports are not among them.
+var ofRun = []string{model.ExperimentFile, model.CutsFolder, runlog.RunInfoFile, runlog.MetricsFile, "evaluation.json", "model.safetensors", "params.safetensors",
+	"network.json", "frame.json", "notes.json", "best", "trajectory", "frames", "results", keptData, "*-" + strings.Repeat("[0-9a-f]", 16) + ".*"}
+
+// keptData is the folder of a run that has copies of its data.
+const keptData = "data"
+
+// Set has files and folders that are read. The zero value is empty.
+type Set struct {
+	inputs []input
+	runs   []string
+}
+
+type input struct {
+	path string
+	info fs.FileInfo
+	of   string // who reads it, for messages
+}
+
+const ofCommand = "this command"
+
+func (s *Set) add(path, of string) {
+	paths := []string{path}
+	if shards.Scattered(path) {
+		paths, _ = shards.Files(path, datasets.IsJunk)
+	}
+	for _, path := range paths {
+		if info, err := os.Stat(path); err == nil && (info.IsDir() || info.Mode().IsRegular()) {
+			s.inputs = append(s.inputs, input{path, info, of})
+		}
+	}
+}
+
+// AddData adds a file, a folder with all that it has, or the files of a pattern or a list.
+func (s *Set) AddData(path string) { s.add(path, ofCommand) }
+
+// AddExperiment adds the files of an experiment's data, network and first weights.
+func (s *Set) AddExperiment(cfg *experiment.Config) { s.addExperiment(cfg, "the experiment") }
+
+func (s *Set) addExperiment(cfg *experiment.Config, of string) {
+	for _, file := range cfg.DataFiles() {
+		s.add(file.At, of)
+	}
+	names := []string{cfg.Train.Params, cfg.Train.Metadata, cfg.Buffer.File}
+	for _, name := range cfg.Model.Files() {
+		names = append(names, *name)
+	}
+	for _, name := range names {
+		if name != "" {
+			s.add(datasets.Locate(name, cfg.Dir), of)
+		}
+	}
+}
+
+// AddRun adds the settings, weights, checkpoints, network and data of a run, and the files of which it keeps copies.
+func (s *Set) AddRun(dir string) {
+	of := "the run " + dir
+	entries, _ := os.ReadDir(dir)
+	for _, e := range entries {
+		if slices.ContainsFunc(ofRun, func(pattern string) bool { is, _ := filepath.Match(pattern, e.Name()); return is }) {
+			s.add(filepath.Join(dir, e.Name()), of)
+		}
+	}
+	if cfg, err := experiment.Load(filepath.Join(dir, model.ExperimentFile), nil); err == nil {
+		s.addExperiment(cfg, of)
+	}
+	s.runs = append(s.runs, dir)
+}
+
+// CheckOutput returns an error if path, a file or a folder to write to, is one of the set or lies in one of its folders.
+func (s *Set) CheckOutput(path string) error {
+	if info, err := os.Stat(path); err == nil {
+		if in := s.find(info); in != nil {
+			return fmt.Errorf("%s is an input of %s, and would be written over: want another name", path, in.of)
+		}
+		for _, dir := range s.runs {
+			if info.Mode().IsRegular() && (isKeptData(dir, path, info) || isKeptNetwork(dir, path)) {
+				return fmt.Errorf("%s is an input of the run %s, and would be written over: want another name", path, dir)
+			}
+		}
+	}
+	for _, start := range []string{path, filepath.Dir(path)} { // a link may lead elsewhere
+		if in := s.findAbove(start); in != nil {
+			return fmt.Errorf("%s lies in %s, an input of %s: want a name outside of it", path, in.path, in.of)
+		}
+	}
+	return nil
+}
+
+func (s *Set) find(info fs.FileInfo) *input {
+	if at := slices.IndexFunc(s.inputs, func(in input) bool { return os.SameFile(in.info, info) }); at >= 0 {
+		return &s.inputs[at]
+	}
+	return nil
+}
+
+// findAbove returns the input that a path lies in; nil for none. It looks no higher than the folder of a run, which may lie among its data.
+func (s *Set) findAbove(path string) *input {
+	if target, err := filepath.EvalSymlinks(path); err == nil {
+		path = target
+	}
+	for dir, err := filepath.Abs(path); err == nil && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		info, err := os.Stat(dir)
+		if err != nil {
+			continue
+		}
+		if in := s.find(info); in != nil {
+			return in
+		}
+		if _, err := os.Stat(filepath.Join(dir, runlog.RunInfoFile)); err == nil {
+			break
+		}
+	}
+	return nil
+}
+
+// isKeptData reports whether a run has a copy of a file, with its name and its bytes.
+func isKeptData(dir, path string, info fs.FileInfo) (found bool) {
+	target, _ := filepath.EvalSymlinks(path)
+	_ = filepath.WalkDir(filepath.Join(dir, keptData), func(kept string, e fs.DirEntry, err error) error {
+		if err != nil || !strings.HasSuffix(kept, filepath.Base(path)) && !strings.HasSuffix(kept, filepath.Base(target)) { // it may be numbered
+			return nil
+		}
+		if copied, err := e.Info(); err == nil && copied.Size() == info.Size() && bytes.Equal(hashFile(kept), hashFile(path)) {
+			found = true
+			return filepath.SkipAll
+		}
+		return nil
+	})
+	return found
+}
+
+// hashFile returns the SHA-256 of what can be read of a file.
+func hashFile(path string) []byte {
+	h := sha256.New()
+	if f, err := os.Open(path); err == nil {
+		defer f.Close()
+		_, _ = io.Copy(h, f)
+	}
+	return h.Sum(nil)
+}
+
+// isKeptNetwork reports whether a run keeps the network of an ONNX file, see [experiment.Config.KeepModel].
+func isKeptNetwork(dir, path string) bool {
+	if !strings.EqualFold(filepath.Ext(path), ".onnx") {
+		return false
+	}
+	content, err := wholefile.ReadModel(path)
+	if err == nil {
+		content, err = imported.Strip(content)
+	}
+	if err != nil {
+		return false
+	}
+	hash := sha256.Sum256(content)
+	_, err = os.Stat(filepath.Join(dir, fmt.Sprintf("model-%x.onnx", hash[:8])))
+	return err == nil
+}
+
+// CheckOutputOfRun is [Set.CheckOutput] for the set of one run.
+func CheckOutputOfRun(dir, path string) error {
+	var s Set
+	s.AddRun(dir)
+	return s.CheckOutput(path)
+}
