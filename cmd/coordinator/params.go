@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 
@@ -40,8 +39,9 @@ func newParamsExportCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "export NAME | --run DIR",
 		Short: "Write the parameters as safetensors or for plmc, or the whole model as ONNX",
-		Long: `Write the parameters of a checkpoint to a safetensors file, with their names in the model. They are averaged over the
-groups, and over steps if optimizer.ema is set. Other commands read the file with --params.
+		Long: `Write the parameters of the model to a safetensors file, with their names in it: those that early stopping has kept, else
+those of the last checkpoint, or those of --cut. They are averaged over the groups, and over steps if optimizer.ema is set.
+Other commands read the file with --params.
 
 The energy also depends on the mean and deviation of a Gaussian base and on the scaling of the data. These are in the
 metadata of the file; --whole adds them as tensors whose names start with "kelvin.". For checkpoints of earlier versions
@@ -57,7 +57,7 @@ ends in .params. --params reads both.`,
   coordinator params export --run runs/two-moons --cut 300 --whole --out early.safetensors
   coordinator params export --run runs/two-moons --out model.onnx`,
 	}
-	from.add(cmd, "to read")
+	from.add(cmd, "to read, instead of the weights that early stopping has kept")
 	cmd.Flags().BoolVar(&whole, "whole", false, "add the base and the scaling of the data as tensors")
 	cmd.Flags().BoolVar(&gradient, "gradient", false, "give an ONNX file the gradient of the energy as a further output")
 	cmd.Flags().StringVar(&out, "out", "", "the `file`: .safetensors, .onnx, .dat or .params")
@@ -97,6 +97,16 @@ ends in .params. --params reads both.`,
 		if err != nil {
 			return err
 		}
+		which := fmt.Sprintf("step %d", cut.Step)
+		if !changed(cmd, "cut") {
+			kept, err := src.Kept(cmd.Context())
+			if err != nil {
+				return err
+			}
+			if kept != nil {
+				m.Params, which = kept, "the best up to "+which
+			}
+		}
 		write := m.WriteParams
 		if whole {
 			write = m.WriteWhole
@@ -111,13 +121,7 @@ ends in .params. --params reads both.`,
 				return err
 			}
 		}
-		if from.run != "" && !cmd.Flags().Changed("cut") {
-			if ev, err := stored.Evaluation(from.run, stored.Weights{Step: cut.Step}); err == nil && ev.Kept != nil && *ev.Kept != ev.Step {
-				fmt.Fprintf(cmd.ErrOrStderr(), "warning: these are the weights of step %d; early stopping kept those of step %d, which are in %s\n",
-					cut.Step, *ev.Kept, filepath.Join(from.run, "model.safetensors"))
-			}
-		}
-		return printf(cmd.OutOrStdout(), "%d tensors, step %d → %s\n", len(m.Params), cut.Step, out)
+		return printf(cmd.OutOrStdout(), "%d tensors, %s → %s\n", len(m.Params), which, out)
 	}
 	return cmd
 }
@@ -219,7 +223,7 @@ The folder of a sampling gets its checkpoint and, once it is completed, samples.
 			if spec, ok := samplejob.Parse([]byte(exp.YAML)); ok {
 				return exportSampling(cmd, clusterSource(c, exp.Name), spec, step, out, !noReport)
 			}
-			cut, err := remote.ExportRun(ctx, c, args[0], step, out, version(), os.Stderr)
+			cut, err := remote.ExportRun(ctx, c, args[0], step, out, version(), cmd.ErrOrStderr())
 			if err != nil {
 				return err
 			}

@@ -11,6 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/gonetwork"
+	"github.com/kelvin-ebm/kelvin/internal/run/inputs"
 	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -114,7 +115,7 @@ func OpenRun(ctx context.Context, dir string, opts OpenOptions) (*Run, error) {
 	var kept *int
 	params := opts.Params
 	if params == "" {
-		if opts.Params, err = f.bestParams(cfg); err != nil {
+		if opts.Params, err = stored.FindKeptWeights(dir, cfg); err != nil {
 			return nil, err
 		}
 		if opts.Params != "" {
@@ -242,8 +243,11 @@ func (r *Run) Temper(ctx context.Context, seed uint64, o evaluation.TemperOption
 // [n] if they were requested, and for discrete states the values of the sites, states [n, sites]. If the path ends in .fasta, samples of
 // aligned sequences are written as letters; if it ends in .csv, samples of a table of bits or categories are written as such a table. If
 // the data were scaled for the training, x is float64, and the file has data_shift and data_scale [dim]: the network gets z = (x −
-// data_shift)·data_scale.
+// data_shift)·data_scale. A file that the run depends on is refused.
 func (r *Run) WriteSamples(path string, s *evaluation.Samples) error {
+	if err := inputs.CheckOutputOfRun(r.Dir, path); err != nil {
+		return err
+	}
 	return r.Parts.WriteSamples(path, s, r.Trainer)
 }
 

@@ -1,9 +1,7 @@
 package runs
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"slices"
 
@@ -100,18 +98,6 @@ func keptStepOf(cfg *experiment.Config, records []runlog.Record) *int {
 	loop := &training.Loop{Config: cfg, Before: records}
 	loop.Begin()
 	return keptStep(loop)
-}
-
-// bestParams returns the file with the weights of a run that ended by train.patience; "" for other runs, whose weights are in the last cut.
-func (f folder) bestParams(cfg *experiment.Config) (string, error) {
-	if cfg.Train.Patience == 0 {
-		return "", nil
-	}
-	info, err := runlog.ReadRunInfo(f.dir)
-	if errors.Is(err, fs.ErrNotExist) || err == nil && info.Finished.IsZero() {
-		return "", nil
-	}
-	return f.path(paramsFile), err
 }
 
 // loadFinalWeights gives the run a learner in this process with the weights that all results are about: those with the best likelihood, or

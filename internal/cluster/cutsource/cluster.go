@@ -70,6 +70,19 @@ func (s Cluster) Load(ctx context.Context, step int) (*checkpoint.Cut, error) {
 	return s.Read(ctx, cut)
 }
 
+func (s Cluster) Kept(ctx context.Context) ([]checkpoint.Tensor, error) {
+	cut, err := s.Describe(ctx, Last)
+	if err != nil || cut.Experiment.Phase != api.Completed {
+		return nil, err
+	}
+	best, err := s.Attachment(ctx, cut, coordinator.BestPart)
+	if best == nil || err != nil {
+		return nil, err
+	}
+	weights, _, err := checkpoint.DecodeSafetensors(bytes.NewReader(best), int64(len(best)))
+	return weights, err
+}
+
 // Read reads a cut that the coordinators have described, and verifies the hash of every part.
 func (s Cluster) Read(ctx context.Context, cut api.Cut) (*checkpoint.Cut, error) {
 	manifest, err := s.Blob(ctx, cut.Manifest)

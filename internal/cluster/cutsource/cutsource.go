@@ -20,6 +20,8 @@ type Source interface {
 	List(ctx context.Context) ([]api.Cut, error)
 	// Load reads a cut and verifies the hash of every part.
 	Load(ctx context.Context, step int) (*checkpoint.Cut, error)
+	// Kept returns the weights that early stopping has kept at the end of the training; nil if the model is that of the last cut.
+	Kept(ctx context.Context) ([]checkpoint.Tensor, error)
 	// Version returns a version for Replace, which fails if something has changed since.
 	Version(ctx context.Context) (uint64, error)
 	// Replace stores a cut, and removes the cuts of its step and later ones.

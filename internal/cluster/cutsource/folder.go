@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/run/stored"
 	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -88,6 +89,19 @@ func (s Folder) Load(_ context.Context, step int) (*checkpoint.Cut, error) {
 		err = &api.Error{Code: api.NotFound, Message: fmt.Sprintf("run %s: no checkpoint of step %d", s.Dir, step), Next: "see `" + runlog.CommandLine("coordinator", "cut", "ls", "--run", s.Dir) + "`"}
 	}
 	return cut, err
+}
+
+func (s Folder) Kept(ctx context.Context) ([]checkpoint.Tensor, error) {
+	cfg, err := s.Config(ctx)
+	if err != nil {
+		return nil, err
+	}
+	path, err := stored.FindKeptWeights(s.Dir, cfg)
+	if path == "" || err != nil {
+		return nil, err
+	}
+	weights, _, err := checkpoint.ReadSafetensors(path)
+	return weights, err
 }
 
 func (s Folder) Version(context.Context) (uint64, error) { return 0, nil }
