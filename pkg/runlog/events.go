@@ -49,8 +49,8 @@ type eventWriter struct {
 	val  []byte
 }
 
-// createEvents starts a file whose name sorts after those of earlier starts, even if the clock has gone back. With step ≥ 0, the run
-// continues after that step, and an event tells TensorBoard to drop later ones.
+// createEvents starts a file whose name sorts after those of earlier starts, even if the clock has gone back. The run continues after
+// step, which is −1 at its beginning, and a start event tells TensorBoard to drop later ones.
 func createEvents(dir string, step int, now func() time.Time) (*eventWriter, error) {
 	stamp := now().Unix()
 	earlier, err := os.ReadDir(dir)
@@ -80,7 +80,12 @@ func createEvents(dir string, step int, now func() time.Time) (*eventWriter, err
 	w.msg = protowire.AppendTag(w.msg, eventFileVersion, protowire.BytesType)
 	w.msg = protowire.AppendString(w.msg, "brain.Event:2")
 	w.frame()
+	// TensorBoard's Python loader drops nothing at the first start event of a run, and the run's earlier files may have none.
+	starts := 1
 	if step >= 0 {
+		starts = 2
+	}
+	for range starts {
 		w.begin(step+1, true)
 		status := protowire.AppendTag(nil, sessionStatus, protowire.VarintType)
 		status = protowire.AppendVarint(status, sessionStart)

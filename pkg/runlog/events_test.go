@@ -135,12 +135,14 @@ func TestEventsAreWhatTensorBoardReads(t *testing.T) {
 	const wall = 1700000000.25
 	if diff := cmp.Diff([]event{
 		{Wall: wall, Version: "brain.Event:2"},
+		{Wall: wall, Start: true},
 		{Wall: wall, Step: 3, Values: map[string]float32{"loss": 0.5, "swap_accept/0": 0.25, "swap_accept/1": 0.75}},
 	}, readEvents(t, files[0])); diff != "" {
 		t.Error(diff)
 	}
 	if diff := cmp.Diff([]event{
 		{Wall: wall - 3600, Version: "brain.Event:2"},
+		{Wall: wall - 3600, Step: 4, Start: true},
 		{Wall: wall - 3600, Step: 4, Start: true},
 	}, readEvents(t, files[1])); diff != "" {
 		t.Error(diff)
