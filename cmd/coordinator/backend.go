@@ -44,6 +44,8 @@ type wheelInfo struct {
 	SHA256    string `json:"sha256"`
 	Bytes     int64  `json:"bytes"`
 	Installed bool   `json:"installed"`
+	Platform  string `json:"platform"` // such as linux/amd64
+	Untried   bool   `json:"untried"`  // it was never run with Kelvin
 }
 
 func describePlugins(explicit string) []pluginInfo {
@@ -90,7 +92,7 @@ func newBackendListCommand() *cobra.Command {
 			}{Plugins: describePlugins(explicitPlugin()), Programs: describePrograms()}
 			for _, w := range backend.Wheels() {
 				installed := slices.ContainsFunc(list.Plugins, func(p pluginInfo) bool { return p.SHA256 == w.LibrarySHA256 })
-				list.Wheels = append(list.Wheels, wheelInfo{w.Flavor, w.Name, w.Version, w.File, w.SHA256, w.Size, installed})
+				list.Wheels = append(list.Wheels, wheelInfo{w.Flavor, w.Name, w.Version, w.File, w.SHA256, w.Size, installed, w.OS + "/" + w.Arch, w.Untried})
 			}
 			out := cmd.OutOrStdout()
 			if output == "json" {
@@ -101,9 +103,12 @@ func newBackendListCommand() *cobra.Command {
 			} else {
 				fmt.Fprintln(out, "no XLA plugin found: `coordinator backend install cpu` gets one; until then runs use pure Go")
 			}
-			t := newTable(out, "plugin", "wheel", "download", "installed")
+			t := newTable(out, "plugin", "wheel", "platform", "download", "installed")
 			for _, w := range list.Wheels {
-				t.AppendRow(table.Row{w.Flavor, w.Name + " " + w.Version, fmt.Sprintf("%.0f MB", float64(w.Bytes)/1e6), yesNo(w.Installed)})
+				if w.Untried {
+					w.Platform += " (untried)"
+				}
+				t.AppendRow(table.Row{w.Flavor, w.Name + " " + w.Version, w.Platform, fmt.Sprintf("%.0f MB", float64(w.Bytes)/1e6), yesNo(w.Installed)})
 			}
 			t.Render()
 			fmt.Fprintln(out, "compiled programs:", list.Programs)

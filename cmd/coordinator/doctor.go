@@ -199,7 +199,11 @@ func (d *diagnosis) judge() {
 		}
 		add("xla:cpu does not work: "+why[backend.CPU], fix)
 	} else if !cpu.Pinned {
-		add("the plugin "+cpu.Path+" is not the pinned one: results may differ from other machines'", fmt.Sprintf("rm %s && coordinator backend install cpu", cpu.Path))
+		fix := "coordinator backend install cpu"
+		if explicitPlugin() != "" {
+			fix = "unset " + backend.EnvPlugin + " && " + fix
+		}
+		add("the plugin "+cpu.Path+" is not the pinned one: results may differ from other machines'", fix)
 	}
 	if d.GPU {
 		if cuda := found[backend.CUDA]; cuda == nil {

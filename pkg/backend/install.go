@@ -14,7 +14,9 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"time"
 
@@ -52,7 +54,7 @@ func Install(ctx context.Context, o InstallOptions) (done Installed, err error) 
 	defer func() { done.Elapsed = time.Since(start) }()
 	w := o.wheel
 	if w == nil {
-		found, err := wheelFor(o.Flavor)
+		found, err := wheelFor(o.Flavor, runtime.GOARCH)
 		if err != nil {
 			return done, fmt.Errorf("install: %w", err)
 		}
@@ -79,6 +81,7 @@ func Install(ctx context.Context, o InstallOptions) (done Installed, err error) 
 			return done, fmt.Errorf("install %s: %w", w, err)
 		}
 	}
+	adopt(dir, *w)
 	if info, err := os.Stat(target); err == nil && info.Size() == w.LibrarySize {
 		if sum, _, err := done.Plugin.Verify(); err == nil && sum == w.LibrarySHA256 {
 			done.Already = true
@@ -101,6 +104,20 @@ func Install(ctx context.Context, o InstallOptions) (done Installed, err error) 
 		return done, fmt.Errorf("install %s: %w", w, err)
 	}
 	return done, nil
+}
+
+// sharedLibrary is go-xla's name of the plugin for the CPU. Its installer, which any program with GoMLX runs, replaces that file.
+const sharedLibrary = "pjrt_c_api_cpu_plugin.so"
+
+// adopt gives a pinned plugin in dir that has go-xla's name its own name too, so that it needs no download and outlasts that file.
+func adopt(dir string, w Wheel) {
+	shared, err := filepath.EvalSymlinks(filepath.Join(dir, sharedLibrary))
+	if err != nil {
+		return
+	}
+	if info, err := os.Stat(shared); err == nil && info.Size() == w.LibrarySize {
+		_ = os.Link(shared, filepath.Join(dir, filepath.FromSlash(w.Library))) // It may exist, and the plugin also works without it.
+	}
 }
 
 // removeStale removes the files of a process that was killed during an install.
@@ -245,11 +262,11 @@ func FetchWheel(ctx context.Context, w Wheel) (io.ReadCloser, int64, error) {
 	if a.err != nil {
 		return nil, 0, firstLine(a.err)
 	}
-	release, err := installer.PipSelectRelease(a.info.Releases[w.Version], installer.PipPackageLinuxAMD64(), false)
+	release, err := installer.PipSelectRelease(a.info.Releases[w.Version], regexp.MustCompile("^"+regexp.QuoteMeta(w.File)+"$"), false)
 	if err != nil {
-		return nil, 0, fmt.Errorf("%s is not offered: %w", w, firstLine(err))
+		return nil, 0, fmt.Errorf("%s is not offered: %w", w.File, firstLine(err))
 	}
-	if sum := release.Digests["sha256"]; release.Filename != w.File || sum != "" && sum != w.SHA256 {
+	if sum := release.Digests["sha256"]; sum != "" && sum != w.SHA256 {
 		return nil, 0, fmt.Errorf("%s is offered as %s (sha256 %s), want %s (sha256 %s)", w, release.Filename, sum, w.File, w.SHA256)
 	}
 	if address, err := url.Parse(release.URL); err != nil || !address.IsAbs() {
@@ -316,6 +333,7 @@ type Wheel struct {
 	LibrarySize   int64  `json:"library_size"`   // of the plugin, bytes
 	OS            string `json:"os"`
 	Arch          string `json:"arch"`
+	Untried       bool   `json:"untried"` // it was never run with Kelvin, so only `backend install` installs it
 }
 
 // String returns the name and the version.
@@ -335,13 +353,20 @@ func Wheels() []Wheel {
 	return wheels
 }
 
-func wheelFor(flavor string) (Wheel, error) {
+// wheelFor returns the wheel of a flavor for an architecture, or else one for another, which [Install] refuses.
+func wheelFor(flavor, arch string) (Wheel, error) {
+	wheels := Wheels()
+	if i := slices.IndexFunc(wheels, func(w Wheel) bool { return w.Flavor == flavor && w.Arch == arch }); i >= 0 {
+		return wheels[i], nil
+	}
 	var flavors []string
-	for _, w := range Wheels() {
+	for _, w := range wheels {
 		if w.Flavor == flavor {
 			return w, nil
 		}
-		flavors = append(flavors, w.Flavor)
+		if !slices.Contains(flavors, w.Flavor) {
+			flavors = append(flavors, w.Flavor)
+		}
 	}
 	return Wheel{}, fmt.Errorf("plugin %q, want one of %s", flavor, strings.Join(flavors, ", "))
 }

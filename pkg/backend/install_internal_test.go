@@ -42,7 +42,7 @@ func fakeWheel(t *testing.T) (Wheel, []byte) {
 	sum := func(data []byte) string { s := sha256.Sum256(data); return hex.EncodeToString(s[:]) }
 	return Wheel{
 		Flavor: "cpu", Name: "fake-pjrt", Version: "1.2.3", File: "fake_pjrt-1.2.3.whl", SHA256: sum(buf.Bytes()), Size: int64(buf.Len()),
-		Member: "pkg/lib.so", Library: "pjrt_c_api_cpu_plugin.so", LibrarySHA256: sum(library), LibrarySize: int64(len(library)),
+		Member: "pkg/lib.so", Library: Wheels()[0].Library, LibrarySHA256: sum(library), LibrarySize: int64(len(library)),
 		OS: runtime.GOOS, Arch: runtime.GOARCH,
 	}, buf.Bytes()
 }
@@ -267,5 +267,61 @@ func TestLockFileIsComplete(t *testing.T) {
 		if !strings.Contains(w.File, w.Version) || !strings.HasSuffix(w.Member, ".so") || !strings.HasSuffix(w.Library, "_plugin.so") {
 			t.Errorf("%+v", w)
 		}
+	}
+}
+
+func TestEachArchitectureHasItsWheel(t *testing.T) {
+	for arch, want := range map[string]string{"amd64": "x86_64", "arm64": "aarch64"} {
+		if w, err := wheelFor("cpu", arch); err != nil || !strings.Contains(w.File, want) || w.Untried != (arch == "arm64") || w.Library == sharedLibrary {
+			t.Errorf("%s: %+v, %v", arch, w, err)
+		}
+	}
+}
+
+// The installer of go-xla removes the file with its name, and links that name to another release.
+func TestOtherProgramsLeaveThePluginAlone(t *testing.T) {
+	w, wheel := fakeWheel(t)
+	offline := func(context.Context, Wheel) (io.ReadCloser, int64, error) { return nil, 0, errors.New("no network") }
+	replace := func(dir string) {
+		other := writeFile(t, dir, "pjrt_c_api_cpu_v0.117.2_plugin.so", []byte("another release"))
+		if err := errors.Join(os.RemoveAll(filepath.Join(dir, sharedLibrary)), os.Symlink(other, filepath.Join(dir, sharedLibrary))); err != nil {
+			t.Fatal(err)
+		}
+	}
+	find := func(dir string, w Wheel, fetch Fetch) (name, said string) {
+		var progress strings.Builder
+		o := &opener{opts: Options{Fetch: fetch, Progress: &progress}, dirs: []string{dir}, shared: dir, wheel: &w}
+		p, _, err := o.pluginFor(t.Context(), CPU)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return filepath.Base(p.Path), progress.String()
+	}
+
+	dir, pinned := t.TempDir(), Wheels()[0]
+	if err := os.Truncate(writeFile(t, dir, sharedLibrary, nil), pinned.LibrarySize); err != nil {
+		t.Fatal(err)
+	}
+	for _, when := range []string{"before", "after"} {
+		if name, said := find(dir, pinned, offline); name != pinned.Library || said != "" {
+			t.Errorf("%s the other installer: %s, %q, want %s without a word", when, name, said, pinned.Library)
+		}
+		replace(dir)
+	}
+
+	dir = t.TempDir()
+	replace(dir)
+	if name, said := find(dir, w, offline); name != sharedLibrary || !strings.Contains(said, "warning: using") || !strings.Contains(said, "backend install cpu") {
+		t.Errorf("only the other plugin, offline: %s, %q, want it with a warning", name, said)
+	}
+	if name, _ := find(dir, w, serve(wheel)); name != w.Library {
+		t.Errorf("only the other plugin: %s, want %s installed", name, w.Library)
+	}
+
+	if err := os.Rename(filepath.Join(dir, w.Library), filepath.Join(dir, sharedLibrary)); err != nil {
+		t.Fatal(err)
+	}
+	if done, err := Install(t.Context(), InstallOptions{Dir: dir, Fetch: offline, wheel: &w}); err != nil || filepath.Base(done.Plugin.Path) != w.Library {
+		t.Errorf("the pinned plugin under go-xla's name: %+v, %v, want no download", done, err)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
@@ -31,7 +32,7 @@ type Plugin struct {
 	Size int64
 }
 
-// InstallDir returns the folder for plugins. It is that of go-xla, so that other programs with GoMLX use the same plugins.
+// InstallDir returns the folder for plugins. It is that of go-xla, whose plugins for CUDA are found there too.
 func InstallDir() (string, error) {
 	home, err := os.UserHomeDir()
 	if err != nil {
@@ -60,20 +61,21 @@ func searchDirs() []string {
 }
 
 // FindPlugins returns the plugins on this machine. If explicit is not empty, it is the path of the plugin to use for its kind; it comes
-// first, even if it does not exist. JAX's plugins for CUDA in Python's environment come last.
+// first, even if it does not exist. The pinned one for the CPU is next, and JAX's plugins for CUDA in Python's environment come last.
 func FindPlugins(explicit string) []Plugin {
 	return append(findPlugins(explicit, searchDirs()), jaxPlugins(explicit, sitePackages())...)
 }
 
 func findPlugins(explicit string, dirs []string) []Plugin {
-	var found []Plugin
+	var named []Plugin
 	if explicit != "" {
 		p := Plugin{Kind: pluginKind(explicit), Path: explicit}
 		if info, err := os.Stat(explicit); err == nil {
 			p.Size = info.Size()
 		}
-		found = append(found, p)
+		named = append(named, p)
 	}
+	var pinned, others []Plugin
 	for _, dir := range dirs {
 		// As in go-xla, plugins are not found in a folder whose name contains pattern characters.
 		for _, pattern := range []string{"pjrt_c_api_*_plugin.*", "pjrt[-_]plugin[-_]*.*"} {
@@ -86,13 +88,26 @@ func findPlugins(explicit string, dirs []string) []Plugin {
 				if ext := filepath.Ext(path); err != nil || info.IsDir() || ext != ".so" && ext != ".dylib" {
 					continue
 				}
-				if kind := pluginKind(path); kind == CPU && strings.Contains(filepath.Base(path), "cpu") || kind == CUDA {
-					found = append(found, Plugin{kind, path, info.Size()})
+				p := Plugin{pluginKind(path), path, info.Size()}
+				switch w, isPinned := p.Pinned(); {
+				case p.Kind == CUDA:
+					others = append(others, p)
+				case !strings.Contains(filepath.Base(path), "cpu"), filepath.Base(path) == sharedLibrary && isSameFile(info, filepath.Join(dir, w.Library)):
+				case isPinned:
+					pinned = append(pinned, p)
+				default:
+					others = append(others, p)
 				}
 			}
 		}
 	}
-	return found
+	return slices.Concat(named, pinned, others)
+}
+
+// isSameFile reports whether path is the file that info describes.
+func isSameFile(info os.FileInfo, path string) bool {
+	other, err := os.Stat(path)
+	return err == nil && os.SameFile(info, other)
 }
 
 // pluginKind derives the kind from the name of the file, as go-xla does. A plugin that is not for CUDA is assumed to be for the CPU.

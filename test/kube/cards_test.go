@@ -17,13 +17,14 @@ import (
 const (
 	cardsOfAPod   = 2
 	pluginsOfPods = "/usr/local/lib/go-xla"
+	cpuPlugin     = "pjrt_c_api_kelvin_cpu_plugin.so"
 )
 
 // cardsEnvironment returns the variables for simulated cards, given the folders of the stand-in, of XLA's plugins and for the logs.
 func cardsEnvironment(standIn, plugins, out string) map[string]string {
 	return map[string]string{
 		"KELVIN_XLA_PLUGIN": filepath.Join(standIn, "standin_cuda.so"), "KELVIN_GPU_ROOT": standIn, "STANDIN_OUT": out,
-		"STANDIN_PLUGIN": filepath.Join(plugins, "pjrt_c_api_cpu_plugin.so"), "STANDIN_DEVICES": fmt.Sprint(cardsOfAPod),
+		"STANDIN_PLUGIN": filepath.Join(plugins, cpuPlugin), "STANDIN_DEVICES": fmt.Sprint(cardsOfAPod),
 	}
 }
 

@@ -109,7 +109,7 @@ func newCluster(t *testing.T) *cluster {
 		t.Fatal(err)
 	}
 	plugins := filepath.Join(home, ".local", "lib", "go-xla")
-	if _, err := os.Stat(filepath.Join(plugins, "pjrt_c_api_cpu_plugin.so")); err != nil {
+	if _, err := os.Stat(filepath.Join(plugins, cpuPlugin)); err != nil {
 		t.Skipf("%v: make xla installs it", err)
 	}
 	c := &cluster{dir: keptFolder(t), life: t.Context(), page: readPage(t)}
