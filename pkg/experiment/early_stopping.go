@@ -36,24 +36,31 @@ func (c *Config) stepsBetween(checks, ofEpochs int) int {
 	return pick(c.Train.Steps > 0, max(minSteps, c.Train.Steps/checks), ofEpochs)
 }
 
-// fillImageValidation sets the early stopping of a training on noise levels without a given length, if it sees its rows often enough to
-// overfit. Only the contrastive phase is checked, since score matching leaves the weights of the modes open.
+// fillImageValidation sets the early stopping of a training on noise levels, if it sees its rows often enough to overfit. Only the
+// contrastive phase is checked, since score matching leaves the weights of the modes open. With a given length it only chooses the weights.
 func (c *Config) fillImageValidation() {
 	const (
 		minPasses, minRows, validationRows = 50, 200, 500
 		checks, patience                   = 5, 2
 		stepsPerScan, maxShare             = 50, 0.1 // The checks take about a tenth of that phase's time.
 	)
-	if c.hasGivenLength() || !c.hasPhases() || c.Data.Path == "" {
+	if !c.onNoise() || c.Loss.Kind != denoisingCD || c.Data.Path == "" || c.Train.OnlyTimed() {
 		return
 	}
-	rows, contrast := c.sizeOf(c.Data).rows, c.Train.Steps-value(c.Loss.ContrastFrom)
-	if rows < minRows || c.Train.Steps*c.Train.Batch < minPasses*rows || contrast <= 0 {
+	// The rows must be held out before they are read, so epochs are converted with those of the file.
+	rows := c.sizeOf(c.Data).rows
+	if rows < minRows || c.Train.Batch == 0 {
+		return
+	}
+	steps := c.PlannedSteps(rows)
+	contrast := steps - pick(c.isGiven("loss.contrast_from"), value(c.Loss.ContrastFrom), c.usualContrastFrom(steps))
+	if steps*pick(c.Train.Batch == AllRows, rows, c.Train.Batch) < minPasses*rows || contrast <= 0 {
 		return
 	}
 	c.fillEarlyStopping(patience, max(1, contrast/checks), min(maxShare, twoDigits(validationRows/float64(rows))))
 	if c.Train.Patience > 0 {
 		fill(c, "train.keep_latest", &c.Train.KeepLatest, true)
+		fill(c, "train.all_steps", &c.Train.AllSteps, c.hasGivenLength() && c.hasDefault("train.patience"))
 		fill(c, "evaluate.check_scans", &c.Evaluate.CheckScans, max(usualCheckScans, contrast/stepsPerScan))
 	}
 }

@@ -148,8 +148,13 @@ func (c *Config) lacksPhases() bool {
 // fillContrastFrom sets the step at which the chains begin. An experiment in epochs may have been stored before it was known.
 func (c *Config) fillContrastFrom() {
 	if steps := c.knownSteps(); c.hasPhases() {
-		fill(c, "loss.contrast_from", &c.Loss.ContrastFrom, new(pick(c.hasWorkLoss(), steps*8/9, steps*7/12)))
+		fill(c, "loss.contrast_from", &c.Loss.ContrastFrom, new(c.usualContrastFrom(steps)))
 	}
+}
+
+// usualContrastFrom returns the default of loss.contrast_from for a training of so many steps.
+func (c *Config) usualContrastFrom(steps int) int {
+	return pick(c.hasWorkLoss(), steps*8/9, steps*7/12)
 }
 
 // fillPhases sets the defaults that depend on the number of steps.

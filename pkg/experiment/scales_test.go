@@ -104,3 +104,26 @@ func TestImagesAreValidatedInAnyContrastivePhase(t *testing.T) {
 		}
 	}
 }
+
+func TestAGivenLengthKeepsTheValidationOfImages(t *testing.T) {
+	file := smoothImages(t, 400)
+	onNoise := []string{"tempering.path=noise", "tempering.covariance=none"}
+	usual := loaded(t, file, onNoise...)
+	if usual.Train.AllSteps {
+		t.Error("the default length makes all steps")
+	}
+	for _, length := range []string{fmt.Sprint("train.steps=", usual.Train.Steps), "train.steps=1234", "train.epochs=300"} {
+		c := loaded(t, file, append(onNoise, length)...)
+		every := c.Evaluate.Every
+		c.Complete(280)
+		if c.Train.Patience == 0 || !c.Train.KeepLatest || !c.Train.AllSteps || value(c.Data.ValidationFraction) != *usual.Data.ValidationFraction {
+			t.Errorf("%s: %+v with a share of %g for validation, want it to choose the weights of all steps", length, c.Train, value(c.Data.ValidationFraction))
+		}
+		if every == 0 || c.Evaluate.Every != every {
+			t.Errorf("%s: evaluate.every is %d, and %d once the rows are counted", length, every, c.Evaluate.Every)
+		}
+	}
+	if c := loaded(t, file, append(onNoise, "train.steps=1234", "train.patience=0")...); value(c.Data.ValidationFraction) != 0 {
+		t.Errorf("train.patience: 0 holds out %g", *c.Data.ValidationFraction)
+	}
+}
