@@ -31,7 +31,7 @@ const samplingShards = 8
 
 // submittedFlagNames are the flags of sample that a cluster follows.
 var submittedFlagNames = slices.Concat(energyFlagNames, ladderFlagNames, stopFlagNames, posteriorFlagNames, []string{
-	"model", "energy", "params", "names", "beta", "seed", "samples", "burn", "gap", "min-scans", "tune", "trajectory",
+	"model", "energy", "params", "names", "accept", "beta", "seed", "samples", "burn", "gap", "min-scans", "tune", "trajectory",
 	"backend", "checkpoint", "checkpoint-every", "resume",
 })
 

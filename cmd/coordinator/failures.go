@@ -25,7 +25,7 @@ import (
 // Codes of errors that do not come from coordinators, in addition to those of package api.
 const (
 	codeInterrupted api.Code = "interrupted" // by a signal, or because the parent ended; the text says what was saved
-	codeDiverged    api.Code = "diverged"    // a training had numbers that are not finite, or a loss without bound
+	codeDiverged    api.Code = "diverged"    // a training had numbers that are not finite, a loss without bound, or no gradient left
 )
 
 // failure is one error for programs: a line of --errors json.
@@ -139,6 +139,8 @@ func codeOf(err error) api.Code {
 		return api.Invalid
 	case diverged, hopeless:
 		return codeDiverged
+	case errors.Is(err, advice.ErrWrongResult):
+		return api.Invalid
 	case errors.Is(err, fs.ErrNotExist):
 		return api.NotFound
 	}

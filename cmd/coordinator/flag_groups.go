@@ -14,7 +14,7 @@ import (
 type flagGroup struct{ title, names string }
 
 var (
-	modelGroup      = flagGroup{"Model", "run model energy params dim set names beta"}
+	modelGroup      = flagGroup{"Model", "run model energy params dim set names beta accept"}
 	lengthGroup     = flagGroup{"Length and precision", "samples ess log-z-error time scans min-scans rhat restarts burn adapt-scans gap thin"}
 	ladderGroup     = flagGroup{"Ladder", "chains rungs tune path beta-min reference* tempering"}
 	kernelGroup     = flagGroup{"Kernel", "sampler steps step-size noise-scale"}

@@ -25,7 +25,7 @@ import (
 // This file is sample with --given, with --times, and with the --label of an energy.
 
 // conditionalFlags are those that such a request takes, besides the flags of all commands.
-var conditionalFlags = slices.Concat([]string{"run", "model", "energy", "dim", "set", "params", "given", "missing", "times", "weight", "any-units", "label", "guidance", "samples", "seed", "out",
+var conditionalFlags = slices.Concat([]string{"run", "model", "energy", "dim", "set", "params", "given", "missing", "times", "weight", "any-units", "label", "guidance", "samples", "seed", "accept", "out",
 	"figure", "output", "burn", "gap", "min-scans", "rungs", "chains", "tempering", "sampler", "steps", "step-size", "tempering-out", "verbose", "backend", "no-install", "events"}, paperFlagNames)
 
 // conditional reports whether the request is for a conditional distribution or a product.
@@ -76,6 +76,9 @@ func (r *sampleRequest) ofConditional(cmd call) (asked query.SampleRequest, err 
 	})
 	for _, key := range r.energy.samplerKeys(cmd) {
 		asked.Set = append(asked.Set, "sampler."+key)
+	}
+	if codes := r.posterior.accepted; codes != nil {
+		asked.Set = append(asked.Set, "accept="+strings.Join(codes, ","))
 	}
 	return asked, err
 }

@@ -12,6 +12,7 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/compute/probes"
 	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -28,7 +29,7 @@ import (
 // posteriorFlags say what the user knows about the density of --model, and how exact the result must be.
 type posteriorFlags struct {
 	lower, upper, prior, starts, report string
-	names, flatPriors                   []string
+	names, flatPriors, accepted         []string
 	scale, ess, logZError               float64
 	periodic                            []int
 	maxCalls                            uint64
@@ -55,6 +56,7 @@ func (p *posteriorFlags) add(cmd call) {
 	f.StringVar(&p.starts, "starts", "", "where chains or descents start, with --run: data, reference, subfamilies, or a `file` of rows; under loss.kind: short_run, reference for new chains; with --model a file of points from which modes are searched too")
 	f.Float64Var(&p.scale, "scale", 0, "width around 0 at which the search for modes begins, with --model (default 1)")
 	f.StringSliceVar(&p.names, "names", nil, "`names` of the coordinates, such as mu,sigma; with --energy and --model")
+	f.StringSliceVar(&p.accepted, "accept", nil, "`codes` of findings that mean wrong samples and are not to stop the sampling: improper, rounding, mass_at_bound; with --energy, --model and --given")
 	f.Float64Var(&p.ess, "ess", 0, fmt.Sprintf("minimum effective sample size to reach, with --model (default: --samples, at least %d)", posterior.MinESS))
 	f.Float64Var(&p.logZError, "log-z-error", 0, fmt.Sprintf("standard error of log Z to reach, with --model (default %g, more above 100 coordinates)", posterior.LogZError))
 	f.Uint64Var(&p.maxCalls, "max-calls", 0, "most `states` at which the energy is evaluated, with --model; if they run out, the samples do not count as mixed")
@@ -88,7 +90,10 @@ func (p *posteriorFlags) writeProbes() error {
 // apply adds the flags to the plan, or refuses them if the user has chosen a part of the kernel or of the ladder.
 func (p *posteriorFlags) apply(cmd call, e *energyFlags, of *energyOf, s *sampling.SampleOptions) error {
 	dim, f := of.energy.Dim(), cmd.Flags()
-	*s = sampling.Named(*s, p.names)
+	if err := advice.CheckAccepted(p.accepted); err != nil {
+		return flagErrorf("--accept", "%w", err)
+	}
+	*s = sampling.Accepting(sampling.Named(*s, p.names), p.accepted)
 	if err := (posterior.Options{Names: p.names}).Validate(dim); err != nil {
 		return fault.WithFlag("--names", usageErrorf("--%w", err))
 	}

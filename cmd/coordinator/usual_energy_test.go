@@ -12,12 +12,19 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// Each analytic energy can be sampled with only its name.
+// Each analytic energy that has a distribution can be sampled with only its name.
 func TestEveryEnergyHasUsualOptions(t *testing.T) {
 	testlength.Slow(t)
 	for _, name := range models.AnalyticKinds() {
 		out := filepath.Join(t.TempDir(), "x.npz")
-		if _, stderr, code := execute(t.Context(), "sample", "--energy", name, "--samples", "64", "--burn", "60", "--gap", "1", "--backend", "go", "--out", out); code != 0 {
+		args := []string{"sample", "--energy", name, "--samples", "64", "--burn", "60", "--gap", "1", "--backend", "go", "--out", out}
+		if name == "ackley" {
+			if _, stderr, code := execute(t.Context(), args...); code == 0 || !strings.Contains(stderr, "sampler.box") || !strings.Contains(stderr, "--accept improper") {
+				t.Errorf("%s: exit code %d, %s", name, code, stderr)
+			}
+			args = append(args, "--accept", "improper")
+		}
+		if _, stderr, code := execute(t.Context(), args...); code != 0 {
 			t.Errorf("%s: %s", name, stderr)
 		}
 	}

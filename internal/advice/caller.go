@@ -82,7 +82,7 @@ var tasks = map[Task]struct {
 	SampleRun: {"sampler tempering.rungs tempering.chains scans burn path", names{"sample --run DIR {}", "run.sample({})", "Model.Sample with {}"},
 		map[string]names{"tempering.rungs": {"--rungs", "rungs"}, "starts": {"--starts", "starts", "WithStarts or WithStartsAtData"}}, []Task{Evaluate, Train}},
 	SampleEnergy:   {"sampler tempering scans burn reference-std time max-calls starts seed accept", names{"sample --model FILE {}", "kelvin.sample(..., {})", "kelvin.Sample with {}"}, nil, nil},
-	SampleGiven:    {"sampler tempering scans burn seed", names{"sample --run DIR --given COLUMN=VALUE {}"}, nil, []Task{Train}},
+	SampleGiven:    {"sampler tempering scans burn seed accept", names{"sample --run DIR --given COLUMN=VALUE {}"}, nil, []Task{Train}},
 	SampleFixed:    {"scans burn seed", names{"sample --run DIR --given COLUMN=VALUE {}"}, nil, []Task{Train}},
 	DiagnoseRun:    {"scans burn path", names{"tempering diagnose --run DIR {}"}, diagnosisNames, []Task{SampleRun, Train}},
 	DiagnoseEnergy: {"sampler tempering scans burn reference-std time seed", names{"tempering diagnose --model FILE {}"}, diagnosisNames, []Task{SampleEnergy}},

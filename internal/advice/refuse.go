@@ -40,3 +40,12 @@ func CheckAccepted(codes []string) error {
 	}
 	return nil
 }
+
+// ParseAccepted returns the codes of an override such as "accept=rounding" or "accept=[rounding, improper]"; ok is false for another key.
+func ParseAccepted(set string) (codes []string, ok bool) {
+	list, ok := strings.CutPrefix(set, AcceptKey+"=")
+	if !ok {
+		return nil, false
+	}
+	return strings.FieldsFunc(list, func(r rune) bool { return strings.ContainsRune(`[], "'`, r) }), true
+}

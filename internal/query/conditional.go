@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
@@ -162,6 +163,13 @@ func conditionalOptions(r SampleRequest) (o ask.SampleOptions, err error) {
 		o.Burn = max(1, *r.Burn)
 	}
 	for _, set := range r.Set {
+		if codes, isAccept := advice.ParseAccepted(set); isAccept {
+			if err := advice.CheckAccepted(codes); err != nil {
+				return o, invalid(InvalidOption, advice.AcceptKey, "%s", err.Error())
+			}
+			o.Accepted = codes
+			continue
+		}
 		switch section, key, _ := strings.Cut(set, "."); section {
 		case "sampler":
 			o.Sampler = append(o.Sampler, key)

@@ -16,6 +16,7 @@ type encodedOptions struct {
 	Options   SampleOptions
 	Automatic *posterior.Options
 	Names     []string
+	Accepted  []string `cbor:",omitempty"` // Earlier versions refuse a field that they do not know.
 }
 
 type encodedSamples struct {
@@ -25,14 +26,14 @@ type encodedSamples struct {
 
 // EncodeOptions returns options without their callbacks and programs.
 func EncodeOptions(o SampleOptions) ([]byte, error) {
-	return cbor.Marshal(encodedOptions{o, o.automatic, o.names})
+	return cbor.Marshal(encodedOptions{o, o.automatic, o.names, o.accepted})
 }
 
 // DecodeOptions is the inverse of [EncodeOptions]. An option of a later version is an error.
 func DecodeOptions(data []byte) (SampleOptions, error) {
 	var e encodedOptions
 	err := decode(data, &e, cbor.ExtraDecErrorUnknownField)
-	e.Options.automatic, e.Options.names = e.Automatic, e.Names
+	e.Options.automatic, e.Options.names, e.Options.accepted = e.Automatic, e.Names, e.Accepted
 	return e.Options, err
 }
 

@@ -22,7 +22,7 @@ func FuzzEncodedOptions(f *testing.F) {
 		if err != nil {
 			f.Fatal(err)
 		}
-		want.names = []string{"a", "b"}
+		want.names, want.accepted = []string{"a", "b"}, []string{"rounding"}
 		if want.automatic != nil {
 			want.automatic.Lower = []float64{0, math.Inf(-1)}
 		}

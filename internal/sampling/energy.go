@@ -66,6 +66,7 @@ type SampleOptions struct {
 	mixture   *models.NormalMixture // from the pilot, which replaces Reference; may be nil
 	recorder  *probes.Recorder      // see [Recorded]; may be nil
 	names     []string              // of the coordinates; may be nil
+	accepted  []string              // see [Accepting]
 }
 
 // Validate reports every fault, each by its key.
@@ -73,6 +74,9 @@ func (o SampleOptions) Validate() error {
 	var errs []error
 	if o.Samples < 1 || o.Gap < 1 || o.Burn < 0 || o.Thin < 0 {
 		errs = append(errs, fmt.Errorf("samples %d, gap %d, burn %d, thin %d: want samples and gap of at least 1, burn and thin of at least 0", o.Samples, o.Gap, o.Burn, o.Thin))
+	}
+	if err := advice.CheckAccepted(o.accepted); err != nil {
+		errs = append(errs, fmt.Errorf("accept: %w", err))
 	}
 	if o.Sampler.IsFlow() {
 		errs = append(errs, errors.New("kind: flow follows a field from noise to data, and this is an energy: use another kind, or --run of a model that is a field"))
@@ -220,6 +224,7 @@ func (o *SampleOptions) reference(dim int) *models.Gaussian {
 }
 
 // SampleEnergy draws from exp(−E), tempered if opts has several rungs. If the sampler is an optimiser, it finds minima instead.
+// A finding that means wrong samples is an error, such as a density without an integral.
 func SampleEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts SampleOptions) (*EnergySamples, error) {
 	if err := opts.complete(e); err != nil {
 		return nil, err
@@ -248,6 +253,9 @@ func SampleEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 		if e, err = opts.distribution(ctx, b, e, true); err != nil {
 			return nil, err
 		}
+		if err := opts.refuseImproper(plain); err != nil {
+			return nil, err
+		}
 		draw = opts.chains
 		if opts.Tempering.Rungs > 1 {
 			draw = opts.tempered
@@ -261,7 +269,7 @@ func SampleEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 	if why := improper(plain, opts.Sampler); why != "" {
 		out.Improper = why
 		if out.Round != nil {
-			ladder.AddCheck(out.Round, advice.Finding{Code: "improper", Level: "bad", Problem: why, Remedies: []advice.Remedy{exampleBox.Say("put it in a box, such as {}")}})
+			ladder.AddCheck(out.Round, describeImproper(why))
 		}
 	} else if opts.pilot != nil && opts.keepsTarget() {
 		out.Improper = opts.pilot.Improper()
@@ -271,6 +279,9 @@ func SampleEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 	}
 	if i := slices.IndexFunc(out.Energy, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }); i >= 0 {
 		return nil, fmt.Errorf("sample %d is where the energy is %v, outside of its distribution: no samples; use a sampler with a Metropolis test, such as mala, which stays inside", i, out.Energy[i])
+	}
+	if err := opts.refuseWrongSamples(out.Round); err != nil {
+		return nil, err
 	}
 	if opts.Beta != 1 { // the energies are those of βE
 		out.eachEnergy(func(v float64) float64 { return v / opts.Beta })

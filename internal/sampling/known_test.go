@@ -48,7 +48,7 @@ func TestVerdictWithoutALadder(t *testing.T) {
 		{"minima", analytic(t, "harmonic", 2, nil), samplers.Config{Kind: "gradient_descent", Steps: 10, StepSize: schedules.Constant(0.1)}, 8, 8, ""},
 	} {
 		got, err := SampleEnergy(t.Context(), b, tc.energy, SampleOptions{Samples: tc.samples, Burn: 20, Gap: 5, Seed: 1, ReferenceStd: 2, Sampler: tc.sampler,
-			Tempering: tempering.Config{Rungs: 1, Chains: tc.chains}})
+			Tempering: tempering.Config{Rungs: 1, Chains: tc.chains}, accepted: []string{"improper"}})
 		if err != nil {
 			t.Fatalf("%s: %v", tc.name, err)
 		}

@@ -40,11 +40,11 @@ func farModes(x *Node) *Node {
 	return AddScalar(Neg(ReduceSum(each, -1)), math.Log(8*math.Pi))
 }
 
-func sampledUnknown(t *testing.T, e inPlane, seed uint64) *EnergySamples {
+func sampledUnknown(t *testing.T, e inPlane, seed uint64, accepted ...string) *EnergySamples {
 	t.Helper()
 	o := SampleOptions{Samples: 4000, Burn: 500, Gap: 10, Seed: seed, ReferenceStd: 3, FindReference: true, Tune: true, AddSlices: true, Beyond: 2560,
 		Sampler: samplers.Config{Kind: "hmc", Steps: 2, LeapfrogSteps: 3, Mass: samplers.AdaptMass}, Tempering: tempering.Config{Rungs: 8, Chains: 64}}
-	s, err := SampleEnergy(t.Context(), testBackend(t, backend.Go), e, o)
+	s, err := SampleEnergy(t.Context(), testBackend(t, backend.Go), e, Accepting(o, accepted))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -122,11 +122,11 @@ func TestEveryPlanSearches(t *testing.T) {
 func TestRoundingIsNotHidden(t *testing.T) {
 	testlength.Slow(t)
 	t.Parallel()
-	date := sampledUnknown(t, func(x *Node) *Node { return MulScalar(ReduceSum(Square(AddScalar(x, -2459000.25)), -1), 1250) }, 1)
+	date := sampledUnknown(t, func(x *Node) *Node { return MulScalar(ReduceSum(Square(AddScalar(x, -2459000.25)), -1), 1250) }, 1, "rounding")
 	if v := date.Verdict(); !strings.HasPrefix(v, "does not mix") || !strings.Contains(v+strings.Join(date.Round.Warnings(), " "), "float32 has steps of 0.25") {
 		t.Errorf("a Julian date: %s", v)
 	}
-	large := sampledUnknown(t, func(x *Node) *Node { return AddScalar(MulScalar(ReduceSum(Square(x), -1), 0.5), 1e7) }, 1)
+	large := sampledUnknown(t, func(x *Node) *Node { return AddScalar(MulScalar(ReduceSum(Square(x), -1), 0.5), 1e7) }, 1, "rounding")
 	if z := large.Round.LogZ; math.Abs(z.Bridge+1e7-math.Log(2*math.Pi)) > 2*z.BridgeErr || strings.HasPrefix(large.Verdict(), "mixes:") {
 		t.Errorf("a large constant: log Z %.3f ± %.3f, %s", z.Bridge, z.BridgeErr, large.Verdict())
 	}

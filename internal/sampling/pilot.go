@@ -94,7 +94,7 @@ func (o SampleOptions) checkChains(r *tempering.Round, x []float32, energy []flo
 	if o.mixture != nil {
 		r.Reference = tempering.MixtureReference
 	}
-	if len(r.Betas) > 1 {
+	if len(r.Betas) > 1 || o.keepsTarget() && r.Ladders > 1 { // A single chain that is stuck has no spread either.
 		checkRounding(r, backend.To64(x), energy, dim, o.names)
 	}
 	if o.pilot != nil && o.keepsTarget() {

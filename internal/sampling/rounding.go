@@ -17,6 +17,8 @@ const inFloat64 = "write the energy in float64 (in JAX set jax_enable_x64, in Py
 const (
 	minSpacings  = 8   // of float32 within a standard deviation of a coordinate
 	coarseEnergy = 0.1 // spacing of the energies, in nats, from which the density is visibly wrong
+	// maxEnergySpread is the standard deviation of the energies, as a share of their mean, below which a constant explains their size.
+	maxEnergySpread = 0.01
 )
 
 // spacing returns the distance from |v| to the next larger float32.
@@ -44,12 +46,13 @@ func checkRounding(r *tempering.Round, x, energy []float64, dim int, names []str
 	if len(energy) == 0 {
 		return
 	}
-	mean, _ := MeanAndError(energy)
+	mean, stdErr := MeanAndError(energy)
 	step := spacing(mean)
 	if z := r.LogZ; z != nil {
 		z.BridgeErr = math.Hypot(z.BridgeErr, step/2)
 	}
-	if step >= coarseEnergy {
+	// Chains that are stuck far up have large energies too, but not one that they share.
+	if isConstant := stdErr*math.Sqrt(float64(len(energy))) < maxEnergySpread*math.Abs(mean); step >= coarseEnergy && isConstant {
 		r.AddCheck(tempering.Advice{Code: "rounding", Level: "warn",
 			Problem: fmt.Sprintf("energies near %.3g have steps of %.2g nats in float32, which distort the density and log Z", mean, step),
 			Remedy:  "leave the constant out of the energy, or " + inFloat64})

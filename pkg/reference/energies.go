@@ -23,6 +23,7 @@ var settings = map[string][]setting{
 
 // flags has further flags for the examples, which select a suitable sampler.
 var flags = map[string]string{
+	"ackley":             "--set 'sampler.box=[-5, 5]'",
 	"double_well":        "--reference-std 1",
 	"double_well_tilted": "--rungs 6 --reference-std 2 --step-size 0.02",
 	"gaussian_mixture":   "--rungs 6 --step-size 0.1",

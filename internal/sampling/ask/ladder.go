@@ -11,6 +11,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
@@ -178,7 +179,8 @@ func (p *Product) findSpread(ctx context.Context, seed uint64) error {
 	}
 	o.Seed = seed
 	o.Weights = c.weights([][]float64{make([]float64, c.Dim())}, [][]bool{slices.Repeat([]bool{true}, c.Dim())}, nil)
-	got, err := sampling.SampleEnergy(ctx, p.backend, c, o)
+	// Only a scale is wanted, and known cells may make the rest a proper distribution.
+	got, err := sampling.SampleEnergy(ctx, p.backend, c, sampling.Accepting(o, advice.ListWrongCodes()))
 	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return fmt.Errorf("%s: finding the scale of its states: %w", lead.Name, err)
 	}

@@ -60,6 +60,9 @@ func RunPilot(ctx context.Context, energy Energy, dim int, o Options) (*Pilot, e
 // Improper is as in [Result].
 func (p *Pilot) Improper() string { return p.run.result.Improper }
 
+// ListFindings returns what the search has found out about itself and the support.
+func (p *Pilot) ListFindings() []advice.Finding { return p.run.searchAdvice() }
+
 // Mixture returns the fitted reference as normal distributions in the coordinates of the user; nil if there is no valid one.
 func (p *Pilot) Mixture() *models.NormalMixture {
 	r := p.run
