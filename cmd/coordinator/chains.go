@@ -118,6 +118,8 @@ func (s *chainsSession) run() (err error) {
 	m, err := model.BuildWarm(cfg, model.Own{}, s.backend.params)
 	if err == nil && s.state != "" {
 		m, err = ownloop.ModelFor(m, s.state)
+	} else if err == nil {
+		err = model.RefuseWrongResult(m)
 	}
 	if err == nil {
 		err = m.CheckMemory(hostmem.Limit())

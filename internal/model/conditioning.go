@@ -52,25 +52,34 @@ type Conditioning struct {
 // [subset.MaxBlock] numbers. It finds nothing in images, toy distributions, and the rows of a recipe that transforms them.
 func (m *Model) Conditioning() Conditioning {
 	c := m.recipe().conditioning()
-	c.Notes = slices.Concat(c.Notes, m.outsideNotes(), m.weightNotes(), m.noteSphere())
+	c.Notes = slices.Concat(m.noteCoordinates(), c.Notes, m.outsideNotes(), m.weightNotes(), m.noteSphere())
 	return c
 }
+
+// RefuseWrongResult returns an error if the model is certain to be wrong, and its experiment does not accept that. Whatever begins a training
+// calls it before the first step. A stored run has begun, and is not asked again.
+func RefuseWrongResult(m *Model) error { return advice.Refuse(m.Config.Accept, m.noteCoordinates()...) }
+
+// noteCoordinates returns the findings [CodeRounding] and [CodePeriodic], if the model has them.
+func (m *Model) noteCoordinates() []advice.Finding {
+	if !m.hasUsersRows() || m.Data.N() == 0 {
+		return nil
+	}
+	notes := m.noteRounding()
+	if m.periodsNotes != nil {
+		notes = append(notes, m.periodsNotes()...)
+	}
+	return notes
+}
+
+// hasUsersRows reports whether the training rows are neither toy data nor samples.
+func (m *Model) hasUsersRows() bool { return (m.Config.Data.Path != "" || m.ownRows) && !m.sampled }
 
 // inspectRows implements [Model.Conditioning]. density says whether the model is a density, which needs rows of full rank.
 func (m *Model) inspectRows(density bool) (c Conditioning) {
 	d := m.Data
-	fromUser := m.Config.Data.Path != "" || m.ownRows
 	n := min(d.N(), subset.MaxBlock/max(1, d.Dim))
-	if !fromUser || m.sampled {
-		return c
-	}
-	if c.Notes = m.noteRounding(); n < minInspectedRows {
-		return c
-	}
-	if m.periodsNote != nil && m.periodsNote() != "" {
-		c.Notes = append(c.Notes, advice.Warnf(CodePeriodic, "%s", m.periodsNote()))
-	}
-	if m.HasImages() && !HasParticles(m) {
+	if !m.hasUsersRows() || n < minInspectedRows || m.HasImages() && !HasParticles(m) {
 		return c
 	}
 	rows := subset.Shown(d, n, m.Config.Seed)
@@ -106,9 +115,9 @@ func (m *Model) inspectRows(density bool) (c Conditioning) {
 	return c
 }
 
-// DescribeCoordinates returns the texts of the notes [CodeRounding] and [CodeCorrelation], if the model has them.
+// DescribeCoordinates returns the texts of the notes [CodeRounding], [CodePeriodic] and [CodeCorrelation], if the model has them.
 func DescribeCoordinates(m *Model) (texts []string) {
-	notes := m.noteRounding()
+	notes := m.noteCoordinates()
 	if m.Data.N() >= minInspectedRows && m.Data.Dim <= domain.MaxSubspaceDim {
 		notes = append(notes, m.noteCorrelation(subset.Evenly(m.Data, quantileRows))...)
 	}

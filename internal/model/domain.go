@@ -42,7 +42,7 @@ func (m plainRecipe) setDomain(stored *Constants) error {
 	if m.model.Kind() != Plain { // Other recipes embed this one, and the bounds of a conditional model belong to its transform.
 		return nil
 	}
-	m.model.periodsNote = sync.OnceValue(m.model.missingPeriods)
+	m.model.periodsNotes = sync.OnceValue(m.model.noteMissingPeriods)
 	given, err := m.model.givenIntervals()
 	if err != nil {
 		return err
@@ -180,37 +180,41 @@ func (m *Model) addSubspaceRemedies(f advice.Finding) advice.Finding {
 	return f.With("; ", advice.Set("model.subspace", true).Say("set {} to model them within it"), fewerColumns, noise)
 }
 
-// missingPeriods names the coordinates along which a user's energy is periodic over the range of the rows, although model.periodic lacks
-// them; "" if there are none. Large networks are not probed.
-func (m *Model) missingPeriods() string {
-	const maxDim, maxWork, inspectedRows = 256, 1 << 24, 2000 // maxWork limits weights times coordinates.
+// noteMissingPeriods returns a finding if a user's energy is periodic over the range of the rows along a coordinate without two bounds.
+// Its chains would then spread over other periods than that of the rows. Nothing tells where the user's period begins, so Kelvin cannot
+// give it these bounds. Large networks are not probed.
+func (m *Model) noteMissingPeriods() []advice.Finding {
+	const (
+		maxWork, inspectedRows = 1 << 24, 2000 // maxWork limits weights times coordinates.
+		maxDim, maxOfFormula   = 256, 64       // Beyond maxDim, only an energy with at most maxOfFormula weights is probed.
+	)
 	network, isEnergy := flat.Unwrap(m.Network).(models.Energy)
 	d := m.Data
-	if !isEnergy || !m.Own && !m.Config.Model.FromFile() || len(m.Config.Sampler.Box) > 0 {
-		return ""
+	if !isEnergy || !m.Own && !m.Config.Model.FromFile() || len(m.Config.Sampler.Box) > 0 || m.domain.Angles() == d.Dim {
+		return nil
 	}
-	if m.domain.Angles() == d.Dim || d.Dim > maxDim || d.Dim*models.NumParams(network) > maxWork {
-		return ""
+	if weights := models.NumParams(network); d.Dim*weights > maxWork || d.Dim > maxDim && weights > maxOfFormula {
+		return nil
 	}
-	periods, err := flat.Periods(network, subset.Shown(d, inspectedRows, m.Config.Seed))
+	periods, err := flat.Periods(network, subset.Shown(d, min(inspectedRows, 1+subset.MaxBlock/d.Dim), m.Config.Seed))
 	if err != nil { // The training reports what the network cannot do.
-		return ""
+		return nil
 	}
-	var positions []string
+	var positions []int
 	period, scale := 0.0, m.Constants().Data.Scale
 	for j, p := range periods {
-		if p > 0 && !m.domain.Interval(j).Periodic {
-			positions, period = append(positions, strconv.Itoa(j)), cmp.Or(period, p/math.Abs(scale[j]))
+		if p > 0 && !m.domain.Interval(j).Closed() {
+			positions, period = append(positions, j), cmp.Or(period, p/math.Abs(scale[j]))
 		}
 	}
 	if positions == nil {
-		return ""
+		return nil
 	}
-	which := strings.Join(positions, ", ")
-	if len(positions) == d.Dim {
-		which = `"*"`
+	var which any = positions
+	if len(positions) == len(periods) {
+		which = []string{"*"}
 	}
-	return fmt.Sprintf("the energy is periodic over the range of the rows in %d of %d coordinates, the first with a period of %.4g, "+
-		"and the model does not know it, so its parameters and its likelihood will be wrong: give model.bounds of one period, and model.periodic: [%s]",
-		len(positions), d.Dim, period, which)
+	f := advice.Warnf(CodePeriodic, "the energy is periodic over the range of the rows in %d of %d probed coordinates, the first with a period of %.4g, "+
+		"and the model does not know it, so its parameters and its likelihood are wrong", len(positions), len(periods), period)
+	return []advice.Finding{f.With(": give ", advice.Set("model.bounds", nil).Say("{} of one period"), advice.Set("model.periodic", which).After(" and "))}
 }

@@ -3,6 +3,7 @@ package model
 import (
 	"fmt"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
@@ -91,9 +92,9 @@ type Model struct {
 	reordered bool // see [IsReordered]
 	sharding  sharding
 
-	domain      *domain.Domain     // see [DomainOf]
-	coordinates domain.Coordinates // of its subspace, which the reference describes
-	periodsNote func() string      // see [Model.missingPeriods], which it calls once; nil for other recipes than that of plain energies
+	domain       *domain.Domain          // see [DomainOf]
+	coordinates  domain.Coordinates      // of its subspace, which the reference describes
+	periodsNotes func() []advice.Finding // see [Model.noteMissingPeriods], which it calls once; nil for other recipes than that of plain energies
 
 	fixed   terms.Fixed     // of the network before the recipe wraps it
 	teacher *reflow.Teacher // of the coupling reflow; else nil

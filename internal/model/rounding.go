@@ -10,19 +10,28 @@ import (
 
 // This file tells the user about columns that are too far from 0 for float32, in which chains and networks compute.
 
-// noteRounding returns a warning if float32 rounds the states of a model that takes its rows as they are.
+// wrongOffset is the distance from 0, in widths, from which float32 has only about a hundred values within a width.
+const wrongOffset = 1e5
+
+// noteRounding returns a finding if float32 rounds the states of a model that takes its rows as they are. Below wrongOffset it is a note.
 func (m *Model) noteRounding() []advice.Finding {
 	if m.transform != nil || m.Data.Space.Discrete() {
 		return nil
 	}
-	offset := whiten.FindOffset(m.readProbedRows(), m.Data.Dim)
+	rows := m.readProbedRows()
+	offset := whiten.FindOffset(rows, m.Data.Dim)
 	if !offset.Exceeds(whiten.MaxStateOffset) {
 		return nil
+	}
+	isWrong := offset.Exceeds(wrongOffset)
+	if m.HasImages() && !HasParticles(m) { // A pixel that hardly varies is no loss.
+		isWrong = whiten.FindOffset(rows, 1).Exceeds(wrongOffset)
 	}
 	size := float32(math.Abs(offset.Centre))
 	text := fmt.Sprintf("%s, and float32 rounds it to steps of %.2g",
 		m.describeOffset(offset), math.Nextafter32(size, math.MaxFloat32)-size)
-	return []advice.Finding{advice.Warnf(CodeRounding, "%s", text).With(": ", advice.Say("subtract that offset from the column in float64, and let the network read the difference"))}
+	subtract := advice.Say("subtract that offset from the column in float64, and let the network read the difference")
+	return []advice.Finding{advice.Warnf(CodeRounding, "%s", text).WarnIf(isWrong).With(": ", subtract)}
 }
 
 // describeStandardising says why a plain energy gets standardised rows, if float32 is a reason; otherwise "".

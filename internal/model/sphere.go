@@ -25,8 +25,7 @@ func (m *Model) noteSphere() []advice.Finding {
 	d := m.Data
 	n := min(d.N(), quantileRows, subset.MaxBlock/max(1, d.Dim))
 	isDensity := m.Kind() == Plain && !m.NoLaw || m.Kind() == Table || m.Kind() == Conditional
-	fromUser := (m.Config.Data.Path != "" || m.ownRows) && !m.sampled
-	if !isDensity || !fromUser || n < minInspectedRows || d.Dim < 2 || len(d.Categories) > 0 {
+	if !isDensity || !m.hasUsersRows() || n < minInspectedRows || d.Dim < 2 || len(d.Categories) > 0 {
 		return nil
 	}
 	var lengths []float64

@@ -3,6 +3,7 @@ package runs
 import (
 	"bufio"
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"math"
@@ -20,15 +21,24 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
-// If the learning rate is so large, and does not follow the chains, that all units of the network saturate, the energy becomes constant. The run reports this at once, ends
-// with a report, and repeats it there, in its evaluation and in every later record.
+// If the learning rate is so large, and does not follow the chains, that all units of the network saturate, the energy becomes constant. The run reports this at once, and delivers
+// no model. If that is accepted, it ends with a report, and repeats it there, in its evaluation and in every later record.
 func TestCollapseIsSaid(t *testing.T) {
 	testlength.Slow(t)
 	dir := filepath.Join(t.TempDir(), "run")
 	var said bytes.Buffer
 	o := options(dir)
 	o.Progress, o.Show = &said, runlog.ProgressOptions{Quiet: true}
-	s, err := Train(t.Context(), parse(t, backend.Go, small, "model.activation=relu", "optimizer.lr=1000", "optimizer.min_drift_ess=0", "train.steps=250", "train.log_every=10", "train.frames=0", "data.test_samples=200"), o)
+	sets := []string{"model.activation=relu", "optimizer.lr=1000", "optimizer.min_drift_ess=0", "train.steps=250", "train.log_every=10", "train.frames=0", "data.test_samples=200"}
+	_, err := Train(t.Context(), parse(t, backend.Go, small, sets...), o)
+	if !errors.As(err, new(*evaluation.DivergedError)) || !strings.Contains(err.Error(), "accept: collapsed") {
+		t.Fatalf("%v, want a refusal that names its key", err)
+	}
+	o.Resume = true
+	if _, err = Train(t.Context(), parse(t, backend.Go, small, sets...), o); !errors.As(err, new(*evaluation.DivergedError)) {
+		t.Fatalf("resumed: %v, want the same refusal", err)
+	}
+	s, err := Train(t.Context(), parse(t, backend.Go, small, append(sets, "accept=collapsed")...), o)
 	if err != nil {
 		t.Fatal(err)
 	}

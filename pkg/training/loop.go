@@ -140,6 +140,7 @@ func (l *Loop) Stopped() string {
 
 // Run makes the remaining steps: each is a call of the learner's TrainStep, after which the hooks that are due are called. It ends after the
 // last step, when train.patience or [Loop.Stop] stops the training, with an [*evaluation.DivergedError], or when a step or a hook returns an error.
+// It also returns that error after the last step, if the weights to deliver have diverged or collapsed, and the key accept lacks that code.
 func (l *Loop) Run(ctx context.Context) error {
 	if l.watch == nil {
 		l.Begin()
@@ -214,7 +215,18 @@ func (l *Loop) Run(ctx context.Context) error {
 			lastCut = runclock.Now()
 		}
 	}
-	return nil
+	if l.Judged() && l.KeptStep() != l.Learner.Step() { // Validation has chosen earlier weights.
+		return nil
+	}
+	return progress.RefuseLasting(l.watch, l.Config.Accept)
+}
+
+// refuseHopeless ends a training that cannot recover, unless its experiment accepts that.
+func (l *Loop) refuseHopeless() error {
+	if l.watch.Hopeless() == nil {
+		return nil
+	}
+	return progress.RefuseLasting(l.watch, l.Config.Accept)
 }
 
 // endStep announces an early stop, and stores the picture of the step if one is due. It reports whether the step is the last one.
@@ -306,7 +318,7 @@ func (l *Loop) record(ctx context.Context, recorder *Recorder, report engine.Rep
 	if interrupted != nil {
 		return cmp.Or(l.Postpone(rec), interrupted)
 	}
-	return l.watch.Hopeless()
+	return l.refuseHopeless()
 }
 
 // measureHeldOut calls HeldOut if it is due at the step. Early stopping must see every likelihood, so it is an error if the end of ctx has
@@ -347,7 +359,7 @@ func (l *Loop) completePostponed(ctx context.Context) error {
 	if err := l.completeRecord(rec, heldOut); err != nil {
 		return err
 	}
-	if err := l.watch.Hopeless(); err != nil {
+	if err := l.refuseHopeless(); err != nil {
 		return err
 	}
 	_, err := l.endStep(rec.Step)

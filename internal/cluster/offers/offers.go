@@ -48,7 +48,10 @@ func Parts(offer replica.Offer) (*evaluation.Parts, error) {
 	if err != nil {
 		return nil, err
 	}
-	return p, errors.Join(p.CheckPatience(), p.CheckMemory(hostmem.Limit()))
+	if offer.FitOnce && offer.Facts == nil { // The job has no checkpoint yet.
+		err = model.RefuseWrongResult((*model.Model)(p))
+	}
+	return p, errors.Join(err, p.CheckPatience(), p.CheckMemory(hostmem.Limit()))
 }
 
 // built makes the parts with what has been fitted to the data already, if anything has.

@@ -13,6 +13,7 @@ import (
 
 const (
 	probedRows       = 4
+	maxProbedNumbers = 1 << 16 // probed coordinates times all coordinates
 	newtonIterations = 6
 	// A period lies between these multiples of the rows' range. Barriers can leave much of it empty.
 	minPeriod, maxPeriod = 0.999, 2.0
@@ -26,6 +27,7 @@ const (
 func firstPeriods() []float64 { return []float64{1, 1.15, 1.35, 1.6} }
 
 // Periods returns for each coordinate of rows [n·dim] the shortest period of an energy that is at least their range; 0 if it has none.
+// Beyond 256 coordinates it has only the first ones, since the work is quadratic.
 // at returns the energies [n] and the gradients [n·dim] of points [n·dim]. It gets 8 points for each coordinate, and about 110 more if the
 // energy does not grow along it.
 func Periods(rows []float64, dim int, at func(points []float64) (energies, gradients []float64, err error)) ([]float64, error) {
@@ -50,8 +52,9 @@ func Periods(rows []float64, dim int, at func(points []float64) (energies, gradi
 		}
 		return err
 	}
-	ranges, first := make([]float64, dim), make([]shift, 2*dim)
-	near, far := first[:dim], first[dim:]
+	probed := min(dim, max(1, maxProbedNumbers/dim))
+	ranges, first := make([]float64, probed), make([]shift, 2*probed)
+	near, far := first[:probed], first[probed:]
 	for j := range ranges {
 		column := subsample.Column(rows, dim, j)
 		ranges[j] = slices.Max(column) - slices.Min(column)
@@ -61,7 +64,7 @@ func Periods(rows []float64, dim int, at func(points []float64) (energies, gradi
 		return nil, err
 	}
 	var searches []shift
-	for j := range dim {
+	for j := range probed {
 		if far[j].sizes()[0] < maxGrowth*near[j].sizes()[n-1] {
 			for _, factor := range firstPeriods() {
 				searches = append(searches, shift{coordinate: j, by: factor * ranges[j]})
@@ -78,7 +81,7 @@ func Periods(rows []float64, dim int, at func(points []float64) (energies, gradi
 			return nil, err
 		}
 	}
-	periods := make([]float64, dim)
+	periods := make([]float64, probed)
 	for _, s := range searches {
 		j := s.coordinate
 		repeats := floats.Norm(s.changes, 2) < maxResidual*near[j].sizes()[(n-1)/2] // A hard core in one probe does not change a median.

@@ -96,9 +96,13 @@ func pickBest(all []candidate, leastCards, mostCards int) candidate {
 }
 
 // Build returns a new model with its layout. build makes it with a division, and is called again if the choice is not the first one.
+// A model that is certain to be wrong is an error, see [model.RefuseWrongResult].
 func Build(ctx context.Context, on Machines, build func(model.Division) (*model.Model, error)) (*model.Model, Choice, error) {
 	asked := model.Division{Replicas: on.Replicas}
 	m, err := build(asked)
+	if err == nil {
+		err = model.RefuseWrongResult(m)
+	}
 	if err != nil {
 		return nil, Choice{}, err
 	}

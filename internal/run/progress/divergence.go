@@ -18,7 +18,7 @@ const (
 	hopelessRecords = 4
 )
 
-// DivergedError ends a training whose loss has stayed beyond a billion.
+// DivergedError ends a training whose loss has stayed beyond a billion, or whose last weights have diverged or collapsed.
 type DivergedError struct {
 	Step int
 	Text string // since when, and what to change
@@ -72,4 +72,14 @@ func (w *Watch) Hopeless() error {
 		return nil
 	}
 	return &DivergedError{w.records[len(w.records)-1].Step, w.lasting[0].Text, advice.Quote(w.lasting[0].Text, FindingOf(w.lasting[0]))}
+}
+
+// RefuseLasting returns a [*DivergedError] if a problem of the last record means a wrong result, and its code is not accepted; else nil.
+func RefuseLasting(w *Watch, accepted []string) error {
+	for _, t := range w.lasting {
+		if err := advice.Refuse(accepted, FindingOf(t)); err != nil {
+			return &DivergedError{w.records[len(w.records)-1].Step, err.Error(), err}
+		}
+	}
+	return nil
 }

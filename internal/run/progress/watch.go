@@ -156,8 +156,10 @@ func (w *Watch) collapsed() (advice.Finding, bool) {
 	}
 	last, _ := w.records[len(w.records)-1].Number("grad_norm")
 	rate, _ := w.records[0].Number("learning_rate")
-	return advice.Warnf("collapsed", "the model has collapsed: since step %d its gradient is %.2g, where it was %.2g, and the weights no longer change",
-		w.since(), last, w.largest).With("; use ", LowerRate(rate).Say("a smaller {} than %.2g", rate).Explain("and start again")), true
+	_, hasChains := w.records[0].Number("energy_model") // Without their noise, a loss on all rows may have reached its minimum.
+	f := advice.Warnf("collapsed", "the model has collapsed: since step %d its gradient is %.2g, where it was %.2g, and the weights no longer change",
+		w.since(), last, w.largest)
+	return f.WarnIf(hasChains || last == 0).With("; use ", LowerRate(rate).Say("a smaller {} than %.2g", rate).Explain("and start again")), true
 }
 
 // unswapped detects neighbouring rungs that never swap. Colder rungs then get no states from the reference.
