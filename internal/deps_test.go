@@ -35,7 +35,7 @@ var layers = [][]string{
 	{"internal/cluster/runjob", "internal/run/request"},
 	{"internal/query", "internal/run/autoconfig", "internal/ownloop"},
 	{"pkg/runs"},
-	{"pkg/training", "internal/run/layout", "internal/sampling/trained", "internal/run/stored", "internal/run/inputs"},
+	{"pkg/training", "internal/run/layout", "internal/sampling/trained", "internal/run/stored", "internal/run/inputs", "internal/run/unused"},
 	{"internal/cluster/offers", "internal/run/gonetwork"},
 	{"pkg/evaluation"},
 	{"internal/report"},

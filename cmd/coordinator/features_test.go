@@ -382,9 +382,6 @@ func (r *featureRun) export(t *testing.T) {
 	if code != 0 {
 		t.Fatal(stderr)
 	}
-	if _, kept, stoppedEarly := strings.Cut(stderr, "which are in "); stoppedEarly { // the checkpoint is not the model
-		file = strings.TrimSpace(kept)
-	}
 	if got, want := r.probe(t, "--params", file), r.probe(t); !slices.Equal(got, want) {
 		t.Errorf("energies %v with the exported weights, want %v", got, want)
 	}

@@ -5,14 +5,17 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/probes"
 	"github.com/kelvin-ebm/kelvin/internal/run/autoconfig"
+	"github.com/kelvin-ebm/kelvin/internal/run/unused"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -27,7 +30,8 @@ type probeRequest struct {
 	context             int
 	weights             bool
 	terms               []string
-	frame               bool
+	frame, withhold     bool
+	loading             loading
 	classes             int
 	backend             backendFlags
 }
@@ -57,6 +61,8 @@ gradients for the weights. Package internal/compute/probes describes the arrays.
 	f.IntVar(&r.context, "context-dim", 0, "the number of last columns that are the context of a conditional function")
 	f.BoolVar(&r.rows, "rows", false, "POINTS is an experiment with data.context: write its first training rows x and their context as a network gets them")
 	f.BoolVar(&r.frame, "frame", false, "POINTS is JSON that describes a data frame: print the keys that suit it")
+	f.BoolVar(&r.withhold, "withhold", false, "POINTS is an experiment on a temporary table: replace the values of its unused columns, and print their names")
+	r.loading.addChooseKeys(cmd)
 	f.BoolVar(&r.weights, "weights", false, "compute the gradients for the weights at the batch in POINTS")
 	f.StringArrayVar(&r.terms, "term", nil, "with --weights: the `file` of a loss term; may be repeated")
 	f.IntVar(&r.classes, "classes", 0, "with --weights: the number of classes of the labels")
@@ -68,6 +74,9 @@ gradients for the weights. Package internal/compute/probes describes the arrays.
 func (r *probeRequest) run(cmd call, points string) (err error) {
 	if r.frame {
 		return printFrameKeys(cmd, points)
+	}
+	if r.withhold {
+		return r.withholdUnused(cmd, points)
 	}
 	if r.rows {
 		return r.writeRows(points)
@@ -154,6 +163,25 @@ func (r *probeRequest) writeRows(file string) error {
 		return datasets.Array{Name: name, Shape: append([]int{n}, of.Shape...), Data: of.Block(0, n)}
 	}
 	return runs.WriteArrays(r.out, []datasets.Array{array("x", d), array("context", d.Context)})
+}
+
+// withholdUnused writes over the table of an experiment, which the Python package has made of a data frame.
+func (r *probeRequest) withholdUnused(cmd call, file string) error {
+	cfg, _, err := r.loading.load(sessionCall{cmd.Context(), cmd.Flags(), io.Discard}, file, nil)
+	if err != nil {
+		return writeJSON(cmd.OutOrStdout(), []string{}) // The training reports it, with the advice for its task.
+	}
+	copies, err := unused.Withhold(cfg)
+	if err != nil {
+		return usageErrorf("data: the values of unused columns cannot be left out of the run's copy (%v): drop these columns from the frame: %s", err, strings.Join(copies.Columns, ", "))
+	}
+	table := cfg.DataFiles()[0].At // A file of data.test_path is the user's own.
+	if content, has := copies.Files[table]; has {
+		if err := runs.WriteFile(table, content); err != nil {
+			return err
+		}
+	}
+	return writeJSON(cmd.OutOrStdout(), append([]string{}, copies.Columns...))
 }
 
 // printFrameKeys answers a file with an [autoconfig.Frame], which is in a temporary folder.

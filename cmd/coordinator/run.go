@@ -66,7 +66,7 @@ after SIGUSR1 or SIGUSR2, and after the loss of a task.`,
 	}
 	sets := addSetFlag(cmd)
 	cmd.Flags().StringVar(&t.opts.Out, "out", "", "the run's folder (default runs/<name>)")
-	cmd.Flags().BoolVar(&t.opts.KeepData, "keep-data", false, "copy the data into the run's folder, so that it is complete")
+	cmd.Flags().BoolVar(&t.opts.KeepData, "keep-data", false, "copy the data into the run's folder, so that it is complete; unused columns get placeholders")
 	cmd.Flags().Var(experiment.Duration(&t.patience, 10*time.Minute), "patience", "how long a task may be missing, at the start or later")
 	cmd.Flags().StringVar(&t.network, "interface", "", "`name` of the network interface on which task 0 listens, such as ib0 (default: all; on one node loopback)")
 	cmd.Flags().Var(experiment.Duration(&t.saveBefore, 0), "save-before", "how long before a Slurm job's time limit the run is saved and requeued (default: 2m, at most a quarter of its time)")

@@ -1,22 +1,28 @@
 package runs
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/data/shards"
+	"github.com/kelvin-ebm/kelvin/internal/run/inputs"
+	"github.com/kelvin-ebm/kelvin/internal/run/unused"
 	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // facts returns what the run's cuts say about its data, from the newest readable cut; nil for runs of earlier versions and without a cut.
@@ -113,11 +119,29 @@ func (r *run) writeExperiment() error {
 	cfg := r.parts.Config
 	if r.opts.KeepData && !r.folder.keepsData(cfg) {
 		cfg = cfg.Clone()
-		if err := r.folder.keepData(cfg, func(string) bool { return true }); err != nil {
+		if err := r.keepUsedData(cfg); err != nil {
 			return fmt.Errorf("keep data: %w", err)
 		}
 	}
 	return r.folder.writeExperiment(cfg)
+}
+
+// keepUsedData copies the data of the run without the values of unused columns. A table that cannot be copied so is kept whole if its user
+// has asked for the copy, and else not at all: Python asks for it by default.
+func (r *run) keepUsedData(cfg *experiment.Config) error {
+	copies, err := unused.Withhold(cfg)
+	if err != nil {
+		why := fmt.Sprintf("the values of unused columns cannot be left out of a copy (%v)", err)
+		if r.caller.Language == advice.Python {
+			r.note(runlog.Note{Code: "data", Text: "data: the run needs its files where they are, since " + why})
+			return nil
+		}
+		r.note(runlog.Note{Code: "data", Text: "data: the run keeps whole files, since " + why + ": save the table as CSV, or do not pass the run on", Warning: true})
+	}
+	if err := r.folder.keepData(cfg, func(string) bool { return true }, copies.Files); err != nil || copies.Files == nil {
+		return err
+	}
+	return inputs.RecordOriginals(r.folder.dir, slices.Sorted(maps.Keys(copies.Files)))
 }
 
 // dataFolder of a run has the rows that it keeps.
@@ -172,8 +196,9 @@ func (f folder) readKept(cfg, began *experiment.Config) {
 	*files[0].Value = filepath.ToSlash(path)
 }
 
-// keepData copies the data files that wanted accepts into the run's folder, and makes the experiment read the copies.
-func (f folder) keepData(cfg *experiment.Config, wanted func(path string) bool) error {
+// keepData copies the data files that wanted accepts into the run's folder, and makes the experiment read the copies. contents
+// has other bytes for some files, by their paths.
+func (f folder) keepData(cfg *experiment.Config, wanted func(path string) bool, contents map[string][]byte) error {
 	taken, home := map[string]bool{}, cfg.Dir
 	values := cfg.Data.Files()
 	for i, file := range cfg.DataFiles() { // copy all files or none
@@ -188,7 +213,7 @@ func (f folder) keepData(cfg *experiment.Config, wanted func(path string) bool) 
 			name = fmt.Sprintf("%d-%s", i, name)
 		}
 		taken[name] = true
-		if err := copyData(file.At, f.path(dataFolder, name)); err != nil {
+		if err := copyData(file.At, f.path(dataFolder, name), contents); err != nil {
 			return fmt.Errorf("%s: %w", file.Key, err)
 		}
 		if *values[i].Value = name; i == 0 { // the others are relative to its folder
@@ -201,11 +226,11 @@ func (f folder) keepData(cfg *experiment.Config, wanted func(path string) bool) 
 
 // copyData copies a file or a whole folder, and follows links. The files of a pattern or a list become a folder. A copy is no more
 // open to others than its original.
-func copyData(from, to string) (err error) {
+func copyData(from, to string, contents map[string][]byte) (err error) {
 	if shards.Scattered(from) {
 		files, err := shards.Files(from, datasets.IsJunk)
 		for i := 0; err == nil && i < len(files); i++ {
-			err = copyData(files[i], filepath.Join(to, shards.Numbered(i, files[i])))
+			err = copyData(files[i], filepath.Join(to, shards.Numbered(i, files[i])), contents)
 		}
 		return err
 	}
@@ -222,7 +247,7 @@ func copyData(from, to string) (err error) {
 			return err
 		}
 		for _, e := range entries {
-			if err := copyData(filepath.Join(from, e.Name()), filepath.Join(to, e.Name())); err != nil {
+			if err := copyData(filepath.Join(from, e.Name()), filepath.Join(to, e.Name()), contents); err != nil {
 				return err
 			}
 		}
@@ -243,8 +268,12 @@ func copyData(from, to string) (err error) {
 	if err != nil {
 		return err
 	}
+	var source io.Reader = in
+	if content, isOther := contents[from]; isOther {
+		source = bytes.NewReader(content)
+	}
 	if err = atomicfile.KeepGroup(out, info); err == nil {
-		_, err = io.Copy(out, in)
+		_, err = io.Copy(out, source)
 	}
 	return errors.Join(err, out.Close())
 }

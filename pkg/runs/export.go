@@ -65,7 +65,7 @@ func (e Export) Write(dir string) (err error) {
 		}
 	}()
 	if e.Cached != "" {
-		if err := f.keepData(cfg, func(path string) bool { return within(e.Cached, path) }); err != nil {
+		if err := f.keepData(cfg, func(path string) bool { return within(e.Cached, path) }, nil); err != nil {
 			return err
 		}
 	}

@@ -22,6 +22,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/shards"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
 	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -145,8 +146,30 @@ func (s *Set) findAbove(path string) *input {
 	return nil
 }
 
-// isKeptData reports whether a run has a copy of a file, with its name and its bytes.
+// originalsFile, among the data of a run, has a line with the size and the SHA-256 of each file whose copy has other bytes.
+const originalsFile = ".originals"
+
+// RecordOriginals lets a run know files of which it keeps changed copies.
+func RecordOriginals(dir string, paths []string) error {
+	var lines []byte
+	for _, path := range paths {
+		info, err := os.Stat(path)
+		if err != nil {
+			return err
+		}
+		lines = fmt.Appendf(lines, "%d %x\n", info.Size(), hashFile(path))
+	}
+	return atomicfile.WriteFile(filepath.Join(dir, keptData, originalsFile), lines, 0o666)
+}
+
+// isKeptData reports whether a run has a copy of a file: one that it has recorded, or one with the same name and bytes.
 func isKeptData(dir, path string, info fs.FileInfo) (found bool) {
+	originals, _ := wholefile.ReadText(filepath.Join(dir, keptData, originalsFile))
+	for line := range strings.Lines(string(originals)) {
+		if hash, hasSize := strings.CutPrefix(line, fmt.Sprintf("%d ", info.Size())); hasSize && hash == fmt.Sprintf("%x\n", hashFile(path)) {
+			return true
+		}
+	}
 	target, _ := filepath.EvalSymlinks(path)
 	_ = filepath.WalkDir(filepath.Join(dir, keptData), func(kept string, e fs.DirEntry, err error) error {
 		if err != nil || !strings.HasSuffix(kept, filepath.Base(path)) && !strings.HasSuffix(kept, filepath.Base(target)) { // it may be numbered
