@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"net"
@@ -44,15 +43,14 @@ func openPage(address string, source dashboard.Source) (*page, error) {
 		return nil, fmt.Errorf("page: %w, use a free port such as %s", err, anyPort)
 	}
 	p := &page{hub: dashboard.NewHub(source), served: make(chan error, 1), URL: "http://" + listener.Addr().String() + dashboard.PagePath}
-	key := rand.Text()
-	p.hub.AllowNotes(key)
+	p.hub.AllowNotes(p.hub.Key())
 	p.server = &http.Server{Handler: p.hub.Handler(), ReadHeaderTimeout: 10 * time.Second, MaxHeaderBytes: 16 << 10}
 	go func() { p.served <- p.server.Serve(listener) }()
-	p.open = url.Values{"edit": {key}}
+	p.open = url.Values{"edit": {p.hub.Key()}}
 	return p, nil
 }
 
-// Link returns the address of the page with the selected run, and with the key for writing notes.
+// Link returns the address of the page with the selected run, and with the key without which it shows nothing.
 func (p *page) Link() string { return p.URL + "#" + p.open.Encode() }
 
 // Close sends the final state to open pages and stops the server.
@@ -87,7 +85,7 @@ func newUICommand() *cobra.Command {
 		Short: "Show runs on a page in the browser",
 		Long: `Show runs on a page in the browser: a table of all runs, and for each one its model, its curves and its ladder. You can also
 compare runs. RUN is the folder of a run, or a folder with such folders (default: runs). The page updates while it is open.
-It can only be reached from this machine, and loads nothing from other hosts. Ctrl-C ends it.`,
+It can only be reached from this machine, with the link that it prints, and loads nothing from other hosts. Ctrl-C ends it.`,
 		Example: `  coordinator ui
   coordinator ui runs/two-moons runs/short --listen 127.0.0.1:8080`,
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {

@@ -27,10 +27,11 @@ func long(id, name string) *dashboard.Live {
 // switchable serves whatever hub is in it, as an address does whose program is started again.
 func switchable(t *testing.T) (url string, to func(dashboard.Source) *dashboard.Hub) {
 	var hub atomic.Pointer[dashboard.Hub]
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { hub.Load().Handler().ServeHTTP(w, r) }))
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { unlocked(hub.Load()).ServeHTTP(w, r) }))
 	t.Cleanup(func() { hub.Load().Close(); server.Close() })
 	return server.URL, func(s dashboard.Source) *dashboard.Hub {
 		now := dashboard.NewHub(s)
+		now.AllowNotes(now.Key())
 		if before := hub.Swap(now); before != nil {
 			before.Close()
 		}
@@ -129,9 +130,9 @@ func TestThePageTurnsToTheRunThatBegins(t *testing.T) {
 
 // views are those that people look at, by what the address says, with what is there once they are drawn.
 var views = map[string]string{
-	"#all=runs": tableRows + `.length > 5`,
-	"#run=a&edit=key&open=machinery&open=sampling": `document.querySelector(".uplot") && document.getElementById("machinery").open && document.querySelector(".notes button")`,
-	"#run=a&run=b": `document.querySelector(".uplot") && document.querySelector(".results .run")`,
+	"#all=runs":                           tableRows + `.length > 5`,
+	"#run=a&open=machinery&open=sampling": `document.querySelector(".uplot") && document.getElementById("machinery").open && document.querySelector(".notes button")`,
+	"#run=a&run=b":                        `document.querySelector(".uplot") && document.querySelector(".results .run")`,
 }
 
 // pale gives the texts whose contrast to what they stand on is less than 4.5, what WCAG 2.2 asks of them at level AA (1.4.3): those of elements,

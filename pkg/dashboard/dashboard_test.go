@@ -41,7 +41,7 @@ func serve(t testing.TB, source dashboard.Source, handler func(*dashboard.Hub) h
 	t.Helper()
 	hub := dashboard.NewHub(source)
 	if handler == nil {
-		handler = (*dashboard.Hub).Handler
+		handler = unlocked
 	}
 	server := httptest.NewServer(handler(hub))
 	t.Cleanup(func() {
@@ -49,6 +49,16 @@ func serve(t testing.TB, source dashboard.Source, handler func(*dashboard.Hub) h
 		server.Close()
 	})
 	return hub, server
+}
+
+// unlocked serves a hub as if every request had its key.
+func unlocked(hub *dashboard.Hub) http.Handler {
+	handler := hub.Handler()
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		r = r.Clone(r.Context())
+		r.Header.Set("Authorization", "Bearer "+hub.Key())
+		handler.ServeHTTP(w, r)
+	})
 }
 
 // follow watches runs and returns what gives the next event; at the end of the stream its kind is "".

@@ -2,6 +2,7 @@
 //
 //	hub := dashboard.NewHub(source)
 //	defer hub.Close()
+//	fmt.Printf("http://%s/ui#edit=%s\n", listener.Addr(), hub.Key())
 //	http.Serve(listener, hub.Handler())
 //
 // A [Source] provides the runs. The [Hub] asks it twice a second, only for runs with viewers, and encodes new data once; all viewers get

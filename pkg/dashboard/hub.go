@@ -3,6 +3,7 @@ package dashboard
 import (
 	"bytes"
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -50,7 +51,8 @@ type Hub struct {
 	watchers int
 	left     chan struct{} // closed when the last viewer has left after the end; nil before
 
-	editKey string // see AllowNotes
+	key   string // see Key
+	notes bool   // see AllowNotes
 }
 
 // followed is a run with viewers.
@@ -65,7 +67,7 @@ type followed struct {
 
 // NewHub starts a hub for a source.
 func NewHub(source Source) *Hub {
-	h := &Hub{source: source, pumped: make(chan struct{}), wake: make(chan struct{}, 1), rows: map[string][]byte{}, runs: map[string]*followed{}, news: make(chan struct{})}
+	h := &Hub{source: source, key: rand.Text(), pumped: make(chan struct{}), wake: make(chan struct{}, 1), rows: map[string][]byte{}, runs: map[string]*followed{}, news: make(chan struct{})}
 	h.ended, h.end = context.WithCancel(context.Background())
 	go h.pump()
 	return h

@@ -2,12 +2,10 @@ package dashboard
 
 import (
 	"crypto/sha256"
-	"crypto/subtle"
 	"embed"
 	"encoding/hex"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"html/template"
 	"io/fs"
 	"mime"
@@ -30,7 +28,7 @@ const (
 	PagePath   = "/ui"
 	StreamPath = "/v1/live"
 	FilePath   = "/v1/file" // of a run: ?run=ID&name=report.html
-	NotePath   = "/v1/note" // receives notes about runs
+	NotePath   = "/v1/note" // gives and receives the note about a run
 )
 
 // policy lets the page load only its own files, and run no script inside a text.
@@ -105,8 +103,8 @@ func capital(text string) string {
 	return string(unicode.ToUpper(first)) + text[size:]
 }
 
-// Handler serves the page without tokens, for an address that only this machine can reach. Requests for another host name are refused, so
-// that a foreign web page cannot read this one through a name of its own (DNS rebinding).
+// Handler serves the page at an address that only this machine can reach. Everything about runs needs [Hub.Key]. Requests for another host
+// name are refused, so that a foreign web page cannot read this one through a name of its own (DNS rebinding).
 func (h *Hub) Handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, PagePath, http.StatusFound) })
@@ -118,13 +116,16 @@ func (h *Hub) Handler() http.Handler {
 	}
 	mux.HandleFunc("GET "+PagePath, file)
 	mux.HandleFunc("GET "+PagePath+"/{file}", file)
-	mux.HandleFunc("GET "+StreamPath, func(w http.ResponseWriter, r *http.Request) {
-		if err := h.Stream(w, r, Viewer{Runs: r.URL.Query()["run"]}); err != nil {
+	mux.HandleFunc("GET "+StreamPath, h.withKey(func(w http.ResponseWriter, r *http.Request) {
+		runs := r.URL.Query()["run"]
+		w.Header().Set(ticketsHeader, h.tickets(runs))
+		if err := h.Stream(w, r, Viewer{Runs: runs, Notes: h.notes}); err != nil {
 			refuse(w, err)
 		}
-	})
+	}))
 	mux.HandleFunc("GET "+FilePath, h.serveRunFile)
-	mux.HandleFunc("POST "+NotePath, h.takeNote)
+	mux.HandleFunc("GET "+NotePath, h.withKey(h.serveNote))
+	mux.HandleFunc("POST "+NotePath, h.withKey(h.takeNote))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !loopback(r.Host) {
 			http.Error(w, "host "+r.Host+": this page is for this machine alone, want localhost or 127.0.0.1", http.StatusForbidden)
@@ -140,6 +141,10 @@ const runFilePolicy = "sandbox allow-scripts; default-src 'none'; script-src 'un
 
 // serveRunFile answers with a file of a run.
 func (h *Hub) serveRunFile(w http.ResponseWriter, r *http.Request) {
+	if !h.hasKey(r) && !same(r.FormValue("ticket"), h.ticket(r.FormValue("run"))) {
+		refuseStranger(w)
+		return
+	}
 	library, is := h.source.(Library)
 	err := errNoFiles
 	var f *os.File
@@ -155,6 +160,7 @@ func (h *Hub) serveRunFile(w http.ResponseWriter, r *http.Request) {
 	header.Set("Content-Security-Policy", runFilePolicy)
 	header.Set("X-Content-Type-Options", "nosniff")
 	header.Set("Cache-Control", "no-cache")
+	header.Set("Referrer-Policy", "no-referrer") // the address has a ticket
 	name := path.Base(filepath.ToSlash(f.Name()))
 	switch path.Ext(name) {
 	case ".json", ".jsonl", ".yaml", ".csv", ".fasta", ".txt":
@@ -169,40 +175,6 @@ func (h *Hub) serveRunFile(w http.ResponseWriter, r *http.Request) {
 		at = info.ModTime()
 	}
 	http.ServeContent(w, r, name, at, f)
-}
-
-// AllowNotes allows writing notes and tags with a key, which the page takes from its address (#edit=KEY): others on the same machine can
-// open the page too. Without it notes cannot be written. Call it before the page is served.
-func (h *Hub) AllowNotes(key string) { h.editKey = key }
-
-// longestNote is the largest size of a note with its tags, in bytes.
-const longestNote = 64 << 10
-
-// takeNote stores a note about a run.
-func (h *Hub) takeNote(w http.ResponseWriter, r *http.Request) {
-	key, _ := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
-	notebook, is := h.source.(Notebook)
-	if !is || h.editKey == "" || subtle.ConstantTimeCompare([]byte(key), []byte(h.editKey)) != 1 {
-		refuse(w, &failure{http.StatusForbidden, errors.New("notes are written with the link that the program printed, or by `coordinator note`")})
-		return
-	}
-	var n struct {
-		Run string `json:"run"`
-		Note
-	}
-	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, longestNote)).Decode(&n); err != nil {
-		refuse(w, &failure{http.StatusBadRequest, fmt.Errorf("a note: %w", err)})
-		return
-	}
-	if err := notebook.SetNote(r.Context(), n.Run, n.Note); err != nil {
-		refuse(w, &failure{http.StatusBadRequest, err})
-		return
-	}
-	select {
-	case h.wake <- struct{}{}: // the list has changed
-	default:
-	}
-	w.WriteHeader(http.StatusNoContent)
 }
 
 // failure is an error with its HTTP status.

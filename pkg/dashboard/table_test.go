@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -102,10 +103,9 @@ func TestTheTableOfRuns(t *testing.T) {
 	url, serve := switchable(t)
 	s := shelfOf(200)
 	s.known = make(chan struct{})
-	hub := serve(s)
-	hub.AllowNotes("secret")
+	serve(s)
 	page.Screen(1280, 900, false)
-	page.Go(url + dashboard.PagePath + "#edit=secret")
+	page.Go(url + dashboard.PagePath)
 
 	// A sweep is one row, with the best value; all others are there, the newest first, and the best of all is marked.
 	page.Until(counted + ` === "200 runs"`)
@@ -213,7 +213,7 @@ func TestAThousandRunsOnThePage(t *testing.T) {
 
 func TestNotesAreWrittenByThoseWithTheKey(t *testing.T) {
 	s := shelfOf(10)
-	hub, server := serve(t, s, nil)
+	hub, server := serve(t, s, (*dashboard.Hub).Handler)
 	post := func(key, body string) int {
 		req, err := http.NewRequest(http.MethodPost, server.URL+dashboard.NotePath, strings.NewReader(body))
 		if err != nil {
@@ -228,7 +228,7 @@ func TestNotesAreWrittenByThoseWithTheKey(t *testing.T) {
 		return res.StatusCode
 	}
 	const note = `{"run":"r3","note":"good","tags":["paper"]}`
-	if status := post("", note); status != http.StatusForbidden {
+	if status := post(hub.Key(), note); status != http.StatusForbidden {
 		t.Errorf("status %d where nobody may write", status)
 	}
 	hub.AllowNotes("secret")
@@ -240,7 +240,9 @@ func TestNotesAreWrittenByThoseWithTheKey(t *testing.T) {
 			t.Errorf("%.40q with %q: status %d, want %d", tc.body, tc.key, status, tc.status)
 		}
 	}
-	until(t, follow(t, server.URL), "run", has(`"note":"good","tags":["paper"]`))
+	viewed := httptest.NewServer(unlocked(hub))
+	t.Cleanup(viewed.Close)
+	until(t, follow(t, viewed.URL), "run", has(`"note":"good","tags":["paper"]`))
 }
 
 // A report that another person has made is shown, and cannot read the page.

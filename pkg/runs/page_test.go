@@ -52,7 +52,7 @@ func TestPageInABrowser(t *testing.T) {
 		}
 	}
 	page.Screen(1280, 900, false)
-	page.Go(server.URL)
+	page.Go(server.URL + dashboard.PagePath + "#edit=" + hub.Key())
 
 	// Everything is drawn, and continues.
 	page.Until(`document.querySelector("h2")?.textContent === ` + "`" + name + "`")

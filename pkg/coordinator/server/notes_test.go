@@ -66,7 +66,8 @@ func TestNotesOnAnExperiment(t *testing.T) {
 	}
 }
 
-// Notes can be written on the page of an experiment as on that of a local run.
+// Notes can be written on the page of an experiment as on that of a local run. A typed token stays out of the address, and lasts
+// while the tab is open.
 func TestNotesAreWrittenOnThePage(t *testing.T) {
 	testlength.Slow(t)
 	t.Parallel()
@@ -76,19 +77,29 @@ func TestNotesAreWrittenOnThePage(t *testing.T) {
 	c.until(t, func(st *ledger.State) bool { return st.Feature() >= 5 })
 	submit(t, client, "moons")
 	writer := token(t, client, api.CreateToken{Name: "ada", Scope: api.ScopeOperate})
-	page.Go(c.url + dashboard.PagePath + "#run=moons&token=" + writer)
+	page.Go(c.url + dashboard.PagePath + "#run=moons&token=expired")
+	page.Until(`document.getElementById("token") !== null`)
+	page.Eval(`document.getElementById("token").value = "`+writer+`"; document.querySelector("form.token").requestSubmit()`, nil)
+	page.Until(`document.querySelector(".notes button") !== null && location.hash === "#run=moons"`)
+	refusals := len(page.Problems()) // of the first token
+	page.Eval(`window.before = true; location.reload()`, nil)
+	page.Until(`!window.before && document.querySelector(".notes button") !== null`)
 	page.Until(`document.querySelector(".notes button").textContent === "add a note or tags"`)
 	page.Eval(`(() => {
 		document.querySelector(".notes button").click();
 		document.getElementById("tags").value = "paper, base line";
 		document.getElementById("note").value = "the one in figure 2";
-		document.querySelector(".notes form").requestSubmit();
 	})()`, nil)
-	page.Until(`document.querySelector(".notes").innerText.replace(/\s+/g, " ").trim() === "base line paper the one in figure 2 change"`)
-	if e, err := client.Experiment(t.Context(), "moons"); err != nil || e.Note != "the one in figure 2" || e.Tags != "base line,paper" {
+	meanwhile := api.MakeTags([]string{"meanwhile"})
+	if _, err := client.Patch(t.Context(), "moons", api.Patch{Tags: &meanwhile}, 0); err != nil {
+		t.Fatal(err)
+	}
+	page.Eval(`document.querySelector(".notes form").requestSubmit()`, nil)
+	page.Until(`document.querySelector(".notes").innerText.replace(/\s+/g, " ").trim() === "base line meanwhile paper the one in figure 2 change"`)
+	if e, err := client.Experiment(t.Context(), "moons"); err != nil || e.Note != "the one in figure 2" || e.Tags != "base line,meanwhile,paper" {
 		t.Errorf("note %q, tags %q (%v)", e.Note, e.Tags, err)
 	}
-	if problems := page.Problems(); len(problems) > 0 {
+	if problems := page.Problems()[refusals:]; len(problems) > 0 {
 		t.Errorf("in the console: %q", problems)
 	}
 }

@@ -1,5 +1,5 @@
 // The address of the page says which runs it shows, #run=ID&run=ID, and how: zoom=100..500, log=loss, smooth=loss:3. So a link shows others the same
-// page. It may hold secrets too: token (of a cluster) and edit (which allows changing notes).
+// page. For the secrets of links, see access.js.
 
 const listeners = new Set();
 

@@ -1,4 +1,5 @@
 // The page: the table of runs, the runs that are shown, and the connection. The address says which runs are shown, see address.js.
+import * as access from "./access.js";
 import * as address from "./address.js";
 import { capital, el, replace } from "./dom.js";
 import { connect } from "./stream.js";
@@ -26,14 +27,15 @@ function guess(ids) {
   address.go([first]);
 }
 
-let asked; // the runs and the token that the connection is for
+let asked; // the runs and the secrets that the connection is for
+const wanted = () => JSON.stringify([access.headers(), chosen()]);
 
 // begin connects for what the address says.
 function begin() {
   hangUp();
   const ids = chosen();
-  asked = [address.get("token"), ...ids].join("\n");
-  hangUp = connect({ runs: ids, token: address.get("token"), status, on: (kind, run, value) => {
+  asked = wanted();
+  hangUp = connect({ runs: ids, status, on: (kind, run, value) => {
     if (kind === "begin") store.begin(ids);
     else if (kind !== "drawn") store.take(kind, run, value);
     if (kind === "drawn") guess(ids);
@@ -48,7 +50,10 @@ function status(word, text, person) {
   connection.className = word;
   connection.textContent = text;
   if (person) connection.append(` · ${person} `, el("button", { type: "button", class: "small", onclick: signOut }, "Sign out"));
-  if (word === "refused") askToken(text);
+  if (word !== "refused") return;
+  view = null;
+  if (access.onCluster()) askToken(text);
+  else replace(main, el("p", { class: "empty" }, capital(text)));
 }
 
 // later draws once for all messages that arrive together.
@@ -89,6 +94,7 @@ function draw() {
 
 async function signOut() {
   hangUp();
+  access.useToken("");
   await fetch("v1/session", { method: "DELETE" });
   location.reload(); // nothing that was shown stays
 }
@@ -100,7 +106,7 @@ async function offerSignIn(form) {
   view.delete("token");
   if (!build?.sign_in) return;
   form.querySelector("h2").textContent = "Please sign in";
-  const link = el("a", { class: "button", href: `ui/sign-in?${new URLSearchParams({ view })}` }, "Sign in");
+  const link = el("a", { class: "button", href: `ui/sign-in?${new URLSearchParams({ view })}`, onclick: () => access.useToken("") }, "Sign in");
   form.querySelector("label").before(link);
   form.querySelector("label").textContent = "Or use a token";
   if (!form.querySelector("input").value) link.focus();
@@ -108,11 +114,10 @@ async function offerSignIn(form) {
 
 // askToken asks the user for the token that the server wants.
 function askToken(text) {
-  view = null;
   const field = el("input", { type: "password", name: "token", autocomplete: "off", required: true, id: "token" });
   main.replaceChildren(el("form", { class: "card token", onsubmit: (e) => {
     e.preventDefault();
-    address.set({ token: field.value.trim() });
+    access.useToken(field.value.trim());
     begin();
   } }, el("h2", {}, "A token, please"), text === "no token" ? "" : el("p", {}, capital(text)), el("label", { for: "token" }, "Token of the scope read, or any other"), field, el("button", { type: "submit" }, "Open"),
   el("p", { class: "note" }, "coordinator token create NAME --link prints a link that contains one.")));
@@ -122,9 +127,11 @@ function askToken(text) {
 
 address.onChange(later);
 for (const id of ["home", "table"]) document.getElementById(id).addEventListener("click", (e) => { e.preventDefault(); address.go([]); });
-addEventListener("hashchange", () => { if (asked === [address.get("token"), ...chosen()].join("\n")) later(); else begin(); });
+addEventListener("hashchange", () => { access.takeKey(); if (asked === wanted()) later(); else begin(); });
+addEventListener("storage", () => { if (asked !== wanted()) { view = null; begin(); } }); // another tab has the link of a program that was started again
 for (const use of ["pointerdown", "keydown", "wheel"]) addEventListener(use, () => { guessed = undefined; }, { passive: true });
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => { view = null; later(); });
 document.addEventListener("visibilitychange", () => { if (document.hidden) hangUp(); else if (connection.className !== "refused") begin(); });
 if (narrow.matches) side.open = false;
+access.takeKey();
 begin();

@@ -1,12 +1,11 @@
-// What users write about a run: tags and a note. Those whose address has the key (#edit=…), or on a cluster a token that may, can change them, and
-// all can read them.
-import * as address from "./address.js";
+// What users write about a run: tags and a note. The server says whether the viewer can change them.
+import * as access from "./access.js";
 import { el, replace } from "./dom.js";
 
 export class NoteView {
   constructor(store, id) {
     this.now = () => store.rows.get(id)?.details ?? {};
-    this.may = () => store.writes || Boolean(address.get("edit"));
+    this.may = () => store.writes;
     this.id = id;
     this.element = el("div", { class: "notes" });
   }
@@ -24,6 +23,7 @@ export class NoteView {
 
   edit() {
     const { note = "", tags = [] } = this.now();
+    const opened = { note, tags };
     this.editing = true;
     const text = el("textarea", { rows: "3", id: "note" }), labels = el("input", { type: "text", id: "tags", placeholder: "baseline, for the paper" }), problem = el("p", { class: "wrong", role: "alert" });
     text.value = note;
@@ -31,21 +31,37 @@ export class NoteView {
     const done = () => { this.editing = false; this.look = null; this.update(); this.element.querySelector("button")?.focus(); };
     this.element.replaceChildren(el("form", { class: "card", onkeydown: (e) => { if (e.key === "Escape") done(); }, onsubmit: async (e) => {
       e.preventDefault();
-      problem.textContent = await this.keep({ note: text.value, tags: labels.value.split(",").map((t) => t.trim()).filter(Boolean) });
+      problem.textContent = await this.keep(opened, { note: text.value, tags: labels.value.split(",").map((t) => t.trim()).filter(Boolean) });
       if (!problem.textContent) done();
     } }, el("label", { for: "tags" }, "Tags, with commas between"), labels, el("label", { for: "note" }, "Note"), text, problem,
     el("div", { class: "tools" }, el("button", { type: "submit", class: "primary" }, "Save"), el("button", { type: "button", class: "small", onclick: done }, "Cancel"))));
     labels.focus();
   }
 
-  // keep sends a note to the program. It returns the error as a text, or "".
-  async keep(note) {
-    const key = address.get("edit"), secret = key ?? address.get("token"), [path, method, body] = key ? ["v1/note", "POST", { run: this.id, ...note }] : [`v1/experiments/${encodeURIComponent(this.id)}`, "PATCH", note];
+  // keep applies what the user has changed since the form was opened to the note as it is now, since others may have changed it meanwhile. It returns the
+  // error as a text, or "".
+  async keep(opened, typed) {
+    const experiment = access.onCluster() && `v1/experiments/${encodeURIComponent(this.id)}`;
     try {
-      const answer = await fetch(path, { method, headers: { ...(secret && { Authorization: `Bearer ${secret}` }), "Content-Type": "application/json" }, body: JSON.stringify(body) });
-      return answer.ok ? "" : (await answer.json().catch(() => null))?.error?.message ?? `${answer.status} ${answer.statusText}`;
+      const { note = "", tags = [] } = await (await request("GET", experiment || `v1/note?${new URLSearchParams({ run: this.id })}`)).json();
+      const rewritten = typed.note !== opened.note.replace(/\r\n?/g, "\n"); // as a text area gives it
+      if (rewritten && note !== opened.note && note !== typed.note) {
+        opened.note = note;
+        return `The note was changed meanwhile to “${note}”. Save again to replace it.`;
+      }
+      const added = typed.tags.filter((t) => !opened.tags.includes(t)), stay = tags.filter((t) => typed.tags.includes(t) || !opened.tags.includes(t));
+      const next = { note: rewritten ? typed.note : note, tags: [...new Set([...stay, ...added])] };
+      await (experiment ? request("PATCH", experiment, next) : request("POST", "v1/note", { run: this.id, ...next }));
+      return "";
     } catch (error) {
       return `not saved: ${error.message}`;
     }
   }
+}
+
+// request returns the server's answer, or throws its refusal.
+async function request(method, path, body) {
+  const answer = await fetch(path, { method, cache: "no-store", headers: { ...access.headers(), "Content-Type": "application/json" }, body: JSON.stringify(body) });
+  if (!answer.ok) throw new Error((await answer.json().catch(() => null))?.error?.message ?? `${answer.status} ${answer.statusText}`);
+  return answer;
 }

@@ -1,4 +1,5 @@
 // The connection to the server: server-sent events, read through fetch, since EventSource sends no token.
+import * as access from "./access.js";
 
 const silence = 30_000; // ms without a byte after which a connection is dead: signs of life come every ten seconds
 const retries = [500, 1000, 2000, 5000, 10_000]; // ms
@@ -6,18 +7,19 @@ const retries = [500, 1000, 2000, 5000, 10_000]; // ms
 // connect follows the list and some runs. on(kind, run, value) is called for every message; status(word, text, person) when the connection changes: live,
 // lost, refused, ended. A program that has ended may start again, so connect keeps trying now and then. It returns a function that closes the
 // connection.
-export function connect({ runs, token, on, status }) {
+export function connect({ runs, on, status }) {
   let tries = 0, timer, request, over = false, person = "";
 
   async function open() {
     request = new AbortController();
     const query = new URLSearchParams(runs.map((id) => ["run", id]));
-    const options = { signal: request.signal, cache: "no-store", headers: token ? { Authorization: `Bearer ${token}` } : {} };
+    const options = { signal: request.signal, cache: "no-store", headers: access.headers() };
     let watch;
     const alive = () => { clearTimeout(watch); watch = setTimeout(() => request.abort(new Error("no answer")), silence); };
     try {
       alive();
       const answer = await fetch(`v1/live?${query}`, options);
+      access.learn(answer.headers);
       if (!answer.ok) {
         const text = (await answer.json().catch(() => null))?.error?.message ?? `${answer.status} ${answer.statusText}`;
         if (answer.status === 401 || answer.status === 403) { over = true; status("refused", text); return; }

@@ -1,4 +1,5 @@
 // What is known of runs in words and numbers: figures at the top, members, checkpoints, events, files, settings, and a comparison.
+import { ticket } from "./access.js";
 import { el, replace, columnFormat, number, prose, duration, clock, bytes, swatch, percent } from "./dom.js";
 import { recent } from "./curves.js";
 
@@ -49,7 +50,7 @@ export function events(parent, run) {
   card(parent, "Events", run.events.length > 0, () => el("ol", { class: "events", tabindex: "0", "aria-label": "Events" }, run.events.slice(-60).reverse().map((e) => el("li", {}, el("time", {}, clock(e.at)), " ", e.reason ? el("b", {}, `${e.reason}: `) : "", prose(e.text)))));
 }
 
-export const fileLink = (run, name) => `v1/file?${new URLSearchParams({ run, name })}`;
+export const fileLink = (run, name) => `v1/file?${new URLSearchParams({ run, name, ticket: ticket(run) })}`;
 
 // made says which command made the run, and has its files.
 export function made(parent, run) {
