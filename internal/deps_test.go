@@ -67,6 +67,7 @@ var layers = [][]string{
 	{"internal/compute/derivatives", "internal/compute/spectral", "internal/compute/scales", "internal/data/pixels"},
 	{"pkg/backend", "pkg/taylor"},
 	{"internal/ladder"},
+	{"internal/cluster/owner", "internal/support/defaultmux"},
 	{"pkg/tempering", "pkg/averaging", "pkg/buffer", "pkg/schedules", "internal/fit/detection"},
 	{"pkg/diagnostics", "internal/data/tables", "pkg/certs", "internal/compute/blocks"},
 	{"internal/fit/baseline"},

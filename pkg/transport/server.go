@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"github.com/nats-io/nats-server/v2/server"
+
+	_ "github.com/kelvin-ebm/kelvin/internal/support/defaultmux" // the server brings debug routes
 )
 
 // ServerOptions are the options of StartServer.
