@@ -11,7 +11,7 @@
 # Everything is in runs/cluster, or in the folder that KELVIN_CLUSTER names: data, logs, tokens, process ids. Ports are 8443 to
 # 8445, 7000 to 7002, 4222 to 4224 and 6222 to 6224 of 127.0.0.1; with KELVIN_PORTS=20000 at the first start, the cluster uses
 # 20000 to 20011 instead, also later. The programs are those in bin/ (make build), or in the folder KELVIN_BIN. Every user of
-# this machine can reach the coordinators, but needs a token to do anything.
+# this machine can reach the coordinators, but needs a token to do anything, or your ~/.config/kelvin/secret to join them.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 dir=${KELVIN_CLUSTER:-runs/cluster}
@@ -68,7 +68,7 @@ coordinator() {
 	launch "$1" "$bin/coordinator" serve --name "$1" --data-dir "$dir/$1" --admin-token-file "$dir/first-token" \
 		--listen 127.0.0.1:$((api + i)) --peer-listen 127.0.0.1:$((peer + i)) --nats-listen 127.0.0.1:$((nats + i)) \
 		--bootstrap-expect 3 --peers "$(three "$peer" '')" --nats-cluster-listen 127.0.0.1:$((routes + i)) \
-		--nats-routes "$(three "$routes" '')" --nats-cluster-secret-file "$dir/routes-secret" --ready-file "$dir/$1.ready" --log text
+		--nats-routes "$(three "$routes" '')" --ready-file "$dir/$1.ready" --log text
 }
 
 # reached waits until a coordinator listens. If it has ended, the last line of its log says why, for example that a port is in use.
@@ -106,7 +106,6 @@ joining() {
 start() {
 	[[ -x $bin/coordinator && -x $bin/replica ]] || fail "no programs in $bin: make build"
 	mkdir -p "$dir"
-	[[ -s $dir/routes-secret ]] || (umask 077 && head -c 32 /dev/urandom | base64 >"$dir/routes-secret")
 	for name in "$@"; do coordinator "$name"; done
 	for name in "$@"; do reached "$name"; done
 	[[ $# -lt 2 ]] || people

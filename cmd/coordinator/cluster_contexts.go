@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -14,6 +15,7 @@ import (
 	"github.com/goccy/go-yaml"
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/owner"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
@@ -49,15 +51,11 @@ func contextPath() (string, error) {
 	if path := os.Getenv(configVariable); path != "" {
 		return path, nil
 	}
-	dir := os.Getenv("XDG_CONFIG_HOME")
-	if dir == "" {
-		home, err := os.UserHomeDir()
-		if err != nil {
-			return "", fmt.Errorf("contexts: %w, want %s with the path of a file", err, configVariable)
-		}
-		dir = filepath.Join(home, ".config")
+	dir, err := owner.ConfigDir()
+	if err != nil {
+		return "", fmt.Errorf("contexts: %w, want %s with the path of a file", err, configVariable)
 	}
-	return filepath.Join(dir, "kelvin", "config.yaml"), nil
+	return filepath.Join(dir, "config.yaml"), nil
 }
 
 // readContexts reads the file of contexts; without a file there are none.
@@ -126,6 +124,7 @@ type clusterFlags struct {
 	server              []string
 	tokenFile, ca, name string
 	insecure            bool
+	asAuthority         bool // the client gets the key that lies beside the file of the authority, if there is one
 	patience            time.Duration
 	cmd                 *cobra.Command // that has them; nil: none
 }
@@ -217,6 +216,12 @@ func (f *clusterFlags) client(a clusterAccess) (_ *api.Client, err error) {
 			return nil, flagErrorf("--ca", "%w", err)
 		}
 		cfg.TLS = loaded.Client()
+		if f.asAuthority && cfg.Token == "" {
+			pair, err := tls.LoadX509KeyPair(a.CA, strings.TrimSuffix(a.CA, filepath.Ext(a.CA))+"-key.pem")
+			if err == nil { // otherwise the user's secret may do, and the coordinator says what it wants
+				cfg.TLS.Certificates = []tls.Certificate{pair}
+			}
+		}
 	}
 	client, err := api.New(cfg)
 	if err != nil {

@@ -56,7 +56,9 @@ func newServeCommand() *cobra.Command {
 ` + "`coordinator submit`" + ` sends experiments to the cluster, and replicas (the program ` + "`replica`" + `) ask it for work and train them.
 
 The first leader writes a token for its users to admin-token in its data directory. Other coordinators can join later
-without a restart of the first one: start them with --join. Replicas and users can connect to any coordinator.
+without a restart of the first one: start them with --join. Replicas and users can connect to any coordinator. Without
+certificates, only coordinators of the same user can join: they share ~/.config/kelvin/secret, or the file that
+KELVIN_SECRET_FILE names.
 
 Ctrl-C or SIGTERM hands over the leadership and ends the process. Exit code 75 means that it should be started again.`,
 		Example: `  coordinator serve

@@ -179,15 +179,16 @@ person can sign in again as long as the identity provider allows it. Other token
 }
 
 func newTokenBootstrapCommand() *cobra.Command {
-	var cluster clusterFlags
+	cluster := clusterFlags{asAuthority: true}
 	var out outputFlag
 	var file string
 	cmd := &cobra.Command{
 		Use:   "bootstrap",
 		Short: "Get the first token of a new cluster",
-		Long: `Get the first token of a new cluster, with the scope admin. Run this on the machine of a coordinator, or use --token-file
-with the file admin-token that the first leader has written to its data directory. Until the new token is used, you can
-repeat the command, which gives another secret; after that, the token in the file is invalid.`,
+		Long: `Get the first token of a new cluster, with the scope admin. Run this on the machine of a coordinator, as the user who started
+it, or have the authority's key ca-key.pem beside the file of --ca. Otherwise use --token-file with the file admin-token that
+the first leader has written to its data directory. Until the new token is used, you can repeat the command, which gives
+another secret; after that, the token in the file is invalid.`,
 		Example: "  coordinator token bootstrap --server https://localhost:8443 --ca ca.pem --out admin.token",
 		Args:    noArgs,
 	}

@@ -123,6 +123,7 @@ func runScripts(t *testing.T, heavy bool) {
 			env.Setenv("GOGC", os.Getenv("GOGC")) // which `make test` sets
 			env.Setenv("XDG_CACHE_HOME", filepath.Join(env.WorkDir, "cache"))
 			env.Setenv("KELVIN_CONFIG", filepath.Join(env.WorkDir, "config.yaml")) // The user's contexts name real clusters.
+			env.Setenv("KELVIN_SECRET_FILE", filepath.Join(env.WorkDir, "owners-secret"))
 			// The plugin is in the home folder, which a script does not have.
 			if home, err := os.UserHomeDir(); err == nil {
 				env.Setenv("HOME", home)

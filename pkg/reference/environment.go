@@ -23,6 +23,7 @@ var variables = [][2]string{
 	{"KELVIN_CA", "the file with the authorities to trust, as `--ca`"},
 	{"KELVIN_INSECURE", "1: connect without TLS to any address, as `--insecure`"},
 	{"KELVIN_CONFIG", "the file in which `coordinator ctx` keeps its contexts"},
+	{"KELVIN_SECRET_FILE", "the file with [the secret](../operations/setup.md#without-tls) of coordinators without certificates, instead of `~/.config/kelvin/secret`"},
 	{"KELVIN_DIRECT_LISTEN", "where a replica accepts [direct connections](../howto/replicas.md#large-models) of the others, as `replica --direct-listen`; also for the replicas of `train` and `run`"},
 	{"KELVIN_NOTICE", "set by a coordinator for a `--hook`: the ID of the [notification](../operations/scheduling.md#notifications)"},
 	{"JOB_COMPLETION_INDEX", "the default of `replica --id`"},

@@ -19,6 +19,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/owner"
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
@@ -208,6 +209,7 @@ func (c *Cluster) path(name string) string { return filepath.Join(c.cfg.Dir, nam
 func (c *Cluster) place(name, program string, args ...string) *Place {
 	p := &Place{
 		Name: name, program: filepath.Join(c.cfg.Programs, program), args: args, log: c.path(name + ".log"), names: c.names,
+		env:   []string{owner.Variable + "=" + c.path("secret")}, // not the user's
 		Ended: func(code int) bool { return c.ended(name, program, code) },
 	}
 	if c.cfg.Clocks {

@@ -19,7 +19,8 @@ import (
 
 // An upgrade as in docs/operations/recovery.md: the coordinators of KELVIN_UPGRADE_FROM, a revision of this repository, are replaced one after
 // another, with the leader last (the first one goes back to the old version once in between); then the replicas of a paused training. The
-// result must be the same as with this version in one process from the same cut.
+// result must be the same as with this version in one process from the same cut. The coordinators have certificates, like
+// those on several machines: without them, earlier revisions do not know the user's secret, and all are replaced at once.
 func TestRollingUpgrade(t *testing.T) {
 	from := os.Getenv("KELVIN_UPGRADE_FROM")
 	if from == "" {
@@ -27,7 +28,7 @@ func TestRollingUpgrade(t *testing.T) {
 	}
 	before, after := programsOf(t, from), programs(t)
 	text := strings.NewReplacer("STEPS", "4000", ", figures: false", "").Replace(ladder) // commit 031cd84 does not know that key
-	cluster, err := Start(t.Context(), ClusterConfig{Dir: t.TempDir(), Programs: before, Coordinators: 3, Replicas: 4})
+	cluster, err := Start(t.Context(), ClusterConfig{Dir: t.TempDir(), Programs: before, Coordinators: 3, Replicas: 4, Certificates: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -102,7 +103,7 @@ func replacedUnder(t *testing.T, revision, first, second string) {
 	before, after := programsOf(t, revision), programs(t)
 	old, next := undisturbed(t, before, first), undisturbed(t, after, second)
 	old.Dir, next.Dir = "", "" // the earlier program exports no trajectory
-	cluster, err := Start(t.Context(), ClusterConfig{Dir: t.TempDir(), Programs: before, Coordinators: 3, Replicas: 4})
+	cluster, err := Start(t.Context(), ClusterConfig{Dir: t.TempDir(), Programs: before, Coordinators: 3, Replicas: 4, Certificates: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -214,7 +215,7 @@ func (r *run) upgrade(ctx context.Context, before, after string) error {
 func (r *run) alone(ctx context.Context, coordinator string) (digest string, err error) {
 	dir := r.path("alone")
 	for _, args := range [][]string{
-		{"export", r.watch.name, "--out", dir, "--server", r.Coordinators[0].URL, "--token-file", r.path("admin-token")},
+		{"export", r.watch.name, "--out", dir, "--server", r.Coordinators[0].URL, "--ca", r.path("certs/ca.pem"), "--token-file", r.path("admin-token")},
 		{"train", filepath.Join(dir, "experiment.yaml"), "--resume", "--out", dir, "--quiet"},
 	} {
 		if said, err := exec.CommandContext(ctx, coordinator, args...).CombinedOutput(); err != nil {

@@ -49,6 +49,8 @@ func production(t *testing.T, c *cluster) {
 	if err := os.Remove(c.path("work", "admin.token")); err != nil { // of the cluster that was removed
 		t.Fatal(err)
 	}
+	c.follow(t, "install -m 600")
+	c.follow(t, "kubectl get secret")
 	c.coordinator(t, "token", "bootstrap", "--server", c.servers[0], "--ca", "ca.pem", "--out", "admin.token")
 	c.coordinator(t, "ctx", "set", "prod", "--server", c.servers[1], "--ca", "ca.pem", "--token-file", "admin.token")
 	c.coordinator(t, "ctx", "use", "prod")

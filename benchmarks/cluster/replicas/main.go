@@ -6,7 +6,9 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"crypto/rand"
 	"errors"
 	"flag"
 	"fmt"
@@ -44,10 +46,14 @@ var cases = []struct {
 }
 
 const (
-	token = "replicas"
 	// asReplica is the environment variable that makes this program a replica of the coordinator at its value.
 	asReplica = "KELVIN_BENCH_REPLICA"
+	// tokenVariable gives such a replica the token.
+	tokenVariable = "KELVIN_BENCH_TOKEN"
 )
+
+// token keeps the other users of the machine from the message server.
+var token = cmp.Or(os.Getenv(tokenVariable), rand.Text())
 
 func main() {
 	if url := os.Getenv(asReplica); url != "" {
@@ -128,7 +134,7 @@ func measure(name string, cfg *experiment.Config, replicas, turns, steps int) (e
 			work = func(server *transport.Server, id string) error {
 				cmd := exec.CommandContext(ctx, os.Args[0], id)
 				share := fmt.Sprintf("GOMAXPROCS=%d", max(1, runtime.GOMAXPROCS(0)/replicas)) // as in train
-				cmd.Env, cmd.Stderr = append(append([]string{share}, os.Environ()...), asReplica+"="+server.URL()), os.Stderr
+				cmd.Env, cmd.Stderr = append(append([]string{share}, os.Environ()...), asReplica+"="+server.URL(), tokenVariable+"="+token), os.Stderr
 				if err := cmd.Start(); err != nil {
 					return err
 				}

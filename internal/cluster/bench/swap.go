@@ -2,6 +2,7 @@ package bench
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"strconv"
 	"sync"
@@ -50,7 +51,8 @@ func (r *Swap) layout() engine.Layout {
 func (r *Swap) Run(ctx context.Context) (err error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	options := transport.ServerOptions{Token: "bench"}
+	token := rand.Text()
+	options := transport.ServerOptions{Token: token}
 	if r.Link == "tcp" {
 		options.Listen = "127.0.0.1:0"
 	}
@@ -79,7 +81,7 @@ func (r *Swap) Run(ctx context.Context) (err error) {
 	var wait sync.WaitGroup
 	defer wait.Wait()
 	for id := range r.Replicas {
-		o := replica.Options{Token: "bench", ID: strconv.Itoa(id), Opened: b, Build: build}
+		o := replica.Options{Token: token, ID: strconv.Itoa(id), Opened: b, Build: build}
 		if r.Link == "tcp" {
 			o.URL = server.URL()
 		} else {
@@ -92,7 +94,7 @@ func (r *Swap) Run(ctx context.Context) (err error) {
 		})
 	}
 	fleet, err := coordinator.New(ctx, coordinator.Config{
-		Server: server, Token: "bench", Layout: r.layout(), Averaging: averaging.Config{}.WithDefaults(), Replicas: r.Replicas, Steps: warmSweeps + r.Sweeps,
+		Server: server, Token: token, Layout: r.layout(), Averaging: averaging.Config{}.WithDefaults(), Replicas: r.Replicas, Steps: warmSweeps + r.Sweeps,
 	})
 	if err != nil {
 		cancel(err)

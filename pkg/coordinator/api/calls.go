@@ -193,10 +193,10 @@ func (c *Client) SignOut(ctx context.Context, person string) error {
 }
 
 // Bootstrap returns the first token with the scope admin. The client must have the token that the first leader wrote to its data directory,
-// or run on a coordinator's machine. It works until the new token is used; each call returns a new secret, and the earlier ones stop
-// working.
+// or be the user who started the coordinator, on its machine, or have the coordinators' authority with its key as the first certificate of
+// Config.TLS. It works until the new token is used; each call returns a new secret, and the earlier ones stop working.
 func (c *Client) Bootstrap(ctx context.Context) (NewToken, error) {
-	return call[NewToken](ctx, c, request{method: http.MethodPost, path: path("tokens", "bootstrap"), twice: true}, nil)
+	return call[NewToken](ctx, c, request{method: http.MethodPost, path: path("tokens", "bootstrap"), twice: true, proves: true}, nil)
 }
 
 // Session returns who the client is for the coordinators.

@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/owner"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/certs"
 )
@@ -153,6 +154,7 @@ type request struct {
 	size         int64
 	// twice allows the client to send the request again if it is unknown whether it was executed.
 	twice   bool
+	proves  bool          // the client answers a challenge
 	silence time.Duration // replaces Config.Silence if it is not 0
 }
 
@@ -166,6 +168,13 @@ func (c *Client) send(ctx context.Context, r request) (*http.Response, error) {
 		n := uint32(len(c.endpoints))
 		which := (first + try) % n
 		res, sent, err := c.attempt(ctx, c.endpoints[which], r)
+		if err != nil && err.challenge != "" && r.proves {
+			proven, failed := c.withProofs(r, err.challenge, err.address)
+			if failed != nil {
+				return nil, failed
+			}
+			res, sent, err = c.attempt(ctx, c.endpoints[which], proven)
+		}
 		if err == nil {
 			c.at.Store(which)
 			return res, nil
@@ -236,7 +245,8 @@ func (c *Client) attempt(ctx context.Context, to *url.URL, r request) (_ *http.R
 		target.Path, target.RawPath = to.Path+p, to.EscapedPath()+r.path
 	}
 	target.RawQuery = r.query.Encode()
-	traced := httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { sent = true }})
+	var reached net.Addr
+	traced := httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(got httptrace.GotConnInfo) { sent, reached = true, got.Conn.RemoteAddr() }})
 	req, err := http.NewRequestWithContext(traced, r.method, target.String(), nil)
 	if err != nil {
 		return failed(err)
@@ -267,7 +277,11 @@ func (c *Client) attempt(ctx context.Context, to *url.URL, r request) (_ *http.R
 		return res, true, nil
 	}
 	defer res.Body.Close()
-	return nil, true, failure(to, res)
+	refusal := failure(to, res)
+	if refusal.challenge = res.Header.Get(owner.ChallengeHeader); res.TLS == nil && reached != nil {
+		refusal.address = reached.String()
+	}
+	return nil, true, refusal
 }
 
 // failure reads the error in an answer.

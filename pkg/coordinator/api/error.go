@@ -55,6 +55,9 @@ type Error struct {
 
 	foreign bool          // a proxy or another server answered, not a coordinator
 	after   time.Duration // pause that the coordinator asks for before the next attempt
+
+	challenge string // of a coordinator that wants a proof, see package owner
+	address   string // for that proof
 }
 
 func (e *Error) Error() string {

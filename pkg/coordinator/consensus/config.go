@@ -28,7 +28,8 @@ type Config struct {
 
 	// Peer is the port for the other coordinators. Without it the node is the only one, and no other node can join.
 	Peer Peer
-	// TLS protects the peer port. It may only be nil if the port listens on a loopback address, or with Insecure.
+	// TLS protects the peer port. It may only be nil if the port listens on a loopback address, or with Insecure. Then everyone
+	// who reaches the port can join, so server.Serve sets it on loopback too.
 	TLS *TLS
 	// Insecure allows any address without TLS, for networks that are encrypted in another way.
 	Insecure bool

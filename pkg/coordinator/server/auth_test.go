@@ -129,8 +129,8 @@ func TestBootstrap(t *testing.T) {
 	if info, err := os.Stat(c.tokenFile); err != nil || info.Mode().Perm() != 0o600 {
 		t.Errorf("the token's file: %v, %v, want mode 0600", info.Mode(), err)
 	}
-	if status, answer, _ := c.call(t, "POST", "/v1/tokens/bootstrap", "", nil, "X-Forwarded-For", "10.0.0.1"); status != 401 {
-		t.Errorf("from behind a proxy: %d %s, want 401", status, answer)
+	if status, answer, _ := c.call(t, "POST", "/v1/tokens/bootstrap", "", nil); status != 401 {
+		t.Errorf("from the same machine, without a proof: %d %s, want 401", status, answer)
 	}
 	if status, answer, _ := c.call(t, "POST", "/v1/tokens/bootstrap", "guess", nil); status != 401 {
 		t.Errorf("with another token: %d %s, want 401", status, answer)
@@ -158,14 +158,6 @@ func TestBootstrap(t *testing.T) {
 	}
 }
 
-func TestBootstrapFromTheSameMachine(t *testing.T) {
-	c := start(t, nil)
-	c.firstToken(t)
-	if _, err := c.client(t, "").Bootstrap(t.Context()); err != nil {
-		t.Error(err)
-	}
-}
-
 // TestBootstrapBeforeTheFirstToken: a leader that has not created the token yet answers that the client should try again, not that it was
 // exchanged.
 func TestBootstrapBeforeTheFirstToken(t *testing.T) {
@@ -174,11 +166,17 @@ func TestBootstrapBeforeTheFirstToken(t *testing.T) {
 	if out, err := c.node.Apply(t.Context(), ledger.ID{}, ledger.TokenRevoke{Name: firstToken}); err != nil || out.Err != nil {
 		t.Fatal(err, out.Err)
 	}
-	for _, secret := range []string{"", first} {
-		status, answer, header := c.call(t, "POST", "/v1/tokens/bootstrap", secret, nil)
-		if status != http.StatusServiceUnavailable || codeOf(t, answer) != api.Unavailable || header.Get("Retry-After") == "" {
-			t.Errorf("with %q: %d %s, want 503 and when to ask again", secret, status, answer)
-		}
+	status, answer, header := c.call(t, "POST", "/v1/tokens/bootstrap", first, nil)
+	if status != http.StatusServiceUnavailable || codeOf(t, answer) != api.Unavailable || header.Get("Retry-After") == "" {
+		t.Errorf("%d %s, want 503 and when to ask again", status, answer)
+	}
+	impatient, err := api.New(api.Config{Endpoints: []string{c.url}, Patience: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer impatient.Close()
+	if _, err := impatient.Bootstrap(t.Context()); asError(err).Code != api.Unavailable {
+		t.Errorf("the owner without a token: %v, want to ask again", err)
 	}
 }
 

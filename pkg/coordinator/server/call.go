@@ -40,6 +40,9 @@ func (c *call) do() (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := c.checkProof(); err != nil {
+		return nil, err
+	}
 	away := c.route.where == onLeader || c.route.where == byWish && consistency != consensus.Stale
 	if leader, _ := c.node.Leader(); leader != "" {
 		c.began.Store(true)
@@ -75,9 +78,6 @@ func (c *call) do() (any, error) {
 
 // passOn forwards the request to the leader. A request is forwarded only once.
 func (c *call) passOn() (any, error) {
-	if fromLoopback(c.r) {
-		c.r.Header.Set(atLoopback, "1")
-	}
 	if !c.route.stream {
 		c.r.Body = http.MaxBytesReader(c.w, c.r.Body, maxBody)
 	}
@@ -96,21 +96,6 @@ func (c *call) passOn() (any, error) {
 		return nil, api.Errorf(api.Unavailable, "%v", err)
 	}
 	return nil, fmt.Errorf("%w: %w", consensus.ErrUncertain, err)
-}
-
-// fromLoopback reports whether the client is on the same machine as the coordinator, without a proxy between them.
-func fromLoopback(r *http.Request) bool {
-	if r.Header.Get(consensus.ForwardedBy) != "" {
-		return r.Header.Get(atLoopback) != ""
-	}
-	for _, proxied := range []string{"Forwarded", "X-Forwarded-For", "X-Real-Ip", "Via"} {
-		if r.Header.Get(proxied) != "" {
-			return false
-		}
-	}
-	host, _, err := net.SplitHostPort(r.RemoteAddr)
-	ip := net.ParseIP(host)
-	return err == nil && ip != nil && ip.IsLoopback()
 }
 
 func (c *call) consistency() (consensus.Consistency, error) {

@@ -127,7 +127,7 @@ func TestThreeCoordinators(t *testing.T) {
 		if status != 200 {
 			t.Errorf("%d %s, want the header ignored", status, answer)
 		}
-		status, answer, _ = follower.call(t, "POST", "/v1/tokens/bootstrap", "", nil, atLoopback, "1", "X-Forwarded-For", "10.0.0.1")
+		status, answer, _ = follower.call(t, "POST", "/v1/tokens/bootstrap", "", nil, byOwner, "1", consensus.ForwardedBy, "z")
 		if status != 401 {
 			t.Errorf("%d %s, want 401", status, answer)
 		}

@@ -11,6 +11,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -20,13 +21,32 @@ import (
 
 	"go.uber.org/goleak"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/owner"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+// TestMain gives the tests a secret of their own, instead of the user's.
+func TestMain(m *testing.M) {
+	dir, err := os.MkdirTemp("", "kelvin-server")
+	if err == nil {
+		err = os.Setenv(owner.Variable, filepath.Join(dir, "secret"))
+	}
+	if err == nil {
+		ownSecret, err = owner.Ensure()
+	}
+	if err != nil {
+		panic(err)
+	}
+	goleak.VerifyTestMain(m, goleak.Cleanup(func(code int) {
+		os.RemoveAll(dir)
+		os.Exit(code)
+	}))
+}
+
+var ownSecret owner.Secret
 
 // tested is a coordinator with a real consensus and simulated work.
 type tested struct {
@@ -62,7 +82,8 @@ func startWith(t testing.TB, change func(*consensus.Config), set func(*Options))
 		t.Fatal(err)
 	}
 	c := &tested{node: node, work: &pretended{metrics: newSeries()}, log: log}
-	options := Options{Name: cfg.Name, Node: node, Work: c.work, Check: pretend, TokenFile: filepath.Join(cfg.DataDir, "admin-token"), Version: "v0", Log: cfg.Log}
+	options := Options{Name: cfg.Name, Node: node, Work: c.work, Check: pretend, TokenFile: filepath.Join(cfg.DataDir, "admin-token"), Version: "v0", Log: cfg.Log,
+		owners: owners{secret: ownSecret}}
 	if set != nil {
 		set(&options)
 	}

@@ -141,8 +141,8 @@ func (s *Server) table() []route {
 			about: "All tokens, by name, without their secrets."},
 		{method: "POST", path: "/v1/tokens", scope: admin, where: onLeader, in: body[api.CreateToken](), out: body[api.NewToken](), status: http.StatusCreated, audit: "token.create", do: (*call).createToken,
 			about: "Makes a token. The answer is the only place where its secret is shown."},
-		{method: "POST", path: "/v1/tokens/bootstrap", scope: open, where: onLeader, out: body[api.NewToken](), status: http.StatusCreated, audit: "token.bootstrap", do: (*call).bootstrap,
-			about: "Gives the first token of scope admin, in exchange for the token that the first leader wrote to its disk, or to a client on a coordinator's own machine. It works until the new token is used."},
+		{method: "POST", path: bootstrapPath, scope: open, where: onLeader, out: body[api.NewToken](), status: http.StatusCreated, audit: "token.bootstrap", do: (*call).bootstrap,
+			about: "Gives the first token of scope admin, in exchange for the token that the first leader wrote to its disk, or to a client that answers the header Kelvin-Challenge with a proof that it is the coordinator's user or has the key of its authority. It works until the new token is used."},
 		{method: "DELETE", path: "/v1/tokens/{token}", scope: admin, where: onLeader, audit: "token.revoke", do: (*call).revokeToken,
 			about: "Revokes a token. Within 30 seconds no coordinator accepts it, its streams have ended, and so have the replicas that joined with it."},
 

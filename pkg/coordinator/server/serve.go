@@ -90,6 +90,9 @@ const (
 
 // Serve runs a coordinator until ctx ends. Then it hands over the leadership and closes everything. A [*consensus.FatalError] says why it
 // could not continue. If its disk is an older copy, it starts again by itself, without the old state.
+//
+// Without TLS, the ports for other coordinators on loopback only admit those with the same secret, which Serve creates in
+// ~/.config/kelvin/secret or in the file that KELVIN_SECRET_FILE names.
 func Serve(ctx context.Context, cfg Config) error {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
@@ -98,8 +101,12 @@ func Serve(ctx context.Context, cfg Config) error {
 		cfg.TokenFile = filepath.Join(cfg.Consensus.DataDir, "admin-token")
 	}
 	cfg.Consensus.Insecure = cfg.Insecure
+	owners, err := cfg.keepOutStrangers()
+	if err != nil {
+		return fmt.Errorf("coordinator %s: %w", cfg.Consensus.Name, err)
+	}
 	for left := maxRestarts; ; left-- {
-		err := serve(ctx, cfg)
+		err := serve(ctx, cfg, owners)
 		if !errors.Is(err, consensus.ErrWentBack) || left == 0 || ctx.Err() != nil {
 			return err
 		}
@@ -110,8 +117,8 @@ func Serve(ctx context.Context, cfg Config) error {
 // maxRestarts is how often Serve starts again by itself: each of the other two coordinators may remember something else.
 const maxRestarts = 2
 
-func serve(ctx context.Context, cfg Config) error {
-	c := &assembly{cfg: cfg}
+func serve(ctx context.Context, cfg Config, owners owners) error {
+	c := &assembly{cfg: cfg, owners: owners}
 	if err := c.open(ctx); err != nil {
 		c.close()
 		return fmt.Errorf("coordinator %s: %w", cfg.Consensus.Name, err)
@@ -143,6 +150,7 @@ func limitShutdown(name string, run func(ending chan<- error) error) error {
 // assembly has the parts of a coordinator, in the order in which they are opened.
 type assembly struct {
 	cfg     Config
+	owners  owners
 	api     net.Listener
 	admin   net.Listener
 	nats    *transport.Server
@@ -194,7 +202,7 @@ func (c *assembly) open(ctx context.Context) (err error) {
 	scheduler.name = cfg.Consensus.Name
 	scheduler.Preempt = cfg.Preempt
 	c.server, err = New(Options{
-		Name: cfg.Consensus.Name, Node: c.node, Work: work{drivers, scheduler}, Check: check,
+		Name: cfg.Consensus.Name, Node: c.node, Work: work{drivers, scheduler}, Check: check, owners: c.owners,
 		TokenFile: cfg.TokenFile, Foreign: cfg.NATS.URL != "", Version: cfg.Version, Log: cfg.Log, CertificateExpires: cfg.CertificateExpires,
 		OpenMetrics: cfg.OpenMetrics, People: cfg.People, OwnersOnly: cfg.OwnersOnly, Notices: cfg.Notices, Backups: cfg.Backups, KeepEnded: cfg.KeepEnded, Audit: cfg.Audit, Settings: cfg.Settings, RecentLog: cfg.RecentLog,
 	})
@@ -434,11 +442,10 @@ func (c *assembly) close() {
 
 // listen listens on any address if that is safe, otherwise only on a loopback address.
 func listen(address string, safe bool) (net.Listener, error) {
-	host, _, err := net.SplitHostPort(address)
-	if err != nil {
+	if _, _, err := net.SplitHostPort(address); err != nil {
 		return nil, fmt.Errorf("%q, want host:port", address)
 	}
-	if ip := net.ParseIP(host); !safe && host != "localhost" && (ip == nil || !ip.IsLoopback()) {
+	if !safe && !isLoopback(address) {
 		return nil, fmt.Errorf("%q without TLS, want TLS or a loopback address", address)
 	}
 	return net.Listen("tcp", address)

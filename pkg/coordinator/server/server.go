@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
@@ -48,6 +49,8 @@ type Options struct {
 
 	Settings  map[string]string // for GET /v1/debug, without secrets
 	RecentLog func() []string   // also for GET /v1/debug; nil for none
+
+	owners owners // set by Serve
 }
 
 // Server answers requests to one coordinator. It is safe for concurrent use. Call Close at the end.
@@ -57,6 +60,8 @@ type Server struct {
 	work      Work
 	check     func(yaml []byte, dir string) (Submitted, error)
 	tokenFile string
+	owners    owners
+	challenge string // for the proofs of owners
 	foreign   bool
 	version   string
 	log       *slog.Logger
@@ -115,6 +120,7 @@ func New(o Options) (*Server, error) {
 	s.overdue, giveUp = context.WithCancel(context.Background())
 	context.AfterFunc(s.ended, func() { time.AfterFunc(closing, giveUp) })
 	s.feed.node = o.Node
+	s.owners, s.challenge = o.owners, rand.Text()
 	s.expires = o.CertificateExpires
 	s.notices, s.backups, s.keepEnded, s.audit = o.Notices, o.Backups, o.KeepEnded, o.Audit
 	s.people, s.ownersOnly = o.People, o.OwnersOnly
@@ -137,15 +143,15 @@ func (s *Server) Close() {
 	s.closed = true
 }
 
-// atLoopback is a header of forwarded requests: the client was on the same machine as the coordinator that it asked. Clients cannot set
-// this header or consensus.ForwardedBy, see Handler.
-const atLoopback = "Kelvin-Loopback"
+// byOwner is a header of a request whose client has proved to the coordinator that it asked that it may have the first token. Clients
+// cannot set this header or consensus.ForwardedBy, see Handler.
+const byOwner = "Kelvin-Owner"
 
 // Handler returns the handler for clients.
 func (s *Server) Handler() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		r.Header.Del(consensus.ForwardedBy)
-		r.Header.Del(atLoopback)
+		r.Header.Del(byOwner)
 		s.serve(w, r)
 	})
 }

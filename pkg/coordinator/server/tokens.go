@@ -139,11 +139,11 @@ func (c *call) bootstrap() (any, error) {
 	}
 	token, known := c.lookUp(c.bearer())
 	shown := known && token.Name == firstToken && token.Hash == first.Hash
-	if !shown && !(c.bearer() == "" && fromLoopback(c.r)) {
+	if !shown && c.r.Header.Get(byOwner) == "" {
 		if err := c.take(c.address()); err != nil {
 			return nil, err
 		}
-		return nil, &api.Error{Code: api.Unauthorized, Message: "bootstrap needs the token that the first leader wrote to its disk, or a connection to localhost on a coordinator's own machine",
+		return nil, &api.Error{Code: api.Unauthorized, Message: "bootstrap needs the token that the first leader wrote to its disk, not another",
 			Next: "give --token-file with admin-token of that data directory"}
 	}
 	if !fresh {
