@@ -8,6 +8,8 @@ import (
 	"math"
 	"slices"
 
+	"gonum.org/v1/gonum/floats"
+
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
@@ -92,11 +94,15 @@ func (e Evaluator) compareBlend(ctx context.Context, b *backend.Backend, ev *Eva
 		}
 		blend = cmp.Or(byLadder, blend)
 	}
-	network, mixture, err := e.readBothEnergies(l, e.Test, e.Test.N())
+	network, mixture, err := e.readBothEnergies(model.WithTails(e.Model, l), e.Test, e.Test.N())
 	if err != nil {
 		return err
 	}
-	nlls := blend.measureRows(network, mixture)
+	nlls, err := e.rowEnergies(model.BlendLearner(e.Model, l, blend.Beta), e.Test, e.Test.N())
+	if err != nil {
+		return err
+	}
+	floats.AddConst(*blend.LogZ, nlls.values)
 	nll, stdErr := nlls.mean()
 	if math.IsNaN(stdErr) {
 		return errors.New("1 test row, want at least 2")

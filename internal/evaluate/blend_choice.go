@@ -97,7 +97,7 @@ func averageV(network weighted, mixture []float64) (mean, stdErr float64) {
 
 // readBothEnergies returns the energies of at most n evenly spaced rows under the network of l, and −log q of the mixture.
 func (e Evaluator) readBothEnergies(l engine.Learner, d *datasets.Dataset, n int) (network weighted, mixture []float64, err error) {
-	if network, err = e.rowEnergies(l, d, n); err != nil {
+	if network, err = e.readEnergies(l, d, n); err != nil {
 		return network, nil, err
 	}
 	n = len(network.values)

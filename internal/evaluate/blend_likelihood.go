@@ -49,12 +49,3 @@ func (m *Monitor) checkBlend(e Evaluator, l engine.Learner) ([]runlog.Value, err
 	}
 	return values, nil
 }
-
-// measureRows returns −log p of rows under the blend, from the energies of the network and those of the mixture.
-func (blend *Blend) measureRows(network weighted, mixture []float64) weighted {
-	nlls := network.with(make([]float64, len(mixture)))
-	for i, ofMixture := range mixture {
-		nlls.values[i] = blend.Beta*network.values[i] + (1-blend.Beta)*ofMixture + *blend.LogZ
-	}
-	return nlls
-}

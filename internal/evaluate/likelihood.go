@@ -145,8 +145,13 @@ func (w weighted) meanOverRows() (mean, stdErr float64) {
 	return mean, math.Sqrt(spread) / sum
 }
 
-// rowEnergies returns the energies of at most n evenly spaced rows of Data or Test, with the Jacobian of a transform.
-func (e Evaluator) rowEnergies(l engine.Learner, d *datasets.Dataset, n int) (out weighted, err error) {
+// rowEnergies returns the delivered energies of at most n evenly spaced rows of Data or Test, with the Jacobian of a transform.
+func (e Evaluator) rowEnergies(l engine.Learner, d *datasets.Dataset, n int) (weighted, error) {
+	return e.readEnergies(model.WithTails(e.Model, l), d, n)
+}
+
+// readEnergies is [Evaluator.rowEnergies] with the energies of the learner as they are.
+func (e Evaluator) readEnergies(l engine.Learner, d *datasets.Dataset, n int) (out weighted, err error) {
 	n = min(n, d.N())
 	out.values, out.blocks = make([]float64, 0, n), d.Blocks.Evenly(n)
 	row := make([]float64, d.Dim)

@@ -62,7 +62,7 @@ func (e plainRecipe) directLikelihood(_ context.Context, _ *backend.Backend, _ m
 		ev.NLLBox = nil
 		return gridError{err}
 	}
-	if e.model.Test.Weights != nil {
+	if e.model.Test.Weights != nil || model.EllipsoidOf(e.model) != nil { // The grid has the energies of the chains.
 		nll.NLL, nll.StdErr, err = e.evaluator.nllWith(nll.LogZ, l)
 	} else if e.model.Test.Blocks != nil {
 		_, nll.StdErr, err = e.evaluator.nllWith(nll.LogZ, l)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strconv"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/tails"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -40,6 +41,9 @@ func (m *Model) Ask(name string, l engine.Learner) (*ask.Model, error) {
 		Name: name, Data: datasets.AboutOf(m.Data, nil).Empty(scaling), Energy: m.chains.Spec.Energy(), Weights: w.Theta,
 		Whole: m.DequantisedColumns(), Pairwise: ask.IsPairwise(m.Network),
 		Labelled: func() (*ask.Labelled, error) { return m.labelled(name) },
+	}
+	if out.Tails = m.fitTails(w.Theta, BetaOf(m)); out.Tails != nil && out.Tails.Shape == tails.Own { // Its conditionals need no wall.
+		out.Energy = out.Tails.Energy()
 	}
 	if box, walled := m.Config.Sampler.Bounds(); walled {
 		out.Box = &box

@@ -49,7 +49,8 @@ func (m *Model) EnergiesAgain(ctx context.Context, b *backend.Backend, compiled 
 	}
 	encoding := m.recipe().encoding()
 	states, logDets := encoding.encodePoints(x)
-	out, err := energiesAt(ctx, b, compiled, m.chains.Spec.Energy(), theta, states, scores)
+	delivered := m.deliverEnergy(theta)
+	out, err := energiesAt(ctx, b, compiled, delivered, theta, states, scores)
 	if err != nil {
 		return nil, err
 	}
@@ -59,7 +60,7 @@ func (m *Model) EnergiesAgain(ctx context.Context, b *backend.Backend, compiled 
 	m.penaliseOutside(out, states)
 	encoding.pullBack(out.Score, x)
 	return out, m.spreadOverCells(out.Energy, x, func(states []float64) ([]float64, error) {
-		energy, _, err := engine.AtPointsAgain(ctx, b, compiled, m.chains.Spec.Energy(), theta, states, false)
+		energy, _, err := engine.AtPointsAgain(ctx, b, compiled, delivered, theta, states, false)
 		return energy, err
 	})
 }
@@ -82,6 +83,7 @@ func LearnerEnergies(t engine.Learner) diagnostics.Energies {
 
 // EnergiesInUnits returns the energies of points x [n·dim] in the units of the data, computed by the learner itself.
 func (m *Model) EnergiesInUnits(l engine.Learner, x []float64) ([]float64, error) {
+	l = WithTails(m, l)
 	states, logDets := m.recipe().encoding().encodePoints(x)
 	energy, err := l.Energies(backend.To32(states))
 	if err != nil {

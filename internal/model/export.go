@@ -27,7 +27,7 @@ func DescribeDensity(m *Model, l engine.Learner) (d exporter.Density, err error)
 	if err := m.checkBeta(); err != nil {
 		return d, err
 	}
-	d = exporter.Density{OfStates: m.chains.Spec.Energy(), Shape: m.Data.Shape, Domain: m.domain}
+	d = exporter.Density{Shape: m.Data.Shape, Domain: m.domain}
 	if len(d.Shape) == 0 {
 		d.Shape = []int{m.Data.Dim}
 	}
@@ -38,6 +38,8 @@ func DescribeDensity(m *Model, l engine.Learner) (d exporter.Density, err error)
 	if box, walled := m.Config.Sampler.Bounds(); walled {
 		d.Box = domain.NewBox(box.Lo, box.Hi, m.Data.Dim)
 	}
-	d.Weights, err = l.Theta()
+	if d.Weights, err = l.Theta(); err == nil {
+		d.OfStates = m.deliverEnergy(d.Weights)
+	}
 	return d, err
 }

@@ -21,9 +21,10 @@ type ModelFile struct {
 	Constants *Constants // nil if they need data that are missing
 	Why       error      // the error for these data
 
-	names      *datasets.About     // of its columns, categories and classes; nil if they are not known
-	blend      []checkpoint.Tensor // see [Model.blendTensors]
-	checkpoint string              // see [MarkCheckpoint]
+	names      *datasets.About            // of its columns, categories and classes; nil if they are not known
+	blend      []checkpoint.Tensor        // see [Model.blendTensors]
+	listTails  func() []checkpoint.Tensor // see [Model.listTailsTensors]; nil without a model
+	checkpoint string                     // see [MarkCheckpoint]
 }
 
 // checkpointKey, in the metadata of a file in the folder of an unfinished run, has the digest of the checkpoint with the same weights.
@@ -72,6 +73,7 @@ func NewModelFile(cfg *experiment.Config, cut *checkpoint.Cut) (*ModelFile, erro
 func (m *Model) ModelFile(params []checkpoint.Tensor) (*ModelFile, error) {
 	c := m.Constants()
 	file := &ModelFile{Model: m.ModelName(), Params: params, Constants: &c, names: namesOf(datasets.AboutOf(m.Data, nil)), blend: m.blendTensors()}
+	file.listTails = func() []checkpoint.Tensor { return m.listTailsTensors(params) }
 	if m.Own {
 		return file, nil
 	}
@@ -91,7 +93,11 @@ func (m *ModelFile) WriteWhole(path string) error {
 	if m.Constants == nil {
 		return fmt.Errorf("%s: the base and the scaling of the data are not known: %w", path, m.Why)
 	}
-	return m.write(path, slices.Concat(m.Constants.tensors(), m.blend))
+	more := slices.Concat(m.Constants.tensors(), m.blend)
+	if m.listTails != nil {
+		more = append(more, m.listTails()...)
+	}
+	return m.write(path, more)
 }
 
 func (m *ModelFile) write(path string, more []checkpoint.Tensor) error {
@@ -103,6 +109,9 @@ func (m *ModelFile) write(path string, more []checkpoint.Tensor) error {
 	}
 	if m.blend != nil && more != nil {
 		metadata[constantsPrefix+"energy"] += describeBlend(m.blend)
+	}
+	if slices.ContainsFunc(more, func(t checkpoint.Tensor) bool { return t.Name == tailsKey }) {
+		metadata[constantsPrefix+"energy"] += tailsFormula
 	}
 	metadata["format"], metadata["model"] = "kelvin", m.Model
 	if m.names != nil {

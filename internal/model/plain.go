@@ -263,8 +263,8 @@ func (m scalingOnly) pullBack(scores, _ []float64) {
 	}
 }
 
-func (scalingOnly) sampleEnergies(l engine.Learner, x []float32, _ []float64) ([]float64, error) {
-	return l.Energies(x)
+func (m scalingOnly) sampleEnergies(l engine.Learner, x []float32, _ []float64) ([]float64, error) {
+	return WithTails(m.model, l).Energies(x)
 }
 
 func (scalingOnly) scalingNote() string { return "; the network sees (x - data_shift) * data_scale" }

@@ -186,7 +186,19 @@ func (m *Model) directEnergies(ctx context.Context, points *datasets.Dataset, gr
 
 // integrateEnergies sets the energies of some points to those of a product, integrated over their missing cells.
 func (m *Model) integrateEnergies(ctx context.Context, points *datasets.Dataset, indices []int, p Product, s *Scores) error {
-	d, err := m.distribution(ctx, p)
+	first, err := m.Density()
+	if err != nil {
+		return err
+	}
+	// Far from the rows no proposal is as wide as a floor, whose integral is known.
+	if p.multiplies() || first.Tails == nil || first.Tails.Floor == nil {
+		first = first.WithTails()
+	}
+	p.Times = slices.Clone(p.Times)
+	for i, factor := range p.Times {
+		p.Times[i].Model = factor.Model.WithTails()
+	}
+	d, err := m.multiply(ctx, first, p)
 	if err != nil {
 		return err
 	}
@@ -201,7 +213,9 @@ func (m *Model) integrateEnergies(ctx context.Context, points *datasets.Dataset,
 	}
 	missing := make([]int32, len(rows))
 	for k, i := range indices {
-		s.Energy[i] = energies[k]
+		if s.Energy[i] = energies[k]; first.Tails != nil {
+			s.Energy[i] = min(energies[k], first.IntegrateFloor(rows[i]))
+		}
 		if doubts[k] == "" {
 			delete(s.Unfit, i)
 		} else {

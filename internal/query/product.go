@@ -36,6 +36,11 @@ func (m *Model) distribution(ctx context.Context, p Product) (*distribution, err
 	if err != nil {
 		return nil, err
 	}
+	return m.multiply(ctx, first, p)
+}
+
+// multiply returns the product with a first factor that stands for the model. The caller closes it.
+func (m *Model) multiply(ctx context.Context, first *ask.Model, p Product) (*distribution, error) {
 	factors := append([]Factor{{Model: first, Weight: valueOr(p.Weight, 1)}}, p.Times...)
 	product, err := ask.NewProduct(m.device, factors...)
 	if err != nil {

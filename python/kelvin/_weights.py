@@ -16,13 +16,14 @@ _NAMES = "kelvin.columns"  # the key in the metadata with the names of the colum
 
 
 @contextlib.contextmanager
-def in_use(folder: str, *, named: bool = False) -> Iterator[str]:
+def in_use(folder: str, *, named: bool = False, whole: bool = False) -> Iterator[str]:
     """Yields a folder with a run's experiment and exports, whose params.safetensors and model.safetensors have the weights in use.
 
-    That is the run's own folder, unless the program has to write them. named asks for files with `names`, which earlier versions left out.
+    That is the run's own folder, unless the program has to write them. named asks for files with `names`, and whole for
+    the tails of the energy, which earlier versions left out.
     """
     current = run_files.has_current_weights(folder)
-    if current and not run_files.lacks_blend(folder) and (not named or names(folder)):
+    if current and not run_files.lacks_blend(folder) and not (whole and run_files.lacks_tails(folder)) and (not named or names(folder)):
         yield folder
         return
     with _folders.Temporary(prefix="kelvin-weights-") as fresh:

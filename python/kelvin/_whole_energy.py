@@ -36,7 +36,7 @@ def build(model: Any, folder: str, ready: Callable[[], _program.Event], energy: 
         )
     field_energy = kind if kind in _inputs.FIELD_ENERGIES else None
     time = field_energy is not None and _inputs.of_field(model, needs_time=False, labelled=False)[0]
-    with _weights.in_use(folder, named=is_torch) as files:
+    with _weights.in_use(folder, named=is_torch, whole=True) as files:
         constants = base_constants.energy_constants(files)
         context = tuple(ready()["context"]["shape"]) if "context_scale" in constants else None
         if context is not None:

@@ -1,5 +1,5 @@
 // Package flat is model.base: flat for real numbers. It is 0 within the smallest ellipsoid that has the shape of the training rows and holds
-// them all, so the network alone is the model there. Beyond it, a wall keeps the integral finite:
+// them all, so the network alone is the model there. Beyond it, a wall confines the chains (package tails has what a run delivers there):
 //
 //	−log q(x) = 2 max(0, ‖W(x − mean)‖ − radius)²
 //
@@ -52,7 +52,7 @@ func enclose(mean, shape []float64, n int, read func(out []float64, i int)) Base
 	row := make([]float64, len(mean))
 	for i := range n {
 		read(row, i)
-		b[len(b)-1] = max(b.Radius(), b.radiusOf(row))
+		b[len(b)-1] = max(b.Radius(), b.RadiusOf(row))
 	}
 	return b
 }
@@ -105,6 +105,11 @@ func (b Base) Radius() float64 { return b[len(b)-1] }
 func (b Base) EnergyAt(radius float64) float64 {
 	beyond := max(0, radius-b.Radius())
 	return stiffness * beyond * beyond
+}
+
+// Widen returns the ellipsoid on which the wall has a height in nats.
+func (b Base) Widen(nats float64) Base {
+	return append(slices.Clone(b[:len(b)-1]), b.Radius()+math.Sqrt(nats/stiffness))
 }
 
 func (b Base) shape(dim int) []float64 { return b[dim : len(b)-1] }
@@ -174,8 +179,8 @@ func (b Base) Factor(dim int) []float64 {
 	return factor
 }
 
-// radiusOf returns ‖W(x − mean)‖ of a state [dim].
-func (b Base) radiusOf(x []float64) float64 {
+// RadiusOf returns ‖W(x − mean)‖ of a state [dim].
+func (b Base) RadiusOf(x []float64) float64 {
 	square := 0.0
 	for _, z := range b.Whiten(x, len(x)) {
 		square += float64(z * z)
@@ -186,7 +191,7 @@ func (b Base) radiusOf(x []float64) float64 {
 // CountBeyond returns how many of the states [n·dim] lie outside of the ellipsoid; 0 for a nil base.
 func (b Base) CountBeyond(states []float64, dim int) (n int) {
 	for state := range slices.Chunk(states, dim) {
-		if b != nil && b.radiusOf(state) > b.Radius() {
+		if b != nil && b.RadiusOf(state) > b.Radius() {
 			n++
 		}
 	}

@@ -116,7 +116,7 @@ func (b Base) HasHeavyTails(n int, read func(out []float64, i int)) bool {
 	distant, row := 0, make([]float64, dim)
 	for i := range n {
 		read(row, i)
-		if b.radiusOf(row) > normalRadius(dim) {
+		if b.RadiusOf(row) > normalRadius(dim) {
 			distant++
 		}
 	}
@@ -125,18 +125,23 @@ func (b Base) HasHeavyTails(n int, read func(out []float64, i int)) bool {
 
 // gradientsAt returns ∇f [n·dim] at points [n·dim].
 func gradientsAt(network models.Energy, theta, points []float64) (gradients []float64, err error) {
-	err = onGo(network, theta, func(at evaluator, _ *backend.Backend) error {
+	err = Probe(network, theta, func(at Evaluator) error {
 		_, gradients, err = at(points)
 		return err
 	})
 	return gradients, err
 }
 
-// evaluator returns the energies [n] and the gradients [n·dim] at points [n·dim].
-type evaluator = func(points []float64) (energies, gradients []float64, err error)
+// Evaluator returns the energies [n] and the gradients [n·dim] at points [n·dim].
+type Evaluator = func(points []float64) (energies, gradients []float64, err error)
+
+// Probe calls use with a network under the weights theta. An error says that Go cannot evaluate the network, or is that of use.
+func Probe(network models.Energy, theta []float64, use func(Evaluator) error) error {
+	return onGo(network, theta, func(at Evaluator, _ *backend.Backend) error { return use(at) })
+}
 
 // onGo calls use with a network on the Go backend, which needs no plugin, and gives the same answer on every machine.
-func onGo(network models.Energy, theta []float64, use func(evaluator, *backend.Backend) error) error {
+func onGo(network models.Energy, theta []float64, use func(Evaluator, *backend.Backend) error) error {
 	const rowsPerCall = 32
 	ctx, cfg := context.Background(), backend.DefaultConfig()
 	cfg.Kind = backend.Go
@@ -176,7 +181,7 @@ func FindIgnored(network models.Energy, rows []float64) (*domain.Domain, error) 
 
 // Periods returns [domain.Periods] of a network at rows [n·dim]. An error says that Go cannot evaluate the network.
 func Periods(network models.Energy, rows []float64) (periods []float64, err error) {
-	err = onGo(network, newView(network, nil).drawWeights(rng.New(0, rng.InitParams, 0, 1)), func(at evaluator, _ *backend.Backend) error {
+	err = Probe(network, newView(network, nil).drawWeights(rng.New(0, rng.InitParams, 0, 1)), func(at Evaluator) error {
 		periods, err = domain.Periods(rows, network.Dim(), at)
 		return err
 	})
@@ -192,7 +197,7 @@ func IsStructured(network models.Energy, rows *Spread) (is bool, err error) {
 	if weights < narrowestLayer*network.Dim() {
 		return true, nil
 	}
-	err = onGo(network, make([]float64, weights), func(_ evaluator, b *backend.Backend) error {
+	err = onGo(network, make([]float64, weights), func(_ Evaluator, b *backend.Backend) error {
 		work, err := models.MultiplyAdds(b, network)
 		is = work >= minUses*weights
 		return err
@@ -269,7 +274,7 @@ func Steepness(network models.Energy, rows, points []float64) (nats float64, err
 
 // Evaluate returns the energies [n] of points [n·dim] under the weights theta. An error says that Go cannot evaluate the network.
 func Evaluate(network models.Energy, theta, points []float64) (energies []float64, err error) {
-	err = onGo(network, theta, func(at evaluator, _ *backend.Backend) error {
+	err = Probe(network, theta, func(at Evaluator) error {
 		energies, _, err = at(points)
 		return err
 	})
@@ -294,7 +299,7 @@ func ProbeWeights(network models.Energy, rows *Spread, n int) (probes []WeightPr
 		}
 		return []*graph.Node{graph.Concatenate(parts, 0)}
 	}
-	err = onGo(network, theta, func(_ evaluator, b *backend.Backend) error {
+	err = onGo(network, theta, func(_ Evaluator, b *backend.Backend) error {
 		cache := &programs.Cache{}
 		defer cache.Close()
 		device := programs.On(b, cache)

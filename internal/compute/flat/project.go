@@ -3,6 +3,7 @@ package flat
 import (
 	. "github.com/gomlx/gomlx/pkg/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -11,6 +12,7 @@ import (
 type Projected struct {
 	models.Network // a [models.Energy]
 	Onto           Base
+	Domain         *domain.Domain // whose angles are not moved; may be nil
 }
 
 // Coupled implements [models.Coupled].
@@ -24,6 +26,15 @@ func (p Projected) Prepare(weights []*Node) models.Fn {
 	network := models.At(p.Network.(models.Energy), weights)
 	return func(x *Node) *Node {
 		centred, outer, radius := nodes{ConstAs(x, []float64(p.Onto))}.measure(x)
+		if p.Domain.Angles() > 0 {
+			isMoved := make([]float64, p.Dim())
+			for j := range isMoved {
+				if !p.Domain.Interval(j).Periodic {
+					isMoved[j] = 1
+				}
+			}
+			centred = Mul(centred, ConstAs(x, [][]float64{isMoved}))
+		}
 		beyond := Div(Sub(outer, radius), outer)
 		return network(Sub(x, Mul(centred, ExpandAxes(beyond, -1))))
 	}

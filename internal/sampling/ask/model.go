@@ -22,6 +22,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
+	"github.com/kelvin-ebm/kelvin/internal/compute/tails"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
 	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
@@ -39,6 +40,8 @@ type Model struct {
 	Data    *datasets.Dataset
 	Energy  models.Energy // of states
 	Weights []float32
+	// Tails make the delivered energy of Energy, which chains sample; nil if the two are the same.
+	Tails *tails.Tails
 	// LogZ is log ∫ exp(−E) over the states; nil if it is not known.
 	LogZ *float64
 
@@ -65,6 +68,28 @@ type Model struct {
 
 	// Labelled returns the labelled training rows; it is nil for an imported model.
 	Labelled func() (*Labelled, error)
+}
+
+// WithTails returns the model with its delivered energy.
+func (m *Model) WithTails() *Model {
+	if m.Tails == nil {
+		return m
+	}
+	out := *m
+	out.Energy, out.Tails = m.Tails.Energy(), nil
+	out.Reference, out.Mixture = cmp.Or(m.Mixture, m.Reference), nil
+	return &out
+}
+
+// IntegrateFloor returns the highest energy that the Tails allow a row [dim] in the units of the data, whose gaps are NaN.
+func (m *Model) IntegrateFloor(row []float64) float64 {
+	highest := m.Tails.IntegrateFloor(m.Data.Affine.Scaled(row))
+	for j, scale := range m.Data.Scale {
+		if math.IsNaN(row[j]) {
+			highest += math.Log(math.Abs(scale))
+		}
+	}
+	return highest
 }
 
 // Imported returns the model of an energy that was not trained on rows. Its coordinates are called x1, x2, ….

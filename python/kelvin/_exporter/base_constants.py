@@ -52,6 +52,8 @@ def energy_constants(run: str) -> dict[str, Any]:
         large = saved.get("kelvin.blend.student")  # Blends of earlier versions have a Gaussian mixture.
         mixture = _mixture_constants(saved, "blend") if large is None else _student_constants(large, len(shift))
         out.update({f"blend_{name}": array for name, array in mixture.items()}, blend_beta=saved["kelvin.blend.beta"])
+    if "kelvin.tails" in saved:
+        out.update(_tails_constants(saved, out))
     if "kelvin.levels.gain" in saved:
         out.update(_levels_constants(saved, [float(setting(run, "tempering", key) or "nan") for key in ("sigma_min", "sigma_max")]))
     return out
@@ -65,6 +67,28 @@ def log_z_constants(fitted: dict[str, Any] | None) -> dict[str, Any]:
     if fitted and fitted.get("network"):
         numbers = np.frombuffer(base64.b64decode(fitted["network"]), "<f4").astype("float64")
         out.update({f"log_z_{name}": arrays[0] for name, arrays in _mixture_network_constants(numbers).items()})
+    return out
+
+
+def _tails_constants(saved: dict[str, Any], base: dict[str, Any]) -> dict[str, Any]:
+    """The arrays that change an energy far from the rows; base has those of its wall. Kelvin's internal/compute/tails has the shapes."""
+    import numpy as np
+
+    floored, own, softened, projected = 1, 2, 3, 4
+    (shape, level), dim = saved["kelvin.tails"], len(base["shift"])
+    outer_nats, stiffness = 8 + dim / 2, 2
+    out = {}
+    if shape == floored:
+        out = {f"floor_{name}": array for name, array in _student_constants(saved["kelvin.tails.floor"], dim).items()}
+        out.update(floor_level=np.array(level))
+    if shape == own:
+        out.update(without_wall=np.array(1.0))
+    if shape in (softened, projected):
+        out.update(outer_nats=np.array(outer_nats))
+    if shape in (floored, projected) and "flat" in base:
+        outer = base.get("ellipsoid", base["flat"]).copy()
+        outer[-1] += math.sqrt(outer_nats / stiffness)
+        out.update(outer_ellipsoid=outer)
     return out
 
 

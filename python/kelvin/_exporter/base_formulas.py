@@ -100,14 +100,14 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
     if "mean" in c:
         terms = ((z - c["mean"]) / c["std"]) ** 2 / 2 + xp.log(c["std"]) + math.log(2 * math.pi) / 2
         log_q = -(terms * c["is_open"] if "is_open" in c else terms).sum(1)
-    if "flat" in c:  # Kelvin's internal/compute/flat has the formulas.
-        stiffness = 2
-        log_q = -stiffness * _measure_excess(xp, c.get("ellipsoid", c["flat"]), z) ** 2
+    if "flat" in c:
+        log_q = 0 if "without_wall" in c else -_measure_wall(xp, c, z)
     elif "ellipsoid" in c:
-        excess = _measure_excess(xp, c["ellipsoid"], z)[:, None]
-        seen = z - (z - c["ellipsoid"][: z.shape[1]]) * excess / (excess + c["ellipsoid"][-1])
+        seen = _project_states(xp, c, c["ellipsoid"], z)
+    if "outer_ellipsoid" in c:
+        seen = _project_states(xp, c, c["outer_ellipsoid"], z)
     if "student_degrees" in c:
-        log_q = log_q + _log_students(xp, _select_prefixed(c, "student_"), z)
+        log_q = log_q + _log_students(xp, _select_prefixed(c, "student_"), seen)
     if "site_logs" in c:
         log_q = (z * c["site_logs"]).sum(1) - c["site_normaliser"]
     if "mdn_slope" in c:
@@ -118,7 +118,25 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
         mixture = _select_prefixed(c, "blend_")
         log_q = (_log_students if "degrees" in mixture else _log_mixture)(xp, mixture, z)
         energies = c["blend_beta"] * energies - (1 - c["blend_beta"]) * log_q
+    if "floor_level" in c:
+        energies = xp.minimum(energies, c["floor_level"] - _log_students(xp, _select_prefixed(c, "floor_"), z))
     return energies + _domain_penalty(xp, c, z)
+
+
+def _measure_wall(xp: Any, c: dict[str, Any], z: Any) -> Any:
+    """The energy [n] of the wall at states z [n, dim]. Kelvin's internal/compute/flat and tails have the formulas."""
+    stiffness, power = 2, 1 + z.shape[1] / 2
+    wall = stiffness * _measure_excess(xp, c.get("ellipsoid", c["flat"]), z) ** 2
+    if "outer_nats" not in c:
+        return wall
+    inner = xp.minimum(wall, c["outer_nats"])
+    return inner + power * xp.log1p((wall - inner) / power)
+
+
+def _project_states(xp: Any, c: dict[str, Any], ellipsoid: Any, z: Any) -> Any:
+    """States z [n, dim], of which those beyond an ellipsoid are moved onto it. Angles stay."""
+    excess = _measure_excess(xp, ellipsoid, z)[:, None]
+    return z - (z - ellipsoid[: z.shape[1]]) * (1 - c.get("is_angle", 0)) * excess / (excess + ellipsoid[-1])
 
 
 def _select_prefixed(c: dict[str, Any], prefix: str) -> dict[str, Any]:

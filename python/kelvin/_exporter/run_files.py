@@ -56,6 +56,14 @@ def lacks_blend(run: str) -> bool:
     return setting(run, "model", "blend") == "true" and "kelvin.blend.beta" not in stored_constants(run)
 
 
+def lacks_tails(run: str) -> bool:
+    """Reports whether a run's model.safetensors has an ellipsoid around the rows and no tails, as that of an earlier version has."""
+    if not os.path.exists(os.path.join(run, "model.safetensors")):
+        return False
+    names = stored_constants(run).keys()
+    return "kelvin.tails" not in names and bool(names & {"kelvin.base.flat", "kelvin.base.ellipsoid"})
+
+
 def target_noise(run: str) -> float | None:
     """The noise level of the target rung as the network gets it: a share of the range of the states. None off the path noise."""
     if setting(run, "tempering", "path") != "noise":

@@ -1,0 +1,117 @@
+package model
+
+import (
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
+	"github.com/kelvin-ebm/kelvin/internal/compute/tails"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// This file gives a plain energy the tails of package tails wherever its values are reported. They follow from the weights and the facts,
+// so no checkpoint has them.
+
+// The tensors of the tails in the file of a whole model: [tails.Tails.Numbers], and those of the floor as a Student mixture.
+const (
+	tailsKey = constantsPrefix + "tails"
+	floorKey = tailsKey + ".floor"
+)
+
+// tailsFormula follows the energy of the chains in the metadata of such a file.
+const tailsFormula = "; tails = [shape, level] changes that energy far from the rows. With w the wall, c = 8 + dim/2 and k = 1 + dim/2, " +
+	"shape 2 has no wall, shapes 3 and 4 have c + k log(1 + (w - c)/k) for w > c, shapes 1 and 4 move z towards the mean until w <= c " +
+	"before f gets it, and shape 1 is at most level - log tails.floor(z), a Student mixture"
+
+// fitTails returns the tails for some weights of the network alone, or with a β for their blend. It returns nil for a model without a wall
+// or a mixture as its base, and for one that has no density.
+func (m *Model) fitTails(theta []float32, beta *float64) *tails.Tails {
+	spec := withoutBlend(m.chains.Spec)
+	if m.Kind() != Plain || spec.Flat == nil && m.Mixture == nil || m.NoLaw || m.WhyNoDensity() != "" {
+		return nil
+	}
+	enclose := func(network models.Energy) models.Energy {
+		whole := spec
+		if whole.Network = network; beta != nil {
+			whole = BlendSpec(m, whole, *beta)
+		}
+		return whole.Energy()
+	}
+	isStructured := func() (bool, error) {
+		if beta != nil || m.student != nil {
+			return false, nil
+		}
+		return flat.IsStructured(m.Network.(models.Energy), m.measureSpread())
+	}
+	// A network that only XLA can evaluate keeps the energy of its chains.
+	found, _ := tails.Fit(tails.Model{Network: spec.Network, Enclose: enclose, Wall: spec.Flat, IsStructured: isStructured, Domain: m.domain,
+		Coordinates: m.coordinates, Mixture: m.fittedMixture(), Spread: m.Gaussian, Rows: m.TrainingRows()}, backend.To64(theta))
+	return found
+}
+
+// deliverEnergy returns the energy of states that the model has with some weights.
+func (m *Model) deliverEnergy(theta []float32) models.Energy {
+	if t := m.fitTails(theta, BetaOf(m)); t != nil {
+		return t.Energy()
+	}
+	return m.chains.Spec.Energy()
+}
+
+// BlendLearner returns a learner with the weights of l whose energies are those of their blend for a β.
+func BlendLearner(m *Model, l engine.Learner, beta float64) engine.Learner {
+	return blendLearner{Learner: NetworkLearner(l), mixture: MixtureOfBlend(m), beta: beta}
+}
+
+// tailsLearner is a learner whose energies have their tails.
+type tailsLearner struct {
+	engine.Learner
+	model *Model
+}
+
+// WithTails returns a learner with the weights of l whose energies are the delivered ones: of a blend if those of l are.
+func WithTails(m *Model, l engine.Learner) engine.Learner {
+	if m.Kind() != Plain {
+		return l
+	}
+	return tailsLearner{l, m}
+}
+
+func (l tailsLearner) Energies(x []float32) ([]float64, error) {
+	energies, err := l.Learner.Energies(x)
+	if err != nil || len(x) == 0 {
+		return energies, err
+	}
+	theta, err := l.Theta()
+	if err != nil {
+		return nil, err
+	}
+	var beta *float64
+	if blend, ok := l.Learner.(blendLearner); ok {
+		beta = &blend.beta
+	}
+	if t := l.model.fitTails(theta, beta); t != nil {
+		err = t.Correct(energies, backend.To64(x))
+	}
+	return energies, err
+}
+
+// listTailsTensors returns what a file needs to give the model with some parameters its tails; nil if it has none.
+func (m *Model) listTailsTensors(params []checkpoint.Tensor) []checkpoint.Tensor {
+	if m.Kind() != Plain {
+		return nil
+	}
+	theta, _, err := checkpoint.FitParams(m.Network, params)
+	if err != nil { // The file of a program's own loop has no weights, and those of a training that has diverged are not finite.
+		return nil
+	}
+	t := m.fitTails(theta, BetaOf(m))
+	if t == nil {
+		return nil
+	}
+	out := vector(tailsKey, t.Numbers())
+	if numbers := t.Floor.Numbers(); numbers != nil {
+		out = append(out, checkpoint.Tensor{Name: floorKey, Shape: []int{len(numbers)}, Data: numbers})
+	}
+	return out
+}
