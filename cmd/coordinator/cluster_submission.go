@@ -202,6 +202,9 @@ func missingSideFile(cfg *experiment.Config) error {
 // log of a replica.
 func checkModel(cmd *cobra.Command, cfg *experiment.Config) error {
 	m, err := model.Build(cfg, nil, nil)
+	if err == nil {
+		err = model.RefuseWrongResult(m)
+	}
 	if err != nil {
 		return err
 	}

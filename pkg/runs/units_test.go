@@ -151,6 +151,7 @@ func TestUnitsAndOriginsChangeNeitherRecipeNorResult(t *testing.T) {
 					sets = append(sets, "optimizer.lr=0.002")
 				case "own scaling":
 					network = standardising{network, c}
+					sets = append(sets, "accept=rounding") // Its states keep the largest origin.
 				}
 				run := trainAndOpen(t, loadOnRows(t, rows, dim, sets...), network, nil)
 				return describeRecipe(t, run), c.measureKL(t, run)
