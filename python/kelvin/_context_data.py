@@ -75,7 +75,7 @@ def _by_names(data: Any, names: list[str]) -> ContextData:
         raise TypeError(f"context: {names} names columns, but the data are no data frame: give the contexts themselves")
     names, has = [*map(_frames.word, names)], [*map(_frames.word, data.columns)]
     if lacking := [name for name in names if name not in has]:
-        raise ValueError(f"context: the data have no column {', '.join(lacking)}, want some of {', '.join(has)}")
+        raise ValueError(_program.make_printable(f"context: the data have no column {', '.join(lacking)}, want some of {', '.join(has)}"))
     return ContextData(data, names)
 
 
@@ -106,7 +106,7 @@ def _one_frame(y: Any, x: Any) -> ContextData:
     y, x = frame(y, "y"), frame(x, "x")
     names = [*map(_frames.word, x.columns)]
     if both := [name for name in map(_frames.word, y.columns) if name in names]:
-        raise ValueError(f"context: {', '.join(both)} is a column of the data too, want it in only one of them")
+        raise ValueError(_program.make_printable(f"context: {', '.join(both)} is a column of the data too, want it in only one of them"))
     if not hasattr(x, "iloc"):
         return ContextData(y.hstack(x), names)
     return ContextData(sys.modules["pandas"].concat([y.reset_index(drop=True), x.reset_index(drop=True)], axis=1), names)

@@ -27,7 +27,7 @@ class EnergyDensity(DensityMixin, BaseEstimator):
 
     steps: training steps. sections: the sections of an experiment, as for `kelvin.train`, such as {"tempering": {"rungs": 6}}.
     out: the run's folder; by default a new one in runs/. If it has a run already, as in cross-validation, a fit uses the first free one of
-    out-2, out-3 and so on. After `fit`, run_ is the Run.
+    out-2, out-3 and so on. After `fit`, run_ is the Run. A pickle has the model, and its rows only after `run_.pickle_rows = True`.
     """
 
     _typed = False  # whether it was fitted to a frame with more than numbers

@@ -13,7 +13,21 @@ import pathlib
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from . import _context_data, _data, _findings, _folders, _frames, _inputs, _loaders, _models, _row_weights, _terms, _warm_start, _weights
+from . import (
+    _context_data,
+    _data,
+    _findings,
+    _folders,
+    _frames,
+    _inputs,
+    _loaders,
+    _models,
+    _program,
+    _row_weights,
+    _terms,
+    _warm_start,
+    _weights,
+)
 from ._exporter import run_files
 from ._own_model import OwnModel
 from ._run import Run
@@ -130,6 +144,11 @@ def prepare(
         file = os.path.join(inputs, "experiment.yaml")
         _write(experiment, file)
         flags: list[object] = ["--choose-data-keys"] if built_in else []  # the recipe that the same data get on the command line
+        is_frame = _data.is_frame(joined.data if joined else data)
+        if is_frame and not own_loop and not (resumed and os.path.exists(os.path.join(resumed, "experiment.yaml"))):
+            for unused in json.loads(_program.run("probe", file, "--withhold", *flags) or "[]"):
+                if unused in schema:
+                    schema[unused].values = []
         params = None
         if origin:
             params = os.path.join(earlier, "model.safetensors") if earlier and built_in else origin.write(inputs)

@@ -201,6 +201,7 @@ def _chosen_keys(frame: Any, schema: Schema, taken: list[str], asked: list[str],
     path = pathlib.Path(folder, "columns.json")
     path.write_text(json.dumps(facts), encoding="utf-8")
     chosen = json.loads(_program.run("probe", path, "--frame"))
+    path.unlink()  # it has the words of columns that may be left out
     return chosen["dataset"], chosen["categories"] or []
 
 

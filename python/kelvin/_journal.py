@@ -10,6 +10,7 @@ import collections
 import contextlib
 import hashlib
 import os
+import shutil
 import zipfile
 from typing import NamedTuple
 
@@ -122,6 +123,8 @@ class Journal:
         partial = self._path + ".tmp"
         try:
             with open(partial, "wb") as file:
+                with contextlib.suppress(FileNotFoundError):
+                    shutil.copymode(self._path, partial)
                 np.savez(
                     file,
                     keys=np.frombuffer(b"".join(entries), "uint8").reshape(-1, _KEY_BYTES),

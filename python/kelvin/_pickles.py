@@ -4,22 +4,32 @@ from __future__ import annotations
 
 import io
 import pathlib
+import re
 import zipfile
 
 from . import _folders
 
 _NOT_NEEDED = ("frames", "events.out.")  # beginnings of paths
+# The model with its history. Reports and figures show rows, and other files may be the user's filled tables.
+_MODEL = re.compile(
+    r"experiment\.yaml|metrics\.jsonl|evaluation\.outdated|ladders\.cbor|(disagreement|job)\.txt|(run|evaluation|tempering|frame|network|notes)\.json"
+    r"|(model|params|classifier)\.safetensors|[a-z]+-[0-9a-f]{16}\.\w+|(cuts|best|trajectory)/.*"
+)
+_FIRST_CHECKPOINT = "cuts/00000000/"  # its chains may be at training rows
 _IDENTIFYING = ("run.json", "model.safetensors")
 
 
-def pack(folder: str) -> bytes:
-    """A zip archive of a run."""
+def pack(folder: str, with_rows: bool) -> bytes:
+    """A zip archive of a run: of its model, or with_rows also of its copy of the data, its report and its other files."""
+    paths = {path.relative_to(folder).as_posix(): path for path in sorted(pathlib.Path(folder).rglob("*")) if path.is_file()}
+    names = [name for name in paths if not name.startswith(_NOT_NEEDED) and (with_rows or _MODEL.fullmatch(name))]
+    later = [name for name in names if not name.startswith(_FIRST_CHECKPOINT)]
+    if not with_rows and any(name.startswith("cuts/") and name.endswith("/manifest.json") for name in later):
+        names = later
     content = io.BytesIO()
     with zipfile.ZipFile(content, "w") as archive:
-        for path in sorted(pathlib.Path(folder).rglob("*")):
-            name = path.relative_to(folder).as_posix()
-            if path.is_file() and not name.startswith(_NOT_NEEDED):
-                archive.writestr(zipfile.ZipInfo(name), path.read_bytes())  # without dates, so that equal runs have equal pickles
+        for name in names:
+            archive.writestr(zipfile.ZipInfo(name), paths[name].read_bytes())  # without dates, so that equal runs have equal pickles
     return content.getvalue()
 
 

@@ -65,7 +65,12 @@ class Run:
     """A trained model and the history of its training. Everything is read from the folder when it is needed.
 
     Several threads may use it at once; their questions are answered one after another.
+
+    A pickle has the model, and no rows unless pickle_rows is set to True. Without them it answers the same, but cannot measure on held-out
+    rows, fit a classifier to them or start chains at them.
     """
+
+    pickle_rows = False
 
     def __init__(self, folder: str | os.PathLike[str]):
         self._folder = _folders.Anchored(folder)
@@ -83,9 +88,10 @@ class Run:
         self._folder = _folders.Anchored(path)
 
     def __getstate__(self) -> dict[str, Any]:
-        """A pickle contains the run's files, with its copy of the data."""
+        """A pickle contains the files of the model."""
         state = {name: value for name, value in self.__dict__.items() if name not in ("_folder", "_sessions")}
-        return {**state, "folder": self.folder, "_session": None, "_unpacked": None, "_archive": _pickles.pack(self.folder)}
+        archive = _pickles.pack(self.folder, self.pickle_rows)
+        return {**state, "folder": self.folder, "_session": None, "_unpacked": None, "_archive": archive}
 
     def __setstate__(self, state: dict[str, Any]) -> None:
         """Uses the folder if it still has this run, else a temporary one. Pickles of earlier versions only name theirs."""
