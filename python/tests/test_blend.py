@@ -20,7 +20,7 @@ def test_a_finished_run_becomes_its_blend(tmp_path):
     keys = {"steps": 600, "out": tmp_path / "run", "progress": False, "backend": {"kind": "go"}, "train": {"frames": 0}}
     keys["evaluate"] = {"samples": 64, "scans": 10, "measure": 20, "figures": False}
     alone = kelvin.train(x, (network, first), **keys)
-    points = np.array([*x[:5], [2, 3]], "float32")  # The last is beyond the wall.
+    points = np.array([*x[:5], [1.05, 1.05]], "float32")  # The last is just beyond the wall.
     of_network, weights, beta = alone.energy(points), alone.weights, alone.evaluation["blend"]["beta"]
     assert 0 < beta < 1
     assert alone.evaluate(model={"blend": True})["blend"]["in_use"]
