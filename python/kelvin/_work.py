@@ -127,6 +127,8 @@ def train(
             for key in "patience", "max_time":
                 if (value := (sections.get("train") or {}).get(key)) is not None:
                     flags += ["--set", f"train.{key}={value}"]
+            if accepted := _findings.for_program(sections).get("accept"):
+                flags += ["--set", f"accept={json.dumps(accepted)}"]
             if (blend := experiment.sections["model"].get("blend")) is not None:
                 flags += ["--set", f"model.blend={str(blend).lower()}"]
         flags += [] if replicas is None else ["--replicas", operator.index(replicas)]
@@ -229,7 +231,8 @@ def sample(
 
     The result is an array with energy, log_z and a verdict in words, see Samples. Unless the verdict is "mixes" without a warning,
     there is a KelvinWarning. If Kelvin's energies or gradients are not those of your function, a KelvinError names the point and both values;
-    accept="wrong_energy" returns the samples with that verdict.
+    accept="wrong_energy" returns the samples with that verdict. A density without an integral, a float32 that is too coarse for it, and
+    mass that is lost next to a bound are errors too, which name their code for accept.
 
     After an interrupt, the KeyboardInterrupt has the attribute `samples`: those so far, or None before the first.
     """
@@ -427,10 +430,11 @@ def _has_own_kernel(sections: dict[str, Any]) -> bool:
 
 def _ladder_flags(sections: dict[str, Any], n: int, scans: int | None, scale: float | None) -> list[object]:
     sections = _findings.for_program(sections)
+    accepted = sections.pop("accept", [])
     if unknown := set(sections) - {"tempering", "sampler"}:
         raise TypeError(f"{', '.join(sorted(unknown))}: no section of sampling, want tempering or sampler")
     tempering, sampler = dict(sections.get("tempering", {})), dict(sections.get("sampler", {}))
-    flags: list[object] = []
+    flags: list[object] = [f"--accept={code}" for code in accepted]
     if scale is not None:
         flags += ["--reference-std" if _has_own_kernel(sections) else "--scale", scale]
     if scans is not None:

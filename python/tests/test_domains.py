@@ -98,8 +98,12 @@ def test_a_thin_spread_is_no_subspace():
     assert not run.evaluation.get("subspace_dim") and negative > usual + 3
 
 
-def test_a_periodic_energy_is_named_and_bad_rows_by_their_number():
-    findings = train(MIXED, mixed, 5, 0).evaluation["data_findings"]
+def test_a_periodic_energy_is_refused_and_bad_rows_by_their_number():
+    with pytest.raises(kelvin.KelvinError, match=r'period of 6.28.*"periodic": \[0\].*accept="periodic"'):
+        train(MIXED, mixed, 5, 0)
+    with pytest.raises(kelvin.KelvinError, match='accept="periodic"'):
+        kelvin.Chains((mixed, FIRST), MIXED)
+    findings = train(MIXED, mixed, 5, 0, accept="periodic").evaluation["data_findings"]
     assert [f["key"] for f in findings] == ["periodic"] and "period of 6.28" in findings[0]["text"] and "[0]" in findings[0]["text"]
     outside, weights = MIXED.copy(), np.ones(N)
     outside[41, 1], weights[6] = -0.5, np.nan

@@ -327,12 +327,14 @@ def test_a_prior_for_a_posterior_has_independent_coordinates():
         assert np.allclose(draws.mean(0), means, atol=0.1) and np.allclose(np.cov(draws.T), np.eye(2), atol=0.15), prior
 
 
-def test_float32_that_is_too_coarse_and_an_improper_posterior_warn():
+def test_float32_that_is_too_coarse_and_an_improper_posterior_are_refused():
     pytest.importorskip("jax")
-    with pytest.warns(kelvin.KelvinWarning, match="does not mix: t has a standard deviation of .* jax_enable_x64"):
+    with pytest.raises(kelvin.KelvinError, match='t has a standard deviation of .* jax_enable_x64.* accept="rounding"'):
         kelvin.sample(lambda x: 1250 * (x[:, 0] - 2459000.25) ** 2, 1, names=["t"])
+    with pytest.raises(kelvin.KelvinError, match='does not fall off along b; do: give this parameter a prior.* accept="improper"'):
+        kelvin.sample(lambda x: x[:, 0] ** 2, 2, names=["a", "b"])
     with pytest.warns(kelvin.KelvinWarning, match="improper: the density does not fall off along b; do: give this parameter a prior"):
-        assert kelvin.sample(lambda x: x[:, 0] ** 2, 2, names=["a", "b"]).log_z is None
+        assert kelvin.sample(lambda x: x[:, 0] ** 2, 2, names=["a", "b"], accept="improper").log_z is None
 
 
 def test_pytorch_in_float64_is_sampled_so():
