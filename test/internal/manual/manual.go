@@ -79,7 +79,7 @@ type Command struct {
 }
 
 // Typed matches the beginning of commands. In a block without $, TestEverySnippetHasATest allows no other lines.
-var Typed = regexp.MustCompile(`^([A-Z_]+=\S+ )*((bin/)?coordinator|replica|scripts/\S+|make|export|echo|head|go|pip|python3|kind|kubectl|sbatch|mpirun|torchrun) `)
+var Typed = regexp.MustCompile(`^([A-Z_]+=\S+ )*((bin/)?coordinator|replica|scripts/\S+|make|export|echo|head|install -m|go|pip|python3|kind|kubectl|sbatch|mpirun|torchrun) `)
 
 // IsShell reports whether blocks in a language have commands.
 func IsShell(language string) bool {
