@@ -175,9 +175,9 @@ def test_spectral_norms_written_by_hand_bind():
 def test_a_run_whose_export_had_fixed_vectors_resumes(monkeypatch):
     with monkeypatch.context() as earlier_version:
         earlier_version.setattr(torch_export, "_find_power_iterations", lambda *_: [])
-        run, _ = train(mlp(Rebinding))
+        run, _ = train(mlp(Rebinding), accept="wrong_energy")
     with pytest.warns(kelvin.KelvinWarning, match="its spectral norms have fixed vectors in the earlier export"):
-        resumed = kelvin.train(X, mlp(Rebinding), steps=6, out=run.folder, resume=True, **BRIEF)
+        resumed = kelvin.train(X, mlp(Rebinding), steps=6, out=run.folder, resume=True, accept="wrong_energy", **BRIEF)
     assert resumed.metrics["step"][-1] == 6
 
 
@@ -233,7 +233,7 @@ def test_a_sampling_leaves_a_module_as_it_was():
     net = Confined(2, 4)
     with unchanged(net), warnings.catch_warnings():
         warnings.simplefilter("ignore", kelvin.KelvinWarning)
-        kelvin.sample(net, 2, 100, progress=False)
+        kelvin.sample(net, 2, 100, accept="wrong_energy", progress=False)  # Each call iterates further.
 
 
 class Ring(nn.Module):
