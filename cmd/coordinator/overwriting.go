@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/kelvin-ebm/kelvin/internal/run/inputs"
+	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
@@ -25,12 +26,15 @@ var wordFlags = []string{"energy", "name", "title", "panel", "output", "backend"
 // startsRuns are the commands whose --out is the folder of runs. They have their own rules for it.
 var startsRuns = []string{"train", "run", "sweep", "demo"}
 
+// takesFiles matches the usage of a command whose argument is data or an experiment.
+var takesFiles = lazyregexp.New(`^\S+ \[?(FILE|POINTS|CONTEXTS|TABLE|DATA|EXPERIMENT)\b`)
+
 // checkCommandOutputs is [checkOutputs] for a command line.
 func checkCommandOutputs(cmd *cobra.Command, args []string) error {
-	if strings.Contains(cmd.Use, " NAME") && !strings.Contains(cmd.Use, "--energy NAME") { // of an experiment in a cluster
-		args = nil
-	}
 	args = slices.Clone(args)
+	if !takesFiles.MatchString(cmd.Use) { // Others are names of experiments, or folders of results.
+		args = slices.DeleteFunc(args, func(arg string) bool { return !isRunFolder(arg) })
+	}
 	if len(args) == 2 && isRunFolder(args[0]) { // the file comes first, as in a session
 		slices.Reverse(args)
 	}

@@ -22,6 +22,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/run/gonetwork"
 	"github.com/kelvin-ebm/kelvin/internal/run/layout"
 	"github.com/kelvin-ebm/kelvin/internal/run/request"
+	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -65,7 +66,7 @@ func Submit(ctx context.Context, client *api.Client, rows [][]float64, o kelvin.
 	if choice.Note.Text != "" {
 		notes = append(notes, choice.Note)
 	}
-	progress := cmp.Or(o.Progress, io.Discard)
+	progress := terminal.Guard(cmp.Or(o.Progress, io.Discard))
 	for _, note := range notes {
 		fmt.Fprintln(progress, caller.Restate(note.Text))
 	}

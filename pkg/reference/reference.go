@@ -75,11 +75,11 @@ func Write(dir string) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return 0, fmt.Errorf("reference: %w", err)
 	}
 	for _, page := range pages {
-		if err := atomicfile.WriteFile(filepath.Join(dir, page.File), []byte(page.Text), 0o644); err != nil {
+		if err := atomicfile.WriteFile(filepath.Join(dir, page.File), []byte(page.Text), 0o666); err != nil {
 			return 0, fmt.Errorf("reference: %w", err)
 		}
 	}

@@ -12,7 +12,8 @@ from . import _folders
 _NOT_NEEDED = ("frames", "events.out.")  # beginnings of paths
 # The model with its history. Reports and figures show rows, and other files may be the user's filled tables.
 _MODEL = re.compile(
-    r"experiment\.yaml|metrics\.jsonl|evaluation\.outdated|ladders\.cbor|(disagreement|job)\.txt|(run|evaluation|tempering|frame|network|notes)\.json"
+    r"experiment\.yaml|metrics\.jsonl|evaluation\.outdated|ladders\.cbor|(disagreement|job)\.txt"
+    r"|(run|evaluation|tempering|frame|network|notes)\.json"
     r"|(model|params|classifier)\.safetensors|[a-z]+-[0-9a-f]{16}\.\w+|(cuts|best|trajectory)/.*"
 )
 _FIRST_CHECKPOINT = "cuts/00000000/"  # its chains may be at training rows

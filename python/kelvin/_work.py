@@ -69,7 +69,8 @@ def train(
     """Trains a model on the data and returns its Run.
 
     data: rows [n, ...] of NumPy, PyTorch, JAX, pandas or polars, or the path of a file or a folder, a pattern or a list of shards.
-        The run keeps a copy of the data, except of files with more than 1 GB. The dtypes of a frame come back in samples.
+        The run keeps a copy of the data without the values of unused columns, except of files with more than 1 GB. The dtypes of a frame
+        come back in samples.
         A Dataset or a DataLoader of PyTorch, with items x or (x, label), is read once; batches are Kelvin's own, see train={"batch": ...}.
     network: None for the recipe that suits the data, as `kelvin train FILE` chooses it; a module of PyTorch, Flax NNX or Equinox, or
         (f, params) of JAX with f(params, x) -> [n]. On images, Kelvin puts it on noise levels around the data's Gaussian;

@@ -26,7 +26,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/imported"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -40,7 +39,12 @@ const keptData = "data"
 // Set has files and folders that are read. The zero value is empty.
 type Set struct {
 	inputs []input
-	runs   []string
+	runs   []run
+}
+
+type run struct {
+	dir string
+	cfg *experiment.Config // nil if it cannot be read
 }
 
 type input struct {
@@ -93,10 +97,12 @@ func (s *Set) AddRun(dir string) {
 			s.add(filepath.Join(dir, e.Name()), of)
 		}
 	}
+	added := run{dir: dir}
 	if cfg, err := experiment.Load(filepath.Join(dir, model.ExperimentFile), nil); err == nil {
+		added.cfg = cfg
 		s.addExperiment(cfg, of)
 	}
-	s.runs = append(s.runs, dir)
+	s.runs = append(s.runs, added)
 }
 
 // CheckOutput returns an error if path, a file or a folder to write to, is one of the set or lies in one of its folders.
@@ -105,9 +111,9 @@ func (s *Set) CheckOutput(path string) error {
 		if in := s.find(info); in != nil {
 			return fmt.Errorf("%s is an input of %s, and would be written over: want another name", path, in.of)
 		}
-		for _, dir := range s.runs {
-			if info.Mode().IsRegular() && (isKeptData(dir, path, info) || isKeptNetwork(dir, path)) {
-				return fmt.Errorf("%s is an input of the run %s, and would be written over: want another name", path, dir)
+		for _, r := range s.runs {
+			if info.Mode().IsRegular() && (isKeptData(r.dir, path, info) || isKeptNetwork(r.cfg, path)) {
+				return fmt.Errorf("%s is an input of the run %s, and would be written over: want another name", path, r.dir)
 			}
 		}
 	}
@@ -194,21 +200,14 @@ func hashFile(path string) []byte {
 	return h.Sum(nil)
 }
 
-// isKeptNetwork reports whether a run keeps the network of an ONNX file, see [experiment.Config.KeepModel].
-func isKeptNetwork(dir, path string) bool {
-	if !strings.EqualFold(filepath.Ext(path), ".onnx") {
+// isKeptNetwork reports whether a run keeps the network of a file. It names its copy after the content.
+func isKeptNetwork(cfg *experiment.Config, path string) bool {
+	if cfg == nil || cfg.Model.Path == "" || !strings.EqualFold(filepath.Ext(path), filepath.Ext(cfg.Model.Path)) {
 		return false
 	}
-	content, err := wholefile.ReadModel(path)
-	if err == nil {
-		content, err = imported.Strip(content)
-	}
-	if err != nil {
-		return false
-	}
-	hash := sha256.Sum256(content)
-	_, err = os.Stat(filepath.Join(dir, fmt.Sprintf("model-%x.onnx", hash[:8])))
-	return err == nil
+	other := cfg.Clone()
+	other.Model.Path, _ = filepath.Abs(path)
+	return other.KeepModel() == nil && other.Model.Path == cfg.Model.Path
 }
 
 // CheckOutputOfRun is [Set.CheckOutput] for the set of one run.
