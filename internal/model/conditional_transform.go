@@ -85,10 +85,7 @@ func (m *Model) pointsOfRows(rows []float64) []float64 {
 // someRows returns as many training and validation rows as a fit reads, converted by a function of [n·dim], with their contexts.
 func (m *Model) someRows(convert func(rows []float64) []float64) *datasets.Dataset {
 	of := func(d *datasets.Dataset) *datasets.Dataset {
-		rows := make([]int, min(d.N(), mdnfit.MaxRows(d)))
-		for i := range rows {
-			rows[i] = i * d.N() / len(rows)
-		}
+		rows := d.Blocks.Spread(d.N(), mdnfit.MaxRows(d))
 		y, x := RowsWithContexts(d, rows)
 		return &datasets.Dataset{Name: d.Name, Dim: d.Dim, Shape: []int{d.Dim}, Rows: convert(y), Blocks: d.Blocks.Thinned(rows),
 			Context: &datasets.Dataset{Dim: d.Context.Dim, Shape: []int{d.Context.Dim}, Rows: x}}

@@ -9,6 +9,7 @@ import (
 	"strconv"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
+	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
 	"github.com/kelvin-ebm/kelvin/internal/data/rowsum"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -67,7 +68,7 @@ func checksum(cfg *experiment.Config, data, test *datasets.Dataset) string {
 
 // ReadRows returns the training and the test rows of an experiment's data section as a training reads them, but without their scaling.
 func ReadRows(cfg *experiment.Config) (data, test *datasets.Dataset, err error) {
-	return Own{}.rows(cfg, false, true)
+	return Own{}.rows(cfg, findEarlierRows(cfg, ""), false, true)
 }
 
 // VerifyFiles returns an error if a mapped file of the data has changed since it was opened, see [datasets.Dataset.Verify].
@@ -94,7 +95,7 @@ func (m *Model) RowsNote() string {
 	case m.Missing != nil:
 		return fmt.Sprintf("without the rows that the model was trained on: %v", m.Missing)
 	case m.Changed != "":
-		return fmt.Sprintf("%s has changed since the training: it has %s now, and had %s; results are for the rows that it has now, and the model may have been trained on them",
+		return fmt.Sprintf("%s has changed since the training: it has %s now, and had %s; the model may have been trained on any of its rows",
 			m.Data.Name, m.Changed, m.TrainedOn())
 	}
 	return m.rowsNote
@@ -111,7 +112,11 @@ func (m *Model) TrainingRows() int {
 // read reads the rows of the data in the scaling of the model. A trained model has its own scaling and needs no rows, so they are only read
 // if wanted, and only used if they have the right form.
 func (m *Model) read(cfg *experiment.Config, o Own, given *Constants, wanted bool) (err error) {
+	if m.facts == nil && o.Data == nil {
+		m.earlierRows = findEarlierRows(cfg, o.params)
+	}
 	if f := m.facts; f != nil {
+		m.earlierRows = f.earlierRows
 		scaling := datasets.Affine{}
 		if !given.Data.Identity() {
 			scaling = given.Data
@@ -127,13 +132,13 @@ func (m *Model) read(cfg *experiment.Config, o Own, given *Constants, wanted boo
 		}
 	}
 	data, test, err := m.checkedRows(cfg, o, false, given != nil)
-	if m.Changed != "" && o.Data == nil && MeasuresBlocks(cfg) {
+	if m.Changed != "" && o.Data == nil && measuresLength(cfg) {
 		if d, t, ok := m.readWithEarlierBlocks(cfg, o); ok {
 			data, test, m.Changed = d, t, ""
 		}
 	}
 	if (err != nil || m.Changed != "") && m.facts != nil && o.Data == nil && slices.Contains([]string{"csv", "xlsx", "parquet", "jsonl", "fasta"}, cfg.Data.Dataset) {
-		earlier := &Model{facts: m.facts}
+		earlier := &Model{facts: m.facts, earlierRows: m.earlierRows}
 		if d, t, failed := earlier.checkedRows(cfg, o, true, true); failed == nil && earlier.Changed == "" {
 			data, test, err, m.Changed = d, t, nil, ""
 			how := "by the rules of text"
@@ -192,8 +197,8 @@ func (m *Model) checkedRows(cfg *experiment.Config, o Own, untyped, scaled bool)
 	return data, test, nil
 }
 
-// rows returns the training and the test data. With scaled, the caller has their scaling.
-func (o Own) rows(cfg *experiment.Config, untyped, scaled bool) (data, test *datasets.Dataset, err error) {
+// rows returns the training and the test data. With scaled, the caller has their scaling. earlier is nil for a cold start.
+func (o Own) rows(cfg *experiment.Config, earlier *leakage.Record, untyped, scaled bool) (data, test *datasets.Dataset, err error) {
 	if o.read[0] != nil && !untyped {
 		return o.read[0], o.read[1], nil
 	}
@@ -203,7 +208,7 @@ func (o Own) rows(cfg *experiment.Config, untyped, scaled bool) (data, test *dat
 			section.Missing = ""
 		}
 		return datasets.Open(section, cfg.Seed, cfg.Dir, datasets.View{Image: cfg.Model.Image, Flat: o.Network != nil || !cfg.Model.TakesImages(), Untyped: untyped,
-			FitNone: scaled, FitAll: o.FitAll, Indices: cfg.Model.Kind == "pairwise"})
+			FitNone: scaled, FitAll: o.FitAll, Indices: cfg.Model.Kind == "pairwise", Earlier: earlier})
 	}
 	if test = o.Test; test == nil {
 		test = datasets.AboutOf(o.Data, nil).Empty(o.Data.Affine)

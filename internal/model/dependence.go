@@ -5,6 +5,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -13,20 +14,32 @@ import (
 // CodeDependentRows is the code of the note about rows that depend on their neighbours.
 const CodeDependentRows = "dependent_rows"
 
-// MeasuresBlocks reports whether data.block_rows is still auto.
+// MeasuresBlocks reports whether data.block_rows or data.copies is still auto.
 func MeasuresBlocks(cfg *experiment.Config) bool {
+	return measuresLength(cfg) || cfg.Data.Copies == leakage.Auto
+}
+
+func measuresLength(cfg *experiment.Config) bool {
 	return cfg.Data.BlockRows != nil && *cfg.Data.BlockRows == dependence.Auto
 }
 
-// CompleteBlocks replaces data.block_rows: auto by the blocks of the training rows. Independent rows leave the key out, so that replicas of
-// earlier versions can read the experiment.
+// CompleteBlocks replaces auto in data.block_rows and data.copies by what was found in the training rows. Independent rows leave the keys
+// out, so that replicas of earlier versions can read the experiment.
 func CompleteBlocks(cfg *experiment.Config, data *datasets.Dataset) {
-	if !MeasuresBlocks(cfg) || data.N() == 0 {
+	if data.N() == 0 {
 		return
 	}
-	cfg.Data.BlockRows = nil
-	if data.Blocks != nil {
-		cfg.Data.BlockRows = new(data.Blocks.Length)
+	if measuresLength(cfg) {
+		cfg.Data.BlockRows = nil
+		if data.Blocks.IsSeries() {
+			cfg.Data.BlockRows = new(data.Blocks.Length)
+		}
+	}
+	if cfg.Data.Copies == leakage.Auto {
+		cfg.Data.Copies = ""
+		if data.Split != nil && data.Split.HasCopies {
+			cfg.Data.Copies = leakage.Together
+		}
 	}
 }
 
@@ -51,18 +64,21 @@ func (m *Model) readWithEarlierBlocks(cfg *experiment.Config, o Own) (data, test
 	return data, test, err == nil && earlier.Changed == ""
 }
 
-// dependenceNotes gives the effective number of rows that were split by blocks. It is a warning if the blocks are too short to be independent.
+// dependenceNotes gives the effective number of rows that were split by blocks. It is a warning if the blocks are so short that test rows
+// have near copies among the training rows.
 func (m *Model) dependenceNotes() []advice.Finding {
 	const minTimesInBlock = 2
+	const minTime = 4 // Below it neighbours have a correlation of less than 0.6, and a density gains nothing by memorising them.
 	b := m.Data.Blocks
-	if b == nil {
+	if !b.IsSeries() {
 		return nil
 	}
-	time := float64(m.Data.N()) / b.ESS
+	time := float64(b.CountDistinct()) / b.ESS
+	isTooShort := float64(b.Length) < minTimesInBlock*time && time >= minTime && m.Config.Data.TestPath == "" && m.Test.N() > 0
 	note := advice.Warnf(CodeDependentRows, "rows depend on their neighbours, with an autocorrelation time of %.0f rows: the effective number of the %d training rows is %.0f; "+
 		"splits hold out blocks of %d rows (data.block_rows), and errors are over blocks", time, m.Data.N(), b.ESS, b.Length)
-	if note = note.WarnIf(float64(b.Length) < minTimesInBlock*time); note.Level == advice.Warn {
-		note.Problem += "; these are not independent, so the test NLL may look too good: use a longer series, or another one as data.test_path"
+	if note = note.WarnIf(isTooShort); note.Level == advice.Warn {
+		note.Problem += "; these are not independent, so the test figures are withheld: use a longer series, or another one as data.test_path"
 	}
 	return []advice.Finding{note.With("; if the rows are no time series but sorted by class, blocks hide whole classes from the model: use ", advice.Set("data.block_rows", 1))}
 }

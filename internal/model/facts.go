@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/students"
+	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -23,6 +24,8 @@ type Facts struct {
 
 	reference *models.NormalMixture // see [ReferenceMixture]; nil for none
 	large     *students.Mixture     // see [Model.largeMixture]; nil for none
+
+	earlierRows *leakage.Record // of a warm start, whose split depends on them; else nil
 }
 
 // Names of the tensors in a checkpoint's facts, in addition to those of the constants.
@@ -35,6 +38,7 @@ const (
 	factsReference = "reference."
 	factsDefensive = "defensive"
 	factsLarge     = "large_mixture" // see [students.Mixture.Numbers]
+	factsEarlier   = "earlier_rows"  // JSON, as bytes
 )
 
 // Facts returns the facts of the model.
@@ -42,7 +46,7 @@ func (m *Model) Facts() (*Facts, error) {
 	if m.facts != nil && m.Data.N() == 0 { // without rows, there are no newer ones
 		return m.facts, nil
 	}
-	f := &Facts{Constants: m.Constants(), Data: datasets.AboutOf(m.Data, m.Test)}
+	f := &Facts{Constants: m.Constants(), Data: datasets.AboutOf(m.Data, m.Test), earlierRows: m.earlierRows}
 	if m.facts != nil {
 		f.Data = m.facts.Data
 	}
@@ -58,6 +62,13 @@ func (f *Facts) tensors() ([]checkpoint.Tensor, error) {
 	}
 	out := append(f.Constants.tensors(), checkpoint.Tensor{Name: factsAbout, Shape: []int{len(about)}, Data: about},
 		checkpoint.Tensor{Name: cuts.RowsTensor, Shape: []int{len(f.Data.Checksum)}, Data: []byte(f.Data.Checksum)})
+	if f.earlierRows != nil {
+		text, err := json.Marshal(f.earlierRows)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, checkpoint.Tensor{Name: factsEarlier, Shape: []int{len(text)}, Data: text})
+	}
 	add := func(name string, values []float64) {
 		out = append(out, checkpoint.Tensor{Name: name, Shape: []int{len(values)}, Data: values})
 	}
@@ -112,6 +123,10 @@ func DecodeFacts(tensors []checkpoint.Tensor) (*Facts, error) {
 		err = json.Unmarshal(about, &f.Data)
 	}
 	if err != nil {
+		return fail(err)
+	}
+	earlier, _ := checkpoint.Values[uint8](rest, factsEarlier, -1) // Only a warm start has them.
+	if f.earlierRows, err = parseRecord(earlier); err != nil {
 		return fail(err)
 	}
 	if f.Data.Dim != len(constants.Data.Scale) {

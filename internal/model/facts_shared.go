@@ -53,6 +53,9 @@ func BuildShared(cfg *experiment.Config, await func() []byte) (*Model, error) {
 		return nil, err
 	}
 	if facts != nil {
+		if facts.earlierRows != nil { // The experiment may not name the file of the warm start, which the split depends on.
+			data, test = nil, nil
+		}
 		m, err := BuildFrom(cfg, Own{read: [2]*datasets.Dataset{data, test}}, facts, true)
 		if err != nil || m.Missing == nil && m.Changed == "" {
 			return m, err

@@ -333,7 +333,7 @@ func (m *Model) rowsInOrder(cfg *experiment.Config, o Own, untyped, scaled bool)
 	if m.facts != nil {
 		like = &m.facts.Data
 	}
-	if data, test, err = o.rows(cfg, untyped, scaled); err != nil || like == nil || o.Data != nil {
+	if data, test, err = o.rows(cfg, m.earlierRows, untyped, scaled); err != nil || like == nil || o.Data != nil {
 		return data, test, err
 	}
 	ordered := inOrderOf(*like, cfg, data)
@@ -341,7 +341,7 @@ func (m *Model) rowsInOrder(cfg *experiment.Config, o Own, untyped, scaled bool)
 		return data, test, nil
 	}
 	o.read = [2]*datasets.Dataset{}
-	return o.rows(ordered, untyped, scaled)
+	return o.rows(ordered, m.earlierRows, untyped, scaled)
 }
 
 // columnOrder lists the columns of the model's rows and contexts, for a message.

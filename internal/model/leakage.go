@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 
@@ -9,28 +10,47 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
-// CodeLeakage is the code of the note about test rows that are training rows too.
+// CodeLeakage is the code of the note about test rows that the model may have been trained on.
 const CodeLeakage = "leakage"
 
-// Leakage returns the notes about what test rows share with training rows; nil if they share nothing.
-func (m *Model) Leakage() []advice.Finding { return append(m.dependenceNotes(), m.copyNotes()...) }
-
-// copyNotes returns a warning if test rows equal training rows, and chance does not explain that.
-func (m *Model) copyNotes() []advice.Finding {
-	if m.Config.Data.Path == "" && !m.ownRows || m.sampled || m.Data.N() == 0 || m.Test.N() == 0 {
-		return nil
+// Leakage returns the notes about what test rows share with training rows; nil if they share nothing. After a warning among them, an
+// evaluation withholds its test figures.
+func (m *Model) Leakage() []advice.Finding {
+	notes := m.dependenceNotes()
+	if why := m.whyNotHeldOut(); why != "" {
+		notes = append(notes, advice.Warnf(CodeLeakage, "the test figures are withheld, since %s", why))
 	}
+	return notes
+}
+
+// whyNotHeldOut says why the model may have been trained on its test rows, with the way out; "" if it was not.
+func (m *Model) whyNotHeldOut() string {
+	split := cmp.Or(m.Data.Split, &leakage.Split{})
+	switch copies := m.Config.Data.Copies; {
+	case m.Config.Data.Path == "" && !m.ownRows || m.sampled || m.Data.N() == 0 || m.Test.N() == 0:
+		return ""
+	case m.Changed != "":
+		return m.Data.Name + " has changed since the training, which may have seen any of its rows: restore the file"
+	case m.otherRows != nil && split.Record != nil && split.IsLearntBy(m.otherRows):
+		return "the weights of the file of parameters were trained on test rows of this run: evaluate their own run"
+	case split.Withheld != "":
+		return split.Withheld
+	case !m.ownRows && (copies == leakage.Together || copies == leakage.Apart):
+		return ""
+	}
+	// A program has split the rows, or a version that did not look for copies.
 	found := leakage.Find(m.recorded(m.Data, m.Data.Validation), m.recorded(m.Test, nil))
 	if found.Equal == 0 {
-		return nil
+		return ""
 	}
 	count := fmt.Sprintf("%d of %d", found.Equal, m.Test.N())
 	if found.Sampled {
 		count = "at least " + count
 	}
-	text := count + " test rows are training rows too, so the test NLL and the other metrics look better than they are on new rows: " +
-		"remove repeated rows from the data, or give test rows that the training lacks in data.test_path"
-	return []advice.Finding{advice.Warnf(CodeLeakage, "%s", text)}
+	if m.ownRows {
+		return count + " test rows are training rows too: give test rows that the training lacks"
+	}
+	return count + " test rows are training rows too: train a new run with data.copies: together"
 }
 
 // recorded returns the rows of a set and of a second one, which may be nil, as their file has them, each followed by its context. Missing

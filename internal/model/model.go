@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/terms"
 	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
 	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
 	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
@@ -59,6 +60,9 @@ type Model struct {
 	facts     *Facts // from which the model was built; nil if it was built from the data
 	factsFile func() ([]checkpoint.Tensor, error)
 	rowsNote  string // for rows that agree with the facts of an earlier version; "" if there is nothing to say
+
+	earlierRows *leakage.Record // of the model at which the training began; nil for a cold start
+	otherRows   *leakage.Record // of weights that have replaced the trained ones, see [Model.WithParams]; else nil
 
 	trainedWith *experiment.Config // of the training, if Config has overrides, see With; else nil
 	lengths     Lengths

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -22,6 +23,7 @@ type ModelFile struct {
 	Why       error      // the error for these data
 
 	names      *datasets.About            // of its columns, categories and classes; nil if they are not known
+	rows       *leakage.Record            // that it has seen; nil if they are not known
 	blend      []checkpoint.Tensor        // see [Model.blendTensors]
 	listTails  func() []checkpoint.Tensor // see [Model.listTailsTensors]; nil without a model
 	checkpoint string                     // see [MarkCheckpoint]
@@ -72,7 +74,7 @@ func NewModelFile(cfg *experiment.Config, cut *checkpoint.Cut) (*ModelFile, erro
 
 func (m *Model) ModelFile(params []checkpoint.Tensor) (*ModelFile, error) {
 	c := m.Constants()
-	file := &ModelFile{Model: m.ModelName(), Params: params, Constants: &c, names: namesOf(datasets.AboutOf(m.Data, nil)), blend: m.blendTensors()}
+	file := &ModelFile{Model: m.ModelName(), Params: params, Constants: &c, names: namesOf(datasets.AboutOf(m.Data, nil)), rows: m.recordRows(), blend: m.blendTensors()}
 	file.listTails = func() []checkpoint.Tensor { return m.listTailsTensors(params) }
 	if m.Own {
 		return file, nil
@@ -120,6 +122,13 @@ func (m *ModelFile) write(path string, more []checkpoint.Tensor) error {
 			return err
 		}
 		metadata[columnsKey] = string(text)
+	}
+	if m.rows != nil {
+		text, err := json.Marshal(m.rows)
+		if err != nil {
+			return err
+		}
+		metadata[rowsKey] = string(text)
 	}
 	if m.checkpoint != "" {
 		metadata[checkpointKey] = m.checkpoint

@@ -99,13 +99,13 @@ func (m scalesRecipe) fitMixture() (*models.NormalMixture, error) {
 	if d.Dim > scalefit.MaxDim {
 		return nil, fmt.Errorf("images of %d numbers, want at most %d: use data.resize, or model.kind: unet", d.Dim, scalefit.MaxDim)
 	}
-	n, read := min(d.N(), MaxFittedRows), m.model.stateReader()
-	rows := make([]float64, n*d.Dim)
-	for i := range n {
-		read(rows[i*d.Dim:][:d.Dim], i*d.N()/n)
+	chosen, read := d.Blocks.Spread(d.N(), MaxFittedRows), m.model.stateReader()
+	rows := make([]float64, len(chosen)*d.Dim)
+	for k, i := range chosen {
+		read(rows[k*d.Dim:][:d.Dim], i)
 	}
 	q, err := scalefit.Fit(rows, scalefit.Options{Shape: m.model.SeparableShape(), Noise: m.model.levels.SigmaMin, Sets: *m.model.Config.Model.Components, Seed: m.model.Config.Seed,
-		Blocks: d.Blocks.Evenly(n)})
+		Blocks: d.Blocks.Thinned(chosen)})
 	if err != nil {
 		return nil, err
 	}

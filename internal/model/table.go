@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -229,7 +230,6 @@ type fittedRows struct {
 
 // selectFittedRows returns the rows of some sets, or a sample if there are more than limit. Weighted rows are resampled.
 func (m *Model) selectFittedRows(sets []*datasets.Dataset, limit int) (out fittedRows) {
-	const drawsPerESS = 2 // Further draws would mostly be copies, which weaken the priors of the fit.
 	all := 0
 	for _, d := range sets {
 		all += d.N()
@@ -238,13 +238,7 @@ func (m *Model) selectFittedRows(sets []*datasets.Dataset, limit int) (out fitte
 	row := make([]float64, m.Data.Dim)
 	var blocks []*dependence.Blocks
 	for _, d := range sets {
-		n := min(d.N(), max(1, d.N()*limit/all))
-		indices := fitrows.Evenly(d.N(), n, nil)
-		if ess := fitrows.ESS(d.Weights); ess > 0 {
-			indices = subset.Random(d.N(), d.Weights, min(n, int(drawsPerESS*ess)), m.Config.Seed)
-		} else if m.hasPlainMixture() { // An even step could miss one of several interleaved modes.
-			indices = subset.Random(d.N(), nil, n, m.Config.Seed)
-		}
+		indices := m.chooseFittedRows(d, min(d.N(), max(1, d.N()*limit/all)))
 		blocks = append(blocks, subset.BlocksOf(d, indices))
 		read := subset.Augmented(d)
 		for k, i := range indices {
@@ -255,13 +249,38 @@ func (m *Model) selectFittedRows(sets []*datasets.Dataset, limit int) (out fitte
 			} else if hasGaps {
 				out.gaps = append(out.gaps, nil)
 			}
-			if sets[0].Weights != nil {
-				out.copies = append(out.copies, k > 0 && i == indices[k-1])
+			if sets[0].Weights != nil || sets[0].Blocks.HasCopies() {
+				out.copies = append(out.copies, k > 0 && d.Blocks.Original(i) == d.Blocks.Original(indices[k-1]))
 			}
 		}
 	}
 	out.blocks = dependence.Join(blocks...)
+	if out.blocks.HasCopies() && !out.blocks.IsSeries() && !slices.Contains(out.copies, true) { // These rows are independent.
+		out.blocks, out.copies = nil, nil
+	}
 	return out
+}
+
+// chooseFittedRows returns the indices of at most n rows that represent a set, with copies next to each other.
+func (m *Model) chooseFittedRows(d *datasets.Dataset, n int) []int {
+	const drawsPerESS = 2 // Further draws would mostly be copies, which weaken the priors of the fit.
+	if ess := fitrows.ESS(d.Weights); ess > 0 {
+		if d.Blocks.HasCopies() {
+			ess = min(ess, float64(d.Blocks.CountDistinct()))
+		}
+		return d.Blocks.SortByOriginal(subset.Random(d.N(), d.Weights, min(n, int(drawsPerESS*ess)), m.Config.Seed))
+	}
+	choose := func(total int) []int {
+		if m.hasPlainMixture() { // An even step could miss one of several interleaved modes.
+			return subset.Random(total, nil, n, m.Config.Seed)
+		}
+		return fitrows.Evenly(total, min(n, total), nil)
+	}
+	if !d.Blocks.HasCopies() {
+		return choose(d.N())
+	}
+	reduced := d.Blocks.Reduced()
+	return subsample.Rows(reduced, 1, choose(len(reduced)))
 }
 
 // normalDim is the dimension that decides how many components a table can afford. A discrete column costs little, but a table that has

@@ -46,8 +46,15 @@ func (m tableRecipe) findRules() (*rules.Set, error) {
 	}
 	sets := []*datasets.Dataset{m.model.Data, m.model.Data.Validation}
 	limit := min(maxRuleRows, max(1, subset.MaxBlock/m.model.Data.Dim))
-	stride := (m.model.Data.N() + limit - 1) / limit
-	rows := slices.Collect(m.model.cellRows(set, stride, sets...))
+	stride := (len(distinctRows(m.model.Data)) + limit - 1) / limit
+	var rows [][]float64
+	for _, d := range sets { // Among copies, any column would determine all others.
+		for k, i := range distinctRows(d) {
+			if k%max(1, stride) == 0 {
+				rows = append(rows, m.model.cellRow(set, d, i))
+			}
+		}
+	}
 	for j := range set.Columns {
 		var known []float64
 		for _, row := range rows {
@@ -61,12 +68,12 @@ func (m tableRecipe) findRules() (*rules.Set, error) {
 	}
 	if !slices.Contains(entries, rules.None) {
 		if set = rules.Find(set.Columns, rows); stride > 1 && set.Rules != nil {
-			for row := range m.model.cellRows(set, 1, sets...) {
+			for row := range m.model.cellRows(set, sets...) {
 				set.Confirm(row)
 			}
 		}
 		if m.model.Config.Data.TestPath == "" && !m.model.ownRows {
-			for row := range m.model.cellRows(set, 1, m.model.Test) {
+			for row := range m.model.cellRows(set, m.model.Test) {
 				set.Refute(row)
 			}
 		}
@@ -77,19 +84,35 @@ func (m tableRecipe) findRules() (*rules.Set, error) {
 	return set, nil
 }
 
-// cellRows yields every stride-th row of some data sets, which may be nil, in the units of the file and as a set of rules takes them.
-func (m *Model) cellRows(set *rules.Set, stride int, sets ...*datasets.Dataset) iter.Seq[[]float64] {
+// distinctRows returns the indices of the rows of a set, which may be nil, that are no copies.
+func distinctRows(d *datasets.Dataset) []int {
+	switch {
+	case d == nil:
+		return nil
+	case d.Blocks.HasCopies():
+		return d.Blocks.Distinct()
+	}
+	return subsample.Indices(d.N())
+}
+
+// cellRow returns row i of a data set in the units of the file, and as a set of rules takes it.
+func (m *Model) cellRow(set *rules.Set, d *datasets.Dataset, i int) []float64 {
+	x := make([]float64, d.Dim)
+	d.ReadRow(x, i)
+	m.Unscale(x)
+	var gaps []bool
+	if hasMissing(d, i) {
+		gaps = d.Gaps[i]
+	}
+	return set.Row(x, gaps)
+}
+
+// cellRows yields [Model.cellRow] for all rows of some data sets, which may be nil.
+func (m *Model) cellRows(set *rules.Set, sets ...*datasets.Dataset) iter.Seq[[]float64] {
 	return func(yield func([]float64) bool) {
-		x := make([]float64, m.Data.Dim)
 		for _, d := range sets {
-			for i := 0; d != nil && i < d.N(); i += max(1, stride) {
-				d.ReadRow(x, i)
-				m.Unscale(x)
-				var gaps []bool
-				if hasMissing(d, i) {
-					gaps = d.Gaps[i]
-				}
-				if !yield(set.Row(x, gaps)) {
+			for i := 0; d != nil && i < d.N(); i++ {
+				if !yield(m.cellRow(set, d, i)) {
 					return
 				}
 			}
@@ -104,7 +127,7 @@ func (m *Model) Breaches(d *datasets.Dataset) []int {
 		return nil
 	}
 	counts := make([]int, len(set.Rules))
-	for row := range m.cellRows(set, 1, d) {
+	for row := range m.cellRows(set, d) {
 		for _, i := range set.Broken(row) {
 			counts[i]++
 		}

@@ -1,7 +1,6 @@
 package model
 
 import (
-
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/compute/tails"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"

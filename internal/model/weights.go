@@ -2,9 +2,11 @@ package model
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"path/filepath"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
@@ -21,6 +23,7 @@ type weightsFile struct {
 	added     []checkpoint.Tensor // those around a user's network on noise levels; nil if the file has none
 	constants *Constants          // nil if the file has none
 	names     *datasets.About     // of the columns, categories and classes of its model; nil if they are not known
+	rows      *leakage.Record     // that its model has seen; nil if they are not known
 	notes     []string
 }
 
@@ -78,6 +81,9 @@ func newWeightsFile(path string, tensors []checkpoint.Tensor, metadata map[strin
 	}
 	if w.names, err = namesIn(metadata); err != nil {
 		return nil, fmt.Errorf("params: %s: %w", path, err)
+	}
+	if w.rows, err = parseRecord([]byte(metadata[rowsKey])); err != nil {
+		return nil, fmt.Errorf("params: %s: metadata %s: %w", path, rowsKey, err)
 	}
 	return w, nil
 }
@@ -179,11 +185,18 @@ func FirstWeights(m *Model, params string) (theta []float32, notes []string, err
 
 // WithParams replaces the weights in a checkpoint by those of a file. If the file's model had another base or scaling of the data, it returns
 // a model with these.
-func (m *Model) WithParams(cut *checkpoint.Cut, path string, own Own) (_ *Model, notes []string, err error) {
+func (m *Model) WithParams(cut *checkpoint.Cut, path string, own Own) (with *Model, notes []string, err error) {
 	w, err := m.readAnyWeights(path)
 	if err != nil {
 		return nil, nil, err
 	}
+	defer func() {
+		if err == nil {
+			marked := *with
+			marked.otherRows = cmp.Or(w.rows, &leakage.Record{Unknown: true})
+			with = &marked
+		}
+	}()
 	if notes, err = w.into(cut, m.Network); err != nil {
 		return m, nil, err
 	}

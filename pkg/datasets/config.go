@@ -80,6 +80,9 @@ type Config struct {
 	// BlockRows is the number of neighbouring rows that are held out together; nil or 1 for single rows. With -1, the word auto of
 	// experiments, it follows from their autocorrelation, see [Dataset.Blocks].
 	BlockRows *int `yaml:"block_rows,omitempty" json:",omitempty"` // the hash of the settings of other experiments stays
+	// Copies is together if equal rows are copies of one row, which no split may separate, and apart or "" if they are independent draws. With
+	// auto it is together unless chance explains them.
+	Copies string `yaml:"copies,omitempty" json:",omitempty"` // the hash of the settings of other experiments stays
 	// Repeats names the array that says how often each row occurs among the training rows, after the split.
 	Repeats string `yaml:"repeats,omitempty" json:",omitempty"` // the hash of the settings of other experiments stays
 

@@ -55,26 +55,38 @@ func openConditional(cfg Config, seed uint64, path string, view View) (train, te
 	if cfg.kind().Table {
 		return openContextColumns(cfg, seed, path, view)
 	}
-	if train, test, err = openData(cfg, seed, path, "", view); err != nil {
+	f, err := openFiles(cfg, seed, path, "", view)
+	if err != nil {
 		return nil, nil, err
 	}
-	// The split depends only on the seed, the number of rows and the length of blocks, so both arrays are divided alike.
-	of := Config{Dataset: cfg.Dataset, Path: cfg.Path, Array: cfg.Context[0], Repeats: cfg.Repeats, TestPath: cfg.TestPath, TestFraction: cfg.TestFraction, ValidationFraction: cfg.ValidationFraction}
-	if train.Blocks != nil {
-		of.BlockRows = &train.Blocks.Length
+	of := Config{Dataset: cfg.Dataset, Path: cfg.Path, Array: cfg.Context[0], TestPath: cfg.TestPath}.WithDefaults()
+	asContext := func(err error) error {
+		return fault.Keyf("data.context", "%s", strings.TrimPrefix(err.Error(), "data: "))
 	}
-	x, xTest, err := openData(of.WithDefaults(), seed, path, "", View{Flat: true})
+	contexts, err := openFiles(of, seed, path, "", View{Flat: true})
 	if err != nil {
-		return nil, nil, fault.Keyf("data.context", "%s", strings.TrimPrefix(err.Error(), "data: "))
+		return nil, nil, asContext(err)
 	}
-	all := func(d, test *Dataset) (rows int) {
-		for _, part := range parts(d, test) {
-			rows += part.N()
+	for k, t := range f.inOrderOfUse() {
+		x := contexts.inOrderOfUse()[k]
+		if x.shape[0] != t.shape[0] {
+			return nil, nil, fault.Keyf("data.context", "%s: array %q has %d rows, and the data have %d: want one context for each row", t.path, cfg.Context[0], x.shape[0], t.shape[0])
 		}
-		return rows
+		if t.content.keys != nil {
+			t.setContexts(x)
+		}
 	}
-	if all(x, xTest) != all(train, test) || xTest.N() != test.N() {
-		return nil, nil, fault.Keyf("data.context", "%s: array %q has %d rows, and the data have %d: want one context for each row", path, cfg.Context[0], all(x, xTest), all(train, test))
+	rows, split, err := f.split(cfg, seed, view)
+	if err != nil {
+		return nil, nil, fault.Keyf("data", "%s: %w", path, err)
+	}
+	if train, test, err = f.assemble(cfg, seed, rows, view); err != nil {
+		return nil, nil, err
+	}
+	train.Split = split
+	x, xTest, err := contexts.assemble(of, seed, rows, View{Flat: true})
+	if err != nil {
+		return nil, nil, asContext(err)
 	}
 	for i, d := range parts(train, test) {
 		d.Context = parts(x, xTest)[i]

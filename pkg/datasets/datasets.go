@@ -29,6 +29,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/data/filecells"
+	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
@@ -80,8 +81,10 @@ type Dataset struct {
 	// Gaps marks the numbers that the file lacks, [N][Dim], with nil for a complete row; it is nil if no row has any. In rows for a training
 	// (data.missing: keep), such a number is that of another, random row. See [View.Gaps] for rows to be scored.
 	Gaps [][]bool
-	// Blocks says which rows were kept together under [Config.BlockRows]; nil if the rows count as independent.
+	// Blocks says which rows were kept together under [Config.BlockRows] and [Config.Copies]; nil if the rows count as independent.
 	Blocks *dependence.Blocks
+	// Split says how the training rows of a file were split off; nil for other sets.
+	Split *leakage.Split
 	// Sheet has the cells of a table as they are in the file, if [View.Gaps] asks for them.
 	Sheet *filecells.Sheet
 	// Validation holds the rows that were set aside to judge the training while it runs; nil if none were requested.

@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
+	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
@@ -57,7 +58,7 @@ func WholeFor(cfg Config, seed uint64, baseDir string, view View) (*Dataset, err
 		view.largest = cfg.largest()
 		cfg.TestFraction, cfg.Standardise, cfg.Dequantise, cfg.DequantiseColumns = new(0.0), nil, "", nil
 		cfg.ValidationFraction, cfg.TestPath, cfg.TestLabels = nil, "", ""
-		cfg.BlockRows = nil
+		cfg.BlockRows, cfg.Copies = nil, ""
 		if cfg.StateKind() == "real" {
 			cfg.Divide, cfg.Subtract = nil, nil // but needed for bits, which are made from the divided numbers
 		}
@@ -251,6 +252,9 @@ func Suggest(cfg Config, seed uint64, baseDir string, d *Dataset, about *Descrip
 	}
 	if cfg.BlockRows != nil && *cfg.BlockRows == dependence.Auto {
 		cfg.BlockRows = nil
+	}
+	if cfg.Copies == leakage.Auto {
+		cfg.Copies = ""
 	}
 	if cfg.normalisesWeights(View{}) { // It is the default.
 		cfg.NormaliseWeights = nil

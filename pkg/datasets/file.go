@@ -59,7 +59,12 @@ type table struct {
 	times map[string]timecells.Format // see [Dataset.Times]
 
 	relatives *kinship           // of all rows, if they are split by clusters
-	blocks    *dependence.Blocks // of all rows, if they are split by blocks
+	blocks    *dependence.Blocks // of all rows, if they are split by blocks or have copies
+
+	content   content // zero for rows that are not split
+	contexts  *table  // of the rows, if they are another array; else nil
+	originals []int   // for each row the first one that it is a copy of, or itself; nil without copies
+	shared    []bool  // marks the rows of a held-out file that are copies of rows which the training sees; may be nil
 
 	names []string       // of the rows; nil if they have none
 	unfit map[int]string // rows to be scored that could not be read, and why

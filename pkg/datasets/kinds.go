@@ -129,7 +129,7 @@ func FileParams(what string, own ...Param) []Param {
 		Param{Key: "flatten", Default: false, Want: "true or false", Doc: "make each row a vector; otherwise a row keeps its shape, such as [8, 8]"},
 		Param{Key: "test_fraction", Default: 0.2, Want: "a share in [0, 1)", valid: isShare,
 			Doc: "share of the rows kept for the test set, chosen by counter; 0 keeps none"},
-		validationParam, blockRowsParam, testPathParam, seedParam)
+		validationParam, blockRowsParam, copiesParam, testPathParam, seedParam)
 }
 
 // builtIn are the datasets of this package.

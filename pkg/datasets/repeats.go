@@ -31,7 +31,8 @@ func (f *archive) repeats(name string, rows int, data string) ([]int, error) {
 }
 
 // repeated returns the sets with each row for training and validation as often as the table says. A test row stays one row.
-func (t *table) repeated(s sets) (sets, error) {
+func (f files) repeated(s sets) (sets, error) {
+	t := f.data
 	if t.repeats == nil {
 		return s, nil
 	}
@@ -43,7 +44,10 @@ func (t *table) repeated(s sets) (sets, error) {
 		}
 		return out
 	}
-	if s.train, s.validation = repeat(s.train), repeat(s.validation); s.train == nil {
+	if f.validation == nil {
+		s.validation = repeat(s.validation)
+	}
+	if s.train = repeat(s.train); s.train == nil {
 		return s, errors.New("repeats: 0 for all training rows, want some of at least 1")
 	}
 	return s, nil

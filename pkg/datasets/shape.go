@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
@@ -34,6 +35,8 @@ type View struct {
 	FitAll bool
 	// Indices keeps categories as a byte for each site from a million one-hot numbers on, for callers that read [Dataset.States].
 	Indices bool
+	// Earlier has the rows of the model at which a training begins, of which those that it has learnt from are not held out; nil for a cold start.
+	Earlier *leakage.Record
 
 	plain      bool       // return the numbers as the file has them, without noise
 	scored     bool       // the rows will be scored: keys that select rows for training are ignored

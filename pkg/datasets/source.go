@@ -62,50 +62,39 @@ var held = 8 << 20
 // openData reads, checks, splits and scales the files of cfg, which has its defaults filled in. validation is a file with the rows that
 // judge the training while it runs; "" to use a share of the rows.
 func openData(cfg Config, seed uint64, path, validation string, view View) (train, test *Dataset, err error) {
-	t, err := openTable(cfg, seed, path, view)
+	f, err := openFiles(cfg, seed, path, validation, view)
 	if err != nil {
-		return nil, nil, fault.Keyf("data", "%w", err)
+		return nil, nil, err
 	}
-	var other, judge *table
-	if cfg.TestPath != "" {
-		if other, err = t.openTest(cfg, seed, view); err != nil {
-			return nil, nil, fault.Keyf("data", "test_path: %w", err)
-		}
-	}
-	if validation != "" {
-		from := cfg
-		from.TestPath = validation
-		if judge, err = t.openTest(from, seed, view); err != nil {
-			return nil, nil, fault.Keyf("data", "%w", err)
-		}
-		if other != nil {
-			other.space = t.space // the test rows may have added values
-		}
-	}
-	t.divide(cfg, other, judge)
-	rows, err := t.split(cfg, seed)
-	if err == nil {
-		rows, err = t.repeated(rows)
-	}
+	rows, split, err := f.split(cfg, seed, view)
 	if err != nil {
 		return nil, nil, fault.Keyf("data", "%s: %w", path, err)
 	}
+	if train, test, err = f.assemble(cfg, seed, rows, view); err == nil {
+		train.Split = split
+	}
+	return train, test, err
+}
+
+// assemble returns some sets of the files, scaled.
+func (f files) assemble(cfg Config, seed uint64, rows sets, view View) (train, test *Dataset, err error) {
+	t := f.data
 	augment, err := t.augmentation(cfg, seed)
 	if err != nil {
-		return nil, nil, fault.Keyf("data", "%s: %w", path, err)
+		return nil, nil, fault.Keyf("data", "%s: %w", t.path, err)
 	}
-	train, test = t.part(cfg, rows.train, seed), t.part(cfg, rows.test, seed)
+	testSeed, validationSeed := seed, seed
+	if f.test != nil {
+		testSeed = seed + 1
+	}
+	if f.ofValidation() != t {
+		validationSeed = seed + 2
+	}
+	train, test = t.part(cfg, rows.train, seed), f.ofTest().part(cfg, rows.test, testSeed)
 	train.augment = augment
-	if other != nil {
-		test = other.part(cfg, EveryRow(other.shape[0]).Indices(0), seed+1)
-	}
 	all := []*Dataset{train, test}
-	if judge != nil {
-		train.Validation = judge.part(cfg, EveryRow(judge.shape[0]).Indices(0), seed+2)
-		all = append(all, train.Validation)
-	}
 	if len(rows.validation) > 0 {
-		train.Validation = t.part(cfg, rows.validation, seed)
+		train.Validation = f.ofValidation().part(cfg, rows.validation, validationSeed)
 		all = append(all, train.Validation)
 	}
 	scaling := Affine{}
@@ -132,11 +121,9 @@ func openData(cfg Config, seed uint64, path, validation string, view View) (trai
 			d.hold()
 		}
 	}
-	for _, t := range []*table{t, other, judge} {
-		if t != nil {
-			if err := verify(t.mapped); err != nil {
-				return nil, nil, fault.Keyf("data", "%w", err)
-			}
+	for _, t := range f.inOrderOfUse() {
+		if err := verify(t.mapped); err != nil {
+			return nil, nil, fault.Keyf("data", "%w", err)
 		}
 	}
 	return train, test, nil

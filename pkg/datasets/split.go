@@ -20,9 +20,37 @@ import (
 // sets are the indices of the rows for training, for judging the training while it runs, and for testing the model.
 type sets struct{ train, validation, test []int }
 
-// split assigns rows to the sets at random, or blocks of neighbours, or whole clusters of similar sequences.
-func (t *table) split(cfg Config, seed uint64) (sets, error) {
-	n := t.shape[0]
+// split assigns rows to the sets at random, or blocks of neighbours, or whole clusters of similar sequences. Copies follow their originals.
+// isClean is false if too few rows are left to hold out that the earlier model has not learnt from.
+func (t *table) split(cfg Config, seed uint64, earlier *earlierRows) (_ sets, isClean bool, err error) {
+	distinct := t.distinct()
+	test, validation, err := countHeldOut(cfg, t.shape[0], len(distinct))
+	if err != nil {
+		return sets{}, false, err
+	}
+	var usual sets
+	var unseen func() sets
+	if cfg.Split == "clusters" && test+validation > 0 {
+		if usual, err = t.drawClusters(cfg, seed, test, validation); err != nil {
+			return sets{}, false, err
+		}
+		unseen = func() sets { return earlier.filter(usual).sorted() }
+	} else {
+		order := selectEntries(distinct, rng.New(seed, rng.Split, 0, 0).Perm(len(distinct)))
+		usual = t.complete(cfg, t.draw(order, test, validation))
+		unseen = func() sets { return t.complete(cfg, t.drawUnseen(order, test, validation, earlier)) }
+	}
+	if earlier.allows(usual) {
+		return usual, true, nil
+	}
+	if s := unseen(); s.areEnough(usual) {
+		return s, true, nil
+	}
+	return usual, false, nil
+}
+
+// countHeldOut returns how many different rows are held out, of n rows with so many different ones.
+func countHeldOut(cfg Config, n, distinct int) (test, validation int, err error) {
 	share := func(key string, of *float64) (int, error) {
 		if of == nil || *of == 0 {
 			return 0, nil
@@ -31,40 +59,61 @@ func (t *table) split(cfg Config, seed uint64) (sets, error) {
 		if rows == 0 || rows >= n {
 			return 0, fmt.Errorf("%s: %g leaves a set without rows, as there are %d in all: want 0, or another share", key, *of, n)
 		}
-		return rows, nil
+		return max(1, int(math.Round(*of*float64(distinct)))), nil
 	}
-	test, err := share("test_fraction", cfg.TestFraction)
-	if err != nil {
-		return sets{}, err
+	if test, err = share("test_fraction", cfg.TestFraction); err != nil {
+		return 0, 0, err
 	}
-	validation, err := share("validation_fraction", cfg.ValidationFraction)
-	if err != nil {
-		return sets{}, err
+	if validation, err = share("validation_fraction", cfg.ValidationFraction); err != nil {
+		return 0, 0, err
 	}
-	if test+validation >= n {
-		return sets{}, fmt.Errorf("validation_fraction: %g with test_fraction: %g of %d rows leaves none to train on", *cfg.ValidationFraction, *cfg.TestFraction, n)
+	if test+validation >= distinct {
+		return 0, 0, fmt.Errorf("validation_fraction: %g with test_fraction: %g of %d rows leaves none to train on",
+			*cmp.Or(cfg.ValidationFraction, new(0.0)), *cmp.Or(cfg.TestFraction, new(0.0)), distinct)
 	}
-	if cfg.Split == "clusters" && test+validation > 0 {
-		relatives := relate(t.stored.Bytes, t.space.Sites, cfg.identity())
-		t.relatives = &relatives
-		parts, train := relatives.splitClusters(seed, test, validation)
-		for i, want := range []int{test, validation} {
-			if want > 0 && len(parts[i]) == 0 {
-				return sets{}, errors.New("split: clusters leaves no row for a held-out set, as all sequences are alike: use split: random")
-			}
-		}
-		return sets{train, parts[1], parts[0]}, nil
+	return test, validation, nil
+}
+
+// draw holds out so many of some rows in a random order.
+func (t *table) draw(order []int, test, validation int) sets {
+	if t.blocks.IsSeries() {
+		order = t.blocks.Split(order, test, test+validation)
 	}
-	order := t.blocks.Split(rng.New(seed, rng.Split, 0, 0).Perm(n), test, test+validation)
-	out := sets{order[test+validation:], order[test : test+validation], order[:test]}
-	if t.blocks != nil && t.labels != nil && len(cfg.Context) == 0 { // An array of contexts is split without the labels.
-		out.keepClasses(t.labels)
+	return sets{order[test+validation:], order[test : test+validation], order[:test]}
+}
+
+// complete returns drawn sets with their copies, in the order of the file.
+func (t *table) complete(cfg Config, drawn sets) sets {
+	s := sets{slices.Clone(drawn.train), slices.Clone(drawn.validation), slices.Clone(drawn.test)}
+	if t.labels != nil && (t.originals != nil || t.blocks != nil && len(cfg.Context) == 0) {
+		s.keepClasses(t.labels)
 	}
-	for _, rows := range [][]int{out.train, out.validation, out.test} {
+	return t.addCopies(s).sorted()
+}
+
+// sorted sorts each set in place.
+func (s sets) sorted() sets {
+	for _, rows := range [][]int{s.train, s.validation, s.test} {
 		slices.Sort(rows)
 	}
-	return out, nil
+	return s
 }
+
+// drawClusters holds out about so many sequences in whole clusters.
+func (t *table) drawClusters(cfg Config, seed uint64, test, validation int) (sets, error) {
+	relatives := relate(t.stored.Bytes, t.space.Sites, cfg.identity())
+	t.relatives = &relatives
+	parts, train := relatives.splitClusters(seed, test, validation)
+	for i, want := range []int{test, validation} {
+		if want > 0 && len(parts[i]) == 0 {
+			return sets{}, errors.New("split: clusters leaves no row for a held-out set, as all sequences are alike: use split: random")
+		}
+	}
+	return sets{train, parts[1], parts[0]}, nil
+}
+
+// title returns the name of the table's file.
+func (t *table) title() string { return cmp.Or(t.name, filepath.Base(t.path)) }
 
 // part returns some rows of a table as a dataset, in the order of the file and not yet scaled. noise is the seed of their dequantisation.
 func (t *table) part(cfg Config, rows []int, noise uint64) *Dataset {
@@ -80,7 +129,7 @@ func (t *table) part(cfg Config, rows []int, noise uint64) *Dataset {
 	if t.space.Discrete() {
 		dim = t.space.Dim()
 	}
-	d := &Dataset{Name: cmp.Or(t.name, filepath.Base(t.path)), Dim: dim, Space: t.space, Shape: t.shape[1:], ClassNames: t.classes, Columns: t.columns, ValueNames: t.values, Categories: t.encoded, Times: t.times, Letters: t.letters, Layout: t.layout, Notes: t.notes, unseenNotes: t.unseenNotes, unseen: t.unseen,
+	d := &Dataset{Name: t.title(), Dim: dim, Space: t.space, Shape: t.shape[1:], ClassNames: t.classes, Columns: t.columns, ValueNames: t.values, Categories: t.encoded, Times: t.times, Letters: t.letters, Layout: t.layout, Notes: t.notes, unseenNotes: t.unseenNotes, unseen: t.unseen,
 		source: &source{numbers: &t.array, files: t.files(), rows: rows, noise: seed, noisy: noisy, space: t.space, relatives: t.relatives}, advice: t.advice, numbers: t.numbers, image: t.image, last: t.last, unsure: t.unsure, Sheet: t.sheet, turned: t.inFile != nil}
 	d.Blocks = t.blocks.Part(rows)
 	d.positions = t.positionsOf(rows)
@@ -129,6 +178,9 @@ func openTable(cfg Config, seed uint64, path string, view View) (_ *table, err e
 	if err := t.findGaps(cfg, seed, view); err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
+	if !view.plain && !view.scored {
+		t.identify(cfg)
+	}
 	if size := t.row(); len(cfg.Resize) > 0 {
 		if err := t.resize(cfg); err != nil {
 			return nil, fmt.Errorf("%s: %w", path, err)
@@ -162,8 +214,7 @@ func (t *table) openTest(cfg Config, seed uint64, view View) (*table, error) {
 		cfg.Alphabet = t.letters
 		view.like = &About{Letters: t.letters, Space: t.space, Layout: t.layout}
 	}
-	found := t.labels != nil && cfg.Labels == "" // the column of the classes was detected, not named
-	isName := func(column string) bool { _, err := strconv.Atoi(column); return err != nil }
+	found := t.labels != nil && cfg.Labels == ""                                // the column of the classes was detected, not named
 	if cfg.Columns == nil && !found && slices.ContainsFunc(t.columns, isName) { // columns without names are numbered
 		cfg.Columns = t.columns // detection could choose others if there are few test rows
 	}

@@ -17,22 +17,34 @@ var blockRowsParam = Param{Key: "block_rows", Want: "auto, or a whole number of 
 	Doc: "neighbouring rows that are held out together, for time series and trajectories; 1 holds out single rows. " +
 		"auto, the default of a new run, measures the autocorrelation in the file's order, and the run stores what it has found"}
 
-// divide sets the blocks of the rows, and those of other files of the same data, which may be nil.
-func (t *table) divide(cfg Config, others ...*table) {
+// divide sets the blocks of the rows in all files. Copies do not count as neighbours.
+func (f files) divide(cfg Config) {
 	const minBlocks = 5 // of another file, for its standard errors
-	if cfg.BlockRows == nil || *cfg.BlockRows == 1 {
-		return
+	t := f.data
+	var found dependence.Result
+	length := 0
+	if cfg.BlockRows != nil && *cfg.BlockRows != 1 {
+		rows := t.inOrder()
+		if t.originals != nil {
+			distinct, read := t.distinct(), rows.Read
+			rows.N, rows.Labels = len(distinct), selectEntries(t.labels, distinct)
+			rows.Read = func(out []float64, i int) { read(out, distinct[i]) }
+		}
+		found = dependence.Measure(rows)
+		length = found.Choose(*cfg.BlockRows)
 	}
-	found := dependence.Measure(t.inOrder())
-	length := found.Choose(*cfg.BlockRows)
 	if length == 0 && found.Classes > 0 {
 		t.notes = append(t.notes, found.DescribeClasses())
 	}
-	t.blocks = dependence.Divide(t.shape[0], length, found.Time)
-	for _, other := range others {
-		if other != nil && t.blocks != nil {
-			other.blocks = dependence.Divide(other.shape[0], min(length, other.shape[0]/minBlocks), found.Time)
+	for _, file := range f.inOrderOfUse() {
+		n, own := file.shape[0], length
+		if file.originals != nil {
+			n = len(file.distinct())
 		}
+		if file != t {
+			own = min(length, n/minBlocks)
+		}
+		file.blocks = dependence.Divide(n, own, found.Time).WithCopies(file.originals)
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -40,6 +41,9 @@ const usualBudget = 0.5
 func (c *Config) fillNewData() {
 	if c.dataTakes("block_rows") {
 		fill(c, "data.block_rows", &c.Data.BlockRows, new(dependence.Auto))
+	}
+	if c.dataTakes("copies") {
+		fill(c, "data.copies", &c.Data.Copies, leakage.Auto)
 	}
 	if c.Data.RowWeights != "" && c.dataTakes("normalise_weights") {
 		fill(c, "data.normalise_weights", &c.Data.NormaliseWeights, new(true))

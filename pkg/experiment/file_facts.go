@@ -67,7 +67,7 @@ type dataSize struct {
 	spread           *flat.Spread   // of the rows; nil without probedRows
 	offset           whiten.Offset  // of these too
 	centredBlockRows int            // the data.block_rows of a potential's centred frames, if the file's own would be held out in blocks; else 0
-	effectiveRows    int            // the ESS of weighted rows of real numbers; else 0
+	effectiveRows    int            // the ESS of weighted or copied rows of real numbers; else 0
 
 	needsMaps         bool         // see [channels.Fit]
 	mappedPhotographs *photographs // replaces photographs under these maps
@@ -76,7 +76,7 @@ type dataSize struct {
 // isOfPotential reports whether the rows were centred for a network that ignores translations.
 func (s dataSize) isOfPotential() bool { return s.subspace.Ignored() > 0 }
 
-// countEffectiveRows returns the ESS of weighted rows, and else their number.
+// countEffectiveRows returns the ESS of weighted or copied rows, and else their number.
 func (s dataSize) countEffectiveRows() int { return cmp.Or(s.effectiveRows, s.rows) }
 
 // sizeOf returns the size of the rows of a data section, without the keys that follow from it.
@@ -86,7 +86,7 @@ func (c *Config) sizeOf(data datasets.Config) dataSize {
 	}
 	data.ValidationFraction = nil
 	question, needsRange := data, c.Loss.Kind == shortRun
-	question.BlockRows = nil // A run replaces auto by its result.
+	question.BlockRows, question.Copies = nil, "" // A run replaces auto by its result.
 	size := cached(c, func() dataSize { return c.readSize(data, needsRange, nil) }, question, needsRange, c.Seed, c.hasOwnNetwork())
 	if ofPotential := c.findIgnored(size); ofPotential != nil {
 		size = cached(c, func() dataSize { return c.readSize(data, needsRange, ofPotential) }, question, needsRange, c.Seed, ofPotential.Numbers())
@@ -108,7 +108,7 @@ func (c *Config) readSize(data datasets.Config, needsRange bool, ofPotential *do
 	}
 	centredBlockRows := 0
 	if ofPotential != nil {
-		if d.Blocks != nil && c.facts.ownRows == nil {
+		if d.Blocks.IsSeries() && c.facts.ownRows == nil {
 			centredBlockRows = c.measureCentredBlocks(data, d.Affine, ofPotential)
 		}
 		d = d.Transformed(ofPotential.Wrap)
@@ -136,6 +136,9 @@ func (c *Config) readSize(data datasets.Config, needsRange bool, ofPotential *do
 	size.hasExactSubspace = size.hasExactSubspace || ofPotential != nil
 	if !d.Space.Discrete() {
 		size.effectiveRows = int(math.Round(fitrows.ESS(d.Weights)))
+		if d.Blocks.HasCopies() {
+			size.effectiveRows = min(size.countEffectiveRows(), d.Blocks.CountDistinct())
+		}
 	}
 	if d.Context != nil {
 		size.contextAxes = len(d.Context.Shape)

@@ -12,7 +12,8 @@ from typing import Any
 from . import _folders, _program
 from ._exporter import run_files
 
-_NAMES = "kelvin.columns"  # the key in the metadata with the names of the columns, their categories and the classes
+# The keys in the metadata with the names of the columns, their categories and the classes, and with the record of the trained rows.
+_NAMES = ("kelvin.columns", "kelvin.rows")
 
 
 @contextlib.contextmanager
@@ -40,14 +41,14 @@ def in_use(folder: str, *, named: bool = False, whole: bool = False) -> Iterator
 
 
 def names(folder: str) -> dict[str, str]:
-    """The metadata of a run's model with the names of its data; empty if it has none."""
+    """The metadata of a run's model that identifies its data; empty if it has none."""
     from safetensors import safe_open
 
     path = os.path.join(folder, "model.safetensors")
     if not os.path.exists(path):
         return {}
     with safe_open(path, "numpy") as file:
-        return {key: text for key, text in (file.metadata() or {}).items() if key == _NAMES}
+        return {key: text for key, text in (file.metadata() or {}).items() if key in _NAMES}
 
 
 def read(folder: str) -> dict[str, Any]:

@@ -37,7 +37,7 @@ func (d *DataUpload) Count() error {
 	if cfg.Train.Epochs == 0 && cfg.Train.Batch != experiment.AllRows && cfg.Tempering.Chains != experiment.AllRows {
 		return nil
 	}
-	data, _, err := datasets.Open(cfg.Data, cfg.Seed, cfg.Dir, datasets.View{Flat: true, FitNone: true})
+	data, _, err := model.ReadRows(cfg)
 	if err != nil {
 		return err
 	}
@@ -49,7 +49,7 @@ func (d *DataUpload) Count() error {
 	return nil
 }
 
-// measureBlocks replaces data.block_rows: auto, which replicas of earlier versions do not know. It leaves data that could fill this machine's
+// measureBlocks replaces auto in data.block_rows and data.copies, which replicas of earlier versions do not know. It leaves data that could fill this machine's
 // memory to the replicas, which also report faults of the data.
 func (d *DataUpload) measureBlocks() {
 	const maxBytes = 64 << 20

@@ -22,6 +22,9 @@ type Blocks struct {
 	Of     []int   // [n], the number of each row's block in the file
 	Length int     // rows of the file in a block
 	ESS    float64 // the effective number of rows of the set, before any were left out by [Blocks.Thinned]
+	// Originals has for each row the number of the first one in the file that it is a copy of, [n]; nil if the file has no copies. They are
+	// in the block of that row, and count neither in Length nor in ESS. Length is 1 if the rows depend on each other in no other way.
+	Originals []int
 }
 
 // Divide returns blocks of a length for a file of n rows with an integrated autocorrelation time. It is nil for a length below 2.
@@ -41,7 +44,11 @@ func (b *Blocks) Thinned(rows []int) *Blocks {
 	if b == nil {
 		return nil
 	}
-	return &Blocks{Of: subsample.Rows(b.Of, 1, rows), Length: b.Length, ESS: b.ESS}
+	out := &Blocks{Of: subsample.Rows(b.Of, 1, rows), Length: b.Length, ESS: b.ESS}
+	if b.Originals != nil {
+		out.Originals = subsample.Rows(b.Originals, 1, rows)
+	}
+	return out
 }
 
 // Evenly is [Blocks.Thinned] for the n rows i·N/n.
@@ -60,7 +67,7 @@ func (b *Blocks) Evenly(n int) *Blocks {
 func (b *Blocks) Part(rows []int) *Blocks {
 	part := b.Thinned(rows)
 	if part != nil {
-		part.ESS *= min(1, float64(len(rows))/float64(len(b.Of)))
+		part.ESS *= min(1, float64(part.CountDistinct())/float64(b.CountDistinct()))
 	}
 	return part
 }
@@ -72,6 +79,9 @@ func Join(parts ...*Blocks) *Blocks {
 	}
 	all := &Blocks{}
 	for _, part := range parts {
+		if !slices.ContainsFunc(parts, func(b *Blocks) bool { return !b.HasCopies() }) {
+			all.Originals = append(all.Originals, part.Originals...)
+		}
 		all.Of, all.Length = append(all.Of, part.Of...), part.Length
 		all.ESS += part.ESS
 	}
@@ -90,7 +100,8 @@ func (b *Blocks) Effective(n int) float64 {
 func (b *Blocks) Together(i, k int) bool { return i == k || b != nil && b.Of[i] == b.Of[k] }
 
 // Split rearranges rows in a random order so that those between two ascending cuts are blocks, which are spread evenly over the file. Within
-// such a part the order stays random. A cut may divide one block. Independent rows are returned as they are.
+// such a part the order stays random. A cut may divide one block, but no copies of a row:
+// those behind it give way to other rows of their part. Independent rows are returned as they are.
 func (b *Blocks) Split(rows []int, cuts ...int) []int {
 	if b == nil || len(rows) == 0 {
 		return rows
@@ -100,8 +111,11 @@ func (b *Blocks) Split(rows []int, cuts ...int) []int {
 	key := func(row int) uint64 { return uint64(b.Of[row]+rows[0]) * goldenRatio }
 	places := subsample.Indices(len(rows))
 	slices.SortFunc(places, func(i, k int) int {
-		return cmp.Or(cmp.Compare(key(rows[i]), key(rows[k])), cmp.Compare(rows[i], rows[k]))
+		return cmp.Or(cmp.Compare(key(rows[i]), key(rows[k])), cmp.Compare(b.Original(rows[i]), b.Original(rows[k])), cmp.Compare(rows[i], rows[k]))
 	})
+	if b.HasCopies() {
+		closeCuts(places, cuts, func(place int) int { return b.Originals[rows[place]] })
+	}
 	from := 0
 	for _, to := range append(slices.Clip(cuts), len(rows)) {
 		slices.Sort(places[from:to])
@@ -173,7 +187,7 @@ func (b *Blocks) Remeasured(rows Rows) *Blocks {
 	if minTimesInBlock*time > float64(b.Length) {
 		return b
 	}
-	return &Blocks{Of: b.Of, Length: b.Length, ESS: max(b.ESS, float64(rows.N)/time)}
+	return &Blocks{Of: b.Of, Length: b.Length, ESS: max(b.ESS, float64(rows.N)/time), Originals: b.Originals}
 }
 
 // String has the whole content, for the keys of cached fits.

@@ -1,4 +1,4 @@
-// Package leakage finds test rows that are copies of training rows.
+// Package leakage finds copies among rows, and remembers the rows that a model was trained on, so that held-out rows are never trained ones.
 //
 //	if found := leakage.Find(train, test); found.Equal > 0 {
 //		fmt.Println(found.Equal, "test rows are training rows too")
@@ -15,6 +15,13 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+)
+
+// The values of data.copies. A stored experiment without the key splits like Apart, but does not vouch for its test rows.
+const (
+	Auto     = "auto"
+	Together = "together"
+	Apart    = "apart"
 )
 
 // Rows are N rows of Dim numbers. Read writes one, with NaN for a missing number.
@@ -62,25 +69,47 @@ func Find(train, test Rows) Result {
 	if equal == nil {
 		return result
 	}
-	others := train.kept(distinct, maxKeptNumbers/min(train.Dim, maxColumns))
-	columns := describe(others)
-	repeats := min(train.N, limit) / len(distinct)
-	isDiscrete := !slices.ContainsFunc(columns, func(c column) bool { return c.values > maxDiscreteValues })
-	if len(distinct) < maxPatterns && repeats >= minPatternRepeats || isDiscrete && repeats >= minDiscreteRepeats {
-		return result
+	c := newChance(train, distinct)
+	if !c.arePatterns(len(distinct), min(train.N, limit)/len(distinct)) && c.rejects(test, equal, min(test.N, limit), train.N) {
+		result.Equal = len(equal)
 	}
+	return result
+}
+
+// chance judges whether independent draws would repeat rows.
+type chance struct {
+	others     [][]float64 // different rows
+	columns    []column
+	isDiscrete bool
+}
+
+func newChance(rows Rows, distinct []int) chance {
+	c := chance{others: rows.kept(distinct, maxKeptNumbers/min(rows.Dim, maxColumns))}
+	c.columns = describe(c.others)
+	c.isDiscrete = !slices.ContainsFunc(c.columns, func(c column) bool { return c.values > maxDiscreteValues })
+	return c
+}
+
+// arePatterns reports whether so many different rows, which each occur so often on average, are the patterns of which the data consist.
+func (c chance) arePatterns(distinct, repeats int) bool {
+	return distinct < maxPatterns && repeats >= minPatternRepeats || c.isDiscrete && repeats >= minDiscreteRepeats
+}
+
+// rejects reports whether chance fails to explain that the rows with the indices equal, out of so many candidates, each equal one of so
+// many draws.
+func (c chance) rejects(rows Rows, equal []int, candidates, draws int) bool {
 	var chances []float64
-	for _, row := range test.kept(equal, maxJudgedRows) {
-		chances = append(chances, float64(train.N)*math.Exp(-isolation(row, others, columns)))
+	for _, row := range rows.kept(equal, maxJudgedRows) {
+		chances = append(chances, float64(draws)*math.Exp(-isolation(row, c.others, c.columns)))
 	}
 	slices.Sort(chances)
 	for k, chance := range chances {
 		rank := float64(k+1) * float64(len(equal)) / float64(len(chances))
-		if chance <= falseDiscoveryRate*rank/float64(min(test.N, limit)) {
-			result.Equal = len(equal)
+		if chance <= falseDiscoveryRate*rank/float64(candidates) {
+			return true
 		}
 	}
-	return result
+	return false
 }
 
 // each visits at most limit evenly spaced rows.

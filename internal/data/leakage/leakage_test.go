@@ -3,6 +3,7 @@ package leakage
 import (
 	"math"
 	"math/rand/v2"
+	"slices"
 	"testing"
 )
 
@@ -73,6 +74,9 @@ func TestChanceRaisesNoAlarm(t *testing.T) {
 			if found := Find(rowsOf(drawn(r, n, one)), rowsOf(drawn(r, n/4, one))); found.Equal > 0 {
 				t.Errorf("%s, %d rows: %d test rows count as copies, want none", name, n, found.Equal)
 			}
+			if hasCopies(drawn(r, n, one)) {
+				t.Errorf("%s, %d rows: equal rows count as copies", name, n)
+			}
 		}
 	}
 }
@@ -97,5 +101,35 @@ func TestCopiesAreCounted(t *testing.T) {
 		if found := Find(rowsOf(train), rowsOf(test)); found != (Result{Equal: tc.copies}) {
 			t.Errorf("%s: %+v, want %d", tc.name, found, tc.copies)
 		}
+		if !hasCopies(slices.Concat(train, test)) {
+			t.Errorf("%s: no copies among all rows", tc.name)
+		}
+	}
+}
+
+func hasCopies(rows [][]float64) bool {
+	keys := make([]uint64, len(rows))
+	for i, row := range rows {
+		for _, v := range row {
+			keys[i] = uint64(Key(keys[i]).With(Number(v)))
+		}
+	}
+	originals := Originals(rowsOf(rows), keys)
+	return originals != nil && AreCopies(rowsOf(rows), originals)
+}
+
+// Chance could repeat each of these rows, but not all equally often.
+func TestRoundedRowsThatAllOccurTwiceAreCopies(t *testing.T) {
+	rows := drawn(rand.New(rand.NewPCG(1, 2)), 500, independent(2, func(r *rand.Rand) float64 { return math.Round(100*r.NormFloat64()) / 100 }))
+	if !hasCopies(slices.Repeat(rows, 2)) {
+		t.Error("no copies")
+	}
+}
+
+// Stored runs and files of weights depend on the keys. The first value is the first output of SplitMix64 for the seed 0, and the second
+// the offset basis of FNV-1a.
+func TestKeysStay(t *testing.T) {
+	if Key(0).With(Number(math.Copysign(0, -1))) != 0xE220A8397B1DCDAF || Word("") != 0xCBF29CE484222325 || Number(0.1) != Number(float64(float32(0.1))) {
+		t.Error("the keys have changed")
 	}
 }

@@ -134,13 +134,22 @@ func (p pairs) n() int { return len(p.y) / p.dim }
 
 // read returns at most limit evenly spaced rows.
 func read(d *datasets.Dataset, limit int) pairs {
-	n := min(d.N(), limit)
-	p := pairs{d.Dim, d.Context.Dim, make([]float64, n*d.Dim), make([]float64, n*d.Context.Dim), d.Blocks.Evenly(n)}
-	for i := range n {
-		d.ReadRow(p.y[i*p.dim:][:p.dim], i*d.N()/n)
-		d.Context.ReadRow(p.x[i*p.width:][:p.width], i*d.N()/n)
+	rows := d.Blocks.Spread(d.N(), limit)
+	n := len(rows)
+	p := pairs{d.Dim, d.Context.Dim, make([]float64, n*d.Dim), make([]float64, n*d.Context.Dim), d.Blocks.Thinned(rows)}
+	for k, i := range rows {
+		d.ReadRow(p.y[k*p.dim:][:p.dim], i)
+		d.Context.ReadRow(p.x[k*p.width:][:p.width], i)
 	}
 	return p
+}
+
+// distinct returns the rows y without their copies.
+func (p pairs) distinct() []float64 {
+	if !p.blocks.HasCopies() {
+		return p.y
+	}
+	return p.take(p.blocks.Distinct()).y
 }
 
 // split holds some of the rows out.

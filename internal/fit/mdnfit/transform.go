@@ -42,7 +42,7 @@ func ChooseTransform(data *datasets.Dataset, o TransformOptions) (*columns.Trans
 	}
 	c := chooser{fitted: fitted, held: held, options: o.Options}
 	for j := range data.Dim {
-		c.values = append(c.values, slices.Sorted(slices.Values(subsample.Column(slices.Concat(fitted.y, held.y), data.Dim, j))))
+		c.values = append(c.values, slices.Sorted(slices.Values(subsample.Column(slices.Concat(fitted.distinct(), held.distinct()), data.Dim, j))))
 		c.numbers = append(c.numbers, o.number(j, c.values[j]))
 	}
 	best := c.transform(columns.Linear, true)

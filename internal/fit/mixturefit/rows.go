@@ -114,11 +114,15 @@ func (t *Rows) Split(n int) (out []Parts) {
 			from, to = first, end
 		}
 		held := t.options.Blocks.Split(rows, from, to)[from:to]
-		isHeld := make([]bool, len(t.Values)/t.Dim)
+		isHeld := map[int]bool{}
 		for _, i := range held {
-			isHeld[i] = true
+			isHeld[t.options.Blocks.Original(i)] = true
 		}
-		out = append(out, Parts{held, slices.DeleteFunc(slices.Clone(rows), func(i int) bool { return isHeld[i] })})
+		rest := slices.DeleteFunc(slices.Clone(rows), func(i int) bool { return isHeld[t.options.Blocks.Original(i)] })
+		if len(rest) == 0 { // All are copies of one row.
+			rest = held
+		}
+		out = append(out, Parts{held, rest})
 	}
 	return out
 }

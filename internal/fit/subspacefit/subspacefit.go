@@ -13,10 +13,11 @@ func Find(d *datasets.Dataset) domain.Found {
 	if d.Dim < 1 || d.Dim > domain.MaxSubspaceDim || len(d.Categories) > 0 {
 		return domain.Found{}
 	}
-	n := min(d.N(), maxNumbers/d.Dim)
-	rows := make([]float64, 0, n*d.Dim)
-	for k := range n {
-		if i := k * d.N() / n; d.Weights == nil || d.Weights[i] > 0 {
+	chosen := d.Blocks.Spread(d.N(), maxNumbers/d.Dim)
+	rows := make([]float64, 0, len(chosen)*d.Dim)
+	for k, i := range chosen {
+		isCopy := k > 0 && d.Blocks.Original(i) == d.Blocks.Original(chosen[k-1]) // Few rows span a subspace, however often they occur.
+		if !isCopy && (d.Weights == nil || d.Weights[i] > 0) {
 			rows = append(rows, d.Row(i)...)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 )
@@ -110,7 +111,7 @@ func BlocksOf(d *datasets.Dataset, indices []int) *dependence.Blocks {
 	return blocks
 }
 
-// Independent is [Reader] for a test that needs independent rows. It thins dependent and weighted ones to their effective number.
+// Independent is [Reader] for a test that needs independent rows. It thins dependent, copied and weighted ones to their effective number.
 func Independent(d *datasets.Dataset, seed uint64) diagnostics.Rows {
 	const minRows = 4
 	n := d.N()
@@ -124,6 +125,10 @@ func Independent(d *datasets.Dataset, seed uint64) diagnostics.Rows {
 		return Reader(d, seed)
 	}
 	of := Random(d.N(), d.Weights, max(minRows, n), seed)
+	if d.Weights == nil && d.Blocks.HasCopies() {
+		distinct := d.Blocks.Distinct()
+		of = subsample.Rows(distinct, 1, Random(len(distinct), nil, max(minRows, n), seed))
+	}
 	return diagnostics.Rows{N: len(of), Dim: d.Dim, Read: func(out []float64, i int) { d.ReadRow(out, of[i]) }}
 }
 

@@ -1,0 +1,55 @@
+package model
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+
+	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+)
+
+// This file passes on which rows a model has learnt from, so that a warm start holds none of them out.
+
+// rowsKey, in the metadata of a file with weights, has the [leakage.Record] of its model as JSON.
+const rowsKey = constantsPrefix + "rows"
+
+// parseRecord reads a record; nil for an empty text.
+func parseRecord(text []byte) (*leakage.Record, error) {
+	if len(text) == 0 {
+		return nil, nil
+	}
+	record := &leakage.Record{}
+	if err := json.Unmarshal(text, record); err != nil {
+		return nil, fmt.Errorf("the record of the trained rows: %w", err)
+	}
+	return record, nil
+}
+
+// findEarlierRows returns the record of the file with the first weights; nil for a cold start, and for data that are not split. params is as
+// for [BuildWarm].
+func findEarlierRows(cfg *experiment.Config, params string) *leakage.Record {
+	if params == "" && cfg.Train.Params == "" || cfg.Data.Path == "" {
+		return nil
+	}
+	return cmp.Or(earlierWeights(cfg, params).rows, &leakage.Record{Unknown: true})
+}
+
+// recordRows returns the record of the model's training; nil if its rows are not at hand. Checkpoints lack it, so a model that was built
+// without its rows reads them.
+func (m *Model) recordRows() *leakage.Record {
+	if m.Config.Data.Path == "" && !m.ownRows && m.TrainedOn() == "" { // toy data
+		return &leakage.Record{}
+	}
+	with := m
+	if m.Data.N() == 0 && m.Missing == nil && m.facts != nil {
+		with = &Model{facts: m.facts}
+		if with.read(m.Config, Own{}, &m.facts.Constants, true) != nil {
+			return nil
+		}
+	}
+	if with.Data.Split == nil || with.Changed != "" || m.ownRows || m.otherRows != nil {
+		return m.otherRows
+	}
+	return with.Data.Split.Record()
+}

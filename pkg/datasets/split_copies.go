@@ -1,0 +1,113 @@
+package datasets
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+)
+
+// This file keeps the copies of a row together in a split.
+
+var copiesParam = Param{Key: "copies", Want: "auto, together or apart",
+	valid: func(v reflect.Value) bool {
+		return slices.Contains([]string{leakage.Auto, leakage.Together, leakage.Apart}, v.String())
+	},
+	Doc: "together: equal rows are copies, which are held out together, count once in errors, and leave a file of test rows if they are trained on. " +
+		"apart: they are independent draws. auto, the default of a new run, takes together unless chance explains them, and the run stores that"}
+
+// findCopies sets the originals of the rows in all files, and marks the rows that an earlier file has too. It reports whether there are any.
+func (f files) findCopies(cfg Config) bool {
+	if cfg.Copies != leakage.Auto && cfg.Copies != leakage.Together {
+		return false
+	}
+	all := f.inOrderOfUse()
+	var keys []uint64
+	for _, t := range all {
+		keys = append(keys, t.content.keys()...)
+	}
+	rows := withoutNoise(all)
+	originals := leakage.Originals(rows, keys)
+	if originals == nil || cfg.Copies == leakage.Auto && !leakage.AreCopies(rows, originals) {
+		return false
+	}
+	from := 0
+	for _, t := range all {
+		t.setOriginals(originals[from:][:t.shape[0]], from, cfg.Split == "clusters")
+		from += t.shape[0]
+	}
+	if t := f.data; t.originals != nil {
+		t.notes = append(t.notes, fmt.Sprintf("%d of %d rows are copies of others: they are held out together, and count once in errors (data.copies)",
+			t.shape[0]-len(t.distinct()), t.shape[0]))
+	}
+	return true
+}
+
+// setOriginals takes the originals of the table's rows among those of several files, where its first has the index from. Clusters of
+// sequences keep their copies together anyway.
+func (t *table) setOriginals(among []int, from int, inClusters bool) {
+	t.shared = make([]bool, len(among))
+	own, hasCopies := subsample.Indices(len(among)), false
+	for i, first := range among {
+		if t.shared[i] = first < from; !t.shared[i] {
+			own[i], hasCopies = first-from, hasCopies || first-from != i
+		}
+	}
+	if hasCopies && !inClusters {
+		t.originals = own
+	}
+}
+
+// distinct returns the rows that are no copies.
+func (t *table) distinct() []int {
+	rows := subsample.Indices(t.shape[0])
+	return slices.DeleteFunc(rows, func(i int) bool { return t.originals != nil && t.originals[i] != i })
+}
+
+// addCopies returns the sets with the copies of their rows. A row whose copies are a large share of the file is trained on, since it would
+// decide every figure of a held-out set.
+func (t *table) addCopies(s sets) sets {
+	const minCopies, maxShare = 10, 20
+	if t.originals == nil {
+		return s
+	}
+	counts := make([]int, len(t.originals))
+	for _, first := range t.originals {
+		counts[first]++
+	}
+	isFrequent := func(i int) bool { return counts[i] >= minCopies && counts[i]*maxShare > len(counts) }
+	var out sets
+	to := slices.Repeat([]*[]int{&out.train}, len(counts))
+	for part, rows := range map[*[]int][]int{&out.validation: s.validation, &out.test: s.test} {
+		hasOthers := slices.ContainsFunc(rows, func(i int) bool { return !isFrequent(i) })
+		for _, i := range rows {
+			if !hasOthers || !isFrequent(i) {
+				to[i] = part
+			}
+		}
+	}
+	for i, first := range t.originals {
+		*to[first] = append(*to[first], i)
+	}
+	return out
+}
+
+// heldOutRows returns the rows of a file of held-out rows that no training has seen, and whether there are any. Otherwise it returns all.
+// earlier may be nil.
+func (f files) heldOutRows(t *table, use leakage.Use, earlier *earlierRows) (rows []int, ok bool) {
+	n := t.shape[0]
+	rows = slices.DeleteFunc(subsample.Indices(n), func(i int) bool { return t.shared != nil && t.shared[i] })
+	why := "they are copies of rows that are trained on (data.copies)"
+	if allowed := earlier.filterFile(t, use, rows); len(allowed) < len(rows) {
+		rows, why = allowed, "this model or the one at which it begins may have been trained on them"
+	}
+	if len(rows) == 0 {
+		return subsample.Indices(n), false
+	}
+	if len(rows) < n {
+		f.data.notes = append(f.data.notes, fmt.Sprintf("%d of the %d rows of %s are left out: %s", n-len(rows), n, t.title(), why))
+	}
+	return rows, true
+}
