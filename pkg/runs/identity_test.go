@@ -67,7 +67,7 @@ func TestAResumedRunNamesHowTheDataDiffer(t *testing.T) {
 	for _, tc := range []struct{ name, table, want string }{
 		{"the same file", table, ""},
 		{"shuffled rows", strings.Join(shuffled, ""), ""},
-		{"another number", strings.Replace(table, "40.00000", "41.5", 1), "1 of 60 rows are new, such as row 1;"},
+		{"another number", strings.Replace(table, "40.00000", "41.5", 1), "1 of 60 rows are new, such as row 1; give the data"},
 		{"fewer rows", strings.Join(lines[:51], ""), "10 of 60 rows are missing"},
 		{"another label", strings.Replace(table, "cat", "dog", 2), "2 of 60 rows have another label"},
 		{"a renamed class", strings.ReplaceAll(table, "cat", "cow"), "other classes (new: cow; missing: cat)"},
@@ -81,14 +81,15 @@ func TestAResumedRunNamesHowTheDataDiffer(t *testing.T) {
 		write(t, filepath.Join(dir, "t.csv"), tc.table)
 		var said strings.Builder
 		summary, err := Train(t.Context(), fileExperiment(t, dir, data, gaussianRun), Options{Out: run, StartOrResume: true, Progress: &said})
-		if err != nil {
-			t.Fatalf("%s: %v", tc.name, err)
-		}
 		got := warningsOf(said.String(), "resume:")
-		if !strings.Contains(got, tc.want) || (got == "") != (tc.want == "") {
-			t.Errorf("%s: said %q, want %q", tc.name, got, tc.want)
+		if err != nil {
+			got = err.Error()
 		}
-		if found := slices.ContainsFunc(summary.Evaluation.DataFindings, func(f evaluation.Trouble) bool { return f.Key == codeOtherData }); found != (got != "") {
+		isWarning := tc.name == "reordered columns"
+		if !strings.Contains(got, tc.want) || (got == "") != (tc.want == "") || (err == nil) != (tc.want == "" || isWarning) {
+			t.Fatalf("%s: %v, and said %q, want %q", tc.name, err, got, tc.want)
+		}
+		if err == nil && slices.ContainsFunc(summary.Evaluation.DataFindings, func(f evaluation.Trouble) bool { return f.Key == codeColumnOrder }) != isWarning {
 			t.Errorf("%s: findings %v, want the warning among them", tc.name, summary.Evaluation.DataFindings)
 		}
 	}
@@ -112,7 +113,7 @@ func TestAResumedRunFindsItsColumnsByName(t *testing.T) {
 	}
 	write(t, filepath.Join(dir, "t.csv"), customers(usualPlans, "plan", "income", "age"))
 	got, err := Train(t.Context(), longer, Options{Out: run, Resume: true})
-	if err != nil || got.Digest != want.Digest || !slices.Contains(got.Evaluation.AdviceCodes, codeOtherData) {
+	if err != nil || got.Digest != want.Digest || !slices.Contains(got.Evaluation.AdviceCodes, codeColumnOrder) {
 		t.Errorf("%+v, %v, want the digest %s and a warning", got, err, want.Digest)
 	}
 }
@@ -278,10 +279,16 @@ func TestTestRowsThatAreTrainingRowsAreReported(t *testing.T) {
 	write(t, filepath.Join(dir, "twice.csv"), table+rows)
 	for keys, want := range map[string]string{
 		"path: once.csv":                      "",
-		"path: twice.csv":                     " of 24 test rows are training rows too",
-		"path: once.csv, test_path: once.csv": "60 of 60 test rows are training rows too",
+		"path: twice.csv":                     "",
+		"path: twice.csv, copies: apart":      "",
+		"path: twice.csv, seed: 0":            " of 24 test rows are training rows too",
+		"path: once.csv, test_path: once.csv": "all test rows are training rows too",
 	} {
-		m, err := model.Build(fileExperiment(t, dir, "{dataset: csv, categories: [plan], standardise: true, "+keys+"}", gaussianRun), nil, nil)
+		cfg := fileExperiment(t, dir, "{dataset: csv, categories: [plan], standardise: true, "+keys+"}", gaussianRun)
+		if cfg.Data.Seed != nil { // as a run of an earlier version
+			cfg.Data.Copies = ""
+		}
+		m, err := model.Build(cfg, nil, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -17,11 +17,8 @@ import (
 
 // A run continues with its own copies of the data and of a network from Python. This file compares them with what the caller has given.
 
-// The codes of the warnings about a resumed run.
-const (
-	codeOtherData    = "other_data"
-	codeOtherNetwork = "other_network"
-)
+// codeColumnOrder is the code of the warning about a resumed run whose columns have moved.
+const codeColumnOrder = "column_order"
 
 // replaced has the caller's experiment as it was before the run's own files took the place of its files. A field is nil if none did.
 type replaced struct {
@@ -29,34 +26,33 @@ type replaced struct {
 	order         bool // of data.columns or data.context
 }
 
-// checkIdentity returns warnings about the caller's data and exports that are not the run's, and an error for another network.
+// checkIdentity returns an error if the caller's data or exports are not the run's, and a warning if the columns have another order.
 func (r *run) checkIdentity(ctx context.Context) (warnings []runlog.Note, err error) {
-	warn := func(code, format string, args ...any) {
-		warnings = append(warnings, runlog.Note{Code: code, Text: fmt.Sprintf(format, args...), Warning: true})
-	}
-	own := r.parts.Config
+	own, newRun := r.parts.Config, otherFolder.Say("another {} for a new run")
 	var found model.DataDifference
 	if given := r.replaced.data; given != nil && r.opts.Data == nil && !isGone(given) {
 		if found, err = model.CompareData(own, given); err != nil {
 			found.Text = "the run's own could not be compared with them: " + err.Error()
 		}
 	}
-	switch {
-	case found.Text != "" && !found.OnlyOrder:
-		warn(codeOtherData, "resume: the data are not those of the run in %s: %s; it continues with the data that it began with, and ignores these; to train on them, use another --out",
-			r.folder.dir, found.Text)
-	case found.OnlyOrder || r.replaced.order || model.IsReordered((*model.Model)(r.parts)):
-		warn(codeOtherData, "resume: the columns of the data are in another order than in the run in %s; they are matched by name, and arrays of the model keep the run's order", r.folder.dir)
+	if found.Text != "" && !found.OnlyOrder {
+		return nil, advice.Fail(fmt.Errorf("resume: the data are not those of the run in %s: %s; give the data that it began with", r.folder.dir, found.Text), ", or use ", newRun)
+	}
+	if found.OnlyOrder || r.replaced.order || model.IsReordered((*model.Model)(r.parts)) {
+		text := fmt.Sprintf("resume: the columns of the data are in another order than in the run in %s; they are matched by name, and arrays of the model keep the run's order", r.folder.dir)
+		warnings = []runlog.Note{{Code: codeColumnOrder, Text: text, Warning: true}}
 	}
 	if r.replaced.exports == nil {
 		return warnings, nil
 	}
 	differences, err := model.CompareExports(ctx, own, r.replaced.exports, r.parts.Data)
 	if errors.Is(err, model.ErrOtherNetwork) {
-		return nil, advice.Fail(fmt.Errorf("resume: the experiment is not the run's: model.path has %w; use the network of %s", err, r.folder.path(evaluation.ExperimentFile)), ", or ", otherFolder.Say("another {} for a new run"))
+		return nil, advice.Fail(fmt.Errorf("resume: the experiment is not the run's: model.path has %w; use the network of %s", err, r.folder.path(evaluation.ExperimentFile)), ", or ", newRun)
 	}
-	for _, d := range differences {
-		warn(codeOtherNetwork, "resume: the run in %s continues with %s that it began with, not with yours: %s; if you have changed it, use another --out", r.folder.dir, d.Part, d.How)
+	if err == nil && len(differences) > 0 {
+		d, command := differences[0], runlog.CommandLine("coordinator", "resume", r.folder.dir)
+		return nil, advice.Fail(fmt.Errorf("resume: the run in %s began with %s in another form: %s; give the one that it began with, or continue that with `%s`",
+			r.folder.dir, d.Part, d.How, command), ", or use ", newRun)
 	}
 	return warnings, err
 }

@@ -54,8 +54,8 @@ def submit(
     It takes the arguments of `kelvin.train`. These differ:
 
     out: the folder into which `wait` downloads the run, new or empty; by default runs/NAME.
-    resume: if the cluster has a job of this name, return it, and continue it if it is paused, failed or cancelled. It keeps the data,
-        the network and the settings with which it began, and a KelvinWarning names those that differ. If the name is made of out, and
+    resume: if the cluster has a job of this name, return it, and continue it if it is paused, failed or cancelled. Other data or
+        another network are a ValueError. It keeps its settings, and a KelvinWarning names those that differ. If the name is made of out, and
         belongs to a different training with another out, a new job is submitted under a longer name.
     replicas: the most that the job takes, which chooses its shards as in `kelvin.train`; by default one for each shard.
     callback: gets the metrics while you `wait`, and the training does not wait for it. If it returns True or raises StopIteration, the job
@@ -157,8 +157,12 @@ def _is_of_another_folder(job: Job, mark: str, folder: str, differences: dict[st
 
 
 def _resumed(job: Job, connection: Connection, differences: dict[str, Any], steps: int | None, time_limit: float | None) -> Job:
-    """Continues a job, and warns of what it does not take from this call."""
+    """Continues a job, unless this call has other data or another network, and warns of the settings that it does not take."""
     status, name = job.status, job.name
+    if differences["data"] or differences["network"]:
+        raise ValueError(
+            f"resume: job {name} is another training: {_describe(differences)}; give another name, or use kelvin.attach({name!r})"
+        )
     is_shortened = "\n  cooldown:" in status.details.get("yaml", "")  # by train.max_time
     if steps is not None and steps != status.steps and not is_shortened:
         raise ValueError(

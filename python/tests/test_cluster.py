@@ -176,8 +176,8 @@ def test_resume_returns_no_job_of_other_data_in_silence(cluster):
     for rows, out, earlier in [(X, "first/same", first), (X[::-1], "moved/same", first), (X + 50, "second/same", second)]:
         job, said = submit(rows, out)
         assert (job.name, said) == (earlier.name, "")
-    job, said = submit(X[:300], "first/same")
-    assert job.name == "same" and "keeps what it began with" in said and "100 of 400 rows are missing" in said
+    with pytest.raises(ValueError, match="job same is another training.*100 of 400 rows are missing"):
+        submit(X[:300], "first/same")
     job, said = submit(X, "third/same", seed=5)
     assert job.name not in (first.name, second.name) and "seed is 5" in said
 
@@ -193,4 +193,5 @@ def test_resume_compares_the_network_of_a_job(cluster):
         return " ".join(str(w.message) for w in caught)
 
     assert submit(0, jnp.tanh) == submit(1, jnp.tanh) == ""
-    assert "the network differs" in submit(0, jnp.cos)
+    with pytest.raises(ValueError, match="the network differs"):
+        submit(0, jnp.cos)

@@ -184,7 +184,7 @@ def test_a_run_resumes_with_another_export_of_its_model_but_not_with_another_mod
     run = kelvin.train(x, Elementwise(lambda x: -(-x).tanh()), steps=4, resume=True, **settings)
     assert run.metrics["step"][-1] == 4
     assert not run.evaluation.get("verdict", "").startswith(DIFFERS)
-    with pytest.warns(kelvin.KelvinWarning, match="continues with the model that it began with, not with yours"):
+    with pytest.raises(kelvin.KelvinError, match="began with the model in another form"):
         kelvin.train(x, Elementwise(lambda x: 1.02 * x.tanh()), steps=5, resume=True, **settings)
     with pytest.raises(kelvin.KelvinError, match="the experiment is not the run's"):
         kelvin.train(x, Elementwise(torch.cos), steps=6, resume=True, **settings)

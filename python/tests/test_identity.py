@@ -51,19 +51,19 @@ def test_threads_share_a_run():
             np.testing.assert_array_equal(list(pool.map(shared.energy, X[:40, None])), want)
 
 
-def test_resuming_with_other_rows_labels_or_contexts_is_a_warning():
+def test_resuming_with_other_rows_labels_or_contexts_is_refused():
     keys = {"out": "rows", "resume": True, "model": SMALL}
     train(X, labels=LABELS, **keys)
     with without_warnings("resume:"):
         train(X[::-1].astype("float64"), labels=LABELS[::-1], steps=3, **keys)
-    with pytest.warns(kelvin.KelvinWarning, match="200 of 200 rows are new.* continues with the data that it began with") as caught:
+    with pytest.raises(kelvin.KelvinError, match="200 of 200 rows are new.* another out"):
         train(X + 50, labels=LABELS, steps=4, **keys)
-    assert sum("200 of 200" in str(w.message) for w in caught) == 1
-    with pytest.warns(kelvin.KelvinWarning, match="200 of 200 rows have another label"):
+    assert kelvin.open("rows").metrics["step"][-1] == 3
+    with pytest.raises(kelvin.KelvinError, match="200 of 200 rows have another label"):
         train(X, labels=1 - LABELS, steps=4, **keys)
     keys = {"out": "contexts", "resume": True, "model": SMALL, "tempering": {"rungs": 2}}
     train(X[:, :1], context=X[:, 1:], **keys)
-    with pytest.warns(kelvin.KelvinWarning, match="200 of 200 rows have another context"):
+    with pytest.raises(kelvin.KelvinError, match="200 of 200 rows have another context"):
         train(X[:, :1], context=X[:, :0:-1], **keys)
 
 
@@ -94,7 +94,7 @@ def test_a_field_with_labels_resumes_with_new_weights_and_not_with_new_code():
     run = train(X, field(0), **keys)
     with without_warnings("resume:"):
         train(X, field(1), steps=3, **keys)
-    with pytest.warns(kelvin.KelvinWarning, match="not with yours: the results differ"):  # although both begin at 0
+    with pytest.raises(kelvin.KelvinError, match="another form: the results differ"):  # although both begin at 0
         train(X, field(0, scale=2.0), steps=4, **keys)
     with pytest.raises(ValueError, match=r"it lacks \['last'\]"):
         run.load_into({"classes": np.zeros((3, 3), "float32")})
@@ -179,8 +179,17 @@ def test_a_weighted_loader_is_split_before_it_draws():
     fresh = np.random.default_rng(1).normal(size=(500, 8))
     assert run.energy(fresh).mean() - run.energy(x[30:]).mean() < 2
     assert (run.sample(400, seed=1, scans=1)[:, 0] > 5).mean() == pytest.approx(0.5, abs=0.15)
-    with pytest.warns(kelvin.KelvinWarning, match=r"\d+ of 108 test rows are training rows too"):
-        train(kelvin._loaders.read(loader())[0], SMALL)
+    with without_warnings("training rows too"):
+        copied = train(kelvin._loaders.read(loader())[0], SMALL)
+    assert kelvin._exporter.run_files.setting(copied.folder, "data", "copies") == "together"
+
+
+def test_a_warm_start_of_a_module_knows_the_earlier_rows():
+    first = train(X, mlp(0), read={"test_fraction": 0})
+    with pytest.warns(kelvin.KelvinWarning, match="withheld, since the earlier model .* nearly all of these rows"):
+        assert train(X, mlp(0), warm_start=first).evaluation["nll"] is None
+    with without_warnings("withheld"):
+        assert train(np.r_[X + 0.1, X], mlp(0), warm_start=first).evaluation["test_rows"] == 40
 
 
 def test_every_sampler_gives_each_item_once():

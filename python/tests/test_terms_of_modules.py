@@ -155,7 +155,7 @@ def test_a_run_resumes_with_the_term_that_it_began_with():
     assert not [w for w in caught if "loss term" in str(w.message)]
     assert len(first.metrics["term_own"]) == 2
     train(PAIR, loss=lambda params, x: params["w"].sum(), out="changed")
-    with pytest.warns(kelvin.KelvinWarning, match="continues with the loss term lambda that it began with"):
+    with pytest.raises(kelvin.KelvinError, match="began with the loss term lambda in another form"):
         train(PAIR, loss=lambda params, x: 2 * params["w"].sum(), out="changed", steps=2, resume=True)
 
 
