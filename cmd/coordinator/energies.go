@@ -14,6 +14,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/query"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -153,7 +154,7 @@ func (r *energiesRequest) addContexts(cmd call, m *query.Model) (err error) {
 		r.asked.Contexts, err = readModelContexts(cmd, m, r.contexts, nil)
 	case m.Context() != nil:
 		like, array := m.ContextSettings()
-		if r.asked.Contexts, err = readPointsOr(cmd, r.points, nil, &like, array, m.ReadContextsBeside); err != nil {
+		if r.asked.Contexts, err = readPointsOr(cmd, r.points, encodingAmong(r.readings), &like, array, m.ReadContextsBeside); err != nil {
 			return nil // the question is refused for the lack of contexts, unless it has a worse fault
 		}
 	}
@@ -239,14 +240,26 @@ func readPointsOr(cmd call, path string, readings []string, like *datasets.Confi
 			own.Array = array
 		}
 	}
-	if like != nil && like.Dataset == cfg.Data.Dataset && len(readings) == 0 {
+	if like != nil && like.Dataset == cfg.Data.Dataset && len(readings) == len(encodingAmong(readings)) {
 		as := *like
 		as.Path = cfg.Data.Path
+		if len(readings) > 0 {
+			as.Encoding = cfg.Data.Encoding
+		} else if as.Encoding != "" { // It is that of the run's own file. Others, such as its samples, may be UTF-8.
+			as.Encoding = "utf-8"
+		}
 		sections = slices.Insert(sections, 0, as)
 	}
 	var last error // the error with detected settings is the most useful one
 	for _, section := range sections {
 		d, err := read(section, cfg.Dir)
+		if _, unread := errors.AsType[*usertext.Error](err); unread && len(sections) > 1 && len(readings) == 0 && like.Encoding != "" {
+			section.Encoding = like.Encoding
+			d, err = read(section, cfg.Dir)
+		}
+		if _, unread := errors.AsType[*usertext.Error](err); unread && cmd.Flags().Lookup("read") != nil {
+			err = fmt.Errorf("%w; for this file use --read encoding=NAME", err)
+		}
 		if err != nil {
 			last = err
 			continue
@@ -260,6 +273,11 @@ func readPointsOr(cmd call, path string, readings []string, like *datasets.Confi
 		return d, nil
 	}
 	return nil, last
+}
+
+// encodingAmong returns the values of --read that name the encoding.
+func encodingAmong(readings []string) []string {
+	return slices.DeleteFunc(inDataSection(readings), func(set string) bool { return !strings.HasPrefix(set, "data.encoding=") })
 }
 
 // saidUnfit limits how many rows without an energy are listed.

@@ -8,7 +8,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/query"
 )
 
@@ -65,7 +64,7 @@ func (r *contactsRequest) rank(cmd call) (_ *contactsSummary, err error) {
 		asked.Cutoff = &r.cutoff
 	}
 	if r.distances != "" {
-		if asked.Distances, err = residues.ReadTable(r.distances); err != nil {
+		if asked.Distances, err = readResidueTable(cmd, r.distances); err != nil {
 			return nil, err
 		}
 	}

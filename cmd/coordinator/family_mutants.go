@@ -61,15 +61,29 @@ func (r *mutantsRequest) bindSession(cmd call) {
 
 func (r *mutantsRequest) answer(cmd call) (any, error) { return r.score(cmd) }
 
+// readResidueTable reads a table of mutants or distances, and prints its notes.
+func readResidueTable(cmd call, path string) (*residues.Table, error) {
+	t, err := residues.ReadTable(path, "")
+	if err != nil {
+		return nil, err
+	}
+	for _, note := range t.Notes {
+		if err := printf(cmd.ErrOrStderr(), "%s: %s\n", path, note); err != nil {
+			return nil, err
+		}
+	}
+	return t, nil
+}
+
 // readTable returns nil if there is none.
-func (r *mutantsRequest) readTable() (*residues.Table, error) {
+func (r *mutantsRequest) readTable(cmd call) (*residues.Table, error) {
 	if r.table == "" {
 		if r.measured != nil {
 			return nil, flagErrorf("--measured", "names a column, want a TABLE with it")
 		}
 		return nil, nil
 	}
-	t, err := residues.ReadTable(r.table)
+	t, err := readResidueTable(cmd, r.table)
 	if err != nil {
 		return nil, err
 	}
@@ -86,7 +100,7 @@ func (r *mutantsRequest) readTable() (*residues.Table, error) {
 
 // score writes the table with its scores, and returns their summary.
 func (r *mutantsRequest) score(cmd call) (_ *mutantsSummary, err error) {
-	t, err := r.readTable()
+	t, err := r.readTable(cmd)
 	if err != nil {
 		return nil, err
 	}

@@ -112,7 +112,7 @@ func (r *featureRun) family(t *testing.T) {
 	}
 	reference := r.write(t, t.TempDir(), r.row(0, 0), r.row(1, 1)) + ":s1"
 	succeeds(t, append(mutants, "--reference", reference)...)
-	table, err := residues.ReadTable(out)
+	table, err := residues.ReadTable(out, "")
 	must(t, err)
 	if scores := table.Numbers(1); len(scores) != 4*3 || !(slices.Max(scores) < 0) {
 		t.Errorf("scores %v, want 12 negative ones", scores)

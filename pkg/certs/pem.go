@@ -5,6 +5,7 @@ import (
 	"crypto/x509"
 	"encoding/pem"
 	"fmt"
+	"io"
 	"regexp"
 	"strings"
 
@@ -25,11 +26,12 @@ func readText(path string) ([]byte, error) {
 	if !bytes.Contains(bytes.ReplaceAll(data, []byte{0}, nil), []byte("-----BEGIN ")) { // UTF-16 has zeros between
 		return data, nil
 	}
-	text, _, err := usertext.Decode(data)
+	text, err := io.ReadAll(usertext.Unchecked(bytes.NewReader(data))) // the text between the blocks may have any encoding
 	if err != nil {
 		return nil, fmt.Errorf("certs: %s: %w", path, err)
 	}
 	text = bytes.ReplaceAll(text, []byte("\ufeff"), nil) // concatenated files may each have a byte order mark
+	text = bytes.ReplaceAll(bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")), []byte("\r"), []byte("\n"))
 	lines := strings.Split(joints.ReplaceAllString(string(text), "$1\n$2"), "\n")
 	for i, line := range lines {
 		lines[i] = strings.TrimSpace(line)

@@ -30,7 +30,7 @@ func fastaParams() []Param {
 		validationParam, testPathParam, weights, normaliseWeightsParam,
 		{Key: "split", Default: "clusters", Doc: "clusters: whole groups of alike sequences (see reweight; 0.8 under 0) go to one of the two sets, the largest trains; random: single rows do, and the test set has relatives of what trained",
 			Want: "clusters or random", valid: words("clusters", "random")},
-		seedParam,
+		encodingParam, seedParam,
 	}
 }
 
@@ -38,8 +38,7 @@ func fastaParams() []Param {
 func readAlignment(cfg Config, path string, view View) (_ *table, err error) {
 	from := view.records
 	if from == nil {
-		from = &records{}
-		if from.names, from.sequences, err = readRecords(path); err != nil {
+		if from, err = readRecords(path, cfg.textOpener(path)); err != nil {
 			return nil, err
 		}
 	}
@@ -54,19 +53,19 @@ func readAlignment(cfg Config, path string, view View) (_ *table, err error) {
 	}
 	stored := hostmem.New(len(a.rows))
 	copy(stored.Bytes, a.rows)
-	t := &table{array: bytesArray(stored, []int{len(a.names), a.sites}), space: a.space(), letters: a.letters, layout: a.layout, notes: a.notes, names: a.names, unfit: a.unfit}
+	t := &table{array: bytesArray(stored, []int{len(a.names), a.sites}), space: a.space(), letters: a.letters, layout: a.layout, notes: append(a.notes, from.notes...), names: a.names, unfit: a.unfit}
 	for row, why := range from.unfit {
 		t.spoil(row, why)
 	}
 	if cfg.RowWeights != "" {
-		t.weights, err = a.weightsOf(Locate(cfg.RowWeights, filepath.Dir(path)))
+		t.weights, err = a.weightsOf(Locate(cfg.RowWeights, filepath.Dir(path)), &t.notes)
 	}
 	return t, err
 }
 
 // weightsOf reads the weights of the sequences from their own file.
-func (a *alignment) weightsOf(path string) ([]float64, error) {
-	all, err := readWeights(path)
+func (a *alignment) weightsOf(path string, notes *[]string) ([]float64, error) {
+	all, err := readWeights(path, notes)
 	if err != nil {
 		return nil, err
 	}

@@ -116,7 +116,7 @@ func endStars(sequences []string) {
 const maxSequence = 1 << 20
 
 // fastaRecords reads the names and the sequences without white space. A record without a name line is refused.
-func fastaRecords(r io.Reader) (names, sequences []string, err error) {
+func fastaRecords(r io.Reader, comments *int) (names, sequences []string, err error) {
 	lines := newLines(r)
 	lines.Buffer(nil, 1<<24)
 	var current strings.Builder
@@ -129,8 +129,9 @@ func fastaRecords(r io.Reader) (names, sequences []string, err error) {
 	for number := 1; lines.Scan(); number++ {
 		line := strings.Trim(lines.Text(), " \t\v\f\x00") // files of ColabFold end with zeros
 		switch {
-		case line == "" || strings.HasPrefix(line, ";"): // a comment of the original format
-		case len(names) == 0 && isRemark(line):
+		case line == "":
+		case line[0] == ';', len(names) == 0 && isRemark(line): // the original format has semicolons
+			*comments++
 		case line[0] == '>':
 			end()
 			names = append(names, strings.TrimSpace(line[1:]))

@@ -20,7 +20,8 @@ type alignedFormat struct {
 	name string
 	// begins reports whether a text is in this format. It gets the first lines without remarks; the last line may be incomplete.
 	begins func(lines []string) bool
-	read   func(r io.Reader) (names, sequences []string, err error)
+	// read adds the lines that it leaves out as comments to a count.
+	read func(r io.Reader, comments *int) (names, sequences []string, err error)
 }
 
 func alignedFormats() []alignedFormat {
@@ -66,8 +67,8 @@ func isRemark(line string) bool {
 const maxRemarks = 1 << 20
 
 // aligned detects the format of aligned sequences; ok is false if the text has none of these formats.
-func aligned(r io.Reader) (format alignedFormat, ok bool) {
-	text, err := openText(r)
+func aligned(r io.Reader, open textOpener) (format alignedFormat, ok bool) {
+	text, err := open(r)
 	if err != nil {
 		return format, false
 	}
@@ -95,27 +96,35 @@ func aligned(r io.Reader) (format alignedFormat, ok bool) {
 
 func (f File) isAligned() bool {
 	if f.file == nil {
-		_, ok := aligned(bytes.NewReader(f.Head))
+		_, ok := aligned(bytes.NewReader(f.Head), openASCII)
 		return ok
 	}
-	_, ok := aligned(io.NewSectionReader(f.file, 0, f.size))
+	_, ok := aligned(io.NewSectionReader(f.file, 0, f.size), openASCII)
 	return ok
 }
 
 // alignedRecords reads the names and the sequences of a file in any of these formats.
-func alignedRecords(f *os.File) (names, sequences []string, err error) {
-	format, ok := aligned(f)
+func alignedRecords(f *os.File, open textOpener) (*records, error) {
+	format, ok := aligned(f, open)
+	if _, err := f.Seek(0, io.SeekStart); err != nil {
+		return nil, err
+	}
+	text, err := open(f)
+	if err != nil {
+		return nil, err
+	}
 	if !ok {
 		format = alignedFormats()[0] // its error says what is expected
 	}
-	if _, err := f.Seek(0, io.SeekStart); err != nil {
-		return nil, nil, err
+	out, comments := &records{}, 0
+	if out.names, out.sequences, err = format.read(text, &comments); err != nil {
+		if _, unread := io.Copy(io.Discard, text); unread != nil { // The last line may have been cut off by bytes that are no text.
+			return nil, withRemedy(unread)
+		}
+		return nil, err
 	}
-	text, err := openText(f)
-	if err != nil {
-		return nil, nil, err
-	}
-	return format.read(text)
+	out.notes = commentsNote(comments)
+	return out, nil
 }
 
 // blocks joins sequences that a file splits over several blocks.
@@ -185,7 +194,7 @@ func eachLine(r io.Reader, take func(number int, line string) error) error {
 }
 
 // stockholmRecords reads the format of Pfam and Rfam: lines with a name and letters, annotations that begin with #, and // at the end.
-func stockholmRecords(r io.Reader) (names, sequences []string, err error) {
+func stockholmRecords(r io.Reader, comments *int) (names, sequences []string, err error) {
 	var b blocks
 	var consensus strings.Builder
 	ended := false
@@ -205,6 +214,9 @@ func stockholmRecords(r io.Reader) (names, sequences []string, err error) {
 			consensus.WriteString(fields[2])
 			return nil
 		case line[0] == '#':
+			if !strings.HasPrefix(line, "#=G") && !strings.HasPrefix(line, "# STOCKHOLM") { // no part of the format
+				*comments++
+			}
 			return nil
 		case len(fields) != 2:
 			return fmt.Errorf("%.40q, want a name and aligned letters", line)
@@ -223,7 +235,7 @@ func stockholmRecords(r io.Reader) (names, sequences []string, err error) {
 
 // clustalRecords reads the format of Clustal, which MUSCLE, T-Coffee and others write too. A block has lines with a name, letters and
 // sometimes the number of letters so far, then a line that marks equal columns.
-func clustalRecords(r io.Reader) (names, sequences []string, err error) {
+func clustalRecords(r io.Reader, comments *int) (names, sequences []string, err error) {
 	var b blocks
 	begun := false
 	err = eachLine(r, func(_ int, line string) error {
@@ -233,10 +245,15 @@ func clustalRecords(r io.Reader) (names, sequences []string, err error) {
 			b.end()
 			return nil
 		case !begun:
-			begun = isClustal(strings.TrimSpace(line))
+			if begun = isClustal(strings.TrimSpace(line)); !begun {
+				*comments++
+			}
 			return nil
-		case line[0] == ' ' || line[0] == '\t' || strings.Trim(line, "*:. ") == "":
+		case strings.Trim(line, "*:. \t") == "":
 			return nil // the line that marks equal columns
+		case line[0] == ' ' || line[0] == '\t':
+			*comments++
+			return nil
 		}
 		if _, err := strconv.Atoi(fields[len(fields)-1]); err == nil && len(fields) > 2 {
 			fields = fields[:len(fields)-1]
@@ -265,12 +282,14 @@ func phylipHead(line string) (sequences, columns int, ok bool) {
 
 // phylipRecords reads PHYLIP's format. It has variants: names end at a space or take ten characters, and sequences follow each other or
 // come in blocks. The right variant is the one that gives as many sequences and columns as the first line says.
-func phylipRecords(r io.Reader) (names, sequences []string, err error) {
+func phylipRecords(r io.Reader, comments *int) (names, sequences []string, err error) {
 	var lines []string
 	n, columns := 0, 0
 	err = eachLine(r, func(number int, line string) error {
 		switch line = strings.TrimRight(line, " \t"); {
-		case strings.TrimSpace(line) == "", n == 0 && isRemark(strings.TrimSpace(line)):
+		case strings.TrimSpace(line) == "":
+		case n == 0 && isRemark(strings.TrimSpace(line)):
+			*comments++
 		case n == 0:
 			var ok bool
 			if n, columns, ok = phylipHead(line); !ok {
@@ -359,10 +378,12 @@ func isPlainAlignment(lines []string) bool {
 }
 
 // plainRecords reads the format of PSICOV and CCMpred, a sequence on each line. Their names are their numbers.
-func plainRecords(r io.Reader) (names, sequences []string, err error) {
+func plainRecords(r io.Reader, comments *int) (names, sequences []string, err error) {
 	err = eachLine(r, func(_ int, line string) error {
 		if line = strings.TrimSpace(line); !isRemark(line) {
 			names, sequences = append(names, strconv.Itoa(len(names)+1)), append(sequences, line)
+		} else if line != "" {
+			*comments++
 		}
 		return nil
 	})

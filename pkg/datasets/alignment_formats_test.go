@@ -94,7 +94,7 @@ func FuzzAlignments(f *testing.F) {
 	f.Add("")
 	f.Fuzz(func(t *testing.T, text string) {
 		for _, format := range alignedFormats() {
-			names, sequences, err := format.read(strings.NewReader(text))
+			names, sequences, err := format.read(strings.NewReader(text), new(0))
 			if err != nil {
 				continue
 			}

@@ -12,6 +12,7 @@ import (
 	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 )
 
@@ -132,10 +133,11 @@ func (a *alignment) findReference(names, whole, columns []string, name string) (
 
 // ReadSequences reads the names and the letters of the sequences in a file, in any format of dataset fasta, as they are written.
 func ReadSequences(path string) (names, sequences []string, err error) {
-	if names, sequences, err = readRecords(path); err != nil {
+	from, err := readRecords(path, Config{}.textOpener(path))
+	if err != nil {
 		return nil, nil, err
 	}
-	if names, sequences, _ = new(alignment).takeAnnotations(names, sequences, fastaOptions{}); len(names) == 0 {
+	if names, sequences, _ = new(alignment).takeAnnotations(from.names, from.sequences, fastaOptions{}); len(names) == 0 {
 		return nil, nil, fmt.Errorf("%s: %w", path, errOnlyAnnotations)
 	}
 	return names, sequences, nil
@@ -143,32 +145,36 @@ func ReadSequences(path string) (names, sequences []string, err error) {
 
 var errOnlyAnnotations = errors.New("annotations alone, want sequences too")
 
-func readRecords(path string) (names, sequences []string, err error) {
+func readRecords(path string, open textOpener) (*records, error) {
 	f, _, err := openFile("fasta", path)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	defer f.Close()
-	if names, sequences, err = alignedRecords(f); err != nil {
-		return nil, nil, plain(path, err)
+	out, err := alignedRecords(f, open)
+	if err != nil {
+		return nil, plain(path, err)
 	}
-	return names, sequences, nil
+	return out, nil
 }
 
-// records are sequences from a table, with the reasons why some cannot be scored.
+// records are the sequences of a file, with the reasons why some cannot be scored.
 type records struct {
 	names, sequences []string
 	unfit            map[int]string
+	notes            []string
 }
 
 // tableRecords returns the sequences of a table with a column of mutants or of sequences; nil for any other file.
-func (a About) tableRecords(path string) (*records, error) {
-	t, err := residues.ReadTable(path)
-	if err != nil {
+func (a About) tableRecords(path, encoding string) (*records, error) {
+	t, err := residues.ReadTable(path, encoding)
+	if _, unread := errors.AsType[*usertext.Error](err); unread {
+		return nil, fmt.Errorf("%s: %w", path, withRemedy(err))
+	} else if err != nil {
 		return nil, nil // the reader of tables reports it
 	}
 	mutants, sequences, ref := t.Mutants(), t.Sequences(a.Space.Sites), a.Layout.Reference
-	out := &records{unfit: map[int]string{}}
+	out := &records{unfit: map[int]string{}, notes: t.Notes}
 	switch {
 	case sequences >= 0:
 		out.names, out.sequences = t.Column(max(0, mutants)), t.Column(sequences)

@@ -48,6 +48,12 @@ type Config struct {
 	LeaveOut  []string `yaml:"leave_out,flow,omitempty"`
 	Labels    string   `yaml:"labels,omitempty"`
 
+	// Comments says which lines of a table in text are comments: auto, which "" stands for too, all or none.
+	Comments string `yaml:"comments,omitempty" json:",omitempty"` // the hash of the settings of other experiments stays
+	// EarlierText is no key. An experiment sets it for a run that an earlier version has stored, which keeps its rows: without Encoding a
+	// text has the one that was guessed, and the first rows of a table are left out if they begin like comments.
+	EarlierText bool `yaml:"-" json:"-"`
+
 	Categories []string `yaml:"categories,flow,omitempty"`
 	// MinCount is the number of rows that a value of a category needs to be stored and sampled; nil for 1.
 	MinCount *int `yaml:"min_count,omitempty" json:",omitempty"` // the hash of the settings of other experiments stays
@@ -110,7 +116,9 @@ func (c *Config) keys(visit func(key string, field reflect.Value)) {
 	v := reflect.ValueOf(c).Elem()
 	for i := 1; i < v.NumField(); i++ { // field 0 is Dataset
 		key, _, _ := strings.Cut(v.Type().Field(i).Tag.Get("yaml"), ",")
-		visit(key, v.Field(i))
+		if key != "-" {
+			visit(key, v.Field(i))
+		}
 	}
 }
 

@@ -259,6 +259,12 @@ func Suggest(cfg Config, seed uint64, baseDir string, d *Dataset, about *Descrip
 	if cfg.normalisesWeights(View{}) { // It is the default.
 		cfg.NormaliseWeights = nil
 	}
+	if cfg.Comments == tables.AutoComments {
+		cfg.Comments = ""
+	}
+	if cfg.Encoding == "utf-8" {
+		cfg.Encoding = ""
+	}
 	if cfg.Missing == "keep" && d.Gaps == nil {
 		cfg.Missing = ""
 	}

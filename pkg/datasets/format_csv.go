@@ -16,7 +16,9 @@ func readCSV(cfg Config, path string, view View) (*table, error) {
 	if err := mustBeText(path); err != nil {
 		return nil, err
 	}
+	encoding := cfg.encodingOf(path)
 	return tableOf(cfg, path, view, func(o tables.Options) (*tables.Table, error) {
+		o.Encoding = encoding
 		f, size, err := openFile("csv", path) // opened again for each set of keys that is tried
 		if err != nil {
 			return nil, err
@@ -27,10 +29,16 @@ func readCSV(cfg Config, path string, view View) (*table, error) {
 			return nil, fmt.Errorf("%s: %w", path, err)
 		}
 		t, err := tables.Read(r, path, size, o)
-		if err == nil && t.Sheet != nil {
-			t.Sheet.Text = func() ([]byte, func([]byte) ([]byte, error), error) { return verbatim(path, t.Form) }
+		if err != nil {
+			return nil, err
 		}
-		return t, err
+		if t.Sheet != nil {
+			t.Sheet.Text = func() ([]byte, func([]byte) ([]byte, error), error) { return readSheetText(path, encoding) }
+		}
+		if encoding != cfg.Encoding {
+			t.Notes = append(t.Notes, earlierEncodingNote(encoding))
+		}
+		return t, nil
 	})
 }
 
@@ -43,8 +51,8 @@ func mustBeText(path string) error {
 	return err
 }
 
-// verbatim returns the text of a file for [sheet.Sheet.Text].
-func verbatim(path string, form usertext.Form) ([]byte, func([]byte) ([]byte, error), error) {
+// readSheetText returns the text of a file for [sheet.Sheet.Text].
+func readSheetText(path, encoding string) ([]byte, func([]byte) ([]byte, error), error) {
 	f, size, err := openFile("csv", path)
 	if err != nil {
 		return nil, nil, err
@@ -58,7 +66,18 @@ func verbatim(path string, form usertext.Form) ([]byte, func([]byte) ([]byte, er
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", path, err)
 	}
-	return usertext.Verbatim(data, form)
+	of, err := usertext.EncodingOf(data, encoding)
+	if err != nil {
+		return nil, nil, err
+	}
+	text, err := of.NewDecoder().Bytes(data)
+	return text, func(text []byte) ([]byte, error) {
+		out, err := of.NewEncoder().Bytes(text)
+		if err != nil {
+			return nil, fmt.Errorf("a character that %s does not have: save the file as UTF-8", encoding)
+		}
+		return out, nil
+	}, err
 }
 
 // decodeCells reads a table that already consists of cells, such as a sheet of a workbook, with the keys that tables in text have. open
@@ -84,7 +103,8 @@ const earlierNote = "the separator and the header are found as earlier versions 
 func tableOf(cfg Config, path string, view View, read func(tables.Options) (*tables.Table, error)) (*table, error) {
 	o := tables.Options{Separator: cfg.Separator, Decimal: cfg.Decimal, Encoding: cfg.Encoding, Header: cfg.Header, Columns: cfg.Columns, LeaveOut: cfg.LeaveOut, Labels: cfg.Labels, Missing: cfg.Missing, MissingValues: cfg.MissingValues,
 		Whole: cfg.dequantises, Discrete: cfg.StateKind() != "real", Words: cfg.StateKind() == "categorical", Largest: max(view.largest, cfg.largest()), Every: view.scored, Other: view.scored || view.second, Categories: cfg.Categories,
-		Gaps: view.Gaps != "", Sheet: view.Gaps == gapsToFill, Times: view.times, Survey: view.survey, Earlier: view.Untyped}
+		Gaps: view.Gaps != "", Sheet: view.Gaps == gapsToFill, Times: view.times, Survey: view.survey, Earlier: view.Untyped,
+		Comments: cfg.Comments, EarlierLines: cfg.EarlierText && !view.scored}
 	if cfg.Skip != nil {
 		o.Skip = *cfg.Skip
 	}
@@ -185,7 +205,9 @@ func tableParams(file []Param) []Param {
 		{Key: "missing_values", Doc: "numbers and words that stand for a missing value in this file, such as -200, besides the usual ones", Want: "a list of different numbers and words", valid: names},
 		{Key: "separator", Doc: "what separates the fields; left out, found", Want: "comma, semicolon, tab, space, pipe or the character itself", valid: text(tables.CheckSeparator)},
 		{Key: "decimal", Doc: "the decimal mark; left out, found, and refused where 1,234 can mean two numbers", Want: "point or comma", valid: oneOf("point", "comma")},
-		{Key: "encoding", Doc: "encoding of the text; left out, UTF-8 and UTF-16 are found, and other text is read as Windows-1252", Want: "a name such as utf-8, utf-16le, windows-1251 or shift_jis", valid: text(usertext.CheckName)},
+		encodingParam,
+		{Key: "comments", Doc: "which of the lines that begin with #, %, !, ; or // are comments. auto, the default of a new run: those that do not look like a row; all; none", Want: "auto, all or none",
+			valid: oneOf(tables.AutoComments, tables.AllComments, tables.NoComments)},
 		{Key: "skip", Doc: "lines above the table that do not belong to it; left out, titles are found", Want: "a whole number of at least 0", valid: func(v reflect.Value) bool { return v.Int() >= 0 }},
 		{Key: "dequantise_columns", Doc: "columns to dequantise, if not all", Want: "a list of different names", valid: names},
 	}
@@ -195,7 +217,7 @@ func tableParams(file []Param) []Param {
 // cellParams are the keys of tables that already consist of cells: the keys of tables in text without those that only text needs, and
 // perhaps one of their own.
 func cellParams(own *Param, without ...string) []Param {
-	out := slices.DeleteFunc(tableParams(FileParams("the file")), func(p Param) bool { return slices.Contains(without, p.Key) })
+	out := slices.DeleteFunc(tableParams(FileParams("the file")), func(p Param) bool { return p.Key == "comments" || slices.Contains(without, p.Key) })
 	if own != nil {
 		out = slices.Insert(out, 1, *own)
 	}

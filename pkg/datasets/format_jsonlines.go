@@ -25,7 +25,7 @@ const (
 
 // isJSON reports whether a text seems to begin with an object or a list.
 func (f File) isJSON() bool {
-	text, err := openText(bytes.NewReader(f.Head))
+	text, err := openASCII(bytes.NewReader(f.Head))
 	if err != nil {
 		return false
 	}
@@ -55,10 +55,10 @@ func readJSONLines(cfg Config, path string, view View) (*table, error) {
 		return nil, err
 	}
 	defer f.Close()
-	records := &jsonRecords{}
+	records := &jsonRecords{text: cfg.textOpener(path)}
 	for _, sample := range []int{sampledRecords, 0} { // 0 means all records
 		if err := records.learn(f, sample); err != nil {
-			return nil, fmt.Errorf("%s: %w", path, err)
+			return nil, fmt.Errorf("%s: %w", path, withRemedy(err))
 		}
 		if records.names != nil {
 			cfg.Header = new(true)
@@ -69,6 +69,9 @@ func readJSONLines(cfg Config, path string, view View) (*table, error) {
 			}
 			return records.table(), nil
 		})
+		if err == nil {
+			t.notes = append(t.notes, commentsNote(records.plain.comments)...)
+		}
 		if !errors.Is(err, errNewKey) {
 			return t, err
 		}
@@ -86,6 +89,8 @@ type jsonRecords struct {
 	names []string       // of the columns; nil where records are lists
 	at    map[string]int // index of each name
 
+	text    textOpener
+	plain   *plainJSON
 	dec     *json.Decoder
 	listed  bool // the file is one list of records
 	number  int  // number of the latest record, from 1
@@ -134,21 +139,22 @@ func (j *jsonRecords) learn(f *os.File, sample int) error {
 
 // open starts reading at the first record.
 func (j *jsonRecords) open(f *os.File) error {
-	one, err := isOneList(f)
+	one, err := j.isOneList(f)
 	if err != nil {
 		return err
 	}
 	if _, err := f.Seek(0, io.SeekStart); err != nil {
 		return err
 	}
-	text, err := openText(f)
+	text, err := j.text(f)
 	if err != nil {
 		return err
 	}
 	if j.at == nil {
 		j.at = map[string]int{}
 	}
-	j.dec, j.listed, j.number = json.NewDecoder(&plainJSON{text: bufio.NewReader(text)}), one, 0
+	j.plain = &plainJSON{text: bufio.NewReader(text)}
+	j.dec, j.listed, j.number = json.NewDecoder(j.plain), one, 0
 	j.dec.UseNumber()
 	if one {
 		_, err = j.dec.Token()
@@ -157,11 +163,11 @@ func (j *jsonRecords) open(f *os.File) error {
 }
 
 // isOneList reports whether the text is a single list, not one list on each line.
-func isOneList(f *os.File) (bool, error) {
+func (j *jsonRecords) isOneList(f *os.File) (bool, error) {
 	if _, err := f.Seek(0, io.SeekStart); err != nil {
 		return false, err
 	}
-	text, err := openText(f)
+	text, err := j.text(f)
 	if err != nil {
 		return false, err
 	}
@@ -203,7 +209,7 @@ func (j *jsonRecords) next() ([]string, error) {
 	r, err := j.record()
 	switch {
 	case err != nil:
-		return nil, err
+		return nil, withRemedy(err)
 	case r.named != (j.names != nil):
 		return nil, j.mixed()
 	case !r.named:
@@ -337,6 +343,7 @@ type plainJSON struct {
 	text            *bufio.Reader
 	quoted, escaped bool
 	left            []byte // of a word
+	comments        int    // so far
 }
 
 func (p *plainJSON) Read(out []byte) (int, error) {
@@ -347,7 +354,7 @@ func (p *plainJSON) Read(out []byte) (int, error) {
 		}
 		c, err := p.text.ReadByte()
 		if err != nil {
-			if n > 0 {
+			if n > 0 && err == io.EOF {
 				err = nil
 			}
 			return n, err
@@ -360,11 +367,14 @@ func (p *plainJSON) Read(out []byte) (int, error) {
 		case c == '"':
 			p.quoted = true
 		case c == '#' || c == '/':
+			p.comments++
 			for err == nil && c != '\n' && c != '\r' {
 				c, err = p.text.ReadByte()
 			}
-			if err != nil {
+			if err == io.EOF {
 				c = '\n'
+			} else if err != nil {
+				return n, err
 			}
 		case c == 'N' || c == 'I' || c == '-':
 			for _, word := range []string{"NaN", "Infinity", "-Infinity"} {

@@ -47,7 +47,11 @@ func TestPatchedTextsKeepEveryOtherByte(t *testing.T) {
 			}
 			return []byte(text)
 		}
-		d, err := About{Columns: []string{"a", "b"}}.ToScore(located(t, encode(asked), Config{}), 1, "", View{Gaps: gapsToFill})
+		var cfg Config
+		if encoding == "windows-1252" {
+			cfg.Encoding = encoding
+		}
+		d, err := About{Columns: []string{"a", "b"}}.ToScore(located(t, encode(asked), cfg), 1, "", View{Gaps: gapsToFill})
 		if err != nil {
 			r.Fatal(err)
 		}

@@ -219,13 +219,13 @@ func builtIn() []Kind {
 		{"cifar10", "the binary version of CIFAR-10: images [3, 32, 32] of bytes, with their labels. In its folder cifar-10-batches-bin, test_batch.bin has the test rows",
 			FileParams("the folder, or one of its files"), Traits{Holds: File.isCIFAR, read: readCIFARTable, join: joinArrays}},
 		{"fasta", "aligned sequences of a family in FASTA, Stockholm, Clustal or PHYLIP format or one on each line, plain or packed by gzip: categories, the gap first, or whatever letters the file has", fastaParams(), Traits{Holds: File.isAligned, States: "categorical", Aligned: true, read: readAlignment}},
-		{"csv", "the rows of a table in text, plain or packed by gzip: what separates its fields, its decimal mark, encoding and header are found if they are certain",
+		{"csv", "the rows of a table in text, plain or packed by gzip: what separates its fields, its decimal mark and its header are found if they are certain",
 			weightsWithin(tableParams(FileParams("the file"))), Traits{Table: true, read: readCSV, join: joinCSV}},
 		{"xlsx", "the rows of a sheet of an Excel workbook; titles, units and totals are found as in a table in text", weightsWithin(cellParams(sheetParam, "separator", "encoding")), Traits{Table: true, Holds: File.isWorkbook, read: readWorkbook}},
 		{"parquet", "the rows of a Parquet file, without the index of pandas; a list is a column for each of its values, a map for each of its keys", weightsWithin(cellParams(nil, "separator", "encoding", "decimal", "header", "skip")),
 			Traits{Table: true, Holds: File.isParquet, read: readParquet, join: joinParquet}},
 		{"jsonl", "the records of JSON Lines, objects or lists, or of one JSON list of them; nested values are columns such as position.x",
-			weightsWithin(cellParams(nil, "separator", "encoding", "decimal", "skip")), Traits{Table: true, Holds: File.isJSON, read: readJSONLines, join: joinJSONLines}},
+			weightsWithin(cellParams(nil, "separator", "decimal", "skip")), Traits{Table: true, Holds: File.isJSON, read: readJSONLines, join: joinJSONLines}},
 	}
 	for _, k := range all {
 		if k.join != nil { // path is the first key

@@ -10,7 +10,6 @@ import (
 	"reflect"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/shards"
-	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
 // ReadNPZ reads all arrays of numbers in a NumPy .npz file, sorted by name, and leaves out arrays of text. All numbers are converted to
@@ -77,22 +76,6 @@ func ArrayNames(path string) ([]string, error) {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	return z.names(), nil
-}
-
-// openText reads a text, decompressed if it is gzipped. It converts UTF-16, which it recognises by a byte order mark or by zero bytes, to
-// UTF-8. Other text is not changed, since the names of sequences may be in any encoding.
-func openText(r io.Reader) (io.Reader, error) {
-	r, err := unpacked(r)
-	if err != nil {
-		return nil, err
-	}
-	b := bufio.NewReader(r)
-	head, _ := b.Peek(4096) // reading the text returns the same error
-	text, err := usertext.NewReader(bytes.NewReader(head), "")
-	if err != nil || text.Form() == (usertext.Form{Encoding: "utf-8"}) {
-		return b, err
-	}
-	return usertext.NewReader(b, "")
 }
 
 // newLines splits a text into lines that end with LF, CRLF or CR.

@@ -15,7 +15,7 @@ import (
 func (a About) ToScore(cfg Config, seed uint64, baseDir string, view View) (*Dataset, error) {
 	if a.Letters != "" && cfg.Dataset == "csv" {
 		var err error
-		if view.records, err = a.tableRecords(Locate(cfg.Path, baseDir)); err != nil {
+		if view.records, err = a.tableRecords(Locate(cfg.Path, baseDir), cfg.Encoding); err != nil {
 			return nil, err
 		}
 		if view.records != nil {

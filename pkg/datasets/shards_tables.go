@@ -3,6 +3,7 @@ package datasets
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -82,7 +83,6 @@ func (s *shardPlaces) result(t *table, err error) (*table, error) {
 type textShard struct {
 	*bufio.Reader
 	file *os.File
-	form func() usertext.Form
 }
 
 func openTextShard(path, encoding string) (*textShard, error) {
@@ -90,39 +90,41 @@ func openTextShard(path, encoding string) (*textShard, error) {
 	if err != nil {
 		return nil, inFile(path, err)
 	}
-	r, err := unpacked(f)
-	if err == nil {
-		text, failed := usertext.NewReader(r, encoding)
-		if err = failed; err == nil {
-			return &textShard{bufio.NewReader(text), f, text.Form}, nil
-		}
+	text, err := openText(f, encoding)
+	if err != nil {
+		f.Close()
+		return nil, inFile(path, fmt.Errorf("%s: %w", path, err))
 	}
-	f.Close()
-	return nil, inFile(path, fmt.Errorf("%s: %w", path, err))
+	return &textShard{bufio.NewReader(text), f}, nil
 }
 
 // headOf finds the lines above the rows of one file.
-func headOf(path string, o tables.Options) (tables.Head, error) {
-	shard, err := openTextShard(path, o.Encoding)
+func headOf(path, encoding string, o tables.Options) (tables.Head, error) {
+	shard, err := openTextShard(path, encoding)
 	if err != nil {
 		return tables.Head{}, err
 	}
 	defer shard.file.Close()
-	return tables.ReadHead(shard, path, o)
+	h, err := tables.ReadHead(shard, path, o)
+	if at, ok := errors.AsType[*usertext.Error](err); ok {
+		err = inFile(path, tables.RefuseText(path, at))
+	}
+	return h, err
 }
 
 // joinedText is the text of several tables, with only the first one's lines above the rows.
 type joinedText struct {
 	*shardPlaces
-	options tables.Options
-	head    tables.Head // of the first file with rows
+	options   tables.Options
+	encodings map[string]string // by file
+	head      tables.Head       // of the first file with rows
 
 	shard   *textShard // nil between two files
 	names   []string   // the first file's lines above the rows, without those of data.skip
 	pending []byte
-	lines   int  // complete ones so far
-	open    bool // the last line has no end yet
-	assumed bool // some file was taken for Windows-1252
+	lines   int   // complete ones so far
+	open    bool  // the last line has no end yet
+	fault   error // of the bytes of a file
 }
 
 // Read implements [io.Reader].
@@ -134,7 +136,7 @@ func (j *joinedText) Read(p []byte) (n int, err error) {
 			j.pending = j.pending[n:]
 		case j.shard != nil:
 			if n, err = j.shard.Read(p); err == io.EOF {
-				j.assumed, err = j.assumed || j.shard.form().Assumed, nil
+				err = nil
 				j.close()
 			} else if err != nil {
 				err = j.failed(err)
@@ -156,6 +158,9 @@ func (j *joinedText) Read(p []byte) (n int, err error) {
 // failed returns an error of the current file, whose line is not one of the joined text.
 func (j *joinedText) failed(err error) error {
 	file := j.files[len(j.first)-1]
+	if at, ok := errors.AsType[*usertext.Error](err); ok {
+		j.fault = inFile(file, tables.RefuseText(file, at))
+	}
 	return inFile(file, errors.New(file+": "+err.Error()))
 }
 
@@ -169,7 +174,7 @@ func (j *joinedText) close() {
 // next opens the next file, and reads and compares its lines above the rows.
 func (j *joinedText) next() (err error) {
 	first, file := len(j.first) == 0, j.files[len(j.first)]
-	if j.shard, err = openTextShard(file, j.options.Encoding); err != nil {
+	if j.shard, err = openTextShard(file, j.encodings[file]); err != nil {
 		return err
 	}
 	if first {
@@ -202,7 +207,7 @@ func (j *joinedText) next() (err error) {
 		return nil
 	}
 	// Without names, short lines would pass for rows that lack values.
-	if h, err := headOf(file, j.options); err == nil && h.Columns != j.head.Columns {
+	if h, err := headOf(file, j.encodings[file], j.options); err == nil && h.Columns != j.head.Columns {
 		return refuse(j.head.Lines+1, "%d columns, %s has %d: want the same in all files", h.Columns, j.files[0], j.head.Columns)
 	}
 	return nil
@@ -210,10 +215,14 @@ func (j *joinedText) next() (err error) {
 
 // joinCSV reads tables of text that have the same lines above their rows.
 func joinCSV(cfg Config, path string, files []string, view View) (*table, error) {
-	size := int64(0)
+	size, encodings := int64(0), map[string]string{}
+	var notes []string
 	for _, file := range files {
 		if err := mustBeText(file); err != nil {
 			return nil, inFile(file, err)
+		}
+		if encodings[file] = cfg.encodingOf(file); encodings[file] != cfg.Encoding {
+			notes = []string{earlierEncodingNote(encodings[file])}
 		}
 		if info, err := os.Stat(file); err == nil {
 			size += info.Size()
@@ -221,12 +230,12 @@ func joinCSV(cfg Config, path string, files []string, view View) (*table, error)
 	}
 	places := &shardPlaces{path: path, files: files}
 	return places.result(tableOf(cfg, path, view, func(o tables.Options) (*tables.Table, error) {
-		text := &joinedText{shardPlaces: places, options: o}
+		text := &joinedText{shardPlaces: places, options: o, encodings: encodings}
 		defer text.close()
 		var first error
 		for _, file := range files { // some may have no rows
 			var err error
-			if text.head, err = headOf(file, o); err == nil && text.head.Rows {
+			if text.head, err = headOf(file, encodings[file], o); err == nil && text.head.Rows {
 				break
 			} else if first == nil {
 				first = err
@@ -238,10 +247,11 @@ func joinCSV(cfg Config, path string, files []string, view View) (*table, error)
 		places.reset()
 		o.Encoding = "utf-8"
 		t, err := tables.Read(text, path, size, o)
-		if err == nil && text.assumed {
-			t.Notes = append(t.Notes, "some files are not UTF-8: read as Windows-1252; data.encoding says another encoding")
+		if err != nil {
+			return nil, cmp.Or(text.fault, err)
 		}
-		return t, err
+		t.Notes = append(t.Notes, notes...)
+		return t, nil
 	}))
 }
 
@@ -323,6 +333,8 @@ func joinParquet(cfg Config, path string, files []string, view View) (t *table, 
 // joinJSONLines reads files of JSON records. As within one file, the columns are the keys that any record has.
 func joinJSONLines(cfg Config, path string, files []string, view View) (*table, error) {
 	places, records := &shardPlaces{path: path, files: files}, &jsonRecords{}
+	openers := map[string]textOpener{}
+	comments := 0
 	var f *os.File
 	defer func() { f.Close() }() // Close accepts nil
 	use := func(file string, begin func(f *os.File) error) (err error) {
@@ -330,20 +342,27 @@ func joinJSONLines(cfg Config, path string, files []string, view View) (*table, 
 		if f, _, err = openFile("jsonl", file); err != nil {
 			return err
 		}
+		records.text = openers[file]
 		if err := begin(f); err != nil {
-			return inFile(file, fmt.Errorf("%s: %w", file, err))
+			return inFile(file, fmt.Errorf("%s: %w", file, withRemedy(err)))
 		}
 		return nil
 	}
 	for _, file := range files {
+		openers[file] = cfg.textOpener(file)
 		if err := use(file, func(f *os.File) error { return records.learn(f, 0) }); err != nil && !errors.Is(err, errNoRecords) {
 			return nil, err
 		}
+		comments += records.plain.comments
 	}
 	if records.names != nil {
 		cfg.Header = new(true)
 	}
-	return places.result(decodeCells(cfg, path, view, func() (tables.Cells, error) {
+	t, err := places.result(decodeCells(cfg, path, view, func() (tables.Cells, error) {
 		return places.joinedCells(func(file string) (tables.Cells, error) { return records.table(), use(file, records.open) })
 	}))
+	if err == nil {
+		t.notes = append(t.notes, commentsNote(comments)...)
+	}
+	return t, err
 }

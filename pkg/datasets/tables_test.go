@@ -37,7 +37,7 @@ func TestTablesThatPeopleBring(t *testing.T) {
 		{"r-write-table.csv", Config{}, two, "x y", nil, nil, "row numbers are left out"},
 		{"cr-only.csv", Config{}, []float64{0.5, 1, 0.7, 2}, "x y", nil, nil, ""},
 		{"trail2.csv", Config{}, []float64{1, 1, 2, 2}, "x y", nil, nil, ""},
-		{"emptyrows.csv", Config{}, []float64{1, 1, 2, 2}, "x y", nil, nil, ""},
+		{"emptyrows.csv", Config{}, []float64{1, 1, 2, 2}, "x y", nil, nil, "lines with only empty cells are left out: line 4, line 5"},
 		{"spaces-only-line.csv", Config{}, []float64{0.5, 1, 0.7, 2}, "x y", nil, nil, ""},
 		{"headerless-mnist.csv", Config{Header: new(false), Labels: "1"}, []float64{0, 0, 0, 12, 0, 0, 7, 255, 0, 0, 0, 3}, "2 3 4 5", []int{2, 0, 1}, []string{"0", "4", "5"}, "one value alone"},
 		{"headerless-na.csv", Config{Header: new(false)}, []float64{4.9, 3, 1.5, 7, 3.2, 4.7}, "1 2 3", nil, nil, "1 row of 3 left out because a value is missing, as in column 2 at headerless-na.csv:1:5"},

@@ -143,7 +143,7 @@ func TestRowsOfNullsAreRows(t *testing.T) {
 		}
 	}
 	d, err := ToScore(located(t, []byte("a,b\n0.5,1.5\n,\n2.5,3.5\n,\n"), Config{}), 1, "", View{})
-	if err != nil || !slices.Equal(d.Notes, []string{"line 3 has only empty cells: left out, without a result"}) {
+	if err != nil || !slices.Equal(d.Notes, []string{"lines with only empty cells are left out, without a result: line 3, line 5"}) {
 		t.Errorf("a text: %v, %v", d, err)
 	}
 }

@@ -23,22 +23,26 @@ var normaliseWeightsParam = Param{Key: "normalise_weights", Want: "true or false
 var rowWeightsParam = Param{Key: "row_weights", Want: "a name", File: true,
 	Doc: "the weight of each row, for tables, plain energies, bits and categories: an array of the npz file, a column of the table, or a file with one number on each line, whose relative path starts at the folder of path; left out, all are equal"}
 
-// readWeights reads a file with one number on each line, plain or packed by gzip.
-func readWeights(path string) ([]float64, error) {
+// readWeights reads a file with one number on each line, plain or packed by gzip. It adds a note that counts its comments.
+func readWeights(path string, notes *[]string) ([]float64, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, plain(path, err)
 	}
 	defer f.Close()
-	r, err := openText(f)
+	r, err := openASCII(f)
 	if err != nil {
 		return nil, plain(path, err)
 	}
 	var out []float64
-	lines := newLines(r)
+	lines, comments := newLines(r), 0
 	for number := 1; lines.Scan(); number++ {
 		text := strings.TrimSpace(lines.Text())
-		if text == "" || text[0] == '#' {
+		if text == "" {
+			continue
+		}
+		if text[0] == '#' {
+			comments++
 			continue
 		}
 		w, err := strconv.ParseFloat(text, 64)
@@ -49,6 +53,9 @@ func readWeights(path string) ([]float64, error) {
 	}
 	if err := lines.Err(); err != nil {
 		return nil, plain(path, err)
+	}
+	for _, note := range commentsNote(comments) {
+		*notes = append(*notes, "weights: "+note)
 	}
 	return out, checkWeights(path, out)
 }
@@ -83,7 +90,7 @@ func (t *table) weightRows(cfg Config, path string) (err error) {
 		return checkWeights(path, t.weights)
 	}
 	from := Locate(cfg.RowWeights, shards.Folder(path))
-	if t.weights, err = readWeights(from); err != nil {
+	if t.weights, err = readWeights(from, &t.notes); err != nil {
 		return err
 	}
 	if n := t.shape[0]; len(t.weights) != n {

@@ -48,6 +48,7 @@ func (c *Config) fillNewData() {
 	if c.Data.RowWeights != "" && c.dataTakes("normalise_weights") {
 		fill(c, "data.normalise_weights", &c.Data.NormaliseWeights, new(true))
 	}
+	c.fillTextKeys()
 	c.fillContextData()
 }
 
@@ -55,6 +56,7 @@ func (c *Config) fillNewData() {
 func (c *Config) fillData() {
 	fill(c, "name", &c.Name, "experiment")
 	fill(c, "seed", &c.Seed, 0)
+	c.Data.EarlierText = c.hasEarlierText()
 	c.fillSection("data", c.dataDefaults())
 }
 

@@ -91,9 +91,6 @@ func (f *facts) parse(name string, raw []byte, sets []string) (*Config, error) {
 	}
 	r := &reading{from: from}
 	root := r.read([]byte(src.text))
-	if guess := src.guessed(root); guess != nil {
-		return nil, fail([]Fault{*guess})
-	}
 	if len(r.faults) > 0 && root == nil {
 		return nil, fail(r.faults)
 	}

@@ -23,9 +23,6 @@ const (
 type source struct {
 	text  string
 	lines []string // as errors show them: the lines of the file before any correction
-	// legacy has the lines as bytes if the file is not UTF-8 and was read as Windows-1252, with one character per byte. Characters beyond
-	// ASCII are then a guess, so only comments may have them. Nil for UTF-8 and UTF-16.
-	legacy []string
 }
 
 // readSource reads the bytes of a file or of a request.
@@ -33,11 +30,11 @@ func readSource(raw []byte, from Origin) (s source, fault *Fault) {
 	if len(raw) > maxBytes {
 		return s, &Fault{At: from, Text: fmt.Sprintf("larger than %d KiB, want an experiment: a few lines of YAML", maxBytes>>10)}
 	}
-	text, form, err := usertext.Decode(raw)
+	text, err := usertext.Decode(raw)
 	if err != nil {
 		shown := strings.TrimPrefix(lineEnds.Replace(string(raw)), "\ufeff")
 		s.lines = strings.Split(shown, "\n")
-		if strings.HasPrefix(form.Encoding, "utf-8") || form.Assumed {
+		if !strings.HasPrefix(shown, "\xff\xfe") && !strings.HasPrefix(shown, "\xfe\xff") { // the marks of UTF-16
 			if fault := unreadable(shown, from); fault != nil {
 				return s, fault // with the place within the line
 			}
@@ -49,9 +46,6 @@ func readSource(raw []byte, from Origin) (s source, fault *Fault) {
 	}
 	s.text = string(text)
 	s.lines = strings.Split(s.text, "\n")
-	if form.Assumed {
-		s.legacy = strings.Split(lineEnds.Replace(string(raw)), "\n")
-	}
 	if fault := unreadable(s.text, from); fault != nil {
 		return s, fault
 	}
@@ -61,46 +55,6 @@ func readSource(raw []byte, from Origin) (s source, fault *Fault) {
 
 // lineEnds replaces the line ends of Windows and of old Macs.
 var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")
-
-// guessed finds a value or a key whose characters are a guess.
-func (s source) guessed(n *node) *Fault {
-	if s.legacy == nil || n == nil {
-		return nil
-	}
-	beyondASCII := func(r rune) bool { return r >= utf8.RuneSelf }
-	found := func(text string, at Origin) *Fault {
-		if !strings.ContainsFunc(text, beyondASCII) {
-			return nil
-		}
-		for ; at.Line <= len(s.legacy); at.Line, at.Col = at.Line+1, 1 {
-			line := s.legacy[at.Line-1]
-			for i := at.Col - 1; i < len(line); i++ {
-				if line[i] >= utf8.RuneSelf {
-					at.Col, at.width = i+1, 1
-					return &Fault{At: at, Text: notUTF8(line[i])}
-				}
-			}
-		}
-		return nil
-	}
-	if fault := found(n.text, n.at); fault != nil {
-		return fault
-	}
-	for _, e := range n.pairs {
-		if fault := found(e.key, e.at); fault != nil {
-			return fault
-		}
-		if fault := s.guessed(e.value); fault != nil {
-			return fault
-		}
-	}
-	for _, item := range n.items {
-		if fault := s.guessed(item); fault != nil {
-			return fault
-		}
-	}
-	return nil
-}
 
 func notUTF8(b byte) string {
 	return fmt.Sprintf("the byte 0x%02x is not UTF-8, want a text file saved as UTF-8", b)

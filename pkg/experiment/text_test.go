@@ -69,7 +69,6 @@ func TestExperimentsAsProgramsSaveThem(t *testing.T) {
 		"by an old Mac":            strings.ReplaceAll(text, "\n", "\r"),
 		"by PowerShell":            utf16(unicode.LittleEndian, unicode.UseBOM, strings.ReplaceAll(text, "\n", "\r\n")),
 		"in UTF-16, big end first": utf16(unicode.BigEndian, unicode.UseBOM, text),
-		"in Windows-1252":          strings.NewReplacer("ö", "\xf6", "ß", "\xdf", "µ", "\xb5").Replace(text),
 		"copied from a web page":   strings.ReplaceAll(strings.ReplaceAll(text, ": ", ":\u00a0"), "  ", "\u00a0\u00a0"),
 		"copied from Markdown":     "\n```yaml\n" + text + "```\n\n",
 		"with typeset quotes":      strings.Replace(text, "name: moons", "name: “moons”", 1),
@@ -96,12 +95,12 @@ func TestBlanksWithinNamesStay(t *testing.T) {
 	}
 }
 
-func TestTextsThatAreGuessed(t *testing.T) {
+func TestBytesThatAreNoText(t *testing.T) {
 	for text, want := range map[string]string{
-		"# caf\xe9\r\nname: 'x \xe9'\r\n":    "f.yaml:2:10: the byte 0xe9 is not UTF-8, want a text file saved as UTF-8",
+		"# caf\xe9\r\nname: 'x \xe9'\r\n":    "f.yaml:1:6: the byte 0xe9 is not UTF-8, want a text file saved as UTF-8",
 		"# x\nmodel: {hidd\xe9n: 3}\n":       "f.yaml:2:13: the byte 0xe9 is not UTF-8, want a text file saved as UTF-8",
 		"name: é\nseed: \xe9\n":              "f.yaml:2:7: the byte 0xe9 is not UTF-8, want a text file saved as UTF-8",
-		"\xff\xfea\x00\n\x00b":               "f.yaml:2:1: bytes that are not utf-16le, want a text file saved as UTF-8",
+		"\xff\xfea\x00\n\x00b":               "f.yaml:2:1: bytes that are not UTF-16, want a text file saved as UTF-8",
 		"PK\x03\x04\x14\x00":                 "f.yaml:1:3: the control character 0x03, want a text file",
 		"name: |\n  a\n  b\xe9\ntrain: {}\n": "f.yaml:3:4: the byte 0xe9 is not UTF-8, want a text file saved as UTF-8",
 	} {

@@ -49,7 +49,7 @@ const wantPatch = "want fields of a Job, with those of the pod below spec.templa
 
 // readPatches returns the documents of a text that are not empty, as JSON.
 func readPatches(text []byte) ([][]byte, error) {
-	text, _, err := usertext.Decode(text)
+	text, err := usertext.Decode(text)
 	if err != nil {
 		return nil, err
 	}

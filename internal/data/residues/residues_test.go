@@ -66,6 +66,16 @@ func TestTables(t *testing.T) {
 	}
 }
 
+func TestNoLineOfATableIsDroppedInSilence(t *testing.T) {
+	got, err := parseTable("# by hand\nid,mutant\n#1,A1G\n# the other, later\n#2,A1C\n")
+	if err != nil || fmt.Sprint(got.Rows, got.Notes) != "[[#1 A1G] [#2 A1C]] [comments are left out: 2]" {
+		t.Errorf("%q, %v", got, err)
+	}
+	if got, err = parseTable("mutant,remark\nA1G,\"good\nA1C,bad\n"); err == nil {
+		t.Errorf("an open quote: %q", got)
+	}
+}
+
 func FuzzTable(f *testing.F) {
 	for text := range tables {
 		f.Add(text)

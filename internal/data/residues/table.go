@@ -2,10 +2,12 @@ package residues
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"encoding/csv"
 	"errors"
 	"fmt"
+	"io"
 	"math"
 	"slices"
 	"strconv"
@@ -17,15 +19,16 @@ import (
 
 // Table has the cells of a table of mutants, sequences or distances, as text.
 type Table struct {
-	Head []string   // names of the columns; their numbers from 1 if the file has none
-	Rows [][]string // at least one, each as long as Head
+	Head  []string   // names of the columns; their numbers from 1 if the file has none
+	Rows  [][]string // at least one, each as long as Head
+	Notes []string   // about lines that are no rows
 }
 
 // maxTable limits the text of a table, in bytes. It allows ten million mutants with their whole sequences of 400 residues.
 const maxTable = 4 << 30
 
-// ReadTable reads a text file, plain or packed by gzip, see parseTable. Errors name it.
-func ReadTable(path string) (*Table, error) {
+// ReadTable reads a text file, plain or packed by gzip, see parseTable, and [usertext.NewReader] for the encoding. Errors name it.
+func ReadTable(path, encoding string) (*Table, error) {
 	data, err := wholefile.Read(path, maxTable)
 	if err != nil {
 		return nil, err
@@ -33,8 +36,15 @@ func ReadTable(path string) (*Table, error) {
 	if packed, plain := gzip.NewReader(bytes.NewReader(data)); plain == nil {
 		data, err = wholefile.ReadAll(packed, maxTable)
 	}
+	var text io.Reader
 	if err == nil {
-		data, _, err = usertext.Decode(data)
+		text, err = usertext.NewReader(bytes.NewReader(data), encoding)
+	}
+	if err == nil {
+		data, err = io.ReadAll(text)
+	}
+	if _, unread := errors.AsType[*usertext.Error](err); unread {
+		err = fmt.Errorf("%w: save the file as UTF-8", err)
 	}
 	var t *Table
 	if err == nil {
@@ -47,10 +57,20 @@ func ReadTable(path string) (*Table, error) {
 }
 
 // parseTable reads cells that are separated by tabs, semicolons, commas or spaces, whichever the first line has first in this list. Lines
-// that begin with # are comments. The first line has names unless it has a mutant, or only numbers.
+// that begin with # are comments, except for those below the first that have its separators and no space after the #. The first line has
+// names unless it has a mutant, or only numbers.
 func parseTable(text string) (*Table, error) {
 	lines := strings.FieldsFunc(text, func(c rune) bool { return c == '\n' || c == '\r' })
-	lines = slices.DeleteFunc(lines, func(line string) bool { return line[0] == '#' || strings.TrimSpace(line) == "" })
+	lines = slices.DeleteFunc(lines, func(line string) bool { return strings.TrimSpace(line) == "" })
+	all, first := len(lines), ""
+	lines = slices.DeleteFunc(lines, func(line string) bool {
+		if line[0] != '#' {
+			first = cmp.Or(first, line)
+			return false
+		}
+		at := strings.IndexFunc("\t;,", func(c rune) bool { return strings.ContainsRune(first, c) })
+		return at < 0 || strings.HasPrefix(line, "# ") || strings.Count(line, "\t;,"[at:at+1]) < strings.Count(first, "\t;,"[at:at+1])
+	})
 	if len(lines) == 0 {
 		return nil, errors.New("no rows, want a table as text")
 	}
@@ -71,6 +91,14 @@ func parseTable(text string) (*Table, error) {
 		return nil, err
 	}
 	t := &Table{Head: rows[0], Rows: rows[1:]}
+	if comments := all - len(lines); comments > 0 {
+		t.Notes = append(t.Notes, fmt.Sprintf("comments are left out: %d", comments))
+	}
+	for i, row := range rows {
+		if slices.ContainsFunc(row, func(cell string) bool { return strings.Contains(cell, "\n") }) {
+			return nil, fmt.Errorf("a quote in %.40q is not closed in its line: remove it, or write each row on one line", lines[i])
+		}
+	}
 	if headless(rows) {
 		t.Head, t.Rows = nil, rows
 		for j := range rows[0] {

@@ -51,6 +51,7 @@ const sampleCells = 5000
 func ReadCells(c Cells, path string, o Options) (*Table, error) {
 	t := newReader(path, o)
 	t.placeOf, t.comma, t.numbers, t.index = c.Place, none.comma, &numbers{lenient: true}, c.Index
+	t.EarlierLines = true // only earlier versions read cells by the rules of text
 	rows := &cellRows{Cells: c}
 	switch {
 	case c.Records:
@@ -70,6 +71,9 @@ func ReadCells(c Cells, path string, o Options) (*Table, error) {
 	records, err := rows.sample()
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	for i, r := range records {
+		records[i].marked = len(r.fields) > 0 && t.isComment(r.fields[0])
 	}
 	switch o.Decimal {
 	case "point":

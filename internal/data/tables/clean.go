@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"strings"
 	"unicode"
 	"unicode/utf8"
 )
@@ -13,13 +14,38 @@ import (
 // and ="001", with which spreadsheets keep a number as text, becomes " 001". Every byte keeps its position.
 type cleaner struct {
 	text   *bufio.Reader
-	rest   []byte // the part of a line that has not been read yet
-	begun  bool   // the next byte does not begin a line
-	remark bool   // the line is a comment
-	quoted bool   // the next byte is within quotes
+	keeps  func(line []byte) bool // reports whether a line that begins like a comment is left as it is
+	rest   []byte                 // the part of a line that has not been read yet
+	begun  bool                   // the next byte does not begin a line
+	remark bool                   // the line is a comment
+	quoted bool                   // the next byte is within quotes
 }
 
-func newCleaner(text io.Reader) *cleaner { return &cleaner{text: bufio.NewReaderSize(text, 1<<16)} }
+func newCleaner(text io.Reader, keeps func(line []byte) bool) *cleaner {
+	return &cleaner{text: bufio.NewReaderSize(text, 1<<16), keeps: keeps}
+}
+
+// keepsQuotes reports whether a line that begins like a comment may be a row, whose quotes must stay. That takes the layout to tell.
+func (t *reader) keepsQuotes(line []byte) bool {
+	if t.Comments == NoComments {
+		return true
+	}
+	if t.layout.width == 0 || t.Comments == AllComments {
+		return false
+	}
+	line = bytes.TrimSpace(line)
+	if line[0] != ';' && !bytes.Contains(line, []byte(`"`)) {
+		return true
+	}
+	fields, err := newRecords(bytes.NewReader(line), t.comma).Read()
+	if isProse(string(line)) {
+		return err == nil && t.layout.fits(fields, 1)
+	}
+	if err != nil { // its last cell may go on in the next line
+		_, err = newRecords(strings.NewReader(string(line)+`"`), t.comma).Read()
+	}
+	return err == nil
+}
 
 func (c *cleaner) Read(p []byte) (int, error) {
 	if len(c.rest) == 0 {
@@ -38,7 +64,7 @@ func (c *cleaner) Read(p []byte) (int, error) {
 // clean changes a line, or part of a long line.
 func (c *cleaner) clean(line []byte) {
 	if !c.begun {
-		c.remark = !c.quoted && beginsRemark(line)
+		c.remark = !c.quoted && beginsRemark(line) && !c.keeps(line)
 	}
 	c.begun = line[len(line)-1] != '\n'
 	if c.remark {
@@ -88,9 +114,9 @@ func needsCleaning(text []byte) bool {
 }
 
 // cleaned returns the text after a cleaner.
-func cleaned(text []byte) []byte {
+func cleaned(text []byte, keeps func(line []byte) bool) []byte {
 	out := bytes.Clone(text)
-	c := &cleaner{}
+	c := &cleaner{keeps: keeps}
 	for line := range bytes.Lines(out) {
 		c.clean(line)
 	}

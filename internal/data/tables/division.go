@@ -21,7 +21,7 @@ type division struct {
 func newDivision(s separator, records []record, width int, share float64) division {
 	const successive = 3
 	differs := func(r record) bool { return len(r.fields) != width }
-	body := slices.DeleteFunc(slices.Clone(records), func(r record) bool { return isCommentFor(r.fields[0], s.comma) })
+	body := slices.DeleteFunc(slices.Clone(records), func(r record) bool { return r.marked })
 	first := 0
 	for first < len(body) && slices.ContainsFunc(body[first:min(first+successive, len(body))], differs) {
 		first++

@@ -17,33 +17,37 @@ type head struct {
 	blank  []bool   // columns without a name
 	named  bool     // the names are from the file
 	at     string   // where the names are, for messages
+	line   int      // the line of the sample that has the names; 0 for none
 	first  int      // the line of the sample at which the rows begin, from 1 on
 	sample []record // the rows of the sample
 }
 
 // findHead separates names from rows. A line of words above columns of numbers has the names; lines above it are titles.
 func (t *reader) findHead(records []record) (*head, error) {
-	var remarks []record
-	body := records[:0:0]
-	wide := slices.ContainsFunc(records, func(r record) bool { return r.filled() > 1 })
-	for _, r := range records {
-		// In a sheet, "% fat" is a name and "#ff0000" a value: only a single cell above a wider table can be a comment.
-		if t.isRemark(r) && (t.source == fromText && !t.isRowToScore(r, body) || wide && len(body) == 0 && r.filled() == 1) {
-			if len(body) == 0 {
-				remarks = append(remarks, r)
-			}
-			continue
-		}
-		body = append(body, r)
-	}
+	remarks, body := t.partRemarks(records)
 	if len(body) == 0 {
-		return nil, refuse(t.path, Keys{}, "no rows, want at least one")
+		out := refuse(t.path, Keys{}, "no rows, want at least one")
+		if len(remarks) > 0 && t.source == fromText {
+			out.Else = "every line begins like a comment, and data.comments: none reads such lines as rows"
+		}
+		return nil, out
 	}
+	first := slices.IndexFunc(remarks, func(r record) bool { return r.line > body[0].line })
+	if first < 0 {
+		first = len(remarks)
+	}
+	h, err := t.findNames(remarks[:first], body)
+	if err != nil {
+		return nil, err
+	}
+	return h, t.countRemarks(remarks, h)
+}
+
+// findNames is findHead for the lines that are no comments. remarks are the comments above them.
+func (t *reader) findNames(remarks, body []record) (*head, error) {
 	width := t.widthOf(body)
 	body = t.belowPreamble(body)
-	first := slices.IndexFunc(body, func(r record) bool { // the first line with a number in it
-		return slices.ContainsFunc(r.fields, isNumeric)
-	})
+	first := slices.IndexFunc(body, hasNumber)
 	h := &head{}
 	above := body[:max(first, 0)]
 	if first < 0 { // no numbers: the first line has names, and later checks report what is wrong
@@ -87,13 +91,6 @@ func (t *reader) findHead(records []record) (*head, error) {
 	return h, nil
 }
 
-// isRowToScore reports whether a line below the first one is a row although it begins like a comment, as ticket #1 does. A training leaves
-// such first rows out, as it always has: stored runs check their rows.
-func (t *reader) isRowToScore(r record, above []record) bool {
-	hasNumber := slices.ContainsFunc(r.fields[1:], func(f string) bool { return kindOf(f) == number })
-	return t.Every && t.Columns != nil && t.comma != ' ' && len(above) > 0 && len(r.fields) == len(above[0].fields) && hasNumber
-}
-
 // widthOf returns the number of columns: the usual number of fields, without empty ones at the end of all rows.
 func (t *reader) widthOf(body []record) int {
 	width := t.usualFields(body)
@@ -111,7 +108,7 @@ func (t *reader) usualFields(body []record) int {
 	if t.source != fromText {
 		return usualLength(body)
 	}
-	width, _, _ := usualWidth(body, t.comma)
+	width, _, _ := usualWidth(body)
 	return width
 }
 
@@ -443,7 +440,7 @@ func (t *reader) commented(remarks []record, width int) (record, bool) {
 	for _, r := range slices.Backward(remarks[max(0, len(remarks)-2):]) { // units may follow the names
 		text := tidy(strings.TrimLeft(strings.Join(r.fields, string(t.comma)), "#%!;/ "))
 		for _, s := range append([]separator{{"", t.comma}}, separators...) {
-			if names := split([]byte(text), true, s.comma); len(names) == 1 {
+			if names := t.split([]byte(text), true, s.comma); len(names) == 1 {
 				if names, ok := named(names[0]); ok {
 					return names, true
 				}
@@ -466,7 +463,7 @@ func (h *head) begin(t *reader, rows []record, names *record, width int) error {
 	if names == nil {
 		return nil
 	}
-	h.named, h.at = true, t.place(*names, 0)
+	h.named, h.line, h.at = true, names.line, t.place(*names, 0)
 	found := slices.Clone(names.fields)
 	if len(found) == width-1 && names.width() == width-1 && t.namesRows(rows) {
 		found = append([]string{""}, found...)

@@ -145,8 +145,12 @@ type Refusal struct {
 	Does    string // what these keys do: "leaves out such rows"
 	Else    string // another solution, in words
 
-	nothing bool // the table has no data, or none is left
+	nothing bool  // the table has no data, or none is left
+	cause   error // or nil
 }
+
+// Unwrap returns the [usertext.Error] of bytes that are no text, and nil for other refusals.
+func (r *Refusal) Unwrap() error { return r.cause }
 
 // Error returns one line: the place, the problem, and the solution.
 func (r *Refusal) Error() string {

@@ -47,12 +47,12 @@ func TestHabitsOfPeopleAndPrograms(t *testing.T) {
 		{"flags at some rows", "t,v,flag\n0.5,12.5,\n1.5,13.5,M\n2.5,13.25,\n4.5,11.5,E\n", Options{}, "t v | 0.5 12.5 | 1.5 13.5 | 2.5 13.25 | 4.5 11.5", []string{"column flag is text, with empty cells: left out"}},
 		{"flags and rows without a value", "t,v,flag\n0.5,12.5,\n1.5,,M\n2.5,13.25,\n4.5,11.5,\n", Options{Missing: "drop"}, "t v | 0.5 12.5 | 2.5 13.25 | 4.5 11.5", []string{"column flag is text, with empty cells", "1 row of 4"}},
 		{"dashes for units", "x,y,kind\n-,-,\n1.5,2,a\n2.5,3,b\n", Options{}, "x y | 1.5 2 | 2.5 3", []string{"line 2 below the names", "column kind"}},
-		{"a source in a comment", "# Source: WHO\n1.5 2\n2.5 3\n", Options{}, "1 2 | 1.5 2 | 2.5 3", []string{"no header"}},
+		{"a source in a comment", "# Source: WHO\n1.5 2\n2.5 3\n", Options{}, "1 2 | 1.5 2 | 2.5 3", []string{"no header", "comments are left out: line 1"}},
 
 		{"what the World Bank says above its tables", "\"Data Source\",\"WDI\",\n\n\"Last Updated\",\"2024-01-15\",\n\n\"Country\",\"Code\",\"1960\",\"1961\",\nAruba,ABW,54608,55811,\nAngola,AGO,5357195,5441333,\n", Options{}, "1960 1961 | 54608 55811 | 5.357195e+06 5.441333e+06", []string{"line 1 above", "line 3 above", "columns Country, Code"}},
 		{"what an oscilloscope says above its samples", "Model,2002A\nFirmware,2.35\nTime,A,B\ns,V,V\n-0.5,0.12,1.5\n0.5,0.14,1.25\n", Options{}, "Time A B | -0.5 0.12 1.5 | 0.5 0.14 1.25", []string{"line 1 above", "line 2 above", "line 4 below"}},
-		{"a buoy's two lines of comments", "#YY WDIR WSPD\n#yr m/s m/s\n1.5 210 5.5\n2.5 220 6.5\n", Options{}, "YY WDIR WSPD | 1.5 210 5.5 | 2.5 220 6.5", nil},
-		{"what MySQL prints", "+----+------+\n| id | x    |\n+----+------+\n|  1 | 0.25 |\n|  2 | 0.50 |\n+----+------+\n2 rows in set\n", Options{}, "x | 0.25 | 0.5", []string{"line 7 below", "column id"}},
+		{"a buoy's two lines of comments", "#YY WDIR WSPD\n#yr m/s m/s\n1.5 210 5.5\n2.5 220 6.5\n", Options{}, "YY WDIR WSPD | 1.5 210 5.5 | 2.5 220 6.5", []string{"comments are left out: line 1"}},
+		{"what MySQL prints", "+----+------+\n| id | x    |\n+----+------+\n|  1 | 0.25 |\n|  2 | 0.50 |\n+----+------+\n2 rows in set\n", Options{}, "x | 0.25 | 0.5", []string{"comments are left out: line 1, line 3, line 6", "line 7 below", "column id"}},
 		{"what pandas prints of groups", "         mean   std\nkind               \nsetosa  5.006  0.35\nvirgin  6.588  0.63\n", Options{}, "mean std | 5.006 0.35 | 6.588 0.63", []string{"names of the rows"}},
 
 		// Identifiers.
@@ -63,12 +63,12 @@ func TestHabitsOfPeopleAndPrograms(t *testing.T) {
 		{"a gas that is called NO", "NO,x\n7,0.25\n3,0.5\n12,0.75\n", Options{}, "NO x | 7 0.25 | 3 0.5 | 12 0.75", nil},
 
 		// Comments of the usual kinds.
-		{"MATLAB's comments", "% it's \"raw\n%\nx,y\n1,2.5\n% end\n3,4.5\n", Options{}, "x y | 1 2.5 | 3 4.5", nil},
-		{"comments after exclamation marks", "!GEO\nx\ty\n1\t2.5\n!end\n", Options{}, "x y | 1 2.5", nil},
-		{"comments after semicolons", "; made by hand\n1.5,2.5\n3.5,4.5\n", Options{}, "1 2 | 1.5 2.5 | 3.5 4.5", []string{"no header"}},
-		{"comments of C", "// a, b, c\nx,y\n1,2.5\n", Options{}, "x y | 1 2.5", nil},
+		{"MATLAB's comments", "% it's \"raw\n%\nx,y\n1,2.5\n% end\n3,4.5\n", Options{}, "x y | 1 2.5 | 3 4.5", []string{"comments are left out: line 1, line 2, line 5"}},
+		{"comments after exclamation marks", "!GEO\nx\ty\n1\t2.5\n!end\n", Options{}, "x y | 1 2.5", []string{"comments are left out: line 1, line 4"}},
+		{"comments after semicolons", "; made by hand\n1.5,2.5\n3.5,4.5\n", Options{}, "1 2 | 1.5 2.5 | 3.5 4.5", []string{"no header", "comments are left out: line 1"}},
+		{"comments of C", "// a, b, c\nx,y\n1,2.5\n", Options{}, "x y | 1 2.5", []string{"comments are left out: line 1"}},
 		{"names in a comment", "% x y\n1 2.5\n3 4.5\n", Options{}, "x y | 1 2.5 | 3 4.5", nil},
-		{"Weka's tables", "% about\n@relation r\n@attribute 'petal length' numeric\n@attribute kind {a,b}\n@data\n1,a\n2.5,a\n3,b\n4,b\n", Options{}, `petal length | 1 =0 | 2.5 =0 | 3 =1 | 4 =1 ["a" "b"]`, []string{"column kind"}},
+		{"Weka's tables", "% about\n@relation r\n@attribute 'petal length' numeric\n@attribute kind {a,b}\n@data\n1,a\n2.5,a\n3,b\n4,b\n", Options{}, `petal length | 1 =0 | 2.5 =0 | 3 =1 | 4 =1 ["a" "b"]`, []string{"comments are left out: 4 lines", "column kind"}},
 
 		// Numbers.
 		{"money with decimal commas", "a;b\n1.234,50 €;0,5\n2.000,00 €;0,6\n", Options{}, "a b | 1234.5 0.5 | 2000 0.6", []string{"unit with each number (€)", "thousands"}},

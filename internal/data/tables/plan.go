@@ -237,6 +237,22 @@ func (t *reader) noNumbers(h *head, text, ids []string, label int) error {
 	return noData(h.at, "no column of numbers is left, want at least one")
 }
 
+// isMarkedColumn reports whether a column has words such as #general or #1001, and else only words and missing values.
+func isMarkedColumn(sample []record, c int) bool {
+	found := false
+	for _, r := range sample {
+		if c >= len(r.fields) {
+			continue
+		}
+		if k := kindOf(r.fields[c]); isComment(r.fields[c]) {
+			found = true
+		} else if k != word && k != blank {
+			return false
+		}
+	}
+	return found
+}
+
 // isTextColumn reports whether a column has words and no numbers. A column with some numbers, or with more dates than words, is not text:
 // its other cells are faults.
 func isTextColumn(sample []record, c int) bool {

@@ -7,7 +7,6 @@ import (
 	"io"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/filecells"
@@ -46,8 +45,8 @@ type rows struct {
 	footers []footer
 	line    int           // the number of lines above the first record
 	stored  func() []bool // which fields of the latest row are stored as numbers
-	empty   []string      // the lines with only empty cells; for Every
-	between int           // how many of them are above a row
+	empty   tally         // the lines with only empty cells
+	blank   tally         // those of a sheet since the last row, which only count above another
 	bare    int           // how many of the latest rows are lines of separators alone; for Sheet
 	cut     bool          // some line ended before a column of numbers, as in a file that was cut off
 	ended   bool          // some line ended before a column of words
@@ -104,8 +103,8 @@ func (b *rows) read(r lines, line int) error {
 	if b.n == 0 && len(b.footers) > 0 {
 		return b.footers[0].err
 	}
-	if lines := b.empty[:b.between]; len(lines) > 0 {
-		b.note("%s %s only empty cells: left out, without a result", verb(lines, "line", "lines")+" "+listed(lines), verb(lines, "has", "have"))
+	if err := b.noteLines(); err != nil {
+		return err
 	}
 	for _, f := range b.footers {
 		b.note("line %d below the rows is left out: %s", f.line, f.text)
@@ -136,16 +135,26 @@ func (b *rows) add(r lines, fields []string) error {
 	lineOf := func() int { line, _ := r.FieldPos(0); return line + b.line }
 	records, stored := b.source == fromRecords, b.stored()
 	if width == 0 && !records && !(b.Sheet && b.source == fromText && len(fields) == len(b.head.names)) { // empty rows of a spreadsheet are not data
-		if b.Every && b.n > 0 && (len(fields) > 1 || b.source == fromSheet) { // pandas writes a row of NaN in the same way
-			b.empty = append(b.empty, strconv.Itoa(lineOf()))
+		if b.source == fromSheet { // pandas writes a row of NaN in the same way
+			b.blank.add(lineOf(), 1)
+		} else if len(fields) > 1 || len(b.head.names) == 1 {
+			b.empty.add(lineOf(), 1)
 		}
 		return nil
 	}
-	if !records && b.isCommentAmongRows(fields, width) {
-		if len(fields) > 1 && len(fields) == len(b.head.names) {
-			b.note("line %d begins with %.1s: left out", lineOf(), tidy(fields[0]))
+	if b.placeOf == nil { // a text
+		last, _ := r.FieldPos(len(fields) - 1)
+		if last+b.line > lineOf() || strings.Contains(fields[len(fields)-1], "\n") {
+			if err := b.countJoined(fields, lineOf()); err != nil {
+				return err
+			}
 		}
-		return nil
+	}
+	if !records {
+		if is, err := b.isCommentAmongRows(fields, width, lineOf()); is || err != nil {
+			b.remarks.add(lineOf(), 1)
+			return err
+		}
 	}
 	place := func(field int) string {
 		line, column := r.FieldPos(max(0, min(field, len(fields)-1)))
@@ -248,19 +257,12 @@ func (b *rows) add(r lines, fields []string) error {
 	if width > 0 || records || len(fields) == 1 {
 		b.bare = 0
 	}
-	b.n, b.between = b.n+1, len(b.empty)
-	return nil
-}
-
-// isCommentAmongRows reports whether a line below the names is a comment. width is its number of fields, without empty ones at the end.
-func (b *rows) isCommentAmongRows(fields []string, width int) bool {
-	switch {
-	case !b.isComment(tidy(fields[0])):
-		return false
-	case b.source == fromSheet:
-		return width == 1 && len(b.head.names) > 1 && b.firstIsNumber()
+	if b.blank.n > 0 {
+		b.empty.add(b.blank.first[0], b.blank.n)
+		b.blank = tally{}
 	}
-	return len(fields) != len(b.head.names) || b.firstIsNumber()
+	b.n++
+	return nil
 }
 
 // lack describes a cell without a value.
@@ -317,10 +319,6 @@ func (b *rows) repeatsNames(fields []string) bool {
 		}
 	}
 	return b.head.named
-}
-
-func (b *rows) firstIsNumber() bool {
-	return slices.ContainsFunc(b.columns, func(c *column) bool { return c.field == 0 && c.words == nil })
 }
 
 // lacksValue reports whether a tidy cell stands for a missing value, by the usual rules or by data.missing_values.

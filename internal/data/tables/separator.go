@@ -49,8 +49,8 @@ func (t *reader) findSeparator(sample []byte, whole bool) (separator, []record, 
 		if !bytes.ContainsRune(sample, s.comma) && (s.comma != ' ' || !bytes.ContainsRune(sample, '\t')) || s.comma == ' ' && tabs {
 			continue
 		}
-		recs := split(sample, whole, s.comma)
-		width, share, ofSplit := usualWidth(recs, s.comma)
+		recs := t.split(sample, whole, s.comma)
+		width, share, ofSplit := usualWidth(recs)
 		if width < 2 {
 			continue
 		}
@@ -69,13 +69,13 @@ func (t *reader) findSeparator(sample []byte, whole bool) (separator, []record, 
 			best = d
 		}
 	}
-	if (best.comma == ' ' || best.comma == ',') && (t.Earlier || !best.namesColumns()) && areAmounts(split(sample, whole, none.comma)) {
+	if (best.comma == ' ' || best.comma == ',') && (t.Earlier || !best.namesColumns()) && areAmounts(t.split(sample, whole, none.comma)) {
 		best.separator = none // the spaces are before units, and the commas are decimal marks
 	}
 	if best.separator != none && (best.comma != ',' || t.Decimal == "point") {
 		return best.separator, best.records, sure
 	}
-	alone := split(sample, whole, none.comma)
+	alone := t.split(sample, whole, none.comma)
 	if best.separator == none {
 		return none, alone, sure
 	}
@@ -132,7 +132,7 @@ func judgeCommas(lines []record) doubt {
 	marked, certain, named, counts, trimmed, lengths := 0, false, false, true, true, map[int]bool{}
 	for _, r := range lines {
 		cell := r.fields[0]
-		if isComment(cell) || isMissing(cell) {
+		if r.marked || isMissing(cell) {
 			continue
 		}
 		n, ok := numeralOf(cell)

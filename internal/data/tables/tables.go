@@ -1,6 +1,6 @@
 // Package tables reads tables of users in text files: rows of numbers, perhaps with a column of classes.
 //
-// The form of a file is found from its beginning: the encoding, the separator, the decimal mark, titles, the names of the columns, and
+// The form of a file is found from its beginning: the separator, the decimal mark, titles, the names of the columns, and
 // which columns are numbers or words. If something was left out or assumed, there is a note; if something can have two meanings, there is
 // an error that names the key of the experiment which decides it. The rows are then read one by one, so that only their numbers need
 // memory. Workbooks, Parquet and JSON tell some of this themselves, and it is then not inferred, see [Cells].
@@ -27,6 +27,7 @@ type Options struct {
 	Separator string   // comma, semicolon, tab, space, pipe or the character itself
 	Decimal   string   // point or comma
 	Encoding  string   // see usertext.NewReader
+	Comments  string   // which lines with the mark of a comment are one: [AutoComments], also for "", [AllComments] or [NoComments]
 	Skip      int      // the number of lines above the table
 	Header    *bool    // whether a line has the names of the columns
 	Columns   []string // the columns to read, in this order
@@ -46,6 +47,8 @@ type Options struct {
 	// the separator need not divide the header, a line is no header if one of its names is also a value of that column, and Total in a
 	// column of categories is a category.
 	Earlier bool
+	// EarlierLines is for such runs too: the first rows of a text are comments if they begin like one, and quotes among them are not checked.
+	EarlierLines bool
 	// Whole reports whether the numbers of a column must be whole.
 	Whole func(column string) bool
 	// Discrete says that few different values are expected. With Words, a column that has words or empty cells is data too: each word
@@ -79,7 +82,6 @@ type Table struct {
 	Unfit map[int]string // with Options.Every: the rows that cannot be used, by their number from 0, and why; their numbers have no meaning
 
 	Sheet *filecells.Sheet // with Options.Sheet; its Text is left to the caller
-	Form  usertext.Form    // of a text
 }
 
 // reader has the state while a table is read.
@@ -91,14 +93,18 @@ type reader struct {
 	comma   rune
 	open    doubt // whether the file may be one column of numbers with decimal commas
 	sample  []byte
-	skipped int  // lines above the sample
-	unclean bool // comments or formulas contain quotes, see cleaner
+	raw     []byte // the sample before a cleaner
+	skipped int    // lines above the sample
+	unclean bool   // comments or formulas contain quotes, see cleaner
 	numbers *numbers
 	notes   []string
 	advice  Keys
 	placeOf func(line, column int) string // the name of a cell in messages if it is not line:column; else nil
 	marked  []float32                     // the numbers that stand for a missing value
 	largest float64
+
+	layout                                layout // of a text
+	remarks, disabled, markedRows, joined tally  // see [marking] and countJoined; remarks includes disabled
 }
 
 func newReader(path string, o Options) *reader {
@@ -120,9 +126,14 @@ func Read(r io.Reader, path string, size int64, o Options) (*Table, error) {
 	t := newReader(path, o)
 	out, err := t.read(r, size)
 	if at := (*usertext.Error)(nil); errors.As(err, &at) {
-		return nil, refuse(fmt.Sprintf("%s:%d", path, at.Line), Keys{}, "%s, or name its encoding by data.encoding", at.Problem)
+		return nil, RefuseText(path, at)
 	}
 	return out, err
+}
+
+// RefuseText returns the refusal of a file whose bytes are no text in its encoding.
+func RefuseText(path string, at *usertext.Error) error {
+	return &Refusal{At: fmt.Sprintf("%s:%d", path, at.Line), Problem: at.Problem, Else: at.Remedy("data.encoding"), cause: at}
 }
 
 // Head describes the beginning of a table of text.
@@ -154,15 +165,29 @@ func (t *reader) readHead(text *bufio.Reader) (h *head, whole bool, err error) {
 	if err != nil {
 		return nil, false, fmt.Errorf("%s: %w", t.path, err)
 	}
+	t.raw = sample
 	if t.unclean = needsCleaning(sample); t.unclean {
-		sample = cleaned(sample)
+		sample = cleaned(sample, t.keepsQuotes)
 	}
 	records, err := t.findForm(sample, whole)
 	if err != nil {
 		return nil, false, err
 	}
-	h, err = t.findHead(records)
-	return h, whole, err
+	if !t.EarlierLines {
+		t.layout = t.layoutOf(records)
+		if t.unclean { // With the layout, the rows that begin like a comment keep their quotes.
+			t.sample = cleaned(t.raw[len(t.raw)-len(t.sample):], t.keepsQuotes)
+			records = t.split(t.sample, whole, t.comma)
+			t.layout = t.layoutOf(records)
+		}
+		if err := t.checkQuotes(records, whole); err != nil {
+			return nil, false, err
+		}
+	}
+	if h, err = t.findHead(records); err != nil {
+		return nil, false, err
+	}
+	return h, whole, t.checkAbove(h, records, whole)
 }
 
 func (t *reader) read(r io.Reader, size int64) (*Table, error) {
@@ -182,23 +207,19 @@ func (t *reader) read(r io.Reader, size int64) (*Table, error) {
 	var rows []byte
 	if len(h.sample) > 0 {
 		rows = t.from(h.first)
+		if !t.EarlierLines { // The sample may end within a line, which a cleaner must see whole.
+			rows = t.raw[len(t.raw)-len(rows):]
+		}
 	}
 	body.reserve(size, rows, whole)
 	lines := io.MultiReader(bytes.NewReader(rows), text)
 	if t.unclean {
-		lines = newCleaner(lines)
+		lines = newCleaner(lines, t.keepsQuotes)
 	}
 	if err := body.read(newRecords(lines, t.comma), max(0, h.first-1)+t.skipped); err != nil {
 		return nil, err
 	}
-	if form := decoded.Form(); form.Assumed {
-		t.note("the text is not UTF-8: read as Windows-1252; data.encoding says another encoding")
-	}
-	out, err := body.finish()
-	if err == nil {
-		out.Form = decoded.Form()
-	}
-	return out, err
+	return body.finish()
 }
 
 // from returns the sample from a line on; the first line is 1.
@@ -235,7 +256,7 @@ func (t *reader) findForm(sample []byte, whole bool) ([]record, error) {
 		if s, err = separatorOf(asked); err != nil {
 			return nil, fmt.Errorf("%s: separator: %w", t.path, err)
 		}
-		records = split(sample, whole, s.comma)
+		records = t.split(sample, whole, s.comma)
 	} else {
 		s, records, t.open = t.findSeparator(sample, whole)
 	}

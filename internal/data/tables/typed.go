@@ -90,7 +90,7 @@ func usualLength(rows []record) int {
 // must be plain numbers, and a single other word makes the column text. In a sheet people also type units and decimal commas.
 func (t *reader) holdsText(sample []record, c int) bool {
 	if t.source == fromText {
-		return isTextColumn(sample, c)
+		return isTextColumn(sample, c) || !t.EarlierLines && isMarkedColumn(sample, c)
 	}
 	var values, words, codes, dates, marks int
 	for _, r := range sample {

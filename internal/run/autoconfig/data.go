@@ -50,11 +50,8 @@ func IsData(path string) bool {
 	}
 	defer f.Close()
 	const headBytes = 4096
-	head, err := io.ReadAll(io.LimitReader(f, headBytes))
-	if text, _, failed := usertext.Decode(head); failed == nil {
-		head = text
-	}
-	return err == nil && !section.MatchString(string(head))
+	head, err := io.ReadAll(usertext.Unchecked(io.LimitReader(f, headBytes)))
+	return err == nil && !section.MatchString(strings.ReplaceAll(string(head), "\r", "\n"))
 }
 
 // Name returns the name of the experiment for data: that of the file without its endings, or of the folder.

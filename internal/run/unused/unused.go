@@ -104,7 +104,7 @@ func readTables(cfg *experiment.Config, data *datasets.Dataset) (tables []table,
 		}
 		for _, path := range paths {
 			keys := datasets.Config{Dataset: of.Dataset, Path: path, Sheet: of.Sheet, Separator: of.Separator, Decimal: of.Decimal, Encoding: of.Encoding,
-				Skip: of.Skip, Header: of.Header, MissingValues: of.MissingValues, States: of.States}
+				Comments: of.Comments, EarlierText: of.EarlierText, Skip: of.Skip, Header: of.Header, MissingValues: of.MissingValues, States: of.States}
 			rows, err := datasets.AboutOf(data, nil).ToScore(keys, cfg.Seed, "", datasets.View{Flat: true, Gaps: "fill"})
 			if err != nil {
 				return tables, err

@@ -31,7 +31,7 @@ func ReadToken(path string) (string, error) {
 // blanks and quotes that editors, shells and variable files add. Its errors do not contain the secret.
 func ParseToken(data []byte) (string, error) {
 	const want = "want one line with a token and nothing else"
-	text, _, err := usertext.Decode(data)
+	text, err := usertext.Decode(data)
 	if err != nil {
 		return "", fmt.Errorf("%w, %s", err, want)
 	}

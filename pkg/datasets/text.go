@@ -1,0 +1,93 @@
+package datasets
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"reflect"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
+)
+
+// This file turns the bytes of data files into text.
+
+var encodingParam = Param{Key: "encoding", Doc: "encoding of a text without a byte order mark; left out, UTF-8", Want: "a name such as utf-8, windows-1252, windows-1251, utf-16le or shift_jis",
+	valid: func(v reflect.Value) bool { return usertext.CheckName(v.String()) == nil }}
+
+// openText reads a text in an encoding, decompressed if it is gzipped. See [usertext.NewReader].
+func openText(r io.Reader, encoding string) (*usertext.Reader, error) {
+	r, err := unpacked(r)
+	if err != nil {
+		return nil, err
+	}
+	return usertext.NewReader(r, encoding)
+}
+
+// openASCII is openText for readers that only look at ASCII, so that they need no encoding.
+func openASCII(r io.Reader) (io.Reader, error) {
+	r, err := unpacked(r)
+	return usertext.Unchecked(r), err
+}
+
+// A textOpener returns the text of a file's bytes.
+type textOpener func(io.Reader) (io.Reader, error)
+
+// textOpener returns the one for JSON Lines and alignments, some of which are padded with zeros.
+func (c Config) textOpener(path string) textOpener {
+	encoding := c.encodingOf(path)
+	if encoding == usertext.Western && c.Encoding == "" { // Earlier versions took the bytes of these formats as they are.
+		return openASCII
+	}
+	return func(r io.Reader) (io.Reader, error) {
+		text, err := openText(r, encoding)
+		if err != nil {
+			return nil, err
+		}
+		text.AllowZeros()
+		return text, nil
+	}
+}
+
+// encodingOf returns data.encoding. It migrates a stored run that lacks the key, since an earlier version guessed it for each file: that
+// guess is the encoding which a refusal now suggests first.
+func (c Config) encodingOf(path string) string {
+	if !c.EarlierText || c.Encoding != "" {
+		return c.Encoding
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return "" // reading reports it
+	}
+	defer f.Close()
+	text, err := openText(f, "")
+	if err == nil {
+		text.AllowZeros()
+		_, err = io.Copy(io.Discard, text)
+	}
+	if at, ok := errors.AsType[*usertext.Error](err); ok {
+		return at.Likely
+	}
+	return ""
+}
+
+// earlierEncodingNote is for a file whose encoding comes from the migration of [Config.encodingOf].
+func earlierEncodingNote(encoding string) string {
+	return fmt.Sprintf("text is read as %s, which the earlier version that trained the run assumed; a new run needs data.encoding", encoding)
+}
+
+// withRemedy adds the way out to an error about the encoding of a text.
+func withRemedy(err error) error {
+	if at, ok := errors.AsType[*usertext.Error](err); ok {
+		return fmt.Errorf("%w: %s", at, at.Remedy("data.encoding"))
+	}
+	return err
+}
+
+// commentsNote returns the note that counts the comments of a file; nil if it has none.
+func commentsNote(lines int) []string {
+	if lines == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("comments are left out: %d", lines)}
+}

@@ -1,0 +1,22 @@
+package experiment
+
+import "github.com/kelvin-ebm/kelvin/internal/data/tables"
+
+// This file tells new runs on text from those that earlier versions stored, which guessed encodings and took more lines for comments.
+
+// fillTextKeys gives a new run on text a key that such runs lack: data.comments for a table, and else data.encoding.
+func (c *Config) fillTextKeys() {
+	if c.dataTakes("comments") {
+		fill(c, "data.comments", &c.Data.Comments, tables.AutoComments)
+	} else if c.dataTakes("encoding") {
+		fill(c, "data.encoding", &c.Data.Encoding, "utf-8")
+	}
+}
+
+// hasEarlierText reports whether the run lacks the key of fillTextKeys.
+func (c *Config) hasEarlierText() bool {
+	if c.dataTakes("comments") {
+		return c.Data.Comments == ""
+	}
+	return c.dataTakes("encoding") && c.Data.Encoding == ""
+}
