@@ -12,7 +12,7 @@ import sys
 from collections.abc import Sequence
 from typing import Any, Literal
 
-from . import _callback, _data, _experiment, _program
+from . import _callback, _data, _experiment, _findings, _program
 from ._connection import Connection
 from ._job import Job, metadata_flags
 from ._run import Run
@@ -99,7 +99,7 @@ def submit(
             _experiment.check_free(folder)
             name = _longer_name(name, mark)
             flags += ["--name", name]
-            _program.warn(f"job {job.name} is another training: {_describe(found)}; this one is submitted as job {name}")
+            _findings.warn("other_job", f"job {job.name} is another training: {_describe(found)}; this one is submitted as job {name}")
         flags += [*metadata_flags(experiment), f"--min-replicas={min_replicas}", f"--priority={priority}"]
         flags += [] if mark is None else [f"--label={_OUT_LABEL}={mark}"]
         flags += [] if replicas is None else ["--replicas", operator.index(replicas)]
@@ -169,9 +169,15 @@ def _resumed(job: Job, connection: Connection, differences: dict[str, Any], step
             f"steps: {steps}, but job {name} has {status.steps}: to train longer, use `kelvin resume {name} --set train.steps={steps}`"
         )
     if text := _describe(differences):
-        _program.warn(f"resume: job {name} keeps what it began with, and ignores this call: {text}; to train on these, give another name")
+        _findings.warn(
+            "other_settings",
+            f"resume: job {name} keeps what it began with, and ignores this call: {text}; to train on these, give another name",
+        )
     elif differences["order"]:
-        _program.warn(f"resume: the columns of the data are in another order than in job {name}; arrays of its model keep the job's order")
+        _findings.warn(
+            "column_order",
+            f"resume: the columns of the data are in another order than in job {name}; arrays of its model keep the job's order",
+        )
     if status.phase == "cancelled":
         _resume_cancelled(name, connection, time_limit)
     elif status.details["desired"] == "pause" and not status.done or status.phase == "failed":
@@ -188,7 +194,7 @@ def _resume_cancelled(name: str, connection: Connection, time_limit: float | Non
     except _program.KelvinError as error:
         if error.code != "conflict":
             raise
-        _program.warn(f"resume: job {name} stays cancelled: {error}")
+        _findings.warn("cancelled_job", f"resume: job {name} stays cancelled: {error}")
 
 
 def _describe(differences: dict[str, Any]) -> str:

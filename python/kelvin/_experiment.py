@@ -14,6 +14,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from . import (
+    _comparison,
     _context_data,
     _data,
     _findings,
@@ -65,6 +66,8 @@ def prepare(
 ) -> Iterator[Experiment]:
     """Writes the experiment for the arguments of `train`; its files exist until the context ends. resumed is the folder of a run that
     continues, whose schema is kept. own_loop says that the user's library computes the gradients for the weights."""
+    if resumed and (disagreement := _comparison.recorded(resumed)):
+        _findings.refuse("wrong_energy", f"resume: {resumed} {disagreement}; train anew with another out", sections)
     sections = dict(sections)
     model, sections["model"] = _network_and_keys(model, network)
     built_in = model is None

@@ -49,6 +49,7 @@ CODES = {
     "unused_labels": Kind("right", "labels or targets that the model does not learn"),
     "no_fitted_log_z": Kind("right", "a conditional energy that is not normalised"),
     "broken_rules": Kind("right", "rows that break the rules of a table, and are unlikely for that reason"),
+    "other_settings": Kind("right", "a resumed job with the settings that its experiment has, on the same data and network"),
     "column_order": Kind("right", "columns in another order than in the job"),
     "cancelled_job": Kind("right", "a job that cannot continue"),
     "idle_replicas": Kind("right", "replicas without a shard"),

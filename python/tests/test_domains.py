@@ -59,7 +59,7 @@ def test_centred_rows_are_modelled_within_their_plane(capsys):
     assert run.energy(points)[0] < 100 < run.energy(points)[1]
     np.testing.assert_allclose(run.whole_energy((quadratic, FIRST))(points), run.energy(points), rtol=1e-3)
     assert run.evaluation["subspace_dim"] == 2 and not run.evaluation.get("data_findings")
-    assert run.load_into(FIRST).mean() == pytest.approx(0.5, rel=0.06)
+    assert run.load_into(FIRST, network_alone=True).mean() == pytest.approx(0.5, rel=0.06)
     got = run.log_prob([[0.5, -0.5, 0], [0.5, 0.5, 0]])
     assert got[0] == pytest.approx(-1 - np.log(np.pi / 2), abs=0.1) and got[1] == -np.inf
     assert abs(run.evaluation["simple_estimates"][-1]["better"]) < 0.05  # The Gaussian of the plane is the same model.

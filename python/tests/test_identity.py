@@ -192,6 +192,13 @@ def test_a_warm_start_of_a_module_knows_the_earlier_rows():
         assert train(np.r_[X + 0.1, X], mlp(0), warm_start=first).evaluation["test_rows"] == 40
 
 
+def test_the_weights_of_a_loader_are_not_lost_beside_a_frame():
+    torch, pandas = pytest.importorskip("torch"), pytest.importorskip("pandas")
+    sampler = torch.utils.data.WeightedRandomSampler(1 + np.arange(len(X)) % 3, len(X))
+    with pytest.raises(TypeError, match="context: a data frame, .* give it as an array"):
+        train(torch.utils.data.DataLoader(X, batch_size=32, sampler=sampler), context=pandas.DataFrame({"a": X[:, 0]}))
+
+
 def test_every_sampler_gives_each_item_once():
     torch = pytest.importorskip("torch")
     data = torch.utils.data

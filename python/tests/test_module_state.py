@@ -176,6 +176,8 @@ def test_a_run_whose_export_had_fixed_vectors_resumes(monkeypatch):
     with monkeypatch.context() as earlier_version:
         earlier_version.setattr(torch_export, "_find_power_iterations", lambda *_: [])
         run, _ = train(mlp(Rebinding), accept="wrong_energy")
+    with pytest.raises(kelvin.KelvinError, match='^resume: .* differs from your function.*accept="wrong_energy"'):
+        kelvin.train(X, mlp(Rebinding), steps=6, out=run.folder, resume=True, **BRIEF)
     with pytest.warns(kelvin.KelvinWarning, match="its spectral norms have fixed vectors in the earlier export"):
         resumed = kelvin.train(X, mlp(Rebinding), steps=6, out=run.folder, resume=True, accept="wrong_energy", **BRIEF)
     assert resumed.metrics["step"][-1] == 6
