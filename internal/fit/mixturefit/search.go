@@ -16,7 +16,14 @@ import (
 
 // shrinkages has the possible weights of the common covariance, in rows per column. The smallest ones are for columns that determine each
 // other, where components are much narrower in some directions than their common covariance.
-var shrinkages = []float64{0.0005, 0.005, 0.04, 0.12, 0.3, 0.75, 2.5, 7.5, 25}
+var shrinkages = []float64{0.0005, 0.005, 0.04, 0.12, 0.3, 0.75, 2.5, 7.5, 25, 100, 400, 2500, 1e6}
+
+const (
+	// usualShrinkage is the index at which a search begins.
+	usualShrinkage = 4
+	// tableShrinkages is the number of those that tables try. The others lead wide rows to a diagonal covariance.
+	tableShrinkages = 9
+)
 
 // MinRows is the smallest number of rows of a component: a handful of rows are outliers, not a cluster.
 const MinRows = 10
@@ -113,7 +120,7 @@ func (t Trial) Beats(other Trial) bool {
 
 // First returns the trial of one component.
 func (s *Search) First() Trial {
-	return s.shrunk(s.try(len(shrinkages)/2, func(i int, rest []float64, o em.Options) *em.Mixture {
+	return s.shrunk(s.try(usualShrinkage, func(i int, rest []float64, o em.Options) *em.Mixture {
 		m := em.KMeans(rest, s.Dim, 1, s.isDiagonal(), rng.New(s.Seed, rng.Split, 2, 0))
 		m.Tails, m.Discrete = em.Heavy(), s.Tree
 		m.Products = s.plain
@@ -131,14 +138,18 @@ func (s *Search) Continued(from Trial, shrink, iterations int) Trial {
 
 // shrunk changes the shrinkage of a trial while that helps.
 func (s *Search) shrunk(t Trial) Trial {
-	return climbShrinkages(t, t.Shrink, func(t Trial) float64 { return t.Held }, func(from Trial, shrink int) Trial { return s.Continued(from, shrink, 4) })
+	count := tableShrinkages
+	if s.plain {
+		count = len(shrinkages)
+	}
+	return climbShrinkages(t, t.Shrink, count, func(t Trial) float64 { return t.Held }, func(from Trial, shrink int) Trial { return s.Continued(from, shrink, 4) })
 }
 
-// climbShrinkages moves a trial from an index of shrinkages upwards while its held-out likelihood rises, or else downwards.
-func climbShrinkages[T any](t T, from int, held func(T) float64, retry func(from T, shrink int) T) T {
+// climbShrinkages moves a trial from an index of the first count shrinkages upwards while its held-out likelihood rises, or else downwards.
+func climbShrinkages[T any](t T, from, count int, held func(T) float64, retry func(from T, shrink int) T) T {
 	for _, step := range []int{1, -1} {
 		at := from + step
-		for ; at >= 0 && at < len(shrinkages); at += step {
+		for ; at >= 0 && at < count; at += step {
 			next := retry(t, at)
 			if !(held(next) > held(t)) {
 				break

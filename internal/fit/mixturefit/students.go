@@ -43,7 +43,7 @@ func FitStudents(rows []float64, dim int, small *models.NormalMixture, o Options
 	return recentStudents.Of(rows, fmt.Sprint(dim, o, small.Weights, small.Means), func() (*students.Mixture, error) {
 		s := newStudentSearch(rows, dim, small, o)
 		s.Say("Student tails, and an average of up to %d components", s.maxComponents)
-		return s.finish(s.searchFits(small)), nil
+		return s.finish(s.addSingle(s.searchFits(small))), nil
 	})
 }
 
@@ -54,7 +54,7 @@ func FitStudent(rows []float64, dim int, small *models.NormalMixture, o Options)
 	}
 	s := newStudentSearch(rows, dim, small, o)
 	s.maxComponents = 1
-	return s.finish([]studentTrial{s.chooseShrinkage(s.tryClusters(1, s.standardise, len(shrinkages)/2))}), nil
+	return s.finish([]studentTrial{s.trySingle()}), nil
 }
 
 // PlanStudents returns the most components of the large mixture of so many rows of a dimension, and an estimate of the bytes that its fit
@@ -165,23 +165,22 @@ func (s *studentSearch) tryClusters(k int, in view, shrink int) studentTrial {
 
 // chooseShrinkage changes the shrinkage of a trial while that helps.
 func (s *studentSearch) chooseShrinkage(t studentTrial) studentTrial {
-	return climbShrinkages(t, t.shrink, func(t studentTrial) float64 { return t.held }, func(from studentTrial, shrink int) studentTrial {
+	return climbShrinkages(t, t.shrink, len(shrinkages), func(t studentTrial) float64 { return t.held }, func(from studentTrial, shrink int) studentTrial {
 		return s.try(shrink, shrinkIterations, func(i int) *em.Mixture { return from.fits[i] })
 	})
 }
 
 // searchFits returns the trials whose average is the large mixture.
 func (s *studentSearch) searchFits(small *models.NormalMixture) []studentTrial {
-	usual := len(shrinkages) / 2
 	weights, means, factors := s.whitenMixture(small)
-	trials := []studentTrial{s.chooseShrinkage(s.try(usual, firstIterations, func(i int) *em.Mixture {
+	trials := []studentTrial{s.chooseShrinkage(s.try(usualShrinkage, firstIterations, func(i int) *em.Mixture {
 		return em.NewStudents(s.folds[i].Rest, weights, means, factors)
 	}))}
 
 	// The best start of k-means is then repeated, since an average removes much of the variance of its local maxima.
 	k, in := min(countPerFit(len(s.Order), s.Dim), s.maxComponents/2), view(s.standardise)
-	best := s.tryClusters(k, in, usual)
-	other := s.tryClusters(k, s.scaleToUnitLength, usual)
+	best := s.tryClusters(k, in, usualShrinkage)
+	other := s.tryClusters(k, s.scaleToUnitLength, usualShrinkage)
 	if other.held > best.held {
 		best, other, in = other, best, s.scaleToUnitLength
 	}
@@ -212,6 +211,19 @@ func (s *studentSearch) searchFits(small *models.NormalMixture) []studentTrial {
 		gain = after - before
 	}
 	return s.dropTrials(trials)
+}
+
+// trySingle returns the trial of one component.
+func (s *studentSearch) trySingle() studentTrial {
+	return s.chooseShrinkage(s.tryClusters(1, s.standardise, usualShrinkage))
+}
+
+// addSingle offers one component to the average of some trials, so that the held-out rows can always fall back on the simplest fit.
+func (s *studentSearch) addSingle(trials []studentTrial) []studentTrial {
+	if slices.ContainsFunc(trials, func(t studentTrial) bool { return t.components() == 1 }) {
+		return trials
+	}
+	return s.dropTrials(append(trials, s.trySingle()))
 }
 
 // hasRoom reports whether the average of some trials may get a further one.
@@ -294,9 +306,10 @@ func (s *studentSearch) finish(trials []studentTrial) *students.Mixture {
 type widening struct{ degrees, width float64 }
 
 func (w widening) apply(p students.Parameters) students.Parameters {
+	const maxDegrees = 12_000 // Such tails are normal, and float32 would lose the digits of lighter ones.
 	p.Degrees, p.Whitenings = slices.Clone(p.Degrees), slices.Clone(p.Whitenings)
 	for k, degrees := range p.Degrees {
-		p.Degrees[k] = max(1, degrees*w.degrees)
+		p.Degrees[k] = min(max(1, degrees*w.degrees), maxDegrees)
 	}
 	for i := range p.Whitenings {
 		p.Whitenings[i] /= float32(w.width)
@@ -305,7 +318,8 @@ func (w widening) apply(p students.Parameters) students.Parameters {
 }
 
 // chooseWidening returns the widening with which the average of some trials explains the held-out rows best. Independent rows need hardly
-// any, since EM measures each as if it were held out. Copies and neighbours in time defeat that.
+// any, since EM measures each as if it were held out. Copies and neighbours in time defeat that. Normal rows
+// of many columns want lighter tails than the few iterations of EM reach.
 func (s *studentSearch) chooseWidening(trials []studentTrial, weights []float64) widening {
 	const degreesStep, widthStep, maxSteps = 0.5, 1.04, 12
 	var averages []students.Parameters
@@ -325,7 +339,7 @@ func (s *studentSearch) chooseWidening(trials []studentTrial, weights []float64)
 	}
 	best := widening{1, 1}
 	held := measure(best)
-	for _, step := range []widening{{degreesStep, 1}, {1, widthStep}} {
+	for _, step := range []widening{{degreesStep, 1}, {1 / degreesStep, 1}, {1, widthStep}} {
 		for range maxSteps {
 			next := widening{best.degrees * step.degrees, best.width * step.width}
 			ofNext := measure(next)

@@ -103,3 +103,21 @@ func TestCopiesAndOutliersLeaveTheLargeMixtureFinite(t *testing.T) {
 		t.Errorf("%v, want a mixture with a density at all rows", err)
 	}
 }
+
+// A full covariance would cost dim²/4n = 3.75 nats, and a diagonal one costs dim/n.
+func TestIndependentColumnsCostNoFullCovariance(t *testing.T) {
+	const dim, n = 150, 1500
+	rows, test := rng.New(1, rng.Sample, 0, 0).Normals(n*dim), rng.New(2, rng.Sample, 0, 0).Normals(n*dim)
+	small, _, err := Fit(rows, dim, Options{Components: 2, Plain: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	q, err := FitStudents(rows, dim, small, Options{Plain: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	ofTruth := floats.Dot(test, test)/2/n + dim*math.Log(2*math.Pi)/2
+	if kl := -floats.Sum(q.LogDensities(test))/n - ofTruth; kl > 1.5*dim/n {
+		t.Errorf("KL %.3f, want about the %.3f of a diagonal Gaussian", kl, float64(dim)/n)
+	}
+}
