@@ -35,7 +35,7 @@ func (e Evaluator) compare(ctx context.Context, ev *Evaluation, energy weighted,
 	n, m := e.Test.N(), e.comparedRows()
 	own := weighted{values: make([]float64, m), blocks: energy.blocks.Evenly(m)}
 	for i := range m {
-		own.values[i] = energy.values[i*n/m] + *ev.LogZ + e.baselineLogDet(i*n/m) // the baselines get the transformed columns too
+		own.values[i] = energy.values[i*n/m] + *StateLogZ(ev) + e.baselineLogDet(i*n/m) // the baselines get the transformed columns too
 		if energy.weights != nil {
 			own.weights = append(own.weights, energy.weights[i*n/m])
 		}
@@ -65,7 +65,7 @@ func (e Evaluator) compare(ctx context.Context, ev *Evaluation, energy weighted,
 		gains, row := energy.with(make([]float64, n)), make([]float64, e.Test.Dim)
 		for i := range n {
 			e.Test.ReadRow(row, i)
-			gains.values[i] = energy.values[i] + *ev.LogZ + e.baselineLogDet(i) + logProb(row)
+			gains.values[i] = energy.values[i] + *StateLogZ(ev) + e.baselineLogDet(i) + logProb(row)
 		}
 		gain, _ := gains.mean()
 		add(estimate, *ev.NLL-gain, gains)

@@ -27,10 +27,10 @@ type Blend struct {
 	Beta  float64 `json:"beta"`   // from 0, the mixture, to 1, the network
 	InUse bool    `json:"in_use"` // model.blend is set, so all metrics of the evaluation are those of the blend
 
-	NLL          *float64 `json:"nll"`            // of the test rows, scaled like [Evaluation.NLL]; nil without test rows
-	NLLDataUnits *float64 `json:"nll_data_units"` // the same in the units of the data
-	NLLError     *float64 `json:"nll_std_err"`    // over the test rows, and with the error of log Z
-	LogZ         *float64 `json:"log_z"`
+	NLL          *float64 `json:"nll"`                 // of the test rows, scaled like [Evaluation.NLL]; nil without test rows
+	NLLDataUnits *float64 `json:"nll_data_units"`      // the same in the units of the data
+	NLLError     *float64 `json:"nll_std_err"`         // over the test rows, and with the error of log Z
+	LogZ         *float64 `json:"log_z"`               // in the units of the data
 	Doubt        string   `json:"nll_doubt,omitempty"` // why log Z is not reliable; else empty
 
 	// MixtureNLL is that of the mixture alone on the same rows, scaled like NLL. It is nil if the blend is in use.
@@ -41,7 +41,7 @@ type Blend struct {
 	// Recommended is set if the blend is not in use, and is clearly better than the network alone.
 	Recommended bool `json:"recommended"`
 
-	logZError float64
+	stateLogZ, logZError float64 // over the scaled rows; not stored
 }
 
 // IsOfBlend reports whether an evaluation is that of a blend, and not of a network alone.
@@ -102,7 +102,7 @@ func (e Evaluator) compareBlend(ctx context.Context, b *backend.Backend, ev *Eva
 	if err != nil {
 		return err
 	}
-	floats.AddConst(*blend.LogZ, nlls.values)
+	floats.AddConst(blend.stateLogZ, nlls.values)
 	nll, stdErr := nlls.mean()
 	if math.IsNaN(stdErr) {
 		return errors.New("1 test row, want at least 2")
@@ -133,7 +133,7 @@ func (ev *Evaluation) judgeBlend(network weighted, ofBlend []float64) {
 	}
 	gains := network.with(make([]float64, len(ofBlend)))
 	for i, nll := range ofBlend {
-		gains.values[i] = network.values[i] + *ev.LogZ - nll
+		gains.values[i] = network.values[i] + *StateLogZ(ev) - nll
 	}
 	gain, stdErr := gains.mean()
 	blend.Gain = &gain

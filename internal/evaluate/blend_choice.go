@@ -39,7 +39,11 @@ type blendSample struct {
 
 // weigh returns the weights of the draws for the blend with a β. Their mean is its Z.
 func (s *blendSample) weigh(beta float64) importance.Weights {
-	return importance.Normalise(floats.AddScaledTo(make([]float64, len(s.v)), s.logBase, -beta, s.v))
+	return importance.Normalise(s.logWeights(beta))
+}
+
+func (s *blendSample) logWeights(beta float64) []float64 {
+	return floats.AddScaledTo(make([]float64, len(s.v)), s.logBase, -beta, s.v)
 }
 
 // fitBeta returns the likeliest β for rows with a mean of V, in steps of 1/betaSteps, and at most maxSteps.
@@ -49,12 +53,22 @@ func (s *blendSample) fitBeta(meanV float64, maxSteps int) (steps int) {
 	})
 }
 
-// describe returns the blend with a β, and its log Z by these draws.
+// describe returns the blend with a β, and its log Z over the states by these draws.
 func (s *blendSample) describe(beta float64) *Blend {
 	weights := s.weigh(beta)
-	blend := &Blend{Beta: beta, LogZ: &weights.LogZ, Doubt: s.doubt, logZError: math.Hypot(weights.LogZError(), s.stdErr)}
+	blend := &Blend{Beta: beta, stateLogZ: weights.LogZ, Doubt: s.doubt, logZError: math.Hypot(weights.LogZError(), s.stdErr)}
 	if weights.ESS < model.MinBlendESS {
 		blend.Doubt = fmt.Sprintf("the draws for log Z have an ESS of %.0f, want %d: evaluate with model.blend: true", weights.ESS, model.MinBlendESS)
+	}
+	return blend
+}
+
+// reportBlend is describe with the log Z that users get. The checks of a training need only differences, which a heavy tail hardly changes.
+func (e Evaluator) reportBlend(s *blendSample, beta float64) *Blend {
+	blend := s.describe(beta)
+	blend.LogZ = new(blend.stateLogZ + model.LogZOffset(e.Model))
+	if blend.Doubt == "" && importance.HasHeavyTail(s.logWeights(beta)) {
+		blend.Doubt = "the weights of the draws for log Z have a heavy tail: evaluate with model.blend: true"
 	}
 	return blend
 }
@@ -82,7 +96,7 @@ func (e Evaluator) chooseBlend(ctx context.Context, b *backend.Backend, l engine
 	}
 	for maxSteps := betaSteps; ; {
 		steps := sample.fitBeta(meanV, maxSteps)
-		blend := sample.describe(float64(steps) / betaSteps)
+		blend := e.reportBlend(sample, float64(steps)/betaSteps)
 		if isMissing, err := e.missesFarMass(ctx, b, w, blend.Beta, sample); err != nil || !isMissing {
 			return blend, err
 		}
@@ -161,11 +175,11 @@ func (e Evaluator) reweighSamples(ev *Evaluation, l engine.Learner, beta float64
 		return nil, err
 	}
 	s := &blendSample{x: x, v: v, logBase: slices.Clone(v)}
-	floats.AddConst(*ev.LogZ, s.logBase)
+	floats.AddConst(*StateLogZ(ev), s.logBase)
 	if ev.NLLKind == "bridge" && ev.Evidence.BridgeErr > 0 {
 		s.stdErr = ev.Evidence.BridgeErr
 	}
-	return s.describe(beta), nil
+	return e.reportBlend(s, beta), nil
 }
 
 // missesFarMass reports whether the blend with a β has mass far from the rows that the weighted draws lack.

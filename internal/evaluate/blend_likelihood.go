@@ -16,9 +16,10 @@ func (e Evaluator) addBlendLikelihood(ev *Evaluation, l engine.Learner) error {
 		return nil
 	}
 	weighed := model.WeighedOf(ev.samples)
-	nll, stdErr, err := e.nllWith(weighed.LogZ, l)
+	logZ := weighed.LogZ - model.LogZOffset(e.Model)
+	nll, stdErr, err := e.nllWith(logZ, l)
 	if err == nil {
-		e.setNLL(ev, byImportance, nll, weighed.LogZ, math.Hypot(stdErr, weighed.LogZError))
+		e.setNLL(ev, byImportance, nll, logZ, math.Hypot(stdErr, weighed.LogZError))
 		ev.LogZError = &weighed.LogZError
 	}
 	return err
@@ -42,8 +43,8 @@ func (m *Monitor) checkBlend(e Evaluator, l engine.Learner) ([]runlog.Value, err
 	meanV, stdErrOfV := averageV(network, mixture)
 	blend := sample.describe(float64(sample.fitBeta(meanV, betaSteps)) / betaSteps)
 	ofMixture, _ := network.with(mixture).mean()
-	gain, stdErr := -float64(blend.Beta*meanV)-*blend.LogZ, blend.Beta*stdErrOfV // log p − log q = −βV − log Z
-	values := append(e.nllValues(&Evaluation{NLL: new(ofMixture - gain), NLLDoubt: blend.Doubt}), runlog.Value{Key: logZKey, Number: *blend.LogZ})
+	gain, stdErr := -float64(blend.Beta*meanV)-blend.stateLogZ, blend.Beta*stdErrOfV // log p − log q = −βV − log Z
+	values := append(e.nllValues(&Evaluation{NLL: new(ofMixture - gain), NLLDoubt: blend.Doubt}), runlog.Value{Key: logZKey, Number: blend.stateLogZ})
 	if !math.IsNaN(stdErr) {
 		values = append(values, runlog.Value{Key: GainKey, Number: beyondRounding(gain, stdErr)}, runlog.Value{Key: GainStdErrKey, Number: stdErr})
 	}

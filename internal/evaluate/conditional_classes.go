@@ -27,7 +27,7 @@ func (e conditionalRecipe) temperClasses(ctx context.Context, b *backend.Backend
 		}
 		r := contexts.Result{LogZ: math.NaN(), LogZError: math.NaN(), Method: contexts.ByLadders, Doubt: s.Round.LogZDoubt(), Samples: backend.To64(s.X)}
 		if z := s.Round.LogZ; z != nil {
-			r.LogZ, r.LogZError = z.Bridge, z.BridgeErr
+			r.LogZ, r.LogZError = z.Bridge-s.Tempering.LogZOffset, z.BridgeErr
 		}
 		solver.Know(e.model.OneHot(label), r)
 		classes[label] = s

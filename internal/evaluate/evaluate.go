@@ -47,6 +47,7 @@ func (e Evaluator) evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 	}
 	cfg := e.Config
 	ev := &Evaluation{Name: cfg.Name, Step: l.Step(), Backend: b.Kind(), TestRows: e.Test.N(), Samples: cfg.Evaluate.Samples, Explorer: sampling.Explorer(cfg.Sampler)}
+	ev.LogZOffset = model.LogZOffset(e.Model)
 	if note := e.RowsNote(); note != "" {
 		ev.Notes = append(ev.Notes, note)
 	}

@@ -27,11 +27,14 @@ type Evaluation struct {
 	// data.standardise and data.divide have scaled them, so it is 0 without a scaling, and under a transform of the columns.
 	NLLOffset float64 `json:"nll_offset,omitempty"`
 
-	NLL      *float64 `json:"nll"`          // mean E(x) + log Z over the test rows, in nats
+	NLL      *float64 `json:"nll"`          // mean −log p over the scaled test rows, in nats
 	NLLKind  string   `json:"nll_kind"`     // quadrature: exact; bridge: with log Z from the ladder; importance: from draws of the mixture; contexts: with a log Z for each; empty without an NLL
 	NLLError *float64 `json:"nll_std_err"`  // standard error over the test rows and, for a bridge, over the ladders
 	BitsPer  *float64 `json:"bits_per_dim"` // the same in bits per dimension, in the units of the data's file
-	LogZ     *float64 `json:"log_z"`        // log Z used for the NLL
+	LogZ     *float64 `json:"log_z"`        // log ∫ exp(−E) over rows in the units of the data, so that log p = −E − log Z
+	// LogZOffset is the part of every log Z here that converts it from scaled rows to the units of the data. It equals NLLOffset; files of
+	// earlier versions lack it, see [RestoreLogZUnits].
+	LogZOffset float64 `json:"log_z_offset,omitempty"`
 	// LogZError is its standard error if it is from importance sampling. That of a ladder is in Evidence.
 	LogZError *float64 `json:"log_z_std_err,omitempty"`
 	Entropy   *float64 `json:"entropy"` // entropy of the data's distribution, the lowest expected NLL of any model

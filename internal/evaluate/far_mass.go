@@ -50,7 +50,7 @@ func (e Evaluator) findsFarMass(ctx context.Context, b *backend.Backend, w model
 		return false
 	}
 	reportActivity(ctx, "the search for mass far from the rows")
-	missed, err := e.findMissedMass(ctx, b, spec.Energy(), w.Theta, backend.To64(s.X), logZ, 1)
+	missed, err := e.findMissedMass(ctx, b, spec.Energy(), w.Theta, backend.To64(s.X), logZ-model.LogZOffset(e.Model), 1)
 	if err != nil && ctx.Err() == nil {
 		ev.Notes = append(ev.Notes, "no search for mass far from the rows: "+err.Error())
 	}

@@ -94,9 +94,10 @@ func (e Evaluator) nllWith(logZ float64, l engine.Learner) (nll, stdErr float64,
 }
 
 // setNLL records the likelihood of the test rows with its log Z and standard error, NaN if not known, and the bits per dimension.
-// nll is that of the scaled rows, as the energies give it.
+// nll and logZ are those of the scaled rows, as the energies give them.
 func (e Evaluator) setNLL(ev *Evaluation, kind string, nll, logZ, stdErr float64) {
-	ev.NLL, ev.LogZ, ev.NLLKind = &nll, &logZ, kind
+	ev.LogZOffset = model.LogZOffset(e.Model)
+	ev.NLL, ev.LogZ, ev.NLLKind = &nll, shifted(&logZ, ev.LogZOffset), kind
 	if !math.IsNaN(stdErr) {
 		ev.NLLError = &stdErr
 	}
@@ -179,18 +180,4 @@ func (e Evaluator) readEnergies(l engine.Learner, d *datasets.Dataset, n int) (o
 		out.values[i] -= e.LogDet(d, i*d.N()/n)
 	}
 	return out, nil
-}
-
-// SetUnits sets how the likelihoods of an evaluation are converted to the units of the data, from the constants of its model.
-func SetUnits(ev *Evaluation, c model.Constants) {
-	ev.NLLOffset = -model.ScalingLogDet(c)
-	ev.NLLDataUnits = ev.inDataUnits(ev.NLL)
-}
-
-// inDataUnits converts an NLL of scaled rows, which may be nil, to the units of the data.
-func (ev *Evaluation) inDataUnits(nll *float64) *float64 {
-	if nll == nil || ev.NLLOffset == 0 {
-		return nll
-	}
-	return new(*nll + ev.NLLOffset)
 }

@@ -51,14 +51,15 @@ func (e Evaluator) bridgeLikelihood(ctx context.Context, b *backend.Backend, w m
 	if ev.NLL != nil {
 		return nil
 	}
-	nll, stdErr, err := e.nllWith(last.LogZ.Bridge, l)
+	logZ := last.LogZ.Bridge - ev.tempering.LogZOffset
+	nll, stdErr, err := e.nllWith(logZ, l)
 	if err != nil {
 		return err
 	}
 	if z := last.LogZ.BridgeErr; !math.IsNaN(z) {
 		stdErr = math.Hypot(stdErr, z)
 	}
-	e.setNLL(ev, "bridge", nll, last.LogZ.Bridge, stdErr)
+	e.setNLL(ev, "bridge", nll, logZ, stdErr)
 	ev.NLLDoubt = last.LogZDoubt()
 	for _, a := range last.Judge().Findings {
 		if a.Level == "bad" || a.Level == "warn" && slices.Contains([]string{"log_z", "known_values"}, a.Code) {
@@ -99,7 +100,7 @@ func (e Evaluator) measureLogZ(ctx context.Context, b *backend.Backend, w model.
 	}
 	o.Stop = e.untilPrecise(o.Stop, 0, 0)
 	o.Scan = reportScans(ctx, "log Z")
-	t, err := sampling.Temper(ctx, b, cfg, w.Theta, e.Sharded(o))
+	t, err := sampling.Temper(ctx, b, cfg, w.Theta, model.InDataUnits(e.Model, e.Sharded(o)))
 	if err != nil {
 		return nil, err
 	}

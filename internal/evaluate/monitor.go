@@ -57,6 +57,11 @@ func (m *Monitor) Measure(ctx context.Context, of *model.Model, b *backend.Backe
 		if out.Values, err = m.likelihood(ctx, New(of).onValidationRows(), b, l); err != nil {
 			err = fmt.Errorf("no likelihood of them: %w", err)
 		}
+		for i, v := range out.Values {
+			if v.Key == logZKey { // The recipes give that of the states.
+				out.Values[i].Number += model.LogZOffset(of)
+			}
+		}
 		out.Values = addConvergence(of.Config, out.Values)
 	}
 	if due.Gap {
@@ -156,7 +161,7 @@ func (m *Monitor) directOrByLadder(ctx context.Context, e Evaluator, b *backend.
 	case err != nil && !isGridError(err):
 		return nil, err
 	case ev.NLL != nil:
-		return append(e.nllValues(ev), runlog.Value{Key: logZKey, Number: *ev.LogZ}), nil
+		return append(e.nllValues(ev), runlog.Value{Key: logZKey, Number: *StateLogZ(ev)}), nil
 	}
 	round, err := m.measureLadder(ctx, e, b, w)
 	if err != nil {

@@ -62,7 +62,7 @@ func (e noiseRecipe) dequantisedBits(ctx context.Context, b *backend.Backend, th
 		}
 	}
 	bits := func(energies []float64) *float64 {
-		mean := e.evaluator.bitsPer(stat.Mean(energies, nil) + *ev.LogZ - logDet/float64(e.model.Test.N()))
+		mean := e.evaluator.bitsPer(stat.Mean(energies, nil) + *StateLogZ(ev) - logDet/float64(e.model.Test.N()))
 		if math.IsNaN(mean) || math.IsInf(mean, 0) { // also without energies
 			return nil
 		}

@@ -16,7 +16,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -85,7 +84,7 @@ func (d *mixtureDraws) gain(ctx context.Context, m *model.Model, b *backend.Back
 	switch {
 	case math.Exp(depth) > maxDrawShare*float64(len(drawn)):
 		g.doubt = fmt.Sprintf("the network may have wells of %.3g nats, whose mass %d draws of the mixture cannot measure: use model.bound: 5, or a larger loss.energy_penalty", depth, len(drawn))
-	case !(g.logZErr < 0.05) || bound == 0 && g.logZErr >= 1e-3 && !(diagnostics.ParetoK(logs) <= 0.7): // bounded weights have no tail
+	case !(g.logZErr < 0.05) || bound == 0 && g.logZErr >= 1e-3 && importance.HasHeavyTail(logs): // bounded weights have no tail
 		g.doubt = "the model is far from its mixture"
 	}
 	return g, nil

@@ -3,9 +3,12 @@ package model
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math"
 	"slices"
+
+	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/compute/normals"
@@ -15,7 +18,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// This file samples and measures a blend by importance sampling from its mixture q. With V = E + log q for the energy E of the network, a
+// This file samples a blend by importance sampling from its mixture q. With V = E + log q for the energy E of the network, a
 // draw has the weight exp(−βV). A ladder would evaluate every component of q in every step.
 
 const (
@@ -116,7 +119,8 @@ func (m *Model) measureLogMass(q BlendMixture) float64 {
 
 // Weighed is what importance sampling has measured besides its samples.
 type Weighed struct {
-	LogZ, LogZError float64 // in nats
+	LogZ, LogZError float64 // in nats, for the units of the data; from other draws than the samples
+	Chains          int     // of the bridge, if heavy weights have needed one for log Z; else 0
 	ESS             float64
 	Draws           int
 	Repeated        int // samples that equal another one
@@ -124,7 +128,14 @@ type Weighed struct {
 
 // Verdict returns that on such samples.
 func (w Weighed) Verdict() string {
-	verdict := fmt.Sprintf("mixes: importance sampling from the mixture needs no chains; ESS %.0f of %d draws, log Z %.4f ± %.4f", w.ESS, w.Draws, w.LogZ, w.LogZError)
+	needs := "needs no chains"
+	if w.Chains > 0 {
+		needs = "needs no ladder"
+	}
+	verdict := fmt.Sprintf("mixes: importance sampling from the mixture %s; ESS %.0f of %d draws, log Z %.4f ± %.4f", needs, w.ESS, w.Draws, w.LogZ, w.LogZError)
+	if w.Chains > 0 {
+		verdict += fmt.Sprintf(" by a bridge to %d chains of %d steps", w.Chains, bridgeSteps)
+	}
 	if w.Repeated > 0 {
 		verdict += fmt.Sprintf("; %d samples repeat heavy draws", w.Repeated)
 	}
@@ -134,60 +145,113 @@ func (w Weighed) Verdict() string {
 // WeighedOf returns that of the samples of a blend; nil unless importance sampling has drawn them.
 func WeighedOf(s *Samples) *Weighed { return s.weighed }
 
-// resampleBlend returns n samples of a blend, [n·dim]; nil if the weights are too uneven.
+// errNeedsLadder says that draws of the mixture cannot sample or measure a blend.
+var errNeedsLadder = errors.New("the blend needs a ladder")
+
+// blendWeigher weighs draws of the mixture for a blend with fixed weights. Its owner closes compiled.
+type blendWeigher struct {
+	model    *Model
+	backend  *backend.Backend
+	compiled engine.Programs
+	network  models.Energy
+	theta    []float32
+	q        BlendMixture
+	beta     float64
+	block    int // the most draws at a time
+}
+
+// evaluateNetwork returns its energies at states [n·dim], [n].
+func (b *blendWeigher) evaluateNetwork(ctx context.Context, states []float64) ([]float64, error) {
+	energies, _, err := engine.AtPointsAgain(ctx, b.backend, &b.compiled, b.network, b.theta, states, false)
+	if err = cmp.Or(err, ctx.Err()); err != nil {
+		return nil, err
+	}
+	if slices.ContainsFunc(energies, func(energy float64) bool { return math.IsNaN(energy) || math.IsInf(energy, 0) }) {
+		return nil, errNeedsLadder // Its chains report such an energy if they meet it.
+	}
+	return energies, nil
+}
+
+// draw makes n draws, and returns those that have a weight, [k·dim], with its logarithm, [k].
 //
-// Most of the time would go into log q of draws without weight. Its lower bound gives an upper one of the weight, by which light draws
-// are thinned out first, and the others get their weight (Russian roulette).
-func (m *Model) resampleBlend(ctx context.Context, b *backend.Backend, w Snapshot, n int, seed uint64) ([]float32, *Weighed, error) {
-	const addedVariance = 0.25 // of log Z, by the thinning
-	var compiled engine.Programs
-	defer compiled.Close()
-	q, network, dim, beta := MixtureOfBlend(m), withoutBlend(m.chains.Spec).Energy(), m.Data.Dim, *m.beta
-	block, stream := max(1, min(blockDraws, blockNumbers/dim)), rng.New(seed, rng.Sample, 0, directStream)
-	sample := importance.NewPrioritySample[[]float32](n)
+// Most of the time would go into log q of draws without weight. Its lower bound gives an upper one of the weight, by which draws below
+// logLight are thinned out first, and the others get their weight (Russian roulette).
+func (b *blendWeigher) draw(ctx context.Context, stream *rng.Stream, n int, logLight float64) (kept, logWeights []float64, err error) {
+	states, lowerLogs := b.model.drawInside(b.q, stream, n)
+	if len(states) == 0 {
+		return nil, nil, nil
+	}
+	energies, err := b.evaluateNetwork(ctx, states)
+	if err != nil {
+		return nil, nil, err
+	}
+	dim := b.model.Data.Dim
+	for i, energy := range energies {
+		if logChance := min(0, -b.beta*(energy+lowerLogs[i])-logLight); math.Log(stream.Float64()) < logChance {
+			kept, logWeights = append(kept, states[i*dim:][:dim]...), append(logWeights, -b.beta*energy-logChance)
+		}
+	}
+	floats.AddScaled(logWeights, -b.beta, b.q.LogDensities(kept))
+	return kept, logWeights, nil
+}
+
+// resample returns n samples in random order, and what their draws have shown.
+func (b *blendWeigher) resample(ctx context.Context, stream *rng.Stream, n int) (samples [][]float32, _ *Weighed, err error) {
+	const addedVariance = 0.25 // of the sum of the weights, by the thinning
+	sample, dim := importance.NewPrioritySample[[]float32](n), b.model.Data.Dim
 	drawn, logLight := 0, math.Inf(-1)
-	for sample.Excess() > maxExcess && drawn < maxDrawsPerSample*max(n, MinBlendESS) || sample.ESS() < MinBlendESS {
+	for sample.Excess() > maxExcess && drawn < maxDrawsPerSample*n || sample.ESS() < MinBlendESS {
 		if drawn >= minJudgedDraws && float64(drawn) > maxDrawsPerESS*sample.ESS() {
-			return nil, nil, nil
+			return nil, nil, errNeedsLadder
 		}
-		states, lowerLogs := m.drawInside(q, stream, block)
-		if drawn += block; len(states) == 0 {
-			continue
-		}
-		energies, _, err := engine.AtPointsAgain(ctx, b, &compiled, network, w.Theta, states, false)
-		if err = cmp.Or(err, ctx.Err()); err != nil {
+		kept, logWeights, err := b.draw(ctx, stream, b.block, logLight)
+		if err != nil {
 			return nil, nil, err
 		}
-		var kept, logWeights []float64
-		for i, energy := range energies {
-			if math.IsNaN(energy) || math.IsInf(energy, 0) {
-				return nil, nil, nil // Chains report such an energy if they meet it.
-			}
-			if logChance := min(0, -beta*(energy+lowerLogs[i])-logLight); math.Log(stream.Float64()) < logChance {
-				kept, logWeights = append(kept, states[i*dim:][:dim]...), append(logWeights, -beta*energy-logChance)
-			}
+		drawn += b.block
+		for i, logWeight := range logWeights {
+			sample.Add(backend.To32(kept[i*dim:][:dim]), logWeight, stream.Float64())
 		}
-		for i, logQ := range q.LogDensities(kept) {
-			sample.Add(backend.To32(kept[i*dim:][:dim]), logWeights[i]-beta*logQ, stream.Float64())
-		}
-		// Neither the samples nor log Z notice a draw that is this light.
+		// The samples do not notice a draw that is this light.
 		logLight = sample.LogSum() + math.Log(addedVariance/max(sample.ESS(), float64(n)))
 	}
-	chosen, states, repeated := sample.Items(), make([]float32, 0, n*dim), 0
+	chosen := sample.Items()
 	if sample.Excess() > maxExcess {
-		chosen, repeated = sample.Resample(stream.Float64())
+		chosen = sample.Resample(stream.Float64())
 	}
 	for _, i := range stream.Perm(n) {
-		states = append(states, chosen[i]...)
+		samples = append(samples, chosen[i])
 	}
-	logZ := sample.LogSum() - math.Log(float64(drawn)) + m.measureLogMass(q)
-	return states, &Weighed{logZ, math.Sqrt(max(0, 1/sample.ESS()-1/float64(drawn))), sample.ESS(), drawn, repeated}, nil
+	return samples, &Weighed{ESS: sample.ESS(), Draws: drawn}, nil
+}
+
+// resampleBlend returns n samples of a blend, [n·dim], with its log Z. The error may be errNeedsLadder.
+func (m *Model) resampleBlend(ctx context.Context, b *backend.Backend, w Snapshot, n int, seed uint64) ([]float32, *Weighed, error) {
+	weigher := &blendWeigher{model: m, backend: b, network: withoutBlend(m.chains.Spec).Energy(), theta: w.Theta, q: MixtureOfBlend(m), beta: *m.beta,
+		block: max(1, min(blockDraws, blockNumbers/m.Data.Dim))}
+	defer weigher.compiled.Close()
+	samples, weighed, err := weigher.resample(ctx, rng.New(seed, rng.Sample, 0, directStream), max(n, MinBlendESS))
+	if err != nil {
+		return nil, nil, err
+	}
+	if err := weigher.measureLogZ(ctx, rng.New(seed, rng.Sample, 1, directStream), samples, weighed); err != nil {
+		return nil, nil, err
+	}
+	distinct := map[*float32]bool{}
+	for _, sample := range samples[:n] {
+		distinct[&sample[0]] = true
+	}
+	weighed.Repeated = n - len(distinct)
+	return slices.Concat(samples[:n]...), weighed, nil
 }
 
 // sampleBlend returns samples of a blend without chains; nil if importance sampling does not suffice.
 func (m *Model) sampleBlend(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
 	states, weighed, err := m.resampleBlend(ctx, b, w, m.countDirect(o), o.Seed)
-	if weighed == nil {
+	if errors.Is(err, errNeedsLadder) {
+		return nil, nil
+	}
+	if err != nil {
 		return nil, err
 	}
 	s := m.arrangeDirect(states, o)

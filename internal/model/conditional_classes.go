@@ -96,7 +96,7 @@ func (m *Model) SampleClass(ctx context.Context, b *backend.Backend, w Snapshot,
 		o.Scans = max(o.Scans, (o.Samples+ladders-1)/ladders*o.Gap)
 	}
 	temper := sampling.TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan}
-	got, _, err := sampling.DrawLadder(ctx, b, cfg, w.Theta, o.Samples, m.Sharded(temper))
+	got, _, err := sampling.DrawLadder(ctx, b, cfg, w.Theta, o.Samples, InDataUnits(m, m.Sharded(temper)))
 	if err != nil {
 		return nil, err
 	}

@@ -141,7 +141,7 @@ func (m *Model) sampleLadder(ctx context.Context, b *backend.Backend, w Snapshot
 	} else {
 		temper = sampling.Streamed(temper, o.streamed)
 	}
-	got, draws, err := sampling.DrawLadder(ctx, b, cfg, w.Theta, o.Samples, sampling.CheckedFrom(m.Sharded(temper), m.StartingRows))
+	got, draws, err := sampling.DrawLadder(ctx, b, cfg, w.Theta, o.Samples, InDataUnits(m, sampling.CheckedFrom(m.Sharded(temper), m.StartingRows)))
 	if err != nil {
 		return nil, err
 	}
@@ -152,6 +152,14 @@ func (m *Model) sampleLadder(ctx context.Context, b *backend.Backend, w Snapshot
 		out.Accept = got.Final().Accept
 	}
 	return out, nil
+}
+
+// LogZOffset returns what converts log Z over the states of the chains to log ∫ exp(−E) over rows in the units of the data, in nats.
+func LogZOffset(m *Model) float64 { return 0 - ScalingLogDet(m.Constants()) } // never −0
+
+// InDataUnits returns options whose rounds have log Z in the units of the data.
+func InDataUnits(m *Model, o sampling.TemperOptions) sampling.TemperOptions {
+	return sampling.WithLogZOffset(o, LogZOffset(m))
 }
 
 // AllowMoreRungs returns options with which a short adaptive ladder from a mixture may grow.
@@ -203,7 +211,7 @@ func (m *Model) Temper(ctx context.Context, b *backend.Backend, l engine.Learner
 	if err != nil {
 		return nil, err
 	}
-	t, err := sampling.Temper(ctx, b, cfg, w.Theta, sampling.CheckedFrom(m.Sharded(o), m.StartingRows))
+	t, err := sampling.Temper(ctx, b, cfg, w.Theta, InDataUnits(m, sampling.CheckedFrom(m.Sharded(o), m.StartingRows)))
 	if err != nil {
 		return nil, err
 	}

@@ -97,7 +97,7 @@ func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 	if maxScans > o.Scans {
 		o.Stop.LogZ = &sampling.ForLogZ{After: o.Scans, Within: maxScans, Restarts: tempering.RestartsForLogZ(cfg.Spec.Chains)}
 	}
-	out := &sampling.Tempering{Name: m.Config.Name, Step: w.Step, Backend: b.Kind(), Ended: "scans"}
+	out := &sampling.Tempering{Name: m.Config.Name, Step: w.Step, Backend: b.Kind(), Ended: "scans", LogZOffset: hot.LogZOffset}
 	draws := (o.Samples + cfg.Spec.Chains - 1) / cfg.Spec.Chains
 	kept := trace.Series[[]float32]{Thinning: trace.Thinning{Limit: 2 * draws, Stride: o.Gap}, Kept: [][]float32{nil}} // No draw precedes the first scan.
 	r, err := t.Measure(context.WithoutCancel(ctx), engine.RoundOptions{Scans: maxScans, Each: func(at engine.Standing) error {
@@ -116,6 +116,7 @@ func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 	}
 	out.X = slices.Concat(subsample.Thin(kept.Kept[1:], 1, draws)...)
 	out.X = out.X[:min(len(out.X), o.Samples*m.Data.Dim)]
+	r = sampling.ShiftLogZ(r, out.LogZOffset)
 	r.RungSteps, r.Temperatures = rungSteps, tempering.NewOtherPath(hot.Final())
 	out.Rounds = append(out.Rounds, r)
 	if o.Each != nil {

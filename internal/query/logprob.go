@@ -17,7 +17,7 @@ import (
 // [NoLogZ] if that is not reliable; logZ is then the estimate for these weights, or 0 without one.
 func (m *Model) stateLogZ() (logZ float64, doubt *Error) {
 	if m.evaluation != nil {
-		logZ = valueOr(m.evaluation.LogZ, 0)
+		logZ = valueOr(evaluate.StateLogZ(m.evaluation), 0)
 	}
 	refuse := func(why Message) (float64, *Error) {
 		return logZ, failed(NoLogZ, "log-prob", "%s: no reliable log Z, so no log_prob: "+why.format, append([]any{m.name}, why.args...)...)
@@ -29,7 +29,7 @@ func (m *Model) stateLogZ() (logZ float64, doubt *Error) {
 		return *m.imported.LogZ, nil
 	}
 	if blend := m.blend; m.isBlend() && m.evaluation == nil && blend != nil && blend.LogZ != nil { // It was measured beside the network.
-		if logZ = *blend.LogZ; blend.Doubt != "" {
+		if logZ = *blend.LogZ + model.ScalingLogDet(m.run.Parts.Constants()); blend.Doubt != "" {
 			return refuse(messagef("%s", blend.Doubt))
 		}
 		return logZ, nil

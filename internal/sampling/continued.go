@@ -78,7 +78,7 @@ func WriteLadders(dir string, t *Tempering) error {
 		}
 		return nil
 	}
-	l, round := *t.ladders, *t.Final()
+	l, round := *t.ladders, *ShiftLogZ(t.Final(), -t.LogZOffset)
 	round.Seconds, round.SwapP50, round.SwapP99 = 0, 0, 0 // equal runs get equal files
 	l.Round = &round
 	mode, err := cbor.EncOptions{Sort: cbor.SortCanonical}.EncMode()

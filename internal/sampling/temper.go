@@ -39,6 +39,8 @@ type TemperOptions struct {
 	slices        bool                            // mix in slice steps where they help, see SampleOptions.AddSlices
 	starts        *dispersedStarts                // other starting points, to check whether the result depends on them; nil: no check
 
+	logZOffset float64 // see [WithLogZOffset]
+
 	streamed  func(x []float32) error    // see Streamed
 	thinned   bool                       // see Thinned
 	ends      func(engine.Standing) bool // see EndedBy; may be nil
@@ -79,6 +81,8 @@ type Tempering struct {
 	Backend string             `json:"backend"`
 	Rounds  []*tempering.Round `json:"rounds"` // the adapting rounds, followed by the measured one
 	Ended   string             `json:"ended"`  // what ended the last round: scans, restarts, time, rhat, log_z, agreement, precision, effort or interrupted
+	// LogZOffset is the part of each round's log Z that converts it from scaled states to the units of the data, in nats.
+	LogZOffset float64 `json:"log_z_offset,omitempty"`
 
 	X      []float32 `json:"-"` // [n, dim], states of the target rung
 	Energy []float64 `json:"-"` // [n]
@@ -127,7 +131,7 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 	}
 	if t.continued != nil { // their comparison with other starts has been made
 		t.concludeContinued(r)
-		return t.out, nil
+		return t.finish(), nil
 	}
 	if err := t.keepLadders(cfg); err != nil {
 		return nil, err
@@ -137,7 +141,7 @@ func Temper(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfig, t
 	}
 	t.noteCarried(r)
 	t.addRound(r)
-	return t.out, nil
+	return t.finish(), nil
 }
 
 // temperer is the state of a call of [Temper], or of a [Batch].

@@ -22,7 +22,7 @@ func (r *Run) Ask() (*ask.Model, error) {
 		return nil, err
 	}
 	if ev, err := stored.Evaluation(r.Dir, r.weights()); err == nil && ev.Quoted() != nil && evaluate.IsOfBlend(ev) == r.Parts.Config.Model.Blend {
-		m.LogZ = ev.LogZ
+		m.LogZ = evaluate.StateLogZ(ev)
 	}
 	return m, nil
 }

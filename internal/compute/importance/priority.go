@@ -70,9 +70,9 @@ func (s *PrioritySample[T]) Items() (items []T) {
 	return items
 }
 
-// Resample returns n items that lack no weight, by systematic resampling of the sample with a uniform draw u in [0, 1), and how many of them
-// repeat a heavy item. It needs at least one item.
-func (s *PrioritySample[T]) Resample(u float64) (items []T, repeated int) {
+// Resample returns n items that lack no weight, by systematic resampling of the sample with a uniform draw u in [0, 1). Heavy items are
+// repeated. It needs at least one item.
+func (s *PrioritySample[T]) Resample(u float64) (items []T) {
 	s.prune()
 	logThreshold := math.Inf(-1)
 	if len(s.best) > s.n {
@@ -82,9 +82,8 @@ func (s *PrioritySample[T]) Resample(u float64) (items []T, repeated int) {
 	for i := range logWeights {
 		logWeights[i] = max(s.best[i].logWeight, logThreshold) // A light item also stands for those that were not taken.
 	}
-	chosen := Systematic(Normalise(logWeights).Shares, s.n, u)
-	for _, i := range chosen {
+	for _, i := range Systematic(Normalise(logWeights).Shares, s.n, u) {
 		items = append(items, s.best[i].item)
 	}
-	return items, s.n - len(slices.Compact(chosen))
+	return items
 }

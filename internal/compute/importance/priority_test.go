@@ -37,16 +37,16 @@ func TestResamplingRepeatsAHeavyItem(t *testing.T) {
 	for i := 1; i < draws; i++ {
 		s.Add(i, 0, random.Float64())
 	}
-	items, repeated := s.Resample(random.Float64())
+	items := s.Resample(random.Float64())
 	heavy := len(items) - len(slices.DeleteFunc(slices.Clone(items), func(i int) bool { return i == 0 }))
-	if len(items) != n || math.Abs(float64(heavy)-n/4) > 24 || repeated != heavy-1 { // The threshold has a relative error of 1/√n.
-		t.Errorf("%d of %d items are the heavy one, and %d repeat another, want a quarter of %d", heavy, len(items), repeated, n)
+	if len(items) != n || math.Abs(float64(heavy)-n/4) > 24 { // The threshold has a relative error of 1/√n.
+		t.Errorf("%d of %d items are the heavy one, want a quarter of %d", heavy, len(items), n)
 	}
 
 	few := NewPrioritySample[int](4)
 	few.Add(7, math.Log(3), 0.5)
 	few.Add(8, 0, 0.5)
-	if items, repeated := few.Resample(0.5); !slices.Equal(items, []int{7, 7, 7, 8}) || repeated != 2 {
-		t.Errorf("two items with the weights 3 and 1 give %v with %d repeats", items, repeated)
+	if items := few.Resample(0.5); !slices.Equal(items, []int{7, 7, 7, 8}) {
+		t.Errorf("two items with the weights 3 and 1 give %v", items)
 	}
 }

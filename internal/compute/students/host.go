@@ -82,32 +82,43 @@ func (q *Mixture) offsets() (offsets []float32) {
 
 // LogDensities returns log q at states [n·Dim], [n].
 func (q *Mixture) LogDensities(states []float64) []float64 {
-	rank, components := len(q.Columns), q.Components()
 	out := make([]float64, len(states)/q.Dim)
-	parallel.For((len(out)+blockRows-1)/blockRows, func(block int) {
-		logs := out[block*blockRows : min(len(out), (block+1)*blockRows)]
-		rows := make([]float64, 0, len(logs)*rank)
-		for state := range slices.Chunk(states[block*blockRows*q.Dim:][:len(logs)*q.Dim], q.Dim) {
+	q.measure(states, func(i int, logDensity float64, _ []float32) { out[i] = logDensity })
+	return out
+}
+
+// measure calls found for each of the states [n·Dim], side by side, with log q and the squared distances from the components, [K].
+func (q *Mixture) measure(states []float64, found func(i int, logDensity float64, squares []float32)) {
+	rank, components, n := len(q.Columns), q.Components(), len(states)/q.Dim
+	parallel.For((n+blockRows-1)/blockRows, func(block int) {
+		first := block * blockRows
+		count := min(blockRows, n-first)
+		rows := make([]float64, 0, count*rank)
+		for state := range slices.Chunk(states[first*q.Dim:][:count*q.Dim], q.Dim) {
 			for _, column := range q.Columns {
 				rows = append(rows, state[column])
 			}
 		}
-		squares, bounds := make([]float32, len(logs)*components), make([]float64, components)
+		squares, bounds := make([]float32, count*components), make([]float64, components)
 		q.distances().Squares(squares, rows)
-		for i := range logs {
-			logs[i] = q.sumTerms(squares[i*components:][:components], bounds)
+		for i := range count {
+			own := squares[i*components:][:components]
+			found(first+i, q.sumTerms(own, bounds), own)
 		}
 	})
-	return out
+}
+
+// logTerm returns the logarithm of the term of component k at a squared distance from it.
+func (q *Mixture) logTerm(k int, square float32) float64 {
+	return q.peaks[k] - tdist.LogDecay(float64(square), q.Degrees[k], len(q.Columns))
 }
 
 // sumTerms returns log q of a state with the squared distances [K]. bounds is memory for K numbers, with which it skips most logarithms.
 func (q *Mixture) sumTerms(squares []float32, bounds []float64) float64 {
-	rank := len(q.Columns)
 	for k, square := range squares {
 		bounds[k] = q.peaks[k] - q.bounds[k].At(square)
 	}
-	term := func(k int) float64 { return q.peaks[k] - tdist.LogDecay(float64(squares[k]), q.Degrees[k], rank) }
+	term := func(k int) float64 { return q.logTerm(k, squares[k]) }
 	top, sum := term(floats.MaxIdx(bounds)), 0.0
 	for k, bound := range bounds {
 		if bound < top-negligibleNats {

@@ -96,9 +96,10 @@ func read(dir string) (*evaluation.Evaluation, error) {
 	if err := json.Unmarshal(text, ev); err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
-	if ev.NLL != nil && ev.NLLDataUnits == nil {
+	if ev.NLLDataUnits == nil && (ev.NLL != nil || ev.Evidence != nil || ev.Blend != nil) && ev.LogZOffset == 0 {
 		restoreUnits(dir, ev)
 	}
+	evaluate.RestoreLogZUnits(ev)
 	return ev, nil
 }
 

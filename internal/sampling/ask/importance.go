@@ -32,6 +32,9 @@ const (
 // Streams of rng.Sample.
 const proposalStream, otherStream, choiceStream, noiseStream, rayStream = 1 << 20, 2 << 20, 3 << 20, 4 << 20, 5 << 20
 
+// pilotStreams is added to the stream of a proposal, which depends on the binary logarithm of its draws.
+const pilotStreams = 64
+
 // weighted has draws of a conditional distribution.
 type weighted struct {
 	states     []float64 // [n·dim]
@@ -40,11 +43,12 @@ type weighted struct {
 	logMass, logMassErr float64
 	ess                 float64 // +Inf for an enumeration
 	doubt               string  // why the draws are not reliable; "" if they are
+	hasHeavyTail        bool    // see [importance.HasHeavyTail]
 	remote              bool    // the known cells are far from the training rows
 	rejectedBy          string  // a rule of the table that some draw breaks; "" if none does
 }
 
-// effort says how many draws a row gets: first, and then four times as many until it has the ESS, up to maxDraws.
+// effort says how many draws a row gets, see [importance.Effort], and of which kind.
 type effort struct {
 	first, maxDraws int
 	ess             float64
@@ -88,39 +92,49 @@ func (p *Product) weigh(ctx context.Context, rows [][]float64, asked []int, e ef
 	} else if p.hasReference() && p.mixture == nil {
 		p.mixture = conditional.New(lead.Reference)
 	}
-	for n := e.first; len(asked) > 0; n = min(4*n, e.maxDraws) {
-		var again []int
-		for some := range slices.Chunk(asked, max(1, numbersAtOnce/(n*p.lead().Data.Dim))) {
-			all, err := p.weighOnce(ctx, rows, some, n, e)
+	limits := importance.Effort{MinDraws: e.first, MaxDraws: e.maxDraws, ESS: e.ess}
+	stages, waiting := []importance.Stage{limits.Start()}, map[importance.Stage][]int{limits.Start(): asked}
+	for ; len(stages) > 0; stages = stages[1:] {
+		stage := stages[0]
+		asked = waiting[stage]
+		delete(waiting, stage)
+		for some := range slices.Chunk(asked, max(1, numbersAtOnce/(stage.Draws*p.lead().Data.Dim))) {
+			all, err := p.weighOnce(ctx, rows, some, stage, e)
 			if err != nil {
 				return err
 			}
 			for k, w := range all {
-				// If maxDraws could not reach a usable ESS, they are not tried.
 				hoped := w.ess
 				if w.rejectedBy != "" { // the next draw might have kept the rules
 					hoped = max(hoped, 1)
 				}
-				if w.ess < e.ess && n < e.maxDraws && (hoped*float64(e.maxDraws)/float64(n) >= min(e.ess/3, 1e4)) {
-					again = append(again, some[k])
-				} else {
+				next, isDone := limits.Next(stage, hoped, w.hasHeavyTail)
+				if isDone {
 					done(some[k], w)
+					continue
 				}
+				if waiting[next] == nil {
+					stages = append(stages, next)
+				}
+				waiting[next] = append(waiting[next], some[k])
 			}
 		}
-		asked = again
 	}
 	return nil
 }
 
-// weighOnce makes n draws for each of some rows, and evaluates all of them in one batch.
-func (p *Product) weighOnce(ctx context.Context, rows [][]float64, some []int, n int, e effort) ([]*weighted, error) {
+// weighOnce makes the draws of a stage for each of some rows, and evaluates all of them in one batch.
+func (p *Product) weighOnce(ctx context.Context, rows [][]float64, some []int, stage importance.Stage, e effort) ([]*weighted, error) {
+	index := proposalStream + uint32(math.Ilogb(float64(stage.Draws)))
+	if stage.IsPilot {
+		index += pilotStreams
+	}
 	all := make([]*weighted, len(some))
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for k, i := range some {
 		group.Go(func() error {
-			all[k] = p.propose(p.inLead(rows[i]), n, e, rng.New(e.seed, rng.Sample, uint64(i), proposalStream+uint32(math.Ilogb(float64(n)))))
+			all[k] = p.propose(p.inLead(rows[i]), stage.Draws, e, rng.New(e.seed, rng.Sample, uint64(i), index))
 			return ctx.Err()
 		})
 	}
@@ -346,8 +360,11 @@ func (w *weighted) finish(energy []float64) {
 		return
 	}
 	w.ess, w.logMassErr = weights.ESS, max(weights.LogZError(), 1e-6)
-	if w.ess < min(reliability.MinESS, n/2) {
+	switch w.hasHeavyTail = importance.HasHeavyTail(w.logWeights); {
+	case w.ess < min(reliability.MinESS, n/2):
 		w.doubt = fmt.Sprintf("ESS %.0f of %.0f draws", w.ess, n)
+	case w.hasHeavyTail:
+		w.doubt = fmt.Sprintf("the weights of %.0f draws have a heavy tail", n)
 	}
 }
 

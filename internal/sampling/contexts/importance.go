@@ -19,11 +19,11 @@ import (
 // This file answers by importance sampling from the model's mixture q(y | x): Z(x) is the mean of exp(−E)/q over draws of q.
 
 const (
-	firstDraws, maxDraws = 512, 8192 // of a context; they double until the ESS is enough
-	essForLogZ           = 200       // with which the error of log Z is at most 0.07 nats
-	essForQuantiles      = 1000
-	essOfSample          = 8       // effective draws for each sample, so that few samples are equal
-	numbersAtOnce        = 1 << 22 // in the draws of all contexts that are in progress
+	minDraws, maxDraws = 512, 8192 // of a context, see [importance.Effort]
+	essForLogZ         = 200       // with which the error of log Z is 0.07 nats
+	essForQuantiles    = 1000
+	essOfSample        = 8       // effective draws for each sample, so that few samples are equal
+	numbersAtOnce      = 1 << 22 // in the draws of all contexts that are in progress
 )
 
 // drawsOf appends n draws of a mixture to states. Their components are stratified, which removes the noise of the components' shares.
@@ -47,10 +47,11 @@ func (o Options) wantedESS() float64 {
 
 // proposals are the weighted draws of one context.
 type proposals struct {
-	context            int
-	mixture            *mdn.Mixture
-	stream             *rng.Stream
-	states, logWeights []float64
+	context int
+	mixture *mdn.Mixture
+	stream  *rng.Stream
+	stage   importance.Stage
+	states  []float64 // of that stage
 }
 
 // weighingSpec returns the energy that weighs draws of the mixture, together with [Model.weighingDensities]. A mixture that is also the base
@@ -76,36 +77,36 @@ func (p *problem) weigh(ctx context.Context, contexts []int) (uneven []int, err 
 	if p.wantedESS() > maxDraws/2 {
 		return contexts, nil
 	}
+	effort := importance.Effort{MinDraws: minDraws, MaxDraws: maxDraws, ESS: p.wantedESS()}
 	for some := range slices.Chunk(contexts, max(1, min(gridsAtOnce, numbersAtOnce/(maxDraws*p.Dim)))) {
 		var open []*proposals
 		for _, i := range some {
-			open = append(open, &proposals{context: i, mixture: p.Mixture.At(p.context(i)), stream: rng.New(p.Seed, rng.Sample, uint64(i), importanceStream)})
+			open = append(open, &proposals{context: i, mixture: p.Mixture.At(p.context(i)), stream: rng.New(p.Seed, rng.Sample, uint64(i), importanceStream), stage: effort.Start()})
 		}
 		before := len(uneven)
-		for drawn, more := 0, firstDraws; len(open) > 0; drawn, more = drawn+more, drawn+more {
+		for len(open) > 0 {
 			var blocks []block
 			for _, d := range open {
-				d.states = drawsOf(d.states, d.mixture, more, p.Dim, d.stream)
-				blocks = append(blocks, p.blocksOf(p.context(d.context), d.states[drawn*p.Dim:])...)
+				d.states = drawsOf(d.states[:0], d.mixture, d.stage.Draws, p.Dim, d.stream)
+				blocks = append(blocks, p.blocksOf(p.context(d.context), d.states)...)
 			}
 			energies, _, err := p.evaluateSpec(ctx, p.weighingSpec(), blocks, statesOfBlock, false)
 			if err != nil {
 				return nil, err
 			}
-			open = slices.DeleteFunc(open, func(d *proposals) bool {
-				for k, logDensity := range p.weighingDensities(d.mixture, d.states[drawn*p.Dim:]) {
-					d.logWeights = append(d.logWeights, -energies[k]-logDensity)
-				}
-				energies = energies[more:]
-				switch w := importance.Normalise(d.logWeights); {
-				case w.ESS >= p.wantedESS():
+			open = slices.DeleteFunc(open, func(d *proposals) (isDone bool) {
+				logWeights := p.weighingDensities(d.mixture, d.states)
+				floats.Add(logWeights, energies[:d.stage.Draws])
+				floats.Scale(-1, logWeights)
+				energies = energies[d.stage.Draws:]
+				w, hasHeavyTail := importance.Normalise(logWeights), importance.HasHeavyTail(logWeights)
+				switch d.stage, isDone = effort.Next(d.stage, w.ESS, hasHeavyTail); {
+				case isDone && effort.Trusts(w.ESS, hasHeavyTail):
 					p.results[d.context] = p.weightedResult(d, w)
-				case len(w.Shares) < maxDraws && w.ESS*maxDraws/float64(len(w.Shares)) >= p.wantedESS()/2:
-					return false
-				default:
+				case isDone:
 					uneven = append(uneven, d.context)
 				}
-				return true
+				return isDone
 			})
 		}
 		p.advance(len(some) - (len(uneven) - before))
