@@ -231,6 +231,7 @@ func (t *table) openTest(cfg Config, seed uint64, view View) (*table, error) {
 	if note != "" {
 		t.notes = append(t.notes, note)
 	}
+	t.notes = append(t.notes, other.notesOnLines()...)
 	if found && t.columns != nil && other.labels == nil {
 		return nil, fmt.Errorf("%s: the column of the classes, which %s has, is not clear: name it in data.labels", other.path, t.path)
 	}

@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"reflect"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
@@ -90,4 +92,17 @@ func commentsNote(lines int) []string {
 		return nil
 	}
 	return []string{fmt.Sprintf("comments are left out: %d", lines)}
+}
+
+// aboutLines matches the notes that name or count lines, rows and sequences which a file has lost.
+var aboutLines = lazyregexp.New(`\blines? \d|\brows? of \d+ left out|^comments are left out|^sequences .* left out`)
+
+// notesOnLines returns such notes of a file of held-out rows, with its name. Those about columns would repeat the training file's.
+func (t *table) notesOnLines() (notes []string) {
+	for _, note := range t.notes {
+		if aboutLines.MatchString(note) {
+			notes = append(notes, filepath.Base(t.path)+": "+note)
+		}
+	}
+	return notes
 }

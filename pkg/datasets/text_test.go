@@ -74,3 +74,16 @@ func TestCommentsOfEveryFormatAreCounted(t *testing.T) {
 		}
 	}
 }
+
+func TestLostLinesOfTestFilesAndWeightsAreCounted(t *testing.T) {
+	dir := writeFolder(t, map[string]string{"train.csv": "x,w\n1.5,1\n2.5,0\n3.5,2\n", "test.csv": "x,w\n# by hand\n1.5,1\nNA,1\n2.5,1\n"})
+	train, _, err := Load(Config{Dataset: "csv", Path: "train.csv", TestPath: "test.csv", RowWeights: "w", NormaliseWeights: new(true)}, 1, dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{"1 row of 3 left out because the weight is 0", "test.csv: comments are left out: line 2", "test.csv: 1 row of 3 left out because a value is missing"} {
+		if !strings.Contains(strings.Join(train.Notes, "\n"), want) {
+			t.Errorf("notes %q, want %q", train.Notes, want)
+		}
+	}
+}

@@ -24,6 +24,9 @@ func (b *rows) leaveOutWeightless() {
 	if c := b.columns[at]; c.lacks > 0 && b.keepsGaps() {
 		b.note("%s of %d left out because the weight in column %s is missing", count(c.lacks, "row"), b.n, c.name)
 	}
+	if zeros := floats.Count(func(w float64) bool { return w == 0 }, weights); zeros > 0 {
+		b.note("%s of %d left out because the weight is 0", count(zeros, "row"), b.n)
+	}
 	b.positions = subsample.Indices(b.n)
 	b.dropRows(func(row int) bool { return weights[row] == 0 || math.IsNaN(weights[row]) && b.keepsGaps() })
 	for i, c := range b.columns {
