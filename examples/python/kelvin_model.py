@@ -77,6 +77,14 @@ def lacks_blend(run: str) -> bool:
     return setting(run, "model", "blend") == "true" and "kelvin.blend.beta" not in stored_constants(run)
 
 
+def lacks_tails(run: str) -> bool:
+    """Reports whether a run's model.safetensors has an ellipsoid around the rows and no tails, as that of an earlier version has."""
+    if not os.path.exists(os.path.join(run, "model.safetensors")):
+        return False
+    names = stored_constants(run).keys()
+    return "kelvin.tails" not in names and bool(names & {"kelvin.base.flat", "kelvin.base.ellipsoid"})
+
+
 def target_noise(run: str) -> float | None:
     """The noise level of the target rung as the network gets it: a share of the range of the states. None off the path noise."""
     if setting(run, "tempering", "path") != "noise":
@@ -530,6 +538,8 @@ def energy_constants(run: str) -> dict[str, Any]:
         large = saved.get("kelvin.blend.student")  # Blends of earlier versions have a Gaussian mixture.
         mixture = _mixture_constants(saved, "blend") if large is None else _student_constants(large, len(shift))
         out.update({f"blend_{name}": array for name, array in mixture.items()}, blend_beta=saved["kelvin.blend.beta"])
+    if "kelvin.tails" in saved:
+        out.update(_tails_constants(saved, out))
     if "kelvin.levels.gain" in saved:
         out.update(_levels_constants(saved, [float(setting(run, "tempering", key) or "nan") for key in ("sigma_min", "sigma_max")]))
     return out
@@ -543,6 +553,28 @@ def log_z_constants(fitted: dict[str, Any] | None) -> dict[str, Any]:
     if fitted and fitted.get("network"):
         numbers = np.frombuffer(base64.b64decode(fitted["network"]), "<f4").astype("float64")
         out.update({f"log_z_{name}": arrays[0] for name, arrays in _mixture_network_constants(numbers).items()})
+    return out
+
+
+def _tails_constants(saved: dict[str, Any], base: dict[str, Any]) -> dict[str, Any]:
+    """The arrays that change an energy far from the rows; base has those of its wall. Kelvin's internal/compute/tails has the shapes."""
+    import numpy as np
+
+    floored, own, softened, projected = 1, 2, 3, 4
+    (shape, level), dim = saved["kelvin.tails"], len(base["shift"])
+    outer_nats, stiffness = 8 + dim / 2, 2
+    out = {}
+    if shape == floored:
+        out = {f"floor_{name}": array for name, array in _student_constants(saved["kelvin.tails.floor"], dim).items()}
+        out.update(floor_level=np.array(level))
+    if shape == own:
+        out.update(without_wall=np.array(1.0))
+    if shape in (softened, projected):
+        out.update(outer_nats=np.array(outer_nats))
+    if shape in (floored, projected) and "flat" in base:
+        outer = base.get("ellipsoid", base["flat"]).copy()
+        outer[-1] += math.sqrt(outer_nats / stiffness)
+        out.update(outer_ellipsoid=outer)
     return out
 
 
@@ -1066,14 +1098,14 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
     if "mean" in c:
         terms = ((z - c["mean"]) / c["std"]) ** 2 / 2 + xp.log(c["std"]) + math.log(2 * math.pi) / 2
         log_q = -(terms * c["is_open"] if "is_open" in c else terms).sum(1)
-    if "flat" in c:  # Kelvin's internal/compute/flat has the formulas.
-        stiffness = 2
-        log_q = -stiffness * _measure_excess(xp, c.get("ellipsoid", c["flat"]), z) ** 2
+    if "flat" in c:
+        log_q = 0 if "without_wall" in c else -_measure_wall(xp, c, z)
     elif "ellipsoid" in c:
-        excess = _measure_excess(xp, c["ellipsoid"], z)[:, None]
-        seen = z - (z - c["ellipsoid"][: z.shape[1]]) * excess / (excess + c["ellipsoid"][-1])
+        seen = _project_states(xp, c, c["ellipsoid"], z)
+    if "outer_ellipsoid" in c:
+        seen = _project_states(xp, c, c["outer_ellipsoid"], z)
     if "student_degrees" in c:
-        log_q = log_q + _log_students(xp, _select_prefixed(c, "student_"), z)
+        log_q = log_q + _log_students(xp, _select_prefixed(c, "student_"), seen)
     if "site_logs" in c:
         log_q = (z * c["site_logs"]).sum(1) - c["site_normaliser"]
     if "mdn_slope" in c:
@@ -1084,7 +1116,25 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
         mixture = _select_prefixed(c, "blend_")
         log_q = (_log_students if "degrees" in mixture else _log_mixture)(xp, mixture, z)
         energies = c["blend_beta"] * energies - (1 - c["blend_beta"]) * log_q
+    if "floor_level" in c:
+        energies = xp.minimum(energies, c["floor_level"] - _log_students(xp, _select_prefixed(c, "floor_"), z))
     return energies + _domain_penalty(xp, c, z)
+
+
+def _measure_wall(xp: Any, c: dict[str, Any], z: Any) -> Any:
+    """The energy [n] of the wall at states z [n, dim]. Kelvin's internal/compute/flat and tails have the formulas."""
+    stiffness, power = 2, 1 + z.shape[1] / 2
+    wall = stiffness * _measure_excess(xp, c.get("ellipsoid", c["flat"]), z) ** 2
+    if "outer_nats" not in c:
+        return wall
+    inner = xp.minimum(wall, c["outer_nats"])
+    return inner + power * xp.log1p((wall - inner) / power)
+
+
+def _project_states(xp: Any, c: dict[str, Any], ellipsoid: Any, z: Any) -> Any:
+    """States z [n, dim], of which those beyond an ellipsoid are moved onto it. Angles stay."""
+    excess = _measure_excess(xp, ellipsoid, z)[:, None]
+    return z - (z - ellipsoid[: z.shape[1]]) * (1 - c.get("is_angle", 0)) * excess / (excess + ellipsoid[-1])
 
 
 def _select_prefixed(c: dict[str, Any], prefix: str) -> dict[str, Any]:

@@ -178,8 +178,11 @@ def test_a_run_whose_export_had_fixed_vectors_resumes(monkeypatch):
         run, _ = train(mlp(Rebinding), accept="wrong_energy")
     with pytest.raises(kelvin.KelvinError, match='^resume: .* differs from your function.*accept="wrong_energy"'):
         kelvin.train(X, mlp(Rebinding), steps=6, out=run.folder, resume=True, **BRIEF)
-    with pytest.warns(kelvin.KelvinWarning, match="its spectral norms have fixed vectors in the earlier export"):
-        resumed = kelvin.train(X, mlp(Rebinding), steps=6, out=run.folder, resume=True, accept="wrong_energy", **BRIEF)
+    keys = {"steps": 6, "out": run.folder, "resume": True, "accept": "wrong_energy", **BRIEF}
+    with pytest.warns(kelvin.KelvinWarning, match="^resume: .* differs from your function"):
+        with pytest.raises(kelvin.KelvinError, match="its spectral norms have fixed vectors in the earlier export"):
+            kelvin.train(X, mlp(Rebinding), **keys)
+        resumed = kelvin.train(X, **keys)
     assert resumed.metrics["step"][-1] == 6
 
 
