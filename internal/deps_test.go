@@ -120,7 +120,7 @@ var only = map[string][]string{
 
 // readers read files of other programs: only these packages may use them.
 var readers = map[string][]string{
-	"pkg/imported":         {"pkg/models", "pkg/experiment", "internal/compute/probes", "internal/compute/terms", "internal/compute/exporter"},
+	"pkg/imported":         {"pkg/models", "pkg/experiment", "internal/compute/probes", "internal/compute/terms", "internal/compute/exporter", "internal/model"},
 	"internal/data/tables": {"pkg/datasets"},
 }
 
