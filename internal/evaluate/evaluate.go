@@ -30,6 +30,7 @@ func (e Evaluator) Evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 	})
 	if ev != nil {
 		e.describeBlendInUse(ev)
+		e.withholdTestFigures(ev)
 	}
 	if changed := e.VerifyFiles(); changed != nil {
 		return nil, fmt.Errorf("evaluate: %w", changed)
@@ -159,7 +160,13 @@ func (e Evaluator) describeRows(ev *Evaluation) {
 	if constraints := model.DomainOf(e.Model).Constraints(); constraints > 0 {
 		ev.SubspaceDim = e.Data.Dim - constraints
 	}
-	for _, note := range append(found.Notes, e.Leakage()...) {
+	shared := e.Leakage()
+	for _, note := range shared {
+		if note.Level == advice.Warn {
+			ev.Withheld = note.Problem
+		}
+	}
+	for _, note := range append(found.Notes, shared...) {
 		if note.Level == advice.Warn {
 			ev.DataFindings = append(ev.DataFindings, progress.NewTrouble(note))
 		} else {

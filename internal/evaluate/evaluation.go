@@ -49,6 +49,8 @@ type Evaluation struct {
 	NLLDoubt string   `json:"nll_doubt,omitempty"` // why the NLL is not reliable, if its log Z is uncertain; else empty
 	Notes    []string `json:"notes,omitempty"`     // why some metrics are missing
 	TestRows int      `json:"test_rows"`
+	// Withheld is why the metrics of the test rows are missing although there are such rows: the model may have been trained on them.
+	Withheld string `json:"withheld,omitempty"`
 
 	// DequantisedBits is the bits per dimension of test images with uniform noise of one step and no other, under the density of the target rung.
 	// It is nil unless the rungs are noise levels and the file has whole numbers.
@@ -80,8 +82,8 @@ type Evaluation struct {
 	// Cause is the advice that explains other problems of a failed training; nil if none does. Advice still has them all.
 	Cause *Cause `json:"cause,omitempty"`
 	// DataFindings has what makes the training rows hard for the model, with the keys rounding, outliers, column_scales, subspace, thin_direction,
-	// periodic, row_weights, leakage, dependent_rows and broken_rules. It also has what a resumed run has ignored, with other_data and
-	// other_network, and mass far from the rows, with far_mass. In Advice they follow the Troubles.
+	// periodic, row_weights, leakage, dependent_rows and broken_rules. It also has the moved columns of a resumed run, with
+	// column_order, and mass far from the rows, with far_mass. In Advice they follow the Troubles.
 	DataFindings []progress.Trouble `json:"data_findings,omitempty"`
 	// LateGain is what the second half of the training has gained; nil if it was not measured.
 	LateGain *LateGain `json:"late_gain,omitempty"`

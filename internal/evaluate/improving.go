@@ -48,7 +48,7 @@ func (e Evaluator) MeasuresLateGain(ev *Evaluation) bool {
 	case c.Loss.Negatives() != losses.NegativesTempered || !c.Sampler.Adjusted(), ev.Kept != nil && *ev.Kept != ev.Step:
 		return false
 	}
-	return ev.samples != nil && len(ev.samples.X) > e.Data.Dim && e.Test.N() > 1
+	return ev.samples != nil && len(ev.samples.X) > e.Data.Dim && e.Test.N() > 1 && ev.Withheld == ""
 }
 
 // AddLateGain compares the learner's weights with earlier ones. [Evaluator.AddTroubles] must follow.

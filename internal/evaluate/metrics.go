@@ -52,7 +52,7 @@ func (ev *Evaluation) Numbers() []Number {
 	}
 	nats := fmt.Sprintf("%%.%df", ev.nllDecimals())
 	out := []Number{
-		{Key: "nll", Title: "test NLL", Unit: "nats", Format: nats, Better: Lower, Head: true, Value: quoted, Remark: ev.NLLRemark(), Missing: cmp.Or(ev.NLLDoubt, ev.NLLNote)},
+		{Key: "nll", Title: "test NLL", Unit: "nats", Format: nats, Better: Lower, Head: true, Value: quoted, Remark: ev.NLLRemark(), Missing: cmp.Or(ev.NLLDoubt, ev.NLLNote, ev.Withheld)},
 		{Title: "NLL, not reliable", Unit: "nats", Format: nats, Value: unquoted, Remark: ev.NLLRemark()},
 		{Key: "train_nll", Title: "training NLL", Unit: "nats", Format: nats, Head: true, Value: training, Remark: "of rows that the model has seen"},
 		{Key: "generalisation_gap", Title: "generalisation gap", Unit: "nats", Format: "%.4f", Better: Lower, Value: ev.Gap, Remark: gap},
@@ -147,10 +147,15 @@ func (ev *Evaluation) explorerRows() (rows [][3]string) {
 // Quoted returns the test NLL in the units of the data, if it is reliable. It returns nil if log Z is uncertain, and if the density has no finite integral and was
 // restricted to a square.
 func (ev *Evaluation) Quoted() *float64 {
-	if ev.NLLDoubt != "" || ev.NLLBox != nil && ev.NLLNote != "" {
+	if ev.isInDoubt() {
 		return nil
 	}
 	return ev.inDataUnits(ev.NLL)
+}
+
+// isInDoubt reports whether log Z is not reliable, or only that of a box.
+func (ev *Evaluation) isInDoubt() bool {
+	return ev.NLLDoubt != "" || ev.NLLBox != nil && ev.NLLNote != ""
 }
 
 // nllDecimals is the number of decimals that shows two digits of the standard error of the NLL, from 2 to 4.

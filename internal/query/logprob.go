@@ -41,7 +41,7 @@ func (m *Model) stateLogZ() (logZ float64, doubt *Error) {
 	switch {
 	case ev == nil:
 		return refuse(messagef("%v", m.evaluationErr))
-	case ev.Quoted() == nil || ev.LogZ == nil:
+	case !evaluate.HasLogZ(ev):
 		return refuse(messagef("%v", explainDoubt(ev)))
 	}
 	return logZ, nil

@@ -21,7 +21,7 @@ func (r *Run) Ask() (*ask.Model, error) {
 	if err != nil {
 		return nil, err
 	}
-	if ev, err := stored.Evaluation(r.Dir, r.weights()); err == nil && ev.Quoted() != nil && evaluate.IsOfBlend(ev) == r.Parts.Config.Model.Blend {
+	if ev, err := stored.Evaluation(r.Dir, r.weights()); err == nil && evaluate.HasLogZ(ev) && evaluate.IsOfBlend(ev) == r.Parts.Config.Model.Blend {
 		m.LogZ = evaluate.StateLogZ(ev)
 	}
 	return m, nil

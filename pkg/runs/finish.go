@@ -164,11 +164,17 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 }
 
 // Finish evaluates the run's model and writes the results of a finished training into its folder: evaluation, samples, figures and
-// report.html. If a figure cannot be drawn, the evaluation gets a note.
+// report.html. If a figure cannot be drawn, the evaluation gets a note. Without the rows of the training it refuses to replace an evaluation
+// that had them.
 func (r *Run) Finish(ctx context.Context) (*evaluation.Evaluation, error) {
 	info, err := runlog.ReadRunInfo(r.Dir)
 	if err != nil {
 		return nil, err
+	}
+	if p := r.Parts; p.Changed != "" || p.Missing != nil {
+		if was, err := stored.Evaluation(r.Dir, r.weights()); err == nil && was.TestRows > 0 && was.Withheld == "" {
+			return nil, fmt.Errorf("run %s keeps its evaluation, since a new one would have no test figures: %s; restore the data, or evaluate without saving", r.Dir, p.RowsNote())
+		}
 	}
 	ev, err := r.Evaluate(ctx)
 	if err != nil {

@@ -177,7 +177,17 @@ func TestARunKeepsItsData(t *testing.T) {
 	write(t, filepath.Join(dir, "points.csv"), points(5))
 	run := trainedOn(t, dir, "{dataset: csv, path: points.csv, validation_fraction: 0}", plainRun, Options{KeepData: true})
 	write(t, filepath.Join(dir, "points.csv"), points(7))
-	if _, err := Train(t.Context(), fileExperiment(t, dir, "{dataset: csv, path: points.csv, validation_fraction: 0}", plainRun, "train.steps=6"), Options{Out: run, Resume: true}); err != nil {
+	resume := func() error {
+		_, err := Train(t.Context(), fileExperiment(t, dir, "{dataset: csv, path: points.csv, validation_fraction: 0}", plainRun, "train.steps=6"), Options{Out: run, Resume: true})
+		return err
+	}
+	if err := resume(); err == nil || !strings.Contains(err.Error(), "40 of 40 rows are new") {
+		t.Errorf("resume with other rows: %v, want a refusal", err)
+	}
+	if err := os.Remove(filepath.Join(dir, "points.csv")); err != nil {
+		t.Fatal(err)
+	}
+	if err := resume(); err != nil {
 		t.Fatal(err)
 	}
 	moved := filepath.Join(t.TempDir(), "sent")
