@@ -8,9 +8,11 @@ import (
 	"sync"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/compute/tails"
 	"github.com/kelvin-ebm/kelvin/internal/compute/terms"
 	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/memo"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
@@ -80,7 +82,8 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 		cfg = cfg.ForOwnEnergy(models.NumParams(network))
 		cfg = onBaseOf(given, cfg).ForPlainEnergyOn(network.(models.Energy), o.Data)
 	}
-	m := &Model{facts: facts, ownRows: o.Data != nil, ownKernel: o.Kernel != nil, fitAll: o.FitAll, fitParts: o.parts, contextMixture: o.mixture, firstParams: o.params}
+	m := &Model{facts: facts, ownRows: o.Data != nil, ownKernel: o.Kernel != nil, fitAll: o.FitAll, fitParts: o.parts, contextMixture: o.mixture, firstParams: o.params,
+		knownTails: &memo.Last[*tails.Tails]{}}
 	if err := m.read(cfg, o, given, rows); err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/compute/reflow"
 	"github.com/kelvin-ebm/kelvin/internal/compute/students"
+	"github.com/kelvin-ebm/kelvin/internal/compute/tails"
 	"github.com/kelvin-ebm/kelvin/internal/compute/terms"
 	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
@@ -17,6 +18,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
+	"github.com/kelvin-ebm/kelvin/internal/support/memo"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -88,6 +90,7 @@ type Model struct {
 	student    *students.Mixture        // likewise
 	large      func() *students.Mixture // see [Model.largeMixture]
 	beta       *float64                 // of the blend for the trained weights, see [WithBeta]; nil if it is not known
+	knownTails *memo.Last[*tails.Tails] // see [Model.fitTails]
 	findLayers func() whiten.Layers     // of a plain energy's network; else nil
 	ownKernel  bool                     // the caller brings the kernel, which moves in the units of the states
 

@@ -1,6 +1,8 @@
 package model
 
 import (
+	"fmt"
+
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/compute/tails"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -43,9 +45,15 @@ func (m *Model) fitTails(theta []float32, beta *float64) *tails.Tails {
 		}
 		return flat.IsStructured(m.Network.(models.Energy), m.measureSpread())
 	}
+	weights, setting := backend.To64(theta), ""
+	if beta != nil {
+		setting = fmt.Sprint(*beta)
+	}
 	// A network that only XLA can evaluate keeps the energy of its chains.
-	found, _ := tails.Fit(tails.Model{Network: spec.Network, Enclose: enclose, Wall: spec.Flat, IsStructured: isStructured, Domain: m.domain,
-		Coordinates: m.coordinates, Mixture: m.fittedMixture(), Spread: m.Gaussian, Rows: m.TrainingRows()}, backend.To64(theta))
+	found, _ := m.knownTails.Of(weights, setting, func() (*tails.Tails, error) {
+		return tails.Fit(tails.Model{Network: spec.Network, Enclose: enclose, Wall: spec.Flat, IsStructured: isStructured, Domain: m.domain,
+			Coordinates: m.coordinates, Mixture: m.fittedMixture(), Spread: m.Gaussian, Rows: m.TrainingRows()}, weights)
+	})
 	return found
 }
 

@@ -31,7 +31,7 @@ def test_the_coefficients_are_those_of_the_data_whatever_constant_is_added():
     np.testing.assert_allclose(p, 0.5, rtol=0.08)  # three standard errors
     np.testing.assert_allclose(run.energy(X[:9]), quadratic(p, X[:9]), atol=1e-3)
     far = np.array([[9, 0], [0, -20]], "float32")
-    assert (run.energy(far) > quadratic(p, far) + 10).all()
+    np.testing.assert_allclose(run.energy(far), quadratic(p, far), atol=1e-3)  # It confines itself, and so has no wall.
     np.testing.assert_allclose(run.whole_energy((quadratic, FIRST))(jnp.asarray(far)), run.energy(far), rtol=1e-4)
 
 
