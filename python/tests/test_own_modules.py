@@ -105,6 +105,7 @@ def test_a_warm_start_can_be_named_resumed_and_declined():
     for steps in (2, 4):
         warm = train(X[LABELS > 0], model, steps=steps, warm_start=run, out="warm", resume=True, train=KEEP, **still)
         np.testing.assert_allclose(warm.energy(X[INNER]), run.energy(X[INNER]), atol=1e-4)
+    still["read"] = {"test_fraction": 0, "validation_fraction": 0}  # A warm start would hold out other rows than a cold one.
     cold = train(X[LABELS > 0], (model[0], run.load_into(model, network_alone=True)), warm_start=False, **still)
     assert np.abs(cold.energy(X[INNER]) - run.energy(X[INNER])).max() > 0.5
     for steps in (2, 4):
