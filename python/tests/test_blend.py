@@ -15,7 +15,8 @@ def network(p, x):
 
 def test_a_finished_run_becomes_its_blend(tmp_path):
     random = np.random.default_rng(1)
-    first = {name: random.normal(0, 0.5, shape).astype("float32") for name, shape in {"w": (2, 32), "b": (32,), "v": (32,)}.items()}
+    layout = {"w": (10, (2, 32)), "b": (10, (32,)), "v": (0.1, (32,))}  # Sharp units can learn the edges, and so add to the mixture.
+    first = {name: random.normal(0, scale, shape).astype("float32") for name, (scale, shape) in layout.items()}
     x = random.uniform(-1, 1, (1500, 2)).astype("float32")
     keys = {"steps": 600, "out": tmp_path / "run", "progress": False, "backend": {"kind": "go"}, "train": {"frames": 0}}
     keys["evaluate"] = {"samples": 64, "scans": 10, "measure": 20, "figures": False}
