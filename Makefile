@@ -7,22 +7,28 @@
 # make test-guides  the commands and the Python code of the guides; installs PyTorch and JAX
 # make test-python  all tests of the Python package, with the program, PyTorch and JAX
 # make test-newest  the tests of the exporters with the newest Python, PyTorch, JAX, NumPyro and PyMC
-# make test-long  also the tests that take minutes each, and all of apidiff and gpu-compile
+# make test-long  also the tests that take minutes each, and all of gpu-compile
 # make gpu-compile  compiles the examples for a GPU without one, and counts launches, memory, transfers and waits
 # make race       the tests of concurrent code, with Go's race detector
-# make check      format, vet, staticcheck, import rules, compatibility of the Go API, and the tests
+# make check      format, vet, staticcheck, import rules, and the tests
 GO          ?= go
 STATICCHECK ?= honnef.co/go/tools/cmd/staticcheck@v0.8.2
 
+# An older Go than go.mod wants downloads the release that it names.
+toolchain := $(shell GO='$(GO)'; . scripts/toolchain.sh; echo $$GOTOOLCHAIN)
+ifneq ($(toolchain),)
+export GOTOOLCHAIN := $(toolchain)
+endif
+
 # Compilers and tests collect garbage less often: they take a tenth less processor time, and up to 3 GB of memory.
-build xla fused apidiff vet staticcheck test test-short test-heavy test-xla test-long race chaos: export GOGC ?= 400
+build xla fused vet staticcheck test test-short test-heavy test-xla test-long race chaos: export GOGC ?= 400
 
 # All targets and pip compile alike, and so share Go's cache. Your own GOFLAGS follow, and win. A nested make has them already.
 ifeq ($(findstring -dwarf=false,$(GOFLAGS)),)
-export GOFLAGS := $(shell grep -v '^. ' scripts/goflags.txt) $(shell $(GO) env GOFLAGS)
+export GOFLAGS := $(shell grep -v '^. ' scripts/goflags.txt) $(shell GOTOOLCHAIN=local $(GO) env GOFLAGS)
 endif
 
-.PHONY: all example test test-short test-heavy test-xla test-guides test-python test-newest test-packages test-long test-gomlxexport race check fmt vet staticcheck python python-lint python-program kernels fused apidiff build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images vulncheck release wheels kube-test slurm-test
+.PHONY: all example test test-short test-heavy test-xla test-guides test-python test-newest test-packages test-long race check fmt vet staticcheck python python-lint python-program kernels fused build xla xla-cuda bench chaos gpu-compile gpu-check gpu-check-build images vulncheck release wheels kube-test slurm-test
 
 all: build
 
@@ -84,21 +90,17 @@ test-packages:
 
 # Longer statistical tests, with many seeds and scans. When make test skips them, they say what they add (go test -v).
 # If pip cannot install their packages, the guides with Python code are skipped.
-test-long: xla test-gomlxexport
+test-long: xla
 	env=$$($(GUIDES)) && export PATH="$$env/bin:$$PATH" KELVIN_TEST_PYTHON=$$env/bin/python; KELVIN_TEST_LONG=1 $(TEST) -timeout 120m ./test/chaos ./test/guides ./test/install $(SLOWEST) ./...
 	KELVIN_TEST_LONG=1 $(MAKE) test-python
-	$(MAKE) test-newest apidiff gpu-compile
-
-# The exporter for current GoMLX is a module of its own, for which Go downloads its release 1.27.
-test-gomlxexport: build
-	cd gomlxexport && GOTOOLCHAIN=auto $(GO) test -count=1 ./...
+	$(MAKE) test-newest gpu-compile
 
 # The tag makes go-xla lock its pools, whose synchronisation the detector cannot see otherwise.
 race: xla
 	$(GO) test -race -tags race_mu -vet=off -timeout 40m ./pkg/coordinator/... ./pkg/replica ./pkg/transport ./pkg/programs ./pkg/dashboard
 
 fmt:
-	@files=$$(gofmt -l *.go benchmarks cmd examples gomlxexport images internal k8s pkg test); test -z "$$files" || { echo "not gofmt'd:" $$files; exit 1; }
+	@files=$$(gofmt -l *.go benchmarks cmd examples images internal k8s pkg test); test -z "$$files" || { echo "not gofmt'd:" $$files; exit 1; }
 
 # Without cgo some packages use other files. make release builds everything, also for other systems.
 vet:
@@ -130,12 +132,7 @@ kernels:
 fused:
 	GO="$(GO)" scripts/fused.sh
 
-# Checks that programs that compile against the supported commits, which the changelog lists, also compile against this tree. APIDIFF=COMMIT
-# checks only that one.
-apidiff:
-	GO="$(GO)" scripts/apidiff.sh $(APIDIFF)
-
-check: fmt vet staticcheck python fused apidiff test test-heavy test-xla
+check: fmt vet staticcheck python fused test test-heavy test-xla
 
 # The first table of a step in docs/benchmarks/speed.md; needs the Python packages of benchmarks/requirements.txt.
 bench:

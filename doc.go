@@ -13,7 +13,7 @@
 // Rows are [][]float64, always in the units of the data. [Options.Set] reaches every key of an experiment, and with [Options.Dir] the
 // result is a run that the command line and Python can open, as [Open] opens theirs.
 //
-// [Options.Energy] takes your own network, which [models.FromGoMLX] makes of the layers of GoMLX v0.26. It is exported into its run, so the
+// [Options.Energy] takes your own network, which [models.FromGoMLX] makes of the layers of GoMLX. It is exported into its run, so the
 // run opens without its code. Package [github.com/kelvin-ebm/kelvin/pkg/cluster] trains it on several processes or on a cluster.
 //
 // [Model.Density] fills gaps, samples given some columns or a class, and multiplies models. [Model.Mutants] and [Model.Contacts] are for

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"

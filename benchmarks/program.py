@@ -19,8 +19,13 @@ def built(folder: pathlib.Path | str, given: pathlib.Path | str | None = None, *
     folder = pathlib.Path(folder).resolve()
     packages = "./cmd/..." if replica else "./cmd/coordinator"
     settings = shlex.split((ROOT / "scripts/goflags.txt").read_text(), comments=True)  # They share Go's cache with make.
-    subprocess.run(["go", "build", *settings, "-o", f"{folder}/", packages], check=True, cwd=ROOT)
+    run_go("build", *settings, "-o", f"{folder}/", packages)
     return folder / "coordinator"
+
+
+def run_go(*arguments: str | pathlib.Path) -> str:
+    """Runs Go in the checkout with the toolchain that make uses, and returns what it prints."""
+    return subprocess.check_output(["sh", "-c", '. scripts/toolchain.sh && exec go "$@"', "sh", *arguments], cwd=ROOT, text=True)
 
 
 def processor_time() -> float:

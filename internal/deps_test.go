@@ -76,7 +76,7 @@ var layers = [][]string{
 	{"internal/compute/tensorcores"},
 	{"internal/compute/dense", "internal/compute/aliasing", "internal/compute/fixed", "internal/compute/potts", "internal/data/pottsfile"},
 	{"internal/compute/lanes", "internal/ladder/trace", "internal/ladder/reliability", "internal/data/residues", "internal/fit/autoregressive", "internal/fit/ridge", "internal/data/fitrows", "internal/data/dependence", "internal/data/marginals", "internal/data/columns"},
-	{"internal/data/categorical", "internal/support/atomicfile", "internal/support/garbage", "internal/support/rng", "internal/support/usertext", "internal/support/duration", "internal/testing/browser", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "internal/support/disk", "internal/support/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "internal/compute/nodes", "pkg/states", "pkg/kinds", "internal/compute/lanes/gen"},
+	{"internal/data/categorical", "internal/support/atomicfile", "internal/support/garbage", "internal/support/rng", "internal/support/usertext", "internal/support/duration", "internal/testing/browser", "pkg/coordinator/hooks", "pkg/coordinator/people/peopletest", "internal/support/disk", "internal/support/transfer", "pkg/backend/hugepages", "pkg/backend/kept", "internal/compute/nodes", "internal/compute/ops", "pkg/states", "pkg/kinds", "internal/compute/lanes/gen"},
 	{"internal/support/fault", "internal/support/activity", "internal/cluster/messages", "internal/cluster/collective", "internal/cluster/timeline", "internal/support/mapped", "internal/fit/fitonce", "internal/data/shards", "internal/support/lazyregexp", "internal/data/rowsum", "internal/data/leakage", "internal/support/notice", "internal/support/memo", "internal/support/parallel", "internal/support/radix", "internal/data/arrays", "internal/support/flagonce", "internal/support/interrupt", "internal/cluster/advertise", "internal/support/subsample", "internal/support/rowlimit", "internal/data/filecells", "internal/data/timecells", "internal/data/missingness", "internal/data/rules", "internal/data/trees", "internal/compute/gram"},
 	{"internal/support/wholefile", "internal/compute/onnxwriter", "internal/compute/tdist", "internal/run/denserecipe"},
 	{"internal/advice", "internal/support/hostmem", "internal/support/runclock", "internal/support/terminal"},
@@ -101,22 +101,25 @@ func within(name string, folders ...string) bool {
 
 // only says which packages alone may import a third-party module (or one of its packages).
 var only = map[string][]string{
-	"github.com/gomlx/gomlx/pkg/core/graph": {"pkg/backend", "internal/compute/fixed", "internal/compute/students", "internal/compute/exporter", "internal/compute/spectral", "internal/compute/scales", "internal/fit/decoder", "internal/compute/mdn", "internal/fit/mdnfit", "internal/compute/tape", "internal/compute/probes", "internal/compute/terms", "internal/compute/reflow", "internal/compute/flat", "internal/compute/tails", "internal/compute/whiten", "internal/compute/soap", "internal/compute/domain", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor", "internal/sampling/caller"},
-	"github.com/gomlx/gomlx/backends":       {"pkg/backend", "internal/compute/fixed", "internal/compute/blocks", "internal/compute/tape", "internal/compute/exporter"},
-	"github.com/gomlx/go-xla":               {"pkg/backend"},
-	"github.com/spf13/cobra":                {"cmd/coordinator", "cmd/replica"},
-	"github.com/goccy/go-yaml":              {"pkg/experiment", "cmd/coordinator"},
-	"github.com/parquet-go/parquet-go":      {"pkg/datasets"},
-	"gonum.org/v1/plot":                     {"pkg/plots"},
-	"github.com/vbauerster/mpb":             {"pkg/runlog", "internal/support/transfer"},
-	"github.com/nats-io":                    {"pkg/transport"},
-	"github.com/hashicorp":                  {"pkg/coordinator/consensus"},
-	"github.com/coreos/go-oidc":             {"pkg/coordinator/people"},
-	"github.com/go-jose":                    {"pkg/coordinator/people"},
-	"github.com/prometheus":                 {"pkg/coordinator/server"},
-	"k8s.io/client-go":                      {"pkg/kube"},
-	"golang.org/x/text":                     {"internal/support/usertext"},
+	"github.com/gomlx/gomlx/core/graph": {"pkg/backend", "internal/compute/fixed", "internal/compute/students", "internal/compute/exporter", "internal/compute/spectral", "internal/compute/scales", "internal/fit/decoder", "internal/compute/mdn", "internal/fit/mdnfit", "internal/compute/tape", "internal/compute/probes", "internal/compute/terms", "internal/compute/reflow", "internal/compute/flat", "internal/compute/tails", "internal/compute/whiten", "internal/compute/soap", "internal/compute/domain", "internal/sampling", "internal/sampling/ask", "internal/compute/nodes", "internal/compute/derivatives", "pkg/imported", "pkg/models", "pkg/integrators", "pkg/interpolants", "pkg/losses", "pkg/samplers", "pkg/programs", "pkg/learn", "pkg/explore", "pkg/engine", "pkg/taylor", "internal/sampling/caller"},
+	"github.com/gomlx/compute":          {"pkg/backend", "internal/compute/ops", "internal/compute/fixed", "internal/compute/blocks", "internal/compute/tape", "internal/compute/exporter"},
+	"github.com/gomlx/go-xla":           {"pkg/backend"},
+	"github.com/spf13/cobra":            {"cmd/coordinator", "cmd/replica"},
+	"github.com/goccy/go-yaml":          {"pkg/experiment", "cmd/coordinator"},
+	"github.com/parquet-go/parquet-go":  {"pkg/datasets"},
+	"gonum.org/v1/plot":                 {"pkg/plots"},
+	"github.com/vbauerster/mpb":         {"pkg/runlog", "internal/support/transfer"},
+	"github.com/nats-io":                {"pkg/transport"},
+	"github.com/hashicorp":              {"pkg/coordinator/consensus"},
+	"github.com/coreos/go-oidc":         {"pkg/coordinator/people"},
+	"github.com/go-jose":                {"pkg/coordinator/people"},
+	"github.com/prometheus":             {"pkg/coordinator/server"},
+	"k8s.io/client-go":                  {"pkg/kube"},
+	"golang.org/x/text":                 {"internal/support/usertext"},
 }
+
+// forAll are the packages of these modules that any package may import.
+var forAll = []string{"github.com/gomlx/compute/dtypes", "github.com/gomlx/compute/shapes"}
 
 // readers read files of other programs: only these packages may use them.
 var readers = map[string][]string{
@@ -213,7 +216,7 @@ func TestImportRules(t *testing.T) {
 				continue
 			}
 			for library, users := range only {
-				if (imp == library || strings.HasPrefix(imp, library+"/")) && !slices.Contains(users, name) {
+				if within(imp, library) && !within(imp, forAll...) && !slices.Contains(users, name) {
 					t.Errorf("%s imports %s, which belongs to %s alone", name, imp, strings.Join(users, ", "))
 				}
 			}
@@ -251,10 +254,9 @@ func TestIndirectImports(t *testing.T) {
 	testinputs.Files(t, "pkg", "internal")
 	servers := []string{"github.com/nats-io", "github.com/hashicorp", "net/http/pprof"}
 	for name, forbidden := range map[string][]string{
-		"pkg/engine":                  {module + "pkg/datasets", "github.com/parquet-go"},
-		"pkg/evaluation":              servers,
-		"pkg/coordinator/api":         servers,
-		"internal/compute/onnxwriter": {"github.com/gomlx"}, // gomlxexport has another release
+		"pkg/engine":          {module + "pkg/datasets", "github.com/parquet-go"},
+		"pkg/evaluation":      servers,
+		"pkg/coordinator/api": servers,
 	} {
 		out, err := exec.Command("go", "list", "-deps", module+name).Output()
 		if err != nil {

@@ -4,6 +4,7 @@
 # the files that move ladders and measure columns.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. scripts/toolchain.sh
 files='pkg/tempering/(adapt|curve|elementary|ladder|stepsizes|swap)\.go|internal/data/tables/sums\.go'
 code=$(GOOS=linux GOARCH=arm64 CGO_ENABLED=0 "${GO:-go}" build -gcflags=-S ./pkg/tempering ./internal/data/tables 2>&1)
 found=$(grep -E 'FN?M(ADD|SUB)[DS]' <<<"$code" | grep -oE "($files):[0-9]+" | sort -u || true)

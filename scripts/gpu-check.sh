@@ -58,6 +58,7 @@ library_path() {
 
 build() {
 	cd "$here/.."
+	. scripts/toolchain.sh
 	local p
 	mkdir -p "$out/testdata"
 	for p in "${packages[@]}"; do

@@ -8,6 +8,7 @@
 # Files have the time of the commit, so that the same commit and the same patch of Go give the same layers.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. scripts/toolchain.sh
 image=${KELVIN_IMAGE:-ghcr.io/kelvin-ebm/kelvin}
 tag=${KELVIN_TAG:-$(git describe --tags --always --dirty)}
 tag=${tag#v}

@@ -8,6 +8,7 @@
 # Files have the time of the commit, so that the same commit gives the same archives.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. scripts/toolchain.sh
 go=${GO:-go}
 dist=$(realpath -m "${DIST:-dist}")
 version=${VERSION:-$(git describe --tags --always --dirty)}

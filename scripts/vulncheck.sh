@@ -3,6 +3,7 @@
 # is a warning. GOVULNCHECK names the program, which is otherwise built first.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+. scripts/toolchain.sh
 go=${GO:-go}
 found=3 # the exit code of govulncheck, which `go run` would hide
 status=0

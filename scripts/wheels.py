@@ -108,6 +108,14 @@ def tell_terminal(text: str) -> None:
         terminal.write(f"\n  {text}\n")
 
 
+def choose_toolchain(go: str) -> dict[str, str]:
+    """The variable with which an older Go than go.mod wants downloads the release that it names, as in scripts/toolchain.sh."""
+    said = subprocess.run([go, "env", "GOVERSION"], env={**os.environ, "GOTOOLCHAIN": "local"}, capture_output=True, text=True).stdout
+    module = dict(re.findall(r"(?m)^(go|toolchain) (\S+)", (ROOT / "go.mod").read_text()))
+    installed = re.match(r"go1\.(\d+)", said)
+    return {"GOTOOLCHAIN": module["toolchain"]} if installed and int(installed[1]) < int(module["go"].split(".")[1]) else {}
+
+
 def build_programs(to: Platform, folder: str, for_pip: bool = False) -> list[Path]:
     """Builds the programs with Go and returns their paths. If that fails, this process ends with the reason.
 
@@ -125,10 +133,10 @@ def build_programs(to: Platform, folder: str, for_pip: bool = False) -> list[Pat
     if for_pip:
         tell_terminal("kelvin: Go is building the programs: minutes the first time, and less after `make build` in this checkout")
         flags += shlex.split((ROOT / "scripts/goflags.txt").read_text(), comments=True)
-    env = {"GOGC": "400", **os.environ, **to.env}  # the compiler is quicker if it collects garbage less often
+    env = {"GOGC": "400", **os.environ, **choose_toolchain(go), **to.env}  # the compiler is quicker if it collects garbage less often
     packages = [f"./cmd/{name}" for name in PROGRAMS]
     if subprocess.run([go, "build", *flags, "-o", folder + os.sep, *packages], cwd=ROOT, env=env).returncode:
-        sys.exit("kelvin: `go build` failed for the reason above, want Go 1.26 or later and a network for its modules")
+        sys.exit("kelvin: `go build` failed for the reason above, want Go 1.26 or later and a network for its modules and its toolchain")
     programs = [Path(folder) / (name + to.suffix) for name in PROGRAMS]
     for program in programs:
         check_glibc(program, to.tags)

@@ -19,7 +19,7 @@ import sys
 import tempfile
 
 from benchmarks import ROOT
-from benchmarks.program import built
+from benchmarks.program import built, run_go
 
 STANDIN = ROOT / "test" / "gpu" / "standin"
 STEPS, STEP_MS, CARDS = 16, 80, 8
@@ -32,7 +32,7 @@ def output(*command: object) -> str:
 
 def card(program: pathlib.Path, folder: pathlib.Path) -> dict[str, str]:
     """Returns the environment of a machine with one simulated card."""
-    header = output("go", "list", "-m", "-f", "{{.Dir}}", "github.com/gomlx/go-xla").strip() + "/pkg/pjrt"
+    header = run_go("list", "-m", "-f", "{{.Dir}}", "github.com/gomlx/go-xla").strip() + "/pjrt"
     output("cc", "-I", header, "-shared", "-fPIC", STANDIN / "standin.c", "-o", folder / "standin_cuda.so", "-ldl")
     (folder / "dev").mkdir()
     (folder / "dev" / "nvidia0").touch()

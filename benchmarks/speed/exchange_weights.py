@@ -2,7 +2,6 @@
 
 Needs requirements.txt and Go. Prints the largest relative difference in each direction; the exit code is 1 if one is above 1e-5."""
 import pathlib
-import subprocess
 import sys
 import tempfile
 
@@ -10,7 +9,7 @@ import torch
 from safetensors.torch import load_file, save_file
 from torchebm.models import DiT
 
-from benchmarks import ROOT
+from benchmarks.program import run_go
 
 BATCH, CHANNELS, SIDE, CLASSES = 6, 2, 8, 10  # as in exchange/main.go
 
@@ -32,7 +31,7 @@ with tempfile.TemporaryDirectory() as folder, torch.no_grad():
     folder = pathlib.Path(folder)
     save_file(theirs.state_dict(), folder / "torch.safetensors")
     save_file(inputs, folder / "inputs.safetensors")
-    subprocess.run(["go", "run", "./benchmarks/speed/exchange", folder], check=True, cwd=ROOT)
+    print(run_go("run", "./benchmarks/speed/exchange", folder), end="")
     ours = new()
     ours.load_state_dict(load_file(folder / "kelvin.safetensors"), strict=True)
     outputs = load_file(folder / "outputs.safetensors")

@@ -7,10 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
-	"github.com/gomlx/gomlx/pkg/core/tensors"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
+	"github.com/gomlx/gomlx/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -30,7 +31,7 @@ func TestGraphPanicsBecomeErrors(t *testing.T) {
 			want  string
 		}{
 			{"shapes", func(in []*Node) []*Node { return []*Node{Add(in[0], in[1])} }, "[3]"},
-			{"gradient of a vector", func(in []*Node) []*Node { return Gradient(in[0], in[0]) }, "scalar"},
+			{"gradient of a vector", func(in []*Node) []*Node { return autodiff.Gradient(in[0], in[0]) }, "scalar"},
 			{"any value", func([]*Node) []*Node { panic("the builder gives up") }, "the builder gives up"},
 			{"a runtime error", func(in []*Node) []*Node { return in[5:] }, "out of range"},
 			{"no output", func([]*Node) []*Node { return nil }, "output"},
@@ -161,7 +162,8 @@ func TestUpload(t *testing.T) {
 		if got, err := backend.Read[float32](x); err != nil || !slices.Equal(got, want) || !x.Shape().Equal(shape) {
 			t.Errorf("shape %s, %v: want %s and the numbers at the time of the call", x.Shape(), err, shape)
 		}
-		for want, wrong := range map[string]any{"3 numbers, want 131072": flat[:3], "0 numbers, want 131072": flat[:0], "int32": make([]int32, 2*n)} {
+		for want, wrong := range map[string]any{"3 numbers, want 131072": flat[:3], "0 numbers, want 131072": flat[:0],
+			"a []int32, want numbers of the type Float32": make([]int32, 2*n), "a []float64, want": make([]float64, 2*n)} { // go-xla would copy their bytes
 			if _, err := b.Upload(wrong, shape); err == nil || !strings.Contains(err.Error(), want) {
 				t.Errorf("%v, want an error with %q", err, want)
 			}

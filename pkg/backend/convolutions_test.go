@@ -5,11 +5,11 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"github.com/gomlx/gomlx/backends"
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
-	"github.com/gomlx/gomlx/pkg/core/tensors"
+	"github.com/gomlx/compute"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
+	. "github.com/gomlx/gomlx/core/graph"
+	"github.com/gomlx/gomlx/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -38,9 +38,9 @@ func TestConvolutionsOfGroupedImages(t *testing.T) {
 		build := func(x, w, v *Node) []*Node {
 			margins := [][2]int{{}, {m, m}, {m, m}}
 			return []*Node{
-				ConvGeneral(x, w, backends.ConvolveAxesConfig{InputSpatial: pixels, InputChannels: channels, InputBatch: images, KernelSpatial: pixels, KernelInputChannels: channels,
+				ConvGeneral(x, w, compute.ConvolveAxesConfig{InputSpatial: pixels, InputChannels: channels, InputBatch: images, KernelSpatial: pixels, KernelInputChannels: channels,
 					KernelOutputChannels: images, OutputSpatial: pixels, OutputChannels: channels, OutputBatch: images}, nil, margins, nil, nil, 1, 1),
-				ConvGeneral(x, v, backends.ConvolveAxesConfig{InputSpatial: pixels, InputBatch: channels, InputChannels: images, KernelSpatial: pixels, KernelOutputChannels: channels,
+				ConvGeneral(x, v, compute.ConvolveAxesConfig{InputSpatial: pixels, InputBatch: channels, InputChannels: images, KernelSpatial: pixels, KernelOutputChannels: channels,
 					KernelInputChannels: images, OutputSpatial: pixels, OutputBatch: channels, OutputChannels: images}, nil, margins, nil, nil, 1, 1),
 			}
 		}

@@ -4,9 +4,10 @@ import (
 	"math"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -31,13 +32,13 @@ func TestGradientsOfConvolutionsWithEvenKernels(t *testing.T) {
 	}
 	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
 		for _, c := range cases {
-			found, err := ExecOnce(b, func(g *Graph) *Node {
+			found, err := CallOnce(b, func(g *Graph) *Node {
 				waves := func(dims ...int) *Node { return Sin(Square(IotaFull(g, shapes.Make(dtypes.Float64, dims...)))) }
 				x := waves(2, 6, 7, 2)
 				kernel := waves(c.kernel...)
 				y := ConvGeneral(x, kernel, channelsLast, c.strides, c.paddings, nil, c.dilations, c.groups, 1)
 				sum := ReduceAllSum(Mul(y, waves(y.Shape().Dimensions...)))
-				gradients := Gradient(sum, x, kernel)
+				gradients := autodiff.Gradient(sum, x, kernel)
 				return Stack([]*Node{sum, ReduceAllSum(Mul(x, gradients[0])), ReduceAllSum(Mul(kernel, gradients[1]))}, 0)
 			})
 			if err != nil {

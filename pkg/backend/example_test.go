@@ -4,10 +4,11 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	"github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
-	"github.com/gomlx/gomlx/pkg/core/tensors"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	"github.com/gomlx/gomlx/core/graph"
+	"github.com/gomlx/gomlx/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
@@ -20,7 +21,7 @@ func Example() {
 	input := backend.Input{Name: "x", Shape: shapes.Make(dtypes.Float32, 3)}
 	p, err := backend.Compile(b, "norm", []backend.Input{input}, func(in []*graph.Node) []*graph.Node {
 		norm := graph.ReduceAllSum(graph.Square(in[0]))
-		return append(graph.Gradient(norm, in[0]), norm)
+		return append(autodiff.Gradient(norm, in[0]), norm)
 	})
 	if err != nil {
 		panic(err)

@@ -7,16 +7,16 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/backends"
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute"
+	"github.com/gomlx/compute/dtypes"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
 // padded is XLA's definition: element i of an axis goes to Start + i·(Interior+1), if that is inside the result.
-func padded(x []float64, dims []int, fill float64, axes []backends.PadAxis) ([]float64, []int) {
+func padded(x []float64, dims []int, fill float64, axes []compute.PadAxis) ([]float64, []int) {
 	out := slices.Clone(dims)
 	for a, p := range axes {
 		out[a] = dims[a] + max(0, dims[a]-1)*p.Interior + p.Start + p.End
@@ -48,16 +48,16 @@ func padded(x []float64, dims []int, fill float64, axes []backends.PadAxis) ([]f
 func TestPadFollowsItsDefinition(t *testing.T) {
 	cases := []struct {
 		dims []int
-		axes []backends.PadAxis
+		axes []compute.PadAxis
 	}{
-		{[]int{4}, []backends.PadAxis{{Start: 2, End: 1}}},
-		{[]int{4}, []backends.PadAxis{{Start: -1, End: -2}}},
-		{[]int{4}, []backends.PadAxis{{Interior: 2}}},
-		{[]int{1}, []backends.PadAxis{{Interior: 2, End: 1}}},
-		{[]int{4}, []backends.PadAxis{{Start: -2, End: 3, Interior: 1}}},
-		{[]int{3}, []backends.PadAxis{{Start: -4, End: 3}}},
-		{[]int{2, 3}, []backends.PadAxis{{Start: 1, Interior: 1}, {End: 2, Interior: 2}}},
-		{[]int{2, 3, 2}, []backends.PadAxis{{}, {Start: 1, End: -1}}},
+		{[]int{4}, []compute.PadAxis{{Start: 2, End: 1}}},
+		{[]int{4}, []compute.PadAxis{{Start: -1, End: -2}}},
+		{[]int{4}, []compute.PadAxis{{Interior: 2}}},
+		{[]int{1}, []compute.PadAxis{{Interior: 2, End: 1}}},
+		{[]int{4}, []compute.PadAxis{{Start: -2, End: 3, Interior: 1}}},
+		{[]int{3}, []compute.PadAxis{{Start: -4, End: 3}}},
+		{[]int{2, 3}, []compute.PadAxis{{Start: 1, Interior: 1}, {End: 2, Interior: 2}}},
+		{[]int{2, 3, 2}, []compute.PadAxis{{}, {Start: 1, End: -1}}},
 		{[]int{2, 3}, nil},
 	}
 	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
@@ -152,13 +152,13 @@ func TestPadAndReverseRefuseWhatCannotBe(t *testing.T) {
 		build func(x *Node) *Node
 		want  string
 	}{
-		{"negative interior", func(x *Node) *Node { return Pad(x, Const(x.Graph(), float32(0)), backends.PadAxis{Interior: -1}) }, "interior padding -1 of axis 0, want 0 or more"},
-		{"too much cropped", func(x *Node) *Node { return Pad(x, Const(x.Graph(), float32(0)), backends.PadAxis{Start: -3, End: -3}) }, "leave -2 of 4 elements on axis 0"},
-		{"fill of another type", func(x *Node) *Node { return Pad(x, Const(x.Graph(), int32(0)), backends.PadAxis{}) }, "want a scalar of type Float32"},
+		{"negative interior", func(x *Node) *Node { return Pad(x, Const(x.Graph(), float32(0)), compute.PadAxis{Interior: -1}) }, "interior padding must be non-negative"},
+		{"too much cropped", func(x *Node) *Node { return Pad(x, Const(x.Graph(), float32(0)), compute.PadAxis{Start: -3, End: -3}) }, "dimension for axis 0 is negative"},
+		{"fill of another type", func(x *Node) *Node { return Pad(x, Const(x.Graph(), int32(0)), compute.PadAxis{}) }, "want a scalar of type Float32"},
 		{"too many axes", func(x *Node) *Node {
-			return Pad(x, Const(x.Graph(), float32(0)), backends.PadAxis{}, backends.PadAxis{})
-		}, "2 axes to pad"},
-		{"axis twice", func(x *Node) *Node { return Reverse(x, 0, 0) }, ""},
+			return Pad(x, Const(x.Graph(), float32(0)), compute.PadAxis{}, compute.PadAxis{})
+		}, "too many PadAxis"},
+		{"axis twice", func(x *Node) *Node { return Reverse(x, 0, 0) }, "want different ones"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			m := model{tc.name, [][]int{{4}}, nil}

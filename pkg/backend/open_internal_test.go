@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/backends"
+	"github.com/gomlx/compute"
 )
 
 // elfHeader is the least that is a shared library for this machine: a header without contents.
@@ -57,12 +57,12 @@ func (m bench) open(t *testing.T, kind string) (*Backend, string, error) {
 	o := &opener{
 		opts: Options{NoInstall: m.noInstall, Dir: dir, Fetch: m.fetch},
 		dirs: []string{dir, filepath.Join(dir, "nvidia")}, cgo: !m.noCgo, gpu: func() bool { return m.gpu }, wheel: m.wheel,
-		load: func(path string, _ int) (backends.Backend, error) {
+		load: func(path string, _ int) (compute.Backend, error) {
 			loaded, _ = filepath.Rel(dir, path)
 			if err := m.loadErr[loaded]; err != nil {
 				return nil, err
 			}
-			return backends.NewWithConfig("go:ops_sequential")
+			return compute.NewWithConfig("go:ops_sequential")
 		},
 	}
 	b, err := o.open(context.Background(), Config{Kind: kind, Threads: 3})
@@ -175,7 +175,7 @@ func TestDamagedPluginsAreRefusedBeforeTheyAreLoaded(t *testing.T) {
 		t.Run(tc.name, func(t *testing.T) {
 			dir := t.TempDir()
 			path := writeFile(t, dir, "pjrt_c_api_cpu_plugin.so", tc.data)
-			load := func(string, int) (backends.Backend, error) { t.Fatal("loaded"); return nil, nil }
+			load := func(string, int) (compute.Backend, error) { t.Fatal("loaded"); return nil, nil }
 			o := &opener{dirs: []string{dir}, cgo: true, gpu: func() bool { return false }, load: load}
 			_, err := o.open(context.Background(), Config{Kind: CPU, Threads: 2})
 			if err == nil || !strings.Contains(err.Error(), tc.want) || !strings.Contains(err.Error(), path) || !strings.Contains(err.Error(), "backend install cpu") {

@@ -6,6 +6,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"github.com/gomlx/go-xla/compute/xla"
 )
 
 // The plugin for CUDA looks at the names and types of its client's options before it looks for a card, so that a machine without one can
@@ -47,5 +49,17 @@ func TestAutoIsWhatTheEnvironmentSays(t *testing.T) {
 	}
 	if err := b.Close(); err != nil {
 		t.Error(err)
+	}
+}
+
+// By default go-xla rounds the factors of every product on a GPU to TF32.
+func TestProductsAreNotRoundedByDefault(t *testing.T) {
+	b, err := Open(t.Context(), Config{Kind: CPU, Threads: 1}, Options{})
+	if err != nil {
+		t.Skip(err)
+	}
+	defer b.Close()
+	if inner := b.Backend.(*xla.Backend); inner.DotGeneralUseTF32 || !strings.Contains(inner.Config(), "tf32=false") {
+		t.Errorf("the client has the configuration %q, want tf32=false", inner.Config())
 	}
 }

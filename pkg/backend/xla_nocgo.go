@@ -5,9 +5,9 @@ package backend
 import (
 	"errors"
 
-	"github.com/gomlx/gomlx/backends"
+	"github.com/gomlx/compute"
 )
 
 const cgoEnabled = false
 
-func loadXLA(string, int) (backends.Backend, error) { return nil, errors.New("built without cgo") }
+func loadXLA(string, int) (compute.Backend, error) { return nil, errors.New("built without cgo") }

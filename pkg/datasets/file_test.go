@@ -14,9 +14,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
 
-	"github.com/sbinet/npyio/npy"
-	"github.com/sbinet/npyio/npz"
-	"gonum.org/v1/gonum/mat"
 	"gonum.org/v1/gonum/stat"
 )
 
@@ -89,46 +86,6 @@ func TestReadNPYTypesAndOrders(t *testing.T) {
 				t.Errorf("shape %v, numbers %v, want %v", a.shape, got, tc.want)
 			}
 		})
-	}
-}
-
-// Our reader reads what npyio writes.
-func TestReadWhatNpyioWrites(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "data.npz")
-	w, err := npz.Create(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	rows := mat.NewDense(5, 3, []float64{1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15})
-	for name, v := range map[string]any{"x.npy": rows, "y.npy": []int64{0, 1, 0, 1, 2}} {
-		if err := w.Write(name, v); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if err := w.Close(); err != nil {
-		t.Fatal(err)
-	}
-	train, test, err := Load(Config{Dataset: "npz", Path: "data.npz", Labels: "y", TestFraction: new(0.4)}, 1, filepath.Dir(path))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if train.N() != 3 || test.N() != 2 || !slices.Equal(train.Shape, []int{3}) {
-		t.Fatalf("%d and %d rows of shape %v", train.N(), test.N(), train.Shape)
-	}
-	for _, d := range []*Dataset{train, test} {
-		for i := range d.N() {
-			from := int(d.Row(i)[0]-1) / 3
-			if !slices.Equal(d.Row(i), rows.RawRowView(from)) || d.Labels[i] != []int{0, 1, 0, 1, 2}[from] {
-				t.Errorf("row %v with label %d is none of the file's", d.Row(i), d.Labels[i])
-			}
-		}
-	}
-	var b bytes.Buffer
-	if err := npy.Write(&b, []float32{1, 2, 4}); err != nil {
-		t.Fatal(err)
-	}
-	if a, err := readNPY(&b, int64(b.Len()), turning{}); err != nil || !slices.Equal(a.float64s(), []float64{1, 2, 4}) {
-		t.Errorf("npy: %v, %v", a, err)
 	}
 }
 

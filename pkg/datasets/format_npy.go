@@ -13,7 +13,7 @@ import (
 	"strings"
 )
 
-// The NumPy file format, version 1 to 3 (numpy.lib.format). The decoder is written here because the npyio reader (v0.6.0) can panic,
+// The NumPy file format, version 1 to 3 (numpy.lib.format). The decoder is written here because the library npyio can panic,
 // allocate more than the file has, and read zeros from a truncated file.
 
 // npyHeader is the part of a file before the numbers.

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	"github.com/gomlx/gomlx/pkg/core/graph"
-	ml "github.com/gomlx/gomlx/pkg/ml/context"
-	"github.com/gomlx/gomlx/pkg/ml/layers"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/graph"
+	"github.com/gomlx/gomlx/ml/layers"
+	ml "github.com/gomlx/gomlx/ml/model"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -94,7 +94,7 @@ func TestWhereChainsCompute(t *testing.T) {
 		}
 		return network
 	}
-	inFloat64 := build(models.FromGoMLX(64, func(c *ml.Context, x *graph.Node) *graph.Node { // for which the Go backend has no kernels
+	inFloat64 := build(models.FromGoMLX(64, func(c *ml.Scope, x *graph.Node) *graph.Node { // for which the Go backend has no kernels
 		x = graph.ConvertDType(layers.DenseWithBias(c, x, 256), dtypes.Float64)
 		return graph.ConvertDType(graph.ReduceSum(graph.Sin(x), 1), dtypes.Float32)
 	}))

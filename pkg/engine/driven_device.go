@@ -3,7 +3,7 @@ package engine
 import (
 	"math/bits"
 
-	"github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/pkg/programs"
 )

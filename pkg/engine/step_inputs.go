@@ -3,8 +3,8 @@ package engine
 import (
 	"slices"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	"github.com/gomlx/gomlx/pkg/core/tensors"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/pkg/explore"
 	"github.com/kelvin-ebm/kelvin/pkg/learn"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
 
@@ -130,7 +130,7 @@ func (b *builder) cut(x value, axis, from, n, step int) value {
 	node := b.on(x)
 	if step < 0 {
 		node = derivatives.CutAxis(node, axis, derivatives.Part{From: from + (n-1)*step, N: n, Step: -step})
-		return b.made(derivatives.Flip(node, axis))
+		return b.made(Reverse(node, axis))
 	}
 	return b.made(derivatives.CutAxis(node, axis, derivatives.Part{From: from, N: n, Step: step}))
 }

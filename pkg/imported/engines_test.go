@@ -10,10 +10,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
-	"github.com/gomlx/gomlx/pkg/core/tensors"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
+	"github.com/gomlx/gomlx/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/blocks"
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
@@ -68,7 +69,7 @@ func onTape(t *testing.T, x []float64, dim int, build func(x *Node) []*Node) (ou
 	return out
 }
 
-func slopeOf(y, x *Node) *Node { return Gradient(ReduceAllSum(y), x)[0] }
+func slopeOf(y, x *Node) *Node { return autodiff.Gradient(ReduceAllSum(y), x)[0] }
 
 // The references are those of package math. Slopes in the tails are compared with PyTorch's in python/tests/test_tails.py.
 func TestFunctionsKeepTheirRelativeAccuracy(t *testing.T) {
@@ -162,7 +163,7 @@ func compareRandomNetwork(t *testing.T, seed uint64, withXLA bool) {
 		y, weights := imported.RandomNetwork(seed, Reshape(x, append([]int{-1}, image...)...))
 		energy := ReduceSum(y, 1, 2, 3)
 		slope := slopeOf(energy, x)
-		return append([]*Node{energy, slope}, Gradient(ReduceAllMean(Add(energy, ReduceSum(Square(slope), 1))), weights...)...)
+		return append([]*Node{energy, slope}, autodiff.Gradient(ReduceAllMean(Add(energy, ReduceSum(Square(slope), 1))), weights...)...)
 	}
 	b := testutil.Backend(t, backend.Go)
 	want := onBackend(t, b, dtypes.Float64, x, dim, build)
@@ -229,7 +230,7 @@ func TestConvolutionsRunOnTheKernelsOfTheGoBackend(t *testing.T) {
 		b := goWith(t, 1, 2)
 		onBackend(t, b, dtypes.Float32, make([]float64, 32*16*64), 16*64, func(x *Node) []*Node {
 			y, weights := imported.RandomConvolution(seed, Reshape(x, -1, 16, 8, 8))
-			return Gradient(ReduceAllSum(Square(slopeOf(y, x))), weights...)
+			return autodiff.Gradient(ReduceAllSum(Square(slopeOf(y, x))), weights...)
 		})
 		if fallen := b.Backend.(*blocks.Backend).Fallen(); len(fallen) > 0 {
 			t.Errorf("seed %d: operations without a kernel: %v", seed, fallen)

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 )
 
@@ -177,7 +177,7 @@ func roundToEven(x *Node) *Node {
 	return Add(down, Where(up, OnesLike(x), ZerosLike(x)))
 }
 
-// atan halves the angle twice, atan x = 2 atan(x/(1+√(1+x²))), and then uses the series; GoMLX v0.26 has none.
+// atan halves the angle twice, atan x = 2 atan(x/(1+√(1+x²))), and then uses the series, which every backend and package taylor can compute.
 func atan(x *Node) *Node {
 	away := GreaterThan(Abs(x), OnesLike(x)) // atan x = ±π/2 − atan 1/x
 	y := Where(away, Div(OnesLike(x), Where(away, x, OnesLike(x))), x)

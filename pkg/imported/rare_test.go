@@ -8,8 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -114,7 +115,7 @@ func TestModelsOfFloat64(t *testing.T) {
 	}
 	got := testutil.Eval(t, testutil.Backend(t, backend.Go), dtypes.Float32, []testutil.Tensor{testutil.Array([]float64{0.5, 3}, 2, 1)}, func(in []*Node) []*Node {
 		e := m.Build([]imported.Argument{{Node: in[0]}}, nil)
-		return []*Node{e, Gradient(ReduceAllSum(e), in[0])[0]}
+		return []*Node{e, autodiff.Gradient(ReduceAllSum(e), in[0])[0]}
 	})
 	for i, want := range []float64{0.5, 3} {
 		if math.Abs(got[0][i]-want) > 1e-6 || got[1][i] != 1 {
@@ -185,7 +186,7 @@ func TestGammaFunctionsOfJAX(t *testing.T) {
 				}
 			}()
 			e := m.Build([]imported.Argument{{Node: in[0]}}, nil)
-			return []*Node{e, Gradient(ReduceAllSum(e), in[0])[0]}
+			return []*Node{e, autodiff.Gradient(ReduceAllSum(e), in[0])[0]}
 		})
 		if (want == nil) != (err != nil) || err != nil && !strings.Contains(err.Error(), "export with export_jax") {
 			t.Fatalf("%s: error %v, want one with the way out only for bits", call, err)

@@ -3,8 +3,8 @@ package imported
 import (
 	"math"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute/dtypes"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // This file has the gamma and error functions. DLMF is NIST's Digital Library of Mathematical Functions.

@@ -5,8 +5,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -105,8 +106,8 @@ func TestGeneralisedLeapfrog(t *testing.T) {
 				func(x, _ *Node) *Node { return Neg(x) }, func(_, p *Node) *Node { return Div(p, mass) }, x, p, number(0.3))
 
 			nextX, nextP, residual := solved.Step(curvedForce, curvedVelocity, x, p, number(0.2))
-			dx := Gradient(ReduceAllSum(nextX), x, p)
-			dp := Gradient(ReduceAllSum(nextP), x, p)
+			dx := autodiff.Gradient(ReduceAllSum(nextX), x, p)
+			dp := autodiff.Gradient(ReduceAllSum(nextP), x, p)
 			area := Sub(Mul(dx[0], dp[1]), Mul(dx[1], dp[0]))
 			backX, backP, _ := solved.Step(curvedForce, curvedVelocity, nextX, Neg(nextP), number(0.2))
 

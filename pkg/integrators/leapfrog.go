@@ -1,7 +1,7 @@
 package integrators
 
 import (
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // LeapfrogStep builds a step of the leapfrog (Störmer–Verlet) scheme for H = E(x) + ½ Σ p²/m, given the force F = −∂E/∂x at

@@ -3,7 +3,7 @@ package integrators
 import (
 	"fmt"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // RungeKutta is a scheme given by its tableau:

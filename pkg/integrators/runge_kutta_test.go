@@ -7,9 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -115,8 +116,8 @@ func TestStepsCanBeDifferentiated(t *testing.T) {
 			var out []*Node
 			for _, name := range names {
 				y := scheme(t, name).Step(func(x, t *Node) *Node { return falling(x, t, a) }, x, at, h)
-				slope := Gradient(ReduceAllSum(y), x, a)
-				twice := Gradient(ReduceAllSum(slope[0]), x)
+				slope := autodiff.Gradient(ReduceAllSum(y), x, a)
+				twice := autodiff.Gradient(ReduceAllSum(slope[0]), x)
 				out = append(out, y, slope[0], slope[1], twice[0])
 			}
 			return out

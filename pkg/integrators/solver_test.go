@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
-	"github.com/gomlx/gomlx/pkg/core/tensors"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
+	. "github.com/gomlx/gomlx/core/graph"
+	"github.com/gomlx/gomlx/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -281,10 +281,10 @@ func TestNewSolverReportsFaults(t *testing.T) {
 		want []string
 	}{
 		{"a state without rows", func(p *integrators.Problem) { p.State = shapes.Make(dtypes.Float64, 3) }, []string{"state: (Float64)[3], want [batch, dim]"}},
-		{"whole numbers", func(p *integrators.Problem) { p.State = shapes.Make(dtypes.Int32, 3, 2) }, []string{"state: (Int32)[3 2], want [batch, dim]"}},
+		{"whole numbers", func(p *integrators.Problem) { p.State = shapes.Make(dtypes.Int32, 3, 2) }, []string{"state: (Int32)[3, 2], want [batch, dim]"}},
 		{"a drift of another shape", func(p *integrators.Problem) {
 			p.Drift = func(x, t *Node, _ ...*Node) *Node { return t }
-		}, []string{"a drift of (Float64)[3] for states (Float64)[3 2], want the same shape"}},
+		}, []string{"a drift of (Float64)[3] for states (Float64)[3, 2], want the same shape"}},
 		{"two settings", func(p *integrators.Problem) {
 			p.Control = integrators.Controller{Atol: -1, MaxSteps: -1}
 		}, []string{"atol: -1, want a positive number", "max_steps: -1, want at least 1"}},

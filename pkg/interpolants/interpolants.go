@@ -21,7 +21,7 @@ import (
 	"slices"
 	"strings"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // Edge is the smallest distance from t = 0 and t = 1 in conversions, ratios and diffusions. Times closer to an end are moved to this

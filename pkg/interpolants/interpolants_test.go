@@ -6,9 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -59,7 +60,7 @@ func TestPaths(t *testing.T) {
 				difference := func(f func(t *Node) *Node) *Node {
 					return DivScalar(Sub(f(AddScalar(at, d)), f(AddScalar(at, -d))), 2*d)
 				}
-				auto := func(f func(t *Node) *Node) *Node { return Gradient(ReduceAllSum(f(at)), at)[0] }
+				auto := func(f func(t *Node) *Node) *Node { return autodiff.Gradient(ReduceAllSum(f(at)), at)[0] }
 				alpha, sigma, dSigma := p.path.Alpha(at), p.path.Sigma(at), p.path.DSigma(at)
 				ratio := Div(p.path.DAlpha(at), alpha)
 				out = append(out, alpha, sigma,
@@ -190,7 +191,7 @@ func TestEndsAreFinite(t *testing.T) {
 				for _, c := range conversions {
 					y := c.build(p.path, x, Sin(x), t)
 					add(p.name+" "+c.name, y)
-					add(p.name+" gradient of "+c.name, Gradient(ReduceAllSum(y), x)[0])
+					add(p.name+" gradient of "+c.name, autodiff.Gradient(ReduceAllSum(y), x)[0])
 				}
 				for _, form := range interpolants.DiffusionForms() {
 					add(p.name+" diffusion "+form, interpolants.Diffusion{Form: form, Norm: 1}.At(p.path, t))

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/gomlx/gomlx/pkg/core/tensors"
+	"github.com/gomlx/gomlx/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 	"github.com/kelvin-ebm/kelvin/internal/compute/potts"

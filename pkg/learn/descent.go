@@ -13,9 +13,10 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/tensors"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
+	"github.com/gomlx/gomlx/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/soap"
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
@@ -201,7 +202,7 @@ func (d *Descent) slope(n programs.Nodes) (gradient *Node, scores []*Node) {
 
 // differentiate builds the gradient [P] of a scalar for the parameters among the weights of a graph.
 func (d *Descent) differentiate(loss *Node, pieces []*Node) *Node {
-	flat := Gradient(loss, pieces[:len(d.Network.Params())]...)
+	flat := autodiff.Gradient(loss, pieces[:len(d.Network.Params())]...)
 	for i, g := range flat {
 		flat[i] = Reshape(g, g.Shape().Size())
 	}

@@ -6,10 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
-	"github.com/gomlx/gomlx/pkg/core/tensors"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
+	"github.com/gomlx/gomlx/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -94,7 +95,7 @@ func benchmark(b *testing.B, config losses.Config, dim int) {
 		all.Draws = in[2 : 2+len(needs.Draws)]
 		all.Scalars = in[2+len(needs.Draws) : len(in)-2]
 		result := loss.Build(modelOf(network, weights), all)
-		return append([]*Node{result.Loss}, Gradient(result.Loss, weights...)...)
+		return append([]*Node{result.Loss}, autodiff.Gradient(result.Loss, weights...)...)
 	})
 	if err != nil {
 		b.Fatal(err)

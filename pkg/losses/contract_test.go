@@ -9,8 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -135,7 +136,7 @@ func TestContract(t *testing.T) {
 				t.Errorf("%s: a loss of %s, want a scalar of %s", r.name, result.Loss.Shape(), batch.X.DType())
 			}
 			squares := ScalarZero(batch.X.Graph(), batch.X.DType())
-			for _, g := range Gradient(result.Loss, weights...) {
+			for _, g := range autodiff.Gradient(result.Loss, weights...) {
 				squares = Add(squares, ReduceAllSum(Square(g)))
 			}
 			parts := ScalarZero(batch.X.Graph(), batch.X.DType())

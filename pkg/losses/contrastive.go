@@ -20,7 +20,7 @@
 package losses
 
 import (
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -64,7 +64,6 @@ func (c Contrastive) Build(positives, negatives *Node) Terms {
 	both := StopGradient(Concatenate([]*Node{positives, negatives}, 0)) // one pass of the network instead of two
 	f := c.Energy(both)
 	up, down := Slice(f, AxisRange(0, n)), Slice(f, AxisRange(n, n+m))
-	// Use a weighted sum instead of two means of slices, since slices have no second derivative in GoMLX v0.26.
 	plus, mean := averageOf(f, n, c.PositiveWeights)
 	minus, meanDown := averageOf(f, m, c.Weights)
 	side := Concatenate([]*Node{plus, Neg(minus)}, 0)

@@ -4,8 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
@@ -45,7 +46,7 @@ func TestWhatTrainsTheCorrection(t *testing.T) {
 			if tc.negatives {
 				batch.Negatives, batch.NegativeSigmas = in[4], in[5]
 			}
-			return Gradient(loss.Build(model, batch).Loss, weights[len(weights)-2:]...)
+			return autodiff.Gradient(loss.Build(model, batch).Loss, weights[len(weights)-2:]...)
 		})
 		if moves := slices.ContainsFunc(got[0], func(g float64) bool { return g != 0 }); moves != tc.moves {
 			t.Errorf("%s: the head has a gradient: %t", tc.name, moves)

@@ -4,8 +4,9 @@ import (
 	"math"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -37,7 +38,7 @@ func TestDenoisingCDByHand(t *testing.T) {
 					batch.Negatives, batch.NegativeSigmas = in[5], in[6]
 				}
 				r := loss.Build(model, batch)
-				return []*Node{r.Loss, Gradient(r.Loss, in[0])[0], r.Parts[0].Value, r.Parts[1].Value}
+				return []*Node{r.Loss, autodiff.Gradient(r.Loss, in[0])[0], r.Parts[0].Value, r.Parts[1].Value}
 			})
 			for i, name := range []string{"loss", "derivative", "score matching", "contrast"} {
 				if math.Abs(got[i][0]-want[i]) > 1e-5 {

@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"math"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
+
 	"github.com/kelvin-ebm/kelvin/pkg/interpolants"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -107,7 +109,7 @@ func (l EquilibriumMatching) at(m Model, x, t, labels *Node) (s state, output *N
 	output = s.slope
 	if m.Field != nil && l.differentiates() {
 		s.energy = models.FieldEnergy(l.EnergyType, s.x, output)
-		s.slope = Gradient(ReduceAllSum(s.energy), s.x)[0]
+		s.slope = autodiff.Gradient(ReduceAllSum(s.energy), s.x)[0]
 	}
 	return s, output
 }

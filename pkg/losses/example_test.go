@@ -4,10 +4,11 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
-	"github.com/gomlx/gomlx/pkg/core/tensors"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
+	"github.com/gomlx/gomlx/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
@@ -66,7 +67,7 @@ func ExampleLoss() {
 	program, err := backend.Compile(b, "loss", inputs, func(in []*Node) []*Node {
 		energy := func(x *Node) *Node { return Mul(in[0], ReduceSum(Square(x), -1)) }
 		result := loss.Build(losses.Model{Energy: energy}, losses.Batch{X: in[1], Scalars: in[2:3], Draws: in[3:]})
-		return []*Node{result.Loss, Gradient(result.Loss, in[0])[0]}
+		return []*Node{result.Loss, autodiff.Gradient(result.Loss, in[0])[0]}
 	})
 	if err != nil {
 		panic(err)

@@ -1,7 +1,7 @@
 package losses
 
 import (
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // The parts of losses for which there are separate reference vectors.

@@ -8,10 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
-	"github.com/gomlx/gomlx/pkg/core/tensors"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
+	"github.com/gomlx/gomlx/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -34,7 +35,7 @@ func ExampleContrastive() {
 		weight := in[0]
 		energy := func(x *Node) *Node { return Mul(weight, ReduceSum(Square(x), -1)) }
 		terms := losses.Contrastive{Energy: energy}.Build(in[1], in[2])
-		return []*Node{terms.Loss, Gradient(terms.Loss, weight)[0]}
+		return []*Node{terms.Loss, autodiff.Gradient(terms.Loss, weight)[0]}
 	})
 	if err != nil {
 		panic(err)
@@ -89,7 +90,7 @@ func TestContrastiveByHand(t *testing.T) {
 						c.Weights = ConstAs(in[0], tc.weights)
 					}
 					terms := c.Build(in[1], in[2])
-					all := []*Node{terms.Loss, terms.Positives, terms.Negatives, terms.Penalty, Gradient(terms.Loss, in[0])[0]}
+					all := []*Node{terms.Loss, terms.Positives, terms.Negatives, terms.Penalty, autodiff.Gradient(terms.Loss, in[0])[0]}
 					for i := range all {
 						all[i] = Reshape(all[i], 1)
 					}
@@ -112,8 +113,8 @@ func TestNothingFlowsIntoTheStates(t *testing.T) {
 				Base: func(x *Node) *Node { return Neg(ReduceSum(Square(x), -1)) }}
 			moved := c.Build(Mul(positives, w), Sub(negatives, Mul(w, negatives)))
 			fixed := c.Build(StopGradient(Mul(positives, w)), StopGradient(Sub(negatives, Mul(w, negatives))))
-			grads := Gradient(c.Build(positives, negatives).Loss, positives, negatives, weights)
-			return append(grads, Sub(Gradient(moved.Loss, w)[0], Gradient(fixed.Loss, w)[0]))
+			grads := autodiff.Gradient(c.Build(positives, negatives).Loss, positives, negatives, weights)
+			return append(grads, Sub(autodiff.Gradient(moved.Loss, w)[0], autodiff.Gradient(fixed.Loss, w)[0]))
 		})
 		testutil.Compare(t, "gradient in the positives", out[0], testutil.Filled(0, 2), testutil.Tolerance{})
 		testutil.Compare(t, "gradient in the negatives", out[1], testutil.Filled(0, 3), testutil.Tolerance{})
@@ -142,12 +143,12 @@ func TestSecondDerivative(t *testing.T) {
 	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
 		program := testutil.Compile(t, b, dtypes.Float64, testutil.ShapesOf(in), func(in []*Node) []*Node {
 			c := losses.Contrastive{Energy: models.At(e, in[2:]), Penalty: 0.5, Base: func(x *Node) *Node { return ReduceSum(x, -1) }}
-			grads := Gradient(c.Build(in[0], in[1]).Loss, in[2:]...)
+			grads := autodiff.Gradient(c.Build(in[0], in[1]).Loss, in[2:]...)
 			half := ScalarZero(in[0].Graph(), dtypes.Float64)
 			for _, g := range grads {
 				half = Add(half, MulScalar(ReduceAllSum(Square(g)), 0.5))
 			}
-			return append(grads, Gradient(half, in[2:]...)...)
+			return append(grads, autodiff.Gradient(half, in[2:]...)...)
 		})
 		out := program.Run(t, in...)
 		n := len(in) - 2

@@ -6,8 +6,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -200,7 +201,7 @@ func TestOptima(t *testing.T) {
 					batch.Source = take(1)[0]
 				}
 				loss := k.loss.Build(k.model(first[0]), batch).Loss
-				out = append(out, loss, Gradient(loss, first[0])[0])
+				out = append(out, loss, autodiff.Gradient(loss, first[0])[0])
 			}
 			return out
 		})
@@ -245,7 +246,7 @@ func TestDirections(t *testing.T) {
 				losses.SlicedScoreMatching{Projections: n, ProjectionType: "rademacher", VarianceReduced: true},
 			} {
 				loss := l.Build(m, batch).Loss
-				out = append(out, loss, Gradient(loss, in[2])[0])
+				out = append(out, loss, autodiff.Gradient(loss, in[2])[0])
 			}
 			round := quadratic(Const(in[0].Graph(), 1.5))
 			for k := range n {

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -83,7 +83,7 @@ func TestPartsOfABatchMakeItsGradient(t *testing.T) {
 						b.Negatives = rest[0]
 					}
 					r := loss.Build(modelOf(network, w), b)
-					return append([]*Node{r.Loss}, Gradient(r.Loss, w...)...)
+					return append([]*Node{r.Loss}, autodiff.Gradient(r.Loss, w...)...)
 				}
 				whole := of(nodes[:len(in)])
 				var mean []*Node

@@ -4,8 +4,9 @@ import (
 	"math"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -83,7 +84,7 @@ func TestPenaltiesByHand(t *testing.T) {
 			part(byEnergy, energy), part(byGradient, field),
 			value(byEnergy, energy), value(byEnergy, field), value(byEnergy, beside), value(byGradient, energy), value(byGradient, field),
 			plain.Penalty, based.Penalty, Sub(plain.Loss, Add(Sub(plain.Positives, plain.Negatives), plain.Penalty)),
-			Gradient(plain.Loss, in[0])[0], // mean ½x⁺² − mean ½x⁻² + 0.1·2w·5
+			autodiff.Gradient(plain.Loss, in[0])[0], // mean ½x⁺² − mean ½x⁻² + 0.1·2w·5
 		}
 	}
 	want := []float64{0, 0, 0.5 * 41, 0.5 * 164, 0.5 * 4, 2, 2, 2, 4.5, 0, 2.5 - 1.25 + 2}
@@ -133,7 +134,7 @@ func TestEnergyMatchingContrast(t *testing.T) {
 					}
 					out = append(out, r.Parts[i].Value)
 				}
-				out = append(out, r.Loss, Gradient(r.Loss, in[0])[0])
+				out = append(out, r.Loss, autodiff.Gradient(r.Loss, in[0])[0])
 			}
 			return out
 		})

@@ -6,7 +6,8 @@ import (
 	"sync"
 	"testing"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/couplings"
@@ -371,7 +372,7 @@ func (j *job) build(in []*Node) (out []*Node) {
 	add("prediction", prediction)
 	add("energy", energy)
 	if len(weights) > 0 {
-		for i, g := range Gradient(result.Loss, weights...) {
+		for i, g := range autodiff.Gradient(result.Loss, weights...) {
 			add("grad."+j.model.Params()[i].Name, g)
 		}
 	}

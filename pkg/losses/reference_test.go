@@ -7,8 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -131,7 +132,7 @@ func (r *replay) loss(t *testing.T, n network, prefix string, x, negatives testu
 		terms := losses.Contrastive{Energy: models.At(n.energy, weights), Penalty: penalty}.Build(positives, in[1])
 		out := []*Node{terms.Loss, Sub(Add(Sub(terms.Positives, terms.Negatives), terms.Penalty), terms.Loss)}
 		if len(weights) > 0 {
-			out = append(out, Gradient(terms.Loss, weights...)...)
+			out = append(out, autodiff.Gradient(terms.Loss, weights...)...)
 		}
 		return out
 	})

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"math"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
+	"github.com/gomlx/compute/shapes"
+	. "github.com/gomlx/gomlx/core/graph"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 	"github.com/kelvin-ebm/kelvin/pkg/taylor"
 )
@@ -102,7 +102,7 @@ func unitVectors(x *Node) *Node {
 	return ConvertDType(Equal(Iota(x.Graph(), square, 0), Iota(x.Graph(), square, 2)), x.DType())
 }
 
-// nth returns element i along the first axis. It is only for constants, since slices have no second derivative in GoMLX v0.26.
+// nth returns element i along the first axis. It is only for constants.
 func nth(v *Node, i int) *Node {
 	v = Slice(v, AxisElem(i))
 	return StopGradient(Reshape(v, v.Shape().Dimensions[1:]...))

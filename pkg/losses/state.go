@@ -3,7 +3,8 @@ package losses
 import (
 	"fmt"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -35,7 +36,7 @@ func (m Model) asField() Model { return Model{Field: m.Field, Hidden: m.Hidden} 
 
 // alongHessian builds vᵀ∇²E v of each row, [batch], for directions v [batch, dim] that are held constant.
 func (s state) alongHessian(v *Node) *Node {
-	along := Gradient(ReduceAllSum(Mul(s.slope, v)), s.x)[0]
+	along := autodiff.Gradient(ReduceAllSum(Mul(s.slope, v)), s.x)[0]
 	return rowSum(Mul(along, v))
 }
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // ContextEnergy is a conditional energy E(y | x) of a state y and a context x: p(y | x) ∝ exp(−E(y | x)). Implement it to train your own on

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // CheckContext returns an error, which begins with its key, unless the section describes a model that can take a context.

@@ -7,8 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -154,7 +155,7 @@ func TestConvWithOddSides(t *testing.T) {
 		double, single := evalBoth(t, b, append([]testutil.Tensor{x}, weights...), func(in []*Node) []*Node {
 			x := models.Pass(in[0])
 			energy, grad := models.EnergyAndGradAt(models.At(e, in[1:]), x)
-			return []*Node{energy, grad, Gradient(ReduceAllSum(grad), x)[0]}
+			return []*Node{energy, grad, autodiff.Gradient(ReduceAllSum(grad), x)[0]}
 		})
 		for i, want := range []testutil.Tensor{tensor([]float64{at(0, 0, 0)}, 1), tensor(slope, 1, 30), tensor(curvature, 1, 30)} {
 			testutil.Compare(t, fmt.Sprint("derivative ", i), double[i], want, testutil.Tolerance{RTol: 1e-5, ATol: 1e-6})

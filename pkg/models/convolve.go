@@ -1,8 +1,8 @@
 package models
 
 import (
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute/dtypes"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -20,7 +20,7 @@ const (
 //	T(x, w, v) = Σ (patches(x) w)·v.
 //
 // The convolution is ∂T/∂v, its own derivatives are made from ∂T/∂x and ∂T/∂w, and theirs from these three again. So the three functions
-// below use each other as derivatives. They can be differentiated to any order, and each has a fast implementation. GoMLX v0.26 has no
+// below use each other as derivatives. They can be differentiated to any order, and each has a fast implementation. GoMLX has no
 // second derivative of its convolution.
 
 // convolve is ∂T/∂v.

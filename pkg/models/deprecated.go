@@ -1,6 +1,6 @@
 package models
 
-import . "github.com/gomlx/gomlx/pkg/core/graph"
+import . "github.com/gomlx/gomlx/core/graph"
 
 // Law is the earlier name of [GaussianNodes].
 //

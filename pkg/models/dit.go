@@ -1,7 +1,7 @@
 package models
 
 import (
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // DiT is a [Field] on images: a [ConditionalTransformer2D] controlled by the sum of a time's and a label's vector (Peebles

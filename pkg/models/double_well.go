@@ -3,7 +3,7 @@ package models
 import (
 	"math"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // DoubleWell is E(x) = h Σᵢ (xᵢ² − b²)²: 2^dim minima at xᵢ = ±b, and a barrier of h·b⁴ for each coordinate

@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
+	"github.com/gomlx/compute/shapes"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // TimestepEmbedder computes a vector from a time t: Linear – SiLU – Linear of the cosines and then the sines of t·f_k,

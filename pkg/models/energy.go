@@ -28,7 +28,9 @@ package models
 import (
 	"fmt"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
+
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -86,7 +88,7 @@ func InitParams(e Network, seed uint64) []float64 {
 }
 
 // Unpack splits a flat parameter vector [NumParams] into the parameters. Take gradients with respect to these pieces, not
-// to flat: GoMLX v0.26 has no second derivative through Slice.
+// to flat, whose gradient would pad each piece to the whole length.
 func Unpack(e Network, flat *Node) []*Node {
 	var pieces []*Node
 	at := 0
@@ -118,7 +120,7 @@ func At(e Energy, weights []*Node) Fn {
 // EnergyAndGrad builds the energies [batch] and their gradients ∂E/∂x [batch, dim]. One reverse pass differentiates the
 // sum over the batch, so an energy that couples rows gives the coupled gradient. Both results can be differentiated
 // again, with respect to x and to weights. It is correct for any x, including the output of a StopGradient, for which
-// GoMLX v0.26 returns zeros.
+// GoMLX returns zeros.
 func EnergyAndGrad(energy Fn, x *Node) (e, grad *Node) {
 	return EnergyAndGradAt(energy, Pass(x))
 }
@@ -129,7 +131,7 @@ func EnergyAndGradAt(energy Fn, x *Node) (e, grad *Node) {
 	if e.Rank() != 1 || x.Rank() < 1 || e.Shape().Dimensions[0] != x.Shape().Dimensions[0] {
 		panic(fmt.Errorf("models: an energy of %s for states %s, want one number for each row, [batch]", e.Shape(), x.Shape()))
 	}
-	return e, Gradient(ReduceAllSum(e), x)[0]
+	return e, autodiff.Gradient(ReduceAllSum(e), x)[0]
 }
 
 // Score builds the score s(x) = −∂E/∂x, [batch, dim].
@@ -139,7 +141,7 @@ func Score(energy Fn, x *Node) *Node {
 }
 
 // Pass returns x as a new node with respect to which a model can be differentiated. This works even if x is the output of a StopGradient,
-// for which GoMLX v0.26 returns zeros, and the derivative does not include the computation of x. A plain Identity has no gradient then;
+// for which GoMLX returns zeros, and the derivative does not include the computation of x. A plain Identity has no gradient then;
 // this node has one of any order.
 func Pass(x *Node) *Node {
 	return IdentityWithCustomGradient(x, func(_, v *Node) *Node { return v })

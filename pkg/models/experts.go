@@ -6,7 +6,7 @@ import (
 	"slices"
 	"sync"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 	"gonum.org/v1/gonum/mat"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // Network is the common part of all models with parameters, both [Energy] and [Field].

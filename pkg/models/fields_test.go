@@ -7,7 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
@@ -182,7 +183,7 @@ func TestFieldEnergyDerivatives(t *testing.T) {
 					v := ConstAs(x, [][]float64{rng.New(4, rng.Sample, 0, 0).Normals(f.Dim())})
 					along := func(loss *Node, wrt []*Node, directions [][]float64) *Node {
 						sum := ScalarZero(x.Graph(), x.DType())
-						for i, g := range Gradient(loss, wrt...) {
+						for i, g := range autodiff.Gradient(loss, wrt...) {
 							sum = Add(sum, ReduceAllSum(Mul(g, Reshape(ConstAs(x, directions[i]), g.Shape().Dimensions...))))
 						}
 						return sum
@@ -191,7 +192,7 @@ func TestFieldEnergyDerivatives(t *testing.T) {
 					for _, kind := range kinds {
 						e, grad := models.EnergyAndGrad(models.At(energies[kind], weights), x)
 						slope := ReduceSum(Mul(grad, v), -1)
-						curve := ReduceSum(Mul(Gradient(ReduceAllSum(slope), x)[0], v), -1)
+						curve := ReduceSum(Mul(autodiff.Gradient(ReduceAllSum(slope), x)[0], v), -1)
 						for _, value := range []*Node{e, slope, curve} {
 							sum := ReduceAllSum(value)
 							out = append(out, sum, along(sum, []*Node{x}, directions[:1]), along(sum, weights, directions[1:]))

@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
-	"github.com/gomlx/gomlx/pkg/core/tensors"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
+	"github.com/gomlx/gomlx/core/tensors"
+
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -128,7 +130,7 @@ func TestGuidedDerivatives(t *testing.T) {
 			}, models.Guidance{Scale: 2, Null: 2, Coordinates: 1})
 			y := Const(in[0].Graph(), []int32{0, 1})
 			_, grad := models.EnergyAndGrad(func(x *Node) *Node { return energy(x, y) }, in[0])
-			return Gradient(ReduceAllSum(Mul(grad, ConstAs(grad, [][]float64{v}))), in[0])
+			return autodiff.Gradient(ReduceAllSum(Mul(grad, ConstAs(grad, [][]float64{v}))), in[0])
 		})
 		var want []float64
 		for i, factor := range []float64{3 + 2*(1-3), 3 + 2*(2-3)} {

@@ -3,8 +3,9 @@ package models_test
 import (
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -29,9 +30,9 @@ func TestSplitLastHasThreeDerivatives(t *testing.T) {
 	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
 		got := testutil.Eval(t, b, dtypes.Float64, []testutil.Tensor{x}, func(in []*Node) []*Node {
 			parts := models.SplitLast(in[0], 3)
-			first := Gradient(ReduceAllSum(Mul(parts[0], Square(parts[1]))), in[0])[0]
-			second := Gradient(ReduceAllSum(first), in[0])[0]
-			third := Gradient(ReduceAllSum(Square(second)), in[0])[0]
+			first := autodiff.Gradient(ReduceAllSum(Mul(parts[0], Square(parts[1]))), in[0])[0]
+			second := autodiff.Gradient(ReduceAllSum(first), in[0])[0]
+			third := autodiff.Gradient(ReduceAllSum(Square(second)), in[0])[0]
 			return []*Node{first, second, third}
 		})
 		for i := range got {

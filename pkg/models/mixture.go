@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // Mixture is E(x) = −log Σₖ exp(aₖ − ½‖x − mₖ‖²/s²), round Gaussians of one fixed width whose logits a and means m are trained. The masses

@@ -6,7 +6,8 @@ import (
 	"slices"
 	"testing"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -35,7 +36,7 @@ func TestMixtureIsItsFormula(t *testing.T) {
 		in := append([]testutil.Tensor{tensor(xs, len(xs), 1)}, weightsOf(e, 1)...)
 		out := eval(t, b, f64, in, func(in []*Node) []*Node {
 			energy, slope := models.EnergyAndGrad(models.At(e, in[1:]), in[0])
-			return append([]*Node{energy, slope}, Gradient(ReduceAllSum(energy), in[1], in[2])...)
+			return append([]*Node{energy, slope}, autodiff.Gradient(ReduceAllSum(energy), in[1], in[2])...)
 		})
 		for i, want := range [][]float64{energy, slope, byMean, {byLogit}} {
 			for j := range want {

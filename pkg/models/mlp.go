@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // MLPConfig is the configuration of an MLP.
@@ -197,8 +197,8 @@ func (m *MLP) ready(weights []*Node) []*Node {
 }
 
 // perceptron builds the outputs [batch, out] of states x [batch, dim] and the activations of the last hidden layer. c
-// [batch or 1, width], if not nil, is a further input. Its columns of the first weight are applied separately: GoMLX
-// v0.26 has no second derivative through Concatenate.
+// [batch or 1, width], if not nil, is a further input. Its columns of the first weight are applied separately, so that one row of c
+// is multiplied once for the whole batch.
 func perceptron(x, c *Node, weights []*Node, activation func(*Node) *Node) (out, hidden *Node) {
 	return shiftedPerceptron(x, c, nil, weights, activation)
 }

@@ -7,7 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 	"gonum.org/v1/gonum/mat"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -71,7 +72,7 @@ func TestActivations(t *testing.T) {
 			in := []testutil.Tensor{x, tensor([]float64{1}, 1, 1), tensor([]float64{0}, 1), tensor([]float64{1}, 1, 1), tensor([]float64{0}, 1)}
 			build := func(in []*Node) []*Node {
 				f, g := models.EnergyAndGrad(models.At(e, in[1:]), in[0])
-				return []*Node{f, g, Gradient(ReduceAllSum(g), in[0])[0]}
+				return []*Node{f, g, autodiff.Gradient(ReduceAllSum(g), in[0])[0]}
 			}
 			double, single := evalBoth(t, b, in, build)
 			for i, v := range x.Data {
@@ -256,7 +257,7 @@ func TestSpectralNormOfZero(t *testing.T) {
 	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
 		out := eval(t, b, f32, in, func(in []*Node) []*Node {
 			f := e.Energy(in[0], in[1:])
-			return append([]*Node{f}, Gradient(ReduceAllSum(f), in[1:]...)...)
+			return append([]*Node{f}, autodiff.Gradient(ReduceAllSum(f), in[1:]...)...)
 		})
 		for i, v := range out {
 			if !finite(v) {

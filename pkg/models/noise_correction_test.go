@@ -5,8 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
@@ -37,7 +38,7 @@ func TestTailPenaltyByHand(t *testing.T) {
 			with, _ := network.AlongAxes(spectral.Input{Coefficients: in[1], Sigma: in[2]}, network.Weights)
 			without, _ := network.AlongAxes(spectral.Input{Coefficients: in[1], Sigma: in[2], Uncorrected: true}, network.Weights)
 			penalty, loss := network.Tails(in[1], in[2])
-			return []*Node{Sub(with, without), penalty, loss, Gradient(ReduceAllSum(with), in[1])[0]}
+			return []*Node{Sub(with, without), penalty, loss, autodiff.Gradient(ReduceAllSum(with), in[1])[0]}
 		})
 		within := testutil.Tolerance{RTol: 1e-4}
 		testutil.Compare(t, "change of the energy", got[0], penalty, within)

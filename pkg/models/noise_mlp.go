@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // filmMLP is a stack of SiLU layers that the noise level modulates, layers.0, layers.1, …. A layer after the first is residual if it is as wide

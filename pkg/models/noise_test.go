@@ -6,8 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
@@ -70,7 +71,7 @@ func atNoise(t *testing.T, b *backend.Backend, n *models.Noisy, theta, x, sigma 
 	in := []testutil.Tensor{testutil.Array(theta, len(theta)), testutil.Array(x, len(sigma), n.Dim()), testutil.Array(sigma, len(sigma))}
 	return testutil.Eval(t, b, dtypes.Float32, in, func(in []*Node) []*Node {
 		e, kappa := n.At(models.Unpack(n, in[0]))(in[1], in[2])
-		return []*Node{e, Gradient(ReduceAllSum(e), in[1])[0], kappa, Gradient(ReduceAllSum(kappa), in[0])[0]}
+		return []*Node{e, autodiff.Gradient(ReduceAllSum(e), in[1])[0], kappa, autodiff.Gradient(ReduceAllSum(kappa), in[0])[0]}
 	})
 }
 
@@ -151,9 +152,9 @@ func TestDenoisersHaveTheDerivativesOfTheirEnergy(t *testing.T) {
 				e, _ := n.At(models.Unpack(n, in[0]))(in[1], in[2])
 				e = ReduceAllSum(e)
 				for range order {
-					e = ReduceAllSum(Mul(Gradient(e, in[1])[0], in[3]))
+					e = ReduceAllSum(Mul(autodiff.Gradient(e, in[1])[0], in[3]))
 				}
-				return append([]*Node{e}, Gradient(e, in[0], in[1])...)
+				return append([]*Node{e}, autodiff.Gradient(e, in[0], in[1])...)
 			})
 		}
 		byTheta, byX, at := normals(5, len(theta), 1), normals(6, len(x), 1), 0

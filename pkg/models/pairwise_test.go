@@ -5,7 +5,9 @@ import (
 	"math"
 	"testing"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
+
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -71,7 +73,7 @@ func TestInteractionPairByPair(t *testing.T) {
 	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
 		double, single := evalBoth(t, b, []testutil.Tensor{x}, func(in []*Node) []*Node {
 			energy, grad := models.EnergyAndGrad(models.At(e, nil), in[0])
-			second := Gradient(ReduceAllSum(Mul(grad, Sub(in[0], ConstAs(in[0], float64(far))))), in[0])[0]
+			second := autodiff.Gradient(ReduceAllSum(Mul(grad, Sub(in[0], ConstAs(in[0], float64(far))))), in[0])[0]
 			return []*Node{energy, grad, second}
 		})
 		testutil.Compare(t, "energy", double[0], tensor(want, n), testutil.Tolerance{RTol: 1e-11})

@@ -9,9 +9,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
@@ -150,14 +151,14 @@ func testRecorded(t *testing.T, folder string) {
 				got := testutil.Eval(t, b, dtypes.Float64, r.arrays, func(in []*Node) []*Node {
 					x := models.Pass(in[0])
 					e, s := r.build(x, in)
-					gx := Gradient(s, x)[0]
+					gx := autodiff.Gradient(s, x)[0]
 					if b.Kind() != backend.Go && testutil.Often(0, 1) == 0 { // derivatives take XLA long to compile: with make test-long
 						return []*Node{e, gx}
 					}
 					if !r.First {
 						s = Add(s, ReduceAllSum(Square(gx)))
 					}
-					return append([]*Node{e, gx}, Gradient(s, in[1:1+len(r.network.Params())]...)...)
+					return append([]*Node{e, gx}, autodiff.Gradient(s, in[1:1+len(r.network.Params())]...)...)
 				})
 				if d := off(got[0], r.E); !(d < 1e-6) {
 					t.Errorf("values are %.1e off", d)
@@ -198,10 +199,10 @@ func TestThirdDerivativesOfImportedModels(t *testing.T) {
 			build := func(in []*Node) (third *Node) {
 				x := models.Pass(in[0])
 				_, s := r.build(x, in)
-				return ReduceAllSum(Gradient(ReduceAllSum(Gradient(s, x)[0]), x)[0])
+				return ReduceAllSum(autodiff.Gradient(ReduceAllSum(autodiff.Gradient(s, x)[0]), x)[0])
 			}
 			n := len(r.network.Params())
-			got := testutil.Eval(t, b, dtypes.Float64, r.arrays, func(in []*Node) []*Node { return Gradient(build(in), in[1:1+n]...) })
+			got := testutil.Eval(t, b, dtypes.Float64, r.arrays, func(in []*Node) []*Node { return autodiff.Gradient(build(in), in[1:1+n]...) })
 			slope, up, down := 0.0, slices.Clone(r.arrays), slices.Clone(r.arrays)
 			const h = 1e-5
 			for i := range n {

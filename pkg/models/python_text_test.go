@@ -4,8 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/imported"
@@ -68,7 +69,7 @@ func TestInfiniteBranchesSpoilNoSlope(t *testing.T) {
 	in := []testutil.Tensor{testutil.Array([]float64{0.5, -3, 0, 7}, 2, 2), testutil.Array([]float64{2})}
 	slope := testutil.Eval(t, testutil.Backend(t, "go"), dtypes.Float64, in, func(in []*Node) []*Node {
 		x := models.Pass(in[0])
-		return []*Node{Gradient(ReduceAllSum(models.At(n.(models.Energy), in[1:])(x)), x)[0]}
+		return []*Node{autodiff.Gradient(ReduceAllSum(models.At(n.(models.Energy), in[1:])(x)), x)[0]}
 	})[0]
 	for _, s := range slope {
 		if s != 2 {

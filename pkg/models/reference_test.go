@@ -6,7 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -61,9 +62,9 @@ func TestReference(t *testing.T) {
 					energy, grad := models.EnergyAndGrad(models.At(e, weights), in[0])
 					out := []*Node{energy, grad}
 					if len(weights) > 0 {
-						out = append(out, Gradient(ReduceAllMean(energy), weights...)...)
+						out = append(out, autodiff.Gradient(ReduceAllMean(energy), weights...)...)
 						if weighted {
-							out = append(out, Gradient(ReduceAllSum(Mul(energy, in[len(in)-1])), weights...)...)
+							out = append(out, autodiff.Gradient(ReduceAllSum(Mul(energy, in[len(in)-1])), weights...)...)
 						}
 					}
 					return out
@@ -111,9 +112,9 @@ func TestDerivativesToThirdOrder(t *testing.T) {
 					x, v := in[0], in[1]
 					f0, g1 := models.EnergyAndGrad(models.At(e, in[2:]), x)
 					f1 := ReduceSum(Mul(g1, v), -1)
-					g2 := Gradient(ReduceAllSum(f1), x)[0]
+					g2 := autodiff.Gradient(ReduceAllSum(f1), x)[0]
 					f2 := ReduceSum(Mul(g2, v), -1)
-					g3 := Gradient(ReduceAllSum(f2), x)[0]
+					g3 := autodiff.Gradient(ReduceAllSum(f2), x)[0]
 					return []*Node{f0, g1, f1, g2, f2, g3}
 				})
 				for order := range 3 {
@@ -157,7 +158,7 @@ func TestWeightGradients(t *testing.T) {
 				args := append([]testutil.Tensor{x}, weights...)
 				grads := eval(t, b, f64, args, func(in []*Node) []*Node {
 					energy, score := losses(in)
-					return append(Gradient(energy, in[1:]...), Gradient(score, in[1:]...)...)
+					return append(autodiff.Gradient(energy, in[1:]...), autodiff.Gradient(score, in[1:]...)...)
 				})
 				program, err := compile(b, f64, args, func(in []*Node) []*Node {
 					energy, score := losses(in)
@@ -225,7 +226,7 @@ func threeOrders(e models.Energy) func(in []*Node) []*Node {
 		_, g := models.EnergyAndGrad(models.At(e, nil), in[0])
 		for range 3 {
 			out = append(out, g)
-			g = Gradient(ReduceAllSum(Mul(g, ConstAs(g, 0.5))), in[0])[0]
+			g = autodiff.Gradient(ReduceAllSum(Mul(g, ConstAs(g, 0.5))), in[0])[0]
 		}
 		return out
 	}

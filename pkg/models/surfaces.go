@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // Ackley is E(x) = −a exp(−b r) − exp(mean cos(c xᵢ)) + a + e with r = √(mean xᵢ²): a funnel with ripples (Ackley 1987;

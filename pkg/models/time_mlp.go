@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // TimeMLPConfig is the configuration of a [TimeConditionedMLP].

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // MultiheadSelfAttention is softmax(q kᵀ/√h) v over the tokens of a state, h the width of a head, without a mask (Vaswani
@@ -188,7 +188,7 @@ func (e ConvPatchEmbed2D) Params() []Param {
 func (e ConvPatchEmbed2D) Apply(image *Node, weights []*Node) *Node {
 	x := patchGrid(image, e.PatchSize)
 	d := x.Shape().Dimensions // batch, channels, rows, p, columns, p
-	x = Reshape(TransposeAllDims(x, 0, 2, 4, 1, 3, 5), d[0], d[2]*d[4], d[1]*d[3]*d[5])
+	x = Reshape(TransposeAllAxes(x, 0, 2, 4, 1, 3, 5), d[0], d[2]*d[4], d[1]*d[3]*d[5])
 	return addBias(times(x, Reshape(weights[0], e.EmbedDim, -1)), weights[1])
 }
 
@@ -197,7 +197,7 @@ func (e ConvPatchEmbed2D) Apply(image *Node, weights []*Node) *Node {
 func Patchify2D(image *Node, p int) *Node {
 	x := patchGrid(image, p)
 	d := x.Shape().Dimensions
-	return Reshape(TransposeAllDims(x, 0, 2, 4, 3, 5, 1), d[0], d[2]*d[4], d[3]*d[5]*d[1])
+	return Reshape(TransposeAllAxes(x, 0, 2, 4, 3, 5, 1), d[0], d[2]*d[4], d[3]*d[5]*d[1])
 }
 
 // Unpatchify2D is the inverse of [Patchify2D] for a grid of rows and columns of patches.
@@ -208,7 +208,7 @@ func Unpatchify2D(patches *Node, p int, grid [2]int) *Node {
 	}
 	channels := d[2] / (p * p)
 	x := Reshape(patches, d[0], grid[0], grid[1], p, p, channels)
-	return Reshape(TransposeAllDims(x, 0, 5, 1, 3, 2, 4), d[0], channels, grid[0]*p, grid[1]*p)
+	return Reshape(TransposeAllAxes(x, 0, 5, 1, 3, 2, 4), d[0], channels, grid[0]*p, grid[1]*p)
 }
 
 // patchGrid reshapes an image to [batch, channels, rows, p, columns, p].

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // unet is the body of model.kind: unet, a small U-Net (Ronneberger et al. 2015) whose layers the noise level modulates:

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/aliasing"
 	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"

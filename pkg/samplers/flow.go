@@ -3,7 +3,7 @@ package samplers
 import (
 	"fmt"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/pkg/integrators"
 	"github.com/kelvin-ebm/kelvin/pkg/interpolants"

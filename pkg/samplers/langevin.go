@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // Langevin is the unadjusted Langevin algorithm, x ← x + ε∇log π_β(x) + s√(2ε)z (Parisi 1981; Roberts and Tweedie 1996). Its stationary

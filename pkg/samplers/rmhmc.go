@@ -3,7 +3,8 @@ package samplers
 import (
 	"fmt"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/pkg/integrators"
 )
@@ -75,7 +76,7 @@ func (k RMHMC) kinetic(x, p *Node) *Node {
 // kineticGradient returns its gradient in x, [rows, dim].
 func (k RMHMC) kineticGradient(x, p *Node) *Node {
 	x = Identity(StopGradient(x)) // as in Target.At
-	return StopGradient(Gradient(ReduceAllSum(k.kinetic(x, StopGradient(p))), x)[0])
+	return StopGradient(autodiff.Gradient(ReduceAllSum(k.kinetic(x, StopGradient(p))), x)[0])
 }
 
 // factor is the factorisation G = LLᵀ for some states.

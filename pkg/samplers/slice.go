@@ -3,7 +3,7 @@ package samplers
 import (
 	"math"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // SliceWidth is the usual width of a first bracket, in deviations.

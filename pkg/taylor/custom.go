@@ -1,8 +1,9 @@
 package taylor
 
 import (
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
+	"github.com/gomlx/compute/shapes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // customFunction is an elementwise function whose derivatives were set by SetElementwise of package derivatives.
@@ -88,5 +89,5 @@ func (f *customFunction) curvature(u, v *Node, i, j int) *Node {
 			return cotangent
 		})
 	}
-	return Gradient(ReduceAllSum(Mul(f.times(hold(u), i), hold(v))), f.operands[j])[0]
+	return autodiff.Gradient(ReduceAllSum(Mul(f.times(hold(u), i), hold(v))), f.operands[j])[0]
 }

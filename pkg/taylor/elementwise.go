@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"math"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // partials has the partial derivatives of an elementwise function f(a, b) of one or two arguments, as nodes of the result's shape.

@@ -36,7 +36,7 @@ def plugins(tmp_path_factory):
     if not (cpu := [plugin["path"] for plugin in found or [] if plugin["kind"] == "xla:cpu"]):
         pytest.skip("no plugin for the CPU: make xla")
     root, standin = pathlib.Path(__file__).parents[2], tmp_path_factory.mktemp("plugin") / "standin_cuda.so"
-    header = subprocess.check_output(["go", "list", "-m", "-f", "{{.Dir}}/pkg/pjrt", "github.com/gomlx/go-xla"], cwd=root, text=True)
+    header = subprocess.check_output(["go", "list", "-m", "-f", "{{.Dir}}/pjrt", "github.com/gomlx/go-xla"], cwd=root, text=True)
     subprocess.check_call(["cc", "-I", header.strip(), "-shared", "-fPIC", root / "test/gpu/standin/standin.c", "-o", standin, "-ldl"])
     return str(standin), cpu[0]
 

@@ -82,7 +82,7 @@ def backend(call, tmp_path):
     """Calls a function of the build backend with a stand-in for Go, and returns the arguments that this got."""
     go = tmp_path / "go"
     builds = 'while [ "$1" != -o ]; do shift; done; out=$2; shift 2; for package; do echo program >"$out/${package##*/}"; done'
-    go.write_text(f'#!/bin/sh\necho "$@" >"{tmp_path}/arguments"\n{builds}\n')
+    go.write_text(f'#!/bin/sh\n[ "$1" != env ] || exec echo go1.26.8\necho "$GOTOOLCHAIN $@" >"{tmp_path}/arguments"\n{builds}\n')
     go.chmod(0o755)
     code = f"import pathlib, sys; sys.path.insert(0, 'scripts'); from wheels import *; out = pathlib.Path(sys.argv[1]); {call}"
     subprocess.run(
@@ -94,6 +94,11 @@ def backend(call, tmp_path):
 def test_only_a_wheel_for_distribution_is_compiled_with_other_flags_than_go_run(tmp_path):
     assert "-trimpath" not in backend("build_wheel(out)", tmp_path)
     assert "-trimpath" in backend("build(here(), out)", tmp_path)
+
+
+def test_an_older_go_builds_with_the_toolchain_of_the_module(tmp_path, monkeypatch):
+    monkeypatch.setenv("GOTOOLCHAIN", "local")
+    assert backend("build_wheel(out)", tmp_path)[0] == "go1.27.3"
 
 
 def test_the_metadata_needs_no_build_and_bounds_the_extras(wheel, tmp_path):

@@ -6,10 +6,10 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/graph"
-	ml "github.com/gomlx/gomlx/pkg/ml/context"
-	"github.com/gomlx/gomlx/pkg/ml/layers"
-	"github.com/gomlx/gomlx/pkg/ml/layers/activations"
+	"github.com/gomlx/gomlx/core/graph"
+	"github.com/gomlx/gomlx/ml/layers"
+	"github.com/gomlx/gomlx/ml/layers/activation"
+	ml "github.com/gomlx/gomlx/ml/model"
 	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin"
@@ -20,9 +20,9 @@ import (
 const ringsEntropy = 0.500 - 0.884 + 2.390
 
 func train(ctx context.Context, rows [][]float64) (*kelvin.Model, error) {
-	energy, err := models.FromGoMLX(2, func(c *ml.Context, x *graph.Node) *graph.Node {
-		x = activations.Swish(layers.DenseWithBias(c.In("first"), x, 32))
-		x = activations.Swish(layers.DenseWithBias(c.In("second"), x, 32))
+	energy, err := models.FromGoMLX(2, func(c *ml.Scope, x *graph.Node) *graph.Node {
+		x = activation.Swish(layers.DenseWithBias(c.In("first"), x, 32))
+		x = activation.Swish(layers.DenseWithBias(c.In("second"), x, 32))
 		return layers.DenseWithBias(c.In("energy"), x, 1)
 	})
 	if err != nil {

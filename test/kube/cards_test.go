@@ -32,7 +32,7 @@ func cardsEnvironment(standIn, plugins, out string) map[string]string {
 func (c *cluster) withCards(t *testing.T, cpu kubelet.Image) kubelet.Image {
 	t.Helper()
 	const script = `mkdir -p "$1/dev" && for card in $(seq 0 "$2"); do touch "$1/dev/nvidia$card"; done
-cc -I "$(go list -m -f '{{.Dir}}' github.com/gomlx/go-xla)/pkg/pjrt" -shared -fPIC test/gpu/standin/standin.c -o "$1/standin_cuda.so" -ldl`
+cc -I "$(go list -m -f '{{.Dir}}' github.com/gomlx/go-xla)/pjrt" -shared -fPIC test/gpu/standin/standin.c -o "$1/standin_cuda.so" -ldl`
 	cmd := exec.Command("sh", "-ec", script, "sh", c.path("cards"), fmt.Sprint(cardsOfAPod-1))
 	cmd.Dir = root
 	if out, err := cmd.CombinedOutput(); err != nil {

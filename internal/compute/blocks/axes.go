@@ -3,7 +3,7 @@ package blocks
 import (
 	"slices"
 
-	"github.com/gomlx/gomlx/backends"
+	"github.com/gomlx/compute"
 )
 
 // axes records which axes of a graph's arrays have the same meaning: rows of a batch, units of a layer, weights. Two axes are joined if an
@@ -75,17 +75,17 @@ func (a *axes) same(n *node, i int, m *node, j int) {
 
 func (a *axes) join(n *node) {
 	switch n.op {
-	case backends.OpTypeReshape:
+	case compute.OpTypeReshape:
 		a.reshape(n, n.in[0])
-	case backends.OpTypeTranspose:
+	case compute.OpTypeTranspose:
 		for i, from := range n.attributes.([]int) {
 			a.same(n, i, n.in[0], from)
 		}
-	case backends.OpTypeBroadcastInDim:
+	case compute.OpTypeBroadcastInDim:
 		for i, to := range n.attributes.([]int) {
 			a.same(n, to, n.in[0], i)
 		}
-	case backends.OpTypeReduceSum, backends.OpTypeReduceMax, backends.OpTypeReduceMin, backends.OpTypeReduceProduct:
+	case compute.OpTypeReduceSum, compute.OpTypeReduceMax, compute.OpTypeReduceMin, compute.OpTypeReduceProduct:
 		to := 0
 		for i := range n.in[0].shape.Rank() {
 			if !slices.Contains(n.attributes.([]int), i) {
@@ -93,7 +93,7 @@ func (a *axes) join(n *node) {
 				to++
 			}
 		}
-	case backends.OpTypeDotGeneral:
+	case compute.OpTypeDotGeneral:
 		at, x, y := n.attributes.(productAttributes), n.in[0], n.in[1]
 		for i := range at.summed[0] {
 			a.same(x, at.summed[0][i], y, at.summed[1][i])
@@ -111,7 +111,7 @@ func (a *axes) join(n *node) {
 				}
 			}
 		}
-	case backends.OpTypeConcatenate:
+	case compute.OpTypeConcatenate:
 		for _, in := range n.in {
 			for i := range n.shape.Rank() {
 				if i != n.attributes.(int) {
@@ -123,13 +123,13 @@ func (a *axes) join(n *node) {
 		for i := range 3 {
 			a.same(n, i, n.in[0], i)
 		}
-	case backends.OpTypeSlice, backends.OpTypePad, backends.OpTypeReverse:
+	case compute.OpTypeSlice, compute.OpTypePad, compute.OpTypeReverse:
 		for i := range n.shape.Rank() {
 			if n.keeps(i) {
 				a.same(n, i, n.in[0], i)
 			}
 		}
-	case backends.OpTypeGather:
+	case compute.OpTypeGather:
 		to, at := 0, n.attributes.(gatherAttributes)
 		for i, size := range at.sizes {
 			if slices.Contains(at.collapsed, i) {
@@ -159,8 +159,8 @@ func (n *node) keeps(axis int) bool {
 	switch at := n.attributes.(type) {
 	case sliceAttributes:
 		return at.strides[axis] == 1 && n.shape.Dimensions[axis] == n.in[0].shape.Dimensions[axis]
-	case []backends.PadAxis:
-		return axis >= len(at) || at[axis] == backends.PadAxis{}
+	case []compute.PadAxis:
+		return axis >= len(at) || at[axis] == compute.PadAxis{}
 	case []int:
 		return !slices.Contains(at, axis)
 	}

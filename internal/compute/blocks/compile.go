@@ -4,9 +4,9 @@ import (
 	"slices"
 	"unsafe"
 
-	"github.com/gomlx/gomlx/backends"
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
+	"github.com/gomlx/compute"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
@@ -149,7 +149,7 @@ func (b *Backend) compile(nodes, outputs []*node) (*program, error) {
 		}
 		for _, n := range s.nodes {
 			c.single(n)
-			if n.op == backends.OpTypeParameter {
+			if n.op == compute.OpTypeParameter {
 				p.inputs = append(p.inputs, input{number: n.attributes.(int), port: port{ref: c.where[n], shape: n.shape}})
 			}
 		}
@@ -171,7 +171,7 @@ func (c *compiler) fusedLoop(s fusedLoop) {
 	sums, widest, total := false, 1, 0.0
 	for _, n := range s.nodes {
 		e.inside[n] = true
-		if n.op == backends.OpTypeSin || n.op == backends.OpTypeCos {
+		if n.op == compute.OpTypeSin || n.op == compute.OpTypeCos {
 			e.angles[curveKey{n.in[0], kernelOf[n.op]}] = true
 		}
 	}
@@ -229,7 +229,7 @@ const tokenVectors = 2
 // set, unless it affects the result: a product that sums over rows and tokens adds token by token within a block, see [emitter.sum].
 func (e *emitter) joinedVectors(nodes []*node) int {
 	for _, n := range nodes {
-		if n.op != backends.OpTypeDotGeneral || !e.plan.sums[n.id] {
+		if n.op != compute.OpTypeDotGeneral || !e.plan.sums[n.id] {
 			continue
 		}
 		dims, _ := e.rowDims(n.in[0])

@@ -3,7 +3,7 @@ package blocks
 import (
 	"unsafe"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
+	"github.com/gomlx/compute/dtypes"
 )
 
 // conversion returns a function that changes the type of n numbers; nil for rare types. Kernels convert between float32 and truth values.

@@ -3,8 +3,8 @@ package blocks
 import (
 	"slices"
 
-	"github.com/gomlx/gomlx/backends"
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
+	"github.com/gomlx/compute"
+	"github.com/gomlx/compute/dtypes"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
@@ -15,12 +15,12 @@ const taps = 9
 // neighbourhoods gives the images [rows, height, width, channels] whose 3×3 neighbours a Concatenate puts next to each other, tap by tap; nil if it is
 // something else. A convolution is a product with such an array, nine times as large as the images, which then need not be made.
 func neighbourhoods(n *node) *node {
-	if n.op != backends.OpTypeConcatenate || len(n.in) != taps || n.shape.DType != dtypes.Float32 || n.shape.Rank() != 4 || n.attributes.(int) != 3 {
+	if n.op != compute.OpTypeConcatenate || len(n.in) != taps || n.shape.DType != dtypes.Float32 || n.shape.Rank() != 4 || n.attributes.(int) != 3 {
 		return nil
 	}
 	var padded *node
 	for tap, in := range n.in {
-		if in.op != backends.OpTypeSlice || padded != nil && in.in[0] != padded {
+		if in.op != compute.OpTypeSlice || padded != nil && in.in[0] != padded {
 			return nil
 		}
 		padded = in.in[0]
@@ -28,13 +28,13 @@ func neighbourhoods(n *node) *node {
 			return nil
 		}
 	}
-	if padded.op != backends.OpTypePad {
+	if padded.op != compute.OpTypePad {
 		return nil
 	}
-	x, around := padded.in[0], backends.PadAxis{Start: 1, End: 1}
+	x, around := padded.in[0], compute.PadAxis{Start: 1, End: 1}
 	fill, known := evenly(padded.in[1])
-	axes := append(slices.Clone(padded.attributes.([]backends.PadAxis)), make([]backends.PadAxis, 4)...)[:4]
-	if !known || fill != 0 || !slices.Equal(axes, []backends.PadAxis{{}, around, around, {}}) || !slices.Equal(x.shape.Dimensions[:3], n.shape.Dimensions[:3]) {
+	axes := append(slices.Clone(padded.attributes.([]compute.PadAxis)), make([]compute.PadAxis, 4)...)[:4]
+	if !known || fill != 0 || !slices.Equal(axes, []compute.PadAxis{{}, around, around, {}}) || !slices.Equal(x.shape.Dimensions[:3], n.shape.Dimensions[:3]) {
 		return nil
 	}
 	return x
@@ -44,7 +44,7 @@ func neighbourhoods(n *node) *node {
 // loops.
 func separated(nodes []*node) (all []*node) {
 	for _, n := range nodes {
-		if n.op == backends.OpTypeDotGeneral && n.in[0].op == opNeighbours {
+		if n.op == compute.OpTypeDotGeneral && n.in[0].op == opNeighbours {
 			own := *n.in[0]
 			n.in[0] = &own
 			all = append(all, &own)
@@ -79,7 +79,7 @@ func neighbourPlaces(to, from []int) []int32 {
 func (e *emitter) convolutions(nodes []*node) {
 	readers := map[*node]int{}
 	for _, n := range nodes {
-		if n.op != backends.OpTypeDotGeneral || n.in[0].op != opNeighbours || !e.inside[n.in[0]] || n.in[1] == n.in[0] {
+		if n.op != compute.OpTypeDotGeneral || n.in[0].op != opNeighbours || !e.inside[n.in[0]] || n.in[1] == n.in[0] {
 			continue
 		}
 		dims, row := e.rowDims(n.in[0])

@@ -1,6 +1,6 @@
 package blocks
 
-import "github.com/gomlx/gomlx/backends"
+import "github.com/gomlx/compute"
 
 // cost estimates what the graphs of a backend take, from their shapes alone. Times are nanoseconds of one call, see [work].
 type cost struct {
@@ -59,12 +59,12 @@ func (b *Backend) weigh(p *plan) {
 			c.fallen += fallenOverhead + fallenSlowdown*(w+copying)
 		}
 		switch n.op {
-		case backends.OpTypeDotGeneral:
+		case compute.OpTypeDotGeneral:
 			c.products += w
 			if n.in[0].op == opNeighbours {
 				c.convolutions += w
 			}
-		case backends.OpTypePad, backends.OpTypeConcatenate:
+		case compute.OpTypePad, compute.OpTypeConcatenate:
 			if p.family[n.id] >= 0 {
 				c.moved += copying
 			}

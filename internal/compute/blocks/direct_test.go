@@ -5,11 +5,11 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/gomlx/gomlx/backends"
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
-	"github.com/gomlx/gomlx/pkg/core/tensors"
+	"github.com/gomlx/compute"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
+	. "github.com/gomlx/gomlx/core/graph"
+	"github.com/gomlx/gomlx/core/tensors"
 )
 
 // updates returns a random graph of arithmetic on vectors, with several results. No product is read by a sum.
@@ -48,7 +48,7 @@ func TestDirectFormulasWriteOverArgumentsOnlyAfterReadingThem(t *testing.T) {
 		r, g, shape := rand.New(rand.NewPCG(seed, 4)), NewGraph(b, "test"), shapes.Make(dtypes.Float32, n)
 		var in []array
 		var parameters []*Node
-		var buffers []backends.Buffer
+		var buffers []compute.Buffer
 		for _, name := range []string{"x", "y", "z"} {
 			buffer, flat, err := b.NewSharedBuffer(0, shape)
 			if err != nil {

@@ -3,7 +3,7 @@ package blocks
 import (
 	"slices"
 
-	"github.com/gomlx/gomlx/backends"
+	"github.com/gomlx/compute"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
@@ -90,6 +90,6 @@ func sameRows(load, store *instr) bool {
 }
 
 // givenUp reports whether an argument is donated, and is not also another argument.
-func givenUp(arguments []backends.Buffer, donate []bool, number int) bool {
+func givenUp(arguments []compute.Buffer, donate []bool, number int) bool {
 	return number < len(donate) && donate[number] && !slices.Contains(arguments[:number], arguments[number]) && !slices.Contains(arguments[number+1:], arguments[number])
 }

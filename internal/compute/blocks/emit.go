@@ -3,7 +3,7 @@ package blocks
 import (
 	"slices"
 
-	"github.com/gomlx/gomlx/backends"
+	"github.com/gomlx/compute"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
@@ -69,7 +69,7 @@ func (e *emitter) sine(n *node, dims []int) value {
 	if !e.angles[curveKey{n.in[0], lanes.Sin}] || !e.angles[curveKey{n.in[0], lanes.Cos}] {
 		return e.elementwise(n, dims)
 	}
-	if n.op == backends.OpTypeSin {
+	if n.op == compute.OpTypeSin {
 		return e.activated(n.in[0], lanes.SinCos)[0]
 	}
 	return e.activated(n.in[0], lanes.SinCos)[1]
@@ -213,16 +213,16 @@ func (e *emitter) write(n *node) {
 	}
 	var out value
 	switch n.op {
-	case backends.OpTypeReshape:
+	case compute.OpTypeReshape:
 		out = e.own(e.operand(n.in[0]))
 		out.dims = dims
-	case backends.OpTypeDotGeneral:
+	case compute.OpTypeDotGeneral:
 		out = e.product(n, dims, nil)
-	case backends.OpTypeConcatenate:
+	case compute.OpTypeConcatenate:
 		out = e.joined(n, dims)
-	case backends.OpTypeReduceSum, backends.OpTypeReduceProduct, backends.OpTypeReduceMax, backends.OpTypeReduceMin:
+	case compute.OpTypeReduceSum, compute.OpTypeReduceProduct, compute.OpTypeReduceMax, compute.OpTypeReduceMin:
 		out = e.reduced(n.op, e.operand(n.in[0]), n.attributes.([]int), dims)
-	case backends.OpTypeConvertDType:
+	case compute.OpTypeConvertDType:
 		k := lanes.Copy
 		switch from, to := n.in[0].shape.DType, n.shape.DType; {
 		case from == to:
@@ -232,10 +232,10 @@ func (e *emitter) write(n *node) {
 			k = lanes.Truth
 		}
 		out = e.single(k, e.operand(n.in[0]), dims)
-	case backends.OpTypeTranspose, backends.OpTypeBroadcastInDim, backends.OpTypeSlice, backends.OpTypeReverse, backends.OpTypePad, backends.OpTypeGather:
+	case compute.OpTypeTranspose, compute.OpTypeBroadcastInDim, compute.OpTypeSlice, compute.OpTypeReverse, compute.OpTypePad, compute.OpTypeGather:
 		v := e.operand(n.in[0])
 		var fill []ref
-		if n.op == backends.OpTypePad {
+		if n.op == compute.OpTypePad {
 			fill = []ref{e.uniform(n.in[1])}
 		}
 		out = e.own(e.moved(v, places(n, dims, v.dims, row), dims, fill...))
@@ -249,7 +249,7 @@ func (e *emitter) write(n *node) {
 		out = e.activated(n.in[0], n.attributes.(lanes.Kernel))[0]
 	case opSlope:
 		out = e.activated(n.in[0], n.attributes.(lanes.Kernel))[1]
-	case backends.OpTypeSin, backends.OpTypeCos:
+	case compute.OpTypeSin, compute.OpTypeCos:
 		out = e.sine(n, dims)
 	default:
 		out = e.elementwise(n, dims)
@@ -297,9 +297,9 @@ func (e *emitter) together(n *node, dims []int) (value, bool) {
 			continue
 		}
 		switch {
-		case in.op == backends.OpTypeDotGeneral:
+		case in.op == compute.OpTypeDotGeneral:
 			return e.product(in, dims, other), true
-		case n.op == backends.OpTypeAdd:
+		case n.op == compute.OpTypeAdd:
 			return e.several(lanes.MulAdd, dims, e.operand(in.in[0]), e.operand(in.in[1]), e.operand(other)), true
 		default: // other − in
 			return e.several(lanes.MulSub, dims, e.operand(in.in[0]), e.operand(in.in[1]), e.operand(other)), true
@@ -312,7 +312,7 @@ func (e *emitter) together(n *node, dims []int) (value, bool) {
 func (e *emitter) fuse(nodes []*node) {
 	taken := map[*node]bool{}
 	for _, n := range nodes {
-		if n.op != backends.OpTypeAdd && n.op != backends.OpTypeSub || n.shape.DType.IsInt() {
+		if n.op != compute.OpTypeAdd && n.op != compute.OpTypeSub || n.shape.DType.IsInt() {
 			continue
 		}
 		for i, in := range n.in {
@@ -320,10 +320,10 @@ func (e *emitter) fuse(nodes []*node) {
 			if !e.inside[in] || e.plan.sums[in.id] || e.uses[in] != 1 || e.read[in] != 1 || taken[in] || !in.shape.EqualDimensions(n.shape) || in == other {
 				continue
 			}
-			if n.op == backends.OpTypeSub && i == 0 {
+			if n.op == compute.OpTypeSub && i == 0 {
 				continue
 			}
-			if in.op == backends.OpTypeMul || in.op == backends.OpTypeDotGeneral && n.op == backends.OpTypeAdd && e.biased(in, other) {
+			if in.op == compute.OpTypeMul || in.op == compute.OpTypeDotGeneral && n.op == compute.OpTypeAdd && e.biased(in, other) {
 				e.fused[in], taken[in] = true, true
 				break
 			}
@@ -363,7 +363,7 @@ func (e *emitter) joined(n *node, dims []int) value {
 }
 
 // reduced reduces the features along some axes, in order.
-func (e *emitter) reduced(op backends.OpType, v value, over []int, dims []int) value {
+func (e *emitter) reduced(op compute.OpType, v value, over []int, dims []int) value {
 	v = e.own(v)
 	// The axes to reduce must be next to each other.
 	over = slices.Sorted(slices.Values(over))

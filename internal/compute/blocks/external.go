@@ -3,7 +3,7 @@ package blocks
 import (
 	"unsafe"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
+	"github.com/gomlx/compute/dtypes"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )

@@ -5,18 +5,18 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/gomlx/gomlx/backends"
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
-	"github.com/gomlx/gomlx/pkg/core/tensors"
+	"github.com/gomlx/compute"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
+	. "github.com/gomlx/gomlx/core/graph"
+	"github.com/gomlx/gomlx/core/tensors"
 )
 
 // Large arrays are used where they are. A later call must neither read the arguments of an earlier one nor write into its results, also for a
 // result that is an argument, a part of one or of another result, or is returned twice.
 func TestCallsKeepTheirOwnBuffers(t *testing.T) {
 	const n = 3*minExternalBytes/4 + 5
-	compiled := func(b backends.Backend) *Graph {
+	compiled := func(b compute.Backend) *Graph {
 		g := NewGraph(b, "test")
 		x, y := Parameter(g, "x", shapes.Make(dtypes.Float32, n)), Parameter(g, "y", shapes.Make(dtypes.Float32, n))
 		sum := Add(x, y)

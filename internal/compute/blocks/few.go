@@ -3,9 +3,9 @@ package blocks
 import (
 	"slices"
 
-	"github.com/gomlx/gomlx/backends"
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
+	"github.com/gomlx/compute"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
 )
 
 // maxFewProducts is the largest number of multiplications for [compiler.fewProducts]; they take 0.1 ms.
@@ -105,13 +105,13 @@ func (s *simplifier) gatherTerms(n *node) *node {
 	}
 	withRest := func(dims ...int) []int { return append(dims, rest...) }
 	updates = s.reshaped(updates, shapes.Make(dtypes.Float32, withRest(len(places))...))
-	padding := append([]backends.PadAxis{{End: 1}}, make([]backends.PadAxis, len(rest))...)
-	padded := s.made(backends.OpTypePad, dtypes.Float32, withRest(len(places)+1), padding, updates, s.constant([]float32{0}))
+	padding := append([]compute.PadAxis{{End: 1}}, make([]compute.PadAxis, len(rest))...)
+	padded := s.made(compute.OpTypePad, dtypes.Float32, withRest(len(places)+1), padding, updates, s.constant([]float32{0}))
 	at := gatherAttributes{indexAxis: 2, collapsed: []int{0}, starts: []int{0}, sizes: withRest(1)}
 	for axis := range rest {
 		at.offsets = append(at.offsets, 2+axis)
 	}
-	chosen := s.made(backends.OpTypeConstant, dtypes.Int32, []int{targets, longest, 1}, indices)
-	gathered := s.made(backends.OpTypeGather, dtypes.Float32, withRest(targets, longest), at, padded, chosen)
-	return s.rewrite(&node{op: backends.OpTypeReduceSum, in: []*node{gathered}, shape: n.shape, attributes: []int{1}})
+	chosen := s.made(compute.OpTypeConstant, dtypes.Int32, []int{targets, longest, 1}, indices)
+	gathered := s.made(compute.OpTypeGather, dtypes.Float32, withRest(targets, longest), at, padded, chosen)
+	return s.rewrite(&node{op: compute.OpTypeReduceSum, in: []*node{gathered}, shape: n.shape, attributes: []int{1}})
 }

@@ -3,61 +3,61 @@ package blocks
 import (
 	"slices"
 
-	"github.com/gomlx/gomlx/backends"
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
+	"github.com/gomlx/compute"
+	"github.com/gomlx/compute/dtypes"
 )
 
 // Elementwise operations on integers, in plain Go on whole arrays: energies from PyTorch and JAX compute places with them.
 
 // integer returns an operation on one or two integers; nil if there is none. As on XLA, x/0 is −1, and the remainder is then x.
-func integer[T int32 | int64](kind backends.OpType) func(x, y T) T {
+func integer[T int32 | int64](kind compute.OpType) func(x, y T) T {
 	switch kind {
-	case backends.OpTypeAdd:
+	case compute.OpTypeAdd:
 		return func(x, y T) T { return x + y }
-	case backends.OpTypeSub:
+	case compute.OpTypeSub:
 		return func(x, y T) T { return x - y }
-	case backends.OpTypeMul:
+	case compute.OpTypeMul:
 		return func(x, y T) T { return x * y }
-	case backends.OpTypeDiv:
+	case compute.OpTypeDiv:
 		return func(x, y T) T {
 			if y == 0 {
 				return -1
 			}
 			return x / y
 		}
-	case backends.OpTypeRem:
+	case compute.OpTypeRem:
 		return func(x, y T) T {
 			if y == 0 {
 				return x
 			}
 			return x % y
 		}
-	case backends.OpTypeMax:
+	case compute.OpTypeMax:
 		return func(x, y T) T { return max(x, y) }
-	case backends.OpTypeMin:
+	case compute.OpTypeMin:
 		return func(x, y T) T { return min(x, y) }
-	case backends.OpTypeNeg:
+	case compute.OpTypeNeg:
 		return func(x, _ T) T { return -x }
-	case backends.OpTypeAbs:
+	case compute.OpTypeAbs:
 		return func(x, _ T) T { return max(x, -x) }
-	case backends.OpTypeSign:
+	case compute.OpTypeSign:
 		return func(x, _ T) T { return max(-1, min(x, 1)) }
 	}
 	return nil
 }
 
 // comparison returns the function of an operation in comparisons.
-func comparison[T int32 | int64](kind backends.OpType) func(x, y T) bool {
+func comparison[T int32 | int64](kind compute.OpType) func(x, y T) bool {
 	switch kind {
-	case backends.OpTypeEqual:
+	case compute.OpTypeEqual:
 		return func(x, y T) bool { return x == y }
-	case backends.OpTypeNotEqual:
+	case compute.OpTypeNotEqual:
 		return func(x, y T) bool { return x != y }
-	case backends.OpTypeGreaterThan:
+	case compute.OpTypeGreaterThan:
 		return func(x, y T) bool { return x > y }
-	case backends.OpTypeGreaterOrEqual:
+	case compute.OpTypeGreaterOrEqual:
 		return func(x, y T) bool { return x >= y }
-	case backends.OpTypeLessThan:
+	case compute.OpTypeLessThan:
 		return func(x, y T) bool { return x < y }
 	default:
 		return func(x, y T) bool { return x <= y }
@@ -69,7 +69,7 @@ func areIntegers(n *node) bool {
 	if len(n.in) == 0 || !slices.Contains([]dtypes.DType{dtypes.Int32, dtypes.Int64}, n.in[len(n.in)-1].shape.DType) {
 		return false
 	}
-	return comparisons[n.op] || n.op == backends.OpTypeWhere || integer[int32](n.op) != nil
+	return comparisons[n.op] || n.op == compute.OpTypeWhere || integer[int32](n.op) != nil
 }
 
 func (c *compiler) integers(n *node) {
@@ -90,7 +90,7 @@ func integersOf[T int32 | int64](c *compiler, n *node) {
 	c.then(func(f *frame) error {
 		x, y := view[T](f, uses[last]), view[T](f, uses[last+1])
 		switch {
-		case n.op == backends.OpTypeWhere:
+		case n.op == compute.OpTypeWhere:
 			masks, to := view[int32](f, uses[1]), view[T](f, out)
 			for i := range count {
 				if masks[places[0][i]] != 0 {

@@ -3,7 +3,7 @@ package blocks
 import (
 	"slices"
 
-	"github.com/gomlx/gomlx/backends"
+	"github.com/gomlx/compute"
 )
 
 func size(dims []int) int {
@@ -68,26 +68,26 @@ func spreadPlaces(to, from []int) []int32 {
 func places(n *node, to, from []int, row int) []int32 {
 	step, base, in := make([]int, len(to)), 0, strides(from)
 	switch n.op {
-	case backends.OpTypeReshape:
+	case compute.OpTypeReshape:
 		return walk(to, strides(to), 0)
-	case backends.OpTypeTranspose:
+	case compute.OpTypeTranspose:
 		for i, a := range n.attributes.([]int) {
 			step[i] = in[a]
 		}
-	case backends.OpTypeBroadcastInDim:
+	case compute.OpTypeBroadcastInDim:
 		for i, a := range n.attributes.([]int) {
 			if from[i] > 1 {
 				step[a] = in[i]
 			}
 		}
-	case backends.OpTypeSlice:
+	case compute.OpTypeSlice:
 		at := n.attributes.(sliceAttributes)
 		for i := range to {
 			if step[i] = in[i]; i != row {
 				step[i], base = in[i]*at.strides[i], base+at.starts[i]*in[i]
 			}
 		}
-	case backends.OpTypeReverse:
+	case compute.OpTypeReverse:
 		for i := range to {
 			if step[i] = in[i]; slices.Contains(n.attributes.([]int), i) {
 				step[i], base = -in[i], base+(from[i]-1)*in[i]
@@ -95,9 +95,9 @@ func places(n *node, to, from []int, row int) []int32 {
 		}
 	case opNeighbours:
 		return neighbourPlaces(to, from)
-	case backends.OpTypePad:
-		return padPlaces(n.attributes.([]backends.PadAxis), to, from)
-	case backends.OpTypeGather:
+	case compute.OpTypePad:
+		return padPlaces(n.attributes.([]compute.PadAxis), to, from)
+	case compute.OpTypeGather:
 		return gatherPlaces(n, to, from)
 	default:
 		return nil
@@ -105,7 +105,7 @@ func places(n *node, to, from []int, row int) []int32 {
 	return walk(to, step, base)
 }
 
-func padPlaces(at []backends.PadAxis, to, from []int) []int32 {
+func padPlaces(at []compute.PadAxis, to, from []int) []int32 {
 	out, in := make([]int32, size(to)), strides(from)
 	for i := range out {
 		rest, place := i, 0
@@ -134,9 +134,9 @@ func padPlaces(at []backends.PadAxis, to, from []int) []int32 {
 // constants returns the numbers of an integer constant; nil for any other node.
 func constants(n *node) []int {
 	switch n.op {
-	case backends.OpTypeReshape:
+	case compute.OpTypeReshape:
 		return constants(n.in[0])
-	case backends.OpTypeConstant:
+	case compute.OpTypeConstant:
 		switch v := n.attributes.(type) {
 		case []int32:
 			return wide(v)

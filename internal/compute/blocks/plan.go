@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/gomlx/gomlx/backends"
+	"github.com/gomlx/compute"
 )
 
 // fusedLoop is a part of a graph. All its operations run on one block of rows before the next block starts.
@@ -116,7 +116,7 @@ func (p *plan) count(n *node, found func(root, rows int)) {
 		}
 	}
 	arrays := []*node{n}
-	if n.op == backends.OpTypeDotGeneral || n.op == backends.OpTypeReduceSum {
+	if n.op == compute.OpTypeDotGeneral || n.op == compute.OpTypeReduceSum {
 		arrays = append(arrays, n.in...)
 	}
 	for _, x := range arrays {
@@ -133,7 +133,7 @@ func (p *plan) count(n *node, found func(root, rows int)) {
 // prune removes operations that only move numbers from outside the fused loop: they can run once on whole arrays, or need no work at all.
 func (p *plan) prune() {
 	for _, n := range p.nodes {
-		if p.family[n.id] < 0 || work(n) > 0 || n.op == backends.OpTypeBroadcastInDim || n.op == opNeighbours {
+		if p.family[n.id] < 0 || work(n) > 0 || n.op == compute.OpTypeBroadcastInDim || n.op == opNeighbours {
 			continue
 		}
 		if !slices.ContainsFunc(n.in, func(in *node) bool { return p.joined(in, n) }) {
@@ -152,11 +152,11 @@ func (p *plan) joined(in, n *node) bool {
 //
 // The exception is the norm of a long vector, whose squares would take longer to store than to sum.
 func (p *plan) counts(n *node) bool {
-	if !p.sums[n.id] || n.op != backends.OpTypeReduceSum || n.in[0].shape.Size() != p.families[p.family[n.id]].rows {
+	if !p.sums[n.id] || n.op != compute.OpTypeReduceSum || n.in[0].shape.Size() != p.families[p.family[n.id]].rows {
 		return false
 	}
 	x := n.in[0]
-	norm := x.op == backends.OpTypeMul && x.in[0] == x.in[1] && x.shape.Size() >= 1<<16 && p.family[x.in[0].id] != p.family[n.id]
+	norm := x.op == compute.OpTypeMul && x.in[0] == x.in[1] && x.shape.Size() >= 1<<16 && p.family[x.in[0].id] != p.family[n.id]
 	return !norm
 }
 

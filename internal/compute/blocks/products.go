@@ -3,7 +3,7 @@ package blocks
 import (
 	"slices"
 
-	"github.com/gomlx/gomlx/backends"
+	"github.com/gomlx/compute"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
@@ -136,7 +136,7 @@ func (e *emitter) pairs(n *node, dims []int) value {
 
 // sum adds the rows of a block to a sum over all rows. Each partition has its own sums, which are added in order after the last block.
 func (e *emitter) sum(n *node) {
-	if n.op == backends.OpTypeReduceSum {
+	if n.op == compute.OpTypeReduceSum {
 		e.total(n)
 		return
 	}

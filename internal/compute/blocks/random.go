@@ -3,16 +3,33 @@ package blocks
 import (
 	"encoding/binary"
 	"math"
-	"math/bits"
 
-	"github.com/gomlx/gomlx/backends"
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
+	"github.com/gomlx/compute"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
 
-// random draws bits from the generator of GoMLX's Go backend: PCG-DXSM from the first two numbers of the state, least byte first.
+// Capabilities implements [compute.Backend]. The default generator is that of [compiler.random], and named ones run on the inner backend.
+func (b *Backend) Capabilities() compute.Capabilities {
+	c := b.Backend.Capabilities()
+	c.DefaultRNGAlgorithm, c.DefaultRNGStateShape = compute.RNGDefault, compute.RNGPhilox.StateShape()
+	return c
+}
+
+type randomAttributes struct {
+	bits      shapes.Shape
+	algorithm compute.RNGAlgorithm
+}
+
+// isOwnRandom reports whether a node is a result of the default generator.
+func isOwnRandom(n *node) bool {
+	return n.op == compute.OpTypeRNGBitGenerator && n.attributes.(randomAttributes).algorithm == compute.RNGDefault
+}
+
+// random draws bits by PCG-DXSM from the first two numbers of the state, least byte first. Unlike [compute.RNGPCG] it uses all 64 bits of a
+// draw for smaller numbers too.
 func (c *compiler) random(n *node) {
 	state, out, bytes := c.whole(n.in[0]), c.result(n), bytesOf(n.shape)
 	c.then(func(f *frame) error {
@@ -33,7 +50,7 @@ func (c *compiler) random(n *node) {
 
 // stateAfter returns the state of the generator of [compiler.random] after it has drawn the bits.
 func (c *compiler) stateAfter(n *node) {
-	in, out, draws := c.whole(n.in[0]), c.result(n), (bytesOf(n.attributes.(shapes.Shape))+7)/8
+	in, out, draws := c.whole(n.in[0]), c.result(n), (bytesOf(n.attributes.(randomAttributes).bits)+7)/8
 	c.then(func(f *frame) error {
 		seed, to := view[uint64](f, in), view[uint64](f, out)[:n.shape.Size()]
 		copy(to, seed)
@@ -41,7 +58,7 @@ func (c *compiler) stateAfter(n *node) {
 		for range draws {
 			pcg = pcg.Next()
 		}
-		to[0], to[1] = bits.ReverseBytes64(pcg.Hi), bits.ReverseBytes64(pcg.Lo) // GoMLX reads the marshalled state in the other order of bytes
+		to[0], to[1] = pcg.Hi, pcg.Lo
 		return nil
 	}, in, out)
 }
@@ -52,7 +69,7 @@ const minUniforms = 1 << 12
 // bounds are the least and the largest number of an opUniform.
 type bounds struct{ lower, upper float32 }
 
-// uniform returns an opUniform for a node that ends GoMLX's RandomUniform, min(|bits·2⁻³²|, most), or that gives such numbers a lower
+// uniform returns an opUniform for a node that ends the uniform numbers of package samplers, min(|bits·2⁻³²|, most), or that gives such numbers a lower
 // bound; else nil.
 func uniform(n *node) *node {
 	bound, known := evenly(n.in[1])
@@ -60,24 +77,24 @@ func uniform(n *node) *node {
 	if !known || !(bound > 0) || n.shape.Size() < minUniforms || !x.shape.Equal(n.shape) {
 		return nil
 	}
-	if n.op == backends.OpTypeMax {
+	if n.op == compute.OpTypeMax {
 		if at, ok := x.attributes.(bounds); ok && at.lower == 0 && float32(bound) <= at.upper {
 			return &node{op: opUniform, in: x.in, shape: n.shape, attributes: bounds{float32(bound), at.upper}}
 		}
 		return nil
 	}
-	for _, op := range []backends.OpType{backends.OpTypeAbs, backends.OpTypeMul, backends.OpTypeConvertDType} {
+	for _, op := range []compute.OpType{compute.OpTypeAbs, compute.OpTypeMul, compute.OpTypeConvertDType} {
 		if x.op != op || x.shape.DType != dtypes.Float32 || !x.in[0].shape.EqualDimensions(n.shape) {
 			return nil
 		}
-		if op == backends.OpTypeMul {
+		if op == compute.OpTypeMul {
 			if scale, _ := evenly(x.in[1]); scale != 0x1p-32 {
 				return nil
 			}
 		}
 		x = x.in[0]
 	}
-	if x.op != backends.OpTypeRNGBitGenerator || x.shape.DType != dtypes.Uint32 {
+	if !isOwnRandom(x) || x.shape.DType != dtypes.Uint32 {
 		return nil
 	}
 	return &node{op: opUniform, in: x.in, shape: n.shape, attributes: bounds{0, float32(bound)}}

@@ -3,8 +3,8 @@ package blocks
 import (
 	"slices"
 
-	"github.com/gomlx/gomlx/backends"
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
+	"github.com/gomlx/compute"
+	"github.com/gomlx/compute/dtypes"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
@@ -19,28 +19,28 @@ const (
 )
 
 // kernelOf holds the kernels of elementwise operations.
-var kernelOf = map[backends.OpType]lanes.Kernel{
-	backends.OpTypeAbs: lanes.Abs, backends.OpTypeCeil: lanes.Ceil, backends.OpTypeCos: lanes.Cos, backends.OpTypeErf: lanes.Erf, backends.OpTypeExp: lanes.Exp,
-	backends.OpTypeExpm1: lanes.Expm1, backends.OpTypeFloor: lanes.Floor, backends.OpTypeIsFinite: lanes.Finite, backends.OpTypeLog: lanes.Log,
-	backends.OpTypeLog1p: lanes.Log1p, backends.OpTypeLogicalNot: lanes.Not, backends.OpTypeLogistic: lanes.Logistic, backends.OpTypeNeg: lanes.Neg,
-	backends.OpTypeRound: lanes.Round, backends.OpTypeRsqrt: lanes.Rsqrt, backends.OpTypeSign: lanes.Sign, backends.OpTypeSin: lanes.Sin,
-	backends.OpTypeSqrt: lanes.Sqrt, backends.OpTypeTanh: lanes.Tanh,
-	backends.OpTypeAdd: lanes.Add, backends.OpTypeSub: lanes.Sub, backends.OpTypeMul: lanes.Mul, backends.OpTypeDiv: lanes.Div, backends.OpTypeMax: lanes.Max,
-	backends.OpTypeMin: lanes.Min, backends.OpTypeEqual: lanes.Equal, backends.OpTypeNotEqual: lanes.Unequal, backends.OpTypeGreaterThan: lanes.Greater,
-	backends.OpTypeGreaterOrEqual: lanes.GreaterEqual, backends.OpTypeLessThan: lanes.Greater, backends.OpTypeLessOrEqual: lanes.GreaterEqual,
-	backends.OpTypeLogicalAnd: lanes.And, backends.OpTypeLogicalOr: lanes.Or, backends.OpTypeLogicalXor: lanes.Xor, backends.OpTypeWhere: lanes.Where,
+var kernelOf = map[compute.OpType]lanes.Kernel{
+	compute.OpTypeAbs: lanes.Abs, compute.OpTypeCeil: lanes.Ceil, compute.OpTypeCos: lanes.Cos, compute.OpTypeErf: lanes.Erf, compute.OpTypeExp: lanes.Exp,
+	compute.OpTypeExpm1: lanes.Expm1, compute.OpTypeFloor: lanes.Floor, compute.OpTypeIsFinite: lanes.Finite, compute.OpTypeLog: lanes.Log,
+	compute.OpTypeLog1p: lanes.Log1p, compute.OpTypeLogicalNot: lanes.Not, compute.OpTypeLogistic: lanes.Logistic, compute.OpTypeNeg: lanes.Neg,
+	compute.OpTypeRound: lanes.Round, compute.OpTypeRsqrt: lanes.Rsqrt, compute.OpTypeSign: lanes.Sign, compute.OpTypeSin: lanes.Sin,
+	compute.OpTypeSqrt: lanes.Sqrt, compute.OpTypeTanh: lanes.Tanh,
+	compute.OpTypeAdd: lanes.Add, compute.OpTypeSub: lanes.Sub, compute.OpTypeMul: lanes.Mul, compute.OpTypeDiv: lanes.Div, compute.OpTypeMax: lanes.Max,
+	compute.OpTypeMin: lanes.Min, compute.OpTypeEqual: lanes.Equal, compute.OpTypeNotEqual: lanes.Unequal, compute.OpTypeGreaterThan: lanes.Greater,
+	compute.OpTypeGreaterOrEqual: lanes.GreaterEqual, compute.OpTypeLessThan: lanes.Greater, compute.OpTypeLessOrEqual: lanes.GreaterEqual,
+	compute.OpTypeLogicalAnd: lanes.And, compute.OpTypeLogicalOr: lanes.Or, compute.OpTypeLogicalXor: lanes.Xor, compute.OpTypeWhere: lanes.Where,
 	opActivation: lanes.Silu, opSlope: lanes.Copy, // replaced by the kernel of the activation
-	backends.OpTypeReduceSum: lanes.Sum, backends.OpTypeReduceProduct: lanes.Multiply, backends.OpTypeReduceMax: lanes.Most, backends.OpTypeReduceMin: lanes.Least,
+	compute.OpTypeReduceSum: lanes.Sum, compute.OpTypeReduceProduct: lanes.Multiply, compute.OpTypeReduceMax: lanes.Most, compute.OpTypeReduceMin: lanes.Least,
 }
 
 // turnedRound reports whether the kernel of an operation takes the operands in reverse order.
-func turnedRound(t backends.OpType) bool {
-	return t == backends.OpTypeLessThan || t == backends.OpTypeLessOrEqual
+func turnedRound(t compute.OpType) bool {
+	return t == compute.OpTypeLessThan || t == compute.OpTypeLessOrEqual
 }
 
 // hasLanes reports whether an elementwise operation has a kernel for the types of its arrays.
 func hasLanes(n *node) bool {
-	if n.op == backends.OpTypeConvertDType {
+	if n.op == compute.OpTypeConvertDType {
 		return lanesHave(n.shape.DType) && lanesHave(n.in[0].shape.DType)
 	}
 	if _, ok := kernelOf[n.op]; !ok || !elementwise[n.op] || !lanesHave(n.shape.DType) {
@@ -54,7 +54,7 @@ func (a *axes) stands(n *node, f family) standing {
 	row, _ := a.rowAxis(n, f)
 	at := make([]int, len(n.in)) // the axis of each operand's rows
 	for i, in := range n.in {
-		if at[i], _ = a.rowAxis(in, f); at[i] == -2 || !lanesHave(in.shape.DType) && (n.op != backends.OpTypeGather || i == 0) {
+		if at[i], _ = a.rowAxis(in, f); at[i] == -2 || !lanesHave(in.shape.DType) && (n.op != compute.OpTypeGather || i == 0) {
 			return outside
 		}
 	}
@@ -69,19 +69,19 @@ func (a *axes) stands(n *node, f family) standing {
 	}
 	x := n.in[0].shape
 	switch n.op {
-	case backends.OpTypeReshape:
+	case compute.OpTypeReshape:
 		return has(at[0] >= 0 && row >= 0 && a.countBefore(n.in[0], f, at[0]) == a.countBefore(n, f, row))
-	case backends.OpTypeTranspose:
+	case compute.OpTypeTranspose:
 		return has(at[0] >= 0 && n.attributes.([]int)[max(row, 0)] == at[0])
-	case backends.OpTypeBroadcastInDim:
+	case compute.OpTypeBroadcastInDim:
 		return has(at[0] < 0 || n.attributes.([]int)[at[0]] == row)
-	case backends.OpTypeSlice, backends.OpTypeReverse, backends.OpTypePad:
+	case compute.OpTypeSlice, compute.OpTypeReverse, compute.OpTypePad:
 		return has(at[0] == row && n.keeps(max(row, 0)) && (len(at) == 1 || at[1] < 0))
 	case opNeighbours:
 		return has(row == 0 && at[0] == 0)
-	case backends.OpTypeConcatenate:
+	case compute.OpTypeConcatenate:
 		return has(row != n.attributes.(int) && !slices.ContainsFunc(at, func(r int) bool { return r != row }))
-	case backends.OpTypeGather:
+	case compute.OpTypeGather:
 		g := n.attributes.(gatherAttributes)
 		if constants(n.in[1]) == nil || at[0] < 0 || slices.Contains(g.collapsed, at[0]) || slices.Contains(g.starts, at[0]) || g.sizes[at[0]] != x.Dimensions[at[0]] {
 			return outside
@@ -93,18 +93,18 @@ func (a *axes) stands(n *node, f family) standing {
 			}
 		}
 		return has(g.offsets[kept] == row)
-	case backends.OpTypeReduceSum, backends.OpTypeReduceProduct, backends.OpTypeReduceMax, backends.OpTypeReduceMin:
+	case compute.OpTypeReduceSum, compute.OpTypeReduceProduct, compute.OpTypeReduceMax, compute.OpTypeReduceMin:
 		if x.DType != dtypes.Float32 || at[0] < 0 {
 			return outside
 		}
 		if slices.Contains(n.attributes.([]int), at[0]) {
-			if n.op == backends.OpTypeReduceSum && row < 0 {
+			if n.op == compute.OpTypeReduceSum && row < 0 {
 				return overRows
 			}
 			return outside
 		}
 		return has(true)
-	case backends.OpTypeDotGeneral:
+	case compute.OpTypeDotGeneral:
 		return productStands(n.attributes.(productAttributes), at, row, n)
 	}
 	if !hasLanes(n) {
@@ -152,15 +152,15 @@ const perNanosecond = 40
 func work(n *node) float64 {
 	numbers := float64(n.shape.Size())
 	switch n.op {
-	case backends.OpTypeDotGeneral:
+	case compute.OpTypeDotGeneral:
 		return numbers * float64(size(pickDims(n.in[0].shape.Dimensions, n.attributes.(productAttributes).summed[0]))) / perNanosecond
-	case backends.OpTypeReshape, backends.OpTypeTranspose, backends.OpTypeSlice, backends.OpTypeReverse, backends.OpTypePad, backends.OpTypeConcatenate, backends.OpTypeGather:
+	case compute.OpTypeReshape, compute.OpTypeTranspose, compute.OpTypeSlice, compute.OpTypeReverse, compute.OpTypePad, compute.OpTypeConcatenate, compute.OpTypeGather:
 		return 0
-	case backends.OpTypeBroadcastInDim:
+	case compute.OpTypeBroadcastInDim:
 		return 0
-	case backends.OpTypeReduceSum, backends.OpTypeReduceProduct, backends.OpTypeReduceMax, backends.OpTypeReduceMin:
+	case compute.OpTypeReduceSum, compute.OpTypeReduceProduct, compute.OpTypeReduceMax, compute.OpTypeReduceMin:
 		return float64(n.in[0].shape.Size()) / 10
-	case backends.OpTypeTanh, backends.OpTypeExp, backends.OpTypeLog, backends.OpTypeSin, backends.OpTypeCos, backends.OpTypeErf, backends.OpTypeLog1p, backends.OpTypeLogistic, opActivation:
+	case compute.OpTypeTanh, compute.OpTypeExp, compute.OpTypeLog, compute.OpTypeSin, compute.OpTypeCos, compute.OpTypeErf, compute.OpTypeLog1p, compute.OpTypeLogistic, opActivation:
 		return numbers
 	}
 	if elementwise[n.op] && n.op != opSlope {

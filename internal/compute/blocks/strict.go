@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync/atomic"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
+	"github.com/gomlx/compute/dtypes"
 )
 
 // Strict makes Compile refuse graphs with operations that would run on GoMLX's Go backend, except for float64. Tests that train documented

@@ -3,7 +3,7 @@ package blocks
 import (
 	"slices"
 
-	"github.com/gomlx/gomlx/backends"
+	"github.com/gomlx/compute"
 )
 
 // minWideFeatures is the number of features from which transposing a row to the SIMD layout and back takes longer than a Go
@@ -25,9 +25,9 @@ func (c *compiler) withoutTranspose(s fusedLoop) bool {
 		switch {
 		case c.plan.sums[n.id]:
 			return false
-		case n.shape.Size() == rows && (comparisons[n.op] || n.op == backends.OpTypeAdd && alike(n, n.in...) || n.op == backends.OpTypeWhere || n.op == backends.OpTypeReshape || n.op == backends.OpTypeBroadcastInDim):
+		case n.shape.Size() == rows && (comparisons[n.op] || n.op == compute.OpTypeAdd && alike(n, n.in...) || n.op == compute.OpTypeWhere || n.op == compute.OpTypeReshape || n.op == compute.OpTypeBroadcastInDim):
 		case conditions[n] > 0 && conditions[n] == c.read[n]:
-		case n.shape.Size() >= minWideFeatures*rows && (choosesRows(n) && slices.Contains(s.nodes, n.in[0]) || n.op == backends.OpTypeAdd && alike(n, n.in...)):
+		case n.shape.Size() >= minWideFeatures*rows && (choosesRows(n) && slices.Contains(s.nodes, n.in[0]) || n.op == compute.OpTypeAdd && alike(n, n.in...)):
 			wide = true
 		default:
 			return false
@@ -55,7 +55,7 @@ func alike(n *node, in ...*node) bool {
 
 // choosesRows reports whether a node is a Where with one condition for each entry of its first axis.
 func choosesRows(n *node) bool {
-	if n.op != backends.OpTypeWhere || n.in[0].op != backends.OpTypeBroadcastInDim || !n.in[0].shape.EqualDimensions(n.shape) || !alike(n, n.in[1:]...) {
+	if n.op != compute.OpTypeWhere || n.in[0].op != compute.OpTypeBroadcastInDim || !n.in[0].shape.EqualDimensions(n.shape) || !alike(n, n.in[1:]...) {
 		return false
 	}
 	of, axes := n.in[0].in[0].shape, n.in[0].attributes.([]int)

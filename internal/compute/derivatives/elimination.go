@@ -1,9 +1,9 @@
 package derivatives
 
 import (
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // Factors are the LU factors of any square matrices a [batch, n, n]: order a = L U. L is lower triangular with ones on its diagonal, U is

@@ -1,7 +1,7 @@
 package derivatives
 
 import (
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // ExpBelow returns exp(v − top) for terms of a sum whose largest is top. Terms that float32 cannot add to 1 are raised and get no gradient,

@@ -4,8 +4,9 @@ import (
 	"math"
 	"testing"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
@@ -101,9 +102,9 @@ func TestDerivativesOfFactors(t *testing.T) {
 			}
 			p := testutil.Compile(t, b, dtypes.Float64, testutil.ShapesOf([]testutil.Tensor{x}), func(in []*Node) []*Node {
 				e := f(in[0])
-				first := Gradient(e, in[0])[0]
+				first := autodiff.Gradient(e, in[0])[0]
 				slope := weighted(first)
-				return []*Node{e, first, slope, Gradient(slope, in[0])[0]}
+				return []*Node{e, first, slope, autodiff.Gradient(slope, in[0])[0]}
 			})
 			got := p.Run(t, x)
 			const h = 1e-5

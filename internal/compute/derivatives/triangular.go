@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"math/bits"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	. "github.com/gomlx/gomlx/pkg/core/graph"
-	"github.com/gomlx/gomlx/pkg/core/shapes"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/compute/shapes"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
-// Factors of square matrices [batch, n, n]. GoMLX v0.26 has neither loops nor factorizations, so the graph contains every step: column by
+// Factors of square matrices [batch, n, n]. The Go backend has neither loops nor factorizations, so the graph contains every step: column by
 // column within blocks of [block] columns, and matrix products for the rest. A derivative is a formula of a few products with the inverses
 // of triangular factors (Giles, Collected Matrix Derivative Results for Forward and Reverse Mode Algorithmic Differentiation, 2008). It
 // uses the operations of this package, so that there are derivatives of every order, and it does not go through the columns again.

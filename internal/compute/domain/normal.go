@@ -3,7 +3,7 @@ package domain
 import (
 	"math"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // This file has the normal distribution within an interval.

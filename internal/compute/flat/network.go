@@ -5,7 +5,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/core/autodiff"
+	"github.com/gomlx/gomlx/core/graph"
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
 
@@ -294,7 +295,7 @@ func ProbeWeights(network models.Energy, rows *Spread, n int) (probes []WeightPr
 		weights := models.Unpack(network, in["theta"])
 		energy := graph.ReduceAllSum(network.Energy(in["x"], weights))
 		var parts []*graph.Node
-		for _, gradient := range graph.Gradient(energy, weights...) {
+		for _, gradient := range autodiff.Gradient(energy, weights...) {
 			parts = append(parts, graph.Reshape(gradient, gradient.Shape().Size()))
 		}
 		return []*graph.Node{graph.Concatenate(parts, 0)}

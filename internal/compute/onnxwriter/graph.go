@@ -1,8 +1,7 @@
 // Package onnxwriter writes a graph of GoMLX as an ONNX file for any batch size. GoMLX's graphs have fixed shapes, so the caller traces its
 // function once for each of [BatchSizes], and the sizes that differ follow the batch.
 //
-// It imports only the standard library, since the module in the folder gomlxexport uses it with another release of GoMLX. The files have
-// only standard operators.
+// The files have only standard operators.
 package onnxwriter
 
 import (

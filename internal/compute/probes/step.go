@@ -4,8 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/gomlx/gomlx/pkg/core/dtypes"
-	"github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/compute/dtypes"
+	"github.com/gomlx/gomlx/core/autodiff"
+	"github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/terms"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -194,7 +195,7 @@ func (s *Step) evaluate(b *backend.Backend, o objective, weights weightsByName) 
 	numbers, err := device.Read(programs.New("gradients", device.Of(), inputs, func(n programs.Nodes) []*graph.Node {
 		pieces := models.Unpack(s, n["theta"])
 		values, scalar := o.build(n, pieces)
-		parts := append(graph.Gradient(scalar, pieces...), values)
+		parts := append(autodiff.Gradient(scalar, pieces...), values)
 		for i, part := range parts {
 			parts[i] = graph.Reshape(part, part.Shape().Size())
 		}

@@ -13,7 +13,7 @@ package soap
 import (
 	"math/bits"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )

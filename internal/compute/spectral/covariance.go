@@ -13,7 +13,7 @@ import (
 	"math"
 	"slices"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	. "github.com/gomlx/gomlx/core/graph"
 )
 
 // Shape arranges the numbers of a state as a matrix X. The coefficients are R·Xᵀ·Lᵀ for two orthogonal matrices, which takes Rows + Columns

@@ -1,6 +1,6 @@
 package spectral
 
-import . "github.com/gomlx/gomlx/pkg/core/graph"
+import . "github.com/gomlx/gomlx/core/graph"
 
 // AddedPrefix begins the names of the weights that put an energy of the states alone on noise levels.
 const AddedPrefix = "kelvin.levels."

@@ -6,7 +6,8 @@ import (
 	"sync"
 	"testing"
 
-	. "github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/core/autodiff"
+	. "github.com/gomlx/gomlx/core/graph"
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
 
@@ -32,7 +33,7 @@ func TestProductsWithConstantMatrices(t *testing.T) {
 				y = Einsum("rd,bd->rb", w, x)
 			}
 			energy := MulScalar(ReduceAllSum(Square(y)), 0.5)
-			return []*Node{y, Gradient(energy, x)[0]}
+			return []*Node{y, autodiff.Gradient(energy, x)[0]}
 		})
 		if err != nil {
 			t.Fatal(err)

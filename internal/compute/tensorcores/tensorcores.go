@@ -1,5 +1,6 @@
-// Package tensorcores states the precision of the matrix products and convolutions in a program for a GPU. GoMLX writes DEFAULT, which lets
-// a card use TF32, and has no way to choose. So the program's name carries the precision into its StableHLO text.
+// Package tensorcores states the precision of the matrix products and convolutions in a program for a GPU. GoMLX writes one precision for all
+// products of a backend, and for convolutions DEFAULT, which lets a card use TF32. So the program's name carries the precision into its
+// StableHLO text.
 //
 //	builder := xla.Builder(tensorcores.Name("learn", tensorcores.BF16))
 //	text = tensorcores.Declare(text) // before XLA compiles it
@@ -25,7 +26,7 @@ const marker = "_with_factors_in_"
 // minSide is the side of a tensor core's smallest tile. Thinner products gain nothing from rounding, and stay in float32.
 const minSide = 8
 
-// The values that JAX writes for float32 and for tensorfloat32, and the one that GoMLX writes.
+// The values that JAX writes for float32 and for tensorfloat32, and the one that leaves it to the card.
 const (
 	exact    = "#stablehlo<precision HIGHEST>"
 	rounded  = "#stablehlo<precision HIGH>"
@@ -53,7 +54,7 @@ func Name(name, precision string) string {
 // [Name], and all others float32: rounding a state would move it by a share of its distance from 0, however narrow the density is. Sums are
 // float32 in all of them.
 func Declare(program []byte) []byte {
-	text := string(program)
+	text := strings.ReplaceAll(string(program), unstated, exact)
 	if found := marked.FindStringSubmatch(text[:max(0, bytes.IndexByte(program, '{'))]); found != nil {
 		hidden := findHiddenProducts(text)
 		text = product.ReplaceAllStringFunc(text, func(operation string) string {
@@ -63,7 +64,7 @@ func Declare(program []byte) []byte {
 			return round(operation, found[1])
 		})
 	}
-	return []byte(strings.ReplaceAll(text, unstated, exact))
+	return []byte(text)
 }
 
 // round returns a match of product with rounded factors, unless the product is thin.
@@ -75,13 +76,13 @@ func round(operation, precision string) string {
 		return operation
 	}
 	if precision == TF32 {
-		return strings.ReplaceAll(operation, unstated, rounded)
+		return strings.ReplaceAll(operation, exact, rounded)
 	}
 	var out strings.Builder
 	for i, factor := range factors {
 		fmt.Fprintf(&out, "%%factor%d_%s = stablehlo.convert %s : (tensor<%sf32>) -> tensor<%[4]sbf16>\n", i, result, factor, shapes[i])
 	}
-	attributes = strings.ReplaceAll(attributes, "precision_config = ["+unstated+", "+unstated+"]", "precision_config = []")
+	attributes = strings.ReplaceAll(attributes, "precision_config = ["+exact+", "+exact+"]", "precision_config = []")
 	call := fmt.Sprintf(`"stablehlo.%s"(%%factor0_%s, %%factor1_%[2]s) %s : (tensor<%sbf16>, tensor<%sbf16>)`, kind, result, attributes, shapes[0], shapes[1])
 	if kind == "dot_general" {
 		fmt.Fprintf(&out, "%%%s = %s -> tensor<%sf32>", result, call, shapes[2])

@@ -23,7 +23,7 @@ func dot(batch, contracted, left, right, result string) string {
   rhs_contracting_dimensions = [0]
 >,
       %s
-    } : (tensor<%s>, tensor<%s>) -> tensor<%s>`, batch, contracted, precisions, left, right, result)
+    } : (tensor<%s>, tensor<%s>) -> tensor<%s>`, batch, contracted, strings.ReplaceAll(precisions, unstated, exact), left, right, result)
 }
 
 func convolution(kernel string) string {

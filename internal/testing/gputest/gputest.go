@@ -36,7 +36,7 @@ func Machine(t *testing.T, dir string, cards int) (env []string) {
 			t.Fatal(err)
 		}
 	}
-	header := filepath.Join(folderOf(t, "github.com/gomlx/go-xla"), "pkg", "pjrt")
+	header := filepath.Join(folderOf(t, "github.com/gomlx/go-xla"), "pjrt")
 	source := filepath.Join(folderOf(t, "github.com/kelvin-ebm/kelvin"), "test", "gpu", "standin", "standin.c")
 	for _, input := range []string{source, filepath.Join(filepath.Dir(source), "cards.h")} {
 		if _, err := os.Stat(input); err != nil { // This also makes it an input for Go's cache of test results.

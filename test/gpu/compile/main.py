@@ -108,7 +108,7 @@ def install() -> Path:
 
 def prepare(packages: Path) -> dict[str, str]:
     """Builds the two C programs and the data, and returns the environment in which Kelvin finds one card and the stand-in."""
-    header = run(os.environ.get("GO", "go"), "list", "-m", "-f", "{{.Dir}}", "github.com/gomlx/go-xla").strip() + "/pkg/pjrt"
+    header = run(os.environ.get("GO", "go"), "list", "-m", "-f", "{{.Dir}}", "github.com/gomlx/go-xla").strip() + "/pjrt"
     standin = HERE.parent / "standin"
     run("cc", "-O2", "-I", header, "-shared", "-fPIC", standin / "standin.c", "-o", WORK / "standin_cuda.so", "-ldl")
     run("cc", "-O2", "-I", header, HERE / "deviceless.c", "-o", WORK / "deviceless", "-ldl")

@@ -7,7 +7,7 @@ import (
 	"math"
 	"os"
 
-	"github.com/gomlx/gomlx/pkg/core/graph"
+	"github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin"
 )
