@@ -47,7 +47,7 @@ func TestCoordinatorsAreReplacedUnderATraining(t *testing.T) {
 	if os.Getenv("KELVIN_TEST_LONG") != "1" {
 		t.Skip("builds the programs of earlier revisions and trains with them, want KELVIN_TEST_LONG=1")
 	}
-	// These are the revisions whose clusters must be able to continue with this version, see CHANGELOG.md. The replicas of the second one
+	// These are the revisions whose clusters must be able to continue with this version. The replicas of the second one
 	// get the commands for rounds in slices and for checkpoints in files, which they do not know.
 	t.Run("29f4110", func(t *testing.T) {
 		replacedUnder(t, "29f4110", strings.Replace(ladder, "STEPS", "4000", 1), strings.Replace(ladder, "STEPS", "300", 1))
@@ -55,7 +55,7 @@ func TestCoordinatorsAreReplacedUnderATraining(t *testing.T) {
 	t.Run("40f897bd", func(t *testing.T) {
 		replacedUnder(t, "40f897bd", strings.Replace(wide, "steps: 1200", "steps: 2000", 1), strings.Replace(wide, "steps: 1200", "steps: 100", 1))
 	})
-	for _, revision := range []string{"f2d2ffd5", "296dadf4", "49120396", "843e5c29", "362d507d", "d2712127", "4ccb10c4"} {
+	for _, revision := range []string{"f2d2ffd5", "296dadf4", "49120396", "843e5c29", "362d507d", "d2712127", "4ccb10c4", "e4d96bfa"} {
 		t.Run(revision, func(t *testing.T) {
 			replacedUnder(t, revision, strings.Replace(ladder, "STEPS", "4000", 1), strings.Replace(ladder, "STEPS", "300", 1))
 		})
