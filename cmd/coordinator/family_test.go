@@ -119,7 +119,8 @@ func (r *featureRun) family(t *testing.T) {
 	}
 	root, answers := newRootCommand(), &bytes.Buffer{}
 	root.SetArgs([]string{"session", "--run", r.dir})
-	root.SetIn(strings.NewReader(fmt.Sprintf(`{"call": "mutants", "table": %q, "reference": %q, "out": %[1]q}`+"\n"+`{"call": "contacts", "separation": 1, "out": %[1]q}`, out, reference)))
+	root.SetIn(strings.NewReader(fmt.Sprintf(`{"call": "mutants", "table": %q, "reference": %q, "out": %q}`+"\n"+`{"call": "contacts", "separation": 1, "out": %[3]q}`,
+		out, reference, filepath.Join(t.TempDir(), "again.csv"))))
 	root.SetOut(answers)
 	must(t, root.ExecuteContext(t.Context()))
 	if said := answers.String(); !strings.Contains(said, `"mutants":12,"scored":12`) || !strings.Contains(said, `"pairs":6`) {
