@@ -561,20 +561,19 @@ def _tails_constants(saved: dict[str, Any], base: dict[str, Any]) -> dict[str, A
     import numpy as np
 
     floored, own, softened, projected = 1, 2, 3, 4
-    (shape, level), dim = saved["kelvin.tails"], len(base["shift"])
+    (shape, level, inner), dim = saved["kelvin.tails"], len(base["shift"])
     outer_nats, stiffness = 8 + dim / 2, 2
+    ellipsoid = base["ellipsoid" if "ellipsoid" in base else "flat"]
     out = {}
     if shape == floored:
         out = {f"floor_{name}": array for name, array in _student_constants(saved["kelvin.tails.floor"], dim).items()}
-        out.update(floor_level=np.array(level))
+        out.update(floor_level=np.array(level), inner_ellipsoid=np.append(ellipsoid[:-1], inner))
     if shape == own:
         out.update(without_wall=np.array(1.0))
     if shape in (softened, projected):
         out.update(outer_nats=np.array(outer_nats))
     if shape in (floored, projected) and "flat" in base:
-        outer = base.get("ellipsoid", base["flat"]).copy()
-        outer[-1] += math.sqrt(outer_nats / stiffness)
-        out.update(outer_ellipsoid=outer)
+        out.update(outer_ellipsoid=np.append(ellipsoid[:-1], ellipsoid[-1] + math.sqrt(outer_nats / stiffness)))
     return out
 
 
@@ -1117,7 +1116,9 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
         log_q = (_log_students if "degrees" in mixture else _log_mixture)(xp, mixture, z)
         energies = c["blend_beta"] * energies - (1 - c["blend_beta"]) * log_q
     if "floor_level" in c:
-        energies = xp.minimum(energies, c["floor_level"] - _log_students(xp, _select_prefixed(c, "floor_"), z))
+        highest = c["floor_level"] - _log_students(xp, _select_prefixed(c, "floor_"), z)
+        share = xp.clip(2 * _measure_excess(xp, c["inner_ellipsoid"], z) ** 2, 0, 1)
+        energies = xp.where(energies > highest, share * highest + (1 - share) * energies, energies)
     return energies + _domain_penalty(xp, c, z)
 
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/compute/tails"
+	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
@@ -21,17 +22,18 @@ const (
 )
 
 // tailsFormula follows the energy of the chains in the metadata of such a file.
-const tailsFormula = "; tails = [shape, level] changes that energy far from the rows. With w the wall, c = 8 + dim/2 and k = 1 + dim/2, " +
+const tailsFormula = "; tails = [shape, level, inner] changes that energy far from the rows. With w the wall, c = 8 + dim/2 and k = 1 + dim/2, " +
 	"shape 2 has no wall, shapes 3 and 4 have c + k log(1 + (w - c)/k) for w > c, shapes 1 and 4 move z towards the mean until w <= c " +
-	"before f gets it, and shape 1 is at most level - log tails.floor(z), a Student mixture"
+	"before f gets it, and shape 1 loses min(1, 2 max(0, r - inner)^2) of its excess over level - log tails.floor(z), a Student mixture"
 
-// fitTails returns the tails for some weights of the network alone, or with a β for their blend. It returns nil for a model without a wall
-// or a mixture as its base, and for one that has no density.
-func (m *Model) fitTails(theta []float32, beta *float64) *tails.Tails {
+// hasTails reports whether the model is a density with a wall or a mixture as its base.
+func (m *Model) hasTails() bool {
+	return m.Kind() == Plain && (withoutBlend(m.chains.Spec).Flat != nil || m.Mixture != nil && m.ellipsoid != nil) && !m.NoLaw && m.WhyNoDensity() == ""
+}
+
+// describeForTails returns a model that has tails as package tails needs it: the network alone, or with a β its blend.
+func (m *Model) describeForTails(beta *float64) tails.Model {
 	spec := withoutBlend(m.chains.Spec)
-	if m.Kind() != Plain || spec.Flat == nil && m.Mixture == nil || m.NoLaw || m.WhyNoDensity() != "" {
-		return nil
-	}
 	enclose := func(network models.Energy) models.Energy {
 		whole := spec
 		if whole.Network = network; beta != nil {
@@ -45,15 +47,21 @@ func (m *Model) fitTails(theta []float32, beta *float64) *tails.Tails {
 		}
 		return flat.IsStructured(m.Network.(models.Energy), m.measureSpread())
 	}
+	return tails.Model{Network: spec.Network, Enclose: enclose, Wall: spec.Flat, Ellipsoid: EllipsoidOf(m), IsStructured: isStructured,
+		Domain: m.domain, Coordinates: m.coordinates, Mixture: m.fittedMixture(), Spread: m.Gaussian, Rows: m.TrainingRows()}
+}
+
+// fitTails returns the tails for some weights of the network alone, or with a β for their blend; nil if the model has none.
+func (m *Model) fitTails(theta []float32, beta *float64) *tails.Tails {
+	if !m.hasTails() {
+		return nil
+	}
 	weights, setting := backend.To64(theta), ""
 	if beta != nil {
 		setting = fmt.Sprint(*beta)
 	}
 	// A network that only XLA can evaluate keeps the energy of its chains.
-	found, _ := m.knownTails.Of(weights, setting, func() (*tails.Tails, error) {
-		return tails.Fit(tails.Model{Network: spec.Network, Enclose: enclose, Wall: spec.Flat, IsStructured: isStructured, Domain: m.domain,
-			Coordinates: m.coordinates, Mixture: m.fittedMixture(), Spread: m.Gaussian, Rows: m.TrainingRows()}, weights)
-	})
+	found, _ := m.knownTails.Of(weights, setting, func() (*tails.Tails, error) { return tails.Fit(m.describeForTails(beta), weights) })
 	return found
 }
 
@@ -78,34 +86,42 @@ type tailsLearner struct {
 
 // WithTails returns a learner with the weights of l whose energies are the delivered ones: of a blend if those of l are.
 func WithTails(m *Model, l engine.Learner) engine.Learner {
-	if m.Kind() != Plain {
+	if !m.hasTails() {
 		return l
 	}
 	return tailsLearner{l, m}
 }
 
+// Energies evaluates the few states beyond the rows again, on the host.
 func (l tailsLearner) Energies(x []float32) ([]float64, error) {
+	var beta *float64
+	if blend, ok := l.Learner.(blendLearner); ok {
+		beta = &blend.beta
+	}
 	energies, err := l.Learner.Energies(x)
-	if err != nil || len(x) == 0 {
+	states, dim := backend.To64(x), l.model.Data.Dim
+	beyond := l.model.describeForTails(beta).FindBeyond(states)
+	if err != nil || beyond == nil {
 		return energies, err
 	}
 	theta, err := l.Theta()
 	if err != nil {
 		return nil, err
 	}
-	var beta *float64
-	if blend, ok := l.Learner.(blendLearner); ok {
-		beta = &blend.beta
+	t := l.model.fitTails(theta, beta)
+	if t == nil {
+		return energies, nil
 	}
-	if t := l.model.fitTails(theta, beta); t != nil {
-		err = t.Correct(energies, backend.To64(x))
+	delivered, err := flat.Evaluate(t.Energy(), backend.To64(theta), subsample.Rows(states, dim, beyond))
+	for k, energy := range delivered {
+		energies[beyond[k]] = energy
 	}
 	return energies, err
 }
 
 // listTailsTensors returns what a file needs to give the model with some parameters its tails; nil if it has none.
 func (m *Model) listTailsTensors(params []checkpoint.Tensor) []checkpoint.Tensor {
-	if m.Kind() != Plain {
+	if !m.hasTails() {
 		return nil
 	}
 	theta, _, err := checkpoint.FitParams(m.Network, params)

@@ -105,6 +105,11 @@ func growsEnough(factor float64, dim int, radius float64) bool {
 // hasLightTails reports whether the radius of a base is at most twice that of many normal rows.
 func hasLightTails(radius float64, dim int) bool { return radius <= 2*normalRadius(dim) }
 
+// Narrow returns the ellipsoid for a dimension without the room that outliers and heavy tails have added to it.
+func (b Base) Narrow(dim int) Base {
+	return append(slices.Clone(b[:len(b)-1]), min(b.Radius(), 2*normalRadius(dim)))
+}
+
 func normalRadius(dim int) float64 { return math.Sqrt(float64(dim)) + 3 }
 
 // HasHeavyTails reports whether a base of [Fit] is wide because of many of its n rows, and not of single outliers. read writes row i, [dim].

@@ -81,9 +81,10 @@ func (m Model) fold(states []float64) []float64 {
 }
 
 // IntegrateFloor returns −log of the floor's integral over the coordinates of a state [dim] that are NaN: the highest energy that its known
-// coordinates can have. It is +Inf without a floor, and in a subspace, where known coordinates may determine others.
+// coordinates can have. It is +Inf without a floor, unless these alone put the state beyond the inner ellipsoid, and in a
+// subspace, where they may determine others.
 func (t *Tails) IntegrateFloor(state []float64) float64 {
-	if t.Floor == nil || t.model.Coordinates.Constraints() > 0 {
+	if t.Floor == nil || t.model.Coordinates.Constraints() > 0 || !t.model.isSurelyBeyond(state) {
 		return math.Inf(1)
 	}
 	q, columns := t.model.describeRows()
@@ -97,9 +98,6 @@ func (t *Tails) IntegrateFloor(state []float64) float64 {
 			highest -= math.Log(t.model.Domain.Interval(j).Width())
 		}
 	}
-	if known == nil {
-		return highest
-	}
 	logs, apart := make([]float64, len(q.Weights)), make([]float64, len(known))
 	for k, factor := range q.Factors {
 		for at, i := range known {
@@ -110,6 +108,23 @@ func (t *Tails) IntegrateFloor(state []float64) float64 {
 		logs[k] = math.Log(q.Weights[k]) + tdist.LogPeak(degrees, len(known)) - logWidths - tdist.LogDecay(square, degrees, len(known))
 	}
 	return highest - floats.LogSumExp(logs)
+}
+
+// isSurelyBeyond reports whether a state [dim] lies beyond the inner ellipsoid, whatever its coordinates that are NaN are.
+func (m Model) isSurelyBeyond(state []float64) bool {
+	inner := m.inner()
+	var known []int
+	var apart []float64
+	for j, v := range state {
+		if !math.IsNaN(v) {
+			known, apart = append(known, j), append(apart, v-inner[j])
+		}
+	}
+	if known == nil {
+		return false
+	}
+	square, _ := measureMarginal(inner.Factor(len(state)), len(state), known, apart)
+	return math.Sqrt(square) > inner.Radius()
 }
 
 // measureMarginal returns the squared Mahalanobis length of a vector of the known coordinates, and half the log determinant of their

@@ -25,7 +25,8 @@ import (
 type Shape int
 
 const (
-	// Floored is the density of the chains, but nowhere less than that of a Student mixture with the weight of one training row.
+	// Floored is the density of the chains, but beyond the inner ellipsoid not less than that of a Student mixture with the weight of one
+	// training row.
 	Floored Shape = iota + 1
 	// Own is the network without a wall.
 	Own
@@ -41,6 +42,8 @@ type Model struct {
 	// Enclose returns the energy of the chains with another network: it adds the base, and makes the blend.
 	Enclose func(network models.Energy) models.Energy
 	Wall    flat.Base // nil on a mixture as the base
+	// Ellipsoid holds the rows. It is the Wall if there is one.
+	Ellipsoid flat.Base
 	// IsStructured reports whether the network is a formula or a potential, see [flat.IsStructured].
 	IsStructured func() (bool, error)
 
@@ -54,18 +57,17 @@ type Model struct {
 // Tails are those of a model with certain weights.
 type Tails struct {
 	Shape Shape
-	// Under Floored, no state x has a higher energy than Level − log Floor(x), in nats. Otherwise Floor is nil.
+	// Under Floored, no state x beyond the inner ellipsoid has a higher energy than Level − log Floor(x), in nats. Otherwise Floor is nil.
 	Floor *students.Mixture
 	Level float64
 
 	model Model
-	theta []float64
 }
 
 // Fit returns the tails of a model with the weights theta. They depend on nothing else, and are the same on every backend. An error says
 // that Go cannot evaluate the network.
 func Fit(m Model, theta []float64) (t *Tails, err error) {
-	t = &Tails{Shape: Floored, model: m, theta: theta}
+	t = &Tails{Shape: Floored, model: m}
 	if m.Wall != nil {
 		switch isStructured, err := m.IsStructured(); {
 		case err != nil:
@@ -88,8 +90,24 @@ func Fit(m Model, theta []float64) (t *Tails, err error) {
 	return t, nil
 }
 
-// Numbers returns the shape and the level, as files have them.
-func (t *Tails) Numbers() []float64 { return []float64{float64(t.Shape), t.Level} }
+// Numbers returns the shape, the level and the radius of the inner ellipsoid, as files have them.
+func (t *Tails) Numbers() []float64 {
+	return []float64{float64(t.Shape), t.Level, t.model.inner().Radius()}
+}
+
+// inner is the ellipsoid within which tails change no energy. One outlier among the rows can put the wall much further out.
+func (m Model) inner() flat.Base { return m.Ellipsoid.Narrow(m.Network.Dim()) }
+
+// FindBeyond returns the indices of the states [n·dim] whose energies the tails may change.
+func (m Model) FindBeyond(states []float64) (indices []int) {
+	dim, inner := m.Network.Dim(), m.inner()
+	for i := range len(states) / dim {
+		if inner.RadiusOf(states[i*dim:][:dim]) > inner.Radius() {
+			indices = append(indices, i)
+		}
+	}
+	return indices
+}
 
 // outerNats is the height of the wall at the outer ellipsoid, which no chain reaches. It grows with the dimension, as the volume there does.
 func outerNats(dim int) float64 { return 8 + float64(dim)/2 }
@@ -126,7 +144,8 @@ func (e floored) Prepare(weights []*Node) models.Fn {
 	ofChains := models.At(e.ofChains, weights)
 	return func(x *Node) *Node {
 		own, highest := ofChains(x), AddScalar(Neg(e.tails.Floor.LogDensity(x)), e.tails.Level)
-		return Where(GreaterThan(own, highest), highest, own)
+		share := MinScalar(Neg(e.tails.model.inner().LogDensity(x)), 1) // It rises from 0 to 1 within a standard deviation.
+		return Where(GreaterThan(own, highest), Add(Mul(share, highest), Mul(OneMinus(share), own)), own)
 	}
 }
 
@@ -139,32 +158,6 @@ func (q softWall) LogDensity(x *Node) *Node {
 	wall := Neg(q.wall.LogDensity(x))
 	inner := MinScalar(wall, outerNats(dim))
 	return Neg(Add(inner, MulScalar(Log(AddScalar(DivScalar(Sub(wall, inner), power), 1)), power)))
-}
-
-// Correct changes the energies [n] that the chains have at states [n·dim] into the delivered ones. It evaluates the network again only
-// beyond the wall.
-func (t *Tails) Correct(energies, states []float64) error {
-	if t.Floor != nil {
-		for i, logFloor := range t.Floor.LogDensities(states) {
-			energies[i] = min(energies[i], t.Level-logFloor)
-		}
-	}
-	dim := t.model.Network.Dim()
-	var indices []int
-	var beyond []float64
-	for i := range energies {
-		if state := states[i*dim:][:dim]; t.model.Wall.CountBeyond(state, dim) > 0 {
-			indices, beyond = append(indices, i), append(beyond, state...)
-		}
-	}
-	if indices == nil {
-		return nil
-	}
-	delivered, err := flat.Evaluate(t.Energy(), t.theta, beyond)
-	for k, energy := range delivered {
-		energies[indices[k]] = energy
-	}
-	return err
 }
 
 // estimateLogZ returns log ∫ exp(−E) from the energies [n] at draws of q and from log q [n]. The largest weights are truncated, since too

@@ -42,7 +42,7 @@ func gaussian(x *Node) *Node { return MulScalar(Square(x), 0.5) }
 func enclose(network models.Energy, radius float64, isStructured bool) Model {
 	spread := models.Gaussian{Mean: make([]float64, network.Dim()), Std: slices.Repeat([]float64{1}, network.Dim())}
 	wall := flat.Base(slices.Concat(spread.Mean, spread.Std, []float64{radius}))
-	return Model{Network: network, Wall: wall, Spread: spread, Rows: rows,
+	return Model{Network: network, Wall: wall, Ellipsoid: wall, Spread: spread, Rows: rows,
 		Enclose:      func(f models.Energy) models.Energy { return models.WithDensity(f, wall) },
 		IsStructured: func() (bool, error) { return isStructured, nil }}
 }
@@ -80,6 +80,16 @@ func TestADenseNetworkFallsLikeAStudentDensityWithTheWeightOfOneRow(t *testing.T
 				t.Errorf("offset %g: E(%g) = %g, want %g", offset, x, energy, want)
 			}
 		}
+	}
+}
+
+func TestTheFloorBeginsWhereTheRowsEnd(t *testing.T) {
+	steep := sum(1, func(x *Node) *Node { return MulScalar(Square(x), 50) })
+	m := enclose(steep, 100, false) // as after a typo among the training rows
+	points := []float64{0.5, -3, 7.9, 9, 50}
+	got, own := evaluate(t, fit(t, m, 0).Energy(), 0, points), evaluate(t, steep, 0, points)
+	if !slices.Equal(got[:3], own[:3]) || floats.Max(got[3:]) > 25 || !slices.Equal(m.FindBeyond(points), []int{3, 4}) {
+		t.Errorf("energies %g, want those of the network up to 8 standard deviations, %g, and then less than 25", got, own[:3])
 	}
 }
 
@@ -134,7 +144,7 @@ func TestAFormulaIsJudgedWithinItsBounds(t *testing.T) {
 }
 
 // The grid is even in asinh x, and reaches beyond 10⁶.
-func TestTailsKeepLogZAndAreTheSameOnTheHost(t *testing.T) {
+func TestTailsKeepLogZ(t *testing.T) {
 	const step = 0.01
 	var points, logWidths []float64
 	for u := -15.0; u < 15; u += step {
@@ -154,9 +164,6 @@ func TestTailsKeepLogZAndAreTheSameOnTheHost(t *testing.T) {
 		if added := integrate(delivered) - integrate(energies); added < -1e-6 || added > 1.0/rows {
 			t.Errorf("%s: log Z rises by %g, want at most the share of one row", name, added)
 		}
-		if err := found.Correct(energies, points); err != nil || !floats.EqualApprox(energies, delivered, 1e-5) {
-			t.Errorf("%s: the host's energies differ by %g: %v", name, floats.Distance(energies, delivered, math.Inf(1)), err)
-		}
 	}
 }
 
@@ -173,5 +180,8 @@ func TestTheFloorIsIntegratedOverGaps(t *testing.T) {
 	floats.Add(logs, found.Floor.LogDensities(points))
 	if got, want := found.IntegrateFloor([]float64{math.NaN(), known}), found.Level-floats.LogSumExp(logs); math.Abs(got-want) > 1e-3 {
 		t.Errorf("%g, want %g by quadrature", got, want)
+	}
+	if got := found.IntegrateFloor([]float64{math.NaN(), 3}); !math.IsInf(got, 1) {
+		t.Errorf("%g among the rows, want no floor", got)
 	}
 }
