@@ -1,6 +1,7 @@
 package main
 
 import (
+	"archive/zip"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -105,7 +106,7 @@ func runScripts(t *testing.T, heavy bool) {
 		UpdateScripts:       *update,
 		RequireExplicitExec: true,
 		RequireUniqueNames:  true,
-		Cmds:                map[string]func(*testscript.TestScript, bool, []string){"waitfor": waitFor, "reached": reached, "unpack": unpack},
+		Cmds:                map[string]func(*testscript.TestScript, bool, []string){"waitfor": waitFor, "reached": reached, "unpack": unpack, "cmpzip": compareArchives},
 		// [long] is true under `make test-long`.
 		Condition: func(condition string) (bool, error) {
 			if condition != "long" {
@@ -194,5 +195,24 @@ func TestExitCodes(t *testing.T) {
 		if got := exitCode(tc.err); got != tc.want {
 			t.Errorf("%v: exit code %d, want %d", tc.err, got, tc.want)
 		}
+	}
+}
+
+// compareArchives is the command cmpzip A B: two zip files have the same members. Their bytes depend on the release of Go that has compressed them.
+func compareArchives(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 2 {
+		ts.Fatalf("usage: cmpzip A B")
+	}
+	var members [2][]string
+	for i, name := range args {
+		archive, err := zip.OpenReader(ts.MkAbs(name))
+		ts.Check(err)
+		defer archive.Close()
+		for _, f := range archive.File {
+			members[i] = append(members[i], fmt.Sprintf("%s: %d bytes, CRC %x", f.Name, f.UncompressedSize64, f.CRC32))
+		}
+	}
+	if !slices.Equal(members[0], members[1]) {
+		ts.Fatalf("%s has %q, and %s %q", args[0], members[0], args[1], members[1])
 	}
 }

@@ -196,7 +196,7 @@ func TestReadNamesWhatIsWrong(t *testing.T) {
 		{"text", []byte("PK\x03\x04 is a zip file and not this"), "not safetensors"},
 		{"no header", with("", 0), "want a JSON object"},
 		{"a list", with("[]", 0), "want a JSON object"},
-		{"an open object", with("{", 0), "unexpected EOF"},
+		{"an open object", with("{", 0), "header: unexpected end of JSON input"},
 		{"an open tensor", with(`{"a":{"dtype":"F32"`, 0), `tensor "a": unexpected EOF`},
 		{"not UTF-8", with("{\"\xff\":1}", 0), "not UTF-8"},
 		{"two objects", with("{}{}", 0), `"{}" after the object`},

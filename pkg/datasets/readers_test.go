@@ -237,7 +237,7 @@ func TestBadIDXImagesAndCSV(t *testing.T) {
 		{"another format", images, one("a.txt", nil), "/a.txt: no image, want images alone, which end in .png, .jpg,"},
 		{"a name that lies", images, one("a.png", []byte("GIF89a")), "/a.png: no image, or a truncated one: "},
 		{"truncated image", images, one("a.png", grey(1, 2, 3)[:45]), "/a.png: truncated or damaged: "},
-		{"a huge image", images, one("a.png", withHeader(grey(1), 1<<20, 1<<20)), "/a.png: 1048576 by 1048576 pixels in 71 bytes, which cannot hold them"},
+		{"a huge image", images, one("a.png", withHeader(grey(1), 1<<20, 1<<20)), fmt.Sprintf("/a.png: 1048576 by 1048576 pixels in %d bytes, which cannot hold them", len(grey(1)))},
 		{"another size", images, map[string][]byte{"a.png": grey(1, 2), "b.png": grey(1)}, "/a.png is 2 wide and 1 high: want images of one size"},
 		{"transparent", images, one("a.png", colours(color.White, color.NRGBA{1, 1, 1, 9})), "/a.png: pixel 1, 0 is not opaque"},
 		{"a file for a folder", Config{Dataset: "images", Path: "x"}, one("x", nil), "/x: a file, want a folder of images"},
