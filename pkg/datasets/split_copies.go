@@ -2,6 +2,7 @@ package datasets
 
 import (
 	"fmt"
+	"math"
 	"reflect"
 	"slices"
 
@@ -29,6 +30,7 @@ func (f files) findCopies(cfg Config) bool {
 		keys = append(keys, t.content.keys()...)
 	}
 	rows := withoutNoise(all)
+	refineKeys(all, rows, keys)
 	originals := leakage.Originals(rows, keys)
 	if originals == nil || cfg.Copies == leakage.Auto && !leakage.AreCopies(rows, originals) {
 		return false
@@ -43,6 +45,33 @@ func (f files) findCopies(cfg Config) bool {
 			t.shape[0]-len(t.distinct()), t.shape[0]))
 	}
 	return true
+}
+
+// refineKeys tells rows apart that are only equal in float32, as those far from the origin are. If one of the files has no more digits than
+// float32, it may have been rounded from another one, and the keys stay.
+func refineKeys(files []*table, rows leakage.Rows, keys []uint64) {
+	repeated, row := leakage.CountRepeated(keys), make([]float64, rows.Dim)
+	refined, from := slices.Clone(keys), 0
+	for _, t := range files {
+		hasRepeated, hasDigits := false, false
+		for i := from; i < from+t.shape[0]; i++ {
+			if repeated[keys[i]] == 0 {
+				continue
+			}
+			hasRepeated = true
+			rows.Read(row, i)
+			for _, v := range row {
+				if !math.IsNaN(v) && v != float64(float32(v)) {
+					refined[i], hasDigits = uint64(leakage.Key(refined[i]).With(math.Float64bits(v))), true
+				}
+			}
+		}
+		if hasRepeated && !hasDigits {
+			return
+		}
+		from += t.shape[0]
+	}
+	copy(keys, refined)
 }
 
 // setOriginals takes the originals of the table's rows among those of several files, where its first has the index from. Clusters of

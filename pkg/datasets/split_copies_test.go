@@ -96,6 +96,25 @@ func TestCopiesAreHeldOutTogether(t *testing.T) {
 	}
 }
 
+func TestRowsFarFromTheOriginAreNoCopies(t *testing.T) {
+	rows := normalRows(1, 400)
+	for _, row := range rows {
+		for j := range row {
+			row[j] = 1e12 + 2e5*row[j] // float32 has steps of 65,536 here
+		}
+	}
+	cfg := withCopies
+	cfg.Copies = leakage.Together
+	if train, _, _ := splitOf(t, cfg, nil, rowsArray("x", rows)); train.Split.HasCopies {
+		t.Error("rows that differ are copies")
+	}
+	if train, _, _ := splitOf(t, cfg, nil, rowsArray("x", slices.Repeat(rows, 2))); !slices.ContainsFunc(train.Notes, func(note string) bool {
+		return strings.HasPrefix(note, "400 of 800 rows are copies")
+	}) {
+		t.Errorf("notes %q, want 400 copies", train.Notes)
+	}
+}
+
 func TestWithoutCopiesOrTheKeyTheSplitGoesByPosition(t *testing.T) {
 	rounded := normalRows(1, 600)
 	for _, row := range rounded {

@@ -8,7 +8,7 @@ import "slices"
 // one number, such as a row of zeros, is a point mass, and no copy. Stored runs depend on this rule, so it must not change.
 func Originals(rows Rows, keys []uint64) []int {
 	const maxShare = 100 // a point mass has more than one of so many rows
-	counts := countRepeated(keys)
+	counts := CountRepeated(keys)
 	if len(counts) == 0 {
 		return nil
 	}
@@ -35,8 +35,8 @@ func Originals(rows Rows, keys []uint64) []int {
 	return originals
 }
 
-// countRepeated returns how often the keys occur that do so more than once.
-func countRepeated(keys []uint64) map[uint64]int {
+// CountRepeated returns how often the keys occur that do so more than once.
+func CountRepeated(keys []uint64) map[uint64]int {
 	sorted, counts := slices.Sorted(slices.Values(keys)), map[uint64]int{}
 	for i := 1; i < len(sorted); i++ {
 		if sorted[i] == sorted[i-1] {

@@ -35,7 +35,7 @@ func Word(text string) uint64 {
 
 // Numbered returns the keys with the number of their occurrence mixed into all but the first of each, so that they tell equal rows apart.
 func Numbered(keys []uint64) []uint64 {
-	out, repeated, seen := make([]uint64, len(keys)), countRepeated(keys), map[uint64]uint64{}
+	out, repeated, seen := make([]uint64, len(keys)), CountRepeated(keys), map[uint64]uint64{}
 	for i, key := range keys {
 		if out[i] = key; repeated[key] == 0 {
 			continue
