@@ -36,7 +36,7 @@ func (q *Mixture) LogDensity(x *Node) *Node {
 	z = Sub(z, constant(q.offsets(), 1, components*rank))
 	squares := ReduceSum(Reshape(Square(z), batch, components, rank), -1)
 	degrees := ofComponents(q.Degrees)
-	decays := Mul(Log(AddScalar(Div(squares, degrees), 1)), MulScalar(AddScalar(degrees, float64(rank)), 0.5))
+	decays := Mul(Log1p(Div(squares, degrees)), MulScalar(AddScalar(degrees, float64(rank)), 0.5))
 	terms := Sub(ofComponents(q.peaks), decays)
 	if components == 1 {
 		return Reshape(terms, batch)

@@ -22,10 +22,11 @@ import (
 func newExamples() map[string]*Mixture {
 	p := Parameters{Dim: 2, Columns: []int{0, 1}, LogWeights: []float64{math.Log(0.25), math.Log(0.75)}, Degrees: []float64{1.5, 40},
 		Means: []float64{100, -3, 102, 1}, Whitenings: []float32{2, -1, 0.5, 1, 3, 4}}
-	diagonal, ofColumns := p, p
+	diagonal, ofColumns, normal := p, p, p
+	normal.Degrees = []float64{12_000, 12_000}
 	diagonal.Whitenings = []float32{2, 0.5, 1, 4}
 	ofColumns.Dim, ofColumns.Columns = 3, []int{0, 2}
-	return map[string]*Mixture{"full": New(p), "diagonal": New(diagonal), "two of three columns": New(ofColumns)}
+	return map[string]*Mixture{"full": New(p), "diagonal": New(diagonal), "two of three columns": New(ofColumns), "nearly normal": New(normal)}
 }
 
 // invertPrecision returns the scale matrix of a component.
