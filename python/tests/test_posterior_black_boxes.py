@@ -114,7 +114,7 @@ def test_a_function_with_its_own_gradient():
         (lambda x: (normal(x), slope(x)), {}, ValueError, "give gradient=True"),
         (normal, {"gradient": True}, ValueError, "want the pair"),
         (lambda x: (normal(x), x[..., :1]), {"gradient": True}, ValueError, "gradient: the shape"),
-        (normal, {"gradient": lambda x: -slope(x)}, kelvin.KelvinWarning, "minus that of the log density"),
+        (normal, {"gradient": lambda x: -slope(x)}, ValueError, "minus that of the log density"),
         (normal, {"gradient": "yes"}, ValueError, "gradient: 'yes'"),
         (normal, {"pool": 4}, TypeError, "pool: int"),
         (normal, {"max_calls": 5}, kelvin.KelvinError, "max_calls.*at least 100"),

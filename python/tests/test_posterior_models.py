@@ -205,9 +205,12 @@ def test_a_numpyro_scan_with_constrained_sites_and_a_random_param(reverse):
         scan(step, 0.0, np.array([1.0, 10.0]), reverse=reverse)
 
     samples = kelvin.sample(model, progress=False)
-    np.testing.assert_allclose(samples["u"].mean(0), [0.5, 5], rtol=0.1)
-    np.testing.assert_allclose(samples["share"], samples["u"] / [1, 10])
-    np.testing.assert_allclose(samples["rate"].mean(0), [[1, 1], [10, 10]], rtol=0.1)
+    own = numpyro.infer.Predictive(model, num_samples=1)(jax.random.key(0))
+    ends = np.asarray(own["u"] / own["share"], float).round()[0]  # The order of a reversed scan depends on NumPyro's version.
+    assert sorted(ends) == [1, 10]
+    np.testing.assert_allclose(samples["u"].mean(0), ends / 2, rtol=0.1)
+    np.testing.assert_allclose(samples["share"], samples["u"] / ends)
+    np.testing.assert_allclose(samples["rate"].mean(0), np.stack([ends, ends], 1), rtol=0.1)
     np.testing.assert_allclose(samples["simplex"].mean(0), [[0.2, 0.3, 0.5]] * 2, atol=0.03)
     assert (samples["near"] - samples["offset"]).mean() == pytest.approx(0.5, abs=0.05)
     assert samples.log_z == pytest.approx(0, abs=0.08)  # a prior alone
