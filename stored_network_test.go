@@ -44,8 +44,8 @@ func TestRunsOfAnEarlierGoMLXOpenAndResume(t *testing.T) {
 		}, []float64{0.48460, 0.27686, 2.27510}, []float64{0.50777, 0.34098, 2.27458}},
 	} {
 		energy, err := models.FromGoMLX(2, func(scope *ml.Scope, x *graph.Node) *graph.Node {
-			h := tc.layer(scope.In("mid"), activation.Swish(layers.DenseWithBias(scope.In("in"), x, 16)))
-			return layers.DenseWithBias(scope.In("out"), activation.Swish(h), 1)
+			h := tc.layer(scope.In("mid"), activation.Swish(layers.NewDense(scope.In("in"), x, 16).WithBias(true).Done()))
+			return layers.NewDense(scope.In("out"), activation.Swish(h), 1).WithBias(true).Done()
 		})
 		if err != nil {
 			t.Fatal(err)

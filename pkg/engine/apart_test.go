@@ -95,7 +95,7 @@ func TestWhereChainsCompute(t *testing.T) {
 		return network
 	}
 	inFloat64 := build(models.FromGoMLX(64, func(c *ml.Scope, x *graph.Node) *graph.Node { // for which the Go backend has no kernels
-		x = graph.ConvertDType(layers.DenseWithBias(c, x, 256), dtypes.Float64)
+		x = graph.ConvertDType(layers.NewDense(c, x, 256).WithBias(true).Done(), dtypes.Float64)
 		return graph.ConvertDType(graph.ReduceSum(graph.Sin(x), 1), dtypes.Float32)
 	}))
 	for _, tc := range []struct {

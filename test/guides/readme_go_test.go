@@ -21,9 +21,9 @@ const ringsEntropy = 0.500 - 0.884 + 2.390
 
 func train(ctx context.Context, rows [][]float64) (*kelvin.Model, error) {
 	energy, err := models.FromGoMLX(2, func(c *ml.Scope, x *graph.Node) *graph.Node {
-		x = activation.Swish(layers.DenseWithBias(c.In("first"), x, 32))
-		x = activation.Swish(layers.DenseWithBias(c.In("second"), x, 32))
-		return layers.DenseWithBias(c.In("energy"), x, 1)
+		x = activation.Swish(layers.NewDense(c.In("first"), x, 32).WithBias(true).Done())
+		x = activation.Swish(layers.NewDense(c.In("second"), x, 32).WithBias(true).Done())
+		return layers.NewDense(c.In("energy"), x, 1).WithBias(true).Done()
 	})
 	if err != nil {
 		return nil, err

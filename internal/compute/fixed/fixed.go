@@ -39,7 +39,7 @@ func New(shape shapes.Shape, read func() any) *Array {
 	flat := reflect.ValueOf(read())
 	hash := sha256.New()
 	hash.Write([]byte(shape.String()))
-	hash.Write(unsafe.Slice((*byte)(flat.UnsafePointer()), shape.Memory()))
+	hash.Write(unsafe.Slice((*byte)(flat.UnsafePointer()), shape.ByteSize()))
 	return &Array{shape, read, digest(hash.Sum(nil))}
 }
 
