@@ -54,7 +54,16 @@ func BuildWithClocks(ctx context.Context, dir string) error {
 	if err != nil {
 		return fmt.Errorf("chaos: go env: %w", err)
 	}
-	source := filepath.Join(strings.TrimSpace(string(root)), "src", "time")
+	temp, err := os.MkdirTemp(dir, "clock")
+	if err != nil {
+		return fmt.Errorf("chaos: %w", err)
+	}
+	defer os.RemoveAll(temp)
+	link := filepath.Join(temp, "goroot") // An overlay may replace nothing in the cache of modules, where a downloaded toolchain lies.
+	if err := os.Symlink(strings.TrimSpace(string(root)), link); err != nil {
+		return fmt.Errorf("chaos: %w", err)
+	}
+	source := filepath.Join(link, "src", "time")
 	now, err := os.ReadFile(filepath.Join(source, "time.go"))
 	if err != nil {
 		return fmt.Errorf("chaos: %w", err)
@@ -64,11 +73,6 @@ func BuildWithClocks(ctx context.Context, dir string) error {
 		return errors.New("chaos: time.Now of this version of Go reads the clock in another way, adapt BuildWithClocks")
 	}
 	now = bytes.ReplaceAll(now, []byte(reads), []byte(reads+"\tsec += *jump\n"))
-	temp, err := os.MkdirTemp(dir, "clock")
-	if err != nil {
-		return fmt.Errorf("chaos: %w", err)
-	}
-	defer os.RemoveAll(temp)
 	replace := map[string]string{}
 	for name, text := range map[string][]byte{"time.go": now, "jumped.go": []byte(jumped)} {
 		replace[filepath.Join(source, name)] = filepath.Join(temp, name)
@@ -84,7 +88,7 @@ func BuildWithClocks(ctx context.Context, dir string) error {
 	if err := os.WriteFile(file, overlay, 0o644); err != nil {
 		return fmt.Errorf("chaos: %w", err)
 	}
-	return buildFrom(ctx, "", dir, "-overlay", file)
+	return buildFrom(ctx, "", dir, []string{"GOROOT=" + link, "GOTOOLCHAIN=local"}, "-overlay", file)
 }
 
 // setClock lets the clock of a process differ from this machine's.

@@ -84,11 +84,11 @@ func Build(ctx context.Context, dir string) error {
 	return nil
 }
 
-// buildFrom builds the programs from the source in a folder; "" is the current one.
-func buildFrom(ctx context.Context, source, dir string, flags ...string) error {
+// buildFrom builds the programs from the source in a folder, with further environment variables; "" is the current folder.
+func buildFrom(ctx context.Context, source, dir string, env []string, flags ...string) error {
 	args := append([]string{"build", "-ldflags=-s -w", "-o", dir + string(filepath.Separator)}, flags...) // without symbols for debuggers, which take half of the time
 	cmd := exec.CommandContext(ctx, "go", append(args, "github.com/kelvin-ebm/kelvin/cmd/coordinator", "github.com/kelvin-ebm/kelvin/cmd/replica")...)
-	cmd.Dir = source
+	cmd.Dir, cmd.Env = source, append(os.Environ(), env...)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("chaos: go build: %w\n%s", err, out)
 	}

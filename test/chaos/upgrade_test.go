@@ -162,7 +162,7 @@ func programsOf(t *testing.T, revision string) string {
 	if said, err := exec.CommandContext(t.Context(), "sh", "-c", script, "sh", revision, source).CombinedOutput(); err != nil {
 		t.Fatalf("source of %s: %v\n%s", revision, err, said)
 	}
-	if err := buildFrom(t.Context(), source, out, "-trimpath"); err != nil { // with which builds in different folders share Go's cache
+	if err := buildFrom(t.Context(), source, out, nil, "-trimpath"); err != nil { // with which builds in different folders share Go's cache
 		t.Fatalf("programs of %s: %v", revision, err)
 	}
 	return out
