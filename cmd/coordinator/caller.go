@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"io"
 	"os"
 	"strings"
 
@@ -49,6 +50,16 @@ func printNotes(cmd call, notes []runlog.Note) error {
 			prefix = "warning"
 		}
 		if err := printf(cmd.ErrOrStderr(), "%s: %s\n", prefix, note.Text); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// printFileNotes prints what a reader has noted about a file, each note after its path.
+func printFileNotes(w io.Writer, path string, notes []string) error {
+	for _, note := range notes {
+		if err := printf(w, "%s: %s\n", path, note); err != nil {
 			return err
 		}
 	}

@@ -264,10 +264,8 @@ func readPointsOr(cmd call, path string, readings []string, like *datasets.Confi
 			last = err
 			continue
 		}
-		for _, note := range d.Notes {
-			if err := printf(cmd.ErrOrStderr(), "%s: %s\n", path, note); err != nil {
-				return nil, err
-			}
+		if err := printFileNotes(cmd.ErrOrStderr(), path, d.Notes); err != nil {
+			return nil, err
 		}
 		d.Name = path // as the user wrote it, for messages
 		return d, nil

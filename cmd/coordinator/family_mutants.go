@@ -67,10 +67,8 @@ func readResidueTable(cmd call, path string) (*residues.Table, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, note := range t.Notes {
-		if err := printf(cmd.ErrOrStderr(), "%s: %s\n", path, note); err != nil {
-			return nil, err
-		}
+	if err := printFileNotes(cmd.ErrOrStderr(), path, t.Notes); err != nil {
+		return nil, err
 	}
 	return t, nil
 }

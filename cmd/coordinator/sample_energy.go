@@ -165,10 +165,8 @@ func readEnergyFile(cmd call, path string, o evaluation.EnergyFileOptions, dim i
 	if err != nil {
 		return nil, err
 	}
-	for _, note := range e.Notes {
-		if err := printf(cmd.ErrOrStderr(), "%s: %s\n", path, note); err != nil {
-			return nil, err
-		}
+	if err := printFileNotes(cmd.ErrOrStderr(), path, e.Notes); err != nil {
+		return nil, err
 	}
 	return e, nil
 }
