@@ -158,7 +158,7 @@ func (r *samplingReplicas) start(b *backend.Backend, sample *samplejob.Sampling,
 	if r.leader != nil {
 		r.leader.Begin()
 	}
-	local.Lead(r.ctx, fleet)
+	samplejob.Lead(r.ctx, local, fleet)
 	return local.Replicas(), r.ctx.Err()
 }
 

@@ -14,7 +14,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -161,7 +160,7 @@ func (e Evaluator) fitInChart(ctx context.Context, train, test []float64, o base
 		}
 	}()
 	task := baseline.New(train, test, dim, o)
-	if dim <= diagnostics.MaxEstimateDim {
+	if dim <= maxEstimateDim {
 		out = append(out, task.Kernel(baseline.KernelRows))
 	}
 	switch reference := model.ReferenceMixture(e.Model); {
@@ -184,3 +183,6 @@ func (e Evaluator) fitInChart(ctx context.Context, train, test []float64, o base
 	}
 	return out, nil
 }
+
+// maxEstimateDim is the largest dimension for a kernel estimate.
+const maxEstimateDim = 64

@@ -90,7 +90,7 @@ func (e Evaluator) detectBy(ev *Evaluation, in detectionInput, explain bool) {
 			if noise > 0 {
 				channels.Forward(e.Channels(), row)
 				floats.AddScaled(row, noise, stream.Normals(dim))
-				channels.Inverse(e.Channels(), row)
+				channels.Backward(e.Channels(), row)
 			}
 			out.Rows = append(out.Rows, features(row, gapsOf(d.Gaps, i))...)
 		}

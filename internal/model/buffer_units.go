@@ -50,7 +50,7 @@ func (u units) toPoints(states []float64) []float64 {
 	for at := 0; u.transform != nil && at < len(states); at += u.dim {
 		u.transform.Record(points[at:at+u.dim], states[at:at+u.dim])
 	}
-	channels.Inverse(u.channels, points)
+	channels.Backward(u.channels, points)
 	return u.scaling.Raw(points)
 }
 

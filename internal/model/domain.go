@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
+	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
 	"github.com/kelvin-ebm/kelvin/internal/fit/subspacefit"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
@@ -93,7 +94,7 @@ func (m *Model) coordinateNames() []string {
 }
 
 // givenIntervals returns those of model.bounds and model.periodic, [dim] in the units of the data; nil without bounds.
-func (m *Model) givenIntervals() ([]domain.Interval, error) {
+func (m *Model) givenIntervals() ([]interval.Interval, error) {
 	section, names := m.Config.Model, m.coordinateNames()
 	intervals, err := parseIntervals(section.Bounds, names, "a row")
 	if err != nil {
@@ -121,14 +122,14 @@ func (m *Model) givenIntervals() ([]domain.Interval, error) {
 }
 
 // parseIntervals reads the entries of model.bounds for the named columns of something, such as y; nil without entries.
-func parseIntervals(entries, names []string, of string) ([]domain.Interval, error) {
+func parseIntervals(entries, names []string, of string) ([]interval.Interval, error) {
 	if len(entries) == 0 {
 		return nil, nil
 	}
-	intervals := slices.Repeat([]domain.Interval{domain.Free()}, len(names))
+	intervals := slices.Repeat([]interval.Interval{interval.Free()}, len(names))
 	for k, entry := range entries {
 		equals := strings.LastIndex(entry, "=")
-		in, err := domain.ParseInterval(entry[equals+1:])
+		in, err := interval.ParseInterval(entry[equals+1:])
 		switch {
 		case err != nil:
 			return nil, fmt.Errorf("%q, %w", entry, err)
@@ -139,7 +140,7 @@ func parseIntervals(entries, names []string, of string) ([]domain.Interval, erro
 			}
 			intervals[j] = in
 		case len(entries) == 1:
-			intervals = slices.Repeat([]domain.Interval{in}, len(names))
+			intervals = slices.Repeat([]interval.Interval{in}, len(names))
 		case len(entries) != len(names):
 			return nil, fmt.Errorf("%d entries without names, want 1, or %d as %s has columns", len(entries), len(names), of)
 		default:
@@ -150,7 +151,7 @@ func parseIntervals(entries, names []string, of string) ([]domain.Interval, erro
 }
 
 // checkRowsWithin returns an error that names the first row of the data outside of intervals in their units, [dim] or nil.
-func (m *Model) checkRowsWithin(intervals []domain.Interval, names []string) (err error) {
+func (m *Model) checkRowsWithin(intervals []interval.Interval, names []string) (err error) {
 	bounds, first := domain.New(intervals), math.MaxInt
 	for _, d := range []*datasets.Dataset{m.Data, m.Data.Validation, m.Test} {
 		for i := 0; bounds != nil && d != nil && i < d.N() && d.RowNumber(i) < first; i++ {

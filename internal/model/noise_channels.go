@@ -48,14 +48,14 @@ func (m mappedChannels) encodeRow(state []float64, d *datasets.Dataset, i int, _
 
 func (m mappedChannels) decodeRows(states []float32) []float64 {
 	rows := backend.To64(states)
-	channels.Inverse(m.model.channels, rows)
+	channels.Backward(m.model.channels, rows)
 	return rows
 }
 
 func (m mappedChannels) decodeSamples(s *Samples) {
 	for _, states := range []*[]float32{&s.X, &s.Trajectory, &s.noisy} {
 		*states = slices.Clone(*states) // the ladder keeps its own
-		channels.Inverse(m.model.channels, *states)
+		channels.Backward(m.model.channels, *states)
 	}
 }
 
@@ -88,7 +88,7 @@ func (mappedChannels) scalingNote() string {
 func (m noiseRecipe) logDetsAt(d *datasets.Dataset) (logDets []float64) {
 	for i := 0; d != nil && i < d.N(); i++ {
 		row := slices.Clone(d.Row(i))
-		channels.Inverse(m.model.channels, row)
+		channels.Backward(m.model.channels, row)
 		logDets = append(logDets, channels.Forward(m.model.channels, row))
 	}
 	return logDets

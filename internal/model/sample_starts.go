@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
+	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/fault"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -137,7 +138,7 @@ func (m *Model) chooseSupport() *domain.Domain {
 	if len(box) == 0 || !isDescent(m.Config.Sampler) {
 		return m.domain
 	}
-	return domain.New(slices.Repeat([]domain.Interval{{Lo: box[0], Hi: box[1]}}, m.Data.Dim))
+	return domain.New(slices.Repeat([]interval.Interval{{Lo: box[0], Hi: box[1]}}, m.Data.Dim))
 }
 
 // configureSingleRung returns the sampler of the target rung without what needs a ladder, and its steps before the last scan. Unless the

@@ -243,8 +243,3 @@ func greys(v []float64, channels, height, width int, lo, hi float64) *dashboard.
 	}
 	return out
 }
-
-// Shoot is the earlier name of [Camera.Take].
-//
-// Deprecated: use [Camera.Take].
-func (c *Camera) Shoot(l engine.Learner) (dashboard.Picture, error) { return c.Take(l) }

@@ -5,26 +5,9 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 )
-
-// Stored tells a Fleet without a Store that the caller has saved the cut of a step in a folder, with [checkpoint.Store.Save]. The Fleet
-// then frees its own copy, and reads the folder after a loss, so the folder must stay until the next cut. Stored does nothing unless this
-// is the Fleet's last cut.
-//
-// Deprecated: use [Config.SpoolDir] and [Fleet.SaveIn], with which no cut is in memory.
-func (f *Fleet) Stored(step int, dir string) {
-	if f.last == nil || f.last.Step != step {
-		return
-	}
-	paths := cutFolder{}
-	for name, file := range f.last.Files {
-		paths[file] = filepath.Join(dir, name+fileEnding)
-	}
-	f.last = &keptCut{Index: f.last.Index, files: paths}
-}
 
 // fileEnding follows the name of a file of a cut, in folders and in the ledger.
 const fileEnding = ".safetensors"

@@ -7,7 +7,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"strings"
 	"sync"
 	"testing"
 
@@ -223,47 +222,5 @@ func TestASpoolSavesAndRestoresCuts(t *testing.T) {
 	train(t, f, steps)
 	if got, err := f.SaveIn(store, chainsOnly); err != nil || got != want || f.Redone() < 2 {
 		t.Errorf("%v, digest %.12s after %d repeated steps, want %.12s and at least 2", err, got, f.Redone(), want)
-	}
-}
-
-func TestALossIsRepairedFromTheCallersFolder(t *testing.T) {
-	b, s := testutil.Backend(t, backend.Go), byRung(backend.Go)
-	want := alone(t, b, s)
-	for _, damaged := range []bool{false, true} {
-		c := newCrew(t, b)
-		living, over := context.WithCancel(context.Background())
-		t.Cleanup(over)
-		for i := range 2 {
-			c.add(living, fmt.Sprint(i))
-		}
-		f, store := fleet(t, s, c.server, 2, 3, 5), checkpoint.Store{Dir: t.TempDir()}
-		if err := f.Start(); err != nil {
-			t.Fatal(err)
-		}
-		train(t, f, 3)
-		cut, err := f.Cut()
-		if err == nil {
-			_, err = store.Save(cut)
-		}
-		dir := filepath.Join(store.Dir, "00000003")
-		if err == nil && damaged {
-			err = os.Truncate(filepath.Join(dir, "params.safetensors"), 100)
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-		f.Stored(3, dir)
-		train(t, f, 5)
-		f.Evict("0")
-		if damaged {
-			if _, err := f.TrainStep(); err == nil || !strings.Contains(err.Error(), "params.safetensors: damaged") {
-				t.Errorf("%v, want the damaged file", err)
-			}
-			continue
-		}
-		train(t, f, steps)
-		if got := digest(t, f); got != want || f.Redone() < 2 {
-			t.Errorf("digest %.12s after %d repeated steps, want %.12s and at least 2", got, f.Redone(), want)
-		}
 	}
 }

@@ -32,10 +32,6 @@ type Config struct {
 	// SpoolDir is an existing folder in which a Fleet without a Store keeps its last cut, instead of in memory, until it is closed. Only one
 	// Fleet may use it at a time. See [Fleet.SaveIn].
 	SpoolDir string
-	// Book is the earlier name of Store, used if Store is nil.
-	//
-	// Deprecated: use Store.
-	Book Store
 	// Lead ends when this coordinator no longer leads. The methods of the Fleet then return its cause, and Close leaves the replicas to the
 	// next leader. nil: the coordinator always leads.
 	Lead context.Context
@@ -131,9 +127,6 @@ func New(ctx context.Context, cfg Config) (*Fleet, error) {
 		cfg.Experiment.Settings = hashSettings(cfg.Experiment.Experiment)
 	}
 	store := cfg.Store
-	if store == nil {
-		store = cfg.Book
-	}
 	spools := store == nil && cfg.SpoolDir != ""
 	if store == nil {
 		store = newMemoryStore(cfg.Generations)

@@ -391,3 +391,19 @@ func BenchmarkESS(b *testing.B) {
 		})
 	}
 }
+
+func TestROCAreaCountsPairs(t *testing.T) {
+	for _, tc := range []struct {
+		first, second []float64
+		want          float64
+	}{
+		{[]float64{1, 2}, []float64{3, 4}, 1},
+		{[]float64{3, 4}, []float64{1, 2}, 0},
+		{[]float64{1, 2, 3}, []float64{2}, 0.5},          // one below, one equal, one above
+		{[]float64{0, 1, 1, 5}, []float64{1, 3}, 5. / 8}, // 1 + ½ + ½, and 3
+	} {
+		if got := ROCArea(tc.first, tc.second); got != tc.want {
+			t.Errorf("%v against %v: %g, want %g", tc.second, tc.first, got, tc.want)
+		}
+	}
+}

@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
@@ -34,7 +35,7 @@ func toy(cfg tempering.Config) TrainerConfig {
 			Rungs: cfg.Rungs, Chains: chains, Pool: chains, Batch: 32,
 			Weighted: cfg.VirtualSwaps, Virtual: cfg.VirtualSwaps, Variational: cfg.Reference == "variational", Exchange: cfg.Exchange,
 			Sampler:   samplers.Config{Kind: "mala", Steps: 3, StepSize: schedules.Constant(0.1)}.WithDefaults(),
-			Optimizer: OptimizerConfig{Kind: "adam", LR: schedules.Constant(0.02), Beta1: 0.9, Beta2: 0.999, Epsilon: 1e-8}, Seed: 3},
+			Optimizer: learn.OptimizerConfig{Kind: "adam", LR: schedules.Constant(0.02), Beta1: 0.9, Beta2: 0.999, Epsilon: 1e-8}, Seed: 3},
 		Tempering: cfg,
 		Buffer:    buffer.Config{Size: chains, Init: "reference"},
 		Positives: func(step int, into []float32) {

@@ -9,6 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
 
@@ -17,7 +18,7 @@ func TestRoundedAndDelayedMeansAreThoseOfFloat32(t *testing.T) {
 	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
 		train := func(steps int, a averaging.Config) []float64 {
 			thetas, _ := trainSync(t, b, steps, func(c *TrainerConfig) {
-				c.Spec.Optimizer = OptimizerConfig{Kind: "sgd", LR: schedules.Constant(1)}
+				c.Spec.Optimizer = learn.OptimizerConfig{Kind: "sgd", LR: schedules.Constant(1)}
 				c.Averaging = a
 			})
 			if !slices.Equal(thetas[0], thetas[1]) {

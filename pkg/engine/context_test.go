@@ -17,6 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
@@ -97,7 +98,7 @@ func conditionalTraining(t *testing.T, layout Layout, rows, limit int, slope, ra
 		Spec: Spec{Network: models.Contextual(scaledGaussian{}).(models.Energy), Context: dim, Reference: q, ContextReference: roughMixture(t),
 			Rungs: layout.Rungs, Chains: layout.Chains, Pool: slots, Batch: layout.Chains, Mix: true, Seed: 11,
 			Sampler:   samplers.Config{Kind: "mala", Steps: 2, Independent: 1, StepSize: schedules.Constant(0.3)}.WithDefaults(),
-			Optimizer: OptimizerConfig{Kind: "sgd", LR: schedules.Constant(rate)}},
+			Optimizer: learn.OptimizerConfig{Kind: "sgd", LR: schedules.Constant(rate)}},
 		Tempering: tempering.Config{Rungs: layout.Rungs, Chains: layout.Chains, AdaptEvery: 3}.WithDefaults(),
 		Buffer:    buffer.Config{Size: slots, Init: "reference"},
 		Layout:    layout, Schedule: schedule,

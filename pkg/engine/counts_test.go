@@ -11,6 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -48,7 +49,7 @@ func smallPotts(t *testing.T) (TrainerConfig, []float32) {
 	return TrainerConfig{
 		Spec: Spec{Network: network, Space: space, SiteReference: &q, Rungs: rungs, Chains: chains, Pool: chains, Batch: batch, WeightedRows: true, Seed: 1,
 			Sampler: samplers.Config{Kind: "gibbs", Steps: 2}.WithDefaults(), Loss: losses.Config{L1: 0.01, L2: 0.1},
-			Optimizer: OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0.1), Centre: true, EMA: 0.5}},
+			Optimizer: learn.OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0.1), Centre: true, EMA: 0.5}},
 		Tempering: tempering.Config{Rungs: rungs, Chains: chains}.WithDefaults(), Buffer: buffer.Config{Init: "reference"},
 		Positives: func(n int, into []float32) { space.Expand(rows(n), into) }, PositiveStates: rows, PositiveWeights: []float32{0.1, 0.4, 0.2, 0, 0.3},
 	}, theta
@@ -56,7 +57,7 @@ func smallPotts(t *testing.T) (TrainerConfig, []float32) {
 
 // From the same checkpoint, a step by counts gives the parameters and the report of the programs that a GPU runs.
 func TestCountsMakeTheStepOfThePrograms(t *testing.T) {
-	adam := OptimizerConfig{Kind: "adam", LR: schedules.Constant(0.05), Beta1: 0.5, Beta2: 0.9, Epsilon: 1e-3, ClipNorm: 0.3, ClipValue: 0.1, WeightDecay: 1e-9}
+	adam := learn.OptimizerConfig{Kind: "adam", LR: schedules.Constant(0.05), Beta1: 0.5, Beta2: 0.9, Epsilon: 1e-3, ClipNorm: 0.3, ClipValue: 0.1, WeightDecay: 1e-9}
 	for name, change := range map[string]func(*TrainerConfig){
 		"centred":  func(*TrainerConfig) {},
 		"momentum": func(c *TrainerConfig) { c.Spec.Optimizer.Centre, c.Spec.Optimizer.Momentum = false, 0.7 },

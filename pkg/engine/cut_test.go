@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/cuts"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -88,7 +89,7 @@ func discreteTraining(t *testing.T, layout Layout, exchange, model string) Train
 	return TrainerConfig{
 		Spec: Spec{Network: network, Space: space, SiteReference: &q, Rungs: layout.Rungs, Chains: layout.Chains, Pool: layout.Chains, Batch: 8, WeightedRows: true,
 			Exchange: exchange, Seed: 11, Loss: losses.Config{Kind: "parallel_tempering_cd"}, Sampler: samplers.Config{Kind: "gibbs", Steps: 2}.WithDefaults(),
-			Optimizer: OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0.1)}},
+			Optimizer: learn.OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0.1)}},
 		Tempering: tempering.Config{Rungs: layout.Rungs, Chains: layout.Chains, Exchange: exchange, AdaptEvery: 3}.WithDefaults(),
 		Buffer:    buffer.Config{Size: layout.Chains, Init: "reference"}, Layout: layout,
 		PositiveWeights: []float32{0.3, 0.1, 0.1, 0.1, 0.1, 0.1, 0.1, 0.1},

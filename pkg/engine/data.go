@@ -27,7 +27,7 @@ type DataConfig struct {
 	Base      *models.Gaussian // E = f − log Base; nil for E = f
 	Flat      flat.Base        // in its place, as in [Spec]
 	Loss      losses.Loss
-	Optimizer OptimizerConfig
+	Optimizer learn.OptimizerConfig
 	Batch     int
 	// Temperature divides the results of Energies: the energy of the loss has the distribution exp(−E/Temperature). 0 means 1.
 	Temperature float64

@@ -15,13 +15,14 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/couplings"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
 
-func adam(rate float64) OptimizerConfig {
-	return OptimizerConfig{Kind: "adam", LR: schedules.Constant(rate), Beta1: 0.9, Beta2: 0.99, Epsilon: 1e-8}
+func adam(rate float64) learn.OptimizerConfig {
+	return learn.OptimizerConfig{Kind: "adam", LR: schedules.Constant(rate), Beta1: 0.9, Beta2: 0.99, Epsilon: 1e-8}
 }
 
 func newData(t *testing.T, b *backend.Backend, cfg DataConfig) *DataTrainer {
@@ -423,7 +424,7 @@ func TestDataShardsMakeTheWholeStep(t *testing.T) {
 	var reports [2]Report
 	for i, split := range []int{1, 4} {
 		cfg := dataShards(t, losses.Config{Kind: "score_matching", EnergyPenalty: 0.1, GradientPenalty: 0.1}, split, 1)
-		cfg.Optimizer = OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0.1)}
+		cfg.Optimizer = learn.OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0.1)}
 		d := newData(t, b, cfg)
 		reports[i] = step(t, d)
 		var err error

@@ -10,6 +10,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
 
@@ -40,7 +41,7 @@ func NewDriven(b *backend.Backend, cfg TrainerConfig) (*driven, error) {
 		cfg.Buffer.Reinit = 0
 	}
 	sp.Pool, sp.Mix, sp.Batch, sp.Weighted, sp.WeightedRows = sp.Chains, false, 0, false, false
-	sp.Optimizer = OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0)}
+	sp.Optimizer = learn.OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0)}
 	cfg.PositiveStates, cfg.PositiveLabels, cfg.Facts, cfg.GradientOn = nil, nil, nil, ""
 	cfg.Layout.Groups, cfg.driven = cfg.Group+1, true
 	t, err := NewTrainer(b, cfg)

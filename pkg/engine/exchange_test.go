@@ -10,6 +10,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
@@ -28,7 +29,7 @@ func TestNegativesAreTakenAfterTheSweep(t *testing.T) {
 			for _, weighted := range []bool{false, true} {
 				name := fmt.Sprintf("%s weighted %t", exchange, weighted)
 				spec := Spec{Network: bowl{dim: 1, κ: 1}, Rungs: 3, Chains: 2, Pool: 2, Batch: 2, Weighted: weighted, Virtual: weighted, Exchange: exchange,
-					Sampler: samplers.Config{Kind: "langevin", Steps: 1}, Optimizer: OptimizerConfig{Kind: "sgd"}, Seed: 1}
+					Sampler: samplers.Config{Kind: "langevin", Steps: 1}, Optimizer: learn.OptimizerConfig{Kind: "sgd"}, Seed: 1}
 				s := start(t, b, spec, []float64{0.25, 0.5, 1}, []float64{0, 0, 0})
 				if err := s.Load(s.NewState([]float32{0, 0}, []float32{1, 2, 3, 4, 5, 6}, nil)); err != nil {
 					t.Fatal(err)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 )
 
@@ -40,7 +41,7 @@ func TestGradientOnAllIsThatOnCold(t *testing.T) {
 			for _, on := range []string{"cold", "all"} {
 				cfg := groupTraining(t, tc.layout, "state", tc.change)
 				cfg.GradientOn = on
-				cfg.Spec.Optimizer = OptimizerConfig{Kind: "sgd", LR: cfg.Spec.Optimizer.LR}
+				cfg.Spec.Optimizer = learn.OptimizerConfig{Kind: "sgd", LR: cfg.Spec.Optimizer.LR}
 				tr, err := NewTrainer(b, cfg)
 				if err != nil {
 					t.Fatal(err)

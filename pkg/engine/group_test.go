@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -40,7 +41,7 @@ func groupTraining(t *testing.T, layout Layout, exchange string, change func(*Tr
 		Spec: Spec{Network: f, Base: &q, Reference: &q, Rungs: layout.Rungs, Chains: layout.Chains, Pool: layout.Chains, Batch: 32,
 			Exchange: exchange, Seed: 11, Loss: losses.Config{Kind: "parallel_tempering_cd"},
 			Sampler:   samplers.Config{Kind: "mala", Steps: 2, StepSize: schedules.Constant(0.05)}.WithDefaults(),
-			Optimizer: OptimizerConfig{Kind: "adam", LR: schedules.Constant(0.02), Beta1: 0.9, Beta2: 0.999, Epsilon: 1e-8, ClipNorm: 1, EMA: 0.9}},
+			Optimizer: learn.OptimizerConfig{Kind: "adam", LR: schedules.Constant(0.02), Beta1: 0.9, Beta2: 0.999, Epsilon: 1e-8, ClipNorm: 1, EMA: 0.9}},
 		Tempering: tempering.Config{Rungs: layout.Rungs, Chains: layout.Chains, Exchange: exchange, AdaptEvery: 3}.WithDefaults(),
 		Buffer:    buffer.Config{Size: layout.Chains, Init: "reference"},
 		Layout:    layout, Data: rows,

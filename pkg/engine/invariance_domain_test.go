@@ -11,6 +11,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
+	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -35,7 +36,7 @@ func (ripples) Energy(x *graph.Node, _ []*graph.Node) *graph.Node {
 // factor is an independent part of a rung: one coordinate, or two on a line.
 type factor struct {
 	at     int // its first coordinate
-	within domain.Interval
+	within interval.Interval
 	line   bool // the next coordinate is 1 − 2x
 }
 
@@ -72,10 +73,10 @@ func interpolate(from, to []float64, v float64) float64 {
 
 // domainOf returns the domain of some factors, and a reference that is not centred in it.
 func domainOf(factors []factor) (*domain.Domain, models.Gaussian) {
-	var intervals []domain.Interval
+	var intervals []interval.Interval
 	for _, f := range factors {
 		if intervals = append(intervals, f.within); f.line {
-			intervals = append(intervals, domain.Free())
+			intervals = append(intervals, interval.Free())
 		}
 	}
 	dim, random := len(intervals), rand.New(rand.NewPCG(3, 4))
@@ -96,10 +97,10 @@ func domainOf(factors []factor) (*domain.Domain, models.Gaussian) {
 
 // The test of [Invariance] on a torus and on mixed coordinates, whose rungs are tabulated. The ladder also finds their log Z.
 func TestScansKeepTheDistributionsOnADomain(t *testing.T) {
-	angle := domain.Interval{Lo: -2, Hi: 2*math.Pi - 2, Periodic: true}
-	torus := []factor{{at: 0, within: angle}, {at: 1, within: domain.Interval{Lo: -1.5, Hi: 0.5, Periodic: true}}}
-	mixed := []factor{{at: 0, within: angle}, {at: 1, within: domain.Interval{Lo: -1, Hi: 0.5}}, {at: 2, within: domain.Interval{Lo: -1, Hi: math.Inf(1)}},
-		{at: 3, within: domain.Interval{Lo: math.Inf(-1), Hi: -1.5}}, {at: 4, within: domain.Free(), line: true}}
+	angle := interval.Interval{Lo: -2, Hi: 2*math.Pi - 2, Periodic: true}
+	torus := []factor{{at: 0, within: angle}, {at: 1, within: interval.Interval{Lo: -1.5, Hi: 0.5, Periodic: true}}}
+	mixed := []factor{{at: 0, within: angle}, {at: 1, within: interval.Interval{Lo: -1, Hi: 0.5}}, {at: 2, within: interval.Interval{Lo: -1, Hi: math.Inf(1)}},
+		{at: 3, within: interval.Interval{Lo: math.Inf(-1), Hi: -1.5}}, {at: 4, within: interval.Free(), line: true}}
 	// Twelve steps take two programs, between which the gradient is kept.
 	mala := samplers.Config{Kind: "mala", Steps: 12, StepSize: schedules.Constant(0.3), AcceptTarget: new(0.0)}
 	hmc := samplers.Config{Kind: "hmc", Steps: 1, LeapfrogSteps: 4, StepSize: schedules.Constant(0.3), AcceptTarget: new(0.0), Mass: samplers.Mass{1, 2, 1, 0.5, 1, 3}}
@@ -170,7 +171,7 @@ func TestScansKeepTheDistributionsOnADomain(t *testing.T) {
 // A mixture that is restricted to a domain must be normalised there, and its draws must have its density, or log Z would be wrong. Much of
 // this one lies beyond the bounds.
 func TestALadderFromARestrictedMixtureFindsLogZ(t *testing.T) {
-	line, bounded := factor{at: 0, within: domain.Free(), line: true}, factor{at: 2, within: domain.Interval{Lo: -1, Hi: 4}}
+	line, bounded := factor{at: 0, within: interval.Free(), line: true}, factor{at: 2, within: interval.Interval{Lo: -1, Hi: 4}}
 	const ladders, scans = 2000, 30
 	betas := []float64{0, 0.15, 0.5, 1}
 	testutil.Chains(t, func(t *testing.T, b *backend.Backend) {

@@ -15,6 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -42,7 +43,7 @@ func noiseTraining(t testing.TB, model models.Config, dim, batch, contrastFrom i
 			Reference: &models.Gaussian{Mean: slices.Repeat([]float64{0.5}, dim), Std: slices.Repeat([]float64{math.Hypot(0.3, levels.SigmaMax)}, dim)},
 			Loss:      losses.Config{Kind: "denoising_cd", ContrastFrom: &contrastFrom},
 			Sampler:   samplers.Config{Kind: "mala", Steps: 1, StepSize: schedules.Constant(0.15)}.WithDefaults(),
-			Optimizer: OptimizerConfig{Kind: "adam", LR: schedules.Constant(4e-4), Beta1: 0.9, Beta2: 0.99, Epsilon: 1e-8, ClipNorm: 100, EMA: 0.999}},
+			Optimizer: learn.OptimizerConfig{Kind: "adam", LR: schedules.Constant(4e-4), Beta1: 0.9, Beta2: 0.99, Epsilon: 1e-8, ClipNorm: 100, EMA: 0.999}},
 		Tempering: tempering.Config{Path: tempering.PathNoise, Rungs: layout.Rungs, Chains: layout.Chains, Scans: 2, AdaptEvery: 3}.WithDefaults(),
 		Buffer:    buffer.Config{Size: layout.Chains, Init: "reference"},
 		Layout:    layout,

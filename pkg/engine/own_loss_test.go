@@ -12,6 +12,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
@@ -51,7 +52,7 @@ func TestOwnLossLearnsFromTemperedChains(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			train := func(loss losses.Loss) (Report, []float32) {
 				cfg := groupTraining(t, Layout{Placement: "ladder", Split: 4, Rungs: 3, Chains: 8, Groups: 1}, "state", change)
-				cfg.Spec.Objective, cfg.Spec.Optimizer = loss, OptimizerConfig{Kind: "sgd", LR: cfg.Spec.Optimizer.LR}
+				cfg.Spec.Objective, cfg.Spec.Optimizer = loss, learn.OptimizerConfig{Kind: "sgd", LR: cfg.Spec.Optimizer.LR}
 				tr, err := NewTrainer(b, cfg)
 				if err != nil {
 					t.Fatal(err)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
 
@@ -15,7 +16,7 @@ import (
 // falls, and rises again to at most its schedule.
 func TestPace(t *testing.T) {
 	t.Parallel()
-	p := newPace(OptimizerConfig{MinDriftESS: 0.9}, 0)
+	p := newPace(learn.OptimizerConfig{MinDriftESS: 0.9}, 0)
 	see := func(share float64, times int) float64 {
 		for range times {
 			p.see([]float64{1, share, 0.99}, []float64{0, 0, 0}) // without a horizon, fast chains get no credit
@@ -41,7 +42,7 @@ func TestPace(t *testing.T) {
 	if got := see(0.95, 1000); got != 1 {
 		t.Errorf("factor %g after chains that follow, want 1", got)
 	}
-	fixed := newPace(OptimizerConfig{}, 0)
+	fixed := newPace(learn.OptimizerConfig{}, 0)
 	for range 50 {
 		fixed.see([]float64{0.01}, []float64{1})
 	}
@@ -54,7 +55,7 @@ func TestPace(t *testing.T) {
 // is 0.9 at a correlation of 0.99 or more, 0.9¹⁰ = 0.349 at 0.9, and 0.9⁵⁰ = 0.005 at 0.5.
 func TestPaceRecoversWhenChainsMix(t *testing.T) {
 	t.Parallel()
-	p := newPace(OptimizerConfig{MinDriftESS: 0.9, DriftHorizon: 100}, 0)
+	p := newPace(learn.OptimizerConfig{MinDriftESS: 0.9, DriftHorizon: 100}, 0)
 	for _, tc := range []struct{ share, correlation, want float64 }{
 		{0.1, 0.999, minPace},
 		{0.1, 0.5, 1},
@@ -147,7 +148,7 @@ func groupsAgreeOnTheRate(t *testing.T, hasty func(*TrainerConfig)) {
 
 func TestScansRiseBeforeTheRateFallsAndFallAfterItHasRecovered(t *testing.T) {
 	const extra, steps = 2, 400
-	p := newPace(OptimizerConfig{MinDriftESS: 0.9}, extra)
+	p := newPace(learn.OptimizerConfig{MinDriftESS: 0.9}, extra)
 	p.now.Steered = true
 	for _, phase := range []struct {
 		share, correlation float64

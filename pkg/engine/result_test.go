@@ -9,6 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -202,7 +203,7 @@ func TestPersistentCDLearnsAGaussian(t *testing.T) {
 		precision := 1 / variance(data, mean)
 		spec := Spec{Network: bowl{dim: 1, κ: 1}, Rungs: 1, Chains: chains, Pool: chains, Batch: chains,
 			Sampler:   samplers.Config{Kind: "mala", Steps: 3, StepSize: schedules.Constant(0.1)},
-			Optimizer: OptimizerConfig{Kind: "adam", Beta1: 0.9, Beta2: 0.999, Epsilon: 1e-8, EMA: 0.99}, Seed: 2}
+			Optimizer: learn.OptimizerConfig{Kind: "adam", Beta1: 0.9, Beta2: 0.999, Epsilon: 1e-8, EMA: 0.99}, Seed: 2}
 		s := start(t, b, spec, []float64{1}, []float64{0.1})
 		steps := 800
 		for step := range steps {
@@ -234,7 +235,7 @@ func TestJoinedStepIsThatOfTwoCalls(t *testing.T) {
 		const chains = 16
 		q := &models.Gaussian{Mean: []float64{0}, Std: []float64{1}}
 		spec := Spec{Network: bowl{dim: 1, κ: 2}, Reference: q, Rungs: 3, Chains: chains, Pool: chains, Batch: 4, Seed: 2,
-			Sampler: samplers.Config{Kind: "mala", Steps: 2}, Optimizer: OptimizerConfig{Kind: "sgd"}}
+			Sampler: samplers.Config{Kind: "mala", Steps: 2}, Optimizer: learn.OptimizerConfig{Kind: "sgd"}}
 		step := func(number int) ([]float64, State) {
 			s := start(t, b, spec, []float64{0, 0.3, 1}, []float64{0.1, 0.1, 0.1})
 			r, err := s.Train(7, number, 0.1, []float32{1, 2, 3, 4}, Draw{Perm: identity(3 * chains)})

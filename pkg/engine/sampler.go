@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -80,7 +81,7 @@ func NewSampler(b *backend.Backend, cfg SamplerConfig) (*Sampler, error) {
 		return nil, fmt.Errorf("engine: sampler: contexts: %d numbers, want %d for each of %d ladders", len(cfg.Contexts), sp.Context, sp.Chains)
 	}
 	sp.Pool, sp.Mix, sp.FromData, sp.Batch, sp.Weighted, sp.Virtual, sp.WeightedRows = sp.Chains, false, false, 0, false, false, false
-	sp.Optimizer = OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0)}
+	sp.Optimizer = learn.OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0)}
 	sp.Variational = cfg.Tempering.Reference == "variational"
 	sp.Exchange = cfg.Tempering.Exchange
 	if cfg.Init == "" {

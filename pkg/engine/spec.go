@@ -93,7 +93,7 @@ type Spec struct {
 	Objective      losses.Loss // asks for negatives; nil: contrastive divergence with the penalties of Loss
 	Sampler        samplers.Config
 	Kernel         samplers.Kernel // the caller's own kernel, instead of that of Sampler, whose kind then only tells whether steps are adjusted; else nil
-	Optimizer      OptimizerConfig
+	Optimizer      learn.OptimizerConfig
 	Whitening      *whiten.Preconditioner // see [learn.Config]
 	Regularisation *regularise.Terms      // likewise
 

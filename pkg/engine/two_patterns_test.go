@@ -8,6 +8,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
+	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
@@ -29,7 +30,7 @@ func TestPlainSweepsStayInTheirMode(t *testing.T) {
 		}
 		tr := must[*Trainer](t)(NewTrainer(testutil.Backend(t, backend.Go), TrainerConfig{
 			Spec: Spec{Network: machine, Space: machine.Space(), Rungs: 1, Chains: chains, Pool: chains, Sampler: samplers.Config{Kind: "gibbs", Steps: 10}.WithDefaults(),
-				Optimizer: OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0)}, Seed: 1},
+				Optimizer: learn.OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0)}, Seed: 1},
 			Tempering: tempering.Config{Rungs: 1, Chains: chains}.WithDefaults(), Buffer: buffer.Config{Size: chains, Init: "point", Point: start}}))
 		defer tr.Close()
 		if err := tr.StartAt(weights); err != nil {
@@ -112,7 +113,7 @@ func TestTemperingLearnsTheWeightsOfTwoPatterns(t *testing.T) {
 			t.Parallel()
 			cfg := TrainerConfig{
 				Spec: Spec{Network: machine, Space: space, Rungs: len(tc.betas), Chains: batch, Pool: batch, Batch: batch, FromData: tc.fromData,
-					Sampler: samplers.Config{Kind: "gibbs", Steps: tc.sweeps}.WithDefaults(), Optimizer: OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0.001)}, Seed: 1},
+					Sampler: samplers.Config{Kind: "gibbs", Steps: tc.sweeps}.WithDefaults(), Optimizer: learn.OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0.001)}, Seed: 1},
 				Tempering: tempering.Config{Rungs: len(tc.betas), Chains: batch, Betas: tc.betas, Ladder: "fixed"}.WithDefaults(),
 				Buffer:    buffer.Config{Size: batch, Init: "point", Point: inverse},
 				Positives: func(step int, into []float32) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
+	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
 )
 
 // This file has the rules of a plain energy whose states have bounds, periods or a subspace, and those of weighted rows.
@@ -16,7 +17,7 @@ func (c *Config) hasDomain() bool { return c.hasBounds() || value(c.Model.Subspa
 // hasOnlyClosedBounds reports whether model.bounds gives every coordinate two ends. Entries by name are not counted.
 func (c *Config) hasOnlyClosedBounds() bool {
 	return c.hasBounds() && !slices.ContainsFunc(c.Model.Bounds, func(entry string) bool {
-		in, err := domain.ParseInterval(entry)
+		in, err := interval.ParseInterval(entry)
 		return err != nil || !in.Closed()
 	})
 }

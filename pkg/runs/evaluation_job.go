@@ -30,7 +30,7 @@ func (r *run) beginEvaluation(ctx context.Context) (_ context.Context, end func(
 			Server: f.server, Token: f.token, Version: r.opts.Version, Backend: r.backend, Helpers: max(1, r.opts.Replicas),
 			Say: func(text string) { r.evaluationNote(text, true) },
 		})
-		local.Lead(ctx, f.Fleet)
+		samplejob.Lead(ctx, local, f.Fleet)
 		job.Replicas = local.Replicas()
 		end = sync.OnceFunc(func() {
 			if tasks := local.Close(); slices.Max(tasks) > 0 {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/advertise"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/offers"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/spawn"
 	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
@@ -25,7 +26,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
-	"github.com/kelvin-ebm/kelvin/pkg/training"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
@@ -53,7 +53,7 @@ func distributed(cfg *experiment.Config, replicas int) bool {
 
 // shared returns the function that builds the experiment for replicas in this process. They share compiled programs; the last replica frees them.
 func shared(p *evaluation.Parts) func([]byte, string) (replica.Experiment, error) {
-	exp := training.Offered(p)
+	exp := offers.Offered(p)
 	free := exp.Close
 	var users atomic.Int32
 	exp.Close = func() {

@@ -12,13 +12,13 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/offers"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
-	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
 // A training on replicas has the same results as one in this process: the digest of its last cut and every number in its metrics except for
@@ -146,14 +146,14 @@ func TestReplicated(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	got, err := training.Replicated(yaml, dir)
+	got, err := offers.Replicated(yaml, dir)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if got.Layout != p.Layout() || got.Backend != p.Config.Backend || got.Averaging != p.Config.Averaging {
 		t.Errorf("built %+v", got)
 	}
-	if _, err := training.Replicated([]byte("data: 3"), dir); err == nil {
+	if _, err := offers.Replicated([]byte("data: 3"), dir); err == nil {
 		t.Error("a faulty experiment was built")
 	}
 }
@@ -221,7 +221,7 @@ func TestReplicasStartedByOthers(t *testing.T) {
 			return
 		}
 		url := strings.Trim(line[strings.Index(line, "nats://"):], "`\n")
-		ended <- replica.Main(t.Context(), replica.Options{URL: url, Token: "a token", ID: "one", Build: training.Replicated, Version: replica.Version()})
+		ended <- replica.Main(t.Context(), replica.Options{URL: url, Token: "a token", ID: "one", Build: offers.Replicated, Version: replica.Version()})
 	}()
 	opts := options(filepath.Join(t.TempDir(), "run"))
 	opts.Spawn, opts.Listen, opts.Token, opts.Version, opts.Progress = SpawnNone, "127.0.0.1:0", "a token", replica.Version(), say

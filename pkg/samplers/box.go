@@ -3,7 +3,7 @@ package samplers
 import (
 	. "github.com/gomlx/gomlx/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
+	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -33,7 +33,7 @@ func (b Box) Reflect(x *Node) *Node {
 
 // Fold is Reflect of one number on the host.
 func (b Box) Fold(x float64) float64 {
-	return min(max(domain.Interval{Lo: b.Lo, Hi: b.Hi}.Fold(x), b.Lo), b.Hi) // rounding
+	return min(max(interval.Interval{Lo: b.Lo, Hi: b.Hi}.Fold(x), b.Lo), b.Hi) // rounding
 }
 
 // Normal turns standard normals z [rows, dim] into draws of N(mean, diag std²) restricted to the box. A coordinate inside does not change.
@@ -43,7 +43,7 @@ func (b Box) Normal(z, mean, std *Node) *Node {
 	row := func(v *Node) *Node { return BroadcastToDims(Reshape(v, 1, v.Shape().Size()), z.Shape().Dimensions...) }
 	mean, std = row(mean), row(std)
 	lo, hi := Div(AddScalar(Neg(mean), b.Lo), std), Div(AddScalar(Neg(mean), b.Hi), std)
-	x := Add(mean, Mul(std, domain.TruncatedNormal(z, lo, hi)))
+	x := Add(mean, Mul(std, interval.TruncatedNormal(z, lo, hi)))
 	return MinScalar(MaxScalar(x, b.Lo), b.Hi) // rounding
 }
 
@@ -51,7 +51,7 @@ func (b Box) Normal(z, mean, std *Node) *Node {
 func (b Box) LogMass(q models.Gaussian) float64 {
 	sum := 0.0
 	for d, mean := range q.Mean {
-		sum += domain.LogNormalMass(b.Lo, b.Hi, mean, q.Std[d])
+		sum += interval.LogNormalMass(b.Lo, b.Hi, mean, q.Std[d])
 	}
 	return sum
 }

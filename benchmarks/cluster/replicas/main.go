@@ -22,6 +22,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/offers"
 	"github.com/kelvin-ebm/kelvin/pkg/averaging"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	_ "github.com/kelvin-ebm/kelvin/pkg/backend/hugepages" // as Kelvin's programs
@@ -29,7 +30,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
-	"github.com/kelvin-ebm/kelvin/pkg/training"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
@@ -57,7 +57,7 @@ var token = cmp.Or(os.Getenv(tokenVariable), rand.Text())
 
 func main() {
 	if url := os.Getenv(asReplica); url != "" {
-		err := replica.Main(context.Background(), replica.Options{URL: url, Token: token, ID: os.Args[1], Build: training.Replicated})
+		err := replica.Main(context.Background(), replica.Options{URL: url, Token: token, ID: os.Args[1], Build: offers.Replicated})
 		if err != nil {
 			fmt.Fprintln(os.Stderr, err)
 		}
@@ -100,7 +100,7 @@ func measure(name string, cfg *experiment.Config, replicas, turns, steps int) (e
 	if err != nil {
 		return err
 	}
-	exp, err := training.Replicated(yaml, dir)
+	exp, err := offers.Replicated(yaml, dir)
 	if err != nil {
 		return err
 	}

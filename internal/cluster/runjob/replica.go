@@ -22,7 +22,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
-	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
 // Replicated builds any experiment for a replica: a training with its evaluation, or the sampling of an energy or of a trained model.
@@ -40,7 +39,7 @@ func Replicated(offer replica.Offer) (replica.Experiment, error) {
 	job := offers.Helping(p)
 	job.Every, job.Transient, job.Conclude = p.Config.Train.CutInterval(), true, conclude
 	job.Lead = func(ctx context.Context, l samplejob.Leading) ([]byte, error) { return evaluate(ctx, p, l) }
-	exp := training.Offered(p)
+	exp := offers.Offered(p)
 	exp.Job = job.Replica()
 	return exp, nil
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
-	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
@@ -66,8 +65,8 @@ func NewLocal(o LocalOptions) *Local {
 
 // Lead returns when the replicas that a fleet has now take tasks; others join as they come. The fleet must have no Store, and belongs to
 // the Local until that is closed. If it fails, this process says so and does the work.
-func (l *Local) Lead(ctx context.Context, fleet *coordinator.Fleet) {
-	l.leading.Go(func() { l.end(l.coordinate(fleet)) })
+func Lead[F Fleet[F]](ctx context.Context, l *Local, fleet F) {
+	l.leading.Go(func() { l.end(coordinate(l, fleet)) })
 	select {
 	case <-l.begun:
 	case <-ctx.Done():
@@ -85,7 +84,7 @@ func (l *Local) end(why error) {
 }
 
 // coordinate asks for steps until the job is closed.
-func (l *Local) coordinate(fleet *coordinator.Fleet) error {
+func coordinate[F Fleet[F]](l *Local, fleet F) error {
 	if err := Await(l.closing, fleet, func(ids []string) bool { return slices.Contains(ids, localID) }); err != nil {
 		return err
 	}
@@ -114,7 +113,7 @@ func (l *Local) Close() (tasks []int) {
 }
 
 // Await waits until the ids of a fleet's replicas are enough, or ctx ends.
-func Await(ctx context.Context, fleet *coordinator.Fleet, enough func(ids []string) bool) error {
+func Await(ctx context.Context, fleet interface{ Replicas() []string }, enough func(ids []string) bool) error {
 	const lookEvery = 2 * time.Millisecond
 	for !enough(fleet.Replicas()) {
 		select {
@@ -154,4 +153,13 @@ func (l *lender) TrainStep() (engine.Report, error) {
 		l.of.begin()
 	}
 	return engine.Report{Step: l.step}, l.lend(l.of.pool, l.of.closing.Done())
+}
+
+// Fleet is what a [Local] needs of a coordinator's fleet F.
+type Fleet[F any] interface {
+	Replicas() []string
+	Holders() []string
+	Job(shards int, input []byte, notice func(string)) (F, error)
+	TrainStep() (engine.Report, error)
+	Save() error
 }

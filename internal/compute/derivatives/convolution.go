@@ -5,8 +5,6 @@ import (
 	"slices"
 
 	. "github.com/gomlx/gomlx/core/graph"
-
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
 // Convolution says how a kernel moves over images. Every list has one entry for each spatial axis.
@@ -82,7 +80,10 @@ func (c correlation) toKernels(x, v *Node) *Node {
 
 // native reports whether to use the backend's own convolution.
 func (c correlation) native(g *Graph) bool {
-	b, ok := g.Backend().(*backend.Backend)
+	b, ok := g.Backend().(interface {
+		NativeConvolutions() bool
+		GroupedConvolutions() bool
+	})
 	return ok && (c.Groups == 1 && b.NativeConvolutions() || b.GroupedConvolutions())
 }
 

@@ -9,6 +9,8 @@ import (
 	"gonum.org/v1/gonum/stat/distuv"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
 )
 
 // A Chart maps a domain one to one onto all of space, so that a model of all of space can serve as its baseline. A closed interval is mapped
@@ -32,7 +34,7 @@ func (d *Domain) ChartFor(states []float64) Chart {
 		}
 		counts := make([]float64, bins)
 		for _, v := range subsample.Column(states, len(c.cuts), j) {
-			counts[min(bins-1, int(bins*modulo(v-in.Lo, in.Width())/in.Width()))]++
+			counts[min(bins-1, int(bins*interval.Modulo(v-in.Lo, in.Width())/in.Width()))]++
 		}
 		c.cuts[j] = in.Lo + in.Width()*(float64(floats.MinIdx(counts))+0.5)/bins
 	}
@@ -56,7 +58,7 @@ func (c Chart) Map(states []float64) (coordinates, logDets []float64) {
 		}
 		way := v - in.Lo
 		if in.Periodic {
-			way = modulo(v-c.cuts[i%dim], in.Width())
+			way = interval.Modulo(v-c.cuts[i%dim], in.Width())
 		}
 		coordinates[i] = distuv.UnitNormal.Quantile(min(max(way/in.Width(), minShare), 1-minShare))
 		logDets[i/dim] -= distuv.UnitNormal.LogProb(coordinates[i]) + math.Log(in.Width())
@@ -67,25 +69,4 @@ func (c Chart) Map(states []float64) (coordinates, logDets []float64) {
 	var inside mat.Dense
 	inside.Mul(mat.NewDense(len(logDets), dim, coordinates), d.basis())
 	return inside.RawMatrix().Data, logDets
-}
-
-// Unwrapped returns weighted draws of a periodic interval, each moved by whole periods to lie around their circular mean. Other intervals
-// return draws itself.
-func (in Interval) Unwrapped(draws, weights []float64) []float64 {
-	if !in.Periodic {
-		return draws
-	}
-	radius := in.Width() / (2 * math.Pi)
-	var sin, cos float64
-	for i, v := range draws {
-		sin += weights[i] * math.Sin((v-in.Lo)/radius)
-		cos += weights[i] * math.Cos((v-in.Lo)/radius)
-	}
-	mean := in.Wrap(in.Lo + radius*math.Atan2(sin, cos))
-	around := Interval{mean - in.Width()/2, mean + in.Width()/2, true}
-	out := make([]float64, len(draws))
-	for i, v := range draws {
-		out[i] = around.Wrap(v)
-	}
-	return out
 }

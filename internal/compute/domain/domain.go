@@ -8,19 +8,18 @@
 package domain
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
-	"strconv"
-	"strings"
 
 	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
 )
 
 // Domain is immutable. Its numbers are in the units of the states.
 type Domain struct {
-	intervals []Interval // [dim]
+	intervals []interval.Interval // [dim]
 
 	origin    []float64   // [dim], a point of the subspace; nil without one
 	normals   [][]float64 // [dim − rank][dim], orthonormal, and 0 in coordinates with a bound
@@ -32,75 +31,9 @@ type Domain struct {
 // Suits reports whether the steps of a kind of sampler commute with the maps of a domain, if its mass is diagonal.
 func Suits(kind string) bool { return kind == "mala" || kind == "hmc" || kind == "langevin" }
 
-// Interval is the range of one coordinate. An end may be infinite, unless the two are the same point.
-type Interval struct {
-	Lo, Hi   float64
-	Periodic bool
-}
-
-// Free is the interval of a coordinate without bounds.
-func Free() Interval { return Interval{Lo: math.Inf(-1), Hi: math.Inf(1)} }
-
-// ParseInterval reads low..high, of which either may be missing. An error begins with what is wanted.
-func ParseInterval(text string) (in Interval, err error) {
-	lo, hi, found := strings.Cut(text, "..")
-	in.Lo, err = strconv.ParseFloat(cmp.Or(strings.TrimSpace(lo), "-Inf"), 64)
-	if err == nil {
-		in.Hi, err = strconv.ParseFloat(cmp.Or(strings.TrimSpace(hi), "Inf"), 64)
-	}
-	if err != nil || !found || !(in.Lo < in.Hi) {
-		return in, fmt.Errorf("want low..high with the lower end first, such as %q or %q", "0..1", "rent=0..")
-	}
-	return in, nil
-}
-
-// Closed reports whether both ends are finite.
-func (in Interval) Closed() bool { return !math.IsInf(in.Width(), 1) }
-
-// Width is infinite unless the interval is closed.
-func (in Interval) Width() float64 { return in.Hi - in.Lo }
-
-// Contains allows for the rounding of v, and of the ends, to float32. It is false for NaN.
-func (in Interval) Contains(v float64) bool {
-	slack := singleRounding * math.Abs(v)
-	if in.Closed() {
-		slack = singleRounding * max(math.Abs(in.Lo), math.Abs(in.Hi))
-	}
-	return v >= in.Lo-slack && v <= in.Hi+slack
-}
-
-// Wrap moves v into a periodic interval by a multiple of its width. Other intervals leave it as it is.
-func (in Interval) Wrap(v float64) float64 {
-	if !in.Periodic || v >= in.Lo && v <= in.Hi {
-		return v
-	}
-	return in.Lo + modulo(v-in.Lo, in.Width())
-}
-
-// Fold wraps v, or mirrors it at the ends until it is inside.
-func (in Interval) Fold(v float64) float64 {
-	switch {
-	case in.Periodic || v >= in.Lo && v <= in.Hi:
-		return in.Wrap(v)
-	case in.Closed():
-		return in.Hi - math.Abs(modulo(v-in.Lo, 2*in.Width())-in.Width())
-	case v < in.Lo:
-		return in.Lo + (in.Lo - v)
-	}
-	return in.Hi - (v - in.Hi)
-}
-
-// modulo is in [0, period].
-func modulo(v, period float64) float64 {
-	if v = math.Mod(v, period); v < 0 {
-		return v + period
-	}
-	return v
-}
-
 // New returns the product of intervals, [dim]; nil if all are free.
-func New(intervals []Interval) *Domain {
-	if !slices.ContainsFunc(intervals, func(in Interval) bool { return in != Free() }) {
+func New(intervals []interval.Interval) *Domain {
+	if !slices.ContainsFunc(intervals, func(in interval.Interval) bool { return in != interval.Free() }) {
 		return nil
 	}
 	return &Domain{intervals: slices.Clone(intervals)}
@@ -108,19 +41,19 @@ func New(intervals []Interval) *Domain {
 
 // NewBox returns the domain in which all coordinates of a dimension lie between the same two ends.
 func NewBox(lo, hi float64, dim int) *Domain {
-	return New(slices.Repeat([]Interval{{Lo: lo, Hi: hi}}, dim))
+	return New(slices.Repeat([]interval.Interval{{Lo: lo, Hi: hi}}, dim))
 }
 
 // Interval returns that of coordinate j.
-func (d *Domain) Interval(j int) Interval {
+func (d *Domain) Interval(j int) interval.Interval {
 	if d == nil {
-		return Free()
+		return interval.Free()
 	}
 	return d.intervals[j]
 }
 
 // count returns the number of intervals with a property.
-func (d *Domain) count(has func(Interval) bool) (n int) {
+func (d *Domain) count(has func(interval.Interval) bool) (n int) {
 	for j := 0; d != nil && j < len(d.intervals); j++ {
 		if has(d.intervals[j]) {
 			n++
@@ -130,13 +63,17 @@ func (d *Domain) count(has func(Interval) bool) (n int) {
 }
 
 // HasBounds reports whether some coordinate has a bound.
-func (d *Domain) HasBounds() bool { return d.count(func(in Interval) bool { return in != Free() }) > 0 }
+func (d *Domain) HasBounds() bool {
+	return d.count(func(in interval.Interval) bool { return in != interval.Free() }) > 0
+}
 
 // Compact reports whether every coordinate has two bounds.
-func (d *Domain) Compact() bool { return d != nil && d.count(Interval.Closed) == len(d.intervals) }
+func (d *Domain) Compact() bool {
+	return d != nil && d.count(interval.Interval.Closed) == len(d.intervals)
+}
 
 // Angles returns the number of periodic coordinates.
-func (d *Domain) Angles() int { return d.count(func(in Interval) bool { return in.Periodic }) }
+func (d *Domain) Angles() int { return d.count(func(in interval.Interval) bool { return in.Periodic }) }
 
 // Constraints returns the dimension of the states less that of the subspace.
 func (d *Domain) Constraints() int {
@@ -184,7 +121,7 @@ func (d *Domain) SameBounds(other *Domain) bool {
 		return d.HasBounds() == other.HasBounds()
 	}
 	const rounding = 1e-9
-	return slices.EqualFunc(d.intervals, other.intervals, func(a, b Interval) bool {
+	return slices.EqualFunc(d.intervals, other.intervals, func(a, b interval.Interval) bool {
 		return a.Periodic == b.Periodic && floats.EqualApprox([]float64{a.Lo, a.Hi}, []float64{b.Lo, b.Hi}, rounding)
 	})
 }
@@ -296,7 +233,7 @@ func Parse(numbers []float64, dim int) (*Domain, error) {
 	}
 	d := &Domain{}
 	for j := range dim {
-		in := Interval{numbers[j], numbers[dim+j], numbers[2*dim+j] != 0}
+		in := interval.Interval{numbers[j], numbers[dim+j], numbers[2*dim+j] != 0}
 		if in.Lo == -noBound {
 			in.Lo = math.Inf(-1)
 		}

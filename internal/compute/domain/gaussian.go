@@ -8,6 +8,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
 )
 
 // This file has what becomes of a Gaussian base or reference on a domain.
@@ -59,7 +61,7 @@ func (g Gaussian) LogMass() (sum float64) {
 		if in.Closed() {
 			sum += math.Log(in.Width())
 		} else {
-			sum += LogNormalMass(in.Lo, in.Hi, g.Q.Mean[j], g.Q.Std[j])
+			sum += interval.LogNormalMass(in.Lo, in.Hi, g.Q.Mean[j], g.Q.Std[j])
 		}
 	}
 	if g.On.Constraints() == 0 {
@@ -123,13 +125,13 @@ func (g GaussianNodes) LogDensity(x *Node) *Node {
 func (g GaussianNodes) FromNormal(z *Node) *Node {
 	d, mean, std := g.on, g.rows(meanRow, 1), g.rows(stdRow, 1)
 	inside := z
-	if d.count(func(in Interval) bool { return !in.Closed() && in != Free() }) > 0 {
-		inside = TruncatedNormal(z, Div(Sub(d.each(z, lowerEnd), mean), std), Div(Sub(d.each(z, upperEnd), mean), std))
+	if d.count(func(in interval.Interval) bool { return !in.Closed() && in != interval.Free() }) > 0 {
+		inside = interval.TruncatedNormal(z, Div(Sub(d.each(z, lowerEnd), mean), std), Div(Sub(d.each(z, upperEnd), mean), std))
 	}
 	x := Add(mean, Mul(std, inside))
-	if d.count(Interval.Closed) > 0 {
-		width := d.each(z, ifClosed(Interval.Width))
-		x = Where(GreaterThan(width, ZerosLike(z)), Add(d.each(z, ifClosed(lowerEnd)), Mul(width, normalCDF(z))), x)
+	if d.count(interval.Interval.Closed) > 0 {
+		width := d.each(z, ifClosed(interval.Interval.Width))
+		x = Where(GreaterThan(width, ZerosLike(z)), Add(d.each(z, ifClosed(lowerEnd)), Mul(width, interval.NormalCDF(z))), x)
 	}
 	if d.Constraints() > 0 { // Matheron's rule gives a draw of the conditional distribution.
 		x = Sub(x, d.Shift(x, g.rows(gainRow, d.Constraints())))

@@ -9,6 +9,8 @@ import (
 	"gonum.org/v1/gonum/mat"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
 )
 
 // This file has the affine subspace of a domain.
@@ -89,7 +91,7 @@ func (a principalAxes) findSubspace(rows []float64, scaling Scaling) (found Foun
 		return found
 	}
 	recorded := measurePrecision(rows, dim, scaling)
-	all := &Domain{intervals: slices.Repeat([]Interval{Free()}, dim), origin: a.origin}
+	all := &Domain{intervals: slices.Repeat([]interval.Interval{interval.Free()}, dim), origin: a.origin}
 	exact := new(*all)
 	for _, direction := range a.flat {
 		normal := floats.MulTo(make([]float64, dim), direction, a.scale)
@@ -176,7 +178,7 @@ func Intersect(bounds, subspace *Domain) (_ *Domain, ok bool) {
 	for _, normal := range subspace.normals {
 		normal = slices.Clone(normal)
 		for j, in := range d.intervals {
-			if in == Free() {
+			if in == interval.Free() {
 				continue
 			}
 			if math.Abs(normal[j]) > negligible {

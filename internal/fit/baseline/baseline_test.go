@@ -103,3 +103,65 @@ func TestConstantAndWholeColumnsHaveBoundedDensity(t *testing.T) {
 		t.Errorf("log densities %v, want finite ones below %g", e.LogDensity, limit)
 	}
 }
+
+// threeClusters returns rows of N(cₖ, σₖ² I) in three dimensions, with the second column a hundred times as wide, and their log density.
+func threeClusters(seed uint64, n int) (rows, logDensity []float64) {
+	s := rng.New(seed, rng.Dataset, 0, 0)
+	centres := [][]float64{{-4, 0, 0}, {4, 0, 0}, {0, 4, 1}}
+	widths := []float64{0.5, 1, 0.2}
+	for range n {
+		k := s.IntN(3)
+		x := make([]float64, 3)
+		for j := range x {
+			x[j] = centres[k][j] + widths[k]*s.Normal()
+		}
+		p := 0.0
+		for k, c := range centres {
+			d := 0.0
+			for j := range x {
+				d += (x[j] - c[j]) * (x[j] - c[j])
+			}
+			p += math.Exp(-d/(2*widths[k]*widths[k])) / math.Pow(2*math.Pi*widths[k]*widths[k], 1.5) / 3
+		}
+		logDensity = append(logDensity, math.Log(p)-math.Log(100))
+		rows = append(rows, x[0], 100*x[1], x[2])
+	}
+	return rows, logDensity
+}
+
+// The mixture finds the distribution of the rows, up to the cost of estimating its parameters; the NLL of the kernel estimate is higher,
+// and no estimate is below the true one.
+func TestEstimatesApproachTheEntropy(t *testing.T) {
+	t.Parallel()
+	train, _ := threeClusters(1, 900)
+	test, truth := threeClusters(2, 2000)
+	task := New(train, test, 3, Options{Seed: 3, MaxRows: KernelRows})
+	fitted, ok := task.Mixture(t.Context())
+	if !ok || fitted.Setting != "3 components" {
+		t.Fatalf("mixture of %q, want 3 components", fitted.Setting)
+	}
+	entropy := -stat.Mean(truth, nil)
+	kernel, mixture := -stat.Mean(task.Kernel(KernelRows).LogDensity, nil), -stat.Mean(fitted.LogDensity, nil)
+	if cost := 29.0 / 2 / 900; mixture < entropy-0.01 || mixture > entropy+5*cost {
+		t.Errorf("mixture: NLL %.3f, want the distribution's, %.3f, and about %.3f more", mixture, entropy, cost)
+	}
+	if !(kernel > mixture+0.05) || kernel > entropy+0.7 {
+		t.Errorf("kernels: NLL %.3f, want it some tenths above %.3f", kernel, entropy)
+	}
+}
+
+func TestKernelDensityIsNormalised(t *testing.T) {
+	t.Parallel()
+	var at []float64
+	const step = 0.01
+	for x := -12.0; x < 12; x += step {
+		at = append(at, x)
+	}
+	mass := 0.0
+	for _, l := range New(rng.New(1, rng.Dataset, 0, 0).Normals(50), at, 1, Options{MaxRows: KernelRows}).Kernel(KernelRows).LogDensity {
+		mass += math.Exp(l) * step
+	}
+	if math.Abs(mass-1) > 1e-6 {
+		t.Errorf("the mass is %.8f, want 1", mass)
+	}
+}

@@ -128,8 +128,8 @@ func Forward[T float32 | float64](m *Maps, rows []T) (logDet float64) {
 	return logDet
 }
 
-// Inverse converts states [n·dim] to rows in place. Nil maps change nothing.
-func Inverse[T float32 | float64](m *Maps, states []T) {
+// Backward converts states [n·dim] to rows in place. Nil maps change nothing.
+func Backward[T float32 | float64](m *Maps, states []T) {
 	for j := 0; m != nil && j < len(states); j++ {
 		states[j] = T(m.Of(j).Inverse(float64(states[j])))
 	}

@@ -50,7 +50,7 @@ func TestALogNormalFieldBecomesNormal(t *testing.T) {
 	if mean, std := stat.MeanStdDev(states, nil); math.Abs(mean) > 0.02 || math.Abs(std-1) > 0.02 || math.Abs(stat.Skew(states, nil)) > 0.1 || math.Abs(logDet) > 0.05 {
 		t.Errorf("mean %g, deviation %g, skewness %g, log slope %g", mean, std, stat.Skew(states, nil), logDet)
 	}
-	if Inverse(m, states); !floats.EqualApprox(states, d.Rows, 1e-9) {
+	if Backward(m, states); !floats.EqualApprox(states, d.Rows, 1e-9) {
 		t.Error("the inverse gives other rows")
 	}
 	text, _ := json.Marshal(m)

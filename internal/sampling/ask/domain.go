@@ -7,6 +7,7 @@ import (
 	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
+	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
 )
 
 // This file keeps the gaps of a row within the domain of the leading model. Its bounds become those of the ladder. Its subspace differs from
@@ -23,10 +24,10 @@ func (t *term) sharesDomain(lead *term) bool {
 
 // bounds returns those of the free coordinates u; nil if they have none.
 func (c *conditioned) bounds() *domain.Domain {
-	intervals := make([]domain.Interval, len(c.free))
+	intervals := make([]interval.Interval, len(c.free))
 	for k, j := range c.free {
 		in := c.p.lead().Domain.Interval(j)
-		intervals[k] = domain.Interval{Lo: (in.Lo - c.centre[k]) / c.width[k], Hi: (in.Hi - c.centre[k]) / c.width[k], Periodic: in.Periodic}
+		intervals[k] = interval.Interval{Lo: (in.Lo - c.centre[k]) / c.width[k], Hi: (in.Hi - c.centre[k]) / c.width[k], Periodic: in.Periodic}
 	}
 	return domain.New(intervals)
 }
@@ -61,7 +62,7 @@ func (c *conditioned) correctionsLogMass(gaps []bool) float64 {
 }
 
 // periodOf returns the interval of cell j of a row in the units of the data if it is periodic; else a free one.
-func (p *Product) periodOf(j int) domain.Interval {
+func (p *Product) periodOf(j int) interval.Interval {
 	lead := p.lead()
 	at := lead.cells[slices.Index(lead.cellOf, j)].At
 	in := lead.Domain.Interval(at)
@@ -70,5 +71,5 @@ func (p *Product) periodOf(j int) domain.Interval {
 		in.Lo, in.Hi = min(lo, hi), max(lo, hi)
 		return in
 	}
-	return domain.Free()
+	return interval.Free()
 }

@@ -413,8 +413,3 @@ func (n *Node) shut() error {
 	}
 	return errors.Join(errs...)
 }
-
-// Feature is the level of commands that the first version supported.
-//
-// Deprecated: this is not the level of the current program; `coordinator version` shows the levels of a cluster.
-const Feature = 1

@@ -10,11 +10,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/offers"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
-	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
 const timedJob = `
@@ -81,7 +81,7 @@ func TestAReplicaWithEarlierSettingsBuildsAgain(t *testing.T) {
 	})
 	s.work(t.Context(), "0", func(text []byte, dir string) (replica.Experiment, error) {
 		waitForChange()
-		return training.Replicated(text, dir)
+		return offers.Replicated(text, dir)
 	})
 	<-building
 	s.apply(t, ledger.ExpSet{Desired: ledger.Pause})

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/offers"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/dashboard"
@@ -18,7 +19,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
-	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
 const withFrames = `
@@ -111,7 +111,7 @@ func TestNoFramesFromEarlierReplicas(t *testing.T) {
 	s := newDriven(t, withFrames)
 	one := s.start(s.lead, s.exp())
 	s.work(t.Context(), "0", func(yaml []byte, dir string) (replica.Experiment, error) {
-		exp, err := training.Replicated(yaml, dir)
+		exp, err := offers.Replicated(yaml, dir)
 		exp.Surface = func(engine.Learner) ([]byte, error) {
 			return nil, errors.New("nothing handles this type of message here")
 		}

@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/offers"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -27,7 +28,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/runs"
-	"github.com/kelvin-ebm/kelvin/pkg/training"
 	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
@@ -122,7 +122,7 @@ func (s *drivenSite) until(t *testing.T, what string, is func(ledger.Experiment)
 }
 
 // replica works until its context ends or the driver ends it.
-func (s *drivenSite) replica(ctx context.Context, id string) { s.work(ctx, id, training.Replicated) }
+func (s *drivenSite) replica(ctx context.Context, id string) { s.work(ctx, id, offers.Replicated) }
 
 // work is replica for experiments that are built in another way.
 func (s *drivenSite) work(ctx context.Context, id string, build func([]byte, string) (replica.Experiment, error)) {
@@ -388,7 +388,7 @@ func TestAnExperimentThatBeginsDoesNotAskForReplicas(t *testing.T) {
 	one := s.start(s.lead, s.exp())
 	built, compiled := make(chan struct{}), make(chan struct{})
 	s.work(t.Context(), "0", func(yaml []byte, dir string) (replica.Experiment, error) {
-		exp, err := training.Replicated(yaml, dir)
+		exp, err := offers.Replicated(yaml, dir)
 		member := exp.Member
 		exp.Member = func(b *backend.Backend, group int, local []uint32, mesh engine.Mesh) (replica.Member, error) {
 			close(built)

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/cluster/offers"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/pkg/training"
 )
 
 func TestReplicaThatEndsLeavesItsReason(t *testing.T) {
@@ -36,7 +36,7 @@ func TestReplicaThatEndsLeavesItsReason(t *testing.T) {
 
 func TestAReplicaThatCannotParseTheExperimentIsToldToUpgrade(t *testing.T) {
 	for _, newer := range []string{"buffer: {of_next_year: 1}", "buffer: {init: of_next_year}", "of_next_year: 1\nand_later: 2"} {
-		_, err := training.Replicated([]byte(withFrames+newer), "")
+		_, err := offers.Replicated([]byte(withFrames+newer), "")
 		if err == nil {
 			t.Fatalf("%s is accepted", newer)
 		}

@@ -1,4 +1,4 @@
-package local_test
+package runs_test
 
 import (
 	"errors"
@@ -11,21 +11,17 @@ import (
 
 	. "github.com/gomlx/gomlx/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/blocks"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/kinds"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
-
-// On kind go, all graphs of this package's tests run in package blocks: an operation that would run on GoMLX's Go backend is an error.
-func init() { blocks.Strict.Store(true) }
 
 // hollows is the energy ½‖x‖² − Σₖ exp(−‖x − cₖ‖²): n hollows in the plane with learned positions.
 type hollows struct{ n int }
@@ -109,14 +105,14 @@ func TestKindsFromOutside(t *testing.T) {
 	if config.Tempering.Rungs != 6 || config.Sampler.StepSize.Start != 0.05 {
 		t.Errorf("%d rungs and step size %g, want 6, as the loss wants tempered negatives, and the sampler's 0.05", config.Tempering.Rungs, config.Sampler.StepSize.Start)
 	}
-	summary, err := local.Train(t.Context(), config, local.Options{Out: filepath.Join(dir, "run"), Backend: backend.Options{NoInstall: true}})
+	summary, err := runs.Train(t.Context(), config, runs.Options{Out: filepath.Join(dir, "run"), Backend: backend.Options{NoInstall: true}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	if summary.Steps != 3 {
 		t.Errorf("%d steps, want 3", summary.Steps)
 	}
-	run, err := local.OpenRun(t.Context(), summary.Dir, local.OpenOptions{Backend: backend.Options{NoInstall: true}})
+	run, err := runs.OpenRun(t.Context(), summary.Dir, runs.OpenOptions{Backend: backend.Options{NoInstall: true}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package local_test
+package runs_test
 
 import (
 	"fmt"
@@ -11,10 +11,11 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/local"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
 
@@ -76,8 +77,8 @@ backend: {kind: go}
 		t.Fatal(err)
 	}
 	dir := filepath.Join(t.TempDir(), "run")
-	own := local.Options{Out: dir, Backend: backend.Options{NoInstall: true}, Loss: softened{}, Kernel: randomWalk{}, Data: data}
-	summary, err := local.Train(t.Context(), config, own)
+	own := runs.Options{Out: dir, Backend: backend.Options{NoInstall: true}, Loss: softened{}, Kernel: randomWalk{}, Data: data}
+	summary, err := runs.Train(t.Context(), config, own)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -95,7 +96,7 @@ backend: {kind: go}
 	if want := math.Log1p(math.Exp(values["difference"])); math.Abs(values["loss"]-want) > 1e-3 {
 		t.Errorf("loss %g, want log(1 + exp(difference)) = %g; %v", values["loss"], want, values)
 	}
-	run, err := local.OpenRun(t.Context(), dir, local.OpenOptions{Backend: own.Backend, Loss: own.Loss, Kernel: own.Kernel, Data: own.Data})
+	run, err := runs.OpenRun(t.Context(), dir, runs.OpenOptions{Backend: own.Backend, Loss: own.Loss, Kernel: own.Kernel, Data: own.Data})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,7 +105,7 @@ backend: {kind: go}
 		t.Errorf("opened with %d rows of %s, want the 10 pairs", run.Parts.Data.N(), run.Parts.Data.Name)
 	}
 	config.Loss.Kind = "score_matching"
-	if _, err := local.Build(config, nil, softened{}); err == nil || !strings.Contains(err.Error(), "asks for negatives") {
+	if _, err := evaluation.Build(config, nil, softened{}); err == nil || !strings.Contains(err.Error(), "asks for negatives") {
 		t.Errorf("error %v, want one that says what the loss asks for", err)
 	}
 }

@@ -1,4 +1,4 @@
-package domain
+package interval
 
 import (
 	"math"
@@ -21,15 +21,15 @@ func LogNormalMass(lo, hi, mean, std float64) float64 {
 // change. For a number outside, its position in the tail gives a uniform number, from which a position inside is computed. It is exact to
 // the precision of float32's error function if the interval holds more than a thousandth of the distribution.
 func TruncatedNormal(z, lo, hi *Node) *Node {
-	below, above := normalCDF(lo), normalCDF(Neg(hi))
+	below, above := NormalCDF(lo), NormalCDF(Neg(hi))
 	const minMass = 0x1p-100 // avoids NaN for a tail without mass
-	u := Where(LessThan(z, lo), Div(normalCDF(z), MaxScalar(below, minMass)), Div(normalCDF(Neg(z)), MaxScalar(above, minMass)))
+	u := Where(LessThan(z, lo), Div(NormalCDF(z), MaxScalar(below, minMass)), Div(NormalCDF(Neg(z)), MaxScalar(above, minMass)))
 	drawn := normalQuantile(Add(below, Mul(u, Sub(OneMinus(below), above))))
 	return Where(LogicalOr(LessThan(z, lo), GreaterThan(z, hi)), drawn, z)
 }
 
-// normalCDF is Φ.
-func normalCDF(x *Node) *Node { return MulScalar(OnePlus(Erf(DivScalar(x, math.Sqrt2))), 0.5) }
+// NormalCDF is Φ.
+func NormalCDF(x *Node) *Node { return MulScalar(OnePlus(Erf(DivScalar(x, math.Sqrt2))), 0.5) }
 
 // normalQuantile is Φ⁻¹, of a probability kept 1e-7 away from 0 and 1, by Giles' polynomials for the inverse of the error
 // function in single precision ("Approximating the erfinv function", 2012).

@@ -1,9 +1,8 @@
-package training
+package offers
 
 import (
 	"context"
 
-	"github.com/kelvin-ebm/kelvin/internal/cluster/offers"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -27,7 +26,7 @@ func Offered(p *evaluation.Parts) replica.Experiment {
 		Surface: p.Surface, Rows: p.RowsSeen(), Facts: p.SharedFacts,
 		Verify:  func() error { return p.Data.Verify(nil) },
 		Backend: p.Config.Backend, Layout: p.Layout(), Averaging: p.Config.Averaging,
-		Job:         offers.Helping(p).Replica(),
+		Job:         Helping(p).Replica(),
 		SetCooldown: func(span []int) { model.SetCooldown((*model.Model)(p), span) },
 		Close: func() {
 			held.Close()
@@ -49,7 +48,7 @@ func ReplicatedOffer(offer replica.Offer) (replica.Experiment, error) {
 	if spec, ok := samplejob.Parse(offer.Experiment); ok {
 		return spec.Replicated(offer.Files)
 	}
-	p, err := offers.Parts(offer)
+	p, err := Parts(offer)
 	if err != nil {
 		return replica.Experiment{}, err
 	}

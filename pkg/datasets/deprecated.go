@@ -1,6 +1,0 @@
-package datasets
-
-// Law is the earlier name of [Distribution].
-//
-// Deprecated: use [Distribution].
-type Law = Distribution
