@@ -45,8 +45,8 @@ xla-cuda:
 	$(GO) run ./cmd/coordinator backend install cuda13
 
 # The slowest packages start first, in turns one that mostly waits and one that computes, and there is one process more than processors.
-SLOWEST = ./cmd/coordinator ./pkg/runs ./pkg/engine ./pkg/coordinator/server ./pkg/models ./pkg/coordinator/consensus \
-	./internal/evaluate ./pkg/coordinator ./pkg/samplers ./pkg/coordinator/blobs ./pkg/losses
+SLOWEST = ./internal/cli ./internal/runs ./internal/engine ./internal/coordinator/server ./pkg/models ./internal/coordinator/consensus \
+	./internal/evaluate ./internal/coordinator ./pkg/samplers ./internal/coordinator/blobs ./pkg/losses
 JOBS    = $$(($$(getconf _NPROCESSORS_ONLN) + 1))
 TEST    = TMPDIR=$$(scripts/temporary.sh) $(GO) test -vet=off -timeout 40m -p $(JOBS)
 
@@ -97,7 +97,7 @@ test-long: xla
 
 # The tag makes go-xla lock its pools, whose synchronisation the detector cannot see otherwise.
 race: xla
-	$(GO) test -race -tags race_mu -vet=off -timeout 40m ./pkg/coordinator/... ./pkg/replica ./pkg/transport ./pkg/programs ./pkg/dashboard
+	$(GO) test -race -tags race_mu -vet=off -timeout 40m ./internal/coordinator/... ./internal/replica ./internal/replica/transport ./internal/energy/programs ./internal/evaluate/dashboard
 
 fmt:
 	@files=$$(gofmt -l *.go benchmarks cmd examples images internal k8s pkg test); test -z "$$files" || { echo "not gofmt'd:" $$files; exit 1; }
@@ -122,7 +122,7 @@ python-lint:
 python-program: build
 	KELVIN_TEST_PROGRAM=$$PWD/bin/coordinator scripts/check-python.sh tests
 	if env=$$(scripts/python-env.sh python/requirements-dev.txt 2>/dev/null); then \
-		KELVIN_TEST_PYTHON=$$env/bin/python $(TEST) -count=1 -run '^TestEveryQuestion$$' ./cmd/coordinator; fi
+		KELVIN_TEST_PYTHON=$$env/bin/python $(TEST) -count=1 -run '^TestEveryQuestion$$' ./internal/cli; fi
 
 # Checks that the machine code of internal/compute/lanes matches its source.
 kernels:
@@ -141,7 +141,7 @@ bench:
 # Trains on three coordinators and eight replicas while they are killed, frozen and cut off; docs/benchmarks/cluster.md has the results.
 # KELVIN_CHAOS_SEED repeats a run.
 chaos:
-	KELVIN_CHAOS=long TMPDIR=$$(scripts/temporary.sh) $(GO) test -vet=off -count=1 -timeout 60m -p 1 -v ./pkg/coordinator/consensus ./test/chaos
+	KELVIN_CHAOS=long TMPDIR=$$(scripts/temporary.sh) $(GO) test -vet=off -count=1 -timeout 60m -p 1 -v ./internal/coordinator/consensus ./test/chaos
 
 # Follows docs/kubernetes.md with a real control plane on this machine. It needs Linux and root. The first run builds the control plane,
 # which takes some minutes.

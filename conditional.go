@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/query"
-	"github.com/kelvin-ebm/kelvin/internal/run/request"
+	"github.com/kelvin-ebm/kelvin/internal/runs/autoconfig"
+	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -74,7 +74,7 @@ type ConditionalLogProb struct {
 // askGiven calls question with the contexts as the model takes them.
 func askGiven[T any](ctx context.Context, c *Conditional, question func(*query.Model, *datasets.Dataset, query.Effort) (T, error)) (T, error) {
 	return ask(ctx, c.model, func(q *query.Model) (none T, _ error) {
-		flat, err := request.Flatten(c.contexts, 0)
+		flat, err := autoconfig.Flatten(c.contexts, 0)
 		if err != nil {
 			return none, fmt.Errorf("contexts: %w", err)
 		}

@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/query"
-	"github.com/kelvin-ebm/kelvin/internal/run/request"
+	"github.com/kelvin-ebm/kelvin/internal/runs/autoconfig"
+	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -124,7 +124,7 @@ func (d Density) Sample(ctx context.Context, given []float64, n int, options ...
 		}
 		r.Product = product
 		if given != nil {
-			if r.Conditions.Row, err = request.Flatten([][]float64{given}, q.Dim()); err != nil {
+			if r.Conditions.Row, err = autoconfig.Flatten([][]float64{given}, q.Dim()); err != nil {
 				return nil, err
 			}
 		}

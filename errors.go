@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/query"
+	"github.com/kelvin-ebm/kelvin/internal/runs/query"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // ErrNoLogZ says that log Z of a model was not measured on its weights, or is not reliable. Differences of [Model.Energy] do not need it.

@@ -6,9 +6,9 @@ import (
 	"math"
 	"strconv"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
-	"github.com/kelvin-ebm/kelvin/internal/query"
+	"github.com/kelvin-ebm/kelvin/internal/runs/query"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // MutantOptions are the settings of [Model.Mutants].

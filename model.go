@@ -9,14 +9,14 @@ import (
 	"os"
 	"sync/atomic"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/model"
-	"github.com/kelvin-ebm/kelvin/internal/query"
-	"github.com/kelvin-ebm/kelvin/internal/run/request"
+	"github.com/kelvin-ebm/kelvin/internal/runs"
+	"github.com/kelvin-ebm/kelvin/internal/runs/autoconfig"
+	"github.com/kelvin-ebm/kelvin/internal/runs/query"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
-	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // Model is a trained model on a device. Its methods may be called from several goroutines, and run one after another; a call stops
@@ -47,7 +47,7 @@ func Open(ctx context.Context, dir string, o Options) (*Model, error) {
 // open opens a run with overrides of model.blend. It does not read o.Set.
 func open(ctx context.Context, dir string, o Options, ofBlend ...string) (_ *Model, err error) {
 	defer recoverError(&err)
-	options := runs.OpenOptions{Network: request.Options(o).Network(), Loss: o.Loss, Kernel: o.Kernel, WithoutRows: true}
+	options := runs.OpenOptions{Network: autoconfig.Options(o).Network(), Loss: o.Loss, Kernel: o.Kernel, WithoutRows: true}
 	opened, err := runs.OpenRun(ctx, dir, options)
 	if errors.Is(err, runs.ErrNoRun) {
 		return nil, fmt.Errorf("kelvin: run %s: %w (%w), want the Dir of a training", dir, runs.ErrNoRun, fs.ErrNotExist)
@@ -115,7 +115,7 @@ func askFor[T any](ctx context.Context, task advice.Task, m *Model, question fun
 
 // pointsOf returns rows as a model is asked about them.
 func pointsOf(q *query.Model, rows [][]float64) (*datasets.Dataset, error) {
-	x, err := request.Flatten(rows, q.Dim())
+	x, err := autoconfig.Flatten(rows, q.Dim())
 	if err != nil {
 		return nil, err
 	}

@@ -18,7 +18,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 )
 
 // content has every experiment in this folder with the files that it reads, and the attributions of the data.

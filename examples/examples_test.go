@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 )
 
 // The program contains every experiment of this folder, byte for byte, with all files that it reads.

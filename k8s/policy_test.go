@@ -192,7 +192,7 @@ func within(words []string, allowed ...string) bool {
 	return !slices.ContainsFunc(words, func(word string) bool { return !slices.Contains(allowed, word) })
 }
 
-// The pool is written by hand, and the Job by pkg/kube: a change of one must reach the other.
+// The pool is written by hand, and the Job by internal/cluster/kube: a change of one must reach the other.
 func TestThePoolHasThePodsOfAJob(t *testing.T) {
 	for pool, job := range map[string]string{"pool": "examples/replicas", "examples/pool-gpu": "examples/gpu"} {
 		ours, theirs := workloads(objects(t, pool))[0].pod.Spec, workloads(objects(t, job))[0].pod.Spec

@@ -17,7 +17,7 @@ else
 	out=${GPU_DIR:-$here/../.gpu}
 fi
 # Packages whose tests run graphs on the backends.
-packages=(backend models losses samplers engine)
+packages=(pkg/backend pkg/models pkg/losses pkg/samplers internal/engine)
 
 fail() {
 	echo "gpu-check: $*" >&2
@@ -62,10 +62,10 @@ build() {
 	local p
 	mkdir -p "$out/testdata"
 	for p in "${packages[@]}"; do
-		echo "gpu-check: build the tests of pkg/$p"
-		mkdir -p "$out/pkg/$p"
-		go test -c -o "$out/pkg/$p/$p.test" "./pkg/$p"
-		[[ ! -d pkg/$p/testdata ]] || cp -r "pkg/$p/testdata" "$out/pkg/$p/"
+		echo "gpu-check: build the tests of $p"
+		mkdir -p "$out/$p"
+		go test -c -o "$out/$p/${p##*/}.test" "./$p"
+		[[ ! -d $p/testdata ]] || cp -r "$p/testdata" "$out/$p/"
 	done
 	cp -r testdata/reference "$out/testdata/"
 	cp scripts/gpu-check.sh examples/replicas.yaml examples/digits/conv.yaml examples/data/digits.npz "$out/"
@@ -179,7 +179,7 @@ works() {
 	grep -q '"ok": true' "$out/probe.json"
 }
 
-tests() { (cd "$out/pkg/$1" && "./$1.test" -test.timeout 20m); }
+tests() { (cd "$out/$1" && "./${1##*/}.test" -test.timeout 20m); }
 
 run() {
 	if [[ ! -x $out/coordinator ]]; then
@@ -198,7 +198,7 @@ run() {
 	local backend=${KELVIN_TEST_BACKENDS%%,*}
 	row "$backend" works "$backend"
 	for p in "${packages[@]}"; do
-		[[ ! -x $out/pkg/$p/$p.test ]] || row "tests of pkg/$p" tests "$p"
+		[[ ! -x $out/$p/${p##*/}.test ]] || row "tests of $p" tests "$p"
 	done
 	local jax=${PYTHON:-python3}
 	export JAX_PLATFORMS=${backend#xla:} # so that JAX fails instead of timing the CPU

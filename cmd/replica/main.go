@@ -16,29 +16,25 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kelvin-ebm/kelvin/internal/cluster/launch"
+	_ "github.com/kelvin-ebm/kelvin/internal/cli/hugepages"
+	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
-	"github.com/kelvin-ebm/kelvin/internal/cluster/spawn"
-	"github.com/kelvin-ebm/kelvin/internal/cluster/timeline"
-	"github.com/kelvin-ebm/kelvin/internal/support/flagonce"
-	"github.com/kelvin-ebm/kelvin/internal/support/garbage"
-	"github.com/kelvin-ebm/kelvin/internal/support/interrupt"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
+	"github.com/kelvin-ebm/kelvin/internal/replica/datafiles"
+	"github.com/kelvin-ebm/kelvin/internal/replica/launch"
+	"github.com/kelvin-ebm/kelvin/internal/replica/transport"
+	"github.com/kelvin-ebm/kelvin/internal/support/certs"
 	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	_ "github.com/kelvin-ebm/kelvin/pkg/backend/hugepages"
-	"github.com/kelvin-ebm/kelvin/pkg/certs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/datafiles"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
-	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
 func main() { os.Exit(run(os.Args[1:])) }
 
 func run(args []string) int {
-	ctx, stop := interrupt.Context()
+	ctx, stop := process.Context()
 	defer stop()
 	cmd := newCommand()
 	cmd.SetArgs(args)
@@ -121,14 +117,14 @@ device or data differ from those of the other replicas, 75 no coordinator can be
 	f.BoolVar(&o.noInstall, "no-install", false, "never download the XLA plugin (also KELVIN_NO_INSTALL=1)")
 	f.StringVar(&o.logFormat, "log", "auto", "text, json or auto, which is text at a terminal")
 	f.StringVar(&o.logLevel, "log-level", "info", "debug, info, warn or error")
-	flagonce.Guard(f, cmd.ErrOrStderr)
+	process.Guard(f, cmd.ErrOrStderr)
 	return cmd
 }
 
 // work runs the replica.
 func (o *options) work(cmd *cobra.Command) error {
 	backend.LimitHeap()
-	garbage.LimitReplica()
+	process.LimitReplica()
 	token, err := api.ExperimentToken(o.tokenFile)
 	if err != nil {
 		return fmt.Errorf("%w: %w", replica.ErrConfig, err)
@@ -169,7 +165,7 @@ func (o *options) work(cmd *cobra.Command) error {
 		opts.Log.Warn("the launcher gives no rank on the node, so all replicas here take the first GPU: set --device", "launcher", place.Launcher)
 	}
 	if o.trace != "" {
-		finish, err := timeline.Create(o.trace)
+		finish, err := replica.Create(o.trace)
 		if err != nil {
 			return o.cannotStart(cmd.Context(), client, fmt.Errorf("--%w", err))
 		}
@@ -185,9 +181,9 @@ func (o *options) work(cmd *cobra.Command) error {
 	}
 	all := func(run func(context.Context, replica.Options) error) error {
 		if cards == nil {
-			return spawn.Together(cmd.Context(), []replica.Options{opts}, run)
+			return launch.Together(cmd.Context(), []replica.Options{opts}, run)
 		}
-		return spawn.Together(cmd.Context(), opts.OnDevices(cards, cards.Count()), run)
+		return launch.Together(cmd.Context(), opts.OnDevices(cards, cards.Count()), run)
 	}
 	if !pooled {
 		opts.URL, opts.Token = o.coordinator, token

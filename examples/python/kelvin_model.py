@@ -557,7 +557,7 @@ def log_z_constants(fitted: dict[str, Any] | None) -> dict[str, Any]:
 
 
 def _tails_constants(saved: dict[str, Any], base: dict[str, Any]) -> dict[str, Any]:
-    """The arrays that change an energy far from the rows; base has those of its wall. Kelvin's internal/compute/tails has the shapes."""
+    """The arrays that change an energy far from the rows; base has those of its wall. Kelvin's internal/energy/tails has the shapes."""
     import numpy as np
 
     floored, own, softened, projected = 1, 2, 3, 4
@@ -579,7 +579,7 @@ def _tails_constants(saved: dict[str, Any], base: dict[str, Any]) -> dict[str, A
 
 def _domain_constants(numbers: Any, dim: int, ignored: int) -> dict[str, Any]:
     """The arrays that wrap angles, mark the coordinates of a Gaussian base, and describe the bounds and the subspace, whose first normals
-    the network ignores. Kelvin's internal/compute/domain has the layout."""
+    the network ignores. Kelvin's internal/energy/domain has the layout."""
     import numpy as np
 
     lower, upper, periodic = numbers[: 3 * dim].reshape(3, dim)
@@ -636,7 +636,7 @@ def _levels_constants(saved: dict[str, Any], shares: list[float]) -> dict[str, A
 
 
 def _mixture_network_constants(numbers: Any) -> dict[str, Any]:
-    """The arrays [members, ...] of averaged mixture density networks from their stored vector; Kelvin's package internal/compute/mdn has
+    """The arrays [members, ...] of averaged mixture density networks from their stored vector; Kelvin's package internal/energy/mdn has
     the formula."""
     import numpy as np
 
@@ -654,7 +654,7 @@ def _mixture_network_constants(numbers: Any) -> dict[str, Any]:
 
 
 def _student_constants(numbers: Any, dim: int) -> dict[str, Any]:
-    """The arrays of a Student mixture for states of dim numbers, from its stored vector. Kelvin's internal/compute/students has the layout."""
+    """The arrays of a Student mixture for states of dim numbers, from its stored vector. Kelvin's internal/fit/students has the layout."""
     import numpy as np
 
     count, rank = map(int, numbers[:2])
@@ -1123,7 +1123,7 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
 
 
 def _measure_wall(xp: Any, c: dict[str, Any], z: Any) -> Any:
-    """The energy [n] of the wall at states z [n, dim]. Kelvin's internal/compute/flat and tails have the formulas."""
+    """The energy [n] of the wall at states z [n, dim]. Kelvin's internal/energy/flat and tails have the formulas."""
     stiffness, power = 2, 1 + z.shape[1] / 2
     wall = stiffness * _measure_excess(xp, c.get("ellipsoid", c["flat"]), z) ** 2
     if "outer_nats" not in c:
@@ -1143,7 +1143,7 @@ def _select_prefixed(c: dict[str, Any], prefix: str) -> dict[str, Any]:
 
 
 def _log_students(xp: Any, c: dict[str, Any], z: Any) -> Any:
-    """log q(z) [n] of a Student mixture. Kelvin's internal/compute/students has the formula."""
+    """log q(z) [n] of a Student mixture. Kelvin's internal/fit/students has the formula."""
     count, rank = c["offsets"].shape
     white = ((z - c["centre"]) @ c["whitening"].T).reshape(-1, count, rank) - c["offsets"]
     terms = c["log_peaks"] - (c["degrees"] + rank) / 2 * xp.log1p((white * white).sum(2) / c["degrees"])
@@ -1162,7 +1162,7 @@ def _measure_excess(xp: Any, ellipsoid: Any, z: Any) -> Any:
 
 
 def _domain_penalty(xp: Any, c: dict[str, Any], z: Any) -> Any:
-    """What the energy gains outside of the bounds and the subspace, [n] or 0. Kelvin's internal/compute/domain has the formula."""
+    """What the energy gains outside of the bounds and the subspace, [n] or 0. Kelvin's internal/energy/domain has the formula."""
     bound_width = 1e-4
     subspace_width = 0.1
 

@@ -10,11 +10,11 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/model"
-	"github.com/kelvin-ebm/kelvin/internal/run/progress"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 // This file reports the blend of network and mixture, and makes it the model under model.blend. blend_choice.go chooses its β.
@@ -55,10 +55,10 @@ func UseBlend(ctx context.Context, b *backend.Backend, m *model.Model, l engine.
 		if known == nil {
 			withRows, err := model.WithRows(m)
 			if err != nil {
-				return nil, nil, nil, fault.Keyf(model.BlendKey, "true, and β is chosen on held-out rows, which cannot be read: %w", err)
+				return nil, nil, nil, advice.Keyf(model.BlendKey, "true, and β is chosen on held-out rows, which cannot be read: %w", err)
 			}
 			if known, err = New(withRows).chooseBlend(ctx, b, model.NetworkLearner(l)); err != nil {
-				return nil, nil, nil, fault.Keyf(model.BlendKey, "true, and no β can be chosen: %w", err)
+				return nil, nil, nil, advice.Keyf(model.BlendKey, "true, and no β can be chosen: %w", err)
 			}
 		}
 		m = model.WithBeta(m, known.Beta)

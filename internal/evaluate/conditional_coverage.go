@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // Coverage says how often held-out values lie in the central interval of a probability, over all coordinates of y.

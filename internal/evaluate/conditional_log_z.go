@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
-	"github.com/kelvin-ebm/kelvin/internal/fit/mdnfit"
+	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/model/mdnfit"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 // This file fits log Z(x) of a conditional energy (model.normalise). The contrastive loss leaves any function of x in the energy free, and a

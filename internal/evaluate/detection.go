@@ -7,9 +7,9 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
-	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/fit/detection"
+	"github.com/kelvin-ebm/kelvin/internal/fit/imagefit"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
@@ -88,9 +88,9 @@ func (e Evaluator) detectBy(ev *Evaluation, in detectionInput, explain bool) {
 			d.ReadRow(row, i)
 			e.Data.Augment(row, -1, i) // the model has learnt flips and shifts
 			if noise > 0 {
-				channels.Forward(e.Channels(), row)
+				imagefit.Forward(e.Channels(), row)
 				floats.AddScaled(row, noise, stream.Normals(dim))
-				channels.Backward(e.Channels(), row)
+				imagefit.Backward(e.Channels(), row)
 			}
 			out.Rows = append(out.Rows, features(row, gapsOf(d.Gaps, i))...)
 		}
@@ -135,7 +135,7 @@ func (e Evaluator) detectBy(ev *Evaluation, in detectionInput, explain bool) {
 func detectionRows(d *datasets.Dataset, labels []int32, seed uint64) []int {
 	n, weights := maxDetectionRows, weightsForLabels(d, labels)
 	if weights != nil {
-		ess := fitrows.ESS(weights)
+		ess := rowset.ESS(weights)
 		if ess == 0 {
 			return nil
 		}

@@ -4,9 +4,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/model"
-	"github.com/kelvin-ebm/kelvin/internal/run/progress"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // Diagnosis has the findings behind the texts of an evaluation, so that each caller gets remedies that it takes.

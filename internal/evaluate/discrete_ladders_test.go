@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 // Models that were trained without a ladder get a few of their own. Their log Z is that of the sum over all states, within its error.

@@ -8,13 +8,13 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
+	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 // mmd compares samples [n·dim] of so many chains with the test rows.
@@ -161,7 +161,7 @@ func (e Evaluator) evaluateBuffer(ev *Evaluation, l engine.Learner) error {
 	if err != nil {
 		return err
 	}
-	ev.buffer = backend.To32(subsample.Evenly(backend.To64(states), e.Data.Dim, e.Config.Evaluate.Samples))
+	ev.buffer = backend.To32(rng.Evenly(backend.To64(states), e.Data.Dim, e.Config.Evaluate.Samples))
 	own := &Evaluation{samples: &model.Samples{X: ev.buffer}, classifier: ev.classifier}
 	err = errors.Join(e.measureMMD(own), e.classify(own))
 	ev.BufferMMD2, ev.BufferFrechet, ev.BufferClassTV = own.MMD2, own.Frechet, own.ClassTV

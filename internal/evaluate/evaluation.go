@@ -6,8 +6,8 @@ import (
 	"math"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/model"
-	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/subfamily"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"

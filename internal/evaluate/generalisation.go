@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 )
 
 // generalisation is the difference between the mean energies of held-out and training rows. It equals the difference of the log-likelihoods

@@ -7,11 +7,11 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/model"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 )
 
@@ -66,7 +66,7 @@ func (e Evaluator) AddLateGain(ctx context.Context, b *backend.Backend, l engine
 			test.weights = append(test.weights, e.Test.Weights[at])
 		}
 	}
-	rows = append(rows, backend.To64(subsample.Evenly(ev.samples.X, dim, maxGainRows))...)
+	rows = append(rows, backend.To64(rng.Evenly(ev.samples.X, dim, maxGainRows))...)
 	var compiled engine.Programs
 	defer compiled.Close()
 	network := e.Spec().Network // The base cancels.

@@ -9,13 +9,13 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
-	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 // likelihood sets the NLL of the test rows, and that of their true distribution if it is known. The model must come from
@@ -124,7 +124,7 @@ func (w weighted) with(values []float64) weighted {
 
 // mean returns the weighted mean with its standard error, NaN for a single number.
 func (w weighted) mean() (mean, stdErr float64) {
-	w.weights = fitrows.Relative(w.weights)
+	w.weights = rowset.Relative(w.weights)
 	mean, stdErr = w.meanOverRows()
 	return mean, stdErr * w.blocks.Inflation(w.values, w.weights)
 }

@@ -7,18 +7,18 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
+	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
-	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -80,7 +80,7 @@ func addConvergence(c *experiment.Config, values []runlog.Value) []runlog.Value 
 		return values
 	}
 	converged := 1.0
-	if restarts, byLadder := rec.Number(logZRestartsKey); byLadder && !reliability.Context.HasRestarts(uint64(restarts), c.MeasuringChains()) {
+	if restarts, byLadder := rec.Number(logZRestartsKey); byLadder && !mixing.Context.HasRestarts(uint64(restarts), c.MeasuringChains()) {
 		converged = 0
 	}
 	return append(values, runlog.Value{Key: CheckConvergedKey, Number: converged})

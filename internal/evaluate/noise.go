@@ -5,12 +5,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
-	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
 	"github.com/kelvin-ebm/kelvin/internal/fit/detection"
-	"github.com/kelvin-ebm/kelvin/internal/fit/scalefit"
+	"github.com/kelvin-ebm/kelvin/internal/fit/imagefit"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -29,7 +28,7 @@ func (e noiseRecipe) baselineStates(clean *datasets.Dataset, steps int) (train [
 	train, o = e.evaluator.baselineRows(clean, steps)
 	if o.Noise = e.model.Levels().SigmaMin; e.model.Channels() != nil { // the test rows are states
 		train = slices.Clone(train)
-		channels.Forward(e.model.Channels(), train)
+		imagefit.Forward(e.model.Channels(), train)
 	}
 	return train, o
 }
@@ -43,7 +42,7 @@ func (e noiseRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, 
 		out = append(out, estimate)
 	}
 	standard, err := e.evaluator.standardBaselines(ctx, train, test, o, true)
-	if out = append(out, standard...); err != nil || ctx.Err() != nil || !e.model.HasImages() || e.model.Data.Dim > scalefit.UsualDim {
+	if out = append(out, standard...); err != nil || ctx.Err() != nil || !e.model.HasImages() || e.model.Data.Dim > imagefit.UsualDim {
 		return out, err
 	}
 	estimate, err := e.evaluator.scaleMixture(ctx, train, test, o)

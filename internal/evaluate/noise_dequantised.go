@@ -8,13 +8,11 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
-	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
-	"github.com/kelvin-ebm/kelvin/internal/fit/decoder"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/fit/imagefit"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 // dequantisedBits records the bits per dimension of all test images with uniform noise of one step and no other (Theis et al. 2016), for a model
@@ -26,7 +24,7 @@ func (e noiseRecipe) dequantisedBits(ctx context.Context, b *backend.Backend, th
 	const noiseStream = 2 // after those of the training and the test rows
 	energy, dim := e.model.Spec().Energy(), e.model.Data.Dim
 	steps := e.model.Constants().Data.Scale
-	bound := decoder.Bound{Network: e.model.Noisy(), Floor: e.decoderFloor()}
+	bound := imagefit.Bound{Network: e.model.Noisy(), Floor: e.decoderFloor()}
 	stream := rng.New(e.model.Config.Seed, rng.DataNoise, math.MaxUint32, noiseStream)
 	var compiled [2]engine.Programs
 	defer compiled[0].Close()
@@ -45,8 +43,8 @@ func (e noiseRecipe) dequantisedBits(ctx context.Context, b *backend.Backend, th
 				rows[i] += (stream.Float64() - 0.5) * steps[i%dim]
 			}
 		}
-		pixels.Repair(e.model.PixelRange(), rows)
-		logDet += channels.Forward(e.model.Channels(), rows)
+		imagefit.Repair(e.model.PixelRange(), rows)
+		logDet += imagefit.Forward(e.model.Channels(), rows)
 		some, _, err := engine.AtPointsAgain(ctx, b, &compiled[0], energy, theta, rows, false)
 		energies = append(energies, some...)
 		if err == nil && e.model.Covariance() != nil && e.model.Channels() == nil { // the floor of the bound needs equal steps

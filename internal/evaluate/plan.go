@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"context"
 
+	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
+	"github.com/kelvin-ebm/kelvin/internal/engine/plan"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
-	"github.com/kelvin-ebm/kelvin/pkg/plan"
-	"github.com/kelvin-ebm/kelvin/pkg/programs"
 )
 
 // PlannedJob returns the work of the whole training, and of the evaluation that follows it within evaluate.budget.

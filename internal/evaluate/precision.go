@@ -4,8 +4,8 @@ import (
 	"context"
 	"math"
 
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 const (

@@ -4,9 +4,9 @@ import (
 	"math"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 // longTrained is a learner whose budget does not shorten the evaluation.

@@ -8,14 +8,14 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/fit/baseline"
-	"github.com/kelvin-ebm/kelvin/internal/fit/scalefit"
+	"github.com/kelvin-ebm/kelvin/internal/fit/imagefit"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -108,7 +108,7 @@ func (e Evaluator) scaleMixture(ctx context.Context, train, test []float64, o ba
 	// A set takes 9·n·dim² multiplications, which are about thirty times as fast as those of the other baselines.
 	const passes, speedUp = 9, 30
 	sets := int(speedUp * o.Work / (passes * float64(len(train)) * float64(e.Data.Dim)))
-	q, err := scalefit.FitContext(ctx, train, scalefit.Options{Shape: e.SeparableShape(), Noise: o.Noise, Sets: min(sets, scalefit.UsualSets), Seed: o.Seed, Blocks: o.Blocks, Quiet: true})
+	q, err := imagefit.FitContext(ctx, train, imagefit.Options{Shape: e.SeparableShape(), Noise: o.Noise, Sets: min(sets, imagefit.UsualSets), Seed: o.Seed, Blocks: o.Blocks, Quiet: true})
 	if err != nil {
 		return baseline.Estimate{}, fmt.Errorf("baseline scale mixture: %w", err)
 	}

@@ -11,7 +11,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -106,7 +106,7 @@ func (s *Scores) Write(path string) error {
 	if model.HasEnding(path, ".csv") {
 		fill = s.writeTable
 	}
-	return atomicfile.Write(path, 0o666, fill)
+	return files.Write(path, 0o666, fill)
 }
 
 func (s *Scores) writeTable(w io.Writer) error {

@@ -9,13 +9,13 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
-	"github.com/kelvin-ebm/kelvin/internal/data/marginals"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
@@ -62,7 +62,7 @@ func (e Evaluator) compareMarginals(ev *Evaluation) {
 	empty := e.EmptyCells(s)
 	for k, c := range in.columns {
 		known := func(of [][]float64, gaps [][]bool, blocks *dependence.Blocks) knownCells {
-			kept := slices.DeleteFunc(subsample.Indices(len(of)), func(i int) bool { return gapsOf(gaps, i) != nil && gaps[i][c.At] })
+			kept := slices.DeleteFunc(rng.Indices(len(of)), func(i int) bool { return gapsOf(gaps, i) != nil && gaps[i][c.At] })
 			cells := knownCells{blocks: blocks.Thinned(kept)}
 			for _, i := range kept {
 				cells.values = append(cells.values, of[i][k])
@@ -81,7 +81,7 @@ func (e Evaluator) largestDifference(c ask.Cell, data, samples knownCells) (larg
 	if len(data.values) == 0 || len(samples.values) == 0 {
 		return largest
 	}
-	column := marginals.Of(data.values, c.Values != nil)
+	column := columns.Of(data.values, c.Values != nil)
 	for _, event := range column.Events {
 		hits := make([]float64, len(samples.values))
 		for i, v := range samples.values {

@@ -11,14 +11,13 @@ import (
 	"golang.org/x/sync/errgroup"
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -92,7 +91,7 @@ func (e Evaluator) resampled(ctx context.Context, b *backend.Backend, l engine.L
 		return nil, err
 	}
 	weights, _ := importance.Relative(floats.SubTo(network, draws.logWeights, network))
-	states := subsample.Rows(draws.x, e.Data.Dim, datasets.NewWeightedBatcher(weights, n, e.Config.Seed).Indices(0))
+	states := rng.Rows(draws.x, e.Data.Dim, datasets.NewWeightedBatcher(weights, n, e.Config.Seed).Indices(0))
 	return model.DecodePoints(e.Transform(), backend.To32(states)), nil
 }
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/rules"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/model"
-	"github.com/kelvin-ebm/kelvin/internal/run/progress"
 )
 
 // describeRules lists the rules, and notes those that test rows break.

@@ -14,7 +14,7 @@ import (
 	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
@@ -42,7 +42,7 @@ backend: {kind: KIND}
 	}
 	want := 0.0
 	for j := range w.Dim() {
-		want += math.Log(stat.StdDev(subsample.Column(train.Rows, w.Dim(), j), nil))
+		want += math.Log(stat.StdDev(rng.Column(train.Rows, w.Dim(), j), nil))
 	}
 	m, err := model.BuildWith(modeltest.Parse(t, backend.Go, fmt.Sprintf(text, path)), model.Own{Network: idleWaves{w}}, nil)
 	if err != nil {

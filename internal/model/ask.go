@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/tails"
+	"github.com/kelvin-ebm/kelvin/internal/energy/tails"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 // Ask returns the learner's model for imputation, conditioning and products; name is what messages call it. The error says why it has

@@ -8,13 +8,13 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
-	"github.com/kelvin-ebm/kelvin/internal/compute/students"
+	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
-	"github.com/kelvin-ebm/kelvin/internal/run/denserecipe"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/fit/students"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -60,7 +60,7 @@ func (m *Model) hasLargeBaseline() bool {
 		return false
 	}
 	_, _, _, isImage := m.Data.Image()
-	return m.fittedMixture() != nil || m.Config.CheckRecipe().Level >= denserecipe.MixtureAllowed && !isImage && m.Data.Law == nil
+	return m.fittedMixture() != nil || m.Config.CheckRecipe().Level >= experiment.MixtureAllowed && !isImage && m.Data.Law == nil
 }
 
 // FitBaseline returns the large mixture of the training rows without noise, normalised within the model's domain; nil if the model is not
@@ -138,7 +138,7 @@ func (m plainRecipe) setStudentBase(spec *engine.Spec, stored *Constants) (err e
 		m.model.student = stored.student
 	case m.model.Config.Model.Base == studentBase:
 		if m.model.student, err = m.model.fitStudent(); err != nil {
-			return fault.Keyf("model.base", "student: %w; use flat", err)
+			return advice.Keyf("model.base", "student: %w; use flat", err)
 		}
 	}
 	if m.model.student != nil {

@@ -8,12 +8,12 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
-	"github.com/kelvin-ebm/kelvin/internal/run/denserecipe"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -37,7 +37,7 @@ func describeBlend(tensors []checkpoint.Tensor) string {
 }
 
 // errNoBeta is the error of a question to a model that is to be a blend, and is none yet.
-var errNoBeta = fault.Keyf(BlendKey, "true, and no β has been chosen for these weights: open the folder of their run, or leave the key out")
+var errNoBeta = advice.Keyf(BlendKey, "true, and no β has been chosen for these weights: open the folder of their run, or leave the key out")
 
 // WhyNoBlend returns why the network of a model cannot be blended with a mixture, and the way out; "" if it can.
 func WhyNoBlend(m *Model) string {
@@ -48,7 +48,7 @@ func WhyNoBlend(m *Model) string {
 		return "the network corrects a mixture already: " + leaveOut + ", or train it with model.base: flat"
 	case m.Kind() != Plain:
 		return "the recipe is " + string(m.Kind()) + ", and only a plain energy of real numbers has a blend: " + leaveOut
-	case status.Level < denserecipe.Wall && (m.reference == nil || trained == m.Config), withoutBlend(m.chains.Spec).Flat == nil:
+	case status.Level < experiment.Wall && (m.reference == nil || trained == m.Config), withoutBlend(m.chains.Spec).Flat == nil:
 		return "it does not work with " + cmp.Or(status.Obstacle, "a model without a wall") + ": " + leaveOut + ", or train with model.base: flat and tempering.reference: mixture"
 	case m.reference == nil || m.domain.Constraints() > 0 && m.facts != nil && m.facts.large == nil:
 		return "the run has fitted no mixture for it: " + leaveOut
@@ -70,10 +70,10 @@ func (m *Model) checkBlend() error {
 		return nil
 	}
 	if why := WhyNoBlend(m); why != "" {
-		return fault.Keyf(BlendKey, "true, but %s", why)
+		return advice.Keyf(BlendKey, "true, but %s", why)
 	}
 	if m.Data.N() > 0 && cmp.Or(m.Data.Validation, m.Test).N() == 0 {
-		return fault.Keyf(BlendKey, "true, but no rows are held out to choose β: use data.test_fraction or data.validation_fraction above 0")
+		return advice.Keyf(BlendKey, "true, but no rows are held out to choose β: use data.test_fraction or data.validation_fraction above 0")
 	}
 	return nil
 }

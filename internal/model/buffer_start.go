@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -38,7 +38,7 @@ func (m *Model) checkBufferFile() (err error) {
 func (m *Model) readBufferFile() (rungs [][]float32, notes []runlog.Note, err error) {
 	defer func() {
 		if err != nil {
-			err = fault.Keyf("buffer.file", "%w", err)
+			err = advice.Keyf("buffer.file", "%w", err)
 		}
 	}()
 	content, err := m.Config.ReadFile(m.Config.Buffer.File)

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
-	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
+	"github.com/kelvin-ebm/kelvin/internal/fit/imagefit"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -25,7 +25,7 @@ const (
 type units struct {
 	dim       int
 	scaling   datasets.Affine    // zero with a transform, which takes the points themselves
-	channels  *channels.Maps     // follow the scaling; may be nil
+	channels  *imagefit.Maps     // follow the scaling; may be nil
 	transform *columns.Transform // may be nil
 }
 
@@ -50,14 +50,14 @@ func (u units) toPoints(states []float64) []float64 {
 	for at := 0; u.transform != nil && at < len(states); at += u.dim {
 		u.transform.Record(points[at:at+u.dim], states[at:at+u.dim])
 	}
-	channels.Backward(u.channels, points)
+	imagefit.Backward(u.channels, points)
 	return u.scaling.Raw(points)
 }
 
 // toStates converts points [n·dim].
 func (u units) toStates(points []float64) []float64 {
 	states := u.scaling.Scaled(points)
-	channels.Forward(u.channels, states)
+	imagefit.Forward(u.channels, states)
 	for at := 0; u.transform != nil && at < len(states); at += u.dim {
 		u.transform.Forward(states[at:at+u.dim], points[at:at+u.dim], nil)
 	}
@@ -104,7 +104,7 @@ func readUnits(arrays []datasets.Array, dim int) (u units, found bool, err error
 				err = errors.New("has a 0, want numbers by which states can be divided")
 			}
 		case channelsArray:
-			u.channels, err = channels.Parse(toBytes(values), dim)
+			u.channels, err = imagefit.Parse(toBytes(values), dim)
 		case transformArray:
 			u.transform, err = columns.Parse(toBytes(values), dim)
 		default:

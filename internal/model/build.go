@@ -7,15 +7,14 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
-	"github.com/kelvin-ebm/kelvin/internal/compute/tails"
-	"github.com/kelvin-ebm/kelvin/internal/compute/terms"
+	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/energy/tails"
+	"github.com/kelvin-ebm/kelvin/internal/energy/terms"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
-	"github.com/kelvin-ebm/kelvin/internal/support/memo"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -83,7 +82,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 		cfg = onBaseOf(given, cfg).ForPlainEnergyOn(network.(models.Energy), o.Data)
 	}
 	m := &Model{facts: facts, ownRows: o.Data != nil, ownKernel: o.Kernel != nil, fitAll: o.FitAll, fitParts: o.parts, contextMixture: o.mixture, firstParams: o.params,
-		knownTails: &memo.Last[*tails.Tails]{}}
+		knownTails: &fitonce.Last[*tails.Tails]{}}
 	if err := m.read(cfg, o, given, rows); err != nil {
 		return nil, err
 	}
@@ -96,9 +95,9 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	if loss != nil {
 		switch negatives := loss.Needs(cfg.Train.Batch, data.Dim).Negatives; {
 		case cfg.Loss.Chains() && !negatives:
-			return nil, fault.Keyf("loss.kind", "%s keeps chains, and the given loss asks for no negatives: want the section of one over data, as kind: score_matching", cfg.Loss.Kind)
+			return nil, advice.Keyf("loss.kind", "%s keeps chains, and the given loss asks for no negatives: want the section of one over data, as kind: score_matching", cfg.Loss.Kind)
 		case negatives && !cfg.Loss.Chains():
-			return nil, fault.Keyf("loss.kind", "%s keeps no chains, and the given loss asks for negatives: want one that does, as kind: parallel_tempering_cd", cfg.Loss.Kind)
+			return nil, advice.Keyf("loss.kind", "%s keeps no chains, and the given loss asks for negatives: want one that does, as kind: parallel_tempering_cd", cfg.Loss.Kind)
 		}
 	}
 	cfg = cfg.Clone()
@@ -190,7 +189,7 @@ func (m *Model) buildNetwork(own models.Network, stored *Constants) error {
 	section, recipe := m.Config.Model, m.recipe()
 	if own == nil {
 		if err := m.completeSection(&section); err != nil {
-			return fault.InSection("model", err)
+			return advice.InSection("model", err)
 		}
 	}
 	fit, err := recipe.fit(stored)
@@ -204,7 +203,7 @@ func (m *Model) buildNetwork(own models.Network, stored *Constants) error {
 			fit.Fixed = stored.Fitted
 		}
 		if network, err = section.BuildFitted(m.Config.ReadFile, m.Data.Dim, m.Classes, fit); err != nil {
-			return fault.Keyf("model", "%w", err)
+			return advice.Keyf("model", "%w", err)
 		}
 	}
 	m.fixed = terms.FixedOf(network)
@@ -234,10 +233,10 @@ func (m *Model) setClasses() error {
 		return nil
 	}
 	if err := m.Data.CheckLabels(); err != nil {
-		return fault.Keyf("model.num_classes", "%w", err)
+		return advice.Keyf("model.num_classes", "%w", err)
 	}
 	if n := max(m.Data.Classes(), m.Test.Classes()); n > m.Classes {
-		return fault.Keyf("model.num_classes", "%d, want at least the %d of the data %s", m.Classes, n, m.Data.Name)
+		return advice.Keyf("model.num_classes", "%d, want at least the %d of the data %s", m.Classes, n, m.Data.Name)
 	}
 	return nil
 }
@@ -257,13 +256,13 @@ func (m *Model) completeSection(section *models.Config) (err error) {
 func (m *Model) checkNetwork() error {
 	cfg := m.Config
 	if m.Network.Dim() != m.Data.Dim {
-		return fault.Keyf("model", "%s has dimension %d, the data %s have %d", m.ModelName(), m.Network.Dim(), m.Data.Name, m.Data.Dim)
+		return advice.Keyf("model", "%s has dimension %d, the data %s have %d", m.ModelName(), m.Network.Dim(), m.Data.Name, m.Data.Dim)
 	}
 	if err := m.checkContext(); err != nil {
 		return err
 	}
 	if err := models.CheckField(m.Network); err != nil {
-		return fault.Keyf("model", "%w", err)
+		return advice.Keyf("model", "%w", err)
 	}
 	if _, ok := m.Network.(models.Coupling); !ok && (cfg.Loss.L1 > 0 || cfg.Loss.L2 > 0) {
 		return fmt.Errorf("loss.l1, loss.l2: the model %s has no couplings to shrink, want pairwise or rbm, or optimizer.weight_decay", m.ModelName())
@@ -278,10 +277,10 @@ func (m *Model) checkNetwork() error {
 func (m *Model) nothingToTrain() error {
 	switch section := m.Config.Model; {
 	case m.Own || !section.FromFile():
-		return fault.Keyf("model", "%s has no parameters to train", m.ModelName())
+		return advice.Keyf("model", "%s has no parameters to train", m.ModelName())
 	case len(section.Frozen) > 0:
-		return fault.Keyf("model.frozen", "leaves no parameter of %s to train", section.Path)
+		return advice.Keyf("model.frozen", "leaves no parameter of %s to train", section.Path)
 	default:
-		return fault.Keyf("model.path", "%s has no parameters to train; `coordinator sample --model %s` draws from it as it is", section.Path, runlog.CommandLine(section.Path))
+		return advice.Keyf("model.path", "%s has no parameters to train; `coordinator sample --model %s` draws from it as it is", section.Path, runlog.CommandLine(section.Path))
 	}
 }

@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
-	"github.com/kelvin-ebm/kelvin/internal/fit/mdnfit"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model/mdnfit"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -37,7 +37,7 @@ func withContextOf(cfg *experiment.Config, data *datasets.Dataset) (*experiment.
 	case has == named:
 		return cfg, nil
 	case named:
-		return nil, fault.Keyf("data.context", "%v, and the caller's rows have no Context: give them one, or leave the key out", cfg.Data.Context)
+		return nil, advice.Keyf("data.context", "%v, and the caller's rows have no Context: give them one, or leave the key out", cfg.Data.Context)
 	}
 	return cfg.ForOwnContext(len(data.Context.Shape) > 1)
 }
@@ -62,10 +62,10 @@ func (m conditionalRecipe) fit(stored *Constants) (models.Fit, error) {
 	case m.model.contextMixture == nil && m.model.Config.FitsContextMixture():
 		states := m.model.ContextStates()
 		if m.model.contextMixture, err = mdnfit.Fit(states, m.mixtureOptions()); err != nil {
-			return fit, fault.Keyf("data", "mixture density network: %w", err)
+			return fit, advice.Keyf("data", "mixture density network: %w", err)
 		}
 		if err := m.chooseBase(states); err != nil {
-			return fit, fault.Keyf("model.base", "auto: %w", err)
+			return fit, advice.Keyf("model.base", "auto: %w", err)
 		}
 	}
 	if q := m.model.contextMixture; q != nil && (q.Dim != m.model.Data.Dim || q.Context != fit.Context) {
@@ -102,11 +102,11 @@ func (m conditionalRecipe) checkContexts() error {
 			continue
 		}
 		if x := d.Context; x == nil || x.Dim < 1 || x.Dim != m.model.ContextDim() || x.N() != d.N() {
-			return fault.Keyf("data.context", "%s: want a context for each of its %d rows, all of one size, in the training, validation and test rows", d.Name, d.N())
+			return advice.Keyf("data.context", "%s: want a context for each of its %d rows, all of one size, in the training, validation and test rows", d.Name, d.N())
 		}
 	}
 	if m.model.Data.Weights != nil || m.model.Data.Space.Discrete() {
-		return fault.Keyf("data.context", "%s: want rows of real numbers without weights", m.model.Data.Name)
+		return advice.Keyf("data.context", "%s: want rows of real numbers without weights", m.model.Data.Name)
 	}
 	return nil
 }
@@ -205,9 +205,9 @@ func (m *Model) checkContext() error {
 	case takes == have:
 		return nil
 	case have == 0:
-		return fault.Keyf("data.context", "missing, and %s takes a context of %d numbers", m.ModelName(), takes)
+		return advice.Keyf("data.context", "missing, and %s takes a context of %d numbers", m.ModelName(), takes)
 	case takes == 0:
-		return fault.Keyf("model", "%s takes no context, and the data %s have one: want a models.ContextEnergy or a models.ContextField", m.ModelName(), cmp.Or(m.Data.Name, "given"))
+		return advice.Keyf("model", "%s takes no context, and the data %s have one: want a models.ContextEnergy or a models.ContextField", m.ModelName(), cmp.Or(m.Data.Name, "given"))
 	}
-	return fault.Keyf("model", "%s takes contexts of %d numbers, those of the data %s have %d", m.ModelName(), takes, m.Data.Name, have)
+	return advice.Keyf("model", "%s takes contexts of %d numbers, those of the data %s have %d", m.ModelName(), takes, m.Data.Name, have)
 }

@@ -8,12 +8,12 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
-	"github.com/kelvin-ebm/kelvin/internal/support/memo"
 	"github.com/kelvin-ebm/kelvin/internal/support/notice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
 // This file chooses the base of a conditional model (model.base: auto) by trials with the default MLP. They run on the backend in Go, so that
@@ -28,7 +28,7 @@ const (
 	minTrialGain = 0.01
 )
 
-var recentTrials memo.Last[float64]
+var recentTrials fitonce.Last[float64]
 
 // chooseBase replaces model.base: auto by the base on which a network explains the validation rows of states better. A single column keeps
 // the mixture, which can take any shape there.

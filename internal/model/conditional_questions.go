@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 // ContextSolver returns the solver for the questions to a conditional model with the weights w. The caller closes it. An energy is always
@@ -20,7 +20,7 @@ func (m *Model) ContextSolver(b *backend.Backend, w Snapshot) (*contexts.Solver,
 	of := contexts.Model{Dim: m.Data.Dim, Width: m.ContextDim(), Weights: w.Theta, Transform: m.transform}
 	if m.Field() != nil {
 		if !m.Config.Sampler.IsFlow() {
-			return nil, fault.Keyf("sampler.kind", "%s for a conditional field, want flow", m.Config.Sampler.Kind)
+			return nil, advice.Keyf("sampler.kind", "%s for a conditional field, want flow", m.Config.Sampler.Kind)
 		}
 		of.Flow = new(m.separateRuns(m.Network, w, DrawOptions{}))
 		return contexts.NewSolver(b, of), nil

@@ -6,11 +6,10 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
-	"github.com/kelvin-ebm/kelvin/internal/fit/mdnfit"
+	"github.com/kelvin-ebm/kelvin/internal/model/mdnfit"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -31,10 +30,10 @@ func (m conditionalRecipe) fitTransform(stored *Constants) (err error) {
 		o := mdnfit.TransformOptions{Options: m.mixtureOptions(), Ranges: columns.CalendarRanges(d.Columns, d.Times)}
 		o.Linear = m.model.Own || section.FromFile() || !isRecord || !m.model.Config.FitsContextMixture()
 		if o.Bounds, err = m.givenBounds(); err != nil {
-			return fault.Keyf("model.bounds", "%w", err)
+			return advice.Keyf("model.bounds", "%w", err)
 		}
 		if m.model.transform, err = mdnfit.ChooseTransform(m.model.someRows(m.model.pointsOfRows), o); err != nil {
-			return fault.Keyf("model.transform", "%w", err)
+			return advice.Keyf("model.transform", "%w", err)
 		}
 	case section.Transform == "" && isRecord && !m.model.HasClassContexts():
 		m.noteRecordedValues()
@@ -53,7 +52,7 @@ func (m conditionalRecipe) noteRecordedValues() {
 	d := m.model.Data
 	rows, noisy := m.model.pointsOfRows(subset.Evenly(d, inspectedRows)), m.model.DequantisedColumns()
 	for j, name := range NamesOr(d, "y") {
-		values := subsample.Column(rows, d.Dim, j)
+		values := rng.Column(rows, d.Dim, j)
 		if f := columns.Detect(values); !noisy[j] && (f.Masses != nil || f.Step > 0 && f.Step > coarse*columns.Std(values)) {
 			d.Notes = append(slices.Clip(d.Notes), fmt.Sprintf("%s has few different values (%v), and this model takes it for a real number, so that exp(log_prob) is no probability: use model.transform: auto", name, f))
 			return

@@ -9,11 +9,11 @@ import (
 	"gonum.org/v1/gonum/mat"
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
-	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
+	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -139,7 +139,7 @@ func (m *Model) noteCorrelation(rows []float64) []advice.Finding {
 		return nil
 	}
 	var correlations mat.SymDense
-	stat.CorrelationMatrix(&correlations, mat.NewDense(min(n, quantileRows), dim, subsample.Evenly(rows, dim, quantileRows)), nil)
+	stat.CorrelationMatrix(&correlations, mat.NewDense(min(n, quantileRows), dim, rng.Evenly(rows, dim, quantileRows)), nil)
 	if math.IsNaN(mat.Sum(&correlations)) { // A column is constant.
 		return nil
 	}
@@ -154,7 +154,7 @@ func (m *Model) noteCorrelation(rows []float64) []advice.Finding {
 
 // describeThinDirection names the columns that nearly determine each other, and says what the model makes of that.
 func (m *Model) describeThinDirection(found domain.Found) advice.Finding {
-	names := firstOf(subsample.Rows(m.coordinateNames(), 1, found.Columns), ", ")
+	names := firstOf(rng.Rows(m.coordinateNames(), 1, found.Columns), ", ")
 	if found.Broken {
 		return advice.Warnf(CodeThinDirection, "all but a few rows keep a linear relation between %s, and a network learns so thin a direction poorly", names).
 			With(": ", advice.Say("correct or remove the rows that break it, or leave out one of these columns"))

@@ -10,13 +10,13 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
-	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
-	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
-	"github.com/kelvin-ebm/kelvin/internal/compute/students"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
-	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
+	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
+	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/fit/imagefit"
+	"github.com/kelvin-ebm/kelvin/internal/fit/students"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -50,7 +50,7 @@ type Constants struct {
 	domain     *domain.Domain       // of z; nil for all of space. Base ignores its closed intervals
 	transform  *columns.Transform   // from the units of the data to z; nil for most models
 	covariance *spectral.Covariance // of z under tempering.covariance; else nil
-	channels   *channels.Maps       // from the scaled rows to z under tempering.transform; else nil
+	channels   *imagefit.Maps       // from the scaled rows to z under tempering.transform; else nil
 
 	context        datasets.Affine  // of a conditional model's contexts, with an entry for each number; zero for other models
 	contextMixture *mdn.Network     // its reference; nil for none
@@ -293,7 +293,7 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 		}
 	}
 	if text := texts[channelsKey]; len(text) > 0 {
-		if c.channels, err = channels.Parse(text, len(c.Data.Scale)); err != nil {
+		if c.channels, err = imagefit.Parse(text, len(c.Data.Scale)); err != nil {
 			return nil, nil, fmt.Errorf("%s: %w", channelsKey, err)
 		}
 	}

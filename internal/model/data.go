@@ -8,13 +8,12 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
-	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
-	"github.com/kelvin-ebm/kelvin/internal/data/rowsum"
+	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -26,7 +25,7 @@ func (m *Model) gaussian(scale float64) (models.Gaussian, error) {
 		m.fitted = &q
 	}
 	if m.fitted == nil {
-		of, read := fitrows.Of(m.Data.N(), m.Data.Dim, m.fitAll), subset.Augmented(m.Data)
+		of, read := rowset.Of(m.Data.N(), m.Data.Dim, m.fitAll), subset.Augmented(m.Data)
 		if m.Data.Weights != nil && (m.Kind() == Plain || m.Kind() == Table) {
 			of = subset.ByWeight(m.Data, len(of), m.Config.Seed)
 		}
@@ -185,20 +184,20 @@ func (m *Model) checkedRows(cfg *experiment.Config, o Own, untyped, scaled bool)
 		return data, test, nil
 	}
 	switch now := checksum(cfg, data, test); {
-	case !rowsum.Agree(now, was.Checksum):
+	case !rowset.Agree(now, was.Checksum):
 		m.Changed = now
 	case o.Data == nil && !slices.Equal(data.ClassNames, was.ClassNames): // the checksum covers only the numbers of the classes
 		m.Changed = now + " with other names of the classes"
 	case o.Data == nil && !slices.Equal(data.Shape, was.Shape):
 		m.Changed = fmt.Sprintf("%s with the shape %v instead of %v", now, data.Shape, was.Shape)
-	case rowsum.Extends(now, was.Checksum):
+	case rowset.Extends(now, was.Checksum):
 		m.rowsNote = fmt.Sprintf("the run is from an earlier version, whose checksum covers only evenly spaced rows: whether other rows of %s have changed is not known", data.Name)
 	}
 	return data, test, nil
 }
 
 // rows returns the training and the test data. With scaled, the caller has their scaling. earlier is nil for a cold start.
-func (o Own) rows(cfg *experiment.Config, earlier *leakage.Record, untyped, scaled bool) (data, test *datasets.Dataset, err error) {
+func (o Own) rows(cfg *experiment.Config, earlier *dependence.Record, untyped, scaled bool) (data, test *datasets.Dataset, err error) {
 	if o.read[0] != nil && !untyped {
 		return o.read[0], o.read[1], nil
 	}

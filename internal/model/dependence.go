@@ -3,11 +3,10 @@ package model
 import (
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
-	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -16,7 +15,7 @@ const CodeDependentRows = "dependent_rows"
 
 // MeasuresBlocks reports whether data.block_rows or data.copies is still auto.
 func MeasuresBlocks(cfg *experiment.Config) bool {
-	return measuresLength(cfg) || cfg.Data.Copies == leakage.Auto
+	return measuresLength(cfg) || cfg.Data.Copies == dependence.LeakageAuto
 }
 
 func measuresLength(cfg *experiment.Config) bool {
@@ -35,10 +34,10 @@ func CompleteBlocks(cfg *experiment.Config, data *datasets.Dataset) {
 			cfg.Data.BlockRows = new(data.Blocks.Length)
 		}
 	}
-	if cfg.Data.Copies == leakage.Auto {
+	if cfg.Data.Copies == dependence.LeakageAuto {
 		cfg.Data.Copies = ""
 		if data.Split != nil && data.Split.HasCopies {
-			cfg.Data.Copies = leakage.Together
+			cfg.Data.Copies = dependence.Together
 		}
 	}
 }

@@ -3,9 +3,9 @@ package model
 import (
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -29,7 +29,7 @@ func (m discreteRecipe) fit(*Constants) (models.Fit, error) {
 	}
 	q, err := models.FitSites(d.Space, d.States(), d.Weights)
 	if err != nil {
-		return models.Fit{}, fault.Keyf("data", "%w", err)
+		return models.Fit{}, advice.Keyf("data", "%w", err)
 	}
 	m.model.sites = &q
 	return models.Fit{Sites: m.model.sites}, nil

@@ -9,13 +9,12 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
-	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
 	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
-	"github.com/kelvin-ebm/kelvin/internal/fit/subspacefit"
+	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -49,7 +48,7 @@ func (m plainRecipe) setDomain(stored *Constants) error {
 		return err
 	}
 	if err := m.model.checkRowsWithin(given, m.model.coordinateNames()); err != nil {
-		return fault.Keyf("model.bounds", "%w", err)
+		return advice.Keyf("model.bounds", "%w", err)
 	}
 	switch asked := m.model.Config.Model.Subspace; {
 	case stored != nil && !stored.refit:
@@ -62,7 +61,7 @@ func (m plainRecipe) setDomain(stored *Constants) error {
 			ofPotential = m.model.findIgnored()
 		}
 		m.model.projectRows(ofPotential)
-		m.model.domain, _ = domain.Intersect(bounds, ofPotential.AddConstraints(subspacefit.Find(m.model.Data).Subspace())) // [Model.Conditioning] warns of a subspace that is not used.
+		m.model.domain, _ = domain.Intersect(bounds, ofPotential.AddConstraints(experiment.Find(m.model.Data).Subspace())) // [Model.Conditioning] warns of a subspace that is not used.
 	default:
 		m.model.domain = domain.New(given).Rescaled(datasets.Affine{}, m.model.Constants().Data)
 	}
@@ -98,7 +97,7 @@ func (m *Model) givenIntervals() ([]interval.Interval, error) {
 	section, names := m.Config.Model, m.coordinateNames()
 	intervals, err := parseIntervals(section.Bounds, names, "a row")
 	if err != nil {
-		return nil, fault.Keyf("model.bounds", "%w", err)
+		return nil, advice.Keyf("model.bounds", "%w", err)
 	}
 	for _, entry := range section.Periodic {
 		first, err := strconv.Atoi(entry)
@@ -110,11 +109,11 @@ func (m *Model) givenIntervals() ([]interval.Interval, error) {
 			first, last = 0, len(intervals)-1
 		}
 		if first < 0 || last >= len(intervals) {
-			return nil, fault.Keyf("model.periodic", "%q, want a position from 0 to %d, the name of a column, or \"*\" for all", entry, len(names)-1)
+			return nil, advice.Keyf("model.periodic", "%q, want a position from 0 to %d, the name of a column, or \"*\" for all", entry, len(names)-1)
 		}
 		for j := first; j <= last; j++ {
 			if intervals[j].Periodic = true; !intervals[j].Closed() {
-				return nil, fault.Keyf("model.periodic", "%s reaches from %g to %g, want two finite ends in model.bounds", names[j], intervals[j].Lo, intervals[j].Hi)
+				return nil, advice.Keyf("model.periodic", "%s reaches from %g to %g, want two finite ends in model.bounds", names[j], intervals[j].Lo, intervals[j].Hi)
 			}
 		}
 	}

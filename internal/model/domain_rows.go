@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -119,7 +119,7 @@ func (m *Model) withTestRowsInSubspace() *Model {
 		out.Test.Rows = append(out.Test.Rows, d.Row(i)...)
 	}
 	if d.Weights != nil {
-		out.Test.Weights = subsample.Rows(d.Weights, 1, within)
+		out.Test.Weights = rng.Rows(d.Weights, 1, within)
 	}
 	return &out
 }

@@ -8,18 +8,18 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // This file gives a model's chains to a training loop outside of Kelvin, on this device or on replicas.
 
-// Driven are chains whose weights the caller sets. pkg/engine/driven.go describes the methods.
+// Driven are chains whose weights the caller sets. internal/engine/driven.go describes the methods.
 type Driven interface {
 	Trainer() *engine.Trainer
 	Start(theta, contexts []float32) error
@@ -50,16 +50,16 @@ func (m *Model) Driven(b *backend.Backend, group int) (Driven, error) {
 	isShifted := func(shift float64) bool { return shift != 0 }
 	switch kind := m.Kind(); {
 	case cfg.Tempering.Path == tempering.PathNoise || cfg.Tempering.Path == tempering.PathTrajectory:
-		return nil, fault.Keyf("tempering.path", "%s, want linear or power for chains in your own loop", cfg.Tempering.Path)
+		return nil, advice.Keyf("tempering.path", "%s, want linear or power for chains in your own loop", cfg.Tempering.Path)
 	case !cfg.Loss.Chains() || cfg.Loss.Negatives() == losses.NegativesFromData:
-		return nil, fault.Keyf("loss.kind", "%s keeps no chains from step to step, want parallel_tempering_cd or persistent_cd", cfg.Loss.Kind)
+		return nil, advice.Keyf("loss.kind", "%s keeps no chains from step to step, want parallel_tempering_cd or persistent_cd", cfg.Loss.Kind)
 	case kind != Plain && kind != Discrete && kind != Conditional:
-		return nil, fault.Keyf("model.base", "%s gives the network other coordinates than your loop does, want flat, gaussian or none", cfg.Model.Base)
+		return nil, advice.Keyf("model.base", "%s gives the network other coordinates than your loop does, want flat, gaussian or none", cfg.Model.Base)
 	case cfg.Tempering.VirtualSwaps:
-		return nil, fault.Keyf("tempering.virtual_swaps", "true gives the negatives weights, which your loss does not get: leave it out")
+		return nil, advice.Keyf("tempering.virtual_swaps", "true gives the negatives weights, which your loss does not get: leave it out")
 	case slices.ContainsFunc(slices.Concat(constants.Data.Scale, constants.context.Scale), isScaled),
 		slices.ContainsFunc(slices.Concat(constants.Data.Shift, constants.context.Shift), isShifted):
-		return nil, fault.Keyf("data", "its keys scale the rows, and your loop gives them to the network as they are: scale them yourself")
+		return nil, advice.Keyf("data", "its keys scale the rows, and your loop gives them to the network as they are: scale them yourself")
 	}
 	chains := m.chains // The loop has the optimizer, so the keys of the section train do not apply.
 	chains.Group = group

@@ -3,9 +3,9 @@ package model
 import (
 	"errors"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
-	"github.com/kelvin-ebm/kelvin/internal/compute/exporter"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/model/exporter"
 )
 
 // notExported says why the models of a recipe have no ONNX file.

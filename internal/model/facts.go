@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/students"
-	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
+	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
+	"github.com/kelvin-ebm/kelvin/internal/fit/students"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
-	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -25,7 +25,7 @@ type Facts struct {
 	reference *models.NormalMixture // see [ReferenceMixture]; nil for none
 	large     *students.Mixture     // see [Model.largeMixture]; nil for none
 
-	earlierRows *leakage.Record // of a warm start, whose split depends on them; else nil
+	earlierRows *dependence.Record // of a warm start, whose split depends on them; else nil
 }
 
 // Names of the tensors in a checkpoint's facts, in addition to those of the constants.

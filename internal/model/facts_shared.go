@@ -3,10 +3,10 @@ package model
 import (
 	"bytes"
 
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
 // SharedFacts returns the facts of the model for [BuildShared], as the safetensors file that checkpoints have. It is nil for rows of a

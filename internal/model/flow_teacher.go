@@ -5,11 +5,11 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/reflow"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/energy/terms"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 // addTeacher reads the teacher of the coupling reflow, if the experiment has one. It is the experiment's own network with other weights,
@@ -22,20 +22,20 @@ func (m *Model) addTeacher() error {
 	}
 	switch {
 	case m.Field() == nil || !sampler.IsFlow() || !sampler.Deterministic() || sampler.Reverse != nil && *sampler.Reverse:
-		return fault.Keyf("loss.coupling", "reflow follows a vector field from noise to data: want such a model, and sampler.kind: flow with mode: ode and without reverse")
+		return advice.Keyf("loss.coupling", "reflow follows a vector field from noise to data: want such a model, and sampler.kind: flow with mode: ode and without reverse")
 	case m.Classes > 0 || m.data.Loss.Needs(cfg.Train.Batch, m.Data.Dim).Labels:
-		return fault.Keyf("loss.coupling", "reflow makes new rows, whose labels are unknown: use a model and a loss without labels, or another coupling")
+		return advice.Keyf("loss.coupling", "reflow makes new rows, whose labels are unknown: use a model and a loss without labels, or another coupling")
 	}
 	theta, err := m.teacherWeights(coupling.Teacher)
 	if err != nil {
-		return fault.Keyf("loss.coupling.teacher", "%w", err)
+		return advice.Keyf("loss.coupling.teacher", "%w", err)
 	}
 	sampler.Steps = *coupling.Steps
 	flow, err := sampler.WithDefaults().NewFlow()
 	if err != nil {
-		return fault.Keyf("loss.coupling", "%w", err)
+		return advice.Keyf("loss.coupling", "%w", err)
 	}
-	m.teacher = &reflow.Teacher{Field: m.Field(), Theta: theta, Flow: flow, Batch: cfg.Train.Batch}
+	m.teacher = &terms.Teacher{Field: m.Field(), Theta: theta, Flow: flow, Batch: cfg.Train.Batch}
 	return nil
 }
 

@@ -1,10 +1,10 @@
 package model
 
 import (
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/compute/imported"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/imported"
 )
 
 // storedFile matches the model.path of a stored experiment, in a run's folder or on a cluster. It leaves out an empty model.frozen.
@@ -27,7 +27,7 @@ func CheckFrozenIsStated(cfg *experiment.Config) error {
 	if section.Kind == "jax" {
 		exporter = "kelvin_model.export_jax"
 	}
-	return fault.Keyf("model.frozen", "missing, and %s does not say which weights are frozen or get no gradient, so all would be trained: "+
+	return advice.Keyf("model.frozen", "missing, and %s does not say which weights are frozen or get no gradient, so all would be trained: "+
 		"list those, or use model.frozen: [] if there are none, or write the file with the present %s", section.Path, exporter)
 }
 

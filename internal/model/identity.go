@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
 // The identity of a model's data is a [datasets.About]: the names of the columns, of their categories and of the classes, and the checksum
@@ -225,10 +225,10 @@ func otherNames(noun string, was, now []string) string {
 		return ""
 	}
 	var parts []string
-	if added := subsample.Without(now, was); len(added) > 0 {
+	if added := rng.Without(now, was); len(added) > 0 {
 		parts = append(parts, "new: "+firstOf(added, ", "))
 	}
-	if removed := subsample.Without(was, now); len(removed) > 0 {
+	if removed := rng.Without(was, now); len(removed) > 0 {
 		parts = append(parts, "missing: "+firstOf(removed, ", "))
 	}
 	return fmt.Sprintf("other %s (%s)", noun, cmp.Or(strings.Join(parts, "; "), "in another order"))

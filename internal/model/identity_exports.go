@@ -5,10 +5,10 @@ import (
 	"errors"
 	"maps"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/probes"
+	"github.com/kelvin-ebm/kelvin/internal/energy/probes"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
 // ErrOtherNetwork says that an experiment has another network than the one that a training began with.

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
+	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -25,7 +25,7 @@ func (m *Model) Leakage() []advice.Finding {
 
 // whyNotHeldOut says why the model may have been trained on its test rows, with the way out; "" if it was not.
 func (m *Model) whyNotHeldOut() string {
-	split := cmp.Or(m.Data.Split, &leakage.Split{})
+	split := cmp.Or(m.Data.Split, &dependence.Split{})
 	switch copies := m.Config.Data.Copies; {
 	case m.Config.Data.Path == "" && !m.ownRows || m.sampled || m.Data.N() == 0 || m.Test.N() == 0:
 		return ""
@@ -35,11 +35,11 @@ func (m *Model) whyNotHeldOut() string {
 		return "the weights of the file of parameters were trained on test rows of this run: evaluate their own run"
 	case split.Withheld != "":
 		return split.Withheld
-	case !m.ownRows && (copies == leakage.Together || copies == leakage.Apart):
+	case !m.ownRows && (copies == dependence.Together || copies == dependence.Apart):
 		return ""
 	}
 	// A program has split the rows, or a version that did not look for copies.
-	found := leakage.Find(m.recorded(m.Data, m.Data.Validation), m.recorded(m.Test, nil))
+	found := dependence.Find(m.recorded(m.Data, m.Data.Validation), m.recorded(m.Test, nil))
 	if found.Equal == 0 {
 		return ""
 	}
@@ -55,9 +55,9 @@ func (m *Model) whyNotHeldOut() string {
 
 // recorded returns the rows of a set and of a second one, which may be nil, as their file has them, each followed by its context. Missing
 // numbers are NaN.
-func (m *Model) recorded(d, second *datasets.Dataset) leakage.Rows {
+func (m *Model) recorded(d, second *datasets.Dataset) dependence.LeakageRows {
 	noisy, indicators := m.DequantisedColumns(), IndicatorColumns(d)
-	rows := leakage.Rows{N: d.N(), Dim: d.Dim + m.ContextDim()}
+	rows := dependence.LeakageRows{N: d.N(), Dim: d.Dim + m.ContextDim()}
 	if second != nil {
 		rows.N += second.N()
 	}

@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
 
@@ -35,7 +35,7 @@ func isMALAOrHMC(s samplers.Config) bool { return s.Kind == "mala" || s.Kind == 
 func (m *Model) dataMass() (samplers.Mass, error) {
 	q, err := m.gaussian(1)
 	if err != nil {
-		return nil, fault.Keyf("sampler.mass", "%w", err)
+		return nil, advice.Keyf("sampler.mass", "%w", err)
 	}
 	for j, sd := range q.Std {
 		q.Std[j] = math.Hypot(sd, m.Config.Loss.DataNoise)

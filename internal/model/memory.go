@@ -3,7 +3,7 @@ package model
 import (
 	"cmp"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -20,7 +20,7 @@ func (m *Model) CheckMemory(total int64) error {
 	if m.Config.Model.Kind == "pairwise" && !m.Own {
 		way = "fewer columns, or model.kind: rbm, whose parameters do not grow with their square"
 	}
-	return fault.Keyf("model", "%d parameters and their gradient take %.1f GiB, and this machine has %.1f GiB: want %s; coordinator plan shows what else a training takes",
+	return advice.Keyf("model", "%d parameters and their gradient take %.1f GiB, and this machine has %.1f GiB: want %s; coordinator plan shows what else a training takes",
 		n, need/(1<<30), float64(total)/(1<<30), way)
 }
 
@@ -36,13 +36,13 @@ func (m *Model) checkRowMemory(total int64) error {
 		rungs = 1
 	}
 	if err := hostmem.Check(float64(cfg.Train.Batch)/shards, bytes+hostmem.SampleOverhead, total); err != nil {
-		return fault.Keyf("train.batch", "%d rows %w: want fewer", cfg.Train.Batch, err)
+		return advice.Keyf("train.batch", "%d rows %w: want fewer", cfg.Train.Batch, err)
 	}
 	if err := hostmem.Check(rungs*float64(t.Chains)/shards, bytes+hostmem.ChainOverhead, total); err != nil {
-		return fault.Keyf("tempering.chains", "%d on %d rungs %w: want fewer chains or rungs, or more shards on other machines (tempering.split)", t.Chains, t.Rungs, err)
+		return advice.Keyf("tempering.chains", "%d on %d rungs %w: want fewer chains or rungs, or more shards on other machines (tempering.split)", t.Chains, t.Rungs, err)
 	}
 	if err := hostmem.Check(rungs*float64(cfg.Buffer.Size)/shards, bytes, total); err != nil {
-		return fault.Keyf("buffer.size", "%d states on %d rungs %w: want fewer", cfg.Buffer.Size, t.Rungs, err)
+		return advice.Keyf("buffer.size", "%d states on %d rungs %w: want fewer", cfg.Buffer.Size, t.Rungs, err)
 	}
 	return nil
 }

@@ -1,8 +1,8 @@
 package model
 
 import (
-	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -37,7 +37,7 @@ func (m plainRecipe) setMixtureBase(stored *Constants) error {
 func (m *Model) fitBaseMixture() (*models.NormalMixture, error) {
 	fitted, err := m.searchMixture(m.Data, workOfBase*models.NumParams(m.Network))
 	if err != nil {
-		return nil, fault.Keyf("model.base", "mixture: %w; use gaussian", err)
+		return nil, advice.Keyf("model.base", "mixture: %w; use gaussian", err)
 	}
 	return dropComponents(fitted, 1), nil
 }

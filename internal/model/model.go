@@ -3,26 +3,23 @@ package model
 import (
 	"fmt"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
-	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
-	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
-	"github.com/kelvin-ebm/kelvin/internal/compute/reflow"
-	"github.com/kelvin-ebm/kelvin/internal/compute/students"
-	"github.com/kelvin-ebm/kelvin/internal/compute/tails"
-	"github.com/kelvin-ebm/kelvin/internal/compute/terms"
-	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
-	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
-	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
-	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
+	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
+	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/energy/tails"
+	"github.com/kelvin-ebm/kelvin/internal/energy/terms"
+	"github.com/kelvin-ebm/kelvin/internal/energy/whiten"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
+	"github.com/kelvin-ebm/kelvin/internal/fit/imagefit"
+	"github.com/kelvin-ebm/kelvin/internal/fit/students"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
-	"github.com/kelvin-ebm/kelvin/internal/support/memo"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -63,8 +60,8 @@ type Model struct {
 	factsFile func() ([]checkpoint.Tensor, error)
 	rowsNote  string // for rows that agree with the facts of an earlier version; "" if there is nothing to say
 
-	earlierRows *leakage.Record // of the model at which the training began; nil for a cold start
-	otherRows   *leakage.Record // of weights that have replaced the trained ones, see [Model.WithParams]; else nil
+	earlierRows *dependence.Record // of the model at which the training began; nil for a cold start
+	otherRows   *dependence.Record // of weights that have replaced the trained ones, see [Model.WithParams]; else nil
 
 	trainedWith *experiment.Config // of the training, if Config has overrides, see With; else nil
 	lengths     Lengths
@@ -85,14 +82,14 @@ type Model struct {
 	adopted  string                               // the constants that a warm start has kept, in words; "" for none
 	sampled  bool                                 // Data are samples, see WithSampledRows
 
-	reference  *models.NormalMixture    // see [ReferenceMixture]
-	ellipsoid  flat.Base                // see [Constants]
-	student    *students.Mixture        // likewise
-	large      func() *students.Mixture // see [Model.largeMixture]
-	beta       *float64                 // of the blend for the trained weights, see [WithBeta]; nil if it is not known
-	knownTails *memo.Last[*tails.Tails] // see [Model.fitTails]
-	findLayers func() whiten.Layers     // of a plain energy's network; else nil
-	ownKernel  bool                     // the caller brings the kernel, which moves in the units of the states
+	reference  *models.NormalMixture       // see [ReferenceMixture]
+	ellipsoid  flat.Base                   // see [Constants]
+	student    *students.Mixture           // likewise
+	large      func() *students.Mixture    // see [Model.largeMixture]
+	beta       *float64                    // of the blend for the trained weights, see [WithBeta]; nil if it is not known
+	knownTails *fitonce.Last[*tails.Tails] // see [Model.fitTails]
+	findLayers func() whiten.Layers        // of a plain energy's network; else nil
+	ownKernel  bool                        // the caller brings the kernel, which moves in the units of the states
 
 	bufferNotes []runlog.Note // about buffer.file, for a new training
 
@@ -103,16 +100,16 @@ type Model struct {
 	coordinates  domain.Coordinates      // of its subspace, which the reference describes
 	periodsNotes func() []advice.Finding // see [Model.noteMissingPeriods], which it calls once; nil for other recipes than that of plain energies
 
-	fixed   terms.Fixed     // of the network before the recipe wraps it
-	teacher *reflow.Teacher // of the coupling reflow; else nil
+	fixed   terms.Fixed    // of the network before the recipe wraps it
+	teacher *terms.Teacher // of the coupling reflow; else nil
 
 	contextMixture *mdn.Network     // see [Model.ContextBase]
 	support        *columns.Support // of the contexts, see [Model.OutsideTraining]; nil for runs of earlier versions
 
 	levels     *models.NoiseLevels // see [Model.Levels]
-	pixelRange *pixels.Range       // of images with such noise, whose hot pixels are replaced; else nil
+	pixelRange *imagefit.Range     // of images with such noise, whose hot pixels are replaced; else nil
 
-	channels *channels.Maps // from such rows to states, see noise_channels.go; nil for most models
+	channels *imagefit.Maps // from such rows to states, see noise_channels.go; nil for most models
 
 	keptStep *int // the step whose weights early stopping kept, for the titles of figures; nil for the learner's
 	// logDets has log |det ∂z/∂x| for each row of Data and Test if these are states instead of rows, see Encoded; else nil.

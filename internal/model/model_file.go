@@ -6,11 +6,11 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
+	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
-	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -23,7 +23,7 @@ type ModelFile struct {
 	Why       error      // the error for these data
 
 	names      *datasets.About            // of its columns, categories and classes; nil if they are not known
-	rows       *leakage.Record            // that it has seen; nil if they are not known
+	rows       *dependence.Record         // that it has seen; nil if they are not known
 	blend      []checkpoint.Tensor        // see [Model.blendTensors]
 	listTails  func() []checkpoint.Tensor // see [Model.listTailsTensors]; nil without a model
 	checkpoint string                     // see [MarkCheckpoint]

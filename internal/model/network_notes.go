@@ -1,7 +1,7 @@
 package model
 
 import (
-	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 

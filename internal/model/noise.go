@@ -7,15 +7,14 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
-	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
-	"github.com/kelvin-ebm/kelvin/internal/data/pixels"
-	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/fit/imagefit"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -30,7 +29,7 @@ func (m *Model) Noisy() *models.Noisy {
 }
 
 // PixelRange returns the range of images on the path noise, to which hot pixels are clipped; nil for other data and recipes.
-func (m *Model) PixelRange() *pixels.Range { return m.pixelRange }
+func (m *Model) PixelRange() *imagefit.Range { return m.pixelRange }
 
 // Covariance returns the covariance along whose axes the noise levels lie; nil without tempering.covariance.
 func (m *Model) Covariance() *spectral.Covariance {
@@ -53,10 +52,10 @@ func (m noiseRecipe) fitLevels(stored *Constants) error {
 		l.Low, l.High = m.fitRange()
 	}
 	if !(l.High > l.Low) {
-		return fault.Keyf("data", "every number of %s is %g, want data with a range for tempering.path: noise", m.model.Data.Name, l.Low)
+		return advice.Keyf("data", "every number of %s is %g, want data with a range for tempering.path: noise", m.model.Data.Name, l.Low)
 	}
 	if m.model.HasImages() {
-		m.model.pixelRange = &pixels.Range{Low: l.Low, High: l.High}
+		m.model.pixelRange = &imagefit.Range{Low: l.Low, High: l.High}
 	}
 	if stored != nil && stored.channels != nil { // its levels have the range of the states
 		m.model.channels, m.model.pixelRange = stored.channels, &stored.channels.Range
@@ -81,13 +80,13 @@ func (m noiseRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 		fit.Covariance = stored.covariance
 	default:
 		if fit.Covariance, err = m.fitCovariance(); err != nil {
-			return fit, fault.Keyf("tempering.covariance", "%s for %s: %w; or use none", t.Covariance, m.model.Data.Name, err)
+			return fit, advice.Keyf("tempering.covariance", "%s for %s: %w; or use none", t.Covariance, m.model.Data.Name, err)
 		}
 	}
 	if !m.model.Own {
 		q, err := m.repairedGaussian()
 		if err != nil {
-			return fit, fault.Keyf("data", "%w", err)
+			return fit, advice.Keyf("data", "%w", err)
 		}
 		fit.Gaussian = &q
 	}
@@ -96,7 +95,7 @@ func (m noiseRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 
 // fitChannels fits the maps of the channels if the images need any, and then replaces the range of the rows in l by that of the states.
 func (m noiseRecipe) fitChannels(l *models.NoiseLevels) {
-	if m.model.channels = channels.Fit(m.model.Data, m.model.Config.Data.Dequantise == "uniform"); m.model.channels == nil {
+	if m.model.channels = imagefit.ChannelsFit(m.model.Data, m.model.Config.Data.Dequantise == "uniform"); m.model.channels == nil {
 		return
 	}
 	m.model.channels.Range = *m.model.pixelRange
@@ -117,13 +116,13 @@ func (m noiseRecipe) wrap(network models.Network, fit models.Fit) (models.Networ
 	if isEnergyOfStates(network) {
 		around, err := fit.AroundGaussian(network.(models.Energy))
 		if err != nil {
-			return nil, fault.Keyf("model", "%w", err)
+			return nil, advice.Keyf("model", "%w", err)
 		}
 		return around, nil
 	}
 	conditional, ok := network.(models.NoiseConditional)
 	if !ok {
-		return nil, fault.Keyf("model", "%T is no energy, want a models.Energy or a models.NoiseConditional under tempering.path: noise", network)
+		return nil, advice.Keyf("model", "%T is no energy, want a models.Energy or a models.NoiseConditional under tempering.path: noise", network)
 	}
 	return fit.Noisy(conditional), nil
 }
@@ -148,7 +147,7 @@ func (m noiseRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 	}
 	q, err := m.repairedGaussian()
 	if err != nil {
-		return fault.Keyf("data", "%w", err)
+		return advice.Keyf("data", "%w", err)
 	}
 	for i, sd := range q.Std {
 		q.Std[i] = math.Hypot(sd, m.model.Noisy().SigmaMax)
@@ -218,14 +217,14 @@ func (m noiseRecipe) batchLabels(n int) (labels []int32) {
 // rangeRows returns the indices of the training rows whose range counts.
 func (m noiseRecipe) rangeRows() []int {
 	of := subset.Stratified(m.model.Data)
-	if fitrows.Sampled(len(of), m.model.Data.Dim) { // few rows, but long ones
-		return fitrows.Of(m.model.Data.N(), m.model.Data.Dim, m.model.fitAll)
+	if rowset.Sampled(len(of), m.model.Data.Dim) { // few rows, but long ones
+		return rowset.Of(m.model.Data.N(), m.model.Data.Dim, m.model.fitAll)
 	}
 	return of
 }
 
 // RepairRow replaces the hot pixels of a row of Data or Test in place, as the training does.
-func (m *Model) RepairRow(row []float64) { pixels.Repair(m.pixelRange, row) }
+func (m *Model) RepairRow(row []float64) { imagefit.Repair(m.pixelRange, row) }
 
 // fitRange returns the lowest and the highest number of the training rows. For images it leaves out hot pixels, with a note.
 func (m noiseRecipe) fitRange() (low, high float64) {
@@ -233,7 +232,7 @@ func (m noiseRecipe) fitRange() (low, high float64) {
 	if !m.model.HasImages() || len(of) == 0 {
 		return subset.RangeAmong(d, of, func(rows []float64) []float64 { return rows })
 	}
-	r, worst := pixels.FindRange(len(of), d.Dim, func(out []float64, i int) { d.ReadRow(out, of[i]) })
+	r, worst := imagefit.FindRange(len(of), d.Dim, func(out []float64, i int) { d.ReadRow(out, of[i]) })
 	if worst != nil {
 		row := d.Row(of[worst.Row])
 		at := slices.Index(row, worst.Value)
@@ -255,7 +254,7 @@ func (m noiseRecipe) repairedGaussian() (models.Gaussian, error) {
 	if err != nil || r == nil || m.model.channels != nil { // states have no hot pixels
 		return q, err
 	}
-	pixels.Repair(r, q.Mean)
+	imagefit.Repair(r, q.Mean)
 	for i, std := range q.Std {
 		if std > r.High-r.Low {
 			q.Mean[i], q.Std[i] = min(max(q.Mean[i], r.Low), r.High), (r.High-r.Low)/2

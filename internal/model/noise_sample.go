@@ -6,12 +6,12 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
-	"github.com/kelvin-ebm/kelvin/internal/fit/decoder"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/fit/imagefit"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -23,7 +23,7 @@ func (m noiseRecipe) denoise(ctx context.Context, b *backend.Backend, compiled *
 	var energy models.Energy = n
 	points, draws := backend.To64(x), m.model.DrawsLastStep()
 	if draws {
-		energy, points = decoder.Draw{Network: n}, nil
+		energy, points = imagefit.Draw{Network: n}, nil
 		for i := range len(x) / dim {
 			points = append(append(points, backend.To64(x[i*dim:][:dim])...), stream(i).Normals(dim)...)
 		}

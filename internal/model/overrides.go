@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"reflect"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -22,7 +22,7 @@ func (m *Model) With(sets []string) (*Model, error) {
 		return nil, err
 	}
 	if m.IsShortRun() && cfg.Tempering.Rungs != m.Config.Tempering.Rungs {
-		return nil, fault.Keyf("tempering.rungs", "a short-run model is sampled by the chains of its training, which have no ladder: leave it out")
+		return nil, advice.Keyf("tempering.rungs", "a short-run model is sampled by the chains of its training, which have no ladder: leave it out")
 	}
 	cfg.Complete(m.TrainingRows())
 	out := *m

@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 

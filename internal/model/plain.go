@@ -8,15 +8,15 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
-	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -29,7 +29,7 @@ func (m plainRecipe) fit(*Constants) (models.Fit, error) {
 	}
 	q, err := m.model.gaussian(1)
 	if err != nil {
-		return models.Fit{}, fault.Keyf("data", "%w", err)
+		return models.Fit{}, advice.Keyf("data", "%w", err)
 	}
 	return models.Fit{Gaussian: &q}, nil
 }
@@ -55,7 +55,7 @@ func (m plainRecipe) conditioning() Conditioning { return m.model.inspectRows(!m
 func (m plainRecipe) refuseMissing() error {
 	for _, d := range []*datasets.Dataset{m.model.Data, m.model.Data.Validation, m.model.Test} {
 		if d != nil && d.Gaps != nil {
-			return fault.Keyf("data", "%s has rows with missing values, and the model has no transform of the columns to draw them with: use data.missing: drop", m.model.Data.Name)
+			return advice.Keyf("data", "%s has rows with missing values, and the model has no transform of the columns to draw them with: use data.missing: drop", m.model.Data.Name)
 		}
 	}
 	return nil
@@ -136,7 +136,7 @@ func (m plainRecipe) fitEllipsoid(q *models.NormalMixture) {
 
 // readEnclosedRows returns the number of the training rows that a wall must hold, and a function that writes row k of these, [dim].
 func (m plainRecipe) readEnclosedRows() (n int, read func(out []float64, k int)) {
-	rows := fitrows.ByWeight(m.model.Data.N(), m.model.Data.Dim, m.model.fitAll, m.model.fittedWeights())
+	rows := rowset.ByWeight(m.model.Data.N(), m.model.Data.Dim, m.model.fitAll, m.model.fittedWeights())
 	augmented := subset.Augmented(m.model.Data)
 	return len(rows), func(out []float64, k int) { augmented(out, rows[k]) }
 }
@@ -155,7 +155,7 @@ func (m plainRecipe) setFlatBase(spec *engine.Spec, stored *Constants) error {
 	case (base == flatBase || base == studentBase) && !bounds.Compact():
 		q, err := m.model.gaussian(1)
 		if err != nil {
-			return fault.Keyf("data", "%w", err)
+			return advice.Keyf("data", "%w", err)
 		}
 		n, read := m.readEnclosedRows()
 		spec.Flat = flat.Fit(flat.Without(q, bounds), m.model.Config.Loss.DataNoise, n, read)
@@ -172,7 +172,7 @@ func (m plainRecipe) referenceGaussian() (models.Gaussian, error) {
 	scale := m.model.Config.Tempering.ReferenceScale
 	q, err := m.model.gaussian(scale)
 	if err != nil {
-		return q, fault.Keyf("tempering.reference_scale", "%w", err)
+		return q, advice.Keyf("tempering.reference_scale", "%w", err)
 	}
 	for i, sd := range q.Std { // the model is trained on rows with noise
 		q.Std[i] = math.Hypot(sd, scale*m.model.Config.Loss.DataNoise)

@@ -6,11 +6,11 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
-	"github.com/kelvin-ebm/kelvin/internal/compute/soap"
+	"github.com/kelvin-ebm/kelvin/internal/energy/potts"
+	"github.com/kelvin-ebm/kelvin/internal/engine/learn"
+	"github.com/kelvin-ebm/kelvin/internal/engine/plan"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
-	"github.com/kelvin-ebm/kelvin/pkg/plan"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -70,7 +70,7 @@ func (work StateWork) countOptimizer(m *Model) (state int, gradients, onHost flo
 	state = terms.StateSize()
 	gradients = float64(terms.NumProbes() + terms.NumPoints())
 	if m.Config.Optimizer.Kind == "soap" {
-		r := soap.New(m.Network.Params())
+		r := learn.SoapNew(m.Network.Params())
 		state += 2 * r.Size() // the factors and the bases
 		gradients += float64(r.MultiplyAdds()) / float64(passes*max(1, work.multiplyAdds))
 		onHost = r.CountRenewalWork(m.Steps) / float64(max(1, m.Steps))

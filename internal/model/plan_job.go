@@ -4,10 +4,10 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine/plan"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/plan"
 )
 
 // LadderStage returns how the replicas share a number of ladders in an evaluation, without their work.

@@ -6,10 +6,10 @@ import (
 	"math"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine/plan"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/plan"
 )
 
 // PredictTime makes a few steps of one group of the training on this machine, and predicts from them the time of a step on the replicas of

@@ -5,13 +5,13 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -92,11 +92,11 @@ func (m plainRecipe) fitReference(spec *engine.Spec, fitsWall bool) error {
 	if fitted == nil {
 		rows := m.model.trainingRows()
 		if rows == nil || rows.N() == 0 {
-			return fault.Keyf("tempering.reference", "mixture is fitted to the training rows, which are missing, changed or too many to read again: put them back, or use gaussian")
+			return advice.Keyf("tempering.reference", "mixture is fitted to the training rows, which are missing, changed or too many to read again: put them back, or use gaussian")
 		}
 		found, err := m.model.searchMixture(rows, models.NumParams(m.model.Network))
 		if err != nil {
-			return fault.Keyf("tempering.reference", "mixture: %w; use gaussian", err)
+			return advice.Keyf("tempering.reference", "mixture: %w; use gaussian", err)
 		}
 		fitted = dropComponents(found, 1)
 	}

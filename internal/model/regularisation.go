@@ -5,10 +5,10 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
+	"github.com/kelvin-ebm/kelvin/internal/energy/regularise"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
-	"github.com/kelvin-ebm/kelvin/internal/run/denserecipe"
-	"github.com/kelvin-ebm/kelvin/internal/sampling/regularise"
 )
 
 // regularisation returns the terms of train.score_prior and train.search_points; nil without them, or without rows to train on.
@@ -26,7 +26,7 @@ func SearchOfLoop(m *Model, group int) *regularise.Terms {
 
 func (m *Model) newTerms(prior float64, searchPoints int, seed uint64) *regularise.Terms {
 	q, in, wall := m.fittedMixture(), m.coordinates, withoutBlend(m.chains.Spec).Flat
-	if m.Config.CheckRecipe().Level < denserecipe.Wall || q == nil || wall == nil || m.Data.N() == 0 { // A trained model may lack these.
+	if m.Config.CheckRecipe().Level < experiment.Wall || q == nil || wall == nil || m.Data.N() == 0 { // A trained model may lack these.
 		return nil
 	}
 	wall = wall.Reduce(in, m.Data.Dim)

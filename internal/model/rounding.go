@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/compute/whiten"
+	"github.com/kelvin-ebm/kelvin/internal/energy/whiten"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // This file tells the user about columns that are too far from 0 for float32, in which chains and networks compute.

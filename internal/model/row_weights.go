@@ -6,9 +6,9 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // CodeRowWeights is the code of the warning about weights that leave few effective rows.
@@ -44,7 +44,7 @@ func (m *Model) weightNotes() []advice.Finding {
 	if d.Weights == nil || m.Config.Data.RowWeights == "" && !m.ownRows {
 		return nil
 	}
-	ess := fitrows.ESS(d.Weights)
+	ess := rowset.ESS(d.Weights)
 	if ess >= min(minESS, float64(d.N())/2) {
 		return nil
 	}

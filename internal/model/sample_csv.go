@@ -13,7 +13,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
-	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -54,7 +54,7 @@ func (m *Model) WriteTable(path string, s *Samples) error {
 			}
 		}
 	}
-	return atomicfile.Write(path, 0o666, func(w io.Writer) error {
+	return files.Write(path, 0o666, func(w io.Writer) error {
 		if HasEnding(path, ".parquet") {
 			text := m.recipe().textColumns()
 			if s.Labels != nil {

@@ -3,13 +3,13 @@ package model
 import (
 	"context"
 
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
@@ -31,12 +31,12 @@ func (m *Model) ladderConfig(w Snapshot, seed uint64, exact bool) (engine.Sample
 	energy, isEnergy := m.Network.(models.Energy)
 	switch {
 	case !isEnergy:
-		return engine.SamplerConfig{}, fault.Keyf("model.kind", "%s is a vector field, want an energy to temper", m.ModelName())
+		return engine.SamplerConfig{}, advice.Keyf("model.kind", "%s is a vector field, want an energy to temper", m.ModelName())
 	case m.NoLaw:
-		return engine.SamplerConfig{}, fault.Keyf("loss.kind", "%s teaches an energy that is no log density, use another loss to temper what it teaches", m.Config.Loss.Kind)
+		return engine.SamplerConfig{}, advice.Keyf("loss.kind", "%s teaches an energy that is no log density, use another loss to temper what it teaches", m.Config.Loss.Kind)
 	}
 	if g, ok := energy.(models.GradientOnly); ok {
-		return engine.SamplerConfig{}, fault.Keyf("model", "only the gradient of its energy is known (its value is %s), want an energy to temper", g.GradientOnly())
+		return engine.SamplerConfig{}, advice.Keyf("model", "only the gradient of its energy is known (its value is %s), want an energy to temper", g.GradientOnly())
 	}
 	cfg := engine.SamplerConfig{Spec: m.chains.Spec, Tempering: m.chains.Tempering.WithDefaults(), StepsBefore: w.Step, Start: m.initialAdaptation(w), Beside: w.trainer}
 	if cfg.Spec.Rungs < 2 {

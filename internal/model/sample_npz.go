@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 // WriteSamples writes samples to a file: by the ending of its name as csv or parquet, as fasta for aligned sequences, or else as npz.
@@ -23,7 +23,7 @@ func (m *Model) WriteSamples(path string, s *Samples, l engine.Learner) error {
 	if err != nil {
 		return err
 	}
-	return atomicfile.Write(path, 0o666, func(w io.Writer) error { return datasets.WriteNotedNPZ(w, arrays, note) })
+	return files.Write(path, 0o666, func(w io.Writer) error { return datasets.WriteNotedNPZ(w, arrays, note) })
 }
 
 // sampleArrays returns the arrays of an npz file of samples, as docs/runs.md lists them, and the comment of the file.

@@ -7,13 +7,12 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/subfamily"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/rowlimit"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -33,7 +32,7 @@ func WithShardRows(ctx context.Context, m *Model, b *backend.Backend) context.Co
 	if b.Kind() != backend.CUDA || layout.PerGroup() == 1 {
 		return ctx
 	}
-	return rowlimit.With(ctx, layout.Shards(0)[0].Rows())
+	return engine.With(ctx, layout.Shards(0)[0].Rows())
 }
 
 // Helper returns the part of a replica in the samplings and evaluations of the model. It needs no weights: the lead sends them.

@@ -3,9 +3,9 @@ package model
 import (
 	"context"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -19,7 +19,7 @@ func SampleRepulsive(ctx context.Context, m *Model, b *backend.Backend, l engine
 // sampleRepulsive is the sampler of all recipes under [SampleRepulsive].
 func (m *Model) sampleRepulsive(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
 	if !m.recipe().features().repulsion {
-		return nil, fault.Keyf("sampler.repulsion", "not for a model on the path noise, whose samples come from its ladder: leave it out")
+		return nil, advice.Keyf("sampler.repulsion", "not for a model on the path noise, whose samples come from its ladder: leave it out")
 	}
 	run := m.separateRuns(nil, w, o)
 	run.Sampler = m.Config.Sampler

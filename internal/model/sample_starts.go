@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
+	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -38,7 +38,7 @@ func isDescent(s samplers.Config) bool { return s.Deterministic() && !s.IsFlow()
 // sampleFromPoints is [Model.Sample] for such runs.
 func (m *Model) sampleFromPoints(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (s *Samples, err error) {
 	if o.Trajectory {
-		return nil, fault.Keyf("trajectory", "every sample of a descent or from a start is the end of its own run: leave it out")
+		return nil, advice.Keyf("trajectory", "every sample of a descent or from a start is the end of its own run: leave it out")
 	}
 	if last, denoises := m.recipe().(denoiser); denoises {
 		o.Raw = o.Raw || isDescent(m.Config.Sampler) // A minimum has no noise to remove.
@@ -107,7 +107,7 @@ func (m *Model) chooseStarts(o DrawOptions) ([]float32, error) {
 		states, _ := m.recipe().encoding().encodePoints(o.points)
 		for i := range len(states) / dim {
 			if !m.domain.Contains(states[i*dim:][:dim]) {
-				return nil, fault.Keyf("starts", "row %d is outside of the model's bounds or subspace, want rows within them", i+1)
+				return nil, advice.Keyf("starts", "row %d is outside of the model's bounds or subspace, want rows within them", i+1)
 			}
 		}
 		for i := range starts {
@@ -149,7 +149,7 @@ func (m *Model) configureSingleRung(w Snapshot, o DrawOptions) (s samplers.Confi
 		return s, 0, nil
 	}
 	if m.chains.Spec.Kernel != nil {
-		return s, 0, fault.Keyf("starts", "do not work with your own kernel: open the model without it, or leave them out")
+		return s, 0, advice.Keyf("starts", "do not work with your own kernel: open the model without it, or leave them out")
 	}
 	burn = max(0, o.Burn-1) * s.Steps
 	s.Independent = 0

@@ -7,14 +7,13 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
+	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -40,10 +39,10 @@ const (
 // too, which is measured before; if this is interrupted, its result is returned.
 func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner, past []PastModel, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
 	if m.recipe().features().fixedPath {
-		return nil, fault.Flagf("--path trajectory", "the rungs of this run are noise levels: leave the flag out")
+		return nil, advice.Flagf("--path trajectory", "the rungs of this run are noise levels: leave the flag out")
 	}
 	if len(past) == 0 {
-		return nil, fault.Flagf("--path trajectory", "the run has kept no past models, like runs of earlier versions: use the run's own ladder, or train it again")
+		return nil, advice.Flagf("--path trajectory", "the run has kept no past models, like runs of earlier versions: use the run's own ladder, or train it again")
 	}
 	if err := o.Validate(); err != nil {
 		return nil, err
@@ -57,7 +56,7 @@ func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 	}
 	ladder, err := m.LogZConfig(w, seed)
 	if err != nil {
-		return nil, fault.Flagf("--path trajectory", "%w", err)
+		return nil, advice.Flagf("--path trajectory", "%w", err)
 	}
 	if s := m.Config.Sampler; ladder.Spec.Sampler.Learns() || ladder.Spec.Sampler.Slices > 0 || ladder.Spec.Sampler.Independent > 0 { // scales of a rung are learnt along temperatures alone
 		mass := ladder.Spec.Sampler.Mass
@@ -99,7 +98,7 @@ func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 	}
 	out := &sampling.Tempering{Name: m.Config.Name, Step: w.Step, Backend: b.Kind(), Ended: "scans", LogZOffset: hot.LogZOffset}
 	draws := (o.Samples + cfg.Spec.Chains - 1) / cfg.Spec.Chains
-	kept := trace.Series[[]float32]{Thinning: trace.Thinning{Limit: 2 * draws, Stride: o.Gap}, Kept: [][]float32{nil}} // No draw precedes the first scan.
+	kept := mixing.Series[[]float32]{Thinning: mixing.Thinning{Limit: 2 * draws, Stride: o.Gap}, Kept: [][]float32{nil}} // No draw precedes the first scan.
 	r, err := t.Measure(context.WithoutCancel(ctx), engine.RoundOptions{Scans: maxScans, Each: func(at engine.Standing) error {
 		x, err := t.TargetChains()
 		if err != nil {
@@ -114,7 +113,7 @@ func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 	if err != nil {
 		return nil, err
 	}
-	out.X = slices.Concat(subsample.Thin(kept.Kept[1:], 1, draws)...)
+	out.X = slices.Concat(rng.Thin(kept.Kept[1:], 1, draws)...)
 	out.X = out.X[:min(len(out.X), o.Samples*m.Data.Dim)]
 	r = sampling.ShiftLogZ(r, out.LogZOffset)
 	r.RungSteps, r.Temperatures = rungSteps, tempering.NewOtherPath(hot.Final())

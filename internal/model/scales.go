@@ -9,15 +9,15 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/compute/scales"
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
-	"github.com/kelvin-ebm/kelvin/internal/fit/scalefit"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/fit/imagefit"
+	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -88,7 +88,7 @@ func (m scalesRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 		m.model.Mixture, err = m.fitMixture()
 	}
 	if err != nil {
-		return fit, fault.Keyf("model.kind", "experts for %s: the scale mixture: %w", m.model.Data.Name, err)
+		return fit, advice.Keyf("model.kind", "experts for %s: the scale mixture: %w", m.model.Data.Name, err)
 	}
 	return models.Fit{Mixture: m.model.Mixture}, nil
 }
@@ -96,15 +96,15 @@ func (m scalesRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 // fitMixture fits the scale mixture to the training rows, without those that validate the network.
 func (m scalesRecipe) fitMixture() (*models.NormalMixture, error) {
 	d := m.model.Data
-	if d.Dim > scalefit.MaxDim {
-		return nil, fmt.Errorf("images of %d numbers, want at most %d: use data.resize, or model.kind: unet", d.Dim, scalefit.MaxDim)
+	if d.Dim > imagefit.MaxDim {
+		return nil, fmt.Errorf("images of %d numbers, want at most %d: use data.resize, or model.kind: unet", d.Dim, imagefit.MaxDim)
 	}
 	chosen, read := d.Blocks.Spread(d.N(), MaxFittedRows), m.model.stateReader()
 	rows := make([]float64, len(chosen)*d.Dim)
 	for k, i := range chosen {
 		read(rows[k*d.Dim:][:d.Dim], i)
 	}
-	q, err := scalefit.Fit(rows, scalefit.Options{Shape: m.model.SeparableShape(), Noise: m.model.levels.SigmaMin, Sets: *m.model.Config.Model.Components, Seed: m.model.Config.Seed,
+	q, err := imagefit.Fit(rows, imagefit.Options{Shape: m.model.SeparableShape(), Noise: m.model.levels.SigmaMin, Sets: *m.model.Config.Model.Components, Seed: m.model.Config.Seed,
 		Blocks: d.Blocks.Thinned(chosen)})
 	if err != nil {
 		return nil, err

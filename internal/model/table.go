@@ -5,18 +5,16 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
-	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
 	"github.com/kelvin-ebm/kelvin/internal/fit/tablefit"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/mixtures"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -73,7 +71,7 @@ func (m tableRecipe) prepareRows() error {
 
 func (m tableRecipe) configure(chains *engine.TrainerConfig, stored *Constants) error {
 	if len(m.model.Config.Loss.Terms) > 0 {
-		return fault.Keyf("loss.terms", "not with model.base: mixture, whose network gets transformed rows: use gaussian or none")
+		return advice.Keyf("loss.terms", "not with model.base: mixture, whose network gets transformed rows: use gaussian or none")
 	}
 	m.setBase(&chains.Spec, m.model.Mixture.Moments(), stored)
 	chains.Spec.Mixture = m.model.Mixture
@@ -152,7 +150,7 @@ func (m tableRecipe) fitMixture() (err error) {
 	}
 	if section.Components == nil || *section.Components == 0 {
 		if m.model.Mixture, err = m.earlierMixture(); err != nil {
-			return fault.Keyf("model.base", "mixture: %w", err)
+			return advice.Keyf("model.base", "mixture: %w", err)
 		}
 		return nil
 	}
@@ -176,7 +174,7 @@ func (m tableRecipe) fitMixture() (err error) {
 		plain := o.OfMixture()
 		plain.Plain = true
 		if m.model.Mixture, _, err = mixturefit.Fit(rows, d.Dim, plain); err != nil {
-			return fault.Keyf("model.base", "mixture: %w", err)
+			return advice.Keyf("model.base", "mixture: %w", err)
 		}
 		return nil
 	}
@@ -198,7 +196,7 @@ func (m tableRecipe) fitMixture() (err error) {
 	}
 	base, err := tablefit.Fit(rows, d.Dim, o)
 	if err != nil {
-		return fault.Keyf("model.base", "mixture: %w", err)
+		return advice.Keyf("model.base", "mixture: %w", err)
 	}
 	m.model.Mixture, m.model.transform = base.Mixture, base.Transform
 	return nil
@@ -208,14 +206,14 @@ func (m tableRecipe) fitMixture() (err error) {
 func (m tableRecipe) fitPlainMixture() error {
 	q, err := m.model.gaussian(1)
 	if err != nil {
-		return fault.Keyf("data", "%w", err)
+		return advice.Keyf("data", "%w", err)
 	}
 	network, err := m.model.Config.Model.BuildFitted(m.model.Config.ReadFile, m.model.Data.Dim, m.model.Classes, models.Fit{Gaussian: &q})
 	if err != nil {
-		return fault.Keyf("model", "%w", err)
+		return advice.Keyf("model", "%w", err)
 	}
 	if m.model.Mixture, err = m.model.searchMixture(m.model.Data, models.NumParams(network)); err != nil {
-		return fault.Keyf("model.base", "mixture: %w", err)
+		return advice.Keyf("model.base", "mixture: %w", err)
 	}
 	return nil
 }
@@ -264,7 +262,7 @@ func (m *Model) selectFittedRows(sets []*datasets.Dataset, limit int) (out fitte
 // chooseFittedRows returns the indices of at most n rows that represent a set, with copies next to each other.
 func (m *Model) chooseFittedRows(d *datasets.Dataset, n int) []int {
 	const drawsPerESS = 2 // Further draws would mostly be copies, which weaken the priors of the fit.
-	if ess := fitrows.ESS(d.Weights); ess > 0 {
+	if ess := rowset.ESS(d.Weights); ess > 0 {
 		if d.Blocks.HasCopies() {
 			ess = min(ess, float64(d.Blocks.CountDistinct()))
 		}
@@ -274,13 +272,13 @@ func (m *Model) chooseFittedRows(d *datasets.Dataset, n int) []int {
 		if m.hasPlainMixture() { // An even step could miss one of several interleaved modes.
 			return subset.Random(total, nil, n, m.Config.Seed)
 		}
-		return fitrows.Evenly(total, min(n, total), nil)
+		return rowset.Evenly(total, min(n, total), nil)
 	}
 	if !d.Blocks.HasCopies() {
 		return choose(d.N())
 	}
 	reduced := d.Blocks.Reduced()
-	return subsample.Rows(reduced, 1, choose(len(reduced)))
+	return rng.Rows(reduced, 1, choose(len(reduced)))
 }
 
 // normalDim is the dimension that decides how many components a table can afford. A discrete column costs little, but a table that has
@@ -301,6 +299,6 @@ func (m tableRecipe) earlierMixture() (*models.NormalMixture, error) {
 		sets = append(sets, m.model.Data.Validation)
 	}
 	fitted := m.model.selectFittedRows(sets, maxRows)
-	q, _, err := mixtures.Fit(fitted.values, m.model.Data.Dim, mixtures.Options{Seed: m.model.Config.Seed, Blocks: fitted.blocks})
+	q, _, err := mixturefit.MixturesFit(fitted.values, m.model.Data.Dim, mixturefit.MixturesOptions{Seed: m.model.Config.Seed, Blocks: fitted.blocks})
 	return q, err
 }

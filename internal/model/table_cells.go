@@ -7,7 +7,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
-	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
 	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 )
 
@@ -32,16 +32,16 @@ func (m *Model) spreadOverCells(energy, x []float64, ofStates func(states []floa
 		return nil
 	}
 	const block = 4096 // rows
-	dim, mixture := m.Data.Dim, conditional.New(m.Mixture)
+	dim, mixture := m.Data.Dim, normals.New(m.Mixture)
 	for from := 0; from < len(energy); from += block {
 		own := energy[from:min(from+block, len(energy))]
-		cells, centres := make([]conditional.Cell, len(own)), make([]float64, len(own)*dim)
+		cells, centres := make([]normals.Cell, len(own)), make([]float64, len(own)*dim)
 		parallel.For(len(own), func(i int) {
 			row, centre := x[(from+i)*dim:][:dim], centres[i*dim:][:dim]
 			atCentre := m.transform.Forward(centre, row, nil)
 			atCentre += m.Mixture.LogProb(centre)
 			lo, hi, logScale := m.transform.Box(row, nil)
-			cells[i] = mixture.Cell(conditional.Box{Lo: lo, Hi: hi})
+			cells[i] = mixture.Cell(normals.Box{Lo: lo, Hi: hi})
 			if change := atCentre - cells[i].LogMass - logScale; !math.IsNaN(change) && !math.IsInf(change, 0) {
 				own[i] += change
 			}
@@ -56,7 +56,7 @@ func (m *Model) spreadOverCells(energy, x []float64, ofStates func(states []floa
 }
 
 // averageNetwork replaces the network's part of energies [n], which is that at the centres [n·dim], by that over the cells.
-func (m *Model) averageNetwork(energy, centres []float64, cells []conditional.Cell, ofStates func([]float64) ([]float64, error)) error {
+func (m *Model) averageNetwork(energy, centres []float64, cells []normals.Cell, ofStates func([]float64) ([]float64, error)) error {
 	dim, states := m.Data.Dim, slices.Clone(centres)
 	for _, cell := range cells {
 		states = append(states, cell.States...)
@@ -69,7 +69,7 @@ func (m *Model) averageNetwork(energy, centres []float64, cells []conditional.Ce
 		network[k] += m.Mixture.LogProb(states[k*dim:][:dim])
 	}
 	for i, cell := range cells {
-		factors := network[len(cells)+i*conditional.CellPaths:][:conditional.CellPaths]
+		factors := network[len(cells)+i*normals.CellPaths:][:normals.CellPaths]
 		for p, f := range factors {
 			factors[p] = math.Exp(network[i] - f)
 		}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -18,13 +18,13 @@ const imputationNoise = 8
 
 // imputer keeps the completions of rows, each made when it is first needed. They depend only on the mixture, the seed and the row.
 type imputer struct {
-	mixture func() *conditional.Mixture
+	mixture func() *normals.Mixture
 	rows    sync.Map // imputedRow → *completions
 }
 
 // newImputer returns an imputer that costs nothing until a row has a missing value.
 func newImputer(q *models.NormalMixture) *imputer {
-	return &imputer{mixture: sync.OnceValue(func() *conditional.Mixture { return conditional.New(q) })}
+	return &imputer{mixture: sync.OnceValue(func() *normals.Mixture { return normals.New(q) })}
 }
 
 type imputedRow struct {
@@ -50,7 +50,7 @@ func (m *Model) completed(d *datasets.Dataset, i int) *completions {
 	m.Unscale(row)
 	lo, hi, logScale, given := m.transform.KnownBox(row, d.Gaps[i])
 	c, copies := &completions{}, max(1, min(maxCopies, maxNumbers/(d.N()*d.Dim)))
-	within, stream := m.imputer.mixture().Given(conditional.Box{Lo: lo, Hi: hi}), rng.New(m.Config.Seed, rng.Dequantise, uint64(i), imputationNoise)
+	within, stream := m.imputer.mixture().Given(normals.Box{Lo: lo, Hi: hi}), rng.New(m.Config.Seed, rng.Dequantise, uint64(i), imputationNoise)
 	if given == nil && !m.transform.Corrected() {
 		c.states, c.likelihood = within.Resampled(stream, draws, copies)
 	} else {

@@ -9,14 +9,13 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/rules"
+	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -79,7 +78,7 @@ func (m tableRecipe) findRules() (*rules.Set, error) {
 		}
 	}
 	if err := set.Edit(entries, rows); err != nil {
-		return nil, fault.Keyf("model.rules", "%w", err)
+		return nil, advice.Keyf("model.rules", "%w", err)
 	}
 	return set, nil
 }
@@ -92,7 +91,7 @@ func distinctRows(d *datasets.Dataset) []int {
 	case d.Blocks.HasCopies():
 		return d.Blocks.Distinct()
 	}
-	return subsample.Indices(d.N())
+	return rng.Indices(d.N())
 }
 
 // cellRow returns row i of a data set in the units of the file, and as a set of rules takes it.
@@ -175,5 +174,5 @@ func (m *Model) weighCompletions(stream *rng.Stream, drawn, given []float64, n i
 		return &completions{states: slices.Clone(drawn[:n*dim]), likelihood: -math.Ln2 - logDraws}
 	}
 	chosen := importance.Resample(stream, importance.Normalise(logWeights).Shares, n)
-	return &completions{states: subsample.Rows(drawn, dim, chosen), likelihood: total - logDraws, logCorrection: total - floats.LogSumExp(byRules)}
+	return &completions{states: rng.Rows(drawn, dim, chosen), likelihood: total - logDraws, logCorrection: total - floats.LogSumExp(byRules)}
 }

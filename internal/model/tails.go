@@ -3,12 +3,12 @@ package model
 import (
 	"fmt"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/flat"
-	"github.com/kelvin-ebm/kelvin/internal/compute/tails"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
+	"github.com/kelvin-ebm/kelvin/internal/energy/tails"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -112,7 +112,7 @@ func (l tailsLearner) Energies(x []float32) ([]float64, error) {
 	if t == nil {
 		return energies, nil
 	}
-	delivered, err := flat.Evaluate(t.Energy(), backend.To64(theta), subsample.Rows(states, dim, beyond))
+	delivered, err := flat.Evaluate(t.Energy(), backend.To64(theta), rng.Rows(states, dim, beyond))
 	for k, energy := range delivered {
 		energies[beyond[k]] = energy
 	}

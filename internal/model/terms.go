@@ -4,8 +4,8 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/terms"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/energy/terms"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
@@ -52,13 +52,13 @@ func (m *Model) sumOfTerms(loss losses.Loss) (sum *terms.Sum, err error) {
 	for i, c := range cfg.Loss.Terms {
 		weighted := terms.Weighted{Name: c.Name}
 		if weighted.Term, err = m.readTerm(c.Path, rows); err != nil {
-			return nil, fault.Keyf(fmt.Sprintf("loss.terms[%d].path", i), "the term %s: %w", c.Name, err)
+			return nil, advice.Keyf(fmt.Sprintf("loss.terms[%d].path", i), "the term %s: %w", c.Name, err)
 		}
 		if c.Weight.Kind == "" {
 			c.Weight = schedules.Constant(1)
 		}
 		if weighted.Weight, err = c.Weight.Build(); err != nil {
-			return nil, fault.Keyf(fmt.Sprintf("loss.terms[%d].weight", i), "%w", err)
+			return nil, advice.Keyf(fmt.Sprintf("loss.terms[%d].weight", i), "%w", err)
 		}
 		sum.Terms = append(sum.Terms, weighted)
 	}
@@ -72,7 +72,7 @@ func (m *Model) rowsOfShard() (int, error) {
 	case cfg.Loss.Chains() && cfg.Tempering.GradientOn != "all":
 		return cfg.Train.Batch, nil
 	case cfg.Loss.Chains() && cfg.Train.Batch%shards != 0:
-		return 0, fault.Keyf("tempering.gradient_on", "all divides train.batch: %d among %d shards, and loss.terms need equal parts: use cold, or a multiple of %d", cfg.Train.Batch, shards, shards)
+		return 0, advice.Keyf("tempering.gradient_on", "all divides train.batch: %d among %d shards, and loss.terms need equal parts: use cold, or a multiple of %d", cfg.Train.Batch, shards, shards)
 	}
 	return max(1, cfg.Train.Batch/shards), nil
 }
@@ -107,10 +107,10 @@ func (m *Model) readTerm(path string, rows int) (*terms.Term, error) {
 // checkLabelsForLoss returns an error unless every training row has a class.
 func (m *Model) checkLabelsForLoss() error {
 	if len(m.Data.Labels) == 0 {
-		return fault.Keyf("loss", "it takes the labels of the rows, and %s has none: give data.labels, or labels= in Python", m.Data.Name)
+		return advice.Keyf("loss", "it takes the labels of the rows, and %s has none: give data.labels, or labels= in Python", m.Data.Name)
 	}
 	if err := m.Data.CheckLabels(); err != nil {
-		return fault.Keyf("loss", "it takes the labels of the rows: %w", err)
+		return advice.Keyf("loss", "it takes the labels of the rows: %w", err)
 	}
 	return nil
 }

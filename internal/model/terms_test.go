@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 // withTerms makes steps of SGD at rate 1 on all rows, so that a step changes the weights by minus the gradient. The model has the energy
@@ -39,7 +39,7 @@ var (
 
 func buildWithTerms(t *testing.T, sets ...string) (*model.Model, error) {
 	t.Helper()
-	files := strings.NewReplacer("FILES", filepath.ToSlash(filepath.Join(testutil.Root(), "internal", "compute", "terms", "testdata")))
+	files := strings.NewReplacer("FILES", filepath.ToSlash(filepath.Join(testutil.Root(), "internal", "energy", "terms", "testdata")))
 	sets = slices.Clone(sets)
 	for i := range sets {
 		sets[i] = files.Replace(sets[i])

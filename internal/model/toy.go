@@ -3,8 +3,8 @@ package model
 import (
 	"math"
 
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
 // This file has what follows from an experiment with toy data without drawing all its rows or fitting anything, for coordinators.

@@ -5,11 +5,11 @@ import (
 	"context"
 	"errors"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine/learn"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -19,22 +19,22 @@ import (
 func (m *Model) buildChains(energy models.Energy, given *Constants) error {
 	cfg := m.Config
 	if models.IsCoupled(energy) {
-		return fault.Keyf("model", "the rows of %s are coupled: an energy is trained and tempered row by row, want one that is not", m.ModelName())
+		return advice.Keyf("model", "the rows of %s are coupled: an energy is trained and tempered row by row, want one that is not", m.ModelName())
 	}
 	if _, err := tempering.NewLadder(cfg.Tempering); err != nil {
 		return err
 	}
 	if cfg.Sampler.Mass.Adapts() && cfg.Tempering.Rungs < 2 {
-		return fault.Keyf("sampler.mass", "adapt needs a ladder, whose rungs learn their scales: use a number, or one for each coordinate, under tempering.rungs: %d", cfg.Tempering.Rungs)
+		return advice.Keyf("sampler.mass", "adapt needs a ladder, whose rungs learn their scales: use a number, or one for each coordinate, under tempering.rungs: %d", cfg.Tempering.Rungs)
 	}
 	if cfg.Sampler.Mass.Adapts() && LayoutOf(cfg).PerGroup() > 1 {
-		return fault.Keyf("sampler.mass", "adapt needs all rungs and ladders on one shard: use tempering.placement: ladder and split: 1, or a number")
+		return advice.Keyf("sampler.mass", "adapt needs all rungs and ladders on one shard: use tempering.placement: ladder and split: 1, or a number")
 	}
 	if n := len(cfg.Sampler.Mass); n > 1 && n != m.Data.Dim {
-		return fault.Keyf("sampler.mass", "%d numbers, want 1 or %d, the dimension", n, m.Data.Dim)
+		return advice.Keyf("sampler.mass", "%d numbers, want 1 or %d, the dimension", n, m.Data.Dim)
 	}
 	if n := len(cfg.Buffer.Point); n > 0 && n != m.Data.Dim {
-		return fault.Keyf("buffer.point", "%d numbers, want %d, the dimension", n, m.Data.Dim)
+		return advice.Keyf("buffer.point", "%d numbers, want %d, the dimension", n, m.Data.Dim)
 	}
 	fromData := cfg.Loss.Negatives() == losses.NegativesFromData
 	pool := max(cfg.Tempering.Chains, cfg.Buffer.Size)
@@ -126,7 +126,7 @@ func (m *Model) buildData(loss losses.Loss) (err error) {
 	coupling := cfg.Loss.WithDefaults().Coupling // It is empty after loss.coupling: null.
 	if cfg.Loss.Paired() && coupling.Kind != "independent" {
 		if m.data.Coupling, err = coupling.Build(); err != nil {
-			return fault.Keyf("loss.coupling", "%w", err)
+			return advice.Keyf("loss.coupling", "%w", err)
 		}
 		m.data.WithinClasses = coupling.Classwise()
 	}

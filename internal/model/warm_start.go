@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
 // BuildWarm is [BuildWith] for a training that begins at the weights in the file params; "" means those of train.params, if it is

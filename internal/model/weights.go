@@ -6,13 +6,13 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
-	"github.com/kelvin-ebm/kelvin/pkg/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -23,7 +23,7 @@ type weightsFile struct {
 	added     []checkpoint.Tensor // those around a user's network on noise levels; nil if the file has none
 	constants *Constants          // nil if the file has none
 	names     *datasets.About     // of the columns, categories and classes of its model; nil if they are not known
-	rows      *leakage.Record     // that its model has seen; nil if they are not known
+	rows      *dependence.Record  // that its model has seen; nil if they are not known
 	notes     []string
 }
 
@@ -62,11 +62,11 @@ func namesBeside(path string, constants Constants) *datasets.About {
 func readKeptWeights(cfg *experiment.Config) (*weightsFile, error) {
 	content, err := cfg.ReadFile(cfg.Train.Params)
 	if err != nil {
-		return nil, fault.Keyf("train.params", "%w", err)
+		return nil, advice.Keyf("train.params", "%w", err)
 	}
 	tensors, metadata, err := checkpoint.DecodeSafetensors(bytes.NewReader(content), int64(len(content)))
 	if err != nil {
-		return nil, fault.Keyf("train.params", "%w; want a file such as model.safetensors of a run", err)
+		return nil, advice.Keyf("train.params", "%w; want a file such as model.safetensors of a run", err)
 	}
 	return newWeightsFile("the file of train.params", tensors, metadata)
 }
@@ -193,7 +193,7 @@ func (m *Model) WithParams(cut *checkpoint.Cut, path string, own Own) (with *Mod
 	defer func() {
 		if err == nil {
 			marked := *with
-			marked.otherRows = cmp.Or(w.rows, &leakage.Record{Unknown: true})
+			marked.otherRows = cmp.Or(w.rows, &dependence.Record{Unknown: true})
 			with = &marked
 		}
 	}()

@@ -5,8 +5,8 @@ import (
 	"context"
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/internal/ladder"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )

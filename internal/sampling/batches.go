@@ -8,13 +8,12 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/ladder"
-	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
-	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -92,7 +91,7 @@ func (b Batch) run(ctx context.Context, device *backend.Backend) (all Row, err e
 		return b.run(ctx, device)
 	}
 	all = Row{Betas: t.sampler.Adapted().Betas, Dim: t.sampler.Dim()}
-	all.Recorder = ladder.NewRecorder(ladder.Options{Rungs: len(all.Betas), Ladders: b.Config.Spec.Chains, V: trace.Thinning{Limit: math.MaxInt}})
+	all.Recorder = ladder.NewRecorder(ladder.Options{Rungs: len(all.Betas), Ladders: b.Config.Spec.Chains, V: mixing.Thinning{Limit: math.MaxInt}})
 	for scan := 1; scan <= b.Options.Scans; scan++ {
 		v, restarted, err := t.sampler.Scan()
 		if err = cmp.Or(err, ctx.Err()); err != nil {
@@ -131,7 +130,7 @@ func (r Row) slot(slot, slots int) Row {
 	for i := slot; i < len(r.States)/r.Dim; i += slots {
 		own = append(own, i)
 	}
-	return Row{r.Select(own[:r.Ladders()/slots]), r.Betas, subsample.Rows(r.States, r.Dim, own), r.Dim}
+	return Row{r.Select(own[:r.Ladders()/slots]), r.Betas, rng.Rows(r.States, r.Dim, own), r.Dim}
 }
 
 // LogZ estimates log Z of the row. A jackknife over a few ladders would give a rough error, so it takes their halves as ladders.
@@ -149,7 +148,7 @@ func (r Row) ESS(coordinates []int, allowConstants bool) float64 {
 	draws := len(r.States) / r.Dim
 	var sizes []float64
 	for _, j := range coordinates {
-		values := Chainwise(backend.To64(subsample.Column(r.States, r.Dim, j)), r.Ladders(), 1)
+		values := Chainwise(backend.To64(rng.Column(r.States, r.Dim, j)), r.Ladders(), 1)
 		chains := slices.Collect(slices.Chunk(values, draws/r.Ladders()))
 		if ess, err := diagnostics.ESS(chains); err == nil && !math.IsNaN(ess) {
 			sizes = append(sizes, min(ess, float64(draws)))
@@ -165,13 +164,13 @@ func (r Row) ESS(coordinates []int, allowConstants bool) float64 {
 }
 
 // Doubt says why the row, with this ESS and this error of log Z, does not meet a requirement; "" if it does.
-func (r Row) Doubt(want reliability.Requirement, ess, logZError float64) string {
-	switch want.Check(reliability.Evidence{Ladders: r.Ladders(), Restarts: r.TotalRestarts(), ESS: ess, LogZError: logZError}) {
-	case reliability.FewRestarts:
+func (r Row) Doubt(want mixing.Requirement, ess, logZError float64) string {
+	switch want.Check(mixing.Evidence{Ladders: r.Ladders(), Restarts: r.TotalRestarts(), ESS: ess, LogZError: logZError}) {
+	case mixing.FewRestarts:
 		return fmt.Sprintf("its %d ladders had %d restarts, so modes may be missing", r.Ladders(), r.TotalRestarts())
-	case reliability.LowESS:
+	case mixing.LowESS:
 		return fmt.Sprintf("its %d ladders have an ESS of only %.0f", r.Ladders(), ess)
-	case reliability.LargeLogZError:
+	case mixing.LargeLogZError:
 		return fmt.Sprintf("its log Z has a standard error of %.2g nats", logZError)
 	}
 	return ""

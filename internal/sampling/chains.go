@@ -6,19 +6,19 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/ladder"
-	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // NewChainRecorder returns a recorder for chains without swaps, so that they get a verdict like ladders. It keeps all scans.
 func NewChainRecorder(seed uint64, chains, dim int, energies bool) *ladder.Recorder {
-	return ladder.NewRecorder(ladder.Options{Rungs: 1, Ladders: chains, Dim: dim, Seed: seed, Energy: energies, Statistics: trace.Thinning{Limit: math.MaxInt}})
+	return ladder.NewRecorder(ladder.Options{Rungs: 1, Ladders: chains, Dim: dim, Seed: seed, Energy: energies, Statistics: mixing.Thinning{Limit: math.MaxInt}})
 }
 
 // ChainRound summarises such chains as a round with a single rung.
@@ -60,8 +60,8 @@ func DrawLadder(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfi
 	if err != nil {
 		return nil, Draws{}, err
 	}
-	t.X = subsample.Thin(t.X, cfg.Spec.Chains*cfg.Spec.Network.Dim(), times)
-	t.Energy = subsample.Thin(t.Energy, cfg.Spec.Chains, times)
+	t.X = rng.Thin(t.X, cfg.Spec.Chains*cfg.Spec.Network.Dim(), times)
+	t.Energy = rng.Thin(t.Energy, cfg.Spec.Chains, times)
 	all := Draws{t.X, t.Energy}
 	t.X, t.Energy = t.X[:min(len(t.X), n*cfg.Spec.Network.Dim())], t.Energy[:min(len(t.Energy), n)]
 	return t, all, nil

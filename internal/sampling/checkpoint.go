@@ -12,8 +12,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
-	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
-	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 // Checkpoint is a file with the state of each sampling of a [Job], in their order: a zip archive whose members are numbered from 0, and
@@ -34,7 +33,7 @@ type Checkpoint struct {
 
 // Read loads the file, so that the samplings continue. The error is fs.ErrNotExist if there is none.
 func (c *Checkpoint) Read() error {
-	content, err := wholefile.ReadZip(c.Path)
+	content, err := files.ReadZip(c.Path)
 	if err != nil {
 		return fmt.Errorf("%w: %w", posterior.ErrCheckpoint, err)
 	}
@@ -49,7 +48,7 @@ func (c *Checkpoint) Load(content []byte) error {
 	}
 	c.scans = map[int]int{}
 	for i, member := range archive.File {
-		if err := wholefile.Check(int64(min(member.UncompressedSize64, wholefile.AnySize)), wholefile.AnySize); err != nil {
+		if err := files.Check(int64(min(member.UncompressedSize64, files.AnySize)), files.AnySize); err != nil {
 			return fmt.Errorf("%w: the state %d is %w", posterior.ErrCheckpoint, i, err)
 		}
 		state, err := fs.ReadFile(archive, strconv.Itoa(i))
@@ -97,7 +96,7 @@ func (c *Checkpoint) write() error {
 	}
 	err := os.MkdirAll(filepath.Dir(c.Path), 0o777)
 	if err == nil {
-		err = atomicfile.Write(c.Path, 0o666, c.archive)
+		err = files.Write(c.Path, 0o666, c.archive)
 	}
 	c.written = c.written || err == nil
 	if err != nil && c.Optional != nil {

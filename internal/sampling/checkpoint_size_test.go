@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
-	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 func TestOversizedFilesAreRefused(t *testing.T) {
@@ -27,10 +27,10 @@ func TestOversizedFilesAreRefused(t *testing.T) {
 	if err := c.Read(); !errors.Is(err, posterior.ErrCheckpoint) || !strings.Contains(err.Error(), "6442450944 bytes") {
 		t.Errorf("a checkpoint: %v, want it refused with its size", err)
 	}
-	if _, err := ReadTempering(filepath.Dir(oversized(TemperingFile))); !errors.Is(err, wholefile.ErrTooLarge) {
+	if _, err := ReadTempering(filepath.Dir(oversized(TemperingFile))); !errors.Is(err, files.ErrTooLarge) {
 		t.Errorf("%s: %v, want it too large", TemperingFile, err)
 	}
-	if _, err := ReadEnergy(oversized("energy.onnx"), EnergyFileOptions{}); !errors.Is(err, wholefile.ErrTooLarge) {
+	if _, err := ReadEnergy(oversized("energy.onnx"), EnergyFileOptions{}); !errors.Is(err, files.ErrTooLarge) {
 		t.Errorf("a model: %v, want it too large", err)
 	}
 }
@@ -45,7 +45,7 @@ func TestAStateThatClaimsAPetabyteIsRefused(t *testing.T) {
 	if err := errors.Join(err, archive.Close()); err != nil {
 		t.Fatal(err)
 	}
-	if err := new(Checkpoint).Load(content.Bytes()); !errors.Is(err, posterior.ErrCheckpoint) || !errors.Is(err, wholefile.ErrTooLarge) {
+	if err := new(Checkpoint).Load(content.Bytes()); !errors.Is(err, posterior.ErrCheckpoint) || !errors.Is(err, files.ErrTooLarge) {
 		t.Errorf("%v, want a checkpoint that is too large", err)
 	}
 }

@@ -13,9 +13,8 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
-	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -89,13 +88,13 @@ func WriteLadders(dir string, t *Tempering) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
-	return atomicfile.WriteFile(path, content, 0o666)
+	return files.WriteFile(path, content, 0o666)
 }
 
 // ReadLadders returns the ladders in a folder; nil if it has none.
 func ReadLadders(dir string) (*Ladders, error) {
 	path := filepath.Join(dir, LaddersFile)
-	content, err := wholefile.Read(path, wholefile.AnySize)
+	content, err := files.Read(path, files.AnySize)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	} else if err != nil {

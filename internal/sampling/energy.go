@@ -9,15 +9,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/compute/probes"
-	"github.com/kelvin-ebm/kelvin/internal/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/energy/probes"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -158,11 +157,11 @@ func (s *EnergySamples) Verdict() string {
 // AnalyticEnergy makes an analytic energy by name; dim 0 means 2 if the parameters do not fix it.
 func AnalyticEnergy(name string, dim int, params map[string]any) (models.Energy, error) {
 	if !slices.Contains(models.AnalyticKinds(), name) {
-		return nil, fault.Flagf("--energy", "%q, want one of %s", name, strings.Join(models.AnalyticKinds(), ", "))
+		return nil, advice.Flagf("--energy", "%q, want one of %s", name, strings.Join(models.AnalyticKinds(), ", "))
 	}
 	const bytesOfCoordinate = 32 // in one chain, with its name and its moments
 	if err := hostmem.Check(float64(dim), bytesOfCoordinate, hostmem.Limit()); err != nil {
-		return nil, fault.Flagf("--dim", "%d coordinates %w: want fewer", dim, err)
+		return nil, advice.Flagf("--dim", "%d coordinates %w: want fewer", dim, err)
 	}
 	e, err := models.New(name, dim, params)
 	if err != nil && dim == 0 {
@@ -171,7 +170,7 @@ func AnalyticEnergy(name string, dim int, params map[string]any) (models.Energy,
 		}
 	}
 	if err != nil {
-		return nil, fault.Flagf("--energy "+name, "%w", err)
+		return nil, advice.Flagf("--energy "+name, "%w", err)
 	}
 	return e, nil
 }

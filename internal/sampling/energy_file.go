@@ -12,9 +12,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
-	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -48,7 +47,7 @@ func ReadEnergy(path string, o EnergyFileOptions) (*FileEnergy, error) {
 	out := &FileEnergy{Name: strings.TrimSuffix(filepath.Base(path), filepath.Ext(path))}
 	ending := strings.ToLower(filepath.Ext(path))
 	if o.Weights != "" && ending != ".mlir" {
-		return fail(fault.Flagf("--params", "works only with the .mlir of JAX; other files hold their weights"))
+		return fail(advice.Flagf("--params", "works only with the .mlir of JAX; other files hold their weights"))
 	}
 	switch ending {
 	case ".npz", ".safetensors":
@@ -56,8 +55,8 @@ func ReadEnergy(path string, o EnergyFileOptions) (*FileEnergy, error) {
 			return fail(err)
 		}
 		return out, nil
-	case caller.Extension:
-		if out.Energy, err = caller.Read(path); err != nil {
+	case Extension:
+		if out.Energy, err = Read(path); err != nil {
 			return fail(err)
 		}
 		return out, nil
@@ -65,7 +64,7 @@ func ReadEnergy(path string, o EnergyFileOptions) (*FileEnergy, error) {
 	default:
 		return fail(errors.New("want an energy as .onnx (PyTorch) or .mlir (JAX), or fields and couplings as .npz or .safetensors"))
 	}
-	content, err := wholefile.ReadModel(path)
+	content, err := files.ReadModel(path)
 	if err != nil {
 		return nil, err
 	}
@@ -112,7 +111,7 @@ func (f *FileEnergy) weights(path, given string) ([]byte, error) {
 	if given == "" {
 		f.Notes = append(f.Notes, "weights from "+weights+"; --params names another file")
 	}
-	return wholefile.ReadSafetensors(weights)
+	return files.ReadSafetensors(weights)
 }
 
 // statesOf has the settings for the states of an energy from a file.
@@ -204,7 +203,7 @@ func (f *FileEnergy) readPairwise(path string, s statesOf, dim int) error {
 		return err
 	}
 	if n := h.Couplings.Shape[0]; dim != 0 && dim != n && dim*max(1, s.values) != n {
-		return fault.Flagf("--dim", "%d, and the couplings are of %d sites: want the same, or none", dim, n)
+		return advice.Flagf("--dim", "%d, and the couplings are of %d sites: want the same, or none", dim, n)
 	}
 	f.Spins = s.states == "spins"
 	values := s.values

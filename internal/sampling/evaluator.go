@@ -8,12 +8,11 @@ import (
 	"github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/tape"
-	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
+	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
-	"github.com/kelvin-ebm/kelvin/pkg/programs"
 )
 
 // gpuOperations is the length of a tape from which auto prefers a GPU: 32 rows then take some milliseconds on a core, far longer than a
@@ -32,15 +31,15 @@ type evaluator struct {
 // hostEnergy returns the evaluator of an energy: the calling process, the backend that the user has named, a tape, or the backend if the
 // graph does not suit a tape.
 func (o SampleOptions) hostEnergy(b *backend.Backend, e models.Energy) (*evaluator, error) {
-	if function, ok := e.(*caller.Function); ok {
-		return &evaluator{values: function.Values, by: caller.FunctionBackend, free: func() {}}, nil
+	if function, ok := e.(*CallerFunction); ok {
+		return &evaluator{values: function.Values, by: FunctionBackend, free: func() {}}, nil
 	}
-	if remote, ok := e.(*caller.Energy); ok {
+	if remote, ok := e.(*Energy); ok {
 		client, err := remote.Connect()
 		if err != nil {
 			return nil, err
 		}
-		return &evaluator{at: client.At, values: client.Values, by: caller.Backend, free: client.Close}, nil
+		return &evaluator{at: client.At, values: client.Values, by: Backend, free: client.Close}, nil
 	}
 	weights := backend.To64(o.Weights)
 	if o.Weights == nil {

@@ -8,10 +8,9 @@ import (
 	"runtime"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -171,7 +170,7 @@ func EnergyHelper(ctx context.Context, b *backend.Backend, e models.Energy, o Sa
 
 // NeedsNoDevice reports whether [SampleEnergy] would compute on the host even if the backend auto had opened a GPU.
 func NeedsNoDevice(ctx context.Context, e models.Energy, o SampleOptions) bool {
-	if _, remote := e.(*caller.Energy); remote || o.complete(e) != nil || !o.onHost(e) {
+	if _, remote := e.(*Energy); remote || o.complete(e) != nil || !o.onHost(e) {
 		return false
 	}
 	b, err := backend.Open(ctx, backend.Config{Kind: backend.Go, Threads: 1}, backend.Options{NoInstall: true})

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
+	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -66,7 +66,7 @@ func comparisons(f models.Facts, x []float32, dim, chains int) (out []tempering.
 // compare adds the comparisons with known values to a round, for the samples and log Z.
 func compare(r *tempering.Round, f models.Facts, x []float32, dim int) {
 	r.Known = comparisons(f, x, dim, r.Ladders)
-	if z := r.LogZ; z != nil && f.LogZ != nil && reliability.LogZ.HasRestarts(r.Restarts, r.Ladders) && z.BridgeErr > 0 && !math.IsInf(z.Bridge, 0) {
+	if z := r.LogZ; z != nil && f.LogZ != nil && mixing.LogZ.HasRestarts(r.Restarts, r.Ladders) && z.BridgeErr > 0 && !math.IsInf(z.Bridge, 0) {
 		r.Known = append(r.Known, tempering.Comparison{Statistic: "log Z", Value: z.Bridge, Err: z.BridgeErr, Known: *f.LogZ})
 	}
 }

@@ -6,12 +6,11 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -186,7 +185,7 @@ func farAndNear(rows, states []float32, dim, n int, seed uint64) []float32 {
 			distance[i] = min(distance[i], SquaredDistance(rows[i*dim:(i+1)*dim], states[at:at+dim]))
 		}
 	}
-	order := subsample.Descending(distance)
+	order := rng.Descending(distance)
 	z := rng.New(seed, rng.InitChains, 1<<34, 0)
 	out := make([]float32, 0, n*dim)
 	for j := range n {

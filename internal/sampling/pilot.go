@@ -7,7 +7,6 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -41,7 +40,7 @@ func (o SampleOptions) runPilot(ctx context.Context, b *backend.Backend, e model
 	}
 	defer host.free()
 	if host.at == nil {
-		return nil, caller.ErrNoGradient
+		return nil, ErrNoGradient
 	}
 	p := posterior.Options{Seed: o.Seed, Names: o.names, Cost: host.cost, Threads: threadsOn(host.by), Searching: jobOf(ctx).Searching}
 	if stored, ok := readLadderState(jobOf(ctx).Checkpoint.peek()); ok {

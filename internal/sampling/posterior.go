@@ -12,8 +12,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/probes"
-	"github.com/kelvin-ebm/kelvin/internal/sampling/caller"
+	"github.com/kelvin-ebm/kelvin/internal/energy/probes"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -115,7 +114,7 @@ func (o SampleOptions) hosted(ctx context.Context, b *backend.Backend, e models.
 	if o.recorder != nil {
 		final := &o.recorder.Final
 		final.X = got.X[max(0, len(got.X)-probes.MaxPoints*dim):]
-		if host.by == caller.Backend { // there is no export to compare, and calls may be expensive
+		if host.by == Backend { // there is no export to compare, and calls may be expensive
 			final.Energy = slices.Clone(got.Energy[len(got.Energy)-len(final.X)/dim:])
 			floats.Scale(1/o.Beta, final.Energy)
 			final.Gradient = slices.Repeat([]float64{math.NaN()}, len(final.X))

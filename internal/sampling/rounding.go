@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -35,7 +35,7 @@ func checkRounding(r *tempering.Round, x, energy []float64, dim int, names []str
 		return
 	}
 	for j := range dim {
-		mean, stdErr := MeanAndError(subsample.Column(x, dim, j))
+		mean, stdErr := MeanAndError(rng.Column(x, dim, j))
 		if std, step := stdErr*math.Sqrt(float64(n)), spacing(mean); std < minSpacings*step && n >= 100 {
 			r.AddCheck(tempering.Advice{Code: "rounding", Level: "bad",
 				Problem: fmt.Sprintf("%s has a standard deviation of %.2g at %.7g, where float32 has steps of %.2g", namesOr(names, dim)[j], step*math.Round(1e3*std/step)/1e3, mean, step),

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -45,7 +45,7 @@ func (z ForLogZ) met(at engine.Standing) bool {
 	case float64(at.Restarts)*float64(z.Within) < float64(z.Restarts)*float64(at.Scans):
 		return true // at this rate, there will not be enough restarts
 	}
-	bound := reliability.RHatBound(reliability.MixedRHat)
+	bound := mixing.RHatBound(mixing.MixedRHat)
 	if z.Expect && (at.RHat()-1)*float64(at.Scans) > 4*(bound-1)*float64(z.Within) { // of chains that mix, it falls with the number of scans, but not evenly
 		return true
 	}
@@ -68,7 +68,7 @@ func (u Until) met(at engine.Standing) string {
 		return "restarts"
 	case u.Time > 0 && at.Elapsed >= u.Time:
 		return "time"
-	case u.RHat > 0 && rhatAt(at.Scans) && at.ExpectedTrips() >= 10 && at.RHatBelow(reliability.RHatBound(u.RHat)):
+	case u.RHat > 0 && rhatAt(at.Scans) && at.ExpectedTrips() >= 10 && at.RHatBelow(mixing.RHatBound(u.RHat)):
 		return "rhat"
 	case u.LogZ != nil && (u.LogZ.due(at.Scans) && u.LogZ.met(at) || u.LogZ.futile(at)):
 		return "log_z"
@@ -117,7 +117,7 @@ func (t *temperer) stop(ctx context.Context, at engine.Standing) error {
 		return err
 	}
 	needed := agreesAfter(at)
-	undecided := needed == 0 || needed > float64(at.Scans) || !reliability.LogZ.HasRestarts(at.Restarts, t.cfg.Spec.Chains)
+	undecided := needed == 0 || needed > float64(at.Scans) || !mixing.LogZ.HasRestarts(at.Restarts, t.cfg.Spec.Chains)
 	early := at.Scans < t.Beyond/Beyond // too early for a forecast
 	if undecided && early || needed > float64(at.Scans) && needed <= float64(t.Beyond) {
 		t.out.Ended = "agreement"
@@ -129,7 +129,7 @@ func (t *temperer) stop(ctx context.Context, at engine.Standing) error {
 // agreesAfter estimates the scans after which the R̂ of the ladders will be below 1.01: for chains that mix, R̂² − 1 is inversely proportional
 // to the number of scans. It is 0 if the walkers do not travel, since R̂ then says nothing.
 func agreesAfter(at engine.Standing) float64 {
-	enough := reliability.RHatBound(reliability.MixedRHat)
+	enough := mixing.RHatBound(mixing.MixedRHat)
 	rhat := at.RHat()
 	if at.Restarts == 0 || !(at.ExpectedTrips() >= 10) || math.IsNaN(rhat) {
 		return 0
@@ -172,7 +172,7 @@ func UntilPrecise(u Until, p Precision) Until {
 
 // met reports whether the round so far is good enough. The zero value is never met.
 func (p Precision) met(at engine.Standing) bool {
-	if p.LogZError == 0 || at.Scans < p.After || !isLook(at.Scans, lookGrowth) || !at.RHatBelow(reliability.RHatBound(reliability.EarlyRHat)) {
+	if p.LogZError == 0 || at.Scans < p.After || !isLook(at.Scans, lookGrowth) || !at.RHatBelow(mixing.RHatBound(mixing.EarlyRHat)) {
 		return false
 	}
 	r, err := at.Round()

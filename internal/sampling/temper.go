@@ -6,10 +6,10 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/kelvin-ebm/kelvin/internal/ladder"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -331,7 +331,7 @@ func (t *temperer) keepDraw(scans int) error {
 		return err
 	}
 	if len(out.X) == want { // The result is a new slice, since a checkpoint may still hold the old one.
-		out.X = subsample.Thin(out.X, len(rows), want/len(rows)/2)
+		out.X = rng.Thin(out.X, len(rows), want/len(rows)/2)
 	}
 	out.X = append(out.X, rows...)
 	out.X = out.X[:min(want, len(out.X))]

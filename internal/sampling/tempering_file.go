@@ -9,8 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
-	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 // TemperingFile has the last tempering of a run's distribution.
@@ -25,7 +24,7 @@ func (t *Tempering) Write(dir string) error {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return fmt.Errorf("tempering: %w", err)
 	}
-	return atomicfile.WriteFile(filepath.Join(dir, TemperingFile), append(text, '\n'), 0o666)
+	return files.WriteFile(filepath.Join(dir, TemperingFile), append(text, '\n'), 0o666)
 }
 
 // ErrNotDiagnosed is returned for a folder without a tempering.
@@ -34,7 +33,7 @@ var ErrNotDiagnosed = errors.New("no " + TemperingFile + " in it, want one that 
 // ReadTempering reads what Write wrote.
 func ReadTempering(dir string) (*Tempering, error) {
 	path := filepath.Join(dir, TemperingFile)
-	text, err := wholefile.ReadText(path)
+	text, err := files.ReadText(path)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, fmt.Errorf("%s: %w", dir, ErrNotDiagnosed)

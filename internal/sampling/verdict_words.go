@@ -1,7 +1,7 @@
 package sampling
 
 import (
-	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 

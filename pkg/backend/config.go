@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/tensorcores"
+	"github.com/kelvin-ebm/kelvin/internal/compute/compiled"
 )
 
 // The kinds of backend: the values of [Config.Kind] and the results of [Backend.Kind], which never returns Auto.
@@ -30,9 +30,9 @@ func ChainKinds() []string { return []string{Auto, Go, Same} }
 
 // The values of [Config.Precision].
 const (
-	Float32 = "float32"        // the factors of products keep their 24 bits
-	TF32    = tensorcores.TF32 // tensor cores round them to 11 bits, on cards from Ampere on; sums keep 24
-	BF16    = tensorcores.BF16 // they are rounded to the 8 bits of bfloat16, and so are the results of convolutions; sums keep 24
+	Float32 = "float32"     // the factors of products keep their 24 bits
+	TF32    = compiled.TF32 // tensor cores round them to 11 bits, on cards from Ampere on; sums keep 24
+	BF16    = compiled.BF16 // they are rounded to the 8 bits of bfloat16, and so are the results of convolutions; sums keep 24
 )
 
 // Precisions lists the values of [Config.Precision], the most exact first.

@@ -21,8 +21,8 @@ import (
 	"time"
 
 	"github.com/gomlx/go-xla/installer"
-	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
-	"github.com/kelvin-ebm/kelvin/internal/support/transfer"
+	atomicfile "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/notice"
 )
 
 // Fetch opens a wheel for download and returns its size in bytes, or −1 if that is unknown. It must stop when ctx ends.
@@ -154,7 +154,7 @@ func download(ctx context.Context, o InstallOptions, w Wheel, dir string) (path 
 	if size < 0 {
 		size = w.Size
 	}
-	bar := transfer.NewBar(o.Progress, fmt.Sprintf("%s (sha256 %.12s…)", w, w.SHA256), size)
+	bar := notice.NewBar(o.Progress, fmt.Sprintf("%s (sha256 %.12s…)", w, w.SHA256), size)
 	h := sha256.New()
 	n, err := io.Copy(io.MultiWriter(&diskWriter{w: f}, h), bar.Reader(contextReader{ctx, body}))
 	bar.Finish(err)
@@ -223,7 +223,7 @@ func unpack(ctx context.Context, progress io.Writer, wheel, shown string, w Whee
 	}
 	defer member.Close()
 	return atomicfile.Write(target, 0o755, func(out io.Writer) error {
-		bar := transfer.NewBar(progress, "unpack to "+target, w.LibrarySize)
+		bar := notice.NewBar(progress, "unpack to "+target, w.LibrarySize)
 		h := sha256.New()
 		_, err := io.Copy(io.MultiWriter(out, h), bar.Reader(contextReader{ctx, member}))
 		bar.Finish(err)

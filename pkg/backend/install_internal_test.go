@@ -18,7 +18,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	atomicfile "github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 // fakeWheel is a small wheel with a library in it, and its pin.

@@ -12,9 +12,7 @@ import (
 	"sync"
 	"unsafe"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/aliasing"
-	"github.com/kelvin-ebm/kelvin/internal/compute/tensorcores"
-	"github.com/kelvin-ebm/kelvin/pkg/backend/kept"
+	"github.com/kelvin-ebm/kelvin/internal/compute/compiled"
 )
 
 // intercepted has the plugins whose function tables have entries replaced, so that their clients can do what go-xla has no functions for:
@@ -38,7 +36,7 @@ var callbackCounters = map[string]uint64{"88c3f28c5900f48ad4a82cab9e79bba9537809
 // client says how the programs of one of our clients are compiled.
 type client struct {
 	rewrite  func(program []byte) []byte // nil: they stay as they are
-	store    *kept.Store                 // nil: they are not kept
+	store    *compiled.Store             // nil: they are not kept
 	settings string                      // what compiled programs depend on
 }
 
@@ -70,7 +68,7 @@ func cudaClient(p Plugin) *client {
 		return nil
 	}
 	C.execute_without_waiting()
-	return &client{rewrite: func(program []byte) []byte { return aliasing.Declare(tensorcores.Declare(program)) }}
+	return &client{rewrite: func(program []byte) []byte { return compiled.AliasingDeclare(compiled.Declare(program)) }}
 }
 
 // cpuClient is nil except for the pinned plugin; others were not tested.
@@ -93,9 +91,9 @@ func cpuClient(p Plugin) *client {
 	if !i.ok {
 		return nil
 	}
-	c := &client{rewrite: aliasing.Declare}
+	c := &client{rewrite: compiled.AliasingDeclare}
 	if i.convolutions {
-		c.rewrite = func(program []byte) []byte { return aliasing.Declare(withOwnConvolutions(program)) }
+		c.rewrite = func(program []byte) []byte { return compiled.AliasingDeclare(withOwnConvolutions(program)) }
 	}
 	c.keep(wheel.LibrarySHA256, processor(), os.Getenv("NPROC")+" threads", i.flags)
 	return c

@@ -5,7 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/kelvin-ebm/kelvin/pkg/backend/kept"
+	"github.com/kelvin-ebm/kelvin/internal/compute/compiled"
 )
 
 // EnvPrograms is the environment variable with the folder for compiled programs; "off" turns this cache off.
@@ -29,10 +29,10 @@ func ProgramsDir() (string, error) {
 }
 
 // OpenPrograms opens the folder of [ProgramsDir]. It returns nil if compiled programs are not kept.
-func OpenPrograms() (*kept.Store, error) {
+func OpenPrograms() (*compiled.Store, error) {
 	dir, err := ProgramsDir()
 	if dir == "" || err != nil {
 		return nil, err
 	}
-	return kept.Open(dir, kept.DefaultLimit)
+	return compiled.Open(dir, compiled.DefaultLimit)
 }

@@ -15,12 +15,12 @@ import (
 	"sync"
 	"unsafe"
 
-	"github.com/kelvin-ebm/kelvin/pkg/backend/kept"
+	"github.com/kelvin-ebm/kelvin/internal/compute/compiled"
 )
 
 // compileKept compiles a program, or loads it if it was compiled before, on this machine and with the same settings. go-xla has no function
 // for this (decision 027).
-func compileKept(kind C.plugin_kind, store *kept.Store, settings string, args *C.PJRT_Client_Compile_Args) *C.PJRT_Error {
+func compileKept(kind C.plugin_kind, store *compiled.Store, settings string, args *C.PJRT_Client_Compile_Args) *C.PJRT_Error {
 	key := programKey(settings, text(args.program.format, args.program.format_size), text(args.options, args.options_size),
 		text(args.program.code, args.program.code_size))
 	if code, ok := store.Load(key); ok {
@@ -45,7 +45,7 @@ func text(p *C.char, size C.size_t) []byte {
 	return unsafe.Slice((*byte)(unsafe.Pointer(p)), int(size))
 }
 
-func programKey(settings string, parts ...[]byte) (key kept.Key) {
+func programKey(settings string, parts ...[]byte) (key compiled.Key) {
 	h := sha256.New()
 	for _, part := range append([][]byte{[]byte(settings)}, parts...) {
 		fmt.Fprintf(h, "%d\n", len(part))

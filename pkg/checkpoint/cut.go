@@ -13,7 +13,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 // ErrNoCut is returned if a store has no complete cut.
@@ -54,7 +54,7 @@ func (s Store) create(path string, fill func(io.Writer) error) error {
 	if s.write != nil {
 		return s.write(path, 0o666, fill)
 	}
-	return atomicfile.Write(path, 0o666, fill)
+	return files.Write(path, 0o666, fill)
 }
 
 // Prepare makes the folder, removes incomplete files that a crash left, and checks that files can be written. Call it before training, so
@@ -66,7 +66,7 @@ func (s Store) Prepare() error {
 	if err := s.clean(); err != nil {
 		return fmt.Errorf("checkpoint: folder for cuts: %w", err)
 	}
-	probe := filepath.Join(s.Dir, atomicfile.TempPrefix+"probe")
+	probe := filepath.Join(s.Dir, files.TempPrefix+"probe")
 	err := s.create(probe, func(w io.Writer) error {
 		_, err := w.Write(make([]byte, 4096))
 		return err
@@ -84,7 +84,7 @@ func (s Store) clean() error {
 		return err
 	}
 	for _, e := range entries {
-		if strings.HasPrefix(e.Name(), atomicfile.TempPrefix) {
+		if strings.HasPrefix(e.Name(), files.TempPrefix) {
 			if err := os.RemoveAll(filepath.Join(s.Dir, e.Name())); err != nil {
 				return err
 			}
@@ -180,7 +180,7 @@ func (s Store) Adopt(text []byte, place func(file string, sha256 [sha256.Size]by
 				return m, fmt.Errorf("%s: %w", file.Name, err)
 			}
 		}
-		return m, atomicfile.SyncDir(temp)
+		return m, files.SyncDir(temp)
 	})
 	if err != nil {
 		return fail(err)
@@ -190,7 +190,7 @@ func (s Store) Adopt(text []byte, place func(file string, sha256 [sha256.Size]by
 
 // fill writes the folder of a step under another name, renames it when it is complete, and removes cuts beyond Keep.
 func (s Store) fill(step int, into func(temp string) (manifest, error)) (m manifest, err error) {
-	temp := filepath.Join(s.Dir, fmt.Sprintf("%s%08d", atomicfile.TempPrefix, step))
+	temp := filepath.Join(s.Dir, fmt.Sprintf("%s%08d", files.TempPrefix, step))
 	if err := os.Mkdir(temp, 0o777); err != nil {
 		return m, err
 	}
@@ -219,7 +219,7 @@ func (s Store) publish(temp string, m manifest) error {
 		if err == nil {
 			return fmt.Errorf("%s holds a whole cut with other content: digest %.12s, this one %.12s", final, there.Digest, m.Digest)
 		}
-		damaged := filepath.Join(s.Dir, atomicfile.TempPrefix+"damaged")
+		damaged := filepath.Join(s.Dir, files.TempPrefix+"damaged")
 		if err := os.Rename(final, damaged); err != nil {
 			return err
 		}
@@ -230,7 +230,7 @@ func (s Store) publish(temp string, m manifest) error {
 	if err := os.Rename(temp, final); err != nil {
 		return err
 	}
-	return atomicfile.SyncDir(s.Dir)
+	return files.SyncDir(s.Dir)
 }
 
 // prune keeps the Keep newest cuts up to step last, which was just saved.
@@ -248,7 +248,7 @@ func (s Store) prune(last int) error {
 	}
 	for _, step := range steps[:len(steps)-s.Keep] {
 		// Rename before removing, since a partly removed cut would look like a damaged one.
-		gone := filepath.Join(s.Dir, fmt.Sprintf("%sold-%08d", atomicfile.TempPrefix, step))
+		gone := filepath.Join(s.Dir, fmt.Sprintf("%sold-%08d", files.TempPrefix, step))
 		if err := os.Rename(s.path(step), gone); err != nil {
 			return err
 		}

@@ -15,7 +15,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 func cutAt(step int) Cut {
@@ -278,7 +278,7 @@ func TestNoWholeCutIsLeft(t *testing.T) {
 // limited replaces writing to a disk with a limited number of free bytes.
 func limited(room *int) func(string, fs.FileMode, func(io.Writer) error) error {
 	return func(path string, perm fs.FileMode, fill func(io.Writer) error) error {
-		return atomicfile.Write(path, perm, func(w io.Writer) error { return fill(&limitedWriter{w, room, path}) })
+		return files.Write(path, perm, func(w io.Writer) error { return fill(&limitedWriter{w, room, path}) })
 	}
 }
 
@@ -293,7 +293,7 @@ func (l *limitedWriter) Write(p []byte) (int, error) {
 	*l.room -= n
 	written, err := l.w.Write(p[:n])
 	if err == nil && n < len(p) {
-		err = &fs.PathError{Op: "write", Path: filepath.Join(filepath.Dir(l.path), atomicfile.TempPrefix+"1"), Err: syscall.ENOSPC}
+		err = &fs.PathError{Op: "write", Path: filepath.Join(filepath.Dir(l.path), files.TempPrefix+"1"), Err: syscall.ENOSPC}
 	}
 	return written, err
 }
@@ -361,7 +361,7 @@ func TestPrepareAndSaveRemoveWhatACrashLeft(t *testing.T) {
 	digest := save(t, s, cutAt(1))
 	leave := func() {
 		t.Helper()
-		half := filepath.Join(s.Dir, atomicfile.TempPrefix+"00000002")
+		half := filepath.Join(s.Dir, files.TempPrefix+"00000002")
 		if err := os.Mkdir(half, 0o755); err != nil {
 			t.Fatal(err)
 		}

@@ -10,10 +10,10 @@ import (
 
 	"github.com/kelvin-ebm/kelvin"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
-	"github.com/kelvin-ebm/kelvin/internal/cluster/spawn"
-	"github.com/kelvin-ebm/kelvin/internal/run/request"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
+	"github.com/kelvin-ebm/kelvin/internal/replica/launch"
+	"github.com/kelvin-ebm/kelvin/internal/runs/autoconfig"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/replica"
 )
 
 // Train is [kelvin.Train] on a number of replicas, which are new processes of this program: its main must begin with [RunReplica].
@@ -22,7 +22,7 @@ import (
 func Train(ctx context.Context, rows [][]float64, o kelvin.Options, replicas int) (_ *kelvin.Model, err error) {
 	defer wrapError(&err)
 	switch {
-	case !spawn.HasCommand.Load():
+	case !launch.HasCommand.Load():
 		return nil, errors.New("this program cannot be a replica: call cluster.RunReplica at the start of main")
 	case replicas < 1:
 		return nil, fmt.Errorf("%d replicas, want at least 1", replicas)
@@ -33,7 +33,7 @@ func Train(ctx context.Context, rows [][]float64, o kelvin.Options, replicas int
 	if err != nil {
 		return nil, err
 	}
-	_, err = request.Options(o).Train(ctx, rows, scratch, replicas)
+	_, err = autoconfig.Options(o).Train(ctx, rows, scratch, replicas)
 	if err := errors.Join(err, os.RemoveAll(scratch)); err != nil {
 		return nil, err
 	}
@@ -43,13 +43,13 @@ func Train(ctx context.Context, rows [][]float64, o kelvin.Options, replicas int
 // RunReplica returns at once, unless [Train] or runs.SpawnProcess has started this process: then it works as a replica, and exits. Call it
 // at the start of main, after registering any kinds of your own.
 func RunReplica() {
-	spawn.HasCommand.Store(true)
-	version, spawned := os.LookupEnv(spawn.VersionVariable)
-	if !spawned || len(os.Args) < 2 || os.Args[1] != spawn.Command {
+	launch.HasCommand.Store(true)
+	version, spawned := os.LookupEnv(launch.VersionVariable)
+	if !spawned || len(os.Args) < 2 || os.Args[1] != launch.Command {
 		return
 	}
 	o := replica.Options{BuildOffer: runjob.Replicated, Version: version, Token: os.Getenv(api.TokenVariable)}
-	flags := flag.NewFlagSet(spawn.Command, flag.ContinueOnError)
+	flags := flag.NewFlagSet(launch.Command, flag.ContinueOnError)
 	flags.StringVar(&o.URL, "coordinator", "", "URL of the coordinator's message server")
 	flags.StringVar(&o.ID, "id", "", "name of this replica")
 	flags.StringVar(&o.Trace, "trace", "", "file to which it appends its timeline")

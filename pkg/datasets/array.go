@@ -7,7 +7,7 @@ import (
 	"math"
 	"runtime"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 )
 
@@ -202,7 +202,7 @@ func (s *stream) read(b []byte) error {
 	case errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF): // also the end of a packed file that was cut short
 		return truncated(s.got, s.want, s.shape)
 	}
-	return fault.Keyf("data", "%w", err)
+	return advice.Keyf("data", "%w", err)
 }
 
 // end checks that nothing follows. Reading to the end also makes gzip compare its checksum.
@@ -216,7 +216,7 @@ func (s *stream) end() error {
 	case errors.Is(err, io.ErrUnexpectedEOF):
 		return truncated(s.got, s.want, s.shape)
 	default:
-		return fault.Keyf("data", "%w", err)
+		return advice.Keyf("data", "%w", err)
 	}
 }
 

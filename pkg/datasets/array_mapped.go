@@ -8,8 +8,8 @@ import (
 	"os"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
-	"github.com/kelvin-ebm/kelvin/internal/support/mapped"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	mapped "github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 // This file has the arrays whose numbers stay in their file.
@@ -76,7 +76,7 @@ func verifyCRC(file *mapped.File, e extent) error {
 		}
 	}
 	if sum != *e.crc {
-		return fault.Keyf("data", "zip: checksum error")
+		return advice.Keyf("data", "zip: checksum error")
 	}
 	return nil
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // selectRows returns an array of the rows with some ascending indices. Those of mapped files stay there.
@@ -13,7 +13,7 @@ func (a *array) selectRows(rows []int) array {
 	out := a.newLike(len(rows))
 	switch {
 	case !a.typed():
-		out.data = subsample.Rows(a.data, width, rows)
+		out.data = rng.Rows(a.data, width, rows)
 	case a.files() == nil:
 		bytes := width * a.size
 		out.stored = hostmem.New(len(rows) * bytes)

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
@@ -158,7 +158,7 @@ func (t *table) encode(seed uint64, minCount *int, view View) error {
 		}
 	}
 	if err := fits(8 * int64(n) * int64(len(names))); err != nil {
-		return fault.Keyf("data.categories", "as numbers %w", err)
+		return advice.Keyf("data.categories", "as numbers %w", err)
 	}
 	of := uint32(2) // draws that differ from those for numbers and bits
 	if view.second {

@@ -8,7 +8,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/rowsum"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 )
 
 // maxSampledNumbers is how many numbers of a set the first checksum reads. In a larger set it reads evenly spaced rows, and a second checksum
@@ -38,9 +38,9 @@ func Checksum(sets ...*Dataset) string {
 		large = large || sums.full != nil
 	}
 	if !large {
-		return rowsum.Text(rows, sampled.Sum(nil), nil)
+		return rowset.Text(rows, sampled.Sum(nil), nil)
 	}
-	return rowsum.Text(rows, sampled.Sum(nil), full.Sum(nil))
+	return rowset.Text(rows, sampled.Sum(nil), full.Sum(nil))
 }
 
 // rowHashes are the SHA-256 hashes of a set of rows. full is nil if sampled covers every row.

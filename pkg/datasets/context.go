@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/data/cells"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // This file reads the contexts x of a conditional model p(y | x): columns of a table, or a second array of an archive.
@@ -50,7 +50,7 @@ func (c Config) validateContext() error {
 // openConditional is open for a file with contexts; cfg has its defaults filled in.
 func openConditional(cfg Config, seed uint64, path string, view View) (train, test *Dataset, err error) {
 	if cfg.Path == "" {
-		return nil, nil, fault.Keyf("data.context", "dataset %s has no contexts: want a table or an archive of arrays", cfg.Dataset)
+		return nil, nil, advice.Keyf("data.context", "dataset %s has no contexts: want a table or an archive of arrays", cfg.Dataset)
 	}
 	if cfg.kind().Table {
 		return openContextColumns(cfg, seed, path, view)
@@ -61,7 +61,7 @@ func openConditional(cfg Config, seed uint64, path string, view View) (train, te
 	}
 	of := Config{Dataset: cfg.Dataset, Path: cfg.Path, Array: cfg.Context[0], TestPath: cfg.TestPath}.WithDefaults()
 	asContext := func(err error) error {
-		return fault.Keyf("data.context", "%s", strings.TrimPrefix(err.Error(), "data: "))
+		return advice.Keyf("data.context", "%s", strings.TrimPrefix(err.Error(), "data: "))
 	}
 	contexts, err := openFiles(of, seed, path, "", View{Flat: true})
 	if err != nil {
@@ -70,7 +70,7 @@ func openConditional(cfg Config, seed uint64, path string, view View) (train, te
 	for k, t := range f.inOrderOfUse() {
 		x := contexts.inOrderOfUse()[k]
 		if x.shape[0] != t.shape[0] {
-			return nil, nil, fault.Keyf("data.context", "%s: array %q has %d rows, and the data have %d: want one context for each row", t.path, cfg.Context[0], x.shape[0], t.shape[0])
+			return nil, nil, advice.Keyf("data.context", "%s: array %q has %d rows, and the data have %d: want one context for each row", t.path, cfg.Context[0], x.shape[0], t.shape[0])
 		}
 		if t.content.keys != nil {
 			t.setContexts(x)
@@ -78,7 +78,7 @@ func openConditional(cfg Config, seed uint64, path string, view View) (train, te
 	}
 	rows, split, err := f.split(cfg, seed, view)
 	if err != nil {
-		return nil, nil, fault.Keyf("data", "%s: %w", path, err)
+		return nil, nil, advice.Keyf("data", "%s: %w", path, err)
 	}
 	if train, test, err = f.assemble(cfg, seed, rows, view); err != nil {
 		return nil, nil, err
@@ -150,7 +150,7 @@ func openContextColumns(cfg Config, seed uint64, path string, view View) (train,
 	}
 	y, x, err := contextColumns(train, cfg.Context)
 	if err != nil {
-		return nil, nil, fault.Keyf("data.context", "%s: %w", path, err)
+		return nil, nil, advice.Keyf("data.context", "%s: %w", path, err)
 	}
 	for _, d := range parts(train, test) {
 		d.sums = d.hashes() // of all columns as the file has them
@@ -227,7 +227,7 @@ func (d *Dataset) selected(places []int) *Dataset {
 		}
 		if format, ok := d.Times[name]; ok {
 			if out.Times == nil {
-				out.Times = map[string]timecells.Format{}
+				out.Times = map[string]cells.Format{}
 			}
 			out.Times[name] = format
 		}

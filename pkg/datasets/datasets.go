@@ -27,13 +27,11 @@ import (
 	"os"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/cells"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
-	"github.com/kelvin-ebm/kelvin/internal/data/filecells"
-	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
-	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
@@ -57,7 +55,7 @@ type Dataset struct {
 	// Categories describes the columns of categories, which became several numbers each, in their order. Nil if there are none.
 	Categories []Category
 	// Times says, by the names of columns, which numbers stand for dates or times. Nil if none do.
-	Times map[string]timecells.Format
+	Times map[string]cells.Format
 
 	// Letters are the letters of aligned sequences in the order of their values, the gap first. "" for other data.
 	Letters string
@@ -84,9 +82,9 @@ type Dataset struct {
 	// Blocks says which rows were kept together under [Config.BlockRows] and [Config.Copies]; nil if the rows count as independent.
 	Blocks *dependence.Blocks
 	// Split says how the training rows of a file were split off; nil for other sets.
-	Split *leakage.Split
+	Split *dependence.Split
 	// Sheet has the cells of a table as they are in the file, if [View.Gaps] asks for them.
-	Sheet *filecells.Sheet
+	Sheet *cells.Sheet
 	// Validation holds the rows that were set aside to judge the training while it runs; nil if none were requested.
 	Validation *Dataset
 	// Context has the context x of every row, for a conditional model p(y | x): as many rows, with a shape, columns and a scaling of their
@@ -281,13 +279,13 @@ func Load(cfg Config, seed uint64, baseDir string) (train, test *Dataset, err er
 		rows += d.N()
 	}
 	if err := fits(8 * int64(rows) * int64(train.Dim)); err != nil {
-		return nil, nil, fault.Keyf("data", "%s: as float64 %w; datasets.Open reads them as they are", train.Name, err)
+		return nil, nil, advice.Keyf("data", "%s: as float64 %w; datasets.Open reads them as they are", train.Name, err)
 	}
 	for _, d := range withContexts(sets) {
 		was := *d
 		d.hold()
 		if err := was.Verify(nil); err != nil {
-			return nil, nil, fault.Keyf("data", "%w", err)
+			return nil, nil, advice.Keyf("data", "%w", err)
 		}
 	}
 	return train, test, nil
@@ -304,7 +302,7 @@ func Open(cfg Config, seed uint64, baseDir string, view View) (train, test *Data
 
 func open(cfg Config, seed uint64, baseDir string, view View) (train, test *Dataset, err error) {
 	if err := cfg.Validate(); err != nil {
-		return nil, nil, fault.Keyf("data", "%w", err)
+		return nil, nil, advice.Keyf("data", "%w", err)
 	}
 	if cfg.HasLabelContext() {
 		return openLabelled(cfg, seed, baseDir, view)
@@ -316,7 +314,7 @@ func open(cfg Config, seed uint64, baseDir string, view View) (train, test *Data
 		path := Locate(cfg.Path, baseDir)
 		if sets, found := findImageSets(path); found {
 			if view.scored {
-				return nil, nil, fault.Keyf("data", "%s: has a folder for each set, want one of them, as %s", path, sets.train)
+				return nil, nil, advice.Keyf("data", "%s: has a folder for each set, want one of them, as %s", path, sets.train)
 			}
 			return openImageSets(cfg, seed, path, sets, view)
 		}

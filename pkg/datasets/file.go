@@ -13,13 +13,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/cells"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
-	"github.com/kelvin-ebm/kelvin/internal/data/filecells"
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
-	"github.com/kelvin-ebm/kelvin/internal/data/shards"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
-	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
-	"github.com/kelvin-ebm/kelvin/internal/support/mapped"
+	mapped "github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
@@ -56,7 +55,7 @@ type table struct {
 
 	positions []int // of the rows before those with the weight 0 were removed; nil if none were
 
-	times map[string]timecells.Format // see [Dataset.Times]
+	times map[string]cells.Format // see [Dataset.Times]
 
 	relatives *kinship           // of all rows, if they are split by clusters
 	blocks    *dependence.Blocks // of all rows, if they are split by blocks or have copies
@@ -69,13 +68,13 @@ type table struct {
 	names []string       // of the rows; nil if they have none
 	unfit map[int]string // rows to be scored that could not be read, and why
 	gaps  [][]bool       // see [Dataset.Gaps]
-	sheet *filecells.Sheet
+	sheet *cells.Sheet
 }
 
 // readTable reads a file or folder of any kind. Its errors begin with the file and the place in it.
 func readTable(cfg Config, path string, view View) (*table, error) {
 	kind := cfg.kind()
-	view.folder = shards.Folder(path)
+	view.folder = rowset.Folder(path)
 	t, err := kind.readShards(cfg, path, view)
 	if t == nil && err == nil {
 		t, err = kind.open(cfg, path, view)
@@ -295,7 +294,7 @@ func seekable(f *os.File, size int64) (io.ReaderAt, int64, error) {
 // Locate resolves a path of an experiment. A relative path starts at folder, and one that begins with ~/ at the user's home. In a
 // list of paths, see [Config], each is resolved.
 func Locate(path, folder string) string {
-	return shards.Each(path, func(path string) string { return locate(path, folder) })
+	return rowset.Each(path, func(path string) string { return locate(path, folder) })
 }
 
 func locate(path, folder string) string {
@@ -314,7 +313,7 @@ func inHome(path string) bool { return path == "~" || strings.HasPrefix(path, "~
 
 // IsAnchored reports whether a path is independent of the folder: it is absolute, or starts in the user's home.
 func IsAnchored(path string) bool {
-	if paths := shards.Listed(path); paths != nil {
+	if paths := rowset.Listed(path); paths != nil {
 		return !slices.ContainsFunc(paths, func(path string) bool { return !IsAnchored(path) })
 	}
 	return filepath.IsAbs(path) || inHome(path)

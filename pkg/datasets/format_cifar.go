@@ -11,9 +11,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/shards"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
-	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	wholefile "github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 // This file reads the binary version of CIFAR-10 (Krizhevsky 2009). A file has no header: each record is one byte for the label, then the red,
@@ -77,32 +77,32 @@ func readCIFARTable(cfg Config, path string, view View) (*table, error) {
 // openCIFARFolder reads the five files of training images and, unless the section has other test rows, the file of the test images.
 func openCIFARFolder(cfg Config, seed uint64, folder string, view View) (train, test *Dataset, err error) {
 	if folder, err = filepath.Abs(folder); err != nil {
-		return nil, nil, fault.Keyf("data", "%w", err)
+		return nil, nil, advice.Keyf("data", "%w", err)
 	}
 	if view.scored {
-		return nil, nil, fault.Keyf("data", "%s: has files for each set, want one of them, as %s", folder, filepath.Join(folder, cifarTest))
+		return nil, nil, advice.Keyf("data", "%s: has files for each set, want one of them, as %s", folder, filepath.Join(folder, cifarTest))
 	}
 	if _, err := os.Stat(cifarBatch(folder, 0)); err != nil {
 		if err := foreignFolder(folder); err != nil {
-			return nil, nil, fault.Keyf("data", "%w", err)
+			return nil, nil, advice.Keyf("data", "%w", err)
 		}
 	}
 	var files []string
 	for i := range cifarBatches {
 		files = append(files, cifarBatch(folder, i))
 		if _, err := os.Stat(files[i]); err != nil {
-			return nil, nil, fault.Keyf("data", "%w; want the folder cifar-10-batches-bin of the binary version", plain(files[i], err))
+			return nil, nil, advice.Keyf("data", "%w; want the folder cifar-10-batches-bin of the binary version", plain(files[i], err))
 		}
 	}
 	if cfg.TestPath == "" && cfg.TestFraction == nil {
 		cfg.TestPath = filepath.Join(folder, cifarTest)
 	}
-	if train, test, err = openData(cfg.WithDefaults(), seed, shards.List(files), "", view); err != nil {
+	if train, test, err = openData(cfg.WithDefaults(), seed, rowset.List(files), "", view); err != nil {
 		return nil, nil, err
 	}
 	text, err := wholefile.ReadText(filepath.Join(folder, cifarNames))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, nil, fault.Keyf("data", "%w", err)
+		return nil, nil, advice.Keyf("data", "%w", err)
 	}
 	if names := strings.Fields(string(text)); train.ClassNames == nil && len(names) == train.Classes() {
 		train.ClassNames, test.ClassNames = names, names

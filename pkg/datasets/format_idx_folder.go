@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // idxFile returns the path of one of MNIST's files in a folder; "" if there is none. set is train or t10k, content is images or labels.
@@ -39,7 +39,7 @@ func (f File) isIDXFolder() bool {
 // test set; without them it is a share of the training file.
 func openIDXFolder(cfg Config, seed uint64, folder string, view View) (train, test *Dataset, err error) {
 	if folder, err = filepath.Abs(folder); err != nil { // relative paths of the other files would start at the folder of the first
-		return nil, nil, fault.Keyf("data", "%w", err)
+		return nil, nil, advice.Keyf("data", "%w", err)
 	}
 	images, tests := idxFile(folder, "train", "images"), idxFile(folder, "t10k", "images")
 	labels, testLabels := idxFile(folder, "train", "labels"), idxFile(folder, "t10k", "labels")
@@ -56,7 +56,7 @@ func openIDXFolder(cfg Config, seed uint64, folder string, view View) (train, te
 		err = fmt.Errorf("no t10k-labels-idx1-ubyte for %s: want the labels of both sets, or of neither", filepath.Base(tests))
 	}
 	if err != nil {
-		return nil, nil, fault.Keyf("data", "%s: %w", folder, err)
+		return nil, nil, advice.Keyf("data", "%s: %w", folder, err)
 	}
 	cfg.Labels = labels
 	if cfg.RowWeights != "" {

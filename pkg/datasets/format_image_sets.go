@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // setNames are the usual names for the folders of training, validation and test images.
@@ -51,7 +51,7 @@ func findImageSets(path string) (sets imageSets, found bool) {
 // openImageSets reads a folder with a sub-folder for each set. Without test images, the validation images are the test set.
 func openImageSets(cfg Config, seed uint64, path string, sets imageSets, view View) (train, test *Dataset, err error) {
 	if cfg.TestFraction != nil && *cfg.TestFraction > 0 || cfg.ValidationFraction != nil {
-		return nil, nil, fault.Keyf("data", "test_fraction, validation_fraction: %s has a folder for each set: leave them out, or use data.path: %s", path, sets.train)
+		return nil, nil, advice.Keyf("data", "test_fraction, validation_fraction: %s has a folder for each set: leave them out, or use data.path: %s", path, sets.train)
 	}
 	if sets.test == "" {
 		sets.test, sets.validation = sets.validation, ""

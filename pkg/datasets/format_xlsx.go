@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // An Excel workbook (.xlsx, ECMA-376) is a zip archive of XML files: the list of sheets, the words that cells share, the styles, and the
@@ -381,7 +381,7 @@ func (w *workbook) choose(name string) (sheet, note string, err error) {
 	}
 	switch {
 	case name != "":
-		return "", "", fault.Keyf("data.sheet", "%q: not in the workbook, which has %s", name, listed(names))
+		return "", "", advice.Keyf("data.sheet", "%q: not in the workbook, which has %s", name, listed(names))
 	case len(filled) == 0:
 		return "", "", fmt.Errorf("no sheet has numbers, of those that are not hidden: data.sheet names one of %s", listed(names))
 	case len(filled) > 1:

@@ -12,7 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/filecells"
+	filecells "github.com/kelvin-ebm/kelvin/internal/data/cells"
 )
 
 // Filling the gaps of a text gives the file that had these values from the start, however it is written.

@@ -3,7 +3,7 @@ package datasets
 import (
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // labelContext is the one name in data.context that makes the class of a row its context.
@@ -28,12 +28,12 @@ func openLabelled(cfg Config, seed uint64, baseDir string, view View) (train, te
 		return nil, nil, err
 	}
 	if err := train.CheckLabels(); err != nil {
-		return nil, nil, fault.Keyf("data.context", "labels: %w", err)
+		return nil, nil, advice.Keyf("data.context", "labels: %w", err)
 	}
 	classes := train.Classes()
 	for _, d := range parts(train, test) {
 		if len(d.Labels) != d.N() || d.Classes() > classes || slices.ContainsFunc(d.Labels, func(label int) bool { return label < 0 }) {
-			return nil, nil, fault.Keyf("data.context", "labels: %s: want one from 0 to %d for each held-out row, as the training rows have", d.Name, classes-1)
+			return nil, nil, advice.Keyf("data.context", "labels: %s: want one from 0 to %d for each held-out row, as the training rows have", d.Name, classes-1)
 		}
 		d.Context = &Dataset{Name: d.Name, Dim: classes, Shape: []int{classes}, Rows: make([]float64, d.N()*classes)}
 		for i, label := range d.Labels {

@@ -9,7 +9,7 @@ import (
 	"os"
 	"reflect"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/shards"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 )
 
 // ReadNPZ reads all arrays of numbers in a NumPy .npz file, sorted by name, and leaves out arrays of text. All numbers are converted to
@@ -124,10 +124,10 @@ func (c *Config) Places(baseDir string) []string {
 	for _, f := range c.Files() {
 		place := Locate(*f.Value, folder)
 		if f.Key == "test_labels" {
-			place = Locate(*f.Value, shards.Folder(Locate(c.TestPath, folder)))
+			place = Locate(*f.Value, rowset.Folder(Locate(c.TestPath, folder)))
 		}
 		if f.Key == "path" {
-			folder = shards.Folder(place)
+			folder = rowset.Folder(place)
 		}
 		out = append(out, place)
 	}

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
+	"github.com/kelvin-ebm/kelvin/internal/data/cells"
+	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
-	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
-	"github.com/kelvin-ebm/kelvin/internal/support/mapped"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	mapped "github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 // Kelvin keeps an image as [channels, height, width], as PyTorch does. NumPy arrays of photographs are often [rows, height, width,
@@ -36,7 +36,7 @@ type View struct {
 	// Indices keeps categories as a byte for each site from a million one-hot numbers on, for callers that read [Dataset.States].
 	Indices bool
 	// Earlier has the rows of the model at which a training begins, of which those that it has learnt from are not held out; nil for a cold start.
-	Earlier *leakage.Record
+	Earlier *dependence.Record
 
 	plain      bool       // return the numbers as the file has them, without noise
 	scored     bool       // the rows will be scored: keys that select rows for training are ignored
@@ -46,8 +46,8 @@ type View struct {
 	records    *records   // sequences that were read from a table already; else nil
 	like       *About     // training rows of the model that will score these; nil if not known
 
-	times  map[string]timecells.Format // of the training rows
-	survey *tables.Survey              // see [tables.Options.Survey]
+	times  map[string]cells.Format // of the training rows
+	survey *tables.Survey          // see [tables.Options.Survey]
 
 	folder string // where the relative paths of other files start
 	total  int64  // bytes of all shards, if the file is one of several
@@ -131,7 +131,7 @@ func (d *Dataset) ImageFor(said []int) ([]int, error) {
 	case d.image[0] == 1 && said[0] == d.image[1] && said[0] <= few && len(said) == 3 && said[1]*said[2] == d.image[2]:
 		return said, nil // [channels, pixels]
 	}
-	return nil, fault.Keyf("image", "%v, but the rows of %s are images %v, [channels, height, width]: want that, or no image", said, d.Name, d.image)
+	return nil, advice.Keyf("image", "%v, but the rows of %s are images %v, [channels, height, width]: want that, or no image", said, d.Name, d.image)
 }
 
 // Picture returns the size of the image that a row can be drawn as, also if the model reads the row as a vector. ok is false for rows that

@@ -10,20 +10,20 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/shards"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 )
 
 // readShards reads the files of a folder, a pattern or a list as one table. It returns nil without an error for any other path, and for
 // formats whose folders mean something else.
 func (k Kind) readShards(cfg Config, path string, view View) (*table, error) {
 	if k.join == nil {
-		if k.read != nil && shards.Scattered(path) {
+		if k.read != nil && rowset.Scattered(path) {
 			return nil, fmt.Errorf("%s: several paths, but data.dataset: %s reads only one: join the files", path, k.Name)
 		}
 		return nil, nil
 	}
-	files, err := shards.Files(path, IsJunk)
-	if errors.Is(err, shards.ErrEmpty) && !shards.Scattered(path) {
+	files, err := rowset.Files(path, IsJunk)
+	if errors.Is(err, rowset.ErrEmpty) && !rowset.Scattered(path) {
 		return nil, fmt.Errorf("%s: a folder, want a %s file, or a folder of such files", path, k.Name)
 	}
 	if files == nil {
@@ -36,7 +36,7 @@ func (k Kind) readShards(cfg Config, path string, view View) (*table, error) {
 	if err != nil {
 		return nil, err
 	}
-	t.name = shards.Name(path)
+	t.name = rowset.Name(path)
 	if len(files) > 1 {
 		t.notes = append([]string{fmt.Sprintf("%d files are one data set, from %s to %s", len(files), filepath.Base(files[0]), filepath.Base(files[len(files)-1]))}, t.notes...)
 	}
@@ -45,8 +45,8 @@ func (k Kind) readShards(cfg Config, path string, view View) (*table, error) {
 
 // firstShard returns the first file of a folder of shards, a pattern or a list; "" for any other path, such as a folder of images.
 func firstShard(path string) (string, error) {
-	files, err := shards.Files(path, IsJunk)
-	if !shards.Scattered(path) {
+	files, err := rowset.Files(path, IsJunk)
+	if !rowset.Scattered(path) {
 		folder := File{Path: path, Folder: true}
 		isImage := func(file string) bool { return slices.Contains(imageEndings, strings.ToLower(filepath.Ext(file))) }
 		if err != nil || files == nil || slices.ContainsFunc(files, isImage) || foreignFolder(path) != nil || folder.isIDXFolder() || folder.isCIFAR() {
@@ -183,7 +183,7 @@ func joinLabels(parts []*labels) *labels {
 // readLabelFiles reads the labels of IDX shards: one file for all rows, or one for each shard. A relative name starts at folder.
 func (t *table) readLabelFiles(name, folder string, parts []*table) error {
 	path := Locate(name, folder)
-	files, err := shards.Files(path, IsJunk)
+	files, err := rowset.Files(path, IsJunk)
 	if err != nil {
 		return fmt.Errorf("labels: %w", err)
 	}

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"sync/atomic"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
-	"github.com/kelvin-ebm/kelvin/internal/support/mapped"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	mapped "github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 
@@ -68,7 +68,7 @@ func openData(cfg Config, seed uint64, path, validation string, view View) (trai
 	}
 	rows, split, err := f.split(cfg, seed, view)
 	if err != nil {
-		return nil, nil, fault.Keyf("data", "%s: %w", path, err)
+		return nil, nil, advice.Keyf("data", "%s: %w", path, err)
 	}
 	if train, test, err = f.assemble(cfg, seed, rows, view); err == nil {
 		train.Split = split
@@ -81,7 +81,7 @@ func (f files) assemble(cfg Config, seed uint64, rows sets, view View) (train, t
 	t := f.data
 	augment, err := t.augmentation(cfg, seed)
 	if err != nil {
-		return nil, nil, fault.Keyf("data", "%s: %w", t.path, err)
+		return nil, nil, advice.Keyf("data", "%s: %w", t.path, err)
 	}
 	testSeed, validationSeed := seed, seed
 	if f.test != nil {
@@ -123,7 +123,7 @@ func (f files) assemble(cfg Config, seed uint64, rows sets, view View) (train, t
 	}
 	for _, t := range f.inOrderOfUse() {
 		if err := verify(t.mapped); err != nil {
-			return nil, nil, fault.Keyf("data", "%w", err)
+			return nil, nil, advice.Keyf("data", "%w", err)
 		}
 	}
 	return train, test, nil
@@ -150,7 +150,7 @@ func (d *Dataset) scaling(divide, subtract float64, standardise, all bool, weigh
 	if !standardise {
 		return a
 	}
-	rows := fitrows.ByWeight(d.N(), d.Dim, all, weights)
+	rows := rowset.ByWeight(d.N(), d.Dim, all, weights)
 	if d.augment != nil {
 		d.standardiseAugmented(a, rows)
 		return a

@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/shards"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
@@ -223,7 +223,7 @@ func (t *table) openTest(cfg Config, seed uint64, view View) (*table, error) {
 		cfg.Columns = FileColumns(t.columns, t.encoded)
 		cfg.Categories = categoryNames(t.encoded)
 	}
-	path, note := packedOrNot(Locate(cfg.TestPath, shards.Folder(t.path)))
+	path, note := packedOrNot(Locate(cfg.TestPath, rowset.Folder(t.path)))
 	other, err := openTable(cfg, seed, path, view)
 	if err != nil {
 		return nil, err

@@ -6,22 +6,22 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // This file keeps the copies of a row together in a split.
 
 var copiesParam = Param{Key: "copies", Want: "auto, together or apart",
 	valid: func(v reflect.Value) bool {
-		return slices.Contains([]string{leakage.Auto, leakage.Together, leakage.Apart}, v.String())
+		return slices.Contains([]string{dependence.LeakageAuto, dependence.Together, dependence.Apart}, v.String())
 	},
 	Doc: "together: equal rows are copies, which are held out together, count once in errors, and leave a file of test rows if they are trained on. " +
 		"apart: they are independent draws. auto, the default of a new run, takes together unless chance explains them, and the run stores that"}
 
 // findCopies sets the originals of the rows in all files, and marks the rows that an earlier file has too. It reports whether there are any.
 func (f files) findCopies(cfg Config) bool {
-	if cfg.Copies != leakage.Auto && cfg.Copies != leakage.Together {
+	if cfg.Copies != dependence.LeakageAuto && cfg.Copies != dependence.Together {
 		return false
 	}
 	all := f.inOrderOfUse()
@@ -31,8 +31,8 @@ func (f files) findCopies(cfg Config) bool {
 	}
 	rows := withoutNoise(all)
 	refineKeys(all, rows, keys)
-	originals := leakage.Originals(rows, keys)
-	if originals == nil || cfg.Copies == leakage.Auto && !leakage.AreCopies(rows, originals) {
+	originals := dependence.Originals(rows, keys)
+	if originals == nil || cfg.Copies == dependence.LeakageAuto && !dependence.AreCopies(rows, originals) {
 		return false
 	}
 	from := 0
@@ -49,8 +49,8 @@ func (f files) findCopies(cfg Config) bool {
 
 // refineKeys tells rows apart that are only equal in float32, as those far from the origin are. If one of the files has no more digits than
 // float32, it may have been rounded from another one, and the keys stay.
-func refineKeys(files []*table, rows leakage.Rows, keys []uint64) {
-	repeated, row := leakage.CountRepeated(keys), make([]float64, rows.Dim)
+func refineKeys(files []*table, rows dependence.LeakageRows, keys []uint64) {
+	repeated, row := dependence.CountRepeated(keys), make([]float64, rows.Dim)
 	refined, from := slices.Clone(keys), 0
 	for _, t := range files {
 		hasRepeated, hasDigits := false, false
@@ -62,7 +62,7 @@ func refineKeys(files []*table, rows leakage.Rows, keys []uint64) {
 			rows.Read(row, i)
 			for _, v := range row {
 				if !math.IsNaN(v) && v != float64(float32(v)) {
-					refined[i], hasDigits = uint64(leakage.Key(refined[i]).With(math.Float64bits(v))), true
+					refined[i], hasDigits = uint64(dependence.Key(refined[i]).With(math.Float64bits(v))), true
 				}
 			}
 		}
@@ -78,7 +78,7 @@ func refineKeys(files []*table, rows leakage.Rows, keys []uint64) {
 // sequences keep their copies together anyway.
 func (t *table) setOriginals(among []int, from int, inClusters bool) {
 	t.shared = make([]bool, len(among))
-	own, hasCopies := subsample.Indices(len(among)), false
+	own, hasCopies := rng.Indices(len(among)), false
 	for i, first := range among {
 		if t.shared[i] = first < from; !t.shared[i] {
 			own[i], hasCopies = first-from, hasCopies || first-from != i
@@ -91,7 +91,7 @@ func (t *table) setOriginals(among []int, from int, inClusters bool) {
 
 // distinct returns the rows that are no copies.
 func (t *table) distinct() []int {
-	rows := subsample.Indices(t.shape[0])
+	rows := rng.Indices(t.shape[0])
 	return slices.DeleteFunc(rows, func(i int) bool { return t.originals != nil && t.originals[i] != i })
 }
 
@@ -125,15 +125,15 @@ func (t *table) addCopies(s sets) sets {
 
 // heldOutRows returns the rows of a file of held-out rows that no training has seen, and whether there are any. Otherwise it returns all.
 // earlier may be nil.
-func (f files) heldOutRows(t *table, use leakage.Use, earlier *earlierRows) (rows []int, ok bool) {
+func (f files) heldOutRows(t *table, use dependence.Use, earlier *earlierRows) (rows []int, ok bool) {
 	n := t.shape[0]
-	rows = slices.DeleteFunc(subsample.Indices(n), func(i int) bool { return t.shared != nil && t.shared[i] })
+	rows = slices.DeleteFunc(rng.Indices(n), func(i int) bool { return t.shared != nil && t.shared[i] })
 	why := "they are copies of rows that are trained on (data.copies)"
 	if allowed := earlier.filterFile(t, use, rows); len(allowed) < len(rows) {
 		rows, why = allowed, "this model or the one at which it begins may have been trained on them"
 	}
 	if len(rows) == 0 {
-		return subsample.Indices(n), false
+		return rng.Indices(n), false
 	}
 	if len(rows) < n {
 		f.data.notes = append(f.data.notes, fmt.Sprintf("%d of the %d rows of %s are left out: %s", n-len(rows), n, t.title(), why))

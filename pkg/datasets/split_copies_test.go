@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
+	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 )
 
 // normalRows returns n rows of four independent numbers.
@@ -41,7 +41,7 @@ func archiveOf(t *testing.T, arrays ...Array) string {
 }
 
 // splitOf returns the training, validation and test rows of the array x, as a new run gets them.
-func splitOf(t *testing.T, cfg Config, earlier *leakage.Record, arrays ...Array) (train, validation, test *Dataset) {
+func splitOf(t *testing.T, cfg Config, earlier *dependence.Record, arrays ...Array) (train, validation, test *Dataset) {
 	t.Helper()
 	cfg.Dataset, cfg.Path, cfg.Array, cfg.ValidationFraction = "npz", archiveOf(t, arrays...), "x", new(0.15)
 	train, test, err := Open(cfg, 1, "", View{Earlier: earlier})
@@ -67,7 +67,7 @@ func countShared(d *Dataset, others ...*Dataset) (shared int) {
 	return shared
 }
 
-var withCopies = Config{Copies: leakage.Auto, BlockRows: new(-1)}
+var withCopies = Config{Copies: dependence.LeakageAuto, BlockRows: new(-1)}
 
 func TestCopiesAreHeldOutTogether(t *testing.T) {
 	rows := normalRows(1, 200)
@@ -104,7 +104,7 @@ func TestRowsFarFromTheOriginAreNoCopies(t *testing.T) {
 		}
 	}
 	cfg := withCopies
-	cfg.Copies = leakage.Together
+	cfg.Copies = dependence.Together
 	if train, _, _ := splitOf(t, cfg, nil, rowsArray("x", rows)); train.Split.HasCopies {
 		t.Error("rows that differ are copies")
 	}
@@ -126,11 +126,11 @@ func TestWithoutCopiesOrTheKeyTheSplitGoesByPosition(t *testing.T) {
 		copies string
 		rows   [][]float64
 	}{
-		"different rows":  {leakage.Auto, normalRows(1, 600)},
-		"rounded rows":    {leakage.Auto, rounded},
-		"rows of zeros":   {leakage.Together, slices.Concat(normalRows(1, 400), slices.Repeat([][]float64{make([]float64, 4)}, 200))},
+		"different rows":  {dependence.LeakageAuto, normalRows(1, 600)},
+		"rounded rows":    {dependence.LeakageAuto, rounded},
+		"rows of zeros":   {dependence.Together, slices.Concat(normalRows(1, 400), slices.Repeat([][]float64{make([]float64, 4)}, 200))},
 		"a stored run":    {"", slices.Repeat(normalRows(1, 200), 3)},
-		"the user's word": {leakage.Apart, slices.Repeat(normalRows(1, 200), 3)},
+		"the user's word": {dependence.Apart, slices.Repeat(normalRows(1, 200), 3)},
 	} {
 		_, _, want := splitOf(t, Config{}, nil, rowsArray("x", normalRows(2, 600)))
 		train, _, got := splitOf(t, Config{Copies: tc.copies}, nil, rowsArray("x", tc.rows))

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // This file divides the files of a data section into rows for training, validation and testing.
@@ -16,11 +16,11 @@ type files struct{ data, validation, test *table }
 // openFiles reads the files of cfg. See [openData] for its arguments.
 func openFiles(cfg Config, seed uint64, path, validation string, view View) (f files, err error) {
 	if f.data, err = openTable(cfg, seed, path, view); err != nil {
-		return f, fault.Keyf("data", "%w", err)
+		return f, advice.Keyf("data", "%w", err)
 	}
 	if cfg.TestPath != "" {
 		if f.test, err = f.data.openTest(cfg, seed, view); err != nil {
-			return f, fault.Keyf("data", "test_path: %w", err)
+			return f, advice.Keyf("data", "test_path: %w", err)
 		}
 	}
 	if validation == "" {
@@ -29,7 +29,7 @@ func openFiles(cfg Config, seed uint64, path, validation string, view View) (f f
 	from := cfg
 	from.TestPath = validation
 	if f.validation, err = f.data.openTest(from, seed, view); err != nil {
-		return f, fault.Keyf("data", "%w", err)
+		return f, advice.Keyf("data", "%w", err)
 	}
 	if f.test != nil {
 		f.test.space = f.data.space // the validation rows may have added values
@@ -50,9 +50,9 @@ func (f files) ofValidation() *table { return cmp.Or(f.validation, f.data) }
 func (f files) ofTest() *table { return cmp.Or(f.test, f.data) }
 
 // split returns the rows of each set, as indices into its own table. The second result is nil for rows that are only shown or scored.
-func (f files) split(cfg Config, seed uint64, view View) (sets, *leakage.Split, error) {
+func (f files) split(cfg Config, seed uint64, view View) (sets, *dependence.Split, error) {
 	const otherRows = "give test rows that no training has seen in data.test_path"
-	t, how := f.data, &leakage.Split{}
+	t, how := f.data, &dependence.Split{}
 	isIdentified := t.content.keys != nil
 	how.HasCopies = isIdentified && f.findCopies(cfg)
 	f.divide(cfg)
@@ -72,10 +72,10 @@ func (f files) split(cfg Config, seed uint64, view View) (sets, *leakage.Split, 
 		how.Withheld = "the earlier model of the warm start was trained on nearly all of these rows: " + otherRows
 	}
 	if f.validation != nil {
-		rows.validation, _ = f.heldOutRows(f.validation, leakage.Validated, earlier)
+		rows.validation, _ = f.heldOutRows(f.validation, dependence.Validated, earlier)
 	}
 	if f.test != nil {
-		if rows.test, isClean = f.heldOutRows(f.test, leakage.Tested, earlier); !isClean {
+		if rows.test, isClean = f.heldOutRows(f.test, dependence.Tested, earlier); !isClean {
 			how.Withheld = "all test rows are training rows too: " + otherRows
 		}
 	}

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"sync"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // This file identifies rows by their content.
@@ -24,12 +24,12 @@ type content struct {
 func (t *table) identify(cfg Config) {
 	const stretches, stretch = 16, 64
 	numbers, gaps, width := t.array, t.gaps, t.row()
-	order := subsample.Indices(width)
-	var layout leakage.Key
+	order := rng.Indices(width)
+	var layout dependence.Key
 	if len(t.columns) == width && slices.ContainsFunc(t.columns, isName) {
 		slices.SortStableFunc(order, func(j, k int) int { return cmp.Compare(t.columns[j], t.columns[k]) })
 		for _, j := range order {
-			layout = layout.With(leakage.Word(t.columns[j]))
+			layout = layout.With(dependence.Word(t.columns[j]))
 		}
 	} else {
 		for _, size := range t.shape[1:] {
@@ -50,24 +50,24 @@ func (t *table) identify(cfg Config) {
 	words := make([][]uint64, width)
 	for j, values := range t.values {
 		for _, word := range values {
-			words[j] = append(words[j], leakage.Word(word))
+			words[j] = append(words[j], dependence.Word(word))
 		}
 	}
-	t.content = content{uint64(layout.With(leakage.Word(t.letters))), sync.OnceValue(func() []uint64 {
+	t.content = content{uint64(layout.With(dependence.Word(t.letters))), sync.OnceValue(func() []uint64 {
 		keys, row := make([]uint64, numbers.shape[0]), make([]float64, width)
 		for i := range keys {
 			for _, span := range spans {
 				numbers.read(row[span[0]:span[1]], i*width+span[0])
 			}
-			var key leakage.Key
+			var key dependence.Key
 			for _, j := range order {
 				switch {
 				case gaps != nil && gaps[i] != nil && gaps[i][j]:
-					key = key.With(leakage.Number(math.NaN()))
+					key = key.With(dependence.Number(math.NaN()))
 				case words[j] != nil:
 					key = key.With(words[j][int(row[j])])
 				default:
-					key = key.With(leakage.Number(row[j]))
+					key = key.With(dependence.Number(row[j]))
 				}
 			}
 			keys[i] = uint64(key)
@@ -90,19 +90,19 @@ func isName(column string) bool {
 func (t *table) setContexts(x *table) {
 	own, theirs := t.content.keys, x.content.keys
 	t.contexts = x
-	t.content = content{uint64(leakage.Key(t.content.layout).With(x.content.layout)), sync.OnceValue(func() []uint64 {
+	t.content = content{uint64(dependence.Key(t.content.layout).With(x.content.layout)), sync.OnceValue(func() []uint64 {
 		keys := slices.Clone(own())
 		for i, key := range theirs() {
-			keys[i] = uint64(leakage.Key(keys[i]).With(key))
+			keys[i] = uint64(dependence.Key(keys[i]).With(key))
 		}
 		return keys
 	})}
 }
 
 // withoutNoise returns the rows of some tables one after another, each followed by its context. Missing numbers are NaN.
-func withoutNoise(files []*table) leakage.Rows {
+func withoutNoise(files []*table) dependence.LeakageRows {
 	first := files[0]
-	rows := leakage.Rows{Dim: first.row()}
+	rows := dependence.LeakageRows{Dim: first.row()}
 	if first.contexts != nil {
 		rows.Dim += first.contexts.row()
 	}

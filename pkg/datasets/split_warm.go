@@ -5,27 +5,27 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/leakage"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // This file keeps the rows that an earlier model has learnt from out of the held-out sets of a warm start.
 
 // earlierRows says what the model at which a training begins has done with the rows of a file. It is nil if they are all new.
 type earlierRows struct {
-	record *leakage.Record
-	keys   []uint64      // of each row, see [leakage.Numbered]
-	uses   []leakage.Use // of each row; for an original, the largest among its copies
+	record *dependence.Record
+	keys   []uint64         // of each row, see [leakage.Numbered]
+	uses   []dependence.Use // of each row; for an original, the largest among its copies
 }
 
 // findEarlier returns the uses of the table's rows in a record that covers them.
-func (t *table) findEarlier(record *leakage.Record) *earlierRows {
+func (t *table) findEarlier(record *dependence.Record) *earlierRows {
 	plain := t.content.keys()
-	e := &earlierRows{record: record, keys: leakage.Numbered(plain)}
+	e := &earlierRows{record: record, keys: dependence.Numbered(plain)}
 	e.uses = record.Uses(e.keys)
 	known, equal := 0, 0
 	for i, use := range e.uses {
-		if use != leakage.Unseen {
+		if use != dependence.Unseen {
 			known++
 		}
 		if t.originals != nil && t.originals[i] != i {
@@ -42,11 +42,11 @@ func (t *table) findEarlier(record *leakage.Record) *earlierRows {
 
 // allows reports whether the held-out sets have no row that the earlier model has learnt from.
 func (e *earlierRows) allows(s sets) bool {
-	return e == nil || e.record.Allows(leakage.Tested, selectEntries(e.keys, s.test)) && e.record.Allows(leakage.Validated, selectEntries(e.keys, s.validation))
+	return e == nil || e.record.Allows(dependence.Tested, selectEntries(e.keys, s.test)) && e.record.Allows(dependence.Validated, selectEntries(e.keys, s.validation))
 }
 
 // filterFile returns those of some rows of another file that can have a use.
-func (e *earlierRows) filterFile(t *table, use leakage.Use, rows []int) []int {
+func (e *earlierRows) filterFile(t *table, use dependence.Use, rows []int) []int {
 	if e == nil {
 		return rows
 	}
@@ -60,7 +60,7 @@ func (e *earlierRows) filterFile(t *table, use leakage.Use, rows []int) []int {
 // filter returns the sets with those held-out rows in the training that the earlier model has learnt from.
 func (e *earlierRows) filter(s sets) sets {
 	out := sets{train: slices.Clone(s.train)}
-	keep := func(rows []int, use leakage.Use) (kept []int) {
+	keep := func(rows []int, use dependence.Use) (kept []int) {
 		for _, i := range rows {
 			if e.uses[i] > use {
 				out.train = append(out.train, i)
@@ -70,30 +70,30 @@ func (e *earlierRows) filter(s sets) sets {
 		}
 		return kept
 	}
-	out.validation = keep(s.validation, leakage.Validated)
-	out.test = keep(s.test, leakage.Tested)
+	out.validation = keep(s.validation, dependence.Validated)
+	out.test = keep(s.test, dependence.Tested)
 	return out
 }
 
 // drawUnseen is [table.draw] for a warm start. New rows and those that the earlier model knows each give their share of the held-out rows,
 // the latter only from its own held-out ones. So the sets represent the file, and most new rows are trained on.
 func (t *table) drawUnseen(order []int, test, validation int, e *earlierRows) (out sets) {
-	with := func(from, to leakage.Use) []int {
+	with := func(from, to dependence.Use) []int {
 		return slices.DeleteFunc(slices.Clone(order), func(i int) bool { return e.uses[i] < from || e.uses[i] > to })
 	}
 	share := func(rows int, of float64) int { return int(math.Round(float64(rows) * of)) }
-	unseen := with(leakage.Unseen, leakage.Unseen)
+	unseen := with(dependence.Unseen, dependence.Unseen)
 	ofUnseen := float64(len(unseen)) / float64(len(order))
 	newTest := share(test, ofUnseen)
 	out = t.draw(unseen, newTest, min(share(validation, ofUnseen), len(unseen)-newTest))
 	test, validation = test-len(out.test), validation-len(out.validation)
 
-	tested, validated := with(leakage.Tested, leakage.Tested), with(leakage.Validated, leakage.Validated)
+	tested, validated := with(dependence.Tested, dependence.Tested), with(dependence.Validated, dependence.Validated)
 	available := min(1, float64(len(tested)+len(validated))/float64(max(1, test+validation)))
 	first := t.draw(tested, min(len(tested), share(test, available)), 0)
 	rest := slices.Concat(validated, first.train)
 	second := t.draw(rest, 0, min(len(rest), validation))
-	return sets{slices.Concat(out.train, second.train, with(leakage.Trained, leakage.Trained)), slices.Concat(out.validation, second.validation), slices.Concat(out.test, first.test)}
+	return sets{slices.Concat(out.train, second.train, with(dependence.Trained, dependence.Trained)), slices.Concat(out.validation, second.validation), slices.Concat(out.test, first.test)}
 }
 
 // areEnough reports whether the held-out sets of a warm start can stand in for the usual ones.
@@ -103,15 +103,15 @@ func (s sets) areEnough(usual sets) bool {
 }
 
 // describe sets the functions of how for some sets of the files. earlier is nil for a cold start. They keep no table alive.
-func (f files) describe(how *leakage.Split, earlier *leakage.Record, s sets) {
+func (f files) describe(how *dependence.Split, earlier *dependence.Record, s sets) {
 	own, validation, test := f.data.content, f.ofValidation().content, f.ofTest().content
-	keysOf := func(c content, rows []int) []uint64 { return subsample.Rows(leakage.Numbered(c.keys()), 1, rows) }
-	isTooLarge := f.data.shape[0] > leakage.MaxRecordedRows
-	how.Record = sync.OnceValue(func() *leakage.Record {
+	keysOf := func(c content, rows []int) []uint64 { return rng.Rows(dependence.Numbered(c.keys()), 1, rows) }
+	isTooLarge := f.data.shape[0] > dependence.MaxRecordedRows
+	how.Record = sync.OnceValue(func() *dependence.Record {
 		if isTooLarge {
-			return &leakage.Record{Unknown: true}
+			return &dependence.Record{Unknown: true}
 		}
 		return earlier.After(own.layout, keysOf(own, s.train), keysOf(validation, s.validation), keysOf(test, s.test))
 	})
-	how.IsLearntBy = func(r *leakage.Record) bool { return r.Covers(own.layout) && r.HasLearnt(keysOf(test, s.test)) }
+	how.IsLearntBy = func(r *dependence.Record) bool { return r.Covers(own.layout) && r.HasLearnt(keysOf(test, s.test)) }
 }

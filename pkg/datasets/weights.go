@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/shards"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // This file reads the weights of rows, and normalises them.
@@ -89,7 +89,7 @@ func (t *table) weightRows(cfg Config, path string) (err error) {
 	if t.weights != nil || cfg.kind().Table && !cfg.kind().file("row_weights") { // A table to be scored needs none.
 		return checkWeights(path, t.weights)
 	}
-	from := Locate(cfg.RowWeights, shards.Folder(path))
+	from := Locate(cfg.RowWeights, rowset.Folder(path))
 	if t.weights, err = readWeights(from, &t.notes); err != nil {
 		return err
 	}
@@ -184,5 +184,5 @@ func selectEntries[T any](entries []T, rows []int) []T {
 	if entries == nil {
 		return nil
 	}
-	return subsample.Rows(entries, 1, rows)
+	return rng.Rows(entries, 1, rows)
 }

@@ -6,7 +6,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/radix"
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
@@ -215,7 +215,7 @@ func medianDistance(rows points, n int) float64 {
 			d = append(d, rows.distance(i, j))
 		}
 	}
-	radix.Floats(d)
+	stats.Floats(d)
 	if middle := d[len(d)/2]; middle > 0 {
 		return middle
 	}
@@ -302,7 +302,7 @@ func project(rows Rows, directions [][]float64) [][]float64 {
 		}
 	}
 	for _, projected := range out {
-		radix.Floats(projected)
+		stats.Floats(projected)
 	}
 	return out
 }

@@ -6,7 +6,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/radix"
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 // ParetoK is the shape k̂ of the generalised Pareto distribution of the largest importance weights, given as their
@@ -27,7 +27,7 @@ func ParetoK(logWeights []float64) float64 {
 	}
 	size := float64(len(logWeights))
 	tail := int(math.Ceil(min(size/5, 3*math.Sqrt(size))))
-	s := radix.Largest(logWeights, tail+1)
+	s := stats.Largest(logWeights, tail+1)
 	if tail < 5 || math.IsInf(s[len(s)-1], 0) {
 		return math.NaN()
 	}

@@ -7,7 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/mathext"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/radix"
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 // draw is a number of several chains of equal length, and its place if they stand one after the other.
@@ -27,11 +27,11 @@ func sorted(chains [][]float64) []draw {
 			all = append(all, draw{v, len(all)})
 		}
 	}
-	if len(all) < radix.Few {
+	if len(all) < stats.Few {
 		slices.SortFunc(all, func(a, b draw) int { return cmp.Or(cmp.Compare(a.v, b.v), a.at-b.at) })
 		return all
 	}
-	return radix.ByKey(all, func(x draw) uint64 { return radix.Key(x.v) })
+	return stats.ByKey(all, func(x draw) uint64 { return stats.Key(x.v) })
 }
 
 // normalScores replaces every draw by Φ⁻¹((r − 3/8)/(S + 1/4)), where r is its rank among all S draws, and equal draws share the mean of

@@ -6,8 +6,8 @@ import (
 
 	"github.com/gomlx/compute/shapes"
 	. "github.com/gomlx/gomlx/core/graph"
+	"github.com/kelvin-ebm/kelvin/internal/compute/taylor"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
-	"github.com/kelvin-ebm/kelvin/pkg/taylor"
 )
 
 // ScoreMatching is the loss mean ½‖∇E‖² − tr ∇²E, which equals the Fisher divergence between the data and exp(−E) up to a constant that

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/kinds"
 )
 
@@ -244,9 +244,9 @@ func (c Config) Build(dim int) (Energy, error) {
 func (c Config) BuildNetwork(dim, classes int) (Network, error) {
 	read := func(path string) ([]byte, error) {
 		if strings.HasSuffix(path, ".safetensors") {
-			return wholefile.ReadSafetensors(path)
+			return files.ReadSafetensors(path)
 		}
-		return wholefile.ReadModel(path)
+		return files.ReadModel(path)
 	}
 	return c.BuildNetworkFrom(read, dim, classes)
 }

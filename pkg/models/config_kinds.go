@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/imported"
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
-	"github.com/kelvin-ebm/kelvin/pkg/imported"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/kinds"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
@@ -368,7 +368,7 @@ func (c Config) makeFromFile(in Input) (Network, error) {
 	case isNoisy:
 		return nil, inFile(errors.New("it is an energy of a state and a noise level: use tempering.path: noise, or export a function of x alone"))
 	case in.Noise != nil:
-		return nil, inFile(fault.Keyf("tempering.path", "noise needs an energy, of x alone or with sigma [batch] as its second input: export one, or use another path"))
+		return nil, inFile(advice.Keyf("tempering.path", "noise needs an energy, of x alone or with sigma [batch] as its second input: export one, or use another path"))
 	case isField && c.IsField():
 		return field, nil
 	case c.IsField():

@@ -9,7 +9,7 @@ import (
 	"github.com/gomlx/compute/shapes"
 	. "github.com/gomlx/gomlx/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/pkg/imported"
+	"github.com/kelvin-ebm/kelvin/internal/compute/imported"
 )
 
 // contextPython is the common part of conditional energies and fields from a file.

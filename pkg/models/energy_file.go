@@ -7,8 +7,8 @@ import (
 
 	. "github.com/gomlx/gomlx/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
-	"github.com/kelvin-ebm/kelvin/pkg/imported"
+	"github.com/kelvin-ebm/kelvin/internal/compute/imported"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
@@ -98,7 +98,7 @@ func (o FileOptions) numbers(m *imported.Model) (int, error) {
 	case open > 0 && o.Dim == 0:
 		return 0, fmt.Errorf("it leaves open how many numbers a state has, %v: use --dim", m.StateShape())
 	case open == 0 && o.Dim != 0 && o.Dim != known:
-		return 0, fault.Flagf("--dim", "%d, but a state of the file has %d numbers: give the same number, or leave it out", o.Dim, known)
+		return 0, advice.Flagf("--dim", "%d, but a state of the file has %d numbers: give the same number, or leave it out", o.Dim, known)
 	case open > 0:
 		return o.Dim, nil
 	}

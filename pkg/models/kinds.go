@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/kinds"
 )
 
@@ -276,5 +276,5 @@ func (c Config) Untrained() error {
 	if c.traits().Discrete {
 		network = "pairwise"
 	}
-	return fault.Keyf("kind", "%s has no parameters to train, want a network such as %s; `coordinator sample --energy %s` draws from it", c.Kind, network, c.Kind)
+	return advice.Keyf("kind", "%s has no parameters to train, want a network such as %s; `coordinator sample --energy %s` draws from it", c.Kind, network, c.Kind)
 }

@@ -11,8 +11,8 @@ import (
 	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
+	"github.com/kelvin-ebm/kelvin/internal/compute/imported"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/imported"
 )
 
 // python is the common part of energies and fields from a file, see [FromPython].

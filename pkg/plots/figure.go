@@ -14,7 +14,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 	"gonum.org/v1/plot/vg/vgsvg"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 const (
@@ -283,7 +283,7 @@ func (f *Figure) Save(path string) error {
 	if err != nil {
 		return err
 	}
-	if err := atomicfile.WriteFile(path, data, 0o666); err != nil {
+	if err := files.WriteFile(path, data, 0o666); err != nil {
 		return fmt.Errorf("plots: %w", err)
 	}
 	return nil

@@ -16,7 +16,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 // ReportData is what report.html shows, from the top. Only Name is needed; empty parts are left out.
@@ -85,7 +85,7 @@ func Report(path string, d ReportData) error {
 	if err := WriteReport(&out, d); err != nil {
 		return err
 	}
-	if err := atomicfile.WriteFile(path, out.Bytes(), 0o666); err != nil {
+	if err := files.WriteFile(path, out.Bytes(), 0o666); err != nil {
 		return fmt.Errorf("plots: %w", err)
 	}
 	return nil

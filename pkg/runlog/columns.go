@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // Column describes the values under one key of the metrics. Curves, comparisons, the live page and the reference use the rows of [Columns],

@@ -14,7 +14,7 @@ import (
 
 	"github.com/parquet-go/jsonlite"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 // Line returns the record as a line of the metrics file, without the newline. The record must be valid for Write.
@@ -139,7 +139,7 @@ func scan(r io.Reader, path string, each func(rec Record, bytes int)) (torn int,
 	var bad error
 	badBytes := 0
 	for number := 1; ; number++ {
-		line, err := wholefile.ReadLine(in)
+		line, err := files.ReadLine(in)
 		if err == io.EOF {
 			return badBytes + len(line), nil
 		}

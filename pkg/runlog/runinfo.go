@@ -13,10 +13,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
-	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 	"github.com/lmittmann/tint"
 	"golang.org/x/term"
 )
@@ -182,7 +181,7 @@ func WriteRunInfo(dir string, r RunInfo) error {
 		return fmt.Errorf("runlog: %s: %w", RunInfoFile, err)
 	}
 	out.WriteByte('\n')
-	if err := atomicfile.WriteFile(filepath.Join(dir, RunInfoFile), out.Bytes(), 0o666); err != nil {
+	if err := files.WriteFile(filepath.Join(dir, RunInfoFile), out.Bytes(), 0o666); err != nil {
 		return fmt.Errorf("runlog: %w", err)
 	}
 	return nil
@@ -191,7 +190,7 @@ func WriteRunInfo(dir string, r RunInfo) error {
 // ReadRunInfo reads run.json from a run's folder. A missing file is an error that wraps fs.ErrNotExist.
 func ReadRunInfo(dir string) (RunInfo, error) {
 	path := filepath.Join(dir, RunInfoFile)
-	data, err := wholefile.ReadText(path)
+	data, err := files.ReadText(path)
 	if err != nil {
 		return RunInfo{}, fmt.Errorf("runlog: %w", err)
 	}
@@ -227,10 +226,10 @@ type LogOptions struct {
 func LogFlags(w io.Writer, format, level string) (o LogOptions, err error) {
 	var minLevel slog.Level
 	if err := minLevel.UnmarshalText([]byte(level)); err != nil {
-		return o, fault.Flagf("--log-level", "%q, want debug, info, warn or error", level)
+		return o, advice.Flagf("--log-level", "%q, want debug, info, warn or error", level)
 	}
 	if format != "auto" && format != "text" && format != "json" {
-		return o, fault.Flagf("--log", "%q, want text, json or auto", format)
+		return o, advice.Flagf("--log", "%q, want text, json or auto", format)
 	}
 	file, isFile := terminal.Unguard(w).(*os.File)
 	isTerminal := isFile && term.IsTerminal(int(file.Fd()))

@@ -13,7 +13,7 @@ import (
 	. "github.com/gomlx/gomlx/core/graph"
 	"github.com/gomlx/gomlx/core/tensors"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/arrays"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -90,13 +90,13 @@ type Trace struct {
 
 // Arrays lists the trace as arrays of an npz file: x, and trajectory, trajectory_energy, mean, variance, energy, acceptance_rate and t if
 // the trace has them.
-func (t *Trace) Arrays() []arrays.Array {
-	out := []arrays.Array{{Name: "x", Shape: []int{t.Chains, t.Dim}, Data: t.states(t.X)}}
+func (t *Trace) Arrays() []rowset.Array {
+	out := []rowset.Array{{Name: "x", Shape: []int{t.Chains, t.Dim}, Data: t.states(t.X)}}
 	add := func(name string, data []float64, states bool, dims ...int) {
 		if data == nil {
 			return
 		}
-		a := arrays.Array{Name: name, Shape: dims, Data: data}
+		a := rowset.Array{Name: name, Shape: dims, Data: data}
 		if states {
 			a.Data = t.states(data)
 		}

@@ -6,8 +6,8 @@ import (
 
 	"gonum.org/v1/gonum/stat/distuv"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
+	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // Comparison compares a known value of the target distribution with the result of the round.
@@ -118,7 +118,7 @@ func (e *Elsewhere) Missed() bool { return e.Apart || e.Expected > 0 }
 func (r *Round) Forgets(next *Round) (statistic string, rhat float64, forgets bool) {
 	_, before := largest(r.RHat, 1)
 	statistic, rhat = largest(next.RHat, 1)
-	return statistic, rhat, !(rhat > 1+max(reliability.ApartRHat-1, 3*(before-1)))
+	return statistic, rhat, !(rhat > 1+max(mixing.ApartRHat-1, 3*(before-1)))
 }
 
 // Comparable reports whether ladders that begin elsewhere can be compared with the round: it was long enough, and its walkers travel. The

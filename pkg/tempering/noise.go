@@ -8,7 +8,7 @@ import (
 
 	"gonum.org/v1/gonum/stat/distuv"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // PathNoise is the path of a ladder whose rungs are the data with less and less Gaussian noise, all given by one energy E(x, σ). β is a rung's

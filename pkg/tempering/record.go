@@ -7,8 +7,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
-	"github.com/kelvin-ebm/kelvin/internal/support/radix"
+	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 )
 
@@ -30,8 +30,8 @@ import (
 type Record struct {
 	rungs, ladders int
 	seen           int // scans added
-	v              trace.Trace
-	invalid        trace.Invalid
+	v              mixing.Trace
+	invalid        mixing.Invalid
 
 	mu     sync.Mutex
 	sorted [][]float64 // V of each rung in ascending order; nil after a scan
@@ -45,7 +45,7 @@ func NewRecord(rungs, ladders, limit int) (*Record, error) {
 	if limit < 2 {
 		return nil, fmt.Errorf("tempering: record: limit: %d scans, want at least 2", limit)
 	}
-	return &Record{rungs: rungs, ladders: ladders, v: trace.New(trace.Thinning{Limit: limit, Stride: 1}, rungs, ladders), invalid: make(trace.Invalid, ladders)}, nil
+	return &Record{rungs: rungs, ladders: ladders, v: mixing.New(mixing.Thinning{Limit: limit, Stride: 1}, rungs, ladders), invalid: make(mixing.Invalid, ladders)}, nil
 }
 
 // Add stores V of every chain, [K·B] rung-major, of one scan after exploration and before the swap sweep. It panics if the number of values
@@ -76,7 +76,7 @@ func (r *Record) sortedRungs() [][]float64 {
 	defer r.mu.Unlock()
 	for k := len(r.sorted); k < r.rungs; k++ {
 		v := r.rung(k)
-		radix.Floats(v)
+		stats.Floats(v)
 		r.sorted = append(r.sorted, v)
 	}
 	return r.sorted

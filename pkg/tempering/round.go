@@ -7,7 +7,7 @@ import (
 	"reflect"
 	"strconv"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // Round is the summary of one round of scans of a fixed distribution: one ladder, one set of parameters and step sizes. Runs store it.

@@ -3,7 +3,7 @@ package tempering
 import (
 	"cmp"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // Status is the kind of a verdict. Programs branch on it; the words of [Round.Verdict] are for people, and may change.

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
+	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // Subfamily is a part of the states with ladders of its own, which never leave it. Z of a distribution is the sum over such parts.
@@ -28,13 +28,13 @@ type Subfamily struct {
 func (s Subfamily) Reliable() bool { return s.doubt() == "" }
 
 func (s Subfamily) doubt() string {
-	want := reliability.Subfamily
-	switch lack := want.Check(reliability.Evidence{Ladders: s.Ladders, Restarts: s.Restarts, RHat: rounded(s.RHat, 3)}); {
+	want := mixing.Subfamily
+	switch lack := want.Check(mixing.Evidence{Ladders: s.Ladders, Restarts: s.Restarts, RHat: rounded(s.RHat, 3)}); {
 	case math.IsNaN(s.LogZ):
 		return "no log Z"
-	case lack == reliability.FewRestarts:
+	case lack == mixing.FewRestarts:
 		return fmt.Sprintf("%s, want %d", number(s.Restarts, "restart"), want.MinRestarts(s.Ladders))
-	case lack == reliability.HighRHat:
+	case lack == mixing.HighRHat:
 		return fmt.Sprintf("R̂ %.2f, want %.1f or less", s.RHat, want.MaxRHat)
 	}
 	return ""

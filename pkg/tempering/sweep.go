@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
 
 // Swept has the results of a sweep.
@@ -31,7 +30,7 @@ type Swept struct {
 
 func (e *Ensemble) newSwept(live int) Swept {
 	if len(e.stay) < e.rungs*live {
-		e.stay = subsample.Indices(int32(e.rungs * live))
+		e.stay = rng.Indices(int32(e.rungs * live))
 	}
 	out := Swept{
 		Perm: slices.Clone(e.stay[:e.rungs*live]), Restarted: make([]bool, live),

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
+	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // Finding is a result of a round in words.
@@ -200,11 +200,11 @@ func (r *Round) SamplesDoubt() string {
 }
 
 // RestartsForLogZ is the number of restarts, over all ladders, without which LogZDoubt has a doubt.
-func RestartsForLogZ(ladders int) uint64 { return reliability.LogZ.MinRestarts(ladders) }
+func RestartsForLogZ(ladders int) uint64 { return mixing.LogZ.MinRestarts(ladders) }
 
 // lackingRestarts describes the restarts of the round if they are too few for log Z; else it is "".
 func (r *Round) lackingRestarts() string {
-	if reliability.LogZ.HasRestarts(r.Restarts, r.Ladders) {
+	if mixing.LogZ.HasRestarts(r.Restarts, r.Ladders) {
 		return ""
 	}
 	return fmt.Sprintf("%s of %s, want %d", number(r.Restarts, "restart"), number(r.Ladders, "ladder"), RestartsForLogZ(r.Ladders))
@@ -251,7 +251,7 @@ func (r *Round) summary() string {
 		if !math.IsNaN(z.BridgeErr) {
 			text += fmt.Sprintf(" ± %.*f", decimals, z.BridgeErr)
 		}
-		if mark := reliability.LogZMark(r.CheckCodes); mark != "" {
+		if mark := mixing.LogZMark(r.CheckCodes); mark != "" {
 			text += " (" + mark + ")"
 		}
 		parts = append(parts, text)
@@ -295,9 +295,9 @@ func (r *Round) fewEach() bool {
 }
 
 // apart says that the ladders have not reached the same distribution, mixed that they cannot be told apart.
-func apart(rhat float64) bool { return rounded(rhat, 3) > reliability.ApartRHat }
+func apart(rhat float64) bool { return rounded(rhat, 3) > mixing.ApartRHat }
 
-func mixed(rhat float64) bool { return rhat < reliability.RHatBound(reliability.MixedRHat) }
+func mixed(rhat float64) bool { return rhat < mixing.RHatBound(mixing.MixedRHat) }
 
 // rounded is x as it is printed, so that no finding compares digits that the reader does not see.
 func rounded(x float64, decimals int) float64 {

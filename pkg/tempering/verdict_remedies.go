@@ -3,7 +3,7 @@ package tempering
 import (
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // caller returns for whom the methods of a round word their remedies.

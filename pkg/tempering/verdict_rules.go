@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // travel checks whether walkers move from the reference to the target. Swaps may be accepted without leading there.

@@ -19,7 +19,7 @@ from . import _program
 
 
 class ChainProcess:
-    """`coordinator chains` for an experiment. cmd/coordinator/chains.go describes its requests and the layout of the memory.
+    """`coordinator chains` for an experiment. internal/cli/chains.go describes its requests and the layout of the memory.
 
     weights has a view of the memory for each parameter, by its name. states is [rungs * chains * dim], and contexts [chains, numbers].
     Weights that are written must be named to `mark`, and then go to the device with the next request that has weights.

@@ -7,7 +7,7 @@ from typing import Any, Literal, NamedTuple
 
 from . import _program
 
-# The results are those of the program's list, in internal/advice/codes.go:
+# The results are those of the program's list, in internal/support/advice/codes.go:
 #   right      The result is right, and the finding says how to read it.
 #   poorer     The result may be poorer than it could be, and Kelvin cannot know that it is wrong.
 #   corrected  Kelvin has corrected the call, or withholds what would be wrong.

@@ -180,7 +180,7 @@ def training_keys(frame: Any, schema: Schema, read: dict[str, Any], folder: str,
 
 
 def _chosen_keys(frame: Any, schema: Schema, taken: list[str], asked: list[str], default_model: bool, folder: str) -> tuple[str, list[str]]:
-    """Asks the program for data.dataset and data.categories; internal/run/autoconfig/frame.go describes what it is told."""
+    """Asks the program for data.dataset and data.categories; internal/runs/autoconfig/frame.go describes what it is told."""
     labels, texts = _labels(frame), []
     for name in taken:
         if schema[name].kind in ("category", "text") and name not in asked:

@@ -1,4 +1,4 @@
-"""Answers the program's requests for energies and gradients. internal/sampling/caller describes the protocol."""
+"""Answers the program's requests for energies and gradients. internal/sampling describes the protocol."""
 
 from __future__ import annotations
 

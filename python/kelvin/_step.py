@@ -12,7 +12,7 @@ import numpy as np
 
 from . import _comparison, _inputs, _models, _terms
 
-# The arrays of a batch by their names, which internal/compute/probes/step.go lists. Unlike there, x has the type that the network takes.
+# The arrays of a batch by their names, which internal/energy/probes/step.go lists. Unlike there, x has the type that the network takes.
 Batch = dict[str, np.ndarray]
 
 NETWORK, SCORE = "network", "score"  # with term0, term1, …, the names of the objectives in the program's answer

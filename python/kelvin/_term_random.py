@@ -65,7 +65,7 @@ class Plan:
 
     @property
     def inputs(self) -> dict[str, int]:
-        """The names of the inputs, as internal/compute/terms reads them, with their columns."""
+        """The names of the inputs, as internal/energy/terms reads them, with their columns."""
         names = [self._name(kind) for kind in sorted({draw.kind for draw in self.draws})]
         return {name: int(name.partition("_")[2]) for name in names}
 

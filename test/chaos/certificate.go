@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/pkg/certs"
+	"github.com/kelvin-ebm/kelvin/internal/support/certs"
 )
 
 // shortLife is how long the certificate is valid that a coordinator gets from expire.

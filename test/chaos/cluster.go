@@ -19,8 +19,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/cluster/owner"
-	"github.com/kelvin-ebm/kelvin/pkg/certs"
+	"github.com/kelvin-ebm/kelvin/internal/support/certs"
+	"github.com/kelvin-ebm/kelvin/internal/support/owner"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 

@@ -14,9 +14,9 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 // This file checks that faults leave no trace.

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/pkg/coordinator/people/peopletest"
+	"github.com/kelvin-ebm/kelvin/internal/testing/peopletest"
 	"github.com/kelvin-ebm/kelvin/test/internal/manual"
 )
 

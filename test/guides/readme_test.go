@@ -25,7 +25,7 @@ func TestOneFirstCommand(t *testing.T) {
 	if got := manual.Bare(runnable(pages["start.md"])[0].text); got != "bin/"+want {
 		t.Errorf("start.md begins with %q, want the README's %q", got, want)
 	}
-	if help := read(t, "../../cmd/coordinator/testdata/script/help.txtar"); !strings.Contains(help, "To start: `"+want+"`") {
+	if help := read(t, "../../internal/cli/testdata/script/help.txtar"); !strings.Contains(help, "To start: `"+want+"`") {
 		t.Errorf("the help does not start with the README's %q", want)
 	}
 }

@@ -12,19 +12,19 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/pkg/averaging"
+	"github.com/kelvin-ebm/kelvin/internal/coordinator"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine/averaging"
+	"github.com/kelvin-ebm/kelvin/internal/engine/learn"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
+	"github.com/kelvin-ebm/kelvin/internal/replica/transport"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
-	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
-	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
-	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
 const (

@@ -22,15 +22,15 @@ import (
 	"sync"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/cluster/offers"
-	"github.com/kelvin-ebm/kelvin/pkg/averaging"
+	_ "github.com/kelvin-ebm/kelvin/internal/cli/hugepages" // as Kelvin's programs
+	"github.com/kelvin-ebm/kelvin/internal/coordinator"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine/averaging"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
+	"github.com/kelvin-ebm/kelvin/internal/replica/offers"
+	"github.com/kelvin-ebm/kelvin/internal/replica/transport"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	_ "github.com/kelvin-ebm/kelvin/pkg/backend/hugepages" // as Kelvin's programs
-	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/replica"
-	"github.com/kelvin-ebm/kelvin/pkg/transport"
 )
 
 // cases has the experiments and the number of their replicas: one for each shard, and one standby for the experiment that

@@ -10,23 +10,22 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/cluster/cutsource"
-	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
-	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
+	"github.com/kelvin-ebm/kelvin/internal/coordinator"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
+	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
+	"github.com/kelvin-ebm/kelvin/internal/runs"
+	"github.com/kelvin-ebm/kelvin/internal/support/messages"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
-	"github.com/kelvin-ebm/kelvin/pkg/coordinator"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
-	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // ExportRun makes the folder of a run from a cut, with the experiment to which that belongs, and returns the cut as [cutsource.Cluster.Describe]
 // does. version is that of this program, and out gets notes and the progress of downloads.
 func ExportRun(ctx context.Context, c *api.Client, name string, step int, dir, version string, out io.Writer) (api.Cut, error) {
-	source := cutsource.Cluster{Client: c, Experiment: name}
+	source := Cluster{Client: c, Experiment: name}
 	found, err := source.Describe(ctx, step)
 	if err != nil {
 		return found, err
@@ -35,7 +34,7 @@ func ExportRun(ctx context.Context, c *api.Client, name string, step int, dir, v
 }
 
 // writeRun downloads a described cut and what belongs to it into a new folder.
-func writeRun(ctx context.Context, source cutsource.Cluster, found api.Cut, dir, version string, out io.Writer) error {
+func writeRun(ctx context.Context, source Cluster, found api.Cut, dir, version string, out io.Writer) error {
 	c, exp := source.Client, *found.Experiment
 	cut, err := source.Read(ctx, found)
 	if err != nil {
@@ -53,7 +52,7 @@ func writeRun(ctx context.Context, source cutsource.Cluster, found api.Cut, dir,
 	if err != nil {
 		return err
 	}
-	past := cutsource.AttachmentDigests(found, coordinator.TrajectoryPart)
+	past := AttachmentDigests(found, coordinator.TrajectoryPart)
 	info := runlog.RunInfo{Version: version, Backend: "unknown", Fingerprint: "unknown", Replicas: max(1, int(exp.LiveReplicas)), StepsWanted: int(exp.Steps),
 		StepsRedone: int(exp.StepsRedone), Generations: int(exp.Generation), Started: exp.Created}
 	info.Ended, info.Why, info.Finished = endedAs(exp)
@@ -136,7 +135,7 @@ func metricsUpTo(ctx context.Context, c *api.Client, name string, step int) (lin
 }
 
 // StoredResults returns what the replicas have made at the last cut of a training; nil if they have not evaluated it.
-func StoredResults(ctx context.Context, from cutsource.Cluster, last api.Cut) (*runjob.Results, error) {
+func StoredResults(ctx context.Context, from Cluster, last api.Cut) (*runjob.Results, error) {
 	data, err := from.Attachment(ctx, last, coordinator.JobPart)
 	if data == nil || err != nil {
 		return nil, err

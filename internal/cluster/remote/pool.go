@@ -5,11 +5,11 @@ import (
 	"context"
 	"errors"
 
-	"github.com/kelvin-ebm/kelvin/internal/run/layout"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
+	"github.com/kelvin-ebm/kelvin/internal/training/layout"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/replica"
 )
 
 // AskPoolCards returns the GPUs of a machine in a cluster's pool, for an experiment; 0 if it will train on CPUs.

@@ -2,8 +2,8 @@ package remote
 
 import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
 // checkedToyRows is the number of rows on which a model is built in a moment.

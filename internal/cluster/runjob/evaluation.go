@@ -7,14 +7,14 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
-	"github.com/kelvin-ebm/kelvin/internal/run/trajectory"
+	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
+	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
+	"github.com/kelvin-ebm/kelvin/internal/runs"
+	"github.com/kelvin-ebm/kelvin/internal/training"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
-	"github.com/kelvin-ebm/kelvin/pkg/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
-	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // evaluate does the end of a training: the evaluation, the samples, the figures and the report.
@@ -58,11 +58,11 @@ func writeEnding(run *runs.Run, e samplejob.Ending) error {
 		}
 	}
 	if e.Halfway != nil {
-		folder := filepath.Join(run.Dir, trajectory.Folder)
+		folder := filepath.Join(run.Dir, training.Folder)
 		if err := os.Mkdir(folder, 0o777); err != nil {
 			return err
 		}
-		if err := os.WriteFile(filepath.Join(folder, trajectory.FileName(e.HalfwayStep)), e.Halfway, 0o666); err != nil {
+		if err := os.WriteFile(filepath.Join(folder, training.FileName(e.HalfwayStep)), e.Halfway, 0o666); err != nil {
 			return err
 		}
 	}

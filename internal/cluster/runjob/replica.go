@@ -13,15 +13,15 @@ import (
 	"os"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/cluster/offers"
-	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
 	evaluator "github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
+	"github.com/kelvin-ebm/kelvin/internal/replica/offers"
+	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
+	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
-	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
-	"github.com/kelvin-ebm/kelvin/pkg/replica"
-	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // Replicated builds any experiment for a replica: a training with its evaluation, or the sampling of an energy or of a trained model.

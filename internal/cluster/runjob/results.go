@@ -11,10 +11,9 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
-	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
-	"github.com/kelvin-ebm/kelvin/internal/run/stored"
-	"github.com/kelvin-ebm/kelvin/internal/support/atomicfile"
-	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
+	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
+	"github.com/kelvin-ebm/kelvin/internal/runs"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -39,7 +38,7 @@ func (r Results) pack(dir string) ([]byte, error) {
 	r.Folder, r.Files = dir, map[string][]byte{}
 	for _, entry := range entries {
 		if name := entry.Name(); !entry.IsDir() && name != runlog.RunInfoFile && name != runlog.MetricsFile { // the coordinators have these
-			if r.Files[name], err = wholefile.Read(filepath.Join(dir, name), wholefile.AnySize); err != nil {
+			if r.Files[name], err = files.Read(filepath.Join(dir, name), files.AnySize); err != nil {
 				return nil, err
 			}
 		}
@@ -67,15 +66,15 @@ func conclude(result []byte) (samplejob.Conclusion, error) {
 // Write puts the files into an existing folder. The evaluation comes last, as at the end of a training.
 func (r *Results) Write(dir string) error {
 	names := slices.Sorted(maps.Keys(r.Files))
-	if at := slices.Index(names, stored.EvaluationFile); at >= 0 {
-		names = append(slices.Delete(names, at, at+1), stored.EvaluationFile)
+	if at := slices.Index(names, runs.EvaluationFile); at >= 0 {
+		names = append(slices.Delete(names, at, at+1), runs.EvaluationFile)
 	}
 	for _, name := range names {
 		content := r.Files[name]
 		if name == reportFile {
 			content = bytes.ReplaceAll(content, inReport(r.Folder), inReport(dir))
 		}
-		if err := atomicfile.WriteFile(filepath.Join(dir, filepath.Base(name)), content, 0o666); err != nil {
+		if err := files.WriteFile(filepath.Join(dir, filepath.Base(name)), content, 0o666); err != nil {
 			return err
 		}
 	}

@@ -13,18 +13,17 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
-	"github.com/kelvin-ebm/kelvin/internal/cluster/offers"
-	"github.com/kelvin-ebm/kelvin/internal/cluster/samplejob"
+	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
-	"github.com/kelvin-ebm/kelvin/internal/query"
-	"github.com/kelvin-ebm/kelvin/internal/run/stored"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
+	"github.com/kelvin-ebm/kelvin/internal/replica/offers"
+	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
+	"github.com/kelvin-ebm/kelvin/internal/runs"
+	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
-	"github.com/kelvin-ebm/kelvin/pkg/cuts"
-	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/replica"
-	"github.com/kelvin-ebm/kelvin/pkg/runs"
 )
 
 // SamplesFile has the samples among the results of a sampling.
@@ -107,7 +106,7 @@ func samplingOf(spec samplejob.Spec, offer replica.Offer) (replica.Experiment, e
 		if err != nil {
 			return nil, fmt.Errorf("sample.trained.evaluation: %w", err)
 		}
-		trained, err := withStoredBeta(p, evaluated[stored.EvaluationFile])
+		trained, err := withStoredBeta(p, evaluated[runs.EvaluationFile])
 		if err != nil {
 			return nil, fmt.Errorf("sample.trained.evaluation: %w", err)
 		}

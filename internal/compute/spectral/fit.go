@@ -8,7 +8,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/gram"
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 const (
@@ -122,7 +122,7 @@ func (s *scatter) add(vectors []float64) {
 }
 
 func (s *scatter) flush() {
-	gram.Add(s.sum, s.pending, s.n)
+	stats.Add(s.sum, s.pending, s.n)
 	s.pending = s.pending[:0]
 }
 

@@ -8,7 +8,7 @@ import (
 	"gonum.org/v1/gonum/mat"
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // Support is the region in which the contexts of a training lie, with a margin that few new rows of the same source cross. Beyond it the
@@ -38,7 +38,7 @@ func FitSupport(rows []float64, dim int, pooled bool) *Support {
 		return s
 	}
 	for j := range dim {
-		sorted := subsample.Column(rows, dim, j)
+		sorted := rng.Column(rows, dim, j)
 		slices.Sort(sorted)
 		lo, hi := limitsOf(sorted)
 		s.Min, s.Max = append(s.Min, lo), append(s.Max, hi)
@@ -78,7 +78,7 @@ func (s *Support) fitEllipsoid(rows []float64, dim int) {
 	}
 	data := mat.NewDense(n, d, nil)
 	for k, j := range s.Columns {
-		column := subsample.Column(rows, dim, j)
+		column := rng.Column(rows, dim, j)
 		data.SetCol(k, column)
 		s.Mean = append(s.Mean, s.Min[j]+float64(float32(stat.Mean(column, nil)-s.Min[j])))
 	}

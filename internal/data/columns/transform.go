@@ -9,9 +9,7 @@ import (
 
 	"gonum.org/v1/gonum/mathext"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/missingness"
 	"github.com/kelvin-ebm/kelvin/internal/data/rules"
-	"github.com/kelvin-ebm/kelvin/internal/data/trees"
 )
 
 // Transform maps the rows of a table, in the units of its file, to the coordinates of a model, one to one. A row has one number for each
@@ -20,13 +18,13 @@ type Transform struct {
 	Numbers    []Number   `json:"numbers"`
 	Categories []Category `json:"categories,omitempty"`
 	// Missing says which cells the file would lack; nil if it lacks none. No density depends on it.
-	Missing missingness.Model `json:"missing,omitempty"`
+	Missing Model `json:"missing,omitempty"`
 	// ShownGaps has the first indices of the columns whose samples are written with these gaps by default.
 	ShownGaps []int `json:"shown_gaps,omitempty"`
 	// Rules are kept by all rows of the model; nil for none.
 	Rules *rules.Set `json:"rules,omitempty"`
 	// Correction is a function of [Transform.Features] that is added to the log density; nil for none.
-	Correction *trees.Ensemble `json:"correction,omitempty"`
+	Correction *Ensemble `json:"correction,omitempty"`
 	// Optimism is by how many nats the base overrates the validation rows, if it was fitted to these too. No density depends on it.
 	Optimism float64 `json:"optimism,omitempty"`
 	// Revision is [CellRevision] in new models of tables, and 0 in earlier ones, which keep their answers.

@@ -14,7 +14,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // Blocks says which rows of a set belong together. A nil *Blocks stands for independent rows, and all methods work on it.
@@ -44,9 +44,9 @@ func (b *Blocks) Thinned(rows []int) *Blocks {
 	if b == nil {
 		return nil
 	}
-	out := &Blocks{Of: subsample.Rows(b.Of, 1, rows), Length: b.Length, ESS: b.ESS}
+	out := &Blocks{Of: rng.Rows(b.Of, 1, rows), Length: b.Length, ESS: b.ESS}
 	if b.Originals != nil {
-		out.Originals = subsample.Rows(b.Originals, 1, rows)
+		out.Originals = rng.Rows(b.Originals, 1, rows)
 	}
 	return out
 }
@@ -109,7 +109,7 @@ func (b *Blocks) Split(rows []int, cuts ...int) []int {
 	// Multiples of the golden ratio modulo 1 return to any interval at nearly equal distances. The first row chooses where they begin.
 	const goldenRatio = 0x9E3779B97F4A7C15
 	key := func(row int) uint64 { return uint64(b.Of[row]+rows[0]) * goldenRatio }
-	places := subsample.Indices(len(rows))
+	places := rng.Indices(len(rows))
 	slices.SortFunc(places, func(i, k int) int {
 		return cmp.Or(cmp.Compare(key(rows[i]), key(rows[k])), cmp.Compare(b.Original(rows[i]), b.Original(rows[k])), cmp.Compare(rows[i], rows[k]))
 	})
@@ -121,7 +121,7 @@ func (b *Blocks) Split(rows []int, cuts ...int) []int {
 		slices.Sort(places[from:to])
 		from = to
 	}
-	return subsample.Rows(rows, 1, places)
+	return rng.Rows(rows, 1, places)
 }
 
 // Inflation returns the factor, at least 1, by which the standard error of the mean of values [n] over blocks exceeds that over rows.

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // This file has the blocks of rows that are copies of one another.
@@ -56,7 +56,7 @@ func (b *Blocks) CountDistinct() int {
 
 // Distinct returns the first row of each original, for blocks with copies.
 func (b *Blocks) Distinct() []int {
-	return slices.CompactFunc(b.SortByOriginal(subsample.Indices(len(b.Of))), func(i, k int) bool { return b.Originals[i] == b.Originals[k] })
+	return slices.CompactFunc(b.SortByOriginal(rng.Indices(len(b.Of))), func(i, k int) bool { return b.Originals[i] == b.Originals[k] })
 }
 
 // SortByOriginal puts the copies among some rows next to each other, in place.
@@ -73,7 +73,7 @@ func (b *Blocks) Reduced() (rows []int) {
 		counts[first]++
 	}
 	factor := slices.Sorted(maps.Values(counts))[len(counts)/10]
-	for all := b.SortByOriginal(subsample.Indices(len(b.Of))); len(all) > 0; {
+	for all := b.SortByOriginal(rng.Indices(len(b.Of))); len(all) > 0; {
 		count := counts[b.Originals[all[0]]]
 		rows, all = append(rows, all[:max(1, (count+factor/2)/factor)]...), all[count:]
 	}

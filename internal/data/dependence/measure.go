@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
 
 // This file measures the dependence of a file's rows. An experiment on a cluster may store data.block_rows: auto, so a change to the
@@ -105,7 +104,7 @@ func (r Rows) read(first, step, n int) []column {
 		}
 	}
 	if all := spans; len(all) > maxColumns { // An even step could follow the edge of an image.
-		spans = subsample.Rows(all, 1, rng.New(0, rng.Split, 0, columnStream).Perm(len(all))[:maxColumns])
+		spans = rng.Rows(all, 1, rng.New(0, rng.Split, 0, columnStream).Perm(len(all))[:maxColumns])
 	}
 	columns, labels, row := make([]column, len(spans)), column{}, make([]float64, r.Dim)
 	for k, span := range spans {

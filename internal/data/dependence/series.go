@@ -7,7 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // This file has the statistics of one column. They use ranks, so that outliers and units do not matter.
@@ -25,7 +25,7 @@ type series []float64
 
 // ranksOf returns mid-ranks, with 0 for NaN.
 func ranksOf(values []float64) series {
-	order := slices.DeleteFunc(subsample.Indices(len(values)), func(i int) bool { return math.IsNaN(values[i]) })
+	order := slices.DeleteFunc(rng.Indices(len(values)), func(i int) bool { return math.IsNaN(values[i]) })
 	slices.SortFunc(order, func(i, k int) int { return cmp.Compare(values[i], values[k]) })
 	ranks := make(series, len(values))
 	for from, to := 0, 0; from < len(order); from = to {
@@ -73,7 +73,7 @@ func (s series) separate(period int) series {
 		}
 		runs = append(runs, len(order))
 	}
-	apart := series(subsample.Rows(s, 1, order)).centredWithin(runs)
+	apart := series(rng.Rows(s, 1, order)).centredWithin(runs)
 	for k, i := range order {
 		s[i] = apart[k]
 	}

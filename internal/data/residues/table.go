@@ -13,8 +13,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
-	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // Table has the cells of a table of mutants, sequences or distances, as text.
@@ -29,12 +29,12 @@ const maxTable = 4 << 30
 
 // ReadTable reads a text file, plain or packed by gzip, see parseTable, and [usertext.NewReader] for the encoding. Errors name it.
 func ReadTable(path, encoding string) (*Table, error) {
-	data, err := wholefile.Read(path, maxTable)
+	data, err := files.Read(path, maxTable)
 	if err != nil {
 		return nil, err
 	}
 	if packed, plain := gzip.NewReader(bytes.NewReader(data)); plain == nil {
-		data, err = wholefile.ReadAll(packed, maxTable)
+		data, err = files.ReadAll(packed, maxTable)
 	}
 	var text io.Reader
 	if err == nil {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
+	timecells "github.com/kelvin-ebm/kelvin/internal/data/cells"
 )
 
 // This file recognises columns that are not plain numbers: categories, times and free text.

@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/filecells"
+	filecells "github.com/kelvin-ebm/kelvin/internal/data/cells"
 )
 
 // keepsGaps reports whether cells without a value stay in the data, as NaN. Lines that were cut off are not gaps of a training.

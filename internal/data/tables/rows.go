@@ -9,8 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/filecells"
-	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
+	"github.com/kelvin-ebm/kelvin/internal/data/cells"
 )
 
 // column is a column whose numbers are read.
@@ -27,8 +26,8 @@ type column struct {
 	problem  string // what is wrong with that cell
 	words    *words // for a column of words; else nil
 
-	time  *timecells.Format // for a column of dates or times; else nil
-	known *timecells.Format // that of the rows that were read before, if it is another one; else nil
+	time  *cells.Format // for a column of dates or times; else nil
+	known *cells.Format // that of the rows that were read before, if it is another one; else nil
 }
 
 // rows has the rows of a table while they are read.
@@ -58,7 +57,7 @@ type rows struct {
 	nameFields []int           // the fields with the names of the rows; for Every
 	names      []string        // of each row
 	unfit      map[int]string  // the rows that lack numbers, and why
-	sheet      *filecells.Sheet
+	sheet      *cells.Sheet
 }
 
 // footer is a line that may follow the last row, where it is not a fault.

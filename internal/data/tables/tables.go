@@ -16,8 +16,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/filecells"
-	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
+	"github.com/kelvin-ebm/kelvin/internal/data/cells"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
@@ -58,7 +57,7 @@ type Options struct {
 	// patterns, which select only columns with repeated words.
 	Categories []string
 	// Times has, with Other, the [Table.Times] of the rows that were read before.
-	Times map[string]timecells.Format
+	Times map[string]cells.Format
 	// Survey, if it is not nil, is filled from the first rows. The reading then ends with an error.
 	Survey *Survey
 }
@@ -74,14 +73,14 @@ type Table struct {
 	Numbers []string   // if columns that identify rows were left out, the names of all columns of numbers; else nil
 	Advice  Keys       // the keys that a training on these columns should set, for the reasons in Notes
 
-	Times map[string]timecells.Format // of the columns of dates and times, by their names; nil for none
+	Times map[string]cells.Format // of the columns of dates and times, by their names; nil for none
 
 	Positions []int // with Options.Weights: the index of each row among all rows of the file
 
 	Names []string       // with Options.Every: the names of the rows, nil if the file has none
 	Unfit map[int]string // with Options.Every: the rows that cannot be used, by their number from 0, and why; their numbers have no meaning
 
-	Sheet *filecells.Sheet // with Options.Sheet; its Text is left to the caller
+	Sheet *cells.Sheet // with Options.Sheet; its Text is left to the caller
 }
 
 // reader has the state while a table is read.

@@ -6,7 +6,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // leaveOutWeightless removes the rows whose weight is 0, so that their words and their missing values do not count. If rows with gaps are
@@ -17,7 +17,7 @@ func (b *rows) leaveOutWeightless() {
 		return
 	}
 	width := len(b.columns)
-	weights := subsample.Column(b.data, width, at)
+	weights := rng.Column(b.data, width, at)
 	if floats.Min(weights) < 0 || !(floats.Max(weights) > 0) {
 		return
 	}
@@ -27,9 +27,9 @@ func (b *rows) leaveOutWeightless() {
 	if zeros := floats.Count(func(w float64) bool { return w == 0 }, weights); zeros > 0 {
 		b.note("%s of %d left out because the weight is 0", count(zeros, "row"), b.n)
 	}
-	b.positions = subsample.Indices(b.n)
+	b.positions = rng.Indices(b.n)
 	b.dropRows(func(row int) bool { return weights[row] == 0 || math.IsNaN(weights[row]) && b.keepsGaps() })
 	for i, c := range b.columns {
-		c.lacks = floats.Count(math.IsNaN, subsample.Column(b.data, width, i))
+		c.lacks = floats.Count(math.IsNaN, rng.Column(b.data, width, i))
 	}
 }

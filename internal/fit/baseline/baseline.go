@@ -14,7 +14,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
@@ -132,9 +131,9 @@ func (t *Task) split(n int) (fit, validation []float64) {
 	const maxValidationRows = 1000
 	at := n - min(n/validationParts, maxValidationRows)
 	if t.options.Blocks != nil {
-		places := t.options.Blocks.Thinned(t.order).Split(subsample.Indices(n), at)
-		copy(t.train, subsample.Rows(t.train, t.dim, places))
-		copy(t.order, subsample.Rows(t.order, 1, places))
+		places := t.options.Blocks.Thinned(t.order).Split(rng.Indices(n), at)
+		copy(t.train, rng.Rows(t.train, t.dim, places))
+		copy(t.order, rng.Rows(t.order, 1, places))
 	}
 	return t.train[:at*t.dim], t.withNoise(t.train[at*t.dim : n*t.dim])
 }

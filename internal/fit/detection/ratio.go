@@ -6,9 +6,9 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
+	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
-	"github.com/kelvin-ebm/kelvin/internal/data/trees"
+	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -74,7 +74,7 @@ func ValidateRatio(train, held Contrast, maxTrees int, stream *rng.Stream) Valid
 }
 
 // addTree adds a tree's values at rows [n·dim] to sums [n], and returns a clipped copy of them.
-func addTree(sums []float64, tree trees.Tree, rows []float64) []float64 {
+func addTree(sums []float64, tree columns.Tree, rows []float64) []float64 {
 	clipped, dim := make([]float64, len(sums)), len(rows)/len(sums)
 	for i := range sums {
 		sums[i] += tree.At(rows[i*dim:])
@@ -84,9 +84,9 @@ func addTree(sums []float64, tree trees.Tree, rows []float64) []float64 {
 }
 
 // FitRatio returns a log ratio of up to so many trees, without its LogMean; nil if no split lowers the loss.
-func FitRatio(train Contrast, maxTrees int, stream *rng.Stream) *trees.Ensemble {
+func FitRatio(train Contrast, maxTrees int, stream *rng.Stream) *columns.Ensemble {
 	r := newRatio(train, stream)
-	out := &trees.Ensemble{Pairs: r.pairs, Min: minLogRatio}
+	out := &columns.Ensemble{Pairs: r.pairs, Min: minLogRatio}
 	for range maxTrees {
 		tree := r.next()
 		if tree == nil {
@@ -143,7 +143,7 @@ func newRatio(train Contrast, stream *rng.Stream) *ratio {
 }
 
 // next adds a tree, from the root whose last one gained most. It returns nil if none has a split left.
-func (r *ratio) next() trees.Tree {
+func (r *ratio) next() columns.Tree {
 	r.beginTree(r.all, r.samples, r.stream)
 	for {
 		from := &r.roots[0]
@@ -191,11 +191,11 @@ func (n *node) prune(minGain float64) float64 {
 }
 
 // export appends the nodes of a tree in preorder. Values are float32, since their last bits depend on the architecture.
-func (r *ratio) export(tree trees.Tree, n *node) trees.Tree {
+func (r *ratio) export(tree columns.Tree, n *node) columns.Tree {
 	if n.split == nil {
-		return append(tree, trees.Node{Value: float64(float32(r.step(n.total)))})
+		return append(tree, columns.TreesNode{Value: float64(float32(r.step(n.total)))})
 	}
-	at, out, of := len(tree), trees.Node{Column: n.split.index}, r.bins[n.split.index]
+	at, out, of := len(tree), columns.TreesNode{Column: n.split.index}, r.bins[n.split.index]
 	for bin, left := range n.split.left[:n.split.numBins] {
 		switch {
 		case left && of.unordered:

@@ -7,7 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/trees"
+	trees "github.com/kelvin-ebm/kelvin/internal/data/columns"
 )
 
 // This file prepares the columns of a [Contrast] for trees.

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
-	"github.com/kelvin-ebm/kelvin/internal/compute/tdist"
 )
 
 // This file gives each component Student tails of its own (Peel and McLachlan 2000).
@@ -26,7 +25,7 @@ type studentTail struct {
 	degrees  int // an index of degreeGrid
 	variance float64
 	logPeak  float64 // the log density at the mean, less that of the normal distribution with LLᵀ
-	bound    tdist.DecayBound
+	bound    DecayBound
 
 	// Of the M step: the index that the component had before, the divisor of its covariance, and the sum of its rows' pulls.
 	origin         int32
@@ -34,8 +33,8 @@ type studentTail struct {
 }
 
 func newStudentTail(degrees int, variance float64, dim int) studentTail {
-	logPeak := tdist.LogPeak(degreeGrid[degrees], dim) + float64(float64(dim)/2*math.Log(2*math.Pi/variance))
-	return studentTail{degrees: degrees, variance: variance, logPeak: logPeak, bound: tdist.NewDecayBound(degreeGrid[degrees], variance, dim)}
+	logPeak := LogPeak(degreeGrid[degrees], dim) + float64(float64(dim)/2*math.Log(2*math.Pi/variance))
+	return studentTail{degrees: degrees, variance: variance, logPeak: logPeak, bound: NewDecayBound(degreeGrid[degrees], variance, dim)}
 }
 
 // pull returns the weight of a row at a squared distance in the mean and the covariance.
@@ -45,7 +44,7 @@ func (t studentTail) pull(square float64, dim int) float64 {
 }
 
 func (t studentTail) logDensity(square float64, dim int) float64 {
-	return t.logPeak - tdist.LogDecay(square/t.variance, degreeGrid[t.degrees], dim)
+	return t.logPeak - LogDecay(square/t.variance, degreeGrid[t.degrees], dim)
 }
 
 // NewStudents returns a mixture with Student tails and its responsibilities for rows [n·dim]. Its components have weights [K], means

@@ -15,7 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
-	"github.com/kelvin-ebm/kelvin/internal/support/memo"
+	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -37,7 +37,7 @@ type result struct {
 	likelihood float64
 }
 
-var recent memo.Last[result]
+var recent fitonce.Last[result]
 
 // Fit returns a mixture of rows [n·dim], which callers share, and the mean log density of held-out rows in nats. See [CheckRows] for its errors.
 func Fit(rows []float64, dim int, o Options) (_ *models.NormalMixture, likelihood float64, err error) {

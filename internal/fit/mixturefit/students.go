@@ -8,12 +8,11 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/students"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
-	"github.com/kelvin-ebm/kelvin/internal/support/memo"
+	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
+	"github.com/kelvin-ebm/kelvin/internal/fit/students"
 	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -32,7 +31,7 @@ const (
 	minGain, minShare = 0.015, 0.03
 )
 
-var recentStudents memo.Last[*students.Mixture]
+var recentStudents fitonce.Last[*students.Mixture]
 
 // FitStudents returns the large mixture of rows [n·dim], which callers share. small is the result of [Fit] for these rows, or for some of
 // them. The Components of the options are ignored. See [CheckRows] for its errors.
@@ -97,7 +96,7 @@ func newStudentSearch(rows []float64, dim int, small *models.NormalMixture, o Op
 	s.maxComponents = countStudents(len(s.Order), dim)
 	s.parts = s.Split(s.CountSearched(true))
 	for _, p := range s.parts {
-		s.folds = append(s.folds, Fold{Rest: s.whiten(subsample.Rows(s.Values, s.Dim, p.Rest)), Held: s.whiten(subsample.Rows(s.Values, s.Dim, p.Held))})
+		s.folds = append(s.folds, Fold{Rest: s.whiten(rng.Rows(s.Values, s.Dim, p.Rest)), Held: s.whiten(rng.Rows(s.Values, s.Dim, p.Held))})
 	}
 	return s
 }
@@ -157,7 +156,7 @@ func (s *studentSearch) tryClusters(k int, in view, shrink int) studentTrial {
 	const firstStream = 16 // Those of [Search] come before it.
 	s.starts++
 	return s.try(shrink, firstIterations, func(i int) *em.Mixture {
-		rows := subsample.Rows(s.Values, s.Dim, s.parts[i].Rest)
+		rows := rng.Rows(s.Values, s.Dim, s.parts[i].Rest)
 		in(rows)
 		return em.KMeans(rows, s.Dim, k, s.isDiagonal(), rng.New(s.options.Seed, rng.Split, firstStream+uint64(i), s.starts)).WithStudents(s.folds[i].Rest)
 	})
@@ -285,7 +284,7 @@ func (s *studentSearch) finish(trials []studentTrial) *students.Mixture {
 		components += t.components()
 	}
 	perTrial := max(1, min(len(s.folds), maxFits/len(trials), s.maxComponents/components))
-	rows := s.whiten(subsample.Rows(s.Values, s.Dim, s.Order))
+	rows := s.whiten(rng.Rows(s.Values, s.Dim, s.Order))
 	iterations := max(1, finalIterations*(len(rows)-len(s.folds[0].Rest))/len(rows))
 	var fits []*em.Mixture
 	var shares []float64

@@ -5,10 +5,9 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
-	"github.com/kelvin-ebm/kelvin/internal/data/missingness"
-	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
+	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
 	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
@@ -48,7 +47,7 @@ func (t *table) iterations() int {
 func (t *table) redraw(by *columns.Transform, m *em.Mixture) {
 	const draws = 16 // among which one is chosen, if steps or categories make the known cells intervals
 	t.redraws++
-	mixture := conditional.New(mixturefit.NormalMixture(m))
+	mixture := normals.New(mixturefit.NormalMixture(m))
 	parallel.For(len(t.Order), func(k int) {
 		i := t.Order[k]
 		if t.Gaps[i] == nil {
@@ -58,7 +57,7 @@ func (t *table) redraw(by *columns.Transform, m *em.Mixture) {
 		if t.Refined {
 			t.pinKnown(by, i, lo, hi)
 		}
-		z, _ := mixture.Given(conditional.Box{Lo: lo, Hi: hi}).Resampled(rng.New(t.Seed, rng.Split, gapStream+t.redraws, uint32(i)), draws, 1)
+		z, _ := mixture.Given(normals.Box{Lo: lo, Hi: hi}).Resampled(rng.New(t.Seed, rng.Split, gapStream+t.redraws, uint32(i)), draws, 1)
 		drawn := make([]float64, t.Dim)
 		by.Record(drawn, z)
 		t.fillGaps(i, drawn)
@@ -177,7 +176,7 @@ func (t *table) completions(kinds []columns.Kind, s *mixturefit.Search, best mix
 }
 
 // fitMissing fits the model of which cells are empty, to the rows as they are completed.
-func (t *table) fitMissing(by *columns.Transform) missingness.Model {
+func (t *table) fitMissing(by *columns.Transform) columns.Model {
 	var starts []int
 	for _, n := range by.Numbers {
 		starts = append(starts, n.At)
@@ -194,5 +193,5 @@ func (t *table) fitMissing(by *columns.Transform) missingness.Model {
 			}
 		}
 	}
-	return missingness.Fit(rows, starts, func(k, at int) bool { return t.lacks(t.Order[k], at) })
+	return columns.MissingnessFit(rows, starts, func(k, at int) bool { return t.lacks(t.Order[k], at) })
 }

@@ -6,10 +6,8 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/marginals"
-	"github.com/kelvin-ebm/kelvin/internal/data/trees"
+	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
@@ -40,7 +38,7 @@ type raking struct {
 }
 
 type rakedColumn struct {
-	marginals.Column
+	columns.Column
 	bins []uint8   // of each draw
 	logs []float64 // the log factor of each event
 }
@@ -56,14 +54,14 @@ func (t *table) rake(base *Base) error {
 	if len(kept) < minCorrectedRows {
 		return nil
 	}
-	ensemble := trees.Ensemble{Min: -maxLogFactor, Max: maxLogFactor}
+	ensemble := columns.Ensemble{Min: -maxLogFactor, Max: maxLogFactor}
 	if by.Corrected() {
 		ensemble = *by.Correction
 		ensemble.Max += rakeHeadroom
 	}
 	r := raking{low: math.Exp(ensemble.Min), high: math.Exp(ensemble.Max), rows: t.Blocks.Effective(len(kept))}
 	for j := range width {
-		c := marginals.Of(subsample.Column(data, width, j), j >= len(by.Numbers))
+		c := columns.Of(rng.Column(data, width, j), j >= len(by.Numbers))
 		r.columns = append(r.columns, rakedColumn{Column: c, logs: make([]float64, len(c.Events))})
 	}
 	r.draw(base, &ensemble, rng.New(t.Seed, rng.Split, rakeStream, 0))
@@ -89,7 +87,7 @@ func (r *raking) converge() {
 }
 
 // trees returns a tree for each column that has factors.
-func (r *raking) trees() (all []trees.Tree) {
+func (r *raking) trees() (all []columns.Tree) {
 	for j, c := range r.columns {
 		if tree := c.Tree(j, backend.Single(c.logFactors())); len(tree) > 1 || tree[0].Value != 0 {
 			all = append(all, tree)
@@ -99,7 +97,7 @@ func (r *raking) trees() (all []trees.Tree) {
 }
 
 // draw makes the draws of the mixture, with their factors under the trees.
-func (r *raking) draw(base *Base, ensemble *trees.Ensemble, stream *rng.Stream) {
+func (r *raking) draw(base *Base, ensemble *columns.Ensemble, stream *rng.Stream) {
 	for range max(1, min(maxRakeDraws, maxRakeCells/len(r.columns))/normalisingDraws) {
 		for row := range slices.Chunk(base.drawnFeatures(normalisingDraws, stream), len(r.columns)) {
 			r.factors = append(r.factors, math.Exp(ensemble.Sum(row)))
@@ -138,7 +136,7 @@ func (r *raking) masses(c rakedColumn) []float64 {
 	return masses
 }
 
-func shareOf(e marginals.Event, masses []float64) float64 {
+func shareOf(e columns.Event, masses []float64) float64 {
 	return floats.Sum(masses[e.First:e.Last+1]) / floats.Sum(masses)
 }
 

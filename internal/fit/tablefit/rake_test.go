@@ -5,10 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/marginals"
-	"github.com/kelvin-ebm/kelvin/internal/data/trees"
+	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 
 	"gonum.org/v1/gonum/stat"
 )
@@ -25,9 +23,9 @@ func TestRakingReachesTheSharesOfTheRows(t *testing.T) {
 	data, samples := pairs(rows, 1, shift), pairs(draws, 2, 0)
 	r := raking{high: math.Inf(1), rows: rows}
 	for j := range 2 {
-		c := rakedColumn{Column: marginals.Of(subsample.Column(data, 2, j), false)}
+		c := rakedColumn{Column: columns.Of(rng.Column(data, 2, j), false)}
 		c.logs = make([]float64, len(c.Events))
-		for _, v := range subsample.Column(samples, 2, j) {
+		for _, v := range rng.Column(samples, 2, j) {
 			c.bins = append(c.bins, uint8(c.Bin(v)))
 		}
 		r.columns = append(r.columns, c)
@@ -36,7 +34,7 @@ func TestRakingReachesTheSharesOfTheRows(t *testing.T) {
 		r.factors = append(r.factors, 1)
 	}
 	r.converge()
-	ensemble := trees.Ensemble{Min: -10, Max: 10, Trees: r.trees()}
+	ensemble := columns.Ensemble{Min: -10, Max: 10, Trees: r.trees()}
 	if err := ensemble.Prepare(2); err != nil {
 		t.Fatal(err)
 	}
@@ -46,7 +44,7 @@ func TestRakingReachesTheSharesOfTheRows(t *testing.T) {
 		weights = append(weights, math.Exp(ensemble.Sum(row)))
 	}
 	for j, want := range []float64{shift, -shift} { // The standard error is 0.02.
-		if got := stat.Mean(subsample.Column(fresh, 2, j), weights); math.Abs(got-want) > 0.06 {
+		if got := stat.Mean(rng.Column(fresh, 2, j), weights); math.Abs(got-want) > 0.06 {
 			t.Errorf("column %d of new draws has the mean %.3f under the stored trees, want %g", j, got, want)
 		}
 	}

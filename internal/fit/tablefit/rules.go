@@ -9,8 +9,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/rules"
-	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
+	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -143,7 +143,7 @@ func (t *table) imputeWithinRules(b *Base) {
 		return
 	}
 	t.redraws++
-	mixture, z, drawn := conditional.New(b.Mixture), make([]float64, t.Dim), make([]float64, t.Dim)
+	mixture, z, drawn := normals.New(b.Mixture), make([]float64, t.Dim), make([]float64, t.Dim)
 	for _, i := range t.Order[:min(len(t.Order), maxBoostedRows/4)] {
 		row := t.Values[i*t.Dim:][:t.Dim]
 		if by.Forward(z, row, nil); t.Gaps[i] == nil || by.Keeps(z) {
@@ -151,7 +151,7 @@ func (t *table) imputeWithinRules(b *Base) {
 		}
 		lo, hi, _ := by.Box(row, t.Gaps[i])
 		t.pinKnown(by, i, lo, hi)
-		states, _ := mixture.Given(conditional.Box{Lo: lo, Hi: hi}).Resampled(rng.New(t.Seed, rng.Split, gapStream+t.redraws, uint32(i)), draws, draws)
+		states, _ := mixture.Given(normals.Box{Lo: lo, Hi: hi}).Resampled(rng.New(t.Seed, rng.Split, gapStream+t.redraws, uint32(i)), draws, draws)
 		for state := range slices.Chunk(states, t.Dim) {
 			if by.Keeps(state) {
 				by.Record(drawn, state)

@@ -16,8 +16,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/data/rules"
+	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
 	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
-	"github.com/kelvin-ebm/kelvin/internal/support/memo"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -70,7 +70,7 @@ const (
 	choiceWidth                  = 48  // with more columns, one fold decides
 )
 
-var recent memo.Last[*Base]
+var recent fitonce.Last[*Base]
 
 // Fit fits a base to rows [n·dim], row-major and finite.
 func Fit(rows []float64, dim int, o Options) (*Base, error) {

@@ -8,9 +8,8 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
-	"github.com/kelvin-ebm/kelvin/internal/data/fitrows"
+	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 )
@@ -105,9 +104,9 @@ func BlocksOf(d *datasets.Dataset, indices []int) *dependence.Blocks {
 		numbers[k] = d.RowNumber(i)
 	}
 	if blocks == nil {
-		return &dependence.Blocks{Of: numbers, Length: 1, ESS: fitrows.ESS(copies)}
+		return &dependence.Blocks{Of: numbers, Length: 1, ESS: rowset.ESS(copies)}
 	}
-	blocks.ESS = min(blocks.ESS, fitrows.ESS(copies))
+	blocks.ESS = min(blocks.ESS, rowset.ESS(copies))
 	return blocks
 }
 
@@ -127,7 +126,7 @@ func Independent(d *datasets.Dataset, seed uint64) diagnostics.Rows {
 	of := Random(d.N(), d.Weights, max(minRows, n), seed)
 	if d.Weights == nil && d.Blocks.HasCopies() {
 		distinct := d.Blocks.Distinct()
-		of = subsample.Rows(distinct, 1, Random(len(distinct), nil, max(minRows, n), seed))
+		of = rng.Rows(distinct, 1, Random(len(distinct), nil, max(minRows, n), seed))
 	}
 	return diagnostics.Rows{N: len(of), Dim: d.Dim, Read: func(out []float64, i int) { d.ReadRow(out, of[i]) }}
 }

@@ -9,11 +9,11 @@ import (
 
 	"gonum.org/v1/gonum/stat/distuv"
 
-	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
+	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -175,7 +175,7 @@ func (c *conditioned) drawsOfRow(ctx context.Context, row sampling.Row, q questi
 		}
 	}
 	w := &weighted{logMass: math.NaN(), ess: row.ESS(gaps, true)}
-	if doubt := row.Doubt(reliability.Fill, w.ess, math.NaN()); doubt != "" {
+	if doubt := row.Doubt(mixing.Fill, w.ess, math.NaN()); doubt != "" {
 		w.doubt = doubt + ": raise the scans"
 	}
 	w.states = c.states(q.known[k], q.gaps[k], backend.To64(row.States))

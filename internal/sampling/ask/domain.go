@@ -6,8 +6,8 @@ import (
 
 	. "github.com/gomlx/gomlx/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
 	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
+	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 )
 
 // This file keeps the gaps of a row within the domain of the leading model. Its bounds become those of the ladder. Its subspace differs from

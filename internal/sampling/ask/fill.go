@@ -9,8 +9,8 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -33,11 +33,11 @@ const (
 func (o FillOptions) Validate() error {
 	switch {
 	case o.Draws < 0 || o.Draws > maxDraws:
-		return fault.Keyf("draws", "%d, want 1 to %d", o.Draws, maxDraws)
+		return advice.Keyf("draws", "%d, want 1 to %d", o.Draws, maxDraws)
 	case !(o.Interval >= 0 && o.Interval < 1):
-		return fault.Keyf("interval", "%g, want a probability between 0 and 1, such as 0.9", o.Interval)
+		return advice.Keyf("interval", "%g, want a probability between 0 and 1, such as 0.9", o.Interval)
 	case o.Scans != 0 && o.Scans < minScans:
-		return fault.Keyf("scans", "%d, want at least %d", o.Scans, minScans)
+		return advice.Keyf("scans", "%d, want at least %d", o.Scans, minScans)
 	}
 	return nil
 }

@@ -10,11 +10,11 @@ import (
 	"golang.org/x/sync/errgroup"
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
-	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
-	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
+	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
+	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -88,9 +88,9 @@ func (p *Product) gaussian() *models.NormalMixture {
 // weigh calls done with the draws for each of the asked rows, in any order. The draws of a row depend only on it, its index and the effort.
 func (p *Product) weigh(ctx context.Context, rows [][]float64, asked []int, e effort, done func(i int, w *weighted)) error {
 	if lead := p.lead(); lead.Mixture != nil && p.mixture == nil {
-		p.mixture = conditional.New(lead.Mixture)
+		p.mixture = normals.New(lead.Mixture)
 	} else if p.hasReference() && p.mixture == nil {
-		p.mixture = conditional.New(lead.Reference)
+		p.mixture = normals.New(lead.Reference)
 	}
 	limits := importance.Effort{MinDraws: e.first, MaxDraws: e.maxDraws, ESS: e.ess}
 	stages, waiting := []importance.Stage{limits.Start()}, map[importance.Stage][]int{limits.Start(): asked}
@@ -229,7 +229,7 @@ func (p *Product) propose(row []float64, n int, e effort, stream *rng.Stream) *w
 		return w
 	}
 	q := p.gaussian()
-	conditional.New(q).Given(box).Draw(stream, w.states, w.logWeights)
+	normals.New(q).Given(box).Draw(stream, w.states, w.logWeights)
 	for i := range w.logWeights {
 		w.logWeights[i] -= q.LogProb(w.states[i*len(x) : (i+1)*len(x)])
 	}
@@ -238,13 +238,13 @@ func (p *Product) propose(row []float64, n int, e effort, stream *rng.Stream) *w
 
 // proposeFromReference fills w with draws of the gaps of a box without intervals. Half are from the wide Gaussian, since known cells can take
 // all weight from the defensive components of the reference. The weights are those of the mixture of both proposals.
-func (p *Product) proposeFromReference(w *weighted, box conditional.Box, stream *rng.Stream) {
+func (p *Product) proposeFromReference(w *weighted, box normals.Box, stream *rng.Stream) {
 	n := len(w.logWeights)
 	dim := len(box.Lo)
 	half := n / 2
 	gaussian := p.gaussian()
 	p.mixture.Given(box).Draw(stream, w.states[:half*dim], w.logWeights[:half])
-	conditional.New(gaussian).Given(box).Draw(stream, w.states[half*dim:], w.logWeights[half:])
+	normals.New(gaussian).Given(box).Draw(stream, w.states[half*dim:], w.logWeights[half:])
 	// The weights of each half are its density of the known cells.
 	ofReference := math.Log(float64(half)/float64(n)) - importance.LogMean(w.logWeights[:half])
 	ofGaussian := math.Log(float64(n-half)/float64(n)) - importance.LogMean(w.logWeights[half:])
@@ -264,7 +264,7 @@ func (m *Model) maxModeratedWidth() float64 {
 }
 
 // box returns what an expanded row says about its state, and the other results of [columns.Transform.KnownBox].
-func (f rowForm) box(x []float64, gaps []bool) (box conditional.Box, logScale float64, given []float64) {
+func (f rowForm) box(x []float64, gaps []bool) (box normals.Box, logScale float64, given []float64) {
 	if f.Transform != nil {
 		box.Lo, box.Hi, logScale, given = f.Transform.KnownBox(x, gaps)
 		return box, logScale, given
@@ -361,7 +361,7 @@ func (w *weighted) finish(energy []float64) {
 	}
 	w.ess, w.logMassErr = weights.ESS, max(weights.LogZError(), 1e-6)
 	switch w.hasHeavyTail = importance.HasHeavyTail(w.logWeights); {
-	case w.ess < min(reliability.MinESS, n/2):
+	case w.ess < min(mixing.MinESS, n/2):
 		w.doubt = fmt.Sprintf("ESS %.0f of %.0f draws", w.ess, n)
 	case w.hasHeavyTail:
 		w.doubt = fmt.Sprintf("the weights of %.0f draws have a heavy tail", n)

@@ -11,11 +11,10 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -187,7 +186,7 @@ func (p *Product) findSpread(ctx context.Context, seed uint64) error {
 	p.spread = &models.Gaussian{}
 	x := sampling.Values(got)
 	for j := range c.Dim() {
-		mean, std := stat.MeanStdDev(subsample.Column(x, c.Dim(), j), nil)
+		mean, std := stat.MeanStdDev(rng.Column(x, c.Dim(), j), nil)
 		p.spread.Mean, p.spread.Std = append(p.spread.Mean, mean), append(p.spread.Std, cmp.Or(std, 1))
 	}
 	return nil

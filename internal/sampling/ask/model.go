@@ -21,14 +21,14 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/domain"
-	"github.com/kelvin-ebm/kelvin/internal/compute/tails"
+	timecells "github.com/kelvin-ebm/kelvin/internal/data/cells"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
-	"github.com/kelvin-ebm/kelvin/internal/data/timecells"
-	"github.com/kelvin-ebm/kelvin/internal/fit/channels"
+	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
+	"github.com/kelvin-ebm/kelvin/internal/energy/tails"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/fit/imagefit"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
@@ -48,7 +48,7 @@ type Model struct {
 	Spins     bool               // the bits of a state are written as −1 and 1
 	Pairwise  bool               // see [IsPairwise]
 	Transform *columns.Transform // maps rows to states; nil for the scaling of Data
-	Channels  *channels.Maps     // maps scaled rows to states; nil for most models
+	Channels  *imagefit.Maps     // maps scaled rows to states; nil for most models
 	Whole     []bool             // [dim], without a Transform: a state is a whole number plus noise from 0 to 1; nil for none
 	Box       *samplers.Box      // of the states; nil for all of space
 	Domain    *domain.Domain     // the same for bounds of single coordinates, periods and a subspace

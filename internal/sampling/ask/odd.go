@@ -8,7 +8,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -119,7 +119,7 @@ func (p *Product) logAlone(row []float64, j int) float64 {
 	if c.Values != nil {
 		_, usual = p.mixture.Given(box).Resampled(rng.New(0, rng.Sample, 0, proposalStream), 32, 1)
 	} else { // Cauchy's distribution, three standard deviations wide
-		usual = conditional.LogMarginal(q, c.At, box.Lo[c.At], box.Hi[c.At])
+		usual = normals.LogMarginal(q, c.At, box.Lo[c.At], box.Hi[c.At])
 		z, slope := lead.coordinate(c.At, row[j])
 		width := 3 * p.spread.Std[c.At]
 		t := (z - p.spread.Mean[c.At]) / width

@@ -9,10 +9,10 @@ import (
 	"sync/atomic"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/scales"
-	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -33,7 +33,7 @@ type Product struct {
 	terms []*term
 	label *label // nil for none
 
-	mixture *conditional.Mixture        // the proposal for real states; made when it is needed
+	mixture *normals.Mixture            // the proposal for real states; made when it is needed
 	gaps    atomic.Pointer[scales.Gaps] // the same for a scale mixture, with the gaps of the latest row
 	spread  *models.Gaussian            // of the real states of the product, or of the leading model; nil until it is known
 

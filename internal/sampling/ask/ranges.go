@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/fit/conditional"
+	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
 )
 
 // Range says that the number in a cell is from Lo to Hi, both included. One of them may be infinite.
@@ -64,7 +64,7 @@ func (c Cell) parseRange(lo, hi string) (r Range, err error) {
 }
 
 // narrow limits a box of the leading model, which must have a transform, to about the states within the ranges.
-func (p *Product) narrow(box conditional.Box, ranges []Range) {
+func (p *Product) narrow(box normals.Box, ranges []Range) {
 	lead := p.lead()
 	for _, r := range ranges {
 		j := lead.cells[slices.Index(lead.cellOf, r.Cell)].At

@@ -5,9 +5,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
+	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
 
 // This file weighs the draws of ladders by the boosted trees of tables, which chains do not know. The weights are bounded.
@@ -51,5 +50,5 @@ func (p *Product) resampleByTrees(z []float64, n int, seed uint64, out *Samples)
 	if w.ESS < float64(draws)/(2*drawsPerCorrected) && out.Reliable {
 		out.doubt(fmt.Sprintf("%d draws of the ladder have an ESS of only %.0f under the boosted trees; use smaller weights, or models with model.trees: 0", draws, w.ESS))
 	}
-	return subsample.Rows(z, p.lead().Data.Dim, importance.Resample(rng.New(seed, rng.Sample, 0, choiceStream), w.Shares, min(n, draws)))
+	return rng.Rows(z, p.lead().Data.Dim, importance.Resample(rng.New(seed, rng.Sample, 0, choiceStream), w.Shares, min(n, draws)))
 }

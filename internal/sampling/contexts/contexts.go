@@ -18,14 +18,14 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
-	"github.com/kelvin-ebm/kelvin/pkg/programs"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
 
@@ -150,7 +150,7 @@ func (s *Solver) Solve(ctx context.Context, x []float64, o Options) ([]Result, e
 	if s.Flow != nil {
 		return p.results, p.transport(ctx)
 	}
-	open := p.answerKnown(subsample.Indices(n))
+	open := p.answerKnown(rng.Indices(n))
 	if len(open) == 0 && n > 0 {
 		return p.results, nil
 	}
@@ -256,7 +256,7 @@ func (p *problem) describeDraws(r *Result, i int, states []float64) {
 	}
 	marginals := make([]marginal, p.Dim)
 	for j := range marginals {
-		marginals[j] = empirical(subsample.Column(states, p.Dim, j))
+		marginals[j] = empirical(rng.Column(states, p.Dim, j))
 	}
 	p.describe(r, i, marginals)
 }

@@ -14,12 +14,11 @@ import (
 	"gonum.org/v1/gonum/stat/distuv"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
@@ -114,7 +113,7 @@ func TestLinearGaussianInEveryContext(t *testing.T) {
 					near(t, "quantile", r.Quantiles[c.dim+j], exact.Quantile(level), quantiles*exact.Sigma)
 					near(t, "distribution function", r.CDF[j], exact.CDF(0), quantiles/3)
 					near(t, "mode", r.Mode[j], exact.Mu, 3e-3)
-					mean, std := stat.MeanStdDev(subsample.Column(r.Samples, c.dim, j), nil)
+					mean, std := stat.MeanStdDev(rng.Column(r.Samples, c.dim, j), nil)
 					near(t, "mean of the samples", mean, exact.Mu, 4*exact.Sigma/math.Sqrt(min(r.ESS, samples)))
 					near(t, "deviation of the samples", std, exact.Sigma, 4*exact.Sigma/math.Sqrt(min(r.ESS, samples)))
 				}

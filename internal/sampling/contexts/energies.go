@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 )
 
 // A block has states of one context, [k·dim]. What depends on the context alone is computed once for a block.

@@ -9,11 +9,10 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
-	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 )
 
 // This file answers by importance sampling from the model's mixture q(y | x): Z(x) is the mean of exp(−E)/q over draws of q.
@@ -121,7 +120,7 @@ func (p *problem) weightedResult(d *proposals, w importance.Weights) Result {
 	if p.Moments || p.Levels != nil {
 		marginals := make([]marginal, dim)
 		for j := range marginals {
-			marginals[j] = weightedMarginal(subsample.Column(d.states, dim, j), w.Shares)
+			marginals[j] = weightedMarginal(rng.Column(d.states, dim, j), w.Shares)
 		}
 		p.describe(&r, d.context, marginals)
 	} else if p.Points != nil { // which needs no sorting
@@ -133,7 +132,7 @@ func (p *problem) weightedResult(d *proposals, w importance.Weights) Result {
 		}
 	}
 	resampled := func(n int) []float64 {
-		return subsample.Rows(d.states, dim, importance.Resample(d.stream, w.Shares, n))
+		return rng.Rows(d.states, dim, importance.Resample(d.stream, w.Shares, n))
 	}
 	if p.Samples > 0 {
 		r.Samples = resampled(p.Samples)
@@ -147,7 +146,7 @@ func (p *problem) weightedResult(d *proposals, w importance.Weights) Result {
 // weightedMarginal returns the marginal of draws with weights whose sum is 1. Each has the level at the middle of its weight.
 func weightedMarginal(draws, weights []float64) (m marginal) {
 	m.mean, m.std = stat.PopMeanStdDev(draws, weights)
-	order := subsample.Indices(len(draws))
+	order := rng.Indices(len(draws))
 	slices.SortFunc(order, func(a, b int) int { return cmp.Compare(draws[a], draws[b]) })
 	m.knots, m.levels = []float64{draws[order[0]]}, []float64{0}
 	below := 0.0

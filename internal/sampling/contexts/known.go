@@ -3,7 +3,7 @@ package contexts
 import (
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // known is a context that has been sampled elsewhere.
@@ -19,7 +19,7 @@ type known struct {
 func (s *Solver) Know(context []float64, r Result) {
 	k := &known{context: context, result: r, marginals: make([]marginal, s.Dim)}
 	for j := range k.marginals {
-		k.marginals[j] = empirical(subsample.Column(r.Samples, s.Dim, j))
+		k.marginals[j] = empirical(rng.Column(r.Samples, s.Dim, j))
 	}
 	s.known = append(slices.DeleteFunc(s.known, func(old *known) bool { return slices.Equal(old.context, context) }), k)
 }

@@ -5,9 +5,9 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
+	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
@@ -22,15 +22,15 @@ func (p *problem) ladderResult(row sampling.Row, i int) Result {
 	if err != nil {
 		return p.failed(ByLadders, "its energy is not finite")
 	}
-	coordinates := subsample.Column(subsample.Indices(p.Dim), ceilDiv(p.Dim, maxCoordinates), 0)
+	coordinates := rng.Column(rng.Indices(p.Dim), ceilDiv(p.Dim, maxCoordinates), 0)
 	r := Result{LogZ: z.Bridge, LogZError: z.BridgeErr, Method: ByLadders, ESS: row.ESS(coordinates, false)}
 	if p.Box != nil { // The reference is normalised in all of space.
 		r.LogZ += p.Box.LogMass(*p.Ladder.Spec.Reference)
 	}
-	r.Doubt = row.Doubt(reliability.Context, r.ESS, r.LogZError)
+	r.Doubt = row.Doubt(mixing.Context, r.ESS, r.LogZError)
 	p.describeDraws(&r, i, states)
 	spaced := func(n int) []float64 { // at most n states, from draws that are as far apart as possible
-		some := subsample.Thin(states, row.Ladders()*p.Dim, ceilDiv(n, row.Ladders()))
+		some := rng.Thin(states, row.Ladders()*p.Dim, ceilDiv(n, row.Ladders()))
 		return slices.Clone(some[:min(len(some), n*p.Dim)])
 	}
 	if p.Samples > 0 {

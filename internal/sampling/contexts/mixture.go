@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/mdn"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // extentOf returns the box that holds the components of a mixture, by its centre and its half widths, and for each axis the smallest
@@ -34,5 +34,5 @@ func highestPeaks(q *mdn.Mixture, n int) []float64 {
 		_, mean, _, _ := q.Component(k)
 		means, heights = append(means, mean...), append(heights, q.LogDensity(mean))
 	}
-	return subsample.Rows(means, len(means)/len(heights), subsample.Descending(heights)[:min(n, len(heights))])
+	return rng.Rows(means, len(means)/len(heights), rng.Descending(heights)[:min(n, len(heights))])
 }

@@ -6,7 +6,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
+	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 )
 
 const (

@@ -5,11 +5,10 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/fit/autoregressive"
-	"github.com/kelvin-ebm/kelvin/internal/fit/ridge"
-	"github.com/kelvin-ebm/kelvin/internal/ladder"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
+	autoregressive "github.com/kelvin-ebm/kelvin/internal/sampling/curved"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -48,7 +47,7 @@ func (r *run) descendFrom(stages []stage) {
 	for _, s := range stages {
 		passed = append(passed, s.states...)
 	}
-	r.settle(r.localMinima(subsample.Evenly(passed, 1, probesAtOnce), max(2, 12/r.dim())))
+	r.settle(r.localMinima(rng.Evenly(passed, 1, probesAtOnce), max(2, 12/r.dim())))
 	r.scanLines()
 	r.cutShort = r.cutShort || r.lateForDescents()
 }
@@ -90,12 +89,12 @@ func (r *run) adaptByValues() error {
 // followRidge finds components for the tails beyond states of the target. They are never fitted again, since few states get there.
 func (r *run) followRidge(states []point) {
 	bulk := fitTo(states, around(states, 8), 0, r.z).parts[0]
-	r.Tails = ridge.Tails(func(ys [][]float64) (energies []float64, gradients [][]float64) {
+	r.Tails = autoregressive.Tails(func(ys [][]float64) (energies []float64, gradients [][]float64) {
 		for _, p := range r.evaluated(ys, true) {
 			energies, gradients = append(energies, p.energy), append(gradients, p.gradient)
 		}
 		return energies, gradients
-	}, ridge.Normal{Mean: bulk.mean, Factor: bulk.factor}, r.logZ)
+	}, autoregressive.Normal{Mean: bulk.mean, Factor: bulk.factor}, r.logZ)
 }
 
 // statesForFit returns the states of a round to which the reference is fitted. A black box keeps the later half of the earlier ones too.
@@ -107,7 +106,7 @@ func (r *run) statesForFit(w *openRound, newPlaces bool) []point {
 		r.fitStates = nil
 	}
 	states := slices.Concat(r.fitStates, withFewRepeats(w.states(0.05)))
-	r.fitStates = subsample.Evenly(states, 1, min(len(states)/2, max(maxFitted, 40*r.dim())))
+	r.fitStates = rng.Evenly(states, 1, min(len(states)/2, max(maxFitted, 40*r.dim())))
 	return states
 }
 
@@ -153,7 +152,7 @@ func (r *run) fitCurved(states []point) {
 		return
 	}
 	var rows [][]float64
-	for _, p := range subsample.Evenly(states, 1, maxFitted) {
+	for _, p := range rng.Evenly(states, 1, maxFitted) {
 		rows = append(rows, p.y)
 	}
 	if r.Curved = autoregressive.Fit(rows); r.Curved != nil {

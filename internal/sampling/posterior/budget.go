@@ -5,8 +5,8 @@ import (
 	"math"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )

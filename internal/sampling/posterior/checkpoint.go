@@ -10,8 +10,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/fit/autoregressive"
-	"github.com/kelvin-ebm/kelvin/internal/fit/ridge"
+	autoregressive "github.com/kelvin-ebm/kelvin/internal/sampling/curved"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -221,7 +220,7 @@ type additions struct {
 	RegionProbes     int                     // of the last [run.findsSmallBasin]
 	WithoutGradients bool                    // see [run.gradientsDoNotPay]
 	Curved           *autoregressive.Density // see [run.fitCurved]
-	Tails            []ridge.Normal          // see [run.followRidge]
+	Tails            []autoregressive.Normal // see [run.followRidge]
 }
 
 // run lists the state between two steps. Without allEnds, only a run without trajectories has the ends of its descents.

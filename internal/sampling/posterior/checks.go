@@ -8,9 +8,9 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/ladder"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -30,7 +30,7 @@ func (w *openRound) check(r *tempering.Round, newMode bool) {
 		ladder.AddCheck(r, advice.Finding{Code: "missed_mode", Level: "bad",
 			Problem: "a mode that the reference lacks has arrived at the end", Remedies: []advice.Remedy{narrowSearch, giveStarts}})
 	}
-	if a := w.lostAtEdge(subsample.Evenly(w.states(0), 1, maxFitted)); a.Code != "" {
+	if a := w.lostAtEdge(rng.Evenly(w.states(0), 1, maxFitted)); a.Code != "" {
 		ladder.AddCheck(r, a)
 	}
 	if a := w.nextToNaN(); a.Code != "" {
@@ -49,7 +49,7 @@ func (w *openRound) check(r *tempering.Round, newMode bool) {
 		r.LogZ.BridgeErr = math.Hypot(r.LogZ.BridgeErr, lacking)
 	}
 	var ys [][]float64
-	for _, p := range subsample.Evenly(w.states(0), 1, 16) {
+	for _, p := range rng.Evenly(w.states(0), 1, 16) {
 		ys = append(ys, p.y)
 	}
 	if slices.ContainsFunc(w.uncheckedEnergies(ys), w.noisy) {
@@ -67,7 +67,7 @@ const nanProbes = 64
 func (w *openRound) nextToNaN() advice.Finding {
 	const minNaN = 2
 	var samples [][]float64
-	for _, p := range subsample.Evenly(w.states(0), 1, nanProbes) {
+	for _, p := range rng.Evenly(w.states(0), 1, nanProbes) {
 		x, _ := w.original(p.y)
 		samples = append(samples, x)
 	}
@@ -170,7 +170,7 @@ func (r *run) missed(round *tempering.Round, states []point) string {
 	if round.LogZ != nil {
 		all = round.LogZ.Bridge
 	}
-	states, z := subsample.Evenly(states, 1, maxFitted), make([]float64, r.dim())
+	states, z := rng.Evenly(states, 1, maxFitted), make([]float64, r.dim())
 	for _, p := range r.places {
 		expected := math.Exp(p.logMass - all)
 		if expected < max(0.005, 20/float64(len(states))) {

@@ -7,7 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
 // This file keeps the mass that lies closer to a bound than float64 resolves. A Beta(0.1, 0.1) distribution has 1 % of it within 10⁻¹⁶ of 1.

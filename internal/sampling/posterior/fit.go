@@ -9,7 +9,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
 
 // This file fits mixtures of Student's distributions to states, by EM (Peel and McLachlan, Statistics and Computing 10, 2000). Package
@@ -187,7 +186,7 @@ func (c *component) split(points []point, z *rng.Stream) *mixture {
 	if all < max(4*minStatesFor(dim), 3*parameters) || c.proven && all < 20*minStatesFor(dim) {
 		return nil
 	}
-	points = subsample.Evenly(points, 1, max(splitOn, 3*int(parameters)))
+	points = rng.Evenly(points, 1, max(splitOn, 3*int(parameters)))
 	whole := newMixture([]*component{c}, []float64{1}).improved(points, 1)
 	_, best := whole.responsibilities(points)
 	best += 1.5*parameters + 0.01*float64(len(points))
@@ -260,6 +259,6 @@ func (m *mixture) grown(points []point, times int, z *rng.Stream) *mixture {
 
 // fitTo fits a mixture to points, starting from one component.
 func fitTo(points []point, first *component, splits int, z *rng.Stream) *mixture {
-	points = subsample.Evenly(points, 1, maxFitted)
+	points = rng.Evenly(points, 1, maxFitted)
 	return newMixture([]*component{first}, []float64{1}).improved(points, 3).grown(points, splits, z)
 }

@@ -7,7 +7,6 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
 
 const (
@@ -264,5 +263,5 @@ func highest[T any](all []T, n int, key func(T) float64) []T {
 	for i, v := range all {
 		keys[i] = key(v)
 	}
-	return subsample.Rows(all, 1, subsample.Descending(keys)[:min(n, len(all))])
+	return rng.Rows(all, 1, rng.Descending(keys)[:min(n, len(all))])
 }

@@ -6,7 +6,6 @@ import (
 	"sync/atomic"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
 
 // Nearly independent coordinates with heavy tails or several modes each have more combinations than a mixture has components. Jumps
@@ -26,7 +25,7 @@ type jumps struct {
 // newJumps takes the marginal distributions of the reference, and of the places if the reference does not have them.
 func (r *run) newJumps(q *mixture) *jumps {
 	parts, weights := slices.Clone(q.parts), slices.Clone(q.weights)
-	for _, p := range subsample.Evenly(r.places, 1, maxParts) {
+	for _, p := range rng.Evenly(r.places, 1, maxParts) {
 		if r.tooManyModes {
 			parts, weights = append(parts, p.shape), append(weights, 4/float64(min(len(r.places), maxParts)))
 		}

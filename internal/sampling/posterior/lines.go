@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 )
 
 // This file scans the energy along single coordinates. A period, a frequency or a delay has thousands of minima, of which the deepest may have
@@ -74,7 +73,7 @@ func (l *profile) quantile(share float64) float64 {
 
 // scannedCoordinates returns those along which lines are scanned.
 func (r *run) scannedCoordinates() []int {
-	return slices.DeleteFunc(subsample.Indices(r.dim()), func(j int) bool { return r.dim() > maxScannedDim && !r.bounds[j].closed() })
+	return slices.DeleteFunc(rng.Indices(r.dim()), func(j int) bool { return r.dim() > maxScannedDim && !r.bounds[j].closed() })
 }
 
 // scanLines descends from the best points on the lines through the best places, and in the boxes of their groups. It reports whether that has

@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -16,14 +16,14 @@ func worstOf(rhat map[string]float64) float64 {
 
 // rhatShortfall is the factor by which a round has too few scans for a limit of R̂: R̂² − 1 is inversely proportional to their number.
 func rhatShortfall(round *tempering.Round, limit float64) float64 {
-	rhat, bound := worstOf(round.RHat), reliability.RHatBound(limit)
+	rhat, bound := worstOf(round.RHat), mixing.RHatBound(limit)
 	return (rhat*rhat - 1) / (bound*bound - 1)
 }
 
 // shortfall is the factor by which a round has too few scans; at most 1 if they are enough.
 func (r *run) shortfall(round *tempering.Round) float64 {
 	_, effective, _, _ := round.Yield()
-	factor := max(rhatShortfall(round, reliability.EarlyRHat), float64(reliability.LogZ.MinRestarts(round.Ladders))/float64(round.Restarts))
+	factor := max(rhatShortfall(round, mixing.EarlyRHat), float64(mixing.LogZ.MinRestarts(round.Ladders))/float64(round.Restarts))
 	if effective > 0 {
 		factor = max(factor, max(r.ESS, 400)/effective)
 	}
@@ -187,7 +187,7 @@ func (w *openRound) slow(round *tempering.Round) bool {
 func (w *openRound) collect(ended string) *Result {
 	out := &Result{Ladders: w.Ladders, Rounds: w.rounds, Ended: ended, Improper: w.noIntegral.String()}
 	var states []point
-	for _, row := range subsample.Evenly(w.draws.Kept, 1, (w.Samples+w.Ladders-1)/w.Ladders) {
+	for _, row := range rng.Evenly(w.draws.Kept, 1, (w.Samples+w.Ladders-1)/w.Ladders) {
 		for _, d := range row {
 			states, out.Moves = append(states, d.point), append(out.Moves, d.move)
 		}

@@ -6,9 +6,9 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
 	"github.com/kelvin-ebm/kelvin/internal/compute/tape"
-	"github.com/kelvin-ebm/kelvin/internal/fit/autoregressive"
+	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
+	autoregressive "github.com/kelvin-ebm/kelvin/internal/sampling/curved"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // A centred hierarchy has a funnel: the smaller a scale parameter, the narrower the density of the others. Chains seldom enter its neck, so a
@@ -44,7 +44,7 @@ func (r *run) coverNecks(states []point) (added bool) {
 		correlations[j] = stat.Correlation(column, energies, nil)
 	}
 	spread := around(states, 1)
-	for _, j := range highest(subsample.Indices(r.dim()), maxNecks, func(j int) float64 { return math.Abs(correlations[j]) }) {
+	for _, j := range highest(rng.Indices(r.dim()), maxNecks, func(j int) float64 { return math.Abs(correlations[j]) }) {
 		if !(math.Abs(correlations[j]) > minCorrelation) {
 			break
 		}

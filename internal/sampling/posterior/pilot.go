@@ -8,11 +8,10 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/ladder"
-	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
+	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
+	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -70,7 +69,7 @@ func (p *Pilot) Mixture() *models.NormalMixture {
 		return nil
 	}
 	out := &models.NormalMixture{Shares: []float64{0.9, 0.1}, Widths: []float64{1, 3}}
-	for _, k := range highest(subsample.Indices(len(r.fit.parts)), maxReferenceParts, func(k int) float64 { return r.fit.weights[k] }) {
+	for _, k := range highest(rng.Indices(len(r.fit.parts)), maxReferenceParts, func(k int) float64 { return r.fit.weights[k] }) {
 		mean, factor := r.linearised(r.fit.parts[k])
 		out.Weights = append(out.Weights, r.fit.weights[k])
 		out.Means = append(out.Means, mean)
@@ -177,7 +176,7 @@ func (p *Pilot) Check(round *tempering.Round, x []float64) {
 // round: whatever a sampler misses makes its estimate too low.
 func lacksMass(round, pilot *tempering.Round) string {
 	const minShortfall = 0.01 // nats
-	if round.LogZ == nil || pilot.LogZ == nil || !round.Mixes() || !reliability.LogZ.HasRestarts(pilot.Restarts, pilot.Ladders) {
+	if round.LogZ == nil || pilot.LogZ == nil || !round.Mixes() || !mixing.LogZ.HasRestarts(pilot.Restarts, pilot.Ladders) {
 		return ""
 	}
 	got, want := round.LogZ, pilot.LogZ

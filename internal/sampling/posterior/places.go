@@ -7,8 +7,8 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 const (
@@ -232,7 +232,7 @@ func (r *run) settleEnds(ends []*descent) (fruitful bool) {
 		}
 	}
 	apart := slices.Repeat([]float64{math.Inf(1)}, len(ends)) // from the nearest end that was looked at
-	order := highest(subsample.Indices(len(ends)), len(ends), func(i int) float64 { return -ends[i].energy })
+	order := highest(rng.Indices(len(ends)), len(ends), func(i int) float64 { return -ends[i].energy })
 	var weighed []point
 	for turn, light, ridges := 0, 0, 0; ridges < maxOdd && len(order) > 0 && (len(r.places) == 0 || !r.lateForDescents()); turn++ {
 		next := 0

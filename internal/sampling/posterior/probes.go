@@ -6,7 +6,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // This file draws the probes of the search, and ranks them as starts of descents. A probe costs one energy, and a descent hundreds.
@@ -137,13 +137,13 @@ func (r *run) passSize() int { return min(max(12288/r.dim(), 512), 1536) }
 // at all widths.
 func (r *run) probesOfPass() (probes []point) {
 	const nearWidths, usualWidths = 3, 5
-	n, widths := r.passSize(), subsample.Indices(nearWidths)
+	n, widths := r.passSize(), rng.Indices(nearWidths)
 	if !r.hasRegion() {
 		all := firstWidths
 		for r.needsWiderStarts(all) {
 			all++
 		}
-		n, widths = n*5/4, slices.Concat(slices.Repeat(subsample.Indices(usualWidths), 2), subsample.Indices(denseWidths), subsample.Indices(all))
+		n, widths = n*5/4, slices.Concat(slices.Repeat(rng.Indices(usualWidths), 2), rng.Indices(denseWidths), rng.Indices(all))
 	}
 	r.widest = r.width(slices.Max(widths))
 	ys := make([][]float64, n)

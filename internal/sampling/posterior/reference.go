@@ -6,8 +6,8 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/importance"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // This file builds the fitted reference: first from the places and the particles, then from the states of the ladder.
@@ -112,7 +112,7 @@ func (r *run) weighed(parts []*component) (*mixture, []point) {
 			kept, weights = append(kept, parts[k]), append(weights, mass+(0.1*math.Sqrt(mass)+0.01/math.Sqrt(float64(len(parts))))/math.Sqrt(float64(len(parts))))
 		}
 	}
-	return newMixture(kept, weights), subsample.Rows(draws, 1, importance.Systematic(w.Shares, 8*r.Ladders, r.z.Float64()))
+	return newMixture(kept, weights), rng.Rows(draws, 1, importance.Systematic(w.Shares, 8*r.Ladders, r.z.Float64()))
 }
 
 // refit returns the mixture that fits states of the target. A component that gets few of them keeps its place and some weight: the chains
@@ -126,7 +126,7 @@ func (r *run) refit(m *mixture, states []point) *mixture {
 		return newMixture([]*component{r.spanning(states)}, []float64{1})
 	}
 	if r.heavyTailedReference {
-		states = subsample.Evenly(states, 1, 8*n)
+		states = rng.Evenly(states, 1, 8*n)
 		logs := make([]float64, len(states))
 		for i, p := range states {
 			logs[i] = -p.energy - m.logDensity(p.y)
@@ -135,9 +135,9 @@ func (r *run) refit(m *mixture, states []point) *mixture {
 		for i, v := range logs {
 			logs[i] = min(max(v-sorted[len(logs)*3/4], 0), 2.5)
 		}
-		states = subsample.Rows(states, 1, importance.Systematic(importance.Normalise(logs).Shares, n, r.z.Float64()))
+		states = rng.Rows(states, 1, importance.Systematic(importance.Normalise(logs).Shares, n, r.z.Float64()))
 	}
-	states = subsample.Evenly(states, 1, n)
+	states = rng.Evenly(states, 1, n)
 	was := m.weights
 	m = m.improved(states, 3).grown(states, 3, r.z)
 	weights := slices.Clone(m.weights)
@@ -152,7 +152,7 @@ func (r *run) refit(m *mixture, states []point) *mixture {
 
 // spanning returns a normal distribution that is a little wider than states and all places, of which the states may lack some.
 func (r *run) spanning(states []point) *component {
-	states = slices.Clone(subsample.Evenly(states, 1, max(1024, 20*r.dim())))
+	states = slices.Clone(rng.Evenly(states, 1, max(1024, 20*r.dim())))
 	for i := range len(states) / 2 {
 		p := r.places[i%len(r.places)]
 		states = append(states, point{y: p.shape.draw(r.z)})
@@ -168,7 +168,7 @@ func (r *run) spanning(states []point) *component {
 // try what the fit has left out.
 func guarded(m, wide *mixture) *mixture {
 	parts, weights := slices.Clone(m.parts), slices.Clone(m.weights)
-	heaviest := highest(subsample.Indices(len(parts)), 4, func(k int) float64 { return m.weights[k] })
+	heaviest := highest(rng.Indices(len(parts)), 4, func(k int) float64 { return m.weights[k] })
 	for _, k := range heaviest {
 		parts, weights = append(parts, newComponent(m.parts[k].mean, m.parts[k].factor, 1)), append(weights, guardShare/float64(len(heaviest)))
 	}

@@ -10,11 +10,11 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/ladder"
-	"github.com/kelvin-ebm/kelvin/internal/ladder/trace"
+	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
+	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -39,7 +39,7 @@ type openRound struct {
 	// recorder has V, the restarts, and the walkers of the first ladder.
 	recorder *ladder.Recorder
 	// draws has the target chains of the kept scans, [ladder] each.
-	draws trace.Series[[]draw]
+	draws mixing.Series[[]draw]
 	// adapts says that the steps of the kernels are tuned.
 	adapts bool
 	// began is when the round would have begun if it had never been interrupted.
@@ -59,8 +59,8 @@ func (r *run) newRound(adapts bool) *openRound {
 	l := r.fitted
 	w := &openRound{run: r, adapts: adapts, began: runclock.Now(), accept: make([]float64, len(l.kernels))}
 	w.recorder = ladder.NewRecorder(ladder.Options{Rungs: len(l.kernels), Ladders: l.ladders(),
-		V: trace.Thinning{Limit: max(2, maxRecordedV/len(l.chains)), Stride: 1}, Walkers: trace.Thinning{Limit: maxIndexScans, Stride: 1}})
-	w.draws.Thinning = trace.Thinning{Limit: 2 * max(minKept, 2*max(r.Samples, int(r.ESS))/l.ladders()), Stride: 1}
+		V: mixing.Thinning{Limit: max(2, maxRecordedV/len(l.chains)), Stride: 1}, Walkers: mixing.Thinning{Limit: maxIndexScans, Stride: 1}})
+	w.draws.Thinning = mixing.Thinning{Limit: 2 * max(minKept, 2*max(r.Samples, int(r.ESS))/l.ladders()), Stride: 1}
 	return w
 }
 
@@ -155,7 +155,7 @@ func (w *openRound) states(from float64) (out []point) {
 func (w *openRound) series(of func(draw) float64) [][]float64 {
 	out := make([][]float64, len(w.draws.Kept[0]))
 	var some []float64
-	for _, row := range subsample.Evenly(w.draws.Kept, 1, 16) {
+	for _, row := range rng.Evenly(w.draws.Kept, 1, 16) {
 		for _, d := range row {
 			some = append(some, of(d))
 		}
@@ -201,7 +201,7 @@ func (w *openRound) compare() (rhat, ess map[string]float64) {
 	statistics := []func(draw) float64{func(d draw) float64 { return d.energy }, func(d draw) float64 { return d.v }}
 	disagreements := make([]float64, w.dim())
 	parallel.For(w.dim(), func(j int) { disagreements[j] = disagreement(w.series(coordinate(j))) })
-	for _, j := range highest(subsample.Indices(w.dim()), maxCompared, func(j int) float64 { return disagreements[j] }) {
+	for _, j := range highest(rng.Indices(w.dim()), maxCompared, func(j int) float64 { return disagreements[j] }) {
 		name := w.Names[j]
 		if slices.Contains(names, name) {
 			name = "parameter " + name

@@ -8,7 +8,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // This file searches for modes by descents, independently of the ladders. A reference that is fitted to the modes that chains have found
@@ -36,7 +36,7 @@ func (r *run) begin(known [][]float64) error {
 	var ys [][]float64
 	if r.Prior != nil {
 		var valid []point
-		for _, x := range subsample.Evenly(slices.Collect(slices.Chunk(r.Prior, r.dim())), 1, maxFitted) {
+		for _, x := range rng.Evenly(slices.Collect(slices.Chunk(r.Prior, r.dim())), 1, maxFitted) {
 			if y := r.unbounded(x); finite(floats.Sum(y)) {
 				valid = append(valid, point{y: y})
 			}
@@ -44,7 +44,7 @@ func (r *run) begin(known [][]float64) error {
 		if len(valid) > 1 {
 			r.prior = fitTo(valid, around(valid, 8), 2, r.z)
 		}
-		for _, p := range subsample.Evenly(valid, 1, firstProbes) {
+		for _, p := range rng.Evenly(valid, 1, firstProbes) {
 			ys = append(ys, p.y)
 		}
 	}
@@ -68,10 +68,10 @@ func (r *run) begin(known [][]float64) error {
 	if len(probes)+len(given) == 0 {
 		probes = r.findFeasible()
 	}
-	r.feasibleStarts = slices.Concat(subsample.Evenly(probes, 1, blockRows), given)
+	r.feasibleStarts = slices.Concat(rng.Evenly(probes, 1, blockRows), given)
 	first := lowestPoints(slices.Concat(probes, given), 1)
 	if !r.blackBox { // the lowest point may lie on a slope that leads away from the mass
-		first = slices.Concat(first, subsample.Evenly(probes, 1, minStartsWithGradients))
+		first = slices.Concat(first, rng.Evenly(probes, 1, minStartsWithGradients))
 	}
 	r.settle(first)
 	for batch := range slices.Chunk(given, maxOdd) {

@@ -7,8 +7,8 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/advice"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // This file probes the support and the tails of the target before it is sampled. It answers two questions, by evaluating the energy E
@@ -98,7 +98,7 @@ func (r *run) unboundedSides(p point) []bool {
 		}
 		return energies
 	}
-	undecided, bracketed := subsample.Indices(2*r.dim()), []int{}
+	undecided, bracketed := rng.Indices(2*r.dim()), []int{}
 	for try := 0; try < tries && len(undecided) > 0; try++ {
 		var outside []int
 		for k, energy := range energiesOf(undecided) {
@@ -224,7 +224,7 @@ func (r *run) checkProper() advice.Finding {
 		return improper("the energy falls without end along "+name, "check its sign, which is that of minus the log density, or bound this parameter")
 	}
 	if mode := r.places[0]; mode.energy < divergedEnergy {
-		return unboundedBelow(r.Names[highest(subsample.Indices(dim), 1, func(j int) float64 { return math.Abs(mode.y[j]) })[0]])
+		return unboundedBelow(r.Names[highest(rng.Indices(dim), 1, func(j int) float64 { return math.Abs(mode.y[j]) })[0]])
 	}
 
 	// A near and a far point for each ray: first 2·dim rays along the axes, then the random ones.
@@ -319,7 +319,7 @@ func (r *run) findEndlessRidge() (a, b int, found bool) {
 		for _, p := range ends {
 			if offset := difference(p.y, mode.y); p.energy < mode.energy+energyTolerance && floats.Norm(offset, 2) > 0 {
 				if floats.Norm(offset, 2) > endlessDistance*r.Scale && p.energy > mode.energy-overflowRise {
-					order := highest(subsample.Indices(len(offset)), 2, func(j int) float64 { return math.Abs(offset[j]) })
+					order := highest(rng.Indices(len(offset)), 2, func(j int) float64 { return math.Abs(offset[j]) })
 					return order[0], order[len(order)-1], true
 				}
 				ys = append(ys, moved(mode.y, extrapolation, offset))

@@ -6,8 +6,8 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/energy/potts"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // Settings of the chains that show between which profiles the model moves.
@@ -96,7 +96,7 @@ func metastable(flows [][]float64) (sorted [][]int) {
 	for k, flow := range flows {
 		weights[k] = floats.Sum(flow)
 	}
-	for _, k := range subsample.Descending(weights) {
+	for _, k := range rng.Descending(weights) {
 		sorted = append(sorted, groups[k])
 	}
 	return sorted

@@ -8,11 +8,11 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/ladder/reliability"
+	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -86,7 +86,7 @@ func (s *Subfamilies) runPilot(ctx context.Context, k int) (p pilot, err error) 
 	var draws []uint8
 	draws, p.inside = s.drawInside(k, logs, referenceDraws, seed+1)
 	v := s.logWeights(c.rows, logs)
-	p.starts = subsample.Rows(c.rows, space.Sites, subsample.Descending(v)[:startStates])
+	p.starts = rng.Rows(c.rows, space.Sites, rng.Descending(v)[:startStates])
 	if p.inside >= minInside {
 		// The mean of V rises by the integral of its variance over β, and the local barrier is its standard deviation over √π.
 		rise := stat.Mean(v, nil) - stat.Mean(s.logWeights(draws[:min(len(draws), energyDraws*space.Sites)], logs), nil)
@@ -154,7 +154,7 @@ func (s *Subfamilies) temper(ctx context.Context, k int, l Lengths) (out measure
 // decided reports whether ladders are reliable, or will not be within the longest round. Restarts grow in proportion to the scans, and R̂ − 1
 // falls in that way.
 func decided(at engine.Standing, longest int) bool {
-	want, part := reliability.Subfamily, float64(at.Scans)/float64(longest)
+	want, part := mixing.Subfamily, float64(at.Scans)/float64(longest)
 	if !want.HasRestarts(at.Restarts, ladders) {
 		return part >= 0.25 && float64(at.Restarts) < part*float64(want.MinRestarts(ladders))
 	}

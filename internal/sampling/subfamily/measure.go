@@ -9,12 +9,12 @@ import (
 	"github.com/fxamacker/cbor/v2"
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
-	"github.com/kelvin-ebm/kelvin/internal/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/energy/potts"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/engine"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -116,7 +116,7 @@ func (m *Measurement) States(n int) []uint8 {
 	for k, count := range counts {
 		ordered = append(ordered, m.statesOf(k, count)...)
 	}
-	return subsample.Rows(ordered, m.sites, z.Perm(n))
+	return rng.Rows(ordered, m.sites, z.Perm(n))
 }
 
 // statesOf returns n states of cell k that are evenly spaced in time, from its ladders in turn, [n·sites].

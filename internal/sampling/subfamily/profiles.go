@@ -6,8 +6,8 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/potts"
-	"github.com/kelvin-ebm/kelvin/internal/support/subsample"
+	"github.com/kelvin-ebm/kelvin/internal/energy/potts"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
@@ -43,7 +43,7 @@ func fitProfiles(f Family, seed uint64, known [][]int) *potts.Partition {
 			excess[i] = -energies[i] - scores[i]
 		}
 		next := p.Cells()
-		for _, i := range subsample.Descending(excess) {
+		for _, i := range rng.Descending(excess) {
 			if next < p.Cells()+first/2 && labels[i] < p.Cells() {
 				labelNeighbours(f, labels, i, next)
 				next++
@@ -98,7 +98,7 @@ func seedLabels(f Family, n int, seed uint64) []int {
 // labelNeighbours gives row i and its nearest rows a label.
 func labelNeighbours(f Family, labels []int, i, label int) {
 	weight := 0.0
-	for _, j := range subsample.Descending(identities(f, i)) {
+	for _, j := range rng.Descending(identities(f, i)) {
 		if weight >= seedWeight {
 			return
 		}

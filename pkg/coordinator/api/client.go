@@ -19,10 +19,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/cluster/messages"
-	"github.com/kelvin-ebm/kelvin/internal/cluster/owner"
+	"github.com/kelvin-ebm/kelvin/internal/support/certs"
+	"github.com/kelvin-ebm/kelvin/internal/support/messages"
+	"github.com/kelvin-ebm/kelvin/internal/support/owner"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
-	"github.com/kelvin-ebm/kelvin/pkg/certs"
 )
 
 // Config configures a [Client].

@@ -3,7 +3,7 @@ package api
 import (
 	"net/http"
 
-	"github.com/kelvin-ebm/kelvin/internal/cluster/owner"
+	"github.com/kelvin-ebm/kelvin/internal/support/owner"
 )
 
 // withProofs returns a request that answers the challenge of a coordinator at an address, with the user's secret and the key of an

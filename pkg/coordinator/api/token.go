@@ -6,14 +6,14 @@ import (
 	"os"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/fault"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
-	"github.com/kelvin-ebm/kelvin/internal/support/wholefile"
 )
 
 // ReadToken reads a token from a file. Its errors contain the name of the file.
 func ReadToken(path string) (string, error) {
-	data, err := wholefile.ReadText(path)
+	data, err := files.ReadText(path)
 	if err != nil {
 		return "", err
 	}
@@ -65,7 +65,7 @@ func ExperimentToken(path string) (string, error) {
 	if path == "" {
 		text := os.Getenv(TokenVariable)
 		if text == "" {
-			return "", fault.Flagf("--token-file", "missing, and %s is not set, want the token of the experiment", TokenVariable)
+			return "", advice.Flagf("--token-file", "missing, and %s is not set, want the token of the experiment", TokenVariable)
 		}
 		token, err := ParseToken([]byte(text))
 		if err != nil {
@@ -73,13 +73,13 @@ func ExperimentToken(path string) (string, error) {
 		}
 		return token, nil
 	}
-	text, err := wholefile.ReadText(path)
+	text, err := files.ReadText(path)
 	if err != nil {
-		return "", fault.Flagf("--token-file", "%w", err)
+		return "", advice.Flagf("--token-file", "%w", err)
 	}
 	token, err := ParseToken(text)
 	if err != nil {
-		return "", fault.Flagf("--token-file", "%s: %w", path, err)
+		return "", advice.Flagf("--token-file", "%s: %w", path, err)
 	}
 	return token, nil
 }

@@ -71,7 +71,7 @@ def log_z_constants(fitted: dict[str, Any] | None) -> dict[str, Any]:
 
 
 def _tails_constants(saved: dict[str, Any], base: dict[str, Any]) -> dict[str, Any]:
-    """The arrays that change an energy far from the rows; base has those of its wall. Kelvin's internal/compute/tails has the shapes."""
+    """The arrays that change an energy far from the rows; base has those of its wall. Kelvin's internal/energy/tails has the shapes."""
     import numpy as np
 
     floored, own, softened, projected = 1, 2, 3, 4
@@ -93,7 +93,7 @@ def _tails_constants(saved: dict[str, Any], base: dict[str, Any]) -> dict[str, A
 
 def _domain_constants(numbers: Any, dim: int, ignored: int) -> dict[str, Any]:
     """The arrays that wrap angles, mark the coordinates of a Gaussian base, and describe the bounds and the subspace, whose first normals
-    the network ignores. Kelvin's internal/compute/domain has the layout."""
+    the network ignores. Kelvin's internal/energy/domain has the layout."""
     import numpy as np
 
     lower, upper, periodic = numbers[: 3 * dim].reshape(3, dim)
@@ -150,7 +150,7 @@ def _levels_constants(saved: dict[str, Any], shares: list[float]) -> dict[str, A
 
 
 def _mixture_network_constants(numbers: Any) -> dict[str, Any]:
-    """The arrays [members, ...] of averaged mixture density networks from their stored vector; Kelvin's package internal/compute/mdn has
+    """The arrays [members, ...] of averaged mixture density networks from their stored vector; Kelvin's package internal/energy/mdn has
     the formula."""
     import numpy as np
 
@@ -168,7 +168,7 @@ def _mixture_network_constants(numbers: Any) -> dict[str, Any]:
 
 
 def _student_constants(numbers: Any, dim: int) -> dict[str, Any]:
-    """The arrays of a Student mixture for states of dim numbers, from its stored vector. Kelvin's internal/compute/students has the layout."""
+    """The arrays of a Student mixture for states of dim numbers, from its stored vector. Kelvin's internal/fit/students has the layout."""
     import numpy as np
 
     count, rank = map(int, numbers[:2])

@@ -126,7 +126,7 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
 
 
 def _measure_wall(xp: Any, c: dict[str, Any], z: Any) -> Any:
-    """The energy [n] of the wall at states z [n, dim]. Kelvin's internal/compute/flat and tails have the formulas."""
+    """The energy [n] of the wall at states z [n, dim]. Kelvin's internal/energy/flat and tails have the formulas."""
     stiffness, power = 2, 1 + z.shape[1] / 2
     wall = stiffness * _measure_excess(xp, c.get("ellipsoid", c["flat"]), z) ** 2
     if "outer_nats" not in c:
@@ -146,7 +146,7 @@ def _select_prefixed(c: dict[str, Any], prefix: str) -> dict[str, Any]:
 
 
 def _log_students(xp: Any, c: dict[str, Any], z: Any) -> Any:
-    """log q(z) [n] of a Student mixture. Kelvin's internal/compute/students has the formula."""
+    """log q(z) [n] of a Student mixture. Kelvin's internal/fit/students has the formula."""
     count, rank = c["offsets"].shape
     white = ((z - c["centre"]) @ c["whitening"].T).reshape(-1, count, rank) - c["offsets"]
     terms = c["log_peaks"] - (c["degrees"] + rank) / 2 * xp.log1p((white * white).sum(2) / c["degrees"])
@@ -165,7 +165,7 @@ def _measure_excess(xp: Any, ellipsoid: Any, z: Any) -> Any:
 
 
 def _domain_penalty(xp: Any, c: dict[str, Any], z: Any) -> Any:
-    """What the energy gains outside of the bounds and the subspace, [n] or 0. Kelvin's internal/compute/domain has the formula."""
+    """What the energy gains outside of the bounds and the subspace, [n] or 0. Kelvin's internal/energy/domain has the formula."""
     bound_width = 1e-4
     subspace_width = 0.1
 

@@ -38,7 +38,7 @@ func GoProgram(t *testing.T) string {
 
 // Guides returns the texts of the README and the guides, by their paths from docs/. The decisions, the generated reference and
 // the benchmarks are no guides: the last are a record of measurements, which take hours and need data from elsewhere.
-// TestCommandsOfTheDocsAreThere in cmd/coordinator parses the commands of those pages too.
+// TestCommandsOfTheDocsAreThere in internal/cli parses the commands of those pages too.
 func Guides(t *testing.T) map[string]string {
 	t.Helper()
 	docs := filepath.Join(root, "docs")

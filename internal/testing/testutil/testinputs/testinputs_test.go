@@ -29,7 +29,7 @@ func TestTheCacheSeesWhatSubprocessesRead(t *testing.T) {
 		t.Fatal(err)
 	}
 	inputs := strings.ReplaceAll(filepath.ToSlash(string(seen)), filepath.ToSlash(testfiles.Root())+"/", "")
-	for _, want := range []string{"getenv GOFLAGS", "stat go.mod", "stat pkg/coordinator/server", "stat pkg/coordinator/server/driver.go",
+	for _, want := range []string{"getenv GOFLAGS", "stat go.mod", "stat internal/coordinator/server", "stat internal/coordinator/server/driver.go",
 		"stat pkg/backend/plugins.lock.json", "stat cmd/replica/main.go", "open python/kelvin", "stat scripts/cluster.sh"} {
 		if !strings.Contains(inputs, want+"\n") {
 			t.Errorf("the inputs lack %q", want)

@@ -1,0 +1,77 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"math"
+
+	"github.com/kelvin-ebm/kelvin/internal/engine/plan"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/runs"
+	"github.com/kelvin-ebm/kelvin/internal/training"
+)
+
+// plannedFolder has the bytes of the files in a finished run's folder that grow with the model. Metrics, figures and samples are left out.
+type plannedFolder struct {
+	Checkpoints int `json:"checkpoints"`
+	Trajectory  int `json:"trajectory"`
+	Model       int `json:"model"` // params.safetensors, model.safetensors, and best/ with train.patience
+	Total       int `json:"total"`
+	Peak        int `json:"peak"` // with a new checkpoint, which is complete before the oldest is removed
+}
+
+func planFolder(parts *evaluation.Parts, p *plan.Plan) plannedFolder {
+	past := training.Steps(parts.Steps, p.Params, training.Limit(parts.Config, training.DefaultBytes))
+	models := 2
+	if parts.Config.Train.Patience > 0 { // at most one for each checkpoint
+		models += runs.KeptCuts
+	}
+	f := plannedFolder{Checkpoints: runs.KeptCuts * p.Cut.Stored, Trajectory: len(past) * training.FileBytes(p.Params), Model: models * 4 * p.Params}
+	f.Total = f.Checkpoints + f.Trajectory + f.Model
+	f.Peak = f.Total + p.Cut.Stored
+	return f
+}
+
+const (
+	gibibyte = 1 << 30
+	// memoryHeadroom covers the error of the estimates, see "Memory of processes" in docs/benchmarks/cluster.md.
+	memoryHeadroom = 1.25
+)
+
+// memoryRequest returns the whole GiB to request for a process with an estimate in bytes.
+func memoryRequest(estimate int) int {
+	return int(math.Ceil(memoryHeadroom * float64(estimate) / gibibyte))
+}
+
+// taskMemory returns the bytes to request for each task of run, or for each of its GPUs. A single task trains without replicas.
+func taskMemory(p *plan.Plan) int {
+	trainer := largestReplica(p)
+	if len(p.Replicas)+p.Standbys == 1 {
+		trainer = p.Alone
+	}
+	return gibibyte * memoryRequest(trainer+p.Coordinator.Train)
+}
+
+// largestReplica returns the bytes of the largest process among the replicas of a plan.
+func largestReplica(p *plan.Plan) int {
+	largest := 0
+	for _, r := range p.Replicas {
+		largest = max(largest, r.Process)
+	}
+	return largest
+}
+
+// resourceLines prints what a batch job must ask for.
+func (p *planned) resourceLines(w io.Writer) {
+	if p.Alone > 0 && p.Alone < largestReplica(p.Plan) {
+		fmt.Fprintf(w, "one process without replicas: ~%s\n", size(float64(p.Alone)))
+	}
+	f := p.Folder
+	fmt.Fprintf(w, "the run's folder: ~%s (checkpoints %s, trajectory %s, model %s), and up to %s while a checkpoint is written\n",
+		size(float64(f.Total)), size(float64(f.Checkpoints)), size(float64(f.Trajectory)), size(float64(f.Model)), size(float64(f.Peak)))
+	each := ""
+	if p.cards > 0 {
+		each = " for each of its GPUs"
+	}
+	fmt.Fprintf(w, "to request for each task of run: %dG of memory%s\n", p.TaskMemory/gibibyte, each)
+}

@@ -1,0 +1,406 @@
+package cli
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	flagonce "github.com/kelvin-ebm/kelvin/internal/cli/process"
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/runs"
+	"github.com/kelvin-ebm/kelvin/internal/runs/query"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+)
+
+const (
+	sessionName = "session"
+	// maxRequestBytes limits the size of a request in bytes, maxSamplesPerRequest its number of samples.
+	maxRequestBytes, maxSamplesPerRequest = 1 << 20, 10_000_000
+)
+
+// kept is what a session keeps open between requests: a run, or an energy from a file.
+type kept struct {
+	device   *backend.Backend
+	asked    *query.Model
+	run      *runs.Run              // nil for an energy from a file
+	model    *evaluation.FileEnergy // nil for a run
+	points   *engine.Evaluator      // of the model
+	programs *engine.Programs       // compiled programs for sampling
+}
+
+type keptKey struct{}
+
+// keptFor returns what the session keeps for the command; nil outside of a session.
+func keptFor(cmd call) *kept {
+	k, _ := cmd.Context().Value(keptKey{}).(*kept)
+	return k
+}
+
+func newSessionCommand() *cobra.Command {
+	var dir string
+	var energy energyFlags
+	var b backendFlags
+	cmd := &cobra.Command{
+		Use:   sessionName + " --run DIR | --model FILE",
+		Short: "Answer requests of another program about one model",
+		Long: `Keep a model on the device and answer requests of another program. Each line of standard input is a request, and each line
+of standard output an answer, both JSON objects. Arrays are in files. The calls are commands, and their fields are the
+flags, with _ instead of -:
+
+  {"id": 1, "call": "energy", "points": "x.npy", "gradient": true, "out": "e.npz"}    as coordinator energies
+  {"id": 2, "call": "sample", "samples": 1000, "seed": 7, "out": "s.npz"}              as coordinator sample
+  {"id": 3, "call": "fill", "points": "gaps.csv", "out": "filled.csv"}                 as coordinator fill
+  {"id": 4, "call": "log_prob", "points": "x.npy", "out": "p.npz"}                     as coordinator energies --log-prob
+  {"id": 5, "call": "mutants", "table": "scan.csv", "out": "scores.csv"}               as coordinator mutants
+  {"id": 6, "call": "contacts", "out": "pairs.csv"}                                    as coordinator contacts
+  {"id": 7, "call": "predict", "points": "contexts.csv", "out": "p.npz"}               as coordinator predict
+
+An answer has the id and either result or error; the session continues after an error. The first line says that the model is
+ready. Requests are answered one after another, until standard input ends. A request can have at most 1 MiB and ask for at
+most 10 million samples.`,
+		Example: `  coordinator session --run runs/two-moons < requests.jsonl
+  coordinator session --model energy.onnx --dim 3 < requests.jsonl`,
+		Args: noArgs,
+	}
+	f := cmd.Flags()
+	f.StringVar(&dir, "run", "", "the folder of a run")
+	f.StringVar(&energy.model, "model", "", modelUse)
+	f.IntVar(&energy.dim, "dim", 0, "coordinates of a point, with --model, if the file leaves it open")
+	f.StringArrayVar(&energy.sets, "set", nil, "what the file leaves open, `key=value`, such as states=spins; may be given several times")
+	b.add(cmd)
+	b.addParams(cmd, "instead of the run's, with --run; those of the .mlir of JAX, with --model")
+	cmd.RunE = func(cmd *cobra.Command, _ []string) (err error) {
+		if (dir == "") == (energy.model == "") {
+			return usageErrorf("want one of --run DIR and --model FILE")
+		}
+		if dir != "" && (energy.dim != 0 || energy.sets != nil) {
+			return flagErrorf("--dim, --set", "work only with --model; a run has its own model")
+		}
+		s := &session{cmd: cmd, out: cmd.OutOrStdout(), source: "run", path: dir}
+		var free func() error
+		if dir != "" {
+			s.kept, free, err = keepRun(cmd, dir, b)
+		} else {
+			s.source, s.path = "model", energy.model
+			s.kept, free, err = keepModel(cmd, &energy, b)
+		}
+		if err != nil {
+			return err
+		}
+		defer func() { err = errors.Join(err, free()) }()
+		return s.serve(cmd.Context(), cmd.InOrStdin())
+	}
+	return cmd
+}
+
+func keepRun(cmd *cobra.Command, dir string, b backendFlags) (*kept, func() error, error) {
+	b.withoutRows = true
+	run, err := openRun(cmd, dir, b)
+	if err != nil {
+		return nil, nil, err
+	}
+	same, free := run.Keep()
+	k := &kept{device: run.Backend, asked: query.OfRun(same, b.runOptions(cmd)), run: same}
+	k.asked.Notes = cmd.ErrOrStderr()
+	return k, func() error {
+		k.asked.Close()
+		return free()
+	}, nil
+}
+
+func keepModel(cmd *cobra.Command, e *energyFlags, b backendFlags) (*kept, func() error, error) {
+	settings, sampler, err := e.overrides(cmd)
+	if err != nil {
+		return nil, nil, err
+	}
+	if len(sampler) > 1 { // its kind is always there
+		return nil, nil, flagErrorf("--set", "sampler.%s: set it in the request that draws", sampler[1])
+	}
+	k := &kept{programs: &engine.Programs{}}
+	if k.model, err = readModel(cmd, e.model, evaluation.EnergyFileOptions{Dim: e.dim, Weights: b.params, Settings: settings}, 0); err != nil {
+		return nil, nil, err
+	}
+	if k.device, err = b.open(cmd); err != nil {
+		return nil, nil, err
+	}
+	const usual = 256 // points per call; more are processed in parts
+	if k.points, err = k.model.Evaluator(k.device, usual); err != nil {
+		return nil, nil, errors.Join(err, k.device.Close())
+	}
+	k.asked = query.OfFile(k.device, e.model, k.model, k.points)
+	return k, func() error {
+		k.points.Close()
+		k.programs.Close()
+		return k.device.Close()
+	}, nil
+}
+
+// session answers requests about what is kept.
+type session struct {
+	*kept
+	cmd *cobra.Command
+	out io.Writer
+	// source is the flag that named the model, run or model, and path its value.
+	source, path string
+}
+
+// ready is the first line of the output.
+type ready struct {
+	Event   string `json:"event"`
+	Name    string `json:"name"`
+	Dim     int    `json:"dim"`
+	Backend string `json:"backend"`
+	Version string `json:"version"`
+	// Shape is that of a run's rows, and Columns are their names as a file has them, if they have any.
+	Shape   []int    `json:"shape,omitempty"`
+	Columns []string `json:"columns,omitempty"`
+	// Context is left out unless the model is conditional.
+	Context *readyContext `json:"context,omitempty"`
+}
+
+// readyContext has the shapes of a conditional model.
+type readyContext struct {
+	Shape    []int    `json:"shape"`             // of a context
+	Columns  []string `json:"columns"`           // of its numbers, with column=value for an indicator; null without names
+	RowShape []int    `json:"row_shape"`         // of y
+	Classes  bool     `json:"classes,omitempty"` // a context may be given as a label
+	// FittedLogZ is a part of the energy; it is left out if the model is not normalised.
+	FittedLogZ *evaluate.FittedLogZ `json:"fitted_log_z,omitempty"`
+}
+
+// answer is the line of the output for a request.
+type answer struct {
+	ID     json.RawMessage `json:"id"` // null if the request had no readable id
+	Result json.RawMessage `json:"result,omitempty"`
+	Error  *failure        `json:"error,omitempty"`
+}
+
+func (s *session) serve(ctx context.Context, in io.Reader) error {
+	first := ready{Event: "ready", Backend: s.device.Kind(), Version: version()}
+	if c := s.asked.Context(); c != nil {
+		first.Context = &readyContext{c.Shape, s.asked.ContextColumns(), s.run.Parts.Data.Shape, s.run.Parts.Config.Data.HasLabelContext(), s.asked.FittedLogZ()}
+	}
+	if s.run != nil {
+		first.Name, first.Dim = s.run.Parts.Config.Name, s.run.Parts.Data.Dim
+		first.Shape, first.Columns = s.run.Parts.Data.Shape, datasets.FileColumns(s.run.Parts.Data.Columns, s.run.Parts.Data.Categories)
+	} else {
+		first.Name, first.Dim = s.model.Name, s.model.Energy.Dim()
+	}
+	if err := s.write(first); err != nil {
+		return err
+	}
+	return answerAll(ctx, s.cmd, in, func(ctx context.Context, r request) error { return s.write(s.answer(ctx, r)) })
+}
+
+// answerAll calls answer for one request after another, until the input or ctx ends. Its error means that the reader has ended.
+func answerAll(ctx context.Context, cmd call, in io.Reader, answer func(context.Context, request) error) error {
+	ctx, end := context.WithCancelCause(ctx)
+	defer end(nil)
+	lines := make(chan request)
+	go func() {
+		defer close(lines)
+		read(ctx, in, lines)
+		if with, _ := cmd.Flags().GetBool("end-with-parent"); with { // cancel the running work
+			end(errParent)
+		}
+	}()
+	for {
+		select {
+		case <-ctx.Done():
+			return nil
+		case r, more := <-lines:
+			if !more {
+				return nil
+			}
+			if err := answer(ctx, r); err != nil {
+				return err
+			}
+		}
+	}
+}
+
+func (s *session) write(object any) error {
+	raw, err := json.Marshal(object)
+	if err != nil {
+		return err
+	}
+	return printf(s.out, "%s\n", raw)
+}
+
+// request is a line of standard input, or an error.
+type request struct {
+	line []byte
+	err  error
+}
+
+// read sends lines to the channel until the input ends. Lines that are too long are skipped.
+func read(ctx context.Context, in io.Reader, lines chan<- request) {
+	r := bufio.NewReaderSize(in, maxRequestBytes)
+	for {
+		line, err := r.ReadSlice('\n')
+		next := request{line: bytes.Clone(bytes.TrimSpace(line))}
+		for errors.Is(err, bufio.ErrBufferFull) {
+			next = request{err: usageErrorf("a request of more than %d KiB: send arrays as files", maxRequestBytes>>10)}
+			_, err = r.ReadSlice('\n')
+		}
+		if len(next.line) > 0 || next.err != nil {
+			select {
+			case lines <- next:
+			case <-ctx.Done():
+				return
+			}
+		}
+		if err != nil {
+			return
+		}
+	}
+}
+
+// operation is a typed request. Its fields are the flags of the command that does the same.
+type operation interface {
+	bind(cmd call)                // names the fields, and sets their defaults
+	answer(cmd call) (any, error) // does the work; the result is sent as JSON
+}
+
+// onPoints is an operation that needs a file of points, which is the argument of its command.
+type onPoints interface{ setPoints(file string) }
+
+// withSessionFields is an operation with fields that are no flags of its command.
+type withSessionFields interface{ bindSession(cmd call) }
+
+// operations has the calls of a session.
+var operations = map[string]func() operation{
+	"energy":   func() operation { return &energiesRequest{} },
+	"log_prob": func() operation { return &energiesRequest{asked: query.ScoreRequest{LogProb: true}} },
+	"mutants":  func() operation { return &mutantsRequest{} },
+	"contacts": func() operation { return &contactsRequest{} },
+	"fill":     func() operation { return &fillRequest{} },
+	"predict":  func() operation { return &predictRequest{} },
+	"sample":   func() operation { return &sampleRequest{} },
+}
+
+// given lists the flags that the session has already, or that have no meaning in it.
+var given = []string{"run", "model", "energy", "params", "dim", "backend", "no_install", "events", "output", "help", "invariance_test"}
+
+func (s *session) answer(ctx context.Context, r request) (a answer) {
+	caller := callerOf(s.cmd)
+	fail := func(err error) answer {
+		one := failures(s.cmd, caller, err)[0]
+		one.Exit = 0
+		return answer{ID: a.ID, Error: &one}
+	}
+	defer func() {
+		if r := recover(); r != nil { // a panic in a request must not end the session
+			a = fail(fmt.Errorf("internal: %v", r))
+		}
+	}()
+	if r.err != nil {
+		return fail(r.err)
+	}
+	var fields map[string]any
+	d := json.NewDecoder(bytes.NewReader(r.line))
+	d.UseNumber()
+	if err := d.Decode(&fields); err != nil || fields == nil || d.More() {
+		return fail(usageErrorf("%.60q is not a JSON object: give a line such as {\"id\": 1, \"call\": \"sample\", \"samples\": 100, \"out\": \"s.npz\"}", r.line))
+	}
+	if id, has := fields["id"]; has {
+		a.ID, _ = json.Marshal(id)
+	}
+	name, _ := fields["call"].(string)
+	newOperation, known := operations[name]
+	if !known {
+		return fail(usageErrorf("call: %q, want %s", name, oneOf(slices.Sorted(maps.Keys(operations)))))
+	}
+	op := newOperation()
+	asked := sessionCall{context.WithValue(ctx, keptKey{}, s.kept), pflag.NewFlagSet(name, pflag.ContinueOnError), s.cmd.ErrOrStderr()}
+	op.bind(asked)
+	if more, has := op.(withSessionFields); has {
+		more.bindSession(asked)
+	}
+	if err := s.decode(fields, op, asked.flags); err != nil {
+		return fail(err)
+	}
+	caller = callerOf(asked)
+	points, _ := fields["points"].(string)
+	if err := checkOutputs(name, asked.flags, []string{points}); err != nil {
+		return fail(err)
+	}
+	result, err := op.answer(asked)
+	if errors.Is(err, context.Canceled) && !errors.Is(err, runs.ErrInterrupted) {
+		err = errNothingKept
+	}
+	if err == nil {
+		a.Result, err = json.Marshal(result)
+	}
+	if err != nil {
+		return fail(err)
+	}
+	return a
+}
+
+// decode sets the fields of an operation, which it has bound to flags, and the model of the session.
+func (s *session) decode(fields map[string]any, op operation, flags *pflag.FlagSet) error {
+	flagonce.Guard(flags, s.cmd.ErrOrStderr)
+	withPoints, needsPoints := op.(onPoints)
+	if n, is := fields["samples"].(json.Number); is {
+		if n, err := n.Int64(); err != nil || n > maxSamplesPerRequest {
+			return usageErrorf("samples: %v, want at most %d in one request", fields["samples"], maxSamplesPerRequest)
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(fields)) {
+		flag := strings.ReplaceAll(key, "_", "-")
+		switch {
+		case key == "id" || key == "call" || key == "points" && needsPoints:
+			continue
+		case key == "gradient":
+			flag = "gradients"
+		case slices.Contains(given, strings.ReplaceAll(key, "-", "_")):
+			return usageErrorf("%s: is fixed when the session begins: leave this field out", key)
+		}
+		if flags.Lookup(flag) == nil {
+			return advice.WithFlag("--"+flag, usageErrorf("unknown flag: --%s", flag))
+		}
+		values, several := fields[key].([]any)
+		if !several {
+			values = []any{fields[key]}
+		}
+		for _, v := range values {
+			switch v.(type) {
+			case string, json.Number, bool:
+				if err := flags.Set(flag, fmt.Sprint(v)); err != nil {
+					return usageError{err}
+				}
+			default:
+				return usageErrorf("%s: want text, a number, true or false, or a list of these", key)
+			}
+		}
+	}
+	if needsPoints {
+		file, _ := fields["points"].(string)
+		if file == "" {
+			return usageErrorf("points: missing, give the path of a file with points")
+		}
+		withPoints.setPoints(file)
+	}
+	if out, _ := fields["out"].(string); out == "" {
+		return usageErrorf("out: missing, want the path of an npz file for the arrays")
+	}
+	if flags.Lookup(s.source) == nil {
+		return usageErrorf("call: %s does not work in a session with --%s", flags.Name(), s.source)
+	}
+	return flags.Set(s.source, s.path)
+}

@@ -1,0 +1,507 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/runs"
+	"github.com/kelvin-ebm/kelvin/internal/runs/autoconfig"
+	"github.com/kelvin-ebm/kelvin/internal/runs/sweep"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/internal/training"
+	"github.com/kelvin-ebm/kelvin/pkg/plots"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+)
+
+// sweepFlags are those of `coordinator sweep`.
+type sweepFlags struct {
+	sets      []string
+	dir       string
+	by        string
+	plan      sweep.PlanOptions
+	parallel  int
+	replicas  int
+	stopEarly bool
+	dryRun    bool
+	quiet     bool
+	submit    bool
+
+	budget time.Duration
+	figure figureFile
+
+	told told // last estimate of the end
+	bars bool // each training run shows its own progress
+
+	backend backendFlags
+	cluster clusterFlags
+	limits  submission
+	out     outputFlag
+}
+
+func newSweepCommand() *cobra.Command {
+	var f sweepFlags
+	cmd := &cobra.Command{
+		Use:   "sweep FILE --set KEY=VALUE,VALUE…",
+		Short: "Train an experiment with many settings, and find the best",
+		Long: `Train an experiment with many settings: every combination of the values, or --samples random ones, also from ranges. All are
+checked before the first training starts. At the end you get a table, the best first, and the best settings as an
+experiment, best.yaml in the sweep's folder.
+
+To continue an interrupted sweep, run the same command again: finished runs are kept, and the others continue from
+their last checkpoints. You can also add values or samples to a sweep.
+
+  --set optimizer.lr=0.001,0.01             two values
+  --set model.hidden=[64,64],[128,128]      two lists: commas within brackets, braces and quotes belong to a value
+  --set optimizer.kind=adam,sgd             two kinds; settings that only one of them has are left out for the other
+  --set optimizer.lr=1e-4..1e-2:log         with --samples: a range, with uniform logarithms
+  --set train.steps=2000                    one value, for all
+
+--budget 10m searches instead: each training run uses settings similar to those that were good before. To continue the search,
+run the same command with a longer budget. After eight runs, settings.png in the folder shows which settings matter.`,
+		Example: `  coordinator sweep two-moons.yaml --set optimizer.lr=0.003,0.01,0.03 --set tempering.rungs=4,6
+  coordinator sweep two-moons.yaml --samples 20 --set optimizer.lr=1e-3..1e-1:log --set tempering.rungs=3..8 --stop-early
+  coordinator sweep two-moons.yaml --budget 10m --set optimizer.lr=1e-4..1e-1:log --set tempering.rungs=3..8
+  coordinator sweep digits.yaml --set model.hidden=[64,64],[128,128] --by mmd2 --replicas 2
+  coordinator sweep two-moons.yaml --set seed=1,2,3,4 --submit --priority -1`,
+		Args: exactlyOneFile,
+	}
+	fl := cmd.Flags()
+	fl.StringArrayVar(&f.sets, "set", nil, "`KEY=VALUES` with commas between, or a range FROM..TO; may be given several times")
+	fl.IntVar(&f.plan.Samples, "samples", 0, "train this many random combinations (default: all)")
+	fl.Var(experiment.Duration(&f.budget, 0), "budget", "search for good settings for this time, such as 10m; the search learns from every training run")
+	fl.BoolVar(&f.plan.SkipInvalid, "skip-invalid", false, "leave out combinations that are no valid experiment")
+	fl.StringVar(&f.dir, "out", "", "the sweep's folder (default runs/<name>-sweep)")
+	fl.StringVar(&f.by, "by", "", "the `figure` that decides: "+oneOf(figureKeys())+" (default: the first of nll, mmd2 and loss that all have)")
+	fl.IntVar(&f.parallel, "parallel", 0, "runs at the same time (default: one; with --submit all)")
+	fl.IntVar(&f.replicas, "replicas", 0, "workers of each training run; one that sets no shards gets up to as many (default: one; with --submit one for each shard)")
+	fl.BoolVar(&f.stopEarly, "stop-early", false, "end runs that are worse than half of the others were after as many steps, from a quarter of them on")
+	fl.BoolVar(&f.dryRun, "dry-run", false, "check everything, say what would be trained and how long it would take, and train nothing")
+	fl.BoolVarP(&f.quiet, "quiet", "q", false, "show no progress")
+	fl.BoolVar(&f.submit, "submit", false, "give the runs to the coordinators of a cluster")
+	f.figure.what = "which setting matters"
+	f.figure.add(cmd)
+	f.backend.add(cmd)
+	f.cluster.add(cmd)
+	f.limits.addLimits(cmd, "on the replicas")
+	f.out.add(cmd)
+	addEvents(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error { return f.run(cmd, args[0]) }
+	return cmd
+}
+
+func figureKeys() (keys []string) {
+	for _, f := range runs.KeyFigures() {
+		keys = append(keys, f.Key)
+	}
+	return keys
+}
+
+// check refuses combinations of flags that are not possible.
+func (f *sweepFlags) check(cmd *cobra.Command) error {
+	for name, n := range map[string]int{"samples": f.plan.Samples, "parallel": f.parallel, "replicas": f.replicas} {
+		if changed(cmd, name) && n < 1 {
+			return flagErrorf("--"+name, "%d, want at least 1", n)
+		}
+	}
+	if _, known := runs.KeyFigureNamed(f.by); f.by != "" && !known {
+		return flagErrorf("--by", "%q, want %s", f.by, oneOf(figureKeys()))
+	}
+	switch {
+	case !changed(cmd, "budget"):
+	case f.budget <= 0:
+		return flagErrorf("--budget", "%v, want a length of time such as 10m", f.budget)
+	case f.plan.Samples > 0:
+		return flagErrorf("--budget", "chooses the settings itself, and ends by the clock: leave out --samples")
+	case f.submit:
+		return flagErrorf("--budget", "is the time of runs here, and how long one waits in a cluster is not known: leave out --submit")
+	}
+	f.plan.Search = f.budget > 0
+	f.plan.DataDir = f.limits.Dir
+	if err := f.figure.read(cmd); err != nil {
+		return err
+	}
+	if !f.submit {
+		for _, name := range []string{"server", "context", "token-file", "ca", "insecure", "patience", "dir", "owner", "min-replicas", "priority", "time-limit", "keep", "label"} {
+			if changed(cmd, name) {
+				return flagErrorf("--"+name, "is for the coordinators of a cluster, use --submit with it")
+			}
+		}
+	}
+	return nil
+}
+
+func (f *sweepFlags) run(cmd *cobra.Command, file string) error {
+	if err := f.check(cmd); err != nil {
+		return err
+	}
+	plan, err := sweep.New(file, f.sets, f.plan)
+	if err != nil && autoconfig.IsData(file) && !hasExperiments(file) {
+		return usageErrorf("%s: data, want an experiment: `%s` writes one", file, runlog.CommandLine("coordinator", "init", file))
+	}
+	if err != nil {
+		return usageError{err}
+	}
+	if f.dir == "" {
+		f.dir = "runs/" + plan.Name() + "-sweep"
+	}
+	if err := plan.Open(f.dir); err != nil {
+		return usageError{err}
+	}
+	for _, t := range plan.Trials {
+		if b := &t.Config.Backend; f.backend.kind != "" {
+			b.Kind = f.backend.kind
+			if err := b.Validate(); err != nil {
+				return flagErrorf("--backend", "%w", err)
+			}
+		}
+	}
+	o := sweep.Options{Parallel: max(1, f.parallel), By: f.by, StopEarly: f.stopEarly}
+	stderr := cmd.ErrOrStderr()
+	if f.submit {
+		client, err := f.cluster.open()
+		if err != nil {
+			return err
+		}
+		defer client.Close()
+		onCluster := &clusterSweep{cmd: cmd, flags: f, client: client, name: plan.Name()}
+		if err := onCluster.check(plan); err != nil {
+			return err
+		}
+		o.Train = onCluster.train
+		if f.parallel == 0 {
+			o.Parallel = len(plan.Trials)
+		}
+	} else {
+		o.Train = sweep.Here(f.localOptions(cmd, file, o.Parallel))
+	}
+	if err := f.announce(cmd, plan); err != nil {
+		return err
+	}
+	if f.dryRun {
+		return f.out.print(cmd.OutOrStdout(), plan.Trials, func() *sheet { return plannedSheet(plan) })
+	}
+	if !f.quiet {
+		f.tell(stderr, plan, &o)
+	}
+	l := listenerOf(cmd)
+	l.run = f.dir
+	train := plan.Run
+	if f.budget > 0 {
+		train = func(ctx context.Context, o sweep.Options) (*sweep.Result, error) {
+			return plan.Search(ctx, o, f.budget)
+		}
+	}
+	result, err := train(cmd.Context(), o)
+	if err != nil {
+		return err
+	}
+	matters, err := f.drawMatters(plan, result)
+	if err != nil {
+		return err
+	}
+	l.feed.Tell("sweep", sweepObject(plan, result))
+	if err := f.out.print(cmd.OutOrStdout(), sweepObject(plan, result), func() *sheet { return sweepSheet(plan, result, matters) }); err != nil {
+		return err
+	}
+	if _, found := result.Best(); !found {
+		return nothingToChoose(result)
+	}
+	return nil
+}
+
+// drawMatters draws the influence of the settings and describes it, or says that a search needs more trainings; "" if a grid has too few.
+func (f *sweepFlags) drawMatters(plan *sweep.Plan, r *sweep.Result) (string, error) {
+	matters := r.Matters(plan.Keys)
+	if matters == nil && f.figure.path == "" {
+		if _, found := r.Best(); f.budget > 0 && found {
+			return fmt.Sprintf("what decides is known after %d runs: the same command with a longer --budget goes on", sweep.FewestToCompare), nil
+		}
+		return "", nil
+	}
+	f.figure.path = cmp.Or(f.figure.path, filepath.Join(f.dir, "settings.png"))
+	if err := f.figure.save(func() (*plots.Figure, error) { return r.Figure(plan.Name(), plan.Keys) }); err != nil {
+		return "", err
+	}
+	var parts []string
+	for _, m := range matters {
+		parts = append(parts, fmt.Sprintf("%s %.0f %%", m.Key, 100*m.Share))
+	}
+	return fmt.Sprintf("what decides: %s; see %s", strings.Join(parts, ", "), f.figure.path), nil
+}
+
+// nothingToChoose returns an error that explains why there is no best training, and which figure could be used instead.
+func nothingToChoose(r *sweep.Result) error {
+	finished := slices.DeleteFunc(slices.Clone(r.Ranked), func(t sweep.Ranked) bool { return t.State != sweep.Finished })
+	if len(finished) == 0 {
+		return errors.New("sweep: no training has finished: nothing to choose from")
+	}
+	text := "sweep: no training has a " + r.By.Title
+	switch ev := finished[0].Outcome.Evaluation; {
+	case ev == nil:
+	case r.By.Key == "nll" && ev.NLLDoubt != "":
+		text += " to report (" + ev.NLLDoubt + ")"
+	case r.By.Key == "nll" && ev.NLLBox != nil:
+		text += " to report (the density has no finite integral)"
+	case ev.MMD2 == nil && ev.SamplesDoubt != "":
+		text += " to report (" + ev.SamplesDoubt + ")"
+	}
+	for _, f := range runs.KeyFigures() {
+		if f.Key != r.By.Key && f.Key != "generalisation_gap" && anyHas(finished, f) {
+			return fmt.Errorf("%s: use --by %s with the same command, which trains nothing again", text, f.Key)
+		}
+	}
+	return errors.New(text + ": nothing to choose from")
+}
+
+// anyHas reports whether any of the trainings has a figure.
+func anyHas(of []sweep.Ranked, f runs.KeyFigure) bool {
+	return slices.ContainsFunc(of, func(t sweep.Ranked) bool { _, has := f.Of(t.Outcome); return has })
+}
+
+// localOptions are those of each training in this process. A training shows its own progress if only one runs at a time.
+func (f *sweepFlags) localOptions(cmd *cobra.Command, file string, parallel int) runs.Options {
+	stderr := cmd.ErrOrStderr()
+	opts := runs.Options{Version: version(), Backend: f.backend.options(stderr), Replicas: max(1, f.replicas), Spawn: runs.SpawnGoroutine, Events: listenerOf(cmd).feed}
+	opts.Command = []string{"coordinator", "sweep", file}
+	for _, s := range f.sets {
+		opts.Command = append(opts.Command, "--set", s)
+	}
+	if file, ok := terminal.Unguard(stderr).(*os.File); ok && !f.quiet && parallel == 1 {
+		if show := (runlog.ProgressOptions{}).ForTerminal(file); show.Terminal {
+			opts.Progress, opts.Show, f.bars = stderr, show, true
+		}
+	}
+	return opts
+}
+
+// announce prints the number of trainings and the estimated time.
+func (f *sweepFlags) announce(cmd *cobra.Command, plan *sweep.Plan) error {
+	stderr := cmd.ErrOrStderr()
+	for _, note := range plan.Notes {
+		isOfExperiment := slices.ContainsFunc(plan.Trials, func(t *sweep.Trial) bool { return t.Config != nil && slices.Contains(t.Config.Notes(), note) })
+		if err := printNotes(cmd, []runlog.Note{{Code: "sweep", Text: note, Warning: isOfExperiment}}); err != nil {
+			return err
+		}
+	}
+	left := plan.Left(f.stopEarly)
+	if f.budget > 0 {
+		return f.announceSearch(cmd, plan, left)
+	}
+	text := fmt.Sprintf("%d %s of %s in %s", len(plan.Trials), plural(len(plan.Trials), "run"), plan.Name(), f.dir)
+	if done := len(plan.Trials) - len(left); done > 0 {
+		text += fmt.Sprintf("; %d finished before, %d to go", done, len(left))
+	}
+	if len(left) > 0 && !f.submit {
+		takes, err := f.estimate(cmd.Context(), plan, left)
+		if err != nil {
+			return err
+		}
+		text += "; " + training.Roughly(takes)
+		f.told.say(takes)
+	}
+	return printf(stderr, "%s\n", text)
+}
+
+// announceSearch prints how many trainings fit into a budget.
+func (f *sweepFlags) announceSearch(cmd *cobra.Command, plan *sweep.Plan, left []*sweep.Trial) error {
+	text := fmt.Sprintf("a search over %s for %v in %s", strings.Join(plan.Keys, ", "), f.budget, f.dir)
+	if done := len(plan.Trials) - len(left); done > 0 {
+		text += fmt.Sprintf("; %d %s finished before", done, plural(done, "run"))
+	} else if len(left) > 0 {
+		takes, err := f.estimate(cmd.Context(), plan, left[:1])
+		if err != nil {
+			return err
+		}
+		if takes > f.budget {
+			return flagErrorf("--budget", "%v, and one training run takes %s: want a longer one, or fewer train.steps", f.budget, training.Roughly(takes))
+		}
+		text += "; a training run takes " + training.Roughly(takes)
+	}
+	return printf(cmd.ErrOrStderr(), "%s\n", text)
+}
+
+// estimate returns the time for the remaining trainings, from the finished ones or else from the first steps of one.
+func (f *sweepFlags) estimate(ctx context.Context, plan *sweep.Plan, left []*sweep.Trial) (time.Duration, error) {
+	if takes, measured := plan.Remaining(f.parallel, f.stopEarly); measured {
+		return takes, nil
+	}
+	before, step, err := runs.EstimateTime(ctx, left[0].Config, runs.Options{Backend: f.backend.options(io.Discard)})
+	if err != nil {
+		return 0, advice.Flagf("--set "+strings.Join(left[0].Set, " --set "), "%w", err)
+	}
+	total := time.Duration(0)
+	for _, t := range left {
+		seconds := float64(t.Steps) * step.Seconds()
+		if limit := t.Config.Train.MaxTime; limit > 0 {
+			seconds = min(seconds, limit)
+		}
+		total += 2*before + time.Duration(seconds*float64(time.Second)) // the evaluation compiles its own programs
+	}
+	return total / time.Duration(max(1, f.parallel)), nil
+}
+
+// tell prints a line when a training begins and ends.
+func (f *sweepFlags) tell(w io.Writer, plan *sweep.Plan, o *sweep.Options) {
+	o.Begin = func(t *sweep.Trial) {
+		for _, note := range t.Config.Notes() {
+			fmt.Fprintf(w, "%02d  warning: %s\n", t.Number, note)
+		}
+		goesOn := ""
+		if t.State != sweep.Waiting {
+			goesOn = ", continues from its last checkpoint"
+		}
+		fmt.Fprintf(w, "%02d  %s%s\n", t.Number, plan.Varied(t), goesOn)
+		if t.State == sweep.Waiting && !f.submit && !f.bars { // with its own progress, the run says so itself
+			_, note := model.WithShards(t.Config, f.replicas)
+			f.tellLayout(w, t, note)
+		}
+	}
+	o.End = func(t *sweep.Trial, outcome *runs.Outcome) {
+		text := t.State
+		if t.Why != "" {
+			text += ": " + short(t.Why, 300)
+		}
+		if t.State == sweep.Finished && outcome != nil {
+			var figures []string
+			for _, fig := range runs.KeyFigures() {
+				if _, has := fig.Of(outcome); has && (fig.Key == "nll" || fig.Key == "mmd2" || fig.Key == f.by) {
+					figures = append(figures, fig.Title+" "+fig.Text(outcome))
+				}
+			}
+			text = strings.Join(figures, ", ")
+		}
+		left := len(plan.Left(f.stopEarly))
+		if left > 0 && f.budget == 0 {
+			text += fmt.Sprintf("; %d to go", left)
+			if takes, measured := plan.Remaining(o.Parallel, f.stopEarly); measured {
+				text += ", " + training.Roughly(takes)
+				f.told.say(takes)
+			}
+		}
+		fmt.Fprintf(w, "%02d  %s\n", t.Number, text)
+	}
+	if f.submit {
+		return // the waiting time in a cluster is not known
+	}
+	o.Each = func(t *sweep.Trial) {
+		if takes, measured := plan.Remaining(o.Parallel, f.stopEarly); measured && f.told.wrong(takes) && !f.bars {
+			fmt.Fprintf(w, "%02d  slower than it looked at first: %s to go\n", t.Number, training.Roughly(takes))
+		}
+	}
+}
+
+// tellLayout prints the note about the layout of a new trial, unless it is empty.
+func (f *sweepFlags) tellLayout(w io.Writer, t *sweep.Trial, note string) {
+	if note != "" && !f.quiet {
+		fmt.Fprintf(w, "%02d  note: %s\n", t.Number, note)
+	}
+}
+
+// told is the end of the sweep according to the last message.
+type told struct {
+	mu  sync.Mutex
+	end time.Time
+}
+
+func (t *told) say(takes time.Duration) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.end = time.Now().Add(takes)
+}
+
+// wrong reports whether that estimate was much too early, and stores the new one.
+func (t *told) wrong(takes time.Duration) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if said := time.Until(t.end); takes < time.Minute || takes < said+said/2 {
+		return false
+	}
+	t.end = time.Now().Add(takes)
+	return true
+}
+
+func plannedSheet(plan *sweep.Plan) *sheet {
+	s := &sheet{header: append([]string{"run"}, plan.Keys...)}
+	s.header = append(s.header, "state")
+	for _, t := range plan.Trials {
+		s.row(append(varied(plan, t), t.State)...)
+	}
+	return s
+}
+
+// varied returns the number of a trial and its values for the keys of the sweep.
+func varied(plan *sweep.Plan, t *sweep.Trial) []any {
+	row := []any{fmt.Sprintf("%02d", t.Number)}
+	for _, key := range plan.Keys {
+		row = append(row, short(dash(t.Value(key)), 40))
+	}
+	return row
+}
+
+// sweepSheet shows the trials, the best first, with the deciding figure in the first column.
+func sweepSheet(plan *sweep.Plan, r *sweep.Result, matters string) *sheet {
+	figures := []runs.KeyFigure{r.By}
+	for _, f := range runs.KeyFigures() {
+		if f.Key != r.By.Key && anyHas(r.Ranked, f) {
+			figures = append(figures, f)
+		}
+	}
+	s := &sheet{header: append([]string{"run"}, plan.Keys...)}
+	for _, f := range figures {
+		s.header = append(s.header, f.Title)
+	}
+	s.header = append(s.header, "state")
+	for _, t := range r.Ranked {
+		row := varied(plan, t.Trial)
+		for _, f := range figures {
+			row = append(row, f.Text(t.Outcome))
+		}
+		s.row(append(row, t.State)...)
+		if t.Why != "" {
+			s.notes = append(s.notes, fmt.Sprintf("%02d %s: %s", t.Number, t.State, t.Why))
+		}
+	}
+	if matters != "" {
+		s.notes = append(s.notes, matters)
+	}
+	if best, found := r.Best(); found {
+		s.notes = append(s.notes, fmt.Sprintf("best by %s: %s, in %s", r.By.Title, plan.Varied(best.Trial), plan.Folder(best.Trial)),
+			"its settings are an experiment: "+runlog.CommandLine("coordinator", "train", r.BestFile))
+	}
+	return s
+}
+
+// sweptTrial is a trial in the JSON output.
+type sweptTrial struct {
+	*sweep.Trial
+	Dir     string             `json:"dir"`
+	Figures map[string]float64 `json:"figures"`
+}
+
+type swept struct {
+	By       string       `json:"by"`
+	BestFile string       `json:"best_file"` // "" if there is no best training
+	Trials   []sweptTrial `json:"trials"`    // the best first
+}
+
+func sweepObject(plan *sweep.Plan, r *sweep.Result) swept {
+	out := swept{By: r.By.Key, BestFile: r.BestFile}
+	for _, t := range r.Ranked {
+		out.Trials = append(out.Trials, sweptTrial{t.Trial, plan.Folder(t.Trial), figuresOf(t.Outcome)})
+	}
+	return out
+}

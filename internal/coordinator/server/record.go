@@ -1,0 +1,216 @@
+package server
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"github.com/kelvin-ebm/kelvin/internal/coordinator"
+	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
+	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+)
+
+// This file opens and reads the metrics history of an experiment: its training records, which the ledger stores in segments. Below feature
+// level 3, each coordinator wrote them to a file on its own disk, the legacy metrics.
+
+// openHistory opens the metrics history up to a step, and attaches it to the store. If a segment cannot be read, the training continues
+// without it.
+func (d *driver) openHistory(ctx context.Context, step int) {
+	exp, ok := d.experiment(ctx)
+	if !ok {
+		exp = d.exp
+	}
+	h, err := coordinator.OpenHistory(ctx, exp, uint64(step), d.node.Blob)
+	if err != nil {
+		d.log.Warn("a part of the metrics cannot be read", "error", err)
+	}
+	if len(exp.History) == 0 {
+		legacy, corrupt, err := d.readLegacyMetrics(exp.ID, step)
+		if err = cmp.Or(err, corrupt); err != nil {
+			d.log.Warn("metrics of an earlier version", "error", err)
+		}
+		h.Adopt(legacy)
+	}
+	base := factsOf(exp)
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.base, d.facts, d.history = base, base, h
+	h.Count(d.encodeFacts)
+	d.store.Keep(h)
+}
+
+// encodeFacts encodes the counters of the experiment for the ledger.
+func (d *driver) encodeFacts() []byte {
+	data, err := json.Marshal(d.Facts())
+	if err != nil {
+		panic(err) // This cannot happen, since all numbers are finite.
+	}
+	return data
+}
+
+// factsOf decodes the counters of an experiment from the ledger. They are zero until they are first written.
+func factsOf(e ledger.Experiment) (f Facts) {
+	_ = json.Unmarshal(e.Totals, &f) // After a downgrade, fields of a later version are ignored.
+	return f
+}
+
+// earlierRecords returns the records from which the training's diagnostics continue. These are the most recent ones, or all of them if
+// early stopping (train.patience) needs them.
+func (d *driver) earlierRecords() (records []runlog.Record) {
+	lines := d.history.Last(numRecentRecords)
+	if d.outline.Config.Train.Patience > 0 {
+		all, err := d.history.All(d.asked)
+		if err != nil {
+			d.log.Warn("train.patience uses only the last records", "error", err)
+		} else {
+			lines = all
+		}
+	}
+	for _, l := range lines {
+		if rec, err := runlog.ParseRecord(l.Text); err == nil {
+			records = append(records, rec)
+		}
+	}
+	return records
+}
+
+// numRecentRecords is the number of earlier records that the diagnostics get after a change of the leader.
+const numRecentRecords = 200
+
+// readLegacyMetrics returns the legacy metrics on this coordinator's disk, up to a step. The error corrupt names the first line that cannot
+// be parsed; the lines after it are returned too. A truncated last line is not reported, since a crash may leave one.
+func (s *site) readLegacyMetrics(exp ledger.ID, step int) (lines []coordinator.Line, corrupt, err error) {
+	path := filepath.Join(s.metrics, exp.String(), runlog.MetricsFile)
+	f, err := os.Open(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil, nil
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	defer f.Close()
+	in := bufio.NewReader(f)
+	var parseErr error
+	for number := 1; ; number++ {
+		line, err := files.ReadLine(in)
+		if err == io.EOF {
+			return lines, corrupt, nil
+		}
+		if err != nil {
+			return nil, nil, err
+		}
+		corrupt = cmp.Or(corrupt, parseErr) // An invalid line counts once another line follows it.
+		rec, err := runlog.ParseRecord(line[:len(line)-1])
+		if err != nil {
+			parseErr = fmt.Errorf("%s: line %d: %w", path, number, err)
+		} else if rec.Step <= step {
+			lines = append(lines, coordinator.Line{Step: uint64(rec.Step), Text: rec.Line()})
+		}
+	}
+}
+
+// Metrics implements [Work].
+func (d *drivers) Metrics(id ledger.ID, from int64) (lines [][]byte, more <-chan struct{}) {
+	for {
+		page, next, err := d.Records(context.Background(), ledger.Experiment{ID: id}, from)
+		more = next
+		var last runlog.Record
+		if err == nil && len(page) > 0 {
+			last, err = runlog.ParseRecord(page[len(page)-1])
+		}
+		if err != nil || len(page) == 0 {
+			return lines, more
+		}
+		lines, from = append(lines, page...), int64(last.Step)
+	}
+}
+
+// Records implements [Historian].
+func (d *drivers) Records(ctx context.Context, exp ledger.Experiment, from int64) (lines [][]byte, more <-chan struct{}, err error) {
+	h, err := d.historyAfter(ctx, exp, from)
+	if h == nil || err != nil {
+		return nil, nil, err
+	}
+	found, more, err := h.Since(ctx, from)
+	for _, l := range found {
+		lines = append(lines, l.Text)
+	}
+	return lines, more, err
+}
+
+// Before implements [Tailer].
+func (d *drivers) Before(ctx context.Context, exp ledger.Experiment, n int) (int64, error) {
+	h, err := d.historyAfter(ctx, exp, -1)
+	if err != nil {
+		return -1, err
+	}
+	return h.Before(ctx, n)
+}
+
+// historyAfter returns the history of an experiment for reading records after a step. It returns nil if there are no such records.
+func (d *drivers) historyAfter(ctx context.Context, exp ledger.Experiment, from int64) (*coordinator.History, error) {
+	if h := d.historyOf(exp.ID); h != nil {
+		return h, nil
+	}
+	// No driver runs here, so the stored history is complete.
+	_, _, _ = d.node.View(ctx, consensus.Stale, func(st *ledger.State) { // A stale read never fails.
+		if current, found := st.ByID(exp.ID); found {
+			exp = current
+		}
+	})
+	if n := len(exp.History); from >= 0 && (n > 0 && exp.History[n-1].Last <= uint64(from) || uint64(from) >= exp.Steps) {
+		return nil, nil
+	}
+	h, err := coordinator.OpenHistory(ctx, exp, exp.Steps, d.node.Blob)
+	if err != nil {
+		return nil, err
+	}
+	if len(exp.History) == 0 {
+		legacy, _, err := d.readLegacyMetrics(exp.ID, int(exp.Steps))
+		if err != nil {
+			return nil, err
+		}
+		h.Adopt(legacy)
+	}
+	return h, nil
+}
+
+// historyOf returns the history that the experiment's driver writes, or nil if it has no driver.
+func (d *drivers) historyOf(exp ledger.ID) *coordinator.History {
+	if running := d.of(exp); running != nil {
+		return running.metricsHistory()
+	}
+	return nil
+}
+
+// metricsHistory returns the history that the driver writes, or nil until it is open.
+func (d *driver) metricsHistory() *coordinator.History {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.history
+}
+
+// deleteLegacyMetrics deletes the legacy metrics of deleted experiments.
+func (s *site) deleteLegacyMetrics(isDeleted func(ledger.ID) bool) error {
+	folders, err := os.ReadDir(s.metrics)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	for _, f := range folders {
+		if id, err := parseID(f.Name()); err == nil && isDeleted(id) {
+			if err := os.RemoveAll(filepath.Join(s.metrics, f.Name())); err != nil {
+				return fmt.Errorf("metrics of a deleted experiment: %w", err)
+			}
+		}
+	}
+	return nil
+}

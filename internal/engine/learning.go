@@ -1,0 +1,397 @@
+package engine
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/gomlx/gomlx/core/tensors"
+
+	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
+	"github.com/kelvin-ebm/kelvin/internal/engine/averaging"
+	"github.com/kelvin-ebm/kelvin/internal/engine/collective"
+	"github.com/kelvin-ebm/kelvin/internal/engine/learn"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/schedules"
+)
+
+// learning has the common parts of all trainers: the parameters with their optimizer, and the shards that learn together.
+type learning struct {
+	shardGroup
+	theta *learn.Descent // the optimizer's state is in the process that holds the lead shard
+	rate  schedules.Schedule
+	pace  pace
+	step  int
+	// unshared says that this process has all shards, and spares the copies of the parameters that others would need.
+	unshared bool
+
+	programs *Programs
+	own      bool // the trainer closes them
+}
+
+// newLearning returns the common parts of a trainer. batch is the rows of a step; 0 for a trainer that only samples, whose programs are
+// float32 on every backend.
+func newLearning(b *backend.Backend, c learn.Config, shared *Programs, p shardGroup, batch int) (_ *learning, err error) {
+	l := &learning{shardGroup: p, programs: shared, own: shared == nil}
+	if p.delays() && c.Optimizer.MinDriftESS != 0 {
+		return nil, fmt.Errorf("engine: optimizer.min_drift_ess: %g, want 0 with averaging.delay", c.Optimizer.MinDriftESS)
+	}
+	if l.rate, err = c.Optimizer.LR.Build(); err != nil {
+		return nil, fmt.Errorf("engine: optimizer.lr: %w", err)
+	}
+	if span := c.Optimizer.Cooldown; len(span) == 2 {
+		l.rate = cooledRate{l.rate, span[0], span[1]}
+	}
+	if l.own {
+		l.programs = &Programs{}
+	}
+	if b.Kind() == backend.CUDA && len(p.places) > 1 { // a card may have no room for more rows than those of its shard
+		c.MaxPoints = max(p.places[0].Rows(), batch/len(p.places))
+	}
+	l.theta = learn.New(programs.On(b, l.programs).Training(batch > 0), c)
+	if r, ok := l.mesh.(routed); ok {
+		r.Expect(l.theta.Size)
+	}
+	return l, nil
+}
+
+func (l *learning) close() {
+	l.rounded.dropPending()
+	l.theta.Close()
+	if l.own {
+		l.programs.Close()
+	}
+}
+
+func (l *learning) onGPU() bool { return l.theta.Device.Backend.Kind() == backend.CUDA }
+
+// Step returns the number of finished training steps.
+func (l *learning) Step() int { return l.step }
+
+// Lead reports whether this process has the shard that makes the group's optimizer steps. If not, Theta, Params, Energies and Cut return
+// [ErrNotLead]. Cut must be called there too, since it sends the lead what it needs.
+func (l *learning) Lead() bool { return l.held[l.layout.Lead()] }
+
+// answers returns nil if this process has the lead shard, else an error that says why the answer is not available here.
+func (l *learning) answers() error {
+	switch {
+	case l.theta.Theta == nil:
+		return ErrNotStarted
+	case !l.Lead():
+		return ErrNotLead
+	}
+	return nil
+}
+
+// Theta copies the parameters to the host; averaged over the steps if the optimizer keeps an average.
+func (l *learning) Theta() ([]float32, error) {
+	if err := l.answers(); err != nil {
+		return nil, err
+	}
+	return l.theta.Averaged()
+}
+
+// Borrow calls use, during which Cut, Theta and Params do not copy the parameters and the optimizer's state. use must neither change nor
+// keep their results, and must make no step.
+func (l *learning) Borrow(use func() error) error { return l.theta.Borrow(use) }
+
+// Params returns the parameters of Theta by name.
+func (l *learning) Params() ([]checkpoint.Tensor, error) {
+	theta, err := l.Theta()
+	if err != nil {
+		return nil, err
+	}
+	return l.theta.Params(theta), nil
+}
+
+// Weights copies the parameters that SetTheta replaces to the host, while Theta may return their average over the steps. Every process of a
+// group has them.
+func (l *learning) Weights() ([]float32, error) {
+	if l.theta.Theta == nil {
+		return nil, ErrNotStarted
+	}
+	return l.theta.ReadTheta()
+}
+
+// SetTheta replaces the parameters, as after an averaging over groups.
+func (l *learning) SetTheta(theta []float32) error {
+	if l.theta.Theta == nil {
+		return ErrNotStarted
+	}
+	if len(theta) != l.theta.Size {
+		return fmt.Errorf("engine: set parameters: %d numbers, want %d", len(theta), l.theta.Size)
+	}
+	l.theta.SetTheta(theta)
+	return nil
+}
+
+// WeightsInto is Weights into the caller's memory, [P].
+func (l *learning) WeightsInto(theta []float32) error {
+	switch {
+	case l.theta.Theta == nil:
+		return ErrNotStarted
+	case len(theta) != l.theta.Size:
+		return fmt.Errorf("engine: read parameters: room for %d numbers, want %d", len(theta), l.theta.Size)
+	case !l.onGPU():
+		return wrapped("read parameters", tensors.ConstFlatData(l.theta.Theta, func(flat []float32) { copy(theta, flat) }))
+	}
+	b := l.theta.Device.Backend
+	buffer, err := l.theta.Theta.Buffer(b, 0) // the tensor itself would download into new memory
+	if err == nil {
+		err = buffer.ToFlatData(theta)
+	}
+	return wrapped("read parameters", err)
+}
+
+// AdoptTheta is SetTheta for parameters that are on the trainer's device already. It frees the array, also with an error.
+func (l *learning) AdoptTheta(theta []float32, array *tensors.Tensor) error {
+	if l.theta.Theta == nil || len(theta) != l.theta.Size || array.Size() != l.theta.Size {
+		backend.Release(array)
+		return l.SetTheta(theta)
+	}
+	backend.Release(l.theta.Theta)
+	l.theta.Theta = array
+	return nil
+}
+
+// teach runs a program on the input of a shard.
+type teach func(shard int, run func([]programs.Input) ([]float32, error)) ([]float32, error)
+
+// learn makes an optimizer step: the lead by itself, or from the gradients of all shards. These add up to the gradient, or their mean is
+// the gradient if each shard has its own loss. sent is the result of an earlier [learning.contribute] for this step, which replaces
+// from; else nil. All shards get the scores. If there are several, they also get numbers by which they can tell that they have the same
+// parameters: these themselves, or the scores if the parameters stay on the devices.
+func (l *learning) learn(rate float64, step int, all, mean bool, from teach, sent *contribution) (witness, scores []float32, err error) {
+	all = all && len(l.places) > 1
+	l.stepCalls = [2]uint64{l.stepCalls[1], l.call}
+	if err := l.prepare(step); err != nil {
+		return nil, nil, err
+	}
+	switch {
+	case all || l.sync:
+		if sent == nil {
+			if sent, err = l.contribute(l.call, all, from); err != nil {
+				return nil, nil, err
+			}
+		}
+		scores, err = l.descend(rate, step, all, mean, sent)
+	case l.Lead():
+		learned := l.computes("gradient and optimizer")
+		scores, err = from(l.layout.Lead(), func(in []programs.Input) ([]float32, error) {
+			return l.theta.Device.Read(l.theta.Learn(rate, step, in))
+		})
+		learned()
+		if err != nil || l.alone || l.unshared {
+			return nil, scores, err
+		}
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	return l.shareStep(l.plan(all, l.theta.Size), scores)
+}
+
+// shareStep gives all shards the lead's parameters and scores, and the pace of the groups if that decides their scans. Its results are
+// those of [learning.learn].
+func (l *learning) shareStep(plan *collective.Step, scores []float32) (witness, _ []float32, err error) {
+	var pace []float32
+	if l.pace.maxExtra > 0 {
+		pace = l.describePace()
+	}
+	scores = slices.Concat(scores, pace)
+	switch {
+	case l.onDevices():
+		scores, err = l.shareOnDevices(plan, scores)
+		witness = scores
+	case l.Lead():
+		witness, err = l.sendTheta(plan, scores)
+	default:
+		witness, scores, err = l.receiveTheta(plan)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	last := len(scores) - len(pace)
+	l.adoptPace(scores[last:])
+	return witness, scores[:last], nil
+}
+
+// prepare does the host's part of an optimizer step, if this process makes it.
+func (l *learning) prepare(step int) error {
+	if !l.Lead() {
+		return nil
+	}
+	return l.theta.Prepare(step)
+}
+
+// paced returns the learning rate of a step.
+func (l *learning) paced(step int) float64 { return l.rate.At(step) * l.pace.now.Factor }
+
+// describePace returns the numbers of the pace that groups average with their gradients, so that they keep the same parameters and make
+// the same calls; nil if they do not. The factor is a difference from 1, so that the mean is exact if no group is slower.
+func (l *learning) describePace() []float32 {
+	if !l.sync || l.pace.minShare == 0 {
+		return nil
+	}
+	return []float32{float32(l.pace.now.Factor - 1), float32(l.pace.now.ExtraScans)}[:1+b2i(l.pace.maxExtra > 0)]
+}
+
+// adoptPace is the inverse of describePace.
+func (l *learning) adoptPace(numbers []float32) {
+	if len(numbers) > 0 {
+		l.pace.now.Factor = 1 + float64(numbers[0])
+	}
+	if len(numbers) > 1 {
+		l.pace.now.ExtraScans = float64(numbers[1])
+	}
+}
+
+// renewRate returns the learning rate of a step after the groups have shared their pace, if they do.
+func (l *learning) renewRate(rate float64, step int) float64 {
+	if l.describePace() == nil {
+		return rate
+	}
+	return l.paced(step)
+}
+
+// withPace returns a sum whose first term is the gradient of shard i, followed by its part of the pace if the same reduction shares that.
+func (l *learning) withPace(sum []float32, i int) []float32 {
+	if !l.sumsAcrossGroups() {
+		return sum
+	}
+	pace := l.describePace()
+	if i != l.layout.Lead() {
+		clear(pace)
+	}
+	return append(sum, pace...)
+}
+
+// contribution has the gradients of the local shards in a step, until [learning.descend] uses them.
+type contribution struct {
+	parts    [][]float32       // on the host, see [shardGroup.scatterParts]; they have been sent
+	arrays   []*tensors.Tensor // that have the memory of the parts, see [learning.inPlace]
+	subtrees []subtree         // or on the device, see [learning.sumLocalShards]
+}
+
+// release frees what has not been used. It does nothing for nil.
+func (c *contribution) release() {
+	if c == nil {
+		return
+	}
+	for _, s := range c.subtrees {
+		backend.Release(s.sum)
+	}
+	backend.Release(c.arrays...)
+	*c = contribution{}
+}
+
+// gradientOf returns the gradient and the scores of shard i: on the device, or as counted if the host has computed them.
+func (l *learning) gradientOf(i int, from teach) (gradient *tensors.Tensor, counted []float32, err error) {
+	counted, err = from(i, func(in []programs.Input) ([]float32, error) {
+		out, err := l.theta.Device.Run(l.theta.Gradient(in))
+		if err == nil {
+			gradient = out[0]
+		}
+		return nil, err
+	})
+	return gradient, counted, err
+}
+
+// contribute computes the gradients of all local shards, or only that of the lead, and begins their reduction in a call.
+func (l *learning) contribute(call uint64, all bool, from teach) (*contribution, error) {
+	computed, plan := l.computes("gradient"), l.plan(all, l.theta.Size)
+	if l.onDevices() {
+		defer computed()
+		return l.sumLocalShards(plan, from)
+	}
+	c := &contribution{parts: make([][]float32, len(l.places)), arrays: make([]*tensors.Tensor, len(l.places))}
+	err := l.each(func(i int) error {
+		if !all && i != l.layout.Lead() {
+			return nil
+		}
+		array, part, err := l.gradientOf(i, from)
+		switch {
+		case array == nil || err != nil:
+		case l.inPlace():
+			c.arrays[i] = array
+			part, err = view(array)
+		default:
+			part, err = programs.ReadOnce(array)
+		}
+		c.parts[i] = l.withPace(part, i)
+		return err
+	})
+	computed()
+	if err != nil {
+		c.release()
+		return nil, err
+	}
+	l.scatterParts(plan, call, c.parts, slices.ContainsFunc(c.arrays, func(array *tensors.Tensor) bool { return array != nil }))
+	return c, nil
+}
+
+// descend takes part in the reduction of the gradients that were contributed. At the lead it makes the optimizer step, and returns its
+// scores; elsewhere nil.
+func (l *learning) descend(rate float64, step int, all, mean bool, c *contribution) ([]float32, error) {
+	plan := l.plan(all, l.theta.Size)
+	if l.onDevices() {
+		return l.descendOnDevices(rate, step, plan, mean, c)
+	}
+	defer c.release()
+	gradient, scores, err := l.reduceGradient(plan, mean, c.parts)
+	if err != nil || gradient == nil {
+		return nil, err
+	}
+	if l.rounded != nil {
+		if err := l.averageOnHost(plan, gradient); err != nil {
+			return nil, err
+		}
+	}
+	rate = l.renewRate(rate, step)
+	defer l.computes("optimizer")()
+	scores = slices.Clone(scores)
+	if own := c.arrays[l.layout.Lead()]; own != nil {
+		scores[1], err = l.descendInPlace(rate, step, own, gradient)
+	} else {
+		err = l.theta.Borrow(func() (err error) {
+			_, scores[1], err = l.theta.Descend(rate, step, gradient)
+			return err
+		})
+	}
+	return scores, err
+}
+
+// reduceGradient is [shardGroup.reduce] with the scores of this group. It takes the mean pace of the groups, if their sum has it.
+func (l *learning) reduceGradient(plan *collective.Step, mean bool, parts [][]float32) (gradient, scores []float32, err error) {
+	gradient, tails, err := l.reduce(plan, parts, mean)
+	if err != nil || gradient == nil {
+		return nil, nil, err
+	}
+	if !l.sumsAcrossGroups() {
+		return gradient, tails[0], nil
+	}
+	scores = tails[l.group]
+	pace := l.describePace()
+	if pace == nil {
+		return gradient, scores, nil
+	}
+	last := len(scores) - len(pace)
+	for i, tail := range tails {
+		tails[i] = tail[last:]
+	}
+	if err := averaging.Mean(pace, tails, nil); err != nil {
+		return nil, nil, fmt.Errorf("engine: %w", err)
+	}
+	l.adoptPace(pace)
+	return gradient, scores[:last], nil
+}
+
+// cooledRate is a learning rate with [learn.OptimizerConfig.Cooldown]. Before that it has the bits of its schedule.
+type cooledRate struct {
+	schedules.Schedule
+	from, to int
+}
+
+func (r cooledRate) At(step int) float64 {
+	return r.Schedule.At(step) * min(1, float64(max(0, r.to-step))/float64(r.to-r.from))
+}

@@ -1,0 +1,88 @@
+package report
+
+import (
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
+)
+
+// WrittenSettings returns the keys and values of an experiment in the form of [experiment.Marshal], as in a run's folder. It does not check
+// them, so that the settings of a thousand runs are read quickly.
+func WrittenSettings(text []byte) (out []dashboard.Setting) {
+	section := ""
+	for line := range strings.SplitSeq(string(text), "\n") {
+		key, value, ok := strings.Cut(line, ":")
+		if !ok || strings.HasPrefix(strings.TrimSpace(line), "#") {
+			continue
+		}
+		if !strings.HasPrefix(line, " ") {
+			section = key
+			if value = strings.TrimSpace(value); value != "" {
+				out = append(out, dashboard.Setting{Key: key, Value: value})
+			}
+			continue
+		}
+		out = append(out, dashboard.Setting{Key: section + "." + strings.TrimSpace(key), Value: strings.TrimSpace(value)})
+	}
+	return out
+}
+
+// SettingsMap returns the written settings by their keys.
+func SettingsMap(text []byte) map[string]string {
+	out := map[string]string{}
+	for _, s := range WrittenSettings(text) {
+		out[s.Key] = s.Value
+	}
+	return out
+}
+
+// PickSettings returns the settings with the given keys; missing ones are left out.
+func PickSettings(settings map[string]string, keys []string) map[string]string {
+	out := make(map[string]string, len(keys))
+	for _, key := range keys {
+		if value, has := settings[key]; has {
+			out[key] = value
+		}
+	}
+	return out
+}
+
+// DifferingSettings returns the keys whose values differ between experiments, except for their names. Keys that some versions did not write
+// are ignored.
+func DifferingSettings(all []map[string]string) []string {
+	first, differ := map[string]string{}, map[string]bool{}
+	for _, settings := range all {
+		for key, value := range settings {
+			if before, has := first[key]; !has {
+				first[key] = value
+			} else if before != value {
+				differ[key] = true
+			}
+		}
+	}
+	delete(differ, "name")
+	return slices.Sorted(maps.Keys(differ))
+}
+
+// SettingsOf returns the settings of a resolved experiment whose relative paths start at dir; none if it cannot be read.
+func SettingsOf(yaml []byte, dir string) []dashboard.Setting {
+	c, err := experiment.Parse(filepath.Join(dir, model.ExperimentFile), yaml, nil)
+	if err != nil {
+		return nil
+	}
+	return Settings(c)
+}
+
+// Settings returns all keys of an experiment with their values, such as tempering.rungs and 8.
+func Settings(c *experiment.Config) []dashboard.Setting {
+	text, err := experiment.Marshal(c)
+	if err != nil { // cannot happen: it was written before
+		return nil
+	}
+	return WrittenSettings(text)
+}

@@ -1,0 +1,139 @@
+package experiment
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+
+	"github.com/kelvin-ebm/kelvin/internal/energy/regularise"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
+
+// This file has what the recipe of plain energies adds for a dense network, at any width and on any domain without periods.
+// docs/decisions/051-plain-recipe.md has the reasons, and benchmarks/learning measures the numbers.
+
+const (
+	// Under the score prior, a step has rowsPerChain rows for each chain, and fewer steps take as long.
+	rowsPerChain    = 4
+	budgetWithPrior = 3800
+	// Beyond usefulWeightsPerRow, the budget falls with the square root of the weights, down to shortestBudget.
+	usefulWeightsPerRow, shortestBudget = 1.15, 1000
+	// The prior's strength is the error of maximum likelihood in nats, half a weight for each row, and at most maxScorePrior.
+	maxScorePrior = 0.5
+)
+
+// CheckRecipe says how much of the recipe of dense networks the keys of a run allow, and which setting rules out the rest. It does not
+// look at the network. The type of its result is not part of the API.
+func (c *Config) CheckRecipe() Status {
+	t, m := c.Tempering, c.Model
+	at := func(level Level, key, setting string) Status {
+		if setting != "" {
+			key += ": " + setting
+		}
+		return Status{Level: level, Obstacle: key, IsPlain: c.Train.Whiten != nil}
+	}
+	switch {
+	case c.discrete():
+		return at(None, "data.states", c.Data.StateKind())
+	case cmp.Or(t.Path, "linear") != "linear":
+		return at(None, "tempering.path", t.Path)
+	case len(m.Periodic) > 0:
+		return at(None, "model.periodic", "")
+	case len(c.Sampler.Clamp) > 0:
+		return at(None, "sampler.clamp", "")
+	case !c.hasFreeReference() || m.Transform == "auto":
+		return at(MixtureAllowed, "model.kind", m.Kind)
+	case t.Reference != mixtureReference && c.Loss.Chains() && c.Loss.Kind != temperedCD:
+		return at(MixtureAllowed, "loss.kind", c.Loss.Kind)
+	case t.Reference != mixtureReference && t.Rungs == 1:
+		return at(MixtureAllowed, "tempering.rungs", "1")
+	case t.Reference != mixtureReference:
+		return at(MixtureAllowed, "tempering.reference", t.Reference)
+	case !c.Loss.Chains():
+		return at(Mixture, "loss.kind", c.Loss.Kind)
+	case m.Base != flatBase && m.Base != studentBase:
+		return at(Mixture, "model.base", m.Base)
+	case c.Loss.Kind != temperedCD && c.Loss.Kind != plainPCD:
+		return at(Wall, "loss.kind", c.Loss.Kind)
+	case !value(c.Train.Whiten) && c.Optimizer.Kind == "sgd":
+		return at(Wall, "optimizer.kind", "sgd")
+	case !value(c.Train.Whiten):
+		return at(Wall, "train.whiten", "false")
+	}
+	return at(Whole, "", "")
+}
+
+// describeLostRecipe warns if a setting keeps a new run of a dense network from its recipe; else it returns "". The recipe is meant for
+// losses with chains, and a program's own loop has its own optimizer.
+func (c *Config) describeLostRecipe() string {
+	status := c.CheckRecipe()
+	if status.Level == Whole || c.recipe != plainRecipe || !c.Loss.Chains() || c.discrete() || len(c.Model.Periodic) > 0 ||
+		c.facts.ownLoop || c.likeTorchEBM() || c.Data.IsTable() && !c.hasOwnNetwork() {
+		return ""
+	}
+	// The network is judged under the usual settings.
+	usual := *c
+	usual.Loss.Kind, usual.Tempering = temperedCD, tempering.Config{}
+	if usual.classifyNetwork() != denseNetwork || usual.sizeOf(c.Data).isOfPotential() {
+		return ""
+	}
+	lost := status.Level.DescribeLoss()
+	if !status.IsPlain {
+		lost = "the validation, " + lost
+	}
+	return fmt.Sprintf("%s turns off these defaults of a dense network, so that the model may be worse: %s", status.Obstacle, lost)
+}
+
+// fillDense gives a dense network the prior, the search for spurious minima, and SOAP with its larger batch. Without the first it
+// would overfit with SOAP, and without the second it would dig such minima faster. A decay without a kind is that of Adam, as for every
+// other model.
+func (c *Config) fillDense() {
+	o := &c.Optimizer
+	fill(c, "train.score_prior", &c.Train.ScorePrior, min(maxScorePrior, twoDigits(c.countWeightsPerRow()/2)))
+	fill(c, "train.search_points", &c.Train.SearchPoints, regularise.UsualSearchPoints)
+	fill(c, "optimizer.kind", &o.Kind, pick(o.WeightDecay == 0, "soap", "adam"))
+	fill(c, "optimizer.weight_decay", &o.WeightDecay, 0)
+	hasOneRowPerChain := c.Train.Epochs > 0 || c.countTermsOfNegatives() > 0 // A number of epochs keeps its steps.
+	c.fillBatch(pick(hasOneRowPerChain, 1, rowsPerChain) * usualBatch)
+	if c.Train.Batch > 0 {
+		c.fillChains(countChainsOfBatch(c.Train.Batch))
+	}
+}
+
+// countChainsOfBatch returns the chains under the score prior: one for each row of a batch up to the usual number, then one for rowsPerChain.
+func countChainsOfBatch(batch int) int { return min(batch, max(usualBatch, batch/rowsPerChain)) }
+
+func (c *Config) countWeightsPerRow() float64 {
+	return float64(max(1, c.numWeights())) / float64(max(1, c.sizeOf(c.Data).countEffectiveRows()))
+}
+
+// chooseBudget returns the steps of a small training on real numbers.
+func (c *Config) chooseBudget() int {
+	return pick(c.CheckRecipe().Level == Whole, budgetWithPrior, budgetOfReals)
+}
+
+// chooseRateFactor lets the rate grow with the square root of the larger batch under the score prior.
+func (c *Config) chooseRateFactor() float64 {
+	return pick(c.CheckRecipe().Level == Whole && c.countTermsOfNegatives() == 0, math.Sqrt(rowsPerChain), 1)
+}
+
+// chooseBaseOfBlend returns the base of a dense network that is not the model by itself: the Student energy, whose model is a blend.
+// A run that cannot have a blend corrects a fitted base instead.
+func (c *Config) chooseBaseOfBlend() string {
+	d := c.Data
+	holdsOut := d.TestPath != "" || value(d.TestFraction) > 0 || value(d.ValidationFraction) > 0
+	if own := c.facts.ownRows; own != nil {
+		holdsOut = own.Validation != nil
+	}
+	if c.CheckRecipe().Level >= Mixture && holdsOut && !c.facts.ownLoop {
+		return studentBase
+	}
+	return pick(c.hasDomain(), "", mixtureBase) // That base covers all of space.
+}
+
+// validateStudent checks what model.base: student depends on.
+func (c *Config) validateStudent() (errs clashes) {
+	isPlain := c.hasFreeReference() && c.Loss.Chains() && len(c.Model.Periodic) == 0 && c.Model.Transform != "auto"
+	errs.when(c.Model.Base == studentBase && !isPlain, "model.base: student needs a plain energy of real numbers without periods, and a loss with chains: use flat or gaussian")
+	return errs
+}

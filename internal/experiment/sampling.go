@@ -1,0 +1,170 @@
+package experiment
+
+import (
+	"cmp"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/goccy/go-yaml"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/pkg/samplers"
+)
+
+// This file has the settings for sampling and evaluating a trained model.
+
+const energyMatching = "energy_matching"
+
+// followsGradient reports whether the loss trains −∇E to carry noise to data, so that a flow can sample the energy.
+func (c *Config) followsGradient() bool { return c.Loss.Kind == energyMatching && !c.Model.IsField() }
+
+// flowsByDefault reports whether such an energy is sampled by its flow. Keys of chains or of a ladder ask for chains instead.
+func (c *Config) flowsByDefault() bool {
+	flow := c.Sampler
+	flow.Kind, flow.NegateVelocity = "flow", new(true)
+	return c.followsGradient() && !c.tempered() && flow.WithDefaults().Validate() == nil
+}
+
+// Limits of a ladder that is added to a trained model. Training without swaps uses many chains to have enough negatives; ladders need fewer.
+const (
+	maxAddedRungs   = 256
+	maxAddedLadders = 32
+)
+
+// ForSampling returns the experiment of a trained model with overrides, "sampler.steps=60", of the keys that only say how it is sampled and
+// evaluated: those of sampler and evaluate, tempering.chains, the starts of chains in buffer, tempering.reference of a plain energy, and
+// tempering.rungs unless they are noise levels. model.blend says which energy the weights have. A descent replaces the
+// whole sampler of a model with chains, a ladder or a domain. The result is not for training.
+func (c *Config) ForSampling(sets []string) (*Config, error) {
+	blend := c.Model.Blend
+	var others []string
+	for _, set := range sets {
+		switch _, value, _ := strings.Cut(set, "="); {
+		case keyOfOverride(set) != "model.blend":
+			others = append(others, set)
+		case yaml.Unmarshal([]byte(value), &blend) != nil || strings.TrimSpace(value) == "":
+			return nil, advice.Keyf("model.blend", "%q, want true or false", value)
+		}
+	}
+	changed, err := c.overrideSampling(others)
+	if err != nil {
+		return nil, err
+	}
+	changed.Model.Blend = blend
+	return changed, nil
+}
+
+// overrideSampling is [Config.ForSampling] for all keys but model.blend.
+func (c *Config) overrideSampling(sets []string) (*Config, error) {
+	hasRealEnergy := !c.discrete() && !c.hasContext() && !c.Model.IsField()
+	forbidsDescents := c.Loss.Chains() || c.tempered() || c.hasDomain() // These are rules of the training only.
+	if hasRealEnergy && forbidsDescents && choosesDescent(sets) {
+		return c.forDescent(sets)
+	}
+	var others []string
+	chains, rungs := 0, 0 // unless they are set
+	reference := ""
+	for _, set := range sets {
+		key, value, _ := strings.Cut(set, "=")
+		key = strings.TrimSpace(key)
+		section, _, _ := strings.Cut(key, ".")
+		switch {
+		case key == "tempering.chains": // the batch, the buffer and the shards of the training do not limit it
+			var err error
+			if chains, err = strconv.Atoi(strings.TrimSpace(value)); err != nil || chains < 1 {
+				return nil, fmt.Errorf("tempering.chains: %s, want a whole number of at least 1", value)
+			}
+			if s := c.Sampler; c.Model.IsField() || s.IsFlow() || s.Settles() {
+				return nil, fmt.Errorf("tempering.chains: sampler.kind: %s makes each sample by a separate run: leave it out", s.Kind)
+			}
+		case key == "tempering.reference" && c.hasFreeReference():
+			reference = strings.Trim(value, ` "'`)
+		case key == "tempering.rungs" && c.Tempering.Path != "noise" && !c.Model.IsField() && !c.Sampler.IsFlow() && !c.Sampler.Settles():
+			var err error
+			if rungs, err = strconv.Atoi(strings.TrimSpace(value)); err != nil || rungs < min(c.Tempering.Rungs, 2) || rungs > maxAddedRungs {
+				return nil, fmt.Errorf("tempering.rungs: %s, want a whole number from %d to %d", value, min(c.Tempering.Rungs, 2), maxAddedRungs)
+			}
+		case section == "sampler" || section == "evaluate" || slices.Contains([]string{"buffer.init", "buffer.range", "buffer.point"}, key):
+			others = append(others, set)
+		default:
+			return nil, advice.Flagf("--set "+set, "%s belongs to the training, want a key of sampler or evaluate, tempering.chains, tempering.rungs unless they are noise levels, or buffer.init, range or point", key)
+		}
+	}
+	trained := *c
+	if c.hasMixtureReference() { // The overrides need not suit it.
+		trained.Tempering.Reference = gaussianReference
+	}
+	text, err := Marshal(&trained)
+	if err != nil {
+		return nil, err
+	}
+	changed, err := Parse(filepath.Join(c.Dir, "experiment.yaml"), text, others)
+	if err != nil {
+		return nil, err
+	}
+	changed.Files = c.Files
+	if err := changed.setSamplingReference(c, reference); err != nil {
+		return nil, err
+	}
+	if t := &changed.Tempering; rungs > 1 && rungs != t.Rungs {
+		if t.Rungs == 1 {
+			t.Path = "linear"
+			chains = cmp.Or(chains, min(t.Chains, maxAddedLadders))
+		}
+		if t.Path == "power" && len(t.Betas) > 0 {
+			t.BetaMin = t.Betas[0]
+		}
+		t.Rungs, t.Betas, t.Ladder = rungs, nil, "adaptive"
+	}
+	if chains != 0 {
+		changed.Evaluate.Ladders = 0
+	}
+	if chains != 0 && chains != c.Tempering.Chains {
+		changed.Tempering.Chains, changed.Tempering.Split, changed.Buffer.Size = chains, 1, chains
+	}
+	return changed, nil
+}
+
+// parseSampler reads the section sampler from overrides alone, in an experiment that allows descents.
+func parseSampler(sets []string) (samplers.Config, error) {
+	const frame = "data: {dataset: two_moons}\nloss: {kind: score_matching}\ntempering: {rungs: 1}\ntrain: {steps: 1}\n"
+	c, err := Parse("sampler", []byte(frame), sets)
+	if err != nil {
+		return samplers.Config{}, err
+	}
+	return c.Sampler, nil
+}
+
+// choosesDescent reports whether overrides make the sampler a descent.
+func choosesDescent(sets []string) bool {
+	kinds := slices.DeleteFunc(slices.Clone(sets), func(set string) bool { return keyOfOverride(set) != "sampler" && keyOfOverride(set) != "sampler.kind" })
+	if len(kinds) == 0 {
+		return false
+	}
+	s, err := parseSampler(kinds)
+	return err == nil && s.Deterministic() && !s.IsFlow()
+}
+
+func keyOfOverride(set string) string {
+	key, _, _ := strings.Cut(set, "=")
+	return strings.TrimSpace(key)
+}
+
+// forDescent is ForSampling for a descent. It takes nothing from the sampler of the training, whose few steps are those of one scan.
+func (c *Config) forDescent(sets []string) (*Config, error) {
+	for _, set := range sets {
+		if section, _, _ := strings.Cut(keyOfOverride(set), "."); section != "sampler" {
+			return nil, advice.Keyf(keyOfOverride(set), "not read by a descent, which makes each sample by a separate run: leave it out")
+		}
+	}
+	sampler, err := parseSampler(sets)
+	if err != nil {
+		return nil, err
+	}
+	changed := c.Clone()
+	changed.Sampler = sampler
+	return changed, nil
+}

@@ -1,0 +1,183 @@
+package students
+
+import (
+	"math"
+	"slices"
+
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
+	"github.com/kelvin-ebm/kelvin/internal/fit/em"
+	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
+	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+)
+
+// This file evaluates and samples a mixture on the host, by matrix products in float32.
+
+const (
+	// blockRows are the work of one goroutine at a time.
+	blockRows = 384
+	// A term that is so many nats below the largest one is lost in the rounding of the products.
+	negligibleNats = 16
+)
+
+// A linearMap writes the images of rows [n·rank] into out, [n·rank].
+type linearMap func(out, rows []float32)
+
+// newMap returns the product with a lower triangular matrix [rank·rank], or with a diagonal one [rank].
+func newMap(matrix []float64, rank int) linearMap {
+	if len(matrix) > rank {
+		return dense.NewFactor(dense.Transposed(matrix, rank), rank, rank).Product
+	}
+	return func(out, rows []float32) {
+		for i, v := range rows {
+			out[i] = v * float32(matrix[i%rank])
+		}
+	}
+}
+
+// prepareColourers returns the inverse of each Wₖ.
+func (q *Mixture) prepareColourers() []linearMap {
+	rank, maps := len(q.Columns), make([]linearMap, q.Components())
+	parallel.For(len(maps), func(k int) { maps[k] = newMap(dense.InvertLower(q.unpackWhitening(k), rank), rank) })
+	return maps
+}
+
+func (q *Mixture) prepareDistances() *dense.Mahalanobis {
+	size := len(q.Whitenings) / q.Components()
+	return dense.NewMahalanobis(q.centre, slices.Collect(slices.Chunk(q.Means, len(q.Columns))), func(k int) []float32 { return q.Whitenings[k*size:][:size] })
+}
+
+// unpackWhitening returns Wₖ, [rank·rank] or its diagonal.
+func (q *Mixture) unpackWhitening(k int) []float64 {
+	rank := len(q.Columns)
+	if q.isDiagonal() {
+		return backend.To64(q.Whitenings[k*rank:][:rank])
+	}
+	matrix := make([]float64, rank*rank)
+	for i := range rank {
+		copy(matrix[i*rank:], backend.To64(q.row(k, i)))
+	}
+	return matrix
+}
+
+// offsets returns Wₖ(mₖ − centre) of all components, [K·rank].
+func (q *Mixture) offsets() (offsets []float32) {
+	apart := make([]float64, len(q.Columns))
+	for k := range q.Components() {
+		floats.SubTo(apart, q.mean(k), q.centre)
+		for i := range apart {
+			row := q.row(k, i)
+			sum := 0.0
+			for j, v := range apart[i+1-len(row) : i+1] {
+				sum += float64(float64(row[j]) * v)
+			}
+			offsets = append(offsets, float32(sum))
+		}
+	}
+	return offsets
+}
+
+// LogDensities returns log q at states [n·Dim], [n].
+func (q *Mixture) LogDensities(states []float64) []float64 {
+	out := make([]float64, len(states)/q.Dim)
+	q.measure(states, func(i int, logDensity float64, _ []float32) { out[i] = logDensity })
+	return out
+}
+
+// measure calls found for each of the states [n·Dim], side by side, with log q and the squared distances from the components, [K].
+func (q *Mixture) measure(states []float64, found func(i int, logDensity float64, squares []float32)) {
+	rank, components, n := len(q.Columns), q.Components(), len(states)/q.Dim
+	parallel.For((n+blockRows-1)/blockRows, func(block int) {
+		first := block * blockRows
+		count := min(blockRows, n-first)
+		rows := make([]float64, 0, count*rank)
+		for state := range slices.Chunk(states[first*q.Dim:][:count*q.Dim], q.Dim) {
+			for _, column := range q.Columns {
+				rows = append(rows, state[column])
+			}
+		}
+		squares, bounds := make([]float32, count*components), make([]float64, components)
+		q.distances().Squares(squares, rows)
+		for i := range count {
+			own := squares[i*components:][:components]
+			found(first+i, q.sumTerms(own, bounds), own)
+		}
+	})
+}
+
+// logTerm returns the logarithm of the term of component k at a squared distance from it.
+func (q *Mixture) logTerm(k int, square float32) float64 {
+	return q.peaks[k] - em.LogDecay(float64(square), q.Degrees[k], len(q.Columns))
+}
+
+// sumTerms returns log q of a state with the squared distances [K]. bounds is memory for K numbers, with which it skips most logarithms.
+func (q *Mixture) sumTerms(squares []float32, bounds []float64) float64 {
+	for k, square := range squares {
+		bounds[k] = q.peaks[k] - q.bounds[k].At(square)
+	}
+	term := func(k int) float64 { return q.logTerm(k, squares[k]) }
+	top, sum := term(floats.MaxIdx(bounds)), 0.0
+	for k, bound := range bounds {
+		if bound < top-negligibleNats {
+			continue
+		}
+		if above := term(k) - top; above > 0 {
+			top, sum = top+above, float64(sum*math.Exp(-above))+1
+		} else {
+			sum += math.Exp(above)
+		}
+	}
+	return top + math.Log(sum)
+}
+
+// Draw returns the coordinates of n independent draws, [n·rank], in the order of their components. logOwn has the term of each draw's own
+// component, [n], which is a lower bound of its log density and takes no time.
+func (q *Mixture) Draw(stream *rng.Stream, n int) (draws, logOwn []float64) {
+	rank := len(q.Columns)
+	counts := make([]int, q.Components())
+	for _, k := range importance.Multinomial(stream, q.shares(), n) {
+		counts[k]++
+	}
+	draws = make([]float64, 0, n*rank)
+	for k, colour := range q.colourers() {
+		if counts[k] == 0 {
+			continue
+		}
+		standard := make([]float32, counts[k]*rank)
+		for z := range slices.Chunk(standard, rank) {
+			spread := math.Sqrt(q.Degrees[k] / (2 * drawGamma(stream, q.Degrees[k]/2)))
+			square := 0.0
+			for j := range z {
+				z[j] = float32(spread * stream.Normal())
+				square += float64(z[j] * z[j])
+			}
+			logOwn = append(logOwn, q.peaks[k]-em.LogDecay(square, q.Degrees[k], rank))
+		}
+		apart, mean := make([]float32, len(standard)), q.mean(k)
+		colour(apart, standard)
+		for row := range slices.Chunk(apart, rank) {
+			for j, v := range row {
+				draws = append(draws, mean[j]+float64(v))
+			}
+		}
+	}
+	return draws, logOwn
+}
+
+// drawGamma draws from the gamma distribution with the scale 1 (Marsaglia and Tsang 2000).
+func drawGamma(stream *rng.Stream, shape float64) float64 {
+	if shape < 1 {
+		return drawGamma(stream, shape+1) * math.Pow(1-stream.Float64(), 1/shape)
+	}
+	d := shape - 1.0/3
+	for {
+		z := stream.Normal()
+		v := 1 + z/math.Sqrt(9*d)
+		if v = v * v * v; v > 0 && math.Log(stream.Float64()) < z*z/2+float64(d*(1-v+math.Log(v))) {
+			return d * v
+		}
+	}
+}

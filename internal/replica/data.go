@@ -1,0 +1,135 @@
+package replica
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
+	"github.com/kelvin-ebm/kelvin/internal/replica/datafiles"
+	"github.com/kelvin-ebm/kelvin/internal/replica/transport"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
+)
+
+// data fetches data files from the coordinators.
+type data struct {
+	cache *datafiles.Cache
+	from  datafiles.FileSource
+	// tell informs the coordinators about what the replica does before it can start to work; may be nil.
+	tell func(ctx context.Context, what string) error
+}
+
+// tellEvery is the time between two such messages: well below the time after which a replica without a lease
+// counts as lost.
+const tellEvery = 2 * time.Second
+
+// bringing has the files that were fetched for one experiment.
+type bringing struct {
+	status  *Status
+	release []func()
+	again   bool // something was missing that may be there on the next try
+	stop    func()
+
+	mu    sync.Mutex
+	doing string
+}
+
+// begin sets the function with which an offer fetches files. The coordinators are informed until the result's end, and the files are
+// kept until its close: large ones are read throughout the training.
+func (d *data) begin(ctx context.Context, offer *Offer, status *Status) *bringing {
+	b := &bringing{status: status, stop: func() {}}
+	if d == nil {
+		return b
+	}
+	b.says("reads the data")
+	cache := *d.cache
+	cache.Told = func(name string, done, total uint64) {
+		b.says(fmt.Sprintf("fetches %s, %d of %d MB", name, done/1e6, total/1e6))
+	}
+	offer.Data = func(hash, name string) (string, error) {
+		path, release, err := cache.Get(ctx, d.from, hash, name)
+		if err != nil {
+			b.again = b.again || !lasting(err)
+			return "", err
+		}
+		b.says("reads the data")
+		b.release = append(b.release, release)
+		return path, nil
+	}
+	if d.tell != nil {
+		ctx, cancel := context.WithCancel(ctx)
+		done := make(chan struct{})
+		go func() {
+			defer close(done)
+			for pause(ctx, tellEvery) {
+				b.mu.Lock()
+				doing := b.doing
+				b.mu.Unlock()
+				_ = d.tell(ctx, doing) // ignore errors: the next message may arrive
+			}
+		}()
+		b.stop = func() { cancel(); <-done }
+	}
+	return b
+}
+
+func (b *bringing) says(what string) {
+	b.status.waits("the data, and " + what)
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.doing = what
+}
+
+// lasting reports whether trying again would not help: there is no space, or the coordinators do not have the file.
+func lasting(err error) bool {
+	return errors.Is(err, datafiles.ErrNoRoom) || has(err, api.NotFound, api.Invalid, api.Forbidden)
+}
+
+func (b *bringing) end() { b.stop() }
+
+func (b *bringing) close() {
+	for _, release := range b.release {
+		release()
+	}
+}
+
+// buildInTurn builds the experiment of an offer. With [Offer.FitOnce], one replica fits the model to the data, and the others get its facts.
+func buildInTurn(ctx context.Context, conn *transport.Conn, place Meeting, offer Offer, build func(Offer) (Experiment, error)) (Experiment, error) {
+	if !offer.FitOnce {
+		return build(offer)
+	}
+	ctx, giveUp := context.WithCancelCause(ctx)
+	defer giveUp(nil)
+	turn := fitonce.Begin(ctx, func(ctx context.Context, request []byte) ([]byte, error) {
+		header := transport.Header{Type: transport.TypeCommand, Scan: offer.Settings}
+		answer, err := conn.Request(ctx, place.Subjects.Contributions(), transport.Message{Header: header, Payload: request})
+		if errors.Is(err, transport.ErrStale) {
+			giveUp(errChanged)
+		}
+		return answer.Payload, err
+	})
+	offer.Board = turn.Parts()
+	if !turn.Mine() {
+		offer.Await = turn.Await
+	}
+	exp, err := build(offer)
+	var facts []byte
+	if turn.Mine() && err == nil && exp.Facts != nil {
+		facts, _ = exp.Facts() // without them the others fit for themselves, and the first cut reports the error
+	}
+	turn.End(facts)
+	if cause := context.Cause(ctx); err != nil && errors.Is(cause, errChanged) { // The change may correct the error.
+		err = cause
+	}
+	return exp, err
+}
+
+// why returns the reason why an experiment cannot be built.
+func (b *bringing) why() error {
+	if b.again {
+		return ErrTemporary
+	}
+	return ErrConfig
+}

@@ -1,0 +1,77 @@
+// Package offers builds the model that a coordinator offers to its replicas, for training it and for evaluating or sampling it.
+//
+//	parts, err := offers.Parts(offer)
+//	job := offers.Helping(parts)
+package offers
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
+	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+)
+
+// Config returns the experiment of an offer, whose data it fetches.
+func Config(offer replica.Offer) (*experiment.Config, error) {
+	cfg, err := experiment.Parse(filepath.Join(offer.Dir, evaluation.ExperimentFile), offer.Experiment, nil)
+	if err != nil {
+		return nil, err
+	}
+	cfg.Files = offer.Files
+	cfg.SeeModel() // the evaluation's advice compares with the defaults
+	return cfg, cfg.PlaceData(func(f experiment.DataFile) (string, error) {
+		if offer.Data == nil {
+			return "", fmt.Errorf("%s: the coordinators have %s, and this replica has no folder for data", f.Key, f.Path)
+		}
+		return offer.Data(f.Hash, f.Path)
+	})
+}
+
+// Parts builds the model of a training, and checks that a replica can train it.
+func Parts(offer replica.Offer) (*evaluation.Parts, error) {
+	cfg, err := Config(offer)
+	if err != nil {
+		return nil, err
+	}
+	p, err := built(cfg, offer)
+	if err != nil {
+		return nil, err
+	}
+	if offer.FitOnce && offer.Facts == nil { // The job has no checkpoint yet.
+		err = model.RefuseWrongResult((*model.Model)(p))
+	}
+	return p, errors.Join(err, p.CheckPatience(), p.CheckMemory(hostmem.Limit()))
+}
+
+// built makes the parts with what has been fitted to the data already, if anything has.
+func built(cfg *experiment.Config, offer replica.Offer) (*evaluation.Parts, error) {
+	switch {
+	case offer.Facts != nil:
+		return evaluation.BuildShared(cfg, func() []byte { return offer.Facts })
+	case offer.Board != nil && cfg.FitsContextMixture():
+		m, err := model.BuildTogether(cfg, offer.Board)
+		return (*evaluation.Parts)(m), err
+	case offer.Await != nil && cfg.Data.Path != "": // toy data are fitted at once
+		return evaluation.BuildShared(cfg, offer.Await)
+	}
+	return evaluation.BuildWith(cfg, evaluation.Own{FitAll: !offer.FitOnce}, nil)
+}
+
+// Helping returns the job of a replica that answers the tasks of a model's evaluation or sampling.
+func Helping(p *evaluation.Parts) samplejob.Job {
+	return samplejob.Job{Help: func(_ context.Context, b *backend.Backend) (sampling.Helper, error) {
+		m := (*model.Model)(p)
+		return report.Helper(evaluate.Helper(m, model.Helper(m, b))), nil
+	}}
+}

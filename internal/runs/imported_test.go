@@ -1,0 +1,180 @@
+package runs
+
+import (
+	"fmt"
+	"math"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+)
+
+// For the field f(x, t) = b + a·t·x with a frozen at 0, the best b with flow matching is the vector from the mean of the noise to the mean
+// of the data, and with equilibrium matching of constant speed the opposite vector.
+func TestFieldsOfPyTorchLearnTheMeanWay(t *testing.T) {
+	mean := [2]float64{3, -2}
+	var table strings.Builder
+	for i := range 256 {
+		a := 2 * math.Pi * float64(i) / 256
+		fmt.Fprintf(&table, "%g,%g\n", mean[0]+math.Cos(a), mean[1]+math.Sin(a))
+	}
+	data := filepath.Join(t.TempDir(), "ring.csv")
+	if err := os.WriteFile(data, []byte(table.String()), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	text := `
+name: shift
+seed: 5
+data: {dataset: csv, path: ` + data + `, header: false, test_fraction: 0}
+model: {kind: onnx, path: ` + filepath.Join(testutil.Root(), "pkg", "models", "testdata", "python", "Shift.onnx") + `, frozen: [a]}
+loss: {kind: flow_matching}
+optimizer: {kind: adam, lr: {kind: cosine, start: 0.1, end: 0.001}}
+train: {steps: 300, batch: 64, frames: 0}
+evaluate: {samples: 8, projections: 2, figures: false}
+backend: {kind: KIND}
+`
+	for _, tc := range []struct {
+		loss string
+		sign float64
+	}{
+		{"{kind: flow_matching}", 1},
+		{"{kind: equilibrium_matching, ct: constant, ct_multiplier: 1}", -1},
+	} {
+		t.Run(tc.loss, func(t *testing.T) {
+			s, err := Train(t.Context(), parse(t, "go", text, "loss="+tc.loss), options(filepath.Join(t.TempDir(), "run")))
+			if err != nil {
+				t.Fatal(err)
+			}
+			params, _, err := checkpoint.ReadSafetensors(filepath.Join(s.Dir, paramsFile))
+			if err != nil || len(params) != 1 || params[0].Name != "b" {
+				t.Fatalf("parameters %v: %v, want b alone", params, err)
+			}
+			for i, got := range params[0].Data.([]float32) {
+				// The mean of some thousand draws of deviation 1.2 that the last steps weigh is as good as this.
+				if want := tc.sign * mean[i]; math.Abs(float64(got)-want) > 0.1 {
+					t.Errorf("b%d = %.3f, want %g", i, got, want)
+				}
+			}
+		})
+	}
+}
+
+// A network from PyTorch and Kelvin's own network of the same shape train from the same weights to the same weights. On the Go backend they
+// share their kernels, and so their bits. On XLA an imported SiLU has a formula that keeps its lower tail, and rounds differently.
+func TestANetworkOfPyTorchTrainsAsKelvinsOwn(t *testing.T) {
+	testlength.Slow(t)
+	text := `
+name: moons
+seed: 5
+data: {dataset: two_moons, samples: 256, test_samples: 0}
+model: MODEL
+loss: {kind: parallel_tempering_cd}
+sampler: {kind: mala, steps: 2, step_size: 0.01}
+tempering: {rungs: 3, chains: 16}
+optimizer: {kind: adam, lr: 0.01}
+train: {steps: 100, batch: 32}
+backend: {kind: KIND}
+`
+	for _, kind := range []string{"go", "xla:cpu"} {
+		t.Run(kind, func(t *testing.T) {
+			var first []float32 // those of the file
+			var trained [][]float32
+			for _, section := range []string{
+				"{kind: onnx, path: " + filepath.Join(testutil.Root(), "examples", "python", "energy.onnx") + "}",
+				"{kind: mlp, hidden: [64, 64], activation: silu}",
+			} {
+				parts, err := evaluation.Build(parse(t, kind, strings.Replace(text, "MODEL", section, 1), "optimizer.ema=0", "loss.energy_penalty=0.0001"), nil, nil)
+				if err != nil {
+					t.Fatal(err)
+				}
+				b, learner, err := parts.Open(t.Context(), backend.Options{NoInstall: true})
+				if err != nil {
+					t.Fatal(err)
+				}
+				defer b.Close()
+				defer learner.Close()
+				if first == nil {
+					for _, v := range models.InitParams(parts.Network, 0) {
+						first = append(first, float32(v))
+					}
+				}
+				if err := learner.StartAt(first); err != nil {
+					t.Fatal(err)
+				}
+				for range 4 {
+					if _, err := learner.TrainStep(); err != nil {
+						t.Fatal(err)
+					}
+				}
+				theta, err := learner.Theta()
+				if err != nil {
+					t.Fatal(err)
+				}
+				trained = append(trained, theta)
+			}
+			// Adam scales even a gradient that is only rounding to a whole step, so a few weights may be far apart.
+			const tolerance = 1e-5 // a thousandth of a step
+			apart := 0
+			for i, weight := range trained[0] {
+				if math.Abs(float64(weight-trained[1][i])) > tolerance {
+					apart++
+				}
+			}
+			if apart > len(first)/100 || kind == "go" && !slices.Equal(trained[0], trained[1]) {
+				t.Errorf("other weights after four steps: %d of %d differ by more than %g", apart, len(first), tolerance)
+			}
+			if slices.Equal(trained[0], first) {
+				t.Error("the weights of the beginning after four steps")
+			}
+		})
+	}
+}
+
+func TestAFileOfAnotherExporterNeedsItsFrozenWeightsOnlyInANewRun(t *testing.T) {
+	recorded := filepath.Join(testutil.Root(), "pkg", "models", "testdata")
+	for name, keys := range map[string]string{
+		"torch.onnx.export": "kind: onnx, path: " + recorded + "/python/MLP.onnx",
+		"jax.export":        "kind: jax, path: " + recorded + "/jax/MLP.mlir, params: " + recorded + "/jax/MLP.safetensors",
+	} {
+		t.Run(name, func(t *testing.T) {
+			text := `
+data: {dataset: two_moons, samples: 32, test_samples: 0}
+model: {` + keys + `}
+loss: {kind: denoising_score_matching, sigma: 0.1}
+optimizer: {lr: 0.001}
+train: {steps: 1, batch: 8, frames: 0}
+evaluate: {samples: 4, scans: 1, measure: 0, figures: false}
+backend: {kind: KIND}
+`
+			opts := options(filepath.Join(t.TempDir(), "run"))
+			_, err := Train(t.Context(), parse(t, "go", text), opts)
+			if err == nil || !strings.Contains(err.Error(), "model.frozen: []") {
+				t.Fatalf("%v, want a refusal with the way out", err)
+			}
+			if _, err := Train(t.Context(), parse(t, "go", text, "model.frozen=[]"), opts); err != nil {
+				t.Fatal(err)
+			}
+			opts.Resume = true
+			for _, sets := range [][]string{{"train.steps=2"}, {"train.steps=3", "model.frozen=[]"}} {
+				if _, err := Train(t.Context(), parse(t, "go", text, sets...), opts); err != nil {
+					t.Errorf("resume with %q: %v", sets, err)
+				}
+			}
+			stored, err := LoadExperiment(opts.Out)
+			if err == nil {
+				_, err = Train(t.Context(), stored, options(filepath.Join(t.TempDir(), "again")))
+			}
+			if err != nil {
+				t.Errorf("a new run of the stored experiment: %v", err)
+			}
+		})
+	}
+}

@@ -1,0 +1,189 @@
+package sweep
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/runs"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+)
+
+// Names of the files in a sweep's folder, which also has a run's folder for each training.
+const (
+	bookFile = runs.SweepFile
+	baseFile = "base.yaml" // the experiment without the settings
+	bestFile = "best.yaml"
+	lockFile = "lock" // locked while a sweep is running
+)
+
+// trialIndex records the settings of every training in the folder. A later sweep of the same experiment in the same folder reuses the trainings
+// that exist, even if its settings are others.
+type trialIndex struct {
+	Trials []*Trial `json:"trials"`
+}
+
+// Open sets the folder of the sweep. It numbers the trials, and reads their progress in earlier sweeps there. It writes nothing. Call it
+// once, before Run.
+func (p *Plan) Open(dir string) error {
+	b := &p.index
+	p.dir = dir
+	path := filepath.Join(dir, bookFile)
+	text, err := files.ReadText(path)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		if entries, err := os.ReadDir(dir); err == nil && slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() != lockFile }) {
+			return advice.Flagf("--out "+dir, "not empty, and no sweep: use a new folder")
+		}
+	case err != nil:
+		return err
+	default:
+		if err := json.Unmarshal(text, b); err != nil {
+			return fmt.Errorf("%s: %w", path, err)
+		}
+		if err := p.sameBase(); err != nil {
+			return err
+		}
+	}
+	for i := range p.Trials {
+		p.adopt(i)
+	}
+	if p.search != nil {
+		return p.remember()
+	}
+	return nil
+}
+
+// adopt gives trial i a number, or the number and the progress that it has in the folder.
+func (p *Plan) adopt(i int) {
+	b, t := &p.index, p.Trials[i]
+	if known := slices.IndexFunc(b.Trials, func(o *Trial) bool { return slices.Equal(o.Set, t.Set) }); known >= 0 {
+		old := b.Trials[known]
+		old.Config, old.Steps = t.Config, t.Steps
+		p.Trials[i], t = old, old
+	} else {
+		for _, o := range b.Trials {
+			t.Number = max(t.Number, o.Number)
+		}
+		t.Number++
+		b.Trials = append(b.Trials, t)
+	}
+	t.Config.Name = fmt.Sprintf("%s-%02d", t.Config.Name, t.Number)
+	if t.State != Stopped {
+		t.State = stateOf(p.Folder(t))
+	}
+}
+
+// Folder returns the run's folder of a trial, after Open.
+func (p *Plan) Folder(t *Trial) string { return filepath.Join(p.dir, fmt.Sprintf("%02d", t.Number)) }
+
+// stateOf returns the state of the training in a folder. Failed trainings count as interrupted, so that they are tried again from their last cut.
+func stateOf(dir string) string {
+	info, err := runlog.ReadRunInfo(dir)
+	switch {
+	case err != nil: // there is no cut to continue from
+		return Waiting
+	case info.Finished.IsZero():
+		return Interrupted
+	}
+	if _, err := runs.Evaluation(dir, runs.Weights{Step: info.Steps}); err != nil {
+		return Interrupted
+	}
+	return Finished
+}
+
+// sameBase returns an error if the experiment differs from the one of the trainings in the folder.
+func (p *Plan) sameBase() error {
+	dir := p.dir
+	path := filepath.Join(dir, baseFile)
+	began, err := experiment.Load(path, nil)
+	if err != nil {
+		return fmt.Errorf("the sweep in %s: %w", dir, err)
+	}
+	now := p.base.Clone()
+	now.KeepDefaults(began)
+	differences, err := experiment.Differences([]*experiment.Config{began, now})
+	if err != nil {
+		return err
+	}
+	if len(differences) == 0 {
+		return nil
+	}
+	d := differences[0]
+	return fmt.Errorf("%s: %s is %s, and was %s when the sweep in %s began: want the same file, or another folder as --out", p.File, d.Key, orNone(d.Values[1]), orNone(d.Values[0]), dir)
+}
+
+func orNone(value string) string {
+	if value == "" {
+		return "left out"
+	}
+	return value
+}
+
+// enter locks the sweep's folder, since two sweeps there would take each other's trainings for failed ones. leave unlocks it and must be called.
+func (p *Plan) enter() (leave func() error, err error) {
+	if err := os.MkdirAll(p.dir, 0o777); err != nil {
+		return nil, err
+	}
+	lock := filepath.Join(p.dir, lockFile)
+	held, err := files.TryLock(lock, false)
+	if err != nil {
+		return nil, fmt.Errorf("the sweep in %s: %w, want to wait for its end, or another folder as --out", p.dir, err)
+	}
+	return func() error {
+		os.Remove(lock) // ignore errors: some systems cannot delete an open file
+		return held.Unlock()
+	}, nil
+}
+
+// write writes the index, and the first time also the experiment.
+func (p *Plan) write() error {
+	dir := p.dir
+	if path := filepath.Join(dir, baseFile); !exists(path) {
+		base := p.base.Clone()
+		if err := base.Rebase(dir); err != nil {
+			return err
+		}
+		text, err := experiment.Marshal(base)
+		if err != nil {
+			return err
+		}
+		if err := runs.WriteFile(path, text); err != nil {
+			return err
+		}
+	}
+	text, err := json.MarshalIndent(p.index, "", "  ")
+	if err != nil {
+		return err
+	}
+	return runs.WriteFile(filepath.Join(dir, bookFile), append(text, '\n'))
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}
+
+// writeBest writes the experiment of a trial, with only the keys that were set. Training it gives the same result as the trial, bit for bit.
+func (p *Plan) writeBest(t *Trial, why string) (string, error) {
+	cfg := t.Config.Clone()
+	cfg.Name = strings.TrimSuffix(cfg.Name, fmt.Sprintf("-%02d", t.Number)) + "-best"
+	if err := cfg.Rebase(p.dir); err != nil {
+		return "", err
+	}
+	text, err := experiment.MarshalSet(cfg)
+	if err != nil {
+		return "", err
+	}
+	path := filepath.Join(p.dir, bestFile)
+	note := fmt.Sprintf("# %s with %s: %s.\n", filepath.Base(p.File), strings.Join(t.Set, ", "), why)
+	return path, runs.WriteFile(path, append([]byte(note), text...))
+}

@@ -1,0 +1,42 @@
+// Package activity tells a watchdog about long work that shows no other sign of progress, such as a compilation:
+//
+//	defer tracker.Begin()()
+package runclock
+
+import (
+	"sync"
+	"time"
+)
+
+// Tracker follows pieces of work that may overlap. It is safe for concurrent use, and a nil Tracker records nothing.
+type Tracker struct {
+	mu      sync.Mutex
+	running int
+	changed time.Time
+}
+
+// Begin records a piece of work until end is called.
+func (t *Tracker) Begin() (end func()) {
+	t.add(1)
+	return func() { t.add(-1) }
+}
+
+func (t *Tracker) add(n int) {
+	if t == nil {
+		return
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.running += n
+	t.changed = Now()
+}
+
+// State reports whether work is running, and when a piece last began or ended, by [runclock.Now]; that is the zero time if none has.
+func (t *Tracker) State() (running bool, changed time.Time) {
+	if t == nil {
+		return false, time.Time{}
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.running > 0, t.changed
+}

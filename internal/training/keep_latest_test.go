@@ -1,0 +1,131 @@
+package training
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+)
+
+func TestTheLatestWeightsAreKeptUnlessTheyOverfit(t *testing.T) {
+	for _, tc := range []struct {
+		name       string
+		stdErr     float64
+		nlls, gaps [6]float64
+		kept, last int
+	}{
+		{"steady gains", 0.05, [6]float64{9, 8, 7, 6, 5, 4}, [6]float64{}, 5, 5},
+		{"a plateau", 0.05, [6]float64{9, 5, 4.96, 5.05, 5.02, 1}, [6]float64{}, 4, 4},
+		{"a missed mode", 0.05, [6]float64{9, 2, 6, 5.5, 5, 4.5}, [6]float64{}, 5, 5},
+		{"the same with an exact log Z", 0, [6]float64{9, 2, 6, 5.5, 5, 4.5}, [6]float64{}, 1, 4},
+		{"overfitting", 0.05, [6]float64{9, 5, 5.1, 5.2, 5.5, 6}, [6]float64{0, 0.1, 0.3, 0.5, 0.9, 2}, 1, 4},
+		{"wells that no chain finds", 0.05, [6]float64{9, 8, 7.5, 7, 6, -50}, [6]float64{0, 1, 3, 5, 9, 90}, 1, 4},
+		{"a plateau on noise levels", 0.05, [6]float64{9, 5, 5, 5.1, 5, 5.05}, [6]float64{0, 1, 2, 3, 4, 5}, 5, 5},
+		{"overfitting on noise levels", 0.05, [6]float64{9, 5, 5.5, 6, 7, 8}, [6]float64{0, 1, 2, 3, 4, 5}, 1, 4},
+	} {
+		var cfg experiment.Config
+		cfg.Train.Patience, cfg.Train.KeepLatest, cfg.Evaluate.CheckScans = 3, true, 10
+		if strings.HasSuffix(tc.name, "noise levels") {
+			cfg.Tempering.Path = "noise"
+		}
+		early := newEarlyStop(&cfg)
+		for step := 0; step < len(tc.nlls) && !early.over(); step++ {
+			rec := runlog.Record{Step: step}
+			rec.Set(evaluation.NLLInDoubtKey, tc.nlls[step])
+			rec.Set("log_z_std_err", tc.stdErr)
+			rec.Set(evaluate.ValidationGapKey, tc.gaps[step])
+			if strings.HasPrefix(tc.name, "wells") {
+				rec.Set(evaluate.SampleGapKey, 2*tc.gaps[step])
+			}
+			early.see(rec)
+		}
+		if early.step != tc.kept || early.last != tc.last || early.shown != tc.nlls[tc.kept] {
+			t.Errorf("%s: kept step %d of %d with an NLL of %g, want %d of %d", tc.name, early.step, early.last, early.shown, tc.kept, tc.last)
+		}
+	}
+}
+
+func TestALossWithinTheSamplingErrorIsNoOverfitting(t *testing.T) {
+	reference := check{step: 1, nll: 5, batches: []float64{-1, 1, -1, 1}} // Its standard error is 0.58.
+	for _, tc := range []struct {
+		name    string
+		loss    float64
+		batches []float64
+		kept    bool
+	}{
+		{"some rows lose and others gain", 0.2, []float64{-1.5, 1.5, -0.5, 0.5}, true},
+		{"all rows lose", 0.2, reference.batches, false},
+		{"one batch loses 40 nats", 10, []float64{-11, -9, -11, 31}, false},
+		{"a record of an earlier version", 0.2, nil, false},
+	} {
+		var early earlyStop
+		early.seeLatest(reference, reference.nll)
+		now := check{step: 2, nll: reference.nll + tc.loss, gap: tc.loss, batches: tc.batches}
+		if kept := early.seeLatest(now, now.nll); kept != tc.kept {
+			t.Errorf("%s: kept is %t, want %t", tc.name, kept, tc.kept)
+		}
+	}
+}
+
+func TestUnconvergedChecksDoNotChooseAndRefusalsEndARun(t *testing.T) {
+	const isEarlier = -1
+	seeming := [9]float64{9, 5, 4.9, 4.8, 4.7, 4.6, 4.5, 4.4, 4.3}
+	level := [9]float64{5, 5, 5, 5, 5, 5, 5, 5, 5}
+	worse := [9]float64{9, 5, 5.5, 6, 6.5, 7, 7.5, 8, 8.5}
+	for _, tc := range []struct {
+		name                string
+		nlls                [9]float64
+		widening, converged float64
+		kept, last          int
+	}{
+		{"converged gains count although the gap widens", seeming, 0.7, 1, 8, 8},
+		{"unconverged ones do not, once it has widened by a nat", seeming, 0.7, 0, 2, 5},
+		{"a harmless gap refuses no weights", seeming, 0.12, 0, 8, 8},
+		{"a plateau ends a run", level, 0, 1, 7, 7},
+		{"not if the checks are unconverged", level, 0, 0, 8, 8},
+		{"three refusals end a run", worse, 0.5, 1, 1, 4},
+		{"a run of an earlier version keeps its length", worse, 0.5, isEarlier, 1, 8},
+	} {
+		var cfg experiment.Config
+		cfg.Train.Patience, cfg.Train.KeepLatest, cfg.Evaluate.CheckScans = 7, true, 10
+		early := newEarlyStop(&cfg)
+		for step := 0; step < len(tc.nlls) && !early.over(); step++ {
+			rec := runlog.Record{Step: step}
+			rec.Set(evaluation.NLLInDoubtKey, tc.nlls[step])
+			rec.Set("log_z_std_err", 0.02)
+			rec.Set(evaluate.ValidationGapKey, tc.widening*float64(step))
+			if tc.converged != isEarlier || step > 0 { // An earlier run is resumed after its first check.
+				rec.Set(evaluate.CheckConvergedKey, max(tc.converged, -tc.converged))
+			}
+			early.see(rec)
+		}
+		if early.step != tc.kept || early.last != tc.last {
+			t.Errorf("%s: kept step %d of %d, want %d of %d", tc.name, early.step, early.last, tc.kept, tc.last)
+		}
+	}
+}
+
+func TestAValidationOutlierIsNoSignOfHiddenWells(t *testing.T) {
+	const ofOutlier = 160 // nats of the mean
+	withOutlier := []float64{-ofOutlier, -ofOutlier, 3 * ofOutlier, -ofOutlier}
+	for _, tc := range []struct {
+		name      string
+		ofOthers  float64 // the gap of all other rows
+		isEarlier bool
+		kept      bool
+	}{
+		{"only the outlier has a gap", 0.1, false, true},
+		{"the other rows have one too", 3, false, false},
+		{"a run of an earlier version keeps its choice", 0.1, true, false},
+	} {
+		early := earlyStop{countsRefusals: !tc.isEarlier}
+		early.seeLatest(check{nll: ofOutlier + 20, gap: ofOutlier, batches: withOutlier}, 0)
+		now := check{step: 1, nll: ofOutlier - 4, gap: ofOutlier + tc.ofOthers, sampleGap: 2.5, batches: withOutlier}
+		if kept := early.seeLatest(now, now.nll); kept != tc.kept {
+			t.Errorf("%s: kept is %t, want %t", tc.name, kept, tc.kept)
+		}
+	}
+}
