@@ -47,7 +47,7 @@ func Open(ctx context.Context, dir string, o Options) (*Model, error) {
 // open opens a run with overrides of model.blend. It does not read o.Set.
 func open(ctx context.Context, dir string, o Options, ofBlend ...string) (_ *Model, err error) {
 	defer recoverError(&err)
-	options := runs.OpenOptions{Network: autoconfig.Options(o).Network(), Loss: o.Loss, Kernel: o.Kernel, WithoutRows: true}
+	options := runs.OpenOptions{Network: autoconfig.Request(o).Network(), Loss: o.Loss, Kernel: o.Kernel, WithoutRows: true}
 	opened, err := runs.OpenRun(ctx, dir, options)
 	if errors.Is(err, runs.ErrNoRun) {
 		return nil, fmt.Errorf("kelvin: run %s: %w (%w), want the Dir of a training", dir, runs.ErrNoRun, fs.ErrNotExist)

@@ -34,7 +34,7 @@ import (
 func main() { os.Exit(run(os.Args[1:])) }
 
 func run(args []string) int {
-	ctx, stop := process.Context()
+	ctx, stop := process.WatchInterrupts()
 	defer stop()
 	cmd := newCommand()
 	cmd.SetArgs(args)
@@ -117,14 +117,14 @@ device or data differ from those of the other replicas, 75 no coordinator can be
 	f.BoolVar(&o.noInstall, "no-install", false, "never download the XLA plugin (also KELVIN_NO_INSTALL=1)")
 	f.StringVar(&o.logFormat, "log", "auto", "text, json or auto, which is text at a terminal")
 	f.StringVar(&o.logLevel, "log-level", "info", "debug, info, warn or error")
-	process.Guard(f, cmd.ErrOrStderr)
+	process.WarnOfRepeatedFlags(f, cmd.ErrOrStderr)
 	return cmd
 }
 
 // work runs the replica.
 func (o *options) work(cmd *cobra.Command) error {
 	backend.LimitHeap()
-	process.LimitReplica()
+	process.LimitReplicaGarbage()
 	token, err := api.ExperimentToken(o.tokenFile)
 	if err != nil {
 		return fmt.Errorf("%w: %w", replica.ErrConfig, err)
@@ -165,7 +165,7 @@ func (o *options) work(cmd *cobra.Command) error {
 		opts.Log.Warn("the launcher gives no rank on the node, so all replicas here take the first GPU: set --device", "launcher", place.Launcher)
 	}
 	if o.trace != "" {
-		finish, err := replica.Create(o.trace)
+		finish, err := replica.CreateTimeline(o.trace)
 		if err != nil {
 			return o.cannotStart(cmd.Context(), client, fmt.Errorf("--%w", err))
 		}

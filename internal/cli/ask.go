@@ -220,7 +220,7 @@ func writeRecords(path string, header []string, records [][]string, separator ru
 
 // writeRecordsKeeping is writeRecords that does not escape the cells in verbatim.
 func writeRecordsKeeping(path string, header []string, records [][]string, separator rune, verbatim map[string]bool) error {
-	return files.Write(path, 0o666, func(w io.Writer) error {
+	return files.StreamAtomic(path, 0o666, func(w io.Writer) error {
 		if formatOf(path) == "parquet" {
 			return datasets.WriteParquet(w, header, textColumns(records), slices.Values(records))
 		}

@@ -15,7 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	garbage "github.com/kelvin-ebm/kelvin/internal/cli/process"
+	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
@@ -23,7 +23,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
-	mapped "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/internal/training/ownloop"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -48,10 +48,10 @@ type chainsSession struct {
 
 	// memory is the file that both processes share. It has weights [P], states [rungs·chains·dim] and contexts [chains·context], in float32.
 	memory           *os.File
-	mapping          *mapped.File // of memory; nil before the first weights, and where the system has none
-	theta            []float32    // [P], a part of the mapping, or else where the weights are read to
-	ladder, width    int          // numbers of the states of a ladder, and of its context
-	states, contexts int64        // where these begin in memory, in bytes
+	mapping          *files.Mapped // of memory; nil before the first weights, and where the system has none
+	theta            []float32     // [P], a part of the mapping, or else where the weights are read to
+	ladder, width    int           // numbers of the states of a ladder, and of its context
+	states, contexts int64         // where these begin in memory, in bytes
 	started          bool
 }
 
@@ -102,7 +102,7 @@ type chainsParam struct {
 }
 
 func (s *chainsSession) run() (err error) {
-	garbage.LimitLarge()
+	process.LimitLargeGarbage()
 	cfg, err := experiment.Load(s.file, nil)
 	if err != nil {
 		return asUsage(err)
@@ -330,7 +330,7 @@ func (s *chainsSession) readArrays(r chainsRequest) (states, contexts []float32,
 // before its first request, and does not write while it waits for an answer.
 func (s *chainsSession) readWeights() (err error) {
 	if s.theta == nil {
-		if m, err := mapped.Open(s.memory); err == nil && int64(m.Len()) >= s.states {
+		if m, err := files.Map(s.memory); err == nil && int64(m.Len()) >= s.states {
 			s.mapping = m
 		} else {
 			s.theta = make([]float32, s.states/numberBytes)

@@ -14,7 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/kube"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/support/certs"
-	wholefile "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -86,8 +86,8 @@ func coordinatorCertificates(dir, namespace string, n int, hosts []string) (map[
 	if err != nil {
 		return nil, err
 	}
-	files := map[string][]byte{}
-	if files["ca.pem"], err = wholefile.ReadText(filepath.Join(dir, "ca.pem")); err != nil {
+	contents := map[string][]byte{}
+	if contents["ca.pem"], err = files.ReadText(filepath.Join(dir, "ca.pem")); err != nil {
 		return nil, err
 	}
 	for i := range n {
@@ -104,12 +104,12 @@ func coordinatorCertificates(dir, namespace string, n int, hosts []string) (map[
 			return nil, err
 		}
 		for _, file := range []string{cert, key} {
-			if files[filepath.Base(file)], err = wholefile.ReadText(file); err != nil {
+			if contents[filepath.Base(file)], err = files.ReadText(file); err != nil {
 				return nil, err
 			}
 		}
 	}
-	return files, nil
+	return contents, nil
 }
 
 // serves returns an error if an existing certificate has expired or does not cover the names of a coordinator.
@@ -174,7 +174,7 @@ does not expire. You need a token of the scope admin.`,
 		if access.CA == "" {
 			return flagErrorf("--ca", "missing, want the authority of the coordinators: the pods need it")
 		}
-		authority, err := wholefile.ReadText(access.CA)
+		authority, err := files.ReadText(access.CA)
 		if err != nil {
 			return flagErrorf("--ca", "%w", err)
 		}

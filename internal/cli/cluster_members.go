@@ -94,10 +94,10 @@ func newReplicaActCommand(verb, short, long, done string, do func(*api.Client, c
 
 // newReplicaCommand is for `train --spawn process`. Users start the program replica, which has more options.
 func newReplicaCommand() *cobra.Command {
-	launch.HasCommand.Store(true)
+	launch.HasReplicaCommand.Store(true)
 	o := replica.Options{BuildOffer: runjob.Replicated, Version: version()}
 	cmd := &cobra.Command{
-		Use:    launch.Command,
+		Use:    launch.ReplicaCommand,
 		Hidden: true,
 		Args:   noArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {

@@ -108,7 +108,7 @@ func trainedModel(ctx context.Context, c *api.Client, exp api.Experiment, asked 
 }
 
 // exportRunSampling writes the results of a finished sampling of a trained model into a folder, with its checkpoint if it has one.
-func exportRunSampling(cmd call, from remote.Cluster, dir string, state, result []byte) error {
+func exportRunSampling(cmd call, from remote.ClusterCuts, dir string, state, result []byte) error {
 	results, err := runjob.DecodeResults(result)
 	if err != nil {
 		return fmt.Errorf("experiment %s: %w", from.Name(), err)

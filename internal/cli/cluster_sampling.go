@@ -18,7 +18,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
-	wholefile "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -81,14 +81,14 @@ func (s *submission) readSampling(submit *cobra.Command, args []string) error {
 }
 
 // takeSampling sets the sampling to submit, and the files to upload. name is the default of its name.
-func (s *submission) takeSampling(r *sampleRequest, name string, sample *samplejob.Sampling, files samplejob.Files) error {
+func (s *submission) takeSampling(r *sampleRequest, name string, sample *samplejob.Sampling, sent samplejob.Files) error {
 	const maxName = 63
 	if r.job.resume {
-		content, err := wholefile.ReadZip(r.job.checkpoint)
+		content, err := files.ReadZip(r.job.checkpoint)
 		if err != nil {
 			return err
 		}
-		sample.Resume = files.Add(content)
+		sample.Resume = sent.Add(content)
 	}
 	sample.Command, sample.CutEvery = s.samplingCommand, r.job.every.Seconds()
 	spec := samplejob.Spec{Name: cmp.Or(s.Name, usertext.Name(name, maxName)), Sample: sample}
@@ -96,7 +96,7 @@ func (s *submission) takeSampling(r *sampleRequest, name string, sample *samplej
 		return usageError{err}
 	}
 	s.files = map[string][]byte{}
-	for name, content := range files {
+	for name, content := range sent {
 		s.files[strings.TrimPrefix(name, samplejob.BlobPrefix)] = content
 	}
 	text, err := spec.Text()
@@ -109,7 +109,7 @@ func (r *sampleRequest) checkSubmitted(cmd *cobra.Command) (err error) {
 	switch {
 	case cmd.Flags().Changed("replicas"):
 		return flagErrorf("--replicas", "is a flag of submit here: put it before --")
-	case filepath.Ext(r.energy.model) == sampling.Extension:
+	case filepath.Ext(r.energy.model) == sampling.CallerExtension:
 		return flagErrorf("--model", "%s is evaluated by the calling process, want an exported energy", r.energy.model)
 	case r.job.resume != (r.job.checkpoint != ""):
 		return flagErrorf("--resume, --checkpoint", "give both to continue from a file, or neither: the cluster keeps its own checkpoints")
@@ -149,7 +149,7 @@ func (r *sampleRequest) submittedPlan(cmd call) (*energyOf, sampling.SampleOptio
 }
 
 // pack describes the sampling for replicas, and adds what they need to files.
-func (r *sampleRequest) pack(cmd call, o sampling.SampleOptions, files samplejob.Files) (*samplejob.Sampling, error) {
+func (r *sampleRequest) pack(cmd call, o sampling.SampleOptions, sent samplejob.Files) (*samplejob.Sampling, error) {
 	plan, err := sampling.EncodeOptions(o)
 	if err != nil {
 		return nil, err
@@ -161,7 +161,7 @@ func (r *sampleRequest) pack(cmd call, o sampling.SampleOptions, files samplejob
 	}
 	s := &samplejob.Sampling{
 		Energy: cmp.Or(e.name, filepath.Base(e.model)), Dim: e.dim, Settings: map[string]any{},
-		Plan: files.Add(plan), Backend: r.backend.kind,
+		Plan: sent.Add(plan), Backend: r.backend.kind,
 	}
 	maps.Copy(s.Settings, usualOptions(e.name, e.dim, given))
 	maps.Copy(s.Settings, given)
@@ -170,17 +170,17 @@ func (r *sampleRequest) pack(cmd call, o sampling.SampleOptions, files samplejob
 		if path == "" {
 			continue
 		}
-		content, err := wholefile.Read(path, wholefile.AnySize)
+		content, err := files.ReadWhole(path, files.AnySize)
 		if err != nil {
 			return nil, err
 		}
-		*name = files.Add(content)
+		*name = sent.Add(content)
 	}
 	return s, nil
 }
 
 // exportSampling writes a checkpoint of a sampling into a new folder, with the result if it has one, and prints what sample would.
-func exportSampling(cmd call, from remote.Cluster, spec samplejob.Spec, step int, dir string, report bool) error {
+func exportSampling(cmd call, from remote.ClusterCuts, spec samplejob.Spec, step int, dir string, report bool) error {
 	if entries, _ := os.ReadDir(dir); len(entries) > 0 {
 		return flagErrorf("--out", "%s is not empty, want a new or empty folder", dir)
 	}
@@ -230,7 +230,7 @@ func exportSampling(cmd call, from remote.Cluster, spec samplejob.Spec, step int
 }
 
 // submittedResult decodes the result of a sampling, and fetches its energy and the rules that may have ended it.
-func submittedResult(cmd call, from remote.Cluster, spec samplejob.Spec, result []byte) (*drawnEnergy, *stopFlags, error) {
+func submittedResult(cmd call, from remote.ClusterCuts, spec samplejob.Spec, result []byte) (*drawnEnergy, *stopFlags, error) {
 	files := samplejob.Files{}
 	for _, name := range []string{spec.Sample.Plan, spec.Sample.Model, spec.Sample.Params} {
 		if name == "" {

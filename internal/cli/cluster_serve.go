@@ -17,7 +17,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	garbage "github.com/kelvin-ebm/kelvin/internal/cli/process"
+	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/server"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
@@ -125,7 +125,7 @@ Ctrl-C or SIGTERM hands over the leadership and ends the process. Exit code 75 m
 func (f *serveFlags) serve(cmd *cobra.Command) error {
 	cfg := &f.cfg
 	flags := cmd.Flags()
-	garbage.Limit()
+	process.LimitGarbage()
 	if err := runs.Adopt(cmd.Context(), cfg.Consensus.DataDir); err != nil {
 		return advice.Flagf("--data-dir", "%w", err)
 	}

@@ -57,7 +57,7 @@ func (f *hookFlags) targets(ca string, insecure bool) (n server.Notices, err err
 		n.Targets = append(n.Targets, hook)
 	}
 	for _, path := range f.programs {
-		program, err := server.NewProgram(path)
+		program, err := server.NewHookProgram(path)
 		if err != nil {
 			return n, advice.Flagf("--hook", "%w", err)
 		}
@@ -86,7 +86,7 @@ func trusting(ca string) (http.RoundTripper, error) {
 }
 
 // names returns the names of targets for display.
-func names(targets []server.Target) string {
+func names(targets []server.HookTarget) string {
 	var out []string
 	for _, t := range targets {
 		out = append(out, t.Name())

@@ -178,7 +178,7 @@ and that the replay buffer is complete. The exit code is 1 if all checkpoints ar
 	return cmd
 }
 
-func allSteps(ctx context.Context, src remote.Source) ([]int, error) {
+func allSteps(ctx context.Context, src remote.CutSource) ([]int, error) {
 	cuts, err := src.List(ctx)
 	if err != nil {
 		return nil, err
@@ -196,7 +196,7 @@ func allSteps(ctx context.Context, src remote.Source) ([]int, error) {
 }
 
 // verify reads and checks cuts. It only returns an error if they cannot be accessed; damage is in the verdicts.
-func verify(ctx context.Context, src remote.Source, steps []int) ([]verdict, error) {
+func verify(ctx context.Context, src remote.CutSource, steps []int) ([]verdict, error) {
 	var out []verdict
 	for _, step := range steps {
 		v := verdict{Step: step}
@@ -287,7 +287,7 @@ manifest.json. ` + "`coordinator checkpoint restore --from`" + ` restores it.`,
 }
 
 // load reads the cut of --cut, and returns its source.
-func (f *sourceFlags) load(cmd *cobra.Command, args []string) (*checkpoint.Cut, remote.Source, func(), error) {
+func (f *sourceFlags) load(cmd *cobra.Command, args []string) (*checkpoint.Cut, remote.CutSource, func(), error) {
 	step, err := f.step()
 	if err != nil {
 		return nil, nil, nil, err
@@ -338,10 +338,10 @@ paused (` + "`coordinator pause NAME --wait`" + `).`,
 	return cmd
 }
 
-func restoreCut(ctx context.Context, w io.Writer, src remote.Source, step int, dir string, yes bool) error {
+func restoreCut(ctx context.Context, w io.Writer, src remote.CutSource, step int, dir string, yes bool) error {
 	load := src.Load
 	if dir != "" {
-		load = remote.Folder{Dir: dir, Store: checkpoint.Store{Dir: dir}}.Load
+		load = remote.FolderCuts{Dir: dir, Store: checkpoint.Store{Dir: dir}}.Load
 	}
 	cut, err := load(ctx, step)
 	if err != nil {

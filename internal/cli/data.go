@@ -202,7 +202,7 @@ func missingData(c *experiment.Config) error {
 		return nil
 	}
 	if rowset.Scattered(path) {
-		if _, err := rowset.Files(path, datasets.IsJunk); err != nil {
+		if _, err := rowset.FindFiles(path, datasets.IsJunk); err != nil {
 			return fmt.Errorf("data.path: %w; a relative path starts at the folder of the experiment", err)
 		}
 		return nil

@@ -41,7 +41,7 @@ func (e usageError) Unwrap() error { return e.error }
 
 func usageErrorf(format string, args ...any) error { return usageError{fmt.Errorf(format, args...)} }
 
-// flagErrorf returns a usage error about a flag; see [fault.Flagf].
+// flagErrorf returns a usage error about a flag; see [advice.Flagf].
 func flagErrorf(subject, format string, args ...any) error {
 	return usageError{advice.Flagf(subject, format, args...)}
 }

@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	garbage "github.com/kelvin-ebm/kelvin/internal/cli/process"
+	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
@@ -169,7 +169,7 @@ func openRun(cmd call, dir string, b backendFlags) (*runs.Run, error) {
 		return nil, err
 	}
 	if largeHostArrays(run.Parts.Config) {
-		garbage.Limit()
+		process.LimitGarbage()
 	}
 	for _, skipped := range run.Skipped {
 		tellNote(cmd, runlog.Note{Code: "damaged_cut", Text: fmt.Sprintf("skipped a damaged checkpoint: %v", skipped), Warning: true})

@@ -20,16 +20,16 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
-// process is the program in a process of its own, as signals and child replicas need it.
-type process struct {
+// program is the coordinator in a process of its own, as signals and child replicas need it.
+type program struct {
 	*exec.Cmd
 	log   string // the file with its output
 	ended chan struct{}
 }
 
-func startProgram(t *testing.T, env []string, args ...string) *process {
+func startProgram(t *testing.T, env []string, args ...string) *program {
 	t.Helper()
-	p := &process{Cmd: exec.Command("coordinator", args...), log: filepath.Join(t.TempDir(), "log"), ended: make(chan struct{})}
+	p := &program{Cmd: exec.Command("coordinator", args...), log: filepath.Join(t.TempDir(), "log"), ended: make(chan struct{})}
 	log, err := os.Create(p.log)
 	must(t, err)
 	defer log.Close()
@@ -46,13 +46,13 @@ func startProgram(t *testing.T, env []string, args ...string) *process {
 	return p
 }
 
-func (p *process) output() string {
+func (p *program) output() string {
 	text, _ := os.ReadFile(p.log) // startProgram has made it
 	return string(text)
 }
 
 // ends waits for the end with an exit code, and returns the output.
-func (p *process) ends(t *testing.T, code int) string {
+func (p *program) ends(t *testing.T, code int) string {
 	t.Helper()
 	<-p.ended
 	if got := p.ProcessState.ExitCode(); got != code {
@@ -62,7 +62,7 @@ func (p *process) ends(t *testing.T, code int) string {
 }
 
 // until waits for something that must happen while the process runs.
-func (p *process) until(t *testing.T, what string, happened func() bool) {
+func (p *program) until(t *testing.T, what string, happened func() bool) {
 	t.Helper()
 	for late := time.After(2 * time.Minute); !happened(); {
 		select {
@@ -76,7 +76,7 @@ func (p *process) until(t *testing.T, what string, happened func() bool) {
 }
 
 // killChild kills one of the processes that it has started.
-func (p *process) killChild(t *testing.T) {
+func (p *program) killChild(t *testing.T) {
 	t.Helper()
 	files, err := filepath.Glob("/proc/[0-9]*/stat")
 	must(t, err)
@@ -178,7 +178,7 @@ func TestReplicasEvaluateAndSampleEveryRecipe(t *testing.T) {
 			if kind.format == "fasta" { // with subfamilies, the lead alone would run chains from training rows
 				sample = append(sample, "--starts", "reference")
 			}
-			train := func(dir string, flags ...string) *process {
+			train := func(dir string, flags ...string) *program {
 				return startProgram(t, nil, slices.Concat([]string{"train", r.file(), "--out", dir, "--set", "train.cut_every=10ms"}, settings, flags)...)
 			}
 			processes := func(n int) []string { return []string{"--replicas", fmt.Sprint(n), "--spawn", "process"} }
@@ -235,7 +235,7 @@ evaluate: {samples: 16, scans: 2, measure: 2, figures: false}
 backend: go
 `), 0o600))
 	succeeds(t, "train", in("x.yaml"), "--out", in("run"), "-q")
-	sample := func(out string, replicas int, flags ...string) *process {
+	sample := func(out string, replicas int, flags ...string) *program {
 		return startProgram(t, nil, append([]string{"sample", "--run", in("run"), "--label", "1", "--out", in(out), "--replicas", fmt.Sprint(replicas)}, flags...)...)
 	}
 	for _, flags := range [][]string{{"--samples", "32", "--burn", "6", "--gap", "2"}, {"--samples", "1000", "--quick"}} {
@@ -292,7 +292,7 @@ func TestATaskOfASamplingComesBack(t *testing.T) {
 	in := func(name string) string { return filepath.Join(dir, name) }
 	must(t, os.WriteFile(in("x.yaml"), []byte(longEvaluation), 0o600))
 	succeeds(t, "train", in("x.yaml"), "--out", in("run"), "--set", "evaluate.measure=2", "-q")
-	task := func(rank string) *process {
+	task := func(rank string) *program {
 		env := []string{"WORLD_SIZE=2", "LOCAL_WORLD_SIZE=2", "RANK=" + rank, "LOCAL_RANK=" + rank}
 		return startProgram(t, env, "sample", "--run", in("run"), "--burn", "2", "--time", "1h", "--replicas", "2", "--checkpoint-every", "100ms", "--out", in("x.npz"))
 	}

@@ -107,7 +107,7 @@ func flagOf(err error) string {
 	if invalid, is := errors.AsType[*pflag.InvalidValueError](err); is {
 		return "--" + invalid.GetFlag().Name
 	}
-	return advice.Flag(err)
+	return advice.FlagOf(err)
 }
 
 // codeOf returns the code of an error that did not come from a coordinator.

@@ -21,7 +21,7 @@ func exportPotts(cfg *experiment.Config, cut *checkpoint.Cut, params []checkpoin
 	if err != nil {
 		return err
 	}
-	plmc := residues.Format(path) == residues.PLMC
+	plmc := residues.DetectPottsFormat(path) == residues.PLMC
 	var parts *evaluation.Parts
 	if facts == nil {
 		parts, err = evaluation.Build(cfg, nil, nil)
@@ -39,14 +39,14 @@ func exportPotts(cfg *experiment.Config, cut *checkpoint.Cut, params []checkpoin
 	if err != nil {
 		return err
 	}
-	m := residues.Model{Sites: data.Space.Sites, Letters: data.Letters, Fields: theta[:data.Dim], Couplings: theta[data.Dim:]}
+	m := residues.Potts{Sites: data.Space.Sites, Letters: data.Letters, Fields: theta[:data.Dim], Couplings: theta[data.Dim:]}
 	if !plmc {
-		return files.Write(path, 0o666, m.WriteADABM)
+		return files.StreamAtomic(path, 0o666, m.WriteADABM)
 	}
 	if parts.Missing != nil || parts.Changed != "" {
 		return advice.Flagf("--out", "plmc's format has the frequencies of the training rows, and .dat needs none: %s", parts.RowsNote())
 	}
-	training := residues.Training{Rows: data.States(), Weights: data.Weights, Identity: cmp.Or(*cfg.Data.Reweight, 1), L2: parts.Config.Loss.L2,
+	training := residues.PLMCTraining{Rows: data.States(), Weights: data.Weights, Identity: cmp.Or(*cfg.Data.Reweight, 1), L2: parts.Config.Loss.L2,
 		Steps: cut.Step, Reference: data.Layout.Reference}
-	return files.Write(path, 0o666, func(w io.Writer) error { return m.WritePLMC(w, training) })
+	return files.StreamAtomic(path, 0o666, func(w io.Writer) error { return m.WritePLMC(w, training) })
 }

@@ -76,7 +76,7 @@ func (r *fillRequest) answer(cmd call) (any, error) { return r.fill(cmd) }
 
 func (r *fillRequest) check(cmd call) error {
 	if err := r.options.Validate(); err != nil {
-		return advice.WithFlag("--"+advice.Key(err), usageErrorf("--%w", err))
+		return advice.WithFlag("--"+advice.KeyOf(err), usageErrorf("--%w", err))
 	}
 	return cmp.Or(r.energy.oneOf(r.dir), r.product.check(), checkOutput("--out", r.out, "csv", "tsv", "txt", "parquet", "npz"), checkOutput("--page", r.page, "html"), r.figure.read(cmd))
 }

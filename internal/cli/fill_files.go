@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	filecells "github.com/kelvin-ebm/kelvin/internal/data/cells"
+	"github.com/kelvin-ebm/kelvin/internal/data/cells"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
@@ -23,15 +23,15 @@ func (f *filling) write(path string) error {
 	case format == "npz" || format == "" && f.points.Sheet == nil:
 		return runs.WriteArrays(path, f.arrays())
 	case format != "parquet" && s.Text != nil && f.Lower == nil && f.Draws == nil:
-		cells := map[filecells.Cell]string{}
+		filled := map[cells.Cell]string{}
 		for i, row := range f.Rows {
 			for j, v := range row {
 				if f.WasMissing(i, j) && !math.IsNaN(v) {
-					cells[filecells.Cell{Row: i, Column: j}] = usertext.EscapeFormula(f.text(s, j, v))
+					filled[cells.Cell{Row: i, Column: j}] = usertext.EscapeFormula(f.text(s, j, v))
 				}
 			}
 		}
-		text, err := s.Patched(cells)
+		text, err := s.Patched(filled)
 		if err != nil {
 			return fmt.Errorf("%s: %w", f.points.Name, err)
 		}
@@ -49,7 +49,7 @@ func (f *filling) write(path string) error {
 }
 
 // typedFormulas returns the formulas that a text file had already: its own cells stay as they were typed.
-func typedFormulas(s *filecells.Sheet) map[string]bool {
+func typedFormulas(s *cells.Sheet) map[string]bool {
 	typed := map[string]bool{}
 	if s.Text != nil {
 		for _, cell := range append(slices.Concat(s.Rows...), s.Header...) {
@@ -62,11 +62,11 @@ func typedFormulas(s *filecells.Sheet) map[string]bool {
 }
 
 // sheet returns the cells of the file; those of an array are its numbers.
-func (f *filling) sheet() *filecells.Sheet {
+func (f *filling) sheet() *cells.Sheet {
 	if s := f.points.Sheet; s != nil && len(s.Fields) == len(f.Cells) {
 		return s
 	}
-	s := &filecells.Sheet{Header: headerOf(f.Cells)}
+	s := &cells.Sheet{Header: headerOf(f.Cells)}
 	for j, c := range f.Cells {
 		s.Names, s.Fields = append(s.Names, c.Name), append(s.Fields, j)
 	}
@@ -77,7 +77,7 @@ func (f *filling) sheet() *filecells.Sheet {
 }
 
 // text returns a value of cell j as the file writes that column.
-func (f *filling) text(s *filecells.Sheet, j int, v float64) string {
+func (f *filling) text(s *cells.Sheet, j int, v float64) string {
 	if text := s.Times[j]; text != nil && !math.IsNaN(v) {
 		return text(v)
 	}
@@ -88,7 +88,7 @@ func (f *filling) text(s *filecells.Sheet, j int, v float64) string {
 }
 
 // record returns all fields of row i, with the gaps taken from a completion.
-func (f *filling) record(s *filecells.Sheet, i int, completion []float64) []string {
+func (f *filling) record(s *cells.Sheet, i int, completion []float64) []string {
 	record := s.Row(i)
 	for j, v := range completion {
 		if f.WasMissing(i, j) && !math.IsNaN(v) {
@@ -99,7 +99,7 @@ func (f *filling) record(s *filecells.Sheet, i int, completion []float64) []stri
 }
 
 // records returns the table with the columns for intervals and draws.
-func (f *filling) records(s *filecells.Sheet) (header []string, records [][]string) {
+func (f *filling) records(s *cells.Sheet) (header []string, records [][]string) {
 	header, detailed := slices.Clone(s.Header), f.Lower != nil || f.Draws != nil
 	if header == nil && detailed {
 		header = slices.Clone(s.Names)
@@ -150,7 +150,7 @@ func (f *filling) records(s *filecells.Sheet) (header []string, records [][]stri
 }
 
 // details returns the intervals of some cells of row i, its ESS and its note.
-func (f *filling) details(s *filecells.Sheet, i int, cells []int) (fields []string) {
+func (f *filling) details(s *cells.Sheet, i int, cells []int) (fields []string) {
 	for _, j := range cells {
 		switch c := f.Cells[j]; {
 		case f.Given[i] == nil && c.Values != nil:

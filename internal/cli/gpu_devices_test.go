@@ -92,7 +92,7 @@ func TestTasksDriveAllTheirCards(t *testing.T) {
 	want := m.train(moons).Digest
 	for _, kills := range []bool{false, true} {
 		out, logs := filepath.Join(t.TempDir(), "run"), t.TempDir()
-		task := func(rank, cards string) *process {
+		task := func(rank, cards string) *program {
 			env := m.with("WORLD_SIZE=2", "LOCAL_WORLD_SIZE=1", "LOCAL_RANK=0", "RANK="+rank, "CUDA_VISIBLE_DEVICES="+cards, "STANDIN_OUT="+logs).env
 			return startProgram(t, env, "run", moons, "--out", out, "--interface", "lo")
 		}

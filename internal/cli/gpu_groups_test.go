@@ -30,7 +30,7 @@ func TestMachinesAverageTheirGroups(t *testing.T) {
 	t.Parallel()
 	m := withCards(t, 4)
 	moons, out, logs := m.write("moons.yaml", inTwoGroups), filepath.Join(t.TempDir(), "run"), t.TempDir()
-	task := func(rank, cards string) *process {
+	task := func(rank, cards string) *program {
 		env := m.with("WORLD_SIZE=2", "LOCAL_WORLD_SIZE=1", "LOCAL_RANK=0", "RANK="+rank, "CUDA_VISIBLE_DEVICES="+cards, "STANDIN_OUT="+logs, "KELVIN_PROGRAMS=off").env
 		return startProgram(t, env, "run", moons, "--out", out, "--interface", "lo")
 	}
@@ -73,7 +73,7 @@ train: {steps: %d, batch: 2, cut_every: 0.2, log_every: 1, frames: 0, trajectory
 `, delay, steps))
 		want := m.train(moons, "--replicas", "3").Digest
 		out, logs := filepath.Join(t.TempDir(), "run"), t.TempDir()
-		task := func(rank string) *process {
+		task := func(rank string) *program {
 			env := m.with("WORLD_SIZE=3", "LOCAL_WORLD_SIZE=1", "LOCAL_RANK=0", "RANK="+rank, "CUDA_VISIBLE_DEVICES="+rank, "STANDIN_OUT="+logs).env
 			return startProgram(t, env, "run", moons, "--out", out, "--interface", "lo")
 		}

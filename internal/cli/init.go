@@ -14,7 +14,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/examples"
 	"github.com/kelvin-ebm/kelvin/internal/runs/autoconfig"
-	atomicfile "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -123,7 +123,7 @@ func initData(cmd call, path string, sets []string, dir string, force bool) ([]s
 	}
 	file := filepath.Join(dir, choice.Config.Name+".yaml")
 	if force {
-		return []string{file}, atomicfile.WriteFile(file, text, 0o666)
+		return []string{file}, files.WriteAtomic(file, text, 0o666)
 	}
 	if err = writeNew(file, text); errors.Is(err, fs.ErrExist) {
 		err = fmt.Errorf("%s: %w with other content, use --force to overwrite it, or --dir for another folder", file, fs.ErrExist)
@@ -156,7 +156,7 @@ func leaveExperiment(w io.Writer, choice *autoconfig.Choice) error {
 func writeNew(path string, text []byte) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
 	if errors.Is(err, fs.ErrExist) {
-		if old, failed := atomicfile.ReadText(path); failed == nil && bytes.Equal(old, text) {
+		if old, failed := files.ReadText(path); failed == nil && bytes.Equal(old, text) {
 			return nil
 		}
 	}

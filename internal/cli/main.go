@@ -15,7 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	_ "github.com/kelvin-ebm/kelvin/internal/cli/hugepages"
-	flagonce "github.com/kelvin-ebm/kelvin/internal/cli/process"
+	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -24,7 +24,7 @@ import (
 func Main() { os.Exit(run(os.Args[1:])) }
 
 func run(args []string) int {
-	ctx, stop := flagonce.Context()
+	ctx, stop := process.WatchInterrupts()
 	defer stop()
 	root := newRootCommand()
 	root.SetArgs(args)
@@ -134,8 +134,8 @@ func checkCommand(root *cobra.Command, args []string) (*cobra.Command, error) {
 
 // warnOfRepeatedFlags warns when a second value of a flag replaces the first, in a command and all below it.
 func warnOfRepeatedFlags(cmd *cobra.Command) {
-	flagonce.Guard(cmd.Flags(), cmd.ErrOrStderr)
-	flagonce.Guard(cmd.PersistentFlags(), cmd.ErrOrStderr)
+	process.WarnOfRepeatedFlags(cmd.Flags(), cmd.ErrOrStderr)
+	process.WarnOfRepeatedFlags(cmd.PersistentFlags(), cmd.ErrOrStderr)
 	for _, sub := range cmd.Commands() {
 		warnOfRepeatedFlags(sub)
 	}

@@ -108,7 +108,7 @@ ends in .params. --params reads both.`,
 		write := m.WriteParams
 		if whole {
 			write = m.WriteWhole
-		} else if residues.Format(out) != "" {
+		} else if residues.DetectPottsFormat(out) != "" {
 			write = func(path string) error { return exportPotts(cfg, cut, m.Params, path) }
 		}
 		if err := write(out); err != nil {
@@ -242,7 +242,7 @@ The folder of a sampling gets its checkpoint and, once it is completed, samples.
 
 // concludeExport adds the results to the folder of a completed experiment, and prints them as `train` does. Without report it adds only a
 // stored evaluation.
-func concludeExport(cmd *cobra.Command, from remote.Cluster, cut api.Cut, dir string, b backendFlags, report bool) error {
+func concludeExport(cmd *cobra.Command, from remote.ClusterCuts, cut api.Cut, dir string, b backendFlags, report bool) error {
 	results, err := remote.StoredResults(cmd.Context(), from, cut)
 	switch {
 	case err != nil:

@@ -21,12 +21,12 @@ type plannedFolder struct {
 }
 
 func planFolder(parts *evaluation.Parts, p *plan.Plan) plannedFolder {
-	past := training.Steps(parts.Steps, p.Params, training.Limit(parts.Config, training.DefaultBytes))
+	past := training.ChooseTrajectorySteps(parts.Steps, p.Params, training.TrajectoryLimit(parts.Config, training.DefaultTrajectoryBytes))
 	models := 2
 	if parts.Config.Train.Patience > 0 { // at most one for each checkpoint
 		models += runs.KeptCuts
 	}
-	f := plannedFolder{Checkpoints: runs.KeptCuts * p.Cut.Stored, Trajectory: len(past) * training.FileBytes(p.Params), Model: models * 4 * p.Params}
+	f := plannedFolder{Checkpoints: runs.KeptCuts * p.Cut.Stored, Trajectory: len(past) * training.TrajectoryFileBytes(p.Params), Model: models * 4 * p.Params}
 	f.Total = f.Checkpoints + f.Trajectory + f.Model
 	f.Peak = f.Total + p.Cut.Stored
 	return f

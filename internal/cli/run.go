@@ -17,7 +17,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	garbage "github.com/kelvin-ebm/kelvin/internal/cli/process"
+	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
@@ -107,7 +107,7 @@ after SIGUSR1 or SIGUSR2, and after the loss of a task.`,
 		if err := t.findPlace(cfg.Backend.Kind); err != nil {
 			return err
 		}
-		garbage.LimitLarge()
+		process.LimitLargeGarbage()
 		t.firstStep, t.firstScans, t.requeue = t.saved().Steps, t.savedScans(), sync.OnceValue(t.requeueNow)
 		if t.place.Rank > 0 {
 			return t.follow(ctx)

@@ -134,7 +134,7 @@ func (r *sampleRequest) run(cmd *cobra.Command) error {
 	if r.job.replicas > 1 && r.conditional(cmd) {
 		return flagErrorf("--replicas", "does not work with --given, --times or a --label that needs a classifier: leave it out")
 	}
-	if r.job.replicas > 1 && filepath.Ext(r.energy.model) == sampling.Extension {
+	if r.job.replicas > 1 && filepath.Ext(r.energy.model) == sampling.CallerExtension {
 		return flagErrorf("--replicas", "needs an energy that can be exported, and the calling process evaluates this one: leave it out")
 	}
 	work := func() error {
@@ -161,7 +161,7 @@ func (r *sampleRequest) length(cmd call) sampling.Length {
 
 // bind gives every setting its name and its default.
 func (r *sampleRequest) bind(cmd call) {
-	r.options = evaluation.SampleOptions{Samples: 1000, Burn: query.Burn, Gap: sampling.Gap}
+	r.options = evaluation.SampleOptions{Samples: 1000, Burn: query.DefaultBurn, Gap: sampling.Gap}
 	s := &r.options
 	f := cmd.Flags()
 	f.StringVar(&r.dir, "run", "", "the folder of a run")
@@ -173,7 +173,7 @@ func (r *sampleRequest) bind(cmd call) {
 	f.IntVar(&s.Samples, "samples", s.Samples, "number of samples")
 	f.StringVar(&r.out, "out", "", "`file` of the samples: .npz, .csv for a table, .parquet for the table of a run, or .fasta for a run of aligned sequences (default samples.npz; in the run's folder with --run)")
 	f.StringVar(&r.temperingOut, "tempering-out", "", "`folder` for "+evaluation.TemperingFile+", which the plot command draws; with a ladder")
-	f.IntVar(&s.Burn, "burn", s.Burn, fmt.Sprintf("burn-in scans, in which a ladder adapts (default %d; with --model as needed, or %d with a kernel flag)", query.Burn, sampling.Burn))
+	f.IntVar(&s.Burn, "burn", s.Burn, fmt.Sprintf("burn-in scans, in which a ladder adapts (default %d; with --model as needed, or %d with a kernel flag)", query.DefaultBurn, sampling.Burn))
 	f.IntVar(&s.Gap, "gap", s.Gap, "scans between two states of a chain; with --model as many as the precision needs, and at least this many if it is given")
 	f.IntVar(&r.minScans, "min-scans", 0, "measure at least this many scans, and spread the samples over them")
 	f.BoolVar(&s.Tune, "tune", false, "change the number of rungs too while the ladder adapts, with --energy")

@@ -141,7 +141,7 @@ func (r *samplingReplicas) start(b *backend.Backend, sample *samplejob.Sampling,
 	if r.leader != nil {
 		err = r.release(server.URL(), b)
 	} else {
-		err = r.spawn(launch.Replica{URL: server.URL(), Token: listen.Token, Of: r.size, Begun: begun.Load}, b)
+		err = r.spawn(launch.Child{URL: server.URL(), Token: listen.Token, Of: r.size, Begun: begun.Load}, b)
 	}
 	r.onClose(func() {
 		jobNote(r.notes, false, "tasks done by each replica: %v", local.Close())
@@ -162,7 +162,7 @@ func (r *samplingReplicas) start(b *backend.Backend, sample *samplejob.Sampling,
 }
 
 // spawn starts the child processes, each on its own GPU if there are several.
-func (r *samplingReplicas) spawn(child launch.Replica, b *backend.Backend) error {
+func (r *samplingReplicas) spawn(child launch.Child, b *backend.Backend) error {
 	for id := 0; id < r.size && b.Kind() == backend.CUDA; id++ {
 		card, err := backend.DeviceBeside(id)
 		if err != nil {

@@ -15,7 +15,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	flagonce "github.com/kelvin-ebm/kelvin/internal/cli/process"
+	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
@@ -354,7 +354,7 @@ func (s *session) answer(ctx context.Context, r request) (a answer) {
 
 // decode sets the fields of an operation, which it has bound to flags, and the model of the session.
 func (s *session) decode(fields map[string]any, op operation, flags *pflag.FlagSet) error {
-	flagonce.Guard(flags, s.cmd.ErrOrStderr)
+	process.WarnOfRepeatedFlags(flags, s.cmd.ErrOrStderr)
 	withPoints, needsPoints := op.(onPoints)
 	if n, is := fields["samples"].(json.Number); is {
 		if n, err := n.Int64(); err != nil || n > maxSamplesPerRequest {

@@ -15,7 +15,7 @@ import (
 )
 
 // last stands for the step of the newest cut.
-const last = remote.Last
+const last = remote.LastCut
 
 // sourceFlags are the flags that select where cuts are: in a run's folder, or at the coordinators.
 type sourceFlags struct {
@@ -61,10 +61,10 @@ func (f *sourceFlags) step() (int, error) {
 }
 
 // open returns the source for a command; close frees it.
-func (f *sourceFlags) open(args []string) (_ remote.Source, close func(), _ error) {
+func (f *sourceFlags) open(args []string) (_ remote.CutSource, close func(), _ error) {
 	if f.run != "" {
 		store, err := runs.RunCuts(f.run)
-		return remote.Folder{Dir: f.run, Store: store}, func() {}, err
+		return remote.FolderCuts{Dir: f.run, Store: store}, func() {}, err
 	}
 	c, err := f.cluster.open()
 	if err != nil {
@@ -74,9 +74,9 @@ func (f *sourceFlags) open(args []string) (_ remote.Source, close func(), _ erro
 }
 
 // clusterSource returns the checkpoints of an experiment in a cluster. Missing data only cause a note, since the weights do not need them.
-func clusterSource(c *api.Client, name string) remote.Cluster {
+func clusterSource(c *api.Client, name string) remote.ClusterCuts {
 	stderr := terminal.Guard(os.Stderr)
-	return remote.Cluster{Client: c, Experiment: name, PlaceData: func(ctx context.Context, cfg *experiment.Config) error {
+	return remote.ClusterCuts{Client: c, Experiment: name, PlaceData: func(ctx context.Context, cfg *experiment.Config) error {
 		if _, err := remote.PlaceData(ctx, c, cfg, stderr); err != nil {
 			return printf(stderr, "note: without its data: %v\n", err)
 		}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	garbage "github.com/kelvin-ebm/kelvin/internal/cli/process"
+	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/replica/launch"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
@@ -109,9 +109,9 @@ overwrites a file, and takes another name if it must.`,
 		}
 		if opts.Spawn == runs.SpawnNone || opts.Spawn != runs.SpawnGoroutine && opts.Replicas > 1 || largeHostArrays(cfg) {
 			// It may only coordinate, or its steps need no buffers of a backend.
-			garbage.Limit()
+			process.LimitGarbage()
 		} else {
-			garbage.LimitLarge()
+			process.LimitLargeGarbage()
 		}
 		if opts.Spawn == runs.SpawnNone {
 			if opts.Token, err = api.ExperimentToken(tokenFile); err != nil {

@@ -1,6 +1,3 @@
-// Package advertise chooses the host under which clients should reach a server with TLS.
-//
-//	url := advertise.URL("https://10.0.0.7:40123", "node7:0", config) // https://node7:40123 if the certificate is for node7
 package coordinator
 
 import (
@@ -10,9 +7,13 @@ import (
 	"net/url"
 )
 
-// URL returns the URL of a server that was told to listen on host:port and is bound to an IP address. It has the host of listen if the
+// This file chooses the host under which clients should reach a server with TLS.
+//
+//	url := coordinator.AdvertiseURL("https://10.0.0.7:40123", "node7:0", config) // https://node7:40123 if the certificate is for node7
+
+// AdvertiseURL returns the AdvertiseURL of a server that was told to listen on host:port and is bound to an IP address. It has the host of listen if the
 // server's certificate is for that name. Otherwise, and if config is nil, it is bound.
-func URL(bound, listen string, config *tls.Config) string {
+func AdvertiseURL(bound, listen string, config *tls.Config) string {
 	name, _, err := net.SplitHostPort(listen)
 	if err != nil || name == "" || config == nil || !covers(config, name) {
 		return bound

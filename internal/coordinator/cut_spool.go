@@ -105,7 +105,7 @@ func copyFile(path string, open func() (io.ReadCloser, error)) error {
 	}
 	defer content.Close()
 	var unread error
-	err = files.Write(path, 0o644, func(w io.Writer) error {
+	err = files.StreamAtomic(path, 0o644, func(w io.Writer) error {
 		_, err := io.Copy(w, cutfiles.Explained(content, func(err error) error { unread = err; return err }))
 		return err
 	})
@@ -167,7 +167,7 @@ func (f *Fleet) SaveIn(store checkpoint.Store, check func(chains *checkpoint.Cut
 	}
 	digest, err = store.Adopt(manifest, func(name string, sum [sha256.Size]byte, path string) error {
 		if name == checkpoint.Manifest {
-			return files.WriteFile(path, manifest, 0o644)
+			return files.WriteAtomic(path, manifest, 0o644)
 		}
 		if os.Link(s.path(sum), path) == nil {
 			return nil

@@ -53,7 +53,7 @@ func (r *registry) claim(now time.Time, m transport.Register) (token uint64, err
 		}
 		return 0, fmt.Errorf("%w: replica %s is %q, want %q: the numbers would differ", transport.ErrVersion, m.Replica, m.Platform, r.platform)
 	}
-	if r.rows != "" && m.Rows != "" && !rowset.Agree(m.Rows, r.rows) {
+	if r.rows != "" && m.Rows != "" && !rowset.ChecksumsAgree(m.Rows, r.rows) {
 		return 0, fmt.Errorf("%w: replica %s reads other data than the training: %s, want %s: copy the same files to every machine, or submit the experiment without --dir, which uploads them",
 			transport.ErrVersion, m.Replica, m.Rows, r.rows)
 	}
@@ -80,7 +80,7 @@ func (r *registry) admit(now time.Time, m transport.Register, token uint64) {
 	if r.platform == "" {
 		r.platform = m.Platform
 	}
-	if r.rows == "" || rowset.Extends(m.Rows, r.rows) { // a cut of an earlier version lacks the full checksum
+	if r.rows == "" || rowset.ChecksumExtends(m.Rows, r.rows) { // a cut of an earlier version lacks the full checksum
 		r.rows = m.Rows
 	}
 	r.members[m.Replica] = &leaseHolder{id: m.Replica, token: token, incarnation: m.Incarnation, heard: now, rows: m.Rows}
@@ -89,11 +89,11 @@ func (r *registry) admit(now time.Time, m transport.Register, token uint64) {
 // require sets the required data, and returns the replicas that read other data. If rows lacks the full checksum, that of the replicas
 // is kept.
 func (r *registry) require(rows string) (others []string) {
-	if !rowset.Extends(r.rows, rows) {
+	if !rowset.ChecksumExtends(r.rows, rows) {
 		r.rows = rows
 	}
 	for id, m := range r.members {
-		if m.rows != "" && !rowset.Agree(m.rows, r.rows) {
+		if m.rows != "" && !rowset.ChecksumsAgree(m.rows, r.rows) {
 			others = append(others, id)
 		}
 	}

@@ -124,7 +124,7 @@ func (w weighted) with(values []float64) weighted {
 
 // mean returns the weighted mean with its standard error, NaN for a single number.
 func (w weighted) mean() (mean, stdErr float64) {
-	w.weights = rowset.Relative(w.weights)
+	w.weights = rowset.RelativeWeights(w.weights)
 	mean, stdErr = w.meanOverRows()
 	return mean, stdErr * w.blocks.Inflation(w.values, w.weights)
 }

@@ -28,7 +28,7 @@ func (e noiseRecipe) baselineStates(clean *datasets.Dataset, steps int) (train [
 	train, o = e.evaluator.baselineRows(clean, steps)
 	if o.Noise = e.model.Levels().SigmaMin; e.model.Channels() != nil { // the test rows are states
 		train = slices.Clone(train)
-		imagefit.Forward(e.model.Channels(), train)
+		imagefit.MapChannels(e.model.Channels(), train)
 	}
 	return train, o
 }

@@ -24,7 +24,7 @@ func (e noiseRecipe) dequantisedBits(ctx context.Context, b *backend.Backend, th
 	const noiseStream = 2 // after those of the training and the test rows
 	energy, dim := e.model.Spec().Energy(), e.model.Data.Dim
 	steps := e.model.Constants().Data.Scale
-	bound := imagefit.Bound{Network: e.model.Noisy(), Floor: e.decoderFloor()}
+	bound := imagefit.DecoderBound{Network: e.model.Noisy(), Floor: e.decoderFloor()}
 	stream := rng.New(e.model.Config.Seed, rng.DataNoise, math.MaxUint32, noiseStream)
 	var compiled [2]engine.Programs
 	defer compiled[0].Close()
@@ -43,8 +43,8 @@ func (e noiseRecipe) dequantisedBits(ctx context.Context, b *backend.Backend, th
 				rows[i] += (stream.Float64() - 0.5) * steps[i%dim]
 			}
 		}
-		imagefit.Repair(e.model.PixelRange(), rows)
-		logDet += imagefit.Forward(e.model.Channels(), rows)
+		imagefit.RepairPixels(e.model.PixelRange(), rows)
+		logDet += imagefit.MapChannels(e.model.Channels(), rows)
 		some, _, err := engine.AtPointsAgain(ctx, b, &compiled[0], energy, theta, rows, false)
 		energies = append(energies, some...)
 		if err == nil && e.model.Covariance() != nil && e.model.Channels() == nil { // the floor of the bound needs equal steps

@@ -106,7 +106,7 @@ func (s *Scores) Write(path string) error {
 	if model.HasEnding(path, ".csv") {
 		fill = s.writeTable
 	}
-	return files.Write(path, 0o666, fill)
+	return files.StreamAtomic(path, 0o666, fill)
 }
 
 func (s *Scores) writeTable(w io.Writer) error {

@@ -81,7 +81,7 @@ func (e Evaluator) largestDifference(c ask.Cell, data, samples knownCells) (larg
 	if len(data.values) == 0 || len(samples.values) == 0 {
 		return largest
 	}
-	column := columns.Of(data.values, c.Values != nil)
+	column := columns.MeasureMarginal(data.values, c.Values != nil)
 	for _, event := range column.Events {
 		hits := make([]float64, len(samples.values))
 		for i, v := range samples.values {

@@ -121,7 +121,7 @@ func (c *Config) validateContext() (errs clashes) {
 	t, l := c.Tempering, c.Loss
 	if !c.hasContext() {
 		recipe := c.CheckRecipe()
-		errs.when(t.Reference == mixtureReference && recipe.Level == None, "tempering.reference: mixture does not work with %s: leave one of the two out", recipe.Obstacle)
+		errs.when(t.Reference == mixtureReference && recipe.Level == NoRecipe, "tempering.reference: mixture does not work with %s: leave one of the two out", recipe.Obstacle)
 		errs.when(c.Model.Base == AutoBase, "model.base: auto needs data.context: use gaussian, mixture or none, or leave it out")
 		errs.when(c.Model.Normalise != nil, "model.normalise: for a conditional model, with data.context: leave it out")
 		errs.when(c.Model.Transform != "" && c.Model.Kind != "mlp" && c.Model.Takes("transform"), "model.transform: for model.kind: mlp on a table, or with data.context: leave it out")

@@ -25,7 +25,7 @@ var asWritten = map[string]bool{"data.columns": true, "data.categories": true, "
 // oneOrSeveral has the keys whose list may be written as its single name.
 var oneOrSeveral = map[string]bool{"data.context": true, "accept": true}
 
-// severalPaths has the keys that take a path or a list of paths. A list becomes one text, see [shards.List].
+// severalPaths has the keys that take a path or a list of paths. A list becomes one text, see [rowset.List].
 var severalPaths = map[string]bool{"data.path": true, "data.test_path": true}
 
 // inSeconds has the keys whose value is a duration.

@@ -42,7 +42,7 @@ func (c *Config) fillNewData() {
 		fill(c, "data.block_rows", &c.Data.BlockRows, new(dependence.Auto))
 	}
 	if c.dataTakes("copies") {
-		fill(c, "data.copies", &c.Data.Copies, dependence.LeakageAuto)
+		fill(c, "data.copies", &c.Data.Copies, dependence.CopiesAuto)
 	}
 	if c.Data.RowWeights != "" && c.dataTakes("normalise_weights") {
 		fill(c, "data.normalise_weights", &c.Data.NormaliseWeights, new(true))

@@ -24,50 +24,50 @@ const (
 
 // CheckRecipe says how much of the recipe of dense networks the keys of a run allow, and which setting rules out the rest. It does not
 // look at the network. The type of its result is not part of the API.
-func (c *Config) CheckRecipe() Status {
+func (c *Config) CheckRecipe() RecipeStatus {
 	t, m := c.Tempering, c.Model
-	at := func(level Level, key, setting string) Status {
+	at := func(level RecipeLevel, key, setting string) RecipeStatus {
 		if setting != "" {
 			key += ": " + setting
 		}
-		return Status{Level: level, Obstacle: key, IsPlain: c.Train.Whiten != nil}
+		return RecipeStatus{Level: level, Obstacle: key, IsPlain: c.Train.Whiten != nil}
 	}
 	switch {
 	case c.discrete():
-		return at(None, "data.states", c.Data.StateKind())
+		return at(NoRecipe, "data.states", c.Data.StateKind())
 	case cmp.Or(t.Path, "linear") != "linear":
-		return at(None, "tempering.path", t.Path)
+		return at(NoRecipe, "tempering.path", t.Path)
 	case len(m.Periodic) > 0:
-		return at(None, "model.periodic", "")
+		return at(NoRecipe, "model.periodic", "")
 	case len(c.Sampler.Clamp) > 0:
-		return at(None, "sampler.clamp", "")
+		return at(NoRecipe, "sampler.clamp", "")
 	case !c.hasFreeReference() || m.Transform == "auto":
-		return at(MixtureAllowed, "model.kind", m.Kind)
+		return at(RecipeAllowsMixture, "model.kind", m.Kind)
 	case t.Reference != mixtureReference && c.Loss.Chains() && c.Loss.Kind != temperedCD:
-		return at(MixtureAllowed, "loss.kind", c.Loss.Kind)
+		return at(RecipeAllowsMixture, "loss.kind", c.Loss.Kind)
 	case t.Reference != mixtureReference && t.Rungs == 1:
-		return at(MixtureAllowed, "tempering.rungs", "1")
+		return at(RecipeAllowsMixture, "tempering.rungs", "1")
 	case t.Reference != mixtureReference:
-		return at(MixtureAllowed, "tempering.reference", t.Reference)
+		return at(RecipeAllowsMixture, "tempering.reference", t.Reference)
 	case !c.Loss.Chains():
-		return at(Mixture, "loss.kind", c.Loss.Kind)
+		return at(RecipeMixture, "loss.kind", c.Loss.Kind)
 	case m.Base != flatBase && m.Base != studentBase:
-		return at(Mixture, "model.base", m.Base)
+		return at(RecipeMixture, "model.base", m.Base)
 	case c.Loss.Kind != temperedCD && c.Loss.Kind != plainPCD:
-		return at(Wall, "loss.kind", c.Loss.Kind)
+		return at(RecipeWall, "loss.kind", c.Loss.Kind)
 	case !value(c.Train.Whiten) && c.Optimizer.Kind == "sgd":
-		return at(Wall, "optimizer.kind", "sgd")
+		return at(RecipeWall, "optimizer.kind", "sgd")
 	case !value(c.Train.Whiten):
-		return at(Wall, "train.whiten", "false")
+		return at(RecipeWall, "train.whiten", "false")
 	}
-	return at(Whole, "", "")
+	return at(WholeRecipe, "", "")
 }
 
 // describeLostRecipe warns if a setting keeps a new run of a dense network from its recipe; else it returns "". The recipe is meant for
 // losses with chains, and a program's own loop has its own optimizer.
 func (c *Config) describeLostRecipe() string {
 	status := c.CheckRecipe()
-	if status.Level == Whole || c.recipe != plainRecipe || !c.Loss.Chains() || c.discrete() || len(c.Model.Periodic) > 0 ||
+	if status.Level == WholeRecipe || c.recipe != plainRecipe || !c.Loss.Chains() || c.discrete() || len(c.Model.Periodic) > 0 ||
 		c.facts.ownLoop || c.likeTorchEBM() || c.Data.IsTable() && !c.hasOwnNetwork() {
 		return ""
 	}
@@ -109,12 +109,12 @@ func (c *Config) countWeightsPerRow() float64 {
 
 // chooseBudget returns the steps of a small training on real numbers.
 func (c *Config) chooseBudget() int {
-	return pick(c.CheckRecipe().Level == Whole, budgetWithPrior, budgetOfReals)
+	return pick(c.CheckRecipe().Level == WholeRecipe, budgetWithPrior, budgetOfReals)
 }
 
 // chooseRateFactor lets the rate grow with the square root of the larger batch under the score prior.
 func (c *Config) chooseRateFactor() float64 {
-	return pick(c.CheckRecipe().Level == Whole && c.countTermsOfNegatives() == 0, math.Sqrt(rowsPerChain), 1)
+	return pick(c.CheckRecipe().Level == WholeRecipe && c.countTermsOfNegatives() == 0, math.Sqrt(rowsPerChain), 1)
 }
 
 // chooseBaseOfBlend returns the base of a dense network that is not the model by itself: the Student energy, whose model is a blend.
@@ -125,7 +125,7 @@ func (c *Config) chooseBaseOfBlend() string {
 	if own := c.facts.ownRows; own != nil {
 		holdsOut = own.Validation != nil
 	}
-	if c.CheckRecipe().Level >= Mixture && holdsOut && !c.facts.ownLoop {
+	if c.CheckRecipe().Level >= RecipeMixture && holdsOut && !c.facts.ownLoop {
 		return studentBase
 	}
 	return pick(c.hasDomain(), "", mixtureBase) // That base covers all of space.

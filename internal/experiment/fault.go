@@ -210,5 +210,5 @@ func (c *Config) Misfit(err error) error {
 // keyOf returns the key that an error is about, to show it to the user; "" if there is none.
 func keyOf(err error) string {
 	inText, _, _ := cutKey(err.Error())
-	return cmp.Or(advice.Key(err), inText)
+	return cmp.Or(advice.KeyOf(err), inText)
 }

@@ -67,7 +67,7 @@ type dataSize struct {
 	centredBlockRows int            // the data.block_rows of a potential's centred frames, if the file's own would be held out in blocks; else 0
 	effectiveRows    int            // the ESS of weighted or copied rows of real numbers; else 0
 
-	needsMaps         bool         // see [channels.Fit]
+	needsMaps         bool         // see [imagefit.FitChannels]
 	mappedPhotographs *photographs // replaces photographs under these maps
 }
 
@@ -126,7 +126,7 @@ func (c *Config) readSize(data datasets.Config, needsRange bool, ofPotential *do
 	}
 	if isProbed && d.Dim <= maxTailsDim {
 		size.radius, size.heavyTails = radiusOf(d)
-		found := Find(d)
+		found := FindSubspace(d)
 		size.subspace = found.Subspace()
 		size.hasExactSubspace = found.Exact != nil
 	}
@@ -145,7 +145,7 @@ func (c *Config) readSize(data datasets.Config, needsRange bool, ofPotential *do
 		size.image = []int{depth, height, width}
 		if d.N() > 0 && !d.Space.Discrete() {
 			size.photographs = photographsOf(d, size.image, nil)
-			if maps := imagefit.ChannelsFit(d, c.Data.Dequantise == "uniform"); maps != nil {
+			if maps := imagefit.FitChannels(d, c.Data.Dequantise == "uniform"); maps != nil {
 				size.needsMaps, size.mappedPhotographs = true, photographsOf(d, size.image, maps)
 			}
 		}
@@ -172,7 +172,7 @@ func (c *Config) measureCentredBlocks(data datasets.Config, scaling datasets.Aff
 
 // readEvenly returns n evenly spaced rows, by their weights, [n·dim].
 func readEvenly(d *datasets.Dataset, n int) (rows []float64) {
-	for _, i := range rowset.Evenly(d.N(), n, d.Weights) {
+	for _, i := range rowset.ChooseEvenly(d.N(), n, d.Weights) {
 		rows = append(rows, d.Row(i)...)
 	}
 	return rows
@@ -220,7 +220,7 @@ func rangeOf(d *datasets.Dataset) (low, high float64) {
 
 // radiusOf returns the radius of the rows' flat base, 0 if they have none, and whether their tails are heavy.
 func radiusOf(d *datasets.Dataset) (radius float64, heavyTails bool) {
-	rows := rowset.ByWeight(d.N(), d.Dim, false, d.Weights)
+	rows := rowset.ChooseByWeight(d.N(), d.Dim, false, d.Weights)
 	read := func(out []float64, k int) { d.ReadRow(out, rows[k]) }
 	q, err := models.FitGaussianTo(len(rows), d.Dim, read, 1)
 	if err != nil {

@@ -87,7 +87,7 @@ func (c *Config) moveToFolder(dir string) error {
 // canRead reports whether this process can open a file, a folder, or the files of a pattern or a list.
 func canRead(path string) bool {
 	if rowset.Scattered(path) {
-		files, err := rowset.Files(path, datasets.IsJunk)
+		files, err := rowset.FindFiles(path, datasets.IsJunk)
 		if err != nil || len(files) == 0 {
 			return false
 		}

@@ -87,7 +87,7 @@ func (c *Config) MeasuringChains() int {
 // From a mixture a quarter of them is enough: R̂ needs a length whatever their number, and log Z is still more precise than the test rows.
 func (c *Config) fillMeasuringLadders() {
 	const laddersFromMixture = 32
-	usual := pick(c.CheckRecipe().Level >= Mixture, laddersFromMixture, usualBatch)
+	usual := pick(c.CheckRecipe().Level >= RecipeMixture, laddersFromMixture, usualBatch)
 	ladders := min(usual, c.Tempering.Chains*max(1, c.Averaging.Groups))
 	if ladders > 0 && ladders != c.Tempering.Chains && !c.facts.ownLoop && c.unread("evaluate.ladders") == "" {
 		fill(c, "evaluate.ladders", &c.Evaluate.Ladders, ladders)

@@ -12,7 +12,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/imported"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
-	wholefile "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 )
 
@@ -21,7 +21,7 @@ func readModel(name string) ([]byte, error) {
 	if info, err := os.Stat(name); err == nil && !info.Mode().IsRegular() {
 		return nil, fmt.Errorf("%s: no file", name)
 	}
-	return wholefile.ReadModel(name)
+	return files.ReadModel(name)
 }
 
 var keptName = lazyregexp.New(`^(model|term|teacher|start|metadata|buffer)-[0-9a-f]{16}\.`)

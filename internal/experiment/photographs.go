@@ -53,26 +53,26 @@ type photographs struct {
 	preferred map[float64]bool // the answers of preferScales so far
 }
 
-// preferScales reports whether held-out images with some noise prefer a scale mixture, see [scalefit.Preferred].
+// preferScales reports whether held-out images with some noise prefer a scale mixture, see [imagefit.PrefersScales].
 func (p *photographs) preferScales(noise float64) bool {
 	if _, known := p.preferred[noise]; !known {
-		p.preferred[noise] = imagefit.Preferred(p.rows, imagefit.Options{Shape: p.spectrum.Shape, Noise: noise, Blocks: p.blocks})
+		p.preferred[noise] = imagefit.PrefersScales(p.rows, imagefit.ScaleOptions{Shape: p.spectrum.Shape, Noise: noise, Blocks: p.blocks})
 	}
 	return p.preferred[noise]
 }
 
 // photographsOf returns a sample of photographs. It is nil for other images, and for those that have no covariance. maps, which may be nil,
 // convert the rows first.
-func photographsOf(d *datasets.Dataset, image []int, maps *imagefit.Maps) *photographs {
+func photographsOf(d *datasets.Dataset, image []int, maps *imagefit.ChannelMaps) *photographs {
 	n := min(d.N(), max(minProfiled, profiledNumbers/d.Dim))
 	var rows []float64
 	for i := range n {
 		rows = append(rows, d.Row(i*d.N()/n)...)
 	}
-	imagefit.Forward(maps, rows)
+	imagefit.MapChannels(maps, rows)
 	read := func(out []float64, i int) { copy(out, rows[i*d.Dim:]) }
-	r, _ := imagefit.FindRange(n, d.Dim, read)
-	imagefit.Repair(&r, rows)
+	r, _ := imagefit.FindPixelRange(n, d.Dim, read)
+	imagefit.RepairPixels(&r, rows)
 	if r.BackgroundShare(rows) >= plainGround || stat.Correlation(rows[:len(rows)-1], rows[1:], nil) < minCorrelation {
 		return nil
 	}

@@ -102,7 +102,7 @@ func (c *Config) fillPlainModel() {
 		c.fillBudget(plainBudget)
 	}
 	switch {
-	case c.CheckRecipe().Level == Whole && !c.facts.ownLoop:
+	case c.CheckRecipe().Level == WholeRecipe && !c.facts.ownLoop:
 		c.fillDense()
 	case value(c.Train.Whiten):
 		c.fillWeightDecay()
@@ -124,7 +124,7 @@ func (c *Config) fillOneRung() {
 	}
 	longer := *c
 	longer.Tempering.Rungs, longer.Loss.Kind = rungsFromMixture, pick(isPCD, temperedCD, c.Loss.Kind)
-	if c.CheckRecipe().Level > None && longer.classifyNetwork() == denseNetwork && !c.sizeOf(c.Data).isOfPotential() {
+	if c.CheckRecipe().Level > NoRecipe && longer.classifyNetwork() == denseNetwork && !c.sizeOf(c.Data).isOfPotential() {
 		fill(c, "tempering.rungs", &c.Tempering.Rungs, 1)
 		fill(c, "tempering.reference", &c.Tempering.Reference, mixtureReference)
 		// Without a ladder the step size would be fixed, and the number of steps cannot follow the lag.
@@ -219,7 +219,7 @@ func (s dataSize) hasFewRows() bool { return s.countEffectiveRows() <= max(fewRo
 // Gaussian, and so do hard cores, in which the draws of any mixture lie, and formulas and potentials on a domain. docs/decisions/050-mixture-reference.md has the reasons.
 func (c *Config) fillReference() {
 	t := &c.Tempering
-	if c.CheckRecipe().Level == None || c.hasDefault("tempering.betas") || c.facts.keepsGaussian || !c.hasOwnNetwork() && c.Data.Path == "" {
+	if c.CheckRecipe().Level == NoRecipe || c.hasDefault("tempering.betas") || c.facts.keepsGaussian || !c.hasOwnNetwork() && c.Data.Path == "" {
 		return
 	}
 	if s := c.sizeOf(c.Data); s.dim == 0 || s.image != nil {
@@ -248,7 +248,7 @@ func (c *Config) usualLength() int {
 	}
 	rows, weights := c.sizeOf(c.Data).countEffectiveRows(), c.numWeights()
 	// With more weights than rows, a network under the prior memorises them sooner than the checks notice.
-	if excess := c.countWeightsPerRow() / usefulWeightsPerRow; c.CheckRecipe().Level == Whole && excess > 1 {
+	if excess := c.countWeightsPerRow() / usefulWeightsPerRow; c.CheckRecipe().Level == WholeRecipe && excess > 1 {
 		longest := growLength(budgetWithPrior, rows, int(usefulWeightsPerRow*float64(rows)))
 		return max(shortestBudget, int(twoDigits(float64(longest)/math.Sqrt(excess))))
 	}
@@ -309,7 +309,7 @@ func (c *Config) fillValidation(s dataSize) {
 		c.limitingRows = s.countEffectiveRows()
 	}
 	batch := pick(c.Train.Batch > 0, c.Train.Batch, s.rows)
-	if c.CheckRecipe().Level == Whole { // Its larger batch makes the gradient more precise, but the steps no longer.
+	if c.CheckRecipe().Level == WholeRecipe { // Its larger batch makes the gradient more precise, but the steps no longer.
 		batch = countChainsOfBatch(batch)
 	}
 	ofPasses := max(minStepsPerCheck, passesPerCheck*s.countEffectiveRows()/batch)

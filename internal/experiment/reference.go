@@ -24,11 +24,11 @@ func (c *Config) setSamplingReference(trained *Config, asked string) error {
 	switch {
 	case asked != "" && asked != mixtureReference && asked != gaussianReference:
 		return advice.Keyf("tempering.reference", "%s, want mixture or gaussian for a trained model", asked)
-	case asked == mixtureReference && status.Level == None:
+	case asked == mixtureReference && status.Level == NoRecipe:
 		return advice.Keyf("tempering.reference", "mixture does not work with %s: leave it out", status.Obstacle)
 	case asked != "":
 		t.Reference = asked
-	case trained.hasMixtureReference() && status.Level > None:
+	case trained.hasMixtureReference() && status.Level > NoRecipe:
 		t.Reference = mixtureReference
 	}
 	if trained.hasMixtureReference() && t.Reference == gaussianReference && c.tempered() && len(t.Betas) == 0 {
@@ -40,10 +40,10 @@ func (c *Config) setSamplingReference(trained *Config, asked string) error {
 // dropStaleDefaults gives up the default blend and the default mixture, if a program has changed a key with which they do not work.
 func (c *Config) dropStaleDefaults() {
 	level := c.CheckRecipe().Level
-	if c.Model.Blend && c.hasDefault("model.blend") && (level < Wall || c.chooseBaseOfBlend() != studentBase) {
+	if c.Model.Blend && c.hasDefault("model.blend") && (level < RecipeWall || c.chooseBaseOfBlend() != studentBase) {
 		c.Model.Blend = false
 	}
-	if !c.hasMixtureReference() || !c.hasDefault("tempering.reference") || level > None {
+	if !c.hasMixtureReference() || !c.hasDefault("tempering.reference") || level > NoRecipe {
 		return
 	}
 	c.Tempering.Reference = gaussianReference

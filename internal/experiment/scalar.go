@@ -82,11 +82,11 @@ func (n *node) number() (float64, error) {
 // seconds reads a duration such as 1m30s, with or without quotes.
 func (n *node) seconds() (float64, error) {
 	if n.kind == plainNode || n.kind == quotedNode {
-		if d, err := runclock.Parse(n.text); err == nil {
+		if d, err := runclock.ParseDuration(n.text); err == nil {
 			return d.Seconds(), nil
 		}
 	}
-	return 0, errors.New("want " + runclock.Want)
+	return 0, errors.New("want " + runclock.WantDuration)
 }
 
 // integer reads a whole number, also one written as 1e4 or 128.0.
@@ -158,6 +158,6 @@ func word(path, text string) string {
 }
 
 // Duration is a flag for a duration in the usual forms: 90 (seconds), 1m30s, "10 min". value is its default.
-func Duration(into *time.Duration, value time.Duration) *runclock.Flag {
-	return runclock.Var(into, value)
+func Duration(into *time.Duration, value time.Duration) *runclock.DurationFlag {
+	return runclock.DurationVar(into, value)
 }

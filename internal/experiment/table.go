@@ -77,7 +77,7 @@ func (c *Config) fillCorrection() {
 	fill(c, "model.transform", &m.Transform, pick(c.Data.IsTable() && c.Loss.DataNoise == 0 && value(m.Components) != 0, "auto", "none"))
 	if m.Transform == "auto" {
 		fill(c, "model.rules", &m.Rules, []string{"auto"})
-	} else if !c.Data.IsTable() && c.Data.Path != "" && c.CheckRecipe().Level > None && !c.hasDomain() && len(c.Sampler.Box) == 0 {
+	} else if !c.Data.IsTable() && c.Data.Path != "" && c.CheckRecipe().Level > NoRecipe && !c.hasDomain() && len(c.Sampler.Box) == 0 {
 		fill(c, "tempering.reference", &t.Reference, mixtureReference)
 	}
 	if m.Transform == "auto" && len(m.Rules) > 0 {

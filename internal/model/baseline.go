@@ -60,7 +60,7 @@ func (m *Model) hasLargeBaseline() bool {
 		return false
 	}
 	_, _, _, isImage := m.Data.Image()
-	return m.fittedMixture() != nil || m.Config.CheckRecipe().Level >= experiment.MixtureAllowed && !isImage && m.Data.Law == nil
+	return m.fittedMixture() != nil || m.Config.CheckRecipe().Level >= experiment.RecipeAllowsMixture && !isImage && m.Data.Law == nil
 }
 
 // FitBaseline returns the large mixture of the training rows without noise, normalised within the model's domain; nil if the model is not

@@ -48,7 +48,7 @@ func WhyNoBlend(m *Model) string {
 		return "the network corrects a mixture already: " + leaveOut + ", or train it with model.base: flat"
 	case m.Kind() != Plain:
 		return "the recipe is " + string(m.Kind()) + ", and only a plain energy of real numbers has a blend: " + leaveOut
-	case status.Level < experiment.Wall && (m.reference == nil || trained == m.Config), withoutBlend(m.chains.Spec).Flat == nil:
+	case status.Level < experiment.RecipeWall && (m.reference == nil || trained == m.Config), withoutBlend(m.chains.Spec).Flat == nil:
 		return "it does not work with " + cmp.Or(status.Obstacle, "a model without a wall") + ": " + leaveOut + ", or train with model.base: flat and tempering.reference: mixture"
 	case m.reference == nil || m.domain.Constraints() > 0 && m.facts != nil && m.facts.large == nil:
 		return "the run has fitted no mixture for it: " + leaveOut

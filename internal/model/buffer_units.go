@@ -24,9 +24,9 @@ const (
 // units maps between points in the units of the data and the states of a model's chains.
 type units struct {
 	dim       int
-	scaling   datasets.Affine    // zero with a transform, which takes the points themselves
-	channels  *imagefit.Maps     // follow the scaling; may be nil
-	transform *columns.Transform // may be nil
+	scaling   datasets.Affine       // zero with a transform, which takes the points themselves
+	channels  *imagefit.ChannelMaps // follow the scaling; may be nil
+	transform *columns.Transform    // may be nil
 }
 
 func (c Constants) units() units {
@@ -50,14 +50,14 @@ func (u units) toPoints(states []float64) []float64 {
 	for at := 0; u.transform != nil && at < len(states); at += u.dim {
 		u.transform.Record(points[at:at+u.dim], states[at:at+u.dim])
 	}
-	imagefit.Backward(u.channels, points)
+	imagefit.UnmapChannels(u.channels, points)
 	return u.scaling.Raw(points)
 }
 
 // toStates converts points [n·dim].
 func (u units) toStates(points []float64) []float64 {
 	states := u.scaling.Scaled(points)
-	imagefit.Forward(u.channels, states)
+	imagefit.MapChannels(u.channels, states)
 	for at := 0; u.transform != nil && at < len(states); at += u.dim {
 		u.transform.Forward(states[at:at+u.dim], points[at:at+u.dim], nil)
 	}
@@ -104,7 +104,7 @@ func readUnits(arrays []datasets.Array, dim int) (u units, found bool, err error
 				err = errors.New("has a 0, want numbers by which states can be divided")
 			}
 		case channelsArray:
-			u.channels, err = imagefit.Parse(toBytes(values), dim)
+			u.channels, err = imagefit.ParseChannels(toBytes(values), dim)
 		case transformArray:
 			u.transform, err = columns.Parse(toBytes(values), dim)
 		default:

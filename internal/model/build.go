@@ -82,7 +82,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 		cfg = onBaseOf(given, cfg).ForPlainEnergyOn(network.(models.Energy), o.Data)
 	}
 	m := &Model{facts: facts, ownRows: o.Data != nil, ownKernel: o.Kernel != nil, fitAll: o.FitAll, fitParts: o.parts, contextMixture: o.mixture, firstParams: o.params,
-		knownTails: &fitonce.Last[*tails.Tails]{}}
+		knownTails: &fitonce.Memo[*tails.Tails]{}}
 	if err := m.read(cfg, o, given, rows); err != nil {
 		return nil, err
 	}

@@ -28,7 +28,7 @@ const (
 	minTrialGain = 0.01
 )
 
-var recentTrials fitonce.Last[float64]
+var recentTrials fitonce.Memo[float64]
 
 // chooseBase replaces model.base: auto by the base on which a network explains the validation rows of states better. A single column keeps
 // the mixture, which can take any shape there.

@@ -47,10 +47,10 @@ type Constants struct {
 	student   *students.Mixture // a factor on that q under model.base: student; else nil
 	// refit asks a build to fit flat, ellipsoid and domain to its own rows, see [BuildWarm].
 	refit      bool
-	domain     *domain.Domain       // of z; nil for all of space. Base ignores its closed intervals
-	transform  *columns.Transform   // from the units of the data to z; nil for most models
-	covariance *spectral.Covariance // of z under tempering.covariance; else nil
-	channels   *imagefit.Maps       // from the scaled rows to z under tempering.transform; else nil
+	domain     *domain.Domain        // of z; nil for all of space. Base ignores its closed intervals
+	transform  *columns.Transform    // from the units of the data to z; nil for most models
+	covariance *spectral.Covariance  // of z under tempering.covariance; else nil
+	channels   *imagefit.ChannelMaps // from the scaled rows to z under tempering.transform; else nil
 
 	context        datasets.Affine  // of a conditional model's contexts, with an entry for each number; zero for other models
 	contextMixture *mdn.Network     // its reference; nil for none
@@ -293,7 +293,7 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 		}
 	}
 	if text := texts[channelsKey]; len(text) > 0 {
-		if c.channels, err = imagefit.Parse(text, len(c.Data.Scale)); err != nil {
+		if c.channels, err = imagefit.ParseChannels(text, len(c.Data.Scale)); err != nil {
 			return nil, nil, fmt.Errorf("%s: %w", channelsKey, err)
 		}
 	}

@@ -25,7 +25,7 @@ func (m *Model) gaussian(scale float64) (models.Gaussian, error) {
 		m.fitted = &q
 	}
 	if m.fitted == nil {
-		of, read := rowset.Of(m.Data.N(), m.Data.Dim, m.fitAll), subset.Augmented(m.Data)
+		of, read := rowset.ChooseForFit(m.Data.N(), m.Data.Dim, m.fitAll), subset.Augmented(m.Data)
 		if m.Data.Weights != nil && (m.Kind() == Plain || m.Kind() == Table) {
 			of = subset.ByWeight(m.Data, len(of), m.Config.Seed)
 		}
@@ -184,13 +184,13 @@ func (m *Model) checkedRows(cfg *experiment.Config, o Own, untyped, scaled bool)
 		return data, test, nil
 	}
 	switch now := checksum(cfg, data, test); {
-	case !rowset.Agree(now, was.Checksum):
+	case !rowset.ChecksumsAgree(now, was.Checksum):
 		m.Changed = now
 	case o.Data == nil && !slices.Equal(data.ClassNames, was.ClassNames): // the checksum covers only the numbers of the classes
 		m.Changed = now + " with other names of the classes"
 	case o.Data == nil && !slices.Equal(data.Shape, was.Shape):
 		m.Changed = fmt.Sprintf("%s with the shape %v instead of %v", now, data.Shape, was.Shape)
-	case rowset.Extends(now, was.Checksum):
+	case rowset.ChecksumExtends(now, was.Checksum):
 		m.rowsNote = fmt.Sprintf("the run is from an earlier version, whose checksum covers only evenly spaced rows: whether other rows of %s have changed is not known", data.Name)
 	}
 	return data, test, nil

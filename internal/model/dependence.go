@@ -15,7 +15,7 @@ const CodeDependentRows = "dependent_rows"
 
 // MeasuresBlocks reports whether data.block_rows or data.copies is still auto.
 func MeasuresBlocks(cfg *experiment.Config) bool {
-	return measuresLength(cfg) || cfg.Data.Copies == dependence.LeakageAuto
+	return measuresLength(cfg) || cfg.Data.Copies == dependence.CopiesAuto
 }
 
 func measuresLength(cfg *experiment.Config) bool {
@@ -34,10 +34,10 @@ func CompleteBlocks(cfg *experiment.Config, data *datasets.Dataset) {
 			cfg.Data.BlockRows = new(data.Blocks.Length)
 		}
 	}
-	if cfg.Data.Copies == dependence.LeakageAuto {
+	if cfg.Data.Copies == dependence.CopiesAuto {
 		cfg.Data.Copies = ""
 		if data.Split != nil && data.Split.HasCopies {
-			cfg.Data.Copies = dependence.Together
+			cfg.Data.Copies = dependence.CopiesTogether
 		}
 	}
 }

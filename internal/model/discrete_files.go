@@ -30,7 +30,7 @@ func (m *Model) WriteSequences(path string, s *Samples) error {
 	if err != nil {
 		return err
 	}
-	return files.Write(path, 0o666, func(w io.Writer) error {
+	return files.StreamAtomic(path, 0o666, func(w io.Writer) error {
 		out := bufio.NewWriter(w)
 		for i, v := range states {
 			if i%space.Sites == 0 {
@@ -82,13 +82,13 @@ func (m discreteRecipe) arrays(s *Samples) (arrays []datasets.Array, note string
 // readAnyWeights also reads the files of adabmDCA and plmc, for a Potts model of aligned sequences.
 func (m *Model) readAnyWeights(path string) (*weightsFile, error) {
 	w, err := readWeights(path) // safetensors may have any name
-	if err == nil || residues.Format(path) == "" {
+	if err == nil || residues.DetectPottsFormat(path) == "" {
 		return w, err
 	}
 	if !m.IsFamily() || m.Data.Space.Binary() || m.chains.Spec.SiteBase != nil {
 		return nil, fmt.Errorf("%w; files of adabmDCA and plmc need a pairwise model of aligned sequences without a base", err)
 	}
-	potts, notes, err := residues.Read(path, m.Data.Space.Sites, m.Data.Letters)
+	potts, notes, err := residues.ReadPotts(path, m.Data.Space.Sites, m.Data.Letters)
 	if err != nil {
 		return nil, fmt.Errorf("params: %w", err)
 	}

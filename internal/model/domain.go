@@ -61,7 +61,7 @@ func (m plainRecipe) setDomain(stored *Constants) error {
 			ofPotential = m.model.findIgnored()
 		}
 		m.model.projectRows(ofPotential)
-		m.model.domain, _ = domain.Intersect(bounds, ofPotential.AddConstraints(experiment.Find(m.model.Data).Subspace())) // [Model.Conditioning] warns of a subspace that is not used.
+		m.model.domain, _ = domain.Intersect(bounds, ofPotential.AddConstraints(experiment.FindSubspace(m.model.Data).Subspace())) // [Model.Conditioning] warns of a subspace that is not used.
 	default:
 		m.model.domain = domain.New(given).Rescaled(datasets.Affine{}, m.model.Constants().Data)
 	}

@@ -35,11 +35,11 @@ func (m *Model) whyNotHeldOut() string {
 		return "the weights of the file of parameters were trained on test rows of this run: evaluate their own run"
 	case split.Withheld != "":
 		return split.Withheld
-	case !m.ownRows && (copies == dependence.Together || copies == dependence.Apart):
+	case !m.ownRows && (copies == dependence.CopiesTogether || copies == dependence.CopiesApart):
 		return ""
 	}
 	// A program has split the rows, or a version that did not look for copies.
-	found := dependence.Find(m.recorded(m.Data, m.Data.Validation), m.recorded(m.Test, nil))
+	found := dependence.FindLeak(m.recorded(m.Data, m.Data.Validation), m.recorded(m.Test, nil))
 	if found.Equal == 0 {
 		return ""
 	}
@@ -55,9 +55,9 @@ func (m *Model) whyNotHeldOut() string {
 
 // recorded returns the rows of a set and of a second one, which may be nil, as their file has them, each followed by its context. Missing
 // numbers are NaN.
-func (m *Model) recorded(d, second *datasets.Dataset) dependence.LeakageRows {
+func (m *Model) recorded(d, second *datasets.Dataset) dependence.KeyedRows {
 	noisy, indicators := m.DequantisedColumns(), IndicatorColumns(d)
-	rows := dependence.LeakageRows{N: d.N(), Dim: d.Dim + m.ContextDim()}
+	rows := dependence.KeyedRows{N: d.N(), Dim: d.Dim + m.ContextDim()}
 	if second != nil {
 		rows.N += second.N()
 	}

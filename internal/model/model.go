@@ -87,7 +87,7 @@ type Model struct {
 	student    *students.Mixture           // likewise
 	large      func() *students.Mixture    // see [Model.largeMixture]
 	beta       *float64                    // of the blend for the trained weights, see [WithBeta]; nil if it is not known
-	knownTails *fitonce.Last[*tails.Tails] // see [Model.fitTails]
+	knownTails *fitonce.Memo[*tails.Tails] // see [Model.fitTails]
 	findLayers func() whiten.Layers        // of a plain energy's network; else nil
 	ownKernel  bool                        // the caller brings the kernel, which moves in the units of the states
 
@@ -106,10 +106,10 @@ type Model struct {
 	contextMixture *mdn.Network     // see [Model.ContextBase]
 	support        *columns.Support // of the contexts, see [Model.OutsideTraining]; nil for runs of earlier versions
 
-	levels     *models.NoiseLevels // see [Model.Levels]
-	pixelRange *imagefit.Range     // of images with such noise, whose hot pixels are replaced; else nil
+	levels     *models.NoiseLevels  // see [Model.Levels]
+	pixelRange *imagefit.PixelRange // of images with such noise, whose hot pixels are replaced; else nil
 
-	channels *imagefit.Maps // from such rows to states, see noise_channels.go; nil for most models
+	channels *imagefit.ChannelMaps // from such rows to states, see noise_channels.go; nil for most models
 
 	keptStep *int // the step whose weights early stopping kept, for the titles of figures; nil for the learner's
 	// logDets has log |det ∂z/∂x| for each row of Data and Test if these are states instead of rows, see Encoded; else nil.

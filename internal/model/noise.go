@@ -29,7 +29,7 @@ func (m *Model) Noisy() *models.Noisy {
 }
 
 // PixelRange returns the range of images on the path noise, to which hot pixels are clipped; nil for other data and recipes.
-func (m *Model) PixelRange() *imagefit.Range { return m.pixelRange }
+func (m *Model) PixelRange() *imagefit.PixelRange { return m.pixelRange }
 
 // Covariance returns the covariance along whose axes the noise levels lie; nil without tempering.covariance.
 func (m *Model) Covariance() *spectral.Covariance {
@@ -55,7 +55,7 @@ func (m noiseRecipe) fitLevels(stored *Constants) error {
 		return advice.Keyf("data", "every number of %s is %g, want data with a range for tempering.path: noise", m.model.Data.Name, l.Low)
 	}
 	if m.model.HasImages() {
-		m.model.pixelRange = &imagefit.Range{Low: l.Low, High: l.High}
+		m.model.pixelRange = &imagefit.PixelRange{Low: l.Low, High: l.High}
 	}
 	if stored != nil && stored.channels != nil { // its levels have the range of the states
 		m.model.channels, m.model.pixelRange = stored.channels, &stored.channels.Range
@@ -95,7 +95,7 @@ func (m noiseRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 
 // fitChannels fits the maps of the channels if the images need any, and then replaces the range of the rows in l by that of the states.
 func (m noiseRecipe) fitChannels(l *models.NoiseLevels) {
-	if m.model.channels = imagefit.ChannelsFit(m.model.Data, m.model.Config.Data.Dequantise == "uniform"); m.model.channels == nil {
+	if m.model.channels = imagefit.FitChannels(m.model.Data, m.model.Config.Data.Dequantise == "uniform"); m.model.channels == nil {
 		return
 	}
 	m.model.channels.Range = *m.model.pixelRange
@@ -218,13 +218,13 @@ func (m noiseRecipe) batchLabels(n int) (labels []int32) {
 func (m noiseRecipe) rangeRows() []int {
 	of := subset.Stratified(m.model.Data)
 	if rowset.Sampled(len(of), m.model.Data.Dim) { // few rows, but long ones
-		return rowset.Of(m.model.Data.N(), m.model.Data.Dim, m.model.fitAll)
+		return rowset.ChooseForFit(m.model.Data.N(), m.model.Data.Dim, m.model.fitAll)
 	}
 	return of
 }
 
 // RepairRow replaces the hot pixels of a row of Data or Test in place, as the training does.
-func (m *Model) RepairRow(row []float64) { imagefit.Repair(m.pixelRange, row) }
+func (m *Model) RepairRow(row []float64) { imagefit.RepairPixels(m.pixelRange, row) }
 
 // fitRange returns the lowest and the highest number of the training rows. For images it leaves out hot pixels, with a note.
 func (m noiseRecipe) fitRange() (low, high float64) {
@@ -232,7 +232,7 @@ func (m noiseRecipe) fitRange() (low, high float64) {
 	if !m.model.HasImages() || len(of) == 0 {
 		return subset.RangeAmong(d, of, func(rows []float64) []float64 { return rows })
 	}
-	r, worst := imagefit.FindRange(len(of), d.Dim, func(out []float64, i int) { d.ReadRow(out, of[i]) })
+	r, worst := imagefit.FindPixelRange(len(of), d.Dim, func(out []float64, i int) { d.ReadRow(out, of[i]) })
 	if worst != nil {
 		row := d.Row(of[worst.Row])
 		at := slices.Index(row, worst.Value)
@@ -254,7 +254,7 @@ func (m noiseRecipe) repairedGaussian() (models.Gaussian, error) {
 	if err != nil || r == nil || m.model.channels != nil { // states have no hot pixels
 		return q, err
 	}
-	imagefit.Repair(r, q.Mean)
+	imagefit.RepairPixels(r, q.Mean)
 	for i, std := range q.Std {
 		if std > r.High-r.Low {
 			q.Mean[i], q.Std[i] = min(max(q.Mean[i], r.Low), r.High), (r.High-r.Low)/2

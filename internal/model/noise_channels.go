@@ -12,7 +12,7 @@ import (
 )
 
 // Channels returns the maps from the rows of Data to the states of the chains under tempering.transform; nil if the states are the rows.
-func (m *Model) Channels() *imagefit.Maps { return m.channels }
+func (m *Model) Channels() *imagefit.ChannelMaps { return m.channels }
 
 // mappedChannels is the encoding of tempering.transform: auto, which maps each channel of an image by a monotone function. Noise levels,
 // the covariance and the reference are those of the states.
@@ -27,8 +27,8 @@ func (m noiseRecipe) encoding() encoding {
 
 // toStates converts rows [n·dim] of a model on the path noise to states in place: without hot pixels, and with the maps of the channels.
 func toStates[T float32 | float64](m *Model, rows []T) {
-	imagefit.Repair(m.pixelRange, rows)
-	imagefit.Forward(m.channels, rows)
+	imagefit.RepairPixels(m.pixelRange, rows)
+	imagefit.MapChannels(m.channels, rows)
 }
 
 // stateReader returns a reader of the training rows as the network sees them.
@@ -42,26 +42,26 @@ func (m *Model) stateReader() func(out []float64, i int) {
 
 func (m mappedChannels) encodeRow(state []float64, d *datasets.Dataset, i int, _ *rng.Stream) float64 {
 	d.ReadRow(state, i)
-	return imagefit.Forward(m.model.channels, state)
+	return imagefit.MapChannels(m.model.channels, state)
 }
 
 func (m mappedChannels) decodeRows(states []float32) []float64 {
 	rows := backend.To64(states)
-	imagefit.Backward(m.model.channels, rows)
+	imagefit.UnmapChannels(m.model.channels, rows)
 	return rows
 }
 
 func (m mappedChannels) decodeSamples(s *Samples) {
 	for _, states := range []*[]float32{&s.X, &s.Trajectory, &s.noisy} {
 		*states = slices.Clone(*states) // the ladder keeps its own
-		imagefit.Backward(m.model.channels, *states)
+		imagefit.UnmapChannels(m.model.channels, *states)
 	}
 }
 
 func (m mappedChannels) encodePoints(x []float64) (states, logDets []float64) {
 	states = slices.Clone(m.model.Constants().Data.Scaled(x))
 	for row := range slices.Chunk(states, m.model.Data.Dim) {
-		logDets = append(logDets, imagefit.Forward(m.model.channels, row))
+		logDets = append(logDets, imagefit.MapChannels(m.model.channels, row))
 	}
 	return states, logDets
 }
@@ -87,8 +87,8 @@ func (mappedChannels) scalingNote() string {
 func (m noiseRecipe) logDetsAt(d *datasets.Dataset) (logDets []float64) {
 	for i := 0; d != nil && i < d.N(); i++ {
 		row := slices.Clone(d.Row(i))
-		imagefit.Backward(m.model.channels, row)
-		logDets = append(logDets, imagefit.Forward(m.model.channels, row))
+		imagefit.UnmapChannels(m.model.channels, row)
+		logDets = append(logDets, imagefit.MapChannels(m.model.channels, row))
 	}
 	return logDets
 }

@@ -40,14 +40,14 @@ func (m noiseRecipe) pngWriter(folder string) (func(first int, rows []float32) e
 }
 
 // pngRange returns the numbers of the data's file that become 0 and 255. Bytes keep their values, and other data are stretched.
-func (m noiseRecipe) pngRange() imagefit.Range {
-	r := imagefit.Range{Low: slices.Max(m.inFile(m.model.pixelRange.Low)), High: slices.Min(m.inFile(m.model.pixelRange.High))}
+func (m noiseRecipe) pngRange() imagefit.PixelRange {
+	r := imagefit.PixelRange{Low: slices.Max(m.inFile(m.model.pixelRange.Low)), High: slices.Min(m.inFile(m.model.pixelRange.High))}
 	const darkestBytes = 64 // data whose highest number is below it have fewer bits, or are shares of 1
 	switch {
 	case math.Round(r.Low) < 0 || r.High < darkestBytes || math.Round(r.High) > math.MaxUint8+1:
 		return r
 	case m.model.Config.Data.Dequantise == "uniform": // byte k covers k to k + 1
-		return imagefit.Range{Low: 0.5, High: math.MaxUint8 + 0.5}
+		return imagefit.PixelRange{Low: 0.5, High: math.MaxUint8 + 0.5}
 	}
-	return imagefit.Range{High: math.MaxUint8}
+	return imagefit.PixelRange{High: math.MaxUint8}
 }

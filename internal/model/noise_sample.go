@@ -23,7 +23,7 @@ func (m noiseRecipe) denoise(ctx context.Context, b *backend.Backend, compiled *
 	var energy models.Energy = n
 	points, draws := backend.To64(x), m.model.DrawsLastStep()
 	if draws {
-		energy, points = imagefit.Draw{Network: n}, nil
+		energy, points = imagefit.DecoderDraw{Network: n}, nil
 		for i := range len(x) / dim {
 			points = append(append(points, backend.To64(x[i*dim:][:dim])...), stream(i).Normals(dim)...)
 		}

@@ -117,7 +117,7 @@ func TestOnlyKeysTurnOffTheRecipeOfADenseNetwork(t *testing.T) {
 			if status := c.CheckRecipe(); status.Obstacle != tc.obstacle || strings.Contains(notes, tc.obstacle+" turns off") != (tc.obstacle != "") {
 				t.Errorf("%d rows, %s: %+v with the notes %s, want the obstacle %q", rows, tc.options, status, notes, tc.obstacle)
 			}
-			isWhole := c.CheckRecipe().Level == experiment.Whole && c.Optimizer.Kind == "soap" && c.Train.ScorePrior > 0 && c.Train.SearchPoints > 0
+			isWhole := c.CheckRecipe().Level == experiment.WholeRecipe && c.Optimizer.Kind == "soap" && c.Train.ScorePrior > 0 && c.Train.SearchPoints > 0
 			if tc.obstacle == "" && (!isWhole || c.Model.Base != base || c.Model.Blend != (base == "student")) {
 				t.Errorf("%d rows, %s: model %+v, train %+v, want the whole recipe on the base %s", rows, tc.options, c.Model, c.Train, base)
 			}

@@ -136,7 +136,7 @@ func (m plainRecipe) fitEllipsoid(q *models.NormalMixture) {
 
 // readEnclosedRows returns the number of the training rows that a wall must hold, and a function that writes row k of these, [dim].
 func (m plainRecipe) readEnclosedRows() (n int, read func(out []float64, k int)) {
-	rows := rowset.ByWeight(m.model.Data.N(), m.model.Data.Dim, m.model.fitAll, m.model.fittedWeights())
+	rows := rowset.ChooseByWeight(m.model.Data.N(), m.model.Data.Dim, m.model.fitAll, m.model.fittedWeights())
 	augmented := subset.Augmented(m.model.Data)
 	return len(rows), func(out []float64, k int) { augmented(out, rows[k]) }
 }

@@ -70,7 +70,7 @@ func (work StateWork) countOptimizer(m *Model) (state int, gradients, onHost flo
 	state = terms.StateSize()
 	gradients = float64(terms.NumProbes() + terms.NumPoints())
 	if m.Config.Optimizer.Kind == "soap" {
-		r := learn.SoapNew(m.Network.Params())
+		r := learn.NewRotations(m.Network.Params())
 		state += 2 * r.Size() // the factors and the bases
 		gradients += float64(r.MultiplyAdds()) / float64(passes*max(1, work.multiplyAdds))
 		onHost = r.CountRenewalWork(m.Steps) / float64(max(1, m.Steps))

@@ -26,7 +26,7 @@ func SearchOfLoop(m *Model, group int) *regularise.Terms {
 
 func (m *Model) newTerms(prior float64, searchPoints int, seed uint64) *regularise.Terms {
 	q, in, wall := m.fittedMixture(), m.coordinates, withoutBlend(m.chains.Spec).Flat
-	if m.Config.CheckRecipe().Level < experiment.Wall || q == nil || wall == nil || m.Data.N() == 0 { // A trained model may lack these.
+	if m.Config.CheckRecipe().Level < experiment.RecipeWall || q == nil || wall == nil || m.Data.N() == 0 { // A trained model may lack these.
 		return nil
 	}
 	wall = wall.Reduce(in, m.Data.Dim)

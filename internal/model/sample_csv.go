@@ -54,7 +54,7 @@ func (m *Model) WriteTable(path string, s *Samples) error {
 			}
 		}
 	}
-	return files.Write(path, 0o666, func(w io.Writer) error {
+	return files.StreamAtomic(path, 0o666, func(w io.Writer) error {
 		if HasEnding(path, ".parquet") {
 			text := m.recipe().textColumns()
 			if s.Labels != nil {

@@ -23,7 +23,7 @@ func (m *Model) WriteSamples(path string, s *Samples, l engine.Learner) error {
 	if err != nil {
 		return err
 	}
-	return files.Write(path, 0o666, func(w io.Writer) error { return datasets.WriteNotedNPZ(w, arrays, note) })
+	return files.StreamAtomic(path, 0o666, func(w io.Writer) error { return datasets.WriteNotedNPZ(w, arrays, note) })
 }
 
 // sampleArrays returns the arrays of an npz file of samples, as docs/runs.md lists them, and the comment of the file.

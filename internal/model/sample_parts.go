@@ -32,7 +32,7 @@ func WithShardRows(ctx context.Context, m *Model, b *backend.Backend) context.Co
 	if b.Kind() != backend.CUDA || layout.PerGroup() == 1 {
 		return ctx
 	}
-	return engine.With(ctx, layout.Shards(0)[0].Rows())
+	return engine.WithRowLimit(ctx, layout.Shards(0)[0].Rows())
 }
 
 // Helper returns the part of a replica in the samplings and evaluations of the model. It needs no weights: the lead sends them.

@@ -104,7 +104,7 @@ func (m scalesRecipe) fitMixture() (*models.NormalMixture, error) {
 	for k, i := range chosen {
 		read(rows[k*d.Dim:][:d.Dim], i)
 	}
-	q, err := imagefit.Fit(rows, imagefit.Options{Shape: m.model.SeparableShape(), Noise: m.model.levels.SigmaMin, Sets: *m.model.Config.Model.Components, Seed: m.model.Config.Seed,
+	q, err := imagefit.FitScales(rows, imagefit.ScaleOptions{Shape: m.model.SeparableShape(), Noise: m.model.levels.SigmaMin, Sets: *m.model.Config.Model.Components, Seed: m.model.Config.Seed,
 		Blocks: d.Blocks.Thinned(chosen)})
 	if err != nil {
 		return nil, err

@@ -272,7 +272,7 @@ func (m *Model) chooseFittedRows(d *datasets.Dataset, n int) []int {
 		if m.hasPlainMixture() { // An even step could miss one of several interleaved modes.
 			return subset.Random(total, nil, n, m.Config.Seed)
 		}
-		return rowset.Evenly(total, min(n, total), nil)
+		return rowset.ChooseEvenly(total, min(n, total), nil)
 	}
 	if !d.Blocks.HasCopies() {
 		return choose(d.N())
@@ -299,6 +299,6 @@ func (m tableRecipe) earlierMixture() (*models.NormalMixture, error) {
 		sets = append(sets, m.model.Data.Validation)
 	}
 	fitted := m.model.selectFittedRows(sets, maxRows)
-	q, _, err := mixturefit.MixturesFit(fitted.values, m.model.Data.Dim, mixturefit.MixturesOptions{Seed: m.model.Config.Seed, Blocks: fitted.blocks})
+	q, _, err := mixturefit.FitEarlier(fitted.values, m.model.Data.Dim, mixturefit.EarlierOptions{Seed: m.model.Config.Seed, Blocks: fitted.blocks})
 	return q, err
 }

@@ -32,7 +32,7 @@ func (m *Model) spreadOverCells(energy, x []float64, ofStates func(states []floa
 		return nil
 	}
 	const block = 4096 // rows
-	dim, mixture := m.Data.Dim, normals.New(m.Mixture)
+	dim, mixture := m.Data.Dim, normals.NewMixture(m.Mixture)
 	for from := 0; from < len(energy); from += block {
 		own := energy[from:min(from+block, len(energy))]
 		cells, centres := make([]normals.Cell, len(own)), make([]float64, len(own)*dim)

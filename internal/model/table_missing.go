@@ -24,7 +24,7 @@ type imputer struct {
 
 // newImputer returns an imputer that costs nothing until a row has a missing value.
 func newImputer(q *models.NormalMixture) *imputer {
-	return &imputer{mixture: sync.OnceValue(func() *normals.Mixture { return normals.New(q) })}
+	return &imputer{mixture: sync.OnceValue(func() *normals.Mixture { return normals.NewMixture(q) })}
 }
 
 type imputedRow struct {

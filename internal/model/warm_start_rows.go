@@ -11,7 +11,7 @@ import (
 
 // This file passes on which rows a model has learnt from, so that a warm start holds none of them out.
 
-// rowsKey, in the metadata of a file with weights, has the [leakage.Record] of its model as JSON.
+// rowsKey, in the metadata of a file with weights, has the [dependence.Record] of its model as JSON.
 const rowsKey = constantsPrefix + "rows"
 
 // parseRecord reads a record; nil for an empty text.

@@ -20,7 +20,7 @@ import (
 // fakeCard is the card of a worker, on the clock of a test.
 type fakeCard struct {
 	*worker
-	compiling runclock.Tracker
+	compiling runclock.Activity
 
 	mu        sync.Mutex
 	busyUntil time.Time

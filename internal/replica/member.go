@@ -84,7 +84,7 @@ func (w *worker) run(m *member, a *GroupAnswer, cmd Command) (thetas []byte, _ e
 		start := runclock.Now()
 		report, err := m.TrainStep()
 		if w.timeline != nil {
-			w.timeline.Add(m.group, TimelineCommand, "step", runclock.SystemTime(start), map[string]any{"step": m.Step()})
+			w.timeline.Add(m.group, SpanCommand, "step", runclock.SystemTime(start), map[string]any{"step": m.Step()})
 		}
 		if errors.As(err, new(*engine.NonFiniteError)) { // the rows of a truncated file are NaN
 			err = cmp.Or(w.verify(), err)

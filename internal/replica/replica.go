@@ -277,7 +277,7 @@ func runOffer(ctx context.Context, o Options) (err error) {
 	o.Status.watches(b.Compilations())
 	o.Log.Info("replica", "id", o.ID, "backend", b.Why())
 
-	trace, err := TimelineOpen(o.Trace, o.ID)
+	trace, err := OpenTimeline(o.Trace, o.ID)
 	if err != nil {
 		return failed(ErrConfig, err)
 	}

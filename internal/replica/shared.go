@@ -41,7 +41,7 @@ const (
 type sharedMemory struct {
 	dir     string
 	root    *os.Root
-	inUse   *files.Held
+	inUse   *files.HeldLock
 	blobs   *os.File // of this replica
 	notices *os.File // for this replica
 	reading sync.WaitGroup

@@ -44,7 +44,7 @@ type Status struct {
 	inJob      bool                   // see [Job]
 	card       *card                  // nil unless it computes on a GPU
 	pulls      map[*engine.Key]string // blobs that it waits for, with the replica that must send them
-	compiling  *runclock.Tracker      // of its backend; nil before that is open
+	compiling  *runclock.Activity     // of its backend; nil before that is open
 	parts      []*Status              // of the replicas that it stands for, see [Options.OnDevices]; nil: of one
 }
 
@@ -60,7 +60,7 @@ func (s *Status) change(f func()) {
 func (s *Status) waits(what string) { s.change(func() { s.waiting = what }) }
 
 // watches begins an experiment, and makes the compilations of its backend count as progress.
-func (s *Status) watches(compiling *runclock.Tracker) {
+func (s *Status) watches(compiling *runclock.Activity) {
 	s.change(func() { s.compiling, s.card, s.pace, s.shards, s.trained = compiling, nil, 0, 0, time.Time{} })
 }
 

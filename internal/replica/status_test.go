@@ -57,7 +57,7 @@ func TestLivenessIsProgressOrANamedWait(t *testing.T) {
 
 func TestCompilingIsProgress(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s, compiling := new(Status), new(runclock.Tracker)
+		s, compiling := new(Status), new(runclock.Activity)
 		after := func(d time.Duration, ok bool, text string) {
 			t.Helper()
 			time.Sleep(d)

@@ -1,13 +1,3 @@
-// Package timeline records what replicas compute, send and wait for, in the JSON array form of Chrome's Trace Event Format, which
-// https://ui.perfetto.dev opens. A replica is a process of the trace, and a group is a thread.
-//
-//	finish, err := timeline.Create("trace.json")
-//	t, err := timeline.Open("trace.json", "gpu0") // in each replica of this machine
-//	end := t.Begin(0, timeline.Compute, "gradient")
-//	end()
-//	err = errors.Join(t.Close(), finish())
-//
-// The format allows a file without its closing bracket, so the trace of a killed process opens too.
 package replica
 
 import (
@@ -20,22 +10,33 @@ import (
 	"time"
 )
 
+// This file records what replicas compute, send and wait for, in the JSON array form of Chrome's Trace Event Format, which
+// https://ui.perfetto.dev opens. A replica is a process of the trace, and a group is a thread.
+//
+//	finish, err := replica.CreateTimeline("trace.json")
+//	t, err := replica.OpenTimeline("trace.json", "gpu0") // in each replica of this machine
+//	end := t.Begin(0, replica.SpanCompute, "gradient")
+//	end()
+//	err = errors.Join(t.Close(), finish())
+//
+// The format allows a file without its closing bracket, so the trace of a killed process opens too.
+
 // The categories of spans.
 const (
-	TimelineCommand = "command" // of the coordinator, or a step of it
-	Compute         = "compute"
-	Send            = "send"
-	Wait            = "wait"
+	SpanCommand = "command" // of the coordinator, or a step of it
+	SpanCompute = "compute"
+	SpanSend    = "send"
+	SpanWait    = "wait"
 )
 
-// MaxBytes is what one replica writes at most, which is enough for about 15,000 steps. Later events are dropped.
-const MaxBytes = 32 << 20
+// MaxTimelineBytes is what one replica writes at most, which is enough for about 15,000 steps. Later events are dropped.
+const MaxTimelineBytes = 32 << 20
 
 // flushAt is the number of buffered bytes from which they are written.
 const flushAt = 256 << 10
 
-// Create starts an empty trace, and returns the function that ends its JSON after the last [Timeline.Close].
-func Create(path string) (finish func() error, err error) {
+// CreateTimeline starts an empty trace, and returns the function that ends its JSON after the last [Timeline.Close].
+func CreateTimeline(path string) (finish func() error, err error) {
 	if err := os.WriteFile(path, []byte("[\n"), 0o666); err != nil {
 		return nil, fmt.Errorf("trace: %w", err)
 	}
@@ -60,8 +61,8 @@ type Timeline struct {
 	err     error // the first one; a trace does not end a training
 }
 
-// Open returns the timeline of a replica in a trace that [Create] has started; nil if path is "".
-func TimelineOpen(path, replica string) (*Timeline, error) {
+// OpenTimeline returns the timeline of a replica in a trace that [CreateTimeline] has started; nil if path is "".
+func OpenTimeline(path, replica string) (*Timeline, error) {
 	if path == "" {
 		return nil, nil
 	}
@@ -112,7 +113,7 @@ func (t *Timeline) add(e event) {
 	if t.err == nil {
 		t.err = err
 	}
-	if t.err != nil || t.written+len(t.buffer)+len(line) > MaxBytes {
+	if t.err != nil || t.written+len(t.buffer)+len(line) > MaxTimelineBytes {
 		return
 	}
 	t.buffer = append(append(t.buffer, line...), ",\n"...)

@@ -228,7 +228,7 @@ func (w *worker) account(op Op, start time.Time) {
 	w.counts.elapsed.Add(int64(groups * now.Sub(start)))
 	w.ended, w.stepped = now, op == Run || w.stepped && op != Open
 	for _, m := range w.groups {
-		w.timeline.Add(m.group, TimelineCommand, op.String(), runclock.SystemTime(start), nil)
+		w.timeline.Add(m.group, SpanCommand, op.String(), runclock.SystemTime(start), nil)
 	}
 	w.timeline.Flush()
 }

@@ -20,7 +20,7 @@ func (r *Run) Ask() (*ask.Model, error) {
 	if err != nil {
 		return nil, err
 	}
-	if ev, err := Evaluation(r.Dir, r.weights()); err == nil && evaluate.HasLogZ(ev) && evaluate.IsOfBlend(ev) == r.Parts.Config.Model.Blend {
+	if ev, err := ReadStoredEvaluation(r.Dir, r.weights()); err == nil && evaluate.HasLogZ(ev) && evaluate.IsOfBlend(ev) == r.Parts.Config.Model.Blend {
 		m.LogZ = evaluate.StateLogZ(ev)
 	}
 	return m, nil

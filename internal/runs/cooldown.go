@@ -24,7 +24,7 @@ func (r *run) beginCooldown(span []int) error {
 	}
 	r.opts.Events.Phase(runlog.PhaseTrain, span[0], r.parts.Steps)
 	params := models.NumParams(r.parts.Network)
-	r.past = training.Steps(r.parts.Steps, params, r.pastLimit())
+	r.past = training.ChooseTrajectorySteps(r.parts.Steps, params, r.pastLimit())
 	if err := r.prunePast(); err != nil {
 		return err
 	}

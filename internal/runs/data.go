@@ -20,7 +20,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/runs/inputs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/unused"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
-	atomicfile "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -228,7 +228,7 @@ func (f folder) keepData(cfg *experiment.Config, wanted func(path string) bool, 
 // open to others than its original.
 func copyData(from, to string, contents map[string][]byte) (err error) {
 	if rowset.Scattered(from) {
-		files, err := rowset.Files(from, datasets.IsJunk)
+		files, err := rowset.FindFiles(from, datasets.IsJunk)
 		for i := 0; err == nil && i < len(files); i++ {
 			err = copyData(files[i], filepath.Join(to, rowset.Numbered(i, files[i])), contents)
 		}
@@ -272,7 +272,7 @@ func copyData(from, to string, contents map[string][]byte) (err error) {
 	if content, isOther := contents[from]; isOther {
 		source = bytes.NewReader(content)
 	}
-	if err = atomicfile.KeepGroup(out, info); err == nil {
+	if err = files.KeepGroup(out, info); err == nil {
 		_, err = io.Copy(out, source)
 	}
 	return errors.Join(err, out.Close())

@@ -121,7 +121,7 @@ func (f folder) copyResult(to folder, step int) error {
 		case in != "." && os.Link(f.path(name), to.path(name)) == nil:
 			return nil
 		}
-		return files.Write(to.path(name), 0o666, func(w io.Writer) error {
+		return files.StreamAtomic(to.path(name), 0o666, func(w io.Writer) error {
 			from, err := os.Open(f.path(name))
 			if err != nil {
 				return err

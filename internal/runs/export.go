@@ -76,7 +76,7 @@ func (e Export) Write(dir string) (err error) {
 	if err != nil {
 		return fmt.Errorf("export: %w", err)
 	}
-	if err := files.Write(f.path(runlog.MetricsFile), 0o666, func(w io.Writer) error {
+	if err := files.StreamAtomic(f.path(runlog.MetricsFile), 0o666, func(w io.Writer) error {
 		if e.Metrics == nil {
 			return nil
 		}
@@ -108,7 +108,7 @@ func (e Export) Write(dir string) (err error) {
 		}
 	}
 	e.Info.Name, e.Info.Seed = cfg.Name, cfg.Seed
-	e.Info.DefaultTrajectoryBytes = training.DefaultBytes
+	e.Info.DefaultTrajectoryBytes = training.DefaultTrajectoryBytes
 	var params []checkpoint.Tensor
 	if e.Best != nil {
 		if params, _, err = checkpoint.DecodeSafetensors(bytes.NewReader(e.Best), int64(len(e.Best))); err != nil {
@@ -132,7 +132,7 @@ func (f folder) writePast(name string, content []byte) error {
 	if err := os.MkdirAll(f.path(pastModels), 0o777); err != nil {
 		return err
 	}
-	return files.WriteFile(f.path(pastModels, filepath.Base(name)), content, 0o666)
+	return files.WriteAtomic(f.path(pastModels, filepath.Base(name)), content, 0o666)
 }
 
 // writeCutFiles writes the files that depend on a run's last cut: run.json and the model. The model gets the given parameters; if they are
@@ -169,7 +169,7 @@ func RunCuts(dir string) (checkpoint.Store, error) {
 
 // WriteSecret writes a file that only its owner can read. fill writes the content. After an error there is no file.
 func WriteSecret(path string, fill func(io.Writer) error) error {
-	return files.Write(path, 0o600, fill)
+	return files.StreamAtomic(path, 0o600, fill)
 }
 
 // Ladder describes the new ladder for a training: a number of rungs, or Betas with the hottest rung first.

@@ -149,7 +149,7 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 	}
 	endProgress()
 	r.opts.Events.Phase(runlog.PhaseFigures, 0, 0)
-	if err := r.folder.conclude(ctx, trained, r.info, learner, ev, Weights{Step: r.trainer.Step()}); err != nil {
+	if err := r.folder.conclude(ctx, trained, r.info, learner, ev, StoredWeights{Step: r.trainer.Step()}); err != nil {
 		return nil, err
 	}
 	// run.json comes last, so that the run only counts as finished when everything else is there.
@@ -171,7 +171,7 @@ func (r *Run) Finish(ctx context.Context) (*evaluation.Evaluation, error) {
 		return nil, err
 	}
 	if p := r.Parts; p.Changed != "" || p.Missing != nil {
-		if was, err := Evaluation(r.Dir, r.weights()); err == nil && was.TestRows > 0 && was.Withheld == "" {
+		if was, err := ReadStoredEvaluation(r.Dir, r.weights()); err == nil && was.TestRows > 0 && was.Withheld == "" {
 			return nil, fmt.Errorf("run %s keeps its evaluation, since a new one would have no test figures: %s; restore the data, or evaluate without saving", r.Dir, p.RowsNote())
 		}
 	}
@@ -183,7 +183,7 @@ func (r *Run) Finish(ctx context.Context) (*evaluation.Evaluation, error) {
 }
 
 // conclude writes the files of an evaluation into the folder of a run.
-func (f folder) conclude(ctx context.Context, p *evaluation.Parts, info runlog.RunInfo, l engine.Learner, ev *evaluation.Evaluation, w Weights) error {
+func (f folder) conclude(ctx context.Context, p *evaluation.Parts, info runlog.RunInfo, l engine.Learner, ev *evaluation.Evaluation, w StoredWeights) error {
 	if evaluate.IsOfBlend(ev) && w.File == "" && !info.Finished.IsZero() {
 		if err := f.writeBlend(p, l); err != nil {
 			return err
@@ -220,7 +220,7 @@ func (f folder) conclude(ctx context.Context, p *evaluation.Parts, info runlog.R
 	if err := report.Write(ctx, f.dir, info, (*model.Model)(p), l, ev); err != nil {
 		return err
 	}
-	return Write(f.dir, ev, w)
+	return StoreEvaluation(f.dir, ev, w)
 }
 
 // writeBlend writes the whole model again once it is a blend, whose β no checkpoint has.

@@ -171,7 +171,7 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 				opts.Beside(living, replica.Options{URL: url, Token: token, Opened: b, Backend: opts.Backend, Version: opts.Version, Build: build, Trace: opts.Trace})
 			})
 		} else if opts.Progress != nil { // there is no progress bar yet
-			fmt.Fprintf(opts.Progress, "waiting for %d of `replica --coordinator %s`\n", replicas, coordinator.URL(url, opts.Listen, opts.TLS))
+			fmt.Fprintf(opts.Progress, "waiting for %d of `replica --coordinator %s`\n", replicas, coordinator.AdvertiseURL(url, opts.Listen, opts.TLS))
 		}
 	}
 	lead, lost := context.WithCancelCause(context.WithoutCancel(ctx))
@@ -187,7 +187,7 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 		work := func() error { return replica.Main(living, o) }
 		if opts.Spawn == SpawnProcess {
 			work = func() error {
-				return launch.Replica{URL: f.server.URL(), Token: token, ID: i, Of: own, Version: opts.Version, Cards: cards, Trace: opts.Trace, Begun: f.begun.Load}.Run(living)
+				return launch.Child{URL: f.server.URL(), Token: token, ID: i, Of: own, Version: opts.Version, Cards: cards, Trace: opts.Trace, Begun: f.begun.Load}.Run(living)
 			}
 		}
 		f.wait.Go(func() {
@@ -278,7 +278,7 @@ func (r *run) warnOfReplica(text string) {
 }
 
 // canSpawn reports whether new processes of this program would be replicas.
-func canSpawn() bool { return launch.HasCommand.Load() }
+func canSpawn() bool { return launch.HasReplicaCommand.Load() }
 
 // open opens the backend, and the learner on it or on replicas.
 func (r *run) open(ctx context.Context) (err error) {

@@ -111,11 +111,11 @@ func (f folder) writeExperiment(cfg *experiment.Config) error {
 		return err
 	}
 	for name, content := range cfg.Files {
-		if err := files.WriteFile(f.path(name), content, 0o666); err != nil {
+		if err := files.WriteAtomic(f.path(name), content, 0o666); err != nil {
 			return err
 		}
 	}
-	return files.WriteFile(f.path(evaluation.ExperimentFile), text, 0o666)
+	return files.WriteAtomic(f.path(evaluation.ExperimentFile), text, 0o666)
 }
 
 // LoadExperiment reads the resolved experiment of a run.

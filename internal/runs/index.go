@@ -20,7 +20,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
-	wholefile "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -298,7 +298,7 @@ func (x *exhibit) records() (lines [][]byte, err error) {
 	rest := bufio.NewReader(io.NewSectionReader(f, x.read, math.MaxInt64-x.read))
 	read, last := x.read, x.last
 	for {
-		line, err := wholefile.ReadLine(rest)
+		line, err := files.ReadLine(rest)
 		if err == io.EOF {
 			break
 		}
@@ -353,7 +353,7 @@ func (x *exhibit) fresh() (out []dashboard.Picture, err error) {
 // end reads the evaluation and the samples.
 func (x *exhibit) end(info runlog.RunInfo) []dashboard.Picture {
 	step := info.Steps // of the weights that the samples come from
-	if ev, err := Evaluation(x.dir, Weights{Step: info.Steps}); err == nil {
+	if ev, err := ReadStoredEvaluation(x.dir, StoredWeights{Step: info.Steps}); err == nil {
 		x.verdict, x.nll = verdictOf(info, ev), ev.Quoted()
 		if ev.Kept != nil {
 			step = *ev.Kept

@@ -13,7 +13,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
-	wholefile "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -169,17 +169,17 @@ func stampsOf(dir string) (out stamps) {
 }
 
 // readRow reads the row of a run. It takes what has not changed from before.
-func readRow(id string, p place, files stamps, before *keptRow) *keptRow {
+func readRow(id string, p place, seen stamps, before *keptRow) *keptRow {
 	info, _ := runlog.ReadRunInfo(p.dir) // a new run has no run.json yet
-	row := &keptRow{files: files, row: rowOf(id, p.dir, info)}
+	row := &keptRow{files: seen, row: rowOf(id, p.dir, info)}
 	d := &row.details
 	d.Sweep, d.Seconds = p.sweep, info.Seconds
 	if row.row.Phase != runlog.Finished {
 		_, d.Why = stateOf(p.dir, info)
 	}
-	if before != nil && before.files[2] == files[2] {
+	if before != nil && before.files[2] == seen[2] {
 		row.settings = before.settings
-	} else if text, err := wholefile.ReadText(filepath.Join(p.dir, evaluation.ExperimentFile)); err == nil {
+	} else if text, err := files.ReadText(filepath.Join(p.dir, evaluation.ExperimentFile)); err == nil {
 		row.settings = evaluation.SettingsMap(text)
 	}
 	last := lastNumbers(filepath.Join(p.dir, runlog.MetricsFile))
@@ -189,7 +189,7 @@ func readRow(id string, p place, files stamps, before *keptRow) *keptRow {
 		d.Seconds = max(d.Seconds, *last["seconds"])
 	}
 	if !info.Finished.IsZero() {
-		if ev, err := Evaluation(p.dir, Weights{Step: info.Steps}); err == nil {
+		if ev, err := ReadStoredEvaluation(p.dir, StoredWeights{Step: info.Steps}); err == nil {
 			d.NLL, d.MMD2 = ev.Quoted(), ev.MMD2
 			d.Chains = cmp.Or(ev.Status, ev.SamplesStatus).Phrase()
 		}

@@ -48,7 +48,7 @@ func ReadOutcome(dir string) (*Outcome, error) {
 	if n := len(o.Records); n > 0 && o.Info.Finished.IsZero() {
 		o.Info.Steps, o.Info.Seconds = o.Records[n-1].Step, o.Records[n-1].Seconds
 	}
-	o.Evaluation, err = Evaluation(dir, Weights{Step: o.Info.Steps})
+	o.Evaluation, err = ReadStoredEvaluation(dir, StoredWeights{Step: o.Info.Steps})
 	if _, outdated := errors.AsType[*OutdatedError](err); err != nil && !outdated && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}

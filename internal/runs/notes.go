@@ -53,7 +53,7 @@ func WriteNote(dir string, n dashboard.Note) error {
 	if err != nil {
 		return err
 	}
-	return files.WriteFile(path, append(text, '\n'), 0o666)
+	return files.WriteAtomic(path, append(text, '\n'), 0o666)
 }
 
 // SetNote implements [dashboard.Notebook].

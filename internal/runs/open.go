@@ -40,7 +40,7 @@ type Run struct {
 }
 
 // weights says which weights the run has on its device.
-func (r *Run) weights() Weights { return Weights{Step: r.Trainer.Step(), File: r.params} }
+func (r *Run) weights() StoredWeights { return StoredWeights{Step: r.Trainer.Step(), File: r.params} }
 
 // Keep returns a copy of the run whose [Run.Close] does nothing, for functions that would close it. Successive calls then share compiled
 // programs. free closes the run.
@@ -153,14 +153,14 @@ func (r *Run) useBlend(ctx context.Context) error {
 		return nil
 	}
 	var known *evaluate.Blend
-	if ev, err := Evaluation(r.Dir, r.weights()); err == nil { // Questions that need the evaluation report its faults.
+	if ev, err := ReadStoredEvaluation(r.Dir, r.weights()); err == nil { // Questions that need the evaluation report its faults.
 		known = ev.Blend
 	}
 	m := (*model.Model)(r.Parts)
 	if known == nil && model.HasStudentBase(m) { // Its blend is a default, which must not refuse a run that has lost its rows.
 		if _, err := model.WithRows(m); err != nil {
 			known = &evaluate.Blend{Beta: 1}
-			if ev, err := Evaluation(r.Dir, Weights{Step: r.Trainer.Step()}); err == nil && ev.Blend != nil {
+			if ev, err := ReadStoredEvaluation(r.Dir, StoredWeights{Step: r.Trainer.Step()}); err == nil && ev.Blend != nil {
 				known = ev.Blend
 			}
 			r.Notes = append(r.Notes, fmt.Sprintf("β of the blend cannot be chosen for these weights without the held-out rows, so it is %g; "+
@@ -213,7 +213,7 @@ func (r *Run) evaluate(ctx context.Context, parts *evaluation.Parts) (*evaluatio
 
 // WriteEvaluation writes an evaluation into the run's folder, as a training does at its end.
 func (r *Run) WriteEvaluation(ev *evaluation.Evaluation) error {
-	return Write(r.Dir, ev, r.weights())
+	return StoreEvaluation(r.Dir, ev, r.weights())
 }
 
 // Samples draws states of the run's model. They are scaled like the training rows, while [Run.EnergiesAt] takes the units of the data:
@@ -252,7 +252,7 @@ func (r *Run) WriteSamples(path string, s *evaluation.Samples) error {
 
 // WriteArrays writes an npz file. After an error there is no new file.
 func WriteArrays(path string, arrays []datasets.Array) error {
-	return files.Write(path, 0o666, func(w io.Writer) error { return datasets.WriteNPZ(w, arrays) })
+	return files.StreamAtomic(path, 0o666, func(w io.Writer) error { return datasets.WriteNPZ(w, arrays) })
 }
 
 // Figure draws the landscape or samples of the run.
@@ -304,7 +304,7 @@ func SaveFigure(fig *plots.Figure, path, format string) error {
 }
 
 // WriteFile writes a file. After an error there is no new file.
-func WriteFile(path string, data []byte) error { return files.WriteFile(path, data, 0o666) }
+func WriteFile(path string, data []byte) error { return files.WriteAtomic(path, data, 0o666) }
 
 // CheckPoints returns an error if rows cannot be points for the run's model because the number of columns or their names differ.
 func (r *Run) CheckPoints(d *datasets.Dataset) error {

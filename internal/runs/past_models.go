@@ -14,7 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/model"
-	mapped "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/internal/training"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -23,14 +23,14 @@ import (
 )
 
 // pastModels is the sub-folder with earlier models of the training, one file per step. They form a ladder of distributions for sampling.
-const pastModels = training.Folder
+const pastModels = training.TrajectoryFolder
 
 // pastLimit returns the bytes that the run's past models may take.
 func (r *run) pastLimit() int {
 	if r.opts.Resume {
-		return training.Limit(r.parts.Config, cmp.Or(r.info.DefaultTrajectoryBytes, training.Unlimited))
+		return training.TrajectoryLimit(r.parts.Config, cmp.Or(r.info.DefaultTrajectoryBytes, training.UnlimitedTrajectory))
 	}
-	return training.Limit(r.parts.Config, training.DefaultBytes)
+	return training.TrajectoryLimit(r.parts.Config, training.DefaultTrajectoryBytes)
 }
 
 // prunePast makes room for the models that are still due, which a run lacks if it continues with more steps or a lower limit. It says so if
@@ -40,9 +40,9 @@ func (r *run) prunePast() error {
 	if limit == 0 && r.parts.Config.Train.TrajectoryBytes == nil { // earlier versions kept models for more kinds of training
 		return nil
 	}
-	all := len(training.Steps(r.parts.Steps, params, training.Unlimited))
+	all := len(training.ChooseTrajectorySteps(r.parts.Steps, params, training.UnlimitedTrajectory))
 	if limit > 0 && len(r.past) < all {
-		text := fmt.Sprintf("%s/ keeps %d of %d earlier models: train.trajectory_bytes: %d would keep all", pastModels, len(r.past), all, all*training.FileBytes(params))
+		text := fmt.Sprintf("%s/ keeps %d of %d earlier models: train.trajectory_bytes: %d would keep all", pastModels, len(r.past), all, all*training.TrajectoryFileBytes(params))
 		r.note(runlog.Note{Code: "trajectory", Text: text})
 	}
 	stored, err := r.folder.stepsIn(pastModels)
@@ -50,7 +50,7 @@ func (r *run) prunePast() error {
 		return err
 	}
 	due := slices.DeleteFunc(slices.Clone(r.past), func(step int) bool { return step < now || slices.Contains(stored, step) })
-	kept := training.Thin(stored, limit/training.FileBytes(params)-len(due))
+	kept := training.ThinTrajectory(stored, limit/training.TrajectoryFileBytes(params)-len(due))
 	return r.folder.removeSteps(pastModels, func(step int) bool { return !slices.Contains(kept, step) })
 }
 
@@ -74,7 +74,7 @@ func (r *run) keepPast() error {
 	if err := os.MkdirAll(r.folder.path(pastModels), 0o777); err != nil {
 		return fmt.Errorf("keep a past model: %w", err)
 	}
-	if err := checkpoint.WriteSafetensors(path, training.Tensors(theta), nil); err != nil {
+	if err := checkpoint.WriteSafetensors(path, training.TrajectoryTensors(theta), nil); err != nil {
 		return fmt.Errorf("keep a past model: %w", err)
 	}
 	return nil
@@ -96,7 +96,7 @@ func (f folder) addLateGain(ctx context.Context, p *evaluation.Parts, b *backend
 	if !found {
 		return
 	}
-	theta, err := training.Read(f.stepFile(pastModels, half))
+	theta, err := training.ReadTrajectory(f.stepFile(pastModels, half))
 	if err == nil {
 		err = e.AddLateGain(ctx, b, l, model.PastModel{Step: half, Theta: theta}, ev)
 	}
@@ -107,7 +107,9 @@ func (f folder) addLateGain(ctx context.Context, p *evaluation.Parts, b *backend
 
 // Past reads the earlier models that the run kept, oldest first; nil for runs of earlier versions.
 // All are in memory at once.
-func (r *Run) Past() (past []evaluation.PastModel, err error) { return r.readPast(training.Read) }
+func (r *Run) Past() (past []evaluation.PastModel, err error) {
+	return r.readPast(training.ReadTrajectory)
+}
 
 // readPast is Past with a function that returns the parameters in a file.
 func (r *Run) readPast(read func(path string) ([]float32, error)) (past []evaluation.PastModel, err error) {
@@ -130,11 +132,11 @@ func (r *Run) readPast(read func(path string) ([]float32, error)) (past []evalua
 }
 
 // mappedModels has the files of past models that are mapped instead of loaded: the system reads each when it is needed, and can drop it again.
-type mappedModels []*mapped.File
+type mappedModels []*files.Mapped
 
-// read is [trajectory.Read], whose result is read-only, and valid only while m is reachable.
+// read is [training.ReadTrajectory], whose result is read-only, and valid only while m is reachable.
 func (m *mappedModels) read(path string) ([]float32, error) {
-	theta, err := training.Read(path) // it checks the file
+	theta, err := training.ReadTrajectory(path) // it checks the file
 	if err != nil {
 		return nil, err
 	}
@@ -143,7 +145,7 @@ func (m *mappedModels) read(path string) ([]float32, error) {
 		return nil, err
 	}
 	defer f.Close()
-	file, err := mapped.Open(f)
+	file, err := files.Map(f)
 	if err != nil || !bytes.HasSuffix(file.Bytes(), engine.Bytes(theta)) { // not on this system, or the file has further tensors
 		return theta, nil
 	}

@@ -18,7 +18,7 @@ const postponedFile = "postponed.json"
 // postpone saves the run with such a record, and returns the error of an interrupted run.
 func (r *run) postpone(rec runlog.Record) error {
 	// The record comes first, so that no crash leaves the checkpoint without it.
-	if err := files.WriteFile(r.folder.path(postponedFile), rec.Line(), 0o666); err != nil {
+	if err := files.WriteAtomic(r.folder.path(postponedFile), rec.Line(), 0o666); err != nil {
 		return err
 	}
 	if err := r.cut(); err != nil {

@@ -183,10 +183,10 @@ var trainingSections = []string{"accept", "train", "optimizer", "evaluate", "bac
 func (r *run) withdrawEvaluation(step int) error {
 	for _, c := range r.changed {
 		if section, _, _ := strings.Cut(c.Key, "."); !slices.Contains(trainingSections, section) || c.Key == "optimizer.ema" {
-			return Withdraw(r.folder.dir, c.Key+" was changed")
+			return WithdrawEvaluation(r.folder.dir, c.Key+" was changed")
 		}
 	}
-	return Rewind(r.folder.dir, step)
+	return RewindEvaluation(r.folder.dir, step)
 }
 
 // settleChanges removes everything after the cut, and records the settings that change there. The run is copied before they do.

@@ -60,7 +60,7 @@ func (r *run) checkIdentity(ctx context.Context) (warnings []runlog.Note, err er
 // isGone reports whether the data of an experiment no longer exist, as after a run has been sent to another machine with its copies.
 func isGone(cfg *experiment.Config) bool {
 	if rowset.Scattered(cfg.DataPath()) {
-		files, err := rowset.Files(cfg.DataPath(), datasets.IsJunk)
+		files, err := rowset.FindFiles(cfg.DataPath(), datasets.IsJunk)
 		return err != nil || len(files) == 0
 	}
 	_, err := os.Stat(cfg.DataPath())

@@ -57,7 +57,7 @@ func TestRunsGoOnDifferently(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer kept.Close()
-	if _, err := Evaluation(kept.Dir, Weights{Step: 4}); err != nil || kept.Trainer.Step() != 4 || kept.Parts.Steps != 4 {
+	if _, err := ReadStoredEvaluation(kept.Dir, StoredWeights{Step: 4}); err != nil || kept.Trainer.Step() != 4 || kept.Parts.Steps != 4 {
 		t.Errorf("the earlier result is at step %d of %d: %v, want it evaluated at 4 of 4", kept.Trainer.Step(), kept.Parts.Steps, err)
 	}
 	var keys []string

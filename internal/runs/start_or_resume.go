@@ -13,7 +13,7 @@ func (r *run) complete(cut *checkpoint.Cut) *Summary {
 	if !r.opts.StartOrResume || r.info.Finished.IsZero() || len(r.changed) > 0 || r.opts.FromCut != nil || cut.Step != r.info.Steps {
 		return nil
 	}
-	ev, err := Evaluation(r.folder.dir, Weights{Step: cut.Step})
+	ev, err := ReadStoredEvaluation(r.folder.dir, StoredWeights{Step: cut.Step})
 	if err != nil { // resuming makes it again
 		return nil
 	}

@@ -1,12 +1,3 @@
-// Package stored reads and writes the evaluation in a run's folder. It is the one place that decides whether that evaluation, with its
-// log Z, verdicts and warnings, was measured on the weights that the caller has.
-//
-//	ev, err := stored.Evaluation(dir, stored.Weights{Step: learner.Step()})
-//	if outdated, is := errors.AsType[*stored.OutdatedError](err); is {
-//		fmt.Println(outdated.Reason)
-//	}
-//
-// An evaluation names the step of its checkpoint. Whatever changes the model without changing that step calls [Withdraw].
 package runs
 
 import (
@@ -25,6 +16,16 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
+// This file reads and writes the evaluation in a run's folder. It is the one place that decides whether that evaluation, with its
+// log Z, verdicts and warnings, was measured on the weights that the caller has.
+//
+//	ev, err := runs.ReadStoredEvaluation(dir, runs.StoredWeights{Step: learner.Step()})
+//	if outdated, is := errors.AsType[*runs.OutdatedError](err); is {
+//		fmt.Println(outdated.Reason)
+//	}
+//
+// An evaluation names the step of its checkpoint. Whatever changes the model without changing that step calls [WithdrawEvaluation].
+
 const (
 	// EvaluationFile is the evaluation in a run's folder.
 	EvaluationFile = "evaluation.json"
@@ -36,8 +37,8 @@ const (
 	OutdatedFile = "evaluation.outdated"
 )
 
-// Weights says which weights of a run the caller has.
-type Weights struct {
+// StoredWeights says which weights of a run the caller has.
+type StoredWeights struct {
 	Step int    // of the checkpoint
 	File string // whose weights replace those of the checkpoint; "" for none
 }
@@ -50,9 +51,9 @@ type OutdatedError struct {
 
 func (e *OutdatedError) Error() string { return e.Dir + ": " + e.Reason }
 
-// Evaluation returns the evaluation of a run if it was measured on these weights. The error is an [*OutdatedError] if it was not, and
+// ReadStoredEvaluation returns the evaluation of a run if it was measured on these weights. The error is an [*OutdatedError] if it was not, and
 // [fs.ErrNotExist] if the run has none.
-func Evaluation(dir string, w Weights) (*evaluation.Evaluation, error) {
+func ReadStoredEvaluation(dir string, w StoredWeights) (*evaluation.Evaluation, error) {
 	ev, err := storedRead(dir)
 	if err != nil {
 		return nil, err
@@ -117,8 +118,8 @@ func restoreUnits(dir string, ev *evaluation.Evaluation) {
 	}
 }
 
-// Write stores an evaluation that was measured on these weights.
-func Write(dir string, ev *evaluation.Evaluation, w Weights) error {
+// StoreEvaluation stores an evaluation that was measured on these weights.
+func StoreEvaluation(dir string, ev *evaluation.Evaluation, w StoredWeights) error {
 	text, err := ev.JSON()
 	if err != nil {
 		return err
@@ -129,7 +130,7 @@ func Write(dir string, ev *evaluation.Evaluation, w Weights) error {
 			return err
 		}
 	}
-	if err := files.WriteFile(filepath.Join(dir, EvaluationFile), text, 0o666); err != nil || w.File != "" {
+	if err := files.WriteAtomic(filepath.Join(dir, EvaluationFile), text, 0o666); err != nil || w.File != "" {
 		return err
 	}
 	if err := os.Remove(filepath.Join(dir, OutdatedFile)); !errors.Is(err, fs.ErrNotExist) {
@@ -138,17 +139,17 @@ func Write(dir string, ev *evaluation.Evaluation, w Weights) error {
 	return nil
 }
 
-// Withdraw marks the evaluation of a run, if it has one, as outdated until the next [Write]. reason is a clause that says what changed.
-func Withdraw(dir, reason string) error {
+// WithdrawEvaluation marks the evaluation of a run, if it has one, as outdated until the next [StoreEvaluation]. reason is a clause that says what changed.
+func WithdrawEvaluation(dir, reason string) error {
 	if _, err := os.Stat(filepath.Join(dir, EvaluationFile)); errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
 	return mark(dir, reason)
 }
 
-// Rewind withdraws an evaluation of a later step than the one from which a training continues, since it may reach that step with other
+// RewindEvaluation withdraws an evaluation of a later step than the one from which a training continues, since it may reach that step with other
 // weights.
-func Rewind(dir string, step int) error {
+func RewindEvaluation(dir string, step int) error {
 	if ev, err := storedRead(dir); err != nil || ev.Step <= step {
 		return nil // one that cannot be read is not used either
 	}
@@ -156,5 +157,5 @@ func Rewind(dir string, step int) error {
 }
 
 func mark(dir, reason string) error {
-	return files.WriteFile(filepath.Join(dir, OutdatedFile), []byte(reason+"\n"), 0o666)
+	return files.WriteAtomic(filepath.Join(dir, OutdatedFile), []byte(reason+"\n"), 0o666)
 }

@@ -241,9 +241,9 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 	defer r.folder.live()()
 	defer r.folder.share(opts.Page)()
 	opts.Events.Phase(runlog.PhaseCompile, 0, 0)
-	r.past = training.Steps(r.parts.Steps, models.NumParams(r.parts.Network), r.pastLimit())
+	r.past = training.ChooseTrajectorySteps(r.parts.Steps, models.NumParams(r.parts.Network), r.pastLimit())
 	if opts.Trace != "" {
-		finish, failed := replica.Create(opts.Trace)
+		finish, failed := replica.CreateTimeline(opts.Trace)
 		if failed != nil {
 			return nil, failed
 		}
@@ -382,7 +382,7 @@ func (r *run) start() (err error) {
 // newInfo returns the content of run.json for a new run, without the backend.
 func (r *run) newInfo() runlog.RunInfo {
 	return runlog.RunInfo{Chosen: r.chosen, Name: r.parts.Config.Name, Version: r.opts.Version, Command: r.opts.Command, Seed: r.parts.Config.Seed,
-		Replicas: max(1, r.opts.Replicas), StepsWanted: r.parts.Steps, Generations: 1, Started: time.Now().UTC(), DefaultTrajectoryBytes: training.DefaultBytes}
+		Replicas: max(1, r.opts.Replicas), StepsWanted: r.parts.Steps, Generations: 1, Started: time.Now().UTC(), DefaultTrajectoryBytes: training.DefaultTrajectoryBytes}
 }
 
 // begin makes the training loop. before and spent are the records and the seconds of earlier starts.

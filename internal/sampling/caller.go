@@ -1,10 +1,3 @@
-// Package caller has the energies that only Kelvin's caller can evaluate: a [CallerFunction] of a Go program, and a Python function that cannot be
-// exported, in the process that started this one.
-//
-// The caller listens on the loopback interface, and sets the variable [Variable] to "PORT:TOKEN". The program connects and sends the token.
-// A request is the number of rows n as a uint32, then 1 as a uint32 if it needs no gradients and else 0, then x [n·dim]. The answer is E [n],
-// then ∂E/∂x [n·dim] if that is needed. Numbers are little-endian float64. python/kelvin/_server.py is the other side;
-// both are shipped together, so the protocol has no versions.
 package sampling
 
 import (
@@ -25,23 +18,31 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
+// This file has the energies that only Kelvin's caller can evaluate: a [CallerFunction] of a Go program, and a Python function that cannot be
+// exported, in the process that started this one.
+//
+// The caller listens on the loopback interface, and sets the variable [CallerVariable] to "PORT:TOKEN". The program connects and sends the token.
+// A request is the number of rows n as a uint32, then 1 as a uint32 if it needs no gradients and else 0, then x [n·dim]. The answer is E [n],
+// then ∂E/∂x [n·dim] if that is needed. Numbers are little-endian float64. python/kelvin/_server.py is the other side;
+// both are shipped together, so the protocol has no versions.
+
 const (
-	// Extension is that of the file which stands for such an energy. It has no address, so that no file can make the program connect.
-	Extension = ".caller"
-	// Variable is the environment variable with the caller's port and token.
-	Variable = "KELVIN_ENERGY_SERVER"
-	// Backend is what results name as their backend.
-	Backend = "python"
+	// CallerExtension is that of the file which stands for such an energy. It has no address, so that no file can make the program connect.
+	CallerExtension = ".caller"
+	// CallerVariable is the environment variable with the caller's port and token.
+	CallerVariable = "KELVIN_ENERGY_SERVER"
+	// CallerBackend is what results name as their backend.
+	CallerBackend = "python"
 )
 
 // ErrNoGraph says that something needs the operations of an energy that only the caller can evaluate.
 var ErrNoGraph = errors.New("the energy is evaluated in Python, and runs only with the kernel that Kelvin chooses: leave out the sampler's settings")
 
-// Energy is a [models.Energy] without a graph. [Energy.Connect] gives its values.
-type Energy struct{ dim int }
+// CallerEnergy is a [models.Energy] without a graph. [CallerEnergy.Connect] gives its values.
+type CallerEnergy struct{ dim int }
 
-// Read reads a file with the JSON object {"dim": N}.
-func Read(path string) (*Energy, error) {
+// ReadCallerEnergy reads a file with the JSON object {"dim": N}.
+func ReadCallerEnergy(path string) (*CallerEnergy, error) {
 	content, err := files.ReadText(path)
 	if err != nil {
 		return nil, err
@@ -49,31 +50,31 @@ func Read(path string) (*Energy, error) {
 	var file struct {
 		Dim int `json:"dim"`
 	}
-	if err := json.Unmarshal(content, &file); err != nil || file.Dim < 1 || os.Getenv(Variable) == "" {
+	if err := json.Unmarshal(content, &file); err != nil || file.Dim < 1 || os.Getenv(CallerVariable) == "" {
 		return nil, errors.New("such a file stands for a Python function, and works only within kelvin.sample")
 	}
-	return &Energy{file.Dim}, nil
+	return &CallerEnergy{file.Dim}, nil
 }
 
 // Dim is the number of coordinates of a state.
-func (e *Energy) Dim() int { return e.dim }
+func (e *CallerEnergy) Dim() int { return e.dim }
 
 // Params returns nil: the caller has the weights.
-func (*Energy) Params() []models.Param { return nil }
+func (*CallerEnergy) Params() []models.Param { return nil }
 
 // Energy panics with [ErrNoGraph], which compiling returns as an error.
-func (*Energy) Energy(*graph.Node, []*graph.Node) *graph.Node { panic(ErrNoGraph) }
+func (*CallerEnergy) Energy(*graph.Node, []*graph.Node) *graph.Node { panic(ErrNoGraph) }
 
-// Client is a connection to the caller. It is safe for concurrent use; requests take turns.
-type Client struct {
+// CallerClient is a connection to the caller. It is safe for concurrent use; requests take turns.
+type CallerClient struct {
 	dim  int
 	mu   sync.Mutex
 	conn net.Conn
 }
 
-// Connect connects to the port of [Variable].
-func (e *Energy) Connect() (*Client, error) {
-	port, token, _ := strings.Cut(os.Getenv(Variable), ":")
+// Connect connects to the port of [CallerVariable].
+func (e *CallerEnergy) Connect() (*CallerClient, error) {
+	port, token, _ := strings.Cut(os.Getenv(CallerVariable), ":")
 	conn, err := net.Dial("tcp", net.JoinHostPort("127.0.0.1", port))
 	if err != nil {
 		return nil, lost(err)
@@ -82,21 +83,21 @@ func (e *Energy) Connect() (*Client, error) {
 		conn.Close()
 		return nil, lost(err)
 	}
-	return &Client{dim: e.dim, conn: conn}, nil
+	return &CallerClient{dim: e.dim, conn: conn}, nil
 }
 
 // At returns E [n] and ∂E/∂x [n·dim] at x [n·dim]. It finishes a request even if ctx ends, so that the connection stays usable.
-func (c *Client) At(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
+func (c *CallerClient) At(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
 	return c.ask(ctx, x, true)
 }
 
 // Values is At without the gradients.
-func (c *Client) Values(ctx context.Context, x []float64) (energy []float64, err error) {
+func (c *CallerClient) Values(ctx context.Context, x []float64) (energy []float64, err error) {
 	energy, _, err = c.ask(ctx, x, false)
 	return energy, err
 }
 
-func (c *Client) ask(ctx context.Context, x []float64, gradients bool) (energy, gradient []float64, err error) {
+func (c *CallerClient) ask(ctx context.Context, x []float64, gradients bool) (energy, gradient []float64, err error) {
 	n := len(x) / c.dim
 	numbers, energiesOnly := n, uint32(1)
 	if gradients {
@@ -120,7 +121,7 @@ func (c *Client) ask(ctx context.Context, x []float64, gradients bool) (energy, 
 }
 
 // Close ends the connection.
-func (c *Client) Close() { c.conn.Close() }
+func (c *CallerClient) Close() { c.conn.Close() }
 
 func lost(err error) error {
 	return fmt.Errorf("the Python process that evaluates the energy does not answer: %w; it must keep running, and reachable on 127.0.0.1", err)

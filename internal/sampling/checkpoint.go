@@ -48,7 +48,7 @@ func (c *Checkpoint) Load(content []byte) error {
 	}
 	c.scans = map[int]int{}
 	for i, member := range archive.File {
-		if err := files.Check(int64(min(member.UncompressedSize64, files.AnySize)), files.AnySize); err != nil {
+		if err := files.CheckMemory(int64(min(member.UncompressedSize64, files.AnySize)), files.AnySize); err != nil {
 			return fmt.Errorf("%w: the state %d is %w", posterior.ErrCheckpoint, i, err)
 		}
 		state, err := fs.ReadFile(archive, strconv.Itoa(i))
@@ -96,7 +96,7 @@ func (c *Checkpoint) write() error {
 	}
 	err := os.MkdirAll(filepath.Dir(c.Path), 0o777)
 	if err == nil {
-		err = files.Write(c.Path, 0o666, c.archive)
+		err = files.StreamAtomic(c.Path, 0o666, c.archive)
 	}
 	c.written = c.written || err == nil
 	if err != nil && c.Optional != nil {

@@ -88,13 +88,13 @@ func WriteLadders(dir string, t *Tempering) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
-	return files.WriteFile(path, content, 0o666)
+	return files.WriteAtomic(path, content, 0o666)
 }
 
 // ReadLadders returns the ladders in a folder; nil if it has none.
 func ReadLadders(dir string) (*Ladders, error) {
 	path := filepath.Join(dir, LaddersFile)
-	content, err := files.Read(path, files.AnySize)
+	content, err := files.ReadWhole(path, files.AnySize)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	} else if err != nil {

@@ -55,8 +55,8 @@ func ReadEnergy(path string, o EnergyFileOptions) (*FileEnergy, error) {
 			return fail(err)
 		}
 		return out, nil
-	case Extension:
-		if out.Energy, err = Read(path); err != nil {
+	case CallerExtension:
+		if out.Energy, err = ReadCallerEnergy(path); err != nil {
 			return fail(err)
 		}
 		return out, nil

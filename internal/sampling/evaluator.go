@@ -34,12 +34,12 @@ func (o SampleOptions) hostEnergy(b *backend.Backend, e models.Energy) (*evaluat
 	if function, ok := e.(*CallerFunction); ok {
 		return &evaluator{values: function.Values, by: FunctionBackend, free: func() {}}, nil
 	}
-	if remote, ok := e.(*Energy); ok {
+	if remote, ok := e.(*CallerEnergy); ok {
 		client, err := remote.Connect()
 		if err != nil {
 			return nil, err
 		}
-		return &evaluator{at: client.At, values: client.Values, by: Backend, free: client.Close}, nil
+		return &evaluator{at: client.At, values: client.Values, by: CallerBackend, free: client.Close}, nil
 	}
 	weights := backend.To64(o.Weights)
 	if o.Weights == nil {

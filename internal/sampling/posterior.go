@@ -114,7 +114,7 @@ func (o SampleOptions) hosted(ctx context.Context, b *backend.Backend, e models.
 	if o.recorder != nil {
 		final := &o.recorder.Final
 		final.X = got.X[max(0, len(got.X)-probes.MaxPoints*dim):]
-		if host.by == Backend { // there is no export to compare, and calls may be expensive
+		if host.by == CallerBackend { // there is no export to compare, and calls may be expensive
 			final.Energy = slices.Clone(got.Energy[len(got.Energy)-len(final.X)/dim:])
 			floats.Scale(1/o.Beta, final.Energy)
 			final.Gradient = slices.Repeat([]float64{math.NaN()}, len(final.X))

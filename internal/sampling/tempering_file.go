@@ -24,7 +24,7 @@ func (t *Tempering) Write(dir string) error {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return fmt.Errorf("tempering: %w", err)
 	}
-	return files.WriteFile(filepath.Join(dir, TemperingFile), append(text, '\n'), 0o666)
+	return files.WriteAtomic(filepath.Join(dir, TemperingFile), append(text, '\n'), 0o666)
 }
 
 // ErrNotDiagnosed is returned for a folder without a tempering.

@@ -12,22 +12,22 @@ const (
 	maxHeader = 128
 )
 
-// Folder is the sub-folder of a run with its earlier models.
-const Folder = "trajectory"
+// TrajectoryFolder is the sub-folder of a run with its earlier models.
+const TrajectoryFolder = "trajectory"
 
-// FileName returns the name of the file with the model of a step.
-func FileName(step int) string { return fmt.Sprintf("%08d.safetensors", step) }
+// TrajectoryFile returns the name of the file with the model of a step.
+func TrajectoryFile(step int) string { return fmt.Sprintf("%08d.safetensors", step) }
 
-// FileBytes returns an upper bound of the size of a model's file.
-func FileBytes(params int) int { return maxHeader + 4*params }
+// TrajectoryFileBytes returns an upper bound of the size of a model's file.
+func TrajectoryFileBytes(params int) int { return maxHeader + 4*params }
 
-// Tensors returns the content of the safetensors file for flat parameters.
-func Tensors(theta []float32) []checkpoint.Tensor {
+// TrajectoryTensors returns the content of the safetensors file for flat parameters.
+func TrajectoryTensors(theta []float32) []checkpoint.Tensor {
 	return []checkpoint.Tensor{{Name: tensorName, Shape: []int{len(theta)}, Data: theta}}
 }
 
-// Read reads the parameters of such a file. Errors name the file.
-func Read(path string) ([]float32, error) {
+// ReadTrajectory reads the parameters of such a file. Errors name the file.
+func ReadTrajectory(path string) ([]float32, error) {
 	tensors, _, err := checkpoint.ReadSafetensors(path)
 	if err != nil {
 		return nil, err

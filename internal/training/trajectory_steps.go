@@ -1,10 +1,3 @@
-// Package trajectory decides which earlier models a training keeps, and reads their files. They are the rungs of `--path trajectory`. The
-// choice depends only on the experiment, so that a training keeps the same ones in one process, on replicas and after any fault.
-//
-//	limit := trajectory.Limit(cfg, trajectory.DefaultBytes)
-//	for _, step := range trajectory.Steps(steps, params, limit) {
-//		err := checkpoint.WriteSafetensors(pathOf(step), trajectory.Tensors(thetaAt(step)), nil)
-//	}
 package training
 
 import (
@@ -15,14 +8,22 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
+// This file decides which earlier models a training keeps, and reads their files. They are the rungs of `--path trajectory`. The
+// choice depends only on the experiment, so that a training keeps the same ones in one process, on replicas and after any fault.
+//
+//	limit := training.TrajectoryLimit(cfg, training.DefaultTrajectoryBytes)
+//	for _, step := range training.ChooseTrajectorySteps(steps, params, limit) {
+//		err := checkpoint.WriteSafetensors(pathOf(step), training.TrajectoryTensors(thetaAt(step)), nil)
+//	}
+
 // The defaults of train.trajectory_bytes.
 const (
-	// DefaultBytes keeps the folder of 30 million parameters, with Adam and an average, under 3 GB while a checkpoint is written.
-	DefaultBytes = 750_000_000
-	// ClusterBytes is lower, since there a model passes through the leader's memory, and every coordinator and backup stores it.
-	ClusterBytes = 64 << 20
-	// Unlimited is for runs that began before there was a limit.
-	Unlimited = math.MaxInt
+	// DefaultTrajectoryBytes keeps the folder of 30 million parameters, with Adam and an average, under 3 GB while a checkpoint is written.
+	DefaultTrajectoryBytes = 750_000_000
+	// ClusterTrajectoryBytes is lower, since there a model passes through the leader's memory, and every coordinator and backup stores it.
+	ClusterTrajectoryBytes = 64 << 20
+	// UnlimitedTrajectory is for runs that began before there was a limit.
+	UnlimitedTrajectory = math.MaxInt
 )
 
 const (
@@ -32,9 +33,9 @@ const (
 	denseBytes   = 64 << 20 // see denseSpaced
 )
 
-// Limit returns the bytes that the earlier models of an experiment may take: train.trajectory_bytes, or else byDefault. It is 0 if they are
+// TrajectoryLimit returns the bytes that the earlier models of an experiment may take: train.trajectory_bytes, or else byDefault. It is 0 if they are
 // of no use for sampling.
-func Limit(cfg *experiment.Config, byDefault int) int {
+func TrajectoryLimit(cfg *experiment.Config, byDefault int) int {
 	switch {
 	case !cfg.Loss.Chains() || cfg.Tempering.Path == tempering.PathNoise:
 		return 0
@@ -44,8 +45,8 @@ func Limit(cfg *experiment.Config, byDefault int) int {
 	return byDefault
 }
 
-// Steps returns the steps, in order, whose models a training of some steps and parameters keeps within limit bytes.
-func Steps(steps, params, limit int) []int {
+// ChooseTrajectorySteps returns the steps, in order, whose models a training of some steps and parameters keeps within limit bytes.
+func ChooseTrajectorySteps(steps, params, limit int) []int {
 	even := denseSpaced
 	if 4*params*(denseSpaced+logSpaced) > denseBytes {
 		even = sparseSpaced
@@ -59,11 +60,11 @@ func Steps(steps, params, limit int) []int {
 	}
 	due = slices.DeleteFunc(due, func(step int) bool { return step >= steps }) // that is the model itself
 	slices.Sort(due)
-	return Thin(slices.Compact(due), limit/FileBytes(params))
+	return ThinTrajectory(slices.Compact(due), limit/TrajectoryFileBytes(params))
 }
 
-// Thin returns at most n of the steps: the first, and others at equal distances in the list. The trained model follows at the same distance.
-func Thin(steps []int, n int) []int {
+// ThinTrajectory returns at most n of the steps: the first, and others at equal distances in the list. The trained model follows at the same distance.
+func ThinTrajectory(steps []int, n int) []int {
 	if len(steps) <= n {
 		return steps
 	}

@@ -21,7 +21,7 @@ import (
 	"time"
 
 	"github.com/gomlx/go-xla/installer"
-	atomicfile "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/internal/support/notice"
 )
 
@@ -122,7 +122,7 @@ func adopt(dir string, w Wheel) {
 
 // removeStale removes the files of a process that was killed during an install.
 func removeStale(dir string) {
-	files, _ := filepath.Glob(filepath.Join(dir, atomicfile.TempPrefix+"*"))
+	files, _ := filepath.Glob(filepath.Join(dir, files.TempPrefix+"*"))
 	for _, f := range files {
 		if info, err := os.Stat(f); err == nil && time.Since(info.ModTime()) > 24*time.Hour {
 			os.Remove(f) // a file that cannot be removed does no harm
@@ -136,7 +136,7 @@ func download(ctx context.Context, o InstallOptions, w Wheel, dir string) (path 
 	if fetch == nil {
 		fetch = FetchWheel
 	}
-	f, err := os.CreateTemp(dir, atomicfile.TempPrefix+"*.whl")
+	f, err := os.CreateTemp(dir, files.TempPrefix+"*.whl")
 	if err != nil {
 		return "", fmt.Errorf("%w (another folder: --dir)", err)
 	}
@@ -222,7 +222,7 @@ func unpack(ctx context.Context, progress io.Writer, wheel, shown string, w Whee
 		return fmt.Errorf("%s: no %s in it: %w", shown, w.Member, err)
 	}
 	defer member.Close()
-	return atomicfile.Write(target, 0o755, func(out io.Writer) error {
+	return files.StreamAtomic(target, 0o755, func(out io.Writer) error {
 		bar := notice.NewBar(progress, "unpack to "+target, w.LibrarySize)
 		h := sha256.New()
 		_, err := io.Copy(io.MultiWriter(out, h), bar.Reader(contextReader{ctx, member}))

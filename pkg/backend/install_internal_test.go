@@ -18,7 +18,7 @@ import (
 	"syscall"
 	"testing"
 
-	atomicfile "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 // fakeWheel is a small wheel with a library in it, and its pin.
@@ -149,7 +149,7 @@ func TestInstallLeavesNothingHalfWritten(t *testing.T) {
 					t.Errorf("%q lacks %q", err, part)
 				}
 			}
-			if strings.Contains(err.Error(), "\n") || strings.Contains(err.Error(), atomicfile.TempPrefix) {
+			if strings.Contains(err.Error(), "\n") || strings.Contains(err.Error(), files.TempPrefix) {
 				t.Errorf("not one line for a reader: %q", err)
 			}
 			if files := left(t, dir); len(files) != 1 || files[0] != old {

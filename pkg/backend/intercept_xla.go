@@ -68,7 +68,7 @@ func cudaClient(p Plugin) *client {
 		return nil
 	}
 	C.execute_without_waiting()
-	return &client{rewrite: func(program []byte) []byte { return compiled.AliasingDeclare(compiled.Declare(program)) }}
+	return &client{rewrite: func(program []byte) []byte { return compiled.DeclareAliases(compiled.DeclarePrecision(program)) }}
 }
 
 // cpuClient is nil except for the pinned plugin; others were not tested.
@@ -91,9 +91,9 @@ func cpuClient(p Plugin) *client {
 	if !i.ok {
 		return nil
 	}
-	c := &client{rewrite: compiled.AliasingDeclare}
+	c := &client{rewrite: compiled.DeclareAliases}
 	if i.convolutions {
-		c.rewrite = func(program []byte) []byte { return compiled.AliasingDeclare(withOwnConvolutions(program)) }
+		c.rewrite = func(program []byte) []byte { return compiled.DeclareAliases(withOwnConvolutions(program)) }
 	}
 	c.keep(wheel.LibrarySHA256, processor(), os.Getenv("NPROC")+" threads", i.flags)
 	return c

@@ -34,5 +34,5 @@ func OpenPrograms() (*compiled.Store, error) {
 	if dir == "" || err != nil {
 		return nil, err
 	}
-	return compiled.Open(dir, compiled.DefaultLimit)
+	return compiled.OpenStore(dir, compiled.DefaultStoreBytes)
 }

@@ -44,7 +44,7 @@ type Store struct {
 	Dir  string
 	Keep int // number of newest cuts that Save keeps
 
-	// write is for tests with failing disks; nil means atomicfile.Write.
+	// write is for tests with failing disks; nil means files.StreamAtomic.
 	write func(path string, perm fs.FileMode, fill func(io.Writer) error) error
 }
 
@@ -54,7 +54,7 @@ func (s Store) create(path string, fill func(io.Writer) error) error {
 	if s.write != nil {
 		return s.write(path, 0o666, fill)
 	}
-	return files.Write(path, 0o666, fill)
+	return files.StreamAtomic(path, 0o666, fill)
 }
 
 // Prepare makes the folder, removes incomplete files that a crash left, and checks that files can be written. Call it before training, so

@@ -278,7 +278,7 @@ func TestNoWholeCutIsLeft(t *testing.T) {
 // limited replaces writing to a disk with a limited number of free bytes.
 func limited(room *int) func(string, fs.FileMode, func(io.Writer) error) error {
 	return func(path string, perm fs.FileMode, fill func(io.Writer) error) error {
-		return files.Write(path, perm, func(w io.Writer) error { return fill(&limitedWriter{w, room, path}) })
+		return files.StreamAtomic(path, perm, func(w io.Writer) error { return fill(&limitedWriter{w, room, path}) })
 	}
 }
 

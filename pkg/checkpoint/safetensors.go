@@ -45,7 +45,7 @@ type entry struct {
 // WriteSafetensors writes tensors and metadata to path. After an error there is no new file. Equal content gives equal bytes, for any order
 // of the tensors.
 func WriteSafetensors(path string, tensors []Tensor, metadata map[string]string) error {
-	return files.Write(path, 0o666, func(w io.Writer) error { return EncodeSafetensors(w, tensors, metadata) })
+	return files.StreamAtomic(path, 0o666, func(w io.Writer) error { return EncodeSafetensors(w, tensors, metadata) })
 }
 
 // EncodeSafetensors writes the file's content to w without copying large arrays.

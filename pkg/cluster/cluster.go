@@ -44,7 +44,7 @@ func Submit(ctx context.Context, client *api.Client, rows [][]float64, o kelvin.
 		return none, err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
-	cfg, err := autoconfig.Options(o).Load(rows, scratch)
+	cfg, err := autoconfig.Request(o).Load(rows, scratch)
 	if err != nil {
 		return none, err
 	}
@@ -55,7 +55,7 @@ func Submit(ctx context.Context, client *api.Client, rows [][]float64, o kelvin.
 	}
 	var notes []runlog.Note
 	m, choice, err := layout.Build(ctx, on, func(d model.Division) (m *model.Model, err error) {
-		m, notes, err = buildModel(ctx, cfg, model.Divided(model.Own{Network: autoconfig.Options(o).Network()}, d))
+		m, notes, err = buildModel(ctx, cfg, model.Divided(model.Own{Network: autoconfig.Request(o).Network()}, d))
 		return m, err
 	})
 	if err != nil {
@@ -143,18 +143,18 @@ func Fetch(ctx context.Context, client *api.Client, name, dir string) (_ *kelvin
 	if job.Phase != api.Completed {
 		return nil, fmt.Errorf("experiment %s is %s (%s); `coordinator export %[1]s` fetches its last checkpoint", name, job.Phase, job.Message)
 	}
-	cut, err := remote.ExportRun(ctx, client, name, remote.Last, dir, "", io.Discard)
+	cut, err := remote.ExportRun(ctx, client, name, remote.LastCut, dir, "", io.Discard)
 	if err != nil {
 		return nil, err
 	}
-	if err := writeResults(ctx, remote.Cluster{Client: client, Experiment: name}, cut, dir); err != nil {
+	if err := writeResults(ctx, remote.ClusterCuts{Client: client, Experiment: name}, cut, dir); err != nil {
 		return nil, err
 	}
 	return kelvin.Open(ctx, dir, kelvin.Options{})
 }
 
 // writeResults adds the evaluation and the report to a fetched run. It makes them here if the replicas have not.
-func writeResults(ctx context.Context, from remote.Cluster, cut api.Cut, dir string) error {
+func writeResults(ctx context.Context, from remote.ClusterCuts, cut api.Cut, dir string) error {
 	results, err := remote.StoredResults(ctx, from, cut)
 	if err != nil {
 		return err

@@ -22,7 +22,7 @@ import (
 func Train(ctx context.Context, rows [][]float64, o kelvin.Options, replicas int) (_ *kelvin.Model, err error) {
 	defer wrapError(&err)
 	switch {
-	case !launch.HasCommand.Load():
+	case !launch.HasReplicaCommand.Load():
 		return nil, errors.New("this program cannot be a replica: call cluster.RunReplica at the start of main")
 	case replicas < 1:
 		return nil, fmt.Errorf("%d replicas, want at least 1", replicas)
@@ -33,7 +33,7 @@ func Train(ctx context.Context, rows [][]float64, o kelvin.Options, replicas int
 	if err != nil {
 		return nil, err
 	}
-	_, err = autoconfig.Options(o).Train(ctx, rows, scratch, replicas)
+	_, err = autoconfig.Request(o).Train(ctx, rows, scratch, replicas)
 	if err := errors.Join(err, os.RemoveAll(scratch)); err != nil {
 		return nil, err
 	}
@@ -43,13 +43,13 @@ func Train(ctx context.Context, rows [][]float64, o kelvin.Options, replicas int
 // RunReplica returns at once, unless [Train] or runs.SpawnProcess has started this process: then it works as a replica, and exits. Call it
 // at the start of main, after registering any kinds of your own.
 func RunReplica() {
-	launch.HasCommand.Store(true)
+	launch.HasReplicaCommand.Store(true)
 	version, spawned := os.LookupEnv(launch.VersionVariable)
-	if !spawned || len(os.Args) < 2 || os.Args[1] != launch.Command {
+	if !spawned || len(os.Args) < 2 || os.Args[1] != launch.ReplicaCommand {
 		return
 	}
 	o := replica.Options{BuildOffer: runjob.Replicated, Version: version, Token: os.Getenv(api.TokenVariable)}
-	flags := flag.NewFlagSet(launch.Command, flag.ContinueOnError)
+	flags := flag.NewFlagSet(launch.ReplicaCommand, flag.ContinueOnError)
 	flags.StringVar(&o.URL, "coordinator", "", "URL of the coordinator's message server")
 	flags.StringVar(&o.ID, "id", "", "name of this replica")
 	flags.StringVar(&o.Trace, "trace", "", "file to which it appends its timeline")

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
-	mapped "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 // This file has the arrays whose numbers stay in their file.
@@ -22,12 +22,12 @@ const whatIsMapped = "only arrays in C order that are not compressed are mapped,
 
 // mapLarge maps a file of size bytes if its data set is large. It returns nil if the file is to be read: if it is packed by gzip, if the system
 // cannot map it, or if its rows are to be scored, which needs all of them in memory anyway.
-func mapLarge(f *os.File, size int64, view View) *mapped.File {
+func mapLarge(f *os.File, size int64, view View) *files.Mapped {
 	var magic [2]byte
 	if _, err := f.ReadAt(magic[:], 0); err != nil || magic == [2]byte{0x1f, 0x8b} || view.scored || max(size, view.total) < minMappedBytes {
 		return nil
 	}
-	file, err := mapped.Open(f)
+	file, err := files.Map(f)
 	if err != nil {
 		return nil
 	}
@@ -65,7 +65,7 @@ func arrayOf(r io.Reader, h *npyHeader, maxBytes int64, turn turning) (*array, e
 }
 
 // verifyCRC compares an entry of a zip archive with its checksum, as reading it would.
-func verifyCRC(file *mapped.File, e extent) error {
+func verifyCRC(file *files.Mapped, e extent) error {
 	if e.at+e.bytes > int64(file.Len()) {
 		return fmt.Errorf("truncated: the entry ends at byte %d of %d", e.at+e.bytes, file.Len())
 	}
@@ -83,7 +83,7 @@ func verifyCRC(file *mapped.File, e extent) error {
 
 // inPlace says where the numbers of an array are in a mapped file.
 type inPlace struct {
-	file     *mapped.File
+	file     *files.Mapped
 	at       int // offset of the first number, in bytes
 	channels int // of rows that the file has as [height, width, channels] and that are read with their channels first; else 0
 }
@@ -140,9 +140,9 @@ func gather(out, from []byte, size, step int) {
 }
 
 // files returns the mapped files that the array reads.
-func (a *array) files() (out []*mapped.File) {
+func (a *array) files() (out []*files.Mapped) {
 	if a.inPlace != nil {
-		return []*mapped.File{a.inPlace.file}
+		return []*files.Mapped{a.inPlace.file}
 	}
 	for _, shard := range a.shards {
 		out = append(out, shard.files()...)
@@ -151,7 +151,7 @@ func (a *array) files() (out []*mapped.File) {
 }
 
 // verify returns the error of the first file that has changed since it was mapped.
-func verify(files []*mapped.File) error {
+func verify(files []*files.Mapped) error {
 	for _, file := range files {
 		if err := file.Verify(); err != nil {
 			return err
@@ -161,7 +161,7 @@ func verify(files []*mapped.File) error {
 }
 
 // eachMapped calls visit with the file and the range of bytes of each of the rows that is in a mapped file.
-func (d *Dataset) eachMapped(rows []int, visit func(file *mapped.File, at, bytes int)) {
+func (d *Dataset) eachMapped(rows []int, visit func(file *files.Mapped, at, bytes int)) {
 	if !d.Mapped() {
 		return
 	}
@@ -179,7 +179,7 @@ func (d *Dataset) eachMapped(rows []int, visit func(file *mapped.File, at, bytes
 func (d *Dataset) Mapped() bool { return d.source != nil && len(d.source.files) > 0 }
 
 // Prefetch announces that the rows with the given indices will be read soon. Those of mapped files then come from the disk in parallel.
-func (d *Dataset) Prefetch(rows []int) { d.eachMapped(rows, (*mapped.File).Prefetch) }
+func (d *Dataset) Prefetch(rows []int) { d.eachMapped(rows, (*files.Mapped).Prefetch) }
 
 // Verify returns an error that names the file if a mapped file was changed, truncated or replaced since [Open]. Call it after reading rows
 // and before trusting them: they may have the new numbers, or NaN. It looks only at the files of the rows with the given indices, or at all
@@ -191,13 +191,13 @@ func (d *Dataset) Verify(rows []int) error {
 	if rows == nil {
 		return verify(d.source.files)
 	}
-	var files []*mapped.File
-	d.eachMapped(rows, func(file *mapped.File, _, _ int) {
-		if !slices.Contains(files, file) {
-			files = append(files, file)
+	var used []*files.Mapped
+	d.eachMapped(rows, func(file *files.Mapped, _, _ int) {
+		if !slices.Contains(used, file) {
+			used = append(used, file)
 		}
 	})
-	return verify(files)
+	return verify(used)
 }
 
 // noteLoaded adds a note if large arrays are in the memory of the process.

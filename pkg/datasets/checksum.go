@@ -38,9 +38,9 @@ func Checksum(sets ...*Dataset) string {
 		large = large || sums.full != nil
 	}
 	if !large {
-		return rowset.Text(rows, sampled.Sum(nil), nil)
+		return rowset.FormatChecksum(rows, sampled.Sum(nil), nil)
 	}
-	return rowset.Text(rows, sampled.Sum(nil), full.Sum(nil))
+	return rowset.FormatChecksum(rows, sampled.Sum(nil), full.Sum(nil))
 }
 
 // rowHashes are the SHA-256 hashes of a set of rows. full is nil if sampled covers every row.

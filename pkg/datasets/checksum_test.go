@@ -51,7 +51,7 @@ func TestChecksumNoticesEveryNumber(t *testing.T) {
 	maxSampledNumbers = 6
 	for _, held = range []int{0, 100} { // rows in the type of the file, and as float64
 		was := sum("<f8", x, nil)
-		if earlier := earlierChecksum(x, 3); !strings.HasPrefix(was, earlier) || !rowset.Agree(was, earlier) {
+		if earlier := earlierChecksum(x, 3); !strings.HasPrefix(was, earlier) || !rowset.ChecksumsAgree(was, earlier) {
 			t.Errorf("%s does not agree with the earlier %s", was, earlier)
 		}
 		if got := sum("|u1", bytes, nil); got != was {
@@ -60,19 +60,19 @@ func TestChecksumNoticesEveryNumber(t *testing.T) {
 		for i := range x {
 			for _, by := range []float64{1, 0.5, 256, 1e-12} {
 				other := slices.Clone(x)
-				if other[i] += by; rowset.Agree(sum("<f8", other, nil), was) {
+				if other[i] += by; rowset.ChecksumsAgree(sum("<f8", other, nil), was) {
 					t.Errorf("number %d has changed by %g, and the checksum has not", i, by)
 				}
 			}
 			other := slices.Clone(bytes)
-			if other[i] ^= 1; rowset.Agree(sum("|u1", other, nil), was) {
+			if other[i] ^= 1; rowset.ChecksumsAgree(sum("|u1", other, nil), was) {
 				t.Errorf("byte %d has changed, and the checksum has not", i)
 			}
 		}
 		was = sum("<f8", x, y)
 		for i := range y {
 			other := slices.Clone(y)
-			if other[i] ^= 1; rowset.Agree(sum("<f8", x, other), was) {
+			if other[i] ^= 1; rowset.ChecksumsAgree(sum("<f8", x, other), was) {
 				t.Errorf("label %d has changed, and the checksum has not", i)
 			}
 		}

@@ -227,7 +227,7 @@ func (d *Dataset) selected(places []int) *Dataset {
 		}
 		if format, ok := d.Times[name]; ok {
 			if out.Times == nil {
-				out.Times = map[string]cells.Format{}
+				out.Times = map[string]cells.TimeFormat{}
 			}
 			out.Times[name] = format
 		}

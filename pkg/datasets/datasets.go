@@ -55,7 +55,7 @@ type Dataset struct {
 	// Categories describes the columns of categories, which became several numbers each, in their order. Nil if there are none.
 	Categories []Category
 	// Times says, by the names of columns, which numbers stand for dates or times. Nil if none do.
-	Times map[string]cells.Format
+	Times map[string]cells.TimeFormat
 
 	// Letters are the letters of aligned sequences in the order of their values, the gap first. "" for other data.
 	Letters string

@@ -90,7 +90,7 @@ func (d *Dataset) noteSpread() {
 	}
 	n := min(d.N(), 1000, max(10, 1<<20/d.Dim))
 	some := &Dataset{Dim: d.Dim, Shape: d.Shape, Rows: make([]float64, n*d.Dim)}
-	for i, row := range rowset.Evenly(d.N(), n, d.Weights) {
+	for i, row := range rowset.ChooseEvenly(d.N(), n, d.Weights) {
 		d.ReadRow(some.Rows[i*d.Dim:(i+1)*d.Dim], row)
 	}
 	std := some.Describe().Std
@@ -252,7 +252,7 @@ func Suggest(cfg Config, seed uint64, baseDir string, d *Dataset, about *Descrip
 	if cfg.BlockRows != nil && *cfg.BlockRows == dependence.Auto {
 		cfg.BlockRows = nil
 	}
-	if cfg.Copies == dependence.LeakageAuto {
+	if cfg.Copies == dependence.CopiesAuto {
 		cfg.Copies = ""
 	}
 	if cfg.normalisesWeights(View{}) { // It is the default.
@@ -342,7 +342,7 @@ type About struct {
 	Layout       residues.Layout `json:"layout,omitzero"`
 	Space        states.Space    `json:"space,omitzero"`
 
-	Times map[string]cells.Format `json:"times,omitempty"`
+	Times map[string]cells.TimeFormat `json:"times,omitempty"`
 
 	// Context describes the contexts of the rows; nil if they have none.
 	Context *About `json:"context,omitempty"`

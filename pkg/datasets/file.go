@@ -18,7 +18,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
-	mapped "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
@@ -45,7 +45,7 @@ type table struct {
 
 	path    string          // the file
 	name    string          // of a data set in several files; else ""
-	mapped  []*mapped.File  // from which the numbers were taken
+	mapped  []*files.Mapped // from which the numbers were taken
 	layout  residues.Layout // of aligned sequences
 	letters string          // letters of aligned sequences, in the order of their values
 	values  [][]string      // for each column the words for its values, nil for a column of numbers; nil if no column has words
@@ -55,7 +55,7 @@ type table struct {
 
 	positions []int // of the rows before those with the weight 0 were removed; nil if none were
 
-	times map[string]cells.Format // see [Dataset.Times]
+	times map[string]cells.TimeFormat // see [Dataset.Times]
 
 	relatives *kinship           // of all rows, if they are split by clusters
 	blocks    *dependence.Blocks // of all rows, if they are split by blocks or have copies

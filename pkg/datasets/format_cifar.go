@@ -13,7 +13,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
-	wholefile "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 // This file reads the binary version of CIFAR-10 (Krizhevsky 2009). A file has no header: each record is one byte for the label, then the red,
@@ -87,20 +87,20 @@ func openCIFARFolder(cfg Config, seed uint64, folder string, view View) (train, 
 			return nil, nil, advice.Keyf("data", "%w", err)
 		}
 	}
-	var files []string
+	var paths []string
 	for i := range cifarBatches {
-		files = append(files, cifarBatch(folder, i))
-		if _, err := os.Stat(files[i]); err != nil {
-			return nil, nil, advice.Keyf("data", "%w; want the folder cifar-10-batches-bin of the binary version", plain(files[i], err))
+		paths = append(paths, cifarBatch(folder, i))
+		if _, err := os.Stat(paths[i]); err != nil {
+			return nil, nil, advice.Keyf("data", "%w; want the folder cifar-10-batches-bin of the binary version", plain(paths[i], err))
 		}
 	}
 	if cfg.TestPath == "" && cfg.TestFraction == nil {
 		cfg.TestPath = filepath.Join(folder, cifarTest)
 	}
-	if train, test, err = openData(cfg.WithDefaults(), seed, rowset.List(files), "", view); err != nil {
+	if train, test, err = openData(cfg.WithDefaults(), seed, rowset.List(paths), "", view); err != nil {
 		return nil, nil, err
 	}
-	text, err := wholefile.ReadText(filepath.Join(folder, cifarNames))
+	text, err := files.ReadText(filepath.Join(folder, cifarNames))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, nil, advice.Keyf("data", "%w", err)
 	}

@@ -12,7 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	filecells "github.com/kelvin-ebm/kelvin/internal/data/cells"
+	"github.com/kelvin-ebm/kelvin/internal/data/cells"
 )
 
 // Filling the gaps of a text gives the file that had these values from the start, however it is written.
@@ -21,13 +21,13 @@ func TestPatchedTextsKeepEveryOtherByte(t *testing.T) {
 		separator, end := rapid.SampledFrom([]string{",", ";", "\t", "|"}).Draw(r, "separator"), rapid.SampledFrom([]string{"\n", "\r\n", "\r"}).Draw(r, "line end")
 		remarks := rapid.SampledFrom([]string{"plain", "größe", `"two` + "\n" + `lines"`, `"a ""quote"" and ` + separator + `"`})
 		top := rapid.SampledFrom([]string{"", "# a comment" + end, "A title" + end + end}).Draw(r, "top") + strings.Join([]string{"a", "remark", "b"}, separator) + end
-		asked, want, cells := top, top, map[filecells.Cell]string{}
+		asked, want, filled := top, top, map[cells.Cell]string{}
 		for i := range rapid.IntRange(2, 8).Draw(r, "rows") {
 			whole := []string{fmt.Sprint(i, ".5"), remarks.Draw(r, "remark"), fmt.Sprint(i*i, ".25")}
 			gapped := slices.Clone(whole)
 			for j := range 2 {
 				if i > 0 && rapid.Bool().Draw(r, "gap") {
-					gapped[2*j], cells[filecells.Cell{Row: i, Column: j}] = rapid.SampledFrom([]string{"", `""`, "NA", "?"}).Draw(r, "mark"), whole[2*j]
+					gapped[2*j], filled[cells.Cell{Row: i, Column: j}] = rapid.SampledFrom([]string{"", `""`, "NA", "?"}).Draw(r, "mark"), whole[2*j]
 				}
 			}
 			asked, want = asked+strings.Join(gapped, separator)+end, want+strings.Join(whole, separator)+end
@@ -57,12 +57,12 @@ func TestPatchedTextsKeepEveryOtherByte(t *testing.T) {
 		}
 		for i := range d.N() {
 			for j := range 2 {
-				if _, gap := cells[filecells.Cell{Row: i, Column: j}]; gap != (d.gapsOf(i) != nil && d.Gaps[i][j]) {
+				if _, gap := filled[cells.Cell{Row: i, Column: j}]; gap != (d.gapsOf(i) != nil && d.Gaps[i][j]) {
 					r.Fatalf("row %d: gaps %v of\n%s", i, d.Gaps, asked)
 				}
 			}
 		}
-		if got, err := d.Sheet.Patched(cells); err != nil || !bytes.Equal(got, encode(want)) {
+		if got, err := d.Sheet.Patched(filled); err != nil || !bytes.Equal(got, encode(want)) {
 			r.Fatalf("%v\n%q, want\n%q", err, got, encode(want))
 		}
 	})

@@ -31,7 +31,7 @@ func (f *archive) repeats(name string, rows int, data string) ([]int, error) {
 }
 
 // repeated returns the sets with each row for training and validation as often as the table says. A test row stays one row.
-func (f files) repeated(s sets) (sets, error) {
+func (f sourceTables) repeated(s sets) (sets, error) {
 	t := f.data
 	if t.repeats == nil {
 		return s, nil

@@ -8,7 +8,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/data/tables"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
-	mapped "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 // Kelvin keeps an image as [channels, height, width], as PyTorch does. NumPy arrays of photographs are often [rows, height, width,
@@ -46,8 +46,8 @@ type View struct {
 	records    *records   // sequences that were read from a table already; else nil
 	like       *About     // training rows of the model that will score these; nil if not known
 
-	times  map[string]cells.Format // of the training rows
-	survey *tables.Survey          // see [tables.Options.Survey]
+	times  map[string]cells.TimeFormat // of the training rows
+	survey *tables.Survey              // see [tables.Options.Survey]
 
 	folder string // where the relative paths of other files start
 	total  int64  // bytes of all shards, if the file is one of several
@@ -56,8 +56,8 @@ type View struct {
 // turning decides which arrays have their channels moved from the last axis to the first.
 type turning struct {
 	View
-	channels string       // the key data.channels
-	file     *mapped.File // the file that is being read, if its arrays are to be mapped; else nil
+	channels string        // the key data.channels
+	file     *files.Mapped // the file that is being read, if its arrays are to be mapped; else nil
 }
 
 // decide reports whether the rows of an array with this shape have their channels last and must be converted.

@@ -22,8 +22,8 @@ func (k Kind) readShards(cfg Config, path string, view View) (*table, error) {
 		}
 		return nil, nil
 	}
-	files, err := rowset.Files(path, IsJunk)
-	if errors.Is(err, rowset.ErrEmpty) && !rowset.Scattered(path) {
+	files, err := rowset.FindFiles(path, IsJunk)
+	if errors.Is(err, rowset.ErrNoFiles) && !rowset.Scattered(path) {
 		return nil, fmt.Errorf("%s: a folder, want a %s file, or a folder of such files", path, k.Name)
 	}
 	if files == nil {
@@ -45,7 +45,7 @@ func (k Kind) readShards(cfg Config, path string, view View) (*table, error) {
 
 // firstShard returns the first file of a folder of shards, a pattern or a list; "" for any other path, such as a folder of images.
 func firstShard(path string) (string, error) {
-	files, err := rowset.Files(path, IsJunk)
+	files, err := rowset.FindFiles(path, IsJunk)
 	if !rowset.Scattered(path) {
 		folder := File{Path: path, Folder: true}
 		isImage := func(file string) bool { return slices.Contains(imageEndings, strings.ToLower(filepath.Ext(file))) }
@@ -183,7 +183,7 @@ func joinLabels(parts []*labels) *labels {
 // readLabelFiles reads the labels of IDX shards: one file for all rows, or one for each shard. A relative name starts at folder.
 func (t *table) readLabelFiles(name, folder string, parts []*table) error {
 	path := Locate(name, folder)
-	files, err := rowset.Files(path, IsJunk)
+	files, err := rowset.FindFiles(path, IsJunk)
 	if err != nil {
 		return fmt.Errorf("labels: %w", err)
 	}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
-	mapped "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 
@@ -18,11 +18,11 @@ import (
 // source holds rows of a file in the type that the file has.
 type source struct {
 	numbers *array
-	files   []*mapped.File // that numbers reads
-	rows    []int          // indices of these rows in numbers, in the order of the file
-	noise   *uint64        // seed of the dequantisation; nil for none
-	noisy   []bool         // which columns are dequantised; nil for all
-	space   states.Space   // of discrete states, one number for each site
+	files   []*files.Mapped // that numbers reads
+	rows    []int           // indices of these rows in numbers, in the order of the file
+	noise   *uint64         // seed of the dequantisation; nil for none
+	noisy   []bool          // which columns are dequantised; nil for all
+	space   states.Space    // of discrete states, one number for each site
 
 	relatives *kinship // of all rows of the file, if they were split by clusters; else nil
 
@@ -77,7 +77,7 @@ func openData(cfg Config, seed uint64, path, validation string, view View) (trai
 }
 
 // assemble returns some sets of the files, scaled.
-func (f files) assemble(cfg Config, seed uint64, rows sets, view View) (train, test *Dataset, err error) {
+func (f sourceTables) assemble(cfg Config, seed uint64, rows sets, view View) (train, test *Dataset, err error) {
 	t := f.data
 	augment, err := t.augmentation(cfg, seed)
 	if err != nil {
@@ -150,7 +150,7 @@ func (d *Dataset) scaling(divide, subtract float64, standardise, all bool, weigh
 	if !standardise {
 		return a
 	}
-	rows := rowset.ByWeight(d.N(), d.Dim, all, weights)
+	rows := rowset.ChooseByWeight(d.N(), d.Dim, all, weights)
 	if d.augment != nil {
 		d.standardiseAugmented(a, rows)
 		return a

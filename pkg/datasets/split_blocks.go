@@ -18,7 +18,7 @@ var blockRowsParam = Param{Key: "block_rows", Want: "auto, or a whole number of 
 		"auto, the default of a new run, measures the autocorrelation in the file's order, and the run stores what it has found"}
 
 // divide sets the blocks of the rows in all files. Copies do not count as neighbours.
-func (f files) divide(cfg Config) {
+func (f sourceTables) divide(cfg Config) {
 	const minBlocks = 5 // of another file, for its standard errors
 	t := f.data
 	var found dependence.Result

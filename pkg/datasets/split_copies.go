@@ -14,14 +14,14 @@ import (
 
 var copiesParam = Param{Key: "copies", Want: "auto, together or apart",
 	valid: func(v reflect.Value) bool {
-		return slices.Contains([]string{dependence.LeakageAuto, dependence.Together, dependence.Apart}, v.String())
+		return slices.Contains([]string{dependence.CopiesAuto, dependence.CopiesTogether, dependence.CopiesApart}, v.String())
 	},
 	Doc: "together: equal rows are copies, which are held out together, count once in errors, and leave a file of test rows if they are trained on. " +
 		"apart: they are independent draws. auto, the default of a new run, takes together unless chance explains them, and the run stores that"}
 
 // findCopies sets the originals of the rows in all files, and marks the rows that an earlier file has too. It reports whether there are any.
-func (f files) findCopies(cfg Config) bool {
-	if cfg.Copies != dependence.LeakageAuto && cfg.Copies != dependence.Together {
+func (f sourceTables) findCopies(cfg Config) bool {
+	if cfg.Copies != dependence.CopiesAuto && cfg.Copies != dependence.CopiesTogether {
 		return false
 	}
 	all := f.inOrderOfUse()
@@ -32,7 +32,7 @@ func (f files) findCopies(cfg Config) bool {
 	rows := withoutNoise(all)
 	refineKeys(all, rows, keys)
 	originals := dependence.Originals(rows, keys)
-	if originals == nil || cfg.Copies == dependence.LeakageAuto && !dependence.AreCopies(rows, originals) {
+	if originals == nil || cfg.Copies == dependence.CopiesAuto && !dependence.AreCopies(rows, originals) {
 		return false
 	}
 	from := 0
@@ -49,7 +49,7 @@ func (f files) findCopies(cfg Config) bool {
 
 // refineKeys tells rows apart that are only equal in float32, as those far from the origin are. If one of the files has no more digits than
 // float32, it may have been rounded from another one, and the keys stay.
-func refineKeys(files []*table, rows dependence.LeakageRows, keys []uint64) {
+func refineKeys(files []*table, rows dependence.KeyedRows, keys []uint64) {
 	repeated, row := dependence.CountRepeated(keys), make([]float64, rows.Dim)
 	refined, from := slices.Clone(keys), 0
 	for _, t := range files {
@@ -125,7 +125,7 @@ func (t *table) addCopies(s sets) sets {
 
 // heldOutRows returns the rows of a file of held-out rows that no training has seen, and whether there are any. Otherwise it returns all.
 // earlier may be nil.
-func (f files) heldOutRows(t *table, use dependence.Use, earlier *earlierRows) (rows []int, ok bool) {
+func (f sourceTables) heldOutRows(t *table, use dependence.Use, earlier *earlierRows) (rows []int, ok bool) {
 	n := t.shape[0]
 	rows = slices.DeleteFunc(rng.Indices(n), func(i int) bool { return t.shared != nil && t.shared[i] })
 	why := "they are copies of rows that are trained on (data.copies)"

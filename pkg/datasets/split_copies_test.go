@@ -67,7 +67,7 @@ func countShared(d *Dataset, others ...*Dataset) (shared int) {
 	return shared
 }
 
-var withCopies = Config{Copies: dependence.LeakageAuto, BlockRows: new(-1)}
+var withCopies = Config{Copies: dependence.CopiesAuto, BlockRows: new(-1)}
 
 func TestCopiesAreHeldOutTogether(t *testing.T) {
 	rows := normalRows(1, 200)
@@ -104,7 +104,7 @@ func TestRowsFarFromTheOriginAreNoCopies(t *testing.T) {
 		}
 	}
 	cfg := withCopies
-	cfg.Copies = dependence.Together
+	cfg.Copies = dependence.CopiesTogether
 	if train, _, _ := splitOf(t, cfg, nil, rowsArray("x", rows)); train.Split.HasCopies {
 		t.Error("rows that differ are copies")
 	}
@@ -126,11 +126,11 @@ func TestWithoutCopiesOrTheKeyTheSplitGoesByPosition(t *testing.T) {
 		copies string
 		rows   [][]float64
 	}{
-		"different rows":  {dependence.LeakageAuto, normalRows(1, 600)},
-		"rounded rows":    {dependence.LeakageAuto, rounded},
-		"rows of zeros":   {dependence.Together, slices.Concat(normalRows(1, 400), slices.Repeat([][]float64{make([]float64, 4)}, 200))},
+		"different rows":  {dependence.CopiesAuto, normalRows(1, 600)},
+		"rounded rows":    {dependence.CopiesAuto, rounded},
+		"rows of zeros":   {dependence.CopiesTogether, slices.Concat(normalRows(1, 400), slices.Repeat([][]float64{make([]float64, 4)}, 200))},
 		"a stored run":    {"", slices.Repeat(normalRows(1, 200), 3)},
-		"the user's word": {dependence.Apart, slices.Repeat(normalRows(1, 200), 3)},
+		"the user's word": {dependence.CopiesApart, slices.Repeat(normalRows(1, 200), 3)},
 	} {
 		_, _, want := splitOf(t, Config{}, nil, rowsArray("x", normalRows(2, 600)))
 		train, _, got := splitOf(t, Config{Copies: tc.copies}, nil, rowsArray("x", tc.rows))

@@ -10,11 +10,11 @@ import (
 
 // This file divides the files of a data section into rows for training, validation and testing.
 
-// files are the tables of a data section. Those of the held-out rows are nil if these are a share of the data.
-type files struct{ data, validation, test *table }
+// sourceTables are the tables of a data section. Those of the held-out rows are nil if these are a share of the data.
+type sourceTables struct{ data, validation, test *table }
 
 // openFiles reads the files of cfg. See [openData] for its arguments.
-func openFiles(cfg Config, seed uint64, path, validation string, view View) (f files, err error) {
+func openFiles(cfg Config, seed uint64, path, validation string, view View) (f sourceTables, err error) {
 	if f.data, err = openTable(cfg, seed, path, view); err != nil {
 		return f, advice.Keyf("data", "%w", err)
 	}
@@ -41,16 +41,16 @@ func openFiles(cfg Config, seed uint64, path, validation string, view View) (f f
 }
 
 // inOrderOfUse returns the tables, beginning with the one that a training learns most from.
-func (f files) inOrderOfUse() []*table {
+func (f sourceTables) inOrderOfUse() []*table {
 	return slices.DeleteFunc([]*table{f.data, f.validation, f.test}, func(t *table) bool { return t == nil })
 }
 
-func (f files) ofValidation() *table { return cmp.Or(f.validation, f.data) }
+func (f sourceTables) ofValidation() *table { return cmp.Or(f.validation, f.data) }
 
-func (f files) ofTest() *table { return cmp.Or(f.test, f.data) }
+func (f sourceTables) ofTest() *table { return cmp.Or(f.test, f.data) }
 
 // split returns the rows of each set, as indices into its own table. The second result is nil for rows that are only shown or scored.
-func (f files) split(cfg Config, seed uint64, view View) (sets, *dependence.Split, error) {
+func (f sourceTables) split(cfg Config, seed uint64, view View) (sets, *dependence.Split, error) {
 	const otherRows = "give test rows that no training has seen in data.test_path"
 	t, how := f.data, &dependence.Split{}
 	isIdentified := t.content.keys != nil

@@ -100,9 +100,9 @@ func (t *table) setContexts(x *table) {
 }
 
 // withoutNoise returns the rows of some tables one after another, each followed by its context. Missing numbers are NaN.
-func withoutNoise(files []*table) dependence.LeakageRows {
+func withoutNoise(files []*table) dependence.KeyedRows {
 	first := files[0]
-	rows := dependence.LeakageRows{Dim: first.row()}
+	rows := dependence.KeyedRows{Dim: first.row()}
 	if first.contexts != nil {
 		rows.Dim += first.contexts.row()
 	}

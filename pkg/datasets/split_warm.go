@@ -14,7 +14,7 @@ import (
 // earlierRows says what the model at which a training begins has done with the rows of a file. It is nil if they are all new.
 type earlierRows struct {
 	record *dependence.Record
-	keys   []uint64         // of each row, see [leakage.Numbered]
+	keys   []uint64         // of each row, see [dependence.Numbered]
 	uses   []dependence.Use // of each row; for an original, the largest among its copies
 }
 
@@ -103,7 +103,7 @@ func (s sets) areEnough(usual sets) bool {
 }
 
 // describe sets the functions of how for some sets of the files. earlier is nil for a cold start. They keep no table alive.
-func (f files) describe(how *dependence.Split, earlier *dependence.Record, s sets) {
+func (f sourceTables) describe(how *dependence.Split, earlier *dependence.Record, s sets) {
 	own, validation, test := f.data.content, f.ofValidation().content, f.ofTest().content
 	keysOf := func(c content, rows []int) []uint64 { return rng.Rows(dependence.Numbered(c.keys()), 1, rows) }
 	isTooLarge := f.data.shape[0] > dependence.MaxRecordedRows

@@ -215,7 +215,7 @@ func medianDistance(rows points, n int) float64 {
 			d = append(d, rows.distance(i, j))
 		}
 	}
-	stats.Floats(d)
+	stats.SortFloats(d)
 	if middle := d[len(d)/2]; middle > 0 {
 		return middle
 	}
@@ -302,7 +302,7 @@ func project(rows Rows, directions [][]float64) [][]float64 {
 		}
 	}
 	for _, projected := range out {
-		stats.Floats(projected)
+		stats.SortFloats(projected)
 	}
 	return out
 }

@@ -16,7 +16,7 @@ type draw struct {
 	at int
 }
 
-// sorted returns the finite draws of all chains in ascending order, as [radix.Floats] does: rounds look at R̂ of a million draws several times.
+// sorted returns the finite draws of all chains in ascending order, as [stats.SortFloats] does: rounds look at R̂ of a million draws several times.
 func sorted(chains [][]float64) []draw {
 	all := make([]draw, 0, len(chains)*len(chains[0]))
 	for _, chain := range chains {
@@ -27,11 +27,11 @@ func sorted(chains [][]float64) []draw {
 			all = append(all, draw{v, len(all)})
 		}
 	}
-	if len(all) < stats.Few {
+	if len(all) < stats.FewToSort {
 		slices.SortFunc(all, func(a, b draw) int { return cmp.Or(cmp.Compare(a.v, b.v), a.at-b.at) })
 		return all
 	}
-	return stats.ByKey(all, func(x draw) uint64 { return stats.Key(x.v) })
+	return stats.SortByKey(all, func(x draw) uint64 { return stats.SortKey(x.v) })
 }
 
 // normalScores replaces every draw by Φ⁻¹((r − 3/8)/(S + 1/4)), where r is its rank among all S draws, and equal draws share the mean of

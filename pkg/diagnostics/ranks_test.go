@@ -14,7 +14,7 @@ func TestSortedDraws(t *testing.T) {
 		z := rng.New(seed, rng.Evaluate, 0, 0)
 		chains := make([][]float64, 1+seed%5)
 		for m := range chains {
-			chains[m] = z.Normals(4 + int(seed%97)*(1+4*int(seed%2))) // fewer than radix.Few in all, and more
+			chains[m] = z.Normals(4 + int(seed%97)*(1+4*int(seed%2))) // fewer than stats.FewToSort in all, and more
 			for i, v := range chains[m] {
 				switch seed % 7 {
 				case 0: // many equal ones, and both zeros

@@ -283,7 +283,7 @@ func (f *Figure) Save(path string) error {
 	if err != nil {
 		return err
 	}
-	if err := files.WriteFile(path, data, 0o666); err != nil {
+	if err := files.WriteAtomic(path, data, 0o666); err != nil {
 		return fmt.Errorf("plots: %w", err)
 	}
 	return nil

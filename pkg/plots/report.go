@@ -85,7 +85,7 @@ func Report(path string, d ReportData) error {
 	if err := WriteReport(&out, d); err != nil {
 		return err
 	}
-	if err := files.WriteFile(path, out.Bytes(), 0o666); err != nil {
+	if err := files.WriteAtomic(path, out.Bytes(), 0o666); err != nil {
 		return fmt.Errorf("plots: %w", err)
 	}
 	return nil

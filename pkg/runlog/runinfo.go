@@ -181,7 +181,7 @@ func WriteRunInfo(dir string, r RunInfo) error {
 		return fmt.Errorf("runlog: %s: %w", RunInfoFile, err)
 	}
 	out.WriteByte('\n')
-	if err := files.WriteFile(filepath.Join(dir, RunInfoFile), out.Bytes(), 0o666); err != nil {
+	if err := files.WriteAtomic(filepath.Join(dir, RunInfoFile), out.Bytes(), 0o666); err != nil {
 		return fmt.Errorf("runlog: %w", err)
 	}
 	return nil

@@ -45,7 +45,7 @@ func NewRecord(rungs, ladders, limit int) (*Record, error) {
 	if limit < 2 {
 		return nil, fmt.Errorf("tempering: record: limit: %d scans, want at least 2", limit)
 	}
-	return &Record{rungs: rungs, ladders: ladders, v: mixing.New(mixing.Thinning{Limit: limit, Stride: 1}, rungs, ladders), invalid: make(mixing.Invalid, ladders)}, nil
+	return &Record{rungs: rungs, ladders: ladders, v: mixing.NewTrace(mixing.Thinning{Limit: limit, Stride: 1}, rungs, ladders), invalid: make(mixing.Invalid, ladders)}, nil
 }
 
 // Add stores V of every chain, [K·B] rung-major, of one scan after exploration and before the swap sweep. It panics if the number of values
@@ -76,7 +76,7 @@ func (r *Record) sortedRungs() [][]float64 {
 	defer r.mu.Unlock()
 	for k := len(r.sorted); k < r.rungs; k++ {
 		v := r.rung(k)
-		stats.Floats(v)
+		stats.SortFloats(v)
 		r.sorted = append(r.sorted, v)
 	}
 	return r.sorted

@@ -1,7 +1,3 @@
-// Package garbage keeps a process with large arrays of numbers from taking twice their size.
-//
-// Go's collector lets the heap double between two collections, so that its work stays in proportion to the allocations. But that work
-// depends only on the memory with pointers: parameters cost nothing to mark (https://go.dev/doc/gc-guide).
 package process
 
 import (
@@ -12,19 +8,24 @@ import (
 	"sync"
 )
 
+// This file keeps a process with large arrays of numbers from taking twice their size.
+//
+// Go's collector lets the heap double between two collections, so that its work stays in proportion to the allocations. But that work
+// depends only on the memory with pointers: parameters cost nothing to mark (https://go.dev/doc/gc-guide).
+
 // minRoom is the garbage in bytes up to which the heap may double as usual.
 const minRoom = 48 << 20
 
-// Limit sets the collector's target after every collection, for the rest of the process, see [percent]. It does nothing if the environment
+// LimitGarbage sets the collector's target after every collection, for the rest of the process, see [percent]. It does nothing if the environment
 // variable GOGC is set.
-func Limit() { follow(percent) }
+func LimitGarbage() { follow(percent) }
 
-// largeHeap is the live memory in bytes from which [LimitLarge] applies.
+// largeHeap is the live memory in bytes from which [LimitLargeGarbage] applies.
 const largeHeap = 256 << 20
 
-// LimitLarge is Limit for a process that trains, and lets a small heap double as usual: collections empty the backend's pools of buffers,
+// LimitLargeGarbage is Limit for a process that trains, and lets a small heap double as usual: collections empty the backend's pools of buffers,
 // which costs time. The first call of any of these functions counts.
-func LimitLarge() {
+func LimitLargeGarbage() {
 	follow(func(live, scanned uint64) int {
 		if live < largeHeap {
 			return 100
@@ -33,9 +34,9 @@ func LimitLarge() {
 	})
 }
 
-// LimitReplica is LimitLarge for a replica, and lets a very small heap grow by minRoom. A replica allocates a copy of the parameters in
+// LimitReplicaGarbage is LimitLargeGarbage for a replica, and lets a very small heap grow by minRoom. A replica allocates a copy of the parameters in
 // every step, and all others wait for each of its collections.
-func LimitReplica() { follow(replicaPercent) }
+func LimitReplicaGarbage() { follow(replicaPercent) }
 
 func replicaPercent(live, scanned uint64) int {
 	const minHeap = 4 << 20 // of Go's collector, which the percentage also scales

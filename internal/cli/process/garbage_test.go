@@ -30,7 +30,7 @@ func TestASmallReplicaHasRoomForGarbage(t *testing.T) {
 
 func TestTheTargetFollowsTheHeap(t *testing.T) {
 	t.Setenv("GOGC", "")
-	Limit()
+	LimitGarbage()
 	await := func(what string, reached func(percent uint64) bool) {
 		sample := []metrics.Sample{{Name: "/gc/gogc:percent"}}
 		for end := time.Now().Add(time.Minute); time.Now().Before(end); runtime.GC() {

@@ -25,7 +25,7 @@ func TestMain(m *testing.M) {
 	case "":
 		os.Exit(m.Run())
 	case "repeat": // The program signals itself, so that no delay of the test can carry the repetitions out of the window.
-		ctx, stop := Context()
+		ctx, stop := WatchInterrupts()
 		_ = syscall.Kill(os.Getpid(), syscall.SIGINT)
 		<-ctx.Done()
 		for range 1000 {
@@ -35,7 +35,7 @@ func TestMain(m *testing.M) {
 		stop()
 		_ = syscall.Kill(os.Getpid(), syscall.SIGTERM)
 	default:
-		ctx, _ := Context()
+		ctx, _ := WatchInterrupts()
 		fmt.Println("ready")
 		<-ctx.Done()
 		_, _ = io.Copy(io.Discard, os.Stdin)
@@ -68,13 +68,13 @@ func TestALaterSignalKills(t *testing.T) {
 	}
 	began, ended := time.Now(), make(chan error)
 	go func() { ended <- cmd.Wait() }()
-	for tick := time.Tick(Window / 20); ; {
+	for tick := time.Tick(InterruptWindow / 20); ; {
 		select {
 		case <-tick:
 			_ = cmd.Process.Signal(syscall.SIGTERM) // fails once the process has ended
 		case err := <-ended:
-			if status := cmd.ProcessState.Sys().(syscall.WaitStatus); !status.Signaled() || time.Since(began) < Window {
-				t.Errorf("%v after %v, want it killed, and not within %v", err, time.Since(began), Window)
+			if status := cmd.ProcessState.Sys().(syscall.WaitStatus); !status.Signaled() || time.Since(began) < InterruptWindow {
+				t.Errorf("%v after %v, want it killed, and not within %v", err, time.Since(began), InterruptWindow)
 			}
 			return
 		}

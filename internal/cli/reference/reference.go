@@ -79,7 +79,7 @@ func Write(dir string) (int, error) {
 		return 0, fmt.Errorf("reference: %w", err)
 	}
 	for _, page := range pages {
-		if err := files.WriteFile(filepath.Join(dir, page.File), []byte(page.Text), 0o666); err != nil {
+		if err := files.WriteAtomic(filepath.Join(dir, page.File), []byte(page.Text), 0o666); err != nil {
 			return 0, fmt.Errorf("reference: %w", err)
 		}
 	}

@@ -22,10 +22,10 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
-// ExportRun makes the folder of a run from a cut, with the experiment to which that belongs, and returns the cut as [cutsource.Cluster.Describe]
+// ExportRun makes the folder of a run from a cut, with the experiment to which that belongs, and returns the cut as [ClusterCuts.Describe]
 // does. version is that of this program, and out gets notes and the progress of downloads.
 func ExportRun(ctx context.Context, c *api.Client, name string, step int, dir, version string, out io.Writer) (api.Cut, error) {
-	source := Cluster{Client: c, Experiment: name}
+	source := ClusterCuts{Client: c, Experiment: name}
 	found, err := source.Describe(ctx, step)
 	if err != nil {
 		return found, err
@@ -34,7 +34,7 @@ func ExportRun(ctx context.Context, c *api.Client, name string, step int, dir, v
 }
 
 // writeRun downloads a described cut and what belongs to it into a new folder.
-func writeRun(ctx context.Context, source Cluster, found api.Cut, dir, version string, out io.Writer) error {
+func writeRun(ctx context.Context, source ClusterCuts, found api.Cut, dir, version string, out io.Writer) error {
 	c, exp := source.Client, *found.Experiment
 	cut, err := source.Read(ctx, found)
 	if err != nil {
@@ -135,7 +135,7 @@ func metricsUpTo(ctx context.Context, c *api.Client, name string, step int) (lin
 }
 
 // StoredResults returns what the replicas have made at the last cut of a training; nil if they have not evaluated it.
-func StoredResults(ctx context.Context, from Cluster, last api.Cut) (*runjob.Results, error) {
+func StoredResults(ctx context.Context, from ClusterCuts, last api.Cut) (*runjob.Results, error) {
 	data, err := from.Attachment(ctx, last, coordinator.JobPart)
 	if data == nil || err != nil {
 		return nil, err

@@ -58,11 +58,11 @@ func writeEnding(run *runs.Run, e samplejob.Ending) error {
 		}
 	}
 	if e.Halfway != nil {
-		folder := filepath.Join(run.Dir, training.Folder)
+		folder := filepath.Join(run.Dir, training.TrajectoryFolder)
 		if err := os.Mkdir(folder, 0o777); err != nil {
 			return err
 		}
-		if err := os.WriteFile(filepath.Join(folder, training.FileName(e.HalfwayStep)), e.Halfway, 0o666); err != nil {
+		if err := os.WriteFile(filepath.Join(folder, training.TrajectoryFile(e.HalfwayStep)), e.Halfway, 0o666); err != nil {
 			return err
 		}
 	}

@@ -38,7 +38,7 @@ func (r Results) pack(dir string) ([]byte, error) {
 	r.Folder, r.Files = dir, map[string][]byte{}
 	for _, entry := range entries {
 		if name := entry.Name(); !entry.IsDir() && name != runlog.RunInfoFile && name != runlog.MetricsFile { // the coordinators have these
-			if r.Files[name], err = files.Read(filepath.Join(dir, name), files.AnySize); err != nil {
+			if r.Files[name], err = files.ReadWhole(filepath.Join(dir, name), files.AnySize); err != nil {
 				return nil, err
 			}
 		}
@@ -74,7 +74,7 @@ func (r *Results) Write(dir string) error {
 		if name == reportFile {
 			content = bytes.ReplaceAll(content, inReport(r.Folder), inReport(dir))
 		}
-		if err := files.WriteFile(filepath.Join(dir, filepath.Base(name)), content, 0o666); err != nil {
+		if err := files.WriteAtomic(filepath.Join(dir, filepath.Base(name)), content, 0o666); err != nil {
 			return err
 		}
 	}

@@ -1,5 +1,3 @@
-// Package aliasing lets XLA write a result over a donated argument (https://openxla.org/xla/aliasing). GoMLX has no way to declare that,
-// so the argument's name carries it into the program's text.
 package compiled
 
 import (
@@ -10,25 +8,28 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 )
 
-const aliasingMarker = "_aliases_output_"
+// This file lets XLA write a result over a donated argument (https://openxla.org/xla/aliasing). GoMLX has no way to declare that,
+// so the argument's name carries it into the program's text.
 
-var aliasingMarked = lazyregexp.New(aliasingMarker + `(\d+): tensor<[^>]*>`)
+const aliasMarker = "_aliases_output_"
 
-// Name returns the name for an argument that every call donates, and whose shape the output with this index has.
-func AliasingName(name string, output int) string {
-	return name + aliasingMarker + strconv.Itoa(output)
+var markedArgument = lazyregexp.New(aliasMarker + `(\d+): tensor<[^>]*>`)
+
+// MarkAlias returns the name for an argument that every call donates, and whose shape the output with this index has.
+func MarkAlias(name string, output int) string {
+	return name + aliasMarker + strconv.Itoa(output)
 }
 
-// Unmarked returns the name that [Name] was given, and any other name as it is.
-func Unmarked(name string) string {
-	name, _, _ = strings.Cut(name, aliasingMarker)
+// UnmarkAlias returns the name that [MarkPrecision] was given, and any other name as it is.
+func UnmarkAlias(name string) string {
+	name, _, _ = strings.Cut(name, aliasMarker)
 	return name
 }
 
-// Declare adds the attribute that XLA reads to the arguments of a StableHLO text that have such a name.
-func AliasingDeclare(program []byte) []byte {
-	if !bytes.Contains(program, []byte(aliasingMarker)) {
+// DeclareAliases adds the attribute that XLA reads to the arguments of a StableHLO text that have such a name.
+func DeclareAliases(program []byte) []byte {
+	if !bytes.Contains(program, []byte(aliasMarker)) {
 		return program
 	}
-	return []byte(aliasingMarked.ReplaceAllString(string(program), "$0 {tf.aliasing_output = $1 : i32}"))
+	return []byte(markedArgument.ReplaceAllString(string(program), "$0 {tf.aliasing_output = $1 : i32}"))
 }

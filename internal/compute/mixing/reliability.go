@@ -1,12 +1,12 @@
-// Package reliability has the one rule by which the results of ladders are judged, and all its thresholds. It lies below package
-// tempering, whose verdicts use it too.
+package mixing
+
+import "slices"
+
+// This file has the one rule by which the results of ladders are judged, and all its thresholds.
 //
 // The rule rests on restarts: a restart is a walker that was drawn from the reference and has reached the target (Syed, Bouchard-Côté,
 // Deligiannidis and Doucet 2022). Only restarts bring new modes to the target. Without them, chains that sit in one mode have a perfect R̂
 // and a large ESS. So a result is judged by its own ladders, and never by the restarts of others that ran in the same batch.
-package mixing
-
-import "slices"
 
 // Chains have mixed if their R̂ is below MixedRHat (Vehtari et al. 2021). Above ApartRHat they have not reached the same distribution
 // (Gelman and Rubin 1992).

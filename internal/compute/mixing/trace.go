@@ -1,5 +1,3 @@
-// Package trace has the time series of a round of parallel tempering, in bounded memory. It lies below package tempering, whose Record is
-// such a trace.
 package mixing
 
 import (
@@ -9,6 +7,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
+
+// This file has the time series of a round of parallel tempering, in bounded memory.
 
 // Thinning bounds the memory of a time series whose length is not known in advance. The scans 0, Stride, 2·Stride, … are kept. When
 // there is no room for another, every second one is dropped and the stride doubles. This depends on the number of a scan alone, so
@@ -60,8 +60,8 @@ type Trace struct {
 	Values [][][]float64
 }
 
-// New returns an empty trace. It has no quantities if it keeps no scans.
-func New(thinning Thinning, quantities, ladders int) Trace {
+// NewTrace returns an empty trace. It has no quantities if it keeps no scans.
+func NewTrace(thinning Thinning, quantities, ladders int) Trace {
 	t := Trace{Thinning: thinning}
 	for i := 0; i < quantities && t.Limit > 0; i++ {
 		t.Values = append(t.Values, make([][]float64, ladders))

@@ -21,7 +21,7 @@ func TestThinningKeepsEvenlySpacedScans(t *testing.T) {
 		{Thinning{Limit: 3}, 4, []float64{0, 2}},
 		{Thinning{Limit: 2, Stride: 3}, 13, []float64{0, 12}},
 	} {
-		series, trace := Series[float64]{Thinning: tc.thinning}, New(tc.thinning, 2, 1)
+		series, trace := Series[float64]{Thinning: tc.thinning}, NewTrace(tc.thinning, 2, 1)
 		for scan := range tc.scans {
 			series.Add(scan, float64(scan))
 			trace.Add(scan, [][]float64{{-1}, {float64(scan)}})

@@ -122,7 +122,7 @@ func (s *scatter) add(vectors []float64) {
 }
 
 func (s *scatter) flush() {
-	stats.Add(s.sum, s.pending, s.n)
+	stats.AddOuterProduct(s.sum, s.pending, s.n)
 	s.pending = s.pending[:0]
 }
 

@@ -1,4 +1,3 @@
-// Package gram sums the outer products of vectors, for covariances.
 package stats
 
 import (
@@ -6,8 +5,10 @@ import (
 	"gonum.org/v1/gonum/mat"
 )
 
-// Add adds Σ vvᵀ over vectors [count·n] to the upper triangle of sum [n, n]. It is fastest if the vectors fit in the cache.
-func Add(sum, vectors []float64, n int) {
+// This file sums the outer products of vectors, for covariances.
+
+// AddOuterProduct adds Σ vvᵀ over vectors [count·n] to the upper triangle of sum [n, n]. It is fastest if the vectors fit in the cache.
+func AddOuterProduct(sum, vectors []float64, n int) {
 	if len(vectors) == 0 {
 		return
 	}

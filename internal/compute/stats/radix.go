@@ -1,5 +1,3 @@
-// Package radix sorts numbers by one digit after the other, from the lowest to the highest, which takes a small part of the time of
-// comparisons.
 package stats
 
 import (
@@ -7,16 +5,19 @@ import (
 	"slices"
 )
 
+// This file sorts numbers by one digit after the other, from the lowest to the highest, which takes a small part of the time of
+// comparisons.
+
 const (
 	digitBits = 11
 	digits    = (64 + digitBits - 1) / digitBits
 
-	// Few is the count below which numbers are sorted faster by comparisons.
-	Few = 512
+	// FewToSort is the count below which numbers are sorted faster by comparisons.
+	FewToSort = 512
 )
 
-// Key returns a number whose order is that of v: sign and exponent come first in the bits of a float.
-func Key(v float64) uint64 {
+// SortKey returns a number whose order is that of v: sign and exponent come first in the bits of a float.
+func SortKey(v float64) uint64 {
 	if bits := math.Float64bits(v); bits>>63 == 0 {
 		return bits | 1<<63
 	} else { // the larger the bits, the smaller the negative number
@@ -26,8 +27,8 @@ func Key(v float64) uint64 {
 
 func digitOf(key uint64, d int) int { return int(key >> (digitBits * d) & (1<<digitBits - 1)) }
 
-// ByKey returns all in the order of their keys; equal keys keep their order. It changes all, which must not be empty.
-func ByKey[T any](all []T, key func(T) uint64) []T {
+// SortByKey returns all in the order of their keys; equal keys keep their order. It changes all, which must not be empty.
+func SortByKey[T any](all []T, key func(T) uint64) []T {
 	var counts [digits][1 << digitBits]int
 	for _, x := range all {
 		k := key(x)
@@ -56,17 +57,17 @@ func ByKey[T any](all []T, key func(T) uint64) []T {
 	return all
 }
 
-// Floats sorts numbers in ascending order, after NaN.
-func Floats(xs []float64) {
-	if len(xs) < Few || slices.ContainsFunc(xs, math.IsNaN) {
+// SortFloats sorts numbers in ascending order, after NaN.
+func SortFloats(xs []float64) {
+	if len(xs) < FewToSort || slices.ContainsFunc(xs, math.IsNaN) {
 		slices.Sort(xs)
 		return
 	}
 	keys := make([]uint64, len(xs))
 	for i, v := range xs {
-		keys[i] = Key(v)
+		keys[i] = SortKey(v)
 	}
-	for i, key := range ByKey(keys, func(key uint64) uint64 { return key }) {
+	for i, key := range SortByKey(keys, func(key uint64) uint64 { return key }) {
 		if key>>63 != 0 {
 			xs[i] = math.Float64frombits(key &^ (1 << 63))
 		} else {
@@ -80,7 +81,7 @@ func Largest(xs []float64, n int) []float64 {
 	const room = 4 // times n numbers are sorted at once
 	kept, floor := make([]float64, 0, room*n), math.Inf(-1)
 	trim := func() {
-		Floats(kept)
+		SortFloats(kept)
 		kept = slices.Delete(kept, 0, max(0, len(kept)-n))
 	}
 	for _, v := range xs {

@@ -24,7 +24,7 @@ func TestFloatsAreSorted(t *testing.T) {
 				xs[i] = draw()
 			}
 			want := slices.Sorted(slices.Values(xs))
-			if Floats(xs); slices.Compare(xs, want) != 0 {
+			if SortFloats(xs); slices.Compare(xs, want) != 0 {
 				t.Errorf("%d numbers, %s: not sorted", n, name)
 			}
 		}
@@ -37,7 +37,7 @@ func BenchmarkSortFloats(b *testing.B) {
 	for i := range from {
 		from[i] = r.NormFloat64()
 	}
-	for name, sort := range map[string]func([]float64){"digits": Floats, "comparisons": slices.Sort[[]float64]} {
+	for name, sort := range map[string]func([]float64){"digits": SortFloats, "comparisons": slices.Sort[[]float64]} {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
 				copy(xs, from)

@@ -151,7 +151,7 @@ func (f *Folder) Add(ctx context.Context, m Moment, open Opener) (a Added, err e
 		return a, err
 	}
 	for name, data := range map[string][]byte{head: manifest, stateFile: m.State} {
-		if err := files.Write(filepath.Join(temp, name), 0o600, func(w io.Writer) error { _, err := w.Write(data); return err }); err != nil {
+		if err := files.StreamAtomic(filepath.Join(temp, name), 0o600, func(w io.Writer) error { _, err := w.Write(data); return err }); err != nil {
 			return a, err
 		}
 	}
@@ -230,7 +230,7 @@ func (f *Folder) remove(name string) error {
 // blobsOfDamaged returns the blobs that a damaged backup needs if it is repaired, or if its fault was temporary. They are not known if its
 // state is there but cannot be read.
 func blobsOfDamaged(path string) (digests []ledger.Digest, known bool) {
-	data, err := files.Read(filepath.Join(path, stateFile), files.AnySize)
+	data, err := files.ReadWhole(filepath.Join(path, stateFile), files.AnySize)
 	if err != nil {
 		return nil, errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR)
 	}
@@ -322,7 +322,7 @@ func Read(dir, name string) (Moment, Opener, error) {
 	var texts [2][]byte
 	for i, file := range []string{head, stateFile} {
 		var err error
-		if texts[i], err = files.Read(filepath.Join(dir, name, file), files.AnySize); err != nil {
+		if texts[i], err = files.ReadWhole(filepath.Join(dir, name, file), files.AnySize); err != nil {
 			return Moment{}, nil, err
 		}
 	}

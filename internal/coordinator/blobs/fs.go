@@ -102,7 +102,7 @@ func (system) Rename(from, to string) error                     { return os.Rena
 func (system) Remove(path string) error                         { return os.Remove(path) }
 func (system) Link(from, to string) error                       { return os.Link(from, to) }
 func (system) SyncDir(dir string) error                         { return files.SyncDir(dir) }
-func (system) Usage(dir string) (free, total uint64, err error) { return files.Usage(dir) }
+func (system) Usage(dir string) (free, total uint64, err error) { return files.DiskUsage(dir) }
 
 type diskFile struct{ *os.File }
 

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
-	disk "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 // Limit is the largest size of a blob in bytes, unless the configuration sets a smaller one.
@@ -451,7 +451,7 @@ func reserved(fraction float64, total uint64) uint64 {
 
 // Full reports whether the disk of a folder has no space for new blobs, with the default reserve; false if that is unknown.
 func Full(dir string) (bool, error) {
-	free, total, err := disk.Usage(dir)
+	free, total, err := files.DiskUsage(dir)
 	return err == nil && full(defaultReserve, free, total), err
 }
 
@@ -473,7 +473,7 @@ func (s *Store) Err() error {
 
 // fail closes Broken, unless a folder could only not be opened because too many files are open: then the disk itself has not failed.
 func (s *Store) fail(what string, err error) error {
-	if disk.Crowded(err) {
+	if files.Crowded(err) {
 		return fmt.Errorf("%s: %w", what, err)
 	}
 	s.mu.Lock()

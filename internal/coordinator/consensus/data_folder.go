@@ -43,7 +43,7 @@ func (f recoveryFSM) Snapshot() (raft.FSMSnapshot, error) {
 }
 
 // lockDir prevents a second process from using a data directory.
-func lockDir(dir string) (*files.Held, error) {
+func lockDir(dir string) (*files.HeldLock, error) {
 	held, err := files.TryLock(filepath.Join(dir, "lock"), false)
 	if errors.Is(err, files.ErrHeld) {
 		return nil, fmt.Errorf("%s is in use by another coordinator", dir)

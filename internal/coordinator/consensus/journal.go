@@ -61,7 +61,7 @@ func openJournal(dir string, o journalOptions) (*journal, error) {
 		o.VFS = walfs.New()
 	}
 	if o.WriteMeta == nil {
-		o.WriteMeta = files.WriteFile
+		o.WriteMeta = files.WriteAtomic
 	}
 	meta, err := openMeta(filepath.Join(dir, "meta"), o.WriteMeta)
 	if err != nil {
@@ -263,7 +263,7 @@ func (j *journal) write(do func() error) error {
 // lost reports whether the folder of the journal was deleted, moved or replaced. Writes to the open files would still succeed, but the next
 // start would not find them.
 func (j *journal) lost() (bool, error) {
-	named, err := files.Named(j.mark.f)
+	named, err := files.IsStillNamed(j.mark.f)
 	return err == nil && !named, err
 }
 

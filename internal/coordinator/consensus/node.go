@@ -31,7 +31,7 @@ type Node struct {
 	opened  time.Time
 	address string // address of the peer port for the other nodes
 
-	dir        *files.Held
+	dir        *files.HeldLock
 	journal    *journal
 	snapshots  *snapshotStore
 	blobs      *blobs.Store
@@ -177,7 +177,7 @@ func (n *Node) claimName() error {
 		if data, err = json.Marshal(is); err != nil {
 			return err
 		}
-		return files.WriteFile(path, append(data, '\n'), 0o600)
+		return files.WriteAtomic(path, append(data, '\n'), 0o600)
 	}
 	if err == nil {
 		err = json.Unmarshal(data, &is)

@@ -104,7 +104,7 @@ func (w *rollbackDetector) write(name string, v any) error {
 	if err != nil {
 		return err
 	}
-	return files.WriteFile(filepath.Join(w.dir, name), append(data, '\n'), 0o600)
+	return files.WriteAtomic(filepath.Join(w.dir, name), append(data, '\n'), 0o600)
 }
 
 // shown returns what this node sends to the others: its last start is enough.

@@ -115,7 +115,7 @@ func (s *snapshotStore) path(id string) string { return filepath.Join(s.dir, id+
 
 func (s *snapshotStore) read(id string) (*raft.SnapshotMeta, []byte, error) {
 	path := s.path(id)
-	file, err := files.Read(path, files.AnySize)
+	file, err := files.ReadWhole(path, files.AnySize)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -231,7 +231,7 @@ func (k *snapshotSink) Close() error {
 	if err != nil {
 		return err
 	}
-	if err := files.WriteFile(k.store.path(k.meta.ID), file, 0o600); err != nil {
+	if err := files.WriteAtomic(k.store.path(k.meta.ID), file, 0o600); err != nil {
 		return fmt.Errorf("snapshot: %w", err)
 	}
 	k.store.advance(&k.meta)

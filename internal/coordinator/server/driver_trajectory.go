@@ -21,14 +21,14 @@ type pastModels struct {
 }
 
 func pastModelPart(step int) string {
-	return coordinator.TrajectoryPart + training.FileName(step)
+	return coordinator.TrajectoryPart + training.TrajectoryFile(step)
 }
 
 // pastModels chooses the steps whose models are kept. A training that began without them keeps none,
 // since a ladder needs the early ones.
 func (d *driver) pastModels(fleet *coordinator.Fleet) (*pastModels, error) {
 	p := &pastModels{store: d.store, fleet: fleet}
-	limit := training.Limit(d.outline.Config, training.ClusterBytes)
+	limit := training.TrajectoryLimit(d.outline.Config, training.ClusterTrajectoryBytes)
 	_, began := d.store.Attached(pastModelPart(0), nil)
 	if d.paramsBytes() >= uint64(limit) || fleet.Step() > 0 && !began {
 		return p, nil
@@ -37,10 +37,10 @@ func (d *driver) pastModels(fleet *coordinator.Fleet) (*pastModels, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.steps = training.Steps(d.outline.Steps, len(theta), limit)
+	p.steps = training.ChooseTrajectorySteps(d.outline.Steps, len(theta), limit)
 	// A training that has been extended has more early models than its present length would give it.
 	p.steps = slices.DeleteFunc(p.steps, func(step int) bool { return step < fleet.Step() })
-	p.steps = training.Thin(p.steps, max(0, limit/training.FileBytes(len(theta))-d.countPastModels(fleet.Step())))
+	p.steps = training.ThinTrajectory(p.steps, max(0, limit/training.TrajectoryFileBytes(len(theta))-d.countPastModels(fleet.Step())))
 	fleet.KeepThetaAt(p.steps, len(theta))
 	return p, nil
 }
@@ -80,7 +80,7 @@ func (p *pastModels) keep() error {
 			return err
 		}
 	}
-	if p.unsaved <= training.ClusterBytes || !p.fleet.Settled() {
+	if p.unsaved <= training.ClusterTrajectoryBytes || !p.fleet.Settled() {
 		return nil
 	}
 	p.unsaved = 0
@@ -93,7 +93,7 @@ func (p *pastModels) attach() error {
 	if err != nil {
 		return err
 	}
-	data, err := replica.EncodeTensors(training.Tensors(theta))
+	data, err := replica.EncodeTensors(training.TrajectoryTensors(theta))
 	if err != nil {
 		return err
 	}

@@ -1,5 +1,3 @@
-// Package hooks sends messages about experiments to programs outside the cluster: by webhooks, which are signed according to Standard
-// Webhooks 1.0 (github.com/standard-webhooks/standard-webhooks), or by starting a program on the coordinator's machine.
 package server
 
 import (
@@ -23,32 +21,35 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
-// Message is a message for a target. If it is uncertain whether it arrived, it is sent again with the same ID.
-type Message struct {
+// This file sends messages about experiments to programs outside the cluster: by webhooks, which are signed according to Standard
+// Webhooks 1.0 (github.com/standard-webhooks/standard-webhooks), or by starting a program on the coordinator's machine.
+
+// HookMessage is a message for a target. If it is uncertain whether it arrived, it is sent again with the same ID.
+type HookMessage struct {
 	ID   string // without dots
 	Body []byte // JSON
 }
 
-// Target receives messages.
-type Target interface {
+// HookTarget receives messages.
+type HookTarget interface {
 	// Name returns a name for users, without any secrets.
 	Name() string
-	// Send returns nil when the target has accepted the message. After a [*LaterError] the caller must wait before it sends any
-	// message, and after [ErrGone] it must send none.
-	Send(ctx context.Context, m Message) error
+	// Send returns nil when the target has accepted the message. After a [*HookLaterError] the caller must wait before it sends any
+	// message, and after [ErrHookGone] it must send none.
+	Send(ctx context.Context, m HookMessage) error
 }
 
-// ErrGone is returned if a target wants no more messages.
-var ErrGone = errors.New("the target wants no more messages")
+// ErrHookGone is returned if a target wants no more messages.
+var ErrHookGone = errors.New("the target wants no more messages")
 
-// LaterError is returned if a target refuses a message and asks for a pause, or is overloaded.
-type LaterError struct {
+// HookLaterError is returned if a target refuses a message and asks for a pause, or is overloaded.
+type HookLaterError struct {
 	Err   error
 	After time.Duration // 0 if the target does not say how long
 }
 
-func (e *LaterError) Error() string { return e.Err.Error() }
-func (e *LaterError) Unwrap() error { return e.Err }
+func (e *HookLaterError) Error() string { return e.Err.Error() }
+func (e *HookLaterError) Unwrap() error { return e.Err }
 
 const (
 	// timeout is how long a target may take for one message.
@@ -87,11 +88,11 @@ func NewWebhook(address, secrets string, insecure bool, transport http.RoundTrip
 	}}, nil
 }
 
-// Name implements [Target]. It leaves out the path and the query, which are often secret.
+// Name implements [HookTarget]. It leaves out the path and the query, which are often secret.
 func (w *Webhook) Name() string { return w.url.Scheme + "://" + w.url.Host }
 
-// Send implements [Target].
-func (w *Webhook) Send(ctx context.Context, m Message) error {
+// Send implements [HookTarget].
+func (w *Webhook) Send(ctx context.Context, m HookMessage) error {
 	keys, err := readSecrets(w.secrets)
 	if err != nil {
 		return err
@@ -105,7 +106,7 @@ func (w *Webhook) Send(ctx context.Context, m Message) error {
 	req.Header.Set("User-Agent", "kelvin-coordinator")
 	req.Header.Set("Webhook-Id", m.ID)
 	req.Header.Set("Webhook-Timestamp", strconv.FormatInt(at.Unix(), 10))
-	req.Header.Set("Webhook-Signature", hooksSign(keys, m, at))
+	req.Header.Set("Webhook-Signature", signWebhook(keys, m, at))
 	res, err := w.client.Do(req)
 	if err != nil {
 		if broken, is := errors.AsType[*url.Error](err); is { // its text contains the whole URL
@@ -122,9 +123,9 @@ func (w *Webhook) Send(ctx context.Context, m Message) error {
 	after := retryAfter(res.Header, time.Now())
 	switch status := res.StatusCode; {
 	case status == http.StatusGone:
-		return fmt.Errorf("%w: %w", ErrGone, err)
+		return fmt.Errorf("%w: %w", ErrHookGone, err)
 	case after > 0, status == http.StatusTooManyRequests, status == http.StatusBadGateway, status == http.StatusGatewayTimeout:
-		return &LaterError{err, after}
+		return &HookLaterError{err, after}
 	}
 	return err
 }
@@ -145,8 +146,8 @@ func retryAfter(h http.Header, now time.Time) time.Duration {
 	return max(0, until.Sub(now))
 }
 
-// sign returns the header with a signature by each key over ID, time and body.
-func hooksSign(keys [][]byte, m Message, at time.Time) string {
+// signWebhook returns the header with a signature by each key over ID, time and body.
+func signWebhook(keys [][]byte, m HookMessage, at time.Time) string {
 	var out []string
 	for _, key := range keys {
 		mac := hmac.New(sha256.New, key)
@@ -175,24 +176,24 @@ func readSecrets(path string) (keys [][]byte, err error) {
 	return keys, nil
 }
 
-// Program is a program on this machine. It is started for each message, which it reads from its standard input; the environment variable
+// HookProgram is a program on this machine. It is started for each message, which it reads from its standard input; the environment variable
 // KELVIN_NOTICE contains the ID. It has accepted the message if its exit status is 0.
-type Program struct{ path string }
+type HookProgram struct{ path string }
 
-// NewProgram finds a program.
-func NewProgram(path string) (*Program, error) {
+// NewHookProgram finds a program.
+func NewHookProgram(path string) (*HookProgram, error) {
 	found, err := exec.LookPath(path)
 	if err != nil {
 		return nil, err
 	}
-	return &Program{found}, nil
+	return &HookProgram{found}, nil
 }
 
-// Name implements [Target].
-func (p *Program) Name() string { return p.path }
+// Name implements [HookTarget].
+func (p *HookProgram) Name() string { return p.path }
 
-// Send implements [Target].
-func (p *Program) Send(ctx context.Context, m Message) error {
+// Send implements [HookTarget].
+func (p *HookProgram) Send(ctx context.Context, m HookMessage) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, p.path)

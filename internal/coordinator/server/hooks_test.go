@@ -32,7 +32,7 @@ func TestSignatureIsThatOfStandardWebhooks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	got := hooksSign(keys, Message{"msg_p5jXN8AQM9LWM0D4loKWxJek", []byte(`{"test": 2432232314}`)}, time.Unix(1614265330, 0))
+	got := signWebhook(keys, HookMessage{"msg_p5jXN8AQM9LWM0D4loKWxJek", []byte(`{"test": 2432232314}`)}, time.Unix(1614265330, 0))
 	if want := "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE="; got != want {
 		t.Errorf("%s, want %s", got, want)
 	}
@@ -56,7 +56,7 @@ func TestWebhook(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := hook.Send(t.Context(), Message{"7-1", []byte(`{"type":"x"}`)}); err != nil {
+	if err := hook.Send(t.Context(), HookMessage{"7-1", []byte(`{"type":"x"}`)}); err != nil {
 		t.Fatal(err)
 	}
 	mac := hmac.New(sha256.New, []byte("another secret of 32 bytes......"))
@@ -70,16 +70,16 @@ func TestWebhook(t *testing.T) {
 	}
 
 	status, header = http.StatusServiceUnavailable, http.Header{"Retry-After": {"90"}}
-	later, is := errors.AsType[*LaterError](hook.Send(t.Context(), Message{"7-1", nil}))
+	later, is := errors.AsType[*HookLaterError](hook.Send(t.Context(), HookMessage{"7-1", nil}))
 	if !is || later.After != 90*time.Second || !strings.Contains(later.Error(), "503") {
 		t.Errorf("%v, want it later", later)
 	}
 	status, header = http.StatusFound, http.Header{"Location": {srv.URL + "/elsewhere"}}
-	if err := hook.Send(t.Context(), Message{"7-1", nil}); err == nil || got.URL.Path != "/secret-path" {
+	if err := hook.Send(t.Context(), HookMessage{"7-1", nil}); err == nil || got.URL.Path != "/secret-path" {
 		t.Errorf("%v at %s, want no redirect followed", err, got.URL.Path)
 	}
 	srv.Close()
-	if err := hook.Send(t.Context(), Message{"7-1", nil}); err == nil || strings.Contains(err.Error()+hook.Name(), "secret-path") {
+	if err := hook.Send(t.Context(), HookMessage{"7-1", nil}); err == nil || strings.Contains(err.Error()+hook.Name(), "secret-path") {
 		t.Errorf("%v of %s, want an error without the path", err, hook.Name())
 	}
 }
@@ -104,24 +104,24 @@ func TestWebhooksThatCannotBeMeant(t *testing.T) {
 func TestProgram(t *testing.T) {
 	out := filepath.Join(t.TempDir(), "out")
 	t.Setenv("OUT", out)
-	good, err := NewProgram(file(t, "#!/bin/sh\n{ echo $KELVIN_NOTICE; cat; } > \"$OUT\"\n", 0o700))
+	good, err := NewHookProgram(file(t, "#!/bin/sh\n{ echo $KELVIN_NOTICE; cat; } > \"$OUT\"\n", 0o700))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := good.Send(t.Context(), Message{"7-1", []byte(`{"type":"$(x)"}`)}); err != nil {
+	if err := good.Send(t.Context(), HookMessage{"7-1", []byte(`{"type":"$(x)"}`)}); err != nil {
 		t.Fatal(err)
 	}
 	if got, _ := os.ReadFile(out); string(got) != "7-1\n{\"type\":\"$(x)\"}" {
 		t.Errorf("it got %q", got)
 	}
-	bad, err := NewProgram(file(t, "#!/bin/sh\necho before\necho no such room >&2\nexit 3\n", 0o700))
+	bad, err := NewHookProgram(file(t, "#!/bin/sh\necho before\necho no such room >&2\nexit 3\n", 0o700))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := bad.Send(t.Context(), Message{"7-1", nil}); err == nil || !strings.Contains(err.Error(), "exit status 3: no such room") {
+	if err := bad.Send(t.Context(), HookMessage{"7-1", nil}); err == nil || !strings.Contains(err.Error(), "exit status 3: no such room") {
 		t.Errorf("%v", err)
 	}
-	if _, err := NewProgram(file(t, "#!/bin/sh\n", 0o600)); err == nil {
+	if _, err := NewHookProgram(file(t, "#!/bin/sh\n", 0o600)); err == nil {
 		t.Error("a file that cannot be run is taken")
 	}
 }
@@ -148,10 +148,10 @@ func TestAnswersThatAskForAPauseOrAnEnd(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		err, got := hook.Send(t.Context(), Message{ID: "1"}), "failed"
-		if later, is := errors.AsType[*LaterError](err); is {
+		err, got := hook.Send(t.Context(), HookMessage{ID: "1"}), "failed"
+		if later, is := errors.AsType[*HookLaterError](err); is {
 			got = later.After.String()
-		} else if errors.Is(err, ErrGone) {
+		} else if errors.Is(err, ErrHookGone) {
 			got = "gone"
 		}
 		if err == nil || got != tc.want {

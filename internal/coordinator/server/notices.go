@@ -20,7 +20,7 @@ import (
 // Notices is the notification config: it sets the webhooks for the ends and long waits of experiments. Only the operator of a coordinator can set it, so that no
 // user can make a coordinator connect to an address of their choice.
 type Notices struct {
-	Targets []Target
+	Targets []HookTarget
 	Waiting time.Duration // after this time, an experiment that waits also causes a message; 0: never
 	Life    time.Duration // how long a failed message is tried again; 0: 72 h
 }
@@ -63,7 +63,7 @@ type targetState struct {
 // delivery is a notice that is being delivered.
 type delivery struct {
 	ledger.Notice
-	message  Message
+	message  HookMessage
 	tries    []attempts // by target
 	reported bool       // there is an event about the failure
 }
@@ -286,14 +286,14 @@ func (p *notifier) note(ctx context.Context, r sent) {
 		return
 	case ctx.Err() != nil:
 		return
-	case errors.Is(r.err, ErrGone):
+	case errors.Is(r.err, ErrHookGone):
 		target.gone = r.err
 		p.log.Error("this leader sends a target no more messages: remove or correct its --webhook", "target", name, "error", r.err)
 		return
 	}
 	now, pause := time.Now(), backoff(t.failed)
 	t.next = now.Add(pause + rand.N(pause/4)) // different pauses, so that not all failed messages are sent at the same moment
-	if later, is := errors.AsType[*LaterError](r.err); is {
+	if later, is := errors.AsType[*HookLaterError](r.err); is {
 		rest := max(backoff(target.throttled), min(later.After, p.Life))
 		target.throttled++
 		pause = max(pause, rest)
@@ -341,7 +341,7 @@ type NewsData struct {
 }
 
 // write converts a notice to a message. The ID is unique even if a cluster was restored from a backup, whose log reuses indices.
-func (p *notifier) write(n ledger.Notice) Message {
+func (p *notifier) write(n ledger.Notice) HookMessage {
 	labels := map[string]string{}
 	for _, l := range n.Labels {
 		labels[l.Key] = l.Value
@@ -352,5 +352,5 @@ func (p *notifier) write(n ledger.Notice) Message {
 	if err != nil {
 		panic(err) // impossible: these are texts and numbers
 	}
-	return Message{ID: fmt.Sprintf("%s-%d-%d", n.Exp, n.Index, n.At.UnixMilli()), Body: body}
+	return HookMessage{ID: fmt.Sprintf("%s-%d-%d", n.Exp, n.Index, n.At.UnixMilli()), Body: body}
 }

@@ -32,7 +32,7 @@ type receiver struct {
 
 func (r *receiver) Name() string { return "https://hooks.lab" }
 
-func (r *receiver) Send(_ context.Context, m Message) error {
+func (r *receiver) Send(_ context.Context, m HookMessage) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.tries = append(r.tries, time.Now())
@@ -94,7 +94,7 @@ func noticeTest(t *testing.T, f func(s *stage, r *receiver, n Notices)) {
 		s := newStage(t)
 		s.upgraded()
 		r := &receiver{}
-		f(s, r, Notices{Targets: []Target{r}, Waiting: 15 * time.Minute, Life: 24 * time.Hour})
+		f(s, r, Notices{Targets: []HookTarget{r}, Waiting: 15 * time.Minute, Life: 24 * time.Hour})
 	})
 }
 
@@ -185,7 +185,7 @@ func pow3(n int) int {
 func TestNoticesComeLaterWhereThatIsAskedFor(t *testing.T) {
 	noticeTest(t, func(s *stage, r *receiver, n Notices) {
 		defer s.delivers(n)()
-		r.breaks(&LaterError{Err: errors.New("it answers 429"), After: 10 * time.Minute})
+		r.breaks(&HookLaterError{Err: errors.New("it answers 429"), After: 10 * time.Minute})
 		s.finish("good", ledger.Completed)
 		time.Sleep(time.Second)
 		r.breaks(nil)
@@ -203,7 +203,7 @@ func TestAPauseIsThatOfTheTarget(t *testing.T) {
 			other := &receiver{}
 			n.Targets = append(n.Targets, other)
 			defer s.delivers(n)()
-			r.breaks(&LaterError{Err: errors.New("it answers 429"), After: asked})
+			r.breaks(&HookLaterError{Err: errors.New("it answers 429"), After: asked})
 			s.finish("one", ledger.Completed)
 			time.Sleep(time.Second)
 			r.breaks(nil)
@@ -220,16 +220,16 @@ func TestAPauseIsThatOfTheTarget(t *testing.T) {
 // choking is a receiver whose gateway fails for the messages about one experiment.
 type choking struct{ *receiver }
 
-func (c choking) Send(ctx context.Context, m Message) error {
+func (c choking) Send(ctx context.Context, m HookMessage) error {
 	if strings.Contains(string(m.Body), `"name":"one"`) {
-		return &LaterError{Err: errors.New("it answers 502")}
+		return &HookLaterError{Err: errors.New("it answers 502")}
 	}
 	return c.receiver.Send(ctx, m)
 }
 
 func TestOneMessageDoesNotBlockATarget(t *testing.T) {
 	noticeTest(t, func(s *stage, r *receiver, n Notices) {
-		n.Targets = []Target{choking{r}}
+		n.Targets = []HookTarget{choking{r}}
 		defer s.delivers(n)()
 		s.finish("one", ledger.Completed)
 		s.finish("two", ledger.Completed)
@@ -244,7 +244,7 @@ func TestATargetThatIsGone(t *testing.T) {
 		other := &receiver{}
 		n.Targets = append(n.Targets, other)
 		defer s.delivers(n)()
-		r.breaks(ErrGone)
+		r.breaks(ErrHookGone)
 		for _, name := range []string{"one", "two"} {
 			s.finish(name, ledger.Completed)
 			time.Sleep(time.Hour)
@@ -343,7 +343,7 @@ func (e *endpoint) notices(t *testing.T) Notices {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Notices{Targets: []Target{hook}}
+	return Notices{Targets: []HookTarget{hook}}
 }
 
 // An experiment ends while the target is down, and the leader changes: the new leader sends the message.

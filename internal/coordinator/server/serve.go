@@ -181,7 +181,7 @@ func (c *assembly) open(ctx context.Context) (err error) {
 		if cfg.TLS != nil {
 			scheme = "https"
 		}
-		cfg.Consensus.API = coordinator.URL(scheme+"://"+c.api.Addr().String(), cfg.Listen, cfg.TLS)
+		cfg.Consensus.API = coordinator.AdvertiseURL(scheme+"://"+c.api.Addr().String(), cfg.Listen, cfg.TLS)
 	}
 	if cfg.Consensus.Log == nil {
 		cfg.Consensus.Log = cfg.Log
@@ -226,7 +226,7 @@ func (c *assembly) openBus(ctx context.Context) (err error) {
 	case bus.URL != "":
 		c.cfg.Consensus.NATS = bus.URL
 	default:
-		c.cfg.Consensus.NATS = coordinator.URL(c.nats.URL(), bus.Listen, bus.TLS)
+		c.cfg.Consensus.NATS = coordinator.AdvertiseURL(c.nats.URL(), bus.Listen, bus.TLS)
 	}
 	return nil
 }

@@ -189,7 +189,7 @@ func (s *Server) ensureToken(ctx context.Context) error {
 	secret, err := api.ReadToken(s.tokenFile)
 	if errors.Is(err, fs.ErrNotExist) {
 		secret = newSecret()
-		err = files.Write(s.tokenFile, 0o600, func(w io.Writer) error {
+		err = files.StreamAtomic(s.tokenFile, 0o600, func(w io.Writer) error {
 			_, err := io.WriteString(w, secret+"\n")
 			return err
 		})

@@ -16,7 +16,7 @@ var calendarParts = map[string][2]float64{
 var nameWord = lazyregexp.New(`[A-Z]?[a-z]+|[A-Z]+`)
 
 // CalendarRanges returns the ranges for [Form.Limit] by the index of a column: of times of day, and by names such as pickup_hour.
-func CalendarRanges(names []string, times map[string]cells.Format) map[int][2]float64 {
+func CalendarRanges(names []string, times map[string]cells.TimeFormat) map[int][2]float64 {
 	ranges := map[int][2]float64{}
 	for j, name := range names {
 		if format, isTime := times[name]; isTime && format.Date == "" {

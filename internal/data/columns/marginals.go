@@ -1,5 +1,3 @@
-// Package marginals describes the distribution of a table's column by the shares of some events: each value of a category, or the values up
-// to each of some quantiles. A fit rakes its samples to these shares, and an evaluation compares samples with them.
 package columns
 
 import (
@@ -7,8 +5,11 @@ import (
 	"slices"
 )
 
-// Column divides the values of a column into bins.
-type Column struct {
+// This file describes the distribution of a table's column by the shares of some events: each value of a category, or the values up
+// to each of some quantiles. A fit rakes its samples to these shares, and an evaluation compares samples with them.
+
+// Marginal divides the values of a column into bins.
+type Marginal struct {
 	IsCategory bool
 	Thresholds []float64 // ascending; a bin has the values above one and up to the next
 	Events     []Event
@@ -26,12 +27,12 @@ const minRows = 5
 // levels are those of the quantiles, with their complements. The outer ones carry the mean of a heavy tail.
 var levels = []float64{0.001, 0.003, 0.01, 0.025, 0.05, 0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45, 0.5}
 
-// Of describes values [n], with n at least 1. Those of a category are the indices of its values.
-func Of(values []float64, isCategory bool) Column {
+// MeasureMarginal describes values [n], with n at least 1. Those of a category are the indices of its values.
+func MeasureMarginal(values []float64, isCategory bool) Marginal {
 	sorted := slices.Sorted(slices.Values(values))
-	c := Column{IsCategory: isCategory}
+	c := Marginal{IsCategory: isCategory}
 	if isCategory {
-		for value := range min(int(sorted[len(sorted)-1]), MaxCategories-1) {
+		for value := range min(int(sorted[len(sorted)-1]), MaxTreeCategories-1) {
 			c.Thresholds = append(c.Thresholds, float64(value)+0.5)
 		}
 	} else {
@@ -82,7 +83,7 @@ func thresholdsOf(sorted []float64) (thresholds []float64) {
 }
 
 // Bin returns the bin of a value, which is below 256.
-func (c Column) Bin(value float64) int {
+func (c Marginal) Bin(value float64) int {
 	bin, _ := slices.BinarySearch(c.Thresholds, value)
 	return bin
 }
@@ -91,16 +92,16 @@ func (c Column) Bin(value float64) int {
 func (e Event) StdErr(rows float64) float64 { return math.Sqrt(e.Share * (1 - e.Share) / rows) }
 
 // Tree returns a balanced tree with a value for each bin, for the column with an index.
-func (c Column) Tree(index int, values []float64) Tree {
+func (c Marginal) Tree(index int, values []float64) Tree {
 	var tree Tree
 	var grow func(from, to int)
 	grow = func(from, to int) {
 		if some := values[from:to]; slices.Min(some) == slices.Max(some) {
-			tree = append(tree, TreesNode{Value: some[0]})
+			tree = append(tree, TreeNode{Value: some[0]})
 			return
 		}
 		at, middle := len(tree), (from+to)/2
-		tree = append(tree, TreesNode{Column: index, Threshold: c.Thresholds[middle-1]})
+		tree = append(tree, TreeNode{Column: index, Threshold: c.Thresholds[middle-1]})
 		grow(from, middle)
 		tree[at].Right = len(tree)
 		grow(middle, to)

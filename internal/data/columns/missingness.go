@@ -1,5 +1,3 @@
-// Package missingness models which cells of a table are empty, so that samples can have gaps like those of the data. Each column has a
-// classification tree (Breiman et al. 1984) of the completed row and of the gaps in the columns before it.
 package columns
 
 import (
@@ -9,22 +7,25 @@ import (
 	"slices"
 )
 
-// Model has the columns that have gaps, in the order in which these are drawn.
-type Model []MissingnessColumn
+// This file models which cells of a table are empty, so that samples can have gaps like those of the data. Each column has a
+// classification tree (Breiman et al. 1984) of the completed row and of the gaps in the columns before it.
 
-// Column is a column with gaps.
-type MissingnessColumn struct {
-	At   int  `json:"at"` // its first number in a row
-	Tree Node `json:"tree"`
+// Missingness has the columns that have gaps, in the order in which these are drawn.
+type Missingness []GapTree
+
+// GapTree is a column with gaps.
+type GapTree struct {
+	At   int     `json:"at"` // its first number in a row
+	Tree GapNode `json:"tree"`
 }
 
-// Node is a leaf, or a split if it has children.
-type Node struct {
+// GapNode is a leaf, or a split if it has children.
+type GapNode struct {
 	Share float64 `json:"share"` // of its rows that have a gap
 	// Feature is a number of the row. Beyond its length it is 1 for a gap in an earlier column of the model, and else 0.
-	Feature   int     `json:"feature,omitempty"`
-	Threshold float64 `json:"threshold,omitempty"`
-	Children  []Node  `json:"children,omitempty"` // up to the threshold, and above it
+	Feature   int       `json:"feature,omitempty"`
+	Threshold float64   `json:"threshold,omitempty"`
+	Children  []GapNode `json:"children,omitempty"` // up to the threshold, and above it
 }
 
 const (
@@ -32,8 +33,8 @@ const (
 	minLeaf  = 5 // rows
 )
 
-// Fit fits a model to completed rows [n][dim]. lacks reports whether a row has a gap in the column that begins at one of starts.
-func MissingnessFit(rows [][]float64, starts []int, lacks func(row, at int) bool) (m Model) {
+// FitMissingness fits a model to completed rows [n][dim]. lacks reports whether a row has a gap in the column that begins at one of starts.
+func FitMissingness(rows [][]float64, starts []int, lacks func(row, at int) bool) (m Missingness) {
 	var features []feature
 	for j := range rows[0] {
 		features = append(features, newFeature(len(rows), func(i int) float64 { return rows[i][j] }))
@@ -41,7 +42,7 @@ func MissingnessFit(rows [][]float64, starts []int, lacks func(row, at int) bool
 	for _, at := range starts {
 		gaps := newFeature(len(rows), func(i int) float64 { return oneIf(lacks(i, at)) })
 		if slices.Contains(gaps.values, 1) {
-			m = append(m, MissingnessColumn{at, grow(features, gaps.values, slices.Repeat([]bool{true}, len(rows)), maxDepth)})
+			m = append(m, GapTree{at, grow(features, gaps.values, slices.Repeat([]bool{true}, len(rows)), maxDepth)})
 			features = append(features, gaps)
 		}
 	}
@@ -64,7 +65,7 @@ func newFeature(n int, value func(i int) float64) feature {
 }
 
 // grow returns the tree of the rows that are members. A split must gain more nats than it takes to name its feature and its threshold.
-func grow(features []feature, gaps []float64, members []bool, depth int) Node {
+func grow(features []feature, gaps []float64, members []bool, depth int) GapNode {
 	var n, ones float64
 	for i, member := range members {
 		if member {
@@ -72,7 +73,7 @@ func grow(features []feature, gaps []float64, members []bool, depth int) Node {
 			ones += gaps[i]
 		}
 	}
-	node := Node{Share: ones / n}
+	node := GapNode{Share: ones / n}
 	best, found := logLikelihood(ones, n)+math.Log(n*float64(len(features))), false
 	if depth == 0 || best >= 0 {
 		return node
@@ -124,7 +125,7 @@ func oneIf(condition bool) float64 {
 }
 
 // Draw returns the gaps of a row [dim], marked at the first number of each column. Columns that known [dim] marks get none.
-func (m Model) Draw(row []float64, known []bool, uniform func() float64) []bool {
+func (m Missingness) Draw(row []float64, known []bool, uniform func() float64) []bool {
 	gaps, features := make([]bool, len(row)), slices.Clone(row)
 	for _, c := range m {
 		node := c.Tree
@@ -138,7 +139,7 @@ func (m Model) Draw(row []float64, known []bool, uniform func() float64) []bool 
 }
 
 // Validate returns the first fault of a model that was read from a file, for rows of dim numbers.
-func (m Model) Validate(dim int) error {
+func (m Missingness) Validate(dim int) error {
 	for i, c := range m {
 		if c.At < 0 || c.At >= dim || !c.Tree.valid(dim+i) {
 			return fmt.Errorf("missing[%d]: want a column below %d, and splits of features below %d into two children", i, dim, dim+i)
@@ -147,7 +148,7 @@ func (m Model) Validate(dim int) error {
 	return nil
 }
 
-func (n Node) valid(features int) bool {
+func (n GapNode) valid(features int) bool {
 	if len(n.Children) == 0 {
 		return true
 	}

@@ -15,7 +15,7 @@ func TestGapsKeepTheirCauses(t *testing.T) {
 	for i := range rows {
 		rows[i] = stream.Normals(4)
 	}
-	m := MissingnessFit(rows, []int{0, 1, 2, 3}, func(i, at int) bool { return at == 1 && rows[i][0] < 0 || at > 1 && i%5 == 0 })
+	m := FitMissingness(rows, []int{0, 1, 2, 3}, func(i, at int) bool { return at == 1 && rows[i][0] < 0 || at > 1 && i%5 == 0 })
 	if m.Validate(4) != nil || m.Validate(3) == nil || m[1].Tree.Children != nil {
 		t.Fatalf("%+v, want a model of four numbers with a leaf for column 2", m)
 	}

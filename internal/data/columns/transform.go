@@ -18,7 +18,7 @@ type Transform struct {
 	Numbers    []Number   `json:"numbers"`
 	Categories []Category `json:"categories,omitempty"`
 	// Missing says which cells the file would lack; nil if it lacks none. No density depends on it.
-	Missing Model `json:"missing,omitempty"`
+	Missing Missingness `json:"missing,omitempty"`
 	// ShownGaps has the first indices of the columns whose samples are written with these gaps by default.
 	ShownGaps []int `json:"shown_gaps,omitempty"`
 	// Rules are kept by all rows of the model; nil for none.

@@ -1,4 +1,3 @@
-// Package trees evaluates a sum of regression trees, as a model's file stores it. Package detection fits one.
 package columns
 
 import (
@@ -6,6 +5,8 @@ import (
 	"math"
 	"slices"
 )
+
+// This file evaluates a sum of regression trees, as a model's file stores it. Package detection fits one.
 
 // Ensemble is a bounded function of a row: the sum of its trees, clipped to [Min, Max], less LogMean. Call [Ensemble.Prepare] first.
 type Ensemble struct {
@@ -21,10 +22,10 @@ type Ensemble struct {
 }
 
 // Tree has its nodes in preorder: the left child of a split is the next node.
-type Tree []TreesNode
+type Tree []TreeNode
 
-// Node is a split, or with Right 0 a leaf.
-type TreesNode struct {
+// TreeNode is a split, or with Right 0 a leaf.
+type TreeNode struct {
 	Column int `json:"column,omitempty"`
 	// A row goes left if its cell is one of Categories. Without these it does if its cell is at most Threshold.
 	Threshold  float64 `json:"threshold,omitempty"`
@@ -102,8 +103,8 @@ func (e *Ensemble) Prepare(columns int) error {
 			if n.Right != 0 && (n.Right <= at+1 || n.Right >= len(t) || n.Column < 0 || n.Column >= columns) {
 				return fmt.Errorf("trees[%d][%d]: column %d and right %d, want a column below %d, and a later node than the next", i, at, n.Column, n.Right, columns)
 			}
-			if slices.ContainsFunc(n.Categories, func(v int) bool { return v < 0 || v >= MaxCategories }) {
-				return fmt.Errorf("trees[%d][%d].categories: %v, want 0 to %d", i, at, n.Categories, MaxCategories-1)
+			if slices.ContainsFunc(n.Categories, func(v int) bool { return v < 0 || v >= MaxTreeCategories }) {
+				return fmt.Errorf("trees[%d][%d].categories: %v, want 0 to %d", i, at, n.Categories, MaxTreeCategories-1)
 			}
 		}
 	}

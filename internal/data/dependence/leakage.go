@@ -1,13 +1,3 @@
-// Package leakage finds copies among rows, and remembers the rows that a model was trained on, so that held-out rows are never trained ones.
-//
-//	if found := leakage.Find(train, test); found.Equal > 0 {
-//		fmt.Println(found.Equal, "test rows are training rows too")
-//	}
-//
-// Equal rows are natural in bits, categories and rounded numbers. But if chance repeats a row, it also makes rows that differ from it in
-// only a few numbers. So the evidence against chance is the surprisal of those numbers in which a row differs from the most similar other
-// training row. Unlike the surprisal of the whole row, it does not assume that the columns are independent. The test rows then count as
-// copies if the procedure of Benjamini and Hochberg (1995) rejects chance for any of them.
 package dependence
 
 import (
@@ -17,30 +7,41 @@ import (
 	"strings"
 )
 
+// This file finds copies among rows, and remembers the rows that a model was trained on, so that held-out rows are never trained ones.
+//
+//	if found := dependence.FindLeak(train, test); found.Equal > 0 {
+//		fmt.Println(found.Equal, "test rows are training rows too")
+//	}
+//
+// Equal rows are natural in bits, categories and rounded numbers. But if chance repeats a row, it also makes rows that differ from it in
+// only a few numbers. So the evidence against chance is the surprisal of those numbers in which a row differs from the most similar other
+// training row. Unlike the surprisal of the whole row, it does not assume that the columns are independent. The test rows then count as
+// copies if the procedure of Benjamini and Hochberg (1995) rejects chance for any of them.
+
 // The values of data.copies. A stored experiment without the key splits like Apart, but does not vouch for its test rows.
 const (
-	LeakageAuto = "auto"
-	Together    = "together"
-	Apart       = "apart"
+	CopiesAuto     = "auto"
+	CopiesTogether = "together"
+	CopiesApart    = "apart"
 )
 
-// Rows are N rows of Dim numbers. Read writes one, with NaN for a missing number.
-type LeakageRows struct {
+// KeyedRows are N rows of Dim numbers. Read writes one, with NaN for a missing number.
+type KeyedRows struct {
 	N, Dim int
 	Read   func(out []float64, i int)
 }
 
-// Result is what [Find] has found.
-type LeakageResult struct {
+// Leak is what [FindLeak] has found.
+type Leak struct {
 	Equal   int  // test rows that equal a training row; 0 if chance explains them
 	Sampled bool // only some rows were compared, so there may be more
 }
 
 const (
-	maxReadNumbers    = 1 << 24 // of each set
-	maxKeptNumbers    = 1 << 21 // of the training rows among which similar ones are searched
-	leakageMaxColumns = 256     // that judge a row; leaving some out only weakens the evidence
-	maxJudgedRows     = 64
+	maxReadNumbers = 1 << 24 // of each set
+	maxKeptNumbers = 1 << 21 // of the training rows among which similar ones are searched
+	maxKeyColumns  = 256     // that judge a row; leaving some out only weakens the evidence
+	maxJudgedRows  = 64
 
 	falseDiscoveryRate = 0.01
 
@@ -49,10 +50,10 @@ const (
 	maxDiscreteValues, minDiscreteRepeats = 16, 3
 )
 
-// Find compares test rows with training rows. Of large sets it reads evenly spaced rows.
-func Find(train, test LeakageRows) LeakageResult {
+// FindLeak compares test rows with training rows. Of large sets it reads evenly spaced rows.
+func FindLeak(train, test KeyedRows) Leak {
 	limit := max(1, maxReadNumbers/train.Dim)
-	result := LeakageResult{Sampled: max(train.N, test.N) > limit}
+	result := Leak{Sampled: max(train.N, test.N) > limit}
 	seen := map[uint64]bool{}
 	var distinct []int // the first training row of each kind
 	train.each(limit, func(i int, row []float64) {
@@ -79,14 +80,14 @@ func Find(train, test LeakageRows) LeakageResult {
 // chance judges whether independent draws would repeat rows.
 type chance struct {
 	others     [][]float64 // different rows
-	columns    []leakageColumn
+	columns    []keyColumn
 	isDiscrete bool
 }
 
-func newChance(rows LeakageRows, distinct []int) chance {
-	c := chance{others: rows.kept(distinct, maxKeptNumbers/min(rows.Dim, leakageMaxColumns))}
+func newChance(rows KeyedRows, distinct []int) chance {
+	c := chance{others: rows.kept(distinct, maxKeptNumbers/min(rows.Dim, maxKeyColumns))}
 	c.columns = describe(c.others)
-	c.isDiscrete = !slices.ContainsFunc(c.columns, func(c leakageColumn) bool { return c.values > maxDiscreteValues })
+	c.isDiscrete = !slices.ContainsFunc(c.columns, func(c keyColumn) bool { return c.values > maxDiscreteValues })
 	return c
 }
 
@@ -97,7 +98,7 @@ func (c chance) arePatterns(distinct, repeats int) bool {
 
 // rejects reports whether chance fails to explain that the rows with the indices equal, out of so many candidates, each equal one of so
 // many draws.
-func (c chance) rejects(rows LeakageRows, equal []int, candidates, draws int) bool {
+func (c chance) rejects(rows KeyedRows, equal []int, candidates, draws int) bool {
 	var chances []float64
 	for _, row := range rows.kept(equal, maxJudgedRows) {
 		chances = append(chances, float64(draws)*math.Exp(-isolation(row, c.others, c.columns)))
@@ -113,7 +114,7 @@ func (c chance) rejects(rows LeakageRows, equal []int, candidates, draws int) bo
 }
 
 // each visits at most limit evenly spaced rows.
-func (r LeakageRows) each(limit int, visit func(i int, row []float64)) {
+func (r KeyedRows) each(limit int, visit func(i int, row []float64)) {
 	n, row := min(r.N, limit), make([]float64, r.Dim)
 	for k := range n {
 		r.Read(row, k*r.N/n)
@@ -122,11 +123,11 @@ func (r LeakageRows) each(limit int, visit func(i int, row []float64)) {
 }
 
 // kept returns evenly spaced columns of at most limit of the rows with the given indices.
-func (r LeakageRows) kept(indices []int, limit int) [][]float64 {
+func (r KeyedRows) kept(indices []int, limit int) [][]float64 {
 	out, row := make([][]float64, min(len(indices), limit)), make([]float64, r.Dim)
 	for k := range out {
 		r.Read(row, indices[k*len(indices)/len(out)])
-		out[k] = make([]float64, min(r.Dim, leakageMaxColumns))
+		out[k] = make([]float64, min(r.Dim, maxKeyColumns))
 		for j := range out[k] {
 			out[k][j] = row[j*r.Dim/len(out[k])]
 		}
@@ -144,16 +145,16 @@ func hash(row []float64) uint64 {
 	return h
 }
 
-// column has the known values of a column in the different training rows.
-type leakageColumn struct {
+// keyColumn has the known values of a column in the different training rows.
+type keyColumn struct {
 	sorted []float64
 	values int     // different ones
 	step   float64 // of the grid on which they lie; 0 if there is none
 }
 
-func describe(rows [][]float64) []leakageColumn {
+func describe(rows [][]float64) []keyColumn {
 	const minSteps, tolerance = 3, 1.01 // the smallest distance of continuous values occurs only once
-	out := make([]leakageColumn, len(rows[0]))
+	out := make([]keyColumn, len(rows[0]))
 	for j := range out {
 		c := &out[j]
 		for _, row := range rows {
@@ -179,7 +180,7 @@ func describe(rows [][]float64) []leakageColumn {
 
 // surprisal returns −log of the probability that another row has this value, in nats. That is its share of the other rows, and at
 // least the density around it times its precision.
-func (c leakageColumn) surprisal(v float64) float64 {
+func (c keyColumn) surprisal(v float64) float64 {
 	const neighbours = 5 // on each side
 	n := len(c.sorted)
 	if math.IsNaN(v) || n < 2 {
@@ -203,7 +204,7 @@ func lastDigit(v float64) float64 {
 }
 
 // isolation returns the smallest surprisal of the numbers in which a row differs from another one; 0 if there is no other.
-func isolation(row []float64, others [][]float64, columns []leakageColumn) float64 {
+func isolation(row []float64, others [][]float64, columns []keyColumn) float64 {
 	surprisals := make([]float64, len(row))
 	for j, v := range row {
 		surprisals[j] = columns[j].surprisal(v)

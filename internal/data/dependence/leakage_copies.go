@@ -6,7 +6,7 @@ import "slices"
 
 // Originals returns for each row the index of the first one with its key, see [Key]; nil if all rows are their own. A frequent row of
 // one number, such as a row of zeros, is a point mass, and no copy. Stored runs depend on this rule, so it must not change.
-func Originals(rows LeakageRows, keys []uint64) []int {
+func Originals(rows KeyedRows, keys []uint64) []int {
 	const maxShare = 100 // a point mass has more than one of so many rows
 	counts := CountRepeated(keys)
 	if len(counts) == 0 {
@@ -47,7 +47,7 @@ func CountRepeated(keys []uint64) map[uint64]int {
 }
 
 // AreCopies reports whether chance fails to explain the equal rows that [Originals] has found.
-func AreCopies(rows LeakageRows, originals []int) bool {
+func AreCopies(rows KeyedRows, originals []int) bool {
 	const minDistinct = 10 // that can be split
 	counts := make([]int, len(originals))
 	for _, first := range originals {

@@ -9,8 +9,8 @@ import (
 
 type draw func(r *rand.Rand) []float64
 
-func rowsOf(rows [][]float64) LeakageRows {
-	return LeakageRows{N: len(rows), Dim: len(rows[0]), Read: func(out []float64, i int) { copy(out, rows[i]) }}
+func rowsOf(rows [][]float64) KeyedRows {
+	return KeyedRows{N: len(rows), Dim: len(rows[0]), Read: func(out []float64, i int) { copy(out, rows[i]) }}
 }
 
 func drawn(r *rand.Rand, n int, one draw) [][]float64 {
@@ -71,7 +71,7 @@ func TestChanceRaisesNoAlarm(t *testing.T) {
 	} {
 		for _, n := range []int{500, 5000} {
 			r := rand.New(rand.NewPCG(1, 2))
-			if found := Find(rowsOf(drawn(r, n, one)), rowsOf(drawn(r, n/4, one))); found.Equal > 0 {
+			if found := FindLeak(rowsOf(drawn(r, n, one)), rowsOf(drawn(r, n/4, one))); found.Equal > 0 {
 				t.Errorf("%s, %d rows: %d test rows count as copies, want none", name, n, found.Equal)
 			}
 			if hasCopies(drawn(r, n, one)) {
@@ -98,7 +98,7 @@ func TestCopiesAreCounted(t *testing.T) {
 		r := rand.New(rand.NewPCG(1, 2))
 		train, test := drawn(r, 400, tc.one), drawn(r, 100, tc.one)
 		copy(test, train[:tc.copies])
-		if found := Find(rowsOf(train), rowsOf(test)); found != (LeakageResult{Equal: tc.copies}) {
+		if found := FindLeak(rowsOf(train), rowsOf(test)); found != (Leak{Equal: tc.copies}) {
 			t.Errorf("%s: %+v, want %d", tc.name, found, tc.copies)
 		}
 		if !hasCopies(slices.Concat(train, test)) {

@@ -11,7 +11,7 @@ import (
 )
 
 // WriteADABM writes lines "J i j A B value" for i < j, and then "h i A value", with sites from 0.
-func (m *Model) WriteADABM(w io.Writer) error {
+func (m *Potts) WriteADABM(w io.Writer) error {
 	out, q := bufio.NewWriter(w), len(m.Letters)
 	for i := range m.Sites {
 		for j := i + 1; j < m.Sites; j++ {
@@ -30,7 +30,7 @@ func (m *Model) WriteADABM(w io.Writer) error {
 
 // readADABM reads what WriteADABM writes, or the same with the numbers of the letters, as the version in C++ has it. As in adabmDCA, missing
 // couplings are 0, and those with i > j are added to those with i < j. Every field must be there: they come last, and show that the file is whole.
-func (m *Model) readADABM(r io.Reader) error {
+func (m *Potts) readADABM(r io.Reader) error {
 	lines, seen := bufio.NewScanner(r), make([]bool, len(m.Fields))
 	for number := 1; lines.Scan(); number++ {
 		words := strings.Fields(lines.Text())
@@ -50,7 +50,7 @@ func (m *Model) readADABM(r io.Reader) error {
 	return nil
 }
 
-func (m *Model) readLine(words []string, seen []bool) error {
+func (m *Potts) readLine(words []string, seen []bool) error {
 	if !(words[0] == "J" && len(words) == 6 || words[0] == "h" && len(words) == 4) {
 		return errors.New("want J i j A B value, or h i A value")
 	}

@@ -24,8 +24,8 @@ type plmcHead struct {
 // those of residues that a column never has would diverge.
 const plmcLambdaH = 0.01
 
-// Training has what plmc's format says beside the parameters.
-type Training struct {
+// PLMCTraining has what plmc's format says beside the parameters.
+type PLMCTraining struct {
 	Rows      []uint8   // [n·Sites]
 	Weights   []float64 // [n]; nil if all are 1
 	Identity  float64   // from which sequences are neighbours
@@ -35,7 +35,7 @@ type Training struct {
 }
 
 // WritePLMC writes the binary format of plmc, which EVcouplings reads.
-func (m *Model) WritePLMC(w io.Writer, t Training) error {
+func (m *Potts) WritePLMC(w io.Writer, t PLMCTraining) error {
 	out, q, n := bufio.NewWriter(w), len(m.Letters), len(t.Rows)/m.Sites
 	write := func(parts ...any) {
 		for _, part := range parts {
@@ -79,7 +79,7 @@ func (m *Model) WritePLMC(w io.Writer, t Training) error {
 }
 
 // focus returns the letter and the number of each column.
-func (m *Model) focus(ref *Reference) (letters []byte, numbers []int32) {
+func (m *Potts) focus(ref *Reference) (letters []byte, numbers []int32) {
 	letters, numbers = bytes.Repeat([]byte(m.Letters[:1]), m.Sites), make([]int32, m.Sites)
 	if ref == nil || ref.Doubt != "" {
 		for i := range numbers {
@@ -95,7 +95,7 @@ func (m *Model) focus(ref *Reference) (letters []byte, numbers []int32) {
 	return letters, numbers
 }
 
-func (m *Model) readPLMC(r *bufio.Reader) (notes []string, err error) {
+func (m *Potts) readPLMC(r *bufio.Reader) (notes []string, err error) {
 	// read skips some bytes and fills into; after an error it does nothing.
 	read := func(skip int, into any) {
 		if err != nil {

@@ -54,7 +54,7 @@ func TestBytesOfPlmc(t *testing.T) {
 func TestPlmcHasAPenaltyOfTheFields(t *testing.T) {
 	var file bytes.Buffer
 	var head plmcHead
-	err := errors.Join(newModel(2, "-AB").WritePLMC(&file, Training{Rows: []uint8{0, 1}}), binary.Read(&file, binary.LittleEndian, &head))
+	err := errors.Join(newModel(2, "-AB").WritePLMC(&file, PLMCTraining{Rows: []uint8{0, 1}}), binary.Read(&file, binary.LittleEndian, &head))
 	if err != nil || head.LambdaH != 0.01 {
 		t.Errorf("λh %g (%v), want plmc's 0.01", head.LambdaH, err)
 	}
@@ -70,7 +70,7 @@ func FuzzRoundTrip(f *testing.F) {
 			return
 		}
 		var text, packed bytes.Buffer
-		err := errors.Join(m.WriteADABM(&text), m.WritePLMC(&packed, Training{Rows: []uint8{0, 1, 2, 2}}), fromText.readADABM(&text))
+		err := errors.Join(m.WriteADABM(&text), m.WritePLMC(&packed, PLMCTraining{Rows: []uint8{0, 1, 2, 2}}), fromText.readADABM(&text))
 		if _, failed := fromBytes.readPLMC(bufio.NewReader(&packed)); err != nil || failed != nil || !reflect.DeepEqual(m, fromText) || !reflect.DeepEqual(m, fromBytes) {
 			t.Errorf("%v became %v and %v: %v, %v", m, fromText, fromBytes, err, failed)
 		}

@@ -29,7 +29,7 @@ const maxTable = 4 << 30
 
 // ReadTable reads a text file, plain or packed by gzip, see parseTable, and [usertext.NewReader] for the encoding. Errors name it.
 func ReadTable(path, encoding string) (*Table, error) {
-	data, err := files.Read(path, maxTable)
+	data, err := files.ReadWhole(path, maxTable)
 	if err != nil {
 		return nil, err
 	}

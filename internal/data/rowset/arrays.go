@@ -1,5 +1,3 @@
-// Package arrays has the named array that npz files hold. It is apart from package datasets, which reads and writes them, so that the engine
-// does not depend on every file format.
 package rowset
 
 // Array is a named array of an npz file, row-major.

@@ -1,14 +1,15 @@
-// Package fitrows chooses the rows to which scalings, bases and ranges are fitted, so that the time before the first step does not grow
+package rowset
+
+import "github.com/kelvin-ebm/kelvin/internal/support/rng"
+
+// This file chooses the rows to which scalings, bases and ranges are fitted, so that the time before the first step does not grow
 // with the data:
 //
-//	for _, i := range fitrows.Of(data.N(), data.Dim, false) {
+//	for _, i := range rowset.ChooseForFit(data.N(), data.Dim, false) {
 //		data.ReadRow(row, i)
 //	}
 //
 // The choice is part of the digest of a training, so it must not change.
-package rowset
-
-import "github.com/kelvin-ebm/kelvin/internal/support/rng"
 
 const (
 	// whole is the most numbers of data that are fitted whole. MNIST has 47 million.
@@ -21,9 +22,9 @@ const (
 // Sampled reports whether n rows of dim numbers are fitted by a sample.
 func Sampled(n, dim int) bool { return n > minRows && n > whole/max(1, dim) }
 
-// Of returns the indices of the rows to fit, ascending: all if the data are small or all is set, else one from each of equal stretches of
+// ChooseForFit returns the indices of the rows to fit, ascending: all if the data are small or all is set, else one from each of equal stretches of
 // the rows. It is a random one, since an even step could always hit the same class.
-func Of(n, dim int, all bool) []int {
+func ChooseForFit(n, dim int, all bool) []int {
 	count := n
 	if !all && Sampled(n, dim) {
 		count = max(minRows, sampled/dim)

@@ -8,7 +8,7 @@ func TestSamples(t *testing.T) {
 		all    bool
 		want   int
 	}{{60_000, 784, false, 60_000}, {1 << 16, 1 << 10, false, 1 << 16}, {1<<16 + 1, 1 << 10, false, 1 << 14}, {400_000, 3072, true, 400_000}, {5000, 1 << 20, false, 1000}, {900, 1 << 20, false, 900}} {
-		rows := Of(tc.n, tc.dim, tc.all)
+		rows := ChooseForFit(tc.n, tc.dim, tc.all)
 		if len(rows) != tc.want {
 			t.Fatalf("%+v: %d rows", tc, len(rows))
 		}

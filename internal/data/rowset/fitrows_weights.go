@@ -6,18 +6,18 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
-// ByWeight is [Of] for rows with weights [n], which may be nil. A row is repeated or left out according to its weight.
-func ByWeight(n, dim int, all bool, weights []float64) []int {
-	rows := Of(n, dim, all)
+// ChooseByWeight is [ChooseForFit] for rows with weights [n], which may be nil. A row is repeated or left out according to its weight.
+func ChooseByWeight(n, dim int, all bool, weights []float64) []int {
+	rows := ChooseForFit(n, dim, all)
 	if weights == nil {
 		return rows
 	}
-	return Evenly(n, len(rows), weights)
+	return ChooseEvenly(n, len(rows), weights)
 }
 
-// Evenly returns count ascending indices below n. Without weights they are evenly spaced. With weights [n], one is drawn from each of count
+// ChooseEvenly returns count ascending indices below n. Without weights they are evenly spaced. With weights [n], one is drawn from each of count
 // equal parts of their sum (stratified resampling).
-func Evenly(n, count int, weights []float64) []int {
+func ChooseEvenly(n, count int, weights []float64) []int {
 	out := make([]int, count)
 	if weights == nil {
 		for k := range out {
@@ -41,15 +41,15 @@ func Evenly(n, count int, weights []float64) []int {
 // ESS returns the effective number of rows with weights of any size, (Σw)²/Σw²; 0 unless a weight is positive.
 func ESS(weights []float64) float64 {
 	var sum, squares float64
-	for _, w := range Relative(weights) {
+	for _, w := range RelativeWeights(weights) {
 		sum += w
 		squares += float64(w * w)
 	}
 	return sum * sum / max(1, squares)
 }
 
-// Relative returns a copy of weights that is divided by the largest, so that squares neither overflow nor all vanish. nil stays nil.
-func Relative(weights []float64) []float64 {
+// RelativeWeights returns a copy of weights that is divided by the largest, so that squares neither overflow nor all vanish. nil stays nil.
+func RelativeWeights(weights []float64) []float64 {
 	largest := 0.0
 	for _, w := range weights {
 		largest = max(largest, w)

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	timecells "github.com/kelvin-ebm/kelvin/internal/data/cells"
+	"github.com/kelvin-ebm/kelvin/internal/data/cells"
 )
 
 // This file recognises columns that are not plain numbers: categories, times and free text.
@@ -65,7 +65,7 @@ func uniqueShare(cells []string) float64 {
 
 // mostlyText reports whether most cells of a column are neither numbers, amounts nor times: 9E, #12, ++, a UUID, titles beside "1984".
 func (t *reader) mostlyText(sample []record, c int) bool {
-	cells := t.present(sample, c)
+	texts := t.present(sample, c)
 	isText := func(cell string) bool {
 		k := kindOf(cell)
 		if k != other || isInfinite(cell) {
@@ -73,10 +73,10 @@ func (t *reader) mostlyText(sample []record, c int) bool {
 		}
 		return strings.ContainsAny(cell, "#=@") || strings.ContainsFunc(cell, unicode.IsLetter) || !strings.ContainsFunc(cell, unicode.IsDigit)
 	}
-	if len(cells) < minJudged || shareOf(cells, isText) <= 0.5 {
+	if len(texts) < minJudged || shareOf(texts, isText) <= 0.5 {
 		return false
 	}
-	format, _ := timecells.Detect(cells)
+	format, _ := cells.DetectTimeFormat(texts)
 	return format == nil
 }
 
@@ -150,7 +150,7 @@ func (b *rows) findTimes(sample []record) error {
 			continue
 		}
 		var err error
-		if c.time, err = timecells.Detect(b.present(sample, c.field)); err != nil {
+		if c.time, err = cells.DetectTimeFormat(b.present(sample, c.field)); err != nil {
 			out := refuse(b.head.at, b.without(c.name), "column %s: %v", c.name, err)
 			out.Does = "leaves it out"
 			return out
@@ -160,7 +160,7 @@ func (b *rows) findTimes(sample []record) error {
 }
 
 // adaptTime sets the format of a column that had the known one in the rows that were read before.
-func (b *rows) adaptTime(c *column, known timecells.Format, cells []string) error {
+func (b *rows) adaptTime(c *column, known cells.TimeFormat, cells []string) error {
 	own, example, err := known.Adapt(cells)
 	if err != nil {
 		return refuse(b.head.at, Keys{}, "column %s: %v", c.name, err)
@@ -174,7 +174,7 @@ func (b *rows) adaptTime(c *column, known timecells.Format, cells []string) erro
 }
 
 // finishTimes converts the columns of times that were detected from seconds to their units, and returns [Table.Times].
-func (b *rows) finishTimes(keep []bool) (formats map[string]timecells.Format) {
+func (b *rows) finishTimes(keep []bool) (formats map[string]cells.TimeFormat) {
 	for i, c := range b.columns {
 		if c.time == nil || !keep[i] {
 			continue
@@ -191,7 +191,7 @@ func (b *rows) finishTimes(keep []bool) (formats map[string]timecells.Format) {
 			b.note("column %s has dates or times: read as %v", c.name, c.time)
 		}
 		if formats == nil {
-			formats = map[string]timecells.Format{}
+			formats = map[string]cells.TimeFormat{}
 		}
 		formats[c.name] = *c.time
 	}

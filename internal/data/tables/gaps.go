@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	filecells "github.com/kelvin-ebm/kelvin/internal/data/cells"
+	"github.com/kelvin-ebm/kelvin/internal/data/cells"
 )
 
 // keepsGaps reports whether cells without a value stay in the data, as NaN. Lines that were cut off are not gaps of a training.
@@ -21,19 +21,19 @@ func IsMissing(cell string) bool { return isMissing(cell) }
 // keepCells adds the latest row to the sheet.
 func (b *rows) keepCells(r lines, fields []string) {
 	if b.sheet == nil {
-		b.sheet = &filecells.Sheet{Places: map[int][]filecells.Place{}, Examples: map[int]string{}, Times: map[int]func(float64) string{}}
+		b.sheet = &cells.Sheet{Places: map[int][]cells.Place{}, Examples: map[int]string{}, Times: map[int]func(float64) string{}}
 	}
 	b.sheet.Rows = append(b.sheet.Rows, slices.Clone(fields[:min(len(fields), len(b.head.names))]))
 	if b.source == fromText && (len(fields) < b.needed || slices.ContainsFunc(fields, func(cell string) bool { return b.lacksValue(tidy(cell)) })) {
 		for field := range fields {
 			line, column := r.FieldPos(field)
-			b.sheet.Places[b.n] = append(b.sheet.Places[b.n], filecells.Place{Line: line + b.line, Column: column})
+			b.sheet.Places[b.n] = append(b.sheet.Places[b.n], cells.Place{Line: line + b.line, Column: column})
 		}
 	}
 }
 
 // finishSheet returns the sheet for the columns that are kept; nil if none was asked for.
-func (b *rows) finishSheet(keep []bool) *filecells.Sheet {
+func (b *rows) finishSheet(keep []bool) *cells.Sheet {
 	s := b.sheet
 	if s == nil {
 		return nil

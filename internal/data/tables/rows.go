@@ -26,8 +26,8 @@ type column struct {
 	problem  string // what is wrong with that cell
 	words    *words // for a column of words; else nil
 
-	time  *cells.Format // for a column of dates or times; else nil
-	known *cells.Format // that of the rows that were read before, if it is another one; else nil
+	time  *cells.TimeFormat // for a column of dates or times; else nil
+	known *cells.TimeFormat // that of the rows that were read before, if it is another one; else nil
 }
 
 // rows has the rows of a table while they are read.

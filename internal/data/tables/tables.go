@@ -57,7 +57,7 @@ type Options struct {
 	// patterns, which select only columns with repeated words.
 	Categories []string
 	// Times has, with Other, the [Table.Times] of the rows that were read before.
-	Times map[string]cells.Format
+	Times map[string]cells.TimeFormat
 	// Survey, if it is not nil, is filled from the first rows. The reading then ends with an error.
 	Survey *Survey
 }
@@ -73,7 +73,7 @@ type Table struct {
 	Numbers []string   // if columns that identify rows were left out, the names of all columns of numbers; else nil
 	Advice  Keys       // the keys that a training on these columns should set, for the reasons in Notes
 
-	Times map[string]cells.Format // of the columns of dates and times, by their names; nil for none
+	Times map[string]cells.TimeFormat // of the columns of dates and times, by their names; nil for none
 
 	Positions []int // with Options.Weights: the index of each row among all rows of the file
 

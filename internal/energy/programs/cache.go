@@ -10,7 +10,7 @@ import (
 
 	. "github.com/gomlx/gomlx/core/graph"
 
-	aliasing "github.com/kelvin-ebm/kelvin/internal/compute/compiled"
+	"github.com/kelvin-ebm/kelvin/internal/compute/compiled"
 	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
@@ -122,7 +122,7 @@ func aliasLargeStates(declared []backend.Input, inputs []Input) {
 			continue
 		}
 		if in.shape.Size() >= minAliased {
-			declared[i].Name = aliasing.AliasingName(in.name, output)
+			declared[i].Name = compiled.MarkAlias(in.name, output)
 		}
 		output++
 	}

@@ -105,7 +105,7 @@ func (t *Tails) IntegrateFloor(state []float64) float64 {
 		}
 		square, logWidths := measureMarginal(factor, len(columns), known, apart)
 		logWidths += float64(len(known)) * math.Log(findUsualWidth(q))
-		logs[k] = math.Log(q.Weights[k]) + em.LogPeak(degrees, len(known)) - logWidths - em.LogDecay(square, degrees, len(known))
+		logs[k] = math.Log(q.Weights[k]) + em.StudentLogPeak(degrees, len(known)) - logWidths - em.StudentLogDecay(square, degrees, len(known))
 	}
 	return highest - floats.LogSumExp(logs)
 }

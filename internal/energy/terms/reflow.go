@@ -1,4 +1,3 @@
-// Package reflow pairs noise with its image under a trained flow, the teacher (Liu, Gong and Liu, "Flow straight and fast", 2023).
 package terms
 
 import (
@@ -16,6 +15,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
+
+// This file pairs noise with its image under a trained flow, the teacher (Liu, Gong and Liu, "Flow straight and fast", 2023).
 
 // Teacher is a field with fixed weights, and the ODE that carries noise to data along it.
 type Teacher struct {

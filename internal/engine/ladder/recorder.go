@@ -93,9 +93,9 @@ func NewRecorder(o Options) *Recorder {
 	if o.Energy {
 		r.Names = slices.Insert(r.Names, 0, "energy")
 	}
-	r.V = mixing.New(o.V, o.Rungs, o.Ladders)
-	r.Work = mixing.New(o.Work, 2*(o.Rungs-1), o.Ladders)
-	r.Statistics = mixing.New(o.Statistics, len(r.Names), o.Ladders)
+	r.V = mixing.NewTrace(o.V, o.Rungs, o.Ladders)
+	r.Work = mixing.NewTrace(o.Work, 2*(o.Rungs-1), o.Ladders)
+	r.Statistics = mixing.NewTrace(o.Statistics, len(r.Names), o.Ladders)
 	return r
 }
 

@@ -75,7 +75,7 @@ func New(d programs.Device, c Config) *Descent {
 	base := programs.NewDistribution("base", c.Base)
 	out := &Descent{Config: c, Device: d, Size: max(1, models.NumParams(c.Network)), base: base, of: d.Of(c.Network, base.Kind(), c.Loss, fixed, c.L1, c.L2, c.Whitening)}
 	if c.Optimizer.Kind == "soap" {
-		out.rotations = SoapNew(c.Network.Params())
+		out.rotations = NewRotations(c.Network.Params())
 	}
 	out.evaluating = sync.OnceValue(out.forEnergies)
 	return out

@@ -1,13 +1,3 @@
-// Package soap has what the optimizer SOAP adds to Adam (Vyas et al. 2024, "SOAP: Improving and Stabilizing Shampoo using Adam"). For the
-// gradient G of each matrix of weights it keeps running sums of GGᵀ and GᵀG, the factors. Adam then works in their eigenbases, which the
-// host renews from time to time.
-//
-//	r := soap.New(network.Params())
-//	factors = r.Accumulate(factors, gradient)
-//	step := r.Rotate(adam(r.Rotate(gradient, bases, false)), bases, true)
-//	if soap.IsDue(step) { r.Renew(factors, bases, first, second) } // on the host
-//
-// The rotations are orthogonal, so a step is never longer than the longest one of Adam at the same rate.
 package learn
 
 import (
@@ -17,6 +7,17 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
+
+// This file has what the optimizer SOAP adds to Adam (Vyas et al. 2024, "SOAP: Improving and Stabilizing Shampoo using Adam"). For the
+// gradient G of each matrix of weights it keeps running sums of GGᵀ and GᵀG, the factors. Adam then works in their eigenbases, which the
+// host renews from time to time.
+//
+//	r := learn.NewRotations(network.Params())
+//	factors = r.Accumulate(factors, gradient)
+//	step := r.Rotate(adam(r.Rotate(gradient, bases, false)), bases, true)
+//	if learn.IsRenewalDue(step) { r.Renew(factors, bases, first, second) } // on the host
+//
+// The rotations are orthogonal, so a step is never longer than the longest one of Adam at the same rate.
 
 const (
 	// maxSide is the longest side of a matrix that is rotated. It bounds the state at 4·maxSide² numbers for a matrix, and a step's
@@ -49,8 +50,8 @@ type side struct {
 	at      int // of its matrix [length, length] in the factors and in the bases
 }
 
-// New returns the rotations of parameters; nil if none is a matrix with a side to rotate.
-func SoapNew(params []models.Param) *Rotations {
+// NewRotations returns the rotations of parameters; nil if none is a matrix with a side to rotate.
+func NewRotations(params []models.Param) *Rotations {
 	r := &Rotations{}
 	at := 0
 	for _, p := range params {
@@ -177,9 +178,9 @@ func contract(a *Node, axisOfA int, b *Node, axisOfB int) *Node {
 	return DotGeneral(a, []int{axisOfA}, nil, b, []int{axisOfB}, nil)
 }
 
-// IsDue reports whether the bases are renewed after so many steps. They change fastest at first, so the interval grows with the steps. It
+// IsRenewalDue reports whether the bases are renewed after so many steps. They change fastest at first, so the interval grows with the steps. It
 // depends on nothing else, which gives a resumed training the same bits.
-func IsDue(steps int) bool {
+func IsRenewalDue(steps int) bool {
 	if steps == 0 {
 		return false
 	}

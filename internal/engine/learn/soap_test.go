@@ -25,7 +25,7 @@ func TestAGradientOfRankOneBecomesOneNumber(t *testing.T) {
 	cache := &programs.Cache{}
 	defer cache.Close()
 	device := programs.On(b, cache)
-	r := SoapNew([]models.Param{{Name: "b", Shape: []int{2}}, {Name: "w", Shape: []int{2, 3}}})
+	r := NewRotations([]models.Param{{Name: "b", Shape: []int{2}}, {Name: "w", Shape: []int{2, 3}}})
 	gradient := []float32{7, 8, 3, 6, 6, 4, 8, 8} // u = (3, 4) and v = (1, 2, 2)
 	run := func(name string, state []float32, build func(gradient, state *Node) *Node) []float32 {
 		in := []programs.Input{programs.Brought("gradient", gradient, len(gradient)), programs.Brought("state", state, len(state))}
@@ -62,7 +62,7 @@ func TestAGradientOfRankOneBecomesOneNumber(t *testing.T) {
 // The second differences of a chain of n points have the sines as their eigenvectors. Their inverse has the entries below.
 func TestRenewalsConvergeToTheEigenvectors(t *testing.T) {
 	const n, renewals = 7, 200
-	r, factors := SoapNew([]models.Param{{Shape: []int{1, n}}}), make([]float32, n*n)
+	r, factors := NewRotations([]models.Param{{Shape: []int{1, n}}}), make([]float32, n*n)
 	for at := range factors {
 		i, j := at/n+1, at%n+1
 		factors[at] = float32(min(i, j) * (n + 1 - max(i, j)))
@@ -84,14 +84,14 @@ func TestLongSidesAreNotRotated(t *testing.T) {
 		shape []int
 		want  int
 	}{{[]int{256, 8}, 256*256 + 64}, {[]int{257, 8}, 64}, {[]int{4096, 4096}, 0}, {[]int{8, 2, 3, 3}, 64 + 18*18}, {[]int{1, 5}, 25}, {[]int{5}, 0}} {
-		if got := SoapNew([]models.Param{{Shape: tc.shape}}).Size(); got != tc.want {
+		if got := NewRotations([]models.Param{{Shape: tc.shape}}).Size(); got != tc.want {
 			t.Errorf("%v: %d numbers, want %d", tc.shape, got, tc.want)
 		}
 	}
 }
 
 func TestAFactorThatIsNotFiniteKeepsItsBasis(t *testing.T) {
-	r := SoapNew([]models.Param{{Shape: []int{1, 2}}})
+	r := NewRotations([]models.Param{{Shape: []int{1, 2}}})
 	bases, first := r.Identity(), []float32{1, 2}
 	r.Renew([]float32{float32(math.NaN()), 1, 1, 1}, bases, first, []float32{1, 1})
 	if !slices.Equal(bases, r.Identity()) || !slices.Equal(first, []float32{1, 2}) {

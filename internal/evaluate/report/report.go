@@ -11,7 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
-	atomicfile "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -30,7 +30,7 @@ func Write(ctx context.Context, dir string, info runlog.RunInfo, m *model.Model,
 	r := New(m)
 	if r.hasContacts() {
 		if table, err := r.contactsTable(l); err == nil {
-			if err := atomicfile.WriteFile(filepath.Join(dir, contactsFile), table, 0o666); err != nil {
+			if err := files.WriteAtomic(filepath.Join(dir, contactsFile), table, 0o666); err != nil {
 				return err
 			}
 		}
@@ -123,22 +123,22 @@ func (r Reporter) planFigures(dir string, t engine.Learner, ev *evaluate.Evaluat
 // saveFigures draws figures into a run's folder, all at the same time, and returns those that the report has.
 func (r Reporter) saveFigures(dir string, figures []plots.ReportFigure, ev *evaluate.Evaluation) ([]plots.ReportFigure, error) {
 	undrawn, unsaved := make([]error, len(figures)), make([]error, len(figures))
-	var files sync.WaitGroup
+	var writing sync.WaitGroup
 	for i := range figures {
 		f := &figures[i]
-		files.Go(func() {
+		writing.Go(func() {
 			undrawn[i] = recovering(func() (err error) {
 				path := filepath.Join(dir, f.Title)
 				if f.Figure != nil {
 					unsaved[i] = f.Figure.Save(path)
 				} else if f.File, err = FormingGIF(dir, r.Config.Name); f.File != nil {
-					unsaved[i] = atomicfile.WriteFile(path, f.File, 0o666)
+					unsaved[i] = files.WriteAtomic(path, f.File, 0o666)
 				}
 				return err
 			})
 		})
 	}
-	files.Wait()
+	writing.Wait()
 	out := figures[:0]
 	for i, f := range figures {
 		if undrawn[i] != nil {

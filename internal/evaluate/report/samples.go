@@ -62,7 +62,7 @@ func (r Reporter) pairsOfColumns(data, samples []float64, title, subtitle string
 
 // timeTicks returns [plots.PairsOptions.Ticks] for those of the named columns that have dates or times. Labels are as coarse as their
 // distance allows, since they have little room.
-func timeTicks(names []string, times map[string]cells.Format) map[int]func(v, step float64) string {
+func timeTicks(names []string, times map[string]cells.TimeFormat) map[int]func(v, step float64) string {
 	const day, month = 24 * 60 * 60, 31 * 24 * 60 * 60 // seconds
 	ticks := map[int]func(v, step float64) string{}
 	for j, name := range names {

@@ -46,7 +46,7 @@ func (t *Task) scatter(rows []float64) *mat.SymDense {
 	const block = 128 // rows that stay in the cache
 	sum := make([]float64, t.dim*t.dim)
 	for part := range slices.Chunk(rows, block*t.dim) {
-		stats.Add(sum, part, t.dim)
+		stats.AddOuterProduct(sum, part, t.dim)
 	}
 	return mat.NewSymDense(t.dim, sum)
 }

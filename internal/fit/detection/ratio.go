@@ -107,7 +107,7 @@ func FitRatio(train Contrast, maxTrees int, stream *rng.Stream) *columns.Ensembl
 // ratio is a fit in progress.
 type ratio struct {
 	booster
-	pairs   [][2]int // see [trees.Ensemble]
+	pairs   [][2]int // see [columns.Ensemble]
 	bins    Bins
 	all     []column
 	rows    []int
@@ -193,9 +193,9 @@ func (n *node) prune(minGain float64) float64 {
 // export appends the nodes of a tree in preorder. Values are float32, since their last bits depend on the architecture.
 func (r *ratio) export(tree columns.Tree, n *node) columns.Tree {
 	if n.split == nil {
-		return append(tree, columns.TreesNode{Value: float64(float32(r.step(n.total)))})
+		return append(tree, columns.TreeNode{Value: float64(float32(r.step(n.total)))})
 	}
-	at, out, of := len(tree), columns.TreesNode{Column: n.split.index}, r.bins[n.split.index]
+	at, out, of := len(tree), columns.TreeNode{Column: n.split.index}, r.bins[n.split.index]
 	for bin, left := range n.split.left[:n.split.numBins] {
 		switch {
 		case left && of.unordered:

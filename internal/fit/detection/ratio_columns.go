@@ -7,7 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
-	trees "github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 )
 
 // This file prepares the columns of a [Contrast] for trees.
@@ -48,12 +48,12 @@ func (c Contrast) relatedPairs() [][2]int {
 	return out
 }
 
-// extended returns the contrast with the columns of [trees.AppendPairs].
+// extended returns the contrast with the columns of [columns.AppendPairs].
 func (c Contrast) extended(pairs [][2]int) Contrast {
 	extend := func(rows []float64) []float64 {
 		out := make([]float64, 0, len(rows)+len(rows)/len(c.NumValues)*2*len(pairs))
 		for row := range slices.Chunk(rows, len(c.NumValues)) {
-			out = trees.AppendPairs(append(out, row...), row, pairs)
+			out = columns.AppendPairs(append(out, row...), row, pairs)
 		}
 		return out
 	}

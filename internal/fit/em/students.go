@@ -33,7 +33,7 @@ type studentTail struct {
 }
 
 func newStudentTail(degrees int, variance float64, dim int) studentTail {
-	logPeak := LogPeak(degreeGrid[degrees], dim) + float64(float64(dim)/2*math.Log(2*math.Pi/variance))
+	logPeak := StudentLogPeak(degreeGrid[degrees], dim) + float64(float64(dim)/2*math.Log(2*math.Pi/variance))
 	return studentTail{degrees: degrees, variance: variance, logPeak: logPeak, bound: NewDecayBound(degreeGrid[degrees], variance, dim)}
 }
 
@@ -44,7 +44,7 @@ func (t studentTail) pull(square float64, dim int) float64 {
 }
 
 func (t studentTail) logDensity(square float64, dim int) float64 {
-	return t.logPeak - LogDecay(square/t.variance, degreeGrid[t.degrees], dim)
+	return t.logPeak - StudentLogDecay(square/t.variance, degreeGrid[t.degrees], dim)
 }
 
 // NewStudents returns a mixture with Student tails and its responsibilities for rows [n·dim]. Its components have weights [K], means

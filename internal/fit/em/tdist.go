@@ -1,23 +1,24 @@
-// Package tdist has the log density of the standard multivariate Student distribution, in nats:
-//
-//	logDensity := tdist.LogPeak(degrees, dim) - tdist.LogDecay(squaredNorm, degrees, dim)
 package em
 
 import "math"
 
-// LogPeak returns the log density at 0.
-func LogPeak(degrees float64, dim int) float64 {
+// This file has the log density of the standard multivariate Student distribution, in nats:
+//
+//	logDensity := em.StudentLogPeak(degrees, dim) - em.StudentLogDecay(squaredNorm, degrees, dim)
+
+// StudentLogPeak returns the log density at 0.
+func StudentLogPeak(degrees float64, dim int) float64 {
 	upper, _ := math.Lgamma((degrees + float64(dim)) / 2) // The other result is a sign.
 	lower, _ := math.Lgamma(degrees / 2)
 	return upper - lower - float64(float64(dim)/2*math.Log(degrees*math.Pi))
 }
 
-// LogDecay returns by how much the log density is lower at a squared distance from 0.
-func LogDecay(square, degrees float64, dim int) float64 {
+// StudentLogDecay returns by how much the log density is lower at a squared distance from 0.
+func StudentLogDecay(square, degrees float64, dim int) float64 {
 	return float64((degrees + float64(dim)) / 2 * math.Log(1+square/degrees))
 }
 
-// DecayBound gives a lower bound of [LogDecay] in a fraction of its time. The bits of a number are the chord of its binary logarithm.
+// DecayBound gives a lower bound of [StudentLogDecay] in a fraction of its time. The bits of a number are the chord of its binary logarithm.
 type DecayBound struct{ perSquare, perBit float64 }
 
 // NewDecayBound returns that of a distribution whose scale matrix is a variance times the identity.

@@ -1,7 +1,3 @@
-// Package memo keeps the last results of slow fits to rows, by the hash of the rows:
-//
-//	var recent memo.Last[*Model]
-//	model, err := recent.Of(rows, fmt.Sprint(options), func() (*Model, error) { return fit(rows, options) })
 package fitonce
 
 import (
@@ -11,11 +7,16 @@ import (
 	"sync"
 )
 
+// This file keeps the last results of slow fits to rows, by the hash of the rows:
+//
+//	var recent fitonce.Memo[*Model]
+//	model, err := recent.Of(rows, fmt.Sprint(options), func() (*Model, error) { return fit(rows, options) })
+
 // maxResults is the number of results that are kept.
 const maxResults = 8
 
-// Last has the last results of one function. The zero value has none.
-type Last[T any] struct {
+// Memo has the last results of one function. The zero value has none.
+type Memo[T any] struct {
 	mu      sync.Mutex // locked during a fit, so that the same fit is not made twice at the same time
 	results []result[T]
 }
@@ -26,7 +27,7 @@ type result[T any] struct {
 }
 
 // Of returns the result for the rows and the settings, and calls fit if it is not known. Errors are not kept. Callers share the result.
-func (l *Last[T]) Of(rows []float64, settings string, fit func() (T, error)) (T, error) {
+func (l *Memo[T]) Of(rows []float64, settings string, fit func() (T, error)) (T, error) {
 	h := sha256.New()
 	_, _ = io.WriteString(h, settings+"\n") // a hash has no errors
 	_ = binary.Write(h, binary.LittleEndian, rows)

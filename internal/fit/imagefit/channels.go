@@ -1,9 +1,3 @@
-// Package channels maps each channel of images to states that suit one ladder of noise levels. Channels in different units get a common
-// scale, and a skewed one, such as a density, gets a logarithm. The maps are those of the columns of a table.
-//
-//	maps := channels.Fit(data, false)       // nil if the images need none
-//	logDet := channels.Forward(maps, rows)  // rows become states, in place
-//	channels.Inverse(maps, states)
 package imagefit
 
 import (
@@ -18,11 +12,18 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
-// Maps has an increasing map for each channel, from the numbers of a data set's rows to states with a standard deviation of about 1.
-type Maps struct {
+// This file maps each channel of images to states that suit one ladder of noise levels. Channels in different units get a common
+// scale, and a skewed one, such as a density, gets a logarithm. The maps are those of the columns of a table.
+//
+//	maps := imagefit.FitChannels(data, false)       // nil if the images need none
+//	logDet := imagefit.MapChannels(maps, rows)  // rows become states, in place
+//	channels.Inverse(maps, states)
+
+// ChannelMaps has an increasing map for each channel, from the numbers of a data set's rows to states with a standard deviation of about 1.
+type ChannelMaps struct {
 	Stride int           `json:"stride"` // number j of a row belongs to channel j / Stride mod len(Maps)
 	Maps   []columns.Map `json:"maps"`
-	Range  Range         `json:"range"` // of the rows, without hot pixels
+	Range  PixelRange    `json:"range"` // of the rows, without hot pixels
 }
 
 const (
@@ -36,9 +37,9 @@ const (
 	maxUnitRatio = 3
 )
 
-// Fit returns the maps for the images of a data set; nil if no channel is skewed and all have about the same units, and for images of
+// FitChannels returns the maps for the images of a data set; nil if no channel is skewed and all have about the same units, and for images of
 // bytes. dequantised says that the rows have uniform noise on whole numbers.
-func ChannelsFit(d *datasets.Dataset, dequantised bool) *Maps {
+func FitChannels(d *datasets.Dataset, dequantised bool) *ChannelMaps {
 	count, height, width, ok := d.Picture()
 	if !ok || d.N() == 0 {
 		return nil
@@ -48,9 +49,9 @@ func ChannelsFit(d *datasets.Dataset, dequantised bool) *Maps {
 	for i := range n {
 		rows = append(rows, d.Row(i*d.N()/n)...)
 	}
-	m := &Maps{Stride: stride(d, height*width), Maps: make([]columns.Map, count)}
-	m.Range, _ = FindRange(n, d.Dim, func(out []float64, i int) { copy(out, rows[i*d.Dim:]) })
-	Repair(&m.Range, rows)
+	m := &ChannelMaps{Stride: stride(d, height*width), Maps: make([]columns.Map, count)}
+	m.Range, _ = FindPixelRange(n, d.Dim, func(out []float64, i int) { copy(out, rows[i*d.Dim:]) })
+	RepairPixels(&m.Range, rows)
 	if dequantised && slices.Max(d.Raw(rows)) <= byteValues || hasFewValues(rows) {
 		return nil
 	}
@@ -116,10 +117,10 @@ func unitsDiffer(values [][]float64) bool {
 }
 
 // Of returns the map of number j of one or more rows.
-func (m *Maps) Of(j int) *columns.Map { return &m.Maps[j/m.Stride%len(m.Maps)] }
+func (m *ChannelMaps) Of(j int) *columns.Map { return &m.Maps[j/m.Stride%len(m.Maps)] }
 
-// Forward converts rows [n·dim] to states in place, and returns the sum of their log |det ∂z/∂x|. Nil maps change nothing.
-func Forward[T float32 | float64](m *Maps, rows []T) (logDet float64) {
+// MapChannels converts rows [n·dim] to states in place, and returns the sum of their log |det ∂z/∂x|. Nil maps change nothing.
+func MapChannels[T float32 | float64](m *ChannelMaps, rows []T) (logDet float64) {
 	for j := 0; m != nil && j < len(rows); j++ {
 		z, slope, _ := m.Of(j).At(float64(rows[j]))
 		rows[j], logDet = T(z), logDet+math.Log(slope)
@@ -127,24 +128,24 @@ func Forward[T float32 | float64](m *Maps, rows []T) (logDet float64) {
 	return logDet
 }
 
-// Backward converts states [n·dim] to rows in place. Nil maps change nothing.
-func Backward[T float32 | float64](m *Maps, states []T) {
+// UnmapChannels converts states [n·dim] to rows in place. Nil maps change nothing.
+func UnmapChannels[T float32 | float64](m *ChannelMaps, states []T) {
 	for j := 0; m != nil && j < len(states); j++ {
 		states[j] = T(m.Of(j).Inverse(float64(states[j])))
 	}
 }
 
 // Kinds names the map of each channel; none for nil maps.
-func (m *Maps) Kinds() (kinds []string) {
+func (m *ChannelMaps) Kinds() (kinds []string) {
 	for c := 0; m != nil && c < len(m.Maps); c++ {
 		kinds = append(kinds, string(m.Maps[c].Kind))
 	}
 	return kinds
 }
 
-// Parse reads the maps for rows of dim numbers from their JSON. The error names the first fault.
-func Parse(text []byte, dim int) (*Maps, error) {
-	m := &Maps{}
+// ParseChannels reads the maps for rows of dim numbers from their JSON. The error names the first fault.
+func ParseChannels(text []byte, dim int) (*ChannelMaps, error) {
+	m := &ChannelMaps{}
 	if err := json.Unmarshal(text, m); err != nil {
 		return nil, err
 	}

@@ -8,7 +8,7 @@ import (
 )
 
 // PNG encodes an image [channels·height·width] of 1 or 3 channels with 8 bits: Low becomes 0, and High 255.
-func (r Range) PNG(values []float64, height, width int) ([]byte, error) {
+func (r PixelRange) PNG(values []float64, height, width int) ([]byte, error) {
 	level := func(v float64) uint8 {
 		return uint8(math.Round(math.MaxUint8 * min(max((v-r.Low)/(r.High-r.Low), 0), 1)))
 	}

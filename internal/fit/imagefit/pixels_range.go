@@ -1,7 +1,3 @@
-// Package pixels finds the range of images, and writes them as PNG files.
-//
-//	r, _ := pixels.FindRange(n, dim, readRow)
-//	pixels.Repair(&r, row) // replaces hot pixels
 package imagefit
 
 import (
@@ -9,22 +5,27 @@ import (
 	"slices"
 )
 
-// Range is the range of the numbers of images, without hot pixels.
-type Range struct{ Low, High float64 }
+// This file finds the range of images, and writes them as PNG files.
+//
+//	r, _ := imagefit.FindPixelRange(n, dim, readRow)
+//	imagefit.RepairPixels(&r, row) // replaces hot pixels
+
+// PixelRange is the range of the numbers of images, without hot pixels.
+type PixelRange struct{ Low, High float64 }
 
 // rareShare is the largest share of the images, or of the positions, whose extreme values can be outliers.
 const rareShare = 0.01
 
-// Outlier is the number of some images that is farthest from their [Range].
-type Outlier struct {
+// HotPixel is the number of some images that is farthest from their [PixelRange].
+type HotPixel struct {
 	Row   int
 	Value float64
 }
 
-// FindRange returns the range of n images; read writes image i, [dim]. It leaves out values that are farther from all others than these
+// FindPixelRange returns the range of n images; read writes image i, [dim]. It leaves out values that are farther from all others than these
 // are wide, if they occur in at most 1 % of the images, as cosmic rays do, or at 1 % of the positions, as faults of a sensor do. A long tail
 // without such a gap stays within the range. worst is nil if nothing was left out.
-func FindRange(n, dim int, read func(out []float64, i int)) (r Range, worst *Outlier) {
+func FindPixelRange(n, dim int, read func(out []float64, i int)) (r PixelRange, worst *HotPixel) {
 	rowLows, rowHighs := make([]float64, n), make([]float64, n)
 	lows := slices.Repeat([]float64{math.Inf(1)}, dim)
 	highs := slices.Repeat([]float64{math.Inf(-1)}, dim)
@@ -47,39 +48,39 @@ func FindRange(n, dim int, read func(out []float64, i int)) (r Range, worst *Out
 	lowest, highest := slices.Min(rowLows), slices.Max(rowHighs)
 	switch {
 	case r.Low-lowest > highest-r.High:
-		worst = &Outlier{slices.Index(rowLows, lowest), lowest}
+		worst = &HotPixel{slices.Index(rowLows, lowest), lowest}
 	case highest > r.High:
-		worst = &Outlier{slices.Index(rowHighs, highest), highest}
+		worst = &HotPixel{slices.Index(rowHighs, highest), highest}
 	}
 	return r, worst
 }
 
 // upToGaps starts from the range without the rare extremes, and extends it by each of them that is no outlier.
-func upToGaps(lows, highs []float64) Range {
+func upToGaps(lows, highs []float64) PixelRange {
 	lows, highs = slices.Sorted(slices.Values(lows)), slices.Sorted(slices.Values(highs))
 	slices.Reverse(highs)
 	rare := min(len(lows)-1, int(math.Ceil(rareShare*float64(len(lows)))))
-	r := Range{lows[rare], highs[rare]}
+	r := PixelRange{lows[rare], highs[rare]}
 	if r.High <= r.Low { // the rare values are all that varies
-		return Range{lows[0], highs[0]}
+		return PixelRange{lows[0], highs[0]}
 	}
 	for i := rare - 1; i >= 0; i-- {
 		for _, v := range []float64{lows[i], highs[i]} {
 			if !r.isOutlier(v) {
-				r = Range{min(r.Low, v), max(r.High, v)}
+				r = PixelRange{min(r.Low, v), max(r.High, v)}
 			}
 		}
 	}
 	return r
 }
 
-func (r Range) isOutlier(v float64) bool {
+func (r PixelRange) isOutlier(v float64) bool {
 	width := r.High - r.Low
 	return v < r.Low-width || v > r.High+width
 }
 
-// Repair sets the numbers that are farther from the range than it is wide to its nearer end. A nil range changes nothing.
-func Repair[T float32 | float64](r *Range, values []T) {
+// RepairPixels sets the numbers that are farther from the range than it is wide to its nearer end. A nil range changes nothing.
+func RepairPixels[T float32 | float64](r *PixelRange, values []T) {
 	if r == nil {
 		return
 	}
@@ -92,7 +93,7 @@ func Repair[T float32 | float64](r *Range, values []T) {
 
 // BackgroundShare returns the largest share of the values that lie in one hundredth of the range. It is small for photographs, and about a
 // half or more for objects on a plain ground.
-func (r Range) BackgroundShare(values []float64) float64 {
+func (r PixelRange) BackgroundShare(values []float64) float64 {
 	var counts [100]int
 	if !(r.High > r.Low) {
 		return 1

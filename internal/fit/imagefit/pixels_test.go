@@ -12,18 +12,18 @@ func TestFindRange(t *testing.T) {
 	const n, dim = 300, 64
 	for name, tc := range map[string]struct {
 		change func(row []float64, i int)
-		want   Range
+		want   PixelRange
 		worst  float64
 	}{
-		"plain images":               {func([]float64, int) {}, Range{0, 63}, 0},
-		"one hot pixel":              {func(row []float64, i int) { row[3] += map[int]float64{17: 997}[i] }, Range{0, 63}, 1000},
-		"a code for missing pixels":  {func(row []float64, i int) { row[0] += map[int]float64{4: -999, 9: -999}[i] }, Range{0, 63}, -999},
-		"a hot pixel in every image": {func(row []float64, _ int) { row[3] = 500 }, Range{0, 63}, 500},
-		"a tail without a gap":       {func(row []float64, i int) { row[i%dim] += map[int]float64{0: 100, 1: 179, 2: 298}[i] }, Range{0, 300}, 0},
-		"a star in every image":      {func(row []float64, i int) { row[i%dim] = 900 }, Range{0, 900}, 0},
-		"nothing else varies":        {func(row []float64, i int) { clear(row); row[0] = map[int]float64{5: 7}[i] }, Range{0, 7}, 0},
+		"plain images":               {func([]float64, int) {}, PixelRange{0, 63}, 0},
+		"one hot pixel":              {func(row []float64, i int) { row[3] += map[int]float64{17: 997}[i] }, PixelRange{0, 63}, 1000},
+		"a code for missing pixels":  {func(row []float64, i int) { row[0] += map[int]float64{4: -999, 9: -999}[i] }, PixelRange{0, 63}, -999},
+		"a hot pixel in every image": {func(row []float64, _ int) { row[3] = 500 }, PixelRange{0, 63}, 500},
+		"a tail without a gap":       {func(row []float64, i int) { row[i%dim] += map[int]float64{0: 100, 1: 179, 2: 298}[i] }, PixelRange{0, 300}, 0},
+		"a star in every image":      {func(row []float64, i int) { row[i%dim] = 900 }, PixelRange{0, 900}, 0},
+		"nothing else varies":        {func(row []float64, i int) { clear(row); row[0] = map[int]float64{5: 7}[i] }, PixelRange{0, 7}, 0},
 	} {
-		got, worst := FindRange(n, dim, func(out []float64, i int) {
+		got, worst := FindPixelRange(n, dim, func(out []float64, i int) {
 			for j := range out {
 				out[j] = float64(j)
 			}
@@ -37,7 +37,7 @@ func TestFindRange(t *testing.T) {
 
 func TestRepairKeepsValuesNearTheRange(t *testing.T) {
 	values := []float64{-5, -0.5, 0.5, 1.5, 5}
-	Repair(&Range{0, 1}, values)
+	RepairPixels(&PixelRange{0, 1}, values)
 	if want := []float64{0, -0.5, 0.5, 1.5, 1}; !slices.Equal(values, want) {
 		t.Errorf("%v, want %v", values, want)
 	}
@@ -45,7 +45,7 @@ func TestRepairKeepsValuesNearTheRange(t *testing.T) {
 
 func TestPNGHasThePlanesAsChannels(t *testing.T) {
 	for want, values := range map[color.NRGBA][]float64{{51, 255, 0, 255}: {0, 2, 0, 11, 9, -1}, {102, 102, 102, 255}: {0, 4}} {
-		file, err := Range{0, 10}.PNG(values, 1, 2)
+		file, err := PixelRange{0, 10}.PNG(values, 1, 2)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -37,7 +37,7 @@ type result struct {
 	likelihood float64
 }
 
-var recent fitonce.Last[result]
+var recent fitonce.Memo[result]
 
 // Fit returns a mixture of rows [n·dim], which callers share, and the mean log density of held-out rows in nats. See [CheckRows] for its errors.
 func Fit(rows []float64, dim int, o Options) (_ *models.NormalMixture, likelihood float64, err error) {

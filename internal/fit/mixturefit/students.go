@@ -31,7 +31,7 @@ const (
 	minGain, minShare = 0.015, 0.03
 )
 
-var recentStudents fitonce.Last[*students.Mixture]
+var recentStudents fitonce.Memo[*students.Mixture]
 
 // FitStudents returns the large mixture of rows [n·dim], which callers share. small is the result of [Fit] for these rows, or for some of
 // them. The Components of the options are ignored. See [CheckRows] for its errors.

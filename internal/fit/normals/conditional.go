@@ -1,11 +1,3 @@
-// Package conditional draws from a mixture of normal distributions given that its coordinates have certain values, or lie in intervals:
-//
-//	mixture := conditional.New(q)
-//	given := mixture.Given(conditional.Box{Lo: lo, Hi: hi})
-//	given.Draw(stream, states, logWeights)
-//
-// If all known coordinates have values, the draws are exact and have equal weights. Intervals make them an importance sample, by the GHK
-// simulator (Hajivassiliou, McFadden and Ruud 1996) within each component. The mean weight estimates the likelihood of what is known.
 package normals
 
 import (
@@ -22,6 +14,15 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
+// This file draws from a mixture of normal distributions given that its coordinates have certain values, or lie in intervals:
+//
+//	mixture := normals.NewMixture(q)
+//	given := mixture.Given(normals.Box{Lo: lo, Hi: hi})
+//	given.Draw(stream, states, logWeights)
+//
+// If all known coordinates have values, the draws are exact and have equal weights. Intervals make them an importance sample, by the GHK
+// simulator (Hajivassiliou, McFadden and Ruud 1996) within each component. The mean weight estimates the likelihood of what is known.
+
 // Box says what is known about a state: coordinate j lies in [Lo[j], Hi[j]]. Equal ends are a value, and two infinite ends say nothing.
 type Box struct{ Lo, Hi []float64 }
 
@@ -34,8 +35,8 @@ type Mixture struct {
 	triangles   [][]float64 // the factors of the mixture in the form of [Given.factors]
 }
 
-// New prepares a mixture, which must not change afterwards.
-func New(q *models.NormalMixture) *Mixture {
+// NewMixture prepares a mixture, which must not change afterwards.
+func NewMixture(q *models.NormalMixture) *Mixture {
 	m := &Mixture{q: q, dim: len(q.Means[0])}
 	for _, weight := range q.Weights {
 		for _, share := range q.Shares {

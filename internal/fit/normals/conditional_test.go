@@ -54,7 +54,7 @@ func TestDrawsAgreeWithQuadrature(t *testing.T) {
 		} {
 			const n = 40_000 // the standard deviations are below 3.2, so 0.06 is four standard errors of a mean
 			states, logWeights := make([]float64, 2*n), make([]float64, n)
-			New(q).Given(box).Draw(rng.New(1, rng.Sample, 0, 0), states, logWeights)
+			NewMixture(q).Given(box).Draw(rng.New(1, rng.Sample, 0, 0), states, logWeights)
 			total := floats.LogSumExp(logWeights)
 			var mean [2]float64
 			for i, w := range logWeights {
@@ -84,7 +84,7 @@ func TestModerationRaisesNoComponentByItsWidestTail(t *testing.T) {
 	q := &models.NormalMixture{Weights: []float64{0.5, 0.5}, Means: [][]float64{{0, 0}, {-60, 0}}, Factors: [][]float64{{1, 0, 0, 1}, {1, 0, 1, 1}},
 		Shares: []float64{0.999, 0.001}, Widths: []float64{1, 20}}
 	remoteShare := func(maxWidth float64) float64 {
-		given := New(q).Given(Box{Lo: []float64{4, -inf}, Hi: []float64{4, inf}})
+		given := NewMixture(q).Given(Box{Lo: []float64{4, -inf}, Hi: []float64{4, inf}})
 		given.Moderate(20, 0, maxWidth)
 		return given.Share(1)
 	}

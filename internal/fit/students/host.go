@@ -110,7 +110,7 @@ func (q *Mixture) measure(states []float64, found func(i int, logDensity float64
 
 // logTerm returns the logarithm of the term of component k at a squared distance from it.
 func (q *Mixture) logTerm(k int, square float32) float64 {
-	return q.peaks[k] - em.LogDecay(float64(square), q.Degrees[k], len(q.Columns))
+	return q.peaks[k] - em.StudentLogDecay(float64(square), q.Degrees[k], len(q.Columns))
 }
 
 // sumTerms returns log q of a state with the squared distances [K]. bounds is memory for K numbers, with which it skips most logarithms.
@@ -154,7 +154,7 @@ func (q *Mixture) Draw(stream *rng.Stream, n int) (draws, logOwn []float64) {
 				z[j] = float32(spread * stream.Normal())
 				square += float64(z[j] * z[j])
 			}
-			logOwn = append(logOwn, q.peaks[k]-em.LogDecay(square, q.Degrees[k], rank))
+			logOwn = append(logOwn, q.peaks[k]-em.StudentLogDecay(square, q.Degrees[k], rank))
 		}
 		apart, mean := make([]float32, len(standard)), q.mean(k)
 		colour(apart, standard)

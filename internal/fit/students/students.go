@@ -57,7 +57,7 @@ func New(p Parameters) *Mixture {
 	q := &Mixture{Parameters: p, centre: make([]float64, rank)}
 	for k, share := range q.shares() {
 		floats.AddScaled(q.centre, share, q.mean(k))
-		peak := p.LogWeights[k] + em.LogPeak(p.Degrees[k], rank)
+		peak := p.LogWeights[k] + em.StudentLogPeak(p.Degrees[k], rank)
 		for i := range rank {
 			row := q.row(k, i)
 			peak += math.Log(float64(row[len(row)-1]))

@@ -47,7 +47,7 @@ func (t *table) iterations() int {
 func (t *table) redraw(by *columns.Transform, m *em.Mixture) {
 	const draws = 16 // among which one is chosen, if steps or categories make the known cells intervals
 	t.redraws++
-	mixture := normals.New(mixturefit.NormalMixture(m))
+	mixture := normals.NewMixture(mixturefit.NormalMixture(m))
 	parallel.For(len(t.Order), func(k int) {
 		i := t.Order[k]
 		if t.Gaps[i] == nil {
@@ -176,7 +176,7 @@ func (t *table) completions(kinds []columns.Kind, s *mixturefit.Search, best mix
 }
 
 // fitMissing fits the model of which cells are empty, to the rows as they are completed.
-func (t *table) fitMissing(by *columns.Transform) columns.Model {
+func (t *table) fitMissing(by *columns.Transform) columns.Missingness {
 	var starts []int
 	for _, n := range by.Numbers {
 		starts = append(starts, n.At)
@@ -193,5 +193,5 @@ func (t *table) fitMissing(by *columns.Transform) columns.Model {
 			}
 		}
 	}
-	return columns.MissingnessFit(rows, starts, func(k, at int) bool { return t.lacks(t.Order[k], at) })
+	return columns.FitMissingness(rows, starts, func(k, at int) bool { return t.lacks(t.Order[k], at) })
 }

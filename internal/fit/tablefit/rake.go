@@ -38,7 +38,7 @@ type raking struct {
 }
 
 type rakedColumn struct {
-	columns.Column
+	columns.Marginal
 	bins []uint8   // of each draw
 	logs []float64 // the log factor of each event
 }
@@ -61,8 +61,8 @@ func (t *table) rake(base *Base) error {
 	}
 	r := raking{low: math.Exp(ensemble.Min), high: math.Exp(ensemble.Max), rows: t.Blocks.Effective(len(kept))}
 	for j := range width {
-		c := columns.Of(rng.Column(data, width, j), j >= len(by.Numbers))
-		r.columns = append(r.columns, rakedColumn{Column: c, logs: make([]float64, len(c.Events))})
+		c := columns.MeasureMarginal(rng.Column(data, width, j), j >= len(by.Numbers))
+		r.columns = append(r.columns, rakedColumn{Marginal: c, logs: make([]float64, len(c.Events))})
 	}
 	r.draw(base, &ensemble, rng.New(t.Seed, rng.Split, rakeStream, 0))
 	if !by.Corrected() && r.largestError() < minRakedErrors {

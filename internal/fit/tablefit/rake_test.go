@@ -23,7 +23,7 @@ func TestRakingReachesTheSharesOfTheRows(t *testing.T) {
 	data, samples := pairs(rows, 1, shift), pairs(draws, 2, 0)
 	r := raking{high: math.Inf(1), rows: rows}
 	for j := range 2 {
-		c := rakedColumn{Column: columns.Of(rng.Column(data, 2, j), false)}
+		c := rakedColumn{Marginal: columns.MeasureMarginal(rng.Column(data, 2, j), false)}
 		c.logs = make([]float64, len(c.Events))
 		for _, v := range rng.Column(samples, 2, j) {
 			c.bins = append(c.bins, uint8(c.Bin(v)))

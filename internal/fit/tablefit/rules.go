@@ -143,7 +143,7 @@ func (t *table) imputeWithinRules(b *Base) {
 		return
 	}
 	t.redraws++
-	mixture, z, drawn := normals.New(b.Mixture), make([]float64, t.Dim), make([]float64, t.Dim)
+	mixture, z, drawn := normals.NewMixture(b.Mixture), make([]float64, t.Dim), make([]float64, t.Dim)
 	for _, i := range t.Order[:min(len(t.Order), maxBoostedRows/4)] {
 		row := t.Values[i*t.Dim:][:t.Dim]
 		if by.Forward(z, row, nil); t.Gaps[i] == nil || by.Keeps(z) {

@@ -70,7 +70,7 @@ const (
 	choiceWidth                  = 48  // with more columns, one fold decides
 )
 
-var recent fitonce.Last[*Base]
+var recent fitonce.Memo[*Base]
 
 // Fit fits a base to rows [n·dim], row-major and finite.
 func Fit(rows []float64, dim int, o Options) (*Base, error) {

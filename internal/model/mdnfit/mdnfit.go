@@ -51,7 +51,7 @@ const (
 	maxFullDim, maxSharedDim = 8, 128 // coordinates for each kind of covariance
 )
 
-var recent fitonce.Last[*mdn.Network]
+var recent fitonce.Memo[*mdn.Network]
 
 // Fit fits the rows of data given data.Context, in their scaling. data.Validation chooses among the candidates if it has
 // rows; otherwise some of the rows do. Of large data it reads an evenly spaced sample.

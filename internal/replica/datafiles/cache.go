@@ -187,7 +187,7 @@ func (c *Cache) room(need int64, keep string) error {
 		if c.Most > 0 {
 			lack = taken + need - c.Most
 		}
-		free, total, err := files.Usage(c.Dir)
+		free, total, err := files.DiskUsage(c.Dir)
 		if err != nil {
 			return err
 		}

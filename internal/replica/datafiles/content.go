@@ -95,7 +95,7 @@ func Open(path string, skip func(name string) bool) (*Content, error) {
 
 // openShards is Open for a pattern or a list.
 func openShards(path string, skip func(name string) bool) (*Content, error) {
-	files, err := rowset.Files(path, skip)
+	files, err := rowset.FindFiles(path, skip)
 	if err != nil {
 		return nil, err
 	}

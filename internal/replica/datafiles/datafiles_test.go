@@ -19,7 +19,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
-	disk "github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -448,7 +448,7 @@ func TestProcessesShareACache(t *testing.T) {
 	if s.out != 5000 {
 		t.Errorf("%d bytes were fetched, want 5000", s.out)
 	}
-	if _, err := disk.TryLock(filepath.Join(dir, f.Hash+lockSuffix), false); err != nil {
+	if _, err := files.TryLock(filepath.Join(dir, f.Hash+lockSuffix), false); err != nil {
 		t.Errorf("a lock is left: %v", err)
 	}
 }
@@ -465,7 +465,7 @@ func TestDataInUseCanBeTakenAgain(t *testing.T) {
 	defer release()
 	second, release := get(t, cache, s, file.Hash)
 	release()
-	files, err := rowset.Files(second, nil)
+	files, err := rowset.FindFiles(second, nil)
 	if want := []string{filepath.Join(first, "00000-b"), filepath.Join(first, "00001-a")}; err != nil || !slices.Equal(files, want) {
 		t.Errorf("files %v, %v, want %v in the order of the list", files, err, want)
 	}

@@ -1,6 +1,3 @@
-// Package spawn starts this program again as replicas of a training, a sampling or an evaluation. The program must have the command replica.
-//
-//	err := spawn.Replica{URL: server.URL(), Token: token, ID: 1, Of: 4, Begun: begun.Load}.Run(ctx)
 package launch
 
 import (
@@ -20,20 +17,24 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
+// This file starts this program again as replicas of a training, a sampling or an evaluation. The program must have the command replica.
+//
+//	err := launch.Child{URL: server.URL(), Token: token, ID: 1, Of: 4, Begun: begun.Load}.Run(ctx)
+
 // restarts limits how often a replica is started again, in case it fails every time.
 const restarts = 5
 
-// Command is the first argument of a replica's process, and VersionVariable has the version that it must report.
+// ReplicaCommand is the first argument of a replica's process, and VersionVariable has the version that it must report.
 const (
-	Command         = "replica"
+	ReplicaCommand  = "replica"
 	VersionVariable = "KELVIN_SPAWNED_VERSION"
 )
 
-// HasCommand is set by a program that runs a replica when it gets [Command]. Any other program would run its own main again.
-var HasCommand atomic.Bool
+// HasReplicaCommand is set by a program that runs a replica when it gets [ReplicaCommand]. Any other program would run its own main again.
+var HasReplicaCommand atomic.Bool
 
-// Replica is one of several replicas on this machine.
-type Replica struct {
+// Child is one of several replicas on this machine.
+type Child struct {
 	URL, Token string // of the coordinator's message server
 	ID, Of     int
 	Version    string // of the coordinator
@@ -45,9 +46,9 @@ type Replica struct {
 }
 
 // Run runs the replica until it ends, and kills it when ctx ends.
-func (r Replica) Run(ctx context.Context) error { return r.retry(ctx, r.runOnce) }
+func (r Child) Run(ctx context.Context) error { return r.retry(ctx, r.runOnce) }
 
-func (r Replica) retry(ctx context.Context, run func(context.Context) error) (err error) {
+func (r Child) retry(ctx context.Context, run func(context.Context) error) (err error) {
 	for failures := 0; failures <= restarts; {
 		before := runclock.Suspended()
 		if err = run(ctx); err == nil || ctx.Err() != nil {
@@ -66,13 +67,13 @@ func (r Replica) retry(ctx context.Context, run func(context.Context) error) (er
 
 // runOnce gives the process its share of the processors, unless the environment sets another number: with more threads than processors,
 // idle threads that search for work would slow the others down.
-func (r Replica) runOnce(ctx context.Context) error {
+func (r Child) runOnce(ctx context.Context) error {
 	program, err := os.Executable()
 	if err != nil {
 		return err
 	}
 	var said bytes.Buffer
-	cmd := exec.CommandContext(ctx, program, Command, "--coordinator", r.URL, "--id", strconv.Itoa(r.ID))
+	cmd := exec.CommandContext(ctx, program, ReplicaCommand, "--coordinator", r.URL, "--id", strconv.Itoa(r.ID))
 	if r.Trace != "" {
 		cmd.Args = append(cmd.Args, "--trace", r.Trace)
 	}

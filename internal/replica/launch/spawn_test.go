@@ -22,7 +22,7 @@ func TestReplicasAreStartedAgain(t *testing.T) {
 		{"killed every time", true, 100, 1 + restarts},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			r, runs := Replica{Begun: func() bool { return tc.begun }}, 0
+			r, runs := Child{Begun: func() bool { return tc.begun }}, 0
 			err := r.retry(t.Context(), func(context.Context) error {
 				if runs++; runs <= tc.fails {
 					return errors.New("signal: killed")

@@ -1,4 +1,3 @@
-// Package request turns the rows and the options of a Go program into an experiment, for the packages kelvin and cluster.
 package autoconfig
 
 import (
@@ -23,8 +22,10 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
 
-// Options is kelvin.Options, which documents the fields and converts to it.
-type Options struct {
+// This file turns the rows and the options of a Go program into an experiment, for the packages kelvin and cluster.
+
+// Request is kelvin.Options, which documents the fields and converts to it.
+type Request struct {
 	Steps         int
 	Seed          uint64
 	Set           []string
@@ -43,7 +44,7 @@ type Options struct {
 const usualSteps = 3000
 
 // Load writes the rows into the folder scratch, so that the run is one that the commands can open, and returns their experiment.
-func (o Options) Load(rows [][]float64, scratch string) (*experiment.Config, error) {
+func (o Request) Load(rows [][]float64, scratch string) (*experiment.Config, error) {
 	if o.Resume && o.Dir == "" {
 		return nil, errors.New("a Resume without Dir, want the folder of the run")
 	}
@@ -68,7 +69,7 @@ func (o Options) Load(rows [][]float64, scratch string) (*experiment.Config, err
 }
 
 // takeFrozen removes model.frozen from Set and returns its value, since only the file that an own network becomes takes this key.
-func (o *Options) takeFrozen() (frozen []string, _ error) {
+func (o *Request) takeFrozen() (frozen []string, _ error) {
 	var others []string
 	for _, set := range o.Set {
 		if o.Network() == nil || !strings.HasPrefix(set, "model.frozen=") {
@@ -102,7 +103,7 @@ func describeFaults(err error, scratch string) error {
 	return errors.New(strings.ReplaceAll(text, scratch+string(filepath.Separator), ""))
 }
 
-func (o Options) writeRows(rows [][]float64, path string) error {
+func (o Request) writeRows(rows [][]float64, path string) error {
 	x, err := Flatten(rows, 0)
 	if err != nil {
 		return err
@@ -129,7 +130,7 @@ func (o Options) writeRows(rows [][]float64, path string) error {
 }
 
 // Train trains on the rows, in Dir or else in a folder below scratch, which it returns. Several replicas are processes.
-func (o Options) Train(ctx context.Context, rows [][]float64, scratch string, replicas int) (dir string, err error) {
+func (o Request) Train(ctx context.Context, rows [][]float64, scratch string, replicas int) (dir string, err error) {
 	cfg, err := o.Load(rows, scratch)
 	if err != nil {
 		return "", err
@@ -154,10 +155,10 @@ func (o Options) Train(ctx context.Context, rows [][]float64, scratch string, re
 }
 
 // builtIn reports whether the network, the loss and the chain steps are all Kelvin's own.
-func (o Options) builtIn() bool { return o.Network() == nil && o.Loss == nil && o.Kernel == nil }
+func (o Request) builtIn() bool { return o.Network() == nil && o.Loss == nil && o.Kernel == nil }
 
 // Network returns the caller's own network; nil for a built-in one.
-func (o Options) Network() models.Network {
+func (o Request) Network() models.Network {
 	if o.ContextEnergy != nil {
 		return o.ContextEnergy
 	}
@@ -165,15 +166,15 @@ func (o Options) Network() models.Network {
 }
 
 // config returns the experiment, as if it were in a file. Built-in parts get the recipe that suits the rows, as on the command line.
-func (o Options) config(file string) (*experiment.Config, error) {
+func (o Request) config(file string) (*experiment.Config, error) {
 	if !o.builtIn() {
 		return experiment.Parse(file, o.experiment(), o.sets())
 	}
 	return Complete(file, o.experiment(), o.sets(), o.Resume && HasCheckpoint(o.Dir))
 }
 
-// experiment returns the YAML that [Options.sets] changes.
-func (o Options) experiment() []byte {
+// experiment returns the YAML that [Request.sets] changes.
+func (o Request) experiment() []byte {
 	keys := ""
 	if o.Contexts != nil {
 		keys = ", array: x, context: context"
@@ -187,7 +188,7 @@ func (o Options) experiment() []byte {
 }
 
 // sets returns Set, after the number of steps: a resumed run accepts another length only as an override.
-func (o Options) sets() []string {
+func (o Request) sets() []string {
 	hasLength := slices.ContainsFunc(o.Set, func(set string) bool {
 		return strings.HasPrefix(set, "train.epochs=") || strings.HasPrefix(set, "train.max_time=")
 	})

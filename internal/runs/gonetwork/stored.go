@@ -35,7 +35,7 @@ func (n *Network) WriteFingerprint(ctx context.Context, dir string) error {
 	if err != nil {
 		return err
 	}
-	return files.WriteFile(filepath.Join(dir, fingerprintFile), text, 0o666)
+	return files.WriteAtomic(filepath.Join(dir, fingerprintFile), text, 0o666)
 }
 
 // RemoveFingerprint removes what a start that was killed before its first checkpoint has left in the folder of a new run.

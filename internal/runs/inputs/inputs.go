@@ -57,7 +57,7 @@ const ofCommand = "this command"
 func (s *Set) add(path, of string) {
 	paths := []string{path}
 	if rowset.Scattered(path) {
-		paths, _ = rowset.Files(path, datasets.IsJunk)
+		paths, _ = rowset.FindFiles(path, datasets.IsJunk)
 	}
 	for _, path := range paths {
 		if info, err := os.Stat(path); err == nil && (info.IsDir() || info.Mode().IsRegular()) {
@@ -164,7 +164,7 @@ func RecordOriginals(dir string, paths []string) error {
 		}
 		lines = fmt.Appendf(lines, "%d %x\n", info.Size(), hashFile(path))
 	}
-	return files.WriteFile(filepath.Join(dir, keptData, originalsFile), lines, 0o666)
+	return files.WriteAtomic(filepath.Join(dir, keptData, originalsFile), lines, 0o666)
 }
 
 // isKeptData reports whether a run has a copy of a file: one that it has recorded, or one with the same name and bytes.

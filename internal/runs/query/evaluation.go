@@ -22,7 +22,7 @@ func (m *Model) Evaluation() (*evaluation.Evaluation, error) {
 }
 
 func (m *Model) readEvaluation() {
-	m.evaluation, m.evaluationErr = storedEvaluation(m.run.Dir, runs.Weights{Step: m.run.Trainer.Step(), File: m.opened.Params})
+	m.evaluation, m.evaluationErr = storedEvaluation(m.run.Dir, runs.StoredWeights{Step: m.run.Trainer.Step(), File: m.opened.Params})
 	if m.evaluation != nil {
 		m.blend = m.evaluation.Blend
 	}
@@ -38,11 +38,11 @@ func StoredEvaluation(dir string) (*evaluation.Evaluation, error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) { // there is none before the first checkpoint
 		return nil, err
 	}
-	return storedEvaluation(dir, runs.Weights{Step: info.Steps})
+	return storedEvaluation(dir, runs.StoredWeights{Step: info.Steps})
 }
 
-func storedEvaluation(dir string, w runs.Weights) (*evaluation.Evaluation, error) {
-	ev, err := runs.Evaluation(dir, w)
+func storedEvaluation(dir string, w runs.StoredWeights) (*evaluation.Evaluation, error) {
+	ev, err := runs.ReadStoredEvaluation(dir, w)
 	outdated, isOutdated := errors.AsType[*runs.OutdatedError](err)
 	switch {
 	case err == nil:

@@ -48,7 +48,7 @@ func (m *Model) Export(ctx context.Context, path string, withGradient bool) (*Ex
 	if err != nil {
 		return nil, cmp.Or(ctx.Err(), refuse(err))
 	}
-	return &Exported{strings.ToLower(density.InputType().String()), density.Shape, density.ListOutputs(), loops, doubt}, files.WriteFile(path, content, 0o666)
+	return &Exported{strings.ToLower(density.InputType().String()), density.Shape, density.ListOutputs(), loops, doubt}, files.WriteAtomic(path, content, 0o666)
 }
 
 // describeExport returns the metadata of a run's file: what is known of the names of its columns, its log Z over rows, and its digest.

@@ -221,7 +221,7 @@ func (m *Model) drawOptions(r SampleRequest) (o evaluation.DrawOptions, err erro
 	case !noise && r.PNG != "":
 		return o, invalid(InvalidOption, "png", "works only with tempering.path: noise; %s draws a sheet of other images", Option("figure"))
 	}
-	o = Plan(parts, step, r.Length)
+	o = PlanSampling(parts, step, r.Length)
 	if o, err = m.continued(o, r); err != nil {
 		return o, err
 	}

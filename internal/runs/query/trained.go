@@ -1,8 +1,3 @@
-// Package trained plans how long a trained model is sampled. The command line, sessions and the Go package all use it, so that a seed gives
-// them the same rows.
-//
-//	o := trained.Plan(run.Parts, run.Trainer.Step(), sampling.Length{Samples: 2000})
-//	samples, err := run.Samples(ctx, o)
 package query
 
 import (
@@ -13,15 +8,21 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// Burn is the default number of scans before the first sample. The ladder begins as the training has left it.
-const Burn = 200
+// This file plans how long a trained model is sampled. The command line, sessions and the Go package all use it, so that a seed gives
+// them the same rows.
+//
+//	o := query.PlanSampling(run.Parts, run.Trainer.Step(), sampling.Length{Samples: 2000})
+//	samples, err := run.Samples(ctx, o)
 
-// Plan returns the lengths for a model after so many training steps. A ladder goes on after it has the samples while it cannot show that it
+// DefaultBurn is the default number of scans before the first sample. The ladder begins as the training has left it.
+const DefaultBurn = 200
+
+// PlanSampling returns the lengths for a model after so many training steps. A ladder goes on after it has the samples while it cannot show that it
 // mixes, for as many scans as an evaluation measures, and longer if that promises agreement.
-func Plan(p *evaluation.Parts, step int, l sampling.Length) evaluation.DrawOptions {
+func PlanSampling(p *evaluation.Parts, step int, l sampling.Length) evaluation.DrawOptions {
 	cfg := p.Config
 	noise := cfg.Tempering.Path == tempering.PathNoise
-	o := evaluation.DrawOptions{Samples: l.Samples, Burn: Burn, Gap: sampling.Gap}
+	o := evaluation.DrawOptions{Samples: l.Samples, Burn: DefaultBurn, Gap: sampling.Gap}
 	if burn, separate := p.ChainScans(step); noise {
 		o = p.UsualDraw(l.Samples)
 	} else if separate || cfg.Flagged("evaluate.scans") {

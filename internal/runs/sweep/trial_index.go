@@ -94,7 +94,7 @@ func stateOf(dir string) string {
 	case info.Finished.IsZero():
 		return Interrupted
 	}
-	if _, err := runs.Evaluation(dir, runs.Weights{Step: info.Steps}); err != nil {
+	if _, err := runs.ReadStoredEvaluation(dir, runs.StoredWeights{Step: info.Steps}); err != nil {
 		return Interrupted
 	}
 	return Finished

@@ -76,7 +76,7 @@ var jsonToken = lazyregexp.New(`"(?:[^"\\]|\\.)*"|[][{}:,]|[^][{}:,"\s]+`)
 
 // rewriteJSON replaces the values in the objects of a file, whose columns are named by their paths, such as position.x or embedding.0.
 func (t table) rewriteJSON(with placeholders) ([]byte, error) {
-	text, err := files.Read(t.path, files.AnySize)
+	text, err := files.ReadWhole(t.path, files.AnySize)
 	if err != nil {
 		return nil, err
 	}

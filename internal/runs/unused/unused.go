@@ -19,7 +19,7 @@ import (
 	"strconv"
 	"strings"
 
-	filecells "github.com/kelvin-ebm/kelvin/internal/data/cells"
+	"github.com/kelvin-ebm/kelvin/internal/data/cells"
 	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -36,7 +36,7 @@ type Copies struct {
 // table is a file of data.path or data.test_path.
 type table struct {
 	path, key string
-	sheet     *filecells.Sheet
+	sheet     *cells.Sheet
 	unused    []int // indices of its columns
 }
 
@@ -95,7 +95,7 @@ func readTables(cfg *experiment.Config, data *datasets.Dataset) (tables []table,
 		if file.Key != "data.path" && file.Key != "data.test_path" {
 			continue
 		}
-		paths, err := rowset.Files(file.At, datasets.IsJunk)
+		paths, err := rowset.FindFiles(file.At, datasets.IsJunk)
 		if err != nil {
 			return tables, err
 		}

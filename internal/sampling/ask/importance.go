@@ -53,7 +53,7 @@ type effort struct {
 	first, maxDraws int
 	ess             float64
 	seed            uint64
-	moderate        bool    // see [conditional.Given.Moderate]
+	moderate        bool    // see [normals.Given.Moderate]
 	clean           bool    // under a model of images with noise: known cells and draws have none
 	ranges          []Range // of gaps, in every row
 }
@@ -88,9 +88,9 @@ func (p *Product) gaussian() *models.NormalMixture {
 // weigh calls done with the draws for each of the asked rows, in any order. The draws of a row depend only on it, its index and the effort.
 func (p *Product) weigh(ctx context.Context, rows [][]float64, asked []int, e effort, done func(i int, w *weighted)) error {
 	if lead := p.lead(); lead.Mixture != nil && p.mixture == nil {
-		p.mixture = normals.New(lead.Mixture)
+		p.mixture = normals.NewMixture(lead.Mixture)
 	} else if p.hasReference() && p.mixture == nil {
-		p.mixture = normals.New(lead.Reference)
+		p.mixture = normals.NewMixture(lead.Reference)
 	}
 	limits := importance.Effort{MinDraws: e.first, MaxDraws: e.maxDraws, ESS: e.ess}
 	stages, waiting := []importance.Stage{limits.Start()}, map[importance.Stage][]int{limits.Start(): asked}
@@ -229,7 +229,7 @@ func (p *Product) propose(row []float64, n int, e effort, stream *rng.Stream) *w
 		return w
 	}
 	q := p.gaussian()
-	normals.New(q).Given(box).Draw(stream, w.states, w.logWeights)
+	normals.NewMixture(q).Given(box).Draw(stream, w.states, w.logWeights)
 	for i := range w.logWeights {
 		w.logWeights[i] -= q.LogProb(w.states[i*len(x) : (i+1)*len(x)])
 	}
@@ -244,7 +244,7 @@ func (p *Product) proposeFromReference(w *weighted, box normals.Box, stream *rng
 	half := n / 2
 	gaussian := p.gaussian()
 	p.mixture.Given(box).Draw(stream, w.states[:half*dim], w.logWeights[:half])
-	normals.New(gaussian).Given(box).Draw(stream, w.states[half*dim:], w.logWeights[half:])
+	normals.NewMixture(gaussian).Given(box).Draw(stream, w.states[half*dim:], w.logWeights[half:])
 	// The weights of each half are its density of the known cells.
 	ofReference := math.Log(float64(half)/float64(n)) - importance.LogMean(w.logWeights[:half])
 	ofGaussian := math.Log(float64(n-half)/float64(n)) - importance.LogMean(w.logWeights[half:])
@@ -254,7 +254,7 @@ func (p *Product) proposeFromReference(w *weighted, box normals.Box, stream *rng
 	}
 }
 
-// maxModeratedWidth returns the last argument of [conditional.Given.Moderate]. Earlier models keep their answers.
+// maxModeratedWidth returns the last argument of [normals.Given.Moderate]. Earlier models keep their answers.
 func (m *Model) maxModeratedWidth() float64 {
 	const grossErrors = 5 // from this width on, a tail describes wrong cells and not the spread of its component
 	if !m.Transform.HasCells() {

@@ -21,7 +21,7 @@ import (
 	"strconv"
 	"strings"
 
-	timecells "github.com/kelvin-ebm/kelvin/internal/data/cells"
+	"github.com/kelvin-ebm/kelvin/internal/data/cells"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/energy/tails"
@@ -45,13 +45,13 @@ type Model struct {
 	// LogZ is log ∫ exp(−E) over the states; nil if it is not known.
 	LogZ *float64
 
-	Spins     bool               // the bits of a state are written as −1 and 1
-	Pairwise  bool               // see [IsPairwise]
-	Transform *columns.Transform // maps rows to states; nil for the scaling of Data
-	Channels  *imagefit.Maps     // maps scaled rows to states; nil for most models
-	Whole     []bool             // [dim], without a Transform: a state is a whole number plus noise from 0 to 1; nil for none
-	Box       *samplers.Box      // of the states; nil for all of space
-	Domain    *domain.Domain     // the same for bounds of single coordinates, periods and a subspace
+	Spins     bool                  // the bits of a state are written as −1 and 1
+	Pairwise  bool                  // see [IsPairwise]
+	Transform *columns.Transform    // maps rows to states; nil for the scaling of Data
+	Channels  *imagefit.ChannelMaps // maps scaled rows to states; nil for most models
+	Whole     []bool                // [dim], without a Transform: a state is a whole number plus noise from 0 to 1; nil for none
+	Box       *samplers.Box         // of the states; nil for all of space
+	Domain    *domain.Domain        // the same for bounds of single coordinates, periods and a subspace
 
 	Mixture *models.NormalMixture // E = Network − log Mixture; nil for other models
 	Network models.Energy
@@ -113,7 +113,7 @@ type Cell struct {
 	At, Width int      // its coordinates in a state
 	Values    []string // of a category or a site; nil for a number
 
-	Time *timecells.Format // of a number that stands for a date or a time; else nil
+	Time *cells.TimeFormat // of a number that stands for a date or a time; else nil
 
 	rare      []string  // the values that share the last of Values; nil for none
 	rareEdges []float64 // their cumulative shares from 0 to 1, [len(rare)+1]

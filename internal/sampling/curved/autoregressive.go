@@ -1,10 +1,3 @@
-// Package autoregressive fits a density in which each coordinate has a location and a scale that depend on the earlier ones, and noise of its
-// own shape: a triangular transport map (Parno and Marzouk, "Transport map accelerated Markov chain Monte Carlo", 2018). Few parameters
-// describe what takes a mixture many components: curved ridges, funnels, and coordinates that are each skewed or have heavy tails.
-//
-//	density := autoregressive.Fit(rows)
-//	y := density.Draw(stream)
-//	log := density.LogDensity(y)
 package curved
 
 import (
@@ -18,6 +11,14 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
+// This file fits a density in which each coordinate has a location and a scale that depend on the earlier ones, and noise of its
+// own shape: a triangular transport map (Parno and Marzouk, "Transport map accelerated Markov chain Monte Carlo", 2018). Few parameters
+// describe what takes a mixture many components: curved ridges, funnels, and coordinates that are each skewed or have heavy tails.
+//
+//	density := curved.FitAutoregressive(rows)
+//	y := density.Draw(stream)
+//	log := density.LogDensity(y)
+
 const (
 	// MaxDim is the largest dimension that is fitted. The work grows with its third power.
 	MaxDim = 24
@@ -30,8 +31,8 @@ const (
 	orderingRows = 512 // on which the order of the coordinates is chosen
 )
 
-// Density is a normalised density. It is safe for concurrent use, and package gob can store it.
-type Density struct {
+// Autoregressive is a normalised density. It is safe for concurrent use, and package gob can store it.
+type Autoregressive struct {
 	Centre, Width []float64     // [dim], which standardise a point
 	Conditionals  []Conditional // in the order in which the coordinates are drawn
 }
@@ -43,14 +44,14 @@ type Conditional struct {
 	Noise              Noise
 }
 
-// Fit returns the density of rows [n][dim]; nil if they are too few for their dimension, or degenerate.
-func Fit(rows [][]float64) *Density {
+// FitAutoregressive returns the density of rows [n][dim]; nil if they are too few for their dimension, or degenerate.
+func FitAutoregressive(rows [][]float64) *Autoregressive {
 	const rowsPerCoordinate = 64
 	dim := len(rows[0])
 	if dim > MaxDim || len(rows) < rowsPerCoordinate*dim {
 		return nil
 	}
-	d, columns := &Density{}, make([][]float64, dim)
+	d, columns := &Autoregressive{}, make([][]float64, dim)
 	for j := range columns {
 		for _, row := range rows {
 			columns[j] = append(columns[j], row[j])
@@ -74,7 +75,7 @@ func Fit(rows [][]float64) *Density {
 }
 
 // Parameters returns the number of those that were fitted.
-func (d *Density) Parameters() (n int) {
+func (d *Autoregressive) Parameters() (n int) {
 	for _, c := range d.Conditionals {
 		n += floats.Count(func(v float64) bool { return v != 0 }, slices.Concat(c.Location, c.LogScale)) + 3*noiseParts
 	}
@@ -82,7 +83,7 @@ func (d *Density) Parameters() (n int) {
 }
 
 // LogDensity returns that of a point [dim]. It is −Inf where the terms overflow.
-func (d *Density) LogDensity(y []float64) (log float64) {
+func (d *Autoregressive) LogDensity(y []float64) (log float64) {
 	t := newTerms(len(y))
 	for _, c := range d.Conditionals {
 		j := c.Coordinate
@@ -98,7 +99,7 @@ func (d *Density) LogDensity(y []float64) (log float64) {
 }
 
 // Draw returns a point [dim].
-func (d *Density) Draw(z *rng.Stream) []float64 {
+func (d *Autoregressive) Draw(z *rng.Stream) []float64 {
 	t := newTerms(len(d.Centre))
 	y := make([]float64, len(d.Centre))
 	for _, c := range d.Conditionals {

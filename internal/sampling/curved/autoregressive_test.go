@@ -30,7 +30,7 @@ func TestAFitIsNearItsDensityAndDrawsFromItself(t *testing.T) {
 	for range n {
 		rows = append(rows, draw(z))
 	}
-	d := Fit(rows)
+	d := FitAutoregressive(rows)
 	var divergence, mass, square float64
 	for range n {
 		y := draw(z)
@@ -60,7 +60,7 @@ func TestDegenerateRowsHaveNoFit(t *testing.T) {
 			few = append(few, z.Normals(2))
 		}
 	}
-	if Fit(constant) != nil || Fit(few) != nil {
+	if FitAutoregressive(constant) != nil || FitAutoregressive(few) != nil {
 		t.Error("a constant coordinate or 20 rows have a fit")
 	}
 }
@@ -73,7 +73,7 @@ func TestACubicRidgeIsFollowed(t *testing.T) {
 		v := z.Normal()
 		rows = append(rows, []float64{v*v*v - 2*v + noise*z.Normal(), v})
 	}
-	d, divergence := Fit(rows[:n]), 0.0
+	d, divergence := FitAutoregressive(rows[:n]), 0.0
 	for _, y := range rows[n:] {
 		v := y[1]
 		divergence += (logNormal(y[0], v*v*v-2*v, noise) + logNormal(v, 0, 1) - d.LogDensity(y)) / n

@@ -1,9 +1,3 @@
-// Package ridge follows the ridge of a density into its tails, and covers them with normal distributions.
-//
-// The posterior of a nonlinear regression often has a thin curved tail with a few percent of the mass. Chains seldom enter it, so a proposal
-// that is fitted to their states lacks it too. This package needs no chain. It multiplies the density by one normal window after another
-// along a coordinate, as umbrella sampling does (Torrie and Valleau, Journal of Computational Physics 23, 1977), and makes a Laplace
-// approximation of each product. Newton's method starts from the window before, so that a window takes only a few dozen gradients.
 package curved
 
 import (
@@ -13,6 +7,13 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
 )
+
+// This file follows the ridge of a density into its tails, and covers them with normal distributions.
+//
+// The posterior of a nonlinear regression often has a thin curved tail with a few percent of the mass. Chains seldom enter it, so a proposal
+// that is fitted to their states lacks it too. This package needs no chain. It multiplies the density by one normal window after another
+// along a coordinate, as umbrella sampling does (Torrie and Valleau, Journal of Computational Physics 23, 1977), and makes a Laplace
+// approximation of each product. Newton's method starts from the window before, so that a window takes only a few dozen gradients.
 
 const (
 	firstSpacing  = 0.6  // of the windows, in standard deviations of the coordinate
@@ -32,10 +33,10 @@ type Normal struct {
 	Share  float64
 }
 
-// Tails returns normal distributions for the tails of a density whose bulk is about the given one. logZ is the logarithm of its integral.
+// CoverTails returns normal distributions for the tails of a density whose bulk is about the given one. logZ is the logarithm of its integral.
 // It follows every coordinate in both directions, which also reaches the edges of a tail that fans out, so the shares count most of a tail
 // several times. A tail ends where Newton's method fails, as at an edge of the support.
-func Tails(energy Energy, bulk Normal, logZ float64) (tails []Normal) {
+func CoverTails(energy Energy, bulk Normal, logZ float64) (tails []Normal) {
 	dim := len(bulk.Mean)
 	factor := mat.NewDense(dim, dim, nil)
 	for i, row := range bulk.Factor {

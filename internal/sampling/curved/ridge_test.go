@@ -36,7 +36,7 @@ var (
 
 // The product of two normal densities is normal, so the Laplace approximation is exact.
 func TestWindowOfANormalDistribution(t *testing.T) {
-	got := Tails(pointwise(new(int), straight), straightBulk, logZ)[0]
+	got := CoverTails(pointwise(new(int), straight), straightBulk, logZ)[0]
 	const centre, variance = -1 - firstSpacing, windowWidth * firstSpacing * windowWidth * firstSpacing
 	std := math.Sqrt(variance / (1 + variance))
 	for name, pair := range map[string][2]float64{
@@ -55,7 +55,7 @@ func TestWindowOfANormalDistribution(t *testing.T) {
 func TestACurvedRidgeIsFollowedIntoItsTail(t *testing.T) {
 	points, farthest := 0, 0.0
 	bulk := Normal{Mean: []float64{0, 1.2}, Factor: [][]float64{{1}, {1.2, 0.5}}}
-	for _, c := range Tails(pointwise(&points, along(math.Exp, math.Exp)), bulk, logZ) {
+	for _, c := range CoverTails(pointwise(&points, along(math.Exp, math.Exp)), bulk, logZ) {
 		farthest = max(farthest, c.Mean[0])
 		if math.Abs(c.Mean[1]-math.Exp(c.Mean[0])) > thickness {
 			t.Errorf("%v is beside the ridge", c.Mean)
@@ -68,7 +68,7 @@ func TestACurvedRidgeIsFollowedIntoItsTail(t *testing.T) {
 
 func TestTailsEndWhereTheEnergyIsNotFinite(t *testing.T) {
 	for _, gradient := range [][]float64{nil, {math.NaN(), math.Inf(1)}} {
-		tails := Tails(pointwise(new(int), func(x, y float64) (float64, []float64) {
+		tails := CoverTails(pointwise(new(int), func(x, y float64) (float64, []float64) {
 			if x > 0 {
 				return math.Inf(1), gradient
 			}

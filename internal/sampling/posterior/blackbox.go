@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
-	autoregressive "github.com/kelvin-ebm/kelvin/internal/sampling/curved"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/curved"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -89,12 +89,12 @@ func (r *run) adaptByValues() error {
 // followRidge finds components for the tails beyond states of the target. They are never fitted again, since few states get there.
 func (r *run) followRidge(states []point) {
 	bulk := fitTo(states, around(states, 8), 0, r.z).parts[0]
-	r.Tails = autoregressive.Tails(func(ys [][]float64) (energies []float64, gradients [][]float64) {
+	r.Tails = curved.CoverTails(func(ys [][]float64) (energies []float64, gradients [][]float64) {
 		for _, p := range r.evaluated(ys, true) {
 			energies, gradients = append(energies, p.energy), append(gradients, p.gradient)
 		}
 		return energies, gradients
-	}, autoregressive.Normal{Mean: bulk.mean, Factor: bulk.factor}, r.logZ)
+	}, curved.Normal{Mean: bulk.mean, Factor: bulk.factor}, r.logZ)
 }
 
 // statesForFit returns the states of a round to which the reference is fitted. A black box keeps the later half of the earlier ones too.
@@ -155,7 +155,7 @@ func (r *run) fitCurved(states []point) {
 	for _, p := range rng.Evenly(states, 1, maxFitted) {
 		rows = append(rows, p.y)
 	}
-	if r.Curved = autoregressive.Fit(rows); r.Curved != nil {
+	if r.Curved = curved.FitAutoregressive(rows); r.Curved != nil {
 		both := r.reference()
 		plain, gain := both.withoutCurved(), 0.0
 		for _, y := range rows {

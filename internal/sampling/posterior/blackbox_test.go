@@ -75,7 +75,7 @@ func TestCallsThatRunOutNeverMix(t *testing.T) {
 		}
 	}
 	for _, limit := range []uint64{MinCalls, 5000, 400_000} {
-		got, r := sampled(t, 2, curved, Options{MaxCalls: limit, ESS: 1e6})
+		got, r := sampled(t, 2, bentModes, Options{MaxCalls: limit, ESS: 1e6})
 		if scan := uint64(2 * Ladders * fittedSteps); r.Search.Calls > limit+scan || got.Ended != "calls" || r.Status() != tempering.StatusTooShort {
 			t.Errorf("with gradients, %d calls of %d, ended by %s: %s", r.Search.Calls, limit, got.Ended, r.Verdict())
 		}
@@ -106,7 +106,7 @@ func TestASlowEnergyEndsInTime(t *testing.T) {
 
 func TestABlackBoxResumesExactly(t *testing.T) {
 	testlength.Heavy(t)
-	b := blackBox{dim: 2, energy: curved}
+	b := blackBox{dim: 2, energy: bentModes}
 	whole, _, err := b.sample(t.Context(), 1)
 	if err != nil {
 		t.Fatal(err)
@@ -134,7 +134,7 @@ func TestABlackBoxResumesExactly(t *testing.T) {
 			t.Fatalf("resumed after step %d (%v), want %s", i, err, outcome(whole))
 		}
 	}
-	if _, err := Sample(t.Context(), differenced(2, curved), 2, Options{Samples: 1000, Seed: 1, Resume: states[1]}); !errors.Is(err, ErrCheckpoint) {
+	if _, err := Sample(t.Context(), differenced(2, bentModes), 2, Options{Samples: 1000, Seed: 1, Resume: states[1]}); !errors.Is(err, ErrCheckpoint) {
 		t.Errorf("resumed with gradients: %v", err)
 	}
 }

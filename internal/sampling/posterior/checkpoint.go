@@ -10,7 +10,7 @@ import (
 	"slices"
 	"time"
 
-	autoregressive "github.com/kelvin-ebm/kelvin/internal/sampling/curved"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/curved"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -217,10 +217,10 @@ func codePointers[T any](c *codec, s *[]*T, value func(*T)) {
 // version.
 type additions struct {
 	Groups           []scannedGroup
-	RegionProbes     int                     // of the last [run.findsSmallBasin]
-	WithoutGradients bool                    // see [run.gradientsDoNotPay]
-	Curved           *autoregressive.Density // see [run.fitCurved]
-	Tails            []autoregressive.Normal // see [run.followRidge]
+	RegionProbes     int                    // of the last [run.findsSmallBasin]
+	WithoutGradients bool                   // see [run.gradientsDoNotPay]
+	Curved           *curved.Autoregressive // see [run.fitCurved]
+	Tails            []curved.Normal        // see [run.followRidge]
 }
 
 // run lists the state between two steps. Without allEnds, only a run without trajectories has the ends of its descents.

@@ -14,8 +14,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
-// curved has two bent modes, so that the reference is fitted several times.
-func curved(x []float64) float64 {
+// bentModes has two bent modes, so that the reference is fitted several times.
+func bentModes(x []float64) float64 {
 	return -logSum(logNormal(x[0], -4, 1), logNormal(x[0], 5, 0.5)) - logNormal(x[1], math.Sin(2*x[0]), 0.1)
 }
 
@@ -29,7 +29,7 @@ func outcome(got *Result) string {
 func TestThreadsAndInterruptsChangeNothing(t *testing.T) {
 	testlength.Heavy(t)
 	manyModes := func(x []float64) float64 { return floats.Dot(x, x)/50 - 4*math.Cos(6*x[0]) - 4*math.Cos(6*x[1]) } // its chains jump
-	for name, f := range map[string]func([]float64) float64{"curved": curved, "many modes": manyModes, "a ridge": bananas} {
+	for name, f := range map[string]func([]float64) float64{"curved": bentModes, "many modes": manyModes, "a ridge": bananas} {
 		t.Run(name, func(t *testing.T) {
 			energy, o := differenced(2, f), Options{Samples: 1000, Seed: 3, MaxScans: 200}
 			whole, err := Sample(t.Context(), energy, 2, o)
@@ -72,18 +72,18 @@ func TestThreadsAndInterruptsChangeNothing(t *testing.T) {
 func TestResume(t *testing.T) {
 	testlength.Slow(t)
 	var saved []byte
-	first, before := sampled(t, 2, curved, Options{Save: func(state []byte) error {
+	first, before := sampled(t, 2, bentModes, Options{Save: func(state []byte) error {
 		saved = state
 		return nil
 	}})
-	if again, _ := sampled(t, 2, curved, Options{Resume: saved}); outcome(again) != outcome(first) {
+	if again, _ := sampled(t, 2, bentModes, Options{Resume: saved}); outcome(again) != outcome(first) {
 		t.Errorf("a finished run: %s, want %s", outcome(again), outcome(first))
 	}
 	finer := Options{Resume: saved, Samples: 8000, LogZError: before.LogZ.BridgeErr / 2, Searching: func(Progress) { t.Error("it searches again") }}
-	if more, r := sampled(t, 2, curved, finer); len(more.Energy) != 8000 || r.Scans <= before.Scans || math.Abs(r.LogZ.Bridge-math.Ln2) > 4*finer.LogZError {
+	if more, r := sampled(t, 2, bentModes, finer); len(more.Energy) != 8000 || r.Scans <= before.Scans || math.Abs(r.LogZ.Bridge-math.Ln2) > 4*finer.LogZError {
 		t.Errorf("%d samples in %d scans after %d: %s", len(more.Energy), r.Scans, before.Scans, r.Verdict())
 	}
-	other := differenced(2, func(x []float64) float64 { return curved(x) + 1e-3 })
+	other := differenced(2, func(x []float64) float64 { return bentModes(x) + 1e-3 })
 	for want, o := range map[string]Options{
 		"seed: 2, and the checkpoint has 1": {Seed: 2, Resume: saved},
 		"bounds: ":                          {Seed: 1, Resume: saved, Lower: []float64{-9, -9}},
@@ -100,7 +100,7 @@ func TestResume(t *testing.T) {
 // A device pays for every call.
 func TestOneThreadPassesAllChainsAtOnce(t *testing.T) {
 	testlength.Slow(t)
-	energy, largest, scanning := differenced(2, curved), 0, false
+	energy, largest, scanning := differenced(2, bentModes), 0, false
 	counted := func(ctx context.Context, x []float64) ([]float64, []float64, error) {
 		if scanning {
 			largest = max(largest, len(x)/2)

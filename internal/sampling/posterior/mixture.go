@@ -8,7 +8,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/tape"
 	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
-	autoregressive "github.com/kelvin-ebm/kelvin/internal/sampling/curved"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/curved"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -232,7 +232,7 @@ type mixture struct {
 	twins   []int     // for each component the first with the same mean and factor, whose distances it shares
 
 	// curved has curvedShare of the mass, and the components the rest. It has no gradient, and is nil unless chains move by values.
-	curved *autoregressive.Density
+	curved *curved.Autoregressive
 
 	// columns has for coordinate j the elements i ≥ j of column j of every L⁻¹, [(dim−j)·parts], and offsets has L⁻¹(origin − mean) in the
 	// same order, where the origin is the mean of the first component. They are nil in many dimensions.

@@ -1,7 +1,3 @@
-// Package fault makes errors that carry the flag or the key of an experiment that they are about, so that programs need not read their text.
-//
-//	err := fault.Keyf("model.frozen", "leaves no parameter to train") // model.frozen: leaves no parameter to train
-//	key := fault.Key(fmt.Errorf("build: %w", err))                   // model.frozen
 package advice
 
 import (
@@ -9,6 +5,11 @@ import (
 	"fmt"
 	"strings"
 )
+
+// This file makes errors that carry the flag or the key of an experiment that they are about, so that programs need not read their text.
+//
+//	err := advice.Keyf("model.frozen", "leaves no parameter to train") // model.frozen: leaves no parameter to train
+//	key := advice.KeyOf(fmt.Errorf("build: %w", err))                   // model.frozen
 
 type keyError struct {
 	key string
@@ -30,8 +31,8 @@ func InSection(section string, err error) error {
 	return Keyf(section, "%w", err)
 }
 
-// Key returns the outermost key that an error is about; "" for none.
-func Key(err error) string {
+// KeyOf returns the outermost key that an error is about; "" for none.
+func KeyOf(err error) string {
 	found, _ := errors.AsType[keyError](err)
 	return found.key
 }
@@ -53,8 +54,8 @@ func Flagf(subject, format string, args ...any) error {
 // WithFlag says which flag an error is about, and leaves its text as it is.
 func WithFlag(flag string, err error) error { return flagError{flag, err} }
 
-// Flag returns the outermost flag that an error is about, with its dashes; "" for none.
-func Flag(err error) string {
+// FlagOf returns the outermost flag that an error is about, with its dashes; "" for none.
+func FlagOf(err error) string {
 	found, _ := errors.AsType[flagError](err)
 	return found.flag
 }

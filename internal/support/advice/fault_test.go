@@ -21,8 +21,8 @@ func TestErrorsCarryTheirKeyOrFlag(t *testing.T) {
 		{advice.Flagf("--set a=100%", "%w", advice.Flagf("--dim", "%w", fs.ErrNotExist)), "--set a=100%: --dim: file does not exist", "", "--set"},
 		{fmt.Errorf("--looks: like.one: %w", fs.ErrNotExist), "--looks: like.one: file does not exist", "", ""},
 	} {
-		if tc.err.Error() != tc.text || advice.Key(tc.err) != tc.key || advice.Flag(tc.err) != tc.flag || !errors.Is(tc.err, fs.ErrNotExist) {
-			t.Errorf("%q has the key %q and the flag %q, want %+v", tc.err, advice.Key(tc.err), advice.Flag(tc.err), tc)
+		if tc.err.Error() != tc.text || advice.KeyOf(tc.err) != tc.key || advice.FlagOf(tc.err) != tc.flag || !errors.Is(tc.err, fs.ErrNotExist) {
+			t.Errorf("%q has the key %q and the flag %q, want %+v", tc.err, advice.KeyOf(tc.err), advice.FlagOf(tc.err), tc)
 		}
 	}
 }

@@ -173,7 +173,7 @@ func replace(cert, key string, der []byte, private *ecdsa.PrivateKey) error {
 	err = os.Rename(temp[1], key)
 	if err == nil {
 		if err = os.Rename(temp[0], cert); err != nil && old != nil {
-			err = errors.Join(err, files.WriteFile(key, old, 0o600))
+			err = errors.Join(err, files.WriteAtomic(key, old, 0o600))
 		} else if err != nil {
 			err = errors.Join(err, os.Remove(key))
 		}

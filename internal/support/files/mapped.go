@@ -1,12 +1,3 @@
-// Package mapped reads files through the page cache. All processes of a machine share its pages, and the system drops them when memory is
-// short, so a file may be larger than the memory:
-//
-//	file, err := mapped.Open(f)
-//	file.Read(at, n, func(b []byte) { copy(row, b) })
-//	err = file.Verify() // before the row is trusted
-//
-// A mapping shows what others write into the file, and reading beyond the end of a file that was truncated raises SIGBUS. Read survives
-// that, and Verify reports both.
 package files
 
 import (
@@ -21,17 +12,27 @@ import (
 	"unsafe"
 )
 
-// File is a mapped file. The mapping ends when nothing refers to it. It is safe for concurrent use.
-type File struct {
+// This file reads files through the page cache. All processes of a machine share its pages, and the system drops them when memory is
+// short, so a file may be larger than the memory:
+//
+//	file, err := files.Map(f)
+//	file.Read(at, n, func(b []byte) { copy(row, b) })
+//	err = file.Verify() // before the row is trusted
+//
+// A mapping shows what others write into the file, and reading beyond the end of a file that was truncated raises SIGBUS. Read survives
+// that, and Verify reports both.
+
+// Mapped is a mapped file. The mapping ends when nothing refers to it. It is safe for concurrent use.
+type Mapped struct {
 	path    string
 	opened  os.FileInfo
 	bytes   []byte
 	faulted atomic.Bool
 }
 
-// Open maps a whole file, which may be closed afterwards. It fails for empty files and pipes, on file systems without mappings, and on
+// Map maps a whole file, which may be closed afterwards. It fails for empty files and pipes, on file systems without mappings, and on
 // systems other than Linux and macOS.
-func Open(f *os.File) (*File, error) {
+func Map(f *os.File) (*Mapped, error) {
 	path, err := filepath.Abs(f.Name())
 	if err != nil {
 		return nil, err
@@ -47,21 +48,21 @@ func Open(f *os.File) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	m := &File{path: path, opened: info, bytes: bytes}
+	m := &Mapped{path: path, opened: info, bytes: bytes}
 	runtime.AddCleanup(m, unmap, bytes)
 	return m, nil
 }
 
 // Len is the length of the file when it was opened, in bytes.
-func (m *File) Len() int { return len(m.bytes) }
+func (m *Mapped) Len() int { return len(m.bytes) }
 
 // Bytes returns the content, which is read-only and valid while m is reachable. Unlike with Read, a truncation ends the process, so it is
 // for files that are only ever replaced as a whole.
-func (m *File) Bytes() []byte { return m.bytes }
+func (m *Mapped) Bytes() []byte { return m.bytes }
 
 // Read calls use with n bytes from the offset at. use must not keep or change them. If the bytes are no longer there, or the disk fails, use
 // is cut short, Read returns false, and every later Verify fails.
-func (m *File) Read(at, n int, use func(b []byte)) (ok bool) {
+func (m *Mapped) Read(at, n int, use func(b []byte)) (ok bool) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
 		if ok {
@@ -80,14 +81,14 @@ func (m *File) Read(at, n int, use func(b []byte)) (ok bool) {
 
 // Prefetch asks the system to read n bytes from the offset at, and does not wait. Reads that were announced together run in parallel, and
 // bring only their own pages instead of the megabytes around them.
-func (m *File) Prefetch(at, n int) {
+func (m *Mapped) Prefetch(at, n int) {
 	willNeed(m.bytes[at-at%os.Getpagesize() : at+n])
 	runtime.KeepAlive(m)
 }
 
 // Verify returns an error unless all that was read so far is what the file had when it was opened. The system sets the time of a change before
 // it changes the bytes. A file that was deleted or moved keeps its content while it is mapped, so that is no error.
-func (m *File) Verify() error {
+func (m *Mapped) Verify() error {
 	problem := ""
 	now, err := os.Stat(m.path)
 	switch {

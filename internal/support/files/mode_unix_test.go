@@ -33,7 +33,7 @@ func TestTheModeFollowsTheUmaskAndIsNeverWidened(t *testing.T) {
 				}
 			}
 			defer syscall.Umask(syscall.Umask(tc.umask))
-			if err := WriteFile(path, []byte("new"), tc.perm); err != nil {
+			if err := WriteAtomic(path, []byte("new"), tc.perm); err != nil {
 				t.Fatal(err)
 			}
 			if info, err := os.Stat(path); err != nil || info.Mode().Perm() != tc.want {
@@ -50,7 +50,7 @@ func TestAReplacedFileKeepsItsGroup(t *testing.T) {
 		t.Skip("this user cannot give a file to another group:", err)
 	}
 	defer syscall.Umask(syscall.Umask(0o022))
-	if err := WriteFile(path, []byte("new"), 0o666); err != nil {
+	if err := WriteAtomic(path, []byte("new"), 0o666); err != nil {
 		t.Fatal(err)
 	}
 	if info, err := os.Stat(path); err != nil || info.Sys().(*syscall.Stat_t).Gid != group {
@@ -63,7 +63,7 @@ func TestAPipeIsNotReplaced(t *testing.T) {
 	if err := syscall.Mkfifo(path, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if err := WriteFile(path, nil, 0o666); err == nil || !strings.Contains(err.Error(), "want a file") {
+	if err := WriteAtomic(path, nil, 0o666); err == nil || !strings.Contains(err.Error(), "want a file") {
 		t.Errorf("error %v, want a refusal", err)
 	}
 }

@@ -1,8 +1,3 @@
-// Package transfer shows people the progress of a file transfer.
-//
-//	bar := transfer.NewBar(os.Stderr, "digits.npz", size)
-//	_, err := io.Copy(file, bar.Reader(body))
-//	bar.Finish(err)
 package notice
 
 import (
@@ -18,6 +13,12 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 )
+
+// This file shows people the progress of a file transfer.
+//
+//	bar := notice.NewBar(os.Stderr, "digits.npz", size)
+//	_, err := io.Copy(file, bar.Reader(body))
+//	bar.Finish(err)
 
 // Bar shows the progress of a transfer: as a bar on a terminal, elsewhere as a line at the start, one at the end, and some in between if it
 // takes long. It is safe for concurrent use. Call Finish at the end.

@@ -1,10 +1,11 @@
-// Package subsample chooses some of many rows.
 package rng
 
 import (
 	"cmp"
 	"slices"
 )
+
+// This file chooses some of many rows.
 
 // Evenly returns at most n evenly spaced rows of rows [·, dim], since data may be sorted. If there are no more than n, it returns rows itself.
 func Evenly[T any](rows []T, dim, n int) []T {

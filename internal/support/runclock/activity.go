@@ -1,6 +1,3 @@
-// Package activity tells a watchdog about long work that shows no other sign of progress, such as a compilation:
-//
-//	defer tracker.Begin()()
 package runclock
 
 import (
@@ -8,20 +5,24 @@ import (
 	"time"
 )
 
-// Tracker follows pieces of work that may overlap. It is safe for concurrent use, and a nil Tracker records nothing.
-type Tracker struct {
+// This file tells a watchdog about long work that shows no other sign of progress, such as a compilation:
+//
+//	defer tracker.Begin()()
+
+// Activity follows pieces of work that may overlap. It is safe for concurrent use, and a nil Tracker records nothing.
+type Activity struct {
 	mu      sync.Mutex
 	running int
 	changed time.Time
 }
 
 // Begin records a piece of work until end is called.
-func (t *Tracker) Begin() (end func()) {
+func (t *Activity) Begin() (end func()) {
 	t.add(1)
 	return func() { t.add(-1) }
 }
 
-func (t *Tracker) add(n int) {
+func (t *Activity) add(n int) {
 	if t == nil {
 		return
 	}
@@ -32,7 +33,7 @@ func (t *Tracker) add(n int) {
 }
 
 // State reports whether work is running, and when a piece last began or ended, by [runclock.Now]; that is the zero time if none has.
-func (t *Tracker) State() (running bool, changed time.Time) {
+func (t *Activity) State() (running bool, changed time.Time) {
 	if t == nil {
 		return false, time.Time{}
 	}

@@ -1,5 +1,3 @@
-// Package duration reads lengths of time as people write them: 90, 90s, 1m30s, "10 min", 500ms, 1.5h, 2 days. A number alone is seconds.
-// [Spacing] says how long to work between pauses.
 package runclock
 
 import (
@@ -12,8 +10,11 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 )
 
-// Want describes what Parse accepts, for messages.
-const Want = "seconds, or a duration such as 30s, 10m or 1h30m"
+// This file reads lengths of time as people write them: 90, 90s, 1m30s, "10 min", 500ms, 1.5h, 2 days. A number alone is seconds.
+// [Spacing] says how long to work between pauses.
+
+// WantDuration describes what Parse accepts, for messages.
+const WantDuration = "seconds, or a duration such as 30s, 10m or 1h30m"
 
 var (
 	part  = lazyregexp.New(`^([0-9]+(?:\.[0-9]*)?|\.[0-9]+)\s*(\p{L}+)\s*`)
@@ -32,8 +33,8 @@ func init() {
 	}
 }
 
-// Parse reads a length of time, to the nanosecond.
-func Parse(text string) (time.Duration, error) {
+// ParseDuration reads a length of time, to the nanosecond.
+func ParseDuration(text string) (time.Duration, error) {
 	text = strings.TrimSpace(text)
 	rest, sign := text, 1.0
 	if rest != "" && strings.ContainsRune("+-", rune(rest[0])) {
@@ -42,7 +43,7 @@ func Parse(text string) (time.Duration, error) {
 		}
 		rest = rest[1:]
 	}
-	wrong := fmt.Errorf("%q, want %s", text, Want)
+	wrong := fmt.Errorf("%q, want %s", text, WantDuration)
 	if n, err := strconv.ParseFloat(rest, 64); err == nil && strings.Trim(rest, "0123456789.eE+-") == "" && !strings.ContainsAny(rest[:1], "+-") {
 		return of(sign*n*float64(time.Second), text)
 	}
@@ -75,25 +76,25 @@ func of(nanoseconds float64, text string) (time.Duration, error) {
 	return time.Duration(math.Round(nanoseconds)), nil
 }
 
-// Flag is a length of time on the command line, for the function Var of the packages flag and pflag.
-type Flag time.Duration
+// DurationFlag is a length of time on the command line, for the function Var of the packages flag and pflag.
+type DurationFlag time.Duration
 
-// Var makes a flag of a duration, which starts at value.
-func Var(into *time.Duration, value time.Duration) *Flag {
+// DurationVar makes a flag of a duration, which starts at value.
+func DurationVar(into *time.Duration, value time.Duration) *DurationFlag {
 	*into = value
-	return (*Flag)(into)
+	return (*DurationFlag)(into)
 }
 
 // Set implements flag.Value.
-func (f *Flag) Set(text string) error {
-	d, err := Parse(text)
+func (f *DurationFlag) Set(text string) error {
+	d, err := ParseDuration(text)
 	if err == nil {
-		*f = Flag(d)
+		*f = DurationFlag(d)
 	}
 	return err
 }
 
-func (f *Flag) String() string {
+func (f *DurationFlag) String() string {
 	if *f == 0 {
 		return "0" // the help does not show such a default
 	}
@@ -101,4 +102,4 @@ func (f *Flag) String() string {
 }
 
 // Type implements pflag.Value; help shows it next to the flag.
-func (f *Flag) Type() string { return "duration" }
+func (f *DurationFlag) Type() string { return "duration" }

@@ -12,12 +12,12 @@ func TestParse(t *testing.T) {
 		" 10 min ": 10 * time.Minute, "2 Minutes": 2 * time.Minute, "1 day 2 hours": 26 * time.Hour, "1d12h": 36 * time.Hour, "1 sec": time.Second,
 		"2540400h10m10.000000001s": 2540400*time.Hour + 10*time.Minute + 10*time.Second + 1,
 	} {
-		if got, err := Parse(text); err != nil || got != want {
+		if got, err := ParseDuration(text); err != nil || got != want {
 			t.Errorf("%q is %v, %v, want %v", text, got, err, want)
 		}
 	}
 	for _, text := range []string{"", "s", "ten", "1:30", "2,5s", "5M", "3 weeks", "1h30", "1e30", "300y", "nan", "inf", "0x10", "--3", "1 000s", "1000000000d"} {
-		if got, err := Parse(text); err == nil {
+		if got, err := ParseDuration(text); err == nil {
 			t.Errorf("%q is %v, want a fault", text, got)
 		}
 	}
@@ -29,11 +29,11 @@ func FuzzParse(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		d, err := Parse(text)
+		d, err := ParseDuration(text)
 		if err != nil {
 			return
 		}
-		if again, err := Parse(d.String()); err != nil || again != d {
+		if again, err := ParseDuration(d.String()); err != nil || again != d {
 			t.Errorf("%q is %v, which reads as %v, %v", text, d, again, err)
 		}
 	})

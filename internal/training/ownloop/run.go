@@ -38,7 +38,7 @@ func writeExperiment(cfg *experiment.Config, dir string) error {
 	if err != nil {
 		return err
 	}
-	return files.WriteFile(filepath.Join(dir, model.ExperimentFile), text, 0o666)
+	return files.WriteAtomic(filepath.Join(dir, model.ExperimentFile), text, 0o666)
 }
 
 // WriteRun writes into a new or empty folder what a training has when it is interrupted after its last step: resuming it evaluates the
@@ -59,7 +59,7 @@ func (c *Chains) WriteRun(cfg *experiment.Config, dir, version string) error {
 		return err
 	}
 	for name, content := range m.Config.Files {
-		if err := files.WriteFile(filepath.Join(dir, name), content, 0o666); err != nil {
+		if err := files.WriteAtomic(filepath.Join(dir, name), content, 0o666); err != nil {
 			return err
 		}
 	}

@@ -1,0 +1,2 @@
+// Package process sets up the process of a command: its signals, its garbage collector, and the warning about a repeated flag.
+package process

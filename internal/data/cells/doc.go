@@ -1,0 +1,2 @@
+// Package cells has the cells of a table as its file writes them ([Sheet]), and their dates and times as numbers ([TimeFormat]).
+package cells
