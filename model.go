@@ -10,7 +10,6 @@ import (
 	"sync/atomic"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/autoconfig"
@@ -22,8 +21,8 @@ import (
 // Model is a trained model on a device. Its methods may be called from several goroutines, and run one after another; a call stops
 // waiting when its context ends. A question that it cannot answer gets a [*RefusalError].
 type Model struct {
-	evaluation atomic.Pointer[evaluation.Evaluation] // nil if its weights have none
-	scratch    string                                // temporary folder that Close removes; "" for none
+	evaluation atomic.Pointer[evaluate.Evaluation] // nil if its weights have none
+	scratch    string                              // temporary folder that Close removes; "" for none
 
 	inUse chan struct{} // a lock for which one can stop waiting; it guards the fields below
 	query *query.Model  // keeps its compiled programs; nil after Close
@@ -124,7 +123,7 @@ func pointsOf(q *query.Model, rows [][]float64) (*datasets.Dataset, error) {
 
 // Evaluation returns what the end of the training measured on held-out rows, with advice. It is nil unless these weights were evaluated:
 // for a run that has not ended, also if it had ended once and was continued.
-func (m *Model) Evaluation() *evaluation.Evaluation { return m.evaluation.Load() }
+func (m *Model) Evaluation() *evaluate.Evaluation { return m.evaluation.Load() }
 
 // EvaluateOptions are the settings of [Model.Evaluate].
 type EvaluateOptions struct {
@@ -134,8 +133,8 @@ type EvaluateOptions struct {
 }
 
 // Evaluate measures the model on its held-out rows again, as `coordinator evaluate` does.
-func (m *Model) Evaluate(ctx context.Context, o EvaluateOptions) (*evaluation.Evaluation, error) {
-	return askFor(ctx, advice.Evaluate, m, func(q *query.Model) (*evaluation.Evaluation, error) {
+func (m *Model) Evaluate(ctx context.Context, o EvaluateOptions) (*evaluate.Evaluation, error) {
+	return askFor(ctx, advice.Evaluate, m, func(q *query.Model) (*evaluate.Evaluation, error) {
 		ev, err := q.Evaluate(ctx, query.EvaluateRequest{Set: o.Set, Save: o.Save})
 		ev = evaluate.Restate(ev, callerFor(advice.Evaluate))
 		if err == nil && o.Save {
@@ -223,7 +222,7 @@ func (m *Model) export(ctx context.Context, path string, withGradient bool) (has
 }
 
 // OutlierScores returns how odd each row is: about −log of the share of the model's rows that are as odd. It needs the default model of
-// tables; see [evaluation.Parts.OutlierScores]. A row with NaN is scored by its known numbers.
+// tables; see [evaluate.Evaluator.OutlierScores]. A row with NaN is scored by its known numbers.
 func (m *Model) OutlierScores(ctx context.Context, rows [][]float64) (scores []float64, err error) {
 	return m.score(ctx, rows, query.ScoreRequest{Outliers: true}, func(s *query.Scores) []float64 { return s.Outlier })
 }

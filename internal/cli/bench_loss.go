@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/bench"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -70,7 +70,7 @@ replay buffer. --set changes any of its keys.`,
 }
 
 // describeLoss records what is timed, after all overrides.
-func describeLoss(r *bench.Loss, parts *evaluation.Parts, device *backend.Backend) {
+func describeLoss(r *bench.Loss, parts *model.Model, device *backend.Backend) {
 	cfg := parts.Config
 	r.Loss, r.Model, r.Batch, r.Dim = cfg.Loss.Kind, cfg.Model.Kind, cfg.Train.Batch, parts.Data.Dim
 	r.Params = models.NumParams(parts.Network)

@@ -7,8 +7,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/bench"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -86,14 +86,14 @@ the position of a program in memory can make a similar difference. Nothing is wr
 
 // timed is a training whose steps are timed.
 type timed struct {
-	parts   *evaluation.Parts
+	parts   *model.Model
 	device  *backend.Backend
 	learner engine.Learner
 }
 
 // openTimed makes the learner of an experiment, not yet started.
 func (f *backendFlags) openTimed(cmd *cobra.Command, cfg *experiment.Config) (*timed, error) {
-	parts, err := evaluation.Build(cfg, nil, nil)
+	parts, err := model.Build(cfg, nil, nil)
 	if err != nil {
 		return nil, err
 	}

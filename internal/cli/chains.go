@@ -18,7 +18,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
@@ -181,7 +180,7 @@ func polled(in io.Reader) io.Reader {
 // share starts the other replicas, and gives them to the chains.
 func (s *chainsSession) share(replicas *samplingReplicas, m *model.Model, b *backend.Backend) error {
 	files := samplejob.Files{}
-	trained, err := runjob.Describe((*evaluation.Parts)(m), nil, files)
+	trained, err := runjob.Describe(m, nil, files)
 	if err != nil {
 		return err
 	}

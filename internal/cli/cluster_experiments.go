@@ -13,8 +13,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -316,7 +316,7 @@ func resumeWith(ctx context.Context, c *api.Client, name string, sets []string, 
 		return exp, err
 	}
 	// The coordinators report what does not parse, but build no model.
-	if cfg, err := experiment.Parse(filepath.Join(exp.Dir, evaluation.ExperimentFile), []byte(exp.YAML), sets); err == nil {
+	if cfg, err := experiment.Parse(filepath.Join(exp.Dir, model.ExperimentFile), []byte(exp.YAML), sets); err == nil {
 		if err := remote.CheckToy(cfg); err != nil {
 			return exp, api.Errorf(api.Invalid, "%v", err)
 		}

@@ -8,8 +8,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/kube"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
@@ -47,7 +48,7 @@ func (f *jobFlags) podMemory(ctx context.Context, cfg *experiment.Config) (int, 
 			cfg.Backend.Kind = backend.CUDA
 		}
 	}
-	parts, err := evaluation.Build(cfg, nil, nil)
+	parts, err := model.Build(cfg, nil, nil)
 	if err != nil {
 		return 0, err
 	}
@@ -56,7 +57,7 @@ func (f *jobFlags) podMemory(ctx context.Context, cfg *experiment.Config) (int, 
 		replicas = parts.Layout().NumShards()
 	}
 	for _, n := range []int{replicas, max(1, replicas-1)} {
-		p, err := parts.Plan(ctx, n, nil)
+		p, err := evaluate.New(parts).PlanTraining(ctx, n, nil)
 		if err != nil {
 			return 0, err
 		}

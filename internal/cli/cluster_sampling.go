@@ -13,7 +13,6 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -142,7 +141,7 @@ func (r *sampleRequest) submittedPlan(cmd call) (*energyOf, sampling.SampleOptio
 		return nil, o, flagErrorf("--rungs", "%d, want at least 2: a cluster runs only ladders", o.Tempering.Rungs)
 	}
 	o.Beta = betas[0]
-	if err := cmp.Or(o.Validate(), evaluation.CheckNormalisable(of.energy, o.Sampler)); err != nil {
+	if err := cmp.Or(o.Validate(), sampling.CheckNormalisable(of.energy, o.Sampler)); err != nil {
 		return nil, o, usageError{err}
 	}
 	return of, o, nil

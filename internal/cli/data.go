@@ -18,7 +18,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -78,7 +78,7 @@ that the notes recommend.`,
 			}
 		}
 		if picture != "" {
-			fig, err := evaluation.DataFigure(d)
+			fig, err := report.DataFigure(d)
 			if err != nil {
 				return flagErrorf("--out", "%w", err)
 			}

@@ -13,7 +13,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
@@ -98,7 +97,7 @@ or with a longer --measure if log Z was not reliable. --stored prints the run's 
 }
 
 // tellEvaluation writes a model's figures and notes to the events.
-func tellEvaluation(cmd call, ev *evaluation.Evaluation) {
+func tellEvaluation(cmd call, ev *evaluate.Evaluation) {
 	feed, caller := listenerOf(cmd).feed, callerOf(cmd)
 	ev = evaluate.Restate(ev, caller)
 	repeats := caller.Language != advice.Python // It has the warnings in the evaluation.
@@ -124,7 +123,7 @@ func tellEvaluation(cmd call, ev *evaluation.Evaluation) {
 }
 
 // printEvaluation prints an evaluation as -o says.
-func printEvaluation(cmd call, ev *evaluation.Evaluation, output string) error {
+func printEvaluation(cmd call, ev *evaluate.Evaluation, output string) error {
 	w := cmd.OutOrStdout()
 	ev = evaluate.Restate(ev, callerOf(cmd))
 	if output != "json" {
@@ -195,7 +194,7 @@ func warnOfPoorFit(cmd call, m *query.Model) {
 }
 
 // evaluationSheet has a row for each figure of a model, for the terminal w.
-func evaluationSheet(w io.Writer, c advice.Caller, ev *evaluation.Evaluation) *sheet {
+func evaluationSheet(w io.Writer, c advice.Caller, ev *evaluate.Evaluation) *sheet {
 	s := &sheet{title: fmt.Sprintf("%s, step %d, on %s", ev.Name, ev.Step, ev.Backend), header: []string{"figure", "value", "remark"}}
 	for _, r := range ev.Rows() {
 		s.row(r.Title, r.Value, r.Remark)
@@ -212,7 +211,7 @@ func evaluationSheet(w io.Writer, c advice.Caller, ev *evaluation.Evaluation) *s
 
 // adviceLines returns the verdict on a model's ladder, how well the model fits, and the warnings about it. The cause of a failure comes
 // first, as does the advice to continue.
-func adviceLines(w io.Writer, c advice.Caller, ev *evaluation.Evaluation) (lines []string) {
+func adviceLines(w io.Writer, c advice.Caller, ev *evaluate.Evaluation) (lines []string) {
 	shown := evaluate.ShownAdvice(ev)
 	if evaluate.LeadsWithAdvice(ev) {
 		lines, shown = []string{sentence(w, "warning: ", shown[0])}, shown[1:]

@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
@@ -116,7 +116,7 @@ func codeOf(err error) api.Code {
 	_, file := errors.AsType[*datasets.FileError](err)
 	_, question := errors.AsType[*query.Error](err)
 	_, diverged := errors.AsType[*engine.NonFiniteError](err)
-	_, hopeless := errors.AsType[*evaluation.DivergedError](err)
+	_, hopeless := errors.AsType[*progress.DivergedError](err)
 	switch exitCode(err) {
 	case exitUsage:
 		return api.Invalid

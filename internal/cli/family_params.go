@@ -5,8 +5,8 @@ import (
 	"io"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -17,16 +17,16 @@ func exportPotts(cfg *experiment.Config, cut *checkpoint.Cut, params []checkpoin
 	if !cfg.Data.Aligned() || cfg.Model.Kind != "pairwise" || cfg.Model.Base == "sites" {
 		return flagErrorf("--out", "%s is for a pairwise model of aligned sequences without a base, want a name that ends in .safetensors", path)
 	}
-	facts, err := evaluation.ReadFacts(cut)
+	facts, err := model.ReadFacts(cut)
 	if err != nil {
 		return err
 	}
 	plmc := residues.DetectPottsFormat(path) == residues.PLMC
-	var parts *evaluation.Parts
+	var parts *model.Model
 	if facts == nil {
-		parts, err = evaluation.Build(cfg, nil, nil)
+		parts, err = model.Build(cfg, nil, nil)
 	} else {
-		parts, err = evaluation.BuildFrom(cfg, evaluation.Own{}, facts, plmc)
+		parts, err = model.BuildFrom(cfg, model.Own{}, facts, plmc)
 	}
 	if err != nil {
 		return err

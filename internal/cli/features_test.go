@@ -15,7 +15,8 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
@@ -254,7 +255,7 @@ func (r *featureRun) resume(t *testing.T) {
 	r.steps += 5
 	longer := fmt.Sprint("train.steps=", r.steps)
 	straight := filepath.Join(t.TempDir(), "run")
-	succeeds(t, "train", filepath.Join(r.dir, evaluation.ExperimentFile), "--out", straight, "--set", longer, "-q")
+	succeeds(t, "train", filepath.Join(r.dir, model.ExperimentFile), "--out", straight, "--set", longer, "-q")
 	succeeds(t, "train", r.file(), "--out", r.dir, "--set", longer, "-q", "--resume")
 	got, err := runlog.ReadRunInfo(r.dir)
 	must(t, err)
@@ -275,7 +276,7 @@ func (r *featureRun) move(t *testing.T) {
 	if after := r.probe(t); !slices.Equal(after, before) {
 		t.Errorf("energies %v after the move, want %v", after, before)
 	}
-	refuses(t, "rows."+r.format, "train", filepath.Join(to, evaluation.ExperimentFile), "--out", to, "--resume", "--set", "train.steps=1000")
+	refuses(t, "rows."+r.format, "train", filepath.Join(to, model.ExperimentFile), "--out", to, "--resume", "--set", "train.steps=1000")
 }
 
 func (r *featureRun) sample(t *testing.T) {
@@ -322,7 +323,7 @@ func (r *featureRun) fill(t *testing.T) {
 }
 
 func (r *featureRun) evaluate(t *testing.T) {
-	var got, stored evaluation.Evaluation
+	var got, stored evaluate.Evaluation
 	must(t, json.Unmarshal([]byte(succeeds(t, "evaluate", "--run", r.dir, "-o", "json")), &got))
 	if r.moved {
 		if got.NLL != nil || got.Fit != "" || !strings.Contains(strings.Join(got.Notes, " "), "without the rows") {
@@ -339,7 +340,7 @@ func (r *featureRun) evaluate(t *testing.T) {
 	if got.Step != r.steps || math.Abs(*got.NLL-*stored.NLL) > 1e-6 || got.Fit != stored.Fit {
 		t.Errorf("step %d, NLL %g, %q; the training found %d, %g, %q", got.Step, *got.NLL, got.Fit, r.steps, *stored.NLL, stored.Fit)
 	}
-	if !slices.ContainsFunc(got.Estimates, func(e evaluation.Estimate) bool { return e.Name == r.baseline }) {
+	if !slices.ContainsFunc(got.Estimates, func(e evaluate.Estimate) bool { return e.Name == r.baseline }) {
 		t.Errorf("baselines %+v, want a %s", got.Estimates, r.baseline)
 	}
 }

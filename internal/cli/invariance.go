@@ -7,7 +7,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -25,7 +25,7 @@ func testInvariance(cmd call, e *energyFlags, l *ladderFlags, seed uint64, flags
 		return flagErrorf("--set", "the invariance test has its own distribution, give only keys of the sampler, sampler.key=value")
 	}
 	cfg := engine.InvarianceConfig{Seed: seed}
-	if cfg.Sampler, err = evaluation.SamplerConfig(overrides); err != nil {
+	if cfg.Sampler, err = sampling.SamplerConfig(overrides); err != nil {
 		return usageError{err}
 	}
 	if cfg.Sampler.IsFlow() || cfg.Sampler.Settles() {

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -79,7 +78,7 @@ func (l *ladderFlags) config(cmd call, usual int) (tempering.Config, error) {
 	case usual > 0 && !slices.ContainsFunc(l.sets, func(set string) bool { return strings.HasPrefix(set, "betas=") }): // these keys set the number of rungs
 		sets = append(sets, fmt.Sprintf("rungs=%d", usual))
 	}
-	c, err := evaluation.TemperingConfig(append(sets, l.keys(cmd)...))
+	c, err := sampling.TemperingConfig(append(sets, l.keys(cmd)...))
 	if err != nil {
 		return c, usageError{err}
 	}
@@ -92,7 +91,7 @@ func (l *ladderFlags) config(cmd call, usual int) (tempering.Config, error) {
 // stopFlags are the flags that say when to stop measuring a ladder, and how to check it.
 type stopFlags struct {
 	scans       int
-	until       evaluation.Until
+	until       sampling.Until
 	checkSerial int
 }
 
@@ -136,7 +135,7 @@ func (s *stopFlags) any(cmd call) string {
 }
 
 // ended describes which rule ended the scans.
-func (s *stopFlags) ended(t *evaluation.Tempering, samples bool) string {
+func (s *stopFlags) ended(t *sampling.Tempering, samples bool) string {
 	scans := fmt.Sprintf("%d scans", t.Final().Scans)
 	switch {
 	case t.Ended == "interrupted":
@@ -170,7 +169,7 @@ func (s *stopFlags) ended(t *evaluation.Tempering, samples bool) string {
 }
 
 // interrupted returns the error for a tempering that was interrupted, after the results so far were shown.
-func interrupted(t *evaluation.Tempering) error {
+func interrupted(t *sampling.Tempering) error {
 	if t == nil || t.Ended != "interrupted" {
 		return nil
 	}

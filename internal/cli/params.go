@@ -11,7 +11,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
@@ -91,7 +92,7 @@ ends in .params. --params reads both.`,
 		if err != nil {
 			return err
 		}
-		m, err := evaluation.NewModelFile(cfg, cut)
+		m, err := model.NewModelFile(cfg, cut)
 		if err != nil {
 			return err
 		}
@@ -279,7 +280,7 @@ func concludeRun(cmd *cobra.Command, dir string, b backendFlags) (err error) {
 }
 
 // printConcluded prints the notes about a finished training's data, and its summary.
-func printConcluded(cmd *cobra.Command, dir string, ev *evaluation.Evaluation, notes []string) error {
+func printConcluded(cmd *cobra.Command, dir string, ev *evaluate.Evaluation, notes []string) error {
 	info, err := runlog.ReadRunInfo(dir)
 	if err != nil {
 		return err

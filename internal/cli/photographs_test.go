@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
@@ -123,7 +123,7 @@ evaluate: {samples: 8, scans: 10, measure: 100, figures: false}`), 0o600))
 	}
 	text, err := os.ReadFile(filepath.Join(dir, "run", "evaluation.json"))
 	must(t, err)
-	var ev evaluation.Evaluation
+	var ev evaluate.Evaluation
 	must(t, json.Unmarshal(text, &ev))
 	bitsUnder := func(variance float64) float64 { return (math.Log(2*math.Pi*variance) + sd*sd/variance) / 2 / math.Ln2 }
 	noise := 4096 * ev.NLLNoise

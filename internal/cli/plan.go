@@ -14,10 +14,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine/plan"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica/datafiles"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/internal/training/layout"
@@ -93,7 +94,7 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 	f.IntVar(&replicas, "replicas", 0, "replicas, for which an experiment that sets no shards gets its layout as in submit; 0 is one for each shard")
 	f.Float64Var(&stepsPerSecond, "steps-per-second", 0, "training steps per second, for bytes per second")
 	f.StringVar(&memory, "device-memory", "", "memory of one device, such as 80GiB or 16GB: say whether it is enough")
-	f.StringVar(&run, "run", "", "the folder of a run whose "+evaluation.TemperingFile+" gives the acceptance of swaps and the rungs that the barrier asks for")
+	f.StringVar(&run, "run", "", "the folder of a run whose "+sampling.TemperingFile+" gives the acceptance of swaps and the rungs that the barrier asks for")
 	f.BoolVar(&timed, "time", false, "time a few steps on this machine, and predict the time of a step and of the job on the replicas")
 	link.add(cmd, "for the layout and an estimate of the efficiency; on CPUs each replica counts as a machine")
 	f.Var(experiment.Duration(&stepTime, 0), "step-time", "for --link-speed: how long each replica computes in a step, such as 100ms (default: timed on this machine)")
@@ -149,14 +150,14 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 		if err := sayLayout(cmd, choice.Note); err != nil {
 			return err
 		}
-		parts := (*evaluation.Parts)(m)
+		parts := m
 		var measured *tempering.Round
 		if run != "" {
 			if measured, err = out.measure(run, parts); err != nil {
 				return err
 			}
 		}
-		if out.Plan, err = parts.Plan(cmd.Context(), choice.Division.Replicas, measured); err != nil {
+		if out.Plan, err = evaluate.New(parts).PlanTraining(cmd.Context(), choice.Division.Replicas, measured); err != nil {
 			return err
 		}
 		if !f.Changed("time") {
@@ -197,8 +198,8 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 }
 
 // measure reads the measurements of a run's ladder.
-func (p *planned) measure(run string, parts *evaluation.Parts) (*tempering.Round, error) {
-	t, err := evaluation.ReadTempering(run)
+func (p *planned) measure(run string, parts *model.Model) (*tempering.Round, error) {
+	t, err := sampling.ReadTempering(run)
 	if err != nil {
 		return nil, err
 	}
@@ -206,7 +207,7 @@ func (p *planned) measure(run string, parts *evaluation.Parts) (*tempering.Round
 	if got, want := len(r.Betas), parts.Config.Tempering.Rungs; got != want {
 		return nil, flagErrorf("--run", "the ladder of %s has %d rungs, want the %d of the experiment; --set tempering.rungs=%d", run, got, want, got)
 	}
-	p.Measured, p.Barrier, p.SuggestedRungs = filepath.Join(run, evaluation.TemperingFile), r.Barrier, r.SuggestedRungs
+	p.Measured, p.Barrier, p.SuggestedRungs = filepath.Join(run, sampling.TemperingFile), r.Barrier, r.SuggestedRungs
 	return r, nil
 }
 

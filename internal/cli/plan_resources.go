@@ -6,7 +6,7 @@ import (
 	"math"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine/plan"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/training"
 )
@@ -20,7 +20,7 @@ type plannedFolder struct {
 	Peak        int `json:"peak"` // with a new checkpoint, which is complete before the oldest is removed
 }
 
-func planFolder(parts *evaluation.Parts, p *plan.Plan) plannedFolder {
+func planFolder(parts *model.Model, p *plan.Plan) plannedFolder {
 	past := training.ChooseTrajectorySteps(parts.Steps, p.Params, training.TrajectoryLimit(parts.Config, training.DefaultTrajectoryBytes))
 	models := 2
 	if parts.Config.Train.Patience > 0 { // at most one for each checkpoint

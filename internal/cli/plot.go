@@ -12,8 +12,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 )
 
@@ -67,9 +68,9 @@ func newPlotKind(kind, short string, formats ...string) *cobra.Command {
 		}
 		return known(cmd, args)
 	}
-	tempered := slices.Contains(evaluation.TemperingFigures, kind)
+	tempered := slices.Contains(report.TemperingFigures, kind)
 	if tempered {
-		cmd.Long = short + ". It is read from the " + evaluation.TemperingFile + " that\n" +
+		cmd.Long = short + ". It is read from the " + sampling.TemperingFile + " that\n" +
 			"training with a ladder leaves in the run's folder, and that `coordinator tempering diagnose` and\n" +
 			"`coordinator sample --tempering-out` write, also into folders that hold nothing else."
 	} else if kind != "curves" {
@@ -118,7 +119,7 @@ func newPlotKind(kind, short string, formats ...string) *cobra.Command {
 		case len(dirs) > 1:
 			err = saved(file, output, on)(runs.CompareCurves(dirs))
 		case tempered:
-			err = saved(file, output, on)(evaluation.TemperingFigure(dirs[0], kind))
+			err = saved(file, output, on)(report.TemperingFigure(dirs[0], kind))
 		default:
 			err = drawTo(cmd, kind, dirs[0], output, file, on, b)
 		}
@@ -283,24 +284,24 @@ shows how the landscape formed; it always has its own layout.`,
 		if err := os.MkdirAll(out, 0o777); err != nil {
 			return flagErrorf("--out", "%w", err)
 		}
-		for _, kind := range run.Parts.FigureKinds() {
+		for _, kind := range report.New(run.Parts).FigureKinds() {
 			if err := save(kind)(run.Figure(cmd.Context(), kind)); err != nil {
 				return err
 			}
 		}
-		if err := save("curves")(evaluation.CurvesFigure(dir, run.Parts.Config.Name)); err != nil {
+		if err := save("curves")(report.CurvesFigure(dir, run.Parts.Config.Name)); err != nil {
 			return err
 		}
-		kinds, err := evaluation.TemperingKinds(dir)
+		kinds, err := report.TemperingKinds(dir)
 		if err != nil {
 			return err
 		}
 		for _, kind := range kinds {
-			if err := save(kind)(evaluation.TemperingFigure(dir, kind)); err != nil {
+			if err := save(kind)(report.TemperingFigure(dir, kind)); err != nil {
 				return err
 			}
 		}
-		gif, err := evaluation.FormingGIF(dir, run.Parts.Config.Name)
+		gif, err := report.FormingGIF(dir, run.Parts.Config.Name)
 		if gif == nil || err != nil { // nil: the training kept no pictures of the landscape
 			return err
 		}
@@ -321,7 +322,7 @@ func drawTo(cmd *cobra.Command, kind, dir, output, file string, on plots.Paper, 
 	var fig *plots.Figure
 	switch {
 	case output == "gif":
-		gif, err := evaluation.FormingGIF(dir, cfg.Name)
+		gif, err := report.FormingGIF(dir, cfg.Name)
 		if err != nil {
 			return err
 		}
@@ -330,7 +331,7 @@ func drawTo(cmd *cobra.Command, kind, dir, output, file string, on plots.Paper, 
 		}
 		return runs.WriteFile(file, gif)
 	case kind == "curves":
-		if fig, err = evaluation.CurvesFigure(dir, cfg.Name); err != nil {
+		if fig, err = report.CurvesFigure(dir, cfg.Name); err != nil {
 			return err
 		}
 	default:

@@ -20,8 +20,9 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testinputs"
@@ -278,7 +279,7 @@ func (q *questioned) byCommand(t *testing.T, asked question) reply {
 		return reply{reason: string(refused.Reason), text: cmp.Or(refused.Template, refused.Text)}
 	}
 	if args[0] == "evaluate" {
-		var ev evaluation.Evaluation
+		var ev evaluate.Evaluation
 		must(t, json.Unmarshal([]byte(stdout), &ev))
 		return reply{numbers: []float64{*cmp.Or(ev.Number(asked.result).Value, new(math.NaN()))}}
 	}
@@ -387,7 +388,7 @@ func (q *questioned) askAll(t *testing.T, asked []question, refuses func(name st
 
 // interruptAfter resumes a finished run with some settings, and interrupts it at its first record after a step.
 func (r *featureRun) interruptAfter(t *testing.T, step int, fromCut *int, sets ...string) {
-	cfg, err := experiment.Load(filepath.Join(r.dir, evaluation.ExperimentFile), sets)
+	cfg, err := experiment.Load(filepath.Join(r.dir, model.ExperimentFile), sets)
 	must(t, err)
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()

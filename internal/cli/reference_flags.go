@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -25,7 +24,7 @@ func (r *referenceFlags) add(cmd call) {
 }
 
 // apply adds the flags to the options. Without any of them, the reference for an energy from a file is found automatically.
-func (r *referenceFlags) apply(cmd call, e *energyOf, o *evaluation.SampleOptions) error {
+func (r *referenceFlags) apply(cmd call, e *energyOf, o *sampling.SampleOptions) error {
 	given := func(name string) bool { return cmd.Flags().Changed(name) }
 	if _, discrete := e.energy.(models.Discrete); discrete {
 		for _, name := range []string{"reference-mean", "reference-std", "reference"} {

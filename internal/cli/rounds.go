@@ -14,8 +14,10 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/jedib0t/go-pretty/v6/text"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -167,9 +169,9 @@ func share(format string, v []float64, i int) string {
 }
 
 // swapLines describes the swaps of the last round, and why it ended.
-func swapLines(t *evaluation.Tempering, stop *stopFlags) []string {
+func swapLines(t *sampling.Tempering, stop *stopFlags) []string {
 	r := t.Final()
-	return []string{fmt.Sprintf("swap acceptance %s, %d %s; %s", evaluation.Shares(r.SwapAccept()), r.Restarts, plural(int(r.Restarts), "restart"), stop.ended(t, true))}
+	return []string{fmt.Sprintf("swap acceptance %s, %d %s; %s", evaluate.Shares(r.SwapAccept()), r.Restarts, plural(int(r.Restarts), "restart"), stop.ended(t, true))}
 }
 
 // yieldLine describes the effective samples per time and per gradient in the last round; empty if not known.
@@ -182,7 +184,7 @@ func yieldLine(r *tempering.Round) []string {
 }
 
 // logZLines describes the estimate of log Z in the last round; known is the true value, nil if it is not known.
-func logZLines(t *evaluation.Tempering, known *float64, verbose bool) []string {
+func logZLines(t *sampling.Tempering, known *float64, verbose bool) []string {
 	r := t.Final()
 	if r.LogZ == nil {
 		switch {
@@ -196,7 +198,7 @@ func logZLines(t *evaluation.Tempering, known *float64, verbose bool) []string {
 		return nil
 	}
 	z := r.LogZ
-	line := fmt.Sprintf("log Z %s by bridge sampling", evaluation.Uncertain(z.Bridge, z.BridgeErr))
+	line := fmt.Sprintf("log Z %s by bridge sampling", sampling.Uncertain(z.Bridge, z.BridgeErr))
 	if known != nil {
 		line += fmt.Sprintf(", known %.4f", *known)
 	}
@@ -206,12 +208,12 @@ func logZLines(t *evaluation.Tempering, known *float64, verbose bool) []string {
 	lines := []string{line}
 	if verbose || outOfOrder(z) {
 		lines = append(lines, fmt.Sprintf("  forward %s (%s), reverse %s (%s)",
-			evaluation.Uncertain(z.Forward, z.ForwardErr), evaluation.ParetoRemark(z.ForwardK), evaluation.Uncertain(z.Reverse, z.ReverseErr), evaluation.ParetoRemark(z.ReverseK)))
+			sampling.Uncertain(z.Forward, z.ForwardErr), evaluate.ParetoRemark(z.ForwardK), sampling.Uncertain(z.Reverse, z.ReverseErr), evaluate.ParetoRemark(z.ReverseK)))
 	}
 	if outOfOrder(z) {
 		lines = append(lines, "  the estimates violate the order forward ≤ bridge ≤ reverse by more than three standard errors")
 	}
-	if both := evaluation.BothPaths(r); both != "" {
+	if both := model.BothPaths(r); both != "" {
 		lines = append(lines, wrapped("", both))
 	}
 	return lines

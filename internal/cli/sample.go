@@ -8,7 +8,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -29,7 +28,7 @@ type sampleRequest struct {
 	invariance, raw, quick, missing       bool
 	complete                              bool // --missing=false
 	trajectoryIfAny                       bool // of a session
-	options                               evaluation.SampleOptions
+	options                               sampling.SampleOptions
 	energy                                energyFlags
 	ladder                                ladderFlags
 	posterior                             posteriorFlags
@@ -161,7 +160,7 @@ func (r *sampleRequest) length(cmd call) sampling.Length {
 
 // bind gives every setting its name and its default.
 func (r *sampleRequest) bind(cmd call) {
-	r.options = evaluation.SampleOptions{Samples: 1000, Burn: query.DefaultBurn, Gap: sampling.Gap}
+	r.options = sampling.SampleOptions{Samples: 1000, Burn: query.DefaultBurn, Gap: sampling.Gap}
 	s := &r.options
 	f := cmd.Flags()
 	f.StringVar(&r.dir, "run", "", "the folder of a run")
@@ -172,7 +171,7 @@ func (r *sampleRequest) bind(cmd call) {
 	r.stop.add(cmd, 0, "stop after this many measured scans (default: as many as the samples need)")
 	f.IntVar(&s.Samples, "samples", s.Samples, "number of samples")
 	f.StringVar(&r.out, "out", "", "`file` of the samples: .npz, .csv for a table, .parquet for the table of a run, or .fasta for a run of aligned sequences (default samples.npz; in the run's folder with --run)")
-	f.StringVar(&r.temperingOut, "tempering-out", "", "`folder` for "+evaluation.TemperingFile+", which the plot command draws; with a ladder")
+	f.StringVar(&r.temperingOut, "tempering-out", "", "`folder` for "+sampling.TemperingFile+", which the plot command draws; with a ladder")
 	f.IntVar(&s.Burn, "burn", s.Burn, fmt.Sprintf("burn-in scans, in which a ladder adapts (default %d; with --model as needed, or %d with a kernel flag)", query.DefaultBurn, sampling.Burn))
 	f.IntVar(&s.Gap, "gap", s.Gap, "scans between two states of a chain; with --model as many as the precision needs, and at least this many if it is given")
 	f.IntVar(&r.minScans, "min-scans", 0, "measure at least this many scans, and spread the samples over them")
@@ -263,11 +262,11 @@ func (r *sampleRequest) draw(cmd call) (drawnStates, error) {
 		jobNote(cmd, false, "the posterior runs on the host; the GPUs are not used")
 	}
 	to := sampleFiles{out: r.outFile(), temperingOut: r.temperingOut, json: r.output == "json", betas: r.betas, posterior: &r.posterior, show: show, figure: r.figure}
-	return r.energy.sample(cmd, of, to, s, &r.stop, r.backend, func(b *backend.Backend, o evaluation.SampleOptions) error { return r.shareEnergy(cmd, b, o) })
+	return r.energy.sample(cmd, of, to, s, &r.stop, r.backend, func(b *backend.Backend, o sampling.SampleOptions) error { return r.shareEnergy(cmd, b, o) })
 }
 
 // spareGPUs chooses the Go backend if the user has named none and no device would be used, and reports whether it has.
-func (r *sampleRequest) spareGPUs(cmd call, of *energyOf, o evaluation.SampleOptions) bool {
+func (r *sampleRequest) spareGPUs(cmd call, of *energyOf, o sampling.SampleOptions) bool {
 	spared := cmp.Or(r.backend.kind, backend.Auto) == backend.Auto && sampling.NeedsNoDevice(cmd.Context(), of.energy, o)
 	if spared {
 		r.backend.kind = backend.Go
@@ -276,7 +275,7 @@ func (r *sampleRequest) spareGPUs(cmd call, of *energyOf, o evaluation.SampleOpt
 }
 
 // shareEnergy lets the other replicas, if there are any, help with an energy.
-func (r *sampleRequest) shareEnergy(cmd call, b *backend.Backend, o evaluation.SampleOptions) error {
+func (r *sampleRequest) shareEnergy(cmd call, b *backend.Backend, o sampling.SampleOptions) error {
 	if r.job.start == nil {
 		return nil
 	}
@@ -328,7 +327,7 @@ func (r *sampleRequest) check(cmd call) error {
 }
 
 // ofEnergy returns an analytic energy or one from a file, with its options.
-func (r *sampleRequest) ofEnergy(cmd call) (of *energyOf, s evaluation.SampleOptions, err error) {
+func (r *sampleRequest) ofEnergy(cmd call) (of *energyOf, s sampling.SampleOptions, err error) {
 	s = r.options
 	if s.Tempering, err = r.ladderOfEnergy(cmd); err != nil {
 		return nil, s, err

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -98,7 +97,7 @@ func (e *energyFlags) oneOf(run string) error {
 type energyOf struct {
 	name   string
 	energy models.Energy
-	file   *evaluation.FileEnergy // nil for an analytic energy
+	file   *sampling.FileEnergy // nil for an analytic energy
 }
 
 func (e *energyOf) spins() bool { return e.file != nil && e.file.Spins }
@@ -120,7 +119,7 @@ func (e *energyFlags) read(cmd call, params string) (*energyOf, samplers.Config,
 	}
 	out := &energyOf{name: e.name}
 	if e.model != "" {
-		if out.file, err = readModel(cmd, e.model, evaluation.EnergyFileOptions{Dim: e.dim, Weights: params, Settings: energyOptions}, 0); err != nil {
+		if out.file, err = readModel(cmd, e.model, sampling.EnergyFileOptions{Dim: e.dim, Weights: params, Settings: energyOptions}, 0); err != nil {
 			return fail(err)
 		}
 		out.name, out.energy = out.file.Name, out.file.Energy
@@ -135,7 +134,7 @@ func (e *energyFlags) read(cmd call, params string) (*energyOf, samplers.Config,
 	if out.file != nil {
 		return out, samplers.Config{}, nil
 	}
-	sampler, err := evaluation.SamplerConfig(samplerOptions)
+	sampler, err := sampling.SamplerConfig(samplerOptions)
 	if err != nil {
 		return fail(usageError{err})
 	}
@@ -143,7 +142,7 @@ func (e *energyFlags) read(cmd call, params string) (*energyOf, samplers.Config,
 }
 
 // readModel reads an energy from a file and prints its notes. dim is the dimension of points if the file does not fix it.
-func readModel(cmd call, path string, o evaluation.EnergyFileOptions, dim int) (*evaluation.FileEnergy, error) {
+func readModel(cmd call, path string, o sampling.EnergyFileOptions, dim int) (*sampling.FileEnergy, error) {
 	if k := keptFor(cmd); k != nil {
 		if len(o.Settings) > 0 {
 			return nil, flagErrorf("--set", "the model was read when the session began: only settings of the sampler can change, sampler.key=value")
@@ -154,11 +153,11 @@ func readModel(cmd call, path string, o evaluation.EnergyFileOptions, dim int) (
 }
 
 // readEnergyFile is readModel for a file that is not the session's.
-func readEnergyFile(cmd call, path string, o evaluation.EnergyFileOptions, dim int) (*evaluation.FileEnergy, error) {
-	e, err := evaluation.ReadEnergy(path, o)
+func readEnergyFile(cmd call, path string, o sampling.EnergyFileOptions, dim int) (*sampling.FileEnergy, error) {
+	e, err := sampling.ReadEnergy(path, o)
 	if err != nil && o.Dim == 0 && dim > 0 {
 		o.Dim = dim
-		if again, second := evaluation.ReadEnergy(path, o); second == nil {
+		if again, second := sampling.ReadEnergy(path, o); second == nil {
 			e, err = again, nil
 		}
 	}
@@ -182,8 +181,8 @@ type sampleFiles struct {
 }
 
 // sample draws at each temperature. share is called with the open backend and the options of the first one.
-func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s evaluation.SampleOptions, stop *stopFlags, flags backendFlags,
-	share func(*backend.Backend, evaluation.SampleOptions) error) (last drawnStates, err error) {
+func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s sampling.SampleOptions, stop *stopFlags, flags backendFlags,
+	share func(*backend.Backend, sampling.SampleOptions) error) (last drawnStates, err error) {
 	betas, err := numbersIn("beta", to.betas, 0)
 	if err != nil {
 		return last, err
@@ -204,7 +203,7 @@ func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s evaluatio
 		}
 	}
 	if s.Tempering.Rungs > 1 {
-		if err := evaluation.CheckNormalisable(of.energy, sampler); err != nil {
+		if err := sampling.CheckNormalisable(of.energy, sampler); err != nil {
 			return last, flagErrorf("--energy", "%w", err)
 		}
 	}
@@ -235,7 +234,7 @@ func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s evaluatio
 				return last, err
 			}
 		}
-		got, err := evaluation.SampleEnergy(cmd.Context(), b, of.energy, s)
+		got, err := sampling.SampleEnergy(cmd.Context(), b, of.energy, s)
 		rounds.done()
 		if err = errors.Join(err, rounds.err, to.posterior.writeProbes()); err != nil {
 			return last, err
@@ -270,7 +269,7 @@ func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s evaluatio
 				if err := got.Tempering.Write(to.temperingOut); err != nil {
 					return last, err
 				}
-				drawn.files = append(drawn.files, filepath.Join(to.temperingOut, evaluation.TemperingFile))
+				drawn.files = append(drawn.files, filepath.Join(to.temperingOut, sampling.TemperingFile))
 			}
 		}
 		all = append(all, drawn)
@@ -308,7 +307,7 @@ func (to sampleFiles) at(path string, beta float64, several bool) string {
 }
 
 // write writes the samples, if there are any, and the diagnostics if requested.
-func (e *energyFlags) write(dim int, out string, got *evaluation.EnergySamples) (files []string, err error) {
+func (e *energyFlags) write(dim int, out string, got *sampling.EnergySamples) (files []string, err error) {
 	n := len(got.Energy)
 	if n == 0 { // interrupted before the first sample
 		return nil, nil

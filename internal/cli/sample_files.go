@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
@@ -39,7 +38,7 @@ func checkSamplesOf(run *runs.Run, out string) error {
 }
 
 // writeEnergySamples writes samples of dim coordinates as npz, or as a table with their names or x1, x2, … as columns if the name ends in .csv.
-func writeEnergySamples(path string, s *evaluation.EnergySamples, dim int) error {
+func writeEnergySamples(path string, s *sampling.EnergySamples, dim int) error {
 	if formatOf(path) != "csv" {
 		return runs.WriteArrays(path, s.Arrays(dim))
 	}

@@ -14,7 +14,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
 	"github.com/kelvin-ebm/kelvin/internal/energy/probes"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
@@ -60,7 +60,7 @@ func (p *posteriorFlags) add(cmd call) {
 	f.Float64Var(&p.logZError, "log-z-error", 0, fmt.Sprintf("standard error of log Z to reach, with --model (default %g, more above 100 coordinates)", posterior.LogZError))
 	f.Uint64Var(&p.maxCalls, "max-calls", 0, "most `states` at which the energy is evaluated, with --model; if they run out, the samples do not count as mixed")
 	f.BoolVar(&p.noGradients, "no-gradients", false, "treat the energy of --model as a black box: no gradients, and few calls, also in the search for modes")
-	f.StringVar(&p.report, "report", "", "`folder` for report.html and "+evaluation.TemperingFile+"; with --energy and --model, and a ladder")
+	f.StringVar(&p.report, "report", "", "`folder` for report.html and "+sampling.TemperingFile+"; with --energy and --model, and a ladder")
 	f.StringVar(&p.probes, "probes", "", "npz `file` for some of the points that the sampler of posteriors evaluates")
 	f.Lookup("probes").Hidden = true // as the command probe is
 	f.StringArrayVar(&p.flatPriors, "flat-prior", nil, "`name` of a parameter whose prior is not normalised; may be given several times")
@@ -189,7 +189,7 @@ func (d *drawnEnergy) writeReport(dir string) (string, error) {
 	page := plots.ReportData{Name: d.of.name, Subtitle: fmt.Sprintf("%d samples from %d ladders", len(d.Energy), d.Chains), Answers: d.answers(), Warnings: d.warnings(), Footer: "Kelvin " + version()}
 	if r.LogZDoubt() == "" {
 		note := cmp.Or(mixing.LogZMark(r.CheckCodes), "nats")
-		page.Numbers = append(page.Numbers, plots.Number{Label: "log Z", Value: evaluation.Uncertain(r.LogZ.Bridge, r.LogZ.BridgeErr), Note: note})
+		page.Numbers = append(page.Numbers, plots.Number{Label: "log Z", Value: sampling.Uncertain(r.LogZ.Bridge, r.LogZ.BridgeErr), Note: note})
 	}
 	if name, effective, _, _ := r.Yield(); effective > 0 {
 		page.Numbers = append(page.Numbers, plots.Number{Label: "minimum ESS", Value: fmt.Sprintf("%.0f", effective), Note: "of " + name + ", over all scans"})
@@ -217,7 +217,7 @@ func (d *drawnEnergy) writeReport(dir string) (string, error) {
 	}
 	ladder := plots.Section{Title: "Tempering"}
 	for _, kind := range []string{"ladder", "barrier", "energies"} {
-		if figure, err := evaluation.TemperingFigure(dir, kind); err == nil { // a round that was cut short has no data for some
+		if figure, err := report.TemperingFigure(dir, kind); err == nil { // a round that was cut short has no data for some
 			ladder.Figures = append(ladder.Figures, plots.ReportFigure{Figure: figure})
 		}
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
@@ -21,7 +21,7 @@ import (
 
 // drawnEnergy has the samples of an energy at one temperature, for the output.
 type drawnEnergy struct {
-	*evaluation.EnergySamples
+	*sampling.EnergySamples
 	caller  advice.Caller
 	of      *energyOf
 	sampler samplers.Config
@@ -36,7 +36,7 @@ func (d *drawnEnergy) print(w io.Writer, stop *stopFlags, verbose bool) error {
 		at = fmt.Sprintf(", β %g", d.Beta)
 	}
 	t.SetTitle("%s%s, %d samples, %s on %s", d.of.name, at, len(d.Energy), d.Explorer, d.backend)
-	facts, because := evaluation.KnownFacts(d.of.energy, d.sampler)
+	facts, because := sampling.KnownFacts(d.of.energy, d.sampler)
 	if d.Beta != 1 {
 		facts.Mean, facts.Variance, facts.LogZ = nil, nil, nil
 	}
@@ -55,7 +55,7 @@ func (d *drawnEnergy) print(w io.Writer, stop *stopFlags, verbose bool) error {
 		lines = append(lines, swapLines(d.Tempering, stop)...)
 	}
 	if len(d.Accept) > 0 && (verbose || d.Tempering == nil) {
-		lines = append(lines, "explorer acceptance "+evaluation.Shares(d.Accept).String())
+		lines = append(lines, "explorer acceptance "+evaluate.Shares(d.Accept).String())
 	}
 	if d.Rejected > 0 {
 		lines = append(lines, fmt.Sprintf("%d proposals were not finite and were rejected, the first by chain %d at step %d", d.Rejected, d.Trace.FirstChain, d.Trace.FirstStep))
@@ -137,7 +137,7 @@ func printTemperatures(w io.Writer, all []*drawnEnergy) error {
 			cell := "–"
 			for _, o := range d.Observables {
 				if o.Name == name {
-					cell = evaluation.Uncertain(o.Value, o.Err)
+					cell = sampling.Uncertain(o.Value, o.Err)
 				}
 			}
 			row = append(row, cell)
@@ -251,7 +251,7 @@ func finite(v float64) *float64 {
 
 // drawnObject summarises n states in a file. t is nil without a ladder, and round is nil without chains; with verdict "", the verdict of
 // the round is used.
-func drawnObject(c advice.Caller, n int, out string, t *evaluation.Tempering, round *tempering.Round, verdict string) drawnStates {
+func drawnObject(c advice.Caller, n int, out string, t *sampling.Tempering, round *tempering.Round, verdict string) drawnStates {
 	d := drawnStates{Samples: n, Out: out, Verdict: verdict}
 	if t != nil {
 		round = t.Final()

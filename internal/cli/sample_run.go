@@ -7,9 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -147,7 +148,7 @@ func (r *sampleRequest) writeRunSamples(got *query.Samples) (out string, err err
 			return "", err
 		}
 	}
-	return out, r.figure.save(func() (*plots.Figure, error) { return run.Parts.SamplesFigure(x, run.Trainer.Step()) })
+	return out, r.figure.save(func() (*plots.Figure, error) { return report.New(run.Parts).SamplesFigure(x, run.Trainer.Step()) })
 }
 
 // runVerdictLines returns what the chains have found, and writes the file of --tempering-out.
@@ -170,5 +171,5 @@ func (r *sampleRequest) runVerdictLines(cmd call, got *query.Samples, show runlo
 	if r.temperingOut == "" {
 		return lines, nil
 	}
-	return append(lines, filepath.Join(r.temperingOut, evaluation.TemperingFile)), t.Write(r.temperingOut)
+	return append(lines, filepath.Join(r.temperingOut, sampling.TemperingFile)), t.Write(r.temperingOut)
 }

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -44,7 +44,7 @@ func TestLaddersOfSubfamilies(t *testing.T) {
 		"evaluate: {samples: 200, measure: 100, budget: 0, figures: false}\n"
 	must(t, os.WriteFile("e.yaml", []byte(experiment), 0o600))
 	succeeds(t, "train", "e.yaml", "--out", "run", "--replicas", "2")
-	var ev evaluation.Evaluation
+	var ev evaluate.Evaluation
 	text, err := os.ReadFile("run/evaluation.json")
 	must(t, err)
 	must(t, json.Unmarshal(text, &ev))

@@ -18,9 +18,9 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -36,10 +36,10 @@ const (
 type kept struct {
 	device   *backend.Backend
 	asked    *query.Model
-	run      *runs.Run              // nil for an energy from a file
-	model    *evaluation.FileEnergy // nil for a run
-	points   *engine.Evaluator      // of the model
-	programs *engine.Programs       // compiled programs for sampling
+	run      *runs.Run            // nil for an energy from a file
+	model    *sampling.FileEnergy // nil for a run
+	points   *engine.Evaluator    // of the model
+	programs *engine.Programs     // compiled programs for sampling
 }
 
 type keptKey struct{}
@@ -131,7 +131,7 @@ func keepModel(cmd *cobra.Command, e *energyFlags, b backendFlags) (*kept, func(
 		return nil, nil, flagErrorf("--set", "sampler.%s: set it in the request that draws", sampler[1])
 	}
 	k := &kept{programs: &engine.Programs{}}
-	if k.model, err = readModel(cmd, e.model, evaluation.EnergyFileOptions{Dim: e.dim, Weights: b.params, Settings: settings}, 0); err != nil {
+	if k.model, err = readModel(cmd, e.model, sampling.EnergyFileOptions{Dim: e.dim, Weights: b.params, Settings: settings}, 0); err != nil {
 		return nil, nil, err
 	}
 	if k.device, err = b.open(cmd); err != nil {

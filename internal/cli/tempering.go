@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
@@ -61,14 +61,14 @@ func (t *temperingFlags) add(cmd *cobra.Command) {
 	t.stop.add(cmd, 1000, "maximum number of measured scans")
 	f.IntVar(&t.adaptScans, "adapt-scans", 500, "scans that adapt the ladder before the measurement")
 	f.Uint64Var(&t.seed, "seed", 1, "seed; with --run the experiment's unless it is given")
-	f.StringVar(&t.out, "out", "", "`folder` for "+evaluation.TemperingFile+", which the plot command draws (default the run's; none with --energy)")
+	f.StringVar(&t.out, "out", "", "`folder` for "+sampling.TemperingFile+", which the plot command draws (default the run's; none with --energy)")
 	t.backend.add(cmd)
 	t.backend.addParams(cmd, "instead of the run's, with --run; those of the .mlir of JAX, with --model")
 }
 
 // temperedTarget is the distribution that is tempered.
 type temperedTarget struct {
-	temper func(context.Context, evaluation.TemperOptions) (*evaluation.Tempering, error)
+	temper func(context.Context, sampling.TemperOptions) (*sampling.Tempering, error)
 	facts  models.Facts
 	// because explains why the properties of a known energy do not apply.
 	because string
@@ -108,7 +108,7 @@ func (t *temperingFlags) open(cmd *cobra.Command) (*temperedTarget, error) {
 		return nil, flagErrorf("--rungs", "%d, want at least 2", ladder.Rungs)
 	}
 	energy := e.energy
-	o := evaluation.SampleOptions{Samples: 1, Gap: 1, Sampler: sampler, Tempering: ladder}
+	o := sampling.SampleOptions{Samples: 1, Gap: 1, Sampler: sampler, Tempering: ladder}
 	if e.file != nil {
 		if o, err = t.request(cmd).Plan(energy); err != nil {
 			return nil, usageError{err}
@@ -122,22 +122,22 @@ func (t *temperingFlags) open(cmd *cobra.Command) (*temperedTarget, error) {
 	if err := o.Validate(); err != nil {
 		return nil, usageError{err}
 	}
-	if err := evaluation.CheckNormalisable(energy, sampler); err != nil {
+	if err := sampling.CheckNormalisable(energy, sampler); err != nil {
 		return nil, flagErrorf("--energy", "%w", err)
 	}
 	b, err := t.backend.open(cmd)
 	if err != nil {
 		return nil, err
 	}
-	temper := func(ctx context.Context, to evaluation.TemperOptions) (*evaluation.Tempering, error) {
-		got, err := evaluation.TemperEnergy(ctx, b, energy, o, to)
+	temper := func(ctx context.Context, to sampling.TemperOptions) (*sampling.Tempering, error) {
+		got, err := sampling.TemperEnergy(ctx, b, energy, o, to)
 		if err != nil {
 			return nil, err
 		}
 		got.Name = e.name
 		return got, nil
 	}
-	facts, because := evaluation.KnownFacts(energy, sampler)
+	facts, because := sampling.KnownFacts(energy, sampler)
 	std := o.ReferenceStd
 	if _, discrete := energy.(models.Discrete); discrete || o.FindReference || o.Reference != nil { // not one for all coordinates
 		std = 0
@@ -182,13 +182,13 @@ func (t *temperingFlags) openRun(cmd *cobra.Command) (*temperedTarget, error) {
 	if t.out == "" {
 		t.out = t.run
 	}
-	temper := func(ctx context.Context, o evaluation.TemperOptions) (*evaluation.Tempering, error) {
+	temper := func(ctx context.Context, o sampling.TemperOptions) (*sampling.Tempering, error) {
 		return run.Temper(ctx, seed, o)
 	}
 	if along {
-		temper = func(ctx context.Context, o evaluation.TemperOptions) (*evaluation.Tempering, error) {
+		temper = func(ctx context.Context, o sampling.TemperOptions) (*sampling.Tempering, error) {
 			if t.stop.any(cmd) == "" {
-				o.Scans, o.Patience = evaluation.AlongScans, evaluation.AlongPatience
+				o.Scans, o.Patience = model.AlongScans, model.AlongPatience
 			}
 			return run.Along(ctx, seed, o)
 		}
@@ -197,19 +197,19 @@ func (t *temperingFlags) openRun(cmd *cobra.Command) (*temperedTarget, error) {
 }
 
 // options returns the options for both commands, with a table of rounds.
-func (t *temperingFlags) options(rounds *roundTable) evaluation.TemperOptions {
-	return evaluation.TemperOptions{AdaptScans: t.adaptScans, Scans: t.stop.scans, Stop: t.stop.until, CheckSerial: t.stop.checkSerial, Each: rounds.add}
+func (t *temperingFlags) options(rounds *roundTable) sampling.TemperOptions {
+	return sampling.TemperOptions{AdaptScans: t.adaptScans, Scans: t.stop.scans, Stop: t.stop.until, CheckSerial: t.stop.checkSerial, Each: rounds.add}
 }
 
 // write writes the results to the file in the flags.
-func (t *temperingFlags) write(w io.Writer, got *evaluation.Tempering) error {
+func (t *temperingFlags) write(w io.Writer, got *sampling.Tempering) error {
 	if t.out == "" {
 		return nil
 	}
 	if err := got.Write(t.out); err != nil {
 		return err
 	}
-	return printf(w, "%s; `%s` draws it\n", filepath.Join(t.out, evaluation.TemperingFile), runlog.CommandLine("coordinator", "plot", "ladder", "--run", t.out))
+	return printf(w, "%s; `%s` draws it\n", filepath.Join(t.out, sampling.TemperingFile), runlog.CommandLine("coordinator", "plot", "ladder", "--run", t.out))
 }
 
 func newDiagnoseCommand() *cobra.Command {
@@ -267,7 +267,7 @@ so far are shown and written, and the exit code is 130.`,
 }
 
 // writeDiagnosis writes the results with yield, findings and verdict as JSON.
-func writeDiagnosis(w io.Writer, c advice.Caller, got *evaluation.Tempering) error {
+func writeDiagnosis(w io.Writer, c advice.Caller, got *sampling.Tempering) error {
 	type yield struct {
 		Statistic        string  `json:"statistic"`
 		EffectiveSamples float64 `json:"effective_samples"`
@@ -284,7 +284,7 @@ func writeDiagnosis(w io.Writer, c advice.Caller, got *evaluation.Tempering) err
 		findings = append(findings, tempering.Finding{Level: f.Level, Text: c.Render(f.With(": ", f.Remedies...))})
 	}
 	text, err := json.MarshalIndent(struct {
-		*evaluation.Tempering
+		*sampling.Tempering
 		Yield    *yield              `json:"yield"`
 		Findings []tempering.Finding `json:"findings"`
 		Verdict  string              `json:"verdict"`
@@ -299,7 +299,7 @@ func writeDiagnosis(w io.Writer, c advice.Caller, got *evaluation.Tempering) err
 }
 
 // report prints the last round: a table by rung, log Z and the verdict.
-func (t *temperingFlags) report(w io.Writer, c advice.Caller, l *temperedTarget, got *evaluation.Tempering) error {
+func (t *temperingFlags) report(w io.Writer, c advice.Caller, l *temperedTarget, got *sampling.Tempering) error {
 	if err := printf(w, "%s\n", t.stop.ended(got, false)); err != nil {
 		return err
 	}

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -30,7 +30,7 @@ func analyticEnergy(cmd call, name string, dim int, options map[string]any) (mod
 		}
 		chosen = append(chosen, key+"="+text)
 	}
-	energy, err := evaluation.AnalyticEnergy(name, dim, options)
+	energy, err := sampling.AnalyticEnergy(name, dim, options)
 	if err != nil {
 		return nil, usageError{err}
 	}
@@ -81,7 +81,7 @@ func (e *energyFlags) suit(cmd call, ladder *ladderFlags) error {
 			options[key] = value
 		}
 	}
-	energy, err := evaluation.AnalyticEnergy(e.name, e.dim, options)
+	energy, err := sampling.AnalyticEnergy(e.name, e.dim, options)
 	if err != nil {
 		return nil // energyFlags.read reports it
 	}

@@ -8,7 +8,17 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine/plan"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
+
+// PlanTraining estimates the resources for the training and its evaluation on a number of replicas, see [model.Model.Plan].
+func (e Evaluator) PlanTraining(ctx context.Context, replicas int, measured *tempering.Round) (*plan.Plan, error) {
+	job, err := e.PlannedJob(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return e.Plan(ctx, replicas, measured, job)
+}
 
 // PlannedJob returns the work of the whole training, and of the evaluation that follows it within evaluate.budget.
 func (e Evaluator) PlannedJob(ctx context.Context) (*plan.Job, error) {

@@ -30,8 +30,7 @@ const ExperimentFile = "experiment.yaml"
 // CutsFolder, in a run's folder, has its checkpoints.
 const CutsFolder = "cuts"
 
-// Model has the components of an experiment, before any device is opened. Its exported fields are those of evaluation.Parts, where every
-// one is a promise: give it methods instead of new ones.
+// Model has the components of an experiment, before any device is opened.
 type Model struct {
 	firstParams string // the file of a new training's first weights, if it is not train.params
 

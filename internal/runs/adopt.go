@@ -16,8 +16,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica/transport"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -39,7 +39,7 @@ func Adopt(ctx context.Context, dataDir string) (err error) {
 		return err
 	}
 	f := folder{dir: filepath.Dir(dataDir)}
-	if filepath.Base(dataDir) != coordinatorFolder || !f.has(evaluation.ExperimentFile) || consensus.NameIn(dataDir) != "" {
+	if filepath.Base(dataDir) != coordinatorFolder || !f.has(model.ExperimentFile) || consensus.NameIn(dataDir) != "" {
 		return nil
 	}
 	defer func() {
@@ -163,7 +163,7 @@ func (l *runLedger) begin(ctx context.Context, cfg *experiment.Config, steps int
 		return err
 	}
 	_, _ = rand.Read(l.exp[:]) // never fails
-	name, shards := cfg.Name, evaluation.LayoutOf(cfg).NumShards()
+	name, shards := cfg.Name, model.LayoutOf(cfg).NumShards()
 	if !ledger.IsName(name) {
 		name = "run"
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -48,7 +48,7 @@ func (r *run) chooseCards() (cards []string, err error) {
 		return nil, nil
 	}
 	several, why := replicas > 1 && len(all) > 1, "`coordinator train --replicas N` gives each its own"
-	if r.opts.Spawn == SpawnProcess || auto && several && canSpawn() && r.opts.own() == (evaluation.Own{}) {
+	if r.opts.Spawn == SpawnProcess || auto && several && canSpawn() && r.opts.own() == (model.Own{}) {
 		cards = make([]string, replicas)
 		for i := 0; i < replicas && err == nil; i++ {
 			cards[i], err = backend.DeviceBeside(i)

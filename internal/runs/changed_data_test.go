@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -44,7 +44,7 @@ func TestARunKeepsTheRowsThatAnEarlierVersionRead(t *testing.T) {
 	file := filepath.Join(dir, "points.jsonl")
 	write(t, file, text)
 	cfg := fileExperiment(t, dir, "{dataset: jsonl, path: points.jsonl}", plainRun)
-	trained, err := evaluation.Build(cfg, nil, nil)
+	trained, err := model.Build(cfg, nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -57,7 +57,7 @@ func TestARunKeepsTheRowsThatAnEarlierVersionRead(t *testing.T) {
 		t.Errorf("%v, want a note about the record of nulls", err)
 	}
 	cfg.Data.Missing = "refuse"
-	p, err := evaluation.BuildFrom(cfg, evaluation.Own{}, facts, true)
+	p, err := model.BuildFrom(cfg, model.Own{}, facts, true)
 	if err != nil || p.Missing != nil || p.Changed != "" || p.RowsSeen() != facts.Data.Checksum || !strings.Contains(p.RowsNote(), "as the earlier version") {
 		t.Errorf("%v: %q, want the rows of the training and a note", err, p.RowsNote())
 	}

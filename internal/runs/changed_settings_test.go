@@ -13,9 +13,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
@@ -57,7 +57,7 @@ func listOverrides(t *testing.T) (sets []string) {
 // isAllowed reports whether a coordinator would take an override of a stored experiment, and whether it changes anything.
 func isAllowed(t *testing.T, dir string, stored *experiment.Config, set string) bool {
 	t.Helper()
-	cfg, err := experiment.Load(filepath.Join(dir, evaluation.ExperimentFile), []string{set})
+	cfg, err := experiment.Load(filepath.Join(dir, model.ExperimentFile), []string{set})
 	if err != nil || cfg.ModelElsewhere() {
 		return false
 	}
@@ -65,7 +65,7 @@ func isAllowed(t *testing.T, dir string, stored *experiment.Config, set string) 
 	if err != nil {
 		t.Fatal(err)
 	}
-	if cfg, err = experiment.Parse(filepath.Join(dir, evaluation.ExperimentFile), text, nil); err != nil {
+	if cfg, err = experiment.Parse(filepath.Join(dir, model.ExperimentFile), text, nil); err != nil {
 		return false
 	}
 	differences, err := experiment.Differences([]*experiment.Config{stored, cfg})
@@ -151,7 +151,7 @@ func TestEveryAllowedChangeResumes(t *testing.T) {
 				if err := errors.Join(os.RemoveAll(opts.Out), os.CopyFS(opts.Out, os.DirFS(first))); err != nil {
 					t.Fatal(err)
 				}
-				cfg, err := experiment.Load(filepath.Join(opts.Out, evaluation.ExperimentFile), []string{set})
+				cfg, err := experiment.Load(filepath.Join(opts.Out, model.ExperimentFile), []string{set})
 				if err == nil {
 					err = train(cfg, opts, 3)
 				}

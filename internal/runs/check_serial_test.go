@@ -11,7 +11,8 @@ import (
 
 	"github.com/gomlx/gomlx/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -37,14 +38,14 @@ func TestCheckSerial(t *testing.T) {
 		t.Errorf("over data alone: %v", err)
 	}
 	cfg := parse(t, backend.Go, small)
-	p, err := evaluation.Build(cfg, nil, nil)
+	p, err := model.Build(cfg, nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	opts := checked(filepath.Join(t.TempDir(), "run"))
 	opts.Network = drifting{p.Network, p.Network.(models.Energy), new(int)}
 	_, err = Train(context.Background(), cfg, opts)
-	if !errors.Is(err, evaluation.ErrSerial) || !strings.Contains(err.Error(), "at step 10 the digests") {
+	if !errors.Is(err, sampling.ErrSerial) || !strings.Contains(err.Error(), "at step 10 the digests") {
 		t.Errorf("an energy that changes: %v, want ErrSerial at step 10", err)
 	}
 	if _, err := os.Stat(opts.Out); !errors.Is(err, fs.ErrNotExist) {
@@ -52,9 +53,9 @@ func TestCheckSerial(t *testing.T) {
 	}
 }
 
-func parsedParts(t *testing.T, text string) *evaluation.Parts {
+func parsedParts(t *testing.T, text string) *model.Model {
 	t.Helper()
-	p, err := evaluation.Build(parse(t, backend.Go, text), nil, nil)
+	p, err := model.Build(parse(t, backend.Go, text), nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -68,15 +69,15 @@ func checked(out string) Options {
 }
 
 func TestTemperingConfig(t *testing.T) {
-	c, err := evaluation.TemperingConfig([]string{"rungs=4", "betas=[0, 0.2, 0.5, 1]", "chains=5", "ladder=fixed", "schedule=seo"})
+	c, err := sampling.TemperingConfig([]string{"rungs=4", "betas=[0, 0.2, 0.5, 1]", "chains=5", "ladder=fixed", "schedule=seo"})
 	if err != nil || c.Rungs != 4 || len(c.Betas) != 4 || c.Chains != 5 || c.Schedule != "seo" || c.Path != "linear" {
 		t.Errorf("%+v, %v", c, err)
 	}
-	_, err = evaluation.TemperingConfig([]string{"rungs=0", "adapt_every=3", "path=sideways"})
+	_, err = sampling.TemperingConfig([]string{"rungs=0", "adapt_every=3", "path=sideways"})
 	if err == nil || !strings.Contains(err.Error(), "rungs: 0") || !strings.Contains(err.Error(), `path: "sideways"`) {
 		t.Errorf("%v, want every fault", err)
 	}
-	if _, err = evaluation.TemperingConfig([]string{"adapt_every=3", "reference_scale=2", "split=2", "placement=rung"}); err == nil || !strings.Contains(err.Error(), "split: is about training") || !strings.Contains(err.Error(), "placement: is about training") ||
+	if _, err = sampling.TemperingConfig([]string{"adapt_every=3", "reference_scale=2", "split=2", "placement=rung"}); err == nil || !strings.Contains(err.Error(), "split: is about training") || !strings.Contains(err.Error(), "placement: is about training") ||
 		!strings.Contains(err.Error(), "adapt_every: is about training") || !strings.Contains(err.Error(), "--reference-std") {
 		t.Errorf("%v, want no keys about training", err)
 	}

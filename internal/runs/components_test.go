@@ -14,7 +14,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/internal/training"
@@ -316,14 +316,14 @@ func TestEveryComponentIsReachedFromYAML(t *testing.T) {
 
 // trainTwoSteps makes two training steps and draws some samples.
 func trainTwoSteps(t *testing.T, r row) {
-	p, err := evaluation.Build(parse(t, backend.Go, r.text, r.sets...), nil, nil)
+	p, err := model.Build(parse(t, backend.Go, r.text, r.sets...), nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	twoSteps(t, p)
 }
 
-func twoSteps(t *testing.T, p *evaluation.Parts) {
+func twoSteps(t *testing.T, p *model.Model) {
 	b, l, err := p.Open(t.Context(), backend.Options{NoInstall: true})
 	if err != nil {
 		t.Fatal(err)
@@ -354,7 +354,7 @@ func twoSteps(t *testing.T, p *evaluation.Parts) {
 		t.Error("two steps of training moved no parameter")
 	}
 	const n = 5
-	s, err := run.Samples(t.Context(), evaluation.DrawOptions{Samples: n, Burn: 1, Gap: 1})
+	s, err := run.Samples(t.Context(), model.DrawOptions{Samples: n, Burn: 1, Gap: 1})
 	if err != nil { // so is a sample
 		t.Fatal(err)
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -92,7 +92,7 @@ func exportsItsWholeModel(t *testing.T, base string, network, constants int) {
 			name     string
 			metadata map[string]string
 		}{{"both", metadata}, {"tensors alone, as Python saves them", nil}} {
-			rest, got, err := evaluation.TakeConstants(tensors, source.metadata)
+			rest, got, err := model.TakeConstants(tensors, source.metadata)
 			if err != nil || len(rest) != network {
 				t.Fatalf("%s, %s: %d tensors of the network (%v)", file, source.name, len(rest), err)
 			}

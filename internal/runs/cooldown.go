@@ -14,7 +14,7 @@ func (r *run) beginCooldown(span []int) error {
 	if err := r.cut(); err != nil {
 		return err
 	}
-	model.SetCooldown((*model.Model)(r.parts), span)
+	model.SetCooldown(r.parts, span)
 	if err := r.writeExperiment(); err != nil {
 		return err
 	}

@@ -15,8 +15,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs/inputs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/unused"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
@@ -26,7 +26,7 @@ import (
 )
 
 // facts returns what the run's cuts say about its data, from the newest readable cut; nil for runs of earlier versions and without a cut.
-func (f folder) facts() (*evaluation.Facts, error) {
+func (f folder) facts() (*model.Facts, error) {
 	store := f.cuts()
 	steps, err := store.Steps()
 	if err != nil {
@@ -35,7 +35,7 @@ func (f folder) facts() (*evaluation.Facts, error) {
 	for _, step := range slices.Backward(steps) {
 		tensors, err := cuts.LoadFacts(store, step)
 		if err == nil {
-			return evaluation.DecodeFacts(tensors)
+			return model.DecodeFacts(tensors)
 		}
 	}
 	return nil, nil // callers that need a cut report the error
@@ -43,9 +43,9 @@ func (f folder) facts() (*evaluation.Facts, error) {
 
 // parts builds the run's model with what its cuts say about the data. Runs of earlier versions have only the constants of the model, in
 // model.safetensors and after their end, so they need the data for the rest. notes are for the user.
-func (f folder) parts(cfg *experiment.Config, own evaluation.Own, facts *evaluation.Facts, rows bool) (p *evaluation.Parts, notes []string, err error) {
+func (f folder) parts(cfg *experiment.Config, own model.Own, facts *model.Facts, rows bool) (p *model.Model, notes []string, err error) {
 	if facts != nil {
-		if p, err = evaluation.BuildFrom(cfg, own, facts, rows); err != nil {
+		if p, err = model.BuildFrom(cfg, own, facts, rows); err != nil {
 			return nil, nil, err
 		}
 		if note := p.RowsNote(); note != "" {
@@ -53,9 +53,9 @@ func (f folder) parts(cfg *experiment.Config, own evaluation.Own, facts *evaluat
 		}
 		return p, notes, nil
 	}
-	var given *evaluation.Constants
+	var given *model.Constants
 	if f.has(modelFile) {
-		if given, err = evaluation.ReadConstants(f.path(modelFile)); err != nil {
+		if given, err = model.ReadConstants(f.path(modelFile)); err != nil {
 			return nil, nil, err
 		}
 	}
@@ -66,7 +66,7 @@ func (f folder) parts(cfg *experiment.Config, own evaluation.Own, facts *evaluat
 		}
 	}
 	own.FitAll = true
-	p, err = evaluation.BuildWith(cfg, own, given)
+	p, err = model.BuildWith(cfg, own, given)
 	if cfg.Data.Path == "" || own.Data != nil {
 		return p, nil, err
 	}

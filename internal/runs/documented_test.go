@@ -12,8 +12,8 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/blocks"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -70,7 +70,7 @@ func TestDocumentedExperimentsTrain(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			p, err := evaluation.Build(cfg, nil, nil)
+			p, err := model.Build(cfg, nil, nil)
 			if errors.Is(err, fs.ErrNotExist) { // of the reader; TestEveryComponentIsReachedFromYAML has all formats
 				return
 			}

@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/replica/launch"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -106,7 +106,7 @@ func (f folder) copyResult(to folder, step int) error {
 	if err != nil {
 		return err
 	}
-	wanted := []string{".", cutsFolder, pastModels, bestFolder, evaluation.FramesFolder}
+	wanted := []string{".", cutsFolder, pastModels, bestFolder, report.FramesFolder}
 	return fs.WalkDir(os.DirFS(f.dir), ".", func(name string, entry fs.DirEntry, err error) error {
 		name = filepath.FromSlash(name)
 		switch in := filepath.Dir(name); {

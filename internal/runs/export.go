@@ -11,7 +11,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
@@ -33,7 +33,7 @@ type Export struct {
 	// Best has the weights with the best likelihood of held-out rows so far, as safetensors; nil for none. They are the final weights if
 	// train.patience ended the training.
 	Best []byte
-	// Frames has the pictures of the training, see [evaluation.FrameStore]; nil for none.
+	// Frames has the pictures of the training, see [report.FrameStore]; nil for none.
 	Frames [][]byte
 	// Trajectory has the digest, for Blob, of each file of trajectory/ by its name; nil for none.
 	Trajectory map[string]string
@@ -46,7 +46,7 @@ type Export struct {
 // Write makes a run's folder as a training would leave it, so that all commands can read it and training can continue from its cut. dir
 // must be new or empty. If Write fails, it removes everything again.
 func (e Export) Write(dir string) (err error) {
-	cfg, err := experiment.Parse(filepath.Join(e.Dir, evaluation.ExperimentFile), e.Experiment, nil)
+	cfg, err := experiment.Parse(filepath.Join(e.Dir, model.ExperimentFile), e.Experiment, nil)
 	if err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ func (e Export) Write(dir string) (err error) {
 		return err
 	}
 	for _, page := range e.Frames {
-		frames, err := evaluation.UnpackFrames(page)
+		frames, err := report.UnpackFrames(page)
 		if err != nil {
 			return fmt.Errorf("export: %w", err)
 		}
@@ -138,7 +138,7 @@ func (f folder) writePast(name string, content []byte) error {
 // writeCutFiles writes the files that depend on a run's last cut: run.json and the model. The model gets the given parameters; if they are
 // nil, those of the cut.
 func (f folder) writeCutFiles(cfg *experiment.Config, cut *checkpoint.Cut, params []checkpoint.Tensor, info runlog.RunInfo) error {
-	m, err := evaluation.NewModelFile(cfg, cut)
+	m, err := model.NewModelFile(cfg, cut)
 	if err != nil {
 		return err
 	}
@@ -229,7 +229,7 @@ func Reladder(cfg *experiment.Config, cut *checkpoint.Cut, to Ladder) (*experime
 	if err != nil {
 		return nil, nil, err
 	}
-	if next, err = experiment.Parse(folder{dir: cfg.Dir}.path(evaluation.ExperimentFile), text, nil); err != nil { // also checks it
+	if next, err = experiment.Parse(folder{dir: cfg.Dir}.path(model.ExperimentFile), text, nil); err != nil { // also checks it
 		return nil, nil, err
 	}
 	changed, err := cuts.WithChains(cut, groups)

@@ -12,7 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -66,11 +66,11 @@ func (f folder) hasWeightsOf(cut *checkpoint.Cut) bool {
 	if err != nil || last.Step != cut.Step {
 		return false
 	}
-	before, err := evaluation.CutParams(last)
+	before, err := model.CutParams(last)
 	if err != nil {
 		return false
 	}
-	after, err := evaluation.CutParams(cut)
+	after, err := model.CutParams(cut)
 	return err == nil && reflect.DeepEqual(before, after)
 }
 

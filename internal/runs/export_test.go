@@ -15,8 +15,8 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/internal/training"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -218,7 +218,7 @@ func TestRestoredAndExportedRunsGoOnBitForBit(t *testing.T) {
 	if err := cuts.SameTraining(older, cut); err != nil {
 		t.Errorf("cuts of one run: %v", err)
 	}
-	yaml, err := os.ReadFile(filepath.Join(dir, evaluation.ExperimentFile))
+	yaml, err := os.ReadFile(filepath.Join(dir, model.ExperimentFile))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -384,7 +384,7 @@ func TestSetLadder(t *testing.T) {
 // A change that fails leaves the run as it was.
 func TestSetLadderRefusals(t *testing.T) {
 	dir, before := trained(t)
-	was, err := os.ReadFile(filepath.Join(dir, evaluation.ExperimentFile))
+	was, err := os.ReadFile(filepath.Join(dir, model.ExperimentFile))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -398,7 +398,7 @@ func TestSetLadderRefusals(t *testing.T) {
 			t.Errorf("%+v: %v, want %q", to, err, want)
 		}
 	}
-	is, err := os.ReadFile(filepath.Join(dir, evaluation.ExperimentFile))
+	is, err := os.ReadFile(filepath.Join(dir, model.ExperimentFile))
 	if err != nil || string(is) != string(was) || lastCut(t, dir).Digest != before.Digest {
 		t.Error("the run was changed")
 	}

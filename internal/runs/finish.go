@@ -8,7 +8,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -122,16 +121,16 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 	if err := r.borrow(r.writeModel); err != nil {
 		return nil, err
 	}
-	blend, learner, _, err := evaluate.UseBlend(ctx, r.backend, (*model.Model)(r.parts), r.trainer, nil)
+	blend, learner, _, err := evaluate.UseBlend(ctx, r.backend, r.parts, r.trainer, nil)
 	if err != nil {
 		return nil, err
 	}
-	trained := (*evaluation.Parts)(blend)
+	trained := blend
 	parts := trained
 	if past := ownRungs(r.trainer); past != nil {
-		parts = parts.Travelled(past)
+		parts = parts.WithPastModels(past)
 	}
-	ev, err := parts.Evaluate(ctx, r.backend, learner)
+	ev, err := evaluate.New(parts).Evaluate(ctx, r.backend, learner)
 	if err != nil {
 		return nil, err
 	}
@@ -141,7 +140,7 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 	r.addMismatches(ev)
 	ev.Kept = keptStep(r.loop)
 	r.folder.addLateGain(ctx, trained, r.backend, learner, ev)
-	r.parts.Trouble(ev, r.loop.Lasting())
+	evaluate.New(r.parts).AddTroubles(ev, r.loop.Lasting())
 	ev.Notes = append(ev.Notes, r.warnings...)
 	r.info.Finished, r.info.Ended, r.info.Why = time.Now().UTC(), runlog.Finished, ""
 	if why := r.loop.Stopped(); why != "" {
@@ -165,7 +164,7 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 // Finish evaluates the run's model and writes the results of a finished training into its folder: evaluation, samples, figures and
 // report.html. If a figure cannot be drawn, the evaluation gets a note. Without the rows of the training it refuses to replace an evaluation
 // that had them.
-func (r *Run) Finish(ctx context.Context) (*evaluation.Evaluation, error) {
+func (r *Run) Finish(ctx context.Context) (*evaluate.Evaluation, error) {
 	info, err := runlog.ReadRunInfo(r.Dir)
 	if err != nil {
 		return nil, err
@@ -183,7 +182,7 @@ func (r *Run) Finish(ctx context.Context) (*evaluation.Evaluation, error) {
 }
 
 // conclude writes the files of an evaluation into the folder of a run.
-func (f folder) conclude(ctx context.Context, p *evaluation.Parts, info runlog.RunInfo, l engine.Learner, ev *evaluation.Evaluation, w StoredWeights) error {
+func (f folder) conclude(ctx context.Context, p *model.Model, info runlog.RunInfo, l engine.Learner, ev *evaluate.Evaluation, w StoredWeights) error {
 	if evaluate.IsOfBlend(ev) && w.File == "" && !info.Finished.IsZero() {
 		if err := f.writeBlend(p, l); err != nil {
 			return err
@@ -206,25 +205,25 @@ func (f folder) conclude(ctx context.Context, p *evaluation.Parts, info runlog.R
 			return err
 		}
 		if p.Data.Letters != "" {
-			if err := p.WriteSequences(f.path(evaluation.SequencesFile), ev.States()); err != nil {
+			if err := p.WriteSequences(f.path(model.SequencesFile), ev.States()); err != nil {
 				return err
 			}
 		}
 		if p.Data.ValueNames != nil || p.Data.Categories != nil || p.Data.Times != nil || ev.Transforms != nil && p.Mixture != nil {
-			if err := p.WriteTable(f.path(evaluation.TableFile), ev.States()); err != nil {
+			if err := p.WriteTable(f.path(model.TableFile), ev.States()); err != nil {
 				return err
 			}
 		}
 	}
 	// If a figure cannot be drawn, the evaluation gets a note.
-	if err := report.Write(ctx, f.dir, info, (*model.Model)(p), l, ev); err != nil {
+	if err := report.Write(ctx, f.dir, info, p, l, ev); err != nil {
 		return err
 	}
 	return StoreEvaluation(f.dir, ev, w)
 }
 
 // writeBlend writes the whole model again once it is a blend, whose β no checkpoint has.
-func (f folder) writeBlend(p *evaluation.Parts, l engine.Learner) error {
+func (f folder) writeBlend(p *model.Model, l engine.Learner) error {
 	params, err := l.Params()
 	if err != nil {
 		return err
@@ -238,7 +237,7 @@ func (f folder) writeBlend(p *evaluation.Parts, l engine.Learner) error {
 
 // keepFrame saves a picture of the landscape for the GIF, if there will be one.
 func (r *run) keepFrame() error {
-	l, err := r.parts.Frame(r.trainer)
+	l, err := report.New(r.parts).Frame(r.trainer)
 	if l == nil || err != nil {
 		return err
 	}

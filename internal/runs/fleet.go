@@ -14,9 +14,9 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/launch"
 	"github.com/kelvin-ebm/kelvin/internal/replica/offers"
@@ -50,7 +50,7 @@ func distributed(cfg *experiment.Config, replicas int) bool {
 }
 
 // shared returns the function that builds the experiment for replicas in this process. They share compiled programs; the last replica frees them.
-func shared(p *evaluation.Parts) func([]byte, string) (replica.Experiment, error) {
+func shared(p *model.Model) func([]byte, string) (replica.Experiment, error) {
 	exp := offers.Offered(p)
 	free := exp.Close
 	var users atomic.Int32
@@ -128,7 +128,7 @@ func (f *fleet) waitsUntil(ctx context.Context) func(bool) {
 }
 
 // openFleet starts the replicas and waits until all are connected. cards has the GPU of each process; nil if they use none.
-func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opts Options, cards []string, generations uint64, notice, warn func(string)) (_ *fleet, err error) {
+func openFleet(ctx context.Context, p *model.Model, b *backend.Backend, opts Options, cards []string, generations uint64, notice, warn func(string)) (_ *fleet, err error) {
 	yaml, err := experiment.Marshal(p.Config)
 	if err != nil {
 		return nil, err
@@ -207,7 +207,7 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 	}
 	f.Fleet, err = coordinator.New(ctx, coordinator.Config{
 		Server: f.server, Token: token, SpoolDir: opts.Out, Experiment: replica.Offer{Experiment: yaml, Dir: dir, Files: p.Config.Files, Facts: facts}, Layout: p.Layout(), Averaging: p.Config.Averaging,
-		Platform: replica.Platform(opts.Version, b.Fingerprint().String()), Replicas: replicas, Steps: p.Steps, Every: evaluation.Looks(p.Config, p.Steps), Passes: opts.passedSteps(p),
+		Platform: replica.Platform(opts.Version, b.Fingerprint().String()), Replicas: replicas, Steps: p.Steps, Every: progress.Looks(p.Config, p.Steps), Passes: opts.passedSteps(p),
 		Generations: generations, Notice: notice, Warns: warn, Lead: lead, Waits: waits,
 	})
 	if err != nil {
@@ -225,7 +225,7 @@ func openFleet(ctx context.Context, p *evaluation.Parts, b *backend.Backend, opt
 }
 
 // passedSteps returns the function that tells at which records replicas need not stop; nil if they stop at all.
-func (opts Options) passedSteps(p *evaluation.Parts) func(step int) bool {
+func (opts Options) passedSteps(p *model.Model) func(step int) bool {
 	if opts.Each != nil || opts.Stop != nil || opts.afterStep != nil { // the training waits for these, and they may end it at their step
 		return nil
 	}
@@ -289,7 +289,7 @@ func (r *run) open(ctx context.Context) (err error) {
 	if r.opts.Spawn == SpawnNone && (r.opts.Listen == "" || r.opts.Token == "") {
 		return errors.New("spawn: none needs an address to listen on and a token, so that replicas can find the training")
 	}
-	if (r.opts.Spawn == SpawnProcess || r.opts.Spawn == SpawnNone) && r.opts.own() != (evaluation.Own{}) {
+	if (r.opts.Spawn == SpawnProcess || r.opts.Spawn == SpawnNone) && r.opts.own() != (model.Own{}) {
 		if n := r.opts.goNetwork; n != nil && n.NotExported != nil {
 			return fmt.Errorf("spawn: %s needs the network as a file, but %w: want goroutine", r.opts.Spawn, n.NotExported)
 		}

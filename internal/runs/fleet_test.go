@@ -12,8 +12,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/offers"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
@@ -138,7 +138,7 @@ func TestReplicated(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := evaluation.Build(cfg, nil, nil)
+	p, err := model.Build(cfg, nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -179,7 +179,7 @@ func TestFleetFaults(t *testing.T) {
 
 // Goroutines whose leases have all ended register again, and the training waits for them.
 func TestATrainingWaitsForReplicasThatStillRun(t *testing.T) {
-	parts, err := evaluation.Build(parse(t, backend.Go, small), nil, nil)
+	parts, err := model.Build(parse(t, backend.Go, small), nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,7 +10,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica/launch"
@@ -30,7 +29,7 @@ const (
 // ErrRunExists is returned if a new run would use the folder of an existing one, ErrNoRun if a folder has no run.
 var (
 	ErrRunExists = errors.New("holds a run already")
-	ErrNoRun     = errors.New("no " + evaluation.ExperimentFile + " in it")
+	ErrNoRun     = errors.New("no " + model.ExperimentFile + " in it")
 )
 
 // KeptCuts is the number of cuts that are kept: the last, and earlier ones in case it is damaged.
@@ -52,7 +51,7 @@ func (f folder) cuts() checkpoint.Store {
 // openFolder returns the folder of an existing run.
 func openFolder(dir string) (folder, error) {
 	f := folder{dir: dir}
-	if !f.has(evaluation.ExperimentFile) {
+	if !f.has(model.ExperimentFile) {
 		return f, fmt.Errorf("run %s: %w, give the folder of a run (`coordinator train --out DIR`)", dir, ErrNoRun)
 	}
 	return f, nil
@@ -115,7 +114,7 @@ func (f folder) writeExperiment(cfg *experiment.Config) error {
 			return err
 		}
 	}
-	return files.WriteAtomic(f.path(evaluation.ExperimentFile), text, 0o666)
+	return files.WriteAtomic(f.path(model.ExperimentFile), text, 0o666)
 }
 
 // LoadExperiment reads the resolved experiment of a run.
@@ -124,11 +123,11 @@ func LoadExperiment(dir string) (*experiment.Config, error) {
 	if err != nil {
 		return nil, err
 	}
-	return experiment.Load(f.path(evaluation.ExperimentFile), nil)
+	return experiment.Load(f.path(model.ExperimentFile), nil)
 }
 
 // writeModel writes both files of a run's model.
-func (f folder) writeModel(m *evaluation.ModelFile) error {
+func (f folder) writeModel(m *model.ModelFile) error {
 	if err := m.WriteParams(f.path(paramsFile)); err != nil {
 		return err
 	}

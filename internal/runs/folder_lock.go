@@ -10,7 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs/gonetwork"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
@@ -76,7 +77,7 @@ func (f folder) checkUnused() error {
 		return fmt.Errorf("output folder: %w", err)
 	case len(entries) == 0 || f.unstarted():
 		return nil
-	case f.has(evaluation.ExperimentFile):
+	case f.has(model.ExperimentFile):
 		return advice.Fail(fmt.Errorf("output folder %s: %w", f.dir, ErrRunExists), ", use ", resuming.Say("{} to continue it"), otherFolder)
 	}
 	return advice.Fail(fmt.Errorf("output folder %s: not empty, it has %s", f.dir, entries[0].Name()), ": use ", otherFolder.Say("an empty or a new folder as {}"))
@@ -90,7 +91,7 @@ func (f folder) unstarted() bool {
 	}
 	entries, err := f.entries()
 	others := slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() != cutsFolder && e.Name() != coordinatorFolder })
-	return err == nil && (!others || f.has(evaluation.ExperimentFile) || f.has(filepath.Join(cutsFolder, lockFile)))
+	return err == nil && (!others || f.has(model.ExperimentFile) || f.has(filepath.Join(cutsFolder, lockFile)))
 }
 
 // clear removes those files of a killed attempt that the new one would not replace, and notes what remains.
@@ -113,7 +114,7 @@ func (f *newFolder) clear() error {
 
 // removeTemporary removes what killed processes have half written. It ignores errors, since such files only waste space.
 func (f folder) removeTemporary() {
-	for _, in := range []string{".", cutsFolder, pastModels, bestFolder, dataFolder, evaluation.FramesFolder} {
+	for _, in := range []string{".", cutsFolder, pastModels, bestFolder, dataFolder, report.FramesFolder} {
 		entries, _ := os.ReadDir(f.path(in))
 		for _, e := range entries {
 			if strings.HasPrefix(e.Name(), files.TempPrefix) {

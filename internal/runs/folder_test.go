@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -86,14 +86,14 @@ func TestARunThatGoesBackForgetsItsFrames(t *testing.T) {
 	if _, err := Train(t.Context(), parse(t, backend.Go, small, "train.steps=9"), opts); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.Remove(folder{dir: out}.stepFile(evaluation.FramesFolder, 0)); err != nil { // as after a kill right after the first cut
+	if err := os.Remove(folder{dir: out}.stepFile(report.FramesFolder, 0)); err != nil { // as after a kill right after the first cut
 		t.Fatal(err)
 	}
 	opts.Resume, opts.FromCut = true, new(0)
 	if _, err := Train(t.Context(), parse(t, backend.Go, small, "train.steps=4"), opts); err != nil {
 		t.Fatal(err)
 	}
-	frames, err := evaluation.Frames(out, 0)
+	frames, err := report.Frames(out, 0)
 	if err != nil {
 		t.Fatal(err)
 	}

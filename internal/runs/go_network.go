@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
-	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs/gonetwork"
 )
 
@@ -38,7 +37,7 @@ func (o *Options) prepareNetwork(ctx context.Context, cfg *experiment.Config) (_
 func (r *run) keepNetwork(ctx context.Context) error {
 	n := r.opts.goNetwork
 	if n == nil {
-		return gonetwork.CheckBuiltIn(ctx, r.folder.dir, (*model.Model)(r.parts))
+		return gonetwork.CheckBuiltIn(ctx, r.folder.dir, r.parts)
 	}
 	if n.NotExported == nil {
 		r.opts.Network = nil

@@ -12,7 +12,6 @@ import (
 	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 )
@@ -38,7 +37,7 @@ func writeLines(t *testing.T, dir string, lines ...[]string) {
 }
 
 // isWithheld reports whether an evaluation has a warning in place of its test figures, and still a log Z.
-func isWithheld(ev *evaluation.Evaluation) bool {
+func isWithheld(ev *evaluate.Evaluation) bool {
 	return ev.Withheld != "" && ev.NLL == nil && ev.Gap == nil && ev.MMD2 == nil && evaluate.HasLogZ(ev) && slices.Contains(ev.AdviceCodes, model.CodeLeakage)
 }
 

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -35,7 +35,7 @@ func oneStep(path string) error {
 	if err != nil {
 		return err
 	}
-	p, err := evaluation.Build(cfg, nil, nil)
+	p, err := model.Build(cfg, nil, nil)
 	if err != nil {
 		return err
 	}

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
@@ -89,7 +89,7 @@ func TestAResumedRunNamesHowTheDataDiffer(t *testing.T) {
 		if !strings.Contains(got, tc.want) || (got == "") != (tc.want == "") || (err == nil) != (tc.want == "" || isWarning) {
 			t.Fatalf("%s: %v, and said %q, want %q", tc.name, err, got, tc.want)
 		}
-		if err == nil && slices.ContainsFunc(summary.Evaluation.DataFindings, func(f evaluation.Trouble) bool { return f.Key == codeColumnOrder }) != isWarning {
+		if err == nil && slices.ContainsFunc(summary.Evaluation.DataFindings, func(f progress.Trouble) bool { return f.Key == codeColumnOrder }) != isWarning {
 			t.Errorf("%s: findings %v, want the warning among them", tc.name, summary.Evaluation.DataFindings)
 		}
 	}

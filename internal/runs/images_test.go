@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -31,15 +31,15 @@ backend: {kind: KIND}
 			t.Errorf("%s: %v", file, err)
 			continue
 		}
-		same, err := evaluation.Build(withImage(cfg, image), nil, nil)
+		same, err := model.Build(withImage(cfg, image), nil, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		shaped, err := evaluation.Build(cfg, nil, nil)
+		shaped, err := model.Build(cfg, nil, nil)
 		if err != nil || !reflect.DeepEqual(shapes(shaped.Network), shapes(same.Network)) {
 			t.Errorf("%s: %v; the model is not that of images %v", file, err, image)
 		}
-		if _, err := evaluation.Build(withImage(cfg, []int{1, 8, 8}), nil, nil); err == nil || !strings.Contains(err.Error(), "[1 8 8]") {
+		if _, err := model.Build(withImage(cfg, []int{1, 8, 8}), nil, nil); err == nil || !strings.Contains(err.Error(), "[1 8 8]") {
 			t.Errorf("%s as squares: %v", file, err)
 		}
 	}

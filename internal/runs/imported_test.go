@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -91,7 +91,7 @@ backend: {kind: KIND}
 				"{kind: onnx, path: " + filepath.Join(testutil.Root(), "examples", "python", "energy.onnx") + "}",
 				"{kind: mlp, hidden: [64, 64], activation: silu}",
 			} {
-				parts, err := evaluation.Build(parse(t, kind, strings.Replace(text, "MODEL", section, 1), "optimizer.ema=0", "loss.energy_penalty=0.0001"), nil, nil)
+				parts, err := model.Build(parse(t, kind, strings.Replace(text, "MODEL", section, 1), "optimizer.ema=0", "loss.energy_penalty=0.0001"), nil, nil)
 				if err != nil {
 					t.Fatal(err)
 				}

@@ -16,10 +16,12 @@ import (
 	"sync"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -107,7 +109,7 @@ func rowOf(id, dir string, info runlog.RunInfo) dashboard.Run {
 }
 
 // verdictOf returns sentences about a finished run: why it ended early, if it did, and how good the model is.
-func verdictOf(info runlog.RunInfo, ev *evaluation.Evaluation) (out []string) {
+func verdictOf(info runlog.RunInfo, ev *evaluate.Evaluation) (out []string) {
 	if info.Ended == runlog.Stopped {
 		out = append(out, info.Why)
 	}
@@ -135,10 +137,10 @@ type exhibit struct {
 	finished bool              // verdict and samples were shown
 	verdict  []string
 	nll      *float64
-	camera   *evaluation.Camera
-	watch    *evaluation.Watch // finds problems in the records
-	shared   sharedState       // latest state from a running training
-	model    *modelPicture     // of a finished run without frames; nil before it is begun
+	camera   *report.Camera
+	watch    *progress.Watch // finds problems in the records
+	shared   sharedState     // latest state from a running training
+	model    *modelPicture   // of a finished run without frames; nil before it is begun
 }
 
 func (x *exhibit) Close() { x.forgetModel() }
@@ -213,7 +215,7 @@ func written(path string) time.Time {
 
 // describe reads the settings, and reads them again if the run was resumed with others. The data stay the same.
 func (x *exhibit) describe() error {
-	at := written(x.path(evaluation.ExperimentFile))
+	at := written(x.path(model.ExperimentFile))
 	files := filesOf(x.dir)
 	if x.about != nil && at.Equal(x.settings) {
 		if !slices.EqualFunc(x.about.Files, files, func(a, b dashboard.File) bool { return a.Name == b.Name }) {
@@ -240,7 +242,7 @@ func (x *exhibit) describe() error {
 
 // aboutOf describes the fixed properties of a run.
 func aboutOf(dir string, cfg *experiment.Config, command []string) dashboard.About {
-	about := dashboard.About{Settings: evaluation.Settings(cfg), Folder: dir, Files: filesOf(dir)}
+	about := dashboard.About{Settings: report.Settings(cfg), Folder: dir, Files: filesOf(dir)}
 	if len(command) > 0 { // runs of users' own programs have no command
 		about.Command = runlog.CommandLine(command...)
 	}
@@ -267,8 +269,8 @@ func (x *exhibit) look(cfg *experiment.Config) {
 	if err != nil {
 		return
 	}
-	if p, _, err := x.parts(cfg, evaluation.Own{}, facts, true); err == nil && p.Data.N() > 0 {
-		x.camera = evaluation.NewCamera(p)
+	if p, _, err := x.parts(cfg, model.Own{}, facts, true); err == nil && p.Data.N() > 0 {
+		x.camera = report.NewCamera(p)
 	}
 }
 
@@ -293,7 +295,7 @@ func (x *exhibit) records() (lines [][]byte, err error) {
 		}
 	}
 	if x.watch == nil {
-		x.watch = evaluation.NewWatch(nil)
+		x.watch = evaluate.NewWatch(nil, nil)
 	}
 	rest := bufio.NewReader(io.NewSectionReader(f, x.read, math.MaxInt64-x.read))
 	read, last := x.read, x.last
@@ -325,20 +327,20 @@ func (x *exhibit) records() (lines [][]byte, err error) {
 
 // fresh returns the landscapes that were saved since the last call, including those that a resumed run made again.
 func (x *exhibit) fresh() (out []dashboard.Picture, err error) {
-	steps, err := x.stepsIn(evaluation.FramesFolder)
+	steps, err := x.stepsIn(report.FramesFolder)
 	if err != nil {
 		return nil, err
 	}
 	there := make(map[int]time.Time, len(steps))
 	from := -1
 	for _, step := range steps {
-		there[step] = written(x.stepFile(evaluation.FramesFolder, step))
+		there[step] = written(x.stepFile(report.FramesFolder, step))
 		if from < 0 && !there[step].Equal(x.frames[step]) {
 			from = step
 		}
 	}
 	if from >= 0 {
-		kept, err := evaluation.Frames(x.dir, from)
+		kept, err := report.Frames(x.dir, from)
 		if err != nil {
 			return nil, err
 		}

@@ -5,7 +5,7 @@ import (
 	"os"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
@@ -21,7 +21,7 @@ type modelPicture struct {
 var studio = make(chan struct{}, 1)
 
 // takeModel begins a picture that adds the model to the picture of its samples. Without the model's weights there is none.
-func takeModel(f folder, c *evaluation.Camera, samples dashboard.Picture) *modelPicture {
+func takeModel(f folder, c *report.Camera, samples dashboard.Picture) *modelPicture {
 	ctx, stop := context.WithCancel(context.Background())
 	m := &modelPicture{done: make(chan struct{}), stop: stop}
 	go func() {

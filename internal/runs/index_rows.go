@@ -12,7 +12,8 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -43,7 +44,7 @@ func (f folderFinder) look(dir string, at time.Time) seenFolder {
 		_, err := os.Stat(filepath.Join(dir, file))
 		return err == nil
 	}
-	seen := seenFolder{at: at, run: has(evaluation.ExperimentFile)}
+	seen := seenFolder{at: at, run: has(model.ExperimentFile)}
 	seen.sweep = !seen.run && has(SweepFile)
 	f[dir] = seen
 	return seen
@@ -80,7 +81,7 @@ func (f folderFinder) places(dir string) (out []place) {
 }
 
 // rowFiles are the files from which the row of a run is read. It is read again when one of them changes.
-var rowFiles = [...]string{runlog.RunInfoFile, evaluationFile, evaluation.ExperimentFile, runlog.MetricsFile, notesFile}
+var rowFiles = [...]string{runlog.RunInfoFile, evaluationFile, model.ExperimentFile, runlog.MetricsFile, notesFile}
 
 type stamps [len(rowFiles)]struct {
 	at   time.Time
@@ -143,7 +144,7 @@ func (k *rowKeeper) list(places []place) (out []dashboard.Run) {
 		for _, row := range rows {
 			all = append(all, row.settings)
 		}
-		k.varied = evaluation.DifferingSettings(all)
+		k.varied = report.DifferingSettings(all)
 	}
 	for _, id := range slices.Sorted(maps.Keys(rows)) {
 		out = append(out, rows[id].told(k.varied))
@@ -179,8 +180,8 @@ func readRow(id string, p place, seen stamps, before *keptRow) *keptRow {
 	}
 	if before != nil && before.files[2] == seen[2] {
 		row.settings = before.settings
-	} else if text, err := files.ReadText(filepath.Join(p.dir, evaluation.ExperimentFile)); err == nil {
-		row.settings = evaluation.SettingsMap(text)
+	} else if text, err := files.ReadText(filepath.Join(p.dir, model.ExperimentFile)); err == nil {
+		row.settings = report.SettingsMap(text)
 	}
 	last := lastNumbers(filepath.Join(p.dir, runlog.MetricsFile))
 	d.Loss, d.NLL = last["loss"], last["test_nll"]
@@ -201,7 +202,7 @@ func readRow(id string, p place, seen stamps, before *keptRow) *keptRow {
 // told returns the row with the settings in varied.
 func (k *keptRow) told(varied []string) dashboard.Run {
 	d := k.details
-	d.Settings = evaluation.PickSettings(k.settings, varied)
+	d.Settings = report.PickSettings(k.settings, varied)
 	if k.sent == nil || !maps.Equal(k.sent.Settings, d.Settings) {
 		k.sent = &d
 	}

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -35,7 +35,7 @@ func manyRuns(t testing.TB, n int) string {
 			t.Fatal(err)
 		}
 		at := time.Date(2026, 1, 1, 0, i, 0, 0, time.UTC)
-		for name, text := range map[string][]byte{evaluation.ExperimentFile: text, runlog.MetricsFile: metrics, evaluationFile: fmt.Appendf(nil, `{"nll":%g}`, 1+1/float64(i+1))} {
+		for name, text := range map[string][]byte{model.ExperimentFile: text, runlog.MetricsFile: metrics, evaluationFile: fmt.Appendf(nil, `{"nll":%g}`, 1+1/float64(i+1))} {
 			if err := os.WriteFile(filepath.Join(run, name), text, 0o644); err != nil {
 				t.Fatal(err)
 			}

@@ -14,7 +14,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
-	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -261,7 +260,7 @@ func TestTheMixtureAsBaseGivesTheSameBitsOnReplicasAndTakesOtherSamplers(t *test
 		t.Fatal(err)
 	}
 	for _, set := range []string{"sampler.box=[-20, 20]", "sampler={kind: langevin}", "tempering.reference=gaussian", "sampler.kind=gradient_descent"} {
-		other, err := (*model.Model)(run.Parts).With([]string{set})
+		other, err := run.Parts.With([]string{set})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -6,7 +6,7 @@ import (
 	"io/fs"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -18,7 +18,7 @@ type Outcome struct {
 	Config     *experiment.Config
 	Info       runlog.RunInfo
 	Records    []runlog.Record
-	Evaluation *evaluation.Evaluation // nil unless the run's present weights were evaluated, as they are at the training's end
+	Evaluation *evaluate.Evaluation // nil unless the run's present weights were evaluated, as they are at the training's end
 }
 
 // State returns the state of the run, and the reason: running, or one of the values of [runlog.RunInfo.Ended]. For an experiment of a
@@ -92,9 +92,9 @@ func (f KeyFigure) Text(o *Outcome) string {
 // KeyFigures returns the figures for comparing trained models, in the order of display.
 func KeyFigures() []KeyFigure {
 	var out []KeyFigure
-	for _, n := range (&evaluation.Evaluation{}).Numbers() {
-		if n.Better != evaluation.Neither {
-			out = append(out, KeyFigure{n.Key, n.Title, n.Format, n.Better == evaluation.Higher, n.Unit, func(o *Outcome) *float64 {
+	for _, n := range (&evaluate.Evaluation{}).Numbers() {
+		if n.Better != evaluate.Neither {
+			out = append(out, KeyFigure{n.Key, n.Title, n.Format, n.Better == evaluate.Higher, n.Unit, func(o *Outcome) *float64 {
 				if o.Evaluation == nil {
 					return nil
 				}

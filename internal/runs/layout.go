@@ -5,7 +5,6 @@ import (
 	"context"
 	"os"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/training/layout"
@@ -13,7 +12,7 @@ import (
 )
 
 // buildNew builds the model of a new run with its layout. params has its first weights, and may be "".
-func (opts Options) buildNew(ctx context.Context, cfg *experiment.Config, params string) (*evaluation.Parts, error) {
+func (opts Options) buildNew(ctx context.Context, cfg *experiment.Config, params string) (*model.Model, error) {
 	if opts.Network == nil {
 		if err := model.CheckFrozenIsStated(cfg); err != nil {
 			return nil, err
@@ -27,7 +26,7 @@ func (opts Options) buildNew(ctx context.Context, cfg *experiment.Config, params
 		}
 		return model.BuildWarm(cfg, own, params)
 	})
-	return (*evaluation.Parts)(m), err
+	return m, err
 }
 
 // countCardsOfProcess returns the GPUs that one process of a new run drives; 0 unless each replica has one of its own.

@@ -10,8 +10,9 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -28,7 +29,7 @@ const (
 // chooseNoise finds loss.data_noise for an experiment whose noise is 0 now. It makes a trial with each of several noises, always on the same
 // rows, and returns the one with the best likelihood of held-out rows, with a sentence about it. A noise whose advantage over 0 is within the
 // error of log Z is not chosen. The test rows have no part in this. A trial is as long as the training, since a shorter one overfits less.
-func chooseNoise(ctx context.Context, p *evaluation.Parts, opts Options) (noise float64, why string, err error) {
+func chooseNoise(ctx context.Context, p *model.Model, opts Options) (noise float64, why string, err error) {
 	defer func() {
 		if err != nil {
 			err = fmt.Errorf("loss.data_noise: auto: %w", err)
@@ -122,8 +123,8 @@ func judgeNoise(ctx context.Context, cfg *experiment.Config, dir string, last in
 	_, err := Train(short, cfg, Options{Out: dir, Backend: opts.Backend, Network: opts.Network, Loss: opts.Loss, Kernel: opts.Kernel,
 		Data: opts.Data, Test: opts.Test, Params: opts.Params, Each: func(rec runlog.Record) {
 			now := fitness{nll: math.Inf(1)}
-			_, measured := rec.Number(evaluation.NLLInDoubtKey)
-			if nll, ok := rec.Number(evaluation.NLLKey); ok {
+			_, measured := rec.Number(evaluate.NLLInDoubtKey)
+			if nll, ok := rec.Number(evaluate.NLLKey); ok {
 				now.nll, measured = nll, true
 				now.stdErr, _ = rec.Number("log_z_std_err")
 			}
@@ -144,7 +145,7 @@ func judgeNoise(ctx context.Context, cfg *experiment.Config, dir string, last in
 }
 
 // narrowestColumn returns the smallest standard deviation of the columns that are not constant, over at most 10,000 training rows; 1 without such a column.
-func narrowestColumn(p *evaluation.Parts) float64 {
+func narrowestColumn(p *model.Model) float64 {
 	dim, n := p.Data.Dim, min(p.Data.N(), 10_000)
 	sums, squares, first, row := make([]float64, dim), make([]float64, dim), make([]float64, dim), make([]float64, dim)
 	p.Data.ReadRow(first, 0)

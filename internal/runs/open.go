@@ -11,10 +11,11 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs/gonetwork"
 	"github.com/kelvin-ebm/kelvin/internal/runs/inputs"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -28,7 +29,7 @@ import (
 // Run is a run read back from its folder, with its model on a device.
 type Run struct {
 	Dir     string
-	Parts   *evaluation.Parts
+	Parts   *model.Model
 	Backend *backend.Backend
 	Trainer engine.Learner
 	Skipped []error  // errors of damaged cuts that are newer than the one in use
@@ -69,8 +70,8 @@ type OpenOptions struct {
 	WithoutRows bool
 }
 
-func (o OpenOptions) own() evaluation.Own {
-	return evaluation.Own{Network: o.Network, Loss: o.Loss, Kernel: o.Kernel, Data: o.Data, Test: o.Test}
+func (o OpenOptions) own() model.Own {
+	return model.Own{Network: o.Network, Loss: o.Loss, Kernel: o.Kernel, Data: o.Data, Test: o.Test}
 }
 
 // OpenRun loads the last complete cut of a run onto a device. The run's folder has everything that the model needs, so missing or changed
@@ -93,19 +94,19 @@ func OpenRun(ctx context.Context, dir string, opts OpenOptions) (*Run, error) {
 	if err != nil {
 		return nil, fmt.Errorf("run %s: %w", dir, err)
 	}
-	facts, err := evaluation.ReadFacts(cut)
+	facts, err := model.ReadFacts(cut)
 	if err != nil {
 		return nil, fmt.Errorf("run %s: %w", dir, err)
 	}
 	var notes []string
-	parts, err := apart(ctx, func() (p *evaluation.Parts, err error) {
+	parts, err := apart(ctx, func() (p *model.Model, err error) {
 		p, notes, err = f.parts(cfg, opts.own(), facts, !opts.WithoutRows)
 		return p, err
 	})
 	if err != nil {
 		return nil, err
 	}
-	if err := gonetwork.CheckBuiltIn(ctx, dir, (*model.Model)(parts)); err != nil {
+	if err := gonetwork.CheckBuiltIn(ctx, dir, parts); err != nil {
 		return nil, err
 	}
 	if cut, err = cuts.GroupCut(cut, 0); err != nil {
@@ -156,7 +157,7 @@ func (r *Run) useBlend(ctx context.Context) error {
 	if ev, err := ReadStoredEvaluation(r.Dir, r.weights()); err == nil { // Questions that need the evaluation report its faults.
 		known = ev.Blend
 	}
-	m := (*model.Model)(r.Parts)
+	m := r.Parts
 	if known == nil && model.HasStudentBase(m) { // Its blend is a default, which must not refuse a run that has lost its rows.
 		if _, err := model.WithRows(m); err != nil {
 			known = &evaluate.Blend{Beta: 1}
@@ -171,7 +172,7 @@ func (r *Run) useBlend(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("run %s: %w", r.Dir, err)
 	}
-	r.Parts = (*evaluation.Parts)(blend)
+	r.Parts = blend
 	r.Trainer = learner
 	return nil
 }
@@ -186,15 +187,15 @@ func (r *Run) Close() error {
 }
 
 // Evaluate evaluates the run's model again.
-func (r *Run) Evaluate(ctx context.Context) (*evaluation.Evaluation, error) {
+func (r *Run) Evaluate(ctx context.Context) (*evaluate.Evaluation, error) {
 	if past := ownRungs(r.Trainer); past != nil {
-		return r.evaluate(ctx, r.Parts.Travelled(past))
+		return r.evaluate(ctx, r.Parts.WithPastModels(past))
 	}
 	return r.evaluate(ctx, r.Parts)
 }
 
-func (r *Run) evaluate(ctx context.Context, parts *evaluation.Parts) (*evaluation.Evaluation, error) {
-	ev, err := parts.Evaluate(ctx, r.Backend, r.Trainer)
+func (r *Run) evaluate(ctx context.Context, parts *model.Model) (*evaluate.Evaluation, error) {
+	ev, err := evaluate.New(parts).Evaluate(ctx, r.Backend, r.Trainer)
 	if ev == nil {
 		return nil, err
 	}
@@ -206,32 +207,32 @@ func (r *Run) evaluate(ctx context.Context, parts *evaluation.Parts) (*evaluatio
 		if r.params == "" {
 			folder{dir: r.Dir}.addLateGain(ctx, r.Parts, r.Backend, r.Trainer, ev)
 		}
-		r.Parts.Trouble(ev, evaluation.NewWatchOf(r.Parts.Config, records).Lasting())
+		evaluate.New(r.Parts).AddTroubles(ev, evaluate.NewWatch(r.Parts.Config, records).Lasting())
 	}
 	return ev, err
 }
 
 // WriteEvaluation writes an evaluation into the run's folder, as a training does at its end.
-func (r *Run) WriteEvaluation(ev *evaluation.Evaluation) error {
+func (r *Run) WriteEvaluation(ev *evaluate.Evaluation) error {
 	return StoreEvaluation(r.Dir, ev, r.weights())
 }
 
 // Samples draws states of the run's model. They are scaled like the training rows, while [Run.EnergiesAt] takes the units of the data:
-// [evaluation.Parts.InUnits] converts them. With sampler.repulsion they push each other apart.
-func (r *Run) Samples(ctx context.Context, o evaluation.DrawOptions) (*evaluation.Samples, error) {
+// [model.Model.InUnits] converts them. With sampler.repulsion they push each other apart.
+func (r *Run) Samples(ctx context.Context, o model.DrawOptions) (*model.Samples, error) {
 	if r.Parts.Config.Sampler.Repels() {
-		return model.SampleRepulsive(ctx, (*model.Model)(r.Parts), r.Backend, r.Trainer, o)
+		return model.SampleRepulsive(ctx, r.Parts, r.Backend, r.Trainer, o)
 	}
-	if past := ownRungs(r.Trainer); past != nil && !model.SearchesModes((*model.Model)(r.Parts)) {
+	if past := ownRungs(r.Trainer); past != nil && !model.SearchesModes(r.Parts) {
 		return r.samplesAlong(ctx, past, o)
 	}
-	return r.Parts.Samples(ctx, r.Backend, r.Trainer, o)
+	return r.Parts.SampleLearner(ctx, r.Backend, r.Trainer, o)
 }
 
 // Temper adapts a ladder to the run's model, starting with the ladder of the training, and measures the model. It uses the experiment's
 // sampler if that has a Metropolis test, else MALA. Seed 0 derives a seed from the experiment's, so that the draws differ from those of the
 // training.
-func (r *Run) Temper(ctx context.Context, seed uint64, o evaluation.TemperOptions) (*evaluation.Tempering, error) {
+func (r *Run) Temper(ctx context.Context, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
 	if past := ownRungs(r.Trainer); past != nil {
 		return r.Parts.Along(ctx, r.Backend, r.Trainer, past, seed, o)
 	}
@@ -243,7 +244,7 @@ func (r *Run) Temper(ctx context.Context, seed uint64, o evaluation.TemperOption
 // aligned sequences are written as letters; if it ends in .csv, samples of a table of bits or categories are written as such a table. If
 // the data were scaled for the training, x is float64, and the file has data_shift and data_scale [dim]: the network gets z = (x −
 // data_shift)·data_scale. A file that the run depends on is refused.
-func (r *Run) WriteSamples(path string, s *evaluation.Samples) error {
+func (r *Run) WriteSamples(path string, s *model.Samples) error {
 	if err := inputs.CheckOutputOfRun(r.Dir, path); err != nil {
 		return err
 	}
@@ -261,21 +262,21 @@ func (r *Run) Figure(ctx context.Context, kind string) (*plots.Figure, error) {
 	case "landscape":
 		parts := r.Parts
 		if parts.Data.N() == 0 { // without data, samples decide which part of the plane to draw
-			s, err := r.shown(ctx, evaluation.ShownPoints)
+			s, err := r.shown(ctx, report.ShownPoints)
 			if err != nil {
 				return nil, err
 			}
-			parts = parts.Sampled(s.X)
+			parts = parts.WithSampledRows(s.X)
 		}
-		return parts.LandscapeFigure(r.Trainer)
+		return report.New(parts).LandscapeFigure(r.Trainer)
 	case "contacts":
-		return r.Parts.ContactsFigure(r.Trainer)
+		return report.New(r.Parts).ContactsFigure(r.Trainer)
 	case "weights":
-		return r.Parts.WeightsFigure(r.Trainer)
+		return report.New(r.Parts).WeightsFigure(r.Trainer)
 	case "samples", "pairs":
-		draw, n := r.Parts.SamplesFigure, evaluation.ShownPoints
+		draw, n := report.New(r.Parts).SamplesFigure, report.ShownPoints
 		if kind == "pairs" {
-			draw, n = r.Parts.PairsFigure, math.MaxInt
+			draw, n = report.New(r.Parts).PairsFigure, math.MaxInt
 		}
 		s, err := r.shown(ctx, n)
 		if err != nil {
@@ -287,9 +288,9 @@ func (r *Run) Figure(ctx context.Context, kind string) (*plots.Figure, error) {
 }
 
 // shown returns at most n samples for a figure.
-func (r *Run) shown(ctx context.Context, n int) (*evaluation.Samples, error) {
+func (r *Run) shown(ctx context.Context, n int) (*model.Samples, error) {
 	e := r.Parts.Config.Evaluate
-	o := r.Parts.UsualDraw(min(e.Samples, n))
+	o := r.Parts.DefaultDraw(min(e.Samples, n))
 	o.Burn, _ = r.Parts.ChainScans(r.Trainer.Step())
 	return r.Samples(ctx, o)
 }
@@ -322,7 +323,7 @@ func (r *Run) CheckPoints(d *datasets.Dataset) error {
 
 // EnergiesAt evaluates the energy of the run's model at points x [n·dim] in the units of the data. The error is
 // [engine.ErrNoEnergy] for a model that is a vector field.
-func (r *Run) EnergiesAt(ctx context.Context, x []float64, scores bool) (*evaluation.PointEnergies, error) {
+func (r *Run) EnergiesAt(ctx context.Context, x []float64, scores bool) (*sampling.PointEnergies, error) {
 	return r.Parts.EnergiesAgain(ctx, r.Backend, r.points, r.Trainer, x, scores)
 }
 
@@ -340,6 +341,6 @@ func (r *Run) ReadRows(data datasets.Config, dir string) (*datasets.Dataset, err
 
 // Score evaluates the energy of the run's model at every row of d, and with gradients also its score −∇E. Rows that cannot be evaluated get
 // NaN and a reason.
-func (r *Run) Score(ctx context.Context, d *datasets.Dataset, gradients bool) (*evaluation.Scores, error) {
-	return evaluation.ScoreRows(d, func(x []float64) (*evaluation.PointEnergies, error) { return r.EnergiesAt(ctx, x, gradients) })
+func (r *Run) Score(ctx context.Context, d *datasets.Dataset, gradients bool) (*evaluate.Scores, error) {
+	return evaluate.ScoreRows(d, func(x []float64) (*sampling.PointEnergies, error) { return r.EnergiesAt(ctx, x, gradients) })
 }

@@ -9,8 +9,8 @@ import (
 
 	. "github.com/gomlx/gomlx/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -105,7 +105,7 @@ backend: {kind: go}
 		t.Errorf("opened with %d rows of %s, want the 10 pairs", run.Parts.Data.N(), run.Parts.Data.Name)
 	}
 	config.Loss.Kind = "score_matching"
-	if _, err := evaluation.Build(config, nil, softened{}); err == nil || !strings.Contains(err.Error(), "asks for negatives") {
+	if _, err := model.Build(config, nil, softened{}); err == nil || !strings.Contains(err.Error(), "asks for negatives") {
 		t.Errorf("error %v, want one that says what the loss asks for", err)
 	}
 }

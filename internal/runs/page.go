@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -62,7 +62,7 @@ func (r *run) announce() {
 	for _, note := range r.parts.Data.Notes {
 		r.note(runlog.Note{Code: "data", Text: "data: " + note, Warning: true})
 	}
-	m := (*model.Model)(r.parts)
+	m := r.parts
 	for _, note := range append(m.Conditioning().Notes, m.Leakage()...) {
 		if note.Code != model.CodeColumnScales || r.parts.Data.ScaleNote() == "" { // that note has the same advice
 			r.show.Log(progress.Tell(r.opts.Events, r.caller, 0, note.Prefix("data: ")))
@@ -183,7 +183,7 @@ func (r *run) showRecord(rec runlog.Record) {
 	r.opts.Page.Record(rec.Line())
 	var troubles []dashboard.Trouble
 	if r.loop != nil { // without a loop, these are records of earlier starts
-		troubles = evaluation.ShownTroubles(r.loop.Lasting())
+		troubles = progress.ShownTroubles(r.loop.Lasting())
 	}
 	r.opts.Page.Change(func(st *dashboard.State) {
 		st.Step, st.Seconds, st.Now, st.Troubles = rec.Step, rec.Seconds, nil, troubles
@@ -222,7 +222,7 @@ func (r *run) showPicture() {
 		return
 	}
 	if r.camera == nil {
-		r.camera = evaluation.NewCamera(r.parts)
+		r.camera = report.NewCamera(r.parts)
 		r.about.Data = r.camera.Sample()
 		r.opts.Page.Describe(r.about)
 	}

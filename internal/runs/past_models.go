@@ -12,8 +12,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/internal/training"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -82,8 +82,8 @@ func (r *run) keepPast() error {
 
 // addLateGain compares an evaluated model with the last one that the folder has from the first half of its training, if there is one. A
 // fault becomes a note, since the evaluation stands without it.
-func (f folder) addLateGain(ctx context.Context, p *evaluation.Parts, b *backend.Backend, l engine.Learner, ev *evaluation.Evaluation) {
-	e := evaluate.New((*model.Model)(p))
+func (f folder) addLateGain(ctx context.Context, p *model.Model, b *backend.Backend, l engine.Learner, ev *evaluate.Evaluation) {
+	e := evaluate.New(p)
 	if !e.MeasuresLateGain(ev) {
 		return
 	}
@@ -107,12 +107,12 @@ func (f folder) addLateGain(ctx context.Context, p *evaluation.Parts, b *backend
 
 // Past reads the earlier models that the run kept, oldest first; nil for runs of earlier versions.
 // All are in memory at once.
-func (r *Run) Past() (past []evaluation.PastModel, err error) {
+func (r *Run) Past() (past []model.PastModel, err error) {
 	return r.readPast(training.ReadTrajectory)
 }
 
 // readPast is Past with a function that returns the parameters in a file.
-func (r *Run) readPast(read func(path string) ([]float32, error)) (past []evaluation.PastModel, err error) {
+func (r *Run) readPast(read func(path string) ([]float32, error)) (past []model.PastModel, err error) {
 	f := folder{dir: r.Dir}
 	steps, err := f.stepsIn(pastModels)
 	if err != nil {
@@ -126,7 +126,7 @@ func (r *Run) readPast(read func(path string) ([]float32, error)) (past []evalua
 		if err != nil {
 			return nil, err
 		}
-		past = append(past, evaluation.PastModel{Step: step, Theta: theta})
+		past = append(past, model.PastModel{Step: step, Theta: theta})
 	}
 	return past, nil
 }
@@ -153,8 +153,8 @@ func (m *mappedModels) read(path string) ([]float32, error) {
 	return engine.Numbers[float32](file.Bytes()[file.Len()-4*len(theta):])
 }
 
-// Along samples the run's model along the earlier models that it kept, see [evaluation.Parts.Along].
-func (r *Run) Along(ctx context.Context, seed uint64, o evaluation.TemperOptions) (*evaluation.Tempering, error) {
+// Along samples the run's model along the earlier models that it kept, see [model.Model.Along].
+func (r *Run) Along(ctx context.Context, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
 	var files mappedModels
 	defer runtime.KeepAlive(&files)
 	past, err := r.readPast(files.read)
@@ -165,7 +165,7 @@ func (r *Run) Along(ctx context.Context, seed uint64, o evaluation.TemperOptions
 }
 
 // SamplesAlong draws states of the run's model along its earlier ones.
-func (r *Run) SamplesAlong(ctx context.Context, o evaluation.DrawOptions) (*evaluation.Samples, error) {
+func (r *Run) SamplesAlong(ctx context.Context, o model.DrawOptions) (*model.Samples, error) {
 	var files mappedModels
 	defer runtime.KeepAlive(&files)
 	past, err := r.readPast(files.read)
@@ -175,23 +175,23 @@ func (r *Run) SamplesAlong(ctx context.Context, o evaluation.DrawOptions) (*eval
 	return r.samplesAlong(ctx, past, o)
 }
 
-func (r *Run) samplesAlong(ctx context.Context, past []evaluation.PastModel, o evaluation.DrawOptions) (*evaluation.Samples, error) {
-	return r.Parts.SamplesAlong(ctx, r.Backend, r.Trainer, past, o)
+func (r *Run) samplesAlong(ctx context.Context, past []model.PastModel, o model.DrawOptions) (*model.Samples, error) {
+	return r.Parts.SampleAlong(ctx, r.Backend, r.Trainer, past, o)
 }
 
 // EvaluateAlong is [Run.Evaluate] with samples and log Z along the earlier models.
-func (r *Run) EvaluateAlong(ctx context.Context) (*evaluation.Evaluation, error) {
+func (r *Run) EvaluateAlong(ctx context.Context) (*evaluate.Evaluation, error) {
 	var files mappedModels
 	defer runtime.KeepAlive(&files)
 	past, err := r.readPast(files.read)
 	if err != nil {
 		return nil, err
 	}
-	return r.evaluate(ctx, r.Parts.Travelled(past))
+	return r.evaluate(ctx, r.Parts.WithPastModels(past))
 }
 
 // ownRungs returns the earlier models on the ladder of a training; nil if some of its rungs are temperatures.
-func ownRungs(l engine.Learner) (past []evaluation.PastModel) {
+func ownRungs(l engine.Learner) (past []model.PastModel) {
 	t, ok := l.(*engine.Trainer)
 	if !ok {
 		return nil
@@ -200,7 +200,7 @@ func ownRungs(l engine.Learner) (past []evaluation.PastModel) {
 		if m.Beta < 1 { // a training from given weights has hardly begun
 			return nil
 		}
-		past = append(past, evaluation.PastModel{Step: m.Step, Theta: m.Theta})
+		past = append(past, model.PastModel{Step: m.Step, Theta: m.Theta})
 	}
 	return past
 }

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -119,7 +119,7 @@ func TestTrainingAlongPastModels(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer run.Close()
-	s, err := run.Samples(t.Context(), evaluation.DrawOptions{Samples: 32, Burn: 10, Gap: 1, Scans: 10})
+	s, err := run.Samples(t.Context(), model.DrawOptions{Samples: 32, Burn: 10, Gap: 1, Scans: 10})
 	if err != nil || len(s.X) != 64 || s.Round.Path != tempering.PathTrajectory {
 		t.Errorf("samples: %d numbers, %v, want 64 along earlier models", len(s.X), err)
 	}

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/training"
@@ -121,7 +120,7 @@ func (r *run) loadFinalWeights() error {
 		return err
 	}
 	if earlier {
-		if _, err := evaluation.PutWeights(r.folder.stepFile(bestFolder, best), cut, r.parts.Network); err != nil {
+		if _, err := model.PutWeights(r.folder.stepFile(bestFolder, best), cut, r.parts.Network); err != nil {
 			return fmt.Errorf("train.patience: %w", err)
 		}
 		r.note(runlog.Note{Code: "best_weights", Step: best, Text: fmt.Sprintf("the weights of step %d are kept: the likelihood of held-out rows was best there, with an NLL of %.4g", best, -likelihood)})

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
@@ -37,7 +37,7 @@ func (opts Options) withDefaults(ctx context.Context, name string) Options {
 		opts.Page = dashboard.NewLive()
 	}
 	if opts.StartOrResume {
-		opts.Resume = folder{dir: opts.Out}.has(evaluation.ExperimentFile)
+		opts.Resume = folder{dir: opts.Out}.has(model.ExperimentFile)
 	}
 	if opts.FromCut == nil && (folder{dir: opts.Out}).unstarted() {
 		opts.Resume = false
@@ -72,12 +72,12 @@ func asResumed(cfg *experiment.Config, dir string, fromCut *int) (_ *experiment.
 }
 
 // buildParts reads the data and builds the model. The notes are about the data of a resumed run.
-func buildParts(ctx context.Context, cfg *experiment.Config, opts Options) (*evaluation.Parts, []string, error) {
+func buildParts(ctx context.Context, cfg *experiment.Config, opts Options) (*model.Model, []string, error) {
 	if opts.KeepData && opts.Data != nil {
 		return nil, nil, errors.New("keep data: the rows come from a program, want those of a file")
 	}
 	var notes []string
-	parts, err := apart(ctx, func() (p *evaluation.Parts, err error) {
+	parts, err := apart(ctx, func() (p *model.Model, err error) {
 		if !opts.Resume {
 			return opts.buildNew(ctx, cfg, opts.Params)
 		}
@@ -96,8 +96,8 @@ func buildParts(ctx context.Context, cfg *experiment.Config, opts Options) (*eva
 }
 
 // checkParts finds what would stop the training later.
-func checkParts(ctx context.Context, parts *evaluation.Parts, opts Options) error {
-	if err := errors.Join(parts.CheckPatience(), parts.CheckMemory(hostmem.Limit())); err != nil {
+func checkParts(ctx context.Context, parts *model.Model, opts Options) error {
+	if err := errors.Join(evaluate.New(parts).CheckPatience(), parts.CheckMemory(hostmem.Limit())); err != nil {
 		return err
 	}
 	if opts.Spawn != "" && !slices.Contains(Spawns(), opts.Spawn) {

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -18,7 +18,7 @@ import (
 )
 
 // trainAloud trains an experiment, on the given rows unless they are nil, and returns its evaluation, its records and what it said.
-func trainAloud(t *testing.T, text string, data, test *datasets.Dataset, sets ...string) (*evaluation.Evaluation, []runlog.Record, string) {
+func trainAloud(t *testing.T, text string, data, test *datasets.Dataset, sets ...string) (*evaluate.Evaluation, []runlog.Record, string) {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "run")
 	var said bytes.Buffer
@@ -48,7 +48,7 @@ func drawRows(seed uint64, n, dim int, change func(row []float64)) *datasets.Dat
 	return d
 }
 
-func advises(ev *evaluation.Evaluation, text string) bool {
+func advises(ev *evaluate.Evaluation, text string) bool {
 	return slices.ContainsFunc(ev.Advice, func(advice string) bool { return strings.Contains(advice, text) })
 }
 

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
@@ -78,7 +78,7 @@ func (r *run) resume(cut *checkpoint.Cut, skipped []error) (err error) {
 	if err := runlog.WriteRunInfo(r.folder.dir, r.info); err != nil || cut.Step > 0 {
 		return err
 	}
-	if _, err := os.Stat(r.folder.stepFile(evaluation.FramesFolder, 0)); err == nil {
+	if _, err := os.Stat(r.folder.stepFile(report.FramesFolder, 0)); err == nil {
 		return nil
 	}
 	return r.keepFrame() // only the first frame is written after its checkpoint, so a kill may have come between them
@@ -108,7 +108,7 @@ func (r *run) changes() ([]runlog.Change, error) {
 	}
 	var out []runlog.Change
 	stretched := began.Train.Steps != cfg.Train.Steps || began.Train.Epochs != cfg.Train.Epochs
-	rows := (*model.Model)(r.parts).TrainingRows()
+	rows := r.parts.TrainingRows()
 	files := map[string]bool{}
 	for _, file := range cfg.DataFiles() {
 		files[file.Key] = true
@@ -146,7 +146,7 @@ func (r *run) differs(c runlog.Change) error {
 	if _, inner, ok := strings.Cut(key, "."); ok {
 		key = "  " + inner
 	}
-	return fmt.Errorf("resume: the experiment is not the run's: %s has %q, this one %q", r.folder.path(evaluation.ExperimentFile), key+": "+c.Was, key+": "+c.Is)
+	return fmt.Errorf("resume: the experiment is not the run's: %s has %q, this one %q", r.folder.path(model.ExperimentFile), key+": "+c.Was, key+": "+c.Is)
 }
 
 // follows reports whether a change is a consequence of another number of steps, as for schedules over the whole run.
@@ -206,7 +206,7 @@ func (r *run) settleChanges(step int) error {
 		}
 	}
 	later := func(s int) bool { return s > step }
-	if err := errors.Join(r.folder.removeSteps(evaluation.FramesFolder, later), r.folder.removeSteps(bestFolder, later), r.folder.removeSteps(pastModels, later)); err != nil {
+	if err := errors.Join(r.folder.removeSteps(report.FramesFolder, later), r.folder.removeSteps(bestFolder, later), r.folder.removeSteps(pastModels, later)); err != nil {
 		return err
 	}
 	if r.opts.FromCut != nil || len(r.changed) > 0 {

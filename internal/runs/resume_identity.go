@@ -7,7 +7,8 @@ import (
 	"os"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
@@ -38,7 +39,7 @@ func (r *run) checkIdentity(ctx context.Context) (warnings []runlog.Note, err er
 	if found.Text != "" && !found.OnlyOrder {
 		return nil, advice.Fail(fmt.Errorf("resume: the data are not those of the run in %s: %s; give the data that it began with", r.folder.dir, found.Text), ", or use ", newRun)
 	}
-	if found.OnlyOrder || r.replaced.order || model.IsReordered((*model.Model)(r.parts)) {
+	if found.OnlyOrder || r.replaced.order || model.IsReordered(r.parts) {
 		text := fmt.Sprintf("resume: the columns of the data are in another order than in the run in %s; they are matched by name, and arrays of the model keep the run's order", r.folder.dir)
 		warnings = []runlog.Note{{Code: codeColumnOrder, Text: text, Warning: true}}
 	}
@@ -47,7 +48,7 @@ func (r *run) checkIdentity(ctx context.Context) (warnings []runlog.Note, err er
 	}
 	differences, err := model.CompareExports(ctx, own, r.replaced.exports, r.parts.Data)
 	if errors.Is(err, model.ErrOtherNetwork) {
-		return nil, advice.Fail(fmt.Errorf("resume: the experiment is not the run's: model.path has %w; use the network of %s", err, r.folder.path(evaluation.ExperimentFile)), ", or ", newRun)
+		return nil, advice.Fail(fmt.Errorf("resume: the experiment is not the run's: model.path has %w; use the network of %s", err, r.folder.path(model.ExperimentFile)), ", or ", newRun)
 	}
 	if err == nil && len(differences) > 0 {
 		d, command := differences[0], runlog.CommandLine("coordinator", "resume", r.folder.dir)
@@ -68,8 +69,8 @@ func isGone(cfg *experiment.Config) bool {
 }
 
 // addMismatches adds the warnings about a resumed run to an evaluation's findings, for callers that see no progress.
-func (r *run) addMismatches(ev *evaluation.Evaluation) {
+func (r *run) addMismatches(ev *evaluate.Evaluation) {
 	for _, n := range r.mismatches {
-		ev.DataFindings = append(ev.DataFindings, evaluation.Trouble{Key: n.Code, Text: n.Text})
+		ev.DataFindings = append(ev.DataFindings, progress.Trouble{Key: n.Code, Text: n.Text})
 	}
 }

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -188,7 +188,7 @@ func TestRunFolderHoldsEverything(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range []string{evaluation.ExperimentFile, "run.json", "metrics.jsonl", "params.safetensors", "samples.npz", "evaluation.json", "report.html",
+	for _, name := range []string{model.ExperimentFile, "run.json", "metrics.jsonl", "params.safetensors", "samples.npz", "evaluation.json", "report.html",
 		"landscape.png", "landscape.gif", "samples.png", "curves.png", "cuts/00000030/manifest.json"} {
 		if info, err := os.Stat(filepath.Join(out, name)); err != nil || info.Size() == 0 {
 			t.Errorf("%s: %v", name, err)

@@ -13,8 +13,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -101,7 +102,7 @@ func TestARunStandsByItself(t *testing.T) {
 		t.Errorf("nothing has changed, and %q", first.Notes)
 	}
 	samples := func(r *Run) []float32 {
-		s, err := r.Samples(t.Context(), evaluation.DrawOptions{Samples: 8, Burn: 2, Gap: 1})
+		s, err := r.Samples(t.Context(), model.DrawOptions{Samples: 8, Burn: 2, Gap: 1})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -236,7 +237,7 @@ func TestScoresOfEveryRow(t *testing.T) {
 			r := opened(t, trainedOn(t, dir, tc.kept, tc.more, Options{}), OpenOptions{WithoutRows: true})
 			section := r.Parts.Config.Data
 			section.Path = tc.scored
-			read := func(text string) *evaluation.Scores {
+			read := func(text string) *evaluate.Scores {
 				write(t, filepath.Join(dir, tc.scored), text)
 				d, err := r.ReadRows(section, dir)
 				if err != nil {

@@ -9,7 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -96,7 +97,7 @@ func TestDistributionOfWeightedRowsIsLearntBack(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer run.Close()
-	picture, err := evaluation.NewCamera(run.Parts).Take(run.Trainer)
+	picture, err := report.NewCamera(run.Parts).Take(run.Trainer)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -165,7 +166,7 @@ backend: {kind: KIND}
 		t.Fatal(err)
 	}
 	defer opened.Close()
-	again, err := (&evaluation.Monitor{}).Judge(t.Context(), opened.Parts, opened.Backend, opened.Trainer)
+	again, err := (&evaluate.Monitor{}).Measure(t.Context(), opened.Parts, opened.Backend, opened.Trainer)
 	if err != nil || math.Abs(again.Values[0].Number-best) > 1e-4 {
 		t.Errorf("the opened run has a likelihood of %v (%v), want that of step %d, %g", again, err, at, best)
 	}

@@ -11,7 +11,8 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -53,12 +54,12 @@ func (e *OutdatedError) Error() string { return e.Dir + ": " + e.Reason }
 
 // ReadStoredEvaluation returns the evaluation of a run if it was measured on these weights. The error is an [*OutdatedError] if it was not, and
 // [fs.ErrNotExist] if the run has none.
-func ReadStoredEvaluation(dir string, w StoredWeights) (*evaluation.Evaluation, error) {
+func ReadStoredEvaluation(dir string, w StoredWeights) (*evaluate.Evaluation, error) {
 	ev, err := storedRead(dir)
 	if err != nil {
 		return nil, err
 	}
-	outdated := func(format string, args ...any) (*evaluation.Evaluation, error) {
+	outdated := func(format string, args ...any) (*evaluate.Evaluation, error) {
 		return nil, &OutdatedError{Dir: dir, Reason: fmt.Sprintf(format, args...)}
 	}
 	if w.File != "" {
@@ -86,13 +87,13 @@ func finished(dir string) bool {
 }
 
 // read returns the evaluation in a folder, whichever weights it is about.
-func storedRead(dir string) (*evaluation.Evaluation, error) {
+func storedRead(dir string) (*evaluate.Evaluation, error) {
 	path := filepath.Join(dir, EvaluationFile)
 	text, err := files.ReadText(path)
 	if err != nil {
 		return nil, fmt.Errorf("run %s: %w", dir, err)
 	}
-	ev := &evaluation.Evaluation{}
+	ev := &evaluate.Evaluation{}
 	if err := json.Unmarshal(text, ev); err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
@@ -105,21 +106,21 @@ func storedRead(dir string) (*evaluation.Evaluation, error) {
 
 // restoreUnits converts the likelihoods of an evaluation that an earlier version wrote to the units of the data. The scaling comes from the
 // file of the weights, which is large, and only read if the experiment scales its rows. If that file lacks it, NLLDataUnits stays nil.
-func restoreUnits(dir string, ev *evaluation.Evaluation) {
-	text, err := files.ReadText(filepath.Join(dir, evaluation.ExperimentFile))
+func restoreUnits(dir string, ev *evaluate.Evaluation) {
+	text, err := files.ReadText(filepath.Join(dir, model.ExperimentFile))
 	if err != nil {
 		return
 	}
-	settings := evaluation.SettingsMap(text)
+	settings := report.SettingsMap(text)
 	if settings["data.standardise"] != "true" && cmp.Or(settings["data.divide"], "1") == "1" {
 		ev.NLLDataUnits = ev.NLL
-	} else if constants, err := evaluation.ReadConstants(filepath.Join(dir, ParamsFile)); err == nil && constants != nil {
+	} else if constants, err := model.ReadConstants(filepath.Join(dir, ParamsFile)); err == nil && constants != nil {
 		evaluate.SetUnits(ev, *constants)
 	}
 }
 
 // StoreEvaluation stores an evaluation that was measured on these weights.
-func StoreEvaluation(dir string, ev *evaluation.Evaluation, w StoredWeights) error {
+func StoreEvaluation(dir string, ev *evaluate.Evaluation, w StoredWeights) error {
 	text, err := ev.JSON()
 	if err != nil {
 		return err

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -38,7 +38,7 @@ func TestAnEvaluationIsOnlyGivenForItsWeights(t *testing.T) {
 			if _, err := runs.ReadStoredEvaluation(dir, own); !errors.Is(err, fs.ErrNotExist) {
 				t.Errorf("%v in an empty folder, want ErrNotExist", err)
 			}
-			err := errors.Join(runlog.WriteRunInfo(dir, info), runs.StoreEvaluation(dir, &evaluation.Evaluation{Step: 100, Kept: tc.kept}, tc.measured))
+			err := errors.Join(runlog.WriteRunInfo(dir, info), runs.StoreEvaluation(dir, &evaluate.Evaluation{Step: 100, Kept: tc.kept}, tc.measured))
 			if tc.rewind > 0 {
 				err = errors.Join(err, runs.RewindEvaluation(dir, tc.rewind))
 			}
@@ -49,7 +49,7 @@ func TestAnEvaluationIsOnlyGivenForItsWeights(t *testing.T) {
 			if _, outdated := errors.AsType[*runs.OutdatedError](err); outdated == tc.current || (ev != nil) != tc.current {
 				t.Errorf("%v, want an evaluation: %t", err, tc.current)
 			}
-			if err := runs.StoreEvaluation(dir, &evaluation.Evaluation{Step: 100}, own); err != nil {
+			if err := runs.StoreEvaluation(dir, &evaluate.Evaluation{Step: 100}, own); err != nil {
 				t.Fatal(err)
 			}
 			if _, err := runs.ReadStoredEvaluation(dir, own); err != nil {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -79,7 +79,7 @@ tempering: {chains: 64}
 train: {steps: 100, batch: 64, frames: 0}
 evaluate: {samples: 16, scans: 2, measure: 2, projections: 2, figures: false}
 `, filepath.Join(dir, "train.csv"))
-	train := func(out string, sets ...string) *evaluation.Evaluation {
+	train := func(out string, sets ...string) *evaluate.Evaluation {
 		s, err := Train(t.Context(), parse(t, "go", text, sets...), Options{Out: filepath.Join(dir, out)})
 		if err != nil {
 			t.Fatal(err)
@@ -95,7 +95,7 @@ evaluate: {samples: 16, scans: 2, measure: 2, projections: 2, figures: false}
 		t.Fatal(err)
 	}
 	// The 80 validation rows have a standard error of 0.4 nats.
-	if nll, _ := records[0].Number(evaluation.NLLKey); math.Abs(nll-*all.BaseNLL) > 1.2 {
+	if nll, _ := records[0].Number(evaluate.NLLKey); math.Abs(nll-*all.BaseNLL) > 1.2 {
 		t.Errorf("the training reports %.3f for held-out rows, want about the %.3f of the test rows", nll, *all.BaseNLL)
 	}
 }

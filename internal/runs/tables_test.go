@@ -8,7 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -53,7 +56,7 @@ func TestSamplesOfATableAreValidRows(t *testing.T) {
 	t.Parallel()
 	for _, sets := range [][]string{{"data.categories=[pay]"}, {"data.categories=[pay]", "data.standardise=true", "data.dequantise_columns=[passengers]"}} {
 		_, run := tableRun(t, rides(), sets...)
-		samples, err := run.Samples(t.Context(), evaluation.DrawOptions{Samples: 4000, Burn: 4, Gap: 2})
+		samples, err := run.Samples(t.Context(), model.DrawOptions{Samples: 4000, Burn: 4, Gap: 2})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -137,11 +140,11 @@ func TestANetworkCannotRuinItsMixture(t *testing.T) {
 	}
 	// Figures that are drawn later name the step of these weights, not the last one.
 	run := opened(t, s.Dir, OpenOptions{})
-	x, err := run.Samples(t.Context(), evaluation.DrawOptions{Samples: 16, Gap: 1})
+	x, err := run.Samples(t.Context(), model.DrawOptions{Samples: 16, Gap: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
-	figure, err := run.Parts.SamplesFigure(x, run.Trainer.Step())
+	figure, err := report.New(run.Parts).SamplesFigure(x, run.Trainer.Step())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -163,7 +166,7 @@ func TestOutlierScoresFindBothKinds(t *testing.T) {
 		table += strings.ReplaceAll(strings.Trim(fmt.Sprint(row), "[]"), " ", ",") + "\n"
 	}
 	_, run := tableRun(t, table)
-	scores, err := run.Parts.OutlierScores(t.Context(), run.Backend, run.Trainer, rows, energyAt(t, run, rows...))
+	scores, err := evaluate.New(run.Parts).OutlierScores(t.Context(), run.Backend, run.Trainer, rows, energyAt(t, run, rows...))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -215,8 +218,8 @@ func TestSamplesOfATableAlongPastModelsAreInItsUnits(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	o := evaluation.DrawOptions{Samples: 16, Burn: 2, Gap: 1, Stop: evaluation.Until{Restarts: 1}}
-	s, err := run.Parts.SamplesAlong(t.Context(), run.Backend, run.Trainer, past, o)
+	o := model.DrawOptions{Samples: 16, Burn: 2, Gap: 1, Stop: sampling.Until{Restarts: 1}}
+	s, err := run.Parts.SampleAlong(t.Context(), run.Backend, run.Trainer, past, o)
 	if err != nil || len(s.X) == 0 {
 		t.Fatal(s, err)
 	}

@@ -6,11 +6,11 @@
 //	coordinator train FILE      internal/cli/train.go turns flags into Options
 //	experiment.Load             the file with all defaults, or every error at once
 //	runs.Train                  locks the run's folder, and calls the following
-//	  evaluation.Build          data, model, reference and ladder
-//	  evaluation.Parts.Open     an engine.Learner on a device; with --replicas a coordinator.Fleet is the learner
+//	  model.Build               data, model, reference and ladder
+//	  model.Model.Open          an engine.Learner on a device; with --replicas a coordinator.Fleet is the learner
 //	  training.Loop.Run         calls the learner for each step; its hooks write metrics, cuts and pictures
 //	    engine.Trainer.TrainStep    one step, see the documentation of package engine
-//	  evaluation.Parts.Evaluate how good the model is
+//	  evaluate.Evaluator        how good the model is
 //	  report.Write              pictures and report.html
 //
 // For given shards, the results do not depend on which learner makes the steps. `go doc ./internal/training Loop.Run` and the like describe each call.
@@ -30,8 +30,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
@@ -119,8 +119,8 @@ type Options struct {
 	quietly   time.Duration    // replaces the constant quietly in tests, if not 0
 }
 
-func (o Options) own() evaluation.Own {
-	return evaluation.Own{Network: o.Network, Loss: o.Loss, Kernel: o.Kernel, Data: o.Data, Test: o.Test}
+func (o Options) own() model.Own {
+	return model.Own{Network: o.Network, Loss: o.Loss, Kernel: o.Kernel, Data: o.Data, Test: o.Test}
 }
 
 // Summary is the result of a run.
@@ -129,7 +129,7 @@ type Summary struct {
 	Steps      int
 	Seconds    float64 // training time, over all starts
 	Digest     string  // SHA-256 of the last cut's content
-	Evaluation *evaluation.Evaluation
+	Evaluation *evaluate.Evaluation
 }
 
 // ErrInterrupted is returned by Train if its context was cancelled and the run's state is saved.
@@ -140,7 +140,7 @@ type run struct {
 	cards    []runlog.Note // about the replicas, such as their GPUs; shown at the start
 	warnings []string      // for the report, such as those of the replicas
 	opts     Options
-	parts    *evaluation.Parts
+	parts    *model.Model
 	folder   folder
 	held     *files.Claim // of the folder
 	backend  *backend.Backend
@@ -155,15 +155,15 @@ type run struct {
 	moved    bool            // the data are the same, but at another path than in the run's experiment
 	notes    []string        // about the data of a resumed run
 	chosen   string          // what was chosen before the training, in a sentence
-	monitor  evaluation.Monitor
+	monitor  evaluate.Monitor
 	caller   advice.Caller // who gets the notes
 	troubles evaluate.Announcer
-	past     []int              // steps whose models are kept
-	replicas *replicaTable      // nil unless several replicas train
-	about    dashboard.About    // what was last sent to the page
-	camera   *evaluation.Camera // nil until a page is open
-	noting   sync.Mutex         // see sayInEvaluation
-	compiled func()             // ends the message about waiting for the first step; may be nil
+	past     []int           // steps whose models are kept
+	replicas *replicaTable   // nil unless several replicas train
+	about    dashboard.About // what was last sent to the page
+	camera   *report.Camera  // nil until a page is open
+	noting   sync.Mutex      // see sayInEvaluation
+	compiled func()          // ends the message about waiting for the first step; may be nil
 
 	replaced   replaced      // in a resumed run
 	mismatches []runlog.Note // warnings that these are not the run's, or about the network of a new run
@@ -347,7 +347,7 @@ func (r *run) close() (err error) {
 func (r *run) start() (err error) {
 	r.show = r.progress()
 	r.announce()
-	if note := model.LayoutNote((*model.Model)(r.parts)); note.Text != "" {
+	if note := model.LayoutNote(r.parts); note.Text != "" {
 		r.note(note)
 	}
 	r.showReplicas()
@@ -361,7 +361,7 @@ func (r *run) start() (err error) {
 	for _, note := range notes {
 		r.note(runlog.Note{Code: model.CodeOfFirstWeights(note), Text: note})
 	}
-	for _, why := range model.StartsElsewhere((*model.Model)(r.parts), r.opts.Params) {
+	for _, why := range model.StartsElsewhere(r.parts, r.opts.Params) {
 		r.note(runlog.Note{Code: "params", Text: why, Warning: true})
 	}
 	if err := r.writeExperiment(); err != nil {
@@ -404,18 +404,18 @@ func (r *run) begin(before []runlog.Record, spent float64) {
 		r.compiled = func() { late.Stop() }
 	}
 	r.loop = &training.Loop{Config: cfg, Steps: r.parts.Steps, Learner: r.trainer, Before: before, Spent: spent, Now: r.opts.now, Hooks: training.Hooks{
-		Made: func(report engine.Report, _ time.Duration) {
+		Made: func(made engine.Report, _ time.Duration) {
 			if r.opts.afterStep != nil {
-				r.opts.afterStep(report.Step)
+				r.opts.afterStep(made.Step)
 			}
-			stats := training.Swaps(evaluation.ChainsOf(cfg, r.trainer))
-			status = runlog.Status{Loss: report.Loss, SwapAccept: training.Acceptance(stats), Total: r.loop.ExpectedSteps(), Validation: status.Validation}
-			if report.RateFactor > 0 {
-				status.Note = fmt.Sprintf("lr ×%.2g", report.RateFactor)
+			stats := training.Swaps(progress.ChainsOf(cfg, r.trainer))
+			status = runlog.Status{Loss: made.Loss, SwapAccept: training.Acceptance(stats), Total: r.loop.ExpectedSteps(), Validation: status.Validation}
+			if made.RateFactor > 0 {
+				status.Note = fmt.Sprintf("lr ×%.2g", made.RateFactor)
 			}
-			r.show.Update(report.Step, status)
-			evaluation.ShowWalkers(r.opts.Page, r.trainer)
-			if report.Step == first {
+			r.show.Update(made.Step, status)
+			report.ShowWalkers(r.opts.Page, r.trainer)
+			if made.Step == first {
 				if r.compiled != nil {
 					r.compiled()
 				}
@@ -424,22 +424,22 @@ func (r *run) begin(before []runlog.Record, spent float64) {
 				} else {
 					hostmem.Release() // memory that the compiler used
 				}
-				r.opts.Events.Phase(runlog.PhaseTrain, report.Step, progress.KnownSteps(r.parts.Steps))
+				r.opts.Events.Phase(runlog.PhaseTrain, made.Step, progress.KnownSteps(r.parts.Steps))
 			}
-			if report.Step == r.parts.Steps {
+			if made.Step == r.parts.Steps {
 				r.parts.TrimMemory() // the workspace of steps, before the final weights are copied
 			}
-			if evaluation.Settled(r.trainer) {
+			if progress.Settled(r.trainer) {
 				r.showReplicas()
 			}
 			r.showPicture()
 		},
 		HeldOut: func(ctx context.Context) (runlog.Judgement, error) {
-			return r.monitor.Judge(ctx, r.parts, r.backend, r.trainer)
+			return r.monitor.Measure(ctx, r.parts, r.backend, r.trainer)
 		},
-		Record: func(rec runlog.Record, fresh []evaluation.Trouble) error {
+		Record: func(rec runlog.Record, fresh []progress.Trouble) error {
 			for _, t := range fresh {
-				found := r.troubles.Announce((*model.Model)(r.parts), progress.FindingOf(t))
+				found := r.troubles.Announce(r.parts, progress.FindingOf(t))
 				r.show.Log(fmt.Sprintf("step %d: %s", rec.Step, progress.Tell(r.opts.Events, r.caller, rec.Step, found)))
 			}
 			if err := r.metrics.Write(rec); err != nil {
@@ -459,7 +459,7 @@ func (r *run) begin(before []runlog.Record, spent float64) {
 			if r.opts.Stop != nil && r.opts.Stop(rec) && rec.Step < r.parts.Steps {
 				r.loop.Stop("stopped by the callback")
 			}
-			r.round(rec.Step, status, training.Swaps(evaluation.ChainsOf(cfg, r.trainer)))
+			r.round(rec.Step, status, training.Swaps(progress.ChainsOf(cfg, r.trainer)))
 			return nil
 		},
 		BeginCooldown: r.beginCooldown,

@@ -13,7 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
@@ -31,11 +32,11 @@ func TestCollapseIsSaid(t *testing.T) {
 	o.Progress, o.Show = &said, runlog.ProgressOptions{Quiet: true}
 	sets := []string{"model.activation=relu", "optimizer.lr=1000", "optimizer.min_drift_ess=0", "train.steps=250", "train.log_every=10", "train.frames=0", "data.test_samples=200"}
 	_, err := Train(t.Context(), parse(t, backend.Go, small, sets...), o)
-	if !errors.As(err, new(*evaluation.DivergedError)) || !strings.Contains(err.Error(), "accept: collapsed") {
+	if !errors.As(err, new(*progress.DivergedError)) || !strings.Contains(err.Error(), "accept: collapsed") {
 		t.Fatalf("%v, want a refusal that names its key", err)
 	}
 	o.Resume = true
-	if _, err = Train(t.Context(), parse(t, backend.Go, small, sets...), o); !errors.As(err, new(*evaluation.DivergedError)) {
+	if _, err = Train(t.Context(), parse(t, backend.Go, small, sets...), o); !errors.As(err, new(*progress.DivergedError)) {
 		t.Fatalf("resumed: %v, want the same refusal", err)
 	}
 	s, err := Train(t.Context(), parse(t, backend.Go, small, append(sets, "accept=collapsed")...), o)
@@ -129,7 +130,7 @@ backend: {kind: KIND}
 		t.Fatal(err)
 	}
 	defer run.Close()
-	samples, err := run.Samples(t.Context(), evaluation.DrawOptions{Samples: 400})
+	samples, err := run.Samples(t.Context(), model.DrawOptions{Samples: 400})
 	if err != nil {
 		t.Fatal(err)
 	}

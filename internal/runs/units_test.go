@@ -70,7 +70,7 @@ func (c coordinates) reweighKL(t *testing.T, run *Run) float64 {
 func (c coordinates) measureErrors(t *testing.T, run *Run) []float64 {
 	t.Helper()
 	rows, truth := c.drawRows(2000, 99)
-	energies, err := (*model.Model)(run.Parts).EnergiesInUnits(run.Trainer, rows)
+	energies, err := run.Parts.EnergiesInUnits(run.Trainer, rows)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -46,7 +45,7 @@ func energiesOfRun(t *testing.T, dir string) []float64 {
 		t.Fatal(err)
 	}
 	defer run.Close()
-	energies, err := (*model.Model)(run.Parts).EnergiesInUnits(run.Trainer, []float64{0.1, 3, 0.7, 2.2, -0.5, 3.4})
+	energies, err := run.Parts.EnergiesInUnits(run.Trainer, []float64{0.1, 3, 0.7, 2.2, -0.5, 3.4})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,6 @@ import (
 
 	"github.com/gomlx/gomlx/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
@@ -83,7 +82,7 @@ func TestAWrongModelIsRefusedButAStoredOneResumes(t *testing.T) {
 	}
 
 	// Without the key, the run is like one that began before there were refusals.
-	file := filepath.Join(o.Out, evaluation.ExperimentFile)
+	file := filepath.Join(o.Out, model.ExperimentFile)
 	text, err := os.ReadFile(file)
 	before, after, isStored := strings.Cut(string(text), "accept: [periodic]\n")
 	if err != nil || !isStored {

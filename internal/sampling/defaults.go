@@ -1,7 +1,5 @@
 // Package sampling draws from a fixed energy by parallel tempering, measures log Z, and says whether the result can be trusted. Every front
 // end fills a [Request], whose plan has the options for an energy of which nothing is known, such as a posterior.
-// The package evaluation exports the main types and functions to users, so their exported fields and methods are
-// promises.
 //
 //	o, err := sampling.Defaults(energy, 4000, nil, nil)
 //	samples, err := SampleEnergy(ctx, backend, energy, o)

@@ -4,15 +4,14 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 func TestWhichWeightsAGivenLengthDeliversOnAMixture(t *testing.T) {
 	measure := func(step int, gain, gap float64) runlog.Record {
 		rec := runlog.Record{Step: step}
-		rec.Set(evaluation.NLLKey, 5-gain)
-		rec.Set(evaluation.GainKey, gain)
+		rec.Set(evaluate.NLLKey, 5-gain)
+		rec.Set(evaluate.GainKey, gain)
 		rec.Set(evaluate.ValidationGapKey, gap)
 		return rec
 	}

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -78,8 +77,8 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 	if p.patience == 0 || p.skipsStart && rec.Step == 0 {
 		return false
 	}
-	nll, quoted := rec.Number(evaluation.NLLKey)
-	inDoubt, doubted := rec.Number(evaluation.NLLInDoubtKey)
+	nll, quoted := rec.Number(evaluate.NLLKey)
+	inDoubt, doubted := rec.Number(evaluate.NLLInDoubtKey)
 	if _, failed := rec.Number(failedCheckKey); !quoted && !doubted && !failed {
 		return false
 	}
@@ -90,7 +89,7 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 		p.looks++
 	}
 	p.harms = harmful(rec) && !p.conditional
-	if _, corrects := rec.Number(evaluation.GainKey); p.conditional && !corrects {
+	if _, corrects := rec.Number(evaluate.GainKey); p.conditional && !corrects {
 		p.onTrial = false
 	}
 	shown := nll
@@ -102,7 +101,7 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 		gap, _ := rec.Number(evaluate.ValidationGapKey)
 		sampleGap, _ := rec.Number(evaluate.SampleGapKey)
 		batches, _ := rec.List(evaluate.ValidationBatchesKey)
-		gain, _ := rec.Number(evaluation.GainKey)
+		gain, _ := rec.Number(evaluate.GainKey)
 		if overfitsAtOnce := !p.found && rec.Step >= p.every && gain < -minHarm && gap > -gain/2; overfitsAtOnce && p.onMixture {
 			p.seeLatest(check{nll: nll + gain}, shown+gain) // The mixture stands for the first weights, which were not measured.
 		}
@@ -121,7 +120,7 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 		return false
 	}
 	p.shown = shown
-	p.gain, _ = rec.Number(evaluation.GainKey)
+	p.gain, _ = rec.Number(evaluate.GainKey)
 	p.found, p.step, p.nll, p.stdErr, p.without = true, rec.Step, nll, stdErr, 0
 	return true
 }
@@ -129,23 +128,23 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 // level reports whether a network that clearly improves its mixture is as good as at its best, within the noise of a high learning rate.
 // It is not overfitting yet, and gains more when the rate falls.
 func (p *earlyStop) level(rec runlog.Record, nll float64) bool {
-	gain, ok := rec.Number(evaluation.GainKey)
-	stdErr, _ := rec.Number(evaluation.GainStdErrKey)
+	gain, ok := rec.Number(evaluate.GainKey)
+	stdErr, _ := rec.Number(evaluate.GainStdErrKey)
 	return ok && gain > max(5*stdErr, p.minGain) && nll-p.nll < 2*stdErr
 }
 
 // certain reports whether a network is significantly better than the mixture with which it begins, if there is one: with many evaluations
 // on few rows, one is better by chance.
 func certain(rec runlog.Record) bool {
-	gain, ok := rec.Number(evaluation.GainKey)
-	stdErr, _ := rec.Number(evaluation.GainStdErrKey)
+	gain, ok := rec.Number(evaluate.GainKey)
+	stdErr, _ := rec.Number(evaluate.GainStdErrKey)
 	return !ok || gain > stdErr
 }
 
 // harmful reports whether a network is significantly worse than the mixture with which it begins.
 func harmful(rec runlog.Record) bool {
-	gain, ok := rec.Number(evaluation.GainKey)
-	stdErr, _ := rec.Number(evaluation.GainStdErrKey)
+	gain, ok := rec.Number(evaluate.GainKey)
+	stdErr, _ := rec.Number(evaluate.GainStdErrKey)
 	return ok && gain < -2*stdErr
 }
 

@@ -3,7 +3,7 @@ package training
 import (
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -19,9 +19,9 @@ func TestASmallGainDoesNotProlongTheTraining(t *testing.T) {
 		early := newEarlyStop(&cfg)
 		for step := 1; step <= 3; step++ {
 			rec := runlog.Record{Step: step}
-			rec.Set(evaluation.NLLKey, 10-tc.gain)
-			rec.Set(evaluation.GainKey, tc.gain)
-			rec.Set(evaluation.GainStdErrKey, 0.003)
+			rec.Set(evaluate.NLLKey, 10-tc.gain)
+			rec.Set(evaluate.GainKey, tc.gain)
+			rec.Set(evaluate.GainStdErrKey, 0.003)
 			early.see(rec)
 		}
 		if early.over() != tc.over {
@@ -51,9 +51,9 @@ func TestANetworkThatAddsNothingIsGivenUp(t *testing.T) {
 		for !early.over() && step < 3000 {
 			step += tc.every
 			rec, gain := runlog.Record{Step: step}, tc.gain*float64(step/tc.every)
-			rec.Set(evaluation.NLLKey, 10-gain)
-			rec.Set(evaluation.GainKey, gain)
-			rec.Set(evaluation.GainStdErrKey, 0.003)
+			rec.Set(evaluate.NLLKey, 10-gain)
+			rec.Set(evaluate.GainKey, gain)
+			rec.Set(evaluate.GainStdErrKey, 0.003)
 			early.see(rec)
 		}
 		if step != tc.want {

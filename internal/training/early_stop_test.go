@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -23,10 +23,10 @@ func TestEarlyStopTakesLikelihoodsThatMayBeQuoted(t *testing.T) {
 		best  int
 		over  int // the step after which it is over; −1 for never
 	}{
-		{"a log Z that broke", []look{{evaluation.NLLKey, 40}, {evaluation.NLLKey, 30}, {evaluation.NLLKey, 28}, {evaluation.NLLInDoubtKey, -500}, {evaluation.NLLInDoubtKey, -2017}, {evaluation.NLLInDoubtKey, -9000}}, true, 200, 500},
-		{"never better than the start", []look{{evaluation.NLLKey, 14}, {evaluation.NLLKey, 15}, {evaluation.NLLKey, 16}, {evaluation.NLLKey, 17}}, true, 0, 300},
-		{"in doubt at first", []look{{evaluation.NLLInDoubtKey, 1}, {evaluation.NLLInDoubtKey, 1}, {evaluation.NLLInDoubtKey, 1}, {evaluation.NLLInDoubtKey, 1}, {evaluation.NLLKey, 20}, {evaluation.NLLKey, 19}}, true, 500, -1},
-		{"always in doubt", []look{{evaluation.NLLInDoubtKey, 3}, {evaluation.NLLInDoubtKey, 2}, {evaluation.NLLInDoubtKey, 1}, {evaluation.NLLInDoubtKey, 0}}, false, 0, -1},
+		{"a log Z that broke", []look{{evaluate.NLLKey, 40}, {evaluate.NLLKey, 30}, {evaluate.NLLKey, 28}, {evaluate.NLLInDoubtKey, -500}, {evaluate.NLLInDoubtKey, -2017}, {evaluate.NLLInDoubtKey, -9000}}, true, 200, 500},
+		{"never better than the start", []look{{evaluate.NLLKey, 14}, {evaluate.NLLKey, 15}, {evaluate.NLLKey, 16}, {evaluate.NLLKey, 17}}, true, 0, 300},
+		{"in doubt at first", []look{{evaluate.NLLInDoubtKey, 1}, {evaluate.NLLInDoubtKey, 1}, {evaluate.NLLInDoubtKey, 1}, {evaluate.NLLInDoubtKey, 1}, {evaluate.NLLKey, 20}, {evaluate.NLLKey, 19}}, true, 500, -1},
+		{"always in doubt", []look{{evaluate.NLLInDoubtKey, 3}, {evaluate.NLLInDoubtKey, 2}, {evaluate.NLLInDoubtKey, 1}, {evaluate.NLLInDoubtKey, 0}}, false, 0, -1},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			t.Parallel()

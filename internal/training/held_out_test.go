@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -35,7 +35,7 @@ func TestChecksThatAreNotFiniteCountAsFailed(t *testing.T) {
 				defer log.Close()
 				warned := map[int]bool{}
 				loop := Loop{Config: cfg, Steps: 100, Learner: learner}
-				loop.Record = func(rec runlog.Record, _ []evaluation.Trouble) error { return log.Write(rec) }
+				loop.Record = func(rec runlog.Record, _ []progress.Trouble) error { return log.Write(rec) }
 				loop.Note = func(n runlog.Note) { warned[n.Step] = warned[n.Step] || n.Warning && n.Code == "held_out" }
 				loop.HeldOut = func(context.Context) (runlog.Judgement, error) {
 					values := []runlog.Value{{Key: evaluate.NLLKey, Number: -float64(learner.step)}}

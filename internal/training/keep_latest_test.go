@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -34,7 +33,7 @@ func TestTheLatestWeightsAreKeptUnlessTheyOverfit(t *testing.T) {
 		early := newEarlyStop(&cfg)
 		for step := 0; step < len(tc.nlls) && !early.over(); step++ {
 			rec := runlog.Record{Step: step}
-			rec.Set(evaluation.NLLInDoubtKey, tc.nlls[step])
+			rec.Set(evaluate.NLLInDoubtKey, tc.nlls[step])
 			rec.Set("log_z_std_err", tc.stdErr)
 			rec.Set(evaluate.ValidationGapKey, tc.gaps[step])
 			if strings.HasPrefix(tc.name, "wells") {
@@ -94,7 +93,7 @@ func TestUnconvergedChecksDoNotChooseAndRefusalsEndARun(t *testing.T) {
 		early := newEarlyStop(&cfg)
 		for step := 0; step < len(tc.nlls) && !early.over(); step++ {
 			rec := runlog.Record{Step: step}
-			rec.Set(evaluation.NLLInDoubtKey, tc.nlls[step])
+			rec.Set(evaluate.NLLInDoubtKey, tc.nlls[step])
 			rec.Set("log_z_std_err", 0.02)
 			rec.Set(evaluate.ValidationGapKey, tc.widening*float64(step))
 			if tc.converged != isEarlier || step > 0 { // An earlier run is resumed after its first check.

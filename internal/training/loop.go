@@ -3,7 +3,7 @@
 // pictures, and answer requests in between.
 //
 //	loop := training.Loop{Config: cfg, Steps: 9000, Learner: learner, Hooks: training.Hooks{
-//		Record: func(rec runlog.Record, _ []evaluation.Trouble) error { return metrics.Write(rec) },
+//		Record: func(rec runlog.Record, _ []progress.Trouble) error { return metrics.Write(rec) },
 //		Cut:    func() error { return save(learner) },
 //	}}
 //	err := loop.Run(ctx)
@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/support/messages"
@@ -40,7 +40,7 @@ type Loop struct {
 
 	clock workClock
 	rate  *progress.Rate
-	watch *evaluation.Watch
+	watch *progress.Watch
 	early earlyStop
 	asked string // the argument of Stop
 	began time.Time
@@ -59,14 +59,14 @@ type Hooks struct {
 	BeginCooldown func(span []int) error
 	// Made is called after every step, with the time that it took.
 	Made func(report engine.Report, took time.Duration)
-	// HeldOut evaluates the model on the held-out rows, when this is [evaluation.Due]. Its error is reported, and does not end the
+	// HeldOut evaluates the model on the held-out rows, when this is [progress.Due]. Its error is reported, and does not end the
 	// training.
 	HeldOut func(context.Context) (runlog.Judgement, error)
 	// Postpone saves the state if the context has ended while HeldOut measured a likelihood, and the step's record for [Loop.Postponed].
 	// Run then returns its error, or that of the context. Without this hook, HeldOut is not interrupted.
 	Postpone func(runlog.Record) error
 	// Record gets a record, with the problems that are new in it. Afterwards the statistics of the swaps start again.
-	Record func(rec runlog.Record, fresh []evaluation.Trouble) error
+	Record func(rec runlog.Record, fresh []progress.Trouble) error
 	// KeepBest stores the current weights, which have the best likelihood of held-out rows so far.
 	KeepBest func() error
 	// Frame stores a picture of the model; it is called train.frames times in total.
@@ -86,7 +86,7 @@ var ErrNoGradient = errors.New("step 1: the gradient of the loss is exactly 0, a
 
 // Begin evaluates the records of earlier steps. Run calls it if the caller has not.
 func (l *Loop) Begin() {
-	l.watch, l.early, l.began = evaluation.NewWatchOf(l.Config, l.Before), newEarlyStop(l.Config), runclock.Now()
+	l.watch, l.early, l.began = evaluate.NewWatch(l.Config, l.Before), newEarlyStop(l.Config), runclock.Now()
 	l.rate = progress.RateOf(l.Before)
 	for _, rec := range l.Before {
 		l.early.see(rec)
@@ -102,7 +102,7 @@ func (l *Loop) Begin() {
 func (l *Loop) Seconds() float64 { return runclock.Since(l.began).Seconds() }
 
 // Lasting returns the problems in the last record.
-func (l *Loop) Lasting() []evaluation.Trouble { return l.watch.Lasting() }
+func (l *Loop) Lasting() []progress.Trouble { return l.watch.Lasting() }
 
 // Best returns the step whose weights had the best likelihood of held-out rows, and this likelihood in nats per row, in the units of
 // the data. 0 is the start, or means that there is none, see [Loop.Judged].
@@ -138,7 +138,7 @@ func (l *Loop) Stopped() string {
 }
 
 // Run makes the remaining steps: each is a call of the learner's TrainStep, after which the hooks that are due are called. It ends after the
-// last step, when train.patience or [Loop.Stop] stops the training, with an [*evaluation.DivergedError], or when a step or a hook returns an error.
+// last step, when train.patience or [Loop.Stop] stops the training, with an [*progress.DivergedError], or when a step or a hook returns an error.
 // It also returns that error after the last step, if the weights to deliver have diverged or collapsed, and the key accept lacks that code.
 func (l *Loop) Run(ctx context.Context) error {
 	if l.watch == nil {
@@ -282,7 +282,7 @@ func (l *Loop) start(ctx context.Context) error {
 }
 
 // judge passes a record on, and stores the weights of its step if they are the best so far.
-func (l *Loop) judge(rec runlog.Record, fresh []evaluation.Trouble) error {
+func (l *Loop) judge(rec runlog.Record, fresh []progress.Trouble) error {
 	if l.early.see(rec) && l.KeepBest != nil {
 		if err := l.KeepBest(); err != nil {
 			return err

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -54,7 +54,7 @@ func TestMaxTimeChoosesTheCooldown(t *testing.T) {
 				return nil
 			}
 			loop.HeldOut = func(context.Context) (runlog.Judgement, error) {
-				return runlog.Judgement{Values: []runlog.Value{{Key: evaluation.NLLKey, Number: -float64(min(20, learner.step))}}}, nil
+				return runlog.Judgement{Values: []runlog.Value{{Key: evaluate.NLLKey, Number: -float64(min(20, learner.step))}}}, nil
 			}
 			if err := loop.Run(t.Context()); err != nil || !slices.Equal(cfg.Optimizer.Cooldown, tc.cooldown) || learner.step != tc.last {
 				t.Errorf("%s: cooldown %v, %d steps, error %v; want %v and %d", tc.name, cfg.Optimizer.Cooldown, learner.step, err, tc.cooldown, tc.last)

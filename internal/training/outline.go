@@ -8,7 +8,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/engine/averaging"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 )
@@ -34,7 +35,7 @@ func many(n *int) bool { return n != nil && *n > maxToyRows }
 // ReadOutline reads an experiment, whose relative paths start at dir on the replicas, and checks it. It builds no model, so only
 // the replicas find faults that need one. Nor does it read their files: an experiment with data in files must set the number of steps.
 func ReadOutline(yaml []byte, dir string) (*Outline, error) {
-	cfg, err := experiment.Parse(filepath.Join(dir, evaluation.ExperimentFile), yaml, nil)
+	cfg, err := experiment.Parse(filepath.Join(dir, model.ExperimentFile), yaml, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -61,8 +62,8 @@ func ReadOutline(yaml []byte, dir string) (*Outline, error) {
 		cfg = model.CompleteToy(cfg)
 		steps = cfg.TotalSteps(model.ToyRows(cfg))
 	}
-	l := &Outline{Config: cfg, Layout: evaluation.LayoutOf(cfg), Averaging: cfg.Averaging, Steps: steps, Chains: cfg.Loss.Chains(),
-		Looks: evaluation.Looks(cfg, steps), CutEvery: cfg.Train.CutInterval()}
+	l := &Outline{Config: cfg, Layout: model.LayoutOf(cfg), Averaging: cfg.Averaging, Steps: steps, Chains: cfg.Loss.Chains(),
+		Looks: progress.Looks(cfg, steps), CutEvery: cfg.Train.CutInterval()}
 	if l.YAML, err = experiment.MarshalStored(cfg); err != nil {
 		return nil, fmt.Errorf("experiment: %w", err)
 	}
@@ -73,10 +74,10 @@ func ReadOutline(yaml []byte, dir string) (*Outline, error) {
 }
 
 // Records reports whether there is a record for the step.
-func (l *Outline) Records(step int) bool { return evaluation.Recorded(l.Config, step, l.Steps) }
+func (l *Outline) Records(step int) bool { return progress.Recorded(l.Config, step, l.Steps) }
 
 // Camera returns the camera that takes the pictures for the leader of the training.
-func (l *Outline) Camera() *evaluation.Camera { return evaluation.CameraOf(l.Config) }
+func (l *Outline) Camera() *report.Camera { return report.CameraOf(l.Config) }
 
 // WithoutLadder returns an experiment without the keys that Reladder changes.
 func WithoutLadder(cfg *experiment.Config) ([]byte, error) {

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 )
 
 // A job has the digest of the same run in a folder only if both have the same experiment.
@@ -30,11 +30,11 @@ func TestTheOutlineOfToyDataHasTheExperimentOfTheBuiltModel(t *testing.T) {
 			t.Errorf("%s: %v", text, err)
 			continue
 		}
-		cfg, err := experiment.Parse(evaluation.ExperimentFile, []byte(text), nil)
+		cfg, err := experiment.Parse(model.ExperimentFile, []byte(text), nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		built, err := evaluation.Build(cfg, nil, nil)
+		built, err := model.Build(cfg, nil, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

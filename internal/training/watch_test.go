@@ -6,7 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -53,8 +54,8 @@ func TestWatch(t *testing.T) {
 		}, nil},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			w := evaluation.NewWatch(nil)
-			var said []evaluation.Trouble
+			w := evaluate.NewWatch(nil, nil)
+			var said []progress.Trouble
 			at := 0
 			for step := 10; step <= 500; step += 10 {
 				change := tc.change
@@ -97,7 +98,7 @@ func TestWatchOfAnOlderRun(t *testing.T) {
 	for step := 10; step <= 300; step += 10 {
 		before = append(before, healthyRecord(step, func(r *runlog.Record) { r.Set("grad_norm", 0) }))
 	}
-	w := evaluation.NewWatch(before)
+	w := evaluate.NewWatch(nil, before)
 	if l := w.Lasting(); len(l) != 1 || !strings.Contains(l[0].Text, "exactly 0 up to step 300") {
 		t.Fatalf("%+v", l)
 	}

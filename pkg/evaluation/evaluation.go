@@ -3,20 +3,21 @@ package evaluation
 
 import (
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
 type (
-	Parts      = evaluation.Parts
-	Evaluation = evaluation.Evaluation
+	Parts      = model.Model
+	Evaluation = evaluate.Evaluation
 	Learner    = engine.Learner
 	Report     = engine.Report
 )
 
 // Build loads the data and makes the model; network and loss may be nil.
 func Build(cfg *experiment.Config, network models.Network, loss losses.Loss) (*Parts, error) {
-	return evaluation.Build(cfg, network, loss)
+	return model.Build(cfg, network, loss)
 }

@@ -21,7 +21,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -126,7 +126,7 @@ func metricsPage() string {
 		fmt.Fprintf(&b, "| `%s` | %s | %s | %s |\n", c.Key, c.Title, unit, c.About)
 	}
 	b.WriteString("\n## Evaluation\n\n`evaluation.json` and `coordinator evaluate -o json` have these metrics of a trained model, null where there is none. `coordinator compare` and `sweep --by` know those of which one value is better.\n\nEvery likelihood and every log Z that Kelvin shows is in the units of the data, so that `log_prob` is −energy − `log_z`; in JSON that test NLL is `nll_data_units`. The fields `nll`, `train_nll`, `base_nll` and the `nll` of `simple_estimates` are those of the rows as `data.standardise` or `data.divide` have scaled them. Add `nll_offset` for the units of the data; it is left out if it is 0, as under the default model of tables. `log_z_offset` is the same number, which `log_z` already includes.\n\n| key | what it is | better |\n|---|---|---|\n")
-	for _, n := range (&evaluation.Evaluation{}).Numbers() {
+	for _, n := range (&evaluate.Evaluation{}).Numbers() {
 		if n.Key != "" {
 			fmt.Fprintf(&b, "| `%s` | %s | %s |\n", n.Key, n.Title, n.Better)
 		}

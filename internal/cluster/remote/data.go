@@ -10,7 +10,6 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica/datafiles"
@@ -89,7 +88,7 @@ func (d *DataUpload) Upload(ctx context.Context, c *api.Client) (string, error) 
 func (d *DataUpload) store(ctx context.Context, c *api.Client, cfg *experiment.Config) error {
 	var data, test *datasets.Dataset
 	if cfg.Data.Dataset == "npy" { // other formats could fill this machine's memory
-		data, test, _ = evaluation.ReadRows(cfg) // the replicas report faults of the data
+		data, test, _ = model.ReadRows(cfg) // the replicas report faults of the data
 	}
 	if err := cfg.StoreData(func(f experiment.DataFile) (string, error) { return d.one(ctx, c, f) }); err != nil || data == nil || !data.Mapped() {
 		return err

@@ -8,7 +8,9 @@ import (
 	"path/filepath"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
@@ -17,8 +19,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
-// evaluate does the end of a training: the evaluation, the samples, the figures and the report.
-func evaluate(ctx context.Context, p *evaluation.Parts, l samplejob.Leading) ([]byte, error) {
+// finishTraining does the end of a training: the evaluation, the samples, the figures and the report.
+func finishTraining(ctx context.Context, p *model.Model, l samplejob.Leading) ([]byte, error) {
 	ending, err := samplejob.DecodeEnding(l.Input)
 	if err != nil {
 		return nil, err
@@ -47,7 +49,7 @@ func writeEnding(run *runs.Run, e samplejob.Ending) error {
 		return err
 	}
 	for _, page := range e.Frames {
-		frames, err := evaluation.UnpackFrames(page)
+		frames, err := report.UnpackFrames(page)
 		if err != nil {
 			return err
 		}
@@ -73,7 +75,7 @@ func writeEnding(run *runs.Run, e samplejob.Ending) error {
 const maxSentences = 6
 
 // summary returns what clients see of an evaluation without downloading it.
-func summary(ev *evaluation.Evaluation) *api.Evaluation {
+func summary(ev *evaluate.Evaluation) *api.Evaluation {
 	s := &api.Evaluation{NLL: ev.Quoted(), NLLDoubt: ledger.Clip(ev.NLLDoubt), LogZ: ev.LogZ, Verdict: ledger.Clip(cmp.Or(ev.Verdict, ev.SamplesVerdict)), Fit: ledger.Clip(ev.Fit)}
 	if s.NLL != nil {
 		s.NLLError = ev.NLLError

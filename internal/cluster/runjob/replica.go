@@ -13,8 +13,7 @@ import (
 	"os"
 	"strings"
 
-	evaluator "github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/offers"
@@ -38,7 +37,7 @@ func Replicated(offer replica.Offer) (replica.Experiment, error) {
 	}
 	job := offers.Helping(p)
 	job.Every, job.Transient, job.Conclude = p.Config.Train.CutInterval(), true, conclude
-	job.Lead = func(ctx context.Context, l samplejob.Leading) ([]byte, error) { return evaluate(ctx, p, l) }
+	job.Lead = func(ctx context.Context, l samplejob.Leading) ([]byte, error) { return finishTraining(ctx, p, l) }
 	exp := offers.Offered(p)
 	exp.Job = job.Replica()
 	return exp, nil
@@ -46,7 +45,7 @@ func Replicated(offer replica.Offer) (replica.Experiment, error) {
 
 // inRun calls work with a model as a run in an empty folder, and returns the results that work has described and left there. The weights
 // are those of best, or if that is nil those of the cut of one group.
-func inRun(ctx context.Context, p *evaluation.Parts, b *backend.Backend, cut *checkpoint.Cut, best []byte, work func(*runs.Run) (Results, error)) (_ []byte, err error) {
+func inRun(ctx context.Context, p *model.Model, b *backend.Backend, cut *checkpoint.Cut, best []byte, work func(*runs.Run) (Results, error)) (_ []byte, err error) {
 	if best != nil {
 		weights, err := replica.DecodeTensors(best)
 		if err != nil {
@@ -66,7 +65,7 @@ func inRun(ctx context.Context, p *evaluation.Parts, b *backend.Backend, cut *ch
 	if err := learner.Restore(cut); err != nil {
 		return nil, err
 	}
-	trained, ofTrained, _, err := evaluator.UseBlend(ctx, b, (*model.Model)(p), learner, nil)
+	trained, ofTrained, _, err := evaluate.UseBlend(ctx, b, p, learner, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +74,7 @@ func inRun(ctx context.Context, p *evaluation.Parts, b *backend.Backend, cut *ch
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	results, err := work(&runs.Run{Dir: dir, Parts: (*evaluation.Parts)(trained), Backend: b, Trainer: ofTrained})
+	results, err := work(&runs.Run{Dir: dir, Parts: trained, Backend: b, Trainer: ofTrained})
 	if err != nil {
 		return nil, errors.New(strings.ReplaceAll(err.Error(), dir, p.Config.Name))
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
@@ -58,7 +58,7 @@ func decodeRequest(plan []byte) (query.SampleRequest, error) {
 
 // Describe returns a model of this process for the helpers of a [samplejob.Local], and adds what they need to files. set has other settings
 // for sampling it.
-func Describe(p *evaluation.Parts, set []string, files samplejob.Files) (*samplejob.Trained, error) {
+func Describe(p *model.Model, set []string, files samplejob.Files) (*samplejob.Trained, error) {
 	text, err := experiment.Marshal(p.Config)
 	if err != nil {
 		return nil, err
@@ -120,15 +120,15 @@ func samplingOf(spec samplejob.Spec, offer replica.Offer) (replica.Experiment, e
 }
 
 // withStoredBeta returns a model that knows the β of its blend, if the JSON of its evaluation has one. text may be nil.
-func withStoredBeta(p *evaluation.Parts, text []byte) (*evaluation.Parts, error) {
+func withStoredBeta(p *model.Model, text []byte) (*model.Model, error) {
 	if text == nil {
 		return p, nil
 	}
-	var ev evaluation.Evaluation
+	var ev evaluate.Evaluation
 	if err := json.Unmarshal(text, &ev); err != nil || ev.Blend == nil {
 		return p, err
 	}
-	return (*evaluation.Parts)(model.WithBeta((*model.Model)(p), ev.Blend.Beta)), nil
+	return model.WithBeta(p, ev.Blend.Beta), nil
 }
 
 // withLadders calls work while a folder has the ladders of an evaluation, as that of an exported run does. ladders is their file, or nil.
@@ -165,31 +165,31 @@ func storedFiles(encoded []byte) (map[string][]byte, error) {
 }
 
 // buildTrained builds a trained model from its facts, without reading its rows if it can.
-func buildTrained(t *samplejob.Trained, offer replica.Offer) (*evaluation.Parts, error) {
+func buildTrained(t *samplejob.Trained, offer replica.Offer) (*model.Model, error) {
 	cfg, err := offers.Config(offer)
 	if err != nil {
 		return nil, err
 	}
-	var facts *evaluation.Facts
+	var facts *model.Facts
 	switch {
 	case t.Facts != "":
 		var tensors []checkpoint.Tensor
 		if tensors, err = replica.DecodeTensors(offer.Files[t.Facts]); err == nil {
-			facts, err = evaluation.DecodeFacts(tensors)
+			facts, err = model.DecodeFacts(tensors)
 		}
 	case t.Manifest != "":
 		var cut *checkpoint.Cut
 		if cut, err = readCut(t, offer.Files, cuts.FactsFile); err == nil {
-			facts, err = evaluation.ReadFacts(cut)
+			facts, err = model.ReadFacts(cut)
 		}
 	}
 	if err != nil {
 		return nil, err
 	}
 	if facts == nil { // toy data, or a cut of an earlier version
-		return evaluation.BuildWith(cfg, evaluation.Own{FitAll: true}, nil)
+		return model.BuildWith(cfg, model.Own{FitAll: true}, nil)
 	}
-	return evaluation.BuildFrom(cfg, evaluation.Own{}, facts, false)
+	return model.BuildFrom(cfg, model.Own{}, facts, false)
 }
 
 // readCut returns the cut of a trained model's first group: the files with the given names, or all.
@@ -217,9 +217,9 @@ func sample(ctx context.Context, run *runs.Run, request query.SampleRequest) (Re
 	}
 	names, data := []string{SamplesFile}, run.Parts.Data
 	if data.Letters != "" {
-		names = append(names, evaluation.SequencesFile)
-	} else if (*model.Model)(run.Parts).Kind() == model.Table || data.ValueNames != nil || data.Categories != nil || data.Times != nil {
-		names = append(names, evaluation.TableFile)
+		names = append(names, model.SequencesFile)
+	} else if run.Parts.Kind() == model.Table || data.ValueNames != nil || data.Categories != nil || data.Times != nil {
+		names = append(names, model.TableFile)
 	}
 	for _, name := range names {
 		if err := got.Run.WriteSamples(filepath.Join(run.Dir, name), got.States); err != nil {

@@ -10,9 +10,9 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/training"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -62,7 +62,7 @@ func amendmentOf(e ledger.Experiment, sets []string) (cmd ledger.ExpAmend, err e
 	if err != nil {
 		return cmd, err
 	}
-	cfg, err := experiment.Parse(filepath.Join(e.Dir, evaluation.ExperimentFile), e.Spec, sets)
+	cfg, err := experiment.Parse(filepath.Join(e.Dir, model.ExperimentFile), e.Spec, sets)
 	if err != nil {
 		return cmd, err
 	}

@@ -17,7 +17,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/transport"
@@ -253,7 +252,7 @@ func (d *driver) conclude(lead context.Context, err error) (goesOn bool) {
 		d.say(lead, ledger.Failed, nonFinite.Error())
 	case broken:
 		d.say(lead, ledger.Failed, replica.Error())
-	case errors.Is(err, errSpec), errors.Is(err, training.ErrNoGradient), errors.As(err, new(*evaluation.DivergedError)):
+	case errors.Is(err, errSpec), errors.Is(err, training.ErrNoGradient), errors.As(err, new(*progress.DivergedError)):
 		d.say(lead, ledger.Failed, err.Error())
 	default:
 		return d.retryOrHold(lead, err)

@@ -10,7 +10,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -20,13 +21,13 @@ import (
 // frames stores pictures of the model with the cuts, so that the next leader, backups and exports have them too.
 type frames struct {
 	*driver
-	pages evaluation.FrameStore
+	pages report.FrameStore
 	none  bool // there are no pictures: the experiment wants none, or its replicas have an earlier version
 	some  bool // at least one is stored
 }
 
 func (d *driver) frames() *frames {
-	return &frames{driver: d, pages: evaluation.FrameStore{Keep: func(first int, page []byte) {
+	return &frames{driver: d, pages: report.FrameStore{Keep: func(first int, page []byte) {
 		d.store.Attach(fmt.Sprintf("%s%08d.safetensors", coordinator.FramesPart, first), page)
 	}}}
 }
@@ -42,7 +43,7 @@ func (f *frames) take(fleet *coordinator.Fleet) error {
 		return nil
 	}
 	var states []float32
-	if chains := evaluation.ChainsOf(f.outline.Config, fleet); err == nil && chains != nil {
+	if chains := progress.ChainsOf(f.outline.Config, fleet); err == nil && chains != nil {
 		states, err = chains.TargetChains()
 	}
 	if err == nil {
@@ -57,7 +58,7 @@ func (f *frames) take(fleet *coordinator.Fleet) error {
 }
 
 // last stores a picture for the page at the last step if no frames were stored.
-func (f *frames) last(camera *evaluation.Camera, fleet *coordinator.Fleet) {
+func (f *frames) last(camera *report.Camera, fleet *coordinator.Fleet) {
 	if f.some {
 		return
 	}
@@ -137,7 +138,7 @@ func (d *driver) note(fleet *coordinator.Fleet, report *engine.Report, took time
 }
 
 // judge updates the facts from a record.
-func (d *driver) judge(rec runlog.Record, troubles []evaluation.Trouble) {
+func (d *driver) judge(rec runlog.Record, troubles []progress.Trouble) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if loss, ok := rec.Number("loss"); ok {

@@ -14,7 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/offers"
@@ -36,7 +36,7 @@ backend: {kind: go, threads: 1}
 `
 
 // framesOf returns the pictures in the last cut of an experiment.
-func (s *drivenSite) framesOf(t *testing.T, exp ledger.Experiment) (frames []*evaluation.Landscape) {
+func (s *drivenSite) framesOf(t *testing.T, exp ledger.Experiment) (frames []*report.Landscape) {
 	t.Helper()
 	for _, p := range exp.Cuts[len(exp.Cuts)-1].Parts {
 		if !strings.HasPrefix(p.Name, coordinator.FramesPart) {
@@ -46,7 +46,7 @@ func (s *drivenSite) framesOf(t *testing.T, exp ledger.Experiment) (frames []*ev
 		if err != nil {
 			t.Fatal(err)
 		}
-		some, err := evaluation.UnpackFrames(page)
+		some, err := report.UnpackFrames(page)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -84,7 +84,7 @@ func TestClusterKeepsFrames(t *testing.T) {
 	if _, err := runs.Train(t.Context(), cfg, runs.Options{Out: dir}); err != nil {
 		t.Fatal(err)
 	}
-	want, err := evaluation.Frames(dir, 0)
+	want, err := report.Frames(dir, 0)
 	if err != nil || len(want) != 21 {
 		t.Fatalf("%d frames in a folder (%v), want 21", len(want), err)
 	}

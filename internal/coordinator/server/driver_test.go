@@ -19,7 +19,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/offers"
@@ -411,7 +411,7 @@ func TestAnExperimentThatBeginsDoesNotAskForReplicas(t *testing.T) {
 func TestATroubleThatIsOverIsNotShown(t *testing.T) {
 	s := newDriven(t, driven)
 	s.apply(t, ledger.ExpPhase{Phase: ledger.Running})
-	trouble := []evaluation.Trouble{{Key: "dead_swaps", Text: "rungs 0–1 have not swapped"}}
+	trouble := []progress.Trouble{{Key: "dead_swaps", Text: "rungs 0–1 have not swapped"}}
 	leads := func() *driver { return &driver{site: s.site, exp: s.exp(), asked: s.lead} }
 	shown := func(when, want string) {
 		t.Helper()

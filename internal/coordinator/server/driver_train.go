@@ -10,7 +10,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/training"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -37,7 +37,7 @@ func (d *driver) train(fleet *coordinator.Fleet) (made string, err error) {
 			camera.Show(d.page, fleet)
 		},
 		HeldOut: func(context.Context) (replica.Judgement, error) { return fleet.Judge() },
-		Record: func(rec runlog.Record, fresh []evaluation.Trouble) error {
+		Record: func(rec runlog.Record, fresh []progress.Trouble) error {
 			d.warn(rec.Step, fresh, loop.Lasting())
 			d.judge(rec, loop.Lasting())
 			if err := d.history.Write(coordinator.Line{Step: uint64(rec.Step), Text: rec.Line()}); err != nil { // a failure does not stop the training
@@ -83,7 +83,7 @@ func (d *driver) train(fleet *coordinator.Fleet) (made string, err error) {
 }
 
 // warn shows problems of the training at a step: in the events, and next to the phase while they last.
-func (d *driver) warn(step int, fresh, lasting []evaluation.Trouble) {
+func (d *driver) warn(step int, fresh, lasting []progress.Trouble) {
 	for _, trouble := range fresh {
 		d.log.Warn(trouble.Text, "step", step)
 		text := fmt.Sprintf("step %d: %s", step, trouble.Text)

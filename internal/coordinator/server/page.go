@@ -16,9 +16,10 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -116,17 +117,17 @@ func (s *specs) take(all []ledger.Experiment) {
 	for _, e := range all {
 		texts[e.Name], settings[e.Name] = string(e.Spec), s.settings[e.Name]
 		if settings[e.Name] == nil || s.texts[e.Name] != texts[e.Name] {
-			settings[e.Name], changed = evaluation.SettingsMap(e.Spec), true
+			settings[e.Name], changed = report.SettingsMap(e.Spec), true
 		}
 	}
 	if s.texts, s.settings = texts, settings; changed {
-		s.differ = evaluation.DifferingSettings(slices.Collect(maps.Values(settings)))
+		s.differ = report.DifferingSettings(slices.Collect(maps.Values(settings)))
 	}
 }
 
 // of returns those settings of an experiment that differ between experiments.
 func (s *specs) of(name string) map[string]string {
-	return evaluation.PickSettings(s.settings[name], s.differ)
+	return report.PickSettings(s.settings[name], s.differ)
 }
 
 // asked calls the handler of an operation, for an experiment or without one, and returns its result.
@@ -187,9 +188,9 @@ type boardWatch struct {
 	step   int64  // of the last record
 	event  uint64 // index of the last one
 	driver *dashboard.Live
-	photos dashboard.Watch   // of the driver's pictures; nil if no driver runs here
-	watch  *evaluation.Watch // finds problems in the records
-	shown  uint64            // index of the cut whose pictures were shown last without a driver
+	photos dashboard.Watch // of the driver's pictures; nil if no driver runs here
+	watch  *progress.Watch // finds problems in the records
+	shown  uint64          // index of the cut whose pictures were shown last without a driver
 
 	members []dashboard.Member // coordinators
 	looked  time.Time          // when members was read
@@ -214,11 +215,11 @@ func (w *boardWatch) Next(ctx context.Context) (u dashboard.Update, err error) {
 	}
 	if e.ID != w.id { // another experiment has the name by now
 		w.id, w.spec, w.step, w.event, w.shown = e.ID, "", -1, 0, 0
-		w.watch = evaluation.NewWatch(nil)
+		w.watch = evaluate.NewWatch(nil, nil)
 	}
 	if spec := string(e.Spec); spec != w.spec {
 		w.spec = spec
-		w.about = &dashboard.About{Settings: evaluation.SettingsOf(e.Spec, e.Dir)}
+		w.about = &dashboard.About{Settings: report.SettingsOf(e.Spec, e.Dir)}
 	}
 	u.Records, _ = w.work.Metrics(e.ID, w.step)
 	for _, line := range u.Records {
@@ -402,7 +403,7 @@ func (w *boardWatch) kept(ctx context.Context, e ledger.Experiment) (out []dashb
 		if err != nil {
 			return out // an export reports the problem
 		}
-		frames, err := evaluation.UnpackFrames(page)
+		frames, err := report.UnpackFrames(page)
 		if err != nil {
 			return out
 		}

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -95,7 +95,7 @@ func listChanges(e *ledger.Experiment) (changes []api.ChangedSetting, err error)
 	if len(e.Revisions) == 0 {
 		return nil, nil
 	}
-	path := filepath.Join(e.Dir, evaluation.ExperimentFile)
+	path := filepath.Join(e.Dir, model.ExperimentFile)
 	is, err := experiment.Parse(path, e.Spec, nil)
 	if err != nil {
 		return nil, nil

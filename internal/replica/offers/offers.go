@@ -11,7 +11,6 @@ import (
 	"path/filepath"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -24,7 +23,7 @@ import (
 
 // Config returns the experiment of an offer, whose data it fetches.
 func Config(offer replica.Offer) (*experiment.Config, error) {
-	cfg, err := experiment.Parse(filepath.Join(offer.Dir, evaluation.ExperimentFile), offer.Experiment, nil)
+	cfg, err := experiment.Parse(filepath.Join(offer.Dir, model.ExperimentFile), offer.Experiment, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -39,7 +38,7 @@ func Config(offer replica.Offer) (*experiment.Config, error) {
 }
 
 // Parts builds the model of a training, and checks that a replica can train it.
-func Parts(offer replica.Offer) (*evaluation.Parts, error) {
+func Parts(offer replica.Offer) (*model.Model, error) {
 	cfg, err := Config(offer)
 	if err != nil {
 		return nil, err
@@ -49,29 +48,29 @@ func Parts(offer replica.Offer) (*evaluation.Parts, error) {
 		return nil, err
 	}
 	if offer.FitOnce && offer.Facts == nil { // The job has no checkpoint yet.
-		err = model.RefuseWrongResult((*model.Model)(p))
+		err = model.RefuseWrongResult(p)
 	}
-	return p, errors.Join(err, p.CheckPatience(), p.CheckMemory(hostmem.Limit()))
+	return p, errors.Join(err, evaluate.New(p).CheckPatience(), p.CheckMemory(hostmem.Limit()))
 }
 
 // built makes the parts with what has been fitted to the data already, if anything has.
-func built(cfg *experiment.Config, offer replica.Offer) (*evaluation.Parts, error) {
+func built(cfg *experiment.Config, offer replica.Offer) (*model.Model, error) {
 	switch {
 	case offer.Facts != nil:
-		return evaluation.BuildShared(cfg, func() []byte { return offer.Facts })
+		return model.BuildShared(cfg, func() []byte { return offer.Facts })
 	case offer.Board != nil && cfg.FitsContextMixture():
 		m, err := model.BuildTogether(cfg, offer.Board)
-		return (*evaluation.Parts)(m), err
+		return m, err
 	case offer.Await != nil && cfg.Data.Path != "": // toy data are fitted at once
-		return evaluation.BuildShared(cfg, offer.Await)
+		return model.BuildShared(cfg, offer.Await)
 	}
-	return evaluation.BuildWith(cfg, evaluation.Own{FitAll: !offer.FitOnce}, nil)
+	return model.BuildWith(cfg, model.Own{FitAll: !offer.FitOnce}, nil)
 }
 
 // Helping returns the job of a replica that answers the tasks of a model's evaluation or sampling.
-func Helping(p *evaluation.Parts) samplejob.Job {
+func Helping(p *model.Model) samplejob.Job {
 	return samplejob.Job{Help: func(_ context.Context, b *backend.Backend) (sampling.Helper, error) {
-		m := (*model.Model)(p)
+		m := p
 		return report.Helper(evaluate.Helper(m, model.Helper(m, b))), nil
 	}}
 }

@@ -4,7 +4,8 @@ import (
 	"context"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
@@ -13,21 +14,21 @@ import (
 )
 
 // Offered returns what a replica needs of the experiment.
-func Offered(p *evaluation.Parts) replica.Experiment {
-	programs, held := &engine.Programs{}, &evaluation.Monitor{}
+func Offered(p *model.Model) replica.Experiment {
+	programs, held := &engine.Programs{}, &evaluate.Monitor{}
 	return replica.Experiment{
 		Begin: func(l engine.Learner) error {
 			_, err := p.Begin(l, "") // submit has shown the notes
 			return err
 		},
 		Judge: func(ctx context.Context, b *backend.Backend, l engine.Learner) (runlog.Judgement, error) {
-			return held.Judge(ctx, p, b, l)
+			return held.Measure(ctx, p, b, l)
 		},
-		Surface: p.Surface, Rows: p.RowsSeen(), Facts: p.SharedFacts,
+		Surface: report.New(p).Surface, Rows: p.RowsSeen(), Facts: p.SharedFacts,
 		Verify:  func() error { return p.Data.Verify(nil) },
 		Backend: p.Config.Backend, Layout: p.Layout(), Averaging: p.Config.Averaging,
 		Job:         Helping(p).Replica(),
-		SetCooldown: func(span []int) { model.SetCooldown((*model.Model)(p), span) },
+		SetCooldown: func(span []int) { model.SetCooldown(p, span) },
 		Close: func() {
 			held.Close()
 			programs.Close()

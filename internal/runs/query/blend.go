@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 )
 
@@ -20,11 +19,11 @@ func (m *Model) WithBlend(ctx context.Context, sets []string) (_ *Model, others 
 		return nil, nil, err
 	}
 	run := changed.run
-	parts, learner, blend, err := evaluate.UseBlend(ctx, run.Backend, (*model.Model)(run.Parts), run.Trainer, m.blend)
+	parts, learner, blend, err := evaluate.UseBlend(ctx, run.Backend, run.Parts, run.Trainer, m.blend)
 	if err != nil {
 		return nil, nil, err
 	}
-	run.Parts = (*evaluation.Parts)(parts)
+	run.Parts = parts
 	run.Trainer = learner
 	changed.blend = blend
 	changed.dropOtherEvaluation()

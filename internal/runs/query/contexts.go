@@ -12,8 +12,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -30,7 +30,7 @@ func (m *Model) Context() *datasets.Dataset {
 
 // hasClassContexts reports whether the model is an energy E(x | class).
 func (m *Model) hasClassContexts() bool {
-	return m.run != nil && (*model.Model)(m.run.Parts).HasClassContexts()
+	return m.run != nil && m.run.Parts.HasClassContexts()
 }
 
 // asClasses returns contexts that are single labels in the one-hot form of a model of classes, and other contexts as they are.
@@ -219,7 +219,7 @@ func (m *Model) scaleContexts(d *datasets.Dataset) (u usableContexts, err error)
 			u.unfit[i] = "its context cannot be used: " + why
 			continue
 		}
-		if why := cmp.Or(d.UnseenValues()[i], (*model.Model)(m.run.Parts).OutsideTraining(row)); why != "" {
+		if why := cmp.Or(d.UnseenValues()[i], m.run.Parts.OutsideTraining(row)); why != "" {
 			u.remote[i] = "its answer is an extrapolation: " + why
 		}
 		u.scaled, u.rows = append(u.scaled, row...), append(u.rows, i)
@@ -240,7 +240,7 @@ func (m *Model) contextSolver() (*contexts.Solver, error) {
 	if err != nil {
 		return nil, err
 	}
-	if m.solver, err = (*model.Model)(m.run.Parts).ContextSolver(m.device, w); err != nil {
+	if m.solver, err = m.run.Parts.ContextSolver(m.device, w); err != nil {
 		return nil, invalid(NoDensity, "", "%s: %v", m.name, err)
 	}
 	ev := m.evaluation
@@ -287,7 +287,7 @@ func (m *Model) energiesGiven(ctx context.Context, solver *contexts.Solver, poin
 	if err != nil {
 		return nil, err
 	}
-	scores, err := evaluation.ScoreRows(points, func(y []float64) (*evaluation.PointEnergies, error) {
+	scores, err := evaluate.ScoreRows(points, func(y []float64) (*sampling.PointEnergies, error) {
 		const rowsAtOnce = 1 << 14 // each may have many nodes
 		var energy, score []float64
 		for some := range slices.Chunk(y, rowsAtOnce*points.Dim) {
@@ -295,7 +295,7 @@ func (m *Model) energiesGiven(ctx context.Context, solver *contexts.Solver, poin
 			if len(logZ) > 1 {
 				own = x[len(energy)*solver.Width:][:len(some)/points.Dim*solver.Width]
 			}
-			e, gradient, err := solver.Energies(ctx, (*model.Model)(m.run.Parts).NodesOfPoints(some), own, gradients)
+			e, gradient, err := solver.Energies(ctx, m.run.Parts.NodesOfPoints(some), own, gradients)
 			if err != nil {
 				return nil, err
 			}
@@ -305,7 +305,7 @@ func (m *Model) energiesGiven(ctx context.Context, solver *contexts.Solver, poin
 		for i := range energy {
 			energy[i] += logZ[i%len(logZ)]
 		}
-		return &evaluation.PointEnergies{Dim: points.Dim, Energy: energy, Score: score}, nil
+		return &sampling.PointEnergies{Dim: points.Dim, Energy: energy, Score: score}, nil
 	})
 	if err != nil {
 		return nil, err

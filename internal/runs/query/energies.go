@@ -9,7 +9,8 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -36,7 +37,7 @@ type ScoreRequest struct {
 // Scores has the results for each point, in their order. A row without an energy has NaN, and its reason in Unfit. Results that were not
 // requested are nil.
 type Scores struct {
-	evaluation.Scores
+	evaluate.Scores
 	Missing   []int32   // [n] number of missing cells; nil if all rows are complete
 	LogProb   []float64 // [n] in nats, in the units of the data
 	LogZDoubt *Error    // why the level of LogProb is not reliable; nil if it is
@@ -160,7 +161,7 @@ func (m *Model) checkEnergy() error {
 }
 
 // directEnergies evaluates the model at the points that are not unfit.
-func (m *Model) directEnergies(ctx context.Context, points *datasets.Dataset, gradients bool) (*evaluation.Scores, error) {
+func (m *Model) directEnergies(ctx context.Context, points *datasets.Dataset, gradients bool) (*evaluate.Scores, error) {
 	if err := m.checkEnergy(); err != nil {
 		return nil, err
 	}
@@ -173,14 +174,14 @@ func (m *Model) directEnergies(ctx context.Context, points *datasets.Dataset, gr
 	if m.Dim() != points.Dim {
 		return nil, fmt.Errorf("%s: rows of %d numbers, want %d as %s has", points.Name, points.Dim, m.Dim(), m.name)
 	}
-	return evaluation.ScoreRows(points, func(x []float64) (*evaluation.PointEnergies, error) {
+	return evaluate.ScoreRows(points, func(x []float64) (*sampling.PointEnergies, error) {
 		switch {
 		case m.file == nil:
-			return evaluation.EnergiesOf(ctx, m.device, m.imported.Energy, x, gradients)
+			return model.EnergiesOf(ctx, m.device, m.imported.Energy, x, gradients)
 		case m.evaluator != nil:
 			return m.file.EnergiesBy(ctx, m.evaluator, x, gradients)
 		}
-		return evaluation.EnergiesOfFile(ctx, m.device, m.file, x, gradients)
+		return sampling.EnergiesOfFile(ctx, m.device, m.file, x, gradients)
 	})
 }
 

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -14,7 +14,7 @@ import (
 
 // Evaluation returns the run's stored evaluation if it was measured on the model's weights. Otherwise the error has the code
 // [NoEvaluation] or [Outdated], or is that of a damaged file.
-func (m *Model) Evaluation() (*evaluation.Evaluation, error) {
+func (m *Model) Evaluation() (*evaluate.Evaluation, error) {
 	if m.run == nil {
 		return nil, invalid(NoEvaluation, "", "%s was not trained on rows, and has no evaluation: want a run", m.name)
 	}
@@ -30,7 +30,7 @@ func (m *Model) readEvaluation() {
 }
 
 // StoredEvaluation is [Model.Evaluation] for a run that is not open. It reads no checkpoint.
-func StoredEvaluation(dir string) (*evaluation.Evaluation, error) {
+func StoredEvaluation(dir string) (*evaluate.Evaluation, error) {
 	if _, err := runs.RunCuts(dir); err != nil {
 		return nil, err
 	}
@@ -41,7 +41,7 @@ func StoredEvaluation(dir string) (*evaluation.Evaluation, error) {
 	return storedEvaluation(dir, runs.StoredWeights{Step: info.Steps})
 }
 
-func storedEvaluation(dir string, w runs.StoredWeights) (*evaluation.Evaluation, error) {
+func storedEvaluation(dir string, w runs.StoredWeights) (*evaluate.Evaluation, error) {
 	ev, err := runs.ReadStoredEvaluation(dir, w)
 	outdated, isOutdated := errors.AsType[*runs.OutdatedError](err)
 	switch {
@@ -75,7 +75,7 @@ type EvaluateRequest struct {
 
 // Evaluate measures a run on its held-out rows. If ctx ends after something was measured, it returns both the metrics so far and an error,
 // unless they were to be saved.
-func (m *Model) Evaluate(ctx context.Context, r EvaluateRequest) (ev *evaluation.Evaluation, err error) {
+func (m *Model) Evaluate(ctx context.Context, r EvaluateRequest) (ev *evaluate.Evaluation, err error) {
 	if r.AlongPastModels && m.Context() != nil {
 		return nil, invalid(IsConditional, "", "%s is a conditional model, whose contexts each have a ladder of temperatures: leave out %s", m.name, Option("path"))
 	}
@@ -86,7 +86,7 @@ func (m *Model) Evaluate(ctx context.Context, r EvaluateRequest) (ev *evaluation
 		}
 		defer func() { err = errors.Join(err, withRows.run.Close()) }()
 	}
-	if model.SwitchesBlend((*model.Model)(m.run.Parts)) { // A run that is opened again has its own key.
+	if model.SwitchesBlend(m.run.Parts) { // A run that is opened again has its own key.
 		r.Set = append([]string{fmt.Sprintf("%s=%t", model.BlendKey, m.isBlend())}, r.Set...)
 	}
 	changed, others, err := withRows.WithBlend(ctx, r.Set)
@@ -135,7 +135,7 @@ func (m *Model) checkSave(r EvaluateRequest, changed *Model) error {
 		return invalid(InvalidOption, "save", "stores the evaluation of the run's own weights: leave out %s", Option("params"))
 	case r.AlongPastModels:
 		return invalid(InvalidOption, "save", "stores the evaluation along the run's own ladder: leave out %s", Option("path"))
-	case model.SwitchesBlend((*model.Model)(changed.run.Parts)):
+	case model.SwitchesBlend(changed.run.Parts):
 		return invalid(InvalidOption, "save", "another model.blend gives another density than the run's: resume the run with that key, which trains nothing")
 	case box != otherBox || walled != otherWalled:
 		return invalid(InvalidOption, "save", "another sampler.box gives another density than the run's: leave it out")

@@ -32,7 +32,7 @@ func (m *Model) Export(ctx context.Context, path string, withGradient bool) (*Ex
 	refuse := func(why error) error {
 		return failed(NoExport, "", "%s has no ONNX file, because %v: `coordinator session` serves it to other programs", m.name, why)
 	}
-	density, err := model.DescribeDensity((*model.Model)(m.run.Parts), m.run.Trainer)
+	density, err := model.DescribeDensity(m.run.Parts, m.run.Trainer)
 	if err != nil {
 		return nil, refuse(err)
 	}

@@ -84,7 +84,7 @@ func (m *Model) logProbs(points *datasets.Dataset, energy []float64, logZ float6
 	if !scaled {
 		return logP
 	}
-	states := model.DomainOf((*model.Model)(m.run.Parts))
+	states := model.DomainOf(m.run.Parts)
 	for i := 0; states != nil && i < len(logP); i++ {
 		state := slices.Clone(scaling.Scaled(points.Row(i)))
 		for j, missing := range missingIn(points, i) {

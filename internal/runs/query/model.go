@@ -14,7 +14,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
@@ -33,7 +32,7 @@ type Model struct {
 
 	run           *runs.Run // nil for an imported energy
 	opened        runs.OpenOptions
-	evaluation    *evaluation.Evaluation // of the run's weights; nil if evaluationErr says why there is none
+	evaluation    *evaluate.Evaluation // of the run's weights; nil if evaluationErr says why there is none
 	evaluationErr error
 	blend         *evaluate.Blend  // of the run's weights, whether it is the model or not; nil if it is not known
 	solver        *contexts.Solver // of a conditional model; nil before the first question
@@ -94,7 +93,7 @@ func (m *Model) Density() (*ask.Model, error) {
 	return density, nil
 }
 
-// With returns the run with other settings for sampling and evaluating it, each key=value; see [evaluation.Parts.With].
+// With returns the run with other settings for sampling and evaluating it, each key=value; see [model.Model.With].
 // model.blend needs [Model.WithBlend].
 func (m *Model) With(sets []string) (*Model, error) {
 	run, changed := *m.run, *m

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -18,7 +19,7 @@ func (m *Model) hasOutlierScores() bool {
 	return m.run != nil && m.run.Parts.Config.Model.Transform == "auto"
 }
 
-// outlierScores returns the outlier scores of points with these energies, [n]; see [evaluation.Parts.OutlierScores]. A row with missing
+// outlierScores returns the outlier scores of points with these energies, [n]; see [evaluate.Evaluator.OutlierScores]. A row with missing
 // values gets the mean over its completions, so that only its known cells can make it an outlier.
 func (m *Model) outlierScores(ctx context.Context, points *datasets.Dataset, s *Scores) ([]float64, error) {
 	var incomplete []int
@@ -40,7 +41,7 @@ func (m *Model) outlierScores(ctx context.Context, points *datasets.Dataset, s *
 		}
 		x, energy = slices.Concat(x, completions), slices.Concat(energy, at.Energy)
 	}
-	scores, err := m.run.Parts.OutlierScores(ctx, m.device, m.run.Trainer, x, energy)
+	scores, err := evaluate.New(m.run.Parts).OutlierScores(ctx, m.device, m.run.Trainer, x, energy)
 	if err != nil {
 		return nil, err
 	}

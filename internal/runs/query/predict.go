@@ -77,7 +77,7 @@ func (m *Model) Predict(ctx context.Context, x *datasets.Dataset, r PredictReque
 	if err != nil {
 		return nil, err
 	}
-	parts := (*model.Model)(m.run.Parts)
+	parts := m.run.Parts
 	gather := func(wanted bool, rows int, of func(*contexts.Result) []float64) (all []float64) {
 		for i := 0; wanted && i < n; i++ {
 			if results[i] == nil {

@@ -1,7 +1,6 @@
 package query
 
 import (
-	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -10,7 +9,7 @@ func (m *Model) BrokenRules(points *datasets.Dataset) [][]string {
 	if m.run == nil {
 		return nil
 	}
-	set := (*model.Model)(m.run.Parts).Rules()
+	set := m.run.Parts.Rules()
 	if set == nil {
 		return nil
 	}
@@ -34,5 +33,5 @@ func (s *Samples) Empty() [][]bool {
 		}
 		return c.Density.Table(c.Rows, c.Conditioned()).Empty()
 	}
-	return (*model.Model)(s.Run.Parts).EmptyCells(s.States)
+	return s.Run.Parts.EmptyCells(s.States)
 }

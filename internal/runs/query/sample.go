@@ -8,7 +8,6 @@ import (
 	"strconv"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
@@ -33,7 +32,7 @@ type SampleRequest struct {
 	Product    Product
 	Conditions Conditions
 
-	// These are refused in a conditional; [evaluation.DrawOptions] explains them.
+	// These are refused in a conditional; [model.DrawOptions] explains them.
 	Trajectory, Raw, Quick bool
 	PNG                    string
 	AlongPastModels        bool // use earlier models of the training as the ladder
@@ -51,7 +50,7 @@ type SampleRequest struct {
 
 // Samples are draws of a model, with what the chains found. Exactly one of States and Conditional is set.
 type Samples struct {
-	States      *evaluation.Samples // of a run's own sampler
+	States      *model.Samples // of a run's own sampler
 	Conditional *Conditional
 	// Run is the run with the settings of the request, which writes and draws States; nil for an imported energy.
 	Run *runs.Run
@@ -136,7 +135,7 @@ func (m *Model) Sample(ctx context.Context, r SampleRequest) (*Samples, error) {
 	if err != nil {
 		return nil, err
 	}
-	if r.Starts.Named == StartsReference && (*model.Model)(m.run.Parts).ContinuesBuffer() && !changed.SearchesModes() { // new chains, as the training starts them
+	if r.Starts.Named == StartsReference && m.run.Parts.ContinuesBuffer() && !changed.SearchesModes() { // new chains, as the training starts them
 		r.Set, r.Starts = append([]string{"buffer.init=" + m.run.Parts.Config.Buffer.Init}, r.Set...), Starts{}
 		if changed, err = m.With(r.Set); err != nil {
 			return nil, err
@@ -157,16 +156,16 @@ func (m *Model) Sample(ctx context.Context, r SampleRequest) (*Samples, error) {
 		return m.sampleFromPoints(ctx, r, o)
 	case r.Starts.atRows():
 		return m.sampleFromRows(ctx, r, o, false)
-	case !r.Starts.given() && !r.AlongPastModels && (*model.Model)(m.run.Parts).StartsAtDataUnlessMixed():
+	case !r.Starts.given() && !r.AlongPastModels && m.run.Parts.StartsAtDataUnlessMixed():
 		return m.sampleUnlessUnmixed(ctx, r, o)
-	case r.Starts.Named == StartsReference && !r.AlongPastModels && (*model.Model)(m.run.Parts).StartsAtDataUnlessMixed():
+	case r.Starts.Named == StartsReference && !r.AlongPastModels && m.run.Parts.StartsAtDataUnlessMixed():
 		return m.sampleFromReference(ctx, r, o)
 	}
 	return m.sampleRun(ctx, r, o)
 }
 
 // sampleRun draws with the run's own sampler.
-func (m *Model) sampleRun(ctx context.Context, r SampleRequest, o evaluation.DrawOptions) (*Samples, error) {
+func (m *Model) sampleRun(ctx context.Context, r SampleRequest, o model.DrawOptions) (*Samples, error) {
 	draw := m.run.Samples
 	if r.AlongPastModels {
 		draw = m.run.SamplesAlong
@@ -179,7 +178,7 @@ func (m *Model) sampleRun(ctx context.Context, r SampleRequest, o evaluation.Dra
 		return nil, err
 	}
 	s := m.samplesOf(states)
-	if r.Quick && (*model.Model)(m.run.Parts).Kind() == model.Scales {
+	if r.Quick && m.run.Parts.Kind() == model.Scales {
 		s.Verdict = messagef(resampled, Option("quick"))
 	} else if r.Quick {
 		s.Verdict = messagef(approximate, Option("quick"))
@@ -188,7 +187,7 @@ func (m *Model) sampleRun(ctx context.Context, r SampleRequest, o evaluation.Dra
 }
 
 // samplesOf returns states of the run with the verdict of their chains.
-func (m *Model) samplesOf(states *evaluation.Samples) *Samples {
+func (m *Model) samplesOf(states *model.Samples) *Samples {
 	s := &Samples{States: states, Run: m.run, LogZ: math.NaN(), LogZError: math.NaN()}
 	if round := states.Round; round != nil {
 		s.Mixes, s.Verdict, s.Status, s.Advice = round.Mixes(), messagef("%s", round.Verdict()), round.Status(), round.Judge().Findings
@@ -202,11 +201,11 @@ func (m *Model) samplesOf(states *evaluation.Samples) *Samples {
 func (m *Model) HasLadder() bool { return m.run.Parts.Config.Tempering.Rungs > 1 }
 
 // drawOptions plans the sampling of a run, and refuses the settings that do not suit its recipe.
-func (m *Model) drawOptions(r SampleRequest) (o evaluation.DrawOptions, err error) {
+func (m *Model) drawOptions(r SampleRequest) (o model.DrawOptions, err error) {
 	parts, step := m.run.Parts, m.run.Trainer.Step()
 	cfg := parts.Config
 	_, shortRun := parts.ChainScans(step)
-	noise := (*model.Model)(parts).Levels() != nil
+	noise := parts.Levels() != nil
 	switch {
 	case shortRun && r.Gap != 0:
 		return o, invalid(InvalidOption, "gap", "%s is a short-run model, whose samples each have their own chain of %s scans: leave it out", m.name, Option("burn"))
@@ -231,7 +230,7 @@ func (m *Model) drawOptions(r SampleRequest) (o evaluation.DrawOptions, err erro
 	if m.HasLadder() || r.AlongPastModels {
 		o.Each, o.Scan = r.Each, r.Scan
 	} else {
-		o.Scans, o.Stop = 0, evaluation.Until{}
+		o.Scans, o.Stop = 0, sampling.Until{}
 	}
 	if r.Product.Label != nil {
 		o.Label, err = m.labelNumber(*r.Product.Label)

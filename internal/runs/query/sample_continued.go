@@ -3,7 +3,6 @@ package query
 import (
 	"math"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -11,7 +10,7 @@ import (
 
 // continued returns options o that continue the ladders of the run's evaluation, if it has any and the request asks for no other chains.
 // These need no burn-in, and they have a verdict, so the budget is [sampling.Beyond] times the scans that the samples need.
-func (m *Model) continued(o evaluation.DrawOptions, r SampleRequest) (evaluation.DrawOptions, error) {
+func (m *Model) continued(o model.DrawOptions, r SampleRequest) (model.DrawOptions, error) {
 	if !m.HasLadder() || r.Burn != nil || len(r.Set) > 0 || m.opened.Params != "" || r.Starts.given() {
 		return o, nil
 	}
@@ -24,7 +23,7 @@ func (m *Model) continued(o evaluation.DrawOptions, r SampleRequest) (evaluation
 		p := m.run.Parts
 		noise, gap := p.Config.Tempering.Path == tempering.PathNoise, sampling.Gap
 		if noise {
-			gap = p.UsualDraw(math.MaxInt32).Gap // few samples need not be spread for a verdict
+			gap = p.DefaultDraw(math.MaxInt32).Gap // few samples need not be spread for a verdict
 		}
 		if c.Gap, c.Scans, c.Beyond = r.Measured(max(1, p.Config.MeasuringChains()), gap, 0); noise {
 			c.Beyond = 0

@@ -7,8 +7,8 @@ import (
 	"math"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/notice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -43,9 +43,9 @@ func (m *Model) checkStarts(r SampleRequest) error {
 		return invalid(InvalidOption, "starts", "%q, want %s, %s, %s or rows", named, StartsData, StartsReference, StartsSubfamilies)
 	case !m.run.Parts.Data.Space.Discrete() && m.hasClassContexts():
 		return invalid(InvalidOption, "starts", "%s is a conditional model, which is sampled for each context by itself: leave them out", m.name)
-	case named == StartsSubfamilies && !(*model.Model)(m.run.Parts).MayHaveSubfamilies():
+	case named == StartsSubfamilies && !m.run.Parts.MayHaveSubfamilies():
 		return invalid(InvalidOption, "starts", "%s needs a Potts model of aligned sequences, which %s is not: use %s or %s", named, m.name, StartsData, StartsReference)
-	case named == StartsSubfamilies && (r.AlongPastModels || r.Scans > 0 || r.Stop != evaluation.Until{}):
+	case named == StartsSubfamilies && (r.AlongPastModels || r.Scans > 0 || r.Stop != sampling.Until{}):
 		return invalid(InvalidOption, "starts", "the ladders of %s have their own path and end by themselves: leave out %s and the rules that end scans", named, Option("path"))
 	case r.Starts.atRows() && r.AlongPastModels:
 		return invalid(InvalidOption, "starts", "chains that start at rows have no ladder: leave out %s", Option("path"))
@@ -55,7 +55,7 @@ func (m *Model) checkStarts(r SampleRequest) error {
 
 // sampleFromRows draws samples whose chains start at the rows of a request, or else at training rows. unmixed says that this was chosen since the chains
 // do not mix.
-func (m *Model) sampleFromRows(ctx context.Context, r SampleRequest, o evaluation.DrawOptions, unmixed bool) (*Samples, error) {
+func (m *Model) sampleFromRows(ctx context.Context, r SampleRequest, o model.DrawOptions, unmixed bool) (*Samples, error) {
 	starts, err := m.sitesOf(r.Starts.Rows)
 	if err != nil {
 		return nil, err
@@ -68,7 +68,7 @@ func (m *Model) sampleFromRows(ctx context.Context, r SampleRequest, o evaluatio
 		o.Burn = m.run.Parts.Config.Evaluate.Scans
 	}
 	o.Scan = nil // the progress of a sampling counts the scans of a ladder
-	states, started, err := (*model.Model)(m.run.Parts).SampleFrom(ctx, m.device, w, starts, o)
+	states, started, err := m.run.Parts.SampleFrom(ctx, m.device, w, starts, o)
 	if errors.Is(err, model.ErrNoTrainingRows) && !unmixed {
 		return nil, failed(InvalidOption, "starts", "%v: give the rows themselves", err)
 	}
@@ -83,7 +83,7 @@ func (m *Model) sampleFromRows(ctx context.Context, r SampleRequest, o evaluatio
 	if unmixed {
 		s.Status = tempering.StatusDoesNotMix
 		s.Verdict = messagef("does not mix from independent sites; instead %s; %s chooses other starts", started.String(), Option("starts"))
-		if (*model.Model)(m.run.Parts).MayHaveSubfamilies() {
+		if m.run.Parts.MayHaveSubfamilies() {
 			s.Verdict = messagef("does not mix from independent sites; instead %s; %s with the value %s gives the model's own", started.String(), Option("starts"), StartsSubfamilies)
 		}
 	}
@@ -92,7 +92,7 @@ func (m *Model) sampleFromRows(ctx context.Context, r SampleRequest, o evaluatio
 
 // sampleUnlessUnmixed returns the samples of the run's own sampler, or those from training rows if the evaluation or these samples show that the chains do
 // not mix. Without the training rows they are always the former.
-func (m *Model) sampleUnlessUnmixed(ctx context.Context, r SampleRequest, o evaluation.DrawOptions) (own *Samples, err error) {
+func (m *Model) sampleUnlessUnmixed(ctx context.Context, r SampleRequest, o model.DrawOptions) (own *Samples, err error) {
 	unmixed, err := m.hasUnmixedSubfamilies(ctx)
 	if err != nil {
 		return nil, err
@@ -116,7 +116,7 @@ func (m *Model) sampleUnlessUnmixed(ctx context.Context, r SampleRequest, o eval
 }
 
 // sampleFromReference returns the samples of the run's own sampler. Their verdict is not "mixes" if the model has subfamilies.
-func (m *Model) sampleFromReference(ctx context.Context, r SampleRequest, o evaluation.DrawOptions) (*Samples, error) {
+func (m *Model) sampleFromReference(ctx context.Context, r SampleRequest, o model.DrawOptions) (*Samples, error) {
 	s, err := m.sampleRun(ctx, r, o)
 	if err != nil || s.Status != tempering.StatusMixes {
 		return s, err
@@ -136,7 +136,7 @@ func (m *Model) hasUnmixedSubfamilies(ctx context.Context) (bool, error) {
 	if ev := m.evaluation; ev != nil && (ev.Status == tempering.StatusMixes || evaluate.HasUnmixedSubfamilies(ev)) {
 		return evaluate.HasUnmixedSubfamilies(ev), nil
 	}
-	potts := (*model.Model)(m.run.Parts)
+	potts := m.run.Parts
 	if !potts.MayHaveSubfamilies() {
 		return false, nil
 	}
@@ -152,8 +152,8 @@ func (m *Model) hasUnmixedSubfamilies(ctx context.Context) (bool, error) {
 }
 
 // sampleSubfamilies draws samples with the model's own shares of its subfamilies. If it has none, the run's own sampler gives these.
-func (m *Model) sampleSubfamilies(ctx context.Context, r SampleRequest, o evaluation.DrawOptions) (*Samples, error) {
-	potts := (*model.Model)(m.run.Parts)
+func (m *Model) sampleSubfamilies(ctx context.Context, r SampleRequest, o model.DrawOptions) (*Samples, error) {
+	potts := m.run.Parts
 	w, err := model.SnapshotOf(m.run.Trainer)
 	if err != nil {
 		return nil, err

@@ -7,17 +7,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // SearchesModes reports whether a descent has replaced the chains of a run.
-func (m *Model) SearchesModes() bool { return model.SearchesModes((*model.Model)(m.run.Parts)) }
+func (m *Model) SearchesModes() bool { return model.SearchesModes(m.run.Parts) }
 
 // sampleFromPoints draws real states by separate runs: from the rows of a request, from training rows, or as descents from the reference.
-func (m *Model) sampleFromPoints(ctx context.Context, r SampleRequest, o evaluation.DrawOptions) (*Samples, error) {
+func (m *Model) sampleFromPoints(ctx context.Context, r SampleRequest, o model.DrawOptions) (*Samples, error) {
 	if err := m.checkSeparateRuns(r); err != nil {
 		return nil, err
 	}
@@ -40,7 +39,7 @@ func (m *Model) sampleFromPoints(ctx context.Context, r SampleRequest, o evaluat
 		o = model.StartingAt(o, nil)
 		starts, where = StartsData, "training rows"
 	}
-	states, err := m.run.Parts.Samples(ctx, m.run.Backend, m.run.Trainer, o)
+	states, err := m.run.Parts.SampleLearner(ctx, m.run.Backend, m.run.Trainer, o)
 	if errors.Is(err, model.ErrNoTrainingRows) {
 		return nil, failed(InvalidOption, "starts", "%v: give the rows themselves", err)
 	}

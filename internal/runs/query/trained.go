@@ -3,7 +3,7 @@ package query
 import (
 	"cmp"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -19,12 +19,12 @@ const DefaultBurn = 200
 
 // PlanSampling returns the lengths for a model after so many training steps. A ladder goes on after it has the samples while it cannot show that it
 // mixes, for as many scans as an evaluation measures, and longer if that promises agreement.
-func PlanSampling(p *evaluation.Parts, step int, l sampling.Length) evaluation.DrawOptions {
+func PlanSampling(p *model.Model, step int, l sampling.Length) model.DrawOptions {
 	cfg := p.Config
 	noise := cfg.Tempering.Path == tempering.PathNoise
-	o := evaluation.DrawOptions{Samples: l.Samples, Burn: DefaultBurn, Gap: sampling.Gap}
+	o := model.DrawOptions{Samples: l.Samples, Burn: DefaultBurn, Gap: sampling.Gap}
 	if burn, separate := p.ChainScans(step); noise {
-		o = p.UsualDraw(l.Samples)
+		o = p.DefaultDraw(l.Samples)
 	} else if separate || cfg.Flagged("evaluate.scans") {
 		o.Burn = burn
 	}

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
@@ -191,7 +191,7 @@ func (b buildable) steps(cfg *experiment.Config) (int, error) {
 		key += text + "\n"
 	}
 	if _, known := b[key]; !known {
-		parts, err := evaluation.Build(cfg.Clone(), nil, nil)
+		parts, err := model.Build(cfg.Clone(), nil, nil)
 		if err != nil {
 			return 0, err
 		}

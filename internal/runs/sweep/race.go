@@ -7,7 +7,7 @@ import (
 	"sort"
 	"sync"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	runprogress "github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -126,7 +126,7 @@ func (t *Trial) shareAt(rec runlog.Record) float64 {
 
 // readFigure returns a number of a record. As in early stopping, the uncertain likelihoods of evaluate.check_scans count.
 func (t *Trial) readFigure(rec runlog.Record, key string) (float64, bool) {
-	if nll, doubted := rec.Number(evaluation.NLLInDoubtKey); doubted && key == nllKey && t.Config.Evaluate.CheckScans > 0 {
+	if nll, doubted := rec.Number(evaluate.NLLInDoubtKey); doubted && key == nllKey && t.Config.Evaluate.CheckScans > 0 {
 		return nll, true
 	}
 	return rec.Number(key)

@@ -1,8 +1,7 @@
-package evaluation
+package model_test
 
 import (
 	"errors"
-	"math"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/blocks"
 	"github.com/kelvin-ebm/kelvin/internal/engine/learn"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
@@ -19,40 +19,14 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
-
-// With the frequencies of the target as its reference, a ladder has the barrier that follows from them by enumeration, and the right log Z.
-func TestVariationalReferenceOfDiscreteStates(t *testing.T) {
-	e, err := models.NewPottsRing(6, 1, []float64{0.3, 0, -0.2})
-	if err != nil {
-		t.Fatal(err)
-	}
-	barriers := map[string]float64{}
-	for _, reference := range []string{"uniform", "variational"} {
-		got, err := TemperEnergy(t.Context(), testutil.Backend(t, backend.Go), e, SampleOptions{Samples: 1, Gap: 1, ReferenceStd: 1, Seed: 1, Sampler: samplers.Config{Kind: "dmala", Steps: 3},
-			Tempering: tempering.Config{Rungs: 3, Chains: 32, Reference: reference}}, TemperOptions{AdaptScans: 100, Scans: 300, CheckSerial: 2})
-		if err != nil {
-			t.Fatal(err)
-		}
-		r := got.Final()
-		barriers[reference] = r.Barrier
-		if r.Reference != reference || r.LogZ == nil || math.Abs(r.LogZ.Bridge-9.790059) > 0.03 {
-			t.Errorf("%s: reference %s, log Z %v, want 9.790", reference, r.Reference, r.LogZ)
-		}
-	}
-	if got := barriers["variational"]; math.Abs(got-0.637798) > 0.03 || !(got < barriers["uniform"]-0.03) {
-		t.Errorf("barriers %v, want 0.638, and more from uniform sites", barriers)
-	}
-}
-
-// On kind go, all graphs of this package's tests run in package blocks: an operation that would run on GoMLX's Go backend is an error.
-func init() { blocks.Strict.Store(true) }
 
 // Every kind of every section, selected with a flag, can train an energy and a field after adding the keys that its errors suggest, or the
 // error says what would be right. Package experiment tests all kinds with all examples.
 func TestEveryKindTrains(t *testing.T) {
 	testlength.Slow(t)
+	blocks.Strict.Store(true) // An operation that would run on GoMLX's Go backend is an error.
+	defer blocks.Strict.Store(false)
 	kinds := map[string][]string{"loss.kind": losses.KindNames(), "sampler.kind": samplers.KindNames(), "optimizer.kind": learn.OptimizerKinds}
 	for _, k := range models.Kinds() {
 		kinds["model.kind"] = append(kinds["model.kind"], k.Name)
@@ -105,7 +79,7 @@ func settle(text, set string) ([]string, error) {
 
 // steps makes two steps of a training.
 func steps(t *testing.T, b *backend.Backend, text string, sets []string) error {
-	parts, err := Build(modeltest.Parse(t, backend.Go, text, sets...), nil, nil)
+	parts, err := model.Build(modeltest.Parse(t, backend.Go, text, sets...), nil, nil)
 	if err != nil {
 		return err
 	}
@@ -126,12 +100,12 @@ func steps(t *testing.T, b *backend.Backend, text string, sets []string) error {
 }
 
 func TestAnEnergyWithoutParametersIsNotTrained(t *testing.T) {
-	path, err := filepath.Abs("../../sampling/testdata/quartic.onnx")
+	path, err := filepath.Abs("../sampling/testdata/quartic.onnx")
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := "model.path: " + path + " has no parameters to train; `coordinator sample --model " + path + "` draws from it as it is"
-	if _, err := Build(modeltest.Parse(t, backend.Go, modeltest.Small, "model={kind: onnx, path: "+path+"}"), nil, nil); err == nil || err.Error() != want {
+	if _, err := model.Build(modeltest.Parse(t, backend.Go, modeltest.Small, "model={kind: onnx, path: "+path+"}"), nil, nil); err == nil || err.Error() != want {
 		t.Errorf("a training of it: %v, want %s", err, want)
 	}
 }

@@ -1,4 +1,4 @@
-package evaluation
+package model_test
 
 import (
 	"fmt"
@@ -9,6 +9,7 @@ import (
 	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -16,7 +17,7 @@ import (
 )
 
 // lateParameters trains and returns the mean of read(parameters) over the last third of the steps.
-func lateParameters(t *testing.T, p *Parts, read func(theta []float32) []float64) []float64 {
+func lateParameters(t *testing.T, p *model.Model, read func(theta []float32) []float64) []float64 {
 	t.Helper()
 	b, l, err := p.Open(t.Context(), backend.Options{NoInstall: true})
 	if err != nil {
@@ -84,7 +85,7 @@ func TestTemperingLearnsTheMassesOfTwoModes(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				p, err := Build(cfg, nil, nil)
+				p, err := model.Build(cfg, nil, nil)
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -146,7 +147,7 @@ train: {steps: 900, batch: 256}
 backend: {kind: KIND}
 `
 	testutil.Chains(t, func(t *testing.T, b *backend.Backend) {
-		p, err := Build(modeltest.Parse(t, b.Kind(), text, "seed=1"), oneGaussian{}, nil)
+		p, err := model.Build(modeltest.Parse(t, b.Kind(), text, "seed=1"), oneGaussian{}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"log"
 
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/evaluation"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
+	"github.com/kelvin-ebm/kelvin/pkg/experiment"
 )
 
 // A training loop of your own.
