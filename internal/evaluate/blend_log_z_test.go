@@ -50,7 +50,7 @@ backend: {kind: KIND}
 			t.Fatal(err)
 		}
 		m = model.WithBeta(m, 1)
-		s, err := m.Sample(t.Context(), b, weights, model.Directly(m.DefaultDraw(10)))
+		s, err := m.Sampler().Sample(t.Context(), b, weights, model.Directly(m.Sampler().DefaultDraw(10)))
 		if err != nil || model.WeighedOf(s) == nil {
 			t.Fatalf("%d pairs: %v, want samples without a ladder", pairs, err)
 		}

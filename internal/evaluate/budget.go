@@ -46,14 +46,14 @@ func (e Evaluator) evaluationGradients(steps int) float64 {
 func (e Evaluator) chainScans(steps int) (scans, forLogZ int) {
 	c, cost, lengths := e.Config, e.recipe().cost(), e.Lengths()
 	settings, chains, rungs := c.Evaluate, cost.sampleChains, c.Tempering.Rungs
-	drawing := (settings.Samples + chains - 1) / chains * e.chooseGap(e.DefaultDraw(settings.Samples).Gap)
+	drawing := (settings.Samples + chains - 1) / chains * e.chooseGap(e.Sampler().DefaultDraw(settings.Samples).Gap)
 	measured := lengths.Longest() * max(settings.Measure, drawing)
 	if c.CheckRecipe().IsPlain { // Ladders from other starts may take as long again to agree.
 		measured *= 2
 	}
 	ladderScans := settings.Scans + measured
 	logZ := settings.Measure > 0 && !cost.quadrature && (e.WhyNoDensity() == "" || lengths.ForceLogZ) && !e.NoLaw
-	switch burn, separate := e.ChainScans(steps); {
+	switch burn, separate := e.Sampler().ChainScans(steps); {
 	case c.Sampler.IsFlow() || c.Sampler.Settles(): // one run for each sample, which cannot be shorter
 	case separate:
 		scans = settings.Samples * burn
@@ -124,7 +124,7 @@ func (e Evaluator) withinBudget(ctx context.Context, steps int) (_ Evaluator, no
 	for !fits() && lengths.Longest() > 1 {
 		lengths.Patience = lengths.Longest() - 1
 	}
-	burn, _ := e.ChainScans(steps)
+	burn, _ := e.Sampler().ChainScans(steps)
 	for percent := 99; percent >= 0 && !fits(); percent-- {
 		short.Scans = min(burn, max(minBudgetScans, burn*percent/100))
 		short.Measure = min(full.Measure, max(minBudgetMeasure, full.Measure*percent/100))

@@ -39,7 +39,7 @@ func (e conditionalRecipe) temperClasses(ctx context.Context, b *backend.Backend
 func (e conditionalRecipe) measureClasses(ctx context.Context, b *backend.Backend, w model.Snapshot, solver *contexts.Solver, ev *Evaluation) error {
 	const minSamples = 256 // of a class, for the coverage of its intervals
 	settings, ladders := e.model.Config.Evaluate, e.model.LaddersOfClass()
-	o := e.model.DefaultDraw(max(minSamples, settings.Samples/e.model.Classes))
+	o := e.model.Sampler().DefaultDraw(max(minSamples, settings.Samples/e.model.Classes))
 	draws := (o.Samples + ladders - 1) / ladders
 	o.Gap = max(1, min(o.Gap, settings.Measure/draws))
 	scans := max(settings.Measure, draws*o.Gap)

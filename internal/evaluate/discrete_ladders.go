@@ -43,7 +43,7 @@ func (e discreteRecipe) useFewLadders(cfg *engine.SamplerConfig, o *sampling.Tem
 	adapting := minAdaptScans
 	if e.model.IsFamily() {
 		adapting = familyAdapting
-		*o = sampling.CheckedFromAlignment(*o, e.model.StartingRows)
+		*o = sampling.CheckedFromAlignment(*o, e.model.Sampler().StartingRows)
 		if rungs := int(math.Ceil(familyRungs * math.Sqrt(float64(e.model.Data.Space.Sites)))); rungs > t.Rungs {
 			cfg.Spec.Rungs, t.Rungs = rungs, rungs
 		}
@@ -73,7 +73,7 @@ func (e discreteRecipe) useFewLadders(cfg *engine.SamplerConfig, o *sampling.Tem
 	cfg.Spec.Rungs, cfg.Spec.Exchange = layeredRungs, "state"
 	t.Rungs, t.Betas, t.Ladder, t.Path, t.Reference, t.Exchange, t.Schedule = layeredRungs, nil, "adaptive", "linear", "sites", "state", "deo"
 	*o = sampling.CheckedFrom(*o, func() []float32 {
-		if rows := e.model.StartingRows(); rows != nil {
+		if rows := e.model.Sampler().StartingRows(); rows != nil {
 			return layers.States(rows, theta)
 		}
 		return nil

@@ -27,7 +27,7 @@ func (e discreteRecipe) reviseSamples(ctx context.Context, b *backend.Backend, w
 	if err != nil {
 		return err
 	}
-	s, started, err := e.model.SampleFrom(ctx, b, w, nil, e.drawOptions(e.model.DefaultDraw(ev.Samples)))
+	s, started, err := e.model.SampleFrom(ctx, b, w, nil, e.drawOptions(e.model.Sampler().DefaultDraw(ev.Samples)))
 	if err != nil {
 		return err
 	}

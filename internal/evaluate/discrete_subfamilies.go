@@ -45,7 +45,7 @@ func (e discreteRecipe) temperParts(ctx context.Context, w model.Snapshot, ev *E
 
 // compareEquilibrium compares samples with the model's own shares of the subfamilies with the training rows.
 func (e discreteRecipe) compareEquilibrium(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation) error {
-	s, err := e.model.SampleSubfamilies(ctx, b, w, ev.subfamilies, e.drawOptions(e.model.DefaultDraw(ev.Samples)))
+	s, err := e.model.SampleSubfamilies(ctx, b, w, ev.subfamilies, e.drawOptions(e.model.Sampler().DefaultDraw(ev.Samples)))
 	if err != nil {
 		return err
 	}

@@ -189,12 +189,12 @@ func (ev *Evaluation) comparedSamples() *model.Samples {
 // drawSamples draws the samples of an evaluation, and records the statistics.
 func (e Evaluator) drawSamples(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner) error {
 	settings := e.Config.Evaluate
-	o := e.recipe().drawOptions(e.DefaultDraw(settings.Samples))
+	o := e.recipe().drawOptions(e.Sampler().DefaultDraw(settings.Samples))
 	o.Scan = reportScans(ctx, "samples")
-	if burn, separate := e.ChainScans(w.Step); separate {
+	if burn, separate := e.Sampler().ChainScans(w.Step); separate {
 		o.Burn = burn
 		from := "of a new chain"
-		if e.ContinuesBuffer() {
+		if e.Sampler().ContinuesBuffer() {
 			from = "from a state of the replay buffer"
 		}
 		ev.Explorer += fmt.Sprintf(", short-run: %d steps %s for each sample", burn*e.Config.Sampler.Steps, from)
@@ -214,7 +214,7 @@ func (e Evaluator) drawSamples(ctx context.Context, b *backend.Backend, w model.
 	if e.Missing == nil { // without the rows, only the ladder measures log Z
 		o = model.Directly(o)
 	}
-	draw := func() (*model.Samples, error) { return e.Sample(ctx, b, w, model.KeepingLadders(o)) }
+	draw := func() (*model.Samples, error) { return e.Sampler().Sample(ctx, b, w, model.KeepingLadders(o)) }
 	if e.PastModels() != nil {
 		switch {
 		case e.Lengths().MeasureGiven:
@@ -222,7 +222,7 @@ func (e Evaluator) drawSamples(ctx context.Context, b *backend.Backend, w model.
 		case e.Config.Tempering.Path != tempering.PathTrajectory: // requested where temperatures fail
 			o.Scans, o.Stop = 0, sampling.Until{}
 		}
-		draw = func() (*model.Samples, error) { return e.SampleAlong(ctx, b, l, e.PastModels(), o) }
+		draw = func() (*model.Samples, error) { return e.Sampler().SampleAlong(ctx, b, l, e.PastModels(), o) }
 	}
 	s, err := draw()
 	if err == nil && model.WeighedOf(s) != nil && e.findsFarMass(ctx, b, w, ev, s) { // A ladder may reach that mass, and gives the verdict.

@@ -89,18 +89,18 @@ func (e Evaluator) needsOwnLadder(ev *Evaluation, known bool) bool {
 
 // measureLogZ tempers the model with an exact kernel, only for log Z.
 func (e Evaluator) measureLogZ(ctx context.Context, b *backend.Backend, w model.Snapshot) (*sampling.Tempering, error) {
-	cfg, err := e.LogZConfig(w, rng.Uint64(e.Config.Seed, rng.Evaluate, 0, 2, 0))
+	cfg, err := e.Sampler().LogZConfig(w, rng.Uint64(e.Config.Seed, rng.Evaluate, 0, 2, 0))
 	if err != nil {
 		return nil, err
 	}
-	o := sampling.CheckedFrom(sampling.TemperOptions{AdaptScans: e.Config.Evaluate.Scans}, e.StartingRows)
+	o := sampling.CheckedFrom(sampling.TemperOptions{AdaptScans: e.Config.Evaluate.Scans}, e.Sampler().StartingRows)
 	o.Scans, o.Stop = e.untilReliable(e.Config.Evaluate.Measure)
 	if err := e.recipe().adaptLogZLadder(&cfg, &o, w.Theta); err != nil {
 		return nil, err
 	}
 	o.Stop = e.untilPrecise(o.Stop, 0, 0)
 	o.Scan = reportScans(ctx, "log Z")
-	t, err := sampling.Temper(ctx, b, cfg, w.Theta, model.InDataUnits(e.Model, e.Sharded(o)))
+	t, err := sampling.Temper(ctx, b, cfg, w.Theta, model.InDataUnits(e.Model, e.Sampler().Sharded(o)))
 	if err != nil {
 		return nil, err
 	}

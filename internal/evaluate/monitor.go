@@ -181,7 +181,7 @@ func (m *Monitor) directOrByLadder(ctx context.Context, e Evaluator, b *backend.
 
 // measureLadder adapts new chains to the weights, and returns a round with a log Z. It reuses the sampler of earlier calls.
 func (m *Monitor) measureLadder(ctx context.Context, e Evaluator, b *backend.Backend, w model.Snapshot) (*tempering.Round, error) {
-	cfg, err := e.LogZConfig(w, rng.Uint64(e.Config.Seed, rng.Evaluate, 0, 3, 0))
+	cfg, err := e.Sampler().LogZConfig(w, rng.Uint64(e.Config.Seed, rng.Evaluate, 0, 3, 0))
 	if err != nil {
 		return nil, err
 	}

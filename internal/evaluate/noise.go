@@ -88,7 +88,7 @@ func (e noiseRecipe) betterSamples(ev *Evaluation) (lead string, _ remedies) {
 		return e.plainRecipe.betterSamples(ev)
 	}
 	var r remedies
-	r.when(e.model.Covariance() != nil && !e.model.DrawsLastStep(), advice.Set("tempering.last_step", "draw"))
+	r.when(e.model.Covariance() != nil && !e.model.Sampler().DrawsLastStep(), advice.Set("tempering.last_step", "draw"))
 	lead = fmt.Sprintf("noise of %.3g hides the detail: remove extreme values from the data, or try ", e.model.Levels().SigmaMin)
 	return lead, append(r, less("tempering.sigma_min", e.model.Config.Tempering.SigmaMin))
 }

@@ -97,7 +97,7 @@ func (e scalesRecipe) fitBaselines(_ context.Context, clean *datasets.Dataset, t
 }
 
 func (e scalesRecipe) betterSamples(*Evaluation) (lead string, _ remedies) {
-	if !e.model.DrawsLastStep() {
+	if !e.model.Sampler().DrawsLastStep() {
 		return "try ", remedies{advice.Set("tempering.last_step", "draw")}
 	}
 	return "a scale mixture has textures and shading, but no sharp shapes: try ", remedies{advice.Set("tempering.path", "noise").Explain("which takes longer")}

@@ -35,7 +35,7 @@ func TestTheShortRunLossContinuesItsBuffer(t *testing.T) {
 	if ev.NLL != nil || ev.Verdict != "" || !strings.Contains(ev.NLLNote, "not in equilibrium") {
 		t.Errorf("NLL %v (%s) and the verdict %q, want neither", ev.NLL, ev.NLLNote, ev.Verdict)
 	}
-	if fresh, err := m.With([]string{"buffer.init=uniform"}); err != nil || fresh.ContinuesBuffer() {
+	if fresh, err := m.With([]string{"buffer.init=uniform"}); err != nil || fresh.Sampler().ContinuesBuffer() {
 		t.Errorf("buffer.init does not ask for new chains: %v", err)
 	}
 }

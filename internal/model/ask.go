@@ -26,7 +26,7 @@ func (m *Model) Ask(name string, l engine.Learner) (*ask.Model, error) {
 	if err != nil {
 		return nil, err
 	}
-	ladder, err := m.ladderConfig(w, 0, true)
+	ladder, err := m.Sampler().ladderConfig(w, 0, true)
 	if err == nil && m.IsShortRun() {
 		err = errors.New("it is a short-run model, whose exp(-E) is not the density of its samples: want one that was trained with a ladder")
 	}

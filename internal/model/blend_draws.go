@@ -226,9 +226,9 @@ func (b *blendWeigher) resample(ctx context.Context, stream *rng.Stream, n int) 
 }
 
 // resampleBlend returns n samples of a blend, [n·dim], with its log Z. The error may be errNeedsLadder.
-func (m *Model) resampleBlend(ctx context.Context, b *backend.Backend, w Snapshot, n int, seed uint64) ([]float32, *Weighed, error) {
-	weigher := &blendWeigher{model: m, backend: b, network: withoutBlend(m.chains.Spec).Energy(), theta: w.Theta, q: MixtureOfBlend(m), beta: *m.beta,
-		block: max(1, min(blockDraws, blockNumbers/m.Data.Dim))}
+func (sm Sampler) resampleBlend(ctx context.Context, b *backend.Backend, w Snapshot, n int, seed uint64) ([]float32, *Weighed, error) {
+	weigher := &blendWeigher{model: sm.model, backend: b, network: withoutBlend(sm.model.chains.Spec).Energy(), theta: w.Theta, q: MixtureOfBlend(sm.model), beta: *sm.model.beta,
+		block: max(1, min(blockDraws, blockNumbers/sm.model.Data.Dim))}
 	defer weigher.compiled.Close()
 	samples, weighed, err := weigher.resample(ctx, rng.New(seed, rng.Sample, 0, directStream), max(n, MinBlendESS))
 	if err != nil {
@@ -246,15 +246,15 @@ func (m *Model) resampleBlend(ctx context.Context, b *backend.Backend, w Snapsho
 }
 
 // sampleBlend returns samples of a blend without chains; nil if importance sampling does not suffice.
-func (m *Model) sampleBlend(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	states, weighed, err := m.resampleBlend(ctx, b, w, m.countDirect(o), o.Seed)
+func (sm Sampler) sampleBlend(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	states, weighed, err := sm.resampleBlend(ctx, b, w, sm.countDirect(o), o.Seed)
 	if errors.Is(err, errNeedsLadder) {
 		return nil, nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	s := m.arrangeDirect(states, o)
+	s := sm.arrangeDirect(states, o)
 	s.weighed = weighed
 	return s, nil
 }

@@ -215,7 +215,7 @@ func (m *Model) buildNetwork(own models.Network, stored *Constants) error {
 	}
 	if energy, ok := m.Network.(models.Energy); ok && m.Kind() == Plain {
 		m.probeLayersLater(energy)
-		return plainRecipe{m}.setMixtureBase(stored)
+		return newPlainRecipe(m).setMixtureBase(stored)
 	}
 	return nil
 }

@@ -86,7 +86,7 @@ const classStream = 70
 
 // SampleClass draws o.Samples states of one class from so many ladders, with an exact kernel. The result has their round and log Z.
 func (m *Model) SampleClass(ctx context.Context, b *backend.Backend, w Snapshot, label, ladders int, o DrawOptions) (*Samples, error) {
-	cfg, err := m.LogZConfig(w, rng.Uint64(o.Seed, rng.Sample, uint64(label), classStream, 0))
+	cfg, err := m.Sampler().LogZConfig(w, rng.Uint64(o.Seed, rng.Sample, uint64(label), classStream, 0))
 	if err != nil {
 		return nil, err
 	}
@@ -96,7 +96,7 @@ func (m *Model) SampleClass(ctx context.Context, b *backend.Backend, w Snapshot,
 		o.Scans = max(o.Scans, (o.Samples+ladders-1)/ladders*o.Gap)
 	}
 	temper := sampling.TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan}
-	got, _, err := sampling.DrawLadder(ctx, b, cfg, w.Theta, o.Samples, InDataUnits(m, m.Sharded(temper)))
+	got, _, err := sampling.DrawLadder(ctx, b, cfg, w.Theta, o.Samples, InDataUnits(m, m.Sampler().Sharded(temper)))
 	if err != nil {
 		return nil, err
 	}

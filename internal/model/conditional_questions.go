@@ -22,11 +22,11 @@ func (m *Model) ContextSolver(b *backend.Backend, w Snapshot) (*contexts.Solver,
 		if !m.Config.Sampler.IsFlow() {
 			return nil, advice.Keyf("sampler.kind", "%s for a conditional field, want flow", m.Config.Sampler.Kind)
 		}
-		of.Flow = new(m.separateRuns(m.Network, w, DrawOptions{}))
+		of.Flow = new(m.Sampler().separateRuns(m.Network, w, DrawOptions{}))
 		return contexts.NewSolver(b, of), nil
 	}
 	var err error
-	if of.Ladder, err = m.LogZConfig(w, 0); err != nil {
+	if of.Ladder, err = m.Sampler().LogZConfig(w, 0); err != nil {
 		return nil, err
 	}
 	of.Mixture, of.Spread = m.chains.Spec.ContextReference, m.Gaussian

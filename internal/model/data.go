@@ -321,3 +321,19 @@ func (m *Model) dropScaleNote() {
 
 // HasSampledRows reports whether Data has samples of the model, see [Model.WithSampledRows].
 func (m *Model) HasSampledRows() bool { return m.sampled }
+
+// trainingRows returns the training rows, and reads them if the run was opened without. It returns nil if they are not available, have
+// changed, or are too many.
+func (m *Model) trainingRows() *datasets.Dataset {
+	if m.Data.N() > 0 || m.facts == nil {
+		return m.Data
+	}
+	if m.Missing != nil || m.facts.Data.Rows*m.facts.Data.Dim > maxRereadNumbers {
+		return nil
+	}
+	with := &Model{facts: m.facts}
+	if err := with.read(m.Config, Own{}, &m.facts.Constants, true); err != nil || with.Missing != nil || with.Changed != "" {
+		return nil
+	}
+	return with.Data
+}

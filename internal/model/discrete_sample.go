@@ -31,13 +31,13 @@ func (m discreteRecipe) features() drawFeatures {
 
 func (m discreteRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
 	if m.model.Config.Tempering.Rungs > 1 {
-		return m.model.sampleLadder(ctx, b, w, o)
+		return m.sampler.sampleLadder(ctx, b, w, o)
 	}
 	chains := m.model.IndependentChains(o.Samples)
 	if o.parts > 0 {
 		chains = o.Samples
 	}
-	t, err := startedAt(b, m.model.chainsConfig(w, o.Seed, chains), w.Theta)
+	t, err := startedAt(b, m.sampler.chainsConfig(w, o.Seed, chains), w.Theta)
 	if err != nil {
 		return nil, err
 	}
@@ -54,7 +54,7 @@ func (m discreteRecipe) sample(ctx context.Context, b *backend.Backend, w Snapsh
 		}
 		return err
 	}
-	out, err := m.model.sampleChains(ctx, t, o, chainOptions{afterScan: afterScan, mayReturn: true})
+	out, err := m.sampler.sampleChains(ctx, t, o, chainOptions{afterScan: afterScan, mayReturn: true})
 	out.halfway = halfway
 	if err == nil && o.Beyond > 0 && out.Round.Status() == tempering.StatusTooShort {
 		t.FreeTables()
@@ -96,7 +96,7 @@ const (
 // diagnoseBurnIn gives a verdict for samples that each are the end of a chain, and so have no R̂: a few chains of the same kind go on after
 // the burn-in until they agree.
 func (m discreteRecipe) diagnoseBurnIn(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*tempering.Round, error) {
-	cfg := m.model.chainsConfig(w, o.Seed, burnInChains)
+	cfg := m.sampler.chainsConfig(w, o.Seed, burnInChains)
 	cfg.Tempering.Split = 1
 	t, err := startedAt(b, cfg, w.Theta)
 	if err != nil {

@@ -60,7 +60,7 @@ func (m *Model) SampleFrom(ctx context.Context, b *backend.Backend, w Snapshot, 
 	for c := range chains {
 		space.Expand(startOf(c), first[c*m.Data.Dim:][:m.Data.Dim])
 	}
-	t, err := engine.NewTrainer(b, withoutLadder(m.chainsConfig(w, o.Seed, chains)))
+	t, err := engine.NewTrainer(b, withoutLadder(m.Sampler().chainsConfig(w, o.Seed, chains)))
 	if err != nil {
 		return nil, started, err
 	}
@@ -68,7 +68,7 @@ func (m *Model) SampleFrom(ctx context.Context, b *backend.Backend, w Snapshot, 
 	if err := t.StartFrom(w.Theta, first); err != nil {
 		return nil, started, err
 	}
-	s, err := m.sampleChains(ctx, t, o, chainOptions{afterScan: scanCounter(o, chains), mayReturn: true})
+	s, err := m.Sampler().sampleChains(ctx, t, o, chainOptions{afterScan: scanCounter(o, chains), mayReturn: true})
 	if err != nil {
 		return nil, started, err
 	}

@@ -20,18 +20,18 @@ func (m *Model) Field() models.Field {
 }
 
 func (m flowRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	run, s := m.model.separateRuns(m.model.Network, w, o), m.model.Config.Sampler
+	run, s := m.sampler.separateRuns(m.model.Network, w, o), m.model.Config.Sampler
 	if s.IsFlow() {
 		run.Labels = m.labels(o)
 		run.Sampler.GuidanceScale = cmp.Or(o.Guidance, s.GuidanceScale)
-		return m.model.sampleSeparately(ctx, b, run, o)
+		return m.sampler.sampleSeparately(ctx, b, run, o)
 	}
 	// A field that is a gradient works with descents, and with chain steps that need no energy.
 	run.Network = models.NewImplicitEqM(m.model.Field())
 	if !s.Settles() {
 		run.Burn = max(0, o.Burn-1) * s.Steps
 	}
-	return m.model.sampleSeparately(ctx, b, run, o)
+	return m.sampler.sampleSeparately(ctx, b, run, o)
 }
 
 // labels returns the label of each sample: the requested one, the experiment's, or every label in turn. It is nil for a field without labels.

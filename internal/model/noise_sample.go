@@ -21,7 +21,7 @@ import (
 func (m noiseRecipe) denoise(ctx context.Context, b *backend.Backend, compiled *engine.Programs, theta, x []float32, stream func(i int) *rng.Stream) ([]float32, error) {
 	n, dim := m.model.Noisy(), m.model.Data.Dim
 	var energy models.Energy = n
-	points, draws := backend.To64(x), m.model.DrawsLastStep()
+	points, draws := backend.To64(x), m.sampler.DrawsLastStep()
 	if draws {
 		energy, points = imagefit.DecoderDraw{Network: n}, nil
 		for i := range len(x) / dim {
@@ -126,9 +126,9 @@ func (m noiseRecipe) sampleDenoised(ctx context.Context, b *backend.Backend, w S
 // noisyStates draws states of the target rung, by the ladder or by a descent.
 func (m noiseRecipe) noisyStates(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
 	if !o.Quick {
-		return m.model.sampleLadder(ctx, b, w, o)
+		return m.sampler.sampleLadder(ctx, b, w, o)
 	}
-	out, err := m.model.sampleInParts(ctx, b, w, o, engine.DescentRows)
+	out, err := m.sampler.sampleInParts(ctx, b, w, o, engine.DescentRows)
 	if err != nil {
 		return &Samples{}, err
 	}
@@ -137,8 +137,8 @@ func (m noiseRecipe) noisyStates(ctx context.Context, b *backend.Backend, w Snap
 
 // tunesRungs reports whether a ladder that samples the model takes its number of rungs from the barrier that it measures. With a covariance,
 // the barrier depends on what the network has learnt, so that the training's number is only a forecast.
-func (m *Model) tunesRungs() bool {
-	return m.Covariance() != nil && m.Config.Tempering.Ladder == "adaptive"
+func (sm Sampler) tunesRungs() bool {
+	return sm.model.Covariance() != nil && sm.model.Config.Tempering.Ladder == "adaptive"
 }
 
 func (m noiseRecipe) features() drawFeatures {
@@ -161,8 +161,8 @@ func (m noiseRecipe) startingStates(rows *datasets.Dataset) *datasets.Dataset {
 func NoisyStates(s *Samples) []float32 { return s.noisy }
 
 // DrawsLastStep reports whether denoised samples are draws of the clean rows, and not their means.
-func (m *Model) DrawsLastStep() bool {
-	return m.Config.Tempering.LastStep == "draw" && (m.Covariance() != nil || m.Kind() == Scales)
+func (sm Sampler) DrawsLastStep() bool {
+	return sm.model.Config.Tempering.LastStep == "draw" && (sm.model.Covariance() != nil || sm.model.Kind() == Scales)
 }
 
 // lastStepStream is the stream of rng.Sample for these draws, by the index of a sample.

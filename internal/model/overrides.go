@@ -2,9 +2,7 @@ package model
 
 import (
 	"cmp"
-	"reflect"
 
-	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
@@ -51,20 +49,6 @@ func (m *Model) With(sets []string) (*Model, error) {
 	}
 	out.followBlendKey()
 	return &out, nil
-}
-
-// initialAdaptation returns the adaptation that new chains begin with. Step sizes and scales of the training do not fit another sampler.
-func (m *Model) initialAdaptation(w Snapshot) engine.Adapted {
-	if m.trainedWith != nil {
-		if was := m.trainedWith.Tempering; was.Rungs != m.Config.Tempering.Rungs || was.Reference != m.Config.Tempering.Reference {
-			return engine.Adapted{}
-		}
-		now, was := m.Config.Sampler, m.trainedWith.Sampler
-		if now.Steps = was.Steps; !reflect.DeepEqual(now, was) {
-			w.adapted.Factors, w.adapted.Scales = nil, nil
-		}
-	}
-	return w.adapted
 }
 
 // Lengths says how an evaluation uses evaluate.scans and evaluate.measure. With the zero value, a ladder may make more scans where it needs

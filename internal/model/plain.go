@@ -21,7 +21,12 @@ import (
 )
 
 // plainRecipe is E(x) = f(x) − log q(x) for real numbers, with a flat base q, a Student distribution, a mixture, a Gaussian or none. The other recipes embed it.
-type plainRecipe struct{ model *Model }
+type plainRecipe struct {
+	model   *Model
+	sampler Sampler
+}
+
+func newPlainRecipe(m *Model) plainRecipe { return plainRecipe{m, m.Sampler()} }
 
 func (m plainRecipe) fit(*Constants) (models.Fit, error) {
 	if m.model.Own {
@@ -219,7 +224,7 @@ func (m plainRecipe) storeStatistics(f *Facts) error {
 	return err
 }
 
-func (m plainRecipe) encoding() encoding { return scalingOnly(m) }
+func (m plainRecipe) encoding() encoding { return scalingOnly{m.model} }
 
 func (m plainRecipe) encoded() *Model { return m.model.withTestRowsInSubspace() }
 

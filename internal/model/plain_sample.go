@@ -23,28 +23,28 @@ func (m plainRecipe) defaultGap(int) int { return max(1, m.model.Config.Evaluate
 
 func (m plainRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
 	if o.direct && BetaOf(m.model) != nil {
-		if s, err := m.model.sampleBlend(ctx, b, w, o); s != nil || err != nil {
+		if s, err := m.sampler.sampleBlend(ctx, b, w, o); s != nil || err != nil {
 			return s, err
 		}
 	}
 	switch s := m.model.Config.Sampler; {
 	case m.model.IsShortRun():
-		return m.model.sampleShortRun(ctx, b, w, o)
+		return m.sampler.sampleShortRun(ctx, b, w, o)
 	case s.IsFlow() && m.model.Base != nil: // along −∇E itself, whatever the temperature of the loss
-		return m.model.sampleSeparately(ctx, b, m.model.separateRuns(models.WithBase(m.model.Network.(models.Energy), *m.model.Base), w, o), o)
+		return m.sampler.sampleSeparately(ctx, b, m.sampler.separateRuns(models.WithBase(m.model.Network.(models.Energy), *m.model.Base), w, o), o)
 	case s.IsFlow():
-		return m.model.sampleSeparately(ctx, b, m.model.separateRuns(m.model.Network, w, o), o)
+		return m.sampler.sampleSeparately(ctx, b, m.sampler.separateRuns(m.model.Network, w, o), o)
 	case s.Settles():
-		return m.model.sampleSeparately(ctx, b, m.model.separateRuns(m.model.chains.Spec.Energy(), w, o), o)
+		return m.sampler.sampleSeparately(ctx, b, m.sampler.separateRuns(m.model.chains.Spec.Energy(), w, o), o)
 	case m.model.Config.Tempering.Rungs > 1:
-		return m.model.sampleLadder(ctx, b, w, o)
+		return m.sampler.sampleLadder(ctx, b, w, o)
 	}
-	t, err := startedAt(b, m.model.chainsConfig(w, o.Seed, m.model.chains.Spec.Chains), w.Theta)
+	t, err := startedAt(b, m.sampler.chainsConfig(w, o.Seed, m.model.chains.Spec.Chains), w.Theta)
 	if err != nil {
 		return nil, err
 	}
 	defer t.Close()
-	return m.model.sampleChains(ctx, t, o, chainOptions{})
+	return m.sampler.sampleChains(ctx, t, o, chainOptions{})
 }
 
 func (m plainRecipe) restrict(context.Context, *backend.Backend, Snapshot, *Samples, uint64) error {

@@ -26,7 +26,7 @@ func SampleStage(ctx context.Context, m *Model, n int) plan.Stage {
 	switch {
 	case m.recipe().features().separate:
 		stage.Rows, stage.InTurn = n, true
-		if size := m.partSize(ctx, DrawOptions{Samples: n}); size > 0 {
+		if size := m.Sampler().partSize(ctx, DrawOptions{Samples: n}); size > 0 {
 			stage.Rows, stage.Shards = size, engine.LargestPart(n, size)
 		}
 		if m.IsShortRun() { // its samples are drawn in batches

@@ -66,7 +66,7 @@ func (m *Model) Kind() Kind {
 
 // recipe returns the implementation of the model's kind. It is not stored, since models are copied with other rows and settings.
 func (m *Model) recipe() recipe {
-	plain := plainRecipe{m}
+	plain := newPlainRecipe(m)
 	switch m.Kind() {
 	case Table:
 		return tableRecipe{plain}
@@ -88,7 +88,7 @@ func (m *Model) recipe() recipe {
 // embeds the model, since the compiler would write a wrapper for each of its methods in every recipe.
 type recipe interface {
 	builder
-	sampler
+	samplingRecipe
 	writer
 	// encoding returns the map between the rows of the data and the states of the chains.
 	encoding() encoding
@@ -117,8 +117,8 @@ type builder interface {
 	storeStatistics(f *Facts) error
 }
 
-// A sampler draws from a trained model.
-type sampler interface {
+// A samplingRecipe has what a [Sampler] does differently for a family of models.
+type samplingRecipe interface {
 	// features says which options of a draw the recipe reads.
 	features() drawFeatures
 	// defaultGap returns the scans between two of n samples in a chain.
@@ -138,7 +138,7 @@ type drawFeatures struct {
 	label, guidance bool
 	denoising       bool // Raw, Quick and PNG
 	fixedPath       bool // the rungs belong to the model, so past models cannot replace them
-	repulsion       bool // see [SampleRepulsive]
+	repulsion       bool // see [Sampler.SampleRepulsive]
 	separate        bool // each sample has a run of its own, so that they can be drawn in parts
 }
 

@@ -50,7 +50,7 @@ func TestNearlyWeightlessRowsMoveNeitherScalingNorStarts(t *testing.T) {
 	}
 	sets := []string{"data.row_weights=c", "data.standardise=true", "model.base=flat"}
 	m := buildOnTable(t, 400, row, sets...)
-	if farthest := floats.Norm(backend.To64(m.StartingRows()), math.Inf(1)); m.Data.Scale[0] < 0.5 || farthest > 5 {
+	if farthest := floats.Norm(backend.To64(m.Sampler().StartingRows()), math.Inf(1)); m.Data.Scale[0] < 0.5 || farthest > 5 {
 		t.Errorf("the scale %g and a start at %g, want those of standard normal rows", m.Data.Scale[0], farthest)
 	}
 	if notes := m.Conditioning().Notes; len(notes) != 1 || notes[0].Code != model.CodeRowWeights {

@@ -15,6 +15,13 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
+// A Sampler draws from a model with given weights: by its ladder, by chains, by separate runs, or along past models. It has what the recipes
+// share; [samplingRecipe] has what differs between them.
+type Sampler struct{ model *Model }
+
+// Sampler returns the sampler of the model with its present settings.
+func (m *Model) Sampler() Sampler { return Sampler{m} }
+
 // Samples are states of a model.
 type Samples struct {
 	X      []float32 // [n, dim], in the scaling of [Model.Data]
@@ -70,50 +77,50 @@ type DrawOptions struct {
 
 	streamed     func(states []float32) error // gets all states so far
 	thinned      bool                         // see [sampling.Thinned]; streamed is then not called
-	parts        int                          // number of parts of which these samples are one, see [Model.sampleInParts]; 0 for all samples
+	parts        int                          // number of parts of which these samples are one, see [Sampler.sampleInParts]; 0 for all samples
 	keepsLadders bool                         // see [KeepingLadders]
 	continued    *Continuation                // see [Continued]
 	starts       []float32                    // at which short-run chains or separate runs begin, [n·dim]; nil for new chains
 	first        int                          // the number of the first of these samples among all parts
-	repulsive    bool                         // see [SampleRepulsive]
+	repulsive    bool                         // see [Sampler.SampleRepulsive]
 	direct       bool                         // see [Directly]
 	fromPoints   bool                         // see [StartingAt]
 	points       []float64                    // the same
 }
 
 // Sample draws from the model with the weights w, by the experiment's sampler. After an error it may also return the samples so far.
-func (m *Model) Sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	ctx = WithShardRows(ctx, m, b)
-	recipe := m.recipe()
+func (sm Sampler) Sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	ctx = WithShardRows(ctx, sm.model, b)
+	recipe := sm.model.recipe()
 	switch reads := recipe.features(); {
 	case o.Label != nil && !reads.label || o.Guidance != nil && !reads.guidance:
 		return nil, errors.New("label, guidance: the experiment has no conditional flow, want none of the two")
-	case o.Label != nil && (*o.Label < 0 || *o.Label >= m.Classes):
-		return nil, fmt.Errorf("label: %d, want 0 to %d", *o.Label, m.Classes-1)
+	case o.Label != nil && (*o.Label < 0 || *o.Label >= sm.model.Classes):
+		return nil, fmt.Errorf("label: %d, want 0 to %d", *o.Label, sm.model.Classes-1)
 	case (o.Raw || o.Quick) && !reads.denoising:
 		return nil, errors.New("raw, quick: for a model with tempering.path: noise, want none of the two")
 	case o.PNG != "" && !reads.denoising:
 		return nil, errors.New("png: for a model with tempering.path: noise, want none")
 	}
 	if o.Seed == 0 {
-		o.Seed = rng.Uint64(m.Config.Seed, rng.Sample, 0, 0, 0) // independent of all draws of the training
+		o.Seed = rng.Uint64(sm.model.Config.Seed, rng.Sample, 0, 0, 0) // independent of all draws of the training
 	}
-	if o.fromPoints || SearchesModes(m) {
-		return m.sampleFromPoints(ctx, b, w, o)
+	if o.fromPoints || SearchesModes(sm.model) {
+		return sm.sampleFromPoints(ctx, b, w, o)
 	}
-	if m.ContinuesBuffer() && !o.repulsive {
+	if sm.ContinuesBuffer() && !o.repulsive {
 		var err error
-		if o.starts, err = m.bufferStarts(w, o); err != nil {
+		if o.starts, err = sm.bufferStarts(w, o); err != nil {
 			return nil, err
 		}
 	}
 	draw := recipe.sample
 	if o.repulsive {
-		draw = m.sampleRepulsive
+		draw = sm.sampleRepulsive
 	}
-	if size := m.partSize(ctx, o); size > 0 {
+	if size := sm.partSize(ctx, o); size > 0 {
 		draw = func(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-			return m.sampleInParts(ctx, b, w, o, size)
+			return sm.sampleInParts(ctx, b, w, o, size)
 		}
 	}
 	s, err := draw(ctx, b, w, o)
@@ -126,21 +133,21 @@ func (m *Model) Sample(ctx context.Context, b *backend.Backend, w Snapshot, o Dr
 	return s, err
 }
 
-// SampleLearner is [Model.Sample] with the current weights of a learner.
-func (m *Model) SampleLearner(ctx context.Context, b *backend.Backend, l engine.Learner, o DrawOptions) (*Samples, error) {
-	if err := m.checkBeta(); err != nil {
+// SampleLearner is [Sampler.Sample] with the current weights of a learner.
+func (sm Sampler) SampleLearner(ctx context.Context, b *backend.Backend, l engine.Learner, o DrawOptions) (*Samples, error) {
+	if err := sm.model.checkBeta(); err != nil {
 		return nil, err
 	}
 	w, err := SnapshotOf(l)
 	if err != nil {
 		return nil, err
 	}
-	return m.Sample(ctx, b, w, o)
+	return sm.Sample(ctx, b, w, o)
 }
 
 // DefaultDraw returns the default burn-in and gap for n samples.
-func (m *Model) DefaultDraw(n int) DrawOptions {
-	return DrawOptions{Samples: n, Burn: m.Config.Evaluate.Scans, Gap: m.recipe().defaultGap(n)}
+func (sm Sampler) DefaultDraw(n int) DrawOptions {
+	return DrawOptions{Samples: n, Burn: sm.model.Config.Evaluate.Scans, Gap: sm.model.recipe().defaultGap(n)}
 }
 
 // InUnits returns samples in the units of the data, [n·dim], as [Model.EnergiesAt] takes them.
@@ -174,12 +181,12 @@ func Thinned(o DrawOptions) DrawOptions {
 func IsThinned(o DrawOptions) bool { return o.thinned }
 
 // separateRuns returns the options for one run of the experiment's sampler on a network for each sample.
-func (m *Model) separateRuns(network models.Network, w Snapshot, o DrawOptions) samplers.RunOptions {
-	return samplers.RunOptions{Sampler: m.Config.Sampler.WithoutRepulsion(), Network: network, Params: w.Theta, Chains: o.Samples, Start: o.starts, Seed: o.Seed}
+func (sm Sampler) separateRuns(network models.Network, w Snapshot, o DrawOptions) samplers.RunOptions {
+	return samplers.RunOptions{Sampler: sm.model.Config.Sampler.WithoutRepulsion(), Network: network, Params: w.Theta, Chains: o.Samples, Start: o.starts, Seed: o.Seed}
 }
 
 // sampleSeparately returns the ends of independent runs, as flows and descents give them.
-func (m *Model) sampleSeparately(ctx context.Context, b *backend.Backend, run samplers.RunOptions, o DrawOptions) (*Samples, error) {
+func (sm Sampler) sampleSeparately(ctx context.Context, b *backend.Backend, run samplers.RunOptions, o DrawOptions) (*Samples, error) {
 	if o.Trajectory {
 		return nil, fmt.Errorf("trajectory: sampler.kind: %s draws every sample separately, leave it out", run.Sampler.Kind)
 	}
@@ -188,5 +195,5 @@ func (m *Model) sampleSeparately(ctx context.Context, b *backend.Backend, run sa
 		return nil, err
 	}
 	out := &Samples{X: backend.To32(trace.X), Labels: run.Labels}
-	return out, sampling.FirstNonFinite(out.X, m.Data.Dim)
+	return out, sampling.FirstNonFinite(out.X, sm.model.Data.Dim)
 }

@@ -2,6 +2,7 @@ package model
 
 import (
 	"context"
+	"reflect"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
@@ -14,19 +15,19 @@ import (
 
 // chainsConfig returns the configuration of a trainer that only explores: with fixed weights, and a number of new chains. Schedules of the
 // sampler have their value at the step of the weights.
-func (m *Model) chainsConfig(w Snapshot, seed uint64, chains int) engine.TrainerConfig {
-	cfg := m.chains
+func (sm Sampler) chainsConfig(w Snapshot, seed uint64, chains int) engine.TrainerConfig {
+	cfg := sm.model.chains
 	spec := &cfg.Spec
 	spec.Chains, cfg.Tempering.Chains = chains, chains
 	spec.Pool, spec.Mix, spec.FromData, spec.Batch = chains, false, false, 0
 	spec.Optimizer = learn.OptimizerConfig{Kind: "sgd"} // which keeps no copies of the parameters
 	spec.Seed = seed
-	cfg.StepsBefore, cfg.Start = w.Step, m.initialAdaptation(w)
+	cfg.StepsBefore, cfg.Start = w.Step, sm.initialAdaptation(w)
 	cfg.Layout = engine.Layout{}
 	cfg.Tempering.Scans, cfg.Buffer.Warmup, cfg.Buffer.Reinit = 1, 0, 0
 	if cfg.Buffer.Init == "" || cfg.Buffer.Init == "data" {
 		cfg.Buffer.Init = "normal" // starting at the data would hide modes that the chains cannot reach
-		if m.Base != nil || m.Reference != nil || m.sites != nil {
+		if sm.model.Base != nil || sm.model.Reference != nil || sm.model.sites != nil {
 			cfg.Buffer.Init = "reference"
 		}
 	}
@@ -51,9 +52,9 @@ const maxComparedScans = 1 << 12
 
 // sampleChains runs scans until there are enough samples: after o.Burn scans, it takes every o.Gap-th. All scans after the burn-in are used
 // to compare the chains. After an error, it also returns the samples so far.
-func (m *Model) sampleChains(ctx context.Context, t *engine.Trainer, o DrawOptions, c chainOptions) (*Samples, error) {
+func (sm Sampler) sampleChains(ctx context.Context, t *engine.Trainer, o DrawOptions, c chainOptions) (*Samples, error) {
 	out := &Samples{}
-	dim, sampler := t.Dim(), m.Config.Sampler
+	dim, sampler := t.Dim(), sm.model.Config.Sampler
 	if !sampler.Adjusted() {
 		defer func() { out.Accept = nil }() // every step is taken
 	}
@@ -61,7 +62,7 @@ func (m *Model) sampleChains(ctx context.Context, t *engine.Trainer, o DrawOptio
 	if err != nil {
 		return out, err
 	}
-	compared := sampling.NewChainRecorder(o.Seed, t.Chains(), dim+m.domain.Angles(), false)
+	compared := sampling.NewChainRecorder(o.Seed, t.Chains(), dim+sm.model.domain.Angles(), false)
 	scans := 0
 	rows := first
 	scan := func(counts bool) error {
@@ -91,7 +92,7 @@ func (m *Model) sampleChains(ctx context.Context, t *engine.Trainer, o DrawOptio
 			return err
 		}
 		if compared.Scans < maxComparedScans {
-			compared.Add(ladder.Scan{States: domain.Compared(m.domain, rows)})
+			compared.Add(ladder.Scan{States: domain.Compared(sm.model.domain, rows)})
 		}
 		return nil
 	}
@@ -153,4 +154,18 @@ func unmoved(from, to []float32, dim int) (first, count int) {
 type chainOptions struct {
 	afterScan func(scans int) error // is called with the number of scans so far; may be nil
 	mayReturn bool                  // a chain that is at its first state may have moved, as with few discrete states
+}
+
+// initialAdaptation returns the adaptation that new chains begin with. Step sizes and scales of the training do not fit another sampler.
+func (sm Sampler) initialAdaptation(w Snapshot) engine.Adapted {
+	if sm.model.trainedWith != nil {
+		if was := sm.model.trainedWith.Tempering; was.Rungs != sm.model.Config.Tempering.Rungs || was.Reference != sm.model.Config.Tempering.Reference {
+			return engine.Adapted{}
+		}
+		now, was := sm.model.Config.Sampler, sm.model.trainedWith.Sampler
+		if now.Steps = was.Steps; !reflect.DeepEqual(now, was) {
+			w.adapted.Factors, w.adapted.Scales = nil, nil
+		}
+	}
+	return w.adapted
 }

@@ -27,65 +27,49 @@ func ExactSampler(s samplers.Config) samplers.Config {
 
 // ladderConfig returns the configuration for exploring the model on a ladder. exact requests a kernel with a Metropolis test instead of the
 // experiment's, since only such a kernel samples exp(−E) exactly.
-func (m *Model) ladderConfig(w Snapshot, seed uint64, exact bool) (engine.SamplerConfig, error) {
-	energy, isEnergy := m.Network.(models.Energy)
+func (sm Sampler) ladderConfig(w Snapshot, seed uint64, exact bool) (engine.SamplerConfig, error) {
+	energy, isEnergy := sm.model.Network.(models.Energy)
 	switch {
 	case !isEnergy:
-		return engine.SamplerConfig{}, advice.Keyf("model.kind", "%s is a vector field, want an energy to temper", m.ModelName())
-	case m.NoLaw:
-		return engine.SamplerConfig{}, advice.Keyf("loss.kind", "%s teaches an energy that is no log density, use another loss to temper what it teaches", m.Config.Loss.Kind)
+		return engine.SamplerConfig{}, advice.Keyf("model.kind", "%s is a vector field, want an energy to temper", sm.model.ModelName())
+	case sm.model.NoLaw:
+		return engine.SamplerConfig{}, advice.Keyf("loss.kind", "%s teaches an energy that is no log density, use another loss to temper what it teaches", sm.model.Config.Loss.Kind)
 	}
 	if g, ok := energy.(models.GradientOnly); ok {
 		return engine.SamplerConfig{}, advice.Keyf("model", "only the gradient of its energy is known (its value is %s), want an energy to temper", g.GradientOnly())
 	}
-	cfg := engine.SamplerConfig{Spec: m.chains.Spec, Tempering: m.chains.Tempering.WithDefaults(), StepsBefore: w.Step, Start: m.initialAdaptation(w), Beside: w.trainer}
+	cfg := engine.SamplerConfig{Spec: sm.model.chains.Spec, Tempering: sm.model.chains.Tempering.WithDefaults(), StepsBefore: w.Step, Start: sm.initialAdaptation(w), Beside: w.trainer}
 	if cfg.Spec.Rungs < 2 {
 		cfg.Tempering.Rungs, cfg.Tempering.Betas, cfg.Tempering.Path, cfg.Tempering.Ladder = DefaultRungs, nil, "linear", "adaptive"
 		cfg.Spec.Rungs = DefaultRungs
 		cfg.Start = engine.Adapted{}
-		m.recipe().addLadder(&cfg)
+		sm.model.recipe().addLadder(&cfg)
 	}
-	if ladders := m.Config.Evaluate.Ladders; ladders > 0 {
+	if ladders := sm.model.Config.Evaluate.Ladders; ladders > 0 {
 		cfg.Spec.Chains = ladders
 		cfg.Tempering.Chains = ladders
 		cfg.Tempering.Split = 1
 	}
 	cfg.Spec.Seed = seed
-	if m.Config.Buffer.Init == "data" && (withoutBlend(cfg.Spec).Flat != nil || cfg.Spec.Domain != nil) { // Chains that start within hard cores never move.
-		if rows := m.StartingRows(); rows != nil {
+	if sm.model.Config.Buffer.Init == "data" && (withoutBlend(cfg.Spec).Flat != nil || cfg.Spec.Domain != nil) { // Chains that start within hard cores never move.
+		if rows := sm.StartingRows(); rows != nil {
 			cfg.Init, cfg.Data = "data", backend.To64(rows)
 		}
 	}
-	switch s := m.Config.Sampler; {
+	switch s := sm.model.Config.Sampler; {
 	case exact && !s.Adjusted() && s.Discrete():
 		cfg.Spec.Sampler.Test = new(true)
 	case exact && !s.Adjusted():
 		cfg.Spec.Sampler = ExactSampler(s)
-		m.proposeFromReference(&cfg.Spec)
+		sm.model.proposeFromReference(&cfg.Spec)
 		cfg.Start.Factors = nil
 	}
 	return cfg, nil
 }
 
 // trainingStates returns training rows of the model as states; nil if there are none.
-func (m *Model) trainingStates() *datasets.Dataset {
-	return m.recipe().startingStates(m.trainingRows())
-}
-
-// trainingRows returns the training rows, and reads them if the run was opened without. It returns nil if they are not available, have
-// changed, or are too many.
-func (m *Model) trainingRows() *datasets.Dataset {
-	if m.Data.N() > 0 || m.facts == nil {
-		return m.Data
-	}
-	if m.Missing != nil || m.facts.Data.Rows*m.facts.Data.Dim > maxRereadNumbers {
-		return nil
-	}
-	with := &Model{facts: m.facts}
-	if err := with.read(m.Config, Own{}, &m.facts.Constants, true); err != nil || with.Missing != nil || with.Changed != "" {
-		return nil
-	}
-	return with.Data
+func (sm Sampler) trainingStates() *datasets.Dataset {
+	return sm.model.recipe().startingStates(sm.model.trainingRows())
 }
 
 const (
@@ -94,12 +78,12 @@ const (
 )
 
 // StartingRows returns training rows [n·dim] from which chains start to check a ladder; nil if there are none.
-func (m *Model) StartingRows() []float32 {
-	data := m.trainingStates()
+func (sm Sampler) StartingRows() []float32 {
+	data := sm.trainingStates()
 	if data == nil || data.N() == 0 {
 		return nil
 	}
-	return backend.To32(subset.Shown(data, maxStartingRows, m.Config.Seed))
+	return backend.To32(subset.Shown(data, maxStartingRows, sm.model.Config.Seed))
 }
 
 // A Continuation has the ladders of a model's evaluation, and the lengths of a sampling that continues them.
@@ -122,13 +106,13 @@ func KeepingLadders(o DrawOptions) DrawOptions {
 }
 
 // sampleLadder draws states of the target rung of the experiment's ladder.
-func (m *Model) sampleLadder(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	cfg, err := m.ladderConfig(w, o.Seed, false)
+func (sm Sampler) sampleLadder(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	cfg, err := sm.ladderConfig(w, o.Seed, false)
 	if err != nil {
 		return nil, err
 	}
-	temper := sampling.TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan, Tune: m.tunesRungs()}
-	temper = AllowMoreRungs(m, cfg, temper)
+	temper := sampling.TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan, Tune: sm.tunesRungs()}
+	temper = AllowMoreRungs(sm.model, cfg, temper)
 	if c := o.continued; c != nil && c.Ladders.Continue(ctx, cfg, w.Theta) {
 		temper.Gap, temper.Scans, temper.Beyond = c.Gap, c.Scans, c.Beyond
 		temper = sampling.Continued(temper, c.Ladders, c.Inherits)
@@ -141,14 +125,14 @@ func (m *Model) sampleLadder(ctx context.Context, b *backend.Backend, w Snapshot
 	} else {
 		temper = sampling.Streamed(temper, o.streamed)
 	}
-	got, draws, err := sampling.DrawLadder(ctx, b, cfg, w.Theta, o.Samples, InDataUnits(m, sampling.CheckedFrom(m.Sharded(temper), m.StartingRows)))
+	got, draws, err := sampling.DrawLadder(ctx, b, cfg, w.Theta, o.Samples, InDataUnits(sm.model, sampling.CheckedFrom(sm.Sharded(temper), sm.StartingRows)))
 	if err != nil {
 		return nil, err
 	}
-	got.Name = m.Config.Name
+	got.Name = sm.model.Config.Name
 	out := &Samples{X: got.X, Tempering: got, Round: got.Final()}
-	out.keepChains(o, draws.X, cfg.Spec.Chains, m.Data.Dim)
-	if m.Config.Sampler.Adjusted() {
+	out.keepChains(o, draws.X, cfg.Spec.Chains, sm.model.Data.Dim)
+	if sm.model.Config.Sampler.Adjusted() {
 		out.Accept = got.Final().Accept
 	}
 	return out, nil
@@ -180,24 +164,24 @@ func LimitRungs(m *Model) int {
 
 // LogZConfig returns the configuration for measuring log Z, with an exact kernel and a reference whose Z is known. The power path has no such
 // reference, so it is replaced by a linear path with as many rungs.
-func (m *Model) LogZConfig(w Snapshot, seed uint64) (engine.SamplerConfig, error) {
-	cfg, err := m.ladderConfig(w, seed, true)
+func (sm Sampler) LogZConfig(w Snapshot, seed uint64) (engine.SamplerConfig, error) {
+	cfg, err := sm.ladderConfig(w, seed, true)
 	if err != nil || cfg.Tempering.Path != "power" {
 		return cfg, err
 	}
 	cfg.Tempering.Path, cfg.Tempering.Ladder, cfg.Tempering.Betas = "linear", "adaptive", nil
-	m.recipe().addLadder(&cfg)
+	sm.model.recipe().addLadder(&cfg)
 	cfg.Start = engine.Adapted{}
 	return cfg, nil
 }
 
 // Temper adapts a ladder to the learner's model and measures it, see [sampling.Temper]. Seed 0 derives one from the experiment's that differs from
 // the training.
-func (m *Model) Temper(ctx context.Context, b *backend.Backend, l engine.Learner, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
-	if m.Kind() == Conditional {
+func (sm Sampler) Temper(ctx context.Context, b *backend.Backend, l engine.Learner, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
+	if sm.model.Kind() == Conditional {
 		return nil, errNeedsContexts
 	}
-	if err := m.checkBeta(); err != nil {
+	if err := sm.model.checkBeta(); err != nil {
 		return nil, err
 	}
 	w, err := SnapshotOf(l)
@@ -205,16 +189,16 @@ func (m *Model) Temper(ctx context.Context, b *backend.Backend, l engine.Learner
 		return nil, err
 	}
 	if seed == 0 {
-		seed = rng.Uint64(m.Config.Seed, rng.Sample, 0, 0, 0)
+		seed = rng.Uint64(sm.model.Config.Seed, rng.Sample, 0, 0, 0)
 	}
-	cfg, err := m.ladderConfig(w, seed, true)
+	cfg, err := sm.ladderConfig(w, seed, true)
 	if err != nil {
 		return nil, err
 	}
-	t, err := sampling.Temper(ctx, b, cfg, w.Theta, InDataUnits(m, sampling.CheckedFrom(m.Sharded(o), m.StartingRows)))
+	t, err := sampling.Temper(ctx, b, cfg, w.Theta, InDataUnits(sm.model, sampling.CheckedFrom(sm.Sharded(o), sm.StartingRows)))
 	if err != nil {
 		return nil, err
 	}
-	t.Name = m.Config.Name
+	t.Name = sm.model.Config.Name
 	return t, nil
 }

@@ -21,8 +21,8 @@ import (
 // of their own into parts.
 
 // Sharded returns options whose ladders are divided like the work of the training, so that their programs have as many rows.
-func (m *Model) Sharded(o sampling.TemperOptions) sampling.TemperOptions {
-	return sampling.Sharded(o, m.Layout().NumShards())
+func (sm Sampler) Sharded(o sampling.TemperOptions) sampling.TemperOptions {
+	return sampling.Sharded(o, sm.model.Layout().NumShards())
 }
 
 // WithShardRows returns a context in which a GPU evaluates no more energies at once than a shard of the training has rows, since a model
@@ -70,7 +70,7 @@ func Helper(m *Model, b *backend.Backend) sampling.Helper {
 			sampled = WithBeta(m, *p.Beta)
 		}
 		compiled := &engine.Programs{}
-		return sampling.PartWorker(sampled.drawPart(b, compiled, Snapshot{Theta: theta, Step: p.Step, adapted: p.Adapted}, p)), compiled.Close, nil
+		return sampling.PartWorker(sampled.Sampler().drawPart(b, compiled, Snapshot{Theta: theta, Step: p.Step, adapted: p.Adapted}, p)), compiled.Close, nil
 	}
 }
 
@@ -116,21 +116,21 @@ type part struct {
 }
 
 // partSize returns the number of samples in a part; 0 if the samples are not drawn in parts.
-func (m *Model) partSize(ctx context.Context, o DrawOptions) int {
-	shards := sampling.Shards(ctx, m.Layout().NumShards())
-	if !m.recipe().features().separate || o.repulsive || o.Trajectory || shards == 1 {
+func (sm Sampler) partSize(ctx context.Context, o DrawOptions) int {
+	shards := sampling.Shards(ctx, sm.model.Layout().NumShards())
+	if !sm.model.recipe().features().separate || o.repulsive || o.Trajectory || shards == 1 {
 		return 0
 	}
-	labels := max(1, m.Classes) // that samples get in turn
+	labels := max(1, sm.model.Classes) // that samples get in turn
 	size := min((o.Samples+shards-1)/shards, maxIndependentChains)
 	return (size + labels - 1) / labels * labels
 }
 
 // drawPart returns the function that draws a part. Descents share compiled programs.
-func (m *Model) drawPart(b *backend.Backend, compiled *engine.Programs, w Snapshot, p parts) sampling.Part {
+func (sm Sampler) drawPart(b *backend.Backend, compiled *engine.Programs, w Snapshot, p parts) sampling.Part {
 	return func(ctx context.Context, number int) ([]byte, error) {
 		if p.Quick {
-			spec := m.chains.Spec
+			spec := sm.model.chains.Spec
 			spec.Seed = p.Seed
 			x, err := engine.DescendBatch(ctx, b, compiled, spec, w.Theta, quickLevels*spec.Rungs, p.Samples, number)
 			if err != nil {
@@ -149,7 +149,7 @@ func (m *Model) drawPart(b *backend.Backend, compiled *engine.Programs, w Snapsh
 		if number == 0 { // the chains of all parts are alike, so one verdict serves all
 			o.Beyond = p.Beyond
 		}
-		s, err := m.recipe().sample(ctx, b, w, o)
+		s, err := sm.model.recipe().sample(ctx, b, w, o)
 		if err != nil {
 			return nil, err
 		}
@@ -158,8 +158,8 @@ func (m *Model) drawPart(b *backend.Backend, compiled *engine.Programs, w Snapsh
 }
 
 // sampleInParts draws independent samples in parts of a size, on the replicas of the job if it has any.
-func (m *Model) sampleInParts(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions, size int) (*Samples, error) {
-	p := parts{Theta: engine.Bytes(w.Theta), Step: w.Step, Adapted: w.adapted, Beta: BetaOf(m), Samples: o.Samples, Size: size, Seed: o.Seed, Quick: o.Quick,
+func (sm Sampler) sampleInParts(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions, size int) (*Samples, error) {
+	p := parts{Theta: engine.Bytes(w.Theta), Step: w.Step, Adapted: w.adapted, Beta: BetaOf(sm.model), Samples: o.Samples, Size: size, Seed: o.Seed, Quick: o.Quick,
 		Burn: o.Burn, Gap: o.Gap, Beyond: o.Beyond, Label: o.Label, Guidance: o.Guidance, Starts: engine.Bytes(o.starts)}
 	setup, err := cbor.Marshal(p)
 	if err != nil {
@@ -168,7 +168,7 @@ func (m *Model) sampleInParts(ctx context.Context, b *backend.Backend, w Snapsho
 	compiled := &engine.Programs{}
 	defer compiled.Close()
 	out, done := &Samples{}, 0
-	err = sampling.InParts(ctx, append([]byte(partsMagic), setup...), p.count(), m.drawPart(b, compiled, w, p), func(result []byte) error {
+	err = sampling.InParts(ctx, append([]byte(partsMagic), setup...), p.count(), sm.drawPart(b, compiled, w, p), func(result []byte) error {
 		var got part
 		if err := sampling.Decode(result, &got); err != nil {
 			return err

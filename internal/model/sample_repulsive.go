@@ -11,25 +11,25 @@ import (
 
 // SampleRepulsive draws states that push each other apart, as sampler.repulsion says: the ends of o.Samples chains that run together, without
 // a ladder. They are not distributed as the model, so its training and its evaluation use the sampler without repulsion.
-func SampleRepulsive(ctx context.Context, m *Model, b *backend.Backend, l engine.Learner, o DrawOptions) (*Samples, error) {
+func (sm Sampler) SampleRepulsive(ctx context.Context, b *backend.Backend, l engine.Learner, o DrawOptions) (*Samples, error) {
 	o.repulsive = true
-	return m.SampleLearner(ctx, b, l, o)
+	return sm.SampleLearner(ctx, b, l, o)
 }
 
-// sampleRepulsive is the sampler of all recipes under [SampleRepulsive].
-func (m *Model) sampleRepulsive(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	if !m.recipe().features().repulsion {
+// sampleRepulsive is the sampler of all recipes under [Sampler.SampleRepulsive].
+func (sm Sampler) sampleRepulsive(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	if !sm.model.recipe().features().repulsion {
 		return nil, advice.Keyf("sampler.repulsion", "not for a model on the path noise, whose samples come from its ladder: leave it out")
 	}
-	run := m.separateRuns(nil, w, o)
-	run.Sampler = m.Config.Sampler
-	if field := m.Field(); field != nil {
+	run := sm.separateRuns(nil, w, o)
+	run.Sampler = sm.model.Config.Sampler
+	if field := sm.model.Field(); field != nil {
 		run.Network = models.NewImplicitEqM(field)
 	} else {
-		run.Network, run.StartFrom = m.chains.Spec.Energy(), &m.Gaussian
+		run.Network, run.StartFrom = sm.model.chains.Spec.Energy(), &sm.model.Gaussian
 	}
 	if !run.Sampler.Settles() {
 		run.Burn = max(0, o.Burn-1) * run.Sampler.Steps
 	}
-	return m.sampleSeparately(ctx, b, run, o)
+	return sm.sampleSeparately(ctx, b, run, o)
 }

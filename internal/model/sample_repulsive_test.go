@@ -21,7 +21,7 @@ func TestRepulsionWidensAGaussianByTheKnownAmount(t *testing.T) {
 		t.Fatal(err)
 	}
 	b, l := modeltest.Start(t, m)
-	samples, err := model.SampleRepulsive(t.Context(), m, b, l, model.DrawOptions{Samples: n, Burn: 200})
+	samples, err := m.Sampler().SampleRepulsive(t.Context(), b, l, model.DrawOptions{Samples: n, Burn: 200})
 	if err != nil {
 		t.Fatal(err)
 	}

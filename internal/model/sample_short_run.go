@@ -50,9 +50,9 @@ func (m *Model) HasShortRunLoss() bool { return m.Config.Loss.Kind == "short_run
 
 // ContinuesBuffer reports whether samples are drawn like the negatives of that recipe: by chains that start at states of the replay buffer.
 // Chains from noise under the last weights alone give far worse ones. An override of buffer.init asks for those.
-func (m *Model) ContinuesBuffer() bool {
-	newChains := m.trainedWith != nil && m.Config.Flagged("buffer.init")
-	return m.HasShortRunLoss() && m.IsShortRun() && m.RestartShare() < 1 && m.Kind() == Plain && !newChains
+func (sm Sampler) ContinuesBuffer() bool {
+	newChains := sm.model.trainedWith != nil && sm.model.Config.Flagged("buffer.init")
+	return sm.model.HasShortRunLoss() && sm.model.IsShortRun() && sm.model.RestartShare() < 1 && sm.model.Kind() == Plain && !newChains
 }
 
 // BufferStates returns the states of a learner's replay buffer, [size·dim]: those of the first group, whose model is evaluated.
@@ -69,7 +69,7 @@ func BufferStates(l engine.Learner) ([]float32, error) {
 }
 
 // bufferStarts returns at most o.Samples states of the replay buffer in random order, [n·dim].
-func (m *Model) bufferStarts(w Snapshot, o DrawOptions) (starts []float32, err error) {
+func (sm Sampler) bufferStarts(w Snapshot, o DrawOptions) (starts []float32, err error) {
 	const orderStream = 1 // under rng.Sample
 	if w.learner == nil {
 		return nil, errors.New("the samples of loss.kind: short_run continue its replay buffer: want the snapshot of a learner, or a buffer.init for new chains")
@@ -78,7 +78,7 @@ func (m *Model) bufferStarts(w Snapshot, o DrawOptions) (starts []float32, err e
 	if err != nil {
 		return nil, err
 	}
-	rows, stream := slices.Collect(slices.Chunk(states, m.Data.Dim)), rng.New(o.Seed, rng.Sample, orderStream, 0)
+	rows, stream := slices.Collect(slices.Chunk(states, sm.model.Data.Dim)), rng.New(o.Seed, rng.Sample, orderStream, 0)
 	for i := range min(len(rows), o.Samples) {
 		j := i + stream.IntN(len(rows)-i)
 		rows[i], rows[j] = rows[j], rows[i]
@@ -114,18 +114,18 @@ const defaultScans = 200
 // ChainScans returns the scans that new chains make before the first sample, for the model after a number of training steps. This is
 // evaluate.scans, except that its default is limited to the mean age of the negatives for a short-run model, and to one scan if its
 // chains continue the replay buffer. separate reports whether every sample of such a model is the end of its own chain.
-func (m *Model) ChainScans(steps int) (scans int, separate bool) {
-	scans, separate = m.Config.Evaluate.Scans, m.IsShortRun()
-	c := cmp.Or(m.trainedWith, m.Config)
-	if !separate || scans != defaultScans || m.lengths.ScansGiven || c.Buffer.Size == 0 {
+func (sm Sampler) ChainScans(steps int) (scans int, separate bool) {
+	scans, separate = sm.model.Config.Evaluate.Scans, sm.model.IsShortRun()
+	c := cmp.Or(sm.model.trainedWith, sm.model.Config)
+	if !separate || scans != defaultScans || sm.model.lengths.ScansGiven || c.Buffer.Size == 0 {
 		return scans, separate
 	}
-	if m.ContinuesBuffer() {
+	if sm.ContinuesBuffer() {
 		return c.Tempering.Scans, true
 	}
 	// A column has been drawn a Poisson number of times, and restarts with probability r each time.
 	drawn := float64(steps*c.Tempering.Scans) * float64(c.Tempering.Chains) / float64(c.Buffer.Size)
-	age, r := drawn, m.RestartShare()
+	age, r := drawn, sm.model.RestartShare()
 	if r > 0 {
 		age = -math.Expm1(-r*drawn) / r
 	}
@@ -133,12 +133,12 @@ func (m *Model) ChainScans(steps int) (scans int, separate bool) {
 }
 
 // sampleShortRun returns the ends of chains after o.Burn scans, one for each sample: new ones, or those from o.starts.
-func (m *Model) sampleShortRun(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+func (sm Sampler) sampleShortRun(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
 	if o.Trajectory {
 		return nil, errors.New("trajectory: every sample of a short-run model is the end of its own chain, leave it out")
 	}
 	// Every call of the trainer restarts all chains, and makes all their steps.
-	cfg := m.chainsConfig(w, o.Seed, engine.LargestPart(m.chains.Spec.Chains, max(1, o.parts)))
+	cfg := sm.chainsConfig(w, o.Seed, engine.LargestPart(sm.model.chains.Spec.Chains, max(1, o.parts)))
 	cfg.Spec.Sampler.Steps *= max(1, o.Burn)
 	cfg.Spec.Loss.Compat = "none"
 	if o.starts != nil {

@@ -20,7 +20,7 @@ import (
 // and the descents of a model that is otherwise sampled by chains.
 
 // StartingAt returns options with which the run of sample i starts at point i mod n of points [n·dim], in the units of the data; with nil, at
-// a training row. A chain makes o.Burn scans. [Model.Sample] may then return [ErrNoTrainingRows].
+// a training row. A chain makes o.Burn scans. [Sampler.Sample] may then return [ErrNoTrainingRows].
 func StartingAt(o DrawOptions, points []float64) DrawOptions {
 	o.fromPoints = true
 	o.points = points
@@ -35,52 +35,52 @@ func SearchesModes(m *Model) bool {
 
 func isDescent(s samplers.Config) bool { return s.Deterministic() && !s.IsFlow() }
 
-// sampleFromPoints is [Model.Sample] for such runs.
-func (m *Model) sampleFromPoints(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (s *Samples, err error) {
+// sampleFromPoints is [Sampler.Sample] for such runs.
+func (sm Sampler) sampleFromPoints(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (s *Samples, err error) {
 	if o.Trajectory {
 		return nil, advice.Keyf("trajectory", "every sample of a descent or from a start is the end of its own run: leave it out")
 	}
-	if last, denoises := m.recipe().(denoiser); denoises {
-		o.Raw = o.Raw || isDescent(m.Config.Sampler) // A minimum has no noise to remove.
-		s, err = noiseRecipe{plainRecipe{m}}.sampleDenoised(ctx, b, w, o, startedDenoiser{last, m})
+	if last, denoises := sm.model.recipe().(denoiser); denoises {
+		o.Raw = o.Raw || isDescent(sm.model.Config.Sampler) // A minimum has no noise to remove.
+		s, err = noiseRecipe{newPlainRecipe(sm.model)}.sampleDenoised(ctx, b, w, o, startedDenoiser{last, sm})
 	} else {
-		s, err = m.runFromStarts(ctx, b, w, o)
+		s, err = sm.runFromStarts(ctx, b, w, o)
 	}
 	if err != nil {
 		return nil, err
 	}
-	m.recipe().encoding().decodeSamples(s)
+	sm.model.recipe().encoding().decodeSamples(s)
 	return s, nil
 }
 
 // startedDenoiser gives the last step of a model of images the ends of such runs.
 type startedDenoiser struct {
 	denoiser
-	model *Model
+	sampler Sampler
 }
 
 func (d startedDenoiser) noisyStates(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	return d.model.runFromStarts(ctx, b, w, o)
+	return d.sampler.runFromStarts(ctx, b, w, o)
 }
 
 // runFromStarts returns the states at the ends of the runs.
-func (m *Model) runFromStarts(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	starts, err := m.chooseStarts(o)
+func (sm Sampler) runFromStarts(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	starts, err := sm.chooseStarts(o)
 	if err != nil {
 		return nil, err
 	}
-	if m.Field() != nil || m.Config.Sampler.IsFlow() {
+	if sm.model.Field() != nil || sm.model.Config.Sampler.IsFlow() {
 		o.starts = starts
-		if m.Config.Sampler.Repels() {
-			return m.sampleRepulsive(ctx, b, w, o)
+		if sm.model.Config.Sampler.Repels() {
+			return sm.sampleRepulsive(ctx, b, w, o)
 		}
-		return m.recipe().sample(ctx, b, w, o)
+		return sm.model.recipe().sample(ctx, b, w, o)
 	}
-	support := m.chooseSupport()
+	support := sm.chooseSupport()
 	support.Fold(starts)
-	run := m.separateRuns(support.Extend(m.chains.Spec.Energy()), w, o)
+	run := sm.separateRuns(support.Extend(sm.model.chains.Spec.Energy()), w, o)
 	run.Start = starts
-	if run.Sampler, run.Burn, err = m.configureSingleRung(w, o); err != nil {
+	if run.Sampler, run.Burn, err = sm.configureSingleRung(w, o); err != nil {
 		return nil, err
 	}
 	trace, err := samplers.Run(ctx, b, run)
@@ -88,25 +88,25 @@ func (m *Model) runFromStarts(ctx context.Context, b *backend.Backend, w Snapsho
 		return nil, err
 	}
 	s := &Samples{X: backend.To32(trace.X)}
-	if err := sampling.FirstNonFinite(s.X, m.Data.Dim); err != nil {
+	if err := sampling.FirstNonFinite(s.X, sm.model.Data.Dim); err != nil {
 		return nil, err
 	}
 	support.Fold(s.X)
-	s.moved, err = m.judgeRuns(ctx, b, run, s.X, trace.Frozen)
+	s.moved, err = sm.judgeRuns(ctx, b, run, s.X, trace.Frozen)
 	return s, err
 }
 
 // chooseStarts returns the first states, [o.Samples·dim]. Without points or rows they are draws of the reference.
-func (m *Model) chooseStarts(o DrawOptions) ([]float32, error) {
+func (sm Sampler) chooseStarts(o DrawOptions) ([]float32, error) {
 	const startStream = 2 // under rng.Sample
-	dim := m.Data.Dim
+	dim := sm.model.Data.Dim
 	starts := make([]float64, o.Samples*dim)
 	stream := rng.New(o.Seed, rng.Sample, startStream, 0)
 	switch {
 	case o.points != nil:
-		states, _ := m.recipe().encoding().encodePoints(o.points)
+		states, _ := sm.model.recipe().encoding().encodePoints(o.points)
 		for i := range len(states) / dim {
-			if !m.domain.Contains(states[i*dim:][:dim]) {
+			if !sm.model.domain.Contains(states[i*dim:][:dim]) {
 				return nil, advice.Keyf("starts", "row %d is outside of the model's bounds or subspace, want rows within them", i+1)
 			}
 		}
@@ -114,68 +114,68 @@ func (m *Model) chooseStarts(o DrawOptions) ([]float32, error) {
 			starts[i] = states[i%len(states)]
 		}
 	case o.fromPoints:
-		d := m.trainingStates()
+		d := sm.trainingStates()
 		if d == nil || d.N() == 0 {
 			return nil, ErrNoTrainingRows
 		}
 		for i, row := range drawRowNumbers(d, o.Samples, o.Seed) {
 			d.ReadRow(starts[i*dim:][:dim], row)
 		}
-	case m.Kind() == Table && m.transform != nil:
-		m.DrawBase(stream, starts)
+	case sm.model.Kind() == Table && sm.model.transform != nil:
+		sm.model.DrawBase(stream, starts)
 	default:
 		for i := range starts {
-			starts[i] = m.Gaussian.Mean[i%dim] + float64(m.Gaussian.Std[i%dim]*stream.Normal())
+			starts[i] = sm.model.Gaussian.Mean[i%dim] + float64(sm.model.Gaussian.Std[i%dim]*stream.Normal())
 		}
 	}
 	return backend.To32(starts), nil
 }
 
 // chooseSupport returns the states to which the runs must be confined; nil for all. A descent has no box, so it gets that of the training.
-func (m *Model) chooseSupport() *domain.Domain {
-	trained := cmp.Or(m.trainedWith, m.Config).Sampler
+func (sm Sampler) chooseSupport() *domain.Domain {
+	trained := cmp.Or(sm.model.trainedWith, sm.model.Config).Sampler
 	box := slices.Concat(trained.Box, trained.Clamp)
-	if len(box) == 0 || !isDescent(m.Config.Sampler) {
-		return m.domain
+	if len(box) == 0 || !isDescent(sm.model.Config.Sampler) {
+		return sm.model.domain
 	}
-	return domain.New(slices.Repeat([]interval.Interval{{Lo: box[0], Hi: box[1]}}, m.Data.Dim))
+	return domain.New(slices.Repeat([]interval.Interval{{Lo: box[0], Hi: box[1]}}, sm.model.Data.Dim))
 }
 
 // configureSingleRung returns the sampler of the target rung without what needs a ladder, and its steps before the last scan. Unless the
 // user has set the step size, it begins as the training has left it, and adapts in those steps.
-func (m *Model) configureSingleRung(w Snapshot, o DrawOptions) (s samplers.Config, burn int, err error) {
-	s = m.Config.Sampler
+func (sm Sampler) configureSingleRung(w Snapshot, o DrawOptions) (s samplers.Config, burn int, err error) {
+	s = sm.model.Config.Sampler
 	if s.Settles() {
 		return s, 0, nil
 	}
-	if m.chains.Spec.Kernel != nil {
+	if sm.model.chains.Spec.Kernel != nil {
 		return s, 0, advice.Keyf("starts", "do not work with your own kernel: open the model without it, or leave them out")
 	}
 	burn = max(0, o.Burn-1) * s.Steps
 	s.Independent = 0
 	s.Slices = 0
-	s.Mass = m.chains.Spec.Sampler.Mass
+	s.Mass = sm.model.chains.Spec.Sampler.Mass
 	if s.Mass.Adapts() {
 		s.Mass = nil
 	}
 	target := s.TargetAccept()
 	s.AcceptTarget = nil
-	isGiven := m.trainedWith != nil && m.Config.Flagged("sampler.step_size")
-	if target > 0 && burn > 0 && (!isGiven || m.Config.Flagged("sampler.target_accept")) {
+	isGiven := sm.model.trainedWith != nil && sm.model.Config.Flagged("sampler.step_size")
+	if target > 0 && burn > 0 && (!isGiven || sm.model.Config.Flagged("sampler.target_accept")) {
 		s.AcceptTarget = &target
 	}
-	if s.NoiseScale.Kind != "" && !m.Config.Flagged("sampler.noise_scale") {
+	if s.NoiseScale.Kind != "" && !sm.model.Config.Flagged("sampler.noise_scale") {
 		if s.NoiseScale, err = freezeSchedule(s.NoiseScale, w.Step, 1); err != nil {
 			return s, 0, err
 		}
 	}
 	factor := 1.0
-	if m.Kind() == Noise { // Its step sizes are in units of the variance of the noise.
-		factor = m.levels.SigmaMin * m.levels.SigmaMin
+	if sm.model.Kind() == Noise { // Its step sizes are in units of the variance of the noise.
+		factor = sm.model.levels.SigmaMin * sm.model.levels.SigmaMin
 	} else if isGiven {
 		return s, burn, nil
 	}
-	if factors := m.initialAdaptation(w).Factors; len(factors) > 0 && !isGiven {
+	if factors := sm.initialAdaptation(w).Factors; len(factors) > 0 && !isGiven {
 		factor *= factors[len(factors)-1]
 	}
 	s.StepSize, err = freezeSchedule(s.StepSize, w.Step, factor)

@@ -30,14 +30,14 @@ func (v *Moved) warn(code string, remedy advice.Remedy, format string, args ...a
 
 // judgeRuns compares the ends of runs [n·dim] with their starts, to which it resets those that break a rule of a table. frozen is the number
 // of chains that have accepted no proposal.
-func (m *Model) judgeRuns(ctx context.Context, b *backend.Backend, run samplers.RunOptions, ends []float32, frozen int) (v Moved, err error) {
+func (sm Sampler) judgeRuns(ctx context.Context, b *backend.Backend, run samplers.RunOptions, ends []float32, frozen int) (v Moved, err error) {
 	smallerSteps := advice.Smaller("sampler.step_size", run.Sampler.StepSize.Start/3).Say("use a smaller {}")
 	if frozen > 0 {
 		v.warn("unmoved", smallerSteps.Explain("or more steps"), "%d of %d chains have not left their starts", frozen, run.Chains)
 	}
-	if m.Kind() == Table && m.transform != nil {
+	if sm.model.Kind() == Table && sm.model.transform != nil {
 		v.Remarks = append(v.Remarks, "they follow the energy of the transformed columns, without the boosted trees")
-		if n := m.resetRuleBreakers(ends, run.Start); n > 0 {
+		if n := sm.model.resetRuleBreakers(ends, run.Start); n > 0 {
 			v.warn("unmoved", advice.Say("use fewer steps"), "%d of %d runs ended at rows that break a rule, and give their starts instead", n, run.Chains)
 		}
 	}
@@ -50,7 +50,7 @@ func (m *Model) judgeRuns(ctx context.Context, b *backend.Backend, run samplers.
 	}
 	before, after := energies[:run.Chains], energies[run.Chains:]
 	v.Remarks = append(v.Remarks, fmt.Sprintf("the mean energy changed by %.3g nats, and the median norm of its gradient from %.2g to %.2g",
-		stat.Mean(after, nil)-stat.Mean(before, nil), medianNorm(gradients[:len(ends)], m.Data.Dim), medianNorm(gradients[len(ends):], m.Data.Dim)))
+		stat.Mean(after, nil)-stat.Mean(before, nil), medianNorm(gradients[:len(ends)], sm.model.Data.Dim), medianNorm(gradients[len(ends):], sm.model.Data.Dim)))
 	const negligibleRise = 0.01 // nats
 	risen := 0
 	for i := range after {

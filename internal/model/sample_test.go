@@ -24,7 +24,7 @@ func TestSamplesOfDiscreteChainsGetAVerdict(t *testing.T) {
 		for i := range sites {
 			w.Theta[i] = -coupling * (sites - 1) / 2
 		}
-		s, err := p.Sample(t.Context(), b, w, model.DrawOptions{Samples: 50, Burn: 20, Gap: 1, Beyond: 1})
+		s, err := p.Sampler().Sample(t.Context(), b, w, model.DrawOptions{Samples: 50, Burn: 20, Gap: 1, Beyond: 1})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -48,7 +48,7 @@ func TestShortRunChainsAreAsOldAsInTheTraining(t *testing.T) {
 		{[]string{"sampler={kind: mala}"}, 8, 200, false},
 		{[]string{"sampler={kind: langevin}"}, 8, 200, false},
 	} {
-		if scans, separate := modeltest.Build(t, modeltest.ShortRunIn3D, tc.sets...).ChainScans(tc.steps); scans != tc.scans || separate != tc.separate {
+		if scans, separate := modeltest.Build(t, modeltest.ShortRunIn3D, tc.sets...).Sampler().ChainScans(tc.steps); scans != tc.scans || separate != tc.separate {
 			t.Errorf("%+v: %d scans, separate %t", tc, scans, separate)
 		}
 	}

@@ -37,8 +37,8 @@ const (
 // Along samples the learner's model along earlier models of its training, oldest first, instead of temperatures: if a narrow mode has most
 // of the mass, temperatures miss it and past models lead to it. It first selects the rungs. The last round has log Z along temperatures
 // too, which is measured before; if this is interrupted, its result is returned.
-func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner, past []PastModel, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
-	if m.recipe().features().fixedPath {
+func (sm Sampler) Along(ctx context.Context, b *backend.Backend, l engine.Learner, past []PastModel, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
+	if sm.model.recipe().features().fixedPath {
 		return nil, advice.Flagf("--path trajectory", "the rungs of this run are noise levels: leave the flag out")
 	}
 	if len(past) == 0 {
@@ -52,13 +52,13 @@ func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 		return nil, err
 	}
 	if seed == 0 {
-		seed = rng.Uint64(m.Config.Seed, rng.Evaluate, 0, 3, 0)
+		seed = rng.Uint64(sm.model.Config.Seed, rng.Evaluate, 0, 3, 0)
 	}
-	ladder, err := m.LogZConfig(w, seed)
+	ladder, err := sm.LogZConfig(w, seed)
 	if err != nil {
 		return nil, advice.Flagf("--path trajectory", "%w", err)
 	}
-	if s := m.Config.Sampler; ladder.Spec.Sampler.Learns() || ladder.Spec.Sampler.Slices > 0 || ladder.Spec.Sampler.Independent > 0 { // scales of a rung are learnt along temperatures alone
+	if s := sm.model.Config.Sampler; ladder.Spec.Sampler.Learns() || ladder.Spec.Sampler.Slices > 0 || ladder.Spec.Sampler.Independent > 0 { // scales of a rung are learnt along temperatures alone
 		mass := ladder.Spec.Sampler.Mass
 		ladder.Spec.Sampler = samplers.Config{Kind: "mala", Steps: s.Steps, StepSize: s.StepSize}.WithDefaults()
 		if s.Mass.FollowsData() {
@@ -67,7 +67,7 @@ func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 	}
 	cfg := engine.TrajectoryConfig{Spec: ladder.Spec, Programs: &engine.Programs{}}
 	defer cfg.Programs.Close()
-	hot, err := m.Temper(ctx, b, l, seed, sampling.TemperOptions{AdaptScans: o.AdaptScans, Scans: min(o.Scans, hotScans), Stop: sampling.Until{Time: o.Stop.Time}, Each: o.Each, Scan: o.Scan})
+	hot, err := sm.Temper(ctx, b, l, seed, sampling.TemperOptions{AdaptScans: o.AdaptScans, Scans: min(o.Scans, hotScans), Stop: sampling.Until{Time: o.Stop.Time}, Each: o.Each, Scan: o.Scan})
 	if err != nil || hot.Ended == "interrupted" {
 		return hot, err
 	}
@@ -81,22 +81,22 @@ func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 	for _, i := range chosen {
 		cfg.Models, rungSteps = append(cfg.Models, model(i)), append(rungSteps, steps[i])
 	}
-	if rows := m.trainingStates(); rows != nil && rows.N() > 0 { // half of the ladders start at the data, and R̂ shows whether they forget it
-		beginAt(cfg.Start[len(cfg.Start)-1], backend.To32(subset.Evenly(rows, cfg.Spec.Chains)), m.Data.Dim)
+	if rows := sm.trainingStates(); rows != nil && rows.N() > 0 { // half of the ladders start at the data, and R̂ shows whether they forget it
+		beginAt(cfg.Start[len(cfg.Start)-1], backend.To32(subset.Evenly(rows, cfg.Spec.Chains)), sm.model.Data.Dim)
 	}
 	t, err := engine.NewTrajectory(b, cfg)
 	if err != nil {
 		return nil, err
 	}
 	defer t.Close()
-	if err := t.Adapt(ctx, m.lengths.Adapting(o.AdaptScans, adaptPastScans)); err != nil {
+	if err := t.Adapt(ctx, sm.model.lengths.Adapting(o.AdaptScans, adaptPastScans)); err != nil {
 		return nil, err
 	}
 	maxScans := o.Scans * max(o.Patience, 1)
 	if maxScans > o.Scans {
 		o.Stop.LogZ = &sampling.ForLogZ{After: o.Scans, Within: maxScans, Restarts: tempering.RestartsForLogZ(cfg.Spec.Chains)}
 	}
-	out := &sampling.Tempering{Name: m.Config.Name, Step: w.Step, Backend: b.Kind(), Ended: "scans", LogZOffset: hot.LogZOffset}
+	out := &sampling.Tempering{Name: sm.model.Config.Name, Step: w.Step, Backend: b.Kind(), Ended: "scans", LogZOffset: hot.LogZOffset}
 	draws := (o.Samples + cfg.Spec.Chains - 1) / cfg.Spec.Chains
 	kept := mixing.Series[[]float32]{Thinning: mixing.Thinning{Limit: 2 * draws, Stride: o.Gap}, Kept: [][]float32{nil}} // No draw precedes the first scan.
 	r, err := t.Measure(context.WithoutCancel(ctx), engine.RoundOptions{Scans: maxScans, Each: func(at engine.Standing) error {
@@ -114,7 +114,7 @@ func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 		return nil, err
 	}
 	out.X = slices.Concat(rng.Thin(kept.Kept[1:], 1, draws)...)
-	out.X = out.X[:min(len(out.X), o.Samples*m.Data.Dim)]
+	out.X = out.X[:min(len(out.X), o.Samples*sm.model.Data.Dim)]
 	r = sampling.ShiftLogZ(r, out.LogZOffset)
 	r.RungSteps, r.Temperatures = rungSteps, tempering.NewOtherPath(hot.Final())
 	out.Rounds = append(out.Rounds, r)
@@ -124,7 +124,7 @@ func (m *Model) Along(ctx context.Context, b *backend.Backend, l engine.Learner,
 	if len(out.X) == 0 {
 		return out, nil
 	}
-	if err := sampling.FirstNonFinite(out.X, m.Data.Dim); err != nil {
+	if err := sampling.FirstNonFinite(out.X, sm.model.Data.Dim); err != nil {
 		return nil, err
 	}
 	out.Energy, err = l.Energies(out.X)
@@ -187,27 +187,27 @@ func (m *Model) WithPastModels(past []PastModel) *Model {
 }
 
 // SampleAlong draws samples along earlier models.
-func (m *Model) SampleAlong(ctx context.Context, b *backend.Backend, l engine.Learner, past []PastModel, o DrawOptions) (*Samples, error) {
-	chains := m.Config.MeasuringChains()
+func (sm Sampler) SampleAlong(ctx context.Context, b *backend.Backend, l engine.Learner, past []PastModel, o DrawOptions) (*Samples, error) {
+	chains := sm.model.Config.MeasuringChains()
 	to := sampling.TemperOptions{AdaptScans: o.Burn, Scans: max(o.Scans, (o.Samples+chains-1)/chains*max(1, o.Gap)), Stop: o.Stop, Samples: o.Samples, Gap: o.Gap, Each: o.Each}
 	if o.Stop == (sampling.Until{}) {
 		to.Scans, to.Patience = max(to.Scans, AlongScans), AlongPatience
 	}
-	t, err := m.Along(ctx, b, l, past, o.Seed, to)
+	t, err := sm.Along(ctx, b, l, past, o.Seed, to)
 	if err != nil {
 		return nil, err
 	}
 	s := &Samples{X: t.X, Tempering: t, Round: t.Final(), Accept: t.Final().Accept}
-	draw := chains * m.Data.Dim
-	s.keepChains(o, s.X[:len(s.X)/draw*draw], chains, m.Data.Dim)
+	draw := chains * sm.model.Data.Dim
+	s.keepChains(o, s.X[:len(s.X)/draw*draw], chains, sm.model.Data.Dim)
 	w, err := SnapshotOf(l)
 	if err == nil {
-		err = m.recipe().restrict(ctx, b, w, s, cmp.Or(o.Seed, m.Config.Seed))
+		err = sm.model.recipe().restrict(ctx, b, w, s, cmp.Or(o.Seed, sm.model.Config.Seed))
 	}
 	if err != nil {
 		return nil, err
 	}
-	m.recipe().encoding().decodeSamples(s)
+	sm.model.recipe().encoding().decodeSamples(s)
 	return s, nil
 }
 

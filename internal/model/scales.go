@@ -152,7 +152,7 @@ func (m scalesRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot
 
 func (m scalesRecipe) noisyStates(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
 	if !o.Quick {
-		return m.model.sampleLadder(ctx, b, w, o)
+		return m.sampler.sampleLadder(ctx, b, w, o)
 	}
 	// Each sample is chosen among its own draws of the mixture, by their importance weights.
 	const candidates, samplesAtOnce, quickStream = 32, 128, 7 << 20
@@ -185,7 +185,7 @@ func (m scalesRecipe) denoise(ctx context.Context, b *backend.Backend, compiled 
 	if err != nil {
 		return nil, err
 	}
-	if !m.model.DrawsLastStep() {
+	if !m.sampler.DrawsLastStep() {
 		stream = nil
 	}
 	m.model.Mixture.Scales.Denoise(images, stream)

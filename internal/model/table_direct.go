@@ -61,17 +61,17 @@ func DescribeDirect(s *Samples) string {
 
 // countDirect returns the number of such draws. They are arranged like those of the ladders, since programs rely on the shapes of chains
 // and trajectories.
-func (m *Model) countDirect(o DrawOptions) int {
-	if chains := m.chains.Spec.Chains; o.Trajectory {
+func (sm Sampler) countDirect(o DrawOptions) int {
+	if chains := sm.model.chains.Spec.Chains; o.Trajectory {
 		return (o.Samples + chains - 1) / chains * chains
 	}
 	return o.Samples
 }
 
 // arrangeDirect returns so many draws as samples.
-func (m *Model) arrangeDirect(states []float32, o DrawOptions) *Samples {
-	s := &Samples{X: states[:o.Samples*m.Data.Dim], direct: true}
-	s.keepChains(o, states, m.chains.Spec.Chains, m.Data.Dim)
+func (sm Sampler) arrangeDirect(states []float32, o DrawOptions) *Samples {
+	s := &Samples{X: states[:o.Samples*sm.model.Data.Dim], direct: true}
+	s.keepChains(o, states, sm.model.chains.Spec.Chains, sm.model.Data.Dim)
 	return s
 }
 
@@ -79,7 +79,7 @@ func (m tableRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot,
 	if !o.direct || !m.model.IsSampledDirectly(w) {
 		return m.plainRecipe.sample(ctx, b, w, o)
 	}
-	dim, n := m.model.Data.Dim, m.model.countDirect(o)
+	dim, n := m.model.Data.Dim, m.sampler.countDirect(o)
 	base, state := tablefit.Base{Transform: m.model.transform, Mixture: m.model.Mixture}, make([]float64, dim)
 	states := make([]float32, 0, n*dim)
 	for i := range n {
@@ -89,5 +89,5 @@ func (m tableRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot,
 		base.DrawCorrected(rng.New(o.Seed, rng.Sample, uint64(i), directStream), state)
 		states = append(states, backend.To32(state)...)
 	}
-	return m.model.arrangeDirect(states, o), nil
+	return m.sampler.arrangeDirect(states, o), nil
 }

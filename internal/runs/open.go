@@ -221,12 +221,12 @@ func (r *Run) WriteEvaluation(ev *evaluate.Evaluation) error {
 // [model.Model.InUnits] converts them. With sampler.repulsion they push each other apart.
 func (r *Run) Samples(ctx context.Context, o model.DrawOptions) (*model.Samples, error) {
 	if r.Parts.Config.Sampler.Repels() {
-		return model.SampleRepulsive(ctx, r.Parts, r.Backend, r.Trainer, o)
+		return r.Parts.Sampler().SampleRepulsive(ctx, r.Backend, r.Trainer, o)
 	}
 	if past := ownRungs(r.Trainer); past != nil && !model.SearchesModes(r.Parts) {
 		return r.samplesAlong(ctx, past, o)
 	}
-	return r.Parts.SampleLearner(ctx, r.Backend, r.Trainer, o)
+	return r.Parts.Sampler().SampleLearner(ctx, r.Backend, r.Trainer, o)
 }
 
 // Temper adapts a ladder to the run's model, starting with the ladder of the training, and measures the model. It uses the experiment's
@@ -234,9 +234,9 @@ func (r *Run) Samples(ctx context.Context, o model.DrawOptions) (*model.Samples,
 // training.
 func (r *Run) Temper(ctx context.Context, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
 	if past := ownRungs(r.Trainer); past != nil {
-		return r.Parts.Along(ctx, r.Backend, r.Trainer, past, seed, o)
+		return r.Parts.Sampler().Along(ctx, r.Backend, r.Trainer, past, seed, o)
 	}
-	return r.Parts.Temper(ctx, r.Backend, r.Trainer, seed, o)
+	return r.Parts.Sampler().Temper(ctx, r.Backend, r.Trainer, seed, o)
 }
 
 // WriteSamples writes samples to an npz file: x [n, dim] in the units of the data, energy [n] under the run's model if it has one, labels
@@ -290,8 +290,8 @@ func (r *Run) Figure(ctx context.Context, kind string) (*plots.Figure, error) {
 // shown returns at most n samples for a figure.
 func (r *Run) shown(ctx context.Context, n int) (*model.Samples, error) {
 	e := r.Parts.Config.Evaluate
-	o := r.Parts.DefaultDraw(min(e.Samples, n))
-	o.Burn, _ = r.Parts.ChainScans(r.Trainer.Step())
+	o := r.Parts.Sampler().DefaultDraw(min(e.Samples, n))
+	o.Burn, _ = r.Parts.Sampler().ChainScans(r.Trainer.Step())
 	return r.Samples(ctx, o)
 }
 

@@ -153,7 +153,7 @@ func (m *mappedModels) read(path string) ([]float32, error) {
 	return engine.Numbers[float32](file.Bytes()[file.Len()-4*len(theta):])
 }
 
-// Along samples the run's model along the earlier models that it kept, see [model.Model.Along].
+// Along samples the run's model along the earlier models that it kept, see [model.Sampler.Along].
 func (r *Run) Along(ctx context.Context, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
 	var files mappedModels
 	defer runtime.KeepAlive(&files)
@@ -161,7 +161,7 @@ func (r *Run) Along(ctx context.Context, seed uint64, o sampling.TemperOptions) 
 	if err != nil {
 		return nil, err
 	}
-	return r.Parts.Along(ctx, r.Backend, r.Trainer, past, seed, o)
+	return r.Parts.Sampler().Along(ctx, r.Backend, r.Trainer, past, seed, o)
 }
 
 // SamplesAlong draws states of the run's model along its earlier ones.
@@ -176,7 +176,7 @@ func (r *Run) SamplesAlong(ctx context.Context, o model.DrawOptions) (*model.Sam
 }
 
 func (r *Run) samplesAlong(ctx context.Context, past []model.PastModel, o model.DrawOptions) (*model.Samples, error) {
-	return r.Parts.SampleAlong(ctx, r.Backend, r.Trainer, past, o)
+	return r.Parts.Sampler().SampleAlong(ctx, r.Backend, r.Trainer, past, o)
 }
 
 // EvaluateAlong is [Run.Evaluate] with samples and log Z along the earlier models.

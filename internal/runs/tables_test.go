@@ -219,7 +219,7 @@ func TestSamplesOfATableAlongPastModelsAreInItsUnits(t *testing.T) {
 		t.Fatal(err)
 	}
 	o := model.DrawOptions{Samples: 16, Burn: 2, Gap: 1, Stop: sampling.Until{Restarts: 1}}
-	s, err := run.Parts.SampleAlong(t.Context(), run.Backend, run.Trainer, past, o)
+	s, err := run.Parts.Sampler().SampleAlong(t.Context(), run.Backend, run.Trainer, past, o)
 	if err != nil || len(s.X) == 0 {
 		t.Fatal(s, err)
 	}

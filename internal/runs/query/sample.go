@@ -135,7 +135,7 @@ func (m *Model) Sample(ctx context.Context, r SampleRequest) (*Samples, error) {
 	if err != nil {
 		return nil, err
 	}
-	if r.Starts.Named == StartsReference && m.run.Parts.ContinuesBuffer() && !changed.SearchesModes() { // new chains, as the training starts them
+	if r.Starts.Named == StartsReference && m.run.Parts.Sampler().ContinuesBuffer() && !changed.SearchesModes() { // new chains, as the training starts them
 		r.Set, r.Starts = append([]string{"buffer.init=" + m.run.Parts.Config.Buffer.Init}, r.Set...), Starts{}
 		if changed, err = m.With(r.Set); err != nil {
 			return nil, err
@@ -204,7 +204,7 @@ func (m *Model) HasLadder() bool { return m.run.Parts.Config.Tempering.Rungs > 1
 func (m *Model) drawOptions(r SampleRequest) (o model.DrawOptions, err error) {
 	parts, step := m.run.Parts, m.run.Trainer.Step()
 	cfg := parts.Config
-	_, shortRun := parts.ChainScans(step)
+	_, shortRun := parts.Sampler().ChainScans(step)
 	noise := parts.Levels() != nil
 	switch {
 	case shortRun && r.Gap != 0:

@@ -23,7 +23,7 @@ func (m *Model) continued(o model.DrawOptions, r SampleRequest) (model.DrawOptio
 		p := m.run.Parts
 		noise, gap := p.Config.Tempering.Path == tempering.PathNoise, sampling.Gap
 		if noise {
-			gap = p.DefaultDraw(math.MaxInt32).Gap // few samples need not be spread for a verdict
+			gap = p.Sampler().DefaultDraw(math.MaxInt32).Gap // few samples need not be spread for a verdict
 		}
 		if c.Gap, c.Scans, c.Beyond = r.Measured(max(1, p.Config.MeasuringChains()), gap, 0); noise {
 			c.Beyond = 0

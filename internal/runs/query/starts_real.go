@@ -39,7 +39,7 @@ func (m *Model) sampleFromPoints(ctx context.Context, r SampleRequest, o model.D
 		o = model.StartingAt(o, nil)
 		starts, where = StartsData, "training rows"
 	}
-	states, err := m.run.Parts.SampleLearner(ctx, m.run.Backend, m.run.Trainer, o)
+	states, err := m.run.Parts.Sampler().SampleLearner(ctx, m.run.Backend, m.run.Trainer, o)
 	if errors.Is(err, model.ErrNoTrainingRows) {
 		return nil, failed(InvalidOption, "starts", "%v: give the rows themselves", err)
 	}

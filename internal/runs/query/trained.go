@@ -23,8 +23,8 @@ func PlanSampling(p *model.Model, step int, l sampling.Length) model.DrawOptions
 	cfg := p.Config
 	noise := cfg.Tempering.Path == tempering.PathNoise
 	o := model.DrawOptions{Samples: l.Samples, Burn: DefaultBurn, Gap: sampling.Gap}
-	if burn, separate := p.ChainScans(step); noise {
-		o = p.DefaultDraw(l.Samples)
+	if burn, separate := p.Sampler().ChainScans(step); noise {
+		o = p.Sampler().DefaultDraw(l.Samples)
 	} else if separate || cfg.Flagged("evaluate.scans") {
 		o.Burn = burn
 	}

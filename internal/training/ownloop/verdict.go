@@ -111,7 +111,7 @@ func (c *Chains) temperOptions(scans int) sampling.TemperOptions {
 
 // measure runs a ladder like that of the chains, with an exact kernel.
 func (c *Chains) measure(ctx context.Context, scans int) (*tempering.Round, error) {
-	t, err := c.model.Temper(c.job(ctx), c.backend, c.trainer, 0, c.temperOptions(scans))
+	t, err := c.model.Sampler().Temper(c.job(ctx), c.backend, c.trainer, 0, c.temperOptions(scans))
 	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return nil, err
 	}
@@ -124,7 +124,7 @@ func (c *Chains) measureLogZ(ctx context.Context, scans, samples int) (*sampling
 	if err != nil {
 		return nil, err
 	}
-	cfg, err := c.model.LogZConfig(w, rng.Uint64(c.model.Config.Seed, rng.Sample, 0, 0, 0))
+	cfg, err := c.model.Sampler().LogZConfig(w, rng.Uint64(c.model.Config.Seed, rng.Sample, 0, 0, 0))
 	if err != nil {
 		return nil, err
 	}
@@ -133,7 +133,7 @@ func (c *Chains) measureLogZ(ctx context.Context, scans, samples int) (*sampling
 		o.Samples = min(samples, states)
 		o.Gap = max(1, states/(o.Samples+cfg.Spec.Chains))
 	}
-	t, err := sampling.Temper(c.job(ctx), c.backend, cfg, w.Theta, sampling.CheckedFrom(c.model.Sharded(o), c.model.StartingRows))
+	t, err := sampling.Temper(c.job(ctx), c.backend, cfg, w.Theta, sampling.CheckedFrom(c.model.Sampler().Sharded(o), c.model.Sampler().StartingRows))
 	return t, cmp.Or(err, ctx.Err())
 }
 
