@@ -59,7 +59,7 @@ func (e Evaluator) compareMarginals(ev *Evaluation) {
 		samples = append(samples, features(backend.To64(s.X[i*dim:][:dim]), nil))
 		chains.Of = append(chains.Of, sampleGroup(i, n, s.Chains))
 	}
-	empty := e.EmptyCells(s)
+	empty := e.SampleWriter().EmptyCells(s)
 	for k, c := range in.columns {
 		known := func(of [][]float64, gaps [][]bool, blocks *dependence.Blocks) knownCells {
 			kept := slices.DeleteFunc(rng.Indices(len(of)), func(i int) bool { return gapsOf(gaps, i) != nil && gaps[i][c.At] })

@@ -31,7 +31,7 @@ func (e tableRecipe) describeRules(ev *Evaluation) {
 // cannot form by themselves.
 func (e tableRecipe) asDelivered(in *detectionInput, s *model.Samples) {
 	t := e.model.Transform()
-	in.emptyCells, in.emptyAs = e.model.EmptyCells(s), map[int]float64{}
+	in.emptyCells, in.emptyAs = e.model.SampleWriter().EmptyCells(s), map[int]float64{}
 	for _, at := range t.ShownGaps {
 		in.emptyAs[at] = -1 // no value of a category
 	}

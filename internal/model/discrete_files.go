@@ -21,8 +21,8 @@ func (m *Model) HasNamedSites() bool {
 const SequencesFile = "samples.fasta"
 
 // WriteSequences writes samples of a model of aligned sequences as a FASTA file.
-func (m *Model) WriteSequences(path string, s *Samples) error {
-	letters, space := m.Data.Letters, m.Data.Space
+func (sw SampleWriter) WriteSequences(path string, s *Samples) error {
+	letters, space := sw.model.Data.Letters, sw.model.Data.Space
 	if letters == "" {
 		return fmt.Errorf("%s: the data of the run are no aligned sequences, want a name that ends in .npz", path)
 	}
@@ -34,7 +34,7 @@ func (m *Model) WriteSequences(path string, s *Samples) error {
 		out := bufio.NewWriter(w)
 		for i, v := range states {
 			if i%space.Sites == 0 {
-				fmt.Fprintf(out, ">%s/%d\n", m.Config.Name, i/space.Sites+1)
+				fmt.Fprintf(out, ">%s/%d\n", sw.model.Config.Name, i/space.Sites+1)
 			}
 			out.WriteByte(letters[v])
 			if (i+1)%space.Sites == 0 {

@@ -37,7 +37,7 @@ type Samples struct {
 	// flow and a descent.
 	Round *tempering.Round
 
-	// Missing makes [Model.WriteTable] leave cells empty as the training rows did, under the default model of tables. X stays complete.
+	// Missing makes [SampleWriter.WriteTable] leave cells empty as the training rows did, under the default model of tables. X stays complete.
 	// Without it, only cells that a rule empties and columns that many rows lack are left so, and only by a model with model.rules.
 	Missing bool
 

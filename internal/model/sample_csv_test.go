@@ -28,7 +28,7 @@ func TestSamplesOfATableOfWords(t *testing.T) {
 	x := make([]float32, data.N()*data.Dim)
 	data.Space.Expand(data.States(), x)
 	p := &Model{Data: data}
-	if err := p.WriteSamples(filepath.Join(dir, "samples.csv"), &Samples{X: x}, nil); err != nil {
+	if err := p.SampleWriter().Write(filepath.Join(dir, "samples.csv"), &Samples{X: x}, nil); err != nil {
 		t.Fatal(err)
 	}
 	back := read("samples.csv")
@@ -55,7 +55,7 @@ func TestSamplesOfATableOfNumbers(t *testing.T) {
 			Data:   &datasets.Dataset{Dim: 2, Columns: tc.columns, ClassNames: []string{"cat", "dog"}, Affine: scaling},
 		}
 		path := filepath.Join(t.TempDir(), "rows.csv")
-		if err := p.WriteSamples(path, &Samples{X: []float32{0.25, -0.125, -1, 1}, Labels: tc.labels}, nil); err != nil {
+		if err := p.SampleWriter().Write(path, &Samples{X: []float32{0.25, -0.125, -1, 1}, Labels: tc.labels}, nil); err != nil {
 			t.Fatal(err)
 		}
 		if got, err := os.ReadFile(path); err != nil || string(got) != tc.want {

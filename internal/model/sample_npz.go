@@ -11,37 +11,43 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
-// WriteSamples writes samples to a file: by the ending of its name as csv or parquet, as fasta for aligned sequences, or else as npz.
-func (m *Model) WriteSamples(path string, s *Samples, l engine.Learner) error {
+// A SampleWriter gives the samples of a model the form of its data: their columns, units, words and empty cells.
+type SampleWriter struct{ model *Model }
+
+// SampleWriter returns the writer for samples of the model.
+func (m *Model) SampleWriter() SampleWriter { return SampleWriter{m} }
+
+// Write writes samples to a file: by the ending of its name as csv or parquet, as fasta for aligned sequences, or else as npz.
+func (sw SampleWriter) Write(path string, s *Samples, l engine.Learner) error {
 	switch {
 	case HasEnding(path, ".fasta"):
-		return m.WriteSequences(path, s)
+		return sw.WriteSequences(path, s)
 	case HasEnding(path, ".csv") || HasEnding(path, ".parquet"):
-		return m.WriteTable(path, s)
+		return sw.WriteTable(path, s)
 	}
-	arrays, note, err := m.sampleArrays(s, l)
+	arrays, note, err := sw.listArrays(s, l)
 	if err != nil {
 		return err
 	}
 	return files.StreamAtomic(path, 0o666, func(w io.Writer) error { return datasets.WriteNotedNPZ(w, arrays, note) })
 }
 
-// sampleArrays returns the arrays of an npz file of samples, as docs/runs.md lists them, and the comment of the file.
-func (m *Model) sampleArrays(s *Samples, l engine.Learner) (arrays []datasets.Array, note string, err error) {
-	recipe, dim, scaling := m.recipe(), m.Data.Dim, m.Constants().Data
+// listArrays returns the arrays of an npz file of samples, as docs/runs.md lists them, and the comment of the file.
+func (sw SampleWriter) listArrays(s *Samples, l engine.Learner) (arrays []datasets.Array, note string, err error) {
+	recipe, dim, scaling := sw.model.recipe(), sw.model.Data.Dim, sw.model.Constants().Data
 	encoding := recipe.encoding()
 	inUnits := func(x []float32, points []float64) any {
 		if scaling.Identity() && points == nil {
 			return x // stays float32
 		}
-		return m.inUnits(x, points)
+		return sw.model.inUnits(x, points)
 	}
 	energy, err := encoding.sampleEnergies(l, s.X, s.points)
 	if err != nil && !errors.Is(err, engine.ErrNoEnergy) {
 		return nil, "", err
 	}
 	arrays = sampling.StateArrays(inUnits(s.X, s.points), len(s.X)/dim, dim, energy, s.Chains)
-	note = fmt.Sprintf("%s, step %d: x in the units of the data", m.Config.Name, l.Step())
+	note = fmt.Sprintf("%s, step %d: x in the units of the data", sw.model.Config.Name, l.Step())
 	if energy != nil {
 		note += "; energy is E(x) of the model, whose density is exp(-E(x)) up to a constant"
 	}
@@ -63,7 +69,7 @@ func (m *Model) sampleArrays(s *Samples, l engine.Learner) (arrays []datasets.Ar
 		return nil, "", err
 	}
 	arrays, note = append(arrays, further...), note+remark
-	if table := m.tableOf(s); table != nil {
+	if table := sw.tableOf(s); table != nil {
 		arrays = append(arrays, table.Arrays()...)
 	}
 	if !scaling.Identity() {

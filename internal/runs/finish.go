@@ -201,16 +201,16 @@ func (f folder) conclude(ctx context.Context, p *model.Model, info runlog.RunInf
 		return err
 	}
 	if ev.States() != nil {
-		if err := p.WriteSamples(f.path(samplesFile), ev.States(), l); err != nil {
+		if err := p.SampleWriter().Write(f.path(samplesFile), ev.States(), l); err != nil {
 			return err
 		}
 		if p.Data.Letters != "" {
-			if err := p.WriteSequences(f.path(model.SequencesFile), ev.States()); err != nil {
+			if err := p.SampleWriter().WriteSequences(f.path(model.SequencesFile), ev.States()); err != nil {
 				return err
 			}
 		}
 		if p.Data.ValueNames != nil || p.Data.Categories != nil || p.Data.Times != nil || ev.Transforms != nil && p.Mixture != nil {
-			if err := p.WriteTable(f.path(model.TableFile), ev.States()); err != nil {
+			if err := p.SampleWriter().WriteTable(f.path(model.TableFile), ev.States()); err != nil {
 				return err
 			}
 		}

@@ -248,7 +248,7 @@ func (r *Run) WriteSamples(path string, s *model.Samples) error {
 	if err := inputs.CheckOutputOfRun(r.Dir, path); err != nil {
 		return err
 	}
-	return r.Parts.WriteSamples(path, s, r.Trainer)
+	return r.Parts.SampleWriter().Write(path, s, r.Trainer)
 }
 
 // WriteArrays writes an npz file. After an error there is no new file.

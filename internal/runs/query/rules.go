@@ -33,5 +33,5 @@ func (s *Samples) Empty() [][]bool {
 		}
 		return c.Density.Table(c.Rows, c.Conditioned()).Empty()
 	}
-	return s.Run.Parts.EmptyCells(s.States)
+	return s.Run.Parts.SampleWriter().EmptyCells(s.States)
 }
