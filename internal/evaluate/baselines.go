@@ -74,7 +74,7 @@ func (e Evaluator) compare(ctx context.Context, ev *Evaluation, energy weighted,
 
 // baselineLogDet is what a baseline's log density at the state of test row i shares with the model's: all of LogDet but the trees.
 func (e Evaluator) baselineLogDet(i int) float64 {
-	return e.LogDet(e.Test, i) - e.LogCorrection(e.Test, i)
+	return e.LogDet(e.Test, i) - e.Table().LogCorrection(e.Test, i)
 }
 
 // addEstimate adds a baseline if it is finite, and better than an earlier one of the same name.

@@ -56,7 +56,7 @@ func (e conditionalRecipe) describe(ev *Evaluation) {
 	if e.model.CorrectsMixture() {
 		ev.Base = "a " + mixtureNetworkName
 	}
-	if t := e.model.Transform(); t != nil {
+	if t := e.model.Table().Transform(); t != nil {
 		const listed = 8
 		var forms []string
 		for j, n := range t.Numbers {

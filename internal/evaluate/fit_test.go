@@ -83,7 +83,7 @@ func TestDetectionOnEveryKindOfData(t *testing.T) {
 			if ev.Detection == nil || ev.PoorFit != poor {
 				t.Errorf("%s: %q, want a poor fit: %t", name, ev.Fit, poor)
 			}
-			if named := strings.Contains(ev.Fit, "mostly by"); named != (poor && p.Transform() != nil) {
+			if named := strings.Contains(ev.Fit, "mostly by"); named != (poor && p.Table().Transform() != nil) {
 				t.Errorf("%s: %q, want columns named just for a table that fits poorly", name, ev.Fit)
 			}
 		}

@@ -36,7 +36,7 @@ func (s imageSet) channel(image []float64, c int) []float64 {
 // compareImages sets the metrics of spectrum and histogram if the rows are images of real numbers.
 func (e Evaluator) compareImages(ev *Evaluation) {
 	channels, height, width, ok := e.Data.Picture()
-	if !ok || min(height, width) < minImageSide || e.Data.Space.Discrete() || e.Transform() != nil {
+	if !ok || min(height, width) < minImageSide || e.Data.Space.Discrete() || e.Table().Transform() != nil {
 		return
 	}
 	dim, limit := e.Data.Dim, max(minImages, maxImageNumbers/e.Data.Dim)

@@ -32,10 +32,10 @@ func (e tableRecipe) describe(ev *Evaluation) {
 	if q.Discrete != nil {
 		ev.Base += " with a tree of the discrete columns"
 	}
-	if t := e.model.Transform(); t.Corrected() {
+	if t := e.model.Table().Transform(); t.Corrected() {
 		ev.Base += fmt.Sprintf(", with %d boosted trees", len(t.Correction.Trees))
 	}
-	if t := e.model.Transform(); t != nil {
+	if t := e.model.Table().Transform(); t != nil {
 		for _, n := range t.Numbers {
 			ev.Transforms = append(ev.Transforms, string(n.Kind))
 		}
@@ -53,7 +53,7 @@ func (e tableRecipe) cost() chainCost {
 // peaks that are much narrower than the data.
 func (e tableRecipe) integrable() bool {
 	const finestOnGrid = 0.02 // standard deviations of a column
-	if e.model.Data.Dim > maxQuadratureDim || e.model.Mixture.Discrete != nil || e.model.Rules() != nil || e.model.Transform().Corrected() {
+	if e.model.Data.Dim > maxQuadratureDim || e.model.Mixture.Discrete != nil || e.model.Table().Rules() != nil || e.model.Table().Transform().Corrected() {
 		return false
 	}
 	whole, narrowest := e.model.Mixture.Moments().Std, math.Inf(1)
@@ -79,7 +79,7 @@ func (e tableRecipe) quadratureLikelihood(ev *Evaluation, l engine.Learner) erro
 		return nil
 	}
 	nll, err := e.quadrature(ev, l)
-	if err == nil && (e.model.Transform() != nil || e.model.Test.Blocks != nil || e.model.Test.Weights != nil) { // with the Jacobian, the weights, and an error over blocks
+	if err == nil && (e.model.Table().Transform() != nil || e.model.Test.Blocks != nil || e.model.Test.Weights != nil) { // with the Jacobian, the weights, and an error over blocks
 		nll.NLL, nll.StdErr, err = e.evaluator.nllWith(nll.LogZ, l)
 	}
 	if err == nil {
@@ -98,7 +98,7 @@ func (e tableRecipe) monitor(ctx context.Context, m *Monitor, b *backend.Backend
 		return nil, err
 	}
 	optimism := 0.0
-	if t := e.model.Transform(); t != nil && t.Optimism > 0 {
+	if t := e.model.Table().Transform(); t != nil && t.Optimism > 0 {
 		optimism = t.Optimism
 		g.gain -= optimism * max(0, m.draws.sharpening(e.model, g.drawn))
 	}
@@ -111,11 +111,11 @@ func (e tableRecipe) monitor(ctx context.Context, m *Monitor, b *backend.Backend
 }
 
 func (e tableRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, test []float64, steps int) ([]baseline.Estimate, error) {
-	if e.model.Mixture.Discrete != nil || e.model.Rules().Restricts() { // normal distributions cannot compete for indicators, and know no rules
+	if e.model.Mixture.Discrete != nil || e.model.Table().Rules().Restricts() { // normal distributions cannot compete for indicators, and know no rules
 		return nil, nil
 	}
 	rows, remark := clean, ""
-	if e.model.Transform() != nil { // the test rows are states too
+	if e.model.Table().Transform() != nil { // the test rows are states too
 		rows, remark = e.model.Data, ", on the transformed columns"
 	}
 	train, o := e.evaluator.baselineRows(rows, steps)
@@ -128,17 +128,17 @@ func (e tableRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, 
 
 func (e tableRecipe) builtInBaseline() (baseline.Estimate, func([]float64) float64) {
 	setting := ownBase
-	if e.model.Transform().Corrected() {
+	if e.model.Table().Transform().Corrected() {
 		setting += " and its trees"
 	}
 	return baseline.Estimate{Name: baseline.MixtureName, Setting: setting}, e.model.Mixture.LogProb
 }
 
 func (e tableRecipe) annotateLikelihood(_ context.Context, _ *backend.Backend, _ model.Snapshot, ev *Evaluation) error {
-	if ev.NLLKind == "bridge" && e.model.Rules().Restricts() && ev.NLLDoubt == "" {
+	if ev.NLLKind == "bridge" && e.model.Table().Rules().Restricts() && ev.NLLDoubt == "" {
 		ev.NLLDoubt = "the ladder's log Z includes rows that break the rules, and the network is too far from its mixture for importance sampling: use model.bound: 5"
 	}
-	if ev.NLLKind == "bridge" && e.model.Transform().Corrected() && ev.NLLDoubt == "" {
+	if ev.NLLKind == "bridge" && e.model.Table().Transform().Corrected() && ev.NLLDoubt == "" {
 		ev.NLLDoubt = "the ladder's log Z lacks the trees, and the network is too far from its mixture for importance sampling: use model.bound: 5, or model.trees: 0"
 	}
 	if slices.ContainsFunc(e.model.Test.Gaps, func(missing []bool) bool { return missing != nil }) {
@@ -148,7 +148,7 @@ func (e tableRecipe) annotateLikelihood(_ context.Context, _ *backend.Backend, _
 }
 
 func (e tableRecipe) cells() int {
-	if t := e.model.Transform(); t != nil {
+	if t := e.model.Table().Transform(); t != nil {
 		return len(t.Numbers) + len(t.Categories)
 	}
 	return e.plainRecipe.cells()
@@ -157,7 +157,7 @@ func (e tableRecipe) cells() int {
 // detectionInput makes the indicators of a category one column. The test rows of a small table are too few to learn its relations from,
 // so training rows help.
 func (e tableRecipe) detectionInput(s *model.Samples) detectionInput {
-	if e.model.Transform() == nil {
+	if e.model.Table().Transform() == nil {
 		return e.plainRecipe.detectionInput(s)
 	}
 	in := detectionInput{states: s.X, withTrainingRows: true}
@@ -175,7 +175,7 @@ func (e tableRecipe) detectionInput(s *model.Samples) detectionInput {
 }
 
 func (e tableRecipe) againstOverfitting(ev *Evaluation) advice.Remedy {
-	if e.model.Transform() == nil {
+	if e.model.Table().Transform() == nil {
 		return e.plainRecipe.againstOverfitting(ev)
 	}
 	return regularising(e.model.Config) // transformed columns take no noise

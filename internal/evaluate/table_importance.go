@@ -38,7 +38,7 @@ const byImportance = "importance"
 func (e Evaluator) drawsOfMixture(n int) *mixtureDraws {
 	dim, stream := e.Data.Dim, rng.New(e.Config.Seed, rng.Evaluate, uint64(n), 4)
 	d := &mixtureDraws{x: make([]float64, min(n, max(10_000, subset.MaxBlock/dim))*dim), programs: &engine.Programs{}}
-	d.logWeights = e.DrawBase(stream, d.x)
+	d.logWeights = e.Table().DrawBase(stream, d.x)
 	return d
 }
 
@@ -132,12 +132,12 @@ func withoutNoise(z []float64, q *models.NormalMixture) []float64 {
 // mixture give a reliable log Z.
 func (e tableRecipe) importanceLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner) error {
 	SetUnits(ev, e.model.Constants())
-	ev.BaseNLL = new(e.nllOfBase() + e.evaluator.averageTestRows(func(i int) float64 { return e.model.LogCorrection(e.model.Test, i) }))
+	ev.BaseNLL = new(e.nllOfBase() + e.evaluator.averageTestRows(func(i int) float64 { return e.model.Table().LogCorrection(e.model.Test, i) }))
 	if ev.NLL != nil {
 		return nil
 	}
 	n := drawsAtEnd
-	if e.model.Transform().Corrected() || ev.isDirect() {
+	if e.model.Table().Transform().Corrected() || ev.isDirect() {
 		n = weightedDrawsAtEnd
 	}
 	draws := e.evaluator.drawsOfMixture(n)
@@ -146,7 +146,7 @@ func (e tableRecipe) importanceLikelihood(ctx context.Context, b *backend.Backen
 	if err != nil || g.doubt != "" {
 		return err
 	}
-	if e.model.Transform().Corrected() { // the fit has normalised the trees with fewer draws
+	if e.model.Table().Transform().Corrected() { // the fit has normalised the trees with fewer draws
 		trees := importance.Normalise(draws.logWeights)
 		g.logZ, g.logZErr = g.logZ+trees.LogZ, math.Hypot(g.logZErr, trees.LogZError())
 	}

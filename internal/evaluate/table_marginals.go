@@ -42,7 +42,7 @@ type knownCells struct {
 
 // compareMarginals sets Marginals for the default model of tables.
 func (e Evaluator) compareMarginals(ev *Evaluation) {
-	if e.Kind() != model.Table || e.Transform() == nil || e.Data.N() == 0 || ev.samples.Labels != nil {
+	if e.Kind() != model.Table || e.Table().Transform() == nil || e.Data.N() == 0 || ev.samples.Labels != nil {
 		return
 	}
 	s, dim := ev.samples, e.Data.Dim
@@ -131,7 +131,7 @@ func (e Evaluator) wrongMarginals(ev *Evaluation) (none advice.Finding) {
 		parts = append(parts, fmt.Sprintf("%d more in evaluation.json", others))
 	}
 	f := advice.Warnf("marginals", "columns of the samples differ from the training rows: %s", strings.Join(parts, ", "))
-	if rake := e.Config.Model.Rake; rake == nil || !*rake || !e.Transform().Corrected() {
+	if rake := e.Config.Model.Rake; rake == nil || !*rake || !e.Table().Transform().Corrected() {
 		return f.With("; train a new run with ", advice.Set("model.trees", 200), advice.Set("model.rake", true).After(" and "))
 	}
 	return f.With("; ", advice.Say("take such shares from the data"))

@@ -35,7 +35,7 @@ const (
 // a tight relation between columns. It is given as −log of the share of those rows that have a smaller one.
 func (e Evaluator) OutlierScores(ctx context.Context, b *backend.Backend, l engine.Learner, x, energy []float64) ([]float64, error) {
 	dim := e.Data.Dim
-	if e.Transform() == nil {
+	if e.Table().Transform() == nil {
 		return nil, errors.New("the model has no outlier scores, want one with model.transform: auto; rank by the energy instead")
 	}
 	if len(x) != len(energy)*dim {
@@ -47,7 +47,7 @@ func (e Evaluator) OutlierScores(ctx context.Context, b *backend.Backend, l engi
 	if err != nil {
 		return nil, err
 	}
-	usualEnergy, err := e.SampleEnergies(l, rows)
+	usualEnergy, err := e.Table().SampleEnergies(l, rows)
 	if err != nil {
 		return nil, err
 	}
@@ -58,7 +58,7 @@ func (e Evaluator) OutlierScores(ctx context.Context, b *backend.Backend, l engi
 	for state := range slices.Chunk(states, dim) {
 		core.Draw(stream.Float64, stream.Normal, state)
 	}
-	known := e.standardised(model.DecodePoints(e.Transform(), backend.To32(states)))
+	known := e.standardised(model.DecodePoints(e.Table().Transform(), backend.To32(states)))
 	usualDistance, err := distancesToMeasure(ctx, e.standardised(rows), known, dim)
 	if err != nil {
 		return nil, err
@@ -92,7 +92,7 @@ func (e Evaluator) resampled(ctx context.Context, b *backend.Backend, l engine.L
 	}
 	weights, _ := importance.Relative(floats.SubTo(network, draws.logWeights, network))
 	states := rng.Rows(draws.x, e.Data.Dim, datasets.NewWeightedBatcher(weights, n, e.Config.Seed).Indices(0))
-	return model.DecodePoints(e.Transform(), backend.To32(states)), nil
+	return model.DecodePoints(e.Table().Transform(), backend.To32(states)), nil
 }
 
 // standardised returns rows [n·dim] with each number divided by its standard deviation in the training rows. Indicators of categories stay
@@ -100,8 +100,8 @@ func (e Evaluator) resampled(ctx context.Context, b *backend.Backend, l engine.L
 func (e Evaluator) standardised(rows []float64) []float64 {
 	out := slices.Clone(rows)
 	for row := range slices.Chunk(out, e.Data.Dim) {
-		for i := range e.Transform().Numbers {
-			n := &e.Transform().Numbers[i]
+		for i := range e.Table().Transform().Numbers {
+			n := &e.Table().Transform().Numbers[i]
 			row[n.At] /= n.Std
 		}
 	}

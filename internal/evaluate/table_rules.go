@@ -12,9 +12,9 @@ import (
 
 // describeRules lists the rules, and notes those that test rows break.
 func (e tableRecipe) describeRules(ev *Evaluation) {
-	ev.Rules = e.model.Rules().Texts()
+	ev.Rules = e.model.Table().Rules().Texts()
 	var broken []string
-	for i, count := range e.model.Breaches(e.model.Test) {
+	for i, count := range e.model.Table().Breaches(e.model.Test) {
 		if count > 0 {
 			broken = append(broken, ev.Rules[i])
 			ev.Notes = append(ev.Notes, fmt.Sprintf("%d of %d test rows break the rule %s, each at a cost of %.1f nats; model.rules removes a rule",
@@ -30,7 +30,7 @@ func (e tableRecipe) describeRules(ev *Evaluation) {
 // asDelivered lets the classifier see the cells that files of the samples leave empty, and the differences of ordered columns, which trees
 // cannot form by themselves.
 func (e tableRecipe) asDelivered(in *detectionInput, s *model.Samples) {
-	t := e.model.Transform()
+	t := e.model.Table().Transform()
 	in.emptyCells, in.emptyAs = e.model.SampleWriter().EmptyCells(s), map[int]float64{}
 	for _, at := range t.ShownGaps {
 		in.emptyAs[at] = -1 // no value of a category

@@ -11,7 +11,7 @@ import (
 // allRows reports whether every step uses all rows with their weights, so that the data term of the gradient is exact. If chains start at
 // the rows of a step, or if the loss has terms, which cannot weight rows, these are drawn by their weights instead, as in smaller batches.
 func (m *Model) allRows() bool {
-	if len(m.Config.Loss.Terms) > 0 || m.transform.Corrected() { // Trees have their own batches.
+	if len(m.Config.Loss.Terms) > 0 || m.table.transform.Corrected() { // Trees have their own batches.
 		return false
 	}
 	return m.Data.Weights != nil && m.Config.Train.Batch == m.Data.N() && m.Config.Loss.Chains() && m.Config.Loss.Negatives() != losses.NegativesFromData

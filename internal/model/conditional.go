@@ -139,7 +139,7 @@ func (m conditionalRecipe) prepareRows() error {
 				cfg.Buffer.Size, m.model.Data.N(), buffer.Visits))
 		}
 	}
-	if m.model.transform != nil {
+	if m.model.table.transform != nil {
 		m.model.dropScaleNote()
 	}
 	return m.refuseMissing()
@@ -163,8 +163,8 @@ func (m conditionalRecipe) configure(chains *engine.TrainerConfig, stored *Const
 	}
 	spec.Mix, spec.Weighted = !spec.FromData, false
 	chains.Contexts, chains.SameRows = m.model.writeContexts, false
-	if m.model.transform != nil {
-		m.model.readStates(chains)
+	if m.model.table.transform != nil {
+		m.model.Table().readStates(chains)
 	}
 	chains.Schedule, _ = m.model.batches.(*buffer.RowSchedule)
 	if byClass, ok := m.model.batches.(*classBatches); ok {

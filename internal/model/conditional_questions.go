@@ -17,7 +17,7 @@ import (
 // ContextSolver returns the solver for the questions to a conditional model with the weights w. The caller closes it. An energy is always
 // answered as the density exp(−E), with an exact kernel; the error says why it has none.
 func (m *Model) ContextSolver(b *backend.Backend, w Snapshot) (*contexts.Solver, error) {
-	of := contexts.Model{Dim: m.Data.Dim, Width: m.ContextDim(), Weights: w.Theta, Transform: m.transform}
+	of := contexts.Model{Dim: m.Data.Dim, Width: m.ContextDim(), Weights: w.Theta, Transform: m.table.transform}
 	if m.Field() != nil {
 		if !m.Config.Sampler.IsFlow() {
 			return nil, advice.Keyf("sampler.kind", "%s for a conditional field, want flow", m.Config.Sampler.Kind)

@@ -25,20 +25,20 @@ func (m conditionalRecipe) fitTransform(stored *Constants) (err error) {
 	isRecord := len(d.Shape) <= 1 && d.Dim <= maxTransformedDim
 	switch {
 	case stored != nil:
-		m.model.transform = stored.transform
+		m.model.table.transform = stored.transform
 	case section.Transform == "auto" && d.N() > 1 && (isRecord || len(section.Bounds) > 0):
 		o := mdnfit.TransformOptions{Options: m.mixtureOptions(), Ranges: columns.CalendarRanges(d.Columns, d.Times)}
 		o.Linear = m.model.Own || section.FromFile() || !isRecord || !m.model.Config.FitsContextMixture()
 		if o.Bounds, err = m.givenBounds(); err != nil {
 			return advice.Keyf("model.bounds", "%w", err)
 		}
-		if m.model.transform, err = mdnfit.ChooseTransform(m.model.someRows(m.model.pointsOfRows), o); err != nil {
+		if m.model.table.transform, err = mdnfit.ChooseTransform(m.model.someRows(m.model.pointsOfRows), o); err != nil {
 			return advice.Keyf("model.transform", "%w", err)
 		}
 	case section.Transform == "" && isRecord && !m.model.HasClassContexts():
 		m.noteRecordedValues()
 	}
-	if m.model.transform == nil || m.model.facts != nil {
+	if m.model.table.transform == nil || m.model.facts != nil {
 		return nil
 	}
 	q, err := models.FitGaussian(m.model.ContextStates().Rows, d.Dim, 1)
@@ -72,15 +72,6 @@ func (m conditionalRecipe) givenBounds() (bounds [][2]float64, err error) {
 	return bounds, m.model.checkRowsWithin(intervals, NamesOr(m.model.Data, "y"))
 }
 
-// pointsOfRows converts rows of Data [n·dim] to the units of the file.
-func (m *Model) pointsOfRows(rows []float64) []float64 {
-	points := slices.Clone(rows)
-	for point := range slices.Chunk(points, m.Data.Dim) {
-		m.Unscale(point)
-	}
-	return points
-}
-
 // someRows returns as many training and validation rows as a fit reads, converted by a function of [n·dim], with their contexts.
 func (m *Model) someRows(convert func(rows []float64) []float64) *datasets.Dataset {
 	of := func(d *datasets.Dataset) *datasets.Dataset {
@@ -108,7 +99,7 @@ func (m *Model) ContextStates() *datasets.Dataset {
 // each, [n]. A value beyond a bound counts as the bound.
 func (m *Model) StatesOfRows(rows []float64) (states, logDets []float64) {
 	dim := m.Data.Dim
-	if logDets = make([]float64, len(rows)/dim); m.transform == nil {
+	if logDets = make([]float64, len(rows)/dim); m.table.transform == nil {
 		return rows, logDets
 	}
 	states = m.pointsOfRows(rows)
@@ -116,10 +107,10 @@ func (m *Model) StatesOfRows(rows []float64) (states, logDets []float64) {
 	for i := range logDets {
 		state := states[i*dim:][:dim]
 		for j := range state {
-			state[j], _ = m.transform.Numbers[j].Clip(state[j])
+			state[j], _ = m.table.transform.Numbers[j].Clip(state[j])
 		}
 		stream.Floats(noise)
-		logDets[i] = m.transform.Forward(state, state, noise)
+		logDets[i] = m.table.transform.Forward(state, state, noise)
 	}
 	return states, logDets
 }
@@ -129,12 +120,12 @@ func (m *Model) PointsOfStates(states []float64) []float64 {
 	if states == nil {
 		return nil
 	}
-	if m.transform == nil {
+	if m.table.transform == nil {
 		return m.Constants().Data.Raw(states)
 	}
 	points := slices.Clone(states)
 	for i, z := range states {
-		if n := &m.transform.Numbers[i%m.Data.Dim]; !math.IsNaN(z) {
+		if n := &m.table.transform.Numbers[i%m.Data.Dim]; !math.IsNaN(z) {
 			points[i] = n.Recorded(n.Inverse(z))
 		}
 	}
@@ -143,8 +134,8 @@ func (m *Model) PointsOfStates(states []float64) []float64 {
 
 // NodesOfPoints returns the states at which a conditional model is evaluated for points [n·dim] in the units of the data.
 func (m *Model) NodesOfPoints(points []float64) columns.Nodes {
-	if m.transform != nil {
-		return m.transform.Nodes(points)
+	if m.table.transform != nil {
+		return m.table.transform.Nodes(points)
 	}
 	scaling := m.Constants().Data
 	return columns.NodesOfStates(scaling.Scaled(points), scaling.Scale)
@@ -152,14 +143,17 @@ func (m *Model) NodesOfPoints(points []float64) columns.Nodes {
 
 // NodesOfRows is [Model.NodesOfPoints] for rows like those of Data.
 func (m *Model) NodesOfRows(rows []float64) columns.Nodes {
-	if m.transform != nil {
-		return m.transform.Nodes(m.pointsOfRows(rows))
+	if m.table.transform != nil {
+		return m.table.transform.Nodes(m.pointsOfRows(rows))
 	}
 	return columns.NodesOfStates(rows, m.Constants().Data.Scale)
 }
 
+// asTable returns the recipe that passes rows through the transform.
+func (m conditionalRecipe) asTable() tableRecipe { return tableRecipe{m.plainRecipe, m.model.Table()} }
+
 func (m conditionalRecipe) writeBatch(step, from, to int, x []float32, labels []int32) error {
-	return tableRecipe(m).writeBatch(step, from, to, x, labels)
+	return m.asTable().writeBatch(step, from, to, x, labels)
 }
 
-func (m conditionalRecipe) encoding() encoding { return withoutEnergies{tableRecipe(m).encoding()} }
+func (m conditionalRecipe) encoding() encoding { return withoutEnergies{m.asTable().encoding()} }

@@ -337,3 +337,12 @@ func (m *Model) trainingRows() *datasets.Dataset {
 	}
 	return with.Data
 }
+
+// pointsOfRows converts rows of Data [n·dim] to the units of the file.
+func (m *Model) pointsOfRows(rows []float64) []float64 {
+	points := slices.Clone(rows)
+	for point := range slices.Chunk(points, m.Data.Dim) {
+		m.Unscale(point)
+	}
+	return points
+}

@@ -59,7 +59,7 @@ func (m *Model) EnergiesAgain(ctx context.Context, b *backend.Backend, compiled 
 	}
 	m.penaliseOutside(out, states)
 	encoding.pullBack(out.Score, x)
-	return out, m.spreadOverCells(out.Energy, x, func(states []float64) ([]float64, error) {
+	return out, m.Table().spreadOverCells(out.Energy, x, func(states []float64) ([]float64, error) {
 		energy, _, err := engine.AtPointsAgain(ctx, b, compiled, delivered, theta, states, false)
 		return energy, err
 	})
@@ -92,5 +92,5 @@ func (m *Model) EnergiesInUnits(l engine.Learner, x []float64) ([]float64, error
 	for i, logDet := range logDets {
 		energy[i] -= logDet
 	}
-	return energy, m.spreadOverCells(energy, x, LearnerEnergies(l))
+	return energy, m.Table().spreadOverCells(energy, x, LearnerEnergies(l))
 }

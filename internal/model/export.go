@@ -21,7 +21,7 @@ var notExported = map[Kind]string{
 // DescribeDensity returns the learner's model for an export, without log Z. Unless that is a plain energy of real numbers, the error is a
 // clause that says what it is.
 func DescribeDensity(m *Model, l engine.Learner) (d exporter.Density, err error) {
-	if m.Kind() != Plain && (m.Kind() != Table || m.transform != nil) {
+	if m.Kind() != Plain && (m.Kind() != Table || m.table.transform != nil) {
 		return d, errors.New(notExported[m.Kind()])
 	}
 	if err := m.checkBeta(); err != nil {

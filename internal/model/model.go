@@ -54,6 +54,9 @@ type Model struct {
 	// Changed is [datasets.Checksum] of Data and Test if they are not the rows that the model was trained on; else "".
 	Changed string
 
+	// What belongs to one recipe. Each is zero under the others.
+	table tableState // see [Model.Table]
+
 	kind      Kind   // see [Model.Kind]
 	facts     *Facts // from which the model was built; nil if it was built from the data
 	factsFile func() ([]checkpoint.Tensor, error)
@@ -64,10 +67,6 @@ type Model struct {
 
 	trainedWith *experiment.Config // of the training, if Config has overrides, see With; else nil
 	lengths     Lengths
-
-	// transform maps rows in the units of the file to the states of the chains; nil if these are the rows of Data. See table_encoding.go.
-	transform *columns.Transform
-	imputer   *imputer // nil without a transform
 
 	past     []PastModel                          // earlier models that an evaluation uses as a ladder; nil for the ladder of the experiment
 	fitted   *models.Gaussian                     // fitted to the training rows, with their width; nil until gaussian is called
@@ -113,8 +112,6 @@ type Model struct {
 	keptStep *int // the step whose weights early stopping kept, for the titles of figures; nil for the learner's
 	// logDets has log |det ∂z/∂x| for each row of Data and Test if these are states instead of rows, see Encoded; else nil.
 	logDets map[*datasets.Dataset][]float64
-	// logCorrections has the part of these that the trees of a table add, for Test.
-	logCorrections map[*datasets.Dataset][]float64
 }
 
 // ModelName is the name of the model in messages.

@@ -299,7 +299,7 @@ func addedBase(m *Model) string {
 		return "the energy is your network plus that of a fitted Gaussian mixture" + alone
 	case m.Kind() == Plain && m.Base != nil && !m.domain.Compact():
 		return "the energy is your network plus that of a Gaussian, which confines the chains" + alone
-	case m.Kind() == Table && m.transform == nil:
+	case m.Kind() == Table && m.table.transform == nil:
 		return "the energy is your network on whitened rows plus that of a Gaussian mixture" + alone
 	case m.Kind() == Discrete && m.Config.Model.Base == "sites":
 		return "the energy is your network plus that of independent sites" + alone

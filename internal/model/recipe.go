@@ -69,7 +69,7 @@ func (m *Model) recipe() recipe {
 	plain := newPlainRecipe(m)
 	switch m.Kind() {
 	case Table:
-		return tableRecipe{plain}
+		return tableRecipe{plain, m.Table()}
 	case Noise:
 		return noiseRecipe{plain}
 	case Scales:

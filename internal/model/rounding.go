@@ -15,7 +15,7 @@ const wrongOffset = 1e5
 
 // noteRounding returns a finding if float32 rounds the states of a model that takes its rows as they are. Below wrongOffset it is a note.
 func (m *Model) noteRounding() []advice.Finding {
-	if m.transform != nil || m.Data.Space.Discrete() {
+	if m.table.transform != nil || m.Data.Space.Discrete() {
 		return nil
 	}
 	rows := m.readProbedRows()

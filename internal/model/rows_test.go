@@ -64,13 +64,13 @@ func TestNearlyWeightlessRowsMoveNeitherScalingNorStarts(t *testing.T) {
 func TestTheMixtureOfATableFollowsItsWeights(t *testing.T) {
 	t.Parallel()
 	m := buildOnTable(t, 1000, func(_ int, u, v float64) (a, b, weight float64) { return u, v, math.Exp(u + v/2) }, "data.row_weights=c")
-	if m.Transform() == nil || m.Encoded().Test.Weights == nil {
+	if m.Table().Transform() == nil || m.Encoded().Test.Weights == nil {
 		t.Fatal("want the model of tables, and weights of its test states")
 	}
 	states := make([]float64, 4000)
-	m.DrawBase(rng.New(0, rng.Sample, 0, 0), states)
+	m.Table().DrawBase(rng.New(0, rng.Sample, 0, 0), states)
 	// The weights move the means to 1 and 1/2. Their ESS of 230 gives the average a standard error of about 0.07.
-	if mean := stat.Mean(model.DecodePoints(m.Transform(), backend.To32(states)), nil); math.Abs(mean-0.75) > 0.2 {
+	if mean := stat.Mean(model.DecodePoints(m.Table().Transform(), backend.To32(states)), nil); math.Abs(mean-0.75) > 0.2 {
 		t.Errorf("draws have the mean %g, want 0.75", mean)
 	}
 }

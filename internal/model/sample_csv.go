@@ -75,7 +75,7 @@ func (sw SampleWriter) WriteTable(path string, s *Samples) error {
 
 // tableOf returns the times, rare values and missing values of samples; nil if the data have none.
 func (sw SampleWriter) tableOf(s *Samples) *ask.Table {
-	asked := &ask.Model{Data: sw.model.Data, Transform: sw.model.transform}
+	asked := &ask.Model{Data: sw.model.Data, Transform: sw.model.table.transform}
 	if !asked.NeedsTable() {
 		return nil
 	}

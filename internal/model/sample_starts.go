@@ -121,8 +121,8 @@ func (sm Sampler) chooseStarts(o DrawOptions) ([]float32, error) {
 		for i, row := range drawRowNumbers(d, o.Samples, o.Seed) {
 			d.ReadRow(starts[i*dim:][:dim], row)
 		}
-	case sm.model.Kind() == Table && sm.model.transform != nil:
-		sm.model.DrawBase(stream, starts)
+	case sm.model.Kind() == Table && sm.model.table.transform != nil:
+		sm.model.Table().DrawBase(stream, starts)
 	default:
 		for i := range starts {
 			starts[i] = sm.model.Gaussian.Mean[i%dim] + float64(sm.model.Gaussian.Std[i%dim]*stream.Normal())

@@ -35,9 +35,9 @@ func (sm Sampler) judgeRuns(ctx context.Context, b *backend.Backend, run sampler
 	if frozen > 0 {
 		v.warn("unmoved", smallerSteps.Explain("or more steps"), "%d of %d chains have not left their starts", frozen, run.Chains)
 	}
-	if sm.model.Kind() == Table && sm.model.transform != nil {
+	if sm.model.Kind() == Table && sm.model.table.transform != nil {
 		v.Remarks = append(v.Remarks, "they follow the energy of the transformed columns, without the boosted trees")
-		if n := sm.model.resetRuleBreakers(ends, run.Start); n > 0 {
+		if n := sm.model.Table().resetRuleBreakers(ends, run.Start); n > 0 {
 			v.warn("unmoved", advice.Say("use fewer steps"), "%d of %d runs ended at rows that break a rule, and give their starts instead", n, run.Chains)
 		}
 	}
@@ -65,10 +65,10 @@ func (sm Sampler) judgeRuns(ctx context.Context, b *backend.Backend, run sampler
 }
 
 // resetRuleBreakers replaces the states [n·dim] that break a rule of a table by their starts, and returns their number.
-func (m *Model) resetRuleBreakers(states, starts []float32) (n int) {
-	dim := m.Data.Dim
+func (tb Tabular) resetRuleBreakers(states, starts []float32) (n int) {
+	dim := tb.model.Data.Dim
 	for at := 0; at < len(states); at += dim {
-		if state := states[at : at+dim]; !m.transform.Keeps(backend.To64(state)) {
+		if state := states[at : at+dim]; !tb.transform.Keeps(backend.To64(state)) {
 			copy(state, starts[at:])
 			n++
 		}

@@ -4,8 +4,6 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
-	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
-	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
@@ -20,10 +18,32 @@ import (
 
 // tableRecipe is E(x) = f(z) − log q(z) − log |det ∂z/∂x|: a network f corrects a Gaussian mixture q (model.base: mixture). Under
 // model.transform: auto, z is a monotone map of each column, and rules and trees may add terms; otherwise z is the scaled row.
-type tableRecipe struct{ plainRecipe }
+type tableRecipe struct {
+	plainRecipe
+	table Tabular
+}
+
+// tableState is what a table adds to a model. A conditional model may have the transform too.
+type tableState struct {
+	// transform maps points in the units of the file to the states of the chains; nil if these are the rows of Data.
+	transform *columns.Transform
+	imputer   *imputer // nil without a transform
+	// logCorrections has the part of [Model.LogDet] that the trees add, for the test rows of [Model.Encoded].
+	logCorrections map[*datasets.Dataset][]float64
+}
+
+// Tabular is a model as a table: the transform of its columns, its rules and trees, and its cells and missing values. Other models have none
+// of these.
+type Tabular struct {
+	*tableState
+	model *Model
+}
+
+// Table returns the model as a table.
+func (m *Model) Table() Tabular { return Tabular{&m.table, m} }
 
 // Transform returns the map from the units of the file to the states of a table's model; nil if the states are the rows of Data.
-func (m *Model) Transform() *columns.Transform { return m.transform }
+func (tb Tabular) Transform() *columns.Transform { return tb.transform }
 
 // MaxFittedRows limits the rows for fitting a mixture.
 const MaxFittedRows = 50_000
@@ -37,7 +57,7 @@ func (m tableRecipe) fit(stored *Constants) (models.Fit, error) {
 		return fit, err
 	}
 	if stored != nil {
-		m.model.Mixture, m.model.transform = stored.Mixture, stored.transform
+		m.model.Mixture, m.table.transform = stored.Mixture, stored.transform
 	} else if err := m.fitMixture(); err != nil {
 		return fit, err
 	}
@@ -57,13 +77,13 @@ func (m tableRecipe) conditioning() Conditioning { return Conditioning{} }
 
 func (m tableRecipe) prepareRows() error {
 	m.model.dropScaleNote()
-	if m.model.transform == nil {
+	if m.table.transform == nil {
 		return m.plainRecipe.prepareRows()
 	}
-	m.model.imputer = newImputer(m.model.Mixture) // also without missing values: a model that was opened without its rows may read them later
+	m.table.imputer = newImputer(m.model.Mixture) // also without missing values: a model that was opened without its rows may read them later
 	m.imputeTestRows()
 	m.noteRules()
-	if m.model.transform.Corrected() && m.model.Data.N() > 0 {
+	if m.table.transform.Corrected() && m.model.Data.N() > 0 {
 		m.model.batches = m.residualBatches()
 	}
 	return nil
@@ -76,25 +96,25 @@ func (m tableRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 	m.setBase(&chains.Spec, m.model.Mixture.Moments(), stored)
 	chains.Spec.Mixture = m.model.Mixture
 	m.model.proposeFromReference(&chains.Spec)
-	if m.model.transform != nil {
-		m.model.readStates(chains)
+	if m.table.transform != nil {
+		m.table.readStates(chains)
 	}
 	return nil
 }
 
 // readStates makes the chains read the training rows through the transform of the columns.
-func (m *Model) readStates(chains *engine.TrainerConfig) {
+func (tb Tabular) readStates(chains *engine.TrainerConfig) {
 	chains.Data, chains.SameRows = nil, false
 	chains.ReadData = func(out []float64, i int) {
-		transformedColumns{m}.encodeState(out, m.Data, i, rng.New(m.Config.Seed, rng.Dequantise, uint64(i), fixedNoise))
+		transformedColumns{tb}.encodeState(out, tb.model.Data, i, rng.New(tb.model.Config.Seed, rng.Dequantise, uint64(i), fixedNoise))
 	}
 }
 
 func (m tableRecipe) writeBatch(step, from, to int, x []float32, labels []int32) error {
-	if m.model.transform == nil {
+	if m.table.transform == nil {
 		return m.plainRecipe.writeBatch(step, from, to, x, labels)
 	}
-	state, encoding := make([]float64, m.model.Data.Dim), transformedColumns{m.model}
+	state, encoding := make([]float64, m.model.Data.Dim), transformedColumns{m.table}
 	noise := rng.New(m.model.Config.Seed, rng.Dequantise, uint64(step), batchNoise)
 	// The rows take their noise from one stream in turn, so those before from are encoded too.
 	return m.model.fillBatch(step, 0, to, x, labels, func(row, _ int) []float64 {
@@ -104,40 +124,40 @@ func (m tableRecipe) writeBatch(step, from, to int, x []float32, labels []int32)
 }
 
 func (m tableRecipe) encoding() encoding {
-	if m.model.transform == nil {
+	if m.table.transform == nil {
 		return m.plainRecipe.encoding()
 	}
-	return transformedColumns{m.model}
+	return transformedColumns{m.table}
 }
 
 func (m tableRecipe) encoded() *Model {
-	if m.model.transform == nil {
+	if m.table.transform == nil {
 		return m.model
 	}
 	out := *m.model
-	data, dataLogDets := m.model.StatesOf(m.model.Data, max(m.model.Test.N(), MaxEncodedRows))
-	test, testLogDets := m.model.StatesOf(m.model.Test, m.model.Test.N())
+	data, dataLogDets := m.table.StatesOf(m.model.Data, max(m.model.Test.N(), MaxEncodedRows))
+	test, testLogDets := m.table.StatesOf(m.model.Test, m.model.Test.N())
 	out.Data, out.Test = data, test
 	out.logDets = map[*datasets.Dataset][]float64{data: dataLogDets, test: testLogDets}
-	out.logCorrections = map[*datasets.Dataset][]float64{test: m.model.logCorrectionsOf(test, m.model.Test)}
+	out.table.logCorrections = map[*datasets.Dataset][]float64{test: m.table.logCorrectionsOf(test, m.model.Test)}
 	return &out
 }
 
 func (m tableRecipe) describe(to *ask.Model, ladder engine.SamplerConfig) {
 	m.plainRecipe.describe(to, ladder)
-	to.Transform, to.Mixture, to.Network = m.model.transform, m.model.Mixture, m.model.Network.(models.Energy)
+	to.Transform, to.Mixture, to.Network = m.table.transform, m.model.Mixture, m.model.Network.(models.Energy)
 	to.MixtureRows = min(m.model.TrainingRows(), MaxFittedRows)
 }
 
 func (m tableRecipe) startingStates(rows *datasets.Dataset) *datasets.Dataset {
-	if m.model.transform == nil || rows == nil || m.model.logDets[rows] != nil { // the last are states already
+	if m.table.transform == nil || rows == nil || m.model.logDets[rows] != nil { // the last are states already
 		return rows
 	}
 	reader := *m.model
 	if rows != m.model.Data { // read for this call: the model's imputer must not keep them alive
-		reader.imputer = newImputer(m.model.Mixture)
+		reader.table.imputer = newImputer(m.model.Mixture)
 	}
-	states, _ := reader.StatesOf(rows, maxStartingRows)
+	states, _ := reader.Table().StatesOf(rows, maxStartingRows)
 	return states
 }
 
@@ -198,7 +218,7 @@ func (m tableRecipe) fitMixture() (err error) {
 	if err != nil {
 		return advice.Keyf("model.base", "mixture: %w", err)
 	}
-	m.model.Mixture, m.model.transform = base.Mixture, base.Transform
+	m.model.Mixture, m.table.transform = base.Mixture, base.Transform
 	return nil
 }
 
@@ -216,69 +236,6 @@ func (m tableRecipe) fitPlainMixture() error {
 		return advice.Keyf("model.base", "mixture: %w", err)
 	}
 	return nil
-}
-
-// fittedRows are the rows to which a mixture is fitted. They all count equally.
-type fittedRows struct {
-	values []float64 // [n·dim]
-	gaps   [][]bool  // [n]; nil if no set has any
-	copies []bool    // see [tablefit.Options.Copies]
-	blocks *dependence.Blocks
-}
-
-// selectFittedRows returns the rows of some sets, or a sample if there are more than limit. Weighted rows are resampled.
-func (m *Model) selectFittedRows(sets []*datasets.Dataset, limit int) (out fittedRows) {
-	all := 0
-	for _, d := range sets {
-		all += d.N()
-	}
-	hasGaps := slices.ContainsFunc(sets, func(d *datasets.Dataset) bool { return d.Gaps != nil })
-	row := make([]float64, m.Data.Dim)
-	var blocks []*dependence.Blocks
-	for _, d := range sets {
-		indices := m.chooseFittedRows(d, min(d.N(), max(1, d.N()*limit/all)))
-		blocks = append(blocks, subset.BlocksOf(d, indices))
-		read := subset.Augmented(d)
-		for k, i := range indices {
-			read(row, i)
-			out.values = append(out.values, row...)
-			if d.Gaps != nil {
-				out.gaps = append(out.gaps, d.Gaps[i])
-			} else if hasGaps {
-				out.gaps = append(out.gaps, nil)
-			}
-			if sets[0].Weights != nil || sets[0].Blocks.HasCopies() {
-				out.copies = append(out.copies, k > 0 && d.Blocks.Original(i) == d.Blocks.Original(indices[k-1]))
-			}
-		}
-	}
-	out.blocks = dependence.Join(blocks...)
-	if out.blocks.HasCopies() && !out.blocks.IsSeries() && !slices.Contains(out.copies, true) { // These rows are independent.
-		out.blocks, out.copies = nil, nil
-	}
-	return out
-}
-
-// chooseFittedRows returns the indices of at most n rows that represent a set, with copies next to each other.
-func (m *Model) chooseFittedRows(d *datasets.Dataset, n int) []int {
-	const drawsPerESS = 2 // Further draws would mostly be copies, which weaken the priors of the fit.
-	if ess := rowset.ESS(d.Weights); ess > 0 {
-		if d.Blocks.HasCopies() {
-			ess = min(ess, float64(d.Blocks.CountDistinct()))
-		}
-		return d.Blocks.SortByOriginal(subset.Random(d.N(), d.Weights, min(n, int(drawsPerESS*ess)), m.Config.Seed))
-	}
-	choose := func(total int) []int {
-		if m.hasPlainMixture() { // An even step could miss one of several interleaved modes.
-			return subset.Random(total, nil, n, m.Config.Seed)
-		}
-		return rowset.ChooseEvenly(total, min(n, total), nil)
-	}
-	if !d.Blocks.HasCopies() {
-		return choose(d.N())
-	}
-	reduced := d.Blocks.Reduced()
-	return rng.Rows(reduced, 1, choose(len(reduced)))
 }
 
 // normalDim is the dimension that decides how many components a table can afford. A discrete column costs little, but a table that has

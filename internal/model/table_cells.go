@@ -18,36 +18,36 @@ import (
 const maxCellNetworkDim = 3
 
 // hasCells reports whether some numbers of a table's rows stand for intervals, over which the energy is to be integrated.
-func (m *Model) hasCells() bool {
-	t := m.transform
-	if !t.HasCells() || m.Mixture == nil || t.Categories != nil && m.Mixture.Discrete == nil {
+func (tb Tabular) hasCells() bool {
+	t := tb.transform
+	if !t.HasCells() || tb.model.Mixture == nil || t.Categories != nil && tb.model.Mixture.Discrete == nil {
 		return false
 	}
 	return slices.ContainsFunc(t.Numbers, func(n columns.Number) bool { return n.Levels == nil && (n.Step > 0 || n.Digits > 0 || n.Masses != nil) })
 }
 
 // spreadOverCells replaces the energies [n] at the centres of the points x [n·dim] by those of their cells. ofStates evaluates the chains' energy.
-func (m *Model) spreadOverCells(energy, x []float64, ofStates func(states []float64) ([]float64, error)) error {
-	if !m.hasCells() {
+func (tb Tabular) spreadOverCells(energy, x []float64, ofStates func(states []float64) ([]float64, error)) error {
+	if !tb.hasCells() {
 		return nil
 	}
 	const block = 4096 // rows
-	dim, mixture := m.Data.Dim, normals.NewMixture(m.Mixture)
+	dim, mixture := tb.model.Data.Dim, normals.NewMixture(tb.model.Mixture)
 	for from := 0; from < len(energy); from += block {
 		own := energy[from:min(from+block, len(energy))]
 		cells, centres := make([]normals.Cell, len(own)), make([]float64, len(own)*dim)
 		parallel.For(len(own), func(i int) {
 			row, centre := x[(from+i)*dim:][:dim], centres[i*dim:][:dim]
-			atCentre := m.transform.Forward(centre, row, nil)
-			atCentre += m.Mixture.LogProb(centre)
-			lo, hi, logScale := m.transform.Box(row, nil)
+			atCentre := tb.transform.Forward(centre, row, nil)
+			atCentre += tb.model.Mixture.LogProb(centre)
+			lo, hi, logScale := tb.transform.Box(row, nil)
 			cells[i] = mixture.Cell(normals.Box{Lo: lo, Hi: hi})
 			if change := atCentre - cells[i].LogMass - logScale; !math.IsNaN(change) && !math.IsInf(change, 0) {
 				own[i] += change
 			}
 		})
-		if dim <= maxCellNetworkDim && m.Mixture.Discrete == nil {
-			if err := m.averageNetwork(own, centres, cells, ofStates); err != nil {
+		if dim <= maxCellNetworkDim && tb.model.Mixture.Discrete == nil {
+			if err := tb.averageNetwork(own, centres, cells, ofStates); err != nil {
 				return err
 			}
 		}
@@ -56,8 +56,8 @@ func (m *Model) spreadOverCells(energy, x []float64, ofStates func(states []floa
 }
 
 // averageNetwork replaces the network's part of energies [n], which is that at the centres [n·dim], by that over the cells.
-func (m *Model) averageNetwork(energy, centres []float64, cells []normals.Cell, ofStates func([]float64) ([]float64, error)) error {
-	dim, states := m.Data.Dim, slices.Clone(centres)
+func (tb Tabular) averageNetwork(energy, centres []float64, cells []normals.Cell, ofStates func([]float64) ([]float64, error)) error {
+	dim, states := tb.model.Data.Dim, slices.Clone(centres)
 	for _, cell := range cells {
 		states = append(states, cell.States...)
 	}
@@ -66,7 +66,7 @@ func (m *Model) averageNetwork(energy, centres []float64, cells []normals.Cell, 
 		return err
 	}
 	for k := range network {
-		network[k] += m.Mixture.LogProb(states[k*dim:][:dim])
+		network[k] += tb.model.Mixture.LogProb(states[k*dim:][:dim])
 	}
 	for i, cell := range cells {
 		factors := network[len(cells)+i*normals.CellPaths:][:normals.CellPaths]

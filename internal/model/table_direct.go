@@ -30,12 +30,12 @@ func (m *Model) hasZeroNetwork(w Snapshot) bool {
 	return !slices.ContainsFunc(w.Theta[len(w.Theta)-lastLayer:], func(v float32) bool { return v != 0 })
 }
 
-// IsSampledDirectly reports whether the weights w are those of a trained table that needs no chains, see [Directly].
-func (m *Model) IsSampledDirectly(w Snapshot) bool {
-	return m.Kind() == Table && m.transform.HasCells() && w.Step > 0 && m.hasZeroNetwork(w)
+// isSampledDirectly reports whether the weights w are those of a trained table that needs no chains, see [Directly].
+func (tb Tabular) isSampledDirectly(w Snapshot) bool {
+	return tb.model.Kind() == Table && tb.transform.HasCells() && w.Step > 0 && tb.model.hasZeroNetwork(w)
 }
 
-// Directly returns options with which a model is sampled without chains, and so without a round, if [Model.IsSampledDirectly], or if it is
+// Directly returns options with which a model is sampled without chains, and so without a round, if [Tabular.isSampledDirectly], or if it is
 // a blend for which importance sampling suffices.
 func Directly(o DrawOptions) DrawOptions {
 	o.direct = true
@@ -76,11 +76,11 @@ func (sm Sampler) arrangeDirect(states []float32, o DrawOptions) *Samples {
 }
 
 func (m tableRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	if !o.direct || !m.model.IsSampledDirectly(w) {
+	if !o.direct || !m.table.isSampledDirectly(w) {
 		return m.plainRecipe.sample(ctx, b, w, o)
 	}
 	dim, n := m.model.Data.Dim, m.sampler.countDirect(o)
-	base, state := tablefit.Base{Transform: m.model.transform, Mixture: m.model.Mixture}, make([]float64, dim)
+	base, state := tablefit.Base{Transform: m.table.transform, Mixture: m.model.Mixture}, make([]float64, dim)
 	states := make([]float32, 0, n*dim)
 	for i := range n {
 		if err := ctx.Err(); err != nil {

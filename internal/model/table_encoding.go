@@ -13,7 +13,7 @@ import (
 )
 
 // transformedColumns is the encoding of model.transform: auto, which maps each column of a table by a monotone function.
-type transformedColumns struct{ model *Model }
+type transformedColumns struct{ table Tabular }
 
 // Streams of the noise that dequantises rows, after those of package datasets.
 const (
@@ -29,65 +29,65 @@ func (m transformedColumns) encodeRow(state []float64, d *datasets.Dataset, i in
 	if point == nil {
 		return 0
 	}
-	return logDet + m.model.transform.RuleFactor(point) + m.model.transform.LogCorrection(state)
+	return logDet + m.table.transform.RuleFactor(point) + m.table.transform.LogCorrection(state)
 }
 
 // encodeState is encodeRow without the rules and the trees, which batches do not need. point is nil for a row with missing values.
 func (m transformedColumns) encodeState(state []float64, d *datasets.Dataset, i int, noise *rng.Stream) (point []float64, logDet float64) {
 	if hasMissing(d, i) {
-		c := m.model.completed(d, i)
+		c := m.table.completed(d, i)
 		copy(state, c.states[noise.IntN(len(c.states)/d.Dim)*d.Dim:])
 		return nil, 0
 	}
 	d.ReadRow(state, i)
-	m.model.Unscale(state)
+	m.table.model.Unscale(state)
 	pointAndNoise := append(make([]float64, 0, 2*len(state)), state...)
 	for range state {
 		pointAndNoise = append(pointAndNoise, noise.Float64())
 	}
 	point = pointAndNoise[:len(state)]
-	return point, m.model.transform.Forward(state, point, pointAndNoise[len(state):])
+	return point, m.table.transform.Forward(state, point, pointAndNoise[len(state):])
 }
 
 func (m transformedColumns) decodeRows(states []float32) []float64 {
-	return m.model.rowsOfPoints(DecodePoints(m.model.transform, states))
+	return m.table.rowsOfPoints(DecodePoints(m.table.transform, states))
 }
 
 func (m transformedColumns) decodeSamples(s *Samples) {
-	s.points = DecodePoints(m.model.transform, s.X)
-	s.X = backend.To32(m.model.rowsOfPoints(s.points))
+	s.points = DecodePoints(m.table.transform, s.X)
+	s.X = backend.To32(m.table.rowsOfPoints(s.points))
 	if s.Trajectory != nil {
-		s.trajectoryPoints = DecodePoints(m.model.transform, s.Trajectory)
-		s.Trajectory = backend.To32(m.model.rowsOfPoints(s.trajectoryPoints))
+		s.trajectoryPoints = DecodePoints(m.table.transform, s.Trajectory)
+		s.Trajectory = backend.To32(m.table.rowsOfPoints(s.trajectoryPoints))
 	}
 }
 
 func (m transformedColumns) encodePoints(x []float64) (states, logDets []float64) {
-	states, dim := make([]float64, len(x)), m.model.Data.Dim
+	states, dim := make([]float64, len(x)), m.table.model.Data.Dim
 	for at := 0; at+dim <= len(x); at += dim {
 		state, point := states[at:at+dim], x[at:at+dim]
-		logDet := m.model.transform.Forward(state, point, nil)
-		logDets = append(logDets, logDet+m.model.transform.RuleFactor(point)+m.model.transform.LogCorrection(state))
+		logDet := m.table.transform.Forward(state, point, nil)
+		logDets = append(logDets, logDet+m.table.transform.RuleFactor(point)+m.table.transform.LogCorrection(state))
 	}
 	return states, logDets
 }
 
 func (m transformedColumns) pullBack(scores, x []float64) {
-	for at, dim := 0, m.model.Data.Dim; at < len(scores); at += dim {
-		m.model.transform.Gradient(scores[at:at+dim], x[at:at+dim])
+	for at, dim := 0, m.table.model.Data.Dim; at < len(scores); at += dim {
+		m.table.transform.Gradient(scores[at:at+dim], x[at:at+dim])
 	}
 }
 
 func (m transformedColumns) sampleEnergies(l engine.Learner, x []float32, points []float64) ([]float64, error) {
-	return m.model.SampleEnergies(l, m.model.inUnits(x, points))
+	return m.table.SampleEnergies(l, m.table.model.inUnits(x, points))
 }
 
 // SampleEnergies is [Model.EnergiesInUnits] for samples [n·dim], which have values in the cells that a rule empties. No file shows these,
 // so they break no rule.
-func (m *Model) SampleEnergies(l engine.Learner, points []float64) ([]float64, error) {
-	energy, err := m.EnergiesInUnits(l, points)
-	for i := 0; i < len(energy) && m.Rules() != nil; i++ {
-		energy[i] -= rules.BreachCost * float64(len(m.Rules().Emptied(m.Rules().Row(points[i*m.Data.Dim:], nil))))
+func (tb Tabular) SampleEnergies(l engine.Learner, points []float64) ([]float64, error) {
+	energy, err := tb.model.EnergiesInUnits(l, points)
+	for i := 0; i < len(energy) && tb.Rules() != nil; i++ {
+		energy[i] -= rules.BreachCost * float64(len(tb.Rules().Emptied(tb.Rules().Row(points[i*tb.model.Data.Dim:], nil))))
 	}
 	return energy, err
 }
@@ -97,12 +97,12 @@ func (transformedColumns) scalingNote() string { return "" }
 
 // StatesOf returns at most n evenly spaced rows of d as states, each with fixed noise, and log |det ∂z/∂x| of each. For a row with missing
 // values, that term also divides by the density with which they were drawn, so that its likelihood is that of the known cells. The model
-// must have a [Model.Transform].
-func (m *Model) StatesOf(d *datasets.Dataset, n int) (states *datasets.Dataset, logDets []float64) {
+// must have a [Tabular.Transform].
+func (tb Tabular) StatesOf(d *datasets.Dataset, n int) (states *datasets.Dataset, logDets []float64) {
 	n = min(n, d.N(), max(1, subset.MaxNumbers/d.Dim))
 	states, logDets = &datasets.Dataset{Name: d.Name, Dim: d.Dim, Shape: d.Shape, Rows: make([]float64, n*d.Dim), Blocks: d.Blocks.Evenly(n)}, make([]float64, n)
 	stream := uint32(trainNoise)
-	if d == m.Test {
+	if d == tb.model.Test {
 		stream = fixedNoise
 	}
 	for i := range logDets {
@@ -110,21 +110,21 @@ func (m *Model) StatesOf(d *datasets.Dataset, n int) (states *datasets.Dataset, 
 		if d.Weights != nil {
 			states.Weights = append(states.Weights, d.Weights[row])
 		}
-		logDets[i] = transformedColumns{m}.encodeRow(states.Row(i), d, row, rng.New(m.Config.Seed, rng.Dequantise, uint64(i), stream))
+		logDets[i] = transformedColumns{tb}.encodeRow(states.Row(i), d, row, rng.New(tb.model.Config.Seed, rng.Dequantise, uint64(i), stream))
 		if hasMissing(d, row) {
-			logDets[i] = m.completed(d, row).likelihood - m.Mixture.LogProb(states.Row(i))
+			logDets[i] = tb.completed(d, row).likelihood - tb.model.Mixture.LogProb(states.Row(i))
 		}
 	}
 	return states, logDets
 }
 
-// logCorrectionsOf returns the trees' part of the logDets of the states that [Model.StatesOf] made of d; nil without trees.
-func (m *Model) logCorrectionsOf(states, d *datasets.Dataset) (logCorrections []float64) {
-	for i := 0; i < states.N() && m.transform.Corrected(); i++ {
+// logCorrectionsOf returns the trees' part of the logDets of the states that [Tabular.StatesOf] made of d; nil without trees.
+func (tb Tabular) logCorrectionsOf(states, d *datasets.Dataset) (logCorrections []float64) {
+	for i := 0; i < states.N() && tb.transform.Corrected(); i++ {
 		if row := i * d.N() / states.N(); hasMissing(d, row) {
-			logCorrections = append(logCorrections, m.completed(d, row).logCorrection)
+			logCorrections = append(logCorrections, tb.completed(d, row).logCorrection)
 		} else {
-			logCorrections = append(logCorrections, m.transform.LogCorrection(states.Row(i)))
+			logCorrections = append(logCorrections, tb.transform.LogCorrection(states.Row(i)))
 		}
 	}
 	return logCorrections
@@ -141,10 +141,10 @@ func DecodePoints(t *columns.Transform, states []float32) []float64 {
 }
 
 // rowsOfPoints converts points [n·dim] to rows like those of Data, with their noise, so that the two can be compared.
-func (m *Model) rowsOfPoints(points []float64) []float64 {
-	out, noisy := slices.Clone(points), m.DequantisedColumns()
-	indicators, noise := IndicatorColumns(m.Data), rng.New(m.Config.Seed, rng.Dequantise, 0, sampleRowNoise)
-	for row := range slices.Chunk(out, m.Data.Dim) {
+func (tb Tabular) rowsOfPoints(points []float64) []float64 {
+	out, noisy := slices.Clone(points), tb.model.DequantisedColumns()
+	indicators, noise := IndicatorColumns(tb.model.Data), rng.New(tb.model.Config.Seed, rng.Dequantise, 0, sampleRowNoise)
+	for row := range slices.Chunk(out, tb.model.Data.Dim) {
 		for j := range row {
 			if noisy[j] {
 				row[j] += noise.Float64()
@@ -154,5 +154,5 @@ func (m *Model) rowsOfPoints(points []float64) []float64 {
 			row[j] += noise.Float64() - 0.5
 		}
 	}
-	return m.Constants().Data.Scaled(out)
+	return tb.model.Constants().Data.Scaled(out)
 }

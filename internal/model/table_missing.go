@@ -40,35 +40,35 @@ type completions struct {
 }
 
 // completed returns the completions of row i, which has missing values.
-func (m *Model) completed(d *datasets.Dataset, i int) *completions {
-	if c, ok := m.imputer.rows.Load(imputedRow{d, i}); ok {
+func (tb Tabular) completed(d *datasets.Dataset, i int) *completions {
+	if c, ok := tb.imputer.rows.Load(imputedRow{d, i}); ok {
 		return c.(*completions)
 	}
 	const maxCopies, maxNumbers = 16, 32 << 20
-	draws := m.imputationDraws(d)
+	draws := tb.imputationDraws(d)
 	row := slices.Clone(d.Row(i))
-	m.Unscale(row)
-	lo, hi, logScale, given := m.transform.KnownBox(row, d.Gaps[i])
+	tb.model.Unscale(row)
+	lo, hi, logScale, given := tb.transform.KnownBox(row, d.Gaps[i])
 	c, copies := &completions{}, max(1, min(maxCopies, maxNumbers/(d.N()*d.Dim)))
-	within, stream := m.imputer.mixture().Given(normals.Box{Lo: lo, Hi: hi}), rng.New(m.Config.Seed, rng.Dequantise, uint64(i), imputationNoise)
-	if given == nil && !m.transform.Corrected() {
+	within, stream := tb.imputer.mixture().Given(normals.Box{Lo: lo, Hi: hi}), rng.New(tb.model.Config.Seed, rng.Dequantise, uint64(i), imputationNoise)
+	if given == nil && !tb.transform.Corrected() {
 		c.states, c.likelihood = within.Resampled(stream, draws, copies)
 	} else {
 		drawn, logMass := within.Resampled(stream, draws, draws)
-		c = m.weighCompletions(stream, drawn, given, copies)
+		c = tb.weighCompletions(stream, drawn, given, copies)
 		c.likelihood += logMass
 	}
 	c.likelihood += logScale
-	m.imputer.rows.Store(imputedRow{d, i}, c)
+	tb.imputer.rows.Store(imputedRow{d, i}, c)
 	return c
 }
 
 // imputationDraws returns the number of draws from which the completions of a row of d are chosen. Few bias its likelihood a little,
 // which only matters for test rows, so large sets of other rows get fewer.
-func (m *Model) imputationDraws(d *datasets.Dataset) int {
+func (tb Tabular) imputationDraws(d *datasets.Dataset) int {
 	const usual, minDraws, enough = 64, 8, 100_000 // draws; the last for all rows
-	isTest := d == m.Test && d != m.Data.Validation
-	if len(m.Config.Model.Rules) == 0 || isTest {
+	isTest := d == tb.model.Test && d != tb.model.Data.Validation
+	if len(tb.model.Config.Model.Rules) == 0 || isTest {
 		return usual
 	}
 	return min(usual, max(minDraws, enough/d.N()))
@@ -84,8 +84,8 @@ func (m tableRecipe) imputeTestRows() {
 		if missing == nil {
 			continue
 		}
-		m.model.transform.Record(drawn, m.model.completed(m.model.Test, i).states)
-		for j, v := range m.model.rowsOfPoints(drawn) {
+		m.table.transform.Record(drawn, m.table.completed(m.model.Test, i).states)
+		for j, v := range m.table.rowsOfPoints(drawn) {
 			if missing[j] {
 				m.model.Test.Row(i)[j] = v
 			}

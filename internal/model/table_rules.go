@@ -22,11 +22,11 @@ import (
 // This file has the rules of a table (model.rules). Its density is that of the mixture and the network, restricted to the rows that keep them.
 
 // Rules returns the rules that the model's rows keep; nil if it has none.
-func (m *Model) Rules() *rules.Set {
-	if m.transform == nil {
+func (tb Tabular) Rules() *rules.Set {
+	if tb.transform == nil {
 		return nil
 	}
-	return m.transform.Rules
+	return tb.transform.Rules
 }
 
 // maxRuleRows limits the rows in which rules are searched. The others only confirm them.
@@ -50,7 +50,7 @@ func (m tableRecipe) findRules() (*rules.Set, error) {
 	for _, d := range sets { // Among copies, any column would determine all others.
 		for k, i := range distinctRows(d) {
 			if k%max(1, stride) == 0 {
-				rows = append(rows, m.model.cellRow(set, d, i))
+				rows = append(rows, m.table.cellRow(set, d, i))
 			}
 		}
 	}
@@ -67,12 +67,12 @@ func (m tableRecipe) findRules() (*rules.Set, error) {
 	}
 	if !slices.Contains(entries, rules.None) {
 		if set = rules.Find(set.Columns, rows); stride > 1 && set.Rules != nil {
-			for row := range m.model.cellRows(set, sets...) {
+			for row := range m.table.cellRows(set, sets...) {
 				set.Confirm(row)
 			}
 		}
 		if m.model.Config.Data.TestPath == "" && !m.model.ownRows {
-			for row := range m.model.cellRows(set, m.model.Test) {
+			for row := range m.table.cellRows(set, m.model.Test) {
 				set.Refute(row)
 			}
 		}
@@ -95,10 +95,10 @@ func distinctRows(d *datasets.Dataset) []int {
 }
 
 // cellRow returns row i of a data set in the units of the file, and as a set of rules takes it.
-func (m *Model) cellRow(set *rules.Set, d *datasets.Dataset, i int) []float64 {
+func (tb Tabular) cellRow(set *rules.Set, d *datasets.Dataset, i int) []float64 {
 	x := make([]float64, d.Dim)
 	d.ReadRow(x, i)
-	m.Unscale(x)
+	tb.model.Unscale(x)
 	var gaps []bool
 	if hasMissing(d, i) {
 		gaps = d.Gaps[i]
@@ -106,12 +106,12 @@ func (m *Model) cellRow(set *rules.Set, d *datasets.Dataset, i int) []float64 {
 	return set.Row(x, gaps)
 }
 
-// cellRows yields [Model.cellRow] for all rows of some data sets, which may be nil.
-func (m *Model) cellRows(set *rules.Set, sets ...*datasets.Dataset) iter.Seq[[]float64] {
+// cellRows yields [Tabular.cellRow] for all rows of some data sets, which may be nil.
+func (tb Tabular) cellRows(set *rules.Set, sets ...*datasets.Dataset) iter.Seq[[]float64] {
 	return func(yield func([]float64) bool) {
 		for _, d := range sets {
 			for i := 0; d != nil && i < d.N(); i++ {
-				if !yield(m.cellRow(set, d, i)) {
+				if !yield(tb.cellRow(set, d, i)) {
 					return
 				}
 			}
@@ -120,13 +120,13 @@ func (m *Model) cellRows(set *rules.Set, sets ...*datasets.Dataset) iter.Seq[[]f
 }
 
 // Breaches returns for each of the model's rules how many rows of d break it; nil without rules.
-func (m *Model) Breaches(d *datasets.Dataset) []int {
-	set := m.Rules()
+func (tb Tabular) Breaches(d *datasets.Dataset) []int {
+	set := tb.Rules()
 	if set == nil {
 		return nil
 	}
 	counts := make([]int, len(set.Rules))
-	for row := range m.cellRows(set, d) {
+	for row := range tb.cellRows(set, d) {
 		for _, i := range set.Broken(row) {
 			counts[i]++
 		}
@@ -137,7 +137,7 @@ func (m *Model) Breaches(d *datasets.Dataset) []int {
 // noteRules lists the rules among the notes about the data, and the given ones that training rows break.
 func (m tableRecipe) noteRules() {
 	const listed = 12
-	texts, d := m.model.Rules().Texts(), m.model.Data
+	texts, d := m.table.Rules().Texts(), m.model.Data
 	if texts == nil || d.N() == 0 {
 		return
 	}
@@ -146,10 +146,10 @@ func (m tableRecipe) noteRules() {
 		note += fmt.Sprintf("; and %d more, which the report lists", len(texts)-listed)
 	}
 	d.Notes = append(slices.Clip(d.Notes), note+"; model.rules adds or removes one")
-	if !slices.ContainsFunc(m.model.Rules().Rules, func(r rules.Rule) bool { return r.Given }) {
+	if !slices.ContainsFunc(m.table.Rules().Rules, func(r rules.Rule) bool { return r.Given }) {
 		return
 	}
-	for i, count := range m.model.Breaches(d) {
+	for i, count := range m.table.Breaches(d) {
 		if count > 0 {
 			d.Notes = append(d.Notes, fmt.Sprintf("%d of %d training rows break the rule %s, which samples keep all the same", count, d.N(), texts[i]))
 		}
@@ -159,15 +159,15 @@ func (m tableRecipe) noteRules() {
 // weighCompletions resamples n of the completions [draws·dim] of a row, which have equal weights, by the rules and the trees. Its likelihood
 // is the logarithm of their mean weight. If none keeps the rules, it returns the first n, and counts half a draw. given is that of
 // [columns.Transform.KnownBox].
-func (m *Model) weighCompletions(stream *rng.Stream, drawn, given []float64, n int) *completions {
-	dim := m.Data.Dim
+func (tb Tabular) weighCompletions(stream *rng.Stream, drawn, given []float64, n int) *completions {
+	dim := tb.model.Data.Dim
 	var byRules, logWeights []float64
 	for z := range slices.Chunk(drawn, dim) {
 		logWeight := 0.0
 		if given != nil {
-			_, logWeight, _ = m.transform.Complete(z, given)
+			_, logWeight, _ = tb.transform.Complete(z, given)
 		}
-		byRules, logWeights = append(byRules, logWeight), append(logWeights, logWeight+m.transform.LogCorrection(z))
+		byRules, logWeights = append(byRules, logWeight), append(logWeights, logWeight+tb.transform.LogCorrection(z))
 	}
 	total, logDraws := floats.LogSumExp(logWeights), math.Log(float64(len(logWeights)))
 	if math.IsInf(total, -1) {

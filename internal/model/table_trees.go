@@ -22,18 +22,18 @@ import (
 const redrawStream, rejectionStream = 2, 3
 
 // DrawBase fills states [n·dim] with independent draws of the mixture that keep the rules, and returns their log weights under the trees, [n].
-func (m *Model) DrawBase(stream *rng.Stream, states []float64) (logWeights []float64) {
-	base := tablefit.Base{Transform: m.transform, Mixture: m.Mixture}
-	for state := range slices.Chunk(states, m.Data.Dim) {
+func (tb Tabular) DrawBase(stream *rng.Stream, states []float64) (logWeights []float64) {
+	base := tablefit.Base{Transform: tb.transform, Mixture: tb.model.Mixture}
+	for state := range slices.Chunk(states, tb.model.Data.Dim) {
 		base.Draw(stream, state)
-		logWeights = append(logWeights, m.transform.LogCorrection(state))
+		logWeights = append(logWeights, tb.transform.LogCorrection(state))
 	}
 	return logWeights
 }
 
 // LogCorrection returns the trees' part of [Model.LogDet].
-func (m *Model) LogCorrection(d *datasets.Dataset, i int) float64 {
-	if of := m.logCorrections[d]; of != nil {
+func (tb Tabular) LogCorrection(d *datasets.Dataset, i int) float64 {
+	if of := tb.logCorrections[d]; of != nil {
 		return of[i]
 	}
 	return 0
@@ -42,7 +42,7 @@ func (m *Model) LogCorrection(d *datasets.Dataset, i int) float64 {
 // restrict turns states of the chains into states of the model, by rejection. Those that are accepted follow its density, and so do the
 // replacements of the others. Every sample keeps its place in its chain.
 func (m tableRecipe) restrict(ctx context.Context, b *backend.Backend, w Snapshot, s *Samples, seed uint64) error {
-	if s.direct || !m.model.Rules().Restricts() && !m.model.transform.Corrected() {
+	if s.direct || !m.table.Rules().Restricts() && !m.table.transform.Corrected() {
 		return nil
 	}
 	dim, states, stream := m.model.Data.Dim, s.X, rng.New(seed, rng.Sample, rejectionStream, 0)
@@ -71,7 +71,7 @@ func (m tableRecipe) restrict(ctx context.Context, b *backend.Backend, w Snapsho
 
 // accepts reports whether a state keeps the rules, and passes a test whose probability is in proportion to the trees' factor.
 func (m tableRecipe) accepts(z []float64, stream *rng.Stream) bool {
-	t := m.model.transform
+	t := m.table.transform
 	return t.Keeps(z) && (!t.Corrected() || math.Log(stream.Float64()) < t.LogCorrection(z)-t.Correction.Bound())
 }
 
@@ -86,7 +86,7 @@ func (m tableRecipe) redraw(ctx context.Context, b *backend.Backend, w Snapshot,
 	dim, stream := m.model.Data.Dim, rng.New(seed, rng.Sample, redrawStream, 0)
 	pool := make([]float64, block*drawsPerState*dim)
 	for some := range slices.Chunk(states, block) {
-		logWeights := m.model.DrawBase(stream, pool)
+		logWeights := m.table.DrawBase(stream, pool)
 		network, _, err := engine.AtPointsAgain(ctx, b, &compiled, m.model.Network.(models.Energy), w.Theta, pool, false)
 		if err != nil {
 			return err
@@ -114,8 +114,8 @@ func (m tableRecipe) residualBatches() lazyBatcher {
 	return sync.OnceValue(func() *datasets.WeightedBatcher {
 		weights, state := make([]float64, m.model.Data.N()), make([]float64, m.model.Data.Dim)
 		for i := range weights {
-			transformedColumns{m.model}.encodeState(state, m.model.Data, i, rng.New(m.model.Config.Seed, rng.Dequantise, uint64(i), trainNoise))
-			weights[i] = float64(float32(math.Exp(min(-m.model.transform.LogCorrection(state), maxLogWeight))))
+			transformedColumns{m.table}.encodeState(state, m.model.Data, i, rng.New(m.model.Config.Seed, rng.Dequantise, uint64(i), trainNoise))
+			weights[i] = float64(float32(math.Exp(min(-m.table.transform.LogCorrection(state), maxLogWeight))))
 			if m.model.Data.Weights != nil {
 				weights[i] *= m.model.Data.Weights[i]
 			}

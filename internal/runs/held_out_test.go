@@ -67,7 +67,7 @@ func TestCopiesMakeNoRules(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if set := m.Rules(); set != nil && len(set.Rules) > 0 {
+	if set := m.Table().Rules(); set != nil && len(set.Rules) > 0 {
 		t.Errorf("rules %v among independent columns", set.Rules)
 	}
 }

@@ -17,19 +17,19 @@ import (
 type tableRecipe struct{ plainRecipe }
 
 func (r tableRecipe) sections(s *model.Samples) (out []plots.Section) {
-	if r.model.Transform() != nil && len(s.X) > 0 {
+	if r.model.Table().Transform() != nil && len(s.X) > 0 {
 		out = append(out, r.reporter.realismSection(s))
 	}
 	return append(out, r.plainRecipe.sections(s)...)
 }
 
 func (r tableRecipe) hasPointMasses() bool {
-	t := r.model.Transform()
+	t := r.model.Table().Transform()
 	return t != nil && slices.ContainsFunc(t.Numbers, func(n columns.Number) bool { return len(n.Masses) > 0 })
 }
 
 func (r tableRecipe) rowEnergies(l engine.Learner) diagnostics.Energies {
-	if r.model.Transform() == nil {
+	if r.model.Table().Transform() == nil {
 		return r.plainRecipe.rowEnergies(l)
 	}
 	return func(rows []float64) ([]float64, error) {
@@ -40,10 +40,10 @@ func (r tableRecipe) rowEnergies(l engine.Learner) diagnostics.Energies {
 // slice goes through transformed rows: a plane through the rows themselves would mostly miss their steps and point masses. Between discrete
 // values there is nothing to see, so these are held fixed if two columns of numbers remain.
 func (r tableRecipe) slice() sliceStates {
-	if r.model.Transform() == nil {
+	if r.model.Table().Transform() == nil {
 		return r.plainRecipe.slice()
 	}
-	states, _ := r.model.StatesOf(r.model.Data, principalRows)
+	states, _ := r.model.Table().StatesOf(r.model.Data, principalRows)
 	out := r.sliceThrough(states, "transformed ")
 	if discrete := r.model.Mixture.Discrete; discrete != nil && len(discrete.Real()) >= 2 {
 		holdDiscrete(states.Rows, r.model.Mixture)
@@ -74,8 +74,8 @@ func holdDiscrete(states []float64, q *models.NormalMixture) {
 }
 
 func (r tableRecipe) frameAxes() *frameAxes {
-	if r.model.Transform() == nil {
+	if r.model.Table().Transform() == nil {
 		return nil
 	}
-	return &frameAxes{r.model.Transform(), r.model.Constants().Data}
+	return &frameAxes{r.model.Table().Transform(), r.model.Constants().Data}
 }

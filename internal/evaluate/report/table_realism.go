@@ -67,9 +67,9 @@ func (r Reporter) realismSection(s *model.Samples) plots.Section {
 	if table.Rows != nil {
 		section.Tables = []plots.DataTable{table}
 	}
-	if texts := r.Rules().Texts(); texts != nil {
+	if texts := r.Table().Rules().Texts(); texts != nil {
 		kept := plots.DataTable{Title: "The rules that all samples keep", Columns: []string{"rule", "held-out rows that break it"}}
-		for i, count := range r.Breaches(r.Test) {
+		for i, count := range r.Table().Breaches(r.Test) {
 			kept.Rows = append(kept.Rows, []string{texts[i], fmt.Sprint(count)})
 		}
 		section.Tables = append(section.Tables, kept)

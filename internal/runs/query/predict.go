@@ -95,7 +95,7 @@ func (m *Model) Predict(ctx context.Context, x *datasets.Dataset, r PredictReque
 	p.Mean = gather(r.Summary, 1, func(of *contexts.Result) []float64 { return of.Mean })
 	p.Quantiles = inUnits(gather(r.Levels != nil, len(r.Levels), func(of *contexts.Result) []float64 { return of.Quantiles }))
 	p.Std = gather(r.Summary, 1, func(of *contexts.Result) []float64 { return of.Std })
-	if parts.Transform() == nil { // else the moments are those of the columns already
+	if parts.Table().Transform() == nil { // else the moments are those of the columns already
 		p.Mean = inUnits(p.Mean)
 		for i, scale := 0, parts.Constants().Data.Scale; i < len(p.Std); i++ {
 			p.Std[i] /= scale[i%dim]

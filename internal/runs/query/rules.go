@@ -9,7 +9,7 @@ func (m *Model) BrokenRules(points *datasets.Dataset) [][]string {
 	if m.run == nil {
 		return nil
 	}
-	set := m.run.Parts.Rules()
+	set := m.run.Parts.Table().Rules()
 	if set == nil {
 		return nil
 	}
