@@ -190,7 +190,7 @@ func (s *chainsSession) share(replicas *samplingReplicas, m *model.Model, b *bac
 
 // describe returns the shapes of the chains, and divides the shared memory by them.
 func (s *chainsSession) describe(m *model.Model) chainsReady {
-	ready := chainsReady{Rungs: m.Config.Tempering.Rungs, Chains: m.Config.Tempering.Chains, Dim: m.Data.Dim, Context: m.ContextDim()}
+	ready := chainsReady{Rungs: m.Config.Tempering.Rungs, Chains: m.Config.Tempering.Chains, Dim: m.Data.Dim, Context: m.Contexts().Dim()}
 	for _, p := range m.Network.Params() {
 		ready.Params = append(ready.Params, chainsParam{p.Name, append([]int{}, p.Shape...)})
 	}

@@ -107,7 +107,7 @@ func (e Evaluator) describeOverfitting(ev *Evaluation) advice.Finding {
 func (e Evaluator) findings(ev *Evaluation) []string {
 	codes := []string{}
 	// Boosted trees and averaged mixtures usually leave nothing to a network.
-	if e.Table().Transform().Corrected() || e.Kind() == model.Conditional && e.CorrectsMixture() {
+	if e.Table().Transform().Corrected() || e.Kind() == model.Conditional && e.Contexts().CorrectsMixture() {
 		codes = append(codes, "strong_base")
 	}
 	if ev.findLeadingBaseline() != nil {

@@ -53,7 +53,7 @@ type UnreliableContext struct {
 const mixtureNetworkName = "mixture density network"
 
 func (e conditionalRecipe) describe(ev *Evaluation) {
-	if e.model.CorrectsMixture() {
+	if e.model.Contexts().CorrectsMixture() {
 		ev.Base = "a " + mixtureNetworkName
 	}
 	if t := e.model.Table().Transform(); t != nil {
@@ -77,8 +77,8 @@ func (e conditionalRecipe) describe(ev *Evaluation) {
 // cost leaves the lengths as they are, since [conditionalRecipe.measureRows] keeps to the budget by the number of rows.
 // The ladders of classes are shortened as those of a plain energy are.
 func (e conditionalRecipe) cost() chainCost {
-	if e.model.HasClassContexts() {
-		ladders := e.model.Classes * e.model.LaddersOfClass()
+	if e.model.Contexts().AreClasses() {
+		ladders := e.model.Classes * e.model.Contexts().LaddersOfClass()
 		return chainCost{sampleChains: ladders, logZLadders: ladders}
 	}
 	return chainCost{fixed: true}
@@ -107,7 +107,7 @@ func (e conditionalRecipe) measure(ctx context.Context, b *backend.Backend, w mo
 			return ev, nil
 		}
 	}
-	solver, err := e.model.ContextSolver(b, w)
+	solver, err := e.model.Contexts().NewSolver(b, w)
 	if err != nil {
 		ev.Notes = append(ev.Notes, err.Error())
 		return ev, nil
@@ -118,7 +118,7 @@ func (e conditionalRecipe) measure(ctx context.Context, b *backend.Backend, w mo
 		_, err := e.measureTrainingRows(ctx, solver, ev)
 		return ev, err
 	}
-	if e.model.HasClassContexts() {
+	if e.model.Contexts().AreClasses() {
 		if err := e.measureClasses(ctx, b, w, solver, ev); err != nil {
 			return nil, fmt.Errorf("evaluate: %w", err)
 		}
@@ -134,7 +134,7 @@ func (e conditionalRecipe) measure(ctx context.Context, b *backend.Backend, w mo
 		}
 	}
 	if ev.NLLNote == "" {
-		if !e.model.HasClassContexts() {
+		if !e.model.Contexts().AreClasses() {
 			test, err = e.checkMethods(ctx, solver, ev, test)
 			optional(err)
 		}
@@ -142,7 +142,7 @@ func (e conditionalRecipe) measure(ctx context.Context, b *backend.Backend, w mo
 		optional(err)
 		optional(e.measureFit(ev, test, train))
 	}
-	if e.model.Config.Evaluate.Figures && !e.model.HasClassContexts() {
+	if e.model.Config.Evaluate.Figures && !e.model.Contexts().AreClasses() {
 		optional(e.drawExamples(ctx, solver, ev, test))
 	}
 	if ctx.Err() != nil {
@@ -185,7 +185,7 @@ func (e conditionalRecipe) measureRows(ctx context.Context, solver *contexts.Sol
 		o := contexts.Options{Seed: rng.Uint64(e.model.Config.Seed, rng.Evaluate, seedStream, uint32(len(m.rows)), 0), Scans: e.scans(), Ladders: solver.NeedsLadders}
 		if shapes {
 			o.Samples = 1
-			o.Points, _ = e.model.StatesOfRows(y)
+			o.Points, _ = e.model.Contexts().StatesOfRows(y)
 		}
 		m.rows, m.y, m.x = append(m.rows, rows...), append(m.y, y...), append(m.x, x...)
 		return contexts.Task{Contexts: x, Options: o}
@@ -210,7 +210,7 @@ func (e conditionalRecipe) measureRows(ctx context.Context, solver *contexts.Sol
 	if e.model.Field() != nil {
 		return m, nil
 	}
-	if m.nll, _, err = solver.Energies(ctx, e.model.NodesOfRows(m.y), m.x, false); err != nil {
+	if m.nll, _, err = solver.Energies(ctx, e.model.Contexts().NodesOfRows(m.y), m.x, false); err != nil {
 		return m, err
 	}
 	for i, r := range m.results {
@@ -255,9 +255,9 @@ func (e conditionalRecipe) describeTest(ev *Evaluation, test measuredRows) {
 	ev.Contexts, ev.Samples, ev.TestRows = c, len(sampled), n
 	ev.Coverage50, ev.Coverage90 = ev.coverageNumber(0.5).Value, ev.coverageNumber(headlineLevel).Value
 	if sampled != nil {
-		ev.samples = e.model.SamplesOfRows(samples, sampled)
+		ev.samples = e.model.Contexts().SamplesOfRows(samples, sampled)
 	}
-	for i := 0; e.model.HasClassContexts() && i < len(sampled); i++ {
+	for i := 0; e.model.Contexts().AreClasses() && i < len(sampled); i++ {
 		ev.samples.Labels = append(ev.samples.Labels, int32(e.model.Test.Labels[sampled[i]]))
 	}
 	if n < min(e.model.Test.N(), e.model.Config.Evaluate.Samples) {
@@ -299,9 +299,9 @@ func (e conditionalRecipe) measureFit(ev *Evaluation, test, train measuredRows) 
 	if ev.NLL == nil || len(test.rows) < 2 {
 		return nil
 	}
-	mixture := e.model.ContextBase()
+	mixture := e.model.Contexts().Mixture()
 	if mixture == nil {
-		if mixture, err = mdnfit.Fit(e.model.ContextStates(), mdnfit.Options{Seed: e.model.Config.Seed, Single: true, Threads: e.model.Config.Backend.Threads}); err != nil {
+		if mixture, err = mdnfit.Fit(e.model.Contexts().TrainingStates(), mdnfit.Options{Seed: e.model.Config.Seed, Single: true, Threads: e.model.Config.Backend.Threads}); err != nil {
 			return fmt.Errorf("baseline: %w", err)
 		}
 	}
@@ -309,7 +309,7 @@ func (e conditionalRecipe) measureFit(ev *Evaluation, test, train measuredRows) 
 	if n := mixture.Members(); n > 1 {
 		setting = fmt.Sprintf("the mean of %d with %s", n, setting)
 	}
-	if e.model.CorrectsMixture() {
+	if e.model.Contexts().CorrectsMixture() {
 		setting = ownBase
 	}
 	behind, behindErr := test.weighted(e.model.Test, e.lossTo(mixture, test)).mean()
@@ -323,7 +323,7 @@ func (e conditionalRecipe) measureFit(ev *Evaluation, test, train measuredRows) 
 	}
 	g := generalisation{gap: *ev.NLL - nll, stdErr: math.Hypot(stdErr, valueOrZero(ev.NLLError))}
 	g.network, g.networkErr = g.gap, g.stdErr
-	if e.model.CorrectsMixture() {
+	if e.model.Contexts().CorrectsMixture() {
 		onTraining, trainingErr := train.weighted(e.model.Data, e.lossTo(mixture, train)).mean()
 		g.network, g.networkErr = behind-onTraining, math.Hypot(behindErr, trainingErr)
 	}
@@ -333,7 +333,7 @@ func (e conditionalRecipe) measureFit(ev *Evaluation, test, train measuredRows) 
 
 // lossTo returns by how many nats a mixture explains each row better than the model does.
 func (e conditionalRecipe) lossTo(mixture *mdn.Network, m measuredRows) []float64 {
-	nodes, width := e.model.NodesOfRows(m.y), e.model.ContextDim()
+	nodes, width := e.model.Contexts().NodesOfRows(m.y), e.model.Contexts().Dim()
 	var ofStates []float64
 	for i, states := range slices.Collect(slices.Chunk(nodes.States, nodes.PerRow*e.model.Data.Dim)) {
 		ofStates = append(ofStates, mixture.At(m.x[i*width:(i+1)*width]).LogDensities(states)...)
@@ -355,11 +355,11 @@ type Example struct {
 func (e conditionalRecipe) drawExamples(ctx context.Context, solver *contexts.Solver, ev *Evaluation, test measuredRows) error {
 	const examples, samples = 6, 1000
 	n, dim, scaling := min(examples, len(test.rows)), e.model.Data.Dim, e.model.Constants().Data
-	results, err := solver.Solve(ctx, test.x[:n*e.model.ContextDim()], contexts.Options{Samples: samples, Seed: e.model.Config.Seed, Ladders: solver.NeedsLadders})
+	results, err := solver.Solve(ctx, test.x[:n*e.model.Contexts().Dim()], contexts.Options{Samples: samples, Seed: e.model.Config.Seed, Ladders: solver.NeedsLadders})
 	for i, r := range results {
 		if !slices.ContainsFunc(r.Samples, math.IsNaN) {
 			row := test.rows[i]
-			ev.examples = append(ev.examples, Example{row + 1, describeContext(e.model.Test.Context, row), scaling.Raw(test.y[i*dim : (i+1)*dim]), e.model.PointsOfStates(r.Samples)})
+			ev.examples = append(ev.examples, Example{row + 1, describeContext(e.model.Test.Context, row), scaling.Raw(test.y[i*dim : (i+1)*dim]), e.model.Contexts().PointsOfStates(r.Samples)})
 		}
 	}
 	return err

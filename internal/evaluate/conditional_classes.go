@@ -21,7 +21,7 @@ func (e conditionalRecipe) temperClasses(ctx context.Context, b *backend.Backend
 	o.Seed = rng.Uint64(e.model.Config.Seed, rng.Evaluate, seedStream, 0, 0)
 	classes := make([]*model.Samples, e.model.Classes)
 	for label := range classes {
-		s, err := e.model.SampleClass(ctx, b, w, label, e.model.LaddersOfClass(), o)
+		s, err := e.model.Contexts().SampleClass(ctx, b, w, label, e.model.Contexts().LaddersOfClass(), o)
 		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return nil, fmt.Errorf("label %d: %w", label, err)
 		}
@@ -29,7 +29,7 @@ func (e conditionalRecipe) temperClasses(ctx context.Context, b *backend.Backend
 		if z := s.Round.LogZ; z != nil {
 			r.LogZ, r.LogZError = z.Bridge-s.Tempering.LogZOffset, z.BridgeErr
 		}
-		solver.Know(e.model.OneHot(label), r)
+		solver.Know(e.model.Contexts().OneHot(label), r)
 		classes[label] = s
 	}
 	return classes, nil
@@ -38,7 +38,7 @@ func (e conditionalRecipe) temperClasses(ctx context.Context, b *backend.Backend
 // measureClasses runs the ladders of an evaluation, and sets the verdict of the class that mixes worst.
 func (e conditionalRecipe) measureClasses(ctx context.Context, b *backend.Backend, w model.Snapshot, solver *contexts.Solver, ev *Evaluation) error {
 	const minSamples = 256 // of a class, for the coverage of its intervals
-	settings, ladders := e.model.Config.Evaluate, e.model.LaddersOfClass()
+	settings, ladders := e.model.Config.Evaluate, e.model.Contexts().LaddersOfClass()
 	o := e.model.Sampler().DefaultDraw(max(minSamples, settings.Samples/e.model.Classes))
 	draws := (o.Samples + ladders - 1) / ladders
 	o.Gap = max(1, min(o.Gap, settings.Measure/draws))
@@ -57,8 +57,8 @@ func (e conditionalRecipe) measureClasses(ctx context.Context, b *backend.Backen
 
 // monitorClasses returns the conditional likelihood of held-out rows during the training.
 func (e conditionalRecipe) monitorClasses(ctx context.Context, m *Monitor, b *backend.Backend, w model.Snapshot) ([]runlog.Value, error) {
-	o := model.DrawOptions{Samples: e.model.LaddersOfClass(), Gap: 1}
-	o.Burn, o.Scans, o.Stop = e.evaluator.checkLengths(e.model.LaddersOfClass())
+	o := model.DrawOptions{Samples: e.model.Contexts().LaddersOfClass(), Gap: 1}
+	o.Burn, o.Scans, o.Stop = e.evaluator.checkLengths(e.model.Contexts().LaddersOfClass())
 	if _, err := e.temperClasses(ctx, b, w, m.solver, o); err != nil {
 		return nil, err
 	}

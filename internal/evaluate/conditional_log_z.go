@@ -66,7 +66,7 @@ func (e conditionalRecipe) measureTrainingRows(ctx context.Context, solver *cont
 		return measuredRows{}, err
 	}
 	var logZ, x []float64
-	width, logDet := e.model.ContextDim(), model.ScalingLogDet(e.model.Constants())
+	width, logDet := e.model.Contexts().Dim(), model.ScalingLogDet(e.model.Constants())
 	for i, r := range train.results {
 		if !math.IsNaN(r.LogZ) && !math.IsInf(r.LogZ, 0) {
 			logZ, x = append(logZ, r.LogZ-logDet), append(x, train.x[i*width:][:width]...)

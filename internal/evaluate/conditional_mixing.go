@@ -58,7 +58,7 @@ func (e conditionalRecipe) checkMixing(ctx context.Context, solver *contexts.Sol
 	}
 	var x []float64
 	for _, i := range again {
-		x = append(x, test.x[i*e.model.ContextDim():(i+1)*e.model.ContextDim()]...)
+		x = append(x, test.x[i*e.model.Contexts().Dim():(i+1)*e.model.Contexts().Dim()]...)
 	}
 	o := contexts.Options{Ladders: true, Scans: e.scans(), Seed: rng.Uint64(e.model.Config.Seed, rng.Evaluate, seedStream, 0, 0)}
 	solved, err := solver.SolveAll(ctx, []contexts.Task{{Contexts: x, Options: o}}) // which the checkpoint keeps

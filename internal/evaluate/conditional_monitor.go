@@ -18,15 +18,15 @@ import (
 // between steps are precise.
 func (e conditionalRecipe) monitor(ctx context.Context, m *Monitor, b *backend.Backend, w model.Snapshot, _ engine.Learner) (_ []runlog.Value, err error) {
 	if m.solver == nil {
-		if m.solver, err = e.model.ContextSolver(b, w); err != nil {
+		if m.solver, err = e.model.Contexts().NewSolver(b, w); err != nil {
 			return nil, err
 		}
 	}
 	m.solver.Weights, m.solver.IsMixture = w.Theta, false
-	if e.model.ContextBase() != nil {
+	if e.model.Contexts().Mixture() != nil {
 		return e.gainOverMixture(ctx, m)
 	}
-	if e.model.HasClassContexts() {
+	if e.model.Contexts().AreClasses() {
 		return e.monitorClasses(ctx, m, b, w)
 	}
 	return e.monitorRows(ctx, m)
@@ -52,7 +52,7 @@ func (e conditionalRecipe) gainOverMixture(ctx context.Context, m *Monitor) ([]r
 	rows := measuredRows{rows: subset.Random(e.model.Test.N(), nil, maxRows, e.model.Config.Seed)}
 	if m.ranking == nil {
 		y, x := model.RowsWithContexts(e.model.Test, rows.rows)
-		states, logDets := e.model.StatesOfRows(y)
+		states, logDets := e.model.Contexts().StatesOfRows(y)
 		m.ranking = contexts.NewRanking(m.solver, states, x, e.model.Config.Seed)
 		floats.Add(m.ranking.LogMixture, logDets)
 	}
@@ -67,7 +67,7 @@ func (e conditionalRecipe) gainOverMixture(ctx context.Context, m *Monitor) ([]r
 		return nil, nil
 	}
 	out := e.evaluator.nllValues(&Evaluation{NLL: new(-logDensity - gain)})
-	if e.model.CorrectsMixture() && !math.IsNaN(gainErr) { // early stopping then keeps the mixture unless the gain is certain
+	if e.model.Contexts().CorrectsMixture() && !math.IsNaN(gainErr) { // early stopping then keeps the mixture unless the gain is certain
 		out = append(out, runlog.Value{Key: GainKey, Number: gain}, runlog.Value{Key: GainStdErrKey, Number: gainErr})
 	}
 	return out, nil

@@ -81,8 +81,8 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 		cfg = cfg.ForOwnEnergy(models.NumParams(network))
 		cfg = onBaseOf(given, cfg).ForPlainEnergyOn(network.(models.Energy), o.Data)
 	}
-	m := &Model{facts: facts, ownRows: o.Data != nil, ownKernel: o.Kernel != nil, fitAll: o.FitAll, fitParts: o.parts, contextMixture: o.mixture, firstParams: o.params,
-		knownTails: &fitonce.Memo[*tails.Tails]{}}
+	m := &Model{facts: facts, ownRows: o.Data != nil, ownKernel: o.Kernel != nil, fitAll: o.FitAll, fitParts: o.parts, firstParams: o.params,
+		contexts: contextState{mixture: o.mixture}, knownTails: &fitonce.Memo[*tails.Tails]{}}
 	if err := m.read(cfg, o, given, rows); err != nil {
 		return nil, err
 	}
@@ -222,8 +222,8 @@ func (m *Model) buildNetwork(own models.Network, stored *Constants) error {
 
 // setClasses sets the number of labels that the network takes, and checks those of the rows.
 func (m *Model) setClasses() error {
-	if m.HasClassContexts() {
-		m.Classes = m.ContextDim()
+	if m.Contexts().AreClasses() {
+		m.Classes = m.Contexts().Dim()
 		return nil
 	}
 	if n := m.Config.Model.NumClasses; n != nil {
@@ -258,7 +258,7 @@ func (m *Model) checkNetwork() error {
 	if m.Network.Dim() != m.Data.Dim {
 		return advice.Keyf("model", "%s has dimension %d, the data %s have %d", m.ModelName(), m.Network.Dim(), m.Data.Name, m.Data.Dim)
 	}
-	if err := m.checkContext(); err != nil {
+	if err := m.Contexts().checkNetwork(); err != nil {
 		return err
 	}
 	if err := models.CheckField(m.Network); err != nil {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
@@ -17,18 +18,37 @@ import (
 
 // conditionalRecipe is E(y | x) = f(y, x) − log q(y | x), or a field f(y, t, x), for rows y with contexts x. The base q is a mixture density
 // network, the Gaussian of all rows, or missing. Every training row has its own ladder, or every class its own ladders.
-type conditionalRecipe struct{ plainRecipe }
-
-// ContextDim returns the number of values in the context of a row; 0 for a model that is not conditional.
-func (m *Model) ContextDim() int {
-	if m.Data.Context == nil {
-		return 0
-	}
-	return m.Data.Context.Dim
+type conditionalRecipe struct {
+	plainRecipe
+	contexts Contexts
 }
 
-// ContextBase returns the mixture density network that is the reference of a conditional model, its base, or both; nil if it has none.
-func (m *Model) ContextBase() *mdn.Network { return m.contextMixture }
+// contextState is what a conditional model has fitted besides its network.
+type contextState struct {
+	mixture *mdn.Network     // see [Contexts.Mixture]
+	support *columns.Support // of the training contexts, see [Contexts.OutsideTraining]; nil for runs of earlier versions
+}
+
+// Contexts is a model as a distribution for each context: the solver for its questions, its classes, and the states of its rows. A model
+// that is not conditional has contexts of [Contexts.Dim] 0.
+type Contexts struct {
+	*contextState
+	model *Model
+}
+
+// Contexts returns the model as a conditional one.
+func (m *Model) Contexts() Contexts { return Contexts{&m.contexts, m} }
+
+// Dim returns the number of values in the context of a row; 0 for a model that is not conditional.
+func (cx Contexts) Dim() int {
+	if cx.model.Data.Context == nil {
+		return 0
+	}
+	return cx.model.Data.Context.Dim
+}
+
+// Mixture returns the mixture density network that is the reference of a conditional model, its base, or both; nil if it has none.
+func (cx Contexts) Mixture() *mdn.Network { return cx.mixture }
 
 // withContextOf returns the experiment for the caller's own rows: if these have contexts, with a key data.context and the defaults that
 // follow from it.
@@ -53,22 +73,22 @@ func (m conditionalRecipe) fit(stored *Constants) (models.Fit, error) {
 	if err != nil {
 		return fit, err
 	}
-	fit.Context = m.model.ContextDim()
+	fit.Context = m.contexts.Dim()
 	m.fitSupport(stored)
 	switch {
 	case stored != nil:
-		m.model.contextMixture = stored.contextMixture
+		m.contexts.mixture = stored.contextMixture
 		m.setAutoBase(stored.contextBase)
-	case m.model.contextMixture == nil && m.model.Config.FitsContextMixture():
-		states := m.model.ContextStates()
-		if m.model.contextMixture, err = mdnfit.Fit(states, m.mixtureOptions()); err != nil {
+	case m.contexts.mixture == nil && m.model.Config.FitsContextMixture():
+		states := m.contexts.TrainingStates()
+		if m.contexts.mixture, err = mdnfit.Fit(states, m.mixtureOptions()); err != nil {
 			return fit, advice.Keyf("data", "mixture density network: %w", err)
 		}
 		if err := m.chooseBase(states); err != nil {
 			return fit, advice.Keyf("model.base", "auto: %w", err)
 		}
 	}
-	if q := m.model.contextMixture; q != nil && (q.Dim != m.model.Data.Dim || q.Context != fit.Context) {
+	if q := m.contexts.mixture; q != nil && (q.Dim != m.model.Data.Dim || q.Context != fit.Context) {
 		return fit, fmt.Errorf("%s: for rows of %d numbers and contexts of %d, the data have %d and %d", mixtureNetworkKey, q.Dim, q.Context, m.model.Data.Dim, fit.Context)
 	}
 	return fit, nil
@@ -101,7 +121,7 @@ func (m conditionalRecipe) checkContexts() error {
 		if d == nil {
 			continue
 		}
-		if x := d.Context; x == nil || x.Dim < 1 || x.Dim != m.model.ContextDim() || x.N() != d.N() {
+		if x := d.Context; x == nil || x.Dim < 1 || x.Dim != m.contexts.Dim() || x.N() != d.N() {
 			return advice.Keyf("data.context", "%s: want a context for each of its %d rows, all of one size, in the training, validation and test rows", d.Name, d.N())
 		}
 	}
@@ -119,7 +139,7 @@ func (m conditionalRecipe) wrap(network models.Network, _ models.Fit) (models.Ne
 func (m conditionalRecipe) prepareRows() error {
 	cfg := m.model.Config
 	settings := buffer.Settings{Slots: cfg.Buffer.Size, Live: cfg.Train.Batch, Parts: cfg.Tempering.Split, Seed: cfg.Seed}
-	if m.model.HasClassContexts() && settings.Slots == settings.Live && m.model.Classes <= settings.Live {
+	if m.contexts.AreClasses() && settings.Slots == settings.Live && m.model.Classes <= settings.Live {
 		batches, err := newClassBatches(m.model.Data.Labels, m.model.Classes, settings)
 		if err != nil {
 			return err
@@ -131,7 +151,7 @@ func (m conditionalRecipe) prepareRows() error {
 			return err
 		}
 		m.model.batches = schedule
-		if m.model.HasClassContexts() && m.model.Classes > settings.Live {
+		if m.contexts.AreClasses() && m.model.Classes > settings.Live {
 			m.model.Data.Notes = append(slices.Clip(m.model.Data.Notes), fmt.Sprintf("the %d classes cannot each keep a ladder: use a train.batch of at least as many", m.model.Classes))
 		}
 		if cfg.Buffer.Size < m.model.Data.N() {
@@ -154,15 +174,15 @@ func (m conditionalRecipe) configure(chains *engine.TrainerConfig, stored *Const
 		return err
 	}
 	spec := &chains.Spec
-	spec.Context, spec.ContextReference = m.model.ContextDim(), m.model.contextMixture
+	spec.Context, spec.ContextReference = m.contexts.Dim(), m.contexts.mixture
 	if m.baseIsContextMixture(stored) {
 		m.model.Base = &m.model.Gaussian // it only says that there is a base
-		spec.Base, spec.ContextBase, m.model.data.ContextBase = m.model.Base, m.model.contextMixture, m.model.contextMixture
-	} else if m.model.contextMixture != nil {
-		spec.ContextReference = m.model.contextMixture.Widened(referenceWideShare)
+		spec.Base, spec.ContextBase, m.model.data.ContextBase = m.model.Base, m.contexts.mixture, m.contexts.mixture
+	} else if m.contexts.mixture != nil {
+		spec.ContextReference = m.contexts.mixture.Widened(referenceWideShare)
 	}
 	spec.Mix, spec.Weighted = !spec.FromData, false
-	chains.Contexts, chains.SameRows = m.model.writeContexts, false
+	chains.Contexts, chains.SameRows = m.contexts.writeBatch, false
 	if m.model.table.transform != nil {
 		m.model.Table().readStates(chains)
 	}
@@ -184,9 +204,9 @@ func (m conditionalRecipe) baseIsContextMixture(stored *Constants) bool {
 // conditioning finds nothing: what is known of the rows without their contexts says little about a conditional model.
 func (m conditionalRecipe) conditioning() Conditioning { return Conditioning{} }
 
-// writeContexts writes the contexts of the batch of a step, [batch·numbers].
-func (m *Model) writeContexts(step int, into []float32) error {
-	x, rows := m.Data.Context, m.batches.Indices(step)
+// writeBatch writes the contexts of the batch of a step, [batch·numbers].
+func (cx Contexts) writeBatch(step int, into []float32) error {
+	x, rows := cx.model.Data.Context, cx.model.batches.Indices(step)
 	x.Prefetch(rows)
 	context := make([]float64, x.Dim)
 	for position, row := range rows {
@@ -198,16 +218,16 @@ func (m *Model) writeContexts(step int, into []float32) error {
 	return x.Verify(rows[:1])
 }
 
-// checkContext checks that the network takes the contexts that the data have.
-func (m *Model) checkContext() error {
-	takes, have := models.ContextDim(m.Network), m.ContextDim()
+// checkNetwork checks that the network takes the contexts that the data have.
+func (cx Contexts) checkNetwork() error {
+	takes, have := models.ContextDim(cx.model.Network), cx.Dim()
 	switch {
 	case takes == have:
 		return nil
 	case have == 0:
-		return advice.Keyf("data.context", "missing, and %s takes a context of %d numbers", m.ModelName(), takes)
+		return advice.Keyf("data.context", "missing, and %s takes a context of %d numbers", cx.model.ModelName(), takes)
 	case takes == 0:
-		return advice.Keyf("model", "%s takes no context, and the data %s have one: want a models.ContextEnergy or a models.ContextField", m.ModelName(), cmp.Or(m.Data.Name, "given"))
+		return advice.Keyf("model", "%s takes no context, and the data %s have one: want a models.ContextEnergy or a models.ContextField", cx.model.ModelName(), cmp.Or(cx.model.Data.Name, "given"))
 	}
-	return advice.Keyf("model", "%s takes contexts of %d numbers, those of the data %s have %d", m.ModelName(), takes, m.Data.Name, have)
+	return advice.Keyf("model", "%s takes contexts of %d numbers, those of the data %s have %d", cx.model.ModelName(), takes, cx.model.Data.Name, have)
 }

@@ -55,24 +55,24 @@ func (m conditionalRecipe) trialGain(states *datasets.Dataset, base string) (flo
 	text := fmt.Sprintf("seed: %d\ndata: {dataset: two_moons, context: [%s]}\nmodel: {base: %s, transform: none}\ntrain: {steps: %d}\nbackend: {kind: go, threads: 1}\n",
 		m.model.Config.Seed, datasets.OwnContext, base, max(1, min(m.model.Config.PlannedSteps(m.model.TrainingRows()), maxTrialSteps)))
 	held := states.Validation
-	return recentTrials.Of(slices.Concat(m.model.contextMixture.Numbers(), states.Rows, states.Context.Rows, held.Rows, held.Context.Rows), text, func() (float64, error) {
+	return recentTrials.Of(slices.Concat(m.contexts.mixture.Numbers(), states.Rows, states.Context.Rows, held.Rows, held.Context.Rows), text, func() (float64, error) {
 		notice.Say("trying a network on the base " + base)
 		cfg, err := experiment.Parse("trial", []byte(text), nil)
 		if err != nil {
 			return 0, err
 		}
-		trial, err := build(cfg, Own{Data: states, mixture: m.model.contextMixture}, nil, nil, true)
+		trial, err := build(cfg, Own{Data: states, mixture: m.contexts.mixture}, nil, nil, true)
 		if err != nil {
 			return 0, err
 		}
-		return trial.bestGain(context.Background())
+		return trial.Contexts().bestGain(context.Background())
 	})
 }
 
 // bestGain trains a conditional model with a mixture, and returns its best gain over that on the validation rows, in nats.
-func (m *Model) bestGain(ctx context.Context) (best float64, err error) {
+func (cx Contexts) bestGain(ctx context.Context) (best float64, err error) {
 	const looks, maxRows = 3, 2000
-	b, l, err := m.Open(ctx, backend.Options{})
+	b, l, err := cx.model.Open(ctx, backend.Options{})
 	if err != nil {
 		return 0, err
 	}
@@ -83,17 +83,17 @@ func (m *Model) bestGain(ctx context.Context) (best float64, err error) {
 	if err := l.Start(); err != nil {
 		return 0, err
 	}
-	solver, err := m.ContextSolver(b, Snapshot{})
+	solver, err := cx.NewSolver(b, Snapshot{})
 	if err != nil {
 		return 0, err
 	}
 	defer solver.Close()
-	held := m.Data.Validation
+	held := cx.model.Data.Validation
 	n := min(held.N(), maxRows)
-	ranking := contexts.NewRanking(solver, held.Block(0, n), held.Context.Block(0, n), m.Config.Seed)
+	ranking := contexts.NewRanking(solver, held.Block(0, n), held.Context.Block(0, n), cx.model.Config.Seed)
 	best = -hopelessLag
 	for look := 1; look <= looks && (look == 1 || best > -hopelessLag); look++ {
-		for l.Step() < m.Steps*look/looks {
+		for l.Step() < cx.model.Steps*look/looks {
 			if _, err := l.TrainStep(); err != nil {
 				return best, nil // a training that diverges has lost the trial
 			}

@@ -15,9 +15,9 @@ import (
 // This file has what a conditional model does differently if its contexts are classes, data.context: labels. There are so few of them that
 // each keeps its own ladders, in the training and for samples.
 
-// HasClassContexts reports whether the model is an energy E(x | class).
-func (m *Model) HasClassContexts() bool {
-	return m.Kind() == Conditional && m.Config.Data.HasLabelContext()
+// AreClasses reports whether the model is an energy E(x | class).
+func (cx Contexts) AreClasses() bool {
+	return cx.model.Kind() == Conditional && cx.model.Config.Data.HasLabelContext()
 }
 
 // classBatches draws batches in which every position, and so every ladder, always has the same class.
@@ -66,8 +66,8 @@ func (b *classBatches) Indices(step int) []int {
 }
 
 // OneHot returns the context of a class, [Classes].
-func (m *Model) OneHot(label int) []float64 {
-	x := make([]float64, m.Classes)
+func (cx Contexts) OneHot(label int) []float64 {
+	x := make([]float64, cx.model.Classes)
 	x[label] = 1
 	return x
 }
@@ -76,32 +76,32 @@ func (m *Model) OneHot(label int) []float64 {
 const minLaddersOfClass = 16
 
 // LaddersOfClass returns the number of ladders for each class if all classes are sampled.
-func (m *Model) LaddersOfClass() int {
-	chains := m.Config.Tempering.Chains
-	return max(min(chains, minLaddersOfClass), (chains+m.Classes-1)/m.Classes)
+func (cx Contexts) LaddersOfClass() int {
+	chains := cx.model.Config.Tempering.Chains
+	return max(min(chains, minLaddersOfClass), (chains+cx.model.Classes-1)/cx.model.Classes)
 }
 
 // classStream is the stream of rng.Sample for the seeds of the classes.
 const classStream = 70
 
 // SampleClass draws o.Samples states of one class from so many ladders, with an exact kernel. The result has their round and log Z.
-func (m *Model) SampleClass(ctx context.Context, b *backend.Backend, w Snapshot, label, ladders int, o DrawOptions) (*Samples, error) {
-	cfg, err := m.Sampler().LogZConfig(w, rng.Uint64(o.Seed, rng.Sample, uint64(label), classStream, 0))
+func (cx Contexts) SampleClass(ctx context.Context, b *backend.Backend, w Snapshot, label, ladders int, o DrawOptions) (*Samples, error) {
+	cfg, err := cx.model.Sampler().LogZConfig(w, rng.Uint64(o.Seed, rng.Sample, uint64(label), classStream, 0))
 	if err != nil {
 		return nil, err
 	}
 	cfg.Spec.Chains, cfg.Tempering.Chains = ladders, ladders
-	cfg.Contexts = slices.Repeat(backend.To32(m.OneHot(label)), ladders)
+	cfg.Contexts = slices.Repeat(backend.To32(cx.OneHot(label)), ladders)
 	if o.Scans > 0 {
 		o.Scans = max(o.Scans, (o.Samples+ladders-1)/ladders*o.Gap)
 	}
 	temper := sampling.TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan}
-	got, _, err := sampling.DrawLadder(ctx, b, cfg, w.Theta, o.Samples, InDataUnits(m, m.Sampler().Sharded(temper)))
+	got, _, err := sampling.DrawLadder(ctx, b, cfg, w.Theta, o.Samples, InDataUnits(cx.model, cx.model.Sampler().Sharded(temper)))
 	if err != nil {
 		return nil, err
 	}
-	got.Name = m.Config.Name
-	return &Samples{X: got.X, Labels: slices.Repeat([]int32{int32(label)}, len(got.X)/m.Data.Dim), Chains: ladders,
+	got.Name = cx.model.Config.Name
+	return &Samples{X: got.X, Labels: slices.Repeat([]int32{int32(label)}, len(got.X)/cx.model.Data.Dim), Chains: ladders,
 		Tempering: got, Round: got.Final(), Accept: got.Final().Accept}, nil
 }
 
@@ -125,13 +125,13 @@ func (m conditionalRecipe) sampleClasses(ctx context.Context, b *backend.Backend
 		return nil, errors.New("trajectory: not kept for a model of classes, leave it out")
 	}
 	if o.Label != nil {
-		return m.model.SampleClass(ctx, b, w, *o.Label, m.model.Config.Tempering.Chains, o)
+		return m.contexts.SampleClass(ctx, b, w, *o.Label, m.model.Config.Tempering.Chains, o)
 	}
 	n, dim := o.Samples, m.model.Data.Dim
 	classes := make([]*Samples, min(n, m.model.Classes))
 	o.Samples = (n + m.model.Classes - 1) / m.model.Classes
 	for label := range classes {
-		s, err := m.model.SampleClass(ctx, b, w, label, m.model.LaddersOfClass(), o)
+		s, err := m.contexts.SampleClass(ctx, b, w, label, m.contexts.LaddersOfClass(), o)
 		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return nil, err
 		}

@@ -26,17 +26,17 @@ const (
 // ofContext has these names.
 var ofContext = []string{mixtureNetworkKey, referenceNetworkKey, contextShift, contextScale}
 
-// addContext sets the constants that only a conditional model has.
-func (m *Model) addContext(c *Constants) {
-	x := m.Data.Context
+// addConstants sets the constants that only a conditional model has.
+func (cx Contexts) addConstants(c *Constants) {
+	x := cx.model.Data.Context
 	if x == nil {
 		return
 	}
 	c.context = datasets.Affine{Shift: make([]float64, x.Dim), Scale: slices.Repeat([]float64{1}, x.Dim)}
-	if m.Config.Data.Path != "" && x.Scale != nil {
+	if cx.model.Config.Data.Path != "" && x.Scale != nil {
 		c.context = x.Affine
 	}
-	c.contextMixture, c.contextBase, c.support = m.contextMixture, m.chains.Spec.ContextBase != nil, m.support
+	c.contextMixture, c.contextBase, c.support = cx.mixture, cx.model.chains.Spec.ContextBase != nil, cx.support
 	if c.contextBase {
 		c.Base = nil
 	}

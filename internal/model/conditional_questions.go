@@ -14,40 +14,40 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
-// ContextSolver returns the solver for the questions to a conditional model with the weights w. The caller closes it. An energy is always
+// NewSolver returns the solver for the questions to a conditional model with the weights w. The caller closes it. An energy is always
 // answered as the density exp(−E), with an exact kernel; the error says why it has none.
-func (m *Model) ContextSolver(b *backend.Backend, w Snapshot) (*contexts.Solver, error) {
-	of := contexts.Model{Dim: m.Data.Dim, Width: m.ContextDim(), Weights: w.Theta, Transform: m.table.transform}
-	if m.Field() != nil {
-		if !m.Config.Sampler.IsFlow() {
-			return nil, advice.Keyf("sampler.kind", "%s for a conditional field, want flow", m.Config.Sampler.Kind)
+func (cx Contexts) NewSolver(b *backend.Backend, w Snapshot) (*contexts.Solver, error) {
+	of := contexts.Model{Dim: cx.model.Data.Dim, Width: cx.Dim(), Weights: w.Theta, Transform: cx.model.table.transform}
+	if cx.model.Field() != nil {
+		if !cx.model.Config.Sampler.IsFlow() {
+			return nil, advice.Keyf("sampler.kind", "%s for a conditional field, want flow", cx.model.Config.Sampler.Kind)
 		}
-		of.Flow = new(m.Sampler().separateRuns(m.Network, w, DrawOptions{}))
+		of.Flow = new(cx.model.Sampler().separateRuns(cx.model.Network, w, DrawOptions{}))
 		return contexts.NewSolver(b, of), nil
 	}
 	var err error
-	if of.Ladder, err = m.Sampler().LogZConfig(w, 0); err != nil {
+	if of.Ladder, err = cx.model.Sampler().LogZConfig(w, 0); err != nil {
 		return nil, err
 	}
-	of.Mixture, of.Spread = m.chains.Spec.ContextReference, m.Gaussian
-	if of.Corrects = m.CorrectsMixture() && m.Config.Model.Normalise != nil && of.Ladder.Spec.Base != nil; of.Corrects { // earlier runs keep their answers
-		of.IsMixture = w.Step > 0 && m.hasZeroNetwork(w)
+	of.Mixture, of.Spread = cx.model.chains.Spec.ContextReference, cx.model.Gaussian
+	if of.Corrects = cx.CorrectsMixture() && cx.model.Config.Model.Normalise != nil && of.Ladder.Spec.Base != nil; of.Corrects { // earlier runs keep their answers
+		of.IsMixture = w.Step > 0 && cx.model.hasZeroNetwork(w)
 	}
-	if box, walled := m.Config.Sampler.Bounds(); walled {
+	if box, walled := cx.model.Config.Sampler.Bounds(); walled {
 		of.Box = &box
 	}
 	return contexts.NewSolver(b, of), nil
 }
 
 // CorrectsMixture reports whether the base of a conditional model is its mixture density network, with which its training then begins.
-func (m *Model) CorrectsMixture() bool { return m.chains.Spec.ContextBase != nil }
+func (cx Contexts) CorrectsMixture() bool { return cx.model.chains.Spec.ContextBase != nil }
 
 // errNeedsContexts is returned where a conditional model is treated as one distribution.
 var errNeedsContexts = errors.New("the model is conditional, with another distribution for each context: `coordinator evaluate` checks its ladders, and `coordinator predict` asks it")
 
 // sample draws one row for each of some test contexts, evenly spaced, so that the samples can be compared with the test rows.
 func (m conditionalRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	if m.model.HasClassContexts() {
+	if m.contexts.AreClasses() {
 		return m.sampleClasses(ctx, b, w, o)
 	}
 	if m.model.Test.N() == 0 || o.Trajectory {
@@ -57,7 +57,7 @@ func (m conditionalRecipe) sample(ctx context.Context, b *backend.Backend, w Sna
 	for i := range rows {
 		rows[i] = i * m.model.Test.N() / o.Samples
 	}
-	solver, err := m.model.ContextSolver(b, w)
+	solver, err := m.contexts.NewSolver(b, w)
 	if err != nil {
 		return nil, err
 	}
@@ -76,13 +76,13 @@ func (m conditionalRecipe) sample(ctx context.Context, b *backend.Backend, w Sna
 }
 
 func (m conditionalRecipe) features() drawFeatures {
-	return drawFeatures{label: m.model.HasClassContexts(), fixedPath: true}
+	return drawFeatures{label: m.contexts.AreClasses(), fixedPath: true}
 }
 
 // SamplesOfRows returns states [n·dim] as the samples for the contexts of n test rows.
-func (m *Model) SamplesOfRows(states []float64, rows []int) *Samples {
+func (cx Contexts) SamplesOfRows(states []float64, rows []int) *Samples {
 	s := &Samples{X: backend.To32(states), testRows: rows}
-	m.recipe().encoding().decodeSamples(s)
+	cx.model.recipe().encoding().decodeSamples(s)
 	return s
 }
 
@@ -95,7 +95,7 @@ func (m conditionalRecipe) arrays(s *Samples) (arrays []datasets.Array, note str
 		return arrays, note, err
 	}
 	_, x := RowsWithContexts(m.model.Test, s.testRows)
-	contexts := datasets.Array{Name: "context", Shape: []int{len(s.testRows), m.model.ContextDim()}, Data: m.model.Test.Context.Affine.Raw(x)}
+	contexts := datasets.Array{Name: "context", Shape: []int{len(s.testRows), m.contexts.Dim()}, Data: m.model.Test.Context.Affine.Raw(x)}
 	return append(arrays, contexts), note + "; each sample is for the context of a test row", nil
 }
 

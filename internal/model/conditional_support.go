@@ -15,7 +15,7 @@ import (
 // fitSupport sets the support from the contexts of all sets, so that no row of the user's file is outside. A trained model keeps its own.
 func (m conditionalRecipe) fitSupport(stored *Constants) {
 	if m.model.facts != nil && stored != nil {
-		m.model.support = stored.support
+		m.contexts.support = stored.support
 		return
 	}
 	const maxRows = 100_000 // of a set
@@ -25,20 +25,20 @@ func (m conditionalRecipe) fitSupport(stored *Constants) {
 			rows = append(rows, d.Context.Affine.Raw(subset.Evenly(d.Context, min(maxRows, max(1, subset.MaxBlock/d.Context.Dim))))...)
 		}
 	}
-	if x := m.model.Data.Context; rows != nil && !m.model.HasClassContexts() {
-		m.model.support = columns.FitSupport(rows, x.Dim, len(x.Shape) > 1)
+	if x := m.model.Data.Context; rows != nil && !m.contexts.AreClasses() {
+		m.contexts.support = columns.FitSupport(rows, x.Dim, len(x.Shape) > 1)
 	}
 }
 
 // OutsideTraining says why a finite context in the units of the data is unlike all training rows; "" if it is not.
-func (m *Model) OutsideTraining(x []float64) string {
-	own := m.Data.Context
+func (cx Contexts) OutsideTraining(x []float64) string {
+	own := cx.model.Data.Context
 	for _, c := range own.Categories {
 		if !slices.ContainsFunc(x[c.At:][:len(c.Values)], func(v float64) bool { return v != 0 }) {
 			return c.Name + " has none of the values of the training rows"
 		}
 	}
-	j, outside := m.beyondSupport(x)
+	j, outside := cx.beyondSupport(x)
 	switch {
 	case !outside:
 		return ""
@@ -46,7 +46,7 @@ func (m *Model) OutsideTraining(x []float64) string {
 		return "no training row has a similar combination of its numbers"
 	}
 	name, side := NamesOr(own, "x")[j], "above"
-	if m.support != nil && x[j] < m.support.Min[j%len(m.support.Min)] || m.support == nil && x[j] < own.Shift[j] {
+	if cx.support != nil && x[j] < cx.support.Min[j%len(cx.support.Min)] || cx.support == nil && x[j] < own.Shift[j] {
 		side = "below"
 	}
 	value := fmt.Sprintf("%.6g", x[j])
@@ -57,12 +57,12 @@ func (m *Model) OutsideTraining(x []float64) string {
 }
 
 // beyondSupport is [columns.Support.Outside]. Of runs of earlier versions, only the moments of standardised contexts are known.
-func (m *Model) beyondSupport(x []float64) (at int, outside bool) {
+func (cx Contexts) beyondSupport(x []float64) (at int, outside bool) {
 	const maxDeviations = 20 // which even heavy tails rarely reach
-	if m.support != nil {
-		return m.support.Outside(x)
+	if cx.support != nil {
+		return cx.support.Outside(x)
 	}
-	own, standardised := m.Data.Context, m.Config.Data.Standardise
+	own, standardised := cx.model.Data.Context, cx.model.Config.Data.Standardise
 	if standardised == nil || !*standardised || own.Scale == nil {
 		return -1, false
 	}

@@ -32,16 +32,16 @@ func (m conditionalRecipe) fitTransform(stored *Constants) (err error) {
 		if o.Bounds, err = m.givenBounds(); err != nil {
 			return advice.Keyf("model.bounds", "%w", err)
 		}
-		if m.model.table.transform, err = mdnfit.ChooseTransform(m.model.someRows(m.model.pointsOfRows), o); err != nil {
+		if m.model.table.transform, err = mdnfit.ChooseTransform(m.contexts.someRows(m.model.pointsOfRows), o); err != nil {
 			return advice.Keyf("model.transform", "%w", err)
 		}
-	case section.Transform == "" && isRecord && !m.model.HasClassContexts():
+	case section.Transform == "" && isRecord && !m.contexts.AreClasses():
 		m.noteRecordedValues()
 	}
 	if m.model.table.transform == nil || m.model.facts != nil {
 		return nil
 	}
-	q, err := models.FitGaussian(m.model.ContextStates().Rows, d.Dim, 1)
+	q, err := models.FitGaussian(m.contexts.TrainingStates().Rows, d.Dim, 1)
 	m.model.fitted = &q
 	return err
 }
@@ -73,59 +73,59 @@ func (m conditionalRecipe) givenBounds() (bounds [][2]float64, err error) {
 }
 
 // someRows returns as many training and validation rows as a fit reads, converted by a function of [n·dim], with their contexts.
-func (m *Model) someRows(convert func(rows []float64) []float64) *datasets.Dataset {
+func (cx Contexts) someRows(convert func(rows []float64) []float64) *datasets.Dataset {
 	of := func(d *datasets.Dataset) *datasets.Dataset {
 		rows := d.Blocks.Spread(d.N(), mdnfit.MaxRows(d))
 		y, x := RowsWithContexts(d, rows)
 		return &datasets.Dataset{Name: d.Name, Dim: d.Dim, Shape: []int{d.Dim}, Rows: convert(y), Blocks: d.Blocks.Thinned(rows),
 			Context: &datasets.Dataset{Dim: d.Context.Dim, Shape: []int{d.Context.Dim}, Rows: x}}
 	}
-	out := of(m.Data)
-	if v := m.Data.Validation; v != nil && v.N() > 0 {
+	out := of(cx.model.Data)
+	if v := cx.model.Data.Validation; v != nil && v.N() > 0 {
 		out.Validation = of(v)
 	}
 	return out
 }
 
-// ContextStates returns training and validation rows of a conditional model as states, with their contexts.
-func (m *Model) ContextStates() *datasets.Dataset {
-	return m.someRows(func(rows []float64) []float64 {
-		states, _ := m.StatesOfRows(rows)
+// TrainingStates returns training and validation rows of a conditional model as states, with their contexts.
+func (cx Contexts) TrainingStates() *datasets.Dataset {
+	return cx.someRows(func(rows []float64) []float64 {
+		states, _ := cx.StatesOfRows(rows)
 		return states
 	})
 }
 
 // StatesOfRows converts rows [n·dim] like those of a conditional model's Data to states with fixed noise, and returns log |det ∂z/∂y| of
 // each, [n]. A value beyond a bound counts as the bound.
-func (m *Model) StatesOfRows(rows []float64) (states, logDets []float64) {
-	dim := m.Data.Dim
-	if logDets = make([]float64, len(rows)/dim); m.table.transform == nil {
+func (cx Contexts) StatesOfRows(rows []float64) (states, logDets []float64) {
+	dim := cx.model.Data.Dim
+	if logDets = make([]float64, len(rows)/dim); cx.model.table.transform == nil {
 		return rows, logDets
 	}
-	states = m.pointsOfRows(rows)
-	stream, noise := rng.New(m.Config.Seed, rng.Dequantise, uint64(len(logDets)), trainNoise), make([]float64, dim)
+	states = cx.model.pointsOfRows(rows)
+	stream, noise := rng.New(cx.model.Config.Seed, rng.Dequantise, uint64(len(logDets)), trainNoise), make([]float64, dim)
 	for i := range logDets {
 		state := states[i*dim:][:dim]
 		for j := range state {
-			state[j], _ = m.table.transform.Numbers[j].Clip(state[j])
+			state[j], _ = cx.model.table.transform.Numbers[j].Clip(state[j])
 		}
 		stream.Floats(noise)
-		logDets[i] = m.table.transform.Forward(state, state, noise)
+		logDets[i] = cx.model.table.transform.Forward(state, state, noise)
 	}
 	return states, logDets
 }
 
 // PointsOfStates converts states [n·dim] of a conditional model, which may be nil or NaN, to the units of the data.
-func (m *Model) PointsOfStates(states []float64) []float64 {
+func (cx Contexts) PointsOfStates(states []float64) []float64 {
 	if states == nil {
 		return nil
 	}
-	if m.table.transform == nil {
-		return m.Constants().Data.Raw(states)
+	if cx.model.table.transform == nil {
+		return cx.model.Constants().Data.Raw(states)
 	}
 	points := slices.Clone(states)
 	for i, z := range states {
-		if n := &m.table.transform.Numbers[i%m.Data.Dim]; !math.IsNaN(z) {
+		if n := &cx.model.table.transform.Numbers[i%cx.model.Data.Dim]; !math.IsNaN(z) {
 			points[i] = n.Recorded(n.Inverse(z))
 		}
 	}
@@ -133,20 +133,20 @@ func (m *Model) PointsOfStates(states []float64) []float64 {
 }
 
 // NodesOfPoints returns the states at which a conditional model is evaluated for points [n·dim] in the units of the data.
-func (m *Model) NodesOfPoints(points []float64) columns.Nodes {
-	if m.table.transform != nil {
-		return m.table.transform.Nodes(points)
+func (cx Contexts) NodesOfPoints(points []float64) columns.Nodes {
+	if cx.model.table.transform != nil {
+		return cx.model.table.transform.Nodes(points)
 	}
-	scaling := m.Constants().Data
+	scaling := cx.model.Constants().Data
 	return columns.NodesOfStates(scaling.Scaled(points), scaling.Scale)
 }
 
-// NodesOfRows is [Model.NodesOfPoints] for rows like those of Data.
-func (m *Model) NodesOfRows(rows []float64) columns.Nodes {
-	if m.table.transform != nil {
-		return m.table.transform.Nodes(m.pointsOfRows(rows))
+// NodesOfRows is [Contexts.NodesOfPoints] for rows like those of Data.
+func (cx Contexts) NodesOfRows(rows []float64) columns.Nodes {
+	if cx.model.table.transform != nil {
+		return cx.model.table.transform.Nodes(cx.model.pointsOfRows(rows))
 	}
-	return columns.NodesOfStates(rows, m.Constants().Data.Scale)
+	return columns.NodesOfStates(rows, cx.model.Constants().Data.Scale)
 }
 
 // asTable returns the recipe that passes rows through the transform.

@@ -113,7 +113,7 @@ func (m *Model) Constants() Constants {
 	if m.data.Temperature > 0 {
 		c.Temperature = m.data.Temperature
 	}
-	m.addContext(&c)
+	m.Contexts().addConstants(&c)
 	return c
 }
 

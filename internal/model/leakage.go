@@ -57,7 +57,7 @@ func (m *Model) whyNotHeldOut() string {
 // numbers are NaN.
 func (m *Model) recorded(d, second *datasets.Dataset) dependence.KeyedRows {
 	noisy, indicators := m.DequantisedColumns(), IndicatorColumns(d)
-	rows := dependence.KeyedRows{N: d.N(), Dim: d.Dim + m.ContextDim()}
+	rows := dependence.KeyedRows{N: d.N(), Dim: d.Dim + m.Contexts().Dim()}
 	if second != nil {
 		rows.N += second.N()
 	}

@@ -3,11 +3,9 @@ package model
 import (
 	"fmt"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
-	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/energy/tails"
 	"github.com/kelvin-ebm/kelvin/internal/energy/terms"
 	"github.com/kelvin-ebm/kelvin/internal/energy/whiten"
@@ -55,7 +53,8 @@ type Model struct {
 	Changed string
 
 	// What belongs to one recipe. Each is zero under the others.
-	table tableState // see [Model.Table]
+	table    tableState   // see [Model.Table]
+	contexts contextState // see [Model.Contexts]
 
 	kind      Kind   // see [Model.Kind]
 	facts     *Facts // from which the model was built; nil if it was built from the data
@@ -100,9 +99,6 @@ type Model struct {
 
 	fixed   terms.Fixed    // of the network before the recipe wraps it
 	teacher *terms.Teacher // of the coupling reflow; else nil
-
-	contextMixture *mdn.Network     // see [Model.ContextBase]
-	support        *columns.Support // of the contexts, see [Model.OutsideTraining]; nil for runs of earlier versions
 
 	levels     *models.NoiseLevels  // see [Model.Levels]
 	pixelRange *imagefit.PixelRange // of images with such noise, whose hot pixels are replaced; else nil

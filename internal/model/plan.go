@@ -94,7 +94,7 @@ func (work StateWork) Plan(m *Model, replicas int, measured *tempering.Round, jo
 	e.OptimizerState, e.OptimizerGradients, e.HostMultiplyAdds = work.countOptimizer(m)
 	_, ofLargeMixture := m.planLargeMixture()
 	e.Data += ofLargeMixture
-	if m.ContextDim() > 0 {
+	if m.Contexts().Dim() > 0 {
 		e.Data += m.Data.Context.Bytes() + m.Test.Context.Bytes()
 	}
 	if onGPUs {

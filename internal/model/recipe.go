@@ -79,7 +79,7 @@ func (m *Model) recipe() recipe {
 	case Flow:
 		return flowRecipe{plain}
 	case Conditional:
-		return conditionalRecipe{plain}
+		return conditionalRecipe{plain, m.Contexts()}
 	}
 	return plain
 }

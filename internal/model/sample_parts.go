@@ -46,7 +46,7 @@ func Helper(m *Model, b *backend.Backend) sampling.Helper {
 		ladders = subfamily.Helper(potts, m.chains.Spec.SiteBase, ladders)
 	}
 	if m.Kind() == Conditional {
-		ladders = contexts.Helper(func() (*contexts.Solver, error) { return m.ContextSolver(b, Snapshot{}) }, ladders)
+		ladders = contexts.Helper(func() (*contexts.Solver, error) { return m.Contexts().NewSolver(b, Snapshot{}) }, ladders)
 	}
 	ladders = m.drivenHelper(b, ladders)
 	return func(setup []byte) (sampling.Worker, func(), error) {

@@ -88,7 +88,7 @@ func (m *Model) readTerm(path string, rows int) (*terms.Term, error) {
 	if m.Classes > 0 && cfg.Loss.LabelDropout > 0 {
 		classes++ // the null label
 	}
-	t, err := terms.Read(content, m.Network, m.fixed, classes, m.ContextDim(), rows)
+	t, err := terms.Read(content, m.Network, m.fixed, classes, m.Contexts().Dim(), rows)
 	switch {
 	case err != nil:
 		return nil, err

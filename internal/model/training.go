@@ -113,10 +113,10 @@ func (m *Model) buildData(loss losses.Loss) (err error) {
 	}
 	m.data = engine.DataConfig{
 		Network: m.Network, Loss: loss, Optimizer: m.configureOptimizer(), Batch: cfg.Train.Batch,
-		SomeRows: m.writeBatch, Contexts: m.writeContexts, Classes: m.Classes, LabelDropout: cfg.Loss.LabelDropout, DataNoise: cfg.Loss.DataNoise, Seed: cfg.Seed,
+		SomeRows: m.writeBatch, Contexts: m.Contexts().writeBatch, Classes: m.Classes, LabelDropout: cfg.Loss.LabelDropout, DataNoise: cfg.Loss.DataNoise, Seed: cfg.Seed,
 		Layout: LayoutOf(cfg), Facts: m.factsFile,
 	}
-	if m.HasClassContexts() { // the network gets them as contexts
+	if m.Contexts().AreClasses() { // the network gets them as contexts
 		m.data.Classes = 0
 	}
 	if t, ok := loss.(losses.Tempered); ok && m.Field() == nil {

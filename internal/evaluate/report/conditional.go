@@ -28,7 +28,7 @@ func (r conditionalRecipe) sections(*model.Samples) []plots.Section { return nil
 
 // samplesFigure draws test rows beside one sample for each of their contexts, together with the first numbers of these.
 func (r conditionalRecipe) samplesFigure(samples *model.Samples, step int) (*plots.Figure, error) {
-	if r.model.HasClassContexts() {
+	if r.model.Contexts().AreClasses() {
 		return r.plainRecipe.samplesFigure(samples, step)
 	}
 	const maxTargets, maxColumns = 3, 5

@@ -30,7 +30,7 @@ func (m *Model) Context() *datasets.Dataset {
 
 // hasClassContexts reports whether the model is an energy E(x | class).
 func (m *Model) hasClassContexts() bool {
-	return m.run != nil && m.run.Parts.HasClassContexts()
+	return m.run != nil && m.run.Parts.Contexts().AreClasses()
 }
 
 // asClasses returns contexts that are single labels in the one-hot form of a model of classes, and other contexts as they are.
@@ -219,7 +219,7 @@ func (m *Model) scaleContexts(d *datasets.Dataset) (u usableContexts, err error)
 			u.unfit[i] = "its context cannot be used: " + why
 			continue
 		}
-		if why := cmp.Or(d.UnseenValues()[i], m.run.Parts.OutsideTraining(row)); why != "" {
+		if why := cmp.Or(d.UnseenValues()[i], m.run.Parts.Contexts().OutsideTraining(row)); why != "" {
 			u.remote[i] = "its answer is an extrapolation: " + why
 		}
 		u.scaled, u.rows = append(u.scaled, row...), append(u.rows, i)
@@ -240,7 +240,7 @@ func (m *Model) contextSolver() (*contexts.Solver, error) {
 	if err != nil {
 		return nil, err
 	}
-	if m.solver, err = m.run.Parts.ContextSolver(m.device, w); err != nil {
+	if m.solver, err = m.run.Parts.Contexts().NewSolver(m.device, w); err != nil {
 		return nil, invalid(NoDensity, "", "%s: %v", m.name, err)
 	}
 	ev := m.evaluation
@@ -295,7 +295,7 @@ func (m *Model) energiesGiven(ctx context.Context, solver *contexts.Solver, poin
 			if len(logZ) > 1 {
 				own = x[len(energy)*solver.Width:][:len(some)/points.Dim*solver.Width]
 			}
-			e, gradient, err := solver.Energies(ctx, m.run.Parts.NodesOfPoints(some), own, gradients)
+			e, gradient, err := solver.Energies(ctx, m.run.Parts.Contexts().NodesOfPoints(some), own, gradients)
 			if err != nil {
 				return nil, err
 			}

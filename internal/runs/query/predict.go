@@ -88,7 +88,7 @@ func (m *Model) Predict(ctx context.Context, x *datasets.Dataset, r PredictReque
 		}
 		return all
 	}
-	inUnits := parts.PointsOfStates
+	inUnits := parts.Contexts().PointsOfStates
 	p := &Prediction{Integrals: integrals, Dim: dim}
 	p.Samples = inUnits(gather(r.Samples > 0, r.Samples, func(of *contexts.Result) []float64 { return of.Samples }))
 	p.Mode = inUnits(gather(hasMode, 1, func(of *contexts.Result) []float64 { return of.Mode }))

@@ -208,7 +208,7 @@ func (c *Chains) checkStates(name string, x []float32) error {
 
 // checkContexts checks the contexts of some ladders.
 func (c *Chains) checkContexts(x []float32) error {
-	width := c.model.ContextDim()
+	width := c.model.Contexts().Dim()
 	if len(x) > 0 && (width == 0 || len(x)%width != 0 || len(x)/width > c.trainer.Chains()) {
 		return fmt.Errorf("context: %d numbers, want %d for each of at most %d ladders", len(x), width, c.trainer.Chains())
 	}

@@ -118,7 +118,7 @@ func (c *Chains) cutFor(m *model.Model) (checkpoint.Cut, error) {
 	if err != nil {
 		return checkpoint.Cut{}, err
 	}
-	conditional := m.ContextDim() > 0
+	conditional := m.Contexts().Dim() > 0
 	for i, tensor := range cut.Files["chains"] {
 		at := slices.IndexFunc(own.Files["chains"], func(t checkpoint.Tensor) bool { return t.Name == tensor.Name })
 		if at >= 0 && (!conditional || slices.Contains(adaptedTensors, tensor.Name)) {

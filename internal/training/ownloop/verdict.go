@@ -50,7 +50,7 @@ func (c *Chains) Diagnose(ctx context.Context, scans int) (d Diagnosis, err erro
 		d = Diagnosis{Status: StatusDisturbed, Verdict: c.describeDisturbed(disturbed)}
 	case c.trainer.Rungs() == 1:
 		d = verdictOf(tempering.StatusUnknown, "chains on one rung cannot show whether they have found all modes; do: use %s", caller.Spell("tempering.rungs", 6))
-	case c.model.ContextDim() > 0:
+	case c.model.Contexts().Dim() > 0:
 		d, err = c.diagnoseContexts(ctx, scans)
 	default:
 		var r *tempering.Round
@@ -143,7 +143,7 @@ func (c *Chains) solve(ctx context.Context, x []float32, o contexts.Options) ([]
 	if err != nil {
 		return nil, err
 	}
-	solver, err := c.model.ContextSolver(c.backend, w)
+	solver, err := c.model.Contexts().NewSolver(c.backend, w)
 	if err != nil {
 		return nil, err
 	}
@@ -154,7 +154,7 @@ func (c *Chains) solve(ctx context.Context, x []float32, o contexts.Options) ([]
 
 // diagnoseContexts judges a conditional model, whose ladders have different distributions, by several ladders for some of their contexts.
 func (c *Chains) diagnoseContexts(ctx context.Context, scans int) (Diagnosis, error) {
-	width, n := c.model.ContextDim(), min(judgedContexts, c.trainer.Chains())
+	width, n := c.model.Contexts().Dim(), min(judgedContexts, c.trainer.Chains())
 	ladder := func(i int) int { return i * c.trainer.Chains() / n }
 	var x []float32
 	for i := range n {
@@ -191,7 +191,7 @@ func (c *Chains) LogZ(ctx context.Context, scans int) ([]LogZ, error) {
 		samples = wallSamples
 	}
 	dim := c.model.Data.Dim
-	if c.model.ContextDim() > 0 {
+	if c.model.Contexts().Dim() > 0 {
 		results, err := c.solve(ctx, c.Contexts(), contexts.Options{Scans: scans, Samples: min(samples, wallSamplesOfContext)})
 		out := make([]LogZ, len(results))
 		for i, r := range results {
